@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -17,6 +18,9 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	// Rows that stand against the record have only the jobs with a recorded start. Steps and what-ifs stand against today's run.
 	comparesWithRecord := logged != nil && ranking.StepsIn(f) == nil && !notice.List(d.Findings).Has(notice.WhatIf)
 	waits := ranking.Measure{Heading: "p95 wait", Cell: func(c *ranking.Candidate) string {
+		if replayed := c.ReplayedWaits(tail); replayed != nil {
+			return tableprint.Rounded(stats.Mean(replayed))
+		}
 		at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
 		if comparesWithRecord && at >= 0 { // the row with packing has only the waits of all jobs
 			return tableprint.RoundedWait(logged.Runs[at].P95)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -28,4 +29,16 @@ func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, made []metrics
 		return err
 	})
 	return later, err
+}
+
+// LaterResult makes one later replay of a scenario's first policy, counted from 1, for a caller that measures its jobs.
+func LaterResult(ctx context.Context, s *scenario.Scenario, replay int, isOptional bool) (measured metrics.Replay, result *sim.Result, err error) {
+	opts := Options{Optional: isOptional, EachReplay: func(_ int, r *sim.Result) { result = r }}
+	all := simulationsOf(ctx)
+	r := request{all: all, config: s.Config, choice: Choices(s)[0], opts: &opts}
+	r.simulation = all.hold(r.config, r.choice, extras{})
+	defer all.release([]*simulation{r.simulation})
+
+	measured, err = r.later(ctx, replay)
+	return measured, result, err
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -59,6 +60,15 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 	}
 	slices.SortStableFunc(out.Actions, func(a, b sim.Action) int { return cmp.Compare(a.Time, b.Time) })
 	return &out
+}
+
+// InOrderOfReplay takes a mark for each job of a scenario, and returns them in the order that one of its replays has.
+func InOrderOfReplay(marks []bool, replay *sim.Result) []bool {
+	source, isLater := replay.Config.Source.(*postponedJobs)
+	if !isLater {
+		return marks
+	}
+	return lists.Map(source.order, func(p postponedJob) bool { return marks[p.index] })
 }
 
 // latestSubmit returns the last time to which a submission can move without passing until or an

@@ -59,7 +59,7 @@ func nextCommand(words ...string) []string {
 
 // nextOnSameInput returns a command that reads the scenario of cmd, or nil if that came from standard input.
 func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []string {
-	takesLoad := command == "advise" || command == "size"
+	takesLoad := command == "advise" || command == "size" || command == "plan"
 	isInput := func(name string) bool {
 		if name == "quotas" && slices.Contains(more, "--quotas") {
 			return false

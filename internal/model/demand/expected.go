@@ -12,12 +12,14 @@ type Expected struct {
 	Mix            string  `json:"mix,omitempty"` // "" if all jobs are listed
 	MeanGPUs       float64 `json:"mean_gpus"`
 	LargestJobGPUs float64 `json:"largest_job_gpus,omitempty"` // 0 if that is unknown
+
+	PeriodSeconds float64 `json:"period_seconds,omitempty"` // in which the jobs arrive; releases up to 0.9 stored none
 }
 
 // MadeUp begins an answer on the expected work of one scenario or several. It ends in a space, and is "" if all are nil.
 func MadeUp(works ...*Expected) string {
 	var mixes []string
-	var means, largest []float64
+	var means, largest, days []float64
 	for _, w := range works {
 		if w == nil {
 			continue
@@ -28,6 +30,9 @@ func MadeUp(works ...*Expected) string {
 		}
 		mixes = lists.AppendNew(mixes, mix)
 		means = append(means, w.MeanGPUs)
+		if w.PeriodSeconds > 0 {
+			days = append(days, w.PeriodSeconds/(24*3600))
+		}
 		if w.LargestJobGPUs > 0 {
 			largest = append(largest, w.LargestJobGPUs)
 		}
@@ -36,16 +41,19 @@ func MadeUp(works ...*Expected) string {
 		return ""
 	}
 
-	sentence := fmt.Sprintf("Made-up jobs (%s) that ask for %s GPUs on average", text.List(mixes), text.Span(means, gpusText))
+	sentence := fmt.Sprintf("Made-up jobs (%s) that ask for %s GPUs on average", text.List(mixes), text.Span(means, amountText))
+	if days != nil {
+		sentence += " for " + text.Span(days, amountText) + " days"
+	}
 	if largest != nil {
-		sentence += "; the largest has " + text.Span(largest, gpusText)
+		sentence += "; the largest has " + text.Span(largest, amountText)
 	}
 	return sentence + ". "
 }
 
-func gpusText(gpus float64) string {
-	if gpus < 10 {
-		return text.Trimmed(gpus, 1)
+func amountText(amount float64) string {
+	if amount < 10 {
+		return text.Trimmed(amount, 1)
 	}
-	return text.Number(gpus, 0)
+	return text.Number(amount, 0)
 }

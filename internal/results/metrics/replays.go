@@ -14,6 +14,8 @@ type Replay struct {
 	Metrics Values `json:"metrics"`
 	// Figures has its HeldHours, FreeHours, MeanSlowdown and Requeues. It is nil in the runs of a release.
 	Figures Values `json:"figures,omitempty"`
+	// Waits has the statistics of the waits of all jobs. It is nil in the runs of releases up to 0.9.
+	Waits Values `json:"waits,omitempty"`
 
 	groups []Group
 	hold   *Hold
@@ -64,6 +66,27 @@ var replayed = []string{JobDelay, WorkDelay, LongestDelay, UndoneWork, UndoneJob
 // ofReplay lists the metrics that a Replay keeps.
 var ofReplay = slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock", Interventions})
 
+// waitsOfReplay lists the Waits of a Replay.
+var waitsOfReplay = []string{"wait.mean_seconds", "wait.p50_seconds", "wait.p90_seconds", "wait.p95_seconds", "wait.p99_seconds", "wait.max_seconds"}
+
+// IsWaitOfReplay reports whether a Replay keeps a metric among its Waits.
+func IsWaitOfReplay(metric string) bool { return slices.Contains(waitsOfReplay, metric) }
+
+// WaitByReplay returns a wait in each replay of a run. It is nil if the run has one replay, or if some replay lacks a value.
+func (r *Run) WaitByReplay(metric string) (seconds []float64) {
+	if r.RanOnce() {
+		return nil
+	}
+	for _, replay := range r.Replays {
+		wait, isKnown := replay.Waits.Get(metric)
+		if !isKnown {
+			return nil
+		}
+		seconds = append(seconds, wait)
+	}
+	return seconds
+}
+
 // NewReplay measures a replay, so that its result need not be kept.
 func NewReplay(r *sim.Result) Replay {
 	groups := newGroupings(r)
@@ -71,7 +94,9 @@ func NewReplay(r *sim.Result) Replay {
 
 	var values Values
 	for i := range registry {
-		if m := &registry[i]; slices.Contains(ofReplay, m.Name) || IsPartOfFigure(m.Name) { // the quantiles of the others would sort all jobs
+		m := &registry[i]
+		isKept := slices.Contains(ofReplay, m.Name) || IsWaitOfReplay(m.Name) || IsPartOfFigure(m.Name)
+		if isKept { // the quantiles of the others would sort all jobs
 			number, ok := m.value(f)
 			values = append(values, newValue(m.Name, number, ok))
 		}
@@ -85,6 +110,10 @@ func replayOf(r *Run) Replay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
 	}
+	for _, name := range waitsOfReplay {
+		number, ok := r.Metrics.Get(name)
+		replay.Waits = append(replay.Waits, newValue(name, number, ok))
+	}
 	return replay
 }
 
@@ -94,7 +123,7 @@ func (r *Run) RanOnce() bool { return len(r.Replays) < 2 }
 // ListOnlyReplay gives a what-if that has skipped its later replays a list of one, since scripts read that of every run.
 func ListOnlyReplay(r *Run) {
 	if r.Replays == nil {
-		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics, Figures: FirstFigures(r)}}
+		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics, Figures: FirstFigures(r), Waits: replayOf(r).Waits}}
 	}
 }
 

@@ -86,7 +86,7 @@ type Step struct {
 	// Burst is in the first step, if it has most of the recorded waiting.
 	Burst *RecordedBurst `json:"burst,omitempty"`
 
-	// MoreNodes is in the first step, if its jobs mainly lack GPUs and no change cures that.
+	// MoreNodes is in the first step, if its jobs wait long and no change cures that.
 	MoreNodes *MoreNodes `json:"more_nodes,omitempty"`
 
 	// WithExactLimits is in the first step, if the log lacks time limits and exact ones call for another recommendation. It words
@@ -110,6 +110,11 @@ type MoreNodes struct {
 	GrowsQuotas      bool    `json:"quotas_grow,omitempty"`
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`
+
+	BusyShare float64 `json:"busy_share,omitempty"` // releases up to 0.9 stored none
+
+	// CannotTell is a clause on why the log supports no purchase, or "". No answer names the gain then.
+	CannotTell string `json:"cannot_tell_because,omitempty"`
 
 	RealP95 *RealWait `json:"real_p95,omitempty"` // nil unless the log refutes these delays
 }

@@ -103,13 +103,13 @@ const (
 const onlyCommonSeeds = "The ranking leaves out the runs with a seed that the others were not run with."
 
 // OfTargets says what a verdict on some targets rests on if no seed changes it. Replays average only
-// the delays.
-func (b Basis) OfTargets(onlyDelays bool) notice.Note {
+// the waits and delays.
+func (b Basis) OfTargets(onlyTimes bool) notice.Note {
 	switch {
-	case b.Replays > 1 && onlyDelays:
-		return notice.Assumption(notice.Chance, "The delays are means over %d replays of the jobs.", b.Replays)
+	case b.Replays > 1 && onlyTimes:
+		return notice.Assumption(notice.Chance, "The answer rests on means over %d replays of the jobs.", b.Replays)
 	case b.Replays > 1:
-		return notice.Warning(notice.Chance, "Only delays are means over the %d replays; other targets rest on one replay.", b.Replays)
+		return notice.Warning(notice.Chance, "Only waits and delays are means over the %d replays; other targets rest on one replay.", b.Replays)
 	}
 	return notice.Warning(notice.Chance, "This rests on one replay of the jobs.").
 		WithRemedy("; ", "other arrival times or --seeds can change it").

@@ -20,20 +20,6 @@ func withReplays(policy string, step metrics.StepName, minutes ...float64) metri
 	return r
 }
 
-func TestAClusterThatIsBookedNeedsNodes(t *testing.T) {
-	for isCluster, want := range map[bool]bool{true: true, false: false} {
-		today := fromToday("gang", metrics.DefaultStep, 20)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: bookedQuota, Number: 100})
-		today.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: isCluster, Metrics: metrics.Values{
-			{Name: capacityWait, Number: 4}, {Name: quotaWait, Number: 4}, {Name: metrics.WaitingTotal, Number: 10},
-		}}
-		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-		if got := besideKubernetes(today).steps.All[0].LacksGPUs(); got != want {
-			t.Errorf("if the quota is the cluster (%v): got %v", isCluster, got)
-		}
-	}
-}
-
 func TestARiskyChangeMustTakeOffAQuarterAndMinutes(t *testing.T) {
 	for minutes, want := range map[[2]float64]bool{{100, 70}: true, {100, 80}: false, {8, 4}: false} {
 		before, after := fromToday("gang", "", minutes[0]), fromToday("gang", "", minutes[1])
@@ -129,21 +115,6 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 		got := strings.Join(besideKubernetes(today, fromToday("gang", metrics.PackingStep, c.packed)).steps.Headline(), " ")
 		if !strings.Contains(got, c.want) {
 			t.Errorf("%s: %s", c.name, got)
-		}
-	}
-}
-
-func TestQueuesWithNothingToBorrowLackGPUs(t *testing.T) {
-	waitingFor := func(cause string, step metrics.StepName) metrics.Run {
-		r := fromToday("gang", step, 300)
-		r.Metrics = append(r.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-		r.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: cause, Number: 1e6}, {Name: metrics.WaitingTotal, Number: 1e6}}}
-		return r
-	}
-	for cause, want := range map[string]bool{capacityWait: true, quotaWait: false} {
-		steps := besideKubernetes(waitingFor(quotaWait, metrics.DefaultStep), waitingFor(cause, metrics.BorrowingRow)).steps
-		if steps.LeavesLackOfGPUs() != want {
-			t.Errorf("if borrowing leaves %s: %v", cause, !want)
 		}
 	}
 }

@@ -38,7 +38,7 @@ func causeOfLoss(gang, perPod *Candidate) string {
 		return gang.waitingSeconds(c.Metric) - perPod.waitingSeconds(c.Metric)
 	}
 	grown := slices.MaxFunc(metrics.WaitCauses(), func(a, b metrics.WaitCause) int { return cmp.Compare(addedWait(a), addedWait(b)) })
-	waitsLonger := gang.waitingSeconds(metrics.WaitingTotal) > perPod.waitingSeconds(metrics.WaitingTotal)
+	WaitsLonger := gang.waitingSeconds(metrics.WaitingTotal) > perPod.waitingSeconds(metrics.WaitingTotal)
 
 	// Admitted pods without a node show as unused quota, beside free GPUs that do not suit them.
 	free, _ := Free.Of(gang)
@@ -49,7 +49,7 @@ func causeOfLoss(gang, perPod *Candidate) string {
 	switch {
 	case losesToIdling && misfit > free/2:
 		return admitsMisfits
-	case waitsLonger:
+	case WaitsLonger:
 		return "jobs spend more time in which " + grown.Label
 	case gang.amount(badputMetric) > perPod.amount(badputMetric):
 		return "it wastes more GPU-hours, above all on " + badput

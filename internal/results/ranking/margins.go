@@ -1,8 +1,6 @@
 package ranking
 
-import (
-	"github.com/gangplan/gangplan/internal/results/metrics"
-)
+import "github.com/gangplan/gangplan/internal/results/metrics"
 
 // Compare says whether two delays differ. This file says whether they differ by enough to act on.
 
@@ -65,11 +63,14 @@ func (c *Candidate) OutweighsCost(before *Candidate) bool {
 	return halves && sides.JobDelay == B && costsLittle && sides.Undone != B
 }
 
-// waitsLong reports whether the p95 wait exceeds the default target of a plan, which would otherwise buy nothing.
-func (c *Candidate) waitsLong() bool {
+// WaitsLong reports whether the p95 wait exceeds the default target of a plan, which would otherwise buy nothing.
+func (c *Candidate) WaitsLong() bool {
 	const target = 1800
 	return c.amount("wait.p95_seconds") > target
 }
+
+// ClearlyLonger reports whether a time exceeds another by the margins of a tie. Both are in seconds.
+func ClearlyLonger(a, b float64) bool { return a-b > leastSeconds && a-b > leastShare*a }
 
 // DifferTwofold reports whether one of two delays, in seconds, is over twice the other, and they are FarApart.
 func DifferTwofold(a, b float64) bool { return FarApart(a, b) && max(a, b) > 2*min(a, b) }

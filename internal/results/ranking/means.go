@@ -93,6 +93,9 @@ func MeansLegend(all []*Candidate) string {
 	if len(metrics.FiguresByReplay(run)) < len(run.Replays) {
 		legend = "Delays are means of " + text.List(over) + ", and the other figures are of the first replay"
 	}
+	if !run.RanOnce() && run.Replays[1].Figures != nil && run.Replays[1].Waits == nil { // as release 0.9 stored it
+		legend = "All but the waits are means of " + text.List(over)
+	}
 	return legend + marksLegend(all) + "."
 }
 
@@ -113,4 +116,43 @@ func meansAndRanges(all []*Candidate) []string {
 		return []string{MeansLegend(all)}
 	}
 	return []string{MeansLegend(all) + " In the first row, they have " + text.List(ranges) + "."}
+}
+
+// WaitReplays has the number of replays behind the waits of each row, in a table of sizes.
+type WaitReplays []int
+
+func (rows WaitReplays) most() int { return slices.Max(append([]int{1}, rows...)) }
+
+// Mark returns the mark of a row with some replays, which is "" unless it has one and another row has more.
+func (rows WaitReplays) Mark(replays int) string {
+	if replays == 1 && rows.most() > 1 {
+		return oneReplayMark
+	}
+	return ""
+}
+
+// Legend explains the means and the marks. It is nil if each row ran once.
+func (rows WaitReplays) Legend() []string { return rows.LegendOf("The simulated times") }
+
+// LegendOf is Legend with another subject.
+func (rows WaitReplays) LegendOf(subject string) []string {
+	if rows.most() == 1 {
+		return nil
+	}
+	legend := subject + " are means of " + text.Count(rows.most(), "replay")
+	if slices.Contains(rows, 1) {
+		legend += " (" + oneReplayMark + " one replay)"
+	}
+	return []string{legend + "."}
+}
+
+// MeansCaption names those of a curve's points that have several replays, after a space. It is "" if none has.
+func MeansCaption(replayed []string, points int) string {
+	switch len(replayed) {
+	case 0:
+		return ""
+	case points:
+		return " Each point is a mean of replays."
+	}
+	return " The curve has means of replays at " + text.List(replayed) + ", and one replay elsewhere."
 }

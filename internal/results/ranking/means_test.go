@@ -12,7 +12,7 @@ import (
 func withRequeues(name string, counts ...float64) *Candidate {
 	run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.Requeues, Number: counts[0]}}}
 	metrics.AddReplays(run, lists.Map(counts[1:], func(n float64) metrics.Replay {
-		return metrics.Replay{Figures: metrics.Values{{Name: metrics.Requeues, Number: n}}}
+		return metrics.Replay{Figures: metrics.Values{{Name: metrics.Requeues, Number: n}}, Waits: metrics.Values{}}
 	}))
 	return &Candidate{Name: name, Runs: []*metrics.Run{run}}
 }

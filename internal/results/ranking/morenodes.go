@@ -9,20 +9,28 @@ import (
 
 // This file sets more nodes against the changes of the scheduler.
 
-// LacksGPUs reports whether the candidate's jobs wait long, and mainly for GPUs.
-func (c *Candidate) LacksGPUs() bool {
-	forGPUs := c.waitingSeconds(capacityWait)
-	if c.limitLeavesNoGPUFree() || c.Runs[0].WaitingTime != nil && c.booksCluster() {
-		forGPUs += c.waitingSeconds(quotaWait)
-	}
-	return c.waitsLong() && forGPUs > c.waitingSeconds(metrics.WaitingTotal)/2
+// LeavesLongWaits reports whether jobs wait long, and the recommendation leaves over half of the work delay. A run then tells
+// what more nodes give. It is false if a guessed start decides that, since no purchase may rest on a guess.
+func (s *Steps) LeavesLongWaits() bool {
+	return s.All[0].WaitsLong() && !s.halvesWorkDelay() && s.OtherStart() == nil
 }
 
-// LeavesLackOfGPUs reports whether jobs lack GPUs, with their quotas or once they borrow, and the recommendation leaves over half
-// of the work delay. It is false if a guessed start decides that, since no purchase may rest on a guess.
-func (s *Steps) LeavesLackOfGPUs() bool {
-	lacksGPUs := s.All[0].LacksGPUs() || s.Borrowing != nil && s.Borrowing.LacksGPUs()
-	return lacksGPUs && !s.halvesWorkDelay() && s.OtherStart() == nil
+// NamedGain returns a run on more nodes, or nil where a plan says that the log cannot tell what they give. Both may be nil.
+func NamedGain(more *metrics.MoreNodes, check *metrics.LogCheck) *metrics.MoreNodes {
+	if more == nil || more.CannotTell != "" || answer.RestLeads(check) {
+		return nil
+	}
+	return more
+}
+
+// nodesHelp reports whether more nodes take a quarter off the real p95 wait or, if the log does not refute the run, off a delay.
+func nodesHelp(more *metrics.MoreNodes, today metrics.Delays) bool {
+	falls := func(before, after float64) bool { return ClearlyLonger(before, after) && after < clearShare*before }
+	if p95 := more.RealP95; p95 != nil {
+		return falls(p95.RecordedSeconds, p95.HighSeconds)
+	}
+	oneRises := ClearlyLonger(more.WorkDelaySeconds, today.WorkSeconds) || ClearlyLonger(more.JobDelaySeconds, today.JobSeconds)
+	return !oneRises && (falls(today.WorkSeconds, more.WorkDelaySeconds) || falls(today.JobSeconds, more.JobDelaySeconds))
 }
 
 // Overload returns nil unless the candidate's jobs ask for more than the cluster has, and keep it busy.
@@ -42,7 +50,7 @@ func (s *Steps) halvesWorkDelay() bool {
 // log never ask for much more than the cluster could run.
 func (s *Steps) hidesOverload() bool {
 	const day = 24 * 3600
-	return s.facts().LacksPendingJobs && s.Recommended.amount(metrics.WorkDelay) > day && s.LeavesLackOfGPUs()
+	return s.facts().LacksPendingJobs && s.Recommended.amount(metrics.WorkDelay) > day && s.LeavesLongWaits()
 }
 
 // RealWait is a clause on the range of a recorded p95 wait after a change.

@@ -59,6 +59,9 @@ func (d Decision) Sentences() []string {
 		action, outcome = BurstClauses(d.Burst)
 	case d.MoreNodes != nil:
 		outcome = onMoreNodes(d.MoreNodes, d.Before)
+		if nodesHelp(d.MoreNodes, d.Before) {
+			action = "no setting of the scheduler clearly helps, but nodes do"
+		}
 	}
 
 	premises := slices.Concat(d.BorrowedNodes.Premise(), d.Premises)
@@ -102,11 +105,15 @@ func onMoreNodes(more *metrics.MoreNodes, today metrics.Delays) string {
 		nodes += " and quotas to match"
 	}
 
+	busy := ""
+	if more.BusyShare > 0 {
+		busy = ", with the GPUs " + text.Number(100*more.BusyShare, 0) + "% busy"
+	}
 	if more.RealP95 != nil {
-		return "with " + nodes + ", " + RealWait(more.RealP95)
+		return "with " + nodes + ", " + RealWait(more.RealP95) + busy
 	}
 	larger := metrics.Delays{WorkSeconds: more.WorkDelaySeconds, JobSeconds: more.JobDelaySeconds, UndoneGPUHours: today.UndoneGPUHours}
-	return "with " + nodes + ", " + effect(today, larger)
+	return "with " + nodes + ", " + effect(today, larger) + busy
 }
 
 func delaysClause(d metrics.Delays) string {

@@ -20,6 +20,9 @@ func (s *Steps) conclusion() *answer.Brief {
 	if d.HasChanges() && d.MoreNodes != nil {
 		b.Also = append(b.Also, "Or add nodes: "+onMoreNodes(d.MoreNodes, d.Before)+".")
 	}
+	if more := s.facts().MoreNodes; more != nil && more.CannotTell != "" && !d.HasChanges() {
+		b.Also = append(b.Also, "This log cannot tell what more nodes give, because "+more.CannotTell+".")
+	}
 	if faster := s.FasterScheduler(); faster != "" {
 		b.Also = append(b.Also, faster)
 	}
@@ -38,7 +41,7 @@ func (s *Steps) decision() Decision {
 	}
 
 	// No purchase may rest on a guessed start, or on waits that the log refutes.
-	if more := facts.MoreNodes; more != nil && s.OtherStart() == nil && (facts.MissedWaitSeconds == 0 || more.RealP95 != nil) {
+	if more := NamedGain(facts.MoreNodes, s.Check()); more != nil && s.OtherStart() == nil && (facts.MissedWaitSeconds == 0 || more.RealP95 != nil) {
 		d.MoreNodes = new(*more)
 		d.MoreNodes.GrowsQuotas = facts.HasQuotas // which a release has stored only there
 	}

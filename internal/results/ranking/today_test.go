@@ -98,15 +98,15 @@ func TestANoisyStepWithMostOfTheGainIsEnough(t *testing.T) {
 	}
 }
 
-func TestOnlyALackOfGPUsNeedsNodes(t *testing.T) {
-	for cause, want := range map[string]bool{capacityWait: true, quotaWait: false} {
+func TestLongWaitsOfAnyCauseGetARunOnMoreNodes(t *testing.T) {
+	for _, cause := range []string{capacityWait, quotaWait} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
 		today.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: cause, Number: 9}, {Name: metrics.WaitingTotal, Number: 10}}}
 		today.Metrics = append(today.Metrics, metrics.Value{Name: "wait.p95_seconds", Number: 9000})
-		if got := besideKubernetes(today).steps.LeavesLackOfGPUs(); got != want {
-			t.Errorf("%s: got %v", cause, got)
+		if !besideKubernetes(today).steps.LeavesLongWaits() {
+			t.Errorf("%s: more nodes are not tried", cause)
 		}
-		if besideKubernetes(today, fromToday("gang", metrics.PackingStep, 5)).steps.LeavesLackOfGPUs() {
+		if besideKubernetes(today, fromToday("gang", metrics.PackingStep, 5)).steps.LeavesLongWaits() {
 			t.Errorf("%s: nodes are needed although packing helps", cause)
 		}
 	}
@@ -376,7 +376,7 @@ func TestAWhatIfThatStarvesAJobIsNotNamed(t *testing.T) {
 
 		runs[2].Metrics = runs[1].Metrics
 		steps := Rank(ByPolicy(runs)).steps
-		if got := steps.FasterScheduler(); (got != "") != want {
+		if got := steps.FasterScheduler(); got == "" || (steps.FasterWhatIfs() != nil) != want {
 			t.Errorf("with a longest wait of %v s: %q", longest, got)
 		}
 	}
@@ -386,8 +386,8 @@ func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
 	for _, hasFairShare := range []bool{false, true} {
 		today := withDelays("backfill", metrics.DefaultStep, 20, 45)
 		today.Setup.Step.HasFairShare = hasFairShare
-		if got := besideKubernetes(today).steps.FasterScheduler(); (got == "") != hasFairShare {
-			t.Errorf("with fair share %v: %q", hasFairShare, got)
+		if got := besideKubernetes(today).steps.FasterWhatIfs(); (len(got) == 0) != hasFairShare {
+			t.Errorf("with fair share %v: %d are advised", hasFairShare, len(got))
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -10,6 +11,8 @@ import (
 
 // A what-if is a scheduler that the site is known not to run. It never leads, and so has one replay at first. But an
 // answer must not pass over one that is far faster.
+
+const longestWait = "wait.max_seconds"
 
 // whatIfs returns the last of Rows.
 func (s *Steps) whatIfs() []*Candidate {
@@ -22,15 +25,38 @@ func (s *Steps) whatIfs() []*Candidate {
 // FasterWhatIfs returns those that win against the recommended row, and are far ahead of it in one delay. Nobody moves to another
 // scheduler for a few minutes, or to one under which gangs block each other more often or a job starves.
 func (s *Steps) FasterWhatIfs() []*Candidate {
+	return lists.Filter(s.leadingWhatIfs(), func(c *Candidate) bool { return s.objectionTo(c) == "" })
+}
+
+// leadingWhatIfs is FasterWhatIfs by the delays alone.
+func (s *Steps) leadingWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
-	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		lead := farLowerDelay(c, s.Recommended)
-		siteMayHaveIt := lead == metrics.JobDelay && s.facts().HasFairShare // which shortens that delay, and which today's row lacks
-		hasFault := c.Interventions() > s.Recommended.Interventions() || starvesAJob(c, s.Recommended)
-		return lead != "" && beats(c, s.Recommended) && !siteMayHaveIt && !hasFault
-	})
+	return lists.Filter(s.whatIfs(), func(c *Candidate) bool { return farLowerDelay(c, s.Recommended) != "" && beats(c, s.Recommended) })
+}
+
+// objectionTo is a clause on why a leading what-if is not advised, or "".
+func (s *Steps) objectionTo(c *Candidate) string {
+	switch {
+	case starvesAJob(c, s.Recommended):
+		return fmt.Sprintf("its longest wait is %s instead of %s", rounded(c, longestWait), rounded(s.Recommended, longestWait))
+	case c.Interventions() > s.Recommended.Interventions():
+		return "gangs block each other more often"
+	case farLowerDelay(c, s.Recommended) == metrics.JobDelay && s.facts().HasFairShare: // which today's row lacks
+		return "your fair share may already shorten the job delay as much"
+	}
+	return ""
+}
+
+// declinedScheduler says why the fastest what-if is not advised, or is "" if none leads.
+func (s *Steps) declinedScheduler() string {
+	leading := s.leadingWhatIfs()
+	if len(leading) == 0 {
+		return ""
+	}
+	fastest := slices.MinFunc(leading, byAmount(metrics.WorkDelay))
+	return fmt.Sprintf("A move to %s is not advised, as %s.", fastest.Name, s.objectionTo(fastest))
 }
 
 // WhatIfsToReplay returns those that seem faster than the recommended row, which one replay can show by chance.
@@ -45,11 +71,12 @@ func (c *Candidate) LacksTimeLimits() bool {
 	return estimates != nil && !estimates.Actual && estimates.WithoutLimit > most
 }
 
-// FasterScheduler is a sentence on the best of the FasterWhatIfs, or else on whether native gangs need Kueue. It may be "".
+// FasterScheduler is a sentence on the best of the FasterWhatIfs, or else on one that is declined, or on whether native gangs
+// need Kueue. It may be "".
 func (s *Steps) FasterScheduler() string {
 	faster := s.FasterWhatIfs()
 	if len(faster) == 0 {
-		return s.onNeedOfKueue()
+		return cmp.Or(s.declinedScheduler(), s.onNeedOfKueue())
 	}
 
 	// The what-ifs are in the order of their complexity, so the first that the fastest does not beat is enough.
@@ -112,7 +139,7 @@ func (s *Steps) onNeedOfKueue() string {
 // starvesAJob reports whether the longest wait doubles and rises by over a day. A scheduler without reservations gains on average by
 // passing over the largest jobs.
 func starvesAJob(whatIf, today *Candidate) bool {
-	const longest, day = "wait.max_seconds", 24 * 3600
-	before := today.amount(longest)
-	return today.has(longest) && whatIf.amount(longest) > max(2*before, before+day)
+	const day = 24 * 3600
+	before := today.amount(longestWait)
+	return today.has(longestWait) && whatIf.amount(longestWait) > max(2*before, before+day)
 }

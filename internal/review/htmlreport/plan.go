@@ -61,7 +61,9 @@ func Plan(p *plan.Plan) (*Page, error) {
 				return nil, err
 			}
 		}
-		v.Screen.Lead = drawn.Figures // wide, and then narrow
+		if !p.HidesOptions() {
+			v.Screen.Lead = drawn.Figures // wide, and then narrow
+		}
 		v.Tables = append(v.Tables, idleTable(p))
 	}
 	if p.HasWaiting() && len(p.Periods) > 0 {
@@ -124,6 +126,9 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	if p.Kind == plan.Options || p.Kind == plan.OutOfReach {
 		o := p.Featured()
 		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
+		if p.HidesOptions() {
+			larger = buy
+		}
 		if remedied := p.AfterRemedy; remedied != nil {
 			after = keyFigure{wait + " without the cause", remedied.WaitText(), "expected on " + text.Count(remedied.Nodes, "node")}
 			if remedied.WithChanges {
@@ -145,8 +150,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	switch {
 	case p.AfterRange == nil:
 	case p.Record != nil:
-		after.Value = p.AfterRange.String()
-	case p.AfterRange.String() != after.Value:
+		after.Value = cmp.Or(p.After.Range, p.AfterRange).String()
+	case p.AfterRange.String() != tableprint.RoundedWait(p.After.FirstWait):
 		after.Note += "; " + p.AfterRange.String() + " under the assumptions below"
 	}
 	if p.Kind == plan.Keep {
@@ -277,6 +282,9 @@ func waitChart(p *plan.Plan) *figure.Chart {
 	if p.Record != nil && p.After != nil && p.After.Range != nil {
 		caption += " A size must meet the target at the high end of its range, which can lie above the curve."
 	}
+	curve := p.Decided().Curve
+	replayed := lists.Filter(curve, func(point plan.Point) bool { return point.Replays > 1 })
+	caption += ranking.MeansCaption(lists.Map(replayed, func(point plan.Point) string { return strconv.Itoa(point.Nodes) }), len(curve))
 	switch {
 	case p.Kind == plan.CannotTell:
 		caption += " These curves support no purchase."

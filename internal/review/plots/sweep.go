@@ -88,7 +88,11 @@ func (t *table) isDelay() bool {
 }
 
 // showsMeans reports whether a brief has the metric as a mean over seeds and replays. Any other is a median over the seeds.
-func (t *table) showsMeans() bool { return ranking.ShownInBrief(t.metric.Name) }
+func (t *table) showsMeans() bool {
+	hasReplayedWaits := func(c *sweep.Cell) bool { return c.Run().WaitByReplay(t.metric.Name) != nil }
+	lacksValue := func(c *sweep.Cell) bool { return candidateOf([]*sweep.Cell{c}).Observations(t.metric.Name) == nil }
+	return ranking.ShownInBrief(t.metric.Name) || slices.ContainsFunc(t.cells, hasReplayedWaits) && !slices.ContainsFunc(t.cells, lacksValue)
+}
 
 // observations returns the values of such a metric in cells that differ in their seed.
 func (t *table) observations(cells []*sweep.Cell) []float64 {

@@ -21,7 +21,8 @@ type Match struct {
 	Simulated map[string]Duration `yaml:"simulated"`
 	Baseline  map[string]Duration `yaml:"baseline"` // simulated with feedback, if the log allows that
 
-	Today map[string]Duration `yaml:"today" json:",omitzero"` // simulated, of the jobs with GPUs
+	Today     map[string]Duration `yaml:"today" json:",omitzero"`     // simulated, of the jobs with GPUs
+	MeanToday map[string]Duration `yaml:"meanToday" json:",omitzero"` // today, as a mean of several replays
 	// the part of each recorded wait that [more nodes do not remove](../concepts/purchase.md)
 	Floor    map[string]Duration `yaml:"floor" json:",omitzero"`
 	LowFloor map[string]Duration `yaml:"lowFloor" json:",omitzero"` // floor without the waiting of unclear cause

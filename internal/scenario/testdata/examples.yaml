@@ -425,7 +425,7 @@ record:
   waits: {mean: 31m}
   changes: [borrowing]
   match: {policy: gang, nodes: 4, error: 1.2, recorded: {mean: 31m}, simulated: {mean: 37m}, baseline: {mean: 35m},
-    today: {mean: 37m}, floor: {mean: 3m}, lowFloor: {mean: 2m}}
+    today: {mean: 37m}, meanToday: {mean: 36m}, floor: {mean: 3m}, lowFloor: {mean: 2m}}
 ---
 apiVersion: gangplan/v1alpha1
 kind: Scenario

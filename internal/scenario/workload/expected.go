@@ -15,6 +15,7 @@ import (
 func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 	given, scale := w.spec.Workload, w.spec.Scale
 	entries, period := withCounts(given), periodOf(given)
+	arrivals := period
 	for i, jobs := range w.Sources {
 		scaled := &file.Scale{}
 		if isBase := i == 0; isBase {
@@ -22,8 +23,10 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 		}
 
 		var work float64 // GPUs times ns
+		var lastSubmit int64
 		for _, j := range jobs.All() {
 			gpus := float64(j.TotalGPUs()) / topology.Milli
+			lastSubmit = max(lastSubmit, j.Submit)
 			held := min(j.Work(), period) // a service may outlast the arrivals
 			work += float64(gpus * float64(held) * scaled.DemandOf(j.Tenant))
 			if gpus > e.LargestJobGPUs {
@@ -37,6 +40,9 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 			mean = work / float64(period)
 		} else {
 			e.Mix = given.Synthetic.Mix
+			if given.Synthetic.Jobs > 0 || lastSubmit < period { // a large mix ends early, at the most jobs that jobsOfPeriod allows
+				arrivals = lastSubmit
+			}
 			mean = demandGPUs(given.Synthetic, w.on.Cluster) * scaled.DemandOf("")
 		}
 		if isBase := i == 0; isBase {
@@ -44,6 +50,7 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 		}
 		e.MeanGPUs += float64(mean)
 	}
+	e.PeriodSeconds = float64(arrivals) / 1e9 / cmp.Or(scale.Load, given.Scale.Load, 1)
 	return e, ofLargest
 }
 

@@ -65,7 +65,7 @@ func (a *Answer) decision() []string {
 		return []string{tooShort, "Use one with several busy periods."}
 	}
 
-	d := ranking.Decision{Recommendation: a.advice(), MoreNodes: a.MoreNodes, Burst: a.Burst}
+	d := ranking.Decision{Recommendation: a.advice(), MoreNodes: ranking.NamedGain(a.MoreNodes, a.Check), Burst: a.Burst}
 	if notice.List(a.Findings).Has(notice.UsualPolicy) && a.Policy == scenario.Batch {
 		d.Premises = append(d.Premises, "you run "+ranking.BatchScheduler)
 	}

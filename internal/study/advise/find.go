@@ -126,7 +126,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 		return nil, err
 	}
 
-	// 5. If no change helps jobs that lack GPUs, say what more nodes give.
+	// 5. If no change helps jobs that wait long, say what more nodes give.
 	if a.leavesOnlyNodes() {
 		a.MoreNodes, err = a.choice.OnMoreNodes()
 		if err != nil {
@@ -140,7 +140,7 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 // leavesOnlyNodes is false if a purchase would rest on a guess, or on waits that the log refutes and cannot correct.
 func (a *Answer) leavesOnlyNodes() bool {
 	isInDoubt := a.Limits == record.LimitsGuessed || a.premises.Has(notice.OtherStart) || a.MatchesPoorly() && !a.Record.IsAudited()
-	return a.Verdict == Nothing && !isInDoubt && a.steps[0].shown(false).LacksGPUs()
+	return a.Verdict == Nothing && !isInDoubt && a.steps[0].shown(false).WaitsLong()
 }
 
 // decide gives an answer with a choice its verdict and its changes.

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // OnMoreNodes runs today's setup of a log on a quarter more nodes, with quotas that follow them. An answer can then say what that
@@ -42,6 +43,14 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 		GrowsQuotas:      HasQuotas(today.Scenario),
 		WorkDelaySeconds: larger.replayed.delays().WorkSeconds,
 		JobDelaySeconds:  larger.replayed.delays().JobSeconds,
+		BusyShare:        larger.replayed.value("window.utilisation"),
+	}
+	refusal, err := size.RefusalOfGain(c.search.ctx, study.EvaluatorOf(today.Scenario), today.Policies[0].Label, c.search.AcceptLoad)
+	if err != nil {
+		return nil, err
+	}
+	if refusal != nil {
+		more.CannotTell = refusal.Because
 	}
 	if !today.Today().IsKnown() || !record.CanAudit(today.Scenario) {
 		return more, nil

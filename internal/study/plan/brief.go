@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -79,8 +80,17 @@ func (s *steps) legend(p *Plan) []string {
 	if p.DefaultTarget {
 		legend[0] = "Default target: " + bounds + "."
 	}
+	legend = append(legend, p.replaysLegend()...)
+	for _, o := range p.Sizes {
+		if o.choice.Point().OnlyFirstMisses() {
+			legend = append(legend, "On "+text.Count(o.Nodes, "node")+", the mean meets the target, but the log as it is does not.")
+		}
+	}
 	if p.AsIs != nil && p.AsIs.Corrected && !p.ByOptions {
 		legend = append(legend, p.Correction())
+	}
+	if p.HidesOptions() {
+		return legend
 	}
 	if answer.RestLeads(p.Check) {
 		legend = append(legend, size.RestStays)

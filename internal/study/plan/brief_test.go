@@ -183,7 +183,7 @@ func TestAPlanSizesWhatIsLeftWithoutTheCause(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.Contains(briefOf(t, p), "Without the cause, the target would take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without the cause, +25% 5 about 0s") || p.Nodes.ToBuy != nil {
+	if !strings.Contains(briefOf(t, p), "Without the cause, the target would take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without the cause, +25%† 5 about 0s") || p.Nodes.ToBuy != nil {
 		t.Error(briefOf(t, p))
 	}
 }

@@ -231,9 +231,12 @@ func (s *sizing) curve(metric string) *Sizing {
 }
 
 func pointOf(from *size.Point, metric string) Point {
-	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Metrics, metric),
+	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Shown().Metrics, metric),
 		Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit}
-	point.takeIdleHours(from)
+	point.Replays, point.firstReplay = from.Shown().Replays, firstReplayOf(from, metric)
+	held, free, replays := from.IdleHours()
+	point.Held, point.Free, point.IdleReplays = &held, &free, replays
+
 	if seconds, ok := from.Expected(metric); ok {
 		point.Wait = &seconds
 	}
@@ -383,7 +386,7 @@ func (s *steps) countNodes(p *Plan) {
 	decided := s.decided(p)
 	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
 	if p.Record != nil {
-		p.AfterRange = p.After.Range
+		p.AfterRange = p.After.FirstRange
 	}
 	p.Offers, p.Mix, p.Choice = decided.result.Offers, decided.result.Mix, decided.result.Choice
 	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {

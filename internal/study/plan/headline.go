@@ -151,7 +151,7 @@ func (s *steps) outcome(p *Plan) string {
 		return isFinite && seconds > t.Value
 	})
 	if missed != nil {
-		return onNodes(after.Nodes, missed.Metric, today.Range(missed.Metric), p.Choice.Point().Range(missed.Metric), after.Shares.Useful)
+		return onNodes(after.Nodes, missed.Metric, today.Range(missed.Metric), p.Choice.Point().Span(missed.Metric), after.Shares.Useful)
 	}
 
 	gain := ""

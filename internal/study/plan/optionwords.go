@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -25,6 +26,9 @@ func (p *Plan) Featured() Option {
 	}
 	return p.largestOption()
 }
+
+// HidesOptions reports whether the plan says that the log cannot tell what more nodes give, and so shows no larger size.
+func (p *Plan) HidesOptions() bool { return p.hasOnlyOptions() && answer.RestLeads(p.Check) }
 
 // mayMeet reports whether the low end of an option's range meets the only target.
 func (p *Plan) mayMeet(o Option) bool {
@@ -56,8 +60,8 @@ func (p *Plan) reproducesTargetWait() bool {
 	return record.MatchOf(record.Error([]record.Pair{{Recorded: *recorded, Predicted: *simulated}})) == record.Good
 }
 
-func (p *Plan) sizesTable() tableprint.Grid {
-	g := tableprint.Grid{Header: []string{"", "nodes", metrics.Title(p.Metric)}, Words: 1}
+func (p *Plan) sizesTable() waitTable {
+	g := waitTable{Grid: tableprint.Grid{Header: []string{"", "nodes", metrics.Title(p.Metric)}, Words: 1}}
 	largest := p.Sizes[len(p.Sizes)-1]
 	hasUse, isPriced := largest.Busy > 0, largest.Cost != nil // earlier releases stored no use
 	if hasUse {
@@ -80,10 +84,10 @@ func (p *Plan) sizesTable() tableprint.Grid {
 		case isPriced:
 			row = append(row, tableprint.None)
 		}
-		g.Rows = append(g.Rows, row)
+		g.add(row, o.Replays)
 	}
 	addPoint := func(label string, point *Point) {
-		add(label, point.waitText(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful})
+		add(label, point.waitText(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful, Replays: point.Replays})
 	}
 	if p.WhatIf != nil {
 		addPoint("today", &p.WhatIf.Today)
@@ -98,13 +102,18 @@ func (p *Plan) sizesTable() tableprint.Grid {
 	}
 	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
 	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
-		add(p.labelOf(o), o.Wait.String(), o)
+		if !p.HidesOptions() {
+			add(p.labelOf(o), o.Wait.String(), o)
+		}
+	}
+	if p.MakesChanges() && !p.DefaultTarget && p.Nodes.AsIs != nil && p.AsIs.At(*p.Nodes.AsIs) != nil {
+		addPoint(size.NeededRow+" without a change", p.AsIs.At(*p.Nodes.AsIs))
 	}
 	if changed := p.ChangedToday(); changed != nil {
 		addPoint("with "+p.ChangeName(), changed)
 	}
 	if after := p.AfterRemedy; after != nil {
-		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy})
+		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy, Replays: 1})
 	}
 	return g
 }

@@ -45,4 +45,7 @@ func TestNoOptionIsNamedIfTheUnexplainedRestLeads(t *testing.T) {
 	if got := p.optionsStatement(); got.action != size.NodesMayHelp || got.outcome != "" {
 		t.Errorf("statement = %+v, want %q alone", got, size.NodesMayHelp)
 	}
+	if rows := p.sizesTable().Rows; len(rows) != 1 {
+		t.Errorf("rows = %q, want only today's", rows)
+	}
 }

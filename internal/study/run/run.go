@@ -32,7 +32,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	}
 	storeCheck(s, d, whatIf, mismatch != nil)
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
-	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLackOfGPUs() || !isConfirmed) {
+	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
 		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
 	}
@@ -40,7 +40,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		steps.All[0].Runs[0].Setup.Step.HardlyWaited = record.HardlyWaited(s)
 	}
 	var onPurchase notice.List
-	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLackOfGPUs() {
+	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLongWaits() {
 		onPurchase = record.PurchaseNotes(s)
 	} else if steps != nil && whatIf == nil {
 		onPurchase = record.CauseNotes(s, record.Audit(s))

@@ -87,13 +87,17 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	q := a.question
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."
+	var means []string
 	if len(o.Rows) == 0 {
+		means = f.replaysOfRows(q).Legend()
 		o.SetTable(a.valueTable(f))
 		corrected = "Corrected: estimated from the real waits. The high end must meet the target."
 	}
 	if f.Mix == nil {
 		o.Legend = f.Offers.Sources()
 	}
+	o.Legend = append(o.Legend, means...)
+	o.Legend = append(o.Legend, f.serviceLegend(q)...)
 	if q.climbs() {
 		o.Legend = append(o.Legend, "Each seed draws other jobs. A row has the medians of the seeds that were tried.")
 	}
@@ -103,7 +107,7 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if f.Curve[0].Corrected != nil && f.Record != nil {
 		o.Legend = append(o.Legend, record.MonthsDiffer)
 	}
-	if answer.RestLeads(f.logCheck) {
+	if answer.RestLeads(f.logCheck) && len(o.Rows) > 1 {
 		o.Legend = append(o.Legend, RestStays)
 	}
 }

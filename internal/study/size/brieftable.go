@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -14,6 +15,9 @@ import (
 
 // NeededRow labels the smallest size that meets the targets.
 const NeededRow = "needed"
+
+// notAsLogged is the verdict on a size of which Point.OnlyFirstMisses holds.
+const notAsLogged = "not in replay 1"
 
 // A markedPoint is a row of a brief: a value, and why it is shown.
 type markedPoint struct {
@@ -37,6 +41,8 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 		slices.SortStableFunc(points, func(a, b Point) int { return a.Nodes() - b.Nodes() })
 	}
 	switch {
+	case f.sufficient == nil && f.Today != nil && answer.RestLeads(f.logCheck): // the log cannot tell what other sizes give
+		return []markedPoint{{f.Today.point, roles[label(f.Today.point.Values)]}}
 	case f.sufficient == nil:
 		mark(f.Curve[0].Values)
 		mark(f.lastSupported().Values)
@@ -65,6 +71,10 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 		}
 	}
 	return rows
+}
+
+func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
+	return lists.Map(f.markedPoints(q), func(p markedPoint) int { return p.Shown().Replays })
 }
 
 // valueTable shows the targets at the values that matter, with the record beside today's.
@@ -97,6 +107,9 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 	}
 	column("busy", func(p markedPoint) string { return text.Number(100*p.WindowSplit.Useful, 0) + "%" })
 	column("meets it", func(p markedPoint) string {
+		if p.OnlyFirstMisses() {
+			return notAsLogged
+		}
 		if p.Met && p.Corrected != nil && !p.suffices() {
 			return "as simulated"
 		}
@@ -105,8 +118,9 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 		}
 		return a.metText(p.Point)
 	})
+	replays := f.replaysOfRows(q)
 	for _, p := range f.markedPoints(q) {
-		row := []string{label(p.Values), strings.Join(p.roles, ", ")}
+		row := []string{label(p.Values) + replays.Mark(p.Shown().Replays), strings.Join(p.roles, ", ")}
 		for _, cell := range cells {
 			row = append(row, cell(p))
 		}
@@ -118,9 +132,10 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 // targetCell writes the median of a target's metric. Where that meets the target although too many seeds miss it,
 // the cell also has the worst seed.
 func (p *Point) targetCell(q *Question, metric string) string {
-	median := shortValue(p.Metrics, metric)
+	shown := p.Shown().Metrics
+	median := shortValue(shown, metric)
 	for i, t := range q.Targets {
-		hidesMiss := t.Metric == metric && len(p.Seeds) > 1 && !p.each[i] && t.Meets(p.Metrics)
+		hidesMiss := t.Metric == metric && len(p.Seeds) > 1 && !p.each[i] && t.Meets(shown)
 		if !hidesMiss {
 			continue
 		}
@@ -162,7 +177,7 @@ func (a *Answer) policyTable() tableprint.Grid {
 		if f.Today != nil {
 			p = f.Today.point
 		}
-		row = append(row, shortValue(p.Metrics, target))
+		row = append(row, shortValue(p.Shown().Metrics, target))
 		var c ranking.Candidate
 		for k := range p.Seeds {
 			c.Runs = append(c.Runs, p.Seeds[k].outline)

@@ -61,12 +61,19 @@ func (s *search) chooseAmong(today *Point, isStrict bool) (h *chooser, err error
 		levelPrices(h.supplies)
 	}
 	pools := lists.Filter(c.pools, func(p pool) bool { return c.knowsSpeed(p.model) || !isStrict })
-	for _, set := range poolSets(namesOf(pools)) {
-		if err := h.searchWith(set); err != nil {
-			return nil, err
+
+	// A search that is repeated keeps its runs, and goes on beyond the candidates that their replays have ruled out.
+	for {
+		for _, set := range poolSets(namesOf(pools)) {
+			if err := h.searchWith(set); err != nil {
+				return nil, err
+			}
+		}
+		isConfirmed, err := h.confirmCheapest()
+		if err != nil || isConfirmed {
+			return h, err
 		}
 	}
-	return h, nil
 }
 
 // searchWith finds the cheapest nodes to own beside a set of pools.

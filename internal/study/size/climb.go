@@ -51,22 +51,52 @@ func (s *search) climb() error {
 
 	// 2. Go up until a size suffices. The seeds that missed one size are the likeliest to miss the next, so they run first.
 	order := slices.Clone(s.q.Seeds)
-	for {
+	_, err = s.climbFrom(at, func(at int) (suffices bool, err error) {
 		if s.points[at] == nil {
 			s.points[at], err = s.trySeeds(at, order)
 			if err != nil {
-				return err
+				return false, err
 			}
 			s.markEligible()
 		}
-		s.sufficient = s.firstSufficient()
-		if at == last || s.sufficient >= 0 && s.sufficient <= at {
-			return nil
-		}
-
 		order = lists.Distinct(slices.Concat(s.points[at].missedSeeds(), order))
-		at = min(last, at+max(1, s.q.nodesAt(at)*climbPercent/100))
+		s.sufficient = s.firstSufficient()
+		return s.sufficient >= 0 && s.sufficient <= at, nil
+	})
+	return err
+}
+
+// climbFrom goes up from a position until a test holds, and returns that position or -1.
+func (s *search) climbFrom(at int, holds func(at int) (bool, error)) (int, error) {
+	for {
+		ok, err := holds(at)
+		switch {
+		case err != nil:
+			return -1, err
+		case ok:
+			return at, nil
+		case at == len(s.points)-1:
+			return -1, nil
+		}
+		at = s.stepFrom(at)
 	}
+}
+
+// stepFrom returns the next position of a climb. It skips none that seems to meet the targets and is not confirmed.
+func (s *search) stepFrom(at int) int {
+	next := min(len(s.points)-1, at+max(1, at*climbPercent/100))
+	if countsNodes := s.q.buysNodes() && s.q.Values[at] != nil; countsNodes {
+		enough := s.q.nodesAt(at) + s.q.nodesAt(at)*climbPercent/100
+		for next = at + 1; next < len(s.points)-1 && s.q.nodesAt(next) < enough; {
+			next++
+		}
+	}
+
+	isOpen := func(p *Point) bool { return p != nil && p.lacksReplays() && (p.Met || p.suffices()) }
+	if skipped := slices.IndexFunc(s.points[at+1:next], isOpen); skipped >= 0 {
+		return at + 1 + skipped
+	}
+	return next
 }
 
 // startOfClimb bisects with the first seed that the largest size meets. It returns that size if too many seeds miss it.

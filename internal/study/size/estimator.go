@@ -2,69 +2,157 @@ package size
 
 import (
 	"context"
+	"fmt"
 	"math"
 	"slices"
 	"strconv"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // An Estimator judges scenarios that a caller has chosen, as a search judges each of its sizes.
-type Estimator struct {
-	search   *search
-	runsOnce bool // no target needs the later replays
+type Estimator struct{ search *search }
+
+// Terms are what a user states about a purchase.
+type Terms struct {
+	Targets    []Target // nil: DefaultTarget
+	AcceptLoad bool     // as in Question
+	KeepsNodes bool     // only the demand varies
 }
+
+// DefaultTarget applies to a log if the user states none.
+const DefaultTarget = "wait.p95_seconds<=30m"
 
 // An Estimate is what a plan would say of one scenario.
 type Estimate struct {
-	// Times has the p95 wait and the metrics of the targets, in seconds. It lacks one that is infinite.
-	Times map[string]Time `json:"times"`
+	// Times has the p95 wait and the metrics of the targets, in seconds, as means of Replays. It lacks one that is infinite.
+	Times      map[string]Time `json:"mean_times"`
+	FirstTimes map[string]Time `json:"times"`
+	Replays    int             `json:"replays"`
 
 	// Meets says that the high end of each range meets its target, and MayMeet that the low end does. Both are false on an
 	// overloaded cluster.
 	Meets   bool `json:"meets_target,omitempty"`
 	MayMeet bool `json:"may_meet_target,omitempty"`
+
+	// These tell why a scenario misses the targets although its Times meet them.
+	Seeds           int  `json:"seeds"`
+	SeedsMet        int  `json:"seeds_met"`
+	SeedsNeeded     int  `json:"seeds_needed"`
+	Overloaded      bool `json:"overloaded,omitempty"`
+	OnlyFirstMisses bool `json:"only_first_replay_misses,omitempty"`
+
+	DemandGPUs      float64 `json:"demand_gpus,omitempty"`      // the mean of the first seed; 0 if all jobs arrive at once
+	WithoutServices bool    `json:"without_services,omitempty"` // Times are those of the other jobs
+}
+
+// MeetsText is the cell of the column "meets it".
+func (e *Estimate) MeetsText() string {
+	word := "no"
+	switch {
+	case e.Meets:
+		word = "yes"
+	case e.Overloaded:
+		return "overload"
+	case e.OnlyFirstMisses:
+		return notAsLogged
+	}
+	if e.Seeds > 1 {
+		return fmt.Sprintf("%s %d/%d", word, e.SeedsMet, e.Seeds)
+	}
+	return word
 }
 
 // A Time is the range of a wait or a delay.
 type Time struct {
 	audit.Range
 	IsReal bool `json:"real"` // the recorded waits have corrected it
+
+	Span *audit.Range `json:"span,omitempty"` // see Point.Span; nil if that is the Range
 }
 
-// NewEstimator reads the record of an evaluator's scenario under a policy. Without targets, only the ranges have a meaning.
-func NewEstimator(ctx context.Context, e *study.Evaluator, label string, targets []Target) (*Estimator, error) {
+// NewEstimator reads the record of an evaluator's scenario under a policy.
+func NewEstimator(ctx context.Context, e *study.Evaluator, label string, terms Terms) (*Estimator, error) {
+	targets := terms.Targets
 	if len(targets) == 0 {
-		targets = []Target{{Metric: record.MetricOf("p95"), Op: "<="}}
+		usual, _ := ParseTarget(DefaultTarget)
+		targets = []Target{usual}
 	}
 	e, usersWait, err := record.WithFeedbackOfLog(e)
 	if err != nil {
 		return nil, err
 	}
 
-	// The waits are those of the first replay.
-	runsOnce := !slices.ContainsFunc(targets, func(t Target) bool { return !strings.Contains("."+t.Metric, ".wait.") })
-	if runsOnce {
-		e, err = e.Edited(func(f *file.File) (*file.File, error) { return record.With(f, "replays", "null") })
-		if err != nil {
-			return nil, err
-		}
-	}
-
-	q := &Question{Targets: targets, Parallel: 1, evaluator: e, correction: e.Base.Correction, loadVaries: true, usersWait: usersWait}
+	q := &Question{Targets: targets, AcceptLoad: terms.AcceptLoad, Parallel: 1,
+		evaluator: e, correction: e.Base.Correction, loadVaries: true, usersWait: usersWait}
 	if err := q.readGiven(); err != nil {
 		return nil, err
 	}
+	q.onlyDescribes = len(terms.Targets) == 0
 	shared := newRuns(&Question{}, q.given) // the caller bounds the runs at once
 	shared.searches.Add(1)
 	s := newSearch(ctx, q, shared, label, 1)
-	return &Estimator{s, runsOnce}, s.readRecord()
+	if err := s.readRecord(); err != nil {
+		return nil, err
+	}
+
+	if !terms.KeepsNodes { // only now, because the caller makes the other sizes
+		q.Field, q.Extreme, q.baseNodes = Nodes, "smallest", max(1, q.todaysNodes)
+		q.rents = rental.PoolsOf(q.given.Config) != nil
+	}
+	return &Estimator{s}, nil
+}
+
+// Refusal returns that of the command size, or nil if the scenario supports a purchase.
+func (e *Estimator) Refusal() (*Refusal, error) {
+	s, q := e.search, e.search.q
+	if q.doubts != nil || !q.buysNodes() || IsWhole(q.given) {
+		return s.refusal(nil), nil
+	}
+	point, err := s.single(q.todaysNodes, func() (*scenario.Scenario, error) { return q.given, nil })
+	if err != nil {
+		return nil, err
+	}
+	today, err := s.todayAt(point)
+	if err != nil {
+		return nil, err
+	}
+	return s.refusal(today), nil
+}
+
+// RefusalOfGain returns the refusal of a plan without a target, for an answer that only says what more nodes give. A log with
+// six days of waits needs no run for that.
+func RefusalOfGain(ctx context.Context, e *study.Evaluator, label string, acceptLoad bool) (*Refusal, error) {
+	given, _, err := e.Resolve(nil)
+	if err != nil || given.TraceFormat == "" {
+		return nil, err
+	}
+	if doubts := record.Doubts(given); doubts != nil && !acceptLoad {
+		return RefusalOfLoad(doubts), nil
+	}
+	if record.CanAudit(given) && record.HasLoggedNodes(given) {
+		if smallerClusterOf(given) == nil && unlistedQuotas(given) == nil {
+			return nil, nil
+		}
+	}
+
+	// The answer confirms no size, so one replay is enough.
+	once, err := e.Edited(func(f *file.File) (*file.File, error) { return record.With(f, "replays", "1") })
+	if err != nil {
+		return nil, err
+	}
+	by, err := NewEstimator(ctx, once, label, Terms{AcceptLoad: acceptLoad})
+	if err != nil {
+		return nil, err
+	}
+	return by.Refusal()
 }
 
 // HasRecord reports whether recorded waits correct the p95 wait.
@@ -81,38 +169,69 @@ func (e *Estimator) Resolve(overrides []file.Override) (*scenario.Scenario, erro
 	return s, err
 }
 
-// Of runs the first policy of a scenario with some seeds, of which nine in ten must meet the targets.
-func (e *Estimator) Of(ctx context.Context, candidate *scenario.Scenario, seeds []uint64) (Estimate, error) {
-	own := *candidate
-	if e.runsOnce {
-		own.Replays = 0
+// Of judges the first policy of a scenario with some seeds, or with DefaultSeeds for nil.
+func (e *Estimator) Of(ctx context.Context, own *scenario.Scenario, seeds []uint64) (Estimate, error) {
+	if seeds == nil {
+		seeds = DefaultSeeds(own.Parsed())
 	}
-	s := e.search.over([][]string{{strconv.Itoa(own.Nodes())}}, func(int) (*scenario.Scenario, error) { return &own, nil })
+	s := e.search.over([][]string{{strconv.Itoa(own.Nodes())}}, func(int) (*scenario.Scenario, error) { return own, nil })
 	defer s.ahead.Close()
-	s.ctx, s.label = ctx, own.Policies[0].Label
-	s.q.Seeds = seeds
-	s.need = len(seeds) - len(seeds)/10
-	if err := s.visit(0); err != nil {
+	s.ctx, s.label, s.q.Seeds = ctx, own.Policies[0].Label, seeds
+	s.replays = new(*s.replays) // the caller judges several scenarios at once
+
+	// A search refuses seeds that are too few for its confidence. Here all of them have to meet the targets.
+	s.need = max(1, min(len(seeds), needed(len(seeds), usualShare, usualConfidence)))
+	if _, err := s.holdsAt(0, (*Point).suffices); err != nil {
+		return Estimate{}, err
+	}
+	p := s.points[0]
+	if err := s.replayShown(p); err != nil {
 		return Estimate{}, err
 	}
 
-	p := s.points[0]
-	estimate := Estimate{Times: map[string]Time{}, Meets: p.suffices() && s.recordSupports(&own), MayMeet: p.mayMeet && !p.Overloaded}
-	for _, metric := range append(s.q.targetMetrics(), record.MetricOf("p95")) {
-		wait := p.Range(metric)
-		if !math.IsInf(wait.High, 0) && !math.IsNaN(wait.High) {
-			estimate.Times[metric] = Time{wait, s.isRecorded(Target{Metric: metric, Op: "<="})}
+	estimate := Estimate{Times: s.timesBy(p.Range), FirstTimes: s.timesBy(p.FirstRange), Replays: p.Shown().Replays}
+	for metric, time := range estimate.Times {
+		if p.spansReplays(metric) && !time.IsReal {
+			time.Span = new(p.Span(metric))
+			estimate.Times[metric] = time
 		}
 	}
+	if s.q.onlyDescribes {
+		return estimate, nil
+	}
+
+	estimate.Meets = p.suffices() && s.recordSupports(own) && !p.lacksRoomBesideServices()
+	estimate.MayMeet = p.mayMeet && !p.Overloaded && !p.lacksRoomBesideServices()
+	estimate.Seeds, estimate.SeedsNeeded = len(p.Seeds), s.need
+	estimate.SeedsMet = p.count(func(seed *Seed) bool { return seed.metCorrected })
+	estimate.Overloaded, estimate.OnlyFirstMisses = p.Overloaded, p.OnlyFirstMisses()
+	estimate.WithoutServices = p.Seeds[0].isBesideServices
+	estimate.DemandGPUs, _ = p.Seeds[0].demand.Load(topology.Milli, 0)
 	return estimate, nil
 }
 
-// recordSupports reports whether a scenario is within record.MostNodes.
+// timesBy returns the finite ranges of the targets and of the p95 wait.
+func (s *search) timesBy(rangeOf func(metric string) audit.Range) map[string]Time {
+	times := map[string]Time{}
+	for _, metric := range append(s.q.targetMetrics(), record.MetricOf("p95")) {
+		wait := rangeOf(metric)
+		if !math.IsInf(wait.High, 0) && !math.IsNaN(wait.High) {
+			times[metric] = Time{Range: wait, IsReal: s.isRecorded(Target{Metric: metric, Op: "<="})}
+		}
+	}
+	return times
+}
+
+// recordSupports reports whether a scenario is among the sizes that findSufficient may choose.
 func (s *search) recordSupports(candidate *scenario.Scenario) bool {
+	today := s.q.given
+	if candidate.Nodes() < today.Nodes() && s.record.CannotScaleCause() {
+		return false
+	}
 	if !slices.ContainsFunc(s.q.Targets, s.isRecorded) {
 		return true
 	}
-	today := s.q.given
-	nodes, isLimited := s.record.MostNodes(today)
+	_, isLimited := s.record.MostNodes(today)
+	nodes := max(today.Nodes(), s.record.MostNodesForJobs(candidate))
 	return !isLimited || candidate.OwnedGPUs()*int64(today.Nodes()) <= today.OwnedGPUs()*int64(nodes)
 }

@@ -133,7 +133,11 @@ func (f *PolicyResult) lastSupported() *Point {
 func (p *Point) figures(targets []Target) string {
 	var clauses []string
 	for _, t := range targets {
-		clauses = lists.AppendNew(clauses, fmt.Sprintf("the %s would be %s", metrics.Title(t.Metric), p.expectedText(t.Metric)))
+		value := p.expectedText(t.Metric)
+		if p.spansReplays(t.Metric) && t.BoundsTime() {
+			value = p.Span(t.Metric).String()
+		}
+		clauses = lists.AppendNew(clauses, fmt.Sprintf("the %s would be %s", metrics.Title(t.Metric), value))
 	}
 	return strings.Join(clauses, ", ") + BusyClause(p.WindowSplit.Useful)
 }

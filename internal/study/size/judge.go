@@ -1,7 +1,6 @@
 package size
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -39,18 +39,15 @@ func undoneOf(name string) string {
 }
 
 // judgedRun measures the outcome of a trial for the targets. The jobs of a log have to meet those by themselves too.
-func (q *Question) judgedRun(ctx context.Context, trial study.Trial, outcome *study.Outcome, own *scenario.Scenario) (report.Run, error) {
+// without is the result of logAlone.
+func (q *Question) judgedRun(outcome *study.Outcome, without *sim.Result, own *scenario.Scenario) (report.Run, error) {
 	run := report.NewRun("", outcome.Result, nil)
 	metrics.AddReplays(&run, outcome.Replays)
 	if own.TraceFormat != "" {
 		metrics.KeepGPUJobs(&run, outcome.Result)
 	}
 	if added := own.AddedJobs(); added != nil {
-		without, err := q.logAlone(ctx, trial, own)
-		if err != nil {
-			return run, err
-		}
-		metrics.Undilute(&run, outcome.Result, added, without)
+		metrics.Undilute(&run, outcome.Result, study.InOrderOfReplay(added, outcome.Result), without)
 	}
 	err := q.resolve(&run)
 	if own.Parsed() != nil && own.Parsed().Timing.Preset == file.LoggedTiming && outcome.Result.Config.Timing != sim.Instant {
@@ -94,7 +91,8 @@ func (q *Question) resolve(run *report.Run) error {
 	names := q.targetMetrics()
 	for _, t := range q.Targets {
 		if isDelay(t.Metric) {
-			names = append(names, undoneOf(t.Metric))
+			group, _ := metrics.Scope(t.Metric)
+			names = append(names, undoneOf(t.Metric), group+record.MetricOf("mean")) // a record corrects the delay by that wait
 		}
 		if t.Of != "" {
 			names = append(names, t.Of)

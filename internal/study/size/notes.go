@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -218,8 +219,9 @@ func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
 // searchNotes says on which runs the answer rests.
 func (f *PolicyResult) searchNotes(q *Question) (notes notice.List) {
 	if p := f.decisive(); !p.differs() {
-		onlyDelays := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !isDelay(t.Metric) })
-		basis := p.Seeds[0].basis.OfTargets(onlyDelays)
+		onlyTimes := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.BoundsTime() })
+		p = cmp.Or(f.sufficient, p)
+		basis := p.Seeds[0].basis.OfTargets(onlyTimes)
 		replaysLog := q.hasLog && q.given.Parsed().Workload.Resample != "days" && p.Seeds[0].basis.Replays == 1
 		if replaysLog { // that is the method of every such answer, and no doubt about this one
 			basis = basis.Weighing(notice.Background)

@@ -88,15 +88,17 @@ func (c *catalogue) unneededOffers() (offers Offers) {
 	return offers
 }
 
+// buysOnly selects the candidates that have a price, and buy nothing but one certain lot.
+func buysOnly(is func(Lot) bool) func(*candidate) bool {
+	return func(c *candidate) bool {
+		bought := c.Owned.Bought()
+		return len(bought) == 1 && is(bought[0]) && c.ExtraPerHour != nil
+	}
+}
+
 // offers returns the purchase of each offer alone, with the cheapest first.
 func (h *chooser) offers() (offers Offers, err error) {
 	c := h.q.catalogue
-	buysOnly := func(is func(Lot) bool) func(*candidate) bool {
-		return func(other *candidate) bool {
-			bought := other.Owned.Bought()
-			return len(bought) == 1 && is(bought[0]) && other.ExtraPerHour != nil
-		}
-	}
 	for i := range c.offers {
 		o := c.offer(i)
 		if alone := h.cheapest(buysOnly(func(l Lot) bool { return l.IsOffer && l.Name == o.Name })); alone != nil {
@@ -176,6 +178,8 @@ func (h *chooser) firstAccepted(n int, pairs func(at int) []string) (int, error)
 	if err := variants.visit(n - 1); err != nil || !h.accepts(variants.points[n-1]) {
 		return -1, err
 	}
-	err := variants.bisect(n-1, h.accepts)
-	return variants.firstWith(h.accepts), err
+	if err := variants.bisect(n-1, h.accepts); err != nil {
+		return -1, err
+	}
+	return variants.confirmFrom(variants.firstWith(h.accepts), h.accepts)
 }

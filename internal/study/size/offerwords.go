@@ -237,11 +237,12 @@ func (offers Offers) Table(metric, currency string) tableprint.Grid {
 
 // expectedText writes the range of a corrected metric, or else the simulated value.
 func (p *Point) expectedText(metric string) string {
-	if p.CorrectedHigh.Has(metric) {
-		return strings.Join(slices.Compact([]string{shortValue(p.CorrectedLow, metric), shortValue(p.CorrectedHigh, metric)}), " to ")
+	shown := p.Shown()
+	if shown.CorrectedHigh.Has(metric) {
+		return strings.Join(slices.Compact([]string{shortValue(shown.CorrectedLow, metric), shortValue(shown.CorrectedHigh, metric)}), " to ")
 	}
-	if p.Corrected.Has(metric) { // stored without a range
-		return shortValue(p.Corrected, metric)
+	if shown.Corrected.Has(metric) { // stored without a range
+		return shortValue(shown.Corrected, metric)
 	}
-	return shortValue(p.Metrics, metric)
+	return shortValue(shown.Metrics, metric)
 }

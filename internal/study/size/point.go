@@ -33,6 +33,13 @@ type Point struct {
 	CorrectedLow  report.Values `json:"corrected_low,omitempty"`
 	CorrectedHigh report.Values `json:"corrected_high,omitempty"`
 
+	// Means is nil if the point has one replay. Met follows it, but the waits above are those of the first.
+	Means *Means `json:"means,omitempty"`
+
+	// For the later replays: the search that has simulated the point, and its position there.
+	origin   *search
+	position int
+
 	each       []bool // whether enough seeds meet each target
 	passedOver bool   // excluded, although the targets hold
 
@@ -75,6 +82,7 @@ func (p *Point) sum(need int) {
 	}
 	p.addBounds()
 	p.sumCorrected(need)
+	p.sumMeans()
 }
 
 // addBounds keeps a null that is merely cut off by `until` from reading as "never".

@@ -35,6 +35,9 @@ func (q *Question) at(p *Point) string {
 		if p.differs() {
 			text += " at the median, " + p.ends(name)
 		}
+		if mean := metricText(p.Shown().Metrics, name); mean != p.text(name) {
+			text += ", and " + mean + " in the mean of the replays"
+		}
 		parts = append(parts, text)
 	}
 	if p.passedOver {

@@ -16,7 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// This file decides, for size and plan alike, whether a log can support a purchase.
+// This file decides, for all commands alike, whether a log can support a purchase.
 
 // An Obstacle is a reason why there is no purchase.
 type Obstacle string
@@ -32,12 +32,12 @@ const (
 
 // A Refusal is an Obstacle in words.
 type Refusal struct {
-	Obstacle Obstacle
-	Because  string   // a clause on the log
-	More     []string // sentences that follow it
-	Remedy   string   // names a flag, so a page leaves it out; may be ""
+	Obstacle Obstacle `json:"obstacle"`
+	Because  string   `json:"because"`          // a clause on the log
+	More     []string `json:"more,omitempty"`   // sentences that follow it
+	Remedy   string   `json:"remedy,omitempty"` // names a flag, so a page leaves it out; may be ""
 
-	NodesOfLog string // the value of --nodes that the recorded use suggests, if the given one is in doubt
+	NodesOfLog string `json:"nodes_of_log,omitempty"` // the value of --nodes that the recorded use suggests, if the given one is in doubt
 
 	code notice.Code // of the finding, if that is not the Obstacle
 }

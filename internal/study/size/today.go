@@ -38,7 +38,8 @@ func (t *Today) suffices() bool { return t.point.suffices() }
 func (s *search) over(values [][]string, build func(i int) (*scenario.Scenario, error)) *search {
 	q := *s.q
 	q.Values, q.Build = values, build
-	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, record: s.record, logCheck: s.logCheck, points: make([]*Point, len(values))}
+	return &search{ctx: s.ctx, q: &q, label: s.label, need: s.need, runs: s.runs, replays: s.replays,
+		record: s.record, logCheck: s.logCheck, points: make([]*Point, len(values))}
 }
 
 // aside evaluates a number of nodes apart from the curve, with the kinds and quotas that a question gives them.
@@ -84,6 +85,9 @@ func (s *search) readRecord() error {
 		return err
 	}
 	s.logCheck = s.record.Check(logged)
+	if err := s.replayRecord(logged); err != nil {
+		return err
+	}
 
 	hasLoggedNodes := record.HasLoggedNodes(logged)
 	s.auditsToday = hasLoggedNodes && s.record.IsAudited()
@@ -107,13 +111,21 @@ func (q *Question) positionOf(nodes int) int {
 }
 
 // today returns nil unless the question is about the fewest nodes.
-func (s *search) today() (t *Today, err error) {
+func (s *search) today() (*Today, error) {
 	if !s.q.buysNodes() {
 		return nil, nil
 	}
-	t = &Today{Nodes: s.q.todaysNodes}
-	t.point, err = s.pointAt(t.Nodes)
+	point, err := s.pointAt(s.q.todaysNodes)
 	if err != nil {
+		return nil, err
+	}
+	return s.todayAt(point)
+}
+
+// todayAt judges the point of today's nodes, and their record.
+func (s *search) todayAt(point *Point) (*Today, error) {
+	t := &Today{Nodes: s.q.todaysNodes, point: point}
+	if err := s.confirm(t.point, (*Point).suffices); err != nil {
 		return nil, err
 	}
 	t.Met, t.Metrics = t.point.Met, pick(t.point.Metrics, s.q.targetMetrics())

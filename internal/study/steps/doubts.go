@@ -39,7 +39,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := addExactTimes(s, compared, choice, owner); err != nil {
 		return err
 	}
-	if compared.LeavesLackOfGPUs() {
+	if compared.LeavesLongWaits() {
 		more, err := choice.OnMoreNodes()
 		if err != nil {
 			return err
@@ -57,7 +57,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 
 // addBurst gives the first step the result of record.FindBurst, unless a change cures its delay.
 func addBurst(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps) (err error) {
-	if s.Today().IsKnown() && compared.LeavesLackOfGPUs() {
+	if s.Today().IsKnown() && compared.LeavesLongWaits() {
 		compared.All[0].Runs[0].Setup.Step.Burst, err = record.FindBurst(ctx, s, s.Today().Policy)
 	}
 	return err

@@ -38,8 +38,11 @@ func (r *Review) askedColumns() (columns []ranking.Measure) {
 	return append(columns, r.grid.groupColumn()...)
 }
 
-// shortValue writes the median over the seeds.
+// shortValue writes the mean of a wait over its replays, and otherwise the median over the seeds.
 func shortValue(m *report.Metric, s *Setup) string {
+	if waits := s.ReplayedWaits(m.Name); waits != nil {
+		return ranking.ShortValue(m, stats.Mean(waits))
+	}
 	spread := SpreadOf(m, s.cells)
 	if spread.AtLeast {
 		return "≥" + ranking.ShortValue(m, spread.Median)

@@ -139,7 +139,7 @@ func (r *Review) isTodaysRow(s *Setup) bool {
 }
 
 func (r *Review) column(m *Measure) ranking.Measure {
-	return ranking.Measure{Heading: m.Heading, Cell: func(c *ranking.Candidate) string { return m.Text(r.setupOf(c)) }}
+	return ranking.Measure{Heading: m.Heading, Cell: func(c *ranking.Candidate) string { return r.markedText(m, r.setupOf(c)) }}
 }
 
 // columns returns those of a comparison of runs, after the measures of a size. The real wait takes the place of the job delay.
@@ -153,6 +153,9 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 		leading = append(leading, r.timeMeasure(t.Metric))
 	}
 	columns := lists.Map(leading, r.column)
+	if len(r.targets) > 0 && !r.isRefused() {
+		columns = append(columns, ranking.Measure{Heading: "meets it", Cell: func(c *ranking.Candidate) string { return r.setupOf(c).meetsText() }})
+	}
 
 	usual, _ := ranking.BriefMeasures(lists.Map(rows, func(s *Setup) ranking.Row { return ranking.Row{Candidate: &s.Candidate} }), r.askedColumns()...)
 	isNamed := func(metric string) bool {
@@ -197,9 +200,7 @@ func (r *Review) legend(rows []*Setup) []string {
 	if len(r.targets) > 0 {
 		legend = append(legend, "Target: "+text.List(lists.Map(r.targets, boundText))+".")
 	}
-	if len(r.targets) > 0 && len(r.Base.Runs) > 1 {
-		legend = append(legend, "A size meets the target if at least nine seeds of ten do.")
-	}
+	legend = append(legend, r.estimateLegend()...)
 	if slices.ContainsFunc(rows, func(s *Setup) bool { return s.Fault != "" }) {
 		legend = append(legend, ranking.FaultLegend)
 	}

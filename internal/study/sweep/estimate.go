@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -27,14 +28,33 @@ type EstimateAt struct {
 	size.Estimate
 }
 
-// SetTargets takes the values of --target, by which the answer chooses a size.
+// UnmarshalJSON takes the only replay of release 0.9 as the mean.
+func (e *EstimateAt) UnmarshalJSON(data []byte) error {
+	type fields EstimateAt
+	err := json.Unmarshal(data, (*fields)(e))
+	if e.Replays == 0 {
+		e.Replays, e.Times = 1, e.FirstTimes
+	}
+	return err
+}
+
+// AcceptLoad lets the answer name a size although the load can hardly be the cluster's.
+func (p *Plan) AcceptLoad() { p.acceptLoad = true }
+
+func (p *Plan) terms() size.Terms {
+	targets, _ := parseTargets(p.targets) // SetTargets has checked them
+	return size.Terms{Targets: targets, AcceptLoad: p.acceptLoad, KeepsNodes: !p.variesSize()}
+}
+
+// SetTargets takes the values of --target, by which the answer chooses a size or a demand.
 func (p *Plan) SetTargets(texts []string) error {
 	targets, err := parseTargets(texts)
 	if err != nil || len(targets) == 0 {
 		return err
 	}
-	if !p.variesSize() {
-		return errors.New("--target chooses a size, but all cells have the same GPUs: add an axis such as --vary nodes=32,40")
+	variesDemand := slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Role == DemandRole })
+	if !p.variesSize() && !variesDemand {
+		return errors.New("--target chooses a size or a demand, but all cells have the same GPUs and demand: add an axis such as --vary nodes=32,40")
 	}
 	if _, _, invalid := p.evaluator.Resolve(nil); invalid != nil {
 		return fmt.Errorf("--target needs a scenario that is complete without the axes: %w", invalid)
@@ -72,6 +92,14 @@ func seedsOf(cells []plannedCell) []uint64 {
 	return lists.Distinct(lists.Map(cells, func(c plannedCell) uint64 { return c.task.seed }))
 }
 
+// judgedSeeds returns the seeds of some cells if an axis states them, and otherwise nil for those of the command size.
+func (p *Plan) judgedSeeds(cells []plannedCell) []uint64 {
+	if !slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Sets(seedPath) }) {
+		return nil
+	}
+	return seedsOf(cells)
+}
+
 // An estimatedRow is a policy whose sizes an answer may name.
 type estimatedRow struct {
 	name, label string
@@ -79,12 +107,16 @@ type estimatedRow struct {
 	by          *size.Estimator
 }
 
-// estimate fills RecommendedRuns and Estimates. choice may be nil.
+// estimate fills RecommendedRuns, Estimates and Refusal. choice may be nil.
 func (p *Plan) estimate(ctx context.Context, results *Sweep, choice *advise.Choice, parallel int) error {
 	if results.Axis(policyPath) < 0 { // a named axis sets the policy, so the recommendation has no place beside it
 		choice = nil
 	}
 	rows, err := p.estimatedRows(ctx, results, choice)
+	if err != nil {
+		return err
+	}
+	results.Refusal, err = p.refusal(ctx, results, rows)
 	if err != nil {
 		return err
 	}
@@ -95,7 +127,7 @@ func (p *Plan) estimate(ctx context.Context, results *Sweep, choice *advise.Choi
 	ctx = study.WithSlots(ctx, parallel)
 	err = study.Each(ctx, len(settings), parallel, func(ctx context.Context, i int) (err error) {
 		at := results.settingOf(settings[i][0].at)
-		estimates[i], err = estimateSetting(ctx, rows, at, settings[i])
+		estimates[i], err = estimateSetting(ctx, rows, at, settings[i], p.judgedSeeds(settings[i]))
 		if err != nil || choice == nil {
 			return err
 		}
@@ -111,13 +143,33 @@ func (p *Plan) estimate(ctx context.Context, results *Sweep, choice *advise.Choi
 	return err
 }
 
-// estimatedRows returns nil unless the sizes differ, and the log has waits or the user has a target.
+// refusal asks package size whether the log can tell, under the scheduler that the command size would take as today's.
+func (p *Plan) refusal(ctx context.Context, results *Sweep, rows []estimatedRow) (*size.Refusal, error) {
+	given, _, invalid := p.evaluator.Resolve(nil)
+	if invalid != nil {
+		return nil, nil // only the axes complete the scenario
+	}
+	label := given.Today().Policy
+	if labels := lists.Distinct(lists.Map(results.Cells, func(c Cell) string { return c.Policy })); len(labels) == 1 && new(*given).Select(labels) == nil {
+		label = labels[0]
+	}
+
+	switch {
+	case p.targets != nil && rows != nil:
+		ofToday := lists.Find(rows, func(row *estimatedRow) bool { return row.label == label })
+		return cmp.Or(ofToday, &rows[0]).by.Refusal()
+	case p.variesSize():
+		return size.RefusalOfGain(ctx, p.evaluator, cmp.Or(label, given.Policies[0].Label), p.acceptLoad)
+	}
+	return nil, nil
+}
+
+// estimatedRows returns nil unless the user has a target, or the sizes differ and the log has waits.
 func (p *Plan) estimatedRows(ctx context.Context, results *Sweep, choice *advise.Choice) (rows []estimatedRow, err error) {
 	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
-	if invalid != nil || !p.variesSize() || p.targets == nil && !record.Exists(today) {
+	if invalid != nil || p.targets == nil && !(p.variesSize() && record.Exists(today)) {
 		return nil, nil
 	}
-	targets, _ := parseTargets(p.targets) // SetTargets has checked them
 
 	// The steps speak of one scheduler, and of the assumed one if that is another. Each is today's under its own premise.
 	labels := lists.Distinct(lists.Map(results.Cells, func(c Cell) string { return c.Policy }))
@@ -136,7 +188,7 @@ func (p *Plan) estimatedRows(ctx context.Context, results *Sweep, choice *advise
 			recorded = cmp.Or(today.Today().Policy, label)
 		}
 		if by == nil || lines != nil {
-			by, err = size.NewEstimator(ctx, p.evaluator, recorded, targets)
+			by, err = size.NewEstimator(ctx, p.evaluator, recorded, p.terms())
 		}
 		if err != nil || p.targets == nil && !by.HasRecord() {
 			return nil, err
@@ -149,7 +201,7 @@ func (p *Plan) estimatedRows(ctx context.Context, results *Sweep, choice *advise
 	return rows, nil
 }
 
-func estimateSetting(ctx context.Context, rows []estimatedRow, at []int, cells []plannedCell) (estimates []EstimateAt, err error) {
+func estimateSetting(ctx context.Context, rows []estimatedRow, at []int, cells []plannedCell, seeds []uint64) (estimates []EstimateAt, err error) {
 	if rows == nil {
 		return nil, nil
 	}
@@ -168,7 +220,7 @@ func estimateSetting(ctx context.Context, rows []estimatedRow, at []int, cells [
 		if err != nil {
 			return nil, err
 		}
-		estimate, err := row.by.Of(ctx, candidate, seedsOf(cells))
+		estimate, err := row.by.Of(ctx, candidate, seeds)
 		if err != nil {
 			return nil, err
 		}

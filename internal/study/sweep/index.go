@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -49,7 +50,9 @@ type Sweep struct {
 	PackedRuns []PackedRun `json:"packed_runs,omitempty"`
 
 	Targets []string `json:"targets,omitempty"` // as --target takes them
-	// Estimates is nil unless the sizes differ, and there are recorded waits or Targets.
+	// Refusal is nil if the log can tell what other sizes give, or which value meets the Targets.
+	Refusal *size.Refusal `json:"refusal,omitempty"`
+	// Estimates is nil unless there are Targets, or the sizes differ and there are recorded waits.
 	Estimates []EstimateAt `json:"estimates,omitempty"`
 
 	Assumptions notice.List `json:"assumptions"`

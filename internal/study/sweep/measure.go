@@ -60,6 +60,14 @@ func (m *Measure) Text(s *Setup) string {
 	return m.Format(m.Mean(s))
 }
 
+// spanText is Text for a headline, which has the range of the replays in place of their mean.
+func (m *Measure) spanText(s *Setup) string {
+	if m.Estimated != "" && m.Values(s) != nil && s.estimate.Times[m.Estimated].Span != nil {
+		return s.estimate.Times[m.Estimated].Span.String()
+	}
+	return m.Text(s)
+}
+
 // WorkDelay is in seconds.
 var WorkDelay = delayMeasure(metrics.WorkDelay)
 
@@ -94,13 +102,15 @@ func delayMeasure(metric string) *Measure {
 	return &Measure{Heading: metrics.Title(metric), Title: metrics.Title(metric), Format: tableprint.Rounded, Values: values, IsTime: true}
 }
 
-// timeMeasure returns a wait or a delay as a plan would give it. A delay that no record corrects is the table's own.
+// timeMeasure returns a wait or a delay as a plan would give it. A delay is the table's own, unless a record corrects it
+// or the verdict rests on other runs than the cells.
 func (r *Review) timeMeasure(metric string) *Measure {
 	isReal := slices.ContainsFunc(r.grid.Estimates, func(e EstimateAt) bool { return e.Times[metric].IsReal })
+	isOfCells := !isReal && !slices.ContainsFunc(r.Setups, (*Setup).isJudgedApart)
 	switch {
-	case !isReal && metric == metrics.WorkDelay:
+	case isOfCells && metric == metrics.WorkDelay:
 		return WorkDelay
-	case !isReal && metric == metrics.JobDelay:
+	case isOfCells && metric == metrics.JobDelay:
 		return jobDelay
 	}
 
@@ -109,6 +119,9 @@ func (r *Review) timeMeasure(metric string) *Measure {
 		m.Title = "real " + m.Title
 	}
 	m.Heading = m.Title
+	if !isReal && slices.Contains(bothDelays, metric) {
+		m.Heading = "judged " + m.Title
+	}
 	m.Values = func(s *Setup) []float64 {
 		if s.Fault != "" || s.estimate == nil {
 			return nil
@@ -139,7 +152,7 @@ func (r *Review) sizeMeasure() *Measure {
 
 // Leading returns the measure of the headline's sentence on the sizes or the demands, and otherwise the work delay.
 func (r *Review) Leading() *Measure {
-	if r.WithRole(SizeRole) == nil || r.keepsDelay() {
+	if r.WithRole(SizeRole) == nil && len(r.targets) == 0 || r.keepsDelay() {
 		return WorkDelay
 	}
 	return r.sizeMeasure()

@@ -45,6 +45,7 @@ func (r *Review) notes() (notes notice.List) {
 	if setup := base.Runs[0].Setup; r.WithRole(NetworkRole) != nil && setup != nil && setup.GuessedModels {
 		notes.Add(notice.Doubt(notice.GuessedModels, "The slowdowns rest on guessed training models.").WithRemedy(". ", "Before you buy a network, state yours in workload.rules"))
 	}
+	notes.Add(r.refusalNotes()...)
 	notes.Add(r.sizeNotes()...)
 	notes.Add(r.doubts...)
 	for _, f := range r.rankings {

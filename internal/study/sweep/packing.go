@@ -100,7 +100,7 @@ func (p *Plan) estimatePacked(ctx context.Context, results *Sweep, cells []plann
 	if err != nil {
 		return nil, err
 	}
-	estimate, err := row.by.Of(ctx, steps.WithPacking(s, policy), seedsOf(cells))
+	estimate, err := row.by.Of(ctx, steps.WithPacking(s, policy), p.judgedSeeds(cells))
 	return &estimate, err
 }
 

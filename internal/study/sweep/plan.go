@@ -31,15 +31,16 @@ const (
 type Plan struct {
 	Axes []Axis
 
-	study     *matrix.Study
-	evaluator *study.Evaluator
-	version   string
-	cells     []plannedCell // in the order of the study
-	tasks     []*task       // distinct runs, the most expensive first
-	variants  []*variant    // the distinct scenarios
-	today     *Today
-	log       record.Reference // of the scenario as written
-	targets   []string         // see SetTargets
+	study      *matrix.Study
+	evaluator  *study.Evaluator
+	version    string
+	cells      []plannedCell // in the order of the study
+	tasks      []*task       // distinct runs, the most expensive first
+	variants   []*variant    // the distinct scenarios
+	today      *Today
+	log        record.Reference // of the scenario as written
+	acceptLoad bool             // see AcceptLoad
+	targets    []string         // see SetTargets
 
 	hasOutdatedPage bool // see RemoveOutdatedPage
 

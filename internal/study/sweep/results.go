@@ -142,6 +142,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.RecommendedRuns = s.RecommendedRuns
 	own.PackedRuns = s.PackedRuns
 	own.Estimates = s.Estimates
+	own.Refusal = s.Refusal
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()

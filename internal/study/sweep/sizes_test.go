@@ -68,7 +68,9 @@ matrix: {%s}`, log, gang, axis), "v1.0.0")
 	}
 	dir := t.TempDir()
 	run(t, p, Options{Dir: dir})
-	return strings.ReplaceAll(written(t, finish(t, p, dir), "brief"), "> ", "")
+	results := finish(t, p, dir)
+	results.Refusal = nil // two jobs stand for a whole log
+	return strings.ReplaceAll(written(t, results, "brief"), "> ", "")
 }
 
 func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {

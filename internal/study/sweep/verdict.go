@@ -22,7 +22,7 @@ type Verdict struct {
 	// At has the values at which the other axes are held.
 	At map[string]string `json:"at"`
 	// Best has the values of a choice or a network that are as good as any. Chosen is "" if none is recommended. Of sizes, it is
-	// the one that meets the target or, without a target, the one that the sentence names.
+	// the one that meets the target or, without a target, the one that the sentence names. Of demands, it is the largest that meets the target.
 	Best   []string      `json:"best,omitempty"`
 	Chosen string        `json:"chosen,omitempty"`
 	Values []ValueResult `json:"values"`
@@ -39,7 +39,11 @@ type ValueResult struct {
 	MonthlyCost      *float64 `json:"monthly_cost,omitempty"`
 	Needs            *Need    `json:"needs,omitempty"` // of a demand, if the size varies too
 
-	RealP95WaitSeconds *audit.Range `json:"real_p95_wait_seconds,omitempty"` // if the sizes differ, and the log has waits
+	// If the sizes differ and the log has waits, these follow from the first replay, and from the mean of all.
+	RealP95WaitSeconds     *audit.Range `json:"real_p95_wait_seconds,omitempty"`
+	MeanRealP95WaitSeconds *audit.Range `json:"mean_real_p95_wait_seconds,omitempty"`
+
+	MeetsTarget *bool `json:"meets_target,omitempty"`
 }
 
 // decide goes through the axes. A choice moves Chosen, so that the later sentences hold with it.
@@ -64,6 +68,8 @@ func (r *Review) decide() {
 			v.Sentence = fmt.Sprintf("The study excludes the cells that would compare %s with another value.", d.Phrase(line[0]))
 		case !r.hasDelays():
 			v.Sentence = d.rank(line).Sentences[0]
+		case r.refuses(d):
+			v.Sentence = r.refusalSentence()
 		case d.Role == SizeRole:
 			r.decideSize(&v, d)
 		case d.Role == DemandRole:
@@ -96,7 +102,11 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 			MonthlyCost:      tableprint.Finite(monthlyCost.Mean(s)),
 		}
 		if wait != nil && wait.Values(s) != nil {
-			result.RealP95WaitSeconds = new(s.estimate.Times[wait.Estimated].Range)
+			result.RealP95WaitSeconds = new(s.estimate.FirstTimes[wait.Estimated].Range)
+			result.MeanRealP95WaitSeconds = new(s.estimate.Times[wait.Estimated].Range)
+		}
+		if len(r.targets) > 0 && s.estimate != nil {
+			result.MeetsTarget = new(s.meetsTargets())
 		}
 		v.Values = append(v.Values, result)
 	}

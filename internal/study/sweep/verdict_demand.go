@@ -10,6 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // A Need bounds the size that keeps the delays. A bound is 0 if it lies beyond the sizes of the sweep.
@@ -55,9 +57,39 @@ func behind(target *ranking.Candidate, delays ...string) func(*Setup) bool {
 	}
 }
 
-// decideDemand gives the sizes that meet the targets or keep the delays of the chosen setup. With one size, it gives the delays.
+// nameDemand chooses the largest demand that meets the targets, and returns the clause on it.
+func (r *Review) nameDemand(v *Verdict, d *Dimension, line []*Setup) string {
+	// A larger value, such as a longer gap between jobs, can be less demand.
+	gpus := func(s *Setup) float64 { return file.Or(s.estimate, size.Estimate{}).DemandGPUs }
+	line = slices.SortedStableFunc(slices.Values(line), func(a, b *Setup) int { return cmp.Compare(gpus(a), gpus(b)) })
+	least, met := line[0], lists.Filter(line, (*Setup).meetsTargets)
+
+	m := r.sizeMeasure()
+	if len(met) == 0 {
+		return fmt.Sprintf("no value here meets the target: with %s, the %s would be %s", d.Phrase(least), m.Title, m.spanText(least))
+	}
+	if hasNoOrder := gpus(least) == gpus(line[len(line)-1]) && !d.isFactor(); hasNoOrder { // as on an axis of failures
+		return "the target holds with " + text.Few(lists.Map(met, d.Phrase), mostValues)
+	}
+
+	largest := met[len(met)-1]
+	v.Chosen = d.value(largest)
+	r.named = cmp.Or(r.named, largest)
+	return fmt.Sprintf("the largest demand here that meets the target is %s: the %s would be %s", d.Phrase(largest), m.Title, m.spanText(largest))
+}
+
+// decideDemand gives the sizes that meet the targets or keep the delays of the chosen setup. With one size, it gives the
+// largest demand that meets the targets, or else the delays.
 func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	size, base, hasTarget := r.WithRole(SizeRole), r.Chosen, len(r.targets) > 0
+	if hasTarget {
+		clause := r.nameDemand(v, d, line)
+		if size == nil {
+			v.Sentence = r.sizeSentence(r.premise() + clause)
+			return
+		}
+		r.remarks = append(r.remarks, r.sizeSentence(r.premise()+"on "+size.Phrase(base)+", "+clause))
+	}
 	if size == nil || base.Fault != "" && !hasTarget {
 		v.Sentence = text.Sentence(r.premise() + delaysClause(d, line, base))
 		return

@@ -29,7 +29,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	r.named = named.Setup
 
 	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
-	if answer.RestLeads(r.check()) && !r.improves(named) {
+	if answer.RestLeads(r.check()) && (len(r.targets) == 0 || !named.isEnough) {
 		v.Sentence, v.Chosen = size.NodesMayHelp, ""
 		return
 	}
@@ -55,15 +55,6 @@ func (r *Review) sizeSentence(clause string) string {
 	return text.Sentence(clause)
 }
 
-// improves reports whether a named size meets the targets or, without any, halves the measure of the chosen setup.
-func (r *Review) improves(named namedSize) bool {
-	if !named.isEnough || len(r.targets) > 0 {
-		return named.isEnough
-	}
-	m := r.sizeMeasure()
-	return r.Chosen.Fault != "" || 2*m.high(named.Setup) <= m.high(r.Chosen)
-}
-
 func (s *Setup) meetsTargets() bool { return s.Fault == "" && s.estimate != nil && s.estimate.Meets }
 
 func (s *Setup) mayMeetTargets() bool {
@@ -87,6 +78,8 @@ func (r *Review) nameSize(d *Dimension, base *Setup) namedSize {
 	switch {
 	case m.Values(base) == nil:
 		clause = fmt.Sprintf("some jobs never finish on %s; %s", d.Phrase(base), clause)
+	case named == base && base != measured[len(measured)-1] && m.high(base) > slackSeconds:
+		clause += "; no larger size here does clearly better"
 	case named == base && base != line[0]:
 		clause += "; the smaller sizes do clearly worse"
 	}
@@ -116,7 +109,11 @@ func (r *Review) sizeForTargets(d *Dimension, base *Setup, sizes []*Setup) named
 	if largest.mayMeetTargets() {
 		return namedSize{largest, false, "no size here is sure to meet the target: " + r.outcome(d, base, largest)}
 	}
-	return namedSize{largest, false, "no size here meets the target: " + r.outcome(d, base, largest)}
+	target := "the target"
+	if e := largest.estimate; e != nil && e.Seeds > 1 { // the mean of the seeds may well meet it
+		target += fmt.Sprintf(" in %d of %d seeds", e.SeedsNeeded, e.Seeds)
+	}
+	return namedSize{largest, false, "no size here meets " + target + ": " + r.outcome(d, base, largest)}
 }
 
 // sizeWithoutTarget takes ascending sizes, each of which has the measure.
@@ -137,7 +134,17 @@ func sizeWithoutTarget(m *Measure, d *Dimension, base *Setup, sizes []*Setup) *S
 	case largest == base, today <= slackSeconds: // the question is how few nodes do
 		return firstOrLargest(func(s *Setup) bool { return m.high(s) <= today+slackSeconds })
 	}
-	return firstOrLargest(func(s *Setup) bool { return d.size(s) > d.size(base) && 2*m.high(s) <= today })
+
+	halves := func(s *Setup) bool { return d.size(s) > d.size(base) && 2*m.high(s) <= today }
+	if named := firstOrLargest(halves); halves(named) {
+		return named
+	}
+	return firstOrLargest(func(s *Setup) bool { return d.size(s) >= d.size(base) && m.ties(s, largest) })
+}
+
+// ties reports whether a setup is behind another by no more than the margins of a ranking.
+func (m *Measure) ties(s, other *Setup) bool {
+	return !ranking.ClearlyLonger(m.high(s), m.high(other))
 }
 
 // outcome gives a size, as a difference from today's where that is known, and its figures.
@@ -166,14 +173,14 @@ func (r *Review) figures(base, s *Setup) string {
 	case s == base:
 		clause = fmt.Sprintf("the %s is %s", m.Title, m.Text(s))
 	case m.Values(base) == nil:
-		clause = fmt.Sprintf("the %s would be %s", m.Title, m.Text(s))
+		clause = fmt.Sprintf("the %s would be %s", m.Title, m.spanText(s))
 	case !r.MarksToday(base, d):
-		clause = fmt.Sprintf("the %s would be %s", m.Title, m.Text(s))
+		clause = fmt.Sprintf("the %s would be %s", m.Title, m.spanText(s))
 		against = fmt.Sprintf(", against %s on %s", m.Text(base), d.Phrase(base))
 	case m.Text(s) == m.Text(base):
 		clause = fmt.Sprintf("the %s would stay at %s", m.Title, m.Text(s))
 	default:
-		clause = fmt.Sprintf("the %s of %s would be %s", m.Title, m.Text(base), m.Text(s))
+		clause = fmt.Sprintf("the %s of %s would be %s", m.Title, m.Text(base), m.spanText(s))
 	}
 
 	if busy.Values(s) != nil {

@@ -38,6 +38,8 @@ func TestWithoutATargetOneSizeIsNamed(t *testing.T) {
 	}{
 		{"the smallest that halves the delay", []float64{1, 4, 3, 2, 1}, "16"},
 		{"the largest, if none does", []float64{9, 4, 3.5, 3}, "16"},
+		{"the smallest that ties with the largest", []float64{9, 4, 3.1, 3}, "12"},
+		{"today's, if that ties with it", []float64{9, 4, 3.9, 3.8}, "8"},
 		{"a smaller one, if today's delay is short", []float64{0.4, 0.2, 0}, "4"},
 		{"a smaller one, if none is larger", []float64{4.2, 4}, "4"},
 		{"today's, if the smaller one adds more than the slack", []float64{4.3, 4}, "8"},
@@ -81,8 +83,8 @@ func TestTheHighEndOfTheRealWaitNamesTheSize(t *testing.T) {
 	}
 }
 
-func TestUnexplainedWaitingIsNoGroundAgainstNodes(t *testing.T) {
-	s := withRealWaits([2]float64{9, 9}, [2]float64{8, 8}, [2]float64{8, 8})
+func TestUnexplainedWaitingLeavesNoGainToName(t *testing.T) {
+	s := withRealWaits([2]float64{9, 9}, [2]float64{8, 8}, [2]float64{0, 1})
 	s.Today.Check = &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}
 	if v := verdictsOf(s)[0]; v.Sentence != size.NodesMayHelp || v.Chosen != "" {
 		t.Errorf("verdict = %+v, want no size", v)
@@ -134,7 +136,9 @@ func TestASizeHasItsConditionIfUnexplainedWaitingLeads(t *testing.T) {
 		return map[string]float64{"8 1": 5, "8 2": 9}[v["nodes"]+" "+v["demand"]]
 	})
 	demands.Today = &Today{At: []int{0, 0}}
-	for _, s := range []*Sweep{demands, withRealWaits([2]float64{9, 9}, [2]float64{8, 8}, [2]float64{0, 1})} {
+	sizes := withRealWaits([2]float64{9, 9}, [2]float64{8, 8}, [2]float64{0, 1})
+	sizes.Targets = []string{"p95<=2h"}
+	for _, s := range []*Sweep{demands, sizes} {
 		s.Today.Check = &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}
 		got := s.Review(s.cells()).headline()
 		if len(got) != 2 || got[0] != size.NodesMayHelp || !strings.HasPrefix(got[1], "If "+size.NoHiddenCause) {

@@ -1,0 +1,96 @@
+package size
+
+import (
+	"math"
+	"strconv"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// Each day, two jobs of six minutes and two of five hours arrive together. On two nodes, the first order has waits of six minutes,
+// and the second of five hours. A replay shuffles them. On three nodes, no order has a long wait.
+var (
+	shortJobsFirst = daily(2, "0.1,8,a") + daily(2, "5,8,a")
+	longJobsFirst  = daily(2, "5,8,a") + daily(2, "0.1,8,a")
+)
+
+func pointOn(f *PolicyResult, nodes int) *Point {
+	return lists.Find(f.Curve, func(p *Point) bool { return p.Nodes() == nodes })
+}
+
+func TestASizeThatMeetsTheTargetByLuckIsNotBought(t *testing.T) {
+	for _, c := range []struct {
+		more           string
+		nodes, replays int
+	}{
+		{"", 3, 5},
+		{"replays: 3", 3, 3},
+		{"replays: 1", 2, 1},
+		{"prices: {nodeHour: {default: 10}}\nreference: {gpuModel: gpu}\nspeeds: {gpu: 1, new: 1}\noffers: [{name: quote, gpus: 8, gpuModel: new, nodeHour: 5}]", 3, 5},
+	} {
+		a, f := sizeLog(t, 1, shortJobsFirst, c.more, "max<=30m")
+		o := a.Outlook()
+		if o.Needed != c.nodes || label(f.Answer) != strconv.Itoa(c.nodes) || o.Point.Shown().Replays != c.replays {
+			t.Errorf("%q: %d nodes with %d replays, and the answer %v; want %d with %d", c.more, o.Needed, o.Point.Shown().Replays, f.Answer, c.nodes, c.replays)
+		}
+	}
+}
+
+func TestTheReleasedKeysKeepTheFirstReplay(t *testing.T) {
+	const longest = "wait.max_seconds"
+	_, f := sizeLog(t, 1, shortJobsFirst, "", "max<=30m")
+	p := pointOn(f, 2)
+	if got := number(p.Metrics, longest); got != 360 {
+		t.Errorf("metrics has %gs, want 360s", got)
+	}
+	if got := p.Span(longest); got.Low != 360 || math.Abs(got.Expected-(360+4*18000)/5) > 400 || math.Abs(got.High-18000) > 400 {
+		t.Errorf("span = %#v, want 6m, and about 4h and 5h", got)
+	}
+}
+
+func TestOnlyTodaysSizeMayMissInItsFirstReplay(t *testing.T) {
+	for _, replays := range []string{"", "replays: 5"} {
+		for today, want := range map[int]int{1: 3, 2: 2} {
+			a, _ := sizeLog(t, today, longJobsFirst, replays, "mean<=2h")
+			if got := a.Outlook().Needed; got != want {
+				t.Errorf("%q, %d nodes today: %d needed, want %d", replays, today, got, want)
+			}
+		}
+	}
+}
+
+func TestTodaysMeanIsCorrectedToTheRecordedWait(t *testing.T) {
+	_, f := sizeLog(t, 2, longJobsFirst, "record: {waits: {mean: 2h}}", "mean<=1h")
+	if got := f.Today.point.Range("wait.mean_seconds"); f.Today.point.Means == nil || math.Abs(got.Expected-7200) > 0.01 {
+		t.Errorf("today's wait = %#v, want the recorded 2h from a mean", got)
+	}
+	if m := f.Record.Stored(); m.MeanToday["mean"] == 0 || m.MeanToday["mean"] >= m.Today["mean"] {
+		t.Errorf("the match stores %v beside %v, want a shorter mean", m.MeanToday, m.Today)
+	}
+}
+
+func TestAVariantGetsNoCreditForOneReplay(t *testing.T) {
+	a, _ := sizeLog(t, 1, shortJobsFirst, "", "max<=30m")
+	if suffices, err := a.SufficesWith(t.Context(), a.question.evaluator.Base, 1); suffices || err != nil {
+		t.Errorf("the same settings suffice with a node less: %v, %v", suffices, err)
+	}
+}
+
+func TestAnEstimatorJudgesAsTheSearchDoes(t *testing.T) {
+	a, _ := sizeLog(t, 1, shortJobsFirst, "", "max<=30m")
+	q := a.question
+	by, err := NewEstimator(t.Context(), q.evaluator, "backfill", Terms{Targets: q.Targets, AcceptLoad: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for nodes, want := range map[int]bool{2: false, 3: true} {
+		candidate, err := q.withNodes(nodes)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := by.Of(t.Context(), candidate, nil); err != nil || got.Meets != want {
+			t.Errorf("%d nodes: meets = %v (%v), want %v", nodes, got.Meets, err, want)
+		}
+	}
+}

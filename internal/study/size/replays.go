@@ -1,0 +1,280 @@
+package size
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// This file makes the later replays of a point, and judges the point by them. confirm.go decides which points get them.
+
+// Means has the waits of a point and the times that its targets bound, over its replays. The fields are as in Point.
+type Means struct {
+	Replays int           `json:"replays"`
+	Metrics report.Values `json:"metrics"`
+	Least   report.Values `json:"least"` // of any replay
+	Most    report.Values `json:"most"`
+
+	Corrected     report.Values `json:"corrected,omitempty"`
+	CorrectedLow  report.Values `json:"corrected_low,omitempty"`
+	CorrectedHigh report.Values `json:"corrected_high,omitempty"`
+}
+
+// laterReplays are those of one run after the first.
+type laterReplays struct {
+	measured []metrics.Replay
+	judged   []report.Values // see timesIn
+}
+
+// loggedReplays are those of the cluster that the record came from, which is usually today's point too.
+type loggedReplays struct {
+	laterReplays
+	config *sim.Config
+	policy scenario.PolicyChoice
+}
+
+func (l *loggedReplays) areOf(own *scenario.Scenario) bool {
+	policy := own.Policies[0]
+	return l != nil && l.policy.Name == policy.Name && maps.Equal(l.policy.Params, policy.Params) && study.SameInput(l.config, own.Config)
+}
+
+// replaysFor returns the replays that confirm a scenario. Made-up jobs have seeds instead, and listed ones are
+// meant as they are. The jobs of the given scenario count, so that all values get equally many.
+func (q *Question) replaysFor(own *scenario.Scenario) int {
+	switch {
+	case own.Replays > 0:
+		return own.Replays
+	case !q.hasLog || !slices.ContainsFunc(q.Targets, Target.BoundsTime):
+		return 1
+	case q.onlyDescribes:
+		return study.ForCells.Replays(q.given.Config.NumJobs())
+	}
+	return study.ForAnswer.Replays(q.given.Config.NumJobs())
+}
+
+// timesIn returns those values of a judged run that become means.
+func (q *Question) timesIn(run report.Run) report.Values {
+	names := lists.Map(file.WaitStatistics, record.MetricOf)
+	for _, t := range lists.Filter(q.Targets, Target.BoundsTime) {
+		names = append(names, t.Metric)
+		if isDelay(t.Metric) {
+			group, _ := metrics.Scope(t.Metric)
+			names = append(names, undoneOf(t.Metric), metrics.UndoneJobs, group+record.MetricOf("mean"))
+		}
+		if t.Of != "" {
+			names = append(names, t.Of)
+		}
+	}
+	return lists.Map(lists.Distinct(names), func(name string) report.Value {
+		seconds, isFinite := run.Metrics.Followed(name)
+		return report.Value{Name: name, Number: seconds, Null: !isFinite}
+	})
+}
+
+// runLater makes the later replays of a scenario with one policy, at most some at once.
+func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel int, isOptional bool) (laterReplays, error) {
+	replays := s.q.replaysFor(own)
+	if logged := s.replays.logged; logged.areOf(own) && len(logged.judged) == replays-1 {
+		return logged.laterReplays, nil
+	}
+	if err := limits.Runs.Check(int64(replays)); err != nil {
+		return laterReplays{}, fmt.Errorf("the replays make %w", err)
+	}
+
+	later := laterReplays{make([]metrics.Replay, replays-1), make([]report.Values, replays-1)}
+	err := study.Each(ctx, replays-1, parallel, func(ctx context.Context, i int) error {
+		measured, result, err := study.LaterResult(ctx, own, i+1, isOptional)
+		if err != nil {
+			return err
+		}
+		without, err := s.q.logAlone(ctx, own, i+1, isOptional)
+		if err != nil {
+			return err
+		}
+		run, err := s.q.judgedRun(&study.Outcome{Result: result}, without, own)
+		later.measured[i], later.judged[i] = measured, s.q.timesIn(run)
+		return err
+	})
+	return later, err
+}
+
+// replayRecord gives the record the mean waits of the cluster that it came from, if a scenario still is that cluster.
+func (s *search) replayRecord(logged *scenario.Scenario) error {
+	isRecordedCluster := s.record != nil && !s.record.Changed && s.record.Nodes == logged.Nodes()
+	if !isRecordedCluster || s.q.replaysFor(logged) == 1 {
+		return nil
+	}
+
+	// A target may name a group that only added jobs have.
+	ofLog := s.over(nil, nil)
+	ofLog.q.Targets = lists.Filter(s.q.Targets, s.isRecorded)
+	if len(ofLog.q.Targets) == 0 {
+		return nil
+	}
+	later, err := ofLog.runLater(s.ctx, logged, s.q.Parallel, false)
+	if err != nil {
+		return err
+	}
+
+	s.record.SetMeans(overReplays(append([]report.Values{s.record.FirstReplay()}, later.judged...), mean))
+	if len(ofLog.q.Targets) == len(s.q.Targets) {
+		s.replays.logged = &loggedReplays{later, logged.Config, logged.Policies[0]}
+	}
+	return nil
+}
+
+// replay gives a point its later replays, unless it has all, and judges it again.
+func (p *Point) replay(ctx context.Context) error {
+	if !p.lacksReplays() {
+		return nil
+	}
+	s := p.origin
+	candidate, err := (&builtValue{q: s.q, position: p.position}).load()
+	if err != nil {
+		return err
+	}
+
+	seeds := slices.Clone(p.Seeds) // a copy of the point may share them
+	for k := range seeds {
+		own, err := candidate.WithSeed(seeds[k].Seed)
+		if err != nil {
+			return err
+		}
+		if err := own.Select([]string{s.label}); err != nil {
+			return err
+		}
+		var later laterReplays
+		err = s.runs.do(func() (err error) {
+			later, err = s.runLater(ctx, own, s.q.Parallel, false)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		s.judgeByMeans(&seeds[k], own, later)
+	}
+
+	*p = Point{Values: p.Values, Seeds: seeds, Excluded: p.Excluded, Overloaded: p.Overloaded}
+	p.sum(s.need)
+	p.markMet(s.need)
+	return nil
+}
+
+func (p *Point) lacksReplays() bool { return p.Seeds[0].lacksReplays }
+
+// judgeByMeans decides whether a run with later replays meets the targets.
+func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterReplays) {
+	seed.times = append(seed.times[:1:1], later.judged...)
+	seed.lacksReplays = false
+	seed.basis.Replays = len(seed.times)
+	seed.takeIdleHours(later.measured)
+
+	// 1. The mean of the replays has to meet each bound on a time.
+	first := *seed
+	s.judgeTimes(seed, own, overReplays(seed.times, mean), s.record.ForMeans())
+
+	// 2. So does the log as it is, which is the first replay, because a search passes over a size that misses in it. Otherwise the
+	// verdict would depend on whether a command happened to replay that size. Today's size is never passed over.
+	if !s.q.hasLog || seed.hasTodaysSize {
+		return
+	}
+	s.judgeTimes(&first, own, seed.times[0], s.record)
+	seed.onlyFirstMisses = seed.metCorrected && !first.metCorrected
+	seed.Met = seed.Met && first.Met
+	seed.metCorrected = seed.metCorrected && first.metCorrected
+	for t := range seed.each {
+		seed.each[t] = seed.each[t] && first.each[t]
+	}
+}
+
+// judgeTimes judges a run again, as if its waits and delays had other values.
+func (s *search) judgeTimes(seed *Seed, own *scenario.Scenario, times report.Values, by *record.Record) {
+	seed.each = slices.Clone(seed.each)
+	for i, t := range s.q.Targets {
+		if t.BoundsTime() {
+			seed.each[i] = s.q.holds(t, times, seed)
+		}
+	}
+	seed.Met = !slices.Contains(seed.each, false)
+
+	corrector := s.over(nil, nil)
+	corrector.record = by
+	corrector.correct(seed, own, times.With(seed.Metrics))
+}
+
+// takeIdleHours makes the idle GPU-hours of a run means of all its replays.
+func (seed *Seed) takeIdleHours(later []metrics.Replay) {
+	run := *seed.outline
+	run.Replays = append([]metrics.Replay{{Figures: metrics.FirstFigures(&run)}}, later...)
+	alone := &ranking.Candidate{Runs: []*metrics.Run{&run}}
+	seed.held, _ = ranking.Held.Of(alone)
+	seed.free, _ = ranking.Free.Of(alone)
+}
+
+// overReplays reduces each metric of some replays to one value. A null counts as infinite.
+func overReplays(replays []report.Values, reduce func([]float64) float64) report.Values {
+	return lists.Map(replays[0], func(v report.Value) report.Value {
+		numbers := lists.Map(replays, func(replay report.Values) float64 { return number(replay, v.Name) })
+		return valueOf(v.Name, reduce(numbers))
+	})
+}
+
+// mean is exact for equal numbers, so that rounding cannot miss a target which each of them meets.
+func mean(numbers []float64) float64 { return min(stats.Mean(numbers), slices.Max(numbers)) }
+
+// sumMeans aggregates the replays of the seeds, if those have several.
+func (p *Point) sumMeans() {
+	if len(p.Seeds[0].times) < 2 {
+		return
+	}
+	all := slices.Concat(lists.Map(p.Seeds, func(s Seed) []report.Values { return s.times })...)
+	ofSeeds := lists.Map(p.Seeds, func(s Seed) report.Values { return overReplays(s.times, mean) })
+
+	m := &Means{Replays: len(p.Seeds[0].times), Metrics: overReplays(ofSeeds, stats.Median)}
+	m.Least, m.Most = overReplays(all, slices.Min), overReplays(all, slices.Max)
+	m.CorrectedLow, m.Corrected, m.CorrectedHigh = p.correctedBy(p.Range)
+	p.Means = m
+}
+
+// Shown returns the figures of a point for a brief or a chart. They are means wherever it has those.
+func (p *Point) Shown() Means {
+	if p.Means == nil {
+		return Means{Replays: 1, Metrics: p.Metrics, Corrected: p.Corrected, CorrectedLow: p.CorrectedLow, CorrectedHigh: p.CorrectedHigh}
+	}
+	shown := *p.Means
+	shown.Metrics = shown.Metrics.With(p.Metrics)
+	return shown
+}
+
+// Span is Range for a headline. A time that no record corrects goes from its shortest replay to its longest.
+func (p *Point) Span(metric string) audit.Range {
+	span := p.Range(metric)
+	if p.spansReplays(metric) {
+		span.Low, span.High = number(p.Means.Least, metric), number(p.Means.Most, metric)
+	}
+	return span
+}
+
+func (p *Point) spansReplays(metric string) bool {
+	return p.Means != nil && !p.Corrected.Has(metric) && !math.IsInf(number(p.Means.Most, metric), 1)
+}
+
+// OnlyFirstMisses reports whether a point misses the targets although its means meet them.
+func (p *Point) OnlyFirstMisses() bool {
+	return !p.metCorrected && p.count(func(s *Seed) bool { return s.metCorrected || s.onlyFirstMisses }) == len(p.Seeds)
+}

@@ -1,0 +1,174 @@
+package size
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A service is a listed job of a new cluster that lasts the whole period. It is not simulated, but takes its GPUs away from the
+// other jobs. As a job, it would outweigh their delays and their load, and its end would make room that they never get.
+
+// isService reports whether an entry of a scenario's jobs is one.
+func isService(s *scenario.Scenario, entry file.Job) bool {
+	beginsAtOnce := entry.Submit == 0 && entry.SubmitEvery == 0
+	return s.Expected != nil && beginsAtOnce && lastsPeriod(s, int64(entry.Duration))
+}
+
+func lastsPeriod(s *scenario.Scenario, duration int64) bool {
+	return float64(duration)/1e9 >= s.Expected.PeriodSeconds
+}
+
+// servicesOf returns the jobs of those entries, with the copies that more demand adds, and without those of a warm start.
+func servicesOf(s *scenario.Scenario) (services []workloads.Job) {
+	if s.Expected == nil {
+		return nil
+	}
+	entries := lists.Filter(s.Parsed().Workload.Jobs, func(entry file.Job) bool { return isService(s, entry) })
+	if len(entries) == 0 {
+		return nil
+	}
+
+	for j := range s.Config.NumJobs() {
+		job := s.Config.Job(j)
+		isItsEntry := func(entry file.Job) bool {
+			return strings.HasPrefix(job.ID, entry.ID) && job.Duration == int64(entry.Duration)
+		}
+		if !job.Carried && slices.ContainsFunc(entries, isItsEntry) {
+			services = append(services, job)
+		}
+	}
+	return services
+}
+
+// besideServices returns a candidate with the other jobs alone, on what its services leave of the nodes and the quotas. A candidate
+// stays as it is if it has no room beside them, and its run then shows that.
+func (q *Question) besideServices(candidate *scenario.Scenario) *scenario.Scenario {
+	services := servicesOf(candidate)
+	if services == nil {
+		return candidate
+	}
+
+	f := new(*candidate.Parsed())
+	f.Workload.Jobs = lists.Filter(f.Workload.Jobs, func(entry file.Job) bool { return !isService(candidate, entry) })
+	others, err := q.evaluator.ResolveAsIs(f)
+	if err != nil {
+		return candidate // an event or a rule names a service
+	}
+	others.Policies = candidate.Policies
+
+	c := new(*others.Config)
+	c.Cluster = new(*c.Cluster)
+	c.Cluster.Nodes = slices.Clone(c.Cluster.Nodes)
+	c.Queues = slices.Clone(c.Queues)
+	for i := range services {
+		if !takeNodes(c, &services[i]) || !takeQuota(c, &services[i]) {
+			return candidate
+		}
+	}
+	if c.Cluster.Capacity()[topology.GPU] == 0 {
+		return candidate
+	}
+	others.Config = c
+	return others
+}
+
+// takeNodes packs the pods of a service onto the last owned nodes, and reports whether all fit.
+func takeNodes(c *sim.Config, service *workloads.Job) bool {
+	owned := c.Cluster.Nodes[:rental.OwnedNodes(c.Cluster, rental.PoolsOf(c))]
+	for _, set := range service.PodSets {
+		pods := set.Count
+		for i := range slices.Backward(owned) {
+			node := &owned[i]
+			isSpare := slices.ContainsFunc(c.Spares, func(pool sim.SparePool) bool { return slices.Contains(pool.Spares, int32(i)) })
+			if isSpare || !mayUse(&set, node, c.Cluster) {
+				continue
+			}
+			for ; pods > 0 && set.Request.FitsIn(&node.Allocatable); pods-- {
+				node.Allocatable = node.Allocatable.Minus(set.Request)
+			}
+		}
+		if pods > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+func mayUse(set *workloads.PodSet, node *topology.Node, cluster *topology.Cluster) bool {
+	hasModel := len(set.Models) == 0 || node.Model >= 0 && slices.Contains(set.Models, cluster.Models[node.Model])
+	hasName := set.Node == "" || set.Node == node.Name
+	return hasModel && hasName && topology.MatchAll(set.NodeSelector, node.Labels)
+}
+
+// takeQuota lowers the GPU quota of a service's queue, and reports whether that queue can hold the service.
+func takeQuota(c *sim.Config, service *workloads.Job) bool {
+	name := service.Queue
+	if local := lists.Find(c.Locals, func(l *quota.LocalQueue) bool { return l.Name == name }); local != nil {
+		name = local.ClusterQueue
+	}
+	queue := &c.Queues[max(0, slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == name }))]
+	if !slices.ContainsFunc(queue.Resolved(), func(g quota.Group) bool { return g.Covers[topology.GPU] }) {
+		return true
+	}
+
+	lacking := service.TotalGPUs()
+	takeFrom := func(nominal *int64) {
+		taken := min(lacking, *nominal)
+		*nominal -= taken
+		lacking -= taken
+	}
+	if queue.Groups == nil {
+		takeFrom(&queue.Nominal[topology.GPU])
+	}
+	queue.Groups = slices.Clone(queue.Groups)
+	for i := range queue.Groups {
+		group := &queue.Groups[i]
+		group.Flavors = slices.Clone(group.Flavors)
+		for k := range group.Flavors {
+			takeFrom(&group.Flavors[k].Quota[topology.GPU].Nominal)
+		}
+	}
+	return lacking == 0 || queue.Cohort != ""
+}
+
+// addServices puts the GPUs that besideServices has taken from a whole cluster back into the bill and the shares of a run.
+func (seed *Seed) addServices(r *sim.Result, whole *scenario.Scenario) {
+	left := float64(r.Config.Cluster.Capacity()[topology.GPU]) / float64(whole.Config.Cluster.Capacity()[topology.GPU])
+	for _, split := range []*Split{&seed.Split, &seed.WindowSplit} {
+		split.Useful = 1 - float64((1-split.Useful)*left)
+		split.AllocatedIdle *= left
+		split.Blocked *= left
+		split.Free *= left
+	}
+
+	billed := *r
+	billed.Config = new(*r.Config)
+	billed.Config.Cluster = whole.Config.Cluster
+	seed.bill, seed.ownedGPUs = metrics.BillOf(&billed), whole.OwnedGPUs()
+	seed.isBesideServices = true
+}
+
+// lacksRoomBesideServices reports whether some job fits only if the services end, as they do in the cells of a sweep.
+func (p *Point) lacksRoomBesideServices() bool {
+	return p.Seeds[0].isBesideServices && p.Undone.NeverFits.Jobs > 0
+}
+
+// serviceLegend says which GPUs of each size the other jobs do not get.
+func (f *PolicyResult) serviceLegend(q *Question) []string {
+	if !f.decisive().Seeds[0].isBesideServices {
+		return nil
+	}
+	milli := lists.Sum(lists.Map(servicesOf(q.given), func(j workloads.Job) int64 { return j.TotalGPUs() }))
+	return []string{fmt.Sprintf("Services hold %g GPUs throughout. The target is for the other jobs.", float64(milli)/topology.Milli)}
+}

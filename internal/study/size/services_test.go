@@ -1,0 +1,64 @@
+package size
+
+import (
+	"fmt"
+	"math"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+func TestAServiceAddsItsOwnNodes(t *testing.T) {
+	const teams = `seed: 1
+policies: [gang]
+prices: {nodeHour: {default: 10}}
+workload:
+  start: %s
+  jobs:
+  - {id: test, gpus: 4, duration: 6h, submitEvery: 6h, arrivals: random}
+  - {id: big, gpus: 64, duration: 1h, submitEvery: 14d, count: 2, arrivals: random}
+%s`
+	for _, start := range []string{"empty", "warm"} {
+		_, alone := findAnswer(t, askAsSize(t, fourNodes+fmt.Sprintf(teams, start, ""), nil, "p95<=2h"))
+		for service, added := range map[string]int{"gpus: 32, duration: 365d": 4, "gpus: 8, duration: 28d": 1, "gpus: 8, count: 2, duration: 70d": 2} {
+			_, f := findAnswer(t, askAsSize(t, fourNodes+fmt.Sprintf(teams, start, "  - {id: serve, "+service+"}"), nil, "p95<=2h"))
+			want := alone.sufficient.Nodes() + added
+			if got, cost := f.sufficient.Nodes(), *f.Choice.ExtraPerHour; got != want || cost != float64(10*want) {
+				t.Errorf("%s start, %s: %d nodes for %g, want %d for %d", start, service, got, cost, want, 10*want)
+			}
+		}
+	}
+}
+
+func TestAServiceTakesTheQuotaOfItsQueue(t *testing.T) {
+	c := &sim.Config{Queues: []quota.Queue{{Name: "other"}, {Name: "prod"}}}
+	prod := &c.Queues[1]
+	prod.Covers[topology.GPU], prod.Nominal[topology.GPU] = true, 12*topology.Milli
+	service := &workloads.Job{Queue: "prod", PodSets: []workloads.PodSet{{Count: 1, Request: topology.Resources{topology.GPU: 8 * topology.Milli}}}}
+
+	if fits := takeQuota(c, service); !fits || prod.Nominal[topology.GPU] != 4*topology.Milli {
+		t.Errorf("fits = %v and leaves %d milli-GPU, want 4 GPUs", fits, prod.Nominal[topology.GPU])
+	}
+	if takeQuota(c, service) {
+		t.Error("a second service fits into 4 GPUs")
+	}
+}
+
+func TestMadeUpJobsHaveTheirPeriod(t *testing.T) {
+	for workload, want := range map[string]float64{
+		"{jobs: [{id: a, gpus: 8, duration: 5d, submitEvery: 1d, arrivals: random}]}": 50,
+		"{synthetic: {mix: deep-learning, demandGPUs: 1600}}":                         6,
+	} {
+		s, _, err := (&study.Evaluator{Base: parse(t, fourNodes+"workload: "+workload)}).Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := math.Round(s.Expected.PeriodSeconds / (24 * 3600)); got != want {
+			t.Errorf("%s: %g days, want %g", workload, got, want)
+		}
+	}
+}

@@ -1,0 +1,57 @@
+package sweep
+
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// This file has what the table of a sweep says of the runs by which package size has judged its rows.
+
+func (s *Setup) meetsText() string {
+	switch {
+	case s.estimate == nil:
+		return tableprint.None
+	case s.Fault != "":
+		return "no"
+	}
+	return s.estimate.MeetsText()
+}
+
+// isJudgedApart reports whether the estimate of a setup has other jobs, more seeds or more replays than its cells.
+func (s *Setup) isJudgedApart() bool {
+	e := s.estimate
+	return e != nil && (e.WithoutServices || e.Seeds > len(s.Runs) || e.Replays > 1 && s.Runs[0].RanOnce())
+}
+
+func replaysOfEstimates(setups []*Setup) ranking.WaitReplays {
+	estimated := lists.Filter(setups, func(s *Setup) bool { return s.estimate != nil })
+	return lists.Map(estimated, func(s *Setup) int { return s.estimate.Replays })
+}
+
+// markedText marks an estimate that has one replay, if others have more.
+func (r *Review) markedText(m *Measure, s *Setup) string {
+	if m.Estimated == "" || m.Values(s) == nil {
+		return m.Text(s)
+	}
+	return m.Text(s) + replaysOfEstimates(r.Setups).Mark(s.estimate.Replays)
+}
+
+func (r *Review) estimateLegend() (legend []string) {
+	e := r.Base.estimate
+	if e == nil {
+		return nil
+	}
+	if r.Base.Runs[0].RanOnce() { // otherwise the legend of the cells covers them
+		legend = replaysOfEstimates(r.Setups).LegendOf("The times for the target")
+	}
+	if e.Seeds > 1 {
+		legend = append(legend, fmt.Sprintf("A row meets the target if at least %d of %d seeds do.", e.SeedsNeeded, e.Seeds))
+	}
+	if e.WithoutServices {
+		legend = append(legend, "The target is judged on the other jobs, without the GPUs of the services.")
+	}
+	return legend
+}

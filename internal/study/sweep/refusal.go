@@ -1,0 +1,63 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// This file words the refusal of package size. The table stays, since it describes the simulation.
+
+// refuses reports whether the verdict on a dimension would name a size or a demand that the log cannot support.
+func (r *Review) refuses(d *Dimension) bool {
+	return r.grid.Refusal != nil && (d.Role == SizeRole || d.Role == DemandRole)
+}
+
+func (r *Review) refusalSentence() string {
+	what := "what to buy"
+	if r.WithRole(SizeRole) == nil {
+		what = "which value meets the target"
+	}
+	return strings.Join(r.grid.Refusal.Sentences(what), " ")
+}
+
+// isRefused reports whether the refusal is the whole answer. Without a target, the verdicts on the other axes still lead.
+func (r *Review) isRefused() bool {
+	return len(r.targets) > 0 && slices.ContainsFunc(r.Dimensions, r.refuses)
+}
+
+func (r *Review) refusalNotes() notice.List {
+	if !r.isRefused() {
+		return nil
+	}
+	return notice.List{r.grid.Refusal.Note()}
+}
+
+// addRefusal gives a brief the remedy, and lets the refusal of a target lead.
+func (r *Review) addRefusal(b *answer.Brief, medium answer.Medium) {
+	if !slices.ContainsFunc(r.Dimensions, r.refuses) {
+		return
+	}
+	refusal := r.grid.Refusal
+	var remedy []string
+	if refusal.Remedy != "" && medium != answer.Page {
+		remedy = []string{refusal.Remedy + "."}
+	}
+	if !r.isRefused() {
+		b.Also = append(remedy, b.Also...)
+		return
+	}
+
+	others := lists.Filter(b.Headline, func(sentence string) bool { return sentence != r.refusalSentence() })
+	b.IsRefusal = true
+	b.Headline = append([]string{r.refusalSentence()}, remedy...)
+	b.Also = append(others, b.Also...)
+	b.Stated = append(b.Stated, refusal.Note().Code)
+	if refusal.Obstacle == size.UnknownLimits {
+		b.Stated = append(b.Stated, notice.QueuesPooled)
+	}
+}

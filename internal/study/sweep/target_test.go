@@ -1,0 +1,66 @@
+package sweep
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// sweepForTarget sweeps two nodes along one axis. target may be "".
+func sweepForTarget(t *testing.T, workload, axis, target string) *Sweep {
+	t.Helper()
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, matrix: {%s},
+  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: %s}}`, axis, workload), "test")
+	if err == nil {
+		err = p.SetTargets(strings.Fields(target))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := Read(finished(t, p, 1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestALogThatSizeRefusesGetsNoSize(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for hour := range 10 {
+		log += strings.Repeat(fmt.Sprintf("%d,1,8\n", hour), 3)
+	}
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for _, target := range []string{"p95<=30m", ""} {
+		s := sweepForTarget(t, fmt.Sprintf("{trace: %q}", path), "nodes: [2, 4]", target)
+		if v := verdictsOf(s)[0]; s.Refusal == nil || s.Refusal.Obstacle != size.TooShort || v.Chosen != "" || len(v.Values) != 2 {
+			t.Errorf("target %q: refusal = %+v and verdict = %+v, want a short log, two rows and no size", target, s.Refusal, v)
+		}
+	}
+}
+
+func TestTheLargestDemandThatMeetsTheTargetIsNamed(t *testing.T) {
+	const jobs = "{jobs: [{id: a, gpus: 8, duration: 1h, count: 40, submitEvery: 1h}]}"
+	for axis, want := range map[string]string{"scale.load: [1, 1.5, 3]": "1.5", `"workload.jobs[0].submitEvery": [20m, 40m, 1h]`: "40m"} {
+		if got := verdictsOf(sweepForTarget(t, jobs, axis, "p95<=30m"))[0].Chosen; got != want {
+			t.Errorf("%s: chosen = %q, want %q", axis, got, want)
+		}
+	}
+}
+
+func TestMadeUpJobsAreJudgedOnTheSeedsOfSize(t *testing.T) {
+	const jobs = "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h, arrivals: random}]}"
+	for axes, want := range map[string][2]int{"nodes: [2, 3]": {9, 10}, "nodes: [2, 3], seed: [1, 2, 3]": {3, 3}} {
+		e := sweepForTarget(t, jobs, axes, "p95<=30m").Estimates[0]
+		if got := [2]int{e.SeedsNeeded, e.Seeds}; got != want {
+			t.Errorf("%s: needed and all seeds = %v, want %v", axes, got, want)
+		}
+	}
+}
