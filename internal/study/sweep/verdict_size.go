@@ -47,12 +47,15 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	}
 }
 
-// sizeSentence begins a clause that names a size with its condition, if the unexplained waiting leads.
+// sizeSentence begins a clause that names a size with its conditions: on unexplained waiting and, for a purchase, on inferred quotas.
 func (r *Review) sizeSentence(clause string) string {
 	if answer.RestLeads(r.check()) {
 		clause = "if " + size.NoHiddenCause + ", " + clause
 	}
-	return text.Sentence(clause)
+	if len(r.targets) == 0 {
+		return text.Sentence(clause)
+	}
+	return size.OnQuotasOf(r.scenario, []string{text.Sentence(clause)})[0]
 }
 
 func (s *Setup) meetsTargets() bool { return s.Fault == "" && s.estimate != nil && s.estimate.Meets }
