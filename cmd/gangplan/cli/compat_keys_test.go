@@ -90,7 +90,7 @@ var storedTypes = map[string]reflect.Type{
 
 // This covers the keys that are too rare for any of the stored files.
 func TestEveryKeyThatAReleaseCouldStoreIsRead(t *testing.T) {
-	for _, folder := range []string{seventhFolder, eighthFolder} {
+	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder} {
 		for name, released := range releasedKeys(t, folder+"/storable-keys.json") {
 			keys := keysByObject{}
 			keys.addType("", storedTypes[name])
@@ -125,12 +125,17 @@ func TestEveryKeyThatAReleasePrintedIsPrinted(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	ofEighth := releasedFile(t, eighthFolder+"/printed-keys.json")
-	inSeventhRelease(t)
-	if err := os.Mkdir("../"+eighthRelease, 0o755); err != nil {
-		t.Fatal(err)
+	later := map[string]string{
+		eighthRelease: releasedFile(t, eighthFolder+"/printed-keys.json"),
+		ninthRelease:  releasedFile(t, ninthFolder+"/printed-keys.json"),
 	}
-	write(t, "../"+eighthRelease+"/printed-keys.json", ofEighth)
+	inSeventhRelease(t)
+	for release, keys := range later {
+		if err := os.Mkdir("../"+release, 0o755); err != nil {
+			t.Fatal(err)
+		}
+		write(t, "../"+release+"/printed-keys.json", keys)
+	}
 
 	printed := map[string]keysByObject{}
 	for _, release := range storedFolders(t, "../*/printed-keys.json") {

@@ -1,0 +1,63 @@
+package cli
+
+import (
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+)
+
+const (
+	ninthRelease = "f024eb71"
+	ninthFolder  = "../../../testdata/compat/" + ninthRelease
+)
+
+// inNinthRelease makes a copy of the files that release f024eb71 wrote the working directory.
+func inNinthRelease(t *testing.T) {
+	t.Helper()
+	if strconv.IntSize == 32 {
+		t.Skip("32-bit builds read no Parquet")
+	}
+
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, os.DirFS(ninthFolder)); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
+}
+
+func TestResultsOfTheNinthReleaseAreReadWhole(t *testing.T) {
+	expectResultsAreReadWhole(t, ninthFolder)
+}
+
+func TestPlansOfTheNinthReleaseKeepTheirFigures(t *testing.T) {
+	t.Chdir(ninthFolder)
+	expectFiguresOfPlans(t, storedFolders(t, "plans/*/plan.html")...)
+}
+
+func TestRunsOfTheNinthReleaseRepeat(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+	inNinthRelease(t)
+	for _, line := range []string{
+		"run -f runs --out again",
+		"diff runs/per-pod again/per-pod",         // it ignored the quotas
+		"diff runs/native-gang again/native-gang", // it ignored the random ties
+		"explain runs/native-gang 74",
+		"sweep show sweep",
+		"sweep -f sweep/study.yaml --plots=false --out newsweep",
+		"check corpus",
+		"check corpus --by outcome",
+		"run -f new/scenario.yaml",
+	} {
+		expectCommand(t, line, exitOK, "")
+	}
+	expectDigestsOfSweep(t)
+
+	for _, folder := range []string{"runs", "sweep"} {
+		if !strings.Contains(reportedPage(t, folder), "</svg>") {
+			t.Errorf("the page of %s has no chart", folder)
+		}
+	}
+}
