@@ -85,9 +85,13 @@ func isLogAlone(f *file.File, listed []PolicyChoice) bool {
 	return isGenerated && !slices.ContainsFunc(policies.Builtin(), lacksDefault)
 }
 
-// usualPolicy returns the label of the first policy, except where an import lists plain kube-scheduler before the
-// Kueue that it has found.
+// usualPolicy returns the label that the scenario assumes. By default that is the first, except where an import lists plain
+// kube-scheduler before the Kueue that it has found.
 func usualPolicy(f *file.File, listed []PolicyChoice) string {
+	if assumed := labelAmong(listed, f.AssumedPolicy); hasLabel(listed, assumed) {
+		return assumed
+	}
+
 	first := listed[0]
 	if !f.Cluster.Imported || first.Name != "per-pod" || f.LocalQueues == nil {
 		return first.Label
@@ -107,12 +111,16 @@ func dumpShows(f *file.File, label string) bool {
 	return f.Seen != nil && f.Seen.Policy == label
 }
 
-// checkToday only warns, because a sweep or a stored run replaces the list that the field refers to.
+// checkToday only warns, because a sweep or a stored run replaces the list that the fields refer to.
 func checkToday(f *file.File, listed []PolicyChoice, r *stage.Report) {
-	_, isRegistered := policies.Lookup(file.PolicyName(f.Today))
-	if f.Today != "" && f.Policies != nil && !isRegistered && !hasLabel(listed, f.Today) {
-		r.Warn("unknown-today", "today names %q, which is no policy of the scenario", f.Today)
+	check := func(field, label string) {
+		_, isRegistered := policies.Lookup(file.PolicyName(label))
+		if label != "" && f.Policies != nil && !isRegistered && !hasLabel(listed, label) {
+			r.Warn("unknown-today", "%s names %q, which is no policy of the scenario", field, label)
+		}
 	}
+	check("today", f.Today)
+	check("assumedPolicy", f.AssumedPolicy)
 }
 
 // NameToday makes the policy of a label today's, as the field today does.

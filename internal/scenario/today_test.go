@@ -29,6 +29,8 @@ func TestTheFirstEvidenceDecidesToday(t *testing.T) {
 		{logAlone, jobManifest("", "yunikorn"), Today{"yunikorn", FromDump}},
 		{logAlone, jobManifest("", "kai-scheduler"), Today{"backfill", Assumed}},
 		{"workload: {trace: log}\npolicies: [volcano, gang]", sacctLog, Today{"volcano", Assumed}},
+		{"workload: {trace: log}\nassumedPolicy: gang-topology", tableLog, Today{"gang-topology", Assumed}},
+		{"workload: {trace: log}\nassumedPolicy: gang-topology\npolicies: [volcano, gang]", tableLog, Today{"volcano", Assumed}},
 		{"workload: {trace: log}\npolicies: [slurm, gang]\nslurm: {}", sacctLog, Today{"slurm", FromDump}},
 	} {
 		s, err := resolveWithLog(c.fields, c.log)

@@ -27,8 +27,8 @@ func NewClusterSettings(stated []string) []string {
 	if sets("workload.jobs") && !sets("workload.synthetic") {
 		mix = "workload.synthetic=null"
 	}
-	const policies = "policies=[gang-topology, gang, per-pod]" // a size assumes the first
-	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend}", "waitForPodsReady={}", policies, mix}, stated...)
+	const policy = "assumedPolicy=gang-topology" // scripts read the runs by position, so the list keeps its order
+	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend}", "waitForPodsReady={}", policy, mix}, stated...)
 }
 
 // StateDemand rewrites the mix of a scenario with NewClusterSettings in GPUs, so that no change of the nodes changes the jobs.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -52,5 +54,20 @@ func TestListedJobsReplaceTheMix(t *testing.T) {
 	f := newCluster(t, "2x8", "workload.jobs=[{id: a, gpus: 8, duration: 1h, submitEvery: 1d, arrivals: random}]")
 	if f.Workload.Synthetic != nil || !f.IsNewCluster() {
 		t.Errorf("workload = %+v, want a new cluster without a mix", f.Workload)
+	}
+}
+
+// Scripts read the runs by position.
+func TestANewClusterKeepsTheOrderOfThePoliciesAndAssumesTopology(t *testing.T) {
+	s, err := scenario.Resolve(newCluster(t, "2x2x8"), ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	labels := lists.Map(s.Policies, func(c scenario.PolicyChoice) string { return c.Label })
+	if want := []string{"per-pod", "gang", "gang-topology"}; !reflect.DeepEqual(labels, want) {
+		t.Errorf("policies = %q, want %q", labels, want)
+	}
+	if want := (scenario.Today{Policy: "gang-topology", Source: scenario.Assumed}); s.Today() != want {
+		t.Errorf("today = %v, want %v", s.Today(), want)
 	}
 }
