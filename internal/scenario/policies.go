@@ -75,7 +75,7 @@ func (s *Scenario) policyNotes() (notes notice.List) {
 	for _, c := range s.Policies {
 		notes = slices.Concat(notes, s.NotesOn(c), c.noteOnOverruled())
 	}
-	return notes
+	return append(notes, s.noteOnOrderedTies()...)
 }
 
 func resolvePolicy(p decode.Path, given *file.Policy, defaults policyDefaults, r *stage.Report) (PolicyChoice, bool) {
