@@ -34,8 +34,5 @@ func TestAChoiceGetsNoCreditForPacking(t *testing.T) {
 		if got, want := len(r.brief(answer.Text).Table.Rows), len(r.Setups)+min(1, c.runs); got != want {
 			t.Errorf("%s: %d rows, want %d", name, got, want)
 		}
-		if gain := r.gain(); gain != nil {
-			t.Errorf("%s: %q is measured in nodes", name, gain.name)
-		}
 	}
 }

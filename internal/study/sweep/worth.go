@@ -29,10 +29,11 @@ func (r *Review) gain() *gain {
 		return nil
 	case recommended != nil:
 		g = gain{"the recommendation", recommended, r.Base}
-	case r.rival != nil && r.verdicts[0].Packing.ExplainsLead(): // the policy gets no credit for the nodes that packing is worth
-		return nil
 	case r.rival != nil && r.rival.Agrees(r.Chosen, r.Except(r.Policy())...):
 		g = gain{fmt.Sprintf("against %s, %s", r.Policy().Label(r.rival), r.Policy().Label(r.Chosen)), &r.Chosen.Candidate, r.rival}
+		if r.verdicts[0].Packing.ExplainsLead() {
+			g.name += ", whose lead packing also gives,"
+		}
 	default:
 		return nil
 	}
