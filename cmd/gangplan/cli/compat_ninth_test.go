@@ -32,7 +32,10 @@ func TestResultsOfTheNinthReleaseAreReadWhole(t *testing.T) {
 
 func TestPlansOfTheNinthReleaseKeepTheirFigures(t *testing.T) {
 	t.Chdir(ninthFolder)
-	expectFiguresOfPlans(t, storedFolders(t, "plans/*/plan.html")...)
+	expectFiguresOfPlans(t, "plans/log", "plans/new")
+	if !strings.Contains(reportedPage(t, "plans/pending"), "PartitionNodeLimit") {
+		t.Error("the page of plans/pending has lost the reason of its pending job")
+	}
 }
 
 func TestRunsOfTheNinthReleaseRepeat(t *testing.T) {

@@ -441,6 +441,7 @@ timing: logged
 ties: random
 steps: true
 today: gang
+assumedPolicy: gang-topology
 notice: {after: 1h, action: suspend}
 ---
 workload:
