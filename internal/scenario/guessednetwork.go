@@ -241,7 +241,7 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 	var guess NetworkGuess
 	guess.guessUplinks(varied, after, given, !guessesProfile || slices.ContainsFunc(given, replacesFabric))
 	if guess.Uplinks != "" {
-		sentence := "as varied, fabric " + varied.Fabric.Profile + guess.Uplinks
+		sentence := notice.AddedRacksText + guess.Uplinks
 		guess.set(decode.At("assumed"), file.Block(append(slices.Clone(varied.Assumed), sentence)))
 	}
 	return slices.Concat(given, guess.Changes)

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -48,7 +49,7 @@ func (s *Scenario) describeNetwork() {
 
 	// A saved guess that the user has replaced describes nothing, unless it still holds for the reference.
 	if !s.Racks.IsGuessed && s.Config.Reference == nil {
-		s.Assumptions = s.Assumptions.WithoutGuessedUplinks()
+		s.Assumptions = s.Assumptions.Without(notice.AddedRacks).WithoutGuessedUplinks()
 	}
 }
 

@@ -25,6 +25,8 @@ type Sizer struct {
 	within string          // the value of scale.within for further nodes, or ""
 
 	keepsOneRack bool
+	rackHosts    int      // 0 unless the cluster is RACKSxNODESxGPUS
+	larger       []string // see CutFrom
 }
 
 // Sizer returns the Sizer that keeps the size of the racks, unless the cluster has only one. Then 32x8 grows to 36x8.
@@ -49,14 +51,34 @@ func (s *Scenario) RackSizer() Sizer {
 		z.bought = s.Nodes() - lists.Sum(z.today())
 	}
 
-	// Each copy of a cluster has its own zone, so the number of zones would depend on the first guess.
+	counts := file.Or(s.file.Cluster.Synthetic, file.Synthetic{}).Counts
+	if counts["hosts"]*max(1, counts["racks"]) == z.listed && slices.Contains(s.Config.Cluster.Levels, "rack") {
+		z.rackHosts = counts["hosts"]
+	}
+
+	// Each copy of a cluster has its own zone, so the copies of one rack would be in as many zones as racks.
 	c := s.Config.Cluster
 	aboveRack := c.HostLevel() - 2
-	isFirstGuess := s.file.IsNewCluster() || s.hasOneOpenRack()
-	if aboveRack >= 0 && isFirstGuess && hasOnlyRacks(s.file, c) {
+	if aboveRack >= 0 && s.hasOneOpenRack() && hasOnlyRacks(s.file, c) {
 		z.within = c.Levels[aboveRack]
 	}
 	z.within = cmp.Or(s.file.Scale.Within, z.within)
+	return z
+}
+
+// CutFrom returns the Sizer that cuts each size from one cluster of the same racks, or from one large rack, with some nodes.
+// Copies of a first guess would have other zones and names for each guess, and schedulers break ties by those.
+func (z Sizer) CutFrom(ample int) Sizer {
+	switch {
+	case z.rackHosts == 0:
+	case z.keepsOneRack:
+		z.listed = ample
+		z.larger = []string{"cluster.synthetic.hosts", strconv.Itoa(ample)}
+	default:
+		racks := (ample + z.rackHosts - 1) / z.rackHosts
+		z.listed = racks * z.rackHosts
+		z.larger = []string{"cluster.synthetic.racks", strconv.Itoa(racks)}
+	}
 	return z
 }
 
@@ -89,7 +111,7 @@ func (s *Scenario) KindsByGPUs() []clusters.Kind {
 func (z Sizer) To(nodes int) []string {
 	if z.keepsList(nodes) {
 		factor := strconv.FormatFloat(float64(nodes-z.bought)/float64(z.listed), 'f', -1, 64)
-		return append([]string{"scale.cluster", factor}, z.placing(nodes-z.bought > z.listed)...)
+		return slices.Concat(z.larger, []string{"scale.cluster", factor}, z.placing(nodes-z.bought > z.listed))
 	}
 	return z.ToKinds(z.divide(nodes))
 }
@@ -102,7 +124,7 @@ func (z Sizer) keepsList(nodes int) bool {
 // ToKinds is To for a number of nodes of each kind, by its name.
 func (z Sizer) ToKinds(counts map[string]int) []string {
 	grows := slices.ContainsFunc(z.kinds, func(k clusters.Kind) bool { return counts[k.Name] > k.Listed() })
-	return append([]string{"scale.nodes", file.Block(counts)}, z.placing(grows)...)
+	return slices.Concat(z.larger, []string{"scale.nodes", file.Block(counts)}, z.placing(grows))
 }
 
 func (z Sizer) placing(addsNodes bool) []string {

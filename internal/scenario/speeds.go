@@ -89,6 +89,7 @@ func noteSpeeds(f *file.File, c *sim.Config, r *stage.Report) {
 		r.Warnings.Add(notice.Doubt(notice.EquallyFast, "jobs are assumed to run as fast on %s as on %s, where they were measured",
 			text.Few(models, stage.MaxListed), text.Few(measured, stage.MaxListed)).WithRemedy("; ", remedy))
 	case len(models) > 1:
+		models = slices.Sorted(slices.Values(models)) // the sizes of a sweep may list them in other orders
 		r.Warn(notice.EquallyFast, "jobs are assumed to run equally fast on %s; %s", text.Few(models, stage.MaxListed), remedy)
 	}
 }

@@ -18,6 +18,7 @@ func askWithTwoFirstGuesses(t *testing.T) {
 	const work = " --set workload.synthetic.demandGPUs=20 --set workload.synthetic.largestJobGPUs=32 --set workload.synthetic.jobs=150"
 
 	var sizes []way[sizing]
+	var delays []way[float64]
 	var headlines []way[[]string]
 	for _, guess := range []string{"2x1x8", "24x1x8"} {
 		gangplan(t, exitOK, words("init --nodes "+guess+" --out "+guess+work)...)
@@ -30,10 +31,14 @@ func askWithTwoFirstGuesses(t *testing.T) {
 		digests := lists.Map(f.Curve[len(f.Curve)-1].Seeds, func(s size.Seed) string { return s.Digest })
 		sizes = append(sizes, way[sizing]{guess, sizing{f.Answer[0], f.Recommended[0], digests}})
 		headlines = append(headlines, way[[]string]{"size " + guess, found.Opening.Headline})
+
+		swept := verdictOfSweep(t, guess+" --policy gang --seed 1 --vary nodes=5,6").Values[0].WorkDelaySeconds
+		delays = append(delays, way[float64]{"sweep " + guess, *swept})
 	}
 	headlines = append(headlines, way[[]string]{"plan", answerOf[plan.Plan](t, "plan 2x1x8").Opening.Headline})
 
 	expectOneAnswer(t, sizes...)
+	expectOneAnswer(t, delays...)
 	expectOneAnswer(t, headlines...)
 	askForQuotasWithTwoFirstGuesses(t)
 }

@@ -35,7 +35,7 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
 	for _, c := range []struct{ flags, note, change string }{
 		{"--policy kueue --quotas none", "The scheduler packs pods here", "ack pods onto|ack jobs|Advised"},
-		{"--policy backfill --quotas a=2,b=30", "The queues borrow here", "Let the queues|borrowing|Advised"},
+		{"--policy backfill --quotas a=2,b=30", "Found: borrowing", "Let the queues|borrowing|Advised"},
 	} {
 		for _, command := range commands {
 			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 "+c.flags)
@@ -52,13 +52,13 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 	}
 	const line = "run log.csv --nodes 4x8 --policy kueue --quotas a=4,b=32 "
 	writeDays(t, false)
-	if brief := oneLineBrief(t, line); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, " here, since") {
+	if brief := oneLineBrief(t, line); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Found:") {
 		t.Errorf("after waits for whole nodes: %s", brief)
 	}
 
 	writeDays(t, true)
 	for flags, packs := range map[string]bool{"--packing=false": false, "--steps=false": true, "--out runs": true, "--set scale.load=1.1 --out more": true} {
-		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, " here, since") != packs {
+		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, "Found:") != packs {
 			t.Errorf("%s: %s", flags, brief)
 		}
 	}
@@ -67,7 +67,7 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
 	writeDays(t, true)
 	brief := oneLineBrief(t, "size log.csv --nodes 4x8 --policy backfill --quotas a=2,b=30 --accept-load --target queue.b.wait.p95_seconds<=30m")
-	if !strings.Contains(brief, "The queues borrow here") {
+	if !strings.Contains(brief, "Found: borrowing") {
 		t.Error(brief)
 	}
 }
@@ -76,7 +76,7 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
 	for _, command := range []string{line + "--policy backfill --steps", line + "--policy volcano", "run -f runs"} {
-		if brief := oneLineBrief(t, command); !strings.Contains(brief, "! The queues borrow here") {
+		if brief := oneLineBrief(t, command); !strings.Contains(brief, "Found: borrowing") {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}
@@ -85,10 +85,10 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 func TestTheFlagOverrulesThePackingOfStoredRuns(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas none --policy kueue --steps --out runs"
-	if brief := oneLineBrief(t, line); !strings.Contains(brief, "give --packing=false") {
+	if brief := oneLineBrief(t, line); !strings.Contains(brief, "overrule with --packing=false") {
 		t.Fatal(brief)
 	}
-	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, " here, since") {
+	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Found:") {
 		t.Error(brief)
 	}
 }
@@ -134,7 +134,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		if brief := oneLineBrief(t, "run"+site); !strings.Contains(brief, "Next: gangplan advise log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill") {
 			t.Error(brief)
 		}
-		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "The quotas are the peaks") {
+		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "Found: the quotas") {
 			t.Error(brief)
 		}
 	}
@@ -167,10 +167,10 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 	}
 }
 
-func TestASupposedSchedulerKeepsOnePool(t *testing.T) {
+func TestInferenceCanBeTurnedOff(t *testing.T) {
 	writeLimited(t, "queue")
-	brief := oneLineBrief(t, "run log.csv --nodes 4x8")
-	if !strings.Contains(brief, "> Let the queue borrow or grow.") || !strings.Contains(brief, "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 ") {
+	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --infer=false")
+	if !strings.Contains(brief, "> Let the queue borrow or grow.") || !strings.Contains(brief, "--quotas a=8,b=32 ") {
 		t.Error(brief)
 	}
 }
@@ -182,15 +182,11 @@ func TestTheNextCommandHasOneValueOfQuotas(t *testing.T) {
 	}
 }
 
-func TestAdviceHasTheQuotasThatTheLogShowsAndAPurchaseOnlyNamesThem(t *testing.T) {
+func TestAnInferredQuotaCanBeSwept(t *testing.T) {
 	writeLimited(t, "queue")
-	for command, want := range map[string]string{
-		"advise": "as with --quotas a=8,b=32",
-		"plan":   "Next: gangplan run log.csv --nodes 4x8 --quotas a=8,b=32 --policy backfill",
-	} {
-		if brief := oneLineBrief(t, command+" log.csv --nodes 4x8 --policy backfill"); !strings.Contains(brief, want) {
-			t.Errorf("%s: %s", command, brief)
-		}
+	values := verdictOfSweep(t, "log.csv --nodes 4x8 --policy backfill --replays 1 --vary queues[a].quota.gpu=8,16").Values
+	if today, raised := *values[0].WorkDelaySeconds, *values[1].WorkDelaySeconds; today != 1800 || raised != 0 {
+		t.Errorf("work delays = %gs and %gs, want 1800s and 0s", today, raised)
 	}
 }
 
@@ -298,7 +294,7 @@ func TestBorrowingThatBeganInTheLogIsNotAdvised(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "advise log.csv --nodes 6x8 --policy kueue --quotas a=16,b=32")
-	if !strings.Contains(brief, "The queues borrow here") || strings.Contains(brief, "Advised") {
+	if !strings.Contains(brief, "Found: borrowing") || strings.Contains(brief, "Advised") {
 		t.Error(brief)
 	}
 }

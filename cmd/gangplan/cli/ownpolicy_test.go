@@ -97,6 +97,7 @@ func (a *greedy) Cycle(tx *sim.Tx) bool {
 // TestDerivedPolicyHasTheDigestOfItsBase draws flags of run. BASE stands for the name of the base.
 func TestDerivedPolicyHasTheDigestOfItsBase(t *testing.T) {
 	values := map[string][]string{
+		"infer":   {"true", "false"},
 		"nodes":   {"3x4x8", "12x8"},
 		"packing": {"true", "false"},
 		"quotas":  {"none", "llm=48,speech=16,vision=32"},

@@ -212,7 +212,7 @@ func TestAPlanWithOptionsIsStoredWhole(t *testing.T) {
 	inRecordedLogs(t)
 	for target, want := range map[string]plan.Kind{"": plan.Options, " --target p95<=1h": plan.OutOfReach} {
 		dir := t.TempDir()
-		p := answerOf[plan.Plan](t, "plan late-jobs.csv.gz --nodes 4x8 --price 2 --out "+dir+target)
+		p := answerOf[plan.Plan](t, "plan late-jobs.csv.gz --nodes 4x8 --infer=false --price 2 --out "+dir+target)
 		if p.Kind != want || p.Nodes.ToBuy != nil || len(p.Options) != 2 || p.Options[1].Cost.Amount != 2*8*2*720 {
 			t.Errorf("%s, want %s: %+v", p.Kind, want, p.Options)
 		}

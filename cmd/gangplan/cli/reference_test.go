@@ -43,7 +43,7 @@ var logFlags = []string{"`--arrivals`", "`--arrivals-only`", "`--columns`", "`--
 	"`--format`", "`--gpu-jobs-only`", "`--sheet`", "`--skip-bad-rows`", "`--timezone`"}
 
 // siteFlags describe today's cluster.
-var siteFlags = []string{"`--file`", "`--nodes`", "`--packing`", "`--policy`", "`--price`", "`--quotas`", "`--recorded`", "`--set`", "`--trace`"}
+var siteFlags = []string{"`--file`", "`--infer`", "`--nodes`", "`--packing`", "`--policy`", "`--price`", "`--quotas`", "`--recorded`", "`--set`", "`--trace`"}
 
 // grouped replaces the flags of a group by its title, if names has all of them.
 func grouped(names []string, title string, group []string) []string {

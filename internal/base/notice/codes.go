@@ -65,6 +65,7 @@ const (
 	IgnoredSettings  Code = "ignored-settings"  // the answer holds only without what its policy ignores
 	MixedNodes       Code = "mixed-nodes"       // the kinds of node keep their proportions at each size
 	ResizedKinds     Code = "resized-kinds"     // the nodes of each kind that a size adds or removes
+	AddedRacks       Code = "added-racks"       // the uplinks that are assumed for the racks which a size adds
 	UnusedHosts      Code = "unused-hosts"      // the hosts of a log are invalid, or do not fit the nodes
 	RandomFailures   Code = "random-failures"   // one draw of failures decides
 	Chance           Code = "chance"            // the result was seen in one replay

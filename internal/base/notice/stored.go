@@ -48,8 +48,11 @@ func ParseStated(sentence string) Note {
 // NodesOfOneMomentText begins the sentence of NodesOfOneMoment.
 const NodesOfOneMomentText = "the nodes are those of one moment"
 
-// ResizedKindsText begins the sentence of ResizedKinds.
-const ResizedKindsText = "today's mix on "
+// These begin the sentences of ResizedKinds and AddedRacks.
+const (
+	ResizedKindsText = "today's mix on "
+	AddedRacksText   = "several racks come"
+)
 
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
@@ -159,6 +162,7 @@ var known = []Note{
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
 	{Code: OverfilledQuotas, Weight: MayChange, Text: OverfilledQuotasText},
+	{Code: AddedRacks, Weight: MayChange, Text: AddedRacksText},
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
@@ -237,6 +241,7 @@ var heavy = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
 	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
 	{Code: ResizedKinds, Weight: MayChange, Text: ResizedKindsText},
+	{Code: AddedRacks, Weight: MayChange, Text: AddedRacksText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
 	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

@@ -48,7 +48,7 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Match", matchLine(b.Check))
 	s.add("Waiting", cmp.Or(waitingLine(b.Check), b.ReplayWaiting))
 	s.add("Demand", b.Demand)
-	sizes := notice.List(a.Findings).Only(notice.ResizedKinds).Strings()
+	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks).Strings()
 	s.add("Assumed", strings.Join(slices.Concat(b.Assumed, sizes), "; "))
 
 	s.Caveats, s.omittedCaveats = a.caveats(word)

@@ -67,7 +67,7 @@ type Cluster struct {
 	entries []file.Node     // of cluster.nodes, whose names stand for all their copies in a hostlist
 
 	hasGPURacks bool              // the owned nodes show how large a rack is
-	likes       map[string]string // for each node of an addition or of scale.within, the declared node that it is like
+	likes       map[string]string // for each node of an addition, the declared node that it is like
 
 	// Stocked also has the nodes of pools that are never in stock, which events and flavors may name.
 	// It is nil without such pools.

@@ -2,7 +2,6 @@ package clusters
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -95,7 +94,7 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 	keptLevels := cluster.levelsDownTo(growth.Within, r)
 	if growth.Scale != 0 && growth.Scale != 1 {
 		scaled = scaleCluster(declared, growth.Scale, r)
-		cluster.keepDomains(scaled.nodes, declared.nodes, keptLevels)
+		keepDomains(scaled.nodes, declared.nodes, keptLevels)
 	}
 	count, total, unscaled := len(declared.nodes), len(scaled.nodes), *cluster
 	cluster.Cut, cluster.Copied = total < count, total > count
@@ -128,7 +127,7 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 	for _, k := range kinds {
 		own := lists.Map(k.members, func(i int) topology.Node { return declared.nodes[i] })
 		nodes, _ := topology.Multiply(own, float64(k.Nodes)/float64(len(own))) // it fails only for no nodes
-		cluster.keepDomains(nodes, own, keptLevels)
+		keepDomains(nodes, own, keptLevels)
 		for i := range nodes {
 			placed[int64(i/len(own))*int64(count)+int64(k.members[i%len(own)])] = nodes[i]
 		}
@@ -163,21 +162,9 @@ func (cluster *Cluster) levelsDownTo(within string, r *stage.Report) int {
 }
 
 // keepDomains moves the copies that topology.Multiply has made back into the domains of their originals, at the highest levels.
-// Schedulers break ties by name, so the copies get names that sort as those of a larger synthetic cluster would.
-func (cluster *Cluster) keepDomains(multiplied, originals []topology.Node, levels int) {
-	if levels == 0 {
-		return
-	}
+func keepDomains(multiplied, originals []topology.Node, levels int) {
 	for i := len(originals); i < len(multiplied); i++ {
-		node, original := &multiplied[i], &originals[i%len(originals)]
-		prefix := fmt.Sprintf("x%05d-", i/len(originals)+1)
-		node.Name = prefix + original.Name
-		cluster.likes[node.Name] = original.Name
-
-		copy(node.Path, original.Path)
-		for level := levels; level < len(node.Path); level++ {
-			node.Path[level] = prefix + node.Path[level]
-		}
+		copy(multiplied[i].Path, originals[i%len(originals)].Path[:levels])
 	}
 }
 

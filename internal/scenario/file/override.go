@@ -240,9 +240,22 @@ func (f *File) Vary(overrides ...Override) (*File, error) {
 	}
 	out.base, out.ownCluster = f.base, f.ownCluster // f may be such a point itself
 	if sets("fabric") || out.Fabric != nil && out.Cluster.nvlinkHosts() != f.Cluster.nvlinkHosts() {
-		out.base, out.ownCluster = f, sets("cluster")
+		// The first guess of a new cluster may be too small to be the reference of its jobs.
+		replacesGuess := f.IsNewCluster() && onlyResizes(overrides)
+		out.base, out.ownCluster = f, sets("cluster") && !replacesGuess
 	}
 	return out, nil
+}
+
+// onlyResizes reports whether some overrides change the cluster only to cut a size from a larger one.
+func onlyResizes(overrides []Override) bool {
+	var paths []string
+	for _, o := range overrides {
+		if path := o.Path.String(); o.Field() == "cluster" || path == "scale.cluster" {
+			paths = append(paths, path)
+		}
+	}
+	return slices.Equal(paths, []string{"cluster.synthetic.racks", "scale.cluster"}) || slices.Equal(paths, []string{"cluster.synthetic.hosts", "scale.cluster"})
 }
 
 func (c *Cluster) nvlinkHosts() int {

@@ -42,12 +42,26 @@ func QuotasAsShares(listed *scenario.Scenario) []string {
 	return []string{"scale.quotas", "proportional", "scale.baseGPUs", strconv.FormatInt(total/topology.Milli, 10)}
 }
 
-// shareQuotas keeps the number of a new cluster's nodes from reaching its size through the quotas.
-func (q *Question) shareQuotas() error {
+// WithoutGuess returns a Sizer whose sizes do not depend on the number of nodes that a new cluster lists. It returns that of
+// any other unscaled scenario as it is, and so if events or jobs name the nodes.
+func WithoutGuess(sizer scenario.Sizer, listed *scenario.Scenario) scenario.Sizer {
+	if !IsWhole(listed) || len(listed.Parsed().Events) > 0 || namesNodes(listed.Config) {
+		return sizer
+	}
+	_, ample, lacksGPUs := rangeOf(listed)
+	if lacksGPUs != nil {
+		return sizer
+	}
+	return sizer.CutFrom(int(ample))
+}
+
+// dropGuess keeps the number of a new cluster's nodes from reaching its size, through their names or the quotas.
+func (q *Question) dropGuess() error {
 	listed, err := q.scaledBy("1")
 	if err != nil {
 		return err
 	}
+	q.sizer = WithoutGuess(q.sizer, listed)
 
 	base, err := record.With(q.evaluator.Base, QuotasAsShares(listed)...)
 	q.evaluator = q.evaluator.On(base)

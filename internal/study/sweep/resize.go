@@ -57,11 +57,11 @@ func (r *resizing) rewrite(ofRacks, ofNodes spelling) error {
 }
 
 func (r *resizing) toRacks(listed *scenario.Scenario, nodes int) []string {
-	return r.toSize(listed.RackSizer(), nodes)
+	return r.toSize(size.WithoutGuess(listed.RackSizer(), listed), nodes)
 }
 
 func (r *resizing) toNodes(listed *scenario.Scenario, nodes int) []string {
-	return r.toSize(listed.Sizer(), nodes)
+	return r.toSize(size.WithoutGuess(listed.Sizer(), listed), nodes)
 }
 
 func (r *resizing) toSize(sizer scenario.Sizer, nodes int) []string {

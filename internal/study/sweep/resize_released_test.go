@@ -1,0 +1,38 @@
+package sweep
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+func TestASizeFindsTheCellOfTheNinthRelease(t *testing.T) {
+	for cluster, released := range map[string][]string{
+		"synthetic: {hosts: 2, gpus: 8}":                  {hostsField, "3"},
+		"nodes: [{name: a, gpus: 4}, {name: b, gpus: 8}]": {factorField, "1.5"},
+	} {
+		base, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {"+cluster+"}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		stored, err := record.With(base, released...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := matrix.StudyOf(base, ".", []string{"nodes=3"})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		v := &variant{set: s.Axes[len(s.Axes)-1].Points[0].Set}
+		if err := v.describe(&study.Evaluator{Base: base}); err != nil {
+			t.Fatal(err)
+		}
+		if cell := (&storedCell{fingerprint: stored.Fingerprint()}); !cell.hasScenarioOf(v) {
+			t.Errorf("%s: the cell with %v is not that of three nodes", cluster, released)
+		}
+	}
+}
