@@ -9,8 +9,11 @@ import (
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// plainOpening matches the words that have a capital letter only because they begin a sentence, unlike the name of a scheduler.
-var plainOpening = regexp.MustCompile(`^(Add|All|At|Buy|Even|In|Keep|No|On|Own|Plan|Rent|The|This|Today's|Under|With|You)\b`)
+// plainOpening matches a first word whose capital letter only begins the sentence, if it is no nameOfScheduler.
+var (
+	plainOpening    = regexp.MustCompile(`^[A-Z][a-z]*\b`)
+	nameOfScheduler = regexp.MustCompile(`^(Kueue|Slurm|Volcano)`)
+)
 
 // OnQuotasOf begins the sentences of a purchase with the premise that the site has the quotas which a scenario has inferred.
 // Without such quotas it returns them as they are.
@@ -21,8 +24,12 @@ func OnQuotasOf(f *file.File, sentences []string) []string {
 		return sentences
 	}
 
-	rest := ", " + plainOpening.ReplaceAllStringFunc(sentences[at], strings.ToLower)
-	if other, isConditional := strings.CutPrefix(sentences[at], "If "); isConditional {
+	sentence := sentences[at]
+	if !nameOfScheduler.MatchString(sentence) {
+		sentence = plainOpening.ReplaceAllStringFunc(sentence, strings.ToLower)
+	}
+	rest := ", " + sentence
+	if other, isConditional := strings.CutPrefix(sentence, "if "); isConditional {
 		rest = " and " + other
 	}
 	return slices.Replace(slices.Clone(sentences), at, at+1, "If "+premise[0]+rest)
