@@ -117,6 +117,21 @@ func replayOf(r *Run) Replay {
 	return replay
 }
 
+// Run returns a copy of what NewReplay has measured, as a run with few metrics.
+func (r Replay) Run() Run {
+	run := Run{Digest: r.Digest, Metrics: slices.Concat(r.Metrics, r.Waits), Groups: slices.Clone(r.groups)}
+	for i := range run.Groups {
+		run.Groups[i].Metrics = slices.Clone(run.Groups[i].Metrics)
+	}
+	return run
+}
+
+// IsKeptByReplay reports whether Replay.Run has a wait or a delay, of all jobs or of a group.
+func IsKeptByReplay(name string) bool {
+	_, metric := Scope(name)
+	return IsWaitOfReplay(metric) || slices.Contains(replayed, metric)
+}
+
 // RanOnce reports whether the figures of a run are those of a single replay.
 func (r *Run) RanOnce() bool { return len(r.Replays) < 2 }
 

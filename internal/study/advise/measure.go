@@ -84,7 +84,7 @@ func (q *Question) measureBelow(ctx context.Context, s *scenario.Scenario, ceili
 }
 
 func (q *Question) optionsFor(s *scenario.Scenario, replays int) study.Options {
-	isSmall := study.ForCheck.Replays(s.Config.NumJobs()) > 1
+	isSmall := study.ForAnswer.Replays(s.Config.NumJobs()) > 1 // a plan confirms its sizes with the same replays
 	return study.Options{Replays: replays, Parallel: q.Parallel, IsKept: q.KeepsRuns && isSmall}
 }
 

@@ -3,6 +3,7 @@ package size
 import (
 	"math"
 	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -34,6 +35,14 @@ func TestASizeThatMeetsTheTargetByLuckIsNotBought(t *testing.T) {
 		if o.Needed != c.nodes || label(f.Answer) != strconv.Itoa(c.nodes) || o.Point.Shown().Replays != c.replays {
 			t.Errorf("%q: %d nodes with %d replays, and the answer %v; want %d with %d", c.more, o.Needed, o.Point.Shown().Replays, f.Answer, c.nodes, c.replays)
 		}
+	}
+}
+
+func TestJobsWithoutGPUsDiluteNoReplay(t *testing.T) {
+	_, alone := sizeLog(t, 1, shortJobsFirst, "", "mean<=30m")
+	_, beside := sizeLog(t, 1, shortJobsFirst+strings.Repeat("12,0.01,0,a\n", 400), "", "mean<=30m")
+	if label(alone.Answer) != "3" || label(beside.Answer) != "3" {
+		t.Errorf("%v nodes alone and %v beside such jobs, want 3", alone.Answer, beside.Answer)
 	}
 }
 

@@ -49,11 +49,28 @@ func (q *Question) judgedRun(outcome *study.Outcome, without *sim.Result, own *s
 	if added := own.AddedJobs(); added != nil {
 		metrics.Undilute(&run, outcome.Result, study.InOrderOfReplay(added, outcome.Result), without)
 	}
-	err := q.resolve(&run)
-	if own.Parsed() != nil && own.Parsed().Timing.Preset == file.LoggedTiming && outcome.Result.Config.Timing != sim.Instant {
-		q.dropLatency(&run)
-	}
+	err := q.prepare(&run, own)
 	return run, err
+}
+
+// prepare gives a run of a scenario the metrics of the targets, as those count them.
+func (q *Question) prepare(run *report.Run, own *scenario.Scenario) error {
+	err := q.resolve(run)
+	if own.Parsed() != nil && own.Parsed().Timing.Preset == file.LoggedTiming && own.Config.Timing != sim.Instant {
+		q.dropLatency(run)
+	}
+	return err
+}
+
+// needsEachJob reports whether judgedRun measures anything that a metrics.Replay lacks.
+func (q *Question) needsEachJob(own *scenario.Scenario) bool {
+	for job := range own.Config.DistinctTemplates() {
+		if job.TotalGPUs() == 0 {
+			return true
+		}
+	}
+	isLacking := func(t Target) bool { return t.Of != "" || !metrics.IsKeptByReplay(t.Metric) }
+	return own.Config.Until > 0 || own.AddedJobs() != nil || slices.ContainsFunc(q.Targets, isLacking)
 }
 
 // controlPlaneSeconds bounds the time for which Kubernetes lets a job wait that has room.

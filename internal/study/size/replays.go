@@ -92,6 +92,9 @@ func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel 
 	if logged := s.replays.logged; logged.areOf(own) && len(logged.judged) == replays-1 {
 		return logged.laterReplays, nil
 	}
+	if !s.q.needsEachJob(own) {
+		return s.q.sharedLater(ctx, own, study.Options{Replays: replays, Parallel: parallel, Optional: isOptional})
+	}
 	if err := limits.Runs.Check(int64(replays)); err != nil {
 		return laterReplays{}, fmt.Errorf("the replays make %w", err)
 	}
@@ -111,6 +114,22 @@ func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel 
 		return err
 	})
 	return later, err
+}
+
+// sharedLater is runLater with the replays that the command has made already, as a plan's choice of changes has.
+func (q *Question) sharedLater(ctx context.Context, own *scenario.Scenario, opts study.Options) (later laterReplays, err error) {
+	later.measured, err = study.LaterReplays(ctx, own.Config, study.Choices(own)[0], nil, opts)
+	if err != nil {
+		return later, err
+	}
+	for _, replay := range later.measured {
+		run := replay.Run()
+		if err := q.prepare(&run, own); err != nil {
+			return later, err
+		}
+		later.judged = append(later.judged, q.timesIn(run))
+	}
+	return later, nil
 }
 
 // replayRecord gives the record the mean waits of the cluster that it came from, if a scenario still is that cluster.
