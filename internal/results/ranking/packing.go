@@ -112,8 +112,8 @@ func (p *PackingCheck) Sentences() []string {
 		ofWinner = rounded(p.winner, metrics.WorkDelay) + " and " + ofWinner
 	}
 	return []string{
-		fmt.Sprintf("Packing alone does %s %s.", extent, p.winner.Name),
-		fmt.Sprintf("Under %s with packing, %s, against %s.", p.Of, lateness([]*Candidate{p.packed}), ofWinner),
+		fmt.Sprintf("Under %s, packing does %s %s.", p.Of, extent, p.winner.Name),
+		fmt.Sprintf("With packing, %s, against %s.", lateness([]*Candidate{p.packed}), ofWinner),
 	}
 }
 
@@ -125,7 +125,7 @@ func (p *PackingCheck) Settle(notes notice.List) notice.List {
 	}
 	notes = notes.Without(packing)
 	if p.DoesAsMuch && p.packed.Interventions() > p.winner.Interventions() {
-		notes.Add(notice.Doubt(BlockedGangs, "With packing alone, %s, and an operator has to separate them.", p.packed.Blocking()))
+		notes.Add(notice.Doubt(BlockedGangs, "Under %s with packing, %s, and an operator has to separate them.", p.Of, p.packed.Blocking()))
 	}
 	return notes
 }

@@ -340,7 +340,7 @@ func (s *slide) series() (all []policySeries) {
 		all = append(all, policySeries{name: ranking.MarkedInChart(name, &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
 	}
 	for _, packed := range s.packed() {
-		name := cmp.Or(sweep.Describe(packed, s.coloured), packed.Setting) + ranking.PackingMark
+		name := cmp.Or(sweep.Describe(packed, s.coloured), ranking.SchedulerOf(packed.Label())) + ranking.PackingMark
 		keys = append(keys, name)
 		all = append(all, policySeries{name: name, example: packed, isPacked: true})
 	}
