@@ -25,7 +25,7 @@ func either(t *testing.T, args ...string) string {
 
 var (
 	headlineLines = regexp.MustCompile(`(?m)^> .*\n`)
-	statedLines   = regexp.MustCompile(`(?m)^(> |! |(Also|Gate|Cost|Match|Waiting): )(.*\n(?:  .*\n)*)`)
+	statedLines   = regexp.MustCompile(`(?m)^(> |! |(Also|Gate|Cost|Found|Match|Waiting): )(.*\n(?:  .*\n)*)`)
 	jargon        = regexp.MustCompile(`(?i)held-out|naive|\braw\b|badput|digest|bisection|_seconds`)
 	nextLines     = regexp.MustCompile(`(?s)\nNext:  gangplan (.*)\nMore:`)
 )
@@ -142,7 +142,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"advise " + month + " --runs 20", []string{"at which jobs waited", "stopped at its limit of 20 runs"}},
 		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"This log cannot tell"}},
-		{"size " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "is sure to meet the target", "unknown"}},
+		{"size --infer=false " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "is sure to meet the target", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
 		{"advise today/scenario.yaml --forbid packing --out advice", []string{"queues borrow", "cannot be fully undone"}},
 		{"size advice/scenario.yaml" + target, []string{"With the advised changes", "the p95 wait was 18h", "without this scenario's changes"}},

@@ -34,8 +34,8 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes",
 		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
 	for _, c := range []struct{ flags, note, change string }{
-		{"--policy kueue --quotas none", "The scheduler packs pods here", "ack pods onto|ack jobs|Advised"},
-		{"--policy backfill --quotas a=2,b=30", "Found: borrowing", "Let the queues|borrowing|Advised"},
+		{"--policy kueue --quotas none", "Found: packed pods", "ack pods onto|ack jobs|Advised"},
+		{"--policy backfill --quotas a=2,b=30", "Found: borrowing", "et the queues|borrowing[^,]|Advised"},
 	} {
 		for _, command := range commands {
 			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 "+c.flags)
@@ -259,7 +259,7 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 	for _, command := range []string{"run", "advise", "plan --target p90<=1h"} {
 		for flags, isInPlace := range map[string]bool{" queues.csv --policy kueue": true, " plain.csv --policy kueue": true, " plain.csv --policy backfill": false} {
 			brief := oneLineBrief(t, command+flags+" --nodes 4x8")
-			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "have StrictFIFO here") != isInPlace {
+			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "Found: StrictFIFO") != isInPlace {
 				t.Errorf("%s%s: %s", command, flags, brief)
 			}
 		}

@@ -163,7 +163,7 @@ func TestThePlanHeadlineHasOnlyOpenDoubts(t *testing.T) {
 	}
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
-	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "Quotas guessed from the log") {
+	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "the quotas blue=16,red=16") {
 		t.Error(headline)
 	}
 	_, headline = briefOf(t, "plan holds.csv.gz --nodes 12x8")

@@ -155,7 +155,7 @@ func TestTheRecommendationFollowsUsersWhoReact(t *testing.T) {
 // The site met its target, so the long waits of this simulation are no reason to buy what they ask for.
 func TestARecordThatMeetsTheTargetLimitsThePurchase(t *testing.T) {
 	inRecordedLogs(t)
-	f := sizeOf(t, "--trace late-jobs.csv.gz --nodes 4x8 --policy backfill --set workload.start=warm --target wait.p95_seconds<=6h --vary nodes=4..9")
+	f := sizeOf(t, "--trace late-jobs.csv.gz --nodes 4x8 --policy backfill --infer=false --set workload.start=warm --target wait.p95_seconds<=6h --vary nodes=4..9")
 	if f.Today.Met || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) || f.Purchase.Basis != size.ByCorrected {
 		t.Errorf("the answer %v, recommended %v", f.Answer, f.Recommended)
 	}
