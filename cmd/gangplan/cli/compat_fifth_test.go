@@ -203,9 +203,13 @@ func TestTheRecipeOfTheUpgradePageGivesTheDigestsOfTheFifthRelease(t *testing.T)
 	} {
 		var out, messages strings.Builder
 		code := execute(t.Context(), slices.Concat(arguments, strings.Fields(flag)), strings.NewReader(""), &out, &messages)
+		var document struct{ Runs []struct{ Digest string } }
+		if err := json.Unmarshal([]byte(out.String()), &document); err != nil {
+			t.Fatalf("%s: %v\n%s", flag, err, &messages)
+		}
 		var got []string
-		for _, match := range regexp.MustCompile(`"digest": "(\w+)"`).FindAllStringSubmatch(out.String(), -1) {
-			got = append(got, match[1])
+		for _, run := range document.Runs {
+			got = append(got, run.Digest)
 		}
 		if code != exitOK || !slices.Equal(got, want) {
 			t.Errorf("%s: exit code %d with the digests %q, want %q\n%s", flag, code, got, want, &messages)
