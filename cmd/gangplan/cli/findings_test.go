@@ -26,7 +26,7 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f twelve.yaml", "chance"},
 	{"run -f gangs.yaml", "untested-tie"},
 	{"run -f quotas.yaml", "ignored-quotas"},
-	{"run -f spread.yaml", "packing"},
+	{"run -f profiles.yaml", "packing"},
 	{"run -f rented.yaml", "quotas-exclude-pool"},
 	{"run -f rushed.yaml", "log-exceeds-cluster"},
 	{"run -f warm.yaml", "short-warm-start"},
@@ -203,6 +203,8 @@ func inFolderWithDoubts(t *testing.T) {
 	scenario("gangs", "jobs: [{id: g, count: 3, gpus: 16, duration: 1h}]", "policies: [gang, per-pod]")
 	scenario("spread", "jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, {id: b, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, "+
 		"{id: whole, count: 40, submit: 1m, submitEvery: 4h, gpus: 8, duration: 1h}]", "policies: [kueue, gang-topology]")
+	scenario("profiles", "jobs: [{id: a, count: 2, gpus: 1, duration: 2h}, {id: whole, submit: 1m, gpus: 8, duration: 1h}]",
+		"policies: [gang, {name: gang, as: packed, profile: pack}]")
 	scenario("renamed", "jobs: [{id: r, count: 100, submitEvery: 30m, gpus: 4, duration: 50m}]", "policies: [gang]")
 	scenario("network", "jobs: [{id: t, count: 10, submitEvery: 3h, gpus: 16, duration: 2h, model: llama-3-8b}]",
 		"policies: [gang-topology]\nfabric: h100-ndr")

@@ -17,7 +17,8 @@ func (c *catalogue) addSweeps(t *testing.T) {
 		uplinks = "fabric.levels.rack.oversubscription="
 	)
 	for _, row := range []struct{ kind, scenario, axes string }{
-		{"a choice that wins", spread, "policy=gang,gang-topology"},
+		{"a choice that wins", spread + "policies: [gang]", "packing=false,true"},
+		{"one whose lead packing explains", spread, "policy=gang,gang-topology"},
 		{"a tie", spread, "policy=backfill,gang-topology"},
 		{"a tie with today's value", steady, "policy=gang,backfill"},
 		{"a setting that no run uses", steady, "queues[q].strategy=StrictFIFO,BestEffortFIFO"},
