@@ -13,7 +13,7 @@ import (
 // The waits are too short for a replay to need the pools.
 func checkPools(c *slurmCluster) {
 	c.run("scontrol", "create", "PartitionName=own", "Nodes=gpu02")
-	array := c.run("sbatch", "--parsable", "-p", "own", "--array=1-20", "--gres=gpu:1", "--mem=100", "--wrap", "true")
+	array := c.run("sbatch", "--parsable", "-p", "own", "--array=1-20", "--gres=gpu:1", "--mem=100", "-t", "5", "--wrap", "true")
 	c.until("the array is accounted for", func() bool {
 		return strings.Count(c.run("sacct", "-a", "-X", "-j", array, "-o", "State"), "COMPLETED") == 20
 	})

@@ -33,7 +33,7 @@ func TestHeadlinesOfLogs(t *testing.T) {
 		{"run priorities.csv.gz --nodes 8x8", "Work finishes 3.0h late instead of 7.1h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. Work finishes 1.4h late instead of 32h", "23m"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "recommendation is worth over 2 nodes", "at most"},
-		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "recommendation is worth 7 nodes", "at most"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "recommendation is worth 3 to 6 nodes", "at most"},
 	} {
 		args := strings.Fields(c.line + " -o brief")
 		args[1] = filepath.Join(logs, args[1])
