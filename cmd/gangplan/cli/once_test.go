@@ -82,7 +82,6 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 	}
 	write(t, "shared.csv", shared)
 
-	const purchase = "plan shared.csv --nodes 1x8 --policy backfill"
 	for _, c := range []struct {
 		line string
 		runs int // 0: any number
@@ -103,7 +102,7 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 		{"advise short.csv --nodes 10x8 --policy kueue --accept-load", 0},
 		{"run long.csv --nodes 10x8 --policy backfill --steps", 0},
 		{"run shared.csv --nodes 1x8 --policy backfill --steps", 0},
-		{purchase, 0},
+		{"plan shared.csv --nodes 1x8 --policy backfill", 0},
 		{"backtest long.csv --nodes 10x8 --policy backfill", 0},
 		{"size short.csv --nodes 10x8 --policy backfill --target p95<=10m", 0},
 		{"plan long.csv --nodes 10x8 --policy backfill --accept-load", 0},
@@ -123,12 +122,7 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 			}
 		}
 
-		// A search holds none of its runs, so the replays of a purchase begin with its first one again.
-		allowed := 0
-		if c.line == purchase {
-			allowed = 1
-		}
-		if len(repeats) > allowed {
+		if len(repeats) > 0 {
 			t.Errorf("%s: %q", c.line, repeats)
 		}
 	}
