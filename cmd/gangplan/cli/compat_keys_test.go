@@ -103,8 +103,9 @@ func TestEveryKeyThatAReleaseCouldStoreIsRead(t *testing.T) {
 
 // dependsOnVerdict matches the keys that only some answers have.
 var dependsOnVerdict = regexp.MustCompile(strings.Join([]string{
-	`\.(losses|losers)\[\]`,    // if some group loses
-	`\.corrected\.most_nodes$`, // if the record bounds the size
+	`\.(losses|losers)\[\]`,         // if some group loses
+	`\.corrected\.most_nodes$`,      // if the record bounds the size
+	`^\.finding\.axes\[\]\.chosen$`, // if the log can tell what other sizes give
 }, "|"))
 
 func printedKeys(t *testing.T, line string) keysByObject {

@@ -58,11 +58,7 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 		if step.fewest != corrected {
 			t.Errorf("%s: size gives %d, and the plan %d", step.folder, corrected, step.fewest)
 		}
-		for _, point := range f.Curve {
-			if want, _ := point.Expected(p.Metric); step.sizing.At(point.Nodes()) != nil && *step.sizing.At(point.Nodes()).Wait != want {
-				t.Errorf("%s: the wait on %d nodes is not that of size, %v", step.folder, point.Nodes(), want)
-			}
-		}
+		expectWaitsOfSize(t, step.sizing, f.Curve, p.Metric)
 	}
 
 	written, err := os.ReadFile("p/plan.html")
@@ -102,9 +98,22 @@ func TestAPlanMakesOnlyTheChangesThatItsTargetNeeds(t *testing.T) {
 	if a := answerOf[advise.Answer](t, stepOf(&p, "advice")); !reflect.DeepEqual(a.Changes, p.Changes) {
 		t.Errorf("advise gives %+v, and the plan %+v", a.Changes, p.Changes)
 	}
-	for _, point := range answerOf[size.Answer](t, stepOf(&p, "size-with-changes")).Policies[0].Curve {
-		if want, _ := point.Expected(p.Metric); p.WithChanges.At(point.Nodes()) != nil && *p.WithChanges.At(point.Nodes()).Wait != want {
-			t.Errorf("the wait on %d nodes is not that of size, %v", point.Nodes(), want)
+	expectWaitsOfSize(t, p.WithChanges, answerOf[size.Answer](t, stepOf(&p, "size-with-changes")).Policies[0].Curve, p.Metric)
+}
+
+// expectWaitsOfSize compares the sizes that both commands have tried. Each replays those that it shows, so only some have two means.
+func expectWaitsOfSize(t *testing.T, sizing *plan.Sizing, curve []size.Point, metric string) {
+	t.Helper()
+	for _, point := range curve {
+		planned := sizing.At(point.Nodes())
+		if planned == nil {
+			continue
+		}
+		if want, _ := point.Corrected.Get(metric); *planned.FirstWait != want {
+			t.Errorf("the first wait on %d nodes = %v, want that of size, %v", planned.Nodes, *planned.FirstWait, want)
+		}
+		if want, _ := point.Expected(metric); planned.Replays == point.Shown().Replays && *planned.Wait != want {
+			t.Errorf("the mean wait on %d nodes = %v, want that of size, %v", planned.Nodes, *planned.Wait, want)
 		}
 	}
 }
