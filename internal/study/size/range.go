@@ -34,6 +34,14 @@ func rangeOf(s *scenario.Scenario) (low, high float64, err error) {
 	if perNode == 0 {
 		return 0, 0, errors.New("the cluster has no GPUs, so there is no default range: expected --vary FIELD=LO..HI")
 	}
+
+	// Waits do not fall steadily, so only the same sizes give the other jobs the answer that they have alone.
+	if others := withoutServices(s); others != nil && IsWhole(s) {
+		taken := math.Ceil(float64(milliGPUsOf(servicesOf(s))) / perNode)
+		low, high, err = rangeOf(others)
+		return low + taken, high + taken, err
+	}
+
 	least := 1.0
 	if IsWhole(s) { // the number of its nodes is only a guess
 		nodes, least = 0, math.Ceil(s.Expected.LargestJobGPUs*topology.Milli/perNode)

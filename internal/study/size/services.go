@@ -51,22 +51,34 @@ func servicesOf(s *scenario.Scenario) (services []workloads.Job) {
 	return services
 }
 
+func milliGPUsOf(jobs []workloads.Job) int64 {
+	return lists.Sum(lists.Map(jobs, func(j workloads.Job) int64 { return j.TotalGPUs() }))
+}
+
+// withoutServices returns a scenario with the other jobs alone. It is nil if there is no service, or if an event or a rule names one.
+func withoutServices(s *scenario.Scenario) *scenario.Scenario {
+	if servicesOf(s) == nil {
+		return nil
+	}
+	f := new(*s.Parsed())
+	f.Workload.Jobs = lists.Filter(f.Workload.Jobs, func(entry file.Job) bool { return !isService(s, entry) })
+	others, invalid := s.WithFile(f)
+	if invalid != nil {
+		return nil
+	}
+	others.Policies = s.Policies
+	return others
+}
+
 // besideServices returns a candidate with the other jobs alone, on what its services leave of the nodes and the quotas. A candidate
 // stays as it is if it has no room beside them, and its run then shows that.
-func (q *Question) besideServices(candidate *scenario.Scenario) *scenario.Scenario {
-	services := servicesOf(candidate)
-	if services == nil {
+func besideServices(candidate *scenario.Scenario) *scenario.Scenario {
+	others := withoutServices(candidate)
+	if others == nil {
 		return candidate
 	}
 
-	f := new(*candidate.Parsed())
-	f.Workload.Jobs = lists.Filter(f.Workload.Jobs, func(entry file.Job) bool { return !isService(candidate, entry) })
-	others, err := q.evaluator.ResolveAsIs(f)
-	if err != nil {
-		return candidate // an event or a rule names a service
-	}
-	others.Policies = candidate.Policies
-
+	services := servicesOf(candidate)
 	c := new(*others.Config)
 	c.Cluster = new(*c.Cluster)
 	c.Cluster.Nodes = slices.Clone(c.Cluster.Nodes)
@@ -169,6 +181,6 @@ func (f *PolicyResult) serviceLegend(q *Question) []string {
 	if !f.decisive().Seeds[0].isBesideServices {
 		return nil
 	}
-	milli := lists.Sum(lists.Map(servicesOf(q.given), func(j workloads.Job) int64 { return j.TotalGPUs() }))
+	milli := milliGPUsOf(servicesOf(q.given))
 	return []string{fmt.Sprintf("Services hold %g GPUs throughout. The target is for the other jobs.", float64(milli)/topology.Milli)}
 }

@@ -23,9 +23,12 @@ workload:
   - {id: big, gpus: 64, duration: 1h, submitEvery: 14d, count: 2, arrivals: random}
 %s`
 	for _, start := range []string{"empty", "warm"} {
-		_, alone := findAnswer(t, askAsSize(t, fourNodes+fmt.Sprintf(teams, start, ""), nil, "p95<=2h"))
+		without, alone := findAnswer(t, askAsSize(t, fourNodes+fmt.Sprintf(teams, start, ""), nil, "p95<=2h"))
 		for service, added := range map[string]int{"gpus: 32, duration: 365d": 4, "gpus: 8, duration: 28d": 1, "gpus: 8, count: 2, duration: 70d": 2} {
-			_, f := findAnswer(t, askAsSize(t, fourNodes+fmt.Sprintf(teams, start, "  - {id: serve, "+service+"}"), nil, "p95<=2h"))
+			with, f := findAnswer(t, askAsSize(t, fourNodes+fmt.Sprintf(teams, start, "  - {id: serve, "+service+"}"), nil, "p95<=2h"))
+			if with.Count != without.Count || with.question.nodesAt(0) != without.question.nodesAt(0)+added {
+				t.Errorf("%s: the range is %s to %s, want %d above %s to %s", service, with.From, with.To, added, without.From, without.To)
+			}
 			want := alone.sufficient.Nodes() + added
 			if got, cost := f.sufficient.Nodes(), *f.Choice.ExtraPerHour; got != want || cost != float64(10*want) {
 				t.Errorf("%s start, %s: %d nodes for %g, want %d for %d", start, service, got, cost, want, 10*want)
