@@ -103,14 +103,18 @@ func (c *storedCell) answers(t *task) bool {
 
 // hasScenarioOf also accepts a scenario without the reference that it took from the base, as the releases stored it.
 func (c *storedCell) hasScenarioOf(v *variant) bool {
-	return c.fingerprint == v.standalone || c.fingerprint == v.fingerprint || slices.Contains(v.asReleased(), c.fingerprint)
+	if c.fingerprint == v.standalone || c.fingerprint == v.fingerprint {
+		return true
+	}
+	isCorrected := v.assumptions.Has(notice.ResizedKinds) || v.assumptions.Has(notice.AddedRacks)
+	return !isCorrected && slices.Contains(v.asReleased(), c.fingerprint)
 }
 
-// lacksResize reports whether the cell has the task's size in the spelling of its study, with which quotas and made-up jobs
-// may be others than the task's.
+// lacksResize reports whether the cell has the task's size in the spelling of a release, with which the nodes, the uplinks,
+// the quotas and made-up jobs may be others than the task's.
 func (c *storedCell) lacksResize(t *task) bool {
 	v := t.variant
-	return !c.hasScenarioOf(v) && slices.Contains(v.asWritten, c.fingerprint)
+	return !c.hasScenarioOf(v) && slices.Contains(slices.Concat(v.asWritten, v.asReleased()), c.fingerprint)
 }
 
 // otherDefaults lists the parameters in which the cell differs from a planned run, as name=value.
@@ -142,7 +146,7 @@ func (p *Plan) takeOver(version string, cells []*storedCell) {
 	// The roles are those of this version's scenarios, and so would be any estimate of a size.
 	if lacksResize {
 		p.targets = nil
-		p.warnings.Add(notice.Warning("other-version", "these cells do not scale quotas and made-up jobs as this version does, so no size is named: run the sweep again"))
+		p.warnings.Add(notice.Warning("other-version", "these cells do not scale nodes, quotas and made-up jobs as this version does, so no size is named: run the sweep again"))
 		for i := range p.Axes {
 			p.Axes[i].Role = ""
 		}

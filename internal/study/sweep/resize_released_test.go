@@ -31,8 +31,10 @@ func TestASizeFindsTheCellOfTheNinthRelease(t *testing.T) {
 		if err := v.describe(&study.Evaluator{Base: base}); err != nil {
 			t.Fatal(err)
 		}
-		if cell := (&storedCell{fingerprint: stored.Fingerprint()}); !cell.hasScenarioOf(v) {
-			t.Errorf("%s: the cell with %v is not that of three nodes", cluster, released)
+		cell := &storedCell{fingerprint: stored.Fingerprint()}
+		hasOtherKinds := released[0] == factorField
+		if cell.hasScenarioOf(v) == hasOtherKinds || cell.lacksResize(&task{variant: v}) != hasOtherKinds {
+			t.Errorf("%s: want the cell with %v found, and taken for another cluster: %t", cluster, released, hasOtherKinds)
 		}
 	}
 }
