@@ -108,6 +108,11 @@ var dependsOnVerdict = regexp.MustCompile(strings.Join([]string{
 	`^\.finding\.axes\[\]\.chosen$`, // if the log can tell what other sizes give
 }, "|"))
 
+// waysBack has the flags of the upgrade page for the commands whose corrected answers lack some optional keys.
+var waysBack = map[string]string{
+	"run ../98855af8/jobs.csv --nodes 3x4x8": " --infer=false",
+}
+
 func printedKeys(t *testing.T, line string) keysByObject {
 	t.Helper()
 	var out, messages strings.Builder
@@ -142,7 +147,7 @@ func TestEveryKeyThatAReleasePrintedIsPrinted(t *testing.T) {
 	for _, release := range storedFolders(t, "../*/printed-keys.json") {
 		for line, released := range releasedKeys(t, release+"/printed-keys.json") {
 			if printed[line] == nil {
-				printed[line] = printedKeys(t, line)
+				printed[line] = printedKeys(t, line+waysBack[line])
 			}
 			if lost := slices.DeleteFunc(printed[line].lostSince(released), dependsOnVerdict.MatchString); len(lost) > 0 {
 				t.Errorf("gangplan %s has lost these keys of %s: %v", line, release, lost)

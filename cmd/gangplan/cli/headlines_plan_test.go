@@ -50,8 +50,8 @@ func (c *catalogue) addPlans(t *testing.T) {
 	c.addCommand(t, "no size is sure to do", held, "plan -f s.yaml --target p95<=2h50m")
 	c.addCommand(t, "no size does", held, plan)
 
-	dailyLog(t, "submit_hours,duration_hours,gpus,recorded_wait_hours,queue", "%[1]d,2,8,0,a\n%[1]d,2,8,2,a\n%[1]d,4,16,0,b\n")
-	const inferred = " days.csv --nodes 4x8 --policy backfill --target p95<=30m"
+	write(t, "limited.csv", limitedLog("queue"))
+	const inferred = " limited.csv --nodes 4x8 --policy backfill --target p95<=30m"
 	c.addCommand(t, "on inferred quotas", "", "plan"+inferred)
 	c.addCommand(t, "the same in size", "", "size"+inferred)
 	c.addCommand(t, "the same in sweep", "", "sweep"+inferred+" --vary nodes=4,8 --plots=false --out inferred")

@@ -109,12 +109,16 @@ func TestOneWrongQuotaDoesNotPassForBorrowing(t *testing.T) {
 // writeLimited writes a log in which group a runs one job at a time, although further nodes are free.
 func writeLimited(t *testing.T, column string) {
 	t.Helper()
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", limitedLog(column))
+}
+
+func limitedLog(column string) string {
 	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds," + column + "\n"
 	for day := range 40 {
 		log += fmt.Sprintf("%d,2,8,0,a\n%[1]d,2,8,7200,a\n%d,1,32,0,b\n", 24*day, 24*day+12)
 	}
-	t.Chdir(t.TempDir())
-	write(t, "log.csv", log)
+	return log
 }
 
 func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
@@ -296,5 +300,15 @@ func TestBorrowingThatBeganInTheLogIsNotAdvised(t *testing.T) {
 	brief := oneLineBrief(t, "advise log.csv --nodes 6x8 --policy kueue --quotas a=16,b=32")
 	if !strings.Contains(brief, "Found: borrowing") || strings.Contains(brief, "Advised") {
 		t.Error(brief)
+	}
+}
+
+func TestMoreOfTheSameRacksKeepTheirPools(t *testing.T) {
+	f := inputFlags{nodes: "4x4x8"}
+	for axis, want := range map[string]bool{"nodes=16..20:2": false, "racks=5": false, "nodes=4x4x8,5x4x8": false,
+		"nodes=4x4x8,16x8": true, "nodes=other.csv": true, "cluster.synthetic.hosts=5": true} {
+		if got := f.replacesNodes(axis); got != want {
+			t.Errorf("--vary %s replaces the nodes: %t, want %t", axis, got, want)
+		}
 	}
 }
