@@ -69,9 +69,9 @@ func cpuTime(b *testing.B) time.Duration {
 	return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
 }
 
-// benchmarkOverload runs two commands in turn on one processor. It fails if the least CPU time of the second exceeds five
+// benchmarkOverload runs two commands in turn on one processor. It fails if the least CPU time of the second exceeds mostRatio
 // times that of the first.
-func benchmarkOverload(b *testing.B, commands ...[]string) {
+func benchmarkOverload(b *testing.B, mostRatio float64, commands ...[]string) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	best := [2]time.Duration{time.Hour, time.Hour}
 	for b.Loop() {
@@ -85,7 +85,7 @@ func benchmarkOverload(b *testing.B, commands ...[]string) {
 
 	ratio := float64(best[1]) / float64(best[0])
 	b.ReportMetric(ratio, "ratio")
-	if ratio > 5 {
+	if ratio > mostRatio {
 		b.Errorf("the runs take %v", best)
 	}
 }
@@ -97,7 +97,7 @@ func BenchmarkVariedRequests(b *testing.B) {
 			equal := overload{jobs: 8000, gap: 69.375, gpus: []int{1, 1, 1, 1, 2, 4, 8, 8, 16, 32}, queues: queues}
 			varied := equal
 			varied.isVaried = true
-			benchmarkOverload(b, equal.command(b, "kueue"), varied.command(b, "kueue"))
+			benchmarkOverload(b, 5, equal.command(b, "kueue"), varied.command(b, "kueue"))
 		})
 	}
 }
@@ -107,7 +107,16 @@ func BenchmarkOperatorBacklog(b *testing.B) {
 	short := overload{jobs: 10_000, gap: 131.25, gpus: []int{8, 16, 16, 32, 32, 64}, queues: 1}
 	long := short
 	long.jobs *= 4
-	benchmarkOverload(b, short.command(b, "per-pod"), long.command(b, "per-pod"))
+	benchmarkOverload(b, 5, short.command(b, "per-pod"), long.command(b, "per-pod"))
+}
+
+// BenchmarkRefusedBacklog compares a run in which no job waits with one in which a ResourceQuota refuses nearly all.
+func BenchmarkRefusedBacklog(b *testing.B) {
+	log := overload{jobs: 20_000, gap: 20, gpus: []int{1}, queues: 1}
+	command := func(field string) []string {
+		return append(log.command(b, "per-pod"), "--quotas", "q0=16", "--set", "resourceQuotas="+field)
+	}
+	benchmarkOverload(b, 3, command("false"), command("true"))
 }
 
 // BenchmarkReleaseProfile runs what users wait for. `make profile` stores its CPU profile, with which releases are built.

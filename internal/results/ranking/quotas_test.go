@@ -1,0 +1,37 @@
+package ranking
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestOnlyARowThatIgnoresTheQuotasIsMarked(t *testing.T) {
+	ignoring, obeying := rowOf("coscheduling", "", "", 5), rowOf("gang", "", "", 50)
+	ignoring.Setup.Ignores = []string{"queue quotas"}
+	all := Ordered(Rank(ByPolicy([]metrics.Run{ignoring, obeying})))
+
+	var got []string
+	for _, c := range all {
+		got = append(got, Marked("", c, all), MarkedInChart("", c, all))
+	}
+	if want := []string{"", "", noQuotasMark, noQuotasWords}; !slices.Equal(got, want) {
+		t.Errorf("marks = %q, want %q", got, want)
+	}
+}
+
+func TestKubeSchedulerHasARowAndAnAssumptionIfItKeepsTheQuotas(t *testing.T) {
+	for _, quotas := range []*metrics.ResourceQuotas{nil, {OperatorSeconds: 3600}} {
+		today, perPod := fromToday("backfill", metrics.DefaultStep, 50), rowOf("per-pod", "", "", 60)
+		today.Setup.Step.HasQuotas = true
+		perPod.Setup.ResourceQuotas = quotas
+		steps := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&perPod}}})
+
+		hasRow := len(steps.Rows()) == 2
+		namesOperator := AssumedOperators(steps.WithAssumptions()) != nil
+		if want := quotas != nil; hasRow != want || namesOperator != want {
+			t.Errorf("with %+v: has a row = %v, names the operator = %v", quotas, hasRow, namesOperator)
+		}
+	}
+}

@@ -1,0 +1,76 @@
+package scenario
+
+import (
+	"slices"
+	"testing"
+	"testing/fstest"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestQueuesWithAResourceQuota(t *testing.T) {
+	const on = "resourceQuotas: true\n"
+	for name, c := range map[string]struct {
+		fields string
+		want   []int32
+	}{
+		"without the field":               {"queues: [{name: a, quota: {gpu: 8}}]", nil},
+		"the default queue":               {on, nil},
+		"a queue without a quota":         {on + "queues: [{name: a}]", nil},
+		"a stated quota of all 32 GPUs":   {on + "queues: [{name: a, quota: {gpu: 32}}]", []int32{0}},
+		"one that stands for the cluster": {on + "queues: [{name: a, quota: {gpu: 32}, unlimited: true}, {name: b, quota: {gpu: 8}}]", []int32{1}},
+		"one that no longer does":         {on + "queues: [{name: a, quota: {gpu: 24}, unlimited: true}]", []int32{0}},
+		"one that an event states":        {on + "queues: [{name: a}]\nevents: [{at: 1m, do: setQuota, queue: a, quota: {gpu: 8}}]", []int32{0}},
+	} {
+		s, err := resolveWithLog(c.fields, "")
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		if got := s.Config.ResourceQuotas; !slices.Equal(got, c.want) {
+			t.Errorf("%s: limited queues = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestResourceQuotasEnterTheHashOnlyIfOn(t *testing.T) {
+	hash := func(field string) string {
+		s, err := resolveWithLog(field+"\nqueues: [{name: a, quota: {gpu: 8}}]", "")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s.Hash()
+	}
+	absent, off, on := hash(""), hash("resourceQuotas: false"), hash("resourceQuotas: true")
+	if off != absent || on == absent {
+		t.Errorf("the hashes are %s without the field, %s with false and %s with true", absent, off, on)
+	}
+}
+
+func TestALogOnAnImportedClusterFindsItsNamespaces(t *testing.T) {
+	const log = `submit_seconds,duration_seconds,gpus,namespace,queue,tenant
+0,60,1,ml,,
+1,60,1,,ml,
+2,60,1,,,ml
+3,60,1,web,web,ml
+4,60,1,,,
+`
+	f, err := file.Parse("s.yaml", []byte(`apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {imported: true, nodes: [{name: n, gpus: 8}]}
+queues: [{name: others, quota: {gpu: 8}, unlimited: true}, {name: ml, quota: {gpu: 4}}]
+workload: {trace: log.csv}
+`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := ResolveFS(f, fstest.MapFS{"log.csv": {Data: []byte(log)}}, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for j, want := range []string{"ml", "ml", "ml", "others", "others"} {
+		if got := s.Config.Job(j).Queue; got != want {
+			t.Errorf("queue of job %d = %q, want %q", j, got, want)
+		}
+	}
+}

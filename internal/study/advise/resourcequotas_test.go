@@ -1,0 +1,40 @@
+package advise
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+func twoNamespaces(t *testing.T, fields string) *scenario.Scenario {
+	t.Helper()
+	return must(scenario.Resolve(parse(t, fields+`
+cluster: {synthetic: {hosts: 2, gpus: 8}}
+queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]
+workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}
+`), "."))
+}
+
+func TestGangAdmissionKeepsTheQuotasOfNamespaces(t *testing.T) {
+	for field, want := range map[string][]string{"true": {gangLever}, "false": {gangLever, "borrowing"}} {
+		s := twoNamespaces(t, "policies: [per-pod]\nresourceQuotas: "+field)
+		if got := candidatesOf(s, metrics.GangStep); !slices.Equal(got, want) {
+			t.Errorf("with resourceQuotas: %s, the candidates are %v, want %v", field, got, want)
+		}
+	}
+}
+
+func TestBorrowingAsksToLiftOnlyResourceQuotasThatExist(t *testing.T) {
+	for today, want := range map[string]bool{"per-pod": true, "gang": false} {
+		steps := must(applyEach(twoNamespaces(t, "resourceQuotas: true\npolicies: ["+today+"]"), []string{gangLever, "packing", "borrowing"}))
+		borrowing := steps[len(steps)-1]
+
+		isInAction := borrowing.action() != actions["borrowing"]
+		isInCaveat := borrowing.edits[0].caveat != ""
+		if isInAction != want || isInCaveat != want {
+			t.Errorf("from %s, the action is %q and the caveat %q", today, borrowing.action(), borrowing.edits[0].caveat)
+		}
+	}
+}
