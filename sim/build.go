@@ -21,6 +21,11 @@ func newClusterState(cfg *Config, policy *Policy) (*clusterState, error) {
 	if cfg.NumJobs() > 0 && len(cfg.Queues) == 0 {
 		return nil, fmt.Errorf("there are jobs but no queue")
 	}
+	for _, queue := range cfg.ResourceQuotas {
+		if queue < 0 || int(queue) >= len(cfg.Queues) {
+			return nil, fmt.Errorf("ResourceQuotas has the index %d, and there are %d queues", queue, len(cfg.Queues))
+		}
+	}
 	for j := 1; j < cfg.NumJobs(); j++ {
 		if cfg.submit(j) < cfg.submit(j-1) {
 			return nil, fmt.Errorf("job %q is submitted before the one it follows: jobs must be sorted by submission", cfg.Job(j).ID)

@@ -1,8 +1,6 @@
 package sim
 
 import (
-	"fmt"
-
 	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -29,19 +27,15 @@ type namespace struct {
 	isChanged bool
 }
 
-// startResourceQuotas fails if the Config names a queue that it lacks.
-func (e *Engine) startResourceQuotas() error {
+func (e *Engine) startResourceQuotas() {
 	if len(e.cfg.ResourceQuotas) == 0 || !e.policy.Namespaced {
-		return nil
+		return
 	}
 
 	r := &e.resourceQuotas
 	r.byQueue = make([]*namespace, len(e.cfg.Queues))
 	r.arena = order.NewCompactArena(len(e.sets))
 	for _, queue := range e.cfg.ResourceQuotas {
-		if queue < 0 || int(queue) >= len(r.byQueue) {
-			return fmt.Errorf("ResourceQuotas has the index %d, and there are %d queues", queue, len(r.byQueue))
-		}
 		ns := &namespace{queue: queue, retryAt: Never}
 		for resource := range ns.isListed {
 			ns.isListed[resource] = e.quota.Lists(queue, resource) && !e.cfg.Check.Excluded[resource]
@@ -50,7 +44,6 @@ func (e *Engine) startResourceQuotas() error {
 	}
 	e.operators.addNamespaces(len(r.byQueue))
 	e.readLimits()
-	return nil
 }
 
 // namespaceOf returns nil for a job that no ResourceQuota limits.

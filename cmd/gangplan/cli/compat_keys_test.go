@@ -110,7 +110,8 @@ var dependsOnVerdict = regexp.MustCompile(strings.Join([]string{
 
 // waysBack has the flags of the upgrade page for the commands whose corrected answers lack some optional keys.
 var waysBack = map[string]string{
-	"run ../98855af8/jobs.csv --nodes 3x4x8": " --infer=false",
+	"run ../98855af8/jobs.csv --nodes 3x4x8":                                                            " --infer=false",
+	"run ../98855af8/jobs.csv --nodes 3x4x8 --policy kueue --quotas llm=48,speech=16,vision=32 --steps": " --set resourceQuotas=false",
 }
 
 func printedKeys(t *testing.T, line string) keysByObject {

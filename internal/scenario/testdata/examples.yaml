@@ -445,6 +445,10 @@ today: gang
 assumedPolicy: gang-topology
 notice: {after: 1h, action: suspend}
 ---
+resourceQuotas: true
+queues: [{name: others, quota: {gpu: 128}, unlimited: true}, {name: ml, quota: {gpu: 32}}]
+workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
+---
 workload:
   jobs: [{id: tune, gpus: 8, duration: 4h, submitEvery: 1d, arrivals: random}]
   synthetic: {mix: llm, jobs: 20, demandGPUs: 50, largestJobGPUs: 32, checkpointCost: 1m}
