@@ -13,8 +13,11 @@ func (q *Question) bisects() bool { return q.seeksFewest() && len(q.Values) > fe
 
 // seeksFewest reports whether the search may skip sizes. That needs targets which more nodes help to meet.
 func (q *Question) seeksFewest() bool {
-	onlyTimes := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.BoundsTime() })
-	return q.Bisect && !q.All && q.buysNodes() && onlyTimes
+	return q.Bisect && !q.All && q.buysNodes() && q.boundsOnlyTimes()
+}
+
+func (q *Question) boundsOnlyTimes() bool {
+	return !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.BoundsTime() })
 }
 
 // BoundsTime reports whether the target is an upper bound on a wait or a delay.

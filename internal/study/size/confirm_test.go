@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // Each day, two jobs of six minutes and two of five hours arrive together. On two nodes, the first order has waits of six minutes,
@@ -43,6 +44,15 @@ func TestJobsWithoutGPUsDiluteNoReplay(t *testing.T) {
 	_, beside := sizeLog(t, 1, shortJobsFirst+strings.Repeat("12,0.01,0,a\n", 400), "", "mean<=30m")
 	if label(alone.Answer) != "3" || label(beside.Answer) != "3" {
 		t.Errorf("%v nodes alone and %v beside such jobs, want 3", alone.Answer, beside.Answer)
+	}
+}
+
+func TestEachReplayIsADrawOfTheFailures(t *testing.T) {
+	for replays, want := range map[string]bool{"": false, "replays: 1": true} {
+		_, f := sizeLog(t, 1, shortJobsFirst, "failures: {meanUptime: 100d, meanRepair: 1m}\n"+replays, "p95<=30m")
+		if got := f.Notes.Has(notice.RandomFailures); got != want {
+			t.Errorf("%q: warns of one draw: %v, want %v", replays, got, want)
+		}
 	}
 }
 

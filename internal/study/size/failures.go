@@ -1,6 +1,8 @@
 package size
 
 import (
+	"cmp"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/sim"
@@ -33,10 +35,11 @@ func usableGPUs(r *sim.Result) float64 {
 const fewFailures = 30
 
 // failureNotes says what an answer under random failures rests on.
-func (f *PolicyResult) failureNotes() (notes notice.List) {
+func (f *PolicyResult) failureNotes(q *Question) (notes notice.List) {
 	seeds := f.decisive().Seeds
 	failures, basis := seeds[0].failures, seeds[0].basis
-	if basis.RandomFailures && len(seeds) == 1 {
+	hasSeveralDraws := len(seeds) > 1 || cmp.Or(f.sufficient, f.decisive()).Means != nil && q.boundsOnlyTimes()
+	if basis.RandomFailures && !hasSeveralDraws {
 		notes.Add(notice.Doubt(notice.RandomFailures, "This rests on one draw of the failures, and another may give another answer.").
 			WithRemedy("; ", "use --seeds"))
 	}

@@ -69,7 +69,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
 		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
-		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(), f.searchNotes(q))
+		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))
 }
 
 func (f *PolicyResult) buysOffer() bool { return f.Choice != nil && f.Choice.Owned.HasOffer() }
@@ -219,9 +219,8 @@ func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
 // searchNotes says on which runs the answer rests.
 func (f *PolicyResult) searchNotes(q *Question) (notes notice.List) {
 	if p := f.decisive(); !p.differs() {
-		onlyTimes := !slices.ContainsFunc(q.Targets, func(t Target) bool { return !t.BoundsTime() })
 		p = cmp.Or(f.sufficient, p)
-		basis := p.Seeds[0].basis.OfTargets(onlyTimes)
+		basis := p.Seeds[0].basis.OfTargets(q.boundsOnlyTimes())
 		replaysLog := q.hasLog && q.given.Parsed().Workload.Resample != "days" && p.Seeds[0].basis.Replays == 1
 		if replaysLog { // that is the method of every such answer, and no doubt about this one
 			basis = basis.Weighing(notice.Background)
