@@ -102,9 +102,9 @@ func (p *PackingCheck) ExplainsLead() bool { return p != nil && p.DoesAsMuch }
 
 // Sentences is the headline if packing does as much.
 func (p *PackingCheck) Sentences() []string {
-	extent := "as much as"
+	extent := "as much"
 	if p.packed.Beats(p.winner) {
-		extent = "at least as much as"
+		extent = "at least as much"
 	}
 
 	ofWinner := rounded(p.winner, metrics.JobDelay)
@@ -112,7 +112,7 @@ func (p *PackingCheck) Sentences() []string {
 		ofWinner = rounded(p.winner, metrics.WorkDelay) + " and " + ofWinner
 	}
 	return []string{
-		fmt.Sprintf("Under %s, packing does %s %s.", p.Of, extent, p.winner.Name),
+		fmt.Sprintf("The best is %s, but under %s, packing does %s.", p.winner.Name, p.Of, extent),
 		fmt.Sprintf("With packing, %s, against %s.", lateness([]*Candidate{p.packed}), ofWinner),
 	}
 }

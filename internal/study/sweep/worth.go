@@ -32,7 +32,7 @@ func (r *Review) gain() *gain {
 	case r.rival != nil && r.rival.Agrees(r.Chosen, r.Except(r.Policy())...):
 		g = gain{fmt.Sprintf("against %s, %s", r.Policy().Label(r.rival), r.Policy().Label(r.Chosen)), &r.Chosen.Candidate, r.rival}
 		if r.verdicts[0].Packing.ExplainsLead() {
-			g.name += ", whose lead packing also gives,"
+			g.name += " (like packing)"
 		}
 	default:
 		return nil

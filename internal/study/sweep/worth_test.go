@@ -23,7 +23,7 @@ func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "The recommendation needs at most 2 nodes for the delays of 4 nodes.")
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"),
-		"Against kube-scheduler, backfill, whose lead packing also gives, needs at most 2 nodes for the delays of 4 nodes.")
+		"Against kube-scheduler, backfill (like packing) needs at most 2 nodes for the delays of 4 nodes.")
 }
 
 func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
