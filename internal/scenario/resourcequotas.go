@@ -48,3 +48,19 @@ func isBelowCapacity(tree *quota.Tree, queue int32, capacity topology.Resources)
 func (s *Scenario) HasResourceQuotas(c *PolicyChoice) bool {
 	return len(s.Config.ResourceQuotas) > 0 && c.Root() == "per-pod"
 }
+
+// UnassignedGPUs returns the milli-GPU that no queue's field quota covers, on the cluster for which the quotas were stated.
+func (s *Scenario) UnassignedGPUs() int64 {
+	f := s.Parsed()
+	rest := s.listedGPUs
+	if f.Scale.BaseGPUs > 0 {
+		rest = int64(f.Scale.BaseGPUs) * topology.Milli
+	}
+
+	for _, q := range f.Queues {
+		if q.Quota != nil {
+			rest -= min(rest, int64(file.Or(q.Quota.GPU, 0)))
+		}
+	}
+	return rest
+}

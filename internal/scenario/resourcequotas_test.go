@@ -6,6 +6,7 @@ import (
 	"testing/fstest"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
 )
 
 func TestQueuesWithAResourceQuota(t *testing.T) {
@@ -71,6 +72,30 @@ workload: {trace: log.csv}
 	for j, want := range []string{"ml", "ml", "ml", "others", "others"} {
 		if got := s.Config.Job(j).Queue; got != want {
 			t.Errorf("queue of job %d = %q, want %q", j, got, want)
+		}
+	}
+}
+
+func TestAnUnlimitedQueueFollowsTheCluster(t *testing.T) {
+	const queues = "resourceQuotas: true\nqueues: [{name: others, unlimited: true}, {name: ml, quota: {gpu: 8}}]\n"
+	for quotas, ofTeam := range map[string]int64{
+		"fixed":        8,
+		"proportional": 16,
+		"proportional, quotaShares: {others: 1, ml: 1}": 16,
+		"proportional, quotaShares: {others: 1}":        8,
+	} {
+		s, err := resolveWithLog(queues+"scale: {cluster: 2, quotas: "+quotas+"}", "")
+		if err != nil {
+			t.Fatalf("%s: %v", quotas, err)
+		}
+
+		for queue, want := range []int64{64, ofTeam} {
+			if got := s.Config.Queues[queue].Nominal[topology.GPU] / topology.Milli; got != want {
+				t.Errorf("%s: queue %d has %d GPUs, want %d", quotas, queue, got, want)
+			}
+		}
+		if got := s.Config.ResourceQuotas; !slices.Equal(got, []int32{1}) {
+			t.Errorf("%s: limited queues = %v, want only 1", quotas, got)
 		}
 	}
 }

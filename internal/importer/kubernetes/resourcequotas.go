@@ -25,12 +25,12 @@ func (im *importer) readResourceQuotas() {
 	for slices.Contains(namespaces, others) {
 		others += "-too"
 	}
-	gpus := func(milli int64) *file.Quota { return &file.Quota{GPU: new(file.Milli(milli))} }
 
 	im.file.ResourceQuotas = new(true)
-	im.file.Queues = []file.Queue{{Name: others, Quota: gpus(im.totalGPUs()), Unlimited: true}}
+	im.file.Queues = []file.Queue{{Name: others, Unlimited: true}}
 	for _, namespace := range namespaces {
-		im.file.Queues = append(im.file.Queues, file.Queue{Name: namespace, Quota: gpus(limits[namespace])})
+		limit := &file.Quota{GPU: new(file.Milli(limits[namespace]))}
+		im.file.Queues = append(im.file.Queues, file.Queue{Name: namespace, Quota: limit})
 		im.addShare(namespace, limits[namespace])
 	}
 	if im.batchShares == nil {

@@ -65,7 +65,7 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 		r.CheckUnique(p, "queue", given.Name, seen)
 		out.Queues = append(out.Queues, resolveQueue(p, given, spec, cluster, r))
 		if given.Quota == nil && given.ResourceGroups == nil {
-			out.Defaults = []hardware.DefaultQuota{{Name: given.Name, Slices: spec.GPUResource}}
+			out.Defaults = append(out.Defaults, hardware.DefaultQuota{Name: given.Name, Slices: spec.GPUResource})
 		}
 	}
 	if spec.Imported && spec.LocalQueues == nil {
@@ -96,7 +96,7 @@ func resolveQueue(p decode.Path, given *file.Queue, spec Spec, cluster *clusters
 		r.Fail(p.To("resourceGroups"), "missing: the scenario has flavors, and quota is given for each of them")
 	case given.Quota != nil:
 		q.Nominal, q.Covers = ResolveQuota(p.To("quota"), given.Quota, r)
-	case len(spec.Queues) == 1:
+	case len(spec.Queues) == 1 || given.Unlimited:
 		q = wholeCluster(given.Name, spec.GPUResource, cluster, r)
 	default:
 		r.Fail(p.To("quota"), "missing: each queue needs a quota when there are several")

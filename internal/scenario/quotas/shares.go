@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -43,15 +44,23 @@ func checkShares(queues *Queues, shares map[string]float64, r *stage.Report) boo
 }
 
 // divideGain gives the queues as much more quota in all as proportional growth would, but divided by some weights. Their
-// other resources follow their GPUs.
+// other resources follow their GPUs. A queue with the default quota has the whole of the scaled cluster already.
 func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
+	var gaining []*quota.Queue
 	var all, weights float64
 	for i := range queues.Queues {
-		all += float64(GPUsOf(&queues.Queues[i]))
-		weights += shares[queues.Queues[i].Name]
-	}
-	for i := range queues.Queues {
 		q := &queues.Queues[i]
+		if slices.ContainsFunc(queues.Defaults, func(d hardware.DefaultQuota) bool { return d.Name == q.Name }) {
+			continue
+		}
+		all += float64(GPUsOf(q))
+		weights += shares[q.Name]
+		if shares[q.Name] > 0 {
+			gaining = append(gaining, q)
+		}
+	}
+
+	for _, q := range gaining {
 		gain := all * (queues.Factor - 1) * shares[q.Name] / weights
 		factor := 1 + gain/float64(max(1, GPUsOf(q)))
 		for resource := range q.Nominal {

@@ -148,7 +148,8 @@ func borrowWithKueue(s *setup) *edit {
 	e := &edit{text: borrowingText}
 	shared := e.shareQuota(s.file)
 	e.riskPreemption(s)
-	caveats := banSentences(s.file)
+	caveats := e.limitUnlimitedQueues(s)
+	caveats = append(caveats, banSentences(s.file)...)
 	if limited := limitedCohorts(s.file); len(limited) > 0 {
 		caveats = append(caveats, "The borrowing and lending limits of Cohorts stay ("+text.Few(limited, fewNames)+"), and still bind the queues below them.")
 	}

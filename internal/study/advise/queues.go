@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // sharing is what it takes for all queues to borrow each other's unused quota without limits.
@@ -37,6 +38,26 @@ func (e *edit) shareQuota(f *file.File) (s sharing) {
 		e.setParents(f, roots, s.root)
 	}
 	return s
+}
+
+// limitUnlimitedQueues gives the first queue that has the whole cluster only the GPUs that no other queue has, and any further
+// one none. Otherwise the cohort would lend GPUs that do not exist, and Kueue would admit gangs that find no nodes.
+func (e *edit) limitUnlimitedQueues(s *setup) (instructions []string) {
+	if len(s.file.Queues) < 2 {
+		return nil
+	}
+
+	rest := s.UnassignedGPUs()
+	for i, q := range s.file.Queues {
+		if q.Quota != nil || q.ResourceGroups != nil {
+			continue
+		}
+		gpus := strconv.FormatFloat(float64(rest)/topology.Milli, 'f', -1, 64)
+		e.set("{gpu: "+gpus+"}", "queues[%d].quota", i)
+		instructions = append(instructions, "Give the queue "+q.Name+" a GPU quota of "+gpus+", which is what the other quotas leave of the cluster.")
+		rest = 0
+	}
+	return instructions
 }
 
 // rootCohorts returns the cohorts without a parent that have queues below them.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
 )
 
 func twoNamespaces(t *testing.T, fields string) *scenario.Scenario {
@@ -35,6 +36,21 @@ func TestBorrowingAsksToLiftOnlyResourceQuotasThatExist(t *testing.T) {
 		isInCaveat := borrowing.edits[0].caveat != ""
 		if isInAction != want || isInCaveat != want {
 			t.Errorf("from %s, the action is %q and the caveat %q", today, borrowing.action(), borrowing.edits[0].caveat)
+		}
+	}
+}
+
+func TestAnUnlimitedQueueLendsOnlyGPUsThatExist(t *testing.T) {
+	for ofTeam, want := range map[string]int64{"12": 4000, "24": 0} {
+		s := must(scenario.Resolve(parse(t, `
+cluster: {synthetic: {hosts: 2, gpus: 8}}
+queues: [{name: others, unlimited: true}, {name: team, quota: {gpu: `+ofTeam+`}}]
+workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}
+policies: [gang]
+`), "."))
+		borrowing := must(applyEach(s, []string{"borrowing"}))[0]
+		if got := borrowing.to.Config.Queues[0].Nominal[topology.GPU]; got != want {
+			t.Errorf("beside a quota of %s, others has %d milli-GPU, want %d", ofTeam, got, want)
 		}
 	}
 }
