@@ -78,7 +78,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	}
 	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
 	columns = append(columns, SideEffects(all...)...)
-	legend = slices.Concat(quotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, meansAndRanges(all))
+	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, meansAndRanges(all))
 	return columns, legend
 }
 

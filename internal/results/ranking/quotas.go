@@ -18,8 +18,8 @@ func (c *Candidate) ignoresQuotas() bool { return c.setup().IgnoresQuotas() }
 // hasResourceQuotas reports whether the policy keeps the quotas by refusing single pods.
 func (c *Candidate) hasResourceQuotas() bool { return c.setup().ResourceQuotas != nil }
 
-// quotaLegend explains noQuotasMark, if a candidate has it.
-func quotaLegend(all []*Candidate) []string {
+// QuotaLegend explains noQuotasMark, if a candidate has it.
+func QuotaLegend(all []*Candidate) []string {
 	if !slices.ContainsFunc(all, (*Candidate).ignoresQuotas) {
 		return nil
 	}
@@ -30,17 +30,22 @@ func quotaLegend(all []*Candidate) []string {
 // the delays of those rows rest on how soon somebody separates them.
 func AssumedOperators(rows []*Candidate) []string {
 	rows = lists.Filter(rows, (*Candidate).hasResourceQuotas)
-	if rows == nil {
+	seconds := lists.Map(rows, func(c *Candidate) float64 { return c.setup().ResourceQuotas.OperatorSeconds })
+	counts := lists.Map(rows, func(c *Candidate) float64 { return float64(c.Interventions()) })
+	return OperatorClause(seconds, counts)
+}
+
+// OperatorClause is AssumedOperators for the operator's time and the number of interventions in each of some runs.
+func OperatorClause(seconds, counts []float64) []string {
+	if len(seconds) == 0 {
 		return nil
 	}
 
 	const premise = "kube-scheduler's quotas are ResourceQuotas"
-	seconds := lists.Map(rows, func(c *Candidate) float64 { return c.setup().ResourceQuotas.OperatorSeconds })
 	if slices.Max(seconds) == 0 {
 		return []string{premise + ", and no operator suspends blocked gangs"}
 	}
 
-	counts := lists.Map(rows, func(c *Candidate) float64 { return float64(c.Interventions()) })
 	times := text.Span(counts, whole) + " times"
 	if slices.Max(counts) == 0 {
 		times = "never needed"

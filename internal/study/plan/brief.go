@@ -24,6 +24,9 @@ func (p *Plan) brief(medium answer.Medium) *answer.Brief {
 // opening words the plan. answer.Answer.Lead may still put a cause before it.
 func (s *steps) opening(p *Plan) *answer.Opening {
 	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p)}
+	if s.asIs != nil {
+		o.Assumed = s.asIs.answer.AssumedOperators()
+	}
 	if p.Kind == CannotTell {
 		s.refuse(p, o)
 		return o

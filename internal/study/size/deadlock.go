@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -23,13 +24,15 @@ type partialGangs struct {
 	// interventions counts how often the operator separated gangs.
 	interventions int
 	lacksGangs    bool // the policy has no gang admission
+
+	resourceQuotas *metrics.ResourceQuotas // as in metrics.Setup
 }
 
 func partialGangsOf(outcome *study.Outcome) partialGangs {
 	policy := outcome.New()
 	untimed := policy.NoGangs && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(outcome.Result)
 	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed,
-		interventions: outcome.Result.Interventions, lacksGangs: policy.NoGangs}
+		interventions: outcome.Result.Interventions, lacksGangs: policy.NoGangs, resourceQuotas: outcome.Setup.ResourceQuotas}
 }
 
 // gangsContend reports whether there are two jobs of several pods, and one of them had to wait.
@@ -102,4 +105,28 @@ func (f *PolicyResult) operatorNotes() notice.List {
 // NeedsOperator reports whether an operator has to separate gangs on today's nodes. It needs an answer of Find.
 func (t *Today) NeedsOperator() bool {
 	return t.point.partialGangsWhere(func(g *partialGangs) bool { return g.interventions > 0 }) != nil
+}
+
+// AssumedOperators is ranking.AssumedOperators for an answer of Find. It counts the interventions in the first replays
+// of today's nodes and of the decisive value.
+func (a *Answer) AssumedOperators() []string {
+	var seeds []Seed
+	for i := range a.Policies {
+		f := &a.Policies[i]
+		if len(f.Curve) > 0 {
+			seeds = append(seeds, f.decisive().Seeds...)
+		}
+		if f.Today != nil {
+			seeds = append(seeds, f.Today.point.Seeds...)
+		}
+	}
+
+	var seconds, counts []float64
+	for i := range seeds {
+		if gangs := &seeds[i].partial; gangs.resourceQuotas != nil {
+			seconds = append(seconds, gangs.resourceQuotas.OperatorSeconds)
+			counts = append(counts, float64(gangs.interventions))
+		}
+	}
+	return ranking.OperatorClause(seconds, counts)
 }

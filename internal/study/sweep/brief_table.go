@@ -187,7 +187,8 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 
 func (r *Review) legend(rows []*Setup) []string {
 	all := candidatesOf(rows)
-	legend := append(ranking.DashLegend(all), ranking.DelayLegend, ranking.IdleLegend)
+	legend := slices.Concat(ranking.QuotaLegend(all), ranking.DashLegend(all))
+	legend = append(legend, ranking.DelayLegend, ranking.IdleLegend)
 	if means := ranking.MeansLegend(all); means != "" {
 		legend = append(legend, means)
 	}
