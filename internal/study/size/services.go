@@ -1,11 +1,15 @@
 package size
 
 import (
+	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -19,10 +23,9 @@ import (
 // A service is a listed job of a new cluster that lasts the whole period. It is not simulated, but takes its GPUs away from the
 // other jobs. As a job, it would outweigh their delays and their load, and its end would make room that they never get.
 
-// isService reports whether an entry of a scenario's jobs is one.
+// isService reports whether an entry of a scenario's jobs is one. One that begins later counts too, since the cluster has to hold it from then on.
 func isService(s *scenario.Scenario, entry file.Job) bool {
-	beginsAtOnce := entry.Submit == 0 && entry.SubmitEvery == 0
-	return s.Expected != nil && beginsAtOnce && lastsPeriod(s, int64(entry.Duration))
+	return s.Expected != nil && entry.SubmitEvery == 0 && lastsPeriod(s, int64(entry.Duration))
 }
 
 func lastsPeriod(s *scenario.Scenario, duration int64) bool {
@@ -55,7 +58,7 @@ func milliGPUsOf(jobs []workloads.Job) int64 {
 	return lists.Sum(lists.Map(jobs, func(j workloads.Job) int64 { return j.TotalGPUs() }))
 }
 
-// withoutServices returns a scenario with the other jobs alone. It is nil if there is no service, or if an event or a rule names one.
+// withoutServices returns a scenario with the other jobs alone. It is nil if there is no service, or if an event or another job names one.
 func withoutServices(s *scenario.Scenario) *scenario.Scenario {
 	if servicesOf(s) == nil {
 		return nil
@@ -63,11 +66,36 @@ func withoutServices(s *scenario.Scenario) *scenario.Scenario {
 	f := new(*s.Parsed())
 	f.Workload.Jobs = lists.Filter(f.Workload.Jobs, func(entry file.Job) bool { return !isService(s, entry) })
 	others, invalid := s.WithFile(f)
+	for invalid != nil && dropSettingsWithoutJobs(f, invalid) {
+		others, invalid = s.WithFile(f)
+	}
 	if invalid != nil {
 		return nil
 	}
 	others.Policies = s.Policies
 	return others
+}
+
+// dropSettingsWithoutJobs removes the rules and factors of demand that an error refuses, and reports whether there were any. The file
+// was valid with its services, so they applied to nothing else. --quotas makes such a rule for a team that only runs a service.
+func dropSettingsWithoutJobs(f *file.File, invalid error) bool {
+	refusals, _ := errors.AsType[decode.Errors](invalid)
+	isRefused := func(path ...any) bool {
+		return slices.ContainsFunc(refusals, func(e *decode.Error) bool { return e.Field == decode.Dotted(path) })
+	}
+
+	var rules []file.Rule
+	for i, rule := range f.Workload.Rules {
+		if !isRefused("workload", "rules", i, "when") {
+			rules = append(rules, rule)
+		}
+	}
+	factors := maps.Clone(f.Scale.TenantDemand)
+	maps.DeleteFunc(factors, func(tenant string, _ float64) bool { return isRefused("scale", "tenantDemand", tenant) })
+
+	hasDropped := len(rules) < len(f.Workload.Rules) || len(factors) < len(f.Scale.TenantDemand)
+	f.Workload.Rules, f.Scale.TenantDemand = rules, factors
+	return hasDropped
 }
 
 // besideServices returns a candidate with the other jobs alone, on what its services leave of the nodes and the quotas. A candidate
@@ -183,4 +211,15 @@ func (f *PolicyResult) serviceLegend(q *Question) []string {
 	}
 	milli := milliGPUsOf(servicesOf(q.given))
 	return []string{fmt.Sprintf("Services hold %g GPUs throughout. The target is for the other jobs.", float64(milli)/topology.Milli)}
+}
+
+const serviceAsJob notice.Code = "service-as-job"
+
+// serviceNotes warns of an answer whose services besideServices could not take out.
+func (f *PolicyResult) serviceNotes(q *Question) notice.List {
+	if !q.buysNodes() || f.decisive().Seeds[0].isBesideServices || servicesOf(q.given) == nil {
+		return nil
+	}
+	doubt := notice.Doubt(serviceAsJob, "A service counts as a job here, which can hide the delays of the others.")
+	return notice.List{doubt.WithRemedy(". ", "Size those alone, and add its nodes")}
 }

@@ -37,6 +37,46 @@ workload:
 	}
 }
 
+const teamAndService = `seed: 1
+policies: [gang]
+workload:
+  jobs:
+  - {id: test, tenant: lab, gpus: 8, duration: 20h, submitEvery: 12h, arrivals: random}
+  - id: serve
+    tenant: prod.eu
+    gpus: 16
+    duration: 365d
+`
+
+func TestSettingsOfAServiceAloneKeepItAService(t *testing.T) {
+	_, plain := findAnswer(t, askAsSize(t, fourNodes+teamAndService, nil, NewClusterTarget))
+	for more, added := range map[string]int{
+		"    submit: 1h": 0,
+		"  rules: [{when: {tenant: prod.eu}, set: {priority: 5}}]": 0,
+		"scale: {tenantDemand: {prod.eu: 2}}":                      2,
+	} {
+		_, f := findAnswer(t, askAsSize(t, fourNodes+teamAndService+more, nil, NewClusterTarget))
+		if got, want := f.sufficient.Nodes(), plain.sufficient.Nodes()+added; got != want || f.Notes.Has(serviceAsJob) {
+			t.Errorf("%s: %d nodes with the notes %v, want %d beside the service", more, got, f.Notes, want)
+		}
+	}
+}
+
+func TestAServiceThatStaysAJobIsNamed(t *testing.T) {
+	const follower = "  - {id: next, gpus: 1, duration: 1h, afterJobs: [{job: serve, kind: after}]}"
+	_, f := findAnswer(t, askAsSize(t, fourNodes+teamAndService+follower, nil, NewClusterTarget))
+	if !f.Notes.Has(serviceAsJob) {
+		t.Errorf("notes = %v, want %s", f.Notes, serviceAsJob)
+	}
+}
+
+func TestASizeWithoutRoomForAServiceHasTheSameDemand(t *testing.T) {
+	a, _ := findAnswer(t, askAsSize(t, fourNodes+teamAndService, []string{"nodes=2,8"}, NewClusterTarget))
+	if warnings := a.first.warnings; warnings.Has("jobs-change") {
+		t.Errorf("warnings = %v, want none on other jobs", warnings)
+	}
+}
+
 func TestAServiceTakesTheQuotaOfItsQueue(t *testing.T) {
 	c := &sim.Config{Queues: []quota.Queue{{Name: "other"}, {Name: "prod"}}}
 	prod := &c.Queues[1]
