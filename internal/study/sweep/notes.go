@@ -29,6 +29,9 @@ func (r *Review) notes() (notes notice.List) {
 	base := &r.Base.Candidate
 	spokenOf := lists.Filter(r.Setups, func(s *Setup) bool { return !r.advises() || r.Policy().IsToday(s) })
 	notes = append(verdictsFrom(base, all), ranking.HoldNotes(notSmaller(base, candidatesOf(spokenOf)), nil)...)
+	if slices.ContainsFunc(r.Setups, (*Setup).keepsUpBesideServices) { // the column "meets it" shows any real overload
+		notes = notes.Without(notice.Overloaded)
+	}
 
 	notes.Add(ranking.DeclinedNotes(r.recommendation())...)
 	if r.steps != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -61,6 +62,16 @@ func TestMadeUpJobsAreJudgedOnTheSeedsOfSize(t *testing.T) {
 		e := sweepForTarget(t, jobs, axes, "p95<=30m").Estimates[0]
 		if got := [2]int{e.SeedsNeeded, e.Seeds}; got != want {
 			t.Errorf("%s: needed and all seeds = %v, want %v", axes, got, want)
+		}
+	}
+}
+
+func TestTheWorkOfAServiceAfterThePeriodIsNoOverload(t *testing.T) {
+	const jobs = "{jobs: [{id: a, gpus: 8, duration: %s, count: 200, submitEvery: 4h, arrivals: random}, {id: serve, gpus: 8, duration: 365d}]}"
+	for duration, want := range map[string]bool{"1h": false, "20h": true} {
+		s := sweepForTarget(t, fmt.Sprintf(jobs, duration), "nodes: [2, 3], seed: [1]", "p95<=30m")
+		if got := s.Review(s.cells()).notes().Has(notice.Overloaded); got != want {
+			t.Errorf("jobs of %s: overloaded = %v, want %v", duration, got, want)
 		}
 	}
 }
