@@ -151,8 +151,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.AfterRange == nil:
 	case p.Record != nil:
 		after.Value = cmp.Or(p.After.Range, p.AfterRange).String()
-	case p.AfterRange.String() != tableprint.RoundedWait(p.After.FirstWait):
-		after.Note += "; " + p.AfterRange.String() + " under the assumptions below"
+	case p.After.Wait != nil && p.CheckedRange().String() != after.Value:
+		after.Note += "; " + p.CheckedRange().String() + " under the assumptions below"
 	}
 	if p.Kind == plan.Keep {
 		after.Value, after.Note = today.Value, "nothing has to change"
@@ -389,7 +389,7 @@ func trustOf(p *plan.Plan) (list []string) {
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
 	}
 	for _, c := range p.OtherChecks() {
-		sentence := fmt.Sprintf("With %s, the plan's %s is %s", c.Assumption, metrics.Title(p.Metric), tableprint.RoundedWait(c.Wait))
+		sentence := fmt.Sprintf("With %s, the plan's %s is %s", c.Assumption, metrics.Title(p.Metric), p.WaitTextOf(c))
 		if c.Cost != nil {
 			sentence += ", for " + c.Cost.String() + " a month"
 		}

@@ -44,3 +44,13 @@ func (o *Option) UnmarshalJSON(data []byte) error {
 	}
 	return err
 }
+
+// UnmarshalJSON is as for a Point.
+func (c *Check) UnmarshalJSON(data []byte) error {
+	type fields Check
+	err := json.Unmarshal(data, (*fields)(c))
+	if c.Replays == 0 {
+		c.Replays, c.Wait = 1, c.FirstWait
+	}
+	return err
+}

@@ -1,6 +1,7 @@
 package plan
 
 import (
+	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -51,6 +52,22 @@ func TestAPurchaseWithoutRecordedWaitsHasItsOptions(t *testing.T) {
 	once := planSite(t, mixedLog(t, 1, 0), "replays: 1", 0, "p95<=1h").Sizes[0]
 	if today := p.Sizes[0]; today.Replays != 5 || today.FirstWait != once.Wait || today.Wait == once.Wait {
 		t.Errorf("today = %+v, want a mean of 5 replays beside the first, %v", today, once.Wait)
+	}
+}
+
+func TestTheReleasedKeysOfTheChecksKeepTheFirstReplay(t *testing.T) {
+	dir := mixedLog(t, 1, 0)
+	p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
+	if c, want := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.FirstWait != want || *c.Wait == want {
+		t.Errorf("first wait %g, and a mean %g of %d replays; want %g, and another of 3", *c.FirstWait, *c.Wait, c.Replays, want)
+	}
+	if *p.AfterRange != *once.AfterRange || p.CheckedRange().Expected != *p.After.Wait {
+		t.Errorf("released range %#v and shown range %#v, want %#v and one around the mean", p.AfterRange, p.CheckedRange(), once.AfterRange)
+	}
+
+	var released Check
+	if err := json.Unmarshal([]byte(`{"seconds": 60}`), &released); err != nil || released.Wait == nil || *released.Wait != 60 {
+		t.Errorf("a released check is read as %+v with the error %v, want a wait of 60s", released, err)
 	}
 }
 
