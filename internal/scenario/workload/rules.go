@@ -81,14 +81,29 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 		}
 		changes[i] = changeOf(decode.At("workload", "rules", i, "set"), &rules[i].Set, table, cluster, failures, fitter, r)
 	}
+	order := classesFirst(rules)
 	for _, j := range jobs.Edit() {
-		for i := range rules {
+		for _, i := range order {
 			if selects(&rules[i].When, j) {
 				selected[i]++
 				changes[i](j)
 			}
 		}
 	}
+}
+
+// classesFirst returns the indexes of the rules in the order in which they apply. Those of a log's pools come first, so that
+// the user's rules win.
+func classesFirst(rules []file.Rule) []int {
+	var ofClasses, others []int
+	for i := range rules {
+		if rules[i].When.Class != nil {
+			ofClasses = append(ofClasses, i)
+		} else {
+			others = append(others, i)
+		}
+	}
+	return append(ofClasses, others...)
 }
 
 // changeOf checks what a rule sets, and returns the function that does so for a job.

@@ -129,21 +129,21 @@ func (d *PoolNodes) String() string {
 	return strings.Join(lists.Map(d.kinds, pair), ",")
 }
 
-// AddTo returns a file in which each class of jobs keeps to its pools. The file's own rules come later, and so win.
+// AddTo returns a file in which each class of jobs keeps to its pools. The file's own rules keep their indexes for --vary.
 func (d *PoolNodes) AddTo(f *file.File) (*file.File, error) {
 	hostlists := map[string]string{}
 	for _, kind := range d.kinds {
 		hostlists[kind.name] = strings.Join(slurm.Ranges(kind.nodes), ",")
 	}
 
-	var rules []file.Rule
+	rules := slices.Clone(f.Workload.Rules)
 	for _, class := range d.pools.classes {
 		if models := d.modelsOf(class); models != nil {
 			selector := file.JobSelector{Class: new(file.JobClass(class.Class))}
 			rules = append(rules, file.Rule{When: selector, Set: file.JobChanges{GPUModels: models}})
 		}
 	}
-	return With(f, "cluster.gpuModels", file.Block(hostlists), "workload.rules", file.Block(append(rules, f.Workload.Rules...)))
+	return With(f, "cluster.gpuModels", file.Block(hostlists), "workload.rules", file.Block(rules))
 }
 
 // modelsOf returns the names of the kinds that a class may use. A requested GPU type still holds within a pool.

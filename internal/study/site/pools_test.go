@@ -72,3 +72,23 @@ func TestNewRunsTakeThePoolsOfStoredOnes(t *testing.T) {
 		t.Errorf("facts = %+v, want %+v", joined.Facts, stored.Facts)
 	}
 }
+
+func TestStatedRulesKeepTheirIndexesAndWinOverPools(t *testing.T) {
+	const rules = `workload.rules=[{when: {partition: "y"}, set: {gpuModels: [gpu, "a[1]", "b[1-3]"]}}]`
+	s := settle(t.Context(), t, hostsLog("x|", "y|", 2), Options{}, rules)
+	if first := s.Base.Workload.Rules[0]; s.Pools.Value == "" || first.When.Partition != "y" {
+		t.Fatalf("pools = %q and first rule = %+v, want pools and the stated rule", s.Pools.Value, first)
+	}
+
+	resolved, err := s.Scenario()
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := map[string]int{"x": 1, "y": 3}
+	for i := range resolved.Config.NumJobs() {
+		j := resolved.Config.Job(i)
+		if got := j.PodSets[0].Models; len(got) != want[j.Partition] {
+			t.Fatalf("a job of %s has the models %v, want %d", j.Partition, got, want[j.Partition])
+		}
+	}
+}
