@@ -311,4 +311,9 @@ func TestMoreOfTheSameRacksKeepTheirPools(t *testing.T) {
 			t.Errorf("--vary %s replaces the nodes: %t, want %t", axis, got, want)
 		}
 	}
+
+	f.nodes = "16x8"
+	if f.replacesNodes("nodes=16x8,20x8") {
+		t.Error("a larger rack replaces the nodes, want it to keep them")
+	}
 }

@@ -23,3 +23,9 @@ func ParseShape(s string) (Shape, error) {
 	number := func(i int) int64 { n, _ := strconv.ParseInt(m[i], 10, 64); return max(1, n) }
 	return Shape{number(1), number(2), number(3)}, nil
 }
+
+// IsSizeOf reports whether two shapes differ at most in their number of racks, or in the nodes of their only rack.
+func (s Shape) IsSizeOf(other Shape) bool {
+	haveOneRack := s.Racks == 1 && other.Racks == 1
+	return s.GPUs == other.GPUs && (s.Hosts == other.Hosts || haveOneRack)
+}

@@ -137,6 +137,8 @@ func (r *resizing) spellOutShape() error {
 		return r.add(given.Origin, "cluster", "{synthetic: {}}", racksField, number(shape.Racks), hostsField, number(shape.Hosts), gpusField, number(shape.GPUs))
 	case shape.Hosts == today.Hosts && shape.GPUs == today.GPUs:
 		return r.add(given.Origin, racksField, number(shape.Racks))
+	case shape.IsSizeOf(today) && r.Base.Cluster.GPUModels != nil: // further hosts would be in no pool
+		return r.add(given.Origin, matrix.NodesPath, number(shape.Hosts))
 	}
 	return r.add(given.Origin, racksField, number(shape.Racks), hostsField, number(shape.Hosts), gpusField, number(shape.GPUs))
 }
