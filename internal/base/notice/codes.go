@@ -78,6 +78,9 @@ const (
 	WhatIf           Code = "what-if"           // the scenario is not today's cluster
 	WhatIfEffect     Code = "what-if-effect"    // what that changes in a single run
 	Untried          Code = "untried"           // the search left a change out
+
+	NodesOutsidePools  Code = "nodes-outside-pools"  // listed nodes are in none of the pools of a log
+	OffersOutsidePools Code = "offers-outside-pools" // an offer or a rented pool names none of those pools
 )
 
 // IndependentFailures says that failures at a rate do not cluster, as real ones do.

@@ -54,6 +54,12 @@ const (
 	AddedRacksText   = "several racks come"
 )
 
+// The beginnings of the sentences of NodesOutsidePools and OffersOutsidePools.
+const (
+	NodesOutsidePoolsText  = "the pools leave out "
+	OffersOutsidePoolsText = "jobs use new nodes only in their own pools, and no pool is stated for "
+)
+
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
 
@@ -242,6 +248,8 @@ var heavy = []Note{
 	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
 	{Code: ResizedKinds, Weight: MayChange, Text: ResizedKindsText},
 	{Code: AddedRacks, Weight: MayChange, Text: AddedRacksText},
+	{Code: NodesOutsidePools, Weight: MayReverse, Text: NodesOutsidePoolsText},
+	{Code: OffersOutsidePools, Weight: MayReverse, Text: OffersOutsidePoolsText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},
 	{Code: LateWork, Weight: MayReverse, Text: "of the log's work lies after its last submission"},
 	{Code: LogExceedsCluster, Weight: MayReverse, Text: "the log's recorded starts need more than the cluster's"},

@@ -1,0 +1,54 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+)
+
+// This file names the nodes that the pools of a log leave out. The log cannot show who may use them, and a purchase depends on it.
+
+// noteNodesOutsidePools does nothing unless the scenario has inferred pools.
+func noteNodesOutsidePools(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
+	if r.Errors.Len() > 0 || cluster.Kinds == nil || notice.ParseInferred(f.Assumed).Pools == "" {
+		return
+	}
+	var usable []string
+	for _, rule := range f.Workload.Rules {
+		usable = append(usable, rule.Set.GPUModels...)
+	}
+	usable = lists.Distinct(usable)
+
+	idle := 0
+	for _, kind := range cluster.Kinds() {
+		if kind.Model != "" && !slices.Contains(usable, kind.Model) {
+			idle += kind.Listed()
+		}
+	}
+	if idle > 0 {
+		note := notice.Doubt(notice.NodesOutsidePools, "%s%s on which no logged job ran", notice.NodesOutsidePoolsText, text.Count(idle, "node"))
+		r.Warnings.Add(note.WithRemedy("; ", "check whether jobs can run there before you buy more"))
+	}
+
+	// New nodes without a stated model join the largest pool, which need not be the busy one.
+	var outside []string
+	for _, offer := range f.Offers {
+		if !slices.Contains(usable, offer.GPUModel) {
+			outside = append(outside, "the offer "+offer.Name)
+		}
+	}
+	for _, rented := range f.Rented {
+		if !slices.Contains(usable, rented.GPUModel) {
+			outside = append(outside, "the rented "+rented.Name)
+		}
+	}
+	if outside != nil {
+		note := notice.Doubt(notice.OffersOutsidePools, "%s%s", notice.OffersOutsidePoolsText, text.Few(outside, stage.MaxListed))
+		r.Warnings.Add(note.WithRemedy("; ", "give a pool's name (%s) as the gpuModel, or let a rule set the jobs' gpuModels", text.Few(usable, stage.MaxListed)))
+	}
+}
