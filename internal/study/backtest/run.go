@@ -129,7 +129,7 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 		if proposed.Quotas == nil {
 			continue
 		}
-		guesses, err := proposed.Guesses(f, given.scenario)
+		guesses, err := proposed.Guesses(f)
 		if err != nil {
 			return nil, err
 		}

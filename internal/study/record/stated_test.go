@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
 )
 
 func TestQuotasForAccountsAreNotTakenForAListThatLacksAPartition(t *testing.T) {
@@ -79,5 +80,34 @@ func TestQuotasMayNameListedTeams(t *testing.T) {
 	}
 	if first, second := s.Config.Job(0), s.Config.Job(1); first.Queue != "vision" || second.Queue != "speech" || len(s.Config.Queues) != 2 {
 		t.Errorf("the jobs are in %s and %s of %d queues, want one for each team", first.Queue, second.Queue, len(s.Config.Queues))
+	}
+}
+
+func TestJobsWithoutAQueueHaveTheWholeClusterAtEverySize(t *testing.T) {
+	dir := t.TempDir()
+	const log = "submit_seconds,duration_seconds,gpus,queue\n0,60,1,a\n1,60,1,b\n2,60,1,\n"
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	e := logIn(t, dir, "log.csv", "")
+	if err := StateQuotas(e, "a=1,b=2"); err != nil {
+		t.Fatal(err)
+	}
+
+	doubled, err := Sets("scale.cluster", "2", "scale.quotas", "fixed")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, _, err := e.Resolve(doubled)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	all := s.Config.Cluster.Capacity()[topology.GPU]
+	if got := s.Config.Queues[0].Nominal[topology.GPU]; got != all {
+		t.Errorf("others has %d milli-GPU, want all %d", got, all)
+	}
+	if got, want := s.UnassignedGPUs(), all/2-3*topology.Milli; got != want {
+		t.Errorf("others would lend %d milli-GPU, want the %d that today's quotas leave", got, want)
 	}
 }

@@ -109,7 +109,7 @@ func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users
 	for _, user := range users {
 		p.Quotas = append(p.Quotas, Quota{p.kind, user, gpus})
 	}
-	overrides, err := p.overrides(s.Parsed(), s)
+	overrides, err := p.overrides(s.Parsed())
 	if err != nil {
 		return nil, err
 	}

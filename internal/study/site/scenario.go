@@ -150,6 +150,16 @@ func (c *cluster) setInferred() error {
 			pairs = append(pairs, fmt.Sprintf("queues[%d].cohort", i), "shared")
 		}
 	}
+
+	// With the whole cluster as its quota, the queue of the other jobs would lend GPUs that do not exist.
+	if others := file.UnlimitedQueue(base.Queues); inferred.Borrowing && others != "" {
+		s, _, err := record.AsLogged(c.evaluator)
+		if err != nil {
+			return err
+		}
+		rest := file.Quota{GPU: new(file.Milli(s.UnassignedGPUs()))}
+		pairs = append(pairs, "queues"+file.Entry(others)+".quota", file.Block(rest))
+	}
 	return c.set(pairs...)
 }
 

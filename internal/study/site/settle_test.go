@@ -254,3 +254,15 @@ func TestSettingsAreInferredUnderTheFieldToday(t *testing.T) {
 		t.Errorf("facts = %+v, want packing", s.Facts)
 	}
 }
+
+func TestInferredBorrowingLendsOnlyGPUsThatExist(t *testing.T) {
+	const jobWithoutQueue = "240,1,1,0,\n"
+	for quotas, wantMilli := range map[string]int64{"a=2,b=24": 6000, "a=2,b=30": 0} {
+		s := settle(t.Context(), t, packedLog+jobWithoutQueue, Options{Policy: "backfill", Quotas: quotas})
+
+		others := s.Base.Queues[0]
+		if others.Cohort == "" || others.Quota == nil || int64(*others.Quota.GPU) != wantMilli {
+			t.Errorf("%s: got %+v, want a cohort and %d milli-GPU", quotas, others, wantMilli)
+		}
+	}
+}
