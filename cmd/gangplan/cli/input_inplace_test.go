@@ -174,7 +174,7 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 func TestInferenceCanBeTurnedOff(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --infer=false")
-	if !strings.Contains(brief, "> Let the queue borrow or grow.") || !strings.Contains(brief, "--quotas a=8,b=32 ") {
+	if !strings.Contains(brief, "> Let the queue grow, or borrow if queues can use the same nodes.") || !strings.Contains(brief, "--quotas a=8,b=32 ") {
 		t.Error(brief)
 	}
 }

@@ -117,7 +117,7 @@ func (l *RecordedLimit) wording() (words, remedy string) {
 
 	action := "borrow"
 	if l.MayBeOwnNodes() {
-		action = "borrow or grow"
+		action = "grow, or borrow if queues can use the same nodes"
 	}
 	var pairs []string
 	for _, limit := range slices.Concat([]RecordedLimit{*l}, l.Further) {

@@ -145,7 +145,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue borrow or grow.") {
+	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue grow, or borrow if queues can use the same nodes.") {
 		t.Error(briefOf(t, p))
 	}
 	if second := p.Answer().Brief.Headline[0]; second != "Without the cause, today's 4 nodes would meet the target." || p.Peaks().Flag() != "a=8,b=32" {
