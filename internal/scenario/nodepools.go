@@ -52,3 +52,11 @@ func noteNodesOutsidePools(f *file.File, cluster *clusters.Cluster, r *stage.Rep
 		r.Warnings.Add(note.WithRemedy("; ", "give a pool's name (%s) as the gpuModel, or let a rule set the jobs' gpuModels", text.Few(usable, stage.MaxListed)))
 	}
 }
+
+// LacksPoolFlavors reports whether a policy admits jobs by a quota that spans the inferred pools. Kueue then admits jobs whose
+// own pool is full, and requeues them. With topology it looks at the nodes first.
+func (s *Scenario) LacksPoolFlavors(c *PolicyChoice) bool {
+	shown := notice.ParseInferred(s.Parsed().Assumed)
+	hasPools := shown.Pools != "" || shown.OwnNodes != ""
+	return hasPools && len(s.Config.Flavors) <= 1 && c.Root() == "gang"
+}

@@ -38,3 +38,24 @@ func TestNodesOutsideThePoolsAreNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyKueueOnInferredPoolsLacksFlavors(t *testing.T) {
+	for assumed, hasPools := range map[string]bool{notice.PoolsText + "x=1": true, notice.OwnNodesText + "x=1": true, "no pools": false} {
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, assumed: ["`+assumed+`"],
+			cluster: {nodes: [{name: a, gpus: 8}]}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]},
+			policies: [gang, gang-topology, backfill]}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := Resolve(f, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for _, policy := range s.Policies {
+			if got, want := s.LacksPoolFlavors(&policy), hasPools && policy.Name == "gang"; got != want {
+				t.Errorf("%s under %s: got %t, want %t", assumed, policy.Name, got, want)
+			}
+		}
+	}
+}

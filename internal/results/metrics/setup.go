@@ -17,6 +17,8 @@ type Setup struct {
 	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
 	// ResourceQuotas is nil unless the policy keeps the quotas of the queues in that way.
 	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
+	// LacksPoolFlavors says that the policy admits jobs by a quota that spans the pools of nodes which the log shows.
+	LacksPoolFlavors bool `json:"lacks_pool_flavors,omitempty"`
 	// OneNode says that the cluster has a single node, so that Placement decides nothing.
 	OneNode bool `json:"one_node,omitempty"`
 	// Excluded lists the effects that the scenario makes impossible.

@@ -26,6 +26,19 @@ func QuotaLegend(all []*Candidate) []string {
 	return []string{"A row with " + noQuotasMark + " ignores the quotas."}
 }
 
+// NoPoolFlavors is the assumption of a run with metrics.Setup.LacksPoolFlavors.
+const NoPoolFlavors = "Kueue has no flavor for each pool, so it admits jobs to full pools and may look worse than it is"
+
+func (c *Candidate) lacksPoolFlavors() bool { return c.setup().LacksPoolFlavors }
+
+// AssumedFlavors returns NoPoolFlavors if it holds for some row.
+func AssumedFlavors(rows []*Candidate) []string {
+	if !slices.ContainsFunc(rows, (*Candidate).lacksPoolFlavors) {
+		return nil
+	}
+	return []string{NoPoolFlavors}
+}
+
 // AssumedOperators has a clause on the rows with ResourceQuotas, if there are any. Gangs often split such a quota, so
 // the delays of those rows rest on how soon somebody separates them.
 func AssumedOperators(rows []*Candidate) []string {

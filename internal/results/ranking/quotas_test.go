@@ -35,3 +35,20 @@ func TestKubeSchedulerHasARowAndAnAssumptionIfItKeepsTheQuotas(t *testing.T) {
 		}
 	}
 }
+
+func TestAComparisonNamesKueuesLackOfFlavors(t *testing.T) {
+	for _, lacksFlavors := range []bool{false, true} {
+		kueue := rowOf("gang", "", "", 60)
+		kueue.Setup.LacksPoolFlavors = lacksFlavors
+
+		today := fromToday("backfill", metrics.DefaultStep, 50)
+		steps := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&kueue}}})
+		ranked := Rank(ByPolicy([]metrics.Run{rowOf("backfill", "", "", 50), kueue}))
+
+		for _, assumed := range [][]string{AssumedIn(steps.WithAssumptions(), ""), Brief(ranked).Assumed} {
+			if slices.Contains(assumed, NoPoolFlavors) != lacksFlavors {
+				t.Errorf("lacks flavors = %t, but assumed = %q", lacksFlavors, assumed)
+			}
+		}
+	}
+}

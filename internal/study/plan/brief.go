@@ -25,7 +25,7 @@ func (p *Plan) brief(medium answer.Medium) *answer.Brief {
 func (s *steps) opening(p *Plan) *answer.Opening {
 	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p)}
 	if s.asIs != nil {
-		o.Assumed = s.asIs.answer.AssumedOperators()
+		o.Assumed = s.asIs.answer.AssumedClauses()
 	}
 	if p.Kind == CannotTell {
 		s.refuse(p, o)

@@ -58,7 +58,7 @@ func (a *Answer) opening() *answer.Opening {
 	}
 
 	o.Subject = a.subject()
-	o.Assumed = a.AssumedOperators()
+	o.Assumed = a.AssumedClauses()
 	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes has that
 	if !q.isWhole {
 		o.Stated = append(o.Stated, HeadroomMisses) // headroomSentence has that

@@ -25,14 +25,16 @@ type partialGangs struct {
 	interventions int
 	lacksGangs    bool // the policy has no gang admission
 
-	resourceQuotas *metrics.ResourceQuotas // as in metrics.Setup
+	resourceQuotas   *metrics.ResourceQuotas // as in metrics.Setup
+	lacksPoolFlavors bool                    // as in metrics.Setup
 }
 
 func partialGangsOf(outcome *study.Outcome) partialGangs {
 	policy := outcome.New()
 	untimed := policy.NoGangs && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(outcome.Result)
 	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed,
-		interventions: outcome.Result.Interventions, lacksGangs: policy.NoGangs, resourceQuotas: outcome.Setup.ResourceQuotas}
+		interventions: outcome.Result.Interventions, lacksGangs: policy.NoGangs, resourceQuotas: outcome.Setup.ResourceQuotas,
+		lacksPoolFlavors: outcome.Setup.LacksPoolFlavors}
 }
 
 // gangsContend reports whether there are two jobs of several pods, and one of them had to wait.
@@ -107,9 +109,9 @@ func (t *Today) NeedsOperator() bool {
 	return t.point.partialGangsWhere(func(g *partialGangs) bool { return g.interventions > 0 }) != nil
 }
 
-// AssumedOperators is ranking.AssumedOperators for an answer of Find. It counts the interventions in the first replays
-// of today's nodes and of the decisive value.
-func (a *Answer) AssumedOperators() []string {
+// AssumedClauses is ranking.AssumedOperators and ranking.AssumedFlavors for an answer of Find. It counts the interventions
+// in the first replays of today's nodes and of the decisive value.
+func (a *Answer) AssumedClauses() []string {
 	var seeds []Seed
 	for i := range a.Policies {
 		f := &a.Policies[i]
@@ -128,5 +130,10 @@ func (a *Answer) AssumedOperators() []string {
 			counts = append(counts, float64(gangs.interventions))
 		}
 	}
-	return ranking.OperatorClause(seconds, counts)
+
+	clauses := ranking.OperatorClause(seconds, counts)
+	if slices.ContainsFunc(seeds, func(s Seed) bool { return s.partial.lacksPoolFlavors }) {
+		clauses = append(clauses, ranking.NoPoolFlavors)
+	}
+	return clauses
 }
