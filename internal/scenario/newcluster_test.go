@@ -188,3 +188,27 @@ func TestRandomArrivalsWaitAsInAnMD1Queue(t *testing.T) {
 		t.Error("they differ by more than 5 %")
 	}
 }
+
+func TestAMixGrowsBesideAService(t *testing.T) {
+	const mix = "workload:\n  synthetic: {mix: llm, jobs: 100, demandGPUs: 20}\n  jobs: [{id: a, tenant: prod, gpus: 32, duration: 365d"
+	for rest, want := range map[string]struct {
+		jobs int
+		gpus float64
+	}{
+		"}]\nscale: {demand: 2}":                            {202, 104},
+		"}]\nscale: {demand: 2, tenantDemand: {prod: 1}}":   {201, 72},
+		", count: 1, submitEvery: 1s}]\nscale: {demand: 2}": {102, 84},
+	} {
+		s := mustResolve(t, mix+rest)
+		if jobs, gpus := len(jobsIn(s)), s.Expected.MeanGPUs; jobs != want.jobs || gpus != want.gpus {
+			t.Errorf("%s: %d jobs ask for %g GPUs, want %+v", rest, jobs, gpus, want)
+		}
+	}
+
+	plain, faster := mustResolve(t, mix+"}]"), mustResolve(t, mix+"}]\nscale: {load: 2}")
+	want := plain.Expected.PeriodSeconds / 2
+	last := float64(jobsIn(faster)[100].Submit) / 1e9
+	if period := faster.Expected.PeriodSeconds; math.Abs(period-want) > 1 || math.Abs(last-want) > 1 {
+		t.Errorf("at twice the load, the period is %g s and the last job arrives at %g s, want %g", period, last, want)
+	}
+}

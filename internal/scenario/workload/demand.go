@@ -72,6 +72,28 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	return out
 }
 
+// scalesMix reports whether the mix of a new cluster is scaled although it is not the base. That is so if all listed jobs are
+// services, since adding a service must not stop the other jobs from growing.
+func scalesMix(w *file.Workload) bool {
+	isNewMix := w.Trace == nil && w.Synthetic != nil && w.Synthetic.DemandGPUs > 0
+	if !isNewMix || len(w.Jobs) == 0 {
+		return false
+	}
+	period := periodOf(w)
+	isOrdinary := func(j file.Job) bool { return j.SubmitEvery > 0 || int64(j.Duration) < period }
+	return !slices.ContainsFunc(w.Jobs, isOrdinary)
+}
+
+// forTenantsOf returns a scale without the factors of tenants that have none of the jobs.
+func forTenantsOf(jobs *joblist.List, scale *file.Scale) *file.Scale {
+	own := new(*scale)
+	own.TenantDemand = maps.Clone(scale.TenantDemand)
+	maps.DeleteFunc(own.TenantDemand, func(tenant string, _ float64) bool {
+		return !someTemplate(jobs, func(j *workloads.Job) bool { return j.Tenant == tenant })
+	})
+	return own
+}
+
 // demandLayers checks the factors, and returns the largest, rounded up.
 func demandLayers(jobs *joblist.List, scale *file.Scale, r *stage.Report) (layers int, ok bool) {
 	before := r.Errors.Len()

@@ -17,9 +17,9 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 	entries, period := withCounts(given), periodOf(given)
 	arrivals := period
 	for i, jobs := range w.Sources {
-		scaled := &file.Scale{}
-		if isBase := i == 0; isBase {
-			scaled = scale
+		scaled, load := &file.Scale{}, 1.0
+		if isBase := i == 0; isBase || scalesMix(given) {
+			scaled, load = scale, cmp.Or(scale.Load, given.Scale.Load, 1)
 		}
 
 		var work float64 // GPUs times ns
@@ -40,15 +40,14 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 			mean = work / float64(period)
 		} else {
 			e.Mix = given.Synthetic.Mix
+			lastSubmit = int64(float64(lastSubmit) * load) // as drawn, like the period
+
 			if given.Synthetic.Jobs > 0 || lastSubmit < period { // a large mix ends early, at the most jobs that jobsOfPeriod allows
 				arrivals = lastSubmit
 			}
 			mean = demandGPUs(given.Synthetic, w.on.Cluster) * scaled.DemandOf("")
 		}
-		if isBase := i == 0; isBase {
-			mean *= cmp.Or(scale.Load, given.Scale.Load, 1)
-		}
-		e.MeanGPUs += float64(mean)
+		e.MeanGPUs += float64(mean * load)
 	}
 	e.PeriodSeconds = float64(arrivals) / 1e9 / cmp.Or(scale.Load, given.Scale.Load, 1)
 	return e, ofLargest
