@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -99,10 +100,14 @@ func dropSettingsWithoutJobs(f *file.File, invalid error) bool {
 }
 
 // besideServices returns a candidate with the other jobs alone, on what its services leave of the nodes and the quotas. A candidate
-// stays as it is if it has no room beside them, and its run then shows that.
-func besideServices(candidate *scenario.Scenario) *scenario.Scenario {
+// stays as it is if it has no room beside them, and its run then shows that. So it does if a target needs them as jobs.
+func besideServices(candidate *scenario.Scenario, targets []Target) *scenario.Scenario {
 	others := withoutServices(candidate)
 	if others == nil {
+		return candidate
+	}
+	lacksItsJobs := func(t Target) bool { return !hasGroup(others.Config, t.Metric) }
+	if slices.ContainsFunc(targets, lacksItsJobs) {
 		return candidate
 	}
 
@@ -121,6 +126,39 @@ func besideServices(candidate *scenario.Scenario) *scenario.Scenario {
 	}
 	others.Config = c
 	return others
+}
+
+// hasGroup reports whether some job is in the group that a metric names. It is true for a metric of the whole run.
+func hasGroup(c *sim.Config, metric string) bool {
+	prefix, _ := metrics.Scope(metric)
+	if prefix == "" {
+		return true
+	}
+	kind, name, _ := strings.Cut(strings.TrimSuffix(prefix, "."), ".")
+
+	groups := map[string]bool{}
+	for job := range c.Templates() {
+		switch metrics.GroupKind(kind) {
+		case metrics.ByTenant:
+			groups[job.Tenant] = true
+		case metrics.ByQueue:
+			groups[queueOfJob(c, job).Name] = true
+		case metrics.BySize:
+			groups[metrics.SizeName(metrics.SizeClass(job.TotalGPUs()))] = true
+		case metrics.ByPriority:
+			groups[strconv.Itoa(int(job.Priority))] = true
+		}
+	}
+	isOnlyPriority := metrics.GroupKind(kind) == metrics.ByPriority && len(groups) == 1 // a run makes no group of that
+	return groups[name] && !isOnlyPriority
+}
+
+func queueOfJob(c *sim.Config, job *workloads.Job) *quota.Queue {
+	name := job.Queue
+	if local := lists.Find(c.Locals, func(l *quota.LocalQueue) bool { return l.Name == name }); local != nil {
+		name = local.ClusterQueue
+	}
+	return &c.Queues[max(0, slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == name }))]
 }
 
 // takeNodes packs the pods of a service onto the last owned nodes, and reports whether all fit.
@@ -153,11 +191,7 @@ func mayUse(set *workloads.PodSet, node *topology.Node, cluster *topology.Cluste
 
 // takeQuota lowers the GPU quota of a service's queue, and reports whether that queue can hold the service.
 func takeQuota(c *sim.Config, service *workloads.Job) bool {
-	name := service.Queue
-	if local := lists.Find(c.Locals, func(l *quota.LocalQueue) bool { return l.Name == name }); local != nil {
-		name = local.ClusterQueue
-	}
-	queue := &c.Queues[max(0, slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == name }))]
+	queue := queueOfJob(c, service)
 	if !slices.ContainsFunc(queue.Resolved(), func(g quota.Group) bool { return g.Covers[topology.GPU] }) {
 		return true
 	}

@@ -70,6 +70,18 @@ func TestAServiceThatStaysAJobIsNamed(t *testing.T) {
 	}
 }
 
+func TestATargetOnAServiceAloneKeepsItAJob(t *testing.T) {
+	for group, want := range map[string]bool{
+		"tenant.prod.eu": true, "priority.5": true, "priority.0": true, "size.gpus_9_32": true,
+		"tenant.lab": false, "size.gpus_2_8": false, "queue.default": false,
+	} {
+		_, f := findAnswer(t, askAsSize(t, fourNodes+teamAndService+"    priority: 5", []string{"nodes=8,9"}, group+".wait.p95_seconds<=1h"))
+		if isJob := f.Notes.Has(serviceAsJob); isJob != want || f.sufficient == nil {
+			t.Errorf("%s: the answer is %v, and the service is a job: %v, want %v", group, f.Answer, isJob, want)
+		}
+	}
+}
+
 func TestASizeWithoutRoomForAServiceHasTheSameDemand(t *testing.T) {
 	a, _ := findAnswer(t, askAsSize(t, fourNodes+teamAndService, []string{"nodes=2,8"}, NewClusterTarget))
 	if warnings := a.first.warnings; warnings.Has("jobs-change") {
