@@ -84,6 +84,9 @@ func (s *steps) legend(p *Plan) []string {
 		legend[0] = "Default target: " + bounds + "."
 	}
 	legend = append(legend, p.replaysLegend()...)
+	if p.BesideOffers != nil && !p.showsSizes() {
+		legend = append(legend, "A row with a percentage adds nodes like today's, and may miss the target.")
+	}
 	for _, o := range p.Sizes {
 		if o.choice.Point().OnlyFirstMisses() {
 			legend = append(legend, "On "+text.Count(o.Nodes, "node")+", the mean meets the target, but the log as it is does not.")

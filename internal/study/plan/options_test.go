@@ -77,3 +77,28 @@ func TestSizesBeginWithAnOverload(t *testing.T) {
 		}
 	}
 }
+
+func TestAPlanWithOffersShowsMoreOfTodaysNodes(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 10, gpus: 8}}
+prices: {nodeHour: {default: 10}}
+replays: 2
+workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 750m}]}
+`
+	p := planOf(t, site+"offers: [{name: cheap, gpus: 8, nodeHour: 5}]")
+	table := p.offersTable()
+	if p.Offer != "cheap" || len(p.BesideOffers) != 3 || len(p.Table().Rows) != 4 {
+		t.Fatalf("%s %v", p.Decision, table.Rows)
+	}
+	for i, added := range []int{1, 3, 5} {
+		if o := p.BesideOffers[i]; o.Nodes != 10+added || o.Owned.HasOffer() || o.Cost.Amount != float64(added*10*720) {
+			t.Errorf("%+v for %s, want %d more of today's nodes", o, o.Cost, added)
+		}
+	}
+	if table.replays[0] != 2 || p.replaysLegend() == nil {
+		t.Errorf("the replays are %v, with the legend %q", table.replays, p.replaysLegend())
+	}
+
+	if p := planOf(t, site+"offers: [{name: small, gpus: 4, nodeHour: 1}]"); !p.showsSizes() {
+		t.Errorf("an offer that does not help hides the sizes: %v", p.Table().Rows)
+	}
+}

@@ -89,6 +89,9 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."
 	var means []string
+	if f.Mix == nil {
+		means = f.Offers.Replays().Legend()
+	}
 	if len(o.Rows) == 0 {
 		means = f.replaysOfRows(q).Legend()
 		o.SetTable(a.valueTable(f))
@@ -162,7 +165,12 @@ func (f *PolicyResult) hardwareTable(q *Question) tableprint.Grid {
 	if f.Mix != nil {
 		return f.Mix.Table(q.Targets[0].Metric)
 	}
-	return f.Offers.Table(q.Targets[0].Metric, q.currency)
+
+	g, replays := f.Offers.Table(q.Targets[0].Metric, q.currency), f.Offers.Replays()
+	for i, row := range g.Rows {
+		row[0] += replays.Mark(replays[i])
+	}
+	return g
 }
 
 // AssumedScheduler says which scheduler the sizes assume if none is named, and why.

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Offers are the purchases of all offers, with the cheapest first. Their sentences name no flag, so that the
@@ -233,6 +234,16 @@ func (offers Offers) Table(metric, currency string) tableprint.Grid {
 		g.Rows = append(g.Rows, []string{o.Name, nodes, cost, wait, speed, breakEven, published})
 	}
 	return g
+}
+
+// Replays returns those behind the wait in each row of Table. It has 0 for a row without a wait.
+func (offers Offers) Replays() ranking.WaitReplays {
+	return lists.Map(offers, func(o Offer) int {
+		if o.Point == nil {
+			return 0
+		}
+		return o.Point.Shown().Replays
+	})
 }
 
 // expectedText writes the range of a corrected metric, or else the simulated value.
