@@ -49,6 +49,16 @@ func (all *operators) interventions() int {
 	return sum
 }
 
+// informOperator follows a transition of a job, so that no instant has to ask about the awaited gangs of all namespaces.
+func (e *Engine) informOperator(j int32) {
+	if e.operators.namespaces == nil {
+		return
+	}
+	if o := &e.operators.namespaces[e.jobs[j].queue]; o.awaited == j {
+		o.hasNews = true
+	}
+}
+
 // isSuspended reports whether an operator keeps an evicted job out of its queue.
 func (e *Engine) isSuspended(j int32) bool {
 	return slices.ContainsFunc(e.operators.of(e.jobs[j].queue), func(o *operator) bool { return o.keepsSuspended(j) })
@@ -70,7 +80,9 @@ func (e *Engine) reviewGangs() bool {
 	all := &e.operators
 	for queue := range all.namespaces {
 		o := &all.namespaces[queue]
-		if e.isReviewDue(o) {
+		mayBeDue := o.reviewDue || o.hasNews
+		o.hasNews = false
+		if mayBeDue && e.isReviewDue(o) {
 			e.review(o, e.incompleteGangs(func(jb *job) bool { return int(jb.queue) == queue }))
 			return true
 		}
