@@ -121,8 +121,13 @@ func (im *importer) dropUnwritable() bool {
 func (im *Import) Summary() []string {
 	c := im.Scenario.Config
 	tree := quota.NewTree(c.Queues, c.Cohorts) // includes implicit cohorts
+	queue := "ClusterQueue"
+	if len(c.ResourceQuotas) > 0 { // the cluster has no Kueue
+		queue = "queue"
+	}
+
 	lines := []string{fmt.Sprintf("%s with %s GPUs, %s, %s, %s, %s", text.Count(len(c.Cluster.Nodes), "node"), Amount(topology.GPU, c.Cluster.Capacity()[topology.GPU]),
-		text.Count(len(c.Flavors), "flavor"), text.Count(len(c.Queues), "ClusterQueue"),
+		text.Count(len(c.Flavors), "flavor"), text.Count(len(c.Queues), queue),
 		text.Count(tree.Nodes()-tree.Len(), "cohort"), text.Count(len(c.Locals), "LocalQueue"))}
 	if len(im.Jobs) > 0 {
 		lines = append(lines, fmt.Sprintf("%s over %s", text.Count(len(im.Jobs), "Workload"), span(im.Jobs[len(im.Jobs)-1].Submit)))
