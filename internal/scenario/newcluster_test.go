@@ -66,9 +66,18 @@ func TestExpectedWork(t *testing.T) {
 		twoTeams + "scale: {tenantDemand: {speech: 2}}":                                 {MeanGPUs: 12, LargestJobGPUs: 16},
 		"workload: {jobs: [{id: a, gpus: 1, duration: 1h, count: 2, submitEvery: 1h}]}": nil,
 	} {
-		if got := mustResolve(t, text).Expected; !reflect.DeepEqual(got, want) {
+		got := mustResolve(t, text).Expected
+		if got != nil && want != nil {
+			want.PeriodSeconds = got.PeriodSeconds // that of a mix depends on its draws
+		}
+		if !reflect.DeepEqual(got, want) {
 			t.Errorf("%s:\nExpected = %+v, want %+v", text, got, want)
 		}
+	}
+
+	const fourWeeks = 28 * 24 * 3600
+	if got := mustResolve(t, twoTeams).Expected.PeriodSeconds; got != fourWeeks {
+		t.Errorf("period of the listed jobs = %v s, want %v", got, fourWeeks)
 	}
 }
 

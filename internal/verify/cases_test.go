@@ -13,7 +13,8 @@ var shippedCases = map[string][]byte{"scenarios": testdata.Scenarios, "kube-scor
 	"kueue-tas-sequences": testdata.KueueTASSequences, "timelines": testdata.Timelines, "maxmin": testdata.SimGrid,
 	"fluid": testdata.SimGridJobs, "volcano": testdata.Volcano, "yunikorn": testdata.YuniKorn, "live": testdata.Live,
 	"slurm": testdata.Slurm, "slurm-sites": testdata.SlurmSites, "kueue-live": testdata.KueueRuns, "kube-scheduler": testdata.KubeScheduler,
-	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": shippedEffects}
+	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": shippedEffects,
+	"resource-quota": testdata.ResourceQuota}
 
 var shippedEffects, _ = testdata.Effects.ReadFile("effects/effects.jsonl")
 

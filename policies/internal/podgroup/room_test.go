@@ -40,7 +40,7 @@ func simulate(t *testing.T, o Options, hosts int, jobs []workloads.Job, before f
 	for i := range jobs {
 		jobs[i].ID, jobs[i].Row = fmt.Sprint("j", i), int64(i)
 	}
-	declared := policies.Declaration{Name: "groups", Params: []policies.Param{Profile}, Build: o.Policy}
+	declared := policies.Declaration{Name: "groups", Params: []policies.Param{Profile, Ties}, Build: o.Policy}
 	policy := declared.New(nil)
 	policy.Binder = &watched{binder: policy.Binder.(*binder), before: before}
 	cfg := &sim.Config{Cluster: cluster, Jobs: jobs, Queues: []quota.Queue{{Name: "default"}},
