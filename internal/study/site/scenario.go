@@ -121,9 +121,17 @@ func (c *cluster) setLimits() error {
 		return nil
 	}
 
+	// Releases up to 0.9 stored their runs without ResourceQuotas, and all runs of a folder must have one scenario.
+	joinsOlderRuns := c.Joins != nil && c.Joins.ResourceQuotas == nil && c.evaluator.Base.ResourceQuotas == nil
 	if err := record.StateQuotas(c.evaluator, quotas); err != nil {
 		return err
 	}
+	if joinsOlderRuns && quotas != noQuotas {
+		if err := c.set("resourceQuotas", "null"); err != nil {
+			return err
+		}
+	}
+
 	if quotas != noQuotas && c.GrowsQuotas && c.evaluator.Base.Scale.Quotas == "" {
 		return c.set("scale.quotas", "proportional")
 	}

@@ -156,6 +156,17 @@ func TestAChoiceReplaysAShortLogAsItIs(t *testing.T) {
 	}
 }
 
+func TestNewRunsHaveResourceQuotasOnlyIfTheStoredOnesDo(t *testing.T) {
+	stored := *settle(t.Context(), t, limitedLog, Options{}).Base
+	for _, field := range []*bool{new(true), nil} {
+		stored.ResourceQuotas = field
+		joined := settle(t.Context(), t, limitedLog, Options{Purpose: Purpose{Joins: &stored}})
+		if got, want := joined.Base.ResourceQuotas != nil, field != nil; got != want {
+			t.Errorf("has resourceQuotas = %v, want %v", got, want)
+		}
+	}
+}
+
 func TestNewRunsTakeTheFactsOfStoredOnesUnlessFlagsOverruleThem(t *testing.T) {
 	joins := Purpose{Joins: settle(t.Context(), t, limitedLog, Options{Policy: "backfill"}).Base}
 	for quotas, want := range map[string]Fact[string]{"": {"a=8,b=32", Shown}, "none": {"none", Stated}} {
