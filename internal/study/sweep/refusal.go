@@ -22,7 +22,15 @@ func (r *Review) refusalSentence() string {
 	if r.WithRole(SizeRole) == nil {
 		what = "which value meets the target"
 	}
-	return strings.Join(r.grid.Refusal.Sentences(what), " ")
+
+	// Without a target, the doubt on the load keeps its own caveat, which has the details.
+	refusal := *r.grid.Refusal
+	givesReason := func(n notice.Note) bool { return n.InHeadline() && strings.Contains(refusal.Because, n.Text) }
+	hasCaveat := slices.ContainsFunc(slices.Concat(r.grid.Warnings, r.grid.Assumptions), givesReason)
+	if refusal.Obstacle == size.DoubtfulLoad && hasCaveat && !r.isRefused() {
+		refusal.Because = "its load is in doubt"
+	}
+	return strings.Join(refusal.Sentences(what), " ")
 }
 
 // isRefused reports whether the refusal is the whole answer. Without a target, the verdicts on the other axes still lead.
