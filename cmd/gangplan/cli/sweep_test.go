@@ -87,7 +87,9 @@ func TestACellHasTheDigestOfRun(t *testing.T) {
 		want(racks+axis, racks+axis)
 	}
 	want("--nodes 4x8 --vary nodes=3", "--nodes 3x8")
-	want("--nodes 4x8 --vary nodes=6", "--nodes 6x8")
+	// Added nodes are named after the ones that they copy, and both random ties and those of Kueue's topology depend on names.
+	want("--nodes 4x8 --vary nodes=6 --set ties=first --policy per-pod,gang", "--nodes 6x8 --set ties=first --policy per-pod,gang")
+	want("--nodes 4x8 --vary cluster.synthetic.hosts=6", "--nodes 6x8")
 	for _, flags := range []string{"nodes=3 --policy all", "nodes=3 --policy kueue,all", "nodes=3 --packing", "packing=false --packing"} {
 		want(racks+flags, racks+flags)
 	}
