@@ -15,8 +15,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/progress"
 )
 
 // commandName returns a command's path without the program name.
@@ -143,7 +143,7 @@ func formatVar(cmd *cobra.Command, to *string, formats ...string) {
 	cmd.Flags().StringVarP(to, "output", "o", formats[0], usage)
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("output", complete(formats)))
 	cmd.PreRunE = func(*cobra.Command, []string) error {
-		if hasBrief && !cmd.Flags().Changed("output") && progress.IsTerminal(cmd.OutOrStdout()) {
+		if hasBrief && !cmd.Flags().Changed("output") && tableprint.IsTerminal(cmd.OutOrStdout()) {
 			*to = briefFormat
 		}
 		if slices.Contains(formats, *to) {

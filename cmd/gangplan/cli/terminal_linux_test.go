@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"regexp"
 	"strings"
 	"syscall"
 	"testing"
@@ -46,6 +47,7 @@ func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	inFolderWithLogs(t)
+	t.Setenv("NO_COLOR", "1")
 	if shown := onTerminal(t, "run", "calm.yaml", "--trade"); !strings.Contains(shown, "break-even wait") {
 		t.Errorf("--trade does not show its table:\n%s", shown)
 	}
@@ -63,5 +65,32 @@ func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
 		if table := onTerminal(t, words(line+" -o table")...); piped != table || piped == shown {
 			t.Errorf("%s gives a pipe\n%s\nin place of\n%s", line, piped, table)
 		}
+	}
+}
+
+func TestOnlyATerminalThatAllowsItGetsStyles(t *testing.T) {
+	inFolderWithLogs(t)
+	command := words("run docs/guides/month.csv --nodes 12x8 --quotas none --policy per-pod,gang --packing --replays 1 -o brief")
+	piped := either(t, command...)
+
+	t.Setenv("NO_COLOR", "")
+	t.Setenv("TERM", "xterm")
+	styled := onTerminal(t, command...)
+	for part, start := range map[string]string{"headline": "\n\x1b[1m> ", "legend": "\n\x1b[2m", "caveat": "\n\x1b[1;31m!"} {
+		if !strings.Contains(styled, start) {
+			t.Errorf("the %s lacks its style %q:\n%s", part, start, styled)
+		}
+	}
+	if words := regexp.MustCompile(`\x1b\[[\d;]*m`).ReplaceAllString(styled, ""); words != piped {
+		t.Errorf("without its styles, the terminal shows\n%s\nwant\n%s", words, piped)
+	}
+
+	for name, value := range map[string]string{"NO_COLOR": "1", "TERM": "dumb"} {
+		t.Run(name, func(t *testing.T) {
+			t.Setenv(name, value)
+			if shown := onTerminal(t, command...); shown != piped {
+				t.Errorf("the terminal shows %q, want %q", shown, piped)
+			}
+		})
 	}
 }

@@ -100,6 +100,7 @@ var libraries = []library{
 	{prefix: "github.com/prometheus", users: []string{"internal/importer/prometheus"}},
 	{prefix: "github.com/spf13/cobra", users: []string{"cmd"}},
 	{prefix: "github.com/spf13/pflag", users: []string{"cmd"}},
+	{prefix: "github.com/fatih/color", users: []string{"internal/format/tableprint"}},
 	{prefix: "github.com/olekukonko/tablewriter", users: []string{"internal/format/tableprint"}},
 
 	{prefix: "github.com/cockroachdb/datadriven", anyTests: true},

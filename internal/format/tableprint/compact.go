@@ -3,7 +3,6 @@ package tableprint
 import (
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -17,8 +16,8 @@ const shortestHeading = 8
 
 // Compact returns the lines of a table without a rule, in as few lines as fit a width. To fit, it
 // wraps the headings, and then the widest text column, whose heading it abbreviates if that is one word.
-// It cuts no cell, so a table of very many columns stays too wide.
-func Compact(g *Grid, width int) []string {
+// It cuts no cell, so a table of very many columns stays too wide. The recommended rows are bold.
+func Compact(g *Grid, width int) (lines []StyledLine) {
 	table := append([][]string{slices.Clone(g.Header)}, g.folded()...)
 	textColumns := min(g.textColumns(), len(g.Header))
 	if excess(table, width) > 0 {
@@ -51,7 +50,15 @@ func Compact(g *Grid, width int) []string {
 		}
 		table[0][k] = strings.Join(Wrap(g.Header[k], room), "\n")
 	}
-	return aligned(table, textColumns)
+
+	for i, ofRow := range aligned(table, textColumns) {
+		style := Plain
+		if slices.Contains(g.Recommended, i-1) { // the header comes first
+			style = Bold
+		}
+		lines = append(lines, style.Lines(ofRow...)...)
+	}
+	return lines
 }
 
 func excess(table [][]string, width int) int { return Width(table[0], table[1:]) - width }
@@ -63,9 +70,10 @@ func columnWidth(rows [][]string, column int) (width int) {
 	return width
 }
 
-// aligned puts text to the left of its column, and numbers to the right.
-func aligned(table [][]string, textColumns int) (lines []string) {
-	for _, row := range table {
+// aligned puts text to the left of its column, and numbers to the right. It returns the lines of each row.
+func aligned(table [][]string, textColumns int) [][]string {
+	lines := make([][]string, len(table))
+	for i, row := range table {
 		for _, cells := range linesOf(row) {
 			for k, cell := range cells {
 				padding := strings.Repeat(" ", columnWidth(table, k)-CellWidth(cell))
@@ -75,23 +83,10 @@ func aligned(table [][]string, textColumns int) (lines []string) {
 					cells[k] = padding + cell
 				}
 			}
-			lines = append(lines, strings.TrimRight(strings.Join(cells, strings.Repeat(" ", gap)), " "))
+			lines[i] = append(lines[i], strings.TrimRight(strings.Join(cells, strings.Repeat(" ", gap)), " "))
 		}
 	}
 	return lines
-}
-
-// Lines writes lines as they are, but for control characters, by which user text could redraw a terminal.
-func (p *Printer) Lines(lines []string) {
-	printable := func(r rune) rune {
-		if unicode.IsControl(r) {
-			return ' '
-		}
-		return r
-	}
-	for _, line := range lines {
-		p.Printf("%s\n", strings.Map(printable, line))
-	}
 }
 
 // Rounded formats seconds with two significant digits: 24s, 4.5m, 48m, 4.0h, 31h, 5.8d, 208d.

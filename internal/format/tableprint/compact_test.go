@@ -1,8 +1,11 @@
 package tableprint
 
 import (
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 func TestRoundedHasTwoSignificantDigits(t *testing.T) {
@@ -21,7 +24,7 @@ func TestCompactWrapsHeadingsAndThenLabels(t *testing.T) {
 		20: "                work|               delay|gang-topology    48m",
 		17: "           work|          delay|gang-       48m|topology",
 	} {
-		if got := strings.Join(Compact(g, width), "|"); got != want {
+		if got := joined(Compact(g, width)); got != want {
 			t.Errorf("in %d columns: %q, want %q", width, got, want)
 		}
 	}
@@ -29,7 +32,33 @@ func TestCompactWrapsHeadingsAndThenLabels(t *testing.T) {
 
 func TestCompactAbbreviatesALongHeading(t *testing.T) {
 	g := &Grid{Header: []string{"oversubscription", "time of the end"}, Rows: [][]string{{"4", "7h"}}, Words: 1}
-	if got, want := strings.Join(Compact(g, 14), "|"), "oversub…  time|            of|           the|           end|4           7h"; got != want {
+	if got, want := joined(Compact(g, 14)), "oversub…  time|            of|           the|           end|4           7h"; got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func joined(lines []StyledLine) string {
+	return strings.Join(lists.Map(lines, func(line StyledLine) string { return line.Text }), "|")
+}
+
+func TestAllLinesOfARecommendedRowAreBold(t *testing.T) {
+	g := &Grid{Header: []string{"", "work\ndelay"}, Rows: [][]string{{"a", "3h"}, {"b\nc", "1h"}, {"d", "2h"}}, Words: 1, Recommended: []int{1}}
+
+	got := lists.Map(Compact(g, 80), func(line StyledLine) Style { return line.Style })
+	if want := []Style{Plain, Plain, Plain, Bold, Bold, Plain}; !slices.Equal(got, want) {
+		t.Errorf("styles = %v, want %v", got, want)
+	}
+}
+
+func TestAPipeGetsNoEscapeCodes(t *testing.T) {
+	const name = "a\x1b[2J\u009b1m"
+	var out strings.Builder
+	p := &Printer{W: &out}
+
+	p.Lines(Bold.Lines(name))
+	p.List(name, []string{name})
+	p.Cells([]string{name}, [][]string{{name}}, 1)
+	if strings.ContainsAny(out.String(), "\x1b\u009b") {
+		t.Errorf("output = %q, want no escape code", &out)
 	}
 }

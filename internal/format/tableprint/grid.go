@@ -17,9 +17,18 @@ type Grid struct {
 	Rows   [][]string
 	Words  int // number of text columns; 0 means two
 
+	Recommended []int `json:"-"` // positions of the rows that a terminal shows in bold
+
 	// These serve the public report.Grid. A command with sentences and notes builds an answer.Answer.
 	Sentences                       []string // paragraphs between the table and the lists
 	Verdicts, Assumptions, Warnings []string // lists under the table
+}
+
+// RecommendLastIf marks the last row of a grid as recommended, if a condition holds.
+func RecommendLastIf(g *Grid, holds bool) {
+	if holds {
+		g.Recommended = append(g.Recommended, len(g.Rows)-1)
+	}
 }
 
 // Formats returns the formats of Grid.Write.

@@ -3,6 +3,7 @@ package tableprint
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -31,7 +32,7 @@ func (p *Printer) Columns(rows [][]string) {
 	}
 	const indent = "    "
 	rows = fitText(rows, len(rows[0]), TerminalWidth-len(indent))
-	for _, line := range aligned(rows, len(rows[0])) {
+	for _, line := range slices.Concat(aligned(rows, len(rows[0]))...) {
 		p.Printf("%s\n", strings.TrimRight(indent+line, " "))
 	}
 }
@@ -152,10 +153,14 @@ func (l *Line) Row(n int) []string {
 	return append(append([]string{l.Label, l.Arrow}, l.Cells...), make([]string, n-2-len(l.Cells))...)
 }
 
-// Printf writes formatted text unless an earlier write failed.
+// Printf writes formatted text unless an earlier write failed. Of the control characters, it keeps line breaks and tabs.
 func (p *Printer) Printf(format string, args ...any) {
+	p.write(withoutControls(fmt.Sprintf(format, args...), "\n\t"))
+}
+
+func (p *Printer) write(text string) {
 	if p.Err == nil {
-		_, p.Err = fmt.Fprintf(p.W, format, args...)
+		_, p.Err = io.WriteString(p.W, text)
 	}
 }
 

@@ -37,6 +37,9 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	if len(b.Table.Rows) > 0 {
 		s.Legend = b.Legend
 	}
+	if a.Lead() != DecisionLeads { // the headline then asks for something else first
+		s.Table.Recommended = nil
+	}
 
 	var displaced []string
 	s.Headline, displaced = a.headline(word)

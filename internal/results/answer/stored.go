@@ -16,6 +16,8 @@ type Opening struct {
 	Words  int        `json:"word_columns,omitempty"`
 	Legend []string   `json:"legend,omitempty"`
 
+	Recommended []int `json:"-"` // only a terminal shows which of the Rows these are
+
 	Also    []string      `json:"also,omitempty"`
 	Assumed []string      `json:"assumed,omitempty"`
 	Stated  []notice.Code `json:"stated_findings,omitempty"`
@@ -26,6 +28,7 @@ func (o *Opening) SetTable(g tableprint.Grid) {
 	o.Header = g.Header
 	o.Rows = g.Rows
 	o.Words = g.Words
+	o.Recommended = g.Recommended
 }
 
 // Brief returns a new one with these parts.
@@ -34,7 +37,7 @@ func (o *Opening) Brief() *Brief {
 		Subject:   o.Subject,
 		Headline:  o.Headline,
 		IsRefusal: o.IsRefusal,
-		Table:     tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words},
+		Table:     tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words, Recommended: o.Recommended},
 		Legend:    o.Legend,
 		Also:      o.Also,
 		Assumed:   o.Assumed,

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -22,64 +21,74 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 
 	table := s.tableLines()
 	for _, sentence := range s.Legend {
-		table = append(table, hanging("", "", sentence)...)
+		table = append(table, tableprint.Dim.Lines(hanging("", "", sentence)...)...)
 	}
 
 	assumptions := len(notice.Join(a.Notes()).OfWeight(notice.Background))
 	end := slices.Concat(hanging("Wrote: ", "       ", b.Wrote), commandLines("Next:  ", b.Next))
 	end = append(end, b.moreLine(b.OmittedRows, s.omittedCaveats, assumptions))
 
-	out.Lines(paragraphs("", s.opening(b.Instructions), table, s.labelledLines(""), s.caveatLines(""), end))
+	out.Lines(paragraphs("", s.opening(b.Instructions), table, s.labelledLines(""), s.caveatLines(""), plain(end...)))
 }
 
 // writeLead begins the format table. All that follows the subject has the leadMark.
 func writeLead(out *tableprint.Printer, a *Answer) {
 	s := a.Screen(Text)
 
-	var table []string
+	var table []tableprint.StyledLine
 	if a.Brief.TableLeads {
-		table = lists.Map(s.tableLines(), func(line string) string { return leadMark + line })
+		table = s.tableLines()
 	}
+	for i := range table {
+		table[i].Text = leadMark + table[i].Text
+	}
+
 	lines := paragraphs(strings.TrimSpace(leadMark), s.opening(a.Brief.Instructions), table, s.labelledLines(leadMark), s.caveatLines(leadMark))
-	out.Lines(append(lines, ""))
+	out.Lines(append(lines, plain("")...))
 }
 
+func plain(lines ...string) []tableprint.StyledLine { return tableprint.Plain.Lines(lines...) }
+
 // paragraphs joins the parts that are not empty, with a line between them.
-func paragraphs(between string, parts ...[]string) (lines []string) {
+func paragraphs(between string, parts ...[]tableprint.StyledLine) (lines []tableprint.StyledLine) {
 	for _, part := range parts {
 		if len(lines) > 0 && len(part) > 0 {
-			lines = append(lines, between)
+			lines = append(lines, plain(between)...)
 		}
 		lines = append(lines, part...)
 	}
 	return lines
 }
 
-func (s *Screen) opening(instructions []string) []string {
-	return paragraphs("", marked(s.Stuck, nil), hanging("", "  ", s.Subject), marked(s.Headline, instructions))
+func (s *Screen) opening(instructions []string) []tableprint.StyledLine {
+	return paragraphs("", marked(s.Stuck, nil), plain(hanging("", "  ", s.Subject)...), marked(s.Headline, instructions))
 }
 
-func (s *Screen) tableLines() []string {
+func (s *Screen) tableLines() []tableprint.StyledLine {
 	if len(s.Table.Rows) == 0 {
 		return nil
 	}
 	return tableprint.Compact(&s.Table, tableWidth)
 }
 
-func (s *Screen) labelledLines(mark string) (lines []string) {
+func (s *Screen) labelledLines(mark string) (lines []tableprint.StyledLine) {
 	indent := func(label string) string { return fmt.Sprintf("%s%-10s", mark, label) }
 	for _, l := range s.Lines {
 		if l.Label != "" {
 			l.Label += ":"
 		}
-		lines = append(lines, hanging(indent(l.Label), indent(""), l.Text)...)
+		lines = append(lines, plain(hanging(indent(l.Label), indent(""), l.Text)...)...)
 	}
 	return lines
 }
 
-func (s *Screen) caveatLines(mark string) (lines []string) {
+func (s *Screen) caveatLines(mark string) (lines []tableprint.StyledLine) {
 	for _, caveat := range s.Caveats {
-		lines = append(lines, hanging(mark+"! ", mark+"  ", caveat)...)
+		wrapped := plain(hanging(mark+tableprint.CaveatMark+" ", mark+"  ", caveat)...)
+		if len(wrapped) > 0 {
+			wrapped[0].Style = tableprint.Caveat
+		}
+		lines = append(lines, wrapped...)
 	}
 	return lines
 }
@@ -92,16 +101,22 @@ const tableWidth = ScreenWidth - len(leadMark)
 
 // Fits reports whether a table is narrow enough for a brief.
 func Fits(g tableprint.Grid) bool {
-	return !slices.ContainsFunc(tableprint.Compact(&g, tableWidth), func(line string) bool { return tableprint.CellWidth(line) > tableWidth })
+	isTooWide := func(line tableprint.StyledLine) bool { return tableprint.CellWidth(line.Text) > tableWidth }
+	return !slices.ContainsFunc(tableprint.Compact(&g, tableWidth), isTooWide)
 }
 
 // marked returns the lines of a headline.
-func marked(sentences, instructions []string) (lines []string) {
+func marked(sentences, instructions []string) []tableprint.StyledLine {
+	lines := tableprint.Bold.Lines(withLeadMark(sentences)...)
+	for _, line := range instructions {
+		lines = append(lines, plain(leadMark+line)...)
+	}
+	return lines
+}
+
+func withLeadMark(sentences []string) (lines []string) {
 	for _, sentence := range sentences {
 		lines = append(lines, hanging(leadMark, leadMark, sentence)...)
-	}
-	for _, line := range instructions {
-		lines = append(lines, leadMark+line)
 	}
 	return lines
 }
@@ -110,7 +125,7 @@ func marked(sentences, instructions []string) (lines []string) {
 func WriteOpening(w io.Writer, sentences, instructions []string) error {
 	out := &tableprint.Printer{W: w}
 	if lines := marked(sentences, instructions); lines != nil {
-		out.Lines(append(lines, ""))
+		out.Lines(append(lines, plain("")...))
 	}
 	return out.Err
 }

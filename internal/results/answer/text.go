@@ -55,7 +55,7 @@ func writeText(out *tableprint.Printer, a *Answer) {
 			writeTable(out, t)
 			if t.Legend != nil {
 				out.Printf("\n")
-				out.Lines(marked(t.Legend, nil))
+				out.Lines(tableprint.Dim.Lines(withLeadMark(t.Legend)...))
 			}
 			if a.Layout == Compact {
 				out.Printf("\n")

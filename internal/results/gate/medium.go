@@ -32,7 +32,7 @@ func (t terminal) verdict(passed bool, title string) {
 func (t terminal) paragraph(sentences string) {
 	if sentences != "" {
 		t.out.Printf("\n")
-		t.out.Lines(tableprint.Wrap(text.OneLine(sentences), tableprint.TerminalWidth))
+		t.out.Lines(tableprint.Plain.Lines(tableprint.Wrap(text.OneLine(sentences), tableprint.TerminalWidth)...))
 	}
 }
 
@@ -41,7 +41,7 @@ func (t terminal) list(title string, items []string) {
 		t.out.Printf("\n%s:\n", title)
 	}
 	for _, item := range items {
-		t.out.Lines(tableprint.Hang("  ", "    ", item, tableprint.TerminalWidth))
+		t.out.Lines(tableprint.Plain.Lines(tableprint.Hang("  ", "    ", item, tableprint.TerminalWidth)...))
 	}
 }
 

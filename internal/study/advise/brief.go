@@ -49,6 +49,7 @@ func (a *Answer) brief() *answer.Brief {
 		rows = append(rows, ranking.Row{Labels: []string{label}, Candidate: &ranking.Candidate{Runs: []*metrics.Run{&a.Setups[i]}}})
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
+	b.Table.Recommended = []int{len(rows) - 1}
 	b.ReplayWaiting = rows[0].WaitingLine()
 	b.Overload = rows[len(rows)-1].Overload()
 	return b

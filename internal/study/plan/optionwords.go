@@ -101,9 +101,11 @@ func (p *Plan) sizesTable() waitTable {
 		first = "with " + p.ChangeName()
 	}
 	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
+	tableprint.RecommendLastIf(&g.Grid, p.recommends(p.Sizes[0].Nodes))
 	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
 		if !p.HidesOptions() {
 			add(p.labelOf(o), o.Wait.String(), o)
+			tableprint.RecommendLastIf(&g.Grid, p.recommends(o.Nodes))
 		}
 	}
 	if p.MakesChanges() && !p.DefaultTarget && p.Nodes.AsIs != nil && p.AsIs.At(*p.Nodes.AsIs) != nil {
@@ -116,6 +118,15 @@ func (p *Plan) sizesTable() waitTable {
 		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy, Replays: 1})
 	}
 	return g
+}
+
+// recommends reports whether the headline asks for a number of nodes, and for nothing before that.
+func (p *Plan) recommends(nodes int) bool {
+	if p.After == nil || p.HasEarlierStep() || p.FirstStage != nil {
+		return false
+	}
+	leavesSizeOpen := p.ByOptions && p.Purchase == nil
+	return !leavesSizeOpen && nodes == p.After.Nodes
 }
 
 func (p *Plan) labelOf(o Option) string {

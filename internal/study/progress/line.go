@@ -4,10 +4,11 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 const (
@@ -32,7 +33,7 @@ type lineKey struct{}
 
 // Show returns a context whose work is shown on out until End, beginning with a stage. It returns ctx unless out is a terminal.
 func Show(ctx context.Context, out io.Writer, firstStage string) context.Context {
-	if !IsTerminal(out) {
+	if !tableprint.IsTerminal(out) {
 		return ctx
 	}
 	return show(ctx, out, firstStage)
@@ -83,14 +84,4 @@ func (l *line) text() []rune {
 
 	text := []rune(fmt.Sprintf("%s %s %s", bar, time.Since(l.began).Truncate(time.Second), l.stage.words()))
 	return text[:min(len(text), lineWidth)]
-}
-
-// IsTerminal reports whether out is a device, and no pipe or file.
-func IsTerminal(out io.Writer) bool {
-	f, ok := out.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
 }

@@ -125,6 +125,9 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 			row = append(row, cell(p))
 		}
 		g.Rows = append(g.Rows, row)
+
+		isAnswer := f.sufficient != nil && f.Refusal == nil && slices.Equal(p.Values, f.sufficient.Values)
+		tableprint.RecommendLastIf(&g, isAnswer)
 	}
 	return g
 }

@@ -118,6 +118,7 @@ func (r *Review) gridOf(labelled []*Dimension, rows []*Setup, columns []ranking.
 			cells = append(cells, m.Cell(&s.Candidate))
 		}
 		grid.Rows = append(grid.Rows, cells)
+		tableprint.RecommendLastIf(&grid, r.recommends(s))
 	}
 	return grid
 }

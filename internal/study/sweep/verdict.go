@@ -46,6 +46,34 @@ type ValueResult struct {
 	MeetsTarget *bool `json:"meets_target,omitempty"`
 }
 
+// recommends reports whether the headline points to a setup. That has the value of each verdict which chooses one, and
+// otherwise that of Chosen.
+func (r *Review) recommends(s *Setup) bool {
+	if slices.Contains(r.Packed, s) {
+		return false
+	}
+
+	changed := r.changed(r.Chosen)
+	choosesAny := changed != nil
+	for _, d := range r.Dimensions {
+		v := lists.Find(r.verdicts, func(v *Verdict) bool { return v.Axis == d.Name })
+		var agrees bool
+		switch {
+		case d.IsPolicy() && r.advises():
+			agrees = s.Agrees(cmp.Or(changed, r.Chosen), d)
+		case v == nil || v.Chosen == "":
+			agrees = s.Agrees(r.Chosen, d)
+		default:
+			choosesAny = true
+			agrees = d.value(s) == v.Chosen && !v.Packing.ExplainsLead()
+		}
+		if !agrees {
+			return false
+		}
+	}
+	return choosesAny
+}
+
 // decide goes through the axes. A choice moves Chosen, so that the later sentences hold with it.
 func (r *Review) decide() {
 	r.Chosen = r.Base
