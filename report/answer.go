@@ -61,7 +61,10 @@ func (d *Document) legend(f *ranking.Finding) []string {
 	legend := []string{ranking.ReleasedRowsLegend(hasReplays)}
 
 	if steps := ranking.StepsIn(f); steps != nil {
-		legend = append(legend, steps.RowsOfPolicies(ranking.Candidates(f)))
+		return append(legend, steps.RowsOfPolicies(ranking.Candidates(f)))
+	}
+	for _, names := range ranking.NamesLegend(policyLabels(d.Runs)) {
+		legend = append(legend, "In the sentences, "+names)
 	}
 	return legend
 }

@@ -21,8 +21,8 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 		if replayed := c.ReplayedWaits(tail); replayed != nil {
 			return tableprint.Rounded(stats.Mean(replayed))
 		}
-		at := slices.IndexFunc(d.Runs, func(r Run) bool { return r.Policy == c.Name })
-		if comparesWithRecord && at >= 0 { // the row with packing has only the waits of all jobs
+		at := slices.Index(policyLabels(d.Runs), c.Label())
+		if comparesWithRecord && slices.Contains(ranking.Candidates(f), c) { // the row with packing has only the waits of all jobs
 			return tableprint.RoundedWait(logged.Runs[at].P95)
 		}
 		values := c.Runs[0].Metrics

@@ -224,7 +224,7 @@ func TestWhatPeopleType(t *testing.T) {
 		code int
 		want string
 	}{
-		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "per-pod and gang tie"},
+		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "kube-scheduler and Kueue tie"},
 		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},

@@ -89,6 +89,9 @@ func (a *Answer) recordCaveats() (caveats []string) {
 func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, others []string) {
 	var notModelled, ignored, notices []string
 	for _, n := range notes.Notices() {
+		if n.Settings != nil { // its text has the labels of the policies
+			n = notice.Ignores(lists.Map(n.Policies, metrics.PolicyTitle), n.Settings)
+		}
 		switch {
 		case n.Kind == notice.KindNotModelled:
 			notModelled = append(notModelled, n.Subject())

@@ -125,6 +125,12 @@ var bottleneckTitles = map[string]string{
 	"nvlink": "NVLink", "nic": "the NICs", "tier1": "first-level uplinks", "tier2": "second-level uplinks", "tier3": "higher uplinks",
 }
 
+var policyTitles = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue", "gang-topology": "Kueue with topology",
+	"volcano": "Volcano", "yunikorn": "YuniKorn", "slurm": "Slurm"}
+
+// PolicyTitle names the policy of a Run in words. A label that a user has chosen stays as it is.
+func PolicyTitle(label string) string { return cmp.Or(policyTitles[label], label) }
+
 // Title names a metric in words, without an article: "p95 wait", "GPU-hours of discarded progress".
 // A title that does not say otherwise counts the GPU-hours of the measurement window.
 func Title(name string) string {

@@ -17,6 +17,8 @@ type Candidate struct {
 	// Setting names its values on the axes of a sweep, without the policy. Outside a sweep it is "".
 	Setting string
 	Origin
+
+	givenName string // which AsSchedulers has replaced, or ""
 }
 
 // ByPolicy makes a candidate of the runs of each policy label, in the order of their first runs.
@@ -28,7 +30,7 @@ func ByPolicy(runs []metrics.Run) (candidates []Candidate) {
 	for _, own := range lists.GroupBy(all, func(r *metrics.Run) string { return r.Policy }) {
 		candidates = append(candidates, Candidate{Name: own[0].Policy, Runs: own})
 	}
-	return candidates
+	return AsSchedulers(candidates)
 }
 
 // mean averages a metric over the seeds that have it.

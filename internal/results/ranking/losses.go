@@ -20,7 +20,7 @@ type Loss struct {
 	Value        float64 `json:"value"`
 	AgainstValue float64 `json:"against_value"`
 
-	label string
+	label, againstName string
 }
 
 // groupMeasures holds the measures of one group, by seed.
@@ -77,7 +77,8 @@ func (f *Finding) findLosses() {
 			for _, other := range f.all {
 				loss := lossAgainst(measures[c][key], measures[other][key])
 				if loss != nil && (worst == nil || byLoss(*loss, *worst) < 0) {
-					loss.Under, loss.Against, loss.Kind, loss.Name = c.Name, other.Name, key.Kind, key.Name
+					loss.Under, loss.Against, loss.Kind, loss.Name = c.key(), other.key(), key.Kind, key.Name
+					loss.againstName = other.Name
 					worst = loss
 				}
 			}

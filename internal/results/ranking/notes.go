@@ -78,7 +78,7 @@ func (f *Finding) speedNotes() notice.List {
 // about returns the notes on the jobs that some candidates leave undone, and on their verdicts.
 func about(candidates []*Candidate, notes notice.List) notice.List {
 	return notes.Only(notice.UndoneWork, verdictDetail).Where(func(n notice.Note) bool {
-		return slices.Contains(names(candidates), n.Policies[0])
+		return slices.Contains(keys(candidates), n.Policies[0])
 	})
 }
 
@@ -89,7 +89,7 @@ func (f *Finding) undoneNotes() (notes notice.List) {
 		for _, same := range slices.Concat(lists.GroupBy(f.best, describe), lists.GroupBy(f.beaten, describe)) {
 			if what := describe(same[0]); what != "" {
 				n := note(names(same), what)
-				n.Policies = names(same)
+				n.Policies = keys(same)
 				notes = append(notes, n)
 			}
 		}
@@ -124,7 +124,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		losers, other := f.losers(c), f.withShorterLongestDelay(c)
 		switch {
 		case losers != "":
-			own := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.Name })
+			own := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.key() })
 			n := notice.Warning(notice.GroupsLose, "Under %s, %s.", under, losers).WithShort("Under %s, %s.", c.Name, shortLosses(own))
 			if notes.Has(queuePays) && len(f.all) == 2 && own[0].Kind == metrics.ByQueue { // the headline has said it
 				n = n.Weighing(notice.Background)
@@ -181,9 +181,9 @@ func shortLosses(losses []Loss) string {
 
 func shortLoss(l Loss) string {
 	if l.Metric == metrics.UndoneWork {
-		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.Against)
+		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.againstName)
 	}
-	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.Against)
+	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.againstName)
 }
 
 func hasGroups(r *metrics.Run) bool { return r.Groups != nil }

@@ -22,7 +22,7 @@ type PackingCheck struct {
 	Delays     metrics.Delays `json:"delays"`       // with packing
 	DoesAsMuch bool           `json:"does_as_much"` // it then ties with the best, or beats them
 
-	winner, packed *Candidate
+	winner, loser, packed *Candidate
 }
 
 // NewPackingCheck takes a loser that has a Packed row. The caller judges that row by the rule which has chosen the winner.
@@ -33,7 +33,7 @@ func NewPackingCheck(winner, loser *Candidate, doesAsMuch bool) *PackingCheck {
 		JobSeconds:     packed.amount(metrics.JobDelay),
 		UndoneGPUHours: packed.amount(metrics.UndoneWork),
 	}
-	return &PackingCheck{Of: loser.Name, Delays: delays, DoesAsMuch: doesAsMuch, winner: winner, packed: packed}
+	return &PackingCheck{Of: loser.key(), Delays: delays, DoesAsMuch: doesAsMuch, winner: winner, loser: loser, packed: packed}
 }
 
 // Packed returns the candidate's runs with packing as a row of their own. It is nil unless each seed has one that can be ranked.
@@ -102,19 +102,17 @@ func (p *PackingCheck) ExplainsLead() bool { return p != nil && p.DoesAsMuch }
 
 // Sentences is the headline if packing does as much.
 func (p *PackingCheck) Sentences() []string {
-	extent := "as much"
+	choice := fmt.Sprintf("The best is %s, but %s does as well with packing.", p.winner.Name, p.loser.Name)
 	if p.packed.Beats(p.winner) {
-		extent = "at least as much"
+		choice = fmt.Sprintf("The best is %s with packing, ahead of %s.", p.loser.Name, p.winner.Name)
 	}
 
-	ofWinner := rounded(p.winner, metrics.JobDelay)
-	if p.packed.hasWorkDelay() {
-		ofWinner = rounded(p.winner, metrics.WorkDelay) + " and " + ofWinner
+	job, otherJob := rounded(p.packed, metrics.JobDelay), rounded(p.winner, metrics.JobDelay)
+	if !p.packed.hasWorkDelay() {
+		return []string{choice, fmt.Sprintf("With packing, the average job finishes %s late against %s.", job, otherJob)}
 	}
-	return []string{
-		fmt.Sprintf("The best is %s, but under %s, packing does %s.", p.winner.Name, p.Of, extent),
-		fmt.Sprintf("With packing, %s, against %s.", lateness([]*Candidate{p.packed}), ofWinner),
-	}
+	work, otherWork := rounded(p.packed, metrics.WorkDelay), rounded(p.winner, metrics.WorkDelay)
+	return []string{choice, fmt.Sprintf("With packing, work finishes %s late against %s, and the average job %s against %s.", work, otherWork, job, otherJob)}
 }
 
 // Settle returns the notes of a comparison as the check leaves them. Packing is no longer a suspicion, but a row that ties may
@@ -125,7 +123,7 @@ func (p *PackingCheck) Settle(notes notice.List) notice.List {
 	}
 	notes = notes.Without(packing)
 	if p.DoesAsMuch && p.packed.Interventions() > p.winner.Interventions() {
-		notes.Add(notice.Doubt(BlockedGangs, "Under %s with packing, %s, and an operator has to separate them.", p.Of, p.packed.Blocking()))
+		notes.Add(notice.Doubt(BlockedGangs, "Under %s with packing, %s, and an operator has to separate them.", p.loser.Name, p.packed.Blocking()))
 	}
 	return notes
 }

@@ -1,9 +1,47 @@
 package ranking
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+	"strings"
 
-var schedulers = map[string]string{"per-pod": "kube-scheduler", "gang": "Kueue", "gang-topology": "Kueue with topology",
-	"volcano": "Volcano", "yunikorn": "YuniKorn", "slurm": "Slurm"}
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A policy has a label, which flags, folders, JSON and piped tables use, and one name in all sentences and briefs.
 
 // SchedulerOf returns the name by which an operator knows the policy with a label, or else the label.
-func SchedulerOf(label string) string { return cmp.Or(schedulers[label], label) }
+func SchedulerOf(label string) string { return metrics.PolicyTitle(label) }
+
+// AsSchedulers gives their names to candidates that are called by the labels of their policies. A policy keeps its label if
+// the user has given its name to another.
+func AsSchedulers(policies []Candidate) []Candidate {
+	return lists.Map(policies, func(c Candidate) Candidate {
+		name := SchedulerOf(c.Name)
+		isTaken := slices.ContainsFunc(policies, func(other Candidate) bool { return other.Name == name })
+		if !isTaken {
+			c.givenName, c.Name = c.Name, name
+		}
+		return c
+	})
+}
+
+// key is what JSON and piped tables call the candidate.
+func (c *Candidate) key() string { return cmp.Or(c.givenName, c.Name) }
+
+func keys(candidates []*Candidate) []string { return lists.Map(candidates, (*Candidate).key) }
+
+// NamesLegend tells a user who has typed some labels which row is which. It is nil if the names show that.
+func NamesLegend(labels []string) []string {
+	var clauses []string
+	for _, label := range lists.Distinct(labels) {
+		if name := SchedulerOf(label); !strings.EqualFold(name, label) && !slices.Contains(labels, name) {
+			clauses = append(clauses, label+" is "+name)
+		}
+	}
+	if clauses == nil {
+		return nil
+	}
+	return []string{strings.Join(clauses, ", ") + "."}
+}

@@ -330,7 +330,7 @@ func TestIgnoringQuotasDoesNotWin(t *testing.T) {
 		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(f.Grid().Rows) != len(runs) {
 			t.Errorf("the best are %v, and the beaten %v", f.Best, f.Beaten)
 		}
-		if !strings.Contains(f.Sentences[0], "per-pod ignores the quotas, and so does not win.") {
+		if !strings.Contains(f.Sentences[0], "kube-scheduler ignores the quotas, and so does not win.") {
 			t.Error(f.Sentences[0])
 		}
 	}

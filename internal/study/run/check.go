@@ -79,7 +79,7 @@ func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
 	}
 	candidates := ranking.ByPolicy(d.Runs)
 	named := func(label string) *ranking.Candidate {
-		return lists.Find(candidates, func(c *ranking.Candidate) bool { return c.Name == label })
+		return lists.Find(candidates, func(c *ranking.Candidate) bool { return c.Label() == label })
 	}
 	today := named(s.Today().Policy)
 	if today == nil && s.Today().Policy == scenario.Batch {
@@ -95,7 +95,9 @@ func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
 		leadsByJobsAlone := meanWait(&c) < meanWait(today) && c.Amount(metrics.WorkDelay) >= today.Amount(metrics.WorkDelay)
 		return leadsByJobsAlone && meanWait(&c) >= recorded
 	}
-	rivals := lists.Filter(candidates, func(c ranking.Candidate) bool { return c.Name != today.Name && slices.Contains(d.Finding.Best, c.Name) })
+	rivals := lists.Filter(candidates, func(c ranking.Candidate) bool {
+		return c.Name != today.Name && slices.Contains(d.Finding.Best, c.Label())
+	})
 	if len(rivals) == 0 || len(lists.Filter(rivals, isRefuted)) < len(rivals) || !ranking.FarApart(today.Amount(metrics.JobDelay), rivals[0].Amount(metrics.JobDelay)) {
 		return nil
 	}

@@ -79,6 +79,8 @@ func (a *Answer) addPolicies(o *answer.Opening) {
 	if a.eachPolicyIsTodays() {
 		o.Legend[0] = "The figures on the right are simulated on " + a.comparedAt() + "."
 	}
+	labels := lists.Map(a.Policies, func(f PolicyResult) string { return f.Policy })
+	o.Legend = append(ranking.NamesLegend(labels), o.Legend...)
 	if q := a.question; q.buysNodes() {
 		o.Legend = append(o.Legend, "Plan for: the nodes needed, with "+PercentOf(q.Headroom)+" headroom.")
 	}

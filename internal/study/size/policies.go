@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -115,7 +116,7 @@ func (a *Answer) comparedGrowth() []string {
 		return nil
 	}
 	l := f.Purchase.Lifetimes[len(f.Purchase.Lifetimes)-1]
-	return []string{"Under " + f.Policy + ": " + l.OfTarget(a.question.Growth)}
+	return []string{"Under " + ranking.SchedulerOf(f.Policy) + ": " + l.OfTarget(a.question.Growth)}
 }
 
 // What needed returns for a policy without an answer.
@@ -140,7 +141,7 @@ func (f *PolicyResult) needed() string {
 }
 
 func policiesOf(results []PolicyResult) []string {
-	return lists.Map(results, func(f PolicyResult) string { return f.Policy })
+	return lists.Map(results, func(f PolicyResult) string { return ranking.SchedulerOf(f.Policy) })
 }
 
 // ownNotes joins the notes of all policies. With several policies each note names those that it concerns.
@@ -172,7 +173,7 @@ func (a *Answer) ownNotes() (notes notice.List) {
 		n := slices.MaxFunc(same, func(x, y notice.Note) int { return cmp.Compare(x.Weight, y.Weight) })
 		n.Policies = lists.Distinct(lists.Map(same, func(n notice.Note) string { return n.Policies[0] }))
 		if len(n.Policies) < len(a.Policies) {
-			n.Short = text.List(n.Policies) + ": " + n.Brief()
+			n.Short = text.List(lists.Map(n.Policies, ranking.SchedulerOf)) + ": " + n.Brief()
 		}
 		joined = append(joined, n)
 	}
@@ -183,7 +184,7 @@ func (a *Answer) ownNotes() (notes notice.List) {
 		isOnePerPolicy := !slices.ContainsFunc(kind[0].Policies, func(policy string) bool { return slices.Contains(others, policy) })
 		for _, n := range kind {
 			if others != nil && isOnePerPolicy {
-				n.Short = kind[0].Brief() + " Likewise under " + text.List(others) + "."
+				n.Short = kind[0].Brief() + " Likewise under " + text.List(lists.Map(others, ranking.SchedulerOf)) + "."
 			}
 			notes = append(notes, n)
 		}

@@ -189,6 +189,9 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 func (r *Review) legend(rows []*Setup) []string {
 	all := candidatesOf(rows)
 	legend := slices.Concat(ranking.QuotaLegend(all), ranking.DashLegend(all))
+	if r.steps == nil && r.Policy() != nil && !r.advises() {
+		legend = append(ranking.NamesLegend(lists.Map(all, (*ranking.Candidate).Label)), legend...)
+	}
 	legend = append(legend, ranking.DelayLegend, ranking.IdleLegend)
 	if means := ranking.MeansLegend(all); means != "" {
 		legend = append(legend, means)
