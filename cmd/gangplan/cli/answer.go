@@ -11,7 +11,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
@@ -93,21 +92,6 @@ func unusedName(base string) string {
 		}
 		name = base + "-" + strconv.Itoa(n)
 	}
-}
-
-// policyLegend explains the names of the built-in policies among some choices.
-func policyLegend(choices []scenario.PolicyChoice) []string {
-	var parts []string
-	for _, c := range choices {
-		name := ranking.SchedulerOf(c.Name)
-		if c.Label == c.Name && !strings.EqualFold(name, c.Name) {
-			parts = append(parts, c.Label+" is "+name)
-		}
-	}
-	if parts == nil {
-		return nil
-	}
-	return []string{strings.Join(parts, ", ") + "."}
 }
 
 // rowOfToday is the first step, unless that lets jobs pass and the site does not.

@@ -14,10 +14,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
 	"github.com/gangplan/gangplan/internal/review/replay"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 func newReport() *cobra.Command {
@@ -134,17 +132,18 @@ func checkPageName(path string) error {
 
 // writeReport writes the page of --report. Figures are drawn from run directories, so without --out
 // the runs are stored in a temporary folder.
-func (f *runFlags) writeReport(cmd *cobra.Command, s *scenario.Scenario, outcomes []study.Outcome, d *report.Document) (err error) {
+func (f *runFlags) writeReport(cmd *cobra.Command, result *runResult) (err error) {
 	if f.report == "" {
 		return nil
 	}
-	dir, labels := f.out, study.Labels(study.Choices(s))
+	s := result.scenario
+	dir, labels := result.folder, study.Labels(study.Choices(s))
 	if dir == "" {
 		if dir, err = os.MkdirTemp("", "gangplan-report-"); err != nil {
 			return err
 		}
 		defer os.RemoveAll(dir)
-		if _, err := study.Save(dir, *study.Manifest(version(), s), outcomes); err != nil {
+		if _, err := study.Save(dir, *study.Manifest(version(), s), result.outcomes); err != nil {
 			return err
 		}
 	}
@@ -155,7 +154,7 @@ func (f *runFlags) writeReport(cmd *cobra.Command, s *scenario.Scenario, outcome
 	runs = slices.DeleteFunc(runs, func(r *rundir.Run) bool { return !slices.Contains(labels, r.Manifest.Label) })
 	sortRuns(runs, labels, func(m *rundir.Manifest) string { return m.Label })
 	page, err := htmlreport.Runs(cmd.Context(), [][]*rundir.Run{runs},
-		htmlreport.Options{Scenario: s, Trades: d.Trades, Command: commandLine(cmd)})
+		htmlreport.Options{Scenario: s, Trades: result.document.Trades, Command: commandLine(cmd)})
 	if err != nil {
 		return err
 	}

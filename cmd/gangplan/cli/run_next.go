@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/report"
 )
 
 // withoutRefusal replaces a next command that would refuse the scenario's load, although run has answered, with the reason.
@@ -27,11 +26,12 @@ func withoutRefusal(a *answer.Answer, s *scenario.Scenario) {
 }
 
 // next returns the command that a planner needs after this one.
-func (f *runFlags) next(cmd *cobra.Command, s *scenario.Scenario, d *report.Document) []string {
+func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
+	s, d := r.scenario, r.document
 	compared := ranking.StepsIn(d.Finding)
 	_, notStored := rundir.Find(f.start.file)
 	switch {
-	case f.out != "" && f.report == "":
+	case r.folder != "" && f.report == "":
 		return nextCommand("report", f.out, "-o", "report.html")
 	case cmd.Name() == "demo":
 		return planOwnLog()

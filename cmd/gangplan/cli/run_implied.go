@@ -1,0 +1,59 @@
+package cli
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/run"
+)
+
+// A person who runs a log under the one scheduler of --policy needs to know what to change, so the brief and the page add the
+// steps. A script must get the one run that it has asked for, so no folder, other format or exit code depends on them.
+
+// impliesSteps reports whether the command has such a brief or page.
+func (f *runFlags) impliesSteps(cmd *cobra.Command) bool {
+	named, _ := namedPolicy(cmd)
+	isOfToday := f.start.isLogAlone() && f.start.trace != "" && named != "" && !f.isWhatIf
+	isForPerson := (f.format == briefFormat || f.report != "") && !f.strict && !f.trade
+	isLeftOpen := !cmd.Flags().Changed("steps") && !slices.ContainsFunc(f.start.set, statesSteps.MatchString)
+	return isOfToday && isForPerson && isLeftOpen
+}
+
+var statesSteps = regexp.MustCompile(`^steps=`)
+
+// results returns the runs that the flags ask for, and those that a brief or a page shows. They differ only by implied steps.
+func (f *runFlags) results(cmd *cobra.Command, s *scenario.Scenario) (asked, shown *runResult, err error) {
+	if !f.impliesSteps(cmd) {
+		asked, err = f.result(cmd, s)
+		return asked, asked, err
+	}
+
+	withSteps := *f
+	withSteps.hasImpliedSteps = true
+	withSteps.out = ""
+	if f.out == "" && f.report == "" {
+		shown, err = withSteps.result(cmd, s)
+		return shown, shown, err
+	}
+
+	asked, err = f.result(cmd, new(*s))
+	if err != nil {
+		return nil, nil, err
+	}
+	study.Keep(cmd.Context(), asked.outcomes...)
+	shown, err = withSteps.result(cmd, s)
+	if err != nil && cmd.Context().Err() == nil { // they may need more memory than the one run
+		fmt.Fprintf(cmd.ErrOrStderr(), "warning: the answer lacks the steps: %v\n", err)
+		return asked, asked, nil
+	}
+	if err != nil {
+		return nil, nil, err
+	}
+	run.Warn(shown.document, asked.onFolder)
+	return asked, shown, nil
+}

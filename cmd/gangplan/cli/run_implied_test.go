@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"html"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+func TestFilesKeepTheAnswerOfTheScreenAndScriptsKeepTheirOneRun(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeTenDays(t, "log.csv", 8)
+	output := func(flags string) string {
+		_, out := runsOf(t, strings.Fields("run log.csv --nodes 10x8 --policy kueue "+flags))
+		return out
+	}
+
+	screen := output("-o brief")
+	withFiles := output("-o brief --out seen --report seen.html")
+	if got := strings.Replace(withFiles, "Wrote: seen, seen.html\n", "", 1); got != screen {
+		t.Errorf("with files, the screen is\n%s\nwant\n%s", got, screen)
+	}
+
+	if output("-o json --report piped.html") != output("-o json --out plain") {
+		t.Error("a page changes the JSON")
+	}
+	for _, page := range []string{"seen.html", "piped.html"} {
+		if !strings.Contains(html.UnescapeString(textOf(t, page)), "+ topology") {
+			t.Errorf("%s lacks the steps", page)
+		}
+	}
+
+	if runs, _ := filepath.Glob("seen/*/summary.json"); len(runs) != 1 {
+		t.Errorf("the folder has the runs %q, want one", runs)
+	}
+	for _, name := range []string{"gang/summary.json", "gang/manifest.json"} {
+		if textOf(t, "seen/"+name) != textOf(t, "plain/"+name) {
+			t.Errorf("the steps change %s", name)
+		}
+	}
+}
