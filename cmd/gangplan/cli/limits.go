@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
 
@@ -21,29 +20,6 @@ func addLimits(flags *pflag.FlagSet) {
 		l.Set(l.Default)
 		flags.Var(limitFlag{l}, l.Flag, "limit on "+l.Unit+" "+l.Scope)
 	}
-}
-
-// listLimitsOnce takes the limit flags out of every command's help, and ends the root's help with
-// them. They are hidden only while the usage is printed, because a hidden flag is neither completed
-// nor suggested for a typo.
-func listLimitsOnce(root *cobra.Command) {
-	flags := pflag.NewFlagSet("limits", pflag.ContinueOnError)
-	for _, l := range limits.All() {
-		flags.AddFlag(root.PersistentFlags().Lookup(l.Flag))
-	}
-	hide := func(hidden bool) {
-		flags.VisitAll(func(f *pflag.Flag) { f.Hidden = hidden })
-	}
-	printUsage := root.UsageFunc()
-	root.SetUsageFunc(func(cmd *cobra.Command) error {
-		hide(true)
-		err := printUsage(cmd)
-		hide(false)
-		if cmd == root {
-			cmd.Print("\nLimits on the size of inputs, which every command accepts:\n", flags.FlagUsages())
-		}
-		return err
-	})
 }
 
 // watchMemory ends the process with a plain error before the system would kill it. A run cannot be

@@ -119,7 +119,7 @@ func newRoot() *cobra.Command {
 scheduling, and reports idle GPU-hours, all-reduce slowdowns and requeues.`,
 		Example: `  gangplan demo
   # 1. Compare policies.
-  gangplan run jobs.csv --nodes 32x8
+  gangplan run jobs.csv --nodes 4x8x8 --policy per-pod,gang,gang-topology
   # 2. Sweep and plot.
   gangplan sweep jobs.csv --nodes 32x8 --vary nodes=28,32,36 --out sweep
   # 3. Gate a change of manifests in CI.
@@ -131,7 +131,7 @@ scheduling, and reports idle GPU-hours, all-reduce slowdowns and requeues.`,
 		SilenceErrors: true,
 	}
 	addLimits(root.PersistentFlags())
-	listLimitsOnce(root)
+	groupFlags(root)
 	addGroup(root, "Begin", newDemo())
 	addGroup(root, "Compare policies", newRun(), newCompare(), newPolicies())
 	addGroup(root, "Sweep and plot", newSweep(), newPlot(), newReport())

@@ -1,0 +1,100 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// flagGroups has the headings of a command's help. Within each, the flags that a newcomer needs come first.
+var flagGroups = []struct{ title, flags string }{
+	{"The question", `before after policy vary target steps set job at worst top kind x y by where growth headroom forbid
+		require protect update scenario threshold threshold-time from to since tenant filter sample load mix jobs suite workload
+		level replays runs seed seeds share confidence all strict accept-load allow-unmodelled allow-never-fits allow-overload`},
+	{"The cluster", `nodes file trace quotas packing price cost-per-gpu-hour recorded infer scheduler release queue slurm
+		context kubeconfig kubectl kueue kueue-namespace levels gpus nics profile prometheus token-file header ca-file gpu-resource`},
+	{theOutput, `output out report metric plots title size list show trade decisions anonymize github junit summary verbose
+		exit-zero write-scenarios`},
+	{"Reading the log", `columns format timezone date-order decimal sheet gpu-jobs-only skip-bad-rows accept-gaps duration arrivals
+		arrivals-only`},
+}
+
+const theOutput = "The output"
+
+// groupFlags makes every command's help list its flags by flagGroups. Only the root's lists the limits, which all commands take.
+func groupFlags(root *cobra.Command) {
+	printUsage := root.UsageFunc()
+	root.SetUsageFunc(func(cmd *cobra.Command) error {
+		listed := flagsHelp(cmd)
+
+		// A hidden flag is neither completed nor suggested for a typo, so the flags are hidden only while cobra prints the rest.
+		visible := visibleFlags(cmd.Flags())
+		for _, flag := range visible {
+			flag.Hidden = true
+		}
+		err := printUsage(cmd)
+		for _, flag := range visible {
+			flag.Hidden = false
+		}
+
+		cmd.Print(listed)
+		return err
+	})
+}
+
+func flagsHelp(cmd *cobra.Command) string {
+	rest := visibleFlags(cmd.LocalFlags())
+	take := func(names []string) (taken []*pflag.Flag) {
+		for _, name := range names {
+			if at := slices.IndexFunc(rest, func(flag *pflag.Flag) bool { return flag.Name == name }); at >= 0 {
+				taken = append(taken, rest[at])
+				rest = slices.Delete(rest, at, at+1)
+			}
+		}
+		return taken
+	}
+
+	var help strings.Builder
+	readsLogs := cmd.Flags().Lookup("columns") != nil
+	for _, group := range flagGroups {
+		names := strings.Fields(group.flags)
+		if group.title == theOutput && !readsLogs { // --format is then that of a picture
+			names = append(names, "format")
+		}
+		help.WriteString(flagSection(group.title, take(names)))
+	}
+
+	ofLimits := take(lists.Map(limits.All(), func(l *limits.Limit) string { return l.Flag }))
+	help.WriteString(flagSection("Other flags", rest))
+	help.WriteString(flagSection("Limits on the size of inputs, which every command accepts", ofLimits))
+	return help.String()
+}
+
+func visibleFlags(flags *pflag.FlagSet) (visible []*pflag.Flag) {
+	flags.VisitAll(func(flag *pflag.Flag) {
+		if !flag.Hidden {
+			visible = append(visible, flag)
+		}
+	})
+	return visible
+}
+
+// flagSection lists some flags in their order. It is "" without any.
+func flagSection(title string, flags []*pflag.Flag) string {
+	if len(flags) == 0 {
+		return ""
+	}
+
+	section := pflag.NewFlagSet(title, pflag.ContinueOnError)
+	section.SortFlags = false
+	for _, flag := range flags {
+		section.AddFlag(flag)
+	}
+	return "\n" + title + ":\n" + section.FlagUsagesWrapped(answer.ScreenWidth)
+}
