@@ -237,7 +237,7 @@ func (c comments) scenarioSchema() object {
 func (c comments) studySchema() object {
 	defs, root := c.definitions(), c.structSchema(reflect.TypeFor[matrix.Study]())
 	defs["File"]["required"] = []string{"cluster", "workload"}
-	paths := "^(" + file.PolicyPath + "|" + matrix.NodesPath + "|" + pathPattern(reflect.TypeFor[file.File]()) + ")$"
+	paths := "^(" + shortNamesPattern() + "|" + pathPattern(reflect.TypeFor[file.File]()) + ")$"
 	group := object{"type": "object", "propertyNames": object{"pattern": paths}}
 	for name, rules := range map[string]object{
 		"scenario": {"anyOf": []object{{"type": "string"}, ref("File")}},
@@ -250,6 +250,21 @@ func (c comments) studySchema() object {
 		maps.Copy(root["properties"].(object)[name].(object), rules)
 	}
 	return rootSchema("gangplan study", root, defs)
+}
+
+func shortNamesPattern() string {
+	var words []string
+	for _, short := range file.ShortNames {
+		word, _, takesName := strings.Cut(short.Name, ".")
+		if takesName {
+			word += `\..+`
+		}
+		words = append(words, word)
+		if short.Alias != "" {
+			words = append(words, short.Alias)
+		}
+	}
+	return strings.Join(words, "|")
 }
 
 // pathPattern matches the override paths into a struct, up to the first bracket or free-form key.

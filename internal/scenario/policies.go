@@ -81,7 +81,7 @@ func (s *Scenario) policyNotes() (notes notice.List) {
 func resolvePolicy(p decode.Path, given *file.Policy, defaults policyDefaults, r *stage.Report) (PolicyChoice, bool) {
 	d, ok := policies.Lookup(file.PolicyName(given.Name))
 	if !ok {
-		names := policies.Names()
+		names := file.PolicyWords()
 		r.Fail(p.To("name"), "unknown policy %s: expected one of %s", decode.Quote(given.Name), text.ListAndHint(given.Name, names))
 		return PolicyChoice{}, false
 	}

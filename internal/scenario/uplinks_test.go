@@ -1,29 +1,32 @@
 package scenario
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-func TestAPartlyFilledRackHasTheUplinkOfAFullOne(t *testing.T) {
-	for _, scale := range []string{"0.625", "1.125"} { // 5 and 9 nodes in racks of 4
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, scale: {cluster: `+scale+`},
-  cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}, fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4}}},
-  workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}}`))
+func TestUplinksAreThoseAboveTheHost(t *testing.T) {
+	for _, c := range []struct {
+		fields, field string
+		addsFabric    bool
+		err           error
+	}{
+		{"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nfabric: a100-hdr", "fabric.levels.rack.oversubscription", false, nil},
+		{"cluster: {levels: [block, host], synthetic: {blocks: 2, hosts: 2, gpus: 8}}", "fabric.levels.block.oversubscription", true, nil},
+		{"cluster: {synthetic: {hosts: 4, gpus: 8}}", "", false, errOneRack},
+	} {
+		const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\nworkload: {jobs: [{id: a, gpus: 1, duration: 1}]}\n"
+		f, err := file.Parse("s.yaml", []byte(head+c.fields))
 		if err != nil {
 			t.Fatal(err)
 		}
-		s, err := Resolve(f, ".")
-		if err != nil {
-			t.Fatal(err)
-		}
-		c := s.Config.Cluster
-		rack := c.Level("rack")
-		for d := c.LevelStart[rack]; d < c.LevelStart[rack+1]; d++ {
-			if got, want := s.Config.Fabric.Uplink(d), s.Config.Fabric.Uplink(c.LevelStart[rack]); got != want {
-				t.Errorf("scale %s: rack %d has %v GB/s, want %v", scale, d, got, want)
-			}
+
+		got, err := UplinksOf(f, "", false)
+		addsFabric := got.Fabric != nil
+		if got.Field != c.field || addsFabric != c.addsFabric || !errors.Is(err, c.err) {
+			t.Errorf("field = %q, adds a fabric = %v, error = %v, want %+v", got.Field, addsFabric, err, c)
 		}
 	}
 }

@@ -53,7 +53,7 @@ the full result. With any other flag, such as --set, it runs the one scenario as
 		},
 	}
 	cmd.Flags().BoolVar(&show, "show", false, "print the scenario instead of running it")
-	cmd.Flags().StringArrayVar(&start.set, "set", nil, "override a field of the scenario, as path=value; may be repeated")
+	fieldsVar(cmd.Flags(), &start.set, "set", setUsage)
 	cmd.MarkFlagsMutuallyExclusive("show", "set")
 	f.add(cmd)
 	cmd.AddCommand(newDemoPlan())
@@ -88,6 +88,9 @@ func demoWithFlags(source []byte, start *inputFlags) (*scenario.Scenario, error)
 		return nil, err
 	}
 	f, err := file.Parse("demo.yaml", source)
+	if err == nil {
+		f, err = changes.SpellOutUplinks(f, "")
+	}
 	if err == nil {
 		f, err = changes.Apply(f)
 	}

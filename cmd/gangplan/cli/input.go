@@ -49,7 +49,7 @@ type inputFlags struct {
 func (f *inputFlags) addLogFlags(flags *pflag.FlagSet) {
 	flags.Var(&logFlag{start: f}, "trace", logUsage+"; - reads standard input")
 	flags.StringVar(&f.nodes, "nodes", "", "the cluster: 32x8 is 32 nodes of 8 GPUs, 4x8x8 the same in 4 racks; or a file of nodes")
-	flags.StringArrayVar(&f.set, "set", nil, "override a field of the scenario, as path=value; may be repeated")
+	fieldsVar(flags, &f.set, "set", setUsage)
 	f.read.add(flags)
 }
 

@@ -45,7 +45,7 @@ Without --vary the field is nodes, which scales the cluster, and the answer come
 recommendation that has headroom. If the scenario has offers, it also gives the cheapest purchase,
 and if it has rented pools, the owned nodes with the least total cost.
 
-FIELD may be any path, such as waitForPodsReady.timeout. Several
+FIELD may be a short name, as "sweep --help" lists them, or any path. Several
 --vary flags advance together. A null metric meets no target. With several seeds, the pass rate
 must exceed --share at --confidence. A value is rejected if more work arrives than its cluster can
 do, or if jobs never fit that fit at another value. See docs/guides/size.md.
@@ -53,14 +53,14 @@ do, or if jobs never fit that fit at another value. See docs/guides/size.md.
 Exits with 1 if a policy has no such value in the simulation.
 Corrected waits do not change the exit code.`,
 		Example: `  gangplan size --trace jobs.csv --nodes 32x8 --target 'wait.p95_seconds<=30m' --growth 5%
-  gangplan size -f scenario.yaml --vary scale.demand=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
-  gangplan size -f scenario.yaml --vary nodes=4..8 --vary 'queues[0].quota.gpu=32..64:8' --target 'window.utilisation>=70%'`,
+  gangplan size -f scenario.yaml --vary demand=2..0.5:0.1 --target 'wait.p95_seconds<=30m' --seeds 1..10
+  gangplan size -f scenario.yaml --vary nodes=4..8 --vary quota.llm=32..64:8 --target 'window.utilisation>=70%'`,
 		Args: f.start.arguments,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.start.withDump(cmd, "", f.run) },
 	}
 	flags := cmd.Flags()
 	flags.StringVarP(&f.start.file, "file", "f", "", "the scenario; - reads standard input")
-	flags.StringArrayVar(&f.vary, "vary", nil, "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C; default nodes, in a range that suits the jobs")
+	fieldsVar(flags, &f.vary, "vary", "field and values: FIELD=LO..HI[:STEP] or FIELD=A,B,C; default nodes, in a range that suits the jobs")
 	flags.StringArrayVar(&f.targets, "target", nil, "METRIC OP VALUE, where OP is <=, <, >=, > or ==; p95<=30m bounds the wait; default for a new cluster: a work delay of 1h")
 	flags.StringSliceVar(&f.policies, "policy", nil, "policies to run, by label or name; default all in the scenario")
 	flags.StringVar(&f.seeds, "seeds", "", seedsUsage)
@@ -172,4 +172,4 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 }
 
 // ofNetwork matches the fields and the metrics that mean nothing unless jobs communicate.
-var ofNetwork = regexp.MustCompile(`^fabric|^workload\.models|(allreduce|locality|contention|step)_slowdown|stall`)
+var ofNetwork = regexp.MustCompile(`^fabric|^uplinks|^workload\.models|(allreduce|locality|contention|step)_slowdown|stall`)

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
@@ -67,9 +66,12 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 		}
 		return false
 	}
-	// The processors of an SWF log stand in for GPUs, and train nothing.
-	if s.TraceFormat == "swf" || given.sets("fabric") && s.file.Fabric == nil ||
-		!some(func(j workloads.Job) bool { return j.TotalGPUs() >= 2*topology.Milli }) {
+
+	// The processors of an SWF log stand in for GPUs, and train nothing. A user who describes the network still asks for one.
+	hasTraffic := s.TraceFormat != "swf" && some(func(j workloads.Job) bool { return j.TotalGPUs() >= 2*topology.Milli })
+	needsProfile := slices.ContainsFunc(given.list, given.isWithinFabric) && !given.sets("fabric.profile")
+	removesFabric := given.sets("fabric") && s.file.Fabric == nil
+	if removesFabric || !hasTraffic && !needsProfile {
 		return c, nil
 	}
 	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.sets("workload.models") {
@@ -80,7 +82,7 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 	if s.file.Fabric != nil {
 		return c, assumed
 	}
-	profile := training.ProfileFor(commonGPU(cluster))
+	profile := scenario.UsualProfile(cluster)
 	if named := given.find("fabric.profile"); named != nil {
 		profile = named.Value.Node.Value
 	} else {
@@ -91,17 +93,4 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 	}
 	c.Set(generated, "fabric", file.Inline(profile))
 	return c, assumed
-}
-
-// commonGPU returns the model of which the cluster has most GPUs, or "".
-func commonGPU(c *topology.Cluster) (name string) {
-	gpus, most := make([]int64, len(c.Models)), int64(0)
-	for i := range c.Nodes {
-		if n := &c.Nodes[i]; n.Model >= 0 {
-			if gpus[n.Model] += n.Allocatable[topology.GPU]; gpus[n.Model] > most {
-				name, most = c.Models[n.Model], gpus[n.Model]
-			}
-		}
-	}
-	return name
 }

@@ -132,9 +132,9 @@ func (c *Candidate) unspentHours() (float64, bool) {
 var exclusionSentences = map[metrics.Exclusion]struct{ clause, remedy string }{
 	metrics.NoFabric: {"Without a fabric, placement cannot slow a job", "try --set fabric=h100-ndr --set workload.models=llm"},
 	metrics.OneRack: {"With one rack, no uplink can slow a job",
-		"give racks, as with --nodes 4x8x8, and --set fabric.levels.rack.oversubscription=4"},
+		"give racks, as with --nodes 4x8x8, and --set uplinks=4:1"},
 	metrics.FullUplinks: {"No uplink is oversubscribed, so crossing racks costs next to nothing",
-		"if yours are, give the ratio, as with --set fabric.levels.rack.oversubscription=4"},
+		"if yours are, give the ratio, as with --set uplinks=4:1"},
 	metrics.NoModels:      {"No job has a training model, so placement cannot slow one", "--set workload.models=llm guesses them"},
 	metrics.NoEvictions:   {"Nothing can requeue a job", "--set waitForPodsReady={} adds Kueue's timeout"},
 	metrics.InstantTiming: {"Instant timing hides races between gangs, which can end in a deadlock", "try --set timing=kubernetes"},
@@ -145,7 +145,7 @@ var shortExclusions = map[metrics.Exclusion]string{
 	metrics.NoFabric:    "No fabric slows a job; try --set fabric=h100-ndr --set workload.models=llm.",
 	metrics.NoModels:    "Without training models no job is slowed; try --set workload.models=llm.",
 	metrics.OneRack:     "With one rack, no uplink can slow a job; give racks, as with --nodes 4x8x8.",
-	metrics.FullUplinks: "No uplink is oversubscribed; try --set fabric.levels.rack.oversubscription=4.",
+	metrics.FullUplinks: "No uplink is oversubscribed; try --set uplinks=4:1.",
 }
 
 var exclusionEffects = map[metrics.Exclusion]string{

@@ -106,7 +106,7 @@ func (d *Decoder) structure(n *yaml.Node, v reflect.Value) {
 				d.restField(s, key, value, rest)
 			}
 		case i < 0:
-			d.Fail(key, "unknown field%s", d.unknownFieldHint(s, key.Value))
+			d.Fail(key, "unknown field%s", d.unknownFieldHint(s, key))
 			word, _ := text.Closest(key.Value, s.Names())
 			suggested = append(suggested, word)
 		case seen[i] != nil:

@@ -58,6 +58,14 @@ func Set(origin, path, value string) (Override, error) {
 	return Override{Value{origin, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: path}}, v}, err
 }
 
+// WithText returns a scalar with another text, at the same position. It returns n if that has the text already.
+func WithText(n *yaml.Node, text string) *yaml.Node {
+	if decode.Resolve(n).Value == text {
+		return n
+	}
+	return &yaml.Node{Kind: yaml.ScalarNode, Value: text, Line: n.Line, Column: n.Column}
+}
+
 // Join merges overrides of the same field into one whose value lists theirs.
 func Join(overrides []Override) Override {
 	first := overrides[0]

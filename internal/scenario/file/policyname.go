@@ -2,6 +2,8 @@ package file
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -18,6 +20,11 @@ func PolicyName(word string) string {
 		return word
 	}
 	return cmp.Or(schedulerPolicies[strings.ToLower(word)], word)
+}
+
+// PolicyWords returns the names of the registered policies, and then those of the schedulers that stand for one.
+func PolicyWords() []string {
+	return lists.Distinct(append(policies.Names(), slices.Sorted(maps.Keys(schedulerPolicies))...))
 }
 
 // ListedBase returns the first entry of a list that has the nearest base of a derived policy, or nil. If the list

@@ -6,28 +6,53 @@ import (
 	"strings"
 	"sync"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // unknownFieldHint returns a hint for an unknown field: its correct location, or a similar name.
-func (d *Decoder) unknownFieldHint(s *Schema, name string) string {
+func (d *Decoder) unknownFieldHint(s *Schema, key *yaml.Node) string {
+	name := key.Value
 	top := SchemaOf(reflect.TypeFor[File]())
-	if place := findField(top, nil, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
+	if _, isOfOverride := d.File.foreign[key]; isOfOverride && s == top {
+		return unknownNameHint(name, top)
+	}
+
+	if place := findField(top, name); d.scenario && place != nil && (s == top || len(place) == 1) && name != "name" {
 		return " here: it belongs at " + decode.Dotted(place)
 	}
 	return text.HintOrList(name, s.Names())
 }
 
-// findField returns the shortest path to a field with the given name, or nil.
-func findField(s *Schema, above decode.Path, name string) decode.Path {
-	if i := s.Lookup(name); i >= 0 {
-		return above.To(s.Fields[i].Name)
+// onlyPlace names the path of a field, unless several fields have its name. The nearest of those is seldom the one that is meant.
+func onlyPlace(top *Schema, name string) string {
+	places := findFields(top, nil, name)
+	places = lists.Filter(places, func(p decode.Path) bool { return p[0] != "reference" }) // it repeats the cluster and the fabric
+	if len(places) != 1 {
+		return ""
 	}
-	var nearest decode.Path
-	for i := range s.Fields {
-		f := &s.Fields[i]
+	return ", such as " + decode.Dotted(places[0])
+}
+
+// findField returns the shortest path to a field with the given name, or nil.
+func findField(s *Schema, name string) decode.Path {
+	places := findFields(s, nil, name)
+	if places == nil {
+		return nil
+	}
+	return slices.MinFunc(places, func(a, b decode.Path) int { return len(a) - len(b) })
+}
+
+// findFields returns the paths of the fields with a name. It does not look below a mapping that has one.
+func findFields(s *Schema, above decode.Path, name string) (places []decode.Path) {
+	if i := s.Lookup(name); i >= 0 {
+		return []decode.Path{above.To(s.Fields[i].Name)}
+	}
+
+	for _, f := range s.Fields {
 		if StructUnder(f.Type) == nil {
 			continue
 		}
@@ -35,12 +60,9 @@ func findField(s *Schema, above decode.Path, name string) decode.Path {
 		if f.Type.Kind() == reflect.Slice {
 			next += "[]"
 		}
-		p := findField(SchemaOf(StructUnder(f.Type)), above.To(next), name)
-		if p != nil && (nearest == nil || len(p) < len(nearest)) {
-			nearest = p
-		}
+		places = append(places, findFields(SchemaOf(StructUnder(f.Type)), above.To(next), name)...)
 	}
-	return nearest
+	return places
 }
 
 // Schema holds the parsed tags of a struct.

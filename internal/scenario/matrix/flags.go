@@ -21,7 +21,7 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 	for _, axis := range axes {
 		path, values, ok := strings.Cut(axis, "=")
 		if !ok || path == "" || values == "" {
-			return nil, fmt.Errorf("--vary %q: expected FIELD=A,B,C or FIELD=LO..HI:STEP, as in scale.demand=1,1.5", axis)
+			return nil, fmt.Errorf("--vary %q: expected FIELD=A,B,C or FIELD=LO..HI:STEP, as in demand=1,1.5", axis)
 		}
 		if path == NodesPath {
 			values = withFilesFrom(dir, values)

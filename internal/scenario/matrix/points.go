@@ -53,12 +53,21 @@ func labelOf(n *yaml.Node) string {
 
 // points returns the point of a value, or the points of a range such as 1..10.
 func (v *axisValues) points(n *yaml.Node) []Point {
+	n = plainValue(v.key.Value, n)
 	from, to, found := strings.Cut(decode.Resolve(n).Value, "..")
 	isPath := strings.HasPrefix(to, "/")
 	if decode.Resolve(n).Kind != yaml.ScalarNode || !found || isPath || unitOf(v.ranged) != "" || !isNumber(v.ranged) {
 		return []Point{v.point(n)}
 	}
 	return v.between(n, [3]string{from, to, "1"}, [3]*yaml.Node{n, n, n})
+}
+
+// withPath spells out a key that is a short name.
+func withPath(key *yaml.Node) *yaml.Node { return file.WithText(key, file.PathOf(key.Value)) }
+
+// plainValue turns a scalar such as 4:1 into the number that the field of a path takes.
+func plainValue(path string, n *yaml.Node) *yaml.Node {
+	return file.WithText(n, file.PlainValues(path, decode.Resolve(n).Value))
 }
 
 // rangeSpec is the long form of a range.
@@ -125,6 +134,9 @@ func (v *axisValues) between(n *yaml.Node, texts [3]string, nodes [3]*yaml.Node)
 func typeAt(p string) reflect.Type {
 	if p == NodesPath || p == RacksPath {
 		return reflect.TypeFor[int]()
+	}
+	if p == file.UplinksPath {
+		return reflect.TypeFor[float64]()
 	}
 	steps, ok := file.SplitPath(p)
 	if !ok {

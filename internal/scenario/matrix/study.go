@@ -232,8 +232,12 @@ func (r *studyReader) rejectPoliciesAxis() {
 
 // axis reads a list, a range, a single value, or named groups of fields that vary together.
 func (r *studyReader) axis(key, n *yaml.Node) Axis {
-	a := Axis{Name: key.Value, Paths: []string{key.Value}}
 	n = decode.Resolve(n)
+	if hasOwnName := n.Kind == yaml.MappingNode && isGroups(n); !hasOwnName {
+		key = withPath(key)
+	}
+
+	a := Axis{Name: key.Value, Paths: []string{key.Value}}
 	before := r.Errs.Len()
 	switch v := (axisValues{r, key, typeAt(key.Value), rangeTypeAt(key.Value)}); {
 	case n.Kind == yaml.SequenceNode:
@@ -301,6 +305,8 @@ func (r *studyReader) groups(n *yaml.Node) (points []Point, paths []string) {
 			return
 		}
 		r.EachField(group, func(key, value *yaml.Node) {
+			key = withPath(key)
+			value = plainValue(key.Value, value)
 			p.Set = append(p.Set, file.Override{Path: file.Value{Origin: r.File.Origin(), Node: key}, Value: file.Value{Origin: r.File.Origin(), Node: value}})
 			paths = lists.AppendNew(paths, key.Value)
 		})
@@ -336,6 +342,9 @@ func (r *studyReader) readExclusion(n *yaml.Node) {
 	r.EachField(n, func(key, value *yaml.Node) {
 		i := slices.IndexFunc(r.Axes, func(a Axis) bool { return a.Name == key.Value || slices.Equal(a.Paths, []string{key.Value}) })
 		if i < 0 {
+			i = slices.IndexFunc(r.Axes, func(a Axis) bool { return slices.Equal(a.Paths, []string{file.PathOf(key.Value)}) })
+		}
+		if i < 0 {
 			names := r.axisNames()
 			r.Fail(key, "there is no such axis: expected one of %s", text.ListAndHint(key.Value, names))
 			return
@@ -362,6 +371,9 @@ func (r *studyReader) pointNamed(a *Axis, n *yaml.Node) int {
 		labels[i] = a.Points[i].Label
 	}
 	i := slices.Index(labels, label)
+	if i < 0 && len(a.Paths) == 1 {
+		i = slices.Index(labels, file.PlainValues(a.Paths[0], label))
+	}
 	if i < 0 {
 		hint := text.Hint(label, labels)
 		if file.IsDecimal(label) {

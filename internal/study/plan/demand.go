@@ -47,7 +47,7 @@ func (p *Plan) demandLine(medium answer.Medium) string {
 	case medium == answer.Page || p.WhatIf != nil:
 		return weeks + " GPUs in the weeks of the log"
 	}
-	return weeks + " GPUs by week; for growth, --set scale.demand=1.2"
+	return weeks + " GPUs by week; for growth, --set demand=1.2"
 }
 
 // Shift is a change of demand that a stored plan of release 0.7 may have. Times are in seconds.

@@ -127,7 +127,7 @@ func (w *WhatIf) Notes() notice.List {
 		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
 	}
 	return notice.List{notice.Doubt(notice.WhatIf, "This is with %s. Without that, %s on today's %s under %s.",
-		text.Few(w.changes, 3), today, text.Count(w.nodes, "node"), setup)}
+		ChangesInWords(w.changes), today, text.Count(w.nodes, "node"), setup)}
 }
 
 // AddTo returns some findings with Notes.
@@ -141,7 +141,7 @@ func (w *WhatIf) Effect(run Waits) string {
 		return ""
 	}
 
-	changes := text.Few(w.changes, 3)
+	changes := ChangesInWords(w.changes)
 	before := *w.simulated
 	after := *run.p95
 	waits := fmt.Sprintf("%s instead of %s", tableprint.Rounded(after), tableprint.Rounded(before))
@@ -160,3 +160,6 @@ func (w *WhatIf) Effect(run Waits) string {
 	}
 	return fmt.Sprintf("with %s, the p95 wait would be %s", changes, waits)
 }
+
+// ChangesInWords lists the first changes of a what-if for a sentence.
+func ChangesInWords(changes []string) string { return text.Few(lists.Map(changes, file.InWords), 3) }

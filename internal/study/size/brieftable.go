@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // NeededRow labels the smallest size that meets the targets.
@@ -81,7 +82,7 @@ func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
 func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 	q := a.question
 	hasRecord := f.Today != nil && len(f.Today.Recorded) > 0
-	g := tableprint.Grid{Header: []string{a.short(), ""}, Words: 2}
+	g := tableprint.Grid{Header: []string{cmp.Or(file.TitleOf(a.Field), a.short()), ""}, Words: 2}
 	var cells []func(markedPoint) string
 	column := func(heading string, cell func(markedPoint) string) {
 		g.Header, cells = append(g.Header, heading), append(cells, cell)

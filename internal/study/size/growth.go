@@ -35,7 +35,7 @@ func (q *Question) checkGrowth() error {
 	case !q.buysNodes():
 		return errors.New("--growth needs a search for the fewest nodes: leave out --vary, or vary only nodes, upwards")
 	case len(q.evaluator.Base.Rented) > 0:
-		return errors.New("--growth: with rented pools more demand raises the bill first: ask again with --set scale.demand=1.5 or another factor")
+		return errors.New("--growth: with rented pools more demand raises the bill first: ask again with --set demand=1.5 or another factor")
 	case len(q.evaluator.Base.Scale.TenantDemand) > 0:
 		return errors.New("--growth applies to all tenants alike: remove scale.tenantDemand")
 	}

@@ -1,6 +1,7 @@
 package size
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -74,7 +76,7 @@ func (q *Question) valueNoun() string {
 	if q.buysNodes() {
 		return "number of nodes"
 	}
-	return "value of " + q.Field
+	return "value of " + cmp.Or(file.TitleOf(q.Field), q.Field)
 }
 
 // firstValueSentence names the first point that meets the targets.

@@ -56,6 +56,23 @@ func ParseVary(specs []string, f *file.File) (*Vary, error) {
 	return v, v.distinct()
 }
 
+// spellOutUplinks gives the short name uplinks the path of its field. It returns an evaluator whose scenario has a fabric.
+func (v *Vary) spellOutUplinks(e *study.Evaluator) (*study.Evaluator, error) {
+	named := lists.Find(v.axes, func(a *axis) bool { return a.path == file.UplinksPath })
+	if named == nil {
+		return e, nil
+	}
+
+	uplinks, err := scenario.UplinksOf(e.Base, e.Dir, false)
+	named.path = uplinks.Field
+	if err != nil || uplinks.Fabric == nil {
+		return e, err
+	}
+
+	base, err := e.Base.With(uplinks.Fabric...)
+	return e.On(base), err
+}
+
 // checkPath rejects the policy and fields that are already varied.
 func (v *Vary) checkPath(path string) error {
 	if path == "policy" || path == "policies" {
@@ -99,7 +116,7 @@ func parseAxis(spec string, f *file.File) (*axis, error) {
 	hi, step, _ := strings.Cut(hi, ":")
 	lo = strings.TrimSpace(lo)
 	err := a.span(lo, strings.TrimSpace(hi), strings.TrimSpace(step))
-	if err != nil && path != Nodes {
+	if err != nil && path != Nodes && path != file.UplinksPath {
 		// An unknown field is a more useful error than its invalid values.
 		set, wrong := file.Set("", path, lo)
 		if wrong == nil {

@@ -3,7 +3,6 @@ package sweep
 import (
 	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,12 +30,14 @@ type Dimension struct {
 
 	// counts is "node" or "GPU" if Numbers has the size that each value gives the cluster, and otherwise "".
 	counts string
+
+	shortLabels []string // of the Values; nil unless some of them are lists or mappings
 }
 
 // IsPolicy reports whether the values are policies, or the rows of the steps.
 func (d *Dimension) IsPolicy() bool { return d.Sets(policyPath) }
 
-func (d *Dimension) isRatio() bool { return d.setsNumber(".oversubscription") }
+func (a *Axis) isRatio() bool { return a.setsNumber(".oversubscription") }
 
 // isFactor reports whether the values multiply the demand of the scenario.
 func (d *Dimension) isFactor() bool {
@@ -83,6 +84,8 @@ func (d *Dimension) Label(s *Setup) string {
 		return text.Number(d.Number(s), 0)
 	case d.Sets(matrix.NodesPath): // the path of a file starts at the folder of the sweep
 		return strings.ReplaceAll(d.value(s), "../", "")
+	case d.shortLabels != nil:
+		return d.shortLabels[s.at(d.Index)]
 	}
 	return d.value(s)
 }
@@ -106,6 +109,10 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return "twice the " + d.Title
 	case d.isFactor():
 		return d.value(s) + " times the " + d.Title
+	case d.shortLabels != nil && d.Label(s) == "none":
+		return "no " + d.Title
+	case d.shortLabels != nil:
+		return d.Title + " (" + d.Label(s) + ")"
 	}
 	return d.Title + " " + d.Label(s)
 }
@@ -171,6 +178,9 @@ func (g *pointGrid) dimensions() []*Dimension {
 		a := &g.Axes[axis]
 		d := &Dimension{Axis: a, Index: axis, Role: a.role()}
 		d.Title = d.title()
+		if slices.ContainsFunc(a.Values, matrix.IsStructured) {
+			d.shortLabels = matrix.ShortLabels(a.Values)
+		}
 		if d.Role == SizeRole {
 			g.countSizes(d)
 		}
@@ -188,21 +198,14 @@ func (g *pointGrid) dimensions() []*Dimension {
 	return all
 }
 
-var (
-	tenantDemandPath = regexp.MustCompile(`^scale\.tenantDemand[.[]([^\]]+)\]?$`)
-	queueQuotaPath   = regexp.MustCompile(`^queues\[(\D[^\]]*)\]\.quota\.gpu$`)
-)
-
 // title is the name of the axis, unless that would not say what varies.
 func (d *Dimension) title() string {
 	path := strings.Join(d.Paths, " ")
 	switch {
 	case d.isRatio(): // the name has the level if two levels vary
 		return strings.NewReplacer("oversubscription", "uplinks", ".", " ").Replace(d.Name)
-	case tenantDemandPath.MatchString(path):
-		return tenantDemandPath.ReplaceAllString(path, "demand of $1")
-	case queueQuotaPath.MatchString(path):
-		return queueQuotaPath.ReplaceAllString(path, "${1}'s quota")
+	case strings.HasSuffix(path, d.Name): // otherwise the study has named the axis
+		return cmp.Or(file.TitleOf(path), d.Name)
 	}
 	return d.Name
 }

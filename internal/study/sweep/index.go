@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 )
@@ -208,7 +209,12 @@ func (s *Sweep) checkCell(c *Cell) error {
 
 // Axis returns the position of the axis with that name or sole field path, or -1.
 func (s *Sweep) Axis(name string) int {
-	return slices.IndexFunc(s.Axes, func(a Axis) bool { return a.Name == name || slices.Equal(a.Paths, []string{name}) })
+	if at := slices.IndexFunc(s.Axes, func(a Axis) bool { return a.Name == name || a.Sets(name) }); at >= 0 {
+		return at
+	}
+
+	path := file.PathOf(name)
+	return slices.IndexFunc(s.Axes, func(a Axis) bool { return a.Sets(path) || path == file.UplinksPath && a.isRatio() })
 }
 
 // idDigits is the length of a cell's id: 128 bits of a SHA-256 in hex.

@@ -76,6 +76,10 @@ func NewPlanOn(ctx context.Context, site *study.Evaluator, s *matrix.Study, vers
 	if err != nil {
 		return nil, err
 	}
+	if err := spellOutUplinks(s); err != nil {
+		return nil, err
+	}
+
 	p := &Plan{study: s, version: version, evaluator: &study.Evaluator{Base: s.Base, Dir: s.Dir}}
 	if site != nil {
 		p.evaluator = site.On(s.Base)

@@ -16,6 +16,11 @@ func ResolveCell(e *study.Evaluator, axes []string) (*scenario.Scenario, error) 
 	if err != nil {
 		return nil, err
 	}
+	if err := spellOutUplinks(s); err != nil {
+		return nil, err
+	}
+	e = e.On(s.Base)
+
 	var set []file.Override
 	for _, axis := range s.Axes[len(s.Axes)-len(axes):] { // without the policies that a study puts first
 		switch {

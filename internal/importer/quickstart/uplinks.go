@@ -1,0 +1,38 @@
+package quickstart
+
+import (
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// SpellOutUplinks replaces the short name uplinks with its field in a scenario of the folder dir. It returns that scenario,
+// which gets the assumed fabric if the changes need one. It fails for a cluster of one rack.
+func (c *Changes) SpellOutUplinks(f *file.File, dir string) (*file.File, error) {
+	uplinks, err := c.spellOutUplinks(f, dir)
+	if err != nil || uplinks.Fabric == nil {
+		return f, err
+	}
+	return f.With(uplinks.Fabric...)
+}
+
+// spellOutUplinks returns the zero value if no change has that name.
+func (c *Changes) spellOutUplinks(f *file.File, dir string) (scenario.Uplinks, error) {
+	if c.err != nil || !c.sets(file.UplinksPath) {
+		return scenario.Uplinks{}, c.err
+	}
+
+	ofHardware, _ := c.Split(func(o file.Override) bool {
+		path := o.Path.String()
+		return o.Field() == "cluster" || path == "scale.cluster" || path == "fabric" || path == "fabric.profile"
+	})
+	changed, err := f.With(ofHardware.list...)
+	if err != nil {
+		return scenario.Uplinks{}, err
+	}
+
+	uplinks, err := scenario.UplinksOf(changed, dir, false)
+	if err == nil {
+		c.list = uplinks.SpellOut(c.list)
+	}
+	return uplinks, err
+}

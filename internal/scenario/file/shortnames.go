@@ -1,0 +1,184 @@
+package file
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// UplinksPath stands for the ratio of the level above the host. Only the cluster tells the name of that level, so
+// scenario.UplinksOf finds the field.
+const UplinksPath = "uplinks"
+
+// A ShortName is the word by which answers call a field. Flags and studies take it in place of the path.
+type ShortName struct {
+	Name    string // a last part in capitals stands for the name of a team or a queue
+	Alias   string // another word for it, or ""
+	Path    string // has [*] for that name
+	Values  string // an example
+	Meaning string
+
+	IsOnlyAxis bool // it stands for several fields, which only a sweep or a search knows
+
+	title  string // of a column; default Name
+	phrase string // for one value, which takes the place of #; may be ""
+}
+
+// ShortNames serves the flags, the help, the errors and the labels.
+var ShortNames = []ShortName{
+	{Name: "nodes", Path: "nodes", Values: "28,32,36", Meaning: "the size of the cluster", IsOnlyAxis: true},
+	{Name: "racks", Path: "racks", Values: "3..6", Meaning: "the size, in racks like today's", IsOnlyAxis: true},
+	{Name: "policy", Path: PolicyPath, Values: "kueue,volcano", Meaning: "the policy; also called scheduler", Alias: "scheduler"},
+	{Name: "demand", Path: "scale.demand", Values: "1,1.5", Meaning: "a factor on the jobs of the same period",
+		phrase: "# times the demand"},
+	{Name: "demand.TEAM", Path: "scale.tenantDemand[*]", Values: "1,2", Meaning: "that factor for one team",
+		title: "demand of *", phrase: "# times the demand of *"},
+	{Name: "demandGPUs", Path: "workload.synthetic.demandGPUs", Values: "150,200", Meaning: "the mean demand of made-up jobs",
+		phrase: "a mean demand of # GPUs"},
+	{Name: "load", Path: "scale.load", Values: "1,1.5", Meaning: "how much faster the same jobs arrive",
+		phrase: "# times the load"},
+	{Name: "quota.QUEUE", Path: "queues[*].quota.gpu", Values: "48,64", Meaning: "the quota of a queue, in GPUs",
+		title: "*'s quota", phrase: "a quota of # GPUs for *"},
+	{Name: "uplinks", Path: UplinksPath, Values: "1:1,4:1", Meaning: "the oversubscription between racks",
+		Alias: "oversubscription", phrase: "#:1 uplinks"},
+	{Name: "timeout", Path: "waitForPodsReady.timeout", Values: "5m,30m", Meaning: "how long Kueue waits for all pods of a job",
+		phrase: "a timeout of #"},
+}
+
+// PathOf returns the path that a short name stands for, and any other word as it is.
+func PathOf(word string) string {
+	first, group, hasGroup := strings.Cut(strings.TrimSpace(word), ".")
+	for _, short := range ShortNames {
+		own, _, takesGroup := strings.Cut(short.Name, ".")
+		isCalledSo := first == own || first == short.Alias && first != ""
+		if isCalledSo && hasGroup == takesGroup {
+			return short.pathFor(group)
+		}
+	}
+	return word
+}
+
+var plainKey = regexp.MustCompile(`^[\w-]+$`)
+
+// pathFor spells the path as a user would, since a sweep names its column after the last part.
+func (s *ShortName) pathFor(group string) string {
+	if mapping, endsWithKey := strings.CutSuffix(s.Path, "[*]"); endsWithKey && plainKey.MatchString(group) {
+		return mapping + "." + group
+	}
+
+	entry := Entry(text.Unquoted(group))
+	if IsDecimal(group) { // without quotes, it would be a position in the list
+		entry = `["` + group + `"]`
+	}
+	return strings.Replace(s.Path, "[*]", entry, 1)
+}
+
+// SpellOut replaces the short name and the ratios in the argument FIELD=VALUES of a flag.
+func SpellOut(argument string) string {
+	word, values, hasValues := strings.Cut(argument, "=")
+	if !hasValues {
+		return argument
+	}
+
+	path := PathOf(word)
+	return path + "=" + PlainValues(path, values)
+}
+
+// valueEnd matches the end of a value in a list or a range.
+const valueEnd = `(\s*,|\.\.|:|$)`
+
+var (
+	ratioSuffix  = regexp.MustCompile(`:1` + valueEnd)
+	factorSuffix = regexp.MustCompile(`(\d)[x×]` + valueEnd)
+)
+
+// PlainValues turns the values of a field from the form in which answers print them, such as 4:1 or 1.5×, into numbers.
+func PlainValues(path, values string) string {
+	from, _, isRange := strings.Cut(values, "..")
+	mayEndWithStep := isRange && !strings.Contains(from, ":")
+
+	switch {
+	case isRatio(path) && !mayEndWithStep:
+		return ratioSuffix.ReplaceAllString(values, "$1")
+	case strings.HasPrefix(path, "scale."):
+		return factorSuffix.ReplaceAllString(values, "$1$2")
+	}
+	return values
+}
+
+func isRatio(path string) bool {
+	return path == UplinksPath || strings.HasSuffix(path, ".oversubscription")
+}
+
+// shortNameOf returns the entry of a path, or nil, and the team or queue that the path names.
+func shortNameOf(path string) (short *ShortName, group string) {
+	if isRatio(path) {
+		path = UplinksPath
+	}
+
+	steps, _ := SplitPath(path)
+	for i := range ShortNames {
+		if group, matches := ShortNames[i].match(steps); matches {
+			return &ShortNames[i], group
+		}
+	}
+	return nil, ""
+}
+
+func (s *ShortName) match(steps []step) (group string, matches bool) {
+	own, _ := SplitPath(s.Path)
+	if len(own) != len(steps) {
+		return "", false
+	}
+
+	for i, given := range steps {
+		isPosition := given.bracket && !given.quoted && IsDecimal(given.Name)
+		switch {
+		case own[i].Name == "*" && !isPosition:
+			group = given.Name
+		case own[i].Name != given.Name:
+			return "", false
+		}
+	}
+	return group, true
+}
+
+// TitleOf returns the words for the field of a path, as "llm's quota", or "" if it has no short name.
+func TitleOf(path string) string {
+	short, group := shortNameOf(path)
+	switch {
+	case short == nil:
+		return ""
+	case short.title == "":
+		return short.Name
+	}
+	return strings.Replace(short.title, "*", group, 1)
+}
+
+// InWords writes a change path=value for a sentence, as "1.3 times the demand". It returns one without a short name as it is.
+func InWords(change string) string {
+	path, value, _ := strings.Cut(change, "=")
+	short, group := shortNameOf(path)
+	if short == nil || short.phrase == "" || value == "null" {
+		return change
+	}
+	return strings.NewReplacer("#", value, "*", group).Replace(short.phrase)
+}
+
+// unknownNameHint follows "unknown field" if the first word of a flag's or an axis's path is neither a field nor a short name.
+func unknownNameHint(word string, top *Schema) string {
+	for _, short := range ShortNames {
+		switch {
+		case short.Name == word && short.IsOnlyAxis:
+			return ": --nodes describes the cluster, and `sweep --vary " + word + "=" + short.Values + "` tries other sizes"
+		case strings.HasPrefix(short.Name, word+"."):
+			return ": expected " + short.Name + ", with the name after the dot"
+		}
+	}
+
+	names := lists.Map(ShortNames, func(short ShortName) string { return short.Name })
+	expected := ": expected one of " + strings.Join(names, ", ") + ", or a path from docs/reference/scenario.md"
+	return text.Hint(word, append(names, top.Names()...)) + expected + onlyPlace(top, word)
+}

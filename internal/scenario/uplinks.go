@@ -1,0 +1,89 @@
+package scenario
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/training"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// GuessedModelsSentence is the assumption that gives the jobs of a log their traffic.
+const GuessedModelsSentence = "jobs of several GPUs train language models that suit their size (workload.models: llm)"
+
+var errOneRack = errors.New("uplinks: the cluster has one rack, and so no uplinks between racks: " +
+	"describe its racks, as --nodes 4x8x8 does for four racks of eight nodes")
+
+// Uplinks is what the short name uplinks means for one scenario.
+type Uplinks struct {
+	Field  string          // the path of the racks' ratio
+	Fabric []file.Override // add the assumed network; nil if the scenario has one
+}
+
+// UplinksOf takes a scenario in the folder dir. It fails if that is invalid, or if its cluster has one rack and gets no more.
+func UplinksOf(f *file.File, dir string, mayGainRacks bool) (Uplinks, error) {
+	c := clusterOf(f, clusters.Growth{Scale: max(1, f.Scale.Cluster), Within: f.Scale.Within}, dir)
+	if c == nil {
+		_, err := Resolve(f, dir)
+		return Uplinks{}, err
+	}
+	if racks := racksOf(c); racks == 0 || racks == 1 && !mayGainRacks {
+		return Uplinks{}, errOneRack
+	}
+
+	level := c.Levels[c.HostLevel()-1]
+	uplinks := Uplinks{Field: ratioField(level).String()}
+	if f.Fabric == nil {
+		uplinks.Fabric = assumedFabric(f, c, level)
+	}
+	return uplinks, nil
+}
+
+// assumedFabric returns the network that a log with --nodes gets, and lists it as assumed.
+func assumedFabric(f *file.File, c *topology.Cluster, rackLevel string) []file.Override {
+	const generated = "as generated, "
+	profile := UsualProfile(c)
+
+	var guess NetworkGuess
+	guess.set(decode.At("fabric"), file.Inline(profile))
+	guess.set(ratioField(rackLevel), file.Inline(usualRatio))
+	assumed := append(slices.Clone(f.Assumed), generated+"fabric "+profile+uplinksClause(rackLevel, usualRatio))
+
+	if f.Workload.Trace != nil && f.Workload.Models == nil {
+		guess.set(decode.At("workload", "models"), "llm")
+		assumed = append(assumed, generated+GuessedModelsSentence)
+	}
+
+	guess.set(decode.At("assumed"), file.Block(assumed))
+	return guess.Changes
+}
+
+// SpellOut returns a copy of some overrides, with the Field in place of the short name.
+func (u Uplinks) SpellOut(overrides []file.Override) []file.Override {
+	overrides = slices.Clone(overrides)
+	for i, o := range overrides {
+		if o.Path.String() == file.UplinksPath {
+			overrides[i].Path.Node = file.WithText(o.Path.Node, u.Field)
+		}
+	}
+	return overrides
+}
+
+// UsualProfile returns the fabric that usually comes with the most common GPU model of a cluster.
+func UsualProfile(c *topology.Cluster) string { return training.ProfileFor(commonGPU(c)) }
+
+// commonGPU returns the model of which the cluster has most GPUs, or "".
+func commonGPU(c *topology.Cluster) (name string) {
+	gpus, most := make([]int64, len(c.Models)), int64(0)
+	for i := range c.Nodes {
+		if n := &c.Nodes[i]; n.Model >= 0 {
+			if gpus[n.Model] += n.Allocatable[topology.GPU]; gpus[n.Model] > most {
+				name, most = c.Models[n.Model], gpus[n.Model]
+			}
+		}
+	}
+	return name
+}

@@ -1,0 +1,48 @@
+package sweep
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+)
+
+// spellOutUplinks gives the axis with the short name uplinks the path of its field. A scenario without a fabric gets the
+// assumed one, so that all cells refer their run times to the same network.
+func spellOutUplinks(s *matrix.Study) error {
+	axisWith := func(path string) int {
+		return slices.IndexFunc(s.Axes, func(a matrix.Axis) bool { return slices.Contains(a.Paths, path) })
+	}
+	at := axisWith(file.UplinksPath)
+	if at < 0 {
+		return nil
+	}
+
+	uplinks, err := scenario.UplinksOf(s.Base, s.Dir, slices.ContainsFunc(s.Axes, mayAddRacks))
+	if err != nil {
+		return err
+	}
+	if other := axisWith(uplinks.Field); other >= 0 && other != at {
+		return fmt.Errorf("uplinks and %s are the same field: vary one of them", uplinks.Field)
+	}
+
+	axis := &s.Axes[at]
+	axis.Paths[slices.Index(axis.Paths, file.UplinksPath)] = uplinks.Field
+	for i := range axis.Points {
+		axis.Points[i].Set = uplinks.SpellOut(axis.Points[i].Set)
+	}
+
+	if uplinks.Fabric != nil {
+		s.Base, err = s.Base.With(uplinks.Fabric...)
+	}
+	return err
+}
+
+// mayAddRacks is false for numbers of nodes, which grow a single rack.
+func mayAddRacks(a matrix.Axis) bool {
+	hasShape := slices.ContainsFunc(a.Points, func(p matrix.Point) bool { return !p.Numeric })
+	countsNodes := slices.Equal(a.Paths, []string{matrix.NodesPath}) && !hasShape
+	return !countsNodes && slices.ContainsFunc(a.Paths, matrix.MayResize)
+}
