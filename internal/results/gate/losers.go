@@ -56,7 +56,8 @@ func (o *Outcome) losers() (all []loser) {
 		if q.Violated {
 			name = "the protected queue " + name
 		}
-		if q.Lost == 0 && (q.Trend == Worsened || q.Violated) {
+		faresWorse := q.Trend == Worsened || q.Violated
+		if faresWorse && q.Lost == 0 && !o.hasLoneQueue() {
 			all = append(all, loser{name: name, wait: q.Wait, delay: q.Delay, workDelay: q.WorkDelay, fails: q.Harmed || q.Violated})
 		}
 	}
@@ -95,7 +96,7 @@ func (l loser) clause() string {
 	label, m := "mean wait", l.wait
 	switch {
 	case l.delay.Trend != Worsened && l.workDelay.Trend == Worsened:
-		label, m = "delay by GPU-hours", l.workDelay
+		label, m = "work delay", l.workDelay
 	case 2*l.wait.Rise() < l.delay.Rise():
 		label, m = "mean job delay", l.delay
 	}

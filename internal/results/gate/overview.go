@@ -11,7 +11,7 @@ import (
 // overview has a row for each policy of a log, and of any other scenario that differs from its baseline.
 // It is empty unless a corpus is judged by its outcome.
 func (g *Report) overview() *tableprint.Grid {
-	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "by GPU-hours", "worst group", "job delay now"}, Words: 3}
+	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "work delay", "worst group", "job delay now"}, Words: 3}
 	if !g.ByOutcome {
 		return table
 	}
@@ -86,7 +86,7 @@ func (o *Outcome) worstGroup() string {
 	for _, q := range o.Queues {
 		l := loser{name: "queue " + q.Name, delay: q.Delay, fails: q.Harmed || q.Violated}
 		if q.Delay.Trend != Worsened && q.WorkDelay.Trend == Worsened {
-			l.name += " by GPU-hours"
+			l.name += " in work delay"
 			l.delay = q.WorkDelay
 		}
 		if len(o.Queues) > 1 { // one queue has all jobs

@@ -7,7 +7,7 @@ import (
 
 func TestQueueThatGainsOnlyByGPUHoursSaysSo(t *testing.T) {
 	o := Outcome{Queues: []Queue{{Name: "q", Trend: Improved, Delay: Measure{Trend: Steady}}}}
-	if got := o.queueTable(false).Rows[0][1]; got != "better by GPU-hours" {
+	if got := o.queueTable(false).Rows[0][1]; got != "better in work delay" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -18,10 +18,10 @@ func TestQueueThatLosesOnlyByGPUHoursSaysSo(t *testing.T) {
 		Delay:     Measure{Before: new(7200.0), After: new(3600.0), Trend: Improved},
 		WorkDelay: Measure{Before: new(7200.0), After: new(9000.0), Trend: Worsened},
 	}, {Name: "other", Trend: Steady}}}
-	if got := o.queueTable(false).Rows[0][1]; got != "worse by GPU-hours" {
+	if got := o.queueTable(false).Rows[0][1]; got != "worse in work delay" {
 		t.Errorf("the table has %q", got)
 	}
-	if got := o.worstGroup(); got != "queue q by GPU-hours: +25.0%" {
+	if got := o.worstGroup(); got != "queue q in work delay: +25.0%" {
 		t.Errorf("the worst group is %q", got)
 	}
 }
@@ -31,5 +31,30 @@ func TestUnclearRiseIsNotCalledSmall(t *testing.T) {
 	const want = "The mean job delay rises from 30m to 42m, but the replays vary too much to tell that from chance."
 	if got := o.sentences(); !strings.HasPrefix(got, want) {
 		t.Errorf("got %q", got)
+	}
+}
+
+func TestSlowerRunsInALoneQueue(t *testing.T) {
+	worse := func(before, after float64) Measure { return Measure{Before: &before, After: &after, Trend: Worsened} }
+	o := Outcome{
+		JobDelay:  worse(1, 250),
+		WorkDelay: worse(24, 19800),
+		Slowdown:  worse(1, 1.52),
+		Queues:    []Queue{{Name: "default", Jobs: 100, Trend: Worsened, Wait: worse(1, 2), Delay: worse(1, 250)}},
+	}
+	for _, figure := range []string{"4.2m", "5.5h", "1.52×"} {
+		if got := o.sentences(); strings.Count(got, figure) != 1 {
+			t.Errorf("sentences = %q, want %s once", got, figure)
+		}
+	}
+
+	o.Queues[0].Wait = worse(1, 200)
+	if o.losesInRuns() {
+		t.Error("the slowdown is named, although the waits have most of the loss")
+	}
+
+	o.Queues[0].Violated = true
+	if got := len(o.losers()); got != 1 {
+		t.Errorf("losers = %d, want the protected queue", got)
 	}
 }

@@ -77,6 +77,29 @@ func TestHarmsOfAnOutcome(t *testing.T) {
 	}
 }
 
+// A few large gangs hardly move the mean over all jobs. A third is too little for the rules on groups of jobs.
+func TestWorkDelayAloneFailsTheGate(t *testing.T) {
+	const smallJobs, smallDelay = 99, 3600
+	withGang := func(delay float64) *Version {
+		jobs := slices.Repeat([]Job{{delay: smallDelay, started: true, finished: true}}, smallJobs+1)
+		jobs[0].delay = delay
+
+		run := &metrics.Run{Digest: fmt.Sprint(delay), Metrics: metrics.Values{
+			{Name: "work.jobs", Number: smallJobs + 1},
+			{Name: metrics.JobDelay, Number: (delay + smallJobs*smallDelay) / (smallJobs + 1)},
+			{Name: metrics.WorkDelay, Number: 0.9*delay + 0.1*smallDelay}, // the gang has nine tenths of the GPU-hours
+			{Name: metrics.UndoneJobs},
+		}}
+		config := &sim.Config{Queues: []quota.Queue{{Name: "a"}}, Jobs: make([]workloads.Job, len(jobs))}
+		return &Version{Configs: []*sim.Config{config}, Jobs: [][][]Job{{jobs}}, Runs: []*metrics.Run{run}}
+	}
+
+	o := Outcome(withGang(6*3600), withGang(8*3600), Rules{})
+	if want := []gate.Harm{gate.LongerDelay}; !slices.Equal(o.Harms, want) || o.JobDelay.Trend != gate.Steady {
+		t.Errorf("harms = %v with a %s job delay, want %v with a steady one", o.Harms, o.JobDelay.Trend, want)
+	}
+}
+
 func TestOneRackHasNoSlowdownToCompare(t *testing.T) {
 	v := versionOf([][3]float64{{1, 1, 1}})
 	v.Runs[0].Metrics = v.Runs[0].Metrics.With(metrics.Values{{Name: "allreduce_slowdown.mean", Number: 1}})
