@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"reflect"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"testing"
 
@@ -92,8 +91,8 @@ func TestAStoppedSetupIsListedAlikeIfItsWholeRunIsAtHand(t *testing.T) {
 	if first := stopping.Stopped[0]; first.ScoreSeconds < first.ScoreBeforeSeconds {
 		t.Errorf("the first trial is %+v, want a bound above today's score", first)
 	}
-	if row := strings.Join(stopping.triedGrid().Rows[1], " "); !strings.Contains(row, "at least") {
-		t.Errorf("the row %q does not give its score as a bound", row)
+	if rows, named := stopping.triedGrid().Rows, stopping.stoppedSentences(); len(rows) != 1 || len(named) != 1 {
+		t.Errorf("rows = %q and sentences = %q, want today's row and one sentence", rows, named)
 	}
 
 	q = ask(f, "", "gang-topology", "borrowing")

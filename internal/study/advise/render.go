@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -21,6 +22,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 	part.Conclude(a.Sentences, a.Headline)
 	changes := answer.Table{Grid: *a.changesGrid(), Topic: answer.Finding}
 	tried := answer.Table{Grid: *a.triedGrid(), Topic: part.Topic}
+	part.Remarks = a.stoppedSentences()
 	if medium == answer.Page {
 		if a.Verdict == Change {
 			part.Tables = append(part.Tables, changes)
@@ -94,7 +96,7 @@ func (m Measures) delayTexts() (work, job string) {
 	return hours(m.WorkDelay), hours(m.JobDelay)
 }
 
-// addUndone adds a column if some row, whose measures are given, leaves work undone. A stopped trial has nil.
+// addUndone adds a column if some row, whose measures are given, leaves work undone. Those may be nil.
 func addUndone(g *tableprint.Grid, measures []*Measures) {
 	if !slices.ContainsFunc(measures, func(m *Measures) bool { return m != nil && m.Undone > 0 }) {
 		return
@@ -141,7 +143,7 @@ func countLosers(losers []Loser) string {
 	return strings.Join(parts, ", ")
 }
 
-// triedGrid returns the table of all trials. Each round begins with the setup that it tries to beat.
+// triedGrid returns the table of the trials that ran to their end. Each round begins with the setup that it tries to beat.
 func (a *Answer) triedGrid() *tableprint.Grid {
 	g := &tableprint.Grid{Title: "what was tried", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
 	last := ""
@@ -164,6 +166,10 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 			scores = append(scores, []string{scoreText(t.ScoreBeforeSeconds), ""})
 		}
 		last = jobs + base
+		if t.Result == Stopped {
+			continue
+		}
+
 		work, job := tableprint.None, tableprint.None
 		if t.After != nil && t.Result != Unknown {
 			work, job = t.After.delayTexts()
@@ -172,9 +178,6 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		g.Rows, measures = append(g.Rows, row), append(measures, t.After)
 
 		score := scoreText(t.ScoreSeconds)
-		if t.Result == Stopped {
-			score = "at least " + tableprint.Rounded(t.ScoreSeconds)
-		}
 		if t.Declined != "" {
 			score += " (" + string(t.Declined) + ")"
 		}
@@ -189,6 +192,17 @@ func (a *Answer) triedGrid() *tableprint.Grid {
 		}
 	}
 	return g
+}
+
+// stoppedSentences names the setups of each round that have no delays. The score at which they stopped is that of their rival,
+// and in a row it would look like a close second.
+func (a *Answer) stoppedSentences() (sentences []string) {
+	base := func(t Tried) string { return cmp.Or(text.List(t.OnTopOf), "today's setup") }
+	for _, round := range lists.GroupBy(a.Stopped, base) {
+		names := lists.Map(round, func(t Tried) string { return label(t.Name, t.Includes) })
+		sentences = append(sentences, "On top of "+base(round[0])+", these runs were stopped once they could not win: "+strings.Join(names, "; ")+".")
+	}
+	return sentences
 }
 
 // scoreText writes a dash for a required change, which has no score.
