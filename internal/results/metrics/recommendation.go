@@ -61,6 +61,12 @@ func DelaysOf(values Values) (d Delays) {
 // MeanSeconds returns the mean of the two delays.
 func (d Delays) MeanSeconds() float64 { return (d.WorkSeconds + d.JobSeconds) / 2 }
 
+// SlackSeconds keeps a gain of a few minutes from deciding a choice.
+const SlackSeconds = 15 * 60
+
+// ScoreSeconds is the score by which a recommendation and a sweep choose. The lowest is the best.
+func ScoreSeconds(d Delays) float64 { return d.MeanSeconds() + SlackSeconds }
+
 // A Loser is a queue, size class or tenant whose job delay rises.
 type Loser struct {
 	Kind   GroupKind `json:"kind"`

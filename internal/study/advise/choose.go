@@ -15,15 +15,14 @@ import (
 
 // In one replay, a setup has the score
 //
-//	((work delay + job delay) / 2 + slackSeconds) × pointFactor ^ points
+//	((work delay + job delay) / 2 + metrics.SlackSeconds) × pointFactor ^ points
 //
 // and the lowest is the best. study.Purpose gives the number of replays.
 const (
-	slackSeconds = 15 * 60 // keeps a gain of a few minutes from paying for a change
-	pointFactor  = 1.1     // so each lever must remove about a tenth of what is left
-	heavyPoints  = 3       // of a heavy lever, and of gangs that block each other; any other lever has one
-	margin       = 2       // the standard errors of a safe gain, and the factor by which the worst group may lose
-	clearFactor  = 1.25    // between all scores of two setups, from which the gain of one needs no further replays
+	pointFactor = 1.1  // so each lever must remove about a tenth of what is left
+	heavyPoints = 3    // of a heavy lever, and of gangs that block each other; any other lever has one
+	margin      = 2    // the standard errors of a safe gain, and the factor by which the worst group may lose
+	clearFactor = 1.25 // between all scores of two setups, from which the gain of one needs no further replays
 )
 
 // Topology is hard to undo and reclaim evicts jobs. Kueue's topology also packs, and at one point it would take the
@@ -99,7 +98,7 @@ func (s *search) betterNeighbour(path []*option) (*option, error) {
 func (s *search) firstBetter(current *option, near []*option) (*option, error) {
 	// 1. Leave out the setups that would lose even without any delay.
 	near = lists.Filter(near, func(o *option) bool {
-		return slackSeconds*o.price() < s.meanScore(current, current.replayed) || current.replayed.leavesWorkUndone()
+		return metrics.SlackSeconds*o.price() < s.meanScore(current, current.replayed) || current.replayed.leavesWorkUndone()
 	})
 
 	// 2. Run each of the others once, until it cannot beat the worst replay of the current setup.
@@ -131,7 +130,7 @@ func (s *search) firstBetter(current *option, near []*option) (*option, error) {
 // ceilingOf returns the mean delay from which a setup cannot beat some score of the current one, rounded up to seconds. It is 0
 // if there is none, as when the setup could win by finishing more work.
 func ceilingOf(o, current *option, score float64) time.Duration {
-	seconds := math.Ceil(score/o.price() - slackSeconds)
+	seconds := math.Ceil(score/o.price() - metrics.SlackSeconds)
 	fitsDuration := seconds < math.MaxInt64/float64(time.Second)
 	if current.replayed.leavesWorkUndone() || !study.TakesCeiling(o.Config) || !fitsDuration {
 		return 0
@@ -198,7 +197,7 @@ func (s *search) objectionTo(o *option) metrics.DeclineReason {
 		return metrics.MayBeChance
 	}
 
-	if o.replayed.worstGroupSeconds()+slackSeconds > margin*(today.worstGroupSeconds()+slackSeconds) {
+	if o.replayed.worstGroupSeconds()+metrics.SlackSeconds > margin*(today.worstGroupSeconds()+metrics.SlackSeconds) {
 		return metrics.StarvesGroup
 	}
 	return ""
@@ -207,7 +206,7 @@ func (s *search) objectionTo(o *option) metrics.DeclineReason {
 // scores returns the score of a setup in each replay of one of its trials, in seconds.
 func (s *search) scores(o *option, t *trial) (scores []float64) {
 	for _, replay := range t.replays() {
-		score := (metrics.DelaysOf(replay).MeanSeconds() + slackSeconds) * o.price()
+		score := metrics.ScoreSeconds(metrics.DelaysOf(replay)) * o.price()
 
 		// The delays of blocked gangs rest on an operator who separates them in time. Gang admission needs none.
 		interventions, _ := replay.Get(metrics.Interventions)
@@ -224,7 +223,7 @@ func (s *search) blockingDecides(best *option) bool {
 	if best == s.today || best.replayed.finishesMoreThan(s.today.replayed) {
 		return false
 	}
-	byDelays := func(o *option) float64 { return (o.replayed.delays().MeanSeconds() + slackSeconds) * o.price() }
+	byDelays := func(o *option) float64 { return metrics.ScoreSeconds(o.replayed.delays()) * o.price() }
 	return byDelays(best) >= byDelays(s.today)
 }
 

@@ -9,28 +9,25 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
-// A value of a choice has one score over all sizes and demands: the geometric mean of
-//
-//	(work delay + job delay) / 2 + slackSeconds
-//
-// The lowest is the best, as in a recommendation.
-const (
-	slackSeconds = 15 * 60 // keeps a gain of a few minutes from deciding
-	tieFactor    = 1.1     // scores up to this multiple of the lowest tie
-)
+// A value of a choice has one score over all sizes and demands, which is the geometric mean of metrics.ScoreSeconds. Scores up
+// to tieFactor times the lowest one tie.
+const tieFactor = 1.1
 
 func scoreOf(s *Setup) float64 {
 	if jobDelay.Values(s) == nil {
 		return math.Inf(1)
 	}
-	delays := lists.Filter([]float64{WorkDelay.Mean(s), jobDelay.Mean(s)}, func(delay float64) bool { return !math.IsNaN(delay) })
-	return stats.Mean(delays) + slackSeconds // jobs without GPUs have no work delay
+
+	delays := metrics.Delays{WorkSeconds: WorkDelay.Mean(s), JobSeconds: jobDelay.Mean(s)}
+	if math.IsNaN(delays.WorkSeconds) { // jobs without GPUs have no work delay
+		delays.WorkSeconds = delays.JobSeconds
+	}
+	return metrics.ScoreSeconds(delays)
 }
 
 // A contest has some rivals under the same sizes and demands.

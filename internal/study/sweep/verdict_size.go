@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -81,7 +82,7 @@ func (r *Review) nameSize(d *Dimension, base *Setup) namedSize {
 	switch {
 	case m.Values(base) == nil:
 		clause = fmt.Sprintf("some jobs never finish on %s; %s", d.Phrase(base), clause)
-	case named == base && base != measured[len(measured)-1] && m.high(base) > slackSeconds:
+	case named == base && base != measured[len(measured)-1] && m.high(base) > metrics.SlackSeconds:
 		clause += "; no larger size here does clearly better"
 	case named == base && base != line[0]:
 		clause += "; the smaller sizes do clearly worse"
@@ -134,8 +135,8 @@ func sizeWithoutTarget(m *Measure, d *Dimension, base *Setup, sizes []*Setup) *S
 	switch {
 	case m.Values(base) == nil: // any size that finishes the jobs is better
 		return firstOrLargest(func(s *Setup) bool { return d.size(s) > d.size(base) })
-	case largest == base, today <= slackSeconds: // the question is how few nodes do
-		return firstOrLargest(func(s *Setup) bool { return m.high(s) <= today+slackSeconds })
+	case largest == base, today <= metrics.SlackSeconds: // the question is how few nodes do
+		return firstOrLargest(func(s *Setup) bool { return m.high(s) <= today+metrics.SlackSeconds })
 	}
 
 	halves := func(s *Setup) bool { return d.size(s) > d.size(base) && 2*m.high(s) <= today }
