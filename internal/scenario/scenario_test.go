@@ -253,7 +253,7 @@ func TestProgramErrors(t *testing.T) {
 		Policies: []file.Policy{{Name: "gnag"}},
 	}
 	_, err := Resolve(f, ".")
-	const want = `policies[0].name: unknown policy "gnag": expected one of per-pod, gang, gang-topology, volcano, yunikorn, backfill, coscheduling, native-gang, slurm (did you mean gang?)
+	const want = `policies[0].name: unknown policy "gnag": expected one of per-pod, gang, gang-topology, volcano, yunikorn, backfill, coscheduling, native-gang, slurm, kube-scheduler, kueue (did you mean gang?)
 cluster.nodes[0].gpus: -1: expected 0 to 1024`
 	if err == nil || err.Error() != want {
 		t.Errorf("got  %v\nwant %s", err, want)

@@ -38,7 +38,7 @@ type loser struct {
 	name                   string
 	wait, delay, workDelay Measure
 	fails, isSize          bool
-	isTenant               bool
+	isTenant, isQueue      bool
 }
 
 func (p *Priority) loser() loser {
@@ -56,9 +56,8 @@ func (o *Outcome) losers() (all []loser) {
 		if q.Violated {
 			name = "the protected queue " + name
 		}
-		faresWorse := q.Trend == Worsened || q.Violated
-		if faresWorse && q.Lost == 0 && !o.hasLoneQueue() {
-			all = append(all, loser{name: name, wait: q.Wait, delay: q.Delay, workDelay: q.WorkDelay, fails: q.Harmed || q.Violated})
+		if q.Lost == 0 && (q.Trend == Worsened || q.Violated) {
+			all = append(all, loser{name: name, isQueue: true, wait: q.Wait, delay: q.Delay, workDelay: q.WorkDelay, fails: q.Harmed || q.Violated})
 		}
 	}
 	for _, p := range o.Priorities {
@@ -86,6 +85,11 @@ func (o *Outcome) losers() (all []loser) {
 			cmp.Compare(b.delay.Rise(), a.delay.Rise()))
 	})
 	return all
+}
+
+// namedLosers leaves out a lone queue.
+func (o *Outcome) namedLosers() []loser {
+	return slices.DeleteFunc(o.losers(), func(l loser) bool { return l.isQueue && o.hasLoneQueue() })
 }
 
 // clause gives the wait, as the table does, unless the loss lies elsewhere: in large jobs, evictions or slower runs.

@@ -54,7 +54,7 @@ func TestSlowerRunsInALoneQueue(t *testing.T) {
 	}
 
 	o.Queues[0].Violated = true
-	if got := len(o.losers()); got != 1 {
+	if got := len(o.namedLosers()); got != 1 {
 		t.Errorf("losers = %d, want the protected queue", got)
 	}
 }

@@ -164,7 +164,12 @@ func InWords(change string) string {
 	if short == nil || short.phrase == "" || value == "null" {
 		return change
 	}
-	return strings.NewReplacer("#", value, "*", group).Replace(short.phrase)
+
+	phrase := short.phrase
+	if value == "2" {
+		phrase = strings.Replace(phrase, "# times", "twice", 1)
+	}
+	return strings.NewReplacer("#", value, "*", group).Replace(phrase)
 }
 
 // unknownNameHint follows "unknown field" if the first word of a flag's or an axis's path is neither a field nor a short name.
