@@ -138,6 +138,9 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	if args[0] != "gangplan" {
 		t.Fatalf("expected a gangplan command")
 	}
+	if filepath.Base(file) == "README.md" { // it shows what a terminal gets
+		args = append(args, "-o", briefFormat)
+	}
 	var out, errOut bytes.Buffer
 	if code := execute(context.Background(), args[1:], strings.NewReader(""), &out, &errOut); code != want {
 		t.Fatalf("exit code %d: %s", code, errOut.String())

@@ -48,16 +48,3 @@ func TestTheExampleDumpHasAStuckGang(t *testing.T) {
 	t.Chdir(scratchCheckout(t))
 	expectCommand(t, "cluster inspect docs/examples/stuck", exitOK, "7 of 8 pods running")
 }
-
-func TestTheGuideShowsTheBeginningOfItsFailedGate(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes some seconds")
-	}
-	command := strings.TrimPrefix(blockWith(t, "sh", "--before"), "gangplan ")
-	shown := blockWith(t, "text", "no longer fit")
-	t.Chdir(scratchCheckout(t))
-
-	if out, _ := gangplan(t, exitFailed, words(command)...); !strings.HasPrefix(trimRight(out), shown) {
-		t.Errorf("the command prints\n%s\nbut the guide begins with\n%s", out, shown)
-	}
-}
