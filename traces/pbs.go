@@ -19,7 +19,7 @@ import (
 
 const (
 	pbsSignature = "pbs_id pbs_damage"
-	pbsKeys      = "user group account project queue qtime etime start end exec_host exec_vnode resources_used.walltime"
+	pbsKeys      = "user group account project queue qtime etime start end exec_host exec_vnode resources_used.walltime Exit_status"
 	pbsResources = "walltime ngpus ncpus mem nodect select nodes place" // the keys under Resource_List
 
 	pbsColumns = "id=pbs_id tenant=tenant user=user account=account partition=queue submit_s=qtime not_before_s=etime " +
@@ -43,11 +43,21 @@ func (p pbsRecord) set(key, value string) {
 	}
 }
 
+// isFailedLaunch reports whether a job was queued again before its script ran: with JOB_EXEC_RETRY, or with
+// JOB_EXEC_FAILHOOK_RERUN after a hook has rejected it. A preemption has the status of any other rerun.
+func (p pbsRecord) isFailedLaunch() bool {
+	status := p.get("Exit_status")
+	hasRun := strings.Trim(p.get("resources_used.walltime"), "0:") != ""
+	return p.get("pbs_type") == "R" && (status == "-3" || status == "-16") && !hasRun
+}
+
 // pbsEvents is what the records of other types show.
 type pbsEvents struct {
 	started   map[string]bool // the jobs that have not ended since
 	suspended map[string]bool // at some time
 	reruns    int             // whose record lacks its times, as under older versions of TORQUE
+
+	failedLaunches int
 }
 
 // split returns the row of a line, or nil if that ends no run. A damaged line is a row too, so that it can be skipped.
@@ -71,6 +81,10 @@ func (p *pbsEvents) split(line string) []string {
 	case kind == "R", kind == "E":
 		delete(p.started, id)
 		record := endRecord(kind, id, parts[3])
+		if record.isFailedLaunch() {
+			p.failedLaunches++
+			return nil
+		}
 		if kind == "E" || record.get("start") != "" && record.get("end") != "" {
 			return record
 		}
@@ -143,6 +157,9 @@ func readPBS(r *reading) error {
 	if n := len(r.pbs.started); n > 0 {
 		r.warn("jobs-without-end", "%s a start but no record of type E, so that work is left out: add the files of the following days",
 			text.CountOf(n, "job has", "jobs have"))
+	}
+	if n := r.pbs.failedLaunches; n > 0 {
+		r.assume("failed-launches", "a job waits until its script runs, so the waits include %s", text.CountOf(n, "failed launch", "failed launches"))
 	}
 	if r.pbs.reruns > 0 {
 		r.warn("reruns-left-out", "%s no times, so that work is left out", text.CountOf(r.pbs.reruns, "record of a rerun has", "records of reruns have"))

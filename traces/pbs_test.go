@@ -139,3 +139,14 @@ func FuzzPBS(f *testing.F) {
 		}
 	})
 }
+
+func TestAFailedLaunchDoesNotEndTheWait(t *testing.T) {
+	const log = `03/02/2026 00:01:10;R;1;qtime=1772409600 start=1772409660 Resource_List.ngpus=1 end=1772409670 Exit_status=%s
+03/02/2026 01:05:00;E;1;qtime=1772409600 start=1772409900 Resource_List.ngpus=1 end=1772413500 Exit_status=0
+`
+	for status, want := range map[string]int64{"-3": 300, "-16": 300, "-11": 60, "-3 resources_used.walltime=00:00:10": 60} {
+		if got := mustRead(t, fmt.Sprintf(log, status), "").Jobs[0].RecordedWait.Or(0) / second; got != want {
+			t.Errorf("%s: waited %d s, want %d", status, got, want)
+		}
+	}
+}
