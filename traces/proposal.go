@@ -43,6 +43,11 @@ func (r *reading) withProposal(err error) error {
 	if !isPositioned || r.bound == nil || !r.isMapped {
 		return err
 	}
+	if r.isSlurmQueue() { // no mapping would make a log of it
+		e.Msg += ". The file looks like Slurm's queue, as squeue --json prints it, which lacks the jobs that have ended. " +
+			"Export the accounting with " + sacctCommand
+		return e
+	}
 	mayNeedMapping := r.format.read == nil || r.tres != nil || r.format.renamed && r.missingFields() != nil
 	if !mayNeedMapping {
 		return err
@@ -71,6 +76,12 @@ func (r *reading) withProposal(err error) error {
 	}
 	e.Msg = strings.Join(append([]string{e.Msg}, p.remarks...), ". ")
 	return e
+}
+
+// isSlurmQueue reports whether the objects of a file have the members of Slurm's live jobs. sacct names them otherwise.
+func (r *reading) isSlurmQueue() bool {
+	const signature = "job_id job_state nice|state_reason|tres_req_str|tres_per_node"
+	return strings.HasPrefix(r.table.Kind, "json") && lacks(r.table.Header, signature) == ""
 }
 
 func (p *proposer) remark(format string, args ...any) {

@@ -1,10 +1,10 @@
 package traces
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
@@ -15,14 +15,30 @@ import (
 // tresColumns are the columns with lists of TRES. They may be one, and requested may be -1.
 type tresColumns struct{ allocated, requested int }
 
+// These match the titles of a job's whole allocation, and of what one task, node or socket asks for.
+var (
+	allocatedTitle = regexp.MustCompile(`(?i)alloc`)
+	partTitle      = regexp.MustCompile(`(?i)per[\W_]?(task|node|socket|tres|gpu|cpu)`)
+)
+
 func tresColumnsOf(header []string, columns []int) *tresColumns {
-	isRequest := func(column int) bool { return requested.MatchString(inWords(header[column])) }
-	found := &tresColumns{allocated: columns[0], requested: -1}
-	if i := slices.IndexFunc(columns, isRequest); i >= 0 {
-		found.requested = columns[i]
+	const allocation, other, request, part = 0, 1, 2, 3
+	rank := func(column int) int {
+		switch title := header[column]; {
+		case partTitle.MatchString(title):
+			return part
+		case requested.MatchString(inWords(title)):
+			return request
+		case allocatedTitle.MatchString(title):
+			return allocation
+		}
+		return other
 	}
-	if others := lists.Filter(columns, func(column int) bool { return !isRequest(column) }); others != nil {
-		found.allocated = others[0]
+
+	found := &tresColumns{requested: -1}
+	found.allocated = slices.MinFunc(columns, func(a, b int) int { return rank(a) - rank(b) })
+	if i := slices.IndexFunc(columns, func(column int) bool { return rank(column) == request }); i >= 0 {
+		found.requested = columns[i]
 	}
 	return found
 }

@@ -27,6 +27,10 @@ func TestAColumnOfTRESIsKnownByItsValues(t *testing.T) {
 		"a mapped time":   {"id,Eingang,start,end,resources" + rowsWithTRES, map[string]string{"submit": "Eingang"}},
 		"beside a request": {log: "id" + times + "tres_req,tres_used" +
 			strings.ReplaceAll(rowsWithTRES, `:00,"`, `:00,"cpu=1,gres/gpu=1,node=1","`)},
+		"after other lists": {log: "id" + times + "tres_per_task,tres_per_job,tres_alloc_str" +
+			strings.ReplaceAll(rowsWithTRES, `:00,"`, `:00,gres/gpu=1,gres/gpu=1,"`)},
+		"a request after a task's": {log: "id" + times + "tres_per_task,tres_req_str" +
+			strings.ReplaceAll(rowsWithTRES, `:00,"`, `:00,gres/gpu=1,"`)},
 		"beside a count": {log: "id" + times + "resources,gpus,nodes" +
 			strings.NewReplacer(`=4,node=2"`, `=9",4,2`, `node=1"`, `node=1",1,1`).Replace(rowsWithTRES)},
 	} {
@@ -44,6 +48,13 @@ func TestAColumnOfGPUTypesAppliesBesideTRES(t *testing.T) {
 	jobs := mustRead(t, "id,submit,start,end,resources,gpu_type"+rows, "").Jobs
 	if first, second := jobs[0].Slurm.GPUType, jobs[1].Slurm.GPUType; first != "a100" || second != "h100" {
 		t.Errorf("types %q and %q, want a100 from the column and h100 from the TRES", first, second)
+	}
+}
+
+func TestTheJSONOfTheQueuePointsToSacct(t *testing.T) {
+	_, err := readFiles(Options{}, `{"jobs": [{"job_id": 1, "job_state": "RUNNING", "nice": 0, "submit_time": 1772409600}]}`)
+	if err == nil || !strings.HasSuffix(err.Error(), sacctCommand) {
+		t.Errorf("got %v, want the command of sacct and no mapping", err)
 	}
 }
 
