@@ -65,7 +65,7 @@ func (c *census) setState(p *stuck.Pod, o *Object, run *podRun) {
 	case len(gates) > 0:
 		p.State, p.Failure = stuck.Gated, stringField(gates[0], "name")
 	case p.Node == "":
-		p.State = stuck.Unscheduled
+		p.State, p.Message = stuck.Unscheduled, schedulerMessage(o)
 	case reason == crashLoop:
 		p.State, p.Failure = stuck.Crashing, reason
 		p.StateSince = later(p.Since, earlier(run.unready, crashingSince(container)))
@@ -80,6 +80,19 @@ func (c *census) setState(p *stuck.Pod, o *Object, run *podRun) {
 	default:
 		p.StateSince = later(p.Since, run.started)
 	}
+}
+
+// schedulerMessage returns why a pod has no node, without the part in which kube-scheduler goes on to try preemption.
+func schedulerMessage(pod *Object) string {
+	for _, c := range decode.Items(decode.Child(pod.node, "status", "conditions")) {
+		isOfRemovedGate := stringField(c, "reason") == "SchedulingGated"
+		if stringField(c, "type") == "PodScheduled" && stringField(c, "status") != "True" && !isOfRemovedGate {
+			message, _, _ := strings.Cut(stringField(c, "message"), "preemption: ")
+			message = strings.Replace(message, "no new claims to deallocate,", "", 1)
+			return strings.Clone(strings.TrimSpace(message))
+		}
+	}
+	return ""
 }
 
 // operatorContainers are the names that operators give to the main container, wherever it stands in the pod.

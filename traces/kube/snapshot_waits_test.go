@@ -74,3 +74,14 @@ func TestAPodGroupKeepsThePhaseInqueue(t *testing.T) {
 		}
 	}
 }
+
+func TestAFailedAdmissionCheckIsAReasonWithoutQuota(t *testing.T) {
+	for state, want := range map[string]bool{"Retry": true, "Rejected": true, "Pending": false} {
+		workload := servedObject("kueue.x-k8s.io/v1beta2", "Workload", "podSets: [{name: main, count: 2, "+wholeNodePod+"}]}, "+
+			"status: {admissionChecks: [{name: provision, state: "+state+"}]")
+		demand, _ := demandOfText(t, podsInStates("R", "", "")+workload)
+		if g := demand.Present.Waits[0]; g.IsReasonUnmodelled != want || g.Demand.GPUs != 16 {
+			t.Errorf("%s: reason %q for %g GPUs, want 16 GPUs and the check: %t", state, g.Reason, g.Demand.GPUs, want)
+		}
+	}
+}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -104,19 +105,26 @@ func addLevels(cmd *cobra.Command, levels *string) {
 }
 
 func newClusterInspect() *cobra.Command {
-	var levels string
+	var levels, job string
 	cmd := &cobra.Command{
 		Use:   "inspect DIR|scenario.yaml",
 		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
-For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and the longest waits:
+For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and each kind of wait:
 the limit, topology or jobs that hold each, the rule that forbids preemption, and a change under which
 it would start. For a dump of Slurm, begin with the pending jobs: their limit, the resource that they
 lack and its occupants, the nodes that are out of service, or their hold.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("job") {
+				passage, err := inspectedJob(args[0], levels, job)
+				if err != nil {
+					return err
+				}
+				return answer.WriteOpening(cmd.OutOrStdout(), []string{passage}, nil)
+			}
 			c, err := inspected(args[0], levels)
 			if err != nil {
 				return err
@@ -132,7 +140,31 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 		},
 	}
 	addLevels(cmd, &levels)
+	cmd.Flags().StringVar(&job, "job", "", "answer only for this job of a dump, such as lab/train or Slurm's 120")
 	return cmd
+}
+
+// inspectedJob returns the passage for one job of a dump.
+func inspectedJob(path, levels, job string) (string, error) {
+	if job == "" {
+		return "", errors.New("--job: expected the name of a job, such as lab/train or Slurm's 120")
+	}
+	if file.IsScenario(path) {
+		return "", errors.New("--job needs a dump: for a job of a scenario, store a run and use gangplan explain RUN JOB")
+	}
+
+	s, site, err := input.ImportSlurm(path, "", levels, 0)
+	if err != nil {
+		return "", err
+	}
+	if s != nil {
+		return site.ExplainJob(s.Scenario, job)
+	}
+	im, err := input.ImportKubernetes([]string{path}, levels, "")
+	if err != nil {
+		return "", err
+	}
+	return im.ExplainJob(job)
 }
 
 type inspectedCluster struct {

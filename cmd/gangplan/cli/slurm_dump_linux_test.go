@@ -173,6 +173,7 @@ sacctmgr -i add user "$(id -un)" account=lab`)
 
 	c.run("sacctmgr", "-i", "modify", "qos", "normal", "set", "MaxTRESPerUser=gres/gpu=-1")
 	checkWaitsForNodes(c)
+	checkBusyQueue(c)
 }
 
 // dumpAnHourLater takes a dump in which no job is young.

@@ -53,7 +53,11 @@ var (
 	namedTRES    = regexp.MustCompile(`(?i)\b(license|bb|fs|ic)/[^=,]+`)
 	credExpire   = regexp.MustCompile(`cred_expire=\d+`)
 	pendingCause = regexp.MustCompile(`^(None|BeginTime|Dependency\w*|JobHeld\w+|JobArrayTaskLimit|Priority|Resources|Reservation|` +
-		`ReqNodeNotAvail|NodeDown|BadConstraints|Licenses|(QOS|Assoc|Partition)[A-Z]\w+)$`)
+		`ReqNodeNotAvail|NodeDown|BadConstraints|Licenses|(QOS|Assoc|Association|Partition|BurstBuffer)[A-Z]\w+|` +
+		`Max[A-Z]\w+Per(Account|User|Limit)|Invalid(Account|QOS|Reason)|Reservation(Deleted|Invalid)|AccountNotAllowed|AccountingPolicy|` +
+		`Cleaning|Constraints|DeadLine|FedJobLock|FrontEndDown|InactiveLimit|JobHoldMaxRequeue|JobLaunchFailure|MaxPoweredUpNodes|` +
+		`MpiPortsBusy|NonZeroExitCode|NvidiaImexChannels|OutOfMemory|PowerNotAvail|PowerReserved|Prolog|RaisedSignal|SchedDefer|` +
+		`SystemFailure|TimeLimit|(launch|user env retrieval) failed requeued held|job requeued in held state)$`)
 )
 
 // value returns what may be shown of a field.

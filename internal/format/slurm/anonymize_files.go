@@ -12,7 +12,8 @@ import (
 var (
 	configHeading = regexp.MustCompile(`^Configuration data as of [-\d:T]+`)
 	configSetting = regexp.MustCompile(`^(\w+)(?:\[\d+\])?\s*= ?(.*)$`)
-	freeSetting   = regexp.MustCompile(`(?i)\s(Reason|Comment|Extra|OS)=.*`)
+	freeSetting   = regexp.MustCompile(`(?i)\s(Reason|Comment|Extra)=.*`)
+	kernelSetting = regexp.MustCompile(`(?i)\sOS=.*?(\sRealMemory=|$)`) // with the key that follows it under scontrol -o
 	topologyStart = regexp.MustCompile(`(?i)^\s*(SwitchName|BlockName|AggregatedBlock|BlockSizes)\s*=`)
 )
 
@@ -55,10 +56,18 @@ func (a *Anonymizer) config(text string) []byte {
 
 // settings keeps only the KEY=VALUE of each line, and its indentation.
 func (a *Anonymizer) settings(text string, withoutTopology bool) (out []byte) {
+	const reasonIndentation = "          " // of the further lines of a node's reason
+	isAfterReason := false
 	for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", " ")) {
-		line, _, _ = strings.Cut(strings.TrimRight(line, " \t\n"), "#")
+		if isAfterReason && strings.HasPrefix(line, reasonIndentation) {
+			continue
+		}
+		isAfterReason = strings.HasPrefix(line, "   Reason=")
+
+		line = withoutComment(strings.TrimRight(line, " \t\n"))
+		kept := kernelSetting.ReplaceAllString(freeSetting.ReplaceAllString(line, ""), "$1")
 		var words []string
-		for _, m := range setting.FindAllStringSubmatch(freeSetting.ReplaceAllString(line, ""), -1) {
+		for _, m := range setting.FindAllStringSubmatch(kept, -1) {
 			words = append(words, m[1]+"="+a.value(m[1], strings.Trim(m[2], `"`)))
 		}
 		indentation := line[:len(line)-len(strings.TrimLeft(line, " \t"))]

@@ -114,7 +114,7 @@ func (c *Cluster) addNodes(r *record) *decode.Error {
 		return err
 	}
 	if count := r.get("nodes"); tableread.Digits(count) && count != strconv.Itoa(len(hosts)) {
-		return r.errorf("nodelist", "%d names for %s nodes: the column was cut; use %s", len(hosts), count, sinfoCommand)
+		return r.errorf("nodelist", "%d names for %s nodes: the column was cut; use %s", len(hosts), count, SinfoCommand)
 	}
 	n := Node{GPUs: -1, source: r, state: r.get("state")}
 	if err := n.setResources(r); err != nil {
@@ -140,7 +140,8 @@ func (c *Cluster) add(n Node, names []string) *decode.Error {
 				decode.Quote(n.Name), n.GPUs, old.GPUs, old.source.file, old.source.line)
 		}
 		old.GPUs, old.GPUModel = max(old.GPUs, n.GPUs), cmp.Or(old.GPUModel, n.GPUModel)
-		old.CPUs, old.Memory, old.state = leastKnown(old.CPUs, n.CPUs), leastKnown(old.Memory, n.Memory), old.state+n.state
+		old.CPUs, old.Memory = leastKnown(old.CPUs, n.CPUs), leastKnown(old.Memory, n.Memory)
+		old.state = strings.TrimPrefix(old.state+"+"+n.state, "+")
 		old.Shards = max(old.Shards, n.Shards)
 		if len(n.types) > len(old.types) {
 			old.types = n.types
@@ -163,7 +164,7 @@ func (n *Node) setResources(r *record) (err *decode.Error) {
 	number := func(unit, most float64, keys ...string) int64 {
 		v, ok := amount(cmp.Or(r.get(keys...), "0"), unit, most)
 		if !ok { // sinfo adds a + if the nodes of a row differ
-			err = r.errorf(keys[len(keys)-1], "%s: expected one number, as from %s", decode.Quote(r.get(keys...)), sinfoCommand)
+			err = r.errorf(keys[len(keys)-1], "%s: expected one number, as from %s", decode.Quote(r.get(keys...)), SinfoCommand)
 		}
 		return v
 	}
@@ -192,7 +193,7 @@ func (c *Cluster) Finish(gpus int) *decode.Error {
 		return err
 	}
 	c.dropFutureNodes()
-	var down, mixed, joined []string
+	var down, mixed, joined, unknown []string
 	for i := range c.Nodes {
 		n := &c.Nodes[i]
 		if n.GPUs < 0 {
@@ -204,6 +205,9 @@ func (c *Cluster) Finish(gpus int) *decode.Error {
 		if unavailable.MatchString(n.state) {
 			down = append(down, n.Name)
 		}
+		for _, state := range n.unknownStates() {
+			unknown = append(unknown, n.Name+" ("+state+")")
+		}
 		if len(n.types) > 1 && c.JoinsTypes {
 			n.GPUModel, joined = strings.Join(slices.Sorted(slices.Values(n.types)), "+"), append(joined, n.Name)
 		} else if len(n.types) > 1 {
@@ -211,6 +215,7 @@ func (c *Cluster) Finish(gpus int) *decode.Error {
 		}
 	}
 	c.noteNames("down-nodes-available", "nodes that are down or drained count as available", down)
+	c.noteNames("unknown-node-state", "nodes in a state that gangplan does not know count as available", unknown)
 	c.noteNames("mixed-gpu-types", "nodes with several GPU types have all their GPUs under the first", mixed)
 	c.noteNames("mixed-gpu-types", "on nodes with several GPU types, a job of any of them may take all GPUs", joined)
 	return nil

@@ -29,7 +29,7 @@ func (n *Node) setGres(r *record) *decode.Error {
 	for _, item := range splitOutside(r.get("gres"), '(', ')') {
 		m := gpuGres.FindStringSubmatch(item)
 		if m == nil && (item == "gpu" || strings.HasPrefix(item, "gpu:")) {
-			return r.errorf("gres", "%s: expected gpu:COUNT or gpu:TYPE:COUNT, as from %s", decode.Quote(item), sinfoCommand)
+			return r.errorf("gres", "%s: expected gpu:COUNT or gpu:TYPE:COUNT, as from %s", decode.Quote(item), SinfoCommand)
 		}
 		if m == nil {
 			continue

@@ -63,7 +63,7 @@ func parseRecords(file, text string) (records []record, err *decode.Error) {
 	var open, continued bool
 	for r, line := range linesOf(file, text) {
 		if header == nil || strings.HasPrefix(strings.TrimSpace(line), "#") || recordStart.MatchString(line) {
-			line, _, _ = strings.Cut(line, "#") // in sinfo's rows it marks a node that is powering up
+			line = withoutComment(line) // in sinfo's rows it marks a node that is powering up
 		}
 		line = strings.TrimRight(line, " \t\r")
 		switch {
@@ -82,7 +82,7 @@ func parseRecords(file, text string) (records []record, err *decode.Error) {
 				row = row[:len(header)] // -o %all may end a row with a separator
 			}
 			if len(row) < len(header) || len(row) > len(header) && header[len(header)-1] != "reason" {
-				return nil, r.errorf("", "%d fields: expected %d as in the header; use %s", len(row), len(header), sinfoCommand)
+				return nil, r.errorf("", "%d fields: expected %d as in the header; use %s", len(row), len(header), SinfoCommand)
 			}
 			for k, key := range header {
 				r.fields[key] = strings.TrimSpace(row[k])
@@ -98,7 +98,29 @@ func parseRecords(file, text string) (records []record, err *decode.Error) {
 	return records, nil
 }
 
-const sinfoCommand = "sinfo -N -o '%N|%c|%m|%G|%T'"
+// shownLine matches the start of a line of scontrol in which a # is text, as in the kernel's "#1 SMP", in a reason, or
+// after the state of a node that powers up.
+var shownLine = regexp.MustCompile(`\sCPUAlloc=|^ReservationName=|^\s+(OS=|(Reason|Comment|Extra)=([^"]|$)|State=(IDLE|MIXED|ALLOCATED|DOWN)\S*$)`)
+
+// withoutComment cuts a line of a configuration file at its #. The output of scontrol has no comments.
+func withoutComment(line string) string {
+	before, _, hasMark := strings.Cut(line, "#")
+	if hasMark && shownLine.MatchString(before) {
+		return line
+	}
+	return before
+}
+
+// withoutFreeText cuts a line of scontrol before the fields that people fill, which come last.
+func withoutFreeText(line string) string {
+	for _, key := range []string{" Reason=", " Comment=", " Extra="} {
+		line, _, _ = strings.Cut(line, key)
+	}
+	return line
+}
+
+// SinfoCommand prints the nodes in a form that Cluster.Add reads.
+const SinfoCommand = "sinfo -N -o '%N|%c|%m|%G|%T'"
 
 func cells(line, separator string) []string {
 	switch separator {
@@ -115,7 +137,7 @@ func cells(line, separator string) []string {
 }
 
 // reasonText matches why a node is out of service, up to who has said so and when.
-var reasonText = regexp.MustCompile(`\sReason=(.*?)(?: \[[^\]]*@[^\]]*\].*)?$`)
+var reasonText = regexp.MustCompile(`\sReason=(.*?)(?: \[[^\]]*@[^\]]*\].*| (?:Comment|Extra)=.*)?$`)
 
 // set keeps the first value of each key, since free text such as Reason comes last.
 func (r *record) set(line string) {
@@ -123,6 +145,9 @@ func (r *record) set(line string) {
 		if m := reasonText.FindStringSubmatch(line); m != nil {
 			r.fields["reason"] = strings.Trim(m[1], `"`)
 		}
+	}
+	if isShownNode := r.fields["cpualloc"] != "" || strings.Contains(line, " CPUAlloc="); isShownNode {
+		line = withoutFreeText(line) // a reason such as "count=3" is no setting
 	}
 	for _, m := range setting.FindAllStringSubmatch(line, -1) {
 		key := strings.ToLower(m[1])

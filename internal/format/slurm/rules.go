@@ -128,7 +128,7 @@ func (r *Rules) readSettings(file, text string) (found bool) {
 	var entries []Entry
 	var open, continued, shown bool
 	for at, line := range linesOf(file, text) {
-		line, _, _ = strings.Cut(line, "#")
+		line = withoutComment(line)
 		line = strings.TrimRight(line, " \t")
 		indented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
 		e := Entry{at, shown}

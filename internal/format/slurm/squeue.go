@@ -13,10 +13,22 @@ import (
 // squeueFields are those of squeue -O that a dump has. None holds a command or a path. Feature is the last, because
 // its values may hold the separator.
 const squeueFields = "JobArrayID State Reason UserName Account QOS Partition Reservation SubmitTime EligibleTime TimeLimit PriorityLong " +
-	"NumNodes NumTasks tres-alloc tres-per-node tres-per-job tres-per-task cpus-per-tres OverSubscribe NodeList ReqNodes Licenses Feature"
+	"NumNodes NumTasks tres-alloc tres-per-node tres-per-job tres-per-task cpus-per-tres mem-per-tres OverSubscribe NodeList ReqNodes Licenses Feature"
 
-// SqueueCommand lists the jobs of all partitions.
-var SqueueCommand = "squeue -a --local -O " + strings.ReplaceAll(squeueFields, " ", ":|,") + ":"
+// SqueueCommand returns the command that lists the jobs of all partitions, for the output of squeue --version.
+func SqueueCommand(version string) string {
+	fields := squeueFields
+	if HasExclusiveField(version) {
+		fields = strings.Replace(fields, "OverSubscribe", "OverSubscribe Exclusive", 1)
+	}
+	return "squeue -a --local -O " + strings.ReplaceAll(fields, " ", ":|,") + ":"
+}
+
+var release = regexp.MustCompile(`\b\d\d\.\d\d\b`)
+
+// HasExclusiveField reports whether a version of Slurm shows --exclusive in a field of its own. Earlier ones show it as
+// OverSubscribe=NO, which has since been the value of an ordinary job.
+func HasExclusiveField(version string) bool { return release.FindString(version) >= "26.05" }
 
 // ExcludedNodesCommand lists what SqueueCommand cannot, since only the option -o has that field.
 const ExcludedNodesCommand = "squeue -a --local -h -t PENDING -o %i|%x"

@@ -67,3 +67,19 @@ func FuzzSqueue(f *testing.F) {
 		}
 	})
 }
+
+func TestOnlySlurmsOwnReasonsStay(t *testing.T) {
+	for reason, want := range map[string]bool{"MaxGRESPerAccount": true, "MaxCpuRunMinsPerUser": true, "InvalidQOS": true, "MaxMiller": false} {
+		if got := new(Anonymizer).squeueValue("reason", reason); (got == reason) != want {
+			t.Errorf("%s became %s", reason, got)
+		}
+	}
+}
+
+func TestOnlyANewSqueueIsAskedForExclusive(t *testing.T) {
+	for version, want := range map[string]bool{"": false, "slurm-wlm 22.05.8": false, "slurm 25.11.2": false, "slurm 26.05.0": true, "slurm 27.02.1": true} {
+		if got := strings.Contains(SqueueCommand(version), ",Exclusive:"); got != want {
+			t.Errorf("%q: got %t, want %t", version, got, want)
+		}
+	}
+}

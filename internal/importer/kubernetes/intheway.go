@@ -40,6 +40,11 @@ func (im *Import) addJobsInTheWay(g *stuck.Gang, policy string, d *restoredDump)
 		g.InTheWay = g.RoomWithout
 	}
 	g.Ahead = lists.Map(ahead, func(id string) string { return cmp.Or(d.names[id], id) })
+
+	// The run may have started a job that the real scheduler refuses.
+	g.Ahead = lists.Filter(g.Ahead, func(name string) bool {
+		return !slices.ContainsFunc(im.Present.Waits, func(other stuck.Gang) bool { return other.Name == name && other.IsReasonUnmodelled })
+	})
 }
 
 // searchBeforeAdmission looks for room for a job that has no pods yet, as under Kueue's topology-aware scheduling. It

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -31,6 +32,22 @@ func (im *Import) ExplainWaits() {
 	im.recordPassages()
 }
 
+// ExplainJob answers for one job of the dump, in the place of ExplainWaits. Present then names only that job.
+func (im *Import) ExplainJob(name string) (string, error) {
+	now := im.Present
+	j, err := now.JobNamed(name)
+	if err != nil {
+		return "", err
+	}
+	snapshot := &stuck.Snapshot{At: now.At, Nodes: now.Nodes, Jobs: now.Jobs, IsGPU: labels.IsAccelerator}
+	g := snapshot.Narrow(now, j)
+	if g == nil {
+		return j.Summary(), nil
+	}
+	im.ExplainWaits()
+	return g.String(), nil
+}
+
 func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 	jobs := im.Present.Jobs
 	prioritiesDiffer := slices.ContainsFunc(jobs, func(j *stuck.Job) bool { return !j.IsDaemon && j.Priority != jobs[0].Priority })
@@ -53,6 +70,7 @@ func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 		if notRestored == nil && present.gap == "" {
 			im.addJobsInTheWay(g, policy.Name, present)
 		}
+		g.YieldToScheduler()
 	}
 }
 
@@ -180,14 +198,16 @@ func (im *Import) decidingPolicies() []*scenario.PolicyChoice {
 // askedWaits returns the named waits and gangs that a rule of a policy may hold.
 func (im *Import) askedWaits(policy string) (asked []*stuck.Gang) {
 	const askedGangs = 2 // whose causes a screen shows
-	for _, named := range [][]stuck.Gang{im.Present.NamedWaits(), im.Present.Gangs[:min(askedGangs, len(im.Present.Gangs))]} {
-		for i, g := range named {
-			j := im.jobOf(&g)
-			awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !holdsQuotaUnder(policy, j) && !isRefusedBeforeQuota(j)
-			mayHaveRule := hasQueues(policy) || !hasSomeGPUs(&g) || g.Spare == "" && (!j.IsAdmitted || j.NeverPreempts)
-			if awaitsPolicy && g.Obstacles == nil && (mayHaveRule || hasJobsInTheWay(&g)) {
-				asked = append(asked, &named[i])
-			}
+	named := lists.Map(im.Present.Named, func(i int) *stuck.Gang { return &im.Present.Waits[i] })
+	for i := range min(askedGangs, len(im.Present.Gangs)) {
+		named = append(named, &im.Present.Gangs[i])
+	}
+	for _, g := range named {
+		j := im.jobOf(g)
+		awaitsPolicy := g.AwaitsScheduler() && isUnder(policy, j) && !holdsQuotaUnder(policy, j) && !isRefusedBeforeQuota(j)
+		mayHaveRule := hasQueues(policy) || !hasSomeGPUs(g) || g.Spare == "" && (!j.IsAdmitted || j.NeverPreempts)
+		if awaitsPolicy && g.Obstacles == nil && (mayHaveRule || hasJobsInTheWay(g)) {
+			asked = append(asked, g)
 		}
 	}
 	return asked
@@ -216,10 +236,10 @@ func holdsQuotaUnder(policy string, j *stuck.Job) bool {
 }
 
 // isRefusedBeforeQuota reports whether Kueue's own message names a cause that no quota would remove: the namespaceSelector,
-// invalid resources, a LimitRange, blockAdmission, or a missing queue.
+// invalid resources, a LimitRange, blockAdmission, a missing queue, or an admission check that has taken its quota back.
 func isRefusedBeforeQuota(j *stuck.Job) bool {
-	causes := []string{"namespace doesn't match", "validation failed", "satisfy LimitRange", "be in PodsReady", "doesn't exist"}
-	return j.AwaitsKueue() && slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(j.Reason, cause) })
+	causes := []string{"namespace doesn't match", "validation failed", "satisfy LimitRange", "be in PodsReady", "doesn't exist", "the admission check"}
+	return j.AwaitsKueue() && !j.HasQuota && slices.ContainsFunc(causes, func(cause string) bool { return strings.Contains(j.Reason, cause) })
 }
 
 // gap says why the model cannot show the room on the nodes or the effect of a change, and what to add to the dump.

@@ -188,7 +188,7 @@ func TestKueuesWorkloadsShowALimitWithoutPods(t *testing.T) {
 		api + "kind: ClusterQueue, metadata: {name: a}, spec: {namespaceSelector: {}, resourceGroups: [{coveredResources: [nvidia.com/gpu], " +
 		"flavors: [{name: any, resources: [{name: nvidia.com/gpu, nominalQuota: 12}]}]}]}}\n" +
 		workload("old", "admission: {clusterQueue: a}, conditions: ["+condition+"QuotaReserved, status: 'True'}, "+condition+"Admitted, status: 'True'}]") +
-		workload("new", "conditions: ["+condition+"QuotaReserved, status: 'False', message: too little}]")
+		workload("new", "conditions: ["+condition+"QuotaReserved, status: 'False', message: insufficient quota}]")
 	const volcano = "--- {apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: default}, spec: {weight: 1}}\n"
 
 	const addPods = "as the dump has no pods: add those of all namespaces."
@@ -197,7 +197,7 @@ func TestKueuesWorkloadsShowALimitWithoutPods(t *testing.T) {
 		"the quota binds":         {dump, atLimit},
 		"Volcano places the pods": {dump + volcano, atLimit},
 		"the quota suffices":      {strings.Replace(dump, "nominalQuota: 12", "nominalQuota: 16", 1), "No rule is named, " + addPods},
-		"Kueue has another cause": {strings.Replace(dump, "too little", "resources validation failed", 1), "The scheduler says: resources validation failed."},
+		"Kueue has another cause": {strings.Replace(dump, "insufficient quota", "resources validation failed", 1), "The scheduler says: resources validation failed."},
 	} {
 		if got := answerTo(t, c.dump); !strings.HasSuffix(got, c.end) {
 			t.Errorf("%s: expected %q at the end of %s", name, c.end, got)
@@ -331,5 +331,16 @@ func TestKueuesLimitIsNamedForAGatedPod(t *testing.T) {
 		if !strings.Contains(got, "lab/p2 has waited") || !strings.Contains(got, "nominalQuota is 16 GPUs, 16 are in use") || !strings.Contains(got, "With nominalQuota: 24 GPUs") {
 			t.Errorf("%s: %s", name, got)
 		}
+	}
+}
+
+func TestAMissingClaimTakesBackTheRemedy(t *testing.T) {
+	const message = `0/2 nodes are available: persistentvolumeclaim "home" not found.`
+	dump := liveCluster{nodes: 2, max: 12, running: []livePod{{0, 8}}, waiting: 1}.dump()
+	im := importedText(t, strings.Replace(dump, "phase: Pending",
+		"phase: Pending, conditions: [{type: PodScheduled, status: 'False', message: '"+message+" preemption: not helpful'}]", 1))
+	im.ExplainWaits()
+	if g := im.Present.Waits[0]; g.Reason != message || g.Remedy != nil || len(g.Obstacles) != 1 {
+		t.Errorf("reason %q and answer %+v, want the message and the limit without a remedy", g.Reason, g.Answer)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -19,8 +20,8 @@ var schedulingDomains = []string{"kueue.x-k8s.io", "gangplan.io", "volcano.sh", 
 
 // redactObject removes what may be secret, and reports whether the object belongs in a dump.
 func redactObject(o object) bool {
-	refusal := schedulerRefusal(o)
-	words := keepOnly(maps.Clone(refusal), "reason", "message")
+	refusals := schedulerRefusals(o)
+	words := lists.Map(refusals, func(refusal object) object { return keepOnly(maps.Clone(refusal), "reason", "message") })
 	status, _ := o["status"].(object)
 	ofKAI, hasReasonsOfKAI := status["schedulingConditions"]
 	delete(status, "schedulingConditions")
@@ -29,7 +30,6 @@ func redactObject(o object) bool {
 	if slices.Contains(operatorResources, strings.ToLower(fmt.Sprint(o["kind"]))+"s."+group) {
 		redactText(o)
 	}
-	maps.Copy(refusal, words)
 	if hasReasonsOfKAI && group == "scheduling.run.ai" {
 		status["schedulingConditions"] = ofKAI
 	}
@@ -41,22 +41,33 @@ func redactObject(o object) bool {
 	case "ConfigMap":
 		return redactConfigMap(o)
 	}
+	for i, refusal := range refusals {
+		maps.Copy(refusal, words[i])
+	}
 	return true
 }
 
-// schedulerRefusal returns the condition in which Kueue or Volcano says why a job waits, or nil.
-func schedulerRefusal(o object) object {
+// schedulerRefusals returns the conditions and admission checks in which a scheduler says why a job or pod waits.
+func schedulerRefusals(o object) (refusals []object) {
 	status, _ := o["status"].(object)
 	conditions, _ := status["conditions"].([]any)
 	for _, item := range conditions {
 		c, _ := item.(object)
 		ofKueue := o["kind"] == "Workload" && c["type"] == "QuotaReserved" && c["status"] == "False"
 		ofVolcano := o["kind"] == "PodGroup" && c["type"] == "Unschedulable"
-		if ofKueue || ofVolcano {
-			return c
+		ofPod := o["kind"] == "Pod" && c["type"] == "PodScheduled" && c["status"] == "False"
+		if ofKueue || ofVolcano || ofPod {
+			refusals = append(refusals, c)
 		}
 	}
-	return nil
+
+	checks, _ := status["admissionChecks"].([]any)
+	for _, item := range checks {
+		if check, _ := item.(object); o["kind"] == "Workload" && check["state"] != "Ready" {
+			refusals = append(refusals, check)
+		}
+	}
+	return refusals
 }
 
 // redactPodStatus keeps the times of a pod and its containers and the reason why one waits, and no addresses, IDs or messages.

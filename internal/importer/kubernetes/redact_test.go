@@ -56,6 +56,12 @@ func TestRedactionKeepsEvidenceAndNoIdentities(t *testing.T) {
     - containerID: hidden
       state: {terminated: {containerID: hidden, message: hidden, finishedAt: kept4}}
       lastState: {terminated: {startedAt: kept5}, waiting: {reason: hidden}}
+- apiVersion: v1
+  kind: Pod
+  status: {conditions: [{type: PodScheduled, status: "False", message: kept13}, {type: Ready, status: "False", message: hidden}]}
+- apiVersion: kueue.x-k8s.io/v1beta2
+  kind: Workload
+  status: {admissionChecks: [{state: Retry, message: kept14}, {state: Ready, message: hidden}]}
 - apiVersion: batch.volcano.sh/v1alpha1
   kind: Job
   metadata: {uid: kept6}

@@ -29,7 +29,7 @@ type Dump struct {
 }
 
 // dumpedFile is the output of a command, in which SINCE stands for the start of the history, and CLUSTER for
-// the condition that selects this cluster in a shared database.
+// the condition that selects this cluster in a shared database. SQUEUE stands for the command of the installed version.
 type dumpedFile struct{ name, command string }
 
 const nodesFile, queueFile, configFile, topologyFile, logFile = "nodes.txt", "squeue.txt", "config.txt", "topology.txt", "sacct.txt"
@@ -40,7 +40,7 @@ const nodesFile, queueFile, configFile, topologyFile, logFile = "nodes.txt", "sq
 // scontrol hides the partitions that are hidden or closed to the user, and their nodes.
 var dumpedFiles = []dumpedFile{
 	{nodesFile, "scontrol -a show nodes"},
-	{queueFile, slurm.SqueueCommand},
+	{queueFile, "SQUEUE"},
 	{configFile, "scontrol show config"},
 	{"partitions.txt", "scontrol -a show partition"},
 	{"reservations.txt", "scontrol show reservation"},
@@ -75,8 +75,9 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 	out := &dumping{dir: dir}
 	var cluster string
 	var config []byte
+	version, _ := output(ctx, []string{"squeue", "--version"}) // without it, the fields of every version are asked for
 	for _, f := range dumpedFiles {
-		fill := strings.NewReplacer("SINCE", formatDate(d.Since), "CLUSTER", cluster)
+		fill := strings.NewReplacer("SINCE", formatDate(d.Since), "CLUSTER", cluster, "SQUEUE", slurm.SqueueCommand(string(version)))
 		data, refusal := output(ctx, strings.Fields(fill.Replace(f.command)))
 		if f.name == queueFile && refusal == nil {
 			data, refusal = completeQueue(ctx, data)

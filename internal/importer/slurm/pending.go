@@ -2,7 +2,6 @@ package slurm
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -14,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // A pending job has no run time, so a trace leaves it out. Its row still shows why it waits.
@@ -26,14 +26,13 @@ type limitChecker interface {
 // findPending reports the pending GPU jobs of an imported site, the eligible ones first, and of those the oldest.
 // It gives an all-clear only with squeue, since a log may have been taken without such jobs.
 func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
-	byID, at := s.liveJobs()
-	at = latest(at, site.LogCovers().To)
-	jobs := slices.SortedFunc(maps.Values(byID), byTurn)
-	now := s.presentOf(site, jobs, at)
+	now := s.presentOf(site)
 
+	byID := map[string]*liveJob{}
 	var eligible, held []stuck.Gang
 	var unreadable []string
-	for _, j := range lists.Filter(jobs, func(j *liveJob) bool { return j.isPending }) {
+	for _, j := range lists.Filter(now.jobs, func(j *liveJob) bool { return j.isPending }) {
+		byID[j.id] = j
 		wait, isOverdue := now.waitOf(j)
 		switch {
 		case wait.Since.IsZero() || !j.hasTRES:
@@ -55,11 +54,10 @@ func (s *Files) findPending(site *scenario.Scenario) *stuck.Report {
 	oldestFirst := func(a, b stuck.Gang) int { return a.Since.Compare(b.Since) }
 	slices.SortStableFunc(eligible, oldestFirst)
 	slices.SortStableFunc(held, oldestFirst)
-	for rank, wait := range eligible[:min(stuck.MaxSearches, len(eligible))] {
-		eligible[rank] = s.explain(now, byID[wait.Name], wait, rank)
-	}
+	waits := append(eligible, held...)
 
-	report := &stuck.Report{Waits: append(eligible, held...), At: at, LacksSqueue: s.queue == nil}
+	report := &stuck.Report{Waits: slices.Clone(waits), At: now.at, LacksSqueue: s.queue == nil, OutOfService: s.outOfService()}
+	report.ExplainKinds(func(i, rank int) stuck.Gang { return s.explain(now, byID[waits[i].Name], waits[i], rank) })
 	report.IsPartial = report.LacksSqueue || unreadable != nil || site.LogCovers().Lacks(coverage.OtherUsers)
 	return report
 }
@@ -76,11 +74,32 @@ func (p *present) waitOf(j *liveJob) (wait stuck.Gang, isOverdue bool) {
 		wait.Reason = j.reason
 	}
 	wait.UnderSlurm.IsReasonPresent = j.isFromSqueue
+	wait.Demand = demandOf(j, wait)
 	return wait, isOverdue
+}
+
+func demandOf(j *liveJob, wait stuck.Gang) stuck.Demand {
+	tasks := lists.Map(j.tasks(), func(r taskRange) int { return (r.last-r.first)/r.step + 1 })
+	d := stuck.Demand{Queue: stuck.Key(j.Partition, j.GPUType), Jobs: max(1, lists.Sum(tasks))}
+	d.GPUs = float64(d.Jobs) * float64(j.Amounts[slurmsite.GPU]) / topology.Milli
+
+	switch {
+	case wait.Cause == stuck.Held:
+		d.Shape = stuck.Key(j.reason)
+	case !j.mayLackNodes(): // Slurm's reason shows the cause for every size
+		d.Shape = stuck.Key(j.reason, j.User, j.Account, j.QOS)
+	default:
+		d.Shape = stuck.Key(j.reason, j.Request, j.nodes, j.memoryPerGPU, j.options)
+	}
+	return d
 }
 
 // explain names the limit that an eligible job would exceed, or else searches the nodes for room.
 func (s *Files) explain(now *present, j *liveJob, wait stuck.Gang, rank int) stuck.Gang {
+	if wait.Cause == stuck.Held {
+		return wait
+	}
+
 	request := j.Request
 	if slices.ContainsFunc(s.Notes, func(n notice.Note) bool { return n.Code == loosenedRules }) { // the scenario has other time limits
 		request.Amounts[slurmsite.Wall] = 0

@@ -2,6 +2,7 @@ package slurm
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -25,6 +26,24 @@ type liveJob struct {
 	nodeList string           // of a running job
 	nodes    int64            // that Slurm expects it to take, which may be more than its TRES count
 	options  slurm.SubmitLine // squeue shows them all, and sacct lacks those of #SBATCH lines
+
+	memoryPerGPU int64 // the bytes of --mem-per-gpu, or 0
+}
+
+// A taskRange is a part of the id of an array, such as 1-9:2 in 7_[1-9:2,12%4].
+type taskRange struct{ first, last, step int }
+
+var taskRangeText = regexp.MustCompile(`[\[,](\d{1,7})(?:-(\d{1,7}))?(?::(\d{1,7}))?`)
+
+// tasks returns the pending tasks for which the row of an array stands, or nil for any other job.
+func (j *liveJob) tasks() (ranges []taskRange) {
+	for _, m := range taskRangeText.FindAllStringSubmatch(j.id, -1) {
+		first, _ := strconv.Atoi(m[1])
+		last, _ := strconv.Atoi(m[2]) // 0 if it is absent, as is the step
+		step, _ := strconv.Atoi(m[3])
+		ranges = append(ranges, taskRange{first, max(first, last), max(1, step)})
+	}
+	return ranges
 }
 
 // byTurn orders the jobs of one tier as Slurm tries them: by their priority, and then by their age.
@@ -52,14 +71,29 @@ func (s *Files) liveJobs() (jobs map[string]*liveJob, at time.Time) {
 
 	dumped, _ := parseDate(s.rules.DumpedAt) // zero without the configuration
 	jobs, at = map[string]*liveJob{}, latest(at, dumped)
+	hasExclusiveField := s.hasExclusiveField()
 	for _, e := range s.queue {
 		state := get(e, "STATE")
 		if state == "PENDING" || state == "RUNNING" || state == "CONFIGURING" {
-			j := queuedJobOf(e)
+			j := queuedJobOf(e, hasExclusiveField)
 			jobs[j.id], at = j, latest(at, j.submit)
 		}
 	}
 	return jobs, at
+}
+
+// hasExclusiveField reports whether the dump is of Slurm 26.05 or later, even if its queue was saved without that field.
+func (s *Files) hasExclusiveField() bool {
+	// The form of a partition goes first, since it shows the version of the commands, which may be older than the controller.
+	for _, partition := range s.rules.Partitions {
+		if partition.Has("totalnodes") && partition.Has("exclusive") != partition.Has("exclusiveuser") {
+			return partition.Has("exclusive")
+		}
+	}
+	if version := get(s.rules.Config["slurm_version"], "SLURM_VERSION"); version != "" {
+		return slurm.HasExclusiveField(version)
+	}
+	return slices.ContainsFunc(s.rules.Nodes, func(node slurm.Entry) bool { return slurm.HasExclusiveField(get(node, "Version")) })
 }
 
 // liveAtEnd returns the jobs by id, from the file that reaches furthest, and the last time in that file. In an earlier
@@ -108,7 +142,7 @@ var squeueTitles = map[string]string{"Submit": "SUBMIT_TIME", "Eligible": "ELIGI
 	"ReqTRES": "TRES_ALLOC", "NNodes": "NODES"}
 
 // queuedJobOf reads a row of squeue as one of sacct, and its further columns as the options of sbatch.
-func queuedJobOf(e slurm.Entry) *liveJob {
+func queuedJobOf(e slurm.Entry, hasExclusiveField bool) *liveJob {
 	// Versions write a generic resource as gpu:4, gres:gpu:4, gres/gpu:4 or gres/gpu=4.
 	gres := func(title string) string { return strings.ReplaceAll(get(e, title), "=", ":") }
 	gpusIn := func(title string) string {
@@ -122,8 +156,12 @@ func queuedJobOf(e slurm.Entry) *liveJob {
 	options := slurm.SubmitLine{"gres": gres("TRES_PER_NODE"), "gpus": gpusIn("TRES_PER_JOB"), "gpus-per-task": gpusIn("TRES_PER_TASK"),
 		"cpus-per-gpu": gpusIn("CPUS_PER_TRES"), "ntasks": get(e, "TASKS"), "nodelist": get(e, "REQ_NODES"), "exclude": get(e, "EXC_NODES"),
 		"constraint": get(e, "FEATURES"), "reservation": get(e, "RESERVATION"), "licenses": get(e, "LICENSES")}
-	switch sharing := strings.ToLower(get(e, "OVER_SUBSCRIBE")); sharing {
-	case "no":
+	sharing, wholeNode := strings.ToLower(get(e, "OVER_SUBSCRIBE")), "no"
+	if hasExclusiveField || e.Has("exclusive") {
+		sharing, wholeNode = strings.ToLower(get(e, "EXCLUSIVE")), "node"
+	}
+	switch sharing {
+	case wholeNode:
 		options["exclusive"] = ""
 	case "user", "mcs", "topo":
 		options["exclusive"] = sharing
@@ -131,6 +169,9 @@ func queuedJobOf(e slurm.Entry) *liveJob {
 
 	j := liveJobOf(func(column string) string { return get(e, cmp.Or(squeueTitles[column], column)) }, options)
 	j.isFromSqueue = true
+	if perGPU := gres("MEM_PER_TRES"); strings.HasPrefix(perGPU, "gres") { // a default, which --mem overrides, has no such prefix
+		j.memoryPerGPU = bytesOf(perGPU[strings.LastIndexByte(perGPU, ':')+1:])
+	}
 	isHeld := get(e, "PRIORITY") == "0" // whatever its reason, which is free text after a failed launch
 	if isHeld || e.Has("eligible_time") && get(e, "ELIGIBLE_TIME") == "" {
 		j.eligible = time.Time{}

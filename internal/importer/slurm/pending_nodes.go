@@ -2,7 +2,6 @@ package slurm
 
 import (
 	"maps"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,7 +42,11 @@ type shownNode struct {
 	mayServeShards bool // so that GPUs which look free are in use: Slurm counts shards apart from their GPUs
 }
 
-func (s *Files) presentOf(site *scenario.Scenario, jobs []*liveJob, at time.Time) *present {
+func (s *Files) presentOf(site *scenario.Scenario) *present {
+	byID, at := s.liveJobs()
+	at = latest(at, site.LogCovers().To)
+	jobs := slices.SortedFunc(maps.Values(byID), byTurn)
+
 	p := &present{site: site, rules: &s.rules, at: at, jobs: jobs, nodes: map[string]*shownNode{}}
 	running := lists.Filter(jobs, func(j *liveJob) bool { return !j.isPending })
 	p.running = lists.Map(running, func(j *liveJob) slurmsite.Request { return j.Request })
@@ -51,6 +54,7 @@ func (s *Files) presentOf(site *scenario.Scenario, jobs []*liveJob, at time.Time
 	snapshot := &stuck.Snapshot{At: at, IsGPU: func(resource string) bool { return resource == gpu }}
 	if len(running) < len(jobs) {
 		snapshot.Nodes = p.readNodes(s.Nodes)
+		s.nameCompletingJobs(snapshot.Nodes)
 		snapshot.Jobs = p.occupants(running, snapshot.Nodes)
 		p.markKeptNodes(running)
 	}
@@ -77,13 +81,7 @@ func (p *present) isEligible(j *liveJob) bool {
 
 // readNodes returns the nodes whose allocations the dump shows.
 func (p *present) readNodes(all []slurm.Node) (nodes []stuck.Node) {
-	entries := map[string]slurm.Entry{}
-	for _, e := range p.rules.Nodes {
-		if get(e, "CPUAlloc") != "" {
-			entries[get(e, "NodeName")] = e
-		}
-	}
-
+	entries := shownEntries(p.rules)
 	for i := range all {
 		e, isShown := entries[all[i].Name]
 		if !isShown {
@@ -98,7 +96,8 @@ func (p *present) readNodes(all []slurm.Node) (nodes []stuck.Node) {
 			gpus += slices.Count
 		}
 		offers := stuck.Amounts{gpu: gpus * topology.Milli, cpu: n.CPUs * topology.Milli, memory: n.Memory}
-		nodes = append(nodes, stuck.Node{Name: n.Name, Allocatable: offers, Closed: closedBecause(e)})
+		closed, _ := closedBecause(get(e, "State"), get(e, "Reason"))
+		nodes = append(nodes, stuck.Node{Name: n.Name, Allocatable: offers, Closed: closed})
 	}
 	return nodes
 }
@@ -117,45 +116,13 @@ func shownAs(node *slurm.Node, e slurm.Entry) *shownNode {
 
 // allocatedOn takes a value that it cannot read as 0.
 func allocatedOn(node slurm.Entry) stuck.Amounts {
-	const mebibyte = 1 << 20
 	cpus, _ := strconv.ParseUint(get(node, "CPUAlloc"), 10, 32)
-	mebibytes, _ := strconv.ParseUint(get(node, "AllocMem"), 10, 32)
-	allocated := stuck.Amounts{cpu: int64(cpus) * topology.Milli, memory: int64(mebibytes) * mebibyte}
+	allocated := stuck.Amounts{cpu: int64(cpus) * topology.Milli, memory: bytesOf(get(node, "AllocMem"))}
 	if strings.Contains(get(node, "CfgTRES"), gpu+"=") {
 		tres, _ := slurm.ParseTRES(get(node, "AllocTRES"))
 		allocated[gpu] = tres.GPUs * topology.Milli
 	}
 	return allocated
-}
-
-// closedStates words the states in which a node takes no job. One that is powered down does, since Slurm starts it.
-// The first match counts.
-var closedStates = []struct {
-	pattern *regexp.Regexp
-	words   string
-}{
-	{regexp.MustCompile(`^DOWN`), "is down"},
-	{regexp.MustCompile(`DRAIN`), "is drained"},
-	{regexp.MustCompile(`FAIL`), "is failing"},
-	{regexp.MustCompile(`POWERING_DOWN`), "is powering down"},
-	{regexp.MustCompile(`POWER`), ""}, // it is off or booting, and so need not respond
-	{regexp.MustCompile(`NOT_RESPONDING|\*`), "is not responding"},
-}
-
-// closedBecause returns "" for a node that takes jobs.
-func closedBecause(node slurm.Entry) string {
-	const longestReason = 80
-	for _, state := range closedStates {
-		if !state.pattern.MatchString(get(node, "State")) {
-			continue
-		}
-		reason := []rune(get(node, "Reason"))
-		if len(reason) == 0 || state.words == "" {
-			return state.words
-		}
-		return state.words + ` for "` + string(reason[:min(longestReason, len(reason))]) + `"`
-	}
-	return ""
 }
 
 // occupants divides what is allocated on each node among the running jobs. Slurm shows only the total of a job.

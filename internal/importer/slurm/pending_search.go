@@ -60,17 +60,26 @@ func (p *present) searchAmong(j *liveJob, partition *slurmsite.Partition, among 
 	gpusPerNode, _ := slurm.SubmitLine{"gres": j.options["gres"], "gpus-per-node": j.options["gpus-per-node"]}.GPUs(1)
 	pod.Requests[gpu] = cmp.Or(gpusPerNode*topology.Milli, pod.Requests[gpu])
 	pod.Requests[cpu] = max(pod.Requests[cpu], int64(j.options.Count("cpus-per-gpu"))*pod.Requests[gpu])
-	if p.countsMemory { // the TRES have it for the fewest nodes, and it may be asked for on each
-		pod.Requests[memory] = j.Amounts[slurmsite.Memory] / max(1, j.Amounts[slurmsite.Nodes])
+	var mostMemory int64
+	if p.countsMemory {
+		pod.Requests[memory], mostMemory = p.memoryOnNode(j, partition, pod.Requests)
 	}
 	if strings.HasPrefix(sharing, "FORCE") && sharing != "FORCE:1" {
 		delete(pod.Requests, cpu)
 	}
 
 	job := &stuck.Job{Name: j.id, Needs: int(nodes), Waiting: slices.Repeat([]stuck.Pod{pod}, int(nodes)), OnePerNode: true}
-	job.IsAlone = j.options.Has("exclusive") || sharing == "EXCLUSIVE"
+	job.IsAlone = j.options.Has("exclusive") || sharing == "EXCLUSIVE" || strings.EqualFold(get(p.entryOf(partition), "Exclusive"), "NODE")
 	wait.Needs, wait.UnderSlurm = job.Needs, new(*wait.UnderSlurm)
 	g := p.findRoom(job, wait, rank)
+
+	promisesRoom := g.RoomWithout != nil || !g.LacksRoom()
+	if promisesRoom && mostMemory > pod.Requests[memory] {
+		pod.Requests[memory] = mostMemory // all its pods share this map
+		larger := p.findRoom(job, wait, rank)
+		differs := larger.Cause != g.Cause || !slices.Equal(larger.RoomWithout, g.RoomWithout)
+		g.UnderSlurm.MayNeedMoreMemory = differs && larger.Never == nil // Slurm refuses a job that can never start
+	}
 
 	if s := g.Shortage; s != nil {
 		fixesGPUs := gpusPerNode > 0 || j.Amounts[slurmsite.GPU] == topology.Milli
@@ -78,12 +87,17 @@ func (p *present) searchAmong(j *liveJob, partition *slurmsite.Partition, among 
 		isOnOneNode := nodes == 1 && (j.options["nodes"] == "1" || j.options["nodelist"] != "")
 		g.UnderSlurm.AssumesEqualShares = !isOnOneNode && !(fixesGPUs && fixesShortage)
 	}
-	if g.RoomWithout != nil || !g.LacksRoom() {
+	if promisesRoom {
 		g.Ahead = p.ahead(j, partition, among)
 	}
-	if g.Ahead == nil && p.startsWithRoom(j) {
+	if g.Ahead == nil && p.startsWithRoom(j) && !g.UnderSlurm.MayNeedMoreMemory {
 		g.InTheWay = g.RoomWithout
 	}
+
+	// Slurm may speak of unavailable nodes where the search has met none.
+	meetsClosedNodes := g.ClosedNodes != nil || g.OpenNodes != nil || g.NeedsNodes != nil
+	g.IsReasonUnmodelled = !j.isInLine() && !meetsClosedNodes
+	g.YieldToScheduler()
 	return g
 }
 

@@ -20,7 +20,7 @@ func shown(name string, gpus, cpus, gibibytes int, settings string) string {
 }
 
 var queueTitles = strings.Fields("JOBID STATE REASON USER PARTITION RESERVATION SUBMIT_TIME ELIGIBLE_TIME TIME_LIMIT PRIORITY NODES TRES_ALLOC " +
-	"TRES_PER_NODE TRES_PER_JOB OVER_SUBSCRIBE NODELIST REQ_NODES EXC_NODES LICENSES FEATURES")
+	"TRES_PER_NODE TRES_PER_JOB CPUS_PER_TRES MEM_PER_TRES OVER_SUBSCRIBE NODELIST REQ_NODES EXC_NODES LICENSES FEATURES")
 
 // queued returns a row of squeue from TITLE=VALUE. By default the job has been next since 09:00, and needs a node's GPUs.
 func queued(id, fields string) string {
@@ -84,6 +84,14 @@ func TestAPendingJobIsSearchedOnItsOwnNodes(t *testing.T) {
 	withNodes := func(nodes ...string) map[string]string {
 		return map[string]string{"nodes.txt": strings.Join(nodes, "")}
 	}
+	withConfig := func(line string) map[string]string {
+		return map[string]string{"config.txt": scatteredSite()["config.txt"] + line + "\n"}
+	}
+	withPartition := func(settings string) map[string]string {
+		return map[string]string{"partitions.txt": "PartitionName=all Nodes=g[1-3] TotalNodes=3 " + settings + "\n"}
+	}
+	lacksMemory := finding{Cause: "no-room", Lacks: "memory g1", Without: "1", Starts: true}
+	const tenCPUs = "TRES_PER_NODE=gres:gpu:1 CPUS_PER_TRES=gpu:10 TRES_ALLOC=cpu=1,mem=25G,node=1,gres/gpu=1"
 	const drained = "State=IDLE+DRAIN Reason=Low RealMemory [root@2026-03-02T08:00:00]"
 	const small = "TRES_PER_NODE=gres/gpu=1 TRES_ALLOC=" + oneGPU
 
@@ -107,6 +115,21 @@ func TestAPendingJobIsSearchedOnItsOwnNodes(t *testing.T) {
 			want: finding{Cause: "no-room", Lacks: "gres/gpu g1", Without: "1", Starts: true, Assumes: true}},
 		"memory":       {job: small + ",mem=250G", want: finding{Cause: "no-room", Lacks: "memory g1", Without: "1", Starts: true}},
 		"a whole node": {job: small + " OVER_SUBSCRIBE=NO", want: finding{Cause: "no-room", Lacks: "node g1", Without: "1", Starts: true}},
+
+		"default memory for each CPU": {job: tenCPUs, files: withConfig("DefMemPerCPU = 25600"), want: lacksMemory},
+		"that of a partition":         {job: tenCPUs, files: withPartition("DefMemPerCPU=25600"), want: lacksMemory},
+		"memory for each GPU":         {job: small + " MEM_PER_TRES=gres:gpu:256000", want: lacksMemory},
+		"memory that may be for each CPU": {job: tenCPUs, others: running("4", "g1", "cpu=4,mem=8G,node=1,gres/gpu=3"),
+			files: withNodes(shown("g1", 4, 8, 16, "")), want: mayNotStart},
+
+		"an ordinary job of 26.05": {job: small + " OVER_SUBSCRIBE=NO", files: withConfig("SLURM_VERSION = 26.05.3"), want: finding{Cause: "unexplained"}},
+		"a partition of 26.05":     {job: small + " OVER_SUBSCRIBE=NO", files: withPartition("Exclusive=NO"), want: finding{Cause: "unexplained"}},
+		"one for single users":     {files: withPartition("Exclusive=USER"), want: untold},
+		"one of whole nodes":       {job: small, files: withPartition("Exclusive=NODE"), want: finding{Cause: "no-room", Lacks: "node g1", Without: "1", Starts: true}},
+
+		"unavailable nodes that look open": {job: "REASON=ReqNodeNotAvail", want: finding{Cause: "no-room", Lacks: "gres/gpu g1"}},
+		"a completing node": {others: queued("4", "STATE=COMPLETING NODELIST=g1"), files: withNodes(shown("g1", 0, 0, 0, "State=IDLE+COMPLETING")),
+			want: finding{Cause: "no-matching-node", Closed: "g1 is still completing job 4;"}},
 
 		"a licence may lack too": {job: "LICENSES=solver", want: mayNotStart},
 		"two partitions":         {job: "PARTITION=first,last", want: mayNotStart},
@@ -152,6 +175,48 @@ func TestAPendingJobIsSearchedOnItsOwnNodes(t *testing.T) {
 		if diff := gocmp.Diff(c.want, findingOf(*wait)); diff != "" {
 			t.Errorf("%s (- want, + got):\n%s", name, diff)
 		}
+	}
+}
+
+func TestTheFieldExclusiveIsRead(t *testing.T) {
+	for value, want := range map[string]bool{"NO": false, "NODE": true} {
+		files := scatteredSite()
+		files["squeue.txt"] = strings.Replace(files["squeue.txt"], "OVER_SUBSCRIBE", "EXCLUSIVE", 1) +
+			queued("9", "TRES_PER_NODE=gres/gpu=1 OVER_SUBSCRIBE="+value)
+		if got := imported(t, files).Pending.Waits[0].LacksRoom(); got != want {
+			t.Errorf("%s: lacks room: %t, want %t", value, got, want)
+		}
+	}
+}
+
+func TestABusyQueueHasItsKinds(t *testing.T) {
+	files := scatteredSite()
+	for i := range 30 {
+		files["squeue.txt"] += queued(fmt.Sprint(10+i), fmt.Sprint("REASON=Licenses USER=u", i))
+	}
+	files["squeue.txt"] += queued("50_[1-5:2,9%2]", "")
+
+	report := imported(t, files).Pending
+	kinds := report.Kinds()
+	if len(kinds) != 2 || kinds[0].Jobs != 30 || kinds[1].Jobs != 4 || kinds[1].GPUs != 16 || report.Waits[kinds[1].Told].InTheWay == nil {
+		t.Errorf("kinds %+v, want 30 jobs, and 4 tasks of 16 GPUs with the jobs in their way", kinds)
+	}
+}
+
+func TestAnArrayIsFoundByItsTasks(t *testing.T) {
+	array := &liveJob{id: "50_[1-5:2,9%2]"}
+	for id, want := range map[string]bool{"50": true, "50_3": true, "50_9": true, "50_2": false, "5": false, "5_3": false} {
+		if got := array.hasID(id); got != want {
+			t.Errorf("%s: got %t, want %t", id, got, want)
+		}
+	}
+}
+
+func TestADrainedNodeIsNamedWithoutAWait(t *testing.T) {
+	files := scatteredSite()
+	files["nodes.txt"] = shown("g1", 1, 4, 8, "State=MIXED+COMPLETING") + shown("g2", 1, 4, 8, "") + shown("g3", 1, 4, 8, "State=MIXED+DRAIN")
+	if got := imported(t, files).Pending.OutOfService; len(got) != 1 || got[0].Name != "g3" {
+		t.Errorf("out of service: %v, want g3", got)
 	}
 }
 

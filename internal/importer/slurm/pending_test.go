@@ -48,7 +48,7 @@ func TestPendingJobsAreNamed(t *testing.T) {
 		"a user's limit": {"2|ann|normal|PENDING|QOSMaxGRESPerUser||10|gres/gpu=8", "Job 2 has waited for 3.0 hours. Slurm's last recorded reason is QOSMaxGRESPerUser. " +
 			"User ann in QOS normal is at its limit: MaxTRESPU is 12 GPUs, 8 are in use, and the job needs 8."},
 		"the recorded one of two":      {"2|ann|normal|PENDING|AssocGrpGRES||10|gres/gpu=12", "Account org is at its limit: GrpTRES is 16 GPUs, 8 are in use, and the job needs 12."},
-		"a type":                       {"2_[1-9]|ann|normal|PENDING|None||10|gres/gpu:h100=2", "MaxTRESPU is 9 GPUs of h100, 8 are in use, and the job needs 2."},
+		"a type":                       {"2_[1-9]|ann|normal|PENDING|None||10|gres/gpu:h100=2", "MaxTRESPU is 9 GPUs of h100, 8 are in use, and the job needs 2. 9 jobs (18 GPUs) wait in this way."},
 		"a limit on each job":          {"2|bo|small|PENDING|None||10|gres/gpu=4", "MaxTRES of QOS small is 2 GPUs, and the job needs 4."},
 		"a time limit":                 {"2|bo|normal|PENDING|PartitionTimeLimit||2-00:00:00|gres/gpu=4", "MaxTime of Partition main is 24 hours, and the job needs 48."},
 		"a limit that no longer binds": {"2|bo|normal|PENDING|QOSMaxGRESPerUser||10|gres/gpu=8", "UTC. The dump cannot tell which nodes it may use, as it lacks the output of scontrol show nodes."},

@@ -55,7 +55,7 @@ func (p *present) usableNodes(j *liveJob, partition *slurmsite.Partition) (map[s
 		return nil, errors.New("the job names only some of its nodes")
 	case strings.ContainsAny(constraint, "[(*") || strings.Contains(constraint, "&") && strings.Contains(constraint, "|"):
 		return nil, fmt.Errorf("gangplan does not evaluate the constraint %s", decode.Printable(constraint))
-	case j.options["exclusive"] != "" || isYes(get(p.entryOf(partition), "ExclusiveUser")):
+	case j.options["exclusive"] != "" || restrictsSharing(p.entryOf(partition)):
 		return nil, errors.New("the job shares nodes only with certain others")
 	}
 
@@ -89,6 +89,12 @@ func (p *present) usableNodes(j *liveJob, partition *slurmsite.Partition) (map[s
 		return nil, errors.New("none of its nodes has all that the job asks for")
 	}
 	return among, nil
+}
+
+// restrictsSharing reports whether a partition keeps a node for one user, or a block for one job.
+func restrictsSharing(partition slurm.Entry) bool {
+	exclusive := strings.ToUpper(get(partition, "Exclusive")) // from Slurm 26.05
+	return exclusive == "USER" || exclusive == "TOPO" || isYes(get(partition, "ExclusiveUser")) || isYes(get(partition, "ExclusiveTopo"))
 }
 
 // applyReservations keeps a job to the nodes of its reservation, and closes to it those of any other that begins

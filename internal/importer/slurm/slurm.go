@@ -34,6 +34,7 @@ type Files struct {
 	used          []textFile // the files with nodes, topology, rules or the queue
 	kubernetes    bool       // some file has Kubernetes objects
 	unreadable    error      // of the first file with settings that cannot be read
+	headless      string     // the path of the first output of sinfo without a header
 	unreadableLog error      // of the first that is named like a log
 }
 
@@ -89,6 +90,10 @@ func Read(path string) (*Files, error) {
 	if found {
 		return s, nil
 	}
+	if s.headless != "" {
+		return nil, decode.Errorf(s.headless, 1, 1, "", "the file looks like the output of sinfo without its header: "+
+			"run %s without -h, or gangplan cluster dump --slurm", slurm.SinfoCommand)
+	}
 	for _, f := range s.used {
 		if missing := slurm.Includes(f.data); missing != nil {
 			return nil, fmt.Errorf("%s has no nodes, and includes %s, which its folder lacks: copy that there, or add the output of scontrol -a show nodes",
@@ -110,6 +115,9 @@ func (s *Files) classify(path string) (included []string) {
 		case !isQueue && isLog(path):
 			s.logs = append(s.logs, path)
 		case !hasSettings:
+			if slurm.IsSinfoWithoutHeader(head) {
+				s.headless = cmp.Or(s.headless, path)
+			}
 			s.others = append(s.others, filepath.Base(path))
 		default:
 			data, err := io.ReadAll(src)

@@ -24,9 +24,14 @@ const (
 // passage is the longest form of some sentences about a job that fits its room. If none does, it takes the lines that it
 // needs. It never cuts a name, which the reader may pass to kubectl or explain, but it does cut the scheduler's message.
 func (g Gang) passage(words func(Gang, brevity) []string) string {
-	const longestReason = passageLines * passageWidth
-	if reason := []rune(g.Reason); len(reason) > longestReason {
-		g.Reason = string(reason[:longestReason]) + "..."
+	longest := passageLines * passageWidth
+	if g.IsReasonUnmodelled { // it is the answer, and its cause may follow a list of taints
+		longest *= 4
+	}
+	for _, message := range []*string{&g.Reason, &g.Message} {
+		if letters := []rune(*message); len(letters) > longest {
+			*message = string(letters[:longest]) + "..."
+		}
 	}
 
 	for b := whole; b <= fewNames; b++ {

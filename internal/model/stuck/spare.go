@@ -48,10 +48,11 @@ func (u *usage) spareWait(j *Job) []finding {
 		return nil
 	}
 	first := slices.MinFunc(pods, func(a, b Pod) int { return a.StateSince.Compare(b.StateSince) })
-	pending := &Job{Name: j.Name, Waiting: pods, Needs: len(pods), Evidence: Unknown, Priority: j.Priority, Peers: j.Peers}
+	pending := &Job{Name: j.Name, Waiting: pods, Needs: len(pods), Evidence: Unknown, Priority: j.Priority, Peers: j.Peers, Scheduler: j.Scheduler}
 
 	g := u.held(pending, first.StateSince)
 	g.Cause, g.Pod, g.Spare, g.Service = Unscheduled, first.Name, j.Spare, j.Service
+	g.noteReason(pending)
 	g.Running = len(lists.Filter(bound, func(p Pod) bool { return p.Runs() && u.gpus(p.Requests) > 0 }))
 	for _, p := range pods {
 		g.PendingGPUs += u.gpus(p.Requests)

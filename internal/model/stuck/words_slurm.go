@@ -15,6 +15,8 @@ type UnderSlurm struct {
 	IsReasonPresent bool `json:"reason_is_present"`
 	// AssumesEqualShares says that the search gave each node the same share, although the job may allow other shapes.
 	AssumesEqualShares bool `json:"assumes_equal_shares,omitempty"`
+	// MayNeedMoreMemory says that the answer would differ if the job's memory grew with its CPUs or GPUs.
+	MayNeedMoreMemory bool `json:"may_need_more_memory,omitempty"`
 }
 
 const withoutSqueue = "The dump has no output of squeue, so it cannot show held jobs, Slurm's present reasons, or the nodes and GPU types " +
@@ -41,6 +43,10 @@ func (g Gang) causeUnderSlurm(b brevity) []string {
 		return append(g.slurmsReason(), g.Sentences()...)
 	case g.NoAnswer != "":
 		return append(g.slurmsReason(), "The dump cannot tell which nodes it may use, as "+g.NoAnswer+".")
+	case g.Cause == unexplained && !g.mayClaimRoom():
+		return slices.Concat(g.slurmsReason(), []string{noCauseFound}, g.waitsBehind(b), g.assumedMemory())
+	case g.Cause == noRoom && g.IsReasonUnmodelled:
+		return slices.Concat(g.slurmsReason(), []string{"Besides, it needs " + g.shortageUnderSlurm(b)}, g.assumedShares())
 	case g.Cause == unexplained && g.Ahead != nil:
 		return append([]string{"The nodes have room, but it waits behind " + few(lists.Map(g.Ahead, g.otherJob), b) + "."}, g.slurmsReason()...)
 	case g.Cause == unexplained:
@@ -48,9 +54,15 @@ func (g Gang) causeUnderSlurm(b brevity) []string {
 	case g.Cause == noNode:
 		return []string{g.noOpenNode(b)}
 	case g.Cause == noRoom:
-		return slices.Concat([]string{"It needs " + g.shortageUnderSlurm(b)}, g.remedy(b), g.assumedShares())
+		return slices.Concat([]string{"It needs " + g.shortageUnderSlurm(b)}, g.remedy(b), g.assumedShares(), g.assumedMemory())
 	}
 	return g.slurmsReason()
+}
+
+// mayClaimRoom reports whether room that the search has found agrees with Slurm's reason.
+func (g Gang) mayClaimRoom() bool {
+	awaitsItsTurn := g.Reason == "Priority" && g.Ahead != nil
+	return (g.Reason == "" || awaitsItsTurn) && !g.UnderSlurm.MayNeedMoreMemory
 }
 
 func (g Gang) slurmsReason() []string {
@@ -75,11 +87,11 @@ func (g Gang) shortageUnderSlurm(b brevity) string {
 	return fmt.Sprintf("%s to itself, and %s is shared by %s.", text.Count(g.Needs, "node"), g.Shortage.Node, occupants)
 }
 
-// noOpenNode names the closed nodes, with each reason once.
-func (g Gang) noOpenNode(b brevity) string {
+// byState names closed nodes, with each reason once.
+func byState(nodes []ClosedNode, b brevity) string {
 	const mostReasons = 3
 	var clauses []string
-	for _, same := range lists.GroupBy(g.ClosedNodes, func(n ClosedNode) string { return n.Reason }) {
+	for _, same := range lists.GroupBy(nodes, func(n ClosedNode) string { return n.Reason }) {
 		state := same[0].Reason
 		if len(same) > 1 {
 			state = "are " + strings.TrimPrefix(state, "is ")
@@ -89,12 +101,15 @@ func (g Gang) noOpenNode(b brevity) string {
 	if len(clauses) > mostReasons {
 		clauses = append(clauses[:mostReasons], "others are closed too")
 	}
+	return strings.Join(clauses, "; ")
+}
 
+func (g Gang) noOpenNode(b brevity) string {
 	opening := "No node that it may use is open to it: "
 	if g.Needs > 1 {
 		opening = fmt.Sprintf("It needs %d nodes, and too few are open to it: ", g.Needs)
 	}
-	return opening + strings.Join(clauses, "; ") + "."
+	return opening + byState(g.ClosedNodes, b) + "."
 }
 
 func (g Gang) assumedShares() []string {
@@ -107,14 +122,9 @@ func (g Gang) assumedShares() []string {
 	return []string{"This assumes that it takes the same on each node."}
 }
 
-// heldAmong returns a sentence, after a blank, that counts the held jobs by their reasons, or "".
-func heldAmong(waits []Gang) string {
-	held := lists.Filter(waits, func(g Gang) bool { return g.Cause == Held && g.Reason != "" })
-	if held == nil {
-		return ""
+func (g Gang) assumedMemory() []string {
+	if !g.UnderSlurm.MayNeedMoreMemory {
+		return nil
 	}
-	reasons := lists.Map(lists.GroupBy(held, func(g Gang) string { return g.Reason }), func(same []Gang) string {
-		return fmt.Sprintf("%s (%d)", same[0].Reason, len(same))
-	})
-	return " " + text.CountOf(len(held), "of them is", "of them are") + " not eligible to start: " + text.OneLine(few(reasons, whole)) + "."
+	return []string{"It needs more memory than squeue shows if that is set for each CPU or GPU: see scontrol show job."}
 }
