@@ -178,6 +178,8 @@ func unknownNameHint(word string, top *Schema) string {
 		switch {
 		case short.Name == word && short.IsOnlyAxis:
 			return ": --nodes describes the cluster, and `sweep --vary " + word + "=" + short.Values + "` tries other sizes"
+		case short.Name == word && short.Path != word: // only flags and studies spell it out
+			return " here: it belongs at " + short.Path
 		case strings.HasPrefix(short.Name, word+"."):
 			return ": expected " + short.Name + ", with the name after the dot"
 		}
