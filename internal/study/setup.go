@@ -40,6 +40,9 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		setup.LoggedUnder = file.PolicyName(w.Logged.Scheduler().Name)
 		setup.GuessedModels = w.GuessesModels() && leavesChoice(w.Models)
 	}
+	if setup.GuessedModels {
+		setup.Oversubscription = s.Oversubscription
+	}
 	if s.Parsed().Steps && s.Parsed().Workload.Trace != nil {
 		setup.Guesses = guessesOf(s)
 	}

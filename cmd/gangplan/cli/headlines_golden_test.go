@@ -111,6 +111,14 @@ func (c *catalogue) addCauses() {
 		waiting := &metrics.RecordedWaiting{Causes: []metrics.Cause{metrics.NewCause(row.kind, 0.6, row.evidence)}, InOrder: true}
 		c.addBrief(string(row.kind), answer.Brief{Check: &metrics.LogCheck{Waiting: waiting, LacksWaiting: true}})
 	}
+
+	rest := &metrics.RecordedWaiting{Causes: []metrics.Cause{}, Unexplained: &metrics.Cause{Kind: metrics.Unexplained, Share: 0.6}}
+	addRest := func(name string, weeks ...*float64) {
+		history := metrics.LogHistory{WeeklyP95Seconds: weeks, BusyShare: 0.38}
+		c.addBrief(name, answer.Brief{Check: &metrics.LogCheck{Waiting: rest, LacksWaiting: true, LogHistory: history}})
+	}
+	addRest("unexplained, with the recorded starts of some weeks", new(144000.0), new(28.0), new(27.0))
+	addRest("unexplained, with those of one week")
 }
 
 func (c *catalogue) addOverloads() {

@@ -309,7 +309,7 @@ func TestAStatedFigureBoundsAHigherQuantile(t *testing.T) {
 func TestHeldJobsAreNotBlamedOnOutages(t *testing.T) {
 	inRecordedLogs(t)
 	_, headline := briefOf(t, "backtest long-holds.csv.gz --nodes 12x8")
-	wantHeadline(t, []string{headline}, "100% of its waiting is unexplained")
+	wantHeadline(t, []string{headline}, "Find out why jobs waited")
 
 	log := "id,submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
 	for hour := range 200 { // nothing starts from hour 150 to hour 170

@@ -63,6 +63,9 @@ const (
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
 
+// FairShareSeemsOn says why the choice has not tried to turn it on. It was released with the general code Untried.
+const FairShareSeemsOn = "Fair share or a priority seems to be on already, as jobs passed those of other users."
+
 // QueuesPooledText is the short text of QueuesPooled for several queues.
 const QueuesPooledText = "The jobs' queues have no quotas here. If yours have, give --quotas."
 

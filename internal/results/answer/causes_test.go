@@ -17,8 +17,7 @@ func TestACaveatHasEachCauseThatDoesNotLead(t *testing.T) {
 
 	for want, check := range map[string]*metrics.LogCheck{
 		limits[1].Sentence(): {Waiting: &metrics.RecordedWaiting{Causes: limits}, LacksWaiting: true},
-		rest.Sentence():      {Waiting: unexplained},
-		"":                   {Waiting: unexplained, LacksWaiting: true},
+		"":                   {Waiting: unexplained}, // the line Waiting has it
 	} {
 		if got := strings.Join((&Answer{Brief: &Brief{Check: check}}).Screen(Text).Caveats, " "); got != want {
 			t.Errorf("%q, want %q", got, want)

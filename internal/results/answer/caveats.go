@@ -15,7 +15,8 @@ const mostCaveats = 3
 // caveats returns the findings that the other parts of a screen do not state. It never omits one that stops or could reverse the
 // answer, or that fails --strict.
 func (a *Answer) caveats(word func(notice.Note) string) (shown []string, omitted int) {
-	notes := a.unstated()
+	// That fair share was not tried changes no figure, and so is left to the long formats.
+	notes := a.unstated().Where(func(n notice.Note) bool { return n.Text != notice.FairShareSeemsOn })
 
 	// Unknown quotas stop a plan, so the answers that lead up to one keep them too.
 	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(notice.QueuesPooled))
@@ -45,7 +46,7 @@ func (a *Answer) unstated() notice.List {
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}
-	if matchLine(b.Check) != "" {
+	if a.matchLine() != "" {
 		stated = append(stated, notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
 	}
 	if waitingLine(b.Check) != "" {
@@ -72,14 +73,6 @@ func (a *Answer) recordCaveats() (caveats []string) {
 		if leading == nil || cause != *leading {
 			caveats = append(caveats, cause.Sentence())
 		}
-	}
-	if rest := check.Waiting.LeadingOrRest(); rest.Is(metrics.Unexplained) && leading == nil {
-		caveats = append(caveats, rest.Sentence())
-	}
-
-	isInDoubt := slices.ContainsFunc(notice.List(a.Findings).Without(a.Brief.Stated...).Only(notice.PoorMatch), notice.Note.InHeadline)
-	if isInDoubt && check.Match != "" {
-		caveats = append(caveats, "The replay is unlike the log, so its figures may not hold for the cluster.")
 	}
 	return caveats
 }

@@ -74,18 +74,16 @@ func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []
 	case lead == StopLeads:
 		return []string{doNotAct, word(a.stops()[0])}, decision
 	case lead == CauseLeads:
-		return CauseHeadline(LeadingCause(b.Check)), decision
+		return CauseHeadline(b.Check), decision
 	}
 	return b.Overload.headline(), decision
 }
 
 // CauseHeadline returns the two sentences of CauseLeads.
-func CauseHeadline(c *metrics.Cause) []string {
+func CauseHeadline(check *metrics.LogCheck) []string {
+	c := LeadingCause(check)
 	if c.Is(metrics.Unexplained) {
-		return []string{
-			"Check for partitions, limits, dependencies, nodes out of service and missing jobs.",
-			fmt.Sprintf("The log cannot show those, and %s of its waiting is unexplained.", percent(c.Share)),
-		}
+		return unexplainedHeadline(check)
 	}
 	return []string{text.Sentence(c.Remedy), fmt.Sprintf("%s of the waiting was %s.", percent(c.Share), c.Words())}
 }

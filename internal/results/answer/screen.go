@@ -1,15 +1,12 @@
 package answer
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // A Screen has the parts with which a terminal and a page open, in their order. Any of them may be empty.
@@ -48,8 +45,8 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Gate", b.Gate)
 	s.add("Cost", b.Cost)
 	s.add("Found", foundLine(a.Findings, medium))
-	s.add("Match", matchLine(b.Check))
-	s.add("Waiting", cmp.Or(waitingLine(b.Check), b.ReplayWaiting))
+	s.add("Match", a.matchLine())
+	s.add("Waiting", a.waitingLines()...)
 	s.add("Demand", b.Demand)
 	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks).Strings()
 	s.add("Assumed", strings.Join(slices.Concat(b.Assumed, sizes), "; "))
@@ -84,52 +81,4 @@ func withoutRemedy(n notice.Note) string {
 		return n.Fact()
 	}
 	return n.Brief()
-}
-
-func matchLine(c *metrics.LogCheck) string {
-	if c == nil || c.Match == "" {
-		return ""
-	}
-	match := c.Match
-	if c.Scheduler != "" {
-		match += " under " + c.Scheduler
-	}
-	return fmt.Sprintf("%s; the %s wait was %s, and is %s in the replay", match, c.Statistic, tableprint.Rounded(c.RecordedSeconds), tableprint.Rounded(c.ReplaySeconds))
-}
-
-// causeLabels follow a share of the waiting. The headline or a caveat has the evidence.
-var causeLabels = map[metrics.CauseKind]string{
-	metrics.CauseLimit:       "at limits",
-	metrics.CauseOutage:      "for outages",
-	metrics.CauseDailyRule:   "for a daily rule",
-	metrics.CauseSlowStart:   "for slow starts",
-	metrics.CauseFewerNodes:  "while fewer GPUs ran",
-	metrics.CauseLiftedLimit: "at a former limit",
-	metrics.CauseReservation: "beside reserved nodes",
-	metrics.CausePartOfNode:  "beside partly used nodes",
-	metrics.CauseStrictOrder: "behind a blocked job",
-	metrics.CauseInTurn:      "of jobs that ran in turn",
-}
-
-// waitingLine divides the recorded waiting, the largest share first.
-func waitingLine(c *metrics.LogCheck) string {
-	if c == nil || c.Waiting == nil {
-		return ""
-	}
-
-	type part struct {
-		share float64
-		label string
-	}
-	w := c.Waiting
-	parts := []part{{w.NodesShare, "for lack of nodes"}, {w.QuotaShare, "at the queues' quotas"}}
-	for _, cause := range w.Named() {
-		parts = append(parts, part{cause.Share, causeLabels[cause.Kind]})
-	}
-	explained := lists.Sum(lists.Map(parts, func(p part) float64 { return p.share }))
-	parts = append(parts, part{1 - explained, "unexplained"})
-
-	parts = lists.Filter(parts, func(p part) bool { return p.share > 0.005 })
-	slices.SortStableFunc(parts, func(a, b part) int { return cmp.Compare(b.share, a.share) })
-	return strings.Join(lists.Map(parts, func(p part) string { return percent(p.share) + " " + p.label }), ", ")
 }

@@ -19,8 +19,8 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 	b := a.Brief
 	s := a.Screen(Text)
 
-	table := s.tableLines()
-	for _, sentence := range s.Legend {
+	table := s.tableLines(b.GroupsRows)
+	for _, sentence := range sharingLines(s.Legend) {
 		table = append(table, tableprint.Dim.Lines(hanging("", "", sentence)...)...)
 	}
 
@@ -34,10 +34,12 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 // writeLead begins the format table. All that follows the subject has the leadMark.
 func writeLead(out *tableprint.Printer, a *Answer) {
 	s := a.Screen(Text)
+	s.add("Ranges", a.Brief.Ranges)
+	s.Caveats = append(s.Caveats, unexplainedRemedy(a.Brief.Check)...)
 
 	var table []tableprint.StyledLine
 	if a.Brief.TableLeads {
-		table = s.tableLines()
+		table = s.pipedTableLines(a.Brief.GroupsRows)
 	}
 	for i := range table {
 		table[i].Text = leadMark + table[i].Text
@@ -64,15 +66,47 @@ func (s *Screen) opening(instructions []string) []tableprint.StyledLine {
 	return paragraphs("", marked(s.Stuck, nil), plain(hanging("", "  ", s.Subject)...), marked(s.Headline, instructions))
 }
 
-func (s *Screen) tableLines() []tableprint.StyledLine {
+func (s *Screen) tableLines(groupsRows bool) []tableprint.StyledLine {
+	switch {
+	case len(s.Table.Rows) == 0:
+		return nil
+	case groupsRows || !Fits(s.Table):
+		return tableprint.Grouped(&s.Table, ScreenWidth)
+	}
+	return tableprint.Compact(&s.Table, ScreenWidth)
+}
+
+// pipedTableLines keeps the labels in their rows for scripts, and takes more columns where a brief would group them.
+func (s *Screen) pipedTableLines(groupsRows bool) []tableprint.StyledLine {
 	if len(s.Table.Rows) == 0 {
 		return nil
 	}
-	return tableprint.Compact(&s.Table, tableWidth)
+
+	width := tableWidth
+	if groupsRows {
+		width = max(width, min(tableprint.LeastWidth(&s.Table), tableprint.TerminalWidth-len(leadMark)))
+	}
+	return tableprint.Compact(&s.Table, width)
 }
 
+// sharingLines joins the neighbouring sentences that fit one line.
+func sharingLines(sentences []string) (joined []string) {
+	for _, sentence := range sentences {
+		last := len(joined) - 1
+		if last >= 0 && tableprint.CellWidth(joined[last]+" "+sentence) <= ScreenWidth {
+			joined[last] += " " + sentence
+		} else {
+			joined = append(joined, sentence)
+		}
+	}
+	return joined
+}
+
+// labelWidth is the column at which the text of a labelled line begins.
+const labelWidth = 10
+
 func (s *Screen) labelledLines(mark string) (lines []tableprint.StyledLine) {
-	indent := func(label string) string { return fmt.Sprintf("%s%-10s", mark, label) }
+	indent := func(label string) string { return fmt.Sprintf("%s%-*s", mark, labelWidth, label) }
 	for _, l := range s.Lines {
 		if l.Label != "" {
 			l.Label += ":"

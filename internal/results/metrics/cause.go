@@ -64,6 +64,17 @@ func (c *Cause) Clause() string {
 // Sentence is the one form in which every command states a cause.
 func (c *Cause) Sentence() string { return c.Clause() + "." }
 
+// FirstJob returns the job with which the Remedy of the unexplained rest begins, or "".
+func (c *Cause) FirstJob() string {
+	switch held := cmp.Or(c.Evidence.Held, &HeldJobs{}); {
+	case held.Few != nil:
+		return held.Few.Job
+	case held.Seconds > 0:
+		return held.Job
+	}
+	return ""
+}
+
 // wording goes by the evidence that is there, because a stored result may have been edited.
 func (c *Cause) wording() (words, remedy string) {
 	switch held := cmp.Or(c.Evidence.Held, &HeldJobs{}); {

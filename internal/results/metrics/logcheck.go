@@ -18,6 +18,16 @@ type LogCheck struct {
 	Waiting *RecordedWaiting `json:"waiting,omitempty"` // nil if the log does not show why jobs waited, or they hardly did
 	// LacksWaiting says that the replay lacks the main cause of Waiting, or matches poorly with too short waits.
 	LacksWaiting bool `json:"lacks_waiting,omitempty"`
+
+	LogHistory
+}
+
+// A LogHistory has what the recorded starts show by themselves. Results up to release 0.9 lack it.
+type LogHistory struct {
+	// WeeklyP95Seconds has the wait of the jobs submitted in each week, or nil for a week without any. It needs two weeks.
+	WeeklyP95Seconds []*float64 `json:"weekly_p95_seconds,omitempty"`
+	// BusyShare is that of the GPUs, from the first submission to the last. It is 0 if unknown.
+	BusyShare float64 `json:"busy_share,omitempty"`
 }
 
 // Missed returns the Waiting if the replay lacks it, and otherwise nil. It accepts nil.

@@ -41,6 +41,8 @@ type Setup struct {
 	LoggedUnder string `json:"logged_under,omitempty"`
 	// GuessedModels says that the training models of logged jobs were drawn at random.
 	GuessedModels bool `json:"guessed_models,omitempty"`
+	// Oversubscription is the highest ratio of an uplink that the traffic of GuessedModels can cross, and otherwise 0.
+	Oversubscription float64 `json:"oversubscription,omitempty"`
 	// Expected is nil unless the cluster is new.
 	Expected *demand.Expected `json:"expected_work,omitempty"`
 	// Guesses is nil unless the scenario has a log and asks for the steps, whose answer names them.

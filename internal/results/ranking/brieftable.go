@@ -32,14 +32,13 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 	return fittedGrid(headings, rows, columns), legend
 }
 
-// fittedGrid is gridOf for a screen. A table that is too wide gives up the figures that have no values, and then the
-// free GPU-hours.
+// fittedGrid is gridOf for a screen. A table that is too wide gives up the figures that have no values.
 func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Grid {
 	rows = markedRows(rows)
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
-	spare := append(lists.Filter(columns[len(columns)-len(Figures()):], isBlank), Measure{Heading: Free.Heading})
+	spare := lists.Filter(columns[len(columns)-len(Figures()):], isBlank)
 	for _, dropped := range spare {
 		if answer.Fits(gridOf(headings, rows, columns)) {
 			break
@@ -78,7 +77,10 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	}
 	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
 	columns = append(columns, SideEffects(all...)...)
-	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, meansAndRanges(all))
+	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend})
+	if len(all) > 0 && MeansLegend(all) != "" {
+		legend = append(legend, MeansLegend(all))
+	}
 	return columns, legend
 }
 

@@ -59,10 +59,10 @@ func TestJobsThatNeverFinishAreNoCureForBlockedGangs(t *testing.T) {
 	}
 }
 
-func TestAMoveThatRaisesTheWorkDelayIsNotNamed(t *testing.T) {
-	for work, isNamed := range map[float64]bool{20: true, 15: false} { // against 20 minutes under Kueue
-		if got := besideKubernetes(withDelays("backfill", metrics.DefaultStep, work, 60)).steps.FasterScheduler(); (got != "") != isNamed {
-			t.Errorf("with %v minutes today: %q", work, got)
+func TestAMoveThatRaisesTheWorkDelayIsNotAdvised(t *testing.T) {
+	for work, isAdvised := range map[float64]bool{20: true, 15: false} { // against 20 minutes under Kueue
+		if got := besideKubernetes(withDelays("backfill", metrics.DefaultStep, work, 60)).steps.FasterWhatIfs(); (len(got) > 0) != isAdvised {
+			t.Errorf("with %v minutes today: %q", work, names(got))
 		}
 	}
 }

@@ -99,23 +99,20 @@ func MeansLegend(all []*Candidate) string {
 	return legend + marksLegend(all) + "."
 }
 
-// meansAndRanges adds to MeansLegend how far the figures of the first candidate vary, so that a reader can tell a gain from noise.
-func meansAndRanges(all []*Candidate) []string {
-	if len(all) == 0 || MeansLegend(all) == "" {
-		return nil
-	}
-
+// Ranges says how far the figures of a row vary between its replays and seeds, so that a reader can tell a gain from noise.
+// It is "" if they do not.
+func Ranges(row Row) string {
 	var ranges []string
 	for _, f := range Figures() {
-		values := f.Values(all[0])
+		values := f.Values(row.Candidate)
 		if values != nil && f.Format(slices.Min(values)) != f.Format(slices.Max(values)) {
 			ranges = append(ranges, text.Span(values, f.Format)+" "+strings.TrimPrefix(f.Heading, "all-reduce "))
 		}
 	}
 	if ranges == nil {
-		return []string{MeansLegend(all)}
+		return ""
 	}
-	return []string{MeansLegend(all) + " In the first row, they have " + text.List(ranges) + "."}
+	return "the runs of " + row.Labels[0] + " have " + text.List(ranges)
 }
 
 // WaitReplays has the number of replays behind the waits of each row, in a table of sizes.

@@ -21,9 +21,12 @@ func TestAFigureIsTheMeanOfTheReplays(t *testing.T) {
 	today := withRequeues("today", 9, 1, 2)
 	table, legend := BriefTable([]string{""}, []Row{namedRow(today), namedRow(withRequeues("other", 7))})
 
-	const want = "All are means of 3 replays († one replay). In the first row, they have 1 to 9 requeues."
+	const want = "All are means of 3 replays († one replay)."
 	if !slices.Contains(table.Rows[0], "4") || table.Rows[1][0] != "other†" || !slices.Contains(legend, want) {
 		t.Errorf("%q\n%q", table.Rows, legend)
+	}
+	if got := Ranges(namedRow(today)); !strings.HasSuffix(got, "1 to 9 requeues") {
+		t.Errorf("ranges = %q", got)
 	}
 	if got := today.Amount(metrics.Requeues); got != 9 {
 		t.Errorf("the metric is %v, and no longer that of the first replay", got)

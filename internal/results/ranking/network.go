@@ -13,6 +13,17 @@ import (
 
 const crossZoneGangs notice.Code = "cross-zone-gangs"
 
+// AssumedNetwork names what the slowdowns of several policies rest on, if a log has left their traffic to a guess. The steps
+// have their own clauses.
+func AssumedNetwork(rows []*Candidate) []string {
+	policies := lists.Distinct(lists.Map(rows, (*Candidate).Label))
+	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
+	if len(policies) < 2 || len(ratios) > 1 || ratios[0] <= 1 {
+		return nil
+	}
+	return []string{ratioText(ratios[0]) + " uplinks", "the jobs' training models are drawn at random"}
+}
+
 // guessedFacts has a clause for each guess about a log's jobs and NVLink domains that can decide the steps. It
 // takes the setup of a step.
 func guessedFacts(setup *metrics.Setup) (clauses []string) {

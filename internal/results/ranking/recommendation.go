@@ -18,7 +18,7 @@ import (
 // needs no wording of its own.
 func Recommend(r *metrics.Recommendation) string {
 	if !r.HasChanges() {
-		return "keep the scheduler: " + delaysClause(r.Before) + "; no change clearly pays"
+		return "keep the scheduler: " + delaysClause(r.Before) + "; no tried change clearly pays"
 	}
 
 	clause := reasonedAction(r) + ": " + effect(r.Before, r.After)
@@ -49,7 +49,7 @@ type Decision struct {
 
 // Sentences says what to do, and what that gives.
 func (d Decision) Sentences() []string {
-	action := "keep the scheduler, as no change clearly pays"
+	action := "keep the scheduler's settings, as no tried change clearly pays"
 	outcome := delaysClause(d.Before)
 	switch {
 	case d.HasChanges():
@@ -60,7 +60,7 @@ func (d Decision) Sentences() []string {
 	case d.MoreNodes != nil:
 		outcome = onMoreNodes(d.MoreNodes, d.Before)
 		if nodesHelp(d.MoreNodes, d.Before) {
-			action = "no setting of the scheduler clearly helps, but nodes do"
+			action = "no tried setting of the scheduler clearly helps, but nodes do"
 		}
 	}
 
@@ -122,7 +122,7 @@ func delaysClause(d metrics.Delays) string {
 
 // effect names undone work first if that changes, since the delays before and after are then those of different jobs.
 func effect(before, after metrics.Delays) string {
-	delays := fmt.Sprintf("work finishes %s late instead of %s, and the average job %s instead of %s",
+	delays := fmt.Sprintf("work finishes %s late instead of %s, the average job %s instead of %s",
 		tableprint.Rounded(after.WorkSeconds), tableprint.Rounded(before.WorkSeconds),
 		tableprint.Rounded(after.JobSeconds), tableprint.Rounded(before.JobSeconds))
 	if hours(after.UndoneGPUHours) == hours(before.UndoneGPUHours) {
@@ -153,9 +153,6 @@ func DeclinedNotes(r *metrics.Recommendation) notice.List {
 	d := r.Declined
 	return notice.List{notice.Warning(declinedSetup, "If you %s, %s. That is not recommended, as %s.", d.Action, delaysClause(d.After), declineReasons[d.Reason])}
 }
-
-// FairShareSeemsOn says why the choice has not tried to turn it on.
-const FairShareSeemsOn = "Fair share or a priority seems to be on already, as jobs passed those of other users."
 
 // ExactLimitsNote takes the clause that Recommend gives with exact time limits, for a log that lacks them.
 func ExactLimitsNote(instead string) notice.Note {

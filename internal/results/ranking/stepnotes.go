@@ -97,7 +97,7 @@ func (s *Steps) siteNotes() (notes notice.List) {
 		notes.Add(notice.Warning(notice.QueuesPooled, notice.QueuesPooledText))
 	}
 	if facts.HasFairShare {
-		notes.Add(notice.Warning(notice.Untried, FairShareSeemsOn))
+		notes.Add(notice.Warning(notice.Untried, notice.FairShareSeemsOn))
 	}
 	if facts.WithExactLimits != "" {
 		notes.Add(ExactLimitsNote(facts.WithExactLimits))

@@ -50,7 +50,8 @@ func wantConclusion(t *testing.T, f *Finding, want string) {
 
 func TestAWhatIfNeverLeads(t *testing.T) {
 	f := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 25), fromToday("backfill", metrics.TopologyStep, 25))
-	wantConclusion(t, f, "Keep the scheduler, as no change clearly pays. Work finishes 25m late, and the average job 25m.")
+	wantConclusion(t, f, "Keep the scheduler's settings, as no tried change clearly pays. Work finishes 25m late, and the average job 25m. "+
+		f.steps.FasterScheduler())
 	var labels []string
 	for _, row := range Brief(f).Table.Rows {
 		labels = append(labels, row[0])
@@ -60,7 +61,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	}
 
 	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
-		"Keep the scheduler, as no change clearly pays. Work finishes 30m late, and the average job 30m. If you move to Kueue, work finishes 20m late, and the average job 20m.")
+		"Keep the scheduler's settings, as no tried change clearly pays. Work finishes 30m late, and the average job 30m. If you move to Kueue, work finishes 20m late, and the average job 20m.")
 }
 
 func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
@@ -71,8 +72,8 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 
 	for minutes, want := range map[float64]string{
-		35: "Keep the scheduler, as no change clearly pays. Work finishes 40m late, and the average job 40m. If you move to Kueue, work finishes 20m late, and the average job 20m.",
-		22: "Keep the scheduler, as no change clearly pays. Work finishes 40m late, and the average job 40m. Add the jobs' time limits to the log, as Kueue may lead only for lack of them.",
+		35: "Keep the scheduler's settings, as no tried change clearly pays. Work finishes 40m late, and the average job 40m. If you move to Kueue, work finishes 20m late, and the average job 20m.",
+		22: "Keep the scheduler's settings, as no tried change clearly pays. Work finishes 40m late, and the average job 40m. Add the jobs' time limits to the log, as Kueue may lead only for lack of them.",
 	} {
 		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
 	}
@@ -115,7 +116,7 @@ func TestLongWaitsOfAnyCauseGetARunOnMoreNodes(t *testing.T) {
 func TestAFewMinutesOfLongJobsAreLittleToGain(t *testing.T) {
 	for jobMinutes, want := range map[float64]string{
 		10:  "Pack pods.",
-		600: "Keep the scheduler, as no change clearly pays.",
+		600: "Keep the scheduler's settings, as no tried change clearly pays.",
 	} {
 		today := fromToday("volcano", metrics.DefaultStep, 4)
 		today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 60 * jobMinutes})
@@ -184,7 +185,7 @@ func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 
 func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
 	f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, 50), fromToday("volcano", metrics.GangStep, 10))
-	wantConclusion(t, f, "Pack pods and admit whole gangs. Work finishes 10m late instead of 50m, and the average job 10m instead of 50m.")
+	wantConclusion(t, f, "Pack pods and admit whole gangs. Work finishes 10m late instead of 50m, the average job 10m instead of 50m.")
 	if got := f.steps.All[2].Name; got != "+ gang admission" {
 		t.Errorf("the row is %q", got)
 	}
@@ -303,7 +304,7 @@ func TestAnAssumedSchedulerGetsACondition(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
 	all[0].Runs[0].Setup.Step.Start = metrics.AtKubernetes
-	wantConclusion(t, Rank(all), "If you run kube-scheduler, pack pods. Work finishes 10m late instead of 50m, and the average job 10m instead of 50m.")
+	wantConclusion(t, Rank(all), "If you run kube-scheduler, pack pods. Work finishes 10m late instead of 50m, the average job 10m instead of 50m.")
 }
 
 func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {

@@ -25,7 +25,7 @@ func (s *Steps) whatIfs() []*Candidate {
 // FasterWhatIfs returns those that win against the recommended row, and are far ahead of it in one delay. Nobody moves to another
 // scheduler for a few minutes, or to one under which gangs block each other more often or a job starves.
 func (s *Steps) FasterWhatIfs() []*Candidate {
-	return lists.Filter(s.leadingWhatIfs(), func(c *Candidate) bool { return s.objectionTo(c) == "" })
+	return lists.Filter(s.leadingWhatIfs(), func(c *Candidate) bool { return s.objectionTo(c) == noObjection })
 }
 
 // leadingWhatIfs is FasterWhatIfs by the delays alone.
@@ -36,27 +36,71 @@ func (s *Steps) leadingWhatIfs() []*Candidate {
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool { return farLowerDelay(c, s.Recommended) != "" && beats(c, s.Recommended) })
 }
 
-// objectionTo is a clause on why a leading what-if is not advised, or "".
-func (s *Steps) objectionTo(c *Candidate) string {
-	switch {
-	case starvesAJob(c, s.Recommended):
-		return fmt.Sprintf("its longest wait is %s instead of %s", rounded(c, longestWait), rounded(s.Recommended, longestWait))
-	case c.Interventions() > s.Recommended.Interventions():
-		return "gangs block each other more often"
-	case farLowerDelay(c, s.Recommended) == metrics.JobDelay && s.facts().HasFairShare: // which today's row lacks
-		return "your fair share may already shorten the job delay as much"
+// temptingWhatIfs returns those that a reader of the table would take for faster than the recommended row.
+func (s *Steps) temptingWhatIfs() []*Candidate {
+	if s.LittleIsAtStake() {
+		return nil
 	}
-	return ""
+	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
+		return clearlyLowerDelay(c, s.Recommended) != "" || compared(c, s.Recommended).WorkDelay == A
+	})
 }
 
-// declinedScheduler says why the fastest what-if is not advised, or is "" if none leads.
-func (s *Steps) declinedScheduler() string {
-	leading := s.leadingWhatIfs()
-	if len(leading) == 0 {
+// An objection is the reason why a what-if with a lower delay is not advised.
+type objection int
+
+const (
+	noObjection objection = iota
+	starvesJob
+	blocksGangs
+	fairShareMayMatch
+	leavesMoreUndone
+	delaysWork
+	delaysJobs
+	gainsLittle
+)
+
+func (s *Steps) objectionTo(c *Candidate) objection {
+	sides, gain := compared(c, s.Recommended), farLowerDelay(c, s.Recommended)
+	switch wins := beats(c, s.Recommended); {
+	case starvesAJob(c, s.Recommended):
+		return starvesJob
+	case c.Interventions() > s.Recommended.Interventions():
+		return blocksGangs
+	case gain == metrics.JobDelay && s.facts().HasFairShare: // which today's row lacks
+		return fairShareMayMatch
+	case wins && gain != "":
+		return noObjection
+	case sides.Undone == B:
+		return leavesMoreUndone
+	case sides.WorkDelay == B:
+		return delaysWork
+	case sides.JobDelay == B:
+		return delaysJobs
+	}
+	return gainsLittle
+}
+
+// declineFastest says why the fastest of some what-ifs is not advised, or is "" without any.
+func (s *Steps) declineFastest(whatIfs []*Candidate) string {
+	if len(whatIfs) == 0 {
 		return ""
 	}
-	fastest := slices.MinFunc(leading, byAmount(metrics.WorkDelay))
-	return fmt.Sprintf("A move to %s is not advised, as %s.", fastest.Name, s.objectionTo(fastest))
+	fastest := slices.MinFunc(whatIfs, byAmount(metrics.WorkDelay))
+	worse := func(title, metric string) string {
+		return fmt.Sprintf("its %s is %s instead of %s", title, rounded(fastest, metric), rounded(s.Recommended, metric))
+	}
+
+	reasons := map[objection]string{
+		starvesJob:        worse("longest wait", longestWait),
+		blocksGangs:       "gangs block each other more often",
+		fairShareMayMatch: "your fair share may already shorten the job delay as much",
+		leavesMoreUndone:  "more work never finishes",
+		delaysWork:        worse("work delay", metrics.WorkDelay),
+		delaysJobs:        worse("job delay", metrics.JobDelay),
+		gainsLittle:       "it neither takes a quarter off the work delay nor halves the job delay",
+	}
+	return fmt.Sprintf("A move to %s is not advised, as %s.", fastest.Name, reasons[s.objectionTo(fastest)])
 }
 
 // WhatIfsToReplay returns those that seem faster than the recommended row, which one replay can show by chance.
@@ -76,7 +120,7 @@ func (c *Candidate) LacksTimeLimits() bool {
 func (s *Steps) FasterScheduler() string {
 	faster := s.FasterWhatIfs()
 	if len(faster) == 0 {
-		return cmp.Or(s.declinedScheduler(), s.onNeedOfKueue())
+		return cmp.Or(s.declineFastest(s.leadingWhatIfs()), s.onNeedOfKueue(), s.declineFastest(s.temptingWhatIfs()))
 	}
 
 	// The what-ifs are in the order of their complexity, so the first that the fastest does not beat is enough.

@@ -26,3 +26,29 @@ func TestWhetherNativeGangsNeedKueue(t *testing.T) {
 		}
 	}
 }
+
+// Kueue with topology has delays of 20 minutes.
+func TestAFasterWhatIfIsAdvisedOrHasAnObjection(t *testing.T) {
+	for _, c := range []struct {
+		work, job float64 // today's, in minutes
+		want      objection
+	}{
+		{40, 40, noObjection},
+		{25, 25, gainsLittle},
+		{10, 30, delaysWork},
+		{30, 10, delaysJobs},
+	} {
+		today := fromToday("backfill", metrics.DefaultStep, c.work)
+		for i := range today.Metrics {
+			if today.Metrics[i].Name == metrics.JobDelay {
+				today.Metrics[i].Number = 60 * c.job
+			}
+		}
+
+		s := besideKubernetes(today).steps
+		topology := s.whatIfs()[len(s.whatIfs())-1]
+		if got := s.objectionTo(topology); got != c.want || s.FasterScheduler() == "" {
+			t.Errorf("%+v: objection = %v, in the sentence %q", c, got, s.FasterScheduler())
+		}
+	}
+}

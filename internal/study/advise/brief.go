@@ -50,6 +50,7 @@ func (a *Answer) brief() *answer.Brief {
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
 	b.Table.Recommended = []int{len(rows) - 1}
+	b.Ranges = ranking.Ranges(rows[0])
 	b.ReplayWaiting = rows[0].WaitingLine()
 	b.Overload = rows[len(rows)-1].Overload()
 	return b

@@ -68,7 +68,7 @@ func adviceOnPairs(t *testing.T, hosts int) *Answer {
 
 func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 	a := adviceOnPairs(t, 4)
-	if a.Answer(answer.Text).Lead() != answer.CauseLeads || !strings.Contains(a.Sentences[0], "100% of its waiting is unexplained") {
+	if a.Answer(answer.Text).Lead() != answer.CauseLeads || !strings.Contains(a.Sentences[0], "Find out why jobs waited") {
 		t.Errorf("the answer is %q", a.Sentences)
 	}
 }

@@ -32,6 +32,7 @@ func (c *Comparison) brief() *answer.Brief {
 		b.Also = ranked.Also
 		b.Stated = ranked.Stated
 		b.Check = ranked.Check
+		b.Ranges = ranked.Ranges
 		b.Cost = ranked.Cost
 		b.Overload = ranked.Overload
 	} else {

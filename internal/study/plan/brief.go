@@ -18,6 +18,10 @@ func (p *Plan) brief(medium answer.Medium) *answer.Brief {
 	b.TableLeads = true
 	b.Instructions = p.MoreHistory
 	b.Demand = p.demandLine(medium)
+	if p.Input.PolicyAssumed && medium != answer.Page { // the subject has the assumption, and lacks only the remedy
+		b.Subject += " Name yours with --policy."
+		b.Stated = append(slices.Clip(b.Stated), notice.UsualPolicy)
+	}
 	return b
 }
 
@@ -55,6 +59,9 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 	if !isConditional {
 		o.Also = append(o.Also, p.HeadroomFigure()...)
 		o.Stated = []notice.Code{size.HeadroomMisses}
+	}
+	if p.proposesNoSize() { // longer real waits would not change that answer
+		o.Stated = append(o.Stated, size.NoForecast().Code)
 	}
 	return o
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -291,7 +292,7 @@ func TestAPlanGivesNoSizeWithoutDependencies(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.Contains(p.BeforeBuying, "dependencies") || p.AfterRemedy != nil {
+	if !answer.RestLeads(p.Check) || p.AfterRemedy != nil {
 		t.Error(briefOf(t, p))
 	}
 }

@@ -30,6 +30,14 @@ func (p *Plan) Featured() Option {
 // HidesOptions reports whether the plan says that the log cannot tell what more nodes give, and so shows no larger size.
 func (p *Plan) HidesOptions() bool { return p.hasOnlyOptions() && answer.RestLeads(p.Check) }
 
+// proposesNoSize reports whether the plan holds out no hope for the target, by changes or on any size that it shows.
+func (p *Plan) proposesNoSize() bool {
+	if !p.hasOnlyOptions() || p.ChangedToday() != nil || p.AfterRemedy != nil {
+		return false
+	}
+	return p.HidesOptions() || !slices.ContainsFunc(p.Options, func(o Option) bool { return o.Wait.Low <= p.Bound })
+}
+
 // mayMeet reports whether the low end of an option's range meets the only target.
 func (p *Plan) mayMeet(o Option) bool {
 	return len(p.Targets) == 1 && !o.Overloaded && o.Wait.Low <= p.Bound

@@ -63,6 +63,7 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 	if check == nil {
 		return nil
 	}
+	check.LogHistory = HistoryOf(s)
 
 	// Nobody looks into waits of a few minutes.
 	const halfHour = 1800

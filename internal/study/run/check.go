@@ -43,6 +43,8 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 	}
 	if steps != nil || isPoor {
 		check = record.Check(s, record.WaitsOf(run))
+	} else {
+		check.LogHistory = record.HistoryOf(s)
 	}
 	if steps != nil && check.LacksWaiting { // that has the result of a higher limit
 		check.Waiting = cmp.Or(run.Setup.Step.RecordedWaiting, check.Waiting)

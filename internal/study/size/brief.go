@@ -51,9 +51,7 @@ func (a *Answer) opening() *answer.Opening {
 		a.addValues(&o, leader)
 	default:
 		o.Headline, o.Also = divide(a.comparedAnswers())
-		if q.given != nil && q.buysNodes() {
-			o.Headline = OnQuotasOf(q.given.Parsed(), o.Headline)
-		}
+		o.Headline = q.withQuotaPremise(o.Headline)
 		a.addPolicies(&o)
 	}
 

@@ -57,19 +57,21 @@ func (f *PolicyResult) action(q *Question) string {
 		}
 	}
 
+	premises := q.quotaPremise()
+	var setup string
 	switch {
 	case answer.RestLeads(f.logCheck):
-		return fmt.Sprintf("If %s, %s.", NoHiddenCause, action)
+		premises = append(premises, NoHiddenCause)
 	case q.limits == record.LimitsUnknown:
-		return fmt.Sprintf("If %s, %s.", ranking.OnePool, action)
+		premises = append(premises, ranking.OnePool)
 	case f.OtherStart != nil && f.otherStartNotes()[0].InHeadline():
-		return fmt.Sprintf("If %s, %s.", f.OtherStart.OwnPremise(), action)
+		premises = append(premises, f.OtherStart.OwnPremise())
 	case q.isWhatIf():
-		return fmt.Sprintf("On top of your changes, %s.", action)
+		setup = "on top of your changes"
 	case len(q.changes) > 0:
-		return fmt.Sprintf("With the advised changes, %s.", action)
+		setup = "with the advised changes"
 	}
-	return text.Sentence(action)
+	return Conditional(setup, premises, action)
 }
 
 func (q *Question) valueNoun() string {

@@ -1,36 +1,39 @@
 package size
 
 import (
-	"regexp"
 	"slices"
-	"strings"
 
-	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// plainOpening matches a first word whose capital letter only begins the sentence, if it is no nameOfScheduler.
-var (
-	plainOpening    = regexp.MustCompile(`^[A-Z][a-z]*\b`)
-	nameOfScheduler = regexp.MustCompile(`^(Kueue|Slurm|Volcano)`)
-)
+// Conditional makes a sentence of a clause on a size. It begins with the setup, such as "with that", and then has the premises.
+// Both may be empty.
+func Conditional(setup string, premises []string, clause string) string {
+	switch {
+	case setup != "" && len(premises) > 0:
+		clause = setup + ", and if " + text.List(premises) + ", " + clause
+	case setup != "":
+		clause = setup + ", " + clause
+	case len(premises) > 0:
+		clause = "if " + text.List(premises) + ", " + clause
+	}
+	return text.Sentence(clause)
+}
 
-// OnQuotasOf begins the sentences of a purchase with the premise that the site has the quotas which a scenario has inferred.
-// Without such quotas it returns them as they are.
-func OnQuotasOf(f *file.File, sentences []string) []string {
-	premise := record.QuotaPremise(f)
-	at := slices.IndexFunc(sentences, func(sentence string) bool { return sentence != NodesMayHelp })
-	if premise == nil || at < 0 {
-		return sentences
+// quotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
+func (q *Question) quotaPremise() []string {
+	if q.given == nil || !q.buysNodes() {
+		return nil
 	}
+	return record.QuotaPremise(q.given.Parsed())
+}
 
-	sentence := sentences[at]
-	if !nameOfScheduler.MatchString(sentence) {
-		sentence = plainOpening.ReplaceAllStringFunc(sentence, strings.ToLower)
+// withQuotaPremise ends a headline with the quotaPremise, if it has no action that could begin with it.
+func (q *Question) withQuotaPremise(headline []string) []string {
+	premise := q.quotaPremise()
+	if premise == nil || slices.Equal(headline, []string{NodesMayHelp}) {
+		return headline
 	}
-	rest := ", " + sentence
-	if other, isConditional := strings.CutPrefix(sentence, "if "); isConditional {
-		rest = " and " + other
-	}
-	return slices.Replace(slices.Clone(sentences), at, at+1, "If "+premise[0]+rest)
+	return append(slices.Clip(headline), "This holds if "+premise[0]+".")
 }

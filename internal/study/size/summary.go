@@ -79,8 +79,9 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 		o.Headline, o.Also = divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
 	}
 
-	if !o.IsRefusal && q.given != nil && q.buysNodes() {
-		o.Headline = OnQuotasOf(q.given.Parsed(), o.Headline)
+	hasAction := f.Purchase != nil && f.sufficient != nil && slices.Contains(o.Headline, f.action(q))
+	if !o.IsRefusal && !hasAction {
+		o.Headline = q.withQuotaPremise(o.Headline)
 	}
 	return o
 }

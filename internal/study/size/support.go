@@ -39,6 +39,8 @@ type Refusal struct {
 
 	NodesOfLog string `json:"nodes_of_log,omitempty"` // the value of --nodes that the recorded use suggests, if the given one is in doubt
 
+	Doubt notice.Code `json:"doubt,omitempty"` // of the note on the load from which Because is taken
+
 	code notice.Code // of the finding, if that is not the Obstacle
 }
 
@@ -62,10 +64,10 @@ func (r *Refusal) Note() notice.Note {
 func RefusalOfLoad(doubts notice.List) *Refusal {
 	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
 		remedy := strings.TrimSuffix(text.Sentence(unit[0].Remedy), ".")
-		return &Refusal{Obstacle: DoubtfulLoad, Because: unit[0].Text, Remedy: remedy, code: notice.AssumedUnit}
+		return &Refusal{Obstacle: DoubtfulLoad, Because: unit[0].Text, Remedy: remedy, Doubt: notice.AssumedUnit, code: notice.AssumedUnit}
 	}
 	others := lists.Map(doubts[1:], func(n notice.Note) string { return "Also, " + n.Subject() + "." })
-	return &Refusal{Obstacle: DoubtfulLoad, Because: doubts[0].Subject(), More: others, Remedy: acceptLoad}
+	return &Refusal{Obstacle: DoubtfulLoad, Because: doubts[0].Subject(), More: others, Remedy: acceptLoad, Doubt: doubts[0].Code}
 }
 
 // refusal returns nil if the log supports a purchase. today is nil if the question asks for none, and then only the load matters.
@@ -183,7 +185,7 @@ func smallerClusterOf(logged *scenario.Scenario) *Refusal {
 	if doubt == nil {
 		return nil
 	}
-	return &Refusal{Obstacle: DoubtfulLoad, Because: doubt[0].Text, Remedy: doubt[0].Remedy + ". " + acceptLoad, NodesOfLog: nodes}
+	return &Refusal{Obstacle: DoubtfulLoad, Because: doubt[0].Text, Remedy: doubt[0].Remedy + ". " + acceptLoad, NodesOfLog: nodes, Doubt: doubt[0].Code}
 }
 
 // unlistedQuotas returns the resources with quotas that a dump lacks.

@@ -31,8 +31,25 @@ func replaysOfEstimates(setups []*Setup) ranking.WaitReplays {
 	return lists.Map(estimated, func(s *Setup) int { return s.estimate.Replays })
 }
 
+const unknownCell = "unknown"
+
+// isUnknownSize reports whether a setup has another size than today's, of which the log cannot tell the waits.
+func (r *Review) isUnknownSize(s *Setup) bool {
+	return r.cannotTellSizes() && !r.WithRole(SizeRole).IsToday(s)
+}
+
+func (r *Review) meetsCell(c *ranking.Candidate) string {
+	if r.isUnknownSize(r.setupOf(c)) {
+		return unknownCell
+	}
+	return r.setupOf(c).meetsText()
+}
+
 // markedText marks an estimate that has one replay, if others have more.
 func (r *Review) markedText(m *Measure, s *Setup) string {
+	if m.IsReal && r.isUnknownSize(s) {
+		return unknownCell
+	}
 	if m.Estimated == "" || m.Values(s) == nil {
 		return m.Text(s)
 	}

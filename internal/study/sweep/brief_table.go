@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
-	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -37,14 +35,14 @@ func (r *Review) briefRows() []*Setup {
 }
 
 // WholeTable returns the table of the brief with all setups, as far as that can be read, and its legend.
-func (r *Review) WholeTable(medium answer.Medium) (tableprint.Grid, []string) {
+func (r *Review) WholeTable() (tableprint.Grid, []string) {
 	var b answer.Brief
-	r.fillTable(&b, sample(r.Setups, mostRanked, r.briefRows()...), medium)
+	r.fillTable(&b, sample(r.Setups, mostRanked, r.briefRows()...))
 	return b.Table, b.Legend
 }
 
 // fillTable has a row for each of some setups, a column for each dimension on which they differ, and one for each figure.
-func (r *Review) fillTable(b *answer.Brief, rows []*Setup, medium answer.Medium) {
+func (r *Review) fillTable(b *answer.Brief, rows []*Setup) {
 	labelled := lists.Filter(r.Dimensions, func(d *Dimension) bool { return !d.IsPolicy() || len(Groups(rows, d)) > 1 })
 	rows = slices.Clone(rows)
 	for _, d := range slices.Backward(labelled) {
@@ -54,41 +52,9 @@ func (r *Review) fillTable(b *answer.Brief, rows []*Setup, medium answer.Medium)
 	b.OmittedRows = len(r.Setups) - len(rows)
 	rows = append(rows, r.Packed...) // last, so that the released rows keep their positions
 
-	columns := r.columns(rows)
-	b.Table = r.gridOf(labelled, rows, columns)
-	for _, heading := range r.spareColumns(rows, columns) {
-		if medium == answer.Page || leastWidth(b.Table) <= answer.ScreenWidth-len("> ") {
-			break
-		}
-		columns = slices.DeleteFunc(columns, func(m ranking.Measure) bool { return m.Heading == heading })
-		b.Table = r.gridOf(labelled, rows, columns)
-	}
+	b.Table = r.gridOf(labelled, rows, r.columns(rows))
+	b.GroupsRows = len(labelled) > 1
 	b.Legend = r.legend(rows)
-}
-
-// spareColumns returns the headings of the side effects that a narrow screen gives up, the least telling first.
-func (r *Review) spareColumns(rows []*Setup, columns []ranking.Measure) (headings []string) {
-	for _, m := range columns {
-		hasValue := slices.ContainsFunc(rows, func(s *Setup) bool { return m.Cell(&s.Candidate) != tableprint.None })
-		if !hasValue {
-			headings = append(headings, m.Heading)
-		}
-	}
-	headings = append(headings, ranking.Free.Heading)
-	if r.WithRole(NetworkRole) == nil {
-		headings = append(headings, slowdownHeading, ranking.Slowdown.Heading)
-	}
-	return append(headings, ranking.Requeues.Heading, idleHeading)
-}
-
-// leastWidth is that of a table whose headings wrap, but whose rows do not.
-func leastWidth(table tableprint.Grid) (width int) {
-	const gap = 2
-	for i, heading := range table.Header {
-		texts := append(strings.Fields(heading), lists.Map(table.Rows, func(row []string) string { return row[i] })...)
-		width += gap + slices.Max(lists.Map(texts, utf8.RuneCountInString))
-	}
-	return width - gap
 }
 
 func (r *Review) gridOf(labelled []*Dimension, rows []*Setup, columns []ranking.Measure) tableprint.Grid {
@@ -155,7 +121,7 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 	}
 	columns := lists.Map(leading, r.column)
 	if len(r.targets) > 0 && !r.isRefused() {
-		columns = append(columns, ranking.Measure{Heading: "meets it", Cell: func(c *ranking.Candidate) string { return r.setupOf(c).meetsText() }})
+		columns = append(columns, ranking.Measure{Heading: "meets it", Cell: r.meetsCell})
 	}
 
 	usual, _ := ranking.BriefMeasures(lists.Map(rows, func(s *Setup) ranking.Row { return ranking.Row{Candidate: &s.Candidate} }), r.askedColumns()...)
@@ -197,9 +163,9 @@ func (r *Review) legend(rows []*Setup) []string {
 		legend = append(legend, means)
 	}
 	if r.realWait() != nil {
-		legend = append(legend, r.RealLegend())
+		legend = append(legend, expectedLegend+".")
 	}
-	if r.realWait() != nil && answer.RestLeads(r.check()) {
+	if r.realWait() != nil && answer.RestLeads(r.check()) && !r.cannotTellSizes() {
 		legend = append(legend, size.RestStays)
 	}
 	if len(r.targets) > 0 {
@@ -225,11 +191,12 @@ func boundText(t size.Target) string {
 	return metrics.Title(t.Metric) + " at most " + file.Duration(t.Value*float64(time.Second)).String()
 }
 
+const expectedLegend = "Expected: the replay, corrected by the log's waits"
+
 // RealLegend defines the Measure of a real wait. Of several quotas, a plan may raise some alone, and then has other waits.
 func (r *Review) RealLegend() string {
-	const corrected = "Real: the replay, corrected by the recorded waits"
 	if r.grid.Assumptions.Has(notice.QuotasFollowCluster) && len(lists.Filter(r.scenario.Queues, hasQuota)) > 1 {
-		return corrected + "; quotas grow in proportion."
+		return expectedLegend + "; quotas grow in proportion."
 	}
-	return corrected + " as in a plan."
+	return expectedLegend + " as in a plan."
 }

@@ -116,7 +116,7 @@ func (r *Review) timeMeasure(metric string) *Measure {
 
 	m := &Measure{Title: metrics.Title(metric), Format: tableprint.Rounded, IsTime: true, Estimated: metric, IsReal: isReal}
 	if isReal {
-		m.Title = "real " + m.Title
+		m.Title = "expected " + m.Title
 	}
 	m.Heading = m.Title
 	if !isReal && slices.Contains(bothDelays, metric) {

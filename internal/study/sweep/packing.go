@@ -178,5 +178,5 @@ func (r *Review) underMatchedChoice() string {
 		return ""
 	}
 	d := r.dimension(func(d *Dimension) bool { return d.Name == matched.Axis })
-	return "under " + d.Phrase(r.Chosen) + ", "
+	return "under " + d.Phrase(r.Chosen)
 }

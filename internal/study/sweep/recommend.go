@@ -44,7 +44,7 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		notes.Add(ranking.ShortLogNote())
 	}
 	if facts.HasFairShare {
-		notes.Add(notice.Warning(notice.Untried, ranking.FairShareSeemsOn))
+		notes.Add(notice.Warning(notice.Untried, notice.FairShareSeemsOn))
 	}
 	if !choice.Recommendation.HasChanges() {
 		return nil, notes, err

@@ -25,9 +25,9 @@ func (r *Review) refusalSentence() string {
 
 	// Without a target, the doubt on the load keeps its own caveat, which has the details.
 	refusal := *r.grid.Refusal
-	givesReason := func(n notice.Note) bool { return n.InHeadline() && strings.Contains(refusal.Because, n.Text) }
+	givesReason := func(n notice.Note) bool { return n.InHeadline() && n.Code == refusal.Doubt }
 	hasCaveat := slices.ContainsFunc(slices.Concat(r.grid.Warnings, r.grid.Assumptions), givesReason)
-	if refusal.Obstacle == size.DoubtfulLoad && hasCaveat && !r.isRefused() {
+	if refusal.Doubt != "" && hasCaveat && !r.isRefused() {
 		refusal.Because = "its load is in doubt"
 	}
 	return strings.Join(refusal.Sentences(what), " ")

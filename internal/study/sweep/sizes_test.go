@@ -21,7 +21,7 @@ matrix:
 
 func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 	for nodes, want := range map[string]string{
-		"[2, 3, 4]": "Against Kueue, Kueue with topology (like packing) is worth over 1 node.",
+		"[2, 3, 4]": "Against Kueue, Kueue with topology is worth over 1 node. Packing alone may do as much.",
 		"3..5":      "is worth 2 nodes.",
 		"[7, 4, 3]": "is worth 2 to 4 nodes.",
 		"[3, 5]":    "is worth at most 2 nodes.",

@@ -205,9 +205,17 @@ func (r *Review) recommendationSentences() []string {
 // premise begins a sentence on today's scheduler that follows the recommendation of another setup, or of packing.
 func (r *Review) premise() string {
 	if r.recommendation().HasChanges() {
-		return "without that, "
+		return "without that"
 	}
 	return r.underMatchedChoice()
+}
+
+// withComma lets a clause follow a phrase that may be "".
+func withComma(phrase string) string {
+	if phrase == "" {
+		return ""
+	}
+	return phrase + ", "
 }
 
 // onOtherSchedulers answers for the assumed one, and names a what-if that is far faster.

@@ -78,7 +78,7 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "of its waiting is unexplained", "3 33% 5.0h", "cannot tell whether more nodes would help", "Match: poor")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Find out why jobs waited", "3 33% unknown", "cannot tell whether more nodes would help", "Match: poor")
 }
 
 func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
@@ -222,7 +222,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, with 1 more node, the real p95 wait of 2.0h would be 60m to 1.2h")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, with 1 more node, the expected p95 wait of 2.0h would be 60m to 1.2h")
 }
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.

@@ -137,7 +137,7 @@ func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
 	chosen := c.todaysOrBest(best, d)
 	v.Best = lists.Map(best, d.value)
 	v.Chosen = d.value(chosen)
-	v.Sentence = text.Sentence(cmp.Or(premise, r.premise()) + r.choiceClause(d, c, chosen))
+	v.Sentence = text.Sentence(cmp.Or(premise, withComma(r.premise())) + r.choiceClause(d, c, chosen))
 
 	rival := chosen
 	if others := lists.Filter(c.rivals, func(s *Setup) bool { return s != chosen }); others != nil {

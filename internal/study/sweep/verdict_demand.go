@@ -85,13 +85,13 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	if hasTarget {
 		clause := r.nameDemand(v, d, line)
 		if size == nil {
-			v.Sentence = r.sizeSentence(r.premise() + clause)
+			v.Sentence = r.sizeSentence(r.premise(), clause)
 			return
 		}
-		r.remarks = append(r.remarks, r.sizeSentence(r.premise()+"on "+size.Phrase(base)+", "+clause))
+		r.remarks = append(r.remarks, r.sizeSentence(r.premise(), "on "+size.Phrase(base)+", "+clause))
 	}
 	if size == nil || base.Fault != "" && !hasTarget {
-		v.Sentence = text.Sentence(r.premise() + delaysClause(d, line, base))
+		v.Sentence = text.Sentence(withComma(r.premise()) + delaysClause(d, line, base))
 		return
 	}
 
@@ -127,5 +127,5 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	if namesBase := !hasTarget || r.MarksToday(base, size); namesBase && len(sameSize) == len(needs) {
 		clause = fmt.Sprintf("for %s, no more nodes are needed %s", text.List(evenlySpaced(sameSize, mostValues)), goal)
 	}
-	v.Sentence = r.sizeSentence(r.premise() + clause)
+	v.Sentence = r.sizeSentence(r.premise(), clause)
 }

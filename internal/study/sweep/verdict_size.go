@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -26,7 +27,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	if named.isEnough {
 		v.Chosen = d.value(named.Setup)
 	}
-	v.Sentence = r.sizeSentence(r.premise() + named.clause)
+	v.Sentence = r.sizeSentence(r.premise(), named.clause)
 	r.named = named.Setup
 
 	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
@@ -42,21 +43,28 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	withChanges := r.nameSize(d, changed)
 	if withChanges.isEnough && (!named.isEnough || d.size(withChanges.Setup) < d.size(named.Setup)) {
 		r.remarks = append(r.remarks, v.Sentence)
-		v.Sentence = r.sizeSentence("with that, " + withChanges.clause)
+		v.Sentence = r.sizeSentence("with that", withChanges.clause)
 		v.Chosen = d.value(withChanges.Setup)
 		r.named = withChanges.Setup
 	}
 }
 
 // sizeSentence begins a clause that names a size with its conditions: on unexplained waiting and, for a purchase, on inferred quotas.
-func (r *Review) sizeSentence(clause string) string {
+func (r *Review) sizeSentence(setup, clause string) string {
+	var premises []string
+	if len(r.targets) > 0 {
+		premises = record.QuotaPremise(r.scenario)
+	}
 	if answer.RestLeads(r.check()) {
-		clause = "if " + size.NoHiddenCause + ", " + clause
+		premises = append(premises, size.NoHiddenCause)
 	}
-	if len(r.targets) == 0 {
-		return text.Sentence(clause)
-	}
-	return size.OnQuotasOf(r.scenario, []string{text.Sentence(clause)})[0]
+	return size.Conditional(setup, premises, clause)
+}
+
+// cannotTellSizes reports whether the answer says that the log cannot tell what other sizes give, and names none.
+func (r *Review) cannotTellSizes() bool {
+	namesNoSize := func(v Verdict) bool { return v.Role == SizeRole && v.Chosen == "" }
+	return (r.grid.Refusal != nil || answer.RestLeads(r.check())) && slices.ContainsFunc(r.verdicts, namesNoSize)
 }
 
 func (s *Setup) meetsTargets() bool { return s.Fault == "" && s.estimate != nil && s.estimate.Meets }

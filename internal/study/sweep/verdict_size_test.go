@@ -89,6 +89,12 @@ func TestUnexplainedWaitingLeavesNoGainToName(t *testing.T) {
 	if v := verdictsOf(s)[0]; v.Sentence != size.NodesMayHelp || v.Chosen != "" {
 		t.Errorf("verdict = %+v, want no size", v)
 	}
+
+	r := s.Review(s.cells())
+	waits := lists.Map(r.Setups, func(row *Setup) string { return r.markedText(r.realWait(), row) })
+	if waits[0] != unknownCell || waits[1] != "8.0h" || waits[2] != unknownCell {
+		t.Errorf("waits = %q, want only today's", waits)
+	}
 }
 
 // Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.

@@ -31,9 +31,6 @@ func (r *Review) gain() *gain {
 		g = gain{"the recommendation", recommended, r.Base}
 	case r.rival != nil && r.rival.Agrees(r.Chosen, r.Except(r.Policy())...):
 		g = gain{fmt.Sprintf("against %s, %s", r.Policy().Label(r.rival), r.Policy().Label(r.Chosen)), &r.Chosen.Candidate, r.rival}
-		if r.verdicts[0].Packing.ExplainsLead() {
-			g.name += " (like packing)"
-		}
 	default:
 		return nil
 	}
@@ -57,6 +54,15 @@ func (r *Review) worth(g *gain, delays ...string) Need {
 	need.MoreThan = max(0, need.MoreThan-d.size(g.before))
 	need.AtMost = max(0, need.AtMost-d.size(g.before))
 	return need
+}
+
+// worthRemark is worthSentence, which must not give a scheduler the credit for packing.
+func (r *Review) worthRemark() string {
+	sentence := r.worthSentence()
+	if sentence != "" && r.recommended() == nil && r.verdicts[0].Packing.ExplainsLead() {
+		return sentence + " Packing alone may do as much."
+	}
+	return sentence
 }
 
 // worthSentence measures the gain in nodes, or is "". If the work delay catches up sooner, it says so, lest a buyer take one

@@ -23,7 +23,7 @@ func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "The recommendation needs at most 2 nodes for the delays of 4 nodes.")
 	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"),
-		"Against kube-scheduler, backfill (like packing) needs at most 2 nodes for the delays of 4 nodes.")
+		"Against kube-scheduler, backfill needs at most 2 nodes for the delays of 4 nodes. Packing alone may do as much.")
 }
 
 func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
@@ -80,7 +80,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got, want := f.Axes[0].Sentence, "Keep the scheduler, as no change clearly pays."; got != want {
+	if got, want := f.Axes[0].Sentence, "Keep the scheduler's settings, as no tried change clearly pays."; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

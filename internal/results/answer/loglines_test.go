@@ -1,0 +1,47 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestTheWeeksStandInTheHeadlineOnlyIfUnexplainedWaitingLeads(t *testing.T) {
+	for _, restLeads := range []bool{true, false} {
+		check := checkWith(0.1, restLeads)
+		check.LogHistory = metrics.LogHistory{WeeklyP95Seconds: []*float64{new(40 * 3600.0), nil}, BusyShare: 0.38}
+		s := (&Answer{Brief: &Brief{Check: check}}).Screen(Text)
+
+		headline := strings.Join(s.Headline, " ")
+		inHeadline := strings.Contains(headline, "40h") && strings.Contains(headline, "38%")
+		inLines := strings.Contains(fmt.Sprint(s.Lines), "40h")
+		if inHeadline != restLeads || inLines == restLeads {
+			t.Errorf("the rest leads: %v; screen = %+v", restLeads, s)
+		}
+	}
+}
+
+func TestALongLogShowsItsLastWeeks(t *testing.T) {
+	check := &metrics.LogCheck{}
+	check.WeeklyP95Seconds = append(make([]*float64, 20), new(30.0))
+	if waits, _ := weeklyWaits(check); slices.Index(waits, "30s") != mostWeeks-1 {
+		t.Errorf("waits = %q", waits)
+	}
+}
+
+func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
+	a := &Answer{Parts: []Part{{}}, Brief: &Brief{Ranges: "1 to 9"}, Findings: notice.Findings{notice.Warning(notice.Untried, notice.FairShareSeemsOn)}}
+	for format, want := range map[string]bool{"brief": false, "table": true} {
+		var out strings.Builder
+		if err := a.Write(&out, format); err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(out.String(), a.Brief.Ranges) != want || strings.Contains(out.String(), notice.FairShareSeemsOn) != want {
+			t.Errorf("%s:\n%s", format, &out)
+		}
+	}
+}

@@ -1,0 +1,32 @@
+package ranking
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestABriefNamesTheSchedulerAndScriptsGetTheLabel(t *testing.T) {
+	for other, want := range map[string]string{"per-pod": "Kueue", "Kueue": "gang"} {
+		f := Rank(ByPolicy([]metrics.Run{rowOf(other, "", "", 50), rowOf("gang", "", "", 20)}))
+		if got := Brief(f).Table.Rows[0][0]; got != want {
+			t.Errorf("beside %s, gang has the row %q, want %q", other, got, want)
+		}
+		if got := []string{f.Best[0], f.Grid().Rows[0][0], f.Beaten[0]}; !slices.Equal(got, []string{"gang", "gang", other}) {
+			t.Errorf("beside %s, scripts get %q", other, got)
+		}
+	}
+}
+
+func TestPoliciesNameTheUplinksThatTheyShare(t *testing.T) {
+	for ratios, want := range map[[2]float64]bool{{4, 4}: true, {4, 8}: false, {1, 1}: false} {
+		runs := []metrics.Run{rowOf("per-pod", "", "", 50), rowOf("gang", "", "", 20)}
+		for i := range runs {
+			runs[i].Setup.Oversubscription = ratios[i]
+		}
+		if got := Brief(Rank(ByPolicy(runs))).Assumed; (len(got) > 0) != want {
+			t.Errorf("%v: assumed %q", ratios, got)
+		}
+	}
+}

@@ -1,0 +1,72 @@
+package record
+
+import (
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// HistoryOf returns what the recorded starts of a scenario's log show without any replay.
+func HistoryOf(s *scenario.Scenario) metrics.LogHistory {
+	if !HasWaits(s.Config) {
+		return metrics.LogHistory{}
+	}
+
+	var period demand.Arrivals
+	for i := range s.Config.NumJobs() {
+		if j := s.Config.Job(i); isInWeeks(s, &j) {
+			period.Add(j.Submit)
+		}
+	}
+	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period)}
+}
+
+// isInWeeks selects the jobs of a plan's weekly demand, so that both have the same weeks.
+func isInWeeks(s *scenario.Scenario, j *workloads.Job) bool {
+	return !j.Carried && scenario.IsMeasured(s.Config, j.Submit) && j.Duration < workloads.MaxTime
+}
+
+func weeklyP95(s *scenario.Scenario, period demand.Arrivals) []*float64 {
+	if period.Weeks() < 2 {
+		return nil
+	}
+
+	waits := make([][]float64, period.Weeks())
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		if week := period.WeekOf(j.Submit); week >= 0 && isInWeeks(s, &j) && j.RecordedWait != 0 {
+			waits[week] = append(waits[week], float64(j.RecordedQueueWait())/1e9)
+		}
+	}
+
+	return lists.Map(waits, func(ofWeek []float64) *float64 {
+		if ofWeek == nil {
+			return nil
+		}
+		return new(Statistic("p95", ofWeek))
+	})
+}
+
+// recordedBusyShare is 0 if the jobs cannot have run on the scenario's nodes.
+func recordedBusyShare(s *scenario.Scenario, period demand.Arrivals) float64 {
+	var used float64
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		t, hasStarted := recordedTimes(s, &j)
+		if !hasStarted {
+			continue
+		}
+		end := t.start + min(t.run, period.Last-t.start)
+		within := max(0, end-max(t.start, period.First))
+		used += float64(float64(j.TotalGPUs()) * float64(within))
+	}
+
+	capacity := float64(scenario.InService(s.Config).Total()[topology.GPU]) * float64(period.Last-period.First)
+	if capacity == 0 || used > capacity {
+		return 0
+	}
+	return used / capacity
+}
