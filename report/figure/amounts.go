@@ -95,6 +95,9 @@ func (s *Stack) hairline() vg.Length {
 // The share of a category's unit interval that its bars fill.
 const barRoom = 0.74
 
+// fewestRows keeps a single bar from filling the panel.
+const fewestRows = 3
+
 // span returns the extent of bar k of category i on both axes.
 func (b *Bars) span(i, k int, sums [][]float64) (at0, at1, from, to float64) {
 	middle := float64(len(b.Categories) - 1 - i)
@@ -113,7 +116,7 @@ func (b *Bars) span(i, k int, sums [][]float64) (at0, at1, from, to float64) {
 
 func (b *Bars) extents(along, values *extent) {
 	n := float64(len(b.Categories))
-	more := max(0, 3-n) / 2 // keep a single bar from filling the panel
+	more := max(0, fewestRows-n) / 2
 	along.add(-0.5 - more)
 	along.add(n - 0.5 + more)
 	values.add(0)
@@ -164,9 +167,9 @@ func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int, x func(float64)
 	if layer.Texts == nil || layer.Texts[i] == "" {
 		return
 	}
-	style, at := textStyle(8.5, false, ink), vg.Point{X: box.Max.X + 3, Y: (box.Min.Y + box.Max.Y) / 2}
+	style, at := smallStyle, vg.Point{X: box.Max.X + 3, Y: (box.Min.Y + box.Max.Y) / 2}
 	style.YAlign = draw.YCenter
-	room := vg.Point{X: math.MaxInt32, Y: box.Size().Y + 3}
+	room := vg.Point{X: math.MaxInt32, Y: box.Size().Y + 2}
 	if !m.Grouped {
 		style.Color, style.XAlign = textColour(layer.Color.rgba()), draw.XCenter
 		at.X, room = (box.Min.X+box.Max.X)/2, box.Size()

@@ -18,21 +18,21 @@ import (
 // PNGs have two pixels per point.
 const dpi = 144
 
-// arialWidths scales a wider fallback font down to the widths for which a chart is laid out.
+// arialWidths scales a wider fallback font down to the widths of Arial, in the viewers that can.
 const arialWidths = "font-size-adjust:ch-width .556;text-rendering:geometricPrecision"
 
 // writeSVG adds metric-compatible fallback fonts, and the title as the accessible name.
 func writeSVG(w io.Writer, c *Chart, width, height vg.Length) error {
-	canvas := vgsvg.New(width, height)
+	canvas := &svgCanvas{Canvas: vgsvg.New(width, height)}
 	c.drawOn(canvas)
 	var b bytes.Buffer
 	if _, err := canvas.WriteTo(&b); err != nil {
 		return err
 	}
-	svg := strings.ReplaceAll(b.String(), "font-family:Liberation Sans;font-variant:normal;", "font-family:Liberation Sans,Arial,Helvetica,sans-serif;")
+	svg := strings.ReplaceAll(canvas.withAnchors(b.String()), "font-family:Liberation Sans;font-variant:normal;", "font-family:Liberation Sans,Arial,Helvetica,sans-serif;")
 	head, rest, _ := strings.Cut(svg, "xlink\">\n")
 	rest = strings.Replace(rest, `">`, `" style="`+arialWidths+`">`, 1) // on the outermost group
-	_, err := io.WriteString(w, head+"xlink\" role=\"img\">\n<title>"+escaped(c.Title)+"</title>\n"+rest)
+	_, err := io.WriteString(w, head+"xlink\" role=\"img\">\n<title>"+escaped(strings.TrimSpace(c.Title+" "+c.Subtitle))+"</title>\n"+rest)
 	return err
 }
 

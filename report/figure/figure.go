@@ -19,6 +19,12 @@ type Chart struct {
 	Columns int // of panels, filled row by row; 0 is one
 
 	Width, Height float64 // inches; 0 means a width of 8 and a height that fits the panels
+
+	Subtitle string // continues the title in smaller type; wrapped
+
+	// Fitted puts the legend above the panels, and extends an axis of bars for their texts. Unless the chart has a
+	// Height, it gets one at which no text is cut.
+	Fitted bool
 }
 
 // Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should
@@ -37,6 +43,14 @@ type Panel struct {
 	Ordered bool
 
 	Empty string // message drawn in place of missing data
+
+	Callouts []Callout
+}
+
+// Callout is a large dot with a framed text, for the point that a chart is about.
+type Callout struct {
+	At   Point
+	Text string
 }
 
 // Axis is one axis of a panel. If Min equals Max the range follows the data, and includes 0 if that
@@ -82,7 +96,7 @@ type Point struct{ X, Y float64 }
 // Range is an interval of Y, whose ends may be infinite.
 type Range struct{ Low, High float64 }
 
-// Guide is a thin line across the panel at a value of Y, with a text above its left end.
+// Guide is a thin line across the panel at a value of Y, with a text above it, as far left as there is room.
 type Guide struct {
 	Y    float64
 	Text string
@@ -159,6 +173,11 @@ const (
 // size returns the size in points.
 func (c *Chart) size() (width, height vg.Length) {
 	w := cmp.Or(c.Width, usualWidth)
+	if c.Fitted && c.Height == 0 {
+		width = vg.Length(w) * vg.Inch
+		scale := dpiFor(width) / dpi
+		return width, roundedTo(scale*c.fittedHeight(width/scale), 1)
+	}
 	h := cmp.Or(c.Height, usualHeight+float64(moreHeight*float64(c.rows()-1)))
 	return vg.Length(w) * vg.Inch, vg.Length(h) * vg.Inch
 }

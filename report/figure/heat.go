@@ -71,7 +71,7 @@ func (m heatMark) Plot(c draw.Canvas, p *plot.Plot) {
 		return
 	}
 	x, y := p.Transforms(&c)
-	style := textStyle(8.5, false, ink)
+	style := smallStyle
 	style.XAlign, style.YAlign = draw.XCenter, draw.YCenter
 	texts := m.Texts != nil && m.room(style.Width, x(1)-x(0), y(1)-y(0))
 	for i := range m.Rows {

@@ -16,37 +16,34 @@ const (
 	gutter = vg.Length(12) // between and around panels
 )
 
-// draw lays out title, caption and panels. The legend goes right, or below if its names are long.
+// draw lays out title, caption and panels.
 func (c *Chart) draw(canvas draw.Canvas) {
 	fill(canvas, canvas.Rectangle, color.White)
 	canvas = draw.Crop(canvas, margin, -margin, margin, -margin)
-	canvas = drawTitle(canvas, c.Title)
-	canvas = drawCaption(canvas, c.Caption)
+
+	title, subtitle, caption := c.blocks(canvas.Size().X)
+	if hasFixedHeight := !c.Fitted || c.Height != 0; hasFixedHeight {
+		title.limit(canvas.Size().Y * 0.4)
+		subtitle.limit(canvas.Size().Y * 0.2)
+		caption.limit((canvas.Size().Y - title.room()) * 0.3)
+	}
+	for _, b := range []block{title, subtitle} {
+		b.draw(canvas)
+		canvas.Max.Y -= b.room()
+	}
+
+	foot := canvas
+	foot.Max.Y = foot.Min.Y + caption.height()
+	caption.draw(foot)
+	canvas.Min.Y += caption.room()
+
 	c.drawPanels(c.drawLegend(canvas))
 }
 
-// drawTitle returns the remaining canvas.
-func drawTitle(c draw.Canvas, title string) draw.Canvas {
-	b := newBlock(title, textStyle(13, true, ink), c.Size().X)
-	b.limit(c.Size().Y * 0.4)
-	b.draw(c)
-	if len(b.lines) > 0 {
-		c.Max.Y -= b.height() + 8
-	}
-	return c
-}
-
-// drawCaption returns the remaining canvas.
-func drawCaption(c draw.Canvas, caption string) draw.Canvas {
-	b := newBlock(caption, textStyle(8.5, false, soft), c.Size().X)
-	b.limit(c.Size().Y * 0.3)
-	if len(b.lines) == 0 {
-		return c
-	}
-	c.Max.Y, c.Min.Y = c.Min.Y+b.height(), c.Max.Y // swapped, to get the remainder
-	b.draw(c)
-	c.Max.Y, c.Min.Y = c.Min.Y, c.Max.Y+8
-	return c
+func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
+	title = newBlock(c.Title, textStyle(13, true, ink), width)
+	subtitle = newBlock(c.Subtitle, textStyle(10.5, false, ink), width)
+	return title, subtitle, newBlock(c.Caption, textStyle(smallSize, false, soft), width)
 }
 
 // draw draws the lines from the upper left corner down.
@@ -63,8 +60,8 @@ const minPanel = 50
 // drawPanels draws the panels with aligned axes.
 func (c *Chart) drawPanels(canvas draw.Canvas) {
 	columns, rows := c.columns(), c.rows()
-	size := vg.Point{X: canvas.Size().X/vg.Length(columns) - 50, Y: canvas.Size().Y/vg.Length(rows) - 40}
-	if size.X+50 < minPanel || size.Y+40 < minPanel {
+	f := c.frameIn(canvas.Size())
+	if f.X+axesWidth < minPanel || f.Y+axesHeight < minPanel {
 		return
 	}
 	shade := shadeOf(c)
@@ -73,7 +70,7 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 		plots[i] = make([]*plot.Plot, columns)
 	}
 	for i := range c.Panels {
-		plots[i/columns][i%columns] = c.Panels[i].plot(size, shade)
+		plots[i/columns][i%columns] = c.Panels[i].plot(f, shade)
 	}
 	if len(c.Panels) == 0 {
 		return
@@ -83,15 +80,20 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 	for i := range c.Panels {
 		p, at := plots[i/columns][i%columns], canvases[i/columns][i%columns]
 		p.Draw(at)
-		c.Panels[i].drawTexts(at, p.DataCanvas(at), size)
+		c.Panels[i].drawTexts(at, p.DataCanvas(at), f)
 	}
 }
 
 // drawTexts draws the title and axis labels, which the library miscentres on logarithmic axes.
-func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
+func (p *Panel) drawTexts(c, data draw.Canvas, f frame) {
+	size := f.Point
 	room := max(size.X, data.Size().X)
-	title := fitted(p.Title, titleStyle, room)
-	write(c, title, vg.Point{X: data.Min.X, Y: data.Max.Y + 7}, cut(p.Title, title, room))
+	lines := p.titleLines(f)
+	for i, line := range lines {
+		title := fitted(line, titleStyle, room)
+		above := 7 + vg.Length(len(lines)-1-i)*labelStep
+		write(c, title, vg.Point{X: data.Min.X, Y: data.Max.Y + above}, cut(line, title, room))
+	}
 
 	style := labelStyle
 	style.XAlign = draw.XCenter
@@ -106,7 +108,16 @@ func (p *Panel) drawTexts(c, data draw.Canvas, size vg.Point) {
 	}
 }
 
-const labelStep = vg.Length(11.5)
+// The distances between the lines of an axis label, and between those of a row's name.
+const labelStep, rowStep = vg.Length(11.5), vg.Length(10.5)
+
+// titleLines wraps the title only in a chart that grows with its text.
+func (p *Panel) titleLines(f frame) []string {
+	if f.isFitted || p.Title == "" {
+		return wrapped(p.Title, titleStyle, max(f.X, minPanel))
+	}
+	return []string{p.Title}
+}
 
 // fullLabel says that an axis is logarithmic, unless its label does.
 func (a *Axis) fullLabel() string {
@@ -129,13 +140,17 @@ func (p *Panel) yLabel(size vg.Point) []string {
 	return wrapped(p.Y.fullLabel(), labelStyle, max(size.Y, minPanel))
 }
 
-// plot builds the plot of a panel with axes of roughly the given size.
-func (p *Panel) plot(size vg.Point, shade *shade) *plot.Plot {
+// plot builds the plot of a panel.
+func (p *Panel) plot(f frame, shade *shade) *plot.Plot {
 	out := plot.New()
-	p.style(out)
+	p.style(out, f)
 	lines := p.lineMarks()
 	p.bound(out)
-	p.setTicks(out, size)
+	if p.Bars != nil && f.barText > 0 {
+		share := max(0.4, 1-float64(f.barText/f.X))
+		out.X.Max = out.X.Min + (out.X.Max-out.X.Min)/share
+	}
+	p.setTicks(out, f)
 	out.Add(p.grid())
 	for _, g := range p.Guides {
 		out.Add(guideMark{g})
@@ -156,21 +171,21 @@ func (p *Panel) plot(size vg.Point, shade *shade) *plot.Plot {
 	for i := range lines {
 		out.Add(&lines[i])
 	}
-	out.Add(markTexts{lines}, breakMark{})
+	out.Add(labelMarks{p, lines}, breakMark{})
 	if p.Empty != "" {
 		out.Add(emptyMark(p.Empty))
 	}
 	return out
 }
 
-func (p *Panel) style(out *plot.Plot) {
+func (p *Panel) style(out *plot.Plot, f frame) {
 	out.BackgroundColor = nil
 	if p.Title != "" {
-		out.Title.Text, out.Title.TextStyle, out.Title.Padding = " ", titleStyle, 4 // reserves space for drawTexts
+		out.Title.Text, out.Title.TextStyle, out.Title.Padding = blank(p.titleLines(f)), titleStyle, 4 // reserves space for drawTexts
 	}
 	for _, a := range []*plot.Axis{&out.X, &out.Y} {
 		a.Label.TextStyle = labelStyle
-		a.Tick.Label.Font, a.Tick.Label.Color = face(9, false), ink
+		a.Tick.Label.Font, a.Tick.Label.Color, a.Tick.Label.Handler = smallStyle.Font, ink, textHandler
 		a.Padding, a.Label.Padding = 0, 4
 		a.Color, a.Tick.Color, a.Tick.Length = ink, ink, 3.5
 	}
@@ -233,19 +248,21 @@ func tight(a Axis, e extent) Axis {
 	return a
 }
 
-func (p *Panel) setTicks(out *plot.Plot, size vg.Point) {
-	wide := func(label string) vg.Length { return out.X.Tick.Label.Width(label) + 18 }
+func (p *Panel) setTicks(out *plot.Plot, f frame) {
+	size := f.Point
+	wide := func(label string) vg.Length { return out.X.Tick.Label.Width(label) + 12 }
 	high := func(string) vg.Length { return 19 }
 	out.X.Label.Text, out.Y.Label.Text = blank(p.xLabel(size)), blank(p.yLabel(size))
 	out.X.Tick.Marker = &ticker{p.X, out.X.Scale, size.X, wide}
-	out.Y.Tick.Marker = &ticker{p.Y, out.Y.Scale, size.Y, high}
+	furtherLines := max(0, len(p.titleLines(f))+len(p.xLabel(size))-1)
+	out.Y.Tick.Marker = &ticker{p.Y, out.Y.Scale, size.Y - vg.Length(furtherLines)*labelStep, high}
 	switch {
 	case p.X.Names != nil:
 		out.X.Tick.Marker = categories(p.X.Names, out, size.X)
 	case p.Heat != nil:
-		out.X.Tick.Marker, out.Y.Tick.Marker = categories(p.Heat.Columns, out, size.X), rowsOf(p.Heat.Rows, out, size.Y)
+		out.X.Tick.Marker, out.Y.Tick.Marker = categories(p.Heat.Columns, out, size.X), rowsOf(p.Heat.Rows, out, f)
 	case p.Bars != nil:
-		out.Y.Tick.Marker = rowsOf(p.Bars.Categories, out, size.Y)
+		out.Y.Tick.Marker = rowsOf(p.Bars.Categories, out, f)
 	}
 	if p.Heat != nil || p.Bars != nil {
 		out.X.Tick.Color, out.Y.Tick.Color = paper, paper // hidden, but keeping their space
@@ -266,19 +283,19 @@ func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 }
 
 // rowsOf returns wrapped Y labels, with the first on top.
-func rowsOf(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
-	const widest, step = 110, 10.5
+func rowsOf(names []string, out *plot.Plot, f frame) plot.Ticker {
+	widest, length := f.rowWidth, f.Y
 	ticks := categoryTicks(names)
 	room := length / vg.Length(max(1, len(names)))
 	for i := range ticks {
 		ticks[i].Value = float64(len(names) - 1 - i)
 		lines := wrapped(names[i], out.Y.Tick.Label, widest)
-		if most := max(1, int(room/step)); len(lines) > most {
+		if most := max(1, int(room/rowStep)); len(lines) > most {
 			lines = append(lines[:most-1:most-1], cut(strings.Join(lines[most-1:], ""), out.Y.Tick.Label, widest))
 		}
 		ticks[i].Label = strings.Join(lines, "\n")
 	}
-	return everyNth(ticks, int(math.Ceil(float64(step/room))))
+	return everyNth(ticks, int(math.Ceil(float64(rowStep/room))))
 }
 
 // everyNth keeps every n-th label.
@@ -316,7 +333,7 @@ func blank(lines []string) string {
 
 type uprightMark struct{ Upright }
 
-// Plot draws the line with its text on the side that has more room.
+// Plot draws the line.
 func (m uprightMark) Plot(c draw.Canvas, p *plot.Plot) {
 	x, _ := p.Transforms(&c)
 	at := x(m.X)
@@ -324,17 +341,11 @@ func (m uprightMark) Plot(c draw.Canvas, p *plot.Plot) {
 		return
 	}
 	c.StrokeLine2(draw.LineStyle{Color: soft, Width: vg.Points(0.8), Dashes: []vg.Length{3, 3}}, at, c.Min.Y, at, c.Max.Y)
-	style, gap := textStyle(8, false, soft), vg.Points(3)
-	left := at + gap
-	if at > c.Center().X {
-		left = at - gap - style.Width(m.Text)
-	}
-	write(c, style, vg.Point{X: left, Y: c.Max.Y - style.Font.Size}, m.Text)
 }
 
 type guideMark struct{ Guide }
 
-// Plot draws the guide with its text at the left end.
+// Plot draws the guide.
 func (m guideMark) Plot(c draw.Canvas, p *plot.Plot) {
 	_, y := p.Transforms(&c)
 	at := y(m.Y)
@@ -342,8 +353,6 @@ func (m guideMark) Plot(c draw.Canvas, p *plot.Plot) {
 		return
 	}
 	c.StrokeLine2(draw.LineStyle{Color: soft, Width: vg.Points(0.8), Dashes: []vg.Length{3, 3}}, c.Min.X, at, c.Max.X, at)
-	style := textStyle(8, false, soft)
-	write(c, style, vg.Point{X: c.Min.X + 4, Y: at + 4}, m.Text)
 }
 
 // breakMark draws the break of an axis that has a place for 0.

@@ -37,7 +37,7 @@ func (c *Chart) entries() []entry {
 			}
 		}
 		for _, m := range p.lineMarks() {
-			add(entry{name: m.Name, line: &m.style, marked: len(m.Marks) > 0, joined: len(m.Points) > 0 || len(m.Marks) == 0})
+			add(entry{name: m.Name, line: &m.style, marked: len(m.Marks) > 0, joined: len(m.Points) > 1 || len(m.Marks) == 0})
 		}
 	}
 	return out
@@ -57,6 +57,9 @@ func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
 		return drawShade(canvas, s)
 	}
 	entries := c.entries()
+	if c.Fitted {
+		return drawAbove(canvas, entries)
+	}
 	if len(entries) == 0 || len(entries) == 1 && entries[0].line != nil {
 		return canvas // the title names the only line
 	}
@@ -64,10 +67,49 @@ func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
 	for _, e := range entries {
 		widest = max(widest, swatch+labelGap+entryStyle.Width(e.name))
 	}
-	if widest <= canvas.Size().X*0.3 && vg.Length(len(entries))*entryStep <= canvas.Size().Y {
+	if widest <= canvas.Size().X*0.33 && vg.Length(len(entries))*entryStep <= canvas.Size().Y {
 		return drawBeside(canvas, entries, widest)
 	}
 	return drawBelow(canvas, entries, widest)
+}
+
+// flow sets entries side by side like words. It returns the offset of each from the upper left corner, and the height of all.
+func flow(entries []entry, width vg.Length) (offsets []vg.Point, height vg.Length) {
+	if len(entries) == 0 {
+		return nil, 0
+	}
+	var next vg.Point
+	for _, e := range entries {
+		own := swatch + labelGap + entryStyle.Width(e.name)
+		if next.X+own > width {
+			next = vg.Point{Y: height}
+		}
+		offsets = append(offsets, next)
+		next.X += own + labelGap
+		height = next.Y + vg.Length(len(e.lines(width)))*entryStep
+	}
+	return offsets, height + labelGap
+}
+
+func (e *entry) lines(width vg.Length) []string {
+	return wrapped(e.name, entryStyle, width-swatch-labelGap)
+}
+
+// drawAbove leaves the panels the whole width, and cuts no name.
+func drawAbove(c draw.Canvas, entries []entry) draw.Canvas {
+	width := c.Size().X
+	offsets, height := flow(entries, width)
+	for i, e := range entries {
+		y := c.Max.Y - offsets[i].Y - entryStep/2
+		for _, line := range e.lines(width) {
+			e.name = line
+			e.draw(c, c.Min.X+offsets[i].X, y, width)
+			e = entry{line: &draw.LineStyle{}} // further lines have no sample
+			y -= entryStep
+		}
+	}
+	c.Max.Y -= height
+	return c
 }
 
 // drawBeside draws the entries in a strip on the right.

@@ -5,6 +5,8 @@ import (
 	"image"
 	"image/color"
 	"math"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,6 +25,7 @@ type recorder struct {
 type written struct {
 	text string
 	box  vg.Rectangle
+	size vg.Length
 }
 
 func (r *recorder) Size() (w, h vg.Length)              { return r.width, r.height }
@@ -48,7 +51,7 @@ func (r *recorder) FillString(f font.Face, at vg.Point, text string) {
 	if r.turned[len(r.turned)-1] { // by a right angle, to the left: x is up, y is to the left
 		box = vg.Rectangle{Min: vg.Point{X: -at.Y - h, Y: at.X}, Max: vg.Point{X: -at.Y, Y: at.X + w}}
 	}
-	r.texts = append(r.texts, written{text, box})
+	r.texts = append(r.texts, written{text, box, f.Font.Size})
 }
 
 // record draws a chart of a size in inches, on the scale that it would have.
@@ -129,5 +132,55 @@ func TestNoTextsOverlap(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestAFittedChartHasAllItsTextOnASlideAndOnAPhone(t *testing.T) {
+	for _, inches := range []float64{2.9, 11} {
+		for name, c := range shapes(3, ": pack pods, place jobs by topology and let the queues borrow") {
+			c.Fitted, c.Width, c.Columns, c.Subtitle = true, inches, 1, c.Caption
+			c.Caption = strings.Repeat(c.Caption, 5)
+			if name == "curve" {
+				p := &c.Panels[0]
+				p.Callouts, p.Uprights, p.Guides = []Callout{{p.Lines[0].Points[1], "chosen"}}, []Upright{{32, "today"}}, []Guide{{2500, "target"}}
+			}
+
+			r := record(c)
+			for _, clash := range r.clashes() {
+				t.Errorf("%s, %g inches: %s", name, inches, clash)
+			}
+			marks := 0
+			for _, w := range r.texts {
+				if points := w.size * 11 * vg.Inch / r.width; points < 12 || strings.Contains(w.text, "…") {
+					t.Errorf("%s, %g inches: %q has %.1f points, want it whole and at least 12", name, inches, w.text, points)
+				}
+				if slices.Contains([]string{"chosen", "today", "target"}, w.text) {
+					marks++
+				}
+			}
+			if name == "curve" && marks != 3 {
+				t.Errorf("%g inches: %d marks have their text, want 3", inches, marks)
+			}
+		}
+	}
+}
+
+func TestTextHasRoomToGrowInAWiderFont(t *testing.T) {
+	c := shapes(1, "")["ledger"]
+	c.Caption = strings.Repeat("a caption ", 40)
+	r := record(c)
+	for _, w := range r.texts {
+		const dejaVuSans = 1.15
+		if end := w.box.Min.X + dejaVuSans*w.box.Size().X; end > r.width {
+			t.Errorf("%q would end at %.0f of %.0f", w.text, end, r.width)
+		}
+	}
+
+	var svg strings.Builder
+	if err := c.Write(&svg, "svg"); err != nil {
+		t.Fatal(err)
+	}
+	if !regexp.MustCompile(`text-anchor="end"[^>]*>policy-0<`).MatchString(svg.String()) {
+		t.Error("the name of a row would grow into its bar")
 	}
 }

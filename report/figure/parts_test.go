@@ -207,8 +207,8 @@ func TestWrapped(t *testing.T) {
 	}{
 		{"", 100, ""},
 		{"one two three", 1000, "one two three"},
-		{"one two three", 40, "one two|three"},
-		{"gang-topology,mode=preferred", 80, "gang-topology,|mode=preferred"},
+		{"one two three", 47, "one two|three"},
+		{"gang-topology,mode=preferred", 94, "gang-topology,|mode=preferred"},
 		{"éééééééééé", 20, "ééé|ééé|ééé|é"},
 		{"ab", 1, "a|b"},
 	} {
@@ -216,7 +216,7 @@ func TestWrapped(t *testing.T) {
 			t.Errorf("%q in %v: %q, want %q", c.text, c.width, got, c.want)
 		}
 	}
-	if got := cut("gang-topology", style, 40); got != "gang-…" {
+	if got := cut("gang-topology", style, 47); got != "gang-…" {
 		t.Errorf("cut: %q", got)
 	}
 }
@@ -264,23 +264,22 @@ func TestColours(t *testing.T) {
 
 // A text beside a mark covers no mark, line or other text, or is left out.
 func TestPlace(t *testing.T) {
-	c := canvasOf(100, 100)
-	var taken []vg.Rectangle
-	n := 0
-	for range 8 {
-		if box, ok := place(c, vg.Point{X: 50, Y: 50}, 30, taken); ok {
-			if !free(box, taken) {
-				t.Fatal("covers another")
-			}
-			taken = append(taken, box)
-			n++
-		}
-	}
-	if n != 4 {
-		t.Errorf("%d texts around one mark", n)
-	}
-	if _, ok := place(c, vg.Point{X: 50, Y: 50}, 101, nil); ok {
+	same := func(v float64) vg.Length { return vg.Length(v) }
+	l := &labeller{Canvas: canvasOf(100, 100), x: same, y: same}
+	l.mark(Point{50, 50}, "a text that is wider than the picture", lineStyle(0, 1, false))
+	if l.texts != nil {
 		t.Error("a text wider than the picture has a place")
+	}
+	for range 8 {
+		l.mark(Point{50, 50}, "label", lineStyle(0, 1, false))
+	}
+	if n := len(l.texts); n < 4 || n == 8 {
+		t.Errorf("%d of 8 texts around one mark, want some left out", n)
+	}
+	for i, box := range l.texts {
+		if !free(box, l.texts[:i]) {
+			t.Errorf("text %d covers another", i)
+		}
 	}
 	if boxes := along(vg.Point{}, vg.Point{X: 60, Y: 0}); len(boxes) != 12 || boxes[11].Max.X != 61 {
 		t.Errorf("%d boxes along a line: %v", len(boxes), boxes)
@@ -348,7 +347,7 @@ func TestGlyphs(t *testing.T) {
 		for _, part := range glyphs(f, vg.Point{}, text+"|") {
 			right = max(right, part.Pos.X)
 		}
-		if want := style.Width(text); right < want || right > want+style.Width("|") {
+		if want := f.Width(text); right < want || right > want+f.Width("|") {
 			t.Errorf("%q|: ends at %v, measured %v", text, right, want)
 		}
 	}

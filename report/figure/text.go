@@ -4,7 +4,6 @@ import (
 	"image/color"
 	"strings"
 
-	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
@@ -22,8 +21,13 @@ func face(size vg.Length, bold bool) font.Font {
 
 // textStyle anchors text at its lower left corner.
 func textStyle(size vg.Length, bold bool, c color.Color) text.Style {
-	return text.Style{Color: c, Font: face(size, bold), Handler: plot.DefaultTextHandler}
+	return text.Style{Color: c, Font: face(size, bold), Handler: textHandler}
 }
+
+// smallSize is that of ticks, numbers and captions. It is over 12 points on a width of 11 inches.
+const smallSize = 9
+
+var smallStyle = textStyle(smallSize, false, ink)
 
 // write draws a line of text aligned by cap height; the library's alignment includes descenders.
 func write(c draw.Canvas, style text.Style, at vg.Point, line string) {
@@ -117,6 +121,14 @@ func newBlock(words string, style text.Style, width vg.Length) block {
 }
 
 func (b *block) height() vg.Length { return vg.Length(len(b.lines)) * b.step }
+
+// room is the height with the gap to the next part of the chart.
+func (b *block) room() vg.Length {
+	if len(b.lines) == 0 {
+		return 0
+	}
+	return b.height() + 6
+}
 
 // limit drops the lines beyond height and marks the truncation.
 func (b *block) limit(height vg.Length) {

@@ -1,0 +1,212 @@
+package figure
+
+import (
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+)
+
+// labelMarks writes the texts within a panel where they cover no line and no other text.
+type labelMarks struct {
+	*Panel
+	lines []lineMark
+}
+
+// A labeller knows what is drawn in a panel so far.
+type labeller struct {
+	draw.Canvas
+	x, y   func(float64) vg.Length
+	curves []vg.Rectangle // cover the lines and their marks
+	texts  []vg.Rectangle
+}
+
+const labelHeight = 10
+
+// Plot places the texts that must appear, and then those of the marks that still fit.
+func (m labelMarks) Plot(c draw.Canvas, p *plot.Plot) {
+	hasTexts := slices.ContainsFunc(m.lines, func(l lineMark) bool { return l.Texts != nil })
+	l := &labeller{Canvas: c}
+	l.x, l.y = p.Transforms(&c)
+	if hasTexts || m.Callouts != nil { // other lines may have a point for every job
+		l.cover(m.lines)
+		l.coverRules(m.Panel)
+	}
+
+	for _, u := range m.Uprights {
+		l.upright(u)
+	}
+	for _, callout := range m.Callouts {
+		l.callout(callout)
+	}
+	for _, g := range m.Guides {
+		l.guide(g)
+	}
+	for _, line := range m.lines {
+		for k, words := range line.Texts {
+			l.mark(line.Marks[k], words, line.style)
+		}
+	}
+}
+
+func (l *labeller) at(p Point) vg.Point { return vg.Point{X: l.x(p.X), Y: l.y(p.Y)} }
+
+// within moves the middle of a text so that its ends lie in the panel.
+func (l *labeller) within(x, halfWidth vg.Length) vg.Length {
+	return max(l.Min.X+halfWidth+1, min(l.Max.X-halfWidth-1, x))
+}
+
+func (l *labeller) cover(lines []lineMark) {
+	for _, line := range lines {
+		for _, at := range line.Marks {
+			l.curves = append(l.curves, around(l.at(at), 3, 3))
+		}
+		for _, run := range segments(line.Points) {
+			for _, path := range l.ClipLinesXY(line.path(l.x, l.y, run)) {
+				for k := 1; k < len(path); k++ {
+					l.curves = append(l.curves, along(path[k-1], path[k])...)
+				}
+			}
+		}
+	}
+}
+
+// coverRules keeps guides and uprights from striking a text through.
+func (l *labeller) coverRules(p *Panel) {
+	for _, g := range p.Guides {
+		l.curves = append(l.curves, around(vg.Point{X: l.Center().X, Y: l.y(g.Y)}, l.Size().X, 0))
+	}
+	for _, u := range p.Uprights {
+		l.curves = append(l.curves, around(vg.Point{X: l.x(u.X), Y: l.Center().Y}, 0, l.Size().Y))
+	}
+}
+
+// take reserves the first free one of some places. A text that is needed lies on a line rather than being left out.
+func (l *labeller) take(places []vg.Rectangle, isNeeded bool) (vg.Rectangle, bool) {
+	places = slices.DeleteFunc(places, func(box vg.Rectangle) bool {
+		return !l.Contains(box.Min) || !l.Contains(box.Max) || !free(box, l.texts)
+	})
+	at := slices.IndexFunc(places, func(box vg.Rectangle) bool { return free(box, l.curves) })
+	if len(places) == 0 || at < 0 && !isNeeded {
+		return vg.Rectangle{}, false
+	}
+
+	box := places[max(0, at)]
+	l.texts = append(l.texts, box)
+	return box, true
+}
+
+func (l *labeller) write(style draw.TextStyle, box vg.Rectangle, words string) {
+	style.XAlign, style.YAlign = draw.XCenter, draw.YCenter
+	write(l.Canvas, style, box.Min.Add(box.Max).Scale(0.5), words)
+}
+
+// upright tries both sides of the line, from its top down.
+func (l *labeller) upright(u Upright) {
+	half := smallStyle.Width(u.Text) / 2
+	var places []vg.Rectangle
+	for y := l.Max.Y - labelHeight/2; y > l.Center().Y && u.Text != ""; y -= labelHeight {
+		for _, side := range []vg.Length{half + 2, -half - 2} {
+			places = append(places, around(vg.Point{X: l.x(u.X) + side, Y: y}, half, labelHeight/2))
+		}
+	}
+	if box, ok := l.take(places, true); ok {
+		l.write(smallStyle, box, u.Text)
+	}
+}
+
+// guide tries above the line from left to right, and then below it.
+func (l *labeller) guide(g Guide) {
+	const step, offset = 8, labelHeight/2 + 1.5
+	half := smallStyle.Width(g.Text) / 2
+	var places []vg.Rectangle
+	for _, side := range []vg.Length{offset, -offset} {
+		for x := l.Min.X + half + 2; x < l.Max.X && g.Text != ""; x += step {
+			places = append(places, around(vg.Point{X: x, Y: l.y(g.Y) + side}, half, labelHeight/2))
+		}
+	}
+	if box, ok := l.take(places, true); ok {
+		l.write(smallStyle, box, g.Text)
+	}
+}
+
+// callout tries ever further above and below the point, and joins the two with a line.
+func (l *labeller) callout(c Callout) {
+	const radius, nearest, furthest, step, padding = 4.5, 20, 80, 4, 3
+	at, style := l.at(c.At), textStyle(10, true, ink)
+	if !l.Contains(at) {
+		return
+	}
+	l.DrawGlyph(draw.GlyphStyle{Color: ink, Radius: radius, Shape: draw.CircleGlyph{}}, at)
+	l.texts = append(l.texts, around(at, radius, radius))
+
+	room := 0.55 * l.Size().X
+	lines := wrapped(c.Text, style, room)
+	if name, value, isPair := strings.Cut(c.Text, ": "); isPair && len(lines) > 1 { // a range stays on one line
+		lines = append(wrapped(name+":", style, room), wrapped(value, style, room)...)
+	}
+	words := strings.Join(lines, "\n")
+	halfWidth, halfHeight := style.Width(words)/2+padding, style.Height(words)/2+padding/2
+	var places []vg.Rectangle
+	for away := vg.Length(nearest); away <= furthest; away += step {
+		for _, shift := range []vg.Length{0, halfWidth + 2*radius, -halfWidth - 2*radius} {
+			x := l.within(at.X+shift, halfWidth)
+			places = append(places, around(vg.Point{X: x, Y: at.Y + away}, halfWidth, halfHeight))
+			places = append(places, around(vg.Point{X: x, Y: at.Y - away}, halfWidth, halfHeight))
+		}
+	}
+	box, ok := l.take(places, true)
+	if !ok {
+		return
+	}
+
+	edge := vg.Point{X: max(box.Min.X, min(box.Max.X, at.X)), Y: max(box.Min.Y, min(box.Max.Y, at.Y))}
+	l.curves = append(l.curves, along(at, edge)...)
+	fill(l.Canvas, box, paper)
+	l.StrokeLines(draw.LineStyle{Color: ink, Width: 0.8}, outline(box), []vg.Point{at, edge})
+	l.write(style, box, words)
+}
+
+// mark tries around the point, its right first.
+func (l *labeller) mark(p Point, words string, of draw.LineStyle) {
+	if words == "" || !isFinite(p.X) || !isFinite(p.Y) {
+		return
+	}
+	half := smallStyle.Width(words) / 2
+	var places []vg.Rectangle
+	for _, up := range []vg.Length{7, 0, 10, 14, -7, -10, 18} {
+		for _, side := range []vg.Length{half + 4, -half - 4, 0} {
+			middle := vg.Point{X: l.within(l.x(p.X)+side, half), Y: l.y(p.Y) + up}
+			places = append(places, around(middle, half, labelHeight/2))
+		}
+	}
+	if box, ok := l.take(places, false); ok {
+		l.write(textStyle(smallSize, false, of.Color), box, words)
+	}
+}
+
+// along covers a line with boxes.
+func along(a, b vg.Point) (boxes []vg.Rectangle) {
+	const each, most = 6, 200
+	n := min(most, 1+int(max(b.X-a.X, a.X-b.X, b.Y-a.Y, a.Y-b.Y)/each))
+	for i := range n + 1 {
+		part := vg.Length(i) / vg.Length(n)
+		boxes = append(boxes, around(vg.Point{X: a.X + vg.Length((b.X-a.X)*part), Y: a.Y + vg.Length((b.Y-a.Y)*part)}, 1, 1))
+	}
+	return boxes
+}
+
+func around(at vg.Point, dx, dy vg.Length) vg.Rectangle {
+	return vg.Rectangle{Min: vg.Point{X: at.X - dx, Y: at.Y - dy}, Max: vg.Point{X: at.X + dx, Y: at.Y + dy}}
+}
+
+func free(box vg.Rectangle, taken []vg.Rectangle) bool {
+	for _, t := range taken {
+		if box.Min.X < t.Max.X && t.Min.X < box.Max.X && box.Min.Y < t.Max.Y && t.Min.Y < box.Max.Y {
+			return false
+		}
+	}
+	return true
+}
