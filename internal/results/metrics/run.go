@@ -37,6 +37,8 @@ type Run struct {
 	Groups  []Group  `json:"groups,omitempty"`
 	Replays []Replay `json:"replays,omitempty"` // the run itself is the first; nil if its command makes no others
 
+	Teams []Team `json:"teams,omitempty"` // of the first replay; nil unless there are several
+
 	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
 
 	Packed *Run `json:"packed,omitempty"` // the same policy with packing, if that is one of the steps or may explain a loss
@@ -57,7 +59,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
 		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r),
-		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r)}
+		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r), Teams: teamsOf(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

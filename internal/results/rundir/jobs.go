@@ -15,6 +15,7 @@ type jobView struct {
 	position, source  int64
 	stable            int64
 	id, queue, tenant string
+	recordedQueue     string
 	local             string
 	profile, verdicts string
 	priority          int32
@@ -51,7 +52,7 @@ func viewJob(r *Record, i int) *jobView {
 	spec := cfg.Job(i)
 	v := &jobView{JobRow: row, position: int64(i), source: spec.Row, stable: int64(spec.StableID()), id: spec.ID,
 		queue: queueName(cfg, row.Queue), tenant: spec.Tenant, priority: spec.Priority, verdicts: r.verdictsOn(i),
-		recordedWait: spec.RecordedQueueWait()}
+		recordedWait: spec.RecordedQueueWait(), recordedQueue: spec.RecordedQueue}
 	if bounds, ok := r.Result.BoundsOf(i); ok {
 		v.bounds, v.levels = new(bounds), cfg.Cluster.Levels
 	}
@@ -160,6 +161,7 @@ var logFields = []field[*jobView]{
 	number("recorded_wait_ns", "ns", "wait in the log that the job comes from, less its recorded hold; null if it has none", timed(func(j *jobView) int64 { return j.recordedWait })),
 	number("held_ns", "ns", "time after submit in which a dependency, a begin time or its array kept it on hold", always(func(j *jobView) int64 { return j.Held })),
 	number("cancel_ns", "ns", "when it was cancelled; null if it was not", func(j *jobView) (int64, bool) { return j.CancelledAt, j.State == sim.Cancelled }),
+	str("recorded_queue", "queue in the log, if the scenario pools or routes its jobs", true, func(j *jobView) string { return j.recordedQueue }),
 }
 
 // StateNamed returns the state that a value of the column state stands for, or sim.Future for an unknown one.

@@ -40,14 +40,15 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	if scale.SamePeaks {
 		clear(rot.shifts)
 	}
-	draws := evenDraws(jobs)
+	teamOf := scaledTeams(jobs, scale)
+	draws := evenDraws(jobs, teamOf)
 	out := &joblist.List{}
 	var workBefore, workAfter float64
 	for i, j := range jobs.All() {
 		work := demand.ArrivingWork(j)
 		workBefore += work
 		// Layer k has the job if k + draw < factor, so a larger factor only adds jobs.
-		for layer := 0; float64(layer)+draws[i] < scale.DemandOf(j.Tenant); layer++ {
+		for layer := 0; float64(layer)+draws[i] < scale.DemandOf(teamOf(j)); layer++ {
 			out.Append(rot.copyOf(j, layer))
 			workAfter += work
 		}
@@ -70,6 +71,15 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	}
 	out.Sort()
 	return out
+}
+
+// scaledTeams returns the function that finds a job's key in scale.tenantDemand. Without that field it ignores the queues, so
+// that scale.demand copies the same jobs as in stored results.
+func scaledTeams(jobs *joblist.List, scale *file.Scale) func(*workloads.Job) string {
+	if len(scale.TenantDemand) == 0 {
+		return func(j *workloads.Job) string { return j.Tenant }
+	}
+	return demand.TeamRule(maps.Values(maps.Collect(jobs.DistinctTemplates())))
 }
 
 // scalesMix reports whether the mix of a new cluster is scaled although it is not the base. That is so if all listed jobs are
@@ -97,9 +107,9 @@ func forTenantsOf(jobs *joblist.List, scale *file.Scale) *file.Scale {
 // demandLayers checks the factors, and returns the largest, rounded up.
 func demandLayers(jobs *joblist.List, scale *file.Scale, r *stage.Report) (layers int, ok bool) {
 	before := r.Errors.Len()
-	tenants := map[string]bool{}
+	tenants, teamOf := map[string]bool{}, scaledTeams(jobs, scale)
 	for i := range jobs.Len() {
-		tenants[jobs.Template(i).Tenant] = true
+		tenants[teamOf(jobs.Template(i))] = true
 	}
 	delete(tenants, "")
 	check := func(p decode.Path, factor float64) {
@@ -114,7 +124,7 @@ func demandLayers(jobs *joblist.List, scale *file.Scale, r *stage.Report) (layer
 	for _, tenant := range slices.Sorted(maps.Keys(scale.TenantDemand)) {
 		p := decode.At("scale", "tenantDemand", tenant)
 		if !tenants[tenant] {
-			r.Fail(p, "no job has the tenant %s%s: the tenants are %s", decode.Quote(tenant), text.Hint(tenant, known), cmp.Or(text.Few(known, 8), "none"))
+			r.Fail(p, "no job has the tenant %s%s: the teams are %s", decode.Quote(tenant), text.Hint(tenant, known), cmp.Or(text.Few(known, 8), "none"))
 		}
 		check(p, scale.TenantDemand[tenant])
 	}
@@ -125,7 +135,7 @@ func demandLayers(jobs *joblist.List, scale *file.Scale, r *stage.Report) (layer
 // a tenant in order of work, the numbers step by the golden ratio, so that those below f are about the
 // share f of the large jobs as well as of the small. Independent draws would miss the intended work
 // widely, since a few jobs hold most of it.
-func evenDraws(jobs *joblist.List) []float64 {
+func evenDraws(jobs *joblist.List, teamOf func(*workloads.Job) string) []float64 {
 	type key struct {
 		tenant string
 		work   float64
@@ -134,7 +144,7 @@ func evenDraws(jobs *joblist.List) []float64 {
 	}
 	keys := make([]key, jobs.Len())
 	for i, j := range jobs.All() {
-		keys[i] = key{j.Tenant, float64(j.TotalGPUs()) * float64(j.Work()), rng.Hash(0, rng.Resample, j.StableID(), 0), i}
+		keys[i] = key{teamOf(j), float64(j.TotalGPUs()) * float64(j.Work()), rng.Hash(0, rng.Resample, j.StableID(), 0), i}
 	}
 	slices.SortFunc(keys, func(a, b key) int {
 		return cmp.Or(cmp.Compare(a.tenant, b.tenant), cmp.Compare(b.work, a.work), cmp.Compare(a.hash, b.hash), cmp.Compare(a.job, b.job))
