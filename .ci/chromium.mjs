@@ -119,15 +119,44 @@ async function checkOpening(page, name) {
   const table = await page.locator('.opening table').boundingBox();
   assert.ok(chart.y < 450, `the chart of ${name} begins at ${chart.y}`);
   assert.ok(chart.y < table.y, `the table of ${name} stands above its chart`);
-  assert.equal(await page.locator('.opening svg').count(), 2);
+  const titles = await page.locator('.opening svg:visible > title').allTextContents();
+  if (['eighth', 'demo'].includes(name)) assert.ok(titles.includes('Demand against capacity'), `${name} has ${titles}`);
   for (const text of await page.locator('.opening :is(h1, .outcome, .notices)').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
   for (const summary of await page.locator('summary').all()) await summary.click();
 }
 
+// clashesIn returns the texts of the visible charts that leave their chart or overlap another.
+const clashesIn = page => page.evaluate(() => [...document.querySelectorAll('svg')].filter(svg => svg.checkVisibility()).flatMap(svg => {
+  const frame = svg.getBoundingClientRect();
+  const texts = [...svg.querySelectorAll('text')].filter(text => text.textContent.trim()).map(text => {
+    const box = text.getBoundingClientRect(), leading = Math.min(box.width, box.height) / 4;
+    return {words: text.textContent, left: box.left + leading, right: box.right - leading, top: box.top + leading, bottom: box.bottom - leading};
+  });
+  const isCut = a => a.left < frame.left || a.right > frame.right || a.top < frame.top || a.bottom > frame.bottom;
+  const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  return texts.filter(a => isCut(a) || texts.some(b => overlap(a, b))).map(a => a.words);
+}));
+
+// checkDownload saves the first chart, and opens the file by itself.
+async function checkDownload(page, name) {
+  assert.equal(await page.locator('figure > a[download]').count(), await page.locator('figure').count());
+  const [download] = await Promise.all([page.waitForEvent('download'), page.locator('figure > a').first().click()]);
+  const path = `${dir}/${name}-${download.suggestedFilename()}`;
+  await download.saveAs(path);
+
+  const chart = await browser.newPage({offline: true});
+  await chart.goto(pathToFileURL(path).href);
+  const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
+  assert.equal(title, (await page.locator('h1, .outcome').allTextContents()).join(' '));
+  assert.doesNotMatch(text, /--\w/);
+  assert.deepEqual(await clashesIn(chart), []);
+  await chart.close();
+}
+
 const checks = {
   eighth: async page => {
-    assert.equal(await page.textContent('header > .notices'), 'not modelled: <b>volumes');
+    assert.equal((await page.innerText('body')).match(/not modelled: <b>volumes/gi).length, 1);
     await checkNumbers(page, json('eighth'));
     await checkTimeline(page);
   },
@@ -161,13 +190,15 @@ try {
     const ready = name === 'plan' ? 'h1' : '[data-ready]'; // a plan has no script
     await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
     if (!['plan', 'size'].includes(name)) await checkOpening(page, name);
-    for (const width of [400, 1280]) {
+    for (const width of [390, 1280]) {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);
+      assert.deepEqual(await clashesIn(page), []);
       if (pictures) await page.screenshot({path: `${pictures}/${name}-${width}.png`, fullPage: true});
     }
     await page.pdf({path: `${pictures ?? dir}/${name}.pdf`, format: 'A4'});
     await check(page);
+    if (['eighth', 'plan'].includes(name)) await checkDownload(page, name);
     assert.equal(await page.locator('b').count(), 0, 'a name became markup');
     assert.deepEqual(problems, []);
     await page.close();

@@ -17,6 +17,7 @@ func headlineFor(t *testing.T, line string) string {
 	}
 	page, _ := gangplan(t, 0, strings.Fields(line+" -o -")...)
 	finding := html.UnescapeString(regexp.MustCompile(`<p class="headline">[^<]*`).FindString(page))
+	finding += html.UnescapeString(regexp.MustCompile(`aria-label="Caveats">.*`).FindString(page)) // which the finding does not repeat
 	if opening := headlineOfPage(page); !strings.Contains(finding, opening) {
 		return opening + " " + finding
 	}

@@ -9,13 +9,16 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
-	"github.com/spf13/cobra"
 )
 
 type plotFlags struct {
@@ -29,14 +32,17 @@ func newPlot() *cobra.Command {
 	var f plotFlags
 	cmd := &cobra.Command{
 		Use:   "plot RUN... [--kind KIND] -o FILE",
-		Short: "Draw runs or a sweep as SVG, PNG or PDF",
-		Long: `Draw runs or a sweep. RUN is a run directory, a folder of runs, or the folder of a finished
-sweep. The extension of FILE selects the format: svg, png or pdf. Equal results give equal bytes.
+		Short: "Draw runs, a sweep, a plan or a size as SVG, PNG or PDF",
+		Long: `Draw a result. RUN is a run directory, a folder of runs, or what sweep, plan, size or advise
+wrote with --out. The last three have only the kind answer, which is their default.
+The extension of FILE selects the format: svg, png or pdf. Equal results give equal bytes.
 
 Kinds:
 ` + kindList(),
 		Example: `  gangplan run -f scenario.yaml --out runs
   gangplan plot runs -o summary.png
+  gangplan plot runs --kind answer -o slide.png
+  gangplan plot plan -o slide.pdf
   gangplan plot runs --kind wait-cdf -o waits.svg
   gangplan plot runs/gang runs/per-pod --kind ledger -o ledger.pdf
   gangplan plot sweep --kind sweep-curve --x timeout --metric requeues -o requeues.png`,
@@ -80,6 +86,9 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 		_, err := fmt.Fprintln(cmd.OutOrStdout(), kindList())
 		return err
 	}
+	if !cmd.Flags().Changed("kind") && holdsOnlyAnswers(args) {
+		f.kind = plots.AnswerKind
+	}
 	kind, format, err := f.check(cmd, args)
 	if err != nil {
 		return err
@@ -87,16 +96,12 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 	if err := f.setTarget(); err != nil {
 		return err
 	}
-	in, err := plots.Open(args)
-	if err != nil {
-		return err
-	}
-	chart, err := kind.Draw(in, f.options)
+	chart, err := f.draw(cmd, kind, args)
 	if err != nil {
 		return err
 	}
 	if cmd.Flags().Changed("title") {
-		chart.Title = f.title
+		chart.Title, chart.Subtitle = f.title, ""
 	}
 	if f.size != "" {
 		if chart.Width, chart.Height, err = inches(f.size); err != nil {
@@ -104,6 +109,51 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 		}
 	}
 	return f.write(cmd.OutOrStdout(), chart, format)
+}
+
+func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (*figure.Chart, error) {
+	if kind.Name == plots.AnswerKind {
+		return firstChart(cmd, paths, f.options.Where)
+	}
+	if holdsOnlyAnswers(paths) {
+		return nil, fmt.Errorf("%s: has an answer but no runs, which %s needs: leave out --kind", paths[0], kind.Name)
+	}
+	in, err := plots.Open(paths)
+	if err != nil {
+		return nil, err
+	}
+	return kind.Draw(in, f.options)
+}
+
+// firstChart takes it from the page of some results, so that both have the same finding.
+func firstChart(cmd *cobra.Command, paths, where []string) (*figure.Chart, error) {
+	switch isAnswer := holdsOnlyAnswers(paths); {
+	case isAnswer && len(paths) > 1:
+		return nil, fmt.Errorf("plot: got %d answers: expected one plan, size or advice", len(paths))
+	case isAnswer && where != nil:
+		return nil, fmt.Errorf("%s: is no sweep, so it has no cells to choose from: leave out --where", paths[0])
+	}
+
+	page, err := (&replayFlags{where: where}).page(cmd, paths, true)
+	if err != nil {
+		return nil, err
+	}
+	if chart := page.FirstChart(); chart != nil {
+		return chart, nil
+	}
+	return nil, fmt.Errorf("%s: its answer has no chart: `gangplan report` writes its page", paths[0])
+}
+
+// holdsOnlyAnswers reports whether each path is what plan, size, advise or backtest wrote. A folder that also has runs is
+// drawn as those.
+func holdsOnlyAnswers(paths []string) bool {
+	hasRuns := func(path string) bool {
+		_, err := rundir.Find(path)
+		return err == nil || sweep.Is(path)
+	}
+	files := answerFiles(paths)
+	isOtherFile := func(name string) bool { return filepath.Ext(name) != ".json" }
+	return files != nil && !slices.ContainsFunc(files, isOtherFile) && !slices.ContainsFunc(paths, hasRuns)
 }
 
 // setTarget turns --target into the metric of the plot and a value of it.
@@ -152,7 +202,7 @@ func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, strin
 		}
 	}
 	if len(args) == 0 {
-		return nil, "", fmt.Errorf("plot: expected run directories, a folder of them, or the folder of a sweep")
+		return nil, "", fmt.Errorf("plot: expected run directories, a folder of them, or the folder of a sweep, a plan or a size")
 	}
 	format, err := f.chosenFormat()
 	return kind, format, err

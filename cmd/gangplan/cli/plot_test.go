@@ -36,7 +36,7 @@ func TestPlotsPage(t *testing.T) {
 	kinds := map[string]bool{}
 	for _, block := range shBlock.FindAllStringSubmatch(string(page), -1) {
 		for line := range strings.Lines(block[1]) {
-			args := strings.Fields(line)
+			args := words(line)
 			gangplan(t, exitOK, args[1:]...)
 			if i := slices.Index(args, "--kind"); i > 0 {
 				kinds[args[i+1]] = true

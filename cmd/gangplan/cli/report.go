@@ -39,7 +39,7 @@ repeated for the timeline.`,
 					return err
 				}
 			}
-			page, err := f.page(cmd, args)
+			page, err := f.page(cmd, args, false)
 			if err != nil {
 				return err
 			}
@@ -54,9 +54,10 @@ repeated for the timeline.`,
 	return cmd
 }
 
-func (f *replayFlags) page(cmd *cobra.Command, paths []string) (_ *htmlreport.Page, err error) {
+// page makes that of any results. onlyOpening is as in htmlreport.Options.
+func (f *replayFlags) page(cmd *cobra.Command, paths []string, onlyOpening bool) (_ *htmlreport.Page, err error) {
 	defer showProgress(cmd, "loading")()
-	o := htmlreport.Options{Paths: paths, Where: f.where}
+	o := htmlreport.Options{Paths: paths, Where: f.where, OnlyOpening: onlyOpening}
 	if o.Replay, err = f.options(cmd); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -76,7 +77,7 @@ func answersPage(paths, files []string) (*htmlreport.Page, error) {
 		case alone:
 			return htmlreport.Size(sizing)
 		}
-		steps = append(steps, htmlreport.Step{Title: "Size: " + paths[i], Command: sizing.Command, Log: sizing.Log, Answer: sizing.Answer(answer.Page)})
+		steps = append(steps, htmlreport.Step{Title: "Size: " + paths[i], Command: sizing.Command, Log: sizing.Log, Answer: sizing.Answer(answer.Page), Charts: plots.Search(sizing)})
 	}
 	return htmlreport.Steps(steps)
 }

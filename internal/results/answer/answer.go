@@ -27,7 +27,7 @@ type Answer struct {
 type Part struct {
 	Title string // what was simulated
 	Name  string // tells it from the other parts, if its sentences do not
-	Topic Topic  // of its details and figures; "" is Finding
+	Topic Topic  // of its details; "" is Finding
 
 	// Headline is the conclusion with all that could reverse it, since a reader may see nothing else.
 	// Its first sentence states the conclusion. Details give the rest.
@@ -35,7 +35,6 @@ type Part struct {
 
 	Tables  []Table  // the first is the one that the headline rests on
 	Remarks []string // paragraphs on the tables
-	Figures []Curve
 
 	Verdicts []Verdict
 	Limits   []string // what the tables cannot show
@@ -80,26 +79,6 @@ const (
 	ByRun               // a label, an arrow and a column for each run, split between runs; a row with only a label is a heading
 	Whole               // it stays as it is
 )
-
-// Curve is a metric at some values of a field.
-type Curve struct {
-	Name          string // of the line
-	Metric, Field string
-	Points        []Point
-	Targets       []float64 // in the metric's unit
-	Caption       string
-
-	Corrected []Point // the same values, corrected by a record; nil without one
-	Today     int     // the nodes of today's cluster if Field counts nodes, or else 0
-	Recorded  *Point  // the real value, or nil
-}
-
-// Point is one value of a Curve.
-type Point struct {
-	Label  string
-	Value  float64 // NaN if it is undefined
-	Marked bool
-}
 
 // Topic is the title of a section of a page.
 type Topic string

@@ -149,7 +149,7 @@ func MeansCaption(replayed []string, points int) string {
 	case 0:
 		return ""
 	case points:
-		return " Each point is a mean of replays."
+		return " The thick curve has means of replays."
 	}
-	return " The curve has means of replays at " + text.List(replayed) + ", and one replay elsewhere."
+	return " The thick curve has means of replays at " + text.List(replayed) + ", and one replay elsewhere."
 }

@@ -1,7 +1,7 @@
 package htmlreport
 
 import (
-	"html/template"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
@@ -19,20 +20,29 @@ type opening struct {
 	*answer.Screen
 	Whose   string // the figures are
 	Figures []keyFigure
-	Lead    []template.HTML // the chart that shows the headline, and stands under it
-	Chart   []template.HTML
+	Lead    []picture // the chart that shows the headline, and stands under it
+	Chart   []picture
+
+	first *plots.Slide // of Lead
 }
 
-// openingOf returns the parts of an answer that has a Brief, and draws some charts. The first shows its headline.
+// openingOf returns the parts of an answer that has a Brief, and draws those of some charts that are not nil and have data.
+// The first shows its headline.
 func openingOf(a *answer.Answer, charts ...*figure.Chart) (*opening, error) {
-	var drawn section
-	for _, chart := range charts {
-		if err := drawn.draw(chart); err != nil {
+	o := &opening{Screen: a.Screen(answer.Page)}
+	for i, chart := range lists.Filter(charts, hasData) {
+		slide := plots.Slide{Chart: chart, Answer: a, IsFirst: i == 0}
+		drawn, err := pictureOfSlide(slide)
+		if err != nil {
 			return nil, err
 		}
+		if slide.IsFirst {
+			o.first, o.Lead = &slide, []picture{drawn}
+		} else {
+			o.Chart = append(o.Chart, drawn)
+		}
 	}
-	lead := min(1, len(drawn.Figures))
-	return &opening{Screen: a.Screen(answer.Page), Lead: drawn.Figures[:lead], Chart: drawn.Figures[lead:]}, nil
+	return o, nil
 }
 
 // PageTable returns the table of the screen as the template takes it.
@@ -45,14 +55,44 @@ func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 	return err
 }
 
-// openRuns is open for one ranking.
-func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings) error {
+// openRuns is open for one ranking of some stored runs.
+func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
 	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
-	chart := plots.Summary(rows)
+	compared := rows
+	var onWhatIfs []string
 	if steps := ranking.StepsIn(f); steps != nil {
-		rows, chart = steps.Rows(), plots.Steps(steps)
+		rows, compared = plots.StepRows(steps)
+		onWhatIfs = steps.WhatIfLegend("rows", nil)
 	}
-	return p.open(&answer.Answer{Brief: ranking.Brief(f), Findings: notes}, plots.Delays(rows), chart)
+
+	load, err := demandOfFirst(rows, runs)
+	if err != nil {
+		return err
+	}
+	delays := plots.Delays(rows)
+	delays.Caption = strings.Join(append([]string{delays.Caption}, onWhatIfs...), " ")
+
+	a := &answer.Answer{Brief: ranking.Brief(f), Findings: notes}
+	if len(rows) == 1 && hasData(load) { // the bars of one run would only repeat its table
+		return p.open(a, load, plots.Teams(compared))
+	}
+	return p.open(a, delays, plots.Teams(compared), load, plots.Summary(rows))
+}
+
+// demandOfFirst draws the demand under the first of some rows that is among the stored runs. The chart may be nil.
+func demandOfFirst(rows []*ranking.Candidate, runs []*rundir.Run) (*figure.Chart, error) {
+	for _, row := range rows {
+		// Clusters of different sizes can have one digest.
+		at := slices.IndexFunc(runs, func(r *rundir.Run) bool {
+			own, _ := r.Summary.Metrics.Get("gpus.capacity")
+			wanted, _ := row.Runs[0].Metrics.Get("gpus.capacity")
+			return r.Summary.Digest == row.Runs[0].Digest && own == wanted
+		})
+		if at >= 0 {
+			return plots.Demand(plots.NewRun(row.Name, runs[at]))
+		}
+	}
+	return nil, nil
 }
 
 // addFigures adds tiles that set the answer of a sweep against today's setup.

@@ -1,10 +1,13 @@
 package htmlreport
 
 import (
+	"errors"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -14,10 +17,27 @@ func TestThePageOfOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 	f := ranking.Rank([]ranking.Candidate{{Name: "backfill", Runs: []*metrics.Run{{}}}})
 
 	var p Page
-	if err := p.openRuns(f, notice.Findings{notice.Doubt(notice.OtherStart, startRange)}); err != nil {
+	if err := p.openRuns(f, notice.Findings{notice.Doubt(notice.OtherStart, startRange)}, nil); err != nil {
 		t.Fatal(err)
 	}
 	if o := p.Opening; !slices.Contains(o.Caveats, startRange) {
 		t.Errorf("the page opens with %q and the caveats %q", o.Headline, o.Caveats)
+	}
+}
+
+func TestANoteAppearsOnce(t *testing.T) {
+	notes := notice.List{notice.KindNotModelled.Note("a", "volumes"), notice.KindNotModelled.Note("b", "sidecars"), notice.Doubt("c", "the log is odd"), notice.Warning("d", "a lesser thing")}
+	a := &answer.Answer{Brief: &answer.Brief{}, Findings: notice.Findings(notes), Warnings: notes}
+
+	var p Page
+	var page strings.Builder
+	p.addAnswer(a)
+	if err := errors.Join(p.open(a), p.Write(&page)); err != nil {
+		t.Fatal(err)
+	}
+	for _, words := range []string{"volumes", "sidecars", "log is odd", "lesser thing"} {
+		if n := strings.Count(page.String(), words); n != 1 {
+			t.Errorf("%q appears %d times, want once", words, n)
+		}
 	}
 }

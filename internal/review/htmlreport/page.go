@@ -10,7 +10,6 @@ import (
 	"errors"
 	"html/template"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -61,7 +60,7 @@ type section struct {
 	Sentences []string
 	Sweep     string // packed data of the selectors
 	Timeline  string // packed data
-	Figures   []template.HTML
+	Figures   []picture
 	Tables    []answer.Table
 	Items     []string
 	Command   string
@@ -95,23 +94,6 @@ func (p *Page) section(title answer.Topic) *section {
 
 func (s *section) say(sentences ...string) { s.Sentences = append(s.Sentences, sentences...) }
 
-// draw adds a chart as inline SVG, in which package figure has escaped all text.
-func (s *section) draw(c *figure.Chart) error {
-	if !slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Empty == "" }) {
-		s.say(c.Title + ".")
-		return nil
-	}
-	var b strings.Builder
-	if err := c.Write(&b, "svg"); err != nil {
-		return err
-	}
-	svg := b.String()
-	s.Figures = append(s.Figures, template.HTML(namespaces.ReplaceAllString(svg[strings.Index(svg, "<svg"):], "")))
-	return nil
-}
-
-var namespaces = regexp.MustCompile(`\s+xmlns(:xlink)?="http://www.w3.org/[^"]*"`)
-
 // assume adds assumptions and warnings, with the notices among them at the top of the page.
 func (p *Page) assume(notes notice.List) {
 	p.notes.Add(notes...)
@@ -124,7 +106,15 @@ func (p *Page) Notices() []string {
 	if p.explainsIgnored != nil {
 		notes = notes.WithoutIgnored(p.explainsIgnored)
 	}
-	return notes.Notices().Strings()
+	return p.Opening.unstated(notes.Notices()).Strings()
+}
+
+// FirstChart returns the chart under the headline so that it stands alone, or nil if the page has none.
+func (p *Page) FirstChart() *figure.Chart {
+	if p.Opening == nil || p.Opening.first == nil {
+		return nil
+	}
+	return p.Opening.first.Alone()
 }
 
 // Write writes the page. Equal results give equal bytes.
@@ -138,8 +128,9 @@ func (p *Page) Write(w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if s := p.section(answer.Assumed); s.Items == nil && s.Tables == nil {
-		s.Sentences = []string{"The results record no assumption or warning."}
+	p.dropRepeatedNotes()
+	if s := p.section(answer.Assumed); len(s.Items) == 0 && s.Tables == nil {
+		s.Sentences = []string{"The results record no further assumption or warning."}
 	}
 	if p.timeline != nil {
 		var rest bytes.Buffer

@@ -3,7 +3,6 @@ package htmlreport
 import (
 	"cmp"
 	"fmt"
-	"html/template"
 	"math"
 	"slices"
 	"strconv"
@@ -15,7 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -23,29 +22,39 @@ import (
 // planView is what plan.html shows beside the plan's own sentences.
 type planView struct {
 	*plan.Plan
-	Screen       *opening
-	Figures      []keyFigure
-	ChangeTexts  []string
-	WaitingChart []template.HTML // none without recorded waits
-	Tables       []answer.Table  // who loses, and the idle GPU-hours
-	Trust        []string
-	Notes        []string
+	Screen      *opening
+	Figures     []keyFigure
+	ChangeTexts []string
+	Tables      []answer.Table // who loses, and the idle GPU-hours
+	Trust       []string
+	Notes       []string
 }
 
 type keyFigure struct{ Label, Value, Note string }
 
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
-	v := &planView{Plan: p, Figures: keyFigures(p), Trust: trustOf(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
+	charts := []*figure.Chart{plots.Plan(p), plots.PlanTeams(p), plots.PlanDemand(p), waitingChart(p)}
+	if charts[0] == nil { // the headline is then about the waiting or the load
+		slices.Reverse(charts)
+	}
+	screen, err := openingOf(p.PageAnswer(), charts...)
+	if err != nil {
+		return nil, err
+	}
+
+	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	v.Notes = slices.Concat(p.Reasons, p.MoreDemandFigure(), v.Notes)
-	v.Screen = &opening{Screen: p.PageAnswer().Screen(answer.Page)}
 
 	// The opening has the short form of a finding, so the long one follows where it says more.
-	inFull := lists.Map(notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle)), notice.Note.Fact)
-	v.Trust = append(inFull, v.Trust...)
-	v.Trust = slices.DeleteFunc(v.Trust, func(sentence string) bool {
-		return slices.Contains(slices.Concat(v.Screen.Stuck, v.Screen.Caveats), sentence)
-	})
+	major := notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle))
+	if slices.ContainsFunc(screen.Lines, func(l answer.Line) bool { return l.Label == "Found" }) {
+		major = major.Without(notice.ChangeInPlace)
+	}
+	inFull := lists.Map(major, notice.Note.Fact)
+	earlier := screen.said()
+	v.Trust = earlier.add(append(inFull, trustOf(p, screen)...))
+	v.Notes = earlier.add(v.Notes)
 
 	if p.HasPatches() {
 		for _, c := range p.Changes {
@@ -54,26 +63,9 @@ func Plan(p *plan.Plan) (*Page, error) {
 		v.Tables = append(v.Tables, losersTable(p))
 	}
 	if p.AsIs.At(p.Nodes.Today) != nil {
-		// The text of an SVG shrinks with it, so a phone gets a chart of its own width.
-		var drawn section
-		for _, isNarrow := range []bool{false, true} {
-			if err := drawn.draw(planChart(p, isNarrow)); err != nil {
-				return nil, err
-			}
-		}
-		if !p.HidesOptions() {
-			v.Screen.Lead = drawn.Figures // wide, and then narrow
-		}
 		v.Tables = append(v.Tables, idleTable(p))
 	}
-	if p.HasWaiting() && len(p.Periods) > 0 {
-		var drawn section
-		if err := drawn.draw(waitingChart(p)); err != nil {
-			return nil, err
-		}
-		v.WaitingChart = drawn.Figures
-	}
-	return &Page{Title: "Capacity plan", About: p.Subject(), plan: v}, nil
+	return &Page{Title: "Capacity plan", About: p.Subject(), Opening: screen, plan: v}, nil
 }
 
 // wholeFigures are those of a new cluster. There are none without a size.
@@ -197,130 +189,6 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	return []keyFigure{today, after, buy}
 }
 
-// planChart draws the wait by the nodes or, if the plan has chosen a mix, the cost by the owned nodes.
-func planChart(p *plan.Plan, isNarrow bool) *figure.Chart {
-	chart := waitChart(p)
-	if p.Mix != nil {
-		chart = costChart(p)
-	}
-	if p.ByOptions {
-		chart = optionsChart(p)
-	}
-	chart.Width, chart.Height = 6.5, 3.1 // inches
-	if !isNarrow {
-		return chart
-	}
-	// A legend would take a third of the width.
-	chart.Width, chart.Height = 2.9, 3.1
-	lines := chart.Panels[0].Lines
-	if len(lines) > 1 {
-		chart.Caption = "Solid: " + lines[0].Name + ". Dashed: " + lines[1].Name + ". " + chart.Caption
-	}
-	for i := range lines {
-		lines[i].Name = ""
-	}
-	return chart
-}
-
-// sizesPanel draws a value of the sizes near the decision, without and with the changes. The search also tries far
-// larger ones, which would squeeze them. A value of nil leaves a gap.
-func sizesPanel(p *plan.Plan, value func(*plan.Point) *float64) figure.Panel {
-	largest := p.Nodes.Today
-	for _, n := range []*int{p.Nodes.AsIs, p.Nodes.WithChanges} {
-		if n != nil {
-			largest = max(largest, *n)
-		}
-	}
-	const room, farOut = 1.35, 2
-	panel := figure.Panel{X: figure.Axis{Label: "nodes", Whole: true, Min: math.Inf(1), Max: float64(largest + 1)}}
-	add := func(name string, s *plan.Sizing) {
-		line := figure.Line{Name: name}
-		for i := range s.Curve {
-			at := figure.Point{X: float64(s.Curve[i].Nodes), Y: math.NaN()}
-			if at.X > farOut*float64(largest) && len(line.Points) > 1 {
-				break
-			}
-			if y := value(&s.Curve[i]); y != nil {
-				at.Y = *y
-			}
-			line.Points = append(line.Points, at)
-			panel.X.Min, panel.X.Max = min(panel.X.Min, at.X-1), max(panel.X.Max, at.X)
-			if at.X > room*float64(largest) {
-				break
-			}
-		}
-		panel.Lines = append(panel.Lines, line)
-	}
-	add("as it is", p.AsIs)
-	if p.WithChanges != nil {
-		add("with "+p.ChangeName(), p.WithChanges)
-	}
-	return panel
-}
-
-// mark rings the point of a number of nodes, if the line has one.
-func mark(line *figure.Line, nodes int, label string) {
-	for _, at := range line.Points {
-		if at.X == float64(nodes) && !math.IsNaN(at.Y) {
-			line.Marks, line.Texts = append(line.Marks, at), append(line.Texts, label)
-		}
-	}
-}
-
-func waitChart(p *plan.Plan) *figure.Chart {
-	panel := sizesPanel(p, func(point *plan.Point) *float64 { return point.Wait })
-	panel.Y = figure.Axis{Label: metrics.Title(p.Metric), Scale: figure.LogSeconds, Format: tableprint.Duration}
-	panel.Guides = []figure.Guide{{Y: p.Bound, Text: "target"}}
-	mark(&panel.Lines[0], p.Nodes.Today, p.BaseLabel())
-	if p.WithChanges != nil {
-		mark(&panel.Lines[1], p.Nodes.Today, "today's nodes")
-	}
-	caption := "Simulated waits. The rings mark today's nodes."
-	if p.AsIs.Corrected {
-		caption = p.Correction() + " The rings mark today's nodes."
-	}
-	if p.Record != nil && p.After != nil && p.After.Range != nil {
-		caption += " A size must meet the target at the high end of its range, which can lie above the curve."
-	}
-	curve := p.Decided().Curve
-	replayed := lists.Filter(curve, func(point plan.Point) bool { return point.Replays > 1 })
-	caption += ranking.MeansCaption(lists.Map(replayed, func(point plan.Point) string { return strconv.Itoa(point.Nodes) }), len(curve))
-	switch {
-	case p.Kind == plan.CannotTell:
-		caption += " These curves support no purchase."
-	case p.BuysOffer():
-		caption += " All nodes here are of today's kind."
-	}
-	return &figure.Chart{Title: "The " + metrics.Title(p.Metric) + " by the number of nodes", Panels: []figure.Panel{panel}, Caption: caption}
-}
-
-// costChart serves a cluster that rents, whose waits hardly depend on the nodes that it owns.
-func costChart(p *plan.Plan) *figure.Chart {
-	panel := sizesPanel(p, func(point *plan.Point) *float64 {
-		if point.Wait == nil || *point.Wait > p.Bound {
-			return nil
-		}
-		return point.CostPerHour
-	})
-	panel.X.Label, panel.Y.Label = "owned nodes", cmp.Or(p.Currency, "cost")+" an hour"
-	mark(&panel.Lines[0], p.Nodes.Today, "today's nodes")
-	decided := &panel.Lines[0]
-	if p.MakesChanges() {
-		decided = &panel.Lines[1]
-	}
-	onCurve := p.Decided().At(p.After.Nodes)
-	switch {
-	case p.Mix.Cheapest.Rents && onCurve != nil && file.Or(onCurve.CostPerHour, 0) == file.Or(p.After.CostPerHour, 0):
-		mark(decided, p.After.Nodes, "cheapest")
-	case p.Mix.Cheapest.Rents:
-		panel.Guides = []figure.Guide{{Y: p.Mix.Cheapest.CostPerHour, Text: "the plan, with other nodes"}}
-	default:
-		panel.Guides = []figure.Guide{{Y: p.Mix.Cheapest.CostPerHour, Text: "renting none"}}
-	}
-	return &figure.Chart{Title: "The total cost by the number of owned nodes", Panels: []figure.Panel{panel},
-		Caption: "Owned and rented nodes together. Sizes that miss the target are left out."}
-}
-
 func losersTable(p *plan.Plan) answer.Table {
 	const shown, hour = 6, 3600
 	title := "Who loses by the change: how late a job ends on average, on today's nodes"
@@ -383,7 +251,7 @@ func unusedRows(points []*plan.Point) [][]string {
 }
 
 // trustOf lists the evidence for a plan and its limits. The appendix has the notes that do not fit.
-func trustOf(p *plan.Plan) (list []string) {
+func trustOf(p *plan.Plan, screen *opening) (list []string) {
 	if p.Today.Recorded != nil {
 		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the simulation.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
@@ -401,7 +269,7 @@ func trustOf(p *plan.Plan) (list []string) {
 		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}
 	const shownNotices = 3
-	notices := notice.Join(p.Assumptions, p.Warnings).Notices().Strings()
+	notices := screen.unstated(notice.Join(p.Assumptions, p.Warnings).Notices()).Strings()
 	if len(notices) > shownNotices {
 		notices = append(slices.Clone(notices[:shownNotices]), fmt.Sprintf("The appendix has %d more such notices.", len(notices)-shownNotices))
 	}

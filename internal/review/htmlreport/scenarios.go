@@ -163,7 +163,7 @@ func scenarios(sides []*side, o Options) (*Page, error) {
 	}
 	p.qualifyRuns(f, ranked)
 	p.reproduceSides(sides, o)
-	return p, p.openRuns(f, ranked.Findings)
+	return p, p.openRuns(f, ranked.Findings, shown)
 }
 
 // compare adds the ranking of all options, and then ranks the sides under each policy that they share.

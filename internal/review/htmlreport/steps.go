@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report/figure"
 )
 
 // A Step is the stored answer of backtest, advise or size.
@@ -13,6 +14,7 @@ type Step struct {
 	Command string
 	Log     *metrics.Log // may be nil
 	Answer  *answer.Answer
+	Charts  []*figure.Chart
 }
 
 // Steps makes one page of some steps, each in a section of its own. It draws no conclusion across them,
@@ -26,16 +28,15 @@ func Steps(steps []Step) (*Page, error) {
 			s.Facts = new(newTable("", 2))
 			s.Facts.Rows = [][]string{{"Log", step.Log.String()}}
 		}
-		s.Opening = &opening{Screen: step.Answer.Screen(answer.Page)}
+		var err error
+		s.Opening, err = openingOf(step.Answer, step.Charts...)
+		if err != nil {
+			return nil, err
+		}
 		for _, part := range step.Answer.Parts {
 			for _, t := range part.Tables[:min(1, len(part.Tables))] {
 				t.Words = cmp.Or(t.Words, 2)
 				s.Tables = append(s.Tables, t)
-			}
-			for _, c := range part.Figures {
-				if err := s.draw(chartOf(c)); err != nil {
-					return nil, err
-				}
 			}
 		}
 	}

@@ -1,6 +1,8 @@
 package plots
 
 import (
+	"errors"
+	"io/fs"
 	"math"
 	"slices"
 	"time"
@@ -12,9 +14,23 @@ import (
 // mostOfCapacity is the multiple of the capacity at which the axis of demand ends.
 const mostOfCapacity = 3
 
+const demandTitle = "Demand against capacity"
+
+// Demand is the kind demand of one run, for a Slide. It returns nil if the run was stored without its tables.
+func Demand(r Run) (*figure.Chart, error) {
+	c, err := demand(&Input{Runs: []Run{r}}, nil)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return fittedChart(c.Title, c.Caption, c.Panels...), nil
+}
+
 // demand stacks the GPUs that jobs have and those that they wait for, against the capacity.
 func demand(in *Input, _ *Options) (*figure.Chart, error) {
-	c := &figure.Chart{Title: "Demand against capacity", Columns: grid(len(in.Runs))}
+	c := &figure.Chart{Title: demandTitle, Columns: grid(len(in.Runs))}
 	var timelines []*timeline[amounts]
 	var peaks []float64
 	highest, capacity := 0.0, 0.0

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -65,9 +66,15 @@ func ForReview(s *sweep.Sweep) ([]staging.File, error) {
 		return nil, err
 	}
 
-	r := s.Review(cells)
+	f, err := s.Finding(cells, answer.Page)
+	if err != nil {
+		return nil, err
+	}
+	r, a := f.Review, s.Answer(f, nil, answer.Page)
+	first := Slide{Chart: ReviewDelay(r, a), Answer: a, IsFirst: true}
+
 	var summary, delay bytes.Buffer
-	err = errors.Join(ReviewSummary(r, nil).Write(&summary, "svg"), ReviewDelay(r).Write(&delay, "svg"))
+	err = errors.Join(withTerms(ReviewSummary(r, nil), r).Write(&summary, "svg"), first.Alone().Write(&delay, "svg"))
 	return []staging.File{{Name: sweep.SummaryPlot, Data: summary.Bytes()}, {Name: sweep.DelayPlot, Data: delay.Bytes()}}, err
 }
 

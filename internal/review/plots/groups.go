@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -58,7 +56,7 @@ func backtest(in *Input, _ *Options) (*figure.Chart, error) {
 	return labelBelow(c), nil
 }
 
-// readTenants is readAllJobs with the tenants and their GPU-hours.
+// readTenants is readAllJobs with the teams and their GPU-hours.
 func readTenants(in *Input) ([][]job, error) {
 	jobs, err := readAllJobs(in)
 	for i := range jobs {
@@ -68,51 +66,16 @@ func readTenants(in *Input) ([][]job, error) {
 			return nil, err
 		}
 		for k := range jobs[i] {
-			jobs[i][k].tenant = cmp.Or(t.Strings(0)[k], "(none)")
+			jobs[i][k].tenant = cmp.Or(t.Strings(0)[k], noTeam)
 			for column := 1; column < len(t.Columns()); column++ {
 				jobs[i][k].gpuHours += t.Float64s(column)[k]
 			}
 		}
+		if hasTenants := slices.ContainsFunc(t.Strings(0), func(name string) bool { return name != "" }); !hasTenants {
+			useQueuesAsTeams(&in.Runs[i], jobs[i])
+		}
 	}
 	return jobs, err
-}
-
-// tenants draws the GPU-hours and the p95 wait of the largest tenants.
-func tenants(in *Input, _ *Options) (*figure.Chart, error) {
-	jobs, err := readTenants(in)
-	if err != nil {
-		return nil, err
-	}
-	subsets := byTenant(jobs)
-	names := lists.Map(subsets, func(s subset) string { return s.name })
-	hours, wait := &figure.Bars{Grouped: true, Categories: names}, &figure.Bars{Grouped: true, Categories: names}
-	runs, parts := make([]waits, len(jobs)), make([][]waits, len(jobs))
-	for i, r := range in.Runs {
-		runs[i].name = r.Label
-		h, w := figure.Layer{Name: r.Label}, figure.Layer{Name: r.Label}
-		for _, s := range subsets {
-			part := collect(s.name, jobs[i], s.has)
-			h.Values, h.Texts = append(h.Values, part.gpuHours), append(h.Texts, number(part.gpuHours))
-			length, label := 0.0, ""
-			if len(part.values) > 0 {
-				if parts[i], label = append(parts[i], part), part.tailText(); !math.IsInf(part.quantile(95), 1) {
-					length = part.quantile(95) / 3600
-				}
-			}
-			w.Values, w.Texts = append(w.Values, length), append(w.Texts, label)
-		}
-		hours.Layers, wait.Layers = append(hours.Layers, h), append(wait.Layers, w)
-	}
-	c := &figure.Chart{Columns: 2, Title: partsTitle(runs, parts),
-		Caption: "Left: GPU-hours of running jobs, with stalls and lost progress. Right: p95 wait from submit to start.",
-		Panels: []figure.Panel{
-			{Title: "GPU-hours", X: figure.Axis{Label: "GPU-hours"}, Y: figure.Axis{Label: "tenant"}, Bars: hours},
-			{Title: "p95 wait", X: figure.Axis{Label: "hours"}, Bars: wait},
-		}}
-	if len(names) == 0 {
-		c.Columns, c.Panels = 1, []figure.Panel{{Empty: "no job was submitted"}}
-	}
-	return c, nil
 }
 
 // byTenant splits jobs by tenant, with most GPU-hours first.
@@ -127,5 +90,5 @@ func byTenant(all [][]job) []subset {
 	}
 	names := slices.Sorted(maps.Keys(sums))
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(sums[b], sums[a]) })
-	return byName(names, "other tenant", func(j *job) string { return j.tenant })
+	return byName(names, "other team", func(j *job) string { return j.tenant })
 }

@@ -65,8 +65,13 @@ type Kind struct {
 	draw func(in *Input, o *Options) (*figure.Chart, error)
 }
 
-// Kinds returns all kinds, those of runs first. It must not be changed.
-func Kinds() []Kind { return kinds }
+// Kinds returns all kinds, those of runs first.
+func Kinds() []Kind { return append(slices.Clip(kinds), answerKind) }
+
+// AnswerKind is the first chart of a page. It needs the page's headline, so package htmlreport provides it, and Draw does not.
+const AnswerKind = "answer"
+
+var answerKind = Kind{Name: AnswerKind, Doc: "the first chart of the result's page, with the finding as its title", Takes: []string{"where"}}
 
 var kinds = []Kind{
 	{DefaultKind, "idle GPU-hours, all-reduce slowdown and requeues, by policy or over a swept axis", false, []string{"x", "where"}, drawSummary},
@@ -77,7 +82,7 @@ var kinds = []Kind{
 	{"utilisation", "useful share of the GPUs over time, and how many jobs and GPUs wait", false, []string{"where"}, utilisation},
 	{"requeues", "requeues per job and evictions by cause, by policy", false, []string{"where"}, requeues},
 	{"fragmentation", "largest gang that would fit, and unusable free GPUs, over time", false, []string{"level", "where"}, fragmentation},
-	{"tenants", "GPU-hours and p95 wait of the largest tenants, by policy", false, []string{"where"}, tenants},
+	{"tenants", "GPU-hours and p95 wait of the largest tenants, or else queues, by policy", false, []string{"where"}, tenants},
 	{"backtest", "recorded waits of a log beside the simulated ones, by gang size", false, []string{"where"}, backtest},
 	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy", false, []string{"where"}, demand},
 	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "target", "x", "where"}, sweepCurve},
@@ -87,13 +92,13 @@ var kinds = []Kind{
 
 // Names returns the names of all kinds.
 func Names() []string {
-	return lists.Map(kinds, func(k Kind) string { return k.Name })
+	return lists.Map(Kinds(), func(k Kind) string { return k.Name })
 }
 
 // Find looks up a kind by name. The error suggests a close match.
 func Find(name string) (*Kind, error) {
-	if i := slices.IndexFunc(kinds, func(k Kind) bool { return k.Name == name }); i >= 0 {
-		return &kinds[i], nil
+	if kind := lists.Find(Kinds(), func(k *Kind) bool { return k.Name == name }); kind != nil {
+		return kind, nil
 	}
 	return nil, fmt.Errorf("unknown kind of plot %q, expected one of %s", name, text.ListAndHint(name, Names()))
 }

@@ -7,7 +7,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -28,21 +27,22 @@ const (
 	mostGroups       = 4  // of the further axes
 )
 
-// The text of a chart grows with its width, up to double. A chart of double size so has room for three panels.
-const slideInches, slideScale = 11, 2
-
-// A slide is the arrangement of a review's setups in a chart.
-type slide struct {
+// An arrangement gives the setups of a review their places in a chart.
+type arrangement struct {
 	*sweep.Review
 	shown                []*sweep.Setup
 	x, coloured, further []*sweep.Dimension // the first two have one at most
 	hasBars              bool
 	omission             string // a sentence on the setups that are not shown, or ""
+
+	// Only the first chart has these.
+	levels []level
+	named  *sweep.Setup
 }
 
-// newSlide takes the dimension along the panels, or nil for the size or else the last.
-func newSlide(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *slide {
-	s := &slide{Review: r, shown: shown, hasBars: true}
+// arrangementOf takes the dimension along the panels, or nil for the size or else the last.
+func arrangementOf(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *arrangement {
+	s := &arrangement{Review: r, shown: shown, hasBars: true}
 	policy := r.Policy()
 	if policy != nil {
 		s.coloured = []*sweep.Dimension{policy}
@@ -57,13 +57,12 @@ func newSlide(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *slide 
 	}
 	s.x = []*sweep.Dimension{x}
 	s.further = r.Except(policy, x)
-	s.hasBars = x.Numbers == nil || len(sweep.Groups(s.shown, x)) <= mostValuesAsBars
+	s.hasBars = x.Numbers == nil || x.Role != sweep.SizeRole && len(sweep.Groups(s.shown, x)) <= mostValuesAsBars
 
 	// The sizes that each demand needs are where its line crosses one level.
 	if demand := r.WithRole(sweep.DemandRole); demand != nil && x.Role == sweep.SizeRole {
 		s.coloured = []*sweep.Dimension{demand}
 		s.further = lists.Filter(r.Except(demand, x), func(d *sweep.Dimension) bool { return len(sweep.Groups(shown, d)) > 1 })
-		s.hasBars = x.Numbers == nil
 	}
 
 	isCrowded := len(sweep.Groups(s.shown, s.further...)) > mostGroups || s.hasBars && len(s.shown) > mostBars
@@ -79,34 +78,30 @@ func newSlide(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *slide 
 	return s
 }
 
-// ReviewDelay draws what the headline of a sweep says: its wait or delay, for the setups of its brief.
-func ReviewDelay(r *sweep.Review) *figure.Chart {
-	level, name := r.Level()
-	c := newSlide(r, r.Shown(), nil).timeChart(r.Leading())
-	if name == "" {
-		return c
-	}
+// changeName says what a recommended setup changes.
+func changeName(r *sweep.Review, s *sweep.Setup) string {
+	return cmp.Or(r.ChangeAction(), r.Policy().Label(s))
+}
 
-	c.Title += " (grey line: " + name + ")"
-	for i := range c.Panels {
-		p := &c.Panels[i]
-		if p.Bars != nil {
-			p.Uprights = append(p.Uprights, figure.Upright{X: level})
-			p.X.Max = max(p.X.Max, 1.1*level)
-		} else {
-			p.Guides = append(p.Guides, figure.Guide{Y: level}) // a text at its left end would cover today's point
-			p.Y.Max = max(p.Y.Max, 1.1*level)
-		}
-	}
+// withTerms lets a chart of a review stand alone without its answer.
+func withTerms(c *figure.Chart, r *sweep.Review) *figure.Chart {
+	c.Caption = sentences(r.Subject(answer.Page), c.Caption, assumedSentence(r.Assumed()))
 	return c
+}
+
+func assumedSentence(clauses []string) string {
+	if len(clauses) == 0 {
+		return ""
+	}
+	return "Assumed: " + strings.Join(clauses, "; ") + "."
 }
 
 // ReviewSteps draws the work delay of all setups, also of those that the brief leaves out.
 func ReviewSteps(r *sweep.Review) *figure.Chart {
-	return newSlide(r, r.Setups, nil).timeChart(sweep.WorkDelay)
+	return withTerms(arrangementOf(r, r.Setups, nil).timeChart(sweep.WorkDelay), r)
 }
 
-func (s *slide) timeChart(m *sweep.Measure) *figure.Chart {
+func (s *arrangement) timeChart(m *sweep.Measure) *figure.Chart {
 	definition := ranking.DelayLegend + " " + basisCaption(s.Candidates(), s.hasBars)
 	switch {
 	case m.IsReal:
@@ -117,13 +112,15 @@ func (s *slide) timeChart(m *sweep.Measure) *figure.Chart {
 
 	c := s.chart(strings.TrimSuffix(text.Sentence(m.Title), "."), definition)
 	for _, group := range sweep.Groups(s.shown, s.further...) {
-		c.Panels = append(c.Panels, s.panel(sweep.Describe(group[0], s.further), m, group, s.x))
+		p := s.timePanel(m, group)
+		p.Title = s.describe(group[0], s.further)
+		c.Panels = append(c.Panels, p)
 	}
 	return s.arrange(c, 0)
 }
 
 // rangeCaption says how to read a real wait.
-func (s *slide) rangeCaption() string {
+func (s *arrangement) rangeCaption() string {
 	caption := "Dots are expected waits, and bands show their range."
 	if s.hasBars {
 		caption = "Bars are expected waits, and thin lines show their range."
@@ -136,7 +133,7 @@ func (s *slide) rangeCaption() string {
 
 // ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
 func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
-	s, all := newSlide(r, r.Shown(), x), r.Candidates()
+	s, all := arrangementOf(r, r.Shown(), x), r.Candidates()
 	c := s.chart(summaryTitle(all), summaryCaption(all)+" "+basisCaption(all, s.hasBars))
 
 	measures := r.SizeMeasures()
@@ -149,7 +146,7 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
 
 	if s.hasBars || s.further == nil {
 		for _, m := range measures {
-			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, slices.Concat(s.x, s.further)))
+			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, slices.Concat(s.x, s.further), m.Text))
 		}
 		return s.arrange(c, 0)
 	}
@@ -157,7 +154,7 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
 	groups := sweep.Groups(s.shown, s.further...)
 	for _, m := range measures {
 		for _, group := range groups {
-			p := s.panel(sweep.Describe(group[0], s.further), m, group, s.x)
+			p := s.panel(s.describe(group[0], s.further), m, group, s.x, m.Text)
 			p.Y.Label = m.Heading
 			c.Panels = append(c.Panels, p)
 		}
@@ -165,14 +162,14 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
 	return s.arrange(c, len(groups))
 }
 
-// chart returns one without panels, whose caption lets it stand alone.
-func (s *slide) chart(title, definition string) *figure.Chart {
+// chart returns one without panels, whose caption says how to read it.
+func (s *arrangement) chart(title, definition string) *figure.Chart {
 	isSetting := func(d *sweep.Dimension) bool { return !d.IsPolicy() }
 	if axes := lists.Filter(slices.Concat(s.x, s.coloured, s.further), isSetting); len(axes) > 0 {
 		title += " by " + text.List(lists.Map(axes, func(d *sweep.Dimension) string { return d.Title }))
 	}
 
-	caption := []string{s.Subject(answer.Page), definition, s.omission}
+	caption := []string{definition, s.omission}
 	if faulty := lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Fault != "" }); faulty != nil {
 		names := lists.Map(faulty, func(setup *sweep.Setup) string { return setup.Name })
 		caption = append(caption, "‡ Some jobs never finish with "+text.Few(names, mostGroups)+".")
@@ -180,10 +177,7 @@ func (s *slide) chart(title, definition string) *figure.Chart {
 	if s.Base.Fault == "" && s.Base.Amount(metrics.UndoneJobs) > 0 {
 		caption = append(caption, "Jobs that finish in no setup are left out.")
 	}
-	if assumed := s.Assumed(); assumed != nil {
-		caption = append(caption, "Assumed: "+strings.Join(assumed, "; ")+".")
-	}
-	return &figure.Chart{Title: title, Caption: strings.Join(strings.Fields(strings.Join(caption, " ")), " "), Width: slideScale * slideInches}
+	return fittedChart(title, sentences(caption...))
 }
 
 func basisCaption(all []*ranking.Candidate, hasBars bool) string {
@@ -197,41 +191,33 @@ func basisCaption(all []*ranking.Candidate, hasBars bool) string {
 	}
 }
 
-// arrange gives a chart its columns, unless they are stated, and a height at which every bar has room for its number.
-func (s *slide) arrange(c *figure.Chart, columns int) *figure.Chart {
-	const frame, axes, curve, bar, label = 1.3, 0.6, 1.7, 0.15, 0.36 // inches
+// arrange gives a chart its columns, unless they are stated. Bars side by side share the names of their rows.
+func (s *arrangement) arrange(c *figure.Chart, columns int) *figure.Chart {
 	c.Columns = cmp.Or(columns, min(3, max(1, len(c.Panels))))
 	if columns == 0 && len(c.Panels) == 4 {
 		c.Columns = 2
 	}
-
-	height := curve
 	for i, p := range c.Panels {
-		if p.Bars == nil {
-			continue
-		}
-		groups := len(p.Bars.Categories)
-		height = float64(max(3, groups)) * max(label, bar*float64(len(p.Bars.Layers)))
 		if first := c.Panels[i-i%c.Columns].Bars; first != p.Bars && slices.Equal(first.Categories, p.Bars.Categories) {
-			p.Bars.Categories = make([]string, groups)
+			p.Bars.Categories = make([]string, len(first.Categories))
 		}
 	}
-	rows := (len(c.Panels) + c.Columns - 1) / c.Columns
-	c.Height = slideScale * max(3.8, frame+float64(float64(rows)*(float64(height)+axes)))
 	return c
 }
 
 // panel draws some setups, which differ in their policy and along some dimensions.
-func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, along []*sweep.Dimension) figure.Panel {
+func (s *arrangement) panel(title string, m *sweep.Measure, setups []*sweep.Setup, along []*sweep.Dimension, barText func(*sweep.Setup) string) figure.Panel {
 	p := figure.Panel{Title: title}
 	places := sweep.Groups(setups, along...)
 	if s.hasBars {
-		p.X = s.valueAxis(m, 1.5)
+		p.X = s.valueAxis(m, 1)
 		p.Bars = &figure.Bars{Grouped: true, Categories: lists.Map(places, func(same []*sweep.Setup) string {
-			if s.MarksToday(same[0], slices.Concat(s.x, s.further)...) {
-				return sweep.Describe(same[0], along) + answer.TodayMark
+			name := sweep.Describe(same[0], along)
+			saysToday := len(along) == 1 && strings.HasPrefix(name, "today's")
+			if s.MarksToday(same[0], slices.Concat(s.x, s.further)...) && !saysToday {
+				return name + answer.TodayMark
 			}
-			return sweep.Describe(same[0], along)
+			return name
 		})}
 	} else {
 		p.Y = s.valueAxis(m, 1.25)
@@ -241,7 +227,7 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 	for _, one := range s.series() {
 		own := lists.Map(places, func(same []*sweep.Setup) *sweep.Setup { return s.setupOf(one, same) })
 		if s.hasBars {
-			p.Bars.Layers = append(p.Bars.Layers, one.layer(m, own))
+			p.Bars.Layers = append(p.Bars.Layers, one.layer(m, own, barText))
 		} else {
 			p.Lines = append(p.Lines, one.line(m, own, s.x[0]))
 		}
@@ -250,7 +236,7 @@ func (s *slide) panel(title string, m *sweep.Measure, setups []*sweep.Setup, alo
 }
 
 // setupOf returns the setup of a series at the place of some others, or nil.
-func (s *slide) setupOf(series policySeries, place []*sweep.Setup) *sweep.Setup {
+func (s *arrangement) setupOf(series policySeries, place []*sweep.Setup) *sweep.Setup {
 	at := slices.IndexFunc(place, func(setup *sweep.Setup) bool { return setup.Agrees(series.example, s.coloured...) })
 	switch {
 	case at < 0:
@@ -264,35 +250,34 @@ func (s *slide) setupOf(series policySeries, place []*sweep.Setup) *sweep.Setup 
 }
 
 // packed returns the further rows with packing whose own setups are shown.
-func (s *slide) packed() []*sweep.Setup {
+func (s *arrangement) packed() []*sweep.Setup {
 	return lists.Filter(s.Packed, func(packed *sweep.Setup) bool {
 		return slices.ContainsFunc(s.shown, func(setup *sweep.Setup) bool { return setup.Agrees(packed, s.Dimensions...) })
 	})
 }
 
 // valueAxis begins at the floor, so that noise looks small, and is the same in all panels. room is a factor for the numbers.
-func (s *slide) valueAxis(m *sweep.Measure, room float64) figure.Axis {
+func (s *arrangement) valueAxis(m *sweep.Measure, room float64) figure.Axis {
 	a := figure.Axis{Min: m.Floor, Format: m.Format}
 	extent := 0.5
-	switch {
-	case m.IsTime:
-		a.Scale = figure.Seconds
-		a.Format = span
-		extent = time.Minute.Seconds()
-	case m.Heading == ranking.Held.Heading, m.Heading == ranking.Free.Heading, m.Heading == ranking.Requeues.Heading:
+	switch m.Heading {
+	case ranking.Held.Heading, ranking.Free.Heading, ranking.Requeues.Heading:
 		a.Whole = true
 		a.Format = number
 		extent = 1
 	}
-
-	for _, setup := range slices.Concat(s.shown, s.packed()) {
-		extent = max(extent, rangeOf(m.Values(setup)).High-m.Floor)
-	}
-	a.Max = m.Floor + float64(room*extent)
+	a.Max = m.Floor + float64(room*max(extent, s.highest(m)-m.Floor))
 	return a
 }
 
-func (s *slide) settingAxis(places [][]*sweep.Setup) (a figure.Axis, today []figure.Upright) {
+func (s *arrangement) highest(m *sweep.Measure) (value float64) {
+	for _, setup := range slices.Concat(s.shown, s.packed()) {
+		value = max(value, rangeOf(m.Values(setup)).High)
+	}
+	return value
+}
+
+func (s *arrangement) settingAxis(places [][]*sweep.Setup) (a figure.Axis, today []figure.Upright) {
 	x := s.x[0]
 	labels := map[float64]string{}
 	for _, same := range places {
@@ -325,8 +310,17 @@ type policySeries struct {
 	isPacked bool // the example is a further row with packing, and the only setup
 }
 
+// describe is sweep.Describe with the changes in place of the word "recommended".
+func (s *arrangement) describe(setup *sweep.Setup, on []*sweep.Dimension) string {
+	name := sweep.Describe(setup, on)
+	if s.IsRecommended(setup) && slices.Contains(on, s.Policy()) {
+		return strings.Replace(name, s.Policy().Label(setup), changeName(s.Review, setup), 1)
+	}
+	return name
+}
+
 // series gives the first row of each policy the colour that this has in every chart.
-func (s *slide) series() (all []policySeries) {
+func (s *arrangement) series() (all []policySeries) {
 	var keys []string
 	for _, same := range sweep.Groups(s.shown, s.coloured...) {
 		first := same[0]
@@ -337,30 +331,36 @@ func (s *slide) series() (all []policySeries) {
 			key = name
 		}
 		keys = append(keys, key)
-		all = append(all, policySeries{name: ranking.MarkedInChart(name, &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
+		all = append(all, policySeries{name: ranking.MarkedInChart(s.describe(first, s.coloured), &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
 	}
 	for _, packed := range s.packed() {
 		name := cmp.Or(sweep.Describe(packed, s.coloured), ranking.SchedulerOf(packed.Label())) + ranking.PackingMark
 		keys = append(keys, name)
 		all = append(all, policySeries{name: name, example: packed, isPacked: true})
 	}
-	for i, style := range styles(keys) {
+	taken := styles(keys)
+	for i, style := range taken {
 		all[i].style = style
+		if all[i].isBold && !slices.Contains(taken, decidedStyle) { // as in a plan
+			all[i].style = decidedStyle
+		}
 	}
 	return all
 }
 
 // layer takes nil for a setup that has not run.
-func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup) figure.Layer {
+func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup, barText func(*sweep.Setup) string) figure.Layer {
 	n := len(setups)
 	l := figure.Layer{Name: p.name, Color: figure.Style(p.style), Values: make([]float64, n), Texts: make([]string, n), Ranges: make([]figure.Range, n)}
 	for i, s := range setups {
 		if s == nil {
-			l.Texts[i] = "not run"
+			if !p.isPacked { // which runs with one setting by design
+				l.Texts[i] = "not run"
+			}
 			continue
 		}
 		l.Values[i] = m.Mean(s)
-		l.Texts[i] = m.Text(s)
+		l.Texts[i] = barText(s)
 		l.Ranges[i] = rangeOf(m.Values(s))
 		if s.Fault != "" && m.Values(s) != nil {
 			l.Texts[i] += " ‡"
@@ -382,7 +382,7 @@ func (p policySeries) line(m *sweep.Measure, setups []*sweep.Setup, x *sweep.Dim
 		}
 		l.Points = append(l.Points, at)
 		l.Band = append(l.Band, rangeOf(m.Values(s)))
-		if p.name == "" || m.IsTime {
+		if p.name == "" {
 			l.Texts = append(l.Texts, m.Text(s))
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -49,7 +50,7 @@ func randomReview(random *rand.Rand, sizes int) (*sweep.Sweep, *sweep.Finding, e
 
 func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
 	for seed := range 12 {
-		sizes := 2 + seed%3 // four make lines
+		sizes := 2 + seed%3
 		s, f, err := randomReview(rand.New(rand.NewPCG(uint64(seed), 0)), sizes)
 		if err != nil {
 			t.Fatal(err)
@@ -63,7 +64,7 @@ func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
 		column := slices.Index(table.Header, sweep.WorkDelay.Heading)
 		for i, row := range table.Rows { // by policy, ratio and size
 			policy, ratio, size := i/(2*sizes), i/sizes%2, i%sizes
-			for _, c := range []*figure.Chart{ReviewDelay(f.Review), curve} {
+			for _, c := range []*figure.Chart{firstChartOf(f.Review), curve} {
 				if got := delayIn(c.Panels[ratio], policy, size); got != row[column] || (got == "undone") != (policy == 0 && size == 0) {
 					t.Errorf("seed %d, %q: %s is drawn as %s", seed, c.Title, row, got)
 				}
@@ -88,7 +89,7 @@ func TestEachDemandIsALineAcrossTheDelayToKeep(t *testing.T) {
 	}
 
 	r := s.Review(cells)
-	panels := ReviewDelay(r).Panels
+	panels := firstChartOf(r).Panels
 	if len(panels) != 1 || len(panels[0].Lines) != 2 || len(panels[0].Guides) != 1 {
 		t.Fatalf("panels = %+v, want one with two lines and a level", panels)
 	}
@@ -110,7 +111,7 @@ func TestTheCaptionSaysHowToReadARealWait(t *testing.T) {
 
 	for _, targets := range [][]string{nil, {"p95<=2h"}} {
 		s.Targets = targets
-		caption := ReviewDelay(s.Review(cells)).Caption
+		caption := firstChartOf(s.Review(cells)).Caption
 		if !strings.Contains(caption, "Dots are expected waits") || strings.Contains(caption, "must meet the target") != (targets != nil) {
 			t.Errorf("targets %q: caption = %q, want the meaning of the dots, and of the range for a target", targets, caption)
 		}
@@ -118,16 +119,15 @@ func TestTheCaptionSaysHowToReadARealWait(t *testing.T) {
 }
 
 func delayIn(p figure.Panel, policy, size int) string {
-	var v float64
-	if p.Bars != nil {
-		v = p.Bars.Layers[policy].Values[size]
-	} else {
-		v = p.Lines[policy].Points[size].Y
-	}
+	v := p.Lines[policy].Points[size].Y
 	if math.IsNaN(v) || math.IsInf(v, 1) {
 		return "undone"
 	}
 	return tableprint.Rounded(v)
+}
+
+func firstChartOf(r *sweep.Review) *figure.Chart {
+	return ReviewDelay(r, &answer.Answer{Brief: &answer.Brief{}})
 }
 
 func TestARowWithPackingHasOneBar(t *testing.T) {
@@ -139,10 +139,23 @@ func TestARowWithPackingHasOneBar(t *testing.T) {
 	r.Packed = []*sweep.Setup{new(*r.Setups[len(r.Setups)-1])} // the last ratio and size
 
 	var got []float64
-	for _, panel := range ReviewDelay(r).Panels {
+	var texts []string
+	for _, panel := range arrangementOf(r, r.Shown(), r.WithRole(sweep.NetworkRole)).timeChart(sweep.WorkDelay).Panels {
 		got = append(got, panel.Bars.Layers[2].Values...)
+		texts = append(texts, panel.Bars.Layers[2].Texts...)
 	}
-	if want := []float64{0, 0, 0, 0, 0, sweep.WorkDelay.Mean(r.Packed[0])}; !slices.Equal(got, want) {
-		t.Errorf("bars = %v, want %v", got, want)
+	if want := []float64{0, 0, 0, 0, 0, sweep.WorkDelay.Mean(r.Packed[0])}; !slices.Equal(got, want) || strings.Join(texts[:5], "") != "" {
+		t.Errorf("bars = %v with the texts %q, want %v with one text", got, texts, want)
+	}
+}
+
+func TestASweepMarksTheSizeOfItsVerdict(t *testing.T) {
+	for seed := range uint64(6) {
+		_, f, err := randomReview(rand.New(rand.NewPCG(seed, 0)), 4)
+		if err != nil {
+			t.Fatal(err)
+		}
+		verdict := lists.Find(f.Axes, func(v *sweep.Verdict) bool { return v.Role == sweep.SizeRole })
+		wantText(t, "marked sizes", sprint(markedIn(firstChartOf(f.Review))), "["+verdict.Chosen+"]")
 	}
 }

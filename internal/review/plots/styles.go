@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -14,7 +15,7 @@ import (
 func styles(labels []string) []int {
 	numbers, next := make([]int, len(labels)), 0
 	for i, label := range labels {
-		if numbers[i] = slices.Index(policies.Names(), label); numbers[i] >= 0 {
+		if numbers[i] = registered(label); numbers[i] >= 0 {
 			next = len(policies.Builtin())
 		}
 	}
@@ -30,6 +31,13 @@ func styles(labels []string) []int {
 	}
 	return numbers
 }
+
+// registered returns the position of the policy with a label or a name, or -1.
+func registered(name string) int {
+	return slices.IndexFunc(policies.Names(), func(label string) bool { return label == name || ranking.SchedulerOf(label) == name })
+}
+
+func isPolicy(name string) bool { return registered(name) >= 0 }
 
 // applyStyles colours the lines and grouped bars of a chart by their names.
 func applyStyles(c *figure.Chart) {

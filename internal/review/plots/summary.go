@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -18,7 +18,7 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// DefaultKind is the kind of a plot for which none is named. It draws both runs and sweeps.
+// DefaultKind is the kind of a plot of runs or a sweep for which none is named.
 const DefaultKind = "summary"
 
 // summaryTitle names the panels of some candidates.
@@ -39,10 +39,11 @@ func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
 			return &ranking.Candidate{Name: r.Label, Runs: []*metrics.Run{&r.Summary.Run}, Origin: ranking.Origin{Scenario: r.scenario}}
 		})
 		if steps := ranking.StepsOf(all); steps != nil {
-			return Steps(steps), nil
+			rows, _ := StepRows(steps)
+			return summaryAlone(rows, append(steps.WhatIfLegend("rows", nil), ranking.Terms(steps.WithAssumptions())...)...), nil
 		}
-		f := ranking.Rank(lists.Map(all, func(c *ranking.Candidate) ranking.Candidate { return *c }))
-		return Summary(ranking.WithPackedRows(f, all)), nil
+		f := ranking.Rank(ranking.AsSchedulers(lists.Map(all, func(c *ranking.Candidate) ranking.Candidate { return *c })))
+		return summaryAlone(ranking.WithPackedRows(f, ranking.Candidates(f)), assumedSentence(ranking.AssumedOperators(all))), nil
 	}
 	t, err := newTable(in, o)
 	if err != nil {
@@ -60,7 +61,7 @@ func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
 			x = r.Dimensions[at]
 		}
 	}
-	return ReviewSummary(r, x), nil
+	return withTerms(ReviewSummary(r, x), r), nil
 }
 
 func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
@@ -70,11 +71,7 @@ func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
 // Summary draws the figures of a brief as bars, for as many of some candidates as fit.
 func Summary(all []*ranking.Candidate) *figure.Chart {
 	shown := all[:min(len(all), maxRuns)]
-	caption := strings.Join([]string{ranking.Subject(all, "", answer.Page), summaryCaption(all), basisCaption(all, true)}, " ")
-	c := &figure.Chart{Title: summaryTitle(all), Caption: caption, Width: 11, Height: 2 + float64(0.45*float64(max(3, len(shown))))}
-	if len(shown) < len(all) {
-		c.Caption += fmt.Sprintf(" These are the first %d of %d.", len(shown), len(all))
-	}
+	c := fittedChart(summaryTitle(all), sentences(summaryCaption(all), basisCaption(all, true), omittedRuns(all)))
 	layer := func(f *ranking.Figure, name string, color figure.Color) figure.Layer {
 		return figure.Layer{Name: name, Color: color, Texts: lists.Map(shown, f.Text),
 			Ranges: lists.Map(shown, func(c *ranking.Candidate) figure.Range { return rangeOf(f.Values(c)) }),
@@ -89,7 +86,7 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 			p.Bars = &figure.Bars{Categories: names, Layers: layers, Grouped: true}
 			p.X = figure.Axis{Format: number, Whole: f == ranking.Requeues, Max: endOfBars(layers)}
 			if f == ranking.Slowdown {
-				p.X.Min = 1
+				p.X.Min, p.X.Max = 1, max(1.5, p.X.Max) // so that noise looks small
 			}
 			names = make([]string, len(names)) // the panels share their rows
 		}
@@ -110,7 +107,7 @@ func Delays(all []*ranking.Candidate) *figure.Chart {
 	faults := ranking.Faults(shown)
 	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.MarkedInChart(c.Name, c, all) })}
 	for i, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
-		layer := figure.Layer{Name: metrics.Title(metric), Color: []figure.Color{dark, sky}[i]}
+		layer := figure.Layer{Name: metrics.Title(metric), Color: []figure.Color{blue, sky}[i]}
 		for k, c := range shown {
 			values, mean, words := c.Observations(metric), math.NaN(), cmp.Or(faults[k], tableprint.None)
 			if faults[k] != "" {
@@ -118,7 +115,6 @@ func Delays(all []*ranking.Candidate) *figure.Chart {
 			}
 			if values != nil {
 				mean = stats.Mean(values)
-				words = tableprint.Rounded(mean)
 			}
 			layer.Values = append(layer.Values, mean)
 			layer.Texts = append(layer.Texts, words)
@@ -127,25 +123,63 @@ func Delays(all []*ranking.Candidate) *figure.Chart {
 		bars.Layers = append(bars.Layers, layer)
 	}
 
-	const leastSeconds = 60
-	panel := figure.Panel{Bars: bars, X: figure.Axis{Scale: figure.Seconds, Format: span, Max: max(leastSeconds, endOfBars(bars.Layers))}}
-	caption := strings.Join([]string{ranking.Subject(all, "", answer.Page), ranking.DelayLegend, basisCaption(all, true)}, " ")
-	height := 2 + float64(0.4*float64(max(3, len(shown))))
-	return &figure.Chart{Title: "Work delay and job delay", Caption: caption, Panels: []figure.Panel{panel}, Width: 11, Height: height}
+	end := max(time.Minute.Seconds(), endOfBars(bars.Layers))
+	u := timeUnit(end)
+	for _, layer := range bars.Layers {
+		for k, mean := range layer.Values {
+			if !math.IsNaN(mean) {
+				layer.Texts[k] = u.rounded(mean)
+			}
+		}
+	}
+	caption := sentences(ranking.DelayLegend, basisCaption(all, true), omittedRuns(all))
+	return fittedChart("Work delay and job delay", caption, figure.Panel{Bars: bars, X: u.axis("", end)})
 }
 
-// Steps is Summary for the steps, with their terms.
-func Steps(steps *ranking.Steps) *figure.Chart {
-	c := Summary(steps.Rows())
-	c.Caption = strings.Join(slices.Concat([]string{c.Caption}, steps.WhatIfLegend("rows", nil), ranking.Terms(steps.WithAssumptions())), " ")
+func omittedRuns(all []*ranking.Candidate) string {
+	if len(all) <= maxRuns {
+		return ""
+	}
+	return fmt.Sprintf("These are the first %d of %d.", maxRuns, len(all))
+}
+
+// summaryAlone adds to a Summary what was simulated, and some further sentences.
+func summaryAlone(rows []*ranking.Candidate, terms ...string) *figure.Chart {
+	c := Summary(rows)
+	c.Caption = sentences(ranking.Subject(rows, "", answer.Page), c.Caption, sentences(terms...))
 	return c
 }
 
-// endOfBars leaves room for the text of the longest bar in a narrow panel.
+// StepRows returns the rows of some steps under names that need no table: today's says so, and the recommended one names
+// its changes. compared has those two, or only the first if nothing is to change.
+func StepRows(steps *ranking.Steps) (rows, compared []*ranking.Candidate) {
+	for i, row := range steps.Rows() {
+		named := *row
+		isRecommended := row == steps.Recommended && steps.NeedsChange()
+		switch {
+		case i == 0:
+			if steps.BeginsAtToday() {
+				named.Name += answer.TodayMark
+			}
+			compared = append(compared, &named)
+		case isRecommended:
+			action := cmp.Or(steps.Recommendation.Action, row.Name)
+			compared = append(compared, &ranking.Candidate{Name: action, Runs: row.Runs})
+			if row.Name == ranking.RecommendedRow {
+				named.Name = action
+			}
+			named.Name += " (" + ranking.RecommendedRow + ")"
+		}
+		rows = append(rows, &named)
+	}
+	return rows, compared
+}
+
+// endOfBars returns the end of the longest range.
 func endOfBars(layers []figure.Layer) (end float64) {
 	for _, l := range layers {
 		for _, r := range l.Ranges {
-			end = max(end, 1.45*r.High)
+			end = max(end, r.High)
 		}
 	}
 	return end

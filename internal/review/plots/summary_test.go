@@ -22,7 +22,7 @@ func TestOnlyASlowdownThatMattersHasAPanel(t *testing.T) {
 
 func TestSummaryFollowsTheSweptAxis(t *testing.T) {
 	in := sweepOf("requeues", func(at []int) float64 { return float64(10*at[0] + at[1]) }, words("policy", "a", "b"), numbers("nodes", "", 8, 4))
-	wantText(t, "requeues of b", sprint(drawn(t, DefaultKind, in, Options{}).Panels[0].Bars.Layers[1].Values), "[11 10]")
+	wantText(t, "requeues of b", sprint(drawn(t, DefaultKind, in, Options{}).Panels[0].Lines[1].Points), "[{4 11} {8 10}]")
 }
 
 func TestTimeAxesEndWithTheWindow(t *testing.T) {

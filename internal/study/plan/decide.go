@@ -159,6 +159,7 @@ func (s *steps) plan() *Plan {
 	if s.withChanges != nil && changesHarm {
 		p.Changes, p.SetAside, p.Losers = []advise.Advice{}, p.Changes, []advise.Loser{}
 	}
+	p.Action = actionOf(p.Changes)
 	switch {
 	case p.hasOnlyOptions():
 		s.countSimulatedNodes(p)
@@ -191,7 +192,7 @@ func (s *steps) input() Input {
 func (s *steps) describeToday(p *Plan) {
 	result := s.asIs.result
 	today := result.Today
-	p.Today = Today{Met: &s.asIs.Suffices, Simulated: valueOf(today.Metrics, p.Metric)}
+	p.Today = Today{Met: &s.asIs.Suffices, Simulated: valueOf(today.Metrics, p.Metric), Teams: result.TeamsToday}
 	if result.Record != nil {
 		p.Match, p.Record = &result.Match, result.Record
 	}
@@ -242,6 +243,8 @@ func pointOf(from *size.Point, metric string) Point {
 	}
 	if point.Wait != nil && from.Corrected.Has(metric) {
 		point.Range = new(from.Range(metric))
+	} else {
+		point.Span = from.Drawn(metric)
 	}
 	return point
 }
@@ -385,6 +388,7 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	decided := s.decided(p)
 	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
+	p.TeamsAfter = decided.result.TeamsAfter
 	if p.Record != nil {
 		p.AfterRange = p.After.FirstRange
 	}

@@ -50,5 +50,8 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 		p.Kind, p.Obstacle = Buy, ""
 		s.countNodes(p)
 	}
+	if bought := s.asIs.result.Purchase; bought != nil {
+		p.HeadroomWait = bought.Targets[p.Metric]
+	}
 	return p, nil
 }

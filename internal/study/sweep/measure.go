@@ -165,9 +165,9 @@ func (r *Review) keepsDelay() bool { return r.needsNodes && len(r.targets) == 0 
 func (r *Review) Level() (seconds float64, name string) {
 	switch {
 	case len(r.targets) > 0:
-		return r.targets[0].Value, "the target of " + tableprint.Rounded(r.targets[0].Value)
+		return r.targets[0].Value, TargetLevel
 	case r.keepsDelay() && WorkDelay.Values(r.Chosen) != nil:
-		return WorkDelay.Mean(r.Chosen), "the " + WorkDelay.Text(r.Chosen) + " to keep"
+		return WorkDelay.Mean(r.Chosen), "delay to keep"
 	}
 	return 0, ""
 }

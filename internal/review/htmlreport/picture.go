@@ -1,0 +1,86 @@
+package htmlreport
+
+import (
+	"cmp"
+	"encoding/base64"
+	"html/template"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// A picture is a chart as a page has it.
+type picture struct {
+	Wide  template.HTML
+	Phone template.HTML // "" in the folded details
+	File  template.URL  // holds the whole SVG, so that a download needs neither a network nor a script
+	Name  string        // of the file
+}
+
+// pictureOf draws a chart as it is shown, and as it is downloaded.
+func pictureOf(shown, alone *figure.Chart) (picture, error) {
+	svg, err := svgOf(shown)
+	if err != nil {
+		return picture{}, err
+	}
+	p := picture{Wide: inline(svg), Name: fileName(shown.Title)}
+	if alone != shown {
+		svg, err = svgOf(alone)
+	}
+	p.File = template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg)))
+	return p, err
+}
+
+// pictureOfSlide draws an open chart, which a phone gets in its own width.
+func pictureOfSlide(s plots.Slide) (picture, error) {
+	shown := s.OnPage()
+	p, err := pictureOf(shown, s.Alone())
+	if err != nil {
+		return p, err
+	}
+	svg, err := svgOf(plots.ForPhone(shown))
+	if err == nil {
+		p.Phone = inline(svg)
+	}
+	return p, err
+}
+
+func svgOf(c *figure.Chart) (string, error) {
+	var b strings.Builder
+	err := c.Write(&b, "svg")
+	return b.String(), err
+}
+
+var namespaces = regexp.MustCompile(`\s+xmlns(:xlink)?="http://www.w3.org/[^"]*"`)
+
+// inline trusts package figure to have escaped all text.
+func inline(svg string) template.HTML {
+	root, rest, _ := strings.Cut(svg[strings.Index(svg, "<svg"):], ">")
+	return template.HTML(namespaces.ReplaceAllString(root, "") + ">" + rest)
+}
+
+var plainWord = regexp.MustCompile(`[a-z0-9]+`)
+
+func fileName(title string) string {
+	const mostWords = 7
+	subject, _, _ := strings.Cut(strings.ToLower(title), ":")
+	return cmp.Or(strings.Join(plainWord.FindAllString(subject, mostWords), "-"), "chart") + ".svg"
+}
+
+func hasData(c *figure.Chart) bool {
+	return c != nil && slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Empty == "" })
+}
+
+// draw adds a chart, or only its title if it has no data.
+func (s *section) draw(c *figure.Chart) error {
+	if !hasData(c) {
+		s.say(c.Title + ".")
+		return nil
+	}
+	p, err := pictureOf(c, c)
+	s.Figures = append(s.Figures, p)
+	return err
+}

@@ -1,0 +1,278 @@
+package plots
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// This file has the one chart of a wait against the size. A sweep, a size and a plan each fill in a sizePanel.
+
+// A sizePanel draws a figure on a linear axis, with its range, today's size, the target and the chosen size.
+type sizePanel struct {
+	x      figure.Axis
+	figure string // names the other axis
+	isTime bool
+	top    float64 // the highest value that must be in view
+
+	curves []sizeCurve
+	rules  []figure.Upright // at today's size, and at a chosen one whose wait is unknown
+	levels []level
+	chosen []chosenSize
+}
+
+// A sizeCurve is one setup of the scheduler.
+type sizeCurve struct {
+	name   string
+	style  int // from 0
+	isBold bool
+	points []sizePoint // ascending
+}
+
+type sizePoint struct {
+	size       float64
+	value      *audit.Range // nil leaves a gap
+	replays    int          // of which the value is a mean
+	isLabelled bool
+	isRange    bool // its label has both ends, as the sentences do
+}
+
+// A level is a target, or a delay to keep.
+type level struct {
+	name  string
+	value float64
+}
+
+// A chosenSize is one that the headline names. It has a value.
+type chosenSize struct {
+	name string
+	sizePoint
+}
+
+// The styles of the cluster as it is, and after the decision.
+const todayStyle, decidedStyle, recordStyle = 1, 0, 6
+
+func exactly(v float64) *audit.Range { return &audit.Range{Low: v, Expected: v, High: v} }
+
+func (p sizePoint) at() figure.Point {
+	if p.value == nil {
+		return figure.Point{X: p.size, Y: math.NaN()}
+	}
+	return figure.Point{X: p.size, Y: p.value.Expected}
+}
+
+func (p sizePoint) label(u unit) string {
+	if p.isRange {
+		return u.span(p.value.Low, p.value.High)
+	}
+	return u.rounded(p.value.Expected)
+}
+
+// add puts a point into the curve, in the place of any other of its size.
+func (c *sizeCurve) add(p sizePoint) {
+	c.points = slices.DeleteFunc(c.points, func(other sizePoint) bool { return other.size == p.size })
+	c.points = append(c.points, p)
+	slices.SortFunc(c.points, func(a, b sizePoint) int { return cmp.Compare(a.size, b.size) })
+}
+
+// label has the values at some sizes written.
+func (c *sizeCurve) label(sizes ...float64) {
+	for i := range c.points {
+		if slices.Contains(sizes, c.points[i].size) {
+			c.points[i].isLabelled = true
+		}
+	}
+}
+
+func (s *sizePanel) markNodes(name string, nodes int) {
+	s.rules = append(s.rules, figure.Upright{X: float64(nodes), Text: name + ": " + text.Count(nodes, "node")})
+}
+
+// chooseNodes marks a number of nodes. today is 0 for a new cluster.
+func (s *sizePanel) chooseNodes(p sizePoint, today int, remark string) {
+	name := text.Count(int(p.size), "node") + remark
+	if more := int(p.size) - today; today > 0 && more > 0 {
+		name += fmt.Sprintf(" (+%d)", more)
+	}
+	if p.value == nil {
+		s.rules = append(s.rules, figure.Upright{X: p.size, Text: name})
+		return
+	}
+	s.chosen = append(s.chosen, chosenSize{name, p})
+}
+
+// markedSizes returns those that have a rule, a label or a callout.
+func (s *sizePanel) markedSizes() []float64 {
+	sizes := lists.Map(s.rules, func(u figure.Upright) float64 { return u.X })
+	for _, p := range s.points() {
+		if p.isLabelled {
+			sizes = append(sizes, p.size)
+		}
+	}
+	return append(sizes, lists.Map(s.chosen, func(c chosenSize) float64 { return c.size })...)
+}
+
+func (s *sizePanel) points() []sizePoint {
+	all := lists.Map(s.chosen, func(c chosenSize) sizePoint { return c.sizePoint })
+	for _, c := range s.curves {
+		all = append(all, c.points...)
+	}
+	return all
+}
+
+// focus keeps the sizes near the marked ones, and fits the axes to them. A search also tries far larger and smaller clusters,
+// which would squeeze the decision into a corner.
+func (s *sizePanel) focus() {
+	marked := s.markedSizes()
+	if len(marked) == 0 {
+		s.fit(math.Inf(-1))
+		return
+	}
+
+	const room = 1.15
+	least, most := slices.Min(marked), slices.Max(marked)
+	for i := range s.curves {
+		points := s.curves[i].points
+		for len(points) > 2 && points[len(points)-1].size > max(room*most, most+2) {
+			points = points[:len(points)-1]
+		}
+		for len(points) > 2 && points[1].size < least { // one smaller size shows what fewer nodes do
+			points = points[1:]
+		}
+		s.curves[i].points = points
+	}
+	s.fit(least)
+}
+
+// fit gives the axes their ends. The waits below some size may leave the panel at its top.
+func (s *sizePanel) fit(least float64) {
+	sizes, highest := s.markedSizes(), 0.0
+	for _, l := range s.levels {
+		s.top = max(s.top, l.value)
+	}
+	for _, p := range s.points() {
+		sizes = append(sizes, p.size)
+		high := file.Or(p.value, audit.Range{}).High
+		highest = max(highest, high)
+		if p.size >= least {
+			s.top = max(s.top, high)
+		}
+	}
+	s.top = min(highest, 2*s.top)
+
+	if len(sizes) > 0 && s.x.Names == nil {
+		margin := cmp.Or(float64(0.06*(slices.Max(sizes)-slices.Min(sizes))), 1)
+		s.x.Min, s.x.Max = slices.Min(sizes)-margin, slices.Max(sizes)+margin
+	}
+}
+
+func (s *sizePanel) panel() figure.Panel {
+	const roomForTexts, leastSeconds = 1.15, 10
+	top, u := s.top, plainNumber
+	for _, l := range s.levels {
+		top = max(top, l.value)
+	}
+	if s.isTime {
+		top = max(top, leastSeconds)
+		u = timeUnit(top)
+	}
+
+	p := figure.Panel{X: s.x, Y: u.axis(s.figure, roomForTexts*top), Uprights: s.rules}
+	for _, l := range s.levels {
+		p.Guides = append(p.Guides, figure.Guide{Y: l.value, Text: l.text(u)})
+	}
+
+	// Curves that meet share one label.
+	written := map[figure.Upright]bool{}
+	for _, c := range s.chosen {
+		p.Callouts = append(p.Callouts, figure.Callout{At: c.at(), Text: c.name + ": " + c.label(u)})
+		written[figure.Upright{X: c.size, Text: c.label(u)}] = true
+	}
+	for _, c := range s.curves {
+		line := figure.Line{Name: c.name, Style: c.style + 1, Bold: c.isBold}
+		for _, point := range c.points {
+			value := file.Or(point.value, audit.Range{})
+			line.Points = append(line.Points, point.at())
+			line.Band = append(line.Band, figure.Range{Low: value.Low, High: value.High})
+			if point.value == nil || value.Expected > p.Y.Max {
+				continue
+			}
+
+			label := figure.Upright{X: point.size, Text: point.label(u)}
+			isChosen := slices.ContainsFunc(s.chosen, func(c chosenSize) bool { return c.at() == point.at() })
+			if !point.isLabelled || isChosen || written[label] {
+				label.Text = ""
+			}
+			written[label] = true
+			line.Marks, line.Texts = append(line.Marks, point.at()), append(line.Texts, label.Text)
+		}
+		p.Lines = append(p.Lines, line)
+	}
+	return p
+}
+
+func (l level) text(u unit) string {
+	if l.name == sweep.TargetLevel {
+		return l.name + ": " + u.exact(l.value)
+	}
+	return l.name + ": " + u.rounded(l.value)
+}
+
+// chart returns the panel alone. isCorrected says that a record has given the ranges.
+func (s *sizePanel) chart(isCorrected bool, remarks ...string) *figure.Chart {
+	hasBands := slices.ContainsFunc(s.points(), func(p sizePoint) bool { return p.value != nil && p.value.Low < p.value.High })
+	caption := "The values are simulated."
+	switch {
+	case isCorrected && hasBands:
+		caption = "The simulation is corrected by the recorded waits. A band is the range, whose top must meet the target."
+	case isCorrected:
+		caption = "The simulation is corrected by the recorded waits."
+	case hasBands:
+		caption += " A band spans the replays or seeds of a size that had several."
+	}
+	if slices.ContainsFunc(s.points(), func(p sizePoint) bool { return p.value == nil }) {
+		caption += " A gap has no value, as when jobs never start."
+	}
+
+	if bold := lists.Find(s.curves, func(c *sizeCurve) bool { return c.isBold }); bold != nil && s.x.Names == nil {
+		replayed := lists.Filter(bold.points, func(p sizePoint) bool { return p.replays > 1 })
+		caption += ranking.MeansCaption(lists.Map(replayed, func(p sizePoint) string { return number(p.size) }), len(bold.points))
+	}
+
+	if isCorrected {
+		s.figure = "expected " + s.figure
+	}
+	return fittedChart(upper(s.figure)+" by "+s.x.Label, sentences(caption, sentences(remarks...)), s.panel())
+}
+
+const noPurchase = "These curves support no purchase."
+
+// choosePlanned marks a size above the one that a curve needs. Earlier releases stored no value for it, unless the curve has one.
+func (s *sizePanel) choosePlanned(c *sizeCurve, needed, planned sizePoint, remark string) {
+	if known := lists.Find(c.points, func(p *sizePoint) bool { return p.size == planned.size }); known != nil {
+		planned = *known
+	} else if planned.value != nil {
+		c.add(planned)
+	}
+	if needed.size != planned.size {
+		c.label(needed.size)
+		s.markNodes(size.NeededRow, int(needed.size))
+	}
+	s.chooseNodes(planned, 0, remark)
+}
+
+// addLonePoint adds a value that belongs to no curve.
+func (s *sizePanel) addLonePoint(name string, p sizePoint) {
+	p.isLabelled = true
+	s.curves = append(s.curves, sizeCurve{name: name, style: recordStyle, points: []sizePoint{p}})
+}

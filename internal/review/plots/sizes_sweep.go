@@ -1,0 +1,115 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// ReviewDelay draws what the headline of a sweep's answer says: its wait or delay, for the setups of its brief.
+func ReviewDelay(r *sweep.Review, a *answer.Answer) *figure.Chart {
+	s := arrangementOf(r, r.Shown(), nil)
+	if seconds, name := r.Level(); name != "" {
+		s.levels = []level{{name, seconds}}
+	}
+	if a.Lead() == answer.DecisionLeads {
+		s.named = r.Named()
+	}
+
+	c := s.timeChart(r.Leading())
+	if r.Leading().IsReal && answer.RestLeads(a.Brief.Check) {
+		c.Caption = sentences(c.Caption, size.RestStays)
+	}
+	return c
+}
+
+// ReviewTeams draws the teams under today's setup, under that of the answer, and on the size that it names. It may be nil.
+func ReviewTeams(r *sweep.Review) *figure.Chart {
+	setups := []*sweep.Setup{r.Base, r.Chosen}
+	if changed := lists.Find(r.Setups, func(s **sweep.Setup) bool { return (*s).Runs[0] == r.Answer().Runs[0] }); changed != nil {
+		setups[1] = *changed
+	}
+	if named := r.Named(); named != nil {
+		setups = append(setups, named)
+	} else if d := r.WithRole(sweep.DemandRole); d != nil { // the question is then who suffers from growth
+		demands := lists.Filter(r.Setups, func(s *sweep.Setup) bool { return s.Agrees(r.Chosen, r.Except(d)...) })
+		setups = append(setups, demands[len(demands)-1])
+	}
+
+	return Teams(lists.Map(lists.Distinct(setups), func(s *sweep.Setup) *ranking.Candidate {
+		name := s.Name
+		switch {
+		case r.IsRecommended(s):
+			name = strings.Replace(name, r.Policy().Label(s), changeName(r, s), 1)
+		case r.MarksToday(s, r.Dimensions...):
+			name = "today: " + name
+		}
+		return &ranking.Candidate{Name: name, Runs: s.Runs}
+	}))
+}
+
+// timePanel draws a wait or a delay of some setups. All panels of a chart have the same axis, and so the same unit.
+func (s *arrangement) timePanel(m *sweep.Measure, setups []*sweep.Setup) figure.Panel {
+	top := max(time.Minute.Seconds(), s.highest(m))
+	if !s.hasBars {
+		return s.curvesOf(m, setups, top).panel()
+	}
+
+	for _, l := range s.levels {
+		top = max(top, l.value)
+	}
+	u := timeUnit(top)
+	p := s.panel("", m, setups, s.x, func(setup *sweep.Setup) string {
+		if at := pointOf(m, setup); at.value != nil {
+			return at.label(u)
+		}
+		return m.Text(setup)
+	})
+	p.X = u.axis(m.Title, top)
+	for _, l := range s.levels { // a text beside the line would cover a bar
+		p.Uprights = append(p.Uprights, figure.Upright{X: l.value})
+		p.X.Label += "; the dashed line is the " + l.text(u)
+	}
+	return p
+}
+
+func (s *arrangement) curvesOf(m *sweep.Measure, setups []*sweep.Setup, top float64) *sizePanel {
+	x, places := s.x[0], sweep.Groups(setups, s.x...)
+	p := &sizePanel{figure: m.Title, isTime: true, top: top, levels: s.levels}
+	p.x, p.rules = s.settingAxis(places)
+
+	for _, one := range s.series() {
+		c := sizeCurve{name: one.name, style: one.style, isBold: one.isBold}
+		for _, place := range places {
+			setup := s.setupOf(one, place)
+			if setup == nil {
+				continue
+			}
+			at := pointOf(m, setup)
+			at.size = x.Number(setup)
+			c.points = append(c.points, at)
+			if setup == s.named && at.value != nil {
+				p.chosen = append(p.chosen, chosenSize{x.Phrase(setup), at})
+			}
+		}
+		p.curves = append(p.curves, c)
+	}
+	return p
+}
+
+// pointOf returns a time of a setup, without a size.
+func pointOf(m *sweep.Measure, s *sweep.Setup) sizePoint {
+	p := sizePoint{isLabelled: true, isRange: m.Estimated != ""}
+	if values := m.Values(s); values != nil {
+		p.value = &audit.Range{Low: slices.Min(values), Expected: m.Mean(s), High: slices.Max(values)}
+	}
+	return p
+}

@@ -1,0 +1,130 @@
+package plots
+
+import (
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// markedIn returns the sizes that have a callout.
+func markedIn(c *figure.Chart) (sizes []float64) {
+	for _, p := range c.Panels {
+		for _, callout := range p.Callouts {
+			sizes = append(sizes, callout.At.X)
+		}
+	}
+	return sizes
+}
+
+// purchase is a plan that goes from 32 nodes to 48, after a search from 8 to 200.
+func purchase() *plan.Plan {
+	p := &plan.Plan{Kind: plan.Buy, Decision: "Buy 16 nodes.", Metric: "wait.p95_seconds", Bound: 3600, Nodes: plan.Nodes{Today: 32}, AsIs: &plan.Sizing{}}
+	for i, nodes := range []int{8, 16, 32, 48, 52, 200} {
+		hours := []float64{900, 400, 41, 0.5, 0.25, 0}[i]
+		p.AsIs.Curve = append(p.AsIs.Curve, plan.Point{Nodes: nodes, Wait: new(3600 * hours)})
+	}
+	p.After = p.AsIs.At(48)
+	return p
+}
+
+func TestAPlanMarksTheSizeOfItsHeadline(t *testing.T) {
+	for name, test := range map[string]struct {
+		change func(*plan.Plan)
+		want   []float64
+	}{
+		"a purchase":      {func(*plan.Plan) {}, []float64{48}},
+		"an earlier step": {func(p *plan.Plan) { p.BeforeBuying = "Look for drained nodes." }, nil},
+		"a remedy":        {func(p *plan.Plan) { p.AfterRemedy = &plan.AfterRemedy{Nodes: 36} }, []float64{36}},
+		"a stop": {func(p *plan.Plan) {
+			p.Findings = notice.Findings{notice.Warning("x", "x").Weighing(notice.StopsAnswer)}
+		}, nil},
+		"a new cluster": {func(p *plan.Plan) {
+			p.IsWhole, p.Headroom, p.HeadroomWait = true, 0.2, exactly(60)
+			p.Nodes = plan.Nodes{WithHeadroom: new(58)}
+		}, []float64{58}},
+	} {
+		p := purchase()
+		test.change(p)
+		if got := markedIn(Plan(p)); !slices.Equal(got, test.want) {
+			t.Errorf("%s: marked sizes = %v, want %v", name, got, test.want)
+		}
+	}
+}
+
+func TestAPurchaseForOneBurstAlsoMarksTheSizeWithoutIt(t *testing.T) {
+	p := purchase()
+	p.Burst = &size.Burst{ToBuy: 1}
+	if rules := Plan(p).Panels[0].Uprights; len(rules) != 2 || rules[1].X != 33 {
+		t.Errorf("uprights = %v, want today's and one at 33", rules)
+	}
+}
+
+func TestTheSizesNearTheDecisionFillALinearPanel(t *testing.T) {
+	p := Plan(purchase()).Panels[0]
+	sizes := lists.Map(p.Lines[0].Points, func(at figure.Point) float64 { return at.X })
+	wantText(t, "sizes, today and target", sprint(sizes, p.Uprights[0].X, p.Guides[0].Y), "[16 32 48 52] 32 3600")
+	if p.Y.Scale != figure.Seconds || p.Y.Max > 100*3600 {
+		t.Errorf("axis = %+v, want a linear one that the wait on 16 nodes does not stretch", p.Y)
+	}
+	wantText(t, "a tick and two labels", sprint(p.Y.Format(36*3600), p.Lines[0].Texts[0], p.Callouts[0].Text), "36h 41h 48 nodes (+16): 0.50h")
+}
+
+func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
+	paths, _ := filepath.Glob("../../../testdata/compat/*/plans/*/plan.json")
+	decided := 0
+	for _, path := range paths {
+		p, err := plan.Read(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		c := Plan(p)
+		if p.After == nil || p.BeforeBuying != "" || p.IsWhole || p.PageAnswer().Lead() != answer.DecisionLeads {
+			continue
+		}
+		decided++
+		if got := markedIn(c); !slices.Equal(got, []float64{float64(p.After.Nodes)}) {
+			t.Errorf("%s: marked sizes = %v, want %d", path, got, p.After.Nodes)
+		}
+	}
+	if decided == 0 {
+		t.Error("no stored plan has a size")
+	}
+}
+
+func TestASearchSpacesNamesEvenlyAndNumbersTruly(t *testing.T) {
+	curve := []size.Point{{Values: []string{"10"}}, {Values: []string{"11"}}, {Values: []string{"40"}}}
+	for second, want := range map[string]float64{"11": 40, "StrictFIFO": 2} {
+		curve[1].Values[0] = second
+		s := sizePanel{x: searchAxis(&size.Answer{Policies: []size.PolicyResult{{Curve: curve}}})}
+		if got := s.searched(&curve[2], "requeues").size; got != want {
+			t.Errorf("after %s, 40 lies at %g, want %g", second, got, want)
+		}
+	}
+}
+
+func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
+	a := &answer.Answer{
+		Brief:    &answer.Brief{Subject: "A log.", Headline: []string{"Buy 2. It helps.", "It costs."}, Assumed: []string{"Kueue (name yours with --policy)", "an operator (8 times)"}},
+		Findings: notice.Findings{notice.Doubt("major", "It may reverse; if so, give --packing."), notice.Warning("minor", "It may change.").Weighing(notice.MayChange)},
+	}
+	c := Slide{Chart: fittedChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
+	wantText(t, "titles", c.Title+"|"+c.Subtitle, "Buy 2.|It helps. It costs.")
+	wantText(t, "caption", c.Caption, "A log. Means. Assumed: Kueue; an operator (8 times). It may reverse.")
+}
+
+func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
+	p := purchase()
+	p.Today.Teams = &size.Teams{Teams: []metrics.Team{{Name: "a", P95: new(90.0)}, {Name: "b", P95: new(80.0)}}}
+	p.TeamsAfter = &size.Teams{Teams: []metrics.Team{{Name: "b", P95: new(8.0)}, {Name: "a", P95: new(9.0)}}}
+
+	waits := ForPhone(PlanTeams(p)).Panels[1].Bars
+	wantText(t, "waits", sprint(waits.Categories, waits.Layers[0].Values, waits.Layers[1].Values), "[a b] [90 80] [9 8]")
+}

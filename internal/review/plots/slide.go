@@ -1,0 +1,106 @@
+package plots
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// The widths of a chart, in inches. The text of an SVG shrinks with it, so a phone needs a chart of its own width.
+const slideInches, phoneInches = 11, 2.9
+
+func fittedChart(title, caption string, panels ...figure.Panel) *figure.Chart {
+	return &figure.Chart{Title: title, Caption: sentences(caption), Panels: panels, Width: slideInches, Fitted: true}
+}
+
+// A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file has all of it.
+type Slide struct {
+	Chart   *figure.Chart  // its title says what is drawn, and its caption how
+	Answer  *answer.Answer // has a Brief
+	IsFirst bool           // the chart shows the headline
+}
+
+// OnPage gives the first chart its assumptions too, since that is the one which gets copied from a screen.
+func (s Slide) OnPage() *figure.Chart {
+	c := *s.Chart
+	if s.IsFirst {
+		c.Caption = sentences(c.Caption, lineOf(s.Answer.Screen(answer.Page), "Assumed"))
+	}
+	return &c
+}
+
+// Alone returns the chart with what was simulated and assumed. The first one also has the finding as its title, and the
+// caveats that could reverse it.
+func (s Slide) Alone() *figure.Chart {
+	a := *s.Answer
+	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
+	a.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
+	major, whole := a.Screen(answer.Page), s.Answer.Screen(answer.Page)
+
+	c := *s.Chart
+	c.Caption = sentences(whole.Subject, c.Caption, lineOf(whole, "Found"), lineOf(whole, "Assumed"))
+	if !s.IsFirst || len(whole.Headline) == 0 {
+		return &c
+	}
+	if check := a.Brief.Check; check != nil && check.Match != string(record.Good) {
+		c.Caption = sentences(c.Caption, lineOf(whole, "Match"))
+	}
+	c.Caption = sentences(c.Caption, sentences(lists.Map(major.Caveats, withoutRemedy)...))
+
+	finding := strings.SplitAfterN(sentences(whole.Headline...), ". ", 2)
+	c.Title, c.Subtitle = sentences(finding[0]), sentences(finding[1:]...)
+	return &c
+}
+
+// premises are the lesser findings that are assumptions too.
+var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas}
+
+// lineOf returns a labelled line of a screen as a sentence, or "".
+func lineOf(screen *answer.Screen, label string) string {
+	line := lists.Find(screen.Lines, func(l *answer.Line) bool { return l.Label == label })
+	if line == nil {
+		return ""
+	}
+	return label + ": " + strings.TrimSuffix(line.Text, ".") + "."
+}
+
+// flagHint matches a parenthesis that tells the user of a terminal which flag overrules an assumption.
+var flagHint = regexp.MustCompile(` \(([^()]* )?--[a-z][^()]*\)`)
+
+// flagClause matches a caveat from the clause on that names a flag.
+var flagClause = regexp.MustCompile(`[;:.] [^;:.]* --[a-z].*`)
+
+// withoutRemedy serves the notes that do not keep their remedy apart from their fact.
+func withoutRemedy(caveat string) string { return flagClause.ReplaceAllString(sentences(caveat), ".") }
+
+// sentences joins some, of which any may be "", for a reader who has no command line.
+func sentences(all ...string) string {
+	joined := strings.Join(strings.Fields(strings.Join(all, " ")), " ")
+	return flagHint.ReplaceAllString(joined, "")
+}
+
+// ForPhone returns a chart with its panels under each other.
+func ForPhone(wide *figure.Chart) *figure.Chart {
+	c := *wide
+	c.Width, c.Height, c.Columns, c.Fitted = phoneInches, 0, 1, true
+	c.Panels = slices.Clone(c.Panels)
+
+	// Bars side by side share the names of their rows.
+	var names []string
+	for i, p := range c.Panels {
+		switch {
+		case p.Bars == nil:
+		case strings.Join(p.Bars.Categories, "") != "":
+			names = p.Bars.Categories
+		case len(names) == len(p.Bars.Categories):
+			c.Panels[i].Bars = &figure.Bars{Categories: names, Layers: p.Bars.Layers, Grouped: p.Bars.Grouped}
+		}
+	}
+	return &c
+}

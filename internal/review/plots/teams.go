@@ -1,0 +1,150 @@
+package plots
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// This file draws who uses the cluster and who waits.
+
+// A teamRow is the teams under one setup.
+type teamRow struct {
+	name  string
+	style int
+	teams []team
+}
+
+type team struct {
+	name      string
+	gpuHours  float64
+	wait      float64 // p95, in seconds
+	unstarted string  // stands in place of a wait that falls on a job which has not started
+}
+
+const noTeam = "no team"
+
+// teamChart has a group of bars for each team of any row.
+func teamChart(title, caption string, rows []teamRow) *figure.Chart {
+	all := slices.Concat(lists.Map(rows, func(r teamRow) []team { return r.teams })...)
+	names := lists.Distinct(lists.Map(all, func(t team) string { return t.name }))
+	mostHours, longest := 0.0, time.Minute.Seconds()
+	for _, t := range all {
+		mostHours, longest = max(mostHours, t.gpuHours), max(longest, t.wait)
+	}
+	u := timeUnit(longest)
+
+	hours := &figure.Bars{Grouped: true, Categories: names}
+	waits := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
+	for _, row := range rows {
+		newLayer := func() figure.Layer {
+			return figure.Layer{Name: row.name, Color: figure.Style(row.style), Values: make([]float64, len(names)), Texts: make([]string, len(names))}
+		}
+		used, waited := newLayer(), newLayer()
+		for _, t := range row.teams {
+			at := slices.Index(names, t.name)
+			used.Values[at], used.Texts[at] = t.gpuHours, number(t.gpuHours)
+			waited.Values[at], waited.Texts[at] = t.wait, cmp.Or(t.unstarted, u.rounded(t.wait))
+		}
+		hours.Layers, waits.Layers = append(hours.Layers, used), append(waits.Layers, waited)
+	}
+
+	c := fittedChart(title, "The GPU-hours are those of running jobs, with stalls and lost progress. "+caption,
+		figure.Panel{Title: "GPU-hours", X: figure.Axis{Max: mostHours}, Bars: hours},
+		figure.Panel{Title: "p95 wait", X: u.axis("", longest), Bars: waits})
+	c.Columns = 2
+	return c
+}
+
+// storedTeams returns nil without rows.
+func storedTeams(rows []teamRow) *figure.Chart {
+	if len(rows) == 0 {
+		return nil
+	}
+	return teamChart("Who uses the cluster, and who waits", "The waits are those of one replay, and no record corrects them.", rows)
+}
+
+func teamOf(stored metrics.Team) team {
+	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0)}
+	if stored.Sums > 0 {
+		t.name = text.Count(stored.Sums, "other team")
+	}
+	if stored.P95 == nil {
+		t.unstarted = "not started"
+	}
+	return t
+}
+
+// teamsOn returns one row, or none for nil.
+func teamsOn(name string, style int, on *size.Teams) []teamRow {
+	if on == nil {
+		return nil
+	}
+	return []teamRow{{name + ", on " + text.Count(on.Nodes, "node"), style, lists.Map(on.Teams, teamOf)}}
+}
+
+// Teams draws those of the first few candidates. It is nil unless they have stored several.
+func Teams(all []*ranking.Candidate) *figure.Chart {
+	rowStyles := []int{todayStyle, decidedStyle, 2, 3}
+	all = lists.Filter(all, func(c *ranking.Candidate) bool { return c.Runs[0].Teams != nil })
+	all = all[:min(len(all), len(rowStyles))]
+	if names := lists.Map(all, func(c *ranking.Candidate) string { return c.Name }); slices.ContainsFunc(names, isPolicy) {
+		rowStyles = styles(names)
+	}
+
+	var rows []teamRow
+	for i, c := range all {
+		rows = append(rows, teamRow{c.Name, rowStyles[i], lists.Map(c.Runs[0].Teams, teamOf)})
+	}
+	return storedTeams(rows)
+}
+
+// tenants draws the teams of some runs from their tables.
+func tenants(in *Input, _ *Options) (*figure.Chart, error) {
+	jobs, err := readTenants(in)
+	if err != nil {
+		return nil, err
+	}
+
+	subsets := byTenant(jobs)
+	var rows []teamRow
+	runs, parts := make([]waits, len(jobs)), make([][]waits, len(jobs))
+	for i, style := range styles(lists.Map(in.Runs, func(r Run) string { return r.Label })) {
+		runs[i].name, parts[i] = in.Runs[i].Label, collectEach(jobs[i], subsets)
+		rows = append(rows, teamRow{runs[i].name, style, lists.Map(parts[i], waits.asTeam)})
+	}
+
+	c := teamChart(partsTitle(runs, parts), "A wait runs from submit to start.", rows)
+	if len(subsets) == 0 {
+		c.Columns, c.Panels = 1, []figure.Panel{{Empty: "no job was submitted"}}
+	}
+	return c, nil
+}
+
+func (w waits) asTeam() team {
+	if math.IsInf(w.quantile(95), 1) {
+		return team{name: w.name, gpuHours: w.gpuHours, unstarted: w.tailText()}
+	}
+	return team{name: w.name, gpuHours: w.gpuHours, wait: w.quantile(95)}
+}
+
+// useQueuesAsTeams applies demand.TeamRule to the jobs of a stored run that has no tenants.
+func useQueuesAsTeams(r *Run, jobs []job) {
+	logged, err := r.Tables.Jobs("recorded_queue")
+	hasColumn := err == nil // releases up to 0.9 stored none, and the caller has read the table
+	for k := range jobs {
+		jobs[k].tenant = cmp.Or(jobs[k].queue, noTeam)
+		if hasColumn {
+			jobs[k].tenant = cmp.Or(logged.Strings(0)[k], jobs[k].tenant)
+		}
+	}
+}

@@ -1,0 +1,84 @@
+package size
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/audit"
+)
+
+// This file has what the charts of an answer need. They are drawn from a stored answer too.
+
+// Teams are those of the first replay on some nodes.
+type Teams struct {
+	Nodes int            `json:"nodes"`
+	Teams []metrics.Team `json:"teams"`
+}
+
+// Teams returns nil unless the jobs belong to several.
+func (p *Point) Teams() *Teams {
+	if p == nil || p.Seeds[0].teams == nil {
+		return nil
+	}
+	return &Teams{Nodes: p.Nodes(), Teams: p.Seeds[0].teams}
+}
+
+// Drawn returns the expected value of a metric within the range that the record gives it, or else within that of the replays
+// or the seeds. It is nil if the metric is null.
+func (p *Point) Drawn(metric string) *audit.Range {
+	expected, isKnown := p.Expected(metric)
+	if !isKnown {
+		return nil
+	}
+
+	lows, highs := p.Low, p.High
+	switch shown := p.Shown(); {
+	case shown.Corrected.Has(metric):
+		lows, highs = shown.CorrectedLow, shown.CorrectedHigh
+	case shown.Most.Has(metric):
+		lows, highs = shown.Least, shown.Most
+	}
+	low, hasLow := lows.Get(metric)
+	high, hasHigh := highs.Get(metric)
+	if !hasLow || !hasHigh {
+		low, high = expected, expected
+	}
+	return &audit.Range{Low: low, Expected: expected, High: high}
+}
+
+// Needed returns the point of the curve that the sentences name as the first to meet the targets, or nil.
+func (f *PolicyResult) Needed() *Point {
+	switch p := f.Purchase; {
+	case f.Obstacle != "", f.buysOffer(), p == nil && f.Today != nil && f.Mix == nil:
+		return nil
+	case p != nil && p.Basis != ByRecord: // Answer may be a smaller size that meets them by chance
+		q := &Question{Headroom: p.Headroom}
+		return lists.Find(f.Curve, func(point *Point) bool { return q.withHeadroom(point.Nodes()) == p.Today+p.Difference })
+	}
+
+	values := f.Answer
+	if f.Corrected != nil && f.Mix == nil {
+		values = f.Corrected.Answer
+	}
+	return lists.Find(f.Curve, func(point *Point) bool { return slices.Equal(point.Values, values) })
+}
+
+// Label writes the values of a point.
+func (p *Point) Label() string { return label(p.Values) }
+
+// keepForCharts stores what they need of the points that may lie beside the curve.
+func (f *PolicyResult) keepForCharts(q *Question) {
+	if f.Today != nil {
+		f.TeamsToday = f.Today.point.Teams()
+	}
+	if f.Choice != nil && f.Refusal == nil {
+		f.TeamsAfter = f.Choice.point.Teams()
+	}
+	if p := f.Purchase; p != nil {
+		p.Targets = map[string]*audit.Range{}
+		for _, metric := range q.targetMetrics() {
+			p.Targets[metric] = p.point.Drawn(metric)
+		}
+	}
+}

@@ -1,0 +1,25 @@
+package sweep
+
+import (
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// This file has what only the charts of a review need.
+
+// TargetLevel is the name that Level gives a target.
+const TargetLevel = "target"
+
+// Named returns the setup whose size or demand the headline names, or nil.
+func (r *Review) Named() *Setup {
+	if r.keepsDelay() || r.isRefused() || answer.RestLeads(r.check()) {
+		return nil
+	}
+	return r.named
+}
+
+// ChangeAction returns the recommended changes as an imperative clause, or "".
+func (r *Review) ChangeAction() string {
+	return file.Or(r.recommendation(), metrics.Recommendation{}).Action
+}
