@@ -35,6 +35,9 @@ function showsMetric(text, metrics, name) {
   shows(text, bound ?? metrics[name]);
 }
 
+// A page ranks the policies by their names, and JSON by their labels.
+const labels = {'kube-scheduler': 'per-pod', 'Kueue': 'gang', 'Kueue with topology': 'gang-topology', 'Volcano': 'volcano', 'YuniKorn': 'yunikorn', 'Slurm': 'slurm'};
+
 async function checkNumbers(page, {runs, tenants, finding}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
   // A page leaves out the remedies, which name flags.
@@ -42,7 +45,7 @@ async function checkNumbers(page, {runs, tenants, finding}) {
   assert.ok(finding.sentences[0].startsWith(sentences[0]), headline);
   sentences.forEach(sentence => assert.ok(finding.sentences[0].includes(sentence), sentence));
   assert.doesNotMatch(headline, /--\w/);
-  const ranking = await table('ranking');
+  const ranking = (await table('ranking')).map(([name, ...cells]) => [labels[name] ?? name, ...cells]);
   assert.deepEqual(ranking.map(row => row[0]), [...finding.best, ...finding.beaten]);
   ranking.forEach(([policy, jobDelay]) => shows(jobDelay, runs.find(run => run.policy === policy).metrics['delay.job_seconds']));
   const summary = ['window.idle_gpu_hours', 'window.wasted_gpu_hours', 'allreduce_slowdown.mean', 'requeues', 'wait.p95_seconds'];

@@ -48,7 +48,10 @@ policies: [gang]
 				"sweep -f s.yaml --vary cluster.synthetic.hosts=1,2 --plots=false --out sweep", "sweep show sweep", "report sweep",
 				"compare sweep/hosts=1 sweep/hosts=2",
 			} {
-				if headline := headlineFor(t, line); !saysOnce(headline, want) {
+				// A page's finding may have the long form of a caveat.
+				headline := headlineFor(t, line)
+				finding, _, _ := strings.Cut(headline, `aria-label="Caveats"`)
+				if !saysOnce(finding, want) && !saysOnce(headline, want) {
 					t.Errorf("the headline of %s should say it once: %s", line, headline)
 				}
 			}

@@ -16,8 +16,13 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// Search draws the answer of the command size: a chart for the metric of each target, with a curve for each policy.
+// Search draws the answer of the command size: a chart for the metric of each target, with a curve for each policy. As in a plan,
+// there is none if the log cannot tell what more nodes give.
 func Search(a *size.Answer) []*figure.Chart {
+	namesSize := slices.ContainsFunc(a.Policies, func(f size.PolicyResult) bool { return f.Needed() != nil })
+	if a.Policies[0].Today != nil && !namesSize && answer.RestLeads(a.Check) {
+		return nil
+	}
 	return lists.Map(a.Policies[0].Levels, func(l size.Level) *figure.Chart { return searchChart(a, l.Metric) })
 }
 

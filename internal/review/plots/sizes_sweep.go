@@ -17,6 +17,12 @@ import (
 // ReviewDelay draws what the headline of a sweep's answer says: its wait or delay, for the setups of its brief.
 func ReviewDelay(r *sweep.Review, a *answer.Answer) *figure.Chart {
 	s := arrangementOf(r, r.Shown(), nil)
+	if r.HidesLeading() {
+		c := s.timeChart(sweep.WorkDelay)
+		c.Caption = sentences(c.Caption, "The delays are only simulated.", noPurchase)
+		return c
+	}
+
 	if seconds, name := r.Level(); name != "" {
 		s.levels = []level{{name, seconds}}
 	}

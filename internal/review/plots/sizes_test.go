@@ -110,6 +110,14 @@ func TestASearchSpacesNamesEvenlyAndNumbersTruly(t *testing.T) {
 	}
 }
 
+func TestASearchDrawsNoSizesIfTheLogCannotTell(t *testing.T) {
+	f := size.PolicyResult{Today: &size.Today{Nodes: 8}, Levels: []size.Level{{Metric: "wait.p95_seconds"}}}
+	a := &size.Answer{Policies: []size.PolicyResult{f}, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 3600}}
+	if charts := Search(a); charts != nil {
+		t.Errorf("got %d charts, want none", len(charts))
+	}
+}
+
 func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	a := &answer.Answer{
 		Brief:    &answer.Brief{Subject: "A log.", Headline: []string{"Buy 2. It helps.", "It costs."}, Assumed: []string{"Kueue (name yours with --policy)", "an operator (8 times)"}},

@@ -23,3 +23,6 @@ func (r *Review) Named() *Setup {
 func (r *Review) ChangeAction() string {
 	return file.Or(r.recommendation(), metrics.Recommendation{}).Action
 }
+
+// HidesLeading reports whether the table calls that measure unknown on other sizes than today's.
+func (r *Review) HidesLeading() bool { return r.Leading().IsReal && r.cannotTellSizes() }

@@ -95,6 +95,9 @@ func TestUnexplainedWaitingLeavesNoGainToName(t *testing.T) {
 	if waits[0] != unknownCell || waits[1] != "8.0h" || waits[2] != unknownCell {
 		t.Errorf("waits = %q, want only today's", waits)
 	}
+	if !r.HidesLeading() || r.Named() != nil {
+		t.Error("the chart would draw those waits, or mark a size")
+	}
 }
 
 // Each day, one job lacks a node for two hours, and another really waited for one hour on an idle cluster.
