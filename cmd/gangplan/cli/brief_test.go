@@ -132,7 +132,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
 		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "may not hold for the cluster"}},
 		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},
-		{"compare locked/gang locked/per-pod", []string{"Choose gang.", "The comparison fails", "deadlock"}},
+		{"compare locked/gang locked/per-pod", []string{"Choose Kueue.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"The work delay is 0s with", "overloaded with today's load"}},
 		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No timeout can be recommended"}},

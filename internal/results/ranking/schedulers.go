@@ -45,3 +45,8 @@ func NamesLegend(labels []string) []string {
 	}
 	return []string{strings.Join(clauses, ", ") + "."}
 }
+
+// NamesLegendOf is NamesLegend for the candidates that AsSchedulers has renamed.
+func NamesLegendOf(all []*Candidate) []string {
+	return NamesLegend(keys(lists.Filter(all, func(c *Candidate) bool { return c.givenName != "" })))
+}

@@ -42,7 +42,7 @@ func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 	hasLoss := func(c Case) bool { return c.notes.OfWeight(notice.MayReverse).Has(notice.GroupsLose) }
 	if at := slices.IndexFunc(cases, hasLoss); at >= 0 {
 		c := cases[at]
-		notes.Add(notice.Doubt(notice.GroupsLose, "But under %s with %s, %s.", c.Losses[0].Under, c.Setting, shortLosses(c.Losses)))
+		notes.Add(notice.Doubt(notice.GroupsLose, "But under %s with %s, %s.", c.best[0].Name, c.Setting, shortLosses(c.Losses)))
 	}
 	notes.Add(RunNotes(all)...)
 	for _, c := range cases {
@@ -62,7 +62,7 @@ func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 
 // summary gives the outcome of a comparison in a few words.
 func (c Case) summary() string {
-	best := text.List(slices.Sorted(slices.Values(c.Best)))
+	best := text.List(slices.Sorted(slices.Values(names(c.best))))
 	switch c.Outcome {
 	case Winner:
 		return best + " wins"

@@ -41,6 +41,7 @@ func (c *Comparison) brief() *answer.Brief {
 	b.Gate = c.gateLine()
 
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows, c.decidingColumn()...)
+	b.Legend = append(ranking.NamesLegendOf(sides), b.Legend...)
 	if len(c.Groups) > briefGroups {
 		rest := make([]string, len(b.Table.Header))
 		rest[0] = "and " + text.Count(len(c.Groups)-briefGroups, "more setting")

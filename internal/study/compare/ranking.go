@@ -32,6 +32,9 @@ func (c *Comparison) candidates(g *group) []ranking.Candidate {
 		sides[i].Origin = study.OriginOf(runs[0].Run)
 	}
 	sides, _ = ranking.OnCommonSeeds(sides) // warnOfSeeds counts the other runs
+	if arePolicies := c.A.Name == sides[0].Label() && c.B.Name == sides[1].Label(); arePolicies {
+		return ranking.AsSchedulers(sides)
+	}
 	return sides
 }
 

@@ -49,3 +49,11 @@ func TestNoOptionIsNamedIfTheUnexplainedRestLeads(t *testing.T) {
 		t.Errorf("rows = %q, want only today's", rows)
 	}
 }
+
+func TestAPlanProposesNoSizeOnlyIfEveryRangeMissesTheTarget(t *testing.T) {
+	for hours, want := range map[float64]bool{0.5: true, 1: false} {
+		if got := optionsPlan(hours, 0).proposesNoSize(); got != want {
+			t.Errorf("with a target of %vh: %v, want %v", hours, got, want)
+		}
+	}
+}
