@@ -43,6 +43,13 @@ func ReviewTeams(r *sweep.Review) *figure.Chart {
 	if changed := lists.Find(r.Setups, func(s **sweep.Setup) bool { return (*s).Runs[0] == r.Answer().Runs[0] }); changed != nil {
 		setups[1] = *changed
 	}
+	if policy := r.Policy(); policy != nil && setups[0] == setups[1] { // nothing changes, or today's policy is unknown
+		const mostPolicies = 3
+		policies := lists.Filter(r.Shown(), func(s *sweep.Setup) bool { return s.Agrees(r.Base, r.Except(policy)...) })
+		if len(policies) <= mostPolicies {
+			setups = policies
+		}
+	}
 	if named := r.Named(); named != nil {
 		setups = append(setups, named)
 	} else if d := r.WithRole(sweep.DemandRole); d != nil { // the question is then who suffers from growth

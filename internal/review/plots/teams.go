@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -97,8 +98,18 @@ func Teams(all []*ranking.Candidate) *figure.Chart {
 	rowStyles := []int{todayStyle, decidedStyle, 2, 3}
 	all = lists.Filter(all, func(c *ranking.Candidate) bool { return c.Runs[0].Teams != nil })
 	all = all[:min(len(all), len(rowStyles))]
-	if names := lists.Map(all, func(c *ranking.Candidate) string { return c.Name }); slices.ContainsFunc(names, isPolicy) {
-		rowStyles = styles(names)
+
+	// Several policies keep the colours that they have in the other charts.
+	var keys []string
+	for _, c := range all {
+		key := ranking.SchedulerOf(c.Label())
+		if slices.Contains(keys, key) || !strings.Contains(c.Name, key) {
+			key = c.Name
+		}
+		keys = append(keys, key)
+	}
+	if len(lists.Filter(keys, isPolicy)) > 1 {
+		rowStyles = styles(keys)
 	}
 
 	var rows []teamRow
