@@ -41,8 +41,13 @@ func (r *Report) JobNamed(name string) (*Job, error) {
 	}
 }
 
+func namespaceOf(job string) string {
+	namespace, _, _ := strings.Cut(strings.TrimPrefix(job, "pod "), "/")
+	return namespace
+}
+
 func (j *Job) otherNames() []string {
-	namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
+	namespace := namespaceOf(j.Name)
 	pods := lists.Map(slices.Concat(j.Bound, j.Waiting), func(p Pod) string { return namespace + "/" + p.Name })
 	return append(pods, j.Workload, j.Service)
 }
@@ -87,6 +92,10 @@ func (s *Snapshot) unlistedWait(j *Job) *finding {
 func (j *Job) Summary() string {
 	subject := strings.Replace("Job "+j.Name, "Job pod ", "Pod ", 1)
 	running := len(lists.Filter(j.Bound, func(p Pod) bool { return p.State == "" }))
+	runsWhole := running == len(j.Bound)+len(j.Waiting) && running >= max(1, j.Needs)
+	if runsWhole && !j.HasEnded {
+		return text.OneLine(subject + " is running.")
+	}
 	return text.OneLine(fmt.Sprintf("%s does not count as stuck or waiting. The dump has %d of its %s running, and %d without a node.",
 		subject, running, text.Count(len(j.Bound)+len(j.Waiting), "pod"), len(j.Waiting)))
 }

@@ -14,7 +14,7 @@ import (
 // A busy queue has many waits and few kinds of them, so a report tells each kind once.
 
 const (
-	namedWaits  = 5 // that get a whole answer
+	namedWaits  = 5 // that get a whole answer for their kind
 	screenWaits = 3 // the kinds that are told above another answer, such as a plan
 )
 
@@ -66,10 +66,10 @@ func (r *Report) ExplainKinds(explain func(position, rank int) Gang) {
 		repeats = append(repeats, same[1:]...)
 	}
 	named := append(inTurns(firsts, by(Gang.shortReason)), repeats...)
-	for i := range min(wholeSearches, len(r.Waits)) { // the places that are left serve a plan's list, and explain
-		named = lists.AppendNew(named, i)
-	}
 	r.Named = named[:min(namedWaits, len(named))]
+	for i := range min(wholeSearches, len(r.Waits)) { // scripts read the first entries of a plan's list, whatever their kinds
+		r.Named = lists.AppendNew(r.Named, i)
+	}
 
 	// 4. The named waits also get the jobs in their way.
 	for _, i := range r.Named {
@@ -116,7 +116,7 @@ func (g Gang) kind() string {
 	switch {
 	case g.Spare != "" || g.Never != nil:
 	case g.IsReasonUnmodelled:
-		return Key(withoutDetails(g.Reason), g.Accelerator)
+		return Key(g.sharedReason(), g.Accelerator)
 	case len(g.Obstacles) > 0 && g.Obstacles[0].Limit != nil:
 		o := g.Obstacles[0]
 		return Key(o.Rule, o.Object, o.Field, o.Limit.Resource, o.Limit.Flavor)
@@ -135,12 +135,13 @@ func (g Gang) kind() string {
 func (r *Report) Kinds() (kinds []Kind) {
 	for _, same := range lists.GroupBy(r.equalWaits(), func(equal []int) string { return r.Waits[equal[0]].kind() }) {
 		k := Kind{Told: -1, first: same[0][0]}
-		for _, i := range slices.Concat(same...) {
+		members := slices.Concat(same...)
+		for _, i := range members {
 			k.Jobs += r.Waits[i].Demand.Jobs
 			k.GPUs += r.Waits[i].Demand.GPUs
-			if k.Told < 0 && slices.Contains(r.Named, i) {
-				k.Told = i
-			}
+		}
+		if at := slices.IndexFunc(r.Named, func(i int) bool { return slices.Contains(members, i) }); at >= 0 {
+			k.Told = r.Named[at]
 		}
 		kinds = append(kinds, k)
 	}
@@ -158,6 +159,13 @@ var details = regexp.MustCompile(`"[^"]*"|(^|[ (])\d[\w./]*`)
 
 func withoutDetails(message string) string { return details.ReplaceAllString(message, " ") }
 
+// sharedReason returns what the scheduler would also say of another job with the same cause.
+func (g Gang) sharedReason() string {
+	ownPrefix := namespaceOf(g.Name) + "/"
+	words := strings.Fields(withoutDetails(g.Reason))
+	return strings.Join(slices.DeleteFunc(words, func(word string) bool { return strings.HasPrefix(word, ownPrefix) }), " ")
+}
+
 // demandOf describes a waiting job of Kubernetes before it is explained.
 func (s *Snapshot) demandOf(j *Job, g Gang) Demand {
 	d := Demand{Queue: Key(j.Scheduler, j.Queue, j.Priority, j.InKueue.Queue), Jobs: 1}
@@ -174,7 +182,7 @@ func (s *Snapshot) demandOf(j *Job, g Gang) Demand {
 	}
 	d.GPUs = cmp.Or(d.GPUs, j.InKueue.GPUs, s.gpus(j.MinResources))
 
-	reason := withoutDetails(g.Reason)
+	reason := g.sharedReason()
 	switch {
 	case g.Spare != "" || g.OtherPods > 0: // its passage counts its own pods
 		d.Shape = Key(g.Name, g.Pod)

@@ -44,6 +44,25 @@ func TestEachKindOfWaitIsToldOnce(t *testing.T) {
 	}
 }
 
+func TestTheLongestWaitsKeepTheirWholeAnswers(t *testing.T) {
+	r := busy().Find()
+	for i := range wholeSearches {
+		if !slices.Contains(r.Named, i) {
+			t.Errorf("the waits %v are named, want %d too", r.Named, i)
+		}
+	}
+}
+
+func TestMessagesThatNameTheirJobsAreOfOneKind(t *testing.T) {
+	s := fragmented()
+	for _, name := range []string{"lab/one", "lab/two"} {
+		s.Jobs = append(s.Jobs, &Job{Name: name, Workload: name, Queued: noon, Reason: "Exceeded the PodsReady timeout " + name})
+	}
+	if kinds := s.Find().Kinds(); len(kinds) != 1 || kinds[0].Jobs != 2 {
+		t.Errorf("kinds %+v, want one of two jobs", kinds)
+	}
+}
+
 func TestOneJobIsFoundAndExplained(t *testing.T) {
 	for name, want := range map[string]string{"b/sweep29": "b/sweep29", "large": "b/large", "job-sweep7": "a/sweep7", "sweep7": "", "other": ""} {
 		s := busy()
@@ -64,6 +83,7 @@ func TestOneJobIsFoundAndExplained(t *testing.T) {
 
 func TestOnlyAModelledReasonGetsAPromise(t *testing.T) {
 	const nodes = "0/3 nodes are available: "
+	const ofKAI = "no nodes with enough resources were found: 3 node(s) didn't have enough resources: "
 	for message, isModelled := range map[string]bool{
 		"": true,
 		nodes + "1 Too many pods, 1 node(s) were unschedulable, 2 Insufficient nvidia.com/gpu.":                  true,
@@ -71,6 +91,14 @@ func TestOnlyAModelledReasonGetsAPromise(t *testing.T) {
 		"pod group is not ready, 2 Pending, 2 minAvailable; Pending: 1 Schedulable, 1 Unschedulable":             true,
 		"Pod lab/a can possibly be assigned to n1, once minAvailable is satisfied":                               true,
 
+		"request is waiting for cluster resources become available":                              true,
+		"PodSchedulingErrors: Resources were not found for pod lab/a due to: " + ofKAI + "GPUs.": true,
+		"Additional pods cannot be scheduled due to: " + ofKAI + "CPU cores.":                    true,
+		"Pod lab/pvc-test can possibly be assigned to n1":                                        true,
+
+		ofKAI + "GPU memory.":                                                      false,
+		nodes + "3 CardInsufficientMemory.":                                        false,
+		nodes + "Pod lab/gang-1 is rejected in PreFilter":                          false,
 		nodes + `persistentvolumeclaim "gang" not found.`:                          false,
 		nodes + "1 Insufficient cpu, 2 node(s) had volume node affinity conflict.": false,
 		nodes + "3 node(s) didn't match PersistentVolume's node affinity.":         false,
@@ -93,7 +121,8 @@ func TestKueuesReasonsAreToldApart(t *testing.T) {
 		"Workload is pending evaluation in the scheduling queue":                                                true,
 		"couldn't assign flavors to pod set main: insufficient unused quota for cpu in flavor a, 2 more needed": true,
 		"The workload has failed admission checks":                                                              false,
-		"Exceeded the PodsReady timeout lab/a":                                                                  false,
+		"ClusterQueue preemptible is inactive":                                                                  false,
+		"Exceeded the PodsReady timeout lab/evaluation":                                                         false,
 	} {
 		g := Gang{Cause: notAdmitted}
 		g.noteReason(&Job{Workload: "lab/a", Queued: noon, Reason: reason})

@@ -14,11 +14,11 @@ import (
 // has never seen is quoted.
 var (
 	// roomClause matches what the search for room checks: resources, selectors, taints and the state of nodes.
-	roomClause = anyOf(`insufficient`, `too many pods`, `pod number exceeded`, `resource fit failed`, `enough ?resources`,
-		`waiting for cluster resources`, `cannot allocate all claims`, `node ?(affinity|selector)`, `taint`, `unschedulable`,
+	roomClause = anyOf(`\binsufficient\b`, `too many pods`, `pod number exceeded`, `resource fit failed`, `enough ?resources`,
+		`waiting for cluster resources`, `cannot allocate all claims`, `node ?(affinity|selector)`, `\btaint`, `unschedulable`,
 		`not (ready|schedulable)`, `nodes (are )?(un)?available`, `claims to deallocate`)
 	// gangClause matches what schedulers say of a pod that waits for its peers or for their domain.
-	gangClause = anyOf(`gang`, `pod ?group`, `min(available|count|member)`, `can possibly be assigned`, `hypernode`, `placement`,
+	gangClause = anyOf(`\bgang`, `pod ?group`, `min(available|count|member)`, `can possibly be assigned`, `hypernode`, `\bplacement`,
 		`origin reason`, `^(pending|running|bound|binding|allocated|pipelined|releasing|succeeded|failed|schedulable|undetermined|node)$`)
 	// queueClause matches the limits of Volcano and YuniKorn.
 	queueClause = anyOf(`queue`, `quota`, `overused`)
@@ -26,19 +26,33 @@ var (
 	kueueMessage = anyOf(`assign flavors`, `quota`, `insufficient`, `topology`, `preempt`, `no longer fits`, `evaluation`,
 		`^(pending|waiting)?$`)
 	// otherCause matches the causes whose messages may also have the words above.
-	otherCause = anyOf(`persistentvolume`, `volume (node|zone|count)`, `\bpvc\b`, `not found`, `(not|n't) ?exist`, `admission ?check`)
+	otherCause = anyOf(`persistentvolume`, `volume (node|zone|count)`, `\bpvc\b`, `not found`, `(not|n't) ?exist`, `admission ?check`,
+		`gpu memory`, `is inactive`)
 
 	clauseEnd = regexp.MustCompile(`[,;:.](\s+|$)`)
 	taintText = regexp.MustCompile(`\{[^}]*\}(, that the pod didn't tolerate)?`)
+	// compoundName matches a name such as lab/gang-0, whose parts are not the scheduler's words.
+	compoundName = regexp.MustCompile(`\w+([./-]\w+)+`)
+	// kaiPreface matches what KAI puts before the causes in the message of a PodGroup.
+	kaiPreface = anyOf(`podschedulingerrors:`, `(resources were not found for pod|additional pods cannot be scheduled) [^:]*due to:`)
+	// wholePhrases keeps two phrases from being read as a name and as two clauses.
+	wholePhrases = strings.NewReplacer("affinity/selector", "affinity", "have enough resources:", "have enough resources")
 )
 
 func anyOf(patterns ...string) *regexp.Regexp { return regexp.MustCompile(strings.Join(patterns, "|")) }
 
+// ownWords returns a message in lower case, without the names, amounts and prefaces that say nothing of its causes.
+func ownWords(message string) string {
+	message = withoutDetails(taintText.ReplaceAllString(message, ""))
+	message = wholePhrases.Replace(strings.ToLower(message))
+	message = kaiPreface.ReplaceAllString(message, "")
+	return compoundName.ReplaceAllString(message, "name")
+}
+
 // isModelled reports whether gangplan models every cause in a message of the scheduler of a job's pods.
 func (j *Job) isModelled(message string) bool {
-	message = strings.ToLower(withoutDetails(taintText.ReplaceAllString(message, "")))
 	hasQueues := strings.Contains(j.Scheduler, "volcano") || j.Scheduler == "yunikorn" || j.IsEnqueued
-	for _, clause := range clauseEnd.Split(message, -1) {
+	for _, clause := range clauseEnd.Split(ownWords(message), -1) {
 		clause = strings.TrimSpace(clause)
 		isKnown := clause == "" || roomClause.MatchString(clause) || gangClause.MatchString(clause) || hasQueues && queueClause.MatchString(clause)
 		if !isKnown || otherCause.MatchString(clause) {
@@ -52,7 +66,7 @@ func (j *Job) isModelled(message string) bool {
 func (g *Gang) noteReason(j *Job) {
 	switch g.Cause {
 	case notAdmitted:
-		reason := strings.ToLower(j.Reason)
+		reason := ownWords(j.Reason)
 		g.IsReasonUnmodelled = otherCause.MatchString(reason) || j.AwaitsKueue() && !kueueMessage.MatchString(reason)
 	case Unscheduled:
 		messages := lists.Distinct(lists.Map(j.Waiting, func(p Pod) string { return p.Message }))
