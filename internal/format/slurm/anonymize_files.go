@@ -15,6 +15,10 @@ var (
 	freeSetting   = regexp.MustCompile(`(?i)\s(Reason|Comment|Extra)=.*`)
 	kernelSetting = regexp.MustCompile(`(?i)\sOS=.*?(\sRealMemory=|$)`) // with the key that follows it under scontrol -o
 	topologyStart = regexp.MustCompile(`(?i)^\s*(SwitchName|BlockName|AggregatedBlock|BlockSizes)\s*=`)
+
+	// A node's free text may have several lines. It goes on until a line begins as those of scontrol do.
+	shownFreeText  = regexp.MustCompile(`(^  |\sCPUAlloc=.*) (Reason|Comment|Extra)=`)
+	shownLineStart = regexp.MustCompile(`^(   \w+=|\s*(Node|Partition|Reservation|Switch|Block)Name=|\s*$)`)
 )
 
 // IsTopologyYAML reports whether a text is a topology.yaml.
@@ -56,13 +60,12 @@ func (a *Anonymizer) config(text string) []byte {
 
 // settings keeps only the KEY=VALUE of each line, and its indentation.
 func (a *Anonymizer) settings(text string, withoutTopology bool) (out []byte) {
-	const reasonIndentation = "          " // of the further lines of a node's reason
-	isAfterReason := false
+	isAfterFreeText := false
 	for line := range strings.Lines(strings.ReplaceAll(text, "\\\n", " ")) {
-		if isAfterReason && strings.HasPrefix(line, reasonIndentation) {
+		if isAfterFreeText && !shownLineStart.MatchString(line) {
 			continue
 		}
-		isAfterReason = strings.HasPrefix(line, "   Reason=")
+		isAfterFreeText = shownFreeText.MatchString(line)
 
 		line = withoutComment(strings.TrimRight(line, " \t\n"))
 		kept := kernelSetting.ReplaceAllString(freeSetting.ReplaceAllString(line, ""), "$1")

@@ -17,6 +17,7 @@ const shownNode = `NodeName=secret1 Arch=x86_64
    Reason=secret #12: count=3 [secret@2026-03-02T08:00:00]
           secret=1
    Comment=secret state=secret
+secret=2
 `
 
 func TestBothFormsOfANodeAreReadWhole(t *testing.T) {

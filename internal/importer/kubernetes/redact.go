@@ -21,7 +21,7 @@ var schedulingDomains = []string{"kueue.x-k8s.io", "gangplan.io", "volcano.sh", 
 // redactObject removes what may be secret, and reports whether the object belongs in a dump.
 func redactObject(o object) bool {
 	refusals := schedulerRefusals(o)
-	words := lists.Map(refusals, func(refusal object) object { return keepOnly(maps.Clone(refusal), "reason", "message") })
+	words := lists.Map(refusals, wordsOfRefusal)
 	status, _ := o["status"].(object)
 	ofKAI, hasReasonsOfKAI := status["schedulingConditions"]
 	delete(status, "schedulingConditions")
@@ -45,6 +45,17 @@ func redactObject(o object) bool {
 		maps.Copy(refusal, words[i])
 	}
 	return true
+}
+
+var urlInMessage = regexp.MustCompile(`\w+://[^\s"]+`)
+
+// wordsOfRefusal copies a reason and its message. The error of an extender or a webhook has its URL, which may hold a token.
+func wordsOfRefusal(refusal object) object {
+	words := keepOnly(maps.Clone(refusal), "reason", "message")
+	if message, isText := words["message"].(string); isText {
+		words["message"] = urlInMessage.ReplaceAllString(message, "URL")
+	}
+	return words
 }
 
 // schedulerRefusals returns the conditions and admission checks in which a scheduler says why a job or pod waits.

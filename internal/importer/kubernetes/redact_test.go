@@ -58,7 +58,7 @@ func TestRedactionKeepsEvidenceAndNoIdentities(t *testing.T) {
       lastState: {terminated: {startedAt: kept5}, waiting: {reason: hidden}}
 - apiVersion: v1
   kind: Pod
-  status: {conditions: [{type: PodScheduled, status: "False", message: kept13}, {type: Ready, status: "False", message: hidden}]}
+  status: {conditions: [{type: PodScheduled, status: "False", message: 'Post "https://hidden/?token=hidden": kept13'}, {type: Ready, status: "False", message: hidden}]}
 - apiVersion: kueue.x-k8s.io/v1beta2
   kind: Workload
   status: {admissionChecks: [{state: Retry, message: kept14}, {state: Ready, message: hidden}]}
