@@ -17,6 +17,11 @@ func (s *Files) ExplainJob(site *scenario.Scenario, id string) (string, error) {
 	now := s.presentOf(site)
 	found := lists.Filter(now.jobs, func(j *liveJob) bool { return j.hasID(id) })
 	if found == nil {
+		for _, e := range s.queue { // it may be suspended or completing
+			if other := (liveJob{id: get(e, "JOBID")}); other.hasID(id) {
+				return text.OneLine("Job " + other.id + " is not pending: its state is " + get(e, "STATE") + "."), nil
+			}
+		}
 		return "", stuck.UnknownJob(id, lists.Map(now.jobs, func(j *liveJob) string { return j.id }))
 	}
 

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/scenario"
 )
 
 // shown returns a node of 4 GPUs, 32 CPUs and 256 GiB as scontrol prints it. Its first settings go before the usual ones.
@@ -217,6 +218,28 @@ func TestADrainedNodeIsNamedWithoutAWait(t *testing.T) {
 	files["nodes.txt"] = shown("g1", 1, 4, 8, "State=MIXED+COMPLETING") + shown("g2", 1, 4, 8, "") + shown("g3", 1, 4, 8, "State=MIXED+DRAIN")
 	if got := imported(t, files).Pending.OutOfService; len(got) != 1 || got[0].Name != "g3" {
 		t.Errorf("out of service: %v, want g3", got)
+	}
+}
+
+func TestAnOutageIsFoundInOtherFormsOfNodes(t *testing.T) {
+	for name, files := range map[string]map[string]string{
+		"in colour":          {"nodes.txt": "\x1b[1m" + shown("g1", 0, 0, 0, "\x1b[01;31m\x1b[KState=IDLE+DRAIN\x1b[m")},
+		"in the second file": {"a.conf": "NodeName=g1 Gres=gpu:4 State=UNKNOWN\n", "sinfo.txt": "NODELIST|GRES|STATE\ng1|gpu:4|down\n"},
+	} {
+		if got := imported(t, files).outOfService(); len(got) != 1 {
+			t.Errorf("%s: out of service: %v, want g1", name, got)
+		}
+	}
+}
+
+func TestAJobInAnyStateCanBeAskedFor(t *testing.T) {
+	contents := scatteredSite()
+	contents["squeue.txt"] += queued("4", "STATE=COMPLETING NODELIST=g1") + queued("5_1", "STATE=SUSPENDED NODELIST=g1")
+	files := imported(t, contents)
+	for id, isKnown := range map[string]bool{"1": true, "4": true, "5": true, "6": false} {
+		if _, err := files.ExplainJob(&scenario.Scenario{}, id); (err == nil) != isKnown {
+			t.Errorf("%s: error %v, want it known: %t", id, err, isKnown)
+		}
 	}
 }
 

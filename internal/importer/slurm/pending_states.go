@@ -17,7 +17,7 @@ var closedStates = []struct {
 	words    string
 	isOutage bool // it does not end by itself
 }{
-	{regexp.MustCompile(`^DOWN`), "is down", true},
+	{regexp.MustCompile(`\bDOWN`), "is down", true},
 	{regexp.MustCompile(`DRAIN|DRNG`), "is drained", true},
 	{regexp.MustCompile(`FAIL`), "is failing", true},
 	{regexp.MustCompile(`INVAL`), "is registered with invalid resources", true},

@@ -103,10 +103,13 @@ func Read(path string) (*Files, error) {
 	return nil, nil
 }
 
+// colourCode matches what grep or a terminal's log puts around a setting, and would hide its key.
+var colourCode = regexp.MustCompile(`\x1b\[[\d;]*[mK]`)
+
 // classify lists a file as a log, as used or as another. It returns the paths of the files that it includes.
 func (s *Files) classify(path string) (included []string) {
 	err := tableread.WithFile(path, func(src *tableread.Source) error {
-		head := src.Head()
+		head := colourCode.ReplaceAll(src.Head(), nil)
 		isQueue := slurm.IsSqueue(head)
 		hasSettings := isQueue || slurm.Describes(head) || slurm.HasRules(head) || filepath.Ext(path) == ".conf" && slurm.Includes(head) != nil
 		switch {
@@ -124,7 +127,7 @@ func (s *Files) classify(path string) (included []string) {
 			if err != nil {
 				s.unreadable = cmp.Or(s.unreadable, fmt.Errorf("%s cannot be read: %w", path, err))
 			}
-			data, included = expandIncludes(path, data)
+			data, included = expandIncludes(path, colourCode.ReplaceAll(data, nil))
 			s.used = append(s.used, textFile{path, data})
 		}
 		return nil
