@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
@@ -41,6 +42,20 @@ func tresColumnsOf(header []string, columns []int) *tresColumns {
 		found.requested = columns[i]
 	}
 	return found
+}
+
+// notePartialTRES doubts the GPUs of a table whose only lists are those of one task, node or socket.
+func (r *reading) notePartialTRES() {
+	title := r.table.Header[r.tres.allocated]
+	if r.Columns["gpus"] != "" || !partTitle.MatchString(title) {
+		return
+	}
+
+	n := notice.Doubt(notice.AssumedUnit, "the column %s is read as the GPUs of a whole job, although its title names only a part of one", quoteName(title))
+	if r.ReadRequests { // other scenarios keep their answers
+		n.Weight = notice.StopsAnswer
+	}
+	r.trace.warnings.Add(n.WithRemedy("; ", "export the allocated TRES too, or confirm it with --columns gpus=%s", quoteName(title)))
 }
 
 // isBesideTRES reports whether a field takes a column by its usual name in such a table.

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
@@ -39,6 +40,26 @@ func TestAColumnOfTRESIsKnownByItsValues(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		} else if got := describe(tr.Jobs); got != want {
 			t.Errorf("%s:\n%s", name, got)
+		}
+	}
+}
+
+func TestTheTRESOfOneTaskAreDoubted(t *testing.T) {
+	for _, c := range []struct {
+		title   string
+		columns map[string]string
+		doubts  int
+	}{
+		{"tres_per_task", nil, 1},
+		{"tres_per_task", map[string]string{"gpus": "tres_per_task"}, 0},
+		{"tres_per_job", nil, 0},
+	} {
+		tr, err := readFiles(Options{Columns: c.columns}, "id,submit,start,end,"+c.title+rowsWithTRES)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := tr.warnings.Only(notice.AssumedUnit); len(got) != c.doubts {
+			t.Errorf("%+v: got %v", c, got)
 		}
 	}
 }
