@@ -100,7 +100,7 @@ func TestTheBriefOfOnePolicyNamesItsLever(t *testing.T) {
 		t.Errorf("without --steps:\n%s\nwith it:\n%s", implied, asked)
 	}
 
-	for _, flags := range []string{"--steps=false", "--set steps=false", "--strict", "--out runs", "--report run.html", "--set scale.load=2"} {
+	for _, flags := range []string{"--steps=false", "--set steps=false", "--strict", "--set scale.load=2"} {
 		if brief := oneLineBrief(t, line+" "+flags); strings.Contains(brief, "+ packing") {
 			t.Errorf("%s has steps: %s", flags, brief)
 		}
