@@ -6,7 +6,7 @@ import (
 )
 
 // The commands that a newcomer pastes run in their order, with the exit codes that their comments state.
-// The README's chart is the one that its sweep draws.
+// The README's charts are the ones that its commands draw.
 func TestCommandsToPaste(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
@@ -38,6 +38,7 @@ func TestCommandsToPaste(t *testing.T) {
 				t.Error("no command was found")
 			}
 			if page == "README.md" {
+				comparePicture(t, "docs/policies.svg", "policies.svg")
 				comparePicture(t, "docs/sweep.svg", "sweep/plots/delay.svg")
 			}
 		})
