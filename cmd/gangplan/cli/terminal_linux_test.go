@@ -14,14 +14,24 @@ import (
 // onTerminal runs a command whose standard output is a pseudo-terminal, and returns what that shows.
 func onTerminal(t *testing.T, args ...string) string {
 	t.Helper()
+	return onTerminalOf(t, 120, args...)
+}
+
+func onTerminalOf(t *testing.T, columns uint16, args ...string) string {
+	t.Helper()
 	master, err := os.OpenFile("/dev/ptmx", os.O_RDWR|syscall.O_NOCTTY, 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer master.Close()
 	var locked, number uint32
-	for request, value := range map[uintptr]*uint32{syscall.TIOCSPTLCK: &locked, syscall.TIOCGPTN: &number} {
-		if _, _, errno := syscall.Syscall(syscall.SYS_IOCTL, master.Fd(), request, uintptr(unsafe.Pointer(value))); errno != 0 {
+	size := [4]uint16{24, columns} // struct winsize
+	for request, value := range map[uintptr]unsafe.Pointer{
+		syscall.TIOCSPTLCK: unsafe.Pointer(&locked),
+		syscall.TIOCGPTN:   unsafe.Pointer(&number),
+		syscall.TIOCSWINSZ: unsafe.Pointer(&size),
+	} {
+		if _, _, errno := syscall.Syscall(syscall.SYS_IOCTL, master.Fd(), request, uintptr(value)); errno != 0 {
 			t.Fatal(errno)
 		}
 	}
@@ -64,6 +74,19 @@ func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
 		piped := either(t, words(line)...)
 		if table := onTerminal(t, words(line+" -o table")...); piped != table || piped == shown {
 			t.Errorf("%s gives a pipe\n%s\nin place of\n%s", line, piped, table)
+		}
+	}
+}
+
+func TestNotesFitANarrowTerminal(t *testing.T) {
+	t.Chdir(scratchCheckout(t))
+	t.Setenv("NO_COLOR", "1")
+
+	const columns = 80
+	shown := onTerminalOf(t, columns, "cluster", "inspect", "docs/examples/stuck")
+	for line := range strings.SplitSeq(shown, "\n") {
+		if got := len([]rune(line)); got > columns {
+			t.Errorf("%q has %d columns, want at most %d", line, got, columns)
 		}
 	}
 }

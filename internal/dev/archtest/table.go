@@ -94,6 +94,7 @@ var libraries = []library{
 	{prefix: "golang.org/x/text", users: []string{"internal/importer/calibrate", "internal/format/tableread"}, anyTests: true},
 	{prefix: "gonum.org/v1/plot", users: []string{"report/figure"}},
 	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"report/figure"}},
+	{prefix: "golang.org/x/term", users: []string{"internal/format/tableprint"}},
 	{prefix: "golang.org/x/image", users: []string{"report/figure"}},
 	{prefix: "gonum.org/v1/gonum", users: []string{"internal/base/stats", "internal/importer/calibrate", "report"}, anyTests: true},
 	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/kustomize", "internal/format/slurm", "internal/importer/manifests", "internal/scenario/file", "internal/scenario/matrix", "traces/kube", "report"}, anyTests: true},

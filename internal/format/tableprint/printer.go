@@ -57,7 +57,7 @@ func (p *Printer) Heading(title string) {
 		switch {
 		case line == "":
 			line = part
-		case utf8.RuneCountInString(line+Separator+part) <= TerminalWidth:
+		case utf8.RuneCountInString(line+Separator+part) <= p.TextWidth():
 			line += Separator + part
 		default:
 			p.wrapped(line)
@@ -68,7 +68,7 @@ func (p *Printer) Heading(title string) {
 	p.Printf("\n")
 }
 
-func (p *Printer) wrapped(text string) { p.print(Wrap(text, TerminalWidth)) }
+func (p *Printer) wrapped(text string) { p.print(Wrap(text, p.TextWidth())) }
 
 func (p *Printer) print(lines []string) {
 	for _, line := range lines {
@@ -99,12 +99,12 @@ func (p *Printer) List(title string, sentences []string) {
 // Hanging writes text after a label with a hanging indent. A long label gets its own lines.
 func (p *Printer) Hanging(label, text string) {
 	indent := utf8.RuneCountInString(label) + 1
-	if indent > maxLabel && indent+utf8.RuneCountInString(text) > TerminalWidth {
+	if indent > maxLabel && indent+utf8.RuneCountInString(text) > p.TextWidth() {
 		text, indent = strings.TrimSpace(text), 4
-		p.Printf("%s\n", strings.ReplaceAll(WrapCell(label, TerminalWidth), "\n", "\n    "))
+		p.Printf("%s\n", strings.ReplaceAll(WrapCell(label, p.TextWidth()), "\n", "\n    "))
 		label = strings.Repeat(" ", indent-1)
 	}
-	p.print(Hang(label+" ", strings.Repeat(" ", indent), text, TerminalWidth))
+	p.print(Hang(label+" ", strings.Repeat(" ", indent), text, p.TextWidth()))
 }
 
 // MarkdownTitle writes the title above a table, or nothing if it is empty.
@@ -251,7 +251,7 @@ func (p *Printer) Words(head, text string) {
 	if strings.TrimSpace(text) == "" {
 		p.Printf("%s\n", strings.TrimRight(head, " "))
 	}
-	p.print(Hang(head, strings.Repeat(" ", len(head)), text, TerminalWidth))
+	p.print(Hang(head, strings.Repeat(" ", len(head)), text, p.TextWidth()))
 }
 
 // Section writes a title after a blank line and indented items under it, or nothing without items.

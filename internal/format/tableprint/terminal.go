@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/fatih/color"
+	"golang.org/x/term"
 )
 
 // A Style is the weight of a line on a terminal.
@@ -45,6 +46,23 @@ func IsTerminal(out io.Writer) bool {
 	}
 	info, err := f.Stat()
 	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}
+
+// narrowestTerminal leaves room for words after the longest indent. A terminal of unknown size reports 0.
+const narrowestTerminal = 60
+
+// TextWidth returns the number of columns at which sentences wrap. It is TerminalWidth, unless W is a narrower terminal.
+func (p *Printer) TextWidth() int {
+	f, isFile := p.W.(*os.File)
+	if !isFile || !IsTerminal(f) {
+		return TerminalWidth
+	}
+
+	columns, _, err := term.GetSize(int(f.Fd()))
+	if err != nil || columns < narrowestTerminal {
+		return TerminalWidth
+	}
+	return min(columns, TerminalWidth)
 }
 
 func takesEscapeCodes(out io.Writer) bool {

@@ -22,17 +22,17 @@ type medium interface {
 type terminal struct{ out *tableprint.Printer }
 
 func (t terminal) verdict(passed bool, title string) {
+	result := "✗ failed: "
 	if passed {
-		t.out.Printf("✓ passed: %s\n", title)
-	} else {
-		t.out.Printf("✗ failed: %s\n", title)
+		result = "✓ passed: "
 	}
+	t.out.Lines(tableprint.Bold.Lines(result + title))
 }
 
 func (t terminal) paragraph(sentences string) {
 	if sentences != "" {
 		t.out.Printf("\n")
-		t.out.Lines(tableprint.Plain.Lines(tableprint.Wrap(text.OneLine(sentences), tableprint.TerminalWidth)...))
+		t.out.Lines(tableprint.Plain.Lines(tableprint.Wrap(text.OneLine(sentences), t.out.TextWidth())...))
 	}
 }
 
@@ -41,7 +41,7 @@ func (t terminal) list(title string, items []string) {
 		t.out.Printf("\n%s:\n", title)
 	}
 	for _, item := range items {
-		t.out.Lines(tableprint.Plain.Lines(tableprint.Hang("  ", "    ", item, tableprint.TerminalWidth)...))
+		t.out.Lines(tableprint.Plain.Lines(tableprint.Hang("  ", "    ", item, t.out.TextWidth())...))
 	}
 }
 

@@ -25,7 +25,7 @@ func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
 
 	const site = "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n"
 	p := planOf(t, site)
-	if want := "8, 8, 2, 2 GPUs by week; for growth, --set scale.demand=1.2"; p.Answer().Brief.Demand != want {
+	if want := "8, 8, 2, 2 GPUs by week; for growth, --set demand=1.2"; p.Answer().Brief.Demand != want {
 		t.Errorf("%q", p.Answer().Brief.Demand)
 	}
 	if p.Shift != nil || *p.Nodes.ToBuy != 4 {
