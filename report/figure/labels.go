@@ -190,7 +190,7 @@ func (l *labeller) mark(p Point, words string, of draw.LineStyle) {
 // along covers a line with boxes.
 func along(a, b vg.Point) (boxes []vg.Rectangle) {
 	const each, most = 6, 200
-	n := min(most, 1+int(max(b.X-a.X, a.X-b.X, b.Y-a.Y, a.Y-b.Y)/each))
+	n := min(most, 1+int(rounded(max(b.X-a.X, a.X-b.X, b.Y-a.Y, a.Y-b.Y))/each))
 	for i := range n + 1 {
 		part := vg.Length(i) / vg.Length(n)
 		boxes = append(boxes, around(vg.Point{X: a.X + vg.Length((b.X-a.X)*part), Y: a.Y + vg.Length((b.Y-a.Y)*part)}, 1, 1))
@@ -202,11 +202,10 @@ func around(at vg.Point, dx, dy vg.Length) vg.Rectangle {
 	return vg.Rectangle{Min: vg.Point{X: at.X - dx, Y: at.Y - dy}, Max: vg.Point{X: at.X + dx, Y: at.Y + dy}}
 }
 
+// free lets boxes touch. It rounds, so that a last bit, which differs between processors, moves no text.
 func free(box vg.Rectangle, taken []vg.Rectangle) bool {
-	for _, t := range taken {
-		if box.Min.X < t.Max.X && t.Min.X < box.Max.X && box.Min.Y < t.Max.Y && t.Min.Y < box.Max.Y {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(taken, func(t vg.Rectangle) bool {
+		overlap := min(t.Max.X-box.Min.X, box.Max.X-t.Min.X, t.Max.Y-box.Min.Y, box.Max.Y-t.Min.Y)
+		return rounded(overlap) > 0
+	})
 }

@@ -184,3 +184,12 @@ func TestTextHasRoomToGrowInAWiderFont(t *testing.T) {
 		t.Error("the name of a row would grow into its bar")
 	}
 }
+
+func TestALastBitDoesNotDecideWhetherAPlaceIsFree(t *testing.T) {
+	taken := []vg.Rectangle{around(vg.Point{}, 5, 5)}
+	for y, want := range map[vg.Length]bool{10 + 1e-13: true, 10 - 1e-13: true, 9.9: false} {
+		if got := free(around(vg.Point{Y: y}, 5, 5), taken); got != want {
+			t.Errorf("at %v, free = %t, want %t", y, got, want)
+		}
+	}
+}

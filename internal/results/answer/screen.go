@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -49,11 +50,21 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Waiting", a.waitingLines()...)
 	s.add("Demand", b.Demand)
 	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks).Strings()
-	s.add("Assumed", strings.Join(slices.Concat(b.Assumed, sizes), "; "))
+	assumed := strings.Join(slices.Concat(b.Assumed, sizes), "; ")
+	if medium == Page {
+		assumed = WithoutFlagHints(assumed)
+	}
+	s.add("Assumed", assumed)
 
 	s.Caveats, s.omittedCaveats = a.caveats(word)
 	return s
 }
+
+// flagHint matches a parenthesis that tells the user of a terminal which flag overrules an assumption.
+var flagHint = regexp.MustCompile(` \(([^()]* )?--[a-z][^()]*\)`)
+
+// WithoutFlagHints prepares a text for a reader who has no command line.
+func WithoutFlagHints(s string) string { return flagHint.ReplaceAllString(s, "") }
 
 // add gives only the first of several texts the label.
 func (s *Screen) add(label string, texts ...string) {

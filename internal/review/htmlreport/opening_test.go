@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report/figure"
 )
 
 func TestThePageOfOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
@@ -27,17 +28,20 @@ func TestThePageOfOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 
 func TestANoteAppearsOnce(t *testing.T) {
 	notes := notice.List{notice.KindNotModelled.Note("a", "volumes"), notice.KindNotModelled.Note("b", "sidecars"), notice.Doubt("c", "the log is odd"), notice.Warning("d", "a lesser thing")}
-	a := &answer.Answer{Brief: &answer.Brief{}, Findings: notice.Findings(notes), Warnings: notes}
+	a := &answer.Answer{Brief: &answer.Brief{Assumed: []string{"Kueue (name yours with --policy)"}}, Findings: notice.Findings(notes), Warnings: notes}
 
 	var p Page
 	var page strings.Builder
 	p.addAnswer(a)
-	if err := errors.Join(p.open(a), p.Write(&page)); err != nil {
+	if err := errors.Join(p.open(a, &figure.Chart{Panels: []figure.Panel{{}}}), p.Write(&page)); err != nil {
 		t.Fatal(err)
 	}
-	for _, words := range []string{"volumes", "sidecars", "log is odd", "lesser thing"} {
+	for _, words := range []string{"volumes", "sidecars", "log is odd", "lesser thing", "Kueue"} {
 		if n := strings.Count(page.String(), words); n != 1 {
 			t.Errorf("%q appears %d times, want once", words, n)
 		}
+	}
+	if strings.Contains(page.String(), "--policy") {
+		t.Error("the page names a flag")
 	}
 }

@@ -36,12 +36,11 @@ func pictureOf(shown, alone *figure.Chart) (picture, error) {
 
 // pictureOfSlide draws an open chart, which a phone gets in its own width.
 func pictureOfSlide(s plots.Slide) (picture, error) {
-	shown := s.OnPage()
-	p, err := pictureOf(shown, s.Alone())
+	p, err := pictureOf(s.Chart, s.Alone())
 	if err != nil {
 		return p, err
 	}
-	svg, err := svgOf(plots.ForPhone(shown))
+	svg, err := svgOf(plots.ForPhone(s.Chart))
 	if err == nil {
 		p.Phone = inline(svg)
 	}

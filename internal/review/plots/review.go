@@ -105,7 +105,7 @@ func (s *arrangement) timeChart(m *sweep.Measure) *figure.Chart {
 	definition := ranking.DelayLegend + " " + basisCaption(s.Candidates(), s.hasBars)
 	switch {
 	case m.IsReal:
-		definition = s.RealLegend() + " " + s.rangeCaption()
+		definition = sweep.ExpectedLegend + " " + s.rangeCaption()
 	case m.Estimated != "":
 		definition = "Each value is the median over the seeds."
 	}

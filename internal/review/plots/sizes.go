@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/audit"
-	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -184,7 +183,7 @@ func (s *sizePanel) panel() figure.Panel {
 	}
 	if s.isTime {
 		top = max(top, leastSeconds)
-		u = timeUnit(top)
+		u = timeUnit(top, s.levels...)
 	}
 
 	p := figure.Panel{X: s.x, Y: u.axis(s.figure, roomForTexts*top), Uprights: s.rules}
@@ -221,11 +220,15 @@ func (s *sizePanel) panel() figure.Panel {
 	return p
 }
 
+// text also gives a small target in its own unit, since nobody asks for 0.17h.
 func (l level) text(u unit) string {
-	if l.name == sweep.TargetLevel {
-		return l.name + ": " + u.exact(l.value)
+	switch {
+	case l.name != sweep.TargetLevel:
+		return l.name + ": " + u.rounded(l.value)
+	case u.isFine && 0 < l.value && l.value < u.size:
+		return fmt.Sprintf("%s: %s (%s)", l.name, u.rounded(l.value), span(l.value))
 	}
-	return l.name + ": " + u.rounded(l.value)
+	return l.name + ": " + u.exact(l.value)
 }
 
 // chart returns the panel alone. isCorrected says that a record has given the ranges.
@@ -257,8 +260,11 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *figure.Chart {
 
 const noPurchase = "These curves support no purchase."
 
+// withoutHeadroom names the smaller size of a new cluster, whose headline says that the larger one is needed.
+const withoutHeadroom = "without headroom"
+
 // choosePlanned marks a size above the one that a curve needs. Earlier releases stored no value for it, unless the curve has one.
-func (s *sizePanel) choosePlanned(c *sizeCurve, needed, planned sizePoint, remark string) {
+func (s *sizePanel) choosePlanned(c *sizeCurve, needed, planned sizePoint, neededName, remark string) {
 	if known := lists.Find(c.points, func(p *sizePoint) bool { return p.size == planned.size }); known != nil {
 		planned = *known
 	} else if planned.value != nil {
@@ -266,7 +272,7 @@ func (s *sizePanel) choosePlanned(c *sizeCurve, needed, planned sizePoint, remar
 	}
 	if needed.size != planned.size {
 		c.label(needed.size)
-		s.markNodes(size.NeededRow, int(needed.size))
+		s.markNodes(neededName, int(needed.size))
 	}
 	s.chooseNodes(planned, 0, remark)
 }

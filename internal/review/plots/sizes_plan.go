@@ -113,7 +113,7 @@ func (s *sizePanel) chooseDecided(p *plan.Plan, decided *sizeCurve) {
 	case p.After == nil:
 	case p.IsWhole && p.Nodes.WithHeadroom != nil && p.Headroom > 0:
 		planned := sizePoint{size: float64(*p.Nodes.WithHeadroom), value: p.HeadroomWait}
-		s.choosePlanned(decided, waitOf(p.After), planned, " with headroom")
+		s.choosePlanned(decided, waitOf(p.After), planned, withoutHeadroom, " with headroom")
 	default:
 		after := waitOf(p.After)
 		after.isRange = after.isRange || p.After.Replays > 1
@@ -161,7 +161,7 @@ func PlanTeams(p *plan.Plan) *figure.Chart {
 	name := "after the decision"
 	switch {
 	case p.IsWhole:
-		name = "without headroom"
+		name = withoutHeadroom
 	case p.MakesChanges():
 		name = p.ChangeAction()
 	}
@@ -169,7 +169,10 @@ func PlanTeams(p *plan.Plan) *figure.Chart {
 	if p.WhatIf != nil {
 		name = "the what-if: " + name
 	}
-	if p.Kind != plan.Keep || p.WhatIf != nil {
+
+	isDecided := p.BeforeBuying == "" && p.PageAnswer().Lead() == answer.DecisionLeads
+	differsFromToday := p.Kind != plan.Keep || p.WhatIf != nil
+	if isDecided && differsFromToday {
 		rows = append(rows, teamsOn(name, decidedStyle, p.TeamsAfter)...)
 	}
 	return storedTeams(rows)
@@ -181,6 +184,9 @@ func PlanDemand(p *plan.Plan) *figure.Chart {
 		return nil
 	}
 	line := figure.Line{Name: "GPUs that the log's jobs ask for"}
+	if p.WhatIf != nil {
+		line.Name += ", without the what-if"
+	}
 	for i, gpus := range p.WeeklyDemand {
 		line.Points = append(line.Points, figure.Point{X: float64(i + 1), Y: gpus})
 		line.Texts = append(line.Texts, text.Number(gpus, 0))

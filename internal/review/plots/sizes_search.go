@@ -127,7 +127,11 @@ func (s *sizePanel) chooseSearched(a *size.Answer, f *size.PolicyResult, c *size
 	switch p := f.Purchase; {
 	case p != nil && (today == 0 || p.Basis == size.ByRecord): // the headline has more nodes than are needed
 		planned := sizePoint{size: float64(p.Today + p.Difference), value: p.Targets[metric]}
-		s.choosePlanned(c, needed, planned, under)
+		neededName := size.NeededRow
+		if today == 0 {
+			neededName = withoutHeadroom
+		}
+		s.choosePlanned(c, needed, planned, neededName, under)
 	case a.Field == size.Nodes:
 		s.chooseNodes(needed, today, under)
 	case needed.value != nil:
@@ -143,7 +147,7 @@ func SearchTeams(a *size.Answer) *figure.Chart {
 	f := &a.Policies[0]
 	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), todayStyle, f.TeamsToday)
 	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
-	if isOther {
+	if isOther && f.Obstacle == "" && a.Answer(answer.Page).Lead() == answer.DecisionLeads {
 		rows = append(rows, teamsOn(size.NeededRow, decidedStyle, f.TeamsAfter)...)
 	}
 	return storedTeams(rows)

@@ -79,7 +79,7 @@ func (s *arrangement) timePanel(m *sweep.Measure, setups []*sweep.Setup) figure.
 	for _, l := range s.levels {
 		top = max(top, l.value)
 	}
-	u := timeUnit(top)
+	u := timeUnit(top, s.levels...)
 	p := s.panel("", m, setups, s.x, func(setup *sweep.Setup) string {
 		if at := pointOf(m, setup); at.value != nil {
 			return at.label(u)
@@ -110,7 +110,7 @@ func (s *arrangement) curvesOf(m *sweep.Measure, setups []*sweep.Setup, top floa
 			at.size = x.Number(setup)
 			c.points = append(c.points, at)
 			if setup == s.named && at.value != nil {
-				p.chosen = append(p.chosen, chosenSize{x.Phrase(setup), at})
+				p.chosen = append(p.chosen, chosenSize{s.PhraseWithChange(x, setup), at})
 			}
 		}
 		p.curves = append(p.curves, c)

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -74,7 +75,7 @@ func TestTheSizesNearTheDecisionFillALinearPanel(t *testing.T) {
 	if p.Y.Scale != figure.Seconds || p.Y.Max > 100*3600 {
 		t.Errorf("axis = %+v, want a linear one that the wait on 16 nodes does not stretch", p.Y)
 	}
-	wantText(t, "a tick and two labels", sprint(p.Y.Format(36*3600), p.Lines[0].Texts[0], p.Callouts[0].Text), "36h 41h 48 nodes (+16): 0.50h")
+	wantText(t, "a tick and two labels", sprint(p.Y.Format(36*3600), p.Lines[0].Texts[0], p.Callouts[0].Text), "36h 41h 48 nodes (+16): 0.5h")
 }
 
 func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
@@ -135,4 +136,32 @@ func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
 
 	waits := ForPhone(PlanTeams(p)).Panels[1].Bars
 	wantText(t, "waits", sprint(waits.Categories, waits.Layers[0].Values, waits.Layers[1].Values), "[a b] [90 80] [9 8]")
+}
+
+func TestAWaitIsNotRoundedAcrossASmallTarget(t *testing.T) {
+	target := level{sweep.TargetLevel, 600}
+	u := timeUnit(86400, target)
+	wantText(t, "a wait and its target", sprint(u.rounded(580), target.text(u)), "0.16h target: 0.17h (10m)")
+	wantText(t, "waits without a target", timeUnit(86400).span(120, 580), "0.03h to 0.2h")
+}
+
+func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
+	today, after := &size.Teams{Nodes: 32}, &size.Teams{Nodes: 48}
+	p := purchase()
+	p.Today.Teams, p.TeamsAfter, p.BeforeBuying = today, after, "Look for drained nodes."
+	a := &size.Answer{Policies: []size.PolicyResult{{TeamsToday: today, TeamsAfter: after, Obstacle: plan.Unconfirmed}}}
+
+	for name, c := range map[string]*figure.Chart{"plan": PlanTeams(p), "size": SearchTeams(a)} {
+		if layers := c.Panels[0].Bars.Layers; len(layers) != 1 {
+			t.Errorf("%s: layers = %v, want only today's", name, layers)
+		}
+	}
+}
+
+func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {
+	a := &answer.Answer{
+		Brief:    &answer.Brief{Headline: []string{"Buy 2."}},
+		Findings: notice.Findings{notice.Warning(plan.NoRecord, "Unchecked.").Weighing(notice.MayChange)},
+	}
+	wantText(t, "caption", Slide{Chart: fittedChart("Waits", ""), Answer: a, IsFirst: true}.Alone().Caption, "Unchecked.")
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -24,15 +25,6 @@ type Slide struct {
 	Chart   *figure.Chart  // its title says what is drawn, and its caption how
 	Answer  *answer.Answer // has a Brief
 	IsFirst bool           // the chart shows the headline
-}
-
-// OnPage gives the first chart its assumptions too, since that is the one which gets copied from a screen.
-func (s Slide) OnPage() *figure.Chart {
-	c := *s.Chart
-	if s.IsFirst {
-		c.Caption = sentences(c.Caption, lineOf(s.Answer.Screen(answer.Page), "Assumed"))
-	}
-	return &c
 }
 
 // Alone returns the chart with what was simulated and assumed. The first one also has the finding as its title, and the
@@ -59,7 +51,7 @@ func (s Slide) Alone() *figure.Chart {
 }
 
 // premises are the lesser findings that are assumptions too.
-var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas}
+var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, plan.NoRecord}
 
 // lineOf returns a labelled line of a screen as a sentence, or "".
 func lineOf(screen *answer.Screen, label string) string {
@@ -70,9 +62,6 @@ func lineOf(screen *answer.Screen, label string) string {
 	return label + ": " + strings.TrimSuffix(line.Text, ".") + "."
 }
 
-// flagHint matches a parenthesis that tells the user of a terminal which flag overrules an assumption.
-var flagHint = regexp.MustCompile(` \(([^()]* )?--[a-z][^()]*\)`)
-
 // flagClause matches a caveat from the clause on that names a flag.
 var flagClause = regexp.MustCompile(`[;:.] [^;:.]* --[a-z].*`)
 
@@ -82,7 +71,7 @@ func withoutRemedy(caveat string) string { return flagClause.ReplaceAllString(se
 // sentences joins some, of which any may be "", for a reader who has no command line.
 func sentences(all ...string) string {
 	joined := strings.Join(strings.Fields(strings.Join(all, " ")), " ")
-	return flagHint.ReplaceAllString(joined, "")
+	return answer.WithoutFlagHints(joined)
 }
 
 // ForPhone returns a chart with its panels under each other.

@@ -13,22 +13,25 @@ import (
 type unit struct {
 	size   float64 // in seconds, for a time
 	symbol string
+	isFine bool // a level lies below one unit, where one decimal could round a value to its other side
 }
 
 var plainNumber = unit{size: 1}
 
 // timeUnit returns the unit for an axis that reaches some seconds. Days come late, since most targets are an hour or less.
-func timeUnit(most float64) unit {
+func timeUnit(most float64, levels ...level) unit {
 	const minute, hour, day = 60, 3600, 86400
+	u := unit{size: 1, symbol: "s"}
 	switch {
 	case most >= 20*day:
-		return unit{day, "d"}
+		u = unit{size: day, symbol: "d"}
 	case most >= 2*hour:
-		return unit{hour, "h"}
+		u = unit{size: hour, symbol: "h"}
 	case most >= 2*minute:
-		return unit{minute, "m"}
+		u = unit{size: minute, symbol: "m"}
 	}
-	return unit{1, "s"}
+	u.isFine = slices.ContainsFunc(levels, func(l level) bool { return l.value < u.size })
+	return u
 }
 
 func (u unit) axis(label string, end float64) figure.Axis {
@@ -46,14 +49,14 @@ func (u unit) exact(v float64) string {
 	return number(v/u.size) + u.symbol
 }
 
-// rounded writes a result with the digits of a table.
+// rounded writes a result.
 func (u unit) rounded(v float64) string {
 	switch amount := v / u.size; {
 	case u == plainNumber:
 		return number(v)
 	case math.Abs(amount) < 0.005:
 		return "0" + u.symbol
-	case math.Abs(amount) < 0.995:
+	case math.Abs(amount) < 0.095, u.isFine && math.Abs(amount) < 0.995:
 		return text.Number(amount, 2) + u.symbol
 	case math.Abs(amount) < 9.95:
 		return text.Number(amount, 1) + u.symbol

@@ -66,7 +66,7 @@ func packWithKubeScheduler(s *setup) *edit {
 	const second = "packing-scheduler"
 	e.caveat = "On managed Kubernetes, packing may need a second scheduler."
 	if s.seen() == nil {
-		e.caveat = assumedSpread + " " + e.caveat
+		e.caveat = AssumedSpread + " " + e.caveat
 	}
 	e.write(secondSchedulerFile, "# This is the whole configuration of a second kube-scheduler, for a cluster whose own cannot be configured.\n"+
 		"# Its account must be allowed to create and update the Lease below. Each job must then have\n"+
@@ -78,4 +78,5 @@ func packWithKubeScheduler(s *setup) *edit {
 	return e
 }
 
-const assumedSpread = "Pods are assumed to be spread today, as they are by default."
+// AssumedSpread begins the caveat of packing if no dump shows the scheduler.
+const AssumedSpread = "Pods are assumed to be spread today, as they are by default."

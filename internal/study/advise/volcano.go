@@ -64,7 +64,7 @@ func packWithVolcano(s *setup) *edit {
 	}
 	e := &edit{text: packingText}
 	if s.seen() == nil && s.policy().Params["tiers"] == "" {
-		e.caveat = assumedSpread
+		e.caveat = AssumedSpread
 	}
 	do, undo := e.forVolcano()
 	t, packing := s.tiers(), s.tiersOf(params).plugin("binpack")

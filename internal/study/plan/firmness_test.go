@@ -51,7 +51,7 @@ func TestAPlanThatPacksSaysThatItAssumesSpreading(t *testing.T) {
 	p := planOf(t, `cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {start: empty, jobs: [{id: a, count: 40, submitEvery: 4h, gpus: 1, duration: 2h}, {id: b, count: 40, submitEvery: 4h, gpus: 1, duration: 2h},
   {id: whole, count: 40, submit: 1m, submitEvery: 4h, gpus: 8, duration: 1h}]}`)
-	if !notice.List(p.Findings).Has("assumes-spreading") {
+	if !notice.List(p.Findings).Has("assumes-spreading") || strings.Count(strings.Join(p.Caveats, " "), "spread") != 1 {
 		t.Errorf("%s %q", p.Decision, p.Caveats)
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -163,7 +162,7 @@ func (r *Review) legend(rows []*Setup) []string {
 		legend = append(legend, means)
 	}
 	if r.realWait() != nil {
-		legend = append(legend, expectedLegend+".")
+		legend = append(legend, ExpectedLegend)
 	}
 	if r.realWait() != nil && answer.RestLeads(r.check()) && !r.cannotTellSizes() {
 		legend = append(legend, size.RestStays)
@@ -191,12 +190,5 @@ func boundText(t size.Target) string {
 	return metrics.Title(t.Metric) + " at most " + file.Duration(t.Value*float64(time.Second)).String()
 }
 
-const expectedLegend = "Expected: the replay, corrected by the log's waits"
-
-// RealLegend defines the Measure of a real wait. Of several quotas, a plan may raise some alone, and then has other waits.
-func (r *Review) RealLegend() string {
-	if r.grid.Assumptions.Has(notice.QuotasFollowCluster) && len(lists.Filter(r.scenario.Queues, hasQuota)) > 1 {
-		return expectedLegend + "; quotas grow in proportion."
-	}
-	return expectedLegend + " as in a plan."
-}
+// ExpectedLegend defines the Measure of a real wait.
+const ExpectedLegend = "Expected: the replay, corrected by the log's waits."

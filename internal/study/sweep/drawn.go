@@ -26,3 +26,15 @@ func (r *Review) ChangeAction() string {
 
 // HidesLeading reports whether the table calls that measure unknown on other sizes than today's.
 func (r *Review) HidesLeading() bool { return r.Leading().IsReal && r.cannotTellSizes() }
+
+// PhraseWithChange names a setup by one dimension, and says whether it has the recommended change. Under a headline that
+// recommends one, a bare size would read as a further purchase.
+func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
+	switch {
+	case r.IsRecommended(s):
+		return "with the change, " + d.Phrase(s)
+	case r.recommendation().HasChanges():
+		return "without the change, " + d.Phrase(s)
+	}
+	return d.Phrase(s)
+}

@@ -9,9 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -189,15 +187,5 @@ func TestANumberBesideAShapeCountsNodes(t *testing.T) {
 	d.counts = "" // as when two values have the same GPUs
 	if got := d.Phrase(r.Setups[0]); got != "2 nodes" {
 		t.Errorf("phrase = %q, want 2 nodes", got)
-	}
-}
-
-func TestSeveralGrowingQuotasAreNotThoseOfAPlan(t *testing.T) {
-	s := sizesOf(2, 1)
-	s.Assumptions.Add(notice.Warning(notice.QuotasFollowCluster, "The quotas grow."))
-	r := s.Review(s.cells())
-	for _, want := range []string{"as in a plan", "quotas grow in proportion"} {
-		r.scenario.Queues = append(r.scenario.Queues, file.Queue{ResourceGroups: []file.ResourceGroup{}})
-		wantInBrief(t, r.RealLegend(), want)
 	}
 }

@@ -39,6 +39,14 @@ func TestBorrowingHasAWorth(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, idleQuota, "nodes=2,4"), "under Kueue.", "recommendation is worth over 2 nodes.")
 }
 
+func TestAMarkedSizeSaysWhetherItHasTheChange(t *testing.T) {
+	s := storedSweep(t, idleQuota, "nodes=2,4")
+	r := s.Review(s.cells())
+	nodes := r.WithRole(SizeRole)
+	wantInBrief(t, r.PhraseWithChange(nodes, r.Base), "without the change")
+	wantInBrief(t, r.PhraseWithChange(nodes, r.changed(r.Base)), "with the change")
+}
+
 func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	growing := strings.Replace(idleQuota, "steps: true", "steps: true, scale: {quotas: proportional}", 1)
 	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "is worth at most 2 nodes.", "all quotas grow with the nodes")
