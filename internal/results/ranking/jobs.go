@@ -47,6 +47,7 @@ var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "w
 
 // ChangesLoad reports whether a field of a scenario belongs to its Load.
 func ChangesLoad(path string) bool {
+	path, _, _ = strings.Cut(path, "[") // the name of a team may need brackets
 	return slices.ContainsFunc(loadFields, func(field string) bool { return strings.HasPrefix(path+".", field+".") })
 }
 

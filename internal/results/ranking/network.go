@@ -21,7 +21,7 @@ func AssumedNetwork(rows []*Candidate) []string {
 	if len(policies) < 2 || len(ratios) > 1 || ratios[0] <= 1 {
 		return nil
 	}
-	return []string{ratioText(ratios[0]) + " uplinks", "the jobs' training models are drawn at random"}
+	return []string{ratioText(ratios[0]) + " uplinks", "guessed training models"}
 }
 
 // guessedFacts has a clause for each guess about a log's jobs and NVLink domains that can decide the steps. It

@@ -112,7 +112,15 @@ func (p *PackingCheck) Sentences() []string {
 		return []string{choice, fmt.Sprintf("With packing, the average job finishes %s late against %s.", job, otherJob)}
 	}
 	work, otherWork := rounded(p.packed, metrics.WorkDelay), rounded(p.winner, metrics.WorkDelay)
-	return []string{choice, fmt.Sprintf("With packing, work finishes %s late against %s, and the average job %s against %s.", work, otherWork, job, otherJob)}
+
+	figures := fmt.Sprintf("With packing, work finishes %s late against %s, and the average job %s against %s.", work, otherWork, job, otherJob)
+	switch {
+	case job == otherJob && work == otherWork:
+		figures = fmt.Sprintf("Either way, work finishes %s late.", work)
+	case job == otherJob:
+		figures = fmt.Sprintf("With packing, work finishes %s late, against %s under %s.", work, otherWork, p.winner.Name)
+	}
+	return []string{choice, figures}
 }
 
 // Settle returns the notes of a comparison as the check leaves them. Packing is no longer a suspicion, but a row that ties may

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
@@ -187,10 +188,21 @@ func (t *table) where(conditions []string) (func(*sweep.Cell) bool, error) {
 
 // valueNamed returns the index of a value, as written or as displayed, or -1.
 func (t *table) valueNamed(axis int, value string) int {
-	for k, v := range t.Axes[axis].Values {
+	a := &t.Axes[axis]
+	for k, v := range a.Values {
 		if v == value || t.text(axis, k) == value {
 			return k
 		}
+	}
+
+	if a.Sets(file.PolicyPath) {
+		return slices.IndexFunc(a.Values, func(v string) bool {
+			policy := file.PolicyName(v)
+			return policy == file.PolicyName(value) || ranking.SchedulerOf(policy) == value
+		})
+	}
+	if len(a.Paths) == 1 {
+		return slices.Index(a.Values, file.PlainValues(a.Paths[0], value))
 	}
 	return -1
 }

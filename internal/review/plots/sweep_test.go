@@ -69,6 +69,20 @@ func falling() *Input {
 	}, numbers("racks", "", 2, 4, 8), words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2, 3))
 }
 
+func TestWhereTakesAValueAsAnswersPrintIt(t *testing.T) {
+	in := sweepOf(defaultMetric, func([]int) float64 { return 1 },
+		numbers("fabric.levels.rack.oversubscription", "", 1, 8), numbers("scale.demand", "", 1, 2), words("policy", "per-pod", "gang"))
+	for condition, axis := range map[string]int{"uplinks=8:1": 0, "demand=2×": 1, "scheduler=Kueue": 2, "policy=kueue": 2} {
+		selected, err := newTable(in, &Options{Where: []string{condition}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if len(selected.cells) != 4 || selected.cells[0].At[axis] != 1 {
+			t.Errorf("%s selects %d cells from %v on, want the 4 of the second value", condition, len(selected.cells), selected.cells[0].At)
+		}
+	}
+}
+
 func TestSweepCurve(t *testing.T) {
 	c := drawn(t, "sweep-curve", falling(), Options{})
 	p := &c.Panels[0]

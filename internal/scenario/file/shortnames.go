@@ -174,6 +174,10 @@ func InWords(change string) string {
 
 // unknownNameHint follows "unknown field" if the first word of a flag's or an axis's path is neither a field nor a short name.
 func unknownNameHint(word string, top *Schema) string {
+	if strings.EqualFold(word, "gpus") {
+		return ": the size of a cluster is given in nodes, as in --nodes 12x8 or --vary nodes=12,16"
+	}
+
 	for _, short := range ShortNames {
 		switch {
 		case short.Name == word && short.IsOnlyAxis:

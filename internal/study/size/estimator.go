@@ -48,6 +48,7 @@ type Estimate struct {
 	SeedsNeeded     int  `json:"seeds_needed"`
 	Overloaded      bool `json:"overloaded,omitempty"`
 	OnlyFirstMisses bool `json:"only_first_replay_misses,omitempty"`
+	Unsupported     bool `json:"unsupported,omitempty"` // the log supports no answer of this size
 
 	DemandGPUs      float64 `json:"demand_gpus,omitempty"`      // the mean of the first seed; 0 if all jobs arrive at once
 	WithoutServices bool    `json:"without_services,omitempty"` // Times are those of the other jobs
@@ -63,6 +64,8 @@ func (e *Estimate) MeetsText() string {
 		return "overload"
 	case e.OnlyFirstMisses:
 		return notAsLogged
+	case e.Unsupported:
+		return "unsure"
 	}
 	if e.Seeds > 1 {
 		return fmt.Sprintf("%s %d/%d", word, e.SeedsMet, e.Seeds)
@@ -200,7 +203,9 @@ func (e *Estimator) Of(ctx context.Context, own *scenario.Scenario, seeds []uint
 		return estimate, nil
 	}
 
-	estimate.Meets = p.suffices() && s.recordSupports(own) && !p.lacksRoomBesideServices()
+	suffices := p.suffices() && !p.lacksRoomBesideServices()
+	estimate.Meets = suffices && s.recordSupports(own)
+	estimate.Unsupported = suffices && !estimate.Meets
 	estimate.MayMeet = p.mayMeet && !p.Overloaded && !p.lacksRoomBesideServices()
 	estimate.Seeds, estimate.SeedsNeeded = len(p.Seeds), s.need
 	estimate.SeedsMet = p.count(func(seed *Seed) bool { return seed.metCorrected })

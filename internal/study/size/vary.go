@@ -73,10 +73,13 @@ func (v *Vary) spellOutUplinks(e *study.Evaluator) (*study.Evaluator, error) {
 	return e.On(base), err
 }
 
-// checkPath rejects the policy and fields that are already varied.
+// checkPath rejects the policy, racks and fields that are already varied.
 func (v *Vary) checkPath(path string) error {
 	if path == "policy" || path == "policies" {
 		return fmt.Errorf("each policy is sized separately: select policies with --policy")
+	}
+	if path == "racks" {
+		return fmt.Errorf("a search counts nodes: give the nodes of one rack as the step, as in nodes=24..48:8, or use `sweep --vary racks=3..6`")
 	}
 	if v.varies(path) {
 		return fmt.Errorf("%s is varied already", path)

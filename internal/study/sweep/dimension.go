@@ -113,6 +113,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return "no " + d.Title
 	case d.shortLabels != nil:
 		return d.Title + " (" + d.Label(s) + ")"
+	case d.setsNumber(".quota.gpu") && d.Title != d.Name && d.Title == file.TitleOf(d.Paths[0]):
+		return file.InWords(d.Paths[0] + "=" + d.value(s))
 	}
 	return d.Title + " " + d.Label(s)
 }

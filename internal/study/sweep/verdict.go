@@ -46,32 +46,38 @@ type ValueResult struct {
 	MeetsTarget *bool `json:"meets_target,omitempty"`
 }
 
-// recommends reports whether the headline points to a setup. That has the value of each verdict which chooses one, and
-// otherwise that of Chosen.
+// recommends reports whether every choice of the headline points to a setup. None does if its sentences are about different ones.
 func (r *Review) recommends(s *Setup) bool {
 	if slices.Contains(r.Packed, s) {
 		return false
 	}
 
-	changed := r.changed(r.Chosen)
-	choosesAny := changed != nil
-	for _, d := range r.Dimensions {
-		v := lists.Find(r.verdicts, func(v *Verdict) bool { return v.Axis == d.Name })
-		var agrees bool
-		switch {
-		case d.IsPolicy() && r.advises():
-			agrees = s.Agrees(cmp.Or(changed, r.Chosen), d)
-		case v == nil || v.Chosen == "":
-			agrees = s.Agrees(r.Chosen, d)
-		default:
-			choosesAny = true
-			agrees = d.value(s) == v.Chosen && !v.Packing.ExplainsLead()
+	// A size that is named "without that" is an alternative to the recommended changes, and no part of them.
+	if changed := r.changed(r.Chosen); changed != nil {
+		if r.named != nil && r.IsRecommended(r.named) {
+			return s == r.named
 		}
-		if !agrees {
+		return s == changed
+	}
+
+	// Beside sizes, the headline says what each demand needs, and chooses none.
+	choices := lists.Filter(r.verdicts, func(v Verdict) bool {
+		return v.Chosen != "" && (v.Role != DemandRole || r.WithRole(SizeRole) == nil)
+	})
+	if len(choices) == 0 {
+		return false
+	}
+
+	for _, d := range r.Dimensions {
+		own := lists.Find(choices, func(v *Verdict) bool { return v.Axis == d.Name })
+		if own != nil && (d.value(s) != own.Chosen || own.Packing.ExplainsLead()) {
+			return false
+		}
+		if held, isHeld := choices[len(choices)-1].At[d.Name]; isHeld && d.value(s) != held {
 			return false
 		}
 	}
-	return choosesAny
+	return true
 }
 
 // decide goes through the axes. A choice moves Chosen, so that the later sentences hold with it.

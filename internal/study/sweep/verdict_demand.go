@@ -34,6 +34,17 @@ func needOf(d *Dimension, sizes []*Setup, isBehind func(*Setup) bool) Need {
 	return need
 }
 
+// upToLargestSupported drops the last of some ascending sizes while they fail only because the log supports no such purchase.
+// They are no evidence that a demand needs still more.
+func upToLargestSupported(sizes []*Setup) []*Setup {
+	for i, s := range slices.Backward(sizes) {
+		if s.estimate == nil || !s.estimate.Unsupported {
+			return sizes[:i+1]
+		}
+	}
+	return sizes
+}
+
 func (n Need) String() string {
 	switch {
 	case n.AtMost == 0:
@@ -110,7 +121,7 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 		if s == base {
 			continue
 		}
-		sizes := r.line(s, size)
+		sizes := upToLargestSupported(r.line(s, size))
 		need := needOf(size, sizes, isBehind)
 		v.Values[i].Needs = &need
 		needs = append(needs, d.Phrase(s)+" needs "+need.String())

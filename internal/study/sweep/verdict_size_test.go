@@ -133,6 +133,41 @@ func TestTheRecommendationRunsAtEverySize(t *testing.T) {
 	}
 }
 
+func TestTheBoldRowAddsNoNodesToTheRecommendedChanges(t *testing.T) {
+	s := storedSweep(t, spreadPods, "nodes=2,3")
+	r := s.Review(s.cells())
+	bold := lists.Filter(r.Setups, r.recommends)
+	if len(bold) != 1 || !r.IsRecommended(bold[0]) || !r.WithRole(SizeRole).IsToday(bold[0]) {
+		t.Errorf("%d rows are bold, want only that of the changes on today's nodes", len(bold))
+	}
+}
+
+// Half the demand meets the target on today's 8 nodes, and the log supports no 12 for it. The whole demand needs those.
+func TestASizeBeyondTheLogRaisesNoNeed(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "0.5", "1")}, func(map[string]string) float64 { return 1 })
+	s.Today = &Today{At: []int{0, 1}}
+	s.Targets = []string{"p95<=2h"}
+	for i, estimate := range []size.Estimate{{Meets: true}, {}, {Unsupported: true}, {Meets: true}} {
+		estimate.Times = map[string]size.Time{"wait.p95_seconds": {IsReal: true}}
+		s.Estimates = append(s.Estimates, EstimateAt{At: []int{i / 2, i % 2}, Policy: "gang", Estimate: estimate})
+	}
+
+	r := s.Review(s.cells())
+	if got, want := *r.verdicts[1].Values[0].Needs, (Need{AtMost: 8, Unit: "node"}); got != want {
+		t.Errorf("half the demand needs %v, want %v", got, want)
+	}
+	if bold := lists.Filter(r.Setups, r.recommends); len(bold) != 1 || bold[0] != r.named {
+		t.Errorf("%d rows are bold, want only the named size with today's demand", len(bold))
+	}
+}
+
+func TestTheDemandOfATeamInBracketsIsAFactor(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("scale.tenantDemand[a.b]", "1", "2")}, func(map[string]string) float64 { return 1 })
+	if d := s.Review(s.cells()).Dimensions[0]; !d.isFactor() {
+		t.Errorf("the axis has the role %v, and is no factor", d.Role)
+	}
+}
+
 func TestATargetNeedsSizesAndABoundOnATime(t *testing.T) {
 	wantError(t, planOf(t, "matrix: {seed: [1, 2]}").SetTargets([]string{"p95<=1h"}), "--vary nodes")
 	wantError(t, planOf(t, "matrix: {nodes: [4, 6]}").SetTargets([]string{"utilisation>=50%"}), "upper bound")
