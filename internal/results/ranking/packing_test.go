@@ -85,3 +85,13 @@ func TestALaterLoserCanTieByPacking(t *testing.T) {
 		t.Errorf("check = %+v, want a tie of c", check)
 	}
 }
+
+func TestATieByPackingMakesBothRowsBold(t *testing.T) {
+	for packedMinutes, want := range map[float64][]int{5: {2}, 20: {0, 2}, 40: {0}} {
+		runs := []metrics.Run{placedRun("a", "packs", 20), placedRun("b", "spreads", 50)}
+		runs[1].Packed = new(placedRun("b", "packs", packedMinutes))
+		if got := Brief(Rank(ByPolicy(runs))).Table.Recommended; !slices.Equal(got, want) {
+			t.Errorf("%g minutes with packing: bold rows = %v, want %v", packedMinutes, got, want)
+		}
+	}
+}
