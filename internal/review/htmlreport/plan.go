@@ -253,7 +253,7 @@ func unusedRows(points []*plan.Point) [][]string {
 // trustOf lists the evidence for a plan and its limits. The appendix has the notes that do not fit.
 func trustOf(p *plan.Plan, screen *opening) (list []string) {
 	if p.Today.Recorded != nil {
-		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the simulation.",
+		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the first replay.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
 	}
 	for _, c := range p.OtherChecks() {

@@ -95,7 +95,7 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if len(o.Rows) == 0 {
 		means = f.replaysOfRows(q).Legend()
 		o.SetTable(a.valueTable(f))
-		corrected = "Corrected: estimated from the real waits. The high end must meet the target."
+		corrected = "Expected: corrected by the log's waits. The high end must meet the target."
 	}
 	if f.Mix == nil {
 		o.Legend = f.Offers.Sources()

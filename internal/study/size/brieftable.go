@@ -90,7 +90,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 	for _, name := range q.targetMetrics() {
 		column(metrics.Title(name), func(p markedPoint) string { return p.targetCell(q, name) })
 		if f.Curve[0].Corrected.Has(name) {
-			column("corrected", func(p markedPoint) string { return p.expectedText(name) })
+			column("expected", func(p markedPoint) string { return p.expectedText(name) })
 		}
 		if !hasRecord || !f.Today.Recorded.Has(name) {
 			continue
