@@ -29,24 +29,13 @@ const theOutput = "The output"
 
 // groupFlags makes every command's help list its flags by flagGroups. Only the root's lists the limits, which all commands take.
 func groupFlags(root *cobra.Command) {
-	printUsage := root.UsageFunc()
-	root.SetUsageFunc(func(cmd *cobra.Command) error {
-		listed := flagsHelp(cmd)
-
-		// A hidden flag is neither completed nor suggested for a typo, so the flags are hidden only while cobra prints the rest.
-		visible := visibleFlags(cmd.Flags())
-		for _, flag := range visible {
-			flag.Hidden = true
-		}
-		err := printUsage(cmd)
-		for _, flag := range visible {
-			flag.Hidden = false
-		}
-
-		cmd.Print(listed)
-		return err
-	})
+	usage := root.UsageTemplate()
+	flagsBegin := strings.Index(usage, "{{if .HasAvailableLocalFlags}}")
+	flagsEnd := strings.Index(usage, "{{if .HasHelpSubCommands}}")
+	root.SetUsageTemplate(usage[:flagsBegin] + "\n{{flagsHelp . | trimTrailingWhitespaces}}" + usage[flagsEnd:])
 }
+
+func init() { cobra.AddTemplateFunc("flagsHelp", flagsHelp) }
 
 func flagsHelp(cmd *cobra.Command) string {
 	rest := visibleFlags(cmd.LocalFlags())
@@ -70,7 +59,9 @@ func flagsHelp(cmd *cobra.Command) string {
 		help.WriteString(flagSection(group.title, take(names)))
 	}
 
-	ofLimits := take(lists.Map(limits.All(), func(l *limits.Limit) string { return l.Flag }))
+	limitNames := lists.Map(limits.All(), func(l *limits.Limit) string { return l.Flag })
+	slices.Sort(limitNames)
+	ofLimits := take(limitNames)
 	help.WriteString(flagSection("Other flags", rest))
 	help.WriteString(flagSection("Limits on the size of inputs, which every command accepts", ofLimits))
 	return help.String()
