@@ -88,6 +88,9 @@ func (o *options) once(binary string, args []string, dir string) *sample {
 		return &sample{err: err}
 	}
 	defer os.RemoveAll(folder)
+	if err := resetOwnPeak(); err != nil {
+		return &sample{err: err}
+	}
 
 	ctx, cancel := context.WithTimeout(context.Background(), o.timeout)
 	defer cancel()
