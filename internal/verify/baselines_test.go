@@ -41,7 +41,7 @@ func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
 		t.Fatal(err)
 	}
 	for baseline, e := range map[string]errorPairs{"line rate": network, "linear scaling": steps} {
-		want := fmt.Sprintf("%.0f %% in %d cases, and %s by %.0f %%", stats.Median(e.model), len(e.model), baseline, stats.Median(e.baseline))
+		want := fmt.Sprintf("%.0f %% in %d cases, while %s misses them by %.0f %%", stats.Median(e.model), len(e.model), baseline, stats.Median(e.baseline))
 		if !strings.Contains(string(readme), want) {
 			t.Errorf("the README lacks %q", want)
 		}
