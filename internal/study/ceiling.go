@@ -64,7 +64,7 @@ func newDelayMeter(c *sim.Config, ceiling time.Duration) (*delayMeter, error) {
 	m := &delayMeter{jobs: make([]meteredJob, c.NumJobs())}
 	for j := range m.jobs {
 		job := c.Job(j)
-		if job.Carried || !scenario.IsMeasured(c, job.Submit) {
+		if job.Carried || !scenario.IsMeasured(c, job.Submit) || hardware.Of(c).Services.Has(&job) {
 			continue
 		}
 		if calibration != nil && hardware.IsLogged(&job) {

@@ -51,7 +51,7 @@ func timesOf(r *sim.Result, leftOut []bool) *Run {
 		outcome, final := r.Outcome(j)
 		f.addOutcome(&outcome)
 		if inWindow(row, span) {
-			f.delays.add(&outcome, final)
+			f.delays.addJob(r, j, &outcome, final)
 			groups.add(j, &outcome, final)
 		}
 	}

@@ -53,11 +53,11 @@ type groupSums struct {
 	usage  usageSums
 }
 
-// add takes the results of sim.Result.Outcome, and the run's own end.
-func (s *groupSums) add(row *sim.JobRow, final bool, end int64) {
-	s.delays.add(row, final)
+// add takes the results of sim.Result.Outcome for the job at a position.
+func (s *groupSums) add(r *sim.Result, j int, row *sim.JobRow, final bool) {
+	s.delays.addJob(r, j, row, final)
 	if !final && row.FirstStart < 0 {
-		s.cutOff = append(s.cutOff, max(0, end-row.Eligible()))
+		s.cutOff = append(s.cutOff, max(0, r.End-row.Eligible()))
 		return
 	}
 	addWait(&s.waits, row.Wait())
@@ -187,15 +187,15 @@ func (g *groupings) add(j int, row *sim.JobRow, final bool) {
 		return
 	}
 	r := g.run
-	g.sizes.of(SizeClass(row.GPUs)).add(row, final, r.End)
+	g.sizes.of(SizeClass(row.GPUs)).add(r, j, row, final)
 	if int(row.Queue) < len(r.Config.Queues) {
-		g.queues.of(row.Queue).add(row, final, r.End)
+		g.queues.of(row.Queue).add(r, j, row, final)
 	}
 	if g.hasTenants {
-		g.tenants.of(r.Config.Template(j).Tenant).add(row, final, r.End)
+		g.tenants.of(r.Config.Template(j).Tenant).add(r, j, row, final)
 	}
 	if g.hasPriorities {
-		g.priorities.of(r.Config.Template(j).Priority).add(row, final, r.End)
+		g.priorities.of(r.Config.Template(j).Priority).add(r, j, row, final)
 	}
 }
 

@@ -73,18 +73,20 @@ func aggregate(r *sim.Result, b *LedgerTotals, groups *groupings) *aggregates {
 	for j, row := range r.Rows() {
 		f.lastFinish = max(f.lastFinish, row.Finish)
 		f.addDisruptions(row)
-		f.addSpeed(row)
+		if !isService(r, j) {
+			f.addSpeed(row)
+		}
 		if row.State != sim.Future && !row.Carried {
 			f.addOutcome(row)
 		}
 		switch {
 		case !inWindow(row, f.span):
 		case row.State == sim.Finished:
-			f.delays.add(row, true)
+			f.delays.addJob(r, j, row, true)
 			groups.add(j, row, true)
 		default:
 			outcome, final := r.Outcome(j)
-			f.delays.add(&outcome, final)
+			f.delays.addJob(r, j, &outcome, final)
 			groups.add(j, &outcome, final)
 		}
 	}

@@ -16,10 +16,10 @@ func overloadOf(r *sim.Result, values Values) float64 {
 	}
 	var arrivals demand.Arrivals
 	var jobs []demand.Job
-	for _, row := range r.Rows() {
+	for j, row := range r.Rows() {
 		if inWindow(row, r.Window.Window) && !row.Abandoned && !isEndless(row) {
 			arrivals.Add(row.Submit)
-			jobs = append(jobs, demand.Job{Submit: row.Submit, Duration: row.Work, GPUs: row.GPUs})
+			jobs = append(jobs, demand.Job{Submit: row.Submit, Duration: loadOf(r, j, row), GPUs: row.GPUs})
 		}
 	}
 	window := arrivals.Window(r.Config.Until)

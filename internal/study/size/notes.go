@@ -67,7 +67,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
-		f.misfitNotes(q), f.serviceNotes(q), f.outlierNotes(q), f.Burst.Notes(),
+		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))
 }

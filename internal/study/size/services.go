@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -21,38 +21,23 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A service is a listed job of a new cluster that lasts the whole period. It is not simulated, but takes its GPUs away from the
-// other jobs. As a job, it would outweigh their delays and their load, and its end would make room that they never get.
+// The demand.Services of a new cluster are not simulated, but take their GPUs away from the other jobs. As jobs, they would
+// end, and make room that the others never get.
 
-// isService reports whether an entry of a scenario's jobs is one. One that begins later counts too, since the cluster has to hold it from then on.
-func isService(s *scenario.Scenario, entry file.Job) bool {
-	return s.Expected != nil && entry.SubmitEvery == 0 && lastsPeriod(s, int64(entry.Duration))
-}
-
-func lastsPeriod(s *scenario.Scenario, duration int64) bool {
-	return float64(duration)/1e9 >= s.Expected.PeriodSeconds
-}
-
-// servicesOf returns the jobs of those entries, with the copies that more demand adds, and without those of a warm start.
-func servicesOf(s *scenario.Scenario) (services []workloads.Job) {
-	if s.Expected == nil {
-		return nil
-	}
-	entries := lists.Filter(s.Parsed().Workload.Jobs, func(entry file.Job) bool { return isService(s, entry) })
-	if len(entries) == 0 {
+// servicesOf returns the services of a new cluster, with the copies that more demand adds, and without those of a warm start.
+func servicesOf(s *scenario.Scenario) (jobs []workloads.Job) {
+	services := hardware.Of(s.Config).Services
+	if s.Expected == nil || services == nil {
 		return nil
 	}
 
 	for j := range s.Config.NumJobs() {
 		job := s.Config.Job(j)
-		isItsEntry := func(entry file.Job) bool {
-			return strings.HasPrefix(job.ID, entry.ID) && job.Duration == int64(entry.Duration)
-		}
-		if !job.Carried && slices.ContainsFunc(entries, isItsEntry) {
-			services = append(services, job)
+		if !job.Carried && services.Has(&job) {
+			jobs = append(jobs, job)
 		}
 	}
-	return services
+	return jobs
 }
 
 func milliGPUsOf(jobs []workloads.Job) int64 {
@@ -65,7 +50,8 @@ func withoutServices(s *scenario.Scenario) *scenario.Scenario {
 		return nil
 	}
 	f := new(*s.Parsed())
-	f.Workload.Jobs = lists.Filter(f.Workload.Jobs, func(entry file.Job) bool { return !isService(s, entry) })
+	isService := hardware.Of(s.Config).Services.IDs
+	f.Workload.Jobs = lists.Filter(f.Workload.Jobs, func(entry file.Job) bool { return !isService[file.Numbered(entry.ID, 0, entry.Count)] })
 	others, invalid := s.WithFile(f)
 	for invalid != nil && dropSettingsWithoutJobs(f, invalid) {
 		others, invalid = s.WithFile(f)
@@ -245,15 +231,4 @@ func (f *PolicyResult) serviceLegend(q *Question) []string {
 	}
 	milli := milliGPUsOf(servicesOf(q.given))
 	return []string{fmt.Sprintf("Services hold %g GPUs throughout. The target is for the other jobs.", float64(milli)/topology.Milli)}
-}
-
-const serviceAsJob notice.Code = "service-as-job"
-
-// serviceNotes warns of an answer whose services besideServices could not take out.
-func (f *PolicyResult) serviceNotes(q *Question) notice.List {
-	if !q.buysNodes() || f.decisive().Seeds[0].isBesideServices || servicesOf(q.given) == nil {
-		return nil
-	}
-	doubt := notice.Doubt(serviceAsJob, "A service counts as a job here, which can hide the delays of the others.")
-	return notice.List{doubt.WithRemedy(". ", "Size those alone, and add its nodes")}
 }

@@ -56,17 +56,17 @@ func TestSettingsOfAServiceAloneKeepItAService(t *testing.T) {
 		"scale: {tenantDemand: {prod.eu: 2}}":                      2,
 	} {
 		_, f := findAnswer(t, askAsSize(t, fourNodes+teamAndService+more, nil, NewClusterTarget))
-		if got, want := f.sufficient.Nodes(), plain.sufficient.Nodes()+added; got != want || f.Notes.Has(serviceAsJob) {
+		if got, want := f.sufficient.Nodes(), plain.sufficient.Nodes()+added; got != want || !f.decisive().Seeds[0].isBesideServices {
 			t.Errorf("%s: %d nodes with the notes %v, want %d beside the service", more, got, f.Notes, want)
 		}
 	}
 }
 
-func TestAServiceThatStaysAJobIsNamed(t *testing.T) {
+func TestAServiceThatAnotherJobNamesStaysAJob(t *testing.T) {
 	const follower = "  - {id: next, gpus: 1, duration: 1h, afterJobs: [{job: serve, kind: after}]}"
 	_, f := findAnswer(t, askAsSize(t, fourNodes+teamAndService+follower, nil, NewClusterTarget))
-	if !f.Notes.Has(serviceAsJob) {
-		t.Errorf("notes = %v, want %s", f.Notes, serviceAsJob)
+	if f.decisive().Seeds[0].isBesideServices {
+		t.Error("the service was taken out, want it as a job")
 	}
 }
 
@@ -76,7 +76,7 @@ func TestATargetOnAServiceAloneKeepsItAJob(t *testing.T) {
 		"tenant.lab": false, "size.gpus_2_8": false, "queue.default": false,
 	} {
 		_, f := findAnswer(t, askAsSize(t, fourNodes+teamAndService+"    priority: 5", []string{"nodes=8,9"}, group+".wait.p95_seconds<=1h"))
-		if isJob := f.Notes.Has(serviceAsJob); isJob != want || f.sufficient == nil {
+		if isJob := !f.decisive().Seeds[0].isBesideServices; isJob != want || f.sufficient == nil {
 			t.Errorf("%s: the answer is %v, and the service is a job: %v, want %v", group, f.Answer, isJob, want)
 		}
 	}
