@@ -18,6 +18,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -43,7 +44,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 	if setup.GuessedModels {
 		setup.Oversubscription = s.Oversubscription
 	}
-	if s.Parsed().Steps && s.Parsed().Workload.Trace != nil {
+	if s.Parsed().Workload.Trace != nil {
 		setup.Guesses = guessesOf(s)
 	}
 	setup.Arrivals, setup.Sizes, setup.Backlog = checksumsOf(c)
@@ -70,7 +71,17 @@ func guessesOf(s *scenario.Scenario) *metrics.Guesses {
 		WholeNodePods:  splitsByNode && hasPodOfSeveralGPUs(s.Config),
 		NVLinkHosts:    scenario.GuessedDomainHosts(s.Parsed()),
 		LanguageModels: w.GuessesModels() && w.Models.Mix == "llm",
+		WarmStart:      s.Assumptions.Has(workload.WarmStartFromCycles) && hasCarriedJob(s.Config),
 	}
+}
+
+func hasCarriedJob(c *sim.Config) bool {
+	for job := range c.DistinctTemplates() {
+		if job.Carried {
+			return true
+		}
+	}
+	return false
 }
 
 func hasPodOfSeveralGPUs(c *sim.Config) bool {

@@ -144,6 +144,9 @@ func ParseInferred(sentences []string) Inferred {
 // OverfilledQuotasText is followed by the two mean waits, as in "37m to 5.0h".
 const OverfilledQuotasText = "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from "
 
+// OverfilledClusterText is OverfilledQuotasText for a site without quotas.
+const OverfilledClusterText = "an empty start, since guessed earlier jobs would overfill the cluster and take the mean wait from "
+
 // GuessedUplinks returns the clause by which a saved scenario shows that the ratio in one of its fields is a guess.
 func GuessedUplinks(level, ratio, field string) string {
 	return " with " + level + " uplinks at " + ratio + ":1 (" + field + ")"
@@ -171,6 +174,7 @@ var known = []Note{
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
 	{Code: OverfilledQuotas, Weight: MayChange, Text: OverfilledQuotasText},
+	{Code: OverfilledQuotas, Weight: MayChange, Text: OverfilledClusterText},
 	{Code: AddedRacks, Weight: MayChange, Text: AddedRacksText},
 	{Code: OneQueue, Text: OneQueueText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},

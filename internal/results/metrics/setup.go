@@ -45,7 +45,7 @@ type Setup struct {
 	Oversubscription float64 `json:"oversubscription,omitempty"`
 	// Expected is nil unless the cluster is new.
 	Expected *demand.Expected `json:"expected_work,omitempty"`
-	// Guesses is nil unless the scenario has a log and asks for the steps, whose answer names them.
+	// Guesses is nil unless the scenario has a log. Releases up to 0.10 stored them only with the steps.
 	Guesses *Guesses `json:"guesses,omitempty"`
 	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.
 	NoCheckpoints bool `json:"no_checkpoints,omitempty"`
@@ -71,11 +71,13 @@ func ResourceQuotasOf(c *sim.Config) *ResourceQuotas {
 	return &ResourceQuotas{OperatorSeconds: float64(c.Notice.After) / 1e9}
 }
 
-// Guesses holds the facts that decide whether topology pays, where a log and its user left them open.
+// Guesses holds the facts that can decide a comparison, where a log and its user left them open.
 type Guesses struct {
 	WholeNodePods  bool `json:"whole_node_pods"` // jobs with only a total of GPUs got pods that fill their nodes
 	NVLinkHosts    int  `json:"nvlink_hosts"`    // of a domain; 0 unless they were taken from the profile
 	LanguageModels bool `json:"language_models"` // the jobs' models were drawn from the mix llm
+
+	WarmStart bool `json:"warm_start,omitempty"` // the jobs that run at the start are copies of the log's last ones
 }
 
 // Estimates describes the times with which a policy plans.

@@ -13,15 +13,36 @@ import (
 
 const crossZoneGangs notice.Code = "cross-zone-gangs"
 
-// AssumedNetwork names what the slowdowns of several policies rest on, if a log has left their traffic to a guess. The steps
+// AssumedNetwork names the guesses about a log's traffic and jobs on which a comparison of several policies rests. The steps
 // have their own clauses.
-func AssumedNetwork(rows []*Candidate) []string {
+func AssumedNetwork(rows []*Candidate) (clauses []string) {
 	policies := lists.Distinct(lists.Map(rows, (*Candidate).Label))
-	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
-	if len(policies) < 2 || len(ratios) > 1 || ratios[0] <= 1 {
+	if len(policies) < 2 {
 		return nil
 	}
-	return []string{ratioText(ratios[0]) + " uplinks", "guessed training models"}
+
+	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
+	if len(ratios) == 1 && ratios[0] > 1 {
+		clauses = append(clauses, ratioText(ratios[0])+" uplinks", "guessed training models")
+	}
+	for _, row := range rows {
+		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
+	}
+	return lists.Distinct(clauses)
+}
+
+// guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
+func guessedJobs(guesses *metrics.Guesses) (clauses []string) {
+	if guesses == nil {
+		return nil
+	}
+	if guesses.WholeNodePods {
+		clauses = append(clauses, "pods fill whole nodes")
+	}
+	if guesses.WarmStart {
+		clauses = append(clauses, "a warm start with guessed earlier jobs")
+	}
+	return clauses
 }
 
 // guessedFacts has a clause for each guess about a log's jobs and NVLink domains that can decide the steps. It
@@ -35,9 +56,7 @@ func guessedFacts(setup *metrics.Setup) (clauses []string) {
 	if guesses.NVLinkHosts > 0 {
 		clauses = append(clauses, fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts))
 	}
-	if guesses.WholeNodePods {
-		clauses = append(clauses, "pods fill whole nodes")
-	}
+	clauses = append(clauses, guessedJobs(guesses)...)
 	networkCanSlow := setup.Step.Oversubscription > 0 || guesses.NVLinkHosts > 0
 	if setup.GuessedModels && guesses.LanguageModels && networkCanSlow {
 		clauses = append(clauses, "jobs train language models")
