@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -172,13 +173,30 @@ func (c *cluster) try(ctx context.Context, setting notice.Inferred, accepts func
 }
 
 func (c *cluster) fitOf(ctx context.Context, logged *scenario.Scenario) (record.Fit, error) {
-	c.foresee(ctx, c.facts.Scheduler.Value)
+	servesCommand := !c.guessesTraffic() || c.Use.hasPurchase()
+	if servesCommand {
+		c.foresee(ctx, c.facts.Scheduler.Value)
+	} else {
+		study.Foresee(ctx, study.Options{}, false)
+	}
 	return record.FitOf(ctx, logged)
 }
 
+// guessesTraffic reports whether guessed training models can change how long a job runs.
+func (c *cluster) guessesTraffic() bool {
+	base := c.evaluator.Base
+	return base.Workload.GuessesModels() && base.Fabric != nil
+}
+
 // asLogged returns the cluster without what-ifs, under its own scheduler. It is nil if the command has yet to complete or refuse that.
+// It has no guessed training models, so every job takes its logged time wherever it is placed.
 func (c *cluster) asLogged() *scenario.Scenario {
-	s, _, invalid := record.AsLogged(c.evaluator)
+	var withoutModels []file.Override
+	if c.guessesTraffic() {
+		withoutModels, _ = record.Sets("workload.models", "null") // a constant that is valid
+	}
+
+	s, _, invalid := record.AsLogged(c.evaluator, withoutModels...)
 	if invalid != nil || record.SelectToday(s, c.Policy) != nil {
 		return nil
 	}
