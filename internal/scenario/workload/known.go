@@ -7,6 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -99,7 +101,7 @@ func exceedsShares(jobs *joblist.List, resource topology.Resource, perGPU topolo
 	return false
 }
 
-// lowerRequests cuts each request to the share of its pod's GPUs. Quotas still count the whole request.
+// lowerRequests cuts each request to the share of its pod's GPUs. Stated quotas still count the whole request.
 func lowerRequests(jobs *joblist.List, resource topology.Resource, perGPU topology.Resources, hasQuotas bool) {
 	for s := range distinctPodSets(jobs) {
 		share := shareOfPod(s, perGPU)[resource]
@@ -116,6 +118,38 @@ func lowerRequests(jobs *joblist.List, resource topology.Resource, perGPU topolo
 		s.Request[resource] = share
 		s.None[resource] = share == 0
 	}
+}
+
+// guessedQuotas returns, by queue, the resources whose quota is only the sum of guessed nodes. Such a quota counts the lowered
+// requests, so that it limits no job that the nodes have room for.
+func guessedQuotas(spec Spec, queues quotas.Queues, cluster *clusters.Cluster) map[string][]topology.Resource {
+	lowersRequests := spec.Workload.Trace != nil && spec.Workload.Trace.ReadRequests && !spec.Cluster.Imported
+	if !lowersRequests {
+		return nil
+	}
+
+	guessed := map[string][]topology.Resource{}
+	for _, queue := range queues.Defaults {
+		for _, resource := range hostResources {
+			if cluster.Guessed[resource] && !setsQuota(spec.Events, queue.Name, resource) {
+				guessed[queue.Name] = append(guessed[queue.Name], resource)
+			}
+		}
+	}
+	return guessed
+}
+
+// setsQuota reports whether an event states a queue's quota of CPUs or of memory.
+func setsQuota(events []file.Event, queue string, resource topology.Resource) bool {
+	return slices.ContainsFunc(events, func(e file.Event) bool {
+		if e.Queue != queue || e.Quota == nil {
+			return false
+		}
+		if resource == topology.CPU {
+			return e.Quota.CPU != nil
+		}
+		return e.Quota.Memory != nil
+	})
 }
 
 // keepTotals leaves the real requests with each job, since they may explain its recorded wait.

@@ -29,6 +29,7 @@ type requestResolver struct {
 	kueue       kueueversion.Version
 	gpuResource string
 	config      file.Resources
+	guessed     map[string][]topology.Resource // see guessedQuotas
 
 	offered   map[string]bool
 	shares    map[string][]int64 // distinct, by GPU resource
@@ -42,6 +43,7 @@ func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluste
 	kueue, _ := kueueversion.Lookup(spec.Kueue) // another stage reports an unknown one
 	x := &requestResolver{declared: cluster.Declared, queues: queues, imported: spec.Cluster.Imported, kueue: kueue,
 		gpuResource: given.GPUResource(), config: file.Or(given, file.Resources{}),
+		guessed: guessedQuotas(spec, queues, cluster),
 		offered: map[string]bool{},
 		shares:  map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
 	for i := range cluster.Declared.Nodes {
@@ -95,6 +97,9 @@ func (x *requestResolver) resolveSet(j *workloads.Job, s *workloads.PodSet) {
 	if booksRequests := isSpark && x.kueue.Has(kueueversion.SparkRequests); !booksRequests {
 		booked[topology.CPU] = file.Or(s.QuotaCPU, booked[topology.CPU])
 		booked[topology.Memory] = file.Or(s.QuotaMemory, booked[topology.Memory])
+	}
+	for _, resource := range x.guessed[j.Queue] {
+		booked[resource] = min(booked[resource], s.Request[resource])
 	}
 	charge := x.chargeOf(booked, named)
 	if j.Queue == OutsideKueue {
