@@ -9,11 +9,15 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
-// This file names the nodes that the pools of a log leave out. The log cannot show who may use them, and a purchase depends on it.
+// This file says which jobs may use which pools of nodes. Each pool is a GPU model.
 
-// noteNodesOutsidePools does nothing unless the scenario has inferred pools.
+// noteNodesOutsidePools names the nodes that the inferred pools leave out. The log cannot show who may use them, and a purchase
+// depends on it.
 func noteNodesOutsidePools(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
 	if r.Errors.Len() > 0 || cluster.Kinds == nil || notice.ParseInferred(f.Assumed).Pools == "" {
 		return
@@ -59,4 +63,25 @@ func (s *Scenario) LacksPoolFlavors(c *PolicyChoice) bool {
 	shown := notice.ParseInferred(s.Parsed().Assumed)
 	hasPools := shown.Pools != "" || shown.OwnNodes != ""
 	return hasPools && len(s.Config.Flavors) <= 1 && c.Root() == "gang"
+}
+
+// ModelsBy returns, for each group of jobs, the positions of the cluster's GPU models that some of its pods may use.
+func ModelsBy(groupOf func(*workloads.Job) string, c *sim.Config) map[string][]int {
+	models := map[string][]int{}
+	for job := range c.DistinctTemplates() {
+		group := groupOf(job)
+		for i := range job.PodSets {
+			set := &job.PodSets[i]
+			for position, model := range c.Cluster.Models {
+				if set.Request[topology.GPU] > 0 && acceptsModel(set, model) {
+					models[group] = lists.AppendNew(models[group], position)
+				}
+			}
+		}
+	}
+	return models
+}
+
+func acceptsModel(set *workloads.PodSet, model string) bool {
+	return len(set.Models) == 0 || slices.Contains(set.Models, model)
 }

@@ -4,6 +4,7 @@ package notice
 // and the sentences in scenario files.
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -81,6 +82,10 @@ const (
 
 	// EvidentQuotasText is followed by the value of --quotas.
 	EvidentQuotasText = "the quotas are the peaks at which jobs waited, as with --quotas "
+	// These two take its place if only some queues waited at their peaks. The first is followed by the quotas of those, and
+	// the second by the value of --quotas.
+	waitedAtText    = "jobs waited at the peaks of these queues, which are their quotas here: "
+	otherQuotasText = "the other queues have their peaks and share the GPUs that are left, as with --quotas "
 	// OwnNodesText is followed by the nodes of each GPU model, as in a100=12,h100=4.
 	OwnNodesText = "each GPU model has its own nodes here, as the queues' names and peaks show: "
 	// PoolsText is followed by the nodes of each pool, as in h100=8,b[01-04]=4.
@@ -94,12 +99,16 @@ type Inferred struct {
 	OwnNodes string // as in a100=12,h100=4
 	Pools    string // likewise, from the hosts of the jobs
 	Quotas   string // the value of --quotas
+	WaitedAt string // the part of Quotas at which jobs waited, or "" if they waited at all of them
 
 	UnusedHosts string // why the hosts of the jobs give no pools
 
 	StrictOrder, Borrowing, Packing bool
 	MayPack                         bool // the log shows neither packed nor spread pods
 }
+
+// EvidentQuotas returns the quotas at which jobs waited, as --quotas takes them.
+func (i Inferred) EvidentQuotas() string { return cmp.Or(i.WaitedAt, i.Quotas) }
 
 // Sentences returns what a scenario stores. Their words and their order enter the keys of a sweep's cells.
 func (i Inferred) Sentences() (sentences []string) {
@@ -111,7 +120,9 @@ func (i Inferred) Sentences() (sentences []string) {
 	add(i.OwnNodes != "", OwnNodesText+i.OwnNodes)
 	add(i.Pools != "", PoolsText+i.Pools)
 	add(i.UnusedHosts != "", UnusedHostsText+i.UnusedHosts)
-	add(i.Quotas != "", EvidentQuotasText+text.ShellWord(i.Quotas))
+	add(i.Quotas != "" && i.WaitedAt == "", EvidentQuotasText+text.ShellWord(i.Quotas))
+	add(i.WaitedAt != "", waitedAtText+i.WaitedAt)
+	add(i.WaitedAt != "", otherQuotasText+text.ShellWord(i.Quotas))
 	add(i.StrictOrder, StrictOrderText)
 	add(i.Borrowing, QueuesBorrowText)
 	add(i.Packing, PacksPodsText)
@@ -133,7 +144,8 @@ func ParseInferred(sentences []string) Inferred {
 		OwnNodes:    valueAfter(OwnNodesText),
 		Pools:       valueAfter(PoolsText),
 		UnusedHosts: valueAfter(UnusedHostsText),
-		Quotas:      text.FromShellWord(valueAfter(EvidentQuotasText)),
+		Quotas:      text.FromShellWord(cmp.Or(valueAfter(EvidentQuotasText), valueAfter(otherQuotasText))),
+		WaitedAt:    valueAfter(waitedAtText),
 		StrictOrder: slices.Contains(sentences, StrictOrderText),
 		Borrowing:   slices.Contains(sentences, QueuesBorrowText),
 		Packing:     slices.Contains(sentences, PacksPodsText),
@@ -182,6 +194,8 @@ var known = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
 	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the log does not confirm; if yours are packed, give --packing, and check CPU and memory requests."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: waitedAtText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: otherQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
 	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
@@ -250,6 +264,8 @@ var heavy = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
 	{Code: MayPack, Weight: MayReverse, Text: MayPackText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: waitedAtText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: otherQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
 	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},

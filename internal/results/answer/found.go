@@ -19,10 +19,10 @@ func foundLine(findings notice.Findings, medium Medium) string {
 		}
 	}
 
-	shown := notice.ParseInferred(notice.List(findings).Only(notice.ChangeInPlace).Strings())
+	shown := inferredIn(findings)
 	add(shown.Pools != "", "the pools of nodes "+shown.Pools+", from NodeList", inferNothing)
 	add(shown.OwnNodes != "", "the nodes "+shown.OwnNodes+", from the queues' names and peaks", "--nodes FILE")
-	add(shown.Quotas != "", "the quotas "+text.ShellWord(shown.Quotas)+", at which jobs waited", "--quotas")
+	add(shown.Quotas != "", "the quotas "+text.ShellWord(shown.EvidentQuotas())+", at which jobs waited", "--quotas")
 	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
 	add(shown.Borrowing, "borrowing, as jobs ran above their quotas", inferNothing)
 	add(shown.Packing, "packed pods, as only those fit the recorded starts", "--packing=false")
@@ -32,4 +32,16 @@ func foundLine(findings notice.Findings, medium Medium) string {
 		return line
 	}
 	return line + " (overrule with " + strings.Join(flags, " or ") + ")"
+}
+
+// assumedQuotas has a clause on the quotas that foundLine leaves out, if there are any.
+func assumedQuotas(findings notice.Findings) []string {
+	if inferredIn(findings).WaitedAt == "" {
+		return nil
+	}
+	return []string{"the other queues have their peaks, and share any GPUs left"}
+}
+
+func inferredIn(findings notice.Findings) notice.Inferred {
+	return notice.ParseInferred(notice.List(findings).Only(notice.ChangeInPlace).Strings())
 }

@@ -50,7 +50,7 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Waiting", a.waitingLines()...)
 	s.add("Demand", b.Demand)
 	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks).Strings()
-	assumed := strings.Join(slices.Concat(b.Assumed, sizes), "; ")
+	assumed := strings.Join(slices.Concat(assumedQuotas(a.Findings), b.Assumed, sizes), "; ")
 	if medium == Page {
 		assumed = WithoutFlagHints(assumed)
 	}

@@ -34,10 +34,13 @@ type RecordedWaiting struct {
 	Peaks   *Peaks `json:"peaks,omitempty"`    // nil unless the jobs mainly waited at quotas that the replay lacks
 }
 
-// Peaks are the most GPUs that each group of a log has used.
+// Peaks are the most GPUs that each group of a log has used. A group that did not wait there also has a share of the GPUs
+// that all peaks leave.
 type Peaks struct {
 	Kind  string   `json:"kind"`  // "partition", "queue", "account" or "namespace"
 	Pairs []string `json:"pairs"` // as NAME=GPUS
+
+	WaitedAt []string `json:"waited_at,omitempty"` // the Pairs at which jobs waited; nil in the results of releases up to 0.10
 }
 
 // Flag returns them as the value of --quotas.

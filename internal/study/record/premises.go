@@ -19,7 +19,7 @@ const longestQuotas = 60
 
 // QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
 func QuotaPremise(f *file.File) []string {
-	switch quotas := notice.ParseInferred(f.Assumed).Quotas; {
+	switch quotas := notice.ParseInferred(f.Assumed).EvidentQuotas(); {
 	case quotas == "":
 		return nil
 	case len(quotas) > longestQuotas:

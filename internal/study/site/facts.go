@@ -35,6 +35,8 @@ type Facts struct {
 	Packing     Fact[bool]
 	Start       Fact[backtest.Start]
 
+	// WaitedAt has the inferred quotas at which jobs waited, unless those are all.
+	WaitedAt string
 	// MayPack says that pods are assumed to be spread, and that packed ones fit the log about as well.
 	MayPack bool
 	// UnusedHosts says why the hosts of the jobs give no pools, if the user should know that.
@@ -80,6 +82,9 @@ func (f Facts) with(shown notice.Inferred) Facts {
 	adopt(&f.StrictOrder, shown.StrictOrder)
 	adopt(&f.Borrowing, shown.Borrowing)
 	adopt(&f.Packing, shown.Packing)
+	if f.Quotas.Source == Shown {
+		f.WaitedAt = cmp.Or(shown.WaitedAt, f.WaitedAt)
+	}
 	if shown.MayPack && f.Packing.Source == Assumed {
 		f.MayPack = true
 	}
@@ -100,6 +105,7 @@ func (f Facts) inferred() notice.Inferred {
 		UnusedHosts: f.UnusedHosts,
 		OwnNodes:    f.OwnNodes.ifShown(),
 		Quotas:      f.Quotas.ifShown(),
+		WaitedAt:    f.WaitedAt,
 		StrictOrder: f.StrictOrder.ifShown(),
 		Borrowing:   f.Borrowing.ifShown(),
 		Packing:     f.Packing.ifShown(),

@@ -3,8 +3,10 @@ package site
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -36,21 +38,25 @@ func inferQuotas(ctx context.Context, c *cluster) (*cluster, error) {
 		return c, nil
 	}
 	peaks := c.peaksOf(s)
-	if peaks == "" {
+	if peaks == nil {
 		return c, nil
+	}
+	quotas := notice.Inferred{Quotas: peaks.Flag()}
+	if len(peaks.WaitedAt) < len(peaks.Pairs) {
+		quotas.WaitedAt = strings.Join(peaks.WaitedAt, ",")
 	}
 
 	pooled, err := c.fitOf(ctx, s)
 	if err != nil || !pooled.LacksWaiting() {
 		return c, err
 	}
-	return c.try(ctx, notice.Inferred{Quotas: peaks}, func(limited record.Fit) bool {
+	return c.try(ctx, quotas, func(limited record.Fit) bool {
 		return limited.IsCloserThan(pooled) && !limited.UnderstatesWaits()
 	})
 }
 
-// peaksOf returns the value of --quotas that the waits of the logged cluster suggest, or "" if it can have none.
-func (c *cluster) peaksOf(logged *scenario.Scenario) string {
+// peaksOf returns the quotas that the waits of the logged cluster suggest, or nil if it can have none.
+func (c *cluster) peaksOf(logged *scenario.Scenario) *metrics.Peaks {
 	open := logged.Parsed()
 	if c.facts.Pools.Value != "" { // setLimits has given all jobs one queue, which would count as stated
 		var invalid error
@@ -59,15 +65,15 @@ func (c *cluster) peaksOf(logged *scenario.Scenario) string {
 			logged, invalid = c.root.ResolveAsIs(open)
 		}
 		if invalid != nil {
-			return ""
+			return nil
 		}
 	}
 
 	peaks := record.PeaksOf(logged)
 	if peaks == nil || record.StateQuotas(c.root.On(open), peaks.Flag()) != nil {
-		return ""
+		return nil
 	}
-	return peaks.Flag()
+	return peaks
 }
 
 // knownScheduler returns the label of today's scheduler, or "" if that is only assumed.

@@ -1,0 +1,120 @@
+package record
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file derives the quotas of a log's queues or accounts from their peaks of recorded use.
+
+// A groupQuota is the quota of one queue or account.
+type groupQuota struct {
+	name    string
+	milli   int64 // of a GPU
+	models  []int // the positions of the GPU models that its jobs may use; each inferred pool is one
+	isLimit bool  // its jobs waited at its peak
+}
+
+// PeaksOf returns the quotas that the peaks suggest for all queues or accounts of a log, if its audit names the unstated quotas
+// of some as a cause. It is nil otherwise, and if --quotas cannot name them.
+func PeaksOf(s *scenario.Scenario) *metrics.Peaks {
+	if !mayHaveUnstatedQuotas(s) {
+		return nil
+	}
+	a := Audit(s)
+	if a == nil {
+		return nil
+	}
+	return peaksIn(s, a.Recorded())
+}
+
+// mayHaveUnstatedQuotas spares most logs an audit.
+func mayHaveUnstatedQuotas(s *scenario.Scenario) bool {
+	if !HasWaits(s.Config) || s.StatesLimits() {
+		return false
+	}
+	_, queues := queuesOf(s)
+	return queues != nil || len(accountsOf(s)) >= 2
+}
+
+// peaksIn is PeaksOf for the waiting that an audit has found, which may be nil.
+func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting) *metrics.Peaks {
+	// 1. The audit says whether the queues or the accounts have the quotas.
+	cause := lists.Find(waiting.Named(), func(c *metrics.Cause) bool { return c.Evidence.Limit.IsQuota() })
+	if cause == nil || s.StatesLimits() {
+		return nil
+	}
+	g, names := queuesOf(s)
+	if cause.Evidence.Limit.Kind == metrics.OfAccount {
+		g, names = byAccount, accountsOf(s)
+	}
+	if names == nil {
+		return nil
+	}
+
+	// 2. Every group gets at least its peak. One with a large quota also waits for nodes, which hides its limit.
+	end := s.Config.Job(s.Config.NumJobs() - 1).Submit
+	evidence := evidenceBy(g.of, s, end)
+	models := scenario.ModelsBy(g.of, s.Config)
+	quotas := lists.Map(names, func(name string) *groupQuota {
+		peak, _ := evidence[name].quota(s.Config, end)
+		isNamed := slices.Contains(cause.Evidence.Limit.Names, name)
+		isLimit := isNamed || evidence[name].waitingUnder(peak, end).isAtLimit()
+		return &groupQuota{name: name, milli: peak, models: models[name], isLimit: isLimit}
+	})
+
+	// 3. The peak of a group that did not wait there is only a lower bound. As its quota, it would leave GPUs that no queue
+	// can use or lend.
+	shareUnused(quotas, unusedByModel(quotas, scenario.InService(s.Config).GPUs()))
+
+	limits := lists.Filter(quotas, func(q *groupQuota) bool { return q.isLimit })
+	return &metrics.Peaks{Kind: g.kind, Pairs: lists.Map(quotas, (*groupQuota).pair), WaitedAt: lists.Map(limits, (*groupQuota).pair)}
+}
+
+// unusedByModel returns the milli-GPU of each model that some quotas leave of a capacity. The groups with the fewest models
+// come first, since they have no choice. Each takes the same share of what is left of its models.
+func unusedByModel(quotas []*groupQuota, capacity []int64) []float64 {
+	unused := lists.Map(capacity, func(milli int64) float64 { return float64(milli) })
+	byModels := func(a, b *groupQuota) int { return cmp.Compare(len(a.models), len(b.models)) }
+
+	for _, q := range slices.SortedStableFunc(slices.Values(quotas), byModels) {
+		available := lists.Sum(lists.Map(q.models, func(model int) float64 { return unused[model] }))
+		taken := min(1, float64(q.milli)/max(1, available))
+		for _, model := range q.models {
+			unused[model] *= 1 - taken
+		}
+	}
+	return unused
+}
+
+// shareUnused divides the unused milli-GPU of each model evenly among the groups that may use it, and whose peak is no limit.
+// Each gains whole GPUs.
+func shareUnused(quotas []*groupQuota, unused []float64) {
+	open := lists.Filter(quotas, func(q *groupQuota) bool { return !q.isLimit })
+	users := make([]float64, len(unused))
+	for _, q := range open {
+		for _, model := range q.models {
+			users[model]++
+		}
+	}
+
+	for _, q := range open {
+		share := lists.Sum(lists.Map(q.models, func(model int) float64 { return unused[model] / users[model] }))
+		q.milli += int64(math.Round(share)) / topology.Milli * topology.Milli
+	}
+}
+
+// pair writes the quota as --quotas takes it.
+func (q *groupQuota) pair() string {
+	breaksFlag := strings.ContainsAny(q.name, ",=") || q.name != strings.TrimSpace(q.name)
+	return fmt.Sprintf("%s=%g", text.QuoteIf(q.name, breaksFlag), float64(q.milli)/topology.Milli)
+}
