@@ -137,7 +137,7 @@ func (e *Engine) offered(st *set, node int32) bool {
 	})
 }
 
-// refusals returns the flavors that a PodSet cannot use because of taints or labels.
+// refusals returns the flavors that a PodSet cannot use because of taints, labels or GPU models.
 func (w *clusterState) refusals(ps *workloads.PodSet, queue int32) (tainted, mismatched uint64) {
 	tolerations := ps.Tolerated()
 	for _, g := range w.quota.Groups(queue) {
@@ -153,12 +153,20 @@ func (w *clusterState) refusals(ps *workloads.PodSet, queue int32) (tainted, mis
 			if !f.Tolerated(tolerations) {
 				tainted |= 1 << fq.Flavor
 			}
-			if !f.Wanted(ps.NodeSelector, &ps.NodeAffinity, known) {
+			if !hasWantedModel(f, ps) || !f.Wanted(ps.NodeSelector, &ps.NodeAffinity, known) {
 				mismatched |= 1 << fq.Flavor
 			}
 		}
 	}
 	return tainted, mismatched
+}
+
+// hasWantedModel compares GPU models as Kueue compares the node label for which they stand.
+func hasWantedModel(f *topology.Flavor, ps *workloads.PodSet) bool {
+	if len(f.Models) == 0 || len(ps.Models) == 0 {
+		return true
+	}
+	return slices.ContainsFunc(ps.Models, func(model string) bool { return slices.Contains(f.Models, model) })
 }
 
 func (w *clusterState) flavorsOf(choice uint64) []*topology.Flavor {

@@ -204,6 +204,9 @@ func (s *Scenario) NotesOn(c PolicyChoice) notice.List {
 	if s.file != nil && assumesTimeout(s.file) && !c.isUndeclared() {
 		config.PodsReady.Enabled = false
 	}
+	if s.file != nil && asksForModelFlavors(s.file) { // every policy keeps a job on its GPU models
+		config.Flavors = nil
+	}
 	declared := c.Declaration.TypedNotes(c.Label, s.defaults.withTies(c), &config)
 	return append(s.defaults.withOwnLosses(c, declared), unseenDemand(c, &config)...)
 }

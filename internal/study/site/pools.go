@@ -85,3 +85,14 @@ func (c *cluster) setPools() (err error) {
 	c.evaluator.Base, err = pools.AddTo(c.evaluator.Base)
 	return err
 }
+
+// setFlavors gives Kueue a flavor for each inferred pool, as an operator would.
+func (c *cluster) setFlavors() error {
+	hasPools := c.facts.Pools.Value != "" || c.facts.OwnNodes.Value != ""
+	isStated := c.evaluator.Base.ModelFlavors != nil
+	joinsOlderRuns := c.Joins != nil && c.Joins.ModelFlavors == nil // all runs of a folder must have one scenario
+	if !hasPools || isStated || joinsOlderRuns {
+		return nil
+	}
+	return c.set("modelFlavors", "true")
+}

@@ -29,7 +29,9 @@ type cluster struct {
 // clusterWith writes some facts into the given scenario, and adds the start to them.
 func (r *reading) clusterWith(ctx context.Context, facts Facts) (*cluster, error) {
 	c := &cluster{reading: r, facts: facts, evaluator: r.root.On(r.given)}
-	edits := []func() error{c.setFairness, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools, c.setLimits, c.setInferred, c.setWaitsAndPrice}
+	edits := []func() error{
+		c.setFairness, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools, c.setFlavors, c.setLimits, c.setInferred, c.setWaitsAndPrice,
+	}
 	for _, edit := range edits {
 		if err := edit(); err != nil {
 			return nil, err

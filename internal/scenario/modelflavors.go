@@ -1,0 +1,183 @@
+package scenario
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// This file resolves modelFlavors. Without a flavor for each pool, Kueue admits jobs whose own pool is full. The flavors are made
+// here and not written into the file, so that they follow every size, quota and purchase that a study tries.
+
+// withoutGPUs names the flavor of the nodes that have no GPU model.
+const withoutGPUs = "without-gpus"
+
+// A modelPool is the nodes of one GPU model, or those without GPUs.
+type modelPool struct {
+	model    string
+	nodes    []int32
+	total    topology.Resources // of the nodes that are ever in service
+	declared topology.Resources // before scaling, so that all sizes of a cluster have flavors or none has
+}
+
+// withModelFlavors returns the queues with a flavor for each GPU model. It returns them as they are if the file does not ask
+// for that, or if it would take a guess. c has the nodes and the jobs.
+func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, queues quotas.Queues) quotas.Queues {
+	// 1. Kueue gives all pods of a PodSet one flavor, so a job that needs several pools at once would never start.
+	if !asksForModelFlavors(f) || hasQuotaOutsideQueues(f) {
+		return queues
+	}
+	pools := poolsByModel(cluster)
+	if len(pools) < 2 || len(pools) > quotas.MaxFlavors || needsSeveralPools(c, pools) {
+		return queues
+	}
+
+	// 2. Each pool gets a flavor.
+	divided := queues
+	divided.Queues = slices.Clone(queues.Queues)
+	divided.Defaults = nil
+	divided.Flavors = lists.Map(pools, func(p *modelPool) topology.Flavor {
+		return topology.Flavor{Name: cmp.Or(p.model, withoutGPUs), Models: []string{p.model}}
+	})
+
+	modelsOfQueue := ModelsBy(func(j *workloads.Job) string { return j.Queue }, c)
+	for i := range divided.Queues {
+		q := &divided.Queues[i]
+
+		// 3. A queue with the whole cluster gets the whole of each pool.
+		whole := lists.Find(queues.Defaults, func(d *hardware.DefaultQuota) bool { return d.Name == q.Name })
+		if whole != nil && q.Groups == nil {
+			divided.Defaults = append(divided.Defaults, giveAllPools(q, *whole, pools)...)
+			continue
+		}
+
+		// 4. Any other quota must be of one pool, since nothing says how to split it.
+		flavor, isOfOnePool := poolOfQuota(f, q, modelsOfQueue[q.Name], pools)
+		if !isOfOnePool {
+			return queues
+		}
+		group := q.Resolved()[0]
+		group.Flavors = []quota.FlavorQuota{{Flavor: int32(flavor), Quota: group.Flavors[0].Quota}}
+		q.Groups = []quota.Group{group}
+	}
+	return divided
+}
+
+// asksForModelFlavors is false if the file has its own flavors, or the partitions of Slurm, which become flavors.
+func asksForModelFlavors(f *file.File) bool {
+	return file.Or(f.ModelFlavors, false) && len(f.Flavors) == 0 && f.Slurm == nil
+}
+
+// hasQuotaOutsideQueues reports whether a cohort or an event states a quota, which names no pool.
+func hasQuotaOutsideQueues(f *file.File) bool {
+	ofCohort := slices.ContainsFunc(f.Cohorts, func(c file.Cohort) bool { return c.Quota != nil })
+	ofEvent := slices.ContainsFunc(f.Events, func(e file.Event) bool { return e.Quota != nil })
+	return ofCohort || ofEvent
+}
+
+// poolsByModel returns a pool for each of the cluster's Models in their order, and then one for any nodes without GPUs.
+func poolsByModel(cluster *clusters.Cluster) []*modelPool {
+	var pools []*modelPool
+	poolOf := func(model string) *modelPool {
+		for _, p := range pools {
+			if p.model == model {
+				return p
+			}
+		}
+		p := &modelPool{model: model, nodes: []int32{}} // nil would stand for all nodes
+		pools = append(pools, p)
+		return p
+	}
+	for _, model := range cluster.Models {
+		poolOf(model)
+	}
+
+	service := cluster.Largest()
+	for i := range cluster.Nodes {
+		p := poolOf(cluster.Nodes[i].GPUModel)
+		p.nodes = append(p.nodes, int32(i))
+		if service.Has(int32(i)) {
+			p.total = p.total.Plus(cluster.Nodes[i].Allocatable)
+		}
+	}
+	for i := range cluster.Declared.Nodes {
+		p := poolOf(cluster.Declared.Nodes[i].GPUModel)
+		p.declared = p.declared.Plus(cluster.Declared.Nodes[i].Allocatable)
+	}
+	return pools
+}
+
+// needsSeveralPools reports whether some PodSet may use several pools, and is too large for each.
+func needsSeveralPools(c *sim.Config, pools []*modelPool) bool {
+	for job := range c.DistinctTemplates() {
+		for i := range job.PodSets {
+			set := &job.PodSets[i]
+			usable := lists.Filter(pools, func(p *modelPool) bool { return acceptsModel(set, p.model) })
+			fitsOne := slices.ContainsFunc(usable, func(p *modelPool) bool { return p.holds(set) })
+			if len(usable) > 1 && !fitsOne {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func (p *modelPool) holds(set *workloads.PodSet) bool {
+	for resource, amount := range set.Request.Times(int64(set.Count)) {
+		if amount > p.declared[resource] {
+			return false
+		}
+	}
+	return true
+}
+
+// giveAllPools divides the default quota of a queue among the pools, and returns the part of each.
+func giveAllPools(q *quota.Queue, whole hardware.DefaultQuota, pools []*modelPool) (parts []hardware.DefaultQuota) {
+	group := quota.Group{Covers: q.Covers}
+	for flavor, p := range pools {
+		given := quota.FlavorQuota{Flavor: int32(flavor)}
+		for resource, isCovered := range q.Covers {
+			if isCovered {
+				given.Quota[resource].Nominal = p.total[resource]
+			}
+		}
+
+		// Kueue tries the flavors in their order, and a job without GPUs should leave the nodes with GPUs to the others.
+		if p.model == "" {
+			group.Flavors = slices.Insert(group.Flavors, 0, given)
+		} else {
+			group.Flavors = append(group.Flavors, given)
+		}
+
+		part := whole
+		part.Flavor = given.Flavor
+		part.Nodes = p.nodes
+		parts = append(parts, part)
+	}
+	q.Groups = []quota.Group{group}
+	return parts
+}
+
+// poolOfQuota returns the position of the one pool to which a queue's stated quota belongs. models are those that its jobs may use.
+func poolOfQuota(f *file.File, q *quota.Queue, models []int, pools []*modelPool) (position int, isOfOnePool bool) {
+	stated := lists.Find(f.Queues, func(given *file.Queue) bool { return given.Name == q.Name })
+	limitsOnlyGPUs := q.Covers == [topology.NumResources]bool{topology.GPU: true}
+	if stated == nil || stated.Quota == nil || !limitsOnlyGPUs {
+		return 0, false
+	}
+
+	milli := int64(file.Or(stated.Quota.GPU, 0))
+	if len(models) == 0 { // the flavor matters only if the queue lends its quota
+		return 0, milli == 0 || q.Cohort == ""
+	}
+	return models[0], len(models) == 1 && milli <= pools[models[0]].declared[topology.GPU]
+}
