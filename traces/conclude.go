@@ -49,8 +49,7 @@ func (r *reading) conclude(src *tableread.Source) error {
 			r.unsorted, r.jobs, span(r.mostBack)).Weighing(notice.Background))
 	}
 	if r.cpuJobs > 0 && r.format != nil && r.format.columns != "" {
-		r.warn("cpu-jobs", "%d of %d jobs have no GPUs, but take CPUs and count in the waits: gpuJobsOnly "+
-			"(--gpu-jobs-only) leaves them out", r.cpuJobs, r.jobs)
+		r.warn(notice.CPUJobs, notice.CPUJobsFormat, r.cpuJobs, r.jobs)
 	}
 	if r.splitByNodeSize {
 		r.assume(notice.SplitByNodeSize, "jobs with constraints and only a total of GPUs have pods of %d", cmp.Or(r.NodeGPUs, workloads.DefaultNodeGPUs))

@@ -2,6 +2,7 @@ package traces
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -9,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -178,6 +180,10 @@ func (r *reading) readPBSRun(e *entry, runs *attempts) error {
 	r.allocatePBS(e, record)
 	if err := r.validate(e); err != nil {
 		return err
+	}
+	if hosts := hostsIn(record.get("exec_host")); len(hosts) > 0 {
+		hostlist := strings.Join(slices.Sorted(maps.Keys(hosts)), ",")
+		slurm.PlacementsOf(r.trace).AddHosts(e.job.Row, hostlist, milliGPUs(&e.job) > 0)
 	}
 
 	// A job that is deleted before its rerun ends with the start of the run that has been counted.

@@ -13,15 +13,21 @@ import (
 // class with other jobs.
 const ofComponents = "(heterogeneous)"
 
-// readPlacement notes the class and the hosts of a record with GPUs. It expands no hostlist, so none can fail a reading.
+// readPlacement notes the hosts of a record, and the class of one with GPUs. It expands no hostlist, so none can fail a reading.
 func (s *sacct) readPlacement(e *entry, tres slurm.TRES) {
-	isComponent := strings.Contains(e.job.ID, "+")
+	log := slurm.PlacementsOf(s.trace)
+	hosts := s.optional(s.nodeList)
+	hasRun := !tableread.IsMissing(hosts) && hosts != "None assigned"
 	hasGPUs := tres.GPUs > 0 || tres.Shards > 0
+	if hasRun {
+		log.AddHosts(e.job.Row, hosts, hasGPUs)
+	}
+
+	isComponent := strings.Contains(e.job.ID, "+")
 	if !hasGPUs && !isComponent {
 		return
 	}
 
-	log := slurm.PlacementsOf(s.trace)
 	constraints := cmp.Or(s.optional(s.constraints), e.options["constraint"])
 	if isComponent {
 		constraints = ofComponents
@@ -34,8 +40,6 @@ func (s *sacct) readPlacement(e *entry, tres slurm.TRES) {
 		log.Constraints[e.job.Row] = constraints
 	}
 
-	hosts := s.optional(s.nodeList)
-	hasRun := !tableread.IsMissing(hosts) && hosts != "None assigned"
 	if hasRun && !isComponent {
 		class := slurm.Class{Partition: e.job.Partition, Constraints: constraints, GPUType: e.job.Slurm.GPUType}
 		log.Add(slurm.Placement{Class: class, NodeList: hosts, AllocatedType: tres.GPUType})

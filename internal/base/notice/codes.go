@@ -19,6 +19,8 @@ const (
 	PendingJobs           Code = "pending-jobs"          // many were waiting when the log was taken, and have no run time
 	UnrequestedGPUs       Code = "unrequested-gpus"      // jobs got more than they asked for, as on exclusive nodes
 	AbandonedJobs         Code = "abandoned-jobs"        // many were cancelled after a long wait, and their run times are guessed
+	CPUJobs               Code = "cpu-jobs"              // some jobs of a log have no GPUs
+	JobsOfOtherNodes      Code = "jobs-of-other-nodes"   // some jobs of a log ran only on nodes that the cluster lacks
 	JobsLeftOut           Code = "jobs-left-out"         // some rows or objects of a log did not become jobs
 	SyntheticArrivals     Code = "synthetic-arrivals"    // the submissions of a log were replaced
 	SyntheticWorkload     Code = "synthetic-workload"    // an import had no jobs, and made some up

@@ -61,6 +61,9 @@ const (
 	OffersOutsidePoolsText = "jobs use new nodes only in their own pools, and no pool is stated for "
 )
 
+// CPUJobsFormat is that of CPUJobs. It takes the number of jobs without GPUs, and that of all.
+const CPUJobsFormat = "%d of %d jobs have no GPUs, but take CPUs: gpuJobsOnly (--gpu-jobs-only) leaves them out"
+
 // OneQueueText is the assumption that a generated scenario states while it has no queues.
 const OneQueueText = "one queue for all jobs, without quotas for tenants"
 

@@ -1,6 +1,9 @@
 package slurm
 
-import "strings"
+import (
+	"strings"
+	"unique"
+)
 
 // SacctFields are the columns that a dump asks of every version of sacct, and that errors suggest for an export.
 const SacctFields = "JobID,JobIDRaw,JobName,User,Account,Cluster,Partition,QOS,Priority,State,ExitCode,Reason," +
@@ -21,6 +24,25 @@ type Placement struct {
 type Placements struct {
 	Records     map[Placement]*int // how many have each placement
 	Constraints map[int64]string   // by the row of each job that has any
+
+	// These two have hostlists, also for a log of PBS, which has no Records.
+	WithGPUs    map[string]bool  // on which a job with GPUs ran
+	WithoutGPUs map[int64]string // by the row of each other job that ran
+}
+
+// AddHosts notes where the job of a row ran. It copies the hostlist.
+func (p *Placements) AddHosts(row int64, hostlist string, hasGPUs bool) {
+	if p.WithGPUs == nil {
+		p.WithGPUs = map[string]bool{}
+		p.WithoutGPUs = map[int64]string{}
+	}
+
+	shared := unique.Make(hostlist).Value()
+	if hasGPUs {
+		p.WithGPUs[shared] = true
+	} else {
+		p.WithoutGPUs[row] = shared
+	}
 }
 
 // Add counts one record. It copies the texts that it keeps, since a reader reuses their memory.

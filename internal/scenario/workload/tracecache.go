@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -62,6 +63,7 @@ type loadedTrace struct {
 	traces.Trace
 	jobs   *joblist.List
 	inputs []file.Input
+	hosts  func() *loggedHosts // hostsOfLog, called once
 
 	assumptions, warnings notice.List
 }
@@ -94,6 +96,7 @@ func loadTrace(p decode.Path, given *file.Trace, format string, options traces.O
 	}
 	key := *given
 	key.Format, key.Window = format, nil
+	key.SkipOtherNodes = false // it applies after the reading
 	s := cache.of(traceKey(fmt.Sprintf("%#v %t\n%s", key, *labels.WantsMeasuredOn(&options), options.Objects)))
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -136,6 +139,7 @@ func readTrace(p decode.Path, given *file.Trace, format string, options traces.O
 		}
 		jobs.Sort()
 		out = &loadedTrace{Trace: *t, jobs: jobs}
+		out.hosts = sync.OnceValue(func() *loggedHosts { return hostsOfLog(slurm.PlacementsOf(t)) })
 		out.assumptions, out.warnings = t.TypedNotes()
 	})
 	if r.Errors.Len() > before {

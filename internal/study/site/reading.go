@@ -52,6 +52,12 @@ func (r *reading) applyChanges() (err error) {
 	changes := *r.Changes
 	changes.AreWhatIfs = r.Scenario != nil || compares
 
+	// Releases up to 0.10 stored their runs with the jobs of other nodes, and all runs of a folder must have the same jobs.
+	joinsLog := r.Scenario == nil && r.Joins != nil && r.Joins.Workload.Trace != nil
+	if joinsLog && !r.Joins.Workload.Trace.SkipOtherNodes {
+		changes.Set("--out", "workload.trace.skipOtherNodes", "null")
+	}
+
 	r.input, err = input.Load(input.Request{
 		Scenario:     r.Scenario,
 		Changes:      &changes,
