@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
@@ -25,7 +26,7 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 		if comparesWithRecord && slices.Contains(ranking.Candidates(f), c) { // the row with packing has only the waits of all jobs
 			return tableprint.RoundedWait(logged.Runs[at].P95)
 		}
-		values := c.Runs[0].Metrics
+		values := metrics.RankedValues(c.Runs[0])
 		if bound, cutOff := values.AtLeast(tail); cutOff {
 			return "≥" + tableprint.Rounded(bound)
 		}
@@ -48,13 +49,10 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	return b
 }
 
-// loggedWaits returns the group of all jobs with a recorded wait, or nil.
+// loggedWaits returns MatchedJobs if that has the waits of the log and of every run, or nil.
 func (d *Document) loggedWaits() *Group {
-	if len(d.Backtest) == 0 {
-		return nil
-	}
-	all := &d.Backtest[len(d.Backtest)-1]
-	if all.Recorded == nil || len(all.Runs) != len(d.Runs) {
+	all := d.MatchedJobs()
+	if all == nil || all.Recorded == nil || len(all.Runs) != len(d.Runs) {
 		return nil
 	}
 	return all

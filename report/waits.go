@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/base/uint128"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
@@ -41,11 +42,13 @@ func (d *Document) AddGroups(results []*sim.Result) {
 	if len(results) == 0 {
 		return
 	}
-	if d.Backtest, d.Tenants = nil, nil; !hasGroups(results[0].Config) {
+	d.Backtest, d.BacktestOfGPUJobs, d.Tenants = nil, nil, nil
+	if !hasGroups(results[0].Config) {
 		return
 	}
 	const noGPU, all = 0, metrics.NumSizes + 1
 	sizes, tenants := [all + 1]groupSamples{}, map[string]*groupSamples{}
+	var withGPUs groupSamples
 	rows := make([]sim.JobRow, len(results))
 	for j := range results[0].NumJobs() {
 		job := results[0].Config.Job(j)
@@ -67,6 +70,9 @@ func (d *Document) AddGroups(results []*sim.Result) {
 			}
 			sizes[class].add(&job, rows)
 			sizes[all].add(&job, rows)
+			if class != noGPU && hardware.Of(results[0].Config).IsMixedLog {
+				withGPUs.add(&job, rows)
+			}
 		}
 	}
 	for class := range sizes {
@@ -78,6 +84,9 @@ func (d *Document) AddGroups(results []*sim.Result) {
 			d.Backtest = append(d.Backtest, d.group(name, &sizes[class]))
 		}
 	}
+	if withGPUs.jobs > 0 {
+		d.BacktestOfGPUJobs = new(d.group("with GPUs", &withGPUs))
+	}
 	if len(tenants) < 2 {
 		return
 	}
@@ -85,6 +94,15 @@ func (d *Document) AddGroups(results []*sim.Result) {
 		d.Tenants = append(d.Tenants, d.group(name, tenants[name]))
 	}
 	slices.SortStableFunc(d.Tenants, func(a, b Group) int { return cmp.Compare(b.mostGPUHours(), a.mostGPUHours()) })
+}
+
+// MatchedJobs returns the jobs by which the runs are compared with their log: those with a recorded wait, and with GPUs if
+// some have any. It is nil if the log has no waits.
+func (d *Document) MatchedJobs() *Group {
+	if len(d.Backtest) == 0 {
+		return nil
+	}
+	return cmp.Or(d.BacktestOfGPUJobs, &d.Backtest[len(d.Backtest)-1])
 }
 
 func hasGroups(c *sim.Config) bool {

@@ -4,19 +4,78 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 )
+
+// The jobs of a log that have no GPUs mostly wait for other nodes, and can outnumber the rest many times. An answer about GPUs
+// therefore leaves them out of its waits and delays, while the released metrics keep them.
+
+// gpuJobTimes returns Run.GPUJobs.
+func gpuJobTimes(r *sim.Result) Values {
+	if r.Config == nil || !hardware.Of(r.Config).IsMixedLog {
+		return nil
+	}
+	lacksGPUs, _ := jobsWithoutGPUs(r)
+	isRanked := func(v Value) bool { return v.Name == JobDelay || IsWaitOfReplay(v.Name) }
+	return lists.Filter(timesOf(r, lacksGPUs).Metrics, isRanked)
+}
+
+// RankedValues returns the metrics of a run as a brief, a ranking and a match read them: with the values of GPUJobs. The
+// caller must not change them.
+func RankedValues(r *Run) Values { return replaced(r.Metrics, r.GPUJobs) }
+
+// RankedByReplay is RankedValues for each replay. A run that lists none is its only one.
+func RankedByReplay(r *Run) []Values {
+	if r.Replays == nil {
+		return []Values{RankedValues(r)}
+	}
+	return lists.Map(r.Replays, func(replay Replay) Values { return replaced(replay.Metrics, replay.GPUJobs) })
+}
+
+// OfAllJobs returns a copy of a run that is ranked by its released metrics.
+func OfAllJobs(r *Run) *Run {
+	all := *r
+	all.GPUJobs = nil
+	all.Replays = lists.Map(r.Replays, func(replay Replay) Replay {
+		replay.GPUJobs = nil
+		return replay
+	})
+	return &all
+}
+
+// replaced returns the values, with the others in place of those of the same name.
+func replaced(values, others Values) Values {
+	if others == nil {
+		return values
+	}
+	values = slices.Clone(values)
+	for _, other := range others {
+		if at := slices.IndexFunc(values, func(v Value) bool { return v.Name == other.Name }); at >= 0 {
+			values[at] = other
+		}
+	}
+	return values
+}
+
+// jobsWithoutGPUs marks them by position, and counts them. Carried jobs are in no time anyway.
+func jobsWithoutGPUs(r *sim.Result) (lacksGPUs []bool, count int) {
+	lacksGPUs = make([]bool, r.NumJobs())
+	for j, row := range r.Rows() {
+		if row.GPUs == 0 && !row.Carried {
+			lacksGPUs[j] = true
+			count++
+		}
+	}
+	return lacksGPUs, count
+}
 
 // KeepGPUJobs makes the waits, delays and completion times of a run those of its jobs with GPUs. A group without such
 // jobs keeps its own. It returns the number of jobs that it leaves out.
 func KeepGPUJobs(run *Run, r *sim.Result) (leftOut int) {
-	lacksGPUs := make([]bool, r.NumJobs())
-	for j, row := range r.Rows() {
-		if row.GPUs == 0 && !row.Carried {
-			lacksGPUs[j] = true
-			leftOut++
-		}
-	}
+	run.GPUJobs = nil // the metrics take their place, and a search may adjust those further
+	lacksGPUs, leftOut := jobsWithoutGPUs(r)
 	if leftOut == 0 || leftOut == r.NumJobs() {
 		return 0
 	}

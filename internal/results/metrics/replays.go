@@ -16,6 +16,8 @@ type Replay struct {
 	Figures Values `json:"figures,omitempty"`
 	// Waits has the statistics of the waits of all jobs. It is nil in the runs of releases up to 0.9.
 	Waits Values `json:"waits,omitempty"`
+	// GPUJobs is as in Run.
+	GPUJobs Values `json:"gpu_jobs,omitempty"`
 
 	groups []Group
 	hold   *Hold
@@ -72,13 +74,14 @@ var waitsOfReplay = []string{"wait.mean_seconds", "wait.p50_seconds", "wait.p90_
 // IsWaitOfReplay reports whether a Replay keeps a metric among its Waits.
 func IsWaitOfReplay(metric string) bool { return slices.Contains(waitsOfReplay, metric) }
 
-// WaitByReplay returns a wait in each replay of a run. It is nil if the run has one replay, or if some replay lacks a value.
+// WaitByReplay returns a wait in each replay of a run, of GPUJobs if it has those. It is nil if the run has one replay, or if some
+// replay lacks a value.
 func (r *Run) WaitByReplay(metric string) (seconds []float64) {
 	if r.RanOnce() {
 		return nil
 	}
 	for _, replay := range r.Replays {
-		wait, isKnown := replay.Waits.Get(metric)
+		wait, isKnown := replaced(replay.Waits, replay.GPUJobs).Get(metric)
 		if !isKnown {
 			return nil
 		}
@@ -101,11 +104,11 @@ func NewReplay(r *sim.Result) Replay {
 			values = append(values, newValue(m.Name, number, ok))
 		}
 	}
-	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Hold: holdOf(r)})
+	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)})
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), groups: r.Groups, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, hold: r.Hold}
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -138,7 +141,7 @@ func (r *Run) RanOnce() bool { return len(r.Replays) < 2 }
 // ListOnlyReplay gives a what-if that has skipped its later replays a list of one, since scripts read that of every run.
 func ListOnlyReplay(r *Run) {
 	if r.Replays == nil {
-		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics, Figures: FirstFigures(r), Waits: replayOf(r).Waits}}
+		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics, Figures: FirstFigures(r), Waits: replayOf(r).Waits, GPUJobs: r.GPUJobs}}
 	}
 }
 
@@ -163,11 +166,14 @@ func AddReplays(r *Run, later []Replay) {
 		}
 		replay.groups, replay.hold = nil, nil
 	}
-	if !slices.ContainsFunc(ofRun, hasUnknownJobs) {
-		setMeans(r.Metrics, ofRun)
-	} else {
-		setMeans(r.Metrics, nil)
+
+	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })
+	if slices.ContainsFunc(ofRun, hasUnknownJobs) {
+		ofRun, ofGPUJobs = nil, nil
 	}
+	setMeans(r.Metrics, ofRun)
+	r.GPUJobs = slices.Clone(r.GPUJobs) // the first replay keeps its own
+	setMeans(r.GPUJobs, ofGPUJobs)
 	for _, g := range r.Groups {
 		setMeans(g.Metrics, ofGroup[GroupKey{g.Kind, g.Name}])
 	}

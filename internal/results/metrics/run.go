@@ -23,6 +23,9 @@ type Run struct {
 	Verdicts   []Verdict `json:"verdicts"`
 	Cost       *Cost     `json:"cost,omitempty"` // nil without prices
 
+	// GPUJobs has the waits and the job delay of the jobs with GPUs. It is nil unless a log has other jobs too.
+	GPUJobs Values `json:"gpu_jobs,omitempty"`
+
 	FurtherBill *FurtherBill `json:"further_rented_bill,omitempty"`
 
 	// Overload is the work that arrives over what the cluster can do meanwhile, where that exceeds 1 and the
@@ -59,7 +62,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
 		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r),
-		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r), Teams: teamsOf(r)}
+		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r), Teams: teamsOf(r), GPUJobs: gpuJobTimes(r)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

@@ -78,6 +78,9 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
 	columns = append(columns, SideEffects(all...)...)
 	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend})
+	if some(func(c *Candidate) bool { return c.Runs[0].GPUJobs != nil }) {
+		legend = append(legend, "The delays and waits are those of the jobs with GPUs.")
+	}
 	if len(all) > 0 && MeansLegend(all) != "" {
 		legend = append(legend, MeansLegend(all))
 	}

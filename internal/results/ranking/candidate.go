@@ -42,7 +42,7 @@ func (c *Candidate) mean(metric string) (float64, bool) {
 // valuesOf returns a metric's value in each run that has one.
 func valuesOf(metric string, runs []*metrics.Run) (values []float64) {
 	for _, r := range runs {
-		if v, ok := r.Metrics.Get(metric); ok {
+		if v, ok := metrics.RankedValues(r).Get(metric); ok {
 			values = append(values, v)
 		}
 	}
@@ -60,17 +60,11 @@ func (c *Candidate) Amount(metric string) float64 { return c.amount(metric) }
 
 // observations returns a metric's value in each replay of some runs.
 func observations(metric string, runs ...*metrics.Run) (values []float64) {
-	add := func(vs metrics.Values) {
-		if v, ok := vs.Get(metric); ok {
-			values = append(values, v)
-		}
-	}
 	for _, r := range runs {
-		if r.Replays == nil {
-			add(r.Metrics)
-		}
-		for _, replay := range r.Replays {
-			add(replay.Metrics)
+		for _, replay := range metrics.RankedByReplay(r) {
+			if v, ok := replay.Get(metric); ok {
+				values = append(values, v)
+			}
 		}
 	}
 	return values

@@ -26,7 +26,7 @@ func (s *Steps) Recommend(r *metrics.Recommendation, added *Candidate) {
 
 	delays := r.After
 	if added != nil {
-		delays = metrics.DelaysOf(added.Runs[0].Metrics)
+		delays = metrics.DelaysOf(metrics.RankedValues(added.Runs[0]))
 	}
 	s.Recommended = s.RowWith(delays)
 	if s.Recommended == nil && added != nil {
@@ -39,7 +39,7 @@ func (s *Steps) Recommend(r *metrics.Recommendation, added *Candidate) {
 // RowWith returns the first change of the scheduler that has exactly some delays, or nil.
 func (s *Steps) RowWith(delays metrics.Delays) *Candidate {
 	for _, row := range slices.Concat([]*Candidate{s.Borrowing, s.kueueAlone}, s.All[1:]) {
-		if row != nil && metrics.DelaysOf(row.Runs[0].Metrics) == delays {
+		if row != nil && metrics.DelaysOf(metrics.RankedValues(row.Runs[0])) == delays {
 			return row
 		}
 	}
@@ -77,8 +77,8 @@ func (s *Steps) recommendAmongStored(further ...*Candidate) {
 		Policy:              first.Label(),
 		Changes:             changes,
 		Action:              text.List(actions),
-		Before:              metrics.DelaysOf(first.Runs[0].Metrics),
-		After:               metrics.DelaysOf(best.Runs[0].Metrics),
+		Before:              metrics.DelaysOf(metrics.RankedValues(first.Runs[0])),
+		After:               metrics.DelaysOf(metrics.RankedValues(best.Runs[0])),
 		NeedsGuessedNetwork: slices.Contains(steps, metrics.TopologyStep) && best.LeadsByGuess(first),
 	}, best)
 }

@@ -130,7 +130,7 @@ func (s *Steps) FasterScheduler() string {
 }
 
 func (s *Steps) onMoveTo(best *Candidate) string {
-	delays := delaysClause(metrics.DelaysOf(best.Runs[0].Metrics))
+	delays := delaysClause(metrics.DelaysOf(metrics.RankedValues(best.Runs[0])))
 	switch {
 	case s.exactTimes != nil && farLowerDelay(best, s.exactTimes) == "":
 		return fmt.Sprintf("Add the jobs' time limits to the log, as %s may lead only for lack of them.", best.Name)
@@ -177,7 +177,7 @@ func (s *Steps) onNeedOfKueue() string {
 	case kueueIsAhead:
 		return s.onMoveTo(kueue)
 	}
-	return fmt.Sprintf("Kueue is not needed for these delays: under %s, %s.", kueue.Name, delaysClause(metrics.DelaysOf(kueue.Runs[0].Metrics)))
+	return fmt.Sprintf("Kueue is not needed for these delays: under %s, %s.", kueue.Name, delaysClause(metrics.DelaysOf(metrics.RankedValues(kueue.Runs[0]))))
 }
 
 // starvesAJob reports whether the longest wait doubles and rises by over a day. A scheduler without reservations gains on average by

@@ -105,7 +105,7 @@ func (c *Choice) retest(other *search) (*Retest, error) {
 
 func (c *Choice) otherStart(r *Retest, start string) *metrics.OtherStart {
 	own := c.Recommendation
-	today := metrics.DelaysOf(r.Today.Metrics)
+	today := metrics.DelaysOf(metrics.RankedValues(&r.Today))
 	if r.Instead == nil && !ranking.DifferTwofold(own.Before.WorkSeconds, today.WorkSeconds) {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -23,10 +24,10 @@ type Reference struct {
 // Waits are in seconds, and nil where they are unknown.
 type Waits struct{ mean, p90, p95 *float64 }
 
-// WaitsOf returns those of all jobs that start in a run.
+// WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
 func WaitsOf(r *report.Run) Waits {
 	get := func(statistic string) *float64 {
-		if seconds, ok := r.Metrics.Get(MetricOf(statistic)); ok {
+		if seconds, ok := metrics.RankedValues(r).Get(MetricOf(statistic)); ok {
 			return &seconds
 		}
 		return nil
@@ -34,7 +35,7 @@ func WaitsOf(r *report.Run) Waits {
 	return Waits{get("mean"), get("p90"), get("p95")}
 }
 
-// ReferenceOf returns the reference for the waits of all jobs. It has none unless nine jobs in ten have a
+// ReferenceOf returns the reference for the results of WaitsOf. It has none unless nine jobs in ten have a
 // recorded wait.
 func ReferenceOf(s *scenario.Scenario) Reference {
 	c := s.Config
@@ -42,7 +43,9 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	var recorded []float64
 	for j := range c.NumJobs() {
 		job := c.Job(j)
-		if job.Carried || c.Until > 0 && job.Submit > c.Until {
+		isCutOff := c.Until > 0 && job.Submit > c.Until
+		isUnranked := hardware.Of(c).IsMixedLog && job.TotalGPUs() == 0
+		if job.Carried || isCutOff || isUnranked {
 			continue
 		}
 		jobs++
@@ -83,11 +86,11 @@ func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
 	for i := range d.Runs {
 		runs = append(runs, WaitsOf(&d.Runs[i]))
 	}
-	if len(d.Backtest) == 0 || d.Backtest[len(d.Backtest)-1].Recorded == nil {
+	all := d.MatchedJobs()
+	if all == nil || all.Recorded == nil {
 		return newReference(s, Waits{}).Mismatch(runs)
 	}
 
-	all := &d.Backtest[len(d.Backtest)-1]
 	for i, r := range all.Runs {
 		if r.Mean != nil { // otherwise a job never fits, which must not hide how far off the others are
 			runs[i].mean, runs[i].p95 = r.Mean, r.P95

@@ -90,7 +90,7 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
 	today := metrics.NewRun(w.policy, outcome.Result, nil)
 	metrics.AddReplays(&today, outcome.Replays)
-	if p95, ok := today.Metrics.Get(MetricOf("p95")); ok {
+	if p95, ok := metrics.RankedValues(&today).Get(MetricOf("p95")); ok {
 		w.simulated = &p95
 	}
 	var r Record

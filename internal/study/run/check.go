@@ -58,7 +58,7 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 // closestRun returns the one whose mean wait is nearest to the recorded one, since any of their schedulers may be the site's.
 func closestRun(log record.Reference, runs []report.Run) *report.Run {
 	errorOf := func(i int) float64 {
-		simulated, _ := runs[i].Metrics.Get(record.MetricOf("mean"))
+		simulated, _ := metrics.RankedValues(&runs[i]).Get(record.MetricOf("mean"))
 		return record.Error([]record.Pair{{Recorded: log.MeanWait(), Predicted: simulated}})
 	}
 	return &runs[lists.Order(len(runs), errorOf)[0]]

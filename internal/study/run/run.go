@@ -79,7 +79,7 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 		facts.MissedWaitSeconds = record.ReferenceOf(s).MeanWait()
 		return nil
 	}
-	recorded := d.Backtest[len(d.Backtest)-1].Recorded
+	recorded := d.MatchedJobs().Recorded
 	if recorded == nil || recorded.Mean == nil {
 		return nil
 	}

@@ -143,6 +143,7 @@ func firstReplayOf(run metrics.Run) *metrics.Run {
 		}
 		return v
 	})
+	run.GPUJobs = run.Replays[0].GPUJobs
 	run.Replays = nil
 	return &run
 }
