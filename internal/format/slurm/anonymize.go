@@ -45,7 +45,7 @@ var (
 	plainKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology.|accountingstorageenforce|jobid|slurm_version|` +
 		`version$|gres$|exclusive$|share$|rawshares$|over_?subscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
 	// freeKey matches the fields that hold a user's text even if it looks like a number.
-	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|wckey|prioritysitefactor.*)$`)
+	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|instanceid|wckey|prioritysitefactor.*)$`)
 	// plainValue matches amounts, times and Slurm's words for no value.
 	plainValue = regexp.MustCompile(`(?i)^(-?\d[-\d:,T+]*(\.\d+)?[KMGTP]?[nc]?( (sec|min))?|yes|no|none|unlimited|infinite|unknown|invalid|` +
 		`partition_limit|all|any|inf|n/a|\(null\)|)$`)

@@ -120,6 +120,7 @@ var settingKeys = [][]string{
 	{"NodeName", "nodename", "nodelist", "hostnames"}, {"CPUs", "cpuefctv", "cputot", "cpus"}, {"RealMemory", "realmemory", "memory"},
 	{"MemSpecLimit", "memspeclimit"}, {"Gres", "gres"}, {"State", "state"}, {"Weight", "weight"},
 	{"SwitchName", "switchname"}, {"BlockName", "blockname"}, {"Switches", "switches"}, {"BlockSizes", "blocksizes"},
+	{"Topology", "topology"},
 }
 
 // asSettings writes the records of a file as lines of KEY=VALUE.

@@ -74,15 +74,15 @@ func (c *Cluster) Add(src *tableread.Source) *decode.Error {
 	defaults := map[string]string{}
 	for i := 0; i < len(records) && err == nil; i++ {
 		switch r := &records[i]; {
-		case r.get("switchname") != "":
+		case r.kind == "switchname":
 			c.switches = append(c.switches, r)
-		case r.get("blockname") != "":
+		case r.kind == "blockname":
 			c.blocks = append(c.blocks, r)
-		case r.get("aggregatedblock") != "":
+		case r.kind == "aggregatedblock":
 			c.aggregated = append(c.aggregated, r)
-		case r.get("blocksizes") != "":
+		case r.kind == "blocksizes":
 			c.blockSizes = r
-		case r.get("file", "autodetect", "count") != "": // gres.conf
+		case r.get("file", "autodetect", "count") != "" && !r.isShownNode(): // gres.conf
 		case strings.EqualFold(r.get("nodename"), "DEFAULT"):
 			maps.Copy(defaults, r.fields)
 		default:

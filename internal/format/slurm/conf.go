@@ -44,7 +44,7 @@ func linesOf(file, text string) iter.Seq2[record, string] {
 			if unindent {
 				line = strings.TrimLeft(line, " \t")
 			}
-			if !yield(record{file, number, map[string]string{}}, strings.TrimSuffix(line, "\r")) {
+			if !yield(record{file: file, line: number, fields: map[string]string{}}, strings.TrimSuffix(line, "\r")) {
 				return
 			}
 		}

@@ -32,7 +32,7 @@ func parseNodesJSON(file string, data []byte) ([]record, *decode.Error) {
 		skipped := max(0, bytes.Index(data[offset:], raw))
 		line += bytes.Count(data[offset:offset+skipped], []byte("\n"))
 		offset += skipped
-		r := record{file, line, map[string]string{}}
+		r := record{file: file, line: line, fields: map[string]string{}}
 		var members map[string]json.RawMessage
 		if json.Unmarshal(raw, &members) != nil || jsonText(members["name"]) == "" {
 			return nil, r.errorf("name", "missing: expected a node as scontrol show nodes --json prints it")

@@ -3,6 +3,7 @@ package slurm
 import (
 	"bytes"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -12,6 +13,7 @@ import (
 type record struct {
 	file   string
 	line   int
+	kind   string            // the first key of an entry, in lower case; "" for a row of a table
 	fields map[string]string // keys in lower case
 }
 
@@ -56,11 +58,11 @@ func parseFile(file string, data []byte) ([]record, *decode.Error) {
 	return parseRecords(file, string(data))
 }
 
-// parseRecords reads KEY=VALUE settings, which continue on indented lines, and sinfo's tables.
-func parseRecords(file, text string) (records []record, err *decode.Error) {
+// parseRecords reads the entries for nodes and their topology, and sinfo's tables.
+func parseRecords(file, text string) ([]record, *decode.Error) {
+	var entries entryReader
 	var header []string
 	var separator string
-	var open, continued bool
 	for r, line := range linesOf(file, text) {
 		if header == nil || strings.HasPrefix(strings.TrimSpace(line), "#") || recordStart.MatchString(line) {
 			line = withoutComment(line) // in sinfo's rows it marks a node that is powering up
@@ -68,11 +70,14 @@ func parseRecords(file, text string) (records []record, err *decode.Error) {
 		line = strings.TrimRight(line, " \t\r")
 		switch {
 		case line == "":
-			open = false
+			entries.read(r, line)
 		case recordStart.MatchString(line):
-			records, open, header = append(records, r), true, nil
+			header = nil
+			entries.read(r, line)
 		case sinfoHeader.MatchString(line):
-			if open, separator = false, ""; strings.ContainsAny(line, "|;,") {
+			entries.isOpen = false
+			separator = ""
+			if strings.ContainsAny(line, "|;,") {
 				separator = string(line[strings.IndexAny(line, "|;,")])
 			}
 			header = cells(strings.ToLower(line), separator)
@@ -87,15 +92,14 @@ func parseRecords(file, text string) (records []record, err *decode.Error) {
 			for k, key := range header {
 				r.fields[key] = strings.TrimSpace(row[k])
 			}
-			records = append(records, r)
+			entries.records = append(entries.records, r)
 		default:
-			open = open && (continued || line[0] == ' ' || line[0] == '\t')
-		}
-		if line, continued = strings.CutSuffix(line, `\`); open {
-			records[len(records)-1].set(line)
+			entries.read(r, line)
 		}
 	}
-	return records, nil
+
+	isOfOtherKind := func(r record) bool { return r.kind != "" && !recordStart.MatchString(r.kind+"=") }
+	return slices.DeleteFunc(entries.records, isOfOtherKind), nil
 }
 
 // shownLine matches the start of a line of scontrol in which a # is text, as in the kernel's "#1 SMP", in a reason, or
@@ -146,7 +150,7 @@ func (r *record) set(line string) {
 			r.fields["reason"] = strings.Trim(m[1], `"`)
 		}
 	}
-	if isShownNode := r.fields["cpualloc"] != "" || strings.Contains(line, " CPUAlloc="); isShownNode {
+	if r.isShownNode() || strings.Contains(line, " CPUAlloc=") {
 		line = withoutFreeText(line) // a reason such as "count=3" is no setting
 	}
 	for _, m := range setting.FindAllStringSubmatch(line, -1) {

@@ -117,7 +117,6 @@ func readTable(file string, header, lines []string, first int, table *[]Entry) *
 }
 
 var (
-	entryStart   = regexp.MustCompile(`(?i)^(PartitionName|ReservationName|NodeName|NodeSet)=`)
 	configLine   = regexp.MustCompile(`^(\w+)\s*=\s*(.*)$`)
 	configDate   = regexp.MustCompile(`^Configuration data as of (\S+)`)
 	schedulerKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology|accountingstorage)`)
@@ -125,34 +124,24 @@ var (
 
 // readSettings reads KEY=VALUE. In the output of scontrol, entries continue on indented lines.
 func (r *Rules) readSettings(file, text string) (found bool) {
-	var entries []Entry
-	var open, continued, shown bool
+	var entries entryReader
+	var shown bool
 	for at, line := range linesOf(file, text) {
 		line = withoutComment(line)
 		line = strings.TrimRight(line, " \t")
-		indented := strings.HasPrefix(line, " ") || strings.HasPrefix(line, "\t")
-		e := Entry{at, shown}
-		starts := entryStart.MatchString(strings.TrimSpace(line))
-		namesCores := open && entries[len(entries)-1].get("reservationname") != "" // on indented lines with NodeName
+		isOfEntry := entries.read(at, line)
 		switch {
-		case open && (continued || indented && (!starts || namesCores)):
-		case starts:
-			entries, open = append(entries, e), true
+		case isOfEntry:
 		case configDate.MatchString(line):
 			r.DumpedAt = configDate.FindStringSubmatch(line)[1]
 			shown, found = true, true
 		case strings.HasPrefix(line, "No reservations in the system"):
 			found = true
 		default:
-			open = false
-			found = r.addSetting(e, line) || found
-		}
-		line, continued = strings.CutSuffix(line, `\`)
-		if open {
-			entries[len(entries)-1].set(line)
+			found = r.addSetting(Entry{at, shown}, line) || found
 		}
 	}
-	return r.addEntries(entries) || found
+	return r.addEntries(entries.records) || found
 }
 
 // addSetting reports whether a line sets something that concerns scheduling.
@@ -173,18 +162,16 @@ func (r *Rules) addSetting(e Entry, line string) bool {
 }
 
 // addEntries applies the entries called DEFAULT, and reports whether any is not a node.
-func (r *Rules) addEntries(entries []Entry) (found bool) {
+func (r *Rules) addEntries(records []record) (found bool) {
 	defaults := map[string]map[string]string{"partitionname": {}, "nodename": {}, "reservationname": {}}
-	for _, e := range entries {
-		if e.get("nodeset") != "" {
+	for _, record := range records {
+		e, kind := Entry{record: record}, record.kind
+		if kind == "nodeset" {
 			r.NodeSets, found = append(r.NodeSets, e), true
 			continue
 		}
-		kind := "nodename"
-		if e.get("reservationname") != "" {
-			kind = "reservationname"
-		} else if e.get("partitionname") != "" {
-			kind = "partitionname"
+		if defaults[kind] == nil { // such as a switch, which has no rules
+			continue
 		}
 		if strings.EqualFold(e.get(kind), "DEFAULT") && e.get("totalnodes") == "" {
 			maps.Copy(defaults[kind], e.fields)

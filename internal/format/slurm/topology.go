@@ -122,7 +122,7 @@ func (c *Cluster) aggregatedSizes() *record {
 	}
 	slices.SortFunc(sizes, func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
 	first := c.aggregated[0]
-	return &record{first.file, first.line, map[string]string{"blocksizes": strings.Join(slices.Compact(sizes), ",")}}
+	return &record{file: first.file, line: first.line, fields: map[string]string{"blocksizes": strings.Join(slices.Compact(sizes), ",")}}
 }
 
 var tierNames = []string{"leaf", "spine", "core", "tier4", "tier5", "tier6", "tier7", "tier8"}
@@ -186,4 +186,14 @@ func (c *Cluster) parents() (map[string]string, *decode.Error) {
 	}
 	c.noteNames("several-switches", "switches with several parents are under the first", several)
 	return parents, nil
+}
+
+// TopologyNeedsNoPlugin reports, after Finish, whether the topology holds whatever TopologyPlugin says. From 25.05 on,
+// Slurm ignores that setting beside a topology.yaml, and scontrol show topology prints only what is in effect.
+func (c *Cluster) TopologyNeedsNoPlugin() bool {
+	return slices.ContainsFunc(slices.Concat(c.switches, c.blocks), func(r *record) bool {
+		isFromYAML := r.get("topology") != ""
+		isShown := r.get("level", "blockindex") != ""
+		return isFromYAML || isShown
+	})
 }

@@ -52,13 +52,16 @@ func (c *Cluster) addTopologyYAML(file string, data []byte) *decode.Error {
 	if own.blocks, err = yamlRecords(file, t.Block.Blocks, "block"); err != nil {
 		return err
 	}
+	for _, r := range slices.Concat(own.switches, own.blocks) {
+		r.fields["topology"] = t.Topology // so that an anonymous copy, in the form of topology.conf, shows its origin
+	}
 	if !t.Ring.IsZero() || !t.Torus3D.IsZero() {
 		c.note("flat-topology", "the topology %s is a ring or a torus, whose rules are unknown here, so the cluster is flat", decode.Printable(t.Topology))
 	} else if own.switches == nil && own.blocks == nil && t.Flat.IsZero() {
 		c.note("flat-topology", "the topology %s has neither switches nor blocks, so the cluster is flat", decode.Printable(t.Topology))
 	}
 	if own.blocks != nil && len(t.Block.Sizes) > 0 {
-		own.blockSizes = &record{file, own.blocks[0].line, map[string]string{"blocksizes": strings.Join(t.Block.Sizes, ",")}}
+		own.blockSizes = &record{file: file, line: own.blocks[0].line, fields: map[string]string{"blocksizes": strings.Join(t.Block.Sizes, ",")}}
 	}
 	c.fromYAML = own
 	return nil
@@ -66,7 +69,7 @@ func (c *Cluster) addTopologyYAML(file string, data []byte) *decode.Error {
 
 func yamlRecords(file string, items []yaml.Node, nameKey string) (records []*record, _ *decode.Error) {
 	for i := range items {
-		r := &record{file, items[i].Line, map[string]string{}}
+		r := &record{file: file, line: items[i].Line, fields: map[string]string{}}
 		var fields map[string]string
 		if items[i].Decode(&fields) != nil || fields[nameKey] == "" {
 			return nil, r.errorf(nameKey, "expected a name and a hostlist, as in {%s: a, nodes: \"g[1-4]\"}", nameKey)

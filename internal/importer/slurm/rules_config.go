@@ -227,11 +227,16 @@ func (m *ruleImport) preemptMode(e slurm.Entry, owner string) (mode string) {
 func (m *ruleImport) topology() {
 	plugin := strings.TrimPrefix(m.setting("TopologyPlugin"), "topology/")
 	levels := m.cluster.Levels
+
+	// scontrol shows the lack of a plugin as none, from 23.11 as default, and from 25.05, which has topology.yaml, as flat.
+	namesNoPlugin := slices.Contains([]string{"none", "default", "flat"}, plugin)
+	predatesYAML := m.DumpedAt != "" && plugin != "flat"
+	isOverridden := m.cluster.TopologyNeedsNoPlugin() && !predatesYAML
 	switch {
-	case plugin == "none":
+	case namesNoPlugin && !isOverridden:
 		return
 	case len(levels) == 0:
-		if !slices.Contains([]string{"", "default", "flat"}, plugin) {
+		if plugin != "" && !namesNoPlugin {
 			m.lacks("TopologyPlugin=topology/"+plugin+", since no file has its topology", "")
 		}
 		return
