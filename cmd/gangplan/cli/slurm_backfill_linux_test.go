@@ -44,7 +44,7 @@ func TestSlurmBackfill(t *testing.T) {
 func startFourNodes(t *testing.T) *slurmCluster {
 	c := startSlurm(t, func(c *slurmCluster) string {
 		base := filepath.Dir(c.dir)
-		conf := fmt.Sprintf("SelectType=select/cons_tres\nSlurmdSpoolDir=%s/spool/%%n\nSlurmdPidFile=%[1]s/%%n.pid\n", base)
+		conf := fmt.Sprintf("SlurmdSpoolDir=%s/spool/%%n\nSlurmdPidFile=%[1]s/%%n.pid\n", base)
 		for i, port := range freePorts(t, 4) {
 			conf += fmt.Sprintf("NodeName=n%d NodeAddr=127.0.0.1 Port=%s CPUs=2\n", i, port)
 		}

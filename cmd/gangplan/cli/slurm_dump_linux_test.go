@@ -29,11 +29,19 @@ touch cancelled`)
 	c.until("the jobs are accounted for", func() bool {
 		return strings.Count(c.run("sacct", "-a", "-X", "-S", "now-1hour", "-o", "State"), "COMPLETED") == 9
 	})
+
+	c.run("scontrol", "create", "reservation", "ReservationName=plover", "StartTime=now", "Duration=60", "Nodes=gpu01", "Users=root")
+	defer c.run("scontrol", "delete", "ReservationName=plover")
+	c.until("the node is reserved", func() bool { return strings.Contains(c.run("scontrol", "show", "node", "gpu01"), "RESERVED") })
+
 	if out := c.run("gangplan", "cluster", "dump", "--slurm", "--out", "dump"); strings.Contains(out, "refused") {
 		c.t.Errorf("a command was refused:\n%s", out)
 	}
+	if c.version >= "23.02" { // an older node does not show its active reservation
+		c.wantIn(c.read(filepath.Join(c.dir, "dump", "nodes.txt")), "ReservationName=plover")
+	}
 	c.run("gangplan", "cluster", "import", "dump", "--out", "site")
-	c.wantIn(c.readAll("site"), "falcon", "osprey", "kestrel", "heron", "drains:", "mapToQueues: true")
+	c.wantIn(c.readAll("site"), "falcon", "osprey", "kestrel", "heron", "plover", "drains:", "mapToQueues: true")
 	c.wantIn(c.run("gangplan", "trace", "convert", "dump/sacct.txt", "-o", "jsonl"),
 		`"slurm_nice":3`, `"after_jobs":["afterok:`, `"array_limit":1`, `"cancel_after_seconds"`, `"partition":"gpu"`)
 	c.wantNotIn(c.readAll("dump"), "secret", "sleep")
@@ -41,7 +49,7 @@ touch cancelled`)
 	c.run("gangplan", "cluster", "dump", "--slurm", "--anonymize", "--out", "hidden")
 	c.run("gangplan", "cluster", "import", "hidden", "--out", "hidden-site")
 	host, _ := os.Hostname()
-	c.wantNotIn(c.readAll("hidden"), "falcon", "osprey", "kestrel", "heron", "bearing", "gpu01", "127.0.0.1", "="+host, c.path(""))
+	c.wantNotIn(c.readAll("hidden"), "falcon", "osprey", "kestrel", "heron", "plover", "bearing", "gpu01", "127.0.0.1", "="+host, c.path(""))
 	for _, dir := range []string{"site", "hidden-site"} {
 		c.wantIn(c.run("gangplan", "run", "-f", dir+"/scenario.yaml", "--policy", "slurm"), "8 of 9", "jobs cancelled")
 	}

@@ -84,6 +84,8 @@ type slurmCluster struct {
 	t   *testing.T
 	dir string // the working directory of jobs and commands
 	env []string
+
+	version string // such as 24.11.5
 }
 
 // startSlurm starts munged, slurmctld and slurmd with private sockets, ports and files. Each
@@ -114,6 +116,13 @@ func startSlurm(t *testing.T, options ...func(*slurmCluster) string) *slurmClust
 		conf += option(c)
 	}
 	c.file(c.conf(), []byte(conf), 0o644)
+
+	_, c.version, _ = strings.Cut(c.run("sinfo", "--version"), " ")
+	t.Log("Slurm", c.version)
+	if c.version >= "24.05" { // an older slurmd starts without cgroups, and does not know the setting
+		c.file(at("cgroup.conf"), []byte("CgroupPlugin=disabled\n"), 0o644)
+	}
+
 	c.daemon(at("slurmctld.out"), "slurmctld", "-D")
 	c.daemon(at("slurmd.out"), "slurmd", "-D")
 	t.Cleanup(func() { _ = c.command("scancel", "--user", strconv.Itoa(os.Getuid())).Run() })
@@ -151,7 +160,7 @@ SwitchType=switch/none
 MpiDefault=none
 JobCompType=jobcomp/none
 AccountingStorageType=accounting_storage/none
-SelectType=select/cons_res
+SelectType=select/cons_tres
 SelectTypeParameters=CR_CPU
 SchedulerParameters=batch_sched_delay=0,sched_interval=1,bf_interval=1
 KillWait=2

@@ -122,6 +122,8 @@ func startDatabase(c *slurmCluster, settings string) string {
 	c.run("mariadb-install-db", append(database, "--auth-root-authentication-method=normal", "--skip-name-resolve")...)
 	c.daemon(c.path("db.out"), "mariadbd", append(database, strings.Fields(fill("--bind-address=127.0.0.1 --port=PORT0 --socket=BASE/db.socket"))...)...)
 	c.untilListening(ports[0])
+	// With MariaDB 11.8, slurmdbd fails to create its database.
+	c.run("mariadb", "--no-defaults", "--user=root", "--socket="+c.path("db.socket"), "-e", "create database slurm_acct_db")
 	c.file(c.path("slurmdbd.conf"), []byte(fill(`
 AuthType=auth/munge
 AuthInfo=socket=BASE/munge.socket
@@ -165,7 +167,6 @@ func withGPUNodes(c *slurmCluster) string {
 	c.file(c.path("topology.conf"), []byte("SwitchName=s1 Nodes=gpu01\nSwitchName=s2 Nodes=gpu02\nSwitchName=top Switches=s[1-2]\n"), 0o644)
 	return fill(`
 GresTypes=gpu
-SelectType=select/cons_tres
 TopologyPlugin=topology/tree
 SlurmdSpoolDir=BASE/spool/%n
 SlurmdPidFile=BASE/slurmd-%n.pid
