@@ -26,6 +26,8 @@ type namespaceQuota struct {
 
 // noteResourceQuota keeps a quota, which counts as not modelled until TakeGPUQuotas takes it.
 func (d *Dump) noteResourceQuota(o *Object) {
+	d.quotaLimits = append(d.quotaLimits, quotaLimitsOf(o)...)
+
 	scopes := decode.Items(decode.Child(o.node, "spec", "scopes"))
 	selectors := decode.Items(decode.Child(o.node, "spec", "scopeSelector", "matchExpressions"))
 	q := namespaceQuota{namespace: cmp.Or(o.Namespace, "default"), hard: map[string]string{}, isScoped: len(scopes)+len(selectors) > 0}

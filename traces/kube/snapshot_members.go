@@ -13,6 +13,7 @@ import (
 // members are the pods of one job.
 type members struct {
 	stuck.Job
+	owner        *owner // nil if the dump has none that can be read
 	need         need
 	minimums     map[string]int // by role, if an owner declares them
 	placeholders []stuck.Pod

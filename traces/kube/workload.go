@@ -20,6 +20,8 @@ type trace struct {
 	created time.Time
 	class   string
 	pods    []PodSpec // parallel to job.PodSets
+
+	requeues int // see countRequeues
 }
 
 // Since returns when a condition became true, or the zero time if it is not true.

@@ -92,9 +92,9 @@ func inTurns(positions []int, key func(int) string) []int {
 
 func (g Gang) rankAsKind() int {
 	switch {
-	case g.Cause == Held || g.Spare != "":
+	case g.Cause == Held || g.Cause == deactivated || g.Spare != "":
 		return 3
-	case g.IdleGPUs != nil:
+	case g.IdleGPUs != nil || g.Cause == quotaKept || g.isInRequeueLoop():
 		return 0
 	case g.LacksRoom():
 		return 1
@@ -114,7 +114,12 @@ func (r *Report) equalWaits() [][]int {
 // kind returns a key that explained waits share if they have one cause, whatever their sizes.
 func (g Gang) kind() string {
 	switch {
-	case g.Spare != "" || g.Never != nil:
+	case g.Spare != "" || g.Never != nil || g.isInRequeueLoop():
+	case g.Cause == deactivated:
+		return Key(g.Cause, g.Deactivation)
+	case g.FullQuota != nil: // quotas of several namespaces may have one name
+		o := g.Obstacles[0]
+		return Key(namespaceOf(g.Name), o.Object, o.Field, g.FullQuota.Needs > o.Limit.Most)
 	case g.IsReasonUnmodelled:
 		return Key(g.sharedReason(), g.Accelerator)
 	case len(g.Obstacles) > 0 && g.Obstacles[0].Limit != nil:
@@ -187,6 +192,12 @@ func (s *Snapshot) demandOf(j *Job, g Gang) Demand {
 	case g.Spare != "" || g.OtherPods > 0: // its passage counts its own pods
 		d.Shape = Key(g.Name, g.Pod)
 		d.GPUs = max(d.GPUs, float64(1+g.OtherPods)*s.gpus(j.Waiting[0].Requests))
+	case g.isInRequeueLoop() || g.Cause == quotaKept: // its passage has its own count or quota
+		d.Shape = Key(g.Name)
+	case g.Cause == deactivated:
+		d.Shape = Key(g.Cause, g.Deactivation)
+	case g.FullQuota != nil:
+		d.Shape = Key(g.kind(), g.Cause, shapes)
 	case g.IsReasonUnmodelled, j.AwaitsKueue() && strings.Contains(reason, "quota"): // the message shows the cause for every size
 		d.Shape = Key(reason, g.Accelerator)
 	default:

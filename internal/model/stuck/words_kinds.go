@@ -80,6 +80,8 @@ func (g Gang) shortReason() string {
 	case g.UnderSlurm != nil && g.Reason != "":
 		reason, _, _ := strings.Cut(g.Reason, ",") // the names of nodes may follow
 		return reason
+	case g.isInRequeueLoop():
+		return "requeued"
 	case g.IsReasonUnmodelled:
 		return "refused by the scheduler"
 	case g.Never != nil:
