@@ -50,9 +50,10 @@ func (s *Scenario) HasResourceQuotas(c *PolicyChoice) bool {
 }
 
 // UnassignedGPUs returns the milli-GPU that no queue's field quota covers, on the cluster for which the quotas were stated.
-func (s *Scenario) UnassignedGPUs() int64 {
-	f := s.Parsed()
-	rest := s.listedGPUs
+func (s *Scenario) UnassignedGPUs() int64 { return unassignedGPUs(s.Parsed(), s.listedGPUs) }
+
+func unassignedGPUs(f *file.File, listedGPUs int64) int64 {
+	rest := listedGPUs
 	if f.Scale.BaseGPUs > 0 {
 		rest = int64(f.Scale.BaseGPUs) * topology.Milli
 	}

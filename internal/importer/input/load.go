@@ -1,6 +1,7 @@
 package input
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/importer/manifests"
@@ -18,6 +19,8 @@ type Request struct {
 
 	StatesQuotas bool // the caller may add queues to the site, so a change of them is a what-if
 	NoWhatIfs    bool // all changes describe today's cluster
+
+	eventsAreWhatIfs bool // the log contradicts them
 }
 
 // Input is a site, and the changes that are still to be made to it.
@@ -42,6 +45,31 @@ func Load(r Request) (in *Input, err error) {
 		}
 	}
 
+	if r.Scenario != nil && !r.NoWhatIfs {
+		if err := r.separateWhatIfs(); err != nil {
+			return nil, err
+		}
+	}
+
+	in, err = r.split()
+	mayHavePast := r.Scenario == nil && r.Changes.SetsLog() && !r.NoWhatIfs
+	if err != nil || !mayHavePast {
+		return in, err
+	}
+
+	// Events describe the past of a log's cluster, unless its recorded starts rule that out.
+	if in.Site.Events != nil && in.Generated.LogContradictsEvents() {
+		r.eventsAreWhatIfs = true
+		in, err = r.split()
+		if err != nil {
+			return nil, err
+		}
+	}
+	return in, in.namePast(r)
+}
+
+// split makes the site of the changes that describe it, and keeps the others.
+func (r *Request) split() (in *Input, err error) {
 	in = &Input{dir: r.Dir}
 	var site *quickstart.Changes
 	in.whatIfs, site = r.Changes.Split(r.isWhatIf)
@@ -66,7 +94,7 @@ func (r *Request) isWhatIf(o file.Override) bool {
 	switch field := o.Field(); {
 	case r.NoWhatIfs || r.addsJobs(o):
 		return false
-	case o.Scales():
+	case o.Scales(), slices.Contains(file.WhatIfFields, field), field == "events" && r.eventsAreWhatIfs:
 		return true
 	case r.Scenario == nil:
 		return r.StatesQuotas && (field == "queues" || field == "cohorts")

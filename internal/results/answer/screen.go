@@ -49,7 +49,7 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Match", a.matchLine())
 	s.add("Waiting", a.waitingLines()...)
 	s.add("Demand", b.Demand)
-	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks).Strings()
+	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms).Strings()
 	assumed := strings.Join(slices.Concat(assumedQuotas(a.Findings), b.Assumed, sizes), "; ")
 	if medium == Page {
 		assumed = WithoutFlagHints(assumed)

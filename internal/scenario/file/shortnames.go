@@ -1,7 +1,9 @@
 package file
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -28,8 +30,8 @@ type ShortName struct {
 
 // ShortNames serves the flags, the help, the errors and the labels.
 var ShortNames = []ShortName{
-	{Name: "nodes", Path: "nodes", Values: "28,32,36", Meaning: "the size of the cluster", IsOnlyAxis: true},
-	{Name: "racks", Path: "racks", Values: "3..6", Meaning: "the size, in racks like today's", IsOnlyAxis: true},
+	{Name: "nodes", Path: "nodes", Values: "28,32,36", Meaning: "the size of the cluster", IsOnlyAxis: true, phrase: "# nodes"},
+	{Name: "racks", Path: "racks", Values: "3..6", Meaning: "the size, in racks like today's", IsOnlyAxis: true, phrase: "# racks"},
 	{Name: "policy", Path: PolicyPath, Values: "kueue,volcano", Meaning: "the policy; also called scheduler", Alias: "scheduler"},
 	{Name: "demand", Path: "scale.demand", Values: "1,1.5", Meaning: "a factor on the jobs of the same period",
 		phrase: "# times the demand"},
@@ -45,6 +47,14 @@ var ShortNames = []ShortName{
 		Alias: "oversubscription", phrase: "#:1 uplinks"},
 	{Name: "timeout", Path: "waitForPodsReady.timeout", Values: "5m,30m", Meaning: "how long Kueue waits for all pods of a job",
 		phrase: "a timeout of #"},
+	{Name: "outage", Path: "outage", Values: "none,4@10d+3d", Meaning: "4 nodes, or a domain, down from 10d for 3d"},
+	{Name: "mtbf", Path: "mtbf", Values: "200d,50d", Meaning: "the mean time between the failures of a node",
+		phrase: "a node MTBF of #"},
+	{Name: "mttr", Path: "mttr", Values: "4h,2d", Meaning: "the mean time of a repair",
+		phrase: "repairs of #"},
+	{Name: "checkpoint", Path: "checkpoint", Values: "none,1h", Meaning: "the time between the checkpoints of each job",
+		phrase: "checkpoints every #"},
+	{Name: "borrowing", Path: "borrowing", Values: "off,on", Meaning: "whether queues borrow unused quota"},
 }
 
 // PathOf returns the path that a short name stands for, and any other word as it is.
@@ -104,8 +114,19 @@ func PlainValues(path, values string) string {
 		return ratioSuffix.ReplaceAllString(values, "$1")
 	case strings.HasPrefix(path, "scale."):
 		return factorSuffix.ReplaceAllString(values, "$1$2")
+	case slices.Contains(WhatIfFields, path):
+		return strings.Join(lists.Map(strings.Split(values, ","), func(value string) string { return plainWord(path, value) }), ",")
 	}
 	return values
+}
+
+// plainWord turns a word that one of the WhatIfFields takes into YAML.
+func plainWord(path, value string) string {
+	words := map[string]string{"none": "null"}
+	if path == "borrowing" {
+		words = map[string]string{"none": "false", "off": "false", "no": "false", "on": "true", "yes": "true"}
+	}
+	return cmp.Or(words[strings.TrimSpace(value)], value)
 }
 
 func isRatio(path string) bool {
@@ -160,6 +181,10 @@ func TitleOf(path string) string {
 // InWords writes a change path=value for a sentence, as "1.3 times the demand". It returns one without a short name as it is.
 func InWords(change string) string {
 	path, value, _ := strings.Cut(change, "=")
+	if words := ownWords(path, value); words != "" {
+		return words
+	}
+
 	short, group := shortNameOf(path)
 	if short == nil || short.phrase == "" || value == "null" {
 		return change
@@ -170,6 +195,30 @@ func InWords(change string) string {
 		phrase = strings.Replace(phrase, "# times", "twice", 1)
 	}
 	return strings.NewReplacer("#", value, "*", group).Replace(phrase)
+}
+
+// ownWords serves the changes whose value fits into no phrase. It returns "" for all others.
+func ownWords(path, value string) string {
+	outage, notOutage := ParseOutage(value)
+	switch {
+	case path == "outage" && notOutage == nil:
+		return outage.words()
+	case path == "events":
+		return OutagesInWords(value)
+	case path == "failures.meanUptime":
+		return InWords("mtbf=" + value)
+	case path == "failures.meanRepair":
+		return InWords("mttr=" + value)
+	}
+
+	return map[string]string{
+		"outage=none":        "no outage",
+		"mtbf=none":          "no added failures",
+		"checkpoint=none":    "no added checkpoints",
+		"checkpoint=optimal": "optimal checkpoints",
+		"borrowing=true":     "borrowing",
+		"borrowing=false":    "no borrowing",
+	}[path+"="+value]
 }
 
 // unknownNameHint follows "unknown field" if the first word of a flag's or an axis's path is neither a field nor a short name.

@@ -169,7 +169,7 @@ func poolSets(names []string) [][]string {
 // RentingOnly returns the paths and values that keep a scenario from renting, but from some pools. The others stay
 // without stock, unless none is left, the cluster lists its own nodes, and no event or flavor could name theirs.
 func RentingOnly(f *file.File, pools ...string) (pairs []string) {
-	needsPools := f.Cluster.ListsNoNodes() || len(f.Events) > 0 || len(f.Flavors) > 0
+	needsPools := f.Cluster.ListsNoNodes() || f.HasEvents() || len(f.Flavors) > 0
 	if len(pools) == 0 && !needsPools {
 		return []string{"rented", "null"}
 	}

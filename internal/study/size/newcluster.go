@@ -45,7 +45,7 @@ func QuotasAsShares(listed *scenario.Scenario) []string {
 // WithoutGuess returns a Sizer whose sizes do not depend on the number of nodes that a new cluster lists. It returns that of
 // any other unscaled scenario as it is, and so if events or jobs name the nodes.
 func WithoutGuess(sizer scenario.Sizer, listed *scenario.Scenario) scenario.Sizer {
-	if !IsWhole(listed) || len(listed.Parsed().Events) > 0 || namesNodes(listed.Config) {
+	if !IsWhole(listed) || listed.Parsed().HasEvents() || namesNodes(listed.Config) {
 		return sizer
 	}
 	_, ample, lacksGPUs := rangeOf(listed)

@@ -1,0 +1,12 @@
+package notice
+
+// WhatIfTerms is the code of what a what-if assumes, and of the outages that count as none. The line Assumed has these notes.
+const WhatIfTerms Code = "what-if-terms"
+
+// These begin the sentences of WhatIfTerms.
+const (
+	RepairText       = "a failed node is back after"
+	CheckpointText   = "a checkpoint stops its job for"
+	PastEventsText   = "the stated events are the site's past"
+	PastFailuresText = "the stated failures are the site's past"
+)
