@@ -7,12 +7,22 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // SetPacking makes the chosen policies pack, and those that Select adds later.
 func (s *Scenario) SetPacking() {
 	s.defaults.packing = true
 	s.SetPolicies(s.Policies)
+}
+
+// KeepPlacements has the effect of `packing: false`, which spares a comparison its packed rows.
+func (s *Scenario) KeepPlacements() { s.defaults.keepsPlacements = true }
+
+// StatesPacking reports whether the file or a flag says whether the policies pack.
+func (s *Scenario) StatesPacking() bool {
+	stated := s.file.Node(decode.Path{"packing"})
+	return s.defaults.packing || s.defaults.keepsPlacements || stated != nil && stated.ShortTag() == "!!bool"
 }
 
 // packed returns the choices with the parameters that make them pack, if the scenario asks for that. Unlike the

@@ -22,6 +22,8 @@ import (
 
 // policyDefaults is what a scenario says about all its policies, also those that Select adds.
 type policyDefaults struct {
+	keepsPlacements bool // see KeepPlacements
+
 	packing bool   // every policy packs
 	kueue   string // the version of Kueue; "" keeps the policy's default
 	ties    string // likewise

@@ -15,6 +15,8 @@ import (
 type fairnessFlags struct {
 	replays int // 0 without the flag
 	packing bool
+
+	packingFlag *pflag.Flag // nil for a command without it
 }
 
 func (f *fairnessFlags) add(flags *pflag.FlagSet) {
@@ -24,7 +26,10 @@ func (f *fairnessFlags) add(flags *pflag.FlagSet) {
 
 func (f *fairnessFlags) addPacking(flags *pflag.FlagSet) {
 	flags.BoolVar(&f.packing, "packing", false, "make every policy pack pods onto few nodes")
+	f.packingFlag = flags.Lookup("packing")
 }
+
+func (f *fairnessFlags) statesPacking() bool { return f.packingFlag != nil && f.packingFlag.Changed }
 
 // applyTo changes a loaded scenario.
 func (f *fairnessFlags) applyTo(s *scenario.Scenario) {
@@ -33,6 +38,8 @@ func (f *fairnessFlags) applyTo(s *scenario.Scenario) {
 	}
 	if f.packing {
 		s.SetPacking()
+	} else if f.statesPacking() {
+		s.KeepPlacements()
 	}
 }
 
@@ -44,6 +51,8 @@ func (f *fairnessFlags) override(parsed *file.File) (*file.File, error) {
 	}
 	if f.packing {
 		changes.Set("--packing", "packing", "true")
+	} else if f.statesPacking() && !parsed.Packing {
+		changes.Set("--packing", "packing", "false")
 	}
 	return changes.Apply(parsed)
 }

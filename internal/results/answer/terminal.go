@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -39,6 +40,7 @@ func writeLead(out *tableprint.Printer, a *Answer) {
 
 	var table []tableprint.StyledLine
 	if a.Brief.TableLeads {
+		s.Table = withRowsLast(s.Table, a.Brief.AddedRows)
 		table = s.pipedTableLines(a.Brief.GroupsRows)
 	}
 	for i := range table {
@@ -47,6 +49,21 @@ func writeLead(out *tableprint.Printer, a *Answer) {
 
 	lines := paragraphs(strings.TrimSpace(leadMark), s.opening(a.Brief.Instructions), table, s.labelledLines(leadMark), s.caveatLines(leadMark))
 	out.Lines(append(lines, plain("")...))
+}
+
+// withRowsLast moves the rows at some positions to the end of a table.
+func withRowsLast(g tableprint.Grid, last []int) tableprint.Grid {
+	var order []int
+	for at := range g.Rows {
+		if !slices.Contains(last, at) {
+			order = append(order, at)
+		}
+	}
+	order = append(order, last...)
+
+	g.Rows = lists.Map(order, func(at int) []string { return g.Rows[at] })
+	g.Recommended = lists.Map(g.Recommended, func(at int) int { return slices.Index(order, at) })
+	return g
 }
 
 func plain(lines ...string) []tableprint.StyledLine { return tableprint.Plain.Lines(lines...) }

@@ -44,7 +44,7 @@ type Run struct {
 
 	WaitingTime *WaitingTime `json:"waiting_time,omitempty"` // nil without sim.Result.Usage
 
-	Packed *Run `json:"packed,omitempty"` // the same policy with packing, if that is one of the steps or may explain a loss
+	Packed *Run `json:"packed,omitempty"` // the same policy with packing, if that is one of the steps or a row of a comparison
 	// Further has the rows of a comparison in steps that are stored with this run, and are no policy of the scenario.
 	Further []Run `json:"further_rows,omitempty"`
 

@@ -19,6 +19,8 @@ type Setup struct {
 	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
 	// LacksPoolFlavors says that the policy admits jobs by a quota that spans the pools of nodes which the log shows.
 	LacksPoolFlavors bool `json:"lacks_pool_flavors,omitempty"`
+	// IsToday marks the scheduler that the cluster is known to run, among several policies without steps.
+	IsToday bool `json:"is_today,omitempty"`
 	// OneNode says that the cluster has a single node, so that Placement decides nothing.
 	OneNode bool `json:"one_node,omitempty"`
 	// Excluded lists the effects that the scenario makes impossible.

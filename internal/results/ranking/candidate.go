@@ -18,7 +18,8 @@ type Candidate struct {
 	Setting string
 	Origin
 
-	givenName string // which AsSchedulers has replaced, or ""
+	givenName string     // which AsSchedulers has replaced, or ""
+	plain     *Candidate // of which this is the Packed row, or nil
 }
 
 // ByPolicy makes a candidate of the runs of each policy label, in the order of their first runs.

@@ -4,6 +4,7 @@
 // The ranking rests on three measures: job delay, work delay and undone work. Idle GPU-hours cannot
 // rank, because a policy lowers them by slowing jobs down, by discarding their progress or by
 // refusing them. [Compare] applies the rules to two candidates, and [Rank] to any number.
+// standing.go gives each row its [Standing], a [Contest] joins those of a sweep's points, and a [Headline] states them.
 // [ByJobs] decides which candidates can be compared at all, and [Basis] what a result rests on.
 // docs/concepts/ranking.md gives the rules and the evidence for their thresholds.
 //

@@ -42,7 +42,11 @@ func (f *Finding) variesPacking() bool {
 	return slices.ContainsFunc(f.all, func(c *Candidate) bool { return c.Spreads() && c.hasPackingTwin(f.all) })
 }
 
-// packingNotes says which candidates pack and which spread, where that matters. A PackingCheck replaces these notes.
+func (c *Candidate) hasPackingTwin(among []*Candidate) bool {
+	return slices.ContainsFunc(among, func(other *Candidate) bool { return other.packs() && other.Label() == c.Label() })
+}
+
+// packingNotes says which candidates pack and which spread, where that matters. Packed rows replace these notes.
 func (f *Finding) packingNotes() notice.List {
 	packers, spreading := lists.Filter(f.all, (*Candidate).packs), lists.Filter(f.all, (*Candidate).Spreads)
 	if len(spreading) == 0 || f.variesPacking() {

@@ -109,14 +109,16 @@ func speedAgainstDelay(fast, other *Candidate) string {
 
 // concludesFromSpeed reports whether the conclusion has the completion times already.
 func (f *Finding) concludesFromSpeed() bool {
-	switch f.Outcome {
-	case Winner:
-		return compared(f.best[0], f.defeated()[0]).bySpeedAlone()
-	case TradeOff:
-		kind, a, b := f.tradeOff()
+	if f.asked == nil {
+		return false
+	}
+	h := f.asked.Headline()
+	leader, rows := h.quoted.leader(), h.quoted.Rows
+	if h.trading != NoRow {
+		kind, a, b := tradeOff(leader, rows[h.trading])
 		return kind == speedDisagrees || kind == dearerWins && compared(a, b).bySpeedAlone()
 	}
-	return false
+	return h.baseline != NoRow && compared(leader, rows[h.baseline]).bySpeedAlone()
 }
 
 // runTimes gives the completion times if the candidates run their jobs at different speeds, which no delay shows.

@@ -14,7 +14,6 @@ import (
 
 // The codes of the notes on a ranking, beside those that package notice has.
 const (
-	indirectLoss   notice.Code = "indirect-loss"
 	untestedTie    notice.Code = "untested-tie"
 	packing        notice.Code = "packing"
 	unequalRules   notice.Code = "unequal-rules"
@@ -43,7 +42,7 @@ func (f *Finding) check() notice.List {
 	if f.Outcome == Unranked {
 		return append(f.speedNotes(), RunNotes(f.all)...)
 	}
-	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes(), f.indirectLossNotes())
+	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), overloadNotes(f.all), f.lossNotes())
 	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), CheckpointNotes(f.all), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
@@ -197,28 +196,6 @@ func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
 		if ok && finishesAsMuch && own > others && FarApart(own, others) {
 			return other
 		}
-	}
-	return nil
-}
-
-// indirectLossNotes names the first loser that the winner, or one of a tie, does not beat itself. Wins are not
-// transitive, so that loser may tie with it or be better in one measure.
-func (f *Finding) indirectLossNotes() notice.List {
-	if f.Outcome == TradeOff {
-		return nil
-	}
-	for _, best := range f.best {
-		at := slices.IndexFunc(f.beaten, func(loser *Candidate) bool {
-			seemsNoWorse := byAmount(metrics.WorkDelay)(loser, best) <= 0 || byAmount(metrics.JobDelay)(loser, best) <= 0
-			return !beats(best, loser) && (f.Outcome == Winner || seemsNoWorse)
-		})
-		if at < 0 {
-			continue
-		}
-		loser := f.beaten[at]
-		by := lists.Filter(f.all, func(c *Candidate) bool { return beats(c, loser) })
-		fact := fmt.Sprintf("%s loses to %s but not to %s", loser.Name, few(names(by)), best.Name)
-		return notice.List{notice.Doubt(indirectLoss, "%s, with %s.", fact, bothDelays(loser)).WithShort("%s.", fact)}
 	}
 	return nil
 }

@@ -1,40 +1,17 @@
 package ranking
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// Packing is a free setting of any scheduler, so no other scheduler or cluster should get the credit for it. If the best of a
-// comparison beat a setup that spreads its pods, that setup also runs with packing. This file judges and words that run.
+// Packing is a free setting of any scheduler, so no other scheduler or cluster should get the credit for it. In a comparison of
+// policies or node shapes, each row that spreads its pods has also run with packing. This file makes rows of those runs.
 
-// PackingMark ends the label of the further row.
+// PackingMark ends the label of a packed row.
 const PackingMark = " + packing"
-
-// A PackingCheck sets a beaten setup with packing against the best.
-type PackingCheck struct {
-	Of         string         `json:"of"`           // the name of the beaten setup
-	Delays     metrics.Delays `json:"delays"`       // with packing
-	DoesAsMuch bool           `json:"does_as_much"` // it then ties with the best, or beats them
-
-	winner, loser, packed *Candidate
-}
-
-// NewPackingCheck takes a loser that has a Packed row. The caller judges that row by the rule which has chosen the winner.
-func NewPackingCheck(winner, loser *Candidate, doesAsMuch bool) *PackingCheck {
-	packed := loser.Packed()
-	delays := metrics.Delays{
-		WorkSeconds:    packed.amount(metrics.WorkDelay),
-		JobSeconds:     packed.amount(metrics.JobDelay),
-		UndoneGPUHours: packed.amount(metrics.UndoneWork),
-	}
-	return &PackingCheck{Of: loser.key(), Delays: delays, DoesAsMuch: doesAsMuch, winner: winner, loser: loser, packed: packed}
-}
 
 // Packed returns the candidate's runs with packing as a row of their own. It is nil unless each seed has one that can be ranked.
 func (c *Candidate) Packed() *Candidate {
@@ -49,95 +26,74 @@ func (c *Candidate) Packed() *Candidate {
 		return nil
 	}
 	packed.Name += PackingMark
+	packed.plain = c
 	return packed
 }
 
-// RivalsAmong returns the losers that should run with packing until one does as much as the winner. The first loser that spreads
-// its pods always should. If the winner packs, that may be its whole lead over any policy, so each further one follows once.
-func RivalsAmong(losers []*Candidate, winner *Candidate, all []*Candidate) []*Candidate {
-	mayMatch := lists.Filter(losers, func(c *Candidate) bool {
-		hasLooserRules := c.setup().IgnoresQuotas() && !winner.setup().IgnoresQuotas()
-		return c.Spreads() && !hasLooserRules && !c.CostsMoreThan(winner) && !c.hasPackingTwin(all)
-	})
-	if !winner.packs() {
-		return mayMatch[:min(1, len(mayMatch))]
-	}
-	return lists.Map(lists.GroupBy(mayMatch, (*Candidate).Label), func(same []*Candidate) *Candidate { return same[0] })
-}
-
-// RivalsToPack is RivalsAmong for the losers of a finding, beginning with the one that its headline names.
-func RivalsToPack(f *Finding) []*Candidate {
-	if f.beaten == nil || f.steps != nil {
-		return nil
-	}
-	return RivalsAmong(slices.Concat(f.defeated(), f.beaten), f.best[0], f.all)
-}
-
-// hasPackingTwin reports whether one of some candidates has the same policy with packing. Packing is then the question of the
-// comparison, and no hidden cause.
-func (c *Candidate) hasPackingTwin(among []*Candidate) bool {
-	return slices.ContainsFunc(among, func(other *Candidate) bool { return other.packs() && other.Label() == c.Label() })
-}
-
-// checkPacking returns the check of the rival that does as much with packing, or else of the first. It is nil if none has run so.
-func (f *Finding) checkPacking() (first *PackingCheck) {
-	for _, rival := range RivalsToPack(f) {
-		packed := rival.Packed()
-		if packed == nil {
+// WithPackedRows returns the contest with those packed rows that every point has. The other rows keep their positions.
+func (c *Contest) WithPackedRows() *Contest {
+	points := lists.Map(c.points, func(p *judgedPoint) Point { return p.Point })
+	for row := range c.order {
+		packed := lists.Map(points, func(p Point) *Candidate { return p.Rows[row].Packed() })
+		if slices.Contains(packed, nil) {
 			continue
 		}
-
-		isBehind := slices.ContainsFunc(f.best, func(best *Candidate) bool { return best.isAheadInSomeMeasure(packed) })
-		check := NewPackingCheck(f.best[0], rival, !isBehind)
-		if check.DoesAsMuch {
-			return check
+		for i := range points {
+			packed[i].Name = c.name(row) + " with packing"
+			points[i].Rows = append(slices.Clip(points[i].Rows), packed[i])
 		}
-		first = cmp.Or(first, check)
 	}
-	return first
+	return NewContest(points, c.today)
 }
 
-// ExplainsLead is DoesAsMuch for a check that may be nil.
-func (p *PackingCheck) ExplainsLead() bool { return p != nil && p.DoesAsMuch }
+func (c *Contest) isPacked(row int) bool { return c.row(row).plain != nil }
 
-// Sentences is the headline if packing does as much.
-func (p *PackingCheck) Sentences() []string {
-	choice := fmt.Sprintf("The best is %s, but %s does as well with packing.", p.winner.Name, p.loser.Name)
-	if p.packed.Beats(p.winner) {
-		choice = fmt.Sprintf("The best is %s with packing, ahead of %s.", p.loser.Name, p.winner.Name)
-	}
-
-	job, otherJob := rounded(p.packed, metrics.JobDelay), rounded(p.winner, metrics.JobDelay)
-	if !p.packed.hasWorkDelay() {
-		return []string{choice, fmt.Sprintf("With packing, the average job finishes %s late against %s.", job, otherJob)}
-	}
-	work, otherWork := rounded(p.packed, metrics.WorkDelay), rounded(p.winner, metrics.WorkDelay)
-
-	figures := fmt.Sprintf("With packing, work finishes %s late against %s, and the average job %s against %s.", work, otherWork, job, otherJob)
-	switch {
-	case job == otherJob && work == otherWork:
-		figures = fmt.Sprintf("Either way, work finishes %s late.", work)
-	case job == otherJob:
-		figures = fmt.Sprintf("With packing, work finishes %s late, against %s under %s.", work, otherWork, p.winner.Name)
-	}
-	return []string{choice, figures}
+// packedRowOf returns NoRow for a row that has none.
+func (c *Contest) packedRowOf(row int) int {
+	return c.firstRow(func(other int) bool { return c.row(other).plain == c.row(row) })
 }
 
-// Settle returns the notes of a comparison as the check leaves them. Packing is no longer a suspicion, but a row that ties may
-// rest on an operator. p may be nil.
-func (p *PackingCheck) Settle(notes notice.List) notice.List {
-	if p == nil {
-		return notes
-	}
-	notes = notes.Without(packing)
-	if p.DoesAsMuch && p.packed.Interventions() > p.winner.Interventions() {
-		notes.Add(notice.Doubt(BlockedGangs, "Under %s with packing, %s, and an operator has to separate them.", p.loser.Name, p.packed.Blocking()))
-	}
-	return notes
+// plainRowOf returns NoRow unless a row is packed.
+func (c *Contest) plainRowOf(row int) int { return slices.Index(c.points[0].Rows, c.row(row).plain) }
+
+// packsEveryRow reports whether each row that spreads has a packed one, so that packing is no hidden cause.
+func (c *Contest) packsEveryRow() bool {
+	return c.firstRow(func(row int) bool { return c.row(row).Spreads() && c.packedRowOf(row) == NoRow }) == NoRow
 }
 
-// WithPackedRows returns some rows of a finding, and then its rivals with packing.
-func WithPackedRows(f *Finding, rows []*Candidate) []*Candidate {
-	packed := lists.Map(RivalsToPack(f), (*Candidate).Packed)
-	return slices.Concat(rows, lists.Filter(packed, func(c *Candidate) bool { return c != nil }))
+// A PackingCheck describes the best packed row of a loser.
+type PackingCheck struct {
+	Of         string         `json:"of"`           // the label or value of the loser
+	Delays     metrics.Delays `json:"delays"`       // with packing, at the point that the headline quotes
+	DoesAsMuch bool           `json:"does_as_much"` // the packed row leads or is level, at every point
+}
+
+// CheckPacking takes the contest without packed rows, which has the losers. It returns nil if none of them has a packed row.
+func (c *Contest) CheckPacking(asked *Contest) *PackingCheck {
+	row := c.firstRow(func(row int) bool { return c.isPacked(row) && asked.standing(c.plainRowOf(row)).loses() })
+	if row == NoRow {
+		return nil
+	}
+	packed := c.quotedPoint().Rows[row]
+	return &PackingCheck{Of: packed.plain.key(), Delays: packed.delays(), DoesAsMuch: c.standing(row).keepsUp()}
+}
+
+// hasPackedRows is false for stored runs of one policy, whose packed runs were made for another question.
+func (f *Finding) hasPackedRows() bool {
+	comparesPolicies := len(lists.GroupBy(Candidates(f), (*Candidate).Label)) > 1
+	return f.Outcome != Unranked && f.steps == nil && comparesPolicies && !f.variesPacking()
+}
+
+// WithPackedRows returns some rows of a finding, each followed by its packed row if it has one.
+func WithPackedRows(f *Finding, rows []*Candidate) (all []*Candidate) {
+	if !f.hasPackedRows() {
+		return rows
+	}
+	for _, row := range rows {
+		all = append(all, row)
+		if packed := row.Packed(); packed != nil {
+			all = append(all, packed)
+		}
+	}
+	return all
 }

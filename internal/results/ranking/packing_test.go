@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -20,78 +19,54 @@ func setMetric(r *metrics.Run, name string, value float64) {
 	r.Metrics = append(r.Metrics, metrics.Value{Name: name, Number: value})
 }
 
-func TestWhichLosersRunWithPacking(t *testing.T) {
+func TestThePackingCheckHasTheBestPackedRowOfALoser(t *testing.T) {
 	for name, c := range map[string]struct {
-		edit func(winner, second *metrics.Run)
-		want []string
+		minutes []float64 // of c with packing
+		of      string
+		asMuch  bool
 	}{
-		"each, against a winner that packs":   {func(_, _ *metrics.Run) {}, []string{"b", "c"}},
-		"the best, against one that spreads":  {func(w, _ *metrics.Run) { w.Setup.Placement = "spreads" }, []string{"b"}},
-		"none that packs":                     {func(_, s *metrics.Run) { s.Setup.Placement = "packs" }, []string{"c"}},
-		"none that ties":                      {func(w, s *metrics.Run) { s.Metrics = w.Metrics }, []string{"c"}},
-		"none that ignores the quotas":        {func(_, s *metrics.Run) { s.Setup.Ignores = []string{"queue quotas"} }, []string{"c"}},
-		"none on a larger cluster":            {func(_, s *metrics.Run) { setMetric(s, "gpus.capacity", 128) }, []string{"c"}},
-		"none whose policy has a packing row": {func(w, s *metrics.Run) { w.Policy = s.Policy }, []string{"c"}},
+		"it leads":          {[]float64{5, 5}, "c", true},
+		"it is level":       {[]float64{21, 21}, "c", true},
+		"it is undecided":   {[]float64{10, 60}, "c", false},
+		"it is behind":      {[]float64{30, 30}, "c", false},
+		"another is better": {[]float64{45, 45}, "b", false},
 	} {
-		all := ByPolicy([]metrics.Run{placedRun("c", "spreads", 90), placedRun("b", "spreads", 50), placedRun("a", "packs", 20)})
-		c.edit(all[2].Runs[0], all[1].Runs[0])
-		if got := names(RivalsToPack(Rank(all))); !slices.Equal(got, c.want) {
-			t.Errorf("%s: rivals = %q, want %q", name, got, c.want)
+		f := rankRows(replayedRow("a", 20, 20), packedAt(replayedRow("b", 50, 50), 40, 40), packedAt(replayedRow("c", 90, 90), c.minutes...))
+		if f.Packing.Of != c.of || f.Packing.DoesAsMuch != c.asMuch {
+			t.Errorf("%s: check = %+v, want that of %s with DoesAsMuch %v", name, f.Packing, c.of, c.asMuch)
+		}
+		if !slices.Equal(f.Best, []string{"a"}) || !slices.Equal(f.Beaten, []string{"b", "c"}) || len(f.Standings) != 5 {
+			t.Errorf("%s: best = %q and beaten = %q of %d rows, want the asked ones of 5", name, f.Best, f.Beaten, len(f.Standings))
 		}
 	}
 }
 
-func TestPackingDoesAsMuchUnlessTheWinnerStaysAhead(t *testing.T) {
-	for name, c := range map[string]struct {
-		metric            string
-		value             float64
-		asMuch, isBlocked bool
-	}{
-		"a tie":                {metrics.WorkDelay, 22 * 60, true, false},
-		"a win":                {metrics.WorkDelay, 10 * 60, true, false},
-		"a longer work delay":  {metrics.WorkDelay, 23 * 60, false, false},
-		"a longer job delay":   {metrics.JobDelay, 23 * 60, false, false},
-		"undone work":          {metrics.UndoneWork, 5, false, false},
-		"a tie by an operator": {metrics.Interventions, 2, true, true},
-	} {
-		runs := []metrics.Run{placedRun("a", "packs", 20), placedRun("b", "spreads", 50)}
-		runs[1].Packed = new(placedRun("b", "packs", 20))
-		setMetric(runs[1].Packed, c.metric, c.value)
-
-		f := Rank(ByPolicy(runs))
-		if f.Packing.DoesAsMuch != c.asMuch || f.notes.Has(BlockedGangs) != c.isBlocked || f.notes.Has(packing) {
-			t.Errorf("%s: check = %+v with the notes %v, want DoesAsMuch %v", name, f.Packing, f.notes, c.asMuch)
-		}
-		b := Brief(f)
-		if leads := slices.Equal(b.Headline, f.Packing.Sentences()); leads != c.asMuch {
-			t.Errorf("%s: the check leads = %v, want %v", name, leads, c.asMuch)
-		}
-		labels := lists.Map(b.Table.Rows, func(row []string) string { return row[0] })
-		if want := []string{"a", "b", "b" + PackingMark}; !slices.Equal(labels, want) {
-			t.Errorf("%s: rows = %q, want %q", name, labels, want)
-		}
-	}
-}
-
-func TestALaterLoserCanTieByPacking(t *testing.T) {
+func TestPackingStaysACaveatUntilEachRowHasRunWithIt(t *testing.T) {
 	runs := []metrics.Run{placedRun("a", "packs", 20), placedRun("b", "spreads", 50), placedRun("c", "spreads", 90)}
-	if f := Rank(ByPolicy(runs)); f.Packing != nil || !f.notes.Has(packing) {
-		t.Errorf("without further runs: check = %+v with the notes %v, want only the caveat", f.Packing, f.notes)
-	}
-
-	runs[1].Packed = new(placedRun("b", "packs", 40))
-	runs[2].Packed = new(placedRun("c", "packs", 20))
-	if check := Rank(ByPolicy(runs)).Packing; check.Of != "c" || !check.DoesAsMuch {
-		t.Errorf("check = %+v, want a tie of c", check)
+	for i, want := range []bool{true, true, false} {
+		if i > 0 {
+			runs[i].Packed = new(placedRun(runs[i].Policy, "packs", 40))
+		}
+		if got := Rank(ByPolicy(runs)).notes.Has(packing); got != want {
+			t.Errorf("with %d packed rows: caveat = %v, want %v", i, got, want)
+		}
 	}
 }
 
-func TestATieByPackingMakesBothRowsBold(t *testing.T) {
-	for packedMinutes, want := range map[float64][]int{5: {2}, 20: {0, 2}, 40: {0}} {
-		runs := []metrics.Run{placedRun("a", "packs", 20), placedRun("b", "spreads", 50)}
-		runs[1].Packed = new(placedRun("b", "packs", packedMinutes))
-		if got := Brief(Rank(ByPolicy(runs))).Table.Recommended; !slices.Equal(got, want) {
-			t.Errorf("%g minutes with packing: bold rows = %v, want %v", packedMinutes, got, want)
+func TestThePackedRunsOfOnePolicyAreNoRows(t *testing.T) {
+	before, after := packedAt(replayedRow("a", 50), 20), replayedRow("a", 20)
+	after.Name, after.Scenario = "after", "with a larger quota"
+	after.Runs[0].Setup.Placement = "spreads"
+	if f := rankRows(before, after); len(f.Standings) != 2 {
+		t.Errorf("standings = %+v, want those of the two sides", f.Standings)
+	}
+}
+
+func TestTheNamedRowsAreBold(t *testing.T) {
+	for minutes, want := range map[float64][]int{5: {2}, 20: {0, 2}, 40: {0}} {
+		f := rankRows(replayedRow("a", 20), packedAt(replayedRow("b", 50), minutes), replayedRow("c", 90))
+		if got := Brief(f).Table.Recommended; !slices.Equal(got, want) {
+			t.Errorf("%g minutes with packing: bold rows = %v, want %v", minutes, got, want)
 		}
 	}
 }

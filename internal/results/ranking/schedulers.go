@@ -27,6 +27,14 @@ func AsSchedulers(policies []Candidate) []Candidate {
 	})
 }
 
+// Renamed returns the candidate with a name for sentences, and a key for JSON.
+func (c *Candidate) Renamed(name, key string) *Candidate {
+	renamed := *c
+	renamed.Name = name
+	renamed.givenName = key
+	return &renamed
+}
+
 // key is what JSON and piped tables call the candidate.
 func (c *Candidate) key() string { return cmp.Or(c.givenName, c.Name) }
 

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // conclusion returns the parts of a brief that decide its headline.
@@ -101,13 +102,34 @@ func (s *Steps) price() string {
 	return saving(s.All[0], s.Recommended)
 }
 
-// saving prices the badput that a step avoids. It returns "" without prices or without a saving. Only the first replay
-// measures badput, so beside a small gain in work delay the difference is mostly chance, and gets no price either.
+// occupiedAccounts have the badput of GPUs that jobs hold. Free GPUs stay free when the same jobs start sooner, so they get no price.
+var occupiedAccounts = []ledger.Account{
+	ledger.Held, ledger.Starting, ledger.Terminating, ledger.StallLocality, ledger.StallContention, ledger.Lost, ledger.Checkpoint,
+}
+
+// occupiedBadput returns the means over the seeds. The cost has the price of each GPU model, and is 0 without prices.
+func (c *Candidate) occupiedBadput() (gpuHours, cost float64) {
+	for _, a := range occupiedAccounts {
+		gpuHours += c.amount(accountMetric(a))
+		for _, r := range c.Runs {
+			if r.Cost != nil {
+				cost += (r.Cost.Causes[a.String()] + r.Cost.Unproductive[a.String()]) / float64(len(c.Runs))
+			}
+		}
+	}
+	return gpuHours, cost
+}
+
+// saving prices the GPU-hours that jobs release through a step. It returns "" without prices or without a saving. Only the first
+// replay measures them, so beside a small gain in work delay the difference is mostly chance, and gets no price either.
 func saving(before, after *Candidate) string {
-	const cost = "cost.badput"
-	saved := before.amount(cost) - after.amount(cost)
+	hoursBefore, costBefore := before.occupiedBadput()
+	hoursAfter, costAfter := after.occupiedBadput()
+	released := hoursBefore - hoursAfter
+	saved := costBefore - costAfter
+
 	isClearGain := clearlyLowerDelay(after, before) == metrics.WorkDelay || compared(after, before).Outright
-	if saved < 1 || !isClearGain || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
+	if saved < 1 || released <= 0 || !isClearGain || before.stopsEarly() || after.stopsEarly() || before.RestsOnHold() {
 		return ""
 	}
 	currency := Currency(after.Runs[0])
@@ -115,5 +137,5 @@ func saving(before, after *Candidate) string {
 	if currency == "" {
 		worth += " at your price"
 	}
-	return fmt.Sprintf("the changes avoid %s idle or stalled GPU-hours, worth %s", hours(before.amount(badputMetric)-after.amount(badputMetric)), worth)
+	return fmt.Sprintf("the changes release %s GPU-hours that jobs occupy without progress, worth %s", hours(released), worth)
 }

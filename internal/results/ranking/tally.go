@@ -39,7 +39,9 @@ func Tally(cases []Case) (conclusions []string) {
 // TallyNotes returns the notes of several findings: the first loss under a winner, the RunNotes of all, whose
 // names tell the settings apart, and the first doubt of each other kind.
 func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
-	hasLoss := func(c Case) bool { return c.notes.OfWeight(notice.MayReverse).Has(notice.GroupsLose) }
+	hasLoss := func(c Case) bool {
+		return len(c.Losses) > 0 && c.Outcome == Winner && c.notes.OfWeight(notice.MayReverse).Has(notice.GroupsLose)
+	}
 	if at := slices.IndexFunc(cases, hasLoss); at >= 0 {
 		c := cases[at]
 		notes.Add(notice.Doubt(notice.GroupsLose, "But under %s with %s, %s.", c.best[0].Name, c.Setting, shortLosses(c.Losses)))
@@ -50,7 +52,7 @@ func TallyNotes(cases []Case, all []*Candidate) (notes notice.List) {
 			if notes.Has(n.Code) {
 				continue
 			}
-			if comparesTwo := n.Code == indirectLoss || n.Code == notice.GuessedModels; comparesTwo && len(c.all) > 1 {
+			if n.Code == notice.GuessedModels && len(c.all) > 1 {
 				where := "With " + c.Setting + ", " // the same two compare differently in the other cases
 				n.Text, n.Short = where+n.Text, where+n.Short
 			}
@@ -67,6 +69,9 @@ func (c Case) summary() string {
 	case Winner:
 		return best + " wins"
 	case Tie:
+		if c.hasStanding(Undecided) {
+			return "the replays cannot decide between " + best
+		}
 		return best + " tie"
 	case TradeOff:
 		return best + " are a trade-off"

@@ -69,14 +69,14 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 	if err != nil {
 		return err
 	}
-	delays := plots.Delays(rows)
-	delays.Caption = strings.Join(append([]string{delays.Caption}, onWhatIfs...), " ")
+	first := plots.Comparison(rows)
+	first.Caption = strings.Join(append([]string{first.Caption}, onWhatIfs...), " ")
 
 	a := &answer.Answer{Brief: ranking.Brief(f), Findings: notes}
 	if len(rows) == 1 && hasData(load) { // the bars of one run would only repeat its table
 		return p.open(a, load, plots.Teams(compared))
 	}
-	return p.open(a, delays, plots.Teams(compared), load, plots.Summary(rows))
+	return p.open(a, first, plots.Teams(compared), load)
 }
 
 // demandOfFirst draws the demand under the first of some rows that is among the stored runs. The chart may be nil.

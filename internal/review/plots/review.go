@@ -30,7 +30,7 @@ const (
 // An arrangement gives the setups of a review their places in a chart.
 type arrangement struct {
 	*sweep.Review
-	shown                []*sweep.Setup
+	shown, packed        []*sweep.Setup
 	x, coloured, further []*sweep.Dimension // the first two have one at most
 	hasBars              bool
 	omission             string // a sentence on the setups that are not shown, or ""
@@ -42,7 +42,7 @@ type arrangement struct {
 
 // arrangementOf takes the dimension along the panels, or nil for the size or else the last.
 func arrangementOf(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *arrangement {
-	s := &arrangement{Review: r, shown: shown, hasBars: true}
+	s := &arrangement{Review: r, shown: shown, packed: r.ShownPacked(), hasBars: true}
 	policy := r.Policy()
 	if policy != nil {
 		s.coloured = []*sweep.Dimension{policy}
@@ -237,22 +237,20 @@ func (s *arrangement) panel(title string, m *sweep.Measure, setups []*sweep.Setu
 
 // setupOf returns the setup of a series at the place of some others, or nil.
 func (s *arrangement) setupOf(series policySeries, place []*sweep.Setup) *sweep.Setup {
-	at := slices.IndexFunc(place, func(setup *sweep.Setup) bool { return setup.Agrees(series.example, s.coloured...) })
-	switch {
-	case at < 0:
-		return nil
-	case !series.isPacked:
-		return place[at]
-	case place[at].Agrees(series.example, s.Dimensions...):
-		return series.example
+	if series.isPacked {
+		place = s.packedOf(place)
 	}
-	return nil
+	at := slices.IndexFunc(place, func(setup *sweep.Setup) bool { return setup.Agrees(series.example, s.coloured...) })
+	if at < 0 {
+		return nil
+	}
+	return place[at]
 }
 
-// packed returns the further rows with packing whose own setups are shown.
-func (s *arrangement) packed() []*sweep.Setup {
-	return lists.Filter(s.Packed, func(packed *sweep.Setup) bool {
-		return slices.ContainsFunc(s.shown, func(setup *sweep.Setup) bool { return setup.Agrees(packed, s.Dimensions...) })
+// packedOf returns those packed rows of some setups that the chart has.
+func (s *arrangement) packedOf(setups []*sweep.Setup) []*sweep.Setup {
+	return lists.Filter(s.packed, func(packed *sweep.Setup) bool {
+		return slices.ContainsFunc(setups, func(setup *sweep.Setup) bool { return setup.Agrees(packed, s.Dimensions...) })
 	})
 }
 
@@ -271,7 +269,7 @@ func (s *arrangement) valueAxis(m *sweep.Measure, room float64) figure.Axis {
 }
 
 func (s *arrangement) highest(m *sweep.Measure) (value float64) {
-	for _, setup := range slices.Concat(s.shown, s.packed()) {
+	for _, setup := range slices.Concat(s.shown, s.packedOf(s.shown)) {
 		value = max(value, rangeOf(m.Values(setup)).High)
 	}
 	return value
@@ -307,7 +305,7 @@ type policySeries struct {
 	isBold  bool
 	example *sweep.Setup
 
-	isPacked bool // the example is a further row with packing, and the only setup
+	isPacked bool // its setups are packed rows
 }
 
 // describe is sweep.Describe with the changes in place of the word "recommended".
@@ -333,7 +331,8 @@ func (s *arrangement) series() (all []policySeries) {
 		keys = append(keys, key)
 		all = append(all, policySeries{name: ranking.MarkedInChart(s.describe(first, s.coloured), &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
 	}
-	for _, packed := range s.packed() {
+	for _, same := range sweep.Groups(s.packedOf(s.shown), s.coloured...) {
+		packed := same[0]
 		name := cmp.Or(sweep.Describe(packed, s.coloured), ranking.SchedulerOf(packed.Label())) + ranking.PackingMark
 		keys = append(keys, name)
 		all = append(all, policySeries{name: name, example: packed, isPacked: true})
@@ -354,7 +353,7 @@ func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup, barText fun
 	l := figure.Layer{Name: p.name, Color: figure.Style(p.style), Values: make([]float64, n), Texts: make([]string, n), Ranges: make([]figure.Range, n)}
 	for i, s := range setups {
 		if s == nil {
-			if !p.isPacked { // which runs with one setting by design
+			if !p.isPacked { // which is drawn only with the settings that the answer speaks of
 				l.Texts[i] = "not run"
 			}
 			continue

@@ -70,8 +70,29 @@ func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
 
 // Summary draws the figures of a brief as bars, for as many of some candidates as fit.
 func Summary(all []*ranking.Candidate) *figure.Chart {
+	caption := sentences(summaryCaption(all), basisCaption(all, true), omittedRuns(all))
+	c := fittedChart(summaryTitle(all), caption, sideEffectPanels(all, ranking.SlowdownMatters(all))...)
+	c.Columns = len(c.Panels)
+	return c
+}
+
+// Comparison draws the delays, the idle GPU-hours, the slowdown and the requeues of as many of some candidates as fit.
+func Comparison(all []*ranking.Candidate) *figure.Chart {
+	panels := sideEffectPanels(all, true)
+	for _, p := range panels {
+		if p.Bars != nil { // the first panel names the rows
+			p.Bars.Categories = make([]string, len(p.Bars.Categories))
+		}
+	}
+
+	caption := sentences(ranking.DelayLegend, summaryCaption(all), basisCaption(all, true), omittedRuns(all))
+	c := fittedChart("Delays, idle GPU-hours, all-reduce slowdown and requeues", caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
+	c.Columns = len(c.Panels)
+	return c
+}
+
+func sideEffectPanels(all []*ranking.Candidate, withSlowdown bool) (panels []figure.Panel) {
 	shown := all[:min(len(all), maxRuns)]
-	c := fittedChart(summaryTitle(all), sentences(summaryCaption(all), basisCaption(all, true), omittedRuns(all)))
 	layer := func(f *ranking.Figure, name string, color figure.Color) figure.Layer {
 		return figure.Layer{Name: name, Color: color, Texts: lists.Map(shown, f.Text),
 			Ranges: lists.Map(shown, func(c *ranking.Candidate) figure.Range { return rangeOf(f.Values(c)) }),
@@ -90,19 +111,22 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 			}
 			names = make([]string, len(names)) // the panels share their rows
 		}
-		c.Panels = append(c.Panels, p)
+		panels = append(panels, p)
 	}
-	add("idle while jobs wait", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
-	if ranking.SlowdownMatters(all) {
-		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", sky))
+	add("idle GPU-hours", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
+	if withSlowdown {
+		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", dark))
 	}
 	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
-	c.Columns = len(c.Panels)
-	return c
+	return panels
 }
 
 // Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
 func Delays(all []*ranking.Candidate) *figure.Chart {
+	return fittedChart("Work delay and job delay", sentences(ranking.DelayLegend, basisCaption(all, true), omittedRuns(all)), delayPanel("", all))
+}
+
+func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 	shown := all[:min(len(all), maxRuns)]
 	faults := ranking.Faults(shown)
 	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.MarkedInChart(c.Name, c, all) })}
@@ -132,8 +156,7 @@ func Delays(all []*ranking.Candidate) *figure.Chart {
 			}
 		}
 	}
-	caption := sentences(ranking.DelayLegend, basisCaption(all, true), omittedRuns(all))
-	return fittedChart("Work delay and job delay", caption, figure.Panel{Bars: bars, X: u.axis("", end)})
+	return figure.Panel{Title: title, Bars: bars, X: u.axis("", end)}
 }
 
 func omittedRuns(all []*ranking.Candidate) string {

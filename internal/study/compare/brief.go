@@ -35,6 +35,7 @@ func (c *Comparison) brief() *answer.Brief {
 		b.Ranges = ranked.Ranges
 		b.Cost = ranked.Cost
 		b.Overload = ranked.Overload
+		rows, b.AddedRows = withPackedRows(cases[0].Finding, rows)
 	} else {
 		b.Headline = ranking.Tally(cases)
 	}
@@ -48,6 +49,18 @@ func (c *Comparison) brief() *answer.Brief {
 		b.Table.Rows = append(b.Table.Rows, rest)
 	}
 	return b
+}
+
+// withPackedRows puts under each side the packed row that the headline may quote, and returns the positions of those.
+func withPackedRows(f *ranking.Finding, sides []ranking.Row) (rows []ranking.Row, added []int) {
+	for _, side := range sides {
+		rows = append(rows, side)
+		for _, packed := range ranking.WithPackedRows(f, []*ranking.Candidate{side.Candidate})[1:] {
+			added = append(added, len(rows))
+			rows = append(rows, ranking.Row{Labels: []string{side.Labels[0] + ranking.PackingMark}, Candidate: packed})
+		}
+	}
+	return rows, added
 }
 
 // deciding returns the metrics that fail the comparison or, if none does, those that the user chose.

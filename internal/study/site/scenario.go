@@ -54,6 +54,8 @@ func (c *cluster) setFairness() (err error) {
 	}
 	if c.facts.Packing.Value {
 		changes.Set("--packing", "packing", "true")
+	} else if c.facts.Packing.Source == Stated && !c.evaluator.Base.Packing { // a comparison then gets no packed rows
+		changes.Set("--packing", "packing", "false")
 	}
 	c.evaluator.Base, err = changes.Apply(c.evaluator.Base)
 	return err

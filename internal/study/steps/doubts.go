@@ -14,10 +14,10 @@ import (
 )
 
 // SettleDoubts makes the runs that qualify the choice of Run, which may be nil, and stores what they show with the first step.
-// Without steps, it only tests whether packing explains a lead. The cells of a sweep have none of these runs.
+// The cells of a sweep have none of these runs. Without steps, it is CompleteComparison.
 func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, opts study.Options) error {
 	if !s.Parsed().Steps {
-		return addPackedRivals(ctx, s, outcomes, opts)
+		return CompleteComparison(ctx, s, outcomes, opts.Replays)
 	}
 	if choice == nil {
 		return nil

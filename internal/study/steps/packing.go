@@ -2,46 +2,75 @@ package steps
 
 import (
 	"context"
-	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
-// addPackedRivals runs the ranking.RivalsToPack of a comparison without steps with packing, and stores each run with its policy.
-func addPackedRivals(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, opts study.Options) error {
-	spreads := func(p scenario.PolicyChoice) bool { return p.Placement() == "spreads" }
-	if len(outcomes) < 2 || !slices.ContainsFunc(s.Policies, spreads) {
+// CompleteComparison serves several policies without steps. It marks today's, and stores each packed row with its policy.
+// The error is that of a run.
+func CompleteComparison(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, replays int) error {
+	if len(outcomes) < 2 || s.Parsed().Steps {
+		return nil
+	}
+	today := s.Today()
+	for _, o := range outcomes {
+		o.Setup.IsToday = today.IsKnown() && o.Label == today.Policy
+	}
+	if !LeavesPackingOpen(s) || VariesPacking(s.Policies) {
 		return nil
 	}
 
-	candidates := lists.Map(outcomes, func(o study.Outcome) ranking.Candidate { return *candidateOf(o) })
-	for _, rival := range ranking.RivalsToPack(ranking.RankWith(candidates, nil)) {
-		at := slices.IndexFunc(outcomes, func(o study.Outcome) bool { return o.Label == rival.Name })
-		packed := WithPacking(s, s.Policies[at])
-		if slices.ContainsFunc(s.Policies, func(p scenario.PolicyChoice) bool { return isSamePolicy(p, packed.Policies[0]) }) {
-			continue // the scenario has that row under another label
+	for i, p := range s.Policies {
+		if p.Placement() != "spreads" {
+			continue
 		}
-
-		run, err := RunAlone(ctx, packed, opts.Replays)
+		packed, err := RunAlone(ctx, WithPacking(s, p), replays)
 		if err != nil {
 			return err
 		}
-		outcomes[at].Packed = run
-		candidates[at].Runs[0].Packed = run
-		if ranking.RankWith(candidates, nil).Packing.ExplainsLead() {
-			break
-		}
+		outcomes[i].Packed = packed
 	}
 	return nil
 }
 
-func isSamePolicy(a, b scenario.PolicyChoice) bool {
-	return a.Name == b.Name && maps.Equal(a.Declaration.Complete(a.Params), b.Declaration.Complete(b.Params))
+// LeavesPackingOpen reports whether packing can change a scenario's runs, and neither the user nor the steps have settled it.
+func LeavesPackingOpen(s *scenario.Scenario) bool {
+	return !s.Parsed().Steps && !s.StatesPacking() && len(s.Config.Cluster.Nodes) > 1 && !podsFillNodes(s.Config)
+}
+
+// podsFillNodes reports whether every pod asks for all GPUs of the largest node.
+func podsFillNodes(c *sim.Config) bool {
+	var largest int64
+	for i := range c.Cluster.Nodes {
+		largest = max(largest, c.Cluster.Nodes[i].Allocatable[topology.GPU])
+	}
+
+	leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
+	for job := range c.DistinctTemplates() {
+		if slices.ContainsFunc(job.PodSets, leavesRoom) {
+			return false
+		}
+	}
+	return largest > 0
+}
+
+// VariesPacking reports whether one scheduler both packs and spreads among some policies. Packing is then the question itself.
+func VariesPacking(compared []scenario.PolicyChoice) bool {
+	placements := map[string]string{}
+	for _, p := range compared {
+		earlier, isKnown := placements[p.Name]
+		if isKnown && earlier != p.Placement() {
+			return true
+		}
+		placements[p.Name] = p.Placement()
+	}
+	return false
 }
 
 // WithPacking returns a scenario with one of its policies alone, which packs.

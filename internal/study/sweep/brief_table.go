@@ -29,6 +29,9 @@ func (r *Review) briefRows() []*Setup {
 	}
 
 	kept := []*Setup{r.Base, r.Chosen, r.named, r.changed(r.Base)}
+	for _, c := range r.choices {
+		kept = append(kept, lists.Map(c.words.Rows, r.setupOf)...)
+	}
 	rows = lists.Filter(rows, func(s *Setup) bool { return slices.Contains(r.cited, s) || slices.Contains(kept, s) })
 	return sample(rows, mostBriefRows, kept...)
 }
@@ -49,7 +52,8 @@ func (r *Review) fillTable(b *answer.Brief, rows []*Setup) {
 	}
 
 	b.OmittedRows = len(r.Setups) - len(rows)
-	rows = append(rows, r.Packed...) // last, so that the released rows keep their positions
+	quoted := lists.Filter(r.Packed, func(s *Setup) bool { return slices.Contains(r.cited, s) })
+	rows, b.AddedRows = withPackedRows(rows, quoted, labelled)
 
 	b.Table = r.gridOf(labelled, rows, r.columns(rows))
 	b.GroupsRows = len(labelled) > 1
@@ -146,9 +150,23 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 		}
 		columns = append(columns, m)
 	}
+	columns = append(columns, r.quotedColumns()...)
 
 	distinct := lists.GroupBy(columns, func(m ranking.Measure) string { return m.Heading })
 	return lists.Map(distinct, func(same []ranking.Measure) ranking.Measure { return same[0] })
+}
+
+// quotedColumns returns those that a wide table has only for its headline. They come last, so that the others keep their positions.
+func (r *Review) quotedColumns() (columns []ranking.Measure) {
+	for _, c := range r.choices {
+		if c.words.QuotesJobDelay {
+			columns = append(columns, r.column(jobDelay))
+		}
+		if c.words.QuotesHeld {
+			columns = append(columns, ranking.Measure{Heading: ranking.Held.Heading, Cell: ranking.Held.Text})
+		}
+	}
+	return columns
 }
 
 func (r *Review) legend(rows []*Setup) []string {

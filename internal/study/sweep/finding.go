@@ -99,9 +99,6 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	}
 
 	own := r.notes()
-	for _, v := range r.verdicts {
-		own = v.Packing.Settle(own)
-	}
 	if alone != nil && len(f.Rankings) > 0 && r.steps == nil {
 		own.Add(notice.Doubt(unrankedSettings, "No ranking includes %s, whose jobs or their ideal speed differ from all others.", text.Few(alone, 2)))
 	}

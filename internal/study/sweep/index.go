@@ -47,7 +47,7 @@ type Sweep struct {
 	RecommendedFor string `json:"recommended_for,omitempty"`
 	// RecommendedRuns has those changes with each setting of the axes. Releases up to 0.8 stored none.
 	RecommendedRuns []RunsAt `json:"recommended_runs,omitempty"`
-	// PackedRuns has the losers of the choices that spread their pods, with packing. Releases up to 0.9 stored none.
+	// PackedRuns repeats those packed runs of the cells that the answer speaks of. Releases up to 0.9 stored none.
 	PackedRuns []PackedRun `json:"packed_runs,omitempty"`
 
 	Targets []string `json:"targets,omitempty"` // as --target takes them

@@ -18,7 +18,7 @@ func (r *Review) notes() (notes notice.List) {
 		return ranking.Notes(ranking.Rank([]ranking.Candidate{r.Base.Candidate}))
 	}
 	if len(r.Dimensions) == 1 && r.Dimensions[0].Role == ChoiceRole && r.rankings != nil {
-		return ranking.Notes(r.rankings[0])
+		return r.notesOf(r.rankings[0])
 	}
 
 	// Another scheduler's faults are no doubt about today's.
@@ -50,9 +50,8 @@ func (r *Review) notes() (notes notice.List) {
 	}
 	notes.Add(r.refusalNotes()...)
 	notes.Add(r.sizeNotes()...)
-	notes.Add(r.doubts...)
 	for _, f := range r.rankings {
-		notes.Add(ranking.Notes(f).Where(func(n notice.Note) bool { return n.Weight > notice.Background && !notes.Has(n.Code) })...)
+		notes.Add(r.notesOf(f).Where(func(n notice.Note) bool { return n.Weight > notice.Background && !notes.Has(n.Code) })...)
 	}
 	if r.hasDelays() && ranking.BasisOf([]ranking.Candidate{*base}).Replays == 1 && !notes.Has(notice.Chance) {
 		notes.Add(notice.Warning(notice.Chance, ranking.OneReplay))

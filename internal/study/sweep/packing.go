@@ -1,19 +1,36 @@
 package sweep
 
 import (
-	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// No value of a choice gets the credit for packing. A review names the losers that spread their pods, the sweep runs
-// them with packing, and every later review finds those runs.
+// No policy or node shape gets the credit for packing. If a sweep compares those, each cell that spreads its pods also has a run
+// with packing.
+
+// comparesPlacements reports whether the values of an axis are policies or node shapes.
+func (a *Axis) comparesPlacements() bool {
+	placesPods := func(path string) bool {
+		return path == policyPath || path == "policies" || path == matrix.NodesPath || strings.HasPrefix(path+".", "cluster.")
+	}
+	return len(a.Values) > 1 && a.role() == ChoiceRole && slices.ContainsFunc(a.Paths, placesPods)
+}
+
+// hasPackedRows reports whether the question of the study calls for them.
+func (p *Plan) hasPackedRows() bool {
+	policies := slices.Concat(lists.Map(p.variants, func(v *variant) []scenario.PolicyChoice { return v.policies })...)
+	isOpen := slices.ContainsFunc(p.variants, func(v *variant) bool { return v.leavesPackingOpen })
+	return isOpen && lists.Find(p.Axes, (*Axis).comparesPlacements) != nil && !steps.VariesPacking(policies)
+}
 
 // A PackedRun repeats a cell with packing.
 type PackedRun struct {
@@ -30,7 +47,7 @@ func (s *Sweep) packedRunOf(c *Cell) PackedRun {
 	return PackedRun{}
 }
 
-// runOf returns the run of a cell, with its PackedRun.
+// runOf returns the run of a cell, with its packed run, which release 0.10 stored only in the index.
 func (s *Sweep) runOf(c *Cell) *metrics.Run {
 	run := c.Run()
 	if run.Packed == nil {
@@ -39,56 +56,33 @@ func (s *Sweep) runOf(c *Cell) *metrics.Run {
 	return run
 }
 
-// runPackedRivals fills PackedRuns. It takes one rival at a time, since one that ties spares the runs of the others.
-func (p *Plan) runPackedRivals(ctx context.Context, results *Sweep) error {
-	for {
-		rival := results.Review(results.cells()).nextToPack
-		if rival == nil {
-			return nil
-		}
-		if err := p.runPackedRival(ctx, results, rival); err != nil {
-			return err
-		}
+// indexPackedRuns fills PackedRuns with the rows that the answer speaks of. The others stay in their cells.
+func (p *Plan) indexPackedRuns(ctx context.Context, results *Sweep) error {
+	if !p.hasPackedRows() {
+		return nil
 	}
-}
-
-func (p *Plan) runPackedRival(ctx context.Context, results *Sweep, rival *Setup) error {
-	cells := lists.Map(rival.cells, func(c *Cell) plannedCell {
-		return *lists.Find(p.cells, func(planned *plannedCell) bool { return slices.Equal(planned.at, c.At) })
-	})
-	estimate, err := p.estimatePacked(ctx, results, cells)
+	rows, err := p.estimatedRows(ctx, results, nil)
 	if err != nil {
 		return err
 	}
 
-	for _, c := range cells {
-		run, err := c.task.runPacked(ctx)
+	for _, packed := range results.Review(results.cells()).ShownPacked() {
+		cells := lists.Map(packed.cells, func(c *Cell) plannedCell {
+			return *lists.Find(p.cells, func(planned *plannedCell) bool { return slices.Equal(planned.at, c.At) })
+		})
+		estimate, err := p.estimatePacked(ctx, rows, cells)
 		if err != nil {
 			return err
 		}
-		results.PackedRuns = append(results.PackedRuns, PackedRun{Cell: c.task.id, Run: run, Estimate: estimate})
+		for i, c := range packed.cells {
+			results.PackedRuns = append(results.PackedRuns, PackedRun{Cell: c.ID, Run: packed.Runs[i], Estimate: estimate})
+		}
 	}
 	return nil
 }
 
-func (t *task) runPacked(ctx context.Context) (*metrics.Run, error) {
-	s, err := t.variant.Load()
-	if err != nil {
-		return nil, err
-	}
-	s, err = s.WithSeed(t.seed)
-	if err != nil {
-		return nil, err
-	}
-	return steps.RunAlone(ctx, steps.WithPacking(s, t.variant.policies[t.choice]), s.Replays)
-}
-
 // estimatePacked takes the cells of one setup. It returns nil if the sweep has no estimates of their policy.
-func (p *Plan) estimatePacked(ctx context.Context, results *Sweep, cells []plannedCell) (*size.Estimate, error) {
-	rows, err := p.estimatedRows(ctx, results, nil)
-	if err != nil {
-		return nil, err
-	}
+func (p *Plan) estimatePacked(ctx context.Context, rows []estimatedRow, cells []plannedCell) (*size.Estimate, error) {
 	t := cells[0].task
 	policy := t.variant.policies[t.choice]
 	row := lists.Find(rows, func(row *estimatedRow) bool { return row.label == policy.Label })
@@ -104,79 +98,56 @@ func (p *Plan) estimatePacked(ctx context.Context, results *Sweep, cells []plann
 	return &estimate, err
 }
 
-// checkPacking sets the chosen value of a contest against the losers with packing. It returns the check of the one that does as
-// much, or else of the first. That is nil if no loser calls for such a run, or the sweep lacks it.
-func (r *Review) checkPacking(d *Dimension, c contest, chosen *Setup) (first *ranking.PackingCheck) {
-	// 1. Advice to keep today's value gives nothing the credit, unless that value packs.
-	best := c.best()
-	losers := lists.Filter(c.rivals, func(s *Setup) bool { return !slices.Contains(best, s) })
-	if losers == nil || d.IsToday(chosen) && chosen.Spreads() {
+// packedSetups returns the packed row of each setup that has one. The steps have their own rows for packing.
+func (r *Review) packedSetups() (packed []*Setup) {
+	if r.steps != nil {
 		return nil
 	}
-
-	// 2. Begin with the loser that the headline names.
-	slices.SortFunc(losers, byOutcome)
-	losers = slices.Insert(losers, 0, c.todaysOrBest(losers, d))
-
-	// 3. Compare each at the one size and demand that shows the lead, by the score that has decided the contest.
-	for _, rival := range ranking.RivalsAmong(candidatesOf(losers), &chosen.Candidate, r.grid.all()) {
-		winner, loser := c.evidence(chosen, r.setupOf(rival))
-		packed := r.addPackedRow(loser)
-		if packed == nil {
-			continue
-		}
-		r.cited = append(r.cited, winner, loser, packed)
-
-		named := d.named(loser)
-		if winner != chosen {
-			named.Name = loser.Name // with its size and demand
-		}
-		check := ranking.NewPackingCheck(d.named(winner), named, scoreOf(packed) <= tieFactor*scoreOf(winner))
-		if check.DoesAsMuch {
-			return check
-		}
-		first = cmp.Or(first, check)
-	}
-	return first
-}
-
-// checkPackingInRanking is checkPacking for a line on which a ranking decides.
-func (r *Review) checkPackingInRanking(f *ranking.Finding) *ranking.PackingCheck {
-	for _, rival := range ranking.RivalsToPack(f) {
-		r.addPackedRow(r.setupOf(rival))
-		if f.Packing.ExplainsLead() && f.Packing.Of == rival.Name {
-			break
+	for _, s := range r.Setups {
+		if row := s.Packed(); row != nil {
+			packed = append(packed, &Setup{point: point{Candidate: *row, cells: s.cells}, estimate: r.grid.packedRunOf(s.cells[0]).Estimate})
 		}
 	}
-	return f.Packing
-}
 
-// addPackedRow returns a setup with packing, and gives it a row. If that has not run, it asks for it and returns nil.
-func (r *Review) addPackedRow(s *Setup) *Setup {
-	row := s.Packed()
-	if row == nil {
-		isDue := r.steps == nil && r.grid.packedRunOf(s.cells[0]).Run == nil
-		if isDue {
-			r.nextToPack = cmp.Or(r.nextToPack, s)
-		}
-		return nil
+	faults := ranking.Faults(append(candidatesOf(packed), r.Candidates()...))
+	for i, s := range packed {
+		s.Fault = faults[i]
 	}
-	if known := r.setupOf(row); known != nil { // it is one of the steps, or another axis has added it
-		return known
-	}
-
-	packed := &Setup{point: point{Candidate: *row, cells: s.cells}, estimate: r.grid.packedRunOf(s.cells[0]).Estimate}
-	packed.Fault = ranking.Faults(append(r.Candidates(), row))[len(r.Setups)]
-	r.Packed = append(r.Packed, packed)
 	return packed
 }
 
-// underMatchedChoice begins a sentence on the chosen setup that follows one on its rival with packing. Otherwise it is "".
-func (r *Review) underMatchedChoice() string {
-	matched := lists.Find(r.verdicts, func(v *Verdict) bool { return v.Packing.ExplainsLead() })
-	if matched == nil {
-		return ""
+// ShownPacked returns the packed rows that a sentence or a Verdict.Packing speaks of, with every size, demand and network.
+func (r *Review) ShownPacked() []*Setup {
+	spokenOf := lists.Filter(r.Packed, func(s *Setup) bool { return slices.Contains(r.cited, s) || r.isInPackingCheck(s) })
+	choices := r.Except(r.conditions()...)
+	return lists.Filter(r.Packed, func(s *Setup) bool {
+		return slices.ContainsFunc(spokenOf, func(other *Setup) bool { return s.Agrees(other, choices...) })
+	})
+}
+
+func (r *Review) isInPackingCheck(s *Setup) bool {
+	return slices.ContainsFunc(r.verdicts, func(v Verdict) bool {
+		differs := func(d *Dimension) bool {
+			if d.Name == v.Axis {
+				return d.value(s) != v.Packing.Of
+			}
+			return d.value(s) != v.At[d.Name]
+		}
+		return v.Packing != nil && !slices.ContainsFunc(r.Dimensions, differs)
+	})
+}
+
+// withPackedRows puts some packed rows among the sorted rows of a table, each after the last row with its first label.
+// It also returns their positions.
+func withPackedRows(rows, packed []*Setup, labelled []*Dimension) (all []*Setup, added []int) {
+	first := labelled[:min(1, len(labelled))]
+	for _, group := range Groups(slices.Concat(rows, packed), first...) {
+		for _, s := range group {
+			if slices.Contains(packed, s) {
+				added = append(added, len(all))
+			}
+			all = append(all, s)
+		}
 	}
-	d := r.dimension(func(d *Dimension) bool { return d.Name == matched.Axis })
-	return "under " + d.Phrase(r.Chosen)
+	return all, added
 }

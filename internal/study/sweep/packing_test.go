@@ -4,35 +4,46 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // Four small pods are spread over four nodes, so that a job of 8 GPUs waits for ten hours unless they are packed.
 const fourSmallPods = `workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, pods: 1, gpusPerPod: 8, duration: 1h}]}`
 
-func TestAChoiceGetsNoCreditForPacking(t *testing.T) {
-	const quota = "queues: [{name: q, quota: {gpu: %d}}], workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 9h}]}"
+func TestThePackedRowsFollowFromTheAxes(t *testing.T) {
+	const wholeNodes = "workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 9h}]}"
 	for name, c := range map[string]struct {
 		fields string
 		axes   []string
-		runs   int
+		cells  int // with a packed run
 		asMuch bool
 	}{
-		"a policy, at one size":     {fourSmallPods, []string{"policy=per-pod,gang,gang-topology", "nodes=4,6"}, 1, true},
-		"with each seed":            {fourSmallPods, []string{"policy=gang,gang-topology", "seed=1,2"}, 2, true},
-		"larger nodes":              {fourSmallPods, []string{"nodes=2x2x8,2x1x16"}, 1, true},
-		"an axis has the answer":    {fourSmallPods, []string{"packing=false,true"}, 0, false},
-		"packing does not help":     {fmt.Sprintf(quota, 8), []string{"queues[q].quota.gpu=8,16"}, 1, false},
-		"today's value is the best": {fmt.Sprintf(quota, 16), []string{"queues[q].quota.gpu=8,16"}, 0, false},
+		"policies, at each size": {fourSmallPods, []string{"policy=per-pod,gang,gang-topology", "nodes=4,6"}, 4, true},
+		"with each seed":         {fourSmallPods, []string{"policy=gang,gang-topology", "seed=1,2"}, 2, true},
+		"node shapes":            {fourSmallPods, []string{"nodes=2x2x8,2x1x16"}, 2, true},
+		"sizes":                  {fourSmallPods, []string{"nodes=4,6"}, 0, false},
+		"a quota":                {"queues: [{name: q, quota: {gpu: 8}}], " + fourSmallPods, []string{"queues[q].quota.gpu=8,16"}, 0, false},
+		"packing varies":         {fourSmallPods, []string{"policy=per-pod,gang", "packing=false,true"}, 0, false},
+		"packing is stated":      {"packing: false, " + fourSmallPods, []string{"policy=gang,gang-topology"}, 0, false},
+		"pods fill their nodes":  {wholeNodes, []string{"policy=gang,gang-topology"}, 0, false},
 	} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, c.fields), c.axes...)
-		r := s.Review(s.cells())
-		check := r.verdicts[0].Packing
-		if len(s.PackedRuns) != c.runs || check.ExplainsLead() != c.asMuch {
-			t.Errorf("%s: %d runs and the check %+v, want %d and DoesAsMuch %v", name, len(s.PackedRuns), check, c.runs, c.asMuch)
+		packed := lists.Filter(s.cells(), func(cell *Cell) bool { return cell.Run().Packed != nil })
+		check := s.Review(s.cells()).verdicts[0].Packing
+		if len(packed) != c.cells || (check != nil && check.DoesAsMuch) != c.asMuch {
+			t.Errorf("%s: %d packed runs and the check %+v, want %d and DoesAsMuch %v", name, len(packed), check, c.cells, c.asMuch)
 		}
-		if got, want := len(r.brief(answer.Text).Table.Rows), len(r.Setups)+min(1, c.runs); got != want {
-			t.Errorf("%s: %d rows, want %d", name, got, want)
-		}
+	}
+}
+
+func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
+	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology", "nodes=4,6")
+	r := s.Review(s.cells())
+	if got := r.brief(answer.Text).AddedRows; len(got) == 0 || got[0] != 2 {
+		t.Errorf("the packed rows are at %v, want them after the two of gang", got)
+	}
+	if got := r.verdicts[0].Packing.Of; got != "gang" {
+		t.Errorf("packing.of = %q, want the label gang", got)
 	}
 }

@@ -62,6 +62,8 @@ type task struct {
 	choice  int // index into the variant's policies
 	seed    uint64
 	cell    string // the task's first cell, for messages
+
+	hasPackedRun bool
 }
 
 // NewPlan resolves a study's scenarios, at most parallel at a time, and assigns run ids for a
@@ -172,6 +174,7 @@ func allPolicies(axis *matrix.Axis) file.Override {
 
 func (p *Plan) addCells(of []*variant) error {
 	tasks := map[string]*task{}
+	hasPackedRows := p.hasPackedRows()
 	for i, at := range p.study.Cells() {
 		c := plannedCell{at: at, values: make([]string, len(at))}
 		t := &task{variant: of[i], seed: of[i].seed}
@@ -189,6 +192,7 @@ func (p *Plan) addCells(of []*variant) error {
 			}
 		}
 		t.cell = p.describe(&c)
+		t.hasPackedRun = hasPackedRows && t.variant.policies[t.choice].Placement() == "spreads"
 		p.identify(t)
 		if tasks[t.id] == nil {
 			tasks[t.id] = t
@@ -230,13 +234,15 @@ type identity struct {
 	Keep     string          `json:"keep"`
 	// Today is the scheduler whose row the cell has beside its own policy.
 	Today string `json:"today,omitempty"`
+	// HasPackedRun says that the cell also has its policy with packing.
+	HasPackedRun bool `json:"packed,omitempty"`
 }
 
 // folderFormat must change whenever the same run would write different files.
 const folderFormat = 1
 
 func (p *Plan) identify(t *task) {
-	key := []byte(tableprint.MustMarshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep, t.todayInCell()}))
+	key := []byte(tableprint.MustMarshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep, t.todayInCell(), t.hasPackedRun}))
 	t.id, t.key = idOf(key), key
 }
 

@@ -68,7 +68,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err := p.estimate(ctx, s, choice, parallel); err != nil {
 		return nil, err
 	}
-	if err := p.runPackedRivals(ctx, s); err != nil {
+	if err := p.indexPackedRuns(ctx, s); err != nil {
 		return nil, err
 	}
 	onPurchase, err := p.purchaseNotes(ctx, s)

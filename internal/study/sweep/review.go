@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -34,12 +33,11 @@ type Review struct {
 	cited    []*Setup           // that the sentences rest on
 	named    *Setup             // the size in the headline; may be nil
 	targets  []size.Target
-	onQuotas []string    // sentences of the headline
-	remarks  []string    // that follow the headline
-	doubts   notice.List // about the choices
+	onQuotas []string // sentences of the headline
+	remarks  []string // that follow the headline
+	choices  []judgedChoice
 
-	nextToPack *Setup // should be among Packed, but has not run so; may be nil
-	needsNodes bool   // some demand needs a larger size than that of Chosen
+	needsNodes bool // some demand needs a larger size than that of Chosen
 }
 
 // A Setup is one combination of values, with all its seeds. In a sweep with steps, their rows take the place of the policies.
@@ -77,6 +75,7 @@ func (g *pointGrid) review() *Review {
 		r.name(s)
 	}
 
+	r.Packed = r.packedSetups()
 	r.Base = r.findBase()
 	dir := r.Base.cells[0].Dir
 	r.scenario = cmp.Or(study.StoredFile(dir, &rundir.Run{Dir: dir}), &file.File{})
@@ -146,6 +145,9 @@ func candidatesOf(setups []*Setup) []*ranking.Candidate {
 
 // Policy returns the dimension of the policies, or nil.
 func (r *Review) Policy() *Dimension { return r.dimension((*Dimension).IsPolicy) }
+
+// ComparesPolicies reports whether policies are a choice of the sweep, and no steps or recommended changes.
+func (r *Review) ComparesPolicies() bool { return r.Policy() != nil && !r.advises() }
 
 // WithRole returns the first dimension that has a role, or nil.
 func (r *Review) WithRole(role Role) *Dimension {

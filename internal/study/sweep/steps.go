@@ -202,12 +202,12 @@ func (r *Review) recommendationSentences() []string {
 	return d.Sentences()
 }
 
-// premise begins a sentence on today's scheduler that follows the recommendation of another setup, or of packing.
+// premise begins a sentence on today's scheduler that follows the recommendation of another setup, or a choice of several.
 func (r *Review) premise() string {
 	if r.recommendation().HasChanges() {
 		return "without that"
 	}
-	return r.underMatchedChoice()
+	return r.underChosen()
 }
 
 // withComma lets a clause follow a phrase that may be "".

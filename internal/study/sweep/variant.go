@@ -41,6 +41,8 @@ type variant struct {
 	assumptions notice.List
 	warnings    notice.List
 	groups      metrics.GroupNames
+
+	leavesPackingOpen bool
 }
 
 // describe resolves the scenario and keeps only its metadata.
@@ -66,6 +68,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 		s.logged = logged.Policy().Name
 	}
 	s.stepsOwner = steps.Owner(r, r.Policies)
+	s.leavesPackingOpen = steps.LeavesPackingOpen(r)
 	s.ownHash = r.OwnHash()
 	s.traits = traitsOf(r)
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings

@@ -28,6 +28,8 @@ type Verdict struct {
 	Values []ValueResult `json:"values"`
 	// Packing is nil unless a losing value of a choice has also run with packing.
 	Packing *ranking.PackingCheck `json:"packing,omitempty"`
+	// Standings has each value of a choice, and each packed row, with every size, demand and network.
+	Standings []ranking.RowStanding `json:"standings,omitempty"`
 }
 
 // A ValueResult has the figures of one value of an axis. An unknown one is nil, as are the delays of a setup with a Fault.
@@ -48,7 +50,11 @@ type ValueResult struct {
 
 // recommends reports whether every choice of the headline points to a setup. None does if its sentences are about different ones.
 func (r *Review) recommends(s *Setup) bool {
-	if slices.Contains(r.Packed, s) {
+	if len(r.Dimensions) == 1 && r.choices != nil {
+		return slices.Contains(r.choices[0].advised, s)
+	}
+	advisesOthers := slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return !slices.Contains(c.advised, c.chosen) })
+	if advisesOthers || slices.Contains(r.Packed, s) {
 		return false
 	}
 
@@ -70,7 +76,7 @@ func (r *Review) recommends(s *Setup) bool {
 
 	for _, d := range r.Dimensions {
 		own := lists.Find(choices, func(v *Verdict) bool { return v.Axis == d.Name })
-		if own != nil && (d.value(s) != own.Chosen || own.Packing.ExplainsLead()) {
+		if own != nil && d.value(s) != own.Chosen {
 			return false
 		}
 		if held, isHeld := choices[len(choices)-1].At[d.Name]; isHeld && d.value(s) != held {
@@ -155,10 +161,7 @@ func (r *Review) knowsStartUp() bool {
 }
 
 // hasDelays is false for the cells of the first releases, and if the outcome of some jobs is unknown.
-func (r *Review) hasDelays() bool {
-	_, isRankable := ranking.Compare(&r.Base.Candidate, &r.Base.Candidate)
-	return isRankable
-}
+func (r *Review) hasDelays() bool { return r.Base.isRankable() }
 
 // rank names the candidates by their phrases.
 func (d *Dimension) rank(line []*Setup) *ranking.Finding {

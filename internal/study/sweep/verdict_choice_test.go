@@ -9,16 +9,16 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-func TestAChoiceIsJudgedOverAllSizesAndDemands(t *testing.T) {
-	for _, other := range []Axis{axisOn("nodes", "8", "16"), axisOn("scale.demand", "8", "16")} {
+func TestAChoiceIsJudgedAtEachSizeDemandAndNetwork(t *testing.T) {
+	for _, other := range []Axis{axisOn("nodes", "8", "16"), axisOn("scale.demand", "8", "16"), axisOn("fabric.levels[rack].oversubscription", "8", "16")} {
 		for _, c := range []struct {
 			name  string
 			hours map[string]float64
 			want  []string
 		}{
-			{"a small loss and a large gain", map[string]float64{"first 8": 4, "random 8": 5, "first 16": 3, "random 16": 1}, []string{"random"}},
-			{"gains that cancel", map[string]float64{"first 8": 4, "random 8": 2, "first 16": 2, "random 16": 4}, []string{"first", "random"}},
-			{"a gain of one minute", map[string]float64{"first 8": 0.02, "first 16": 0.02}, []string{"first", "random"}},
+			{"a small loss and a large gain", map[string]float64{"first 8": 4, "random 8": 4.2, "first 16": 3, "random 16": 1}, []string{"random"}},
+			{"a lead that changes", map[string]float64{"first 8": 4, "random 8": 2, "first 16": 2, "random 16": 4}, nil},
+			{"a gain of seconds", map[string]float64{"first 8": 0.01, "first 16": 0.01}, []string{"first", "random"}},
 		} {
 			s := madeUpSweep([]Axis{axisOn("ties", "first", "random"), other}, func(v map[string]string) float64 { return c.hours[v["ties"]+" "+v[other.Name]] })
 			if got := verdictsOf(s)[0].Best; !slices.Equal(got, c.want) {
@@ -33,8 +33,8 @@ func TestAValueThatLeavesWorkUndoneOnOneSizeCannotWin(t *testing.T) {
 	s := madeUpSweep([]Axis{axisOn("ties", "first", "random"), axisOn("nodes", "8", "16")}, func(v map[string]string) float64 { return hours[v["ties"]] })
 	s.Today = &Today{At: []int{0, 1}}
 	lists.Find(s.Cells[0].Metrics, func(v *metrics.Value) bool { return v.Name == metrics.UndoneJobs }).Number = 1
-	if got := verdictsOf(s)[0].Chosen; got != "random" {
-		t.Errorf("chosen = %q, want random", got)
+	if got := verdictsOf(s)[0].Chosen; got != "" {
+		t.Errorf("chosen = %q, want none, as the other value is behind today", got)
 	}
 }
 

@@ -59,10 +59,16 @@ func (r *Review) worth(g *gain, delays ...string) Need {
 // worthRemark is worthSentence, which must not give a scheduler the credit for packing.
 func (r *Review) worthRemark() string {
 	sentence := r.worthSentence()
-	if sentence != "" && r.recommended() == nil && r.verdicts[0].Packing.ExplainsLead() {
+	if sentence != "" && r.recommended() == nil && r.packedRivalKeepsUp() {
 		return sentence + " Packing alone may do as much."
 	}
 	return sentence
+}
+
+// packedRivalKeepsUp reports whether the rival has a packed row that the chosen setup does not beat.
+func (r *Review) packedRivalKeepsUp() bool {
+	packed := r.rival.Packed()
+	return packed != nil && !r.Chosen.Beats(packed)
 }
 
 // worthSentence measures the gain in nodes, or is "". If the work delay catches up sooner, it says so, lest a buyer take one

@@ -1,0 +1,170 @@
+package ranking
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// A Headline has the rows and points of a contest that an answer speaks of. headline_words.go has its sentences.
+type Headline struct {
+	contest *Contest
+	quoted  *judgedPoint
+
+	named     []int // the leader, and then the level rows
+	undecided []int // of those that the user has asked for
+	trading   int   // the best row that is a trade-off, or NoRow
+	aside     []int // the other rows that are not behind, which only Also names
+	baseline  int   // NoRow if no row is behind
+
+	lacksBest bool  // every row loses at some point, so that named holds only at the quoted one
+	turn      *turn // may be nil
+}
+
+// A turn is two points, at one of which a row keeps up and at the other of which it is behind.
+type turn struct {
+	row             int
+	keepsUp, behind *judgedPoint
+}
+
+// Headline decides what an answer says of the contest.
+func (c *Contest) Headline() *Headline {
+	h := &Headline{contest: c, quoted: c.quotedPoint(), trading: NoRow}
+
+	// 1. Name the rows that are nowhere behind or, without any, the leader at the quoted point.
+	best := c.Best()
+	if best == nil {
+		h.lacksBest = true
+		best = []int{slices.Index(h.quoted.standings, Leads)}
+	}
+	h.divide(best)
+
+	// 2. Set them against the row that the reader most likely has.
+	h.baseline = c.baselineAt(h.quoted)
+
+	// 3. Say where the result turns. In one replay of a log, that point would mostly be chance.
+	switch {
+	case c.isOneReplayOfLog():
+	case h.lacksBest:
+		h.turn = c.turnOf(best[0])
+	default:
+		h.turn = c.mainTurn()
+	}
+	return h
+}
+
+// divide gives each of the best rows its place in the answer. The first is their leader.
+func (h *Headline) divide(best []int) {
+	c := h.contest
+	offered := []int{best[0]}
+	var trading []int
+	for _, row := range best[1:] {
+		switch standing := c.standing(row); {
+		case standing.keepsUp() && !c.needsOperator(row):
+			offered = append(offered, row)
+		case standing == Undecided && !c.isPacked(row):
+			h.undecided = append(h.undecided, row)
+		case standing == Trades:
+			trading = append(trading, row)
+		default:
+			h.aside = append(h.aside, row)
+		}
+	}
+
+	// A row that nobody has asked for, and that needs an operator, does not open the choice.
+	opensChoice := func(row int) bool { return !c.isPacked(row) || !c.needsOperator(row) }
+	if slices.ContainsFunc(trading, opensChoice) {
+		h.trading = trading[0]
+	} else {
+		h.aside = append(h.aside, trading...)
+	}
+
+	// Of a policy and its packed row, the plain one suffices.
+	h.named = lists.Filter(offered, func(row int) bool { return !slices.Contains(offered, c.plainRowOf(row)) })
+}
+
+// baselineAt returns the first of these that is behind: today's row, per-pod, and the nearest other. It may be NoRow.
+func (c *Contest) baselineAt(p *judgedPoint) int {
+	behind := c.behindAt(p)
+	asked := lists.Filter(behind, func(row int) bool { return !c.isPacked(row) })
+	todays := lists.Filter(asked, func(row int) bool { return row == c.today })
+	perPod := lists.Filter(asked, func(row int) bool { return c.row(row).Label() == "per-pod" })
+	return slices.Concat(todays, perPod, asked, behind, []int{NoRow})[0]
+}
+
+// behindAt returns the rows that the leader of a point defeats, the nearest first.
+func (c *Contest) behindAt(p *judgedPoint) []int {
+	behind := lists.Filter(c.order, p.isDefeated)
+	slices.SortStableFunc(behind, func(a, b int) int {
+		return cmp.Or(byStanding(p.standing(a), p.standing(b)), byScore(p.Rows[a], p.Rows[b]))
+	})
+	return behind
+}
+
+func (c *Contest) isOneReplayOfLog() bool {
+	runs := c.row(0).Runs
+	return len(runs) == 1 && runs[0].Log != nil && runs[0].RanOnce()
+}
+
+// mainTurn returns the turn of today's row, or else of the best row that has one, or nil.
+func (c *Contest) mainTurn() *turn {
+	todays := lists.Filter(c.order, func(row int) bool { return row == c.today })
+	for _, row := range slices.Concat(todays, c.order) {
+		if t := c.turnOf(row); t != nil {
+			return t
+		}
+	}
+	return nil
+}
+
+// turnOf returns the closest two points between which a row falls behind, or nil.
+func (c *Contest) turnOf(row int) (closest *turn) {
+	behind := lists.Filter(c.points, func(p *judgedPoint) bool { return p.isDefeated(row) })
+	keepsUp := lists.Filter(c.points, func(p *judgedPoint) bool {
+		return p.standing(row) == Leads || p.standing(row) == Level && !p.Rows[row].needsOperator()
+	})
+
+	for _, from := range keepsUp {
+		for _, to := range behind {
+			if closest == nil || from.Distance(&to.Point) < closest.keepsUp.Distance(&closest.behind.Point) {
+				closest = &turn{row, from, to}
+			}
+		}
+	}
+	return closest
+}
+
+// isOpen reports whether the headline has no winner.
+func (h *Headline) isOpen() bool { return h.lacksBest || h.undecided != nil || h.trading != NoRow }
+
+// restsOnGuessedNetwork reports whether guessed traffic gives every named row its lead over the baseline or the nearest loser.
+func (h *Headline) restsOnGuessedNetwork() bool {
+	losesByGuess := func(p *judgedPoint, loser int) bool {
+		return !slices.ContainsFunc(h.named, func(row int) bool { return !p.Rows[row].leadsByPlacement(p.Rows[loser]) })
+	}
+	switch {
+	case h.baseline == NoRow:
+		return false
+	case h.turn != nil && losesByGuess(h.turn.behind, h.turn.row):
+		return true
+	}
+	return losesByGuess(h.quoted, h.baseline) || losesByGuess(h.quoted, h.contest.behindAt(h.quoted)[0])
+}
+
+// leadsByPlacement reports whether guessed traffic slows a row less than another, by enough to explain a lead. Stalled hours
+// alone do not show that, since they differ by chance between policies that place their jobs alike.
+func (c *Candidate) leadsByPlacement(other *Candidate) bool {
+	own, isKnown := Slowdown.Of(c)
+	others, _ := Slowdown.Of(other)
+	isSlowedLess := isKnown && own < others && differByATenth(own-1, others-1)
+	return other.setup().GuessedModels && isSlowedLess && (differByATenth(own, others) || c.LeadsByGuess(other))
+}
+
+// Advised returns the rows that the headline says to use, at today's point. It is nil if there is no winner.
+func (h *Headline) Advised() []*Candidate {
+	if h.isOpen() {
+		return nil
+	}
+	return lists.Map(h.named, h.contest.row)
+}

@@ -1,0 +1,70 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+const undecidedRows notice.Code = "undecided"
+
+// Qualify takes the notes on a ranking of the asked rows at today's point, and returns those that hold for the headline.
+func (h *Headline) Qualify(notes notice.List) notice.List {
+	if h.contest.packsEveryRow() {
+		notes = notes.Without(packing)
+	}
+
+	// Who loses depends on the rows that the headline offers.
+	notes = notes.Without(notice.GroupsLose, queuePays, jobsLose, nobodyLoses, undecidedRows)
+	onRuns := []notice.Code{unequalWork, notice.UndoneWork, verdictDetail, notice.EngineVerdict, notice.Overloaded}
+	return slices.Concat(notes.Only(onRuns...), h.lossNotes(), h.undecidedNotes(), notes.Without(onRuns...))
+}
+
+// lossNotes names the groups of jobs that fare worse under an offered row than under one that the user has asked for.
+func (h *Headline) lossNotes() notice.List {
+	c := h.contest
+	offered := &Finding{Outcome: Tie, best: lists.Map(slices.Concat(h.named, h.undecided), c.row)}
+	if h.trading != NoRow {
+		offered.Outcome = TradeOff
+		offered.best = append(offered.best, c.row(h.trading))
+	} else if len(offered.best) == 1 {
+		offered.Outcome = Winner
+	}
+
+	rows := c.points[0].Rows
+	for _, row := range rows {
+		switch {
+		case slices.Contains(offered.best, row):
+			offered.all = append(offered.all, row)
+		case row.plain == nil && !row.isSetAside(rows):
+			offered.all = append(offered.all, row)
+			offered.beaten = append(offered.beaten, row)
+		}
+	}
+	if len(offered.all) == 1 {
+		return nil
+	}
+
+	offered.findLosses()
+	return offered.lossNotes()
+}
+
+// undecidedNotes has the flag for more replays, if an asked row is undecided.
+func (h *Headline) undecidedNotes() notice.List {
+	if h.undecided == nil {
+		return nil
+	}
+	n := notice.Doubt(undecidedRows, "The replays vary too much to rank %s.", few(lists.Map(h.undecided, h.contest.name)))
+	return notice.List{n.WithRemedy("; ", "%s", h.contest.moreReplays())}
+}
+
+// moreReplays proposes four times as many, which halve the error of a mean. The replays of one seed repeat its made-up jobs.
+func (c *Contest) moreReplays() string {
+	flag := fmt.Sprintf("--replays %d", 4*c.row(0).replaysRun())
+	if len(c.row(0).Runs) > 1 {
+		return "try more seeds, or " + flag
+	}
+	return "try " + flag
+}

@@ -1,0 +1,135 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestWhichRowsAHeadlineNames(t *testing.T) {
+	type places struct{ named, undecided, aside string }
+	for name, c := range map[string]struct {
+		row  *Candidate
+		want places
+	}{
+		"a level row":             {replayedRow("b", 101, 101), places{named: "a,b"}},
+		"a level packed row":      {packedAt(replayedRow("b", 200, 200), 101, 101), places{named: "a,b with packing"}},
+		"the plain row suffices":  {packedAt(replayedRow("b", 101, 101), 99, 99), places{named: "a,b"}},
+		"level by an operator":    {withOperator(replayedRow("b", 99, 99)), places{named: "a", aside: "b"}},
+		"leading by an operator":  {withOperator(replayedRow("b", 9, 9)), places{named: "b"}},
+		"an undecided asked row":  {replayedRow("b", 90, 300), places{named: "a", undecided: "b"}},
+		"an undecided packed row": {packedAt(replayedRow("b", 400, 400), 90, 300), places{named: "a", aside: "b with packing"}},
+	} {
+		f := rankRows(replayedRow("a", 100, 100), c.row)
+		h := f.headline
+		list := func(rows []int) string { return strings.Join(lists.Map(rows, h.contest.name), ",") }
+		if got := (places{list(h.named), list(h.undecided), list(h.aside)}); got != c.want {
+			t.Errorf("%s: rows = %+v, want %+v", name, got, c.want)
+		}
+		if want := c.want.undecided != ""; h.isOpen() != want || f.notes.Has(undecidedRows) != want {
+			t.Errorf("%s: open = %v with the notes %v, want %v", name, h.isOpen(), f.notes, want)
+		}
+	}
+}
+
+func TestTheBaselineIsTheFirstThatIsBehind(t *testing.T) {
+	for _, c := range []struct {
+		today         string
+		perPodMinutes float64
+		want          string
+	}{{"far", 50, "far"}, {"", 50, "per-pod"}, {"best", 50, "per-pod"}, {"", 10, "near"}} {
+		rows := []*Candidate{replayedRow("far", 90), replayedRow("per-pod", c.perPodMinutes), replayedRow("near", 20), replayedRow("best", 10)}
+		for _, row := range rows {
+			row.Runs[0].Setup.IsToday = row.Name == c.today
+		}
+		if got := rows[rankRows(rows...).headline.baseline].Name; got != c.want {
+			t.Errorf("%+v: baseline = %s", c, got)
+		}
+	}
+}
+
+func TestAHeadlineQuotesOnlyTheFiguresThatDiffer(t *testing.T) {
+	for held, want := range map[float64]bool{105: false, 120: true} {
+		leader := having(replayedRow("a", 10), metrics.HeldHours, 100)
+		loser := having(having(replayedRow("b", 10), metrics.JobDelay, 3600), metrics.HeldHours, held)
+		if words := rankRows(leader, loser).headline.Words(""); words.QuotesHeld != want || !words.QuotesJobDelay {
+			t.Errorf("%g held GPU-hours: words = %+v, want the job delay and QuotesHeld %v", held, words, want)
+		}
+	}
+}
+
+func TestALeadRestsOnTheNetworkOnlyIfThatSlowsTheLoserMore(t *testing.T) {
+	for _, c := range []struct {
+		slowdown, stalledHours float64 // of the loser; the leader has 1.1 and none
+		isGuessed, want        bool
+	}{{1.5, 0, true, true}, {1.15, 1e5, true, true}, {1.15, 0, true, false}, {1.105, 1e5, true, false}, {1.5, 1e5, false, false}} {
+		loser := having(having(replayedRow("b", 90), metrics.MeanSlowdown, c.slowdown), "gpu_hours.stall_locality", c.stalledHours)
+		loser.Runs[0].Setup.GuessedModels = c.isGuessed
+		h := rankRows(having(replayedRow("a", 10), metrics.MeanSlowdown, 1.1), loser).headline
+		if got := h.restsOnGuessedNetwork(); got != c.want {
+			t.Errorf("%+v: premise = %v", c, got)
+		}
+	}
+}
+
+// contestAlong sets row b, with some delays in minutes along one axis, against row a with 100 minutes everywhere.
+func contestAlong(minutes ...float64) *Contest {
+	var points []Point
+	for at, delay := range minutes {
+		points = append(points, Point{Rows: []*Candidate{replayedRow("a", 100), replayedRow("b", delay)}, Name: fmt.Sprint(at), Place: []int{at}})
+	}
+	return NewContest(points, NoRow)
+}
+
+func TestAHeadlineSaysWhereAResultTurns(t *testing.T) {
+	for name, c := range map[string]struct {
+		minutes      []float64
+		best         []int
+		quoted, turn string
+	}{
+		"level everywhere":    {[]float64{101, 101}, []int{0, 1}, "0", ""},
+		"behind everywhere":   {[]float64{200, 900}, []int{0}, "0", ""},
+		"level up to a point": {[]float64{101, 101, 200, 900}, []int{0}, "2", "b from 1 to 2"},
+		"the lead changes":    {[]float64{200, 200, 50}, nil, "0", "a from 1 to 2"},
+	} {
+		contest := contestAlong(c.minutes...)
+		h := contest.Headline()
+		turn := ""
+		if h.turn != nil {
+			turn = contest.name(h.turn.row) + " from " + h.turn.keepsUp.Name + " to " + h.turn.behind.Name
+		}
+		if !slices.Equal(contest.Best(), c.best) || h.quoted.Name != c.quoted || turn != c.turn {
+			t.Errorf("%s: best = %v, quoted = %s, turn = %q; want %+v", name, contest.Best(), h.quoted.Name, turn, c)
+		}
+	}
+}
+
+func TestOneReplayOfALogHasNoTurningPoint(t *testing.T) {
+	contest := contestAlong(101, 200)
+	contest.row(0).Runs[0].Log = &metrics.Log{}
+	if got := contest.Headline().turn; got != nil {
+		t.Errorf("turn = %+v, want none", got)
+	}
+}
+
+func TestNoNewValueIsChosenWithoutAClearReason(t *testing.T) {
+	for name, c := range map[string]struct {
+		minutes     []float64 // of row 1, against 100 of row 0
+		today, want int
+		isAdvised   bool
+	}{
+		"today's is behind":    {[]float64{200, 200}, 1, 0, true},
+		"today's is level":     {[]float64{105, 105}, 1, 1, true},
+		"today's is undecided": {[]float64{90, 300}, 1, 1, true},
+		"another is undecided": {[]float64{90, 300}, NoRow, 0, false},
+	} {
+		rows := []*Candidate{replayedRow("a", 100, 100), replayedRow("b", c.minutes...)}
+		if got, isAdvised := NewContest([]Point{{Rows: rows}}, c.today).Choice(); got != c.want || isAdvised != c.isAdvised {
+			t.Errorf("%s: choice = %d, %v; want %d, %v", name, got, isAdvised, c.want, c.isAdvised)
+		}
+	}
+}

@@ -1,0 +1,329 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// A Wording is a Headline in sentences, with what a table must have to bear them out.
+type Wording struct {
+	Sentences []string
+	Also      []string
+
+	Rows           []*Candidate // that the sentences speak of, each at its point
+	QuotesJobDelay bool
+	QuotesHeld     bool
+}
+
+// A headlineWriter notes each row and figure that it quotes.
+type headlineWriter struct {
+	*Headline
+	Wording
+}
+
+// Words writes the headline. The opening, such as "under Kueue, ", begins its first sentence and may be "".
+func (h *Headline) Words(opening string) Wording {
+	w := &headlineWriter{Headline: h}
+	if h.contest.isOneReplayOfLog() {
+		opening += "going by one replay, "
+	}
+	w.say(opening + w.choice())
+
+	if h.trading != NoRow {
+		w.Sentences = append(w.Sentences, w.tradeOff(h.trading))
+	}
+	if h.baseline != NoRow {
+		w.say(h.quoted.where() + w.gain())
+		w.say(w.sideEffects())
+	} else if h.trading == NoRow {
+		w.say(w.lackOfGain())
+	}
+	if h.turn != nil {
+		w.say(w.turningPoint())
+	}
+
+	w.Also = append(w.lossByJobDelay(), w.asides()...)
+	return w.Wording
+}
+
+func (w *headlineWriter) say(clause string) {
+	if clause != "" {
+		w.Sentences = append(w.Sentences, text.Sentence(clause))
+	}
+}
+
+// cite returns some rows at a point.
+func (w *headlineWriter) cite(p *judgedPoint, rows ...int) []*Candidate {
+	cited := lists.Map(rows, func(row int) *Candidate { return p.Rows[row] })
+	w.Rows = append(w.Rows, cited...)
+	return cited
+}
+
+// where begins a clause with the figures of a point.
+func (p *Point) where() string {
+	if p.Name == "" {
+		return ""
+	}
+	return "at " + p.Name + ", "
+}
+
+// either lists alternatives. Its comma keeps a "with" in one name apart from the next name.
+func either(names []string) string {
+	if len(names) > shownNames+1 {
+		names = append(names[:shownNames:shownNames], fmt.Sprintf("one of %d more", len(names)-shownNames))
+	}
+	last := len(names) - 1
+	if last == 0 {
+		return names[0]
+	}
+	return strings.Join(names[:last], ", ") + ", or " + names[last]
+}
+
+// choice is the first part: the leader and the level rows.
+func (w *headlineWriter) choice() string {
+	c := w.contest
+	named := w.cite(w.quoted, w.named...)
+	undecided := few(lists.Map(w.undecided, c.name))
+	switch {
+	case w.lacksBest:
+		return "no choice is best throughout the sweep"
+	case w.trading != NoRow:
+		return "there is no winner, so the choice is yours"
+	case undecided != "" && len(named) > 1:
+		return fmt.Sprintf("the replays cannot decide between the leaders (%s) and %s", few(names(named)), undecided)
+	case undecided != "":
+		return "the replays cannot decide between " + few(lists.Map(slices.Concat(w.named, w.undecided), c.name))
+	}
+
+	action := "use " + either(names(named))
+	if cheapest := cheapestOf(named); cheapest != nil {
+		action += "; " + cheapest.isCheapest()
+	} else if slices.Contains(w.named, c.today) {
+		others := lists.Filter(w.named, func(row int) bool { return row != c.today })
+		action = "keep " + c.name(c.today) + phrase(", which is level with ", few(lists.Map(others, c.name)))
+	}
+	return w.premise() + action
+}
+
+// premise begins a clause on the lead of the named rows, and is "" if that rests on no guess.
+func (w *headlineWriter) premise() string {
+	var premises []string
+	if w.contest.needsOperator(w.named[0]) {
+		premises = append(premises, "an operator separates the gangs that block each other")
+	}
+	if w.restsOnGuessedNetwork() {
+		premises = append(premises, "your jobs use the network as guessed")
+	}
+	if premises == nil {
+		return ""
+	}
+	return "if " + text.List(premises) + ", "
+}
+
+// gain is the second part: the delay of the named rows against that of the baseline.
+func (w *headlineWriter) gain() string {
+	p := w.quoted
+	named := w.cite(p, w.named...)
+	baseline := w.cite(p, w.baseline)[0]
+
+	// Without a winner, the first part has not said whose figures follow, or what they rest on.
+	premise, whose := "", ""
+	if w.isOpen() {
+		premise = w.premise()
+		whose = " under " + text.Alternatives(names(named))
+	}
+
+	metric := w.decidingMetric(p, w.baseline)
+	var clause string
+	switch {
+	case p.isWithheld(w.baseline):
+		return fmt.Sprintf("%s%s%s, and some jobs never finish under %s", premise, w.mainDelay(named), whose, baseline.Name)
+	case metric == completion:
+		clause = "the GPUs are faster, so "
+	}
+	clause += fmt.Sprintf("%s%s, against %s under %s", statement(metric, named...), whose, quote(baseline, metric), baseline.Name)
+
+	packed := w.contest.packedRowOf(w.baseline)
+	if packed == NoRow || slices.Contains(w.named, packed) {
+		return premise + clause
+	}
+	if p.standing(packed) != Ineligible || metric == metrics.UndoneWork { // otherwise its delay would look too good
+		clause += " (" + quote(w.cite(p, packed)[0], metric) + " with packing)"
+	}
+	return premise + clause
+}
+
+// decidingMetric returns the one by which a row loses to the leader of a point.
+func (w *headlineWriter) decidingMetric(p *judgedPoint, loser int) string {
+	switch sides := compared(p.leader(), p.Rows[loser]); {
+	case sides.Outright || p.isWithheld(loser):
+		return metrics.UndoneWork
+	case sides.bySpeedAlone():
+		return completion
+	case sides.WorkDelay == A:
+		return metrics.WorkDelay
+	}
+	w.QuotesJobDelay = true
+	return metrics.JobDelay
+}
+
+// statement is a clause with a deciding metric of some rows, as a range if they differ.
+func statement(metric string, rows ...*Candidate) string {
+	values := spanOf(rows, metric, quote)
+	switch metric {
+	case metrics.UndoneWork:
+		return "the undone work is " + values + " GPU-hours"
+	case completion:
+		return "the average job takes " + values + " from submission to end"
+	}
+	return lateSubjects[metric] + " finishes " + values + " late"
+}
+
+func quote(c *Candidate, metric string) string {
+	if metric == metrics.UndoneWork {
+		return hours(c.amount(metric))
+	}
+	return rounded(c, metric)
+}
+
+// mainDelay states the work delay of some rows or, if no job has GPUs, their job delay.
+func (w *headlineWriter) mainDelay(rows []*Candidate) string {
+	switch {
+	case slices.Contains(w.quoted.Faulty, rows[0].Runs[0]):
+		return "some jobs never finish"
+	case rows[0].hasWorkDelay():
+		return statement(metrics.WorkDelay, rows...)
+	}
+	w.QuotesJobDelay = true
+	return statement(metrics.JobDelay, rows...)
+}
+
+// lackOfGain is the second part of a headline without a baseline.
+func (w *headlineWriter) lackOfGain() string {
+	c := w.contest
+	delay := w.quoted.where() + w.mainDelay(w.cite(w.quoted, slices.Concat(w.named, w.undecided)...))
+	if len(c.Best()) < len(c.order) {
+		return delay
+	}
+	return "no row is clearly behind: " + delay
+}
+
+// sideEffects is the third part: the held GPU-hours and the slowdown, if they differ from those of the baseline.
+func (w *headlineWriter) sideEffects() string {
+	var clauses []string
+	if own, others := w.differing(Held); own != nil {
+		held := text.Span(own, Held.Format)
+		most := slices.Max(own)
+		allHoldLess := most < others && differByATenth(most, others)
+		if allHoldLess && held != Held.Format(most) {
+			held = "at most " + Held.Format(most)
+		}
+		clauses = append(clauses, fmt.Sprintf("incomplete gangs hold %s GPU-hours instead of %s", held, Held.Format(others)))
+		w.QuotesHeld = true
+	}
+	if own, others := w.differing(Slowdown); own != nil {
+		clauses = append(clauses, fmt.Sprintf("the all-reduce slowdown is %s instead of %s", text.Span(own, Slowdown.Format), Slowdown.Format(others)))
+	}
+	return strings.Join(clauses, ", and ")
+}
+
+// differing returns a figure of each named row, and of the baseline. own is nil unless all are known, and one is over a tenth off.
+func (h *Headline) differing(f *Figure) (own []float64, others float64) {
+	others, isKnown := f.Of(h.quoted.Rows[h.baseline])
+	for _, row := range h.named {
+		value, hasValue := f.Of(h.quoted.Rows[row])
+		own = append(own, value)
+		isKnown = isKnown && hasValue
+	}
+
+	differs := func(value float64) bool { return differByATenth(value, others) && f.Format(value) != f.Format(others) }
+	if !isKnown || !slices.ContainsFunc(own, differs) {
+		return nil, 0
+	}
+	return own, others
+}
+
+// turningPoint gives the figures of the point at which a row falls behind, unless the second part has.
+func (w *headlineWriter) turningPoint() string {
+	t := w.turn
+	name := w.cite(t.keepsUp, t.row, slices.Index(t.keepsUp.standings, Leads))[0].Name
+	keepsUp := fmt.Sprintf("at %s, %s keeps up", t.keepsUp.Name, name)
+	if t.behind == w.quoted && t.row == w.baseline {
+		return keepsUp
+	}
+
+	pair := w.cite(t.behind, t.row, slices.Index(t.behind.standings, Leads))
+	loser, leader := pair[0], pair[1]
+	metric := w.decidingMetric(t.behind, t.row)
+	loss := fmt.Sprintf("its %s is %s, against %s under %s", metrics.Title(metric), quote(loser, metric), quote(leader, metric), leader.Name)
+	if metric == metrics.UndoneWork {
+		loss = "it leaves more work undone than " + leader.Name
+	}
+	return fmt.Sprintf("%s, but at %s %s", keepsUp, t.behind.Name, loss)
+}
+
+// nearestWith returns the nearest point at which a row has its worst standing, and cites the row and the leader there.
+func (w *headlineWriter) nearestWith(row int) *judgedPoint {
+	worst := w.contest.standing(row)
+	p := w.contest.firstPoint(func(p *judgedPoint) bool { return p.standing(row) == worst })
+	w.cite(p, row, slices.Index(p.standings, Leads))
+	return p
+}
+
+func (w *headlineWriter) tradeOff(row int) string {
+	p := w.nearestWith(row)
+	w.QuotesJobDelay = true
+	return strings.TrimSuffix(tradeOffSentence(p.leader(), p.Rows[row]), ".") + phrase(", at ", p.Name) + "."
+}
+
+// lossByJobDelay explains a loser whose work delay is no higher than the leader's, so that it looks as good in a table.
+func (w *headlineWriter) lossByJobDelay() []string {
+	p := w.quoted
+	leader := p.leader()
+	for _, row := range w.contest.behindAt(p) {
+		loser := p.Rows[row]
+		readsAlike := rounded(loser, metrics.WorkDelay) == rounded(leader, metrics.WorkDelay)
+		looksAsGood := loser.hasWorkDelay() && (readsAlike || byAmount(metrics.WorkDelay)(loser, leader) < 0)
+		if row == w.baseline || !looksAsGood || w.decidingMetric(p, row) != metrics.JobDelay {
+			continue
+		}
+
+		w.cite(p, row, slices.Index(p.standings, Leads))
+		return []string{fmt.Sprintf("%s is behind by its job delay%s: %s, against %s under %s.",
+			loser.Name, phrase(" at ", p.Name), rounded(loser, metrics.JobDelay), rounded(leader, metrics.JobDelay), leader.Name)}
+	}
+	return nil
+}
+
+// asides accounts for the rows that are not behind, and that the headline leaves out.
+func (w *headlineWriter) asides() (sentences []string) {
+	c := w.contest
+	var undecided, aided []string
+	for _, row := range w.aside {
+		w.nearestWith(row)
+		switch c.standing(row) {
+		case Undecided:
+			undecided = append(undecided, c.name(row))
+		case Trades:
+			sentences = append(sentences, w.tradeOff(row))
+			aided = append(aided, c.name(row))
+		default:
+			aided = append(aided, c.name(row))
+		}
+	}
+
+	if aided != nil {
+		verbs := text.Plural(len(aided), "is not behind, but needs", "are not behind, but need")
+		sentences = append(sentences, fmt.Sprintf("%s %s an operator to separate gangs.", few(aided), verbs))
+	}
+	if undecided != nil {
+		verb := text.Plural(len(undecided), "keeps", "keep")
+		sentences = append(sentences, fmt.Sprintf("The replays cannot decide whether %s %s up (%s).", few(undecided), verb, c.moreReplays()))
+	}
+	return sentences
+}

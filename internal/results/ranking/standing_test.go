@@ -1,0 +1,89 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// replayedRow has both delays of each replay, in minutes.
+func replayedRow(policy string, minutes ...float64) *Candidate {
+	run := placedRun(policy, "packs", stats.Mean(minutes))
+	for i, delay := range minutes {
+		run.Replays = append(run.Replays, metrics.Replay{Digest: fmt.Sprint(policy, i), Metrics: placedRun(policy, "", delay).Metrics})
+	}
+	return &Candidate{Name: policy, Runs: []*metrics.Run{&run}}
+}
+
+// having gives a row one value of a metric in all replays.
+func having(c *Candidate, metric string, value float64) *Candidate {
+	run := c.Runs[0]
+	setMetric(run, metric, value)
+	for i := range run.Replays {
+		replay := &metrics.Run{Metrics: run.Replays[i].Metrics}
+		setMetric(replay, metric, value)
+		run.Replays[i].Metrics = replay.Metrics
+	}
+	return c
+}
+
+func withOperator(c *Candidate) *Candidate { return having(c, metrics.Interventions, 1) }
+
+func packedAt(c *Candidate, minutes ...float64) *Candidate {
+	c.Runs[0].Setup.Placement = "spreads"
+	c.Runs[0].Packed = replayedRow(c.Name, minutes...).Runs[0]
+	return c
+}
+
+func rankRows(rows ...*Candidate) *Finding {
+	return Rank(lists.Map(rows, func(c *Candidate) Candidate { return *c }))
+}
+
+func TestTheStandingOfARowInEitherOrder(t *testing.T) {
+	row := func(minutes ...float64) *Candidate { return replayedRow("b", minutes...) }
+	withoutQuotas := row(10, 10)
+	withoutQuotas.Runs[0].Setup.Ignores = []string{"queue quotas"}
+
+	// Row a has delays of 100 minutes.
+	for name, c := range map[string]struct {
+		row  *Candidate
+		a, b Standing
+	}{
+		"equal":                          {row(100, 100), Leads, Level},
+		"within a tenth":                 {row(109, 109), Leads, Level},
+		"clearly higher":                 {row(115, 115), Leads, Behind},
+		"one delay clearly higher":       {having(row(100, 100), metrics.JobDelay, 115*60), Leads, Behind},
+		"higher, perhaps by chance":      {row(90, 140), Leads, Undecided},
+		"one delay higher and one lower": {having(row(200, 200), metrics.JobDelay, 50*60), Leads, Trades},
+		"a little lower by an operator":  {withOperator(row(95, 95)), Leads, Level},
+		"perhaps lower by an operator":   {withOperator(row(10, 110)), Leads, Undecided},
+		"clearly lower by an operator":   {withOperator(row(50, 50)), Behind, Leads},
+		"lower on more GPUs":             {having(row(10, 10), "gpus.capacity", 4096), Leads, Trades},
+		"lower with one job undone":      {having(row(10, 10), metrics.UndoneJobs, 1), Leads, Trades},
+		"lower with much undone":         {having(row(10, 10), metrics.UndoneWork, 1e6), Leads, Ineligible},
+		"lower without the quotas":       {withoutQuotas, Leads, Ineligible},
+	} {
+		rows, want := []*Candidate{replayedRow("a", 100, 100), c.row}, []Standing{c.a, c.b}
+		for range 2 {
+			if got := judge(rows); !slices.Equal(got, want) {
+				t.Errorf("%s: standings of %q = %q, want %q", name, names(rows), got, want)
+			}
+			slices.Reverse(rows)
+			slices.Reverse(want)
+		}
+	}
+}
+
+func TestADearerRowCanLoseToAnotherOfItsPrice(t *testing.T) {
+	dearer := func(name string, minutes float64) *Candidate {
+		return having(replayedRow(name, minutes), "gpus.capacity", 4096)
+	}
+	got := judge([]*Candidate{replayedRow("a", 100), dearer("b", 10), dearer("c", 50)})
+	if want := []Standing{Leads, Trades, Behind}; !slices.Equal(got, want) {
+		t.Errorf("standings = %q, want %q", got, want)
+	}
+}
