@@ -207,8 +207,13 @@ func TestPackingIsNoHiddenCauseWhereItIsVaried(t *testing.T) {
 
 func TestALoserWithTheLowestWorkDelayIsExplained(t *testing.T) {
 	f := Rank([]Candidate{seeds("a", measures{job: 600, work: 5000}), seeds("b", measures{job: 600, work: 5001}), seeds("c", measures{job: 1200, work: 4900})})
-	if got, want := f.lossByJobDelay(), " The job delay decides: 20m under c, against 10m under a."; got != want {
-		t.Errorf("got %q, want %q", got, want)
+	if words := f.headline.Words(""); !words.QuotesJobDelay || words.Also != nil {
+		t.Errorf("as the baseline: words = %+v, want the job delay in the headline", words)
+	}
+
+	f = rankRows(replayedRow("a", 100), replayedRow("per-pod", 900), having(replayedRow("c", 99), metrics.JobDelay, 200*60))
+	if words := f.headline.Words(""); !words.QuotesJobDelay || len(words.Also) != 1 {
+		t.Errorf("beside the baseline: words = %+v, want the job delay under Also", words)
 	}
 }
 

@@ -84,12 +84,12 @@ func TestVerdictsIgnoreTheOrderAndRejectNoEqualOfAWinner(t *testing.T) {
 			t.Fatalf("seed %d:\n%+v\n%+v", seed, verdicts, other)
 		}
 		for _, v := range verdicts {
-			// The values of a choice are equal only if they are so at every size and demand.
+			// The values of a choice are equal only if they are so at every size, demand and network.
 			delaysOf := func(r ValueResult) string {
 				if v.Role != ChoiceRole {
 					return fmt.Sprint(*r.WorkDelaySeconds)
 				}
-				return fmt.Sprint(overSizesAndDemands(axes, v, r.Value, hours))
+				return fmt.Sprint(atEachPoint(axes, v, r.Value, hours))
 			}
 			for _, equal := range lists.GroupBy(v.Values, delaysOf) {
 				if len(lists.GroupBy(equal, func(r ValueResult) bool { return slices.Contains(v.Best, r.Value) })) > 1 {
@@ -100,13 +100,13 @@ func TestVerdictsIgnoreTheOrderAndRejectNoEqualOfAWinner(t *testing.T) {
 	}
 }
 
-// overSizesAndDemands returns the delays of one value of a verdict, with the other settings as that holds them.
-func overSizesAndDemands(axes []Axis, v Verdict, value string, hours func(map[string]string) float64) (delays []float64) {
+// atEachPoint returns the delays of one value of a verdict, with the other settings as that holds them.
+func atEachPoint(axes []Axis, v Verdict, value string, hours func(map[string]string) float64) (delays []float64) {
 	held := lists.Map(axes, func(a Axis) Axis {
 		switch {
 		case a.Name == v.Axis:
 			return axisOn(a.Paths[0], value)
-		case a.role() == SizeRole, a.role() == DemandRole:
+		case a.role() != ChoiceRole:
 			return a
 		}
 		return axisOn(a.Paths[0], v.At[a.Name])
