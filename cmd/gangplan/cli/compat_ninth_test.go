@@ -12,15 +12,15 @@ const (
 	ninthFolder  = "../../../testdata/compat/" + ninthRelease
 )
 
-// inNinthRelease makes a copy of the files that release f024eb71 wrote the working directory.
-func inNinthRelease(t *testing.T) {
+// inCopyOfRelease makes a copy of the files that a release wrote the working directory.
+func inCopyOfRelease(t *testing.T, folder string) {
 	t.Helper()
 	if strconv.IntSize == 32 {
 		t.Skip("32-bit builds read no Parquet")
 	}
 
 	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS(ninthFolder)); err != nil {
+	if err := os.CopyFS(dir, os.DirFS(folder)); err != nil {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
@@ -42,7 +42,7 @@ func TestRunsOfTheNinthReleaseRepeat(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	inNinthRelease(t)
+	inCopyOfRelease(t, ninthFolder)
 	for _, line := range []string{
 		"run -f runs --out again",
 		"diff runs/per-pod again/per-pod",         // it ignored the quotas
