@@ -1,0 +1,167 @@
+package site
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// The round trip simulates a site whose truth is known, and compares the policies from its log and its GPU nodes.
+
+const (
+	trueSites         = 40
+	guessedCPUsPerGPU = 16
+)
+
+var threePolicies = []string{"per-pod", "gang", "gang-topology"}
+
+func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
+	sites := uint64(trueSites)
+	if testing.Short() {
+		sites = 4
+	}
+
+	for seed := range sites {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			truth := drawSite(seed)
+			t.Logf("%+v", truth)
+			log := truth.log(t)
+			want := truth.delaysFrom(t, log)
+
+			withGPUs := lists.Filter(log, func(r sacctRow) bool { return r.gpus > 0 })
+			if got := truth.delaysFrom(t, withGPUs); !slices.Equal(got, want) {
+				t.Errorf("delays without the CPU partition = %v, want %v", got, want)
+			}
+			if got := truth.delaysFrom(t, lists.Map(log, withExcessDoubled)); !slices.Equal(got, want) {
+				t.Errorf("delays with doubled requests = %v, want %v", got, want)
+			}
+
+			for _, today := range []string{"", "gang"} {
+				o := Options{Policy: today, Purpose: Purpose{Use: ForInit}} // the uplinks are then today's, and no what-if
+				fast, slow := truth.settleFrom(t, log, o, "1"), truth.settleFrom(t, log, o, "16")
+				if fast.Facts != slow.Facts {
+					t.Errorf("facts with slow uplinks = %+v, want %+v", slow.Facts, fast.Facts)
+				}
+			}
+		})
+	}
+}
+
+// The figures have no bound. The test keeps those of the validation page true.
+func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
+	if testing.Short() {
+		t.Skip("takes some seconds")
+	}
+
+	var misses, missesOfTopology int
+	for seed := range uint64(trueSites) {
+		truth := drawSite(seed)
+		fromLog := runAll(t, truth.scenarioFrom(t, truth.log(t)), study.UsualReplays)
+		onSite := runAll(t, truth.scenario(t, threePolicies...), study.UsualReplays)
+
+		best := lowestScore(fromLog)
+		if isClearlyBehind(best, onSite) {
+			misses++
+			t.Logf("%+v: the log has %v, and the site %v", truth, lists.Map(fromLog, delaysOf), lists.Map(onSite, delaysOf))
+		}
+		if isClearlyBehind(slices.Index(threePolicies, "gang-topology"), onSite) {
+			missesOfTopology++
+		}
+	}
+
+	page, err := os.ReadFile("../../../docs/validation.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, row := range []string{
+		fmt.Sprintf("| the best from the log | %d of %d |", misses, trueSites),
+		fmt.Sprintf("| always Kueue with topology | %d of %d |", missesOfTopology, trueSites),
+	} {
+		if !strings.Contains(string(page), row) {
+			t.Errorf("the validation page lacks the row %s", row)
+		}
+	}
+}
+
+// withExcessDoubled doubles the CPUs and the memory of a job that has more than the guessed share of its GPUs.
+func withExcessDoubled(r sacctRow) sacctRow {
+	if r.cpus > guessedCPUsPerGPU*r.gpus {
+		r.cpus *= 2
+	}
+	return r
+}
+
+// settleFrom takes the ratio of the uplinks, or "" for the assumed one.
+func (s trueSite) settleFrom(t *testing.T, log []sacctRow, o Options, uplinks string) *Site {
+	t.Helper()
+	nodes := filepath.Join(t.TempDir(), "nodes.csv")
+	if err := os.WriteFile(nodes, []byte(s.gpuNodes()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	o.Dir = "."
+	o.Infers = true
+	o.Stdin = strings.NewReader(asSacct(log))
+	o.Changes = &quickstart.Changes{}
+	o.Changes.SetTrace([]string{"-"}, o.Dir)
+	o.Changes.SetNodes(nodes, o.Dir)
+	if uplinks != "" {
+		o.Changes.Set("--set", "fabric.levels.rack.oversubscription", uplinks)
+	}
+
+	settled, err := Settle(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return settled
+}
+
+func (s trueSite) scenarioFrom(t *testing.T, log []sacctRow) *scenario.Scenario {
+	t.Helper()
+	resolved, err := s.settleFrom(t, log, Options{}, "").Scenario()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := resolved.Select(threePolicies); err != nil {
+		t.Fatal(err)
+	}
+	return resolved
+}
+
+func (s trueSite) delaysFrom(t *testing.T, log []sacctRow) []metrics.Delays {
+	t.Helper()
+	return lists.Map(runAll(t, s.scenarioFrom(t, log), 2), delaysOf)
+}
+
+func runAll(t *testing.T, s *scenario.Scenario, replays int) []*metrics.Run {
+	t.Helper()
+	outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{Replays: replays, OnlyDelays: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return lists.Map(outcomes, func(o study.Outcome) *metrics.Run { return o.Measure() })
+}
+
+func delaysOf(r *metrics.Run) metrics.Delays { return metrics.DelaysOf(r.Metrics) }
+
+// lowestScore returns a position among the runs.
+func lowestScore(runs []*metrics.Run) int {
+	return lists.Order(len(runs), func(i int) float64 { return metrics.ScoreSeconds(delaysOf(runs[i])) })[0]
+}
+
+// isClearlyBehind reports whether the run with the lowest score beats the one at a position.
+func isClearlyBehind(at int, runs []*metrics.Run) bool {
+	row := func(i int) *ranking.Candidate { return &ranking.Candidate{Runs: runs[i : i+1]} }
+	sides, _ := ranking.Compare(row(lowestScore(runs)), row(at))
+	return sides.Winner == ranking.A
+}
