@@ -189,3 +189,15 @@ func TestShapeUsesFlavors(t *testing.T) {
 		t.Errorf("it waits for %s, want shape", got)
 	}
 }
+
+func TestAFlavorOfAnotherGPUModelIsSkipped(t *testing.T) {
+	job := flavored(1, 10, toleratesSpot)
+	job.PodSets[0].Models = []string{"gpu"}
+	cfg := flavorConfig(t, job)
+	cfg.Flavors[0].Models = []string{"another"}
+	cfg.Flavors[1].Models = []string{"gpu"}
+
+	if where, _ := runFlavors(t, cfg, "gang", nil); where[0] != " spot" {
+		t.Errorf("the job ran on %q, want spot", where[0])
+	}
+}

@@ -46,7 +46,11 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 	divided.Queues = slices.Clone(queues.Queues)
 	divided.Defaults = nil
 	divided.Flavors = lists.Map(pools, func(p *modelPool) topology.Flavor {
-		return topology.Flavor{Name: cmp.Or(p.model, withoutGPUs), Models: []string{p.model}}
+		flavor := topology.Flavor{Name: cmp.Or(p.model, withoutGPUs), Models: []string{p.model}}
+		if p.model == "" && takesPartitionsFromLog(f) { // the jobs that select these nodes then get no other flavor
+			flavor.Labels = map[string]string{clusters.CPUNodeLabel: "true"}
+		}
+		return flavor
 	})
 
 	modelsOfQueue := ModelsBy(func(j *workloads.Job) string { return j.Queue }, c)

@@ -85,3 +85,12 @@ func ModelsBy(groupOf func(*workloads.Job) string, c *sim.Config) map[string][]i
 func acceptsModel(set *workloads.PodSet, model string) bool {
 	return len(set.Models) == 0 || slices.Contains(set.Models, model)
 }
+
+// takesPartitionsFromLog reports whether only the hosts of a log can say which jobs keep to the nodes without GPUs. A dump
+// has its own partitions or selectors.
+func takesPartitionsFromLog(f *file.File) bool {
+	return file.Or(f.Workload.Trace, file.Trace{}).SkipOtherNodes && f.Slurm == nil && !f.Cluster.Imported
+}
+
+// HasCPUPool reports whether some logged jobs keep to the nodes without GPUs, on which they ran.
+func (s *Scenario) HasCPUPool() bool { return s.log.HasCPUPool }

@@ -10,6 +10,9 @@ const SacctFields = "JobID,JobIDRaw,JobName,User,Account,Cluster,Partition,QOS,P
 	"Submit,Eligible,Start,End,Elapsed,Suspended,Timelimit,ReqNodes,NNodes,ReqCPUS,ReqMem,ReqTRES,AllocTRES,NodeList," +
 	"Constraints,Reservation,Flags"
 
+// MostExpandedHosts bounds the time and the memory that the distinct hostlists of a log may take together.
+const MostExpandedHosts = 5_000_000
+
 // A Class is the jobs that ask for their nodes in the same way. Constraints is an opaque text.
 type Class struct{ Partition, Constraints, GPUType string }
 

@@ -45,3 +45,14 @@ func TestGangsAcrossZonesAreCountedForEachCandidate(t *testing.T) {
 		}
 	}
 }
+
+func TestAComparisonNamesItsGuessedJobs(t *testing.T) {
+	for guesses, want := range map[metrics.Guesses]int{{}: 0, {WarmStart: true}: 1, {WarmStart: true, WholeNodePods: true}: 2} {
+		row := func(policy string) *Candidate {
+			return &Candidate{Name: policy, Runs: []*metrics.Run{{Policy: policy, Setup: &metrics.Setup{Guesses: &guesses}}}}
+		}
+		if got := AssumedNetwork([]*Candidate{row("per-pod"), row("gang")}); len(got) != want {
+			t.Errorf("%+v: clauses = %q, want %d", guesses, got, want)
+		}
+	}
+}

@@ -109,7 +109,9 @@ func warnOfPooledPartitions(given *file.Slurm, sources []*joblist.List, queues q
 	}
 	names := map[string]bool{}
 	for i := range sources[0].Len() {
-		names[sources[0].Template(i).Partition] = true
+		if job := sources[0].Template(i); !clusters.KeepsToCPUNodes(job) {
+			names[job.Partition] = true
+		}
 	}
 	delete(names, "")
 	if len(names) > 1 {

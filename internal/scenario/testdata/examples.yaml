@@ -289,6 +289,7 @@ workload:
     skipBadRows: true
     sortRows: true
     readRequests: true
+    skipOtherNodes: true
     priorities: order
 ---
 workload:
@@ -446,6 +447,7 @@ assumedPolicy: gang-topology
 notice: {after: 1h, action: suspend}
 ---
 resourceQuotas: true
+modelFlavors: true
 queues: [{name: others, quota: {gpu: 128}, unlimited: true}, {name: ml, quota: {gpu: 32}}]
 workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
 ---

@@ -67,10 +67,18 @@ func TestAResourceBindsOnlyIfBothSidesAreKnown(t *testing.T) {
 	}
 }
 
-func TestAQuotaCountsTheRealRequest(t *testing.T) {
-	set := onNodes(t, guessedNodes, "1,32,", true, "queues: [{name: q}]").Config.Job(0).PodSets[0]
-	if set.Charge == nil || set.Charge.Request[topology.CPU] != 32*topology.Milli {
-		t.Errorf("%+v", set)
+func TestOnlyAStatedQuotaCountsTheRealRequest(t *testing.T) {
+	for queues, want := range map[string]int64{
+		"queues: [{name: q, quota: {cpu: 64}}]":                                             32,
+		"queues: [{name: q}]\nevents: [{at: 1h, do: setQuota, queue: q, quota: {cpu: 64}}]": 32,
+		"queues: [{name: q}]":                                                   16,
+		"queues: [{name: q, strategy: StrictFIFO}]":                             16,
+		"queues: [{name: q, unlimited: true}, {name: other, quota: {cpu: 64}}]": 16,
+	} {
+		set := onNodes(t, guessedNodes, "1,32,", true, queues).Config.Job(0).PodSets[0]
+		if got := set.Charged().Request[topology.CPU] / topology.Milli; got != want {
+			t.Errorf("%s: booked CPUs = %d, want %d", queues, got, want)
+		}
 	}
 }
 

@@ -9,15 +9,14 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// The log of a whole site has the jobs of its CPU partitions. On a cluster of only the GPU nodes, they would take CPUs that they
-// never had. A job without GPUs that ran on a simulated node stays, since its CPUs can block GPUs.
-
-// mostExpandedHosts bounds the time and the memory that the distinct hostlists of a log may take together.
-const mostExpandedHosts = 5_000_000
+// The log of a whole site has the jobs of its CPU partitions. On the GPU nodes, they would take CPUs that they never had. So
+// they are left out, or keep to the CPU nodes of a cluster that has those. A job without GPUs that ran on a GPU node may use any,
+// since its CPUs can block GPUs.
 
 // skipOtherNodes leaves out the jobs without GPUs that ran only on nodes which a cluster lacks, and reports whether there were any.
 func skipOtherNodes(t *loadedTrace, cluster *topology.Cluster) bool {
@@ -26,7 +25,7 @@ func skipOtherNodes(t *loadedTrace, cluster *topology.Cluster) bool {
 	if hosts == nil {
 		return false
 	}
-	isOutside := hosts.listsOutside(cluster)
+	isOutside := hosts.listsOutside(cluster.Nodes)
 
 	// 2. Find the rows of their jobs.
 	placements := slurm.PlacementsOf(&t.Trace)
@@ -50,89 +49,37 @@ func skipOtherNodes(t *loadedTrace, cluster *topology.Cluster) bool {
 	return true
 }
 
-// loggedHosts are the hosts of a log's jobs, without their domains.
-type loggedHosts struct {
-	withGPUs map[string]bool     // some job with GPUs ran there
-	ofList   map[string][]string // for each valid hostlist of a job without GPUs
-}
-
-// hostsOfLog returns nil unless jobs with and without GPUs name their hosts, and all hosts of the former are known.
-func hostsOfLog(log *slurm.Placements) *loggedHosts {
-	if len(log.WithGPUs) == 0 || len(log.WithoutGPUs) == 0 {
-		return nil
-	}
-	hosts := &loggedHosts{withGPUs: map[string]bool{}, ofList: map[string][]string{}}
-	expanded := 0
-
-	for hostlist := range log.WithGPUs {
-		names := shortHostsOf(hostlist)
-		expanded += len(names)
-		if names == nil || expanded > mostExpandedHosts {
-			return nil
-		}
-		for _, name := range names {
-			hosts.withGPUs[name] = true
-		}
+// keepOnCPUNodes gives a selector to the jobs that ran only on nodes without GPUs, and reports whether there were any. It does
+// nothing unless some node has clusters.CPUNodeLabel.
+func keepOnCPUNodes(t *loadedTrace, cluster *topology.Cluster) bool {
+	hosts := t.hosts()
+	isLabelled := func(n topology.Node) bool { return n.Labels[clusters.CPUNodeLabel] != "" }
+	if hosts == nil || !slices.ContainsFunc(cluster.Nodes, isLabelled) {
+		return false
 	}
 
-	for _, hostlist := range log.WithoutGPUs {
-		if hosts.ofList[hostlist] != nil {
+	gpuNodes := lists.Filter(cluster.Nodes, hasGPUs)
+	rows := rowsOutside(t.jobs, slurm.PlacementsOf(&t.Trace).WithoutGPUs, hosts.listsOutside(gpuNodes))
+	selector := topology.Requirement{Key: clusters.CPUNodeLabel, Operator: topology.In, Values: []string{"true"}}
+	for _, j := range t.jobs.Edit() {
+		if _, ranOnCPUNodes := slices.BinarySearch(rows, j.Row); !ranOnCPUNodes {
 			continue
 		}
-		names := shortHostsOf(hostlist)
-		expanded += len(names)
-		if expanded > mostExpandedHosts {
-			return nil
-		}
-		if names != nil {
-			hosts.ofList[hostlist] = names
+		j.PodSets = slices.Clone(j.PodSets) // equal jobs share them
+		for i := range j.PodSets {
+			set := &j.PodSets[i]
+			set.NodeSelector = append(slices.Clip(set.NodeSelector), selector)
 		}
 	}
-	return hosts
+	return len(rows) > 0
 }
 
-// shortHostsOf returns nil for a hostlist that is invalid, or that sacct has cut to fit its column.
-func shortHostsOf(hostlist string) []string {
-	names, invalid := slurm.Hosts(hostlist)
-	if invalid != nil || strings.HasSuffix(hostlist, "+") {
-		return nil
-	}
-	return lists.Map(names, withoutDomain)
-}
+// sortedRows are the rows of some jobs.
+type sortedRows []int64
 
-func withoutDomain(host string) string {
-	name, _, _ := strings.Cut(host, ".")
-	return name
-}
-
-// listsOutside returns the hostlists that have no node of a cluster. The hosts of jobs with GPUs are its nodes whatever their names.
-func (h *loggedHosts) listsOutside(cluster *topology.Cluster) map[string]bool {
-	isListed := map[string]bool{}
-	var hasLoggedNames, hasCPUNodes bool
-	for i := range cluster.Nodes {
-		name := withoutDomain(cluster.Nodes[i].Name)
-		isListed[name] = true
-		hasLoggedNames = hasLoggedNames || h.withGPUs[name]
-		hasCPUNodes = hasCPUNodes || cluster.Nodes[i].Allocatable[topology.GPU] == 0
-	}
-	if hasCPUNodes && !hasLoggedNames { // those may be any hosts of the log
-		return nil
-	}
-
-	isSimulated := func(host string) bool { return h.withGPUs[host] || hasLoggedNames && isListed[host] }
-	isOutside := map[string]bool{}
-	for hostlist, names := range h.ofList {
-		isOutside[hostlist] = !slices.ContainsFunc(names, isSimulated)
-	}
-	return isOutside
-}
-
-// skippedRows are the sorted rows of the jobs that are left out.
-type skippedRows []int64
-
-// rowsOutside takes the hostlist of each row. A job that was cancelled while it waited has none. It is left out if all jobs
-// that ran in its partition are.
-func rowsOutside(jobs *joblist.List, hostlists map[int64]string, isOutside map[string]bool) (rows skippedRows) {
+// rowsOutside takes the hostlist of each row. A job that was cancelled while it waited has none. It counts as outside if all
+// jobs that ran in its partition do.
+func rowsOutside(jobs *joblist.List, hostlists map[int64]string, isOutside map[string]bool) (rows sortedRows) {
 	ranInside, ranOutside := map[string]bool{}, map[string]bool{} // by partition
 	withoutHosts := map[string][]int64{}                          // likewise
 	for _, j := range jobs.All() {
@@ -158,13 +105,13 @@ func rowsOutside(jobs *joblist.List, hostlists map[int64]string, isOutside map[s
 }
 
 // newRow returns the number that a row has without the skipped ones.
-func (rows skippedRows) newRow(row int64) (number int64, isSkipped bool) {
+func (rows sortedRows) newRow(row int64) (number int64, isSkipped bool) {
 	before, isSkipped := slices.BinarySearch(rows, row)
 	return row - int64(before), isSkipped
 }
 
 // removeFrom returns the other jobs with their new rows. One that depended on a skipped job is held for as long as it really was.
-func (rows skippedRows) removeFrom(jobs *joblist.List) *joblist.List {
+func (rows sortedRows) removeFrom(jobs *joblist.List) *joblist.List {
 	kept := &joblist.List{}
 	skipped := map[string]bool{} // the ids of jobs and arrays; a dependency is on an earlier one
 	isOnSkipped := func(d workloads.JobDependency) bool { return skipped[d.Job] }
@@ -190,7 +137,7 @@ func (rows skippedRows) removeFrom(jobs *joblist.List) *joblist.List {
 }
 
 // renumbered returns a copy of some facts by row, with the new rows.
-func renumbered[T any](byRow map[int64]T, rows skippedRows) map[int64]T {
+func renumbered[T any](byRow map[int64]T, rows sortedRows) map[int64]T {
 	kept := map[int64]T{}
 	for row, fact := range byRow {
 		if number, isSkipped := rows.newRow(row); !isSkipped {

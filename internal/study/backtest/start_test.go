@@ -39,8 +39,9 @@ func TestJobsContendOnlyIfTheyOverlap(t *testing.T) {
 }
 
 // A job of an hour arrives each day. The last job outlasts the log, so after a warm start the first ones wait for it.
+// Without the record, the start stays empty too, as the copy of the last job would cause nearly all the waiting.
 func TestARecordChoosesTheStart(t *testing.T) {
-	for _, c := range []struct{ column, want string }{{"recorded_wait_seconds", "empty"}, {"unread", "warm"}} {
+	for _, c := range []struct{ column, want string }{{"recorded_wait_seconds", "empty"}, {"unread", ""}} {
 		dir := t.TempDir()
 		log := "id,submit_hours,duration_hours,gpus," + c.column + "\n"
 		for day := range 30 {

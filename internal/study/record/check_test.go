@@ -86,3 +86,18 @@ func TestTheJobsBeforeACutLogAreNoCauseToLookFor(t *testing.T) {
 		t.Errorf("got %+v", check)
 	}
 }
+
+func TestTheMatchIsThatOfTheJobsWithGPUs(t *testing.T) {
+	s := daily(t, twoJobs(7200)+"%[1]d,1,0,36000,a\n", oneNodeOfQuota)
+	outcome := runOf(t, s)
+
+	if got := ReferenceOf(s).MeanWait(); got != 3600 {
+		t.Errorf("recorded mean wait = %v s, want 3600", got)
+	}
+	if got := *WaitsOf(outcome.Measure()).mean; got != 3600 {
+		t.Errorf("simulated mean wait = %v s, want 3600", got)
+	}
+	if got := *HistoryOf(s).WeeklyP95Seconds[0]; got != 7200 {
+		t.Errorf("p95 wait of the first week = %v s, want 7200", got)
+	}
+}

@@ -37,7 +37,8 @@ func weeklyP95(s *scenario.Scenario, period demand.Arrivals) []*float64 {
 	waits := make([][]float64, period.Weeks())
 	for i := range s.Config.NumJobs() {
 		j := s.Config.Job(i)
-		if week := period.WeekOf(j.Submit); week >= 0 && isInWeeks(s, &j) && j.RecordedWait != 0 {
+		hasWait := j.RecordedWait != 0 && isRanked(s.Config, &j)
+		if week := period.WeekOf(j.Submit); week >= 0 && isInWeeks(s, &j) && hasWait {
 			waits[week] = append(waits[week], float64(j.RecordedQueueWait())/1e9)
 		}
 	}

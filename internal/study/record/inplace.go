@@ -86,7 +86,7 @@ func errorByJob(s *scenario.Scenario, waitOf func(i int, j *workloads.Job) int64
 	const tenMinutes = 600e9 // added to both, so that start-up times hardly count
 	for i := range s.Config.NumJobs() {
 		job := s.Config.Job(i)
-		if _, hasStarted := Start(&job); hasStarted {
+		if _, hasStarted := Start(&job); hasStarted && isRanked(s.Config, &job) {
 			sum += math.Abs(math.Log(float64(waitOf(i, &job)+tenMinutes) / float64(job.RecordedQueueWait()+tenMinutes)))
 		}
 	}

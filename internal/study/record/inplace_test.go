@@ -83,7 +83,7 @@ func TestWaitingInStrictOrderIsNoFloor(t *testing.T) {
 
 func TestAPeakCountsOnlyIfJobsWaitedAtIt(t *testing.T) {
 	const other = "%[1]d,1,16,0,b\n"
-	if peaks := PeaksOf(daily(t, twoJobs(7200)+other, "")); peaks == nil || !slices.Equal(peaks.Pairs, []string{"a=8", "b=16"}) {
+	if peaks := PeaksOf(daily(t, twoJobs(7200)+other, "")); peaks == nil || !slices.Equal(peaks.WaitedAt, []string{"a=8"}) {
 		t.Errorf("after waits at a peak: %v", peaks)
 	}
 	if peaks := PeaksOf(daily(t, twoJobs(600)+other, "")); peaks != nil {

@@ -13,6 +13,8 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Reference is what the runs of a scenario are checked against, where no backtest is made.
@@ -44,8 +46,7 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	for j := range c.NumJobs() {
 		job := c.Job(j)
 		isCutOff := c.Until > 0 && job.Submit > c.Until
-		isUnranked := hardware.Of(c).IsMixedLog && job.TotalGPUs() == 0
-		if job.Carried || isCutOff || isUnranked {
+		if job.Carried || isCutOff || !isRanked(c, &job) {
 			continue
 		}
 		jobs++
@@ -57,6 +58,11 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 		return newReference(s, Waits{})
 	}
 	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p90", recorded)), new(Statistic("p95", recorded))})
+}
+
+// isRanked reports whether a job counts in metrics.RankedValues.
+func isRanked(c *sim.Config, j *workloads.Job) bool {
+	return !hardware.Of(c).IsMixedLog || j.TotalGPUs() > 0
 }
 
 // P95 is in seconds, and nil if unknown.

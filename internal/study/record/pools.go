@@ -22,9 +22,6 @@ const (
 	placementsPerHost = 5
 )
 
-// mostExpandedHosts bounds the time and the memory that the distinct hostlists of a log may take together.
-const mostExpandedHosts = 5_000_000
-
 // Pools are the hosts of a log, divided so that each class of jobs may use some pools whole.
 type Pools struct {
 	count   int
@@ -79,8 +76,8 @@ func (p *Pools) collect(log slurm.Placements) error {
 			return err
 		}
 		expanded += len(hosts)
-		if expanded > mostExpandedHosts {
-			return fmt.Errorf("its hostlists have more than %d names in all", mostExpandedHosts)
+		if expanded > slurm.MostExpandedHosts {
+			return fmt.Errorf("its hostlists have more than %d names in all", slurm.MostExpandedHosts)
 		}
 
 		if class == nil || class.Class != at.Class {

@@ -55,7 +55,7 @@ func TestJobsCanWaitAtThePeaksOfTheirNamespaces(t *testing.T) {
 		log += fmt.Sprintf("%d,2,8,0,a,u\n%[1]d,2,8,7200,a,v\n%[1]d,1,64,0,b,v\n", 24*day)
 	}
 	s := onFortyNodes(t, log, "")
-	if peaks := PeaksOf(s); peaks == nil || peaks.Kind != "namespace" || peaks.Flag() != "a=8,b=64" || !LacksMainCause(s) {
+	if peaks := PeaksOf(s); peaks == nil || peaks.Kind != "namespace" || peaks.Flag() != "a=8,b=312" || !LacksMainCause(s) {
 		t.Errorf("got %+v", peaks)
 	}
 }

@@ -88,7 +88,8 @@ func (c *cluster) setPools() (err error) {
 
 // setFlavors gives Kueue a flavor for each inferred pool, as an operator would.
 func (c *cluster) setFlavors() error {
-	hasPools := c.facts.Pools.Value != "" || c.facts.OwnNodes.Value != ""
+	hasCPUPool := c.log != nil && c.log.HasCPUPool()
+	hasPools := c.facts.Pools.Value != "" || c.facts.OwnNodes.Value != "" || hasCPUPool
 	isStated := c.evaluator.Base.ModelFlavors != nil
 	joinsOlderRuns := c.Joins != nil && c.Joins.ModelFlavors == nil // all runs of a folder must have one scenario
 	if !hasPools || isStated || joinsOlderRuns {

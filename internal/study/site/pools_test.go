@@ -58,6 +58,9 @@ func TestHostsShowPools(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		if got := len(resolved.Config.Flavors); (got == 2) != (c.pools != "") {
+			t.Errorf("%s: %d flavors, want one for each of the pools %q", c.name, got, c.pools)
+		}
 		if got := record.BorrowedNodesOf(resolved); got != c.borrowed {
 			t.Errorf("%s: borrowed nodes = %q, want %q", c.name, got, c.borrowed)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"os"
 	"slices"
 	"strings"
 	"sync"
@@ -82,9 +83,9 @@ func TestALogShowsWhatNobodyHasStated(t *testing.T) {
 	}{
 		{"own nodes", modelsLog, Options{Policy: "backfill"}, notice.Inferred{OwnNodes: "h100=1,v100=3"}},
 		{"a changed cluster", modelsLog, Options{ChangesCluster: true, Quotas: "none"}, notice.Inferred{}},
-		{"quotas", limitedLog, Options{Policy: "backfill"}, notice.Inferred{Quotas: "a=8,b=32"}},
+		{"quotas", limitedLog, Options{Policy: "backfill"}, notice.Inferred{Quotas: "a=8,b=32", WaitedAt: "a=8"}},
 		{"stated quotas", limitedLog, Options{Policy: "backfill", Quotas: "none"}, notice.Inferred{}},
-		{"an assumed scheduler", limitedLog, Options{}, notice.Inferred{Quotas: "a=8,b=32"}},
+		{"an assumed scheduler", limitedLog, Options{}, notice.Inferred{Quotas: "a=8,b=32", WaitedAt: "a=8"}},
 		{"order", strictLog, Options{Policy: "kueue"}, notice.Inferred{StrictOrder: true}},
 		{"order without Kueue", strictLog, Options{Policy: "backfill"}, notice.Inferred{}},
 		{"borrowing", packedLog, Options{Policy: "backfill", Quotas: "a=2,b=30"}, notice.Inferred{Borrowing: true}},
@@ -188,7 +189,7 @@ func TestNoSimulationIsRepeated(t *testing.T) {
 	}
 }
 
-// runsOfToday counts the simulations that settle a site and run it, and fails the test if one repeats another.
+// runsOfToday counts the simulations that settle a site and run its purchase, and fails the test if one repeats another.
 func runsOfToday(t *testing.T, log, policy string) int {
 	var mu sync.Mutex
 	var runs []study.Finished
@@ -205,7 +206,7 @@ func runsOfToday(t *testing.T, log, policy string) int {
 	})
 	settled := settle(ctx, t, log, Options{Policy: policy, Purpose: Purpose{Use: ForPlan}})
 
-	s, err := settled.Scenario()
+	s, _, err := settled.Purchase.Resolve(nil)
 	if err == nil {
 		err = record.SelectToday(s, policy)
 	}
@@ -275,5 +276,18 @@ func TestInferredBorrowingLendsOnlyGPUsThatExist(t *testing.T) {
 		if others.Cohort == "" || others.Quota == nil || int64(*others.Quota.GPU) != wantMilli {
 			t.Errorf("%s: got %+v, want a cohort and %d milli-GPU", quotas, others, wantMilli)
 		}
+	}
+}
+
+// Under guessed models, spread pods of one GPU spend much of their logged time in stalls, which a packing scheduler lacks.
+func TestGuessedModelsChangeNoInferredFact(t *testing.T) {
+	log, err := os.ReadFile("../../../docs/guides/month.csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := settle(t.Context(), t, string(log), Options{Purpose: Purpose{Use: ForInit}},
+		"cluster.synthetic.racks=3", "cluster.synthetic.hosts=4", "workload.gang.gpusPerPod=1")
+	if want := "llm=48,speech=16,vision=32"; s.Quotas.Value != want {
+		t.Errorf("quotas = %q, want %q", s.Quotas.Value, want)
 	}
 }

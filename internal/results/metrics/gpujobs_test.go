@@ -1,0 +1,30 @@
+package metrics
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+func TestReplaysKeepTheJobsWithGPUsApart(t *testing.T) {
+	const p95 = "wait.p95_seconds"
+	times := func(seconds float64) Values {
+		return Values{{Name: JobDelay, Number: seconds}, {Name: p95, Number: seconds}}
+	}
+	delay := func(values Values) float64 { return DelaysOf(values).JobSeconds }
+
+	run := &Run{Metrics: times(1), GPUJobs: times(10)}
+	AddReplays(run, []Replay{replayOf(&Run{Metrics: times(3), GPUJobs: times(30)})})
+
+	for name, c := range map[string]struct{ got, want []float64 }{
+		"ranked and released means": {[]float64{delay(RankedValues(run)), delay(run.Metrics)}, []float64{20, 2}},
+		"ranked delays":             {lists.Map(RankedByReplay(run), delay), []float64{10, 30}},
+		"waits":                     {run.WaitByReplay(p95), []float64{10, 30}},
+		"delays of all jobs":        {lists.Map(RankedByReplay(OfAllJobs(run)), delay), []float64{1, 3}},
+	} {
+		if !slices.Equal(c.got, c.want) {
+			t.Errorf("%s = %v, want %v", name, c.got, c.want)
+		}
+	}
+}
