@@ -69,7 +69,7 @@ func (s trueSite) jobs() string {
 	random := rand.New(rand.NewPCG(s.seed, 1))
 
 	var table strings.Builder
-	table.WriteString("submit_seconds,duration_seconds,pods,gpus_per_pod,cpus_per_pod,memory_per_pod_bytes,gpu_models,tenant,queue\n")
+	table.WriteString("submit_seconds,duration_seconds,pods,gpus_per_pod,cpus_per_pod,memory_per_pod,gpu_models,tenant,queue\n")
 	for kind := range s.kinds {
 		for _, team := range []string{"research", "product"} {
 			load := []float64{0.8, 0.5, 0.5}[kind]
