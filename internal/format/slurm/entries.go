@@ -3,6 +3,8 @@ package slurm
 import (
 	"regexp"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // entryStart matches the keys with which an entry of slurm.conf, topology.conf or scontrol begins.
@@ -63,3 +65,8 @@ func (e *entryReader) last() *record { return &e.records[len(e.records)-1] }
 
 // isShownNode reports whether a record is from scontrol show nodes.
 func (r *record) isShownNode() bool { return r.fields["cpualloc"] != "" }
+
+// named returns the records without the entries whose first key has no value, which describe nothing.
+func (e *entryReader) named() []record {
+	return lists.Filter(e.records, func(r record) bool { return r.kind == "" || r.get(r.kind) != "" })
+}

@@ -93,6 +93,7 @@ func nodesIn(t *testing.T, text string) []Node {
 
 func TestTheFirstKeyGivesTheKind(t *testing.T) {
 	for text, want := range map[string][]string{
+		"BlockName=b Nodes=a\nBlockSizes=":                                  {"blockname"},
 		"ReservationName=r PartitionName=p\n     NodeName=a CoreIDs=0-3":    {"reservationname"},
 		"NodeName=a\n\n  PartitionName=p\n  DownNodes=b State=DOWN":         {"nodename", "partitionname", "downnodes"},
 		"NodeName=a CPUAlloc=0\n  NodeName=b CPUAlloc=0\n  PartitionName=p": {"nodename", "nodename", "partitionname"},
@@ -101,8 +102,15 @@ func TestTheFirstKeyGivesTheKind(t *testing.T) {
 		for at, line := range linesOf("f", text) {
 			entries.read(at, line)
 		}
-		if got := lists.Map(entries.records, func(r record) string { return r.kind }); !slices.Equal(got, want) {
+		if got := lists.Map(entries.named(), func(r record) string { return r.kind }); !slices.Equal(got, want) {
 			t.Errorf("%q: kinds = %q, want %q", text, got, want)
 		}
+	}
+}
+
+func TestANodeInJSONKeepsItsReason(t *testing.T) {
+	records, err := parseFile("n", []byte(`{"nodes": [{"name": "a", "real_memory": 1, "state": ["DRAIN"], "reason": "Xid 79"}]}`))
+	if err != nil || records[0].get("reason") != "Xid 79" {
+		t.Errorf("got %+v and %v, want the reason Xid 79", records, err)
 	}
 }

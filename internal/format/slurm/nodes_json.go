@@ -15,7 +15,7 @@ var nodesJSON = regexp.MustCompile(`(?s)^\s*\{.*"(real_memory|sinfo)"\s*:`)
 
 // jsonKeys maps the members of a node in JSON to the keys of scontrol show nodes.
 var jsonKeys = map[string]string{"name": "nodename", "cpus": "cputot", "effective_cpus": "cpuefctv", "real_memory": "realmemory",
-	"specialized_memory": "memspeclimit", "gres": "gres", "state": "state", "weight": "weight"}
+	"specialized_memory": "memspeclimit", "gres": "gres", "state": "state", "weight": "weight", "reason": "reason"}
 
 func parseNodesJSON(file string, data []byte) ([]record, *decode.Error) {
 	var document struct{ Nodes []json.RawMessage }

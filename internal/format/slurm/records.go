@@ -99,7 +99,7 @@ func parseRecords(file, text string) ([]record, *decode.Error) {
 	}
 
 	isOfOtherKind := func(r record) bool { return r.kind != "" && !recordStart.MatchString(r.kind+"=") }
-	return slices.DeleteFunc(entries.records, isOfOtherKind), nil
+	return slices.DeleteFunc(entries.named(), isOfOtherKind), nil
 }
 
 // shownLine matches the start of a line of scontrol in which a # is text, as in the kernel's "#1 SMP", in a reason, or

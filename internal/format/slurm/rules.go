@@ -141,7 +141,7 @@ func (r *Rules) readSettings(file, text string) (found bool) {
 			found = r.addSetting(Entry{at, shown}, line) || found
 		}
 	}
-	return r.addEntries(entries.records) || found
+	return r.addEntries(entries.named()) || found
 }
 
 // addSetting reports whether a line sets something that concerns scheduling.
