@@ -26,12 +26,11 @@ const (
 var threePolicies = []string{"per-pod", "gang", "gang-topology"}
 
 func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
-	sites := uint64(trueSites)
-	if testing.Short() {
-		sites = 4
-	}
-
-	for seed := range sites {
+	shortSeeds := []uint64{1, 17, 20, 32} // small sites that have each feature between them
+	for seed := range uint64(trueSites) {
+		if testing.Short() && !slices.Contains(shortSeeds, seed) {
+			continue
+		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			truth := drawSite(seed)
 			t.Logf("%+v", truth)
@@ -72,7 +71,7 @@ func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
 		best := lowestScore(fromLog)
 		if isClearlyBehind(best, onSite) {
 			misses++
-			t.Logf("%+v: the log has %v, and the site %v", truth, lists.Map(fromLog, delaysOf), lists.Map(onSite, delaysOf))
+			t.Logf("%+v: the log has %.0f, and the site %.0f", truth, lists.Map(fromLog, delaysOf), lists.Map(onSite, delaysOf))
 		}
 		if isClearlyBehind(slices.Index(threePolicies, "gang-topology"), onSite) {
 			missesOfTopology++
@@ -104,17 +103,11 @@ func withExcessDoubled(r sacctRow) sacctRow {
 // settleFrom takes the ratio of the uplinks, or "" for the assumed one.
 func (s trueSite) settleFrom(t *testing.T, log []sacctRow, o Options, uplinks string) *Site {
 	t.Helper()
-	nodes := filepath.Join(t.TempDir(), "nodes.csv")
-	if err := os.WriteFile(nodes, []byte(s.gpuNodes()), 0o600); err != nil {
-		t.Fatal(err)
-	}
-
 	o.Dir = "."
 	o.Infers = true
-	o.Stdin = strings.NewReader(asSacct(log))
 	o.Changes = &quickstart.Changes{}
-	o.Changes.SetTrace([]string{"-"}, o.Dir)
-	o.Changes.SetNodes(nodes, o.Dir)
+	o.Changes.SetTrace([]string{writeTemporary(t, "sacct.txt", asSacct(log))}, o.Dir)
+	o.Changes.SetNodes(writeTemporary(t, "nodes.csv", s.gpuNodes()), o.Dir)
 	if uplinks != "" {
 		o.Changes.Set("--set", "fabric.levels.rack.oversubscription", uplinks)
 	}
@@ -124,6 +117,15 @@ func (s trueSite) settleFrom(t *testing.T, log []sacctRow, o Options, uplinks st
 		t.Fatal(err)
 	}
 	return settled
+}
+
+func writeTemporary(t *testing.T, name, content string) (path string) {
+	t.Helper()
+	path = filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(path, []byte(content), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return path
 }
 
 func (s trueSite) scenarioFrom(t *testing.T, log []sacctRow) *scenario.Scenario {
