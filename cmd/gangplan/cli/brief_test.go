@@ -132,7 +132,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
 		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "may not hold for the cluster"}},
 		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},
-		{"compare locked/gang locked/per-pod", []string{"Choose Kueue.", "The comparison fails", "deadlock"}},
+		{"compare locked/gang locked/per-pod", []string{"Use Kueue.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"The work delay is 0s with", "overloaded with today's load"}},
 		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No timeout can be recommended"}},
@@ -224,7 +224,7 @@ func TestWhatPeopleType(t *testing.T) {
 		code int
 		want string
 	}{
-		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "kube-scheduler and Kueue tie"},
+		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "Use kube-scheduler, or Kueue."},
 		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
@@ -236,7 +236,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
 		{"sweep -f calm.yaml --vary policy=backfill,per-pod --vary waitForPodsReady.timeout=5m,9m --out two --plots=false",
-			exitOK, "backfill or kube-scheduler, which tie"},
+			exitOK, "Use backfill, or kube-scheduler."},
 		{"sweep -f calm.yaml --set policies=[backfill]" + strategies, exitUsage, "because the sweep runs backfill: add --vary policy=gang"},
 		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
 	} {

@@ -61,30 +61,30 @@ func TestRank(t *testing.T) {
 		best, says string
 	}{
 		{"one delay is better", []Candidate{one("a", 100, 900, 0), one("b", 100, 600, 0)}, Winner, "b", "one replay"},
-		{"within a minute", []Candidate{one("a", 0, 0, 0), one("b", 60, 60, 0)}, Tie, "a b", "tie"},
-		{"within a tenth", []Candidate{one("a", 9000, 9000, 0), one("b", 10000, 10000, 0)}, Tie, "a b", "tie"},
+		{"within a minute", []Candidate{one("a", 0, 0, 0), one("b", 60, 60, 0)}, Tie, "a b", "Use a, or b."},
+		{"within a tenth", []Candidate{one("a", 9000, 9000, 0), one("b", 10000, 10000, 0)}, Tie, "a b", "Use a, or b."},
 		{"the delays disagree", []Candidate{one("a", 100, 900, 0), one("b", 900, 100, 0)}, TradeOff, "b a", "Work finishes sooner under b"},
 		{"a little undone cannot win", []Candidate{one("a", 0, 0, 10), one("b", 900, 900, 0)}, TradeOff, "b a", "a leaves more undone"},
 		{"more undone loses outright", []Candidate{one("a", 0, 0, 11), one("b", 900, 900, 0)}, Winner, "b", "against 11.0 under a"},
 		{"all leave work undone", []Candidate{one("a", 0, 0, 500), one("b", 0, 0, 500)}, Tie, "a b", "can never finish"},
-		{"a tie above a loser", []Candidate{one("a", 900, 900, 0), one("b", 0, 0, 0), one("c", 9, 9, 0)}, Tie, "b c", "a loses"},
+		{"a tie above a loser", []Candidate{one("a", 900, 900, 0), one("b", 0, 0, 0), one("c", 9, 9, 0)}, Tie, "b c", "against 15m under a"},
 		{"replays apart", []Candidate{replays("a", work(100, 200, 300)...), replays("b", work(400, 500, 600)...)}, Winner, "a", "means of 3 replays"},
-		{"replays overlap", []Candidate{replays("a", work(100, 200, 450)...), replays("b", work(400, 500, 600)...)}, Tie, "a b", "no more than replays"},
+		{"replays overlap", []Candidate{replays("a", work(100, 200, 450)...), replays("b", work(400, 500, 600)...)}, Tie, "a b", "cannot decide"},
 		{"eight replays agree", []Candidate{replays("a", work(100, 110, 120, 130, 140, 150, 160, 450)...),
 			replays("b", work(400, 410, 420, 430, 440, 450, 460, 600)...)}, Winner, "a", "means of 8 replays"},
 		{"seven replays agree", []Candidate{replays("a", work(100, 110, 120, 130, 140, 150, 450)...),
-			replays("b", work(400, 410, 420, 430, 440, 450, 600)...)}, Tie, "a b", "no more than replays"},
+			replays("b", work(400, 410, 420, 430, 440, 450, 600)...)}, Tie, "a b", "cannot decide"},
 		{"a deadlock in some replays", []Candidate{replays("a", measures{}, measures{undone: 900}), replays("b", work(0, 1)...)}, Winner, "b", "in one replay"},
 		{"seeds agree", []Candidate{seeds("a", work(100, 2000)...), seeds("b", work(500, 3000)...)}, Winner, "a", "wins on 2 of them"},
-		{"seeds disagree", []Candidate{seeds("a", work(600, 2000)...), seeds("b", work(500, 3000)...)}, Tie, "a b", "no more than replays"},
+		{"seeds disagree", []Candidate{seeds("a", work(600, 2000)...), seeds("b", work(500, 3000)...)}, Tie, "a b", "cannot decide"},
 		{"seeds change nothing", []Candidate{seeds("a", work(0, 0)...), seeds("b", work(500, 500)...)}, Winner, "a", "2 seeds change nothing"},
 		{"less delay on more GPUs", []Candidate{with(one("a", 0, 0, 0), "gpus.capacity", 32), with(one("b", 900, 900, 0), "gpus.capacity", 16)}, TradeOff, "a b", "a needs 32 GPUs against 16"},
 		{"an endless job", []Candidate{with(one("a", 0, 0, 0), "work.endless_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "never ends"},
 		{"a job that was not followed", []Candidate{with(one("a", 0, 0, 0), "work.unknown_jobs", 1), one("b", 900, 900, 0)}, Unranked, "", "could not be followed"},
-		{"wins are not transitive", []Candidate{one("a", 1000, 1000, 0), one("b", 930, 1200, 0), one("c", 850, 1400, 0)}, Winner, "a",
-			"c loses to b but not to a, with a work delay of 23m20s and a job delay of 14m10s."},
+		{"a row is set against the leader alone", []Candidate{one("a", 1000, 1000, 0), one("b", 930, 1200, 0), one("c", 850, 1400, 0)}, TradeOff, "a c",
+			"the average job under c"},
 		{"one of a tie only varies more than a loser", []Candidate{replays("a", work(100, 200)...), replays("b", work(400, 500)...),
-			replays("c", work(150, 900)...)}, Tie, "a c", "b loses to a but not to c"},
+			replays("c", work(150, 900)...)}, Tie, "a c", "cannot decide between a and c"},
 		{"a run of a release", []Candidate{{Name: "a", Runs: []*metrics.Run{{}}}, one("b", 900, 900, 0)}, Unranked, "", "stored without delays"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -101,7 +101,7 @@ func TestHeadlineStatesTheLivelockOfAWinner(t *testing.T) {
 	winner := seeds("a", measures{})
 	winner.Runs[0].Verdicts = []metrics.Verdict{{Kind: livelock, TimeNanos: 180e9, Jobs: []string{"borrower"}}}
 	headline := Rank([]Candidate{winner, seeds("b", measures{job: 900})}).Sentences[0]
-	for _, want := range []string{"Choose a.", "Under a there is a livelock of borrower at 3m"} {
+	for _, want := range []string{"Use a.", "Under a there is a livelock of borrower at 3m"} {
 		if !strings.Contains(headline, want) {
 			t.Errorf("%q is not in: %s", want, headline)
 		}

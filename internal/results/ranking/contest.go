@@ -103,6 +103,12 @@ func (c *Contest) firstPoint(matches func(*judgedPoint) bool) *judgedPoint {
 	return c.points[at]
 }
 
+// worstPoint returns the nearest at which a row has its worst standing.
+func (c *Contest) worstPoint(row int) *judgedPoint {
+	worst := c.standing(row)
+	return c.firstPoint(func(p *judgedPoint) bool { return p.standing(row) == worst })
+}
+
 // firstRow returns the best that matches, or NoRow.
 func (c *Contest) firstRow(matches func(row int) bool) int {
 	at := slices.IndexFunc(c.order, matches)

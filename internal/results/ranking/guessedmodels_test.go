@@ -30,7 +30,7 @@ func TestAGainByGuessedModelsIsShownAsSuch(t *testing.T) {
 }
 
 func TestTwoCalibrationsAreRankedOnlyIfTheyFindTheSameWork(t *testing.T) {
-	for work, want := range map[float64]string{995: "Choose a.", 900: "no winner, because the scenarios assume different network stalls"} {
+	for work, want := range map[float64]string{995: "Use a.", 900: "no winner, because the scenarios assume different network stalls"} {
 		f := Rank([]Candidate{logged("a", 100, 1000, 0), logged("b", 1000, work, 1000-work)})
 		if !strings.Contains(f.Sentences[0], want) {
 			t.Errorf("%v GPU-hours: %s", work, f.Sentences[0])

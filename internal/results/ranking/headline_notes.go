@@ -56,7 +56,7 @@ func (h *Headline) undecidedNotes() notice.List {
 	if h.undecided == nil {
 		return nil
 	}
-	n := notice.Doubt(undecidedRows, "The replays vary too much to rank %s.", few(lists.Map(h.undecided, h.contest.name)))
+	n := notice.Doubt(undecidedRows, "The replays vary too much to rank %s.", few(lists.Map(h.undecided, h.contest.nameAtWorst)))
 	return notice.List{n.WithRemedy("; ", "%s", h.contest.moreReplays())}
 }
 

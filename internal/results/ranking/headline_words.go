@@ -229,6 +229,10 @@ func (w *headlineWriter) sideEffects() string {
 	if own, others := w.differing(Slowdown); own != nil {
 		clauses = append(clauses, fmt.Sprintf("the all-reduce slowdown is %s instead of %s", text.Span(own, Slowdown.Format), Slowdown.Format(others)))
 	}
+
+	if w.quoted.Name != "" { // which the second part has just named
+		return phrase("there, ", strings.Join(clauses, ", and "))
+	}
 	return strings.Join(clauses, ", and ")
 }
 
@@ -253,6 +257,9 @@ func (w *headlineWriter) turningPoint() string {
 	t := w.turn
 	name := w.cite(t.keepsUp, t.row, slices.Index(t.keepsUp.standings, Leads))[0].Name
 	keepsUp := fmt.Sprintf("at %s, %s keeps up", t.keepsUp.Name, name)
+	if t.keepsUp.standing(t.row) == Leads {
+		keepsUp = fmt.Sprintf("at %s, %s leads", t.keepsUp.Name, name)
+	}
 	if t.behind == w.quoted && t.row == w.baseline {
 		return keepsUp
 	}
@@ -267,16 +274,19 @@ func (w *headlineWriter) turningPoint() string {
 	return fmt.Sprintf("%s, but at %s %s", keepsUp, t.behind.Name, loss)
 }
 
-// nearestWith returns the nearest point at which a row has its worst standing, and cites the row and the leader there.
-func (w *headlineWriter) nearestWith(row int) *judgedPoint {
-	worst := w.contest.standing(row)
-	p := w.contest.firstPoint(func(p *judgedPoint) bool { return p.standing(row) == worst })
+func (c *Contest) nameAtWorst(row int) string {
+	return c.name(row) + phrase(" at ", c.worstPoint(row).Name)
+}
+
+// citeWorst cites a row and the leader at the row's worstPoint, and returns that.
+func (w *headlineWriter) citeWorst(row int) *judgedPoint {
+	p := w.contest.worstPoint(row)
 	w.cite(p, row, slices.Index(p.standings, Leads))
 	return p
 }
 
 func (w *headlineWriter) tradeOff(row int) string {
-	p := w.nearestWith(row)
+	p := w.citeWorst(row)
 	w.QuotesJobDelay = true
 	return strings.TrimSuffix(tradeOffSentence(p.leader(), p.Rows[row]), ".") + phrase(", at ", p.Name) + "."
 }
@@ -305,10 +315,10 @@ func (w *headlineWriter) asides() (sentences []string) {
 	c := w.contest
 	var undecided, aided []string
 	for _, row := range w.aside {
-		w.nearestWith(row)
+		w.citeWorst(row)
 		switch c.standing(row) {
 		case Undecided:
-			undecided = append(undecided, c.name(row))
+			undecided = append(undecided, c.nameAtWorst(row))
 		case Trades:
 			sentences = append(sentences, w.tradeOff(row))
 			aided = append(aided, c.name(row))

@@ -65,11 +65,11 @@ func TestFasterGPUsCountInTheRanking(t *testing.T) {
 		outcome Outcome
 		says    string
 	}{
-		"at the same price":         {model("fast", 2, 0, 100), Winner, "Choose fast. Its GPUs are faster"},
+		"at the same price":         {model("fast", 2, 0, 100), Winner, "Use fast. The GPUs are faster"},
 		"dearer":                    {model("fast", 2, 0, 150), TradeOff, "takes 5.0h from submission to end, against 10h"},
 		"later, and yet sooner":     {model("fast", 2, hour, 100), TradeOff, "slow delays jobs less, but fast has faster GPUs"},
-		"so late that it is slower": {model("fast", 2, 9*hour, 100), Winner, "Choose slow."},
-		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, " tie"},
+		"so late that it is slower": {model("fast", 2, 9*hour, 100), Winner, "Use slow."},
+		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, "Use fast, or slow."},
 	} {
 		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
 		if f.Outcome != c.outcome || !strings.Contains(f.Sentences[0], c.says) {

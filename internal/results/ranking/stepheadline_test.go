@@ -8,7 +8,7 @@ import (
 )
 
 func TestOnlyHoursThatJobsOccupyGetAPrice(t *testing.T) {
-	c := replayedRow("a", 100)
+	c := replayedRow("a", 0)
 	for account, gpuHours := range map[ledger.Account]float64{ledger.Held: 10, ledger.Lost: 5, ledger.BlockedQuota: 1000} {
 		having(c, accountMetric(account), gpuHours)
 	}

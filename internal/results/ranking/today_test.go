@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // rowOf is a run on 64 GPUs with both delays in minutes. Its badput is as many GPU-hours, at 2 each.
@@ -16,8 +17,9 @@ func rowOf(policy string, step metrics.StepName, start metrics.Start, minutes fl
 	r := metrics.Run{Policy: policy, Digest: policy + string(step), Setup: &metrics.Setup{}, Metrics: metrics.Values{
 		{Name: "work.jobs", Number: 100}, {Name: metrics.UndoneJobs}, {Name: metrics.UndoneWork}, {Name: "gpus.capacity", Number: 64},
 		{Name: metrics.WorkDelay, Number: 60 * minutes}, {Name: metrics.JobDelay, Number: 60 * minutes},
-		{Name: badputMetric, Number: minutes}, {Name: "cost.badput", Number: 2 * minutes},
+		{Name: badputMetric, Number: minutes}, {Name: "cost.badput", Number: 2 * minutes}, {Name: accountMetric(ledger.Starting), Number: minutes},
 	}}
+	r.Cost = &metrics.Cost{Causes: map[string]float64{ledger.Starting.String(): 2 * minutes}}
 	if step != "" {
 		r.Setup.Step = &metrics.Step{Name: step, Start: start, HasGangs: true}
 	}

@@ -1,7 +1,11 @@
 package plots
 
 import (
+	"slices"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func TestSummaryOfRuns(t *testing.T) {
@@ -29,4 +33,19 @@ func TestTimeAxesEndWithTheWindow(t *testing.T) {
 	r := runOf("gang")
 	r.Summary.EndSeconds, r.Summary.Metrics = 900, metricValues("window.seconds", 600.0, "window.to_seconds", 600.0)
 	wantText(t, "end", sprint(dateAxis([]Run{r}).Max), "600")
+}
+
+func TestAComparisonHasFourPanelsAndNamesItsRowsOnce(t *testing.T) {
+	run := &metrics.Run{Metrics: metrics.Values{
+		{Name: metrics.WorkDelay}, {Name: metrics.JobDelay}, {Name: metrics.HeldHours}, {Name: metrics.MeanSlowdown, Number: 1}, {Name: metrics.Requeues},
+	}}
+	chart := Comparison([]*ranking.Candidate{{Name: "a", Runs: []*metrics.Run{run}}})
+
+	var got []string
+	for _, p := range chart.Panels {
+		got = append(got, p.Bars.Categories...)
+	}
+	if want := []string{"a", "", "", ""}; !slices.Equal(got, want) {
+		t.Errorf("the panels name their row %q, want %q", got, want)
+	}
 }

@@ -52,7 +52,7 @@ func (r *Review) fillTable(b *answer.Brief, rows []*Setup) {
 	}
 
 	b.OmittedRows = len(r.Setups) - len(rows)
-	quoted := lists.Filter(r.Packed, func(s *Setup) bool { return slices.Contains(r.cited, s) })
+	quoted := lists.Filter(r.Packed, func(s *Setup) bool { return slices.Contains(r.cited, s) || s.isOnlyInIndex() })
 	rows, b.AddedRows = withPackedRows(rows, quoted, labelled)
 
 	b.Table = r.gridOf(labelled, rows, r.columns(rows))

@@ -60,9 +60,9 @@ func TestFinding(t *testing.T) {
 			[]string{"never finish with hosts=1 (up to 768.0 GPU-hours)"}, nil},
 		"load": {"matrix: {scale.load: [1, 2]}", []string{"change with load, so no value of it is a winner"}, []string{"wins", "lowest"}},
 		"equal seeds": {"matrix: {seed: 1..3, policy: [gang, backfill]}",
-			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue, as nothing else clearly does better"}, []string{"median"}},
+			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue, which is level with"}, []string{"median"}},
 		"policies by size": {"matrix: {cluster.synthetic.hosts: [2, 4], policy: [gang, backfill]}\nmetrics: [wait.p95_seconds]",
-			[]string{"Keep Kueue, as nothing else clearly does better", "With 2 more nodes"}, nil},
+			[]string{"Keep Kueue, which is level with", "With 2 more nodes"}, nil},
 		"cut off": {"  until: 12h\n" + bySize + "metrics: [wait.max_seconds]",
 			[]string{"2 at least 9h", "is unknown, because until cuts jobs off"}, []string{"never"}},
 	} {

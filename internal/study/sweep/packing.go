@@ -118,12 +118,15 @@ func (r *Review) packedSetups() (packed []*Setup) {
 
 // ShownPacked returns the packed rows that a sentence or a Verdict.Packing speaks of, with every size, demand and network.
 func (r *Review) ShownPacked() []*Setup {
-	spokenOf := lists.Filter(r.Packed, func(s *Setup) bool { return slices.Contains(r.cited, s) || r.isInPackingCheck(s) })
+	spokenOf := lists.Filter(r.Packed, func(s *Setup) bool { return slices.Contains(r.cited, s) || r.isInPackingCheck(s) || s.isOnlyInIndex() })
 	choices := r.Except(r.conditions()...)
 	return lists.Filter(r.Packed, func(s *Setup) bool {
 		return slices.ContainsFunc(spokenOf, func(other *Setup) bool { return s.Agrees(other, choices...) })
 	})
 }
+
+// isOnlyInIndex reports whether a packed row is one of the few that release 0.10 stored, and always showed.
+func (s *Setup) isOnlyInIndex() bool { return s.cells[0].Run().Packed == nil }
 
 func (r *Review) isInPackingCheck(s *Setup) bool {
 	return slices.ContainsFunc(r.verdicts, func(v Verdict) bool {

@@ -124,6 +124,9 @@ func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
 	}
 	v.Standings = whole.Standings()
 	v.Packing = whole.CheckPacking(asked)
+	if v.Packing == nil && slices.ContainsFunc(r.Packed, (*Setup).isOnlyInIndex) {
+		v.Packing = asked.CheckStoredPacking()
+	}
 
 	headline := whole.Headline()
 	words := headline.Words(cmp.Or(premise, withComma(r.premise())))
