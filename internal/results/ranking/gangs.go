@@ -64,6 +64,9 @@ func (f *Finding) heldInTie() string {
 	}
 	held := accountMetric(ledger.Held)
 	least, most := slices.MinFunc(f.best, byAmount(held)), slices.MaxFunc(f.best, byAmount(held))
+	if f.headline != nil && !slices.Contains(f.headline.offered(), most) { // a packed row has left it behind
+		return ""
+	}
 	excess := most.amount(held) - least.amount(held)
 	if excess <= max(least.amount(held), outrightShare*most.amount("window.gpu_hours.capacity")) {
 		return ""

@@ -161,6 +161,15 @@ func (c *Candidate) leadsByPlacement(other *Candidate) bool {
 	return other.setup().GuessedModels && isSlowedLess && (differByATenth(own, others) || c.LeadsByGuess(other))
 }
 
+// offered returns the rows among which the headline lets the reader choose, at today's point.
+func (h *Headline) offered() []*Candidate {
+	rows := slices.Concat(h.named, h.undecided)
+	if h.trading != NoRow {
+		rows = append(rows, h.trading)
+	}
+	return lists.Map(rows, h.contest.row)
+}
+
 // Advised returns the rows that the headline says to use, at today's point. It is nil if there is no winner.
 func (h *Headline) Advised() []*Candidate {
 	if h.isOpen() {

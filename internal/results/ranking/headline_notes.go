@@ -15,6 +15,9 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 	if h.contest.packsEveryRow() {
 		notes = notes.Without(packing)
 	}
+	if len(h.offered()) == 1 {
+		notes = notes.Without(untestedTie)
+	}
 
 	// Who loses depends on the rows that the headline offers.
 	notes = notes.Without(notice.GroupsLose, queuePays, jobsLose, nobodyLoses, undecidedRows)
@@ -25,10 +28,9 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 // lossNotes names the groups of jobs that fare worse under an offered row than under one that the user has asked for.
 func (h *Headline) lossNotes() notice.List {
 	c := h.contest
-	offered := &Finding{Outcome: Tie, best: lists.Map(slices.Concat(h.named, h.undecided), c.row)}
+	offered := &Finding{Outcome: Tie, best: h.offered()}
 	if h.trading != NoRow {
 		offered.Outcome = TradeOff
-		offered.best = append(offered.best, c.row(h.trading))
 	} else if len(offered.best) == 1 {
 		offered.Outcome = Winner
 	}

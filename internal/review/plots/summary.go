@@ -21,6 +21,9 @@ import (
 // DefaultKind is the kind of a plot of runs or a sweep for which none is named.
 const DefaultKind = "summary"
 
+// maxRows has room for a packed row under each run.
+const maxRows = 2 * maxRuns
+
 // summaryTitle names the panels of some candidates.
 func summaryTitle(all []*ranking.Candidate) string {
 	if ranking.SlowdownMatters(all) {
@@ -92,7 +95,7 @@ func Comparison(all []*ranking.Candidate) *figure.Chart {
 }
 
 func sideEffectPanels(all []*ranking.Candidate, withSlowdown bool) (panels []figure.Panel) {
-	shown := all[:min(len(all), maxRuns)]
+	shown := all[:min(len(all), maxRows)]
 	layer := func(f *ranking.Figure, name string, color figure.Color) figure.Layer {
 		return figure.Layer{Name: name, Color: color, Texts: lists.Map(shown, f.Text),
 			Ranges: lists.Map(shown, func(c *ranking.Candidate) figure.Range { return rangeOf(f.Values(c)) }),
@@ -127,7 +130,7 @@ func Delays(all []*ranking.Candidate) *figure.Chart {
 }
 
 func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
-	shown := all[:min(len(all), maxRuns)]
+	shown := all[:min(len(all), maxRows)]
 	faults := ranking.Faults(shown)
 	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.MarkedInChart(c.Name, c, all) })}
 	for i, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
@@ -160,10 +163,10 @@ func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 }
 
 func omittedRuns(all []*ranking.Candidate) string {
-	if len(all) <= maxRuns {
+	if len(all) <= maxRows {
 		return ""
 	}
-	return fmt.Sprintf("These are the first %d of %d.", maxRuns, len(all))
+	return fmt.Sprintf("These are the first %d of %d.", maxRows, len(all))
 }
 
 // summaryAlone adds to a Summary what was simulated, and some further sentences.
