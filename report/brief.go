@@ -36,6 +36,9 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 		return writeWait(nil, 0, false, values)
 	}}
 	b := ranking.Brief(f, waits)
+	if effect := ranking.EffectIn(f); effect != nil {
+		b = ranking.BriefWithEffect(f, effect)
+	}
 	if logged == nil {
 		return b
 	}

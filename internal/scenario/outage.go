@@ -1,7 +1,6 @@
 package scenario
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -27,19 +26,30 @@ func resolveOutage(f *file.File, c *sim.Config, start time.Time, cluster *cluste
 		return
 	}
 
-	// An outage after the last submission meets no new job, and would seem harmless.
-	end := lastWork(c)
-	if keepsArriving := f.Workload.Trace != nil || f.Workload.IsDrawn(); keepsArriving && c.NumJobs() > 0 {
-		end = min(end, cmp.Or(c.Job(c.NumJobs()-1).Submit, end))
-	}
+	// An outage that meets no new job would seem harmless.
+	first, last := periodOfJobs(f, c)
 	at, isValid := fromTimeZero(p, o.At, start, r)
-	if isValid && at > end {
-		r.Fail(p, "%s is after the period of the jobs: expected a start within its %s", o.At, file.Duration(time.Duration(end).Truncate(time.Second)))
+	if isValid && (at > last || at+int64(o.For) < first) {
+		rounded := func(ns int64) file.Duration { return file.Duration(time.Duration(ns).Truncate(time.Second)) }
+		r.Fail(p, "%s is outside the period of the jobs: expected a start from %s to %s", o.At, rounded(first), rounded(last))
 	}
 
 	if nodes := outageNodes(p, o, cluster, r); nodes != nil {
 		c.Calendar = append(c.Calendar, sim.CalendarEntry{Do: sim.DoDown, At: at, For: int64(o.For), Ends: true, Nodes: nodes})
 	}
+}
+
+// periodOfJobs returns the ns of the first and the last submission. The period of a list or a batch ends with its work.
+func periodOfJobs(f *file.File, c *sim.Config) (first, last int64) {
+	if c.NumJobs() == 0 {
+		return 0, 0
+	}
+	first, last = c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
+	keepsArriving := (f.Workload.Trace != nil || f.Workload.IsDrawn()) && last > first
+	if !keepsArriving {
+		return first, lastWork(c)
+	}
+	return first, min(last, lastWork(c))
 }
 
 // outageNodes returns those of the domain, or the first GPU nodes. A size that is cut from the cluster may have fewer, or none.

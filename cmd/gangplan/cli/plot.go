@@ -113,7 +113,7 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 
 func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (*figure.Chart, error) {
 	if kind.Name == plots.AnswerKind {
-		return firstChart(cmd, paths, f.options.Where)
+		return firstChart(cmd, paths, f.options)
 	}
 	if holdsOnlyAnswers(paths) {
 		return nil, fmt.Errorf("%s: has an answer but no runs, which %s needs: leave out --kind", paths[0], kind.Name)
@@ -126,15 +126,18 @@ func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (
 }
 
 // firstChart takes it from the page of some results, so that both have the same finding.
-func firstChart(cmd *cobra.Command, paths, where []string) (*figure.Chart, error) {
+func firstChart(cmd *cobra.Command, paths []string, o plots.Options) (*figure.Chart, error) {
+	if o.Metric != "" && !sweep.Is(paths[0]) {
+		return nil, fmt.Errorf("%s: is no sweep, so its answer has one chart: leave out --metric", paths[0])
+	}
 	switch isAnswer := holdsOnlyAnswers(paths); {
 	case isAnswer && len(paths) > 1:
 		return nil, fmt.Errorf("plot: got %d answers: expected one plan, size or advice", len(paths))
-	case isAnswer && where != nil:
+	case isAnswer && o.Where != nil:
 		return nil, fmt.Errorf("%s: is no sweep, so it has no cells to choose from: leave out --where", paths[0])
 	}
 
-	page, err := (&replayFlags{where: where}).page(cmd, paths, true)
+	page, err := (&replayFlags{where: o.Where, metrics: strings.Fields(o.Metric)}).page(cmd, paths, true)
 	if err != nil {
 		return nil, err
 	}

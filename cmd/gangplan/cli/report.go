@@ -68,6 +68,9 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string, onlyOpening bool)
 		if err != nil {
 			return nil, err
 		}
+		if err := s.Show(f.metrics); err != nil {
+			return nil, err
+		}
 		return htmlreport.Sweep(cmd.Context(), s, o)
 	}
 	folders, err := f.openFolders(paths)

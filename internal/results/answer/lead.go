@@ -67,8 +67,17 @@ const doNotAct = "Do not act on this result."
 func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []string) {
 	b := a.Brief
 	decision := append(notice.List(a.Findings).Only(notice.WhatIfEffect).Sentences(), b.Headline...)
+	if b.Effect != nil { // it has the sentence of that finding
+		decision = slices.Concat(b.Headline, b.Effect)
+	}
 
 	switch lead := a.Lead(); {
+	case b.EffectLeads && lead == CauseLeads:
+		return b.Effect, append(CauseHeadline(b.Check), b.Headline...)
+	case b.EffectLeads && lead == OverloadLeads:
+		return b.Effect, append(b.Overload.headline(), b.Headline...)
+	case b.EffectLeads && lead == DecisionLeads:
+		return b.Effect, b.Headline
 	case lead == DecisionLeads, b.IsRefusal:
 		return decision, nil
 	case lead == StopLeads:

@@ -35,7 +35,7 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	if len(b.Table.Rows) > 0 {
 		s.Legend = b.Legend
 	}
-	if a.Lead() != DecisionLeads { // the headline then asks for something else first
+	if a.Lead() != DecisionLeads || b.EffectLeads { // the headline then asks for something else first
 		s.Table.Recommended = nil
 	}
 

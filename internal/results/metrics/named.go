@@ -101,6 +101,10 @@ func (s scopedName) title() string {
 }
 
 func lookupOnDemand(name string) (*Metric, bool) {
+	if figure, isFigure := briefFigures[name]; isFigure {
+		return &figure.Metric, true
+	}
+
 	s := splitName(name)
 	if s.kind == "" && !strings.HasPrefix(name, "waiting.") {
 		return nil, false
@@ -181,6 +185,10 @@ func (r *Run) Group(kind GroupKind, name string) *Group {
 
 // valuesOf returns a value and those that Metric.TextIn needs beside it, or nil if the run lacks it.
 func (r *Run) valuesOf(s scopedName) Values {
+	if figure, isFigure := briefFigures[s.metric]; isFigure {
+		return Values{figure.of(r)}
+	}
+
 	var source Values
 	if g := r.Group(s.kind, s.group); g != nil {
 		source = g.Metrics

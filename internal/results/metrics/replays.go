@@ -20,6 +20,7 @@ type Replay struct {
 	GPUJobs Values `json:"gpu_jobs,omitempty"`
 
 	groups []Group
+	teams  []Team
 	hold   *Hold
 }
 
@@ -41,16 +42,19 @@ func IsPartOfFigure(metric string) bool {
 // FirstFigures returns the Figures of the run itself, without its later replays.
 func FirstFigures(r *Run) Values {
 	values := r.WindowMetrics()
-	sum := func(name string, parts ...string) Value {
-		total, isKnown := 0.0, false
-		for _, part := range parts {
-			v, ok := values.Get(part)
-			total += v
-			isKnown = isKnown || ok
-		}
-		return newValue(name, total, isKnown)
-	}
+	sum := func(name string, parts ...string) Value { return sumOf(values, name, parts...) }
 	return Values{sum(HeldHours, HeldHours), sum(FreeHours, blockedHours...), sum(MeanSlowdown, MeanSlowdown), sum(Requeues, Requeues)}
+}
+
+// sumOf is null if all its parts are.
+func sumOf(values Values, name string, parts ...string) Value {
+	total, isKnown := 0.0, false
+	for _, part := range parts {
+		v, ok := values.Get(part)
+		total += v
+		isKnown = isKnown || ok
+	}
+	return newValue(name, total, isKnown)
 }
 
 // FiguresByReplay returns the Figures of each replay, or only the FirstFigures if some replay lacks them.
@@ -64,6 +68,12 @@ func FiguresByReplay(r *Run) []Values {
 
 // replayed lists the metrics that become means over the replays.
 var replayed = []string{JobDelay, WorkDelay, LongestDelay, UndoneWork, UndoneJobs}
+
+// IsMeanOfReplays reports whether AddReplays makes a mean of a metric, which may be that of a group.
+func IsMeanOfReplays(name string) bool {
+	_, metric := Scope(name)
+	return slices.Contains(replayed, metric)
+}
 
 // ofReplay lists the metrics that a Replay keeps.
 var ofReplay = slices.Concat(replayed, []string{"work.unknown_jobs", "verdicts.deadlock", Interventions})
@@ -104,11 +114,11 @@ func NewReplay(r *sim.Result) Replay {
 			values = append(values, newValue(m.Name, number, ok))
 		}
 	}
-	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)})
+	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)})
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, teams: r.Teams, hold: r.Hold}
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -152,6 +162,7 @@ func AddReplays(r *Run, later []Replay) {
 		return
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
+	r.Teams = withMeanWaits(r.Replays)
 	var ofRun []Values
 	ofGroup := map[GroupKey][]Values{}
 	for i := range r.Replays {
@@ -164,7 +175,7 @@ func AddReplays(r *Run, later []Replay) {
 		if replay.hold.GPUHours() > r.Hold.GPUHours() {
 			r.Hold = replay.hold
 		}
-		replay.groups, replay.hold = nil, nil
+		replay.groups, replay.teams, replay.hold = nil, nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })

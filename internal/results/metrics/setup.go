@@ -57,6 +57,8 @@ type Setup struct {
 
 	// Check is in the run of a comparison that stands for today, if the log has recorded waits.
 	Check *LogCheck `json:"log_check,omitempty"`
+	// Baseline is in the run of which the answer to a what-if speaks.
+	Baseline *Baseline `json:"baseline,omitempty"`
 }
 
 // ResourceQuotas holds what the delays under such quotas rest on.

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/sim"
@@ -20,6 +21,25 @@ type Team struct {
 	Sums     int      `json:"summed_teams,omitempty"` // counts the smaller teams that this one stands for; it then has no name
 	GPUHours float64  `json:"gpu_hours"`              // of running, with stalls and lost progress
 	P95      *float64 `json:"wait_p95_seconds"`       // null if it falls on a job that has not started
+	// MeanP95 is the mean of P95 over several replays. It is nil if one of them has none, and in the runs of releases up to 0.10.
+	MeanP95 *float64 `json:"mean_wait_p95_seconds,omitempty"`
+}
+
+// Is reports whether a team of another run is the same.
+func (t Team) Is(other *Team) bool { return t.Name == other.Name && (t.Sums > 0) == (other.Sums > 0) }
+
+// MeanWaitAmong returns the team's mean p95 wait over all replays of some runs, in seconds. It is nil if one of them has none.
+func (t Team) MeanWaitAmong(ofRuns [][]Team) *float64 {
+	var waits []*float64
+	for _, teams := range ofRuns {
+		if same := lists.Find(teams, t.Is); same != nil {
+			waits = append(waits, cmp.Or(same.MeanP95, same.P95))
+		}
+	}
+	if waits == nil || slices.Contains(waits, nil) {
+		return nil
+	}
+	return new(stats.Mean(lists.Map(waits, func(seconds *float64) float64 { return *seconds })))
 }
 
 // teamsOf returns the largest team first, and nil unless there are several.
@@ -82,4 +102,14 @@ func largestTeams(work map[string]float64) (teams []Team, positions map[string]i
 		teams[last] = Team{Sums: len(names) - last}
 	}
 	return teams, positions
+}
+
+// withMeanWaits returns the teams of the first of some replays with their MeanP95.
+func withMeanWaits(replays []Replay) []Team {
+	all := lists.Map(replays, func(replay Replay) []Team { return replay.teams })
+	teams := slices.Clone(all[0])
+	for i := range teams {
+		teams[i].MeanP95 = teams[i].MeanWaitAmong(all)
+	}
+	return teams
 }

@@ -18,3 +18,11 @@ func TestOf200TeamsTheLargestAreNamedAndTheRestIsOne(t *testing.T) {
 		t.Errorf("positions = %v, want 7 from 192 down", positions)
 	}
 }
+
+func TestATeamHasItsMeanWaitOverTheReplays(t *testing.T) {
+	r := &Run{Teams: []Team{{Name: "a", P95: new(10.0)}}}
+	AddReplays(r, []Replay{{teams: []Team{{Name: "b", P95: new(99.0)}, {Name: "a", P95: new(30.0)}}}})
+	if got := r.Teams[0]; *got.P95 != 10 || *got.MeanP95 != 20 {
+		t.Errorf("waits = %g and %g in the mean, want 10 and 20", *got.P95, *got.MeanP95)
+	}
+}

@@ -8,6 +8,10 @@ import (
 
 // titles has the metrics that follow no pattern.
 var titles = map[string]string{
+	IdleFigure:     "GPU-hours idle while jobs wait",
+	HeldFigure:     "GPU-hours held by gangs",
+	SlowdownFigure: "all-reduce slowdown",
+
 	"jobs.submitted":   "submitted jobs",
 	"jobs.finished":    "finished jobs",
 	"jobs.unstarted":   "jobs that did not start",

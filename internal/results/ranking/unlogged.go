@@ -58,5 +58,5 @@ func CheckpointNotes(candidates []*Candidate) notice.List {
 		return nil
 	}
 	n := notice.Doubt(LostFromStart, "The log has no checkpoints, so an interrupted job starts again from zero.")
-	return notice.List{n.WithRemedy("; ", "if yours resume, state that in workload.rules")}
+	return notice.List{n.WithRemedy("; ", "if yours resume, state that in workload.rules or with --set checkpoint=1h")}
 }

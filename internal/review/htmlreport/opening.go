@@ -73,10 +73,26 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 	first.Caption = strings.Join(append([]string{first.Caption}, onWhatIfs...), " ")
 
 	a := &answer.Answer{Brief: ranking.Brief(f), Findings: notes}
+	if effect := ranking.EffectIn(f); effect != nil {
+		a.Brief = ranking.BriefWithEffect(f, effect)
+		return p.openEffect(a, effect, runs, first)
+	}
 	if len(rows) == 1 && hasData(load) { // the bars of one run would only repeat its table
 		return p.open(a, load, plots.Teams(compared))
 	}
 	return p.open(a, first, plots.Teams(compared), load)
+}
+
+// openEffect is open for the runs of a what-if. choice is the first chart if the effect does not lead.
+func (p *Page) openEffect(a *answer.Answer, e *ranking.Effect, runs []*rundir.Run, choice *figure.Chart) error {
+	charts, err := plots.EffectOfRuns(e, runs)
+	if err != nil {
+		return err
+	}
+	if e.Leads {
+		return p.open(a, charts.InOrder()...)
+	}
+	return p.open(a, choice, charts.Teams, charts.Demand)
 }
 
 // demandOfFirst draws the demand under the first of some rows that is among the stored runs. The chart may be nil.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -16,9 +17,12 @@ const mostOfCapacity = 3
 
 const demandTitle = "Demand against capacity"
 
-// Demand is the kind demand of one run, for a Slide. It returns nil if the run was stored without its tables.
-func Demand(r Run) (*figure.Chart, error) {
-	c, err := demand(&Input{Runs: []Run{r}}, nil)
+// cutOffMark follows the title of a panel whose demand exceeds the axis.
+const cutOffMark = ": cut off at the top"
+
+// Demand is the kind demand of some runs, for a Slide. It returns nil if one was stored without its tables.
+func Demand(runs ...Run) (*figure.Chart, error) {
+	c, err := demand(&Input{Runs: runs}, nil)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
@@ -35,11 +39,7 @@ func demand(in *Input, _ *Options) (*figure.Chart, error) {
 	var peaks []float64
 	highest, capacity := 0.0, 0.0
 	for i := range in.Runs {
-		accounts, err := readLedger(&in.Runs[i])
-		if err != nil {
-			return nil, err
-		}
-		queues, err := readQueues(&in.Runs[i])
+		accounts, queues, err := readDemand(&in.Runs[i])
 		if err != nil {
 			return nil, err
 		}
@@ -64,7 +64,7 @@ func demand(in *Input, _ *Options) (*figure.Chart, error) {
 		p := &c.Panels[i]
 		p.Y = figure.Axis{Label: "GPUs", Format: number, Max: float64(1.05 * top)}
 		if peaks[i] > p.Y.Max {
-			p.Title += ": cut off at the top, with a peak of " + number(math.Round(peaks[i])) + " GPUs"
+			p.Title += cutOffMark + ", with a peak of " + number(math.Round(peaks[i])) + " GPUs"
 		}
 	}
 	c.Caption = averaged(timelines) + " Capacity leaves out nodes that are down. Waiting jobs include those that never fit. " +
@@ -99,7 +99,7 @@ func demandPanel(accounts *timeline[amounts], queues *timeline[queued]) (p figur
 		return figure.Panel{Empty: "the run has no duration"}, 0
 	}
 	p.Stack = stackOf(accounts, []band{
-		{"running", blue, []ledger.Account{ledger.Useful, ledger.StallLocality, ledger.StallContention, ledger.Checkpoint, ledger.Lost}},
+		{"running", blue, metrics.RunningAccounts},
 		allocatedIdle,
 	})
 	waiting := figure.Layer{Name: "asked for by waiting jobs", Color: purple, Values: make([]float64, len(accounts.values))}

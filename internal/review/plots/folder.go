@@ -71,7 +71,11 @@ func ForReview(s *sweep.Sweep) ([]staging.File, error) {
 		return nil, err
 	}
 	r, a := f.Review, s.Answer(f, nil, answer.Page)
-	first := Slide{Chart: ReviewDelay(r, a), Answer: a, IsFirst: true}
+	charts, err := ReviewCharts(r, a, nil)
+	if err != nil {
+		return nil, err
+	}
+	first := Slide{Chart: charts[0], Answer: a, IsFirst: true}
 
 	var summary, delay bytes.Buffer
 	err = errors.Join(withTerms(ReviewSummary(r, nil), r).Write(&summary, "svg"), first.Alone().Write(&delay, "svg"))

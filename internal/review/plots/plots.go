@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
@@ -22,7 +23,8 @@ type Run struct {
 	Tables  Tables
 	Start   time.Time // the date of time 0; zero if the log has no dates
 
-	scenario string // its hash and the seed
+	scenario  string         // its hash and the seed
+	intervals metrics.Demand // stand for the Tables of a baseline, which has none
 }
 
 // NewRun labels a stored run.
@@ -71,7 +73,7 @@ func Kinds() []Kind { return append(slices.Clip(kinds), answerKind) }
 // AnswerKind is the first chart of a page. It needs the page's headline, so package htmlreport provides it, and Draw does not.
 const AnswerKind = "answer"
 
-var answerKind = Kind{Name: AnswerKind, Doc: "the first chart of the result's page, with the finding as its title", Takes: []string{"where"}}
+var answerKind = Kind{Name: AnswerKind, Doc: "the first chart of the result's page, with the finding as its title", Takes: []string{"where", "metric"}}
 
 var kinds = []Kind{
 	{DefaultKind, "idle GPU-hours, all-reduce slowdown and requeues, by policy or over a swept axis", false, []string{"x", "where"}, drawSummary},

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -13,6 +14,62 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
+
+// ReviewCharts returns the charts that open the page of a sweep, of which any but the first may be nil. load is the demand
+// of today's run. The error is that of a damaged cell.
+func ReviewCharts(r *sweep.Review, a *answer.Answer, load *figure.Chart) (charts []*figure.Chart, err error) {
+	effect, err := effectOfSweep(r)
+	switch {
+	case err != nil:
+		return nil, err
+	case effect == nil:
+		charts = []*figure.Chart{ReviewDelay(r, a), ReviewTeams(r), load}
+	case r.Effect.Leads:
+		charts = effect.InOrder()
+	default:
+		charts = []*figure.Chart{ReviewDelay(r, a), effect.Teams, effect.Demand}
+	}
+
+	if asked := askedChart(r); asked != nil {
+		charts = slices.Insert(charts, 0, asked)
+	}
+	return charts, nil
+}
+
+// askedChart draws the first named metric. It is nil if there is none, or no setup has a value.
+func askedChart(r *sweep.Review) *figure.Chart {
+	m := r.Asked()
+	if m == nil || !slices.ContainsFunc(r.Shown(), func(s *sweep.Setup) bool { return m.Values(s) != nil }) {
+		return nil
+	}
+
+	s := arrangementOf(r, r.Shown(), nil)
+	isOfEffect := r.Effect != nil && r.Effect.Leads
+	basis := basisCaption(r.Candidates(), s.hasBars || isOfEffect)
+	if r.IsOfFirstReplay() {
+		basis = "The values are those of the first replay."
+	}
+	c := s.chart(strings.TrimSuffix(text.Sentence(m.Title), "."), basis)
+	if isOfEffect {
+		c.Panels = []figure.Panel{askedBars(r, m)}
+		return c
+	}
+
+	for _, group := range sweep.Groups(s.shown, s.further...) {
+		p := s.panel("", m, group, s.x, m.Text)
+		switch {
+		case m.IsTime:
+			p = s.timePanel(m, group)
+		case s.hasBars:
+			p.X.Label = m.Title
+		default:
+			p.Y.Label = m.Title
+		}
+		p.Title = s.describe(group[0], s.further)
+		c.Panels = append(c.Panels, p)
+	}
+	return s.arrange(c, 0)
+}
 
 // ReviewDelay draws what the headline of a sweep's answer says: its wait or delay, for the setups of its brief.
 func ReviewDelay(r *sweep.Review, a *answer.Answer) *figure.Chart {

@@ -34,6 +34,8 @@ type team struct {
 
 const noTeam = "no team"
 
+const teamsTitle = "Who uses the cluster, and who waits"
+
 // teamChart has a group of bars for each team of any row.
 func teamChart(title, caption string, rows []teamRow) *figure.Chart {
 	all := slices.Concat(lists.Map(rows, func(r teamRow) []team { return r.teams })...)
@@ -71,7 +73,7 @@ func storedTeams(rows []teamRow) *figure.Chart {
 	if len(rows) == 0 {
 		return nil
 	}
-	return teamChart("Who uses the cluster, and who waits", "The waits are those of one replay, and no record corrects them.", rows)
+	return teamChart(teamsTitle, "The waits are those of one replay, and no record corrects them.", rows)
 }
 
 func teamOf(stored metrics.Team) team {

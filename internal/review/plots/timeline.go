@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -17,8 +18,7 @@ type timeline[A any] struct {
 	values []A
 }
 
-// maxIntervals is the number of intervals that remain legible in print.
-const maxIntervals = 240
+const maxIntervals = metrics.MostIntervals
 
 // downsample merges equal numbers of adjacent intervals until at most maxIntervals remain.
 func (c *timeline[A]) downsample(add func(to *A, more *A)) {

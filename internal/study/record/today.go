@@ -149,16 +149,25 @@ func (w *WhatIf) Effect(run Waits) string {
 		waits = tableprint.Rounded(after) + ", about as today"
 	}
 
-	differsFromLog := w.recorded != nil && len(w.advised) == 0 && ranking.FarApart(*w.recorded, before)
 	switch {
-	case differsFromLog && after >= before:
+	case w.CorrectsEffect(run):
 		wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
 		return fmt.Sprintf("with %s, the p95 wait would be about %s instead of the recorded %s (in the replay, %s)",
 			changes, tableprint.Rounded(wait.Expected), tableprint.Rounded(*w.recorded), waits)
-	case differsFromLog:
+	case w.differsFromLog():
 		return fmt.Sprintf("in the replay, with %s, the p95 wait would be %s", changes, waits)
 	}
 	return fmt.Sprintf("with %s, the p95 wait would be %s", changes, waits)
+}
+
+// CorrectsEffect reports whether Effect starts from the recorded wait, which today's replay misses. w may be nil.
+func (w *WhatIf) CorrectsEffect(run Waits) bool {
+	hasWaits := w != nil && w.simulated != nil && run.p95 != nil
+	return hasWaits && w.differsFromLog() && *run.p95 >= *w.simulated
+}
+
+func (w *WhatIf) differsFromLog() bool {
+	return w.recorded != nil && len(w.advised) == 0 && ranking.FarApart(*w.recorded, *w.simulated)
 }
 
 // ChangesInWords lists the first changes of a what-if for a sentence.

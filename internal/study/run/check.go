@@ -64,14 +64,6 @@ func closestRun(log record.Reference, runs []report.Run) *report.Run {
 	return &runs[lists.Order(len(runs), errorOf)[0]]
 }
 
-// checkWhatIf says what the changes do to a single run, whose delays have nothing beside them.
-func checkWhatIf(whatIf *record.WhatIf, d *report.Document) notice.List {
-	if len(d.Runs) != 1 {
-		return nil
-	}
-	return notice.Each(notice.WhatIfEffect, notice.MayReverse, whatIf.Effect(record.WaitsOf(&d.Runs[0])))
-}
-
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and
 // another policy then leads without beating the site. The note says so if that holds for all of the best but today's.
 func checkLead(s *scenario.Scenario, d *report.Document) notice.List {

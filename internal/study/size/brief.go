@@ -95,6 +95,8 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if len(o.Rows) == 0 {
 		means = f.replaysOfRows(q).Legend()
 		o.SetTable(a.valueTable(f))
+		retold := f.retoldRows(q)
+		o.Also = lists.Filter(o.Also, func(sentence string) bool { return !slices.Contains(retold, sentence) })
 		corrected = "Expected: corrected by the log's waits. The high end must meet the target."
 	}
 	if f.Mix == nil {
@@ -114,6 +116,24 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if answer.RestLeads(f.logCheck) && len(o.Rows) > 1 {
 		o.Legend = append(o.Legend, RestStays)
 	}
+}
+
+// retoldRows returns the sentences that say no more than the rows of today and of the headroom do. A price, a cause, and a
+// record that disagrees with the replay are in no row.
+func (f *PolicyResult) retoldRows(q *Question) (sentences []string) {
+	p, t := f.Purchase, f.Today
+	if p != nil && p.Cost == nil && !f.Notes.Has(HeadroomMisses) {
+		sentences = append(sentences, f.headroomSentence(q))
+	}
+
+	switch {
+	case t == nil:
+	case f.hasOwnRecord(q):
+		sentences = append(sentences, t.recordedSentence(q))
+	case !t.Met && !t.suffices() && !t.point.Overloaded && !t.point.Excluded:
+		sentences = append(sentences, f.simulatedToday(q))
+	}
+	return sentences
 }
 
 // RestStays qualifies a table of ranges, if the unexplained waiting leads.

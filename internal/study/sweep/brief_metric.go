@@ -30,24 +30,13 @@ func (r *Review) namedMetrics() (named []*report.Metric) {
 // askedColumns returns those that not every brief has.
 func (r *Review) askedColumns() (columns []ranking.Measure) {
 	for _, m := range r.namedMetrics() {
-		if !ranking.ShownInBrief(m.Name) {
-			cell := func(c *ranking.Candidate) string { return shortValue(m, r.setupOf(c)) }
-			columns = append(columns, ranking.Measure{Heading: metrics.ColumnTitle(m.Name), Cell: cell})
+		hasColumn := ranking.ShownInBrief(m.Name) || m.Name == metrics.HeldFigure || m.Name == metrics.SlowdownFigure
+		if !hasColumn {
+			cell := func(c *ranking.Candidate) string { return r.askedText(m, r.setupOf(c)) }
+			columns = append(columns, ranking.Measure{Heading: r.measureOf(m).Heading, Cell: cell})
 		}
 	}
 	return append(columns, r.grid.groupColumn()...)
-}
-
-// shortValue writes the mean of a wait over its replays, and otherwise the median over the seeds.
-func shortValue(m *report.Metric, s *Setup) string {
-	if waits := s.ReplayedWaits(m.Name); waits != nil {
-		return ranking.ShortValue(m, stats.Mean(waits))
-	}
-	spread := SpreadOf(m, s.cells)
-	if spread.AtLeast {
-		return "≥" + ranking.ShortValue(m, spread.Median)
-	}
-	return ranking.ShortValue(m, spread.Median)
 }
 
 // groupFields tells, by the start of a path, which kind of group an axis concerns.

@@ -32,6 +32,9 @@ func (r *Review) briefRows() []*Setup {
 	for _, c := range r.choices {
 		kept = append(kept, lists.Map(c.words.Rows, r.setupOf)...)
 	}
+	if e := r.Effect; e != nil {
+		kept = append(kept, r.setupOf(e.Before.Setup), r.setupOf(e.After.Setup))
+	}
 	rows = lists.Filter(rows, func(s *Setup) bool { return slices.Contains(r.cited, s) || slices.Contains(kept, s) })
 	return sample(rows, mostBriefRows, kept...)
 }
@@ -89,6 +92,7 @@ func (r *Review) gridOf(labelled []*Dimension, rows []*Setup, columns []ranking.
 		grid.Rows = append(grid.Rows, cells)
 		tableprint.RecommendLastIf(&grid, r.recommends(s))
 	}
+	r.addBaselineRow(&grid, columns)
 	return grid
 }
 
@@ -141,7 +145,7 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 		case m.Heading == jobDelay.Heading:
 			m = r.column(jobDelay)
 		case isAsOfRuns:
-		case m.Heading == ranking.Held.Heading && !isNamed(metrics.HeldHours):
+		case m.Heading == ranking.Held.Heading && !isNamed(metrics.HeldHours) && !isNamed(metrics.HeldFigure):
 			continue
 		case m.Heading == ranking.Free.Heading:
 			m = ranking.Measure{Heading: idleHeading, Cell: ranking.Idle.Text}
@@ -151,6 +155,10 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 		columns = append(columns, m)
 	}
 	columns = append(columns, r.quotedColumns()...)
+
+	if r.quotesWait() {
+		columns = append(columns, ranking.WaitColumn)
+	}
 
 	distinct := lists.GroupBy(columns, func(m ranking.Measure) string { return m.Heading })
 	return lists.Map(distinct, func(same []ranking.Measure) ranking.Measure { return same[0] })
@@ -178,6 +186,7 @@ func (r *Review) legend(rows []*Setup) []string {
 	legend = append(legend, ranking.DelayLegend, ranking.IdleLegend)
 	if means := ranking.MeansLegend(all); means != "" {
 		legend = append(legend, means)
+		legend = append(legend, r.firstReplayLegend()...)
 	}
 	if r.realWait() != nil {
 		legend = append(legend, ExpectedLegend)

@@ -109,6 +109,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return "twice the " + d.Title
 	case d.isFactor():
 		return d.value(s) + " times the " + d.Title
+	case d.hasOwnWords():
+		return cmp.Or(d.inWords(d.value(s)), "no "+d.Title)
 	case d.shortLabels != nil && d.Label(s) == "none":
 		return "no " + d.Title
 	case d.shortLabels != nil:
@@ -117,6 +119,26 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return file.InWords(d.Paths[0] + "=" + d.value(s))
 	}
 	return d.Title + " " + d.Label(s)
+}
+
+// inWords writes a value as the answer to --set does. It returns "" if that has no words for it.
+func (a *Axis) inWords(value string) string {
+	change := strings.Join(a.Paths, " ") + "=" + value
+	if words := file.InWords(change); words != change {
+		return words
+	}
+	return ""
+}
+
+// hasOwnWords reports whether the axis is one of outages, failures, checkpoints or borrowing, whose values inWords tells apart.
+func (d *Dimension) hasOwnWords() bool {
+	isOfWhatIf := slices.ContainsFunc(file.WhatIfFields, d.Sets) || d.Sets("events") || d.Unit == "s" && d.Role == DemandRole
+	isNamedByStudy := !strings.HasSuffix(strings.Join(d.Paths, " "), d.Name)
+	if !isOfWhatIf || isNamedByStudy {
+		return false
+	}
+	words := lists.Map(lists.Filter(d.Values, func(value string) bool { return value != "none" }), d.inWords)
+	return !slices.Contains(words, "") && len(lists.Distinct(words)) == len(words)
 }
 
 func (s *Setup) isOfNewCluster() bool {

@@ -23,7 +23,8 @@ type Finding struct {
 	Sentences []string  `json:"sentences"`      // the first is the headline
 	Rankings  []Ranking `json:"rankings"`       // one for each set of settings with the same jobs
 
-	Axes []Verdict `json:"axes"` // one for each that varies
+	Axes   []Verdict       `json:"axes"`             // one for each that varies
+	Effect *ranking.Effect `json:"effect,omitempty"` // nil without a what-if
 
 	Review *Review `json:"-"`
 
@@ -81,7 +82,7 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	g := s.newPointGrid(cells)
 	g.medium = medium
 	r := g.review()
-	f := &Finding{Metric: m.Name, Rankings: []Ranking{}, Axes: r.verdicts, Review: r}
+	f := &Finding{Metric: m.Name, Rankings: []Ranking{}, Axes: r.verdicts, Effect: r.Effect, Review: r}
 	var alone []string // the points that share their jobs with no other
 	groups := g.byJobs()
 	for _, points := range groups {
@@ -99,6 +100,9 @@ func (s *Sweep) Finding(cells []*Cell, medium answer.Medium) (*Finding, error) {
 	}
 
 	own := r.notes()
+	if !own.Has(ranking.LostFromStart) {
+		own.Add(r.Effect.Notes()...)
+	}
 	if alone != nil && len(f.Rankings) > 0 && r.steps == nil {
 		own.Add(notice.Doubt(unrankedSettings, "No ranking includes %s, whose jobs or their ideal speed differ from all others.", text.Few(alone, 2)))
 	}

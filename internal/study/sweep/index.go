@@ -56,6 +56,11 @@ type Sweep struct {
 	// Estimates is nil unless there are Targets, or the sizes differ and there are recorded waits.
 	Estimates []EstimateAt `json:"estimates,omitempty"`
 
+	// Baseline is nil unless the answer needs today's cluster, and no cell has it.
+	Baseline *Baseline `json:"baseline,omitempty"`
+	// AsksSteps says that the command had the flag --steps.
+	AsksSteps bool `json:"asks_steps,omitempty"`
+
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
 }

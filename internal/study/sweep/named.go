@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // CheckMetrics fails if a name is that of a queue or tenant which no scenario of the study has.
@@ -40,4 +41,14 @@ func (s *Sweep) Resolve(names ...string) error {
 		outlines[i] = &metrics.Run{Groups: run.Groups, WaitingTime: run.WaitingTime}
 	}
 	return metrics.Resolve(slices.DeleteFunc(names, isKnown), outlines...)
+}
+
+// Show replaces the study's metrics by some that --metric names, if there are any. It fails for an unknown one.
+func (s *Sweep) Show(words []string) error {
+	names, err := study.ChooseMetrics(words)
+	if err != nil || len(names) == 0 {
+		return err
+	}
+	s.Shown = names
+	return s.Resolve(names...)
 }

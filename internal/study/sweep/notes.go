@@ -22,16 +22,13 @@ func (r *Review) notes() (notes notice.List) {
 	}
 
 	// Another scheduler's faults are no doubt about today's.
-	all := r.Candidates()
+	all := candidatesOf(r.Shown())
 	if r.steps != nil && r.baseSteps().BeginsAtToday() {
 		all = lists.Filter(all, func(c *ranking.Candidate) bool { return c.Step() != "" })
 	}
 	base := &r.Base.Candidate
 	spokenOf := lists.Filter(r.Setups, func(s *Setup) bool { return !r.advises() || r.Policy().IsToday(s) })
 	notes = append(verdictsFrom(base, all), ranking.HoldNotes(notSmaller(base, candidatesOf(spokenOf)), nil)...)
-	if slices.ContainsFunc(r.Setups, (*Setup).keepsUpBesideServices) { // the column "meets it" shows any real overload
-		notes = notes.Without(notice.Overloaded)
-	}
 
 	notes.Add(ranking.DeclinedNotes(r.recommendation())...)
 	if r.steps != nil {

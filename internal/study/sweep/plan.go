@@ -40,6 +40,7 @@ type Plan struct {
 	today      *Today
 	log        record.Reference // of the scenario as written
 	acceptLoad bool             // see AcceptLoad
+	asksSteps  bool             // see AskForSteps
 	targets    []string         // see SetTargets
 
 	hasOutdatedPage bool // see RemoveOutdatedPage

@@ -77,6 +77,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	}
 	s.Warnings.Add(onPurchase...)
 
+	if err := p.runBaseline(ctx, s); err != nil {
+		return nil, err
+	}
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return nil, err
@@ -143,6 +146,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.PackedRuns = s.PackedRuns
 	own.Estimates = s.Estimates
 	own.Refusal = s.Refusal
+	own.Baseline = s.Baseline
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
@@ -155,7 +159,7 @@ func (p *Plan) produces(s *Sweep) bool {
 // index returns the parts of the index that are known before any run.
 func (p *Plan) index() *Sweep {
 	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(), Today: p.today, Targets: p.targets,
-		Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
+		AsksSteps: p.asksSteps, Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
 }
 
 // gather makes the index from the cells' folders.
@@ -175,7 +179,7 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 			Digest: summary.Digest, EndSeconds: summary.EndSeconds, Verdicts: len(summary.Verdicts), Dir: run.Dir,
 			Nodes: c.task.variant.nodes, outline: outlineOf(summary.Run)}
 		traits := c.task.variant.traits
-		s.Cells[i].ExcessQuota = float64(max(0, traits.quotaGPUs-traits.gpus)) / topology.Milli
+		s.Cells[i].ExcessQuota = float64(max(0, traits.quotaGPUs-traits.GPUs)) / topology.Milli
 		// Until all ends are known, only what Extended reads is kept.
 		summary.Run = metrics.Run{Metrics: summary.Metrics, Window: summary.Window}
 		summary.Fragmentation, summary.Waiting = nil, nil

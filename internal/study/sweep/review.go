@@ -24,7 +24,10 @@ type Review struct {
 	Chosen     *Setup   // Base with the values that the verdicts choose
 	Packed     []*Setup // further rows: some of Setups with packing
 
+	Effect *ranking.Effect // nil without a what-if
+
 	grid     *pointGrid
+	baseline *Setup     // today's, outside the cells; may be nil
 	steps    []stepLine // nil unless every setting has its steps
 	scenario *file.File // of Base; empty if its cell has none
 	verdicts []Verdict
@@ -79,7 +82,9 @@ func (g *pointGrid) review() *Review {
 	r.Base = r.findBase()
 	dir := r.Base.cells[0].Dir
 	r.scenario = cmp.Or(study.StoredFile(dir, &rundir.Run{Dir: dir}), &file.File{})
+	r.baseline = r.baselineSetup()
 	r.decide()
+	r.Effect = r.findEffect()
 	return r
 }
 
@@ -205,6 +210,9 @@ func (r *Review) MarksToday(s *Setup, on ...*Dimension) bool {
 
 // setupOf returns the setup with the runs of a candidate, or nil.
 func (r *Review) setupOf(c *ranking.Candidate) *Setup {
+	if r.baseline != nil && r.baseline.Runs[0] == c.Runs[0] {
+		return r.baseline
+	}
 	for _, setups := range [][]*Setup{r.Setups, r.Packed} {
 		if at := slices.IndexFunc(setups, func(s *Setup) bool { return s.Runs[0] == c.Runs[0] }); at >= 0 {
 			return setups[at]
@@ -222,7 +230,11 @@ func (r *Review) Answer() *ranking.Candidate {
 	return &ranking.Candidate{Name: ranking.RecommendedRow, Runs: recommended.Runs}
 }
 
-// Compared returns the Answer, and then today's setup and the next best policy if those are others.
+// Compared returns the Answer, and then today's setup and the next best policy if those are others. Of a what-if, it
+// returns both sides.
 func (r *Review) Compared() []*ranking.Candidate {
+	if e := r.Effect; e != nil && e.Leads {
+		return []*ranking.Candidate{{Name: e.After.Name, Runs: e.After.Setup.Runs}, {Name: e.Before.Name, Runs: e.Before.Setup.Runs}}
+	}
 	return lists.Distinct([]*ranking.Candidate{r.Answer(), &r.Base.Candidate, &cmp.Or(r.rival, r.Base).Candidate})
 }

@@ -1,18 +1,15 @@
 package sweep
 
 import (
-	"encoding/binary"
 	"fmt"
-	"hash/fnv"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
-	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // A Role says which question an axis asks.
@@ -23,41 +20,24 @@ const (
 	ChoiceRole  Role = "choice"  // which value is best
 	NetworkRole Role = "network" // how slow a network is enough
 	SizeRole    Role = "size"    // which size is enough
-	DemandRole  Role = "demand"  // what other jobs or failures need
+	DemandRole  Role = "demand"  // what other jobs, outages or failures do
 )
 
 // roleOrder is that of the sentences. Each holds the choices before it.
 var roleOrder = []Role{ChoiceRole, NetworkRole, SizeRole, DemandRole}
 
-// traits has what a role depends on in a resolved scenario. Those that are no amounts are only compared.
+// traits has what a role depends on in a resolved scenario.
 type traits struct {
-	gpus, quotaGPUs  int64 // milli-GPU, without spares and rented nodes; quotaGPUs is 0 without a limit to compare
-	arrivals, work   uint64
-	failures, fabric string
+	study.Burden
+	quotaGPUs int64 // milli-GPU; 0 without a limit to compare
 }
 
 func traitsOf(s *scenario.Scenario) traits {
-	c, f := s.Config, s.Parsed()
-	t := traits{gpus: s.OwnedGPUs(), failures: tableprint.MustMarshal(f.Failures), fabric: tableprint.MustMarshal(f.Fabric)}
-	for _, pool := range c.Spares {
-		for _, node := range pool.Spares {
-			t.gpus -= c.Cluster.Nodes[node].Allocatable[topology.GPU]
-		}
-	}
-	total, isLimit := scenario.TotalGPUQuota(c)
-	if isLimit && len(f.Rented) == 0 { // quota beyond the owned nodes is meant for the pools
+	t := traits{Burden: study.BurdenOf(s)}
+	total, isLimit := scenario.TotalGPUQuota(s.Config)
+	if isLimit && len(s.Parsed().Rented) == 0 { // quota beyond the owned nodes is meant for the pools
 		t.quotaGPUs = total
 	}
-
-	arrivals, work := fnv.New64a(), fnv.New64a()
-	var number [8]byte
-	for i := range c.NumJobs() {
-		j := c.Job(i)
-		arrivals.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.Submit)))
-		work.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.TotalGPUs())))
-		work.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.Duration)))
-	}
-	t.arrivals, t.work = arrivals.Sum64(), work.Sum64()
 	return t
 }
 
@@ -86,14 +66,12 @@ func (p *Plan) assignRoles(of []*variant) {
 }
 
 func roleBetween(a, b traits) Role {
-	// The ideal duration of a training job depends on the fabric, which asks for no other work.
-	hasOtherWork := a.work != b.work && a.fabric == b.fabric
 	switch {
-	case a.gpus != b.gpus:
+	case a.GPUs != b.GPUs:
 		return SizeRole
-	case a.arrivals != b.arrivals, hasOtherWork, a.failures != b.failures:
+	case a.HasOtherLoad(b.Burden):
 		return DemandRole
-	case a.fabric != b.fabric:
+	case a.Fabric != b.Fabric:
 		return NetworkRole
 	}
 	return ChoiceRole

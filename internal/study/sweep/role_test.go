@@ -65,7 +65,7 @@ func TestEachSpellingOfASizeHasTheSameQuotasAndJobs(t *testing.T) {
 	}
 
 	want := traitsOf(resolve("nodes=4"))
-	want.gpus, want.quotaGPUs = 48_000, 24_000
+	want.GPUs, want.quotaGPUs = 48_000, 24_000
 	sameRacks := []string{"nodes=6", "racks=3", "cluster.synthetic.racks=3", "nodes=3x2x8", "scale.cluster=1.5"}
 	for _, axis := range slices.Concat(sameRacks, []string{"nodes=6x8", "cluster.synthetic.hosts=3", "nodes=six.csv"}) {
 		s := resolve(axis)

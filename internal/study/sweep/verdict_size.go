@@ -86,6 +86,12 @@ func (r *Review) nameSize(d *Dimension, base *Setup) namedSize {
 	}
 
 	named := sizeWithoutTarget(m, d, base, measured)
+	if today := r.todayBelow(base, measured); today != nil {
+		named = sizeWithMostOfGain(m, today, measured)
+		if clause := r.gainClause(d, today, named, measured); clause != "" {
+			return namedSize{named, true, clause}
+		}
+	}
 	clause := r.outcome(d, base, named)
 	switch {
 	case m.Values(base) == nil:
@@ -128,7 +134,7 @@ func (r *Review) sizeForTargets(d *Dimension, base *Setup, sizes []*Setup) named
 	return namedSize{largest, false, "no size here meets " + target + ": " + r.outcome(d, base, largest)}
 }
 
-// sizeWithoutTarget takes ascending sizes, each of which has the measure.
+// sizeWithoutTarget serves a sweep without a gain over today. It takes ascending sizes, each of which has the measure.
 func sizeWithoutTarget(m *Measure, d *Dimension, base *Setup, sizes []*Setup) *Setup {
 	largest := sizes[len(sizes)-1]
 	firstOrLargest := func(isEnough func(*Setup) bool) *Setup {
@@ -186,7 +192,7 @@ func (r *Review) figures(base, s *Setup) string {
 		clause = fmt.Sprintf("the %s is %s", m.Title, m.Text(s))
 	case m.Values(base) == nil:
 		clause = fmt.Sprintf("the %s would be %s", m.Title, m.spanText(s))
-	case !r.MarksToday(base, d):
+	case base != r.baseline && !r.MarksToday(base, d):
 		clause = fmt.Sprintf("the %s would be %s", m.Title, m.spanText(s))
 		against = fmt.Sprintf(", against %s on %s", m.Text(base), d.Phrase(base))
 	case m.Text(s) == m.Text(base):

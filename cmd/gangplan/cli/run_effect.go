@@ -1,0 +1,31 @@
+package cli
+
+import (
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/run"
+)
+
+// addBaseline sets today's cluster beside the runs of a what-if.
+func (f *runFlags) addBaseline(cmd *cobra.Command, s *scenario.Scenario, outcomes []study.Outcome) error {
+	if !f.isWhatIf {
+		return nil
+	}
+	today, invalid := f.site.ResolveAsIs(f.site.Today())
+	if invalid != nil { // only --vary completes the scenario
+		return nil
+	}
+
+	isSetting := func(axis string) bool { return !setsAny([]string{axis}, file.PolicyPath, file.SeedPath) }
+	changes := slices.Concat(file.Or(f.site.WhatIf, study.WhatIf{}).Changes, lists.Filter(f.vary, isSetting))
+	if len(changes) == 0 {
+		return nil
+	}
+	return run.AddBaseline(cmd.Context(), s, outcomes, run.Question{Today: today, Changes: changes, AsksSteps: showsSteps(cmd, false)})
+}

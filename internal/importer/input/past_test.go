@@ -1,0 +1,49 @@
+package input
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestWhichChangesAreThePastOfALog(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const log = "submit_seconds,recorded_wait_seconds,duration_seconds,gpus\n0,0,60,1\n36000,0,3600,16\n"
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	for change, isPast := range map[string]bool{
+		"events=[{at: 1h, do: down, domain: rack-0, for: 1h}]": true,
+		"events=[{at: 1h, do: retire, domain: rack-0}]":        false,
+		"failures={meanUptime: 9d, meanRepair: 1d}":            true,
+		"outage=rack-0@1h+1h":                                  false,
+		"mtbf=9d":                                              false,
+		"checkpoint=1h":                                        false,
+	} {
+		var changes quickstart.Changes
+		changes.SetNodes("2x1x8", ".")
+		changes.SetTrace([]string{"jobs.csv"}, ".")
+		path, value, _ := strings.Cut(change, "=")
+		changes.Set("--set", path, value)
+
+		in := must(Load(Request{Changes: &changes, Dir: "."}))
+		isNamed := in.Generated.Assumptions.Has(notice.WhatIfTerms)
+		if isNamed != isPast || (len(in.WhatIfs()) == 0) != isPast {
+			t.Errorf("%s: what-ifs = %v, named as the past: %v, want the past: %v", change, in.WhatIfs(), isNamed, isPast)
+		}
+	}
+}
+
+func TestAShortNameInAScenarioIsAWhatIf(t *testing.T) {
+	inFiles(t)
+	f := must(file.Parse("site.yaml", []byte(site+"mtbf: 9d\n")))
+	in := must(Load(Request{Scenario: f, Changes: &quickstart.Changes{}, Dir: "."}))
+	if today, changed := must(in.Today(in.Site)), must(in.Changed(in.Site)); today.MTBF != 0 || changed.MTBF != f.MTBF {
+		t.Errorf("mtbf = %s today and %s changed, want 0 and %s", today.MTBF, changed.MTBF, f.MTBF)
+	}
+}

@@ -1,0 +1,140 @@
+package ranking
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file sets something that befalls a site against today: other jobs, an outage, failures or fewer nodes. Nobody
+// chooses those, so they have no winner.
+
+// tailWait is the wait that an Effect gives.
+const tailWait = "wait.p95_seconds"
+
+// An Effect is the answer of run and sweep to a what-if.
+type Effect struct {
+	Change string     `json:"change"` // follows the word "with"
+	Before EffectSide `json:"before"`
+	After  EffectSide `json:"after"`
+	// Losers are the teams that wait over a minute longer, the largest rise first.
+	Losers []TeamLoss `json:"losers,omitempty"`
+	// Leads is false if the user has also asked for a choice, which the effect then follows.
+	Leads bool `json:"leads"`
+
+	Scheduler string `json:"scheduler,omitempty"`  // of both sides, if the table has others
+	InsteadOf string `json:"instead_of,omitempty"` // names Before if that is not today's cluster
+}
+
+// An EffectSide is a setup with the two figures of an Effect. A figure is nil if jobs that never start or finish would decide it.
+type EffectSide struct {
+	Setup            *Candidate `json:"-"`
+	Name             string     `json:"name"`
+	P95WaitSeconds   *float64   `json:"wait_p95_seconds"`
+	WorkDelaySeconds *float64   `json:"work_delay_seconds"`
+	// ExpectedWait is the range around P95WaitSeconds if recorded waits have corrected that, and otherwise nil.
+	ExpectedWait fmt.Stringer `json:"-"`
+}
+
+// A TeamLoss has a team's p95 wait on both sides, as means over the seeds and replays.
+type TeamLoss struct {
+	Team          string   `json:"team"`
+	BeforeSeconds float64  `json:"before_seconds"`
+	AfterSeconds  *float64 `json:"after_seconds"` // nil if it falls on a job that does not start
+}
+
+// NewEffect measures a change. Both candidates must have the same policy, seeds and replays.
+func NewEffect(change string, before, after *Candidate) *Effect {
+	return &Effect{Change: change, Before: SideOf("today", before), After: SideOf(change, after), Losers: teamLosses(before, after)}
+}
+
+// SideOf takes the means of a candidate.
+func SideOf(name string, c *Candidate) EffectSide {
+	mean := func(metric string) *float64 {
+		values := c.Observations(metric)
+		if len(values) < len(c.Runs) { // the seeds without a value are the worst
+			return nil
+		}
+		return new(stats.Mean(values))
+	}
+	return EffectSide{Setup: c, Name: name, P95WaitSeconds: mean(tailWait), WorkDelaySeconds: mean(metrics.WorkDelay)}
+}
+
+// MeanTeams returns the teams of a candidate's first run, each with its mean p95 wait over all seeds and replays.
+func MeanTeams(c *Candidate) []metrics.Team {
+	ofSeeds := lists.Map(c.Runs, func(r *metrics.Run) []metrics.Team { return r.Teams })
+	return lists.Map(c.Runs[0].Teams, func(t metrics.Team) metrics.Team {
+		t.P95 = t.MeanWaitAmong(ofSeeds)
+		return t
+	})
+}
+
+func teamLosses(before, after *Candidate) (losses []TeamLoss) {
+	today := MeanTeams(before)
+	for _, team := range MeanTeams(after) {
+		was := lists.Find(today, team.Is)
+		if team.Name == "" || was == nil || was.P95 == nil {
+			continue
+		}
+		loss := TeamLoss{team.Name, *was.P95, team.P95}
+		if loss.rise() > leastSeconds {
+			losses = append(losses, loss)
+		}
+	}
+	slices.SortStableFunc(losses, func(a, b TeamLoss) int { return cmp.Compare(b.rise(), a.rise()) })
+	return losses
+}
+
+func (l TeamLoss) rise() float64 {
+	if l.AfterSeconds == nil {
+		return math.Inf(1)
+	}
+	return *l.AfterSeconds - l.BeforeSeconds
+}
+
+func (l TeamLoss) isClear() bool {
+	return l.AfterSeconds == nil || ClearlyLonger(*l.AfterSeconds, l.BeforeSeconds)
+}
+
+// strandedJobs counts the further jobs that never finish with the change. The work delay leaves them out, and may so even fall.
+func (e *Effect) strandedJobs() int {
+	return max(0, int(math.Ceil(e.After.Setup.amount(metrics.UndoneJobs)-e.Before.Setup.amount(metrics.UndoneJobs))))
+}
+
+// EffectRow returns the candidate of a finding that a what-if speaks of: the first step, the policy of today's label, or else the best.
+func EffectRow(f *Finding, today string) *Candidate {
+	if steps := StepsIn(f); steps != nil {
+		return steps.All[0]
+	}
+	all := Ordered(f)
+	at := slices.IndexFunc(all, func(c *Candidate) bool { return c.Label() == today })
+	return all[max(0, at)]
+}
+
+// EffectIn returns the effect that the command run has stored with some runs of one scenario, or nil.
+func EffectIn(f *Finding) *Effect {
+	all := Candidates(f)
+	if steps := StepsIn(f); steps != nil {
+		all = slices.Concat(steps.All[:1], all)
+	}
+
+	for _, c := range all {
+		baseline := c.setup().Baseline
+		if !baseline.IsWhole() || len(baseline.Runs) != len(c.Runs) {
+			continue
+		}
+		e := NewEffect(text.List(baseline.Changes), &Candidate{Name: c.Name, Runs: baseline.Runs}, c)
+		e.Leads = !baseline.FollowsChoice && (len(all) == 1 || StepsIn(f) != nil)
+		if len(all) > 1 {
+			e.Scheduler = SchedulerOf(c.Label())
+		}
+		return e
+	}
+	return nil
+}

@@ -1,0 +1,171 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// AddTo gives a brief the sentences of an effect, which may be nil. The brief must have its Check.
+func (e *Effect) AddTo(b *answer.Brief) {
+	if e == nil {
+		return
+	}
+	b.Effect = e.Sentences(b.Check)
+	b.EffectLeads = e.Leads
+	b.Stated = append(b.Stated, notice.WhatIf)
+}
+
+// Sentences gives the two figures, what limits their meaning, and who loses. check is that of today's replay, and may be nil.
+func (e *Effect) Sentences(check *metrics.LogCheck) []string {
+	var clauses []string
+	if missesLog := check != nil && check.Match != "good"; missesLog && e.After.ExpectedWait == nil {
+		clauses = append(clauses, "in the replay")
+	}
+	if e.Scheduler != "" {
+		clauses = append(clauses, "under "+e.Scheduler)
+	}
+	change := "with " + e.Change
+	if e.InsteadOf != "" {
+		change += " instead of " + e.InsteadOf
+	}
+
+	wait := "the " + e.After.WaitTitle() + " " + movement(e.Before.WaitText(), e.After.WaitText())
+	delay := "the work delay " + movement(e.Before.DelayText(), e.After.DelayText())
+	if stranded := e.strandedJobs(); stranded > 0 {
+		delay = text.CountOf(stranded, "more job never finishes", "more jobs never finish")
+	}
+	sentences := []string{text.Sentence(strings.Join(append(clauses, change, wait, "and "+delay), ", "))}
+
+	if e.After.Setup.Overload() != nil {
+		sentences = append(sentences, "The cluster is then overloaded, so the waits grow for as long as that lasts.")
+	}
+	return append(sentences, e.onTeams()...)
+}
+
+func movement(before, after string) string {
+	switch {
+	case before == after:
+		return "stays at " + after
+	case strings.Contains(before+after, " to "): // a range
+		return fmt.Sprintf("of %s becomes %s", before, after)
+	}
+	return fmt.Sprintf("goes from %s to %s", before, after)
+}
+
+// onTeams also names the second loser, since the first is often the team whose own demand has grown.
+func (e *Effect) onTeams() []string {
+	teams := e.Before.Setup.Runs[0].Teams
+	if len(teams) == 0 {
+		return nil
+	}
+	scope := ""
+	if hasRest := teams[len(teams)-1].Sums > 0; hasRest {
+		scope = fmt.Sprintf("of the %d largest teams, ", len(teams)-1)
+	}
+	if len(e.Losers) == 0 {
+		return []string{text.Sentence(scope + "no team waits clearly longer")}
+	}
+
+	wait := "p95 wait"
+	if e.After.ExpectedWait != nil {
+		wait = "simulated p95 wait"
+	}
+	clause := fmt.Sprintf("%steam %s loses most: its %s goes %s", scope, e.Losers[0].Team, wait, e.Losers[0].words())
+	if !slices.ContainsFunc(e.Losers, TeamLoss.isClear) {
+		clause += ", which is no clear change"
+	}
+	if len(e.Losers) > 1 && e.Losers[1].isClear() {
+		clause += fmt.Sprintf(", and that of %s %s", e.Losers[1].Team, e.Losers[1].words())
+	}
+	return []string{text.Sentence(clause)}
+}
+
+func (l TeamLoss) words() string {
+	return "from " + tableprint.Rounded(l.BeforeSeconds) + " to " + tableprint.RoundedWait(l.AfterSeconds)
+}
+
+// WaitTitle is the heading of WaitText.
+func (s EffectSide) WaitTitle() string {
+	if s.ExpectedWait != nil {
+		return "expected " + metrics.Title(tailWait)
+	}
+	return metrics.Title(tailWait)
+}
+
+// WaitText writes the p95 wait as a table does.
+func (s EffectSide) WaitText() string {
+	if s.ExpectedWait != nil {
+		return s.ExpectedWait.String()
+	}
+	if bound, isCutOff := s.Setup.Runs[0].Metrics.AtLeast(tailWait); isCutOff {
+		return "≥" + tableprint.Rounded(bound)
+	}
+	return tableprint.RoundedWait(s.P95WaitSeconds)
+}
+
+// DelayText writes the work delay.
+func (s EffectSide) DelayText() string {
+	if s.WorkDelaySeconds == nil {
+		return "unknown"
+	}
+	return tableprint.Rounded(*s.WorkDelaySeconds)
+}
+
+// WaitColumn has the p95 wait of an Effect.
+var WaitColumn = Measure{metrics.Title(tailWait), func(c *Candidate) string { return SideOf("", c).WaitText() }}
+
+// BriefWithEffect is Brief for runs of one scenario that have an EffectIn. Its table has today's row too.
+func BriefWithEffect(f *Finding, e *Effect) *answer.Brief {
+	b := Brief(f, WaitColumn)
+	e.addToRuns(b)
+
+	today := e.Before.Setup
+	columns, _ := BriefMeasures([]Row{namedRow(today), namedRow(e.After.Setup)}, WaitColumn)
+	row := make([]string, len(b.Table.Header))
+	row[0] = today.Name + answer.TodayMark
+	for _, m := range columns {
+		if at := slices.Index(b.Table.Header, m.Heading); at > 0 {
+			row[at] = m.Cell(today)
+		}
+	}
+
+	rows := b.Table.Rows
+	at := slices.IndexFunc(rows, func(row []string) bool { return row[0] == WhatIfHeading })
+	if at < 0 {
+		at = len(rows)
+	}
+	b.Table.Rows = slices.Insert(rows, at, row)
+
+	if len(rows) == 1 {
+		b.Table.Rows[0][0] += " (what-if)"
+	} else {
+		b.Legend = slices.Insert(b.Legend, 0, "Only today's row is simulated without the change.")
+	}
+	if today.Runs[0].RanOnce() && today.Runs[0].Log != nil {
+		b.Legend = append(b.Legend, "Both sides are one replay, so a small difference can be chance.")
+	}
+	return b
+}
+
+// addToRuns is AddTo, and drops the headline of a single run, which only repeats its delays.
+func (e *Effect) addToRuns(b *answer.Brief) {
+	e.AddTo(b)
+	if e != nil && e.Scheduler == "" {
+		b.Headline = nil
+	}
+}
+
+// Notes has what the effect rests on. It returns nil for nil.
+func (e *Effect) Notes() notice.List {
+	if e == nil {
+		return nil
+	}
+	return CheckpointNotes([]*Candidate{e.Before.Setup, e.After.Setup})
+}

@@ -1,0 +1,188 @@
+package plots
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/sim/ledger"
+)
+
+// This file draws a what-if beside today.
+
+// EffectCharts are those that open the page of a what-if. Teams and Demand may be nil.
+type EffectCharts struct {
+	Figures, Teams, Demand *figure.Chart
+
+	hasOutage bool
+}
+
+// InOrder puts the chart first that shows the effect best. Of an outage, that is the time line.
+func (c *EffectCharts) InOrder() []*figure.Chart {
+	if c.hasOutage {
+		return []*figure.Chart{c.Demand, c.Figures, c.Teams}
+	}
+	return []*figure.Chart{c.Figures, c.Teams, c.Demand}
+}
+
+// EffectOfRuns draws the effect among some stored runs. It fails if their tables are damaged.
+func EffectOfRuns(e *ranking.Effect, stored []*rundir.Run) (*EffectCharts, error) {
+	after := e.After.Setup.Runs[0]
+	var pair []Run
+	if at := slices.IndexFunc(stored, func(r *rundir.Run) bool { return r.Summary.Digest == after.Digest }); at >= 0 {
+		pair = []Run{unstoredRun(e.Before, after.Setup.Baseline.Demand), NewRun(e.After.Name, stored[at])}
+	}
+	return effectCharts(e, []ranking.EffectSide{e.Before, e.After}, pair)
+}
+
+// effectOfSweep draws the Effect of a review, and returns nil without one. It fails if a cell is damaged.
+func effectOfSweep(r *sweep.Review) (*EffectCharts, error) {
+	if r.Effect == nil {
+		return nil, nil
+	}
+
+	var pair []Run
+	for _, side := range []ranking.EffectSide{r.Effect.Before, r.Effect.After} {
+		switch dir, intervals := r.StoredDemand(side); {
+		case intervals != nil:
+			pair = append(pair, unstoredRun(side, intervals))
+		case dir != "":
+			stored, err := rundir.Open(dir)
+			if err != nil {
+				return nil, err
+			}
+			pair = append(pair, NewRun(side.Name, stored))
+		}
+	}
+	return effectCharts(r.Effect, r.EffectSides(), pair)
+}
+
+// effectCharts takes the runs of both sides for the chart of the demand, which it leaves out if one is missing.
+func effectCharts(e *ranking.Effect, sides []ranking.EffectSide, pair []Run) (*EffectCharts, error) {
+	c := &EffectCharts{Figures: effectBars(e, sides), Teams: effectTeams(e)}
+	if len(pair) < 2 {
+		return c, nil
+	}
+
+	if pair[0].Tables == nil {
+		pair[0].Start = pair[1].Start
+	}
+	var err error
+	c.Demand, err = Demand(pair...)
+	if err != nil || c.Demand == nil {
+		return c, err
+	}
+	c.Demand.Columns = 1
+	c.Demand.Caption = sentences(c.Demand.Caption, "Each panel is the first replay.")
+
+	if mayHaveOutage(e) {
+		c.hasOutage = markOutage(c.Demand)
+	}
+	return c, nil
+}
+
+// mayHaveOutage is false for random failures, which have no one outage to recover from, and if only rented nodes come and go.
+func mayHaveOutage(e *ranking.Effect) bool {
+	before, after := e.Before.Setup, e.After.Setup
+	setupOf := func(c *ranking.Candidate) metrics.Setup { return file.Or(c.Runs[0].Setup, metrics.Setup{}) }
+	closedHours := func(c *ranking.Candidate) float64 {
+		return c.Amount("window.gpu_hours.down") + c.Amount("window.gpu_hours.cordoned")
+	}
+
+	hasOtherNodes := closedHours(after) > closedHours(before) || setupOf(after).Deliveries != setupOf(before).Deliveries
+	return hasOtherNodes && !setupOf(after).RandomFailures
+}
+
+// askedBars draws a metric for the sides of a sweep's effect, which include today even if no cell has it.
+func askedBars(r *sweep.Review, m *sweep.Measure) figure.Panel {
+	sides := r.EffectSides()
+	layer := policySeries{style: todayStyle}.layer(m, lists.Map(sides, r.SetupOfSide), m.Text)
+	top := slices.Max(lists.Map(layer.Ranges, func(values figure.Range) float64 { return values.High }))
+
+	p := figure.Panel{X: figure.Axis{Label: m.Title, Min: m.Floor, Max: max(top, m.Floor+0.5), Format: m.Format}}
+	if m.IsTime {
+		top = max(top, time.Minute.Seconds())
+		p.X = timeUnit(top).axis(m.Title, top)
+	}
+	names := lists.Map(sides, func(s ranking.EffectSide) string { return s.Name })
+	p.Bars = &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
+	return p
+}
+
+// effectBars has a panel for each figure of the headline.
+func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *figure.Chart {
+	panel := func(title string, seconds func(ranking.EffectSide) *float64, words func(ranking.EffectSide) string) figure.Panel {
+		layer := figure.Layer{Color: figure.Style(todayStyle), Texts: lists.Map(sides, words)}
+		layer.Values = lists.Map(sides, func(s ranking.EffectSide) float64 { return file.Or(seconds(s), 0) })
+		top := max(time.Minute.Seconds(), slices.Max(layer.Values))
+		bars := &figure.Bars{Grouped: true, Categories: make([]string, len(sides)), Layers: []figure.Layer{layer}}
+		return figure.Panel{Title: title, X: timeUnit(top).axis("", top), Bars: bars}
+	}
+	waits := panel(e.After.WaitTitle(), func(s ranking.EffectSide) *float64 { return s.P95WaitSeconds }, ranking.EffectSide.WaitText)
+	delays := panel("work delay", func(s ranking.EffectSide) *float64 { return s.WorkDelaySeconds }, ranking.EffectSide.DelayText)
+	waits.Bars.Categories = lists.Map(sides, func(s ranking.EffectSide) string { return s.Name })
+
+	caption := sentences(ranking.DelayLegend, meansOf(e))
+	if e.After.ExpectedWait != nil {
+		caption = sentences(caption, sweep.ExpectedLegend)
+	}
+	c := fittedChart("The wait and the delay", caption, waits, delays)
+	c.Columns = 2
+	return c
+}
+
+func meansOf(e *ranking.Effect) string {
+	return cmp.Or(ranking.MeansLegend([]*ranking.Candidate{e.After.Setup}), "Each value is that of one replay.")
+}
+
+// effectTeams has the waits that the headline quotes.
+func effectTeams(e *ranking.Effect) *figure.Chart {
+	if e.After.Setup.Runs[0].Teams == nil {
+		return nil
+	}
+	row := func(side ranking.EffectSide, style int) teamRow {
+		return teamRow{side.Name, style, lists.Map(ranking.MeanTeams(side.Setup), teamOf)}
+	}
+	const basis = "The waits are means over any replays and seeds, and no record corrects them."
+	return teamChart(teamsTitle, basis, []teamRow{row(e.Before, todayStyle), row(e.After, decidedStyle)})
+}
+
+// unstoredRun serves only the kind demand.
+func unstoredRun(side ranking.EffectSide, intervals metrics.Demand) Run {
+	return Run{Label: side.Name, Summary: &report.Summary{Run: *side.Setup.Runs[0]}, intervals: intervals}
+}
+
+// readDemand takes the tables of a run or, without those, its intervals.
+func readDemand(r *Run) (accounts *timeline[amounts], queues *timeline[queued], err error) {
+	if r.Tables != nil {
+		accounts, err = readLedger(r)
+		if err != nil {
+			return nil, nil, err
+		}
+		queues, err = readQueues(r)
+		return accounts, queues, err
+	}
+
+	accounts, queues = &timeline[amounts]{}, &timeline[queued]{}
+	var from int64
+	for _, in := range r.intervals {
+		to := int64(in.EndSeconds * 1e9)
+		length := time.Duration(to - from)
+
+		hours := accounts.next(from, to)
+		hours[ledger.Useful] = in.Running * length.Hours()
+		hours[ledger.Held] = in.Allocated * length.Hours()
+		hours[ledger.NoDemand] = (in.Capacity - in.Running - in.Allocated) * length.Hours()
+		queues.next(from, to).gpus = in.Wanted * length.Seconds()
+		from = to
+	}
+	return accounts, queues, nil
+}

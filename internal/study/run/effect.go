@@ -1,0 +1,69 @@
+package run
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/report"
+)
+
+// A Question says how the user has changed today's cluster.
+type Question struct {
+	Today     *scenario.Scenario
+	Changes   []string // as path=value
+	AsksSteps bool
+}
+
+// AddBaseline runs today's cluster if the changes befall it, and stores that with the outcome of which the answer speaks.
+// Call it before Complete. The error is that of a run.
+func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, q Question) error {
+	if !study.BurdenOf(s).Befalls(q.Today) {
+		return nil
+	}
+
+	known := ""
+	if s.Today().IsKnown() {
+		known = s.Today().Policy
+	}
+	finding := study.Compare(s, outcomes).Finding
+	row := ranking.EffectRow(finding, known)
+	baseline, err := study.RunBaseline(ctx, q.Today, row.Runs)
+	if err != nil || baseline == nil {
+		return err
+	}
+
+	baseline.Changes = lists.Map(q.Changes, file.InWords)
+	baseline.FollowsChoice = q.AsksSteps || len(outcomes) > 1 && ranking.StepsIn(finding) == nil
+	row.Runs[0].Setup.Baseline = baseline // the outcome has the same Setup
+	return nil
+}
+
+const effectOnRecord notice.Code = "effect-on-record"
+
+// effectNotes says what the changes do. A changed setting gets that only for a single run, whose delays have nothing beside them.
+func effectNotes(whatIf *record.WhatIf, d *report.Document) notice.List {
+	effect := ranking.EffectIn(d.Finding)
+	var notes notice.List
+	if effect != nil {
+		notes = notice.Each(notice.WhatIfEffect, notice.MayReverse, effect.Sentences(effect.After.Setup.Runs[0].Setup.Check)[0])
+		notes.Add(effect.Notes()...)
+	}
+	if len(d.Runs) != 1 {
+		return notes
+	}
+
+	waits := record.WaitsOf(&d.Runs[0])
+	switch {
+	case effect == nil:
+		return notice.Each(notice.WhatIfEffect, notice.MayReverse, whatIf.Effect(waits))
+	case whatIf.CorrectsEffect(waits):
+		return append(notes, notice.Each(effectOnRecord, notice.MayReverse, whatIf.Effect(waits))...)
+	}
+	return notes
+}

@@ -1,0 +1,154 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report"
+)
+
+// This file puts the first named metric into the headline. It never decides a verdict.
+
+// figuresByName has the figures that --metric takes.
+var figuresByName = map[string]*ranking.Figure{
+	metrics.IdleFigure: ranking.Idle, metrics.HeldFigure: ranking.Held, metrics.SlowdownFigure: ranking.Slowdown,
+	metrics.Requeues: ranking.Requeues, metrics.HeldHours: ranking.Held, metrics.MeanSlowdown: ranking.Slowdown,
+}
+
+// Asked returns the first named metric. It is nil without one, if the user asks for all, or if it is the work delay or the first
+// target and so leads anyway.
+func (r *Review) Asked() *Measure {
+	named := r.namedMetrics()
+	if named == nil || len(r.grid.Shown) >= len(metrics.All()) {
+		return nil
+	}
+	first := named[0]
+	isTarget := len(r.targets) > 0 && r.targets[0].Metric == first.Name
+	if isTarget || first.Name == metrics.WorkDelay && r.Leading() == WorkDelay {
+		return nil
+	}
+	return r.measureOf(first)
+}
+
+// measureOf has the values that the brief's table shows of a metric.
+func (r *Review) measureOf(metric *report.Metric) *Measure {
+	if figure := figuresByName[metric.Name]; figure != nil {
+		_, isRuledOut := figure.RuledOut(r.Candidates())
+		m := FigureMeasure(figure)
+		m.Heading = cmp.Or(m.Heading, idleHeading)
+		m.Values = func(s *Setup) []float64 {
+			if isRuledOut {
+				return nil
+			}
+			return figure.Values(&s.Candidate)
+		}
+		return m
+	}
+	if slices.Contains(bothDelays, metric.Name) {
+		return delayMeasure(metric.Name)
+	}
+
+	m := &Measure{Heading: metrics.ColumnTitle(metric.Name), Title: metrics.Title(metric.Name), IsTime: metric.Unit == "s"}
+	m.Format = func(v float64) string { return ranking.ShortValue(metric, v) }
+	m.Values = func(s *Setup) []float64 {
+		values := s.Observations(metric.Name)
+		if len(values) < len(s.Runs) { // a mean without the seeds whose jobs never start would flatter
+			return nil
+		}
+		return values
+	}
+	return m
+}
+
+// askedText writes the mean of a metric. Without one, it says whether the jobs were cut off or never start.
+func (r *Review) askedText(metric *report.Metric, s *Setup) string {
+	m := r.measureOf(metric)
+	if m.Values(s) != nil || ranking.ShownInBrief(metric.Name) || figuresByName[metric.Name] != nil {
+		return m.Text(s)
+	}
+
+	spread := SpreadOf(metric, s.cells)
+	if spread.AtLeast {
+		return "≥" + m.Format(spread.Median)
+	}
+	return m.Format(spread.Median)
+}
+
+// askedSentence gives the asked metric along the first axis that the user has varied, or is "".
+func (r *Review) askedSentence() string {
+	m := r.Asked()
+	if m == nil {
+		return ""
+	}
+	metric := r.namedMetrics()[0]
+	if !slices.ContainsFunc(r.Setups, func(s *Setup) bool { return r.askedText(metric, s) != tableprint.None }) {
+		return fmt.Sprintf("These runs have no value for the %s.", m.Title)
+	}
+
+	var values []string
+	if r.baseline != nil && m.Values(r.baseline) != nil {
+		values = append(values, m.Text(r.baseline)+" today")
+	}
+	axes := r.Dimensions
+	if r.advises() && len(axes) > 1 {
+		axes = r.Except(r.Policy())
+	}
+	if len(axes) == 0 {
+		return text.Sentence(m.Title + ": " + text.List(append(values, r.askedText(metric, r.Base)+" in this setup")))
+	}
+
+	d, preposition := axes[0], " with "
+	if d.IsPolicy() {
+		preposition = " under "
+	}
+	shown := r.briefRows()
+	line := lists.Filter(r.line(r.Base, d), func(s *Setup) bool { return slices.Contains(shown, s) })
+	if slices.Contains(r.whatIfAxes(), d) {
+		slices.SortStableFunc(line, func(a, b *Setup) int { return cmp.Compare(d.severity(a), d.severity(b)) })
+	}
+	for _, s := range sample(line, mostValues, r.Base) {
+		values = append(values, r.askedText(metric, s)+preposition+d.Phrase(s))
+	}
+
+	title := m.Title
+	if len(axes) > 1 {
+		title += " with " + Describe(r.Base, axes[1:])
+	}
+	return text.Sentence(title + ": " + text.List(values))
+}
+
+// addAsked begins the sentences that lead a brief with the asked metric.
+func (r *Review) addAsked(b *answer.Brief) {
+	switch sentence := r.askedSentence(); {
+	case sentence == "":
+	case b.EffectLeads:
+		b.Effect = slices.Insert(b.Effect, 0, sentence)
+	default:
+		b.Headline = slices.Insert(b.Headline, 0, sentence)
+	}
+}
+
+// IsOfFirstReplay reports whether the later replays lack the Asked metric, which must exist.
+func (r *Review) IsOfFirstReplay() bool { return r.lacksLaterReplays(r.namedMetrics()[0]) }
+
+func (r *Review) lacksLaterReplays(metric *report.Metric) bool {
+	hasOnePerSeed := len(r.measureOf(metric).Values(r.Base)) == len(r.Base.Runs)
+	return !r.Base.Runs[0].RanOnce() && hasOnePerSeed && !metrics.IsMeanOfReplays(metric.Name)
+}
+
+// firstReplayLegend names the asked columns that are no means of the replays.
+func (r *Review) firstReplayLegend() []string {
+	lacking := lists.Filter(r.namedMetrics(), r.lacksLaterReplays)
+	if len(lacking) == 0 {
+		return nil
+	}
+	headings := lists.Map(lacking, func(metric *report.Metric) string { return r.measureOf(metric).Heading })
+	return []string{"But the first replay alone gives the " + text.List(headings) + "."}
+}

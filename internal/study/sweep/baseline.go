@@ -1,0 +1,141 @@
+package sweep
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/steps"
+)
+
+// This file runs today's cluster if the answer needs it, and no cell has it.
+
+// A Baseline is today's cluster outside the cells.
+type Baseline struct {
+	metrics.Baseline
+	IsOfWhatIf bool           `json:"of_what_if"`         // otherwise it only shows what larger sizes gain
+	Estimate   *size.Estimate `json:"estimate,omitempty"` // nil unless the cells have theirs
+}
+
+// AskForSteps says that the user has asked for the steps, which then lead the answer to a what-if.
+func (p *Plan) AskForSteps() { p.asksSteps = true }
+
+// runBaseline fills that of the results.
+func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
+	lacksToday := p.today != nil && p.today.At == nil
+	if !lacksToday || p.targets != nil {
+		return nil
+	}
+	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
+	if invalid != nil || !hasToday(today.Parsed()) {
+		return nil
+	}
+
+	r := results.Review(results.cells())
+	harshest := r.harshest()
+	cell := lists.Find(p.cells, func(c *plannedCell) bool {
+		return slices.Equal(results.settingOf(c.at), results.settingOf(harshest.cells[0].At))
+	})
+	changes := p.fixedChanges()
+	isWhatIf := (r.whatIfAxes() != nil || changes != nil) && cell.task.variant.traits.Befalls(today)
+	variesOnlySize := changes == nil && len(r.Except(r.Policy())) == 1 && r.WithRole(SizeRole) != nil
+	if !isWhatIf && !variesOnlySize {
+		return nil
+	}
+
+	baseline, err := study.RunBaseline(ctx, today, harshest.Runs)
+	if err != nil || baseline == nil {
+		return err
+	}
+	baseline.Changes = changes
+	results.Baseline = &Baseline{Baseline: *baseline, IsOfWhatIf: isWhatIf}
+	if harshest.estimate != nil && p.evaluator.WhatIf == nil {
+		results.Baseline.Estimate, err = p.estimateToday(ctx, results, harshest.Label())
+	}
+	return err
+}
+
+// hasToday is false for made-up jobs, whose scenario is only a first guess.
+func hasToday(f *file.File) bool {
+	return f.Workload.Trace != nil || f.Workload.Synthetic == nil && !f.IsNewCluster()
+}
+
+// fixedChanges names those of --set, and the axes with one value.
+func (p *Plan) fixedChanges() (changes []string) {
+	for _, change := range file.Or(p.evaluator.WhatIf, study.WhatIf{}).Changes {
+		changes = append(changes, file.InWords(change))
+	}
+	for _, a := range p.Axes {
+		if len(a.Values) == 1 && !a.Sets(policyPath) && !a.Sets(seedPath) {
+			changes = append(changes, cmp.Or(a.inWords(a.Values[0]), a.Name+" "+matrix.ShortLabels(a.Values)[0]))
+		}
+	}
+	return changes
+}
+
+// estimateToday takes a policy whose cells have an estimate.
+func (p *Plan) estimateToday(ctx context.Context, results *Sweep, label string) (*size.Estimate, error) {
+	rows, err := p.estimatedRows(ctx, results, nil)
+	if err != nil {
+		return nil, err
+	}
+	by := lists.Find(rows, func(row *estimatedRow) bool { return row.label == label }).by
+
+	s, err := by.Resolve(nil)
+	if err != nil {
+		return nil, err
+	}
+	s, err = steps.Under(s, label, nil)
+	if err != nil {
+		return nil, err
+	}
+	estimate, err := by.Of(ctx, s, p.judgedSeeds(p.cells))
+	return &estimate, err
+}
+
+// baselineSetup returns nil without a Baseline, or if the reviewed cells have another policy or other seeds. The setup has no
+// values of its own on the axes.
+func (r *Review) baselineSetup() *Setup {
+	b := r.grid.Baseline
+	if b == nil || !b.IsWhole() || b.Runs[0].Policy != r.Base.Label() || len(b.Runs) != len(r.Base.Runs) {
+		return nil
+	}
+
+	s := &Setup{point: point{Candidate: ranking.Candidate{Name: "today", Runs: b.Runs}}, estimate: b.Estimate}
+	for _, run := range b.Runs {
+		s.cells = append(s.cells, &Cell{At: r.Base.cells[0].At, Values: r.Base.cells[0].Values, Metrics: run.Metrics})
+	}
+	return s
+}
+
+// addBaselineRow ends a table with today's cluster, so that the other rows keep their positions.
+func (r *Review) addBaselineRow(table *tableprint.Grid, columns []ranking.Measure) {
+	if r.baseline == nil {
+		return
+	}
+
+	row := make([]string, table.Words)
+	if policy := r.Policy(); policy != nil && table.Header[0] == policy.Title {
+		row[0] = policy.Label(r.Base)
+	}
+	last := &row[len(row)-1]
+	if *last == "" {
+		*last = "today"
+	} else {
+		*last += answer.TodayMark
+	}
+
+	for _, m := range columns {
+		row = append(row, m.Cell(&r.baseline.Candidate))
+	}
+	table.Rows = append(table.Rows, row)
+}

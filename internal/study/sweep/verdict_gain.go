@@ -1,0 +1,72 @@
+package sweep
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// This file names a size by what it gains over today's, if there is no target.
+
+// mostOfGain is the share of the largest gain that the named size must have.
+const mostOfGain = 0.75
+
+// todayBelow returns today's setup for some ascending sizes of base. It is nil if they can gain nothing over it: for a new
+// cluster, without a larger size, or if today hardly waits.
+func (r *Review) todayBelow(base *Setup, sizes []*Setup) *Setup {
+	today := base
+	if r.baseline != nil && !r.grid.Baseline.IsOfWhatIf && base == r.Base {
+		today = r.baseline
+	}
+
+	m := r.sizeMeasure()
+	waits := m.Values(today) != nil && m.high(today) > metrics.SlackSeconds
+	if r.scenario.IsNewCluster() || !waits || sizes[len(sizes)-1].gpus() <= today.gpus() {
+		return nil
+	}
+	return today
+}
+
+// sizeWithMostOfGain takes ascending sizes, of which the last exceeds today's. If all are overloaded, it returns the last.
+func sizeWithMostOfGain(m *Measure, today *Setup, sizes []*Setup) *Setup {
+	eligible := lists.Filter(sizes, func(s *Setup) bool { return s.gpus() >= today.gpus() && s.Overload() == nil })
+	if len(eligible) == 0 {
+		return sizes[len(sizes)-1]
+	}
+
+	before, best := m.middle(today), slices.Min(lists.Map(eligible, m.middle))
+	if !ranking.ClearlyLonger(before, best) {
+		return eligible[0]
+	}
+	hasMost := func(s *Setup) bool { return before-m.middle(s) >= mostOfGain*(before-best) }
+	return eligible[slices.IndexFunc(eligible, hasMost)]
+}
+
+// middle returns that of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.
+func (m *Measure) middle(s *Setup) float64 { return stats.Mean(m.Values(s)) }
+
+// gainClause is "" if the usual clause on a size says all.
+func (r *Review) gainClause(d *Dimension, today, named *Setup, sizes []*Setup) string {
+	m := r.sizeMeasure()
+	sparesNodes := named != sizes[len(sizes)-1] && ranking.ClearlyLonger(m.middle(today), m.middle(named))
+
+	switch {
+	case today == r.baseline && !sparesNodes:
+		return "on " + d.Phrase(named) + ", " + r.figures(today, named)
+	case !sparesNodes:
+		return ""
+	case r.MarksToday(today, d) && d.counts != "":
+		added := text.CountOf(d.size(named)-d.size(today), "more "+d.counts+" gives", "more "+d.counts+"s give")
+		return added + " most of the gain: " + r.figures(today, named)
+	}
+	return "most of the gain comes with " + d.Phrase(named) + ": " + r.figures(today, named)
+}
+
+// sizeComesFirst reports whether the steps only say that no setting helps. A premise on the scheduler must stay in front.
+func (r *Review) sizeComesFirst() bool {
+	return r.steps != nil && r.WithRole(SizeRole) != nil && !r.recommendation().HasChanges() && !r.baseSteps().IsConditional()
+}

@@ -1,0 +1,209 @@
+package sweep
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// This file answers the axes that befall a site: other jobs, outages, failures, and sizes of which none exceeds today's.
+
+// findEffect returns nil unless the sweep has a what-if, and no target.
+func (r *Review) findEffect() *ranking.Effect {
+	// 1. A what-if is an axis, or a change that all cells have.
+	axes := r.whatIfAxes()
+	hasBaseline := r.baseline != nil && r.grid.Baseline.IsOfWhatIf
+	if len(r.targets) > 0 || !r.hasDelays() || axes == nil && !hasBaseline {
+		return nil
+	}
+
+	// 2. Set the harshest values against today's. Without a today, the mildest stand for it.
+	before, after := r.mildest(), r.harshest()
+	if hasBaseline {
+		before = r.baseline
+	}
+	if before == after { // the study excludes the others
+		return nil
+	}
+	e := ranking.NewEffect(r.changeBetween(before, after), &before.Candidate, &after.Candidate)
+	e.Before, e.After = r.sideOf(before, before), r.sideOf(after, before)
+	if !hasBaseline && !r.hasTodaysValues(before) {
+		e.InsteadOf = r.changeBetween(after, before)
+	}
+
+	// 3. Any other axis is a question too, and its answer comes first. Advice that nobody has asked for does not.
+	choices := r.Except(axes...)
+	if r.advises() && !r.grid.AsksSteps {
+		choices = r.Except(append(axes, r.Policy())...)
+	}
+	e.Leads = len(choices) == 0
+	if r.steps != nil || r.Policy() != nil && !r.advises() {
+		e.Scheduler = ranking.SchedulerOf(after.Label())
+	}
+
+	r.cited = append(r.cited, before, after)
+	return e
+}
+
+// whatIfAxes leaves out the start of a log, which is a way to read it.
+func (r *Review) whatIfAxes() (axes []*Dimension) {
+	for _, d := range r.Dimensions {
+		if d.Role == DemandRole && !d.Sets("workload.start") || d.Role == SizeRole && r.onlyShrinks(d) {
+			axes = append(axes, d)
+		}
+	}
+	return axes
+}
+
+// onlyShrinks reports whether the site exists, and no size exceeds today's. With rented pools, the size is a choice of what to own.
+func (r *Review) onlyShrinks(d *Dimension) bool {
+	if r.grid.Today == nil || !hasToday(r.scenario) || len(r.scenario.Rented) > 0 {
+		return false
+	}
+	if d.today >= 0 { // retired nodes lower the mean capacity of every size
+		return !slices.ContainsFunc(r.line(r.Base, d), func(s *Setup) bool { return s.gpus() > r.Base.gpus() })
+	}
+	return !slices.ContainsFunc(r.Setups, func(s *Setup) bool { return float64(s.gpus()) > math.Round(r.grid.Today.GPUs) })
+}
+
+func (r *Review) hasTodaysValues(s *Setup) bool {
+	return hasToday(r.scenario) && !slices.ContainsFunc(r.whatIfAxes(), func(d *Dimension) bool { return !d.IsToday(s) })
+}
+
+// whatIfs returns the setups that differ from Base only in what befalls them, the mildest first.
+func (r *Review) whatIfs() []*Setup {
+	axes := r.whatIfAxes()
+	setups := lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(r.Base, r.Except(axes...)...) })
+	slices.SortStableFunc(setups, byOutcome)
+	for _, d := range axes {
+		slices.SortStableFunc(setups, func(a, b *Setup) int { return cmp.Compare(d.severity(a), d.severity(b)) })
+	}
+	return setups
+}
+
+// severity orders the values whose meaning is known, since chance can reorder their delays. It is 0 for all others.
+func (d *Dimension) severity(s *Setup) float64 {
+	length, notDuration := file.ParseDuration(d.value(s))
+	switch {
+	case d.Role == SizeRole:
+		return -float64(d.size(s))
+	case d.isFactor(), d.setsNumber(".demandGPUs"):
+		return d.Number(s)
+	case d.Label(s) == "none" && (d.Sets("outage") || d.Sets("events") || d.Sets("failures") || d.Sets("mtbf")):
+		return math.Inf(-1)
+	case notDuration != nil:
+		return 0
+	case d.Sets("mtbf"), d.setsNumber(".meanUptime"):
+		return -float64(length)
+	case d.Sets("mttr"), d.setsNumber(".meanRepair"):
+		return float64(length)
+	}
+	return 0
+}
+
+// mildest returns the what-if with today's values, or else the first.
+func (r *Review) mildest() *Setup {
+	setups := r.whatIfs()
+	return setups[max(0, slices.IndexFunc(setups, r.hasTodaysValues))]
+}
+
+// harshest returns the last what-if other than today's cluster, unless that is the only one.
+func (r *Review) harshest() *Setup {
+	setups := r.whatIfs()
+	last := len(setups) - 1
+	hasTodaysCell := file.Or(r.grid.Today, Today{}).At != nil
+	if last > 0 && hasTodaysCell && r.hasTodaysValues(setups[last]) {
+		return setups[last-1]
+	}
+	return setups[last]
+}
+
+// changeBetween names what a setup has and another lacks. The other may be the baseline.
+func (r *Review) changeBetween(other, s *Setup) string {
+	var changes []string
+	if other == r.baseline {
+		changes = slices.Clone(r.grid.Baseline.Changes)
+	}
+	for _, d := range r.Except(r.Policy()) {
+		differsFromToday := other == r.baseline && !d.IsToday(s)
+		if differsFromToday || other != r.baseline && !s.Agrees(other, d) {
+			changes = append(changes, d.Phrase(s))
+		}
+	}
+	return text.List(changes)
+}
+
+// sideOf has the expected wait if the table has that for both sides of the effect.
+func (r *Review) sideOf(s, before *Setup) ranking.EffectSide {
+	name := r.changeBetween(before, s)
+	switch {
+	case s == r.baseline, s == before && r.hasTodaysValues(s):
+		name = "today"
+	case s == before:
+		name = Describe(s, r.whatIfAxes())
+	}
+	side := ranking.SideOf(name, &s.Candidate)
+	if s.Fault != "" {
+		side.WorkDelaySeconds = nil
+	}
+
+	wait := r.realWait()
+	isUnknown := func(other *Setup) bool { return wait.Values(other) == nil }
+	if wait != nil && !r.cannotTellSizes() && !slices.ContainsFunc(append(r.whatIfs(), before), isUnknown) {
+		side.P95WaitSeconds = new(wait.Mean(s))
+		side.ExpectedWait = s.estimate.Times[wait.Estimated]
+	}
+	return side
+}
+
+// EffectSides returns the side before the Effect, and then as many of the what-ifs as a chart has room for.
+func (r *Review) EffectSides() []ranking.EffectSide {
+	before, after := r.setupOf(r.Effect.Before.Setup), r.setupOf(r.Effect.After.Setup)
+	others := lists.Filter(r.whatIfs(), func(s *Setup) bool { return s != before })
+	setups := append([]*Setup{before}, sample(others, mostBriefRows/2, after)...)
+	return lists.Map(setups, func(s *Setup) ranking.EffectSide { return r.sideOf(s, before) })
+}
+
+// SetupOfSide takes one of EffectSides.
+func (r *Review) SetupOfSide(side ranking.EffectSide) *Setup { return r.setupOf(side.Setup) }
+
+// StoredDemand returns where the demand of a side of the Effect is stored: in the folder of a cell, or in the baseline.
+// Both are empty for a step that is no cell.
+func (r *Review) StoredDemand(side ranking.EffectSide) (dir string, demand metrics.Demand) {
+	s := r.setupOf(side.Setup)
+	if s == r.baseline {
+		return "", r.grid.Baseline.Demand
+	}
+	setting := r.grid.settingOf(s.cells[0].At)
+	for _, c := range r.grid.cells() {
+		if c.Digest == s.Runs[0].Digest && slices.Equal(r.grid.settingOf(c.At), setting) {
+			return c.Dir, nil
+		}
+	}
+	return "", nil
+}
+
+// isAnsweredByEffect reports whether the sentence of a verdict would only repeat the effect. A refusal, a smaller size that
+// does as well, and the sizes that a demand needs say more.
+func (r *Review) isAnsweredByEffect(v Verdict) bool {
+	isWhatIf := slices.ContainsFunc(r.whatIfAxes(), func(d *Dimension) bool { return d.Name == v.Axis })
+	switch {
+	case r.Effect == nil || !isWhatIf || r.grid.Refusal != nil:
+		return false
+	case v.Role == SizeRole:
+		return v.Chosen == "" || r.named == r.Chosen
+	}
+	size := r.WithRole(SizeRole)
+	return size == nil || r.onlyShrinks(size)
+}
+
+// quotesWait reports whether the table needs a column for the simulated p95 wait of the effect.
+func (r *Review) quotesWait() bool { return r.Effect != nil && r.Effect.After.ExpectedWait == nil }
+
+func (r *Review) effectLeads() bool { return r.Effect != nil && r.Effect.Leads }
