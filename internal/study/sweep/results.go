@@ -147,6 +147,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Estimates = s.Estimates
 	own.Refusal = s.Refusal
 	own.Baseline = s.Baseline
+	own.AsksSteps = s.AsksSteps // a shard need not repeat that flag
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()

@@ -206,7 +206,7 @@ func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, count: 4, submitEvery: 1h, gpus: 8, duration: 2h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "The work delay is 0s with today's load and 30m with twice the load.")
+	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "With twice the load, the p95 wait goes from 0s to 60m")
 }
 
 // As in TestEachSizeHasTheWaitThatTheLogLeaves, but nobody has named the scheduler.

@@ -34,8 +34,8 @@ func TestWithoutATargetOneSizeIsNamed(t *testing.T) {
 		hours []float64
 		want  string
 	}{
-		{"the smallest that halves the delay", []float64{1, 4, 3, 2, 1}, "16"},
-		{"the largest, if none does", []float64{9, 4, 3.5, 3}, "16"},
+		{"the smallest with three quarters of the gain", []float64{1, 4, 2, 1.75, 1}, "16"},
+		{"the largest, if no other has them", []float64{9, 4, 3.5, 3}, "16"},
 		{"the smallest that ties with the largest", []float64{9, 4, 3.1, 3}, "12"},
 		{"today's, if that ties with it", []float64{9, 4, 3.9, 3.8}, "8"},
 		{"a smaller one, if today's delay is short", []float64{0.4, 0.2, 0}, "4"},
@@ -65,7 +65,7 @@ func TestTheHighEndOfTheRealWaitNamesTheSize(t *testing.T) {
 		ranges        [][2]float64
 		named, chosen string
 	}{
-		{"it halves", "", [][2]float64{{9, 9}, {8, 8}, {1, 5}, {1, 3}, {0, 1}}, "16", "16"},
+		{"it has most of the gain", "", [][2]float64{{9, 9}, {8, 8}, {1, 5}, {1, 3}, {0, 1}}, "16", "16"},
 		{"it meets the target", "p95<=2h", [][2]float64{{1, 1}, {8, 8}, {1, 3}, {1, 2}, {0, 1}}, "16", "16"},
 		{"a first stage", "p95<=2h", [][2]float64{{9, 9}, {8, 8}, {3, 5}, {1, 4}, {0, 3}}, "16", ""},
 		{"the largest", "p95<=2h", [][2]float64{{9, 9}, {8, 8}, {4, 5}, {3, 4}}, "16", ""},

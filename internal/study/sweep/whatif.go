@@ -43,7 +43,7 @@ func (r *Review) findEffect() *ranking.Effect {
 		choices = r.Except(append(axes, r.Policy())...)
 	}
 	e.Leads = len(choices) == 0
-	if r.steps != nil || r.Policy() != nil && !r.advises() {
+	if r.steps != nil && !r.baseSteps().BeginsAtToday() || r.ComparesPolicies() {
 		e.Scheduler = ranking.SchedulerOf(after.Label())
 	}
 
