@@ -27,5 +27,12 @@ func (f *runFlags) addBaseline(cmd *cobra.Command, s *scenario.Scenario, outcome
 	if len(changes) == 0 {
 		return nil
 	}
-	return run.AddBaseline(cmd.Context(), s, outcomes, run.Question{Today: today, Changes: changes, AsksSteps: showsSteps(cmd, false)})
+	question := run.Question{Today: today, Changes: changes, AsksSteps: showsSteps(cmd, false), ImpliesPolicies: f.start.impliesPolicies(cmd)}
+	return run.AddBaseline(cmd.Context(), s, outcomes, question)
+}
+
+// impliesPolicies reports whether the compared policies are those that the import of a dump lists.
+func (f *inputFlags) impliesPolicies(cmd *cobra.Command) bool {
+	areChosen := cmd.Flags().Changed("policy") || setsAny(slices.Concat(f.set, variedAxes(cmd)), file.PolicyPath, "policies")
+	return f.dump != "" && !areChosen
 }

@@ -130,7 +130,10 @@ func EffectIn(f *Finding) *Effect {
 			continue
 		}
 		e := NewEffect(text.List(baseline.Changes), &Candidate{Name: c.Name, Runs: baseline.Runs}, c)
-		e.Leads = !baseline.FollowsChoice && (len(all) == 1 || StepsIn(f) != nil)
+		e.Leads = !baseline.FollowsChoice
+		if c.setup().Expected != nil { // a new cluster has no today
+			e.Before.Name = "as stated"
+		}
 		if len(all) > 1 {
 			e.Scheduler = SchedulerOf(c.Label())
 		}

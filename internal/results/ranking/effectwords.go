@@ -129,7 +129,7 @@ func BriefWithEffect(f *Finding, e *Effect) *answer.Brief {
 	today := e.Before.Setup
 	columns, _ := BriefMeasures([]Row{namedRow(today), namedRow(e.After.Setup)}, WaitColumn)
 	row := make([]string, len(b.Table.Header))
-	row[0] = today.Name + answer.TodayMark
+	row[0] = today.Name + " (" + e.Before.Name + ")"
 	for _, m := range columns {
 		if at := slices.Index(b.Table.Header, m.Heading); at > 0 {
 			row[at] = m.Cell(today)
@@ -146,7 +146,7 @@ func BriefWithEffect(f *Finding, e *Effect) *answer.Brief {
 	if len(rows) == 1 {
 		b.Table.Rows[0][0] += " (what-if)"
 	} else {
-		b.Legend = slices.Insert(b.Legend, 0, "Only today's row is simulated without the change.")
+		b.Legend = slices.Insert(b.Legend, 0, "Only the row "+row[0]+" is simulated without the change.")
 	}
 	if today.Runs[0].RanOnce() && today.Runs[0].Log != nil {
 		b.Legend = append(b.Legend, "Both sides are one replay, so a small difference can be chance.")

@@ -454,3 +454,11 @@ workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
 workload:
   jobs: [{id: tune, gpus: 8, duration: 4h, submitEvery: 1d, arrivals: random}]
   synthetic: {mix: llm, jobs: 20, demandGPUs: 50, largestJobGPUs: 32, checkpointCost: 1m}
+---
+queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 64}}]
+workload: {jobs: [{id: j, queue: a, gpus: 8, duration: 9d}]}
+outage: rack-0@1d+3d
+mtbf: 50d
+mttr: 4h
+checkpoint: 1h
+borrowing: true

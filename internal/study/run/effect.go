@@ -18,6 +18,8 @@ type Question struct {
 	Today     *scenario.Scenario
 	Changes   []string // as path=value
 	AsksSteps bool
+	// ImpliesPolicies says that the user has not chosen the compared policies, and so asks for no winner.
+	ImpliesPolicies bool
 }
 
 // AddBaseline runs today's cluster if the changes befall it, and stores that with the outcome of which the answer speaks.
@@ -39,7 +41,8 @@ func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Out
 	}
 
 	baseline.Changes = lists.Map(q.Changes, file.InWords)
-	baseline.FollowsChoice = q.AsksSteps || len(outcomes) > 1 && ranking.StepsIn(finding) == nil
+	asksWinner := len(outcomes) > 1 && ranking.StepsIn(finding) == nil && !q.ImpliesPolicies
+	baseline.FollowsChoice = q.AsksSteps || asksWinner
 	row.Runs[0].Setup.Baseline = baseline // the outcome has the same Setup
 	return nil
 }

@@ -26,9 +26,6 @@ type Baseline struct {
 	Estimate   *size.Estimate `json:"estimate,omitempty"` // nil unless the cells have theirs
 }
 
-// AskForSteps says that the user has asked for the steps, which then lead the answer to a what-if.
-func (p *Plan) AskForSteps() { p.asksSteps = true }
-
 // runBaseline fills that of the results.
 func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
 	lacksToday := p.today != nil && p.today.At == nil

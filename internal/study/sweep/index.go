@@ -58,8 +58,7 @@ type Sweep struct {
 
 	// Baseline is nil unless the answer needs today's cluster, and no cell has it.
 	Baseline *Baseline `json:"baseline,omitempty"`
-	// AsksSteps says that the command had the flag --steps.
-	AsksSteps bool `json:"asks_steps,omitempty"`
+	Question Question  `json:"question,omitzero"`
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`

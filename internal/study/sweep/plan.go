@@ -40,8 +40,8 @@ type Plan struct {
 	today      *Today
 	log        record.Reference // of the scenario as written
 	acceptLoad bool             // see AcceptLoad
-	asksSteps  bool             // see AskForSteps
-	targets    []string         // see SetTargets
+	question   Question
+	targets    []string // see SetTargets
 
 	hasOutdatedPage bool // see RemoveOutdatedPage
 

@@ -147,7 +147,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Estimates = s.Estimates
 	own.Refusal = s.Refusal
 	own.Baseline = s.Baseline
-	own.AsksSteps = s.AsksSteps // a shard need not repeat that flag
+	own.Question = s.Question // a shard need not repeat those flags
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
@@ -160,7 +160,7 @@ func (p *Plan) produces(s *Sweep) bool {
 // index returns the parts of the index that are known before any run.
 func (p *Plan) index() *Sweep {
 	return &Sweep{APIVersion: apiVersion, Kind: indexKind, Name: p.Name(), Version: p.version, Axes: p.Axes, Shown: p.shown(), Today: p.today, Targets: p.targets,
-		AsksSteps: p.asksSteps, Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
+		Question: p.question, Assumptions: p.assumptions, Warnings: p.warnings, Cells: make([]Cell, len(p.cells))}
 }
 
 // gather makes the index from the cells' folders.

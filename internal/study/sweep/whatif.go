@@ -14,6 +14,15 @@ import (
 
 // This file answers the axes that befall a site: other jobs, outages, failures, and sizes of which none exceeds today's.
 
+// A Question has what only the flags tell of the choices that the user asks for. Those lead the answer to a what-if.
+type Question struct {
+	AsksSteps       bool `json:"asks_steps,omitempty"`
+	ImpliesPolicies bool `json:"implies_policies,omitempty"` // the user has not chosen those of the cells
+}
+
+// Ask sets the Question of the results.
+func (p *Plan) Ask(q Question) { p.question = q }
+
 // findEffect returns nil unless the sweep has a what-if, and no target.
 func (r *Review) findEffect() *ranking.Effect {
 	// 1. A what-if is an axis, or a change that all cells have.
@@ -39,7 +48,7 @@ func (r *Review) findEffect() *ranking.Effect {
 
 	// 3. Any other axis is a question too, and its answer comes first. Advice that nobody has asked for does not.
 	choices := r.Except(axes...)
-	if r.advises() && !r.grid.AsksSteps {
+	if q := r.grid.Question; (r.advises() || q.ImpliesPolicies) && !q.AsksSteps {
 		choices = r.Except(append(axes, r.Policy())...)
 	}
 	e.Leads = len(choices) == 0
