@@ -128,7 +128,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"run calm.yaml --set workload.jobs[0].duration=3h", []string{"is overloaded"}},
 		{"advise calm.yaml --set workload.jobs[0].duration=3h", []string{"overloaded"}},
 		{"run huge.yaml", []string{"No job finishes", "can never finish", "never fits"}},
-		{"run " + gridlock + " --out locked", []string{"kube-scheduler loses", "Under kube-scheduler, there is a deadlock"}},
+		{"run " + gridlock + " --out locked", []string{"against 68.0 under kube-scheduler", "Under kube-scheduler, there is a deadlock"}},
 		{"run " + gridlock + " --policy kube-scheduler", []string{"No job finishes", "deadlock"}},
 		{"run " + month + " --quotas none", []string{"vision=32, speech=16, llm=48", "may not hold for the cluster"}},
 		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},

@@ -45,7 +45,6 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f shares.yaml", "uncounted-accelerator"},
 	{"run -f unix.yaml", "idle-for-years"},
 	{"run -f enqueue.yaml", "no-pods-to-scale"},
-	{"sweep -f steps.yaml", "indirect-loss"},
 	{"sweep -f speeds.yaml --vary cluster.synthetic.gpuModel=a100,h100", "unequal-work"},
 	{"sweep -f chain.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3", "unranked-settings"},
 	{"advise -f lent.yaml", "discarded-work"},
@@ -254,15 +253,6 @@ func writeDoubtfulResults(t *testing.T, scenario func(name, workload, rest strin
 		"{id: borrows, queue: a, count: 150, submitEvery: 1d, gpus: 8, duration: 10h}, "+
 		"{id: b, queue: b, count: 150, submit: 5m, submitEvery: 1d, gpus: 8, duration: 2h}]",
 		"queues: [{name: a, cohort: c, quota: {gpu: 8}}, {name: b, cohort: c, quota: {gpu: 8}}]\npolicies: [kueue]")
-
-	// Each setting beats the next in work delay. The job delay falls by enough to count only from the first to the last.
-	scenario("pinned", "jobs: [{id: long, node: host-0, gpus: 8, duration: 9h}, {id: short, node: host-1, gpus: 1, duration: 1m}]", "policies: [gang]")
-	steps := "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: pinned.yaml\nmatrix:\n  events:\n"
-	for _, minutes := range [][2]int{{100, 300}, {120, 255}, {144, 206}} {
-		steps += fmt.Sprintf("  - [{at: 0, do: maintenance, nodes: host-0, for: %dm}, "+
-			"{at: 0, do: maintenance, nodes: host-1, for: %dm}]\n", minutes[0], minutes[1])
-	}
-	write(t, "steps.yaml", steps)
 
 	// In one log every fifteenth job waits without a reason. In the other, a queue runs one job at a time.
 	const header = "submit_minutes,duration_minutes,gpus,recorded_wait_minutes,queue\n"

@@ -143,10 +143,11 @@ func (h *Headline) restsOnGuessedNetwork() bool {
 	losesByGuess := func(p *judgedPoint, loser int) bool {
 		return !slices.ContainsFunc(h.named, func(row int) bool { return !p.Rows[row].leadsByPlacement(p.Rows[loser]) })
 	}
+	turn := cmp.Or(h.turn, h.contest.mainTurn()) // it decides the choice even if the headline does not name it
 	switch {
 	case h.baseline == NoRow:
 		return false
-	case h.turn != nil && losesByGuess(h.turn.behind, h.turn.row):
+	case turn != nil && losesByGuess(turn.behind, turn.row):
 		return true
 	}
 	return losesByGuess(h.quoted, h.baseline) || losesByGuess(h.quoted, h.contest.behindAt(h.quoted)[0])

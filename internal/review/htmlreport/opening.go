@@ -58,7 +58,7 @@ func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 // openRuns is open for one ranking of some stored runs.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
 	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
-	compared := rows
+	compared := ranking.WithOfferedRows(f, ranking.Ordered(f))
 	var onWhatIfs []string
 	if steps := ranking.StepsIn(f); steps != nil {
 		rows, compared = plots.StepRows(steps)
