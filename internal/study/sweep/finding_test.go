@@ -62,7 +62,7 @@ func TestFinding(t *testing.T) {
 		"equal seeds": {"matrix: {seed: 1..3, policy: [gang, backfill]}",
 			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue, which is level with"}, []string{"median"}},
 		"policies by size": {"matrix: {cluster.synthetic.hosts: [2, 4], policy: [gang, backfill]}\nmetrics: [wait.p95_seconds]",
-			[]string{"Keep Kueue, which is level with", "With 2 more nodes"}, nil},
+			[]string{"Keep Kueue, which is level with", "Under Kueue, on 4 nodes"}, nil},
 		"cut off": {"  until: 12h\n" + bySize + "metrics: [wait.max_seconds]",
 			[]string{"2 at least 9h", "is unknown, because until cuts jobs off"}, []string{"never"}},
 	} {
