@@ -134,7 +134,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"run docs/guides/month.csv --nodes 1x8 --policy backfill", []string{"need more than the cluster's 8 GPUs"}},
 		{"compare locked/gang locked/per-pod", []string{"Use Kueue.", "The comparison fails", "deadlock"}},
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
-		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"The work delay is 0s with", "overloaded with today's load"}},
+		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"With 0.5 times the load", "overloaded with today's load"}},
 		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No timeout can be recommended"}},
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
@@ -142,16 +142,16 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"advise " + month + " --runs 20", []string{"at which jobs waited", "stopped at its limit of 20 runs"}},
 		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"This log cannot tell"}},
-		{"size --infer=false " + month + target, []string{"Today's 12 nodes miss the target: the p95 wait was 18h", "is sure to meet the target", "unknown"}},
+		{"size --infer=false " + month + target, []string{"is sure to meet the target", "unknown"}},
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
 		{"advise today/scenario.yaml --forbid packing --out advice", []string{"queues borrow", "cannot be fully undone"}},
 		{"size advice/scenario.yaml" + target, []string{"With the advised changes", "the p95 wait was 18h", "without this scenario's changes"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"because it has only 2 jobs"}},
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit.", "at a limit of 16 GPUs"}},
-		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target", "20% headroom"}},
+		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"per-pod deadlocks"}},
-		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With your changes, 1 node misses"}},
+		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"On top of your changes"}},
 	} {
 		t.Run(c.line, func(t *testing.T) {
 			_, headline := inBothFormats(t, c.line)

@@ -96,6 +96,7 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 		{"sweep short.csv --nodes 10x8 --vary nodes=8,10 --out sizes", 0},
 		{"sweep short.csv --nodes 10x8 --policy kueue --vary nodes=8,10 --vary seed=1,2,3 --out seeds", 0},
 		{"sweep long.csv --nodes 10x8 --policy backfill --set workload.models=null --vary nodes=8,10 --out started", 0},
+		{"run short.csv --nodes 10x8 --policy backfill --set mtbf=9d", 0},
 		{"report one -o one.html", 1},
 		{"explain shared j3", 1},
 		{"explain shared --worst wait", 1},

@@ -285,8 +285,13 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 		{"site.yaml" + halved, "With your changes, 8 nodes miss the target", "No answer"},
 		{"reacting.csv.gz --nodes 4x8 --policy backfill", "This log cannot tell", "meet the target"},
 	} {
-		out := either(t, words("size "+c.line+sizes+" --target p95<=4h -o brief")...)
-		if headline := headlineOf(out); !strings.Contains(headline, c.want) || strings.Contains(headline, c.unwanted) {
+		out := either(t, words("size "+c.line+sizes+" --target p95<=4h -o json")...)
+		var sized size.Answer
+		if err := json.Unmarshal([]byte(out), &sized); err != nil {
+			t.Fatal(err)
+		}
+		headline := strings.Join(append(sized.Opening.Headline, sized.Opening.Also...), " ")
+		if !strings.Contains(headline, c.want) || strings.Contains(headline, c.unwanted) {
 			t.Errorf("%s: expected %q and no %q:\n%s", c.line, c.want, c.unwanted, out)
 		}
 	}

@@ -27,7 +27,7 @@ func (f *runFlags) addBaseline(cmd *cobra.Command, s *scenario.Scenario, outcome
 	if len(changes) == 0 {
 		return nil
 	}
-	question := run.Question{Today: today, Changes: changes, AsksSteps: showsSteps(cmd, false), ImpliesPolicies: f.start.impliesPolicies(cmd)}
+	question := run.Question{Today: today, Checked: f.whatIf, Changes: changes, AsksSteps: showsSteps(cmd, false), ImpliesPolicies: f.start.impliesPolicies(cmd)}
 	return run.AddBaseline(cmd.Context(), s, outcomes, question)
 }
 

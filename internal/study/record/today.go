@@ -67,7 +67,8 @@ type WhatIf struct {
 	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
 	simulated, recorded *float64
 
-	check *metrics.LogCheck
+	check    *metrics.LogCheck
+	baseline metrics.Baseline // has the one run of today
 }
 
 // WhatIfOf runs today's cluster under the policy that selectPolicy leaves first. It returns nil unless the
@@ -88,9 +89,9 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 		return nil, err
 	}
 	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
-	today := metrics.NewRun(w.policy, outcome.Result, nil)
-	metrics.AddReplays(&today, outcome.Replays)
-	if p95, ok := metrics.RankedValues(&today).Get(MetricOf("p95")); ok {
+	today := outcome.Measure()
+	w.baseline = metrics.Baseline{Runs: []*metrics.Run{today}, Demand: metrics.DemandOf(outcome.Result)}
+	if p95, ok := metrics.RankedValues(today).Get(MetricOf("p95")); ok {
 		w.simulated = &p95
 	}
 	var r Record
@@ -101,11 +102,23 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 
 	// A change of the demand or the size leaves the limits and outages of the site as they are. Any other may add or end them.
 	changesMore := slices.ContainsFunc(w.changes, func(change string) bool { return !strings.Contains(change, "scale.") })
-	w.check = Check(s, WaitsOf(&today))
+	w.check = Check(s, WaitsOf(today))
 	if w.check != nil && changesMore {
 		w.check.LacksWaiting = false
 	}
 	return w, nil
+}
+
+// BaselineFor returns today's run if that has the policy, the seed and the replays of another, and otherwise nil. w may be nil.
+func (w *WhatIf) BaselineFor(run *metrics.Run) *metrics.Baseline {
+	if w == nil {
+		return nil
+	}
+	today := w.baseline.Runs[0]
+	if today.Policy != run.Policy || today.Seed != run.Seed || len(today.Replays) != len(run.Replays) {
+		return nil
+	}
+	return new(w.baseline)
 }
 
 // Check sets today's cluster against its log. It is nil without recorded waits.

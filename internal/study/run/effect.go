@@ -16,7 +16,8 @@ import (
 // A Question says how the user has changed today's cluster.
 type Question struct {
 	Today     *scenario.Scenario
-	Changes   []string // as path=value
+	Checked   *record.WhatIf // has a run of Today already; may be nil
+	Changes   []string       // as path=value
 	AsksSteps bool
 	// ImpliesPolicies says that the user has not chosen the compared policies, and so asks for no winner.
 	ImpliesPolicies bool
@@ -24,7 +25,7 @@ type Question struct {
 
 // AddBaseline runs today's cluster if the changes befall it, and stores that with the outcome of which the answer speaks.
 // Call it before Complete. The error is that of a run.
-func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, q Question) error {
+func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, q Question) (err error) {
 	if !study.BurdenOf(s).Befalls(q.Today) {
 		return nil
 	}
@@ -35,7 +36,10 @@ func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Out
 	}
 	finding := study.Compare(s, outcomes).Finding
 	row := ranking.EffectRow(finding, known)
-	baseline, err := study.RunBaseline(ctx, q.Today, row.Runs)
+	baseline := q.Checked.BaselineFor(row.Runs[0])
+	if baseline == nil {
+		baseline, err = study.RunBaseline(ctx, q.Today, row.Runs)
+	}
 	if err != nil || baseline == nil {
 		return err
 	}

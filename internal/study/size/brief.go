@@ -27,6 +27,7 @@ func (a *Answer) brief() *answer.Brief {
 
 	first := &a.Policies[0]
 	b := a.Opening.Brief()
+	b.Also = lists.Filter(b.Also, func(sentence string) bool { return !slices.Contains(a.Retold, sentence) })
 	b.Check = a.Check
 	b.TableLeads = len(a.Policies) == 1 && (first.Mix != nil || first.Offers != nil)
 	return b
@@ -95,8 +96,7 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if len(o.Rows) == 0 {
 		means = f.replaysOfRows(q).Legend()
 		o.SetTable(a.valueTable(f))
-		retold := f.retoldRows(q)
-		o.Also = lists.Filter(o.Also, func(sentence string) bool { return !slices.Contains(retold, sentence) })
+		a.Retold = f.retoldRows(q)
 		corrected = "Expected: corrected by the log's waits. The high end must meet the target."
 	}
 	if f.Mix == nil {
