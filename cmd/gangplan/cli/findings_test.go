@@ -45,7 +45,7 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f shares.yaml", "uncounted-accelerator"},
 	{"run -f unix.yaml", "idle-for-years"},
 	{"run -f enqueue.yaml", "no-pods-to-scale"},
-	{"run -f lucky.yaml --set cluster.synthetic.hosts=4", "undecided"},
+	{"run -f lucky.yaml", "undecided"},
 	{"sweep -f speeds.yaml --vary cluster.synthetic.gpuModel=a100,h100", "unequal-work"},
 	{"sweep -f chain.yaml --set workload.feedback=true --set until=5h --vary scale.cluster=1,2,3", "unranked-settings"},
 	{"advise -f lent.yaml", "discarded-work"},
@@ -256,8 +256,13 @@ func writeDoubtfulResults(t *testing.T, scenario func(name, workload, rest strin
 		"queues: [{name: a, cohort: c, quota: {gpu: 8}}, {name: b, cohort: c, quota: {gpu: 8}}]\npolicies: [kueue]")
 
 	// Volcano draws among equal nodes, so only some replays leave two of them free for the large job.
-	scenario("lucky", "jobs: [{id: s, count: 3, submitEvery: 2m, pods: 1, gpusPerPod: 2, cpuPerPod: 32, memoryPerPod: 256Gi, duration: 10h}, "+
-		"{id: large, gpus: 16, submit: 9m, duration: 1h}]", "policies: [volcano, gang]\nreplays: 5")
+	write(t, "lucky.yaml", scenarioHead+`cluster: {synthetic: {hosts: 4, gpus: 8}}
+workload:
+  jobs:
+  - {id: s, count: 3, submitEvery: 2m, pods: 1, gpusPerPod: 2, cpuPerPod: 32, memoryPerPod: 256Gi, duration: 10h}
+  - {id: large, gpus: 16, submit: 9m, duration: 1h}
+policies: [volcano, gang]
+replays: 5`)
 
 	// In one log every fifteenth job waits without a reason. In the other, a queue runs one job at a time.
 	const header = "submit_minutes,duration_minutes,gpus,recorded_wait_minutes,queue\n"
