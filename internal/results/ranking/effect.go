@@ -102,6 +102,12 @@ func (l TeamLoss) isClear() bool {
 	return l.AfterSeconds == nil || ClearlyLonger(*l.AfterSeconds, l.BeforeSeconds)
 }
 
+// TeamsHaveOneReplay reports whether the teams' waits lack the later replays of the other figures, as in releases up to 0.10.
+func (e *Effect) TeamsHaveOneReplay() bool {
+	run := e.Before.Setup.Runs[0]
+	return !run.RanOnce() && !slices.ContainsFunc(run.Teams, func(t metrics.Team) bool { return t.MeanP95 != nil })
+}
+
 // strandedJobs counts the further jobs that never finish with the change. The work delay leaves them out, and may so even fall.
 func (e *Effect) strandedJobs() int {
 	return max(0, int(math.Ceil(e.After.Setup.amount(metrics.UndoneJobs)-e.Before.Setup.amount(metrics.UndoneJobs))))

@@ -77,6 +77,9 @@ func (e *Effect) onTeams() []string {
 	if e.After.ExpectedWait != nil {
 		wait = "simulated p95 wait"
 	}
+	if e.TeamsHaveOneReplay() {
+		wait += " in the first replay"
+	}
 	clause := fmt.Sprintf("%steam %s loses most: its %s goes %s", scope, e.Losers[0].Team, wait, e.Losers[0].words())
 	if !slices.ContainsFunc(e.Losers, TeamLoss.isClear) {
 		clause += ", which is no clear change"

@@ -151,8 +151,11 @@ func effectTeams(e *ranking.Effect) *figure.Chart {
 	row := func(side ranking.EffectSide, style int) teamRow {
 		return teamRow{side.Name, style, lists.Map(ranking.MeanTeams(side.Setup), teamOf)}
 	}
-	const basis = "The waits are means over any replays and seeds, and no record corrects them."
-	return teamChart(teamsTitle, basis, []teamRow{row(e.Before, todayStyle), row(e.After, decidedStyle)})
+	rows := []teamRow{row(e.Before, todayStyle), row(e.After, decidedStyle)}
+	if e.TeamsHaveOneReplay() {
+		return storedTeams(rows)
+	}
+	return teamChart(teamsTitle, "The waits are means over any replays and seeds, and no record corrects them.", rows)
 }
 
 // unstoredRun serves only the kind demand.

@@ -101,7 +101,7 @@ func (r *Review) askedSentence() string {
 		axes = r.Except(r.Policy())
 	}
 	if len(axes) == 0 {
-		return text.Sentence(m.Title + ": " + text.List(append(values, r.askedText(metric, r.Base)+" in this setup")))
+		return text.Sentence("the " + m.Title + ": " + text.List(append(values, r.askedText(metric, r.Base)+" in this setup")))
 	}
 
 	d, preposition := axes[0], " with "
@@ -117,7 +117,7 @@ func (r *Review) askedSentence() string {
 		values = append(values, r.askedText(metric, s)+preposition+d.Phrase(s))
 	}
 
-	title := m.Title
+	title := "the " + m.Title
 	if len(axes) > 1 {
 		title += " with " + Describe(r.Base, axes[1:])
 	}

@@ -100,3 +100,12 @@ func TestTheMiddleOfARangeMeasuresTheGain(t *testing.T) {
 		t.Errorf("size = %s, want 16, which has 5 of the 6 hours", got)
 	}
 }
+
+func TestAnOverloadedSizeIsNotNamedForItsGain(t *testing.T) {
+	// The jobs ask for 5 nodes. Against 1, already 4 have over nine tenths of the gain.
+	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, policies: [gang],
+workload: {jobs: [{id: a, count: 400, submitEvery: 2h, gpus: 8, duration: 10h}]}}`
+	if got := verdictsOf(storedSweep(t, site, "nodes=1,4,6,8"))[0].Chosen; got != "6" {
+		t.Errorf("size = %s, want 6", got)
+	}
+}
