@@ -13,9 +13,9 @@ import (
 
 const crossZoneGangs notice.Code = "cross-zone-gangs"
 
-// AssumedNetwork names the guesses about a log's traffic and jobs on which a comparison of several policies rests. The steps
+// AssumedOfLog names the guesses about a log's traffic and jobs on which a comparison of several policies rests. The steps
 // have their own clauses.
-func AssumedNetwork(rows []*Candidate) (clauses []string) {
+func AssumedOfLog(rows []*Candidate) (clauses []string) {
 	policies := lists.Distinct(lists.Map(rows, (*Candidate).Label))
 	if len(policies) < 2 {
 		return nil

@@ -51,7 +51,7 @@ func TestAComparisonNamesItsGuessedJobs(t *testing.T) {
 		row := func(policy string) *Candidate {
 			return &Candidate{Name: policy, Runs: []*metrics.Run{{Policy: policy, Setup: &metrics.Setup{Guesses: &guesses}}}}
 		}
-		if got := AssumedNetwork([]*Candidate{row("per-pod"), row("gang")}); len(got) != want {
+		if got := AssumedOfLog([]*Candidate{row("per-pod"), row("gang")}); len(got) != want {
 			t.Errorf("%+v: clauses = %q, want %d", guesses, got, want)
 		}
 	}
