@@ -10,6 +10,16 @@ import (
 	"strings"
 )
 
+// comparisonsOnSample returns the README's three policies in a run and in a sweep. Both also simulate the packed rows.
+func comparisonsOnSample() []work {
+	const question = " --nodes 3x4x8 --policy per-pod,gang,gang-topology"
+	sample := func(string) (string, error) { return filepath.Abs("docs/guides/month.csv") }
+	return []work{
+		{name: "sample-policies", log: sample, command: strings.Fields("run" + question)},
+		{name: "sample-sweep", log: sample, command: strings.Fields("sweep --vary nodes=10,12,16 --out results" + question)},
+	}
+}
+
 // commandsOnLogs returns the commands that a user waits for, on real logs and on ten times the jobs and nodes of one.
 func commandsOnLogs(shared string) []work {
 	ctc := inPlace(filepath.Join(shared, "traces/ctc-sp2/jobs.swf.gz"))

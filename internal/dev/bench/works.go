@@ -60,6 +60,7 @@ func works(shared string) []work {
 			work{name: "backlog-anti-affinity/" + policy, scenario: antiAffinity, policy: policy},
 			work{name: "backlog-priorities/" + policy, scenario: manyPriorities, policy: policy})
 	}
+	list = append(list, comparisonsOnSample()...)
 	if shared == "" {
 		return list
 	}
