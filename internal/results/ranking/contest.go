@@ -37,21 +37,21 @@ type judgedPoint struct {
 
 func (p *judgedPoint) leader() *Candidate { return p.Rows[slices.Index(p.standings, Leads)] }
 
-// isWithheld reports whether a table has the leader's delays but not a row's, which no headline may then offer.
+// isWithheld reports whether a table has the leader's delays but not a row's, which no headline may then quote.
 func (p *judgedPoint) isWithheld(row int) bool {
 	return slices.Contains(p.Faulty, p.Rows[row].Runs[0]) && !slices.Contains(p.Faulty, p.leader().Runs[0])
 }
 
-func (p *judgedPoint) standing(row int) Standing {
-	if p.isWithheld(row) {
-		return Ineligible
-	}
-	return p.standings[row]
+func (p *judgedPoint) standing(row int) Standing { return p.standings[row] }
+
+// leavesMoreUndone reports whether a row finishes less than the leader. Its delays leave that work out, and so look too good.
+func (p *judgedPoint) leavesMoreUndone(row int) bool {
+	return p.Rows[row].leavesMoreUndoneThan(p.leader())
 }
 
 // isDefeated reports whether a row loses to the leader by a figure that a sentence can give.
 func (p *judgedPoint) isDefeated(row int) bool {
-	return p.isWithheld(row) || p.standing(row).loses() && beats(p.leader(), p.Rows[row])
+	return p.standing(row).loses() && beats(p.leader(), p.Rows[row])
 }
 
 // A Contest has the standings of some rows at each of some points. It knows a row by its position in Point.Rows.
@@ -129,16 +129,23 @@ func (c *Contest) needsOperator(row int) bool {
 	return c.firstPoint(func(p *judgedPoint) bool { return p.Rows[row].needsOperator() }) != nil
 }
 
-// Best returns the rows that are behind or ineligible at no point. The first is the leader of the whole contest.
+// pointWithMoreUndone returns the nearest at which a row finishes less than the leader, or nil.
+func (c *Contest) pointWithMoreUndone(row int) *judgedPoint {
+	return c.firstPoint(func(p *judgedPoint) bool { return p.leavesMoreUndone(row) })
+}
+
+// Best returns the rows that are behind or ineligible at no point. The first is the leader of the whole contest. As at a
+// single point, a row that leaves more undone may not lead. Best returns nil if none may.
 func (c *Contest) Best() []int {
 	best := lists.Filter(c.order, func(row int) bool { return !c.standing(row).loses() })
-	unaided := c.firstRow(func(row int) bool {
-		return best != nil && c.standing(row) == c.standing(best[0]) && !c.needsOperator(row)
-	})
-	if unaided == NoRow {
-		return best
+	mayLead := lists.Filter(best, func(row int) bool { return c.pointWithMoreUndone(row) == nil })
+	if mayLead == nil {
+		return nil
 	}
-	return lists.Distinct(append([]int{unaided}, best...))
+
+	unaided := lists.Filter(mayLead, func(row int) bool { return c.standing(row) == c.standing(mayLead[0]) && !c.needsOperator(row) })
+	leader := slices.Concat(unaided, mayLead)[0]
+	return lists.Distinct(append([]int{leader}, best...))
 }
 
 // Choice returns today's row if that is among the Best, and otherwise their leader. Without any, it returns the leader at

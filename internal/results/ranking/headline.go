@@ -12,11 +12,12 @@ type Headline struct {
 	contest *Contest
 	quoted  *judgedPoint
 
-	named     []int // the leader, and then the level rows
-	undecided []int // of those that the user has asked for
-	trading   int   // the best row that is a trade-off, or NoRow
-	aside     []int // the other rows that are not behind, which only Also names
-	baseline  int   // NoRow if no row is behind
+	named      []int // the leader, and then the level rows
+	undecided  []int // of those that the user has asked for
+	trading    int   // the best row that is a trade-off, or NoRow
+	unfinished []int // not behind by their delays, but they leave more work undone
+	aside      []int // the other rows that are not behind, which only Also names
+	baseline   int   // NoRow if no row is behind
 
 	lacksBest bool  // every row loses at some point, so that named holds only at the quoted one
 	turn      *turn // may be nil
@@ -61,6 +62,8 @@ func (h *Headline) divide(best []int) {
 	var trading []int
 	for _, row := range best[1:] {
 		switch standing := c.standing(row); {
+		case standing != Trades && c.pointWithMoreUndone(row) != nil:
+			h.unfinished = append(h.unfinished, row)
 		case standing.keepsUp() && !c.needsOperator(row):
 			offered = append(offered, row)
 		case standing == Undecided && !c.isPacked(row):
@@ -120,9 +123,10 @@ func (c *Contest) mainTurn() *turn {
 
 // turnOf returns the closest two points between which a row falls behind, or nil.
 func (c *Contest) turnOf(row int) (closest *turn) {
-	behind := lists.Filter(c.points, func(p *judgedPoint) bool { return p.isDefeated(row) })
+	behind := lists.Filter(c.points, func(p *judgedPoint) bool { return p.isDefeated(row) || p.leavesMoreUndone(row) })
 	keepsUp := lists.Filter(c.points, func(p *judgedPoint) bool {
-		return p.standing(row) == Leads || p.standing(row) == Level && !p.Rows[row].needsOperator()
+		hasDrawback := p.Rows[row].needsOperator() || p.leavesMoreUndone(row)
+		return p.standing(row) == Leads || p.standing(row) == Level && !hasDrawback
 	})
 
 	for _, from := range keepsUp {

@@ -133,3 +133,23 @@ func TestNoNewValueIsChosenWithoutAClearReason(t *testing.T) {
 		}
 	}
 }
+
+func TestALittleUndoneWorkCountsAlikeWhetherATableWithholdsTheDelays(t *testing.T) {
+	for minutes, want := range map[float64]Standing{99: Level, 10: Trades} {
+		rows := []*Candidate{replayedRow("a", 100), having(replayedRow("b", minutes), metrics.UndoneJobs, 1)}
+		for _, faulty := range [][]*metrics.Run{nil, rows[1].Runs} {
+			c := NewContest([]Point{{Rows: rows, Faulty: faulty}}, NoRow)
+			if got, named := c.standing(1), c.Headline().named; got != want || !slices.Equal(named, []int{0}) {
+				t.Errorf("%g minutes, %d withheld: standing = %s, named = %v; want %s and only the leader", minutes, len(faulty), got, named, want)
+			}
+		}
+	}
+}
+
+func TestARowWithUndoneWorkAtOnePointDoesNotLeadASweep(t *testing.T) {
+	points := lists.Map(contestAlong(50, 100).points, func(p *judgedPoint) Point { return p.Point })
+	having(points[1].Rows[1], metrics.UndoneJobs, 1)
+	if h := NewContest(points, NoRow).Headline(); !h.lacksBest || h.turn == nil {
+		t.Errorf("lacksBest = %v, turn = %v; want no best row, and a turn", h.lacksBest, h.turn)
+	}
+}

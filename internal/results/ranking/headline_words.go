@@ -43,6 +43,7 @@ func (h *Headline) Words(opening string) Wording {
 	} else if h.trading == NoRow {
 		w.say(w.lackOfGain())
 	}
+	w.say(w.undoneWork())
 	if h.turn != nil {
 		w.say(w.turningPoint())
 	}
@@ -161,7 +162,7 @@ func (w *headlineWriter) gain() string {
 // decidingMetric returns the one by which a row loses to the leader of a point.
 func (w *headlineWriter) decidingMetric(p *judgedPoint, loser int) string {
 	switch sides := compared(p.leader(), p.Rows[loser]); {
-	case sides.Outright || p.isWithheld(loser):
+	case sides.Outright, p.isWithheld(loser), sides.Winner != A && sides.Undone == A:
 		return metrics.UndoneWork
 	case sides.bySpeedAlone():
 		return completion
@@ -207,10 +208,22 @@ func (w *headlineWriter) mainDelay(rows []*Candidate) string {
 func (w *headlineWriter) lackOfGain() string {
 	c := w.contest
 	delay := w.quoted.where() + w.mainDelay(w.cite(w.quoted, slices.Concat(w.named, w.undecided)...))
-	if len(c.Best()) < len(c.order) {
+	if len(c.Best()) < len(c.order) || w.unfinished != nil {
 		return delay
 	}
 	return "no row is clearly behind: " + delay
+}
+
+// undoneWork says why the unfinished rows are not offered, unless the turning point does. It is "" without any.
+func (w *headlineWriter) undoneWork() string {
+	var rows []string
+	for _, row := range w.unfinished {
+		if w.turn == nil || w.turn.row != row {
+			p := w.contest.pointWithMoreUndone(row)
+			rows = append(rows, w.cite(p, row)[0].Name+phrase(" at ", p.Name))
+		}
+	}
+	return phrase("more work stays undone under ", few(rows))
 }
 
 // sideEffects is the third part: the held GPU-hours and the slowdown, if they differ from those of the baseline.
@@ -287,6 +300,10 @@ func (w *headlineWriter) citeWorst(row int) *judgedPoint {
 
 func (w *headlineWriter) tradeOff(row int) string {
 	p := w.citeWorst(row)
+	if p.isWithheld(row) {
+		return text.Sentence(fmt.Sprintf("%ssome jobs never finish under %s, but the others finish sooner than under %s", p.where(), p.Rows[row].Name, p.leader().Name))
+	}
+
 	w.QuotesJobDelay = true
 	return strings.TrimSuffix(tradeOffSentence(p.leader(), p.Rows[row]), ".") + phrase(", at ", p.Name) + "."
 }
