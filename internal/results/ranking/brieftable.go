@@ -138,6 +138,9 @@ func meanColumn(heading, metric string, format func(float64) string) Measure {
 	return Measure{heading, func(c *Candidate) string { return c.meanText(metric, format) }}
 }
 
+// CompletionColumn has the figure by which faster GPUs win, which the delays leave out.
+var CompletionColumn = meanColumn("submission to end", completion, tableprint.Rounded)
+
 func whole(v float64) string { return text.Number(v, 0) }
 
 // ShortValue writes a value of a metric for a brief.

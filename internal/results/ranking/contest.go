@@ -14,9 +14,10 @@ import (
 type Point struct {
 	Rows []*Candidate // rankable, and in the same order at each point
 
-	Name   string            // such as "12 nodes"; "" if nothing else varies
-	Values map[string]string // by axis
-	Place  []int             // the position on each axis, whose values ascend
+	Name        string            // such as "12 nodes"; "" if nothing else varies
+	Preposition string            // that goes before Name; "" for "at"
+	Values      map[string]string // by axis
+	Place       []int             // the position on each axis, whose values ascend
 	// Faulty has the first runs of the rows whose delays the table withholds. See Faults.
 	Faulty []*metrics.Run
 }

@@ -153,3 +153,12 @@ func TestARowWithUndoneWorkAtOnePointDoesNotLeadASweep(t *testing.T) {
 		t.Errorf("lacksBest = %v, turn = %v; want no best row, and a turn", h.lacksBest, h.turn)
 	}
 }
+
+func TestTheOnlyPolicyWithQuotasStillMeetsItsPackedRow(t *testing.T) {
+	withoutQuotas := replayedRow("b", 10)
+	withoutQuotas.Runs[0].Setup.Ignores = []string{"queue quotas"}
+	f := rankRows(packedAt(replayedRow("a", 100), 50), withoutQuotas)
+	if got := Brief(f).Table.Recommended; f.Outcome != Single || !slices.Equal(got, []int{1}) {
+		t.Errorf("outcome = %s, recommended rows = %v; want single, and the packed row 1", f.Outcome, got)
+	}
+}

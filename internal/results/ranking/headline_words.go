@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,9 +16,10 @@ type Wording struct {
 	Sentences []string
 	Also      []string
 
-	Rows           []*Candidate // that the sentences speak of, each at its point
-	QuotesJobDelay bool
-	QuotesHeld     bool
+	Rows             []*Candidate // that the sentences speak of, each at its point
+	QuotesJobDelay   bool
+	QuotesHeld       bool
+	QuotesCompletion bool
 }
 
 // A headlineWriter notes each row and figure that it quotes.
@@ -70,8 +72,11 @@ func (p *Point) where() string {
 	if p.Name == "" {
 		return ""
 	}
-	return "at " + p.Name + ", "
+	return p.at() + ", "
 }
+
+// at is the name of a point with its preposition, or "".
+func (p *Point) at() string { return phrase(cmp.Or(p.Preposition, "at")+" ", p.Name) }
 
 // either lists alternatives. Its comma keeps a "with" in one name apart from the next name.
 func either(names []string) string {
@@ -165,6 +170,7 @@ func (w *headlineWriter) decidingMetric(p *judgedPoint, loser int) string {
 	case sides.Outright, p.isWithheld(loser), sides.Winner != A && sides.Undone == A:
 		return metrics.UndoneWork
 	case sides.bySpeedAlone():
+		w.QuotesCompletion = true
 		return completion
 	case sides.WorkDelay == A:
 		return metrics.WorkDelay
@@ -220,7 +226,7 @@ func (w *headlineWriter) undoneWork() string {
 	for _, row := range w.unfinished {
 		if w.turn == nil || w.turn.row != row {
 			p := w.contest.pointWithMoreUndone(row)
-			rows = append(rows, w.cite(p, row)[0].Name+phrase(" at ", p.Name))
+			rows = append(rows, w.cite(p, row)[0].Name+phrase(" ", p.at()))
 		}
 	}
 	return phrase("more work stays undone under ", few(rows))
@@ -269,9 +275,9 @@ func (h *Headline) differing(f *Figure) (own []float64, others float64) {
 func (w *headlineWriter) turningPoint() string {
 	t := w.turn
 	name := w.cite(t.keepsUp, t.row, slices.Index(t.keepsUp.standings, Leads))[0].Name
-	keepsUp := fmt.Sprintf("at %s, %s keeps up", t.keepsUp.Name, name)
+	keepsUp := fmt.Sprintf("%s, %s keeps up", t.keepsUp.at(), name)
 	if t.keepsUp.standing(t.row) == Leads {
-		keepsUp = fmt.Sprintf("at %s, %s leads", t.keepsUp.Name, name)
+		keepsUp = fmt.Sprintf("%s, %s leads", t.keepsUp.at(), name)
 	}
 	if t.behind == w.quoted && t.row == w.baseline {
 		return keepsUp
@@ -284,11 +290,11 @@ func (w *headlineWriter) turningPoint() string {
 	if metric == metrics.UndoneWork {
 		loss = "it leaves more work undone than " + leader.Name
 	}
-	return fmt.Sprintf("%s, but at %s %s", keepsUp, t.behind.Name, loss)
+	return fmt.Sprintf("%s, but %s %s", keepsUp, t.behind.at(), loss)
 }
 
 func (c *Contest) nameAtWorst(row int) string {
-	return c.name(row) + phrase(" at ", c.worstPoint(row).Name)
+	return c.name(row) + phrase(" ", c.worstPoint(row).at())
 }
 
 // citeWorst cites a row and the leader at the row's worstPoint, and returns that.
@@ -305,7 +311,10 @@ func (w *headlineWriter) tradeOff(row int) string {
 	}
 
 	w.QuotesJobDelay = true
-	return strings.TrimSuffix(tradeOffSentence(p.leader(), p.Rows[row]), ".") + phrase(", at ", p.Name) + "."
+	if fasterGPUs(p.leader(), p.Rows[row]) != Neither {
+		w.QuotesCompletion = true
+	}
+	return strings.TrimSuffix(tradeOffSentence(p.leader(), p.Rows[row]), ".") + phrase(", ", p.at()) + "."
 }
 
 // lossByJobDelay explains a loser whose work delay is no higher than the leader's, so that it looks as good in a table.
@@ -322,7 +331,7 @@ func (w *headlineWriter) lossByJobDelay() []string {
 
 		w.cite(p, row, slices.Index(p.standings, Leads))
 		return []string{fmt.Sprintf("%s is behind by its job delay%s: %s, against %s under %s.",
-			loser.Name, phrase(" at ", p.Name), rounded(loser, metrics.JobDelay), rounded(leader, metrics.JobDelay), leader.Name)}
+			loser.Name, phrase(" ", p.at()), rounded(loser, metrics.JobDelay), rounded(leader, metrics.JobDelay), leader.Name)}
 	}
 	return nil
 }

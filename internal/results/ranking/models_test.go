@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -72,6 +73,10 @@ func TestFasterGPUsCountInTheRanking(t *testing.T) {
 		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, "Use fast, or slow."},
 	} {
 		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
+		quotesSpeed := strings.Contains(f.Sentences[0], CompletionColumn.Heading)
+		if header := Brief(f).Table.Header; slices.Contains(header, CompletionColumn.Heading) != quotesSpeed {
+			t.Errorf("%s: columns = %q, want that of the completion: %v", name, header, quotesSpeed)
+		}
 		if f.Outcome != c.outcome || !strings.Contains(f.Sentences[0], c.says) {
 			t.Errorf("%s: %s, want %s and %q: %s", name, f.Outcome, c.outcome, c.says, f.Sentences[0])
 		}

@@ -170,6 +170,9 @@ func (r *Review) quotedColumns() (columns []ranking.Measure) {
 		if c.words.QuotesJobDelay {
 			columns = append(columns, r.column(jobDelay))
 		}
+		if c.words.QuotesCompletion {
+			columns = append(columns, ranking.CompletionColumn)
+		}
 		if c.words.QuotesHeld {
 			columns = append(columns, ranking.Measure{Heading: ranking.Held.Heading, Cell: ranking.Held.Text})
 		}

@@ -188,7 +188,22 @@ func (g *pointGrid) countSizes(d *Dimension) {
 
 // Describe names a setup on some dimensions, as "12 nodes at twice the demand". A comma would not show where it ends in a list.
 func Describe(s *Setup, on []*Dimension) string {
-	return strings.Join(lists.Map(on, func(d *Dimension) string { return d.Phrase(s) }), " at ")
+	var words []string
+	for i, d := range on {
+		if i > 0 {
+			words = append(words, d.preposition())
+		}
+		words = append(words, d.Phrase(s))
+	}
+	return strings.Join(words, " ")
+}
+
+// preposition goes before a Phrase, as in "at 12 nodes" and "with no outage".
+func (d *Dimension) preposition() string {
+	if d.hasOwnWords() {
+		return "with"
+	}
+	return "at"
 }
 
 // dimensions returns them in an order that does not depend on that of the study.

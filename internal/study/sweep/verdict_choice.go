@@ -67,6 +67,7 @@ func (r *Review) pointOf(setups []*Setup, on []*Dimension) ranking.Point {
 	first := setups[0]
 	p := ranking.Point{Name: Describe(first, r.conditions()), Values: map[string]string{}}
 	for _, d := range r.conditions() {
+		p.Preposition = cmp.Or(p.Preposition, d.preposition())
 		p.Values[d.Name] = d.value(first)
 		p.Place = append(p.Place, d.placeOf(first))
 	}
