@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -15,7 +16,7 @@ import (
 // mostTeams is the number of teams that a chart has room for, with the sum of the rest.
 const mostTeams = 8
 
-// A Team has the figures that a page shows of one team's jobs, which are those of a Group. No ranking reads them.
+// A Team has the figures that a page shows of one team's jobs. No ranking reads them.
 type Team struct {
 	Name     string   `json:"name"`
 	Sums     int      `json:"summed_teams,omitempty"` // counts the smaller teams that this one stands for; it then has no name
@@ -63,6 +64,14 @@ func teamsOf(r *sim.Result) []Team {
 	}
 	teams, positions := largestTeams(work)
 
+	// The waits are of the same jobs as RankedValues, beside which they stand. A team without such jobs keeps its own.
+	countsOnlyGPUJobs := map[int]bool{}
+	for name, gpuTime := range work {
+		if gpuTime > 0 && hardware.Of(r.Config).IsMixedLog {
+			countsOnlyGPUJobs[positions[name]] = true
+		}
+	}
+
 	waits, ran := make([]stats.Sample, len(teams)), make([]ledger.Uint128, len(teams))
 	for j, row := range r.Rows() {
 		if !isMeasured(row) {
@@ -70,7 +79,9 @@ func teamsOf(r *sim.Result) []Team {
 		}
 		at := positions[teamOf(r.Config.Template(j))]
 		outcome, _ := r.Outcome(j)
-		addWait(&waits[at], outcome.Wait())
+		if row.GPUs > 0 || !countsOnlyGPUJobs[at] {
+			addWait(&waits[at], outcome.Wait())
+		}
 		ran[at].Add(row.Spent.Useful)
 		ran[at].Add(row.Spent.StallLocality)
 		ran[at].Add(row.Spent.StallContention)

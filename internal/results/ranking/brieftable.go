@@ -77,14 +77,19 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	}
 	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
 	columns = append(columns, SideEffects(all...)...)
-	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend})
-	if some(func(c *Candidate) bool { return c.Runs[0].GPUJobs != nil }) {
-		legend = append(legend, "The delays and waits are those of the jobs with GPUs.")
-	}
+	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, GPUJobsLegend(all))
 	if len(all) > 0 && MeansLegend(all) != "" {
 		legend = append(legend, MeansLegend(all))
 	}
 	return columns, legend
+}
+
+// GPUJobsLegend is nil unless the rows leave out a log's jobs without GPUs.
+func GPUJobsLegend(rows []*Candidate) []string {
+	if !slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Runs[0].GPUJobs != nil }) {
+		return nil
+	}
+	return []string{"The delays and waits are those of the jobs with GPUs."}
 }
 
 // gridOf lays out the labels of the rows under the headings, and then a column for each measure.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -107,7 +108,7 @@ func (s EffectSide) WaitText() string {
 	if s.ExpectedWait != nil {
 		return s.ExpectedWait.String()
 	}
-	if bound, isCutOff := s.Setup.Runs[0].Metrics.AtLeast(tailWait); isCutOff {
+	if bound, isCutOff := metrics.RankedValues(s.Setup.Runs[0]).AtLeast(tailWait); isCutOff {
 		return "≥" + tableprint.Rounded(bound)
 	}
 	return tableprint.RoundedWait(s.P95WaitSeconds)
@@ -130,7 +131,8 @@ func BriefWithEffect(f *Finding, e *Effect) *answer.Brief {
 	e.addToRuns(b)
 
 	today := e.Before.Setup
-	columns, _ := BriefMeasures([]Row{namedRow(today), namedRow(e.After.Setup)}, WaitColumn)
+	all := append(WithPackedRows(f, Candidates(f)), today, e.After.Setup)
+	columns, _ := BriefMeasures(lists.Map(all, namedRow), WaitColumn, CompletionColumn)
 	row := make([]string, len(b.Table.Header))
 	row[0] = today.Name + " (" + e.Before.Name + ")"
 	for _, m := range columns {

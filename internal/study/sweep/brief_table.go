@@ -187,6 +187,7 @@ func (r *Review) legend(rows []*Setup) []string {
 		legend = append(ranking.NamesLegend(lists.Map(all, (*ranking.Candidate).Label)), legend...)
 	}
 	legend = append(legend, ranking.DelayLegend, ranking.IdleLegend)
+	legend = append(legend, r.gpuJobsLegend(all)...)
 	if means := ranking.MeansLegend(all); means != "" {
 		legend = append(legend, means)
 		legend = append(legend, r.firstReplayLegend()...)
@@ -214,6 +215,15 @@ func (r *Review) legend(rows []*Setup) []string {
 		legend = append(legend, fmt.Sprintf("The recommendation has means of %d replays, and the table is of one.", len(recommended.Replays)))
 	}
 	return legend
+}
+
+// gpuJobsLegend also names the column of a group, whose stored delay is that of all its jobs.
+func (r *Review) gpuJobsLegend(rows []*ranking.Candidate) []string {
+	legend, group := ranking.GPUJobsLegend(rows), r.grid.groupColumn()
+	if legend == nil || group == nil {
+		return legend
+	}
+	return append(legend, fmt.Sprintf("Only %q counts the other jobs too.", group[0].Heading))
 }
 
 func boundText(t size.Target) string {
