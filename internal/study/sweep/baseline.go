@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"context"
+	"reflect"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -10,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
@@ -24,6 +26,9 @@ type Baseline struct {
 	metrics.Baseline
 	IsOfWhatIf bool           `json:"of_what_if"`         // otherwise it only shows what larger sizes gain
 	Estimate   *size.Estimate `json:"estimate,omitempty"` // nil unless the cells have theirs
+
+	// Values has today's on the axes of choices and networks, by their names. It lacks an axis without that value.
+	Values map[string]string `json:"values,omitempty"`
 }
 
 // runBaseline fills that of the results.
@@ -49,16 +54,60 @@ func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
 		return nil
 	}
 
+	// Today's values decide which cells the baseline is set against, and so its policy.
+	values := p.todaysValues(today)
+	informed := *results
+	informed.Baseline = &Baseline{Values: values}
+	harshest = informed.Review(results.cells()).harshest()
+
 	baseline, err := study.RunBaseline(ctx, today, harshest.Runs)
 	if err != nil || baseline == nil {
 		return err
 	}
 	baseline.Changes = changes
-	results.Baseline = &Baseline{Baseline: *baseline, IsOfWhatIf: isWhatIf}
+	results.Baseline = &Baseline{Baseline: *baseline, IsOfWhatIf: isWhatIf, Values: values}
 	if harshest.estimate != nil && p.evaluator.WhatIf == nil {
 		results.Baseline.Estimate, err = p.estimateToday(ctx, results, harshest.Label())
 	}
 	return err
+}
+
+// todaysValues returns Baseline.Values. With any other value, the gain of a choice would hide the loss of a what-if.
+func (p *Plan) todaysValues(today *scenario.Scenario) map[string]string {
+	values := map[string]string{}
+	for i, a := range p.Axes {
+		isSetting := a.role() == ChoiceRole || a.role() == NetworkRole
+		if !isSetting || a.Sets(policyPath) || a.Sets(seedPath) {
+			continue
+		}
+
+		var same []string
+		for k, point := range p.study.Axes[i].Points {
+			if p.keepsToday(today, a.role(), point.Set) {
+				same = append(same, a.Values[k])
+			}
+		}
+		if len(same) == 1 {
+			values[a.Name] = same[0]
+		}
+	}
+	return values
+}
+
+// keepsToday reports whether the overrides of one value of an axis leave today's scenario as it is.
+func (p *Plan) keepsToday(today *scenario.Scenario, role Role, set []file.Override) bool {
+	base := p.evaluator.Today()
+	if role == NetworkRole { // see asInCell
+		with, invalid := base.With(set...)
+		return invalid == nil && reflect.DeepEqual(with.Fabric, base.Fabric)
+	}
+
+	s, _, invalid := p.evaluator.ResolveFrom(base, set)
+	if invalid != nil {
+		return false
+	}
+	keepsParameters := reflect.DeepEqual(lists.Map(s.Policies, s.SpelledOut), lists.Map(today.Policies, today.SpelledOut))
+	return keepsParameters && s.OwnHash() == today.OwnHash()
 }
 
 // hasToday is false for made-up jobs, whose scenario is only a first guess.

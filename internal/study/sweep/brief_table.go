@@ -98,6 +98,10 @@ func (r *Review) gridOf(labelled []*Dimension, rows []*Setup, columns []ranking.
 
 // isTodaysRow takes the assumed scheduler if today's is unknown. The sweep of a release has none, and goes by the other axes.
 func (r *Review) isTodaysRow(s *Setup) bool {
+	if r.baseline != nil { // today has its own row
+		return false
+	}
+
 	policy := r.Policy()
 	settings := r.Except(policy)
 	if len(settings) == 0 {

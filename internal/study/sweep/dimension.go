@@ -259,6 +259,8 @@ func (g *pointGrid) todayOn(d *Dimension) int {
 			return p.cells[0].Policy == g.Today.knownPolicy()
 		case g.Today.At != nil:
 			return p.at(d.Index) == g.Today.At[d.Index]
+		case g.Baseline != nil && g.Baseline.Values[d.Name] != "":
+			return p.cells[0].Values[d.Index] == g.Baseline.Values[d.Name]
 		case d.Role == SizeRole:
 			return float64(p.gpus()) == math.Round(g.Today.GPUs)
 		}

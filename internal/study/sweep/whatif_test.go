@@ -109,3 +109,15 @@ workload: {jobs: [{id: a, count: 400, submitEvery: 2h, gpus: 8, duration: 10h}]}
 		t.Errorf("size = %s, want 6", got)
 	}
 }
+
+func TestAnEffectKeepsTodaysChoice(t *testing.T) {
+	s := storedSweep(t, twoTeams, "outage=2@110m+1h", "checkpoint=10m,none")
+	r := s.Review(s.cells())
+	after, checkpoint := r.SetupOfSide(r.Effect.After), r.Dimensions[0]
+	if got, chosen := checkpoint.value(after), checkpoint.value(r.Chosen); got != "none" || chosen != "10m" {
+		t.Errorf("checkpoint = %s in the effect, and %s is chosen; want none and 10m", got, chosen)
+	}
+	if r.isTodaysRow(after) {
+		t.Error("the row with the outage is marked as today's")
+	}
+}
