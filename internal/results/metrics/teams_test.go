@@ -3,6 +3,10 @@ package metrics
 import (
 	"strconv"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 func TestOf200TeamsTheLargestAreNamedAndTheRestIsOne(t *testing.T) {
@@ -24,5 +28,23 @@ func TestATeamHasItsMeanWaitOverTheReplays(t *testing.T) {
 	AddReplays(r, []Replay{{teams: []Team{{Name: "b", P95: new(99.0)}, {Name: "a", P95: new(30.0)}}}})
 	if got := r.Teams[0]; *got.P95 != 10 || *got.MeanP95 != 20 {
 		t.Errorf("waits = %g and %g in the mean, want 10 and 20", *got.P95, *got.MeanP95)
+	}
+}
+
+func TestATeamOfAMixedLogHasTheWaitOfItsJobsWithGPUs(t *testing.T) {
+	const second = int64(1e9)
+	r := &sim.Result{Config: &sim.Config{}}
+	r.Window.To = 1000 * second
+	hardware.Of(r.Config).IsMixedLog = true
+	addJob := func(team string, gpus, wait int64) {
+		r.Config.Jobs = append(r.Config.Jobs, workloads.Job{Tenant: team})
+		r.Jobs = append(r.Jobs, sim.JobRow{State: sim.Finished, GPUs: 1000 * gpus, Work: second, FirstStart: wait * second, Finish: (wait + 1) * second})
+	}
+	addJob("both kinds", 1, 10)
+	addJob("both kinds", 0, 500)
+	addJob("no GPUs", 0, 30)
+
+	if teams := teamsOf(r); *teams[0].P95 != 10 || *teams[1].P95 != 30 {
+		t.Errorf("waits = %gs and %gs, want 10s and 30s", *teams[0].P95, *teams[1].P95)
 	}
 }

@@ -73,7 +73,7 @@ func TestFasterGPUsCountInTheRanking(t *testing.T) {
 		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, "Use fast, or slow."},
 	} {
 		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
-		quotesSpeed := strings.Contains(f.Sentences[0], CompletionColumn.Heading)
+		quotesSpeed := strings.Contains(strings.Join(Brief(f).Headline, " "), CompletionColumn.Heading)
 		if header := Brief(f).Table.Header; slices.Contains(header, CompletionColumn.Heading) != quotesSpeed {
 			t.Errorf("%s: columns = %q, want that of the completion: %v", name, header, quotesSpeed)
 		}

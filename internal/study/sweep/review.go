@@ -204,7 +204,11 @@ func (r *Review) SizesDiffer() bool {
 
 // MarksToday reports whether a setup has today's values on some dimensions. Made-up jobs have no today.
 func (r *Review) MarksToday(s *Setup, on ...*Dimension) bool {
-	isOther := func(d *Dimension) bool { return !d.IsToday(s) || d.IsPolicy() && r.grid.Today.knownPolicy() == "" }
+	isOther := func(d *Dimension) bool {
+		isGuessed := d.IsPolicy() && r.grid.Today.knownPolicy() == ""
+		isWhatIf := r.baseline != nil && r.grid.Baseline.Values[d.Name] != "" // a chart would pass its figures off as today's
+		return !d.IsToday(s) || isGuessed || isWhatIf
+	}
 	return len(on) > 0 && !slices.ContainsFunc(on, isOther) && r.scenario.Workload.Synthetic == nil && !r.scenario.IsNewCluster()
 }
 
