@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // Each day two jobs of an hour queue for the only node. Later, three jobs without GPUs wait for two hours.
@@ -49,6 +50,16 @@ func TestOnlyGPUJobsCountInTheMatchAndTheAudit(t *testing.T) {
 	}
 	if floor, _ := r.Floor(ofCPUJobs); floor != 7200 {
 		t.Errorf("a tenant without GPU jobs has a floor of %v, want 7200", floor)
+	}
+
+	e := logIn(t, dir, "jobs.csv", "policies: [backfill]\n")
+	e.WhatIf = &study.WhatIf{Today: e.Base, Changes: []string{"scale.load=2"}}
+	w, err := WhatIfOf(t.Context(), e, func(*scenario.Scenario) error { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	if *w.recorded != 3600 {
+		t.Errorf("recorded p95 wait beside a what-if = %gs, want 3600s", *w.recorded)
 	}
 
 	ofAllJobs := &file.Match{Policy: "backfill", Nodes: 1, Error: 4, Simulated: map[string]file.Duration{"mean": 720e9},

@@ -94,7 +94,7 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if p95, ok := metrics.RankedValues(today).Get(MetricOf("p95")); ok {
 		w.simulated = &p95
 	}
-	var r Record
+	r := Record{fewestGPUs: FewestGPUs(s.Config)}
 	r.compare(s, outcome.Result, allWaits())
 	if p95, ok := r.Recorded[MetricOf("p95")]; ok {
 		w.recorded = &p95
