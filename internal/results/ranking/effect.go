@@ -28,8 +28,9 @@ type Effect struct {
 	// Leads is false if the user has also asked for a choice, which the effect then follows.
 	Leads bool `json:"leads"`
 
-	Scheduler string `json:"scheduler,omitempty"`  // of both sides, if the table has others
-	InsteadOf string `json:"instead_of,omitempty"` // names Before if that is not today's cluster
+	Scheduler string   `json:"scheduler,omitempty"`  // of both sides, if the table has others
+	Settings  []string `json:"settings,omitempty"`   // of both sides, if a sweep has chosen others
+	InsteadOf string   `json:"instead_of,omitempty"` // names Before if that is not today's cluster
 }
 
 // An EffectSide is a setup with the two figures of an Effect. A figure is nil if jobs that never start or finish would decide it.

@@ -29,8 +29,9 @@ func (e *Effect) Sentences(check *metrics.LogCheck) []string {
 	if missesLog := check != nil && check.Match != "good"; missesLog && e.After.ExpectedWait == nil {
 		clauses = append(clauses, "in the replay")
 	}
-	if e.Scheduler != "" {
-		clauses = append(clauses, "under "+e.Scheduler)
+	setup := slices.DeleteFunc(append([]string{e.Scheduler}, e.Settings...), isEmpty)
+	if len(setup) > 0 {
+		clauses = append(clauses, "under "+text.List(setup))
 	}
 	change := "with " + e.Change
 	if e.InsteadOf != "" {

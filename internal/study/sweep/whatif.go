@@ -56,6 +56,14 @@ func (r *Review) findEffect() *ranking.Effect {
 		e.Scheduler = ranking.SchedulerOf(after.Label())
 	}
 
+	// 4. A reader would take the effect to hold with the values that the headline has just advised.
+	for _, c := range r.choices {
+		isOfBothSides := !hasBaseline || c.axis.IsToday(after)
+		if !c.axis.IsPolicy() && isOfBothSides && !after.Agrees(c.chosen, c.axis) {
+			e.Settings = append(e.Settings, c.axis.Phrase(after))
+		}
+	}
+
 	r.cited = append(r.cited, before, after)
 	return e
 }

@@ -121,3 +121,11 @@ func TestAnEffectKeepsTodaysChoice(t *testing.T) {
 		t.Error("the row with the outage is marked as today's")
 	}
 }
+
+func TestAnEffectNamesASettingOtherThanTheChosenOne(t *testing.T) {
+	s := storedSweep(t, twoTeams, "outage=2@110m+1h,2@110m+2h", "checkpoint=none,10m")
+	r := s.Review(s.cells())
+	if got := r.Effect.Settings; len(got) != 1 || r.assumesChosen() {
+		t.Errorf("settings = %q, assumesChosen = %v; want today's checkpoints, and false", got, r.assumesChosen())
+	}
+}
