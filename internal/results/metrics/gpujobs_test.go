@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/sim"
 )
 
 func TestReplaysKeepTheJobsWithGPUsApart(t *testing.T) {
@@ -25,6 +27,28 @@ func TestReplaysKeepTheJobsWithGPUsApart(t *testing.T) {
 	} {
 		if !slices.Equal(c.got, c.want) {
 			t.Errorf("%s = %v, want %v", name, c.got, c.want)
+		}
+	}
+}
+
+func TestTheRankedWaitingIsThatOfTheJobsWithGPUs(t *testing.T) {
+	withGPUs, without := &sim.GroupUsage{GPUs: 1000}, &sim.GroupUsage{}
+	withGPUs.Waited.AddProduct(10, 1e9)
+	without.Waited.AddProduct(90, 1e9)
+
+	for isMixedLog, want := range map[bool]struct{ seconds, jobs float64 }{true: {10, 1}, false: {100, 2}} {
+		r := &sim.Result{
+			Config: &sim.Config{},
+			Jobs:   []sim.JobRow{{GPUs: 1000, State: sim.Finished}, {State: sim.Finished}},
+			Usage:  &sim.Usage{Groups: []*sim.GroupUsage{withGPUs, without}},
+		}
+		r.Window.To = 100e9
+		hardware.Of(r.Config).IsMixedLog = isMixedLog
+
+		waiting, jobs := RankedWaiting(&Run{Metrics: Values{{Name: "work.jobs", Number: 2}}, WaitingTime: newWaitingTime(r)})
+		seconds, _ := waiting.Get(WaitingTotal)
+		if seconds != want.seconds || jobs != want.jobs {
+			t.Errorf("mixed log %v: %v s of %v jobs, want %+v", isMixedLog, seconds, jobs, want)
 		}
 	}
 }

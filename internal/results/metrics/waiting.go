@@ -1,6 +1,8 @@
 package metrics
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -18,6 +20,18 @@ type WaitingTime struct {
 	Metrics   Values `json:"metrics"`   // without the causes that took no time
 	// QuotaIsCluster says that jobs waited for quota although every queue may use the whole cluster.
 	QuotaIsCluster bool `json:"quota_is_cluster,omitempty"`
+	// GPUJobs is Metrics for the jobs with GPUs, and GPUJobCount is their number. Both are zero unless a log has other jobs too.
+	GPUJobs     Values `json:"gpu_jobs,omitempty"`
+	GPUJobCount int    `json:"gpu_job_count,omitempty"`
+}
+
+// RankedWaiting returns the waiting time and the number of the jobs that RankedValues covers. The run must have a WaitingTime.
+func RankedWaiting(r *Run) (seconds Values, jobs float64) {
+	if r.WaitingTime.GPUJobs != nil {
+		return r.WaitingTime.GPUJobs, float64(r.WaitingTime.GPUJobCount)
+	}
+	jobs, _ = r.Metrics.Get("work.jobs")
+	return r.WaitingTime.Metrics, jobs
 }
 
 // WaitCause is one part of the waiting time.
@@ -140,5 +154,15 @@ func newWaitingTime(r *sim.Result) *WaitingTime {
 	all := totalUsage(r.Usage)
 	w := &WaitingTime{Estimated: all.uncounted() > 0, Metrics: all.waiting()}
 	w.QuotaIsCluster = w.Metrics.Has(waitCauses[sim.ReasonQuota].Metric) && everyQuotaIsCluster(r.Config)
+
+	if r.Config != nil && hardware.Of(r.Config).IsMixedLog {
+		withGPUs := lists.Filter(r.Usage.Groups, func(g *sim.GroupUsage) bool { return g.GPUs > 0 })
+		w.GPUJobs = totalUsage(&sim.Usage{Groups: withGPUs}).waiting()
+		for _, row := range r.Rows() {
+			if row.GPUs > 0 && inWindow(row, r.Window.Window) {
+				w.GPUJobCount++
+			}
+		}
+	}
 	return w
 }

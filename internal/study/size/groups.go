@@ -151,8 +151,9 @@ func quotaLimit(run *report.Run) (queue string) {
 		return ""
 	}
 	cause := metrics.WaitCauses()[sim.ReasonQuota].Metric
-	total, _ := run.WaitingTime.Metrics.Get(metrics.WaitingTotal)
-	forQuota, _ := run.WaitingTime.Metrics.Get(cause)
+	waiting, _ := metrics.RankedWaiting(run)
+	total, _ := waiting.Get(metrics.WaitingTotal)
+	forQuota, _ := waiting.Get(cause)
 	if forQuota <= total/2 {
 		return ""
 	}
