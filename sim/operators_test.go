@@ -6,8 +6,10 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 )
 
 func (s *randomCase) runWithOperators(t tb) *sim.Result {
@@ -99,4 +101,22 @@ func TestOperatorsLetEveryGangFinish(t *testing.T) {
 			}
 		}
 	})
+}
+
+// The two older gangs split the CPU nodes for good, and the two later ones split the GPUs.
+func TestNoGangWithGPUsWaitsForOneOnTheCPUNodes(t *testing.T) {
+	older, later := teamJob{duration: 5, pods: 2}, teamJob{submit: 10, duration: 5, pods: 2}
+	s := teamsCase(t, "aaaa", []int64{4}, older, older, later, later)
+	s.cfg.ResourceQuotas = nil
+	for i := range 2 {
+		node := &s.cfg.Cluster.Nodes[i]
+		node.Allocatable[topology.GPU] = 0
+		node.Labels = map[string]string{hardware.CPUNodeLabel: "true"}
+
+		set := &s.cfg.Jobs[i].PodSets[0]
+		set.Request = topology.Resources{topology.CPU: node.Allocatable[topology.CPU]}
+		set.NodeSelector = []topology.Requirement{{Key: hardware.CPUNodeLabel, Operator: topology.In, Values: []string{"true"}}}
+	}
+
+	wantStarts(t, s.runWithOperators(t), -1, -1, 1010, 1015)
 }

@@ -2,6 +2,7 @@ package scenario
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -20,6 +21,8 @@ import (
 
 // withoutGPUs names the flavor of the nodes that have no GPU model.
 const withoutGPUs = "without-gpus"
+
+var onlyGPUs = [topology.NumResources]bool{topology.GPU: true}
 
 // A modelPool is the nodes of one GPU model, or those without GPUs.
 type modelPool struct {
@@ -48,7 +51,7 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 	divided.Flavors = lists.Map(pools, func(p *modelPool) topology.Flavor {
 		flavor := topology.Flavor{Name: cmp.Or(p.model, withoutGPUs), Models: []string{p.model}}
 		if p.model == "" && takesPartitionsFromLog(f) { // the jobs that select these nodes then get no other flavor
-			flavor.Labels = map[string]string{clusters.CPUNodeLabel: "true"}
+			flavor.Labels = map[string]string{hardware.CPUNodeLabel: "true"}
 		}
 		return flavor
 	})
@@ -73,7 +76,62 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		group.Flavors = []quota.FlavorQuota{{Flavor: int32(flavor), Quota: group.Flavors[0].Quota}}
 		q.Groups = []quota.Group{group}
 	}
+
+	// 5. Queues borrow only within a flavor. A cohort in several pools must still reach the nodes that one of them gains.
+	divided.Cohorts = slices.Clone(queues.Cohorts)
+	for _, name := range lists.Distinct(lists.Map(divided.Queues, func(q quota.Queue) string { return q.Cohort })) {
+		if name == "" {
+			continue
+		}
+		members := lists.Filter(divided.Queues, func(q quota.Queue) bool { return q.Cohort == name })
+		rest, needsSplit := restOfPools(members, pools)
+		if needsSplit {
+			return queues
+		}
+		if rest != nil {
+			divided.Cohorts = withCohortQuota(divided.Cohorts, name, rest)
+		}
+	}
 	return divided
+}
+
+// restOfPools returns the GPUs that the queues of a cohort leave in each of their pools, if those are several. needsSplit
+// says that their quotas together are below those pools, and so are a limit that spans them.
+func restOfPools(members []quota.Queue, pools []*modelPool) (rest []quota.FlavorQuota, needsSplit bool) {
+	given := map[int32]int64{} // milli-GPU by flavor
+	for _, q := range members {
+		for _, f := range q.Groups[0].Flavors {
+			given[f.Flavor] += f.Quota[topology.GPU].Nominal
+		}
+	}
+	if len(given) < 2 {
+		return nil, false
+	}
+
+	var leftInAll int64
+	for _, flavor := range slices.Sorted(maps.Keys(given)) {
+		left := pools[flavor].total[topology.GPU] - given[flavor]
+		leftInAll += left
+		if left > 0 {
+			part := quota.FlavorQuota{Flavor: flavor}
+			part.Quota[topology.GPU].Nominal = left
+			rest = append(rest, part)
+		}
+	}
+
+	lostByRounding := int64(len(members)) * topology.Milli / 2 // scaled quotas are whole GPUs
+	return rest, leftInAll > lostByRounding
+}
+
+// withCohortQuota gives a quota of GPUs to a cohort, which need not be listed yet.
+func withCohortQuota(cohorts []quota.Cohort, name string, flavors []quota.FlavorQuota) []quota.Cohort {
+	groups := []quota.Group{{Covers: onlyGPUs, Flavors: flavors}}
+	at := slices.IndexFunc(cohorts, func(c quota.Cohort) bool { return c.Name == name })
+	if at < 0 {
+		return append(cohorts, quota.Cohort{Name: name, Groups: groups})
+	}
+	cohorts[at].Groups = groups
+	return cohorts
 }
 
 // asksForModelFlavors is false if the file has its own flavors, or the partitions of Slurm, which become flavors.
@@ -81,9 +139,9 @@ func asksForModelFlavors(f *file.File) bool {
 	return file.Or(f.ModelFlavors, false) && len(f.Flavors) == 0 && f.Slurm == nil
 }
 
-// hasQuotaOutsideQueues reports whether a cohort or an event states a quota, which names no pool.
+// hasQuotaOutsideQueues reports whether an event, a cohort or its parent brings a quota, which names no pool.
 func hasQuotaOutsideQueues(f *file.File) bool {
-	ofCohort := slices.ContainsFunc(f.Cohorts, func(c file.Cohort) bool { return c.Quota != nil })
+	ofCohort := slices.ContainsFunc(f.Cohorts, func(c file.Cohort) bool { return c.Quota != nil || c.Parent != "" })
 	ofEvent := slices.ContainsFunc(f.Events, func(e file.Event) bool { return e.Quota != nil })
 	return ofCohort || ofEvent
 }
@@ -174,8 +232,7 @@ func giveAllPools(q *quota.Queue, whole hardware.DefaultQuota, pools []*modelPoo
 // poolOfQuota returns the position of the one pool to which a queue's stated quota belongs. models are those that its jobs may use.
 func poolOfQuota(f *file.File, q *quota.Queue, models []int, pools []*modelPool) (position int, isOfOnePool bool) {
 	stated := lists.Find(f.Queues, func(given *file.Queue) bool { return given.Name == q.Name })
-	limitsOnlyGPUs := q.Covers == [topology.NumResources]bool{topology.GPU: true}
-	if stated == nil || stated.Quota == nil || !limitsOnlyGPUs {
+	if stated == nil || stated.Quota == nil || q.Covers != onlyGPUs {
 		return 0, false
 	}
 

@@ -1,10 +1,12 @@
 package scenario
 
 import (
+	"fmt"
 	"maps"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -49,6 +51,40 @@ func TestEachModelGetsAFlavorUnlessThatTakesAGuess(t *testing.T) {
 		}
 		if ignored := s.NotesOn(s.Policies[0]).IgnoredSettings(); len(ignored) > 0 {
 			t.Errorf("%s: backfill ignores %q, want nothing", name, ignored)
+		}
+	}
+}
+
+// Quotas grow with the whole cluster, so a purchase for one pool puts some of its quota into the other.
+func TestFlavorsTakeNoGPUsFromAQueueThatBorrows(t *testing.T) {
+	for name, c := range map[string]struct {
+		quotaOfB, baseGPUs int
+		wantFlavors        int
+		wantGPUs           int64 // that the queue b can use
+	}{
+		"quotas that fill the pools": {24, 32, 2, 24},
+		"two new nodes in one pool":  {8, 16, 2, 24},
+		"a cohort below its pools":   {8, 32, 0, 16},
+	} {
+		f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, modelFlavors: true,
+			cluster: {nodes: [{name: a, gpus: 8, gpuModel: a}, {name: b, count: 3, gpus: 8, gpuModel: b}]},
+			queues: [{name: a, cohort: all, quota: {gpu: 8}}, {name: b, cohort: all, quota: {gpu: %d}}],
+			scale: {quotas: proportional, baseGPUs: %d},
+			workload: {jobs: [{id: a, queue: a, duration: 1h, pods: 1, gpusPerPod: 8, gpuModels: [a]},
+				{id: b, queue: b, duration: 1h, pods: 1, gpusPerPod: 8, gpuModels: [b]}]}}`, c.quotaOfB, c.baseGPUs))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := Resolve(f, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		tree := quota.NewTree(s.Config.Queues, s.Config.Cohorts)
+		flavor := s.Config.Queues[1].Resolved()[0].Flavors[0].Flavor
+		gpus := tree.Potential(1, tree.Of(flavor, int(topology.GPU))) / topology.Milli
+		if len(s.Config.Flavors) != c.wantFlavors || gpus != c.wantGPUs {
+			t.Errorf("%s: %d flavors and %d GPUs, want %d and %d", name, len(s.Config.Flavors), gpus, c.wantFlavors, c.wantGPUs)
 		}
 	}
 }

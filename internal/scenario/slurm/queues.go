@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -109,7 +110,7 @@ func warnOfPooledPartitions(given *file.Slurm, sources []*joblist.List, queues q
 	}
 	names := map[string]bool{}
 	for i := range sources[0].Len() {
-		if job := sources[0].Template(i); !clusters.KeepsToCPUNodes(job) {
+		if job := sources[0].Template(i); !hardware.KeepsToCPUNodes(job) {
 			names[job.Partition] = true
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -50,17 +50,17 @@ func skipOtherNodes(t *loadedTrace, cluster *topology.Cluster) bool {
 }
 
 // keepOnCPUNodes gives a selector to the jobs that ran only on nodes without GPUs, and reports whether there were any. It does
-// nothing unless some node has clusters.CPUNodeLabel.
+// nothing unless some node has hardware.CPUNodeLabel.
 func keepOnCPUNodes(t *loadedTrace, cluster *topology.Cluster) bool {
 	hosts := t.hosts()
-	isLabelled := func(n topology.Node) bool { return n.Labels[clusters.CPUNodeLabel] != "" }
+	isLabelled := func(n topology.Node) bool { return n.Labels[hardware.CPUNodeLabel] != "" }
 	if hosts == nil || !slices.ContainsFunc(cluster.Nodes, isLabelled) {
 		return false
 	}
 
 	gpuNodes := lists.Filter(cluster.Nodes, hasGPUs)
 	rows := rowsOutside(t.jobs, slurm.PlacementsOf(&t.Trace).WithoutGPUs, hosts.listsOutside(gpuNodes))
-	selector := topology.Requirement{Key: clusters.CPUNodeLabel, Operator: topology.In, Values: []string{"true"}}
+	selector := topology.Requirement{Key: hardware.CPUNodeLabel, Operator: topology.In, Values: []string{"true"}}
 	for _, j := range t.jobs.Edit() {
 		if _, ranOnCPUNodes := slices.BinarySearch(rows, j.Row); !ranOnCPUNodes {
 			continue

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -64,7 +64,7 @@ func TestJobsOfOtherNodesStayOffTheGPUNodes(t *testing.T) {
 		for i := range s.Config.NumJobs() {
 			j := s.Config.Job(i)
 			kept += j.ID
-			if clusters.KeepsToCPUNodes(&j) {
+			if hardware.KeepsToCPUNodes(&j) {
 				onCPUNodes += j.ID
 			}
 		}
