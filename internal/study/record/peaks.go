@@ -61,20 +61,23 @@ func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting) *metrics.Pe
 		return nil
 	}
 
-	// 2. Every group gets at least its peak. One with a large quota also waits for nodes, which hides its limit.
+	// 2. Every group gets at least its peak. One with a large quota also waits for nodes, which hides its limit. One whose
+	// peak is all of its pools has waited only for those.
 	end := s.Config.Job(s.Config.NumJobs() - 1).Submit
 	evidence := evidenceBy(g.of, s, end)
 	models := scenario.ModelsBy(g.of, s.Config)
+	capacity := scenario.InService(s.Config).GPUs()
 	quotas := lists.Map(names, func(name string) *groupQuota {
 		peak, _ := evidence[name].quota(s.Config, end)
 		isNamed := slices.Contains(cause.Evidence.Limit.Names, name)
-		isLimit := isNamed || evidence[name].waitingUnder(peak, end).isAtLimit()
+		usable := lists.Sum(lists.Map(models[name], func(model int) int64 { return capacity[model] }))
+		isLimit := isNamed || peak < usable && evidence[name].waitingUnder(peak, end).isAtLimit()
 		return &groupQuota{name: name, milli: peak, models: models[name], isLimit: isLimit}
 	})
 
 	// 3. The peak of a group that did not wait there is only a lower bound. As its quota, it would leave GPUs that no queue
 	// can use or lend.
-	shareUnused(quotas, unusedByModel(quotas, scenario.InService(s.Config).GPUs()))
+	shareUnused(quotas, unusedByModel(quotas, capacity))
 
 	limits := lists.Filter(quotas, func(q *groupQuota) bool { return q.isLimit })
 	return &metrics.Peaks{Kind: g.kind, Pairs: lists.Map(quotas, (*groupQuota).pair), WaitedAt: lists.Map(limits, (*groupQuota).pair)}

@@ -16,6 +16,14 @@ func TestQuietQueuesShareWhatThePeaksLeave(t *testing.T) {
 	}
 }
 
+// The second job of b waits for the first, which has all 320 GPUs.
+func TestAPeakOfAllUsableGPUsIsNoEvidentQuota(t *testing.T) {
+	peaks := PeaksOf(daily(t, twoJobs(7200)+"%[1]d.5,0.1,320,0,b\n%[1]d.5,0.1,8,360,b\n", ""))
+	if want := []string{"a=8"}; peaks == nil || !slices.Equal(peaks.WaitedAt, want) {
+		t.Errorf("peaks = %+v, want waits at %v", peaks, want)
+	}
+}
+
 func TestAQuietQueueGainsOnlyGPUsOfItsPools(t *testing.T) {
 	quiet := func(gpus int64, models ...int) *groupQuota {
 		return &groupQuota{milli: gpus * topology.Milli, models: models}
