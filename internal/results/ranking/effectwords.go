@@ -72,7 +72,7 @@ func (e *Effect) onTeams() []string {
 		scope = fmt.Sprintf("of the %d largest teams, ", len(teams)-1)
 	}
 	if len(e.Losers) == 0 {
-		return []string{text.Sentence(scope + "no team waits clearly longer")}
+		return []string{text.Sentence(scope + "no team has a clearly longer p95 wait")}
 	}
 
 	wait := "p95 wait"
