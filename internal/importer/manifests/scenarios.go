@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -49,7 +48,7 @@ func (p *pair) files() (today, next *file.File, err error) {
 		set(shared, "workload.logged.policy", p.policyOf(p.before))
 	}
 	if p.needsLatencies() {
-		set(shared, "timing", sim.Kubernetes.Name)
+		set(shared, "timing", withUsualLatencies(p.Base.Timing))
 	}
 	if today, err = shared.apply(p.Base); err != nil {
 		return nil, nil, err
@@ -114,12 +113,6 @@ func (p *pair) sharedCluster() file.Cluster {
 		c.Nodes[i].Taints = p.untolerated(c.Nodes[i].Taints)
 	}
 	return c
-}
-
-// needsLatencies reports whether the readiness timeout changes. Pods that start at once would meet any.
-func (p *pair) needsLatencies() bool {
-	startsAtOnce := p.pooled.Config.Timing.Name == sim.Instant.Name || p.Base.Timing.Preset == file.LoggedTiming
-	return startsAtOnce && p.before.Scheduler == p.after.Scheduler && !reflect.DeepEqual(p.before.File.WaitForPodsReady, p.after.File.WaitForPodsReady)
 }
 
 // withFixedRequests gives jobs without requests the same default on both sides, lowered to fit the nodes.

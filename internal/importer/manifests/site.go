@@ -97,7 +97,7 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		return nil, err
 	}
 	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.releaseNotes(p.after.Scheduler)))
-	return c, nil
+	return c, p.checkTimeouts(c)
 }
 
 // asSimulated returns the objects for the runs of a review. Quotas that the log cannot test are lifted, and a

@@ -39,6 +39,9 @@ type Review struct {
 	Findings         notice.Findings `json:"findings"`
 	Strict           bool            `json:"strict,omitempty"` // Routine and Untested changes count as NotModelled
 
+	// SkipsReplay says that one of the Outages would keep a replay from ending.
+	SkipsReplay bool `json:"-"`
+
 	err error // see OfError
 }
 

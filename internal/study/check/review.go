@@ -39,7 +39,8 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	r.Strict = o.Strict
 	r.Jobs, r.GPUs = before.Config.NumJobs(), int(before.OwnedGPUs()/topology.Milli)
 	isSimulated := slices.ContainsFunc(r.Changes, func(c gate.FieldChange) bool { return c.Effect == gate.Simulated })
-	if isSimulated || len(r.Changes) > 0 && !sameRuns(before, after) {
+	changesRuns := isSimulated || len(r.Changes) > 0 && !sameRuns(before, after)
+	if changesRuns && !r.SkipsReplay {
 		r.Replays = cmp.Or(before.Replays, reviewReplays)
 		r.StartsEmpty = r.Jobs > 0 && !before.Config.Job(0).Carried
 		versions, err := replay(ctx, []*scenario.Scenario{before, after}, r.Replays, o)
