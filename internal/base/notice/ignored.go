@@ -27,6 +27,14 @@ const (
 // SiteRule returns the setting for the rule of a Slurm site with a name, such as "fair share".
 func SiteRule(name string) Setting { return Setting{Name: siteRule + name, OfSite: true} }
 
+// IsSiteLimit reports whether the stored name of a setting is that of a Slurm site's limits or reservations. Those keep
+// jobs from free nodes, while its other rules only order or place them.
+func IsSiteLimit(name string) bool {
+	rule, isOfSite := strings.CutPrefix(name, siteRule)
+	rule, _, _ = strings.Cut(rule, " (") // the names of accounts follow
+	return isOfSite && (strings.Contains(rule, "limits") || rule == "reservations")
+}
+
 // Ignores returns the notice that the policies with some labels ignore the settings.
 func Ignores(labels []string, settings []Setting) Note {
 	n := Note{Kind: KindIgnored, Code: PolicyIgnoresSettings, Weight: MayChange, Policies: labels, Settings: settings}

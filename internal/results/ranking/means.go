@@ -13,9 +13,9 @@ import (
 
 const oneReplayMark, fewerReplaysMark = "†", "‡"
 
-// Marked adds marks to the label of a row whose candidate ignores the quotas, or has fewer replays than another.
+// Marked adds marks to the label of a row whose candidate ignores quotas or limits, or has fewer replays than another.
 func Marked(label string, c *Candidate, among []*Candidate) string {
-	if c.ignoresQuotas() {
+	if c.isMarked(among) {
 		label += noQuotasMark
 	}
 	return withReplaysMark(label, c, among)
@@ -25,6 +25,8 @@ func Marked(label string, c *Candidate, among []*Candidate) string {
 func MarkedInChart(label string, c *Candidate, among []*Candidate) string {
 	if c.ignoresQuotas() {
 		label += noQuotasWords
+	} else if c.hasLooserRules(among) {
+		label += fewerLimitsWords
 	}
 	return withReplaysMark(label, c, among)
 }

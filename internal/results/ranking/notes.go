@@ -53,7 +53,8 @@ func (f *Finding) ineligibleNotes() notice.List {
 	if f.ineligible == nil {
 		return nil
 	}
-	verbs := text.Plural(len(f.ineligible), "ignores the quotas, and so does", "ignore the quotas, and so do")
+	rules := droppedRules(f.ineligible)
+	verbs := text.Plural(len(f.ineligible), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
 	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)
 	n.Policies = lists.Map(f.ineligible, (*Candidate).Label)
 	return notice.List{n}

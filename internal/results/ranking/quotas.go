@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -18,12 +19,56 @@ func (c *Candidate) ignoresQuotas() bool { return c.setup().IgnoresQuotas() }
 // hasResourceQuotas reports whether the policy keeps the quotas by refusing single pods.
 func (c *Candidate) hasResourceQuotas() bool { return c.setup().ResourceQuotas != nil }
 
+// fewerLimitsWords takes the place of noQuotasWords for a row that keeps the quotas, but not all limits of a Slurm site.
+const fewerLimitsWords = " (fewer limits)"
+
+// obeysLessThan never holds both ways, so that some row can always lead. The quotas count first.
+func (c *Candidate) obeysLessThan(other *Candidate) bool {
+	if c.ignoresQuotas() != other.ignoresQuotas() {
+		return c.ignoresQuotas()
+	}
+	return c.dropsLimitOf(other) && !other.dropsLimitOf(c)
+}
+
+func (c *Candidate) dropsLimitOf(other *Candidate) bool {
+	return slices.ContainsFunc(c.setup().Ignores, func(setting string) bool {
+		return notice.IsSiteLimit(setting) && !slices.Contains(other.setup().Ignores, setting)
+	})
+}
+
+// isMarked reports whether a row gets noQuotasMark.
+func (c *Candidate) isMarked(among []*Candidate) bool {
+	return c.ignoresQuotas() || c.hasLooserRules(among)
+}
+
+// droppedRules names what some marked rows ignore.
+func droppedRules(marked []*Candidate) string {
+	if slices.ContainsFunc(marked, func(c *Candidate) bool { return !c.ignoresQuotas() }) {
+		return "some of the site's limits or reservations"
+	}
+	return "the quotas"
+}
+
 // QuotaLegend explains noQuotasMark, if a candidate has it.
 func QuotaLegend(all []*Candidate) []string {
-	if !slices.ContainsFunc(all, (*Candidate).ignoresQuotas) {
+	marked := lists.Filter(all, func(c *Candidate) bool { return c.isMarked(all) })
+	if len(marked) == 0 {
 		return nil
 	}
-	return []string{"A row with " + noQuotasMark + " ignores the quotas."}
+	return []string{"A row with " + noQuotasMark + " ignores " + droppedRules(marked) + "."}
+}
+
+// SetAside returns the rows that may owe their delays to looser rules, and that the first chart therefore leaves out.
+func SetAside(rows []*Candidate) []*Candidate {
+	return lists.Filter(rows, func(c *Candidate) bool { return c.isSetAside(rows) })
+}
+
+// SetAsideCaption says that a chart lacks such rows. It is "" without any.
+func SetAsideCaption(aside []*Candidate) string {
+	if len(aside) == 0 {
+		return ""
+	}
+	return "Rows that may gain from ignoring " + droppedRules(aside) + " are only in the table."
 }
 
 // NoPoolFlavors is the assumption of a run with metrics.Setup.LacksPoolFlavors.

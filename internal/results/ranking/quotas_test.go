@@ -52,3 +52,28 @@ func TestAComparisonNamesKueuesLackOfFlavors(t *testing.T) {
 		}
 	}
 }
+
+func TestNoRowWinsByALimitThatItDrops(t *testing.T) {
+	const reservations, types = "Slurm's reservations", "Slurm's limits on GPU types"
+	for _, c := range []struct {
+		ofFast, ofSlow string
+		isSetAside     bool
+	}{
+		{reservations, "", true},
+		{types, "", true},
+		{"Slurm's fair share", "", false},
+		{types, types, false},
+		{types, reservations, false},
+		{types, "queue quotas", false},
+	} {
+		fast, slow := rowOf("gang", "", "", 5), rowOf("slurm", "", "", 50)
+		fast.Setup.Ignores, slow.Setup.Ignores = []string{c.ofFast}, []string{c.ofSlow}
+		f := Rank(ByPolicy([]metrics.Run{fast, slow}))
+
+		aside := SetAside(Ordered(f))
+		isMarked := len(aside) == 1 && Marked("", aside[0], Ordered(f)) == noQuotasMark
+		if slices.Contains(f.Best, "gang") == c.isSetAside || isMarked != c.isSetAside {
+			t.Errorf("%+v: best = %q, set aside and marked = %t", c, f.Best, isMarked)
+		}
+	}
+}

@@ -19,7 +19,7 @@ const (
 	Undecided  Standing = "undecided"  // the scores are further apart, but that may be chance
 	Trades     Standing = "trade-off"  // the row and the leader are each better in some measure, or cheaper
 	Behind     Standing = "behind"     // a delay is clearly higher, and nothing makes up for it
-	Ineligible Standing = "ineligible" // the row ignores the quotas, or leaves far more work undone
+	Ineligible Standing = "ineligible" // the row ignores quotas or limits, or leaves far more work undone
 )
 
 var bestStandingFirst = []Standing{Leads, Level, Undecided, Trades, Behind, Ineligible}
@@ -95,10 +95,9 @@ func withoutWorse(rows []*Candidate, isWorse func(c, other *Candidate) bool) []*
 	return lists.Filter(rows, func(c *Candidate) bool { return c == best || !isWorse(c, best) })
 }
 
-// hasLooserRules reports whether a row ignores the quotas that another obeys. The site does not have that choice.
+// hasLooserRules reports whether a row ignores quotas, limits or reservations that another obeys. The site does not have that choice.
 func (c *Candidate) hasLooserRules(rows []*Candidate) bool {
-	obeysThem := func(other *Candidate) bool { return !other.ignoresQuotas() && other.Scenario == c.Scenario }
-	return c.ignoresQuotas() && slices.ContainsFunc(rows, obeysThem)
+	return slices.ContainsFunc(rows, func(other *Candidate) bool { return other.Scenario == c.Scenario && c.obeysLessThan(other) })
 }
 
 func (c *Candidate) isBeatenFairly(rows []*Candidate) bool {

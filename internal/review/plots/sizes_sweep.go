@@ -43,7 +43,7 @@ func askedChart(r *sweep.Review) *figure.Chart {
 		return nil
 	}
 
-	s := arrangementOf(r, r.Shown(), nil)
+	s := fairArrangementOf(r)
 	isOfEffect := r.Effect != nil && r.Effect.Leads
 	basis := basisCaption(r.Candidates(), s.hasBars || isOfEffect)
 	if r.IsOfFirstReplay() {
@@ -73,7 +73,7 @@ func askedChart(r *sweep.Review) *figure.Chart {
 
 // ReviewDelay draws what the headline of a sweep's answer says: its wait or delay, for the setups of its brief.
 func ReviewDelay(r *sweep.Review, a *answer.Answer) *figure.Chart {
-	s := arrangementOf(r, r.Shown(), nil)
+	s := fairArrangementOf(r)
 	if r.HidesLeading() {
 		c := s.timeChart(sweep.WorkDelay)
 		c.Caption = sentences(c.Caption, "The delays are only simulated.", noPurchase)
@@ -182,4 +182,19 @@ func pointOf(m *sweep.Measure, s *sweep.Setup) sizePoint {
 		p.value = &audit.Range{Low: slices.Min(values), Expected: m.Mean(s), High: slices.Max(values)}
 	}
 	return p
+}
+
+// fairArrangementOf leaves out a policy that, at some point of the sweep, may owe its delays to looser rules.
+func fairArrangementOf(r *sweep.Review) *arrangement {
+	var aside []*ranking.Candidate
+	for _, point := range sweep.Groups(r.Shown(), r.Except(r.Policy())...) {
+		rows := lists.Map(point, func(s *sweep.Setup) *ranking.Candidate { return &s.Candidate })
+		aside = append(aside, ranking.SetAside(rows)...)
+	}
+	labels := lists.Map(aside, (*ranking.Candidate).Label)
+	isFair := func(s *sweep.Setup) bool { return s.Label() == r.Chosen.Label() || !slices.Contains(labels, s.Label()) }
+
+	s := arrangementOf(r, lists.Filter(r.Shown(), isFair), nil)
+	s.omission = sentences(s.omission, ranking.SetAsideCaption(aside))
+	return s
 }

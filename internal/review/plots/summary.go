@@ -80,7 +80,10 @@ func Summary(all []*ranking.Candidate) *figure.Chart {
 }
 
 // Comparison draws the delays, the idle GPU-hours, the slowdown and the requeues of as many of some candidates as fit.
+// It leaves out those that may owe their delays to looser rules.
 func Comparison(all []*ranking.Candidate) *figure.Chart {
+	aside := ranking.SetAside(all)
+	all = lists.Filter(all, func(c *ranking.Candidate) bool { return !slices.Contains(aside, c) })
 	panels := sideEffectPanels(all, true)
 	for _, p := range panels {
 		if p.Bars != nil { // the first panel names the rows
@@ -88,7 +91,7 @@ func Comparison(all []*ranking.Candidate) *figure.Chart {
 		}
 	}
 
-	caption := sentences(ranking.DelayLegend, summaryCaption(all), basisCaption(all, true), omittedRuns(all))
+	caption := sentences(ranking.DelayLegend, summaryCaption(all), basisCaption(all, true), omittedRuns(all), ranking.SetAsideCaption(aside))
 	c := fittedChart("Delays, idle GPU-hours, all-reduce slowdown and requeues", caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
 	return c
