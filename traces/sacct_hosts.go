@@ -22,6 +22,9 @@ func (s *sacct) readPlacement(e *entry, tres slurm.TRES) {
 	if hasRun {
 		log.AddHosts(e.job.Row, hosts, hasGPUs)
 	}
+	if hasRun && hasGPUs {
+		s.addHostUse(e, hosts, tres)
+	}
 
 	isComponent := strings.Contains(e.job.ID, "+")
 	if !hasGPUs && !isComponent {
@@ -45,3 +48,21 @@ func (s *sacct) readPlacement(e *entry, tres slurm.TRES) {
 		log.Add(slurm.Placement{Class: class, NodeList: hosts, AllocatedType: tres.GPUType})
 	}
 }
+
+// addHostUse lists a record for a caller that has asked for that. It copies the texts, whose memory the reader reuses.
+func (s *sacct) addHostUse(e *entry, hosts string, tres slurm.TRES) {
+	uses := *slurm.HostUsesOf(&s.hostOptions)
+	if uses == nil {
+		return
+	}
+	*uses = append(*uses, slurm.HostUse{
+		NodeList: unique.Make(hosts).Value(),
+		GPUType:  unique.Make(tres.GPUType).Value(),
+		GPUs:     tres.GPUs,
+		Start:    e.job.Submit + e.job.RecordedWait.Or(0),
+		Duration: e.job.Duration,
+	})
+}
+
+// hostOptions keeps the embedded field of Options out of the public API.
+type hostOptions = slurm.InOptions

@@ -42,15 +42,29 @@ func UplinksOf(f *file.File, dir string, mayGainRacks bool) (Uplinks, error) {
 	return uplinks, nil
 }
 
-// assumedFabric returns the network that a log with --nodes gets, and lists it as assumed.
+// AssumedNetwork returns the fabric and the training models that a log with --nodes gets, as far as a scenario in the folder dir
+// lacks them. It returns nil unless the cluster is valid and has several racks.
+func AssumedNetwork(f *file.File, dir string) []file.Override {
+	c := clusterOf(f, clusters.Growth{}, dir)
+	isComplete := f.Fabric != nil && f.Workload.Models != nil
+	if isComplete || c == nil || racksOf(c) <= 1 {
+		return nil
+	}
+	return assumedFabric(f, c, c.Levels[c.HostLevel()-1])
+}
+
+// assumedFabric returns what a scenario lacks of the network of a log with --nodes, and lists that as assumed.
 func assumedFabric(f *file.File, c *topology.Cluster, rackLevel string) []file.Override {
 	const generated = "as generated, "
 	profile := UsualProfile(c)
 
 	var guess NetworkGuess
-	guess.set(decode.At("fabric"), file.Inline(profile))
-	guess.set(ratioField(rackLevel), file.Inline(usualRatio))
-	assumed := append(slices.Clone(f.Assumed), generated+"fabric "+profile+uplinksClause(rackLevel, usualRatio))
+	assumed := slices.Clone(f.Assumed)
+	if f.Fabric == nil {
+		guess.set(decode.At("fabric"), file.Inline(profile))
+		guess.set(ratioField(rackLevel), file.Inline(usualRatio))
+		assumed = append(assumed, generated+"fabric "+profile+uplinksClause(rackLevel, usualRatio))
+	}
 
 	if f.Workload.Trace != nil && f.Workload.Models == nil {
 		guess.set(decode.At("workload", "models"), "llm")

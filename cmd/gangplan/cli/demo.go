@@ -83,7 +83,7 @@ func demoWithFlags(source []byte, start *inputFlags) (*scenario.Scenario, error)
 	if start.set == nil {
 		return varyDemo(source)
 	}
-	changes, err := start.changes(".")
+	changes, err := start.changes(nil, nil, ".") // only --nodes, which a demo lacks, needs those two
 	if err != nil {
 		return nil, err
 	}

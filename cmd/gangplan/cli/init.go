@@ -3,12 +3,14 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"strconv"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/site"
 )
 
@@ -38,13 +40,18 @@ study.yaml, which varies its demand. Without --trace, it makes up four weeks of 
 				}
 				f.set = quickstart.NewClusterSettings(f.set)
 			}
-			in, err := f.load(cmd, site.Purpose{Use: site.ForInit, Stores: site.StoresNone})
+			in, err := f.load(cmd, site.Purpose{Use: site.ForInit, Stores: site.StoresNone, Infers: true})
 			if err != nil {
 				return err
 			}
 			s := in.Generated
 			if err := s.Replace(in.Base, in.Traces); err != nil {
 				return err
+			}
+			// The steps take their replays by themselves.
+			comparesLog := f.trace != "" && len(s.Policies) > 1 && !in.Base.Steps
+			if comparesLog && f.replaysCells(in, nil) {
+				s.Saved.Set("init", "replays", strconv.Itoa(study.UsualReplays))
 			}
 			if err := s.StateDemand(); err != nil {
 				return err

@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -48,7 +49,7 @@ type inputFlags struct {
 // addLogFlags adds the flags for a log and its nodes.
 func (f *inputFlags) addLogFlags(flags *pflag.FlagSet) {
 	flags.Var(&logFlag{start: f}, "trace", logUsage+"; - reads standard input")
-	flags.StringVar(&f.nodes, "nodes", "", "the cluster: 32x8 is 32 nodes of 8 GPUs, 4x8x8 the same in 4 racks; or a file of nodes")
+	flags.StringVar(&f.nodes, "nodes", "", "the cluster: 32x8 is 32 nodes of 8 GPUs, 4x8x8 the same in 4 racks; a file of nodes or a dump; or hosts, for those in a log of sacct")
 	fieldsVar(flags, &f.set, "set", setUsage)
 	f.read.add(flags)
 }
@@ -58,7 +59,7 @@ func (f *inputFlags) add(flags *pflag.FlagSet) {
 	f.addLogFlags(flags)
 	flags.StringVar(&f.quotas, "quotas", "", "GPUs of the log's queues, as vision=24,speech=16; or a table with the columns queue and gpus; or none")
 	flags.StringSliceVar(&f.recorded, "recorded", nil, "real waits for a log without any, as mean=31m or wait.p95_seconds=4h")
-	flags.Bool("infer", true, "let run, sweep, advise, size and plan use the quotas, pools of nodes and other settings that the log shows")
+	flags.Bool("infer", true, "let run, sweep, advise, size, plan and init use the quotas, pools of nodes and other settings that the log shows")
 	f.addPrice(flags)
 }
 
@@ -106,8 +107,8 @@ func (f *inputFlags) arguments(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// changes returns the flags as overrides of a scenario in the folder dir.
-func (f *inputFlags) changes(dir string) (*quickstart.Changes, error) {
+// changes returns the flags as overrides of a scenario in the folder dir. That is nil for a log alone.
+func (f *inputFlags) changes(cmd *cobra.Command, base *file.File, dir string) (*quickstart.Changes, error) {
 	const trace = "workload.trace."
 	c := &quickstart.Changes{AreWhatIfs: true}
 	if f.trace != "" {
@@ -118,7 +119,9 @@ func (f *inputFlags) changes(dir string) (*quickstart.Changes, error) {
 		c.SetTrace(logs, dir)
 	}
 	if f.nodes != "" {
-		c.SetNodes(f.nodes, dir)
+		if err := f.setNodes(cmd, c, dir, file.Or(base, file.File{}).Assumed); err != nil {
+			return nil, err
+		}
 	}
 	for _, t := range f.read.textFlags() {
 		if *t.to != "" {

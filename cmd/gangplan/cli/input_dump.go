@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // inputFolder, within that of --out, has the inputs that a command makes itself, such as the import of a dump.
@@ -48,4 +49,9 @@ func (f *inputFlags) withInput(out string, prepare func(dir string) error, run f
 	}
 	err = f.draft.Named(run())
 	return errors.Join(err, f.draft.Discard())
+}
+
+// isDumpWithLog reports whether the input is a dump, and its scenario has finished jobs.
+func (f *inputFlags) isDumpWithLog(imported *file.File) bool {
+	return f.dump != "" && imported.Workload.Trace != nil
 }

@@ -11,11 +11,13 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/launch"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -29,6 +31,9 @@ type logSurvey struct {
 	proposal tableread.Proposal
 	peak     int64 // GPUs in use at once; 0 if the log cannot be read even as proposed
 	recorded bool  // most jobs have a recorded start; otherwise the peak is that of jobs that never wait
+
+	uses       []slurm.HostUse
+	placements slurm.Placements
 }
 
 // survey reads a log as given and, if that fails, as the reader proposes. nodeGPUs is 0 if it is unknown.
@@ -39,7 +44,9 @@ func (f *readFlags) survey(cmd *cobra.Command, paths []string, nodeGPUs int64) (
 			adjust(&o)
 			var steps []demand.Step
 			jobs, started := 0, 0
-			_, err := traces.Stream(first.Content, first.Name, f.trace.Format, o, func(j *workloads.Job) {
+			var uses []slurm.HostUse
+			*slurm.HostUsesOf(&o) = &uses
+			log, err := traces.Stream(first.Content, first.Name, f.trace.Format, o, func(j *workloads.Job) {
 				jobs++
 				if j.RecordedWait != 0 {
 					started++
@@ -50,6 +57,7 @@ func (f *readFlags) survey(cmd *cobra.Command, paths []string, nodeGPUs int64) (
 			})
 			if err == nil {
 				s.peak, s.recorded = (demand.Peak(steps)+topology.Milli-1)/topology.Milli, 2*started > jobs
+				s.uses, s.placements = uses, *slurm.PlacementsOf(log)
 			}
 			return err
 		})
@@ -115,7 +123,7 @@ func (f *readFlags) withHint(cmd *cobra.Command, paths []string, nodes string, e
 	if !isInLog || !canBeReadAgain(paths) {
 		return err
 	}
-	inspector, badNodes := inspectorFor(nodes)
+	inspector, badNodes := inspectorFor(cmd, nodes, f, paths)
 	if badNodes != nil {
 		return err
 	}
@@ -135,10 +143,17 @@ func (f *inputFlags) lacksNodes(cmd *cobra.Command) error {
 	}
 	s, nodes := f.read.survey(cmd, paths, 0), "NODESxGPUS"
 	const perNode = workloads.DefaultNodeGPUs
+	hosts, _ := record.HostsOf(s.uses, s.placements) // nil if the log does not show them
 	switch {
+	case hosts != nil && hosts.AreWellKnown() && meansLoggedHosts(loggedHosts):
+		err = fmt.Errorf("%w. The log's jobs ran on %s", err, hosts)
+		nodes = loggedHosts
+	case hosts != nil:
+		err = fmt.Errorf("%w. The log's jobs ran on %s, but the cluster may have more: give its real nodes", err, hosts)
+		s.proposal.Incomplete = true
 	case s.peak > 0 && s.recorded:
 		err = fmt.Errorf("%w. The log's recorded peak is %s, so the cluster has at least as many: give its real nodes", err, text.Count(int(s.peak), "GPU"))
-		nodes = fmt.Sprintf("%dx%d", (s.peak+perNode-1)/perNode, perNode)
+		nodes = fmt.Sprintf("%dx%d", max((s.peak+perNode-1)/perNode, int64(record.CountHosts(s.placements))), perNode)
 	case s.peak > 0:
 		err = fmt.Errorf("%w. The log records no starts; if no job waited, its peak is %s", err, text.Count(int(s.peak), "GPU"))
 		fallthrough

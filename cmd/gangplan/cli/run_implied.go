@@ -12,13 +12,15 @@ import (
 	"github.com/gangplan/gangplan/internal/study/run"
 )
 
-// A person who runs a log under the one scheduler of --policy needs to know what to change, so the brief and the page add the
-// steps. A script must get the one run that it has asked for, so no folder, other format or exit code depends on them.
+// A person who runs a log under the one scheduler of --policy, or a dump, needs to know what to change, so the brief and the page
+// add the steps. A script must get the runs that it has asked for, so no folder, other format or exit code depends on them.
 
 // impliesSteps reports whether the command has such a brief or page.
-func (f *runFlags) impliesSteps(cmd *cobra.Command) bool {
+func (f *runFlags) impliesSteps(cmd *cobra.Command, s *scenario.Scenario) bool {
 	named, _ := namedPolicy(cmd)
-	isOfToday := f.start.isLogAlone() && f.start.trace != "" && named != "" && !f.isWhatIf
+	isOfLog := f.start.isLogAlone() && f.start.trace != "" && named != ""
+	isOfDump := f.start.isDumpWithLog(s.Parsed()) && (named != "" || showsSteps(cmd, true, f.start.set...))
+	isOfToday := (isOfLog || isOfDump) && !f.isWhatIf
 	isForPerson := (f.format == briefFormat || f.report != "") && !f.strict && !f.trade
 	isLeftOpen := !cmd.Flags().Changed("steps") && !slices.ContainsFunc(f.start.set, statesSteps.MatchString)
 	return isOfToday && isForPerson && isLeftOpen
@@ -28,7 +30,7 @@ var statesSteps = regexp.MustCompile(`^steps=`)
 
 // results returns the runs that the flags ask for, and those that a brief or a page shows. They differ only by implied steps.
 func (f *runFlags) results(cmd *cobra.Command, s *scenario.Scenario) (asked, shown *runResult, err error) {
-	if !f.impliesSteps(cmd) {
+	if !f.impliesSteps(cmd, s) {
 		asked, err = f.result(cmd, s)
 		return asked, asked, err
 	}

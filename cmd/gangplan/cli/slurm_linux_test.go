@@ -25,11 +25,17 @@ scenario:
   cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
   workload: {synthetic: {mix: llm, jobs: 1500, load: 1.2}}
   timing: kubernetes
+whatIfs: [timing=kubernetes]
+today:
+  cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
+  workload: {synthetic: {mix: llm, jobs: 1500, load: 1.2}}
 matrix:
   policy: [gang, gang-topology]
-  waitForPodsReady.timeout: [1m, 5m]
+  nodes: [32, 40]
   seed: 1..6
 `
+
+const slurmTarget = "p95<=24h"
 
 // TestSlurm runs the generated Slurm script on a private one-node cluster. A killed shard is
 // retried and resumes, the merge waits for all shards, and the results equal those of one process.
@@ -41,7 +47,7 @@ func TestSlurm(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(c.dir, "study.yaml"), []byte(slurmStudy), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	script := c.run("gangplan", "sweep", "plan", "-f", "study.yaml", "--shards", "6", "-o", "slurm")
+	script := c.run("gangplan", "sweep", "plan", "-f", "study.yaml", "--shards", "6", "--target", slurmTarget, "-o", "slurm")
 	submitted := regexp.MustCompile(`shards: job (\d+), merge: job (\d+)`).FindStringSubmatch(c.shell(script))
 	if submitted == nil {
 		t.Fatal("the script did not submit two jobs")
@@ -73,7 +79,7 @@ func TestSlurm(t *testing.T) {
 	if now, err := os.Stat(kept.path); err != nil || !os.SameFile(now, kept.info) {
 		t.Errorf("%s was done before the shard was killed, and was run again: %v", kept.path, err)
 	}
-	c.run("gangplan", "sweep", "-f", "study.yaml", "--out", "single")
+	c.run("gangplan", "sweep", "-f", "study.yaml", "--target", slurmTarget, "--out", "single")
 	if diff, err := c.command("diff", "-r", "single", "results").CombinedOutput(); err != nil {
 		t.Errorf("the merged results are not those of one process: %v\n%s", err, diff)
 	}

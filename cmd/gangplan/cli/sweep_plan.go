@@ -32,6 +32,7 @@ GitHub workflow.`,
 	}
 	cmd.Flags().StringVarP(&f.start.file, "file", "f", "", "path of the study as the shards see it")
 	formatVar(cmd, &f.format, append([]string{"table", "csv"}, launch.Formats()...)...)
+	cmd.Flags().StringArrayVar(&f.targets, "target", nil, "upper bound on a wait or a delay for the launcher's merge, as in 'p95<=2h'; default from the study")
 	f.addJob(cmd)
 	return cmd
 }
@@ -64,6 +65,9 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+	if err := f.setTargets(p, s); err != nil {
+		return err
+	}
 	if f.job.Shards, err = p.Shards(f.job.Shards); err != nil {
 		return fmt.Errorf("--shards: %w", err)
 	}
@@ -72,6 +76,9 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	}
 	f.job.Study, f.job.Name = f.start.file, cmp.Or(f.job.Name, launch.Name(p.Name()))
 	f.job.Module, f.job.Version, f.job.Flags = module, version(), limits.Args()
+	for _, target := range f.targets {
+		f.job.Flags = append(f.job.Flags, "--target", target)
+	}
 	if warning := f.job.Warning(f.format); warning != "" {
 		fmt.Fprintf(cmd.ErrOrStderr(), "gangplan: warning: %s\n", warning)
 	}

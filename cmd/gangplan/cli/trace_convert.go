@@ -179,7 +179,10 @@ func (f *convertFlags) source(cmd *cobra.Command, args []string) (*traces.Trace,
 		return t, f.read.withHint(cmd, logs, "", err)
 	}
 	var c quickstart.Changes
-	c.SetNodes(f.nodes, ".")
+	start := inputFlags{nodes: f.nodes}
+	if err := start.setNodes(cmd, &c, ".", nil); err != nil {
+		return nil, err
+	}
 	c.Set("--mix", "workload.synthetic.mix", strconv.Quote(f.mix.Mix))
 	c.Set("--jobs", "workload.synthetic.jobs", strconv.Itoa(f.mix.Jobs))
 	c.Set("--load", "workload.synthetic.load", strconv.FormatFloat(f.mix.Load, 'f', -1, 64))

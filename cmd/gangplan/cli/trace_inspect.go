@@ -38,12 +38,21 @@ func durationFlag(name, value string) (int64, error) {
 }
 
 // inspectorFor takes the value of --nodes, which may be empty.
-func inspectorFor(nodes string) (*tracetool.Inspector, error) {
+func inspectorFor(cmd *cobra.Command, nodes string, read *readFlags, logs []string) (*tracetool.Inspector, error) {
 	shape, err := file.ParseShape(nodes)
 	if err == nil || nodes == "" {
 		return &tracetool.Inspector{NodeGPUs: shape.GPUs, ClusterGPUs: shape.Total()}, nil
 	}
-	cluster, err := quickstart.ReadNodes(nodes)
+
+	start := inputFlags{nodes: nodes, read: *read}
+	for _, path := range logs {
+		start.addLog(path)
+	}
+	var changes quickstart.Changes
+	if err := start.setNodes(cmd, &changes, ".", nil); err != nil {
+		return nil, err
+	}
+	cluster, err := quickstart.ReadNodes(changes)
 	if err != nil {
 		return nil, err
 	}
@@ -67,7 +76,7 @@ FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs
 			return exactly(max(1, len(args)), "a job log")(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			inspector, err := inspectorFor(nodes)
+			inspector, err := inspectorFor(cmd, nodes, &f, args)
 			if err != nil {
 				return err
 			}

@@ -93,6 +93,9 @@ const (
 	OwnNodesText = "each GPU model has its own nodes here, as the queues' names and peaks show: "
 	// PoolsText is followed by the nodes of each pool, as in h100=8,b[01-04]=4.
 	PoolsText = "each job keeps to the pools of nodes that the log's NodeList shows for its class: "
+	// HostsText is followed by the kinds of node, as in "3 nodes of 8 h100". FewHostsText may come with it.
+	HostsText    = "the nodes are the hosts in the log's NodeList, without any that ran no job with GPUs: "
+	FewHostsText = "the log has too few jobs to show all hosts and their GPUs, so the real cluster may be much larger"
 	// UnusedHostsText is followed by the reason.
 	UnusedHostsText = "no pools of nodes are taken from the log's NodeList: "
 )
@@ -104,6 +107,7 @@ type Inferred struct {
 	Quotas   string // the value of --quotas
 	WaitedAt string // the part of Quotas at which jobs waited, or "" if they waited at all of them
 
+	Hosts       string // the kinds of node of --nodes hosts, whose sentence comes with the nodes
 	UnusedHosts string // why the hosts of the jobs give no pools
 
 	StrictOrder, Borrowing, Packing bool
@@ -146,6 +150,7 @@ func ParseInferred(sentences []string) Inferred {
 	return Inferred{
 		OwnNodes:    valueAfter(OwnNodesText),
 		Pools:       valueAfter(PoolsText),
+		Hosts:       valueAfter(HostsText),
 		UnusedHosts: valueAfter(UnusedHostsText),
 		Quotas:      text.FromShellWord(cmp.Or(valueAfter(EvidentQuotasText), valueAfter(otherQuotasText))),
 		WaitedAt:    valueAfter(waitedAtText),
@@ -204,6 +209,8 @@ var known = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
 	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: HostsText},
+	{Code: "few-hosts", Weight: MayReverse, Text: FewHostsText},
 }
 
 func parse(sentence string) Note {
@@ -274,6 +281,8 @@ var heavy = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: OwnNodesText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PoolsText},
 	{Code: UnusedHosts, Weight: MayReverse, Text: UnusedHostsText},
+	{Code: ChangeInPlace, Weight: MayReverse, Text: HostsText},
+	{Code: "few-hosts", Weight: MayReverse, Text: FewHostsText},
 	{Code: ResizedKinds, Weight: MayChange, Text: ResizedKindsText},
 	{Code: AddedRacks, Weight: MayChange, Text: AddedRacksText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: PastEventsText},

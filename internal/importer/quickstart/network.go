@@ -15,6 +15,9 @@ import (
 // sets reports whether a field was given, even as null.
 func (c *Changes) sets(path string) bool { return c.find(path) != nil }
 
+// Sets reports whether the user has given a whole field, even as null.
+func (c *Changes) Sets(path string) bool { return c.sets(path) }
+
 // find returns the last override of a field, or nil.
 func (c *Changes) find(path string) *file.Override {
 	for i := range slices.Backward(c.list) {

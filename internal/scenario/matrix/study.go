@@ -34,7 +34,15 @@ type Study struct {
 	// stored per cell; one of tables, summary, decisions
 	Keep string `yaml:"keep"`
 
+	Targets       []string `yaml:"targets"`       // as `--target`, which replaces them
+	AcceptLoad    bool     `yaml:"acceptLoad"`    // as `--accept-load`
+	LeadWithSteps bool     `yaml:"leadWithSteps"` // the scenario's steps come before the effect of a what-if, as with `--steps`
+	WhatIfs       []string `yaml:"whatIfs"`       // the names of the changes that the scenario has, and today's cluster lacks
+	// the scenario without the whatIfs: a file in the same folder as that, or inline
+	Today file.Value `yaml:"today"`
+
 	Base       *file.File // the scenario
+	TodayBase  *file.File // the scenario of Today, or nil
 	Dir        string     // base directory of the scenario's files
 	Source     []byte     // the text of a study that StudyOf made
 	Axes       []Axis
@@ -105,7 +113,9 @@ func (r *studyReader) read(checkMetric func(name string) error) {
 		r.failAtPath(decode.At("keep"), "%s: expected one of %s", decode.Quote(r.Keep), text.ListAndHint(r.Keep, Keeps))
 	}
 	if r.Base == nil {
-		r.Step("scenario", r.readScenario)
+		studyDir := r.Dir
+		r.Step("scenario", func() { r.Base, r.Dir = r.readScenario(r.Scenario, studyDir) })
+		r.readToday(studyDir)
 	}
 	r.Step("matrix", r.readMatrix)
 	if r.Errs.Len() > 0 {
@@ -127,29 +137,31 @@ func (r *studyReader) failAtPath(p decode.Path, format string, args ...any) {
 	r.Errs.Add(r.File.ErrorAt(p, format, args...))
 }
 
-// readScenario parses the scenario. An inline one needs no apiVersion or kind.
-func (r *studyReader) readScenario() {
-	n := decode.Resolve(r.Scenario.Node)
+// readScenario parses a scenario, and returns the folder of its files. An inline one needs no apiVersion or kind.
+func (r *studyReader) readScenario(given file.Value, studyDir string) (f *file.File, dir string) {
+	n := decode.Resolve(given.Node)
+	dir = studyDir
 	var err error
 	switch {
 	case n.Kind == yaml.MappingNode:
-		r.Base, err = file.ParseInline(r.File.Origin(), n)
+		f, err = file.ParseInline(r.File.Origin(), n)
 	case n.Kind == yaml.ScalarNode && n.ShortTag() != "!!null" && n.Value != "":
 		name := n.Value
 		if !filepath.IsAbs(name) {
-			name = filepath.Join(r.Dir, name)
+			name = filepath.Join(studyDir, name)
 		}
 		data, unreadable := file.ReadFile(name)
 		if unreadable != nil {
 			r.Fail(n, "%s cannot be read: %s", decode.Quote(n.Value), file.Cause(unreadable))
-			return
+			return nil, dir
 		}
-		r.Dir = filepath.Dir(name)
-		r.Base, err = file.Parse(name, data)
+		dir = filepath.Dir(name)
+		f, err = file.Parse(name, data)
 	default:
 		r.Fail(n, "expected the name of a scenario file, or a scenario, got %s", decode.Describe(n))
 	}
 	r.Errs.AddAll(r.File.Origin(), err)
+	return f, dir
 }
 
 // readMatrix reads the axes in the order in which they are written.

@@ -72,7 +72,7 @@ func (s *steps) premises(p *Plan) (clauses []string) {
 	if isOfRecord := p.Kind == Keep && p.ShowsRecord(); isOfRecord {
 		return clauses
 	}
-	return append(clauses, record.QuotaPremise(s.file)...)
+	return append(clauses, record.SitePremises(s.file)...)
 }
 
 func (s *steps) borrowingPremise(p *Plan) []string {

@@ -1,6 +1,7 @@
 package record
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -35,6 +36,16 @@ func (r Reference) Grade(run Waits) *metrics.LogCheck {
 
 	check.Match = string(r.waits.matchOf(run, Error(graded)))
 	return check
+}
+
+// Closest returns the position of the run whose mean wait is nearest to the recorded one. It serves a site that may have
+// the scheduler of any of them, and needs at least one run.
+func (r Reference) Closest(runs []metrics.Run) int {
+	errorOf := func(i int) float64 {
+		simulated, _ := metrics.RankedValues(&runs[i]).Get(MetricOf("mean"))
+		return Error([]Pair{{Recorded: r.MeanWait(), Predicted: simulated}})
+	}
+	return lists.Order(len(runs), errorOf)[0]
 }
 
 // Check is Grade for a run of today's scenario, with the causes of the recorded waiting.

@@ -37,8 +37,10 @@ type classHosts struct {
 	placements int64
 }
 
-func (c *classHosts) isWellKnown() bool {
-	return c.placements >= max(fewestPlacements, placementsPerHost*int64(len(c.hosts)))
+func (c *classHosts) isWellKnown() bool { return reachesAllHosts(c.placements, len(c.hosts)) }
+
+func reachesAllHosts(placements int64, hosts int) bool {
+	return placements >= max(fewestPlacements, placementsPerHost*int64(hosts))
 }
 
 // HasHosts reports whether the log of a scenario names the hosts of its jobs.

@@ -17,6 +17,14 @@ import (
 // longestQuotas is the length in bytes up to which a headline has room for the quotas themselves.
 const longestQuotas = 60
 
+// SitePremises returns the clauses on which a purchase holds if only the log shows its nodes or quotas, and otherwise nil.
+func SitePremises(f *file.File) (clauses []string) {
+	if notice.ParseInferred(f.Assumed).Hosts != "" {
+		clauses = append(clauses, "your nodes are those found in the log")
+	}
+	return append(clauses, QuotaPremise(f)...)
+}
+
 // QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
 func QuotaPremise(f *file.File) []string {
 	switch quotas := notice.ParseInferred(f.Assumed).EvidentQuotas(); {

@@ -2,6 +2,7 @@ package run
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -10,7 +11,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/steps"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -24,8 +27,7 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 		return
 	}
 
-	log := record.ReferenceOf(s)
-	run := closestRun(log, d.Runs)
+	run := runOfToday(s, d.Runs)
 	isOneOfSeveral := len(d.Runs) > 1
 	steps := ranking.StepsIn(d.Finding)
 	if steps != nil {
@@ -37,14 +39,9 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 		return
 	}
 
-	check := log.Grade(record.WaitsOf(run))
+	check := gradeOf(s, run, steps != nil || isPoor)
 	if check == nil {
 		return
-	}
-	if steps != nil || isPoor {
-		check = record.Check(s, record.WaitsOf(run))
-	} else {
-		check.LogHistory = record.HistoryOf(s)
 	}
 	if steps != nil && check.LacksWaiting { // that has the result of a higher limit
 		check.Waiting = cmp.Or(run.Setup.Step.RecordedWaiting, check.Waiting)
@@ -55,13 +52,64 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 	run.Setup.Check = check
 }
 
-// closestRun returns the one whose mean wait is nearest to the recorded one, since any of their schedulers may be the site's.
-func closestRun(log record.Reference, runs []report.Run) *report.Run {
-	errorOf := func(i int) float64 {
-		simulated, _ := metrics.RankedValues(&runs[i]).Get(record.MetricOf("mean"))
-		return record.Error([]record.Pair{{Recorded: log.MeanWait(), Predicted: simulated}})
+// CheckToday runs today's scheduler if that is known and a comparison lacks it, and stores its match with the first outcome.
+// The other rows say nothing about the model of the site. It fails with the error of that run.
+func CheckToday(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome) error {
+	isComparison := len(outcomes) > 1 && !s.Parsed().Steps
+	lacksToday := s.Today().IsKnown() && outcomeOf(outcomes, labelOfToday(s)) == nil
+	if !isComparison || !lacksToday || !record.Exists(s) {
+		return nil
 	}
-	return &runs[lists.Order(len(runs), errorOf)[0]]
+
+	label := s.Today().Policy
+	today, unknown := steps.Under(s, label, nil)
+	if unknown != nil { // a stored run may name a policy that its list no longer has
+		return nil
+	}
+	own, err := study.Run(ctx, today.Config, study.Choices(today), study.Options{Replays: s.Replays})
+	if err != nil {
+		return err
+	}
+
+	check := gradeOf(s, own[0].Measure(), false)
+	if check != nil {
+		check.Scheduler = ranking.SchedulerOf(label)
+		outcomes[0].Setup = new(*outcomes[0].Setup)
+		outcomes[0].Setup.Check = check
+	}
+	return nil
+}
+
+// gradeOf returns nil without recorded waits. It adds their causes if the caller wants them, or the match is poor.
+func gradeOf(s *scenario.Scenario, run *report.Run, wantsCauses bool) *metrics.LogCheck {
+	check := record.ReferenceOf(s).Grade(record.WaitsOf(run))
+	if check == nil {
+		return nil
+	}
+	if wantsCauses || check.Match == string(record.Poor) {
+		return record.Check(s, record.WaitsOf(run))
+	}
+	check.LogHistory = record.HistoryOf(s)
+	return check
+}
+
+// labelOfToday lets Slurm stand for the batch scheduler of a log, in a comparison that has only the former.
+func labelOfToday(s *scenario.Scenario) string {
+	labels := study.Labels(study.Choices(s))
+	today := s.Today().Policy
+	if today == scenario.Batch && !slices.Contains(labels, today) {
+		return "slurm"
+	}
+	return today
+}
+
+// runOfToday returns that of today's scheduler or, if that is unknown, the closest to the log.
+func runOfToday(s *scenario.Scenario, runs []report.Run) *report.Run {
+	today := lists.Find(runs, func(r *report.Run) bool { return r.Policy == labelOfToday(s) })
+	if today != nil && s.Today().IsKnown() {
+		return today
+	}
+	return &runs[record.ReferenceOf(s).Closest(runs)]
 }
 
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and

@@ -24,13 +24,17 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if mismatch == nil && d.Steps != nil {
 		mismatch = record.UnstatedLimits(s)
 	}
-	if whatIf != nil {
-		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are its point
+	ofToday := checkOfToday(outcomes)
+	matchesWithoutRow := ofToday != nil && ofToday.Match != string(record.Poor)
+	if whatIf != nil || matchesWithoutRow {
+		mismatch = record.ReferenceOf(s).Mismatch(nil) // other waits than the recorded ones are the point of these rows
 	}
 	if mismatch != nil && s.Record.Match == nil { // a tested scenario may since have been changed on purpose
 		mismatch.Add(explainMissedWait(s, d)...)
 	}
-	storeCheck(s, d, whatIf, mismatch != nil)
+	if ofToday == nil {
+		storeCheck(s, d, whatIf, mismatch != nil)
+	}
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
 	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
@@ -64,6 +68,14 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		ranking.Conclude(d.Finding, d.Findings)
 	}
 	return d
+}
+
+// checkOfToday returns what CheckToday has stored, or nil.
+func checkOfToday(outcomes []study.Outcome) *metrics.LogCheck {
+	if len(outcomes) == 0 || outcomes[0].Setup == nil {
+		return nil
+	}
+	return outcomes[0].Setup.Check
 }
 
 // explainMissedWait stores the recorded mean wait with the first step, if a document has both. If the replay has too

@@ -36,8 +36,10 @@ type Options struct {
 type Purpose struct {
 	Use Use
 
-	// Infers asks for the settings that a log shows. Otherwise the flags are taken as they are, as backtest, check and init do.
+	// Infers asks for the settings that a log shows. Otherwise the flags are taken as they are, as backtest and check do.
 	Infers bool
+	// ComparesOnDump says that the scenario is the import of a dump, and is to get what the comparison of a log has.
+	ComparesOnDump bool
 	// Joins is the scenario of the stored runs that the new ones join, or nil.
 	Joins *file.File
 

@@ -30,7 +30,7 @@ type cluster struct {
 func (r *reading) clusterWith(ctx context.Context, facts Facts) (*cluster, error) {
 	c := &cluster{reading: r, facts: facts, evaluator: r.root.On(r.given)}
 	edits := []func() error{
-		c.setFairness, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools, c.setFlavors, c.setLimits, c.setInferred, c.setWaitsAndPrice,
+		c.setFairness, c.completeDump, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools, c.setFlavors, c.setLimits, c.setInferred, c.setWaitsAndPrice,
 	}
 	for _, edit := range edits {
 		if err := edit(); err != nil {

@@ -52,7 +52,7 @@ func (a *Answer) opening() *answer.Opening {
 		a.addValues(&o, leader)
 	default:
 		o.Headline, o.Also = divide(a.comparedAnswers())
-		o.Headline = q.withQuotaPremise(o.Headline)
+		o.Headline = q.withSitePremises(o.Headline)
 		a.addPolicies(&o)
 	}
 

@@ -57,7 +57,7 @@ func (f *PolicyResult) action(q *Question) string {
 		}
 	}
 
-	premises := q.quotaPremise()
+	premises := q.sitePremises()
 	var setup string
 	switch {
 	case answer.RestLeads(f.logCheck):

@@ -21,19 +21,19 @@ func Conditional(setup string, premises []string, clause string) string {
 	return text.Sentence(clause)
 }
 
-// quotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
-func (q *Question) quotaPremise() []string {
+// sitePremises returns the clauses on which a purchase holds if only the log shows its nodes or quotas, and otherwise nil.
+func (q *Question) sitePremises() []string {
 	if q.given == nil || !q.buysNodes() {
 		return nil
 	}
-	return record.QuotaPremise(q.given.Parsed())
+	return record.SitePremises(q.given.Parsed())
 }
 
-// withQuotaPremise ends a headline with the quotaPremise, if it has no action that could begin with it.
-func (q *Question) withQuotaPremise(headline []string) []string {
-	premise := q.quotaPremise()
+// withSitePremises ends a headline with the sitePremises, if it has no action that could begin with it.
+func (q *Question) withSitePremises(headline []string) []string {
+	premise := q.sitePremises()
 	if premise == nil || slices.Equal(headline, []string{NodesMayHelp}) {
 		return headline
 	}
-	return append(slices.Clip(headline), "This holds if "+premise[0]+".")
+	return append(slices.Clip(headline), "This holds if "+text.List(premise)+".")
 }

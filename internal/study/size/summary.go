@@ -81,7 +81,7 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 
 	hasAction := f.Purchase != nil && f.sufficient != nil && slices.Contains(o.Headline, f.action(q))
 	if !o.IsRefusal && !hasAction {
-		o.Headline = q.withQuotaPremise(o.Headline)
+		o.Headline = q.withSitePremises(o.Headline)
 	}
 	return o
 }

@@ -189,10 +189,13 @@ func markKubernetesStep(s *scenario.Scenario, p *scenario.PolicyChoice, own *stu
 }
 
 // beginsAtKueue reports whether the steps of Kubernetes leave out kube-scheduler. They do if it would ignore the quotas.
-// They also do for a log with quotas, so that no headline rests on both an assumed scheduler and an assumed operator.
+// They also do for a log with quotas, so that no headline rests on both an assumed scheduler and an assumed operator,
+// and for a dump whose quotas are those of another scheduler.
 func beginsAtKueue(s *scenario.Scenario) bool {
 	isLogAlone := s.Today().Policy == scenario.Batch
-	return advise.PerPodIgnoresQuotas(s) || advise.HasQuotas(s) && isLogAlone
+	isDump := s.Parsed().Cluster.Imported || s.Parsed().Slurm != nil
+	hasQueuesOfScheduler := isDump && s.Today().Policy != "per-pod"
+	return advise.PerPodIgnoresQuotas(s) || advise.HasQuotas(s) && (isLogAlone || hasQueuesOfScheduler)
 }
 
 // stepsOf returns the steps of Kubernetes that a policy makes as it is and with packing; "" is none.

@@ -53,7 +53,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 func (r *Review) sizeSentence(setup, clause string) string {
 	var premises []string
 	if len(r.targets) > 0 {
-		premises = record.QuotaPremise(r.scenario)
+		premises = record.SitePremises(r.scenario)
 	}
 	if answer.RestLeads(r.check()) {
 		premises = append(premises, size.NoHiddenCause)

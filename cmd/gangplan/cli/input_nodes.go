@@ -1,0 +1,72 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"slices"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// loggedHosts is the value of --nodes that takes them from the log.
+const loggedHosts = "hosts"
+
+// meansLoggedHosts is false if a file has that name.
+func meansLoggedHosts(nodes string) bool {
+	_, absent := os.Stat(nodes)
+	return nodes == loggedHosts && absent != nil
+}
+
+// setNodes adds --nodes to the changes of a scenario in the folder dir. assumed has that scenario's own sentences.
+func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir string, assumed []string) error {
+	cluster, sentences, err := f.listNodes(cmd)
+	if err != nil {
+		return err
+	}
+	if cluster == nil {
+		c.SetNodes(f.nodes, dir)
+		return nil
+	}
+
+	source, err := cluster.Text()
+	if err != nil {
+		return err
+	}
+	c.Set("--nodes", "cluster", string(source))
+	if sentences != nil {
+		c.Set("--nodes", "assumed", file.Block(slices.Concat(assumed, lists.Map(sentences, text.OneLine))))
+	}
+	return nil
+}
+
+// listNodes returns no cluster for a shape or a table, which a scenario reads by itself.
+func (f *inputFlags) listNodes(cmd *cobra.Command) (cluster *file.Cluster, assumed []string, err error) {
+	if !meansLoggedHosts(f.nodes) {
+		return input.NodesOfDump(f.nodes)
+	}
+	paths, err := f.logs()
+	if err != nil {
+		return nil, nil, err
+	}
+	if !canBeReadAgain(paths) {
+		return nil, nil, errors.New("--nodes hosts reads the nodes from the job log: expected a file with the output of sacct")
+	}
+
+	found := f.read.survey(cmd, paths, 0)
+	if found.err != nil {
+		return nil, nil, found.err
+	}
+	hosts, err := record.HostsOf(found.uses, found.placements)
+	if err != nil {
+		return nil, nil, fmt.Errorf("--nodes hosts: %s: %w", paths[0], err)
+	}
+	return hosts.Cluster(), hosts.Assumptions(), nil
+}

@@ -1,0 +1,99 @@
+package input
+
+import (
+	"fmt"
+	"os"
+	"regexp"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/importer/slurm"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// NodesOfDump returns the nodes in the folder of a dump or in the output of kubectl, without the site's rules, and the sentences on
+// what it left out. The cluster is nil for any other value of --nodes. It fails if the dump is invalid or has no nodes.
+func NodesOfDump(path string) (cluster *file.Cluster, assumed []string, err error) {
+	if _, notShape := file.ParseShape(path); notShape == nil {
+		return nil, nil, nil
+	}
+	if hasObjects(path) {
+		return nodesOfKubernetes(path)
+	}
+	if !IsFolder(path) {
+		return nil, nil, nil
+	}
+
+	files, err := slurm.Read(path)
+	if err != nil {
+		return nil, nil, err
+	}
+	if files == nil {
+		return nodesOfKubernetes(path)
+	}
+	if err := files.Finish(0); err != nil {
+		return nil, nil, err
+	}
+	for _, note := range files.Notes {
+		assumed = append(assumed, notice.KindNotImported.Note(note.Code, "%s", note.Text).String())
+	}
+	return new(clusters.OfSlurm(&files.Cluster)), assumed, nil
+}
+
+// IsDumpOfSlurm reports whether a path is a folder with Slurm's nodes.
+func IsDumpOfSlurm(path string) bool {
+	if !IsFolder(path) {
+		return false
+	}
+	files, _ := slurm.Read(path) // nil after an error
+	return files != nil
+}
+
+var objectField = regexp.MustCompile(`apiVersion"?\s*:`)
+
+// hasObjects reports whether a file begins with objects of Kubernetes. It leaves a pipe unread.
+func hasObjects(path string) (has bool) {
+	info, err := os.Stat(path)
+	if err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	_ = tableread.WithFile(path, func(source *tableread.Source) error { // the reader of tables reports an unreadable file
+		has = objectField.Match(source.Head())
+		return nil
+	})
+	return has
+}
+
+func nodesOfKubernetes(path string) (cluster *file.Cluster, assumed []string, err error) {
+	dump, err := kubernetes.Read(path)
+	if err != nil {
+		return nil, nil, err
+	}
+	if len(dump.Nodes) == 0 {
+		return nil, nil, fmt.Errorf("--nodes %s has no nodes: expected the output of kubectl get nodes -o json, or the folder of a dump", path)
+	}
+	settings, err := kubernetes.ReadSettings(dump, "")
+	if err != nil {
+		return nil, nil, err
+	}
+
+	cluster = &settings.File.Cluster
+	cluster.Imported = false // the log, and not the dump, gives the queues and the scheduler
+	if absent := len(dump.Nodes) - len(cluster.Nodes); absent > 0 {
+		note := notice.KindNotImported.Note("nodes-left-out", "%s cordoned or not ready", text.CountOf(absent, "node that is", "nodes that are"))
+		assumed = append(assumed, note.String())
+	}
+
+	// A log has no tolerations, and its jobs did run.
+	for i := range cluster.Nodes {
+		if node := &cluster.Nodes[i]; node.GPUs > 0 && node.Taints != nil {
+			node.Taints = nil
+			assumed = lists.AppendNew(assumed, "all jobs tolerate the taints of the nodes with GPUs")
+		}
+	}
+	return cluster, assumed, nil
+}

@@ -1,0 +1,21 @@
+package matrix
+
+import (
+	"testing"
+)
+
+func TestWhatIfsAndTodayComeTogether(t *testing.T) {
+	const inline = "{cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: jobs.csv}}\n"
+	const head = "apiVersion: gangplan/v1alpha1\nkind: Study\nmatrix: {seed: 1..2}\nscenario: " + inline
+	for fields, isValid := range map[string]bool{
+		"whatIfs: [more]\ntoday: " + inline:   true,
+		"whatIfs: [more]\ntoday: absent.yaml": false,
+		"whatIfs: [more]":                     false,
+		"today: " + inline:                    false,
+	} {
+		s, err := ParseStudy("study.yaml", []byte(head+fields), t.TempDir(), nil)
+		if (err == nil) != isValid || isValid && s.TodayBase == nil {
+			t.Errorf("%q: error = %v", fields, err)
+		}
+	}
+}

@@ -1,0 +1,93 @@
+package site
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+// completeDump gives the comparison on a dump what that on a log has, and no dump can show.
+func (c *cluster) completeDump() error {
+	if !c.ComparesOnDump {
+		return nil
+	}
+	for _, edit := range []func() error{c.setControlPlane, c.setResourceQuotas, c.setNetwork} {
+		if err := edit(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// setControlPlane serves a dump of Slurm whose log comes from --trace. Its import had made-up jobs, and so has instant timing,
+// under which kube-scheduler acts as if it knew gangs.
+func (c *cluster) setControlPlane() error {
+	base := c.evaluator.Base
+	lacksDefaultsOfLog := base.Workload.Trace != nil && base.Notice == nil
+	joinsOlderRuns := c.Joins != nil && c.Joins.Notice == nil // all runs of a folder must have one scenario
+	if !lacksDefaultsOfLog || joinsOlderRuns {
+		return nil
+	}
+
+	var err error
+	c.evaluator.Base, err = quickstart.ControlPlaneOfLog().Apply(base)
+	return err
+}
+
+// setResourceQuotas lets kube-scheduler obey the quotas, if ResourceQuotas can stand for them. Otherwise its row stays marked.
+func (c *cluster) setResourceQuotas() error {
+	base := c.evaluator.Base
+	isStated := base.ResourceQuotas != nil || c.Changes.Sets("resourceQuotas")
+	joinsOlderRuns := c.Joins != nil && c.Joins.ResourceQuotas == nil
+	lacksOperator := base.Notice == nil // gangs that split a ResourceQuota would block each other for ever
+	if isStated || joinsOlderRuns || lacksOperator {
+		return nil
+	}
+
+	s, invalid := c.root.ResolveAsIs(base)
+	if invalid != nil { // the command completes or refuses it
+		return nil
+	}
+	hasQuotas := base.Queues != nil || len(s.Config.Cohorts) > 0
+	if !hasQuotas || !fitResourceQuotas(s.Config) {
+		return nil
+	}
+	return c.set("resourceQuotas", "true")
+}
+
+// fitResourceQuotas reports whether each queue has one limit for a resource. A ResourceQuota knows neither flavors nor a tree of limits.
+func fitResourceQuotas(c *sim.Config) bool {
+	for i := range c.Queues {
+		if slices.ContainsFunc(c.Queues[i].Resolved(), func(g quota.Group) bool { return len(g.Flavors) > 1 }) {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(c.Cohorts, func(cohort quota.Cohort) bool { return cohort.Parent != "" })
+}
+
+// setNetwork gives logged jobs on several racks the assumed fabric and training models. A purchase rests on neither.
+func (c *cluster) setNetwork() error {
+	base := c.evaluator.Base
+	hasLog := base.Workload.Trace != nil && base.Workload.Logged != nil
+	isStated := c.Changes.Sets("fabric") || c.Changes.Sets("workload.models")
+	joinsOlderRuns := c.Joins != nil && c.Joins.Workload.Models == nil
+	if !hasLog || isStated || joinsOlderRuns || c.Use.hasPurchase() {
+		return nil
+	}
+
+	guesses := scenario.AssumedNetwork(base, c.Dir)
+	if guesses == nil {
+		return nil
+	}
+	guessed, err := base.With(guesses...)
+	if err != nil {
+		return err
+	}
+	if _, misfit := c.root.ResolveAsIs(guessed); misfit == nil { // as for a log, the usual fabric may not suit the nodes
+		c.evaluator.Base = guessed
+	}
+	return nil
+}

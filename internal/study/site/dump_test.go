@@ -1,0 +1,56 @@
+package site
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestWhatTheComparisonOnADumpGets(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n0,1,8,a\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const plain = "queues: [{name: a, quota: {gpu: 8}}]"
+	const nested = "queues: [{name: a, quota: {gpu: 8}, cohort: c}], cohorts: [{name: c, parent: p}, {name: p}]"
+	const flavors = "flavors: [{name: f}, {name: g}], queues: [{name: a, resourceGroups: [{flavors: [{name: f, quota: {gpu: 8}}, {name: g, quota: {gpu: 8}}]}]}]"
+	compares := Purpose{ComparesOnDump: true}
+
+	for name, c := range map[string]struct {
+		racks                 int
+		queues                string
+		purpose               Purpose
+		hasQuotas, hasNetwork bool
+	}{
+		"a comparison":  {2, plain, compares, true, true},
+		"one rack":      {1, plain, compares, true, false},
+		"nested limits": {2, nested, compares, false, true},
+		"two flavors":   {2, flavors, compares, false, true},
+		"a target":      {2, plain, Purpose{ComparesOnDump: true, Use: ForSize}, true, false},
+		"older runs":    {2, plain, Purpose{ComparesOnDump: true, Joins: &file.File{}}, false, false},
+		"advice":        {2, plain, Purpose{}, false, false},
+	} {
+		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+
+			"cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.racks, c.queues))
+		if err != nil {
+			t.Fatal(err)
+		}
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: &quickstart.Changes{}, Dir: dir, Purpose: c.purpose})
+		if err == nil {
+			_, err = settled.Scenario()
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		hasQuotas := settled.Base.ResourceQuotas != nil
+		hasNetwork := settled.Base.Fabric != nil && settled.Base.Workload.GuessesModels()
+		if hasQuotas != c.hasQuotas || hasNetwork != c.hasNetwork {
+			t.Errorf("%s: has ResourceQuotas = %t, has a network = %t", name, hasQuotas, hasNetwork)
+		}
+	}
+}
