@@ -19,6 +19,7 @@ type Request struct {
 
 	StatesQuotas bool // the caller may add queues to the site, so a change of them is a what-if
 	NoWhatIfs    bool // all changes describe today's cluster
+	StatesFabric bool // the scenario does not know its network, so a change of that describes the site
 
 	eventsAreWhatIfs bool // the log contradicts them
 }
@@ -92,7 +93,7 @@ func (r *Request) split() (in *Input, err error) {
 // is a what-if. A log alone has only flags to describe its cluster with.
 func (r *Request) isWhatIf(o file.Override) bool {
 	switch field := o.Field(); {
-	case r.NoWhatIfs || r.addsJobs(o):
+	case r.NoWhatIfs || r.addsJobs(o), field == "fabric" && r.StatesFabric:
 		return false
 	case o.Scales(), slices.Contains(file.WhatIfFields, field), field == "events" && r.eventsAreWhatIfs:
 		return true

@@ -72,9 +72,10 @@ func fitResourceQuotas(c *sim.Config) bool {
 func (c *cluster) setNetwork() error {
 	base := c.evaluator.Base
 	hasLog := base.Workload.Trace != nil && base.Workload.Logged != nil
-	isStated := c.Changes.Sets("fabric") || c.Changes.Sets("workload.models")
+	removesFabric := c.Changes.Sets("fabric") && base.Fabric == nil
+	removesModels := c.Changes.Sets("workload.models") && base.Workload.Models == nil
 	joinsOlderRuns := c.Joins != nil && c.Joins.Workload.Models == nil
-	if !hasLog || isStated || joinsOlderRuns || c.Use.hasPurchase() {
+	if !hasLog || removesFabric || removesModels || joinsOlderRuns || c.Use.hasPurchase() {
 		return nil
 	}
 

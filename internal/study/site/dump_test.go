@@ -26,20 +26,25 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 		purpose               Purpose
 		hasQuotas, hasNetwork bool
 	}{
-		"a comparison":  {2, plain, compares, true, true},
-		"one rack":      {1, plain, compares, true, false},
-		"nested limits": {2, nested, compares, false, true},
-		"two flavors":   {2, flavors, compares, false, true},
-		"a target":      {2, plain, Purpose{ComparesOnDump: true, Use: ForSize}, true, false},
-		"older runs":    {2, plain, Purpose{ComparesOnDump: true, Joins: &file.File{}}, false, false},
-		"advice":        {2, plain, Purpose{}, false, false},
+		"a comparison":   {2, plain, compares, true, true},
+		"stated uplinks": {2, plain, compares, true, true},
+		"one rack":       {1, plain, compares, true, false},
+		"nested limits":  {2, nested, compares, false, true},
+		"two flavors":    {2, flavors, compares, false, true},
+		"a target":       {2, plain, Purpose{ComparesOnDump: true, Use: ForSize}, true, false},
+		"older runs":     {2, plain, Purpose{ComparesOnDump: true, Joins: &file.File{}}, false, false},
+		"advice":         {2, plain, Purpose{}, false, false},
 	} {
 		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+
 			"cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.racks, c.queues))
 		if err != nil {
 			t.Fatal(err)
 		}
-		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: &quickstart.Changes{}, Dir: dir, Purpose: c.purpose})
+		changes := &quickstart.Changes{}
+		if name == "stated uplinks" {
+			changes.Set("--set", "uplinks", "16")
+		}
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: changes, Dir: dir, Purpose: c.purpose})
 		if err == nil {
 			_, err = settled.Scenario()
 		}
@@ -47,6 +52,9 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 			t.Fatal(err)
 		}
 
+		if settled.WhatIf != nil {
+			t.Errorf("%s: what-ifs = %q, want none", name, settled.WhatIf.Changes)
+		}
 		hasQuotas := settled.Base.ResourceQuotas != nil
 		hasNetwork := settled.Base.Fabric != nil && settled.Base.Workload.GuessesModels()
 		if hasQuotas != c.hasQuotas || hasNetwork != c.hasNetwork {

@@ -64,6 +64,7 @@ func (r *reading) applyChanges() (err error) {
 		Dir:          r.Dir,
 		Traces:       &r.root.Traces,
 		StatesQuotas: r.Quotas != "" || r.Infers,
+		StatesFabric: r.ComparesOnDump,
 		NoWhatIfs:    !r.Use.hasWhatIfs(),
 	})
 	if err != nil {
