@@ -188,14 +188,22 @@ func (c *cluster) fitOf(ctx context.Context, logged *scenario.Scenario) (record.
 	return record.FitOf(ctx, logged)
 }
 
-// guessesTraffic reports whether guessed training models can change how long a job runs.
+// guessesTraffic reports whether guessed training models can change how long a job runs under today's scheduler. They cannot if
+// the work of the jobs is calibrated on this very run, which the command then need not repeat.
 func (c *cluster) guessesTraffic() bool {
 	base := c.evaluator.Base
-	return base.Workload.GuessesModels() && base.Fabric != nil
+	if !base.Workload.GuessesModels() || base.Fabric == nil {
+		return false
+	}
+
+	logged := base.Workload.Logged
+	isLoggedScheduler := logged.Policy != nil && c.given.Workload.Logged.Policy == nil // setLoggedPolicy has named today's
+	isLoggedCluster := logged.Fields == nil && base.Reference == nil
+	return !isLoggedScheduler || !isLoggedCluster
 }
 
 // asLogged returns the cluster without what-ifs, under its own scheduler. It is nil if the command has yet to complete or refuse that.
-// It has no guessed training models, so every job takes its logged time wherever it is placed.
+// Every job takes its logged time there, so that no guessed training model decides a setting.
 func (c *cluster) asLogged() *scenario.Scenario {
 	var withoutModels []file.Override
 	if c.guessesTraffic() {

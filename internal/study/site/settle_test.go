@@ -189,7 +189,7 @@ func TestNoSimulationIsRepeated(t *testing.T) {
 	}
 }
 
-// runsOfToday counts the simulations that settle a site and run its purchase, and fails the test if one repeats another.
+// runsOfToday counts the simulations that settle a site and run it, and fails the test if one repeats another.
 func runsOfToday(t *testing.T, log, policy string) int {
 	var mu sync.Mutex
 	var runs []study.Finished
@@ -206,7 +206,7 @@ func runsOfToday(t *testing.T, log, policy string) int {
 	})
 	settled := settle(ctx, t, log, Options{Policy: policy, Purpose: Purpose{Use: ForPlan}})
 
-	s, _, err := settled.Purchase.Resolve(nil)
+	s, err := settled.Scenario()
 	if err == nil {
 		err = record.SelectToday(s, policy)
 	}
