@@ -50,9 +50,11 @@ func (p *judgedPoint) leavesMoreUndone(row int) bool {
 	return p.Rows[row].leavesMoreUndoneThan(p.leader())
 }
 
-// isDefeated reports whether a row loses to the leader by a figure that a sentence can give.
+// isDefeated reports whether a row loses to the leader by a figure that a sentence can give. A row with looser rules
+// has no such figure, since its rules may cause a loss as well as a gain.
 func (p *judgedPoint) isDefeated(row int) bool {
-	return p.standing(row).loses() && beats(p.leader(), p.Rows[row])
+	isComparable := !p.Rows[row].hasLooserRules(p.Rows)
+	return isComparable && p.standing(row).loses() && beats(p.leader(), p.Rows[row])
 }
 
 // A Contest has the standings of some rows at each of some points. It knows a row by its position in Point.Rows.

@@ -40,7 +40,7 @@ func (h *Headline) lossNotes() notice.List {
 		switch {
 		case slices.Contains(offered.best, row):
 			offered.all = append(offered.all, row)
-		case row.plain == nil && !row.isSetAside(rows):
+		case row.plain == nil && !row.hasLooserRules(rows):
 			offered.all = append(offered.all, row)
 			offered.beaten = append(offered.beaten, row)
 		}

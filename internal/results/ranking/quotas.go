@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file says how the rows of a comparison treat the quotas of the queues.
@@ -59,8 +60,13 @@ func QuotaLegend(all []*Candidate) []string {
 }
 
 // SetAside returns the rows that may owe their delays to looser rules, and that the first chart therefore leaves out.
+// It returns none if the steps begin at such a row, because the headline then speaks of it.
 func SetAside(rows []*Candidate) []*Candidate {
-	return lists.Filter(rows, func(c *Candidate) bool { return c.isSetAside(rows) })
+	looser := lists.Filter(rows, func(c *Candidate) bool { return c.hasLooserRules(rows) })
+	if slices.ContainsFunc(looser, func(c *Candidate) bool { return c.setup().StepName() == metrics.DefaultStep }) {
+		return nil
+	}
+	return looser
 }
 
 // SetAsideCaption says that a chart lacks such rows. It is "" without any.
@@ -68,7 +74,7 @@ func SetAsideCaption(aside []*Candidate) string {
 	if len(aside) == 0 {
 		return ""
 	}
-	return "Rows that may gain from ignoring " + droppedRules(aside) + " are only in the table."
+	return "Rows that ignore " + droppedRules(aside) + " are only in the table."
 }
 
 // NoPoolFlavors is the assumption of a run with metrics.Setup.LacksPoolFlavors.

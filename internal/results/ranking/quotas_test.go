@@ -71,9 +71,20 @@ func TestNoRowWinsByALimitThatItDrops(t *testing.T) {
 		f := Rank(ByPolicy([]metrics.Run{fast, slow}))
 
 		aside := SetAside(Ordered(f))
-		isMarked := len(aside) == 1 && Marked("", aside[0], Ordered(f)) == noQuotasMark
+		isMarked := len(aside) == 1 && aside[0].Label() == "gang" && Marked("", aside[0], Ordered(f)) == noQuotasMark
 		if slices.Contains(f.Best, "gang") == c.isSetAside || isMarked != c.isSetAside {
 			t.Errorf("%+v: best = %q, set aside and marked = %t", c, f.Best, isMarked)
 		}
+	}
+}
+
+func TestAMarkedRowThatLosesIsNoBaseline(t *testing.T) {
+	marked := rowOf("per-pod", "", "", 500)
+	marked.Setup.Ignores = []string{"queue quotas"}
+	rows := Ordered(Rank(ByPolicy([]metrics.Run{rowOf("gang-topology", "", "", 5), rowOf("gang", "", "", 50), marked})))
+
+	baseline := NewContest([]Point{{Rows: rows}}, NoRow).Headline().baseline
+	if baseline == NoRow || rows[baseline].Label() != "gang" {
+		t.Errorf("the baseline is row %d of %q, want gang", baseline, names(rows))
 	}
 }

@@ -59,6 +59,9 @@ func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
 	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
 	compared := ranking.WithOfferedRows(f, ranking.Ordered(f))
+	aside := ranking.SetAside(compared)
+	compared = slices.DeleteFunc(slices.Clone(compared), func(c *ranking.Candidate) bool { return slices.Contains(aside, c) })
+
 	var onWhatIfs []string
 	if steps := ranking.StepsIn(f); steps != nil {
 		rows, compared = plots.StepRows(steps)

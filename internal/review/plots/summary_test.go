@@ -49,3 +49,26 @@ func TestAComparisonHasFourPanelsAndNamesItsRowsOnce(t *testing.T) {
 		t.Errorf("the panels name their row %q, want %q", got, want)
 	}
 }
+
+func TestAComparisonDrawsAMarkedRowOnlyAsTheFirstStep(t *testing.T) {
+	rowOf := func(name string, delay float64, setup metrics.Setup) *ranking.Candidate {
+		run := &metrics.Run{Setup: &setup, Metrics: metricValues(metrics.WorkDelay, delay, metrics.JobDelay, delay)}
+		return &ranking.Candidate{Name: name, Runs: []*metrics.Run{run}}
+	}
+	for name, c := range map[string]struct {
+		delay float64
+		step  *metrics.Step
+		want  int
+	}{
+		"ahead":      {600, nil, 1},
+		"behind":     {60000, nil, 1},
+		"first step": {600, &metrics.Step{Name: metrics.DefaultStep}, 2},
+	} {
+		marked := rowOf("marked", c.delay, metrics.Setup{Ignores: []string{"queue quotas"}, Step: c.step})
+		chart := Comparison([]*ranking.Candidate{rowOf("fair", 6000, metrics.Setup{}), marked})
+
+		if got := chart.Panels[0].Bars.Categories; len(got) != c.want || got[0] != "fair" {
+			t.Errorf("%s: rows = %q, want the first %d", name, got, c.want)
+		}
+	}
+}
