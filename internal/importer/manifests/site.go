@@ -86,18 +86,24 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	c.Review.Repaired = p.repaired()
 	c.Review.Quotas = changedQuotas(before, after)
 	c.Review.UnusedRecipients = p.unusedRecipients(c.Review.Quotas)
-	today, next, err := p.files()
-	if err != nil {
-		return nil, err
-	}
-	if c.Before, err = s.resolve(today); err != nil {
-		return nil, err
-	}
-	if c.After, err = s.resolve(next); err != nil {
+	if err := p.setScenarios(c); err != nil {
 		return nil, err
 	}
 	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.releaseNotes(p.after.Scheduler)))
 	return c, p.checkTimeouts(c)
+}
+
+func (p *pair) setScenarios(c *Change) error {
+	today, next, err := p.files()
+	if err != nil {
+		return err
+	}
+	c.Before, err = p.resolve(today)
+	if err != nil {
+		return err
+	}
+	c.After, err = p.resolve(next)
+	return err
 }
 
 // asSimulated returns the objects for the runs of a review. Quotas that the log cannot test are lifted, and a

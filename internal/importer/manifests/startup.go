@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -57,7 +58,7 @@ func withUsualLatencies(timing file.Timing) file.Timing {
 }
 
 // checkTimeouts keeps a review from a replay in which nearly every job would be evicted for ever. A new timeout of that kind is
-// an outage. Today's timeout is an error, since it contradicts the stated start-up.
+// an outage. Today's timeout is an error, since it contradicts the stated start-up, unless the change repairs it.
 func (p *pair) checkTimeouts(c *Change) error {
 	if len(c.Review.Changes) == 0 {
 		return nil
@@ -70,11 +71,29 @@ func (p *pair) checkTimeouts(c *Change) error {
 		c.Review.SkipsReplay = true
 		return nil
 	}
-	if before < shortest && p.statesStartUp() {
+	if before >= shortest || !p.statesStartUp() {
+		return nil
+	}
+	if after < shortest {
 		return fmt.Errorf("timing.start: 99%% of pods would need %s or more, but the logged jobs ran under today's waitForPodsReady.timeout of %s: "+
 			"expected a start-up that meets it", file.Duration(shortest), file.Duration(before))
 	}
-	return nil
+	return p.repairTimeout(c)
+}
+
+// repairTimeout gives today's version the new timeout too. Skipping the runs would hide the harm of another change.
+func (p *pair) repairTimeout(c *Change) error {
+	c.Review.Repaired = append(c.Review.Repaired, p.timeoutOutage(c.Review.Changes, timeoutOf(c.Before)))
+	note := notice.Doubt("repaired-timeout", "Both sides were replayed with the new timeout, since pods cannot meet the old one.")
+	c.Review.Findings = append(c.Review.Findings, note.Weighing(notice.MayReverse))
+
+	var repaired *file.WaitForPodsReady
+	if c.After.Config.PodsReady.Enabled {
+		repaired = new(file.Or(p.before.File.WaitForPodsReady, file.WaitForPodsReady{}))
+		repaired.Timeout = file.Duration(timeoutOf(c.After))
+	}
+	p.before.File.WaitForPodsReady = repaired
+	return p.setScenarios(c)
 }
 
 // timeoutOf returns the longest duration for a scenario without a timeout.

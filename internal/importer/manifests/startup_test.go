@@ -28,6 +28,7 @@ func TestATimeoutAgainstTheStartUp(t *testing.T) {
 		timing, before, after string
 		median                time.Duration // of the start-up in the runs
 		isOutage, isError     bool
+		isRepair              bool
 	}{
 		{timing: "logged", before: "30m", after: "5m", median: 3 * time.Second},
 		{timing: "logged", before: "30m", after: "30s", median: 3 * time.Second, isOutage: true},
@@ -36,7 +37,8 @@ func TestATimeoutAgainstTheStartUp(t *testing.T) {
 		{timing: "{preset: logged, start: {median: 1s, p99: 2s}}", before: "30m", after: "30s", median: time.Second},
 		{timing: slow, before: "30m", after: "5m", median: 6 * time.Minute},
 		{timing: slow, before: "30m", after: "3m", median: 6 * time.Minute, isOutage: true},
-		{timing: slow, before: "3m", after: "30m", isError: true},
+		{timing: slow, before: "3m", after: "200s", isError: true},
+		{timing: slow, before: "3m", after: "30m", median: 6 * time.Minute, isRepair: true},
 	} {
 		s := siteWith(t, oneJob)
 		timing, err := file.Set("--set", "timing", c.timing)
@@ -56,6 +58,10 @@ func TestATimeoutAgainstTheStartUp(t *testing.T) {
 		}
 		if got := time.Duration(change.After.Config.Timing.Start.Median); got != c.median {
 			t.Errorf("%+v: median = %v", c, got)
+		}
+		sharesTimeout := timeoutOf(change.Before) == timeoutOf(change.After)
+		if (change.Review.Repaired != nil) != c.isRepair || sharesTimeout != c.isRepair {
+			t.Errorf("%+v: repaired = %v, both sides have one timeout = %t", c, change.Review.Repaired, sharesTimeout)
 		}
 		if r := change.Review; r.SkipsReplay != c.isOutage || (r.Outages != nil) != c.isOutage {
 			t.Errorf("%+v: outages = %v, skips the replay = %t", c, r.Outages, r.SkipsReplay)
