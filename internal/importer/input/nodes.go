@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // NodesOfDump returns the nodes in the folder of a dump or in the output of kubectl, without the site's rules, and the sentences on
@@ -86,6 +87,11 @@ func nodesOfKubernetes(path string) (cluster *file.Cluster, assumed []string, er
 	if absent := len(dump.Nodes) - len(cluster.Nodes); absent > 0 {
 		note := notice.KindNotImported.Note("nodes-left-out", "%s cordoned or not ready", text.CountOf(absent, "node that is", "nodes that are"))
 		assumed = append(assumed, note.String())
+	}
+
+	if len(dump.Ignored) > 0 { // a node with a misspelled kind is among them
+		kinds := text.List(lists.Map(dump.Ignored, kube.Kind.String))
+		assumed = append(assumed, notice.KindNotImported.Note("objects-left-out", "objects of another kind than Node: %s", kinds).String())
 	}
 
 	// A log has no tolerations, and its jobs did run.

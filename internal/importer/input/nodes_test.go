@@ -26,3 +26,18 @@ func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
 		}
 	}
 }
+
+func TestANodeOfAMisspelledKindIsReported(t *testing.T) {
+	const node = "---\napiVersion: v1\nkind: %s\nmetadata: {name: %s}\nstatus: {allocatable: {nvidia.com/gpu: 8}}\n"
+	for kind, want := range map[string]int{"Node": 0, "NODE": 1} {
+		path := filepath.Join(t.TempDir(), "nodes.yaml")
+		if err := os.WriteFile(path, fmt.Appendf(nil, node+node, "Node", "a", kind, "b"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		_, assumed, err := NodesOfDump(path)
+		if err != nil || len(assumed) != want {
+			t.Errorf("%s: sentences = %q, error = %v, want %d sentences", kind, assumed, err, want)
+		}
+	}
+}
