@@ -2,6 +2,7 @@ package site
 
 import (
 	"slices"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -14,7 +15,7 @@ func (c *cluster) completeDump() error {
 	if !c.ComparesOnDump {
 		return nil
 	}
-	for _, edit := range []func() error{c.setControlPlane, c.setResourceQuotas, c.setNetwork} {
+	for _, edit := range []func() error{c.setControlPlane, c.setConfiguredScheduler, c.setResourceQuotas, c.setNetwork} {
 		if err := edit(); err != nil {
 			return err
 		}
@@ -35,6 +36,27 @@ func (c *cluster) setControlPlane() error {
 	var err error
 	c.evaluator.Base, err = quickstart.ControlPlaneOfLog().Apply(base)
 	return err
+}
+
+// setConfiguredScheduler takes the scheduler whose configuration a dump has for today's, as advise does, although no pod shows it.
+// The steps of an unknown scheduler begin at kube-scheduler or plain Kueue, and so would advise any other site on the wrong one.
+func (c *cluster) setConfiguredScheduler() error {
+	base := c.evaluator.Base
+	joinsOlderRuns := c.Joins != nil && c.Joins.Today == ""
+	if !base.Cluster.Imported || base.Workload.Trace == nil || joinsOlderRuns {
+		return nil
+	}
+
+	s, invalid := c.root.ResolveAsIs(base)
+	if invalid != nil { // the command completes or refuses it
+		return nil
+	}
+	today := s.Today()
+	beginsSteps := today.Policy == "per-pod" || today.Policy == "gang"
+	if today.IsKnown() || beginsSteps {
+		return nil
+	}
+	return c.set("today", strconv.Quote(today.Policy))
 }
 
 // setResourceQuotas lets kube-scheduler obey the quotas, if ResourceQuotas can stand for them. Otherwise its row stays marked.

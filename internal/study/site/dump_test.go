@@ -62,3 +62,25 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 		}
 	}
 }
+
+func TestAComparisonBeginsAtTheSchedulerThatADumpConfigures(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus\n0,1,8\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for first, want := range map[string]string{"volcano": "volcano", "per-pod": ""} {
+		imported, err := file.Parse(first, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [%s, gang], "+
+			"cluster: {imported: true, levels: [host], nodes: [{name: a, gpus: 8}]}, workload: {trace: jobs.csv}}", first))
+		if err != nil {
+			t.Fatal(err)
+		}
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: &quickstart.Changes{}, Dir: dir, Purpose: Purpose{ComparesOnDump: true}})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if settled.Base.Today != want {
+			t.Errorf("%s: today = %q, want %q", first, settled.Base.Today, want)
+		}
+	}
+}
