@@ -197,7 +197,8 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 	if screen == "" {
 		t.Fatalf("gangplan %s has no headline", line)
 	}
-	ofPage := headlineOfPage(reportedPage(t, out))
+	metric := regexp.MustCompile(`--metric \S+`).FindString(line) // a folder does not store it
+	ofPage := headlineOfPage(reportedPage(t, out, strings.Fields(metric)...))
 	if remedy, isLeftOut := strings.CutPrefix(screen, ofPage); isLeftOut && strings.Contains(remedy, " --") { // a page names no flags
 		ofPage += remedy
 	}

@@ -23,8 +23,8 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	turningPoints := []string{"8:1", "16:1"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
-		if isVenus := i == 0; isVenus && len(runs) > 28 {
-			t.Errorf("%d simulations of Venus ran to their end, want at most 28", len(runs))
+		if isVenus := i == 0; isVenus && len(runs) > 29 { // two of them choose the start
+			t.Errorf("%d simulations of Venus ran to their end, want at most 29", len(runs))
 		}
 
 		delays := lists.Map(row.FindAllStringSubmatch(brief, -1), func(m []string) string { return m[1] })
