@@ -27,10 +27,10 @@ func releasedFile(t *testing.T, path string) string {
 }
 
 // reportedPage returns the page that report draws of a folder.
-func reportedPage(t *testing.T, folder string, flags ...string) string {
+func reportedPage(t *testing.T, folder string) string {
 	t.Helper()
 	var page strings.Builder
-	code := execute(t.Context(), append([]string{"report", folder, "-o", "-"}, flags...), strings.NewReader(""), &page, &page)
+	code := execute(t.Context(), []string{"report", folder, "-o", "-"}, strings.NewReader(""), &page, &page)
 	if code != exitOK {
 		t.Fatalf("gangplan report %s: exit code %d\n%s", folder, code, &page)
 	}

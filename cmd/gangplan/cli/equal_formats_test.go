@@ -197,8 +197,11 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 	if screen == "" {
 		t.Fatalf("gangplan %s has no headline", line)
 	}
-	metric := regexp.MustCompile(`--metric \S+`).FindString(line) // a folder does not store it
-	ofPage := headlineOfPage(reportedPage(t, out, strings.Fields(metric)...))
+	page := reportedPage(t, out)
+	if strings.Contains(line, "--metric") { // the folder does not store that flag, so only the sweep's own page has it
+		page = textOf(t, filepath.Join(out, "sweep.html"))
+	}
+	ofPage := headlineOfPage(page)
 	if remedy, isLeftOut := strings.CutPrefix(screen, ofPage); isLeftOut && strings.Contains(remedy, " --") { // a page names no flags
 		ofPage += remedy
 	}
