@@ -26,12 +26,13 @@ type placement struct {
 	oneHostSeconds float64 // of the step with as many GPUs on one host
 }
 
-func readPlacements(t *testing.T) (all []placement) {
+// sharedRows returns the cells of a shared table by column. It skips the test without the shared data.
+func sharedRows(t *testing.T, folder, name string) (all []map[string]string) {
 	shared := os.Getenv("GANGPLAN_SHARED")
 	if shared == "" {
 		t.Skip("GANGPLAN_SHARED is not set")
 	}
-	table, err := os.ReadFile(filepath.Join(shared, "cases", "measured-placements", "placements.csv"))
+	table, err := os.ReadFile(filepath.Join(shared, "cases", folder, name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -39,23 +40,34 @@ func readPlacements(t *testing.T) (all []placement) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	number := func(text string) float64 {
-		x, err := strconv.ParseFloat(text, 64)
-		if err != nil {
-			t.Fatal(err)
-		}
-		return x
-	}
 
 	for _, row := range rows[1:] {
-		cell := func(column string) string { return row[slices.Index(rows[0], column)] }
-		if cell("set") != "a800" {
+		cells := map[string]string{}
+		for i, column := range rows[0] {
+			cells[column] = row[i]
+		}
+		all = append(all, cells)
+	}
+	return all
+}
+
+func cellNumber(t *testing.T, cell string) float64 {
+	x, err := strconv.ParseFloat(cell, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return x
+}
+
+func readPlacements(t *testing.T) (all []placement) {
+	for _, row := range sharedRows(t, "measured-placements", "placements.csv") {
+		if row["set"] != "a800" {
 			continue
 		}
-		p := placement{model: cell("work"), parameters: 1e6 * number(cell("parameters_millions")),
-			seconds: number(cell("seconds")), oneHostSeconds: number(cell("one_host_seconds"))}
-		for gpus := range strings.SplitSeq(cell("gpus_by_domain"), "+") {
-			p.gpusByHost = append(p.gpusByHost, int32(number(gpus)))
+		p := placement{model: row["work"], parameters: 1e6 * cellNumber(t, row["parameters_millions"]),
+			seconds: cellNumber(t, row["seconds"]), oneHostSeconds: cellNumber(t, row["one_host_seconds"])}
+		for gpus := range strings.SplitSeq(row["gpus_by_domain"], "+") {
+			p.gpusByHost = append(p.gpusByHost, int32(cellNumber(t, gpus)))
 		}
 		all = append(all, p)
 	}
