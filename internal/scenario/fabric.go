@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -49,10 +51,29 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 			"fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts).
 			WithRemedy("; ", "set cluster.synthetic.nvlinkHosts, or the nvlinkDomain of each node"))
 	}
-	if profile.Estimates != "" {
-		r.Assume("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, profile.Estimates)
+	estimates := openEstimates(&profile, given)
+	if estimates != nil {
+		r.Assume("fabric-estimates", "fabric %s: estimates, not measured: %s", profile.Name, strings.Join(estimates, ", "))
 	}
 	return network{compiled, sharing, uplinks}
+}
+
+// openEstimates returns the estimates of a profile that the scenario has not replaced, as a calibration does.
+func openEstimates(p *fabric.Profile, given *file.Fabric) []string {
+	hasIntra, hasInter := given.Intra != nil, given.Inter != nil
+	hasBus := hasIntra && given.DomainBusGBps > 0 // a calibration without a run on one host repeats the profile's bandwidth
+	isReplaced := map[string]bool{
+		"net efficiency":                   given.Efficiency > 0,
+		"bus bandwidth":                    hasBus,
+		"bus bandwidth without NVLS":       hasBus,
+		"intra latency":                    hasIntra,
+		"latency between hosts":            hasInter,
+		"intra and latency between hosts":  hasIntra && hasInter,
+		"small-message latencies":          hasIntra && hasInter,
+		"all latencies":                    hasIntra && hasInter,
+		"all but the bandwidth of the NIC": hasBus && hasInter && given.Efficiency > 0 && given.Levels != nil,
+	}
+	return lists.Filter(strings.Split(p.Estimates, ", "), func(estimate string) bool { return estimate != "" && !isReplaced[estimate] })
 }
 
 // resolveProfile returns the built-in profile with the scenario's overrides.

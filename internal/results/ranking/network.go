@@ -22,13 +22,21 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 	}
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
-	if len(ratios) == 1 && ratios[0] > 1 {
+	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
 		clauses = append(clauses, ratioText(ratios[0])+" uplinks", "guessed training models")
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
 	}
 	return lists.Distinct(clauses)
+}
+
+// paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1, where the ratio
+// is still an assumption.
+func (c *Candidate) paysForCrossing() bool {
+	slowdown, isKnown := Slowdown.Of(c)
+	isSlowed := isKnown && slowdown > 1 && !slices.ContainsFunc(Slowdown.exclusions, c.setup().Excludes)
+	return c.setup().Oversubscription > 1 || isSlowed
 }
 
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.

@@ -56,3 +56,22 @@ func TestAComparisonNamesItsGuessedJobs(t *testing.T) {
 		}
 	}
 }
+
+func TestFullUplinksAreAnAssumptionIfACapSlowsJobs(t *testing.T) {
+	for _, c := range []struct {
+		excluded []metrics.Exclusion
+		clauses  int
+	}{{nil, 2}, {[]metrics.Exclusion{metrics.FullUplinks}, 0}, {[]metrics.Exclusion{metrics.OneRack}, 0}} {
+		row := func(policy string) *Candidate {
+			row := logged(policy, 100, 1000, 10)
+			row.Runs[0].Policy = policy
+			row.Runs[0].Metrics = metrics.Values{{Name: metrics.MeanSlowdown, Number: 1.4}}.With(row.Runs[0].Metrics)
+			row.Runs[0].Setup.Oversubscription = 1
+			row.Runs[0].Setup.Excluded = c.excluded
+			return &row
+		}
+		if got := AssumedOfLog([]*Candidate{row("per-pod"), row("gang")}); len(got) != c.clauses {
+			t.Errorf("%v: assumed = %q, want %d clauses", c.excluded, got, c.clauses)
+		}
+	}
+}
