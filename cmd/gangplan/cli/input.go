@@ -146,7 +146,11 @@ func (f *inputFlags) changes(cmd *cobra.Command, base *file.File, dir string) (*
 		if !ok {
 			return nil, fmt.Errorf("--set %q: expected path=value, such as scale.load=1.5", s)
 		}
-		c.Set("--set", path, value)
+		if file.NamesFabricFile(path, value) {
+			c.SetFabricFrom("--set", path, value)
+		} else {
+			c.Set("--set", path, value)
+		}
 	}
 	return c, err
 }

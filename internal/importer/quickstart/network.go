@@ -1,6 +1,7 @@
 package quickstart
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -11,6 +12,13 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/workloads"
 )
+
+// SetFabricFrom is Set with the fabric of a file, whose name is relative to the working directory.
+func (c *Changes) SetFabricFrom(origin, path, name string) {
+	o, err := file.SetFabricFrom(origin, path, name)
+	c.list = append(c.list, o)
+	c.err = cmp.Or(c.err, err)
+}
 
 // sets reports whether a field was given, even as null.
 func (c *Changes) sets(path string) bool { return c.find(path) != nil }
