@@ -13,21 +13,19 @@ import (
 type Fit struct {
 	fabric.Profile
 	within, between []Run
-	mixed           string // two GPUs of the runs, if they differ
+
+	level    string // whose domains the runs in across cross
+	across   []crossing
+	leftOut  []error // why other such runs are of no use
+	hostGBps float64 // 0 if crossing costs nothing
 }
 
 // New fits the bandwidths and latencies of base by least squares on the logarithms of the times.
+// Each run stays within one rack; see AddAcross for the others.
 func New(base fabric.Profile, runs []Run) (*Fit, error) {
 	f := &Fit{Profile: base}
 	f.DomainGPUs = 0 // the run with most GPUs per host is taken to use all
-	var device string
 	for _, r := range runs {
-		if r.Device != "" {
-			if device != "" && device != r.Device {
-				f.mixed = fmt.Sprintf("%q and %q", device, r.Device)
-			}
-			device = r.Device
-		}
 		f.DomainGPUs = max(f.DomainGPUs, r.GPUs*max(1, base.DomainHosts))
 		if r.Nodes <= max(1, base.DomainHosts) {
 			f.within = append(f.within, r)

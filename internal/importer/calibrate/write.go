@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -36,58 +37,37 @@ func (f *Fit) YAML() string {
 	if f.HopMicros > 0 {
 		fmt.Fprintf(&b, "  hop: %.3fus\n", f.HopMicros)
 	}
+	if f.across != nil {
+		// The runs include what the real ratio cost them, so a guessed one would count that loss twice.
+		fmt.Fprintf(&b, "  levels:\n    %s:\n      oversubscription: 1  # assumed\n", file.Inline(f.level))
+	}
+	if f.hostGBps > 0 {
+		fmt.Fprintf(&b, "      hostGBps: %s\n", number(f.hostGBps))
+	}
+
 	fmt.Fprintf(&b, "# for hosts of %s\n", text.Count(f.HostGPUs(), "GPU"))
-	if f.onlyTwoDomains() {
-		b.WriteString("# warning: two hosts leave nicGBps undetermined. It is fitted for a tree, and is nearly twice\n" +
-			"# as high if NCCL used a ring. Add a run on four hosts or more.\n")
+	for _, note := range f.Notes() {
+		fmt.Fprintf(&b, "# %s\n", note)
 	}
-	if f.mixed != "" {
-		fmt.Fprintf(&b, "# warning: the runs mix %s; calibrate each system apart\n", f.mixed)
-	}
-	for _, gap := range f.gaps() {
-		fmt.Fprintf(&b, "# not fitted: %s\n", gap)
-	}
+
 	for _, r := range slices.Concat(f.within, f.between) {
-		fmt.Fprintf(&b, "#\n# %q: %s on %s of %s\n# %14s %14s %14s %8s\n", r.Name, fabric.Collectives[r.Op],
-			text.Count(r.Nodes, "node"), text.Count(r.GPUs, "GPU"), "size (B)", "measured (us)", "model (us)", "error")
-		mean := 0.0
-		for i, t := range f.model(&r) {
-			e := 100 * (t/r.Nanos[i] - 1)
-			mean += math.Abs(e) / float64(len(r.Sizes))
-			fmt.Fprintf(&b, "# %14d %14.1f %14.1f %+7.1f%%\n", r.Sizes[i], r.Nanos[i]/1000, t/1000, e)
-		}
-		fmt.Fprintf(&b, "# mean absolute error %.1f%%, on the points that were fitted\n", mean)
+		writeErrors(&b, &r, f.model(&r), "on the points that were fitted")
+	}
+	for _, c := range f.across {
+		writeErrors(&b, &c.Run, f.modelAcross(&c.Run, f.hostGBps), "on a run of --across, whose largest sizes were fitted")
 	}
 	return b.String()
 }
 
-// gaps lists what the runs do not determine, each with its remedy.
-func (f *Fit) gaps() (list []string) {
-	const largeMessage = 256 << 20
-	for i, runs := range [][]Run{f.within, f.between} {
-		where := []string{"within an NVLink domain", "between NVLink domains"}[i]
-		var sizes []int64
-		for _, r := range runs {
-			sizes = append(sizes, r.Sizes...)
-		}
-		switch {
-		case sizes == nil:
-			list = append(list, "the links "+where+"; add such a run")
-		case slices.Max(sizes) < largeMessage:
-			list = append(list, "large messages "+where+"; run with -e 8G")
-		case slices.Min(sizes) > smallMessage:
-			list = append(list, "small messages "+where+"; run with -b 8")
-		}
+// writeErrors sets a run against the model's ns. basis says which of its points were fitted.
+func writeErrors(b *strings.Builder, r *Run, model []float64, basis string) {
+	fmt.Fprintf(b, "#\n# %q: %s on %s of %s\n# %14s %14s %14s %8s\n", r.Name, fabric.Collectives[r.Op],
+		text.Count(r.Nodes, "node"), text.Count(r.GPUs, "GPU"), "size (B)", "measured (us)", "model (us)", "error")
+	mean := 0.0
+	for i, t := range model {
+		e := 100 * (t/r.Nanos[i] - 1)
+		mean += math.Abs(e) / float64(len(r.Sizes))
+		fmt.Fprintf(b, "# %14d %14.1f %14.1f %+7.1f%%\n", r.Sizes[i], r.Nanos[i]/1000, t/1000, e)
 	}
-	if f.between != nil && !f.limitedByNetwork() {
-		list = append(list, "nicGBps, because the NICs limit none of these runs")
-	}
-	return append(list, "oversubscription; set it under levels")
-}
-
-// onlyTwoDomains reports whether no run spans more than two NVLink domains. Between two, a tree sends
-// half as much over the network as a ring does, and a log does not say which NCCL chose.
-func (f *Fit) onlyTwoDomains() bool {
-	determines := func(r Run) bool { return r.Nodes > 2*max(1, f.DomainHosts) || r.Op != fabric.AllReduce }
-	return f.between != nil && !slices.ContainsFunc(f.between, determines)
+	fmt.Fprintf(b, "# mean absolute error %.1f%%, %s\n", mean, basis)
 }
