@@ -19,7 +19,7 @@ import (
 // Over the reals the fixed point is unique (Yates, IEEE JSAC 13(7), 1995).
 //
 // Pools that their jobs cannot saturate at private-link speed are skipped. The others are solved
-// one at a time, busiest first: a job's time is mostly set by its busiest pool and then only adds
+// in rounds, busiest first: a job's time is mostly set by its busiest pool and then only adds
 // load to the others, so few pools are solved twice.
 type Contention struct {
 	fabric  *Fabric
@@ -29,6 +29,7 @@ type Contention struct {
 	pools   []pool
 
 	dirty   poolHeap // pools whose load changed
+	round   poolHeap // the dirty pools that Solve has yet to visit in its current round
 	rising  []rising
 	terms   int64   // bandwidth terms computed so far, the measure of work
 	touched []int32 // slots whose time may differ from the reported one

@@ -49,25 +49,46 @@ func crowded(t testing.TB, racks int) *system {
 	return s
 }
 
-func TestSolverWorkIsLinearInTheJobs(t *testing.T) {
+// termsPerJob returns the solver's mean work for a departure and an arrival, divided by the jobs.
+func (s *system) termsPerJob() int64 {
 	const departures = 30
-	termsPerJob := func(racks int) int64 {
-		s := crowded(t, racks)
-		c := NewContention(s.f, len(s.jobs))
-		for j := range s.jobs {
-			c.Add(int32(j), &s.loads[j], s.jobs[j].step)
-		}
-		c.Solve()
-		c.terms = 0
-		for j := range int32(departures) {
-			c.Remove(j)
-			c.Solve()
-			c.Add(j, &s.loads[j], s.jobs[j].step)
-			c.Solve()
-		}
-		return c.terms / departures / int64(len(s.jobs))
+	c := NewContention(s.f, len(s.jobs))
+	for j := range s.jobs {
+		c.Add(int32(j), &s.loads[j], s.jobs[j].step)
 	}
-	small, large := termsPerJob(20), termsPerJob(200)
+	c.Solve()
+
+	c.terms = 0
+	for j := range int32(departures) {
+		c.Remove(j)
+		c.Solve()
+		c.Add(j, &s.loads[j], s.jobs[j].step)
+		c.Solve()
+	}
+	return c.terms / departures / int64(len(s.jobs))
+}
+
+// Equal gangs fill 40 racks at random, so all uplinks have nearly the same load.
+func TestSolverWorkIsSmallForScatteredJobs(t *testing.T) {
+	const racks, hostsPerRack, hostsPerJob = 40, 14, 10
+	s := &system{f: compile(t, h100(t), regular(t, "rack host", racks, hostsPerRack), oversubscribed("rack", 4))}
+	r := rand.New(rand.NewPCG(1, 2))
+	for drawn := range slices.Chunk(r.Perm(racks*hostsPerRack), hostsPerJob) {
+		var hosts []int32
+		for _, host := range drawn {
+			hosts = append(hosts, int32(host))
+		}
+		s.add(podsOn(8000, hosts...), Traffic{Bytes: 16e9}, Step{Compute: 4e8, Hidden: 1e8})
+	}
+
+	const most = 1000 // always taking the busiest dirty pool needs over 20,000
+	if got := s.termsPerJob(); got > most {
+		t.Errorf("a departure and an arrival take %d terms per job, want at most %d", got, most)
+	}
+}
+
+func TestSolverWorkIsLinearInTheJobs(t *testing.T) {
+	small, large := crowded(t, 20).termsPerJob(), crowded(t, 200).termsPerJob()
 	if 2*large > 3*small || large > 120 {
 		t.Errorf("a departure and an arrival take %d terms per job, and %d with ten times the jobs", small, large)
 	}

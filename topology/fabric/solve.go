@@ -4,14 +4,23 @@ package fabric
 // last call, in ascending order. The slice is reused.
 func (c *Contention) Solve() []int32 {
 	for len(c.dirty) > 0 {
-		id := c.dirty.pop()
-		p := &c.pools[id]
-		for p.contended && c.findRising(p) {
-			c.raise(id)
+		// A pool that becomes dirty again waits for the next round. Otherwise a job that is scattered over many
+		// pools would make all busier ones converge again before each further one has its turn.
+		c.round, c.dirty = c.dirty, c.round
+		for len(c.round) > 0 {
+			c.solvePool(c.round.pop())
 		}
-		p.dirty, p.solved = false, p.load
 	}
 	return c.report()
+}
+
+// solvePool raises the times of a pool's members until they agree with its load.
+func (c *Contention) solvePool(id int32) {
+	p := &c.pools[id]
+	for p.contended && c.findRising(p) {
+		c.raise(id)
+	}
+	p.dirty, p.solved = false, p.load
 }
 
 // rising is a member that the pool being solved slows down.
