@@ -100,37 +100,71 @@ func textOf(c file.ColumnChunkReader, unit string) nextCell {
 	}
 	switch c := c.(type) {
 	case *file.Int32ColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v int32) string { return integerText(int64(v), logical) })
+		return inBatches(c, func(v int32) string { return integerText(int64(v), logical) })
 	case *file.Int64ColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v int64) string { return integerText(v, logical) + unit })
+		return inBatches(c, func(v int64) string { return integerText(v, logical) + unit })
 	case *file.Int96ColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v parquet.Int96) string { return v.ToTime().UTC().Format(localTime) })
+		return inBatches(c, func(v parquet.Int96) string { return v.ToTime().UTC().Format(localTime) })
 	case *file.Float32ColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v float32) string { return strconv.FormatFloat(float64(v), 'f', -1, 32) })
+		return inBatches(c, func(v float32) string { return strconv.FormatFloat(float64(v), 'f', -1, 32) })
 	case *file.Float64ColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) })
+		return inBatches(c, func(v float64) string { return strconv.FormatFloat(v, 'f', -1, 64) })
 	case *file.BooleanColumnChunkReader:
-		return oneByOne(c.ReadBatch, strconv.FormatBool)
+		return inBatches(c, strconv.FormatBool)
 	case *file.ByteArrayColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v parquet.ByteArray) string { return bytesText(v, logical) })
+		return inBatches(c, func(v parquet.ByteArray) string { return bytesText(v, logical) })
 	case *file.FixedLenByteArrayColumnChunkReader:
-		return oneByOne(c.ReadBatch, func(v parquet.FixedLenByteArray) string { return bytesText(v, logical) })
+		return inBatches(c, func(v parquet.FixedLenByteArray) string { return bytesText(v, logical) })
 	}
 	return func() (string, error) { return "", nil }
 }
 
-// oneByOne reads single values, since a value may point into a page that the next one replaces.
-func oneByOne[T any](read batch[T], text func(T) string) nextCell {
-	value, level := make([]T, 1), make([]int16, 1)
+// rowsPerBatch spreads the 4 KiB that the library allocates for each read from a dictionary. It is small, since
+// each column of a wide file holds a batch.
+const rowsPerBatch = 256
+
+// batchReader is the reader of a column whose values have the type T.
+type batchReader[T any] interface {
+	file.ColumnChunkReader
+	ReadBatch(n int64, values []T, levels, repetition []int16) (rows int64, present int, err error)
+}
+
+// inBatches returns the cells of a column one at a time. A batch may span pages, because the library gives each page
+// a buffer of its own.
+func inBatches[T any](column batchReader[T], text func(T) string) nextCell {
+	valueBuffer := make([]T, rowsPerBatch)
+	levelBuffer := make([]int16, rowsPerBatch)
+	levelOfValue := column.Descriptor().MaxDefinitionLevel()
+
+	// These are the unread rest of the batch. Each row has a level, but a null has no value.
+	var values []T
+	var levels []int16
+
 	return func() (string, error) {
-		rows, present, err := read(1, value, level, nil)
-		if err == nil && rows == 0 {
-			err = io.ErrUnexpectedEOF
+		if len(levels) == 0 {
+			rows, present, err := column.ReadBatch(rowsPerBatch, valueBuffer, levelBuffer, nil)
+			if err != nil {
+				return "", err
+			}
+			if rows == 0 {
+				return "", io.ErrUnexpectedEOF
+			}
+			values = valueBuffer[:present]
+			levels = levelBuffer[:rows]
 		}
-		if err != nil || present == 0 {
-			return "", err
+
+		isNull := levels[0] < levelOfValue
+		levels = levels[1:]
+		if isNull {
+			return "", nil
 		}
-		return text(value[0]), nil
+
+		if len(values) == 0 {
+			return "", io.ErrUnexpectedEOF
+		}
+		cell := text(values[0])
+		values = values[1:]
+		return cell, nil
 	}
 }
 
