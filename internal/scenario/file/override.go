@@ -6,7 +6,6 @@ import (
 	"encoding/hex"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
@@ -147,7 +146,6 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 // error is a decode.Errors.
 func (f *File) With(overrides ...Override) (*File, error) {
 	out := &File{name: f.name, foreign: map[*yaml.Node]string{}, originalModels: f.OriginalGPUModels()}
-	maps.Copy(out.foreign, f.foreign)
 	whole := copier{onCopy: func(from, to *yaml.Node) {
 		if name, ok := f.foreign[from]; ok {
 			out.foreign[to] = name

@@ -132,16 +132,17 @@ type resolver func([]file.Override) (*scenario.Scenario, *file.File, error)
 
 // add returns the overrides and the key of the setup after some settings.
 func (s *setup) add(sets []setting) (overrides []file.Override, key string, err error) {
-	overrides, key = slices.Clone(s.overrides), s.key
+	overrides = slices.Clone(s.overrides)
+	var added strings.Builder
 	for _, set := range sets {
-		key += fmt.Sprintf("%q=%q ", set.path, set.value)
+		fmt.Fprintf(&added, "%q=%q ", set.path, set.value)
 		o, err := file.Set("advise", set.path, set.value)
 		if err != nil {
 			return nil, "", err
 		}
 		overrides = append(overrides, o)
 	}
-	return overrides, key, nil
+	return overrides, s.key + added.String(), nil
 }
 
 // with returns the setup after some settings.
