@@ -21,7 +21,7 @@ var accountOf = [...]ledger.Account{
 func (e *Engine) SkipClaims() {
 	e.skipsClaims = true
 	e.idle = nil
-	e.series.timeline = &ledger.Timeline{}
+	e.SkipTimeline()
 	for m := range e.unalloc { // no later instant takes the present claims back
 		e.ledger.Clear(int32(m))
 	}

@@ -92,7 +92,7 @@ func (e *Engine) detach(r *Result) {
 	e.recorder, e.observer, e.idle = nil, nil, nil
 	e.findings = slices.Clone(e.findings)
 	e.sampler.next = Never
-	e.series.timeline = ledger.NewTimeline(e.queueLane(int32(len(e.series.queues)), 0))
+	e.SkipTimeline()
 	e.slots.rows = &rowLog{at: make([]rowPlace, len(e.jobs))}
 }
 

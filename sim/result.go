@@ -107,10 +107,7 @@ func (e *Engine) Finish() *Result {
 		r.AtRisk.Add(jb.settled.Kept())
 		r.AtRisk.Sub(before.Kept())
 	}
-	if !e.skipsClaims {
-		e.closeTimeline()
-	}
-	r.Timeline = e.series.timeline
+	r.Timeline = e.closeTimeline()
 	e.must(e.ledger.Balanced(), "the accounts do not sum to capacity x time")
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Window = e.network.stalls, e.closeWindow()

@@ -9,9 +9,10 @@ import (
 // series records the ledger and the queues over time. The lanes of the timeline are the accounts
 // of every GPU model, then the QueueLanes of every queue.
 type series struct {
-	timeline *ledger.Timeline
-	queues   []queueCount
-	changed  []int32 // queues that changed in this instant
+	timeline  *ledger.Timeline // see Engine.timeline
+	isSkipped bool             // by Engine.SkipTimeline
+	queues    []queueCount
+	changed   []int32 // queues that changed in this instant
 }
 
 // QueueLane is a quantity of a queue that is integrated over time.
@@ -48,11 +49,22 @@ func (q *queueCount) advance(t int64) {
 	}
 }
 
-func (e *Engine) newTimeline() {
+func (e *Engine) newSeries() {
 	e.series.queues = make([]queueCount, len(e.cfg.Queues))
 	e.series.changed = make([]int32, 0, len(e.series.queues))
-	e.series.timeline = ledger.NewTimeline(e.queueLane(int32(len(e.series.queues)), 0))
 }
+
+// timeline allocates at its first use, so that a run which skips the timeline saves up to 16 MiB.
+func (e *Engine) timeline() *ledger.Timeline {
+	if e.series.timeline == nil {
+		e.series.timeline = ledger.NewTimeline(e.queueLane(int32(len(e.series.queues)), 0))
+	}
+	return e.series.timeline
+}
+
+// SkipTimeline spares a run the division of its sums by time, whose cost grows with the queues. Result.Timeline then
+// has no buckets, and the rest of the result stays the same.
+func (e *Engine) SkipTimeline() { e.series.isSkipped = true }
 
 // accountLane is the first lane of a model's accounts, queueLane a lane of a queue.
 func accountLane(model int32) int { return int(model) * ledger.Slots }
@@ -109,8 +121,9 @@ func (e *Engine) borrowed(queue int32) (sum int64) {
 
 // turnTimeline records the buckets that end before t.
 func (e *Engine) turnTimeline(t int64) {
-	for e.series.timeline.Turns(t) {
-		at := e.series.timeline.End()
+	timeline := e.timeline()
+	for timeline.Turns(t) {
+		at := timeline.End()
 		e.ledger.Advance(at)
 		for q := range e.series.queues {
 			e.series.queues[q].advance(at)
@@ -118,10 +131,10 @@ func (e *Engine) turnTimeline(t int64) {
 		e.recordLedger()
 		for q := range e.series.queues {
 			for lane, sum := range e.series.queues[q].sums {
-				e.series.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
+				timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
 			}
 		}
-		e.series.timeline.Turn()
+		timeline.Turn()
 	}
 }
 
@@ -130,7 +143,7 @@ func (e *Engine) recordLedger() {
 	for m := range e.ledger.Models() {
 		for _, a := range ledger.Accounts() {
 			if !a.Settled() {
-				e.series.timeline.Record(accountLane(int32(m))+int(a), e.ledger.Sum(m, a))
+				e.timeline().Record(accountLane(int32(m))+int(a), e.ledger.Sum(m, a))
 			}
 		}
 	}
@@ -145,17 +158,23 @@ func (e *Engine) snapshotCounts() {
 	}
 }
 
-func (e *Engine) closeTimeline() {
+// closeTimeline ends the sums of the queues, which closeUsage also reads, and returns Result.Timeline.
+func (e *Engine) closeTimeline() *ledger.Timeline {
 	if !e.atEnd.rewound {
 		e.snapshotCounts()
 	}
-	e.series.timeline.Close(e.now)
+	if e.series.isSkipped {
+		return &ledger.Timeline{}
+	}
+
+	e.timeline().Close(e.now)
 	e.recordLedger()
 	for q := range e.atEnd.counts {
 		for lane, sum := range e.atEnd.counts[q] {
-			e.series.timeline.Record(e.queueLane(int32(q), QueueLane(lane)), sum)
+			e.timeline().Record(e.queueLane(int32(q), QueueLane(lane)), sum)
 		}
 	}
+	return e.timeline()
 }
 
 // Account returns the milli-GPU x ns of an account in a bucket of Result.Timeline. Running time is

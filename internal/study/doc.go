@@ -17,7 +17,8 @@
 //     rule. explain watches that run, and restarts its watcher if they differ.
 //   - The context also carries the status line. Each simulation reports to it, so other code only calls
 //     progress.Stage.
-//   - A run of which only the delays are read calls Engine.SkipClaims.
+//   - A run of which only the delays are read calls Engine.SkipClaims, and one whose timeline is not read
+//     calls Engine.SkipTimeline.
 //   - A run that matters only below some delay gets that as its Options.Ceiling.
 //   - No search changes the Evaluator that it is given. Evaluator.On returns one for another file, which
 //     shares the traces.

@@ -163,6 +163,22 @@ func TestARunOfWhichOnlyTheDelaysAreReadServesNoOther(t *testing.T) {
 	}
 }
 
+func TestATimelineIsSkippedOnlyIfNoOtherStepMayReadIt(t *testing.T) {
+	s := onLog(t, "workload.logged", "null")
+	ctx, run := counting(t)
+
+	trial, _ := run(s, Options{NoTimeline: true})
+	if buckets := trial.Result.Timeline.Buckets(); buckets != 0 {
+		t.Errorf("a lone trial has %d buckets, want 0", buckets)
+	}
+
+	Keep(ctx, trial)
+	held, runs := run(s, Options{NoTimeline: true})
+	if buckets := held.Result.Timeline.Buckets(); runs != 1 || buckets == 0 {
+		t.Errorf("a held simulation takes %d runs and has %d buckets, want one run with a timeline", runs, buckets)
+	}
+}
+
 // periodCounter is an AllocationWatcher.
 type periodCounter struct{ watched, logged int }
 

@@ -85,7 +85,7 @@ func (q *Question) measureBelow(ctx context.Context, s *scenario.Scenario, ceili
 
 func (q *Question) optionsFor(s *scenario.Scenario, replays int) study.Options {
 	isSmall := study.ForAnswer.Replays(s.Config.NumJobs()) > 1 // a plan confirms its sizes with the same replays
-	return study.Options{Replays: replays, Parallel: q.Parallel, IsKept: q.KeepsRuns && isSmall}
+	return study.Options{Replays: replays, Parallel: q.Parallel, IsKept: q.KeepsRuns && isSmall, NoTimeline: true}
 }
 
 // trial makes those of the replays in some options that the entry lacks. The caller holds its lock.
