@@ -13,11 +13,31 @@ import (
 // comparisonsOnSample returns the README's three policies in a run and in a sweep. Both also simulate the packed rows.
 func comparisonsOnSample() []work {
 	const question = " --nodes 3x4x8 --policy per-pod,gang,gang-topology"
-	sample := func(string) (string, error) { return filepath.Abs("docs/guides/month.csv") }
+	sample := inCheckout("docs/guides/month.csv")
 	return []work{
 		{name: "sample-policies", log: sample, command: strings.Fields("run" + question)},
 		{name: "sample-sweep", log: sample, command: strings.Fields("sweep --vary nodes=10,12,16 --out results" + question)},
 	}
+}
+
+// commandsOnLargeSites returns small made-up logs on many racks and in many queues.
+func commandsOnLargeSites() []work {
+	var quotas []string
+	for team := range 200 {
+		quotas = append(quotas, fmt.Sprintf("team%d=16", team))
+	}
+
+	const onRacks = "run --nodes 40x14x4 --policy per-pod,gang,gang-topology"
+	inQueues := "run --nodes 40x10x8 --quotas " + strings.Join(quotas, ",")
+	return []work{
+		{name: "many-racks", log: inCheckout("testdata/works/many-racks.csv"), command: strings.Fields(onRacks)},
+		{name: "many-queues", log: inCheckout("testdata/works/many-queues.csv"), command: strings.Fields(inQueues)},
+	}
+}
+
+// inCheckout makes the path of a log absolute, since each command runs in a folder of its own.
+func inCheckout(log string) source {
+	return func(string) (string, error) { return filepath.Abs(log) }
 }
 
 // commandsOnLogs returns the commands that a user waits for, on real logs and on ten times the jobs and nodes of one.

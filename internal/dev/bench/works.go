@@ -61,6 +61,7 @@ func works(shared string) []work {
 			work{name: "backlog-priorities/" + policy, scenario: manyPriorities, policy: policy})
 	}
 	list = append(list, comparisonsOnSample()...)
+	list = append(list, commandsOnLargeSites()...)
 	if shared == "" {
 		return list
 	}
