@@ -103,6 +103,9 @@ func (l TeamLoss) isClear() bool {
 	return l.AfterSeconds == nil || ClearlyLonger(*l.AfterSeconds, l.BeforeSeconds)
 }
 
+// clearLosers returns the teams that a headline may call losers. The largest rise can be a small share of a long wait.
+func (e *Effect) clearLosers() []TeamLoss { return lists.Filter(e.Losers, TeamLoss.isClear) }
+
 // TeamsHaveOneReplay reports whether the teams' waits lack the later replays of the other figures, as in releases up to 0.10.
 func (e *Effect) TeamsHaveOneReplay() bool {
 	run := e.Before.Setup.Runs[0]

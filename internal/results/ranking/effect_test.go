@@ -20,3 +20,13 @@ func TestTheTeamsLoseByTheirMeanWaits(t *testing.T) {
 		t.Errorf("losers = %v, want %v", got, want)
 	}
 }
+
+func TestASmallShareOfALongWaitIsNoClearLoss(t *testing.T) {
+	slight := TeamLoss{"a", 40_000, new(43_000.0)}
+	doubled := TeamLoss{"b", 600, new(1200.0)}
+	e := Effect{Losers: []TeamLoss{slight, doubled}}
+
+	if got, want := e.clearLosers(), []TeamLoss{doubled}; !reflect.DeepEqual(got, want) {
+		t.Errorf("clear losers = %v, want %v", got, want)
+	}
+}

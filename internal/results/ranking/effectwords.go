@@ -82,12 +82,21 @@ func (e *Effect) onTeams() []string {
 	if e.TeamsHaveOneReplay() {
 		wait += " in the first replay"
 	}
-	clause := fmt.Sprintf("%steam %s loses most: its %s goes %s", scope, e.Losers[0].Team, wait, e.Losers[0].words())
-	if !slices.ContainsFunc(e.Losers, TeamLoss.isClear) {
-		clause += ", which is no clear change"
+
+	largest := e.Losers[0]
+	named := e.clearLosers()
+	if len(named) == 0 {
+		clause := fmt.Sprintf("%sno team has a clearly longer %s; that of %s rises most, %s", scope, wait, largest.Team, largest.words())
+		return []string{text.Sentence(clause)}
 	}
-	if len(e.Losers) > 1 && e.Losers[1].isClear() {
-		clause += fmt.Sprintf(", and that of %s %s", e.Losers[1].Team, e.Losers[1].words())
+
+	verb := "loses most"
+	if !largest.isClear() {
+		verb = "waits clearly longer"
+	}
+	clause := fmt.Sprintf("%steam %s %s: its %s goes %s", scope, named[0].Team, verb, wait, named[0].words())
+	if len(named) > 1 {
+		clause += fmt.Sprintf(", and that of %s %s", named[1].Team, named[1].words())
 	}
 	return []string{text.Sentence(clause)}
 }

@@ -20,9 +20,18 @@ func WhyGangLoses(f *Finding) string {
 				continue
 			}
 			if cause := causeOfLoss(gang, perPod); cause != "" {
-				return fmt.Sprintf("%s loses to %s because %s.", gang.Name, perPod.Name, cause)
+				return fmt.Sprintf("%s loses to %s%s because %s.", gang.Name, perPod.Name, measureOfLoss(gang, perPod), cause)
 			}
 		}
+	}
+	return ""
+}
+
+// measureOfLoss names the job delay if that alone decides, since a reader looks at the work delay first.
+func measureOfLoss(gang, perPod *Candidate) string {
+	sides := compared(perPod, gang)
+	if !sides.Outright && sides.JobDelay == A && sides.WorkDelay != A {
+		return " in job delay"
 	}
 	return ""
 }

@@ -62,6 +62,28 @@ func TestAHeadlineQuotesOnlyTheFiguresThatDiffer(t *testing.T) {
 	}
 }
 
+func TestAFigureIsSharedOnlyIfAllNamedRowsLieOnOneSide(t *testing.T) {
+	type sides struct {
+		lower, higher string
+		isShared      bool
+	}
+	for heldByLevel, want := range map[float64]sides{
+		20:  {lower: "a,b", isShared: true},
+		100: {lower: "a"},
+		300: {lower: "a", higher: "b"},
+	} {
+		leader := having(replayedRow("a", 100, 100), metrics.HeldHours, 10)
+		level := having(replayedRow("b", 101, 101), metrics.HeldHours, heldByLevel)
+		loser := having(replayedRow("c", 300, 300), metrics.HeldHours, 100)
+
+		e := rankRows(leader, level, loser).headline.differing(Held)
+		got := sides{strings.Join(e.lower.names, ","), strings.Join(e.higher.names, ","), e.isShared}
+		if got != want {
+			t.Errorf("%g held GPU-hours: sides = %+v, want %+v", heldByLevel, got, want)
+		}
+	}
+}
+
 func TestALeadRestsOnTheNetworkOnlyIfThatSlowsTheLoserMore(t *testing.T) {
 	for _, c := range []struct {
 		slowdown, stalledHours float64 // of the loser; the leader has 1.1 and none

@@ -235,40 +235,18 @@ func (w *headlineWriter) undoneWork() string {
 // sideEffects is the third part: the held GPU-hours and the slowdown, if they differ from those of the baseline.
 func (w *headlineWriter) sideEffects() string {
 	var clauses []string
-	if own, others := w.differing(Held); own != nil {
-		held := text.Span(own, Held.Format)
-		most := slices.Max(own)
-		allHoldLess := most < others && differByATenth(most, others)
-		if allHoldLess && held != Held.Format(most) {
-			held = "at most " + Held.Format(most)
-		}
-		clauses = append(clauses, fmt.Sprintf("incomplete gangs hold %s GPU-hours instead of %s", held, Held.Format(others)))
+	if held := w.differing(Held); held != nil {
+		clauses = append(clauses, "incomplete gangs hold "+held.words(" GPU-hours"))
 		w.QuotesHeld = true
 	}
-	if own, others := w.differing(Slowdown); own != nil {
-		clauses = append(clauses, fmt.Sprintf("the all-reduce slowdown is %s instead of %s", text.Span(own, Slowdown.Format), Slowdown.Format(others)))
+	if slowdown := w.differing(Slowdown); slowdown != nil {
+		clauses = append(clauses, "the all-reduce slowdown is "+slowdown.words(""))
 	}
 
 	if w.quoted.Name != "" { // which the second part has just named
 		return phrase("there, ", strings.Join(clauses, ", and "))
 	}
 	return strings.Join(clauses, ", and ")
-}
-
-// differing returns a figure of each named row, and of the baseline. own is nil unless all are known, and one is over a tenth off.
-func (h *Headline) differing(f *Figure) (own []float64, others float64) {
-	others, isKnown := f.Of(h.quoted.Rows[h.baseline])
-	for _, row := range h.named {
-		value, hasValue := f.Of(h.quoted.Rows[row])
-		own = append(own, value)
-		isKnown = isKnown && hasValue
-	}
-
-	differs := func(value float64) bool { return differByATenth(value, others) && f.Format(value) != f.Format(others) }
-	if !isKnown || !slices.ContainsFunc(own, differs) {
-		return nil, 0
-	}
-	return own, others
 }
 
 // turningPoint gives the figures of the point at which a row falls behind, unless the second part has.
