@@ -1,7 +1,7 @@
 package notice
 
-// This file alone interprets the words of a sentence. It serves the results of releases that stored no findings,
-// and the sentences in scenario files.
+// This file reads notes back from their sentences. It serves the results of releases that stored no findings, and the
+// sentences in scenario files. ARCHITECTURE.md lists the other code that depends on the words of a sentence.
 
 import (
 	"cmp"
