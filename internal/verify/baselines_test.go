@@ -36,14 +36,14 @@ func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
 		network.row("`nccl`, independent")+fittedNetwork.row("`nccl`, fitted")+
 		steps.row("`effects`, independent")+fittedSteps.row("`effects`, fitted"))
 
-	readme, err := os.ReadFile("../../README.md")
+	page, err := os.ReadFile(validationPage)
 	if err != nil {
 		t.Fatal(err)
 	}
 	for baseline, e := range map[string]errorPairs{"line rate": network, "linear scaling": steps} {
 		want := fmt.Sprintf("%.0f %% in %d cases, while %s misses them by %.0f %%", stats.Median(e.model), len(e.model), baseline, stats.Median(e.baseline))
-		if !strings.Contains(string(readme), want) {
-			t.Errorf("the README lacks %q", want)
+		if !strings.Contains(string(page), want) {
+			t.Errorf("the first table of the validation lacks %q", want)
 		}
 	}
 }

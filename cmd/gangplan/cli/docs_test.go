@@ -138,7 +138,8 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	if args[0] != "gangplan" {
 		t.Fatalf("expected a gangplan command")
 	}
-	if filepath.Base(file) == "README.md" { // it shows what a terminal gets
+	if filepath.Base(file) == "README.md" { // it shows what a terminal gets, on the log that the demo writes
+		gangplan(t, exitOK, "demo", "plan", "--out", "sample")
 		args = append(args, "-o", briefFormat)
 	}
 	var out, errOut bytes.Buffer

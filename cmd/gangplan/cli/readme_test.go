@@ -1,47 +1,69 @@
 package cli
 
 import (
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
 
-// The commands that a newcomer pastes run in their order, with the exit codes that their comments state.
-// The README's charts are the ones that its commands draw.
+// The commands that a newcomer pastes run in their order, and draw the charts of their page.
 func TestCommandsToPaste(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
 	all := pages(t)
-	for _, page := range []string{"README.md", "docs/tutorial.md"} {
-		t.Run(page, func(t *testing.T) {
-			t.Chdir(scratchCheckout(t))
-			ran := 0
-			for _, block := range fence.FindAllStringSubmatch(all["../../../"+page], -1) {
-				for line := range strings.Lines(strings.ReplaceAll(block[2], "\\\n", " ")) {
-					args, isCommand := strings.CutPrefix(line, "gangplan ")
-					if block[1] != "sh" || !isCommand {
-						continue
-					}
-					args, _, fails := strings.Cut(args, "# exits with 1")
-					code := exitOK
-					if fails {
-						code = exitFailed
-					}
-					out, _ := gangplan(t, code, words(args)...)
-					if strings.Contains(out, "Poor match") {
-						t.Errorf("%s does not match its own log", args)
-					}
-					ran++
-				}
-			}
-			if ran == 0 {
-				t.Error("no command was found")
-			}
-			if page == "README.md" {
-				comparePicture(t, "docs/policies.svg", "policies.svg")
-				comparePicture(t, "docs/sweep.svg", "sweep/plots/delay.svg")
-			}
-		})
+	checkout := scratchCheckout(t)
+
+	t.Run("the README needs only the binary", func(t *testing.T) {
+		t.Chdir(t.TempDir())
+		paste(t, all["../../../README.md"])
+		comparePicture(t, filepath.Join(checkout, "docs/policies.svg"), "policies.svg")
+	})
+	t.Run("the tutorial", func(t *testing.T) {
+		t.Chdir(checkout)
+		paste(t, all["../../../docs/tutorial.md"])
+		comparePicture(t, "docs/sweep.svg", "sweep/plots/delay.svg")
+	})
+}
+
+// paste runs the sh blocks of a page that call gangplan. A shell gets the lines before the first call.
+func paste(t *testing.T, page string) {
+	t.Helper()
+	ran := 0
+	for _, block := range fence.FindAllStringSubmatch(page, -1) {
+		parts := strings.Split("\n"+block[2], "\ngangplan ")
+		preparation, calls := parts[0], parts[1:]
+		if block[1] != "sh" || len(calls) == 0 {
+			continue
+		}
+
+		out, err := exec.Command("sh", "-ec", preparation).CombinedOutput()
+		if err != nil {
+			t.Fatalf("%s: %v\n%s", preparation, err, out)
+		}
+		for _, call := range calls {
+			pasteCall(t, call)
+			ran++
+		}
+	}
+	if ran == 0 {
+		t.Error("no command was found")
+	}
+}
+
+// pasteCall expects the exit code that the comment after the arguments states.
+func pasteCall(t *testing.T, call string) {
+	t.Helper()
+	args, _, fails := strings.Cut(call, "# exits with 1")
+	code := exitOK
+	if fails {
+		code = exitFailed
+	}
+
+	out, _ := gangplan(t, code, words(args)...)
+	if strings.Contains(out, "Poor match") {
+		t.Errorf("%s does not match its own log", args)
 	}
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// The claims are those of the README.
+// The claims are those of docs/demos.md.
 func TestDemoClaimsHoldOverSeeds(t *testing.T) {
 	if testing.Short() {
 		t.Skip("fifteen runs")
