@@ -173,9 +173,18 @@ func TestATimelineIsSkippedOnlyIfNoOtherStepMayReadIt(t *testing.T) {
 	}
 
 	Keep(ctx, trial)
-	held, runs := run(s, Options{NoTimeline: true})
-	if buckets := held.Result.Timeline.Buckets(); runs != 1 || buckets == 0 {
-		t.Errorf("a held simulation takes %d runs and has %d buckets, want one run with a timeline", runs, buckets)
+	if _, runs := run(s, Options{NoTimeline: true}); runs != 0 {
+		t.Errorf("an equal trial takes %d runs, want 0", runs)
+	}
+	whole, runs := run(s, Options{})
+	if buckets := whole.Result.Timeline.Buckets(); runs != 1 || buckets == 0 {
+		t.Errorf("a reader of the timeline gets %d buckets in %d runs, want some in one run", buckets, runs)
+	}
+
+	Keep(ctx)
+	kept, _ := run(s, Options{NoTimeline: true, IsKept: true})
+	if kept.Result.Timeline.Buckets() == 0 {
+		t.Error("a simulation that is kept for later steps has no timeline")
 	}
 }
 

@@ -57,7 +57,7 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	}
 
 	// The correction by the record needs the wait of each job, which no trial keeps.
-	outcomes, err := study.Run(c.search.ctx, today.Config, study.Choices(today.Scenario), study.Options{})
+	outcomes, err := study.Run(c.search.ctx, today.Config, study.Choices(today.Scenario), study.Options{NoTimeline: true})
 	if err != nil {
 		return nil, err
 	}

@@ -84,7 +84,7 @@ func WithPacking(s *scenario.Scenario, p scenario.PolicyChoice) *scenario.Scenar
 
 // RunAlone runs a scenario with one policy, as a row that is stored with other results.
 func RunAlone(ctx context.Context, s *scenario.Scenario, replays int) (*metrics.Run, error) {
-	outcomes, err := study.Run(ctx, s.Config, study.Choices(s), study.Options{Replays: replays})
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s), study.Options{Replays: replays, NoTimeline: true})
 	if err != nil {
 		return nil, err
 	}
