@@ -177,19 +177,26 @@ func (p *eventHeap) open(t int64, seq uint64) *event {
 }
 
 func (p *eventHeap) pop() {
-	h, last := *p, len(*p)-1
-	i := 0
-	for child := 1; child < last; child = 4*i + 1 {
-		best := child
-		for c := child + 1; c < min(child+4, last); c++ {
-			if h[c].before(h[best].time, h[best].seq) {
-				best = c
+	last := &(*p)[len(*p)-1]
+	h := (*p)[:len(*p)-1]
+
+	// The hole at the root sinks until the last event fits into it.
+	hole := &(*p)[0]
+	for child := 1; child < len(h); {
+		siblings := h[child:min(child+4, len(h))]
+		first, at := &siblings[0], 0
+		for i := 1; i < len(siblings); i++ {
+			if siblings[i].before(first.time, first.seq) {
+				first, at = &siblings[i], i
 			}
 		}
-		if !h[best].before(h[last].time, h[last].seq) {
+		if !first.before(last.time, last.seq) {
 			break
 		}
-		h[i], i = h[best], best
+		*hole = *first
+		hole = first
+		child = 4*(child+at) + 1
 	}
-	h[i], *p = h[last], h[:last]
+	*hole = *last
+	*p = h
 }

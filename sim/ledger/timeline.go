@@ -202,11 +202,16 @@ func (l *Timeline) spread(lane int, s *Stretch) {
 	if done == s.Wall {
 		return
 	}
+
+	last := min(l.open, int(l.index(s.From+s.Wall)))
 	full := uint128.Product(uint64(s.Milli), uint64(l.width))
-	for b++; b < l.open && s.Wall-done > l.width; b, done = b+1, done+l.width {
-		l.amounts[b*l.lanes+lane].Add(full)
+	between := l.amounts[(b+1)*l.lanes : last*l.lanes]
+	for at := lane; at < len(between); at += l.lanes {
+		between[at].Add(full)
 	}
-	l.row(b)[lane].AddProduct(uint64(s.Milli), uint64(s.Wall-done))
+
+	rest := s.From + s.Wall - int64(last)*l.width
+	l.row(last)[lane].AddProduct(uint64(s.Milli), uint64(rest))
 }
 
 // cut returns the bucket at an offset into a stretch, and the offset at which that bucket ends.
