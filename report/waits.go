@@ -106,12 +106,15 @@ func (d *Document) MatchedJobs() *Group {
 }
 
 func hasGroups(c *sim.Config) bool {
-	for j := 0; c != nil && j < c.NumJobs(); j++ {
-		if job := c.Job(j); job.RecordedWait != 0 || job.Tenant != c.Template(0).Tenant {
+	if c == nil {
+		return false
+	}
+	for job := range c.DistinctTemplates() {
+		if job.Tenant != c.Template(0).Tenant {
 			return true
 		}
 	}
-	return false
+	return c.HasRecordedWaits()
 }
 
 func (g *Group) mostGPUHours() (most float64) {

@@ -50,10 +50,7 @@ func newFeedback(cfg *Config) feedback {
 	}
 	users, userOf := map[string]*user{}, make([]*user, n)
 	var all []*user
-	hasWaits := false
-	for j := 0; j < n && !hasWaits; j++ {
-		hasWaits = cfg.Job(j).RecordedWait != 0
-	}
+	hasWaits := cfg.HasRecordedWaits()
 	for j := range n {
 		job := cfg.Job(j)
 		name := cmp.Or(job.User, job.Tenant)

@@ -58,6 +58,22 @@ func (c *Config) StableID(j int) uint64 {
 // stableSource is a JobSource that has the id of a job without a copy of all its fields.
 type stableSource interface{ StableID(i int) uint64 }
 
+// HasRecordedWaits reports whether some job has a RecordedWait.
+func (c *Config) HasRecordedWaits() bool {
+	if source, ok := c.Source.(waitSource); ok {
+		return source.HasRecordedWaits()
+	}
+	for j := range c.NumJobs() {
+		if c.Job(j).RecordedWait != 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// waitSource is a JobSource that finds a recorded wait without a copy of each job.
+type waitSource interface{ HasRecordedWaits() bool }
+
 // Templates yields the template of every job, in order.
 func (c *Config) Templates() iter.Seq[*workloads.Job] {
 	return func(yield func(*workloads.Job) bool) {

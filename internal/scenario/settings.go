@@ -76,12 +76,9 @@ func dropSecondInitialisation(f *file.File, c *sim.Config, r *stage.Report) {
 	if !f.Cluster.Imported || isStated || c.Timing.Start.InitMax == 0 || r.Errors.Len() > 0 {
 		return
 	}
-	for i := range c.NumJobs() {
-		if c.Job(i).RecordedWait != 0 {
-			c.Timing.Start.InitMin, c.Timing.Start.InitMax = 0, 0
-			r.Assume("initialisation-in-work", "the recorded run times include each job's initialisation, so the timing adds none")
-			return
-		}
+	if c.HasRecordedWaits() {
+		c.Timing.Start.InitMin, c.Timing.Start.InitMax = 0, 0
+		r.Assume("initialisation-in-work", "the recorded run times include each job's initialisation, so the timing adds none")
 	}
 }
 

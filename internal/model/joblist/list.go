@@ -117,6 +117,16 @@ func (l *List) Times(i int) (submit, duration int64) {
 	return e.submit, e.duration
 }
 
+// HasRecordedWaits reports whether some job has a RecordedWait.
+func (l *List) HasRecordedWaits() bool {
+	for i := range l.size {
+		if l.entry(i).recordedWait != 0 {
+			return true
+		}
+	}
+	return false
+}
+
 // StableID returns that of job i.
 func (l *List) StableID(i int) uint64 {
 	job := workloads.Job{ID: l.id(i), Row: l.entry(i).row}

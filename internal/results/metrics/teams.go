@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // mostTeams is the number of teams that a chart has room for, with the sum of the rest.
@@ -49,6 +50,9 @@ func teamsOf(r *sim.Result) []Team {
 		return nil
 	}
 	teamOf := demand.TeamRule(r.Config.DistinctTemplates())
+	if !hasSeveralTeams(r.Config, teamOf) {
+		return nil
+	}
 	span, _ := windowOf(r)
 	isMeasured := func(row *sim.JobRow) bool { return row.State != sim.Future && !row.Carried && inWindow(row, span) }
 
@@ -94,6 +98,15 @@ func teamsOf(r *sim.Result) []Team {
 		}
 	}
 	return teams
+}
+
+func hasSeveralTeams(c *sim.Config, teamOf func(*workloads.Job) string) bool {
+	for job := range c.DistinctTemplates() {
+		if teamOf(job) != teamOf(c.Template(0)) {
+			return true
+		}
+	}
+	return false
 }
 
 // largestTeams returns at most mostTeams without their figures, and the position among them of every name.

@@ -19,7 +19,7 @@ type KubeFit struct{ choice *Choice }
 // them, what looks like a hold may be its spreading of pods. Otherwise the result is nil. The error is that of a run.
 func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit, error) {
 	isAssumed := logged.Warnings.Has(notice.UsualPolicy) && !PerPodIgnoresQuotas(logged)
-	if !isAssumed || !record.HasWaits(logged.Config) || record.LacksMainCause(logged) {
+	if !isAssumed || !logged.Config.HasRecordedWaits() || record.LacksMainCause(logged) {
 		return nil, nil
 	}
 	assumed, err := record.FitOf(ctx, logged)

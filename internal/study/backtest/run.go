@@ -202,7 +202,7 @@ func (v *variant) fitsBetterThan(other *variant) bool {
 }
 
 func (v *variant) run(ctx context.Context, cut int64, opts study.Options) error {
-	if !record.HasWaits(v.scenario.Config) {
+	if !v.scenario.Config.HasRecordedWaits() {
 		return v.compareWithStated(ctx)
 	}
 	outcomes, err := study.Run(ctx, v.scenario.Config, study.Choices(v.scenario), opts)

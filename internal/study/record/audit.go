@@ -36,7 +36,7 @@ type jobAudit struct {
 var recordedAudits audit.Cache
 
 func auditRecord(s *scenario.Scenario) jobAudit {
-	if !HasWaits(s.Config) {
+	if !s.Config.HasRecordedWaits() {
 		return jobAudit{}
 	}
 	log, measured := recordedLog(s)

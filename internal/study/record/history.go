@@ -11,7 +11,7 @@ import (
 
 // HistoryOf returns what the recorded starts of a scenario's log show without any replay.
 func HistoryOf(s *scenario.Scenario) metrics.LogHistory {
-	if !HasWaits(s.Config) {
+	if !s.Config.HasRecordedWaits() {
 		return metrics.LogHistory{}
 	}
 

@@ -41,6 +41,10 @@ func WaitsOf(r *report.Run) Waits {
 // recorded wait.
 func ReferenceOf(s *scenario.Scenario) Reference {
 	c := s.Config
+	if !c.HasRecordedWaits() {
+		return newReference(s, Waits{})
+	}
+
 	var jobs int
 	var recorded []float64
 	for j := range c.NumJobs() {

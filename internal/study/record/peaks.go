@@ -39,7 +39,7 @@ func PeaksOf(s *scenario.Scenario) *metrics.Peaks {
 
 // mayHaveUnstatedQuotas spares most logs an audit.
 func mayHaveUnstatedQuotas(s *scenario.Scenario) bool {
-	if !HasWaits(s.Config) || s.StatesLimits() {
+	if !s.Config.HasRecordedWaits() || s.StatesLimits() {
 		return false
 	}
 	_, queues := queuesOf(s)

@@ -12,16 +12,6 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// HasWaits reports whether some job has a recorded wait.
-func HasWaits(c *sim.Config) bool {
-	for j := range c.NumJobs() {
-		if c.Job(j).RecordedWait != 0 {
-			return true
-		}
-	}
-	return false
-}
-
 // FewestGPUs returns the milli-GPU that a job needs to count in a match or an audit: 1 if the measured jobs with a
 // recorded wait include some with GPUs and some without, and otherwise 0. Jobs without GPUs often wait for another
 // partition, which says nothing about the need for GPUs.

@@ -95,9 +95,9 @@ func gradeOf(s *scenario.Scenario, run *report.Run, wantsCauses bool) *metrics.L
 
 // labelOfToday lets Slurm stand for the batch scheduler of a log, in a comparison that has only the former.
 func labelOfToday(s *scenario.Scenario) string {
-	labels := study.Labels(study.Choices(s))
 	today := s.Today().Policy
-	if today == scenario.Batch && !slices.Contains(labels, today) {
+	isCompared := slices.ContainsFunc(s.Policies, func(p scenario.PolicyChoice) bool { return p.Label == today })
+	if today == scenario.Batch && !isCompared {
 		return "slurm"
 	}
 	return today

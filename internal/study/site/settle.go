@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // shortestCycle is about a week. A choice replays a shorter log as it is, since repeating that says little of the days before it.
@@ -53,7 +52,7 @@ func Settle(ctx context.Context, o Options) (*Site, error) {
 
 	// 4. Add the settings that the recorded starts show, or advice would promise their gain a second time. Each is judged with
 	// the earlier ones in place: nodes can explain what looks like a quota, and a quota what looks like spread pods.
-	hasStarts := r.log != nil && record.HasWaits(r.log.Config)
+	hasStarts := r.log != nil && r.log.Config.HasRecordedWaits()
 	if hasStarts && o.Joins == nil && o.Infers {
 		for _, infer := range []rule{inferPools, inferOwnNodes, inferQuotas, inferStrictOrder, inferBorrowing, inferPacking} {
 			today, err = infer(ctx, today)
