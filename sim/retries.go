@@ -129,9 +129,14 @@ func (e *Engine) endRetries(set int32) {
 	e.resourceQuotas.markChanged(e.namespaceOf(st.job))
 }
 
-// retryRefusedPods makes the successful retries of this instant, and reports whether there were any. It then schedules
-// the next one of each namespace that has changed.
-func (e *Engine) retryRefusedPods() (hasRetried bool) {
+// retryRefusedPods makes the successful retries of this instant, and reports whether there were any. It is short enough
+// to be inlined, because every instant asks, also in a run without ResourceQuotas.
+func (e *Engine) retryRefusedPods() bool {
+	return len(e.resourceQuotas.changed) > 0 && e.retryInChangedNamespaces()
+}
+
+// retryInChangedNamespaces also schedules the next retry of each.
+func (e *Engine) retryInChangedNamespaces() (hasRetried bool) {
 	r := &e.resourceQuotas
 	for _, ns := range r.changed {
 		set, at := e.firstRetry(ns)
