@@ -42,6 +42,7 @@ type delayMeter struct {
 	jobs            []meteredJob
 	count, allWork  big.Int // of the measured jobs; their work is in milli-GPU x ns
 	delays, ceiling big.Int // both times 2 x count x allWork
+	isAbove         bool    // delays exceeds ceiling; a run asks after each of its steps
 }
 
 type meteredJob struct {
@@ -101,7 +102,8 @@ func (m *delayMeter) record(x sim.Transition) {
 	term.Add(term, &m.allWork)
 	term.Mul(term, big.NewInt(x.Time-job.idealFinish))
 	m.delays.Add(&m.delays, term)
+	m.isAbove = m.delays.Cmp(&m.ceiling) > 0
 }
 
 // isAboveCeiling is false for nil.
-func (m *delayMeter) isAboveCeiling() bool { return m != nil && m.delays.Cmp(&m.ceiling) > 0 }
+func (m *delayMeter) isAboveCeiling() bool { return m != nil && m.isAbove }

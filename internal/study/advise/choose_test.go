@@ -81,7 +81,7 @@ func searchOf(t *testing.T, policy string, trials table) *search {
 	for set := range 1 << len(allowed) {
 		o := s.optionOf(lists.Filter(allowed, func(name string) bool { return set>>slices.Index(allowed, name)&1 == 1 }))
 		all := cmp.Or(trials[strings.Join(o.levers, "+")], late(9000))
-		q.trials.entryOf(o.Scenario).byReplays = map[int]*trial{1: all.first(1), 2: all.first(2), study.UsualReplays: all}
+		q.trials.entryOf(o.Scenario, false).byReplays = map[int]*trial{1: all.first(1), 2: all.first(2), study.UsualReplays: all}
 	}
 	return s
 }

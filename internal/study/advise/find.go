@@ -39,6 +39,7 @@ type Question struct {
 	records   map[*file.File]*record.Record // by today's file, shared likewise
 
 	hasFairShare bool // see showsFairShare
+	onlyDelays   bool // see forDelays
 }
 
 // Of returns the question for an evaluator's scenario.
@@ -53,13 +54,21 @@ func (q Question) On(e *study.Evaluator) *Question {
 	return &q
 }
 
-// Recommend returns Answer.Recommendation alone, whatever the load. It fails as Find does.
+// forDelays returns a copy of a question for trials that no table shows and no search sizes. Their runs need not find out why
+// GPUs are idle or jobs wait, and the command need not hold them.
+func (q Question) forDelays() *Question {
+	q.onlyDelays = true
+	q.KeepsRuns = false
+	return &q
+}
+
+// Recommend returns Answer.Recommendation alone, whatever the load. It does not change the question, and fails as Find does.
 func Recommend(ctx context.Context, q *Question) (*metrics.Recommendation, error) {
 	given, today, err := q.start()
 	if err != nil {
 		return nil, err
 	}
-	c, err := q.choice(ctx, today, given.Policies[0].Label, ReplaysOf(given))
+	c, err := q.forDelays().choice(ctx, today, given.Policies[0].Label, ReplaysOf(given))
 	if err != nil {
 		return nil, err
 	}

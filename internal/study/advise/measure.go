@@ -21,7 +21,8 @@ type trials struct {
 
 // measured has the trials of one configuration under one policy.
 type measured struct {
-	of *scenario.Scenario
+	of         *scenario.Scenario
+	onlyDelays bool // as in study.Options
 
 	mu        sync.Mutex // held while it runs
 	byReplays map[int]*trial
@@ -29,8 +30,9 @@ type measured struct {
 	exceeds   time.Duration    // the highest ceiling that has stopped the first replay
 }
 
-// entryOf compares the contents of scenarios, since two files can describe the same setup.
-func (t *trials) entryOf(s *scenario.Scenario) *measured {
+// entryOf compares the contents of scenarios, since two files can describe the same setup. An entry with all figures
+// also serves a caller that reads only the delays.
+func (t *trials) entryOf(s *scenario.Scenario, onlyDelays bool) *measured {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 
@@ -38,19 +40,20 @@ func (t *trials) entryOf(s *scenario.Scenario) *measured {
 	for _, m := range t.all {
 		other := m.of.Policies[0]
 		isSamePolicy := other.Label == policy.Label && maps.Equal(other.Params, policy.Params)
-		if isSamePolicy && study.SameInput(m.of.Config, s.Config) {
+		hasEnough := onlyDelays || !m.onlyDelays
+		if isSamePolicy && hasEnough && study.SameInput(m.of.Config, s.Config) {
 			return m
 		}
 	}
 
-	m := &measured{of: s, byReplays: map[int]*trial{}}
+	m := &measured{of: s, onlyDelays: onlyDelays, byReplays: map[int]*trial{}}
 	t.all = append(t.all, m)
 	return m
 }
 
 // measure returns the trial of a scenario with one policy. It is safe for concurrent use.
 func (q *Question) measure(ctx context.Context, s *scenario.Scenario, replays int) (*trial, error) {
-	m := q.trials.entryOf(s)
+	m := q.trials.entryOf(s, q.onlyDelays)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.trial(ctx, s, q.optionsFor(s, replays))
@@ -63,7 +66,7 @@ func (q *Question) measureBelow(ctx context.Context, s *scenario.Scenario, ceili
 		return q.measure(ctx, s, 1)
 	}
 
-	m := q.trials.entryOf(s)
+	m := q.trials.entryOf(s, q.onlyDelays)
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if ceiling <= m.exceeds {
@@ -94,6 +97,7 @@ func (m *measured) trial(ctx context.Context, s *scenario.Scenario, opts study.O
 		return t, nil
 	}
 
+	opts.OnlyDelays = m.onlyDelays
 	choices := study.Choices(s)
 	switch {
 	case m.byReplays[1] == nil:

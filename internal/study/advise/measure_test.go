@@ -103,3 +103,55 @@ func TestAStoppedSetupIsListedAlikeIfItsWholeRunIsAtHand(t *testing.T) {
 		t.Errorf("got %+v in %d runs, want %+v in %d", atHand.AllTried(), atHand.Runs, stopping.AllTried(), stopping.Runs)
 	}
 }
+
+func TestTheDelaysAloneGiveTheSameRecommendation(t *testing.T) {
+	for seed := range uint64(12) {
+		fields, policy := randomSite(seed)
+		got := must(Recommend(t.Context(), ask(parse(t, fields), "", policy)))
+		want := find(t, ask(parse(t, fields), "", policy)).Recommendation
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("seed %d: recommendation = %+v, want %+v", seed, got, want)
+		}
+	}
+}
+
+func TestOnlyRunsThatMayBeShownFindOutWhyJobsWait(t *testing.T) {
+	type firstReplays struct{ withReasons, onlyDelays int }
+	var runs firstReplays
+	ctx := study.Sharing(t.Context(), func(run study.Finished) {
+		isLater := run.Result.Config.PolicySeed != 0
+		switch {
+		case isLater:
+		case run.Result.Usage != nil:
+			runs.withReasons++
+		default:
+			runs.onlyDelays++
+		}
+	})
+	expect := func(step string, want firstReplays) {
+		t.Helper()
+		if runs != want {
+			t.Errorf("%s: runs = %+v, want %+v", step, runs, want)
+		}
+		runs = firstReplays{}
+	}
+	newQuestion := func() *Question {
+		q := ask(parse(t, twoQueues+listed+pairs("p", 50, 0)), "", "gang-topology")
+		q.Parallel = 1
+		return q
+	}
+
+	// Today's setup and three rivals reach their ends. Find also measures the later jobs with and without its changes.
+	q := newQuestion()
+	must(Find(ctx, q))
+	expect("Find", firstReplays{withReasons: 4, onlyDelays: 2})
+	must(Recommend(ctx, q))
+	expect("Recommend after Find", firstReplays{})
+
+	q = newQuestion()
+	q.KeepsRuns = true
+	must(Recommend(ctx, q))
+	expect("Recommend", firstReplays{onlyDelays: 4})
+	must(Find(ctx, q))
+	expect("Find after Recommend", firstReplays{withReasons: 4, onlyDelays: 2})
+}

@@ -42,6 +42,7 @@ func (q *Question) helpsLaterJobs(ctx context.Context, from, to *setup, replays 
 		return false, nil
 	}
 
+	q = q.forDelays()
 	replays = study.ForCheck.Of(from.Scenario, replays)
 	before, err := q.measure(ctx, parts.heldOutPart(from.Scenario), replays)
 	if err != nil {
