@@ -11,6 +11,7 @@ import (
 type sideEffect struct {
 	figure        *Figure
 	baseline      float64
+	baselineName  string
 	lower, higher rowValues
 
 	// isShared says that all named rows lie on the same side. One range would otherwise hide which of them gains.
@@ -30,12 +31,13 @@ func (r *rowValues) add(name string, value float64) {
 
 // differing returns nil if no named row differs from the baseline in a figure, or if one of them lacks it.
 func (h *Headline) differing(f *Figure) *sideEffect {
-	baseline, isKnown := f.Of(h.quoted.Rows[h.baseline])
+	baselineRow := h.quoted.Rows[h.baseline]
+	baseline, isKnown := f.Of(baselineRow)
 	if !isKnown {
 		return nil
 	}
 
-	e := &sideEffect{figure: f, baseline: baseline}
+	e := &sideEffect{figure: f, baseline: baseline, baselineName: baselineRow.Name}
 	for _, at := range h.named {
 		row := h.quoted.Rows[at]
 		value, isKnown := f.Of(row)
@@ -60,18 +62,18 @@ func (h *Headline) differing(f *Figure) *sideEffect {
 
 // words sets the values against the baseline's. The unit begins with a space, or is "".
 func (e *sideEffect) words(unit string) string {
+	baseline := e.figure.Format(e.baseline)
+	if e.isShared {
+		return e.span(slices.Concat(e.lower.values, e.higher.values)) + unit + " instead of " + baseline
+	}
+
 	var sides []string
 	for _, side := range []rowValues{e.lower, e.higher} {
-		if len(side.names) == 0 {
-			continue
+		if len(side.names) > 0 {
+			sides = append(sides, e.span(side.values)+unit+" under "+few(side.names))
 		}
-		words := e.span(side.values) + unit
-		if !e.isShared {
-			words += " under " + text.Alternatives(side.names)
-		}
-		sides = append(sides, words)
 	}
-	return strings.Join(sides, " but ") + " instead of " + e.figure.Format(e.baseline)
+	return strings.Join(sides, " but ") + ", against " + baseline + " under " + e.baselineName
 }
 
 // span gives only the top of a range of saved GPU-hours, whose bottom is mostly 0.
