@@ -4,6 +4,7 @@ package parquet
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/binary"
 	"encoding/hex"
 	"fmt"
@@ -146,8 +147,8 @@ func inBatches[T any](column batchReader[T], text func(T) string) nextCell {
 			if err != nil {
 				return "", err
 			}
-			if rows == 0 {
-				return "", io.ErrUnexpectedEOF
+			if rows == 0 { // the library keeps the error of a page, such as an unsupported encoding, to itself
+				return "", cmp.Or(column.Err(), io.ErrUnexpectedEOF)
 			}
 			values = valueBuffer[:present]
 			levels = levelBuffer[:rows]

@@ -3,6 +3,7 @@
 package parquet
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -82,5 +83,25 @@ func TestADictionaryTakesNoAllocationPerCell(t *testing.T) {
 	allocations := testing.AllocsPerRun(1, func() { cellsOf(t, data) })
 	if allocations > rows/10 {
 		t.Errorf("%d cells take %v allocations, want at most a tenth as many", rows, allocations)
+	}
+}
+
+func TestAnUnsupportedEncodingIsNotTakenForATruncatedFile(t *testing.T) {
+	data := foreign(t, schema.NewFloat64Node("duration", parquet.Repetitions.Required, -1), func(w file.ColumnChunkWriter) error {
+		_, err := w.(*file.Float64ColumnChunkWriter).WriteBatch(make([]float64, 3), nil, nil)
+		return err
+	}, parquet.WithDictionaryDefault(false))
+
+	// The library cannot write BYTE_STREAM_SPLIT either. For zeros, only the header of the page differs.
+	const threeValues, plain, byteStreamSplit = "\x2c\x15\x06", "\x15\x00", "\x15\x12"
+	data = bytes.Replace(data, []byte(threeValues+plain), []byte(threeValues+byteStreamSplit), 1)
+	_, next, err := TextRows(data, func(int64) error { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	err = next(make([]string, 1))
+	if err == nil || errors.Is(err, io.ErrUnexpectedEOF) {
+		t.Errorf("error = %v, want that of the library", err)
 	}
 }
