@@ -26,7 +26,7 @@ func Recommend(r *metrics.Recommendation) string {
 		clause = "if " + premise[0] + ", " + clause
 	}
 	if r.NeedsGuessedNetwork {
-		clause += ", if the guessed training models and network are right"
+		clause += ", if your jobs use the network as guessed"
 	}
 	return clause
 }

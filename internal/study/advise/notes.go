@@ -47,7 +47,7 @@ func (a *Answer) changeNotes() (notes notice.List) {
 		}
 	}
 	if a.withholdsPatches {
-		notes.Add(notice.Doubt(noPatches, "No patch is written for a guessed network.").
+		notes.Add(notice.Doubt(noPatches, "No patch is written for guessed network traffic.").
 			WithRemedy("; ", "--forbid topology,locality gives the best changes without it, and --require %s writes these", a.topologyChange()))
 	}
 	if a.harmsOnTheWay() {
