@@ -13,6 +13,7 @@ import (
 const timedAllReduce = `apiVersion: gangplan/v1alpha1
 kind: Scenario
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
+fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4}}}
 reference: {fabric: {profile: custom, domainBusGBps: 100000000, nics: 8, nicGBps: 100000000}}
 workload:
   jobs: [{id: train, gpus: 32, duration: 1000s, model: {gradientGB: %f, compute: 1s, overlap: 0}}]

@@ -147,7 +147,7 @@ func (f *inputFlags) changes(cmd *cobra.Command, base *file.File, dir string) (*
 			return nil, fmt.Errorf("--set %q: expected path=value, such as scale.load=1.5", s)
 		}
 		if file.NamesFabricFile(path, value) {
-			c.SetFabricFrom("--set", path, value)
+			c.SetFabricFrom(value)
 		} else {
 			c.Set("--set", path, value)
 		}

@@ -12,12 +12,10 @@ import (
 )
 
 const (
-	// bandwidthMessage is the size in bytes from which a longer time shows a lower bandwidth, and not a longer path.
-	bandwidthMessage = 128 << 20
-	// leastSlowdown is the ratio of two runs' times below which they differ only by noise.
-	leastSlowdown = 1.03
-	// disagreement is the ratio of two runs' times from which one bandwidth cannot describe both.
-	disagreement = 1.1
+	// largeMessage is the size in bytes from which a longer time shows a lower bandwidth, and not a longer path.
+	largeMessage = 256 << 20
+	// tolerance is the ratio of two times up to which one bandwidth describes both: a fit aims at 5 %.
+	tolerance = 1.05
 )
 
 // crossing is a run over several racks, set against the like runs within one.
@@ -34,7 +32,7 @@ func (f *Fit) AddAcross(level string, runs []Run) error {
 	f.level = level
 
 	// 1. Find the slowdown of each run. The NICs and latencies stay those of the runs within a rack.
-	for _, r := range distinct(runs) {
+	for _, r := range runs {
 		c, err := f.crossingOf(r)
 		if err != nil {
 			f.leftOut = append(f.leftOut, fmt.Errorf("%s: %w", r.Name, err))
@@ -47,7 +45,7 @@ func (f *Fit) AddAcross(level string, runs []Run) error {
 	}
 
 	// 2. Runs that are no slower show only that any cap is above their speed, and so set none.
-	if f.across == nil || f.slowdownAcross() < leastSlowdown {
+	if f.across == nil || f.slowdownAcross() <= tolerance {
 		return nil
 	}
 
@@ -71,8 +69,8 @@ func (f *Fit) crossingOf(r Run) (crossing, error) {
 			"give a run on several whole domains without --across", f.DomainHosts)
 	case r.GPUs < f.HostGPUs(): // its speed would become the cap of a job with all NICs
 		return crossing{}, fmt.Errorf("the run uses %d of a host's %d GPUs, and so perhaps not all NICs: repeat it on all GPUs", r.GPUs, f.HostGPUs())
-	case r.largest() < bandwidthMessage:
-		return crossing{}, fmt.Errorf("messages below %d MiB do not show the bandwidth: repeat the run with -e 8G", bandwidthMessage>>20)
+	case r.largest() < largeMessage:
+		return crossing{}, fmt.Errorf("messages below %d MiB do not show the bandwidth: repeat the run with -e 8G", largeMessage>>20)
 	case like == nil:
 		return crossing{}, fmt.Errorf("no run within one %s can be compared with it: add one of %s_perf -b 8 -e 8G -f 2 on %s of %s, without --across",
 			f.level, fabric.Collectives[r.Op], text.Count(r.Nodes, "node"), text.Count(r.GPUs, "GPU"))
@@ -95,7 +93,7 @@ func (f *Fit) crossingOf(r Run) (crossing, error) {
 func (f *Fit) areComparable(a, b *Run) bool {
 	leaveDomains := min(a.Nodes, b.Nodes) > max(1, f.DomainHosts)
 	haveSameTraffic := a.Op == b.Op && a.GPUs == b.GPUs && f.mayBeTreeOfTwo(*a) == f.mayBeTreeOfTwo(*b)
-	return leaveDomains && haveSameTraffic && min(a.largest(), b.largest()) >= bandwidthMessage
+	return leaveDomains && haveSameTraffic && min(a.largest(), b.largest()) >= largeMessage
 }
 
 // slowdown returns how many times longer r takes than other, for the largest messages that both have. The model only
@@ -179,16 +177,6 @@ func (r *Run) largestUpTo(size int64) *Run {
 // repeats reports whether two runs are copies of one measurement.
 func (r *Run) repeats(other Run) bool {
 	return r.Shape == other.Shape && r.Op == other.Op && slices.Equal(r.Sizes, other.Sizes) && slices.Equal(r.Nanos, other.Nanos)
-}
-
-// distinct drops the copies of a run, which would give it more weight.
-func distinct(runs []Run) (kept []Run) {
-	for _, r := range runs {
-		if !slices.ContainsFunc(kept, r.repeats) {
-			kept = append(kept, r)
-		}
-	}
-	return kept
 }
 
 func geometricMean(values []float64) float64 {

@@ -52,7 +52,7 @@ func (f *Fit) warnings() (list notice.List) {
 	}
 
 	slow, fast, factor := f.furthestApart(f.between)
-	if factor > disagreement {
+	if factor > tolerance {
 		list.Add(notice.Warning(withinDisagree, "%q is %.2f times as slow as %q, and nicGBps lies between them. "+
 			"Put --across before each file whose runs cross racks.", slow, factor, fast))
 	}
@@ -68,15 +68,15 @@ func (f *Fit) warningsAcross() (list notice.List) {
 		switch {
 		case slices.ContainsFunc(f.between, c.repeats):
 			list.Add(notice.Warning(acrossIsCopy, "%q has the same times as a run without --across; give each run once", c.Name))
-		case c.slowdown < 1/disagreement:
+		case c.slowdown < 1/tolerance:
 			list.Add(notice.Warning(acrossIsFaster, "%q is faster than the runs within one %s; check that the files are not swapped", c.Name, f.level))
-		case c.otherHosts && c.slowdown >= leastSlowdown:
+		case c.otherHosts && c.slowdown > tolerance:
 			list.Add(notice.Warning(otherHosts, "no run within one %s has the %d hosts of %q, so its loss may come from their number", f.level, c.Nodes, c.Name))
 		}
 	}
 
 	slowdowns := lists.Map(f.across, func(c crossing) float64 { return c.slowdown })
-	if len(slowdowns) > 1 && slices.Max(slowdowns) > disagreement*slices.Min(slowdowns) {
+	if len(slowdowns) > 1 && slices.Max(slowdowns) > tolerance*slices.Min(slowdowns) {
 		list.Add(notice.Warning(acrossDisagree, "the runs of --across take from %.2f to %.2f times as long, and the fabric has their mean",
 			slices.Min(slowdowns), slices.Max(slowdowns)))
 	}
@@ -112,7 +112,6 @@ func (f *Fit) furthestApart(runs []Run) (slow, fast string, factor float64) {
 
 // gaps lists what the runs do not determine, each with its remedy.
 func (f *Fit) gaps() (list []string) {
-	const largeMessage = 256 << 20
 	for i, runs := range [][]Run{f.within, f.between} {
 		where := []string{"within an NVLink domain", "between NVLink domains"}[i]
 		var sizes []int64
@@ -132,9 +131,9 @@ func (f *Fit) gaps() (list []string) {
 		list = append(list, "nicGBps, because the NICs limit none of these runs")
 	}
 	if f.across == nil {
-		return append(list, "the loss between racks; give a run that crosses them as --across FILE")
+		list = append(list, "the loss between racks; give a run that crosses them as --across FILE")
 	}
-	return append(list, "oversubscription, because one job does not show how several share the uplinks; replace the 1 if you know the ratio")
+	return append(list, "oversubscription, because one job does not show how several share the uplinks; state yours, as in --set uplinks=1:1")
 }
 
 // onlyTwoDomains reports whether every run over the network may be a tree of two.

@@ -37,12 +37,8 @@ func (f *Fit) YAML() string {
 	if f.HopMicros > 0 {
 		fmt.Fprintf(&b, "  hop: %.3fus\n", f.HopMicros)
 	}
-	if f.across != nil {
-		// The runs include what the real ratio cost them, so a guessed one would count that loss twice.
-		fmt.Fprintf(&b, "  levels:\n    %s:\n      oversubscription: 1  # assumed\n", file.Inline(f.level))
-	}
 	if f.hostGBps > 0 {
-		fmt.Fprintf(&b, "      hostGBps: %s\n", number(f.hostGBps))
+		fmt.Fprintf(&b, "  levels:\n    %s:\n      hostGBps: %s\n", file.Inline(f.level), number(f.hostGBps))
 	}
 
 	fmt.Fprintf(&b, "# for hosts of %s\n", text.Count(f.HostGPUs(), "GPU"))

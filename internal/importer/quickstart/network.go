@@ -13,10 +13,10 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// SetFabricFrom is Set with the fabric of a file, whose name is relative to the working directory.
-func (c *Changes) SetFabricFrom(origin, path, name string) {
-	o, err := file.SetFabricFrom(origin, path, name)
-	c.list = append(c.list, o)
+// SetFabricFrom sets each field that the fabric of a file has. Its name is relative to the working directory.
+func (c *Changes) SetFabricFrom(name string) {
+	overrides, err := file.SetFabricFrom(name)
+	c.list = append(c.list, overrides...)
 	c.err = cmp.Or(c.err, err)
 }
 

@@ -31,8 +31,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 	return lists.Distinct(clauses)
 }
 
-// paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1, where the ratio
-// is still an assumption.
+// paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1.
 func (c *Candidate) paysForCrossing() bool {
 	slowdown, isKnown := Slowdown.Of(c)
 	isSlowed := isKnown && slowdown > 1 && !slices.ContainsFunc(Slowdown.exclusions, c.setup().Excludes)

@@ -2,12 +2,15 @@ package file
 
 import (
 	"os"
+	"slices"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 func TestAFabricComesFromAFile(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for name, content := range map[string]string{"ours": "fabric: {profile: hpn7}\n# errors", "hpn7": "name: other"} {
+	for name, content := range map[string]string{"ours": "fabric: {profile: hpn7, inter: {a0: 1us}, levels: {rack: {hostGBps: 9}}}\n# errors", "hpn7": "name: other"} {
 		if err := os.WriteFile(name, []byte(content), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -22,11 +25,13 @@ func TestAFabricComesFromAFile(t *testing.T) {
 		t.Error("another field takes a file")
 	}
 
-	o, err := SetFabricFrom("--set", "fabric", "ours")
-	if err != nil || o.Value.String() != "{profile: hpn7}" {
-		t.Errorf("value = %v, error %v, want the field fabric", o.Value, err)
+	overrides, err := SetFabricFrom("ours")
+	got := lists.Map(overrides, func(o Override) string { return o.Path.String() + "=" + o.Value.String() })
+	want := []string{"fabric.profile=hpn7", "fabric.inter={a0: 1us}", "fabric.levels.rack.hostGBps=9"}
+	if err != nil || !slices.Equal(got, want) {
+		t.Errorf("overrides = %q, error %v, want %q", got, err, want)
 	}
-	if _, err := SetFabricFrom("--set", "fabric", "hpn7"); err == nil {
+	if _, err := SetFabricFrom("hpn7"); err == nil {
 		t.Error("a file without a fabric is accepted")
 	}
 }
