@@ -53,6 +53,25 @@ func AssumedNetwork(f *file.File, dir string) []file.Override {
 	return assumedFabric(f, c, c.Levels[c.HostLevel()-1])
 }
 
+// AssumedRatio returns the usual ratio for the racks of a scenario with a fabric in the folder dir, and lists it as assumed.
+// It returns nil if the ratio is stated or the given overrides remove it, and unless the cluster is valid and has several racks.
+func AssumedRatio(f *file.File, given []file.Override, dir string) []file.Override {
+	c := clusterOf(f, clusters.Growth{}, dir)
+	if c == nil {
+		return nil
+	}
+
+	var guess NetworkGuess
+	guess.guessUplinks(f, c, given, false)
+	if guess.Uplinks == "" {
+		return nil
+	}
+
+	sentence := "as generated, fabric " + f.Fabric.Profile + guess.Uplinks
+	guess.set(decode.At("assumed"), file.Block(append(slices.Clone(f.Assumed), sentence)))
+	return guess.Changes
+}
+
 // assumedFabric returns what a scenario lacks of the network of a log with --nodes, and lists that as assumed.
 func assumedFabric(f *file.File, c *topology.Cluster, rackLevel string) []file.Override {
 	const generated = "as generated, "

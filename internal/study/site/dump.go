@@ -101,6 +101,12 @@ func (c *cluster) setNetwork() error {
 		return nil
 	}
 
+	base, err := c.Changes.KeepAssumedRatio(c.Scenario, base, c.Dir)
+	if err != nil {
+		return err
+	}
+	c.evaluator.Base = base
+
 	guesses := scenario.AssumedNetwork(base, c.Dir)
 	if guesses == nil {
 		return nil

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -81,6 +82,46 @@ func TestAComparisonBeginsAtTheSchedulerThatADumpConfigures(t *testing.T) {
 
 		if settled.Base.Today != want {
 			t.Errorf("%s: today = %q, want %q", first, settled.Base.Today, want)
+		}
+	}
+}
+
+func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus\n0,1,8\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	const calibration = "fabric.profile=h100-ndr fabric.levels.rack.hostGBps=160"
+
+	for name, c := range map[string]struct {
+		fields, sets string
+		ratio        float64 // 0 leaves that of the profile
+	}{
+		"no calibration":     {"", "", 4},
+		"a calibration":      {"", calibration, 4},
+		"stated models":      {"", calibration + " workload.models=llm", 4},
+		"a stated ratio":     {"", calibration + " fabric.levels.rack.oversubscription=7", 7},
+		"a removed ratio":    {"", calibration + " uplinks=null", 0},
+		"a named profile":    {"", "fabric=h100-ndr", 0},
+		"an imported fabric": {"fabric: h100-ndr", calibration, 0},
+	} {
+		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+
+			"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.fields))
+		if err != nil {
+			t.Fatal(err)
+		}
+		changes := &quickstart.Changes{}
+		for set := range strings.FieldsSeq(c.sets) {
+			path, value, _ := strings.Cut(set, "=")
+			changes.Set("--set", path, value)
+		}
+
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: changes, Dir: dir, Purpose: Purpose{ComparesOnDump: true}})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := settled.Base.Fabric.Levels["rack"].Oversubscription; got != c.ratio {
+			t.Errorf("%s: ratio = %v, want %v", name, got, c.ratio)
 		}
 	}
 }
