@@ -28,13 +28,14 @@ type Contention struct {
 	free    []int32
 	pools   []pool
 
-	dirty   poolHeap // pools whose load changed
-	round   poolHeap // the dirty pools that Solve has yet to visit in its current round
-	rising  []rising
-	terms   int64   // bandwidth terms computed so far, the measure of work
-	touched []int32 // slots whose time may differ from the reported one
-	changed []int32
-	stack   []int32
+	dirty    poolHeap // pools whose load changed
+	deferred poolHeap // those that wait for the next round
+	round    int64    // counts the rounds of all calls of Solve
+	rising   []rising
+	terms    int64   // bandwidth terms computed so far, the measure of work
+	touched  []int32 // slots whose time may differ from the reported one
+	changed  []int32
+	stack    []int32
 }
 
 // member is one exchange of a job on the fabric.
@@ -57,6 +58,8 @@ type pool struct {
 	load      uint64 // sum of kappa x duty
 	tight     uint64 // the largest tightness of a member
 	solved    uint64 // load when last solved, which orders the pools after a reset
+	round     int64  // in which it was last solved
+	visits    int32  // in that round
 	jobs      int32
 	raised    bool // some use has raised set
 	contended bool

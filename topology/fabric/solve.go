@@ -1,14 +1,20 @@
 package fabric
 
+// visitsPerRound is how often Solve visits a pool before it lets all other dirty pools have their turn. Without a limit, a job
+// that is scattered over many pools makes all busier ones converge again before each further one. With a single visit, the
+// other pools are solved under loads that the busiest has yet to raise. The value affects only the speed, and was chosen
+// on the works many-racks and contention-12500.
+const visitsPerRound = 3
+
 // Solve iterates to the least fixed point. It returns the present jobs whose time changed since the
 // last call, in ascending order. The slice is reused.
 func (c *Contention) Solve() []int32 {
 	for len(c.dirty) > 0 {
-		// A pool that becomes dirty again waits for the next round. Otherwise a job that is scattered over many
-		// pools would make all busier ones converge again before each further one has its turn.
-		c.round, c.dirty = c.dirty, c.round
-		for len(c.round) > 0 {
-			c.solvePool(c.round.pop())
+		c.solvePool(c.dirty.pop())
+
+		if len(c.dirty) == 0 {
+			c.round++
+			c.dirty, c.deferred = c.deferred, c.dirty
 		}
 	}
 	return c.report()
@@ -17,6 +23,12 @@ func (c *Contention) Solve() []int32 {
 // solvePool raises the times of a pool's members until they agree with its load.
 func (c *Contention) solvePool(id int32) {
 	p := &c.pools[id]
+	if p.round != c.round {
+		p.round = c.round
+		p.visits = 0
+	}
+	p.visits++
+
 	for p.contended && c.findRising(p) {
 		c.raise(id)
 	}
@@ -140,7 +152,13 @@ func (c *Contention) markDirty(id int32) {
 func (c *Contention) enqueue(id int32) {
 	p := &c.pools[id]
 	p.dirty = true
-	c.dirty.push(dirtyPool{float64(max(p.load, p.solved)) / c.fabric.uplink[id], id})
+
+	heap := &c.dirty
+	hasUsedItsVisits := p.round == c.round && p.visits == visitsPerRound
+	if hasUsedItsVisits {
+		heap = &c.deferred
+	}
+	heap.push(dirtyPool{float64(max(p.load, p.solved)) / c.fabric.uplink[id], id})
 }
 
 // dirtyPool is a pool with its load per bandwidth. The order affects only the solver's speed.
