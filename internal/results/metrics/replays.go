@@ -162,7 +162,7 @@ func AddReplays(r *Run, later []Replay) {
 		return
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
-	r.Teams = withMeanWaits(r.Replays)
+	r.Teams = withMeans(r.Replays)
 	var ofRun []Values
 	ofGroup := map[GroupKey][]Values{}
 	for i := range r.Replays {

@@ -17,7 +17,7 @@ import (
 // mostTeams is the number of teams that a chart has room for, with the sum of the rest.
 const mostTeams = 8
 
-// A Team has the figures that a page shows of one team's jobs. No ranking reads them.
+// A Team has the figures that a page and the effect of a what-if give of one team's jobs. No ranking reads them.
 type Team struct {
 	Name     string   `json:"name"`
 	Sums     int      `json:"summed_teams,omitempty"` // counts the smaller teams that this one stands for; it then has no name
@@ -25,23 +25,40 @@ type Team struct {
 	P95      *float64 `json:"wait_p95_seconds"`       // null if it falls on a job that has not started
 	// MeanP95 is the mean of P95 over several replays. It is nil if one of them has none, and in the runs of releases up to 0.10.
 	MeanP95 *float64 `json:"mean_wait_p95_seconds,omitempty"`
+
+	// JobDelay and UndoneJobs are means over any replays, like those of a run. Releases up to 0.11 stored neither.
+	JobDelay   *float64 `json:"job_delay_seconds,omitempty"` // nil if no job finishes, or the outcome of one is unknown
+	UndoneJobs float64  `json:"undone_jobs,omitempty"`
 }
 
 // Is reports whether a team of another run is the same.
 func (t Team) Is(other *Team) bool { return t.Name == other.Name && (t.Sums > 0) == (other.Sums > 0) }
 
-// MeanWaitAmong returns the team's mean p95 wait over all replays of some runs, in seconds. It is nil if one of them has none.
-func (t Team) MeanWaitAmong(ofRuns [][]Team) *float64 {
-	var waits []*float64
+// MeanAmong returns the team with its waits and delays as means over all replays of some runs. P95 is then the mean too, and is nil
+// if one of the replays has none.
+func (t Team) MeanAmong(ofRuns [][]Team) Team {
+	var waits, jobDelays []*float64
+	var undone []float64
 	for _, teams := range ofRuns {
 		if same := lists.Find(teams, t.Is); same != nil {
 			waits = append(waits, cmp.Or(same.MeanP95, same.P95))
+			jobDelays = append(jobDelays, same.JobDelay)
+			undone = append(undone, same.UndoneJobs)
 		}
 	}
-	if waits == nil || slices.Contains(waits, nil) {
+
+	t.P95 = meanOfAll(waits)
+	t.JobDelay = meanOfAll(jobDelays)
+	t.UndoneJobs = stats.Mean(undone)
+	return t
+}
+
+// meanOfAll is nil if a value is missing.
+func meanOfAll(values []*float64) *float64 {
+	if values == nil || slices.Contains(values, nil) {
 		return nil
 	}
-	return new(stats.Mean(lists.Map(waits, func(seconds *float64) float64 { return *seconds })))
+	return new(stats.Mean(lists.Map(values, func(v *float64) float64 { return *v })))
 }
 
 // teamsOf returns the largest team first, and nil unless there are several.
@@ -77,14 +94,16 @@ func teamsOf(r *sim.Result) []Team {
 	}
 
 	waits, ran := make([]stats.Sample, len(teams)), make([]ledger.Uint128, len(teams))
+	outcomes := make([]delays, len(teams))
 	for j, row := range r.Rows() {
 		if !isMeasured(row) {
 			continue
 		}
 		at := positions[teamOf(r.Config.Template(j))]
-		outcome, _ := r.Outcome(j)
+		outcome, final := r.Outcome(j)
 		if row.GPUs > 0 || !countsOnlyGPUJobs[at] {
 			addWait(&waits[at], outcome.Wait())
+			outcomes[at].addJob(r, j, &outcome, final)
 		}
 		ran[at].Add(row.Spent.Useful)
 		ran[at].Add(row.Spent.StallLocality)
@@ -96,6 +115,10 @@ func teamsOf(r *sim.Result) []Team {
 		if seconds, ok := inSeconds(waits[i].Quantile(95)); ok {
 			teams[i].P95 = &seconds
 		}
+		if seconds, ok := outcomes[i].jobDelay(); ok {
+			teams[i].JobDelay = &seconds
+		}
+		teams[i].UndoneJobs = float64(outcomes[i].undone)
 	}
 	return teams
 }
@@ -128,12 +151,13 @@ func largestTeams(work map[string]float64) (teams []Team, positions map[string]i
 	return teams, positions
 }
 
-// withMeanWaits returns the teams of the first of some replays with their MeanP95.
-func withMeanWaits(replays []Replay) []Team {
+// withMeans returns the teams of the first of some replays with their MeanP95, and their mean delays.
+func withMeans(replays []Replay) []Team {
 	all := lists.Map(replays, func(replay Replay) []Team { return replay.teams })
-	teams := slices.Clone(all[0])
-	for i := range teams {
-		teams[i].MeanP95 = teams[i].MeanWaitAmong(all)
-	}
-	return teams
+	return lists.Map(all[0], func(first Team) Team {
+		team := first.MeanAmong(all)
+		team.MeanP95 = team.P95
+		team.P95 = first.P95
+		return team
+	})
 }

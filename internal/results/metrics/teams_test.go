@@ -48,3 +48,28 @@ func TestATeamOfAMixedLogHasTheWaitOfItsJobsWithGPUs(t *testing.T) {
 		t.Errorf("waits = %gs and %gs, want 10s and 30s", *teams[0].P95, *teams[1].P95)
 	}
 }
+
+func TestATeamHasTheDelayOfItsFinishedJobsAndCountsTheOthers(t *testing.T) {
+	const second = int64(1e9)
+	r := &sim.Result{Config: &sim.Config{}}
+	r.Window.To = 1000 * second
+	addJob := func(team string, row sim.JobRow) {
+		row.GPUs, row.Work = 1000, 10*second
+		r.Config.Jobs = append(r.Config.Jobs, workloads.Job{Tenant: team})
+		r.Jobs = append(r.Jobs, row)
+	}
+	addJob("a", sim.JobRow{State: sim.Finished, Finish: 30 * second})
+	addJob("a", sim.JobRow{State: sim.Finished, Finish: 50 * second})
+	addJob("a", sim.JobRow{State: sim.Failed, Finish: -1})
+	addJob("b", sim.JobRow{State: sim.Finished, Finish: 10 * second})
+
+	first := &Run{Teams: teamsOf(r)}
+	if a := first.Teams[0]; *a.JobDelay != 30 || a.UndoneJobs != 1 {
+		t.Errorf("job delay = %gs with %g jobs undone, want 30s with 1", *a.JobDelay, a.UndoneJobs)
+	}
+
+	AddReplays(first, []Replay{{teams: []Team{{Name: "a", JobDelay: new(50.0)}}}})
+	if a := first.Teams[0]; *a.JobDelay != 40 || a.UndoneJobs != 0.5 {
+		t.Errorf("mean job delay = %gs with %g jobs undone, want 40s with 0.5", *a.JobDelay, a.UndoneJobs)
+	}
+}

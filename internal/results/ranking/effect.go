@@ -1,12 +1,10 @@
 package ranking
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -23,7 +21,7 @@ type Effect struct {
 	Change string     `json:"change"` // follows the word "with"
 	Before EffectSide `json:"before"`
 	After  EffectSide `json:"after"`
-	// Losers are the teams that wait over a minute longer, the largest rise first.
+	// Losers are the teams whose job delay rises by over a minute, the largest rise first. Those with more undone jobs precede them.
 	Losers []TeamLoss `json:"losers,omitempty"`
 	// Leads is false if the user has also asked for a choice, which the effect then follows.
 	Leads bool `json:"leads"`
@@ -43,13 +41,6 @@ type EffectSide struct {
 	ExpectedWait fmt.Stringer `json:"-"`
 }
 
-// A TeamLoss has a team's p95 wait on both sides, as means over the seeds and replays.
-type TeamLoss struct {
-	Team          string   `json:"team"`
-	BeforeSeconds float64  `json:"before_seconds"`
-	AfterSeconds  *float64 `json:"after_seconds"` // nil if it falls on a job that does not start
-}
-
 // NewEffect measures a change. Both candidates must have the same policy, seeds and replays.
 func NewEffect(change string, before, after *Candidate) *Effect {
 	return &Effect{Change: change, Before: SideOf("today", before), After: SideOf(change, after), Losers: teamLosses(before, after)}
@@ -66,45 +57,6 @@ func SideOf(name string, c *Candidate) EffectSide {
 	}
 	return EffectSide{Setup: c, Name: name, P95WaitSeconds: mean(tailWait), WorkDelaySeconds: mean(metrics.WorkDelay)}
 }
-
-// MeanTeams returns the teams of a candidate's first run, each with its mean p95 wait over all seeds and replays.
-func MeanTeams(c *Candidate) []metrics.Team {
-	ofSeeds := lists.Map(c.Runs, func(r *metrics.Run) []metrics.Team { return r.Teams })
-	return lists.Map(c.Runs[0].Teams, func(t metrics.Team) metrics.Team {
-		t.P95 = t.MeanWaitAmong(ofSeeds)
-		return t
-	})
-}
-
-func teamLosses(before, after *Candidate) (losses []TeamLoss) {
-	today := MeanTeams(before)
-	for _, team := range MeanTeams(after) {
-		was := lists.Find(today, team.Is)
-		if team.Name == "" || was == nil || was.P95 == nil {
-			continue
-		}
-		loss := TeamLoss{team.Name, *was.P95, team.P95}
-		if loss.rise() > leastSeconds {
-			losses = append(losses, loss)
-		}
-	}
-	slices.SortStableFunc(losses, func(a, b TeamLoss) int { return cmp.Compare(b.rise(), a.rise()) })
-	return losses
-}
-
-func (l TeamLoss) rise() float64 {
-	if l.AfterSeconds == nil {
-		return math.Inf(1)
-	}
-	return *l.AfterSeconds - l.BeforeSeconds
-}
-
-func (l TeamLoss) isClear() bool {
-	return l.AfterSeconds == nil || ClearlyLonger(*l.AfterSeconds, l.BeforeSeconds)
-}
-
-// clearLosers returns the teams that a headline may call losers. The largest rise can be a small share of a long wait.
-func (e *Effect) clearLosers() []TeamLoss { return lists.Filter(e.Losers, TeamLoss.isClear) }
 
 // TeamsHaveOneReplay reports whether the teams' waits lack the later replays of the other figures, as in releases up to 0.10.
 func (e *Effect) TeamsHaveOneReplay() bool {

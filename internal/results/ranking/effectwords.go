@@ -64,7 +64,7 @@ func movement(before, after string) string {
 // onTeams also names the second loser, since the first is often the team whose own demand has grown.
 func (e *Effect) onTeams() []string {
 	teams := e.Before.Setup.Runs[0].Teams
-	if len(teams) == 0 {
+	if len(teams) == 0 || len(e.Losers) == 0 && !e.knowsTeamDelays() {
 		return nil
 	}
 	scope := ""
@@ -72,37 +72,53 @@ func (e *Effect) onTeams() []string {
 		scope = fmt.Sprintf("of the %d largest teams, ", len(teams)-1)
 	}
 	if len(e.Losers) == 0 {
-		return []string{text.Sentence(scope + "no team has a clearly longer p95 wait")}
+		return []string{text.Sentence(scope + "no team has a clearly longer job delay")}
 	}
 
-	wait := "p95 wait"
+	delay := "job delay"
 	if e.After.ExpectedWait != nil {
-		wait = "simulated p95 wait"
-	}
-	if e.TeamsHaveOneReplay() {
-		wait += " in the first replay"
+		delay = "simulated job delay"
 	}
 
 	largest := e.Losers[0]
 	named := e.clearLosers()
 	if len(named) == 0 {
-		clause := fmt.Sprintf("%sno team has a clearly longer %s; that of %s rises most, %s", scope, wait, largest.Team, largest.words())
+		clause := fmt.Sprintf("%sno team has a clearly longer %s; that of %s rises most, %s", scope, delay, largest.Team, largest.words())
 		return []string{text.Sentence(clause)}
 	}
 
 	verb := "loses most"
 	if !largest.isClear() {
-		verb = "waits clearly longer"
+		verb = "clearly loses"
 	}
-	clause := fmt.Sprintf("%steam %s %s: its %s goes %s", scope, named[0].Team, verb, wait, named[0].words())
+	clause := fmt.Sprintf("%steam %s %s: %s", scope, named[0].Team, verb, named[0].asFirst(delay))
 	if len(named) > 1 {
-		clause += fmt.Sprintf(", and that of %s %s", named[1].Team, named[1].words())
+		clause += ", and " + named[1].asSecond(delay, named[0])
 	}
 	return []string{text.Sentence(clause)}
 }
 
+// asFirst words the loss of the team that is the subject of the sentence.
+func (l TeamLoss) asFirst(delay string) string {
+	if l.MoreUndoneJobs > 0 {
+		return text.CountOf(l.MoreUndoneJobs, "more of its jobs never finishes", "more of its jobs never finish")
+	}
+	return "its " + delay + " goes " + l.words()
+}
+
+// asSecond words a loss that follows another, without the words that they share.
+func (l TeamLoss) asSecond(delay string, first TeamLoss) string {
+	switch {
+	case l.MoreUndoneJobs > 0:
+		return text.Number(float64(l.MoreUndoneJobs), 0) + " of those of " + l.Team
+	case first.MoreUndoneJobs > 0:
+		return "the " + delay + " of " + l.Team + " goes " + l.words()
+	}
+	return "that of " + l.Team + " " + l.words()
+}
+
 func (l TeamLoss) words() string {
-	return "from " + tableprint.Rounded(l.BeforeSeconds) + " to " + tableprint.RoundedWait(l.AfterSeconds)
+	return "from " + tableprint.Rounded(l.JobDelayBeforeSeconds) + " to " + tableprint.RoundedWait(l.JobDelayAfterSeconds)
 }
 
 // WaitTitle is the heading of WaitText.

@@ -25,14 +25,15 @@ func TestTheWordsOnHeldGPUs(t *testing.T) {
 
 func TestTheWordsOnTheTeamsThatLose(t *testing.T) {
 	today := measuredAs("gang", 0, nil)
-	today.Runs[0].Teams = []metrics.Team{{Name: "a"}, {Name: "b"}, {Name: "c"}}
-	large := TeamLoss{"a", 3600, new(36_000.0)}
-	slight := TeamLoss{"b", 40_000, new(43_000.0)}
-	doubled := TeamLoss{"c", 600, new(1200.0)}
+	today.Runs[0].Teams = []metrics.Team{{Name: "a", JobDelay: new(0.0)}, {Name: "b", JobDelay: new(0.0)}}
+	large := delayLoss("a", 3600, 36_000)
+	slight := delayLoss("b", 40_000, 43_000)
+	doubled := delayLoss("c", 600, 1200)
+	many, one := TeamLoss{Team: "d", MoreUndoneJobs: 40}, TeamLoss{Team: "e", MoreUndoneJobs: 1}
 
 	var got strings.Builder
-	for _, losers := range [][]TeamLoss{nil, {slight}, {slight, doubled}, {large, slight}, {large, slight, doubled}} {
-		e := Effect{Before: EffectSide{Setup: &today}, Losers: losers}
+	for _, losers := range [][]TeamLoss{nil, {slight}, {slight, doubled}, {large, slight}, {large, slight, doubled}, {many, one}, {one, large}} {
+		e := Effect{Before: EffectSide{Setup: &today}, After: EffectSide{Setup: &today}, Losers: losers}
 		fmt.Fprintln(&got, strings.Join(e.onTeams(), " "))
 	}
 	reporttest.Golden(t, "teams.golden", got.String())

@@ -143,7 +143,7 @@ func meansOf(e *ranking.Effect) string {
 	return cmp.Or(ranking.MeansLegend([]*ranking.Candidate{e.After.Setup}), "Each value is that of one replay.")
 }
 
-// effectTeams has the waits that the headline quotes.
+// effectTeams has the job delays that the headline quotes.
 func effectTeams(e *ranking.Effect) *figure.Chart {
 	if e.After.Setup.Runs[0].Teams == nil {
 		return nil
@@ -152,10 +152,14 @@ func effectTeams(e *ranking.Effect) *figure.Chart {
 		return teamRow{side.Name, style, lists.Map(ranking.MeanTeams(side.Setup), teamOf)}
 	}
 	rows := []teamRow{row(e.Before, todayStyle), row(e.After, decidedStyle)}
+
+	caption := "The waits and delays are means over any replays and seeds, and no record corrects them."
 	if e.TeamsHaveOneReplay() {
-		return storedTeams(rows)
+		caption = "The waits are those of one replay, and no record corrects them."
 	}
-	return teamChart(teamsTitle, "The waits are means over any replays and seeds, and no record corrects them.", rows)
+	c := teamChart(teamsTitle, caption, rows)
+	addJobDelays(c, rows)
+	return c
 }
 
 // unstoredRun serves only the kind demand.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -28,8 +29,9 @@ type teamRow struct {
 type team struct {
 	name      string
 	gpuHours  float64
-	wait      float64 // p95, in seconds
-	unstarted string  // stands in place of a wait that falls on a job which has not started
+	wait      float64  // p95, in seconds
+	unstarted string   // stands in place of a wait that falls on a job which has not started
+	jobDelay  *float64 // in seconds; nil if it is unknown
 }
 
 const noTeam = "no team"
@@ -68,6 +70,29 @@ func teamChart(title, caption string, rows []teamRow) *figure.Chart {
 	return c
 }
 
+// addJobDelays gives a teamChart of the same rows a third panel.
+func addJobDelays(c *figure.Chart, rows []teamRow) {
+	names := c.Panels[0].Bars.Categories
+	delays := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
+	longest := time.Minute.Seconds()
+	for _, row := range rows {
+		layer := figure.Layer{Name: row.name, Color: figure.Style(row.style), Values: make([]float64, len(names)), Texts: make([]string, len(names))}
+		for _, t := range row.teams {
+			at := slices.Index(names, t.name)
+			layer.Texts[at] = "unknown"
+			if t.jobDelay != nil {
+				layer.Values[at] = *t.jobDelay
+				layer.Texts[at] = tableprint.Rounded(*t.jobDelay)
+			}
+		}
+		longest = max(longest, slices.Max(layer.Values))
+		delays.Layers = append(delays.Layers, layer)
+	}
+
+	c.Panels = append(c.Panels, figure.Panel{Title: "job delay", X: timeUnit(longest).axis("", longest), Bars: delays})
+	c.Columns = len(c.Panels)
+}
+
 // storedTeams returns nil without rows.
 func storedTeams(rows []teamRow) *figure.Chart {
 	if len(rows) == 0 {
@@ -77,7 +102,7 @@ func storedTeams(rows []teamRow) *figure.Chart {
 }
 
 func teamOf(stored metrics.Team) team {
-	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0)}
+	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay}
 	if stored.Sums > 0 {
 		t.name = text.Count(stored.Sums, "other team")
 	}
