@@ -99,8 +99,8 @@ func newQuota(p decode.Path, e *file.Event, q *quota.Queue, queues quotas.Queues
 		case !slices.ContainsFunc(q.Resolved(), covers):
 			r.Fail(p.To("quota"), "queue %s has no such quota for %s to change: give it one, which may be 0", decode.Quote(q.Name), topology.Resource(resource))
 		default:
-			if queues.Factor != 1 {
-				quotas.ScaleAmount(&amounts[resource], resource, queues.Factor)
+			if factor := queues.FactorOf(q.Name); factor != 1 {
+				quotas.ScaleAmount(&amounts[resource], resource, factor)
 			}
 			items = append(items, quota.Item{FR: quota.Of(int32(flavor), resource), Amount: amounts[resource]})
 		}

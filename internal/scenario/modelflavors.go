@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -44,7 +45,10 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		return queues
 	}
 
-	// 2. Each pool gets a flavor.
+	// 2. Each pool gets a flavor. Kueue tries them in their order, and a job with a choice should leave the scarce GPUs to the others.
+	if f.HasModelQuotas() {
+		sortByLoad(pools, c)
+	}
 	divided := queues
 	divided.Queues = slices.Clone(queues.Queues)
 	divided.Defaults = nil
@@ -68,7 +72,11 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		}
 
 		// 4. Any other quota must be of one pool, since nothing says how to split it.
-		flavor, isOfOnePool := poolOfQuota(f, q, modelsOfQueue[q.Name], pools)
+		models := lists.Map(modelsOfQueue[q.Name], func(position int) string { return cluster.Models[position] })
+		if part := lists.Find(queues.OfModels, func(part *hardware.ModelQueue) bool { return int(part.Queue) == i }); part != nil {
+			models = []string{part.Model}
+		}
+		flavor, isOfOnePool := poolOfQuota(f, q, models, pools)
 		if !isOfOnePool {
 			return queues
 		}
@@ -77,10 +85,11 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		q.Groups = []quota.Group{group}
 	}
 
-	// 5. Queues borrow only within a flavor. A cohort in several pools must still reach the nodes that one of them gains.
+	// 5. Queues borrow only within a flavor. A cohort in several pools must still reach the nodes that one of them gains,
+	// unless it lends only the quotas of each model, which grow with their pools.
 	divided.Cohorts = slices.Clone(queues.Cohorts)
 	for _, name := range lists.Distinct(lists.Map(divided.Queues, func(q quota.Queue) string { return q.Cohort })) {
-		if name == "" {
+		if name == "" || lendsByModel(f, name) {
 			continue
 		}
 		members := lists.Filter(divided.Queues, func(q quota.Queue) bool { return q.Cohort == name })
@@ -178,6 +187,24 @@ func poolsByModel(cluster *clusters.Cluster) []*modelPool {
 	return pools
 }
 
+// sortByLoad puts the pools with the least work for each GPU first. Only the jobs that need one model count. The GPUs are those
+// before scaling, so that all sizes have one order.
+func sortByLoad(pools []*modelPool, c *sim.Config) {
+	work := map[string]float64{}
+	for i := range c.NumJobs() {
+		job := c.Job(i)
+		if model := podsets.OnlyModel(&job); model != "" {
+			work[model] += float64(float64(job.TotalGPUs()) * float64(job.Duration))
+		}
+	}
+
+	gpus := func(p *modelPool) float64 { return float64(p.declared[topology.GPU]) }
+	load := func(p *modelPool) float64 { return work[p.model] / max(1, gpus(p)) }
+	slices.SortStableFunc(pools, func(a, b *modelPool) int {
+		return cmp.Or(cmp.Compare(load(a), load(b)), cmp.Compare(gpus(b), gpus(a)), cmp.Compare(a.model, b.model))
+	})
+}
+
 // needsSeveralPools reports whether some PodSet may use several pools, and is too large for each.
 func needsSeveralPools(c *sim.Config, pools []*modelPool) bool {
 	for job := range c.DistinctTemplates() {
@@ -230,7 +257,7 @@ func giveAllPools(q *quota.Queue, whole hardware.DefaultQuota, pools []*modelPoo
 }
 
 // poolOfQuota returns the position of the one pool to which a queue's stated quota belongs. models are those that its jobs may use.
-func poolOfQuota(f *file.File, q *quota.Queue, models []int, pools []*modelPool) (position int, isOfOnePool bool) {
+func poolOfQuota(f *file.File, q *quota.Queue, models []string, pools []*modelPool) (position int, isOfOnePool bool) {
 	stated := lists.Find(f.Queues, func(given *file.Queue) bool { return given.Name == q.Name })
 	if stated == nil || stated.Quota == nil || q.Covers != onlyGPUs {
 		return 0, false
@@ -240,5 +267,8 @@ func poolOfQuota(f *file.File, q *quota.Queue, models []int, pools []*modelPool)
 	if len(models) == 0 { // the flavor matters only if the queue lends its quota
 		return 0, milli == 0 || q.Cohort == ""
 	}
-	return models[0], len(models) == 1 && milli <= pools[models[0]].declared[topology.GPU]
+
+	position = slices.IndexFunc(pools, func(p *modelPool) bool { return p.model == models[0] })
+	staysInPool := stated.GPUModel != "" || milli <= pools[position].declared[topology.GPU]
+	return position, len(models) == 1 && staysInPool
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -57,12 +58,23 @@ func noteNodesOutsidePools(f *file.File, cluster *clusters.Cluster, r *stage.Rep
 	}
 }
 
-// LacksPoolFlavors reports whether a policy admits jobs by a quota that spans the inferred pools. Kueue then admits jobs whose
+// LacksPoolFlavors reports whether a policy admits jobs by a quota that spans the pools of a log. Kueue then admits jobs whose
 // own pool is full, and requeues them. With topology it looks at the nodes first.
 func (s *Scenario) LacksPoolFlavors(c *PolicyChoice) bool {
 	shown := notice.ParseInferred(s.Parsed().Assumed)
-	hasPools := shown.Pools != "" || shown.OwnNodes != ""
+	hasPools := shown.Pools != "" || shown.OwnNodes != "" || s.Parsed().HasModelQuotas() && s.sharesQuotaAcrossModels()
 	return hasPools && len(s.Config.Flavors) <= 1 && c.Root() == "gang"
+}
+
+// sharesQuotaAcrossModels reports whether some job needs one GPU model, and the quota of its queue also admits jobs to others.
+func (s *Scenario) sharesQuotaAcrossModels() bool {
+	models := ModelsBy(func(j *workloads.Job) string { return j.Queue }, s.Config)
+	for job := range s.Config.DistinctTemplates() {
+		if podsets.OnlyModel(job) != "" && len(models[job.Queue]) > 1 {
+			return true
+		}
+	}
+	return false
 }
 
 // ModelsBy returns, for each group of jobs, the positions of the cluster's GPU models that some of its pods may use.

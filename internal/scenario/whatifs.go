@@ -95,10 +95,14 @@ func joinCohorts(f *file.File, cluster *clusters.Cluster) {
 	shared := cmp.Or(append(cohorts, "shared")...)
 	rest := unassignedGPUs(f, cluster.Declared.Capacity()[topology.GPU])
 
+	if listed := f.CohortsWithNew(shared); listed != nil && !slices.Contains(cohorts, shared) {
+		f.Cohorts = listed
+	}
+
 	f.Queues = slices.Clone(f.Queues)
 	for i := range f.Queues {
 		q := &f.Queues[i]
-		if q.Cohort != "" {
+		if q.Cohort != "" || file.NeedsNoCohort(q, f.Queues) {
 			continue
 		}
 		q.Cohort = shared

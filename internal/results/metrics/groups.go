@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -146,15 +148,33 @@ func (g grouping[K]) groups(kind GroupKind, all *usageSums, name func(K) string)
 func addQuotas(groups []Group, queues grouping[int32], r *sim.Result) {
 	hours := float64(r.Window.To-r.Window.From) / 3600e9
 	for i, queue := range slices.Sorted(maps.Keys(queues)) {
-		q := r.Usage.Queues[queue]
-		nominal, changes := r.MeanQuota(int(queue), r.Window.From, r.Window.To)
-		if !changes {
-			nominal = float64(q.Nominal)
+		parts := []int32{queue}
+		for _, part := range hardware.Of(r.Config).ModelQueues {
+			if part.Team == queue {
+				parts = append(parts, part.Queue)
+			}
+		}
+
+		var nominal float64
+		var borrowed ledger.Uint128
+		for _, part := range parts {
+			borrowed.Add(r.Usage.Queues[part].Borrowed)
+			if !slices.Contains(hardware.Of(r.Config).UnlimitedParts, part) { // the whole cluster would hide the team's real quotas
+				nominal += meanQuota(r, part)
+			}
 		}
 		groups[i].Metrics = append(groups[i].Metrics,
-			newValue(QuotaGPUHours, nominal/topology.Milli*hours, q.Nominal >= 0),
-			Value{Name: BorrowedGPUHours, Number: Hours(q.Borrowed)})
+			newValue(QuotaGPUHours, nominal/topology.Milli*hours, r.Usage.Queues[queue].Nominal >= 0),
+			Value{Name: BorrowedGPUHours, Number: Hours(borrowed)})
 	}
+}
+
+// meanQuota is in milli-GPU.
+func meanQuota(r *sim.Result, queue int32) float64 {
+	if nominal, changes := r.MeanQuota(int(queue), r.Window.From, r.Window.To); changes {
+		return nominal
+	}
+	return float64(r.Usage.Queues[queue].Nominal)
 }
 
 // maxPriorities is the number of distinct priorities above which they are no classes of jobs, as in
@@ -189,7 +209,7 @@ func (g *groupings) add(j int, row *sim.JobRow, final bool) {
 	r := g.run
 	g.sizes.of(SizeClass(row.GPUs)).add(r, j, row, final)
 	if int(row.Queue) < len(r.Config.Queues) {
-		g.queues.of(row.Queue).add(r, j, row, final)
+		g.queues.of(hardware.Of(r.Config).TeamQueue(row.Queue)).add(r, j, row, final)
 	}
 	if g.hasTenants {
 		g.tenants.of(r.Config.Template(j).Tenant).add(r, j, row, final)
@@ -212,7 +232,7 @@ func (g *groupings) measure() []Group {
 		for _, used := range r.Usage.Groups {
 			g.sizes.of(SizeClass(used.GPUs)).usage.add(used)
 			if int(used.Queue) < len(r.Config.Queues) {
-				g.queues.of(used.Queue).usage.add(used)
+				g.queues.of(hardware.Of(r.Config).TeamQueue(used.Queue)).usage.add(used)
 			}
 			if g.hasTenants {
 				g.tenants.of(used.Tenant).usage.add(used)

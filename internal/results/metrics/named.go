@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -253,8 +254,10 @@ type GroupNames map[GroupKind][]string
 // GroupNamesOf returns the queues and tenants that a run of a configuration can have.
 func GroupNamesOf(c *sim.Config) GroupNames {
 	names := GroupNames{}
-	for i := range c.Queues {
-		names[ByQueue] = append(names[ByQueue], c.Queues[i].Name)
+	for queue := range int32(len(c.Queues)) {
+		if hardware.Of(c).TeamQueue(queue) == queue {
+			names[ByQueue] = append(names[ByQueue], c.Queues[queue].Name)
+		}
 	}
 	tenants := map[string]bool{}
 	for job := range c.DistinctTemplates() {

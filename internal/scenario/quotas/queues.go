@@ -23,6 +23,8 @@ type Spec struct {
 	Scale       *file.Scale
 	GPUResource string // the resource that the field gpu counts
 	Imported    bool   // as in file.Cluster
+
+	FollowsModels bool // Resolve leaves the quotas as they are stated, since ScaleByModel needs the jobs
 }
 
 // Queues is the tree of quotas. The first fields are those of sim.Config.
@@ -35,12 +37,23 @@ type Queues struct {
 	ExtendedWeights map[string]float64
 
 	Defaults []hardware.DefaultQuota // the quotas that the file does not state
+	OfModels []hardware.ModelQueue
 
 	// OfOtherNamespaces is set if the queues are the namespaces of an imported cluster. It names the one for those without a quota.
 	OfOtherNamespaces string
 
 	Listed bool    // false for the one queue of a scenario that lists none
 	Factor float64 // by which scale.quotas changes a quota that is not that of a flavor
+
+	factors map[string]float64 // by queue, in place of Factor; nil without ScaleByModel
+}
+
+// FactorOf returns the factor by which scale.quotas changes the quota of a queue without flavors.
+func (q *Queues) FactorOf(queue string) float64 {
+	if factor, hasOwn := q.factors[queue]; hasOwn {
+		return factor
+	}
+	return q.Factor
 }
 
 // Resolve reads the queues. Without any there is one that covers the cluster.
@@ -71,9 +84,10 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 	if spec.Imported && spec.LocalQueues == nil {
 		out.OfOtherNamespaces = file.UnlimitedQueue(spec.Queues)
 	}
+	out.OfModels = resolveModelQueues(spec.Queues, cluster, r)
 	out.Cohorts = resolveCohorts(spec.Cohorts, spec.Flavors, spec.GPUResource, r)
 	checkScale(spec.Scale, r)
-	if spec.Scale.GrowsQuotas() {
+	if spec.Scale.GrowsQuotas() && !spec.FollowsModels {
 		scaleQuotas(&out, spec.Queues, spec.Scale, cluster, r)
 	}
 	out.Locals = resolveLocalQueues(spec.LocalQueues, out.Names(), r)

@@ -44,6 +44,61 @@ func AssumeScaled(r *stage.Report) {
 	r.Assume(notice.QuotasFollowCluster, "quotas change in proportion to the cluster's GPUs")
 }
 
+// ScaleByModel applies scale.quotas to the result of Resolve with FollowsModels. modelOf has the GPU model of each queue whose
+// jobs all need the same one.
+func ScaleByModel(queues *Queues, spec Spec, modelOf map[string]string, cluster *clusters.Cluster, r *stage.Report) {
+	if !queues.Listed || !spec.Scale.GrowsQuotas() {
+		return
+	}
+	if len(queues.Flavors) == 0 { // the quota of a flavor follows the GPUs of that flavor
+		queues.factors = modelFactors(queues, spec, modelOf, cluster)
+	}
+	scaleQuotas(queues, spec.Queues, spec.Scale, cluster, r)
+}
+
+// modelFactors returns the factor of each stated quota. New GPUs of one model are of no use to the queues of another.
+func modelFactors(queues *Queues, spec Spec, modelOf map[string]string, cluster *clusters.Cluster) map[string]float64 {
+	before := map[string]float64{} // milli-GPU by model
+	for _, n := range cluster.Declared.Nodes {
+		before[n.GPUModel] += float64(n.Allocatable[topology.GPU])
+	}
+	after := map[string]float64{}
+	for model, milli := range cluster.Largest().GPUs() {
+		after[cluster.Models[model]] = float64(milli)
+	}
+	perBase := listedPerBase(spec.Scale, cluster)
+
+	// 1. The quota of one model keeps its share of that model.
+	factors := map[string]float64{}
+	shares := map[string]float64{} // of each model, that its own quotas have
+	var spanning []string
+	for i, given := range spec.Queues {
+		model := modelOf[given.Name]
+		switch {
+		case given.Quota == nil:
+		case model == "" || before[model] == 0:
+			spanning = append(spanning, given.Name)
+		default:
+			factors[given.Name] = after[model] / before[model] * perBase
+			shares[model] += float64(GPUsOf(&queues.Queues[i])) * perBase / before[model]
+		}
+	}
+
+	// 2. The other quotas follow the GPUs that are left, so that all together keep their share of the cluster.
+	var leftBefore, leftAfter float64
+	for _, model := range modelsOf(cluster) {
+		left := max(0, 1-shares[model])
+		leftBefore += float64(left * before[model])
+		leftAfter += float64(left * after[model])
+	}
+	if leftBefore >= topology.Milli {
+		for _, name := range spanning {
+			factors[name] = leftAfter / leftBefore * perBase
+		}
+	}
+	return factors
+}
+
 // scaleQuotas gives queues and cohorts the same share of a scaled cluster as of the declared one.
 func scaleQuotas(queues *Queues, given []file.Queue, scale *file.Scale, cluster *clusters.Cluster, r *stage.Report) {
 	shares := scale.QuotaShares
@@ -57,18 +112,26 @@ func scaleQuotas(queues *Queues, given []file.Queue, scale *file.Scale, cluster 
 	for flavor := range int32(len(queues.Flavors)) { // one may gain what another loses
 		changes = changes || ofFlavor(flavor) != 1
 	}
+	for i := range given {
+		changes = changes || queues.FactorOf(given[i].Name) != 1
+	}
 	if !changes {
 		return
 	}
 	AssumeScaled(r)
-	for i := range queues.Queues {
+	for i := range given {
 		if given[i].Quota == nil && given[i].ResourceGroups == nil {
 			continue // it has the whole of the scaled cluster already
 		}
+		own := queues.FactorOf(given[i].Name)
 		for resource := range queues.Queues[i].Nominal {
-			ScaleAmount(&queues.Queues[i].Nominal[resource], resource, factor)
+			ScaleAmount(&queues.Queues[i].Nominal[resource], resource, own)
 		}
-		scaleGroups(queues.Queues[i].Groups, ofFlavor)
+		if len(queues.Flavors) == 0 {
+			scaleGroups(queues.Queues[i].Groups, func(int32) float64 { return own })
+		} else {
+			scaleGroups(queues.Queues[i].Groups, ofFlavor)
+		}
 	}
 	for i := range queues.Cohorts {
 		scaleGroups(queues.Cohorts[i].Groups, ofFlavor)

@@ -451,6 +451,12 @@ modelFlavors: true
 queues: [{name: others, quota: {gpu: 128}, unlimited: true}, {name: ml, quota: {gpu: 32}}]
 workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
 ---
+modelQuotas: true
+cluster: {nodes: [{name: h, gpus: 8, gpuModel: h100}, {name: a, gpus: 8, gpuModel: a100}]}
+queues: [{name: ml, unlimited: true}, {name: ml/h100, partOf: ml, gpuModel: h100, quota: {gpu: 8}, cohort: all}]
+cohorts: [{name: all, byModel: true}]
+workload: {jobs: [{id: tune, queue: ml, gpus: 8, gpuModels: [h100], duration: 4h}]}
+---
 workload:
   jobs: [{id: tune, gpus: 8, duration: 4h, submitEvery: 1d, arrivals: random}]
   synthetic: {mix: llm, jobs: 20, demandGPUs: 50, largestJobGPUs: 32, checkpointCost: 1m}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
@@ -77,7 +78,7 @@ func parseWaitMetric(c *sim.Config, name string) (m waitMetric, ok bool) {
 		case metrics.BySize:
 			return metrics.SizeName(metrics.SizeClass(row.GPUs)) == group
 		case metrics.ByQueue:
-			return c.Queues[row.Queue].Name == group
+			return c.Queues[hardware.Of(c).TeamQueue(row.Queue)].Name == group
 		case metrics.ByTenant:
 			return j.Tenant == group
 		case metrics.ByPriority:

@@ -1,0 +1,89 @@
+package scenario
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// This file keeps a quota to the GPU model that its jobs need.
+
+// onlyModels returns the GPU model of each queue whose jobs all need the same one. It goes by the models that the jobs name, so
+// that the result is the same at a size which lacks some of those. c has the jobs.
+func onlyModels(c *sim.Config, queues quotas.Queues) map[string]string {
+	only := map[string]string{}
+	spansModels := map[string]bool{}
+	for job := range c.DistinctTemplates() {
+		if job.TotalGPUs() == 0 {
+			continue
+		}
+		model := podsets.OnlyModel(job)
+		earlier, hasEarlier := only[job.Queue]
+		if model == "" || hasEarlier && earlier != model {
+			spansModels[job.Queue] = true
+		}
+		only[job.Queue] = model
+	}
+	maps.DeleteFunc(only, func(queue, _ string) bool { return spansModels[queue] })
+
+	for _, part := range queues.OfModels { // these may have no jobs
+		only[queues.Queues[part.Queue].Name] = part.Model
+	}
+	return only
+}
+
+// lendsByModel reports whether a cohort has byModel.
+func lendsByModel(f *file.File, cohort string) bool {
+	return slices.ContainsFunc(f.Cohorts, func(c file.Cohort) bool { return c.Name == cohort && c.ByModel })
+}
+
+// withModelCohorts resolves byModel for queues without flavors. Queues with flavors borrow only within those anyway.
+func withModelCohorts(f *file.File, c *sim.Config, cluster *clusters.Cluster, queues quotas.Queues) quotas.Queues {
+	isAsked := slices.ContainsFunc(f.Cohorts, func(c file.Cohort) bool { return c.ByModel })
+	if !isAsked || len(queues.Flavors) > 0 {
+		return queues
+	}
+
+	divided := queues
+	divided.Queues = slices.Clone(queues.Queues)
+	divided.Cohorts = slices.Clone(queues.Cohorts)
+	modelOf := onlyModels(c, queues)
+	for _, cohort := range lists.Filter(f.Cohorts, func(c file.Cohort) bool { return c.ByModel }) {
+		// 1. The queues of each model get a cohort of their own below the given one. The others stay where they are.
+		milliOf := map[string]int64{} // by model; "" for the quotas that span several
+		for i := range divided.Queues {
+			q := &divided.Queues[i]
+			if q.Cohort != cohort.Name {
+				continue
+			}
+			model := modelOf[q.Name]
+			milliOf[model] += quotas.GPUsOf(q)
+			if model != "" {
+				q.Cohort = cohort.Name + "/" + model
+			}
+		}
+
+		// 2. The GPUs of a model that its own quotas leave are part of the quotas that span several. Only those can be borrowed.
+		for _, pool := range poolsByModel(cluster) {
+			own, hasQueues := milliOf[pool.model]
+			if !hasQueues || pool.model == "" {
+				continue
+			}
+			left := max(0, pool.total[topology.GPU]-own)
+
+			var limit quota.FlavorQuota
+			limit.Quota[topology.GPU].Borrowing = quota.Max(min(left, milliOf[""]))
+			groups := []quota.Group{{Covers: onlyGPUs, Flavors: []quota.FlavorQuota{limit}}}
+			divided.Cohorts = append(divided.Cohorts, quota.Cohort{Name: cohort.Name + "/" + pool.model, Parent: cohort.Name, Groups: groups})
+		}
+	}
+	return divided
+}
