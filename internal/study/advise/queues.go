@@ -27,11 +27,14 @@ func (e *edit) shareQuota(f *file.File) (s sharing) {
 	}
 	for i := range f.Queues {
 		q := &f.Queues[i]
-		if q.Cohort == "" {
+		if q.Cohort == "" && !file.NeedsNoCohort(q, f.Queues) {
 			e.set(strconv.Quote(s.root), "queues[%d].cohort", i)
 			s.queues = append(s.queues, q.Name)
 		}
 		e.removeLimits(i, q)
+	}
+	if cohorts := f.CohortsWithNew(s.root); len(roots) == 0 && cohorts != nil {
+		e.set(file.Inline(cohorts), "cohorts")
 	}
 	if len(roots) > 1 {
 		s.cohorts = roots
@@ -49,7 +52,7 @@ func (e *edit) limitUnlimitedQueues(s *setup) (instructions []string) {
 
 	rest := s.UnassignedGPUs()
 	for i, q := range s.file.Queues {
-		if q.Quota != nil || q.ResourceGroups != nil {
+		if q.Quota != nil || q.ResourceGroups != nil || file.NeedsNoCohort(&q, s.file.Queues) {
 			continue
 		}
 		gpus := strconv.FormatFloat(float64(rest)/topology.Milli, 'f', -1, 64)

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/sim"
@@ -29,37 +31,75 @@ func CanAudit(s *scenario.Scenario) bool {
 // jobAudit is an audit with the position in the scenario of each measured job.
 type jobAudit struct {
 	*audit.Audit
-	jobs []int
+	jobs     []int
+	division division
 }
 
+// A division says which jobs an audit takes to share a quota.
+type division int
+
+const (
+	byTeam division = iota
+	byTeamAndModel
+)
+
+// leastGainOfModels is the share of all waiting that quotas by GPU model must explain beyond those of whole teams. It is that from
+// which an audit names a cause.
+const leastGainOfModels = 0.2
+
 // recordedAudits spares a command from repeating the audit of its log, which many rules ask for on copies of one scenario.
-var recordedAudits audit.Cache
+// Each division has its own.
+var recordedAudits [byTeamAndModel + 1]audit.Cache
 
 func auditRecord(s *scenario.Scenario) jobAudit {
 	if !s.Config.HasRecordedWaits() {
 		return jobAudit{}
 	}
-	log, measured := recordedLog(s)
-	a := jobAudit{recordedAudits.Of(log), measured}
+	auditBy := func(d division) jobAudit {
+		log, measured := recordedLog(s, d)
+		return jobAudit{recordedAudits[d].Of(log), measured, d}
+	}
+
+	// A team with a quota for each GPU model rarely fills all of them at once, so its peak explains little.
+	a := auditBy(byTeam)
+	if a.Audit != nil && a.Waiting.Limits <= 1-leastGainOfModels && mayHaveModelQuotas(s) {
+		if divided := auditBy(byTeamAndModel); divided.Waiting.Limits >= a.Waiting.Limits+leastGainOfModels {
+			a = divided
+		}
+	}
+
 	if a.Audit != nil && HasRealLimits(s) {
 		a.EvidentLimits = slices.DeleteFunc(a.EvidentLimits, func(l audit.Limit) bool { return isStated(s, l) })
 	}
 	return a
 }
 
-func recordedLog(s *scenario.Scenario) (log audit.Log, measured []int) {
-	return logOf(s, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
+// mayHaveModelQuotas reports whether some job needs one of several GPU models, and the scenario has no queues for those yet.
+func mayHaveModelQuotas(s *scenario.Scenario) bool {
+	if len(s.Config.Cluster.Models) < 2 || file.HasModelQueues(s.Parsed().Queues) {
+		return false
+	}
+	for j := range s.Config.DistinctTemplates() {
+		if podsets.OnlyModel(j) != "" {
+			return true
+		}
+	}
+	return false
+}
+
+func recordedLog(s *scenario.Scenario, d division) (log audit.Log, measured []int) {
+	return logOf(s, d, func(_ int, j *workloads.Job) (jobTimes, bool) { return recordedTimes(s, j) })
 }
 
 // auditRun audits a simulation as if it were a log.
-func auditRun(s *scenario.Scenario, r *sim.Result) jobAudit {
-	log, measured := simulatedLog(s, r)
-	return jobAudit{audit.Of(log), measured}
+func auditRun(s *scenario.Scenario, r *sim.Result, d division) jobAudit {
+	log, measured := simulatedLog(s, r, d)
+	return jobAudit{audit.Of(log), measured, d}
 }
 
 // simulatedLog leaves out the carried jobs that the real log lacks too.
-func simulatedLog(s *scenario.Scenario, r *sim.Result) (log audit.Log, measured []int) {
-	return logOf(s, func(i int, j *workloads.Job) (jobTimes, bool) {
+func simulatedLog(s *scenario.Scenario, r *sim.Result, d division) (log audit.Log, measured []int) {
+	return logOf(s, d, func(i int, j *workloads.Job) (jobTimes, bool) {
 		row, _ := r.Outcome(i)
 		_, isLogged := s.EarlierRun(j)
 		return jobTimes{row.Wait(), row.FirstStart, row.RunNanos}, row.FirstStart >= 0 && (isLogged || !j.Carried)
@@ -67,7 +107,7 @@ func simulatedLog(s *scenario.Scenario, r *sim.Result) (log audit.Log, measured 
 }
 
 // logOf returns the jobs that have started, and the positions in the scenario of the measured ones.
-func logOf(s *scenario.Scenario, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (log audit.Log, measured []int) {
+func logOf(s *scenario.Scenario, d division, timesOf func(i int, j *workloads.Job) (jobTimes, bool)) (log audit.Log, measured []int) {
 	c := s.Config
 	seconds := func(ns int64) float64 { return float64(ns) / 1e9 }
 	log = audit.Log{GPUs: scenario.InService(c).Total()[topology.GPU], Jobs: make([]audit.Job, 0, c.NumJobs()), Origin: s.Start, LacksEarlierJobs: true}
@@ -83,6 +123,8 @@ func logOf(s *scenario.Scenario, timesOf func(i int, j *workloads.Job) (jobTimes
 	}
 	queues, names := queuesOf(s)
 	hasAccounts := !HasRealLimits(s) && len(accountsOf(s)) >= 2
+	hasModelQueues := file.HasModelQueues(s.Parsed().Queues)
+	hasSeveralQueues := names != nil || len(c.Queues) > 1 // the peak of the only queue on a model is no quota
 	fewestGPUs, quotas := FewestGPUs(c), hardQuotas(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
@@ -96,18 +138,29 @@ func logOf(s *scenario.Scenario, timesOf func(i int, j *workloads.Job) (jobTimes
 			measured = append(measured, i)
 		}
 		queue := cmp.Or(j.RecordedQueue, j.Queue)
-		if names != nil {
+		if hasModelQueues {
+			queue = j.Queue
+		} else if names != nil {
 			queue = queues.of(&j)
 		}
 		account := ""
 		if hasAccounts && j.Tenant != j.User { // the limit of a personal account is that of its user
 			account = j.Tenant
 		}
+
+		model, limit := podsets.OnlyModel(&j), quotas[j.Queue]
+		if d == byTeamAndModel {
+			account = modelQueueName(account, model)
+		}
+		if d == byTeamAndModel && hasSeveralQueues {
+			queue, limit = modelQueueName(queue, model), cmp.Or(quotas[modelQueueName(j.Queue, model)], limit)
+		}
+
 		log.Jobs = append(log.Jobs, audit.Job{
 			ID: j.ID, Submit: seconds(t.start - t.wait), Start: seconds(t.start), End: seconds(t.start + t.run),
-			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Pods: j.Pods(), Priority: j.Priority, Model: OnlyModel(&j),
+			Requested: seconds(cmp.Or(j.RequestedTime, j.TimeLimit)), GPUs: j.TotalGPUs(), Pods: j.Pods(), Priority: j.Priority, Model: model,
 			CPUs: max(float64(j.CPU), requestOf(&j, topology.CPU)), Memory: max(float64(j.Memory), requestOf(&j, topology.Memory)),
-			User: workload.UserOf(&j), Queue: queue, QOS: j.QOS, Account: account, Quota: quotas[j.Queue], Unmeasured: !isMeasured})
+			User: workload.UserOf(&j), Queue: queue, QOS: j.QOS, Account: account, Quota: limit, Unmeasured: !isMeasured})
 	}
 	log.Outages = audit.OutagesOf(log.Jobs, log.GPUs)
 	return log, measured
@@ -129,32 +182,31 @@ func queuesOf(s *scenario.Scenario) (grouping, []string) {
 	return byNamespace, namespacesOf(s)
 }
 
-// hardQuotas returns the milli-GPU of each queue that the site has stated, and that cannot borrow.
+// hardQuotas returns the milli-GPU of each queue that the site has stated, and that cannot borrow. It also has those of
+// the queue's flavors that have one GPU model, under their modelQueueName.
 func hardQuotas(s *scenario.Scenario) map[string]int64 {
 	if !HasRealLimits(s) {
 		return nil
 	}
 	quotas := map[string]int64{}
 	for _, q := range s.Config.Queues {
-		if q.Cohort == "" {
-			quotas[q.Name] = q.Nominal[topology.GPU]
+		if q.Cohort != "" {
+			continue
+		}
+		quotas[q.Name] = q.Nominal[topology.GPU]
+		if s.Parsed().Flavors == nil {
+			continue
+		}
+
+		for _, group := range q.Groups {
+			for _, given := range group.Flavors {
+				if models := s.Config.Flavors[given.Flavor].Models; len(models) == 1 {
+					quotas[modelQueueName(q.Name, models[0])] += given.Quota[topology.GPU].Nominal
+				}
+			}
 		}
 	}
 	return quotas
-}
-
-// OnlyModel returns the GPU model to which all of a job's pods with GPUs are bound, or "".
-func OnlyModel(j *workloads.Job) (model string) {
-	for i := range j.PodSets {
-		switch set := &j.PodSets[i]; {
-		case set.Request[topology.GPU] == 0:
-		case len(set.Models) != 1 || model != "" && model != set.Models[0]:
-			return ""
-		default:
-			model = set.Models[0]
-		}
-	}
-	return model
 }
 
 // isStated reports whether a scenario with real limits leaves no question about an evident one. An import has all

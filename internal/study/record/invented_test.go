@@ -70,7 +70,7 @@ func TestTheAuditRarelyInventsACause(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			scheduled, _ := simulatedLog(s, outcome.Result)
+			scheduled, _ := simulatedLog(s, outcome.Result, byTeam)
 			for i, window := range windowsOf(scheduled) {
 				windows++
 				if a := audit.Of(window); len(a.Causes) > 0 {
@@ -90,7 +90,7 @@ func TestTheAuditRarelyInventsACause(t *testing.T) {
 // KTH kept long jobs for nights and weekends.
 func TestOnlyKTHShowsADailyRule(t *testing.T) {
 	for _, l := range publicLogs {
-		recorded, _ := recordedLog(l.under(t, "backfill"))
+		recorded, _ := recordedLog(l.under(t, "backfill"), byTeam)
 		for i, window := range windowsOf(recorded) {
 			if a := audit.Of(window); (a.Cause(metrics.CauseDailyRule) != nil) != (l == kth) {
 				t.Errorf("window %d of %s: %s", i, l.name, a.Shares())

@@ -75,7 +75,7 @@ func TestTheAuditCountsTheJobsThatRanWhenTheLogBegan(t *testing.T) {
 		t.Errorf("the outages are %v", outages)
 	}
 
-	if a := auditRun(s, runOf(t, s).Result); a.Waiting.Nodes < 0.99 || len(a.Waits()) != 5 {
+	if a := auditRun(s, runOf(t, s).Result, byTeam); a.Waiting.Nodes < 0.99 || len(a.Waits()) != 5 {
 		t.Errorf("in the run, %d jobs waited for %+v", len(a.Waits()), a.Waiting)
 	}
 }

@@ -16,7 +16,8 @@ import (
 // There is no summary if the cluster may be smaller, since the free GPUs may then not exist. Unless the run's mean wait is too
 // short, or the scenario LacksMainCause, only a lack of nodes is worth a summary. The p95 wait is in seconds, and may be nil.
 func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*metrics.RecordedWaiting, notice.List) {
-	a := Audit(s)
+	recorded := auditRecord(s)
+	a := recorded.Audit
 	if a == nil || !a.HasWaiting() {
 		return nil, nil
 	}
@@ -35,7 +36,7 @@ func MissedWaiting(s *scenario.Scenario, mean Pair, simulatedP95 *float64) (*met
 	}
 	waiting.ReplayP95Seconds = simulatedP95
 	if waiting.Leading().Is(metrics.CauseLimit) {
-		waiting.Peaks = peaksIn(s, waiting)
+		waiting.Peaks = peaksIn(s, waiting, recorded.division)
 	}
 
 	notes := notice.List{shares}

@@ -30,11 +30,11 @@ func PeaksOf(s *scenario.Scenario) *metrics.Peaks {
 	if !mayHaveUnstatedQuotas(s) {
 		return nil
 	}
-	a := Audit(s)
-	if a == nil {
+	a := auditRecord(s)
+	if a.Audit == nil {
 		return nil
 	}
-	return peaksIn(s, a.Recorded())
+	return peaksIn(s, a.Recorded(), a.division)
 }
 
 // mayHaveUnstatedQuotas spares most logs an audit.
@@ -47,8 +47,8 @@ func mayHaveUnstatedQuotas(s *scenario.Scenario) bool {
 }
 
 // peaksIn is PeaksOf for the waiting that an audit has found, which may be nil.
-func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting) *metrics.Peaks {
-	// 1. The audit says whether the queues or the accounts have the quotas.
+func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting, d division) *metrics.Peaks {
+	// 1. The audit says whether the queues or the accounts have the quotas, and whether they have one for each GPU model.
 	cause := lists.Find(waiting.Named(), func(c *metrics.Cause) bool { return c.Evidence.Limit.IsQuota() })
 	if cause == nil || s.StatesLimits() {
 		return nil
@@ -59,6 +59,17 @@ func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting) *metrics.Pe
 	}
 	if names == nil {
 		return nil
+	}
+	teams := names
+	if d == byTeamAndModel {
+		pairs := g.loggedModelQuotas(s)
+		if slices.ContainsFunc(pairs, func(q modelQuota) bool { return slices.Contains(teams, q.name) }) {
+			return nil // --quotas would take that name for the log's own queue
+		}
+		g = g.byModel()
+		names = lists.Filter(g.namesIn(s), func(name string) bool {
+			return slices.Contains(teams, name) || slices.ContainsFunc(pairs, func(q modelQuota) bool { return q.name == name })
+		})
 	}
 
 	// 2. Every group gets at least its peak. One with a large quota also waits for nodes, which hides its limit. One whose
@@ -76,7 +87,10 @@ func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting) *metrics.Pe
 	})
 
 	// 3. The peak of a group that did not wait there is only a lower bound. As its quota, it would leave GPUs that no queue
-	// can use or lend.
+	// can use or lend. The jobs that take several models then get no quota, since those of the models have all GPUs.
+	if d == byTeamAndModel {
+		quotas = lists.Filter(quotas, func(q *groupQuota) bool { return q.isLimit || !slices.Contains(teams, q.name) })
+	}
 	shareUnused(quotas, unusedByModel(quotas, capacity))
 
 	limits := lists.Filter(quotas, func(q *groupQuota) bool { return q.isLimit })

@@ -60,16 +60,23 @@ func BorrowedNodesOf(s *scenario.Scenario) metrics.BorrowedNodes {
 // mayChangeModel reports whether the cluster has several GPU models, and the replay lets some job take any.
 func mayChangeModel(s *scenario.Scenario) bool {
 	for j := range s.Config.DistinctTemplates() {
-		if takesAnyModel(j) {
+		if mayBorrowAnyModel(s, j) {
 			return len(s.Config.Cluster.Models) > 1
 		}
 	}
 	return false
 }
 
-func takesAnyModel(j *workloads.Job) bool {
+// mayBorrowAnyModel reports whether a job takes any GPU model, and has a queue that would join a cohort.
+func mayBorrowAnyModel(s *scenario.Scenario, j *workloads.Job) bool {
 	isBound := slices.ContainsFunc(j.PodSets, func(set workloads.PodSet) bool { return len(set.Models) > 0 })
-	return j.TotalGPUs() > 0 && !isBound
+	if j.TotalGPUs() == 0 || isBound {
+		return false
+	}
+
+	queues := s.Parsed().Queues
+	own := slices.IndexFunc(queues, func(q file.Queue) bool { return q.Name == j.Queue })
+	return own < 0 || !file.NeedsNoCohort(&queues[own], queues)
 }
 
 // differBetweenQueues reports whether some queue never ran in one of the pools, although the replay lets its jobs run there.
@@ -84,7 +91,7 @@ func (p *Pools) differBetweenQueues(s *scenario.Scenario) bool {
 	for i := range s.Config.NumJobs() {
 		j := s.Config.Job(i)
 		used := ofClass[slurm.Class{Partition: j.Partition, Constraints: constraints[j.Row], GPUType: j.Slurm.GPUType}]
-		if used == nil || j.Carried || !takesAnyModel(&j) {
+		if used == nil || j.Carried || !mayBorrowAnyModel(s, &j) {
 			continue
 		}
 		if ofQueue[j.Queue] == nil {

@@ -77,7 +77,7 @@ func UseOf(s *scenario.Scenario) Use {
 		}
 	})
 
-	log, _ := recordedLog(s)
+	log, _ := recordedLog(s, byTeam)
 	for _, o := range log.Outages {
 		use.Outages = append(use.Outages, Outage(o))
 	}

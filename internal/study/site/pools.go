@@ -86,14 +86,26 @@ func (c *cluster) setPools() (err error) {
 	return err
 }
 
-// setFlavors gives Kueue a flavor for each inferred pool, as an operator would.
+// setFlavors gives Kueue a flavor for each GPU model and inferred pool of a log, as an operator would. The quotas then follow
+// their models. All runs of a folder must have one scenario, so new ones get only the fields that the stored ones have.
 func (c *cluster) setFlavors() error {
+	hasInferredModels := c.facts.Pools.Value != "" || c.facts.OwnNodes.Value != ""
+	hasSeveralModels := hasInferredModels || c.log != nil && len(c.log.Config.Cluster.Models) > 1
 	hasCPUPool := c.log != nil && c.log.HasCPUPool()
-	hasPools := c.facts.Pools.Value != "" || c.facts.OwnNodes.Value != "" || hasCPUPool
-	isStated := c.evaluator.Base.ModelFlavors != nil
-	joinsOlderRuns := c.Joins != nil && c.Joins.ModelFlavors == nil // all runs of a folder must have one scenario
-	if !hasPools || isStated || joinsOlderRuns {
+	base := c.evaluator.Base
+
+	var pairs []string
+	joinsRunsWithoutFlavors := c.Joins != nil && c.Joins.ModelFlavors == nil
+	if (hasSeveralModels || hasCPUPool) && base.ModelFlavors == nil && !joinsRunsWithoutFlavors {
+		pairs = append(pairs, "modelFlavors", "true")
+	}
+	joinsRunsWithoutModelQuotas := c.Joins != nil && c.Joins.ModelQuotas == nil
+	if hasSeveralModels && base.ModelQuotas == nil && !joinsRunsWithoutModelQuotas {
+		pairs = append(pairs, "modelQuotas", "true")
+	}
+
+	if pairs == nil {
 		return nil
 	}
-	return c.set("modelFlavors", "true")
+	return c.set(pairs...)
 }

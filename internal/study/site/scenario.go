@@ -158,13 +158,16 @@ func (c *cluster) setInferred() error {
 		if inferred.StrictOrder {
 			pairs = append(pairs, fmt.Sprintf("queues[%d].strategy", i), "StrictFIFO")
 		}
-		if inferred.Borrowing {
+		if inferred.Borrowing && !file.NeedsNoCohort(&base.Queues[i], base.Queues) {
 			pairs = append(pairs, fmt.Sprintf("queues[%d].cohort", i), "shared")
 		}
 	}
+	if cohorts := base.CohortsWithNew("shared"); inferred.Borrowing && cohorts != nil {
+		pairs = append(pairs, "cohorts", file.Block(cohorts))
+	}
 
 	// With the whole cluster as its quota, the queue of the other jobs would lend GPUs that do not exist.
-	if others := file.UnlimitedQueue(base.Queues); inferred.Borrowing && others != "" {
+	if others := file.UnlimitedQueue(base.Queues); inferred.Borrowing && others != "" && !file.HasModelQueues(base.Queues) {
 		s, _, err := record.AsLogged(c.evaluator)
 		if err != nil {
 			return err

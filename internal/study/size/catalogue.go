@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -86,7 +86,7 @@ func (c *catalogue) complete(o *file.Offer, kinds []clusters.Kind) {
 
 func keepToOneModel(c *sim.Config) bool {
 	for j := range c.DistinctTemplates() {
-		if j.TotalGPUs() > 0 && record.OnlyModel(j) == "" {
+		if j.TotalGPUs() > 0 && podsets.OnlyModel(j) == "" {
 			return false
 		}
 	}

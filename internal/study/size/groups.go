@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -167,7 +168,8 @@ func quotaLimit(run *report.Run) (queue string) {
 }
 
 // borrowsFreely reports whether there are queues, all in one cohort and with plain quotas without limits.
-func borrowsFreely(queues []file.Queue) bool {
+func borrowsFreely(all []file.Queue) bool {
+	queues := lists.Filter(all, func(q file.Queue) bool { return !file.NeedsNoCohort(&q, all) })
 	isConfined := func(q file.Queue) bool {
 		mayHaveLimit := q.BorrowingLimit != nil || q.LendingLimit != nil || q.ResourceGroups != nil
 		return q.Cohort == "" || q.Cohort != queues[0].Cohort || mayHaveLimit
