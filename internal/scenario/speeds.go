@@ -50,9 +50,17 @@ func resolveSpeeds(f *file.File, models []string, r *stage.Report) *hardware.Spe
 	}
 
 	for _, model := range models {
-		if !slices.Contains(known, model) {
+		if slices.Contains(known, model) {
+			continue
+		}
+		stated := hardware.SameModelsAmong(model, models, known)
+		if len(stated) != 1 {
 			r.Fail(decode.At("speeds"), "the cluster's GPU model %s has no speed: expected one for each of %s%s",
 				decode.Quote(model), text.List(models), text.Hint(model, known))
+			continue
+		}
+		for _, table := range speeds.Tables { // the engine knows only the name that the nodes have
+			table[model] = table[stated[0]]
 		}
 	}
 	if speeds.Reference != "" && !slices.Contains(known, speeds.Reference) {
@@ -79,9 +87,7 @@ func noteSpeeds(f *file.File, c *sim.Config, r *stage.Report) {
 
 	const remedy = "reference.gpuModel and speeds state how fast each model is"
 	models := c.Cluster.Models
-	isOnCluster := func(measured string) bool {
-		return slices.ContainsFunc(models, func(model string) bool { return clusters.HasGPUType(model, measured) })
-	}
+	isOnCluster := func(measured string) bool { return hardware.SameModels(measured, models) != nil }
 	measured := measuredModels(f, c)
 	isNamed := len(models) > 0 && !slices.Equal(models, []string{topology.UnnamedModel})
 	switch {

@@ -26,7 +26,7 @@ type Nodes struct {
 	levels []kubernetes.LevelLabel // nil if the import finds them
 
 	areGenerated bool // they are no Node objects, so their labels are assumed
-	arePooled    bool // they are divided among several flavors
+	guesses      poolGuesses
 }
 
 // ReadNodes reads the Node objects of a dump. It returns nil if the path is no folder, YAML or JSON, or has none.
@@ -83,10 +83,12 @@ func generateNodes(c *topology.Cluster, before, after *Set) *Nodes {
 		n.levels = append(n.levels, kubernetes.LevelLabel{Name: name, Label: "gangplan.io/" + name})
 	}
 	pools, gpu := poolsOf(before.dump)
-	if pools == nil {
+	if !slices.ContainsFunc(pools, hasQuota) {
 		pools, gpu = poolsOf(after.dump)
 	}
-	n.arePooled = len(pools) > 1
+	var ofPools []map[string]string
+	ofPools, n.guesses = labelsOfPools(c.Nodes, pools)
+
 	for i := range c.Nodes {
 		from := &c.Nodes[i]
 		labels := map[string]string{hostnameLabel: from.Name}
@@ -96,7 +98,7 @@ func generateNodes(c *topology.Cluster, before, after *Set) *Nodes {
 		for _, t := range slices.Concat(after.dump.Topologies, before.dump.Topologies) {
 			labelDomains(labels, &t.T, from.Path)
 		}
-		maps.Copy(labels, poolAt(pools, (float64(i)+0.5)/float64(len(c.Nodes))))
+		maps.Copy(labels, ofPools[i])
 		maps.Copy(labels, from.Labels)
 		n.items = append(n.items, nodeObject(from, labels, gpu))
 	}
@@ -126,52 +128,4 @@ func labelDomains(labels map[string]string, t *kube.Topology, domains []string) 
 			domains = domains[:max(0, len(domains)-1)]
 		}
 	}
-}
-
-// A pool is the nodes that some flavors select.
-type pool struct {
-	labels map[string]string
-	quota  int64 // milli-GPU
-}
-
-// poolsOf returns the pools of the flavors with GPU quota, and the name of that resource.
-func poolsOf(d *kube.Dump) (pools []pool, gpu string) {
-	var groups []kube.ResourceGroup
-	for i := range d.Queues {
-		groups = append(groups, d.Queues[i].T.Spec.ResourceGroups...)
-	}
-	for i := range d.Cohorts {
-		groups = append(groups, d.Cohorts[i].T.Spec.ResourceGroups...)
-	}
-	quotas := map[string]int64{} // by flavor
-	for _, g := range groups {
-		for _, f := range g.Flavors {
-			for _, r := range lists.Filter(f.Resources, func(r kube.ResourceQuota) bool { return kube.ResourceOf(r.Name) == topology.GPU }) {
-				milli, _ := kube.Quantity(topology.CPU, r.NominalQuota)
-				quotas[f.Name] += milli
-				gpu = max(gpu, r.Name) // any choice that does not depend on the order
-			}
-		}
-	}
-	byLabels := map[string]pool{}
-	for i := range d.Flavors {
-		if f := &d.Flavors[i]; quotas[f.Name] > 0 {
-			key := fmt.Sprint(f.T.Spec.NodeLabels)
-			byLabels[key] = pool{f.T.Spec.NodeLabels, byLabels[key].quota + quotas[f.Name]}
-		}
-	}
-	pools = lists.Map(slices.Sorted(maps.Keys(byLabels)), func(key string) pool { return byLabels[key] })
-	return pools, cmp.Or(gpu, topology.GPU.String())
-}
-
-// poolAt divides the range from 0 to 1 among the pools by their quota, and returns the labels at a position.
-func poolAt(pools []pool, position float64) map[string]string {
-	rest := position * float64(lists.Sum(lists.Map(pools, func(p pool) int64 { return p.quota })))
-	for _, p := range pools {
-		rest -= float64(p.quota)
-		if rest < 0 {
-			return p.labels
-		}
-	}
-	return nil
 }

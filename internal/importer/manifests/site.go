@@ -222,9 +222,7 @@ func (p *pair) notes(changes []gate.FieldChange) (notes notice.List) {
 		notes.Add(notice.Doubt(gate.UnusedQueue, "the log has no job of %s, so the runs do not show what the change does to its users",
 			text.Few(lists.Distinct(unused), maxListed)))
 	}
-	if p.nodes.arePooled {
-		notes.Add(notice.Warning("nodes-by-quota", "the nodes are divided among today's flavors in proportion to their GPU quota"))
-	}
+	notes.Add(p.nodes.guesses.notes()...)
 	if p.tolerated != nil {
 		keys := lists.Distinct(lists.Map(p.tolerated, func(t file.Taint) string { return t.Key }))
 		notes.Add(notice.Warning("tolerated-taints", "the log has no tolerations, so its jobs tolerate today's taints (%s)", text.Few(keys, maxListed)))

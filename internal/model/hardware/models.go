@@ -11,8 +11,10 @@ import (
 var (
 	// wordPattern also splits a series from its number, because RTX4090 and RTX-4090 are both common.
 	wordPattern = regexp.MustCompile(`[rg]tx|[\pL\pN]+`)
-	// spellingPattern has the two kinds of word whose ending varies: 80, 80g and 80gb, and sxm and sxm4.
-	spellingPattern = regexp.MustCompile(`^(\d+)gi?b?$|^(sxm)\d$`)
+	// memoryPattern matches a size, which is written as 80, 80g or 80gb.
+	memoryPattern = regexp.MustCompile(`^(\d+)gi?b?$`)
+	// sxmPattern matches the names of the SXM board. NVIDIA calls that of the H100 by its memory.
+	sxmPattern = regexp.MustCompile(`^(sxm\d|hbm3)$`)
 	// detailPattern has the words that describe the memory or the board, which many models share.
 	detailPattern = regexp.MustCompile(`^(\d{1,3}|sxm|pcie?|nvl|hbm\de?|[rg]tx|mig|shared)$`)
 )
@@ -56,11 +58,21 @@ func SameModels(name string, models []string) []string {
 	})
 }
 
+// SameModelsAmong is SameModels for one of several names from one source, which tells those names apart. It leaves out each
+// model to which another of them is closer: beside a100-80gb, the name a100 does not stand for NVIDIA-A100-SXM4-80GB.
+func SameModelsAmong(name string, names, models []string) []string {
+	return lists.Filter(SameModels(name, models), func(model string) bool {
+		return slices.Contains(SameModels(model, names), name)
+	})
+}
+
 // wordsOf returns the words of a name that can tell one model from another, each in one spelling.
 func wordsOf(name string) (words []string) {
 	for _, word := range wordPattern.FindAllString(strings.ToLower(name), -1) {
+		word = memoryPattern.ReplaceAllString(word, "$1")
+		word = sxmPattern.ReplaceAllString(word, "sxm")
 		if !slices.Contains(brands, word) {
-			words = append(words, spellingPattern.ReplaceAllString(word, "$1$2"))
+			words = append(words, word)
 		}
 	}
 	return words

@@ -13,6 +13,7 @@ func TestSameModels(t *testing.T) {
 		{"nvidia-tesla-t4", "Tesla-T4 l4", "Tesla-T4"},
 		{"a100_80g", "NVIDIA-A100-SXM4-40GB NVIDIA-A100-SXM4-80GB", "NVIDIA-A100-SXM4-80GB"},
 		{"a100-sxm", "NVIDIA-A100-PCIE-40GB NVIDIA-A100-SXM4-40GB", "NVIDIA-A100-SXM4-40GB"},
+		{"h100-sxm5", "NVIDIA-H100-PCIe NVIDIA-H100-80GB-HBM3", "NVIDIA-H100-80GB-HBM3"},
 		{"rtx4090", "NVIDIA-GeForce-RTX-3090 NVIDIA-GeForce-RTX-4090", "NVIDIA-GeForce-RTX-4090"},
 		{"t4", "a100+t4 T4 a100", "a100+t4 T4"},
 		{"a100", "NVIDIA-A100-SXM4-40GB NVIDIA-A100-SXM4-80GB", "NVIDIA-A100-SXM4-40GB NVIDIA-A100-SXM4-80GB"},
@@ -42,6 +43,17 @@ func TestSameModels(t *testing.T) {
 		got := SameModels(c.name, strings.Fields(c.models))
 		if !slices.Equal(got, strings.Fields(c.want)) {
 			t.Errorf("SameModels(%q, %s) = %q, want %q", c.name, c.models, got, c.want)
+		}
+	}
+}
+
+func TestANameLeavesAModelToACloserOne(t *testing.T) {
+	names := []string{"a100", "a100-80gb"}
+	models := []string{"NVIDIA-A100-SXM4-40GB", "NVIDIA-A100-SXM4-80GB"}
+	for i, name := range names {
+		got := SameModelsAmong(name, names, models)
+		if !slices.Equal(got, models[i:i+1]) {
+			t.Errorf("%s stands for %q, want %s", name, got, models[i])
 		}
 	}
 }

@@ -3,7 +3,6 @@ package clusters
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/tableread"
@@ -62,10 +61,4 @@ func WholeGPUType(j *workloads.Job) string {
 		return ""
 	}
 	return j.Slurm.GPUType
-}
-
-// HasGPUType reports whether a gpuModel is a type of GPU, or joins it with others as in a100+t4.
-func HasGPUType(model, gpuType string) bool {
-	is := func(name string) bool { return strings.EqualFold(name, gpuType) }
-	return is(model) || slices.ContainsFunc(strings.Split(model, "+"), is)
 }

@@ -1,13 +1,13 @@
 package quotas
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -23,9 +23,13 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 		r.Fail(decode.At("flavors"), "there are %d flavors, at most %d are supported", len(flavors), MaxFlavors)
 		return nil
 	}
+	var named []string
+	for i := range flavors {
+		named = append(named, flavors[i].GPUModels...)
+	}
+	spell := cluster.ModelSpeller(named)
+
 	seen := map[string]bool{}
-	// A flavor stays valid if scaling or an empty stock has left its model without nodes.
-	models := slices.Concat(cluster.Declared.Models, cmp.Or(cluster.Stocked, cluster.Cluster).Models)
 	for i := range flavors {
 		f, p := &flavors[i], decode.At("flavors", i)
 		r.CheckUnique(p, "flavor", f.Name, seen)
@@ -34,11 +38,11 @@ func resolveFlavors(flavors []file.Flavor, cluster *clusters.Cluster, r *stage.R
 			r.Fail(p.To("nodeTaints"), "%s", problem)
 		}
 		for k, model := range f.GPUModels {
-			if !slices.Contains(models, model) {
+			if hardware.SameModelsAmong(model, named, cluster.KnownModels()) == nil {
 				r.Fail(p.To("gpuModels", k), "%s: the cluster has no such GPUs%s", decode.Quote(model), text.Hint(model, cluster.Models))
 			}
 		}
-		out := topology.Flavor{Name: f.Name, Labels: f.NodeLabels, Models: f.GPUModels, Taints: taints,
+		out := topology.Flavor{Name: f.Name, Labels: f.NodeLabels, Models: spell(f.GPUModels), Taints: taints,
 			Tolerations:  clusters.TolerationsOf(p.To("tolerations"), f.Tolerations, r),
 			TopologyName: f.TopologyName, TopologyLabels: f.TopologyLabels}
 		if !slices.ContainsFunc(cluster.Nodes, func(n topology.Node) bool { return out.Has(&n) }) {

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -281,7 +282,7 @@ func (s *siteResolver) noteUnknownTypes() {
 	}
 	unknown := map[string]bool{}
 	for _, l := range limits {
-		if l.GPUType != "" && !slices.ContainsFunc(s.cluster.Models, func(model string) bool { return clusters.HasGPUType(model, l.GPUType) }) {
+		if l.GPUType != "" && hardware.SameModels(l.GPUType, s.cluster.Models) == nil {
 			unknown[decode.Printable(l.GPUType)] = true
 		}
 	}

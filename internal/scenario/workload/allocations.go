@@ -5,14 +5,13 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"strings"
-	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -23,12 +22,15 @@ import (
 type allocator struct {
 	cluster      *clusters.Cluster
 	report       *stage.Report
-	isSacct      bool // its types are those of the nodes, letter by letter
+	isSacct      bool // it spells each type in one way
 	kinds        []nodeKind
 	shardsPerGPU int64 // on most nodes that have shards; 0 if none has
 
-	types, unknownTypes map[string]bool
-	shardJobs, uneven   int
+	logged []string // the log's types of whole GPUs
+
+	types             map[string][]string // the models of each type that a job needs
+	unknownTypes      map[string]bool
+	shardJobs, uneven int
 }
 
 // nodeKind is the nodes that are alike to a job that is not in a flavor or partition.
@@ -70,9 +72,10 @@ func someTemplate(jobs *joblist.List, has func(*workloads.Job) bool) bool {
 // resolveAllocations gives the jobs of a trace their GPU types, slices, shards and uneven pods.
 func resolveAllocations(jobs *joblist.List, format string, cluster *clusters.Cluster, r *stage.Report) {
 	needed := func(j *workloads.Job) bool { return j.OnePodPerNode || j.Slurm.GPUType != "" || j.Slurm.Shards > 0 }
-	a := &allocator{cluster: cluster, report: r, isSacct: format == "sacct", types: map[string]bool{}, unknownTypes: map[string]bool{}}
+	a := &allocator{cluster: cluster, report: r, isSacct: format == "sacct", types: map[string][]string{}, unknownTypes: map[string]bool{}}
 	if someTemplate(jobs, needed) {
 		a.kinds = nodeKinds(cluster.Declared)
+		a.logged = loggedTypes(jobs)
 		a.findShards(jobs)
 		for _, j := range jobs.Edit() {
 			if needed(j) {
@@ -103,14 +106,28 @@ func (a *allocator) resolve(j *workloads.Job) {
 	}
 }
 
+func loggedTypes(jobs *joblist.List) (types []string) {
+	for _, j := range jobs.DistinctTemplates() {
+		gpuType := clusters.WholeGPUType(j)
+		if gpuType != "" {
+			types = lists.AppendNew(types, gpuType)
+		}
+	}
+	return types
+}
+
 // modelsOf returns the cluster's models for a type of GPU, or nil, which accepts all.
 func (a *allocator) modelsOf(gpuType string) []string {
-	a.types[gpuType] = true
 	models := a.cluster.Declared.Models
-	suitable := lists.Filter(models, func(model string) bool { return clusters.HasGPUType(model, gpuType) })
-	if suitable == nil && !a.isSacct {
-		suitable = lists.Filter(models, func(model string) bool { return abbreviates(model, gpuType) || abbreviates(gpuType, model) })
+	suitable, isKnown := a.types[gpuType]
+	if !isKnown {
+		suitable = hardware.SameModelsAmong(gpuType, a.logged, models)
+		if suitable == nil && !a.isSacct { // a table may spell one model in several ways
+			suitable = hardware.SameModels(gpuType, models)
+		}
+		a.types[gpuType] = suitable
 	}
+
 	if suitable == nil {
 		a.unknownTypes[decode.Printable(gpuType)] = true
 	}
@@ -118,15 +135,6 @@ func (a *allocator) modelsOf(gpuType string) []string {
 		return nil
 	}
 	return slices.Clip(suitable)
-}
-
-// abbreviates reports whether a name has only words of another, as h100 has of NVIDIA-H100-80GB.
-func abbreviates(short, long string) bool {
-	words := func(name string) []string {
-		return strings.FieldsFunc(strings.ToLower(name), func(c rune) bool { return !unicode.IsLetter(c) && !unicode.IsDigit(c) })
-	}
-	all := words(long)
-	return !slices.ContainsFunc(words(short), func(word string) bool { return !slices.Contains(all, word) })
 }
 
 // takeSlices makes the GPUs of a pod MIG slices. On a cluster without such slices they are parts of GPUs.

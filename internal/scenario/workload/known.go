@@ -2,6 +2,7 @@ package workload
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -10,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -40,7 +42,9 @@ func shapeTrace(jobs *joblist.List, log *Log, spec Spec, on Platform, r *stage.R
 	log.GuessPerGPU = guess
 
 	// 2. Make the pods, with the requests that the log or the scenario states.
-	podGPUs = shapeJobs(jobs, spec.Workload.Gang, guess, !trustsGuesses, cluster, r)
+	refused := refusedResources(spec, on.Queues)
+	guessesLater := !trustsGuesses || refused != nil
+	podGPUs = shapeJobs(jobs, spec.Workload.Gang, guess, guessesLater, cluster, r)
 	divideTotals(jobs, cluster, r)
 	resolveAllocations(jobs, log.Format, cluster, r)
 
@@ -65,7 +69,7 @@ func shapeTrace(jobs *joblist.List, log *Log, spec Spec, on Platform, r *stage.R
 	}
 
 	// 4. Guess the rest.
-	fillPods(jobs, guess, cluster, r)
+	fillPods(jobs, guess, refused, cluster, r)
 	log.LowersRequests = log.LowersRequests || guess != usual && r.Assumptions.Has(notice.DefaultRequests)
 	return podGPUs
 }
@@ -108,16 +112,45 @@ func lowerRequests(jobs *joblist.List, resource topology.Resource, perGPU topolo
 		if s.Request[resource] <= share {
 			continue
 		}
-		booked := &s.QuotaCPU
-		if resource == topology.Memory {
-			booked = &s.QuotaMemory
-		}
+		booked := bookedRequest(s, resource)
 		if hasQuotas && *booked == nil {
 			*booked = new(s.Request[resource])
 		}
 		s.Request[resource] = share
 		s.None[resource] = share == 0
 	}
+}
+
+// bookedRequest returns the field that says how much of a pod's CPUs or memory counts for quota.
+func bookedRequest(s *workloads.PodSet, resource topology.Resource) **int64 {
+	if resource == topology.Memory {
+		return &s.QuotaMemory
+	}
+	return &s.QuotaCPU
+}
+
+// refusedResources returns those of CPUs and memory for whose request some ClusterQueue with GPUs would never admit a job,
+// because it does not cover them. The log's jobs did run, so a guessed request must not count there.
+func refusedResources(spec Spec, queues quotas.Queues) (refused []topology.Resource) {
+	given := file.Or(spec.Resources, file.Resources{})
+	if given.QuotaCheckStrategy != file.BlockUndeclared {
+		return nil
+	}
+
+	for _, resource := range hostResources {
+		isExcluded := slices.ContainsFunc(given.ExcludeResourcePrefixes, func(prefix string) bool {
+			return strings.HasPrefix(resource.String(), prefix)
+		})
+		refuses := func(q quota.Queue) bool { return covers(&q, topology.GPU) && !covers(&q, resource) }
+		if !isExcluded && slices.ContainsFunc(queues.Queues, refuses) {
+			refused = append(refused, resource)
+		}
+	}
+	return refused
+}
+
+func covers(q *quota.Queue, resource topology.Resource) bool {
+	return slices.ContainsFunc(q.Resolved(), func(g quota.Group) bool { return g.Covers[resource] })
 }
 
 // guessedQuotas returns, by queue, the resources whose quota is only the sum of guessed nodes. Such a quota counts the lowered

@@ -113,6 +113,8 @@ func changeOf(p decode.Path, set *file.JobChanges, table int, cluster *clusters.
 	}
 	request, model := topologyRequest(p.To("topology"), set.Topology, r), fitter.resolveModel(p.To("model"), set.Model, r)
 	setsCheckpoint := checkCheckpoint(p.To("checkpoint"), set.Checkpoint, failures, r)
+	spell := cluster.ModelSpeller(set.GPUModels)
+	gpuModels := spell(set.GPUModels)
 	return func(j *workloads.Job) {
 		if set.Queue != "" {
 			j.Queue = set.Queue
@@ -127,7 +129,7 @@ func changeOf(p decode.Path, set *file.JobChanges, table int, cluster *clusters.
 			changeGPUPods(j, func(s *workloads.PodSet) { s.Topology = request })
 		}
 		if len(set.GPUModels) > 0 {
-			changeGPUPods(j, func(s *workloads.PodSet) { s.Models = set.GPUModels })
+			changeGPUPods(j, func(s *workloads.PodSet) { s.Models = gpuModels })
 		}
 		if set.Model != nil {
 			j.Model = model

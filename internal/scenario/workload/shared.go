@@ -171,7 +171,7 @@ func keyOf(spec Spec, on Platform, seed uint64) (key workloadKey, ok bool) {
 	requests := requestResolver{queues: on.Queues, gpuResource: spec.Resources.GPUResource()}
 	extended := resourceNames(cluster.Declared, func(n *topology.Node) map[string]int64 { return n.Extended })
 	parts = append(parts, on.Queues.Listed, on.Queues.OfOtherNamespaces, on.Queues.Locals, on.Queues.OfModels, requestsPerGPU(spec, on))
-	parts = append(parts, guessedQuotas(spec, on.Queues, cluster))
+	parts = append(parts, guessedQuotas(spec, on.Queues, cluster), refusedResources(spec, on.Queues), cluster.KnownModels())
 	for _, q := range on.Queues.Queues {
 		parts = append(parts, q.Name, lists.Map(extended, func(name string) []topology.Flavor { return requests.flavorsFor(q.Name, name) }))
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -22,7 +23,7 @@ func markMeasured(jobs *joblist.List, isLog bool, speeds *hardware.Speeds, r *st
 	if speeds == nil {
 		return
 	}
-	known := slices.Sorted(maps.Keys(speeds.Tables[0]))
+	found := map[string]string{} // the result of modelWithSpeed, by the name in the log
 	for _, j := range jobs.Edit() {
 		var named string
 		if isLog {
@@ -35,19 +36,40 @@ func markMeasured(jobs *joblist.List, isLog bool, speeds *hardware.Speeds, r *st
 			r.Fail(decode.At("speeds"), "missing: expected reference.gpuModel, the model on which the duration of job %s was measured", decode.Quote(j.ID))
 			return
 		}
-		at := slices.Index(known, named)
-		if at < 0 {
-			at = slices.IndexFunc(known, func(model string) bool { return clusters.HasGPUType(model, named) })
+
+		model, isFound := found[named]
+		if !isFound {
+			model = modelWithSpeed(named, speeds.Tables)
+			found[named] = model
 		}
-		if at < 0 {
+		if model == "" {
+			known := slices.Sorted(maps.Keys(speeds.Tables[0]))
 			r.Fail(decode.At("speeds"), "job %s of the log ran on %s, which has no speed: expected one for it%s",
 				decode.Quote(j.ID), decode.Quote(named), text.Hint(named, known))
 			return
 		}
-		if known[at] != speeds.MeasuredOn(j) {
-			setLabel(j, labels.MeasuredOn, known[at])
+		if model != speeds.MeasuredOn(j) {
+			setLabel(j, labels.MeasuredOn, model)
 		}
 	}
+}
+
+// modelWithSpeed returns the name under which the tables have the speed of a logged model. It returns "" if they lack it, or
+// if the log's name stands for models of different speeds.
+func modelWithSpeed(logged string, tables []map[string]int64) string {
+	known := slices.Sorted(maps.Keys(tables[0]))
+	if slices.Contains(known, logged) {
+		return logged
+	}
+
+	same := hardware.SameModels(logged, known)
+	for _, table := range tables {
+		speeds := lists.Distinct(lists.Map(same, func(model string) int64 { return table[model] }))
+		if len(speeds) != 1 {
+			return ""
+		}
+	}
+	return same[0]
 }
 
 // loggedModel returns the GPU model that a log names for a job, or "": the type that it had in Slurm, or the only

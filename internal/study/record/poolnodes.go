@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -150,10 +151,11 @@ func (d *PoolNodes) AddTo(f *file.File) (*file.File, error) {
 func (d *PoolNodes) modelsOf(class *classHosts) []string {
 	used := d.pools.usedBy(class)
 	kinds := lists.Filter(d.kinds, func(kind *poolKind) bool { return used[kind.pool] })
+	names := lists.Map(kinds, func(kind *poolKind) string { return kind.name })
 
-	hasType := func(kind *poolKind) bool { return clusters.HasGPUType(kind.name, class.GPUType) }
-	if slices.ContainsFunc(kinds, hasType) {
-		kinds = lists.Filter(kinds, hasType)
+	ofType := hardware.SameModels(class.GPUType, names)
+	if ofType != nil {
+		return ofType
 	}
-	return lists.Map(kinds, func(kind *poolKind) string { return kind.name })
+	return names
 }
