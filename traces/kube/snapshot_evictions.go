@@ -33,6 +33,8 @@ func evictionsOf(w *Item[Workload]) (e stuck.Evictions) {
 	isInLoop := w.T.isInRequeueLoop()
 	if isInLoop {
 		e.Unready = parseTime(condition(w.T.Status.Conditions, "PodsReady").LastTransitionTime)
+		e.EndedAttempts = w.T.endedAdmissions()
+		e.Admitted = w.T.Since("Admitted")
 	}
 	if isInLoop || e.Deactivation == stuck.RequeuingLimit {
 		e.Requeues = w.T.trace.requeues

@@ -26,7 +26,8 @@ func TestWhichEvictedJobsAreNamed(t *testing.T) {
 	const (
 		inactive  = "active: false"
 		admission = "admission: {clusterQueue: q}, "
-		counted   = "schedulingStats: {evictions: [{reason: PodsReadyTimeout, count: 2}, {reason: Preempted, count: 9}, {reason: PodsReadyTimeout, count: 1}]}"
+		past      = "accumulatedPastExecutionTimeSeconds: 1800" // the job has also waited in its queue since 08:00
+		counted   = "schedulingStats: {evictions: [{reason: PodsReadyTimeout, count: 2}, {reason: Preempted, count: 9}, {reason: PodsReadyTimeout, count: 1}]}, " + past
 		uncounted = "requeueState: {count: 4}"
 		unready   = "PodsReady False WaitForStart 08:00"
 	)
@@ -46,17 +47,18 @@ func TestWhichEvictedJobsAreNamed(t *testing.T) {
 		conditions         []string
 		want               answer
 	}{
-		"admitted again":         {"RRRN", "", admission + counted, looping, answer{"no-room", 3, 60, 0}},
-		"running and not ready":  {"RRRR", "", admission + counted, looping, answer{"not-ready", 3, 60, 0}},
-		"an older Kueue":         {"RRRN", "", admission + uncounted, looping, answer{"no-room", 4, 60, 0}},
+		"admitted again":         {"RRRN", "", admission + counted, looping, answer{"no-room", 3, 32, 0}},
+		"running and not ready":  {"RRRR", "", admission + counted, looping, answer{"not-ready", 3, 32, 0}},
+		"an older Kueue":         {"RRRN", "", admission + uncounted, looping, answer{"no-room", 4, 0, 0}},
+		"after an earlier run":   {"RRRN", "", admission + counted + "0", looping, answer{"no-room", 3, 60, 0}},
 		"retries of a check":     {"RRRN", "", admission + uncounted + ", admissionChecks: [{name: c, state: Ready}]", looping, answer{}},
 		"ready":                  {"RRRR", "", admission + counted, again("PodsReady True Started 08:58", "BackoffFinished"), answer{}},
 		"preempted since":        {"RRRN", "", admission + counted, again(unready, "Preempted"), answer{}},
 		"resumed":                {"RRRN", "", admission + counted, again(unready, "Reactivated"), answer{}},
 		"ready since":            {"RRRN", "", admission + counted, []string{"Evicted False QuotaReserved 08:10", "PodsReady False WaitForRecovery 08:30"}, answer{}},
 		"first admission":        {"RRRN", "", admission, []string{unready, "Admitted True Admitted 08:58"}, answer{}},
-		"just timed out":         {"TTT", "", admission + counted, evicted("PodsReadyTimeout", "08:59"), answer{"stopping", 3, 60, 0}},
-		"in its backoff":         {"", "", counted, evicted("PodsReadyTimeout", "08:55"), answer{"not-admitted", 3, 60, 0}},
+		"just timed out":         {"TTT", "", admission + counted, evicted("PodsReadyTimeout", "08:59"), answer{"stopping", 3, 30, 0}},
+		"in its backoff":         {"", "", counted, evicted("PodsReadyTimeout", "08:55"), answer{"not-admitted", 3, 30, 0}},
 		"just preempted":         {"", "", counted, evicted("Preempted", "08:55"), answer{}},
 		"paused":                 {"", inactive, counted, evicted("Deactivated", "08:30"), answer{}},
 		"paused in its backoff":  {"", inactive, counted, evicted("PodsReadyTimeout", "08:30"), answer{}},

@@ -57,6 +57,11 @@ func (w *Workload) pastWork() time.Duration {
 	if !started {
 		return 0
 	}
+	return w.endedAdmissions()
+}
+
+// endedAdmissions returns the time for which the Workload was admitted before its present attempt.
+func (w *Workload) endedAdmissions() time.Duration {
 	return time.Duration(max(w.Status.PastSeconds, w.Status.PastSecondsV1beta1)) * time.Second
 }
 

@@ -14,6 +14,11 @@ type Evictions struct {
 	Unready  time.Time
 	Requeues int // after all its readiness timeouts; 0 if Kueue has kept no count
 
+	// EndedAttempts is the time of the job's ended admissions, and 0 if Kueue has kept no sum. Admitted is when the present
+	// one began, or zero.
+	EndedAttempts time.Duration
+	Admitted      time.Time
+
 	Evicted      time.Time // zero if Kueue has reserved quota for it again
 	Deactivation string    // the cause for which Kueue has set spec.active to false, or ""
 	KeptGPUs     float64   // of quota that the eviction has not released
@@ -41,6 +46,12 @@ func (s *Snapshot) diagnoseEvicted(j *Job) *Gang {
 		if !g.isOverdue() {
 			return nil
 		}
+
+		attempts := e.timeOfAttempts(s.At)
+		g.Seconds = attempts.Seconds()
+		if attempts > 0 {
+			g.Since = s.At.Add(-attempts).UTC()
+		}
 	default:
 		return nil
 	}
@@ -48,6 +59,20 @@ func (s *Snapshot) diagnoseEvicted(j *Job) *Gang {
 	g.Requeues, g.Deactivation = e.Requeues, e.Deactivation
 	g.Accelerator = cmp.Or(g.Accelerator, e.Accelerator)
 	return &g
+}
+
+// timeOfAttempts returns how long a job in a requeue loop has been admitted, or 0 if that is unknown. Unready cannot give
+// that time, because Kueue sets it when the job enters its queue. It only bounds the sum, which also has any earlier run.
+func (e Evictions) timeOfAttempts(now time.Time) time.Duration {
+	if e.EndedAttempts == 0 {
+		return 0
+	}
+
+	attempts := e.EndedAttempts
+	if !e.Admitted.IsZero() {
+		attempts += max(0, now.Sub(e.Admitted))
+	}
+	return min(attempts, now.Sub(e.Unready))
 }
 
 // keepsQuota reports whether an evicted job has kept its quota for the grace, beyond the time that its pods may take to exit.
@@ -102,3 +127,6 @@ func (g Gang) isEvicted() bool {
 func (g Gang) isInRequeueLoop() bool {
 	return g.Requeues > 0 && g.Cause != deactivated && g.Cause != quotaKept
 }
+
+// hasUnknownAge reports whether the job is in a requeue loop of whose attempts Kueue has kept no sum.
+func (g Gang) hasUnknownAge() bool { return g.isInRequeueLoop() && g.Seconds == 0 }

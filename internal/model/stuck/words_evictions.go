@@ -15,7 +15,11 @@ func (g Gang) stateAfterEviction(subject, hours string) string {
 		return fmt.Sprintf("%s was deactivated by Kueue %s hours ago%s.", subject, hours, g.whyDeactivated())
 	}
 
-	sentence := fmt.Sprintf("%s has not been ready for %s hours, and Kueue has requeued it %s.", subject, hours, timesInWords(g.Requeues))
+	attempts := ""
+	if !g.hasUnknownAge() {
+		attempts = " after " + hours + " hours of attempts"
+	}
+	sentence := fmt.Sprintf("%s is not ready%s, and Kueue has requeued it %s.", subject, attempts, timesInWords(g.Requeues))
 	if g.GPUs == 0 || g.Cause == stopping {
 		return sentence
 	}
