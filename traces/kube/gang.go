@@ -55,6 +55,8 @@ type part struct {
 	completions int64
 	labels      map[string]string // that the operator adds to the pods
 	booked      *PodSpec          // the pod from which Kueue computes the quota; nil is the template's
+
+	sharesDomain bool // topology is required of all parts together
 }
 
 func (p *part) after(names ...string) {
@@ -169,6 +171,9 @@ func (m *Manifests) job(o *Object, g *gang) (j workloads.Job, err error) {
 	for i := 0; i < len(g.parts) && j.HasTerms(); i++ {
 		t := j.PodSets[i].Terms
 		t.Labels = merged(t.Labels, g.parts[i].labels)
+	}
+	if g.sharesDomain() {
+		markSharedDomain(&j)
 	}
 	m.dump.noteGeneratedLabels(&j)
 	m.setVolcanoFields(o, g, &j)

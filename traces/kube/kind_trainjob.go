@@ -18,8 +18,9 @@ type trainJobSpec struct {
 
 		_ struct{} `quiet:"image command args env numProcPerNode"`
 	} `yaml:"trainer"`
-	Deadline  *int64 `yaml:"activeDeadlineSeconds" min:"0"`
-	Overrides []struct {
+	Deadline    *int64            `yaml:"activeDeadlineSeconds" min:"0"`
+	Annotations map[string]string `yaml:"annotations"` // for the JobSet
+	Overrides   []struct {
 		Targets []struct {
 			Name string `yaml:"name"`
 		} `yaml:"targetJobs"`
@@ -31,7 +32,7 @@ type trainJobSpec struct {
 		_ struct{} `quiet:"manager time"`
 	} `yaml:"runtimePatches"`
 
-	_ struct{} `quiet:"initializer labels annotations suspend managedBy" also:"podSpecOverrides"`
+	_ struct{} `quiet:"initializer labels suspend managedBy" also:"podSpecOverrides"`
 }
 
 type runtimeSpec struct {
@@ -49,8 +50,13 @@ type runtimeSpec struct {
 		Metadata Metadata   `yaml:"metadata"`
 		Spec     jobSetSpec `yaml:"spec"`
 	} `yaml:"template"`
+	Group struct {
+		Volcano struct {
+			Network *networkTopology `yaml:"networkTopology"`
+		} `yaml:"volcano"`
 
-	_ struct{} `also:"podGroupPolicy"`
+		_ struct{} `also:"coscheduling"`
+	} `yaml:"podGroupPolicy"`
 }
 
 // trainerNode names both the replicated Job and the container that train.
@@ -80,7 +86,9 @@ func readTrainJob(m *Manifests, o *Object) (gang, error) {
 			patch(target.Name, &override.PodTemplate)
 		}
 	}
+	g.queue = cmp.Or(batchQueueOf(&Metadata{Annotations: s.Annotations}), g.queue)
 	for _, p := range s.Patches {
+		g.queue = cmp.Or(batchQueueOf(&p.Runtime.Template.Metadata), g.queue)
 		for _, r := range p.Runtime.Template.Spec.Jobs {
 			patch(r.Name, &r.Template.Spec.Template)
 		}
@@ -95,9 +103,11 @@ func (m *Manifests) applyRuntime(o *Object, s *trainJobSpec, g *gang) error {
 		return err
 	}
 	m.dump.noteKueueKeys(&r.Template.Metadata)
+	g.queue = batchQueueOf(&r.Template.Metadata)
 	nodes, mpi := orOne(cmp.Or(s.Trainer.Nodes, r.ML.Nodes)), r.ML.MPI
 	for i := range g.parts {
 		p := &g.parts[i]
+		p.setNetwork(r.Group.Volcano.Network)
 		trains := r.Template.Spec.Jobs[i].Template.Metadata.Labels[trainerGroup+"/trainjob-ancestor-step"] == "trainer"
 		switch {
 		case mpi != nil && p.name == trainerNode && mpi.LauncherAsNode:

@@ -70,7 +70,8 @@ func readVolcanoJob(m *Manifests, o *Object) (gang, error) {
 	for i, t := range s.Tasks {
 		p := &g.parts[i]
 		*p = part{name: cmp.Or(t.Name, "default"+strconv.Itoa(i)), count: int64(t.Replicas), template: t.Template,
-			at: specPath.To("tasks", i, "template"), topology: s.Network.request()}
+			at: specPath.To("tasks", i, "template")}
+		p.setNetwork(s.Network)
 		if s.Scheduler != volcanoScheduler {
 			p.template.Spec.SchedulerName = cmp.Or(t.Template.Spec.SchedulerName, s.Scheduler)
 		}

@@ -77,6 +77,7 @@ func readAppWrapper(m *Manifests, o *Object) (gang, error) {
 			continue
 		}
 		g.service, g.class = g.service && inner.service, cmp.Or(g.class, inner.class)
+		g.queue = cmp.Or(g.queue, inner.queue)
 		g.meta.Annotations = merged(inner.meta.Annotations, g.meta.Annotations)
 		g.deadline = cmp.Or(g.deadline, inner.deadline)
 		g.backoffLimit = cmp.Or(g.backoffLimit, inner.backoffLimit)

@@ -78,7 +78,7 @@ func init() {
 // auxiliaryKinds make no pods, but complete the objects that do.
 var auxiliaryKinds = []jobKind{
 	{group: trainerGroup, name: "ClusterTrainingRuntime"}, {group: trainerGroup, name: "TrainingRuntime"},
-	{group: "scheduling.x-k8s.io", name: "PodGroup"}, {group: "scheduling.volcano.sh", name: "PodGroup"},
+	{group: "scheduling.x-k8s.io", name: "PodGroup"}, {group: volcanoSchedulingGroup, name: "PodGroup"},
 	{group: "scheduling.sigs.k8s.io", name: "PodGroup"}, {group: nativeGroup, name: "PodGroup"},
 	{group: nativeGroup, name: "Workload"}, {group: "scheduling.run.ai", name: "PodGroup"},
 	{group: nativeGroup, name: compositeKind},
@@ -116,6 +116,7 @@ func (d *Dump) storeAuxiliary(o *Object) {
 		o.Namespace = "" // kustomize adds one, and the API server drops it
 	}
 	if budget := decode.MaxAliased; d.auxiliary[o.key()] == nil {
+		d.noteOwnersOfGroup(o)
 		o.node = d.packer.Pack(detached(o.node, &budget))
 		d.auxiliary[o.key()] = o
 	}

@@ -51,7 +51,7 @@ func disruptionMode(n *yaml.Node) string {
 	return map[string]string{"Pod": "Pod", "single": "Pod", "PodGroup": "PodGroup", "all": "PodGroup"}[word]
 }
 
-// applyNamedGroups applies the PodGroups that the pod templates of an operator's job name. The job
+// applyNamedGroups applies the PodGroups that an operator's job names or owns. The job
 // stays one gang, so a PodGroup that makes another one is reported.
 func (m *Manifests) applyNamedGroups(o *Object, g *gang) error {
 	var pods, minimum int64
@@ -59,9 +59,9 @@ func (m *Manifests) applyNamedGroups(o *Object, g *gang) error {
 	for i := range g.parts {
 		p := &g.parts[i]
 		pods += p.count
-		name := groupName(&p.template)
-		if named := m.dump.auxiliaryObject("PodGroup", o.Namespace, name); named != nil && named.group() == "scheduling.volcano.sh" {
-			continue
+		name := m.dump.groupNameOf(o, p)
+		if o.group() == volcanoGroup && m.dump.isVolcanoGroup(o.Namespace, name) {
+			continue // a Volcano Job states all that its PodGroup does
 		}
 		declared, err := m.declaredGroupOf(o.Namespace, name, &p.template.Spec)
 		if err != nil {
@@ -71,6 +71,10 @@ func (m *Manifests) applyNamedGroups(o *Object, g *gang) error {
 			continue
 		}
 		group, s := declared.object, declared.spec
+		if group.group() == volcanoSchedulingGroup {
+			applyVolcanoGroup(s, g, p)
+			continue
+		}
 		if err := applyGroupSpec(group, s, p); err != nil {
 			return err
 		}

@@ -94,7 +94,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		return nil, m.applyNamedGroups(o, g)
 	}
 	meta := &g.parts[0].template.Metadata
-	name := groupName(&g.parts[0].template)
+	name := m.dump.groupNameOf(o, &g.parts[0])
 	if name == "" {
 		labelQueue(meta, &g.meta)
 		return nil, nil
@@ -112,7 +112,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 		group.minimum, g.queue, g.class = int64(max(1, s.MinMember, s.Policy.Gang.MinCount)), cmp.Or(s.Queue, g.queue), s.PriorityClass
 		g.meta.Annotations = merged(declared.annotations, g.meta.Annotations)
 		g.parts[0].topology = s.Network.request()
-		if object.group() == "scheduling.volcano.sh" {
+		if object.group() == volcanoSchedulingGroup {
 			g.podGroup = s
 		} else if err := applyGroupSpec(object, s, &g.parts[0]); err != nil {
 			return nil, err
@@ -187,6 +187,9 @@ func (m *Manifests) closeGroup(group *podGroup) error {
 		for i, r := range roles {
 			j.PodSets[i].Role = podsets.OrNil(*r)
 		}
+	}
+	if group.spec != nil && group.spec.Network.request().Mode == workloads.TopologyRequired {
+		markSharedDomain(j)
 	}
 	m.noteMinResources(group.spec, j)
 	return finishJob(group.first, j)

@@ -92,7 +92,7 @@ func (m *Manifests) setVolcanoFields(o *Object, g *gang, j *workloads.Job) {
 func (m *Manifests) setGeneratedMinimum(o *Object, g *gang, j *workloads.Job) {
 	text, annotated := g.meta.Annotations[volcanoMinMember]
 	minimum, err := strconv.ParseInt(cmp.Or(text, "1"), 10, 32)
-	generated := o.Kind == "Job" && o.group() != volcanoGroup && g.namesVolcano() && groupName(&g.parts[0].template) == ""
+	generated := o.Kind == "Job" && o.group() != volcanoGroup && g.namesVolcano() && m.dump.groupNameOf(o, &g.parts[0]) == ""
 	switch {
 	case generated && err == nil && minimum > 0:
 		if minimum != int64(j.Pods()) {

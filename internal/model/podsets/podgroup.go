@@ -6,6 +6,7 @@ import "github.com/gangplan/gangplan/workloads"
 const (
 	DisruptionModeLabel = "podgroup.gangplan.io/disruption-mode" // Pod or PodGroup
 	MinResourcesLabel   = "podgroup.gangplan.io/min-resources"   // on or off
+	SharedDomainLabel   = "podgroup.gangplan.io/shared-domain"   // on, if the required topology binds all PodSets together
 )
 
 // GroupLabel returns the value that the pods of a job's first PodSet have for a label, or "".
