@@ -47,7 +47,10 @@ func ignoredUnder(o *kueue.Options) (features []unmapped.Feature) {
 	version, _ := kueueversion.Lookup(o.Version)
 	if o.Topology == nil {
 		features = append(features, unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices)
-	} else if !version.Has(kueueversion.NodeAffinity) {
+	} else {
+		features = append(features, unmapped.SharedDomain)
+	}
+	if o.Topology != nil && !version.Has(kueueversion.NodeAffinity) {
 		features = append(features, affinityInAssignments)
 	}
 	partialAdmission, set := o.Gates["PartialAdmission"]

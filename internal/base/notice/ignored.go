@@ -24,6 +24,12 @@ const (
 	siteRule  = "Slurm's "
 )
 
+// The stored names of the settings that keep a job within one domain. A policy that ignores the first ignores both.
+const (
+	RequiredTopology = "required topology"
+	SharedDomain     = "the topology that a job requires of all its PodSets together"
+)
+
 // SiteRule returns the setting for the rule of a Slurm site with a name, such as "fair share".
 func SiteRule(name string) Setting { return Setting{Name: siteRule + name, OfSite: true} }
 

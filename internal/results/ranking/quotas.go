@@ -20,7 +20,7 @@ func (c *Candidate) ignoresQuotas() bool { return c.setup().IgnoresQuotas() }
 // hasResourceQuotas reports whether the policy keeps the quotas by refusing single pods.
 func (c *Candidate) hasResourceQuotas() bool { return c.setup().ResourceQuotas != nil }
 
-// fewerLimitsWords takes the place of noQuotasWords for a row that keeps the quotas, but not all limits of a Slurm site.
+// fewerLimitsWords takes the place of noQuotasWords for a row that keeps the quotas, but not all of droppedLimits.
 const fewerLimitsWords = " (fewer limits)"
 
 // obeysLessThan never holds both ways, so that some row can always lead. The quotas count first.
@@ -32,9 +32,26 @@ func (c *Candidate) obeysLessThan(other *Candidate) bool {
 }
 
 func (c *Candidate) dropsLimitOf(other *Candidate) bool {
-	return slices.ContainsFunc(c.setup().Ignores, func(setting string) bool {
-		return notice.IsSiteLimit(setting) && !slices.Contains(other.setup().Ignores, setting)
-	})
+	droppedByOther := other.droppedLimits()
+	return slices.ContainsFunc(c.droppedLimits(), func(limit string) bool { return !slices.Contains(droppedByOther, limit) })
+}
+
+// droppedLimits returns the ignored settings that keep jobs from free nodes: those of a Slurm site, and a required topology.
+func (c *Candidate) droppedLimits() []string {
+	limits := lists.Filter(c.setup().Ignores, notice.IsSiteLimit)
+	if slices.Contains(c.setup().Ignores, notice.RequiredTopology) {
+		limits = append(limits, notice.RequiredTopology)
+	}
+	if c.ignoresTopology() {
+		limits = append(limits, notice.SharedDomain)
+	}
+	return limits
+}
+
+// ignoresTopology reports whether the policy may start a job outside the domain that the job requires.
+func (c *Candidate) ignoresTopology() bool {
+	ignored := c.setup().Ignores
+	return slices.Contains(ignored, notice.RequiredTopology) || slices.Contains(ignored, notice.SharedDomain)
 }
 
 // isMarked reports whether a row gets noQuotasMark.
@@ -44,11 +61,22 @@ func (c *Candidate) isMarked(among []*Candidate) bool {
 
 // droppedRules names what some marked rows ignore.
 func droppedRules(marked []*Candidate) string {
-	if slices.ContainsFunc(marked, func(c *Candidate) bool { return !c.ignoresQuotas() }) {
+	keepingQuotas := lists.Filter(marked, func(c *Candidate) bool { return !c.ignoresQuotas() })
+	dropsSiteLimit := func(c *Candidate) bool { return slices.ContainsFunc(c.setup().Ignores, notice.IsSiteLimit) }
+	switch {
+	case len(keepingQuotas) == 0:
+		return "the quotas"
+	case slices.ContainsFunc(keepingQuotas, dropsSiteLimit) && slices.ContainsFunc(keepingQuotas, (*Candidate).ignoresTopology):
+		return "some of the site's limits or " + topologyOfJobs
+	case slices.ContainsFunc(keepingQuotas, dropsSiteLimit):
 		return "some of the site's limits or reservations"
+	case len(keepingQuotas) < len(marked):
+		return "the quotas or " + topologyOfJobs
 	}
-	return "the quotas"
+	return topologyOfJobs
 }
+
+const topologyOfJobs = "the topology that jobs require"
 
 // QuotaLegend explains noQuotasMark, if a candidate has it.
 func QuotaLegend(all []*Candidate) []string {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -65,6 +66,11 @@ func TestNoRowWinsByALimitThatItDrops(t *testing.T) {
 		{types, types, false},
 		{types, reservations, false},
 		{types, "queue quotas", false},
+		{notice.RequiredTopology, "", true},
+		{notice.RequiredTopology, notice.RequiredTopology, false},
+		{notice.RequiredTopology, notice.SharedDomain, true},
+		{notice.SharedDomain, "", true},
+		{"preferred topology", "", false},
 	} {
 		fast, slow := rowOf("gang", "", "", 5), rowOf("slurm", "", "", 50)
 		fast.Setup.Ignores, slow.Setup.Ignores = []string{c.ofFast}, []string{c.ofSlow}

@@ -95,7 +95,8 @@ func withoutWorse(rows []*Candidate, isWorse func(c, other *Candidate) bool) []*
 	return lists.Filter(rows, func(c *Candidate) bool { return c == best || !isWorse(c, best) })
 }
 
-// hasLooserRules reports whether a row ignores quotas, limits or reservations that another obeys. The site does not have that choice.
+// hasLooserRules reports whether a row ignores quotas, limits, reservations or a required topology that another obeys.
+// The site does not have that choice.
 func (c *Candidate) hasLooserRules(rows []*Candidate) bool {
 	return slices.ContainsFunc(rows, func(other *Candidate) bool { return other.Scenario == c.Scenario && c.obeysLessThan(other) })
 }

@@ -51,6 +51,7 @@ type objection int
 
 const (
 	noObjection objection = iota
+	ignoresTopology
 	starvesJob
 	blocksGangs
 	fairShareMayMatch
@@ -63,6 +64,8 @@ const (
 func (s *Steps) objectionTo(c *Candidate) objection {
 	sides, gain := compared(c, s.Recommended), farLowerDelay(c, s.Recommended)
 	switch wins := beats(c, s.Recommended); {
+	case c.ignoresTopology():
+		return ignoresTopology
 	case starvesAJob(c, s.Recommended):
 		return starvesJob
 	case c.Interventions() > s.Recommended.Interventions():
@@ -92,6 +95,7 @@ func (s *Steps) declineFastest(whatIfs []*Candidate) string {
 	}
 
 	reasons := map[objection]string{
+		ignoresTopology:   "it ignores " + topologyOfJobs,
 		starvesJob:        worse("longest wait", longestWait),
 		blocksGangs:       "gangs block each other more often",
 		fairShareMayMatch: "your fair share may already shorten the job delay as much",
@@ -161,6 +165,8 @@ func (s *Steps) needOfKueue() (kueueNeed, *Candidate) {
 	switch {
 	case s.Recommended.setup().IgnoresQuotas():
 		return kueueKeepsQuotas, kueue
+	case kueue.ignoresTopology():
+		return kueueIsNoQuestion, nil
 	case kueue.isAheadInSomeMeasure(s.Recommended):
 		return kueueIsAhead, kueue
 	}

@@ -3,6 +3,7 @@ package ranking
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -49,6 +50,22 @@ func TestAFasterWhatIfIsAdvisedOrHasAnObjection(t *testing.T) {
 		topology := s.whatIfs()[len(s.whatIfs())-1]
 		if got := s.objectionTo(topology); got != c.want || s.FasterScheduler() == "" {
 			t.Errorf("%+v: objection = %v, in the sentence %q", c, got, s.FasterScheduler())
+		}
+	}
+}
+
+func TestNoMoveToARowThatIgnoresARequiredTopology(t *testing.T) {
+	for _, setting := range []string{notice.RequiredTopology, notice.SharedDomain} {
+		s := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 400)).steps
+		if len(s.FasterWhatIfs()) == 0 {
+			t.Fatal("no what-if is faster, even with all rules")
+		}
+
+		for _, c := range s.whatIfs() {
+			c.setup().Ignores = []string{setting}
+		}
+		if faster := s.FasterWhatIfs(); len(faster) > 0 {
+			t.Errorf("%q are advised, although they ignore %s", names(faster), setting)
 		}
 	}
 }

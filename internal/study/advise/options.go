@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -51,6 +52,21 @@ func (s *search) twoLeversFrom(o *option) (near []*option) {
 // possible returns each setup once, and none that has both a shorter and a longer timeout.
 func possible(all []*option) []*option {
 	return lists.Filter(lists.Distinct(all), func(o *option) bool { return !o.has("timeout") || !o.has("longer-timeout") })
+}
+
+// keepsRequiredTopology is false for a move to Kueue without topology, if some job requires one. The simulated Kueue would
+// gain by splitting such a job, while the real one would never admit it.
+func (s *search) keepsRequiredTopology(o *option) bool {
+	if !o.has(gangLever) {
+		return true
+	}
+
+	ignored := o.NotesOn(o.Policies[0]).IgnoredSettings()
+	if !slices.Contains(ignored, notice.RequiredTopology) {
+		return true
+	}
+	s.leaveOut(gangLever, "some jobs require a topology, so it is tried only together with "+topologyLever)
+	return false
 }
 
 func (s *search) switchable(o *option) []string {

@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -85,5 +86,22 @@ func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
 		if got != c.want || note != c.note {
 			t.Errorf("%s: %s with %q, want %s with %q", c.name, got, note, c.want, c.note)
 		}
+	}
+}
+
+// Kueue alone would end the blocking at the lowest price, but only by ignoring the rack.
+func TestJobsThatRequireATopologyGetKueueOnlyWithIt(t *testing.T) {
+	f := parse(t, `cluster: {synthetic: {racks: 2, hosts: 1, gpus: 8}}
+replays: 1
+podCreation: interleaved
+notice: {after: 1h, action: suspend}
+workload:
+  jobs:
+  - {id: alone, count: 100, submitEvery: 10h, gpus: 8, duration: 1h, topology: {required: rack}}
+  - {id: gang, count: 2, submit: 902h, gpus: 16, duration: 1h}
+`)
+	changes := find(t, ask(f, ".", "per-pod")).Recommendation.Changes
+	if slices.Contains(changes, gangLever) && !slices.Contains(changes, topologyLever) {
+		t.Errorf("changes = %q, which ignore the required rack", changes)
 	}
 }

@@ -3,6 +3,7 @@ package unmapped
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
@@ -39,7 +40,7 @@ var (
 
 	ExecutionLimit   = OfJob("maximum execution times", func(j *workloads.Job) bool { return j.AdmittedLimit > 0 })
 	PodTerms         = OfJob("pod affinity and spread", hasOwnTerms)
-	RequiredTopology = OfPodSet("required topology", func(s *workloads.PodSet) bool {
+	RequiredTopology = OfPodSet(notice.RequiredTopology, func(s *workloads.PodSet) bool {
 		return s.Topology.Mode == workloads.TopologyRequired
 	})
 	PreferredTopology = OfPodSet("preferred topology", func(s *workloads.PodSet) bool {
@@ -59,6 +60,12 @@ var (
 // WholeGroups is a setting of Kubernetes' own PodGroup, which only its scheduler reads.
 var WholeGroups = OfJob("disruptionMode PodGroup", func(j *workloads.Job) bool {
 	return podsets.GroupLabel(j, podsets.DisruptionModeLabel) == "PodGroup"
+})
+
+// SharedDomain is Volcano's mode hard on a job with several PodSets. Kueue finds a domain for each PodSet alone.
+var SharedDomain = OfJob(notice.SharedDomain, func(j *workloads.Job) bool {
+	isGrouped := func(s *workloads.PodSet) bool { return s.Topology.Group != "" }
+	return podsets.GroupLabel(j, podsets.SharedDomainLabel) == "on" && !some(j.PodSets, isGrouped)
 })
 
 // NotPreemptable is Volcano's protection of pods, which the other schedulers do not read.
