@@ -60,7 +60,7 @@ func (u *update) cuts(fault *decode.Error) (all []gate.FieldChange) {
 	isFaulty := func(object string) bool { return strings.Contains(fault.Error(), object+" ") }
 	for _, d := range u.differences {
 		field := d.path.String()
-		lowersQuota := d.lowersGPUs(resourceOfQuota(d)) && !strings.HasSuffix(field, "lendingLimit") || u.cutsNamespace(d)
+		lowersQuota := d.lowersGPUs(resourceOfQuota(d)) && !strings.HasSuffix(field, "lendingLimit") || u.cutsNamespace(d) || u.cutsUnknownKind(d)
 		showsValues := lowersQuota && field != ""
 		removesQueue := field == "" && d.after == nil && d.key.isPolicy() && strings.HasSuffix(d.key.kind, "Queue")
 		isRepair := isFaulty(d.key.String()) || isFaulty("ClusterQueue/"+textAt(d.before, "spec", "clusterQueue"))
