@@ -40,10 +40,23 @@ var nameKinds = func() map[string]string {
 // reservedNames have a meaning to Slurm, in any field.
 var reservedNames = []string{"", "root", "normal", "ALL", "DEFAULT", "NONE", "N/A", "(null)", "None assigned"}
 
+// plainKeys are the fields whose values are words of Slurm's own, or resources and GPU types. The list has whole keys,
+// because a field of a later release may look like one of them and hold a person's text, as DrainedTRES does.
+var plainKeys = setOf(`version slurm_version jobid jobidraw state flags exclusive share rawshares oversubscribe over_subscribe
+	jobdefaults privatedata accountingstorageenforce accountingstoragetres accountingstoreflags debugflags prologflags reconfigflags
+	healthchecknodestate nextstate
+	schedulerparameters schedulertimeslice schedulertype selecttype selecttypeparameters topologyparam topologyplugin
+	preemptexempttime preemptmode preemptparameters preempttype
+	priority prioritycalcperiod prioritydecayhalflife priorityfavorsmall priorityflags priorityjobfactor prioritymaxage
+	priorityparameters prioritytier prioritytype priorityusageresetperiod priorityweightage priorityweightassoc
+	priorityweightfairshare priorityweightjobsize priorityweightpartition priorityweightqos priorityweighttres
+	gres allocgres reqgres tres alloctres cfgtres reqtres tresbillingweights tresrunmins
+	tres_alloc tres_per_job tres_per_node tres_per_socket tres_per_task cpus_per_tres mem_per_tres
+	grptres grptresmins grptresraw grptresrunmins mintres mintresperjob maxtres maxtresperjob maxtrespernode maxtresmins maxtresminsperjob
+	maxtrespa maxtresperaccount maxtrespu maxtresperuser maxtresrunmins
+	maxtresrunminspa maxtresrunminsperaccount maxtresrunminspu maxtresrunminsperuser`)
+
 var (
-	// plainKey matches the fields whose values are words of Slurm's own, or resources and GPU types.
-	plainKey = regexp.MustCompile(`^(scheduler|priority|preempt|select|topology.|accountingstorageenforce|jobid|slurm_version|` +
-		`version$|gres$|exclusive$|share$|rawshares$|over_?subscribe$|jobdefaults$|privatedata$)|tres|(flags|mode|state)$`)
 	// freeKey matches the fields that hold a user's text even if it looks like a number.
 	freeKey = regexp.MustCompile(`^(reason|extra|.*comment|.*addr|.*host.*|.*pass.*|gid|group|instanceid|wckey|prioritysitefactor.*)$`)
 	// plainValue matches amounts, times and Slurm's words for no value.
@@ -84,7 +97,7 @@ func (a *Anonymizer) value(key, value string) string {
 	case noPlugin.MatchString(value) && strings.HasSuffix(key, "plugin"):
 		return value
 	case freeKey.MatchString(key):
-	case plainKey.MatchString(key):
+	case plainKeys[key]:
 		return namedTRES.ReplaceAllStringFunc(value, a.resource)
 	case plainValue.MatchString(value):
 		return value

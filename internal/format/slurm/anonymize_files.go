@@ -17,7 +17,7 @@ var (
 	topologyStart = regexp.MustCompile(`(?i)^\s*(SwitchName|BlockName|AggregatedBlock|BlockSizes)\s*=`)
 
 	// A node's free text may have several lines. It goes on until a line begins as those of scontrol do.
-	shownFreeText  = regexp.MustCompile(`(^  |\sCPUAlloc=.*) (Reason|Comment|Extra)=`)
+	shownFreeText  = regexp.MustCompile(`(^  |\sCPUAlloc=.*) (Reason|Comment|Extra|DrainedTRES)=`)
 	shownLineStart = regexp.MustCompile(`^(   \w+=|\s*(Node|Partition|Reservation|Switch|Block)Name=|\s*$)`)
 )
 
@@ -68,7 +68,7 @@ func (a *Anonymizer) settings(text string, withoutTopology bool) (out []byte) {
 		isAfterFreeText = shownFreeText.MatchString(line)
 
 		line = withoutComment(strings.TrimRight(line, " \t\n"))
-		kept := kernelSetting.ReplaceAllString(freeSetting.ReplaceAllString(line, ""), "$1")
+		kept := kernelSetting.ReplaceAllString(freeSetting.ReplaceAllString(withoutDrainedTRES(line), ""), "$1")
 		var words []string
 		for _, m := range setting.FindAllStringSubmatch(kept, -1) {
 			words = append(words, m[1]+"="+a.value(m[1], strings.Trim(m[2], `"`)))

@@ -104,7 +104,7 @@ func parseRecords(file, text string) ([]record, *decode.Error) {
 
 // shownLine matches the start of a line of scontrol in which a # is text, as in the kernel's "#1 SMP", in a reason, or
 // after the state of a node that powers up.
-var shownLine = regexp.MustCompile(`\sCPUAlloc=|^ReservationName=|^\s+(OS=|(Reason|Comment|Extra)=([^"]|$)|State=(IDLE|MIXED|ALLOCATED|DOWN)\S*$)`)
+var shownLine = regexp.MustCompile(`\sCPUAlloc=|^ReservationName=|^\s+(OS=|DrainedTRES=|(Reason|Comment|Extra)=([^"]|$)|State=(IDLE|MIXED|ALLOCATED|DOWN)\S*$)`)
 
 // withoutComment cuts a line of a configuration file at its #. The output of scontrol has no comments.
 func withoutComment(line string) string {
@@ -115,8 +115,20 @@ func withoutComment(line string) string {
 	return before
 }
 
+// drainedTRES matches that field, in which each resource has an operator's reason in brackets. A reason may have spaces
+// and brackets itself, so the field ends with its line, or under scontrol -o at one of the keys that can follow it.
+var drainedTRES = regexp.MustCompile(`\sDrainedTRES=(?:.*?\)(\s+(?:Partitions|BootTime|CfgTRES|AllocTRES|CapWatts|CurrentWatts)=)|.*)`)
+
+func withoutDrainedTRES(line string) string {
+	if !strings.Contains(line, "DrainedTRES=") {
+		return line
+	}
+	return drainedTRES.ReplaceAllString(line, "$1")
+}
+
 // withoutFreeText cuts a line of scontrol before the fields that people fill, which come last.
 func withoutFreeText(line string) string {
+	line = withoutDrainedTRES(line)
 	for _, key := range []string{" Reason=", " Comment=", " Extra="} {
 		line, _, _ = strings.Cut(line, key)
 	}

@@ -7,8 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// knownStates are the states and flags of a node up to Slurm 26.05, also in the short forms of sinfo.
-var knownStates = setOf("alloc allocated block blocked boot canc_r cancel_reboot cloud comp completing down drain drained draining drng " +
+// knownStates are the states and flags of a node up to Slurm 26.11, also in the short forms of sinfo.
+var knownStates = setOf("alloc allocated block blocked boot canc_r cancel_reboot cloud comp completing deg degraded down drain drained draining drng " +
 	"dynamic dynamic_future dynamic_norm error ext external fail failg failing futr future idle inval invalid invalid_reg maint " +
 	"maintenance mix mixed no_respond not_responding npc perfctrs planned plnd pow_dn pow_up power power_down power_up powered_dn " +
 	"powered_down powering_down powering_up powring_dn reboot reboot_issued reboot_requested reserved resm resume resv undrain unk unknown")

@@ -109,6 +109,9 @@ func (m *ruleImport) partition(e slurm.Entry, owner string) file.SlurmPartition 
 	if sharing := strings.ToUpper(get(e, "OverSubscribe")); strings.HasPrefix(sharing, "FORCE") && sharing != "FORCE:1" {
 		m.lacks("OverSubscribe=FORCE", owner)
 	}
+	if strings.Contains(strings.ToLower(get(e, "JobDefaults")), "defsegmentsize") {
+		m.lacks("DefSegmentSize", owner)
+	}
 	m.selectParameters(e, owner)
 	m.lacksIfSet(e, owner, "AllowGroups", "Exclusive", "ExclusiveUser", "ExclusiveTopo", "LLN", "MaxCPUsPerNode", "MaxCPUsPerSocket", "ReqResv", "Topology")
 	return p
@@ -236,16 +239,28 @@ const drainLead = file.Duration(5 * time.Second)
 
 // drains reads nodes that were down too. The log has the jobs that failed with them, cut short.
 func (m *ruleImport) drains() {
+	var degraded []string
 	for _, e := range m.ofThisCluster(m.Events) {
 		hosts := m.hosts(e, "NodeName")
-		state := strings.ToUpper(get(e, "State"))
-		onlyPoweredDown := strings.Contains(state, "POWER") || strings.HasSuffix(state, "~")
-		if len(hosts) == 0 || onlyPoweredDown && !strings.Contains(state, "DRAIN") && !strings.HasPrefix(state, "DOWN") {
+		kind := slurm.KindOfEvent(get(e, "State"))
+		if len(hosts) == 0 || kind == slurm.PowerSaving {
 			continue
 		}
-		if start, end, ok := m.period(e, "TimeStart", "TimeEnd"); ok {
+
+		start, end, ok := m.period(e, "TimeStart", "TimeEnd")
+		switch {
+		case !ok:
+		case kind == slurm.Degraded:
+			degraded = append(degraded, hosts...)
+		default:
 			m.out.Drains = append(m.out.Drains, file.SlurmDrain{Nodes: slurm.Hostlist(hosts), Start: max(0, start-drainLead), End: end})
 		}
+	}
+
+	if degraded != nil {
+		slices.Sort(degraded)
+		m.notices = append(m.notices, notice.KindNotImported.Note("degraded-nodes", "drains of single GPUs, cores or memory on %s, "+
+			"which count as whole nodes in service", text.Few(slices.Compact(degraded), 5)))
 	}
 	if slices.ContainsFunc(m.out.Drains, func(d file.SlurmDrain) bool { return d.Start > 0 }) {
 		m.notices = append(m.notices, notice.KindGuessed.Note("drain-times", "drains begin when their nodes emptied, since Slurm does not record when they were ordered"))

@@ -119,6 +119,8 @@ accounts:
 			"not modelled: Slurm's Flags=MAGNETIC (reservation class)",
 			"not modelled: Slurm's reservations of single cores (cores)",
 		}},
+		{"a drained GPU", []string{"NodeName|TimeStart|TimeEnd|State|Reason\ng2|2026-03-02T09:00:00|Unknown|DEG|ECC errors\n"},
+			"{}\n", []string{"not imported: drains of single GPUs, cores or memory on g2, which count as whole nodes in service"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			got, notices := convert(t, "", c.files...)

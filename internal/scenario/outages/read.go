@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -43,6 +42,7 @@ type Log struct {
 
 	plainSeconds bool // some time is a number whose unit nothing states
 	powerSaving  int  // rows that were left out
+	degraded     int  // likewise
 }
 
 type outageRow struct {
@@ -177,6 +177,10 @@ func (l *Log) conclude() (err error) {
 		l.warnings.Add(notice.Warning("power-saving-events", "left out %s of Slurm's power saving or of future nodes",
 			text.Count(l.powerSaving, "event")).Weighing(notice.Background))
 	}
+	if l.degraded > 0 {
+		l.warnings.Add(notice.Warning("degraded-nodes", "left out %s in which Slurm drained only some GPUs, cores or memory of a node",
+			text.Count(l.degraded, "event")).Weighing(notice.Background))
+	}
 	return l.refuseSerialDates()
 }
 
@@ -194,11 +198,6 @@ func (l *Log) refuseSerialDates() error {
 		"save the cells as dates, or name the column %s_seconds", name)
 }
 
-// notAnOutage matches the states of Slurm in which a node is switched off to save power, or does not
-// exist yet. It must not match an operator's own words, such as "Power supply failed".
-var notAnOutage = regexp.MustCompile(
-	`^([A-Z_*]+\+)*(POWER|(?i:power(ed|ing)?_(down|up|save)|future))[*~#%!]?(\+[A-Z_*]+)*$|^[A-Za-z_+*]+~$`)
-
 func hasNoEnd(cell string) bool {
 	return tableread.IsMissing(cell) || strings.EqualFold(cell, "ongoing") || strings.EqualFold(cell, "open")
 }
@@ -211,8 +210,12 @@ func (l *Log) readRow(cells []string) (err error) {
 		if isClusterEvent := name == "" && state == ""; isClusterEvent {
 			return nil
 		}
-		if notAnOutage.MatchString(state) {
+		switch slurm.KindOfEvent(state) {
+		case slurm.PowerSaving, slurm.Future:
 			l.powerSaving++
+			return nil
+		case slurm.Degraded:
+			l.degraded++
 			return nil
 		}
 	}
