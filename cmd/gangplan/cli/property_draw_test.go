@@ -24,6 +24,7 @@ type drawnLog struct {
 	HasWaits    bool
 	HasQuotas   bool // team a runs three jobs at once, and team b two
 	HasTwoKinds bool // each team keeps to its own hosts
+	NamesModels bool // the jobs of team a ask for H100s, and those of b for V100s
 	IsSacct     bool // so it has hosts, and shows its scheduler
 
 	input string // the path and --nodes
@@ -73,7 +74,7 @@ func (l drawnLog) drawJobs(r *rand.Rand) string {
 	slotFree := [][]int{make([]int, 3), make([]int, 2)}
 	earliest := func(free []int) int { return slices.Index(free, slices.Min(free)) }
 
-	rows := []string{l.header()}
+	rows := []string{l.header() + l.modelColumn("ReqTRES", "gpu_model")}
 	for burst := range 2 * drawnDays {
 		team := burst % 2
 		first, last := 0, drawnNodes
@@ -94,10 +95,25 @@ func (l drawnLog) drawJobs(r *rand.Rand) string {
 			end := start + 120 + r.IntN(50)
 			hostFree[host] = end
 			slotFree[team][slot] = end
-			rows = append(rows, l.row(len(rows), "ab"[team:team+1], hosts[host], submit, start, end))
+			model := l.modelColumn(fmt.Sprintf("gres/gpu=%d,gres/gpu:%s=%[1]d,node=1", drawnNodeGPUs, drawnModels[team]), drawnModels[team])
+			rows = append(rows, l.row(len(rows), "ab"[team:team+1], hosts[host], submit, start, end)+model)
 		}
 	}
 	return strings.Join(rows, "\n") + "\n"
+}
+
+// drawnModels are those of the teams a and b.
+var drawnModels = []string{"h100", "v100"}
+
+// modelColumn returns the last cell of a row with its separator, or "" if the log names no models.
+func (l drawnLog) modelColumn(inSacct, inTable string) string {
+	switch {
+	case !l.NamesModels:
+		return ""
+	case l.IsSacct:
+		return "|" + inSacct
+	}
+	return "," + inTable
 }
 
 func (l drawnLog) header() string {

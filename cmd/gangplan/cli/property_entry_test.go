@@ -25,7 +25,8 @@ const threePolicies = "per-pod,gang,gang-topology"
 
 // An entrySite is what must be equal, however a site was given.
 type entrySite struct {
-	MilliGPUs      map[string]int64 // the quota of each queue
+	MilliGPUs      map[string]int64  // the quota of each queue
+	Models         map[string]string // the only one that the jobs of a queue get under Kueue
 	ResourceQuotas int
 	RackRatio      float64
 	HasModels      bool
@@ -56,8 +57,14 @@ func siteOfRuns(t *testing.T, line string) (found entrySite) {
 	t.Helper()
 	code, errs := observeRuns(t, strings.Fields(line), func(c *sim.Config) bool {
 		found = entrySite{MilliGPUs: map[string]int64{}, ResourceQuotas: len(c.ResourceQuotas), RackRatio: sizedClusterOf(c).RackRatio}
+		found.Models = map[string]string{}
 		for i := range c.Queues {
-			found.MilliGPUs[c.Queues[i].Name] = c.Queues[i].Resolved()[0].Flavors[0].Quota[topology.GPU].Nominal
+			name, given := c.Queues[i].Name, c.Queues[i].Resolved()[0].Flavors[0]
+			found.MilliGPUs[name] = given.Quota[topology.GPU].Nominal
+			if len(c.Flavors) > 1 {
+				selected := lists.Filter(c.Cluster.Nodes, func(n topology.Node) bool { return c.Flavors[given.Flavor].Has(&n) })
+				found.Models[name] = strings.Join(lists.Distinct(lists.Map(selected, func(n topology.Node) string { return n.GPUModel })), ",")
+			}
 		}
 		return false
 	})
@@ -67,14 +74,25 @@ func siteOfRuns(t *testing.T, line string) (found entrySite) {
 	return found
 }
 
-// drawnDump returns a folder with the nodes 2x4x4 and the quotas of a drawnLog.
-func drawnDump(t *testing.T) string {
-	objects := "{apiVersion: kueue.x-k8s.io/v1beta2, kind: ResourceFlavor, metadata: {name: f}}"
+// drawnDump returns a folder with the nodes 2x4x4 and the quotas of a drawnLog. With two kinds, each team has the flavor of one rack.
+func drawnDump(t *testing.T, hasTwoKinds bool) string {
+	models := []string{"h100", "h100"}
+	if hasTwoKinds {
+		models = drawnModels
+	}
+	product := func(rack int) string { return "nvidia.com/gpu.product: NVIDIA-" + strings.ToUpper(models[rack]) }
+
+	var objects string
 	for node := range drawnNodes {
 		objects += fmt.Sprintf(`
 ---
-{apiVersion: v1, kind: Node, metadata: {name: n%d, labels: {cloud.google.com/gce-topology-block: r%d}},
-  status: {allocatable: {nvidia.com/gpu: 4, cpu: 64, memory: 512Gi, pods: 110}}}`, node, node/4)
+{apiVersion: v1, kind: Node, metadata: {name: %c%d, labels: {cloud.google.com/gce-topology-block: r%d, %s}},
+  status: {allocatable: {nvidia.com/gpu: 4, cpu: 64, memory: 512Gi, pods: 110}}}`, "ab"[node/4], 1+node%4, node/4, product(node/4))
+	}
+	for rack, model := range lists.Distinct(models) {
+		objects += fmt.Sprintf(`
+---
+{apiVersion: kueue.x-k8s.io/v1beta2, kind: ResourceFlavor, metadata: {name: %s}, spec: {nodeLabels: {%s}}}`, model, product(rack))
 	}
 	for i, team := range []string{"a", "b"} {
 		objects += fmt.Sprintf(`
@@ -82,12 +100,12 @@ func drawnDump(t *testing.T) string {
 {apiVersion: kueue.x-k8s.io/v1beta2, kind: LocalQueue, metadata: {name: %[1]s, namespace: %[1]s}, spec: {clusterQueue: %[1]s}}
 ---
 {apiVersion: kueue.x-k8s.io/v1beta2, kind: ClusterQueue, metadata: {name: %[1]s}, spec: {namespaceSelector: {},
-  resourceGroups: [{coveredResources: [nvidia.com/gpu, cpu, memory], flavors: [{name: f, resources: [
-    {name: nvidia.com/gpu, nominalQuota: %[2]d}, {name: cpu, nominalQuota: 512}, {name: memory, nominalQuota: 4Ti}]}]}]}}`, team, 12-4*i)
+  resourceGroups: [{coveredResources: [nvidia.com/gpu, cpu, memory], flavors: [{name: %[3]s, resources: [
+    {name: nvidia.com/gpu, nominalQuota: %[2]d}, {name: cpu, nominalQuota: 512}, {name: memory, nominalQuota: 4Ti}]}]}]}}`, team, 12-4*i, models[i])
 	}
 
 	dir := t.TempDir()
-	write(t, filepath.Join(dir, "objects.yaml"), "---\n"+objects)
+	write(t, filepath.Join(dir, "objects.yaml"), objects)
 	return dir
 }
 
@@ -100,10 +118,14 @@ func mustPass(t *testing.T, line string) string {
 func TestEveryEntryHasTheSameSite(t *testing.T) {
 	checkDrawnLogs(t, 1, 8, func(t *testing.T, r *rand.Rand, log drawnLog) {
 		t.Chdir(t.TempDir())
-		log.HasQuotas, log.HasTwoKinds = true, false
+		log.HasQuotas, log.NamesModels = true, log.HasTwoKinds
 		write(t, "jobs.txt", log.drawJobs(r))
-		dump := drawnDump(t)
-		flags := "jobs.txt --nodes " + oneOf(r, "2x4x4", dump, filepath.Join(dump, "objects.yaml"))
+		dump := drawnDump(t, log.HasTwoKinds)
+		nodes := []string{dump, filepath.Join(dump, "objects.yaml")}
+		if !log.HasTwoKinds {
+			nodes = append(nodes, "2x4x4")
+		}
+		flags := "jobs.txt --nodes " + oneOf(r, nodes...)
 		if !log.HasWaits || oneOf(r, true, false) {
 			flags += " --quotas a=12,b=8"
 		}
@@ -135,6 +157,9 @@ func TestEveryEntryHasTheSameSite(t *testing.T) {
 		expectOneAnswer(t, digests[1:]...)
 		if got := sites[0].answer; got.ResourceQuotas != 2 || got.RackRatio != 4 || !got.HasModels || got.Replays < 2 {
 			t.Errorf("site = %+v, want two ResourceQuotas, 4:1 uplinks, models and replays", got)
+		}
+		if got := sites[0].answer.Models; log.HasTwoKinds && (got["a"] != "NVIDIA-H100" || got["b"] != "NVIDIA-V100") {
+			t.Errorf("GPU models of the queues = %v, want the H100 for a and the V100 for b", got)
 		}
 	})
 }

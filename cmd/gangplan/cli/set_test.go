@@ -26,7 +26,7 @@ func commandsWithSet(cmd *cobra.Command) (names []string) {
 func TestSetReachesTheSimulationOrIsRefused(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "jobs.txt", drawnLog{HasWaits: true, HasQuotas: true}.drawJobs(rand.New(rand.NewPCG(1, 0))))
-	before, after := drawnDump(t), drawnDump(t)
+	before, after := drawnDump(t, false), drawnDump(t, false)
 	write(t, filepath.Join(after, "config.yaml"), "apiVersion: config.kueue.x-k8s.io/v1beta2\nkind: Configuration\nwaitForPodsReady: {timeout: 9m}")
 
 	const log = " --trace jobs.txt --nodes 2x4x4 --set replays=1"

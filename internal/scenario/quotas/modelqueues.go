@@ -15,7 +15,7 @@ import (
 // resolveModelQueues checks the queues that hold a team's quota for one GPU model.
 func resolveModelQueues(given []file.Queue, cluster *clusters.Cluster, r *stage.Report) (resolved []hardware.ModelQueue) {
 	models := modelsOf(cluster)
-	var unlimited []string
+	var unlimited, limitedTeams []string
 	for i := range given {
 		p, q := decode.At("queues", i), &given[i]
 		if q.GPUModel == "" && q.PartOf == "" {
@@ -44,10 +44,17 @@ func resolveModelQueues(given []file.Queue, cluster *clusters.Cluster, r *stage.
 		if q.Quota == nil && q.ResourceGroups == nil {
 			unlimited = append(unlimited, q.Name)
 		}
+		if given[team].Quota != nil {
+			limitedTeams = lists.AppendNew(limitedTeams, q.PartOf)
+		}
 	}
 
 	if unlimited != nil {
-		r.Caveat("models-without-quota", "no quota limits the jobs of %s", text.Few(unlimited, stage.MaxListed))
+		r.Doubt("models-without-quota", "no quota limits the jobs of %s", text.Few(unlimited, stage.MaxListed))
+	}
+	if limitedTeams != nil {
+		r.Caveat("plain-quota-beside-models", "the plain quota of %s limits only the jobs that take several GPU models or any; "+
+			"each model has a quota of its own", text.Few(limitedTeams, stage.MaxListed))
 	}
 	return resolved
 }

@@ -1,6 +1,9 @@
 package workload
 
 import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
@@ -20,13 +23,18 @@ func checkSmallNodes(jobs *joblist.List, podGPUs int64, cluster *clusters.Cluste
 	}
 	size := podGPUs * topology.Milli
 	small := 0
+	var models []string // of the small nodes
 	for i := range cluster.Nodes {
 		if gpus := cluster.Nodes[i].Allocatable[topology.GPU]; gpus > 0 && gpus < size {
 			small++
+			models = lists.AppendNew(models, cluster.Nodes[i].GPUModel)
 		}
 	}
+	mayUseSmallNodes := func(set *workloads.PodSet) bool {
+		return len(set.Models) == 0 || slices.ContainsFunc(models, func(model string) bool { return slices.Contains(set.Models, model) })
+	}
 	for i := 0; small > 0 && i < jobs.Len(); i++ {
-		if sets := jobs.Template(i).PodSets; len(sets) > 0 && sets[0].Request[topology.GPU] == size {
+		if sets := jobs.Template(i).PodSets; len(sets) > 0 && sets[0].Request[topology.GPU] == size && mayUseSmallNodes(&sets[0]) {
 			r.Warnings.Add(notice.KindGuessed.Note("pods-exceed-nodes", "jobs that give only a total of GPUs have pods of %d, which do not fit %d of the %s: "+
 				"give the jobs their pods, or set workload.gang.gpusPerPod for a trace",
 				podGPUs, small, text.Count(len(cluster.Nodes), "node")))

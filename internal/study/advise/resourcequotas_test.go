@@ -54,3 +54,21 @@ policies: [gang]
 		}
 	}
 }
+
+func TestBorrowingKeepsEachQuotaToItsModel(t *testing.T) {
+	s := must(scenario.Resolve(parse(t, `
+policies: [gang]
+cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: a, gpus: 8, gpuModel: a100}]}
+queues: [{name: x, unlimited: true}, {name: x/h100, partOf: x, gpuModel: h100, quota: {gpu: 16}}, {name: x/a100, partOf: x, gpuModel: a100, quota: {gpu: 8}}]
+workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}
+`), "."))
+	queues := must(applyEach(s, []string{"borrowing"}))[0].to.Config.Queues
+
+	got := []string{queues[0].Cohort, queues[1].Cohort, queues[2].Cohort}
+	if want := []string{"", "shared/h100", "shared/a100"}; !slices.Equal(got, want) {
+		t.Errorf("cohorts = %q, want %q", got, want)
+	}
+	if milli := queues[0].Nominal[topology.GPU]; milli != 24*topology.Milli {
+		t.Errorf("quota of the jobs that take any model = %d milli-GPU, want the whole cluster", milli)
+	}
+}

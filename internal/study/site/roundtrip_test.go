@@ -9,10 +9,12 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -27,15 +29,17 @@ var threePolicies = []string{"per-pod", "gang", "gang-topology"}
 
 func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
 	shortSeeds := []uint64{1, 17, 20, 32} // small sites that have each feature between them
-	for seed := range uint64(trueSites) {
-		if testing.Short() && !slices.Contains(shortSeeds, seed) {
+	for _, truth := range drawSites(trueSites) {
+		if testing.Short() && !slices.Contains(shortSeeds, truth.seed) {
 			continue
 		}
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			truth := drawSite(seed)
+		t.Run(fmt.Sprint(truth.seed), func(t *testing.T) {
 			t.Logf("%+v", truth)
 			log := truth.log(t)
 			want := truth.delaysFrom(t, log)
+			if queues := truth.scenarioFrom(t, log).Parsed().Queues; file.HasModelQueues(queues) && !truth.hasModelQuotas {
+				t.Errorf("queues = %s, want none for a GPU model", file.Inline(queues))
+			}
 
 			withGPUs := lists.Filter(log, func(r sacctRow) bool { return r.gpus > 0 })
 			if got := truth.delaysFrom(t, withGPUs); !slices.Equal(got, want) {
@@ -63,9 +67,20 @@ func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
 	}
 
 	var misses, missesOfTopology int
-	for seed := range uint64(trueSites) {
-		truth := drawSite(seed)
-		fromLog := runAll(t, truth.scenarioFrom(t, truth.log(t)), study.UsualReplays)
+	withQuotas, found := map[bool]int{}, map[bool]int{} // sites, by whether their quotas are by model
+	sites := drawSites(trueSites)
+	for _, truth := range sites {
+		inferred := truth.scenarioFrom(t, truth.log(t))
+		if truth.hasQuotas {
+			withQuotas[truth.hasModelQuotas]++
+		}
+		if truth.hasQuotas && truth.hasItsQuotasIn(inferred) {
+			found[truth.hasModelQuotas]++
+		} else if truth.hasQuotas {
+			t.Logf("%+v: the log shows %+v", truth, notice.ParseInferred(inferred.Parsed().Assumed))
+		}
+
+		fromLog := runAll(t, inferred, study.UsualReplays)
 		onSite := runAll(t, truth.scenario(t, threePolicies...), study.UsualReplays)
 
 		best := lowestScore(fromLog)
@@ -83,13 +98,30 @@ func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, row := range []string{
-		fmt.Sprintf("| the best from the log | %d of %d |", misses, trueSites),
-		fmt.Sprintf("| always Kueue with topology | %d of %d |", missesOfTopology, trueSites),
+		fmt.Sprintf("| the best from the log | %d of %d |", misses, len(sites)),
+		fmt.Sprintf("| always Kueue with topology | %d of %d |", missesOfTopology, len(sites)),
+		fmt.Sprintf("| for each team | %d of %d |", found[false], withQuotas[false]),
+		fmt.Sprintf("| for each team and GPU model | %d of %d |", found[true], withQuotas[true]),
 	} {
 		if !strings.Contains(string(page), row) {
 			t.Errorf("the validation page lacks the row %s", row)
 		}
 	}
+}
+
+// hasItsQuotasIn reports whether a scenario has quotas of the site's form for its teams, and all at which jobs waited are true.
+func (s trueSite) hasItsQuotasIn(inferred *scenario.Scenario) bool {
+	evident := notice.ParseInferred(inferred.Parsed().Assumed).EvidentQuotas()
+	if evident == "" || file.HasModelQueues(inferred.Parsed().Queues) != s.hasModelQuotas {
+		return false
+	}
+	for pair := range strings.SplitSeq(evident, ",") {
+		isOfTeam := slices.ContainsFunc(trueTeams, func(team string) bool { return strings.HasPrefix(pair, team) })
+		if !isOfTeam || !strings.HasSuffix(pair, fmt.Sprint("=", s.quotaGPUs())) {
+			return false
+		}
+	}
+	return true
 }
 
 // withExcessDoubled doubles the CPUs and the memory of a job that has more than the guessed share of its GPUs.

@@ -24,6 +24,8 @@ const (
 	loggedDays  = 8
 )
 
+var trueTeams = []string{"research", "product"}
+
 // A trueSite has a partition for each kind of node, and two teams that use all of them.
 type trueSite struct {
 	seed       uint64
@@ -34,6 +36,7 @@ type trueSite struct {
 	hasQuotas       bool
 	hasQuietTeam    bool
 	hasSmallPods    bool // of one GPU
+	hasModelQuotas  bool // its quotas are for each team and kind of node
 }
 
 func drawSite(seed uint64) trueSite {
@@ -48,6 +51,42 @@ func drawSite(seed uint64) trueSite {
 		hasQuietTeam:    toss(),
 		hasSmallPods:    toss(),
 	}
+}
+
+// drawSites returns the site of each seed. One with quotas and several kinds of node comes again, with quotas by team and model.
+func drawSites(seeds int) (sites []trueSite) {
+	for seed := range uint64(seeds) {
+		s := drawSite(seed)
+		sites = append(sites, s)
+		if s.hasQuotas && s.kinds > 1 {
+			s.hasModelQuotas = true
+			sites = append(sites, s)
+		}
+	}
+	return sites
+}
+
+// quotaGPUs returns the value of each quota, which is half of the GPUs that it spans.
+func (s trueSite) quotaGPUs() int {
+	if s.hasModelQuotas {
+		return nodesOfKind * gpusOfNode / 2
+	}
+	return s.kinds * nodesOfKind * gpusOfNode / 2
+}
+
+// queues returns the entries of that list in the site's scenario.
+func (s trueSite) queues() (entries []string) {
+	for _, team := range trueTeams {
+		if !s.hasModelQuotas {
+			entries = append(entries, fmt.Sprintf("{name: %s, quota: {gpu: %d}}", team, s.quotaGPUs()))
+			continue
+		}
+		entries = append(entries, "{name: "+team+", unlimited: true}")
+		for kind := range s.kinds {
+			entries = append(entries, fmt.Sprintf("{name: %s/k%d, partOf: %[1]s, gpuModel: k%[2]d, quota: {gpu: %d}}", team, kind, s.quotaGPUs()))
+		}
+	}
+	return entries
 }
 
 // gpuNodes returns the table that a user would give, which lacks the GPU models, the CPUs and the memory.
@@ -71,7 +110,7 @@ func (s trueSite) jobs() string {
 	var table strings.Builder
 	table.WriteString("submit_seconds,duration_seconds,pods,gpus_per_pod,cpus_per_pod,memory_per_pod,gpu_models,tenant,queue\n")
 	for kind := range s.kinds {
-		for _, team := range []string{"research", "product"} {
+		for _, team := range trueTeams {
 			load := []float64{0.8, 0.5, 0.5}[kind]
 			if s.hasQuietTeam && team == "product" {
 				load /= 10
@@ -100,8 +139,7 @@ func (s trueSite) scenario(t *testing.T, policies ...string) *scenario.Scenario 
 	text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\nworkload: {trace: jobs.csv}\npolicies: [" + strings.Join(policies, ",") + "]\n" +
 		"timing: logged\nties: random\nwaitForPodsReady: {}\nnotice: {after: 1h, action: suspend}\nmodelFlavors: true\n"
 	if s.hasQuotas {
-		half := s.kinds * nodesOfKind * gpusOfNode / 2
-		text += fmt.Sprintf("resourceQuotas: true\nqueues: [{name: research, quota: {gpu: %d}}, {name: product, quota: {gpu: %[1]d}}]\n", half)
+		text += "resourceQuotas: true\nqueues: [" + strings.Join(s.queues(), ", ") + "]\n"
 	}
 
 	text += "cluster:\n  levels: [rack, host]\n  nodes:\n"

@@ -6,9 +6,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -36,9 +38,17 @@ func traitsOf(s *scenario.Scenario) traits {
 	t := traits{Burden: study.BurdenOf(s)}
 	total, isLimit := scenario.TotalGPUQuota(s.Config)
 	if isLimit && len(s.Parsed().Rented) == 0 { // quota beyond the owned nodes is meant for the pools
-		t.quotaGPUs = total
+		t.quotaGPUs = total - unlimitedGPUs(s)
 	}
 	return t
+}
+
+// unlimitedGPUs returns the milli-GPU that only stand for the cluster, beside the quotas that teams have for single GPU models.
+func unlimitedGPUs(s *scenario.Scenario) (milli int64) {
+	for _, queue := range hardware.Of(s.Config).UnlimitedParts {
+		milli += quotas.GPUsOf(&s.Config.Queues[queue])
+	}
+	return milli
 }
 
 // assignRoles compares the scenarios that differ on one axis alone. of has the variant of each cell.

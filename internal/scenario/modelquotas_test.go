@@ -1,0 +1,189 @@
+package scenario
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// The team x has a quota for each model, and y one for the H100s.
+const (
+	queuesByModel = `queues: [{name: x, unlimited: true}, {name: y, unlimited: true},
+		{name: x/h100, partOf: x, gpuModel: H100, quota: {gpu: 8}}, {name: x/a100, partOf: x, gpuModel: a100, quota: {gpu: 32}},
+		{name: y/h100, partOf: y, gpuModel: h100, quota: {gpu: 8}}]`
+	jobsOfTeams = `{id: x-h100, queue: x, gpus: 8, duration: 9h, gpuModels: [h100]}, {id: x-a100, queue: x, gpus: 8, duration: 1h, gpuModels: [a100]},
+		{id: x-any, queue: x, gpus: 1, duration: 1h}, {id: x-both, queue: x, gpus: 1, duration: 1h, gpuModels: [a100, h100]},
+		{id: y-h100, queue: y, gpus: 8, duration: 1h, gpuModels: [h100]}`
+)
+
+// The jobs of the queue h need H100s, those of a need A100s, and those of any take both.
+const jobsOfQueues = `{id: h, queue: h, gpus: 8, duration: 1h, gpuModels: [h100]}, {id: a, queue: a, gpus: 8, duration: 1h, gpuModels: [a100]},
+	{id: any, queue: any, gpus: 8, duration: 1h}`
+
+const plainQueues = "queues: [{name: h, quota: {gpu: 8}}, {name: a, quota: {gpu: 32}}, {name: any, quota: {gpu: 8}}]"
+
+// onTwoModels resolves a scenario with 16 H100s and 32 A100s.
+func onTwoModels(workload string, fields ...string) (*Scenario, error) {
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+		cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: a, count: 4, gpus: 8, gpuModel: a100}]},
+		workload: {`+workload+"}, "+strings.Join(fields, ", ")+"}"))
+	if err != nil {
+		return nil, err
+	}
+	return Resolve(f, ".")
+}
+
+func withJobsOnTwoModels(t *testing.T, jobs string, fields ...string) *Scenario {
+	t.Helper()
+	s, err := onTwoModels("jobs: ["+jobs+"]", fields...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+// reachableGPUs returns what each of some queues can use, with all that it may borrow.
+func reachableGPUs(s *Scenario, names ...string) map[string]int64 {
+	tree := quota.NewTree(s.Config.Queues, s.Config.Cohorts)
+	gpus := map[string]int64{}
+	for i, q := range s.Config.Queues {
+		for _, given := range q.Resolved()[0].Flavors {
+			if slices.Contains(names, q.Name) {
+				gpus[q.Name] += tree.Potential(int32(i), tree.Of(given.Flavor, int(topology.GPU))) / topology.Milli
+			}
+		}
+	}
+	return gpus
+}
+
+func TestAJobTakesTheQueueOfItsModelAndKeepsItsTeam(t *testing.T) {
+	for rules, want := range map[string]map[string]string{
+		"[]":                           {"x-h100": "x/h100", "x-a100": "x/a100", "x-any": "x", "x-both": "x", "y-h100": "y/h100"},
+		"[{set: {gpuModels: [a100]}}]": {"x-h100": "x/a100", "x-a100": "x/a100", "x-any": "x/a100", "x-both": "x/a100", "y-h100": "y"},
+	} {
+		s, err := onTwoModels("rules: "+rules+", jobs: ["+jobsOfTeams+"]", queuesByModel)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		got := map[string]string{}
+		teamOf := demand.TeamRule(s.Config.DistinctTemplates())
+		for i := range s.Config.NumJobs() {
+			job := s.Config.Job(i)
+			got[job.ID] = job.Queue
+			if team := teamOf(&job); team != job.ID[:1] {
+				t.Errorf("rules %s: team of %s = %q, want %q", rules, job.ID, team, job.ID[:1])
+			}
+		}
+		if !maps.Equal(got, want) {
+			t.Errorf("rules %s: queues = %v, want %v", rules, got, want)
+		}
+	}
+}
+
+func TestAQuotaGrowsWithItsModel(t *testing.T) {
+	const twiceTheH100s = "scale: {quotas: proportional, nodes: {h100: 4}}"
+	for name, c := range map[string]struct {
+		jobs   string
+		fields []string
+		want   map[string]int64
+	}{
+		"queues for models": {jobsOfTeams, []string{queuesByModel}, map[string]int64{"x/h100": 16, "y/h100": 16, "x/a100": 32}},
+		// The quota of any is the half of the H100s that h leaves.
+		"queues whose jobs need one model": {jobsOfQueues, []string{plainQueues, "modelQuotas: true"}, map[string]int64{"h": 16, "a": 32, "any": 16}},
+		"a stored scenario":                {jobsOfQueues, []string{plainQueues}, map[string]int64{"h": 11, "a": 43, "any": 11}},
+	} {
+		s := withJobsOnTwoModels(t, c.jobs, append(c.fields, twiceTheH100s)...)
+		got := map[string]int64{}
+		for i, q := range s.Config.Queues {
+			if _, isAsked := c.want[q.Name]; isAsked {
+				got[q.Name] = quotas.GPUsOf(&s.Config.Queues[i]) / topology.Milli
+			}
+		}
+		if !maps.Equal(got, c.want) {
+			t.Errorf("%s: quotas = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestAQuotaBorrowsWithinItsModel(t *testing.T) {
+	statedCohort := strings.ReplaceAll(plainQueues, "quota:", "cohort: all, quota:")
+	belowItsPool := strings.Replace(queuesByModel, "gpu: 32", "gpu: 8", 1)
+	for name, c := range map[string]struct {
+		jobs        string
+		fields      []string
+		want        map[string]int64
+		wantFlavors int
+	}{
+		"with flavors":    {jobsOfTeams, []string{queuesByModel, "modelFlavors: true"}, map[string]int64{"x/h100": 16, "x/a100": 32, "x": 48}, 2},
+		"without flavors": {jobsOfTeams, []string{queuesByModel}, map[string]int64{"x/h100": 16, "x/a100": 32, "x": 48}, 0},
+		"below its pool":  {jobsOfTeams, []string{belowItsPool, "modelFlavors: true"}, map[string]int64{"x/h100": 16, "x/a100": 8}, 2},
+		"beside a quota of several models": {jobsOfQueues, []string{plainQueues, "modelQuotas: true"},
+			map[string]int64{"h": 16, "a": 32, "any": 48}, 0},
+		"a stated cohort":   {jobsOfQueues, []string{statedCohort, "modelQuotas: true"}, map[string]int64{"h": 48}, 0},
+		"a stored scenario": {jobsOfQueues, []string{plainQueues}, map[string]int64{"h": 48}, 0},
+	} {
+		s := withJobsOnTwoModels(t, c.jobs, append(c.fields, "borrowing: true")...)
+		got := reachableGPUs(s, slices.Collect(maps.Keys(c.want))...)
+		if !maps.Equal(got, c.want) || len(s.Config.Flavors) != c.wantFlavors {
+			t.Errorf("%s: GPUs = %v with %d flavors, want %v with %d", name, got, len(s.Config.Flavors), c.want, c.wantFlavors)
+		}
+	}
+}
+
+func TestAJobWithAChoiceTriesTheLeastLoadedModelFirst(t *testing.T) {
+	for fields, want := range map[string][]string{
+		"modelQuotas: true": {"a100", "h100"},
+		"modelQuotas: true, scale: {nodes: {h100: 200}}": {"a100", "h100"},
+		"modelQuotas: false":                             {"h100", "a100"},
+	} {
+		s := withJobsOnTwoModels(t, jobsOfTeams, "modelFlavors: true", fields)
+		got := lists.Map(s.Config.Queues[0].Groups[0].Flavors, func(f quota.FlavorQuota) string { return s.Config.Flavors[f.Flavor].Name })
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: flavors = %v, want %v", fields, got, want)
+		}
+	}
+}
+
+func TestAQueueForAModelIsChecked(t *testing.T) {
+	for queue, want := range map[string]string{
+		"partOf: x":                      "expected both partOf and gpuModel",
+		"partOf: z, gpuModel: a100":      "expected the name of a queue",
+		"partOf: x/h100, gpuModel: a100": "has no partOf itself",
+		"partOf: x, gpuModel: b200":      "h100, a100",
+		"partOf: x, gpuModel: H100":      "has another queue for h100",
+	} {
+		_, err := onTwoModels("jobs: [{id: j, gpus: 8, duration: 1h}]",
+			"queues: [{name: x, unlimited: true}, {name: x/h100, partOf: x, gpuModel: h100, quota: {gpu: 8}}, {name: other, quota: {gpu: 8}, "+queue+"}]")
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: error = %v, want %q", queue, err, want)
+		}
+	}
+}
+
+func TestOnlyPodsThatMayUseSmallNodesAreTooLargeForThem(t *testing.T) {
+	for model, want := range map[string]bool{"h100": false, "l40s": true, "": true} {
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {trace: log.csv},
+			cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: l, gpus: 4, gpuModel: l40s}]}}`))
+		if err != nil {
+			t.Fatal(err)
+		}
+		log := "submit_seconds,duration_seconds,gpus,gpu_model\n0,60,16," + model + "\n"
+		s, err := ResolveFS(f, fstest.MapFS{"log.csv": {Data: []byte(log)}}, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := s.Warnings.Has("pods-exceed-nodes"); got != want {
+			t.Errorf("model %q: warned = %v, want %v", model, got, want)
+		}
+	}
+}

@@ -1,0 +1,69 @@
+package site
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+const nodesOfTwoModels = "name,gpus,gpuModel\nh[1-4],8,h100\na[1-4],8,a100\n"
+
+// settleOnNodes settles 30 days. On each, the team x asks for two H100 nodes, and waits some hours for the second. Later it has
+// one node of each model.
+func settleOnNodes(t *testing.T, nodes string, waitHours int, o Options) *Site {
+	t.Helper()
+	log := "submit_hours,recorded_wait_hours,duration_hours,gpus,queue,gpu_model\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,0,2,8,x,h100\n%[1]d,%d,2,8,x,h100\n", 24*day, waitHours)
+		log += fmt.Sprintf("%d,0,2,8,x,h100\n%[1]d,0,2,8,x,a100\n%[1]d,0,2,8,y,h100\n%[1]d,0,2,8,y,a100\n", 24*day+8)
+	}
+
+	o.Dir = "."
+	o.Infers = true
+	o.Changes = &quickstart.Changes{}
+	o.Changes.SetTrace([]string{writeTemporary(t, "log.csv", log)}, o.Dir)
+	o.Changes.SetNodes(writeTemporary(t, "nodes.csv", nodes), o.Dir)
+	settled, err := Settle(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return settled
+}
+
+func TestALogShowsQuotasByModel(t *testing.T) {
+	s := settleOnNodes(t, nodesOfTwoModels, 2, Options{})
+	want := Fact[string]{"x/a100=16,x/h100=8,y/a100=16,y/h100=24", Shown}
+	if s.Quotas != want || s.WaitedAt != "x/h100=8" {
+		t.Errorf("quotas = %+v, of which jobs waited at %q, want %+v and x/h100=8", s.Quotas, s.WaitedAt, want)
+	}
+}
+
+func TestOnlyNewRunsOnSeveralModelsGetFlavorsAndModelQuotas(t *testing.T) {
+	for name, c := range map[string]struct {
+		nodes string
+		joins *file.File
+		want  bool
+	}{
+		"two models":        {nodesOfTwoModels, nil, true},
+		"one model":         {"name,gpus,gpuModel\nh[1-4],8,h100\n", nil, false},
+		"beside older runs": {nodesOfTwoModels, &file.File{}, false},
+	} {
+		base := settleOnNodes(t, c.nodes, 2, Options{Quotas: "none", Purpose: Purpose{Joins: c.joins}}).Base
+		if hasFlavors := base.ModelFlavors != nil; hasFlavors != c.want || base.HasModelQuotas() != c.want {
+			t.Errorf("%s: modelFlavors = %v and modelQuotas = %v, want %v", name, hasFlavors, base.HasModelQuotas(), c.want)
+		}
+	}
+}
+
+func TestInferredBorrowingIsWithinEachModel(t *testing.T) {
+	s := settleOnNodes(t, nodesOfTwoModels, 0, Options{Quotas: "x/h100=8,y/h100=8,x/a100=8,y/a100=8"})
+	if !s.Borrowing.Value || len(s.Base.Cohorts) != 1 || !s.Base.Cohorts[0].ByModel {
+		t.Fatalf("borrowing = %+v in the cohorts %+v, want one with byModel", s.Borrowing, s.Base.Cohorts)
+	}
+	if plain := lists.Find(s.Base.Queues, func(q *file.Queue) bool { return q.Name == "x" }); plain.Cohort != "" || plain.Quota != nil {
+		t.Errorf("plain queue = %+v, want no cohort and no quota", plain)
+	}
+}
