@@ -26,13 +26,16 @@ func missingLevelLabel(f *topology.Flavor, n *topology.Node) string {
 // matchTopologies applies Kueue's rule for topologyName. If all flavors of a queue have one, every
 // PodSet uses TAS. Otherwise a PodSet gets such flavors exactly if it has a topology request.
 func (w *clusterState) matchTopologies(s *set, ps *workloads.PodSet, queue int32) {
-	var with, without, quotaOnly uint64
+	var with, without, quotaOnly, lacksLevel uint64
 	for _, g := range w.quota.Groups(queue) {
 		onNodes := coversNodeResource(&g, ps)
 		for _, f := range g.Flavors {
 			switch bit := uint64(1) << f.Flavor; {
 			case w.cfg.Flavors[f.Flavor].TopologyName != "":
 				with |= bit
+				if asksForLevel(&ps.Topology, w.cfg.Flavors[f.Flavor].MissingLevels) {
+					lacksLevel |= bit
+				}
 			case onNodes:
 				without |= bit
 			default:
@@ -41,10 +44,16 @@ func (w *clusterState) matchTopologies(s *set, ps *workloads.PodSet, queue int32
 		}
 	}
 	if ps.Topology.Mode != workloads.TopologyNone {
-		s.mismatched |= without
+		s.mismatched |= without | lacksLevel
 	} else if without|quotaOnly != 0 || with == 0 {
 		s.mismatched, s.outsideTAS = s.mismatched|with, true
 	}
+}
+
+// asksForLevel reports whether a request or one of its slices names one of some levels.
+func asksForLevel(t *workloads.TopologyRequest, levels []string) bool {
+	inSlice := func(s workloads.Slice) bool { return slices.Contains(levels, s.Level) }
+	return slices.Contains(levels, t.Level) || slices.ContainsFunc(t.Slices[:], inSlice)
 }
 
 // coversNodeResource reports whether a resource group has a resource that a pod takes from its node.

@@ -201,3 +201,26 @@ func TestAFlavorOfAnotherGPUModelIsSkipped(t *testing.T) {
 		t.Errorf("the job ran on %q, want spot", where[0])
 	}
 }
+
+func TestAFlavorWithoutTheRequestedLevelIsSkipped(t *testing.T) {
+	for name, c := range map[string]struct {
+		request  workloads.TopologyRequest
+		wantSkip bool
+	}{
+		"required":      {workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: "host"}, true},
+		"preferred":     {workloads.TopologyRequest{Mode: workloads.TopologyPreferred, Level: "host"}, true},
+		"unconstrained": {workloads.TopologyRequest{Mode: workloads.TopologyUnconstrained}, false},
+	} {
+		job := flavored(1, 10, toleratesSpot)
+		job.PodSets[0].Topology = c.request
+		cfg := flavorConfig(t, job)
+		cfg.Flavors[0].TopologyName, cfg.Flavors[1].TopologyName = "a", "b"
+		cfg.Flavors[0].MissingLevels = []string{"host"}
+
+		where, _ := runFlavors(t, cfg, "gang-topology", nil)
+		skips := where[0] == " spot"
+		if skips != c.wantSkip {
+			t.Errorf("%s: the job ran on %q", name, where[0])
+		}
+	}
+}

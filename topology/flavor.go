@@ -18,6 +18,8 @@ type Flavor struct {
 	// have all TopologyLabels. If no flavor has one, that scheduling applies to all flavors.
 	TopologyName   string   `json:",omitempty"`
 	TopologyLabels []string `json:",omitempty"`
+	// MissingLevels are those of the cluster that its Topology lacks. A PodSet that asks for one does not get the flavor.
+	MissingLevels []string `json:",omitempty"`
 }
 
 // Has reports whether a node matches the flavor.

@@ -160,8 +160,9 @@ func (im *importer) nameLevels() {
 	for _, l := range im.given {
 		taken[l.Name], im.levels[l.Label] = true, l.Name
 	}
-	for i := range im.dump.Topologies {
-		for _, l := range im.dump.Topologies[i].T.Spec.Levels {
+	byName := func(a, b kube.Item[kube.Topology]) int { return strings.Compare(a.Name, b.Name) }
+	for _, t := range slices.SortedFunc(slices.Values(im.dump.Topologies), byName) {
+		for _, l := range t.T.Spec.Levels {
 			if _, ok := im.levels[l.NodeLabel]; ok {
 				continue
 			}
@@ -174,28 +175,22 @@ func (im *importer) nameLevels() {
 	}
 }
 
-// readLevels uses the given levels, else the Topology that most flavors name, else the node labels.
+// readLevels uses the given levels, else those of the Topologies that flavors name, else the node labels.
 func (im *importer) readLevels() {
+	im.readLayouts()
 	levels := im.given
-	if t := im.mainTopology(); len(levels) == 0 && t != nil {
-		for _, l := range t.T.Spec.Levels {
-			if l.NodeLabel != hostname {
-				levels = append(levels, LevelLabel{im.levels[l.NodeLabel], l.NodeLabel})
-			}
-		}
-		im.file.Cluster.Topology = t.Name
-		im.recordOrigin(&t.Object, kube.At("spec", "levels"), "cluster.levels")
-		if len(im.dump.Topologies) > 1 {
-			im.assume("there are %d Topologies: the cluster uses the levels of %s", len(im.dump.Topologies), t.Name)
-		}
-	} else if len(levels) == 0 {
+	switch {
+	case len(levels) > 0:
+	case im.layouts != nil:
+		levels = im.levelsOfLayouts()
+		im.file.Cluster.Topology = im.layouts[0].Name
+		im.recordOrigin(&im.layouts[0].Object, kube.At("spec", "levels"), "cluster.levels")
+	default:
 		levels = im.inferLevels()
+		aboveHost := im.withoutHostLabel(lists.Map(levels, func(l LevelLabel) string { return l.Label }))
+		levels = levels[:len(aboveHost)]
 	}
-	if last := len(levels) - 1; last >= 0 && len(im.given) == 0 && im.isHost(levels[last].Label) {
-		im.levels[levels[last].Label] = "host"
-		put(&im.file.Cluster.LevelLabels, levels[last].Label, "host")
-		levels = levels[:last]
-	}
+
 	for _, l := range levels {
 		put(&im.file.Cluster.LevelLabels, l.Label, l.Name)
 		im.labels, im.levels[l.Label] = append(im.labels, l.Label), l.Name
@@ -204,20 +199,13 @@ func (im *importer) readLevels() {
 	im.file.Cluster.Levels = append(im.file.Cluster.Levels, "host")
 }
 
-func (im *importer) mainTopology() *kube.Item[kube.Topology] {
-	named := func(t *kube.Item[kube.Topology]) (n int) {
-		for i := range im.dump.Flavors {
-			if im.dump.Flavors[i].T.Spec.TopologyName == t.Name {
-				n++
-			}
-		}
-		return n
+// withoutHostLabel makes the last of some labels a name of the level host, if that is what it is. It returns the others.
+func (im *importer) withoutHostLabel(labels []string) []string {
+	last := len(labels) - 1
+	if last < 0 || !im.isHost(labels[last]) {
+		return labels
 	}
-	var best *kube.Item[kube.Topology]
-	for i := range im.dump.Topologies {
-		if t := &im.dump.Topologies[i]; best == nil || named(t) > named(best) {
-			best = t
-		}
-	}
-	return best
+	im.levels[labels[last]] = "host"
+	put(&im.file.Cluster.LevelLabels, labels[last], "host")
+	return labels[:last]
 }

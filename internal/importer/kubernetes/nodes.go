@@ -79,9 +79,15 @@ func (im *importer) modelOf(n *kube.Item[kube.Node]) (model string) {
 // The flavors of a Topology leave it out by their topologyLabels.
 func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
 	var path []string
+	nodeLabels := im.dump.NodeLabels(n)
 	for _, label := range im.labels {
-		value := n.T.Metadata.Labels[label]
-		if value == "" && label == awsLayer+"4" && len(path) > 0 { // its network has three layers
+		value := nodeLabels[label]
+		if im.isForeign(label, nodeLabels) { // the level has one domain within that above it
+			value = "without-label"
+			if len(path) > 0 {
+				value = path[len(path)-1]
+			}
+		} else if value == "" && label == awsLayer+"4" && len(path) > 0 { // its network has three layers
 			value = path[len(path)-1]
 		} else if value == "" {
 			im.noticeName(notice.KindGuessed, "nodes-outside-topology", "node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)

@@ -133,8 +133,7 @@ func (im *importer) shareOf(q *file.Queue, flavor, resource string) (s file.Load
 	s.CPUPerGPU = new(min(*s.CPUPerGPU, file.Milli(cpu/int64(s.GPUs))))
 	s.MemoryPerGPU = new(min(*s.MemoryPerGPU, wholeMiB(memory/int64(s.GPUs))))
 	if im.flavor(flavor).TopologyName != "" {
-		levels := im.file.Cluster.Levels
-		s.Topology = &file.Topology{Preferred: levels[max(0, len(levels)-2)]}
+		s.Topology = &file.Topology{Preferred: im.lowestLevelOf(im.flavor(flavor).TopologyLabels)}
 	}
 	return s
 }
