@@ -66,6 +66,8 @@ type Result struct {
 	// accounts of ledger.Withheld, which Window.Accounts has no room for.
 	Unavailable  []ledger.Sums
 	Availability Availability
+	// UsefulByModel divides that account of the window among the GPU models. It is nil unless there are several.
+	UsefulByModel []ledger.Uint128
 
 	Interventions int // how often the NoticeAction Suspend has separated gangs that blocked each other
 
@@ -112,6 +114,7 @@ func (e *Engine) Finish() *Result {
 	e.must(e.stallsBalanced(), "the stalls by bottleneck do not add up to the accounts")
 	r.Stalls, r.Window = e.network.stalls, e.closeWindow()
 	r.Unavailable, r.Availability = e.window.unavailable(), e.closeAvailability()
+	r.UsefulByModel = slices.Clone(e.window.useful)
 	rental.SetTimes(&r.rentalOutput, e.rented.closeBill(e))
 	r.quotas = slices.Clone(e.quotas.steps)
 	r.Idle = e.idle.close(e)

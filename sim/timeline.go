@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -11,8 +12,9 @@ import (
 type series struct {
 	timeline  *ledger.Timeline // see Engine.timeline
 	isSkipped bool             // by Engine.SkipTimeline
-	queues    []queueCount
-	changed   []int32 // queues that changed in this instant
+	models    *needs.Groups    // nil unless the cluster has several GPU models
+	queues    []queueCount     // those of the Config, and then one for each of the models, which has only WantedGPUs
+	changed   []int32          // queues that changed in this instant
 }
 
 // QueueLane is a quantity of a queue that is integrated over time.
@@ -50,7 +52,14 @@ func (q *queueCount) advance(t int64) {
 }
 
 func (e *Engine) newSeries() {
-	e.series.queues = make([]queueCount, len(e.cfg.Queues))
+	c := e.cfg
+	counts := len(c.Queues)
+	e.series.models = needs.NewGroups(needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm}, c.DistinctTemplates())
+	if e.series.models != nil {
+		counts += len(e.series.models.Names)
+	}
+
+	e.series.queues = make([]queueCount, counts)
 	e.series.changed = make([]int32, 0, len(e.series.queues))
 }
 
@@ -75,6 +84,9 @@ func (e *Engine) queueLane(q int32, lane QueueLane) int {
 
 func (e *Engine) count(j int32, lane QueueLane, by int64) {
 	e.countInQueue(e.jobs[j].queue, lane, by)
+	if e.series.models != nil && lane == WantedGPUs && by != 0 && !e.series.isSkipped {
+		e.countInQueue(int32(len(e.cfg.Queues)+e.series.models.Of(e.jobs[j].template)), lane, by)
+	}
 }
 
 func (e *Engine) countInQueue(queue int32, lane QueueLane, by int64) {
@@ -105,7 +117,9 @@ func (e *Engine) closeCounts() {
 	for _, queue := range e.series.changed {
 		q := &e.series.queues[queue]
 		q.advance(e.now)
-		q.present[BorrowedGPUs] = e.borrowed(queue)
+		if int(queue) < len(e.cfg.Queues) {
+			q.present[BorrowedGPUs] = e.borrowed(queue)
+		}
 		q.before, q.changed = q.present, false
 	}
 	e.series.changed = e.series.changed[:0]
@@ -186,4 +200,10 @@ func (r *Result) Account(bucket, model int, a ledger.Account) ledger.Uint128 {
 // Queue returns a lane of a queue within a bucket, times ns.
 func (r *Result) Queue(bucket, queue int, lane QueueLane) ledger.Uint128 {
 	return r.Timeline.Amount(bucket, accountLane(int32(r.Books.Models()))+queue*int(NumQueueLanes)+int(lane))
+}
+
+// WantedOfModel returns the WantedGPUs within a bucket, times ns, of the jobs that need one of several Cluster.Models.
+// Further positions stand for the models that only jobs name, and the last one for the jobs that take several.
+func (r *Result) WantedOfModel(bucket, model int) ledger.Uint128 {
+	return r.Queue(bucket, len(r.Config.Queues)+model, WantedGPUs)
 }

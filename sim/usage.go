@@ -105,7 +105,7 @@ func (e *Engine) readBorrowed(edge int) {
 	if e.usage == nil {
 		return
 	}
-	for queue := range e.series.queues {
+	for queue := range e.cfg.Queues {
 		q := &e.series.queues[queue]
 		sum := q.sums[BorrowedGPUs]
 		sum.AddProduct(uint64(q.before[BorrowedGPUs]), uint64(e.now-q.since))

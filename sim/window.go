@@ -90,7 +90,16 @@ type windowMeter struct {
 	passed   int // edges that the clock has reached
 	readings [2]ledgerReading
 	spent    ledger.Spent
+	useful   []ledger.Uint128 // that part of spent by GPU model; nil unless there are several
 	stalls   Stalls
+}
+
+func newWindowMeter(cfg *Config) windowMeter {
+	w := windowMeter{Window: resolveWindow(cfg)}
+	if len(cfg.Cluster.Models) > 1 {
+		w.useful = make([]ledger.Uint128, len(cfg.Cluster.Models))
+	}
+	return w
 }
 
 // ledgerReading holds the cumulative sums at one time.

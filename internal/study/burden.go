@@ -98,6 +98,7 @@ func RunBaseline(ctx context.Context, today *scenario.Scenario, like []*metrics.
 		baseline.Runs = append(baseline.Runs, outcomes[0].Measure())
 		if i == 0 {
 			baseline.Demand = metrics.DemandOf(outcomes[0].Result)
+			baseline.DemandByModel = metrics.DemandByModel(outcomes[0].Result)
 		}
 	}
 	return baseline, nil

@@ -60,7 +60,7 @@ func (f *plotFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.format, "format", "", "svg, png or pdf; default from the file extension")
 	flags.StringVar(&f.title, "title", "", "replace the title")
 	flags.StringVar(&f.size, "size", "", "width x height in inches, such as 8x4.5")
-	flags.StringVar(&f.options.By, "by", "", "draw one line per policy, gang (size), queue or tenant")
+	flags.StringVar(&f.options.By, "by", "", "draw one line per policy, gang (size), queue, tenant or model (of GPU)")
 	flags.StringVar(&f.options.Level, "level", "", "level of the topology")
 	flags.StringVar(&f.options.Metric, "metric", "", "metric of a sweep; default the first that the study shows")
 	flags.StringVar(&f.target, "target", "", "draw the metric of a target such as 'p95<=30m', with a line at its value")

@@ -48,6 +48,7 @@ func (a *Answer) Screen(medium Medium) *Screen {
 	s.add("Found", foundLine(a.Findings, medium))
 	s.add("Match", a.matchLine())
 	s.add("Waiting", a.waitingLines()...)
+	s.add("GPUs", b.Models.line(b.Check))
 	s.add("Demand", b.Demand)
 	sizes := notice.List(a.Findings).Only(notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms).Strings()
 	assumed := strings.Join(slices.Concat(assumedQuotas(a.Findings), b.Assumed, sizes), "; ")

@@ -21,6 +21,8 @@ type Opening struct {
 	Also    []string      `json:"also,omitempty"`
 	Assumed []string      `json:"assumed,omitempty"`
 	Stated  []notice.Code `json:"stated_findings,omitempty"`
+
+	Models Models `json:"gpu_models,omitzero"`
 }
 
 // SetTable stores the cells of a table.
@@ -42,5 +44,6 @@ func (o *Opening) Brief() *Brief {
 		Also:      o.Also,
 		Assumed:   o.Assumed,
 		Stated:    o.Stated,
+		Models:    o.Models,
 	}
 }

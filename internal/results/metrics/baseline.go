@@ -16,6 +16,8 @@ type Baseline struct {
 	FollowsChoice bool   `json:"follows_choice,omitempty"`
 	Runs          []*Run `json:"runs"`             // one for each seed
 	Demand        Demand `json:"demand,omitempty"` // of the first, which has no tables
+
+	DemandByModel []ModelDemand `json:"demand_by_gpu_model,omitempty"`
 }
 
 // IsWhole is false for nil, and for a stored baseline that lacks a run.
@@ -42,7 +44,17 @@ const MostIntervals = 240
 var RunningAccounts = []ledger.Account{ledger.Useful, ledger.StallLocality, ledger.StallContention, ledger.Checkpoint, ledger.Lost}
 
 // DemandOf merges the buckets of a run's timeline into at most MostIntervals.
-func DemandOf(r *sim.Result) (d Demand) {
+func DemandOf(r *sim.Result) Demand {
+	return intervalsOf(r, func(d *DemandInterval, bucket int, length int64) {
+		d.addNodes(r, bucket, length, 0, r.Books.Models())
+		for queue := range r.Config.Queues {
+			d.Wanted += meanGPUs(r.Queue(bucket, queue, sim.WantedGPUs), length)
+		}
+	})
+}
+
+// intervalsOf calls add for each bucket, with the interval that has it and that interval's length in ns.
+func intervalsOf(r *sim.Result, add func(d *DemandInterval, bucket int, length int64)) (d Demand) {
 	buckets := r.Timeline.Buckets()
 	each := (buckets + MostIntervals - 1) / MostIntervals
 
@@ -56,20 +68,19 @@ func DemandOf(r *sim.Result) (d Demand) {
 
 		interval := DemandInterval{EndSeconds: float64(to) / 1e9}
 		for bucket := first; bucket <= last; bucket++ {
-			interval.add(r, bucket, to-from)
+			add(&interval, bucket, to-from)
 		}
 		d = append(d, interval)
 	}
 	return d
 }
 
-// add takes a bucket of an interval that lasts some ns.
-func (d *DemandInterval) add(r *sim.Result, bucket int, length int64) {
-	gpus := func(time ledger.Uint128) float64 { return time.Float64() / float64(length) / topology.Milli }
+// addNodes takes the GPU models [first, last) in a bucket of an interval that lasts some ns.
+func (d *DemandInterval) addNodes(r *sim.Result, bucket int, length int64, first, last int) {
 	sum := func(accounts ...ledger.Account) (total float64) {
-		for model := range r.Books.Models() {
+		for model := first; model < last; model++ {
 			for _, a := range accounts {
-				total += gpus(r.Account(bucket, model, a))
+				total += meanGPUs(r.Account(bucket, model, a), length)
 			}
 		}
 		return total
@@ -78,7 +89,9 @@ func (d *DemandInterval) add(r *sim.Result, bucket int, length int64) {
 	d.Capacity += sum(ledger.Accounts()...) - sum(ledger.Down, ledger.Cordoned, ledger.Spare)
 	d.Running += sum(RunningAccounts...)
 	d.Allocated += sum(AllocatedAccounts...)
-	for queue := range r.Config.Queues {
-		d.Wanted += gpus(r.Queue(bucket, queue, sim.WantedGPUs))
-	}
+}
+
+// meanGPUs divides milli-GPU x ns by a length in ns.
+func meanGPUs(time ledger.Uint128, length int64) float64 {
+	return time.Float64() / float64(length) / topology.Milli
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -23,9 +24,10 @@ const (
 	ByQueue    GroupKind = "queue"
 	ByTenant   GroupKind = "tenant"
 	ByPriority GroupKind = "priority"
+	ByModel    GroupKind = "model" // the GPU model that a job needs; see package needs
 )
 
-// Group measures the jobs of one size class, queue, tenant or priority that were submitted in the
+// Group measures the jobs of one size class, queue, tenant, priority or GPU model that were submitted in the
 // measurement window, followed to their end. Its GPU-hours are those of all its jobs in the window.
 type Group struct {
 	Kind    GroupKind `json:"kind"`
@@ -41,8 +43,13 @@ type GroupKey struct {
 
 // Label names the group's jobs in a sentence: "jobs of 2 to 8 GPUs", "jobs of queue a".
 func (g *Group) Label() string {
-	if g.Kind == BySize {
+	switch {
+	case g.Kind == BySize:
 		return "jobs of " + SizeLabelOf(g.Name)
+	case g.Kind == ByModel && g.Name == needs.Several:
+		return "jobs that take several GPU models"
+	case g.Kind == ByModel:
+		return "jobs that need " + g.Name
 	}
 	return "jobs of " + string(g.Kind) + " " + cmp.Or(g.Name, "(none)")
 }
@@ -181,13 +188,14 @@ func meanQuota(r *sim.Result, queue int32) float64 {
 // a log that records a computed priority for each job.
 const maxPriorities = 32
 
-// groupings divides the jobs of a run into groups. It leaves out tenants if no job names one, and
-// priorities if all are equal. A nil *groupings has no groups.
+// groupings divides the jobs of a run into groups. It leaves out tenants if no job names one,
+// priorities if all are equal, and models unless the cluster has several. A nil *groupings has no groups.
 type groupings struct {
 	run                       *sim.Result
 	hasTenants, hasPriorities bool
+	needs                     *needs.Groups
 
-	sizes              grouping[int]
+	sizes, models      grouping[int]
 	queues, priorities grouping[int32]
 	tenants            grouping[string]
 }
@@ -198,6 +206,7 @@ func newGroupings(r *sim.Result) *groupings {
 	}
 	g := &groupings{run: r, sizes: grouping[int]{}, queues: grouping[int32]{}, priorities: grouping[int32]{}, tenants: grouping[string]{}}
 	g.hasTenants, g.hasPriorities = groupedBy(r.Config)
+	g.needs, g.models = ModelGroups(r.Config), grouping[int]{}
 	return g
 }
 
@@ -217,9 +226,12 @@ func (g *groupings) add(j int, row *sim.JobRow, final bool) {
 	if g.hasPriorities {
 		g.priorities.of(r.Config.Template(j).Priority).add(r, j, row, final)
 	}
+	if g.needs != nil && row.GPUs > 0 {
+		g.models.of(g.needs.Of(r.Config.Template(j))).add(r, j, row, final)
+	}
 }
 
-// measure returns the groups that have jobs.
+// measure returns the groups that have jobs or nodes.
 func (g *groupings) measure() []Group {
 	if g == nil {
 		return nil
@@ -243,11 +255,16 @@ func (g *groupings) measure() []Group {
 	if r.Usage != nil {
 		addQuotas(ofQueues, g.queues, r)
 	}
+	var ofModels []Group
+	if g.needs != nil {
+		ofModels = measureModels(g.models, g.needs.Names, r)
+	}
 	return slices.Concat(
 		g.sizes.groups(BySize, all, SizeName),
 		ofQueues,
 		g.tenants.groups(ByTenant, all, func(name string) string { return name }),
 		g.priorities.groups(ByPriority, nil, func(p int32) string { return strconv.Itoa(int(p)) }),
+		ofModels,
 	)
 }
 

@@ -28,6 +28,8 @@ type LogHistory struct {
 	WeeklyP95Seconds []*float64 `json:"weekly_p95_seconds,omitempty"`
 	// BusyShare is that of the GPUs, from the first submission to the last. It is 0 if unknown.
 	BusyShare float64 `json:"busy_share,omitempty"`
+	// P95ByModel has the wait of each group ByModel that has jobs, in seconds. It is nil unless the cluster has several models.
+	P95ByModel map[string]float64 `json:"p95_seconds_by_gpu_model,omitempty"`
 }
 
 // Missed returns the Waiting if the replay lacks it, and otherwise nil. It accepts nil.

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -50,6 +51,8 @@ func metricsOf(kind GroupKind) (ms []Metric) {
 		return slices.Concat(ms, shareMetrics, quotaMetrics, waitingMetrics(), groupFailureMetrics())
 	case ByPriority:
 		return ms
+	case ByModel:
+		return append(ms, nodeMetrics...)
 	}
 	return slices.Concat(ms, shareMetrics, waitingMetrics(), groupFailureMetrics())
 }
@@ -64,7 +67,7 @@ type scopedName struct {
 func splitName(name string) scopedName {
 	parts := strings.Split(name, ".")
 	kind, n := GroupKind(parts[0]), len(parts)
-	if n < 4 || !slices.Contains([]GroupKind{BySize, ByQueue, ByTenant, ByPriority}, kind) {
+	if n < 4 || !slices.Contains([]GroupKind{BySize, ByQueue, ByTenant, ByPriority, ByModel}, kind) {
 		return scopedName{metric: name}
 	}
 	return scopedName{kind, strings.Join(parts[1:n-2], "."), strings.Join(parts[n-2:], ".")}
@@ -84,10 +87,11 @@ func Scope(name string) (prefix, metric string) {
 	return s.with(""), s.metric
 }
 
-// ColumnTitle is Title in fewer words for the metric of a queue or a tenant, as in "llm's p95 wait".
+// ColumnTitle is Title in fewer words for the metric of a queue, a tenant or a GPU model, as in "llm's p95 wait".
 func ColumnTitle(name string) string {
 	s := splitName(name)
-	if s.kind != ByQueue && s.kind != ByTenant {
+	isNamed := s.kind == ByQueue || s.kind == ByTenant || s.kind == ByModel && s.group != needs.Several
+	if !isNamed {
 		return Title(name)
 	}
 	return s.group + "'s " + s.title()
@@ -99,6 +103,14 @@ func (s scopedName) title() string {
 		return "GPU share"
 	}
 	return Title(s.metric)
+}
+
+// subject names what the metric of a group measures, which for some of a model's are its nodes.
+func (s scopedName) subject() string {
+	if s.kind == ByModel && isOfNodes(s.metric) {
+		return "the GPUs of " + s.group
+	}
+	return (&Group{Kind: s.kind, Name: s.group}).Label()
 }
 
 func lookupOnDemand(name string) (*Metric, bool) {
@@ -115,7 +127,7 @@ func lookupOnDemand(name string) (*Metric, bool) {
 			continue
 		}
 		if s.kind != "" {
-			m.Doc += "; only " + (&Group{Kind: s.kind, Name: s.group}).Label()
+			m.Doc += "; only " + s.subject()
 		}
 		m.Name = name
 		return &m, true
@@ -184,6 +196,28 @@ func (r *Run) Group(kind GroupKind, name string) *Group {
 	return lists.Find(r.Groups, func(g *Group) bool { return g.Kind == kind && g.Name == name })
 }
 
+// GroupOf returns the group that a metric names, or nil.
+func (r *Run) GroupOf(metric string) *Group {
+	s := splitName(metric)
+	if s.kind != ByModel {
+		return r.Group(s.kind, s.group)
+	}
+
+	ofModels := lists.Filter(r.Groups, func(g Group) bool { return g.Kind == ByModel })
+	return r.Group(ByModel, s.findGroup(lists.Map(ofModels, func(g Group) string { return g.Name })))
+}
+
+// findGroup returns the one of some names that the metric means, or "". A model may be abbreviated, as h100 is.
+func (s scopedName) findGroup(names []string) string {
+	if slices.Contains(names, s.group) {
+		return s.group
+	}
+	if s.kind == ByModel {
+		return hardware.OneModel(s.group, names)
+	}
+	return ""
+}
+
 // valuesOf returns a value and those that Metric.TextIn needs beside it, or nil if the run lacks it.
 func (r *Run) valuesOf(s scopedName) Values {
 	if figure, isFigure := briefFigures[s.metric]; isFigure {
@@ -191,7 +225,7 @@ func (r *Run) valuesOf(s scopedName) Values {
 	}
 
 	var source Values
-	if g := r.Group(s.kind, s.group); g != nil {
+	if g := r.GroupOf(s.with(s.metric)); g != nil {
 		source = g.Metrics
 	} else if s.kind == "" && r.WaitingTime != nil {
 		source = r.WaitingTime.Metrics
@@ -240,6 +274,10 @@ func (s scopedName) whyAbsent(runs []*Run) string {
 
 // unknownGroup says that no group of the name meets a condition, and lists those that do.
 func (s scopedName) unknownGroup(condition string, names []string) string {
+	if s.kind == ByModel && names == nil {
+		return "the cluster has only one GPU model: leave out " + s.with("")
+	}
+
 	expected := strings.Join(names[:min(len(names), shownGroups)], ", ")
 	if len(names) > shownGroups {
 		expected += ", ..."
@@ -248,10 +286,10 @@ func (s scopedName) unknownGroup(condition string, names []string) string {
 		s.kind, s.group, condition, text.Hint(s.group, names), cmp.Or(expected, "none"))
 }
 
-// GroupNames holds the queues and tenants of some scenarios.
+// GroupNames holds the queues, tenants and GPU models of some scenarios.
 type GroupNames map[GroupKind][]string
 
-// GroupNamesOf returns the queues and tenants that a run of a configuration can have.
+// GroupNamesOf returns those that a run of a configuration can have.
 func GroupNamesOf(c *sim.Config) GroupNames {
 	names := GroupNames{}
 	for queue := range int32(len(c.Queues)) {
@@ -264,22 +302,25 @@ func GroupNamesOf(c *sim.Config) GroupNames {
 		tenants[job.Tenant] = true
 	}
 	names[ByTenant] = slices.Sorted(maps.Keys(tenants))
+	if models := ModelGroups(c); models != nil {
+		names[ByModel] = models.Names
+	}
 	return names
 }
 
-// CheckGroups fails if a metric names a queue or tenant that none of the scenarios has. It finds
+// CheckGroups fails if a metric names a queue, tenant or GPU model that none of the scenarios has. It finds
 // most of the errors of Resolve before any run.
 func CheckGroups(metrics []string, scenarios []GroupNames) error {
 	for _, metric := range metrics {
 		s := splitName(metric)
-		if s.kind != ByQueue && s.kind != ByTenant || !OnDemand(metric) {
+		if !slices.Contains([]GroupKind{ByQueue, ByTenant, ByModel}, s.kind) || !OnDemand(metric) {
 			continue
 		}
 		var names []string
 		for _, scenario := range scenarios {
 			names = append(names, scenario[s.kind]...)
 		}
-		if slices.Contains(names, s.group) {
+		if s.findGroup(names) != "" {
 			continue
 		}
 		slices.Sort(names)

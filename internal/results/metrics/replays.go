@@ -163,6 +163,7 @@ func AddReplays(r *Run, later []Replay) {
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
 	r.Teams = withMeans(r.Replays)
+	r.ModelLoads = MeanLoads(lists.Map(r.Replays, func(replay Replay) ModelLoads { return modelLoadsOf(replay.groups) }))
 	var ofRun []Values
 	ofGroup := map[GroupKey][]Values{}
 	for i := range r.Replays {

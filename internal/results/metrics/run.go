@@ -50,6 +50,8 @@ type Run struct {
 
 	Log  *Log  `json:"log,omitempty"`       // nil unless the jobs come from one
 	Hold *Hold `json:"long_hold,omitempty"` // the largest of over a day, in any replay
+
+	ModelLoads ModelLoads `json:"gpu_model_loads,omitempty"` // nil unless the cluster has several models
 }
 
 // NewRun measures a run and labels it. See Measure for b.
@@ -62,7 +64,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
 		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r),
-		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r), Teams: teamsOf(r), GPUJobs: gpuJobTimes(r)}
+		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r), Teams: teamsOf(r), GPUJobs: gpuJobTimes(r), ModelLoads: modelLoadsOf(groups)}
 }
 
 // HexDigest formats a digest as 16 hex digits.

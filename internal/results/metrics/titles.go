@@ -34,6 +34,8 @@ var titles = map[string]string{
 
 	"utilisation":                  "utilisation" + ofWholeRun,
 	"quota_reserved_unused":        "GPU-hours of unused reserved quota" + ofWholeRun,
+	BusyGPUHours:                   "useful GPU-hours",
+	CapacityGPUHours:               "GPU-hours of capacity",
 	"window.utilisation":           "utilisation",
 	"window.quota_reserved_unused": "GPU-hours of unused reserved quota",
 	"window.idle_gpu_hours":        "unused GPU-hours",
@@ -142,7 +144,7 @@ func Title(name string) string {
 		return title
 	}
 	if s := splitName(name); s.kind != "" {
-		return s.title() + " of " + (&Group{Kind: s.kind, Name: s.group}).Label()
+		return s.title() + " of " + s.subject()
 	}
 	if account, ok := strings.CutPrefix(name, windowPrefix+"gpu_hours."); ok {
 		return accountTitle(account)

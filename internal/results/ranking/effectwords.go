@@ -20,6 +20,7 @@ func (e *Effect) AddTo(b *answer.Brief) {
 	}
 	b.Effect = e.Sentences(b.Check)
 	b.EffectLeads = e.Leads
+	b.Models = answer.ModelsOfBase(e.After.Setup.ModelLoads(), true)
 	b.Stated = append(b.Stated, notice.WhatIf)
 }
 

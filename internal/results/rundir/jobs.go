@@ -21,6 +21,7 @@ type jobView struct {
 	priority          int32
 	recordedWait      int64 // -1 if there is none
 	gpuModels         string
+	neededModel       string
 	bounds            *sim.Bounds // nil without a fabric
 	levels            []string
 }
@@ -44,7 +45,7 @@ var stateNames = [...]string{sim.Future: "future", sim.Queued: "queued", sim.Bac
 	sim.Finished: "finished", sim.Failed: "failed", sim.Deactivated: "deactivated", sim.Cancelled: "cancelled", sim.Held: "held"}
 
 var jobsTable = newTable(jobsFile, "a job of the trace, in the order of submission", "",
-	slices.Concat(identityFields, lifecycleFields, disruptionFields(), speedFields, spentFields, stalledFields(), verdictFields, logFields),
+	slices.Concat(identityFields, lifecycleFields, disruptionFields(), speedFields, spentFields, stalledFields(), verdictFields, logFields, modelFields),
 	func(r *Record) int { return r.Result.NumJobs() }, viewJob)
 
 func viewJob(r *Record, i int) *jobView {
@@ -52,7 +53,7 @@ func viewJob(r *Record, i int) *jobView {
 	spec := cfg.Job(i)
 	v := &jobView{JobRow: row, position: int64(i), source: spec.Row, stable: int64(spec.StableID()), id: spec.ID,
 		queue: queueName(cfg, row.Queue), tenant: spec.Tenant, priority: spec.Priority, verdicts: r.verdictsOn(i),
-		recordedWait: spec.RecordedQueueWait(), recordedQueue: spec.RecordedQueue}
+		recordedWait: spec.RecordedQueueWait(), recordedQueue: spec.RecordedQueue, neededModel: r.neededModel(i)}
 	if bounds, ok := r.Result.BoundsOf(i); ok {
 		v.bounds, v.levels = new(bounds), cfg.Cluster.Levels
 	}
@@ -72,6 +73,14 @@ func viewJob(r *Record, i int) *jobView {
 		}
 	}
 	return v
+}
+
+// neededModel names the group of a job among several GPU models, or is "".
+func (r *Record) neededModel(job int) string {
+	if r.models == nil {
+		r.models = metrics.ModelGroups(r.Result.Config)
+	}
+	return r.models.NameOf(r.Result.Config.Template(job))
 }
 
 // verdictsOn returns the kinds of the verdicts that name a job.
@@ -162,6 +171,11 @@ var logFields = []field[*jobView]{
 	number("held_ns", "ns", "time after submit in which a dependency, a begin time or its array kept it on hold", always(func(j *jobView) int64 { return j.Held })),
 	number("cancel_ns", "ns", "when it was cancelled; null if it was not", func(j *jobView) (int64, bool) { return j.CancelledAt, j.State == sim.Cancelled }),
 	str("recorded_queue", "queue in the log, if the scenario pools or routes its jobs", true, func(j *jobView) string { return j.recordedQueue }),
+}
+
+var modelFields = []field[*jobView]{
+	str("needed_gpu_model", "the only GPU model on which it may run, or several; null without GPUs, or if the cluster has one model", true,
+		func(j *jobView) string { return j.neededModel }),
 }
 
 // StateNamed returns the state that a value of the column state stands for, or sim.Future for an unknown one.

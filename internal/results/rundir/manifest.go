@@ -29,6 +29,7 @@ const (
 	queuesFile    = "queues.parquet"
 	decisionsFile = "decisions.parquet"
 	seriesFile    = "series.parquet" // only if the scenario sets `sample`
+	demandFile    = "demand.parquet" // only if the cluster has several GPU models
 )
 
 const (

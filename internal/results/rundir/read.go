@@ -130,6 +130,7 @@ const noTables = "only the summary was stored (`keep: summary` in a study), or a
 var whyMissing = map[string]string{
 	jobsFile: noTables, ledgerFile: noTables, queuesFile: noTables,
 	seriesFile:    "the scenario asks for no samples (`sample: 10m`)",
+	demandFile:    "the cluster has one GPU model, or a release up to 0.11 wrote the run",
 	decisionsFile: "the run kept no decisions (run --decisions always keeps them)",
 }
 

@@ -84,7 +84,7 @@ type Table struct {
 // Tables returns the Parquet files of a run in writing order. Callers must not modify them.
 func Tables() []Table { return tables }
 
-var tables = []Table{jobsTable, ledgerTable, queuesTable, decisionsTable, seriesTable}
+var tables = []Table{jobsTable, ledgerTable, queuesTable, decisionsTable, seriesTable, demandTable}
 
 func newTable[R any](file, row, when string, fields []field[R], rows func(r *Record) int, of func(r *Record, i int) R) Table {
 	t := Table{File: file, Row: row, When: when, Columns: make([]parquet.Column, len(fields)), rows: rows}

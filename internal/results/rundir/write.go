@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -28,7 +29,9 @@ type Record struct {
 	Further     []metrics.Run
 	Slim        bool // no tables at all
 
-	named map[int32]string // verdicts by job; see verdictsOn
+	named  map[int32]string // verdicts by job; see verdictsOn
+	demand []demandRow      // see demandRows
+	models *needs.Groups    // see neededModel
 
 	SkippedReplays bool // other runs of its command have Replays
 }

@@ -53,7 +53,7 @@ func (w *waits) line(end float64) figure.Line {
 // Groupings returns the values of --by.
 func Groupings() []string { return groupings }
 
-var groupings = []string{"policy", "gang", "queue", "tenant"}
+var groupings = []string{"policy", "gang", "queue", "tenant", "model"}
 
 // waitCDF draws one panel of all policies or, grouped otherwise, one per policy.
 func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
@@ -61,8 +61,11 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 		return nil, fmt.Errorf("unknown --by %q, expected one of %s", o.By, text.ListAndHint(o.By, groupings))
 	}
 	read := readAllJobs
-	if o.By == "tenant" {
+	switch o.By {
+	case "tenant":
 		read = readTenants
+	case "model":
+		read = readModels
 	}
 	jobs, err := read(in)
 	if err != nil {
@@ -78,7 +81,7 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 		c.Panels = []figure.Panel{waitPanel(all, longest(all))}
 		return c, nil
 	}
-	subsets := map[string]func([][]job) []subset{"gang": bySize, "queue": byQueue, "tenant": byTenant}[o.By](jobs)
+	subsets := map[string]func([][]job) []subset{"gang": bySize, "queue": byQueue, "tenant": byTenant, "model": byModel}[o.By](jobs)
 	parts := make([][]waits, len(jobs))
 	for i := range jobs {
 		parts[i] = collectEach(jobs[i], subsets)
@@ -280,7 +283,8 @@ func classesOf(sizes []float64) (out []class) {
 
 // byQueue splits jobs by queue, busiest first.
 func byQueue(all [][]job) []subset {
-	return byName(busiest(all), "other queue", func(j *job) string { return j.queue })
+	queueOf := func(j *job) string { return j.queue }
+	return byName(mostFrequent(all, queueOf), "other queue", queueOf)
 }
 
 // byName gives each name a subset, and merges the last names if there are more than maxLines.
@@ -294,18 +298,19 @@ func byName(names []string, otherNoun string, nameOf func(*job) string) []subset
 	return append(lists.Map(own, named), subset{text.Count(len(names)-len(own), otherNoun), isOther})
 }
 
-// busiest lists the queues by descending number of counted jobs.
-func busiest(all [][]job) (names []string) {
+// mostFrequent lists some names of jobs by descending number of counted jobs.
+func mostFrequent(all [][]job, nameOf func(*job) string) (names []string) {
 	n := map[string]int{}
 	for _, jobs := range all {
 		for i := range jobs {
 			if !jobs[i].counted {
 				continue
 			}
-			if n[jobs[i].queue] == 0 {
-				names = append(names, jobs[i].queue)
+			name := nameOf(&jobs[i])
+			if n[name] == 0 {
+				names = append(names, name)
 			}
-			n[jobs[i].queue]++
+			n[name]++
 		}
 	}
 	slices.SortStableFunc(names, func(a, b string) int { return n[b] - n[a] })

@@ -29,25 +29,46 @@ func Demand(runs ...Run) (*figure.Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	return fittedChart(c.Title, c.Caption, c.Panels...), nil
+	fitted := fittedChart(c.Title, c.Caption, c.Panels...)
+	if c.Title == demandByModelTitle {
+		fitted.Columns = c.Columns
+	}
+	return fitted, nil
 }
 
 // demand stacks the GPUs that jobs have and those that they wait for, against the capacity.
 func demand(in *Input, _ *Options) (*figure.Chart, error) {
+	ofModels, err := readModelDemands(in.Runs)
+	if err != nil {
+		return nil, err
+	}
+	if ofModels != nil {
+		return demandByModel(in.Runs, ofModels), nil
+	}
+
 	c := &figure.Chart{Title: demandTitle, Columns: grid(len(in.Runs))}
 	var timelines []*timeline[amounts]
 	var peaks []float64
-	highest, capacity := 0.0, 0.0
 	for i := range in.Runs {
 		accounts, queues, err := readDemand(&in.Runs[i])
 		if err != nil {
 			return nil, err
 		}
-		holdDeadlock(&in.Runs[i], latest(in.Runs), accounts, queues)
+		held, _ := in.Runs[i].Summary.Metrics.Get("gpus.held")
+		holdDeadlock(&in.Runs[i], held, latest(in.Runs), accounts, queues)
 		p, peak := demandPanel(accounts, queues)
 		p.Title, p.X = in.Runs[i].titleLabel(), dateAxis(in.Runs)
 		c.Panels, timelines, peaks = append(c.Panels, p), append(timelines, accounts), append(peaks, peak)
-		highest = max(highest, peak)
+	}
+	shareGPUAxis(c.Panels, peaks)
+	c.Caption = demandCaption(timelines)
+	return labelBelow(c), nil
+}
+
+// shareGPUAxis gives some panels of the demand one axis. peaks has the highest point of each.
+func shareGPUAxis(panels []figure.Panel, peaks []float64) {
+	capacity := 0.0
+	for _, p := range panels {
 		for _, line := range p.Lines { // the capacity
 			for _, at := range line.Points {
 				capacity = max(capacity, at.Y)
@@ -56,26 +77,27 @@ func demand(in *Input, _ *Options) (*figure.Chart, error) {
 	}
 
 	// One burst of submissions must not press the cluster into the bottom of the axis.
-	top := highest
+	top := slices.Max(peaks)
 	if capacity > 0 {
-		top = min(highest, mostOfCapacity*capacity)
+		top = min(top, mostOfCapacity*capacity)
 	}
-	for i := range c.Panels {
-		p := &c.Panels[i]
+	for i := range panels {
+		p := &panels[i]
 		p.Y = figure.Axis{Label: "GPUs", Format: number, Max: float64(1.05 * top)}
 		if peaks[i] > p.Y.Max {
 			p.Title += cutOffMark + ", with a peak of " + number(math.Round(peaks[i])) + " GPUs"
 		}
 	}
-	c.Caption = averaged(timelines) + " Capacity leaves out nodes that are down. Waiting jobs include those that never fit. " +
-		"The axis ends with the measurement window."
-	return labelBelow(c), nil
 }
 
-// holdDeadlock continues a run that ends with GPUs held until a later end, in seconds. An empty panel
+func demandCaption(timelines []*timeline[amounts]) string {
+	return averaged(timelines) + " Capacity leaves out nodes that are down. Waiting jobs include those that never fit. " +
+		"The axis ends with the measurement window."
+}
+
+// holdDeadlock continues a run that ends with some GPUs held until a later end, in seconds. An empty panel
 // would suggest that its demand was met.
-func holdDeadlock(r *Run, end float64, accounts *timeline[amounts], queues *timeline[queued]) {
-	held, _ := r.Summary.Metrics.Get("gpus.held")
+func holdDeadlock(r *Run, held, end float64, accounts *timeline[amounts], queues *timeline[queued]) {
 	deadlocks, _ := r.Summary.Metrics.Get("verdicts.deadlock")
 	last := len(accounts.values) - 1
 	if held == 0 || deadlocks == 0 || last < 0 || len(queues.values) != last+1 || accounts.edges[last+1] >= end {

@@ -38,7 +38,7 @@ func EffectOfRuns(e *ranking.Effect, stored []*rundir.Run) (*EffectCharts, error
 	after := e.After.Setup.Runs[0]
 	var pair []Run
 	if at := slices.IndexFunc(stored, func(r *rundir.Run) bool { return r.Summary.Digest == after.Digest }); at >= 0 {
-		pair = []Run{unstoredRun(e.Before, after.Setup.Baseline.Demand), NewRun(e.After.Name, stored[at])}
+		pair = []Run{unstoredRun(e.Before, after.Setup.Baseline), NewRun(e.After.Name, stored[at])}
 	}
 	return effectCharts(e, []ranking.EffectSide{e.Before, e.After}, pair)
 }
@@ -51,9 +51,9 @@ func effectOfSweep(r *sweep.Review) (*EffectCharts, error) {
 
 	var pair []Run
 	for _, side := range []ranking.EffectSide{r.Effect.Before, r.Effect.After} {
-		switch dir, intervals := r.StoredDemand(side); {
-		case intervals != nil:
-			pair = append(pair, unstoredRun(side, intervals))
+		switch dir, baseline := r.StoredDemand(side); {
+		case baseline != nil && baseline.Demand != nil:
+			pair = append(pair, unstoredRun(side, baseline))
 		case dir != "":
 			stored, err := rundir.Open(dir)
 			if err != nil {
@@ -80,7 +80,6 @@ func effectCharts(e *ranking.Effect, sides []ranking.EffectSide, pair []Run) (*E
 	if err != nil || c.Demand == nil {
 		return c, err
 	}
-	c.Demand.Columns = 1
 	c.Demand.Caption = sentences(c.Demand.Caption, "Each panel is the first replay.")
 
 	if mayHaveOutage(e) {
@@ -163,8 +162,8 @@ func effectTeams(e *ranking.Effect) *figure.Chart {
 }
 
 // unstoredRun serves only the kind demand.
-func unstoredRun(side ranking.EffectSide, intervals metrics.Demand) Run {
-	return Run{Label: side.Name, Summary: &report.Summary{Run: *side.Setup.Runs[0]}, intervals: intervals}
+func unstoredRun(side ranking.EffectSide, stored *metrics.Baseline) Run {
+	return Run{Label: side.Name, Summary: &report.Summary{Run: *side.Setup.Runs[0]}, intervals: stored.Demand, intervalsByModel: stored.DemandByModel}
 }
 
 // readDemand takes the tables of a run or, without those, its intervals.
@@ -178,9 +177,14 @@ func readDemand(r *Run) (accounts *timeline[amounts], queues *timeline[queued], 
 		return accounts, queues, err
 	}
 
+	accounts, queues = timelinesOf(r.intervals)
+	return accounts, queues, nil
+}
+
+func timelinesOf(intervals metrics.Demand) (accounts *timeline[amounts], queues *timeline[queued]) {
 	accounts, queues = &timeline[amounts]{}, &timeline[queued]{}
 	var from int64
-	for _, in := range r.intervals {
+	for _, in := range intervals {
 		to := int64(in.EndSeconds * 1e9)
 		length := time.Duration(to - from)
 
@@ -191,5 +195,5 @@ func readDemand(r *Run) (accounts *timeline[amounts], queues *timeline[queued], 
 		queues.next(from, to).gpus = in.Wanted * length.Seconds()
 		from = to
 	}
-	return accounts, queues, nil
+	return accounts, queues
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim"
@@ -55,6 +56,7 @@ func (s stored) Jobs(names ...string) (*parquet.Table, error) {
 
 func (s stored) Ledger(names ...string) (*parquet.Table, error) { return cut(s.ledger, names) }
 func (s stored) Queues(names ...string) (*parquet.Table, error) { return cut(s.queues, names) }
+func (s stored) DemandByModel() ([]metrics.ModelDemand, error)  { return nil, nil }
 func (s stored) Series(names ...string) (*parquet.Table, error) { return cut(s.series, names) }
 
 // jobWithWait is a job with a wait in s, or -1 for one that never started.

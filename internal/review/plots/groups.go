@@ -92,3 +92,35 @@ func byTenant(all [][]job) []subset {
 	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(sums[b], sums[a]) })
 	return byName(names, "other team", func(j *job) string { return j.tenant })
 }
+
+// readModels is readAllJobs with the GPU model that each job needs.
+func readModels(in *Input) ([][]job, error) {
+	jobs, err := readAllJobs(in)
+	if err != nil {
+		return nil, err
+	}
+
+	for i, r := range in.Runs {
+		if r.Summary.ModelLoads == nil && len(r.Summary.Models) > 1 {
+			return nil, fmt.Errorf("%s: it was stored without the GPU models that its jobs need: run it again", r.Label)
+		}
+		if r.Summary.ModelLoads == nil {
+			return nil, fmt.Errorf("%s: its cluster has only one GPU model: leave out --by model", r.Label)
+		}
+
+		t, err := r.Tables.Jobs("needed_gpu_model")
+		if err != nil {
+			return nil, err
+		}
+		for k, model := range t.Strings(0) {
+			jobs[i][k].model = cmp.Or(modelTitle(model), "no GPU")
+		}
+	}
+	return jobs, nil
+}
+
+// byModel splits jobs by the GPU model that they need, with most jobs first.
+func byModel(all [][]job) []subset {
+	modelOf := func(j *job) string { return j.model }
+	return byName(mostFrequent(all, modelOf), "other model", modelOf)
+}

@@ -21,6 +21,7 @@ type job struct {
 
 	tenant   string // set by readTenants, like gpuHours
 	gpuHours float64
+	model    string // set by readModels
 
 	allReduce, locality, contention float64 // 0 without an all-reduce, or if the job never ran
 }

@@ -80,7 +80,7 @@ func TestWaitCDFByQueue(t *testing.T) {
 	c := drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang", a, b, b)}}, Options{By: "queue"})
 	wantText(t, "lines", fmt.Sprint(names(&c.Panels[0])), "[prod research]")
 	_, err := try("wait-cdf", &Input{Runs: []Run{runOf("gang", a)}}, Options{By: "que"})
-	wantError(t, err, `unknown --by "que", expected one of policy, gang, queue, tenant (did you mean queue?)`)
+	wantError(t, err, `unknown --by "que", expected one of policy, gang, queue, tenant, model (did you mean queue?)`)
 }
 
 func TestSlowdownCDF(t *testing.T) {

@@ -21,17 +21,31 @@ type outage struct {
 	peakGPUs float64 // of the demand, until the recovery
 }
 
-// markOutage takes a chart of the demand with today's panel and that of a what-if, and reports whether that has an outage.
-func markOutage(c *figure.Chart) bool {
-	today, whatIf := &c.Panels[0], &c.Panels[1]
+// markOutage takes a chart of the demand with today's panel and that of a what-if, or with such a pair for each GPU model. It
+// reports whether the what-if has an outage.
+func markOutage(c *figure.Chart) (hasOutage bool) {
+	for pair := range slices.Chunk(c.Panels, 2) {
+		if markOutageIn(pair) {
+			hasOutage = true
+		}
+	}
+
+	if slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Uprights != nil }) {
+		c.Caption = sentences(c.Caption, "The queue has recovered once no more GPUs wait than today.")
+	}
+	return hasOutage
+}
+
+func markOutageIn(pair []figure.Panel) bool {
+	today, whatIf := &pair[0], &pair[1]
 	o := findOutage(today, whatIf)
 	if o == nil {
 		return false
 	}
 
 	// The queue that the outage causes is the answer, so the axis must have room for it.
-	for i := range c.Panels {
-		p := &c.Panels[i]
+	for i := range pair {
+		p := &pair[i]
 		p.Lines[0].Bold = true
 		p.Y.Max = max(p.Y.Max, float64(1.05*o.peakGPUs))
 		if highestOf(p.Stack) <= p.Y.Max {
@@ -48,7 +62,6 @@ func markOutage(c *figure.Chart) bool {
 	default:
 		whatIf.Title += ": the queue recovers about " + tableprint.Rounded(o.recovery-o.end) + " after the nodes return"
 		whatIf.Uprights = append(whatIf.Uprights, figure.Upright{X: o.recovery, Text: "recovered"})
-		c.Caption = sentences(c.Caption, "The queue has recovered once no more GPUs wait than today.")
 	}
 	return true
 }

@@ -23,8 +23,9 @@ type Run struct {
 	Tables  Tables
 	Start   time.Time // the date of time 0; zero if the log has no dates
 
-	scenario  string         // its hash and the seed
-	intervals metrics.Demand // stand for the Tables of a baseline, which has none
+	scenario         string         // its hash and the seed
+	intervals        metrics.Demand // stand for the Tables of a baseline, which has none
+	intervalsByModel []metrics.ModelDemand
 }
 
 // NewRun labels a stored run.
@@ -38,6 +39,7 @@ type Tables interface {
 	Ledger(columns ...string) (*parquet.Table, error)
 	Queues(columns ...string) (*parquet.Table, error)
 	Series(columns ...string) (*parquet.Table, error)
+	DemandByModel() ([]metrics.ModelDemand, error)
 }
 
 // Input is either runs or a sweep.
@@ -48,7 +50,7 @@ type Input struct {
 
 // Options configure a plot. Kind.Takes lists those that apply; zero values select defaults.
 type Options struct {
-	By     string   // wait-cdf: policy, gang, queue or tenant
+	By     string   // wait-cdf: policy, gang, queue, tenant or model
 	Level  string   // of the topology
 	Metric string   // of the registry
 	X, Y   string   // axes of a sweep
@@ -77,7 +79,7 @@ var answerKind = Kind{Name: AnswerKind, Doc: "the first chart of the result's pa
 
 var kinds = []Kind{
 	{DefaultKind, "idle GPU-hours, all-reduce slowdown and requeues, by policy or over a swept axis", false, []string{"x", "where"}, drawSummary},
-	{"wait-cdf", "share of jobs started within a time, by policy, gang size, queue or tenant", false, []string{"by", "where"}, waitCDF},
+	{"wait-cdf", "share of jobs started within a time, by policy, gang size, queue, tenant or GPU model", false, []string{"by", "where"}, waitCDF},
 	{"slowdown-cdf", "share of GPU-time by all-reduce slowdown, from placement and from contention", false, []string{"where"}, slowdownCDF},
 	{"ledger", "GPU-hours by account: one bar per policy", false, []string{"where"}, ledgerBars},
 	{"ledger-time", "GPUs by account over time: a stack of areas per policy", false, []string{"where"}, ledgerTime},
@@ -86,7 +88,7 @@ var kinds = []Kind{
 	{"fragmentation", "largest gang that would fit, and unusable free GPUs, over time", false, []string{"level", "where"}, fragmentation},
 	{"tenants", "GPU-hours and p95 wait of the largest tenants, or else queues, by policy", false, []string{"where"}, tenants},
 	{"backtest", "recorded waits of a log beside the simulated ones, by gang size", false, []string{"where"}, backtest},
-	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy", false, []string{"where"}, demand},
+	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy and GPU model", false, []string{"where"}, demand},
 	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "target", "x", "where"}, sweepCurve},
 	{"sweep-heat", "a metric over two axes, a panel per policy", true, []string{"metric", "x", "y", "where"}, sweepHeat},
 	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against p95 wait", true, []string{"metric", "target", "where", "cost-per-gpu-hour"}, frontier},

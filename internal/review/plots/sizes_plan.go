@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -183,21 +184,41 @@ func PlanDemand(p *plan.Plan) *figure.Chart {
 	if len(p.WeeklyDemand) == 0 {
 		return nil
 	}
-	line := figure.Line{Name: "GPUs that the log's jobs ask for"}
+	name := "GPUs that the log's jobs ask for"
 	if p.WhatIf != nil {
-		line.Name += ", without the what-if"
+		name += ", without the what-if"
 	}
-	for i, gpus := range p.WeeklyDemand {
+
+	const caption = "Each value is the mean of a week, which hides the peaks at which jobs wait."
+	if p.WeeklyByModel == nil {
+		return fittedChart(demandTitle, caption, weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
+	}
+
+	c := fittedChart(demandByModelTitle, caption+" A job counts for the model that it needs.")
+	for _, m := range p.WeeklyByModel {
+		panel := weeklyPanel(name, m.Demand, m.GPUs)
+		panel.Title = modelTitle(m.Model)
+		if m.Model == needs.Several {
+			panel.Guides = nil
+		}
+		c.Panels = append(c.Panels, panel)
+	}
+	c.Columns = grid(len(c.Panels))
+	return labelBelow(c)
+}
+
+func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
+	line := figure.Line{Name: name}
+	for i, gpus := range weeks {
 		line.Points = append(line.Points, figure.Point{X: float64(i + 1), Y: gpus})
 		line.Texts = append(line.Texts, text.Number(gpus, 0))
 	}
 	line.Marks = line.Points
 
-	panel := figure.Panel{
+	return figure.Panel{
 		Lines:  []figure.Line{line},
-		Guides: []figure.Guide{{Y: p.Input.GPUs, Text: "capacity: " + tableprint.GPUs(p.Input.GPUs)}},
+		Guides: []figure.Guide{{Y: capacity, Text: "capacity: " + tableprint.GPUs(capacity)}},
 		X:      figure.Axis{Label: "week of the log", Whole: true, Min: 0.5, Max: float64(len(line.Points)) + 0.5},
-		Y:      figure.Axis{Label: "GPUs", Max: 1.15 * max(p.Input.GPUs, slices.Max(p.WeeklyDemand))},
+		Y:      figure.Axis{Label: "GPUs", Max: 1.15 * max(capacity, slices.Max(weeks))},
 	}
-	return fittedChart(demandTitle, "Each value is the mean of a week, which hides the peaks at which jobs wait.", panel)
 }

@@ -30,6 +30,7 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p)}
 	if s.asIs != nil {
 		o.Assumed = s.asIs.answer.AssumedClauses()
+		o.Models = s.asIs.answer.Models()
 	}
 	if p.Kind == CannotTell {
 		s.refuse(p, o)

@@ -1,7 +1,9 @@
 package plan
 
 import (
+	"cmp"
 	"math"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -9,33 +11,84 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // This file lists the demand of each week. A plan forecasts none, since a late change predicts the next month worse than the mean does.
 
-// weeklyDemand returns the GPUs of each week of the log, before any what-if. It is nil unless the log has two weeks.
-func (s *steps) weeklyDemand() (gpus []float64, err error) {
+// ModelWeeks is the part of the weekly demand that needs one GPU model, or takes several.
+type ModelWeeks struct {
+	Model  string    `json:"model"`
+	GPUs   float64   `json:"gpus"` // in service
+	Demand []float64 `json:"weekly_demand_gpus"`
+}
+
+// addWeeklyDemand gives a plan the GPUs of each week of the log, before any what-if. It needs a log of two weeks.
+func (s *steps) addWeeklyDemand(p *Plan) (err error) {
 	logged := s.today
 	if logged.TraceFormat == "" {
-		return nil, nil
+		return nil
 	}
 	if record.ChangedDemand(s.file) != nil {
 		logged, _, err = record.AsLogged(s.site)
 		if err != nil {
-			return nil, err
+			return err
 		}
 	}
 
-	ending := lists.Filter(scenario.MeasuredJobs(logged.Config), func(j demand.Job) bool { return j.Duration < workloads.MaxTime })
-	weeks := demand.ByWeek(ending)
-	if len(weeks) < 2 {
-		return nil, nil
+	p.WeeklyDemand = weeksOf(logged.Config, func(*workloads.Job) bool { return true })
+	if p.WeeklyDemand != nil {
+		p.WeeklyByModel = weeksByModel(logged.Config)
 	}
-	return lists.Map(weeks, func(milli float64) float64 { return math.Round(milli) / topology.Milli }), nil
+	return nil
+}
+
+// weeksOf returns the GPUs that the jobs of some templates ask for in each week of all jobs. It is nil unless there are two weeks.
+func weeksOf(c *sim.Config, counts func(template *workloads.Job) bool) []float64 {
+	var jobs []demand.Job
+	for i := range c.NumJobs() {
+		j := c.Job(i)
+		job := demand.JobOf(&j)
+		if j.Carried || !scenario.IsMeasured(c, j.Submit) || job.Duration >= workloads.MaxTime {
+			continue
+		}
+		if !counts(c.Template(i)) { // the job still decides where the weeks begin
+			job.GPUs = 0
+		}
+		jobs = append(jobs, job)
+	}
+
+	weeks := demand.ByWeek(jobs)
+	if len(weeks) < 2 {
+		return nil
+	}
+	return lists.Map(weeks, func(milli float64) float64 { return math.Round(milli) / topology.Milli })
+}
+
+// weeksByModel puts the model with the most GPUs first. It is nil unless the cluster has several.
+func weeksByModel(c *sim.Config) (all []ModelWeeks) {
+	groups := metrics.ModelGroups(c)
+	if groups == nil {
+		return nil
+	}
+
+	inService := scenario.InService(c).GPUs()
+	for at, model := range groups.Names {
+		m := ModelWeeks{Model: model, Demand: weeksOf(c, func(j *workloads.Job) bool { return groups.NameOf(j) == model })}
+		if at < len(inService) {
+			m.GPUs = float64(inService[at]) / topology.Milli
+		}
+		if m.GPUs > 0 || slices.Max(m.Demand) > 0 {
+			all = append(all, m)
+		}
+	}
+	slices.SortFunc(all, func(a, b ModelWeeks) int { return cmp.Or(cmp.Compare(b.GPUs, a.GPUs), cmp.Compare(a.Model, b.Model)) })
+	return all
 }
 
 // demandLine words WeeklyDemand, or is "".

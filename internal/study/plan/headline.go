@@ -136,7 +136,7 @@ func (s *steps) purchaseAction(p *Plan) string {
 func (s *steps) outcome(p *Plan) string {
 	today, after := s.asIs.at(p.Nodes.Today), p.After
 	wait := metrics.Title(p.Metric)
-	busy := size.BusyClause(after.Shares.Useful)
+	busy := after.BusyClause(after.Shares.Useful)
 	switch {
 	case p.Kind == Keep && p.ShowsRecord():
 		return fmt.Sprintf("the %s of %s met the target%s", wait, tableprint.RoundedWait(p.Today.Recorded), busy)
@@ -151,7 +151,7 @@ func (s *steps) outcome(p *Plan) string {
 		return isFinite && seconds > t.Value
 	})
 	if missed != nil {
-		return onNodes(after.Nodes, missed.Metric, today.Range(missed.Metric), p.Choice.Point().Span(missed.Metric), after.Shares.Useful)
+		return onNodes(after.Nodes, missed.Metric, today.Range(missed.Metric), p.Choice.Point().Span(missed.Metric)) + busy
 	}
 
 	gain := ""
@@ -165,12 +165,12 @@ func (s *steps) outcome(p *Plan) string {
 }
 
 // onNodes is the outcome for a row of the table.
-func onNodes(nodes int, metric string, today, after audit.Range, busy float64) string {
-	return fmt.Sprintf("on %s, the %s of %s would be %s%s", text.Count(nodes, "node"), metrics.Title(metric), today, after, size.BusyClause(busy))
+func onNodes(nodes int, metric string, today, after audit.Range) string {
+	return fmt.Sprintf("on %s, the %s of %s would be %s", text.Count(nodes, "node"), metrics.Title(metric), today, after)
 }
 
 func (p *Plan) onOption(o Option) string {
-	return onNodes(o.Nodes, p.Metric, p.Sizes[0].Wait, o.Wait, o.Busy)
+	return onNodes(o.Nodes, p.Metric, p.Sizes[0].Wait, o.Wait) + o.BusyClause(o.Busy)
 }
 
 // changesStatement is that of a plan that has ChangedToday.
@@ -178,7 +178,7 @@ func (p *Plan) changesStatement() statement {
 	changed := p.ChangedToday()
 	st := statement{
 		action:  "first " + actionOf(p.Changes),
-		outcome: onNodes(changed.Nodes, p.Metric, p.Sizes[0].Wait, *changed.Range, changed.Shares.Useful),
+		outcome: onNodes(changed.Nodes, p.Metric, p.Sizes[0].Wait, *changed.Range) + changed.BusyClause(changed.Shares.Useful),
 	}
 	if !answer.RestLeads(p.Check) {
 		st.also = []string{text.Sentence("without that and " + p.onOption(p.Featured()))}

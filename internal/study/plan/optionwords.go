@@ -78,6 +78,10 @@ func (p *Plan) sizesTable() waitTable {
 	if isPriced {
 		g.Header = append(g.Header, "more a month")
 	}
+	model := p.boughtModel()
+	if model != "" {
+		g.Header = append(g.Header, size.BusyHeading(model))
+	}
 	add := func(label, wait string, o Option) {
 		if o.Overloaded {
 			label += ", overloaded"
@@ -92,10 +96,13 @@ func (p *Plan) sizesTable() waitTable {
 		case isPriced:
 			row = append(row, tableprint.None)
 		}
+		if model != "" {
+			row = append(row, o.BusyCell(model))
+		}
 		g.add(row, o.Replays)
 	}
 	addPoint := func(label string, point *Point) {
-		add(label, point.waitText(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful, Replays: point.Replays})
+		add(label, point.waitText(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful, Replays: point.Replays, ModelUse: point.ModelUse})
 	}
 	if p.WhatIf != nil {
 		addPoint("today", &p.WhatIf.Today)
@@ -126,6 +133,17 @@ func (p *Plan) sizesTable() waitTable {
 		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy, Replays: 1})
 	}
 	return g
+}
+
+// boughtModel returns the GPU model whose busy share the headline quotes, or "".
+func (p *Plan) boughtModel() string {
+	switch {
+	case p.hasOnlyOptions() && len(p.Sizes) > 0:
+		return p.Featured().ResizedModel
+	case p.After != nil:
+		return p.After.ResizedModel
+	}
+	return ""
 }
 
 // recommends reports whether the headline asks for a number of nodes, and for nothing before that.

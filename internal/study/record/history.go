@@ -21,7 +21,7 @@ func HistoryOf(s *scenario.Scenario) metrics.LogHistory {
 			period.Add(j.Submit)
 		}
 	}
-	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period)}
+	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s)}
 }
 
 // isInWeeks selects the jobs of a plan's weekly demand, so that both have the same weeks.
@@ -49,6 +49,29 @@ func weeklyP95(s *scenario.Scenario, period demand.Arrivals) []*float64 {
 		}
 		return new(Statistic("p95", ofWeek))
 	})
+}
+
+// p95ByModel is nil unless the cluster has several GPU models.
+func p95ByModel(s *scenario.Scenario) map[string]float64 {
+	groups := metrics.ModelGroups(s.Config)
+	if groups == nil {
+		return nil
+	}
+
+	waits := map[string][]float64{}
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		model := groups.NameOf(s.Config.Template(i))
+		if model != "" && j.RecordedWait != 0 && isInWeeks(s, &j) {
+			waits[model] = append(waits[model], float64(j.RecordedQueueWait())/1e9)
+		}
+	}
+
+	p95 := map[string]float64{}
+	for model, seconds := range waits {
+		p95[model] = Statistic("p95", seconds)
+	}
+	return p95
 }
 
 // recordedBusyShare is 0 if the jobs cannot have run on the scenario's nodes.

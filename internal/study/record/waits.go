@@ -1,12 +1,14 @@
 package record
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
@@ -73,6 +75,15 @@ func parseWaitMetric(c *sim.Config, name string) (m waitMetric, ok bool) {
 		kind, group, metric = string(metrics.BySize), size, rest
 	}
 	m.statistic = strings.TrimSuffix(metric, "_seconds")
+
+	var models *needs.Groups
+	if metrics.GroupKind(kind) == metrics.ByModel {
+		models = metrics.ModelGroups(c)
+	}
+	if models != nil {
+		group = cmp.Or(hardware.OneModel(group, models.Names), group)
+	}
+
 	m.selects = func(j *workloads.Job, row *sim.JobRow) bool {
 		switch metrics.GroupKind(kind) {
 		case metrics.BySize:
@@ -83,6 +94,8 @@ func parseWaitMetric(c *sim.Config, name string) (m waitMetric, ok bool) {
 			return j.Tenant == group
 		case metrics.ByPriority:
 			return strconv.Itoa(int(j.Priority)) == group
+		case metrics.ByModel:
+			return models.NameOf(j) == group
 		}
 		return true
 	}

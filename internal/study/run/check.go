@@ -35,7 +35,7 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 		isOneOfSeveral = !steps.BeginsAtToday()
 	}
 	if whatIf != nil {
-		run.Setup.Check = whatIf.Check()
+		run.Setup.Check = withoutModels(whatIf.Check())
 		return
 	}
 
@@ -50,6 +50,16 @@ func storeCheck(s *scenario.Scenario, d *report.Document, whatIf *record.WhatIf,
 		check.Scheduler = ranking.SchedulerOf(run.Policy)
 	}
 	run.Setup.Check = check
+}
+
+// withoutModels lets the brief of a what-if show its own waits by GPU model, and not the recorded ones. It accepts nil.
+func withoutModels(check *metrics.LogCheck) *metrics.LogCheck {
+	if check == nil {
+		return nil
+	}
+	own := *check
+	own.P95ByModel = nil
+	return &own
 }
 
 // CheckToday runs today's scheduler if that is known and a comparison lacks it, and stores its match with the first outcome.

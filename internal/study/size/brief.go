@@ -57,6 +57,7 @@ func (a *Answer) opening() *answer.Opening {
 	}
 
 	o.Subject = a.subject()
+	o.Models = a.Models()
 	o.Assumed = a.AssumedClauses()
 	o.Stated = []notice.Code{notice.IndependentFailures} // failureNotes has that
 	if !q.isWhole {

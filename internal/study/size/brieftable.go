@@ -119,6 +119,9 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 		}
 		return a.metText(p.Point)
 	})
+	if model := f.quotedModel(); model != "" {
+		column(BusyHeading(model), func(p markedPoint) string { return p.BusyCell(model) })
+	}
 	replays := f.replaysOfRows(q)
 	for _, p := range f.markedPoints(q) {
 		row := []string{label(p.Values) + replays.Mark(p.Shown().Replays), strings.Join(p.roles, ", ")}

@@ -143,12 +143,7 @@ func (p *Point) figures(targets []Target) string {
 		}
 		clauses = lists.AppendNew(clauses, fmt.Sprintf("the %s would be %s", metrics.Title(t.Metric), value))
 	}
-	return strings.Join(clauses, ", ") + BusyClause(p.WindowSplit.Useful)
-}
-
-// BusyClause ends a sentence on a size with the share of its GPU-hours that do useful work.
-func BusyClause(share float64) string {
-	return ", with the GPUs " + text.Number(100*share, 0) + "% busy"
+	return strings.Join(clauses, ", ") + p.BusyClause(p.WindowSplit.Useful)
 }
 
 // shortMargins gives the headroom beside the fewest nodes, and how long they last.

@@ -36,6 +36,8 @@ type Point struct {
 	// Means is nil if the point has one replay. Met follows it, but the waits above are those of the first.
 	Means *Means `json:"means,omitempty"`
 
+	ModelUse
+
 	// For the later replays: the search that has simulated the point, and its position there.
 	origin   *search
 	position int
@@ -61,6 +63,8 @@ func (p *Point) sum(need int) {
 	p.Misses = p.misses(need)
 	p.Split = p.medianSplit(func(s *Seed) Split { return s.Split })
 	p.WindowSplit = p.medianSplit(func(s *Seed) Split { return s.WindowSplit })
+	p.ResizedModel = p.Seeds[0].models.ResizedModel
+	p.ModelLoads = metrics.MeanLoads(lists.Map(p.Seeds, func(s Seed) metrics.ModelLoads { return s.models.ModelLoads }))
 	load := p.median(func(s *Seed) float64 {
 		if s.OfferedLoad == nil {
 			return math.Inf(1)

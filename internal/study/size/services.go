@@ -122,6 +122,11 @@ func hasGroup(c *sim.Config, metric string) bool {
 	}
 	kind, name, _ := strings.Cut(strings.TrimSuffix(prefix, "."), ".")
 
+	if metrics.GroupKind(kind) == metrics.ByModel {
+		models := metrics.ModelGroups(c)
+		return models != nil && hardware.OneModel(name, models.Names) != ""
+	}
+
 	groups := map[string]bool{}
 	for job := range c.Templates() {
 		switch metrics.GroupKind(kind) {

@@ -163,6 +163,9 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 	if r.quotesWait() {
 		columns = append(columns, ranking.WaitColumn)
 	}
+	if m := r.busyOfResized(); m != nil {
+		columns = append(columns, r.column(m))
+	}
 
 	distinct := lists.GroupBy(columns, func(m ranking.Measure) string { return m.Heading })
 	return lists.Map(distinct, func(same []ranking.Measure) ranking.Measure { return same[0] })

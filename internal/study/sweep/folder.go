@@ -14,7 +14,7 @@ import (
 
 // tableFiles are the tables that a cell can have.
 var tableFiles = []string{
-	"decisions.parquet", "jobs.parquet", "ledger.parquet", "queues.parquet", "series.parquet",
+	"decisions.parquet", "demand.parquet", "jobs.parquet", "ledger.parquet", "queues.parquet", "series.parquet",
 }
 
 // The files that a sweep writes for a review, relative to its folder.

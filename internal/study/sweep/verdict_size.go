@@ -202,7 +202,7 @@ func (r *Review) figures(base, s *Setup) string {
 	}
 
 	if busy.Values(s) != nil {
-		clause += size.BusyClause(busy.Mean(s))
+		clause += r.busyClause(s)
 	}
 	if monthlyCost.Values(s) != nil {
 		clause += fmt.Sprintf(", for %s a month in all", tableprint.Money(monthlyCost.Mean(s), ranking.Currency(s.Runs[0])))

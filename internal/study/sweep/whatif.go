@@ -192,10 +192,10 @@ func (r *Review) SetupOfSide(side ranking.EffectSide) *Setup { return r.setupOf(
 
 // StoredDemand returns where the demand of a side of the Effect is stored: in the folder of a cell, or in the baseline.
 // Both are empty for a step that is no cell.
-func (r *Review) StoredDemand(side ranking.EffectSide) (dir string, demand metrics.Demand) {
+func (r *Review) StoredDemand(side ranking.EffectSide) (dir string, baseline *metrics.Baseline) {
 	s := r.setupOf(side.Setup)
 	if s == r.baseline {
-		return "", r.grid.Baseline.Demand
+		return "", &r.grid.Baseline.Baseline
 	}
 	setting := r.grid.settingOf(s.cells[0].At)
 	for _, c := range r.grid.cells() {

@@ -1,0 +1,74 @@
+package size
+
+import (
+	"cmp"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file has the busy share that a size is quoted with. That of all GPUs would argue against buying the one model that is short.
+
+// ModelUse describes the GPU models of a size. It is empty unless the cluster has several.
+type ModelUse struct {
+	ModelLoads metrics.ModelLoads `json:"gpu_model_loads,omitempty"`
+	// ResizedModel is the only model of which the size has another number of GPUs than the given cluster, or "".
+	ResizedModel string `json:"resized_gpu_model,omitempty"`
+}
+
+// modelUseOf measures a run of one of the question's sizes.
+func (q *Question) modelUseOf(run *metrics.Run) ModelUse {
+	use := ModelUse{ModelLoads: run.ModelLoads}
+	if q.given != nil && run.ModelLoads != nil {
+		use.ResizedModel = run.ModelLoads.Resized(metrics.GPUsByModel(q.given.Config.Cluster))
+	}
+	return use
+}
+
+// BusyClause ends a sentence on a size with the share of its GPU-hours that do useful work. That is the share of its
+// ResizedModel if it has one, and otherwise the given one of all GPUs.
+func (u ModelUse) BusyClause(ofAll float64) string {
+	if u.ResizedModel == "" {
+		return ", with the GPUs " + text.Number(100*ofAll, 0) + "% busy"
+	}
+	return ", with the " + text.OneLine(u.ResizedModel) + " GPUs " + u.BusyCell(u.ResizedModel) + " busy"
+}
+
+// BusyHeading is that of a column of BusyCell.
+func BusyHeading(model string) string { return text.OneLine(model) + " busy" }
+
+// BusyCell writes the busy share of a model.
+func (u ModelUse) BusyCell(model string) string {
+	load := u.ModelLoads.Named(model)
+	if load == nil || load.CapacityGPUHours == 0 {
+		return tableprint.None
+	}
+	return text.Number(100*load.Busy(), 0) + "%"
+}
+
+// models describes today's cluster or, if the search has none, the size that it names.
+func (f *PolicyResult) models(q *Question) answer.Models {
+	if f.Today != nil && !q.isWhole {
+		return answer.ModelsOfBase(f.Today.point.ModelLoads, q.isWhatIf())
+	}
+	if f.sufficient == nil || f.sufficient.ModelLoads == nil {
+		return answer.Models{}
+	}
+	return answer.Models{Loads: f.sufficient.ModelLoads, Row: "at " + label(f.sufficient.Values)}
+}
+
+// quotedModel returns the ResizedModel of the size that the headline names, or "".
+func (f *PolicyResult) quotedModel() string {
+	switch {
+	case f.Choice != nil && f.Choice.point != nil:
+		return f.Choice.point.ResizedModel
+	case f.sufficient != nil:
+		return f.sufficient.ResizedModel
+	}
+	return f.lastSupported().ResizedModel
+}
+
+// Models is the line on the GPU models of the best policy, or else of the first.
+func (a *Answer) Models() answer.Models { return cmp.Or(a.leader(), &a.Policies[0]).models(a.question) }
