@@ -82,6 +82,9 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		}
 		group := q.Resolved()[0]
 		group.Flavors = []quota.FlavorQuota{{Flavor: int32(flavor), Quota: group.Flavors[0].Quota}}
+		if lendsByModel(f, q.Cohort) {
+			closeOtherFlavors(&group, len(pools))
+		}
 		q.Groups = []quota.Group{group}
 	}
 
@@ -102,6 +105,18 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		}
 	}
 	return divided
+}
+
+// closeOtherFlavors forbids a queue in a cohort to borrow the flavors that it does not list. Kueue never gives it those, but its
+// ResourceQuota would count them.
+func closeOtherFlavors(group *quota.Group, flavors int) {
+	for flavor := range int32(flavors) {
+		if !slices.ContainsFunc(group.Flavors, func(given quota.FlavorQuota) bool { return given.Flavor == flavor }) {
+			closed := quota.FlavorQuota{Flavor: flavor}
+			closed.Quota[topology.GPU].Borrowing = quota.Max(0)
+			group.Flavors = append(group.Flavors, closed)
+		}
+	}
 }
 
 // restOfPools returns the GPUs that the queues of a cohort leave in each of their pools, if those are several. needsSplit

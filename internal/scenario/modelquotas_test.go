@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -31,8 +32,8 @@ const jobsOfQueues = `{id: h, queue: h, gpus: 8, duration: 1h, gpuModels: [h100]
 
 const plainQueues = "queues: [{name: h, quota: {gpu: 8}}, {name: a, quota: {gpu: 32}}, {name: any, quota: {gpu: 8}}]"
 
-// onTwoModels resolves a scenario with 16 H100s and 32 A100s.
-func onTwoModels(workload string, fields ...string) (*Scenario, error) {
+// resolveOnTwoModels resolves a scenario with 16 H100s and 32 A100s.
+func resolveOnTwoModels(workload string, fields ...string) (*Scenario, error) {
 	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
 		cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: a, count: 4, gpus: 8, gpuModel: a100}]},
 		workload: {`+workload+"}, "+strings.Join(fields, ", ")+"}"))
@@ -44,21 +45,21 @@ func onTwoModels(workload string, fields ...string) (*Scenario, error) {
 
 func withJobsOnTwoModels(t *testing.T, jobs string, fields ...string) *Scenario {
 	t.Helper()
-	s, err := onTwoModels("jobs: ["+jobs+"]", fields...)
+	s, err := resolveOnTwoModels("jobs: ["+jobs+"]", fields...)
 	if err != nil {
 		t.Fatal(err)
 	}
 	return s
 }
 
-// reachableGPUs returns what each of some queues can use, with all that it may borrow.
+// reachableGPUs returns what each of some queues can use, with all that it may borrow. That is also its ResourceQuota.
 func reachableGPUs(s *Scenario, names ...string) map[string]int64 {
 	tree := quota.NewTree(s.Config.Queues, s.Config.Cohorts)
 	gpus := map[string]int64{}
 	for i, q := range s.Config.Queues {
-		for _, given := range q.Resolved()[0].Flavors {
+		for flavor := range int32(tree.Flavors()) {
 			if slices.Contains(names, q.Name) {
-				gpus[q.Name] += tree.Potential(int32(i), tree.Of(given.Flavor, int(topology.GPU))) / topology.Milli
+				gpus[q.Name] += tree.Potential(int32(i), tree.Of(flavor, int(topology.GPU))) / topology.Milli
 			}
 		}
 	}
@@ -70,7 +71,7 @@ func TestAJobTakesTheQueueOfItsModelAndKeepsItsTeam(t *testing.T) {
 		"[]":                           {"x-h100": "x/h100", "x-a100": "x/a100", "x-any": "x", "x-both": "x", "y-h100": "y/h100"},
 		"[{set: {gpuModels: [a100]}}]": {"x-h100": "x/a100", "x-a100": "x/a100", "x-any": "x/a100", "x-both": "x/a100", "y-h100": "y"},
 	} {
-		s, err := onTwoModels("rules: "+rules+", jobs: ["+jobsOfTeams+"]", queuesByModel)
+		s, err := resolveOnTwoModels("rules: "+rules+", jobs: ["+jobsOfTeams+"]", queuesByModel)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -162,7 +163,7 @@ func TestAQueueForAModelIsChecked(t *testing.T) {
 		"partOf: x, gpuModel: b200":      "h100, a100",
 		"partOf: x, gpuModel: H100":      "has another queue for h100",
 	} {
-		_, err := onTwoModels("jobs: [{id: j, gpus: 8, duration: 1h}]",
+		_, err := resolveOnTwoModels("jobs: [{id: j, gpus: 8, duration: 1h}]",
 			"queues: [{name: x, unlimited: true}, {name: x/h100, partOf: x, gpuModel: h100, quota: {gpu: 8}}, {name: other, quota: {gpu: 8}, "+queue+"}]")
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: error = %v, want %q", queue, err, want)
@@ -184,6 +185,35 @@ func TestOnlyPodsThatMayUseSmallNodesAreTooLargeForThem(t *testing.T) {
 		}
 		if got := s.Warnings.Has("pods-exceed-nodes"); got != want {
 			t.Errorf("model %q: warned = %v, want %v", model, got, want)
+		}
+	}
+}
+
+// The job x-a100 has three of the four A100 nodes, so the second job with a choice must go on to the H100s.
+func TestAQueueWithoutAQuotaTakesOnlyTheGPUsThatAreFree(t *testing.T) {
+	const jobs = `{id: x-a100, queue: x, pods: 3, gpusPerPod: 8, duration: 2h, gpuModels: [a100]},
+		{id: x-any, queue: x, gpus: 8, submit: 1m, duration: 1h}, {id: y-any, queue: y, gpus: 8, submit: 2m, duration: 1h},
+		{id: later, queue: y, gpus: 8, submit: 3h, duration: 9h, gpuModels: [h100]}`
+	for _, borrowing := range []string{"false", "true"} {
+		s := withJobsOnTwoModels(t, jobs, queuesByModel, "modelFlavors: true", "borrowing: "+borrowing)
+		if ignored := s.NotesOn(s.Policies[0]).IgnoredSettings(); borrowing == "false" && len(ignored) > 0 {
+			t.Errorf("backfill ignores %q, want nothing", ignored)
+		}
+		if got, want := reachableGPUs(s, "x/h100")["x/h100"], map[string]int64{"false": 8, "true": 16}[borrowing]; got != want {
+			t.Errorf("borrowing %s: x/h100 can use %d GPUs, want %d", borrowing, got, want)
+		}
+		if err := s.Select([]string{"gang"}); err != nil {
+			t.Fatal(err)
+		}
+
+		engine, err := sim.New(s.Config, s.Policies[0].Declaration.New(s.Policies[0].Params), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for i, row := range engine.Run().Rows() {
+			if row.Wait() > 1e9 {
+				t.Errorf("borrowing %s: %s waits %d ns, want none", borrowing, s.Config.Job(i).ID, row.Wait())
+			}
 		}
 	}
 }

@@ -208,6 +208,7 @@ func (s *Scenario) NotesOn(c PolicyChoice) notice.List {
 	}
 	if s.file != nil && asksForModelFlavors(s.file) { // every policy keeps a job on its GPU models
 		config.Flavors = nil
+		config.Queues, config.Cohorts = s.ownQueues, s.ownCohorts
 	}
 	declared := c.Declaration.TypedNotes(c.Label, s.defaults.withTies(c), &config)
 	return append(s.defaults.withOwnLosses(c, declared), unseenDemand(c, &config)...)

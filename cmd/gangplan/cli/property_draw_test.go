@@ -74,7 +74,7 @@ func (l drawnLog) drawJobs(r *rand.Rand) string {
 	slotFree := [][]int{make([]int, 3), make([]int, 2)}
 	earliest := func(free []int) int { return slices.Index(free, slices.Min(free)) }
 
-	rows := []string{l.header() + l.modelColumn("ReqTRES", "gpu_model")}
+	rows := []string{l.header()}
 	for burst := range 2 * drawnDays {
 		team := burst % 2
 		first, last := 0, drawnNodes
@@ -95,9 +95,11 @@ func (l drawnLog) drawJobs(r *rand.Rand) string {
 			end := start + 120 + r.IntN(50)
 			hostFree[host] = end
 			slotFree[team][slot] = end
-			model := l.modelColumn(fmt.Sprintf("gres/gpu=%d,gres/gpu:%s=%[1]d,node=1", drawnNodeGPUs, drawnModels[team]), drawnModels[team])
-			rows = append(rows, l.row(len(rows), "ab"[team:team+1], hosts[host], submit, start, end)+model)
+			rows = append(rows, l.row(len(rows), "ab"[team:team+1], hosts[host], submit, start, end))
 		}
+	}
+	if l.NamesModels {
+		l.addModels(rows)
 	}
 	return strings.Join(rows, "\n") + "\n"
 }
@@ -105,15 +107,26 @@ func (l drawnLog) drawJobs(r *rand.Rand) string {
 // drawnModels are those of the teams a and b.
 var drawnModels = []string{"h100", "v100"}
 
-// modelColumn returns the last cell of a row with its separator, or "" if the log names no models.
-func (l drawnLog) modelColumn(inSacct, inTable string) string {
-	switch {
-	case !l.NamesModels:
-		return ""
-	case l.IsSacct:
-		return "|" + inSacct
+// addModels gives the header and each job the GPU model of its team.
+func (l drawnLog) addModels(rows []string) {
+	for i, row := range rows {
+		model := drawnModels[0]
+		if strings.HasPrefix(row, "b,") || strings.Contains(row, "|b|") {
+			model = drawnModels[1]
+		}
+		typed := fmt.Sprintf("gres/gpu:%s=%d,node=1", model, drawnNodeGPUs)
+
+		switch {
+		case l.IsSacct && i == 0:
+			rows[i] += "|ReqTRES"
+		case l.IsSacct:
+			rows[i] = strings.Replace(row, "node=1", typed, 1) + fmt.Sprintf("|gres/gpu=%d,%s", drawnNodeGPUs, typed)
+		case i == 0:
+			rows[i] += ",gpu_model"
+		default:
+			rows[i] += "," + model
+		}
 	}
-	return "," + inTable
 }
 
 func (l drawnLog) header() string {

@@ -165,9 +165,9 @@ func addQuotas(groups []Group, queues grouping[int32], r *sim.Result) {
 		var nominal float64
 		var borrowed ledger.Uint128
 		for _, part := range parts {
-			borrowed.Add(r.Usage.Queues[part].Borrowed)
 			if !slices.Contains(hardware.Of(r.Config).UnlimitedParts, part) { // the whole cluster would hide the team's real quotas
 				nominal += meanQuota(r, part)
+				borrowed.Add(r.Usage.Queues[part].Borrowed)
 			}
 		}
 		groups[i].Metrics = append(groups[i].Metrics,

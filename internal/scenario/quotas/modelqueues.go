@@ -10,7 +10,17 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 )
+
+// PoolsCohort names the cohort in which the queues without a quota borrow the free GPUs of each model. No file has it.
+const PoolsCohort = "all GPUs"
+
+// CannotBorrow reports whether the nominal quota of a queue is its limit.
+func CannotBorrow(q *quota.Queue) bool {
+	return q.Cohort == "" || q.Cohort == PoolsCohort && q.Groups[0].Flavors[0].Quota[topology.GPU].Borrowing.Set
+}
 
 // resolveModelQueues checks the queues that hold a team's quota for one GPU model.
 func resolveModelQueues(given []file.Queue, cluster *clusters.Cluster, r *stage.Report) (resolved []hardware.ModelQueue) {

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/sim"
@@ -125,7 +126,7 @@ func logOf(s *scenario.Scenario, d division, timesOf func(i int, j *workloads.Jo
 	hasAccounts := !HasRealLimits(s) && len(accountsOf(s)) >= 2
 	hasModelQueues := file.HasModelQueues(s.Parsed().Queues)
 	hasSeveralQueues := names != nil || len(c.Queues) > 1 // the peak of the only queue on a model is no quota
-	fewestGPUs, quotas := FewestGPUs(c), hardQuotas(s)
+	fewestGPUs, limits := FewestGPUs(c), hardQuotas(s)
 	for i := range c.NumJobs() {
 		j := c.Job(i)
 		t, hasStarted := timesOf(i, &j)
@@ -148,12 +149,12 @@ func logOf(s *scenario.Scenario, d division, timesOf func(i int, j *workloads.Jo
 			account = j.Tenant
 		}
 
-		model, limit := podsets.OnlyModel(&j), quotas[j.Queue]
+		model, limit := podsets.OnlyModel(&j), limits[j.Queue]
 		if d == byTeamAndModel {
 			account = modelQueueName(account, model)
 		}
 		if d == byTeamAndModel && hasSeveralQueues {
-			queue, limit = modelQueueName(queue, model), cmp.Or(quotas[modelQueueName(j.Queue, model)], limit)
+			queue, limit = modelQueueName(queue, model), cmp.Or(limits[modelQueueName(j.Queue, model)], limit)
 		}
 
 		log.Jobs = append(log.Jobs, audit.Job{
@@ -188,12 +189,12 @@ func hardQuotas(s *scenario.Scenario) map[string]int64 {
 	if !HasRealLimits(s) {
 		return nil
 	}
-	quotas := map[string]int64{}
+	milli := map[string]int64{}
 	for _, q := range s.Config.Queues {
-		if q.Cohort != "" {
+		if !quotas.CannotBorrow(&q) {
 			continue
 		}
-		quotas[q.Name] = q.Nominal[topology.GPU]
+		milli[q.Name] = q.Nominal[topology.GPU]
 		if s.Parsed().Flavors == nil {
 			continue
 		}
@@ -201,12 +202,12 @@ func hardQuotas(s *scenario.Scenario) map[string]int64 {
 		for _, group := range q.Groups {
 			for _, given := range group.Flavors {
 				if models := s.Config.Flavors[given.Flavor].Models; len(models) == 1 {
-					quotas[modelQueueName(q.Name, models[0])] += given.Quota[topology.GPU].Nominal
+					milli[modelQueueName(q.Name, models[0])] += given.Quota[topology.GPU].Nominal
 				}
 			}
 		}
 	}
-	return quotas
+	return milli
 }
 
 // isStated reports whether a scenario with real limits leaves no question about an evident one. An import has all

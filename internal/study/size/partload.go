@@ -43,7 +43,7 @@ func (ps *parts) add(job demand.Job, template *workloads.Job, queue int32) {
 	if ps == nil || job.GPUs == 0 {
 		return
 	}
-	if q := &ps.config.Queues[queue]; ps.countsQuotas && q.Cohort == "" {
+	if q := &ps.config.Queues[queue]; ps.countsQuotas && quotas.CannotBorrow(q) {
 		p := part{"the quota of " + q.Name, q.Name, quotas.GPUsOf(q)}
 		ps.jobs[p] = append(ps.jobs[p], job)
 	}

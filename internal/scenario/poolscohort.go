@@ -1,0 +1,102 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// withPoolsCohort lets the queues without a quota take only the GPUs that the other queues leave free. With the whole of each pool
+// as its own quota, such a queue would get the first flavor while that pool is full, and Kueue would requeue its jobs beside idle
+// nodes. One cohort that holds the pools prevents that, and changes no queue's limit. queues is the result of withModelFlavors.
+func withPoolsCohort(f *file.File, c *sim.Config, cluster *clusters.Cluster, queues quotas.Queues) quotas.Queues {
+	hasModelFlavors := asksForModelFlavors(f) && len(queues.Flavors) > 1
+	sharesPools := len(queues.Defaults) > 0 && len(queues.Queues) > 1
+	poolsChange := DeliversOrRetires(c) || len(rental.PoolsOf(c)) > 0 // only a default quota follows them
+	if !f.HasModelQuotas() || !hasModelFlavors || !sharesPools || poolsChange {
+		return queues
+	}
+
+	joined := queues
+	joined.Queues = slices.Clone(queues.Queues)
+	joined.Cohorts = slices.Clone(queues.Cohorts)
+	joined.Defaults = nil
+
+	// The cohort's own quota is what the others leave of each pool.
+	rest := make([]int64, len(queues.Flavors))
+	for _, pool := range poolsByModel(cluster) {
+		flavor := slices.IndexFunc(queues.Flavors, func(f topology.Flavor) bool { return f.Models[0] == pool.model })
+		rest[flavor] = pool.total[topology.GPU]
+	}
+	take := func(groups []quota.Group) {
+		for _, g := range groups {
+			for _, given := range g.Flavors {
+				rest[given.Flavor] -= given.Quota[topology.GPU].Nominal
+			}
+		}
+	}
+
+	var roots []string
+	for i := range joined.Queues {
+		q := &joined.Queues[i]
+		hasNoQuota := slices.ContainsFunc(queues.Defaults, func(d hardware.DefaultQuota) bool { return d.Name == q.Name })
+		switch {
+		case q.Cohort != "":
+			take(q.Groups)
+			roots = lists.AppendNew(roots, q.Cohort)
+		case hasNoQuota: // it borrows all that it uses
+			q.Cohort, q.Nominal, q.Covers = quotas.PoolsCohort, quota.Amounts{}, onlyGPUs
+			q.Groups = groupOfGPUs(q.Groups[0].Flavors, func(quota.FlavorQuota) quota.Quota { return quota.Quota{} })
+		default: // it only lends
+			take(q.Groups)
+			q.Cohort = quotas.PoolsCohort
+			q.Groups = groupOfGPUs(q.Groups[0].Flavors, func(given quota.FlavorQuota) quota.Quota {
+				return quota.Quota{Nominal: given.Quota[topology.GPU].Nominal, Borrowing: quota.Max(0)}
+			})
+			closeOtherFlavors(&q.Groups[0], len(rest))
+		}
+	}
+
+	// A cohort of the scenario only lends too, so that its queues still borrow from each other alone.
+	flavors := make([]quota.FlavorQuota, len(rest))
+	for i := range flavors {
+		flavors[i].Flavor = int32(i)
+	}
+	for _, name := range roots {
+		own := make([]int64, len(rest))
+		if listed := lists.Find(joined.Cohorts, func(c *quota.Cohort) bool { return c.Name == name }); listed != nil && listed.Groups != nil {
+			take(listed.Groups)
+			for _, given := range listed.Groups[0].Flavors {
+				own[given.Flavor] = given.Quota[topology.GPU].Nominal
+			}
+		}
+		groups := groupOfGPUs(flavors, func(given quota.FlavorQuota) quota.Quota {
+			return quota.Quota{Nominal: own[given.Flavor], Borrowing: quota.Max(0)}
+		})
+		joined.Cohorts = withCohortQuota(joined.Cohorts, name, groups[0].Flavors)
+		lists.Find(joined.Cohorts, func(c *quota.Cohort) bool { return c.Name == name }).Parent = quotas.PoolsCohort
+	}
+
+	groups := groupOfGPUs(flavors, func(given quota.FlavorQuota) quota.Quota { return quota.Quota{Nominal: max(0, rest[given.Flavor])} })
+	joined.Cohorts = append(joined.Cohorts, quota.Cohort{Name: quotas.PoolsCohort, Groups: groups})
+	return joined
+}
+
+// groupOfGPUs returns one resource group that covers only GPUs, with a new quota for each of some flavors.
+func groupOfGPUs(flavors []quota.FlavorQuota, quotaOf func(quota.FlavorQuota) quota.Quota) []quota.Group {
+	group := quota.Group{Covers: onlyGPUs}
+	for _, given := range flavors {
+		changed := quota.FlavorQuota{Flavor: given.Flavor}
+		changed.Quota[topology.GPU] = quotaOf(given)
+		group.Flavors = append(group.Flavors, changed)
+	}
+	return []quota.Group{group}
+}
