@@ -2,11 +2,16 @@ package cli
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/site"
 )
 
@@ -29,6 +34,47 @@ func (f *inputFlags) askForInput(cmd *cobra.Command, a *answer.Answer) {
 		a.Brief.Next = f.dumpCommand
 	}
 	f.askForUnit(cmd, a)
+}
+
+// offerEqualQuotas serves a comparison on a dump whose queues have several flavors, which no ResourceQuota can express. It adds a
+// command to the caveat on kube-scheduler. That command infers a quota for each team and model, and every policy obeys those.
+func (f *inputFlags) offerEqualQuotas(cmd *cobra.Command, a *answer.Answer) {
+	at := slices.IndexFunc(a.Findings, func(n notice.Note) bool {
+		return n.Code == notice.IgnoredQuotas && slices.Contains(n.Policies, "per-pod")
+	})
+	if at < 0 || f.imported == nil || !slices.ContainsFunc(f.imported.File.Queues, hasSeveralFlavors) {
+		return
+	}
+
+	isReplaced := func(flag string) bool { return slices.Contains([]string{"output", "out", "report", "policy"}, flag) }
+	words := givenWords(cmd, func(flag string) bool { return !isReplaced(flag) })
+	dump := slices.IndexFunc(cmd.Flags().Args(), func(arg string) bool {
+		kind, _ := input.KindOf(arg)
+		return kind == input.Dump
+	})
+	if dump < 0 || slices.Contains(words, "-") {
+		return
+	}
+
+	more := []string{"--nodes", words[dump]}
+	policies, isList := cmd.Flag("policy").Value.(pflag.SliceValue)
+	if isList && cmd.Flags().Changed("policy") {
+		more = append(more, "--policy", strings.Join(policies.GetSlice(), ","))
+	}
+	if f.trace == "" {
+		more = append(more, "--trace", "YOUR-LOG.csv")
+	}
+	if cmd.Name() == "sweep" {
+		more = append(more, "--out", unusedName("sweep"))
+	}
+	command := nextCommand(slices.Concat([]string{cmd.Name()}, slices.Delete(words, dump, dump+1), more)...)
+
+	a.Findings = slices.Clone(a.Findings)
+	a.Findings[at] = a.Findings[at].WithRemedy(". ", "All policies obey the quotas that the log shows in `%s`", strings.Join(command, " "))
+}
+
+func hasSeveralFlavors(q file.Queue) bool {
+	return slices.ContainsFunc(q.ResourceGroups, func(g file.ResourceGroup) bool { return len(g.Flavors) > 1 })
 }
 
 // needsDump reports whether an answer leads with waiting that a dump may explain.

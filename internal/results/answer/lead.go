@@ -16,7 +16,7 @@ type Lead int
 
 // The leads, in the order in which they apply.
 const (
-	StopLeads     Lead = iota // a finding stops the answer
+	StopLeads     Lead = iota // a finding stops the answer, or the replay never runs much of the log
 	CauseLeads                // a cause that the replay lacks has more of the real waiting than nodes have
 	OverloadLeads             // the cluster is overloaded even with the recommendation
 	DecisionLeads             // the command's own
@@ -32,7 +32,7 @@ type Overload struct {
 // Lead decides what the reader of an answer with a Brief sees first.
 func (a *Answer) Lead() Lead {
 	switch b := a.Brief; {
-	case b.IsRefusal || a.stops() != nil:
+	case b.IsRefusal || a.stops() != nil || a.neverRunLeads():
 		return StopLeads
 	case LeadingCause(b.Check) != nil:
 		return CauseLeads
@@ -61,6 +61,20 @@ func LeadingCause(check *metrics.LogCheck) *metrics.Cause {
 
 func (a *Answer) stops() notice.List { return notice.List(a.Findings).OfWeight(notice.StopsAnswer) }
 
+// neverRunLeads is false if a finding on the input stops the answer, since that is the likely cause.
+func (a *Answer) neverRunLeads() bool {
+	b := a.Brief
+	return b.Check != nil && b.Check.NeverRun != nil && (b.IsRefusal || a.stops() == nil)
+}
+
+func neverRunHeadline(check *metrics.LogCheck) []string {
+	fact := check.NeverRun.Clause()
+	if check.Scheduler != "" {
+		fact += ", under " + check.Scheduler
+	}
+	return []string{text.Sentence(fact), "Do not act on this result, and check that the log, the nodes and the queues belong together."}
+}
+
 const doNotAct = "Do not act on this result."
 
 // headline returns the sentences of the Lead, and those of the command's decision if that does not lead.
@@ -72,6 +86,8 @@ func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []
 	}
 
 	switch lead := a.Lead(); {
+	case a.neverRunLeads():
+		return neverRunHeadline(b.Check), decision
 	case b.EffectLeads && lead == CauseLeads:
 		return b.Effect, append(CauseHeadline(b.Check), b.Headline...)
 	case b.EffectLeads && lead == OverloadLeads:

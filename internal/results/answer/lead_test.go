@@ -30,6 +30,7 @@ func TestTheFirstRowThatAppliesLeads(t *testing.T) {
 		want     Lead
 	}{
 		{"a stop", notice.List{notice.WrongLoad("a", "jobs are hidden")}, checkWith(0.6, true), overload, StopLeads},
+		{"jobs that never run", nil, &metrics.LogCheck{NeverRun: &metrics.NeverRun{Jobs: 3, OfJobs: 4}}, overload, StopLeads},
 		{"a cause", nil, checkWith(0.6, true), overload, CauseLeads},
 		{"the unexplained rest", nil, checkWith(0.2, true), overload, CauseLeads},
 		{"a cause that the replay has", nil, checkWith(0.6, false), overload, OverloadLeads},

@@ -25,6 +25,9 @@ func (a *Answer) matchLine() string {
 	if c.Scheduler != "" {
 		match += " under " + c.Scheduler
 	}
+	if c.NeverRun != nil {
+		return fmt.Sprintf("%s; %s of the log never run in the replay", match, text.Count(c.NeverRun.Jobs, "job"))
+	}
 	line := fmt.Sprintf("%s; the %s wait was %s, and is %s in the replay", match, c.Statistic, tableprint.Rounded(c.RecordedSeconds), tableprint.Rounded(c.ReplaySeconds))
 
 	doubts := notice.List(a.Findings).Without(a.Brief.Stated...).Only(notice.PoorMatch)

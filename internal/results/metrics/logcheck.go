@@ -15,6 +15,8 @@ type LogCheck struct {
 	RecordedSeconds float64 `json:"recorded_seconds"`
 	ReplaySeconds   float64 `json:"replay_seconds"`
 
+	NeverRun *NeverRun `json:"never_run,omitempty"` // nil unless that is much of the log, and so makes the match poor
+
 	Waiting *RecordedWaiting `json:"waiting,omitempty"` // nil if the log does not show why jobs waited, or they hardly did
 	// LacksWaiting says that the replay lacks the main cause of Waiting, or matches poorly with too short waits.
 	LacksWaiting bool `json:"lacks_waiting,omitempty"`

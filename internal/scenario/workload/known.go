@@ -130,19 +130,22 @@ func bookedRequest(s *workloads.PodSet, resource topology.Resource) **int64 {
 }
 
 // refusedResources returns those of CPUs and memory for whose request some ClusterQueue with GPUs would never admit a job,
-// because it does not cover them. The log's jobs did run, so a guessed request must not count there.
+// because it does not cover them. The log's jobs did run, so a guessed request must not count there. The gate
+// states its requests, so that it still fails a change after which a queue no longer covers them.
 func refusedResources(spec Spec, queues quotas.Queues) (refused []topology.Resource) {
 	given := file.Or(spec.Resources, file.Resources{})
 	if given.QuotaCheckStrategy != file.BlockUndeclared {
 		return nil
 	}
 
+	gang := file.Or(spec.Workload.Gang, file.Gang{})
+	isStated := [topology.NumResources]bool{topology.CPU: gang.CPUPerGPU > 0, topology.Memory: gang.MemoryPerGPU > 0}
 	for _, resource := range hostResources {
 		isExcluded := slices.ContainsFunc(given.ExcludeResourcePrefixes, func(prefix string) bool {
 			return strings.HasPrefix(resource.String(), prefix)
 		})
 		refuses := func(q quota.Queue) bool { return covers(&q, topology.GPU) && !covers(&q, resource) }
-		if !isExcluded && slices.ContainsFunc(queues.Queues, refuses) {
+		if !isStated[resource] && !isExcluded && slices.ContainsFunc(queues.Queues, refuses) {
 			refused = append(refused, resource)
 		}
 	}

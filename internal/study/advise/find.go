@@ -115,6 +115,10 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	if err := a.readRecord(ctx, q, today); err != nil {
 		return nil, err
 	}
+	if a.Record.NeverRun() != nil && !q.AcceptLoad { // any change that happens to free those jobs would win
+		a.refuseLoad(notice.List{notice.Doubt(notice.DoubtfulLoad, record.UnlikeCluster).Weighing(notice.StopsAnswer)})
+		return a, nil
+	}
 
 	// 2. Choose the changes on the whole log.
 	a.choice, err = q.choice(ctx, today, a.Policy, ReplaysOf(given))

@@ -59,7 +59,7 @@ func (r *Report) brief() *answer.Brief {
 		b.Headline = r.Sentences[:r.Headline]
 	}
 	if r.Check != nil { // the headline has the match
-		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, LogHistory: r.Check.LogHistory}
+		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, NeverRun: r.Check.NeverRun, LogHistory: r.Check.LogHistory}
 	}
 
 	for _, row := range r.Rows {

@@ -39,6 +39,10 @@ func (r *Report) check(limits, load notice.List) notice.List {
 
 // matchNotes gives the match, the direction and cause of an error, and a p95 that is further off.
 func (r *Report) matchNotes() (notes notice.List) {
+	if r.record.NeverRun() != nil {
+		return notice.List{r.record.Note()}
+	}
+
 	overall := r.overall()
 	isGood := r.Match == record.Good
 	switch grades, factor := r.grades(), r.Error.Raw; {

@@ -57,6 +57,9 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 			return nil, err
 		}
 	}
+	if report.record.NeverRun() != nil {
+		report.Match = record.Poor
+	}
 	best.dropOutcomes()
 	report.pooled = unlimited
 	report.Use = record.UseOf(given.scenario)

@@ -21,6 +21,11 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 	r := &size.Refusal{Obstacle: p.Obstacle}
 	switch p.Obstacle {
 	case DoubtfulLoad:
+		if s.all.advice.Record.NeverRun() != nil {
+			r = size.RefusalOfReplay()
+			r.Obstacle = p.Obstacle
+			return r
+		}
 		return size.RefusalOfLoad(record.Doubts(s.today))
 	case UnexplainedWaits:
 		return size.UnexplainedBy(p.Record)

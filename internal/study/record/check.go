@@ -5,12 +5,21 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"math"
+	"slices"
 )
 
 // Grade compares the waits of a run with the recorded ones, and names the statistic that is furthest off. The result has no
 // Waiting. It is nil if there are no recorded waits, or a backtest has taken their place.
 func (r Reference) Grade(run Waits) *metrics.LogCheck {
-	if r.tested != nil || r.waits.mean == nil || run.mean == nil {
+	if r.tested != nil || r.waits.mean == nil {
+		return nil
+	}
+	never := r.neverRunIn(run)
+	if never != nil {
+		return &metrics.LogCheck{Match: string(Poor), NeverRun: never, Statistic: "mean", RecordedSeconds: *r.waits.mean, ReplaySeconds: file.Or(run.mean, 0)}
+	}
+	if run.mean == nil {
 		return nil
 	}
 
@@ -39,13 +48,24 @@ func (r Reference) Grade(run Waits) *metrics.LogCheck {
 }
 
 // Closest returns the position of the run whose mean wait is nearest to the recorded one. It serves a site that may have
-// the scheduler of any of them, and needs at least one run.
-func (r Reference) Closest(runs []metrics.Run) int {
+// the scheduler of any of them, and needs at least one run. supposed is the policy that the site is taken to run.
+func (r Reference) Closest(runs []metrics.Run, supposed string) int {
+	neverRunsMuch := func(run *metrics.Run) bool { return r.neverRunIn(WaitsOf(run)) != nil }
 	errorOf := func(i int) float64 {
+		if neverRunsMuch(&runs[i]) {
+			return math.Inf(1)
+		}
 		simulated, _ := metrics.RankedValues(&runs[i]).Get(MetricOf("mean"))
 		return Error([]Pair{{Recorded: r.MeanWait(), Predicted: simulated}})
 	}
-	return lists.Order(len(runs), errorOf)[0]
+	closest := lists.Order(len(runs), errorOf)[0]
+
+	// Another scheduler that matches poorly too must not hide that the supposed one never runs much of the log.
+	stranding := slices.IndexFunc(runs, func(run metrics.Run) bool { return run.Policy == supposed && neverRunsMuch(&run) })
+	if stranding >= 0 && MatchOf(errorOf(closest)) == Poor {
+		return stranding
+	}
+	return closest
 }
 
 // Check is Grade for a run of today's scenario, with the causes of the recorded waiting.
@@ -56,7 +76,11 @@ func (r *Record) Check(s *scenario.Scenario) *metrics.LogCheck {
 	if r == nil {
 		return nil
 	}
-	return Reference{waits: waitsAmong(r.Recorded)}.check(s, waitsAmong(r.Simulated))
+	run := waitsAmong(r.Simulated)
+	if r.NeverRun() != nil {
+		run.completion = r.completion
+	}
+	return Reference{waits: waitsAmong(r.Recorded), unstarted: r.unstarted}.check(s, run)
 }
 
 func waitsAmong(seconds map[string]float64) Waits {
@@ -66,7 +90,7 @@ func waitsAmong(seconds map[string]float64) Waits {
 		}
 		return nil
 	}
-	return Waits{get("mean"), get("p90"), get("p95")}
+	return Waits{mean: get("mean"), p90: get("p90"), p95: get("p95")}
 }
 
 func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
@@ -75,6 +99,9 @@ func (r Reference) check(s *scenario.Scenario, run Waits) *metrics.LogCheck {
 		return nil
 	}
 	check.LogHistory = HistoryOf(s)
+	if check.NeverRun != nil { // such a replay says nothing about the causes that it lacks
+		return check
+	}
 
 	// Nobody looks into waits of a few minutes.
 	const halfHour = 1800

@@ -11,7 +11,9 @@ import (
 )
 
 func TestAGradeNamesTheStatisticThatIsFurthestOff(t *testing.T) {
-	hours := func(mean, p90, p95 float64) Waits { return Waits{new(3600 * mean), new(3600 * p90), new(3600 * p95)} }
+	hours := func(mean, p90, p95 float64) Waits {
+		return Waits{mean: new(3600 * mean), p90: new(3600 * p90), p95: new(3600 * p95)}
+	}
 	log := Reference{waits: hours(2, 8, 10)}
 	for want, run := range map[string]Waits{
 		"good p90":  hours(2, 7, 10),

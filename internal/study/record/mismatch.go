@@ -21,10 +21,15 @@ import (
 type Reference struct {
 	tested *file.Match
 	waits  Waits // as recorded, unless the runs are not meant to have them
+
+	unstarted workAmount // see unstartedInLog
 }
 
 // Waits are in seconds, and nil where they are unknown.
-type Waits struct{ mean, p90, p95 *float64 }
+type Waits struct {
+	mean, p90, p95 *float64
+	completion     completion // of a run
+}
 
 // WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
 func WaitsOf(r *report.Run) Waits {
@@ -34,7 +39,7 @@ func WaitsOf(r *report.Run) Waits {
 		}
 		return nil
 	}
-	return Waits{get("mean"), get("p90"), get("p95")}
+	return Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r)}
 }
 
 // ReferenceOf returns the reference for the results of WaitsOf. It has none unless nine jobs in ten have a
@@ -61,7 +66,7 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	if len(recorded) == 0 || 10*len(recorded) < 9*jobs {
 		return newReference(s, Waits{})
 	}
-	return newReference(s, Waits{new(Statistic("mean", recorded)), new(Statistic("p90", recorded)), new(Statistic("p95", recorded))})
+	return newReference(s, Waits{mean: new(Statistic("mean", recorded)), p90: new(Statistic("p90", recorded)), p95: new(Statistic("p95", recorded))})
 }
 
 // isRanked reports whether a job counts in metrics.RankedValues.
@@ -87,7 +92,7 @@ func newReference(s *scenario.Scenario, waits Waits) Reference {
 	if waits.mean != nil && !DifferenceOf(s.Parsed()).Allows(forMismatch) {
 		waits = Waits{}
 	}
-	return Reference{s.Record.Match, waits}
+	return Reference{tested: s.Record.Match, waits: waits, unstarted: unstartedInLog(s.Config)}
 }
 
 // Mismatch is Reference.Mismatch for a document, which has the waits of exactly the jobs with a recorded one.
@@ -106,7 +111,7 @@ func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
 			runs[i].mean, runs[i].p95 = r.Mean, r.P95
 		}
 	}
-	return newReference(s, Waits{all.Recorded.Mean, ReferenceOf(s).waits.p90, all.Recorded.P95}).Mismatch(runs)
+	return newReference(s, Waits{mean: all.Recorded.Mean, p90: ReferenceOf(s).waits.p90, p95: all.Recorded.P95}).Mismatch(runs)
 }
 
 // Mismatch returns a note if each of some runs is a poor match. It has the figure that the nearest run misses most.
@@ -125,8 +130,15 @@ func (r Reference) Mismatch(runs []Waits) notice.List {
 
 	offBy := func(c *metrics.LogCheck) float64 { return Error([]Pair{{c.RecordedSeconds, c.ReplaySeconds}}) }
 	nearest := slices.MinFunc(checks, func(a, b *metrics.LogCheck) int { return cmp.Compare(offBy(a), offBy(b)) })
+	if nearest.NeverRun != nil {
+		return poorMatch("%s", nearest.NeverRun.Clause())
+	}
 	return poorMatch("its %s wait was %s, and here it is %s",
 		nearest.Statistic, tableprint.Rounded(nearest.RecordedSeconds), tableprint.Rounded(nearest.ReplaySeconds))
+}
+
+func (r Reference) neverRunIn(run Waits) *metrics.NeverRun {
+	return run.completion.neverRun(r.unstarted)
 }
 
 // matchOf is the one grade of a run, whose waits have some Error. A mean or a p95 that is off twofold makes it Poor too.
@@ -155,7 +167,8 @@ func (r Reference) FitsBetter(changed, today Waits) bool {
 
 // errorOf is the Error of a run in the mean and the p95 wait.
 func (r Reference) errorOf(run Waits) (pooled float64, isKnown bool) {
-	if slices.Contains([]*float64{r.waits.mean, r.waits.p95, run.mean, run.p95}, nil) {
+	lacksWaits := slices.Contains([]*float64{r.waits.mean, r.waits.p95, run.mean, run.p95}, nil)
+	if lacksWaits || r.neverRunIn(run) != nil {
 		return 0, false
 	}
 	return Error([]Pair{{*r.waits.mean, *run.mean}, {*r.waits.p95, *run.p95}}), true

@@ -42,6 +42,11 @@ func (m Match) Note(format string, args ...any) notice.Note {
 // Note states the match, with the figure that differs most. The short text names a figure that matches poorly as
 // an exception to a better match.
 func (r *Record) Note() notice.Note {
+	never := r.NeverRun()
+	if never != nil {
+		return r.Match.Note("%s with the record: %s.", r.Match.Opening(), never.Clause())
+	}
+
 	statistic := r.worst()
 	p := r.Pair(statistic)
 	opening := r.Match.Opening() + ":"

@@ -119,7 +119,7 @@ func runOfToday(s *scenario.Scenario, runs []report.Run) *report.Run {
 	if today != nil && s.Today().IsKnown() {
 		return today
 	}
-	return &runs[record.ReferenceOf(s).Closest(runs)]
+	return &runs[record.ReferenceOf(s).Closest(runs, labelOfToday(s))]
 }
 
 // checkLead serves a ranking of today's scheduler and others. The model of today's can wait longer than the site does, and

@@ -70,6 +70,11 @@ func RefusalOfLoad(doubts notice.List) *Refusal {
 	return &Refusal{Obstacle: DoubtfulLoad, Because: doubts[0].Subject(), More: others, Remedy: acceptLoad, Doubt: doubts[0].Code}
 }
 
+// RefusalOfReplay is the refusal for a record with a metrics.NeverRun.
+func RefusalOfReplay() *Refusal {
+	return &Refusal{Obstacle: UnexplainedWaits, Because: record.UnlikeCluster, Remedy: acceptLoad}
+}
+
 // refusal returns nil if the log supports a purchase. today is nil if the question asks for none, and then only the load matters.
 func (s *search) refusal(today *Today) *Refusal {
 	q := s.q
@@ -85,7 +90,12 @@ func (s *search) refusal(today *Today) *Refusal {
 		return s.smallerCluster
 	}
 
-	// 2. Six days with the wait of each job support a size whatever the match and the limits, since the waiting that nodes do not
+	// 2. No size helps the jobs that the replay never runs for another reason, and the waits leave them out.
+	if s.record.NeverRun() != nil && !q.AcceptLoad {
+		return RefusalOfReplay()
+	}
+
+	// 3. Six days with the wait of each job support a size whatever the match and the limits, since the waiting that nodes do not
 	// cure stays in every range. Any other size rests on the simulation alone.
 	// So does one for an assumed scheduler under which jobs wait far longer than they did: nodes and changes would get credit for
 	// curing waits that the cluster does not have. A batch scheduler adds none of its own.
@@ -98,7 +108,7 @@ func (s *search) refusal(today *Today) *Refusal {
 		}
 	}
 
-	// 3. More nodes do not help the jobs that wait at a quota which the dump lacks.
+	// 4. More nodes do not help the jobs that wait at a quota which the dump lacks.
 	needsNodes := !today.suffices() || q.rents
 	if unlisted := unlistedQuotas(q.given); needsNodes && unlisted != nil {
 		return &Refusal{Obstacle: UnlistedQuotas, Because: "the dump lacks quotas: it was not allowed to list " + text.List(unlisted),
