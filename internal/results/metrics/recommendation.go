@@ -48,6 +48,7 @@ type Delays struct {
 	WorkSeconds    float64 `json:"work_delay_seconds"`
 	JobSeconds     float64 `json:"job_delay_seconds"`
 	UndoneGPUHours float64 `json:"undone_gpu_hours,omitempty"`
+	UndoneShare    float64 `json:"undone_share,omitempty"` // of the submitted GPU-hours
 }
 
 // DelaysOf reads the metrics of a run or a replay. A missing one counts as 0.
@@ -55,8 +56,15 @@ func DelaysOf(values Values) (d Delays) {
 	d.WorkSeconds, _ = values.Get(WorkDelay)
 	d.JobSeconds, _ = values.Get(JobDelay)
 	d.UndoneGPUHours, _ = values.Get(UndoneWork)
+	submitted, _ := values.Get("work.submitted_gpu_hours")
+	if submitted > 0 {
+		d.UndoneShare = d.UndoneGPUHours / submitted
+	}
 	return d
 }
+
+// LeaveOutMostWork reports whether most of the work never finishes. The delays then describe only the rest, and may be 0.
+func (d Delays) LeaveOutMostWork() bool { return d.UndoneShare > 0.5 }
 
 // MeanSeconds returns the mean of the two delays.
 func (d Delays) MeanSeconds() float64 { return (d.WorkSeconds + d.JobSeconds) / 2 }

@@ -203,6 +203,8 @@ func (w *headlineWriter) mainDelay(rows []*Candidate) string {
 	switch {
 	case slices.Contains(w.quoted.Faulty, rows[0].Runs[0]):
 		return "some jobs never finish"
+	case rows[0].OnMostWork() != "":
+		return rows[0].OnMostWork()
 	case rows[0].hasWorkDelay():
 		return statement(metrics.WorkDelay, rows...)
 	}

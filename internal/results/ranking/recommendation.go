@@ -55,6 +55,9 @@ func (d Decision) Sentences() []string {
 	case d.HasChanges():
 		action = reasonedAction(d.Recommendation)
 		outcome = effect(d.Before, d.After)
+	case d.Before.LeaveOutMostWork():
+		action = mostWorkClause(d.Before)
+		outcome = "no tried change of the scheduler clearly helps"
 	case d.Burst != nil:
 		action, outcome = BurstClauses(d.Burst)
 	case d.MoreNodes != nil:
@@ -116,7 +119,15 @@ func onMoreNodes(more *metrics.MoreNodes, today metrics.Delays) string {
 	return "with " + nodes + ", " + effect(today, larger) + busy
 }
 
+// mostWorkClause takes the place of delays that leave out most of the work.
+func mostWorkClause(d metrics.Delays) string {
+	return "most of the work (" + share(d.UndoneShare, 1) + ") never finishes"
+}
+
 func delaysClause(d metrics.Delays) string {
+	if d.LeaveOutMostWork() {
+		return mostWorkClause(d)
+	}
 	return fmt.Sprintf("work finishes %s late, and the average job %s", tableprint.Rounded(d.WorkSeconds), tableprint.Rounded(d.JobSeconds))
 }
 
@@ -125,7 +136,11 @@ func effect(before, after metrics.Delays) string {
 	delays := fmt.Sprintf("work finishes %s late instead of %s, the average job %s instead of %s",
 		tableprint.Rounded(after.WorkSeconds), tableprint.Rounded(before.WorkSeconds),
 		tableprint.Rounded(after.JobSeconds), tableprint.Rounded(before.JobSeconds))
-	if hours(after.UndoneGPUHours) == hours(before.UndoneGPUHours) {
+	isEquallyUndone := hours(after.UndoneGPUHours) == hours(before.UndoneGPUHours)
+	if isEquallyUndone && after.LeaveOutMostWork() {
+		return mostWorkClause(after)
+	}
+	if isEquallyUndone {
 		return delays
 	}
 	return fmt.Sprintf("%s GPU-hours stay undone instead of %s; %s", hours(after.UndoneGPUHours), hours(before.UndoneGPUHours), delaysClause(after))

@@ -117,11 +117,15 @@ func (c *Candidate) losesToFasterGPUs(other *Candidate) bool {
 func (c *Candidate) needsOperator() bool { return c.Interventions() > 0 }
 
 func (c *Candidate) delays() metrics.Delays {
-	return metrics.Delays{
+	delays := metrics.Delays{
 		WorkSeconds:    c.amount(metrics.WorkDelay),
 		JobSeconds:     c.amount(metrics.JobDelay),
 		UndoneGPUHours: c.amount(metrics.UndoneWork),
 	}
+	if submitted := c.amount("work.submitted_gpu_hours"); submitted > 0 {
+		delays.UndoneShare = delays.UndoneGPUHours / submitted
+	}
+	return delays
 }
 
 // score is in seconds. Jobs without GPUs have no work delay, so their job delay counts alone.

@@ -188,6 +188,8 @@ func (r *Review) figures(base, s *Setup) string {
 
 	var clause, against string
 	switch {
+	case s.OnMostWork() != "":
+		clause = s.OnMostWork()
 	case s == base:
 		clause = fmt.Sprintf("the %s is %s", m.Title, m.Text(s))
 	case m.Values(base) == nil:
