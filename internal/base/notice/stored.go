@@ -49,6 +49,9 @@ func ParseStated(sentence string) Note {
 // NodesOfOneMomentText begins the sentence of NodesOfOneMoment.
 const NodesOfOneMomentText = "the nodes are those of one moment"
 
+// RestoredHardwareText begins the sentence of RestoredHardware, and is followed by the nodes and GPUs.
+const RestoredHardwareText = "this counts hardware that must first return to service: "
+
 // These begin the sentences of ResizedKinds and AddedRacks.
 const (
 	ResizedKindsText = "today's mix on "
@@ -191,6 +194,7 @@ func (l List) WithoutGuessedUplinks() List {
 var known = []Note{
 	{Code: GuessedQuotas, Weight: MayChange, Text: "guessed: the quotas are peaks of recorded use"},
 	{Code: NodesOfOneMoment, Weight: MayReverse, Text: NodesOfOneMomentText},
+	{Code: RestoredHardware, Weight: MayReverse, Text: RestoredHardwareText},
 	{Code: SyntheticWorkload, Weight: StopsAnswer, Text: "guessed: there is no output of sacct"},
 	{Code: GuessedModels, Weight: MayReverse, Text: GuessedModelsText},
 	{Code: OverfilledQuotas, Weight: MayChange, Text: OverfilledQuotasText},

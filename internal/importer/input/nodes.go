@@ -2,8 +2,10 @@ package input
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"regexp"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -77,6 +79,9 @@ func nodesOfKubernetes(path string) (cluster *file.Cluster, assumed []string, er
 	if len(dump.Nodes) == 0 {
 		return nil, nil, fmt.Errorf("--nodes %s has no nodes: expected the output of kubectl get nodes -o json, or the folder of a dump", path)
 	}
+
+	// The log ran on the hardware, while kubectl shows what is in service at one moment.
+	closed, lostGPUs := dump.RestoreHardware()
 	settings, err := kubernetes.ReadSettings(dump, "")
 	if err != nil {
 		return nil, nil, err
@@ -84,10 +89,7 @@ func nodesOfKubernetes(path string) (cluster *file.Cluster, assumed []string, er
 
 	cluster = &settings.File.Cluster
 	cluster.Imported = false // the log, and not the dump, gives the queues and the scheduler
-	if absent := len(dump.Nodes) - len(cluster.Nodes); absent > 0 {
-		note := notice.KindNotImported.Note("nodes-left-out", "%s cordoned or not ready", text.CountOf(absent, "node that is", "nodes that are"))
-		assumed = append(assumed, note.String())
-	}
+	assumed = sentencesOnRestored(closed, lostGPUs)
 
 	if len(dump.Ignored) > 0 { // a node with a misspelled kind is among them
 		kinds := text.List(lists.Map(dump.Ignored, kube.Kind.String))
@@ -102,4 +104,28 @@ func nodesOfKubernetes(path string) (cluster *file.Cluster, assumed []string, er
 		}
 	}
 	return cluster, assumed, nil
+}
+
+// sentencesOnRestored names what counts as hardware although it is out of service. It returns nil if nothing does.
+func sentencesOnRestored(closed []string, lostGPUs map[string]int64) []string {
+	const mostNamed = 3
+	var parts []string
+	if len(closed) > 0 {
+		nodes := text.CountOf(len(closed), "node that is", "nodes that are")
+		parts = append(parts, fmt.Sprintf("%s cordoned or not ready (%s)", nodes, text.Few(closed, mostNamed)))
+	}
+
+	var gpus int64
+	for _, lost := range lostGPUs {
+		gpus += lost
+	}
+	if gpus > 0 {
+		nodes := slices.Sorted(maps.Keys(lostGPUs))
+		parts = append(parts, fmt.Sprintf("%s (on %s)", text.Count(int(gpus), "lost GPU"), text.Few(nodes, mostNamed)))
+	}
+
+	if parts == nil {
+		return nil
+	}
+	return []string{notice.RestoredHardwareText + text.List(parts)}
 }

@@ -5,13 +5,15 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
 	const node = "---\napiVersion: v1\nkind: Node\nmetadata: {name: %s}\nspec: %s\nstatus: {allocatable: {nvidia.com/gpu: 8, cpu: 9, memory: 9Gi}}\n"
 	for name, content := range map[string]string{
-		"nodes.yaml": fmt.Sprintf(node+node, "a", "{taints: [{key: gpu, effect: NoSchedule}]}", "b", "{unschedulable: true}"),
-		"slurm.conf": "NodeName=a Gres=gpu:8 CPUs=9 RealMemory=9000\n",
+		"nodes.yaml": fmt.Sprintf(node+node, "a", "{taints: [{key: gpu, effect: NoSchedule}]}", "b", "{}"),
+		"slurm.conf": "NodeName=a,b Gres=gpu:8 CPUs=9 RealMemory=9000\n",
 	} {
 		dir := t.TempDir()
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
@@ -21,8 +23,8 @@ func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if c.Imported || len(c.Nodes) != 1 || c.Nodes[0].GPUs != 8 || c.Nodes[0].Taints != nil {
-			t.Errorf("%s: cluster = %+v, want one plain node of 8 GPUs", name, c)
+		if c.Imported || len(c.Nodes) != 2 || c.Nodes[0].GPUs != 8 || c.Nodes[0].Taints != nil {
+			t.Errorf("%s: cluster = %+v, want two plain nodes of 8 GPUs", name, c)
 		}
 	}
 }
@@ -38,6 +40,32 @@ func TestANodeOfAMisspelledKindIsReported(t *testing.T) {
 		_, assumed, err := NodesOfDump(path)
 		if err != nil || len(assumed) != want {
 			t.Errorf("%s: sentences = %q, error = %v, want %d sentences", kind, assumed, err, want)
+		}
+	}
+}
+
+func TestNodesCountTheHardware(t *testing.T) {
+	const eight = "{nvidia.com/gpu: 8}"
+	for name, c := range map[string]struct{ spec, status string }{
+		"healthy":   {"{}", "allocatable: " + eight},
+		"cordoned":  {"{unschedulable: true, taints: [{key: node.kubernetes.io/unschedulable, effect: NoSchedule}]}", "allocatable: " + eight},
+		"not ready": {"{}", "conditions: [{type: Ready, status: Unknown}], allocatable: " + eight},
+		"unhealthy": {"{}", "allocatable: {nvidia.com/gpu: 7}, capacity: " + eight},
+		"no plugin": {"{}", "allocatable: {nvidia.com/gpu: 0}, capacity: {nvidia.com/gpu: 0}"},
+	} {
+		path := filepath.Join(t.TempDir(), "nodes.yaml")
+		node := fmt.Sprintf("{apiVersion: v1, kind: Node, metadata: {name: a, labels: {nvidia.com/gpu.count: '8'}}, spec: %s, status: {%s}}", c.spec, c.status)
+		if err := os.WriteFile(path, []byte(node), 0o600); err != nil {
+			t.Fatal(err)
+		}
+
+		cluster, assumed, err := NodesOfDump(path)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		isNamed := len(assumed) == 1 && notice.ParseStated(assumed[0]).Code == notice.RestoredHardware
+		if cluster.Nodes[0].GPUs != 8 || cluster.Nodes[0].Taints != nil || isNamed != (name != "healthy") {
+			t.Errorf("%s: node = %+v, sentences = %q", name, cluster.Nodes[0], assumed)
 		}
 	}
 }
