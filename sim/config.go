@@ -148,6 +148,9 @@ const (
 type Notice struct {
 	After  int64 // ns; 0 disables it
 	Action NoticeAction
+
+	// RejectUnfit keeps a job with the verdict NeverFits from the scheduler, so that it delays no other job.
+	RejectUnfit bool `json:",omitzero"`
 }
 
 // Timing holds the latencies of the control plane and of starting pods, in ns. The zero

@@ -153,7 +153,7 @@ func (e *Engine) firstNeverFitting() []int32 {
 	}
 	for j := range e.jobs {
 		jb := &e.jobs[j]
-		waits := jb.neverFits && (jb.state == Queued || jb.state == Admitted)
+		waits := jb.neverFits && !e.isRejected(int32(j)) && (jb.state == Queued || jb.state == Admitted)
 		if at := &first[jb.queue]; waits && (*at < 0 || e.waitKey(int32(j)).Less(e.waitKey(*at))) {
 			*at = int32(j)
 		}

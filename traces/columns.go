@@ -104,6 +104,8 @@ type mapping struct {
 	assumedUnits   []role // whose unit only the format gives
 	layout         uint64 // a hash of the names of the columns
 
+	hasNamespaceAsTenant bool
+
 	*tally
 }
 
@@ -211,6 +213,9 @@ func (r *reading) bind(header []string) error {
 			return err
 		}
 		r.warnForeign()
+		if r.NamespaceIsTenant {
+			r.bindNamespaceAsTenant()
+		}
 	}
 	r.settlePods()
 	r.table.Notation.Columns = append(r.index(), r.pairDates()...)

@@ -59,6 +59,9 @@ func (r *reading) conclude(src *tableread.Source) error {
 			r.forgetRenaming(f)
 		}
 	}
+	if r.hasNamespaceAsTenant {
+		r.assume(notice.NamespaceIsTenant, "the teams are the namespaces; --columns tenant=COLUMN names others")
+	}
 	if len(r.renamed) > 0 {
 		r.assume("column-names", "columns: %s", strings.Join(lists.Map(r.renamed, renaming.String), ", "))
 	}

@@ -30,9 +30,11 @@ var siteFields = []field[job]{
 	count("slurm_shards", func(j *job) *int32 { return &j.Slurm.Shards }),
 }
 
+const userColumns = "user username userid owner"
+
 // ownerNames lists the columns of the fields that may also be the tenant's, as commonNames does.
 var ownerNames = []struct{ field, names string }{
-	{"user", "user username userid owner"},
+	{"user", userColumns},
 	{"account", "account"},
 }
 
@@ -48,6 +50,25 @@ func (m *mapping) bindOwners() {
 			}
 		}
 	}
+}
+
+// bindNamespaceAsTenant makes the namespace the team, unless another column is. A user is the tenant only for lack of a team.
+func (m *mapping) bindNamespaceAsTenant() {
+	if !m.hasField("namespace") {
+		return
+	}
+
+	isOfTenant := func(n renaming) bool { return n.field == "tenant" }
+	tenant, isBound := m.bound["tenant"]
+	isGuess := slices.ContainsFunc(m.renamed, isOfTenant)
+	isUser := isGuess && slices.Contains(strings.Fields(userColumns), tableread.Key(m.header[tenant.column]))
+	if isBound && !isUser {
+		return
+	}
+
+	m.bound["tenant"] = m.bound["namespace"]
+	m.renamed = slices.DeleteFunc(m.renamed, isOfTenant)
+	m.hasNamespaceAsTenant = true
 }
 
 // needsEmptyTenant reports whether a reader would take the user or the account in texts for the tenant,

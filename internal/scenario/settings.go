@@ -129,7 +129,7 @@ func resolveNotice(n *file.Notice, r *stage.Report) sim.Notice {
 	if action == sim.Suspend {
 		r.Assume("operator", "on Kubernetes, an operator separates gangs that have blocked each other for %s (notice.after)", n.After)
 	}
-	return sim.Notice{After: int64(n.After), Action: action}
+	return sim.Notice{After: int64(n.After), Action: action, RejectUnfit: n.RejectUnfit}
 }
 
 // backoffNanos turns a whole number of seconds of the requeuing strategy into ns.

@@ -17,7 +17,7 @@ const promptExit = file.Duration(time.Second)
 // little gets the timing of a log. No dump shows ties or operators, so those are always as for a log.
 func (im *importer) readTiming() {
 	im.file.Ties = "random"
-	im.file.Notice = &file.Notice{After: file.Duration(time.Hour), Action: "suspend"}
+	im.file.Notice = &file.Notice{After: file.Duration(time.Hour), Action: "suspend", RejectUnfit: true}
 	im.file.Timing = file.Timing{Preset: file.LoggedTiming, Termination: new(promptExit)}
 
 	lags, preset := im.lags, sim.Kubernetes

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // routeJobs finds the queue of the log's jobs in each version. A job keeps the queue to which it is submitted today,
@@ -58,7 +59,7 @@ func (p *pair) routeJobs() error {
 
 // queuesOf returns the queue of one of all the names of a log in each version, or "".
 func (p *pair) queuesOf(name string, all []string) (today, next string) {
-	stated := cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[withoutNamespace(name)])
+	stated := cmp.Or(p.Base.Workload.Queues[name], p.Base.Workload.Queues[workload.WithoutNamespace(name)])
 	today = cmp.Or(p.before.find(name), p.before.find(stated))
 	if today == "" {
 		today = cmp.Or(p.before.createQueue(name), p.before.fallback(name, all))
@@ -81,11 +82,9 @@ func (p *pair) queuesOf(name string, all []string) (today, next string) {
 
 const maxListed = 4
 
-func withoutNamespace(name string) string { return name[strings.IndexByte(name, '/')+1:] }
-
 // checkStated rejects a mistyped entry of workload.queues, which would have no effect.
 func (p *pair) checkStated(names []string) error {
-	names = lists.Distinct(slices.Concat(names, lists.Map(names, withoutNamespace)))
+	names = lists.Distinct(slices.Concat(names, lists.Map(names, workload.WithoutNamespace)))
 	for _, name := range slices.Sorted(maps.Keys(p.Base.Workload.Queues)) {
 		queue := p.Base.Workload.Queues[name]
 		if !slices.Contains(names, name) {
@@ -114,31 +113,11 @@ func (v *version) clusterQueueOf(name string) string {
 
 // find returns the LocalQueue or queue that a name in a log most likely means, or "".
 func (v *version) find(submitted string) string {
-	submitted = strings.ToLower(submitted) // as the names of objects are
-	namespace, _, _ := strings.Cut(submitted, "/")
-	name := strings.TrimPrefix(withoutNamespace(submitted), "root.")
-	byNamespace := name == "" || name == namespace // the log has no queue
-	for _, matches := range []func(l file.LocalQueue) bool{
-		func(l file.LocalQueue) bool { return l.Name == namespace+"/"+name },
-		func(l file.LocalQueue) bool { return withoutNamespace(l.Name) == name },
-		func(l file.LocalQueue) bool { return l.ClusterQueue == name },
-		func(l file.LocalQueue) bool { return byNamespace && l.Name == namespace+"/"+file.DefaultQueue },
-		func(l file.LocalQueue) bool { return byNamespace && strings.HasPrefix(l.Name, namespace+"/") },
-	} {
-		found := lists.Filter(v.File.LocalQueues, matches)
-		if len(found) == 1 {
-			return found[0].Name
-		}
-		if len(lists.GroupBy(found, func(l file.LocalQueue) string { return l.ClusterQueue })) == 1 {
-			return found[0].ClusterQueue
-		}
-	}
-	name = cmp.Or(name, namespace)
-	leaves := lists.Filter(v.File.Queues, func(q file.Queue) bool { return strings.HasSuffix(q.Name, "."+name) })
-	if v.clusterQueueOf(name) == "" && len(leaves) == 1 { // of YuniKorn's tree
-		return leaves[0].Name
-	}
-	return v.clusterQueueOf(name)
+	queues := lists.Map(v.File.Queues, func(q file.Queue) string { return q.Name })
+	locals := lists.Map(v.File.LocalQueues, func(l file.LocalQueue) quota.LocalQueue {
+		return quota.LocalQueue{Name: l.Name, ClusterQueue: l.ClusterQueue}
+	})
+	return workload.FindQueue(submitted, queues, locals)
 }
 
 // fallback returns the queue of a name that matches none, or "". That is the only queue if no name of the log
@@ -190,7 +169,7 @@ func (v *version) createQueue(submitted string) string {
 			return slices.ContainsFunc(rules, func(rule any) bool { return valueAt(rule, "create") == true })
 		})
 	}
-	name := strings.ToLower(withoutNamespace(strings.TrimSuffix(submitted, "/")))
+	name := strings.ToLower(workload.WithoutNamespace(strings.TrimSuffix(submitted, "/")))
 	byYuniKorn := v.Scheduler == "yunikorn" && name != "" && slices.ContainsFunc(slices.Collect(maps.Values(v.objects)), creates)
 	byVolcano := v.Scheduler == "volcano" && name == file.DefaultQueue
 	if v.File.Queues == nil || !byYuniKorn && !byVolcano {

@@ -2,6 +2,7 @@ package quickstart
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -86,7 +87,7 @@ func TestALogBehavesAsOnKubernetesWithoutASecondStartUp(t *testing.T) {
 		s := onLog(t, nil, pairs...)
 		c := s.Config
 		isTimed := c.Timing.PodBackoff > 0 && c.Timing.Start == sim.StartUp{}
-		if !isTimed || s.Policies[0].Params["ties"] != "random" || c.Notice != (sim.Notice{After: int64(time.Hour), Action: sim.Suspend}) {
+		if !isTimed || s.Policies[0].Params["ties"] != "random" || c.Notice != (sim.Notice{After: int64(time.Hour), Action: sim.Suspend, RejectUnfit: true}) {
 			t.Errorf("%q: %+v, %v, %+v", pairs, c.Timing, s.Policies[0].Params, c.Notice)
 		}
 	}
@@ -184,4 +185,21 @@ func BenchmarkCalibration(b *testing.B) {
 		}
 	}
 	b.ReportMetric(float64(first-second)/float64(second), "runs")
+}
+
+func TestNodesWithoutGPUsSuitOnlyALogWithoutAny(t *testing.T) {
+	for gpus, want := range map[int]error{0: nil, 1: errNoGPUs} {
+		dir := t.TempDir()
+		path := filepath.Join(dir, "jobs.csv")
+		if err := os.WriteFile(path, fmt.Appendf(nil, "id,submit_seconds,duration_seconds,gpus,cpus\na,0,60,%d,1\n", gpus), 0o666); err != nil {
+			t.Fatal(err)
+		}
+
+		c := &Changes{}
+		c.SetTrace([]string{path}, dir)
+		c.Set("--nodes", "cluster", "nodes: [{name: a, gpus: 0, cpu: 8, memory: 64Gi}]")
+		if _, err := New(c, dir, nil); !errors.Is(err, want) {
+			t.Errorf("a job of %d GPUs: error = %v, want %v", gpus, err, want)
+		}
+	}
 }

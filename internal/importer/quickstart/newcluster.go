@@ -28,7 +28,7 @@ func NewClusterSettings(stated []string) []string {
 		mix = "workload.synthetic=null"
 	}
 	const policy = "assumedPolicy=gang-topology" // scripts read the runs by position, so the list keeps its order
-	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend}", "waitForPodsReady={}", policy, mix}, stated...)
+	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend, rejectUnfit: true}", "waitForPodsReady={}", policy, mix}, stated...)
 }
 
 // StateDemand rewrites the mix of a scenario with NewClusterSettings in GPUs, so that no change of the nodes changes the jobs.

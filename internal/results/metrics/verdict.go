@@ -16,6 +16,9 @@ type Verdict struct {
 	// Recovered marks evictions after which the job finishes, or is cancelled by its user. They are only requeues.
 	// Their Kind is still livelock or starvation, because digests and baselines count them under those names.
 	Recovered bool `json:"recovered,omitempty"`
+
+	// Rejected marks a job that never fits and was kept from the scheduler, so that it has delayed no other.
+	Rejected bool `json:"rejected,omitempty"`
 }
 
 // FailsStrict reports whether a run has a verdict other than a Recovered one.
@@ -28,6 +31,7 @@ func verdicts(r *sim.Result) []Verdict {
 	for i, f := range r.Findings {
 		out[i] = Verdict{Kind: f.Kind.String(), TimeNanos: f.Time, Jobs: make([]string, len(f.Jobs)), Detail: f.Detail}
 		out[i].Recovered = isRecovered(r, f)
+		out[i].Rejected = f.Kind == sim.NeverFits && r.Config.Notice.RejectUnfit
 		for k, j := range f.Jobs {
 			out[i].Jobs[k] = r.Config.Job(int(j)).ID
 		}

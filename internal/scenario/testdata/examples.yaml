@@ -290,6 +290,8 @@ workload:
     sortRows: true
     readRequests: true
     skipOtherNodes: true
+    namespaceIsTenant: true
+    findQueues: true
     priorities: order
 ---
 workload:
@@ -444,7 +446,7 @@ ties: random
 steps: true
 today: gang
 assumedPolicy: gang-topology
-notice: {after: 1h, action: suspend}
+notice: {after: 1h, action: suspend, rejectUnfit: true}
 ---
 resourceQuotas: true
 modelFlavors: true

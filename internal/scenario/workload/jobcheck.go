@@ -37,6 +37,11 @@ func checkJobs(list jobList, isLog bool, spec Spec, cluster *clusters.Cluster, q
 		c.models[m] = true
 	}
 	c.jobs = list.jobs
+	hasQueuesOfDump := spec.Cluster.Imported && queues.Listed && len(queues.Queues) > 0 && queues.OfOtherNamespaces == ""
+	if isLog && spec.Workload.Trace.FindQueues && hasQueuesOfDump {
+		c.findQueues(list.areObjects)
+	}
+
 	problems := map[*workloads.Job]workloads.FieldError{} // by template
 	for first, template := range list.jobs.DistinctTemplates() {
 		c.first = first

@@ -25,11 +25,16 @@ func SubmittedTo(j *workloads.Job) string {
 
 // route applies workload.queues.
 func (c *jobChecker) route(j *workloads.Job) {
-	routes := c.spec.Workload.Queues
-	if len(routes) == 0 {
+	if len(c.spec.Workload.Queues) == 0 {
 		return
 	}
 	j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
+	j.Queue = cmp.Or(c.statedRoute(j), j.Queue)
+}
+
+// statedRoute returns the queue that workload.queues gives a job, or "".
+func (c *jobChecker) statedRoute(j *workloads.Job) string {
+	routes := c.spec.Workload.Queues
 	key := SubmittedTo(j)
-	j.Queue = cmp.Or(routes[key], routes[strings.TrimPrefix(key, j.Namespace+"/")], j.Queue)
+	return cmp.Or(routes[key], routes[strings.TrimPrefix(key, j.Namespace+"/")])
 }

@@ -26,6 +26,8 @@ type jobList struct {
 	jobs    *joblist.List
 	report  func(job int, field, msg string)
 	podGPUs int64 // the size of the pods into which totals of GPUs were divided, or 0
+
+	areObjects bool // of Kubernetes, which name their queues exactly
 }
 
 // checkEnd refuses jobs that never end, such as services, in a run without until.

@@ -21,7 +21,8 @@ func Doubts(s *scenario.Scenario) notice.List {
 		isReplaced := n.Code == notice.SyntheticWorkload && s.TraceFormat != "" // by a log that was given later
 		isShrunk := s.Record.Match != nil && s.Record.Match.Nodes > s.Nodes()   // after a backtest on the real nodes
 		isOtherCluster := n.Code == notice.LogExceedsCluster && !isShrunk
-		if n.Weight == notice.StopsAnswer && !isReplaced || isOtherCluster {
+		isOnLoad := n.Weight == notice.StopsAnswer && n.Code != notice.UnroutedJobs // which leads the answer instead
+		if isOnLoad && !isReplaced || isOtherCluster {
 			doubts.Add(n.Weighing(notice.StopsAnswer))
 		}
 	}

@@ -1,0 +1,157 @@
+package workload
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A log and the objects of its cluster come from different tools, so a log rarely has the exact names of the queues.
+// The gate and a dump both join them here.
+
+// FindQueue returns the LocalQueue or queue that a result of SubmittedTo most likely means, or "".
+func FindQueue(submitted string, queues []string, locals []quota.LocalQueue) string {
+	submitted = strings.ToLower(submitted) // as the names of objects are
+	namespace, _, _ := strings.Cut(submitted, "/")
+	name := strings.TrimPrefix(WithoutNamespace(submitted), "root.")
+	byNamespace := name == "" || name == namespace // the log has no queue
+
+	// 1. Try the LocalQueues, from the closest match to the loosest. Several are as good as one if they lead to one ClusterQueue.
+	for _, matches := range []func(l quota.LocalQueue) bool{
+		func(l quota.LocalQueue) bool { return l.Name == namespace+"/"+name },
+		func(l quota.LocalQueue) bool { return WithoutNamespace(l.Name) == name },
+		func(l quota.LocalQueue) bool { return l.ClusterQueue == name },
+		func(l quota.LocalQueue) bool { return byNamespace && l.Name == namespace+"/"+file.DefaultQueue },
+		func(l quota.LocalQueue) bool { return byNamespace && strings.HasPrefix(l.Name, namespace+"/") },
+	} {
+		found := lists.Filter(locals, matches)
+		if len(found) == 1 {
+			return found[0].Name
+		}
+		if len(lists.GroupBy(found, func(l quota.LocalQueue) string { return l.ClusterQueue })) == 1 {
+			return found[0].ClusterQueue
+		}
+	}
+
+	// 2. Take the queue of that name, or else the only such leaf of YuniKorn's tree.
+	name = cmp.Or(name, namespace)
+	if slices.Contains(queues, name) {
+		return name
+	}
+	leaves := lists.Filter(queues, func(queue string) bool { return strings.HasSuffix(queue, "."+name) })
+	if len(leaves) == 1 {
+		return leaves[0]
+	}
+	return ""
+}
+
+// WithoutNamespace returns the name of a LocalQueue, or a result of SubmittedTo, after its slash.
+func WithoutNamespace(name string) string { return name[strings.IndexByte(name, '/')+1:] }
+
+// findQueues sends the jobs of a log to the queues of an imported cluster.
+func (c *jobChecker) findQueues(areObjects bool) {
+	// 1. Find the queue of each job that nothing else routes. If the log names queues at all, a job in a namespace that
+	// names none has really bypassed Kueue.
+	namesQueues := areObjects
+	for _, j := range c.jobs.DistinctTemplates() {
+		namesQueues = namesQueues || j.Queue != ""
+	}
+
+	queues := c.tree.Names()
+	found := map[string]string{} // by SubmittedTo
+	unrouted := map[*workloads.Job]bool{}
+	for _, j := range c.jobs.DistinctTemplates() {
+		bypassesKueue := namesQueues && j.Queue == "" && j.Namespace != "" && podsets.LabelledQueue(j) == ""
+		if c.isRouted(j) || bypassesKueue {
+			continue
+		}
+
+		name := SubmittedTo(j)
+		if _, isKnown := found[name]; !isKnown {
+			found[name] = FindQueue(name, queues, c.tree.Locals)
+		}
+		switch {
+		case found[name] != "":
+			j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
+			j.Queue = found[name]
+		case j.Queue == "": // assignQueue refuses an unknown one
+			unrouted[j] = true
+		}
+	}
+	if len(unrouted) == 0 {
+		return
+	}
+
+	// 2. Put the others into one queue, and say so unless there is no other.
+	fallback := c.queueOfUnrouted()
+	if len(queues) > 1 {
+		c.noteUnrouted(unrouted, fallback)
+	}
+	for j := range unrouted {
+		j.Queue = fallback
+	}
+}
+
+// isRouted reports whether a job names its queue exactly, or the scenario states it.
+func (c *jobChecker) isRouted(j *workloads.Job) bool {
+	namesQueue := c.queues[j.Queue] || c.queues[j.Namespace+"/"+j.Queue]
+	hasLabel := j.Queue == "" && c.queues[podsets.LabelledQueue(j)]
+	return namesQueue || hasLabel || c.statedRoute(j) != ""
+}
+
+// queueOfUnrouted returns the queue called default, which Volcano and YuniKorn give to such a job. Otherwise it is the one with
+// the most GPUs, so that the order of the objects decides nothing.
+func (c *jobChecker) queueOfUnrouted() string {
+	if slices.Contains(c.tree.Names(), file.DefaultQueue) {
+		return file.DefaultQueue
+	}
+
+	gpus := func(q quota.Queue) (nominal int64) {
+		for _, group := range q.Resolved() {
+			for _, flavor := range group.Flavors {
+				nominal += flavor.Quota[topology.GPU].Nominal
+			}
+		}
+		return nominal
+	}
+	largestFirst := func(a, b quota.Queue) int { return cmp.Or(cmp.Compare(gpus(b), gpus(a)), cmp.Compare(a.Name, b.Name)) }
+	return slices.MinFunc(c.tree.Queues, largestFirst).Name
+}
+
+// noteUnrouted stops the answer if the queues of most jobs are unknown, since the waits are then those of a guess.
+func (c *jobChecker) noteUnrouted(templates map[*workloads.Job]bool, fallback string) {
+	jobs := 0
+	var names []string
+	for i := range c.jobs.Len() {
+		j := c.jobs.Template(i)
+		if !templates[j] {
+			continue
+		}
+		jobs++
+		name := strings.TrimSuffix(SubmittedTo(j), "/")
+		if name != "" && len(names) <= stage.MaxListed {
+			names = lists.AppendNew(names, name)
+		}
+	}
+
+	whose := ""
+	if names != nil {
+		whose = ", such as those of " + text.List(names[:min(len(names), 2)]) + ","
+	}
+	weight := notice.MayReverse
+	if 2*jobs > c.jobs.Len() {
+		weight = notice.StopsAnswer
+	}
+	note := notice.Warning(notice.UnroutedJobs, "%d of %d jobs%s name no queue of the cluster, so they run in %s", jobs, c.jobs.Len(), whose, fallback)
+	c.report.Warnings.Add(note.WithRemedy("; ", "name their column with --columns queue=COLUMN").Weighing(weight))
+}
