@@ -90,7 +90,7 @@ var storedTypes = map[string]reflect.Type{
 
 // This covers the keys that are too rare for any of the stored files.
 func TestEveryKeyThatAReleaseCouldStoreIsRead(t *testing.T) {
-	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder, tenthFolder} {
+	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder, tenthFolder, eleventhFolder} {
 		for name, released := range releasedKeys(t, folder+"/storable-keys.json") {
 			keys := keysByObject{}
 			keys.addType("", storedTypes[name])
@@ -133,9 +133,10 @@ func TestEveryKeyThatAReleasePrintedIsPrinted(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	later := map[string]string{
-		eighthRelease: releasedFile(t, eighthFolder+"/printed-keys.json"),
-		ninthRelease:  releasedFile(t, ninthFolder+"/printed-keys.json"),
-		tenthRelease:  releasedFile(t, tenthFolder+"/printed-keys.json"),
+		eighthRelease:   releasedFile(t, eighthFolder+"/printed-keys.json"),
+		ninthRelease:    releasedFile(t, ninthFolder+"/printed-keys.json"),
+		tenthRelease:    releasedFile(t, tenthFolder+"/printed-keys.json"),
+		eleventhRelease: releasedFile(t, eleventhFolder+"/printed-keys.json"),
 	}
 	inSeventhRelease(t)
 	for release, keys := range later {
