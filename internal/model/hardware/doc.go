@@ -1,4 +1,4 @@
-// Package hardware says which nodes are in service, and how fast their GPU models are.
+// Package hardware says which nodes are in service, which names mean one GPU model, and how fast the models are.
 //
 // A node is in service from its delivery to its retirement, also while it is down or cordoned. A spare never is:
 // it only stands in for a node that is down, so it adds nothing to what can run at once. Every total that
