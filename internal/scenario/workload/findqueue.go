@@ -82,6 +82,7 @@ func (c *jobChecker) findQueues(areObjects bool) {
 		}
 		switch {
 		case found[name] != "":
+			c.noteFoundQueue(j)
 			j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
 			j.Queue = found[name]
 		case j.Queue == "": // assignQueue refuses an unknown one
@@ -99,6 +100,14 @@ func (c *jobChecker) findQueues(areObjects bool) {
 	}
 	for j := range unrouted {
 		j.Queue = fallback
+	}
+}
+
+func (c *jobChecker) noteFoundQueue(j *workloads.Job) {
+	if c.meansOnlyLocalQueue(j) {
+		c.noteOnlyLocalQueue()
+	} else {
+		c.report.Assume("found-queues", "each job goes to the queue that its queue, team or namespace names; --columns queue=COLUMN names another column")
 	}
 }
 

@@ -43,9 +43,8 @@ func (c *jobChecker) localQueueOf(j *workloads.Job) string {
 	case j.Namespace == "" || !c.tree.Listed:
 	case c.queues[j.Namespace+"/"+j.Queue]:
 		return j.Namespace + "/" + j.Queue
-	case j.Queue == j.Namespace && !c.queues[j.Queue] && len(c.localQueuesIn(j.Namespace)) == 1:
-		c.report.Assumptions.Add(notice.KindGuessed.Note("only-local-queue",
-			"jobs that have their namespace as their queue go to its only LocalQueue"))
+	case c.meansOnlyLocalQueue(j):
+		c.noteOnlyLocalQueue()
 		return c.localQueuesIn(j.Namespace)[0]
 	case j.Queue != "" || !c.spec.Cluster.Imported:
 	case c.queues[j.Namespace+"/default"]:
@@ -59,6 +58,15 @@ func (c *jobChecker) localQueueOf(j *workloads.Job) string {
 		return OutsideKueue
 	}
 	return j.Queue
+}
+
+// meansOnlyLocalQueue reports whether a job has its namespace in place of a queue, and that has one LocalQueue.
+func (c *jobChecker) meansOnlyLocalQueue(j *workloads.Job) bool {
+	return j.Queue == j.Namespace && !c.queues[j.Queue] && len(c.localQueuesIn(j.Namespace)) == 1
+}
+
+func (c *jobChecker) noteOnlyLocalQueue() {
+	c.report.Assumptions.Add(notice.KindGuessed.Note("only-local-queue", "jobs that have their namespace as their queue go to its only LocalQueue"))
 }
 
 func (c *jobChecker) localQueuesIn(namespace string) (names []string) {
