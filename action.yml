@@ -35,12 +35,12 @@ runs:
       echo "checksum=$checksum" >> "$GITHUB_OUTPUT"
   - id: cache
     if: inputs.package == ''
-    uses: actions/cache/restore@v4
+    uses: actions/cache/restore@v5
     with:
       path: ${{ runner.temp }}/gangplan-bin
       key: gangplan-${{ runner.os }}-${{ runner.arch }}-${{ steps.source.outputs.checksum }}
   - if: steps.cache.outputs.cache-hit != 'true'
-    uses: actions/setup-go@v5
+    uses: actions/setup-go@v7
     with:
       go-version-file: ${{ github.action_path }}/go.mod
       cache: false
@@ -50,7 +50,7 @@ runs:
     run: go build -C "$GITHUB_ACTION_PATH" -buildvcs=false -o "$RUNNER_TEMP/gangplan-bin/gangplan" ./cmd/gangplan
   # The binary is saved now, because a job that the gate fails would save no cache at its end.
   - if: inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
-    uses: actions/cache/save@v4
+    uses: actions/cache/save@v5
     with:
       path: ${{ runner.temp }}/gangplan-bin
       key: ${{ steps.cache.outputs.cache-primary-key }}
@@ -66,6 +66,7 @@ runs:
       CORPUS: ${{ inputs.corpus }}
       ARGS: ${{ inputs.args }}
       ACCEPT_LABEL: ${{ inputs.accept-label }}
+      GOTOOLCHAIN: auto # setup-go sets local, and the module of the input package may need a newer Go than gangplan
     run: |
       if [ -z "$PACKAGE$CORPUS" ]; then
         : "${RENDER:-${MANIFESTS:?give the input manifests, render or package}}"

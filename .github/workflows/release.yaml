@@ -10,9 +10,9 @@ jobs:
     env:
       VERSION: ${{ github.ref_name }}
     steps:
-    - uses: actions/checkout@v4
+    - uses: actions/checkout@v7
       with: {persist-credentials: false}
-    - uses: actions/setup-go@v5
+    - uses: actions/setup-go@v7
       with: {go-version-file: go.mod, cache: false}
     - run: make dist
     - run: gh release create "$VERSION" "dist/$VERSION"/* --draft --verify-tag --notes 'docs/upgrading.md says what has changed.'

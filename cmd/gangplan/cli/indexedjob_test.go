@@ -26,7 +26,7 @@ func TestIndexedJobRuns(t *testing.T) {
 		t.Fatal(err)
 	}
 	documents := strings.Split(string(text), "\n---\n")
-	shards, merge := strictJob(t, documents[0]), strictJob(t, documents[1])
+	shards, merge := strictly[batchv1.Job](t, documents[0]), strictly[batchv1.CronJob](t, documents[1]).Spec.JobTemplate
 	line := shards.Spec.Template.Spec.Containers[0].Command
 	for index := range int(*shards.Spec.Completions) {
 		env := []string{fmt.Sprintf("JOB_COMPLETION_INDEX=%d", index)}
@@ -54,7 +54,7 @@ func TestIndexedJobRuns(t *testing.T) {
 	}
 }
 
-func strictJob(t *testing.T, document string) (j batchv1.Job) {
+func strictly[T any](t *testing.T, document string) (j T) {
 	t.Helper()
 	if err := yaml.UnmarshalStrict([]byte(document), &j); err != nil {
 		t.Fatalf("%v in\n%s", err, document)

@@ -3,6 +3,7 @@
 package launch
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"testing"
@@ -12,30 +13,22 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// jobs decodes the Kubernetes objects of a launcher, strictly: a field that the API does
+// objects decodes the Kubernetes objects of a launcher, strictly: a field that the API does
 // not know is an error.
-func jobs(t *testing.T, text string) []batchv1.Job {
+func objects(t *testing.T, text string) (shards batchv1.Job, merge batchv1.CronJob) {
 	t.Helper()
-	var list []batchv1.Job
-	for _, document := range strings.Split(text, "\n---\n") {
-		var j batchv1.Job
-		if err := yaml.UnmarshalStrict([]byte(document), &j); err != nil {
-			t.Fatalf("%v in\n%s", err, document)
-		}
-		if j.APIVersion != "batch/v1" || j.Kind != "Job" {
-			t.Fatalf("%s %s, expected a Job of batch/v1", j.APIVersion, j.Kind)
-		}
-		list = append(list, j)
+	first, second, _ := strings.Cut(text, "\n---\n")
+	if err := errors.Join(yaml.UnmarshalStrict([]byte(first), &shards), yaml.UnmarshalStrict([]byte(second), &merge)); err != nil {
+		t.Fatalf("%v in\n%s", err, text)
 	}
-	return list
+	if shards.APIVersion != "batch/v1" || shards.Kind != "Job" || merge.APIVersion != "batch/v1" || merge.Kind != "CronJob" {
+		t.Fatalf("objects = %v and %v, want a Job and a CronJob of batch/v1", shards.TypeMeta, merge.TypeMeta)
+	}
+	return shards, merge
 }
 
 func TestIndexedJob(t *testing.T) {
-	list := jobs(t, written(t, six(), "indexed-job"))
-	if len(list) != 2 {
-		t.Fatalf("%d jobs, expected the shards and the merge", len(list))
-	}
-	shards, merge := list[0], list[1]
+	shards, merge := objects(t, written(t, six(), "indexed-job"))
 	spec := shards.Spec
 	if *spec.CompletionMode != batchv1.IndexedCompletion || *spec.Completions != 6 || *spec.Parallelism != 6 || *spec.BackoffLimitPerIndex != 3 || spec.BackoffLimit != nil {
 		t.Errorf("the shards are %+v", spec)
@@ -43,11 +36,11 @@ func TestIndexedJob(t *testing.T) {
 	if shards.Labels["kueue.x-k8s.io/queue-name"] != "research" || !*spec.Suspend || shards.Namespace != "ml" {
 		t.Errorf("Kueue would not take %+v", shards.ObjectMeta)
 	}
-	if !*merge.Spec.Suspend || merge.Namespace != "ml" || merge.Labels != nil {
+	if !*merge.Spec.Suspend || merge.Namespace != "ml" || merge.Spec.JobTemplate.Labels["kueue.x-k8s.io/queue-name"] != "research" {
 		t.Errorf("the merge would start by itself: %+v", merge)
 	}
 	for i, want := range [][]string{six().Shard(), six().Merge()} {
-		pod := list[i].Spec.Template.Spec
+		pod := []batchv1.JobSpec{spec, merge.Spec.JobTemplate.Spec}[i].Template.Spec
 		c := pod.Containers[0]
 		if pod.RestartPolicy != corev1.RestartPolicyNever || c.Image != "registry/gangplan:1" || !slices.Equal(c.Command, want) {
 			t.Errorf("the pod is %+v", pod)
@@ -65,7 +58,7 @@ func TestIndexedJob(t *testing.T) {
 func TestIndexedJobWithoutQueue(t *testing.T) {
 	j := six()
 	j.Queue, j.Namespace = "", ""
-	shards := jobs(t, written(t, j, "indexed-job"))[0]
+	shards, _ := objects(t, written(t, j, "indexed-job"))
 	if *shards.Spec.Suspend || shards.Labels != nil || shards.Namespace != "" {
 		t.Errorf("%+v", shards)
 	}

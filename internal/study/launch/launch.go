@@ -110,6 +110,12 @@ func Name(study string) string {
 	return cmp.Or(name, "sweep")
 }
 
+// CronJobName is that of the CronJob which holds the merge. Kubernetes allows it fewer characters than a Job.
+func (j *Job) CronJobName() string {
+	const longest = 52 - len("-merge")
+	return j.Name[:min(len(j.Name), longest)] + "-merge"
+}
+
 // Shard is the command line of a shard that reads its index from the environment.
 func (j *Job) Shard() []string { return append(j.sweep(), j.shardFlags("auto")...) }
 
@@ -161,11 +167,12 @@ var functions = template.FuncMap{
 type pod struct {
 	*Job
 	Command []string
+	Indent  string // of its key template
 }
 
 // newPod doubles dollar signs, because the kubelet expands $(NAME) and reduces $$ in a command.
-func newPod(j *Job, command []string) pod {
-	p := pod{Job: j}
+func newPod(j *Job, command []string, indent int) pod {
+	p := pod{Job: j, Indent: strings.Repeat(" ", indent)}
 	for _, word := range command {
 		p.Command = append(p.Command, strings.ReplaceAll(word, "$", "$$"))
 	}

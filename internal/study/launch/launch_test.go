@@ -64,8 +64,8 @@ func TestGithubMatrix(t *testing.T) {
 	if err := yamlv3.Unmarshal([]byte(written(t, six(), "github-matrix")), &workflow); err != nil {
 		t.Fatal(err)
 	}
-	shard, merge := workflow.Jobs["shard"], workflow.Jobs["merge"]
-	if !slices.Equal(shard.Strategy.Matrix.Shard, []int{0, 1, 2, 3, 4, 5}) || merge.Needs != "shard" {
+	build, shard, merge := workflow.Jobs["build"], workflow.Jobs["shard"], workflow.Jobs["merge"]
+	if !slices.Equal(shard.Strategy.Matrix.Shard, []int{0, 1, 2, 3, 4, 5}) || shard.Needs != "build" || merge.Needs != "shard" {
 		t.Errorf("%+v", workflow)
 	}
 	if got := shard.Steps[3].Run; got != "gangplan sweep -f 'my study.yaml' --out results --shard ${{ matrix.shard }}/6 --parallel 2" {
@@ -74,8 +74,27 @@ func TestGithubMatrix(t *testing.T) {
 	if got := merge.Steps[4].Run; got != "gangplan sweep merge -f 'my study.yaml' --out results shards/*" {
 		t.Errorf("the merge runs %s", got)
 	}
-	if !strings.HasSuffix(shard.Steps[2].Run, "@v1.2.3") {
-		t.Errorf("it installs %s", shard.Steps[2].Run)
+	if !strings.HasSuffix(build.Steps[2].Run, "@v1.2.3") {
+		t.Errorf("it installs %s", build.Steps[2].Run)
+	}
+	if builds := strings.Count(written(t, six(), "github-matrix"), "go install"); builds != 1 {
+		t.Errorf("builds = %d, want 1", builds)
+	}
+}
+
+// The action puts a single artifact directly into its path, where shards/* would not name its folder.
+func TestTheOnlyShardGetsAFolder(t *testing.T) {
+	j := six()
+	j.Shards = 1
+	if workflow := written(t, j, "github-matrix"); !strings.Contains(workflow, "path: shards/0,") {
+		t.Errorf("the download of the shard lacks the path shards/0:\n%s", workflow)
+	}
+}
+
+func TestTheNameOfTheCronJobFits(t *testing.T) {
+	j := Job{Name: strings.Repeat("x", longestName)}
+	if name := j.CronJobName(); len(name) != 52 {
+		t.Errorf("name = %s, want 52 characters", name)
 	}
 }
 
@@ -183,7 +202,7 @@ func TestRefusals(t *testing.T) {
 func TestAnUnpublishedModuleIsBuiltFromSource(t *testing.T) {
 	job := six()
 	job.Module = ""
-	if got := written(t, job, "github-matrix"); strings.Count(got, "run: go install -C tools/gangplan ./cmd/gangplan") != 2 {
-		t.Errorf("both jobs must build the source:\n%s", got)
+	if got := written(t, job, "github-matrix"); strings.Count(got, "run: go install -C tools/gangplan ./cmd/gangplan") != 1 {
+		t.Errorf("one job must build the source:\n%s", got)
 	}
 }
