@@ -4,6 +4,8 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -64,6 +66,18 @@ func TestRequiredTopology(t *testing.T) {
 	d, _ := policies.Lookup("coscheduling")
 	if got := d.Notes("c", nil, cfg); !slices.Equal(got, []string{"c ignores queue quotas, required topology"}) {
 		t.Errorf("notes %q", got)
+	}
+}
+
+func TestKueueWithTopologyIgnoresADomainThatPodSetsShare(t *testing.T) {
+	cfg := cluster(t, 4, 1, job(0, 10, 2))
+	cfg.Jobs[0].Labels = map[string]string{podsets.SharedDomainLabel: "on"}
+	for name, want := range map[string]bool{"gang-topology": true, "volcano": false} {
+		d, _ := policies.Lookup(name)
+		notes := notice.Parse(d.Notes(name, nil, cfg)...)
+		if slices.Contains(notes.IgnoredSettings(), notice.SharedDomain) != want {
+			t.Errorf("%s: notes = %q", name, notes.Sentences())
+		}
 	}
 }
 
