@@ -173,6 +173,9 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 
 // quotedColumns returns those that a wide table has only for its headline. They come last, so that the others keep their positions.
 func (r *Review) quotedColumns() (columns []ranking.Measure) {
+	if r.jobDelayDecides {
+		columns = append(columns, r.column(jobDelay))
+	}
 	for _, c := range r.choices {
 		if c.words.QuotesJobDelay {
 			columns = append(columns, r.column(jobDelay))

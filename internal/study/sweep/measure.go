@@ -158,7 +158,7 @@ func (r *Review) Leading() *Measure {
 	return r.sizeMeasure()
 }
 
-// keepsDelay reports whether the headline has the larger sizes on which other demands keep the delay of the chosen setup.
+// keepsDelay reports whether the headline has the larger sizes on which other demands keep the delay of keptSetup.
 func (r *Review) keepsDelay() bool { return r.needsNodes && len(r.targets) == 0 }
 
 // Level returns the value of Leading that the headline sets the sizes against, and its name. The name is "" if there is none.
@@ -166,8 +166,8 @@ func (r *Review) Level() (seconds float64, name string) {
 	switch {
 	case len(r.targets) > 0:
 		return r.targets[0].Value, TargetLevel
-	case r.keepsDelay() && WorkDelay.Values(r.Chosen) != nil:
-		return WorkDelay.Mean(r.Chosen), "delay to keep"
+	case r.keepsDelay() && WorkDelay.Values(r.keptSetup()) != nil:
+		return WorkDelay.Mean(r.keptSetup()), "delay to keep"
 	}
 	return 0, ""
 }

@@ -40,7 +40,8 @@ type Review struct {
 	remarks  []string // that follow the headline
 	choices  []judgedChoice
 
-	needsNodes bool // some demand needs a larger size than that of Chosen
+	needsNodes      bool // some demand needs a larger size than that of keptSetup
+	jobDelayDecides bool // the work delay alone would give some demand another size
 }
 
 // A Setup is one combination of values, with all its seeds. In a sweep with steps, their rows take the place of the policies.
@@ -120,6 +121,7 @@ func (r *Review) findBase() *Setup {
 		case d.today >= 0:
 			narrow(d.IsToday)
 		case d.Role == DemandRole:
+			narrowToLeast(d.severity)
 			narrowToLeast(d.Number)
 		case d.isRatio():
 			narrowToLeast(func(s *Setup) float64 { return -d.Number(s) })

@@ -89,7 +89,7 @@ func (r *Review) nameDemand(v *Verdict, d *Dimension, line []*Setup) string {
 	return fmt.Sprintf("the largest demand here that meets the target is %s: the %s would be %s", d.Phrase(largest), m.Title, m.spanText(largest))
 }
 
-// decideDemand gives the sizes that meet the targets or keep the delays of the chosen setup. With one size, it gives the
+// decideDemand gives the sizes that meet the targets or keep the delays of keptSetup. With one size, it gives the
 // largest demand that meets the targets, or else the delays.
 func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	size, base, hasTarget := r.WithRole(SizeRole), r.Chosen, len(r.targets) > 0
@@ -106,37 +106,81 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 		return
 	}
 
-	goal := fmt.Sprintf("to keep the work delay of %s on %s", WorkDelay.Text(base), size.Phrase(base))
-	if !d.IsToday(base) && (!d.isFactor() || d.Number(base) != 1) {
-		goal += " at " + d.Phrase(base)
-	}
-	isBehind := behind(&base.Candidate, bothDelays...)
+	kept := r.keptSetup()
+	isBehind := behind(&kept.Candidate, bothDelays...)
 	if hasTarget {
-		goal = "to be sure of the target"
+		kept = base
 		isBehind = func(s *Setup) bool { return !s.meetsTargets() }
 	}
+	hasKeptSize := kept == base || r.MarksToday(base, size) // otherwise the sweep lacks today's size
 
-	var needs, sameSize []string
+	var others []*Setup
+	needOfValue := map[*Setup]Need{}
+	needsOnlyKeptSize := hasKeptSize
 	for i, s := range line {
-		if s == base {
+		if s == kept {
 			continue
 		}
 		sizes := upToLargestSupported(r.line(s, size))
 		need := needOf(size, sizes, isBehind)
 		v.Values[i].Needs = &need
-		needs = append(needs, d.Phrase(s)+" needs "+need.String())
-		if need.AtMost == size.size(base) {
-			sameSize = append(sameSize, d.Phrase(s))
-		}
-		if need.AtMost == 0 || need.AtMost > size.size(base) {
+		others = append(others, s)
+		needOfValue[s] = need
+
+		needsOnlyKeptSize = needsOnlyKeptSize && need.AtMost == size.size(base)
+		if need.AtMost == 0 || need.AtMost > size.size(base) || !hasKeptSize {
 			r.needsNodes = true
+		}
+		if !hasTarget && need != needOf(size, sizes, behind(&kept.Candidate, metrics.WorkDelay)) {
+			r.jobDelayDecides = true
 		}
 		r.cited = append(r.cited, lists.Filter(sizes, func(s *Setup) bool { return size.size(s) == cmp.Or(need.AtMost, need.MoreThan) })...)
 	}
 
-	clause := goal + ", " + text.List(evenlySpaced(needs, mostValues))
-	if namesBase := !hasTarget || r.MarksToday(base, size); namesBase && len(sameSize) == len(needs) {
-		clause = fmt.Sprintf("for %s, no more nodes are needed %s", text.List(evenlySpaced(sameSize, mostValues)), goal)
+	goal := "to be sure of the target"
+	if !hasTarget {
+		goal = r.goalOfKeeping(kept, d, size)
+	}
+	clause := goal + ", " + needsClause(d, evenlySpaced(others, mostValues), needOfValue)
+	if namesBase := !hasTarget || r.MarksToday(base, size); namesBase && needsOnlyKeptSize {
+		clause = fmt.Sprintf("for %s, no more nodes are needed %s", text.List(lists.Map(evenlySpaced(others, mostValues), d.Phrase)), goal)
 	}
 	v.Sentence = r.sizeSentence(r.premise(), clause)
+}
+
+// keptSetup returns the setup whose delays the other demands are to keep. That is today's cluster, also if no cell has it.
+func (r *Review) keptSetup() *Setup {
+	if r.baseline != nil && r.grid.Baseline.IsOfWhatIf {
+		return r.baseline
+	}
+	return r.Chosen
+}
+
+// goalOfKeeping words the delays of keptSetup. d is the axis of the demands.
+func (r *Review) goalOfKeeping(kept *Setup, d, size *Dimension) string {
+	delays := "work delay of " + WorkDelay.Text(kept)
+	if r.jobDelayDecides {
+		delays += " and job delay of " + jobDelay.Text(kept)
+	}
+	if kept == r.baseline {
+		return "to keep today's " + delays
+	}
+
+	goal := fmt.Sprintf("to keep the %s on %s", delays, size.Phrase(kept))
+	if !d.IsToday(kept) && (!d.isFactor() || d.Number(kept) != 1) {
+		goal += " at " + d.Phrase(kept)
+	}
+	return goal
+}
+
+// needsClause gives the values with the same need one clause.
+func needsClause(d *Dimension, values []*Setup, needs map[*Setup]Need) string {
+	groups := lists.GroupBy(values, func(s *Setup) Need { return needs[s] })
+	return text.List(lists.Map(groups, func(same []*Setup) string {
+		verb := text.Plural(len(same), " needs ", " both need ")
+		if len(same) > 2 {
+			verb = " all need "
+		}
+		return text.List(lists.Map(same, d.Phrase)) + verb + needs[same[0]].String()
+	}))
 }
