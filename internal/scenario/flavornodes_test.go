@@ -78,17 +78,13 @@ func TestEachSourceOfJobsGetsTheNamesOfTheNodes(t *testing.T) {
 	}
 }
 
-func TestSpeedsAndFlavorsTakeShortNames(t *testing.T) {
-	s := onTwoModels(t, typedHeader+typedRow+fullH100+"\n", `workload: {trace: {file: log, format: csv}}, speeds: {a100: 1, h100: 2},
+func TestAShortNameFindsItsSpeedAndItsNodes(t *testing.T) {
+	s := onTwoModels(t, typedHeader+typedRow+"h100\n", `workload: {trace: {file: log, format: csv}}, speeds: {`+fullA100+`: 1, `+fullH100+`: 2},
 		flavors: [{name: h, gpuModels: [h100]}], queues: [{name: q, resourceGroups: [{flavors: [{name: h, quota: {gpu: 8}}]}]}]`)
 
-	speeds := hardware.Of(s.Config).Speeds
-	measuredOn := speeds.MeasuredOn(new(s.Config.Job(0)))
-	for model, want := range map[string]int64{fullA100: 1, fullH100: 2, measuredOn: 2} {
-		got := speeds.Tables[0][model] / hardware.SpeedUnit
-		if got != want {
-			t.Errorf("the speed of %s is %d, want %d", model, got, want)
-		}
+	measuredOn := hardware.Of(s.Config).Speeds.MeasuredOn(new(s.Config.Job(0)))
+	if measuredOn != fullH100 {
+		t.Errorf("the job was measured on %q, want %s", measuredOn, fullH100)
 	}
 	got := s.Config.Flavors[0].Models
 	if !slices.Equal(got, []string{fullH100}) {

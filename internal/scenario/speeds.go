@@ -50,17 +50,9 @@ func resolveSpeeds(f *file.File, models []string, r *stage.Report) *hardware.Spe
 	}
 
 	for _, model := range models {
-		if slices.Contains(known, model) {
-			continue
-		}
-		stated := hardware.SameModelsAmong(model, models, known)
-		if len(stated) != 1 {
+		if !slices.Contains(known, model) {
 			r.Fail(decode.At("speeds"), "the cluster's GPU model %s has no speed: expected one for each of %s%s",
 				decode.Quote(model), text.List(models), text.Hint(model, known))
-			continue
-		}
-		for _, table := range speeds.Tables { // the engine knows only the name that the nodes have
-			table[model] = table[stated[0]]
 		}
 	}
 	if speeds.Reference != "" && !slices.Contains(known, speeds.Reference) {
