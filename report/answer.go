@@ -138,6 +138,7 @@ func (d *Document) detailTables(tenants int) (tables []answer.Table) {
 	add(answer.Waits, groupGrid("backtest: recorded and simulated waits, by gang size", d.Backtest, meanRow, medianRow, tailRow))
 	add(answer.Waits, shareGrid(d.Runs, metrics.ByQueue, tenants))
 	add(answer.Waits, byTenant)
+	add(answer.Waits, shareGrid(d.Runs, metrics.ByModel, tenants))
 	return tables
 }
 

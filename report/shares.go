@@ -64,11 +64,24 @@ func wholePercent(share float64) string {
 	return text.Number(100*share, 0) + "%"
 }
 
-// shareRows are the figures of each queue and tenant. An optional one is left out where it is 0.
-var shareRows = []struct {
+// A shareRow is a figure of a group. An optional one is left out where it is 0.
+type shareRow struct {
 	label, metric string
 	optional      bool
-}{
+}
+
+// modelRows are the figures of each GPU model.
+var modelRows = []shareRow{
+	{"useful GPU-hours", metrics.BusyGPUHours, true},
+	{"busy", metrics.BusyShare, true},
+	{"job delay", metrics.JobDelay, false},
+	{medianRow.label, "wait.p50_seconds", false},
+	{tailRow.label, "wait.p95_seconds", false},
+	{"undone GPU-hours", metrics.UndoneWork, true},
+}
+
+// shareRows are the figures of each queue and tenant.
+var shareRows = []shareRow{
 	{"GPU-hours", metrics.WindowGPUHours, false},
 	{"share", metrics.WindowShare, false},
 	{"quota GPU-hours", metrics.QuotaGPUHours, true},
@@ -79,20 +92,24 @@ var shareRows = []struct {
 	{"undone GPU-hours", metrics.UndoneWork, true},
 }
 
-// shareGrid shows what the largest queues or tenants got in the window. It is nil for a single one.
+// shareGrid shows what the largest queues, tenants or GPU models got in the window. It is nil for a single one.
 func shareGrid(runs []Run, kind metrics.GroupKind, shown int) *tableprint.Grid {
 	groups := groupsOf(runs, kind)
 	if !hasUsage(runs) || len(groups) < 2 {
 		return nil
 	}
-	sortByMost(groups, metrics.WindowGPUHours)
+	rows := shareRows
+	if kind == metrics.ByModel {
+		rows = modelRows
+	}
+	sortByMost(groups, rows[0].metric)
 	grid := &tableprint.Grid{
 		Title:  "by " + string(kind) + ", in the window" + leftOut(shown, len(groups)),
 		Header: append([]string{"", "jobs", ""}, policyLabels(runs)...),
 		Words:  3,
 	}
 	for _, g := range groups[:min(shown, len(groups))] {
-		for _, row := range shareRows {
+		for _, row := range rows {
 			borrows := row.metric == metrics.QuotaGPUHours && g.most(metrics.BorrowedGPUHours) > 0
 			if row.optional && g.most(row.metric) == 0 && !borrows {
 				continue
@@ -112,6 +129,8 @@ func shareCell(values Values, metric string) string {
 	jobs, _ := values.Get("work.jobs")
 	m, inRegistry := metrics.Lookup(metric)
 	switch {
+	case metric == metrics.BusyShare && known:
+		return wholePercent(v)
 	case inRegistry && jobs > 0:
 		return m.TextIn(values)
 	case !known:

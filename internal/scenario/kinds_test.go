@@ -16,7 +16,7 @@ scale: `
 	for scale, want := range map[string]string{
 		"{nodes: {v100: 0, h: 3}}":             "[h s h-x2 h-x3]",
 		"{cluster: 2, nodes: {v100: 0, s: 0}}": "[h h-x2]",
-		"{nodes: {h100: 1}}":                   "no such kind of node: expected one of h, s",
+		"{nodes: {h100: 1}}":                   "several kinds of node have that GPU model",
 		"{nodes: {h: -1}}":                     "-1",
 		"{nodes: {h: 2000000000}}":             "expected 0 to",
 		"{nodes: {v100: 0, h: 0, s: 0}}":       "no node is left",

@@ -2,11 +2,15 @@ package scenario
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -52,11 +56,11 @@ func periodOfJobs(f *file.File, c *sim.Config) (first, last int64) {
 	return first, min(last, lastWork(c))
 }
 
-// outageNodes returns those of the domain, or the first GPU nodes. A size that is cut from the cluster may have fewer, or none.
+// outageNodes returns those of the domain or the hostlist, or the first GPU nodes. A size that is cut from the cluster may have
+// fewer, or none.
 func outageNodes(p decode.Path, o file.Outage, cluster *clusters.Cluster, r *stage.Report) (nodes []int32) {
 	if o.Domain != "" {
-		nodes, _ = remainingNodes(p, &file.Event{Domain: o.Domain}, nil, cluster, r)
-		return nodes
+		return namedNodes(p, o.Domain, cluster, r)
 	}
 
 	hasGPUs := func(n topology.Node) bool { return n.Allocatable[topology.GPU] > 0 }
@@ -71,5 +75,73 @@ func outageNodes(p decode.Path, o file.Outage, cluster *clusters.Cluster, r *sta
 	if o.Nodes > most {
 		r.Fail(p, "%s: expected at most the cluster's %s", text.Count(o.Nodes, "node"), text.Count(most, "GPU node"))
 	}
-	return nodes[:min(o.Nodes, len(nodes))]
+
+	// Among several kinds of node, the order of the list decides which jobs the outage hits.
+	isChoice := o.Nodes < len(nodes) && hasKindsOfGPUNode(cluster)
+	nodes = nodes[:min(o.Nodes, len(nodes))]
+	if isChoice {
+		hosts := slurm.Ranges(lists.Map(nodes, func(n int32) string { return cluster.Nodes[n].Name }))
+		r.Caveat(notice.WhatIfTerms, "%s %s (name others with --set outage=HOSTLIST@START+LENGTH)", notice.FirstNodesText, text.Few(hosts, stage.MaxListed))
+	}
+	return nodes
+}
+
+func hasKindsOfGPUNode(cluster *clusters.Cluster) bool {
+	if cluster.Kinds == nil {
+		return false
+	}
+	return len(lists.Filter(cluster.Kinds(), func(k clusters.Kind) bool { return k.GPUs > 0 && k.Nodes > 0 })) > 1
+}
+
+// namedNodes takes a name for that of a domain if there is one, and otherwise for a hostlist.
+func namedNodes(p decode.Path, name string, cluster *clusters.Cluster, r *stage.Report) []int32 {
+	find := clusters.NewNodeFinder(clusters.NamesOf(cluster.Nodes))
+	asDomain, asHosts := &file.Event{Domain: name}, &file.Event{Nodes: name}
+	for _, e := range []*file.Event{asDomain, asHosts} {
+		trial := stage.NewReport(&file.File{}) // nobody sees its errors
+		nodes, _ := remainingNodes(p, e, find, cluster, trial)
+		if trial.Errors.Len() == 0 {
+			return nodes
+		}
+	}
+
+	// The error is that of the form which the name has.
+	stem := func(s string) string { return strings.TrimRight(s, "0123456789") }
+	isLikeNode := slices.ContainsFunc(cluster.Nodes, func(n topology.Node) bool { return stem(n.Name) == stem(name) })
+	switch model := hardware.OneModel(name, cluster.Models); {
+	case isLikeNode, strings.ContainsAny(name, "[,*"):
+		remainingNodes(p, asHosts, find, cluster, r)
+	case model != "" && len(cluster.Models) > 1:
+		ofModel := lists.Filter(cluster.Nodes, func(n topology.Node) bool { return n.GPUModel == model })
+		hosts := text.Few(slurm.Ranges(clusters.NamesOf(ofModel)), stage.MaxListed)
+		r.Fail(p, "%s is a GPU model: expected a domain, or a hostlist of some of its nodes, which are %s", decode.Quote(name), hosts)
+	default:
+		remainingNodes(p, asDomain, find, cluster, r)
+	}
+	return nil
+}
+
+// OutageNodes names the GPU nodes that the field outage takes down, as "4 nodes of h100". It is "" without any, and if the
+// cluster has one GPU model.
+func (s *Scenario) OutageNodes() string {
+	cluster := s.Config.Cluster
+	o, noOutage := file.ParseOutage(s.file.Outage)
+	if noOutage != nil || len(cluster.Models) < 2 {
+		return ""
+	}
+
+	var down []int32
+	for _, entry := range s.Config.Calendar { // the outage follows the events
+		if entry.Do == sim.DoDown && entry.For == int64(o.For) {
+			down = entry.Nodes
+		}
+	}
+	withGPUs := lists.Filter(down, func(n int32) bool { return cluster.Nodes[n].Model >= 0 })
+
+	var parts []string
+	for _, same := range lists.GroupBy(withGPUs, func(n int32) int32 { return cluster.Nodes[n].Model }) {
+		model := cluster.Models[cluster.Nodes[same[0]].Model]
+		parts = append(parts, text.Count(len(same), "node")+" "+clusters.OfKind(model, model))
+	}
+	return text.OneLine(text.List(parts))
 }

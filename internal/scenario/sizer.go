@@ -106,6 +106,18 @@ func (s *Scenario) KindsByGPUs() []clusters.Kind {
 	return kinds
 }
 
+// NodesOf counts the nodes that a key of scale.nodes names. It reports false for an unknown key, and if the cluster has one GPU model.
+func (s *Scenario) NodesOf(kind string) (nodes int, isKnown bool) {
+	if kind == "" || len(s.Config.Cluster.Models) < 2 {
+		return 0, false
+	}
+	named := clusters.KindsNamed(kind, s.Kinds())
+	if len(named) != 1 {
+		return 0, false
+	}
+	return named[0].Nodes, true
+}
+
 // To returns the pairs of a path and a value that give the cluster a number of nodes. Each kind of node keeps its share,
 // whatever the order of the node list.
 func (z Sizer) To(nodes int) []string {

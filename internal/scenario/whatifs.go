@@ -7,7 +7,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -27,13 +29,14 @@ func spellOutWhatIfs(stated *file.File, cluster *clusters.Cluster, r *stage.Repo
 	f := new(*stated)
 	setFailureRate(f, r)
 	setCheckpoints(f, r)
+	checkMoves(f, cluster, r)
 
 	switch {
 	case f.Borrowing == nil:
 	case len(f.Queues) < 2:
 		r.Fail(decode.At("borrowing"), "there are no queues that could borrow from each other: give the quotas of a log with --quotas")
 	case *f.Borrowing:
-		joinCohorts(f, cluster)
+		joinCohorts(f, cluster, r)
 	default:
 		leaveCohorts(f)
 	}
@@ -89,10 +92,30 @@ func setCheckpoints(f *file.File, r *stage.Report) {
 	f.Workload.Rules = append(slices.Clone(f.Workload.Rules), rule)
 }
 
+// checkMoves refuses a rule that moves the jobs of one GPU model to a model that is neither in the cluster nor on offer.
+func checkMoves(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
+	for i, rule := range f.Workload.Rules {
+		if rule.When.GPUModel == "" {
+			continue
+		}
+
+		known := cluster.KnownModels()
+		for _, offer := range f.Offers {
+			known = lists.AppendNew(known, clusters.ModelOf(&offer, cluster.Cluster))
+		}
+		for k, name := range rule.Set.GPUModels {
+			if hardware.SameModels(name, known) == nil {
+				r.Fail(decode.At("workload", "rules", i, "set", "gpuModels", k), "%s: expected one of the GPU models %s", decode.Quote(name), text.ListAndHint(name, known))
+			}
+		}
+	}
+}
+
 // joinCohorts puts each queue without a cohort into that of the first queue that has one, or else into a new one.
-func joinCohorts(f *file.File, cluster *clusters.Cluster) {
+func joinCohorts(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
 	cohorts := lists.Map(f.Queues, func(q file.Queue) string { return q.Cohort })
 	shared := cmp.Or(append(cohorts, "shared")...)
+	hasChoice := slices.ContainsFunc(cohorts, func(name string) bool { return name != "" && name != shared })
 	rest := unassignedGPUs(f, cluster.Declared.Capacity()[topology.GPU])
 
 	if listed := f.CohortsWithNew(shared); listed != nil && !slices.Contains(cohorts, shared) {
@@ -106,6 +129,9 @@ func joinCohorts(f *file.File, cluster *clusters.Cluster) {
 			continue
 		}
 		q.Cohort = shared
+		if hasChoice {
+			r.Caveat(notice.WhatIfTerms, "%s %s (choose another with --set 'queues[NAME].cohort=COHORT')", notice.FirstCohortText, shared)
+		}
 
 		// With the whole cluster as its quota, a queue would lend GPUs that do not exist.
 		if q.Unlimited && q.Quota == nil && q.ResourceGroups == nil {

@@ -3,6 +3,7 @@ package study
 import (
 	"context"
 	"encoding/binary"
+	"fmt"
 	"hash/fnv"
 	"slices"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -20,6 +22,13 @@ type Burden struct {
 
 	arrivals, work    uint64
 	failures, outages string
+
+	models *modelBurden // nil unless the cluster has several GPU models
+}
+
+type modelBurden struct {
+	gpus  metrics.ModelLoads
+	needs uint64 // a checksum of the models that the jobs accept
 }
 
 // BurdenOf reads every job of a scenario.
@@ -44,7 +53,21 @@ func BurdenOf(s *scenario.Scenario) Burden {
 		work.Write(binary.LittleEndian.AppendUint64(number[:0], uint64(j.Duration)))
 	}
 	b.arrivals, b.work = arrivals.Sum64(), work.Sum64()
+
+	if gpus := metrics.GPUsByModel(c.Cluster); gpus != nil {
+		b.models = &modelBurden{gpus, needsOf(c)}
+	}
 	return b
+}
+
+func needsOf(c *sim.Config) uint64 {
+	sum := fnv.New64a()
+	for j := range c.Templates() {
+		for i := range j.PodSets {
+			fmt.Fprintln(sum, j.PodSets[i].Models)
+		}
+	}
+	return sum.Sum64()
 }
 
 // outagesOf says which nodes are gone, and when. It leaves out how they go, which the site can choose.
@@ -72,7 +95,22 @@ func (b Burden) HasOtherLoad(other Burden) bool {
 func (b Burden) Befalls(today *scenario.Scenario) bool {
 	own := BurdenOf(today)
 	shrinks := b.GPUs < own.GPUs && !today.Parsed().IsNewCluster()
-	return shrinks || b.HasOtherLoad(own)
+	displaces := b.displacesJobsOf(own) && !today.Parsed().IsNewCluster()
+	return shrinks || displaces || b.HasOtherLoad(own)
+}
+
+// displacesJobsOf reports whether one of today's several GPU models loses GPUs or jobs. More GPUs of another model need not
+// make up for that.
+func (b Burden) displacesJobsOf(today Burden) bool {
+	if today.models == nil || b.models == nil {
+		return today.models != nil
+	}
+
+	losesGPUs := func(was metrics.ModelLoad) bool {
+		is := b.models.gpus.Named(was.Name)
+		return is == nil || is.GPUs < was.GPUs
+	}
+	return b.models.needs != today.models.needs || slices.ContainsFunc(today.models.gpus, losesGPUs)
 }
 
 // RunBaseline runs today's scenario with the policy, the seeds and the replays of some runs of a what-if. It returns nil if

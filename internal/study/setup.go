@@ -35,6 +35,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		Feedback:       c.Feedback,
 		Expected:       s.Expected,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
+		OutageNodes:    s.OutageNodes(),
 	}
 	if hardware.Of(c).Logged != nil {
 		w := &s.Parsed().Workload

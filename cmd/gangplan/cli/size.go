@@ -4,11 +4,13 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/site"
@@ -148,7 +150,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 		return nil, err
 	}
 	options := site.Purpose{Use: site.ForSize}
-	options.GrowsQuotas = f.vary == nil || len(f.vary) == 1 && isNodesAxis(f.vary[0]) // as in a plan and a sweep
+	options.GrowsQuotas = f.vary == nil || len(f.vary) == 1 && isAxisOfNodeCount(f.vary[0]) // as in a plan and a sweep
 	options.AsksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
 	options.Infers = true
 	in, err := f.start.load(cmd, options)
@@ -173,3 +175,9 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 
 // ofNetwork matches the fields and the metrics that mean nothing unless jobs communicate.
 var ofNetwork = regexp.MustCompile(`^fabric|^uplinks|^workload\.models|(allreduce|locality|contention|step)_slowdown|stall`)
+
+// isAxisOfNodeCount reports whether an axis is the number of all nodes, or of those of one GPU model.
+func isAxisOfNodeCount(axis string) bool {
+	path, _, _ := strings.Cut(axis, "=")
+	return isNodesAxis(axis) || file.KindOfNodes(path) != ""
+}

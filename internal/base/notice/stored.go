@@ -293,6 +293,8 @@ var heavy = []Note{
 	{Code: WhatIfTerms, Weight: MayChange, Text: PastFailuresText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: RepairText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: CheckpointText},
+	{Code: WhatIfTerms, Weight: MayChange, Text: FirstNodesText},
+	{Code: WhatIfTerms, Weight: MayChange, Text: FirstCohortText},
 	{Code: NodesOutsidePools, Weight: MayReverse, Text: NodesOutsidePoolsText},
 	{Code: OffersOutsidePools, Weight: MayReverse, Text: OffersOutsidePoolsText},
 	{Code: PoorMatch, Weight: MayReverse, Text: "poor match with the log: "},

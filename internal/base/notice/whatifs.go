@@ -7,6 +7,8 @@ const WhatIfTerms Code = "what-if-terms"
 const (
 	RepairText       = "a failed node is back after"
 	CheckpointText   = "a checkpoint stops its job for"
+	FirstNodesText   = "the outage takes the first GPU nodes,"
+	FirstCohortText  = "the queues without a cohort join the first one,"
 	PastEventsText   = "the stated events are the site's past"
 	PastFailuresText = "the stated failures are the site's past"
 )

@@ -21,7 +21,8 @@ type Request struct {
 	NoWhatIfs    bool // all changes describe today's cluster
 	StatesFabric bool // the scenario does not know its network, so a change of that describes the site
 
-	eventsAreWhatIfs bool // the log contradicts them
+	eventsAreWhatIfs bool        // the log contradicts them
+	moves            []file.Rule // see separateMoves
 }
 
 // Input is a site, and the changes that are still to be made to it.
@@ -34,6 +35,7 @@ type Input struct {
 	ofManifests *quickstart.Changes // describe the site in fields that its manifests give
 	whatIfs     *quickstart.Changes
 	addedJobs   *quickstart.Changes
+	moves       []file.Rule // see separateMoves
 }
 
 // Load applies what describes the site to its scenario, or generates one for its log. The caller may add to
@@ -52,8 +54,15 @@ func Load(r Request) (in *Input, err error) {
 		}
 	}
 
-	in, err = r.split()
 	mayHavePast := r.Scenario == nil && r.Changes.SetsLog() && !r.NoWhatIfs
+	if mayHavePast {
+		r.moves, err = r.separateMoves()
+		if err != nil {
+			return nil, err
+		}
+	}
+
+	in, err = r.split()
 	if err != nil || !mayHavePast {
 		return in, err
 	}
@@ -71,7 +80,7 @@ func Load(r Request) (in *Input, err error) {
 
 // split makes the site of the changes that describe it, and keeps the others.
 func (r *Request) split() (in *Input, err error) {
-	in = &Input{dir: r.Dir}
+	in = &Input{dir: r.Dir, moves: r.moves}
 	var site *quickstart.Changes
 	in.whatIfs, site = r.Changes.Split(r.isWhatIf)
 	in.addedJobs, _ = site.Split(r.addsJobs)
@@ -120,14 +129,40 @@ func givenByManifestsOf(f *file.File) func(file.Override) bool {
 }
 
 // WhatIfs returns the what-ifs as an answer names them.
-func (in *Input) WhatIfs() []string { return append(in.addedJobs.Words(), in.whatIfs.Words()...) }
+func (in *Input) WhatIfs() []string {
+	return slices.Concat(in.addedJobs.Words(), in.whatIfs.Words(), in.moveWords())
+}
 
 // Changed returns a site with the what-ifs, and with its manifests expanded.
-func (in *Input) Changed(site *file.File) (*file.File, error) { return in.expand(site, in.whatIfs) }
+func (in *Input) Changed(site *file.File) (*file.File, error) {
+	whatIfs, err := in.withMoves(site)
+	if err != nil {
+		return nil, err
+	}
+	whatIfs, err = in.withQuotasOfModels(site, whatIfs)
+	if err != nil {
+		return nil, err
+	}
+	return in.expand(site, whatIfs)
+}
+
+// withQuotasOfModels lets the quotas that a log has for its GPU models follow a what-if on their nodes, as in a sweep. New nodes
+// would otherwise stay idle, and jobs would be admitted to a model that has no nodes left.
+func (in *Input) withQuotasOfModels(site *file.File, whatIfs *quickstart.Changes) (*quickstart.Changes, error) {
+	ofNodes, _ := whatIfs.Split(setsNodes)
+	followsNodes := in.Generated != nil && site.Queues != nil && site.HasModelQuotas() && site.Scale.Quotas == ""
+	if !followsNodes || ofNodes.Words() == nil {
+		return whatIfs, nil
+	}
+	growing, err := file.Set(file.Generated, "scale.quotas", "proportional")
+	return whatIfs.After([]file.Override{growing}), err
+}
+
+func setsNodes(o file.Override) bool { return strings.HasPrefix(o.Path.String(), "scale.nodes") }
 
 // WithScale returns a site with only those what-ifs that change the amount of nodes, which may name their kinds.
 func (in *Input) WithScale(site *file.File) (*file.File, error) {
-	ofNodes, _ := in.whatIfs.Split(func(o file.Override) bool { return strings.HasPrefix(o.Path.String(), "scale.nodes") })
+	ofNodes, _ := in.whatIfs.Split(setsNodes)
 	return ofNodes.Apply(site)
 }
 

@@ -59,6 +59,9 @@ type Setup struct {
 	Check *LogCheck `json:"log_check,omitempty"`
 	// Baseline is in the run of which the answer to a what-if speaks.
 	Baseline *Baseline `json:"baseline,omitempty"`
+
+	// OutageNodes names those of the field outage, as "4 nodes of h100". It is "" unless the cluster has several GPU models.
+	OutageNodes string `json:"outage_nodes,omitempty"`
 }
 
 // ResourceQuotas holds what the delays under such quotas rest on.

@@ -39,17 +39,29 @@ func (e *Effect) Sentences(check *metrics.LogCheck) []string {
 		change += " instead of " + e.InsteadOf
 	}
 
-	wait := "the " + e.After.WaitTitle() + " " + movement(e.Before.WaitText(), e.After.WaitText())
-	delay := "the work delay " + movement(e.Before.DelayText(), e.After.DelayText())
-	if stranded := e.strandedJobs(); stranded > 0 {
-		delay = text.CountOf(stranded, "more job never finishes", "more jobs never finish")
-	}
-	sentences := []string{text.Sentence(strings.Join(append(clauses, change, wait, "and "+delay), ", "))}
+	sentences := []string{text.Sentence(strings.Join(append(clauses, change, e.figures()), ", "))}
 
 	if e.After.Setup.Overload() != nil {
 		sentences = append(sentences, "The cluster is then overloaded, so the waits grow for as long as that lasts.")
 	}
 	return append(sentences, e.onTeams()...)
+}
+
+// figures has the wait and the delay. Jobs that never finish take the place of the delay, which leaves them out.
+func (e *Effect) figures() string {
+	wait := "the " + e.After.WaitTitle() + " " + movement(e.Before.WaitText(), e.After.WaitText())
+	stranded := text.CountOf(e.strandedJobs(), "more job never finishes", "more jobs never finish")
+	hasModels := e.Before.Setup.Runs[0].ModelLoads != nil
+
+	switch {
+	case e.strandedJobs() == 0:
+		return wait + ", and the work delay " + movement(e.Before.DelayText(), e.After.DelayText())
+	case !hasModels:
+		return wait + ", and " + stranded
+	case e.After.P95WaitSeconds == nil:
+		return stranded
+	}
+	return stranded + ", and " + wait // the jobs of a model can lose all their nodes while the others notice nothing
 }
 
 func movement(before, after string) string {

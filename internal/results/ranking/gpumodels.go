@@ -8,8 +8,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// FirstRow is the answer.Models.Row of that of a table with several.
-const FirstRow = "in the first row"
+// firstRow is the answer.Models.Row of the first of several.
+const firstRow = "in the first row"
 
 // ModelLoads returns the means over the seeds, or nil unless the cluster has several GPU models.
 func (c *Candidate) ModelLoads() metrics.ModelLoads {
@@ -18,6 +18,10 @@ func (c *Candidate) ModelLoads() metrics.ModelLoads {
 
 // modelsAmong describes the row of a table that stands for today, or else the first.
 func modelsAmong(rows []*Candidate) answer.Models {
+	if len(rows) == 0 {
+		return answer.Models{}
+	}
+
 	isToday := func(c *Candidate) bool { return c.setup().Check != nil || c.setup().IsToday }
 	at := max(0, slices.IndexFunc(rows, isToday))
 
@@ -26,7 +30,7 @@ func modelsAmong(rows []*Candidate) answer.Models {
 	case at > 0:
 		m.Row = "under " + rows[at].Name
 	case len(rows) > 1:
-		m.Row = FirstRow
+		m.Row = firstRow
 	}
 	return m
 }

@@ -92,10 +92,11 @@ func demandByModel(runs []Run, ofRuns [][]metrics.ModelDemand) *figure.Chart {
 		c.Panels = append(c.Panels, row...)
 	}
 
+	c.Caption = demandCaption(timelines) + " A job waits in the panel of the model that it needs."
 	if len(runs) == 1 {
 		c.Columns = grid(len(c.Panels))
+		c.Caption = "All panels show " + runs[0].titleLabel() + ". " + c.Caption
 	}
-	c.Caption = demandCaption(timelines) + " A job waits in the panel of the model that it needs."
 	return labelBelow(c)
 }
 

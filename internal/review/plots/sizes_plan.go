@@ -196,11 +196,12 @@ func PlanDemand(p *plan.Plan) *figure.Chart {
 
 	c := fittedChart(demandByModelTitle, caption+" A job counts for the model that it needs.")
 	for _, m := range p.WeeklyByModel {
-		panel := weeklyPanel(name, m.Demand, m.GPUs)
-		panel.Title = modelTitle(m.Model)
+		capacity := m.GPUs
 		if m.Model == needs.Several {
-			panel.Guides = nil
+			capacity = p.Input.GPUs
 		}
+		panel := weeklyPanel(name, m.Demand, capacity)
+		panel.Title = modelTitle(m.Model)
 		c.Panels = append(c.Panels, panel)
 	}
 	c.Columns = grid(len(c.Panels))

@@ -4,12 +4,14 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
@@ -28,6 +30,10 @@ type Kind struct {
 
 // Listed returns the number of the kind's nodes before scaling.
 func (k Kind) Listed() int { return len(k.members) }
+
+func (k *Kind) description() string {
+	return k.Name + " (" + text.Count(k.Listed(), "node") + " with " + strconv.Itoa(k.GPUs) + " " + k.Model + ")"
+}
 
 // OfKind returns the words that follow a number of nodes of a kind, such as "of h100" or "like gpu[01-08]".
 func OfKind(name, model string) string {
@@ -87,6 +93,21 @@ func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []K
 	return kinds
 }
 
+// KindsNamed returns the kind with a name or, without one, those of the GPU models that the name stands for.
+func KindsNamed(name string, kinds []Kind) (named []*Kind) {
+	if own := lists.Find(kinds, func(k *Kind) bool { return k.Name == name }); own != nil {
+		return []*Kind{own}
+	}
+
+	models := hardware.SameModels(name, lists.Map(kinds, func(k Kind) string { return k.Model }))
+	for i := range kinds {
+		if kinds[i].Model != "" && slices.Contains(models, kinds[i].Model) {
+			named = append(named, &kinds[i])
+		}
+	}
+	return named
+}
+
 // scale applies scale.cluster, scale.nodes and the purchases of today's kinds to the declared nodes. It sets Kinds, Cut
 // and Copied.
 func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report) nodeList {
@@ -104,8 +125,10 @@ func (cluster *Cluster) scale(declared nodeList, growth Growth, r *stage.Report)
 			k := &kinds[i]
 			inLastCopy, _ := slices.BinarySearch(k.members, total%count)
 			k.Nodes = total/count*len(k.members) + inLastCopy
-			if stated, isStated := growth.Nodes[k.Name]; isStated {
-				k.Nodes = stated
+		}
+		for _, name := range slices.Sorted(maps.Keys(growth.Nodes)) {
+			if named := KindsNamed(name, kinds); len(named) == 1 {
+				named[0].Nodes = growth.Nodes[name]
 			}
 		}
 		return kinds
@@ -178,11 +201,19 @@ func CompareNames(a, b string) int {
 func checkCounts(growth Growth, kinds []Kind, r *stage.Report) bool {
 	before, p := r.Errors.Len(), decode.At("scale", "nodes")
 	names := lists.Map(kinds, func(k Kind) string { return k.Name })
+	keyOf := map[*Kind]string{}
 	for _, name := range slices.Sorted(maps.Keys(growth.Nodes)) {
-		if !slices.Contains(names, name) {
+		switch named, n := KindsNamed(name, kinds), growth.Nodes[name]; {
+		case len(named) == 0:
 			r.Fail(p.To(name), "no such kind of node: expected one of %s", text.ListAndHint(name, names))
-		} else if n := growth.Nodes[name]; n < 0 || n > limits.Nodes.Int() {
+		case len(named) > 1:
+			r.Fail(p.To(name), "several kinds of node have that GPU model: expected one of %s", text.Alternatives(lists.Map(named, (*Kind).description)))
+		case keyOf[named[0]] != "":
+			r.Fail(p.To(name), "%s names the same nodes: expected one of the two", decode.Quote(keyOf[named[0]]))
+		case n < 0 || n > limits.Nodes.Int():
 			r.Fail(p.To(name), "%d: expected 0 to %d nodes", n, limits.Nodes.Int())
+		default:
+			keyOf[named[0]] = name
 		}
 	}
 	total := lists.Sum(lists.Map(kinds, func(k Kind) int64 { return int64(k.Nodes) }))

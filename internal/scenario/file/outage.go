@@ -16,7 +16,7 @@ import (
 
 // An Outage is the parsed form of the field outage.
 type Outage struct {
-	Domain string // "" if Nodes counts them
+	Domain string // or a hostlist; "" if Nodes counts them
 	Nodes  int
 	At     Moment
 	For    Duration
@@ -24,11 +24,11 @@ type Outage struct {
 
 var outageForm = regexp.MustCompile(`^([^@]+)@([^@]+)\+([^@+]+)$`)
 
-// ParseOutage reads a text such as rack-0@10d+3d or 4@10d+3d. The error says which part is wrong.
+// ParseOutage reads a text such as rack-0@10d+3d, gpu[01-04]@10d+3d or 4@10d+3d. The error says which part is wrong.
 func ParseOutage(given string) (o Outage, err error) {
 	parts := outageForm.FindStringSubmatch(given)
 	if parts == nil {
-		return o, errors.New("expected DOMAIN@START+LENGTH or NODES@START+LENGTH, as in rack-0@10d+3d or 4@10d+3d")
+		return o, errors.New("expected DOMAIN@START+LENGTH or NODES@START+LENGTH, as in rack-0@10d+3d, gpu[01-04]@10d+3d or 4@10d+3d")
 	}
 	target, start, length := parts[1], parts[2], parts[3]
 
@@ -54,9 +54,16 @@ func ParseOutage(given string) (o Outage, err error) {
 	return o, nil
 }
 
-// words serves a sentence, as "rack-0 down for 3d from 10d".
-func (o Outage) words() string {
-	return fmt.Sprintf("%s down for %s from %s", cmp.Or(o.Domain, text.Count(o.Nodes, "node")), o.For, o.At)
+// words serves a sentence, as "rack-0 down for 3d from 10d". nodes says what they are, as "4 nodes of h100", and may be "".
+func (o Outage) words(nodes string) string {
+	subject := o.Domain
+	switch {
+	case o.Domain == "":
+		subject = cmp.Or(nodes, text.Count(o.Nodes, "node"))
+	case nodes != "":
+		subject += " (" + nodes + ")"
+	}
+	return fmt.Sprintf("%s down for %s from %s", subject, o.For, o.At)
 }
 
 // outOfService has the state in which each action of an outage leaves its nodes.

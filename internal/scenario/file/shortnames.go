@@ -16,7 +16,7 @@ const UplinksPath = "uplinks"
 
 // A ShortName is the word by which answers call a field. Flags and studies take it in place of the path.
 type ShortName struct {
-	Name    string // a last part in capitals stands for the name of a team or a queue
+	Name    string // a last part in capitals stands for the name of a team, a queue or a GPU model
 	Alias   string // another word for it, or ""
 	Path    string // has [*] for that name
 	Values  string // an example
@@ -31,23 +31,25 @@ type ShortName struct {
 // ShortNames serves the flags, the help, the errors and the labels.
 var ShortNames = []ShortName{
 	{Name: "nodes", Path: "nodes", Values: "28,32,36", Meaning: "the size of the cluster", IsOnlyAxis: true, phrase: "# nodes"},
+	{Name: "nodes.MODEL", Path: "scale.nodes[*]", Values: "8,12", Meaning: "the number of nodes of one GPU model",
+		title: "* nodes", phrase: "# * nodes"},
 	{Name: "racks", Path: "racks", Values: "3..6", Meaning: "the size, in racks like today's", IsOnlyAxis: true, phrase: "# racks"},
 	{Name: "policy", Path: PolicyPath, Values: "kueue,volcano", Meaning: "the policy; also called scheduler", Alias: "scheduler"},
 	{Name: "demand", Path: "scale.demand", Values: "1,1.5", Meaning: "a factor on the jobs of the same period",
 		phrase: "# times the demand"},
-	{Name: "demand.TEAM", Path: "scale.tenantDemand[*]", Values: "1,2", Meaning: "that factor for one team",
+	{Name: "demand.TEAM", Path: "scale.tenantDemand[*]", Values: "1,2", Meaning: "that factor for one team, or for the jobs of one GPU model",
 		title: "demand of *", phrase: "# times the demand of *"},
 	{Name: "demandGPUs", Path: "workload.synthetic.demandGPUs", Values: "150,200", Meaning: "the mean demand of made-up jobs",
 		phrase: "a mean demand of # GPUs"},
 	{Name: "load", Path: "scale.load", Values: "1,1.5", Meaning: "how much faster the same jobs arrive",
 		phrase: "# times the load"},
-	{Name: "quota.QUEUE", Path: "queues[*].quota.gpu", Values: "48,64", Meaning: "the quota of a queue, in GPUs",
+	{Name: "quota.QUEUE", Path: "queues[*].quota.gpu", Values: "48,64", Meaning: "the quota of a queue, or of TEAM/MODEL, in GPUs",
 		title: "*'s quota", phrase: "a quota of # GPUs for *"},
 	{Name: "uplinks", Path: UplinksPath, Values: "1:1,4:1", Meaning: "the oversubscription between racks",
 		Alias: "oversubscription", phrase: "#:1 uplinks"},
 	{Name: "timeout", Path: "waitForPodsReady.timeout", Values: "5m,30m", Meaning: "how long Kueue waits for all pods of a job",
 		phrase: "a timeout of #"},
-	{Name: "outage", Path: "outage", Values: "none,4@10d+3d", Meaning: "4 nodes, or a domain, down from 10d for 3d"},
+	{Name: "outage", Path: "outage", Values: "none,4@10d+3d", Meaning: "4 nodes, a domain or a hostlist, down from 10d for 3d"},
 	{Name: "mtbf", Path: "mtbf", Values: "200d,50d", Meaning: "the mean time between the failures of a node",
 		phrase: "a node MTBF of #"},
 	{Name: "mttr", Path: "mttr", Values: "4h,2d", Meaning: "the mean time of a repair",
@@ -129,6 +131,15 @@ func plainWord(path, value string) string {
 	return cmp.Or(words[strings.TrimSpace(value)], value)
 }
 
+// KindOfNodes returns the GPU model or the kind of node whose number a path sets, or "".
+func KindOfNodes(path string) string {
+	short, kind := shortNameOf(path)
+	if short == nil || short.Path != "scale.nodes[*]" {
+		return ""
+	}
+	return kind
+}
+
 func isRatio(path string) bool {
 	return path == UplinksPath || strings.HasSuffix(path, ".oversubscription")
 }
@@ -191,10 +202,25 @@ func InWords(change string) string {
 	}
 
 	phrase := short.phrase
-	if value == "2" {
+	switch value {
+	case "0":
+		phrase = strings.Replace(phrase, "# * nodes", "no * nodes", 1)
+	case "1":
+		phrase = strings.Replace(phrase, "# * nodes", "1 * node", 1)
+	case "2":
 		phrase = strings.Replace(phrase, "# times", "twice", 1)
 	}
 	return strings.NewReplacer("#", value, "*", group).Replace(phrase)
+}
+
+// InWordsOn is InWords for a scenario that names the nodes of its outage, as "4 nodes of h100". nodes may be "".
+func InWordsOn(change, nodes string) string {
+	value, isOutage := strings.CutPrefix(change, "outage=")
+	outage, invalid := ParseOutage(value)
+	if !isOutage || invalid != nil {
+		return InWords(change)
+	}
+	return outage.words(nodes)
 }
 
 // ownWords serves the changes whose value fits into no phrase. It returns "" for all others.
@@ -202,7 +228,7 @@ func ownWords(path, value string) string {
 	outage, notOutage := ParseOutage(value)
 	switch {
 	case path == "outage" && notOutage == nil:
-		return outage.words()
+		return outage.words("")
 	case path == "events":
 		return OutagesInWords(value)
 	case path == "failures.meanUptime":

@@ -2,6 +2,7 @@ package matrix
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -26,6 +27,9 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 		if path == NodesPath {
 			values = withFilesFrom(dir, values)
 		}
+		if path == "outage" {
+			values = quotedOutages(values)
+		}
 		entry := strconv.Quote(strings.TrimSpace(path)) + ": " + axisText(values)
 		if _, err := file.ParseValue("--vary "+axis, entry); err != nil {
 			return nil, err
@@ -47,6 +51,28 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 		return nil, err
 	}
 	return s, nil
+}
+
+// outageInList matches one value of an axis of outages. Its hostlist may have commas and brackets.
+var outageInList = regexp.MustCompile(`^\s*(null|[^@"']+@[^,]*)\s*(,|$)`)
+
+// quotedOutages keeps YAML from taking the hostlists among some outages apart.
+func quotedOutages(values string) string {
+	var quoted []string
+	for rest := values; rest != ""; {
+		match := outageInList.FindStringSubmatch(rest)
+		if match == nil { // the user has quoted them, or the scenario will name the mistake
+			return values
+		}
+		rest = rest[len(match[0]):]
+
+		outage := match[1]
+		if strings.ContainsAny(outage, ",[") {
+			outage = strconv.Quote(outage)
+		}
+		quoted = append(quoted, outage)
+	}
+	return strings.Join(quoted, ",")
 }
 
 // axisText writes the values of --vary as a study does.

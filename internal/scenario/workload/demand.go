@@ -30,25 +30,27 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	if !scale.ChangesDemand() {
 		return jobs
 	}
-	layers, ok := demandLayers(jobs, scale, r)
-	if !ok {
+	factors, errorsBefore := newDemandFactors(jobs, scale), r.Errors.Len()
+	largest := factors.largest(r)
+	if r.Errors.Len() > errorsBefore {
 		return jobs
 	}
+	layers := int(math.Ceil(largest))
+
 	// Copies that were rotated into an almost empty stretch would compete with nothing.
 	submitted := demand.MainArrivalsOf(jobs)
 	rot := newRotation(submitted, layers)
 	if scale.SamePeaks {
 		clear(rot.shifts)
 	}
-	teamOf := scaledTeams(jobs, scale)
-	draws := evenDraws(jobs, teamOf)
+	draws := evenDraws(jobs, factors.classOf)
 	out := &joblist.List{}
 	var workBefore, workAfter float64
 	for i, j := range jobs.All() {
 		work := demand.ArrivingWork(j)
 		workBefore += work
 		// Layer k has the job if k + draw < factor, so a larger factor only adds jobs.
-		for layer := 0; float64(layer)+draws[i] < scale.DemandOf(teamOf(j)); layer++ {
+		for layer := 0; float64(layer)+draws[i] < factors.of(j); layer++ {
 			out.Append(rot.copyOf(j, layer))
 			workAfter += work
 		}
@@ -73,15 +75,6 @@ func scaleDemand(jobs *joblist.List, scale *file.Scale, r *stage.Report) *joblis
 	return out
 }
 
-// scaledTeams returns the function that finds a job's key in scale.tenantDemand. Without that field it ignores the queues, so
-// that scale.demand copies the same jobs as in stored results.
-func scaledTeams(jobs *joblist.List, scale *file.Scale) func(*workloads.Job) string {
-	if len(scale.TenantDemand) == 0 {
-		return func(j *workloads.Job) string { return j.Tenant }
-	}
-	return demand.TeamRule(maps.Values(maps.Collect(jobs.DistinctTemplates())))
-}
-
 // scalesMix reports whether the mix of a new cluster is scaled although it is not the base. That is so if all listed jobs are
 // services, since adding a service must not stop the other jobs from growing.
 func scalesMix(w *file.Workload) bool {
@@ -102,33 +95,6 @@ func forTenantsOf(jobs *joblist.List, scale *file.Scale) *file.Scale {
 		return !someTemplate(jobs, func(j *workloads.Job) bool { return j.Tenant == tenant })
 	})
 	return own
-}
-
-// demandLayers checks the factors, and returns the largest, rounded up.
-func demandLayers(jobs *joblist.List, scale *file.Scale, r *stage.Report) (layers int, ok bool) {
-	before := r.Errors.Len()
-	tenants, teamOf := map[string]bool{}, scaledTeams(jobs, scale)
-	for i := range jobs.Len() {
-		tenants[teamOf(jobs.Template(i))] = true
-	}
-	delete(tenants, "")
-	check := func(p decode.Path, factor float64) {
-		if !(factor >= 0 && factor <= maxDemand) {
-			r.Fail(p, "%v: expected a factor from 0 to %d", factor, maxDemand)
-			return
-		}
-		layers = max(layers, int(math.Ceil(factor)))
-	}
-	check(decode.At("scale", "demand"), cmp.Or(scale.Demand, 1))
-	known := slices.Sorted(maps.Keys(tenants))
-	for _, tenant := range slices.Sorted(maps.Keys(scale.TenantDemand)) {
-		p := decode.At("scale", "tenantDemand", tenant)
-		if !tenants[tenant] {
-			r.Fail(p, "no job has the tenant %s%s: the teams are %s", decode.Quote(tenant), text.Hint(tenant, known), cmp.Or(text.Few(known, 8), "none"))
-		}
-		check(p, scale.TenantDemand[tenant])
-	}
-	return layers, r.Errors.Len() == before
 }
 
 // evenDraws gives each job a number in [0, 1) that does not depend on its submission. Among the jobs of

@@ -12,7 +12,7 @@ func TestOnlyTheDemandOfATeamGoesByTheRecordedQueue(t *testing.T) {
 	job, jobs := &workloads.Job{Queue: file.DefaultQueue, RecordedQueue: "llm"}, &joblist.List{}
 	jobs.Append(job)
 	for want, scale := range map[string]*file.Scale{"": {Demand: 1.3}, "llm": {TenantDemand: map[string]float64{"llm": 2}}} {
-		if got := scaledTeams(jobs, scale)(job); got != want {
+		if got := newDemandFactors(jobs, scale).teamOf(job); got != want {
 			t.Errorf("with %+v, the team is %q, want %q", scale, got, want)
 		}
 	}

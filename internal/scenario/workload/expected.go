@@ -22,14 +22,14 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 			scaled, load = scale, cmp.Or(scale.Load, given.Scale.Load, 1)
 		}
 
-		teamOf := scaledTeams(jobs, scaled)
+		factors := newDemandFactors(jobs, scaled)
 		var work float64 // GPUs times ns
 		var lastSubmit int64
 		for _, j := range jobs.All() {
 			gpus := float64(j.TotalGPUs()) / topology.Milli
 			lastSubmit = max(lastSubmit, j.Submit)
 			held := min(j.Work(), period) // a service may outlast the arrivals
-			work += float64(gpus * float64(held) * scaled.DemandOf(teamOf(j)))
+			work += float64(gpus * float64(held) * factors.of(j))
 			if gpus > e.LargestJobGPUs {
 				e.LargestJobGPUs = gpus
 				ofLargest = fieldOfJob(j.ID, entries)

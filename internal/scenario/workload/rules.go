@@ -7,7 +7,10 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -17,9 +20,25 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-func selects(s *file.JobSelector, j *workloads.Job) bool {
+// A selector is the condition of a rule, with the models that its gpuModel stands for.
+type selector struct {
+	*file.JobSelector
+	models []string
+}
+
+// newSelector takes the GPU models that the cluster has or the jobs name.
+func newSelector(when *file.JobSelector, known []string) selector {
+	if when.GPUModel == "" {
+		return selector{JobSelector: when}
+	}
+	return selector{when, hardware.SameModels(when.GPUModel, known)}
+}
+
+func (s selector) selects(j *workloads.Job) bool {
 	gpus := j.TotalGPUs()
 	switch {
+	case s.GPUModel != "" && !acceptsOnly(j, s.models):
+		return false
 	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != cmp.Or(j.Queue, j.RecordedQueue):
 		return false
 	case s.User != "" && s.User != j.User, s.Account != "" && s.Account != j.Account, s.QOS != "" && s.QOS != j.QOS:
@@ -74,6 +93,7 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 		r.Warnings = r.Warnings.Without("no-gpu-types", "several-gpu-types")
 	}
 	changes := make([]func(*workloads.Job), len(rules))
+	selectors := selectorsOf(rules, jobs, cluster, r)
 	table := 0 // of hardware.Speeds
 	for i := range rules {
 		if len(rules[i].Set.Speeds) > 0 {
@@ -84,12 +104,29 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 	order := classesFirst(rules)
 	for _, j := range jobs.Edit() {
 		for _, i := range order {
-			if selects(&rules[i].When, j) {
+			if selectors[i].selects(j) {
 				selected[i]++
 				changes[i](j)
 			}
 		}
 	}
+}
+
+// selectorsOf refuses a GPU model that neither the cluster has nor a job names.
+func selectorsOf(rules []file.Rule, jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) (selectors []selector) {
+	var known []string
+	if slices.ContainsFunc(rules, func(rule file.Rule) bool { return rule.When.GPUModel != "" }) {
+		known = lists.Distinct(slices.Concat(cluster.KnownModels(), namedModels(jobs)))
+	}
+
+	for i := range rules {
+		s := newSelector(&rules[i].When, known)
+		if s.GPUModel != "" && s.models == nil {
+			r.Fail(decode.At("workload", "rules", i, "when", "gpuModel"), "%s: expected one of the GPU models %s", decode.Quote(s.GPUModel), text.ListAndHint(s.GPUModel, known))
+		}
+		selectors = append(selectors, s)
+	}
+	return selectors
 }
 
 // classesFirst returns the indexes of the rules in the order in which they apply. Those of a log's pools come first, so that

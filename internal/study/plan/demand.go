@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -70,7 +71,7 @@ func weeksOf(c *sim.Config, counts func(template *workloads.Job) bool) []float64
 	return lists.Map(weeks, func(milli float64) float64 { return math.Round(milli) / topology.Milli })
 }
 
-// weeksByModel puts the model with the most GPUs first. It is nil unless the cluster has several.
+// weeksByModel puts the model with the most GPUs first. It is nil unless the cluster has several, and some job needs one.
 func weeksByModel(c *sim.Config) (all []ModelWeeks) {
 	groups := metrics.ModelGroups(c)
 	if groups == nil {
@@ -86,6 +87,11 @@ func weeksByModel(c *sim.Config) (all []ModelWeeks) {
 		if m.GPUs > 0 || slices.Max(m.Demand) > 0 {
 			all = append(all, m)
 		}
+	}
+
+	isNeeded := func(m ModelWeeks) bool { return m.Model != needs.Several && slices.Max(m.Demand) > 0 }
+	if !slices.ContainsFunc(all, isNeeded) {
+		return nil
 	}
 	slices.SortFunc(all, func(a, b ModelWeeks) int { return cmp.Or(cmp.Compare(b.GPUs, a.GPUs), cmp.Compare(a.Model, b.Model)) })
 	return all

@@ -2,6 +2,7 @@ package run
 
 import (
 	"context"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -44,14 +45,17 @@ func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Out
 		return err
 	}
 
-	baseline.Changes = lists.Map(q.Changes, file.InWords)
+	baseline.Changes = lists.Map(q.Changes, func(change string) string { return file.InWordsOn(change, s.OutageNodes()) })
 	asksWinner := len(outcomes) > 1 && ranking.StepsIn(finding) == nil && !q.ImpliesPolicies
 	baseline.FollowsChoice = q.AsksSteps || asksWinner
 	row.Runs[0].Setup.Baseline = baseline // the outcome has the same Setup
 	return nil
 }
 
-const effectOnRecord notice.Code = "effect-on-record"
+const (
+	effectOnRecord notice.Code = "effect-on-record"
+	fixedQuotas    notice.Code = "fixed-quotas"
+)
 
 // effectNotes says what the changes do. A changed setting gets that only for a single run, whose delays have nothing beside them.
 func effectNotes(whatIf *record.WhatIf, d *report.Document) notice.List {
@@ -73,4 +77,16 @@ func effectNotes(whatIf *record.WhatIf, d *report.Document) notice.List {
 		return append(notes, notice.Each(effectOnRecord, notice.MayReverse, whatIf.Effect(waits))...)
 	}
 	return notes
+}
+
+// fixedQuotaNotes explains why other numbers of one model's nodes may change nothing, or strand the jobs that take any model.
+func fixedQuotaNotes(s *scenario.Scenario) notice.List {
+	scale := s.Parsed().Scale
+	hasQuota := func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil }
+	resizesModel := len(scale.Nodes) > 0 && len(s.Config.Cluster.Models) > 1
+	if !resizesModel || scale.Quotas != "" || !slices.ContainsFunc(s.Parsed().Queues, hasQuota) {
+		return nil
+	}
+	return notice.List{notice.Doubt(fixedQuotas, "The quotas stay as they are, although the nodes change.").
+		WithRemedy(". ", "Let them follow with --set scale.quotas=proportional")}
 }

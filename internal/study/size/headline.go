@@ -78,6 +78,9 @@ func (q *Question) valueNoun() string {
 	if q.buysNodes() {
 		return "number of nodes"
 	}
+	if file.KindOfNodes(q.Field) != "" {
+		return "number of " + file.TitleOf(q.Field)
+	}
 	return "value of " + cmp.Or(file.TitleOf(q.Field), q.Field)
 }
 

@@ -47,7 +47,7 @@ func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
 	cell := lists.Find(p.cells, func(c *plannedCell) bool {
 		return slices.Equal(results.settingOf(c.at), results.settingOf(harshest.cells[0].At))
 	})
-	changes := p.fixedChanges()
+	changes := p.fixedChanges(harshest.outageNodes())
 	isWhatIf := (r.whatIfAxes() != nil || changes != nil) && cell.task.variant.traits.Befalls(today)
 	variesOnlySize := changes == nil && len(r.Except(r.Policy())) == 1 && r.WithRole(SizeRole) != nil
 	if !isWhatIf && !variesOnlySize {
@@ -115,14 +115,14 @@ func hasToday(f *file.File) bool {
 	return f.Workload.Trace != nil || f.Workload.Synthetic == nil && !f.IsNewCluster()
 }
 
-// fixedChanges names those of --set, and the axes with one value.
-func (p *Plan) fixedChanges() (changes []string) {
+// fixedChanges names those of --set, and the axes with one value. outageNodes is as in metrics.Setup.
+func (p *Plan) fixedChanges(outageNodes string) (changes []string) {
 	for _, change := range file.Or(p.evaluator.WhatIf, study.WhatIf{}).Changes {
-		changes = append(changes, file.InWords(change))
+		changes = append(changes, file.InWordsOn(change, outageNodes))
 	}
 	for _, a := range p.Axes {
 		if len(a.Values) == 1 && !a.Sets(policyPath) && !a.Sets(seedPath) {
-			changes = append(changes, cmp.Or(a.inWords(a.Values[0]), a.Name+" "+matrix.ShortLabels(a.Values)[0]))
+			changes = append(changes, cmp.Or(a.inWordsOn(a.Values[0], outageNodes), a.Name+" "+matrix.ShortLabels(a.Values)[0]))
 		}
 	}
 	return changes

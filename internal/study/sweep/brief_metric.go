@@ -45,10 +45,13 @@ var groupFields = []struct {
 	kind   metrics.GroupKind
 }{{"queues[", metrics.ByQueue}, {"scale.tenantDemand", metrics.ByTenant}, {"workload.rules", metrics.BySize}}
 
-// groupColumn shows the job delay of the queue, tenant or size class that an axis varies.
+// groupColumn shows the job delay of the queue, tenant, GPU model or size class that an axis varies.
 func (g *pointGrid) groupColumn() []ranking.Measure {
 	for _, a := range g.varying {
 		for _, path := range g.Axes[a].Paths {
+			if model := g.modelOfDemand(path); model != nil {
+				return []ranking.Measure{delayColumnOf(model)}
+			}
 			for _, field := range groupFields {
 				if !strings.HasPrefix(path, field.prefix) {
 					continue

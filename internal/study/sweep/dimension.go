@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
@@ -28,7 +29,8 @@ type Dimension struct {
 
 	today int // the position of the scenario's own value, or -1
 
-	// counts is "node" or "GPU" if Numbers has the size that each value gives the cluster, and otherwise "".
+	// counts is "node" or "GPU" if Numbers has the size that each value gives the cluster, or such as "h100 node" if it has
+	// that of one GPU model. Otherwise it is "".
 	counts string
 
 	shortLabels []string // of the Values; nil unless some of them are lists or mappings
@@ -97,6 +99,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return d.Label(s)
 	case d.isRatio():
 		return d.Label(s) + " " + d.Title
+	case d.counts != "" && d.size(s) == 0:
+		return "no " + d.counts + "s"
 	case d.counts != "":
 		return text.Count(d.size(s), d.counts)
 	case d.Sets(matrix.NodesPath) && d.value(s) == strconv.Itoa(s.cells[0].Nodes): // another value is a shape or a file
@@ -110,7 +114,7 @@ func (d *Dimension) Phrase(s *Setup) string {
 	case d.isFactor():
 		return d.value(s) + " times the " + d.Title
 	case d.hasOwnWords():
-		return cmp.Or(d.inWords(d.value(s)), "no "+d.Title)
+		return cmp.Or(d.inWordsOn(d.value(s), s.outageNodes()), "no "+d.Title)
 	case d.shortLabels != nil && d.Label(s) == "none":
 		return "no " + d.Title
 	case d.shortLabels != nil:
@@ -122,9 +126,12 @@ func (d *Dimension) Phrase(s *Setup) string {
 }
 
 // inWords writes a value as the answer to --set does. It returns "" if that has no words for it.
-func (a *Axis) inWords(value string) string {
+func (a *Axis) inWords(value string) string { return a.inWordsOn(value, "") }
+
+// inWordsOn also takes the nodes of an outage, as file.InWordsOn does.
+func (a *Axis) inWordsOn(value, outageNodes string) string {
 	change := strings.Join(a.Paths, " ") + "=" + value
-	if words := file.InWords(change); words != change {
+	if words := file.InWordsOn(change, outageNodes); words != change {
 		return words
 	}
 	return ""
@@ -140,6 +147,8 @@ func (d *Dimension) hasOwnWords() bool {
 	words := lists.Map(lists.Filter(d.Values, func(value string) bool { return value != "none" }), d.inWords)
 	return !slices.Contains(words, "") && len(lists.Distinct(words)) == len(words)
 }
+
+func (s *Setup) outageNodes() string { return file.Or(s.Runs[0].Setup, metrics.Setup{}).OutageNodes }
 
 func (s *Setup) isOfNewCluster() bool {
 	setup := s.Runs[0].Setup
@@ -161,6 +170,12 @@ func (d *Dimension) unit() string { return cmp.Or(d.counts, "GPU") }
 func (g *pointGrid) countSizes(d *Dimension) {
 	if d.Sets(matrix.NodesPath) && d.Numbers != nil {
 		d.counts = "node"
+		return
+	}
+
+	if kind := g.kindVariedBy(d); kind != "" {
+		d.counts = kind + " node"
+		d.Title = d.counts + "s"
 		return
 	}
 
@@ -262,7 +277,7 @@ func (g *pointGrid) todayOn(d *Dimension) int {
 		case g.Baseline != nil && g.Baseline.Values[d.Name] != "":
 			return p.cells[0].Values[d.Index] == g.Baseline.Values[d.Name]
 		case d.Role == SizeRole:
-			return float64(p.gpus()) == math.Round(g.Today.GPUs)
+			return float64(p.gpus()) == math.Round(g.Today.GPUs) && g.Today.hasModelsOf(p)
 		}
 		return d.isFactor() && d.Numbers[p.at(d.Index)] == 1
 	}

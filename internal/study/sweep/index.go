@@ -81,6 +81,8 @@ type Today struct {
 	// At has the position of the scenario's own value on each axis, and -1 for the policy and the seed. It is nil
 	// if no cell has the scenario as it is.
 	At []int `json:"at,omitempty"`
+
+	GPUsByModel map[string]float64 `json:"gpus_by_model,omitempty"` // nil unless the cluster has several
 }
 
 // IsToday reports whether a cell has the scenario as it is, under any policy and seed.

@@ -2,10 +2,14 @@ package sweep
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -30,15 +34,14 @@ func (r *Review) models() answer.Models {
 
 // resizedModel returns the only GPU model in whose number the sizes differ, or "".
 func (r *Review) resizedModel() string {
-	today := cmp.Or(r.baseline, r.Base)
-	before := today.ModelLoads()
+	before := r.Base.ModelLoads()
 	if before == nil {
 		return ""
 	}
 
 	var models []string
 	for _, s := range r.Setups {
-		if s.gpus() != today.gpus() {
+		if s.gpus() != r.Base.gpus() {
 			own := s.ModelLoads()
 			models = lists.AppendNew(models, cmp.Or(own.Resized(before), before.Resized(own))) // the latter if s has none left
 		}
@@ -74,4 +77,48 @@ func (r *Review) busyClause(s *Setup) string {
 		use.ResizedModel = r.resizedModel()
 	}
 	return use.BusyClause(busy.Mean(s))
+}
+
+// kindVariedBy returns the name of the nodes whose number an axis sets, as in nodes.h100. It is "" for other axes, and unless
+// the cluster has several GPU models.
+func (g *pointGrid) kindVariedBy(d *Dimension) string {
+	hasModels := slices.ContainsFunc(g.points, func(p *point) bool { return p.Runs[0].ModelLoads != nil })
+	if !hasModels || d.Numbers == nil || len(d.Paths) != 1 {
+		return ""
+	}
+	return text.OneLine(file.KindOfNodes(d.Paths[0]))
+}
+
+// modelOfDemand returns the group of the GPU model whose demand a path sets, or nil if it names none, or a team.
+func (g *pointGrid) modelOfDemand(path string) *metrics.Group {
+	steps, _ := file.SplitPath(path)
+	if len(steps) != 3 || !tenantDemandPath.MatchString(path) {
+		return nil
+	}
+
+	run, name := g.points[0].Runs[0], steps[2].Name
+	isTeam := slices.ContainsFunc(run.Teams, func(t metrics.Team) bool { return t.Name == name })
+	if isTeam || run.Group(metrics.ByTenant, name) != nil {
+		return nil
+	}
+	return run.GroupOf(string(metrics.ByModel) + "." + name + "." + metrics.JobDelay)
+}
+
+// gpusByName leaves out the groups without nodes. It returns nil for nil.
+func gpusByName(loads metrics.ModelLoads) map[string]float64 {
+	if loads == nil {
+		return nil
+	}
+	gpus := map[string]float64{}
+	for _, l := range loads {
+		if l.GPUs > 0 {
+			gpus[l.Name] = l.GPUs
+		}
+	}
+	return gpus
+}
+
+// hasModelsOf tells today's size from one that replaces the GPUs of one model with as many of another.
+func (t *Today) hasModelsOf(p *point) bool {
+	return t.GPUsByModel == nil || maps.Equal(t.GPUsByModel, gpusByName(p.Runs[0].ModelLoads))
 }

@@ -1,0 +1,59 @@
+package input
+
+import (
+	"os"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// loadTwoModels loads a log whose team x names a100, y names nothing, and z names a model that no node has.
+func loadTwoModels(t *testing.T, path, value string) *Input {
+	t.Helper()
+	t.Chdir(t.TempDir())
+	for name, content := range map[string]string{
+		"jobs.csv":  "id,tenant,submit_seconds,duration_seconds,gpus,gpu_models\na,x,0,60,1,a100\nb,y,0,60,1,\nc,z,0,60,1,hopper\n",
+		"nodes.csv": "name,gpus,gpuModel\na,8,a100\nh,8,h100\n",
+	} {
+		if err := os.WriteFile(name, []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	r := Request{Changes: &quickstart.Changes{}, Dir: "."}
+	r.Changes.SetTrace([]string{"jobs.csv"}, ".")
+	r.Changes.SetNodes("nodes.csv", ".")
+	r.Changes.Set("--set", path, value)
+	return must(Load(r))
+}
+
+func TestARuleThatMovesJobsToAnotherModelIsNotTodays(t *testing.T) {
+	for when, wantsToday := range map[string]bool{
+		"{gpuModel: a100}":   false,
+		"{tenant: x}":        false,
+		"{tenant: y}":        true, // it states what the log does not
+		"{gpuModel: hopper}": true, // it gives the log's model the name of the nodes
+	} {
+		in := loadTwoModels(t, rulesField, "[{set: {priority: 1}}, {when: "+when+", set: {gpuModels: [h100]}}]")
+
+		today, changed := must(in.Today(in.Site)).Workload.Rules, must(in.Changed(in.Site)).Workload.Rules
+		if isToday := len(today) == 2; isToday != wantsToday || len(today) == 0 || len(changed) != 2 {
+			t.Errorf("%s: %d rules today and %d with the what-ifs; the move is today's: want %t", when, len(today), len(changed), wantsToday)
+		}
+	}
+}
+
+func TestTheQuotasOfALogFollowTheNodesOfTheirModel(t *testing.T) {
+	in := loadTwoModels(t, "scale.nodes.a100", "2")
+	queues := must(file.Set("test", "queues", "[{name: x, unlimited: true}, {name: x/a100, partOf: x, gpuModel: a100, quota: {gpu: 8}}]"))
+	site := must(in.Site.With(queues))
+	if !must(in.Changed(site)).Scale.GrowsQuotas() {
+		t.Error("the quotas stay, want them to grow")
+	}
+
+	fixed := must(site.With(must(file.Set("test", "scale.quotas", "fixed"))))
+	if must(in.Changed(fixed)).Scale.GrowsQuotas() {
+		t.Error("the quotas grow although the user has fixed them")
+	}
+}
