@@ -3,6 +3,7 @@ package plots
 import (
 	"errors"
 	"io/fs"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -49,7 +50,7 @@ func drawnModels(ofRuns [][]metrics.ModelDemand) []string {
 	all := slices.Concat(ofRuns...)
 	for _, d := range all {
 		for _, in := range d.Demand {
-			mostGPUs[d.Model] = max(mostGPUs[d.Model], in.Capacity)
+			mostGPUs[d.Model] = max(mostGPUs[d.Model], math.Round(in.Capacity))
 			isDrawn[d.Model] = isDrawn[d.Model] || in.Capacity > 0 || in.Wanted >= halfGPU
 		}
 	}

@@ -52,6 +52,7 @@ func (r *Report) brief() *answer.Brief {
 		Stated:   []notice.Code{r.Match.Code()},
 		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
+	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
 	if r.Log != nil {
 		b.Subject = r.Log.String() + ", under " + ranking.SchedulerOf(r.Policy) + "."
 	}

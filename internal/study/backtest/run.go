@@ -218,6 +218,9 @@ func (v *variant) run(ctx context.Context, cut int64, opts study.Options) error 
 		return fmt.Errorf("backtest: %w", err)
 	}
 	v.firstError = errorBefore(outcomes[0].Result, cut)
+	if len(v.scenario.Config.Cluster.Models) > 1 {
+		v.report.ModelLoads = outcomes[0].Measure().ModelLoads
+	}
 	return nil
 }
 

@@ -35,6 +35,9 @@ func (c *Comparison) brief() *answer.Brief {
 		b.Ranges = ranked.Ranges
 		b.Cost = ranked.Cost
 		b.Overload = ranked.Overload
+		if last := len(rows) - 1; last >= 0 {
+			b.Models = answer.Models{Loads: rows[last].ModelLoads(), Row: "under " + rows[last].Labels[0]}
+		}
 		rows, b.AddedRows = withPackedRows(cases[0].Finding, rows)
 	} else {
 		b.Headline = ranking.Tally(cases)

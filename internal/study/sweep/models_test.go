@@ -25,6 +25,9 @@ func TestAnAxisOfOneModelCountsItsNodesFromTodays(t *testing.T) {
 	if d.size(r.Setups[1]) != 4 || !d.IsToday(r.Setups[0]) || r.baseline != nil {
 		t.Errorf("sizes = %v with today's at %d, want 2 and 4 with today's first", d.Numbers, d.today)
 	}
+	if r.scenario.Scale.Nodes != nil {
+		t.Errorf("today's cell has scale.nodes = %v, want none", r.scenario.Scale.Nodes)
+	}
 	if got := r.resizedModel(); got != "h100" {
 		t.Errorf("resized model = %q, want h100", got)
 	}

@@ -39,7 +39,27 @@ type resizing struct {
 func resize(e *study.Evaluator, set []file.Override) ([]file.Override, notice.List, error) {
 	r := &resizing{Evaluator: e, set: slices.Clone(set)}
 	err := r.rewrite(r.toRacks, r.toNodes)
+	r.dropTodaysCounts()
 	return r.set, r.notes, err
+}
+
+// dropTodaysCounts removes each number of one GPU model's nodes that the cluster has anyway. Any entry of scale.nodes sorts
+// the nodes, so the cell of today's size would otherwise have other ties than today, and not count as today.
+func (r *resizing) dropTodaysCounts() {
+	kindOf := func(o file.Override) string { return file.KindOfNodes(o.Path.String()) }
+	others := slices.DeleteFunc(slices.Clone(r.set), func(o file.Override) bool { return kindOf(o) != "" })
+	if len(others) == len(r.set) {
+		return
+	}
+	uncounted, _, invalid := r.Resolve(others)
+	if invalid != nil { // the counts complete the scenario, or the cell reports the error
+		return
+	}
+
+	r.set = slices.DeleteFunc(r.set, func(o file.Override) bool {
+		nodes, isKnown := uncounted.NodesOf(kindOf(o))
+		return isKnown && o.Value.String() == strconv.Itoa(nodes)
+	})
 }
 
 // A spelling returns the pairs of a path and a value that give an unscaled scenario a number of nodes.
