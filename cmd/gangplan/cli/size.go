@@ -150,7 +150,7 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 		return nil, err
 	}
 	options := site.Purpose{Use: site.ForSize}
-	options.GrowsQuotas = f.vary == nil || len(f.vary) == 1 && isAxisOfNodeCount(f.vary[0]) // as in a plan and a sweep
+	options.FixesQuotas = len(f.vary) > 1 // several axes advance together
 	options.AsksAboutNetwork = slices.ContainsFunc(slices.Concat(f.vary, f.targets), ofNetwork.MatchString)
 	options.Infers = true
 	in, err := f.start.load(cmd, options)

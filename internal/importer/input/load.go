@@ -19,6 +19,7 @@ type Request struct {
 
 	StatesQuotas bool // the caller may add queues to the site, so a change of them is a what-if
 	NoWhatIfs    bool // all changes describe today's cluster
+	IsWritten    bool // despite NoWhatIfs, the site is settled without the changes that another command would take for what-ifs
 	StatesFabric bool // the scenario does not know its network, so a change of that describes the site
 
 	eventsAreWhatIfs bool        // the log contradicts them
@@ -32,7 +33,7 @@ type Input struct {
 	Generated *quickstart.Start // nil unless the input is a log alone
 
 	dir         string
-	ofManifests *quickstart.Changes // describe the site in fields that its manifests give
+	late        *quickstart.Changes // describe the site in fields that its manifests give, or name the queues of its quotas
 	whatIfs     *quickstart.Changes
 	addedJobs   *quickstart.Changes
 	moves       []file.Rule // see separateMoves
@@ -84,7 +85,8 @@ func (r *Request) split() (in *Input, err error) {
 	var site *quickstart.Changes
 	in.whatIfs, site = r.Changes.Split(r.isWhatIf)
 	in.addedJobs, _ = site.Split(r.addsJobs)
-	in.ofManifests, site = site.Split(givenByManifestsOf(r.Scenario))
+	isOfManifests := givenByManifestsOf(r.Scenario)
+	in.late, site = site.Split(func(o file.Override) bool { return isOfManifests(o) || r.needsQueues(o) })
 	in.whatIfs.AreWhatIfs = true
 	if r.Scenario != nil {
 		in.Site, err = site.Apply(r.Scenario)
@@ -102,9 +104,9 @@ func (r *Request) split() (in *Input, err error) {
 // is a what-if. A log alone has only flags to describe its cluster with.
 func (r *Request) isWhatIf(o file.Override) bool {
 	switch field := o.Field(); {
-	case r.NoWhatIfs || r.addsJobs(o), field == "fabric" && r.StatesFabric:
+	case r.NoWhatIfs && !r.IsWritten, r.addsJobs(o), field == "fabric" && r.StatesFabric:
 		return false
-	case o.Scales(), slices.Contains(file.WhatIfFields, field), field == "events" && r.eventsAreWhatIfs:
+	case o.Scales(), slices.Contains(file.WhatIfFields, field), field == "events" && (r.eventsAreWhatIfs || r.needsQueues(o)):
 		return true
 	case r.Scenario == nil:
 		return r.StatesQuotas && (field == "queues" || field == "cohorts")
@@ -112,6 +114,15 @@ func (r *Request) isWhatIf(o file.Override) bool {
 		return false
 	}
 	return r.Scenario.ChangesCluster(o)
+}
+
+// needsQueues reports whether a change is one of events, of which some name a queue that a log gets only with its quotas.
+func (r *Request) needsQueues(o file.Override) bool {
+	if r.Scenario != nil || !r.StatesQuotas || o.Field() != "events" {
+		return false
+	}
+	naming, _ := r.Changes.Split(file.Override.NamesQueueInEvent)
+	return len(naming.Words()) > 0
 }
 
 // addsJobs reports whether a change gives a log its first further jobs.
@@ -187,7 +198,7 @@ func (in *Input) expand(site *file.File, changes *quickstart.Changes) (*file.Fil
 	if err != nil {
 		return nil, err
 	}
-	f, err = in.ofManifests.Apply(f)
+	f, err = in.late.Apply(f)
 	if err != nil {
 		return nil, err
 	}

@@ -43,7 +43,7 @@ type Purpose struct {
 	// Joins is the scenario of the stored runs that the new ones join, or nil.
 	Joins *file.File
 
-	GrowsQuotas      bool // the quotas follow the number of nodes
+	FixesQuotas      bool // the command sets the quota of each size itself, so it must not follow the nodes too
 	AsksAboutNetwork bool // Site.Purchase keeps guessed training models, and says so
 	Stores           Stores
 

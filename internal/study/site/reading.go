@@ -66,6 +66,7 @@ func (r *reading) applyChanges() (err error) {
 		StatesQuotas: r.Quotas != "" || r.Infers,
 		StatesFabric: r.ComparesOnDump,
 		NoWhatIfs:    !r.Use.hasWhatIfs(),
+		IsWritten:    r.Use == ForInit && r.Changes.SetsLog(),
 	})
 	if err != nil {
 		return err

@@ -125,21 +125,25 @@ func (c *cluster) setLimits() error {
 		return nil
 	}
 
-	// Releases up to 0.9 stored their runs without ResourceQuotas, and all runs of a folder must have one scenario.
-	joinsOlderRuns := c.Joins != nil && c.Joins.ResourceQuotas == nil && c.evaluator.Base.ResourceQuotas == nil
+	// All runs of a folder must have one scenario. Releases up to 0.9 stored theirs without ResourceQuotas, and those up to 0.11
+	// mostly with fixed quotas.
+	var removals []string
+	base := c.evaluator.Base
+	if c.Joins != nil && c.Joins.ResourceQuotas == nil && base.ResourceQuotas == nil {
+		removals = append(removals, "resourceQuotas", "null")
+	}
+	joinsFixedQuotas := c.Joins != nil && c.Joins.Scale.Quotas == ""
+	if (joinsFixedQuotas || c.FixesQuotas) && base.Scale.Quotas == "" {
+		removals = append(removals, "scale.quotas", "null")
+	}
+
 	if err := record.StateQuotas(c.evaluator, quotas); err != nil {
 		return err
 	}
-	if joinsOlderRuns && quotas != noQuotas {
-		if err := c.set("resourceQuotas", "null"); err != nil {
-			return err
-		}
+	if removals == nil || quotas == noQuotas {
+		return nil
 	}
-
-	if quotas != noQuotas && c.GrowsQuotas && c.evaluator.Base.Scale.Quotas == "" {
-		return c.set("scale.quotas", "proportional")
-	}
-	return nil
+	return c.set(removals...)
 }
 
 // setInferred gives the queues their order and cohort, and names in the file all that only the log shows.

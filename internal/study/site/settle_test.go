@@ -242,7 +242,7 @@ func TestVariantsOfASiteShareTheirJobs(t *testing.T) {
 
 func TestInferredQuotasActAsTheFlag(t *testing.T) {
 	fingerprints := func(quotas string) (all []string) {
-		o := Options{Quotas: quotas, Purpose: Purpose{Use: ForPlan, GrowsQuotas: true}}
+		o := Options{Quotas: quotas, Purpose: Purpose{Use: ForPlan}}
 		s := settle(t.Context(), t, limitedLog, o, "queues[a].quota.gpu=16")
 		if s.WhatIf == nil {
 			t.Errorf("--quotas %q: the changed quota is no what-if", quotas)

@@ -173,11 +173,10 @@ func (r *Review) addBaselineRow(table *tableprint.Grid, columns []ranking.Measur
 	if policy := r.Policy(); policy != nil && table.Header[0] == policy.Title {
 		row[0] = policy.Label(r.Base)
 	}
-	last := &row[len(row)-1]
-	if *last == "" {
-		*last = "today"
+	if row[0] == "" { // an empty first cell would repeat that of the row above
+		row[0] = "today"
 	} else {
-		*last += answer.TodayMark
+		row[0] += answer.TodayMark
 	}
 
 	for _, m := range columns {

@@ -3,6 +3,8 @@ package sweep
 import (
 	"maps"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // Two jobs of one node come at once, and today each has a node.
@@ -54,5 +56,14 @@ scale: {samePeaks: true}, workload: {jobs: [{id: long, tenant: a, gpus: 8, durat
 		if hasColumn := len(r.quotedColumns()) > 0; r.jobDelayDecides != want || hasColumn != want {
 			t.Errorf("%s: job delay decides = %v and has a column = %v, want %v", axis, r.jobDelayDecides, hasColumn, want)
 		}
+	}
+}
+
+func TestTodaysRowStandsUnderNoOtherSize(t *testing.T) {
+	s := storedSweep(t, twoAtOnce, "nodes=2,3", "demand=2,3")
+	table := tableprint.Grid{Header: []string{"nodes", "demand"}, Words: 2}
+	s.Review(s.cells()).addBaselineRow(&table, nil)
+	if len(table.Rows) != 1 || table.Rows[0][0] != "today" {
+		t.Errorf("rows = %q, want one that begins with today", table.Rows)
 	}
 }
