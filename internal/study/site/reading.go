@@ -58,6 +58,17 @@ func (r *reading) applyChanges() (err error) {
 		changes.Set("--out", "workload.trace.skipOtherNodes", "null")
 	}
 
+	// Those up to 0.11 took a table's users for its teams, and put a log into the first queue of a dump.
+	if r.Changes.SetsLog() && r.Joins != nil && r.Joins.Workload.Trace != nil {
+		stored := r.Joins.Workload.Trace
+		if !stored.NamespaceIsTenant {
+			changes.Set("--trace", "workload.trace.namespaceIsTenant", "null")
+		}
+		if !stored.FindQueues {
+			changes.Set("--trace", "workload.trace.findQueues", "null")
+		}
+	}
+
 	r.input, err = input.Load(input.Request{
 		Scenario:     r.Scenario,
 		Changes:      &changes,

@@ -30,7 +30,8 @@ type cluster struct {
 func (r *reading) clusterWith(ctx context.Context, facts Facts) (*cluster, error) {
 	c := &cluster{reading: r, facts: facts, evaluator: r.root.On(r.given)}
 	edits := []func() error{
-		c.setFairness, c.completeDump, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools, c.setFlavors, c.setLimits, c.setInferred, c.setWaitsAndPrice,
+		c.setFairness, c.completeDump, c.setUnfitJobs, c.setLoggedPolicy, c.setPriorities, c.setModels, c.setPools,
+		c.setFlavors, c.setLimits, c.setInferred, c.setWaitsAndPrice,
 	}
 	for _, edit := range edits {
 		if err := edit(); err != nil {
@@ -59,6 +60,19 @@ func (c *cluster) setFairness() (err error) {
 	}
 	c.evaluator.Base, err = changes.Apply(c.evaluator.Base)
 	return err
+}
+
+// setUnfitJobs gives the jobs that never fit to the scheduler if the stored runs did, as those of the releases up to 0.11 have.
+// A scenario that the user has written stays as it is.
+func (c *cluster) setUnfitJobs() error {
+	base := c.evaluator.Base
+	hasDefault := c.Changes.SetsLog() || base.Cluster.Imported || base.Slurm != nil
+	rejects := file.Or(base.Notice, file.Notice{}).RejectUnfit
+	joinsOlderRuns := c.Joins != nil && !file.Or(c.Joins.Notice, file.Notice{}).RejectUnfit
+	if !hasDefault || !rejects || !joinsOlderRuns {
+		return nil
+	}
+	return c.set("notice.rejectUnfit", "null")
 }
 
 // setLoggedPolicy says under which policy the run times of a log were measured.
