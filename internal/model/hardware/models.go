@@ -66,6 +66,9 @@ func SameModelsAmong(name string, names, models []string) []string {
 	})
 }
 
+// Abbreviates reports whether a name says nothing about a GPU that the name of a model does not say.
+func Abbreviates(name, model string) bool { return abbreviates(wordsOf(name), wordsOf(model)) }
+
 // wordsOf returns the words of a name that can tell one model from another, each in one spelling.
 func wordsOf(name string) (words []string) {
 	for _, word := range wordPattern.FindAllString(strings.ToLower(name), -1) {
