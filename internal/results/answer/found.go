@@ -2,6 +2,7 @@ package answer
 
 import (
 	"strings"
+	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -23,7 +24,7 @@ func foundLine(findings notice.Findings, medium Medium) string {
 	add(shown.Hosts != "", shown.Hosts+", on which jobs ran", "--nodes FILE")
 	add(shown.Pools != "", "the pools of nodes "+shown.Pools+", from NodeList", inferNothing)
 	add(shown.OwnNodes != "", "the nodes "+shown.OwnNodes+", from the queues' names and peaks", "--nodes FILE")
-	add(shown.Quotas != "", "the quotas "+text.ShellWord(shown.EvidentQuotas())+", at which jobs waited", "--quotas")
+	add(shown.Quotas != "", "the quotas "+quotasArgument(shown.EvidentQuotas())+", at which jobs waited", "--quotas")
 	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
 	add(shown.Borrowing, "borrowing, as jobs ran above their quotas", inferNothing)
 	add(shown.Packing, "packed pods, as only those fit the recorded starts", "--packing=false")
@@ -33,6 +34,22 @@ func foundLine(findings notice.Findings, medium Medium) string {
 		return line
 	}
 	return line + " (overrule with " + strings.Join(flags, " or ") + ")"
+}
+
+// quotasArgument returns a list of quotas as --quotas takes it. One that is wider than a line gets spaces, at which it can wrap.
+func quotasArgument(list string) string {
+	word := text.ShellWord(list)
+	if labelWidth+utf8.RuneCountInString(word+",") <= ScreenWidth {
+		return word
+	}
+
+	var entries []string
+	for hasMore := true; hasMore; {
+		var entry string
+		entry, list, hasMore = text.CutOutsideName(list, ",")
+		entries = append(entries, entry)
+	}
+	return text.ShellWord(strings.Join(entries, ", "))
 }
 
 // assumedQuotas has a clause on the quotas that foundLine leaves out, if there are any.
