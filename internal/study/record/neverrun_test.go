@@ -42,6 +42,9 @@ func TestAReplayThatNeverRunsMuchOfTheLogMatchesPoorly(t *testing.T) {
 		if !reflect.DeepEqual(check.NeverRun, c.wantNever) {
 			t.Errorf("%s: never run = %+v, want %+v", name, check.NeverRun, c.wantNever)
 		}
+		if isStored := r.Stored() != nil; isStored != (c.wantNever == nil) {
+			t.Errorf("%s: stores its match = %v, want the opposite", name, isStored)
+		}
 		want := Good
 		if c.wantNever != nil {
 			want = Poor
