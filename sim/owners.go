@@ -3,6 +3,8 @@ package sim
 import (
 	"errors"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
 )
 
 // Owner selects the jobs for which nodes are reserved: those of a tenant, or else of a ClusterQueue.
@@ -60,7 +62,9 @@ func (w *clusterState) buildOwners() error {
 
 func (w *clusterState) ownersOf(j int32) (set uint64) {
 	for i, owner := range w.owners.list {
-		owns := owner.Queue == w.cfg.Queues[w.jobs[j].queue].Name
+		queue := w.jobs[j].queue
+		team := hardware.Of(w.cfg).TeamQueue(queue) // its queues for single GPU models are part of it
+		owns := owner.Queue == w.cfg.Queues[queue].Name || owner.Queue == w.cfg.Queues[team].Name
 		if owner.Tenant != "" {
 			owns = owner.Tenant == w.template(j).Tenant
 		}

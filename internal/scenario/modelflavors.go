@@ -67,6 +67,11 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		// 3. A queue with the whole cluster gets the whole of each pool.
 		whole := lists.Find(queues.Defaults, func(d *hardware.DefaultQuota) bool { return d.Name == q.Name })
 		if whole != nil && q.Groups == nil {
+			// Its jobs with a choice would crowd into the first pool, since withSharedPools cannot follow the nodes.
+			hasChoice := len(modelsOfQueue[q.Name]) > 1
+			if hasChoice && len(queues.OfModels) > 0 && poolsChange(c) {
+				return queues
+			}
 			divided.Defaults = append(divided.Defaults, giveAllPools(q, *whole, pools)...)
 			continue
 		}

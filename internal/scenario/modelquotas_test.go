@@ -202,18 +202,70 @@ func TestAQueueWithoutAQuotaTakesOnlyTheGPUsThatAreFree(t *testing.T) {
 		if got, want := reachableGPUs(s, "x/h100")["x/h100"], map[string]int64{"false": 8, "true": 16}[borrowing]; got != want {
 			t.Errorf("borrowing %s: x/h100 can use %d GPUs, want %d", borrowing, got, want)
 		}
-		if err := s.Select([]string{"gang"}); err != nil {
-			t.Fatal(err)
-		}
 
-		engine, err := sim.New(s.Config, s.Policies[0].Declaration.New(s.Policies[0].Params), nil)
-		if err != nil {
-			t.Fatal(err)
+		waits := waitsUnder(t, "gang", s)
+		if len(waits) != s.Config.NumJobs() || slices.Max(slices.Collect(maps.Values(waits))) > 1e9 {
+			t.Errorf("borrowing %s: waits = %v ns, want all jobs to start at once", borrowing, waits)
 		}
-		for i, row := range engine.Run().Rows() {
-			if row.Wait() > 1e9 {
-				t.Errorf("borrowing %s: %s waits %d ns, want none", borrowing, s.Config.Job(i).ID, row.Wait())
-			}
+	}
+}
+
+// waitsUnder returns the wait in ns of each job that starts.
+func waitsUnder(t *testing.T, policy string, s *Scenario) map[string]int64 {
+	t.Helper()
+	if err := s.Select([]string{policy}); err != nil {
+		t.Fatal(err)
+	}
+	engine, err := sim.New(s.Config, s.Policies[0].Declaration.New(s.Policies[0].Params), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	waits := map[string]int64{}
+	for i, row := range engine.Run().Rows() {
+		if row.FirstStart >= 0 {
+			waits[s.Config.Job(i).ID] = row.Wait()
 		}
+	}
+	return waits
+}
+
+func TestAReservationForATeamReachesItsQueuesForModels(t *testing.T) {
+	const jobs = `{id: x, queue: x, gpus: 8, submit: 1m, duration: 1h, gpuModels: [h100]}, {id: y, queue: y, gpus: 8, submit: 1m, duration: 1h, gpuModels: [h100]}`
+	s := withJobsOnTwoModels(t, jobs, queuesByModel, "events: [{at: 0s, do: reserve, queue: x, nodes: 'h-*'}]")
+
+	started := slices.Sorted(maps.Keys(waitsUnder(t, "backfill", s)))
+	if want := []string{"x"}; !slices.Equal(started, want) {
+		t.Errorf("started = %v, want %v", started, want)
+	}
+}
+
+// The plain quota of x spans the models, so there are no flavors. Its job fills the cluster, and x-h100 must follow it.
+func TestAReleaseInAnyQueueRetriesTheJobsOfAModel(t *testing.T) {
+	const jobs = `{id: x-any, queue: x, pods: 6, gpusPerPod: 8, duration: 1h}, {id: x-h100, queue: x, gpus: 8, submit: 1m, duration: 1h, gpuModels: [h100]}`
+	withPlainQuota := strings.Replace(queuesByModel, "{name: x, unlimited: true}", "{name: x, quota: {gpu: 48}}", 1)
+	for _, c := range []struct {
+		queues, borrowing string
+		wantGPUs          int64
+	}{{withPlainQuota, "false", 8}, {queuesByModel, "true", 16}} {
+		s := withJobsOnTwoModels(t, jobs, c.queues, "modelFlavors: true", "borrowing: "+c.borrowing)
+		if got := reachableGPUs(s, "x/h100")["x/h100"]; got != c.wantGPUs {
+			t.Errorf("borrowing %s: x/h100 can use %d GPUs, want %d", c.borrowing, got, c.wantGPUs)
+		}
+		if waits := waitsUnder(t, "gang-topology", s); len(waits) != 2 {
+			t.Errorf("borrowing %s: waits = %v, want one for each job", c.borrowing, waits)
+		}
+	}
+}
+
+// The job x-a100 has all A100s, which are the least loaded model. The retirement comes after all jobs have started.
+func TestAJobWithAChoiceFindsFreeGPUsWhenNodesRetire(t *testing.T) {
+	const jobs = `{id: x-a100, queue: x, pods: 4, gpusPerPod: 8, duration: 2h, gpuModels: [a100]}, {id: x-any, queue: x, gpus: 8, submit: 1m, duration: 1h},
+		{id: later, queue: y, gpus: 8, submit: 3h, duration: 9h, gpuModels: [h100]}`
+	s := withJobsOnTwoModels(t, jobs, queuesByModel, "modelFlavors: true", "events: [{at: 5h, do: retire, node: a-0}]")
+
+	wait, hasStarted := waitsUnder(t, "gang", s)["x-any"]
+	if !hasStarted || wait > 1e9 {
+		t.Errorf("x-any has started = %v after %d ns, want at once", hasStarted, wait)
 	}
 }

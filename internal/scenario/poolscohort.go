@@ -14,17 +14,72 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// withPoolsCohort lets the queues without a quota take only the GPUs that the other queues leave free. With the whole of each pool
-// as its own quota, such a queue would get the first flavor while that pool is full, and Kueue would requeue its jobs beside idle
-// nodes. One cohort that holds the pools prevents that, and changes no queue's limit. queues is the result of withModelFlavors.
+// This file puts the queues of a cluster with several GPU models into quotas.PoolsCohort, which changes no queue's limit.
+
+// withPoolsCohort takes the result of withModelFlavors.
 func withPoolsCohort(f *file.File, c *sim.Config, cluster *clusters.Cluster, queues quotas.Queues) quotas.Queues {
-	hasModelFlavors := asksForModelFlavors(f) && len(queues.Flavors) > 1
-	sharesPools := len(queues.Defaults) > 0 && len(queues.Queues) > 1
-	poolsChange := DeliversOrRetires(c) || len(rental.PoolsOf(c)) > 0 // only a default quota follows them
-	if !f.HasModelQuotas() || !hasModelFlavors || !sharesPools || poolsChange {
+	if !f.HasModelQuotas() || !asksForModelFlavors(f) {
 		return queues
 	}
 
+	sharesPools := len(queues.Flavors) > 1 && len(queues.Defaults) > 0 && len(queues.Queues) > 1
+	switch {
+	case sharesPools && !poolsChange(c):
+		return withSharedPools(cluster, queues)
+	case len(queues.OfModels) > 0:
+		return withSharedRetries(queues)
+	}
+	return queues
+}
+
+// poolsChange reports whether nodes come or go during a run. Only a queue's default quota follows them.
+func poolsChange(c *sim.Config) bool { return DeliversOrRetires(c) || len(rental.PoolsOf(c)) > 0 }
+
+// withSharedRetries joins the queues without letting them borrow. Kueue retries a job that found no nodes only after a release in
+// its own cohort. The queues of a team are one at the real site, so dividing them must not leave a job waiting for ever.
+func withSharedRetries(queues quotas.Queues) quotas.Queues {
+	joined := queues
+	joined.Queues = slices.Clone(queues.Queues)
+	joined.Cohorts = slices.Clone(queues.Cohorts)
+	flavors := max(1, len(queues.Flavors))
+
+	for i := range joined.Queues {
+		q := &joined.Queues[i]
+		if q.Cohort == "" {
+			q.Cohort = quotas.PoolsCohort
+			q.Groups = lists.Map(q.Resolved(), func(group quota.Group) quota.Group { return withoutBorrowing(group, flavors) })
+		}
+	}
+
+	// A cohort with a quota of its own may also have limits, and stays as it is stated.
+	for i := range joined.Cohorts {
+		cohort := &joined.Cohorts[i]
+		if cohort.Parent == "" && cohort.Groups == nil {
+			cohort.Parent = quotas.PoolsCohort
+			cohort.Groups = []quota.Group{withoutBorrowing(quota.Group{Covers: onlyGPUs}, flavors)}
+		}
+	}
+	joined.Cohorts = append(joined.Cohorts, quota.Cohort{Name: quotas.PoolsCohort})
+	return joined
+}
+
+// withoutBorrowing returns a copy of a resource group that has a borrowing limit of 0 in each flavor.
+func withoutBorrowing(group quota.Group, flavors int) quota.Group {
+	group.Flavors = slices.Clone(group.Flavors)
+	closeOtherFlavors(&group, flavors)
+	for i := range group.Flavors {
+		for resource, isCovered := range group.Covers {
+			if isCovered {
+				group.Flavors[i].Quota[resource].Borrowing = quota.Max(0)
+			}
+		}
+	}
+	return group
+}
+
+// withSharedPools lets the queues without a quota take only the GPUs that the other queues leave free. With the whole of each pool
+// as its own quota, such a queue would get the first flavor while that pool is full, and Kueue would requeue its jobs beside idle nodes.
+func withSharedPools(cluster *clusters.Cluster, queues quotas.Queues) quotas.Queues {
 	joined := queues
 	joined.Queues = slices.Clone(queues.Queues)
 	joined.Cohorts = slices.Clone(queues.Cohorts)

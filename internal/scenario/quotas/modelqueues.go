@@ -14,7 +14,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// PoolsCohort names the cohort in which the queues without a quota borrow the free GPUs of each model. No file has it.
+// PoolsCohort names the cohort that joins the queues of a cluster with several GPU models, and changes no limit. No file has it.
 const PoolsCohort = "all GPUs"
 
 // CannotBorrow reports whether the nominal quota of a queue is its limit.

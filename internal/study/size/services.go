@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -204,7 +205,7 @@ func takeQuota(c *sim.Config, service *workloads.Job) bool {
 			takeFrom(&group.Flavors[k].Quota[topology.GPU].Nominal)
 		}
 	}
-	return lacking == 0 || queue.Cohort != ""
+	return lacking == 0 || !quotas.CannotBorrow(queue)
 }
 
 // addServices puts the GPUs that besideServices has taken from a whole cluster back into the bill and the shares of a run.
