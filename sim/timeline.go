@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -52,15 +53,18 @@ func (q *queueCount) advance(t int64) {
 }
 
 func (e *Engine) newSeries() {
-	c := e.cfg
-	counts := len(c.Queues)
-	e.series.models = needs.NewGroups(needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm}, c.DistinctTemplates())
+	counts := len(e.cfg.Queues)
+	e.series.models = needs.NewGroups(siteOf(e.cfg), e.cfg.DistinctTemplates())
 	if e.series.models != nil {
 		counts += len(e.series.models.Names)
 	}
 
 	e.series.queues = make([]queueCount, counts)
 	e.series.changed = make([]int32, 0, len(e.series.queues))
+}
+
+func siteOf(c *Config) needs.Site {
+	return needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
 }
 
 // timeline allocates at its first use, so that a run which skips the timeline saves up to 16 MiB.
@@ -203,7 +207,7 @@ func (r *Result) Queue(bucket, queue int, lane QueueLane) ledger.Uint128 {
 }
 
 // WantedOfModel returns the WantedGPUs within a bucket, times ns, of the jobs that need one of several Cluster.Models.
-// Further positions stand for the models that only jobs name, and the last one for the jobs that take several.
+// Further positions stand for the models without nodes, and the last one for the jobs that take several.
 func (r *Result) WantedOfModel(bucket, model int) ledger.Uint128 {
 	return r.Queue(bucket, len(r.Config.Queues)+model, WantedGPUs)
 }

@@ -96,7 +96,8 @@ type windowMeter struct {
 
 func newWindowMeter(cfg *Config) windowMeter {
 	w := windowMeter{Window: resolveWindow(cfg)}
-	if len(cfg.Cluster.Models) > 1 {
+	site := siteOf(cfg)
+	if site.HasSeveralModels() {
 		w.useful = make([]ledger.Uint128, len(cfg.Cluster.Models))
 	}
 	return w

@@ -23,11 +23,18 @@ type Site struct {
 	Queues  []quota.Queue
 	Locals  []quota.LocalQueue
 	Slurm   *slurmsite.Site // may be nil
+
+	Retired []string // as hardware.Spec.RetiredModels
+}
+
+// HasSeveralModels counts the retired ones too, so that all sizes of a cluster have the same groups.
+func (site *Site) HasSeveralModels() bool {
+	return site.Cluster != nil && len(site.Cluster.Models)+len(site.Retired) > 1
 }
 
 // Groups divides the jobs with GPUs by the model that they need. It is not safe for concurrent use.
 type Groups struct {
-	// Names has the models of the cluster in their order, then those that only jobs name, and last Several.
+	// Names has the models of the cluster in their order, then those without nodes, and last Several.
 	Names []string
 
 	site       Site
@@ -37,12 +44,12 @@ type Groups struct {
 
 // NewGroups returns nil unless the cluster has several models. The jobs are the templates of all that will be asked about.
 func NewGroups(site Site, jobs iter.Seq[*workloads.Job]) *Groups {
-	if site.Cluster == nil || len(site.Cluster.Models) < 2 {
+	if !site.HasSeveralModels() {
 		return nil
 	}
 
 	// The jobs of a retired model keep their group, so that they show as its undone work.
-	names := slices.Clone(site.Cluster.Models)
+	names := slices.Concat(site.Cluster.Models, site.Retired)
 	for j := range jobs {
 		if model := podsets.OnlyModel(j); model != "" && !slices.Contains(names, model) {
 			names = append(names, model)

@@ -74,4 +74,9 @@ func TestJobsWithoutGPUsAndClustersOfOneModelHaveNoGroups(t *testing.T) {
 	if groups := NewGroups(site, none); groups != nil {
 		t.Errorf("groups of one model = %v, want none", groups.Names)
 	}
+
+	site.Retired = []string{"a100"}
+	if got, want := NewGroups(site, none).Names, []string{"h100", "a100", Several}; !slices.Equal(got, want) {
+		t.Errorf("groups beside a retired model = %v, want %v", got, want)
+	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -36,15 +37,16 @@ func isOfNodes(metric string) bool {
 
 // ModelGroups returns the groups ByModel of a configuration, or nil unless its cluster has several models.
 func ModelGroups(c *sim.Config) *needs.Groups {
-	if c.Cluster == nil || len(c.Cluster.Models) < 2 { // a table asks for each job
+	site := needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
+	if !site.HasSeveralModels() { // a table asks for each job
 		return nil
 	}
-	return needs.NewGroups(needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm}, c.DistinctTemplates())
+	return needs.NewGroups(site, c.DistinctTemplates())
 }
 
-// measureModels returns a group for each model of the cluster, and for each further name that has jobs.
+// measureModels returns a group for each model that the cluster has or had, and for each further name that has jobs.
 func measureModels(sums grouping[int], names []string, r *sim.Result) []Group {
-	for model := range r.Config.Cluster.Models {
+	for model := range len(r.Config.Cluster.Models) + len(hardware.Of(r.Config).RetiredModels) {
 		sums.of(model)
 	}
 	groups := sums.groups(ByModel, nil, func(group int) string { return names[group] })

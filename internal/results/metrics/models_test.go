@@ -26,8 +26,8 @@ func TestTheLoadOfAModelIsAMeanOverTheReplays(t *testing.T) {
 		values := Values{{Name: groupJobs, Number: 1}, {Name: "wait.p95_seconds", Number: wait}, {Name: BusyGPUHours, Number: busy}, {Name: CapacityGPUHours, Number: 10}}
 		return []Group{{Kind: ByModel, Name: "a", Metrics: values}}
 	}
-	r := &Run{Groups: groups(2, 10)}
-	AddReplays(r, []Replay{{groups: groups(4, 30)}})
+	r := &Run{ModelLoads: modelLoadsOf(groups(2, 10))} // a search has trimmed its groups by then
+	AddReplays(r, []Replay{{models: modelLoadsOf(groups(4, 30))}})
 
 	if got := r.ModelLoads[0]; got.Busy() != 0.3 || *got.P95 != 20 {
 		t.Errorf("busy share = %g and wait = %gs, want 0.3 and 20s", got.Busy(), *got.P95)

@@ -21,6 +21,7 @@ type Replay struct {
 
 	groups []Group
 	teams  []Team
+	models ModelLoads
 	hold   *Hold
 }
 
@@ -114,11 +115,13 @@ func NewReplay(r *sim.Result) Replay {
 			values = append(values, newValue(m.Name, number, ok))
 		}
 	}
-	return replayOf(&Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)})
+	run := &Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)}
+	run.ModelLoads = modelLoadsOf(run.Groups)
+	return replayOf(run)
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, teams: r.Teams, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, teams: r.Teams, models: r.ModelLoads, hold: r.Hold}
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -163,7 +166,7 @@ func AddReplays(r *Run, later []Replay) {
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
 	r.Teams = withMeans(r.Replays)
-	r.ModelLoads = MeanLoads(lists.Map(r.Replays, func(replay Replay) ModelLoads { return modelLoadsOf(replay.groups) }))
+	r.ModelLoads = MeanLoads(lists.Map(r.Replays, func(replay Replay) ModelLoads { return replay.models }))
 	var ofRun []Values
 	ofGroup := map[GroupKey][]Values{}
 	for i := range r.Replays {
@@ -176,7 +179,7 @@ func AddReplays(r *Run, later []Replay) {
 		if replay.hold.GPUHours() > r.Hold.GPUHours() {
 			r.Hold = replay.hold
 		}
-		replay.groups, replay.teams, replay.hold = nil, nil, nil
+		replay.groups, replay.teams, replay.models, replay.hold = nil, nil, nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })

@@ -39,3 +39,11 @@ func (c *Cluster) ModelSpeller(all []string) func(names []string) []string {
 		return slices.Clip(lists.Distinct(spelled))
 	}
 }
+
+// RetiredModels returns the field of that name in hardware.Spec.
+func (c *Cluster) RetiredModels() []string {
+	if len(c.Declared.Models) < 2 {
+		return nil
+	}
+	return lists.Filter(c.Declared.Models, func(model string) bool { return !slices.Contains(c.Models, model) })
+}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -83,7 +84,7 @@ func effectNotes(whatIf *record.WhatIf, d *report.Document) notice.List {
 func fixedQuotaNotes(s *scenario.Scenario) notice.List {
 	scale := s.Parsed().Scale
 	hasQuota := func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil }
-	resizesModel := len(scale.Nodes) > 0 && len(s.Config.Cluster.Models) > 1
+	resizesModel := len(scale.Nodes) > 0 && metrics.ModelGroups(s.Config) != nil
 	if !resizesModel || scale.Quotas != "" || !slices.ContainsFunc(s.Parsed().Queues, hasQuota) {
 		return nil
 	}
