@@ -48,7 +48,7 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	report, s := chosen.report, chosen.scenario
 	report.Log = study.LogOf(s)
 	report.Match, report.Start = record.MatchOf(report.Error.Raw), chosen.file.Workload.Start
-	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.Quotas...), chosen != unlimited
+	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.All()...), chosen != unlimited
 	if report.QuotasUsed {
 		report.PooledError = &unlimited.report.Error
 	}
@@ -129,7 +129,7 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 			continue
 		}
 		pooled = append(pooled, v)
-		if proposed.Quotas == nil {
+		if len(proposed.All()) == 0 {
 			continue
 		}
 		guesses, err := proposed.Guesses(f)
