@@ -215,6 +215,15 @@ func (f *PolicyResult) quotaNotes(q *Question) notice.List {
 		return waitsFor("Slurm's limits, and more nodes raise none",
 			"--set scale.quotas=proportional lets GrpTRES grow with the cluster; a limit per user or job needs a --set of its own")
 	}
-	return waitsFor("quota, above all in queue "+queue+", and more nodes add no quota", "--set scale.quotas=proportional lets all quotas "+
-		"grow with the cluster, or vary one with a second --vary "+text.ShellWord("queues"+file.Entry(queue)+".quota.gpu=...")+" of as many values")
+
+	remedy := "--set scale.quotas=proportional lets all quotas grow with the cluster"
+	if !hasQuotasByModel(queue, q.evaluator.Base.Queues) {
+		remedy += ", or vary one with a second --vary " + text.ShellWord("queues"+file.Entry(queue)+".quota.gpu=...") + " of as many values"
+	}
+	return waitsFor("quota, above all in queue "+queue+", and more nodes add no quota", remedy)
+}
+
+// hasQuotasByModel reports whether the figures of a queue include those of its queues for GPU models, which its own quota does not limit.
+func hasQuotasByModel(queue string, all []file.Queue) bool {
+	return slices.ContainsFunc(all, func(q file.Queue) bool { return q.PartOf == queue })
 }
