@@ -120,7 +120,7 @@ func (e *Engine) handleJob(kind eventKind, j int32) {
 	case evBackoffEnd:
 		e.requeue(j)
 	case evTimeLimit:
-		e.fail(j, CauseDeadline)
+		e.reachLimit(j)
 	case evBudget:
 		e.deactivate(j, CauseDeadline)
 	case evStarvation:

@@ -30,7 +30,7 @@ func (e *Engine) startService() {
 	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
 	e.markLaterNodes()
 	e.pace = hardware.NewPace(spec.Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
-	e.tx.viewHardware = hardware.Viewing(e.service, e.pace)
+	e.tx.viewHardware = hardware.Viewing(e.service, e.pace, spec)
 	given := spec.Quotas
 	for i := range given {
 		q := defaultQuota{DefaultQuota: &given[i]}

@@ -300,7 +300,7 @@ func (v View) Nominated(node int32) topology.Resources { return v.e.nodes.nomina
 func (v View) FreeGPUs(models uint64) int64 { return v.e.freeGPUs(models) }
 
 // ExpectedEnd returns when a running job's work ends if nothing changes, at the latest at
-// its time limit; Never when it does not run.
+// its time limit or the scenario's maxTime; Never when it does not run.
 func (v View) ExpectedEnd(j int32) int64 {
 	jb := &v.e.jobs[j]
 	if !jb.running || jb.rate == 0 {
@@ -310,5 +310,5 @@ func (v View) ExpectedEnd(j int32) int64 {
 	if !ok || d > Never-jb.settledAt {
 		return Never
 	}
-	return min(jb.settledAt+d, jb.limitAt)
+	return min(jb.cappedEnd(jb.settledAt+d), jb.limitAt)
 }

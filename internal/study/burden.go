@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -22,6 +23,7 @@ type Burden struct {
 
 	arrivals, work    uint64
 	failures, outages string
+	cap               hardware.RunCap
 
 	models *modelBurden // nil unless the cluster has several GPU models
 }
@@ -40,6 +42,7 @@ func BurdenOf(s *scenario.Scenario) Burden {
 			b.GPUs -= c.Cluster.Nodes[node].Allocatable[topology.GPU]
 		}
 	}
+	b.cap = file.Or(hardware.Of(c).Cap, hardware.RunCap{})
 	if c.Failures != nil {
 		b.failures = tableprint.MustMarshal([]any{f.Failures, f.MTBF, f.MTTR})
 	}
@@ -84,11 +87,11 @@ func outagesOf(f *file.File) string {
 	return tableprint.MustMarshal(outages)
 }
 
-// HasOtherLoad reports whether two scenarios differ in their jobs, failures or outages.
+// HasOtherLoad reports whether two scenarios differ in their jobs, failures, outages or cap on run times.
 func (b Burden) HasOtherLoad(other Burden) bool {
 	// The ideal duration of a training job depends on the fabric, which asks for no other work.
 	hasOtherWork := b.work != other.work && b.Fabric == other.Fabric
-	return b.arrivals != other.arrivals || hasOtherWork || b.failures != other.failures || b.outages != other.outages
+	return b.arrivals != other.arrivals || hasOtherWork || b.failures != other.failures || b.outages != other.outages || b.cap != other.cap
 }
 
 // Befalls reports whether a burden is a what-if of today's scenario. The size of a new cluster is a choice.

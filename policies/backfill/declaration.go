@@ -74,9 +74,9 @@ func build(s policies.Settings) sim.Policy {
 func (o *options) length(v sim.View, j int32) int64 {
 	pace, gpus, spec := hardware.PaceOf(v), hardware.InService(v).GPUs(), v.Template(j)
 	if o.actual {
-		return max(1, pace.Longest(spec, gpus, v.Job(j).Work()))
+		return slurmcore.Capped(v, j, max(1, pace.Longest(spec, gpus, v.Job(j).Work())))
 	}
-	return cmp.Or(pace.Longest(spec, gpus, slurmcore.Requested(spec)), o.defaultTime)
+	return slurmcore.Capped(v, j, cmp.Or(pace.Longest(spec, gpus, slurmcore.Requested(spec)), o.defaultTime))
 }
 
 func assumptions(s policies.Settings, cfg *sim.Config) []string {

@@ -3,6 +3,7 @@ package backfill
 import (
 	"cmp"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -24,6 +25,7 @@ type priorities struct {
 	weights
 	updated  int64
 	outdated bool
+	hasCap   bool // the scenario has maxTime
 	billed   topology.Resource
 	round    int64  // counts updates
 	all      tenant // the sum of the tenants
@@ -46,7 +48,7 @@ type tenant struct {
 }
 
 func newPriorities(v sim.View, w weights) priorities {
-	p := priorities{weights: w, billed: topology.GPU, tenantOf: map[tenantKey]int32{}}
+	p := priorities{weights: w, billed: topology.GPU, tenantOf: map[tenantKey]int32{}, hasCap: hardware.SpecOf(v).Cap != nil}
 	if v.Cluster().Capacity()[topology.GPU] == 0 {
 		p.billed = topology.CPU
 	}
@@ -118,14 +120,19 @@ func (p *priorities) score(id int32, now int64) float64 {
 // rank is a job's place in the order.
 type rank struct {
 	priority int32
-	score    int64
 	job      int32 // jobs are numbered in order of submission
+	score    int64
+	created  int64 // 0 without a cap, which alone can make a job younger than a later one
 }
 
 func (p *priorities) rank(v sim.View, j int32, c *class) rank {
 	waited := min(max(0, p.updated-v.Created(j)), p.maxAge)
 	score := float64(p.score(c.tenant, v.Now())) + float64(waited)*float64(p.age)/float64(p.maxAge)
-	return rank{c.priority, int64(score), j}
+	r := rank{priority: c.priority, job: j, score: int64(score)}
+	if p.hasCap {
+		r.created = v.Created(j)
+	}
+	return r
 }
 
 func (r rank) before(o rank) bool {
@@ -134,6 +141,8 @@ func (r rank) before(o rank) bool {
 		return r.priority > o.priority
 	case r.score != o.score:
 		return r.score > o.score
+	case r.created != o.created:
+		return r.created < o.created
 	default:
 		return r.job < o.job
 	}

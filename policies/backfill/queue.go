@@ -28,6 +28,7 @@ type classKey struct {
 	*family
 	length           int64
 	tenant, priority int32
+	stoppedAt        int64 // when the cap stopped its jobs, or 0. The jobs of a class are then as old as their numbers say
 }
 
 type podSet struct {
@@ -84,7 +85,10 @@ func (o *options) podSets(v sim.View, j int32, sets []podSet) []podSet {
 }
 
 func (q *pendingQueue) push(v sim.View, j int32, length int64, sets []podSet) {
-	key := classKey{q.familyOf(v, j, sets), length, q.tenant(v, j), v.Template(j).Priority}
+	key := classKey{q.familyOf(v, j, sets), length, q.tenant(v, j), v.Template(j).Priority, 0}
+	if q.hasCap && v.Created(j) > v.Job(j).Submit {
+		key.stoppedAt = v.Created(j)
+	}
 	c := q.classes[key]
 	if c == nil {
 		c = &class{classKey: key, head: noJob}

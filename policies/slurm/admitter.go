@@ -243,7 +243,8 @@ func (a *admitter) enter(job *pendingJob) {
 			continue
 		}
 		requested := a.requestedIn(o.partition, job)
-		e := &entry{job: job, option: o, length: a.lengthIn(o.partition, o.maxTime, requested), inReserved: o.reservation != ""}
+		length := slurmcore.Capped(a.view, job.id, a.lengthIn(o.partition, o.maxTime, requested))
+		e := &entry{job: job, option: o, length: length, inReserved: o.reservation != ""}
 		e.limited = len(o.checks) > 0 || job.class.quotaBinds
 		e.priority = a.priorityOf(e)
 		a.queue.added = append(a.queue.added, e)
@@ -296,7 +297,7 @@ func (a *admitter) fireTimers(tx *sim.Tx) {
 // start admits a job, with the ranks of each PodSet in node order.
 func (a *admitter) start(tx *sim.Tx, e *entry, parts []part) {
 	j, o, now := e.job.id, e.option, tx.Now()
-	length := a.lengthOn(e, parts)
+	length := slurmcore.Capped(a.view, j, a.lengthOn(e, parts))
 	r := &run{job: j, option: o, parts: slices.Clone(parts), start: now, requested: length, end: slurmcore.After(now, length)}
 	slices.SortStableFunc(r.parts, func(x, y part) int { return cmp.Or(cmp.Compare(x.set, y.set), cmp.Compare(x.node, y.node)) })
 	r.nodes = r.nodes.appendNodes(r.parts)

@@ -293,6 +293,7 @@ var heavy = []Note{
 	{Code: WhatIfTerms, Weight: MayChange, Text: PastFailuresText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: RepairText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: CheckpointText},
+	{Code: WhatIfTerms, Weight: MayChange, Text: StoppedJobText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: FirstNodesText},
 	{Code: WhatIfTerms, Weight: MayChange, Text: FirstCohortText},
 	{Code: NodesOutsidePools, Weight: MayReverse, Text: NodesOutsidePoolsText},

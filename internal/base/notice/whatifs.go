@@ -3,12 +3,16 @@ package notice
 // WhatIfTerms is the code of what a what-if assumes, and of the outages that count as none. The line Assumed has these notes.
 const WhatIfTerms Code = "what-if-terms"
 
+// CapCost is the code of the note on what maxTime does to the work delay of a size. It follows the headline.
+const CapCost Code = "cap-cost"
+
 // These begin the sentences of WhatIfTerms.
 const (
 	RepairText       = "a failed node is back after"
 	CheckpointText   = "a checkpoint stops its job for"
 	FirstNodesText   = "the outage takes the first GPU nodes,"
 	FirstCohortText  = "the queues without a cohort join the first one,"
+	StoppedJobText   = "a stopped job queues again at once, as the youngest,"
 	PastEventsText   = "the stated events are the site's past"
 	PastFailuresText = "the stated failures are the site's past"
 )

@@ -32,11 +32,11 @@ type Input struct {
 	Site      *file.File
 	Generated *quickstart.Start // nil unless the input is a log alone
 
-	dir         string
-	late        *quickstart.Changes // describe the site in fields that its manifests give, or name the queues of its quotas
-	whatIfs     *quickstart.Changes
-	addedJobs   *quickstart.Changes
-	moves       []file.Rule // see separateMoves
+	dir       string
+	late      *quickstart.Changes // describe the site in fields that its manifests give, or name the queues of its quotas
+	whatIfs   *quickstart.Changes
+	addedJobs *quickstart.Changes
+	moves     []file.Rule // see separateMoves
 }
 
 // Load applies what describes the site to its scenario, or generates one for its log. The caller may add to
@@ -150,23 +150,7 @@ func (in *Input) Changed(site *file.File) (*file.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	whatIfs, err = in.withQuotasOfModels(site, whatIfs)
-	if err != nil {
-		return nil, err
-	}
 	return in.expand(site, whatIfs)
-}
-
-// withQuotasOfModels lets the quotas that a log has for its GPU models follow a what-if on their nodes, as in a sweep. New nodes
-// would otherwise stay idle, and jobs would be admitted to a model that has no nodes left.
-func (in *Input) withQuotasOfModels(site *file.File, whatIfs *quickstart.Changes) (*quickstart.Changes, error) {
-	ofNodes, _ := whatIfs.Split(setsNodes)
-	followsNodes := in.Generated != nil && site.Queues != nil && site.HasModelQuotas() && site.Scale.Quotas == ""
-	if !followsNodes || ofNodes.Words() == nil {
-		return whatIfs, nil
-	}
-	growing, err := file.Set(file.Generated, "scale.quotas", "proportional")
-	return whatIfs.After([]file.Override{growing}), err
 }
 
 func setsNodes(o file.Override) bool { return strings.HasPrefix(o.Path.String(), "scale.nodes") }

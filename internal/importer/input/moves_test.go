@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // loadTwoModels loads a log whose team x names a100, y names nothing, and z names a model that no node has.
@@ -41,19 +40,5 @@ func TestARuleThatMovesJobsToAnotherModelIsNotTodays(t *testing.T) {
 		if isToday := len(today) == 2; isToday != wantsToday || len(today) == 0 || len(changed) != 2 {
 			t.Errorf("%s: %d rules today and %d with the what-ifs; the move is today's: want %t", when, len(today), len(changed), wantsToday)
 		}
-	}
-}
-
-func TestTheQuotasOfALogFollowTheNodesOfTheirModel(t *testing.T) {
-	in := loadTwoModels(t, "scale.nodes.a100", "2")
-	queues := must(file.Set("test", "queues", "[{name: x, unlimited: true}, {name: x/a100, partOf: x, gpuModel: a100, quota: {gpu: 8}}]"))
-	site := must(in.Site.With(queues))
-	if !must(in.Changed(site)).Scale.GrowsQuotas() {
-		t.Error("the quotas stay, want them to grow")
-	}
-
-	fixed := must(site.With(must(file.Set("test", "scale.quotas", "fixed"))))
-	if must(in.Changed(fixed)).Scale.GrowsQuotas() {
-		t.Error("the quotas grow although the user has fixed them")
 	}
 }

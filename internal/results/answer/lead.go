@@ -84,6 +84,7 @@ func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []
 	if b.Effect != nil { // it has the sentence of that finding
 		decision = slices.Concat(b.Headline, b.Effect)
 	}
+	decision = append(decision, notice.List(a.Findings).Only(notice.CapCost).Sentences()...)
 
 	switch lead := a.Lead(); {
 	case a.neverRunLeads():

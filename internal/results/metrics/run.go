@@ -52,6 +52,7 @@ type Run struct {
 	Hold *Hold `json:"long_hold,omitempty"` // the largest of over a day, in any replay
 
 	ModelLoads ModelLoads `json:"gpu_model_loads,omitempty"` // nil unless the cluster has several models
+	Capped     *Capped    `json:"capped,omitempty"`          // of the first replay; nil without maxTime
 }
 
 // NewRun measures a run and labels it. See Measure for b.
@@ -61,7 +62,7 @@ func NewRun(label string, r *sim.Result, b *LedgerTotals) Run {
 	if jobs, _ := values.Get(UndoneJobs); jobs > 0 {
 		undone = largestUndone(r)
 	}
-	return Run{Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
+	return Run{Capped: cappedOf(r), Policy: label, Seed: r.Seed, Digest: HexDigest(r.Digest), EndSeconds: float64(r.End) / 1e9,
 		Tiers: tiersOf(r), Window: r.Window.Kind.String(), Metrics: values, Verdicts: verdicts(r), Cost: newCost(r),
 		Undone: undone, Groups: groups, Overload: overloadOf(r, values), FurtherBill: furtherBill(r), WaitingTime: newWaitingTime(r),
 		CrossZoneGangs: r.CrossZoneGangs, Hold: holdOf(r), Teams: teamsOf(r), GPUJobs: gpuJobTimes(r), ModelLoads: modelLoadsOf(groups)}

@@ -44,6 +44,9 @@ func (e *Effect) Sentences(check *metrics.LogCheck) []string {
 	if e.After.Setup.Overload() != nil {
 		sentences = append(sentences, "The cluster is then overloaded, so the waits grow for as long as that lasts.")
 	}
+	if after := e.After.Setup.Runs[0]; after.Capped != nil { // the long jobs lose, whatever their teams
+		return append(sentences, after.Capped.Sentence(after.Log != nil))
+	}
 	return append(sentences, e.onTeams()...)
 }
 

@@ -56,6 +56,8 @@ var ShortNames = []ShortName{
 		phrase: "repairs of #"},
 	{Name: "checkpoint", Path: "checkpoint", Values: "none,1h", Meaning: "the time between the checkpoints of each job",
 		phrase: "checkpoints every #"},
+	{Name: "maxTime", Path: "maxTime", Values: "none,24h", Meaning: "the longest run, after which a job queues again",
+		phrase: "runs of at most #"},
 	{Name: "borrowing", Path: "borrowing", Values: "off,on", Meaning: "whether queues borrow unused quota"},
 }
 
@@ -239,6 +241,7 @@ func ownWords(path, value string) string {
 
 	return map[string]string{
 		"outage=none":        "no outage",
+		"maxTime=none":       "no cap on run times",
 		"mtbf=none":          "no added failures",
 		"checkpoint=none":    "no added checkpoints",
 		"checkpoint=optimal": "optimal checkpoints",

@@ -31,6 +31,16 @@ func Accept(s *file.Slurm, jobs iter.Seq[*workloads.Job]) (changed []Refusal) {
 	return changed
 }
 
+// RefusesLongJobs reports whether the MaxTime of a partition refuses some job.
+func RefusesLongJobs(s *file.Slurm, jobs iter.Seq[*workloads.Job]) bool {
+	for refusal := range refusals(s, jobs) {
+		if refusal.Setting == "MaxTime" {
+			return true
+		}
+	}
+	return false
+}
+
 // refusals yields the rules of the first partition of each job that none of its partitions accepts.
 func refusals(s *file.Slurm, jobs iter.Seq[*workloads.Job]) iter.Seq[Refusal] {
 	var keys []classKey

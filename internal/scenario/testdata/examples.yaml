@@ -466,6 +466,8 @@ workload:
 queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 64}}]
 workload: {jobs: [{id: j, queue: a, gpus: 8, duration: 9d}]}
 outage: rack-0@1d+3d
+maxTime: 24h
+restartTime: 5m
 mtbf: 50d
 mttr: 4h
 checkpoint: 1h

@@ -64,6 +64,7 @@ type WhatIf struct {
 	advised []string // the changes that the scenario has, and the recorded cluster had not
 	nodes   int
 	policy  string
+	hasCap  bool // the changes have maxTime
 	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
 	simulated, recorded *float64
 
@@ -89,6 +90,7 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 		return nil, err
 	}
 	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
+	w.hasCap = e.Base.MaxTime != 0
 	today := outcome.Measure()
 	w.baseline = metrics.Baseline{Runs: []*metrics.Run{today}, Demand: metrics.DemandOf(outcome.Result)}
 	if p95, ok := metrics.RankedValues(today).Get(MetricOf("p95")); ok {
@@ -138,6 +140,9 @@ func (w *WhatIf) Notes() notice.List {
 		setup += " with " + text.List(w.advised)
 	} else if w.recorded != nil {
 		today += " (recorded: " + tableprint.Rounded(*w.recorded) + ")"
+	}
+	if w.hasCap { // it trades this delay for that wait
+		today += " and the work delay " + ranking.SideOf("", &ranking.Candidate{Runs: w.baseline.Runs}).DelayText()
 	}
 	return notice.List{notice.Doubt(notice.WhatIf, "This is with %s. Without that, %s on today's %s under %s.",
 		ChangesInWords(w.changes), today, text.Count(w.nodes, "node"), setup)}

@@ -112,13 +112,13 @@ func (d *Dimension) severity(s *Setup) float64 {
 		return -float64(d.size(s))
 	case d.isFactor(), d.setsNumber(".demandGPUs"):
 		return d.Number(s)
-	case d.Label(s) == "none" && (d.Sets("outage") || d.Sets("events") || d.Sets("failures") || d.Sets("mtbf")):
+	case d.Label(s) == "none" && (d.Sets("outage") || d.Sets("events") || d.Sets("failures") || d.Sets("mtbf") || d.Sets("maxTime")):
 		return math.Inf(-1)
 	case notDuration != nil:
 		return 0
-	case d.Sets("mtbf"), d.setsNumber(".meanUptime"):
+	case d.Sets("mtbf"), d.setsNumber(".meanUptime"), d.Sets("maxTime"):
 		return -float64(length)
-	case d.Sets("mttr"), d.setsNumber(".meanRepair"):
+	case d.Sets("mttr"), d.setsNumber(".meanRepair"), d.Sets("restartTime"):
 		return float64(length)
 	}
 	return 0

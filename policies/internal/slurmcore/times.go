@@ -6,6 +6,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -53,4 +54,12 @@ func Halve(x float64) float64 {
 		sum += term
 	}
 	return math.Ldexp(sum, -int(whole))
+}
+
+// Capped returns the ns to plan with for one run of a job, if all its work would take some ns.
+func Capped(v sim.View, j int32, length int64) int64 {
+	if spec := hardware.SpecOf(v); spec.Cap != nil && spec.IsCapped(v.Job(j)) {
+		return min(length, spec.Cap.Limit)
+	}
+	return length
 }

@@ -1,0 +1,38 @@
+package size
+
+import (
+	"context"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// capDelays returns nil unless the cluster that the answer names has maxTime. The error is that of a run.
+func (s *search) capDelays(ctx context.Context) (*record.CapDelays, error) {
+	candidate, err := (&builtValue{q: s.q, position: s.namedPosition()}).load()
+	if err != nil {
+		return nil, err
+	}
+	own := new(*candidate)
+	if err := own.Select([]string{s.label}); err != nil {
+		return nil, err
+	}
+	return record.CapDelaysOf(ctx, own)
+}
+
+// namedPosition returns that of today's cluster if it suffices, else that of the first value which does, else the last that was tried.
+func (s *search) namedPosition() int {
+	today := s.q.todaysPosition()
+	if today >= 0 && s.points[today] != nil && s.points[today].suffices() {
+		return today
+	}
+	if s.sufficient >= 0 {
+		return s.sufficient
+	}
+	for position, p := range slices.Backward(s.points) {
+		if p != nil {
+			return position
+		}
+	}
+	return 0
+}
