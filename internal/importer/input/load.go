@@ -49,6 +49,7 @@ func Load(r Request) (in *Input, err error) {
 		}
 	}
 
+	r.Changes = r.Changes.SpellOutPurchases()
 	if r.Scenario != nil && !r.NoWhatIfs {
 		if err := r.separateWhatIfs(); err != nil {
 			return nil, err
@@ -106,7 +107,7 @@ func (r *Request) isWhatIf(o file.Override) bool {
 	switch field := o.Field(); {
 	case r.NoWhatIfs && !r.IsWritten, r.addsJobs(o), field == "fabric" && r.StatesFabric:
 		return false
-	case o.Scales(), slices.Contains(file.WhatIfFields, field), field == "events" && (r.eventsAreWhatIfs || r.needsQueues(o)):
+	case o.Scales(), o.Buys(), slices.Contains(file.WhatIfFields, field), field == "events" && (r.eventsAreWhatIfs || r.needsQueues(o)):
 		return true
 	case r.Scenario == nil:
 		return r.StatesQuotas && (field == "queues" || field == "cohorts")

@@ -42,3 +42,17 @@ func TestARuleThatMovesJobsToAnotherModelIsNotTodays(t *testing.T) {
 		}
 	}
 }
+
+func TestAPurchaseIsNotTodays(t *testing.T) {
+	for _, name := range []string{"new", `"7"`} {
+		in := loadTwoModels(t, "offers", "[{name: other, gpus: 4, nodeHour: 1}, {name: "+name+", gpus: 8, gpuModel: h100, nodeHour: 1, buy: 3}]")
+
+		today, changed := must(in.Today(in.Site)).Offers, must(in.Changed(in.Site)).Offers
+		if len(today) != 2 || len(changed) != 2 || today[1].Buy != 0 || changed[1].Buy != 3 {
+			t.Errorf("offers = %+v today and %+v with the what-ifs, want a purchase of 3 only in the latter", today, changed)
+		}
+		if len(in.WhatIfs()) != 1 {
+			t.Errorf("what-ifs = %q, want the purchase alone", in.WhatIfs())
+		}
+	}
+}

@@ -81,12 +81,15 @@ func (s *ShortName) pathFor(group string) string {
 	if mapping, endsWithKey := strings.CutSuffix(s.Path, "[*]"); endsWithKey && plainKey.MatchString(group) {
 		return mapping + "." + group
 	}
+	return strings.Replace(s.Path, "[*]", namedEntry(group), 1)
+}
 
-	entry := Entry(text.Unquoted(group))
-	if IsDecimal(group) { // without quotes, it would be a position in the list
-		entry = `["` + group + `"]`
+// namedEntry is Entry for a name that may be in quotes, or a number.
+func namedEntry(name string) string {
+	if IsDecimal(name) { // without quotes, it would be a position in the list
+		return `["` + name + `"]`
 	}
-	return strings.Replace(s.Path, "[*]", entry, 1)
+	return Entry(text.Unquoted(name))
 }
 
 // SpellOut replaces the short name and the ratios in the argument FIELD=VALUES of a flag.
