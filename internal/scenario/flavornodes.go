@@ -12,14 +12,6 @@ import (
 // selector, by which Kueue passes over the other flavors. A log has only the model, so its job would take the first flavor,
 // find no node there, and keep the quota. A flavor that suits all jobs stays as it is, and so does the hash of its scenario.
 func withModelsOfNodes(flavors []topology.Flavor, c *sim.Config, cluster *clusters.Cluster) []topology.Flavor {
-	if len(flavors) == 0 {
-		return flavors
-	}
-	wishes := wantedModels(c)
-	if wishes == nil {
-		return flavors
-	}
-
 	flavors = slices.Clone(flavors)
 	for i := range flavors {
 		selectsByLabelsAlone := len(flavors[i].Labels) > 0 && len(flavors[i].Models) == 0
@@ -30,21 +22,27 @@ func withModelsOfNodes(flavors []topology.Flavor, c *sim.Config, cluster *cluste
 		models := modelsOfFlavor(&flavors[i], cluster)
 		isOfFlavor := func(model string) bool { return slices.Contains(models, model) }
 		isUnmet := func(wanted []string) bool { return !slices.ContainsFunc(wanted, isOfFlavor) }
-		if slices.ContainsFunc(wishes, isUnmet) {
+		if slices.ContainsFunc(wantedModels(c, &flavors[i]), isUnmet) {
 			flavors[i].Models = models
 		}
 	}
 	return flavors
 }
 
-// wantedModels returns the distinct lists of GPU models to which PodSets are bound.
-func wantedModels(c *sim.Config) (wishes [][]string) {
+// wantedModels returns the distinct lists of GPU models to which PodSets are bound. It leaves out the PodSets that pass over
+// the flavor already, as the jobs of a Slurm site do by their partition.
+func wantedModels(c *sim.Config, flavor *topology.Flavor) (wishes [][]string) {
+	keys := map[string]bool{}
+	for key := range flavor.Labels {
+		keys[key] = true
+	}
+
 	for job := range c.DistinctTemplates() {
 		for i := range job.PodSets {
-			wanted := job.PodSets[i].Models
-			isListed := slices.ContainsFunc(wishes, func(other []string) bool { return slices.Equal(other, wanted) })
-			if len(wanted) > 0 && !isListed {
-				wishes = append(wishes, wanted)
+			set := &job.PodSets[i]
+			isListed := slices.ContainsFunc(wishes, func(other []string) bool { return slices.Equal(other, set.Models) })
+			if len(set.Models) > 0 && !isListed && flavor.Wanted(set.NodeSelector, &set.NodeAffinity, keys) {
+				wishes = append(wishes, set.Models)
 			}
 		}
 	}

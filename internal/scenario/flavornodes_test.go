@@ -46,6 +46,7 @@ func TestAFlavorHasTheModelsOfItsNodes(t *testing.T) {
 	}{
 		"a job of any model":      {"", "", [][]string{nil, nil, nil, nil}},
 		"a job of one model":      {"gpuModels: [h100]", "", [][]string{{"", fullA100}, nil, {""}, nil}},
+		"a job with a selector":   {"gpuModels: [h100], nodeSelector: {pool: h}", "", [][]string{nil, nil, nil, nil}},
 		"a model that is retired": {"gpuModels: [a100]", "scale: {nodes: {" + fullH100 + ": 0}}", [][]string{nil, {fullH100}, {""}, nil}},
 	} {
 		s := onTwoModels(t, "", flavors+"workload: {jobs: [{id: j, duration: 1h, pods: 1, gpusPerPod: 8, "+c.job+"}]}, "+c.fields)
