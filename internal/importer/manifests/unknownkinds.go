@@ -18,9 +18,13 @@ import (
 
 var (
 	// podRequest matches the fields in which a workload of any kind asks for resources.
-	podRequest = regexp.MustCompile(`[cC]ontainers\[|(^|\.)(\w*[rR]esources|resourcesPer\w+)\.(requests|limits)\.`)
+	podRequest = regexp.MustCompile(`[cC]ontainers\[|(^|\.)(\w*[rR]esources|resourcesPer\w+)\.(requests|limits)\.|(^|\.)minResources\.`)
+	// quotaKind matches the kinds that have no pods, so that their resources.limits are those of a team.
+	quotaKind = regexp.MustCompile(`(Quota|Queue)$`)
+	// bareGPU matches a number of GPUs that has no resource's name, such as gpu, deservedGpus or gpuQuota.
+	bareGPU = regexp.MustCompile(`(?i)gpus?$|^gpus?(quota|limit)$`)
 	// quotaWord matches a kind or a field under which a bare "gpu" is a quota, and not the size of a job.
-	quotaWord = regexp.MustCompile(`(?i)quota|queue|limit|hard|capa[bc]i|deserved|guarantee|budget`)
+	quotaWord = regexp.MustCompile(`(?i)quota|queue|limit|hard|capa[bc]i|deserved|guarantee|budget|allowed`)
 	// upperBound matches the fields whose absence means no limit, and lowerBound those whose absence means no claim.
 	upperBound = regexp.MustCompile(`(?i)hard|capability|max|limit`)
 	lowerBound = regexp.MustCompile(`(?i)deserved|guarantee|nominal|\bmin\b|\.quota$`)
@@ -106,13 +110,13 @@ func quantityIn(value any) (amount float64, isAmount bool) {
 
 func isGPUQuota(kind string, at path) bool {
 	field := at.String()
-	if podRequest.MatchString(field) || at.isWithin("metadata") || at.isWithin("status") {
+	isOfPod := podRequest.MatchString(field) && !quotaKind.MatchString(kind)
+	if isOfPod || at.isWithin("metadata") || at.isWithin("status") {
 		return false
 	}
 	return slices.ContainsFunc(at, func(step any) bool {
 		name := fmt.Sprint(step)
-		isBare := strings.EqualFold(name, "gpu") || strings.EqualFold(name, "gpus")
-		return isGPU(name) || isBare && quotaWord.MatchString(kind+"."+field)
+		return isGPU(name) || bareGPU.MatchString(name) && quotaWord.MatchString(kind+"."+field)
 	})
 }
 

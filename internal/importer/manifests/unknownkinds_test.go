@@ -20,6 +20,9 @@ func TestACutOfGPUsFailsInAnyKind(t *testing.T) {
 		server  = object("serving.kserve.io/v1beta1", "InferenceService", "predictor: {model: {resources: {limits: {nvidia.com/gpu: 77}}}}")
 		trainer = object("example.com/v1", "Experiment", "gpus: 77")
 		program = object("apps/v1", "Deployment", "template: {spec: {containers: [{name: c, resources: {limits: {nvidia.com/gpu: 77}}}]}}")
+		project = object("run.ai/v1", "Project", "deservedGpus: 77, maxAllowedGpus: 99")
+		ofTeam  = object("example.com/v1", "TeamQuota", "resources: {limits: {nvidia.com/gpu: 77}}")
+		gang    = object("scheduling.volcano.sh/v1beta1", "PodGroup", "minMember: 2, minResources: {nvidia.com/gpu: 77}")
 		newTeam = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: blue}}\n"
 	)
 	for name, c := range map[string]struct {
@@ -44,6 +47,11 @@ func TestACutOfGPUsFailsInAnyKind(t *testing.T) {
 		"a named item":             {listed, edited(listed, "77", "8"), true},
 		"a smaller pool":           {pool, edited(pool, "77", "8"), true},
 		"a new pool":               {"", pool, false},
+		"fewer deserved GPUs":      {project, edited(project, "77", "8"), true},
+		"fewer allowed GPUs":       {project, edited(project, "99", "88"), true},
+		"more allowed GPUs":        {project, edited(project, "99", "100"), false},
+		"the limits of a quota":    {ofTeam, edited(ofTeam, "77", "8"), true},
+		"a smaller gang":           {gang, edited(gang, "77", "8"), false},
 		"a smaller server":         {server, edited(server, "77", "1"), false},
 		"a smaller job":            {trainer, edited(trainer, "77", "1"), false},
 		"a smaller Deployment":     {program, edited(program, "77", "1"), false},
