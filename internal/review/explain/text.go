@@ -257,6 +257,8 @@ func (e *Event) text() string {
 		}
 	}
 	switch {
+	case e.Restart != nil:
+		return e.stopText()
 	case e.Preemptor != "" && e.Kind == "pod_evict":
 		s = text.Count(int(e.Pods), "pod") + " preempted by " + name(e.Preemptor)
 	case e.Preemptor != "":
@@ -274,6 +276,15 @@ func (e *Event) text() string {
 		return s + "; no backoff"
 	}
 	return s + "; backoff " + span(*e.Backoff)
+}
+
+// stopText describes a stop at the cap.
+func (e *Event) stopText() string {
+	s := "stopped at maxTime; it keeps its progress and queues as the youngest"
+	if *e.Restart > 0 {
+		s += ". Its next run begins with a restart of " + span(*e.Restart)
+	}
+	return s
 }
 
 // label is the reason, with the real scheduler's name for it.
