@@ -23,9 +23,12 @@ func resolveCap(f *file.File, r *stage.Report) *hardware.RunCap {
 
 	// A run must work for longer than it restarts. Runs of seconds would also take millions of events for a long job.
 	restart := file.Or(f.RestartTime, assumedRestart)
-	if f.MaxTime-restart <= restart || f.MaxTime < file.ShortestCycle {
-		r.Fail(decode.At("maxTime"), "%s: expected at least %s, and over twice the restartTime of %s; a number without a unit is seconds",
-			f.MaxTime, file.ShortestCycle, restart)
+	if f.MaxTime < file.ShortestCycle {
+		r.Fail(decode.At("maxTime"), "%s: expected at least %s; a number without a unit is seconds", f.MaxTime, file.ShortestCycle)
+		return nil
+	}
+	if f.MaxTime-restart <= restart {
+		r.Fail(decode.At("maxTime"), "%s leaves a run less time to work than to restart: expected over twice the restartTime of %s", f.MaxTime, restart)
 		return nil
 	}
 

@@ -150,6 +150,11 @@ func (w *WhatIf) Notes() notice.List {
 
 // AddTo returns some findings with Notes.
 func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
+	// Findings with their own work delays have those of more replays, which these would seem to contradict.
+	if w != nil && notice.List(findings).Only(notice.CapCost) != nil {
+		w = new(*w)
+		w.hasCap = false
+	}
 	return notice.Collect(notice.Join(notice.List(findings), w.Notes()), nil, nil, nil)
 }
 

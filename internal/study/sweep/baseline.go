@@ -34,7 +34,8 @@ type Baseline struct {
 // runBaseline fills that of the results.
 func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
 	lacksToday := p.today != nil && p.today.At == nil
-	if !lacksToday || p.targets != nil {
+	variesCap := slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Sets("maxTime") }) // a target hides what a cap costs
+	if !lacksToday || p.targets != nil && !variesCap {
 		return nil
 	}
 	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
