@@ -131,7 +131,7 @@ func TestBorrowingNamesTheCohortThatItChooses(t *testing.T) {
 	for queues, want := range map[string]bool{
 		"[{name: a, quota: {gpu: 8}, cohort: x}, {name: b, quota: {gpu: 8}, cohort: y}, {name: c, quota: {gpu: 8}}]": true,
 		"[{name: a, quota: {gpu: 8}, cohort: x}, {name: b, quota: {gpu: 8}, cohort: x}, {name: c, quota: {gpu: 8}}]": false,
-		"[{name: a, quota: {gpu: 8}, cohort: x}, {name: b, quota: {gpu: 8}, cohort: y}]":            false,
+		"[{name: a, quota: {gpu: 8}, cohort: x}, {name: b, quota: {gpu: 8}, cohort: y}]":                             false,
 	} {
 		s := mustHaveTwoModels(t, "queues="+queues, "borrowing=on")
 		if got := s.Assumptions.Has(notice.WhatIfTerms); got != want {
