@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -116,6 +117,14 @@ func TestLinesRepeatWhatTheScenarioGuessed(t *testing.T) {
 	f := parse(t, twoQueues+`assumed: ["guessed: the quotas"]`+"\n"+listed+pairs("p", 2, 0))
 	script := string(find(t, ask(f, "", "gang")).schedulerFile(kueueFile))
 	if !strings.Contains(script, "\n# guessed: the quotas\n") {
+		t.Errorf("the script does not say it:\n%s", script)
+	}
+}
+
+func TestLinesRepeatWhatStopsTheAnswer(t *testing.T) {
+	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 2, 0)), "", "gang"))
+	a.Warnings.Add(notice.Warning(notice.UnroutedJobs, "the cause").Weighing(notice.StopsAnswer))
+	if script := string(a.schedulerFile(kueueFile)); !strings.Contains(script, "\n# Do not act on this advice: the cause\n") {
 		t.Errorf("the script does not say it:\n%s", script)
 	}
 }

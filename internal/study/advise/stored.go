@@ -162,8 +162,12 @@ func (a *Answer) linesOf(name string) []byte {
 	}
 	head := "# gangplan has changed nothing in your cluster. Review these lines before you use them.\n"
 	for _, n := range notice.Join(a.Assumptions, a.Warnings) {
-		if n.Kind == notice.KindGuessed { // such as queues that the cluster does not have
-			head += "# " + strings.Join(strings.Fields(n.String()), " ") + "\n"
+		line := strings.Join(strings.Fields(n.String()), " ")
+		switch {
+		case n.Weight == notice.StopsAnswer: // whoever applies the file may never have seen the answer
+			head += "# Do not act on this advice: " + line + "\n"
+		case n.Kind == notice.KindGuessed: // such as queues that the cluster does not have
+			head += "# " + line + "\n"
 		}
 	}
 	return []byte(head + b.String())
