@@ -60,7 +60,7 @@ func TestInitAppliesAWhatIfToTheSiteThatItHasFound(t *testing.T) {
 
 	whatIfs := []string{
 		"outage=4@2d+2d", "mtbf=10d", "mtbf=10d --set mttr=4h", "checkpoint=1h", "borrowing=on",
-		"demand=1.5", "demand.llm=1.5", "load=1.5", "quota.llm=64",
+		"maxTime=4h", "maxTime=4h --set restartTime=30m", "demand=1.5", "demand.llm=1.5", "load=1.5", "quota.llm=64",
 	}
 	for _, field := range file.WhatIfFields {
 		if !strings.Contains(strings.Join(whatIfs, " "), field+"=") {
