@@ -33,7 +33,23 @@ func (f *inputFlags) askForInput(cmd *cobra.Command, a *answer.Answer) {
 	if f.needsDump(a) {
 		a.Brief.Next = f.dumpCommand
 	}
+	if lacksQueues(a) {
+		a.Brief.Next = withQueueColumn(cmd)
+	}
 	f.askForUnit(cmd, a)
+}
+
+// lacksQueues reports whether an answer is stopped because its log names no queues of its dump. Any other command would stop too.
+func lacksQueues(a *answer.Answer) bool {
+	return notice.List(a.Findings).OfWeight(notice.StopsAnswer).Has(notice.UnroutedJobs)
+}
+
+// withQueueColumn repeats a command with a placeholder for the column of the queues. It is nil if the command reads no log.
+func withQueueColumn(cmd *cobra.Command) []string {
+	if cmd.Flags().Lookup("columns") == nil {
+		return nil
+	}
+	return again(cmd, "--columns", "queue=COLUMN")
 }
 
 // offerEqualQuotas serves a comparison on a dump whose queues have several flavors, which no ResourceQuota can express. It adds a
