@@ -106,7 +106,7 @@ type Step struct {
 type MoreNodes struct {
 	Added            int     `json:"added"`
 	IsMix            bool    `json:"mix,omitempty"`   // each of several kinds of node grows alike
-	Kinds            string  `json:"kinds,omitempty"` // the added nodes of such a mix, as in "2 of h100 and 1 of v100"
+	Kinds            string  `json:"kinds,omitempty"` // the added nodes, as in "2 of h100 and 1 of v100" or "all of h100"
 	GrowsQuotas      bool    `json:"quotas_grow,omitempty"`
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`

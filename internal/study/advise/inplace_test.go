@@ -137,3 +137,24 @@ func TestABurstLeadsIfNoSettingHelps(t *testing.T) {
 		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
 	}
 }
+
+// Three jobs a day queue for the one node of h100. Of two more nodes in today's mix, only one would serve them.
+func TestMoreNodesAreOfTheModelThatIsShort(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus,gpu_models\n"
+	for day := range 28 {
+		log += fmt.Sprintf("%d,21600,8,h100\n%[1]d,21600,8,h100\n%[1]d,21600,8,h100\n%[1]d,3600,8,a100\n", day*86400)
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	const cluster = "cluster: {nodes: [{name: h, gpus: 8, gpuModel: h100}, {name: a, count: 7, gpus: 8, gpuModel: a100}]}\n"
+	q := ask(parse(t, cluster+"workload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
+	q.AcceptLoad = true
+
+	more := find(t, q).MoreNodes
+	if more == nil || more.Added != 2 || more.IsMix || more.WorkDelaySeconds != 0 {
+		t.Errorf("more nodes = %+v, want two of h100, which end all waits", more)
+	}
+}
