@@ -41,6 +41,9 @@ func (s *Scenario) Config() *sim.Config {
 // Run simulates the scenario under the named policies, or under its own if none is named. A name
 // is a label of the scenario or a registered policy. Verdicts such as a deadlock are part of the
 // result. Run fails on an unknown name, if ctx ends, or if a policy panics or breaks an invariant.
+//
+// The digests equal those of `gangplan run`, but that command does more. Run simulates each policy
+// once unless the scenario has `replays`, and it does not set a what-if, such as an outage, against today.
 func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document, error) {
 	if s == nil || s.loaded.Config == nil {
 		return nil, errors.New("gangplan: Run needs a scenario from Load")

@@ -62,7 +62,7 @@ func (f *sweepFlags) planOf(cmd *cobra.Command, s *matrix.Study) (*sweep.Plan, e
 	return p, f.setTargets(p, s)
 }
 
-// setTargets takes those of --target, or else those of the study, which an error then names.
+// setTargets takes the targets from --target, or else from the study, which an error then names.
 func (f *sweepFlags) setTargets(p *sweep.Plan, s *matrix.Study) error {
 	if f.targets != nil {
 		return p.SetTargets(f.targets)

@@ -6,6 +6,8 @@
 // refusing them. [Compare] applies the rules to two candidates, and [Rank] to any number.
 // standing.go gives each row its [Standing], a [Contest] joins those of a sweep's points, and a [Headline] states them.
 // [ByJobs] decides which candidates can be compared at all, and [Basis] what a result rests on.
+// [Steps] are the rows that add one change at a time to today's scheduler, and an [Effect] sets a what-if against today.
+// In spite of its name, whatifs.go is about the rows of other schedulers.
 // docs/concepts/ranking.md gives the rules and the evidence for their thresholds.
 //
 // Whether two runs had the same jobs follows from the checksums in their Setup, and from the scenario, load

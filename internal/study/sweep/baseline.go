@@ -31,7 +31,7 @@ type Baseline struct {
 	Values map[string]string `json:"values,omitempty"`
 }
 
-// runBaseline fills that of the results.
+// runBaseline simulates today's cluster if no cell has it, and stores the runs in results.Baseline.
 func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
 	lacksToday := p.today != nil && p.today.At == nil
 	variesCap := slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Sets("maxTime") }) // a target hides what a cap costs
@@ -116,7 +116,8 @@ func hasToday(f *file.File) bool {
 	return f.Workload.Trace != nil || f.Workload.Synthetic == nil && !f.IsNewCluster()
 }
 
-// fixedChanges names those of --set, and the axes with one value. outageNodes is as in metrics.Setup.
+// fixedChanges words the changes that all cells share: each --set, and each axis with one value.
+// outageNodes is as in metrics.Setup.
 func (p *Plan) fixedChanges(outageNodes string) (changes []string) {
 	for _, change := range file.Or(p.evaluator.WhatIf, study.WhatIf{}).Changes {
 		changes = append(changes, file.InWordsOn(change, outageNodes))
