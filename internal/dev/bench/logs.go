@@ -55,6 +55,8 @@ func commandsOnLogs(shared string) []work {
 			command += fmt.Sprintf(" --nodes %dx9x8", 15*size.times)
 			list = append(list, work{name: size.prefix + name, log: size.log, command: strings.Fields(command)})
 		}
+		add("three", "run --policy per-pod,gang,gang-topology")
+		add("brief", "run --policy kueue -o brief") // as on a terminal
 		add("kueue", "run --policy kueue")
 		add("steps", "run")
 		add("sweep", fmt.Sprintf("sweep --vary nodes=%d,%d,%d --out results", 126*size.times, 135*size.times, 144*size.times))

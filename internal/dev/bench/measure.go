@@ -37,7 +37,11 @@ type row struct {
 func (w work) arguments(dir string) ([]string, error) {
 	if w.log != nil {
 		path, err := w.log(dir)
-		return append(slices.Clone(w.command), path, "-o", "json"), err
+		args := append(slices.Clone(w.command), path)
+		if !slices.Contains(args, "-o") {
+			args = append(args, "-o", "json")
+		}
+		return args, err
 	}
 	file := filepath.Join(dir, "scenario.yaml")
 	text, err := w.scenario(dir)
