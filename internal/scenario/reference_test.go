@@ -340,3 +340,13 @@ func eachString(v reflect.Value, do func(owner reflect.Type, f *file.Field, v re
 		}
 	}
 }
+
+func TestEveryShortNameIsDocumented(t *testing.T) {
+	page := readText(t, "../../docs/guides/sweep.md")
+	for _, short := range file.ShortNames {
+		name, _, _ := strings.Cut(short.Name, ".")
+		if !strings.Contains(page, "`"+name+"=") && !strings.Contains(page, "`"+name+".") {
+			t.Errorf("the guide to sweeps lacks the axis %s", short.Name)
+		}
+	}
+}

@@ -103,3 +103,12 @@ func TestAcross(t *testing.T) {
 		})
 	}
 }
+
+func TestMessagesThatOnlyOneRunHasDoNotCount(t *testing.T) {
+	r := Run{Sizes: []int64{1, 2, 4, 8, 16}, Nanos: []float64{10, 20, 40, 80, 999}}
+	for size, want := range map[int64][]int64{8: {4, 8}, 3: {2, 4}} {
+		if got := r.largestUpTo(size).Sizes; !slices.Equal(got, want) {
+			t.Errorf("beside a run of up to %d bytes, the compared sizes are %v, want %v", size, got, want)
+		}
+	}
+}

@@ -87,3 +87,19 @@ func TestADearerRowCanLoseToAnotherOfItsPrice(t *testing.T) {
 		t.Errorf("standings = %q, want %q", got, want)
 	}
 }
+
+// The jobs end sooner on the faster GPUs. If they are also delayed more, that is a trade-off, so the lower score leads.
+func TestSlowerGPUsMayLeadUnlessTheFasterOnesBeatThem(t *testing.T) {
+	onGPUs := func(name string, delayMinutes, workHours float64) *Candidate {
+		row := replayedRow(name, delayMinutes)
+		row.Runs[0].Setup.GPUs = &metrics.GPUs{Speeds: true}
+		having(row, submittedWork, workHours)
+		return having(row, completion, 3600*workHours+60*delayMinutes)
+	}
+
+	for delayOnFaster, want := range map[float64][]Standing{100: {Leads, Trades}, 10.5: {Behind, Leads}} {
+		if got := judge([]*Candidate{onGPUs("slower", 10, 200), onGPUs("faster", delayOnFaster, 100)}); !slices.Equal(got, want) {
+			t.Errorf("with a delay of %g minutes on the faster GPUs, standings = %q, want %q", delayOnFaster, got, want)
+		}
+	}
+}

@@ -60,6 +60,10 @@ workload: {jobs: [{id: a, gpus: 8, duration: 5h, submitEvery: 1d, arrivals: rand
 		t.Errorf("sides = %s and %s beside the baseline %v, want the cells 900d and 500d", before, after, s.Baseline)
 	}
 
+	if name := r.Effect.Before.Name; !strings.Contains(name, "900d") {
+		t.Errorf("the mildest value is called %q, want its own name, since it is not today's", name)
+	}
+
 	s = storedSweep(t, planned, "nodes=3,4")
 	if e := s.Review(s.cells()).Effect; e != nil {
 		t.Errorf("effect of its sizes = %+v, want none", e)
