@@ -146,7 +146,10 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.After.Wait != nil && p.CheckedRange().String() != after.Value:
 		after.Note += "; " + p.CheckedRange().String() + " under the assumptions below"
 	}
-	if p.Kind == plan.Keep {
+	switch {
+	case p.Kind == plan.Keep && p.WhatIf != nil: // today's wait may miss the target that the what-if meets
+		after.Label, after.Note = wait+" with the what-if", "nothing else has to change"
+	case p.Kind == plan.Keep:
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
 	if p.Shift != nil {

@@ -34,6 +34,14 @@ func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
 	}
 }
 
+func TestTheSecondFigureOfAWhatIfThatSufficesIsItsOwnWait(t *testing.T) {
+	whatIf := &plan.WhatIf{Today: plan.Point{Nodes: 8, Wait: new(72000.0)}}
+	p := &plan.Plan{Kind: plan.Keep, Nodes: plan.Nodes{Today: 8, ToBuy: new(0)}, WhatIf: whatIf, After: &plan.Point{Nodes: 8, Wait: new(1800.0)}}
+	if got := keyFigures(p); got[0].Value != "20h" || got[1].Value != "30m" {
+		t.Errorf("figures = %v, want 20h today and 30m with the what-if", got)
+	}
+}
+
 func TestTheSecondFigureOfAPlanWithARemedyIsItsWait(t *testing.T) {
 	options := []plan.Option{{Nodes: 8}, {Nodes: 12}}
 	p := &plan.Plan{Kind: plan.OutOfReach, Nodes: plan.Nodes{Today: 8}, Sizes: options, Options: options[1:], AfterRemedy: &plan.AfterRemedy{Nodes: 9, Wait: 1800}}
