@@ -57,6 +57,16 @@ func CheckpointNotes(candidates []*Candidate) notice.List {
 	if !isUnstated || difference <= leastLostShare*most.amount(submittedWork) {
 		return nil
 	}
-	n := notice.Doubt(LostFromStart, "The log has no checkpoints, so an interrupted job starts again from zero.")
+
+	from := "zero"
+	if slices.ContainsFunc(candidates, stopsAtCap) { // a stop saves the job's progress, as a checkpoint would
+		from += " or from its last stop at the cap, which favours the cap"
+	}
+	n := notice.Doubt(LostFromStart, "The log has no checkpoints, so an interrupted job starts again from %s.", from)
 	return notice.List{n.WithRemedy("; ", "if yours resume, state that in workload.rules or with --set checkpoint=1h")}
+}
+
+func stopsAtCap(c *Candidate) bool {
+	stopped := c.Runs[0].Capped
+	return stopped != nil && stopped.Jobs > 0
 }
