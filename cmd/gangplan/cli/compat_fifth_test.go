@@ -189,7 +189,7 @@ func TestStrictPassesEvictionsOfJobsThatFinish(t *testing.T) {
 
 func TestTheRecipeOfTheUpgradePageGivesTheDigestsOfTheFifthRelease(t *testing.T) {
 	t.Chdir("../../..")
-	_, section, _ := strings.Cut(releasedFile(t, "docs/upgrading.md"), "### Repeat a run of 0.5")
+	_, section, _ := strings.Cut(releasedFile(t, "docs/reference/older-releases.md"), "### Repeat a run of 0.5")
 	_, recipe, _ := strings.Cut(section, "```sh\ngangplan ")
 	recipe, _, _ = strings.Cut(recipe, "```")
 	var arguments []string
