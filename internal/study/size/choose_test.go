@@ -298,3 +298,15 @@ policies: [gang]`, "max<=15m")
 		t.Errorf("%s; %s", words, notes)
 	}
 }
+
+func TestJobsThatTheChosenOfferRunsAreNotUndone(t *testing.T) {
+	f, words, _ := choiceOf(t, `policies: [backfill]
+cluster: {synthetic: {hosts: 1, gpus: 8, gpuModel: a100}}
+workload: {jobs: [{id: old, gpus: 8, duration: 1h, gpuModels: [a100]}, {id: new, gpus: 8, duration: 1h, gpuModels: [h200]}]}
+reference: {gpuModel: a100}
+speeds: {a100: 1, h200: 1}
+offers: [{name: h200, gpus: 8, gpuModel: h200, nodeHour: 10}]`, "wait.max_seconds<=1m")
+	if notes := f.undoneNotes(); words != "1 node of h200" || len(notes) > 0 {
+		t.Errorf("choice = %s with the notes %v, want 1 node of h200 and none", words, notes)
+	}
+}

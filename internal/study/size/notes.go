@@ -125,15 +125,20 @@ func (f *PolicyResult) weightOfRejected() notice.Weight {
 
 // undoneNotes names the jobs that never finish at the answer, and an earlier value at which some never fit.
 func (f *PolicyResult) undoneNotes() (notes notice.List) {
-	// Point.Undone also counts the jobs that until merely cuts off.
 	p := f.decisive()
+	where := "At " + label(p.Values)
+	if f.Mix == nil && f.buysOffer() { // it can run jobs that no number of today's nodes could
+		p, where = f.chosenHardware(), "With that choice"
+	}
+
+	// Point.Undone also counts the jobs that until merely cuts off.
 	_, undone := p.extremes(func(s *Seed) float64 {
 		jobs, _ := s.outline.Metrics.Get(metrics.UndoneJobs)
 		return jobs
 	})
 	if undone > 0 {
 		jobs := text.Count(int(math.Ceil(undone)), "job")
-		notes.Add(notice.Doubt(notice.UndoneWork, "At %s, %s can never finish.", label(p.Values), jobs).WithRemedy("; ", "run says why"))
+		notes.Add(notice.Doubt(notice.UndoneWork, "%s, %s can never finish.", where, jobs).WithRemedy("; ", "run says why"))
 	}
 	at := slices.IndexFunc(f.Curve, func(p Point) bool { return p.passedOver })
 	if comesFirst := at >= 0 && (f.answer < 0 || at <= f.answer); comesFirst {
