@@ -42,5 +42,5 @@ func noteRefusedTimes(f *file.File, c *sim.Config, r *stage.Report) {
 		return
 	}
 	note := notice.Doubt("partition-refuses-long-jobs", "Slurm refuses the jobs that request more than the maxTime of their partition")
-	r.Warnings.Add(note.WithRemedy("; ", "to split them instead, give --set maxTime=TIME in place of that limit"))
+	r.Warnings.Add(note.WithRemedy("; ", "to split them instead, give --set maxTime=TIME, and lift that limit with --set 'slurm.partitions[NAME].maxTime=null'"))
 }

@@ -38,7 +38,7 @@ func TestOnlyACapChangesTheScenario(t *testing.T) {
 func TestAPartitionThatRefusesLongJobsPointsToTheCap(t *testing.T) {
 	for limit, want := range map[string]bool{"1d": true, "5d": false} {
 		s := mustResolve(t, oneLongJob+"policies: [slurm]\nslurm: {partitions: [{name: p, default: true, maxTime: "+limit+"}]}")
-		if got := strings.Contains(strings.Join(s.Warnings.Strings(), " "), "--set maxTime"); got != want {
+		if got := strings.Contains(strings.Join(s.Warnings.Strings(), " "), "--set maxTime=TIME, and lift"); got != want {
 			t.Errorf("with a limit of %s, the warnings are %v", limit, s.Warnings)
 		}
 	}
