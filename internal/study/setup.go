@@ -32,6 +32,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		RandomFailures: c.Failures.IsRandom(),
 		GPUs:           metrics.GPUsOf(c),
 		OneNode:        len(c.Cluster.Nodes) == 1,
+		PodsFillNodes:  PodsFillNodes(c),
 		Feedback:       c.Feedback,
 		Expected:       s.Expected,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
@@ -178,4 +179,20 @@ func checksumsOf(c *sim.Config) (arrivals, sizes, backlog string) {
 		backlog = hex.EncodeToString(ofBacklog.Sum(nil))
 	}
 	return hex.EncodeToString(ofArrivals.Sum(nil)), hex.EncodeToString(ofSizes.Sum(nil)), backlog
+}
+
+// PodsFillNodes reports whether every pod asks for all GPUs of the largest node.
+func PodsFillNodes(c *sim.Config) bool {
+	var largest int64
+	for i := range c.Cluster.Nodes {
+		largest = max(largest, c.Cluster.Nodes[i].Allocatable[topology.GPU])
+	}
+
+	leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
+	for job := range c.DistinctTemplates() {
+		if slices.ContainsFunc(job.PodSets, leavesRoom) {
+			return false
+		}
+	}
+	return largest > 0
 }

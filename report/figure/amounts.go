@@ -3,6 +3,7 @@ package figure
 import (
 	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -133,9 +134,27 @@ func (b *Bars) extents(along, values *extent) {
 			values.add(to)
 		}
 	}
+	if b.Sum != nil {
+		b.sumAlone().extents(along, values)
+	}
 }
 
-type barsMark struct{ *Bars }
+func (b *Bars) withSum() []Layer {
+	if b.Sum == nil {
+		return b.Layers
+	}
+	return append(slices.Clip(b.Layers), *b.Sum)
+}
+
+// sumAlone returns the Sum as grouped bars, which have their texts and ranges at their ends.
+func (b *Bars) sumAlone() *Bars {
+	return &Bars{Categories: b.Categories, Layers: []Layer{*b.Sum}, Grouped: true}
+}
+
+type barsMark struct {
+	*Bars
+	isUnfilled bool // the stack has drawn the bars already
+}
 
 // Plot draws the bars.
 func (m barsMark) Plot(c draw.Canvas, p *plot.Plot) {
@@ -150,13 +169,20 @@ func (m barsMark) Plot(c draw.Canvas, p *plot.Plot) {
 			m.bar(c, box, i, k, x)
 		}
 	}
+	if m.Sum != nil {
+		barsMark{Bars: m.sumAlone(), isUnfilled: true}.Plot(c, p)
+	}
 }
 
 // bar draws one bar and its text: inside if it is part of a stack, else beyond its end.
 func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int, x func(float64) vg.Length) {
 	layer := &m.Layers[k]
-	if amount(layer.Values[i]) > 0 {
-		fill(c, box, layer.Color.rgba())
+	layerColor := layer.Color
+	if layer.Colors != nil {
+		layerColor = layer.Colors[i]
+	}
+	if amount(layer.Values[i]) > 0 && !m.isUnfilled {
+		fill(c, box, layerColor.rgba())
 		c.StrokeLines(draw.LineStyle{Color: paper, Width: vg.Points(0.5)}, outline(box))
 	}
 	if m.Grouped && layer.Ranges != nil && layer.Ranges[i].Low < layer.Ranges[i].High {
@@ -171,7 +197,7 @@ func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int, x func(float64)
 	style.YAlign = draw.YCenter
 	room := vg.Point{X: math.MaxInt32, Y: box.Size().Y + 2}
 	if !m.Grouped {
-		style.Color, style.XAlign = textColour(layer.Color.rgba()), draw.XCenter
+		style.Color, style.XAlign = textColour(layerColor.rgba()), draw.XCenter
 		at.X, room = (box.Min.X+box.Max.X)/2, box.Size()
 	}
 	if style.Width(layer.Texts[i])+3 <= room.X && 9 <= room.Y {

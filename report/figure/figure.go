@@ -124,6 +124,7 @@ type Layer struct {
 	Values []float64 // per interval or category
 	Texts  []string  // optional bar labels, drawn if they fit
 	Ranges []Range   // optional and finite, drawn as a line across the end of each grouped bar
+	Colors []Color   // optional; one for each bar, in place of Color
 }
 
 // Bars are horizontal bars, stacked or grouped, with the first category on top.
@@ -131,6 +132,7 @@ type Bars struct {
 	Categories []string
 	Layers     []Layer
 	Grouped    bool
+	Sum        *Layer // optional; its Texts and Ranges stand at the end of each stack
 }
 
 // Heat is a heat map in which larger is darker. NaN is white and crossed out; +Inf is dark red.
@@ -215,7 +217,7 @@ func (p *Panel) check() error {
 		return checkLayers(s.Layers, len(s.Edges)-1)
 	}
 	if b := p.Bars; b != nil {
-		return checkLayers(b.Layers, len(b.Categories))
+		return checkLayers(b.withSum(), len(b.Categories))
 	}
 	if h := p.Heat; h != nil {
 		return h.check()
@@ -227,6 +229,9 @@ func checkLayers(layers []Layer, n int) error {
 	for _, l := range layers {
 		if l.Ranges != nil && len(l.Ranges) != n {
 			return fmt.Errorf("layer %q: %d ranges, expected %d", l.Name, len(l.Ranges), n)
+		}
+		if l.Colors != nil && len(l.Colors) != n {
+			return fmt.Errorf("layer %q: %d colors, expected %d", l.Name, len(l.Colors), n)
 		}
 		if len(l.Values) != n || l.Texts != nil && len(l.Texts) != n {
 			return fmt.Errorf("layer %q: %d values and %d texts, expected %d", l.Name, len(l.Values), len(l.Texts), n)

@@ -37,7 +37,7 @@ func chart() *Chart {
 // gallery has one of everything.
 func gallery() map[string]*Chart {
 	blue, orange, grey := Style(0), Style(4), Color{220, 220, 220}
-	layers := []Layer{{"useful", blue, []float64{5, 7, 6}, []string{"50%", "70%", "60%"}, nil}, {"held", orange, []float64{0, 2, 0.1}, []string{"", "20%", "1%"}, nil}, {"free", grey, []float64{5, 1, 3.9}, nil, nil}}
+	layers := []Layer{{"useful", blue, []float64{5, 7, 6}, []string{"50%", "70%", "60%"}, nil, nil}, {"held", orange, []float64{0, 2, 0.1}, []string{"", "20%", "1%"}, nil, nil}, {"free", grey, []float64{5, 1, 3.9}, nil, nil, nil}}
 	stack := &Stack{Edges: []float64{0, 3600, 7200, 14400}, Layers: layers}
 	bars := &Bars{Categories: []string{"per-pod", "gang", "gang-topology,level=rack,mode=preferred"}, Layers: layers}
 	grouped := &Bars{Categories: []string{"0", "1", "2 to 3"}, Layers: layers[:2], Grouped: true}

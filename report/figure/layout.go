@@ -162,7 +162,7 @@ func (p *Panel) plot(f frame, shade *shade) *plot.Plot {
 		out.Add(stackMark{p.Stack})
 	}
 	if p.Bars != nil {
-		out.Add(barsMark{p.Bars})
+		out.Add(barsMark{Bars: p.Bars})
 	}
 	if p.Heat != nil {
 		out.Add(heatMark{p.Heat, shade})

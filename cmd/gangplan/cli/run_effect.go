@@ -31,8 +31,9 @@ func (f *runFlags) addBaseline(cmd *cobra.Command, s *scenario.Scenario, outcome
 	return run.AddBaseline(cmd.Context(), s, outcomes, question)
 }
 
-// impliesPolicies reports whether the compared policies are those that the import of a dump lists.
+// impliesPolicies reports whether the compared policies are only those that a dump lists, or a scenario of which the flags vary
+// something else.
 func (f *inputFlags) impliesPolicies(cmd *cobra.Command) bool {
 	areChosen := cmd.Flags().Changed("policy") || setsAny(slices.Concat(f.set, variedAxes(cmd)), file.PolicyPath, "policies")
-	return f.dump != "" && !areChosen
+	return (f.dump != "" || len(variedAxes(cmd)) > 0) && !areChosen
 }

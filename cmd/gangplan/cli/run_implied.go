@@ -21,25 +21,39 @@ func (f *runFlags) impliesSteps(cmd *cobra.Command, s *scenario.Scenario) bool {
 	isOfLog := f.start.isLogAlone() && f.start.trace != "" && named != ""
 	isOfDump := f.start.isDumpWithLog(s.Parsed()) && (named != "" || showsSteps(cmd, true, f.start.set...))
 	isOfToday := (isOfLog || isOfDump) && !f.isWhatIf
-	isForPerson := (f.format == briefFormat || f.report != "") && !f.strict && !f.trade
 	isLeftOpen := !cmd.Flags().Changed("steps") && !slices.ContainsFunc(f.start.set, statesSteps.MatchString)
-	return isOfToday && isForPerson && isLeftOpen
+	return isOfToday && f.isForPerson() && isLeftOpen
+}
+
+// impliesReplays reports whether the brief or page of a what-if under one policy takes the replays of a sweep, and so agrees with it.
+func (f *runFlags) impliesReplays(cmd *cobra.Command, s *scenario.Scenario) bool {
+	named, _ := namedPolicy(cmd)
+	hasLog := f.start.isLogAlone() && f.start.trace != "" || f.start.isDumpWithLog(s.Parsed())
+	isOfOnePolicy := named != "" && !showsSteps(cmd, s.Parsed().Steps)
+	lacksReplays := f.vary == nil && s.Replays == 0 && study.ForCells.Replays(s.Config.NumJobs()) > 1
+	return f.isWhatIf && hasLog && isOfOnePolicy && lacksReplays && f.isForPerson()
+}
+
+func (f *runFlags) isForPerson() bool {
+	return (f.format == briefFormat || f.report != "") && !f.strict && !f.trade
 }
 
 var statesSteps = regexp.MustCompile(`^steps=`)
 
-// results returns the runs that the flags ask for, and those that a brief or a page shows. They differ only by implied steps.
+// results returns the runs that the flags ask for, and those that a brief or a page shows. They differ only by implied steps
+// or replays.
 func (f *runFlags) results(cmd *cobra.Command, s *scenario.Scenario) (asked, shown *runResult, err error) {
-	if !f.impliesSteps(cmd, s) {
+	implied := *f
+	implied.hasImpliedSteps = f.impliesSteps(cmd, s)
+	implied.hasImpliedReplays = f.impliesReplays(cmd, s)
+	implied.out = ""
+	if !implied.hasImpliedSteps && !implied.hasImpliedReplays {
 		asked, err = f.result(cmd, s)
 		return asked, asked, err
 	}
 
-	withSteps := *f
-	withSteps.hasImpliedSteps = true
-	withSteps.out = ""
 	if f.out == "" && f.report == "" {
-		shown, err = withSteps.result(cmd, s)
+		shown, err = implied.result(cmd, s)
 		return shown, shown, err
 	}
 
@@ -48,9 +62,9 @@ func (f *runFlags) results(cmd *cobra.Command, s *scenario.Scenario) (asked, sho
 		return nil, nil, err
 	}
 	study.Keep(cmd.Context(), asked.outcomes...)
-	shown, err = withSteps.result(cmd, s)
+	shown, err = implied.result(cmd, s)
 	if err != nil && cmd.Context().Err() == nil { // they may need more memory than the one run
-		fmt.Fprintf(cmd.ErrOrStderr(), "warning: the answer lacks the steps: %v\n", err)
+		fmt.Fprintf(cmd.ErrOrStderr(), "warning: the answer lacks the steps or replays: %v\n", err)
 		return asked, asked, nil
 	}
 	if err != nil {

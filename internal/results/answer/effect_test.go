@@ -12,7 +12,7 @@ func TestAnEffectLeadsUnlessAChoiceWasAsked(t *testing.T) {
 		brief Brief
 		want  []string
 	}{
-		{Brief{}, []string{"choice", "effect"}},
+		{Brief{}, []string{"choice"}},
 		{Brief{EffectLeads: true}, []string{"effect"}},
 		{Brief{EffectLeads: true, Overload: &Overload{}}, []string{"effect"}},
 		{Brief{EffectLeads: true, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 9}}, []string{"effect"}},

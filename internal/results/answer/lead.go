@@ -77,32 +77,51 @@ func neverRunHeadline(check *metrics.LogCheck) []string {
 
 const doNotAct = "Do not act on this result."
 
-// headline returns the sentences of the Lead, and those of the command's decision if that does not lead.
-func (a *Answer) headline(word func(notice.Note) string) (headline, displaced []string) {
+// headline returns the sentences that lead, and the answers that those displace. Every command gets its order here.
+func (a *Answer) headline(word func(notice.Note) string) (headline []string, displaced [][]string) {
 	b := a.Brief
-	decision := append(notice.List(a.Findings).Only(notice.WhatIfEffect).Sentences(), b.Headline...)
-	if b.Effect != nil { // it has the sentence of that finding
-		decision = slices.Concat(b.Headline, b.Effect)
-	}
-	decision = append(decision, notice.List(a.Findings).Only(notice.CapCost).Sentences()...)
+	findings := notice.List(a.Findings)
 
+	// 1. The command's own decision has its answer, its figures, and last its premises.
+	sentences := slices.Concat(b.Headline, findings.Only(notice.CapCost).Sentences())
+	if b.Effect == nil { // otherwise that has the sentence of this finding
+		sentences = append(findings.Only(notice.WhatIfEffect).Sentences(), sentences...)
+	}
+	decision := Statement{sentences, b.Premises}.InOrder()
+
+	// 2. Of a decision and an effect, the one that the user has asked for comes first.
+	asked, further := decision, b.Effect
+	if len(b.Headline) == 0 && b.Effect != nil {
+		asked, further = b.Effect, nil
+	} else if b.EffectLeads {
+		asked, further = b.Effect, decision
+	}
+
+	// 3. What puts the whole answer in doubt precedes both, but a what-if or a comparison can still be told from the replay.
+	var doubt []string
 	switch lead := a.Lead(); {
 	case a.neverRunLeads():
-		return neverRunHeadline(b.Check), decision
-	case b.EffectLeads && lead == CauseLeads:
-		return b.Effect, append(CauseHeadline(b.Check), b.Headline...)
-	case b.EffectLeads && lead == OverloadLeads:
-		return b.Effect, append(b.Overload.headline(), b.Headline...)
-	case b.EffectLeads && lead == DecisionLeads:
-		return b.Effect, b.Headline
-	case lead == DecisionLeads, b.IsRefusal:
-		return decision, nil
+		doubt = neverRunHeadline(b.Check)
+	case b.IsRefusal:
+		return decision, [][]string{b.Effect}
+	case lead == DecisionLeads:
+		return asked, [][]string{further}
 	case lead == StopLeads:
-		return []string{doNotAct, word(a.stops()[0])}, decision
+		doubt = []string{doNotAct, word(a.stops()[0])}
 	case lead == CauseLeads:
-		return CauseHeadline(b.Check), decision
+		doubt = CauseHeadline(b.Check)
+	default:
+		doubt = b.Overload.headline()
 	}
-	return b.Overload.headline(), decision
+	if a.choiceOutranksCause() || b.EffectLeads && a.Lead() != StopLeads {
+		return asked, [][]string{doubt, further}
+	}
+	return doubt, [][]string{asked, further}
+}
+
+// choiceOutranksCause is false for an overloaded cluster, on which no choice helps.
+func (a *Answer) choiceOutranksCause() bool {
+	return a.Brief.ChoiceLeads && a.Lead() == CauseLeads && a.Brief.Overload == nil
 }
 
 // CauseHeadline returns the two sentences of CauseLeads.
@@ -138,7 +157,7 @@ func (b *Brief) Conclusion() []string { return (&Answer{Brief: b}).Conclusion(Te
 // the further decisions. A program may read nothing else, so those of some notes follow that stop or could reverse the answer.
 func (a *Answer) Conclusion(medium Medium, notes notice.List) []string {
 	headline, displaced := a.headline(medium.shortWords())
-	sentences := slices.Concat(headline, displaced, a.Brief.Also)
+	sentences := slices.Concat(headline, slices.Concat(displaced...), a.Brief.Also)
 
 	// The premise of advice stands next to it.
 	notes = slices.Concat(notes.Only(notice.MayPack), notes.Without(notice.MayPack))

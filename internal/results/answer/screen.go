@@ -30,18 +30,24 @@ type Line struct{ Label, Text string }
 func (a *Answer) Screen(medium Medium) *Screen {
 	word := medium.shortWords()
 	b := a.Brief
-	s := &Screen{Subject: b.Subject, Table: b.Table}
+	s := &Screen{Subject: b.Subject, Table: withOneIdleColumn(b.Table, IdleHeading)}
+	if medium == Page {
+		s.Table = withOneIdleColumn(b.Table, FreeHeading)
+	}
 	s.Stuck = lists.Map(notice.List(a.Findings).Only(notice.IncompleteGang), word)
 	if len(b.Table.Rows) > 0 {
 		s.Legend = b.Legend
 	}
-	if a.Lead() != DecisionLeads || b.EffectLeads { // the headline then asks for something else first
+	decisionLeads := a.Lead() == DecisionLeads || a.choiceOutranksCause()
+	if !decisionLeads || b.EffectLeads { // the headline then asks for something else first
 		s.Table.Recommended = nil
 	}
 
-	var displaced []string
+	var displaced [][]string
 	s.Headline, displaced = a.headline(word)
-	s.add("Also", strings.Join(displaced, " "))
+	for _, sentences := range displaced {
+		s.add("Also", strings.Join(sentences, " "))
+	}
 	s.add("Also", b.Also...)
 	s.add("Gate", b.Gate)
 	s.add("Cost", b.Cost)

@@ -9,6 +9,7 @@ import (
 type Opening struct {
 	Subject   string   `json:"subject"`
 	Headline  []string `json:"headline"`
+	Premises  []string `json:"premises,omitempty"` // the last sentence of Headline has them too
 	IsRefusal bool     `json:"refusal,omitempty"`
 
 	Header []string   `json:"header,omitempty"`
@@ -23,6 +24,14 @@ type Opening struct {
 	Stated  []notice.Code `json:"stated_findings,omitempty"`
 
 	Models Models `json:"gpu_models,omitzero"`
+
+	Needless Omission `json:"-"` // a stored result is only shown as a page
+}
+
+// State sets the Headline and its Premises.
+func (o *Opening) State(s Statement) {
+	o.Headline = s.InOrder()
+	o.Premises = s.Premises
 }
 
 // SetTable stores the cells of a table.
@@ -35,9 +44,16 @@ func (o *Opening) SetTable(g tableprint.Grid) {
 
 // Brief returns a new one with these parts.
 func (o *Opening) Brief() *Brief {
+	headline := o.Headline
+	if len(o.Premises) > 0 && len(headline) > 0 { // the brief words them itself
+		headline = headline[:len(headline)-1]
+	}
+
 	return &Brief{
 		Subject:   o.Subject,
-		Headline:  o.Headline,
+		Headline:  headline,
+		Premises:  o.Premises,
+		Needless:  o.Needless,
 		IsRefusal: o.IsRefusal,
 		Table:     tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words, Recommended: o.Recommended},
 		Legend:    o.Legend,

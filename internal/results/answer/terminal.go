@@ -17,8 +17,9 @@ const ScreenWidth = 80
 
 // writeBrief writes the parts of a screen with blank lines between them.
 func writeBrief(out *tableprint.Printer, a *Answer) {
-	b := a.Brief
-	s := a.Screen(Text)
+	short := a.shortened()
+	b := short.Brief
+	s := short.Screen(Text)
 
 	table := s.tableLines(b.GroupsRows)
 	for _, sentence := range sharingLines(s.Legend) {

@@ -23,6 +23,8 @@ type Setup struct {
 	IsToday bool `json:"is_today,omitempty"`
 	// OneNode says that the cluster has a single node, so that Placement decides nothing.
 	OneNode bool `json:"one_node,omitempty"`
+	// PodsFillNodes says that every pod asks for all GPUs of a node, so that Placement decides nothing either.
+	PodsFillNodes bool `json:"pods_fill_nodes,omitempty"`
 	// Excluded lists the effects that the scenario makes impossible.
 	Excluded []Exclusion `json:"excluded_effects,omitempty"`
 	// RandomFailures says that the outages of a run are one draw, which the seed or a replay changes.

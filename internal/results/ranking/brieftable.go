@@ -19,6 +19,11 @@ type Row struct {
 	*Candidate
 }
 
+// CandidatesOf returns that of each row.
+func CandidatesOf(rows []Row) []*Candidate {
+	return lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
+}
+
 // Measure is a column in the table of a brief.
 type Measure struct {
 	Heading string
@@ -38,9 +43,10 @@ func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Gri
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
-	spare := lists.Filter(columns[len(columns)-len(Figures()):], isBlank)
+	spare := lists.Filter(columns[len(columns)-len(Figures())-1:], isBlank)
 	for _, dropped := range spare {
-		if answer.Fits(gridOf(headings, rows, columns)) {
+		shown := lists.Filter(columns, func(m Measure) bool { return m.Heading != Idle.Heading })
+		if answer.Fits(gridOf(headings, rows, shown)) {
 			break
 		}
 		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
@@ -49,7 +55,7 @@ func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Gri
 }
 
 func markedRows(rows []Row) []Row {
-	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
+	all := CandidatesOf(rows)
 	return lists.Map(rows, func(r Row) Row {
 		r.Labels = slices.Clone(r.Labels)
 		last := &r.Labels[len(r.Labels)-1]
@@ -75,8 +81,13 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	if some(func(c *Candidate) bool { return c.mostUndoneJobs() > 0 }) {
 		columns = append(columns, Measure{"undone GPU-h", func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
 	}
-	all := lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
-	columns = append(columns, SideEffects(all...)...)
+	all := CandidatesOf(rows)
+	for _, m := range SideEffects(all...) {
+		columns = append(columns, m)
+		if m.Heading == Free.Heading { // each format shows one of the two
+			columns = append(columns, Measure{Idle.Heading, Idle.Text})
+		}
+	}
 	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, GPUJobsLegend(all))
 	if len(all) > 0 && MeansLegend(all) != "" {
 		legend = append(legend, MeansLegend(all))

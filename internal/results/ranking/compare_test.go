@@ -61,8 +61,8 @@ func TestRank(t *testing.T) {
 		best, says string
 	}{
 		{"one delay is better", []Candidate{one("a", 100, 900, 0), one("b", 100, 600, 0)}, Winner, "b", "one replay"},
-		{"within a minute", []Candidate{one("a", 0, 0, 0), one("b", 60, 60, 0)}, Tie, "a b", "Use a, or b."},
-		{"within a tenth", []Candidate{one("a", 9000, 9000, 0), one("b", 10000, 10000, 0)}, Tie, "a b", "Use a, or b."},
+		{"within a minute", []Candidate{one("a", 0, 0, 0), one("b", 60, 60, 0)}, Tie, "a b", "between a and b makes no clear difference"},
+		{"within a tenth", []Candidate{one("a", 9000, 9000, 0), one("b", 10000, 10000, 0)}, Tie, "a b", "between a and b makes no clear difference"},
 		{"the delays disagree", []Candidate{one("a", 100, 900, 0), one("b", 900, 100, 0)}, TradeOff, "b a", "Work finishes sooner under b"},
 		{"a little undone cannot win", []Candidate{one("a", 0, 0, 10), one("b", 900, 900, 0)}, TradeOff, "b a", "a leaves more undone"},
 		{"more undone loses outright", []Candidate{one("a", 0, 0, 11), one("b", 900, 900, 0)}, Winner, "b", "against 11.0 under a"},

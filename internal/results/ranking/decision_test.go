@@ -101,7 +101,7 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 		{"a guessed start", metrics.Step{MoreNodes: more, OtherStart: &metrics.OtherStart{}}, 20, "pays. Work finishes 20m late"},
 		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, "pays. Work finishes 20m late"},
 		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, "With 3 more nodes, the real p95 wait of 2.0h"},
-		{"unknown quotas", metrics.Step{PoolsQueues: true}, 20, "If the queues share one pool, keep"},
+		{"unknown quotas", metrics.Step{PoolsQueues: true}, 20, "This holds if " + OnePool},
 		{"beside a change", metrics.Step{PoolsQueues: true}, 10, "Pack pods."},
 		{"a burst", metrics.Step{Burst: burst, MoreNodes: more}, 20, "buy no nodes for one burst of user a"},
 		{"a burst and a change", metrics.Step{Burst: burst}, 10, "Pack pods."},

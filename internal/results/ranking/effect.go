@@ -69,6 +69,9 @@ func (e *Effect) strandedJobs() int {
 	return max(0, int(math.Ceil(e.After.Setup.amount(metrics.UndoneJobs)-e.Before.Setup.amount(metrics.UndoneJobs))))
 }
 
+// Place sets Leads. A choice that the user has also asked for comes first, unless the change leaves jobs without nodes.
+func (e *Effect) Place(hasChoice bool) { e.Leads = !hasChoice || e.strandedJobs() > 0 }
+
 // EffectRow returns the candidate of a finding that a what-if speaks of: the first step, the policy of today's label, or else the best.
 func EffectRow(f *Finding, today string) *Candidate {
 	if steps := StepsIn(f); steps != nil {
@@ -92,7 +95,7 @@ func EffectIn(f *Finding) *Effect {
 			continue
 		}
 		e := NewEffect(text.List(baseline.Changes), &Candidate{Name: c.Name, Runs: baseline.Runs}, c)
-		e.Leads = !baseline.FollowsChoice
+		e.Place(baseline.FollowsChoice)
 		if c.setup().Expected != nil { // a new cluster has no today
 			e.Before.Name = "as stated"
 		}

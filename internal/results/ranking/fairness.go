@@ -20,10 +20,12 @@ func (c *Candidate) setup() *metrics.Setup {
 }
 
 func (c *Candidate) placement() string { return c.setup().Placement }
-func (c *Candidate) packs() bool       { return c.placement() == "packs" && !c.setup().OneNode }
+func (c *Candidate) packs() bool       { return c.placement() == "packs" && c.placementMatters() }
 
-// Spreads reports whether the policy spreads pods, and has several nodes for that.
-func (c *Candidate) Spreads() bool { return c.placement() == "spreads" && !c.setup().OneNode }
+// Spreads reports whether the policy spreads pods, and packing could change that.
+func (c *Candidate) Spreads() bool { return c.placement() == "spreads" && c.placementMatters() }
+
+func (c *Candidate) placementMatters() bool { return !c.setup().OneNode && !c.setup().PodsFillNodes }
 
 // packingMayDecide reports whether the best all pack and some loser spreads. Packing is one setting
 // of any scheduler, so such a result is no reason to change schedulers.

@@ -33,16 +33,16 @@ type turn struct {
 func (c *Contest) Headline() *Headline {
 	h := &Headline{contest: c, quoted: c.quotedPoint(), trading: NoRow}
 
-	// 1. Name the rows that are nowhere behind or, without any, the leader at the quoted point.
+	// 1. Find the row that the reader most likely has, against which the figures are set.
+	h.baseline = c.baselineAt(h.quoted)
+
+	// 2. Name the rows that are nowhere behind or, without any, the leader at the quoted point.
 	best := c.Best()
 	if best == nil {
 		h.lacksBest = true
 		best = []int{slices.Index(h.quoted.standings, Leads)}
 	}
 	h.divide(best)
-
-	// 2. Set them against the row that the reader most likely has.
-	h.baseline = c.baselineAt(h.quoted)
 
 	// 3. Say where the result turns. In one replay of a log, that point would mostly be chance.
 	switch {
@@ -83,8 +83,22 @@ func (h *Headline) divide(best []int) {
 		h.aside = append(h.aside, trading...)
 	}
 
-	// Of a policy and its packed row, the plain one suffices.
-	h.named = lists.Filter(offered, func(row int) bool { return !slices.Contains(offered, c.plainRowOf(row)) })
+	// Of a policy and its packed row, the plain one suffices if it beats the baseline too.
+	h.named = lists.Filter(offered, func(row int) bool {
+		plain := c.plainRowOf(row)
+		return !slices.Contains(offered, plain) || h.beatsBaseline(row) && !h.beatsBaseline(plain)
+	})
+}
+
+func (h *Headline) beatsBaseline(row int) bool {
+	return h.baseline != NoRow && beats(h.quoted.Rows[row], h.quoted.Rows[h.baseline])
+}
+
+// isTie reports whether all rows are level, and none has a drawback.
+func (h *Headline) isTie() bool {
+	c := h.contest
+	hasOtherRows := h.isOpen() || h.unfinished != nil || h.aside != nil || len(c.Best()) < len(c.order)
+	return !hasOtherRows && len(h.named) > 1
 }
 
 // baselineAt returns the first of these that is behind: today's row, per-pod, and the nearest other. It may be NoRow.

@@ -1,11 +1,15 @@
 package ranking
 
 import (
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 )
+
+// leastIdleShare is the difference in idle GPU-hours, as a share of the jobs' work, that deserves a sentence.
+const leastIdleShare = 0.001
 
 // A sideEffect has the named rows of a headline in which a figure is over a tenth off the baseline's.
 type sideEffect struct {
@@ -41,7 +45,8 @@ func (h *Headline) differing(f *Figure) *sideEffect {
 	for _, at := range h.named {
 		row := h.quoted.Rows[at]
 		value, isKnown := f.Of(row)
-		differs := differByATenth(value, baseline) && f.Format(value) != f.Format(baseline)
+		isPetty := f == Idle && math.Abs(value-baseline) < leastIdleShare*baselineRow.amount(submittedWork)
+		differs := differByATenth(value, baseline) && !isPetty && f.Format(value) != f.Format(baseline)
 		switch {
 		case !isKnown:
 			return nil
@@ -60,29 +65,18 @@ func (h *Headline) differing(f *Figure) *sideEffect {
 	return e
 }
 
-// words sets the values against the baseline's. The unit begins with a space, or is "".
-func (e *sideEffect) words(unit string) string {
+// words sets the values against the baseline's.
+func (e *sideEffect) words() string {
 	baseline := e.figure.Format(e.baseline)
 	if e.isShared {
-		return e.span(slices.Concat(e.lower.values, e.higher.values)) + unit + " instead of " + baseline
+		return text.Span(slices.Concat(e.lower.values, e.higher.values), e.figure.Format) + " instead of " + baseline
 	}
 
 	var sides []string
 	for _, side := range []rowValues{e.lower, e.higher} {
 		if len(side.names) > 0 {
-			sides = append(sides, e.span(side.values)+unit+" under "+few(side.names))
+			sides = append(sides, text.Span(side.values, e.figure.Format)+" under "+few(side.names))
 		}
 	}
 	return strings.Join(sides, " but ") + ", against " + baseline + " under " + e.baselineName
-}
-
-// span gives only the top of a range of saved GPU-hours, whose bottom is mostly 0.
-func (e *sideEffect) span(values []float64) string {
-	span := text.Span(values, e.figure.Format)
-	most := slices.Max(values)
-	holdsLess := e.figure == Held && most < e.baseline
-	if holdsLess && span != Held.Format(most) {
-		return "at most " + Held.Format(most)
-	}
-	return span
 }

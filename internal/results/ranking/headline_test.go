@@ -56,8 +56,8 @@ func TestAHeadlineQuotesOnlyTheFiguresThatDiffer(t *testing.T) {
 	for held, want := range map[float64]bool{105: false, 120: true} {
 		leader := having(replayedRow("a", 10), metrics.HeldHours, 100)
 		loser := having(having(replayedRow("b", 10), metrics.JobDelay, 3600), metrics.HeldHours, held)
-		if words := rankRows(leader, loser).headline.Words(""); words.QuotesHeld != want || !words.QuotesJobDelay {
-			t.Errorf("%g held GPU-hours: words = %+v, want the job delay and QuotesHeld %v", held, words, want)
+		if words := rankRows(leader, loser).headline.Words("", nil); words.QuotesIdle != want || !words.QuotesJobDelay {
+			t.Errorf("%g held GPU-hours: words = %+v, want the job delay and QuotesIdle %v", held, words, want)
 		}
 	}
 }
@@ -182,5 +182,67 @@ func TestTheOnlyPolicyWithQuotasStillMeetsItsPackedRow(t *testing.T) {
 	f := rankRows(packedAt(replayedRow("a", 100), 50), withoutQuotas)
 	if got := Brief(f).Table.Recommended; f.Outcome != Single || !slices.Equal(got, []int{1}) {
 		t.Errorf("outcome = %s, recommended rows = %v; want single, and the packed row 1", f.Outcome, got)
+	}
+}
+
+func TestAPackedRowIsNamedIfItsPlainRowDoesNotBeatTheBaseline(t *testing.T) {
+	h := rankRows(packedAt(replayedRow("a", 108, 108), 100, 100), replayedRow("b", 114, 114)).headline
+	if got, want := lists.Map(h.named, h.contest.name), []string{"a with packing", "a"}; !slices.Equal(got, want) {
+		t.Errorf("named = %q, want %q", got, want)
+	}
+}
+
+func TestOnlyLevelRowsWithoutADrawbackTie(t *testing.T) {
+	for name, c := range map[string]struct {
+		third *Candidate
+		want  bool
+	}{
+		"level":     {replayedRow("c", 102, 102), true},
+		"behind":    {replayedRow("c", 200, 200), false},
+		"undecided": {replayedRow("c", 90, 300), false},
+		"aided":     {withOperator(replayedRow("c", 102, 102)), false},
+	} {
+		if got := rankRows(replayedRow("a", 100, 100), replayedRow("b", 101, 101), c.third).headline.isTie(); got != c.want {
+			t.Errorf("%s: tie = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestAHeadlineQuotesTheIdleHoursUnlessTheirDifferenceIsPetty(t *testing.T) {
+	for _, c := range []struct {
+		freeOfLeader, work float64
+		want               bool
+	}{{0, 1e4, true}, {100, 1e4, false}, {0, 1e6, false}} {
+		leader := having(replayedRow("a", 10), metrics.FreeHours, c.freeOfLeader)
+		loser := having(having(replayedRow("b", 100), metrics.HeldHours, 100), submittedWork, c.work)
+		having(leader, submittedWork, c.work)
+		if got := rankRows(leader, loser).headline.Words("", nil).QuotesIdle; got != c.want {
+			t.Errorf("%+v: quotes the idle hours: %v", c, got)
+		}
+	}
+}
+
+func TestATurningPointTakesThePlaceOfTheIdleHours(t *testing.T) {
+	contest := contestAlong(101, 200)
+	having(contest.points[1].Rows[0], metrics.HeldHours, 0)
+	having(contest.points[1].Rows[1], metrics.HeldHours, 100)
+	if words := contest.Headline().Words("", nil); words.QuotesIdle || !words.HeldDiffers || len(words.Sentences) != 1+mostFigures {
+		t.Errorf("words = %+v, want the gain and the turning point alone", words)
+	}
+}
+
+func TestAComparisonPrecedesUnexplainedWaitingIfARowIsBehind(t *testing.T) {
+	for minutes, want := range map[float64]bool{101: false, 200: true} {
+		leader := replayedRow("a", 100)
+		leader.Runs[0].Setup.Check = &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 9}
+		if got := rankRows(leader, replayedRow("b", minutes)).conclusion().ChoiceLeads; got != want {
+			t.Errorf("against %g minutes: the choice leads: %v, want %v", minutes, got, want)
+		}
+	}
+}
+
+func TestTheOperatorOfALeaderIsAPremiseOfTheBrief(t *testing.T) {
+	if b := rankRows(withOperator(replayedRow("a", 9, 9)), replayedRow("b", 100, 100)).conclusion(); len(b.Premises) != 1 {
+		t.Errorf("premises = %q, want the operator", b.Premises)
 	}
 }

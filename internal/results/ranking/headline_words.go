@@ -8,17 +8,21 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // A Wording is a Headline in sentences, with what a table must have to bear them out.
 type Wording struct {
-	Sentences []string
-	Also      []string
+	answer.Statement
+	Also []string
+	// GoesByReplay says that a row is behind in a replay that lacks much of the real waiting, as the first sentence admits.
+	GoesByReplay bool
 
 	Rows             []*Candidate // that the sentences speak of, each at its point
 	QuotesJobDelay   bool
-	QuotesHeld       bool
+	QuotesIdle       bool
+	HeldDiffers      bool // from that of the baseline, so that this part of the idle GPU-hours deserves a column
 	QuotesCompletion bool
 }
 
@@ -28,29 +32,47 @@ type headlineWriter struct {
 	Wording
 }
 
-// Words writes the headline. The opening, such as "under Kueue, ", begins its first sentence and may be "".
-func (h *Headline) Words(opening string) Wording {
+// mostFigures is the number of sentences with figures that a headline has room for.
+const mostFigures = 2
+
+// Words writes the headline. The opening, such as "under Kueue, ", begins its first sentence and may be "". check is that of
+// today's replay, and may be nil.
+func (h *Headline) Words(opening string, check *metrics.LogCheck) Wording {
 	w := &headlineWriter{Headline: h}
+
+	// 1. Give the answer, and say if it is only that of a doubtful replay.
+	w.GoesByReplay = h.baseline != NoRow && answer.LeadingCause(check) != nil
 	if h.contest.isOneReplayOfLog() {
 		opening += "going by one replay, "
+	} else if w.GoesByReplay {
+		opening += "going by the replay, "
 	}
-	w.say(opening + w.choice())
+	w.say(opening + w.decided() + w.choice())
 
+	// 2. Give its figures. A turning point takes the place of the side effects.
 	if h.trading != NoRow {
 		w.Sentences = append(w.Sentences, w.tradeOff(h.trading))
 	}
 	if h.baseline != NoRow {
 		w.say(h.quoted.where() + w.gain())
-		w.say(w.sideEffects())
+		w.HeldDiffers = w.differing(Held) != nil
 	} else if h.trading == NoRow {
 		w.say(w.lackOfGain())
 	}
 	w.say(w.undoneWork())
 	if h.turn != nil {
 		w.say(w.turningPoint())
+	} else if h.baseline != NoRow && len(w.Sentences) <= mostFigures {
+		w.say(w.sideEffects())
 	}
+	end := min(len(w.Sentences), 1+mostFigures)
+	w.Also = slices.Concat(w.Sentences[end:], w.lossByJobDelay(), w.asides())
+	w.Sentences = w.Sentences[:end:end]
 
-	w.Also = append(w.lossByJobDelay(), w.asides()...)
+	// 3. Name the guesses behind a lead. An open choice without a baseline claims none.
+	if !h.isOpen() || h.baseline != NoRow {
+		w.Premises = w.premises()
+	}
 	return w.Wording
 }
 
@@ -90,6 +112,14 @@ func either(names []string) string {
 	return strings.Join(names[:last], ", ") + ", or " + names[last]
 }
 
+// decided begins an open choice with what the replays do decide, and is "" otherwise.
+func (w *headlineWriter) decided() string {
+	if !w.isOpen() || w.lacksBest || !w.beatsBaseline(w.named[0]) {
+		return ""
+	}
+	return fmt.Sprintf("%s%s beats %s; ", w.quoted.where(), w.contest.name(w.named[0]), w.contest.name(w.baseline))
+}
+
 // choice is the first part: the leader and the level rows.
 func (w *headlineWriter) choice() string {
 	c := w.contest
@@ -99,7 +129,7 @@ func (w *headlineWriter) choice() string {
 	case w.lacksBest:
 		return "no choice is best throughout the sweep"
 	case w.trading != NoRow:
-		return "there is no winner, so the choice is yours"
+		return "the choice between " + few(lists.Map([]int{w.named[0], w.trading}, c.name)) + " is yours"
 	case undecided != "" && len(named) > 1:
 		return fmt.Sprintf("the replays cannot decide between the leaders (%s) and %s", few(names(named)), undecided)
 	case undecided != "":
@@ -112,23 +142,21 @@ func (w *headlineWriter) choice() string {
 	} else if slices.Contains(w.named, c.today) {
 		others := lists.Filter(w.named, func(row int) bool { return row != c.today })
 		action = "keep " + c.name(c.today) + phrase(", which is level with ", few(lists.Map(others, c.name)))
+	} else if w.isTie() {
+		action = "the choice between " + few(names(named)) + " makes no clear difference"
 	}
-	return w.premise() + action
+	return action
 }
 
-// premise begins a clause on the lead of the named rows, and is "" if that rests on no guess.
-func (w *headlineWriter) premise() string {
-	var premises []string
+// premises returns the guesses on which the lead of the named rows rests.
+func (w *headlineWriter) premises() (premises []string) {
 	if w.contest.needsOperator(w.named[0]) {
 		premises = append(premises, "an operator separates the gangs that block each other")
 	}
 	if w.restsOnGuessedNetwork() {
 		premises = append(premises, "your jobs use the network as guessed")
 	}
-	if premises == nil {
-		return ""
-	}
-	return "if " + text.List(premises) + ", "
+	return premises
 }
 
 // gain is the second part: the delay of the named rows against that of the baseline.
@@ -137,18 +165,23 @@ func (w *headlineWriter) gain() string {
 	named := w.cite(p, w.named...)
 	baseline := w.cite(p, w.baseline)[0]
 
-	// Without a winner, the first part has not said whose figures follow, or what they rest on.
-	premise, whose := "", ""
-	if w.isOpen() {
-		premise = w.premise()
+	metric := w.decidingMetric(p, w.baseline)
+
+	// A level row may read the same as the baseline, and then shows no gain.
+	differing := lists.Filter(named, func(c *Candidate) bool { return quote(c, metric) != quote(baseline, metric) })
+	if len(differing) > 0 {
+		named = differing
+	}
+
+	whose := ""
+	if w.isOpen() || len(named) < len(w.named) { // the first part has not said whose figures follow
 		whose = " under " + text.Alternatives(names(named))
 	}
 
-	metric := w.decidingMetric(p, w.baseline)
 	var clause string
 	switch {
 	case p.isWithheld(w.baseline):
-		return fmt.Sprintf("%s%s%s, and some jobs never finish under %s", premise, w.mainDelay(named), whose, baseline.Name)
+		return fmt.Sprintf("%s%s, and some jobs never finish under %s", w.mainDelay(named), whose, baseline.Name)
 	case metric == completion:
 		clause = "the GPUs are faster, so "
 	}
@@ -156,12 +189,12 @@ func (w *headlineWriter) gain() string {
 
 	packed := w.contest.packedRowOf(w.baseline)
 	if packed == NoRow || slices.Contains(w.named, packed) {
-		return premise + clause
+		return clause
 	}
 	if p.standing(packed) != Ineligible || metric == metrics.UndoneWork { // otherwise its delay would look too good
 		clause += " (" + quote(w.cite(p, packed)[0], metric) + " with packing)"
 	}
-	return premise + clause
+	return clause
 }
 
 // decidingMetric returns the one by which a row loses to the leader of a point.
@@ -216,7 +249,7 @@ func (w *headlineWriter) mainDelay(rows []*Candidate) string {
 func (w *headlineWriter) lackOfGain() string {
 	c := w.contest
 	delay := w.quoted.where() + w.mainDelay(w.cite(w.quoted, slices.Concat(w.named, w.undecided)...))
-	if len(c.Best()) < len(c.order) || w.unfinished != nil {
+	if len(c.Best()) < len(c.order) || w.unfinished != nil || w.isTie() {
 		return delay
 	}
 	return "no row is clearly behind: " + delay
@@ -234,15 +267,15 @@ func (w *headlineWriter) undoneWork() string {
 	return phrase("more work stays undone under ", few(rows))
 }
 
-// sideEffects is the third part: the held GPU-hours and the slowdown, if they differ from those of the baseline.
+// sideEffects is the third part: the idle GPU-hours and the slowdown, if they differ from those of the baseline.
 func (w *headlineWriter) sideEffects() string {
 	var clauses []string
-	if held := w.differing(Held); held != nil {
-		clauses = append(clauses, "incomplete gangs hold "+held.words(" GPU-hours"))
-		w.QuotesHeld = true
+	if idle := w.differing(Idle); idle != nil {
+		clauses = append(clauses, "the idle GPU-hours are "+idle.words())
+		w.QuotesIdle = true
 	}
 	if slowdown := w.differing(Slowdown); slowdown != nil {
-		clauses = append(clauses, "the all-reduce slowdown is "+slowdown.words(""))
+		clauses = append(clauses, "the all-reduce slowdown is "+slowdown.words())
 	}
 
 	if w.quoted.Name != "" { // which the second part has just named

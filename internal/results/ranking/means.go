@@ -70,6 +70,8 @@ func marksLegend(all []*Candidate) string {
 	return " (" + strings.Join(marks, ", ") + ")"
 }
 
+const allAreMeans = "All are means of "
+
 // MeansLegend names the replays and seeds of some candidates, and explains the marks of Marked. It is "" if each ran once.
 func MeansLegend(all []*Candidate) string {
 	most := slices.MaxFunc(all, func(a, b *Candidate) int { return len(a.Runs[0].Replays) - len(b.Runs[0].Replays) })
@@ -91,7 +93,7 @@ func MeansLegend(all []*Candidate) string {
 		return ""
 	}
 
-	legend := "All are means of " + text.List(over)
+	legend := allAreMeans + text.List(over)
 	if len(metrics.FiguresByReplay(run)) < len(run.Replays) {
 		legend = "Delays are means of " + text.List(over) + ", and the other figures are of the first replay"
 	}
@@ -132,6 +134,9 @@ func (rows WaitReplays) Mark(replays int) string {
 
 // Legend explains the means and the marks. It is nil if each row ran once.
 func (rows WaitReplays) Legend() []string { return rows.LegendOf("The simulated times") }
+
+// PlainLegend returns the Legend of rows that all have some replays, which explains no mark. A brief does without it.
+func (rows WaitReplays) PlainLegend() []string { return WaitReplays{rows.most()}.Legend() }
 
 // LegendOf is Legend with another subject.
 func (rows WaitReplays) LegendOf(subject string) []string {

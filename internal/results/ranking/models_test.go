@@ -70,7 +70,7 @@ func TestFasterGPUsCountInTheRanking(t *testing.T) {
 		"dearer":                    {model("fast", 2, 0, 150), TradeOff, "takes 5.0h from submission to end, against 10h"},
 		"later, and yet sooner":     {model("fast", 2, hour, 100), TradeOff, "slow delays jobs less, but fast has faster GPUs"},
 		"so late that it is slower": {model("fast", 2, 9*hour, 100), Winner, "Use slow."},
-		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, "Use fast, or slow."},
+		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, "makes no clear difference"},
 	} {
 		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
 		quotesSpeed := strings.Contains(strings.Join(Brief(f).Headline, " "), CompletionColumn.Heading)

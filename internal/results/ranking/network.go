@@ -38,13 +38,15 @@ func (c *Candidate) paysForCrossing() bool {
 	return c.setup().Oversubscription > 1 || isSlowed
 }
 
+const wholeNodePods = "pods fill whole nodes"
+
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
 func guessedJobs(guesses *metrics.Guesses) (clauses []string) {
 	if guesses == nil {
 		return nil
 	}
 	if guesses.WholeNodePods {
-		clauses = append(clauses, "pods fill whole nodes")
+		clauses = append(clauses, wholeNodePods)
 	}
 	if guesses.WarmStart {
 		clauses = append(clauses, "a warm start with guessed earlier jobs")

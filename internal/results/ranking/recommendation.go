@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -42,13 +42,14 @@ func reasonedAction(r *metrics.Recommendation) string {
 // A Decision has what the headline of a recommendation can name. All but the first may be empty.
 type Decision struct {
 	*metrics.Recommendation
-	Premises  []string // clauses, such as "you run Slurm"
+	Concerns  []string // clauses on whom the advice concerns, such as "you run Slurm"
+	Premises  []string // clauses on what it takes for granted, beside those of the Recommendation
 	MoreNodes *metrics.MoreNodes
 	Burst     *metrics.RecordedBurst
 }
 
-// Sentences says what to do, and what that gives.
-func (d Decision) Sentences() []string {
+// Statement says what to do, what that gives, and what both rest on.
+func (d Decision) Statement() answer.Statement {
 	action := "keep the scheduler's settings, as no tried change clearly pays"
 	outcome := delaysClause(d.Before)
 	switch {
@@ -71,14 +72,14 @@ func (d Decision) Sentences() []string {
 	if d.NeedsGuessedNetwork {
 		premises = append(premises, "your jobs use the network as guessed")
 	}
-	if premises != nil {
-		action = "if " + text.List(premises) + ", " + action
-	}
-	return []string{text.Sentence(action), text.Sentence(outcome)}
+	return answer.NewStatement(premises, answer.If(d.Concerns, action), outcome)
 }
 
-// String returns both sentences, for a decision that does not lead.
-func (d Decision) String() string { return strings.Join(d.Sentences(), " ") }
+// String returns all sentences, for a decision that does not lead.
+func (d Decision) String() string { return d.Statement().String() }
+
+// Gain is a clause on what the changes give.
+func (d Decision) Gain() string { return effect(d.Before, d.After) }
 
 // OnePool is the premise of an answer on a log whose queues may have limits that nobody has stated.
 const OnePool = "the queues share one pool"

@@ -207,22 +207,26 @@ func TestPackingIsNoHiddenCauseWhereItIsVaried(t *testing.T) {
 
 func TestALoserWithTheLowestWorkDelayIsExplained(t *testing.T) {
 	f := Rank([]Candidate{seeds("a", measures{job: 600, work: 5000}), seeds("b", measures{job: 600, work: 5001}), seeds("c", measures{job: 1200, work: 4900})})
-	if words := f.headline.Words(""); !words.QuotesJobDelay || words.Also != nil {
+	if words := f.headline.Words("", nil); !words.QuotesJobDelay || words.Also != nil {
 		t.Errorf("as the baseline: words = %+v, want the job delay in the headline", words)
 	}
 
 	f = rankRows(replayedRow("a", 100), replayedRow("per-pod", 900), having(replayedRow("c", 99), metrics.JobDelay, 200*60))
-	if words := f.headline.Words(""); !words.QuotesJobDelay || len(words.Also) != 1 {
+	if words := f.headline.Words("", nil); !words.QuotesJobDelay || len(words.Also) != 1 {
 		t.Errorf("beside the baseline: words = %+v, want the job delay under Also", words)
 	}
 }
 
-func TestPackingDecidesNothingOnOneNode(t *testing.T) {
-	a, b := seeds("a", delays(100)...), seeds("b", delays(1000)...)
-	a.Runs[0].Policy, a.Runs[0].Setup = "backfill", &metrics.Setup{Placement: "packs", OneNode: true}
-	b.Runs[0].Policy, b.Runs[0].Setup = "gang", &metrics.Setup{Placement: "spreads", OneNode: true}
-	if f := Rank([]Candidate{a, b}); f.packingMayDecide() || f.notes.Has(packing) {
-		t.Errorf("packing is named as a cause: %q", f.Sentences)
+func TestPackingDecidesNothingOnOneNodeOrOnFullOnes(t *testing.T) {
+	for _, setup := range []metrics.Setup{{OneNode: true}, {PodsFillNodes: true}} {
+		packs, spreads := setup, setup
+		packs.Placement, spreads.Placement = "packs", "spreads"
+		a, b := seeds("a", delays(100)...), seeds("b", delays(1000)...)
+		a.Runs[0].Policy, a.Runs[0].Setup = "backfill", &packs
+		b.Runs[0].Policy, b.Runs[0].Setup = "gang", &spreads
+		if f := Rank([]Candidate{a, b}); f.packingMayDecide() || f.notes.Has(packing) {
+			t.Errorf("packing is named as a cause: %q", f.Sentences)
+		}
 	}
 }
 

@@ -13,7 +13,8 @@ import (
 // conclusion returns the parts of a brief that decide its headline.
 func (s *Steps) conclusion() *answer.Brief {
 	d := s.decision()
-	b := &answer.Brief{Headline: d.Sentences(), Check: s.Check()}
+	b := &answer.Brief{Check: s.Check()}
+	b.State(d.Statement())
 	if other := s.OtherStart(); other == nil || other.IsOverloaded { // otherwise only guessed jobs cause it
 		b.Overload = s.Recommended.Overload()
 	}
@@ -35,7 +36,7 @@ func (s *Steps) decision() Decision {
 	facts := s.facts()
 	d := Decision{Recommendation: s.Recommendation, Burst: facts.Burst}
 	if s.IsConditional() {
-		d.Premises = append(d.Premises, "you run "+s.All[0].Name)
+		d.Concerns = []string{"you run " + s.All[0].Name}
 	}
 	if facts.PoolsQueues && !s.NeedsChange() { // with quotas, borrowing might pay
 		d.Premises = append(d.Premises, OnePool)
@@ -49,15 +50,17 @@ func (s *Steps) decision() Decision {
 	return d
 }
 
-// Headline returns the two sentences that lead, unless a finding stops the answer.
-func (s *Steps) Headline() []string { return s.conclusion().Conclusion()[:2] }
+// Headline returns the sentences that lead, unless a finding stops the answer.
+func (s *Steps) Headline() []string {
+	return (&answer.Answer{Brief: s.conclusion()}).Screen(answer.Text).Headline
+}
 
 // UnderBatch has the decision for BatchScheduler, if the scheduler of the log is unknown.
 func (s *Steps) UnderBatch() []string {
 	if !s.IsConditional() || s.facts().OfAssumed == nil {
 		return nil
 	}
-	return []string{Decision{Recommendation: s.facts().OfAssumed, Premises: []string{"you run " + BatchScheduler}}.String()}
+	return []string{Decision{Recommendation: s.facts().OfAssumed, Concerns: []string{"you run " + BatchScheduler}}.String()}
 }
 
 // Check sets the first step against the log. It is nil without recorded waits, and in the runs of a release that matched them.

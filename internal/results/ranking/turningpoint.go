@@ -46,7 +46,7 @@ func (s *Steps) turningPoint() (ratio float64) {
 }
 
 // whenTopologyPays is a clause on the turning point. It is "" without probes, and if they disagree with the recommendation, as they
-// have only the steps.
+// have only the steps. They know no price of a change either, so the clause promises no recommendation.
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
 	recommendsTopology := slices.Contains(s.Recommendation.Changes, string(metrics.TopologyStep))
@@ -57,11 +57,11 @@ func (s *Steps) whenTopologyPays() string {
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	switch turn := s.turningPoint(); {
 	case turn > 0:
-		return "topology pays from about " + ratioText(turn)
+		return "topology shortens the delays from about " + ratioText(turn)
 	case doubtful != nil:
-		return "topology may pay at " + ratioText(doubtful.Oversubscription)
+		return "topology may shorten the delays at " + ratioText(doubtful.Oversubscription)
 	}
-	return "topology does not clearly pay even at " + ratioText(probes[len(probes)-1].Oversubscription)
+	return "topology does not clearly shorten the delays even at " + ratioText(probes[len(probes)-1].Oversubscription)
 }
 
 func ratioText(ratio float64) string { return tableprint.Decimal(ratio) + ":1" }

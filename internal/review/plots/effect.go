@@ -104,6 +104,7 @@ func mayHaveOutage(e *ranking.Effect) bool {
 func askedBars(r *sweep.Review, m *sweep.Measure) figure.Panel {
 	sides := r.EffectSides()
 	layer := policySeries{style: todayStyle}.layer(m, lists.Map(sides, r.SetupOfSide), m.Text)
+	layer.Colors = colorsOfSides(len(sides))
 	top := slices.Max(lists.Map(layer.Ranges, func(values figure.Range) float64 { return values.High }))
 
 	p := figure.Panel{X: figure.Axis{Label: m.Title, Min: m.Floor, Max: max(top, m.Floor+0.5), Format: m.Format}}
@@ -116,10 +117,17 @@ func askedBars(r *sweep.Review, m *sweep.Measure) figure.Panel {
 	return p
 }
 
+// colorsOfSides gives today, which is the first side, and the what-ifs the colours that they have in the chart of the teams.
+func colorsOfSides(n int) []figure.Color {
+	colors := slices.Repeat([]figure.Color{figure.Style(decidedStyle)}, n)
+	colors[0] = figure.Style(todayStyle)
+	return colors
+}
+
 // effectBars has a panel for each figure of the headline.
 func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *figure.Chart {
 	panel := func(title string, seconds func(ranking.EffectSide) *float64, words func(ranking.EffectSide) string) figure.Panel {
-		layer := figure.Layer{Color: figure.Style(todayStyle), Texts: lists.Map(sides, words)}
+		layer := figure.Layer{Color: figure.Style(todayStyle), Colors: colorsOfSides(len(sides)), Texts: lists.Map(sides, words)}
 		layer.Values = lists.Map(sides, func(s ranking.EffectSide) float64 { return file.Or(seconds(s), 0) })
 		top := max(time.Minute.Seconds(), slices.Max(layer.Values))
 		bars := &figure.Bars{Grouped: true, Categories: make([]string, len(sides)), Layers: []figure.Layer{layer}}

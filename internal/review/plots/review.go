@@ -137,7 +137,7 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
 	c := s.chart(summaryTitle(all), summaryCaption(all)+" "+basisCaption(all, s.hasBars))
 
 	measures := r.SizeMeasures()
-	for _, f := range ranking.Figures() {
+	for _, f := range []*ranking.Figure{ranking.Held, ranking.Idle, ranking.Slowdown, ranking.Requeues} {
 		isTrivial := f == ranking.Slowdown && !ranking.SlowdownMatters(all) && r.WithRole(sweep.NetworkRole) == nil
 		if whyEmpty(f, all) == "" && !isTrivial {
 			measures = append(measures, sweep.FigureMeasure(f))
@@ -259,7 +259,7 @@ func (s *arrangement) valueAxis(m *sweep.Measure, room float64) figure.Axis {
 	a := figure.Axis{Min: m.Floor, Format: m.Format}
 	extent := 0.5
 	switch m.Heading {
-	case ranking.Held.Heading, ranking.Free.Heading, ranking.Requeues.Heading:
+	case ranking.Held.Heading, ranking.Idle.Heading, ranking.Requeues.Heading:
 		a.Whole = true
 		a.Format = number
 		extent = 1

@@ -88,7 +88,8 @@ func ForPhone(wide *figure.Chart) *figure.Chart {
 		case strings.Join(p.Bars.Categories, "") != "":
 			names = p.Bars.Categories
 		case len(names) == len(p.Bars.Categories):
-			c.Panels[i].Bars = &figure.Bars{Categories: names, Layers: p.Bars.Layers, Grouped: p.Bars.Grouped}
+			c.Panels[i].Bars = new(*p.Bars)
+			c.Panels[i].Bars.Categories = names
 		}
 	}
 	return &c

@@ -119,12 +119,22 @@ func sideEffectPanels(all []*ranking.Candidate, withSlowdown bool) (panels []fig
 		}
 		panels = append(panels, p)
 	}
-	add("idle GPU-hours", ranking.Held, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
+	add("idle GPU-hours", ranking.Held, layer(ranking.Idle, "", dark))
+	if idle := panels[0].Bars; idle != nil {
+		stack(idle, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
+	}
 	if withSlowdown {
 		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", dark))
 	}
 	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
 	return panels
+}
+
+// stack divides the bars of one layer into their parts. Only the whole keeps its text and its range.
+func stack(bars *figure.Bars, parts ...figure.Layer) {
+	bars.Sum = &bars.Layers[0]
+	bars.Grouped = false
+	bars.Layers = lists.Map(parts, func(l figure.Layer) figure.Layer { return figure.Layer{Name: l.Name, Color: l.Color, Values: l.Values} })
 }
 
 // Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.

@@ -24,7 +24,7 @@ func (a *Answer) brief() *answer.Brief {
 		b.Subject = a.Log.String() + ", under " + scheduler + "."
 	}
 
-	b.Headline = a.decision()
+	b.State(a.decision())
 	if a.Verdict != Change && a.Verdict != Nothing {
 		b.IsRefusal = true
 		b.Stated = []notice.Code{notice.ShortLog, unranked, loadNotAccepted}
@@ -49,6 +49,7 @@ func (a *Answer) brief() *answer.Brief {
 		rows = append(rows, ranking.Row{Labels: []string{label}, Candidate: &ranking.Candidate{Runs: []*metrics.Run{&a.Setups[i]}}})
 	}
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
+	b.Needless = ranking.NeedlessIn(ranking.CandidatesOf(rows))
 	b.Table.Recommended = []int{len(rows) - 1}
 	b.Ranges = ranking.Ranges(rows[0])
 	b.ReplayWaiting = rows[0].WaitingLine()
@@ -58,19 +59,19 @@ func (a *Answer) brief() *answer.Brief {
 }
 
 // decision states the Verdict.
-func (a *Answer) decision() []string {
+func (a *Answer) decision() answer.Statement {
 	switch a.Verdict {
 	case Doubtful:
-		return a.Sentences
+		return answer.Statement{Sentences: a.Sentences}
 	case Unranked:
-		return a.Sentences[:1]
+		return answer.Statement{Sentences: a.Sentences[:1]}
 	case TooShort:
-		return []string{tooShort, "Use one with several busy periods."}
+		return answer.Statement{Sentences: []string{tooShort, "Use one with several busy periods."}}
 	}
 
 	d := ranking.Decision{Recommendation: a.advice(), MoreNodes: ranking.NamedGain(a.MoreNodes, a.Check), Burst: a.Burst}
 	if notice.List(a.Findings).Has(notice.UsualPolicy) && a.Policy == scenario.Batch {
-		d.Premises = append(d.Premises, "you run "+ranking.BatchScheduler)
+		d.Concerns = []string{"you run " + ranking.BatchScheduler}
 	}
 	if a.Verdict == Nothing && a.Limits == record.LimitsUnknown {
 		d.Premises = append(d.Premises, ranking.OnePool)
@@ -78,7 +79,7 @@ func (a *Answer) decision() []string {
 	if a.Verdict == Nothing && a.Limits == record.LimitsGuessed {
 		d.Premises = append(d.Premises, "the guessed quotas have to stay")
 	}
-	return d.Sentences()
+	return d.Statement()
 }
 
 // advice is the recommendation with the changes that the answer makes, which include the required ones.

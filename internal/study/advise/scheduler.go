@@ -54,7 +54,7 @@ func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit,
 
 // Decision gives the recommendation. The waits choose no scheduler, so it has a condition.
 func (k *KubeFit) Decision() ranking.Decision {
-	return ranking.Decision{Recommendation: k.choice.Recommendation, Premises: []string{"you run kube-scheduler, which fits the log"}}
+	return ranking.Decision{Recommendation: k.choice.Recommendation, Concerns: []string{"you run kube-scheduler, which fits the log"}}
 }
 
 // notes returns nil for nil.

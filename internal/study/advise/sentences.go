@@ -61,7 +61,7 @@ func (a *Answer) conclude() {
 
 	switch a.Verdict {
 	case TooShort:
-		a.Sentences = []string{strings.Join(append(a.decision(), a.tooShortSentence()), " ")}
+		a.Sentences = []string{a.decision().String() + " " + a.tooShortSentence()}
 	case Unranked:
 		a.Sentences = []string{"No advice is possible. " + a.unranked.Sentences[0]}
 	default:

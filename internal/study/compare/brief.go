@@ -29,6 +29,9 @@ func (c *Comparison) brief() *answer.Brief {
 	if len(cases) == 1 {
 		ranked := ranking.Brief(cases[0].Finding)
 		b.Headline = ranked.Headline
+		b.Premises = ranked.Premises
+		b.ChoiceLeads = ranked.ChoiceLeads
+		b.Needless.Words = ranking.PlainMeans(ranking.Candidates(cases[0].Finding))
 		b.Also = ranked.Also
 		b.Stated = ranked.Stated
 		b.Check = ranked.Check

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -27,7 +28,7 @@ func (p *Plan) brief(medium answer.Medium) *answer.Brief {
 
 // opening words the plan. answer.Answer.Lead may still put a cause before it.
 func (s *steps) opening(p *Plan) *answer.Opening {
-	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p)}
+	o := &answer.Opening{Subject: p.Subject(), Legend: s.legend(p), Needless: s.needless(p)}
 	if s.asIs != nil {
 		o.Assumed = s.asIs.answer.AssumedClauses()
 		o.Models = s.asIs.answer.Models()
@@ -39,20 +40,20 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 
 	switch first := s.firstStep(p); {
 	case p.LeadsWithKubeScheduler():
-		o.Headline = s.fitting.Decision().Sentences()
+		o.State(s.fitting.Decision().Statement())
 		o.Also = []string{p.statement.on("you run " + ranking.BatchScheduler)}
 	case answer.RestLeads(p.Check):
-		o.Headline = p.decisionSentences()
+		o.State(p.decisionWords())
 	case first != nil:
-		o.Headline = first.sentences()
+		o.State(first.words())
 		o.Also = append(p.AfterRemedy.sentences(), p.statement.on("you skip that"))
 	case p.AfterRemedy != nil:
 		o.Headline = p.AfterRemedy.sentences()
 		o.Also = []string{p.statement.on(p.causePremise())}
 	case p.hasRemedy():
-		o.Headline = p.statement.sentences(p.causePremise())
+		o.State(p.statement.words(p.causePremise()))
 	default:
-		o.Headline = p.statement.sentences()
+		o.State(p.statement.words())
 	}
 
 	o.Also = slices.Concat(o.Also, p.statement.also, p.alternatives)
@@ -63,6 +64,34 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 	}
 	if p.proposesNoSize() { // longer real waits would not change that answer
 		o.Stated = append(o.Stated, size.NoForecast().Code)
+	}
+	return o
+}
+
+// usualHeadroom is the default of the flag. Whoever states another wants to see its size.
+const usualHeadroom = 0.2
+
+// needless returns what the format brief leaves out.
+func (s *steps) needless(p *Plan) answer.Omission {
+	o := answer.Omission{Words: p.replays().PlainLegend()}
+	if p.FirstStage != nil { // its row has those figures
+		o.Words = append(o.Words, ": "+p.onOption(*p.FirstStage))
+	}
+	namesFurtherSize := p.Nodes.WithHeadroom != nil && *p.Nodes.WithHeadroom > p.Nodes.Today && p.buys()
+	if namesFurtherSize && p.Headroom == usualHeadroom {
+		o.Words = append(o.Words, p.HeadroomFigure()...)
+	}
+	if p.Kind == CannotTell {
+		return o
+	}
+
+	if p.proposesNoSize() {
+		o.Findings = []notice.Code{roomInRecord}
+	}
+	for _, u := range s.all.advice.Untried {
+		if u.Name == advise.FairShare {
+			o.Words = append(o.Words, refusedChange(u.Name, false, u.Reason))
+		}
 	}
 	return o
 }
@@ -91,7 +120,7 @@ func (s *steps) legend(p *Plan) []string {
 	if p.DefaultTarget {
 		legend[0] = "Default target: " + bounds + "."
 	}
-	legend = append(legend, p.replaysLegend()...)
+	legend = append(legend, p.replays().Legend()...)
 	if p.BesideOffers != nil && !p.showsSizes() {
 		legend = append(legend, "A row with a percentage adds nodes like today's, and may miss the target.")
 	}

@@ -3,7 +3,6 @@ package plan
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -28,22 +27,12 @@ type statement struct {
 	also            []string // sentences on what may spare a part of it, and on the alternatives
 }
 
-// sentences begins the action with some premises, which are clauses.
-func (st statement) sentences(premises ...string) []string {
-	action := st.action
-	premises = slices.Concat(st.premises, premises)
-	if len(premises) > 0 {
-		action = "if " + text.List(premises) + ", " + action
-	}
-	if st.outcome == "" {
-		return []string{text.Sentence(action)}
-	}
-	return []string{text.Sentence(action), text.Sentence(st.outcome)}
+// words begins the action with some conditions, which say whom it concerns.
+func (st statement) words(conditions ...string) answer.Statement {
+	return answer.NewStatement(st.premises, answer.If(conditions, st.action), st.outcome)
 }
 
-func (st statement) on(premises ...string) string {
-	return strings.Join(st.sentences(premises...), " ")
-}
+func (st statement) on(conditions ...string) string { return st.words(conditions...).String() }
 
 // statementOf words the decision of a plan that can tell. It is for the size that the command size names too.
 func (s *steps) statementOf(p *Plan, notes notice.List) (st statement) {
@@ -81,7 +70,7 @@ func (s *steps) borrowingPremise(p *Plan) []string {
 
 // onChanges words a clause that proposes the changes beside the decision.
 func (s *steps) onChanges(p *Plan, clause string) string {
-	return statement{action: clause}.on(s.borrowingPremise(p)...)
+	return statement{action: clause, premises: s.borrowingPremise(p)}.on()
 }
 
 // action is that of a plan which decides on its nodes.
@@ -248,11 +237,13 @@ func (s *steps) firstStep(p *Plan) *statement {
 
 func (p *Plan) buys() bool { return p.Kind == Buy || p.Kind == ChangeAndBuy }
 
-// decisionSentences words the statement. A size holds only on a condition if the unexplained waiting leads.
-func (p *Plan) decisionSentences() []string {
+// decisionWords words the statement. A size holds only on a condition if the unexplained waiting leads.
+func (p *Plan) decisionWords() answer.Statement {
 	namesNoSize := p.hasOnlyOptions() && p.ChangedToday() == nil
 	if !answer.RestLeads(p.Check) || namesNoSize {
-		return p.statement.sentences()
+		return p.statement.words()
 	}
-	return append([]string{size.NodesMayHelp}, p.statement.sentences(size.NoHiddenCause)...)
+	words := p.statement.words(size.NoHiddenCause)
+	words.Sentences = slices.Insert(words.Sentences, 0, size.NodesMayHelp)
+	return words
 }

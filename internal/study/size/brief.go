@@ -51,8 +51,7 @@ func (a *Answer) opening() *answer.Opening {
 		o.Also = append(o.Also, a.underOtherPolicies(leader)...)
 		a.addValues(&o, leader)
 	default:
-		o.Headline, o.Also = divide(a.comparedAnswers())
-		o.Headline = q.withSitePremises(o.Headline)
+		q.state(&o, a.comparedAnswers(), nil)
 		a.addPolicies(&o)
 	}
 
@@ -90,12 +89,12 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	q := a.question
 	o.SetTable(f.hardwareTable(q))
 	corrected := "The waits are adjusted by how far the simulation missed the real ones."
-	var means []string
+	var replays ranking.WaitReplays
 	if f.Mix == nil {
-		means = f.Offers.Replays().Legend()
+		replays = f.Offers.Replays()
 	}
 	if len(o.Rows) == 0 {
-		means = f.replaysOfRows(q).Legend()
+		replays = f.replaysOfRows(q)
 		o.SetTable(a.valueTable(f))
 		a.Retold = f.retoldRows(q)
 		corrected = "Expected: corrected by the log's waits. The high end must meet the target."
@@ -103,7 +102,11 @@ func (a *Answer) addValues(o *answer.Opening, f *PolicyResult) {
 	if f.Mix == nil {
 		o.Legend = f.Offers.Sources()
 	}
-	o.Legend = append(o.Legend, means...)
+	o.Legend = append(o.Legend, replays.Legend()...)
+	o.Needless.Words = replays.PlainLegend()
+	if f.sufficient == nil { // nobody buys on this answer
+		o.Needless.Findings = []notice.Code{NoForecast().Code}
+	}
 	o.Legend = append(o.Legend, f.serviceLegend(q)...)
 	if q.climbs() {
 		o.Legend = append(o.Legend, "Each seed draws other jobs. A row has the medians of the seeds that were tried.")

@@ -57,21 +57,28 @@ func (f *PolicyResult) action(q *Question) string {
 		}
 	}
 
-	premises := q.sitePremises()
-	var setup string
 	switch {
 	case answer.RestLeads(f.logCheck):
-		premises = append(premises, NoHiddenCause)
-	case q.limits == record.LimitsUnknown:
-		premises = append(premises, ranking.OnePool)
-	case f.OtherStart != nil && f.otherStartNotes()[0].InHeadline():
-		premises = append(premises, f.OtherStart.OwnPremise())
+		action = answer.If([]string{NoHiddenCause}, action)
 	case q.isWhatIf():
-		setup = "on top of your changes"
+		action = "on top of your changes, " + action
 	case len(q.changes) > 0:
-		setup = "with the advised changes"
+		action = "with the advised changes, " + action
 	}
-	return Conditional(setup, premises, action)
+	return text.Sentence(action)
+}
+
+// premises returns what a Purchase takes for granted, beside the sitePremises.
+func (f *PolicyResult) premises(q *Question) []string {
+	switch {
+	case f.Purchase == nil || answer.RestLeads(f.logCheck):
+		return nil
+	case q.limits == record.LimitsUnknown:
+		return []string{ranking.OnePool}
+	case f.OtherStart != nil && f.otherStartNotes()[0].InHeadline():
+		return []string{f.OtherStart.OwnPremise()}
+	}
+	return nil
 }
 
 func (q *Question) valueNoun() string {
@@ -122,7 +129,7 @@ func (f *PolicyResult) noValueSentences(q *Question) []string {
 // NodesMayHelp begins what an answer says of more nodes, if the unexplained waiting leads.
 const NodesMayHelp = "This log cannot tell whether more nodes would help."
 
-// NoHiddenCause is the premise of a size that follows NodesMayHelp.
+// NoHiddenCause is the condition of a size that follows NodesMayHelp.
 const NoHiddenCause = "you rule out a hidden cause"
 
 // lastSupported returns the last point of the curve that is within Corrected.MostNodes.

@@ -3,23 +3,9 @@ package size
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
-
-// Conditional makes a sentence of a clause on a size. It begins with the setup, such as "with that", and then has the premises.
-// Both may be empty.
-func Conditional(setup string, premises []string, clause string) string {
-	switch {
-	case setup != "" && len(premises) > 0:
-		clause = setup + ", and if " + text.List(premises) + ", " + clause
-	case setup != "":
-		clause = setup + ", " + clause
-	case len(premises) > 0:
-		clause = "if " + text.List(premises) + ", " + clause
-	}
-	return text.Sentence(clause)
-}
 
 // sitePremises returns the clauses on which a purchase holds if only the log shows its nodes or quotas, and otherwise nil.
 func (q *Question) sitePremises() []string {
@@ -29,11 +15,14 @@ func (q *Question) sitePremises() []string {
 	return record.SitePremises(q.given.Parsed())
 }
 
-// withSitePremises ends a headline with the sitePremises, if it has no action that could begin with it.
-func (q *Question) withSitePremises(headline []string) []string {
-	premise := q.sitePremises()
-	if premise == nil || slices.Equal(headline, []string{NodesMayHelp}) {
-		return headline
+// state gives an opening the first two of some sentences as its headline, with the premises of a size and some more. The other
+// sentences go under Also.
+func (q *Question) state(o *answer.Opening, sentences, premises []string) {
+	headline, also := divide(sentences)
+	premises = append(q.sitePremises(), premises...)
+	if slices.Equal(headline, []string{NodesMayHelp}) { // it names no size
+		premises = nil
 	}
-	return append(slices.Clip(headline), "This holds if "+text.List(premise)+".")
+	o.State(answer.Statement{Sentences: headline, Premises: premises})
+	o.Also = also
 }

@@ -71,17 +71,12 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 		}
 		o.Also = f.ConditionalSize()
 	case f.Purchase != nil && q.isWhole:
-		o.Headline, o.Also = divide(f.wholeSentences(q))
+		q.state(&o, f.wholeSentences(q), nil)
 	case f.Purchase != nil && f.Today != nil && f.Today.suffices() && isInDoubt:
 		sentences := f.shortAnswer(q)
-		o.Headline, o.Also = divide(slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)))
+		q.state(&o, slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)), f.premises(q))
 	default:
-		o.Headline, o.Also = divide(slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)))
-	}
-
-	hasAction := f.Purchase != nil && f.sufficient != nil && slices.Contains(o.Headline, f.action(q))
-	if !o.IsRefusal && !hasAction {
-		o.Headline = q.withSitePremises(o.Headline)
+		q.state(&o, slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)), f.premises(q))
 	}
 	return o
 }

@@ -2,14 +2,10 @@ package steps
 
 import (
 	"context"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // CompleteComparison serves several policies without steps. It marks today's, and stores each packed row with its policy.
@@ -22,15 +18,8 @@ func CompleteComparison(ctx context.Context, s *scenario.Scenario, outcomes []st
 	for _, o := range outcomes {
 		o.Setup.IsToday = today.IsKnown() && o.Label == today.Policy
 	}
-	if !LeavesPackingOpen(s) || VariesPacking(s.Policies) {
-		return nil
-	}
-
-	for i, p := range s.Policies {
-		if p.Placement() != "spreads" {
-			continue
-		}
-		packed, err := RunAlone(ctx, WithPacking(s, p), replays)
+	for _, i := range ToPack(s) {
+		packed, err := RunAlone(ctx, WithPacking(s, s.Policies[i]), replays)
 		if err != nil {
 			return err
 		}
@@ -39,25 +28,22 @@ func CompleteComparison(ctx context.Context, s *scenario.Scenario, outcomes []st
 	return nil
 }
 
-// LeavesPackingOpen reports whether packing can change a scenario's runs, and neither the user nor the steps have settled it.
-func LeavesPackingOpen(s *scenario.Scenario) bool {
-	return !s.Parsed().Steps && !s.StatesPacking() && len(s.Config.Cluster.Nodes) > 1 && !podsFillNodes(s.Config)
-}
-
-// podsFillNodes reports whether every pod asks for all GPUs of the largest node.
-func podsFillNodes(c *sim.Config) bool {
-	var largest int64
-	for i := range c.Cluster.Nodes {
-		largest = max(largest, c.Cluster.Nodes[i].Allocatable[topology.GPU])
+// ToPack returns the positions of the policies that CompleteComparison repeats with packing.
+func ToPack(s *scenario.Scenario) (positions []int) {
+	if len(s.Policies) < 2 || !LeavesPackingOpen(s) || VariesPacking(s.Policies) {
+		return nil
 	}
-
-	leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
-	for job := range c.DistinctTemplates() {
-		if slices.ContainsFunc(job.PodSets, leavesRoom) {
-			return false
+	for i, p := range s.Policies {
+		if p.Placement() == "spreads" {
+			positions = append(positions, i)
 		}
 	}
-	return largest > 0
+	return positions
+}
+
+// LeavesPackingOpen reports whether packing can change a scenario's runs, and neither the user nor the steps have settled it.
+func LeavesPackingOpen(s *scenario.Scenario) bool {
+	return !s.Parsed().Steps && !s.StatesPacking() && len(s.Config.Cluster.Nodes) > 1 && !study.PodsFillNodes(s.Config)
 }
 
 // VariesPacking reports whether one scheduler both packs and spreads among some policies. Packing is then the question itself.

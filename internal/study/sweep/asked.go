@@ -42,7 +42,6 @@ func (r *Review) measureOf(metric *report.Metric) *Measure {
 	if figure := figuresByName[metric.Name]; figure != nil {
 		_, isRuledOut := figure.RuledOut(r.Candidates())
 		m := FigureMeasure(figure)
-		m.Heading = cmp.Or(m.Heading, idleHeading)
 		m.Values = func(s *Setup) []float64 {
 			if isRuledOut {
 				return nil
@@ -150,5 +149,5 @@ func (r *Review) firstReplayLegend() []string {
 		return nil
 	}
 	headings := lists.Map(lacking, func(metric *report.Metric) string { return r.measureOf(metric).Heading })
-	return []string{"But the first replay alone gives the " + text.List(headings) + "."}
+	return []string{"The first replay alone gives the " + text.List(headings) + "."}
 }

@@ -19,8 +19,6 @@ import (
 // mostBriefRows is what a screen has room for.
 const mostBriefRows = 16
 
-const idleHeading = "idle GPU-h"
-
 // briefRows returns the Shown setups or, if they are too many, those that the sentences rest on.
 func (r *Review) briefRows() []*Setup {
 	rows := r.Shown()
@@ -152,7 +150,7 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 		case m.Heading == ranking.Held.Heading && !isNamed(metrics.HeldHours) && !isNamed(metrics.HeldFigure):
 			continue
 		case m.Heading == ranking.Free.Heading:
-			m = ranking.Measure{Heading: idleHeading, Cell: ranking.Idle.Text}
+			continue
 		case m.Heading == ranking.Slowdown.Heading:
 			m.Heading = slowdownHeading
 		}
@@ -183,11 +181,28 @@ func (r *Review) quotedColumns() (columns []ranking.Measure) {
 		if c.words.QuotesCompletion {
 			columns = append(columns, ranking.CompletionColumn)
 		}
-		if c.words.QuotesHeld {
+		if c.words.HeldDiffers {
 			columns = append(columns, ranking.Measure{Heading: ranking.Held.Heading, Cell: ranking.Held.Text})
 		}
 	}
 	return columns
+}
+
+// needless spares the figures that the user has asked for, and those that a sentence quotes.
+func (r *Review) needless() answer.Omission {
+	wanted := lists.Map(r.namedMetrics(), func(m *metrics.Metric) *ranking.Figure { return figuresByName[m.Name] })
+	if slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return c.words.QuotesIdle }) {
+		wanted = append(wanted, ranking.Idle)
+	}
+	if r.WithRole(NetworkRole) != nil {
+		wanted = append(wanted, ranking.Slowdown)
+	}
+
+	needless := ranking.NeedlessIn(candidatesOf(r.briefRows()), wanted...)
+	if slices.Contains(needless.Columns, ranking.Slowdown.Heading) {
+		needless.Columns = append(needless.Columns, slowdownHeading)
+	}
+	return needless
 }
 
 func (r *Review) legend(rows []*Setup) []string {

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -26,19 +27,20 @@ type Review struct {
 
 	Effect *ranking.Effect // nil without a what-if
 
-	grid     *pointGrid
-	baseline *Setup     // today's, outside the cells; may be nil
-	steps    []stepLine // nil unless every setting has its steps
-	scenario *file.File // of Base; empty if its cell has none
-	verdicts []Verdict
-	rankings []*ranking.Finding // that the verdicts rest on
-	rival    *Setup             // today's policy or the next best, beside the chosen one; may be nil
-	cited    []*Setup           // that the sentences rest on
-	named    *Setup             // the size in the headline; may be nil
-	targets  []size.Target
-	onQuotas []string // sentences of the headline
-	remarks  []string // that follow the headline
-	choices  []judgedChoice
+	grid       *pointGrid
+	baseline   *Setup     // today's, outside the cells; may be nil
+	steps      []stepLine // nil unless every setting has its steps
+	scenario   *file.File // of Base; empty if its cell has none
+	verdicts   []Verdict
+	statements map[string]answer.Statement // by axis, for the verdicts that have several sentences or premises
+	rankings   []*ranking.Finding          // that the verdicts rest on
+	rival      *Setup                      // today's policy or the next best, beside the chosen one; may be nil
+	cited      []*Setup                    // that the sentences rest on
+	named      *Setup                      // the size in the headline; may be nil
+	targets    []size.Target
+	onQuotas   []string // sentences of the headline
+	remarks    []string // that follow the headline
+	choices    []judgedChoice
 
 	needsNodes      bool // some demand needs a larger size than that of keptSetup
 	jobDelayDecides bool // the work delay alone would give some demand another size

@@ -112,7 +112,7 @@ matrix: {nodes: [4, 5]}`, log, policy), "v1.0.0")
 		dir := t.TempDir()
 		run(t, p, Options{Dir: dir})
 		results := finish(t, p, dir)
-		if brief := written(t, results, "brief"); strings.Contains(brief, "Kueue. > Pack pods") != spreads {
+		if brief := written(t, results, "brief"); strings.Contains(brief, "Also: Pack pods") != spreads {
 			t.Error(brief)
 		}
 		if !p.produces(results) {

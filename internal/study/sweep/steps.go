@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -187,25 +188,38 @@ func (r *Review) recommended() *ranking.Candidate {
 	return r.grid.recommendedBeside(r.Base.Runs[0])
 }
 
-func (r *Review) recommendationSentences() []string {
+func (r *Review) decision() ranking.Decision {
 	d := ranking.Decision{Recommendation: r.recommendation()}
-	if r.steps != nil && r.baseSteps().IsConditional() {
-		d.Premises = append(d.Premises, "you run "+r.baseSteps().All[0].Name)
+	if r.isConditional() {
+		d.Concerns = append(d.Concerns, "you run "+r.baseSteps().All[0].Name)
 	}
 	if !r.recommendsForBase() {
-		d.Premises = append(d.Premises, "the cluster stays as it is")
+		d.Concerns = append(d.Concerns, "the cluster stays as it is")
 	}
-
-	if !d.HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
-		return d.Sentences()[:1]
-	}
-	return d.Sentences()
+	return d
 }
 
-// premise begins a sentence on today's scheduler that follows the recommendation of another setup, or a choice of several.
-func (r *Review) premise() string {
-	if r.recommendation().HasChanges() {
-		return "without that"
+// isConditional reports whether the site may run another scheduler than that of the steps.
+func (r *Review) isConditional() bool { return r.steps != nil && r.baseSteps().IsConditional() }
+
+func (r *Review) recommendationWords() answer.Statement {
+	words := r.decision().Statement()
+	if !r.recommendation().HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
+		words.Sentences = words.Sentences[:1]
+	}
+	return words
+}
+
+// withChanges begins a sentence on the recommended setup.
+const withChanges = "with the recommended changes"
+
+// setupPhrase names the setup of which a verdict speaks, if the answer speaks of others too. Otherwise it is "".
+func (r *Review) setupPhrase() string {
+	switch {
+	case r.isConditional():
+		return "under " + r.baseSteps().All[0].Name + " as it is"
+	case r.recommendation().HasChanges():
+		return "with the scheduler as it is"
 	}
 	return r.underChosen()
 }

@@ -129,7 +129,7 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
 	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "Pack pods and admit whole gangs.", "The recommendation is worth at most 2 nodes.")
+	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "pack pods and admit whole gangs.", "The recommendation is worth at most 2 nodes.")
 }
 
 // The last job of the log would, repeated, hold one of the two nodes from the start.
@@ -222,7 +222,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, with 1 more node, the expected p95 wait of 2.0h would be 60m to 1.2h")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the expected p95 wait of 2.0h would be 60m to 1.2h")
 }
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -90,6 +90,7 @@ func (r *Review) recommends(s *Setup) bool {
 func (r *Review) decide() {
 	r.Chosen = r.Base
 	r.verdicts = []Verdict{}
+	r.statements = map[string]answer.Statement{}
 	for _, d := range r.Dimensions {
 		if d.IsPolicy() && r.advises() && r.steps == nil { // the study has no such axis
 			continue
@@ -101,7 +102,7 @@ func (r *Review) decide() {
 		v := r.newVerdict(d, line)
 		switch {
 		case d.IsPolicy() && r.steps != nil:
-			v.Sentence = strings.Join(r.recommendationSentences(), " ")
+			v.Sentence = r.recommendationWords().String()
 		case d.isTimeout() && !r.knowsStartUp():
 			v.Sentence = "No timeout can be recommended, as it depends on how long your pods take to start: state one timing.start.median and one timing.start.p99."
 		case len(line) == 1:
@@ -124,6 +125,12 @@ func (r *Review) decide() {
 		r.verdicts = append(r.verdicts, v)
 	}
 	r.onQuotas = r.quotaSentences()
+}
+
+// state gives a verdict its sentence, and keeps the parts of that for the headline.
+func (r *Review) state(v *Verdict, s answer.Statement) {
+	v.Sentence = s.String()
+	r.statements[v.Axis] = s
 }
 
 func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -130,9 +129,11 @@ func (r *Review) decideChoice(v *Verdict, d *Dimension, line []*Setup) {
 	}
 
 	headline := whole.Headline()
-	words := headline.Words(cmp.Or(premise, withComma(r.premise())))
-	v.Sentence = strings.Join(words.Sentences, " ")
-	r.remarks = append(r.remarks, words.Also...)
+	words := headline.Words(cmp.Or(premise, withComma(r.setupPhrase())), r.check())
+	r.state(v, words.Statement)
+	if !r.isOnlyListed(d) {
+		r.remarks = append(r.remarks, words.Also...)
+	}
 	r.cited = append(r.cited, lists.Map(words.Rows, r.setupOf)...)
 	r.choices = append(r.choices, judgedChoice{d, f, headline, words, lists.Map(headline.Advised(), r.setupOf), line[chosen]})
 
@@ -215,4 +216,9 @@ func (r *Review) quotaSentences() []string {
 		sentences = append(sentences, fmt.Sprintf("Of those that fit, the best are %s: %s.", phrases, lateness(within)))
 	}
 	return sentences
+}
+
+// isOnlyListed reports whether a dimension has the policies of a file or a dump, and the user has asked about another one.
+func (r *Review) isOnlyListed(d *Dimension) bool {
+	return d.IsPolicy() && r.grid.Question.ImpliesPolicies && len(r.Dimensions) > 1
 }

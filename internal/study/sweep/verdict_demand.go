@@ -96,13 +96,13 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	if hasTarget {
 		clause := r.nameDemand(v, d, line)
 		if size == nil {
-			v.Sentence = r.sizeSentence(r.premise(), clause)
+			r.state(v, r.sizeWords(r.setupPhrase(), clause))
 			return
 		}
-		r.remarks = append(r.remarks, r.sizeSentence(r.premise(), "on "+size.Phrase(base)+", "+clause))
+		r.remarks = append(r.remarks, r.sizeWords(r.setupPhrase(), "on "+size.Phrase(base)+", "+clause).String())
 	}
 	if size == nil || base.Fault != "" && !hasTarget {
-		v.Sentence = text.Sentence(withComma(r.premise()) + delaysClause(d, line, base))
+		v.Sentence = text.Sentence(withComma(r.setupPhrase()) + delaysClause(d, line, base))
 		return
 	}
 
@@ -145,7 +145,7 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	if namesBase := !hasTarget || r.MarksToday(base, size); namesBase && needsOnlyKeptSize {
 		clause = fmt.Sprintf("for %s, no more nodes are needed %s", text.List(lists.Map(evenlySpaced(others, mostValues), d.Phrase)), goal)
 	}
-	v.Sentence = r.sizeSentence(r.premise(), clause)
+	r.state(v, r.sizeWords(r.setupPhrase(), clause))
 }
 
 // keptSetup returns the setup whose delays the other demands are to keep. That is today's cluster, also if no cell has it.

@@ -65,8 +65,3 @@ func (r *Review) gainClause(d *Dimension, today, named *Setup, sizes []*Setup) s
 	}
 	return "most of the gain comes with " + d.Phrase(named) + ": " + r.figures(today, named)
 }
-
-// sizeComesFirst reports whether the steps only say that no setting helps. A premise on the scheduler must stay in front.
-func (r *Review) sizeComesFirst() bool {
-	return r.steps != nil && r.WithRole(SizeRole) != nil && !r.recommendation().HasChanges() && !r.baseSteps().IsConditional()
-}

@@ -27,12 +27,13 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	if named.isEnough {
 		v.Chosen = d.value(named.Setup)
 	}
-	v.Sentence = r.sizeSentence(r.premise(), named.clause)
+	r.state(v, r.sizeWords(r.setupPhrase(), named.clause))
 	r.named = named.Setup
 
 	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
 	if answer.RestLeads(r.check()) && (len(r.targets) == 0 || !named.isEnough) {
-		v.Sentence, v.Chosen = size.NodesMayHelp, ""
+		r.state(v, answer.NewStatement(nil, size.NodesMayHelp))
+		v.Chosen = ""
 		return
 	}
 
@@ -40,25 +41,30 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	if changed == nil || len(r.targets) == 0 {
 		return
 	}
-	withChanges := r.nameSize(d, changed)
-	if withChanges.isEnough && (!named.isEnough || d.size(withChanges.Setup) < d.size(named.Setup)) {
+	ofChanged := r.nameSize(d, changed)
+	if ofChanged.isEnough && (!named.isEnough || d.size(ofChanged.Setup) < d.size(named.Setup)) {
 		r.remarks = append(r.remarks, v.Sentence)
-		v.Sentence = r.sizeSentence("with that", withChanges.clause)
-		v.Chosen = d.value(withChanges.Setup)
-		r.named = withChanges.Setup
+		setup := withChanges
+		if r.isConditional() {
+			setup = "under " + r.baseSteps().All[0].Name + " " + setup
+		}
+		r.state(v, r.sizeWords(setup, ofChanged.clause))
+		v.Chosen = d.value(ofChanged.Setup)
+		r.named = ofChanged.Setup
 	}
 }
 
-// sizeSentence begins a clause that names a size with its conditions: on unexplained waiting and, for a purchase, on inferred quotas.
-func (r *Review) sizeSentence(setup, clause string) string {
+// sizeWords gives a clause that names a size its setup, its condition on unexplained waiting and, for a purchase, its premises.
+func (r *Review) sizeWords(setup, clause string) answer.Statement {
 	var premises []string
 	if len(r.targets) > 0 {
 		premises = record.SitePremises(r.scenario)
 	}
+	clause = withComma(setup) + clause
 	if answer.RestLeads(r.check()) {
-		premises = append(premises, size.NoHiddenCause)
+		clause = answer.If([]string{size.NoHiddenCause}, clause)
 	}
-	return size.Conditional(setup, premises, clause)
+	return answer.NewStatement(premises, clause)
 }
 
 // cannotTellSizes reports whether the answer says that the log cannot tell what other sizes give, and names none.
@@ -171,7 +177,7 @@ func (r *Review) outcome(d *Dimension, base, s *Setup) string {
 	added := d.size(s) - d.size(base)
 	switch {
 	case !r.MarksToday(base, d) || d.counts == "":
-	case added > 0 && r.premise() == "": // "without that, with" would be hard to read
+	case added > 0 && r.setupPhrase() == "": // a second "with" would be hard to read
 		words = "with " + text.CountOf(added, "more "+d.counts, "more "+d.counts+"s")
 	case added == 0:
 		words = "on today's " + d.Phrase(s)

@@ -51,7 +51,7 @@ func (r *Review) findEffect() *ranking.Effect {
 	if q := r.grid.Question; (r.advises() || q.ImpliesPolicies) && !q.AsksSteps {
 		choices = r.Except(append(axes, r.Policy())...)
 	}
-	e.Leads = len(choices) == 0
+	e.Place(len(choices) > 0)
 	if r.steps != nil && !r.baseSteps().BeginsAtToday() || r.ComparesPolicies() {
 		e.Scheduler = ranking.SchedulerOf(after.Label())
 	}

@@ -57,7 +57,7 @@ func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
 	const strict = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: q, quota: {gpu: 16}, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "Let jobs pass one that cannot start.", "is worth at most 1 node.")
+	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "let jobs pass one that cannot start.", "is worth at most 1 node.")
 	wantInBrief(t, briefOfSteps(t, strict, "waitForPodsReady.timeout=5m,10m,15m"),
 		"jobs pass one that cannot start.")
 }
@@ -98,7 +98,7 @@ func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
 	const held = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, workload: {jobs: [
   {id: long, gpus: 8, duration: 3d}, {id: gang, submit: 1m, gpus: 16, duration: 1h}, {id: j, submit: 1h, submitEvery: 2h, count: 20, gpus: 8, duration: 1h}]}}`
 	brief := briefOfSteps(t, held, "nodes=2,3")
-	wantInBrief(t, brief, "Admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")
+	wantInBrief(t, brief, "admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")
 	if strings.Contains(brief, "worth") {
 		t.Error(brief)
 	}
@@ -119,6 +119,6 @@ func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
 
 func TestTheRecommendationIsWorthNodes(t *testing.T) {
 	for axis, want := range map[string]string{"nodes=2,4,5": "3 nodes.", "nodes=2,3,6": "2 to 4 nodes.", "nodes=2,8": "at most 6 nodes.", "nodes=2,3": "over 1 node."} {
-		wantInBrief(t, briefOfSteps(t, spreadPods, axis), "Pack pods.", "The recommendation is worth "+want)
+		wantInBrief(t, briefOfSteps(t, spreadPods, axis), "ack pods.", "The recommendation is worth "+want)
 	}
 }

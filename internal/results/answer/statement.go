@@ -1,0 +1,40 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// A Statement answers one question.
+type Statement struct {
+	Sentences []string // the answer, which must stand alone as a title, and then its figures
+	Premises  []string // clauses on the guesses that the answer takes for granted
+}
+
+// NewStatement makes sentences of the clauses that are not "".
+func NewStatement(premises []string, clauses ...string) Statement {
+	said := lists.Filter(clauses, func(clause string) bool { return clause != "" })
+	return Statement{Sentences: lists.Map(said, text.Sentence), Premises: premises}
+}
+
+// InOrder returns the answer, its figures, and last one sentence with all premises.
+func (s Statement) InOrder() []string {
+	if len(s.Sentences) == 0 || len(s.Premises) == 0 {
+		return s.Sentences
+	}
+	return append(slices.Clip(s.Sentences), "This holds if "+text.List(lists.Distinct(s.Premises))+".")
+}
+
+// String joins the sentences of InOrder, for a statement that does not lead.
+func (s Statement) String() string { return strings.Join(s.InOrder(), " ") }
+
+// If begins a clause with the conditions that say whom it concerns, such as "you run Slurm". There may be none.
+func If(conditions []string, clause string) string {
+	if len(conditions) == 0 {
+		return clause
+	}
+	return "if " + text.List(conditions) + ", " + clause
+}

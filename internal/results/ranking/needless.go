@@ -1,0 +1,89 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file decides which parts of a comparison the format brief leaves out.
+
+// NeedlessIn returns what the reader of a table with some rows does not need. It spares the figures that the user has asked
+// for, or that a sentence quotes.
+func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
+	needless := answer.Omission{Words: PlainMeans(rows)}
+	comparesPolicies := len(lists.GroupBy(rows, (*Candidate).Label)) > 1
+	if len(rows) == 0 || comparesPolicies {
+		return needless
+	}
+
+	// 1. A figure that the input rules out only matters to somebody who chooses a policy by it.
+	var figures []*Figure
+	for _, f := range Figures() {
+		why, isRuledOut := f.RuledOut(rows)
+		if isRuledOut && !slices.Contains(wanted, f) {
+			figures = append(figures, f)
+			needless.Words = append(needless.Words, dashSentence(why))
+		}
+	}
+
+	// 2. A batch scheduler has no pods, so it holds no GPUs for them, and requeues only the jobs that something interrupts.
+	if rows[0].isBatch() {
+		needless.Words = append(needless.Words, wholeNodePods)
+		if !slices.Contains(wanted, Idle) && !slices.Contains(wanted, Held) {
+			figures = append(figures, Held, Idle)
+			needless.Words = append(needless.Words, IdleLegend)
+		}
+		hasRequeues := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.amount(metrics.Requeues) > 0 })
+		if !hasRequeues && !slices.Contains(wanted, Requeues) {
+			figures = append(figures, Requeues)
+		}
+	}
+
+	needless.Columns = lists.Map(figures, func(f *Figure) string { return f.Heading })
+	return needless
+}
+
+func (c *Candidate) isBatch() bool { return c.Label() == "backfill" || c.Label() == "slurm" }
+
+// PlainMeans returns the MeansLegend of some rows if it only counts their replays, and otherwise nil.
+func PlainMeans(rows []*Candidate) []string {
+	if len(rows) == 0 || len(rows[0].Runs) > 1 || marksLegend(rows) != "" {
+		return nil
+	}
+	return []string{allAreMeans + text.Count(rows[0].replaysRun(), "replay") + "."}
+}
+
+// omitFromBrief leaves out the schedulers that the site does not run, unless a sentence speaks for one of them.
+func (s *Steps) omitFromBrief(b *answer.Brief) {
+	b.Needless = NeedlessIn(s.Rows())
+	need, _ := s.needOfKueue()
+	if len(s.whatIfs()) == 0 || len(s.FasterWhatIfs()) > 0 || need != kueueIsNoQuestion {
+		return
+	}
+
+	own := lists.Filter(s.Rows(), func(c *Candidate) bool { return !s.IsOtherScheduler(c) })
+	omitted := NeedlessIn(own)
+	omitted.FromRow = WhatIfHeading
+	omitted.Words = append(omitted.Words, s.FasterScheduler())
+	if PlainMeans(own) != nil { // only the omitted rows can have marks
+		omitted.Words = append(omitted.Words, MeansLegend(s.Rows()))
+	}
+
+	ofOwn := slices.Concat(QuotaLegend(own), s.Assumed(s.All))
+	for _, words := range slices.Concat(QuotaLegend(s.Rows()), b.Assumed) {
+		if !slices.Contains(ofOwn, words) {
+			omitted.Words = append(omitted.Words, words)
+		}
+	}
+	for _, other := range s.whatIfs() {
+		hasOwnRow := slices.ContainsFunc(own, func(c *Candidate) bool { return c.Label() == other.Label() })
+		if !hasOwnRow {
+			omitted.Policies = append(omitted.Policies, other.Label())
+		}
+	}
+	b.OtherSchedulers = omitted
+}

@@ -1,0 +1,63 @@
+package ranking
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestABatchSiteNeedsNoColumnsOnPods(t *testing.T) {
+	row := func(policy string, requeues float64) *Candidate {
+		return having(replayedRow(policy, 10), metrics.Requeues, requeues)
+	}
+	for name, c := range map[string]struct {
+		rows         []*Candidate
+		wanted, want []*Figure
+	}{
+		"batch":         {[]*Candidate{row("backfill", 0)}, nil, []*Figure{Held, Idle, Requeues}},
+		"with requeues": {[]*Candidate{row("slurm", 3)}, nil, []*Figure{Held, Idle}},
+		"asked":         {[]*Candidate{row("backfill", 0)}, []*Figure{Idle, Requeues}, nil},
+		"Kueue":         {[]*Candidate{row("gang", 0)}, nil, nil},
+		"compared":      {[]*Candidate{row("backfill", 0), row("gang", 0)}, nil, nil},
+	} {
+		want := lists.Map(c.want, func(f *Figure) string { return f.Heading })
+		if got := NeedlessIn(c.rows, c.wanted...).Columns; !slices.Equal(got, want) {
+			t.Errorf("%s: needless columns = %q, want %q", name, got, want)
+		}
+	}
+}
+
+func TestOtherSchedulersStayInABriefOnlyIfAMoveIsAdvised(t *testing.T) {
+	for minutes, want := range map[float64]string{20: WhatIfHeading, 600: ""} {
+		b := Brief(besideKubernetes(fromToday("backfill", metrics.DefaultStep, minutes)))
+		if got := b.OtherSchedulers.FromRow; got != want {
+			t.Errorf("at %g minutes today: rows are omitted from %q, want %q", minutes, got, want)
+		}
+	}
+}
+
+func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
+	today := fromToday("backfill", metrics.DefaultStep, 20)
+	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 300, JobDelaySeconds: 300}
+	b := Brief(besideKubernetes(today))
+	if !slices.Equal(b.AddedRows, []int{1}) || b.Table.Rows[1][1] != tableprint.Rounded(300) {
+		t.Errorf("rows = %q with the added ones %v, want the larger cluster under today's", b.Table.Rows, b.AddedRows)
+	}
+}
+
+func TestRequeuesAreCalledTimeoutsIfTheyOutnumberTheInterruptions(t *testing.T) {
+	for _, c := range []struct {
+		timeouts, interruptions, downHours float64
+		want                               bool
+	}{{90, 10, 5, true}, {90, 0, 0, false}, {60, 40, 5, false}, {30, 10, 5, false}} {
+		row := having(having(replayedRow("gang", 10), metrics.Requeues, 100), timeouts, c.timeouts)
+		having(having(row, metrics.Interruptions, c.interruptions), "window.gpu_hours.down", c.downHours)
+		if got := RunNotes([]*Candidate{row}).Has(notice.EngineVerdict); got != c.want {
+			t.Errorf("%+v: has a note: %v", c, got)
+		}
+	}
+}

@@ -1,0 +1,145 @@
+package sweep
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// This file decides which of a sweep's answers is its headline. The others go under Also.
+
+// A precedence orders the verdicts. The first one leads.
+type precedence int
+
+const (
+	ofTarget       precedence = iota
+	ofSteps                   // if the user has asked for them
+	ofAxis                    // in the order of the dimensions, which begins with the policies
+	ofUndecided               // an axis about which the log cannot tell
+	ofListedPolicy            // that only a file or a dump names
+	ofAdvice                  // that nobody has asked for
+)
+
+// A reply is the answer to one question of a sweep.
+type reply struct {
+	answer.Statement
+	precedence precedence
+	role       Role          // of its axis
+	choice     *judgedChoice // nil unless it compares the values of a choice
+}
+
+// replies returns the verdicts that the effect does not repeat, and the recommendation, in their order.
+func (r *Review) replies() (all []reply) {
+	verdicts := slices.DeleteFunc(slices.Clone(r.verdicts), r.isAnsweredByEffect)
+	if r.steps != nil { // the first is the recommendation
+		verdicts = verdicts[1:]
+	}
+	for _, v := range verdicts {
+		isRepeated := slices.ContainsFunc(all, func(earlier reply) bool { return earlier.String() == v.Sentence })
+		isBesideNeeds := v.Role == SizeRole && r.keepsDelay() // the sizes that the demands need say more
+		if !isRepeated && !isBesideNeeds {
+			all = append(all, r.replyOf(v))
+		}
+	}
+
+	if r.steps != nil || r.recommendation().HasChanges() {
+		advice := reply{Statement: r.recommendationWords(), precedence: ofAdvice}
+		if r.grid.Question.AsksSteps {
+			advice.precedence = ofSteps
+		}
+		all = append(all, advice)
+	}
+
+	slices.SortStableFunc(all, func(a, b reply) int { return cmp.Compare(a.precedence, b.precedence) })
+	return all
+}
+
+func (r *Review) replyOf(v Verdict) reply {
+	words, hasParts := r.statements[v.Axis]
+	if !hasParts {
+		words.Sentences = []string{v.Sentence}
+	}
+	own := reply{Statement: words, precedence: ofAxis, role: v.Role}
+	own.choice = lists.Find(r.choices, func(c *judgedChoice) bool { return c.axis.Name == v.Axis })
+
+	isAboutLoad := v.Role == SizeRole || v.Role == DemandRole
+	switch {
+	case isAboutLoad && len(r.targets) > 0:
+		own.precedence = ofTarget
+	case isAboutLoad && r.grid.Refusal != nil:
+		own.precedence = ofUndecided
+	case r.isOnlyListed(r.dimension(func(d *Dimension) bool { return d.Name == v.Axis })):
+		own.precedence = ofListedPolicy
+		own.Sentences = own.Sentences[:1]
+	}
+
+	doubtsSize := r.grid.Refusal == nil && answer.RestLeads(r.check())
+	if r.namesSize(v.Role) && doubtsSize && v.Sentence != size.NodesMayHelp {
+		own.Sentences = append([]string{size.NodesMayHelp}, own.Sentences...)
+	}
+	return own
+}
+
+// namesSize reports whether the verdict on an axis with a role says how many nodes to have.
+func (r *Review) namesSize(role Role) bool {
+	return role == SizeRole || role == DemandRole && r.keepsDelay()
+}
+
+// addHeadline gives a brief its headline, and begins its line Also with the other replies.
+func (r *Review) addHeadline(b *answer.Brief) {
+	if len(r.Dimensions) == 0 && r.Effect == nil {
+		b.Headline = ranking.Brief(ranking.Rank([]ranking.Candidate{r.Base.Candidate})).Headline
+		return
+	}
+	replies := r.replies()
+	if len(replies) == 0 {
+		return
+	}
+
+	// 1. The first reply leads, with the warning on quotas that it advises.
+	first := replies[0]
+	b.State(first.Statement)
+	b.ChoiceLeads = first.choice != nil && first.precedence == ofAxis && first.choice.words.GoesByReplay
+	onQuotas := r.onQuotas
+	if first.choice != nil && !first.choice.axis.IsPolicy() && onQuotas != nil {
+		b.Headline = slices.Concat(b.Headline, onQuotas[:1])
+		onQuotas = onQuotas[1:]
+	}
+
+	// 2. Nobody should buy what a setting gives, so a size keeps the recommended changes beside it.
+	keepsChanges := r.namesSize(first.role) && r.grid.Refusal == nil && !r.effectLeads() && r.recommendation().HasChanges()
+
+	var also []string
+	for _, later := range replies[1:] {
+		isAdvice := later.precedence == ofAdvice || later.precedence == ofSteps
+		if isAdvice && keepsChanges {
+			also = append(also, r.addChanges(b))
+		} else {
+			also = append(also, later.String())
+		}
+	}
+	b.Also = slices.Concat(also, onQuotas, b.Also)
+}
+
+// addChanges ends a headline on a size with the recommended changes and their premises. It returns a sentence on their gain.
+func (r *Review) addChanges(b *answer.Brief) string {
+	d := r.decision()
+	d.Recommendation = new(*d.Recommendation)
+	addsNodes := r.keepsDelay() || r.named != nil && r.named.gpus() > r.Base.gpus()
+	switch {
+	case r.named != nil && r.IsRecommended(r.named):
+		d.Action = "for that, " + d.Action
+	case addsNodes && d.Concerns == nil:
+		d.Action = "before you buy, " + d.Action
+	}
+
+	words := d.Statement()
+	b.Headline = slices.Concat(b.Headline, words.Sentences[:1])
+	b.Premises = slices.Concat(words.Premises, b.Premises)
+	return text.Sentence(withChanges + ", " + d.Gain())
+}
