@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 func TestWhichRowsAHeadlineNames(t *testing.T) {
@@ -213,7 +214,7 @@ func TestAHeadlineQuotesTheIdleHoursUnlessTheirDifferenceIsPetty(t *testing.T) {
 		freeOfLeader, work float64
 		want               bool
 	}{{0, 1e4, true}, {100, 1e4, false}, {0, 1e6, false}} {
-		leader := having(replayedRow("a", 10), metrics.FreeHours, c.freeOfLeader)
+		leader := having(replayedRow("a", 10), accountMetric(ledger.BlockedOrder), c.freeOfLeader)
 		loser := having(having(replayedRow("b", 100), metrics.HeldHours, 100), submittedWork, c.work)
 		having(leader, submittedWork, c.work)
 		if got := rankRows(leader, loser).headline.Words("", nil).QuotesIdle; got != c.want {

@@ -15,8 +15,8 @@ func TestMissingTimeLimitsQualifyTheConclusion(t *testing.T) {
 	}{
 		{1, true, "The log has no time limits, so it cannot show what wrong ones cost. This compares true run times with an assumed limit of 2d"},
 		{0.4, true, "The log has no time limit for 40% of the jobs"},
-		{0.01, true, "between a and b makes no clear difference"},
-		{1, false, "between a and b makes no clear difference"},
+		{0.01, true, "The choice between a and b"},
+		{1, false, "The choice between a and b"},
 	} {
 		a, b := seeds("a", delays(100)...), seeds("b", delays(100)...)
 		a.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "2d"}}

@@ -3,6 +3,7 @@ package plan
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,9 +59,9 @@ func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
 }
 
 // Repeated, the last jobs would hold four nodes for most of the log.
-func TestAPurchaseThatGuessedJobsDecideBeginsWithThatGuess(t *testing.T) {
+func TestAPurchaseThatGuessedJobsDecideHasThatPremise(t *testing.T) {
 	p := planOfLog(t, 1, strings.Repeat("860000,700000,8,q0\n", 4), "warm")
-	if brief := briefOf(t, p); !strings.HasPrefix(p.Decision, "If "+ranking.StartPremise(true)+", ") || !strings.Contains(brief, " in place of ") {
+	if brief := briefOf(t, p); !slices.Contains(p.Opening.Premises, ranking.StartPremise(true)) || !strings.Contains(brief, " in place of ") {
 		t.Error(brief)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/steps"
@@ -105,9 +106,9 @@ func TestOnlyRecordedWaitsConfirmOnePool(t *testing.T) {
 		"submit_hours,duration_hours,gpus,queue\n0,1,8,a\n0,1,8,b\n0.99,1,8,a\n":                              true,
 		"submit_hours,duration_hours,gpus,queue,recorded_wait_seconds\n0,1,8,a,0\n0,1,8,b,0\n0.99,1,8,a,36\n": false,
 	} {
-		headline := Answer(completed(t, log, "today: backfill\n"), answer.Text).Brief.Headline[0]
-		if strings.HasPrefix(headline, "If the queues share one pool") != isConditional {
-			t.Error(headline)
+		premises := Answer(completed(t, log, "today: backfill\n"), answer.Text).Brief.Premises
+		if slices.Contains(premises, ranking.OnePool) != isConditional {
+			t.Errorf("premises = %q, want that of one pool: %v", premises, isConditional)
 		}
 	}
 }

@@ -49,7 +49,8 @@ func (r *Review) replies() (all []reply) {
 
 	if r.steps != nil || r.recommendation().HasChanges() {
 		advice := reply{Statement: r.recommendationWords(), precedence: ofAdvice}
-		if r.grid.Question.AsksSteps {
+		hasSize := r.Effect == nil && slices.ContainsFunc(all, func(own reply) bool { return r.namesSize(own.role) })
+		if r.grid.Question.AsksSteps && (!hasSize || r.grid.Refusal != nil) { // a size keeps the changes beside it anyway
 			advice.precedence = ofSteps
 		}
 		all = append(all, advice)
