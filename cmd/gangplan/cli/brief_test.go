@@ -194,7 +194,7 @@ func TestEachNextCommandWorks(t *testing.T) {
 
 func TestEveryComparisonOfPoliciesHasItsSideEffects(t *testing.T) {
 	inFolderWithLogs(t)
-	columns := regexp.MustCompile(`(?s)held.*free.*all-reduce.*requeues`)
+	columns := regexp.MustCompile(`(?s)held.*(idle|free).*all-reduce.*requeues`)
 	for _, line := range []string{
 		"run calm.yaml --out runs", "compare runs/gang runs/per-pod", "advise teams.yaml", "size calm.yaml --target p95<=30m",
 		"sweep -f calm.yaml --vary policy=kueue,kube-scheduler --out swept --plots=false",
@@ -224,7 +224,7 @@ func TestWhatPeopleType(t *testing.T) {
 		code int
 		want string
 	}{
-		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "Use kube-scheduler, or Kueue."},
+		{"run jobs.csv --nodes 2x8 --policy kueue,kube-scheduler --out r", exitOK, "between kube-scheduler and Kueue makes no"},
 		{"run calm.yaml --set policies=[kueue] --set policies[gang].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"run calm.yaml --policy kueue --set policies[kueue].strategy=StrictFIFO", exitOK, "under Kueue."},
 		{"trace inspect jobs.csv --nodes nodes.csv", exitOK, "load"},
@@ -236,7 +236,7 @@ func TestWhatPeopleType(t *testing.T) {
 		{"init jobs.csv --nodes 2x8 --out started", exitOK, "wrote"},
 		{"report r -o page.pdf", exitUsage, "page.html"},
 		{"sweep -f calm.yaml --vary policy=backfill,per-pod --vary waitForPodsReady.timeout=5m,9m --out two --plots=false",
-			exitOK, "Use backfill, or kube-scheduler."},
+			exitOK, "between backfill and kube-scheduler makes no"},
 		{"sweep -f calm.yaml --set policies=[backfill]" + strategies, exitUsage, "because the sweep runs backfill: add --vary policy=gang"},
 		{"sweep -f calm.yaml --set policies=[backfill] --vary policy=gang" + strategies, exitOK, "No run depends on strategy"},
 	} {

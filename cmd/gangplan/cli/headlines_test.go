@@ -67,7 +67,7 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
 	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": false, "compare b a": false} {
 		headline := headlineFor(t, line)
-		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "may not hold for the cluster")
+		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "poor; the p90 wait")
 		if doubtsReplay != want {
 			t.Errorf("%s: %s", line, headline)
 		}

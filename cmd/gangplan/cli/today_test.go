@@ -420,8 +420,28 @@ func TestEverySweepOfASmallLogHasReplaysUnlessTheyAreStated(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
 	for flags, want := range map[string]string{"--out own": "means of 5 replays", "--out stated --replays 2": "means of 2 replays"} {
-		if brief := oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy kueue --vary ties=first,random --plots=false "+flags); !strings.Contains(brief, want) {
-			t.Errorf("%s: %s", flags, brief)
+		oneLineBrief(t, "sweep log.csv --nodes 2x8 --policy kueue --vary ties=first,random --plots=false "+flags)
+		page, _ := gangplan(t, exitOK, "report", strings.Fields(flags)[1], "-o", "-")
+		if !strings.Contains(page, want) {
+			t.Errorf("%s: the page lacks %q", flags, want)
 		}
+	}
+}
+
+func TestOnlyTheBriefOfAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
+	const line = "run log.csv --nodes 2x8 --policy kueue --set outage=1@1m+1h"
+	for flags, want := range map[string]bool{" -o brief": false, " -o brief --replays 1": true} {
+		out, _ := gangplan(t, exitOK, strings.Fields(line+flags)...)
+		if got := strings.Contains(out, "Both sides are one replay"); got != want {
+			t.Errorf("%s: one replay = %v, want %v", flags, got, want)
+		}
+	}
+
+	piped, _ := gangplan(t, exitOK, strings.Fields(line+" -o csv")...)
+	once, _ := gangplan(t, exitOK, strings.Fields(line+" -o csv --replays 1")...)
+	if piped != once {
+		t.Error("the CSV has other runs than the one that was asked for")
 	}
 }
