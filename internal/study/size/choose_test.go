@@ -310,3 +310,19 @@ offers: [{name: h200, gpus: 8, gpuModel: h200, nodeHour: 10}]`, "wait.max_second
 		t.Errorf("choice = %s with the notes %v, want 1 node of h200 and none", words, notes)
 	}
 }
+
+func TestAnOfferOfUnknownSpeedIsNotAmongTheNodesThatFail(t *testing.T) {
+	scenario := parse(t, `policies: [backfill]
+cluster: {synthetic: {hosts: 1, gpus: 8, gpuModel: a100}}
+workload: {jobs: [{id: old, gpus: 8, duration: 1h, gpuModels: [a100]}, {id: new, gpus: 8, duration: 1h, gpuModels: [h200]}]}
+offers: [{name: h200, gpus: 8, gpuModel: h200, nodeHour: 10}]`)
+	q, err := Ask(nil, &study.Evaluator{Base: scenario}, []Target{{Metric: "wait.max_seconds", Op: "<=", Value: 60}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	_, f := findAnswer(t, q)
+	if none := f.noValueSentences(q)[0]; !strings.Contains(none, "like today's") {
+		t.Errorf("sentence = %q, want it to speak only of today's nodes", none)
+	}
+}

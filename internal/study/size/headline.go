@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -118,7 +119,11 @@ func (f *PolicyResult) noValueSentences(q *Question) []string {
 	if f.Corrected != nil {
 		verb = "is sure to meet"
 	}
-	none := fmt.Sprintf("No %s from %s to %s %s the target.", q.valueNoun(), label(q.Values[0]), label(last.Values), verb)
+	noun := q.valueNoun()
+	if q.buysNodes() && slices.ContainsFunc(f.Offers, Offer.helps) {
+		noun += " like today's"
+	}
+	none := fmt.Sprintf("No %s from %s to %s %s the target.", noun, label(q.Values[0]), label(last.Values), verb)
 
 	if answer.RestLeads(f.logCheck) {
 		return []string{NodesMayHelp}
