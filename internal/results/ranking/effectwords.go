@@ -55,10 +55,14 @@ func (e *Effect) figures() string {
 	wait := "the " + e.After.WaitTitle() + " " + movement(e.Before.WaitText(), e.After.WaitText())
 	stranded := text.CountOf(e.strandedJobs(), "more job never finishes", "more jobs never finish")
 	hasModels := e.Before.Setup.Runs[0].ModelLoads != nil
+	delay := "the work delay " + movement(e.Before.DelayText(), e.After.DelayText())
+	rescued := int(e.Before.Setup.amount(metrics.UndoneJobs) - e.After.Setup.amount(metrics.UndoneJobs))
 
 	switch {
+	case rescued > 0: // today's delay leaves those jobs out, so a gain can look like a loss
+		return text.CountOf(rescued, "more job finishes", "more jobs finish") + ", " + wait + ", and " + delay
 	case e.strandedJobs() == 0:
-		return wait + ", and the work delay " + movement(e.Before.DelayText(), e.After.DelayText())
+		return wait + ", and " + delay
 	case !hasModels:
 		return wait + ", and " + stranded
 	case e.After.P95WaitSeconds == nil:
