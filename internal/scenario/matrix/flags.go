@@ -54,7 +54,7 @@ func StudyOf(base *file.File, dir string, axes []string) (*Study, error) {
 }
 
 // outageInList matches one value of an axis of outages. Its hostlist may have commas and brackets.
-var outageInList = regexp.MustCompile(`^\s*(null|[^@"']+@[^,]*)\s*(,|$)`)
+var outageInList = regexp.MustCompile(`^\s*(null|none|[^@"']+@[^,]*)\s*(,|$)`)
 
 // quotedOutages keeps YAML from taking the hostlists among some outages apart.
 func quotedOutages(values string) string {
