@@ -43,6 +43,7 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 	p.Opening, p.Decision, p.Reasons = &opening, strings.Join(opening.Headline, " "), append([]string{}, opening.Also...)
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
 	p.AsIs = s.asIs.curve(p.Metric)
+	p.Cap = found.Cap
 	p.Assumptions, p.Warnings, p.Findings = found.Assumptions, found.Warnings, slices.Clone(found.Findings)
 	p.Hazards = append([]string{}, findings.OfWeight(notice.MayReverse).Sentences()...)
 	p.Caveats = append([]string{}, findings.OfWeight(notice.MayChange).Sentences()...)

@@ -34,8 +34,9 @@ type Baseline struct {
 // runBaseline simulates today's cluster if no cell has it, and stores the runs in results.Baseline.
 func (p *Plan) runBaseline(ctx context.Context, results *Sweep) error {
 	lacksToday := p.today != nil && p.today.At == nil
-	variesCap := slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Sets("maxTime") }) // a target hides what a cap costs
-	if !lacksToday || p.targets != nil && !variesCap {
+	variesCap := slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Sets("maxTime") })
+	hasCap := variesCap || p.evaluator.Base.MaxTime != 0 // a target hides what it costs
+	if !lacksToday || p.targets != nil && !hasCap {
 		return nil
 	}
 	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
