@@ -22,7 +22,7 @@ type Omission struct {
 	FromRow  string        // the label of the row with which the omitted rows begin, or ""
 	Words    []string      // sentences or clauses of the legend, of the lines Also and Assumed, and whole findings
 	Findings []notice.Code // that need no caveat
-	Policies []string      // of the omitted rows, which need no caveat either
+	Policies []string      // of the rows that stay, if the others need no caveat either; or nil
 }
 
 // withOneIdleColumn drops one of FreeHeading and IdleHeading, if the table has both.
@@ -77,8 +77,8 @@ func (a *Answer) omit(o Omission) {
 }
 
 func (o Omission) keeps(n notice.Note) bool {
-	isShown := func(policy string) bool { return !slices.Contains(o.Policies, policy) }
-	isOfOmittedRows := len(n.Policies) > 0 && !slices.ContainsFunc(n.Policies, isShown)
+	isShown := func(policy string) bool { return slices.Contains(o.Policies, policy) }
+	isOfOmittedRows := o.Policies != nil && len(n.Policies) > 0 && !slices.ContainsFunc(n.Policies, isShown)
 	return !isOfOmittedRows && !slices.Contains(o.Words, n.Sentence())
 }
 

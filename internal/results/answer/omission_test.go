@@ -19,7 +19,7 @@ func TestOnlyTheFormatBriefLeavesOutWhatIsNeedless(t *testing.T) {
 		},
 		Also:            []string{"Gone.", "Stays: gone."},
 		Needless:        Omission{Columns: []string{"requeues"}, Words: []string{"Gone.", ": gone"}, Findings: []notice.Code{"needless"}},
-		OtherSchedulers: Omission{FromRow: "others", Policies: []string{"other"}},
+		OtherSchedulers: Omission{FromRow: "others", Policies: []string{"own"}},
 	}
 
 	short := a.shortened()

@@ -41,7 +41,8 @@ func writeLead(out *tableprint.Printer, a *Answer) {
 
 	var table []tableprint.StyledLine
 	if a.Brief.TableLeads {
-		s.Table = withRowsLast(s.Table, a.Brief.AddedRows)
+		s.Table = withRowsLast(s.Table, slices.Concat(a.Brief.AddedRows, a.Brief.UnpipedRows))
+		s.Table.Rows = s.Table.Rows[:len(s.Table.Rows)-len(a.Brief.UnpipedRows)]
 		table = s.pipedTableLines(a.Brief.GroupsRows)
 	}
 	for i := range table {

@@ -79,11 +79,6 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 			omitted.Words = append(omitted.Words, words)
 		}
 	}
-	for _, other := range s.whatIfs() {
-		hasOwnRow := slices.ContainsFunc(own, func(c *Candidate) bool { return c.Label() == other.Label() })
-		if !hasOwnRow {
-			omitted.Policies = append(omitted.Policies, other.Label())
-		}
-	}
+	omitted.Policies = lists.Map(own, (*Candidate).Label)
 	b.OtherSchedulers = omitted
 }
