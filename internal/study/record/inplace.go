@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -31,6 +32,10 @@ func ExceedsQuotas(s *scenario.Scenario) bool {
 	var all, above float64
 	for _, q := range c.Queues {
 		quota := q.Nominal[topology.GPU]
+		if hasNoQuota := q.Cohort == quotas.PoolsCohort && !quotas.CannotBorrow(&q); hasNoQuota {
+			quota = c.Cluster.Capacity()[topology.GPU]
+		}
+
 		demand.EachStretch(changes[q.Name], func(from, to, gpus int64, _ int) {
 			all += float64(float64(to-from) * float64(gpus))
 			above += float64(float64(to-from) * float64(max(0, gpus-quota)))
@@ -147,13 +152,15 @@ func (f Fit) ShowsChangeInPlace(without Fit) bool {
 	leavesLittleToGain := realGain < 0.15*promisedGain
 
 	// In a long queue its order decides who waits, so no run may have the same jobs. That the site beats both runs suffices then.
-	delaysTheSameJobs := f.jobError < 0.9*without.jobError
 	beatsALargeGain := realGain <= 0 && promisedGain > without.byWork.Predicted/5
 
 	// On too few nodes, any change that helps comes closer to the log.
 	isOfThisCluster := f.Matches() || f.byWork.Predicted < 2*(f.byWork.Recorded+startUpSeconds)
-	return leavesLittleToGain && (delaysTheSameJobs || beatsALargeGain) && isOfThisCluster
+	return leavesLittleToGain && (f.DelaysTheSameJobs(without) || beatsALargeGain) && isOfThisCluster
 }
+
+// DelaysTheSameJobs reports whether the wait of each job is clearly closer to the log than in another run. Both are of FitOf.
+func (f Fit) DelaysTheSameJobs(other Fit) bool { return f.jobError < 0.9*other.jobError }
 
 // FitOfRun is FitOf for a run of the scenario that has been made.
 func FitOfRun(s *scenario.Scenario, run *metrics.Run) Fit {

@@ -174,3 +174,11 @@ func TestABacktestProposesQuotasByModelOnlyIfThoseOfTeamsExplainLess(t *testing.
 		}
 	}
 }
+
+func TestAQueueWithoutALimitExceedsNoQuota(t *testing.T) {
+	const onlyOneQuota = `modelQuotas: true, modelFlavors: true, queues: [{name: x, unlimited: true}, {name: y, unlimited: true},
+		{name: x/h100, partOf: x, gpuModel: h100, quota: {gpu: 8}}, {name: x/a100, partOf: x, gpuModel: a100, unlimited: true}]`
+	if ExceedsQuotas(resolved(t, onTwoModels(t, logWithModelQuotas, onlyOneQuota))) {
+		t.Error("the log exceeds its quotas, although x has never had more than one H100 node")
+	}
+}

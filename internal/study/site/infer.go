@@ -47,11 +47,19 @@ func inferQuotas(ctx context.Context, c *cluster) (*cluster, error) {
 	}
 
 	pooled, err := c.fitOf(ctx, s)
-	if err != nil || !pooled.LacksWaiting() {
-		return c, err
+	if err != nil {
+		return nil, err
+	}
+
+	// Too long waits on one GPU model can make up for those that another lacks, so there the single jobs decide too.
+	hasSeveralModels := len(s.Config.Cluster.Models) > 1 && s.Parsed().HasModelQuotas()
+	if !pooled.LacksWaiting() && !hasSeveralModels {
+		return c, nil
 	}
 	return c.try(ctx, quotas, func(limited record.Fit) bool {
-		return limited.IsCloserThan(pooled) && !limited.UnderstatesWaits()
+		hasLackingWaits := pooled.LacksWaiting() && limited.IsCloserThan(pooled)
+		fitsEachJob := hasSeveralModels && limited.DelaysTheSameJobs(pooled)
+		return (hasLackingWaits || fitsEachJob) && !limited.UnderstatesWaits()
 	})
 }
 

@@ -20,7 +20,11 @@ func settleOnNodes(t *testing.T, nodes string, waitHours int, o Options) *Site {
 		log += fmt.Sprintf("%d,0,2,8,x,h100\n%[1]d,%d,2,8,x,h100\n", 24*day, waitHours)
 		log += fmt.Sprintf("%d,0,2,8,x,h100\n%[1]d,0,2,8,x,a100\n%[1]d,0,2,8,y,h100\n%[1]d,0,2,8,y,a100\n", 24*day+8)
 	}
+	return settleLog(t, log, nodes, o)
+}
 
+func settleLog(t *testing.T, log, nodes string, o Options) *Site {
+	t.Helper()
 	o.Dir = "."
 	o.Infers = true
 	o.Changes = &quickstart.Changes{}
@@ -65,5 +69,19 @@ func TestInferredBorrowingIsWithinEachModel(t *testing.T) {
 	}
 	if plain := lists.Find(s.Base.Queues, func(q *file.Queue) bool { return q.Name == "x" }); plain.Cohort != "" || plain.Quota != nil {
 		t.Errorf("plain queue = %+v, want no cohort and no quota", plain)
+	}
+}
+
+// The jobs for A100s really ran at once on more GPUs than the nodes have, so their waits in a replay hide those that the H100s lack.
+func TestTooLongWaitsOnOneModelHideNoQuotaOfAnother(t *testing.T) {
+	log := "submit_hours,recorded_wait_hours,duration_hours,gpus,queue,gpu_model\n"
+	for day := range 30 {
+		log += fmt.Sprintf("%d,0,2,8,x,h100\n%[1]d,2,2,8,x,h100\n", 24*day)
+		log += fmt.Sprintf("%d,0,2,8,x,h100\n%[1]d,0,2,8,x,a100\n%[1]d,0,2,8,y,h100\n", 24*day+8)
+		log += fmt.Sprintf("%d,0,2,32,y,a100\n%[1]d,0,2,8,z,a100\n", 24*day+16)
+	}
+
+	if s := settleLog(t, log, nodesOfTwoModels, Options{}); s.WaitedAt != "x/h100=8" {
+		t.Errorf("quotas = %+v, of which jobs waited at %q, want x/h100=8", s.Quotas, s.WaitedAt)
 	}
 }
