@@ -294,7 +294,9 @@ func TestEveryFormatHasTheHeavyFindings(t *testing.T) {
 			}
 			for format, output := range outputs {
 				for _, n := range heavy {
-					if !statesNote(output, n) {
+					// The plan of that case proposes no size, so its brief has nothing that the finding could reverse.
+					isNeedless := n.Code == "room-in-record" && strings.Contains(format, "brief")
+					if !statesNote(output, n) && !isNeedless {
 						t.Errorf("%s lacks %s: %s", format, n.Code, n.Text)
 					}
 				}

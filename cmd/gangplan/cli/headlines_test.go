@@ -67,7 +67,11 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
 	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": false, "compare b a": false} {
 		headline := headlineFor(t, line)
-		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "poor; the p90 wait")
+		if strings.HasPrefix(line, "compare ") { // a brief leaves it at the word "poor"
+			table, _ := gangplan(t, 0, strings.Fields(line+" -o table")...)
+			headline = headlineOf(table)
+		}
+		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "may not hold for the cluster")
 		if doubtsReplay != want {
 			t.Errorf("%s: %s", line, headline)
 		}

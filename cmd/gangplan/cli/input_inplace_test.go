@@ -130,7 +130,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		const site = " log.csv --nodes 4x8 --policy backfill"
 		for _, command := range []string{"run" + site, "run --steps --out runs" + site, "run -f runs", "sweep --steps --vary nodes=4,5 --plots=false --out sizes" + site} {
 			brief := oneLineBrief(t, command)
-			if !strings.Contains(brief, "same nodes, let the queues borrow") || !strings.Contains(brief, "Found: the quotas a=8, at") || strings.Contains(brief, "Poor match") {
+			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "Found: the quotas a=8, at") || strings.Contains(brief, "Poor match") {
 				t.Errorf("%s by %s: %s", command, column, brief)
 			}
 		}

@@ -177,7 +177,7 @@ func TestRunsOfOnePolicyEachCanBeCompared(t *testing.T) {
 	digest := func(line string) string { return valueAt(t, resultOf(t, line), "runs/0/digest") }
 	digest(run + "kueue --out first")
 	alone := digest(run + "gang-topology --out second")
-	expectCommand(t, "compare first second -o brief", exitOK, "Kueue with topology. Work finishes")
+	expectCommand(t, "compare first second -o brief", exitOK, "use Kueue with topology.")
 
 	// A comparison repeats its second side with the work of the first.
 	digest(run + "gang,gang-topology --replays 1 --out both")

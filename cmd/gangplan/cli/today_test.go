@@ -431,7 +431,7 @@ func TestEverySweepOfASmallLogHasReplaysUnlessTheyAreStated(t *testing.T) {
 func TestOnlyTheBriefOfAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
-	const line = "run log.csv --nodes 2x8 --policy kueue --set outage=1@1m+1h"
+	const line = "run log.csv --nodes 2x8 --policy kueue --set outage=1@5s+1h"
 	for flags, want := range map[string]bool{" -o brief": false, " -o brief --replays 1": true} {
 		out, _ := gangplan(t, exitOK, strings.Fields(line+flags)...)
 		if got := strings.Contains(out, "Both sides are one replay"); got != want {
