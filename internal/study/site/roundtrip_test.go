@@ -80,6 +80,10 @@ func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
 			t.Logf("%+v: the log shows %+v", truth, notice.ParseInferred(inferred.Parsed().Assumed))
 		}
 
+		if shown := notice.ParseInferred(inferred.Parsed().Assumed); !truth.hasQuotas && shown.Quotas != "" {
+			t.Errorf("%+v has no quotas, and the log shows %+v", truth, shown)
+		}
+
 		fromLog := runAll(t, inferred, study.UsualReplays)
 		onSite := runAll(t, truth.scenario(t, threePolicies...), study.UsualReplays)
 
