@@ -85,6 +85,8 @@ func yamlText(top *yaml.Node) ([]byte, error) {
 
 func encodeValue(v reflect.Value) *yaml.Node {
 	switch {
+	case v.Kind() == reflect.Pointer && v.IsNil():
+		return &yaml.Node{Kind: yaml.ScalarNode, Value: "null"}
 	case v.Kind() == reflect.Pointer:
 		return encodeValue(v.Elem())
 	case isTextual(v):
