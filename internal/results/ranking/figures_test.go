@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -81,6 +82,14 @@ func TestATieNamesTheQueueThatPays(t *testing.T) {
 	got := Rank([]Candidate{withQueues("today", 600, 9000), withQueues("raised", 1200, 600)}).Sentences[0]
 	if !strings.Contains(got, "Under raised, queue llm pays for the gain of vision: its jobs finish 20m late, against 10m") {
 		t.Error(got)
+	}
+
+	three := Rank([]Candidate{withQueues("today", 600, 9000), withQueues("raised", 1200, 600), withQueues("same", 600, 9000)})
+	repeats := func(n notice.Note) bool {
+		return n.Weight != notice.Background && strings.HasPrefix(n.Sentence(), "Under raised,")
+	}
+	if notes := three.lossNotes().Where(repeats); len(notes) != 1 {
+		t.Errorf("notes on the loss of llm among three rows = %q, want one", notes.Sentences())
 	}
 }
 

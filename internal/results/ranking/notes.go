@@ -115,7 +115,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		short := "But under " + f.best[0].Name + ", " + shortLosses(f.Losses)
 		return notice.List{notice.Doubt(notice.GroupsLose, "But under %s, %s.", f.best[0].Name, f.losers(f.best[0])).WithShort("%s.", short)}
 	}
-	notes = f.queueNotes()
+	notes, traded := f.queueNotes()
 	for _, same := range lists.GroupBy(f.best, f.losers) {
 		c, under := same[0], text.List(names(same))
 		if len(same) == len(f.best) {
@@ -126,7 +126,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		case losers != "":
 			own := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.key() })
 			n := notice.Warning(notice.GroupsLose, "Under %s, %s.", under, losers).WithShort("Under %s, %s.", c.Name, shortLosses(own))
-			if notes.Has(queuePays) && len(f.all) == 2 && own[0].Kind == metrics.ByQueue { // the headline has said it
+			if slices.ContainsFunc(traded, own[0].isOfSameGroup) { // the note on the queues has said it
 				n = n.Weighing(notice.Background)
 			}
 			notes.Add(n)
@@ -143,18 +143,24 @@ func (f *Finding) lossNotes() (notes notice.List) {
 }
 
 // queueNotes names the queue that pays for the gain of another, which the means of a tie or a trade-off hide.
-// The candidate that was given first is the one that the others would replace.
-func (f *Finding) queueNotes() notice.List {
+// The candidate that was given first is the one that the others would replace. It also returns the losses of both queues.
+func (f *Finding) queueNotes() (notice.List, []*Loss) {
 	isQueueDelay := func(l *Loss) bool { return l.Kind == metrics.ByQueue && l.Metric == metrics.JobDelay }
 	before := f.all[0]
 	for _, c := range lists.Filter(f.best, func(c *Candidate) bool { return c != before }) {
 		pays, gains := lists.Find(Losses(c, before), isQueueDelay), lists.Find(Losses(before, c), isQueueDelay)
 		if pays != nil && gains != nil {
-			return notice.List{notice.Doubt(queuePays, "Under %s, queue %s pays for the gain of %s: its jobs finish %s late, against %s under %s.",
-				c.Name, pays.Name, gains.Name, tableprint.Rounded(pays.Value), tableprint.Rounded(pays.AgainstValue), before.Name)}
+			n := notice.Doubt(queuePays, "Under %s, queue %s pays for the gain of %s: its jobs finish %s late, against %s under %s.",
+				c.Name, pays.Name, gains.Name, tableprint.Rounded(pays.Value), tableprint.Rounded(pays.AgainstValue), before.Name)
+			return notice.List{n}, []*Loss{pays, gains}
 		}
 	}
-	return nil
+	return nil, nil
+}
+
+// isOfSameGroup reports whether two losses befall one group under one candidate.
+func (l Loss) isOfSameGroup(other *Loss) bool {
+	return l.Under == other.Under && l.Kind == other.Kind && l.Name == other.Name
 }
 
 // WhoLoses has a sentence on the groups that fare worse under one candidate than under another, if any do.
