@@ -42,7 +42,11 @@ func (e *Effect) Sentences(check *metrics.LogCheck) []string {
 	sentences := []string{text.Sentence(strings.Join(append(clauses, change, e.figures()), ", "))}
 
 	if e.After.Setup.Overload() != nil {
-		sentences = append(sentences, "The cluster is then overloaded, so the waits grow for as long as that lasts.")
+		state := "is then overloaded"
+		if e.Before.Setup.Overload() != nil { // the change is not the cause
+			state = "is overloaded either way"
+		}
+		sentences = append(sentences, "The cluster "+state+", so the waits grow for as long as that lasts.")
 	}
 	if after := e.After.Setup.Runs[0]; after.Capped != nil { // the long jobs lose, whatever their teams
 		return append(sentences, after.Capped.Sentence(after.Log != nil))

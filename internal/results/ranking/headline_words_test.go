@@ -50,3 +50,16 @@ func TestTheLossOfGangNamesTheJobDelayOnlyIfThatAloneDecides(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeIsNotBlamedForTodaysOverload(t *testing.T) {
+	loaded := func(load float64) *Candidate {
+		c := measuredAs("gang", 0, map[string]float64{"window.seconds": steadySeconds, "window.offered_load": load})
+		return having(&c, "work.jobs", 1000)
+	}
+	for today, want := range map[float64]string{0.8: "is then overloaded", 1.2: "is overloaded either way"} {
+		e := Effect{Before: EffectSide{Setup: loaded(today)}, After: EffectSide{Setup: loaded(1.5)}}
+		if got := strings.Join(e.Sentences(nil), " "); !strings.Contains(got, want) {
+			t.Errorf("a load of %v today: %q, want %q", today, got, want)
+		}
+	}
+}
