@@ -18,11 +18,15 @@ import (
 const longestQuotas = 60
 
 // SitePremises returns the clauses on which a purchase holds if only the log shows its nodes or quotas, and otherwise nil.
-func SitePremises(f *file.File) (clauses []string) {
-	if notice.ParseInferred(f.Assumed).Hosts != "" {
-		clauses = append(clauses, "your nodes are those found in the log")
+func SitePremises(f *file.File) []string {
+	inferred := notice.ParseInferred(f.Assumed)
+	switch {
+	case inferred.Hosts == "":
+		return QuotaPremise(f)
+	case inferred.EvidentQuotas() == "":
+		return []string{"your nodes are those found in the log"}
 	}
-	return append(clauses, QuotaPremise(f)...)
+	return []string{"your nodes and quotas are those found in the log"}
 }
 
 // QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
