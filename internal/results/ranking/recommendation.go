@@ -81,6 +81,9 @@ func (d Decision) String() string { return d.Statement().String() }
 // Gain is a clause on what the changes give.
 func (d Decision) Gain() string { return effect(d.Before, d.After) }
 
+// QuotasGrow is the premise of a purchase whose nodes were simulated with larger quotas, if its answer does not say so.
+const QuotasGrow = "you raise the quotas with the nodes"
+
 // OnePool is the premise of an answer on a log whose queues may have limits that nobody has stated.
 const OnePool = "the queues share one pool"
 

@@ -53,7 +53,7 @@ func (f *PolicyResult) action(q *Question) string {
 	action := "buy no nodes"
 	if more := f.sufficient.Nodes() - f.Purchase.Today; more > 0 {
 		action = "add " + text.Count(more, "node")
-		if q.given != nil && q.given.Parsed().Scale.GrowsQuotas() && record.HasRealLimits(q.given) {
+		if q.raisesQuotas() {
 			action = fmt.Sprintf("add %s, with quotas to match", text.Count(more, "node"))
 		}
 	}
@@ -62,15 +62,30 @@ func (f *PolicyResult) action(q *Question) string {
 	case answer.RestLeads(f.logCheck):
 		action = answer.If([]string{NoHiddenCause}, action)
 	case q.isWhatIf():
-		action = "on top of your changes, " + action
+		action = fmt.Sprintf("with %s, %s", record.ChangesInWords(q.evaluator.WhatIf.Changes), action)
 	case len(q.changes) > 0:
 		action = "with the advised changes, " + action
 	}
 	return text.Sentence(action)
 }
 
-// premises returns what a Purchase takes for granted, beside the sitePremises.
-func (f *PolicyResult) premises(q *Question) []string {
+// raisesQuotas reports whether further nodes are simulated with larger limits than the site has.
+func (q *Question) raisesQuotas() bool {
+	return q.given != nil && q.given.Parsed().Scale.GrowsQuotas() && record.HasRealLimits(q.given)
+}
+
+// premises returns what the shortAnswer takes for granted, beside the sitePremises.
+func (f *PolicyResult) premises(q *Question) (clauses []string) {
+	// An action and a mix name the quotas themselves, but the sentences on a kind of node or an offer do not.
+	buysKind := f.Mix == nil && f.Choice != nil && f.Choice.Owned.Bought() != nil && f.choiceSentences(q) != nil
+	if buysKind && q.raisesQuotas() {
+		clauses = append(clauses, ranking.QuotasGrow)
+	}
+	return append(clauses, f.logPremises(q)...)
+}
+
+// logPremises returns what a Purchase takes for granted where its log is silent.
+func (f *PolicyResult) logPremises(q *Question) []string {
 	switch {
 	case f.Purchase == nil || answer.RestLeads(f.logCheck):
 		return nil

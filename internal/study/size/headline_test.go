@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // steadyJobs keep two of four nodes busy.
@@ -57,5 +59,27 @@ func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
 	result.logCheck = missed.Check
 	if got := result.shortAnswer(met.question); got[0] != NodesMayHelp || !strings.HasPrefix(got[1], "If "+NoHiddenCause) {
 		t.Errorf("a size beside leading unexplained waiting = %q, want a condition", got)
+	}
+}
+
+// Four jobs at once need twice the quota of their queue.
+func TestAPurchaseOfOneKindSaysToRaiseTheQuotas(t *testing.T) {
+	const site = `cluster: {nodes: [{name: old, count: 2, gpus: 8, gpuModel: a100}, {name: new, count: 2, gpus: 8, gpuModel: h100}]}
+policies: [gang]
+scale: {quotas: proportional}
+queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}]
+workload: {jobs: [{id: j, queue: a, count: 96, submitEvery: 15m, gpus: 8, duration: 1h}]}`
+	f, _, _ := choiceOf(t, site, "p95<=1m")
+	if headline := strings.Join(f.Sentences[:f.Headline], " "); !strings.Contains(headline, ranking.QuotasGrow) {
+		t.Errorf("headline = %q, want the premise that the quotas grow", headline)
+	}
+}
+
+func TestAnActionNamesItsWhatIf(t *testing.T) {
+	f := parse(t, steadyJobs)
+	a, result := findAnswer(t, askOf(t, f, []string{"nodes=1..4"}, "p95<=1m"))
+	a.question.evaluator.WhatIf = &study.WhatIf{Today: f, Changes: []string{"maxTime=4h"}}
+	if got := result.action(a.question); !strings.Contains(got, "4h") {
+		t.Errorf("action = %q, want the change in it", got)
 	}
 }
