@@ -140,7 +140,7 @@ func (s *steps) outcome(p *Plan) string {
 		return isFinite && seconds > t.Value
 	})
 	if missed != nil {
-		return onNodes(after.Nodes, missed.Metric, today.Range(missed.Metric), p.Choice.Point().Span(missed.Metric)) + busy
+		return onNodes(p.sizeAfter(), missed.Metric, today.Range(missed.Metric), p.Choice.Point().Span(missed.Metric)) + busy
 	}
 
 	gain := ""
@@ -150,16 +150,25 @@ func (s *steps) outcome(p *Plan) string {
 	case today.Excluded:
 		gain = "jobs that are too large today would fit, and "
 	}
-	return fmt.Sprintf("on %s, %sthe %s would be %s%s", text.Count(after.Nodes, "node"), gain, wait, after.waitText(), busy)
+	return fmt.Sprintf("on %s, %sthe %s would be %s%s", p.sizeAfter(), gain, wait, after.waitText(), busy)
+}
+
+// sizeAfter words the nodes after the action. It adds today's if the action names no purchase.
+func (p *Plan) sizeAfter() string {
+	nodes := text.Count(p.After.Nodes, "node")
+	if p.leadsWithSizes() && p.After.Nodes != p.Nodes.Today {
+		return fmt.Sprintf("%s instead of %d", nodes, p.Nodes.Today)
+	}
+	return nodes
 }
 
 // onNodes is the outcome for a row of the table.
-func onNodes(nodes int, metric string, today, after audit.Range) string {
-	return fmt.Sprintf("on %s, the %s of %s would be %s", text.Count(nodes, "node"), metrics.Title(metric), today, after)
+func onNodes(nodes, metric string, today, after audit.Range) string {
+	return fmt.Sprintf("on %s, the %s of %s would be %s", nodes, metrics.Title(metric), today, after)
 }
 
 func (p *Plan) onOption(o Option) string {
-	return onNodes(o.Nodes, p.Metric, p.Sizes[0].Wait, o.Wait) + o.BusyClause(o.Busy)
+	return onNodes(text.Count(o.Nodes, "node"), p.Metric, p.Sizes[0].Wait, o.Wait) + o.BusyClause(o.Busy)
 }
 
 // changesStatement is that of a plan that has ChangedToday.
@@ -167,7 +176,7 @@ func (p *Plan) changesStatement() statement {
 	changed := p.ChangedToday()
 	st := statement{
 		action:  "first " + actionOf(p.Changes),
-		outcome: onNodes(changed.Nodes, p.Metric, p.Sizes[0].Wait, *changed.Range) + changed.BusyClause(changed.Shares.Useful),
+		outcome: onNodes(text.Count(changed.Nodes, "node"), p.Metric, p.Sizes[0].Wait, *changed.Range) + changed.BusyClause(changed.Shares.Useful),
 	}
 	if !answer.RestLeads(p.Check) {
 		st.also = []string{text.Sentence("without that and " + p.onOption(p.Featured()))}
