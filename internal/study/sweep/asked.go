@@ -100,7 +100,7 @@ func (r *Review) askedSentence() string {
 		axes = r.Except(r.Policy())
 	}
 	if len(axes) == 0 {
-		return text.Sentence("the " + m.Title + ": " + text.List(append(values, r.askedText(metric, r.Base)+" in this setup")))
+		return valuesSentence("", m, append(values, r.askedText(metric, r.Base)+" in this setup"))
 	}
 
 	d, preposition := axes[0], " with "
@@ -116,11 +116,16 @@ func (r *Review) askedSentence() string {
 		values = append(values, r.askedText(metric, s)+preposition+d.Phrase(s))
 	}
 
-	title := "the " + m.Title
+	setup := ""
 	if len(axes) > 1 {
-		title += " with " + Describe(r.Base, axes[1:])
+		setup = "with " + Describe(r.Base, axes[1:])
 	}
-	return text.Sentence(title + ": " + text.List(values))
+	return valuesSentence(setup, m, values)
+}
+
+// valuesSentence needs no verb that agrees with the title of the measure, which may be a plural.
+func valuesSentence(setup string, m *Measure, values []string) string {
+	return text.Sentence(withComma(setup) + "the simulation puts the " + m.Title + " at " + text.List(values))
 }
 
 // addAsked begins the sentences that lead a brief with the asked metric.

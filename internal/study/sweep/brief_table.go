@@ -209,7 +209,7 @@ func (r *Review) legend(rows []*Setup) []string {
 	all := candidatesOf(rows)
 	legend := slices.Concat(ranking.QuotaLegend(all), ranking.DashLegend(all))
 	if r.steps == nil && r.Policy() != nil && !r.advises() {
-		legend = append(ranking.NamesLegend(lists.Map(all, (*ranking.Candidate).Label)), legend...)
+		legend = append(ranking.NamesLegend(lists.Map(rows, r.Policy().value)), legend...)
 	}
 	legend = append(legend, ranking.DelayLegend, ranking.IdleLegend)
 	legend = append(legend, r.gpuJobsLegend(all)...)

@@ -131,15 +131,19 @@ func (r *Review) addHeadline(b *answer.Brief) {
 func (r *Review) addChanges(b *answer.Brief) string {
 	d := r.decision()
 	d.Recommendation = new(*d.Recommendation)
-	addsNodes := r.keepsDelay() || r.named != nil && r.named.gpus() > r.Base.gpus()
+	addsNodes := r.keepsDelay() || r.addsNodes(r.named)
+	sizeNeedsChanges := r.named != nil && r.IsRecommended(r.named)
 	switch {
-	case r.named != nil && r.IsRecommended(r.named):
+	case sizeNeedsChanges:
 		d.Action = "for that, " + d.Action
 	case addsNodes && d.Concerns == nil:
 		d.Action = "before you buy, " + d.Action
 	}
 
 	words := d.Statement()
+	if !sizeNeedsChanges && len(words.Premises) > 0 { // one sentence has the premises of both
+		words.Premises = []string{text.List(words.Premises) + " (for the changes)"}
+	}
 	b.Headline = slices.Concat(b.Headline, words.Sentences[:1])
 	b.Premises = slices.Concat(words.Premises, b.Premises)
 	return text.Sentence(withChanges + ", " + d.Gain())

@@ -2,11 +2,13 @@ package sweep
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
@@ -44,6 +46,49 @@ func TestOnlyAnAskedChoicePrecedesUnexplainedWaiting(t *testing.T) {
 		s.Today = &Today{At: []int{0}, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}}
 		if got, want := s.Review(s.cells()).brief(answer.Text).ChoiceLeads, axis == "policy"; got != want {
 			t.Errorf("%s: the choice leads: %v, want %v", axis, got, want)
+		}
+	}
+}
+
+// Queue a has four jobs at once for its one node, and queue b has none.
+const shortOfQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
+  scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}],
+  workload: {jobs: [{id: j, queue: a, count: 4, gpus: 8, duration: 4h}]}}`
+
+func TestOnlyALargerSizeNeedsLargerQuotas(t *testing.T) {
+	for sizes, want := range map[string]bool{"nodes=2,4,8": true, "nodes=2": false} {
+		s := storedSweep(t, shortOfQuota, sizes)
+		b := s.Review(s.cells()).brief(answer.Text)
+		if got := slices.Contains(b.Premises, ranking.QuotasGrow); got != want {
+			t.Errorf("%s: premises = %q, want larger quotas among them: %v", sizes, b.Premises, want)
+		}
+	}
+}
+
+func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
+	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
+	r := s.Review(s.cells())
+	r.recommendation().BorrowedNodes = metrics.UnknownNodes
+	if got := r.brief(answer.Text).Premises; len(got) != 2 || !strings.HasSuffix(got[0], "(for the changes)") {
+		t.Errorf("premises = %q, want one of the changes and one of the size", got)
+	}
+}
+
+func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
+	for policies, want := range map[string]bool{"policy=kueue,volcano": false, "policy=gang,volcano": true} {
+		if got := strings.Contains(briefOfSteps(t, shortOfQuota, policies), "gang is Kueue"); got != want {
+			t.Errorf("%s: the legend explains gang: %v, want %v", policies, got, want)
+		}
+	}
+}
+
+func TestAnOpenTimeoutAndAnAskedMetricGetWholeSentences(t *testing.T) {
+	s := storedSweep(t, shortOfQuota, "timeout=5m,30m")
+	s.Shown = []string{metrics.Requeues}
+	got := strings.Join(s.Review(s.cells()).brief(answer.Text).Headline, " ")
+	for _, want := range []string{"The simulation puts the requeues at 0", "--set timing.start.median="} {
+		if !strings.Contains(got, want) {
+			t.Errorf("headline = %q, want %q in it", got, want)
 		}
 	}
 }

@@ -104,7 +104,8 @@ func (r *Review) decide() {
 		case d.IsPolicy() && r.steps != nil:
 			v.Sentence = r.recommendationWords().String()
 		case d.isTimeout() && !r.knowsStartUp():
-			v.Sentence = "No timeout can be recommended, as it depends on how long your pods take to start: state one timing.start.median and one timing.start.p99."
+			r.state(&v, answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
+				"state one such time, as with --set timing.start.median=30s --set timing.start.p99=3m"))
 		case len(line) == 1:
 			v.Sentence = fmt.Sprintf("The study excludes the cells that would compare %s with another value.", d.Phrase(line[0]))
 		case !r.hasDelays():

@@ -96,10 +96,10 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	if hasTarget {
 		clause := r.nameDemand(v, d, line)
 		if size == nil {
-			r.state(v, r.sizeWords(r.setupPhrase(), clause))
+			r.state(v, r.sizeWords(r.setupPhrase(), clause, false))
 			return
 		}
-		r.remarks = append(r.remarks, r.sizeWords(r.setupPhrase(), "on "+size.Phrase(base)+", "+clause).String())
+		r.remarks = append(r.remarks, r.sizeWords(r.setupPhrase(), "on "+size.Phrase(base)+", "+clause, false).String())
 	}
 	if size == nil || base.Fault != "" && !hasTarget {
 		v.Sentence = text.Sentence(withComma(r.setupPhrase()) + delaysClause(d, line, base))
@@ -145,7 +145,8 @@ func (r *Review) decideDemand(v *Verdict, d *Dimension, line []*Setup) {
 	if namesBase := !hasTarget || r.MarksToday(base, size); namesBase && needsOnlyKeptSize {
 		clause = fmt.Sprintf("for %s, no more nodes are needed %s", text.List(lists.Map(evenlySpaced(others, mostValues), d.Phrase)), goal)
 	}
-	r.state(v, r.sizeWords(r.setupPhrase(), clause))
+	addsNodes := !needsOnlyKeptSize && slices.ContainsFunc(r.line(base, size), r.addsNodes)
+	r.state(v, r.sizeWords(r.setupPhrase(), clause, addsNodes))
 }
 
 // keptSetup returns the setup whose delays the other demands are to keep. That is today's cluster, also if no cell has it.

@@ -1,10 +1,12 @@
 package sweep
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -27,7 +29,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	if named.isEnough {
 		v.Chosen = d.value(named.Setup)
 	}
-	r.state(v, r.sizeWords(r.setupPhrase(), named.clause))
+	r.state(v, r.sizeWords(r.setupPhrase(), named.clause, r.addsNodes(named.Setup)))
 	r.named = named.Setup
 
 	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
@@ -48,23 +50,38 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 		if r.isConditional() {
 			setup = "under " + r.baseSteps().All[0].Name + " " + setup
 		}
-		r.state(v, r.sizeWords(setup, ofChanged.clause))
+		r.state(v, r.sizeWords(setup, ofChanged.clause, r.addsNodes(ofChanged.Setup)))
 		v.Chosen = d.value(ofChanged.Setup)
 		r.named = ofChanged.Setup
 	}
 }
 
 // sizeWords gives a clause that names a size its setup, its condition on unexplained waiting and, for a purchase, its premises.
-func (r *Review) sizeWords(setup, clause string) answer.Statement {
+func (r *Review) sizeWords(setup, clause string, addsNodes bool) answer.Statement {
 	var premises []string
 	if len(r.targets) > 0 {
 		premises = record.SitePremises(r.scenario)
+	}
+	if addsNodes && r.raisesQuotas() {
+		premises = append(premises, ranking.QuotasGrow)
 	}
 	clause = withComma(setup) + clause
 	if answer.RestLeads(r.check()) {
 		clause = answer.If([]string{size.NoHiddenCause}, clause)
 	}
 	return answer.NewStatement(premises, clause)
+}
+
+// addsNodes reports whether a setup, which may be nil, has more GPUs than today's cluster.
+func (r *Review) addsNodes(s *Setup) bool {
+	return s != nil && s.gpus() > cmp.Or(r.baseline, r.Base).gpus()
+}
+
+// raisesQuotas reports whether further nodes are simulated with larger limits than the site has.
+func (r *Review) raisesQuotas() bool {
+	assumed := r.grid.Assumptions
+	hasLimits := r.scenario.Slurm != nil || slices.ContainsFunc(r.scenario.Queues, hasQuota)
+	return hasLimits && assumed.Has(notice.QuotasFollowCluster) && !assumed.Has(notice.GuessedQuotas)
 }
 
 // cannotTellSizes reports whether the answer says that the log cannot tell what other sizes give, and names none.
