@@ -105,7 +105,7 @@ func (r *Review) decide() {
 			v.Sentence = r.recommendationWords().String()
 		case d.isTimeout() && !r.knowsStartUp():
 			r.state(&v, answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
-				"state one such time, as with --set timing.start.median=30s --set timing.start.p99=3m"))
+				"state one time, as in --set timing.start.median=30s --set timing.start.p99=3m"))
 		case len(line) == 1:
 			v.Sentence = fmt.Sprintf("The study excludes the cells that would compare %s with another value.", d.Phrase(line[0]))
 		case !r.hasDelays():
