@@ -151,7 +151,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit.", "at a limit of 16 GPUs"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"per-pod deadlocks"}},
-		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"On top of your changes"}},
+		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With a quota of 16 GPUs for red"}},
 	} {
 		t.Run(c.line, func(t *testing.T) {
 			_, headline := inBothFormats(t, c.line)
