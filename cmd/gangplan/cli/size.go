@@ -4,13 +4,11 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/site"
@@ -175,9 +173,3 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 
 // ofNetwork matches the fields and the metrics that mean nothing unless jobs communicate.
 var ofNetwork = regexp.MustCompile(`^fabric|^uplinks|^workload\.models|(allreduce|locality|contention|step)_slowdown|stall`)
-
-// isAxisOfNodeCount reports whether an axis is the number of all nodes, or of those of one GPU model.
-func isAxisOfNodeCount(axis string) bool {
-	path, _, _ := strings.Cut(axis, "=")
-	return isNodesAxis(axis) || file.KindOfNodes(path) != ""
-}
