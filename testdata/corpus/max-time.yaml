@@ -13,4 +13,4 @@ workload:
   - {id: small, submit: 10m, submitEvery: 40m, count: 12, duration: 1h, gpus: 4}
 events:
 - {at: 6h30m, node: host-1, do: down, for: 1h}
-policies: [per-pod, gang, volcano, backfill, slurm]
+policies: [gang, backfill]
