@@ -167,7 +167,7 @@ const checks = {
   sweep: page => checkSelectors(page, json('sweep')),
   size: async page => assert.match(await page.textContent('#section-0'), /meets the target is 9/),
   proposal: async page => {
-    assert.match(await page.textContent('.headline'), /no winner.* needs 16 GPUs/);
+    assert.match(await page.textContent('.headline'), /is yours.* needs 16 GPUs/);
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {
