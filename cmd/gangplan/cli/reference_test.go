@@ -3,12 +3,10 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -30,33 +28,15 @@ func runnableCommands(cmd *cobra.Command) (all []*cobra.Command) {
 	return all
 }
 
-// commandRow gives a command's usage and the names of its flags, which its help explains.
+// commandRow gives a command's usage. Its flags are left to its help, which also explains them.
 func commandRow(cmd *cobra.Command) string {
-	var flags []string
-	cmd.LocalFlags().VisitAll(func(f *pflag.Flag) { flags = append(flags, "`--"+f.Name+"`") })
 	usage := strings.ReplaceAll(strings.TrimPrefix(cmd.Parent().CommandPath()+" "+cmd.Use, "gangplan "), "|", `\|`)
-	return fmt.Sprintf("|`%s`|%s.|%s|\n", usage, cmd.Short, strings.Join(grouped(grouped(flags, "site flags", siteFlags), "log flags", logFlags), ", "))
-}
-
-// logFlags say how a log is read. The reference lists them once, as a group.
-var logFlags = []string{"`--arrivals`", "`--arrivals-only`", "`--columns`", "`--date-order`", "`--decimal`", "`--duration`",
-	"`--format`", "`--gpu-jobs-only`", "`--sheet`", "`--skip-bad-rows`", "`--timezone`"}
-
-// siteFlags describe today's cluster.
-var siteFlags = []string{"`--file`", "`--infer`", "`--nodes`", "`--packing`", "`--policy`", "`--price`", "`--quotas`", "`--recorded`", "`--set`", "`--trace`"}
-
-// grouped replaces the flags of a group by its title, if names has all of them.
-func grouped(names []string, title string, group []string) []string {
-	others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return slices.Contains(group, name) })
-	if len(names)-len(others) < len(group) {
-		return names
-	}
-	return append(others, title)
+	return fmt.Sprintf("|`%s`|%s.|\n", usage, cmd.Short)
 }
 
 // taskTable lists the commands of one group of the root's help.
 func taskTable(root *cobra.Command, groupID string) string {
-	table := "\n## " + cmp.Or(groupID, "Other commands") + "\n\n|Command|Purpose|Flags|\n|---|---|---|\n"
+	table := "\n## " + cmp.Or(groupID, "Other commands") + "\n\n|Command|Purpose|\n|---|---|\n"
 	for _, top := range root.Commands() {
 		if top.GroupID == groupID {
 			table += strings.Join(lists.Map(runnableCommands(top), commandRow), "")
@@ -69,7 +49,7 @@ func TestCommandReference(t *testing.T) {
 	root := newRoot()
 	var b strings.Builder
 	fmt.Fprintf(&b, "# Commands\n\n%s\n"+
-		"`gangplan help COMMAND` explains each flag, with examples. `gangplan completion SHELL` prints a\n"+
+		"`gangplan help COMMAND` lists and explains the flags, with examples. `gangplan completion SHELL` prints a\n"+
 		"completion script.\n\n"+
 		"Exit codes: %d success, %d failed gate or comparison, %d invalid usage or input,\n"+
 		"%d internal error, %d interrupted.\n",
@@ -78,10 +58,6 @@ func TestCommandReference(t *testing.T) {
 		b.WriteString(taskTable(root, group.ID))
 	}
 	b.WriteString(taskTable(root, ""))
-	b.WriteString("\n## Shared flags\n")
-	b.WriteString("\nThe *site flags* are " + text.List(siteFlags) + ".\n")
-	b.WriteString("\nThe *log flags* are " + text.List(logFlags) + ".\n")
-	b.WriteString("\nEvery command also accepts the flags of the [limits](limits.md).\n")
 	reporttest.GoldenFile(t, "../../../docs/reference/commands.md", b.String())
 }
 
@@ -117,9 +93,7 @@ func TestPolicyReference(t *testing.T) {
 }
 
 const customProfile = "\n## Custom scoring\n\n" +
-	"With `profile: custom`, `fit` selects the strategy of NodeResourcesFit, `resources` its weighted\n" +
-	"resources, `shape` the curve of RequestedToCapacityRatio and `weights` the weights of the score\n" +
-	"plugins. Omitted parameters keep their defaults. This policy prefers nodes that are 80% full:\n\n" +
+	"With `profile: custom`, omitted parameters keep their defaults. This policy prefers nodes that are 80% full:\n\n" +
 	"```yaml\n" + customExample + "```\n"
 
 const customExample = `policies:
