@@ -176,6 +176,8 @@ func sizeWithoutTarget(m *Measure, d *Dimension, base *Setup, sizes []*Setup) *S
 		return firstOrLargest(func(s *Setup) bool { return m.high(s) <= today+metrics.SlackSeconds })
 	}
 
+	// The stated size of a new cluster is only a first guess. Name the smallest size that halves its figure, or else the
+	// smallest that does about as well as the largest.
 	halves := func(s *Setup) bool { return d.size(s) > d.size(base) && 2*m.high(s) <= today }
 	if named := firstOrLargest(halves); halves(named) {
 		return named
