@@ -91,8 +91,13 @@ func checkLoggedJobs(c *slurmCluster, file string) {
 		}
 		limits[job.Limit]++
 	}
-	if want := map[int]int{93780: 1, 300: 3, 0: 1}; !maps.Equal(limits, want) {
-		c.t.Errorf("%s: jobs by time limit %v, want %v", file, limits, want)
+
+	// A job without a limit gets one of a year if backfill starts it, and keeps none if the main scheduler does.
+	const yearSeconds = 365 * 24 * 3600
+	want := map[int]int{93780: 1, 300: 3, 0: 1}
+	wantAfterBackfill := map[int]int{93780: 1, 300: 3, yearSeconds: 1}
+	if !maps.Equal(limits, want) && !maps.Equal(limits, wantAfterBackfill) {
+		c.t.Errorf("%s: jobs by time limit %v, want %v or %v", file, limits, want, wantAfterBackfill)
 	}
 }
 
