@@ -46,7 +46,7 @@ func sizeWithMostOfGain(m *Measure, today *Setup, sizes []*Setup) *Setup {
 	return eligible[slices.IndexFunc(eligible, hasMost)]
 }
 
-// middle returns that of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.
+// middle returns the middle of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.
 func (m *Measure) middle(s *Setup) float64 { return stats.Mean(m.Values(s)) }
 
 // gainClause is "" if the usual clause on a size says all.
