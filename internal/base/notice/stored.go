@@ -206,7 +206,7 @@ var known = []Note{
 	{Code: ChangeInPlace, Weight: MayReverse, Text: QueuesBorrowText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: StrictOrderText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: PacksPodsText},
-	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "Packing helps only if pods are spread today, which the log does not confirm; if yours are packed, give --packing, and check CPU and memory requests."},
+	{Code: MayPack, Weight: MayReverse, Text: MayPackText, Short: "The log does not show whether pods are packed already; if they are, give --packing, and check CPU and memory requests."},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: EvidentQuotasText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: waitedAtText},
 	{Code: ChangeInPlace, Weight: MayReverse, Text: otherQuotasText},

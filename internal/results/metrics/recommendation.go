@@ -16,6 +16,8 @@ type Recommendation struct {
 	BlockingDecides bool `json:"blocking_decides,omitempty"`
 
 	BorrowedNodes BorrowedNodes `json:"borrowed_nodes,omitempty"` // "" unless Changes let the queues borrow
+	// MayPack says that Changes pack pods, and that the recorded waits do not confirm that those are spread today.
+	MayPack bool `json:"may_pack,omitempty"`
 
 	Declined *Declined `json:"declined"` // nil if every setup that had all replays was safe
 }
@@ -38,6 +40,17 @@ func (b BorrowedNodes) Premise() []string {
 		return []string{"jobs may move to another kind of node"}
 	}
 	return nil
+}
+
+// PodsAreSpread is the premise of advice to pack pods, for a site that may do so already.
+const PodsAreSpread = "pods are spread today"
+
+// SitePremises returns the clauses on what the changes take for granted about the site, or nil.
+func (r *Recommendation) SitePremises() (clauses []string) {
+	if r.MayPack {
+		clauses = append(clauses, PodsAreSpread)
+	}
+	return append(clauses, r.BorrowedNodes.Premise()...)
 }
 
 // HasChanges is false for nil.

@@ -22,8 +22,8 @@ func Recommend(r *metrics.Recommendation) string {
 	}
 
 	clause := reasonedAction(r) + ": " + effect(r.Before, r.After)
-	if premise := r.BorrowedNodes.Premise(); premise != nil {
-		clause = "if " + premise[0] + ", " + clause
+	if premises := r.SitePremises(); premises != nil {
+		clause = "if " + text.List(premises) + ", " + clause
 	}
 	if r.NeedsGuessedNetwork {
 		clause += ", if your jobs use the network as guessed"
@@ -68,7 +68,7 @@ func (d Decision) Statement() answer.Statement {
 		}
 	}
 
-	premises := slices.Concat(d.BorrowedNodes.Premise(), d.Premises)
+	premises := slices.Concat(d.SitePremises(), d.Premises)
 	if d.NeedsGuessedNetwork {
 		premises = append(premises, "your jobs use the network as guessed")
 	}

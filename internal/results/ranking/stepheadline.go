@@ -41,6 +41,9 @@ func (s *Steps) decision() Decision {
 	if facts.PoolsQueues && !s.NeedsChange() { // with quotas, borrowing might pay
 		d.Premises = append(d.Premises, OnePool)
 	}
+	if facts.HardlyWaited { // the scheduler is unknown, so no run has tested the placement
+		d.Premises = append(d.Premises, metrics.PodsAreSpread)
+	}
 
 	// No purchase may rest on a guessed start, or on waits that the log refutes.
 	if more := NamedGain(facts.MoreNodes, s.Check()); more != nil && s.OtherStart() == nil && (facts.MissedWaitSeconds == 0 || more.RealP95 != nil) {

@@ -98,7 +98,7 @@ func (a *Answer) advice() *metrics.Recommendation {
 		NeedsGuessedNetwork: a.Recommendation != nil && a.Recommendation.NeedsGuessedNetwork,
 	}
 	if a.advised != nil { // a stored answer has no scenario
-		r.BorrowedNodes = BorrowedNodes(made, a.advised.Scenario)
+		addDoubts(r, a.advised.Scenario)
 	}
 	return r
 }

@@ -70,7 +70,7 @@ func (s *search) describe(best *option) *metrics.Recommendation {
 		BlockingDecides: s.blockingDecides(best),
 	}
 
-	r.BorrowedNodes = BorrowedNodes(r.Changes, s.today.Scenario)
+	addDoubts(r, s.today.Scenario)
 
 	unsafe := lists.Filter(s.tried, func(o *option) bool { return o.objection != "" })
 	if unsafe != nil {

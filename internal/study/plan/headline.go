@@ -56,7 +56,7 @@ func (s *steps) statementOf(p *Plan, notes notice.List) (st statement) {
 // premises names what only the log suggests, if the decision rests on it.
 func (s *steps) premises(p *Plan) (clauses []string) {
 	if p.MakesChanges() || p.ChangedToday() != nil {
-		clauses = s.borrowingPremise(p)
+		clauses = s.premisesOfChanges(p)
 	}
 	if isOfRecord := p.Kind == Keep && p.ShowsRecord(); isOfRecord {
 		return clauses
@@ -64,13 +64,13 @@ func (s *steps) premises(p *Plan) (clauses []string) {
 	return append(clauses, record.SitePremises(s.file)...)
 }
 
-func (s *steps) borrowingPremise(p *Plan) []string {
-	return advise.BorrowedNodes(advise.NamesOf(p.Changes), s.today).Premise()
+func (s *steps) premisesOfChanges(p *Plan) []string {
+	return advise.SitePremises(advise.NamesOf(p.Changes), s.today)
 }
 
 // onChanges words a clause that proposes the changes beside the decision.
 func (s *steps) onChanges(p *Plan, clause string) string {
-	return statement{action: clause, premises: s.borrowingPremise(p)}.on()
+	return statement{action: clause, premises: s.premisesOfChanges(p)}.on()
 }
 
 // action is that of a plan which decides on its nodes.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/study"
@@ -134,29 +135,31 @@ const startUpSeconds = 300
 // DelaysWork reports whether the waits, weighted by GPU time, exceed five minutes. Otherwise no change has much to gain.
 func (f Fit) DelaysWork() bool { return f.byWork.Predicted > startUpSeconds }
 
-// LeavesChangeInDoubt reports whether the change that this run has gains much, and a run without it is not clearly closer to the log.
-// Jobs that lacked CPUs, or were held, wait beside free GPUs as those beside spread pods do.
+// LeavesChangeInDoubt reports whether the change that this run has may be advised, although the site may have it: the change fits each
+// job better, or it gains and a run without it is not clearly closer to the log. Jobs that lacked CPUs, or were held, wait beside
+// free GPUs as those beside spread pods do.
 func (f Fit) LeavesChangeInDoubt(without Fit) bool {
-	gainsAQuarter := 4*f.byWork.Predicted < 3*without.byWork.Predicted
-	return gainsAQuarter && f.jobError < 1.2*without.jobError
+	gains := f.byWork.Predicted < without.byWork.Predicted && ranking.FarApart(f.byWork.Predicted, without.byWork.Predicted)
+	isRuledOut := f.jobError >= 1.2*without.jobError
+	return gains && !isRuledOut || f.DelaysTheSameJobs(without)
 }
 
 // ShowsChangeInPlace reports whether the site seems to have the change that this run has, and another lacks.
 func (f Fit) ShowsChangeInPlace(without Fit) bool {
-	if without.byWork.Predicted <= f.byWork.Recorded+startUpSeconds {
-		return false
-	}
-
 	promisedGain := without.byWork.Predicted - f.byWork.Predicted
 	realGain := f.byWork.Recorded - f.byWork.Predicted
-	leavesLittleToGain := realGain < 0.15*promisedGain
+
+	// The means need not differ much. Waits that the change does not touch, as at quotas or on other GPU models, dilute them.
+	leavesLittleToGain := realGain < max(startUpSeconds, 0.15*promisedGain)
+	fitsEachJob := leavesLittleToGain && f.DelaysTheSameJobs(without)
 
 	// In a long queue its order decides who waits, so no run may have the same jobs. That the site beats both runs suffices then.
-	beatsALargeGain := realGain <= 0 && promisedGain > without.byWork.Predicted/5
+	beatsBoth := realGain <= 0 && without.byWork.Predicted > f.byWork.Recorded+startUpSeconds
+	beatsALargeGain := beatsBoth && promisedGain > without.byWork.Predicted/5
 
 	// On too few nodes, any change that helps comes closer to the log.
 	isOfThisCluster := f.Matches() || f.byWork.Predicted < 2*(f.byWork.Recorded+startUpSeconds)
-	return leavesLittleToGain && (f.DelaysTheSameJobs(without) || beatsALargeGain) && isOfThisCluster
+	return (fitsEachJob || beatsALargeGain) && isOfThisCluster
 }
 
 // DelaysTheSameJobs reports whether the wait of each job is clearly closer to the log than in another run. Both are of FitOf.

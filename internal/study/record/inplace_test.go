@@ -269,6 +269,8 @@ func TestWhatShowsAChangeInPlace(t *testing.T) {
 		"other jobs wait":          {fitOf(4.5, 10), fitOf(4, 10), false},
 		"half of the gain is real": {fitOf(6, 10), fitOf(2, 6), false},
 		"the site beats both":      {fitOf(8, 10), fitOf(5, 11), true},
+		"only single jobs differ":  {fitOf(4.05, 10), fitOf(4, 2), true},
+		"minutes are left to gain": {fitOf(4.1, 10), fitOf(3.95, 2), true},
 		"too few nodes":            {fitOf(40, 10), fitOf(20, 6), false},
 	} {
 		if got := c.with.ShowsChangeInPlace(c.without); got != c.want {
@@ -278,11 +280,11 @@ func TestWhatShowsAChangeInPlace(t *testing.T) {
 }
 
 func TestOnlyACloserRunRulesOutAChangeThatGains(t *testing.T) {
-	without := Fit{byWork: Pair{Predicted: 100}, jobError: 10}
+	without := Fit{byWork: Pair{Predicted: 1000}, jobError: 10}
 	for _, c := range []struct {
 		wait, jobError float64
 		want           bool
-	}{{50, 11, true}, {50, 13, false}, {90, 11, false}} {
+	}{{500, 11, true}, {500, 13, false}, {850, 11, true}, {950, 11, false}, {1500, 11, false}, {950, 8, true}} {
 		with := Fit{byWork: Pair{Predicted: c.wait}, jobError: c.jobError}
 		if got := with.LeavesChangeInDoubt(without); got != c.want {
 			t.Errorf("%+v: got %v", c, got)

@@ -1,9 +1,11 @@
 package run
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
@@ -41,6 +43,11 @@ func TestASiteWhoseJobsDidNotWaitMayPackAlready(t *testing.T) {
 		d := completed(t, spreadingLog+wait+"\n", "policies: [backfill, per-pod, gang, gang-topology]\n")
 		if notes := notice.List(d.Findings); notes.Has(notice.MayPack) != want {
 			t.Errorf("after a wait of %s s: %q", wait, notes.Strings())
+		}
+
+		headline := ranking.StepsIn(d.Finding).Headline()
+		if hasPremise := strings.Contains(strings.Join(headline, " "), metrics.PodsAreSpread); hasPremise != want {
+			t.Errorf("after a wait of %s s, the headline is %q, want the premise: %v", wait, headline, want)
 		}
 	}
 }
