@@ -32,8 +32,10 @@ func (f *PolicyResult) shortAnswer(q *Question) []string {
 		return []string{"No size is recommended, as only fewer nodes than today's meet the target.", firstValueSentence(q, &f.Curve[f.answer])}
 	case f.sufficient == nil:
 		return append(offers, f.noValueSentences(q)...)
-	case f.Purchase == nil || offers != nil:
-		return append(offers, firstValueSentence(q, f.sufficient))
+	case offers != nil: // the figures follow the purchase
+		return slices.Insert(offers, 1, firstValueSentence(q, f.sufficient))
+	case f.Purchase == nil:
+		return []string{firstValueSentence(q, f.sufficient)}
 	case f.Purchase.Basis == ByRecord: // it overrules the fewest nodes
 		return []string{fmt.Sprintf("Plan for %s: %s.", f.Purchase.plannedNodes(q), noFewerByRecord), firstValueSentence(q, f.sufficient)}
 	case answer.RestLeads(f.logCheck):

@@ -87,7 +87,7 @@ func (f *PolicyResult) hardwareNotes() notice.List {
 	case f.Mix != nil && f.Met:
 		return notice.Each(OtherHardware, notice.MayReverse, f.Mix.conditions()...)
 	case f.Choice != nil, f.Offers.Cheapest() != nil:
-		return notice.Each(OtherHardware, notice.MayReverse, f.Offers.Conditions()...)
+		return notice.Each(OtherHardware, notice.MayReverse, f.Offers.Conditions(f.choiceNotes.Has(UnknownSpeed))...)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -132,6 +133,36 @@ offers: [{name: small, gpus: 4, nodeHour: 1}, {name: large, gpus: 8, nodeHour: 1
 		t.Errorf("%v", found.Sentences)
 	}
 	wantSentence(t, found, "The nodes of small are too small for the pods of 89% of the work")
+}
+
+// The jobs need A100s, so no number of the offer's nodes helps.
+func TestAPurchaseThatSufficesLeadsAnOfferThatDoesNot(t *testing.T) {
+	f, _, _ := choiceOf(t, `cluster: {nodes: [{name: a, count: 7, gpus: 8, gpuModel: a100}, {name: v, gpus: 8, gpuModel: v100}]}
+workload: {jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 630m, gpuModels: [a100]}]}
+policies: [gang]
+offers: [{name: new, gpus: 8, gpuModel: h100, nodeHour: 20}]
+`, "wait.p90_seconds<=6h")
+	if f.Choice == nil || f.buysOffer() {
+		t.Fatalf("choice = %+v, want one of today's kinds", f.Choice)
+	}
+	if purchase := f.Choice.Owned.Purchase(); !strings.Contains(f.Sentences[0], purchase) {
+		t.Errorf("first sentence = %q, want it to name %s", f.Sentences[0], purchase)
+	}
+	if figures := f.Sentences[1]; !strings.Contains(figures, "p90 wait") {
+		t.Errorf("second sentence = %q, want the wait after that purchase", figures)
+	}
+}
+
+func TestOnlyOneNoteAsksForTheSpeeds(t *testing.T) {
+	f := &PolicyResult{Choice: &Choice{}, Offers: Offers{{Name: "new"}}}
+	if notes := f.hardwareNotes(); len(notes) != 1 {
+		t.Errorf("notes = %q, want one for the offer without a speed", notes.Strings())
+	}
+
+	f.choiceNotes = notice.List{{Code: UnknownSpeed}}
+	if notes := f.hardwareNotes(); len(notes) != 0 {
+		t.Errorf("notes = %q, want none beside that of the choice", notes.Strings())
+	}
 }
 
 func TestPublishedRatios(t *testing.T) {

@@ -79,7 +79,7 @@ func (f *PolicyResult) choiceSentences(q *Question) []string {
 
 	hasBreakEven := slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.BreakEven != nil })
 	if cheapest == nil && !c.Owned.HasOffer() && !hasBreakEven {
-		return append(f.Offers.Sentences(q.currency), sentence)
+		return append([]string{sentence}, f.Offers.Sentences(q.currency)...)
 	}
 	return []string{sentence}
 }
@@ -96,7 +96,7 @@ func (offers Offers) Sentences(currency string) []string {
 	var first string
 	switch {
 	case cheapest == nil && !slices.ContainsFunc(offers, Offer.helps):
-		return append([]string{"No offer is shown to meet the target, however many nodes are bought."}, offers.tooSmall()...)
+		return append([]string{"No offer alone is shown to meet the target, however many of its nodes are bought."}, offers.tooSmall()...)
 	case cheapest == nil:
 		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + offers[0].unstated}
 	case len(undecided) > 0:
@@ -151,11 +151,12 @@ func (offers Offers) cheapestSentence(currency string) string {
 
 // Conditions says when the cheapest purchase would be another. Of the break-evens, which the table has all,
 // it gives those of the two cheapest offers, of the undecided ones, and any that a published ratio reaches.
-func (offers Offers) Conditions() (sentences []string) {
+// An offer that has neither a speed nor a break-even is left out if another note asks for the speeds.
+func (offers Offers) Conditions(areSpeedsAskedFor bool) (sentences []string) {
 	for i := range offers {
 		o, b := &offers[i], offers[i].BreakEven
 		switch {
-		case b == nil && o.Speed == nil && o.Nodes == nil:
+		case b == nil && o.Speed == nil && o.Nodes == nil && !areSpeedsAskedFor:
 			sentences = append(sentences, "Some speeds are unknown. "+o.unstated)
 		case b == nil:
 		case b.Speed == nil:
