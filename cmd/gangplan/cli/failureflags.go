@@ -37,10 +37,14 @@ func setsAny(changes []string, paths ...string) bool {
 	})
 }
 
-// checkRepairTime refuses an mttr that would change nothing, since no node fails.
+// checkRepairTime refuses an mttr that would change nothing, since no node fails. The value none asks for no change.
 func checkRepairTime(f *file.File, set, axes []string) error {
 	hasRate := f.MTBF != 0 || file.Or(f.Failures, file.Failures{}).MeanUptime != 0 || setsAny(axes, "mtbf", "failures", uptimePath)
-	if setsAny(slices.Concat(set, axes), "mttr") && !hasRate {
+	statesTime := func(change string) bool {
+		path, values, _ := strings.Cut(change, "=")
+		return path == "mttr" && values != "null"
+	}
+	if slices.ContainsFunc(slices.Concat(set, axes), statesTime) && !hasRate {
 		return errors.New("mttr: no node fails at a rate: expected mtbf beside it, as in --set mtbf=200d")
 	}
 	return nil
