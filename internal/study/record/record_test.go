@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -149,13 +150,15 @@ func TestTheEffectOfAWhatIfStartsFromTheRecordedWait(t *testing.T) {
 		after    float64
 		want     string
 	}{
-		{nil, 7200, opening + "2.0h instead of 60m"},
-		{nil, 3610, opening + "60m, about as today"},
+		{nil, 7200, ""},
+		{new(3610.0), 7200, ""},
 		{new(10800.0), 7200, opening + "about 4.0h instead of the recorded 3.0h (in the replay, 2.0h instead of 60m)"},
-		{new(10800.0), 600, "in the replay, " + opening + "10m instead of 60m"},
+		{new(10800.0), 600, ""},
 	} {
-		w := &WhatIf{changes: []string{"x=2"}, simulated: new(3600.0), recorded: c.recorded}
-		if got := w.Effect(Waits{p95: &c.after}); got != c.want {
+		// The first replay has another wait than the mean of all, which the table shows.
+		w := &WhatIf{changes: []string{"x=2"}, simulated: new(3000.0), recorded: c.recorded}
+		effect := &ranking.Effect{Before: ranking.EffectSide{P95WaitSeconds: new(3600.0)}, After: ranking.EffectSide{P95WaitSeconds: &c.after}}
+		if got := w.CorrectedEffect(effect); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

@@ -158,39 +158,27 @@ func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
 	return notice.Collect(notice.Join(notice.List(findings), w.Notes()), nil, nil, nil)
 }
 
-// Effect is a clause on what the changes do to the p95 wait. It is "" if either run has none. w may be nil.
-func (w *WhatIf) Effect(run Waits) string {
-	if w == nil || w.simulated == nil || run.p95 == nil {
+// CorrectedEffect is a clause that adds the p95 wait's rise in an effect to the recorded wait. It is "" unless today's replay
+// misses that wait, and the change does not shorten it. w may be nil.
+func (w *WhatIf) CorrectedEffect(e *ranking.Effect) string {
+	isOfRecordedCluster := w != nil && w.recorded != nil && len(w.advised) == 0
+	if !isOfRecordedCluster || e.Before.P95WaitSeconds == nil || e.After.P95WaitSeconds == nil {
 		return ""
 	}
 
-	changes := ChangesInWords(w.changes)
-	before := *w.simulated
-	after := *run.p95
-	waits := fmt.Sprintf("%s instead of %s", tableprint.Rounded(after), tableprint.Rounded(before))
+	before := *e.Before.P95WaitSeconds
+	after := *e.After.P95WaitSeconds
+	if after < before || !ranking.FarApart(*w.recorded, before) {
+		return ""
+	}
+
+	replayed := fmt.Sprintf("%s instead of %s", tableprint.Rounded(after), tableprint.Rounded(before))
 	if !ranking.FarApart(before, after) {
-		waits = tableprint.Rounded(after) + ", about as today"
+		replayed = tableprint.Rounded(after) + ", about as today"
 	}
-
-	switch {
-	case w.CorrectsEffect(run):
-		wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
-		return fmt.Sprintf("with %s, the p95 wait would be about %s instead of the recorded %s (in the replay, %s)",
-			changes, tableprint.Rounded(wait.Expected), tableprint.Rounded(*w.recorded), waits)
-	case w.differsFromLog():
-		return fmt.Sprintf("in the replay, with %s, the p95 wait would be %s", changes, waits)
-	}
-	return fmt.Sprintf("with %s, the p95 wait would be %s", changes, waits)
-}
-
-// CorrectsEffect reports whether Effect starts from the recorded wait, which today's replay misses. w may be nil.
-func (w *WhatIf) CorrectsEffect(run Waits) bool {
-	hasWaits := w != nil && w.simulated != nil && run.p95 != nil
-	return hasWaits && w.differsFromLog() && *run.p95 >= *w.simulated
-}
-
-func (w *WhatIf) differsFromLog() bool {
-	return w.recorded != nil && len(w.advised) == 0 && ranking.FarApart(*w.recorded, *w.simulated)
+	wait := terms{recorded: *w.recorded, today: before}.estimate(after, false)
+	return fmt.Sprintf("with %s, the p95 wait would be about %s instead of the recorded %s (in the replay, %s)",
+		ChangesInWords(w.changes), tableprint.Rounded(wait.Expected), tableprint.Rounded(*w.recorded), replayed)
 }
 
 // ChangesInWords lists the first changes of a what-if for a sentence.

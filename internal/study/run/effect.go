@@ -25,10 +25,12 @@ type Question struct {
 	ImpliesPolicies bool
 }
 
-// AddBaseline runs today's cluster if the changes befall it, and stores that with the outcome of which the answer speaks.
+// AddBaseline runs today's cluster if the answer is the effect of the changes, and stores that with the outcome of which it speaks.
 // Call it before Complete. The error is that of a run.
 func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, q Question) (err error) {
-	if !study.BurdenOf(s).Befalls(q.Today) {
+	// A changed setting is no question of its own beside a comparison. The single run of a log has nothing else to stand against.
+	isSingleRunOfLog := q.Checked != nil && len(outcomes) == 1
+	if !isSingleRunOfLog && !study.BurdenOf(s).Befalls(q.Today) {
 		return nil
 	}
 
@@ -58,24 +60,17 @@ const (
 	fixedQuotas    notice.Code = "fixed-quotas"
 )
 
-// effectNotes says what the changes do. A changed setting gets that only for a single run, whose delays have nothing beside them.
+// effectNotes says what the changes do. It returns nil unless AddBaseline has stored today's cluster.
 func effectNotes(whatIf *record.WhatIf, d *report.Document) notice.List {
 	effect := ranking.EffectIn(d.Finding)
-	var notes notice.List
-	if effect != nil {
-		notes = notice.Each(notice.WhatIfEffect, notice.MayReverse, effect.Sentences(effect.After.Setup.Runs[0].Setup.Check)[0])
-		notes.Add(effect.Notes()...)
-	}
-	if len(d.Runs) != 1 {
-		return notes
+	if effect == nil {
+		return nil
 	}
 
-	waits := record.WaitsOf(&d.Runs[0])
-	switch {
-	case effect == nil:
-		return notice.Each(notice.WhatIfEffect, notice.MayReverse, whatIf.Effect(waits))
-	case whatIf.CorrectsEffect(waits):
-		return append(notes, notice.Each(effectOnRecord, notice.MayReverse, whatIf.Effect(waits))...)
+	notes := notice.Each(notice.WhatIfEffect, notice.MayReverse, effect.Sentences(effect.After.Setup.Runs[0].Setup.Check)[0])
+	notes.Add(effect.Notes()...)
+	if len(d.Runs) == 1 {
+		notes.Add(notice.Each(effectOnRecord, notice.MayReverse, whatIf.CorrectedEffect(effect))...)
 	}
 	return notes
 }
