@@ -181,6 +181,10 @@ func BriefWithEffect(f *Finding, e *Effect) *answer.Brief {
 	e.addToRuns(b)
 
 	today := e.Before.Setup
+	if e.After.Setup.CostsMoreThan(today) {
+		KeepForPurchase(&b.Needless)
+	}
+
 	all := append(WithPackedRows(f, Candidates(f)), today, e.After.Setup)
 	columns, _ := BriefMeasures(lists.Map(all, namedRow), WaitColumn, CompletionColumn)
 	row := make([]string, len(b.Table.Header))

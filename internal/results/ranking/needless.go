@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -44,7 +45,21 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 	}
 
 	needless.Columns = lists.Map(figures, func(f *Figure) string { return f.Heading })
+
+	// 3. Whether the site packs already only matters to somebody who is shown packing, or told to try it.
+	if !slices.ContainsFunc(rows, (*Candidate).suggestsPacking) {
+		needless.Findings = []notice.Code{notice.MayPack}
+	}
 	return needless
+}
+
+// suggestsPacking reports whether a row packs pods, as placement by topology does too, or packingNotes advises that for it.
+func (c *Candidate) suggestsPacking() bool { return c.packs() || c.Spreads() && c.isFragmented() }
+
+// KeepForPurchase lets a brief keep the doubt whether pods are packed already. Spread pods overstate the need for hardware.
+func KeepForPurchase(needless *answer.Omission) {
+	isOnPacking := func(code notice.Code) bool { return code == notice.MayPack }
+	needless.Findings = slices.DeleteFunc(needless.Findings, isOnPacking)
 }
 
 func (c *Candidate) isBatch() bool { return c.Label() == "backfill" || c.Label() == "slurm" }

@@ -61,3 +61,36 @@ func TestRequeuesAreCalledTimeoutsIfTheyOutnumberTheInterruptions(t *testing.T) 
 		}
 	}
 }
+
+func spreadRow(policy string) *Candidate {
+	row := replayedRow(policy, 10)
+	row.Runs[0].Setup.Placement = "spreads"
+	return row
+}
+
+func TestTheDoubtOnPackingIsNeedlessUnlessARowSuggestsPacking(t *testing.T) {
+	for name, c := range map[string]struct {
+		rows []*Candidate
+		want bool
+	}{
+		"spread":     {[]*Candidate{spreadRow("gang")}, true},
+		"packed too": {[]*Candidate{spreadRow("gang"), replayedRow("gang", 10)}, false},
+		"fragmented": {[]*Candidate{having(spreadRow("gang"), "window.gpu_hours.blocked_shape", 100)}, false},
+		"compared":   {[]*Candidate{spreadRow("gang"), spreadRow("volcano")}, false},
+	} {
+		if got := slices.Contains(NeedlessIn(c.rows).Findings, notice.MayPack); got != c.want {
+			t.Errorf("%s: the doubt is needless: %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestTheEffectOfMoreGPUsKeepsTheDoubtOnPacking(t *testing.T) {
+	today := having(spreadRow("gang"), "gpus.capacity", 16)
+	for gpus, want := range map[float64]bool{8: true, 16: true, 24: false} {
+		changed := having(spreadRow("gang"), "gpus.capacity", gpus)
+		b := BriefWithEffect(Rank([]Candidate{*changed}), NewEffect("other nodes", today, changed))
+		if got := slices.Contains(b.Needless.Findings, notice.MayPack); got != want {
+			t.Errorf("on %g GPUs, the doubt is needless: %v, want %v", gpus, got, want)
+		}
+	}
+}

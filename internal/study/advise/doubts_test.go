@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -20,6 +21,15 @@ workload: {jobs: [{id: small, count: 2, gpus: 1, duration: 10h}, {id: large, sub
 		}
 		if got := SitePremises([]string{FairShare}, a.advised.Scenario); got != nil {
 			t.Errorf("if %s: a change that packs nothing has the premises %q", assumed, got)
+		}
+	}
+}
+
+func TestAdviceOnMoreNodesKeepsTheDoubtOnPacking(t *testing.T) {
+	for hosts, want := range map[int]bool{1: false, 4: true} { // only one node is too few
+		needless := adviceOnPairs(t, hosts).Answer(answer.Text).Brief.Needless
+		if got := slices.Contains(needless.Findings, notice.MayPack); got != want {
+			t.Errorf("on %d nodes, the doubt is needless: %v, want %v", hosts, got, want)
 		}
 	}
 }

@@ -202,7 +202,17 @@ func (r *Review) needless() answer.Omission {
 	if slices.Contains(needless.Columns, ranking.Slowdown.Heading) {
 		needless.Columns = append(needless.Columns, slowdownHeading)
 	}
+	if r.weighsPurchase() {
+		ranking.KeepForPurchase(&needless)
+	}
 	return needless
+}
+
+// weighsPurchase reports whether the sweep compares networks, sizes beyond today's, or node shapes, which have packed rows.
+func (r *Review) weighsPurchase() bool {
+	isOfHardware := func(d *Dimension) bool { return d.Role == NetworkRole || d.Role == SizeRole && !r.onlyShrinks(d) }
+	hasPackedRow := func(s *Setup) bool { return s.Packed() != nil }
+	return slices.ContainsFunc(r.Dimensions, isOfHardware) || slices.ContainsFunc(r.Setups, hasPackedRow)
 }
 
 func (r *Review) legend(rows []*Setup) []string {

@@ -2,9 +2,11 @@ package sweep
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
@@ -45,5 +47,23 @@ func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	}
 	if got := r.verdicts[0].Packing.Of; got != "gang" {
 		t.Errorf("packing.of = %q, want the label gang", got)
+	}
+}
+
+func TestOnlyAPurchaseOrPackedRowsKeepTheDoubtOnPacking(t *testing.T) {
+	const fields = "fabric: h100-ndr, " + fourSmallPods
+	for axis, want := range map[string]bool{
+		"demand=1,2":         true,
+		"nodes=3,4":          true,
+		"nodes=4,6":          false,
+		"nodes=2x2x8,2x1x16": false,
+		"uplinks=1:1,4:1":    false,
+		"policy=gang,slurm":  false,
+	} {
+		s := storedSweep(t, fmt.Sprintf(twoRacks, fields), axis)
+		needless := s.Review(s.cells()).needless()
+		if got := slices.Contains(needless.Findings, notice.MayPack); got != want {
+			t.Errorf("%s: the doubt is needless: %v, want %v", axis, got, want)
+		}
 	}
 }
