@@ -143,6 +143,17 @@ func TestAWhatIfOfAnAdviceIsNotSetBesideTheRecord(t *testing.T) {
 	}
 }
 
+func TestTheNoteOnTodayHasTheWaitOfTheEffect(t *testing.T) {
+	w := &WhatIf{policy: "gang", simulated: new(3000.0)}
+	for policy, want := range map[string]float64{"gang": 3600, "volcano": 3000} {
+		today := &ranking.Candidate{Runs: []*metrics.Run{{Policy: policy}}}
+		effect := &ranking.Effect{Before: ranking.EffectSide{Setup: today, P95WaitSeconds: new(3600.0)}}
+		if got := *w.Beside(effect).simulated; got != want {
+			t.Errorf("beside an effect under %s, today's wait = %gs, want %gs", policy, got, want)
+		}
+	}
+}
+
 func TestTheEffectOfAWhatIfStartsFromTheRecordedWait(t *testing.T) {
 	const opening = "with x=2, the p95 wait would be "
 	for _, c := range []struct {

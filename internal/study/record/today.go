@@ -123,6 +123,18 @@ func (w *WhatIf) BaselineFor(run *metrics.Run) *metrics.Baseline {
 	return new(w.baseline)
 }
 
+// Beside returns a copy whose notes have today's figures from an effect, which may have more replays. It returns w itself if
+// either is nil, or the effect is under another policy.
+func (w *WhatIf) Beside(e *ranking.Effect) *WhatIf {
+	if w == nil || e == nil || e.Before.Setup.Label() != w.policy {
+		return w
+	}
+	own := *w
+	own.simulated = e.Before.P95WaitSeconds
+	own.baseline.Runs = e.Before.Setup.Runs
+	return &own
+}
+
 // Check sets today's cluster against its log. It is nil without recorded waits.
 func (w *WhatIf) Check() *metrics.LogCheck { return w.check }
 

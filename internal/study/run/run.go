@@ -55,6 +55,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		d.Findings = notice.Collect(notice.List(d.Findings), ranking.Notes(d.Finding).Only(notice.MayPack), nil, nil)
 	}
 
+	whatIf = whatIf.Beside(ranking.EffectIn(d.Finding))
 	effect := append(effectNotes(whatIf, d), fixedQuotaNotes(s)...)
 	for i := range outcomes {
 		outcomes[i].Doubts.Add(slices.Concat(mismatch, onPurchase, effect, whatIf.Notes())...)
