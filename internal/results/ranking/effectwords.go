@@ -182,7 +182,7 @@ func BriefWithEffect(f *Finding, e *Effect) *answer.Brief {
 
 	today := e.Before.Setup
 	if e.After.Setup.CostsMoreThan(today) {
-		KeepForPurchase(&b.Needless)
+		KeepPackingDoubt(&b.Needless)
 	}
 
 	all := append(WithPackedRows(f, Candidates(f)), today, e.After.Setup)

@@ -46,18 +46,19 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 
 	needless.Columns = lists.Map(figures, func(f *Figure) string { return f.Heading })
 
-	// 3. Whether the site packs already only matters to somebody who is shown packing, or told to try it.
-	if !slices.ContainsFunc(rows, (*Candidate).suggestsPacking) {
+	// 3. Whether the site packs already only matters beside a row that packs, as placement by topology does too.
+	if !slices.ContainsFunc(rows, (*Candidate).packs) {
 		needless.Findings = []notice.Code{notice.MayPack}
 	}
 	return needless
 }
 
-// suggestsPacking reports whether a row packs pods, as placement by topology does too, or packingNotes advises that for it.
-func (c *Candidate) suggestsPacking() bool { return c.packs() || c.Spreads() && c.isFragmented() }
+// AdvisesPacking reports whether one of some notes tells the reader to try packing.
+func AdvisesPacking(notes notice.List) bool { return notes.Has(packing) }
 
-// KeepForPurchase lets a brief keep the doubt whether pods are packed already. Spread pods overstate the need for hardware.
-func KeepForPurchase(needless *answer.Omission) {
+// KeepPackingDoubt lets a brief say that pods may be packed already. Advice to pack needs that, and so does a purchase, since
+// spread pods overstate the need for hardware.
+func KeepPackingDoubt(needless *answer.Omission) {
 	isOnPacking := func(code notice.Code) bool { return code == notice.MayPack }
 	needless.Findings = slices.DeleteFunc(needless.Findings, isOnPacking)
 }

@@ -68,18 +68,27 @@ func spreadRow(policy string) *Candidate {
 	return row
 }
 
-func TestTheDoubtOnPackingIsNeedlessUnlessARowSuggestsPacking(t *testing.T) {
+func TestTheDoubtOnPackingIsNeedlessUnlessPackingIsCompared(t *testing.T) {
 	for name, c := range map[string]struct {
 		rows []*Candidate
 		want bool
 	}{
 		"spread":     {[]*Candidate{spreadRow("gang")}, true},
 		"packed too": {[]*Candidate{spreadRow("gang"), replayedRow("gang", 10)}, false},
-		"fragmented": {[]*Candidate{having(spreadRow("gang"), "window.gpu_hours.blocked_shape", 100)}, false},
 		"compared":   {[]*Candidate{spreadRow("gang"), spreadRow("volcano")}, false},
 	} {
 		if got := slices.Contains(NeedlessIn(c.rows).Findings, notice.MayPack); got != c.want {
 			t.Errorf("%s: the doubt is needless: %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestAdviceToTryPackingKeepsTheDoubtOnPacking(t *testing.T) {
+	for fragmentedHours, want := range map[float64]bool{0: true, 100: false} {
+		row := having(spreadRow("gang"), "window.gpu_hours.blocked_shape", fragmentedHours)
+		b := Brief(Rank([]Candidate{*row}))
+		if got := slices.Contains(b.Needless.Findings, notice.MayPack); got != want {
+			t.Errorf("with %g fragmented GPU-hours, the doubt is needless: %v, want %v", fragmentedHours, got, want)
 		}
 	}
 }

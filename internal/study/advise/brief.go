@@ -51,7 +51,7 @@ func (a *Answer) brief() *answer.Brief {
 	b.Table, b.Legend = ranking.BriefTable([]string{""}, rows)
 	b.Needless = ranking.NeedlessIn(ranking.CandidatesOf(rows))
 	if a.MoreNodes != nil {
-		ranking.KeepForPurchase(&b.Needless)
+		ranking.KeepPackingDoubt(&b.Needless)
 	}
 	b.Table.Recommended = []int{len(rows) - 1}
 	b.Ranges = ranking.Ranges(rows[0])

@@ -202,8 +202,8 @@ func (r *Review) needless() answer.Omission {
 	if slices.Contains(needless.Columns, ranking.Slowdown.Heading) {
 		needless.Columns = append(needless.Columns, slowdownHeading)
 	}
-	if r.weighsPurchase() {
-		ranking.KeepForPurchase(&needless)
+	if r.weighsPurchase() || ranking.AdvisesPacking(r.notes()) {
+		ranking.KeepPackingDoubt(&needless)
 	}
 	return needless
 }

@@ -50,10 +50,11 @@ func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	}
 }
 
-func TestOnlyAPurchaseOrPackedRowsKeepTheDoubtOnPacking(t *testing.T) {
+func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 	const fields = "fabric: h100-ndr, " + fourSmallPods
 	for axis, want := range map[string]bool{
 		"demand=1,2":         true,
+		"checkpoint=1h,2h":   false, // a note advises packing
 		"nodes=3,4":          true,
 		"nodes=4,6":          false,
 		"nodes=2x2x8,2x1x16": false,
