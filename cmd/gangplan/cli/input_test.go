@@ -162,7 +162,8 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 			}
 		}
 		expectCommand(t, "plan"+given+change, exitOK, "> what-if ")
-		for _, command := range []string{"run", "advise", "size --target p95<=60h", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
+		expectCommand(t, "run"+given+change+" -o brief", exitOK, "backfill (today)")
+		for _, command := range []string{"advise", "size --target p95<=60h", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
 			expectCommand(t, command+given+change+" -o brief", exitOK, "This is with a quota of 16 GPUs for b. Without that, the p95 wait is")
 		}
 	}
