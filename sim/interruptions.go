@@ -25,8 +25,12 @@ type recovery struct {
 
 func (c Cause) isFailure() bool { return c == CauseNode || c == CauseFailure }
 
-// interruptFor is interrupt, and books the cost if the cause is a failure.
+// interruptFor is interrupt, and books the cost if the cause is a failure or a preemption.
 func (e *Engine) interruptFor(j int32, c Cause) {
+	if e.jobs[j].running && c == CausePreempted {
+		e.preempt(j)
+		return
+	}
 	if !e.jobs[j].running || !c.isFailure() {
 		e.interrupt(j)
 		return
@@ -36,6 +40,22 @@ func (e *Engine) interruptFor(j int32, c Cause) {
 	}
 	e.interrupt(j)
 	e.countInterruption()
+}
+
+// Preemptions is what preemption costs a whole run. Unlike JobRow.Evictions, it does not depend on whether a scheduler evicts
+// whole jobs or single pods.
+type Preemptions struct {
+	Count int64          // times that a running job was stopped
+	Lost  ledger.Uint128 // milli-GPU x ns of running time that this discarded
+}
+
+func (e *Engine) preempt(j int32) {
+	lostBefore := e.jobs[j].settled.Lost
+	e.interrupt(j)
+
+	e.preemptions.Count++
+	e.preemptions.Lost.Add(e.jobs[j].settled.Lost)
+	e.preemptions.Lost.Sub(lostBefore)
 }
 
 func (e *Engine) beginRecovery(j int32) {

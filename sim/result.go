@@ -75,6 +75,7 @@ type Result struct {
 	LongHold Hold
 	// CrossZoneGangs counts the jobs whose GPUs ever ran in several AWS Availability Zones. It is 0 without a fabric.
 	CrossZoneGangs int
+	Preemptions    Preemptions
 
 	rentalOutput
 	quotas   [][]quotaStep // nil unless the calendar changes quota
@@ -120,6 +121,7 @@ func (e *Engine) Finish() *Result {
 	r.Idle = e.idle.close(e)
 	r.Interventions = e.operators.interventions()
 	r.LongHold = e.largestHold()
+	r.Preemptions = e.preemptions
 	r.CrossZoneGangs = e.network.crossZoneGangs
 	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {

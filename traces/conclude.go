@@ -36,7 +36,9 @@ func (r *reading) conclude(src *tableread.Source) error {
 		r.warn(notice.JobsLeftOut, "%s", s)
 	}
 	for _, s := range t.Suspicious {
-		if !slices.Contains([]string{noRunTime, overLimit, veryLong, repeatedRow}, s.Reason) {
+		if s.Reason == seemsResumed {
+			r.warn(notice.SeemsResumed, "%s", s)
+		} else if !slices.Contains([]string{noRunTime, overLimit, veryLong, repeatedRow}, s.Reason) {
 			r.warn("suspicious-rows", "%s", s)
 		}
 	}

@@ -48,12 +48,15 @@ type draft struct {
 	short string   // the text of shortForm
 }
 
-// slotSet has a bit for each of up to 64 jobFields and 64 podFields.
-type slotSet struct{ job, pod uint64 }
+// slotSet has a bit for each of up to 128 jobFields and 64 podFields.
+type slotSet struct {
+	job [2]uint64
+	pod uint64
+}
 
 func (s *slotSet) add(slot int) {
 	if slot < firstPodSlot {
-		s.job |= 1 << slot
+		s.job[slot/64] |= 1 << (slot % 64)
 	} else {
 		s.pod |= 1 << (slot - firstPodSlot)
 	}
@@ -61,7 +64,7 @@ func (s *slotSet) add(slot int) {
 
 func (s *slotSet) has(slot int) bool {
 	if slot < firstPodSlot {
-		return s.job&(1<<slot) != 0
+		return s.job[slot/64]&(1<<(slot%64)) != 0
 	}
 	return s.pod&(1<<(slot-firstPodSlot)) != 0
 }

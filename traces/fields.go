@@ -85,6 +85,8 @@ var jobFields = slices.Concat([]field[job]{
 	optionalAmount(integer("backoff_limit", parseBackoffLimit, itself), func(j *job) **int32 { return &j.BackoffLimit }),
 	quantity("cpus_per_job", cores, func(j *job) *int64 { return &j.CPU }),
 	bytesField("memory_per_job", func(j *job) *int64 { return &j.Memory }),
+	nameField(classField, func(j *job) *string { return &j.PriorityClass }),
+	ofConditions(listField("recorded_attempts", attempt, attemptText, func(c *conditions) *[]workloads.Attempt { return &c.RecordedAttempts })),
 })
 
 // podFields are the fields of a PodSet. A job with one PodSet has them at the top level.

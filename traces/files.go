@@ -73,6 +73,7 @@ func (r *reading) storeTable() error {
 		packed = r.table.Pack(packed[:0], r.cells)
 		x.rows.Add(packed)
 		r.checkOrder()
+		r.noteInterruption()
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 )
@@ -89,6 +90,9 @@ func (r *reading) withParts(hash uint64) uint64 {
 // ofPart matches the columns that tell apart the tasks of an array, or other rows with one id.
 var ofPart = regexp.MustCompile(`\b(task|array|instance|rank|replica|step|attempt|trial|cluster|namespace|node ?list|hostname)|^(node|host|pod|worker) ?(name|id)?$`)
 
+// ofAttempt matches those of them in which the attempts of one job can differ.
+var ofAttempt = regexp.MustCompile(`attempt|node|host|^pod|^row$`)
+
 // findIdentity decides by which columns a record is repeated. Many jobs can share a name.
 func (r *reading) findIdentity() {
 	if !r.has(roleID) {
@@ -102,5 +106,6 @@ func (r *reading) findIdentity() {
 		}
 	}
 	slices.SortFunc(r.partColumns, func(a, b int) int { return cmp.Compare(r.header[a], r.header[b]) })
+	r.taskColumns = lists.Filter(r.partColumns, func(column int) bool { return !ofAttempt.MatchString(inWords(r.header[column])) })
 	r.layout = rng.StableID(strings.Join(slices.Sorted(slices.Values(r.header)), "\n"), 0)
 }

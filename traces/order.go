@@ -28,7 +28,8 @@ func (r *reading) readRows(read func() error) error {
 	if err := r.storeRows(); err != nil {
 		return err
 	}
-	lastTable := r.table // it has the notes of all
+	keepsOrder = keepsOrder && !r.hasInterruptions // an attempt must follow the one that it continues
+	lastTable := r.table                           // it has the notes of all
 	if err := cmp.Or(r.readStored(keepsOrder, read), r.spool.Err()); err != nil {
 		return err
 	}

@@ -88,6 +88,9 @@ func (r *reading) emitRunning() {
 			continue
 		}
 		h.job.Duration = min(h.job.Duration+r.running.lastTime-h.since, workloads.MaxTime)
+		if runs := attemptsOf(&h.job); runs != nil {
+			runs[len(runs)-1].Length += r.running.lastTime - h.since
+		}
 		r.passOn(&h.job)
 		count++
 	}

@@ -26,24 +26,35 @@ var (
 		`^(done|ended|pass|passed|ok|lost|dead|deadline|resizing|oom|bf|c|ca|cd|dl|f|nf|pr|rq|to|[3-9]|1[01])$`)
 )
 
+// A rowState is what the cell of a state means.
+type rowState struct {
+	phase   phase
+	outcome outcome
+}
+
 // phase returns that of the current row.
-func (r *reading) phase() phase {
+func (r *reading) phase() phase { return r.state().phase }
+
+func (r *reading) state() rowState {
 	state := r.cell(roleState)
-	p, isKnown := r.phases[state]
+	meaning, isKnown := r.states[state]
 	if isKnown || state == "" {
-		return p
+		return meaning
 	}
-	switch key := tableread.Key(state); {
+
+	key := tableread.Key(state)
+	meaning.outcome = outcomesOfTable[key]
+	switch {
 	case waitingState.MatchString(key):
-		p = phaseWaiting
+		meaning.phase = phaseWaiting
 	case runningState.MatchString(key):
-		p = phaseRunning
+		meaning.phase = phaseRunning
 	case endedState.MatchString(key):
-		p = phaseEnded
+		meaning.phase = phaseEnded
 	}
 	const mostStates = 1 << 12 // "CANCELLED by 1001" differs by user
-	if len(r.phases) < mostStates {
-		r.phases[strings.Clone(state)] = p
+	if len(r.states) < mostStates {
+		r.states[strings.Clone(state)] = meaning
 	}
-	return p
+	return meaning
 }

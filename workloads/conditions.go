@@ -25,6 +25,8 @@ type Conditions struct {
 	// RecordedHold is the part of Job.RecordedWait in which the job was not eligible. It does not
 	// affect a run.
 	RecordedHold int64 `json:",omitzero"`
+	// RecordedAttempts has all runs of a job that was preempted or requeued in its log. The engine does not read them.
+	RecordedAttempts []Attempt `json:",omitempty"`
 }
 
 // JobDependency waits for another job, or for all tasks of an array. Only jobs that precede the
@@ -59,17 +61,18 @@ func (c *Conditions) IsZero() bool {
 	}
 	holds := len(c.After) > 0 || c.AnyOf || c.Begin != 0
 	inArray := c.Array != "" || c.ArrayLimit != 0
-	return !holds && !inArray && c.CancelAfter == 0 && c.RecordedHold == 0
+	return !holds && !inArray && c.CancelAfter == 0 && c.RecordedHold == 0 && len(c.RecordedAttempts) == 0
 }
 
 // ForCopy returns the conditions of a copy of a job whose ID has gained a suffix. The copy depends on
-// the copies with the same suffix, and has no recorded hold. It returns nil for nil.
+// the copies with the same suffix, and has no recorded hold or attempts. It returns nil for nil.
 func (c *Conditions) ForCopy(suffix string) *Conditions {
 	if c == nil {
 		return nil
 	}
 	own := *c
 	own.RecordedHold = 0
+	own.RecordedAttempts = nil
 	own.After = slices.Clone(c.After)
 	for i := range own.After {
 		own.After[i].Job += suffix
@@ -122,6 +125,9 @@ func validateConditions(c *Conditions) error {
 		if err := checkRanges(limit{"after_jobs", d.Delay, 0, MaxTime, "ns"}); err != nil {
 			return err
 		}
+	}
+	if err := validateAttempts(c.RecordedAttempts); err != nil {
+		return err
 	}
 	if c.ArrayLimit != 0 && c.Array == "" {
 		return fieldError("array_limit", "%d: expected the name of the array beside it", c.ArrayLimit)

@@ -126,6 +126,8 @@ type Job struct {
 	Guessed bool `json:",omitzero"` // Duration is an estimate or a lower bound
 
 	PodPriority *int32 `json:",omitempty"` // of the pods, if it differs from Priority, the Workload's
+	// PriorityClass is the name that a log gives. A scenario that knows its value sets Priority, which the engine reads.
+	PriorityClass string `json:",omitzero"`
 
 	// PodsAtOnce says that its pods exist before Volcano enqueues the job, as those of a batch Job
 	// do. Otherwise Volcano takes it for a Volcano Job, unless it has PlainPods.
