@@ -63,6 +63,9 @@ func (d *Document) legend(f *ranking.Finding) []string {
 	if steps := ranking.StepsIn(f); steps != nil {
 		return append(legend, steps.RowsOfPolicies(ranking.Candidates(f)))
 	}
+	if len(ranking.Candidates(f)) > 1 { // the legend of the brief has their names
+		return legend
+	}
 	for _, names := range ranking.NamesLegend(policyLabels(d.Runs)) {
 		legend = append(legend, "In the sentences, "+names)
 	}

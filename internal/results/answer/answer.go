@@ -59,7 +59,8 @@ type Table struct {
 	Topic Topic
 	Fit   Fit
 
-	// Legend says how the rows relate to the table of the screen. Text and Markdown have it under them.
+	// Legend says how the rows relate to the table of the screen. The formats table and markdown have it at the end of
+	// their opening.
 	Legend []string
 
 	// Dispensable is a column that a terminal leaves out rather than split the table, or 0.

@@ -10,20 +10,22 @@ import (
 )
 
 func writeMarkdown(out *tableprint.Printer, a *Answer) {
-	switch {
-	case a.Brief == nil:
-	case a.Brief.OpensMarkdown:
-		markdownScreen(out, a.Screen(Text))
-	case len(a.Parts) > 1: // none of them has the conclusion of all
-		markdownHeadline(out, a.Screen(Text))
+	var headline []string
+	if a.Brief != nil {
+		s := a.Screen(Text)
+		markdownOpening(out, a, s)
+		headline = s.Headline
 	}
 
 	for i := range a.Parts {
 		p := &a.Parts[i]
 		notices, assumed, warnings := a.notesOf(i)
-		stopping := notice.List(a.Findings).OfWeight(notice.StopsAnswer).NotIn(p.Headline...)
+		stopping := notice.List(a.Findings).OfWeight(notice.StopsAnswer).NotIn(slices.Concat(headline, p.Headline)...)
 		if i == 0 && stopping != nil {
 			notices = slices.Concat([]string{doNotAct}, stopping.Ordinary().Strings(), notices)
+		}
+		if len(a.Parts) == 1 { // each of several parts needs its whole conclusion
+			p = p.without(headline)
 		}
 		if i > 0 {
 			out.Printf("\n")
@@ -38,9 +40,6 @@ func writeMarkdown(out *tableprint.Printer, a *Answer) {
 				out.Printf("\n")
 			}
 			markdownTable(out, &tables[k])
-		}
-		for _, t := range p.Tables {
-			out.MarkdownParagraphs(t.Legend)
 		}
 		out.MarkdownParagraphs(a.paragraphs(p))
 		if a.Layout == Compact {
@@ -94,15 +93,50 @@ func markdownByRun(out *tableprint.Printer, t *Table) {
 	}
 }
 
-func markdownHeadline(out *tableprint.Printer, s *Screen) {
-	out.Printf("%s\n\n", tableprint.MarkdownText(strings.Join(slices.Concat(s.Stuck, s.Headline), " ")))
+// without returns a copy of a part whose headline lacks some sentences.
+func (p *Part) without(said []string) *Part {
+	rest := *p
+	trimmed := lists.Map(Omission{Words: said}.without(p.Headline), strings.TrimSpace)
+	rest.Headline = lists.Filter(trimmed, func(sentences string) bool { return sentences != "" })
+	return &rest
 }
 
-func markdownScreen(out *tableprint.Printer, s *Screen) {
-	markdownHeadline(out, s)
-	out.MarkdownTable(&s.Table)
+// markdownOpening writes the headline, the table and the legends as a block quote, so that a script still finds the released
+// table first. The notes have their lists further down.
+func markdownOpening(out *tableprint.Printer, a *Answer, s *Screen) {
+	var quoted strings.Builder
+	quote := &tableprint.Printer{W: &quoted}
+	if a.Brief.Released == InPipeAndMarkdown {
+		markdownReleasedScreen(out, a.Brief, s)
+	} else {
+		markdownAnswer(quote, s.Headline, s.Table, s.Legend)
+	}
+	quote.MarkdownParagraphs(a.tableLegends())
+
+	for line := range strings.Lines(strings.TrimSpace(quoted.String())) {
+		out.Printf("%s\n", strings.TrimSpace(leadMark+line))
+	}
+	if quoted.Len() > 0 {
+		out.Printf("\n")
+	}
+}
+
+func markdownAnswer(out *tableprint.Printer, headline []string, table tableprint.Grid, legend []string) {
+	out.Printf("%s\n", tableprint.MarkdownText(strings.Join(headline, " ")))
+	if len(table.Rows) > 0 {
+		out.Printf("\n")
+		out.MarkdownTable(&table)
+	}
+	if len(legend) > 0 {
+		out.MarkdownParagraphs([]string{strings.Join(legend, " ")})
+	}
+}
+
+// markdownReleasedScreen writes a screen whose table is the one that scripts find first.
+func markdownReleasedScreen(out *tableprint.Printer, b *Brief, s *Screen) {
+	markdownAnswer(out, slices.Concat(s.Stuck, s.Headline), b.withFreeHours(s.Table), s.Legend)
 
 	lines := lists.Map(s.Lines, func(l Line) string { return strings.TrimPrefix(l.Label+": "+l.Text, ": ") })
-	out.MarkdownParagraphs(slices.Concat([]string{strings.Join(s.Legend, " ")}, lines, s.Caveats))
+	out.MarkdownParagraphs(slices.Concat(lines, s.Caveats))
 	out.Printf("\n")
 }

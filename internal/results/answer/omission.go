@@ -9,8 +9,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
-// A table may have both of these columns. Scripts keep the free GPU-hours that they know, and people get the idle ones, which
-// a headline quotes.
+// A table may have both of these columns. Every format shows the idle GPU-hours, which a headline quotes. Only those of
+// Brief.Released also have the free ones.
 const (
 	FreeHeading = "free GPU-h"
 	IdleHeading = "idle GPU-h"

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -31,41 +30,6 @@ func writeBrief(out *tableprint.Printer, a *Answer) {
 	end = append(end, b.moreLine(b.OmittedRows, s.omittedCaveats, assumptions))
 
 	out.Lines(paragraphs("", s.opening(b.Instructions), table, s.labelledLines(""), s.caveatLines(""), plain(end...)))
-}
-
-// writeLead begins the format table. All that follows the subject has the leadMark.
-func writeLead(out *tableprint.Printer, a *Answer) {
-	s := a.Screen(Text)
-	s.add("Ranges", a.Brief.Ranges)
-	s.Caveats = append(s.Caveats, unexplainedRemedy(a.Brief.Check)...)
-
-	var table []tableprint.StyledLine
-	if a.Brief.TableLeads {
-		s.Table = withRowsLast(s.Table, slices.Concat(a.Brief.AddedRows, a.Brief.UnpipedRows))
-		s.Table.Rows = s.Table.Rows[:len(s.Table.Rows)-len(a.Brief.UnpipedRows)]
-		table = s.pipedTableLines(a.Brief.GroupsRows)
-	}
-	for i := range table {
-		table[i].Text = leadMark + table[i].Text
-	}
-
-	lines := paragraphs(strings.TrimSpace(leadMark), s.opening(a.Brief.Instructions), table, s.labelledLines(leadMark), s.caveatLines(leadMark))
-	out.Lines(append(lines, plain("")...))
-}
-
-// withRowsLast moves the rows at some positions to the end of a table.
-func withRowsLast(g tableprint.Grid, last []int) tableprint.Grid {
-	var order []int
-	for at := range g.Rows {
-		if !slices.Contains(last, at) {
-			order = append(order, at)
-		}
-	}
-	order = append(order, last...)
-
-	g.Rows = lists.Map(order, func(at int) []string { return g.Rows[at] })
-	g.Recommended = lists.Map(g.Recommended, func(at int) int { return slices.Index(order, at) })
-	return g
 }
 
 func plain(lines ...string) []tableprint.StyledLine { return tableprint.Plain.Lines(lines...) }
@@ -93,19 +57,6 @@ func (s *Screen) tableLines(groupsRows bool) []tableprint.StyledLine {
 		return tableprint.Grouped(&s.Table, ScreenWidth)
 	}
 	return tableprint.Compact(&s.Table, ScreenWidth)
-}
-
-// pipedTableLines keeps the labels in their rows for scripts, and takes more columns where a brief would group them.
-func (s *Screen) pipedTableLines(groupsRows bool) []tableprint.StyledLine {
-	if len(s.Table.Rows) == 0 {
-		return nil
-	}
-
-	width := tableWidth
-	if groupsRows {
-		width = max(width, min(tableprint.LeastWidth(&s.Table), tableprint.TerminalWidth-len(leadMark)))
-	}
-	return tableprint.Compact(&s.Table, width)
 }
 
 // sharingLines joins the neighbouring sentences that fit one line.

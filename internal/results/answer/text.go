@@ -53,10 +53,6 @@ func writeText(out *tableprint.Printer, a *Answer) {
 				separate(t.Header)
 			}
 			writeTable(out, t)
-			if t.Legend != nil {
-				out.Printf("\n")
-				out.Lines(tableprint.Dim.Lines(withLeadMark(t.Legend)...))
-			}
 			if a.Layout == Compact {
 				out.Printf("\n")
 			}

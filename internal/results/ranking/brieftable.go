@@ -84,7 +84,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	all := CandidatesOf(rows)
 	for _, m := range SideEffects(all...) {
 		columns = append(columns, m)
-		if m.Heading == Free.Heading { // each format shows one of the two
+		if m.Heading == Free.Heading { // a screen shows only the idle ones
 			columns = append(columns, Measure{Idle.Heading, Idle.Text})
 		}
 	}

@@ -44,8 +44,8 @@ func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
 	today := fromToday("backfill", metrics.DefaultStep, 20)
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 300, JobDelaySeconds: 300}
 	b := Brief(besideKubernetes(today))
-	if !slices.Equal(b.UnpipedRows, []int{1}) || b.Table.Rows[1][1] != tableprint.Rounded(300) {
-		t.Errorf("rows = %q with the added ones %v, want the larger cluster under today's", b.Table.Rows, b.UnpipedRows)
+	if !slices.Equal(b.AddedRows, []int{1}) || b.Table.Rows[1][1] != tableprint.Rounded(300) {
+		t.Errorf("rows = %q with the added ones %v, want the larger cluster under today's", b.Table.Rows, b.AddedRows)
 	}
 }
 

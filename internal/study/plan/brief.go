@@ -16,7 +16,6 @@ func (p *Plan) brief(medium answer.Medium) *answer.Brief {
 	b := p.storedOpening().Brief()
 	b.Check = p.Check
 	b.Table = p.Table()
-	b.TableLeads = true
 	b.Instructions = p.MoreHistory
 	b.Demand = p.demandLine(medium)
 	if p.Input.PolicyAssumed && medium != answer.Page { // the subject has the assumption, and lacks only the remedy
