@@ -82,19 +82,24 @@ func (a *Answer) headline(word func(notice.Note) string) (headline []string, dis
 	b := a.Brief
 	findings := notice.List(a.Findings)
 
-	// 1. The command's own decision has its answer, its figures, and last its premises.
+	// 1. The command's own decision has its what-if, its answer, its figures, and last its premises.
 	sentences := slices.Concat(b.Headline, findings.Only(notice.CapCost).Sentences())
 	if b.Effect == nil { // otherwise that has the sentence of this finding
 		sentences = append(findings.Only(notice.WhatIfEffect).Sentences(), sentences...)
 	}
-	decision := Statement{sentences, b.Premises}.InOrder()
+	statement := Statement{Sentences: sentences, Premises: b.Premises}
+	if !b.IsRefusal { // a refusal is about the input, whatever the changes
+		statement.WhatIf = b.WhatIf
+	}
+	decision := statement.InOrder()
+	effect := b.WhatIf.begin(b.Effect)
 
 	// 2. Of a decision and an effect, the one that the user has asked for comes first.
-	asked, further := decision, b.Effect
+	asked, further := decision, effect
 	if len(b.Headline) == 0 && b.Effect != nil {
-		asked, further = b.Effect, nil
+		asked, further = effect, nil
 	} else if b.EffectLeads {
-		asked, further = b.Effect, decision
+		asked, further = effect, decision
 	}
 
 	// 3. What puts the whole answer in doubt precedes both, but a what-if or a comparison can still be told from the replay.
@@ -103,7 +108,7 @@ func (a *Answer) headline(word func(notice.Note) string) (headline []string, dis
 	case a.neverRunLeads():
 		doubt = neverRunHeadline(b.Check)
 	case b.IsRefusal:
-		return decision, [][]string{b.Effect}
+		return decision, [][]string{effect}
 	case lead == DecisionLeads:
 		return asked, [][]string{further}
 	case lead == StopLeads:
@@ -111,7 +116,7 @@ func (a *Answer) headline(word func(notice.Note) string) (headline []string, dis
 	case lead == CauseLeads:
 		doubt = CauseHeadline(b.Check)
 	default:
-		doubt = b.Overload.headline()
+		doubt = b.WhatIf.begin(b.Overload.headline())
 	}
 	if a.choiceOutranksCause() || b.EffectLeads && a.Lead() != StopLeads {
 		return asked, [][]string{doubt, further}

@@ -12,6 +12,7 @@ import (
 type Statement struct {
 	Sentences []string // the answer, which must stand alone as a title, and then its figures
 	Premises  []string // clauses on the guesses that the answer takes for granted
+	WhatIf    WhatIf
 }
 
 // NewStatement makes sentences of the clauses that are not "".
@@ -20,12 +21,13 @@ func NewStatement(premises []string, clauses ...string) Statement {
 	return Statement{Sentences: lists.Map(said, text.Sentence), Premises: premises}
 }
 
-// InOrder returns the answer, its figures, and last one sentence with all premises.
+// InOrder returns the answer under its what-if, its figures, and last one sentence with all premises.
 func (s Statement) InOrder() []string {
-	if len(s.Sentences) == 0 || len(s.Premises) == 0 {
-		return s.Sentences
+	sentences := s.WhatIf.begin(s.Sentences)
+	if len(sentences) == 0 || len(s.Premises) == 0 {
+		return sentences
 	}
-	return append(slices.Clip(s.Sentences), "This holds if "+text.List(lists.Distinct(s.Premises))+".")
+	return append(slices.Clip(sentences), "This holds if "+text.List(lists.Distinct(s.Premises))+".")
 }
 
 // String joins the sentences of InOrder, for a statement that does not lead.

@@ -64,6 +64,10 @@ type Setup struct {
 
 	// OutageNodes names those of the field outage, as "4 nodes of h100". It is "" unless the cluster has several GPU models.
 	OutageNodes string `json:"outage_nodes,omitempty"`
+
+	// WhatIf has the changes to today's cluster that the command run was given, in words. Releases up to 0.12 stored them only
+	// with a Baseline.
+	WhatIf []string `json:"what_if,omitempty"`
 }
 
 // ResourceQuotas holds what the delays under such quotas rest on.

@@ -105,6 +105,9 @@ func Find(ctx context.Context, q *Question) (*Answer, error) {
 	a.Log = study.LogOf(given)
 	a.Expected = given.Expected
 	a.IsWhatIf = q.evaluator.WhatIf != nil
+	if a.IsWhatIf {
+		a.WhatIfChanges = q.evaluator.WhatIf.Changes
+	}
 
 	// 1. Compare today's setup with what the site has recorded.
 	if doubts := record.Doubts(given); doubts != nil && !q.AcceptLoad {

@@ -30,6 +30,7 @@ func (c *Comparison) brief() *answer.Brief {
 		ranked := ranking.Brief(cases[0].Finding)
 		b.Headline = ranked.Headline
 		b.Premises = ranked.Premises
+		b.WhatIf = ranked.WhatIf
 		b.ChoiceLeads = ranked.ChoiceLeads
 		b.Needless.Words = ranking.PlainMeans(ranking.Candidates(cases[0].Finding))
 		b.Also = ranked.Also

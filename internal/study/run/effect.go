@@ -26,8 +26,13 @@ type Question struct {
 }
 
 // AddBaseline runs today's cluster if the answer is the effect of the changes, and stores that with the outcome of which it speaks.
-// Call it before Complete. The error is that of a run.
+// Every outcome gets the words of the changes. Call it before Complete. The error is that of a run.
 func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, q Question) (err error) {
+	changes := lists.Map(q.Changes, func(change string) string { return file.InWordsOn(change, s.OutageNodes()) })
+	for _, o := range outcomes {
+		o.Setup.WhatIf = changes
+	}
+
 	// A changed setting is no question of its own beside a comparison. The single run of a log has nothing else to stand against.
 	isSingleRunOfLog := q.Checked != nil && len(outcomes) == 1
 	if !isSingleRunOfLog && !study.BurdenOf(s).Befalls(q.Today) {
@@ -48,7 +53,7 @@ func AddBaseline(ctx context.Context, s *scenario.Scenario, outcomes []study.Out
 		return err
 	}
 
-	baseline.Changes = lists.Map(q.Changes, func(change string) string { return file.InWordsOn(change, s.OutageNodes()) })
+	baseline.Changes = changes
 	asksWinner := len(outcomes) > 1 && ranking.StepsIn(finding) == nil && !q.ImpliesPolicies
 	baseline.FollowsChoice = q.AsksSteps || asksWinner
 	row.Runs[0].Setup.Baseline = baseline // the outcome has the same Setup

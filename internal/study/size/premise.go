@@ -3,7 +3,9 @@ package size
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -23,6 +25,14 @@ func (q *Question) state(o *answer.Opening, sentences, premises []string) {
 	if slices.Equal(headline, []string{NodesMayHelp}) { // it names no size
 		premises = nil
 	}
-	o.State(answer.Statement{Sentences: headline, Premises: premises})
+	o.State(answer.Statement{Sentences: headline, Premises: premises, WhatIf: q.whatIf()})
 	o.Also = also
+}
+
+// whatIf returns the changes that every size has.
+func (q *Question) whatIf() answer.WhatIf {
+	if !q.isWhatIf() {
+		return answer.WhatIf{}
+	}
+	return answer.WhatIf{Changes: lists.Map(q.evaluator.WhatIf.Changes, file.InWords)}
 }

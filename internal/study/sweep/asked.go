@@ -92,15 +92,21 @@ func (r *Review) askedSentence() string {
 	}
 
 	var values []string
-	if r.baseline != nil && m.Values(r.baseline) != nil {
+	var against string
+	switch {
+	case r.baseline == nil || m.Values(r.baseline) == nil:
+	case r.whatIf().Changes != nil: // the sentence will begin with those, which today's cluster lacks
+		against = ", against " + m.Text(r.baseline) + " today"
+	default:
 		values = append(values, m.Text(r.baseline)+" today")
 	}
+
 	axes := r.Dimensions
 	if r.advises() && len(axes) > 1 {
 		axes = r.Except(r.Policy())
 	}
 	if len(axes) == 0 {
-		return valuesSentence("", m, append(values, r.askedText(metric, r.Base)+" in this setup"))
+		return valuesSentence("", m, append(values, r.askedText(metric, r.Base)+" in this setup"), against)
 	}
 
 	d, preposition := axes[0], " with "
@@ -120,12 +126,12 @@ func (r *Review) askedSentence() string {
 	if len(axes) > 1 {
 		setup = "with " + Describe(r.Base, axes[1:])
 	}
-	return valuesSentence(setup, m, values)
+	return valuesSentence(setup, m, values, against)
 }
 
 // valuesSentence needs no verb that agrees with the title of the measure, which may be a plural.
-func valuesSentence(setup string, m *Measure, values []string) string {
-	return text.Sentence(withComma(setup) + "the simulation puts the " + m.Title + " at " + text.List(values))
+func valuesSentence(setup string, m *Measure, values []string, against string) string {
+	return text.Sentence(withComma(setup) + "the simulation puts the " + m.Title + " at " + text.List(values) + against)
 }
 
 // addAsked begins the sentences that lead a brief with the asked metric.

@@ -117,6 +117,26 @@ func hasToday(f *file.File) bool {
 	return f.Workload.Trace != nil || f.Workload.Synthetic == nil && !f.IsNewCluster()
 }
 
+// sharedWhatIf returns Sweep.WhatIf. It is nil if a cell has today's cluster, or there is none.
+func (p *Plan) sharedWhatIf(results *Sweep) []string {
+	if p.today == nil || p.today.At != nil {
+		return nil
+	}
+	return p.fixedChanges(file.Or(results.Cells[0].Run().Setup, metrics.Setup{}).OutageNodes)
+}
+
+// whatIf returns the changes that all setups share.
+func (r *Review) whatIf() answer.WhatIf {
+	w := answer.WhatIf{Changes: r.grid.WhatIf}
+	if b := r.grid.Baseline; b != nil {
+		w.Changes = b.Changes
+	}
+	for _, a := range r.grid.Axes {
+		w.Labels = append(w.Labels, a.Values...)
+	}
+	return w
+}
+
 // fixedChanges words the changes that all cells share: each --set, and each axis with one value.
 // outageNodes is as in metrics.Setup.
 func (p *Plan) fixedChanges(outageNodes string) (changes []string) {

@@ -59,6 +59,8 @@ type Sweep struct {
 	// Baseline is nil unless the answer needs today's cluster, and no cell has it.
 	Baseline *Baseline `json:"baseline,omitempty"`
 	Question Question  `json:"question,omitzero"`
+	// WhatIf has the changes to today's cluster that all cells share, in words. Releases up to 0.12 stored them only with a Baseline.
+	WhatIf []string `json:"what_if,omitempty"`
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`

@@ -42,6 +42,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err != nil {
 		return nil, err
 	}
+	s.WhatIf = p.sharedWhatIf(s)
 	mismatch := p.mismatchOf(s)
 	if today := s.runOfToday(); today != nil {
 		s.Today = new(*s.Today) // the plan keeps its own
@@ -147,6 +148,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Estimates = s.Estimates
 	own.Refusal = s.Refusal
 	own.Baseline = s.Baseline
+	own.WhatIf = s.WhatIf
 	own.Question = s.Question // a shard need not repeat those flags
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
