@@ -143,7 +143,7 @@ func policiesOfJSON(ts *testscript.TestScript, text []byte) (names []string) {
 
 // policiesOfMarkdown returns a table's header and checks that all rows have the same length.
 func policiesOfMarkdown(ts *testscript.TestScript, text string) (names []string) {
-	table, _, _ := strings.Cut(text, "\n\n")
+	table := regexp.MustCompile(`(?m)(^\|.*\n)+`).FindString(text)
 	rows := strings.Split(strings.TrimSpace(table), "\n")
 	for _, row := range rows {
 		if strings.Count(row, "|") != strings.Count(rows[0], "|") {

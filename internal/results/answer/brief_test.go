@@ -51,6 +51,9 @@ More:  -o table (all figures, 2 more caveats, 1 assumption)
 	}
 
 	const marked = `>
+> nodes  wait
+> 4        1m
+>
 > Also:     first wins.
 >
 > ! The start is empty.

@@ -10,22 +10,25 @@ import (
 )
 
 func writeMarkdown(out *tableprint.Printer, a *Answer) {
-	var headline []string
+	parts := a.Parts
+	var opened []string
 	if a.Brief != nil {
 		s := a.Screen(Text)
-		markdownOpening(out, a, s)
-		headline = s.Headline
+		var further []string
+		if len(parts) == 1 { // each of several parts keeps its own conclusion
+			further = sentencesWithout(parts[0].Headline, s.Headline)
+			parts = []Part{a.afterOpening(parts[0], s)}
+		}
+		markdownOpening(out, a, s, further)
+		opened = slices.Concat(s.Headline, further)
 	}
 
-	for i := range a.Parts {
-		p := &a.Parts[i]
+	for i := range parts {
+		p := &parts[i]
 		notices, assumed, warnings := a.notesOf(i)
-		stopping := notice.List(a.Findings).OfWeight(notice.StopsAnswer).NotIn(slices.Concat(headline, p.Headline)...)
+		stopping := notice.List(a.Findings).OfWeight(notice.StopsAnswer).NotIn(slices.Concat(opened, p.Headline)...)
 		if i == 0 && stopping != nil {
 			notices = slices.Concat([]string{doNotAct}, stopping.Ordinary().Strings(), notices)
-		}
-		if len(a.Parts) == 1 { // each of several parts needs its whole conclusion
-			p = p.without(headline)
 		}
 		if i > 0 {
 			out.Printf("\n")
@@ -93,23 +96,36 @@ func markdownByRun(out *tableprint.Printer, t *Table) {
 	}
 }
 
-// without returns a copy of a part whose headline lacks some sentences.
-func (p *Part) without(said []string) *Part {
-	rest := *p
-	trimmed := lists.Map(Omission{Words: said}.without(p.Headline), strings.TrimSpace)
-	rest.Headline = lists.Filter(trimmed, func(sentences string) bool { return sentences != "" })
-	return &rest
+// sentencesWithout takes what has been said out of some paragraphs.
+func sentencesWithout(paragraphs, said []string) []string {
+	trimmed := lists.Map(Omission{Words: said}.without(paragraphs), strings.TrimSpace)
+	return lists.Filter(trimmed, func(rest string) bool { return rest != "" })
 }
 
-// markdownOpening writes the headline, the table and the legends as a block quote, so that a script still finds the released
-// table first. The notes have their lists further down.
-func markdownOpening(out *tableprint.Printer, a *Answer, s *Screen) {
+// afterOpening returns the only part without what markdownOpening has said: its conclusion, and the findings that explain the
+// dashes of the table.
+func (a *Answer) afterOpening(p Part, s *Screen) Part {
+	if a.Brief.Released == InPipeAndMarkdown {
+		p.Headline = sentencesWithout(p.Headline, slices.Concat(s.Headline, a.Brief.Also, s.Caveats))
+	} else {
+		p.Headline = nil
+	}
+
+	isInLegend := func(n notice.Note) bool { return slices.Contains(s.Legend, tableprint.None+" "+n.Brief()) }
+	p.Details = sentencesWithout(p.Details, notice.List(a.Findings).Where(isInLegend).Sentences())
+	return p
+}
+
+// markdownOpening writes the answer as a block quote, so that a script still finds the released table first. further has the
+// other decisions, and the findings that could reverse the headline. The other notes have their lists below.
+func markdownOpening(out *tableprint.Printer, a *Answer, s *Screen, further []string) {
 	var quoted strings.Builder
 	quote := &tableprint.Printer{W: &quoted}
 	if a.Brief.Released == InPipeAndMarkdown {
 		markdownReleasedScreen(out, a.Brief, s)
 	} else {
 		markdownAnswer(quote, s.Headline, s.Table, s.Legend)
+		quote.MarkdownParagraphs(further)
 	}
 	quote.MarkdownParagraphs(a.tableLegends())
 

@@ -30,7 +30,8 @@ func TestOnlyTheFormatBriefLeavesOutWhatIsNeedless(t *testing.T) {
 		t.Errorf("Also = %q with the findings %v, want one of each", short.Brief.Also, short.Findings)
 	}
 
-	for medium, want := range map[Medium][]string{Text: {"other", "4", "6"}, Page: {"other", "5", "6"}} {
+	want := []string{"other", "5", "6"}
+	for _, medium := range []Medium{Text, Page} {
 		if s := a.Screen(medium); !slices.Equal(s.Table.Rows[2], want) || len(s.Caveats) != 3 {
 			t.Errorf("medium %d: screen = %+v, want the row %q and all caveats", medium, s, want)
 		}

@@ -102,3 +102,12 @@ func TestPackingDoesNotExplainALossToContention(t *testing.T) {
 		}
 	}
 }
+
+func TestTheBriefHasTheChangesThatAllRowsShare(t *testing.T) {
+	a, b := measuredAs("a", 0, nil), measuredAs("b", 9000, nil)
+	a.Runs[0].Setup = &metrics.Setup{WhatIf: []string{"growth", "failures"}}
+	b.Runs[0].Setup = &metrics.Setup{WhatIf: []string{"growth"}}
+	if got := Brief(Rank([]Candidate{a, b})).WhatIf.Changes; len(got) != 1 || got[0] != "growth" {
+		t.Errorf("changes = %q, want only the growth", got)
+	}
+}

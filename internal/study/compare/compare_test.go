@@ -282,7 +282,11 @@ BenchmarkRun/policy=lookahead 1 7320 makespan_seconds 0 wait.p50_seconds
 `,
 		"table": "lookahead finishes 28m sooner than strict (−18.7%), exactly, with one seed.\n",
 	} {
-		if got := rendered(t, c, format); !strings.HasPrefix(got, want) && format != "table" || !strings.Contains(got, want) {
+		got := rendered(t, c, format)
+		if format == "markdown" {
+			_, got, _ = strings.Cut(got, "\n\n") // after the quoted answer
+		}
+		if !strings.HasPrefix(got, want) && format != "table" || !strings.Contains(got, want) {
 			t.Errorf("%s:\n%s\nwant\n%s", format, got, want)
 		}
 	}

@@ -1,6 +1,7 @@
 package compare
 
 import (
+	"slices"
 	"fmt"
 	"io"
 	"strconv"
@@ -10,6 +11,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -36,7 +39,7 @@ func (c *Comparison) Answer() *answer.Answer {
 	for i := range c.Groups {
 		g := &c.Groups[i]
 		const relative = 5 // the column of the relative differences, which the sentences repeat
-		t := answer.Table{Dispensable: relative}
+		t := answer.Table{Dispensable: relative, Legend: g.legend()}
 		t.Header = []string{"", "B is", "A", "B", "difference", "", c.level() + " interval", "p"}
 		for _, r := range g.shown().Rows {
 			t.Rows = append(t.Rows, r.cells())
@@ -49,6 +52,12 @@ func (c *Comparison) Answer() *answer.Answer {
 		a.Parts = append(a.Parts, part)
 	}
 	return a
+}
+
+// legend relates the metrics of a group to the table of the brief.
+func (g *Group) legend() []string {
+	hasReplays := slices.ContainsFunc(ranking.Candidates(g.Finding), func(side *ranking.Candidate) bool { return !side.Runs[0].RanOnce() })
+	return ranking.LegendOfMetrics(lists.Map(g.shown().Rows, func(r Row) string { return r.Metric }), hasReplays)
 }
 
 func (c *Comparison) title(g *Group) string {

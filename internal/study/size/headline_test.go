@@ -79,7 +79,7 @@ func TestAnActionNamesItsWhatIf(t *testing.T) {
 	f := parse(t, steadyJobs)
 	a, result := findAnswer(t, askOf(t, f, []string{"nodes=1..4"}, "p95<=1m"))
 	a.question.evaluator.WhatIf = &study.WhatIf{Today: f, Changes: []string{"maxTime=4h"}}
-	if got := result.action(a.question); !strings.Contains(got, "4h") {
+	if got := result.opening(a.question).Headline[0]; !strings.Contains(got, "4h") {
 		t.Errorf("action = %q, want the change in it", got)
 	}
 }

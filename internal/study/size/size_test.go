@@ -102,6 +102,11 @@ func TestBurstsCurve(t *testing.T) {
 > The smallest value of cluster.nodes[0].count that meets the target is 5: the
 > p95 wait would be 30m, with the GPUs 100% busy.
 >
+> count          p95 wait  busy  meets it
+> 4                  6.0h  100%        no
+> 5      answer       30m  100%       yes
+> 6                   30m   83%       yes
+>
 > ! This rests on one replay; other arrival times can shift it.
 
 bursts · gang · seed 1 · 240 jobs in 1d
@@ -493,7 +498,12 @@ func TestFormats(t *testing.T) {
 `,
 	} {
 		var b strings.Builder
-		if err := a.Render(&b, format); err != nil || !strings.HasPrefix(b.String(), want) {
+		err := a.Render(&b, format)
+		got := b.String()
+		if format == "markdown" {
+			_, got, _ = strings.Cut(got, "\n\n") // after the quoted answer
+		}
+		if err != nil || !strings.HasPrefix(got, want) {
 			t.Errorf("%s: %v\n%s", format, err, b.String())
 		}
 	}

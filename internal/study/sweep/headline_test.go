@@ -92,3 +92,13 @@ func TestAnOpenTimeoutAndAnAskedMetricGetWholeSentences(t *testing.T) {
 		}
 	}
 }
+
+func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
+	for demand, want := range map[string][]string{"demand=2": {"twice the demand"}, "demand=1,2": nil} {
+		s := storedSweep(t, shortOfQuota, "nodes=2,4", demand)
+		s.Baseline = nil // as with a target
+		if got := s.Review(s.cells()).brief(answer.Text).WhatIf.Changes; !slices.Equal(got, want) {
+			t.Errorf("%s: changes = %q, want %q", demand, got, want)
+		}
+	}
+}

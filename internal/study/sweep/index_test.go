@@ -150,9 +150,8 @@ Assumed:
 		if !strings.Contains(finding, "gang has the lowest p95 wait: 2m, against never") {
 			t.Errorf("%s: the finding is %q", format, finding)
 		}
-		if format == "table" {
-			table = table[strings.Index(table, "fixture"):] // after the answer
-		}
+		title, _, _ := strings.Cut(want, "\n")
+		table = table[max(0, strings.Index(table, title)):] // after the answer
 		if diff := cmp.Diff(want, table); diff != "" {
 			t.Errorf("%s:\n%s", format, diff)
 		}
