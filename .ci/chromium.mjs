@@ -123,7 +123,7 @@ async function checkOpening(page, name) {
   assert.ok(chart.y < 450, `the chart of ${name} begins at ${chart.y}`);
   assert.ok(chart.y < table.y, `the table of ${name} stands above its chart`);
   const titles = await page.locator('.opening svg:visible > title').allTextContents();
-  if (['eighth', 'demo'].includes(name)) assert.ok(titles.includes('Demand against capacity'), `${name} has ${titles}`);
+  if (['eighth', 'policies'].includes(name)) assert.ok(titles.includes('Demand against capacity'), `${name} has ${titles}`);
   for (const text of await page.locator('.opening :is(h1, .outcome, .notices)').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
   for (const summary of await page.locator('summary').all()) await summary.click();
@@ -157,13 +157,55 @@ async function checkDownload(page, name) {
   await chart.close();
 }
 
+// saveTimeline presses the button, and returns the size of the file and its share of held GPUs.
+async function saveTimeline(page, path) {
+  const [download] = await Promise.all([page.waitForEvent('download'), page.click('#save')]);
+  assert.equal(download.suggestedFilename(), 'timeline.png');
+  await download.saveAs(path);
+
+  const canvas = await page.evaluateHandle(async png => {
+    const image = Object.assign(new Image(), {src: 'data:image/png;base64,' + png});
+    await image.decode();
+    const copy = Object.assign(document.createElement('canvas'), {width: image.width, height: image.height});
+    copy.getContext('2d').drawImage(image, 0, 0);
+    return copy;
+  }, readFileSync(path, 'base64'));
+  return {...await canvas.evaluate(({width, height}) => ({width, height})), held: await heldShare(canvas)};
+}
+
+// checkComparedTimeline requires unfolded panels in the order of the first table, and saves them.
+async function checkComparedTimeline(page, name) {
+  assert.equal(await page.locator('details #timeline').count(), 0);
+  assert.match(await page.textContent('#look-for'), /red.*kube-scheduler/);
+  const unmarked = label => label.match(/^[\w+ -]*/)[0].trim(); // a panel spells out the marks of its row
+  const headings = await page.locator('.panel h3').evaluateAll(all => all.map(heading => heading.firstChild.textContent));
+  const panels = headings.map(unmarked);
+  const rows = (await rowsOf(page.locator('.opening table'))).map(row => unmarked(row[0]));
+  assert.deepEqual(panels, rows.filter(row => panels.includes(row)));
+
+  const whole = await saveTimeline(page, `${pictures ?? dir}/${name}-timeline.png`);
+  assert.ok(whole.width > whole.height, `the picture of ${name} does not fit a slide`);
+
+  // The picture is that of the present view, in which a search fades all other jobs. Only the legend stays red.
+  await page.fill('#search', 'no such job');
+  const faded = await saveTimeline(page, `${dir}/faded.png`);
+  assert.ok(faded.held > 0 && whole.held > 3 * faded.held, `${name} has ${whole.held} of red, and ${faded.held} when faded`);
+}
+
 const checks = {
   eighth: async page => {
     assert.equal((await page.innerText('body')).match(/not modelled: <b>volumes/gi).length, 1);
     await checkNumbers(page, json('eighth'));
     await checkTimeline(page);
   },
-  demo: page => checkNumbers(page, json('demo')),
+  policies: page => checkNumbers(page, json('policies')),
+  demo: checkComparedTimeline,
+  sample: checkComparedTimeline,
+  'seven-of-eight': checkComparedTimeline,
+  gone: async page => {
+    assert.equal(await page.locator('canvas, #save').count(), 0);
+    assert.match(await page.textContent('main'), /need the runs to be repeated.*month\.csv/);
+  },
   sweep: page => checkSelectors(page, json('sweep')),
   size: async page => assert.match(await page.textContent('#section-0'), /meets the target is 9/),
   proposal: async page => {
@@ -200,7 +242,7 @@ try {
       if (pictures) await page.screenshot({path: `${pictures}/${name}-${width}.png`, fullPage: true});
     }
     await page.pdf({path: `${pictures ?? dir}/${name}.pdf`, format: 'A4'});
-    await check(page);
+    await check(page, name);
     if (['eighth', 'plan'].includes(name)) await checkDownload(page, name);
     assert.equal(await page.locator('b').count(), 0, 'a name became markup');
     assert.deepEqual(problems, []);

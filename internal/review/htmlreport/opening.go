@@ -62,11 +62,14 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 	aside := ranking.SetAside(compared)
 	compared = slices.DeleteFunc(slices.Clone(compared), func(c *ranking.Candidate) bool { return slices.Contains(aside, c) })
 
+	inTable := rows
 	var onWhatIfs []string
 	if steps := ranking.StepsIn(f); steps != nil {
 		rows, compared = plots.StepRows(steps)
 		onWhatIfs = steps.WhatIfLegend("rows", nil)
+		inTable = steps.Rows()
 	}
+	p.showTimeline(inTable)
 
 	load, err := demandOfFirst(rows, runs)
 	if err != nil {
@@ -75,7 +78,7 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 	first := plots.Comparison(rows)
 	first.Caption = strings.Join(append([]string{first.Caption}, onWhatIfs...), " ")
 
-	a := &answer.Answer{Brief: ranking.Brief(f), Findings: notes}
+	a := &answer.Answer{Brief: ranking.Brief(f, ranking.WaitColumn), Findings: notes}
 	if effect := ranking.EffectIn(f); effect != nil {
 		a.Brief = ranking.BriefWithEffect(f, effect)
 		return p.openEffect(a, effect, runs, first)

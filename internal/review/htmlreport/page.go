@@ -33,6 +33,8 @@ var (
 	pageJS template.JS
 	//go:embed timeline.js
 	timelineJS template.JS
+	//go:embed snapshot.js
+	snapshotJS template.JS
 )
 
 // Page is a report, ready to be written.
@@ -43,6 +45,7 @@ type Page struct {
 	// explainsIgnored is as in answer.Brief.
 	explainsIgnored func(policy string, s notice.Setting) bool
 	Sections        []*section
+	Timeline        *section // of a comparison, which follows its first table; any other is among the Sections
 
 	timeline *timeline
 	host     *section // of the timeline
@@ -122,7 +125,7 @@ func (p *Page) Write(w io.Writer) error {
 	t, err := template.New("").Funcs(template.FuncMap{
 		"style":  p.style,
 		"plan":   func() *planView { return p.plan },
-		"script": func() template.JS { return timelineJS + pageJS },
+		"script": func() template.JS { return timelineJS + snapshotJS + pageJS },
 		"cells":  cells,
 	}).Parse(pageHTML + planHTML)
 	if err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -96,9 +97,11 @@ func (s *sampler) coarsen(n int64) {
 
 // panel watches the replay of one policy.
 type panel struct {
-	label          string
-	from, to, end  int64    // of the timeline, and the run's own end
-	byHost, byRack *sampler // byHost is nil if the run is too large for it
+	name, detail   string // of its heading
+	run            *metrics.Run
+	result         *sim.Result // nil until the replay has ended
+	from, to, end  int64       // of the timeline, and the run's own end
+	byHost, byRack *sampler    // byHost is nil if the run is too large for it
 	list           []sim.Allocation
 }
 

@@ -5,10 +5,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -72,7 +74,7 @@ type timeline struct {
 	from, to     int64
 	hosts, racks *layout
 	panels       []*panel
-	results      []*sim.Result
+	start        time.Time // of time 0, or zero if the jobs have no dates
 }
 
 func newTimeline(cfg *sim.Config, runs []*rundir.Run) *timeline {
@@ -80,6 +82,11 @@ func newTimeline(cfg *sim.Config, runs []*rundir.Run) *timeline {
 	if cfg.NumJobs() > 0 {
 		t.from = min(cfg.Job(0).Submit, runs[0].Summary.EndNanos)
 	}
+	if first := &runs[0].Summary; first.Log != nil { // jobs that were running when a log began can be weeks older than its period
+		period, _ := first.Metrics.Get("window.from_seconds")
+		t.from = max(t.from, min(int64(period*1e9), first.EndNanos))
+	}
+	t.start = runs[0].Manifest.StartTime()
 	for _, r := range runs {
 		end := r.Summary.EndNanos
 		if held, _ := r.Summary.Metrics.Get("gpus.held"); held > 0 && cfg.Until == 0 {
@@ -94,7 +101,7 @@ func newTimeline(cfg *sim.Config, runs []*rundir.Run) *timeline {
 		tick = millisecond
 	}
 	for _, r := range runs {
-		p := &panel{label: r.Manifest.Label, from: t.from, to: t.to, end: r.Summary.EndNanos,
+		p := &panel{name: ranking.SchedulerOf(r.Manifest.Label), run: &r.Summary.Run, from: t.from, to: t.to, end: r.Summary.EndNanos,
 			byRack: newSampler(t.racks, tickFor(groupTicks), true)}
 		if cfg.NumJobs() <= detailedJobs && len(t.hosts.rows) <= detailedHosts {
 			p.byHost = newSampler(t.hosts, tick, false)
@@ -115,12 +122,16 @@ type timelineData struct {
 	Milli  []int64     `json:"milli"`
 	Submit []int64     `json:"submit"` // ticks after the previous job
 	Panels []panelData `json:"panels"`
+
+	// Start is the local date of time 0, in seconds since 1970. It is 0 if the jobs have no dates.
+	Start int64 `json:"start"`
 }
 
 // panelData has a column per field of the segments, which compresses well. From and Job are
 // differences to the previous segment.
 type panelData struct {
-	Policy string   `json:"policy"`
+	Name   string   `json:"name"`
+	Detail string   `json:"detail"`
 	End    float64  `json:"end"`
 	Waits  []string `json:"waits"`  // of the listed jobs; "" for one that never started
 	Counts []int    `json:"counts"` // segments by row
@@ -187,7 +198,8 @@ func (t *timeline) longestWaits(n int) []int {
 	jobs, longest := make([]int, t.cfg.NumJobs()), make([]int64, t.cfg.NumJobs())
 	for j := range jobs {
 		jobs[j] = j
-		for _, r := range t.results {
+		for _, p := range t.panels {
+			r := p.result
 			start := r.Row(j).FirstStart
 			if start < 0 {
 				start = r.End
@@ -203,8 +215,12 @@ func (t *timeline) longestWaits(n int) []int {
 func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineData {
 	tick, jobs := samplers[0].tick, t.longestWaits(listed)
 	d := &timelineData{From: seconds(t.from), To: seconds(t.to), Tick: seconds(tick), Rows: l.rows}
-	if w := t.results[0].Window; w.Kind != sim.WindowOwn && w.From < w.To {
+	if w := t.panels[0].result.Window; w.Kind != sim.WindowOwn && w.From < w.To {
 		d.Window = []float64{seconds(w.From), seconds(w.To)}
+	}
+	if !t.start.IsZero() {
+		_, offset := t.start.Zone()
+		d.Start = t.start.Unix() + int64(offset)
 	}
 	var previous int64
 	for _, j := range jobs {
@@ -214,9 +230,9 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 		previous = at
 	}
 	for i, s := range samplers {
-		p := panelData{Policy: t.panels[i].label, End: seconds(t.panels[i].end), Waits: make([]string, len(jobs))}
+		p := panelData{Name: t.panels[i].name, Detail: t.panels[i].detail, End: seconds(t.panels[i].end), Waits: make([]string, len(jobs))}
 		for k, j := range jobs {
-			if row := t.results[i].Row(j); row.FirstStart >= 0 {
+			if row := t.panels[i].result.Row(j); row.FirstStart >= 0 {
 				p.Waits[k] = tableprint.Duration(seconds(row.Wait()))
 			}
 		}

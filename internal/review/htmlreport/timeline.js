@@ -15,6 +15,12 @@ function clock(seconds) {
   return parts.map((n, i) => n ? n + 'dhms'[i] : '').join('') || '0s';
 }
 
+// date writes seconds since 1970 as "2 Mar", with the time of day unless that is midnight.
+function date(seconds) {
+  const [, day, month, , time] = new Date(seconds * 1000).toUTCString().split(' ');
+  return `${Number(day)} ${month}` + (time === '00:00:00' ? '' : ' ' + time.slice(0, 5));
+}
+
 // stack gives each segment of a row the lowest GPUs that are free when it begins, as pairs of
 // milli-GPU. They are positions in the picture, not device numbers.
 function stack(segments, capacity) {
@@ -37,7 +43,7 @@ function stack(segments, capacity) {
 class Panel {
   constructor(timeline, root, columns) {
     const {data} = timeline;
-    Object.assign(this, {timeline, end: columns.end, waits: columns.waits, byJob: new Map()});
+    Object.assign(this, {timeline, name: columns.name, detail: columns.detail, end: columns.end, waits: columns.waits, byJob: new Map()});
     let i = 0, tick = 0, job = 0;
     this.rows = columns.counts.map(count => Array.from({length: count}, () => {
       tick += columns.from[i];
@@ -50,8 +56,8 @@ class Panel {
     }));
     this.rows.forEach((segments, row) => stack(segments, data.rows[row].milli));
     const box = Object.assign(add(root, 'div'), {className: 'panel'});
-    this.note = add(add(box, 'h3', columns.policy), 'small');
-    this.canvas = Object.assign(add(box, 'canvas'), {role: 'img', ariaLabel: 'Hosts over time under ' + columns.policy});
+    this.note = add(add(box, 'h3', this.name), 'small', this.detail);
+    this.canvas = Object.assign(add(box, 'canvas'), {role: 'img', ariaLabel: 'Hosts over time under ' + this.name});
     this.listen();
   }
 
@@ -75,17 +81,24 @@ class Panel {
     return `${present.reduce((sum, s) => sum + s.milli, 0) / 1000} of ${this.timeline.data.milli[job] / 1000} GPUs`;
   }
 
-  draw() {
-    const {shown, data} = this.timeline, scale = Math.max(2, devicePixelRatio);
-    this.width = this.canvas.clientWidth;
-    this.height = Math.max(96, Math.min(shown.length * 24, data.panels.length > 4 ? 192 : 256));
+  draw(width = this.canvas.clientWidth, mostHeight = this.timeline.data.panels.length > 4 ? 192 : 256) {
+    const {shown, found} = this.timeline, scale = Math.max(2, devicePixelRatio);
+    this.width = width;
+    this.height = Math.max(96, Math.min(shown.length * 24, mostHeight));
     this.rowHeight = this.height / shown.length;
     Object.assign(this.canvas, {width: this.width * scale, height: (this.height + AXIS) * scale});
     const pen = this.canvas.getContext('2d');
     pen.scale(scale, scale);
-    Object.assign(pen, {font: '11px system-ui, sans-serif', textBaseline: 'middle', fillStyle: states[FREE][1]});
-    pen.fillRect(LEFT, 0, this.width, this.height);
+    Object.assign(pen, {font: '11px system-ui, sans-serif', textBaseline: 'middle'});
+
+    // Hosts that share a pixel add their colours, since painting them over each other would let the
+    // background through. The rectangles of a search are enlarged and overlap, so they cannot be added.
+    pen.globalCompositeOperation = found ? 'source-over' : 'lighter';
     const held = this.drawSegments(pen);
+    Object.assign(pen, {globalCompositeOperation: 'destination-over', fillStyle: states[FREE][1]});
+    pen.fillRect(LEFT, 0, this.width, this.height);
+    pen.globalCompositeOperation = 'source-over';
+
     this.drawRacks(pen);
     this.drawLabels(pen, held);
     this.drawTimes(pen);
@@ -134,13 +147,15 @@ class Panel {
   drawRacks(pen) {
     const rows = this.timeline.shown.map(row => this.timeline.data.rows[row]);
     const names = rows.map(row => rows[0].rack === rows.at(-1).rack ? row.name : row.rack);
+    // If only some racks can be named, lines across the panel would pass for the borders of racks.
+    const isCrowded = new Set(names).size * 13 > this.height;
     let last = -Infinity;
     pen.fillStyle = '#57606a';
     names.forEach((name, position) => {
       const y = position * this.rowHeight;
-      if (name === names[position - 1] || y - last < 13) return;
+      if (name === names[position - 1] || y - last < (isCrowded ? this.height / 4 - 0.01 : 13)) return;
       last = y;
-      pen.fillRect(0, y, this.width, 0.5);
+      pen.fillRect(0, y, isCrowded ? LEFT : this.width, 0.5);
       const short = name.split(' to ')[0].split('/').at(-1);
       pen.fillText(short.length > 12 ? '…' + short.slice(-11) : short, 0, y + 8, LEFT - 4);
     });
@@ -151,9 +166,10 @@ class Panel {
     const step = [0.1, 1, 5, 15, 60, 300, 900, 3600, 10800, 21600, 43200].find(s => s >= least) ?? Math.ceil(least / 86400) * 86400;
     const label = (text, x, y) => pen.fillText(text, Math.min(x + 3, this.width - pen.measureText(text).width), y);
     pen.fillStyle = '#1b1f24';
-    for (let t = Math.ceil(from / step) * step; t <= to; t += step) {
+    const start = step >= 60 ? this.timeline.data.start : 0; // a date has no seconds
+    for (let t = Math.ceil((start + from) / step) * step - start; t <= to; t += step) {
       pen.fillRect(this.x(t), this.height, 1, 5);
-      label(clock(t), this.x(t), this.height + 12);
+      label(start ? date(start + t) : clock(t), this.x(t), this.height + 12);
     }
     for (const [text, t, y] of [['run ends', this.end, this.height - 7], ['submitted', submits[single], 8]]) {
       if (!(from <= t && t < to)) continue;
@@ -221,7 +237,8 @@ class Timeline {
     this.submits = data.names.map((_, job) => data.from + (tick += data.submit[job]) * data.tick);
     this.panels = data.panels.map(columns => new Panel(this, root, columns));
     this.aggregated = this.panels.every(panel => [...panel.byJob.keys()].every(job => job < 0));
-    for (const [name, colour] of states) {
+    this.legend = states.filter((_, state) => state === FREE || data.panels.some(columns => columns.state?.includes(state)));
+    for (const [name, colour] of this.legend) {
       const entry = add(byId('legend'), 'span');
       add(entry, 'i').style.background = colour;
       entry.append(name);
@@ -235,6 +252,7 @@ class Timeline {
     byId('earlier').onclick = () => pan(-0.5);
     byId('later').onclick = () => pan(0.5);
     byId('reset').onclick = () => this.reset();
+    byId('save').onclick = () => saveSnapshot(this);
     byId('rack').onchange = window.onresize = () => this.draw();
     matchMedia('print').onchange = () => this.draw();
     byId('search').oninput = event => this.search(event.target.value);
@@ -275,7 +293,7 @@ class Timeline {
     const listed = jobs.slice(0, 3).map(job => names[job]).join(', ') + (jobs.length > 3 ? ', …' : '');
     byId('matches').textContent = !text ? '' : jobs.length === 0 ? 'No job matches.' :
       `${jobs.length} ${jobs.length === 1 ? 'job' : 'jobs'}: ${listed} (Enter zooms in)`;
-    this.panels.forEach(panel => panel.note.textContent = jobs.length === 1 ? `${listed} ${panel.waited(jobs[0])}` : '');
+    this.panels.forEach(panel => panel.note.textContent = jobs.length === 1 ? `${listed} ${panel.waited(jobs[0])}` : panel.detail);
     this.draw();
   }
 

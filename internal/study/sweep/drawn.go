@@ -1,8 +1,10 @@
 package sweep
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -37,4 +39,10 @@ func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
 		return "without the change, " + d.Phrase(s)
 	}
 	return d.Phrase(s)
+}
+
+// RowsWithSettingOf returns the rows of the table that differ from a cell in their policy at most.
+func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
+	own := &Setup{point: point{cells: []*Cell{c}}}
+	return candidatesOf(lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(own, r.Except(r.Policy())...) }))
 }

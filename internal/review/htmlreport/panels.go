@@ -1,0 +1,123 @@
+package htmlreport
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// This file makes the timeline of a comparison the picture of its first table.
+
+// showTimeline moves a timeline of several policies out of the folded sections. rows are those of the first table. If the runs
+// could not be repeated, the section that says so stays folded.
+func (p *Page) showTimeline(rows []*ranking.Candidate) {
+	t := p.timeline
+	if t == nil || len(t.panels) < 2 || len(t.hosts.rows) == 0 {
+		return
+	}
+	t.follow(rows)
+
+	p.Timeline = p.host
+	p.Timeline.Headline = t.whatToLookFor()
+	p.Sections = slices.DeleteFunc(p.Sections, func(s *section) bool { return s == p.host })
+	switch {
+	case len(rows[0].Runs) > 1:
+		p.Timeline.say(fmt.Sprintf("The panels show seed %d, and their figures are means of all seeds.", t.panels[0].run.Seed))
+	case slices.ContainsFunc(t.panels, func(own *panel) bool { return !own.run.RanOnce() }):
+		p.Timeline.say("The panels show the first replay, and their figures are means of all replays.")
+	}
+}
+
+// follow gives the panels the names and the order of some rows. A policy without a row comes last. A row that is no policy, such
+// as a packed one, has no panel, because that would take a further simulation.
+func (t *timeline) follow(rows []*ranking.Candidate) {
+	positions := map[*panel]int{}
+	for _, own := range t.panels {
+		at := rowOf(own.run, rows)
+		if at < 0 {
+			positions[own] = len(rows)
+			own.detail = "not in the table"
+			continue
+		}
+
+		details := figuresOfRow(rows[at], rows)
+		if isStep := rows[at].Step() != ""; isStep && !strings.Contains(rows[at].Name, own.name) { // "+ topology" cannot stand alone
+			details = slices.Insert(details, 0, own.name)
+		}
+		positions[own] = at
+		own.name = ranking.MarkedInChart(rows[at].Name, rows[at], rows)
+		own.detail = strings.Join(details, tableprint.Separator)
+	}
+	slices.SortStableFunc(t.panels, func(a, b *panel) int { return positions[a] - positions[b] })
+}
+
+// rowOf returns the position of the row that has a run, or else of a step that made the same decisions, or -1.
+func rowOf(run *metrics.Run, rows []*ranking.Candidate) int {
+	isEqual := func(other *metrics.Run) bool { return other.Digest == run.Digest && other.Seed == run.Seed }
+	isOwn := func(other *metrics.Run) bool {
+		return isEqual(other) && other.Policy == run.Policy && other.Setup.StepName() == run.Setup.StepName()
+	}
+	for _, matches := range []func(*metrics.Run) bool{isOwn, isEqual} {
+		at := slices.IndexFunc(rows, func(row *ranking.Candidate) bool { return slices.ContainsFunc(row.Runs, matches) })
+		if at >= 0 {
+			return at
+		}
+	}
+	return -1
+}
+
+// figuresOfRow returns the figures that a timeline explains, for a picture that is shown without its table.
+func figuresOfRow(row *ranking.Candidate, among []*ranking.Candidate) (figures []string) {
+	if _, isKnown := ranking.Held.Of(row); isKnown {
+		figures = append(figures, ranking.Held.Text(row)+" GPU-hours held")
+	}
+	if ranking.SlowdownMatters(among) {
+		figures = append(figures, ranking.Slowdown.Title+" "+ranking.Slowdown.Text(row))
+	}
+	return figures
+}
+
+// whatToLookFor names only what the drawn runs have.
+func (t *timeline) whatToLookFor() string {
+	var sights []string
+	if most := t.mostHeld(); most != nil {
+		sights = append(sights, "red, where incomplete gangs hold idle GPUs (most under "+ranking.SchedulerOf(most.run.Policy)+")")
+	}
+	if ranking.SlowdownMatters(lists.Map(t.panels, (*panel).candidate)) {
+		sights = append(sights, "whether jobs form blocks or are scattered over the racks")
+	}
+	if sights == nil {
+		return "Look for when the same jobs start under each policy, and for the GPUs that stay free."
+	}
+	return text.Sentence("look for " + strings.Join(sights, ", and for "))
+}
+
+// mostHeld returns the panel with the most held GPU-hours, or nil if none has enough to be seen.
+func (t *timeline) mostHeld() (most *panel) {
+	const visibleShare = 0.001 // of a panel
+	var gpus float64
+	for _, host := range t.hosts.rows {
+		gpus += float64(host.Milli) / 1000
+	}
+
+	highest := visibleShare * gpus * seconds(t.to-t.from) / 3600
+	for _, own := range t.panels {
+		hours, _ := metrics.FirstFigures(own.run).Get(metrics.HeldHours)
+		deadlocked, _ := own.run.Metrics.Get("gpus.held") // they stay red after the run's end
+		hours += deadlocked * seconds(t.to-own.end) / 3600
+		if hours > highest {
+			most, highest = own, hours
+		}
+	}
+	return most
+}
+
+func (p *panel) candidate() *ranking.Candidate {
+	return &ranking.Candidate{Runs: []*metrics.Run{p.run}}
+}

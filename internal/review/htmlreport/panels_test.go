@@ -1,0 +1,71 @@
+package htmlreport
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func namesOf(t *timeline) []string {
+	return lists.Map(t.panels, func(own *panel) string { return own.name })
+}
+
+func TestOnlyAComparisonShowsItsTimelineUnfolded(t *testing.T) {
+	p := pageOf(t, must(scenario.Load("testdata/eighth.yaml")))
+	if p.Timeline == nil || slices.Contains(p.Sections, p.host) {
+		t.Error("the timeline of a comparison is folded")
+	}
+	if most := p.timeline.mostHeld(); most == nil || most.run.Policy != "per-pod" {
+		t.Errorf("the most held GPUs are in the panel %+v, want that of per-pod", most)
+	}
+
+	p = pageOf(t, synthetic("5", "gang"))
+	if p.Timeline != nil || !slices.Contains(p.Sections, p.host) {
+		t.Error("the timeline of one run is unfolded")
+	}
+	if p.timeline.mostHeld() != nil {
+		t.Error("the seconds between two bindings count as visibly held GPUs")
+	}
+}
+
+func TestPanelsFollowTheRowsOfTheTable(t *testing.T) {
+	drawn := &timeline{}
+	for _, run := range []metrics.Run{{Policy: "absent", Digest: "0"}, {Policy: "a", Digest: "1"}, {Policy: "b", Digest: "1"}, {Policy: "c", Digest: "2"}} {
+		drawn.panels = append(drawn.panels, &panel{name: run.Policy, run: &run})
+	}
+	row := func(name, policy, digest string) *ranking.Candidate {
+		return &ranking.Candidate{Name: name, Runs: []*metrics.Run{{Policy: policy, Digest: digest}}}
+	}
+
+	drawn.follow([]*ranking.Candidate{row("B", "b", "1"), row("B packed", "b", "3"), row("as c", "a", "2"), row("A", "a", "1")})
+	if got, want := namesOf(drawn), []string{"B", "as c", "A", "absent"}; !slices.Equal(got, want) {
+		t.Errorf("panels = %q, want %q", got, want)
+	}
+}
+
+// One job began eight days before the period of the log.
+func TestTheTimelineBeginsWithThePeriodOfALog(t *testing.T) {
+	dir := t.TempDir()
+	log := "submit_hours,duration_hours,gpus\n0,240,8\n192,5,8\n216,5,8\n"
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f := must(file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [gang],
+cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}, window: {from: 8d}}`)))
+
+	drawn := pageOf(t, must(scenario.Resolve(f, dir))).timeline
+	if got := seconds(drawn.from); got != 8*86400 {
+		t.Errorf("the axis begins at %v s, want 8d", got)
+	}
+	isOldJob := func(host []segment) bool { return host[0].job == 0 && host[0].from == 0 }
+	if !slices.ContainsFunc(drawn.panels[0].byHost.rows, isOldJob) {
+		t.Error("the job that was running is missing at the start")
+	}
+}
