@@ -184,7 +184,8 @@ func pointOf(m *sweep.Measure, s *sweep.Setup) sizePoint {
 	return p
 }
 
-// fairArrangementOf leaves out a policy that, at some point of the sweep, may owe its delays to looser rules.
+// fairArrangementOf leaves out a policy that, at some point of the sweep, may owe its delays to looser rules. It also
+// leaves out the recommended changes if they are no alternative to the size of the headline.
 func fairArrangementOf(r *sweep.Review) *arrangement {
 	var aside []*ranking.Candidate
 	for _, point := range sweep.Groups(r.Shown(), r.Except(r.Policy())...) {
@@ -194,7 +195,8 @@ func fairArrangementOf(r *sweep.Review) *arrangement {
 	labels := lists.Map(aside, (*ranking.Candidate).Label)
 	isFair := func(s *sweep.Setup) bool { return s.Label() == r.Chosen.Label() || !slices.Contains(labels, s.Label()) }
 
-	s := arrangementOf(r, lists.Filter(r.Shown(), isFair), nil)
+	shown := slices.DeleteFunc(lists.Filter(r.Shown(), isFair), r.IsNoAlternative)
+	s := arrangementOf(r, shown, nil)
 	s.omission = sentences(s.omission, ranking.SetAsideCaption(aside))
 	return s
 }

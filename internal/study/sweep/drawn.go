@@ -35,7 +35,7 @@ func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
 	switch {
 	case r.IsRecommended(s):
 		return "with the change, " + d.Phrase(s)
-	case r.recommendation().HasChanges():
+	case r.recommendation().HasChanges() && r.lengthened() == nil:
 		return "without the change, " + d.Phrase(s)
 	}
 	return d.Phrase(s)

@@ -113,14 +113,17 @@ func (r *Review) addHeadline(b *answer.Brief) {
 	}
 
 	// 2. Nobody should buy what a setting gives, so a size keeps the recommended changes beside it.
-	keepsChanges := r.namesSize(first.role) && r.grid.Refusal == nil && !r.effectLeads() && r.recommendation().HasChanges()
-
+	// Changes that lengthen the measure of the size are no alternative to it.
 	var also []string
 	for _, later := range replies[1:] {
 		isAdvice := later.precedence == ofAdvice || later.precedence == ofSteps
-		if isAdvice && keepsChanges {
+		switch {
+		case isAdvice && r.lengthened() != nil:
+			later.Sentences = append(later.Sentences, r.lengtheningSentence())
+			also = append(also, later.String())
+		case isAdvice && r.weighsChangesAgainst(first):
 			also = append(also, r.addChanges(b))
-		} else {
+		default:
 			also = append(also, later.String())
 		}
 	}

@@ -175,10 +175,10 @@ func (r *Review) recommendsForBase() bool {
 	return r.grid.recommendation() == nil || r.grid.RecommendedFor == r.Base.Runs[0].Digest
 }
 
-// recommended returns the runs of the changes to Base, or nil.
+// recommended returns the runs of the changes to Base. It is nil if the answer offers none.
 func (r *Review) recommended() *ranking.Candidate {
 	switch {
-	case !r.recommendation().HasChanges() || !r.recommendsForBase():
+	case !r.recommendation().HasChanges() || !r.recommendsForBase() || r.lengthened() != nil:
 		return nil
 	case r.changed(r.Base) != nil:
 		return &r.changed(r.Base).Candidate

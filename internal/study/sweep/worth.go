@@ -25,7 +25,7 @@ type gain struct {
 func (r *Review) gain() *gain {
 	var g gain
 	switch recommended := r.recommended(); {
-	case r.WithRole(SizeRole) == nil, r.grid.Refusal != nil:
+	case r.WithRole(SizeRole) == nil, r.grid.Refusal != nil, r.lengthened() != nil:
 		return nil
 	case recommended != nil:
 		g = gain{"the recommendation", recommended, r.Base}

@@ -1,0 +1,38 @@
+package sweep
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+func TestChangesThatLengthenTheWaitAreNoAlternativeToASize(t *testing.T) {
+	realWait := func(hours float64) *size.Estimate {
+		wait := audit.Range{Low: 3600 * hours, Expected: 3600 * hours, High: 3600 * hours}
+		return &size.Estimate{Times: map[string]size.Time{"wait.p95_seconds": {Range: wait, IsReal: true}}}
+	}
+	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
+
+	for hoursWithChanges, isOffered := range map[float64]bool{1: true, 2.01: true, 5: false} {
+		s.Estimates = nil
+		r := s.Review(s.cells())
+		changed := r.changed(r.Base)
+		r.Base.estimate = realWait(2)
+		changed.estimate = realWait(hoursWithChanges)
+		s.Estimates = []EstimateAt{{Estimate: *r.Base.estimate}}
+
+		for place, has := range map[string]bool{
+			"the headline": len(r.brief(answer.Text).Headline) > len(r.replies()[0].Sentences),
+			"the chart":    !r.IsNoAlternative(changed),
+			"the bold row": r.recommends(changed),
+			"the tiles":    r.Answer().Runs[0] == changed.Runs[0],
+		} {
+			if has != isOffered {
+				t.Errorf("from 2h to %vh: the changes are in %s: %v, want %v", hoursWithChanges, place, has, isOffered)
+			}
+		}
+	}
+}
