@@ -128,7 +128,11 @@ func (a *Answer) comparedToday() []string {
 	}
 
 	met := lists.Filter(a.Policies, func(f PolicyResult) bool { return f.Today.suffices() })
-	verdict := fmt.Sprintf("%s %s the target", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, len(met) > 0))
+	nodes := q.todaysSubject(t.Nodes)
+	if q.isWhatIf() { // the headline begins with its changes
+		nodes = text.Count(t.Nodes, "node")
+	}
+	verdict := fmt.Sprintf("%s %s the target", nodes, meetOrMiss(t.Nodes, len(met) > 0))
 	if 0 < len(met) && len(met) < len(a.Policies) {
 		verdict += " only under " + text.List(policiesOf(met))
 	}

@@ -2,6 +2,7 @@ package sweep
 
 import (
 	"fmt"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -32,13 +33,14 @@ func (r *Review) lengthened() *Measure {
 	return nil
 }
 
-// lengthens reports whether a time rises by enough to show in a table, or is lost because some jobs never finish.
+// lengthens reports whether a time rises by over a minute and by enough to show in a table, or is lost because
+// some jobs never finish.
 func (m *Measure) lengthens(before, after *Setup) bool {
 	if m.Values(before) != nil && after.Fault != "" {
 		return true
 	}
 	from, to := m.Mean(before), m.Mean(after)
-	return to > from && m.Format(to) != m.Format(from)
+	return to-from > time.Minute.Seconds() && m.Format(to) != m.Format(from)
 }
 
 // lengtheningSentence follows the recommendation under Also, and says why that is not in the headline.

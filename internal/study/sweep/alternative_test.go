@@ -16,7 +16,7 @@ func TestChangesThatLengthenTheWaitAreNoAlternativeToASize(t *testing.T) {
 	}
 	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
 
-	for hoursWithChanges, isOffered := range map[float64]bool{1: true, 2.01: true, 5: false} {
+	for hoursWithChanges, isOffered := range map[float64]bool{1: true, 2.03: true, 5: false} {
 		s.Estimates = nil
 		r := s.Review(s.cells())
 		changed := r.changed(r.Base)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -141,7 +142,11 @@ func (r *Review) whatIf() answer.WhatIf {
 // outageNodes is as in metrics.Setup.
 func (p *Plan) fixedChanges(outageNodes string) (changes []string) {
 	for _, change := range file.Or(p.evaluator.WhatIf, study.WhatIf{}).Changes {
-		changes = append(changes, file.InWordsOn(change, outageNodes))
+		path, _, _ := strings.Cut(change, "=")
+		isOverridden := slices.ContainsFunc(p.Axes, func(a Axis) bool { return a.Sets(path) })
+		if !isOverridden {
+			changes = append(changes, file.InWordsOn(change, outageNodes))
+		}
 	}
 	for _, a := range p.Axes {
 		if len(a.Values) == 1 && !a.Sets(policyPath) && !a.Sets(seedPath) {

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
@@ -100,5 +101,13 @@ func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
 		if got := s.Review(s.cells()).brief(answer.Text).WhatIf.Changes; !slices.Equal(got, want) {
 			t.Errorf("%s: changes = %q, want %q", demand, got, want)
 		}
+	}
+}
+
+func TestAChangeThatAnAxisOverridesIsNotShared(t *testing.T) {
+	whatIf := &study.WhatIf{Changes: []string{"scale.demand=3", "mtbf=9d"}}
+	p := &Plan{Axes: []Axis{axisOn("scale.demand", "1.5", "2")}, evaluator: &study.Evaluator{WhatIf: whatIf}}
+	if got := p.fixedChanges(""); len(got) != 1 || !strings.Contains(got[0], "9d") {
+		t.Errorf("changes = %q, want only the failures", got)
 	}
 }
