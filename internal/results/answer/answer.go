@@ -59,8 +59,7 @@ type Table struct {
 	Topic Topic
 	Fit   Fit
 
-	// Legend says how the rows relate to the table of the screen. The formats table and markdown have it at the end of
-	// their opening.
+	// Legend says how the rows relate to the table of the screen. Text and Markdown have it before all tables of the parts.
 	Legend []string
 
 	// Dispensable is a column that a terminal leaves out rather than split the table, or 0.
@@ -130,7 +129,7 @@ func MediumOf(format string) Medium {
 var writers = map[string]func(*tableprint.Printer, *Answer){
 	"brief":    writeBrief,
 	"table":    writeLeadAndText,
-	"wide":     writeText,
+	"wide":     writeWide,
 	"markdown": writeMarkdown,
 }
 

@@ -124,8 +124,7 @@ func markdownOpening(out *tableprint.Printer, a *Answer, s *Screen, further []st
 	if a.Brief.Released == InPipeAndMarkdown {
 		markdownReleasedScreen(out, a.Brief, s)
 	} else {
-		markdownAnswer(quote, s.Headline, s.Table, s.Legend)
-		quote.MarkdownParagraphs(further)
+		markdownAnswer(quote, slices.Concat(s.Headline, further), s.Table, s.Legend)
 	}
 	quote.MarkdownParagraphs(a.tableLegends())
 

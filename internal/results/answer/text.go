@@ -14,6 +14,15 @@ func writeLeadAndText(out *tableprint.Printer, a *Answer) {
 	writeText(out, a)
 }
 
+// writeWide has no screen, so it opens with the legends alone.
+func writeWide(out *tableprint.Printer, a *Answer) {
+	if legends := a.tableLegends(); len(legends) > 0 {
+		out.Lines(tableprint.Dim.Lines(withLeadMark(legends)...))
+		out.Printf("\n")
+	}
+	writeText(out, a)
+}
+
 func writeInventory(out *tableprint.Printer, p *Part) {
 	for _, line := range p.Details {
 		out.Words("", line)
