@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -106,7 +107,7 @@ func TestCSVHasALinePerRun(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(records) != 1+len(d.Runs) || len(records[0]) != 4+len(metrics.All()) {
+	if len(records) != 1+len(d.Runs) || len(records[0]) != 4+len(metrics.All())+len(ranking.MeanColumns) {
 		t.Fatalf("%d lines of %d fields", len(records), len(records[0]))
 	}
 	p95 := slices.Index(records[0], "wait.p95_seconds")

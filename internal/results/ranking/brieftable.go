@@ -140,10 +140,14 @@ func Outline(r *metrics.Run) *metrics.Run {
 // DelayLegend defines both delays in one line.
 const DelayLegend = "Delay: finish minus ideal finish, averaged by GPU-hours (work) or by job."
 
-// delayColumn hides the delay of a candidate that deadlocks, whose few finished jobs may look perfect.
+// deadlockHidesDelays reports whether a deadlock leaves jobs undone. The few finished ones may then look perfect.
+func (c *Candidate) deadlockHidesDelays() bool {
+	return c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0
+}
+
 func delayColumn(metric string) Measure {
 	return Measure{metrics.Title(metric), func(c *Candidate) string {
-		if c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0 {
+		if c.deadlockHidesDelays() {
 			return deadlock
 		}
 		return rounded(c, metric)

@@ -119,10 +119,12 @@ type Cell struct {
 	EndSeconds  float64       `json:"end_seconds"` // its own end
 	Verdicts    int           `json:"verdicts"`
 	Metrics     report.Values `json:"metrics"`
+	Means       report.Values `json:"means,omitempty"` // as in metrics.Run; releases up to 0.12 stored none
 
 	Dir string `json:"-"` // a run directory for rundir.Open
 
-	outline *metrics.Run // see Run; nil until the summary has been read
+	outline      *metrics.Run // see Run; nil until the summary has been read
+	lacksSummary bool         // so the outline has only what the index holds
 }
 
 // Is reports whether a folder holds a finished sweep.

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 	"github.com/google/go-cmp/cmp"
 	"pgregory.net/rapid"
@@ -188,7 +189,7 @@ func TestWriteCSV(t *testing.T) {
 	if len(lines) != 4 || !strings.HasPrefix(lines[0], "policy,seed,cell,digest,end_seconds,verdicts,jobs.submitted,") {
 		t.Fatalf("%s", b.String())
 	}
-	if got := strings.Count(lines[0], ","); got != 5+len(report.Metrics()) {
+	if got := strings.Count(lines[0], ","); got != 5+len(report.Metrics())+len(ranking.MeanColumns) {
 		t.Errorf("%d commas for %d metrics", got, len(report.Metrics()))
 	}
 	if !strings.HasPrefix(lines[2], "gang,2,"+strings.Repeat("a", idDigits)+",0011223344556677,60,1,,") || !strings.Contains(lines[2], ",0.5,") {

@@ -59,7 +59,9 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 func (c *Cell) Run() *metrics.Run {
 	if c.outline == nil {
 		c.outline = &metrics.Run{Policy: c.Policy, Seed: c.Seed, Digest: c.Digest, EndSeconds: c.EndSeconds}
-		if stored, err := rundir.Open(c.Dir); err == nil {
+		stored, err := rundir.Open(c.Dir)
+		c.lacksSummary = err != nil
+		if err == nil {
 			c.outline = outlineOf(stored.Summary.Run)
 		}
 	}

@@ -205,6 +205,7 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 			return nil, fmt.Errorf("%s: %w", s.Cells[i].Dir, err)
 		}
 		s.Cells[i].Metrics, summaries[i] = values, nil
+		s.Cells[i].Means = s.Cells[i].means()
 	}
 	if len(p.study.Metrics) == 0 {
 		s.Shown = storedDefaults(s.Cells[0].Metrics)
@@ -239,7 +240,7 @@ func (p *Plan) shown() []string {
 // Name returns the name of the study, or that of its scenario.
 func (p *Plan) Name() string { return cmp.Or(p.study.Name, p.study.Base.Name) }
 
-// writeRuns writes a table with a row per cell: its values, then its metrics.
+// writeRuns writes a table with a row per cell: its values, its metrics, and then the figures of its brief.
 func (s *Sweep) writeRuns(path string) error {
 	t := s.runsTable()
 	f, err := os.Create(path)
@@ -273,6 +274,10 @@ func (s *Sweep) runsTable() *parquet.Table {
 		metricAt[m.Name] = len(columns)
 		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: parquet.Float64})
 	}
+	firstMean := len(columns)
+	for _, m := range ranking.MeanColumns {
+		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Title + ", mean over the replays", Kind: parquet.Float64})
+	}
 	for a := range of {
 		if slices.ContainsFunc(columns[of:], func(c parquet.Column) bool { return c.Name == columns[a].Name }) {
 			columns[a].Name = "axis." + columns[a].Name
@@ -290,14 +295,21 @@ func (s *Sweep) runsTable() *parquet.Table {
 		t.AppendFloat64(of+4, c.EndSeconds)
 		t.AppendInt64(of+5, int64(c.Verdicts))
 		for _, m := range report.Metrics() {
-			if v, ok := c.Metrics.Get(m.Name); ok {
-				t.AppendFloat64(metricAt[m.Name], v)
-			} else {
-				t.AppendNull(metricAt[m.Name])
-			}
+			appendNumber(t, metricAt[m.Name], c.Metrics, m.Name)
+		}
+		for k, m := range ranking.MeanColumns {
+			appendNumber(t, firstMean+k, c.Means, m.Name)
 		}
 	}
 	return t
+}
+
+func appendNumber(t *parquet.Table, column int, values metrics.Values, name string) {
+	if v, ok := values.Get(name); ok {
+		t.AppendFloat64(column, v)
+	} else {
+		t.AppendNull(column)
+	}
 }
 
 // axisColumns returns one column per axis, numeric if all its values are.

@@ -1,0 +1,63 @@
+package ranking
+
+import (
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file gives JSON, CSV and Parquet the figures of a brief's table. Each comes from the function that fills its cell.
+
+// A MeanColumn is one of those figures, under the name that it has in all three formats.
+type MeanColumn struct {
+	Name, Unit, Title string
+
+	of          func(*Candidate) (float64, bool)
+	isInReplays func(*metrics.Run) bool // for a run with several
+}
+
+// MeanColumns are in the order of the brief. Scripts read them, so a new one goes last.
+var MeanColumns = []MeanColumn{
+	meanDelay("mean_work_delay_seconds", metrics.WorkDelay),
+	meanDelay("mean_job_delay_seconds", metrics.JobDelay),
+	{"mean_p95_wait_seconds", "s", metrics.Title(tailWait), (*Candidate).p95Wait, replaysHaveWait},
+	{"mean_held_gpu_hours", "GPU-hours", Held.Title, Held.Of, replaysHaveFigures},
+	{"mean_idle_gpu_hours", "GPU-hours", Idle.Title, Idle.Of, replaysHaveFigures},
+	{"mean_allreduce_slowdown", "ratio", Slowdown.Title, Slowdown.Of, replaysHaveFigures},
+	{"mean_requeues", "count", Requeues.Title, Requeues.Of, replaysHaveFigures},
+}
+
+func meanDelay(name, metric string) MeanColumn {
+	of := func(c *Candidate) (float64, bool) {
+		seconds, isKnown := c.mean(metric)
+		return seconds, isKnown && !c.deadlockHidesDelays()
+	}
+	return MeanColumn{name, "s", metrics.Title(metric), of, func(*metrics.Run) bool { return true }}
+}
+
+func (c *Candidate) p95Wait() (float64, bool) {
+	seconds := SideOf("", c).P95WaitSeconds
+	if seconds == nil {
+		return 0, false
+	}
+	return *seconds, true
+}
+
+func replaysHaveWait(r *metrics.Run) bool { return r.WaitByReplay(tailWait) != nil }
+
+func replaysHaveFigures(r *metrics.Run) bool {
+	return len(metrics.FiguresByReplay(r)) == len(r.Replays)
+}
+
+// MeansOf returns the MeanColumns of a run. A figure is null if the run has none, or if its later replays were stored without
+// it: the first one alone must not pass for their mean.
+func MeansOf(r *metrics.Run) metrics.Values {
+	alone := &Candidate{Runs: []*metrics.Run{r}}
+	return lists.Map(MeanColumns, func(column MeanColumn) metrics.Value {
+		mean, isKnown := column.of(alone)
+		hasEveryReplay := r.RanOnce() || column.isInReplays(r)
+		if !isKnown || !hasEveryReplay {
+			return metrics.Value{Name: column.Name, Null: true}
+		}
+		return metrics.Value{Name: column.Name, Number: mean}
+	})
+}
