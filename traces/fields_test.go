@@ -121,6 +121,8 @@ func TestEveryFieldReadsAndWrites(t *testing.T) {
 		{"job_array", "7", "7"},
 		{"array_limit", "2", "2"},
 		{"cancel_after_seconds", "90", "90"},
+		{"priority_class", "high", "high"},
+		{"recorded_attempts", "preempted:60+7200|completed:9000+0.5", "preempted:60+7200|completed:9000+0.5"},
 		{"recorded_hold_seconds", "30", "30"},
 		{"not_preemptable", "true", "true"},
 		{"created_after", "a:complete|b", "a:complete|b"},
@@ -172,8 +174,8 @@ func TestAFieldChangesNothingElse(t *testing.T) {
 }
 
 func TestFieldNamesAreDistinctWords(t *testing.T) {
-	if len(slots) != len(slotNames) || len(jobFields) > 64 || len(podFields) > 64 {
-		t.Fatalf("%d names for %d fields: want as many, and at most 64 each of a job and of a PodSet", len(slots), len(slotNames))
+	if len(slots) != len(slotNames) || len(jobFields) > 128 || len(podFields) > 64 {
+		t.Fatalf("%d names for %d fields: want as many, and at most 128 of a job and 64 of a PodSet", len(slots), len(slotNames))
 	}
 	for _, name := range slotNames {
 		if name == podSetsKey || quoteName(name) != name || name != strings.ToLower(name) {

@@ -104,11 +104,12 @@ func TestWriteJSONLRejectsLossyJobs(t *testing.T) {
 func everyField() workloads.Job {
 	m, _ := workloads.LookupModel(workloads.ModelNames()[0])
 	return workloads.Job{
-		User: "u", Account: "a", Partition: "p,q", QOS: "high", RecordedQueue: "vc", OnePodPerNode: true,
+		User: "u", Account: "a", Partition: "p,q", QOS: "high", PriorityClass: "gold", RecordedQueue: "vc", OnePodPerNode: true,
 		Slurm: workloads.SlurmOptions{Reservation: "r", Nice: -5, Switches: 1, SwitchesWait: 6e10, Segment: 2, Exclusive: true,
 			Requeue: workloads.RequeueNo, GPUType: "h100", Shards: 3},
 		Conditions: &workloads.Conditions{AnyOf: true, Begin: 4, Array: "7", ArrayLimit: 2, CancelAfter: 9, RecordedHold: 3,
-			After: []workloads.JobDependency{{Kind: workloads.AfterSuccess, Job: "a:b+1"}, {Kind: workloads.AfterStart, Job: "c", Delay: 5}}},
+			RecordedAttempts: []workloads.Attempt{{Start: 5, Length: 7, Kind: workloads.AttemptPreempted}},
+			After:            []workloads.JobDependency{{Kind: workloads.AfterSuccess, Job: "a:b+1"}, {Kind: workloads.AfterStart, Job: "c", Delay: 5}}},
 		CPU: 1500, Memory: 1 << 30, RequestedTime: 7, RecordedWait: 8, MinMember: 2, PodsAtOnce: true, NoMinResources: true, MaxRetry: 5, BackoffLimit: new(int32(0)),
 		Policies: []workloads.LifecyclePolicy{{Event: workloads.PodEvicted, Action: workloads.RestartJob},
 			{Event: workloads.PodPending, Action: workloads.AbortJob, Timeout: 15e8, PodSet: "n"}},

@@ -61,7 +61,8 @@ func (r *reading) readPodSet(e *entry, object string) error {
 
 // listExamples holds a valid item of each field that is a list.
 var listExamples = map[string]string{
-	"labels": "app=web", "pod_affinity": "rack:50", "pod_anti_affinity": "host", "topology_spread": "rack:1",
+	"recorded_attempts": "preempted:60+7200",
+	"labels":            "app=web", "pod_affinity": "rack:50", "pod_anti_affinity": "host", "topology_spread": "rack:1",
 	"restarts": "7200+60@3", "gpu_models": "H100", "slices": "rack:4", "node_selector": "pool=spot",
 	"node_affinity": "zone=a;b&!spot", "tolerations": "spot=cheap:NoSchedule", "resources": "rdma/hca=1",
 	"created_after": "driver", "podset_labels": "app=web", "podset_affinity": "rack:50",

@@ -1,6 +1,7 @@
 package tier
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 	"strconv"
@@ -25,12 +26,12 @@ type Tier struct {
 }
 
 // String returns words such as "scavenge" or "priority 10".
-func (t Tier) String() string {
+func (t Tier) String() string { return cmp.Or(t.Name(), "priority "+t.Number()) }
+
+// Name joins the first Names. It is "" without any.
+func (t Tier) Name() string {
 	const shown = 3
-	switch {
-	case t.Names == nil:
-		return "priority " + t.Number()
-	case len(t.Names) > shown:
+	if len(t.Names) > shown {
 		return strings.Join(t.Names[:shown], "+") + "+…"
 	}
 	return strings.Join(t.Names, "+")
@@ -80,9 +81,12 @@ type Column struct {
 	Of    func(*workloads.Job) string
 }
 
+// Class is the Column of priority classes.
+var Class = Column{"class", func(j *workloads.Job) string { return j.PriorityClass }}
+
 // Columns has the most specific first. Of several partitions, the first counts.
 var Columns = []Column{
-	{"class", func(j *workloads.Job) string { return j.PriorityClass }},
+	Class,
 	{"QOS", func(j *workloads.Job) string { return j.QOS }},
 	{"partition", func(j *workloads.Job) string {
 		first, _, _ := strings.Cut(j.Partition, ",")
