@@ -72,7 +72,11 @@ func (im *importer) modelOf(n *kube.Item[kube.Node]) (model string) {
 	for _, key := range labels.OfGPUModel {
 		model = cmp.Or(model, n.T.Metadata.Labels[key])
 	}
-	return cmp.Or(model, im.supply[n.Name].model)
+	model = cmp.Or(model, im.supply[n.Name].model)
+	for _, key := range labels.OfInstanceGPU {
+		model = cmp.Or(model, n.T.Metadata.Labels[key])
+	}
+	return model
 }
 
 // pathOf returns a node's domains. A node without a level's label gets its own domain.

@@ -121,7 +121,8 @@ func statedModels(nodes []topology.Node) (models []string) {
 
 // product returns the value of the label by which a pool selects a GPU model, or "" if it has no well-known one.
 func (p *pool) product() string {
-	return cmp.Or(lists.Map(labels.OfGPUModel, func(key string) string { return p.labels[key] })...)
+	keys := slices.Concat(labels.OfGPUModel, labels.OfInstanceGPU)
+	return cmp.Or(lists.Map(keys, func(key string) string { return p.labels[key] })...)
 }
 
 // joinModels sets the models of the pools. It returns the flavors whose labels name none, but whose own name does.

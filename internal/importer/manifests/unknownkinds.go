@@ -116,7 +116,7 @@ func isGPUQuota(kind string, at path) bool {
 	}
 	return slices.ContainsFunc(at, func(step any) bool {
 		name := fmt.Sprint(step)
-		return isGPU(name) || bareGPU.MatchString(name) && quotaWord.MatchString(kind+"."+field)
+		return isDevice(name) || bareGPU.MatchString(name) && quotaWord.MatchString(kind+"."+field)
 	})
 }
 

@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -60,6 +61,25 @@ func TestACutOfGPUsFailsInAnyKind(t *testing.T) {
 		fails := slices.ContainsFunc(changes, func(c gate.FieldChange) bool { return c.Effect == gate.NotModelled })
 		if fails != c.fails || changes == nil {
 			t.Errorf("%s: got %+v, want a failure = %t", name, changes, c.fails)
+		}
+	}
+}
+
+func TestACutOfSlicesOrDevicesFails(t *testing.T) {
+	for _, resource := range []string{
+		"requests.nvidia.com/mig-1g.10gb", "requests.nvidia.com/gpu.shared", "requests.google.com/tpu", "requests.cloud-tpus.google.com/v3",
+		"requests.huawei.com/Ascend910", "gpu.nvidia.com.deviceclass.resource.k8s.io/devices",
+	} {
+		for _, object := range []string{
+			"---\n{apiVersion: v1, kind: ResourceQuota, metadata: {name: x}, spec: {hard: {%s: %d}}}\n",
+			"---\n{apiVersion: quota.openshift.io/v1, kind: ClusterResourceQuota, metadata: {name: x}, spec: {quota: {hard: {%s: %d}}}}\n",
+		} {
+			for after, want := range map[int]bool{0: true, 27: true, 29: false} {
+				changes := changeOf(t, kueue+fmt.Sprintf(object, resource, 28), kueue+fmt.Sprintf(object, resource, after)).Review.Changes
+				if fails := slices.ContainsFunc(changes, func(c gate.FieldChange) bool { return c.Effect == gate.NotModelled }); fails != want {
+					t.Errorf("%s from 28 to %d: got %+v, want a failure = %t", resource, after, changes, want)
+				}
+			}
 		}
 	}
 }
