@@ -111,7 +111,38 @@ func (h *chooser) searchWith(pools []string) error {
 	case len(open) <= runs:
 		return h.try(pools, open...)
 	case box{low: fewer.low, high: more.high}.sides() > 1:
-		return h.narrow(pools, isRival, runs, fewer, more)
+		if err := h.narrow(pools, isRival, runs, fewer, more); err != nil {
+			return err
+		}
+	}
+
+	// 4. If those runs did not suffice, the purchase may still be as lopsided as step 2 has left it.
+	if !h.isPartial {
+		return nil
+	}
+	return h.balance(pools, more)
+}
+
+// balance buys a quarter more of one supply and lowers the others, for as long as that costs less. After a descent, the first
+// supply has nearly all the late jobs that a percentile allows, and the last one needs many nodes to make up for it.
+func (h *chooser) balance(pools []string, more box) error {
+	best := h.cheapest(more.holds(pools))
+	if best == nil || len(best.Owned.Bought()) < 2 {
+		return nil
+	}
+
+	for i, at := range slices.Backward(best.at) {
+		quarter := (at - h.todays[i] + 3) / 4 // rounded up
+		raised := min(more.high[i], at+quarter)
+		if raised == at {
+			continue
+		}
+		if err := h.lowerEach(pools, box{low: with(h.todays, i, raised), high: with(best.at, i, raised)}); err != nil {
+			return err
+		}
+		if h.cheapest(more.holds(pools)) != best {
+			return h.balance(pools, more)
+		}
 	}
 	return nil
 }
@@ -150,11 +181,16 @@ func (h *chooser) narrow(pools []string, isRival func(*candidate) bool, runs int
 	}
 }
 
-// descend lowers each supply of a box's largest candidate to its cheapest number, the rarest kinds first.
+// descend leaves out a box with one side, which step 1 has searched.
 func (h *chooser) descend(pools []string, b box) error {
 	if b.sides() < 2 {
 		return nil
 	}
+	return h.lowerEach(pools, b)
+}
+
+// lowerEach lowers each supply of a box's largest candidate to its cheapest number, the rarest kinds first.
+func (h *chooser) lowerEach(pools []string, b box) error {
 	at := b.high
 	for i := range slices.Backward(h.supplies) {
 		line := box{low: with(at, i, b.low[i]), high: at}
