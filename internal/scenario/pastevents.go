@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -20,7 +21,7 @@ func (s *Scenario) LogContradictsEvents() bool {
 		return false
 	}
 
-	lastStart := runs[len(runs)-1].start
+	lastStart := runs[len(runs)-1].Start
 	for _, a := range absences {
 		for k := int64(0); k < a.times && a.from+k*a.every <= lastStart; k++ {
 			from := a.from + k*a.every
@@ -34,31 +35,27 @@ func (s *Scenario) LogContradictsEvents() bool {
 	return false
 }
 
-// A recordedRun has its times in ns, and milli-GPU.
-type recordedRun struct{ start, length, gpus int64 }
-
-// recordedRuns returns them in the order of their starts.
-func (s *Scenario) recordedRuns() (runs []recordedRun) {
-	for i := range s.Config.NumJobs() {
-		j := s.Config.Job(i)
-		if j.RecordedWait != 0 && !j.Carried {
-			runs = append(runs, recordedRun{j.Submit + j.RecordedWait.Or(0), s.RecordedRun(&j), j.TotalGPUs()})
+// recordedRuns returns the attempts that began within the period of the log, in the order of their starts.
+func (s *Scenario) recordedRuns() (runs []recorded.Attempt) {
+	for job, attempt := range s.Attempts() {
+		if wasRunning := job.Carried && attempt.Wait == 0; !wasRunning {
+			runs = append(runs, attempt)
 		}
 	}
-	slices.SortStableFunc(runs, func(a, b recordedRun) int { return cmp.Compare(a.start, b.start) })
+	slices.SortStableFunc(runs, func(a, b recorded.Attempt) int { return cmp.Compare(a.Start, b.Start) })
 	return runs
 }
 
 // peakOfStarts returns the most milli-GPU that the runs which began in [from, to) used at once. Earlier runs prove
 // nothing, since a drained node lets them finish.
-func peakOfStarts(runs []recordedRun, from, to int64) int64 {
-	first, _ := slices.BinarySearchFunc(runs, from, func(r recordedRun, at int64) int { return cmp.Compare(r.start, at) })
+func peakOfStarts(runs []recorded.Attempt, from, to int64) int64 {
+	first, _ := slices.BinarySearchFunc(runs, from, func(r recorded.Attempt, at int64) int { return cmp.Compare(r.Start, at) })
 	var steps []demand.Step
 	for _, r := range runs[first:] {
-		if r.start >= to {
+		if r.Start >= to {
 			break
 		}
-		steps = demand.Hold(steps, r.start, r.length, r.gpus)
+		steps = r.AppendTo(steps)
 	}
 	return demand.Peak(steps)
 }

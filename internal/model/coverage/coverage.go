@@ -15,6 +15,9 @@ type Coverage struct {
 	// CompleteFrom takes the place of From in a log without dates, and counts from its time 0.
 	CompleteFrom time.Duration
 	Holes        []Hole
+
+	// Pending counts the jobs that still waited at the end. The source has no run time for them, and so leaves them out.
+	Pending int
 }
 
 // Hole is something that a source is known to lack.

@@ -22,6 +22,13 @@ func JobOf(j *workloads.Job) Job {
 	return Job{Submit: j.Submit, Duration: j.Work(), GPUs: j.TotalGPUs()}
 }
 
+// WorkWithin returns the part of the job's work that lies between two times if it starts at its submission.
+func (j Job) WorkWithin(from, to int64) float64 {
+	end := j.Submit + min(j.Duration, to-j.Submit)
+	length := max(0, end-max(j.Submit, from))
+	return float64(float64(j.GPUs) * float64(length))
+}
+
 // Arriving yields the jobs of a list that arrive.
 func Arriving(jobs *joblist.List) iter.Seq[Job] {
 	return func(yield func(Job) bool) {

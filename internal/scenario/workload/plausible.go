@@ -49,27 +49,18 @@ const (
 	toleratedTime   = 0.02
 )
 
-// RecordedRun returns the ns for which a job with a recorded start held its GPUs from then on. That is
-// not its duration if it was preempted or requeued. Its later attempts are left out, so a sum of
-// these runs never exceeds the real use.
-func (l *Log) RecordedRun(j *workloads.Job) int64 {
-	if first, interrupted := l.firstRuns[j.Row]; interrupted {
-		return first
-	}
-	return j.Duration
-}
-
 // checkRecordedUse reports a log whose recorded starts need more GPUs than the cluster has.
 func checkRecordedUse(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r *stage.Report) {
-	var steps []demand.Step
-	for _, j := range jobs.All() {
-		if j.RecordedWait != 0 && demand.Arrives(j) {
-			if steps == nil {
-				steps = make([]demand.Step, 0, 2*jobs.Len())
-			}
-			steps = demand.Hold(steps, j.Submit+j.RecordedWait.Or(0), log.RecordedRun(j), j.TotalGPUs())
+	if !jobs.HasRecordedWaits() {
+		return
+	}
+	steps := make([]demand.Step, 0, 2*jobs.Len())
+	for _, attempt := range log.Recorded.Attempts(jobs) {
+		if isService := attempt.Length >= workloads.MaxTime; !isService {
+			steps = attempt.AppendTo(steps)
 		}
 	}
+
 	capacity := cluster.Declared.Capacity()[topology.GPU]
 	var peak, above, all int64
 	demand.EachStretch(steps, func(from, to, used int64, _ int) {

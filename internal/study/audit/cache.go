@@ -6,21 +6,20 @@ import (
 	"sync/atomic"
 )
 
-// mostCachedJobs keeps a Cache below about 25 MB, which stay in use beside every later run.
-const mostCachedJobs = 100_000
-
 // A Cache keeps the last audit. The zero value is empty, and it is safe for concurrent use.
 type Cache struct{ last atomic.Pointer[Audit] }
 
-// Of is the function of that name. The caller may change the limits of the result, and must not change the log afterwards.
+// Of finds the outages of a log, and audits it. The caller may change the limits of the result, and must not change the log
+// afterwards.
 func (c *Cache) Of(log Log) *Audit {
 	if last := c.last.Load(); last != nil && last.log.equals(log) {
 		return last.withOwnLimits()
 	}
 
+	log.Outages = OutagesOf(log.Jobs, log.GPUs)
 	a := Of(log)
-	if a == nil || len(log.Jobs) > mostCachedJobs {
-		return a
+	if a == nil {
+		return nil
 	}
 	c.last.Store(a)
 	return a.withOwnLimits()
@@ -29,6 +28,7 @@ func (c *Cache) Of(log Log) *Audit {
 func (l Log) equals(other Log) bool {
 	hasSameJobs := slices.Equal(l.Jobs, other.Jobs) // reflection would be slow for those
 	l.Jobs, other.Jobs = nil, nil
+	l.Outages, other.Outages = nil, nil // they follow from the jobs
 	return hasSameJobs && reflect.DeepEqual(l, other)
 }
 

@@ -37,15 +37,19 @@ func evidenceBy(groupOf func(j *workloads.Job) string, s *scenario.Scenario, cut
 func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 	gpus := j.TotalGPUs()
 	e.largest = max(e.largest, gpus)
-	start, recorded := Start(j)
-	switch {
-	case j.Submit > cut:
+	if j.Submit > cut {
 		e.later = demand.Hold(e.later, j.Submit, j.Duration, gpus)
-	case recorded && gpus > 0:
-		e.waits = append(e.waits, demand.Step{Time: start - j.RecordedQueueWait(), GPUs: gpus, Waiting: 1}, demand.Step{Time: start, GPUs: gpus, Waiting: -1})
-		if start < cut {
-			e.changes = demand.Hold(e.changes, start, s.RecordedRun(j), gpus)
-			e.lasting = demand.Hold(e.lasting, start, max(s.RecordedRun(j)/2, s.RecordedRun(j)-int64(time.Minute)), gpus)
+		return
+	}
+	if gpus == 0 {
+		return
+	}
+
+	for a := range s.Recorded().AttemptsOf(j) {
+		e.waits = append(e.waits, demand.Step{Time: a.Start - a.Wait, GPUs: gpus, Waiting: 1}, demand.Step{Time: a.Start, GPUs: gpus, Waiting: -1})
+		if a.Start < cut {
+			e.changes = a.AppendTo(e.changes)
+			e.lasting = demand.Hold(e.lasting, a.Start, max(a.Length/2, a.Length-int64(time.Minute)), gpus)
 		}
 	}
 }

@@ -77,15 +77,8 @@ func p95ByModel(s *scenario.Scenario) map[string]float64 {
 // recordedBusyShare is 0 if the jobs cannot have run on the scenario's nodes.
 func recordedBusyShare(s *scenario.Scenario, period demand.Arrivals) float64 {
 	var used float64
-	for i := range s.Config.NumJobs() {
-		j := s.Config.Job(i)
-		t, hasStarted := recordedTimes(s, &j)
-		if !hasStarted {
-			continue
-		}
-		end := t.start + min(t.run, period.Last-t.start)
-		within := max(0, end-max(t.start, period.First))
-		used += float64(float64(j.TotalGPUs()) * float64(within))
+	for _, attempt := range s.Attempts() {
+		used += attempt.WorkWithin(period.First, period.Last)
 	}
 
 	capacity := float64(scenario.InService(s.Config).Total()[topology.GPU]) * float64(period.Last-period.First)

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -12,24 +13,6 @@ import (
 // Start returns the time at which a job started in its log, and false if the log has none.
 func Start(j *workloads.Job) (int64, bool) {
 	return j.Submit + j.RecordedWait.Or(0), j.RecordedWait != 0 && !j.Carried
-}
-
-// jobTimes are in ns.
-type jobTimes struct{ wait, start, run int64 }
-
-// recordedTimes returns false for a job whose start the log lacks. Unlike Start, it knows the jobs from before the log's period.
-func recordedTimes(s *scenario.Scenario, j *workloads.Job) (jobTimes, bool) {
-	if earlier, isEarlier := s.EarlierRun(j); isEarlier {
-		return jobTimes{earlier.Wait, j.Submit + earlier.Wait, earlier.Length}, true
-	}
-	start, ok := Start(j)
-	return jobTimes{j.RecordedQueueWait(), start, s.RecordedRun(j)}, ok
-}
-
-// changes returns the steps that a job of some milli-GPU makes.
-func (t jobTimes) changes(gpus int64) []demand.Step {
-	waits := []demand.Step{{Time: t.start - t.wait, Waiting: 1}, {Time: t.start, Waiting: -1}}
-	return demand.Hold(waits, t.start, t.run, gpus)
 }
 
 // Use is what a log's recorded starts show of its cluster. No prediction reads it.
@@ -59,12 +42,8 @@ const month = int64(30 * 24 * time.Hour)
 func UseOf(s *scenario.Scenario) Use {
 	c := s.Config
 	var changes []demand.Step
-	fewestGPUs := FewestGPUs(c)
-	for j := range c.NumJobs() {
-		job := c.Job(j)
-		if times, ok := recordedTimes(s, &job); ok && job.TotalGPUs() >= fewestGPUs {
-			changes = append(changes, times.changes(job.TotalGPUs())...)
-		}
+	for _, attempt := range s.Attempts() {
+		changes = attempt.AppendTo(changes)
 	}
 	capacity := scenario.InService(c).Total()[topology.GPU]
 	first, last := c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
@@ -78,7 +57,7 @@ func UseOf(s *scenario.Scenario) Use {
 	})
 
 	log, _ := recordedLog(s, byTeam)
-	for _, o := range log.Outages {
+	for _, o := range audit.OutagesOf(log.Jobs, log.GPUs) {
 		use.Outages = append(use.Outages, Outage(o))
 	}
 	return use

@@ -19,8 +19,8 @@ const (
 
 // backlogOf returns the milli-GPU x ns of a job if it was waiting for GPUs when the log of a scenario began, and otherwise 0.
 func backlogOf(s *scenario.Scenario, j *workloads.Job) float64 {
-	run, isEarlier := s.EarlierRun(j)
-	if !isEarlier || run.Wait == 0 || j.Conditions != nil {
+	earlier, _ := s.Recorded().EarlierOf(j)
+	if !earlier.IsBacklog() || j.Conditions != nil {
 		return 0
 	}
 	return float64(float64(j.TotalGPUs()) * float64(j.Duration))
