@@ -47,6 +47,7 @@ func (r *reading) concludeCoverage() error {
 		t.coverage = stated
 		t.coverage.Add(shown.Holes...)
 	}
+	t.coverage.Pending = r.pendingJobs()
 
 	// A job that ended before the stated period shows that older rows were added to the file.
 	c := &t.coverage

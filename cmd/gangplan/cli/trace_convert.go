@@ -148,6 +148,9 @@ func (f *convertFlags) coverageOf(t *traces.Trace) (c coverage.Coverage) {
 		complete = time.Duration(original.From.UnixNano() - t.Origin)
 	}
 	c.CompleteFrom = max(0, complete-time.Duration(f.filter.From))
+	if keepsEnd := f.to == ""; keepsEnd {
+		c.Pending = original.Pending
+	}
 	return c
 }
 

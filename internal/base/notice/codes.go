@@ -60,6 +60,7 @@ const (
 	EngineVerdict    Code = "verdict"           // a deadlock, a livelock, starvation or a job that never fits
 	Deadlocks        Code = "deadlock"          // gangs block each other
 	Overloaded       Code = "overloaded"        // more work arrives than the cluster can do
+	ShortReplay      Code = "short-replay"      // a replay has clearly less work than the recorded use
 	RisingLoad       Code = "rising-load"       // the last quarter of the log overloads the answer
 	OtherStart       Code = "other-start"       // an empty and a warm start need different sizes
 	MayPack          Code = "may-pack"          // packing would gain, and the log does not show whether the site has it

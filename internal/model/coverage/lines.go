@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -17,6 +18,9 @@ func (c Coverage) Lines() string {
 	}
 	if c.CompleteFrom > 0 {
 		fmt.Fprintf(&b, "%s%s\n", completeFrom, c.CompleteFrom)
+	}
+	if c.Pending > 0 {
+		fmt.Fprintf(&b, "%s%d\n", pendingJobs, c.Pending)
 	}
 	for _, h := range c.Holes {
 		// A quote or a line break would make a reader of CSV take further lines for this one.
@@ -32,6 +36,7 @@ const Column = "gangplan_coverage"
 const (
 	lineStart    = "# gangplan "
 	completeFrom = lineStart + "complete from: "
+	pendingJobs  = lineStart + "pending jobs: "
 )
 
 // Cell returns the Lines as one line.
@@ -66,6 +71,12 @@ func Parse(lines []string) (c Coverage, err error) {
 		start, badStart := time.ParseDuration(value)
 		if isStart && badStart == nil && start >= 0 {
 			c.CompleteFrom = max(c.CompleteFrom, start)
+			continue
+		}
+		value, isCount := strings.CutPrefix(line, pendingJobs)
+		pending, badCount := strconv.Atoi(value)
+		if isCount && badCount == nil && pending >= 0 {
+			c.Pending = max(c.Pending, pending)
 			continue
 		}
 		period, ok := parsePeriod(line)

@@ -15,14 +15,15 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// demandFactors gives each job its factor by scale.demand and scale.tenantDemand. A key of the latter is a team or, if no
-// team has that name, a GPU model.
+// demandFactors gives each job its factor by scale.demand and scale.tenantDemand. A key of the latter is a team, or else
+// a GPU model, or else a user.
 type demandFactors struct {
 	scale  *file.Scale
 	teamOf func(*workloads.Job) string
 
 	teams, models []string // of the jobs, sorted; nil without scale.tenantDemand
 	ofModels      []modelFactor
+	ofUsers       []string // the keys that are users
 }
 
 // A modelFactor is a key of scale.tenantDemand with the models that it stands for.
@@ -49,8 +50,13 @@ func newDemandFactors(jobs *joblist.List, scale *file.Scale) *demandFactors {
 	for _, key := range slices.Sorted(maps.Keys(scale.TenantDemand)) {
 		same := hardware.SameModels(key, d.models)
 		hasJobs := slices.ContainsFunc(templates, func(j *workloads.Job) bool { return acceptsOnly(j, same) })
-		if !teams[key] && hasJobs {
+		isUser := key != "" && slices.ContainsFunc(templates, func(j *workloads.Job) bool { return j.User == key })
+		switch {
+		case teams[key]:
+		case hasJobs:
 			d.ofModels = append(d.ofModels, modelFactor{key, same})
+		case isUser:
+			d.ofUsers = append(d.ofUsers, key)
 		}
 	}
 	return d
@@ -66,25 +72,38 @@ func (d *demandFactors) modelKeyOf(j *workloads.Job) string {
 	return ""
 }
 
-// of multiplies the factors of a job's team and model, if both have one.
-func (d *demandFactors) of(j *workloads.Job) float64 {
-	team, model := d.teamOf(j), d.modelKeyOf(j)
-	ofTeam, hasOwn := d.scale.TenantDemand[team]
-	switch {
-	case model == "":
-		return d.scale.DemandOf(team)
-	case hasOwn:
-		return ofTeam * d.scale.TenantDemand[model]
+// userKeyOf returns the key of scale.tenantDemand that names a job's user, or "".
+func (d *demandFactors) userKeyOf(j *workloads.Job) string {
+	if slices.Contains(d.ofUsers, j.User) {
+		return j.User
 	}
-	return d.scale.TenantDemand[model]
+	return ""
+}
+
+// of multiplies the factors of a job's team, model and user. A job without any of those has scale.demand.
+func (d *demandFactors) of(j *workloads.Job) float64 {
+	factor, hasOwn := 1.0, false
+	for _, key := range []string{d.teamOf(j), d.modelKeyOf(j), d.userKeyOf(j)} {
+		if own, isNamed := d.scale.TenantDemand[key]; isNamed {
+			factor *= own
+			hasOwn = true
+		}
+	}
+	if !hasOwn {
+		return cmp.Or(d.scale.Demand, 1)
+	}
+	return factor
 }
 
 // classOf is equal for the jobs that are drawn together, so that each factor gets its share of large and small jobs.
 func (d *demandFactors) classOf(j *workloads.Job) string {
-	if model := d.modelKeyOf(j); model != "" {
-		return d.teamOf(j) + "\x00" + model
+	class := d.teamOf(j)
+	for _, key := range []string{d.modelKeyOf(j), d.userKeyOf(j)} {
+		if key != "" {
+			class += "\x00" + key
+		}
 	}
-	return d.teamOf(j)
+	return class
 }
 
 // largest checks the factors, and returns the largest that a job can have.
@@ -97,22 +116,26 @@ func (d *demandFactors) largest(r *stage.Report) float64 {
 	}
 
 	ofAll := check(decode.At("scale", "demand"), cmp.Or(d.scale.Demand, 1))
-	var ofTeams, ofModels float64
+	var ofTeams, ofModels, ofUsers float64
 	for _, key := range slices.Sorted(maps.Keys(d.scale.TenantDemand)) {
 		p := decode.At("scale", "tenantDemand", key)
 		isModel := slices.ContainsFunc(d.ofModels, func(m modelFactor) bool { return m.key == key })
-		if !isModel && !slices.Contains(d.teams, key) {
+		isUser := slices.Contains(d.ofUsers, key)
+		if !isModel && !isUser && !slices.Contains(d.teams, key) {
 			d.refuse(p, key, r)
 		}
 
 		factor := check(p, d.scale.TenantDemand[key])
-		if isModel {
+		switch {
+		case isModel:
 			ofModels = max(ofModels, factor)
-		} else {
+		case isUser:
+			ofUsers = max(ofUsers, factor)
+		default:
 			ofTeams = max(ofTeams, factor)
 		}
 	}
-	return max(ofAll, ofTeams, ofModels, ofTeams*ofModels)
+	return max(ofAll, max(1, ofTeams)*max(1, ofModels)*max(1, ofUsers))
 }
 
 func (d *demandFactors) refuse(p decode.Path, key string, r *stage.Report) {

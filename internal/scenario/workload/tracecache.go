@@ -96,7 +96,7 @@ func loadTrace(p decode.Path, given *file.Trace, format string, options traces.O
 	}
 	key := *given
 	key.Format, key.Window = format, nil
-	key.SkipOtherNodes, key.FindQueues = false, false // they apply after the reading
+	key.SkipOtherNodes, key.FindQueues, key.KeepPeriod = false, false, false // they apply after the reading
 	s := cache.of(traceKey(fmt.Sprintf("%#v %t\n%s", key, *labels.WantsMeasuredOn(&options), options.Objects)))
 	s.mu.Lock()
 	defer s.mu.Unlock()

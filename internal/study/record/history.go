@@ -15,16 +15,20 @@ func HistoryOf(s *scenario.Scenario) metrics.LogHistory {
 		return metrics.LogHistory{}
 	}
 
-	var period demand.Arrivals
+	period := PeriodOf(s)
+	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s)}
+}
+
+// PeriodOf returns the submissions that a scenario measures. The weekly waits and the weekly demand both have its weeks.
+func PeriodOf(s *scenario.Scenario) (period demand.Arrivals) {
 	for i := range s.Config.NumJobs() {
 		if j := s.Config.Job(i); isInWeeks(s, &j) {
 			period.Add(j.Submit)
 		}
 	}
-	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s)}
+	return period
 }
 
-// isInWeeks selects the jobs of a plan's weekly demand, so that both have the same weeks.
 func isInWeeks(s *scenario.Scenario, j *workloads.Job) bool {
 	return !j.Carried && scenario.IsMeasured(s.Config, j.Submit) && j.Duration < workloads.MaxTime
 }

@@ -69,6 +69,14 @@ func (r *reading) applyChanges() (err error) {
 		}
 	}
 
+	// Those up to 0.12 let copies leave the period, and cut every quota with the nodes.
+	if r.Changes.SetsLog() && r.Joins != nil && !r.Joins.Workload.KeepsPeriod() {
+		changes.Set("--trace", "workload.trace.keepPeriod", "null")
+	}
+	if r.Changes.SetsLog() && r.Joins != nil && !r.Joins.KeepHardQuotas {
+		changes.Set("--trace", "keepHardQuotas", "null")
+	}
+
 	r.input, err = input.Load(input.Request{
 		Scenario:     r.Scenario,
 		Changes:      &changes,

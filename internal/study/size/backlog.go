@@ -3,6 +3,7 @@ package size
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
@@ -62,11 +63,13 @@ func (q *Question) withOwnBacklog(candidate *scenario.Scenario) *scenario.Scenar
 
 	growth := gpusOf(candidate)/gpusOf(q.given) - 1
 	toServe := float64(largeBacklog(q.given) * growth / growthToServeAll)
-	return withoutJobs(candidate, func(j *workloads.Job) bool {
+	served := withoutJobs(candidate, func(j *workloads.Job) bool {
 		work := backlogOf(candidate, j)
 		toServe -= work
 		return work > 0 && toServe >= 0
 	})
+	hardware.Of(served.Config).Use = hardware.Of(candidate.Config).Use // it has only the lasting part of the backlog
+	return served
 }
 
 // withoutJobs returns a copy of a scenario without some jobs, and without the events that name them. leavesOut sees each job once, in order.
@@ -80,6 +83,7 @@ func withoutJobs(s *scenario.Scenario, leavesOut func(*workloads.Job) bool) *sce
 		}
 	}
 	c.Source, c.Actions = kept, nil
+	hardware.Of(&c).Use = nil // it counts those jobs
 	for _, a := range s.Config.Actions {
 		if position, isKept := positions[a.Job]; isKept {
 			a.Job = position

@@ -106,7 +106,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 			return shortValue(f.Today.Recorded, name)
 		})
 	}
-	column("busy", func(p markedPoint) string { return text.Number(100*p.WindowSplit.Useful, 0) + "%" })
+	column("busy", func(p markedPoint) string { return p.BusyText(p.WindowSplit.Useful) })
 	column("meets it", func(p markedPoint) string {
 		if p.OnlyFirstMisses() {
 			return notAsLogged

@@ -11,11 +11,14 @@ import (
 
 // This file has the busy share that a size is quoted with. That of all GPUs would argue against buying the one model that is short.
 
-// ModelUse describes the GPU models of a size. It is empty unless the cluster has several.
+// ModelUse has what decides the busy shares of a size. Its first two fields are empty unless the cluster has several GPU models.
 type ModelUse struct {
 	ModelLoads metrics.ModelLoads `json:"gpu_model_loads,omitempty"`
 	// ResizedModel is the only model of which the size has another number of GPUs than the given cluster, or "".
 	ResizedModel string `json:"resized_gpu_model,omitempty"`
+
+	// Floor is nil unless the replay has clearly less work than that.
+	Floor *metrics.Floor `json:"load_floor,omitempty"`
 }
 
 // modelUseOf measures a run of one of the question's sizes.
@@ -24,6 +27,9 @@ func (q *Question) modelUseOf(run *metrics.Run) ModelUse {
 	if q.given != nil && run.ModelLoads != nil {
 		use.ResizedModel = run.ModelLoads.Resized(metrics.GPUsByModel(q.given.Config.Cluster))
 	}
+	if run.Floor.ExceedsReplay() {
+		use.Floor = run.Floor
+	}
 	return use
 }
 
@@ -31,9 +37,14 @@ func (q *Question) modelUseOf(run *metrics.Run) ModelUse {
 // ResizedModel if it has one, and otherwise the given one of all GPUs.
 func (u ModelUse) BusyClause(ofAll float64) string {
 	if u.ResizedModel == "" {
-		return ", with the GPUs " + text.Number(100*ofAll, 0) + "% busy"
+		return ", with the GPUs " + u.BusyText(ofAll) + " busy"
 	}
 	return ", with the " + text.OneLine(u.ResizedModel) + " GPUs " + u.BusyCell(u.ResizedModel) + " busy"
+}
+
+// BusyText writes the busy share of all GPUs, given that of the replay.
+func (u ModelUse) BusyText(replayed float64) string {
+	return text.Number(100*u.Floor.BusyShare("", replayed), 0) + "%"
 }
 
 // BusyHeading is that of a column of BusyCell.
@@ -45,7 +56,7 @@ func (u ModelUse) BusyCell(model string) string {
 	if load == nil || load.CapacityGPUHours == 0 {
 		return tableprint.None
 	}
-	return text.Number(100*load.Busy(), 0) + "%"
+	return text.Number(100*u.Floor.BusyShare(model, load.Busy()), 0) + "%"
 }
 
 // models describes today's cluster or, if the search has none, the size that it names.

@@ -64,6 +64,7 @@ func (p *Point) sum(need int) {
 	p.Split = p.medianSplit(func(s *Seed) Split { return s.Split })
 	p.WindowSplit = p.medianSplit(func(s *Seed) Split { return s.WindowSplit })
 	p.ResizedModel = p.Seeds[0].models.ResizedModel
+	p.Floor = p.Seeds[0].models.Floor
 	p.ModelLoads = metrics.MeanLoads(lists.Map(p.Seeds, func(s Seed) metrics.ModelLoads { return s.models.ModelLoads }))
 	load := p.median(func(s *Seed) float64 {
 		if s.OfferedLoad == nil {

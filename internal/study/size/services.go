@@ -218,6 +218,11 @@ func (seed *Seed) addServices(r *sim.Result, whole *scenario.Scenario) {
 		split.Free *= left
 	}
 
+	if floor := seed.models.Floor; floor != nil {
+		seed.models.Floor = new(*floor)
+		seed.models.Floor.Load = 1 - float64((1-floor.Load)*left)
+	}
+
 	billed := *r
 	billed.Config = new(*r.Config)
 	billed.Config.Cluster = whole.Config.Cluster

@@ -137,7 +137,7 @@ func (r *Review) findBase() *Setup {
 	return slices.MinFunc(left, byOutcome)
 }
 
-func (s *Setup) carriesLoad() bool { return s.Fault == "" && s.Overload() == nil }
+func (s *Setup) carriesLoad() bool { return s.Fault == "" && s.KeepsUp() }
 
 // byOutcome puts the better setup first. Names break a tie, so that the order of the study does not.
 func byOutcome(a, b *Setup) int {

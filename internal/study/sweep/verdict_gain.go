@@ -33,7 +33,7 @@ func (r *Review) todayBelow(base *Setup, sizes []*Setup) *Setup {
 
 // sizeWithMostOfGain takes ascending sizes, of which the last exceeds today's. If all are overloaded, it returns the last.
 func sizeWithMostOfGain(m *Measure, today *Setup, sizes []*Setup) *Setup {
-	eligible := lists.Filter(sizes, func(s *Setup) bool { return s.gpus() >= today.gpus() && s.Overload() == nil })
+	eligible := lists.Filter(sizes, func(s *Setup) bool { return s.gpus() >= today.gpus() && s.KeepsUp() })
 	if len(eligible) == 0 {
 		return sizes[len(sizes)-1]
 	}

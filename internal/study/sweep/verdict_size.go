@@ -161,7 +161,7 @@ func (r *Review) sizeForTargets(d *Dimension, base *Setup, sizes []*Setup) named
 func sizeWithoutTarget(m *Measure, d *Dimension, base *Setup, sizes []*Setup) *Setup {
 	largest := sizes[len(sizes)-1]
 	firstOrLargest := func(isEnough func(*Setup) bool) *Setup {
-		at := slices.IndexFunc(sizes, func(s *Setup) bool { return s.Overload() == nil && isEnough(s) })
+		at := slices.IndexFunc(sizes, func(s *Setup) bool { return s.KeepsUp() && isEnough(s) })
 		if at < 0 {
 			return largest
 		}

@@ -1,0 +1,76 @@
+package workload
+
+import (
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
+)
+
+// This file adds listed or synthetic jobs to those of the base.
+
+// delayToPeriod lets the added jobs that precede the period of a sorted log arrive at its start. They would otherwise widen the
+// period by a time of which the log lacks most jobs.
+func delayToPeriod(added, log *joblist.List, r *stage.Report) {
+	if log.Len() == 0 {
+		return
+	}
+	start := log.Job(0).Submit
+	if start > 0 && log.Template(0).Carried {
+		start += 2 // ns, so that they follow the running jobs and the backlog
+	}
+
+	delayed := 0
+	for _, j := range added.Edit() {
+		if j.Submit < start {
+			*j = *movedCopy(j, j.ID, start)
+			delayed++
+		}
+	}
+	if delayed == 0 {
+		return
+	}
+
+	note := r.Assume
+	if isBurst := delayed > 1; isBurst {
+		note = r.Warn
+	}
+	note("additions-before-log", "%s when the period of the log begins, at %s, since submit counts from the log's oldest job",
+		text.CountOf(delayed, "added job arrives", "added jobs arrive together"), file.Duration(start/1e9*1e9))
+}
+
+// checkLateAdditions warns of added jobs that follow the log, since nothing then competes with them. It returns
+// the last submission of the log if there are any, and otherwise 0.
+func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, r *stage.Report) int64 {
+	if log.Period() == 0 {
+		return 0
+	}
+	late := 0
+	for _, addition := range additions {
+		for _, j := range addition.All() {
+			if j.Submit > log.First+log.Period() {
+				late++
+			}
+		}
+	}
+	if late == 0 {
+		return 0
+	}
+
+	r.Warn("additions-after-log", "%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
+		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
+	return log.Last
+}
+
+func addJobs(jobs, addition *joblist.List, r *stage.Report) {
+	r.Assume("added-jobs", "a further source adds %s to the workload's %s", text.Count(addition.Len(), "job"), text.Number(float64(jobs.Len()), 0))
+	for _, j := range addition.All() {
+		jobs.Append(j)
+	}
+	withinLimit(decode.At("workload"), limits.Jobs, int64(jobs.Len()), r)
+	limitPods(jobs, r)
+	jobs.Sort()
+}
