@@ -54,5 +54,5 @@ func MetricName(word string) string {
 	if _, isStatistic := metrics.Lookup(name); isStatistic && !strings.Contains(word, ".") {
 		return name
 	}
-	return word
+	return metrics.SpellOutTier(word)
 }

@@ -36,6 +36,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		Feedback:       c.Feedback,
 		Expected:       s.Expected,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
+		Preemption:     preemptionOf(s),
 		OutageNodes:    s.OutageNodes(),
 	}
 	if hardware.Of(c).Logged != nil {
@@ -195,4 +196,15 @@ func PodsFillNodes(c *sim.Config) bool {
 		}
 	}
 	return largest > 0
+}
+
+// preemptionOf returns metrics.Setup.Preemption.
+func preemptionOf(s *scenario.Scenario) string {
+	switch {
+	case !file.Or(s.Parsed().Preemption, true):
+		return "off"
+	case s.PreemptsByPriority():
+		return "on"
+	}
+	return ""
 }

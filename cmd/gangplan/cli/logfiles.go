@@ -58,5 +58,6 @@ func (f *readFlags) withLogs(cmd *cobra.Command, paths []string, use func(first 
 	o.More, o.SortRows = files[1:], true
 	o.ReadRequests = true
 	o.NamespaceIsTenant = true
+	o.ReadTiers = true
 	return use(files[0], o)
 }

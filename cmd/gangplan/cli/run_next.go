@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -49,7 +50,7 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	case len(s.Policies) == 1 && cmd.Flags().Changed("policy"):
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
-	stated := append(evidentQuotaFlags(s.Assumptions), policy...)
+	stated := slices.Concat(evidentQuotaFlags(s.Assumptions), f.start.evidentTierFlags(s.Parsed()), policy)
 	hasPools := s.Parsed().Cluster.GPUModels != nil && f.start.isLogAlone() // which no flag of a backtest can state
 	canBacktest := record.CanBacktest(s) && !f.isWhatIf && !hasPools
 	if s.Expected != nil { // the nodes of this run are a guess

@@ -24,6 +24,7 @@ type Opening struct {
 	Stated  []notice.Code `json:"stated_findings,omitempty"`
 
 	Models Models `json:"gpu_models,omitzero"`
+	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
 	Needless Omission `json:"-"` // a stored result is only shown as a page
 }
@@ -61,5 +62,6 @@ func (o *Opening) Brief() *Brief {
 		Assumed:   o.Assumed,
 		Stated:    o.Stated,
 		Models:    o.Models,
+		Tiers:     o.Tiers,
 	}
 }

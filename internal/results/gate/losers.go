@@ -15,6 +15,7 @@ type Priority struct {
 	Wait   Measure `json:"mean_wait_seconds"`
 	Delay  Measure `json:"job_delay_seconds"`
 	Harmed bool    `json:"harmed,omitempty"`
+	Tier   string  `json:"tier,omitempty"` // the name of the jobs' class, if they have one
 }
 
 // Tenant covers the jobs of one team or user. Its fields are those of Queue.
@@ -42,7 +43,11 @@ type loser struct {
 }
 
 func (p *Priority) loser() loser {
-	return loser{name: fmt.Sprint("priority ", p.Value), wait: p.Wait, delay: p.Delay, fails: p.Harmed}
+	name := fmt.Sprint("priority ", p.Value)
+	if p.Tier != "" {
+		name = "tier " + p.Tier
+	}
+	return loser{name: name, wait: p.Wait, delay: p.Delay, fails: p.Harmed}
 }
 
 func (t *Tenant) loser() loser {

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -50,6 +51,8 @@ func (g *Group) Label() string {
 		return "jobs that take several GPU models"
 	case g.Kind == ByModel:
 		return "jobs that need " + g.Name
+	case g.Kind == ByPriority && !isPriority(g.Name):
+		return "jobs of tier " + g.Name
 	}
 	return "jobs of " + string(g.Kind) + " " + cmp.Or(g.Name, "(none)")
 }
@@ -184,10 +187,6 @@ func meanQuota(r *sim.Result, queue int32) float64 {
 	return float64(r.Usage.Queues[queue].Nominal)
 }
 
-// maxPriorities is the number of distinct priorities above which they are no classes of jobs, as in
-// a log that records a computed priority for each job.
-const maxPriorities = 32
-
 // groupings divides the jobs of a run into groups. It leaves out tenants if no job names one,
 // priorities if all are equal, and models unless the cluster has several. A nil *groupings has no groups.
 type groupings struct {
@@ -273,9 +272,9 @@ func groupedBy(c *sim.Config) (tenants, priorities bool) {
 	var distinct []int32
 	for job := range c.DistinctTemplates() {
 		tenants = tenants || job.Tenant != ""
-		if len(distinct) <= maxPriorities && !slices.Contains(distinct, job.Priority) {
+		if len(distinct) <= tier.MaxPriorities && !slices.Contains(distinct, job.Priority) {
 			distinct = append(distinct, job.Priority)
 		}
 	}
-	return tenants, len(distinct) > 1 && len(distinct) <= maxPriorities
+	return tenants, len(distinct) > 1 && len(distinct) <= tier.MaxPriorities
 }

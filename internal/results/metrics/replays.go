@@ -22,6 +22,7 @@ type Replay struct {
 	groups []Group
 	teams  []Team
 	models ModelLoads
+	tiers  *TierFigures
 	hold   *Hold
 }
 
@@ -117,11 +118,12 @@ func NewReplay(r *sim.Result) Replay {
 	}
 	run := &Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)}
 	run.ModelLoads = modelLoadsOf(run.Groups)
+	run.TierFigures = tierFiguresOf(r, run.Groups)
 	return replayOf(run)
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, teams: r.Teams, models: r.ModelLoads, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold}
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -135,7 +137,7 @@ func replayOf(r *Run) Replay {
 
 // Run returns a copy of what NewReplay has measured, as a run with few metrics.
 func (r Replay) Run() Run {
-	run := Run{Digest: r.Digest, Metrics: slices.Concat(r.Metrics, r.Waits), Groups: slices.Clone(r.groups)}
+	run := Run{Digest: r.Digest, Metrics: slices.Concat(r.Metrics, r.Waits), Groups: slices.Clone(r.groups), TierFigures: r.tiers}
 	for i := range run.Groups {
 		run.Groups[i].Metrics = slices.Clone(run.Groups[i].Metrics)
 	}
@@ -167,6 +169,7 @@ func AddReplays(r *Run, later []Replay) {
 	r.Replays = append([]Replay{replayOf(r)}, later...)
 	r.Teams = withMeans(r.Replays)
 	r.ModelLoads = MeanLoads(lists.Map(r.Replays, func(replay Replay) ModelLoads { return replay.models }))
+	r.TierFigures = MeanTierFigures(lists.Map(r.Replays, func(replay Replay) *TierFigures { return replay.tiers }))
 	var ofRun []Values
 	ofGroup := map[GroupKey][]Values{}
 	for i := range r.Replays {
@@ -179,7 +182,7 @@ func AddReplays(r *Run, later []Replay) {
 		if replay.hold.GPUHours() > r.Hold.GPUHours() {
 			r.Hold = replay.hold
 		}
-		replay.groups, replay.teams, replay.models, replay.hold = nil, nil, nil, nil
+		replay.groups, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })

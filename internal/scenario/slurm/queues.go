@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -102,6 +103,9 @@ func Map(given *file.Slurm, site *slurmsite.Site, sources []*joblist.List, jobs 
 	return m, queues
 }
 
+// PartitionsPooled is the code of the note that the partitions of a log share all nodes.
+const PartitionsPooled notice.Code = "partitions-pooled"
+
 // warnOfPooledPartitions warns of a log whose partitions the scenario knows nothing of.
 func warnOfPooledPartitions(given *file.Slurm, sources []*joblist.List, queues quotas.Queues, r *stage.Report) {
 	hasPartitions := given != nil && len(given.Partitions) > 0
@@ -116,7 +120,7 @@ func warnOfPooledPartitions(given *file.Slurm, sources []*joblist.List, queues q
 	}
 	delete(names, "")
 	if len(names) > 1 {
-		r.Warn("partitions-pooled", "jobs name several partitions (%s), but share all nodes here, so they may wait less than recorded: "+
+		r.Warn(PartitionsPooled, "jobs name several partitions (%s), but share all nodes here, so they may wait less than recorded: "+
 			"give the scenario slurm.partitions, or queues and columns: {queue: partition}", text.Few(slices.Sorted(maps.Keys(names)), stage.MaxListed))
 	}
 }

@@ -53,6 +53,7 @@ func (r *Report) brief() *answer.Brief {
 		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
 	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
+	b.Tiers = answer.TiersOfBase(r.TierFigures, false)
 	if r.Log != nil {
 		b.Subject = r.Log.String() + ", under " + ranking.SchedulerOf(r.Policy) + "."
 	}

@@ -57,7 +57,8 @@ type Report struct {
 	Warnings    notice.List     `json:"warnings"`
 	Findings    notice.Findings `json:"findings"`
 
-	ModelLoads metrics.ModelLoads `json:"gpu_model_loads,omitempty"` // of the replay of the whole log
+	ModelLoads  metrics.ModelLoads   `json:"gpu_model_loads,omitempty"` // of the replay of the whole log
+	TierFigures *metrics.TierFigures `json:"priority_tiers,omitempty"`  // likewise
 
 	variant *variant
 	pooled  *variant       // variant, without guessed quotas

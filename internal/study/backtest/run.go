@@ -221,6 +221,9 @@ func (v *variant) run(ctx context.Context, cut int64, opts study.Options) error 
 	if len(v.scenario.Config.Cluster.Models) > 1 {
 		v.report.ModelLoads = outcomes[0].Measure().ModelLoads
 	}
+	if v.scenario.Tiers() != nil {
+		v.report.TierFigures = outcomes[0].Measure().TierFigures
+	}
 	return nil
 }
 

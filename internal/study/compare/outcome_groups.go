@@ -6,6 +6,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -15,8 +17,6 @@ const (
 	harmfulSeconds = 3600
 	// clearHeldShare is the share of the jobs' GPU-hours below which a rise of held GPU-hours is not worth a word.
 	clearHeldShare = 0.001
-	// maxPriorities tells classes from scores such as Slurm's, which give nearly each job its own priority.
-	maxPriorities = 32
 )
 
 // risesClearly reports whether a measure rises by half, and by at least an amount.
@@ -32,13 +32,14 @@ func isHarmful(delay gate.Measure) bool {
 // priorities compares the jobs of each priority, the highest first. It returns nil if priorities form no groups.
 func (f *fates) priorities() (all []gate.Priority) {
 	values, groups := lists.Keyed(f.ofJob, func(m fate) int32 { return f.before.Configs[m.seed].Template(m.job).Priority })
-	if len(values) < 2 || len(values) > maxPriorities {
+	if len(values) < 2 || len(values) > tier.MaxPriorities {
 		return nil
 	}
+	tiers := hardware.Of(f.before.Configs[0]).Tiers
 	for _, value := range values {
 		members := groups[value]
 		_, delay, _ := f.rank(members)
-		all = append(all, gate.Priority{Value: value, Delay: delay, Harmed: isHarmful(delay),
+		all = append(all, gate.Priority{Value: value, Tier: tiers.At(value).Name(), Delay: delay, Harmed: isHarmful(delay),
 			Wait: gate.Measure{Before: f.before.meanWait(members), After: f.after.meanWait(members)}})
 	}
 	slices.SortFunc(all, func(a, b gate.Priority) int { return cmp.Compare(b.Value, a.Value) })

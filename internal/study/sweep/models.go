@@ -13,14 +13,33 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// This file has what a review says of a cluster with several GPU models.
+// This file has what a review says of a cluster with several GPU models or tiers.
+
+// setupOfToday returns nil if the sweep lacks today's cluster.
+func (r *Review) setupOfToday() *Setup {
+	if r.baseline == nil && slices.ContainsFunc(r.Base.cells, r.grid.IsToday) && hasToday(r.scenario) {
+		return r.Base
+	}
+	return r.baseline
+}
+
+// tiers describes the row that models does.
+func (r *Review) tiers() answer.Tiers {
+	today := r.setupOfToday()
+	if today == nil {
+		return answer.TiersIn("under "+r.Base.Name, r.Base.TierFigures())
+	}
+
+	t := answer.TiersOfBase(today.TierFigures(), false)
+	if r.Policy() != nil && !r.advises() {
+		t.Row += " under " + r.Policy().Label(r.Base)
+	}
+	return t
+}
 
 // models describes today's cluster or, if the sweep lacks that, Base.
 func (r *Review) models() answer.Models {
-	today := r.baseline
-	if today == nil && slices.ContainsFunc(r.Base.cells, r.grid.IsToday) && hasToday(r.scenario) {
-		today = r.Base
-	}
+	today := r.setupOfToday()
 	if today == nil {
 		return answer.Models{Loads: r.Base.ModelLoads(), Row: "under " + r.Base.Name}
 	}

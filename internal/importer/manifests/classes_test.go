@@ -1,0 +1,48 @@
+package manifests
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+func TestChangesOfPriorities(t *testing.T) {
+	const (
+		flavor      = "{apiVersion: kueue.x-k8s.io/v1beta2, kind: ResourceFlavor, metadata: {name: f}}\n"
+		high        = "---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: WorkloadPriorityClass, metadata: {name: high}, value: 1000}\n"
+		withClasses = "submit_hours,duration_hours,gpus,priority_class\n0,1,8,high\n1,1,8,\n"
+	)
+	before := flavor + high + edited(team("a", 16), "namespaceSelector: {},", "namespaceSelector: {}, preemption: {withinClusterQueue: LowerPriority},")
+
+	for _, c := range []struct {
+		name, log, after string
+		effect           gate.Effect
+		priority         int32 // of the first job after the change
+	}{
+		{"a value", withClasses, edited(before, "1000", "5"), gate.Simulated, 5},
+		{"a value that no job has", oneJob, edited(before, "1000", "5"), gate.NotModelled, 0},
+		{"a deleted class", withClasses, edited(before, high, ""), gate.NotModelled, 1000},
+		{"preemption", withClasses, edited(before, "LowerPriority", "Never"), gate.Simulated, 1000},
+		{"preemption with one priority", oneJob, edited(before, "LowerPriority", "Never"), gate.Untested, 0},
+	} {
+		site := siteWith(t, c.log)
+		readsTiers, err := file.Set("test", "workload.trace", "{file: jobs.csv, readTiers: true}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		site.Base, err = site.Base.With(readsTiers)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		change, err := compareTexts(t, site, before, c.after)
+		if err != nil {
+			t.Fatal(err)
+		}
+		effect, priority := change.Review.Changes[0].Effect, change.After.Config.Job(0).Priority
+		if effect != c.effect || priority != c.priority {
+			t.Errorf("%s: effect = %v and priority = %d, want %v and %d", c.name, effect, priority, c.effect, c.priority)
+		}
+	}
+}

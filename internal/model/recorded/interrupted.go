@@ -1,0 +1,56 @@
+package recorded
+
+import (
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// Later returns the attempts of a job that follow its First.
+func (l *Log) Later(j *workloads.Job) []Attempt {
+	attempts := l.ofInterrupted(j)
+	if attempts == nil {
+		return nil
+	}
+	return attempts[1:]
+}
+
+// ofInterrupted returns the attempts of a job that was preempted or requeued, as far as they follow the beginning of the period.
+// It is nil for any other job, and for a copy, which has the row of its original but no recorded start.
+func (l *Log) ofInterrupted(j *workloads.Job) (attempts []Attempt) {
+	if len(l.Interrupted) == 0 {
+		return nil
+	}
+	earlier, isEarlier := l.EarlierOf(j)
+	if !isEarlier && (j.RecordedWait == 0 || j.Carried) {
+		return nil
+	}
+
+	logged := l.Interrupted[j.Row]
+	submitted := j.Submit - earlier.Age
+	eligible := j.Submit
+	if !isEarlier {
+		eligible += j.RecordedWait.Or(0) - j.RecordedQueueWait()
+	}
+
+	for i, run := range logged {
+		start, end := max(j.Submit, submitted+run.Start), submitted+run.Start+run.Length
+		if end < start {
+			continue
+		}
+
+		a := Attempt{Wait: max(0, start-eligible), Start: start, Length: end - start, GPUs: j.TotalGPUs(), IsPreempted: run.Kind == workloads.AttemptPreempted}
+		if runsAgain := i < len(logged)-1; a.IsPreempted && runsAgain {
+			a.Discarded = min(a.Length, l.Unsaved(run.Length))
+		}
+		attempts = append(attempts, a)
+		eligible = end
+	}
+	return attempts
+}
+
+// Unsaved returns the part of a preempted attempt of some length that follows its last checkpoint.
+func (l *Log) Unsaved(length int64) int64 {
+	if l.CheckpointInterval == 0 {
+		return length
+	}
+	return length % l.CheckpointInterval
+}

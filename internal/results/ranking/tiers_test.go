@@ -1,0 +1,45 @@
+package ranking
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/tier"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestARowWithoutPreemptionCannotWin(t *testing.T) {
+	obeying, ignoring := replayedRow("gang", 100, 101, 102), replayedRow("backfill", 10, 11, 12)
+	ignoring.Runs[0].Setup = &metrics.Setup{Ignores: []string{notice.SitePreemption}}
+
+	notes := rankRows(obeying, ignoring).ineligibleNotes()
+	if len(notes) != 1 || !slices.Equal(notes[0].Policies, []string{"backfill"}) || notes[0].Remedy == "" {
+		t.Errorf("notes = %+v, want backfill as ineligible, with a remedy", notes)
+	}
+}
+
+func TestAnEffectFollowsTheHighestTier(t *testing.T) {
+	side := func(preemption string, seconds float64) *Candidate {
+		c := replayedRow("gang", 100)
+		c.Runs[0].Setup = &metrics.Setup{Preemption: preemption}
+		c.Runs[0].Teams = []metrics.Team{{Name: "a", JobDelay: new(60.0)}}
+		c.Runs[0].TierFigures = &metrics.TierFigures{Waits: []metrics.TierWait{{Tier: tier.Tier{Priority: 1}, P95: &seconds}}}
+		return c
+	}
+
+	for _, c := range []struct {
+		name                 string
+		after                *Candidate
+		isTrade, sparesTeams bool
+	}{
+		{"no preemption", side("off", 600), true, false},
+		{"a longer wait", side("on", 7200), false, false},
+		{"the same wait", side("on", 600), false, true},
+	} {
+		e := NewEffect("a change", side("on", 600), c.after)
+		if e.ChangesPreemption() != c.isTrade || (e.onTeams() != nil) != c.sparesTeams {
+			t.Errorf("%s: trade = %v and teams = %q, want %v and %v", c.name, e.ChangesPreemption(), e.onTeams(), c.isTrade, c.sparesTeams)
+		}
+	}
+}

@@ -1,0 +1,143 @@
+package scenario
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
+)
+
+const (
+	// The job urgent needs both nodes, which the other has for ten hours.
+	classesLog    = "id,queue,priority_class,submit_hours,duration_hours,gpus\nbatch,a,low,0,10,16\nurgent,a,high,1,1,16\n"
+	rankedClasses = "priorityClasses: {high: 2, low: -1}\n"
+	kueueClasses  = "priorityClasses: {high: {value: 2, kind: WorkloadPriorityClass}, low: {value: 1, kind: WorkloadPriorityClass}}\n"
+	onlyQueue     = "queues: [{name: a}]\n"
+	teamQueues    = "queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 0}}]\n"
+)
+
+// resolveTiered resolves a log on two nodes, with further fields of the trace and of the scenario.
+func resolveTiered(log, ofTrace, fields string) (*Scenario, error) {
+	f, err := file.Parse("site.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: [{name: n, count: 2, gpus: 8}]}\n"+
+		"policies: [per-pod, gang, gang-topology, volcano, yunikorn, slurm, backfill]\nworkload: {trace: {file: log.csv, "+ofTrace+"}}\n"+fields))
+	if err != nil {
+		return nil, err
+	}
+	return ResolveFS(f, fstest.MapFS{"log.csv": {Data: []byte(log)}}, ".")
+}
+
+func tiered(t *testing.T, log, ofTrace, fields string) *Scenario {
+	t.Helper()
+	s, err := resolveTiered(log, ofTrace, fields)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestWhichPoliciesPreempt(t *testing.T) {
+	const all = "per-pod gang gang-topology volcano slurm"
+	for _, c := range []struct{ name, priorities, fields, want string }{
+		{"the fact", "tiers", rankedClasses + onlyQueue, all},
+		{"turned on", "order", rankedClasses + onlyQueue + "preemption: true", all},
+		{"turned off", "tiers", rankedClasses + onlyQueue + "preemption: false", ""},
+		{"only pods", "preempt", rankedClasses + onlyQueue, "per-pod"},
+		{"quotas", "tiers", rankedClasses + teamQueues, "gang gang-topology volcano"},
+		{"Kueue's classes", "tiers", kueueClasses + onlyQueue, "gang gang-topology slurm"},
+		{"a queue's own setting", "tiers", kueueClasses + "queues: [{name: a, preemption: {withinClusterQueue: Never}}]", ""},
+	} {
+		s := tiered(t, classesLog, "priorities: "+c.priorities, c.fields)
+		for _, p := range s.Policies {
+			want := slices.Contains(strings.Fields(c.want), p.Name)
+			ignores := slices.Contains(s.NotesOn(p).IgnoredSettings(), notice.SitePreemption)
+			if ignores != (s.PreemptsByPriority() && !want) {
+				t.Errorf("%s: %s ignores preemption = %v", c.name, p.Name, ignores)
+			}
+			if ignores {
+				continue
+			}
+
+			e, err := sim.New(s.Config, p.Declaration.New(p.Params), nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			got := e.Run().Preemptions
+			lostHours := math.Round(got.Lost.Float64() / 3600e12)
+			if want && (got.Count != 1 || lostHours != 16) || !want && got.Count != 0 {
+				t.Errorf("%s: %s preempts %d jobs with %g GPU-hours; want one with 16 = %v", c.name, p.Name, got.Count, lostHours, want)
+			}
+		}
+	}
+}
+
+func TestTiersAreRefusedWithTheRealNames(t *testing.T) {
+	for fields, want := range map[string]string{
+		"priorityClasses: {hihg: 2, low: -1}":                      "high, low",
+		"priorityClasses: {high: 2}":                               `unknown priority class "low"`,
+		"priorityClasses: {gold: {value: 2, kind: PriorityClass}}": "one of gold",
+		"preemption: true":                                         ErrNoTiers.Error(),
+	} {
+		if _, err := resolveTiered(classesLog, "", onlyQueue+fields); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: error = %v, want %q in it", fields, err, want)
+		}
+	}
+}
+
+func TestTheNumberOfAWorkloadClassDoesNotReachThePods(t *testing.T) {
+	log := strings.NewReplacer("priority_class", "priority", "high", "2", "low", "1").Replace(classesLog)
+	s := tiered(t, log, "findQueues: true", onlyQueue+kueueClasses)
+	if j := s.Config.Job(1); j.Priority != 2 || j.PriorityOfPods() != 0 || s.Tiers()[0].Name() != "high" {
+		t.Errorf("priority = %d, of pods = %d, tiers = %v; want 2, 0 and high first", j.Priority, j.PriorityOfPods(), s.Tiers())
+	}
+}
+
+// interruptedLog has 20 jobs that are preempted after four hours. Some then complete in one hour, and the others in five.
+func interruptedLog(resumed int) string {
+	log := "id,state,submit_hours,start_hours,end_hours,gpus\n"
+	for id := range 20 {
+		end := 10
+		if id < resumed {
+			end = 6
+		}
+		log += fmt.Sprintf("%d,Preempted,0,0,4,1\n%[1]d,Completed,0,5,%d,1\n", id, end)
+	}
+	return log
+}
+
+func TestJobsThatResumeKeepTheirWork(t *testing.T) {
+	for resumed, want := range map[int]time.Duration{4: time.Hour, 5: 5 * time.Hour} {
+		j := tiered(t, interruptedLog(resumed), "readTiers: true", "").Config.Job(0)
+		if time.Duration(j.Duration) != want || (j.CheckpointInterval > 0) != (want > time.Hour) {
+			t.Errorf("%d resumed: work = %v with checkpoints every %v, want %v", resumed, time.Duration(j.Duration), time.Duration(j.CheckpointInterval), want)
+		}
+	}
+}
+
+func TestTheFieldsOfTiersAreInTheHash(t *testing.T) {
+	seen := map[string]bool{}
+	for i, s := range []*Scenario{
+		tiered(t, classesLog, "", onlyQueue),
+		tiered(t, classesLog, "", onlyQueue+rankedClasses),
+		tiered(t, classesLog, "", onlyQueue+kueueClasses),
+		tiered(t, classesLog, "", onlyQueue+rankedClasses+"preemption: false"),
+		tiered(t, classesLog, "", onlyQueue+rankedClasses+"preemption: true"),
+		tiered(t, classesLog, "priorities: tiers", onlyQueue+rankedClasses),
+		tiered(t, interruptedLog(0), "", ""),
+		tiered(t, interruptedLog(0), "readTiers: true", ""),
+	} {
+		if seen[s.Hash()] {
+			t.Errorf("scenario %d has the hash of an earlier one", i)
+		}
+		seen[s.Hash()] = true
+	}
+	if !seen[tiered(t, classesLog, "readTiers: true", onlyQueue).Hash()] {
+		t.Error("readTiers changes the hash of a log whose jobs it leaves alone")
+	}
+}

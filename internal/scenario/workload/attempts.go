@@ -1,0 +1,96 @@
+package workload
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/recorded"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// This file handles the jobs of a log that have several attempts.
+
+const (
+	// assumedInterval is the time between the checkpoints of jobs that resume, which no log shows.
+	assumedInterval = int64(30 * time.Minute)
+
+	// A site's jobs resume if this many of its preempted jobs evidently did, and this share of them. Most jobs that resume
+	// cannot show it, because their last attempt is their longest.
+	fewestResumed, leastResumedShare = 5, 0.2
+	// clearlyShorter is the share of an earlier attempt below which another speed no longer explains a shorter last one.
+	clearlyShorter = 0.8
+)
+
+// takeAttempts moves the recorded attempts of a job into a map by row, so that no run and no copy of the job has them.
+func takeAttempts(j *workloads.Job, byRow map[int64][]workloads.Attempt) {
+	if j.Conditions == nil || j.Conditions.RecordedAttempts == nil {
+		return
+	}
+	byRow[j.Row] = j.Conditions.RecordedAttempts
+
+	j.Conditions = new(*j.Conditions)
+	j.Conditions.RecordedAttempts = nil
+	if j.Conditions.IsZero() {
+		j.Conditions = nil
+	}
+}
+
+// countResumed returns the preempted jobs that completed, and those of them which did so in clearly less time than they had run
+// before. A job that starts from zero cannot do that.
+func countResumed(byRow map[int64][]workloads.Attempt) (victims, resumed int) {
+	for _, attempts := range byRow {
+		var longest int64
+		for _, a := range attempts {
+			if a.Kind == workloads.AttemptPreempted {
+				longest = max(longest, a.Length)
+			}
+		}
+
+		last := attempts[len(attempts)-1]
+		if longest == 0 || last.Kind != workloads.AttemptCompleted {
+			continue
+		}
+		victims++
+		if float64(last.Length) < clearlyShorter*float64(longest) {
+			resumed++
+		}
+	}
+	return victims, resumed
+}
+
+// resumeIfShown gives the jobs checkpoints and the work that those have saved, if the log shows that its jobs resume. It returns
+// the interval of the checkpoints in ns, or 0.
+func resumeIfShown(t *loadedTrace) int64 {
+	victims, resumed := countResumed(t.attempts)
+	if resumed < fewestResumed || float64(resumed) < leastResumedShare*float64(victims) {
+		return 0
+	}
+
+	log := recorded.Log{CheckpointInterval: assumedInterval}
+	for _, j := range t.jobs.Edit() {
+		j.CheckpointInterval = cmp.Or(j.CheckpointInterval, assumedInterval)
+		attempts := t.attempts[j.Row]
+		if len(attempts) < 2 || j.Cancels() {
+			continue
+		}
+
+		for _, a := range attempts[:len(attempts)-1] {
+			if a.Kind == workloads.AttemptPreempted {
+				j.Duration = min(j.Duration+a.Length-log.Unsaved(a.Length), workloads.MaxTime)
+			}
+		}
+		if j.RequestedTime > 0 { // each attempt had that time
+			j.RequestedTime = max(j.RequestedTime, j.Duration)
+		}
+		if j.TimeLimit > 0 && j.TimeLimit <= j.Duration {
+			j.TimeLimit = 0
+		}
+	}
+
+	n := notice.Assumption(notice.WhatIfTerms, "%s %s, as %d of %d preempted jobs evidently resumed", notice.ResumedText, file.Duration(assumedInterval), resumed, victims)
+	t.assumptions = append(t.assumptions.Without(notice.PreemptedAttempts), n.Weighing(notice.MayChange))
+	t.warnings = t.warnings.Without(notice.SeemsResumed)
+	return assumedInterval
+}

@@ -1,0 +1,85 @@
+package site
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// A logRow is one attempt of a job of the whole cluster. Its times are hours of the day.
+type logRow struct {
+	partition, state   string
+	submit, start, end int
+}
+
+// attemptsLog has one job for each partition and day.
+func attemptsLog(days int, rows ...logRow) string {
+	log := "job_id,partition,state,submit_hours,start_hours,end_hours,gpus\n"
+	for day := range days {
+		for _, r := range rows {
+			log += fmt.Sprintf("%s-%d,%[1]s,%[3]s,%d,%d,%d,32\n", r.partition, day, r.state, 24*day+r.submit, 24*day+r.start, 24*day+r.end)
+		}
+	}
+	return log
+}
+
+var (
+	victimRow    = logRow{"scavenge", "Preempted", 0, 0, 2}
+	preemptorRow = logRow{"gpu", "Completed", 2, 2, 4}
+	rerunRow     = logRow{"scavenge", "Completed", 0, 4, 10}
+
+	preemptingLog = attemptsLog(12, victimRow, preemptorRow, rerunRow)
+)
+
+func TestALogShowsPreemption(t *testing.T) {
+	for _, c := range []struct {
+		name, log, policy   string
+		isFound, isRejected bool
+	}{
+		{"an assumed scheduler", preemptingLog, "", true, false},
+		{"Slurm", preemptingLog, "slurm", true, false},
+		{"kube-scheduler, which evicts four pods for each job", preemptingLog, "per-pod", true, false},
+		{"backfill", preemptingLog, "backfill", false, true},
+		{"strays", attemptsLog(9, victimRow, preemptorRow, rerunRow), "slurm", false, false},
+		{"failed nodes", strings.ReplaceAll(preemptingLog, "Preempted", "NODE_FAIL"), "slurm", false, false},
+		{"cancelled victims", attemptsLog(12, victimRow, preemptorRow), "slurm", false, true},
+		{"one partition", strings.ReplaceAll(preemptingLog, ",scavenge,", ",gpu,"), "slurm", false, true},
+		{"other waits", attemptsLog(12, logRow{"scavenge", "Preempted", 0, 0, 5}, logRow{"gpu", "Completed", 1, 5, 6}, logRow{"scavenge", "Completed", 0, 6, 12}), "slurm", false, true},
+		{"another count", attemptsLog(12, victimRow, preemptorRow, logRow{"scavenge", "Preempted", 0, 4, 5}, logRow{"scavenge", "Preempted", 0, 5, 6},
+			logRow{"scavenge", "Completed", 0, 6, 12}), "slurm", false, true},
+	} {
+		s := settle(t.Context(), t, c.log, Options{Policy: c.policy})
+		if s.Base.HasTiers() != c.isFound || (s.LacksPreemption != "") != c.isRejected {
+			t.Errorf("%s: tiers = %v and rejection = %q, want %v and %v", c.name, s.Base.HasTiers(), s.LacksPreemption, c.isFound, c.isRejected)
+		}
+	}
+}
+
+func TestJoiningRunsTakeTheStoredTiers(t *testing.T) {
+	stored := settle(t.Context(), t, preemptingLog, Options{})
+	joining := settle(t.Context(), t, preemptingLog, Options{Purpose: Purpose{Joins: stored.Base}})
+
+	want := map[string]file.PriorityClass{"scavenge": {Value: -1}}
+	for _, s := range []*Site{stored, joining} {
+		if !s.Base.HasTiers() || !maps.Equal(s.Base.PriorityClasses, want) || s.Scheduler.Value != scenario.PreemptingBatch {
+			t.Errorf("classes = %v under %s, want %v under slurm", s.Base.PriorityClasses, s.Scheduler.Value, want)
+		}
+	}
+}
+
+func TestWhatIfsAfterARejection(t *testing.T) {
+	log := attemptsLog(12, victimRow, preemptorRow)
+	if _, err := settle(t.Context(), t, log, Options{}, "preemption=false").Scenario(); err == nil {
+		t.Error("preemption=off is accepted, although today's replay has none")
+	}
+
+	s, err := settle(t.Context(), t, log, Options{}, "checkpoint=1h").Scenario()
+	if err != nil || !s.Warnings.Has(notice.UntestedCheckpoints) {
+		t.Errorf("checkpoints lack their note; error = %v", err)
+	}
+}
