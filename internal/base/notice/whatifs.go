@@ -10,6 +10,7 @@ const CapCost Code = "cap-cost"
 const (
 	RepairText       = "a failed node is back after"
 	CheckpointText   = "a checkpoint stops its job for"
+	ResumedText      = "today's jobs save their progress every"
 	FirstNodesText   = "the outage takes the first GPU nodes,"
 	FirstCohortText  = "the queues without a cohort join the first one,"
 	StoppedJobText   = "a stopped job queues again at once, as the youngest,"

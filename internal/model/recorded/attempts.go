@@ -13,14 +13,17 @@ type Attempt struct {
 	Start  int64
 	Length int64
 	GPUs   int64
+
+	IsPreempted bool
+	Discarded   int64 // the last part of Length, whose work a later attempt had to repeat
 }
 
 // End returns the time at which the attempt freed its GPUs.
 func (a Attempt) End() int64 { return a.Start + a.Length }
 
-// WorkWithin returns the milli-GPU x ns of the attempt that lie between two times.
+// WorkWithin returns the milli-GPU x ns of the attempt that lie between two times, without what was discarded.
 func (a Attempt) WorkWithin(from, to int64) float64 {
-	return demand.Job{Submit: a.Start, Duration: a.Length, GPUs: a.GPUs}.WorkWithin(from, to)
+	return demand.Job{Submit: a.Start, Duration: a.Length - a.Discarded, GPUs: a.GPUs}.WorkWithin(from, to)
 }
 
 // AppendTo adds the steps in which the attempt takes and frees its GPUs.
@@ -31,9 +34,11 @@ func (a Attempt) AppendTo(steps []demand.Step) []demand.Step {
 // Log has what a log shows of its jobs beyond their own fields. Its maps are by Job.Row. The zero value suits a log in which
 // each job has at most one attempt, and none began before the period.
 type Log struct {
-	FirstRuns map[int64]int64   // the length of the first attempt of each job that was interrupted
-	Earlier   map[int64]Earlier // nil if a scenario cuts the log or changes its pace
-	Pending   int               // the jobs that still waited at the end, whose work the log lacks
+	Interrupted        map[int64][]workloads.Attempt // all attempts of each job that was preempted or requeued
+	CheckpointInterval int64                         // after which a preempted job has saved its work; 0 if it starts from zero
+
+	Earlier map[int64]Earlier // nil if a scenario cuts the log or changes its pace
+	Pending int               // the jobs that still waited at the end, whose work the log lacks
 }
 
 // Earlier is what was left of a job that was running or waiting when the period of its log began. A simulation has such a job as
@@ -41,6 +46,7 @@ type Log struct {
 type Earlier struct {
 	Wait, Length int64
 	WaitedBefore int64 // the part of its wait that lies before the period
+	Age          int64 // the time from its submission to the period
 }
 
 // IsBacklog reports whether the job was waiting, and not running.
@@ -53,6 +59,7 @@ func EarlierAt(j *workloads.Job, at int64) Earlier {
 		Wait:         max(0, start-at),
 		Length:       start + j.Duration - max(at, start),
 		WaitedBefore: min(at, start) - j.Submit,
+		Age:          at - j.Submit,
 	}
 }
 
@@ -67,25 +74,29 @@ func (l *Log) EarlierOf(j *workloads.Job) (Earlier, bool) {
 
 // First returns the attempt that ended a job's recorded wait, and false if the log has no start for the job.
 func (l *Log) First(j *workloads.Job) (Attempt, bool) {
+	if attempts := l.ofInterrupted(j); attempts != nil {
+		return attempts[0], true
+	}
 	if earlier, isEarlier := l.EarlierOf(j); isEarlier {
 		return Attempt{Wait: earlier.Wait, Start: j.Submit + earlier.Wait, Length: earlier.Length, GPUs: j.TotalGPUs()}, true
 	}
 	if j.RecordedWait == 0 || j.Carried {
 		return Attempt{}, false
 	}
-
-	length, wasInterrupted := l.FirstRuns[j.Row]
-	if !wasInterrupted {
-		length = j.Duration
-	}
-	return Attempt{Wait: j.RecordedQueueWait(), Start: j.Submit + j.RecordedWait.Or(0), Length: length, GPUs: j.TotalGPUs()}, true
+	return Attempt{Wait: j.RecordedQueueWait(), Start: j.Submit + j.RecordedWait.Or(0), Length: j.Duration, GPUs: j.TotalGPUs()}, true
 }
 
 // AttemptsOf yields the attempts of a job whose times the log has, the earliest first.
 func (l *Log) AttemptsOf(j *workloads.Job) iter.Seq[Attempt] {
 	return func(yield func(Attempt) bool) {
-		if first, hasStarted := l.First(j); hasStarted {
-			yield(first)
+		first, hasStarted := l.First(j)
+		if !hasStarted || !yield(first) {
+			return
+		}
+		for _, attempt := range l.Later(j) {
+			if !yield(attempt) {
+				return
+			}
 		}
 	}
 }

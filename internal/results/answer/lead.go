@@ -102,6 +102,8 @@ func (a *Answer) headline(word func(notice.Note) string) (headline []string, dis
 		asked, further = effect, decision
 	}
 
+	asked = append(findings.Only(notice.UntestedCheckpoints).Sentences(), asked...)
+
 	// 3. What puts the whole answer in doubt precedes both, but a what-if or a comparison can still be told from the replay.
 	var doubt []string
 	switch lead := a.Lead(); {

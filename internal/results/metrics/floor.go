@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"maps"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -68,7 +69,10 @@ func (f *Floor) BusyShare(model string, replayed float64) float64 {
 }
 
 // floorOf returns nil unless the log of a run has recorded starts.
-func floorOf(r *sim.Result) *Floor {
+func floorOf(r *sim.Result) *Floor { return FloorFrom(math.MinInt32, r) }
+
+// FloorFrom is Run.Floor for the jobs from some priority up. Its ReplayedGPUs still covers all jobs.
+func FloorFrom(priority int32, r *sim.Result) *Floor {
 	use := hardware.Of(r.Config).Use
 	if use == nil || !hasJobs(r) {
 		return nil
@@ -83,6 +87,9 @@ func floorOf(r *sim.Result) *Floor {
 	// 2. Sum the use by queue and by model.
 	byModel := map[string]float64{}
 	for template, milli := range use.ByTemplate() {
+		if template.Priority < priority {
+			continue
+		}
 		class := loadClassOf(template, groups)
 		gpus := milli * replayed.factorOf(class) / topology.Milli
 		floor.GPUs += gpus

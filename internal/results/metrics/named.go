@@ -90,12 +90,14 @@ func Scope(name string) (prefix, metric string) {
 // ColumnTitle is Title in fewer words for the metric of a queue, a tenant or a GPU model, as in "llm's p95 wait".
 func ColumnTitle(name string) string {
 	s := splitName(name)
-	isNamed := s.kind == ByQueue || s.kind == ByTenant || s.kind == ByModel && s.group != needs.Several
+	isNamed := s.kind == ByQueue || s.kind == ByTenant || s.kind == ByModel && s.group != needs.Several || s.namesTier()
 	if !isNamed {
 		return Title(name)
 	}
 	return s.group + "'s " + s.title()
 }
+
+func (s scopedName) namesTier() bool { return s.kind == ByPriority && !isPriority(s.group) }
 
 // title is that of the metric without its group.
 func (s scopedName) title() string {
@@ -199,6 +201,9 @@ func (r *Run) Group(kind GroupKind, name string) *Group {
 // GroupOf returns the group that a metric names, or nil.
 func (r *Run) GroupOf(metric string) *Group {
 	s := splitName(metric)
+	if s.kind == ByPriority {
+		s.group = r.TierFigures.List().NumberOf(s.group)
+	}
 	if s.kind != ByModel {
 		return r.Group(s.kind, s.group)
 	}
@@ -257,6 +262,10 @@ func (s scopedName) whyAbsent(runs []*Run) string {
 	measured := false
 	for _, r := range runs {
 		measured = measured || r.WaitingTime != nil
+		if s.kind == ByPriority && r.TierFigures != nil {
+			names = lists.Distinct(append(names, r.TierFigures.List().Names()...))
+			continue
+		}
 		for _, g := range r.Groups {
 			if g.Kind == s.kind && !slices.Contains(names, g.Name) {
 				names = append(names, g.Name)
@@ -278,6 +287,9 @@ func (s scopedName) unknownGroup(condition string, names []string) string {
 		return "the cluster has only one GPU model: leave out " + s.with("")
 	}
 
+	if s.namesTier() {
+		s.kind = "tier"
+	}
 	expected := strings.Join(names[:min(len(names), shownGroups)], ", ")
 	if len(names) > shownGroups {
 		expected += ", ..."
@@ -286,7 +298,7 @@ func (s scopedName) unknownGroup(condition string, names []string) string {
 		s.kind, s.group, condition, text.Hint(s.group, names), cmp.Or(expected, "none"))
 }
 
-// GroupNames holds the queues, tenants and GPU models of some scenarios.
+// GroupNames holds the queues, tenants, tiers and GPU models of some scenarios.
 type GroupNames map[GroupKind][]string
 
 // GroupNamesOf returns those that a run of a configuration can have.
@@ -302,18 +314,20 @@ func GroupNamesOf(c *sim.Config) GroupNames {
 		tenants[job.Tenant] = true
 	}
 	names[ByTenant] = slices.Sorted(maps.Keys(tenants))
+	names[ByPriority] = hardware.Of(c).Tiers.Names()
 	if models := ModelGroups(c); models != nil {
 		names[ByModel] = models.Names
 	}
 	return names
 }
 
-// CheckGroups fails if a metric names a queue, tenant or GPU model that none of the scenarios has. It finds
+// CheckGroups fails if a metric names a queue, tenant, tier or GPU model that none of the scenarios has. It finds
 // most of the errors of Resolve before any run.
 func CheckGroups(metrics []string, scenarios []GroupNames) error {
 	for _, metric := range metrics {
 		s := splitName(metric)
-		if !slices.Contains([]GroupKind{ByQueue, ByTenant, ByModel}, s.kind) || !OnDemand(metric) {
+		hasName := slices.Contains([]GroupKind{ByQueue, ByTenant, ByModel}, s.kind) || s.namesTier()
+		if !hasName || !OnDemand(metric) {
 			continue
 		}
 		var names []string

@@ -57,6 +57,9 @@ func (f *Finding) ineligibleNotes() notice.List {
 	verbs := text.Plural(len(f.ineligible), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
 	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)
 	n.Policies = lists.Map(f.ineligible, (*Candidate).Label)
+	if slices.ContainsFunc(f.ineligible, (*Candidate).ignoresPreemption) {
+		n = n.WithRemedy("; ", "--set preemption=off compares all rows without preemption")
+	}
 	return notice.List{n}
 }
 

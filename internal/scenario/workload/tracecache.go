@@ -18,6 +18,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/traces"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Traces caches traces for the scenarios of one directory, so that each file is read and hashed
@@ -61,9 +62,10 @@ type traceKey string
 // loadedTrace is a trace whose sorted jobs are in a list instead of Trace.Jobs.
 type loadedTrace struct {
 	traces.Trace
-	jobs   *joblist.List
-	inputs []file.Input
-	hosts  func() *loggedHosts // hostsOfLog, called once
+	jobs     *joblist.List
+	attempts map[int64][]workloads.Attempt // of the interrupted jobs, by row
+	inputs   []file.Input
+	hosts    func() *loggedHosts // hostsOfLog, called once
 
 	assumptions, warnings notice.List
 }
@@ -97,6 +99,7 @@ func loadTrace(p decode.Path, given *file.Trace, format string, options traces.O
 	key := *given
 	key.Format, key.Window = format, nil
 	key.SkipOtherNodes, key.FindQueues, key.KeepPeriod = false, false, false // they apply after the reading
+	key.Priorities = ""
 	s := cache.of(traceKey(fmt.Sprintf("%#v %t\n%s", key, *labels.WantsMeasuredOn(&options), options.Objects)))
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -126,8 +129,13 @@ func readTrace(p decode.Path, given *file.Trace, format string, options traces.O
 	earlierInputs := len(files.Inputs)
 	openAll(p, given.Files(), nil, files, r, func(open []traces.File) {
 		jobs := &joblist.List{}
+		attempts := map[int64][]workloads.Attempt{}
+		keep := func(j *workloads.Job) {
+			takeAttempts(j, attempts)
+			jobs.Append(j)
+		}
 		options.More = open[1:]
-		t, err := traces.Stream(open[0].Content, open[0].Name, format, options, jobs.Append)
+		t, err := traces.Stream(open[0].Content, open[0].Name, format, options, keep)
 		if err != nil {
 			traceError(p.To("file"), err, r)
 			return
@@ -138,7 +146,7 @@ func readTrace(p decode.Path, given *file.Trace, format string, options traces.O
 			}
 		}
 		jobs.Sort()
-		out = &loadedTrace{Trace: *t, jobs: jobs}
+		out = &loadedTrace{Trace: *t, jobs: jobs, attempts: attempts}
 		out.hosts = sync.OnceValue(func() *loggedHosts { return hostsOfLog(slurm.PlacementsOf(t)) })
 		out.assumptions, out.warnings = t.TypedNotes()
 	})

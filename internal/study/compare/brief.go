@@ -40,6 +40,7 @@ func (c *Comparison) brief() *answer.Brief {
 		b.Cost = ranked.Cost
 		b.Overload = ranked.Overload
 		if last := len(rows) - 1; last >= 0 {
+			b.Tiers = answer.TiersIn("under "+rows[last].Labels[0], rows[last].TierFigures())
 			b.Models = answer.Models{Loads: rows[last].ModelLoads(), Row: "under " + rows[last].Labels[0]}
 		}
 		rows, b.AddedRows = withPackedRows(cases[0].Finding, rows)

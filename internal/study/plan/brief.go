@@ -31,6 +31,7 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 	if s.asIs != nil {
 		o.Assumed = s.asIs.answer.AssumedClauses()
 		o.Models = s.asIs.answer.Models()
+		o.Tiers = s.asIs.answer.Tiers()
 	}
 	if p.Kind == CannotTell {
 		s.refuse(p, o)

@@ -16,7 +16,7 @@ func HistoryOf(s *scenario.Scenario) metrics.LogHistory {
 	}
 
 	period := PeriodOf(s)
-	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s)}
+	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s), Tiers: recordedTiers(s)}
 }
 
 // PeriodOf returns the submissions that a scenario measures. The weekly waits and the weekly demand both have its weeks.

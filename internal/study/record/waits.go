@@ -76,6 +76,10 @@ func parseWaitMetric(c *sim.Config, name string) (m waitMetric, ok bool) {
 	}
 	m.statistic = strings.TrimSuffix(metric, "_seconds")
 
+	if t, isOfTier := metrics.TierOf(name, c); isOfTier {
+		group = t.Number()
+	}
+
 	var models *needs.Groups
 	if metrics.GroupKind(kind) == metrics.ByModel {
 		models = metrics.ModelGroups(c)

@@ -64,6 +64,10 @@ func (r *reading) applyChanges() (err error) {
 		if !stored.NamespaceIsTenant {
 			changes.Set("--trace", "workload.trace.namespaceIsTenant", "null")
 		}
+		if !stored.ReadTiers { // those up to 0.12 read neither the attempts nor the classes of a table
+			changes.Set("--trace", "workload.trace.readTiers", "null")
+			changes.Set("--trace", "priorityClasses", "null")
+		}
 		if !stored.FindQueues {
 			changes.Set("--trace", "workload.trace.findQueues", "null")
 		}

@@ -13,7 +13,7 @@ import (
 
 // withFloor raises the load of the submitted work to the floor of a run, if that overloads the cluster or a part of it.
 func (q *Question) withFloor(steady steadyState, run *metrics.Run, r *sim.Result) steadyState {
-	overloaded, load := q.overloadByFloor(run, r)
+	overloaded, load := q.overloadByFloor(run, r, steady.discarded)
 	if load <= fullLoad {
 		return steady
 	}
@@ -32,14 +32,14 @@ func (q *Question) withFloor(steady steadyState, run *metrics.Run, r *sim.Result
 }
 
 // overloadByFloor returns the widest part that the floor overloads, and its load. That is at most 1 if there is none.
-func (q *Question) overloadByFloor(run *metrics.Run, r *sim.Result) (busiest part, load float64) {
+func (q *Question) overloadByFloor(run *metrics.Run, r *sim.Result, discarded float64) (busiest part, load float64) {
 	floor := run.Floor
 	if floor == nil {
 		return part{}, 0
 	}
 
-	// 1. The cluster must carry all of it, also with the nodes that keep failing.
-	load = floor.GPUs * topology.Milli / max(1, gpusForLoad(r))
+	// 1. The cluster must carry all of it, also with the nodes that keep failing and the work that preemption discards.
+	load = (1 + discarded) * floor.GPUs * topology.Milli / max(1, gpusForLoad(r))
 	if load > fullLoad {
 		return part{}, load
 	}

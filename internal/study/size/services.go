@@ -128,6 +128,10 @@ func hasGroup(c *sim.Config, metric string) bool {
 		return models != nil && hardware.OneModel(name, models.Names) != ""
 	}
 
+	if _, isOfTier := metrics.TierOf(metric, c); isOfTier {
+		return true
+	}
+
 	groups := map[string]bool{}
 	for job := range c.Templates() {
 		switch metrics.GroupKind(kind) {

@@ -1,0 +1,72 @@
+package size
+
+import (
+	"cmp"
+	"math"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// This file keeps the jobs that a tier can preempt from buying nodes for that tier.
+
+// allTiers is the lowest priority that a job can have.
+const allTiers = math.MinInt32
+
+const lowerTiersFallBehind notice.Code = "lower-tiers-fall-behind"
+
+// lowestCounted returns the lowest priority whose jobs count towards the load. That is allTiers, unless each target names a tier
+// that preempts the lower ones under the policy of a label.
+func (q *Question) lowestCounted(own *scenario.Scenario, label string) int32 {
+	policy := lists.Find(own.Policies, func(p *scenario.PolicyChoice) bool { return p.Label == label })
+	if policy == nil || len(q.Targets) == 0 || !own.ObeysTiers(*policy) {
+		return allTiers
+	}
+
+	lowest := int32(math.MaxInt32)
+	for _, t := range q.Targets {
+		named, isOfTier := metrics.TierOf(t.Metric, own.Config)
+		if !isOfTier {
+			return allTiers
+		}
+		lowest = min(lowest, named.Priority)
+	}
+	return lowest
+}
+
+// discardedTime returns the ns for which a preempted job has run in vain.
+func discardedTime(row *sim.JobRow) int64 {
+	if row.Evictions[sim.CausePreempted] == 0 || row.GPUs == 0 {
+		return 0
+	}
+	return int64(row.Spent.Lost.Float64() / float64(row.GPUs))
+}
+
+// LowerTierNotes warns if a size keeps up only with the tiers of the targets.
+func (p *Point) LowerTierNotes() notice.List {
+	load := p.median(func(s *Seed) float64 { return s.steady.loadOfAllTiers })
+	if load <= fullLoad || p.isOverloaded() {
+		return nil
+	}
+	return notice.List{notice.Doubt(lowerTiersFallBehind, "The lower tiers fall behind at this size: with them and the work that preemption discards, the load is %.0f%%.", 100*load)}
+}
+
+// Tiers is the line on the tiers, for the row that Models describes.
+func (a *Answer) Tiers() answer.Tiers {
+	f, q := cmp.Or(a.leader(), &a.Policies[0]), a.question
+	switch {
+	case f.Today != nil && !q.isWhole:
+		return answer.TiersOfBase(f.Today.point.tierFigures(), q.isWhatIf())
+	case f.sufficient != nil:
+		return answer.TiersIn("at "+label(f.sufficient.Values), f.sufficient.tierFigures())
+	}
+	return answer.Tiers{}
+}
+
+func (p *Point) tierFigures() *metrics.TierFigures {
+	return metrics.MeanTierFigures(lists.Map(p.Seeds, func(s Seed) *metrics.TierFigures { return s.tiers }))
+}
