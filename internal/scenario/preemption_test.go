@@ -51,6 +51,7 @@ func TestWhichPoliciesPreempt(t *testing.T) {
 		{"only pods", "preempt", rankedClasses + onlyQueue, "per-pod"},
 		{"quotas", "tiers", rankedClasses + teamQueues, "gang gang-topology volcano"},
 		{"Kueue's classes", "tiers", kueueClasses + onlyQueue, "gang gang-topology slurm"},
+		{"another setting of a queue", "tiers", rankedClasses + "queues: [{name: a, preemption: {reclaimWithinCohort: Never}}]", all},
 		{"a queue's own setting", "tiers", kueueClasses + "queues: [{name: a, preemption: {withinClusterQueue: Never}}]", ""},
 	} {
 		s := tiered(t, classesLog, "priorities: "+c.priorities, c.fields)

@@ -26,3 +26,6 @@ const (
 	victimsText         = "jobs are preempted about as often as in the log, if the victims are those of "
 	lacksPreemptionText = "the site preempts, but the replay does not: "
 )
+
+// AssumedPreemptorText is stored with a purchase for a site with tiers and quotas, whose scheduler nobody has named.
+const AssumedPreemptorText = "the assumed Slurm does not preempt within a team's quota, so the waits of the tiers can be far off; if you run Kueue, give --policy kueue"

@@ -25,6 +25,8 @@ func Marked(label string, c *Candidate, among []*Candidate) string {
 func MarkedInChart(label string, c *Candidate, among []*Candidate) string {
 	if c.ignoresQuotas() {
 		label += noQuotasWords
+	} else if c.ignoresPreemption() {
+		label += " (ignores tiers)"
 	} else if c.hasLooserRules(among) {
 		label += fewerLimitsWords
 	}

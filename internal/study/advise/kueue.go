@@ -116,7 +116,7 @@ func switchQueueingStrategy(s *setup) *edit {
 			return
 		}
 		p.ExpectAdmissible(switched)
-		if slices.ContainsFunc(s.file.Queues, preempts) { // the undo lets the jobs behind the first one preempt
+		if someQueuePreempts(s.file) { // the undo lets the jobs behind the first one preempt
 			p.UndoRisks = append(p.UndoRisks, kueuescript.Risk{Option: kueuescript.AllowEvictions, Text: preemptionRisk})
 		}
 	}
@@ -128,7 +128,7 @@ const preemptionRisk = "Some queues preempt, so jobs that wait now can evict run
 
 // riskPreemption names that risk if some queue preempts. Otherwise the script checks that still none does.
 func (e *edit) riskPreemption(s *setup) {
-	if slices.ContainsFunc(s.file.Queues, preempts) {
+	if someQueuePreempts(s.file) {
 		e.risk(Evicts, preemptionRisk)
 	} else {
 		e.expectsNoPreemption = true
@@ -137,6 +137,10 @@ func (e *edit) riskPreemption(s *setup) {
 
 func reclaims(q file.Queue) bool {
 	return q.Preemption != nil && q.Preemption.ReclaimWithinCohort != "" && q.Preemption.ReclaimWithinCohort != "Never"
+}
+
+func someQueuePreempts(f *file.File) bool {
+	return f.HasTiers() || f.Preempts() || slices.ContainsFunc(f.Queues, preempts)
 }
 
 func preempts(q file.Queue) bool {

@@ -254,8 +254,8 @@ func (s *setup) modifySlurm(in instructions, entity, name string, settings ...st
 }
 
 // riskSlurmPreemption is for a change that lets more jobs start.
-func (e *edit) riskSlurmPreemption(site *file.Slurm) {
-	if kind := site.Preemption.Type; kind != "" && kind != "none" {
+func (e *edit) riskSlurmPreemption(f *file.File) {
+	if kind := file.Or(f.Slurm, file.Slurm{}).Preemption.Type; f.Preempts() || kind != "" && kind != "none" {
 		e.risk(Evicts, "Preemption is on, so a job that a limit kept waiting can preempt running jobs at once.")
 	}
 }
@@ -310,6 +310,6 @@ func removeSiteLimits(s *setup) *edit {
 	if len(e.sets) > ofAccounts {
 		e.caveat = "A QOS belongs to every cluster of the accounting database, so their limits change too."
 	}
-	e.riskSlurmPreemption(site)
+	e.riskSlurmPreemption(s.file)
 	return e.orNil()
 }

@@ -49,7 +49,7 @@ func doubleUserLimits(s *setup) *edit {
 		s.modifySlurm(undo, "qos", q.Name, before.words()...)
 	}
 	e.text = fmt.Sprintf("Double the limits for each user that hold jobs back (QOS %s).", decode.Printable(strings.Join(names, ", ")))
-	e.riskSlurmPreemption(site)
+	e.riskSlurmPreemption(s.file)
 	return e.orNil()
 }
 

@@ -53,6 +53,9 @@ func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting, d division)
 	if cause == nil || s.StatesLimits() {
 		return nil
 	}
+	if d == byTeamAboveVictims { // --quotas would limit the lower tier too
+		return nil
+	}
 	g, names := queuesOf(s)
 	if cause.Evidence.Limit.Kind == metrics.OfAccount {
 		g, names = byAccount, accountsOf(s)

@@ -3,6 +3,7 @@ package site
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -81,5 +82,15 @@ func TestWhatIfsAfterARejection(t *testing.T) {
 	s, err := settle(t.Context(), t, log, Options{}, "checkpoint=1h").Scenario()
 	if err != nil || !s.Warnings.Has(notice.UntestedCheckpoints) {
 		t.Errorf("checkpoints lack their note; error = %v", err)
+	}
+}
+
+func TestAPurchaseDoubtsTheAssumedSlurmBesideQuotas(t *testing.T) {
+	for quotas, want := range map[string]bool{"none": false, "gpu=32,scavenge=32": true} {
+		o := Options{Quotas: quotas, Purpose: Purpose{Use: ForPlan}}
+		s := settle(t.Context(), t, preemptingLog, o, "workload.trace.priorities=tiers", "priorityClasses={scavenge: -1}")
+		if got := slices.Contains(s.Purchase.Base.Assumed, notice.AssumedPreemptorText); got != want {
+			t.Errorf("quotas %s: doubt = %v, want %v", quotas, got, want)
+		}
 	}
 }

@@ -202,6 +202,9 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	seed.lacksReplays = false
 	seed.basis.Replays = len(seed.times)
 	seed.takeIdleHours(later.measured)
+	if own.Replays <= 1 { // with stated replays, the run has the means already
+		seed.takeTierFigures(later.measured)
+	}
 
 	// 1. The mean of the replays has to meet each bound on a time.
 	first := *seed

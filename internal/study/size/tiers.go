@@ -17,7 +17,8 @@ import (
 // allTiers is the lowest priority that a job can have.
 const allTiers = math.MinInt32
 
-const lowerTiersFallBehind notice.Code = "lower-tiers-fall-behind"
+// LowerTiersFallBehind is the code of the note on a size that keeps up only with the higher tiers.
+const LowerTiersFallBehind notice.Code = "lower-tiers-fall-behind"
 
 // lowestCounted returns the lowest priority whose jobs count towards the load. That is allTiers, unless each target names a tier
 // that preempts the lower ones under the policy of a label.
@@ -46,13 +47,13 @@ func discardedTime(row *sim.JobRow) int64 {
 	return int64(row.Spent.Lost.Float64() / float64(row.GPUs))
 }
 
-// LowerTierNotes warns if a size keeps up only with the tiers of the targets.
-func (p *Point) LowerTierNotes() notice.List {
+// lowerTierNotes warns if a size keeps up only with the tiers of the targets.
+func (p *Point) lowerTierNotes() notice.List {
 	load := p.median(func(s *Seed) float64 { return s.steady.loadOfAllTiers })
 	if load <= fullLoad || p.isOverloaded() {
 		return nil
 	}
-	return notice.List{notice.Doubt(lowerTiersFallBehind, "The lower tiers fall behind at this size: with them and the work that preemption discards, the load is %.0f%%.", 100*load)}
+	return notice.List{notice.Doubt(LowerTiersFallBehind, "The lower tiers fall behind at this size: with them and the work that preemption discards, the load is %.0f%%.", 100*load)}
 }
 
 // Tiers is the line on the tiers, for the row that Models describes.
@@ -69,4 +70,16 @@ func (a *Answer) Tiers() answer.Tiers {
 
 func (p *Point) tierFigures() *metrics.TierFigures {
 	return metrics.MeanTierFigures(lists.Map(p.Seeds, func(s Seed) *metrics.TierFigures { return s.tiers }))
+}
+
+// takeTierFigures makes those of the first replay the means of all.
+func (s *Seed) takeTierFigures(later []metrics.Replay) {
+	if s.tiers == nil {
+		return
+	}
+	all := []*metrics.TierFigures{s.tiers}
+	for _, replay := range later {
+		all = append(all, replay.Run().TierFigures)
+	}
+	s.tiers = metrics.MeanTierFigures(all)
 }

@@ -160,6 +160,7 @@ func (r *Review) columns(rows []*Setup) []ranking.Measure {
 
 	if r.quotesWait() {
 		columns = append(columns, ranking.WaitColumn)
+		columns = append(columns, ranking.TopTierColumn(&r.Base.Candidate)...)
 	}
 	if m := r.busyOfResized(); m != nil {
 		columns = append(columns, r.column(m))

@@ -1,0 +1,64 @@
+package size
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// sizeTiers searches the nodes for a log with some rows on each of 40 days, each with its hour of the day, its hours, its GPUs and its priority.
+func sizeTiers(t *testing.T, fields, target string, rows ...[4]int) *PolicyResult {
+	t.Helper()
+	log := "submit_hours,duration_hours,gpus,priority,recorded_wait_hours\n"
+	for day := range 40 {
+		for _, r := range rows {
+			log += fmt.Sprintf("%d,%d,%d,%d,0\n", 24*day+r[0], r[1], r[2], r[3])
+		}
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+
+	f := parse(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\npolicies: [gang]\nworkload: {trace: {file: jobs.csv, priorities: tiers}}\n"+fields)
+	targets, err := ParseTargets([]string{target})
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := Ask([]string{"cluster.synthetic.hosts=1,2,3,4"}, &study.Evaluator{Base: f, Dir: dir}, targets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	q.AcceptLoad = true
+	_, result := findAnswer(t, q)
+	return result
+}
+
+func TestTheLoadOfATarget(t *testing.T) {
+	// The higher tier has a twelfth of a node, and the lower one two and a half nodes.
+	scavenged := [][4]int{{0, 20, 8, 0}, {0, 20, 8, 0}, {0, 20, 8, 0}, {21, 2, 8, 1}}
+	// On one node, the job of 14 hours never fits between two that preempt it.
+	discarding := [][4]int{{0, 14, 8, 0}, {10, 1, 8, 1}, {22, 1, 8, 1}}
+
+	for _, c := range []struct {
+		name, fields, target string
+		rows                 [][4]int
+		nodes                string
+		fallsBehind          bool
+	}{
+		{"the higher tier", "", "tier.1.p95<=300d", scavenged, "1", true},
+		{"the lower tier", "", "tier.0.p95<=300d", scavenged, "3", false},
+		{"all jobs", "", "p95<=300d", scavenged, "3", false},
+		{"a tier that does not preempt", "preemption: false", "tier.1.p95<=300d", scavenged, "3", false},
+		{"discarded work", "", "p95<=300d", discarding, "2", false},
+		{"none discarded", "preemption: false", "p95<=300d", discarding, "1", false},
+	} {
+		p := sizeTiers(t, c.fields, c.target, c.rows...).decisive()
+		if p.Values[0] != c.nodes || (p.lowerTierNotes() != nil) != c.fallsBehind {
+			t.Errorf("%s: nodes = %s and notes = %v, want %s and %v", c.name, p.Values[0], p.lowerTierNotes(), c.nodes, c.fallsBehind)
+		}
+	}
+}
