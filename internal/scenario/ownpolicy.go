@@ -12,9 +12,9 @@ import (
 
 // Root returns the policy from which the choice derives in the end, or its own name. Whatever holds for
 // a scheduler holds for the policies that a user derives from it.
-func (c *PolicyChoice) Root() string { return rootOf(c.Declaration) }
+func (c *PolicyChoice) Root() string { return builtinBaseOf(c.Declaration) }
 
-func rootOf(d *policies.Declaration) string {
+func builtinBaseOf(d *policies.Declaration) string {
 	for d.Base != "" {
 		d, _ = policies.Lookup(d.Base) // Register has checked it
 	}

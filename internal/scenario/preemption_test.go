@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -140,5 +141,22 @@ func TestTheFieldsOfTiersAreInTheHash(t *testing.T) {
 	}
 	if !seen[tiered(t, classesLog, "readTiers: true", onlyQueue).Hash()] {
 		t.Error("readTiers changes the hash of a log whose jobs it leaves alone")
+	}
+}
+
+func TestClassesWithoutAnOrderGetACaveat(t *testing.T) {
+	for fields, want := range map[string]bool{"": true, "priorityClasses: {high: -1, low: -1}": true, "priorityClasses: {low: -1}": false, rankedClasses: false} {
+		if got := tiered(t, classesLog, "readTiers: true", onlyQueue+fields).Warnings.Has("unranked-classes"); got != want {
+			t.Errorf("%q: caveat = %v, want %v", fields, got, want)
+		}
+	}
+}
+
+func TestADerivedPolicyObeysAsItsBase(t *testing.T) {
+	s := tiered(t, classesLog, "priorities: tiers", rankedClasses+teamQueues)
+	for base, want := range map[string]bool{"gang": true, "per-pod": false} {
+		if got := s.ObeysTiers(PolicyChoice{Name: "own", Declaration: &policies.Declaration{Name: "own", Base: base}}); got != want {
+			t.Errorf("derived from %s: obeys = %v, want %v", base, got, want)
+		}
 	}
 }

@@ -8,8 +8,8 @@ import (
 func TestTheNoteOnPrioritiesFitsTheScheduler(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,gpus,priority\n1,0,60,8,1\n2,9,60,8,5\n"
 	for _, c := range []struct{ policy, within, remedy string }{
-		{"per-pod", "Never", "priorities=preempt"},
-		{"gang", "Never", "withinClusterQueue"},
+		{"per-pod", "Never", "preemption=on"},
+		{"gang", "Never", "preemption=on"},
 		{"gang", "LowerPriority", ""},
 	} {
 		queues := "queues: [{name: default, quota: {gpu: 8}, preemption: {withinClusterQueue: " + c.within + "}}]"

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -34,6 +33,7 @@ type Group struct {
 	Kind    GroupKind `json:"kind"`
 	Name    string    `json:"name"` // for a size class, its SizeName
 	Metrics Values    `json:"metrics"`
+	Tier    string    `json:"tier,omitempty"` // for a priority, the name of its tier if it has one
 }
 
 // GroupKey identifies a group across runs.
@@ -51,8 +51,8 @@ func (g *Group) Label() string {
 		return "jobs that take several GPU models"
 	case g.Kind == ByModel:
 		return "jobs that need " + g.Name
-	case g.Kind == ByPriority && !isPriority(g.Name):
-		return "jobs of tier " + g.Name
+	case g.Tier != "", g.Kind == ByPriority && !isPriority(g.Name):
+		return "jobs of tier " + cmp.Or(g.Tier, g.Name)
 	}
 	return "jobs of " + string(g.Kind) + " " + cmp.Or(g.Name, "(none)")
 }
@@ -262,7 +262,7 @@ func (g *groupings) measure() []Group {
 		g.sizes.groups(BySize, all, SizeName),
 		ofQueues,
 		g.tenants.groups(ByTenant, all, func(name string) string { return name }),
-		g.priorities.groups(ByPriority, nil, func(p int32) string { return strconv.Itoa(int(p)) }),
+		measurePriorities(g.priorities, hardware.Of(r.Config).Tiers),
 		ofModels,
 	)
 }

@@ -1,6 +1,7 @@
 package metrics
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,6 +25,14 @@ type TierFigures struct {
 type TierWait struct {
 	tier.Tier
 	P95 *float64 `json:"wait_p95_seconds"` // null if it falls on a job that has not started
+}
+
+func measurePriorities(sums grouping[int32], tiers tier.List) []Group {
+	groups := sums.groups(ByPriority, nil, func(priority int32) string { return tiers.At(priority).Number() })
+	for i, priority := range slices.Sorted(maps.Keys(sums)) {
+		groups[i].Tier = tiers.At(priority).Name()
+	}
+	return groups
 }
 
 // tierFiguresOf returns nil unless jobs of some tier were submitted in the window.

@@ -292,7 +292,9 @@ workload:
     skipOtherNodes: true
     namespaceIsTenant: true
     findQueues: true
+    readTiers: true
     priorities: order
+priorityClasses: {high: {value: 1000, kind: PriorityClass, preemptionPolicy: Never}}
 ---
 workload:
   jobs:

@@ -64,9 +64,13 @@ func askForRanks(jobs *joblist.List, w *file.Workload, r *stage.Report) {
 		return
 	}
 	if names := namesIn(tier.Class, jobs); len(names) > 1 {
-		n := notice.Doubt(unrankedClasses, "the log's priority classes (%s) have no order, so all jobs have one priority", text.Few(lists.Filter(names, isNamed), stage.MaxListed))
-		r.Warnings.Add(n.WithRemedy("; ", "rank them with --set 'priorityClasses={NAME: 2, NAME: 1}'"))
+		warnOfUnranked(lists.Filter(names, isNamed), "all jobs have one priority", r)
 	}
+}
+
+func warnOfUnranked(names []string, consequence string, r *stage.Report) {
+	n := notice.Doubt(unrankedClasses, "the order of the log's priority classes (%s) is unknown, so %s", text.Few(names, stage.MaxListed), consequence)
+	r.Warnings.Add(n.WithRemedy("; ", "rank them with --set 'priorityClasses={NAME: 2, NAME: 1}'"))
 }
 
 // applyImported gives the jobs the classes of a cluster. isOtherLog is false for the cluster's own history, which says what its pods have.
@@ -126,8 +130,13 @@ func (classes priorityClasses) applyStated(jobs *joblist.List, r *stage.Report) 
 
 	// Negative values single out the lower tiers. Beside any others, a forgotten class would silently become the lowest.
 	listsHigherTiers := classes.some(func(c file.PriorityClass) bool { return c.Value >= 0 })
-	if listsHigherTiers && slices.ContainsFunc(namesIn(tier.Class, jobs), isRanked) {
+	logged := lists.Filter(namesIn(tier.Class, jobs), isNamed)
+	values := lists.Distinct(lists.Map(logged, func(name string) int32 { return classes[name].Value }))
+	switch {
+	case listsHigherTiers && slices.ContainsFunc(logged, isRanked):
 		classes.requireAll(jobs, r)
+	case len(values) < len(logged):
+		warnOfUnranked(logged, "some of them have one priority", r)
 	}
 
 	// Slurm's default QOS is called normal, as many partitions are, so a column that tells jobs apart comes first.

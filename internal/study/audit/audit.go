@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -18,6 +19,7 @@ type Log struct {
 	ByModel map[string]int64 // the GPUs of each model
 	Outages []Outage         // in order; each begins and ends with a submission, start or end
 
+	Tiers  tier.List // names the priorities
 	Origin time.Time // of the times; zero if the log has no dates
 
 	LacksEarlierJobs bool // those that were running or waiting at the first submission

@@ -31,7 +31,7 @@ func (a *Audit) SlowClass() *Class {
 	divisions := []func(*Job) Class{
 		func(j *Job) Class { return Class{Name: "queue " + j.Queue} },
 		func(j *Job) Class { return Class{Name: "QOS " + j.QOS} },
-		func(j *Job) Class { return Class{Name: "priority " + strconv.Itoa(int(j.Priority))} },
+		a.classOfPriority,
 	}
 	if a.Burst() == nil { // which says more about a user or a week
 		divisions = append(slices.Insert(divisions, 0, classOfUser), a.busyPeriod(measured, 7, "week"), a.busyPeriod(measured, 10, "ten days"))
@@ -52,6 +52,14 @@ func (a *Audit) SlowClass() *Class {
 		}
 	}
 	return nil
+}
+
+func (a *Audit) classOfPriority(j *Job) Class {
+	own := a.log.Tiers.At(j.Priority)
+	if own.Names == nil {
+		return Class{Name: own.String()}
+	}
+	return Class{Name: "tier " + own.Name()}
 }
 
 func classOfUser(j *Job) Class {

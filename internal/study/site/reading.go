@@ -64,10 +64,6 @@ func (r *reading) applyChanges() (err error) {
 		if !stored.NamespaceIsTenant {
 			changes.Set("--trace", "workload.trace.namespaceIsTenant", "null")
 		}
-		if !stored.ReadTiers { // those up to 0.12 read neither the attempts nor the classes of a table
-			changes.Set("--trace", "workload.trace.readTiers", "null")
-			changes.Set("--trace", "priorityClasses", "null")
-		}
 		if !stored.FindQueues {
 			changes.Set("--trace", "workload.trace.findQueues", "null")
 		}
@@ -79,6 +75,15 @@ func (r *reading) applyChanges() (err error) {
 	}
 	if r.Changes.SetsLog() && r.Joins != nil && !r.Joins.KeepHardQuotas {
 		changes.Set("--trace", "keepHardQuotas", "null")
+	}
+
+	// Nor did they read the attempts of a table, or any classes.
+	readsTiers := r.Changes.SetsLog() || r.ComparesOnDump && file.Or(r.Scenario.Workload.Trace, file.Trace{}).ReadTiers
+	if readsTiers && r.Joins != nil && !file.Or(r.Joins.Workload.Trace, file.Trace{}).ReadTiers {
+		changes.Set("--trace", "workload.trace.readTiers", "null")
+		if !r.Changes.Sets("priorityClasses") {
+			changes.Set("--trace", "priorityClasses", "null")
+		}
 	}
 
 	r.input, err = input.Load(input.Request{
