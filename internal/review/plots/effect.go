@@ -141,8 +141,19 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *figure.Chart {
 	if e.After.ExpectedWait != nil {
 		caption = sentences(caption, sweep.ExpectedLegend)
 	}
-	c := fittedChart("The wait and the delay", caption, waits, delays)
-	c.Columns = 2
+
+	// Both figures can fall while the highest tier pays for that.
+	panels := []figure.Panel{waits, delays}
+	for _, column := range ranking.TopTierColumn(e.Before.Setup) {
+		top := e.Before.Setup.TierFigures().Waits[0].Tier
+		seconds := func(s ranking.EffectSide) *float64 {
+			return file.Or(s.Setup.TierFigures().WaitOf(top), metrics.TierWait{}).P95
+		}
+		panels = append(panels, panel(column.Heading, seconds, func(s ranking.EffectSide) string { return column.Cell(s.Setup) }))
+	}
+
+	c := fittedChart("The wait and the delay", caption, panels...)
+	c.Columns = len(panels)
 	return c
 }
 
