@@ -2,8 +2,11 @@ package sim
 
 import (
 	"fmt"
+	"math/bits"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -87,6 +90,7 @@ func (w *clusterState) flavorSet(s *set, ps *workloads.PodSet, queue int32) {
 	}
 	s.variants = w.variants[key]
 	s.tainted, s.mismatched = w.refusals(ps, queue)
+	s.mismatched |= w.flavorsWithoutRoom(ps, s.onePerNode)
 	if w.tasByFlavor {
 		w.matchTopologies(s, ps, queue)
 	}
@@ -159,6 +163,28 @@ func (w *clusterState) refusals(ps *workloads.PodSet, queue int32) (tainted, mis
 		}
 	}
 	return tainted, mismatched
+}
+
+// flavorsWithoutRoom returns the flavors of modelFlavors whose nodes can never hold a PodSet. Kueue looks only at quota, so it
+// would admit the job to such a flavor again and again. That is true of a site's own flavors, but nobody has stated these.
+func (w *clusterState) flavorsWithoutRoom(ps *workloads.PodSet, onePerNode bool) (unfit uint64) {
+	if !hardware.Of(w.cfg).HasModelFlavors {
+		return 0
+	}
+	if w.usableNodes == nil {
+		w.usableNodes = needs.NewFinder(needs.Site{Cluster: w.cfg.Cluster})
+	}
+
+	job := workloads.Job{OnePodPerNode: onePerNode}
+	for i, f := range w.cfg.Flavors {
+		if w.usableNodes.Room(&job, ps, f.Models[0]) < ps.BarrierPods() {
+			unfit |= 1 << i
+		}
+	}
+	if bits.OnesCount64(unfit) == len(w.cfg.Flavors) { // its verdict should name the nodes, and not the flavors
+		return 0
+	}
+	return unfit
 }
 
 // hasWantedModel compares GPU models as Kueue compares the node label for which they stand.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -221,6 +222,29 @@ func TestAFlavorWithoutTheRequestedLevelIsSkipped(t *testing.T) {
 		skips := where[0] == " spot"
 		if skips != c.wantSkip {
 			t.Errorf("%s: the job ran on %q", name, where[0])
+		}
+	}
+}
+
+// A site's own flavor admits a pod that is too large for its nodes, as in Kueue. One that gangplan has made up does not.
+func TestAMadeUpFlavorTrapsNoJob(t *testing.T) {
+	for _, isMadeUp := range []bool{false, true} {
+		cfg := flavorConfig(t, flavored(1, 60))
+		cfg.Flavors = []topology.Flavor{{Name: "small", Models: []string{"small"}}, {Name: "large", Models: []string{"large"}}}
+		hardware.Of(cfg).HasModelFlavors = isMadeUp
+
+		var err error
+		cfg.Cluster, err = topology.Build([]string{"host"}, []topology.Node{
+			{Name: "small", GPUModel: "small", Allocatable: topology.DefaultAllocatable(2)},
+			{Name: "large", GPUModel: "large", Allocatable: topology.DefaultAllocatable(4)},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		_, r := runFlavors(t, cfg, "gang", nil)
+		if row, _ := r.Outcome(0); (row.State == sim.Finished) != isMadeUp {
+			t.Errorf("state with made-up flavors = %t: %v", isMadeUp, row.State)
 		}
 	}
 }

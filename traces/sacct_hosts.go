@@ -25,6 +25,9 @@ func (s *sacct) readPlacement(e *entry, tres slurm.TRES) {
 	if hasRun && hasGPUs {
 		s.addHostUse(e, hosts, tres)
 	}
+	if tookAnyType := tres.GPUType != "" && e.job.Slurm.GPUType == ""; tookAnyType {
+		log.AddGivenType(e.job.Row, tres.GPUType)
+	}
 
 	isComponent := strings.Contains(e.job.ID, "+")
 	if !hasGPUs && !isComponent {

@@ -10,12 +10,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/outages"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -239,9 +239,8 @@ func noteUnusableSpares(c *sim.Config, r *stage.Report) {
 
 func nodeWithoutSpare(set *workloads.PodSet, c *sim.Config) string {
 	nodes := c.Cluster.Nodes
-	selects := func(node int32) bool {
-		return topology.MatchAll(set.NodeSelector, nodes[node].Labels) && set.NodeAffinity.Allows(nodes[node].Labels)
-	}
+	byLabels := &workloads.PodSet{NodeSelector: set.NodeSelector, NodeAffinity: set.NodeAffinity}
+	selects := func(node int32) bool { return needs.Selects(byLabels, &nodes[node]) }
 	for _, pool := range c.Spares {
 		if i := slices.IndexFunc(pool.Nodes, selects); i >= 0 && !selects(pool.Spares[0]) {
 			return nodes[pool.Nodes[i]].Name

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/topology"
@@ -79,7 +79,7 @@ func TestDemandAndRulesSelectTheJobsThatAcceptOnlyAModel(t *testing.T) {
 	} {
 		got := map[string]int{}
 		for j := range mustHaveTwoModels(t, strings.Fields(changes)...).Config.Templates() {
-			got[podsets.OnlyModel(j)]++
+			got[needs.NamedModel(j)]++
 		}
 		if !maps.Equal(got, want) {
 			t.Errorf("%s: jobs by model = %v, want %v", changes, got, want)

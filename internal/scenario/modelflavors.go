@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -41,13 +41,14 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		return queues
 	}
 	pools := poolsByModel(cluster)
-	if len(pools) < 2 || len(pools) > quotas.MaxFlavors || needsSeveralPools(c, pools) {
+	if len(pools) < 2 || len(pools) > quotas.MaxFlavors || needsSeveralPools(c, cluster, pools) {
 		return queues
 	}
 
 	// 2. Each pool gets a flavor. Kueue tries them in their order, and a job with a choice should leave the scarce GPUs to the others.
+	finder := needs.NewFinder(cluster.QuotaSite())
 	if f.HasModelQuotas() {
-		sortByLoad(pools, c)
+		sortByLoad(pools, c, finder)
 	}
 	divided := queues
 	divided.Queues = slices.Clone(queues.Queues)
@@ -60,7 +61,7 @@ func withModelFlavors(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 		return flavor
 	})
 
-	modelsOfQueue := ModelsBy(func(j *workloads.Job) string { return j.Queue }, c)
+	modelsOfQueue := ModelsBy(func(j *workloads.Job) string { return j.Queue }, c, finder)
 	for i := range divided.Queues {
 		q := &divided.Queues[i]
 
@@ -209,11 +210,11 @@ func poolsByModel(cluster *clusters.Cluster) []*modelPool {
 
 // sortByLoad puts the pools with the least work for each GPU first. Only the jobs that need one model count. The GPUs are those
 // before scaling, so that all sizes have one order.
-func sortByLoad(pools []*modelPool, c *sim.Config) {
+func sortByLoad(pools []*modelPool, c *sim.Config, finder *needs.Finder) {
 	work := map[string]float64{}
 	for i := range c.NumJobs() {
 		job := c.Job(i)
-		if model := podsets.OnlyModel(&job); model != "" {
+		if model := finder.OnlyModel(&job); model != "" {
 			work[model] += float64(float64(job.TotalGPUs()) * float64(job.Duration))
 		}
 	}
@@ -226,13 +227,21 @@ func sortByLoad(pools []*modelPool, c *sim.Config) {
 }
 
 // needsSeveralPools reports whether some PodSet may use several pools, and is too large for each.
-func needsSeveralPools(c *sim.Config, pools []*modelPool) bool {
+func needsSeveralPools(c *sim.Config, cluster *clusters.Cluster, pools []*modelPool) bool {
+	finder := needs.NewFinder(cluster.DeclaredSite())
 	for job := range c.DistinctTemplates() {
 		for i := range job.PodSets {
 			set := &job.PodSets[i]
-			usable := lists.Filter(pools, func(p *modelPool) bool { return acceptsModel(set, p.model) })
+			usable := lists.Filter(pools, func(p *modelPool) bool { return needs.AcceptsModel(set, p.model) })
 			fitsOne := slices.ContainsFunc(usable, func(p *modelPool) bool { return p.holds(set) })
 			if len(usable) > 1 && !fitsOne {
+				return true
+			}
+
+			// A pool with enough GPUs may still have too few nodes that suit the pods.
+			room := lists.Map(pools, func(p *modelPool) int64 { return int64(finder.Room(job, set, p.model)) })
+			pods := int64(set.BarrierPods())
+			if slices.Max(room) < pods && pods <= lists.Sum(room) {
 				return true
 			}
 		}

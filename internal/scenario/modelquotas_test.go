@@ -172,7 +172,7 @@ func TestAQueueForAModelIsChecked(t *testing.T) {
 }
 
 func TestOnlyPodsThatMayUseSmallNodesAreTooLargeForThem(t *testing.T) {
-	for model, want := range map[string]bool{"h100": false, "l40s": true, "": true} {
+	for model, want := range map[string]bool{"h100": false, "l40s": false, "": true} {
 		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {trace: log.csv},
 			cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: l, gpus: 4, gpuModel: l40s}]}}`))
 		if err != nil {

@@ -6,12 +6,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
-	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -68,34 +65,14 @@ func (s *Scenario) LacksPoolFlavors(c *PolicyChoice) bool {
 
 // sharesQuotaAcrossModels reports whether some job needs one GPU model, and the quota of its queue also admits jobs to others.
 func (s *Scenario) sharesQuotaAcrossModels() bool {
-	models := ModelsBy(func(j *workloads.Job) string { return j.Queue }, s.Config)
+	finder := s.QuotaFinder()
+	models := ModelsBy(func(j *workloads.Job) string { return j.Queue }, s.Config, finder)
 	for job := range s.Config.DistinctTemplates() {
-		if podsets.OnlyModel(job) != "" && len(models[job.Queue]) > 1 {
+		if finder.OnlyModel(job) != "" && len(models[job.Queue]) > 1 {
 			return true
 		}
 	}
 	return false
-}
-
-// ModelsBy returns, for each group of jobs, the positions of the cluster's GPU models that some of its pods may use.
-func ModelsBy(groupOf func(*workloads.Job) string, c *sim.Config) map[string][]int {
-	models := map[string][]int{}
-	for job := range c.DistinctTemplates() {
-		group := groupOf(job)
-		for i := range job.PodSets {
-			set := &job.PodSets[i]
-			for position, model := range c.Cluster.Models {
-				if set.Request[topology.GPU] > 0 && acceptsModel(set, model) {
-					models[group] = lists.AppendNew(models[group], position)
-				}
-			}
-		}
-	}
-	return models
-}
-
-func acceptsModel(set *workloads.PodSet, model string) bool {
-	return len(set.Models) == 0 || slices.Contains(set.Models, model)
 }
 
 // takesPartitionsFromLog reports whether only the hosts of a log can say which jobs keep to the nodes without GPUs. A dump

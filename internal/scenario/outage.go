@@ -108,7 +108,7 @@ func namedNodes(p decode.Path, name string, cluster *clusters.Cluster, r *stage.
 	// The error is that of the form which the name has.
 	stem := func(s string) string { return strings.TrimRight(s, "0123456789") }
 	isLikeNode := slices.ContainsFunc(cluster.Nodes, func(n topology.Node) bool { return stem(n.Name) == stem(name) })
-	switch model := hardware.OneModel(name, cluster.Models); {
+	switch model := hardware.SelectedModel(name, cluster.Models); {
 	case isLikeNode, strings.ContainsAny(name, "[,*"):
 		remainingNodes(p, asHosts, find, cluster, r)
 	case model != "" && len(cluster.Models) > 1:

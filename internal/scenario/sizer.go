@@ -173,7 +173,7 @@ func (z Sizer) Difference(nodes int) string {
 	var parts []string
 	for _, k := range z.kinds {
 		if more := counts[k.Name] - k.Nodes; more != 0 {
-			parts = append(parts, fmt.Sprintf("%d %s", max(more, -more), clusters.OfKind(k.Name, k.Model)))
+			parts = append(parts, fmt.Sprintf("%d %s", max(more, -more), k.Words()))
 		}
 	}
 	return text.List(parts)

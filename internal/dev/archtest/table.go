@@ -13,7 +13,7 @@ var allowedImports = map[string][]string{
 	"internal/format": {"internal/base", "topology", "sim/quota"},
 	"internal/model":  {"topology", "workloads"},
 
-	"internal/model/needs":    {"topology", "workloads", "sim/quota", "internal/model/podsets", "internal/model/slurmsite"},
+	"internal/model/needs":    {"topology", "workloads", "sim/quota", "internal/model/slurmsite"},
 	"internal/model/obstacle": {"topology", "workloads", "sim/quota"},
 	"internal/model/stuck":    {"topology", "workloads", "internal/model/obstacle"},
 

@@ -27,6 +27,7 @@ type Placement struct {
 type Placements struct {
 	Records     map[Placement]*int // how many have each placement
 	Constraints map[int64]string   // by the row of each job that has any
+	GivenTypes  map[int64]string   // the type of GPU in AllocTRES, by the row of each job that asked for none
 
 	// These two have hostlists, also for a log of PBS, which has no Records.
 	WithGPUs    map[string]bool  // on which a job with GPUs ran
@@ -46,6 +47,14 @@ func (p *Placements) AddHosts(row int64, hostlist string, hasGPUs bool) {
 	} else {
 		p.WithoutGPUs[row] = shared
 	}
+}
+
+// AddGivenType notes the type of GPU that the job of a row got. It copies the name.
+func (p *Placements) AddGivenType(row int64, gpuType string) {
+	if p.GivenTypes == nil {
+		p.GivenTypes = map[int64]string{}
+	}
+	p.GivenTypes[row] = unique.Make(gpuType).Value()
 }
 
 // Add counts one record. It copies the texts that it keeps, since a reader reuses their memory.

@@ -203,12 +203,16 @@ func (s *Files) Start(dir string, gpus int) (*quickstart.Start, error) {
 	if !slices.ContainsFunc(s.Nodes, func(n slurm.Node) bool { return n.GPUs > 0 }) {
 		return nil, fmt.Errorf("%s: no node has GPUs: expected a Gres such as gpu:8", s.path)
 	}
-	cluster, err := new(clusters.OfSlurm(&s.Cluster)).Text()
+	nodes := clusters.OfSlurm(&s.Cluster)
+	cluster, err := nodes.Text()
 	if err != nil {
 		return nil, err
 	}
 	var c quickstart.Changes
 	c.Set(s.path, "cluster", string(cluster))
+	if nodes.ListsUnlikeGPUs() {
+		c.Set(s.path, "impliedNeeds", "true")
+	}
 	if s.logs == nil {
 		c.SetHoles(noLog)
 	} else {

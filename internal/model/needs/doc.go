@@ -1,5 +1,14 @@
-// Package needs finds the GPU model that a job needs, by which a cluster with several groups its jobs.
+// Package needs answers one question for all that summarises or changes a scenario: which nodes can a job use?
 //
-// A job needs a model if all GPU nodes on which it may run have that model. The job may name the model, or be confined to it
-// by a node selector, by its Slurm partitions, or by the flavors of its queue. Quotas and the sizes of nodes play no part.
+// A pod can use a node if all of these allow it:
+//
+//   - its own terms: GPU models, node selector, node affinity and tolerations (Selects has all but the last);
+//   - the Slurm partitions of its job, and the flavors of its queue;
+//   - its extended resources, such as MIG slices;
+//   - its size.
+//
+// A job needs a GPU model if all nodes that its pods with GPUs can use have that model. Quotas and running jobs play no part.
+//
+// site.go has the rule for one node, finder.go applies it to a cluster, supply.go tells slices from whole GPUs, and groups.go
+// divides the jobs by model for the metrics.
 package needs

@@ -1,6 +1,7 @@
 package needs
 
 import (
+	"maps"
 	"slices"
 	"testing"
 
@@ -78,5 +79,65 @@ func TestJobsWithoutGPUsAndClustersOfOneModelHaveNoGroups(t *testing.T) {
 	site.Retired = []string{"a100"}
 	if got, want := NewGroups(site, none).Names, []string{"h100", "a100", Several}; !slices.Equal(got, want) {
 		t.Errorf("groups beside a retired model = %v, want %v", got, want)
+	}
+}
+
+const slice = "nvidia.com/mig-3g.20gb"
+
+// unlikeNodes has 8 whole H100s, a tainted node of L40S, and 4 A100s of which two are cut into slices.
+func unlikeNodes() Site {
+	gpus := func(n int64) topology.Resources { return topology.Resources{topology.GPU: n * topology.Milli} }
+	return Site{Cluster: &topology.Cluster{Models: []string{"h100", "a100", "l40s"}, Nodes: []topology.Node{
+		{GPUModel: "h100", Allocatable: gpus(8)},
+		{GPUModel: "a100", Model: 1, Allocatable: gpus(4),
+			Extended: map[string]int64{slice: 4, "nvidia.com/gpu": 2000}, GPUShares: map[string]int64{slice: 428, "nvidia.com/gpu": 1000}},
+		{GPUModel: "l40s", Model: 2, Allocatable: gpus(4), Taints: []topology.Taint{{Key: "spot", Effect: "NoSchedule"}}},
+	}}}
+}
+
+func TestSizeResourcesAndTaintsConfineAJob(t *testing.T) {
+	type pods = workloads.PodSet
+	for name, c := range map[string]struct {
+		gpus    int64
+		pods    pods
+		anySize bool
+		want    string
+	}{
+		"a small pod":         {1, pods{}, false, "a100 and h100"},
+		"a large pod":         {8, pods{}, false, "h100"},
+		"a guessed size":      {8, pods{}, true, "a100 and h100"},
+		"too large a pod":     {16, pods{Models: []string{"a100"}}, false, "a100"},
+		"a slice":             {0, pods{Extended: map[string]int64{slice: 1}}, false, "a100 mig-3g.20gb"},
+		"an unknown resource": {1, pods{Extended: map[string]int64{"rdma/ib": 1}}, false, "a100 and h100"},
+		"a toleration":        {1, pods{Tolerations: []topology.Toleration{{Key: "spot", Exists: true}}}, false, "a100 and h100 and l40s"},
+	} {
+		site := unlikeNodes()
+		site.AnySize = c.anySize
+		c.pods.Count, c.pods.Request[topology.GPU] = 1, c.gpus*topology.Milli
+		if got := Name(NewFinder(site).Supplies(&workloads.Job{PodSets: []pods{c.pods}})); got != c.want {
+			t.Errorf("%s: supplies = %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestSlicedGPUsAreNoRoomForWholeOnes(t *testing.T) {
+	want := map[Supply]int64{{Model: "h100"}: 8000, {Model: "a100"}: 2000, {"a100", slice}: 4 * 428, {Model: "l40s"}: 4000}
+	if got := Capacity(unlikeNodes().Cluster, AllNodes); !maps.Equal(got, want) {
+		t.Errorf("capacity = %v, want %v", got, want)
+	}
+}
+
+func TestASetOfSuppliesCarriesTheJobsOfItsParts(t *testing.T) {
+	loads := NewLoads(unlikeNodes())
+	add := func(gpus float64, pods workloads.PodSet) {
+		loads.Add(&workloads.Job{PodSets: []workloads.PodSet{pods}}, gpus)
+	}
+	add(6, workloads.PodSet{Request: topology.Resources{topology.GPU: 8000}})
+	add(9, workloads.PodSet{Request: topology.Resources{topology.GPU: 1000}})
+	add(0.856, workloads.PodSet{Extended: map[string]int64{slice: 1}})
+
+	want := map[string]float64{"h100": 0.75, "a100 and h100": 1.5, "a100 mig-3g.20gb": 0.5}
+	if got := loads.Over([]float64{8, 4, 4}); !maps.Equal(got, want) {
+		t.Errorf("loads = %v, want %v", got, want)
 	}
 }

@@ -64,18 +64,3 @@ func Quantity(resource int, amount int64) string {
 	}
 	return decimal(float64(amount))
 }
-
-// OnlyModel returns the GPU model of a job whose pods with GPUs all accept just that one, or else "".
-func OnlyModel(j *workloads.Job) (only string) {
-	for i := range j.PodSets {
-		s := &j.PodSets[i]
-		if s.Request[topology.GPU] == 0 {
-			continue
-		}
-		if len(s.Models) != 1 || only != "" && only != s.Models[0] {
-			return ""
-		}
-		only = s.Models[0]
-	}
-	return only
-}

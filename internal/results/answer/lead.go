@@ -84,8 +84,10 @@ func (a *Answer) headline(word func(notice.Note) string) (headline []string, dis
 
 	// 1. The command's own decision has its what-if, its answer, its figures, and last its premises.
 	sentences := slices.Concat(b.Headline, findings.Only(notice.CapCost).Sentences())
+	partial := findings.Only(notice.PartOfModel).Sentences()
 	if b.Effect == nil { // otherwise that has the sentence of this finding
 		sentences = append(findings.Only(notice.WhatIfEffect).Sentences(), sentences...)
+		sentences = append(sentences, partial...)
 	}
 	statement := Statement{Sentences: sentences, Premises: b.Premises}
 	if !b.IsRefusal { // a refusal is about the input, whatever the changes
@@ -93,6 +95,9 @@ func (a *Answer) headline(word func(notice.Note) string) (headline []string, dis
 	}
 	decision := statement.InOrder()
 	effect := b.WhatIf.begin(b.Effect)
+	if b.Effect != nil {
+		effect = slices.Concat(effect, partial)
+	}
 
 	// 2. Of a decision and an effect, the one that the user has asked for comes first.
 	asked, further := decision, effect

@@ -52,3 +52,14 @@ func TestTheWordsOnTheModels(t *testing.T) {
 	}
 	reporttest.Golden(t, "models.golden", strings.Join(lines, "\n")+"\n")
 }
+
+func TestRecordedSharesReplaceThoseOfTheReplay(t *testing.T) {
+	today := Models{Loads: metrics.ModelLoads{loadOf("a", 20, 0), loadOf("b", 30, 0)}, IsLogged: true}
+	check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByModel: map[string]float64{}, BusyByModel: map[string]float64{"a": 0.75, "b": 0.25}}}
+	if named, _, _ := today.shown(check); named[0].Name != "a" || named[0].Busy() != 0.75 {
+		t.Errorf("shown = %+v, want a first, at 0.75", named)
+	}
+	if !today.Loads.Misplace("a", check) || today.Loads.Misplace("b", check) {
+		t.Error("want only a to be misplaced")
+	}
+}

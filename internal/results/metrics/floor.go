@@ -31,7 +31,8 @@ type Floor struct {
 	// ReplayedGPUs is what the run's own jobs would keep busy if none waited.
 	ReplayedGPUs float64 `json:"replayed_gpus"`
 
-	LoadByModel map[string]float64 `json:"load_by_gpu_model,omitempty"` // of the jobs that need each of several models
+	// LoadByModel has the load of the jobs that are confined to each GPU model, kind of slice, or set of those, by needs.Name.
+	LoadByModel map[string]float64 `json:"load_by_gpu_model,omitempty"`
 	GPUsByQueue map[string]float64 `json:"gpus_by_queue,omitempty"`
 }
 
@@ -85,7 +86,7 @@ func FloorFrom(priority int32, r *sim.Result) *Floor {
 	floor := &Floor{ReplayedGPUs: replayed.all.runs / float64(use.To-use.From) / topology.Milli, GPUsByQueue: map[string]float64{}}
 
 	// 2. Sum the use by queue and by model.
-	byModel := map[string]float64{}
+	confined := needs.NewLoads(siteOf(r.Config))
 	for template, milli := range use.ByTemplate() {
 		if template.Priority < priority {
 			continue
@@ -93,7 +94,7 @@ func FloorFrom(priority int32, r *sim.Result) *Floor {
 		class := loadClassOf(template, groups)
 		gpus := milli * replayed.factorOf(class) / topology.Milli
 		floor.GPUs += gpus
-		byModel[class.model] += gpus
+		confined.Add(template, gpus)
 		if queue, isKnown := replayed.queues[class.queue]; isKnown {
 			floor.GPUsByQueue[queue] += gpus
 		}
@@ -102,13 +103,7 @@ func FloorFrom(priority int32, r *sim.Result) *Floor {
 	// 3. Set it against the GPUs.
 	capacity := lastingGPUs(r)
 	floor.Load = floor.GPUs / max(1, lists.Sum(capacity))
-	if groups == nil {
-		return floor
-	}
-	floor.LoadByModel = map[string]float64{}
-	for at, model := range r.Config.Cluster.Models {
-		floor.LoadByModel[model] = byModel[model] / max(1, capacity[at])
-	}
+	floor.LoadByModel = confined.Over(capacity)
 	return floor
 }
 

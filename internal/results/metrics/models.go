@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -37,11 +38,15 @@ func isOfNodes(metric string) bool {
 
 // ModelGroups returns the groups ByModel of a configuration, or nil unless its cluster has several models.
 func ModelGroups(c *sim.Config) *needs.Groups {
-	site := needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
+	site := siteOf(c)
 	if !site.HasSeveralModels() { // a table asks for each job
 		return nil
 	}
 	return needs.NewGroups(site, c.DistinctTemplates())
+}
+
+func siteOf(c *sim.Config) needs.Site {
+	return needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
 }
 
 // measureModels returns a group for each model that the cluster has or had, and for each further name that has jobs.
@@ -183,4 +188,25 @@ func DemandByModel(r *sim.Result) (all []ModelDemand) {
 		all = append(all, ModelDemand{name, demand})
 	}
 	return all
+}
+
+// AsRecorded returns the loads of the logged cluster with the busy shares of its log, if that has any. check may be nil.
+func (loads ModelLoads) AsRecorded(check *LogCheck) ModelLoads {
+	if check == nil || check.BusyByModel == nil {
+		return loads
+	}
+	return lists.Map(loads, func(l ModelLoad) ModelLoad {
+		l.BusyGPUHours = check.BusyByModel[l.Name] * l.CapacityGPUHours
+		return l
+	})
+}
+
+// toleratedBusyGap is the difference between a recorded and a replayed busy share that other windows and starts can explain.
+const toleratedBusyGap = 0.1
+
+// Misplace reports whether a replay of the logged cluster keeps a model far more or less busy than it really was. Jobs with a
+// choice then went elsewhere, and so the model's share on another size says little. check may be nil.
+func (loads ModelLoads) Misplace(model string, check *LogCheck) bool {
+	replayed, recorded := loads.Named(model), loads.AsRecorded(check).Named(model)
+	return replayed != nil && math.Abs(replayed.Busy()-recorded.Busy()) > toleratedBusyGap
 }

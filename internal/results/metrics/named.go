@@ -218,7 +218,7 @@ func (s scopedName) findGroup(names []string) string {
 		return s.group
 	}
 	if s.kind == ByModel {
-		return hardware.OneModel(s.group, names)
+		return hardware.SelectedModel(s.group, names)
 	}
 	return ""
 }

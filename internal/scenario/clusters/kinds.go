@@ -2,6 +2,7 @@ package clusters
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -9,21 +10,25 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A Kind is the declared nodes that have the same GPUs, taints, flavors and partitions.
+// A Kind is the declared nodes that have the same GPUs, slices, taints, flavors and partitions.
 type Kind struct {
 	// Name is the key of the kind in scale.nodes: its GPU model or, if that is not its alone, its first node by name.
 	Name  string
 	Model string // "" without GPUs
 	GPUs  int    // of one node
 	Nodes int    // after scaling, without spares
+
+	HasSlices bool // the nodes offer parts of their GPUs
 
 	members []int // among the declared nodes
 }
@@ -33,6 +38,17 @@ func (k Kind) Listed() int { return len(k.members) }
 
 func (k *Kind) description() string {
 	return k.Name + " (" + text.Count(k.Listed(), "node") + " with " + strconv.Itoa(k.GPUs) + " " + k.Model + ")"
+}
+
+// WithSlices follows the words for nodes that offer parts of their GPUs.
+const WithSlices = " with GPU slices"
+
+// Words is OfKind, and says if the nodes have slices.
+func (k Kind) Words() string {
+	if k.HasSlices {
+		return OfKind(k.Name, k.Model) + WithSlices
+	}
+	return OfKind(k.Name, k.Model)
 }
 
 // OfKind returns the words that follow a number of nodes of a kind, such as "of h100" or "like gpu[01-08]".
@@ -62,10 +78,52 @@ func InProportion(weights []int, n int) []int {
 }
 
 // kindsOf returns the kinds of the declared nodes, by name. The cluster must not be scaled yet.
-func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []Kind) {
+func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) []Kind {
+	kinds := cluster.kindsBy(variantOf, nodes, growth)
+	namesKinds := len(growth.Nodes)+len(boughtByKind(growth.Offers)) > 0
+	if !namesKinds || growth.ImpliesNeeds && growth.namesOnly(kinds) {
+		return kinds
+	}
+
+	// Releases up to 0.12 told no variants apart. A size that is written in their kinds keeps its nodes.
+	joined := cluster.kindsBy(func(*topology.Node) string { return "" }, nodes, growth)
+	if growth.namesOnly(joined) {
+		return joined
+	}
+	return kinds
+}
+
+// namesOnly reports whether each key of scale.nodes, and the kind of each purchase, stands for one of some kinds.
+func (g Growth) namesOnly(kinds []Kind) bool {
+	for name := range g.Nodes {
+		if len(KindsNamed(name, kinds)) != 1 {
+			return false
+		}
+	}
+	for name := range boughtByKind(g.Offers) {
+		if !slices.ContainsFunc(kinds, func(k Kind) bool { return k.Name == name }) {
+			return false
+		}
+	}
+	return true
+}
+
+// variantOf tells apart the nodes of one GPU model that serve different jobs: by their slices and, if the model is unknown, by
+// their type of machine.
+func variantOf(n *topology.Node) (variant string) {
+	for _, resource := range needs.SlicesOf(n) {
+		variant += fmt.Sprintln(resource, n.GPUShares[resource])
+	}
+	if cmp.Or(n.GPUModel, topology.UnnamedModel) == topology.UnnamedModel {
+		variant += n.Labels["node.kubernetes.io/instance-type"]
+	}
+	return variant
+}
+
+func (cluster *Cluster) kindsBy(variantOf func(*topology.Node) string, nodes []topology.Node, growth Growth) (kinds []Kind) {
 	type key struct {
-		model, access string
-		gpus          int
+		model, access, variant string
+		gpus                   int
 	}
 	access := accessOf(growth.Flavors, growth.Slurm, cluster)
 	index, ofModel := map[key]int{}, map[string]int{}
@@ -74,13 +132,15 @@ func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []K
 		k := key{access: access(n), gpus: int(n.Allocatable[topology.GPU] / topology.Milli)}
 		if k.gpus > 0 {
 			k.model = cmp.Or(n.GPUModel, topology.UnnamedModel)
+			k.variant = variantOf(n)
 		}
 		if _, isKnown := index[k]; !isKnown {
-			index[k], kinds = len(kinds), append(kinds, Kind{Name: n.Name, Model: k.model, GPUs: k.gpus})
+			index[k], kinds = len(kinds), append(kinds, Kind{Name: n.Name, Model: k.model, GPUs: k.gpus, HasSlices: true})
 			ofModel[k.model]++
 		}
 		kind := &kinds[index[k]]
 		kind.Name, kind.members = min(kind.Name, n.Name), append(kind.members, i)
+		kind.HasSlices = kind.HasSlices && needs.SlicesOf(n) != nil
 	}
 	for i := range kinds {
 		model := kinds[i].Model
@@ -93,13 +153,23 @@ func (cluster *Cluster) kindsOf(nodes []topology.Node, growth Growth) (kinds []K
 	return kinds
 }
 
-// KindsNamed returns the kind with a name or, without one, those of the GPU models that the name stands for.
-func KindsNamed(name string, kinds []Kind) (named []*Kind) {
+// KindsNamed returns the kind with a name or, without one, those of the GPU models that the name stands for. A model stands
+// for its nodes with whole GPUs, if it has any.
+func KindsNamed(name string, kinds []Kind) []*Kind {
 	if own := lists.Find(kinds, func(k *Kind) bool { return k.Name == name }); own != nil {
 		return []*Kind{own}
 	}
 
-	models := hardware.SameModels(name, lists.Map(kinds, func(k Kind) string { return k.Model }))
+	ofModel := KindsOfModel(name, kinds)
+	if whole := lists.Filter(ofModel, func(k *Kind) bool { return !k.HasSlices }); len(whole) > 0 {
+		return whole
+	}
+	return ofModel
+}
+
+// KindsOfModel returns all kinds of the GPU models that a name stands for.
+func KindsOfModel(name string, kinds []Kind) (named []*Kind) {
+	models := hardware.SelectedModels(name, lists.Map(kinds, func(k Kind) string { return k.Model }))
 	for i := range kinds {
 		if kinds[i].Model != "" && slices.Contains(models, kinds[i].Model) {
 			named = append(named, &kinds[i])
@@ -214,6 +284,9 @@ func checkCounts(growth Growth, kinds []Kind, r *stage.Report) bool {
 			r.Fail(p.To(name), "%d: expected 0 to %d nodes", n, limits.Nodes.Int())
 		default:
 			keyOf[named[0]] = name
+			if name != named[0].Name && len(KindsOfModel(name, kinds)) > 1 {
+				noteSlicedKinds(name, kinds, r)
+			}
 		}
 	}
 	total := lists.Sum(lists.Map(kinds, func(k Kind) int64 { return int64(k.Nodes) }))
@@ -226,4 +299,11 @@ func checkCounts(growth Growth, kinds []Kind, r *stage.Report) bool {
 		r.Fail(p, "no node is left: expected a number above 0, or a rented pool")
 	}
 	return r.Errors.Len() == before
+}
+
+// noteSlicedKinds names the nodes of a GPU model that its key in scale.nodes leaves out.
+func noteSlicedKinds(model string, kinds []Kind, r *stage.Report) {
+	sliced := lists.Filter(KindsOfModel(model, kinds), func(k *Kind) bool { return k.HasSlices })
+	keys := lists.Map(sliced, func(k *Kind) string { return "nodes." + k.Name })
+	r.Caveat(notice.WhatIfTerms, "%s nodes.%s (those with slices are %s)", notice.WholeGPUsText, model, text.Few(keys, stage.MaxListed))
 }

@@ -456,6 +456,7 @@ queues: [{name: others, quota: {gpu: 128}, unlimited: true}, {name: ml, quota: {
 workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
 ---
 modelQuotas: true
+impliedNeeds: true
 cluster: {nodes: [{name: h, gpus: 8, gpuModel: h100}, {name: a, gpus: 8, gpuModel: a100}]}
 queues: [{name: ml, unlimited: true}, {name: ml/h100, partOf: ml, gpuModel: h100, quota: {gpu: 8}, cohort: all}]
 cohorts: [{name: all, byModel: true}]

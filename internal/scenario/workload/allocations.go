@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
@@ -57,7 +58,7 @@ func nodeKinds(c *topology.Cluster) (kinds []nodeKind) {
 }
 
 func (k *nodeKind) suits(s *workloads.PodSet) bool {
-	return len(s.Models) == 0 || slices.Contains(s.Models, k.model)
+	return needs.AcceptsModel(s, k.model)
 }
 
 func someTemplate(jobs *joblist.List, has func(*workloads.Job) bool) bool {
@@ -288,7 +289,7 @@ func (a *allocator) note() {
 		a.report.Assumptions.Add(notice.KindNotModelled.Note("unknown-gpu-types", "GPU types that no node has as its gpuModel (%s): their jobs run on any GPU", unknown))
 	case len(a.unknownTypes) > 0 && len(a.types) > 1:
 		a.report.Warn("several-gpu-types", "jobs ran on several GPU types (%s), but may run on any in the simulation", text.Few(slices.Sorted(maps.Keys(a.types)), stage.MaxListed))
-	case len(a.types) == 0 && several && a.isSacct:
+	case len(a.types) == 0 && several && a.isSacct && !a.report.Warnings.Has("several-gpu-types"): // that names the types
 		a.report.Warn("no-gpu-types", "the log names no GPU types, so its jobs may run on any of %s: Slurm records a type only if AccountingStorageTRES lists it",
 			text.Few(a.cluster.Declared.Models, stage.MaxListed))
 	}

@@ -4,7 +4,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -12,7 +14,7 @@ func TestOnlyTheDemandOfATeamGoesByTheRecordedQueue(t *testing.T) {
 	job, jobs := &workloads.Job{Queue: file.DefaultQueue, RecordedQueue: "llm"}, &joblist.List{}
 	jobs.Append(job)
 	for want, scale := range map[string]*file.Scale{"": {Demand: 1.3}, "llm": {TenantDemand: map[string]float64{"llm": 2}}} {
-		if got := newDemandFactors(jobs, scale).teamOf(job); got != want {
+		if got := newDemandFactors(jobs, scale, Platform{Cluster: &clusters.Cluster{Declared: &topology.Cluster{}}}).teamOf(job); got != want {
 			t.Errorf("with %+v, the team is %q, want %q", scale, got, want)
 		}
 	}

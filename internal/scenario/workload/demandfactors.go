@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
-	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -21,25 +20,19 @@ type demandFactors struct {
 	scale  *file.Scale
 	teamOf func(*workloads.Job) string
 
-	teams, models []string // of the jobs, sorted; nil without scale.tenantDemand
-	ofModels      []modelFactor
-	ofUsers       []string // the keys that are users
+	teams, models []string     // sorted; nil without scale.tenantDemand
+	ofModels      []*modelJobs // their names are keys
+	ofUsers       []string     // the keys that are users
 }
 
-// A modelFactor is a key of scale.tenantDemand with the models that it stands for.
-type modelFactor struct {
-	key    string
-	models []string
-}
-
-func newDemandFactors(jobs *joblist.List, scale *file.Scale) *demandFactors {
+func newDemandFactors(jobs *joblist.List, scale *file.Scale, on Platform) *demandFactors {
 	// Without scale.tenantDemand the queues play no part, so that scale.demand copies the same jobs as in stored results.
 	if len(scale.TenantDemand) == 0 {
 		return &demandFactors{scale: scale, teamOf: func(j *workloads.Job) string { return j.Tenant }}
 	}
 
 	templates := slices.Collect(maps.Values(maps.Collect(jobs.DistinctTemplates())))
-	d := &demandFactors{scale: scale, teamOf: demand.TeamRule(slices.Values(templates)), models: namedModels(jobs)}
+	d := &demandFactors{scale: scale, teamOf: demand.TeamRule(slices.Values(templates))}
 	teams := map[string]bool{}
 	for i := range jobs.Len() {
 		teams[d.teamOf(jobs.Template(i))] = true
@@ -47,14 +40,19 @@ func newDemandFactors(jobs *joblist.List, scale *file.Scale) *demandFactors {
 	delete(teams, "")
 	d.teams = slices.Sorted(maps.Keys(teams))
 
+	named, site := namedModels(jobs), on.withQueues(on.Cluster.DeclaredSite())
+	d.models = slices.Compact(slices.Sorted(slices.Values(slices.Concat(named, site.Cluster.Models))))
 	for _, key := range slices.Sorted(maps.Keys(scale.TenantDemand)) {
-		same := hardware.SameModels(key, d.models)
-		hasJobs := slices.ContainsFunc(templates, func(j *workloads.Job) bool { return acceptsOnly(j, same) })
+		ofModel := jobsOfModel(key, d.models, site)
+		if !on.Cluster.ImpliesNeeds {
+			ofModel.keepToNames(named)
+		}
+		hasJobs := len(ofModel.models) > 0 && slices.ContainsFunc(templates, ofModel.has)
 		isUser := key != "" && slices.ContainsFunc(templates, func(j *workloads.Job) bool { return j.User == key })
 		switch {
 		case teams[key]:
 		case hasJobs:
-			d.ofModels = append(d.ofModels, modelFactor{key, same})
+			d.ofModels = append(d.ofModels, ofModel)
 		case isUser:
 			d.ofUsers = append(d.ofUsers, key)
 		}
@@ -65,8 +63,8 @@ func newDemandFactors(jobs *joblist.List, scale *file.Scale) *demandFactors {
 // modelKeyOf returns the key of scale.tenantDemand that names a job's GPU model, or "".
 func (d *demandFactors) modelKeyOf(j *workloads.Job) string {
 	for _, m := range d.ofModels {
-		if acceptsOnly(j, m.models) {
-			return m.key
+		if m.has(j) {
+			return m.name
 		}
 	}
 	return ""
@@ -119,7 +117,7 @@ func (d *demandFactors) largest(r *stage.Report) float64 {
 	var ofTeams, ofModels, ofUsers float64
 	for _, key := range slices.Sorted(maps.Keys(d.scale.TenantDemand)) {
 		p := decode.At("scale", "tenantDemand", key)
-		isModel := slices.ContainsFunc(d.ofModels, func(m modelFactor) bool { return m.key == key })
+		isModel := slices.ContainsFunc(d.ofModels, func(m *modelJobs) bool { return m.name == key })
 		isUser := slices.Contains(d.ofUsers, key)
 		if !isModel && !isUser && !slices.Contains(d.teams, key) {
 			d.refuse(p, key, r)
@@ -145,6 +143,21 @@ func (d *demandFactors) refuse(p decode.Path, key string, r *stage.Report) {
 		r.Fail(p, "no job has the tenant %s%s: the teams are %s", decode.Quote(key), text.Hint(key, d.teams), teams)
 		return
 	}
-	r.Fail(p, "no job has the team %s, or accepts only that GPU model%s: the teams are %s, and the jobs name the models %s",
+	r.Fail(p, "no job has the team %s, or needs that GPU model%s: the teams are %s, and the models are %s",
 		decode.Quote(key), text.Hint(key, slices.Concat(d.teams, d.models)), teams, text.List(d.models))
+}
+
+// noteMissed reports each factor of a GPU model that leaves out some of its jobs.
+func (d *demandFactors) noteMissed(jobs *joblist.List, r *stage.Report) {
+	for _, m := range d.ofModels {
+		var changed, missed int
+		for i := range jobs.Len() {
+			if j := jobs.Template(i); m.has(j) {
+				changed++
+			} else if m.misses(j) {
+				missed++
+			}
+		}
+		m.noteMissed(changed, missed, r)
+	}
 }

@@ -22,7 +22,7 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 			scaled, load = scale, cmp.Or(scale.Load, given.Scale.Load, 1)
 		}
 
-		factors := newDemandFactors(jobs, scaled)
+		factors := newDemandFactors(jobs, scaled, w.on)
 		var work float64 // GPUs times ns
 		var lastSubmit int64
 		for _, j := range jobs.All() {

@@ -4,13 +4,14 @@ import (
 	"cmp"
 
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 )
 
 // useModelQueues moves each job that needs one GPU model to its team's queue for that model, if there is one. It follows the
 // rules, so that a job which a what-if gives another model also takes the quota of that model.
-func useModelQueues(jobs *joblist.List, queues quotas.Queues) {
+func useModelQueues(jobs *joblist.List, queues quotas.Queues, cluster *clusters.Cluster) {
 	if len(queues.OfModels) == 0 {
 		return
 	}
@@ -21,8 +22,9 @@ func useModelQueues(jobs *joblist.List, queues quotas.Queues) {
 		queueOf[teamAndModel{queues.Queues[part.Team].Name, part.Model}] = queues.Queues[part.Queue].Name
 	}
 
+	finder := needs.NewFinder(cluster.QuotaSite())
 	for _, j := range jobs.DistinctTemplates() {
 		j.RecordedQueue = cmp.Or(j.RecordedQueue, j.Queue) // names the team if the jobs have no tenants
-		j.Queue = cmp.Or(queueOf[teamAndModel{j.Queue, podsets.OnlyModel(j)}], j.Queue)
+		j.Queue = cmp.Or(queueOf[teamAndModel{j.Queue, finder.OnlyModel(j)}], j.Queue)
 	}
 }

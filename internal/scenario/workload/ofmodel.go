@@ -4,11 +4,14 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -25,16 +28,67 @@ func namedModels(jobs *joblist.List) (models []string) {
 	return models
 }
 
-// acceptsOnly reports whether a job has GPUs, and accepts none but some models. A job that takes others too has a way out.
-func acceptsOnly(j *workloads.Job, models []string) bool {
-	isOther := func(model string) bool { return !slices.Contains(models, model) }
-	takesOthers := func(s workloads.PodSet) bool {
-		return s.Request[topology.GPU] > 0 && (len(s.Models) == 0 || slices.ContainsFunc(s.Models, isOther))
+// withQueues adds the flavors of the queues to a site. It also serves jobs that checkJobs has yet to route.
+func (on Platform) withQueues(site needs.Site) needs.Site {
+	site.Flavors, site.Queues, site.Locals = on.Queues.Flavors, on.Queues.Queues, on.Queues.Locals
+
+	names := on.Queues.Names()
+	found := map[string]string{} // by SubmittedTo
+	site.QueueOf = func(j *workloads.Job) string {
+		isLocal := slices.ContainsFunc(site.Locals, func(l quota.LocalQueue) bool { return l.Name == j.Queue })
+		if isLocal || slices.Contains(names, j.Queue) {
+			return j.Queue
+		}
+		submitted := SubmittedTo(j)
+		if _, isKnown := found[submitted]; !isKnown {
+			found[submitted] = FindQueue(submitted, names, site.Locals)
+		}
+		return found[submitted]
 	}
-	return j.TotalGPUs() > 0 && !slices.ContainsFunc(j.PodSets, takesOthers)
+	return site
 }
 
-// MovesJobs reports whether a rule is a what-if for a run that lacks it, because it takes jobs off a GPU model that they name and
+// modelJobs selects the jobs of the GPU models that a user's name stands for.
+type modelJobs struct {
+	name   string
+	models []string
+
+	all      *needs.Finder // as the metrics find them
+	selected *needs.Finder // the same, unless keepToNames has been called
+}
+
+// jobsOfModel takes the GPU models that the cluster has or the jobs name.
+func jobsOfModel(name string, known []string, site needs.Site) *modelJobs {
+	finder := needs.NewFinder(site)
+	return &modelJobs{name: name, models: hardware.SelectedModels(name, known), all: finder, selected: finder}
+}
+
+// keepToNames leaves out the jobs that do not name the model, so that a scenario without impliedNeeds keeps its jobs. If none
+// names it, there is no such result to keep.
+func (m *modelJobs) keepToNames(named []string) {
+	if slices.ContainsFunc(named, func(model string) bool { return slices.Contains(m.models, model) }) {
+		m.selected = needs.NewFinder(needs.Site{NamesOnly: true})
+	}
+}
+
+func (m *modelJobs) has(j *workloads.Job) bool { return m.selected.KeepsTo(j, m.models) }
+
+// misses reports whether keepToNames has left out a job.
+func (m *modelJobs) misses(j *workloads.Job) bool {
+	return m.selected != m.all && !m.has(j) && m.all.KeepsTo(j, m.models)
+}
+
+// noteMissed says how many of the model's jobs a what-if has changed, unless those are all.
+func (m *modelJobs) noteMissed(changed, missed int, r *stage.Report) {
+	if missed == 0 {
+		return
+	}
+	r.Doubt(notice.PartOfModel, "%s %d of the %d jobs that need %s", notice.PartOfModelText, changed, changed+missed, m.name)
+	n := notice.Doubt("unnamed-model", "the other jobs need %s through their selector, partition, queue or size", m.name)
+	r.Warnings.Add(n.WithRemedy(": ", "include them with --set impliedNeeds=true"))
+}
+
+// MovesJobs reports whether a rule is a what-if for a run that lacks it, because it takes jobs off a GPU model that they need and
 // the cluster has. Other rules on models only state what a log does not.
 func MovesJobs(rule *file.Rule, c *sim.Config) bool {
 	if len(rule.Set.GPUModels) == 0 {
@@ -47,7 +101,7 @@ func MovesJobs(rule *file.Rule, c *sim.Config) bool {
 			known = lists.Distinct(append(known, s.Models...))
 		}
 	}
-	selector := newSelector(&rule.When, known)
+	selector := newSelector(&rule.When, known, needs.Site{Cluster: c.Cluster, Slurm: c.Slurm})
 	var to []string
 	for _, name := range rule.Set.GPUModels {
 		to = append(to, hardware.SameModels(name, known)...)
@@ -63,7 +117,9 @@ func MovesJobs(rule *file.Rule, c *sim.Config) bool {
 		if !selector.selects(j) {
 			continue
 		}
-		if slices.ContainsFunc(j.PodSets, isMoved) {
+		leavesItsModel := selector.ofModel != nil && !slices.Equal(slices.Sorted(slices.Values(selector.ofModel.models)), to)
+		namesNone := !slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool { return len(s.Models) > 0 })
+		if slices.ContainsFunc(j.PodSets, isMoved) || leavesItsModel && namesNone {
 			return true
 		}
 		selectsAny = true

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -31,7 +32,7 @@ func checkSmallNodes(jobs *joblist.List, podGPUs int64, cluster *clusters.Cluste
 		}
 	}
 	mayUseSmallNodes := func(set *workloads.PodSet) bool {
-		return len(set.Models) == 0 || slices.ContainsFunc(models, func(model string) bool { return slices.Contains(set.Models, model) })
+		return slices.ContainsFunc(models, func(model string) bool { return needs.AcceptsModel(set, model) })
 	}
 	for i := 0; small > 0 && i < jobs.Len(); i++ {
 		if sets := jobs.Template(i).PodSets; len(sets) > 0 && sets[0].Request[topology.GPU] == size && mayUseSmallNodes(&sets[0]) {
@@ -61,7 +62,35 @@ func checkRecordedUse(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r
 		}
 	}
 
-	capacity := cluster.Declared.Capacity()[topology.GPU]
+	noteExcess(steps, cluster.Declared.Capacity()[topology.GPU], "GPUs", r)
+}
+
+// checkRecordedModels is checkRecordedUse for the nodes of each GPU model. It must precede the rules, which may move jobs.
+func checkRecordedModels(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r *stage.Report) {
+	if len(cluster.Declared.Models) < 2 || !jobs.HasRecordedWaits() || r.Warnings.Has(notice.LogExceedsCluster) {
+		return
+	}
+
+	spellModels(jobs, cluster)
+	ranOn := log.ModelsRunOn(cluster.DeclaredSite())
+	steps := map[string][]demand.Step{}
+	for i, j := range jobs.All() {
+		models := ranOn(jobs.Template(i), j.Row)
+		for attempt := range log.Recorded.AttemptsOf(j) {
+			if isService := attempt.Length >= workloads.MaxTime; !isService && len(models) == 1 {
+				steps[models[0]] = attempt.AppendTo(steps[models[0]])
+			}
+		}
+	}
+
+	for at, capacity := range cluster.Declared.GPUsByModel() {
+		model := cluster.Declared.Models[at]
+		noteExcess(steps[model], capacity, model+" GPUs", r)
+	}
+}
+
+// noteExcess takes the capacity in milli-GPU, and the words that follow its number.
+func noteExcess(steps []demand.Step, capacity int64, unit string, r *stage.Report) {
 	var peak, above, all int64
 	demand.EachStretch(steps, func(from, to, used int64, _ int) {
 		all += to - from
@@ -71,8 +100,8 @@ func checkRecordedUse(jobs *joblist.List, log *Log, cluster *clusters.Cluster, r
 	})
 	share := float64(above) / float64(max(1, all))
 	if share > toleratedTime {
-		r.Doubt(notice.LogExceedsCluster, "the log's recorded starts need more than the cluster's %d GPUs for %.0f %% of the time, and up to %d: "+
-			"its recorded waits come from a larger cluster, or are wrong", capacity/topology.Milli, 100*share, peak/topology.Milli)
+		r.Doubt(notice.LogExceedsCluster, "the log's recorded starts need more than the cluster's %d %s for %.0f %% of the time, and up to %d: "+
+			"its recorded waits come from a larger cluster, or are wrong", capacity/topology.Milli, unit, 100*share, peak/topology.Milli)
 	}
 }
 

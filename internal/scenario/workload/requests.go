@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -180,13 +181,10 @@ func (x *requestResolver) sharesInReach(j *workloads.Job, s *workloads.PodSet, n
 		return shares
 	}
 	for _, f := range x.flavorsFor(j.Queue, name) {
-		tolerations := slices.Concat(s.Tolerated(), f.Tolerations)
 		for i := range x.declared.Nodes {
 			n := &x.declared.Nodes[i]
-			if n.Extended[name] > 0 && !slices.Contains(shares, n.GPUShares[name]) && f.Has(n) && f.Tolerated(tolerations) &&
-				cmp.Or(s.Node, n.Name) == n.Name && (len(s.Models) == 0 || slices.Contains(s.Models, n.GPUModel)) &&
-				topology.MatchAll(s.NodeSelector, n.Labels) && s.NodeAffinity.Allows(n.Labels) &&
-				topology.Untolerated(n.Taints, tolerations) == nil {
+			isNew := n.Extended[name] > 0 && !slices.Contains(shares, n.GPUShares[name])
+			if isNew && needs.Selects(s, n) && needs.EntersThrough(&f, s, n) {
 				shares = append(shares, n.GPUShares[name])
 			}
 		}

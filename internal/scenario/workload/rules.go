@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -20,25 +20,28 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A selector is the condition of a rule, with the models that its gpuModel stands for.
+// A selector is the condition of a rule.
 type selector struct {
 	*file.JobSelector
-	models []string
+	ofModel *modelJobs // nil without gpuModel
 }
 
 // newSelector takes the GPU models that the cluster has or the jobs name.
-func newSelector(when *file.JobSelector, known []string) selector {
+func newSelector(when *file.JobSelector, known []string, site needs.Site) selector {
 	if when.GPUModel == "" {
 		return selector{JobSelector: when}
 	}
-	return selector{when, hardware.SameModels(when.GPUModel, known)}
+	return selector{when, jobsOfModel(when.GPUModel, known, site)}
 }
 
 func (s selector) selects(j *workloads.Job) bool {
+	return s.hasOtherFields(j) && (s.ofModel == nil || s.ofModel.has(j))
+}
+
+// hasOtherFields is selects without the GPU model.
+func (s selector) hasOtherFields(j *workloads.Job) bool {
 	gpus := j.TotalGPUs()
 	switch {
-	case s.GPUModel != "" && !acceptsOnly(j, s.models):
-		return false
 	case s.Tenant != "" && s.Tenant != j.Tenant, s.Queue != "" && s.Queue != cmp.Or(j.Queue, j.RecordedQueue):
 		return false
 	case s.User != "" && s.User != j.User, s.Account != "" && s.Account != j.Account, s.QOS != "" && s.QOS != j.QOS:
@@ -85,7 +88,7 @@ func keepRecordedQueues(jobs *joblist.List, rules []file.Rule) {
 
 // applyRules adds the number of jobs that each rule selects to selected. It edits the list once, because --quotas makes
 // a rule for each queue, and a search resolves the scenario for each candidate.
-func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *clusters.Cluster, failures *sim.Failures, fitter *modelFitter, r *stage.Report) {
+func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, on Platform, fitter *modelFitter, r *stage.Report) {
 	if len(rules) == 0 {
 		return
 	}
@@ -93,36 +96,59 @@ func applyRules(jobs *joblist.List, rules []file.Rule, selected []int, cluster *
 		r.Warnings = r.Warnings.Without("no-gpu-types", "several-gpu-types")
 	}
 	changes := make([]func(*workloads.Job), len(rules))
-	selectors := selectorsOf(rules, jobs, cluster, r)
+	selectors := selectorsOf(rules, jobs, on, r)
 	table := 0 // of hardware.Speeds
 	for i := range rules {
 		if len(rules[i].Set.Speeds) > 0 {
 			table++
 		}
-		changes[i] = changeOf(decode.At("workload", "rules", i, "set"), &rules[i].Set, table, cluster, failures, fitter, r)
+		changes[i] = changeOf(decode.At("workload", "rules", i, "set"), &rules[i].Set, table, on.Cluster, on.Failures, fitter, r)
 	}
+
 	order := classesFirst(rules)
+	movers := moversOf(rules, selectors, jobs, on)
+	missed := make([]int, len(rules))
 	for _, j := range jobs.Edit() {
 		for _, i := range order {
-			if selectors[i].selects(j) {
+			switch s := selectors[i]; {
+			case s.selects(j):
 				selected[i]++
 				changes[i](j)
+				movers[i].complete(j)
+			case s.ofModel != nil && s.hasOtherFields(j) && s.ofModel.misses(j):
+				missed[i]++
 			}
 		}
+	}
+
+	for i := range rules {
+		selectors[i].ofModel.noteMissed(selected[i], missed[i], r)
+		movers[i].note(r)
 	}
 }
 
 // selectorsOf refuses a GPU model that neither the cluster has nor a job names.
-func selectorsOf(rules []file.Rule, jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) (selectors []selector) {
-	var known []string
-	if slices.ContainsFunc(rules, func(rule file.Rule) bool { return rule.When.GPUModel != "" }) {
-		known = lists.Distinct(slices.Concat(cluster.KnownModels(), namedModels(jobs)))
+func selectorsOf(rules []file.Rule, jobs *joblist.List, on Platform, r *stage.Report) (selectors []selector) {
+	if !slices.ContainsFunc(rules, func(rule file.Rule) bool { return rule.When.GPUModel != "" }) {
+		return lists.Map(rules, func(rule file.Rule) selector { return selector{JobSelector: &rule.When} })
 	}
 
+	named := namedModels(jobs)
+	known := lists.Distinct(slices.Concat(on.Cluster.KnownModels(), named))
+	for _, rule := range rules { // a rule also selects the jobs to which an earlier one has given the model
+		spell := on.Cluster.ModelSpeller(rule.Set.GPUModels)
+		named = append(named, spell(rule.Set.GPUModels)...)
+	}
+
+	site := on.withQueues(on.Cluster.DeclaredSite())
 	for i := range rules {
-		s := newSelector(&rules[i].When, known)
-		if s.GPUModel != "" && s.models == nil {
+		s := newSelector(&rules[i].When, known, site)
+		switch {
+		case s.ofModel == nil:
+		case len(s.ofModel.models) == 0:
 			r.Fail(decode.At("workload", "rules", i, "when", "gpuModel"), "%s: expected one of the GPU models %s", decode.Quote(s.GPUModel), text.ListAndHint(s.GPUModel, known))
+		case !on.Cluster.ImpliesNeeds:
+			s.ofModel.keepToNames(named)
 		}
 		selectors = append(selectors, s)
 	}

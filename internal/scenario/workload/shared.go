@@ -176,6 +176,12 @@ func keyOf(spec Spec, on Platform, seed uint64) (key workloadKey, ok bool) {
 		parts = append(parts, q.Name, lists.Map(extended, func(name string) []topology.Flavor { return requests.flavorsFor(q.Name, name) }))
 	}
 
+	// The nodes that a job can use depend on the partitions, and on the flavors of its queue.
+	parts = append(parts, cluster.ImpliesNeeds, cluster.DeclaredSite().Slurm)
+	for _, q := range on.Queues.Queues {
+		parts = append(parts, requests.flavorsFor(q.Name, requests.gpuResource))
+	}
+
 	// Optimal checkpoints depend on the rate of failures.
 	if f := on.Failures; f != nil {
 		parts = append(parts, f.Rates, f.Log)

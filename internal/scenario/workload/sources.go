@@ -100,6 +100,7 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 	} else {
 		r.Assume(notice.ShapesFromTotals, "job shapes from GPU totals: pods of %d", cluster.NodeGPUs)
 		assumePods(cluster, r)
+		markGuessedPods(jobs, cluster, func(_ int, j *workloads.Job) bool { return hasUsualPods(j, cluster) })
 	}
 	return jobList{jobs: jobs, report: func(i int, field, msg string) {
 		r.Fail(p, "job %s: %s: %s", decode.Quote(jobs.Job(i).ID), podField(field, msg), msg)

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/workloads"
@@ -75,7 +75,7 @@ func modelWithSpeed(logged string, tables []map[string]int64) string {
 // loggedModel returns the GPU model that a log names for a job, or "": the type that it had in Slurm, or the only
 // one that its pods accept.
 func loggedModel(j *workloads.Job) string {
-	return cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j), podsets.OnlyModel(j))
+	return cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j), needs.NamedModel(j))
 }
 
 // setLabel copies the labels, because jobs share them.

@@ -67,7 +67,7 @@ func (c *Choice) betterPurchase(added int) (*metrics.MoreNodes, *trial, error) {
 	mix := &metrics.MoreNodes{Added: inMix.Nodes() - today.Nodes(), IsMix: len(today.Kinds()) > 1, Kinds: sizer.Difference(nodes)}
 
 	// 2. Add to the model that is still the shortest, unless its nodes are of several kinds.
-	short := clusters.KindsNamed(longestWaiting(inMix.replayed.run.ModelLoads), today.Kinds())
+	short := clusters.KindsOfModel(longestWaiting(inMix.replayed.run.ModelLoads), today.Kinds())
 	if len(short) != 1 {
 		return mix, inMix.replayed, nil
 	}
@@ -82,7 +82,7 @@ func (c *Choice) betterPurchase(added int) (*metrics.MoreNodes, *trial, error) {
 	if !isBetter {
 		return mix, inMix.replayed, nil
 	}
-	return &metrics.MoreNodes{Added: added, Kinds: "all " + clusters.OfKind(kind.Name, kind.Model)}, ofModel.replayed, nil
+	return &metrics.MoreNodes{Added: added, Kinds: "all " + kind.Words()}, ofModel.replayed, nil
 }
 
 // replayOn replays today's setup on the size that some pairs of a Sizer give. It returns nil if that size is invalid.

@@ -97,7 +97,7 @@ func (p *Plan) sizesTable() waitTable {
 			row = append(row, tableprint.None)
 		}
 		if model != "" {
-			row = append(row, o.BusyCell(model))
+			row = append(row, p.useInRow(label, o.ModelUse).BusyCell(model))
 		}
 		g.add(row, o.Replays)
 	}

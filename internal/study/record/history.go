@@ -16,7 +16,10 @@ func HistoryOf(s *scenario.Scenario) metrics.LogHistory {
 	}
 
 	period := PeriodOf(s)
-	return metrics.LogHistory{WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s), Tiers: recordedTiers(s)}
+	return metrics.LogHistory{
+		WeeklyP95Seconds: weeklyP95(s, period), BusyShare: recordedBusyShare(s, period), P95ByModel: p95ByModel(s),
+		BusyByModel: busyByModel(s, period), Tiers: recordedTiers(s),
+	}
 }
 
 // PeriodOf returns the submissions that a scenario measures. The weekly waits and the weekly demand both have its weeks.
@@ -90,4 +93,46 @@ func recordedBusyShare(s *scenario.Scenario, period demand.Arrivals) float64 {
 		return 0
 	}
 	return used / capacity
+}
+
+// mostUnplacedShare bounds what the jobs of unknown model could add to the busy share of any model. A bound on their part of
+// all work would not do, since a few jobs can be all that a small model runs.
+const mostUnplacedShare = 0.01
+
+// busyByModel counts each attempt on the GPU model on which it ran. It is nil for a cluster of one model, if the log leaves
+// some share open, and if the jobs cannot have run on the scenario's nodes.
+func busyByModel(s *scenario.Scenario, period demand.Arrivals) map[string]float64 {
+	c := s.Config
+	if len(c.Cluster.Models) < 2 || period.Last <= period.First {
+		return nil
+	}
+
+	ranOn := s.ModelsRunOn()
+	used, unplaced := map[string]float64{}, map[string]float64{}
+	for i := range c.NumJobs() {
+		job := c.Job(i)
+		models, sums := ranOn(c.Template(i), job.Row), used
+		if len(models) > 1 {
+			sums = unplaced
+		}
+		for attempt := range s.Recorded().AttemptsOf(&job) {
+			for _, model := range models {
+				sums[model] += attempt.WorkWithin(period.First, period.Last)
+			}
+		}
+	}
+
+	busy := map[string]float64{}
+	for at, gpus := range scenario.InService(c).GPUs() {
+		model := c.Cluster.Models[at]
+		capacity := float64(gpus) * float64(period.Last-period.First)
+		if gpus == 0 { // the model is only rented, or delivered later
+			continue
+		}
+		if used[model] > capacity || unplaced[model] > mostUnplacedShare*capacity {
+			return nil
+		}
+		busy[model] = used[model] / capacity
+	}
+	return busy
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -33,15 +32,17 @@ func modelQueueName(team, model string) string {
 }
 
 // byModel divides each group by the GPU model that its jobs need.
-func (g grouping) byModel() grouping {
-	return grouping{kind: g.kind, of: func(j *workloads.Job) string { return modelQueueName(g.of(j), podsets.OnlyModel(j)) }}
+func (g grouping) byModel(s *scenario.Scenario) grouping {
+	finder := s.QuotaFinder()
+	return grouping{kind: g.kind, of: func(j *workloads.Job) string { return modelQueueName(g.of(j), finder.OnlyModel(j)) }}
 }
 
 // loggedModelQuotas returns each pair of a group and a GPU model of the cluster that some job has, by name and without a limit.
 func (g grouping) loggedModelQuotas(s *scenario.Scenario) (pairs []modelQuota) {
+	finder := s.QuotaFinder()
 	seen := map[modelQuota]bool{}
 	for j := range s.Config.DistinctTemplates() {
-		pair := modelQuota{team: g.of(j), model: podsets.OnlyModel(j)}
+		pair := modelQuota{team: g.of(j), model: finder.OnlyModel(j)}
 		if seen[pair] || pair.team == "" || !slices.Contains(s.Config.Cluster.Models, pair.model) {
 			continue
 		}

@@ -69,7 +69,7 @@ func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting, d division)
 		if slices.ContainsFunc(pairs, func(q modelQuota) bool { return slices.Contains(teams, q.name) }) {
 			return nil // --quotas would take that name for the log's own queue
 		}
-		g = g.byModel()
+		g = g.byModel(s)
 		names = lists.Filter(g.namesIn(s), func(name string) bool {
 			return slices.Contains(teams, name) || slices.ContainsFunc(pairs, func(q modelQuota) bool { return q.name == name })
 		})
@@ -79,7 +79,7 @@ func peaksIn(s *scenario.Scenario, waiting *metrics.RecordedWaiting, d division)
 	// peak is all of its pools has waited only for those.
 	end := s.Config.Job(s.Config.NumJobs() - 1).Submit
 	evidence := evidenceBy(g.of, s, end)
-	models := scenario.ModelsBy(g.of, s.Config)
+	models := scenario.ModelsBy(g.of, s.Config, s.QuotaFinder())
 	capacity := scenario.InService(s.Config).GPUs()
 	quotas := lists.Map(names, func(name string) *groupQuota {
 		peak, _ := evidence[name].quota(s.Config, end)

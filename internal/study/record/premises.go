@@ -63,8 +63,9 @@ func BorrowedNodesOf(s *scenario.Scenario) metrics.BorrowedNodes {
 
 // mayChangeModel reports whether the cluster has several GPU models, and the replay lets some job take any.
 func mayChangeModel(s *scenario.Scenario) bool {
+	finder := s.QuotaFinder()
 	for j := range s.Config.DistinctTemplates() {
-		if mayBorrowAnyModel(s, j) {
+		if finder.OnlyModel(j) == "" && mayBorrowAnyModel(s, j) {
 			return len(s.Config.Cluster.Models) > 1
 		}
 	}

@@ -85,7 +85,7 @@ func parseWaitMetric(c *sim.Config, name string) (m waitMetric, ok bool) {
 		models = metrics.ModelGroups(c)
 	}
 	if models != nil {
-		group = cmp.Or(hardware.OneModel(group, models.Names), group)
+		group = cmp.Or(hardware.SelectedModel(group, models.Names), group)
 	}
 
 	m.selects = func(j *workloads.Job, row *sim.JobRow) bool {

@@ -2,11 +2,13 @@ package site
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 const nodesOfTwoModels = "name,gpus,gpuModel\nh[1-4],8,h100\na[1-4],8,a100\n"
@@ -83,5 +85,31 @@ func TestTooLongWaitsOnOneModelHideNoQuotaOfAnother(t *testing.T) {
 
 	if s := settleLog(t, log, nodesOfTwoModels, Options{}); s.WaitedAt != "x/h100=8" {
 		t.Errorf("quotas = %+v, of which jobs waited at %q, want x/h100=8", s.Quotas, s.WaitedAt)
+	}
+}
+
+func TestFlavorsNeedMostWorkToKeepToOneModel(t *testing.T) {
+	for bound, want := range map[int]bool{0: false, 7: false, 8: true} { // of ten equal jobs
+		log := "submit_hours,duration_hours,gpus,gpu_model\n" + strings.Repeat("0,1,1,h100\n", bound) + strings.Repeat("0,1,1,\n", 10-bound)
+		if got := settleLog(t, log, nodesOfTwoModels, Options{}).Base.ModelFlavors != nil; got != want {
+			t.Errorf("flavors if %d jobs name a model = %t, want %t", bound, got, want)
+		}
+	}
+}
+
+func TestOneStatedQuotaKeepsTheOthersOfTheLog(t *testing.T) {
+	for stated, want := range map[string]string{
+		"x/h100=8":  "x/a100=16,x/h100=8,y/a100=16,y/h100=24",
+		"y/A100=12": "x/a100=16,x/h100=8,y/A100=12,y/h100=24",
+		"x=32,y=32": "",
+	} {
+		s := settleOnNodes(t, nodesOfTwoModels, 2, Options{Quotas: stated})
+		if s.CompletedQuotas != want || record.LeavesModelsUnlimited(s.Base.Queues) {
+			t.Errorf("%s: quotas = %q in %s, want %q", stated, s.CompletedQuotas, file.Inline(s.Base.Queues), want)
+		}
+		joined := settleOnNodes(t, nodesOfTwoModels, 2, Options{Quotas: stated, Purpose: Purpose{Joins: s.Base}})
+		if joined.Facts != s.Facts {
+			t.Errorf("%s: facts beside stored runs = %+v, want %+v", stated, joined.Facts, s.Facts)
+		}
 	}
 }

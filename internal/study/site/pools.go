@@ -8,8 +8,15 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
+
+// leastShareForFlavors is the share of a log's work that must need one GPU model, or flavors do more harm than good: they crowd
+// the jobs with a choice into the first pool. It was fitted to made-up logs.
+const leastShareForFlavors = 0.75
 
 // A misfit says why the valid hosts of a log cannot be put on the nodes.
 type misfit struct{ error }
@@ -96,7 +103,9 @@ func (c *cluster) setFlavors() error {
 
 	var pairs []string
 	joinsRunsWithoutFlavors := c.Joins != nil && c.Joins.ModelFlavors == nil
-	if (hasSeveralModels || hasCPUPool) && base.ModelFlavors == nil && !joinsRunsWithoutFlavors {
+	joinsRunsWithFlavors := c.Joins != nil && !joinsRunsWithoutFlavors
+	keepsToPools := hasInferredModels || hasSeveralModels && (joinsRunsWithFlavors || c.shareWithOneModel() >= leastShareForFlavors)
+	if (keepsToPools || hasCPUPool) && base.ModelFlavors == nil && !joinsRunsWithoutFlavors {
 		pairs = append(pairs, "modelFlavors", "true")
 	}
 	joinsRunsWithoutModelQuotas := c.Joins != nil && c.Joins.ModelQuotas == nil
@@ -108,4 +117,36 @@ func (c *cluster) setFlavors() error {
 		return nil
 	}
 	return c.set(pairs...)
+}
+
+// shareWithOneModel returns the share of the log's work that has no choice of GPU model.
+func (r *reading) shareWithOneModel() float64 {
+	config := r.log.Config
+	groups := metrics.ModelGroups(config)
+
+	var bound, all float64
+	for i := range config.NumJobs() {
+		job := config.Job(i)
+		work := demand.ArrivingWork(&job)
+		all += work
+		if groups.NameOf(config.Template(i)) != needs.Several {
+			bound += work
+		}
+	}
+	return bound / max(1, all)
+}
+
+// setImpliedNeeds gives that field to a log for which it matters. An import has it already, but the stored runs of releases
+// up to 0.12 lack it, and all runs of a folder must have one scenario.
+func (c *cluster) setImpliedNeeds() error {
+	joinsOlderRuns := c.Joins != nil && !c.Joins.ImpliedNeeds
+	switch {
+	case c.Changes.Sets("impliedNeeds"):
+		return nil
+	case joinsOlderRuns && c.evaluator.Base.ImpliedNeeds:
+		return c.set("impliedNeeds", "null")
+	case !joinsOlderRuns && c.log != nil && c.log.ImpliesNeeds():
+		return c.set("impliedNeeds", "true")
+	}
+	return nil
 }

@@ -29,7 +29,7 @@ var threePolicies = []string{"per-pod", "gang", "gang-topology"}
 
 func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
 	shortSeeds := []uint64{1, 17, 20, 32} // small sites that have each feature between them
-	for _, truth := range drawSites(trueSites) {
+	for _, truth := range slices.Concat(drawSites(trueSites), drawAnyModelSites(trueSites)) {
 		if testing.Short() && !slices.Contains(shortSeeds, truth.seed) {
 			continue
 		}
@@ -57,6 +57,24 @@ func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// A job that is admitted to a flavor whose nodes are too small would time out there for ever.
+func TestKueueFinishesTheLargeJobsThatTakeAnyModel(t *testing.T) {
+	sites := drawAnyModelSites(trueSites)
+	if testing.Short() {
+		sites = sites[:1]
+	}
+	for _, truth := range sites {
+		for name, s := range map[string]*scenario.Scenario{"site": truth.scenario(t, threePolicies...), "log": truth.scenarioFrom(t, truth.log(t))} {
+			runs := runAll(t, s, 1)
+			perPod, kueue := delaysOf(runs[0]), delaysOf(runs[1])
+			undone, _ := runs[1].Metrics.Get("work.undone_gpu_hours")
+			if undone > 0 || kueue.WorkSeconds > 3*perPod.WorkSeconds {
+				t.Errorf("the %s of %+v: Kueue leaves %.0f GPU-hours undone, and has %.0f against %.0f", name, truth, undone, kueue, perPod)
+			}
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -37,6 +39,17 @@ type trueSite struct {
 	hasQuietTeam    bool
 	hasSmallPods    bool // of one GPU
 	hasModelQuotas  bool // its quotas are for each team and kind of node
+
+	// hasAnyModelJobs lets the largest jobs take any model, and halves the nodes of the first kind, on which their pods do not fit.
+	hasAnyModelJobs bool
+}
+
+// gpusOf returns the GPUs of a node of some kind.
+func (s trueSite) gpusOf(kind int) int {
+	if s.hasAnyModelJobs && kind == 0 {
+		return gpusOfNode / 2
+	}
+	return gpusOfNode
 }
 
 func drawSite(seed uint64) trueSite {
@@ -66,6 +79,17 @@ func drawSites(seeds int) (sites []trueSite) {
 	return sites
 }
 
+// drawAnyModelSites returns those sites again that have several kinds of node, large pods and no quotas, with hasAnyModelJobs.
+func drawAnyModelSites(seeds int) (sites []trueSite) {
+	for _, s := range drawSites(seeds) {
+		if s.kinds > 1 && !s.hasSmallPods && !s.hasQuotas {
+			s.hasAnyModelJobs = true
+			sites = append(sites, s)
+		}
+	}
+	return sites
+}
+
 // quotaGPUs returns the value of each quota, which is half of the GPUs that it spans.
 func (s trueSite) quotaGPUs() int {
 	if s.hasModelQuotas {
@@ -89,12 +113,17 @@ func (s trueSite) queues() (entries []string) {
 	return entries
 }
 
-// gpuNodes returns the table that a user would give, which lacks the GPU models, the CPUs and the memory.
+// gpuNodes returns the table that a user would give, which lacks the CPUs and the memory. Only nodes of several sizes
+// have their GPU models.
 func (s trueSite) gpuNodes() string {
-	table := "name,gpus,rack\n"
+	table := "name,gpus,rack,gpuModel\n"
 	for kind := range s.kinds {
+		model := ""
+		if s.hasAnyModelJobs {
+			model = fmt.Sprint("k", kind)
+		}
 		for node := range nodesOfKind {
-			table += fmt.Sprintf("k%dn%d,%d,k%[1]dr%[4]d\n", kind, node, gpusOfNode, node/2)
+			table += fmt.Sprintf("k%dn%d,%d,k%[1]dr%[4]d,%s\n", kind, node, s.gpusOf(kind), node/2, model)
 		}
 	}
 	return table
@@ -115,18 +144,21 @@ func (s trueSite) jobs() string {
 			if s.hasQuietTeam && team == "product" {
 				load /= 10
 			}
-			meanGap := meanHours * meanGPUs / (load * nodesOfKind * gpusOfNode / 2)
+			meanGap := meanHours * meanGPUs / (load * nodesOfKind * float64(s.gpusOf(kind)) / 2)
 
 			for hour := meanGap * random.ExpFloat64(); hour < 24*loggedDays; hour += meanGap * random.ExpFloat64() {
 				gpus := sizes[random.IntN(len(sizes))]
-				ofPod := min(gpus, gpusOfNode)
+				model, ofPod := fmt.Sprint("k", kind), min(gpus, s.gpusOf(kind))
+				if s.hasAnyModelJobs && gpus > gpusOfNode {
+					model, ofPod = "", gpusOfNode
+				}
 				if s.hasSmallPods {
 					ofPod = 1
 				}
 				cpus := ofPod * s.cpusPerGPU
 				bytes := 8 * topology.GiB * int64(cpus)
 				seconds := 60 + 3600*meanHours*random.ExpFloat64()
-				fmt.Fprintf(&table, "%.0f,%.0f,%d,%d,%d,%d,k%d,%s,%[8]s\n", 3600*hour, seconds, gpus/ofPod, ofPod, cpus, bytes, kind, team)
+				fmt.Fprintf(&table, "%.0f,%.0f,%d,%d,%d,%d,%s,%s,%[8]s\n", 3600*hour, seconds, gpus/ofPod, ofPod, cpus, bytes, model, team)
 			}
 		}
 	}
@@ -147,7 +179,7 @@ func (s trueSite) scenario(t *testing.T, policies ...string) *scenario.Scenario 
 	for kind := range s.kinds {
 		for node := range nodesOfKind {
 			text += fmt.Sprintf("  - {name: k%dn%d, path: [k%[1]dr%[3]d], gpuModel: k%[1]d, gpus: %[4]d, cpu: %d, memory: %dGi}\n",
-				kind, node, node/2, gpusOfNode, cpus, 8*cpus)
+				kind, node, node/2, s.gpusOf(kind), cpus, 8*cpus)
 		}
 	}
 
@@ -194,7 +226,7 @@ func (s trueSite) log(t *testing.T) (rows []sacctRow) {
 		}
 		gpus := ran.GPUs / topology.Milli
 		rows = append(rows, sacctRow{
-			id: 1000 + 2*i, partition: job.PodSets[0].Models[0], account: job.Tenant,
+			id: 1000 + 2*i, partition: cmp.Or(needs.NamedModel(&job), "any"), account: job.Tenant,
 			submit: ran.Submit, start: ran.FirstStart, end: ran.Finish,
 			gpus: gpus, cpus: gpus * int64(s.cpusPerGPU), hosts: hosts[i],
 		})

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -44,7 +44,7 @@ func catalogueOf(s *scenario.Scenario, kinds []clusters.Kind) (*catalogue, error
 	if bought := lists.Find(f.Offers, func(o *file.Offer) bool { return o.Buy > 0 }); bought != nil {
 		return nil, fmt.Errorf("offers[%s].buy: the search for nodes chooses it: remove it, or list the bought nodes in the cluster", bought.Name)
 	}
-	c := &catalogue{file: f, today: s.Config, speeds: f.Speeds, pinned: keepToOneModel(s.Config), topGPUs: ampleGPUs(s)}
+	c := &catalogue{file: f, today: s.Config, speeds: f.Speeds, pinned: keepToOneModel(s), topGPUs: ampleGPUs(s)}
 	c.flavorPools = poolsByFlavor(s.Config)
 	c.offers = slices.SortedFunc(slices.Values(f.Offers), func(a, b file.Offer) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range c.offers {
@@ -84,9 +84,14 @@ func (c *catalogue) complete(o *file.Offer, kinds []clusters.Kind) {
 	}
 }
 
-func keepToOneModel(c *sim.Config) bool {
-	for j := range c.DistinctTemplates() {
-		if j.TotalGPUs() > 0 && podsets.OnlyModel(j) == "" {
+// keepToOneModel reports whether no purchase can move a job to another GPU model. The nodes of an offer or a rented pool join
+// today's partitions and flavors whatever their model, so beside those only a named model keeps a job.
+func keepToOneModel(s *scenario.Scenario) bool {
+	site := scenario.SiteOf(s.Config)
+	site.NamesOnly = len(s.Parsed().Offers)+len(s.Parsed().Rented) > 0
+	finder := needs.NewFinder(site)
+	for j := range s.Config.DistinctTemplates() {
+		if j.TotalGPUs() > 0 && finder.OnlyModel(j) == "" {
 			return false
 		}
 	}

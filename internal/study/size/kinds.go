@@ -20,6 +20,8 @@ type Lot struct {
 	GPUModel string `json:"gpu_model"`
 	Today    int    `json:"today"`
 	Nodes    int    `json:"nodes"` // with today's, and without spares
+
+	HasSlices bool `json:"has_slices,omitempty"` // the nodes offer parts of their GPUs
 }
 
 // Lots are the owned nodes of a cluster.
@@ -48,6 +50,9 @@ func (l Lot) words(nodes int) string {
 	}
 	if isNamed && !strings.Contains(strings.ToLower(l.Name), strings.ToLower(l.GPUModel)) {
 		words += " (" + l.GPUModel + ")"
+	}
+	if l.HasSlices {
+		words += clusters.WithSlices
 	}
 	return words
 }
@@ -88,7 +93,9 @@ func (q *Question) lotsAt(nodes int) Lots {
 	if len(q.kinds) != 1 && !q.byKind {
 		return nil
 	}
-	lots := Lots(lists.Map(q.kinds, func(k clusters.Kind) Lot { return Lot{Name: k.Name, GPUModel: k.Model, Today: k.Nodes, Nodes: k.Nodes} }))
+	lots := Lots(lists.Map(q.kinds, func(k clusters.Kind) Lot {
+		return Lot{Name: k.Name, GPUModel: k.Model, HasSlices: k.HasSlices, Today: k.Nodes, Nodes: k.Nodes}
+	}))
 	if more := nodes - lots.nodes(); more >= 0 && len(q.further) > 0 {
 		for i := range more {
 			lots[q.further[i%len(q.further)]].Nodes++

@@ -33,6 +33,14 @@ func (q *Question) modelUseOf(run *metrics.Run) ModelUse {
 	return use
 }
 
+// Quoted returns the use without its ResizedModel if the replay of today's cluster misplaces that model's jobs. check may be nil.
+func (u ModelUse) Quoted(today answer.Models, check *metrics.LogCheck) ModelUse {
+	if today.IsLogged && today.Loads.Misplace(u.ResizedModel, check) {
+		u.ResizedModel = ""
+	}
+	return u
+}
+
 // BusyClause ends a sentence on a size with the share of its GPU-hours that do useful work. That is the share of its
 // ResizedModel if it has one, and otherwise the given one of all GPUs.
 func (u ModelUse) BusyClause(ofAll float64) string {

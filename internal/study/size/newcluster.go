@@ -138,7 +138,7 @@ func (f *PolicyResult) wholeSentences(q *Question) []string {
 		need = fmt.Sprintf("You need at least %s, as real demand is less even than these jobs.", nodes)
 	}
 
-	sentences := []string{need, firstValueSentence(q, f.sufficient)}
+	sentences := []string{need, f.firstValueSentence(q, f.sufficient)}
 	if p.shares != nil {
 		quotas := lists.Map(p.shares, func(s RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
 		sentences = append(sentences, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Difference, "node")))

@@ -60,7 +60,7 @@ func TestAGuessedUnitKeepsItsCodeInARefusal(t *testing.T) {
 func TestNoSmallerClusterLeadsForAnAssumedScheduler(t *testing.T) {
 	for policies, wantsFewestInHeadline := range map[string]bool{"[backfill]": true, "[backfill, gang]": false} {
 		a, f := sizeLog(t, 6, daily(2, "1,8,a"), "policies: "+policies, "p95<=1m")
-		if got := slices.Contains(a.Opening.Headline, firstValueSentence(a.question, f.sufficient)); got != wantsFewestInHeadline {
+		if got := slices.Contains(a.Opening.Headline, f.firstValueSentence(a.question, f.sufficient)); got != wantsFewestInHeadline {
 			t.Errorf("%s: headline = %q", policies, a.Opening.Headline)
 		}
 	}

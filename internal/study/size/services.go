@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -125,7 +126,7 @@ func hasGroup(c *sim.Config, metric string) bool {
 
 	if metrics.GroupKind(kind) == metrics.ByModel {
 		models := metrics.ModelGroups(c)
-		return models != nil && hardware.OneModel(name, models.Names) != ""
+		return models != nil && hardware.SelectedModel(name, models.Names) != ""
 	}
 
 	if _, isOfTier := metrics.TierOf(metric, c); isOfTier {
@@ -165,7 +166,7 @@ func takeNodes(c *sim.Config, service *workloads.Job) bool {
 		for i := range slices.Backward(owned) {
 			node := &owned[i]
 			isSpare := slices.ContainsFunc(c.Spares, func(pool sim.SparePool) bool { return slices.Contains(pool.Spares, int32(i)) })
-			if isSpare || !mayUse(&set, node, c.Cluster) {
+			if isSpare || !needs.Selects(&set, node) {
 				continue
 			}
 			for ; pods > 0 && set.Request.FitsIn(&node.Allocatable); pods-- {
@@ -177,12 +178,6 @@ func takeNodes(c *sim.Config, service *workloads.Job) bool {
 		}
 	}
 	return true
-}
-
-func mayUse(set *workloads.PodSet, node *topology.Node, cluster *topology.Cluster) bool {
-	hasModel := len(set.Models) == 0 || node.Model >= 0 && slices.Contains(set.Models, cluster.Models[node.Model])
-	hasName := set.Node == "" || set.Node == node.Name
-	return hasModel && hasName && topology.MatchAll(set.NodeSelector, node.Labels)
 }
 
 // takeQuota lowers the GPU quota of a service's queue, and reports whether that queue can hold the service.

@@ -33,7 +33,7 @@ func (q *Question) supplies(isStrict bool) (all []supply, err error) {
 		priced = one.Config
 	}
 	for _, k := range q.kinds {
-		s := supply{Lot: Lot{Name: k.Name, GPUModel: k.Model, Today: k.Nodes}, gpus: k.GPUs}
+		s := supply{Lot: Lot{Name: k.Name, GPUModel: k.Model, HasSlices: k.HasSlices, Today: k.Nodes}, gpus: k.GPUs}
 		model := slices.Index(priced.Cluster.Models, k.Model)
 		if isPriced && model >= 0 {
 			s.nodeHour = float64(k.GPUs) * priced.Prices.GPUHour[model]

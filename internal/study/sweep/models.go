@@ -95,7 +95,7 @@ func (r *Review) busyClause(s *Setup) string {
 	if m := r.busyOfResized(); m != nil && m.Values(s) != nil {
 		use.ResizedModel = r.resizedModel()
 	}
-	return use.BusyClause(busy.Mean(s))
+	return use.Quoted(r.models(), r.check()).BusyClause(busy.Mean(s))
 }
 
 // kindVariedBy returns the name of the nodes whose number an axis sets, as in nodes.h100. It is "" for other axes, and unless

@@ -1,0 +1,67 @@
+package scenario
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// SiteOf returns what decides the nodes that the jobs of a run can use.
+func SiteOf(c *sim.Config) needs.Site {
+	return needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
+}
+
+// QuotaFinder says to which GPU model's quota a job of the scenario counts. It agrees with the queues that the jobs get.
+func (s *Scenario) QuotaFinder() *needs.Finder { return needs.NewFinder(s.quotaSite()) }
+
+// ImpliesNeeds reports whether the field impliedNeeds can make a difference: some node has slices, or some job cannot use
+// all GPU models that it accepts.
+func (s *Scenario) ImpliesNeeds() bool {
+	site := SiteOf(s.Config)
+	if slices.ContainsFunc(site.Cluster.Nodes, func(n topology.Node) bool { return needs.SlicesOf(&n) != nil }) {
+		return true
+	}
+	if !site.HasSeveralModels() {
+		return false
+	}
+
+	implied, named := needs.NewFinder(site), needs.NewFinder(needs.Site{Cluster: site.Cluster, NamesOnly: true})
+	for j := range s.Config.DistinctTemplates() {
+		if len(implied.Models(j)) != len(named.Models(j)) {
+			return true
+		}
+	}
+	return false
+}
+
+// ModelsBy returns, for each group of jobs, the positions of the cluster's GPU models that some of its pods may use.
+func ModelsBy(groupOf func(*workloads.Job) string, c *sim.Config, finder *needs.Finder) map[string][]int {
+	models := map[string][]int{}
+	for job := range c.DistinctTemplates() {
+		group, usable := groupOf(job), finder.Models(job)
+		for position, model := range c.Cluster.Models {
+			if slices.Contains(usable, model) {
+				models[group] = lists.AppendNew(models[group], position)
+			}
+		}
+	}
+	return models
+}
+
+// readsImpliedNeeds reports whether that field can change the jobs of a file. Otherwise it stays out of the hash.
+func readsImpliedNeeds(f *file.File) bool {
+	namesModel := func(rule file.Rule) bool { return rule.When.GPUModel != "" || rule.Set.GPUModels != nil }
+	asksForModels := len(f.Scale.TenantDemand) > 0 || slices.ContainsFunc(f.Workload.Rules, namesModel) || file.HasModelQueues(f.Queues)
+	return f.ImpliedNeeds && asksForModels
+}
+
+// ModelsRunOn is that method of workload.Log, on the scenario's nodes.
+func (s *Scenario) ModelsRunOn() func(template *workloads.Job, row int64) []string {
+	return s.log.ModelsRunOn(SiteOf(s.Config))
+}

@@ -1,0 +1,70 @@
+package workload_test
+
+import (
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// onTwoSizes resolves a workload on four nodes of 8 H100s and two of 4 A100s.
+func onTwoSizes(t *testing.T, workload, log string) *scenario.Scenario {
+	t.Helper()
+	f, err := file.Parse("s", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {`+workload+`},
+		cluster: {nodes: [{name: h, count: 4, gpus: 8, gpuModel: h100}, {name: a, count: 2, gpus: 4, gpuModel: a100, labels: {pool: old}}]},
+		slurm: {partitions: [{name: all}, {name: old, nodes: a}]}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.ResolveFS(f, fstest.MapFS{"log": {Data: []byte(log)}}, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestAGuessedPodFitsANodeThatItsJobCanUse(t *testing.T) {
+	const logged = "trace: log"
+	for name, c := range map[string]struct {
+		workload, columns, cells string
+		pods                     int32
+	}{
+		"a model with large nodes": {logged, "gpu_model", "h100", 1},
+		"a model with small nodes": {logged, "gpu_model", "A100", 2},
+		"both models":              {logged, "gpu_models", "a100;h100", 1},
+		"a selector":               {logged, "node_selector", "pool=old", 2},
+		"a partition":              {logged, "partition", "old", 2},
+		"a move":                   {logged + ", rules: [{set: {gpuModels: [a100]}}]", "gpu_model", "h100", 2},
+		"a listed total":           {"jobs: [{id: j, gpus: 8, duration: 1h, gpuModels: [a100]}]", "", "", 2},
+		"a listed pod":             {"jobs: [{id: j, pods: 1, gpusPerPod: 8, duration: 1h, gpuModels: [a100]}]", "", "", 1},
+		"a logged pod":             {logged, "gpu_model,pods", "a100,1", 1},
+		"a stated size":            {logged + ", gang: {gpusPerPod: 8}", "gpu_model", "a100", 1},
+	} {
+		job := onTwoSizes(t, c.workload, "submit_s,duration_s,gpus,"+c.columns+"\n0,60,8,"+c.cells+"\n").Config.Job(0)
+		cpus := int64(job.Pods()) * job.PodSets[0].Request[topology.CPU]
+		if job.Pods() != c.pods || job.TotalGPUs() != 8*topology.Milli || cpus != 8*workloads.PodCPUPerGPU || job.Labels != nil {
+			t.Errorf("%s: pods = %+v with the labels %v, want %d with the requests of 8 GPUs and no label", name, job.PodSets, job.Labels, c.pods)
+		}
+	}
+}
+
+func TestALogMustFitTheNodesOfEachModel(t *testing.T) {
+	const move = ", rules: [{set: {gpuModels: [a100]}}]"
+	for _, c := range []struct {
+		column, cell, rules string
+		exceeds             bool
+	}{
+		{"gpu_model", "a100", "", true}, {"gpu_models", "A100", "", true}, {"partition", "old", "", true},
+		{"partition", "all", "", false}, {"gpu_model", "h100", "", false}, {"gpu_model", "h100", move, false},
+	} {
+		log := "submit_s,recorded_wait_s,duration_s,gpus," + c.column + "\n" + strings.Repeat("0,0,60,4,"+c.cell+"\n", 3)
+		if got := onTwoSizes(t, "trace: log"+c.rules, log).Warnings.Has(notice.LogExceedsCluster); got != c.exceeds {
+			t.Errorf("%+v: doubt = %t", c, got)
+		}
+	}
+}
