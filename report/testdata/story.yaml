@@ -270,6 +270,14 @@ runs:
           wait.p50_seconds: 2100
           wait.p95_seconds: null
           wait.max_seconds: null
+    means:
+      mean_work_delay_seconds: null
+      mean_job_delay_seconds: null
+      mean_p95_wait_seconds: null
+      mean_held_gpu_hours: 200
+      mean_idle_gpu_hours: 240
+      mean_allreduce_slowdown: 1.9
+      mean_requeues: 0
   - policy: "gang"
     seed: 1
     digest: "fedcba9876543210"
@@ -538,6 +546,14 @@ runs:
           wait.p50_seconds: 1203
           wait.p95_seconds: 2803
           wait.max_seconds: 2803
+    means:
+      mean_work_delay_seconds: 4903
+      mean_job_delay_seconds: 4903
+      mean_p95_wait_seconds: 2803
+      mean_held_gpu_hours: 50
+      mean_idle_gpu_hours: 170
+      mean_allreduce_slowdown: 1.45
+      mean_requeues: 16
   - policy: "gang-topology"
     seed: 1
     digest: "0000000000000001"
@@ -789,3 +805,11 @@ runs:
           wait.p50_seconds: 300
           wait.p95_seconds: 700
           wait.max_seconds: 700
+    means:
+      mean_work_delay_seconds: 3250
+      mean_job_delay_seconds: 3250
+      mean_p95_wait_seconds: 700
+      mean_held_gpu_hours: 0
+      mean_idle_gpu_hours: 20
+      mean_allreduce_slowdown: 1
+      mean_requeues: 0

@@ -1,6 +1,8 @@
 package ranking
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -60,4 +62,33 @@ func MeansOf(r *metrics.Run) metrics.Values {
 		}
 		return metrics.Value{Name: column.Name, Number: mean}
 	})
+}
+
+// WithMeans returns a copy of a run for JSON, in which the run and all rows that are stored with it have their Means. It
+// returns nil for nil.
+func WithMeans(r *metrics.Run) *metrics.Run {
+	if r == nil {
+		return nil
+	}
+	run := *r
+	run.Means = MeansOf(r)
+	run.Packed = WithMeans(r.Packed)
+	run.Further = AllWithMeans(r.Further)
+
+	if r.Setup != nil && r.Setup.Baseline != nil {
+		today := *r.Setup.Baseline
+		today.Runs = lists.Map(today.Runs, WithMeans)
+		run.Setup = new(*r.Setup)
+		run.Setup.Baseline = &today
+	}
+	return &run
+}
+
+// AllWithMeans is WithMeans for a list.
+func AllWithMeans(runs []metrics.Run) []metrics.Run {
+	all := slices.Clone(runs)
+	for i := range all {
+		all[i] = *WithMeans(&all[i])
+	}
+	return all
 }

@@ -54,3 +54,19 @@ func TestMeansAreOfAllReplaysOrNull(t *testing.T) {
 		}
 	}
 }
+
+func TestEveryRowOfARunGetsItsMeans(t *testing.T) {
+	run := twoReplays()
+	run.Packed = twoReplays()
+	run.Further = []metrics.Run{*twoReplays()}
+	run.Setup = &metrics.Setup{Baseline: &metrics.Baseline{Runs: []*metrics.Run{twoReplays()}}}
+	rows := func(r *metrics.Run) []*metrics.Run {
+		return []*metrics.Run{r, r.Packed, &r.Further[0], r.Setup.Baseline.Runs[0]}
+	}
+
+	for i, row := range rows(WithMeans(run)) {
+		if original := rows(run)[i]; row.Means == nil || original.Means != nil {
+			t.Errorf("row %d has the means %v and its original %v, want them only in the copy", i, row.Means, original.Means)
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -88,6 +89,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 	if r.SkippedReplays {
 		metrics.ListOnlyReplay(&summary.Run)
 	}
+	summary.Run = *ranking.WithMeans(&summary.Run)
 	if err := writeJSON(filepath.Join(to, summaryFile), summary); err != nil {
 		return "", err
 	}

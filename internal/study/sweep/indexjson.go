@@ -24,7 +24,7 @@ type withFinding struct {
 // writeJSON writes what tableprint.WriteJSON would of a withFinding. The sweep must have a cell.
 func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	const list, cellIndent = "\n  \"cells\": [", "    "
-	withoutCells := *s
+	withoutCells := s.withMeansBesideCells()
 	withoutCells.Cells = []Cell{}
 	frame, err := tableprint.JSON(withFinding{&withoutCells, f, f.notes})
 	if err != nil {

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -18,4 +19,24 @@ func (c *Cell) means() metrics.Values {
 		return nil
 	}
 	return ranking.MeansOf(run)
+}
+
+// withMeansBesideCells returns a copy in which the recommended, the packed and today's runs have their means.
+func (s *Sweep) withMeansBesideCells() Sweep {
+	whole := *s
+	whole.Recommended = ranking.WithMeans(s.Recommended)
+	whole.RecommendedRuns = lists.Map(s.RecommendedRuns, func(changed RunsAt) RunsAt {
+		changed.Runs = lists.Map(changed.Runs, ranking.WithMeans)
+		return changed
+	})
+	whole.PackedRuns = lists.Map(s.PackedRuns, func(packed PackedRun) PackedRun {
+		packed.Run = ranking.WithMeans(packed.Run)
+		return packed
+	})
+
+	if s.Baseline != nil {
+		whole.Baseline = new(*s.Baseline)
+		whole.Baseline.Runs = lists.Map(s.Baseline.Runs, ranking.WithMeans)
+	}
+	return whole
 }

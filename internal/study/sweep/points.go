@@ -73,6 +73,7 @@ func (c *Cell) Run() *metrics.Run {
 // outlineOf returns the part of a run that a sweep can afford to keep for every cell.
 func outlineOf(run metrics.Run) *metrics.Run {
 	run.Metrics = nil
+	run.Means = nil
 	ranking.TrimGroups(&run)
 	return &run
 }
