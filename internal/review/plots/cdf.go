@@ -101,9 +101,11 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 func collect(name string, jobs []job, of func(*job) bool) waits {
 	w := waits{name: name}
 	for i := range jobs {
+		if jobs[i].hasHours && of(&jobs[i]) {
+			w.gpuHours += jobs[i].gpuHours
+		}
 		if jobs[i].counted && of(&jobs[i]) {
 			w.values = append(w.values, jobs[i].wait)
-			w.gpuHours += jobs[i].gpuHours
 			if jobs[i].cutOff && math.IsInf(jobs[i].wait, 1) {
 				w.cutOff = append(w.cutOff, jobs[i].waitSoFar)
 			}

@@ -30,12 +30,15 @@ func readSamples(r *Run) (*samples, error) {
 		return nil, err
 	}
 	all := &samples{points: map[series][]figure.Point{}}
+	periodStart := startOfExport(*r)
 	for i := range t.Rows() {
 		s := series{t.Strings(1)[i], t.Strings(2)[i]}
 		if s.metric == "unusable" {
 			all.levels = lists.AppendNew(all.levels, s.level)
 		}
-		all.points[s] = append(all.points[s], figure.Point{X: float64(t.Int64s(0)[i]) / 1e9, Y: float64(t.Int64s(3)[i]) / 1000})
+		if at := float64(t.Int64s(0)[i]) / 1e9; at >= periodStart {
+			all.points[s] = append(all.points[s], figure.Point{X: at, Y: float64(t.Int64s(3)[i]) / 1000})
+		}
 	}
 	for s, points := range all.points {
 		all.points[s] = downsamplePoints(points)
@@ -73,10 +76,26 @@ func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
 		return nil, fmt.Errorf("no level %q: expected one of %s", o.Level, text.ListAndHint(o.Level, levels))
 	}
 	if len(in.Runs) == 1 && o.Level == "" {
-		return labelBelow(levelsChart(all[0], levels, in.Runs[0].Label)), nil
+		return labelBelow(fromExport(levelsChart(all[0], levels, in.Runs[0].Label), in.Runs)), nil
 	}
 	level := cmp.Or(o.Level, levels[max(0, len(levels)-2)])
-	return labelBelow(runsChart(in, all, level)), nil
+	return labelBelow(fromExport(runsChart(in, all, level), in.Runs)), nil
+}
+
+// startOfExport returns the seconds for which the cluster of a run is empty only because its log lacks the jobs.
+func startOfExport(r Run) float64 {
+	if !r.Summary.HasEarlierJobs {
+		return 0
+	}
+	return windowStart(r)
+}
+
+// fromExport begins the axes of a chart at the earliest startOfExport.
+func fromExport(c *figure.Chart, runs []Run) *figure.Chart {
+	for i := range c.Panels {
+		c.Panels[i].X.Min = slices.Min(lists.Map(runs, startOfExport))
+	}
+	return c
 }
 
 const sampledCaption = "Sampled after the last decision of an instant. A gang fits if one domain has room for its pods, of the shape with the largest total GPU demand; " +

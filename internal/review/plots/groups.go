@@ -83,7 +83,7 @@ func byTenant(all [][]job) []subset {
 	sums := map[string]float64{}
 	for _, jobs := range all {
 		for i := range jobs {
-			if jobs[i].counted {
+			if jobs[i].hasHours {
 				sums[jobs[i].tenant] += jobs[i].gpuHours
 			}
 		}

@@ -9,6 +9,7 @@ import (
 // job holds the columns of jobs.parquet that plots use.
 type job struct {
 	counted   bool // submitted and not carried, so part of wait statistics
+	hasHours  bool // counted, or one of the log's earlier jobs
 	wait      float64
 	gpus      float64
 	queue     string
@@ -44,6 +45,7 @@ func readJobs(r *Run) ([]job, error) {
 	for i := range jobs {
 		j := &jobs[i]
 		j.counted = t.Strings(0)[i] != "future" && !t.Bools(1)[i]
+		j.hasHours = j.counted || t.Bools(1)[i] && r.Summary.HasEarlierJobs
 		j.wait = math.Inf(1)
 		if !t.IsNull(2, i) {
 			j.wait = float64(t.Int64s(2)[i]) / 1e9

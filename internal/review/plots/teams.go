@@ -36,6 +36,9 @@ type team struct {
 
 const noTeam = "no team"
 
+// noNewJobs stands in place of the wait of a team whose jobs all began before its log.
+const noNewJobs = "no new jobs"
+
 const teamsTitle = "Who uses the cluster, and who waits"
 
 // teamChart has a group of bars for each team of any row.
@@ -109,6 +112,9 @@ func teamOf(stored metrics.Team) team {
 	if stored.P95 == nil {
 		t.unstarted = "not started"
 	}
+	if stored.HasOnlyEarlierJobs {
+		t.unstarted = noNewJobs
+	}
 	return t
 }
 
@@ -158,7 +164,9 @@ func tenants(in *Input, _ *Options) (*figure.Chart, error) {
 	runs, parts := make([]waits, len(jobs)), make([][]waits, len(jobs))
 	for i, style := range styles(lists.Map(in.Runs, func(r Run) string { return r.Label })) {
 		runs[i].name, parts[i] = in.Runs[i].Label, collectEach(jobs[i], subsets)
-		rows = append(rows, teamRow{runs[i].name, style, lists.Map(parts[i], waits.asTeam)})
+		teams := lists.Map(subsets, func(s subset) waits { return collect(s.name, jobs[i], s.has) })
+		teams = lists.Filter(teams, func(w waits) bool { return len(w.values) > 0 || w.gpuHours > 0 })
+		rows = append(rows, teamRow{runs[i].name, style, lists.Map(teams, waits.asTeam)})
 	}
 
 	c := teamChart(partsTitle(runs, parts), "A wait runs from submit to start.", rows)
@@ -169,6 +177,9 @@ func tenants(in *Input, _ *Options) (*figure.Chart, error) {
 }
 
 func (w waits) asTeam() team {
+	if len(w.values) == 0 {
+		return team{name: w.name, gpuHours: w.gpuHours, unstarted: noNewJobs}
+	}
 	if math.IsInf(w.quantile(95), 1) {
 		return team{name: w.name, gpuHours: w.gpuHours, unstarted: w.tailText()}
 	}
