@@ -37,6 +37,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		Expected:       s.Expected,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
 		Preemption:     preemptionOf(s),
+		QuotaChange:    s.QuotaChange,
 		OutageNodes:    s.OutageNodes(),
 	}
 	if hardware.Of(c).Logged != nil {

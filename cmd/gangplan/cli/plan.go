@@ -200,6 +200,8 @@ func (f *decisionFlags) next(cmd *cobra.Command, found *plan.Plan) []string {
 	case found.ReachableTarget != "" && found.AfterRemedy == nil: // otherwise the plan has a size for the user's own target
 		stays := func(flag string) bool { return flag != "output" && flag != "target" }
 		return withGivenFlags(cmd, commandName(cmd), stays, "--target", found.ReachableTarget)
+	case found.MostWork() != nil && cmd.Parent().Name() != "demo":
+		return withTargetOf(cmd, found.MostWork())
 	case f.out == "" && (found.Obstacle == plan.UnknownLimits || found.Obstacle == plan.DoubtfulLoad): // the same plan would decline again
 		return nil
 	case f.out == "":

@@ -126,6 +126,9 @@ func (f *sizeFlags) show(cmd *cobra.Command, sizing *size.Answer) error {
 	default:
 		a.Brief.Next = again(cmd, "--out", unusedName("sizing"))
 	}
+	if !a.Brief.IsRefusal && sizing.MostWork() != nil {
+		a.Brief.Next = withTargetOf(cmd, sizing.MostWork())
+	}
 	f.start.askForInput(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)
 }
@@ -173,3 +176,9 @@ func (f *sizeFlags) question(cmd *cobra.Command) (*size.Question, error) {
 
 // ofNetwork matches the fields and the metrics that mean nothing unless jobs communicate.
 var ofNetwork = regexp.MustCompile(`^fabric|^uplinks|^workload\.models|(allreduce|locality|contention|step)_slowdown|stall`)
+
+// withTargetOf returns the command of cmd with a further target for a group. The present answer keeps its folder.
+func withTargetOf(cmd *cobra.Command, group *size.MostWork, more ...string) []string {
+	stays := func(flag string) bool { return flag != "output" && flag != "out" }
+	return withGivenFlags(cmd, commandName(cmd), stays, append([]string{"--target", group.Target()}, more...)...)
+}

@@ -64,6 +64,9 @@ type Setup struct {
 	// Baseline is in the run of which the answer to a what-if speaks.
 	Baseline *Baseline `json:"baseline,omitempty"`
 
+	// QuotaChange is nil unless a cluster with quotas has another size. Releases up to 0.12 stored none.
+	QuotaChange *hardware.QuotaChange `json:"quota_change,omitempty"`
+
 	// OutageNodes names those of the field outage, as "4 nodes of h100". It is "" unless the cluster has several GPU models.
 	OutageNodes string `json:"outage_nodes,omitempty"`
 

@@ -16,7 +16,7 @@ import (
 // This file says whether the cluster of a candidate can keep up with its load.
 
 func loadNotes(all []*Candidate) notice.List {
-	return slices.Concat(overloadNotes(all), modelOverloadNotes(all), shortReplayNotes(all))
+	return slices.Concat(overloadNotes(all), modelOverloadNotes(all), shortReplayNotes(all), excessQuotaNotes(all))
 }
 
 // Floor is that of the candidate's first run, and may be nil.

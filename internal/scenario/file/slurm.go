@@ -1,6 +1,9 @@
 package file
 
-import "reflect"
+import (
+	"reflect"
+	"slices"
+)
 
 // Slurm is the rules of a Slurm site. The policy `slurm` obeys them, and every policy obeys the
 // drains. Names and defaults are those of slurm.conf and sacctmgr. Times count from the first
@@ -238,3 +241,22 @@ func (s *Slurm) Text() ([]byte, error) { return yamlText(encodeStruct(reflect.Va
 
 // SlurmQOSFlags holds the flags that a QOS may have.
 var SlurmQOSFlags = []string{"OverPartQOS", "NoReserve", "PartitionTimeLimit", "PartitionMaxNodes", "PartitionMinNodes"}
+
+// HasGroupLimits reports whether some QOS, account or user has GrpTRES. s may be nil.
+func (s *Slurm) HasGroupLimits() bool {
+	if s == nil {
+		return false
+	}
+
+	var all []SlurmLimits
+	for _, qos := range s.QOS {
+		all = append(all, qos.SlurmLimits)
+	}
+	for _, account := range s.Accounts {
+		all = append(all, account.SlurmLimits)
+		for _, user := range account.Users {
+			all = append(all, user.SlurmLimits)
+		}
+	}
+	return slices.ContainsFunc(all, func(l SlurmLimits) bool { return !reflect.ValueOf(l.GrpTRES).IsZero() })
+}

@@ -24,7 +24,8 @@ type Spec struct {
 	GPUResource string // the resource that the field gpu counts
 	Imported    bool   // as in file.Cluster
 
-	FollowsModels bool // Resolve leaves the quotas as they are stated, since ScaleByModel needs the jobs
+	KeepsHardQuotas bool // as in file.File
+	FollowsModels   bool // Resolve leaves the quotas as they are stated, since ScaleByModel needs the jobs
 }
 
 // Queues is the tree of quotas. The first fields are those of sim.Config.
@@ -45,7 +46,12 @@ type Queues struct {
 	Listed bool    // false for the one queue of a scenario that lists none
 	Factor float64 // by which scale.quotas changes a quota that is not that of a flavor
 
-	factors map[string]float64 // by queue, in place of Factor; nil without ScaleByModel
+	factors map[string]float64 // by queue, in place of Factor; nil if all have that
+	modelOf map[string]string  // as in ScaleByModel
+	stated  map[int]int64      // the milli-GPU before any scaling, by the position of each queue for which the file states some
+
+	keepsHardQuotas bool // as in Spec
+	hasKeptQuota    bool // that has applied
 }
 
 // FactorOf returns the factor by which scale.quotas changes the quota of a queue without flavors.
@@ -58,7 +64,7 @@ func (q *Queues) FactorOf(queue string) float64 {
 
 // Resolve reads the queues. Without any there is one that covers the cluster.
 func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
-	out := Queues{Listed: spec.Queues != nil, Factor: quotaFactor(spec.Scale, cluster)}
+	out := Queues{Listed: spec.Queues != nil, Factor: quotaFactor(spec.Scale, cluster), stated: map[int]int64{}, keepsHardQuotas: spec.KeepsHardQuotas}
 	out.Flavors = resolveFlavors(spec.Flavors, cluster, r)
 	if !out.Listed && len(spec.Flavors) > 0 {
 		r.Fail(decode.At("flavors"), "expected queues that give quota for them")
@@ -79,6 +85,8 @@ func Resolve(spec Spec, cluster *clusters.Cluster, r *stage.Report) Queues {
 		out.Queues = append(out.Queues, resolveQueue(p, given, spec, cluster, r))
 		if given.Quota == nil && given.ResourceGroups == nil {
 			out.Defaults = append(out.Defaults, hardware.DefaultQuota{Name: given.Name, Slices: spec.GPUResource})
+		} else if milli := GPUsOf(&out.Queues[i]); milli > 0 {
+			out.stated[i] = milli
 		}
 	}
 	if spec.Imported && spec.LocalQueues == nil {

@@ -24,8 +24,16 @@ func checkScale(scale *file.Scale, r *stage.Report) {
 // quotaFactor returns the factor by which scale.quotas changes every quota. Spares bring no quota, as they
 // only replace other nodes.
 func quotaFactor(scale *file.Scale, cluster *clusters.Cluster) float64 {
+	if !scale.GrowsQuotas() {
+		return 1
+	}
+	return growthOf(scale, cluster)
+}
+
+// growthOf returns the GPUs of a scaled cluster over those for which its quotas were stated.
+func growthOf(scale *file.Scale, cluster *clusters.Cluster) float64 {
 	before, after := cluster.Declared.Capacity()[topology.GPU], cluster.Largest().Total()[topology.GPU]
-	if !scale.GrowsQuotas() || before == 0 {
+	if before == 0 {
 		return 1
 	}
 	return float64(after) / float64(before) * listedPerBase(scale, cluster)
@@ -47,6 +55,7 @@ func AssumeScaled(r *stage.Report) {
 // ScaleByModel applies scale.quotas to the result of Resolve with FollowsModels. modelOf has the GPU model of each queue whose
 // jobs all need the same one.
 func ScaleByModel(queues *Queues, spec Spec, modelOf map[string]string, cluster *clusters.Cluster, r *stage.Report) {
+	queues.modelOf = modelOf
 	if !queues.Listed || !spec.Scale.GrowsQuotas() {
 		return
 	}
@@ -118,24 +127,55 @@ func scaleQuotas(queues *Queues, given []file.Queue, scale *file.Scale, cluster 
 	if !changes {
 		return
 	}
-	AssumeScaled(r)
+
+	supply := newSupply(queues, cluster)
 	for i := range given {
-		if given[i].Quota == nil && given[i].ResourceGroups == nil {
-			continue // it has the whole of the scaled cluster already
-		}
-		own := queues.FactorOf(given[i].Name)
-		for resource := range queues.Queues[i].Nominal {
-			ScaleAmount(&queues.Queues[i].Nominal[resource], resource, own)
-		}
-		if len(queues.Flavors) == 0 {
-			scaleGroups(queues.Queues[i].Groups, func(int32) float64 { return own })
-		} else {
-			scaleGroups(queues.Queues[i].Groups, ofFlavor)
+		if hasWholeCluster := given[i].Quota == nil && given[i].ResourceGroups == nil; !hasWholeCluster {
+			queues.scaleQueue(&queues.Queues[i], ofFlavor, supply)
 		}
 	}
 	for i := range queues.Cohorts {
 		scaleGroups(queues.Cohorts[i].Groups, ofFlavor)
 	}
+
+	if queues.hasKeptQuota {
+		r.Assume(notice.KeptQuotas, "when nodes go, a queue that cannot borrow keeps its quota, up to the GPUs that are left; other quotas change in proportion")
+	} else {
+		AssumeScaled(r)
+	}
+}
+
+// scaleQueue changes the stated quota of one queue.
+func (q *Queues) scaleQueue(queue *quota.Queue, ofFlavor func(int32) float64, left supply) {
+	// All factors are found first, since they depend on the stated amounts.
+	plain := q.FactorOf(queue.Name)
+	hasFlavors := len(q.Flavors) > 0 && queue.Groups != nil
+	factors := map[int32]float64{}
+	for flavor := range gpusByFlavor(queue) {
+		factor := plain
+		if hasFlavors {
+			factor = ofFlavor(flavor)
+		}
+		factors[flavor] = factor
+		if q.keepsHardQuotas {
+			factors[flavor] = left.keptFactor(queue, flavor, factor)
+			q.hasKeptQuota = q.hasKeptQuota || factors[flavor] != factor
+		}
+	}
+
+	// The quotas that events set later follow the same factor.
+	if kept, hasOne := factors[0]; hasOne && !hasFlavors && kept != plain {
+		if q.factors == nil {
+			q.factors = map[string]float64{}
+		}
+		q.factors[queue.Name] = kept
+		plain = kept
+	}
+
+	for resource := range queue.Nominal {
+		ScaleAmount(&queue.Nominal[resource], resource, plain)
+	}
+	scaleGroups(queue.Groups, func(flavor int32) float64 { return factors[flavor] })
 }
 
 // flavorFactors returns the factor of each flavor's quota, which follows that flavor's own GPUs. Kueue would admit

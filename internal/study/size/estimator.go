@@ -52,6 +52,9 @@ type Estimate struct {
 
 	DemandGPUs      float64 `json:"demand_gpus,omitempty"`      // the mean of the first seed; 0 if all jobs arrive at once
 	WithoutServices bool    `json:"without_services,omitempty"` // Times are those of the other jobs
+
+	Floor    *metrics.Floor `json:"load_floor,omitempty"` // as in ModelUse
+	MostWork *MostWork      `json:"most_work,omitempty"`  // nil without a stated target
 }
 
 // MeetsText is the cell of the column "meets it".
@@ -192,7 +195,7 @@ func (e *Estimator) Of(ctx context.Context, own *scenario.Scenario, seeds []uint
 		return Estimate{}, err
 	}
 
-	estimate := Estimate{Times: s.timesBy(p.Range), FirstTimes: s.timesBy(p.FirstRange), Replays: p.Shown().Replays}
+	estimate := Estimate{Times: s.timesBy(p.Range), FirstTimes: s.timesBy(p.FirstRange), Replays: p.Shown().Replays, Floor: p.Floor}
 	for metric, time := range estimate.Times {
 		if p.spansReplays(metric) && !time.IsReal {
 			time.Span = new(p.Span(metric))
@@ -210,6 +213,7 @@ func (e *Estimator) Of(ctx context.Context, own *scenario.Scenario, seeds []uint
 	estimate.Seeds, estimate.SeedsNeeded = len(p.Seeds), s.need
 	estimate.SeedsMet = p.count(func(seed *Seed) bool { return seed.metCorrected })
 	estimate.Overloaded, estimate.OnlyFirstMisses = p.Overloaded, p.OnlyFirstMisses()
+	estimate.MostWork = p.MostWork()
 	estimate.WithoutServices = p.Seeds[0].isBesideServices
 	estimate.DemandGPUs, _ = p.Seeds[0].demand.Load(topology.Milli, 0)
 	return estimate, nil

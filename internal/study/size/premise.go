@@ -18,9 +18,10 @@ func (q *Question) sitePremises() []string {
 }
 
 // state gives an opening the first two of some sentences as its headline, with the premises of a size and some more. The other
-// sentences go under Also.
-func (q *Question) state(o *answer.Opening, sentences, premises []string) {
+// sentences go under Also. mostWork may be nil.
+func (q *Question) state(o *answer.Opening, sentences, premises []string, mostWork *MostWork) {
 	headline, also := divide(sentences)
+	headline = append(headline, mostWork.Sentences()...)
 	premises = append(q.sitePremises(), premises...)
 	if slices.Equal(headline, []string{NodesMayHelp}) { // it names no size
 		premises = nil

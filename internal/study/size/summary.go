@@ -71,12 +71,12 @@ func (f *PolicyResult) opening(q *Question) (o answer.Opening) {
 		}
 		o.Also = f.ConditionalSize()
 	case f.Purchase != nil && q.isWhole:
-		q.state(&o, f.wholeSentences(q), nil)
+		q.state(&o, f.wholeSentences(q), nil, f.mostWork())
 	case f.Purchase != nil && f.Today != nil && f.Today.suffices() && isInDoubt:
 		sentences := f.shortAnswer(q)
-		q.state(&o, slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)), f.premises(q))
+		q.state(&o, slices.Concat(sentences[:1], f.shortToday(q), sentences[1:], f.shortMargins(q)), f.premises(q), f.mostWork())
 	default:
-		q.state(&o, slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)), f.premises(q))
+		q.state(&o, slices.Concat(f.shortAnswer(q), f.shortToday(q), f.shortMargins(q)), f.premises(q), f.mostWork())
 	}
 	return o
 }

@@ -77,7 +77,21 @@ var busy = &Measure{
 	Heading: "busy",
 	Title:   "busy share of the GPUs",
 	Format:  func(share float64) string { return text.Number(100*share, 0) + "%" },
-	Values:  func(s *Setup) []float64 { return s.Observations("window.utilisation") },
+	Values: func(s *Setup) []float64 {
+		shares := slices.Clone(s.Observations("window.utilisation"))
+		for i, replayed := range shares {
+			shares[i] = s.floor().BusyShare("", replayed)
+		}
+		return shares
+	},
+}
+
+// floor prefers that of the replays from which the setup's expected wait comes.
+func (s *Setup) floor() *metrics.Floor {
+	if s.estimate != nil && s.estimate.Floor != nil {
+		return s.estimate.Floor
+	}
+	return s.Floor()
 }
 
 var monthlyCost = &Measure{

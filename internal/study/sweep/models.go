@@ -82,7 +82,7 @@ func (r *Review) busyOfResized() *Measure {
 	m.Heading, m.Title = size.BusyHeading(model), "busy share of the "+model+" GPUs"
 	m.Values = func(s *Setup) []float64 {
 		if load := s.ModelLoads().Named(model); load != nil && load.GPUs > 0 {
-			return []float64{load.Busy()}
+			return []float64{s.floor().BusyShare(model, load.Busy())}
 		}
 		return nil
 	}
@@ -91,7 +91,7 @@ func (r *Review) busyOfResized() *Measure {
 
 // busyClause quotes the resizedModel, unless the setup has none of its nodes left.
 func (r *Review) busyClause(s *Setup) string {
-	use := size.ModelUse{ModelLoads: s.ModelLoads()}
+	use := size.ModelUse{ModelLoads: s.ModelLoads(), Floor: s.floor()}
 	if m := r.busyOfResized(); m != nil && m.Values(s) != nil {
 		use.ResizedModel = r.resizedModel()
 	}

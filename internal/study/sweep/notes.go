@@ -47,6 +47,12 @@ func (r *Review) notes() (notes notice.List) {
 	}
 	notes.Add(r.refusalNotes()...)
 	notes.Add(r.sizeNotes()...)
+	if r.named != nil && !notes.Has(notice.ShortReplay) {
+		notes.Add(ranking.ShortReplayNotes("", r.named.floor())...)
+	}
+	if !notes.Has(notice.ExcessQuotas) {
+		notes.Add(ranking.RunNotes(all).Only(notice.ExcessQuotas)...)
+	}
 	for _, f := range r.rankings {
 		notes.Add(r.notesOf(f).Where(func(n notice.Note) bool { return n.Weight > notice.Background && !notes.Has(n.Code) })...)
 	}

@@ -29,7 +29,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 	if named.isEnough {
 		v.Chosen = d.value(named.Setup)
 	}
-	r.state(v, r.sizeWords(r.setupPhrase(), named.clause, r.addsNodes(named.Setup)))
+	r.state(v, r.namedWords(r.setupPhrase(), named))
 	r.named = named.Setup
 
 	// The ranges keep the unexplained waiting, so they are no ground to say that nodes would not help.
@@ -50,7 +50,7 @@ func (r *Review) decideSize(v *Verdict, d *Dimension) {
 		if r.isConditional() {
 			setup = "under " + r.baseSteps().All[0].Name + " " + setup
 		}
-		r.state(v, r.sizeWords(setup, ofChanged.clause, r.addsNodes(ofChanged.Setup)))
+		r.state(v, r.namedWords(setup, ofChanged))
 		v.Chosen = d.value(ofChanged.Setup)
 		r.named = ofChanged.Setup
 	}
@@ -70,6 +70,21 @@ func (r *Review) sizeWords(setup, clause string, addsNodes bool) answer.Statemen
 		clause = answer.If([]string{size.NoHiddenCause}, clause)
 	}
 	return answer.NewStatement(premises, clause)
+}
+
+// namedWords is sizeWords with the group that has most of the work, if the named size leaves it far from the target.
+func (r *Review) namedWords(setup string, named namedSize) answer.Statement {
+	words := r.sizeWords(setup, named.clause, r.addsNodes(named.Setup))
+	words.Sentences = append(words.Sentences, named.mostWork().Sentences()...)
+	return words
+}
+
+// mostWork is nil unless the setup meets the targets. s may be nil.
+func (s *Setup) mostWork() *size.MostWork {
+	if s == nil || !s.meetsTargets() {
+		return nil
+	}
+	return s.estimate.MostWork
 }
 
 // addsNodes reports whether a setup, which may be nil, has more GPUs than today's cluster.

@@ -1,0 +1,11 @@
+package hardware
+
+// A QuotaChange says what another size of a cluster does to its stated quotas. In the zero value all of them stay.
+type QuotaChange struct {
+	Grow   bool `json:"grow,omitempty"`
+	Shrink bool `json:"shrink,omitempty"`
+	// Stay says that some quota stays although GPUs that it covers are gone.
+	Stay bool `json:"stay,omitempty"`
+	// ExceedGPUs says that the quotas of the cluster, or of one GPU model or flavor, then add up to more than is left of that.
+	ExceedGPUs bool `json:"exceed_gpus,omitempty"`
+}

@@ -1,0 +1,67 @@
+package ranking
+
+import (
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file says what other sizes of a cluster do to its quotas.
+
+// QuotaClause words the changes of some sizes for the line Assumed. It is nil if all of them are.
+func QuotaClause(changes ...*hardware.QuotaChange) []string {
+	changes = lists.Filter(changes, func(c *hardware.QuotaChange) bool { return c != nil })
+	if len(changes) == 0 {
+		return nil
+	}
+
+	var all hardware.QuotaChange
+	for _, c := range changes {
+		all.Grow = all.Grow || c.Grow
+		all.Shrink = all.Shrink || c.Shrink
+		all.Stay = all.Stay || c.Stay
+	}
+
+	var verbs []string
+	if all.Grow {
+		verbs = append(verbs, "grow")
+	}
+	if all.Shrink {
+		verbs = append(verbs, "shrink")
+	}
+	clause := "the quotas " + text.List(verbs) + " with the nodes"
+	switch {
+	case verbs == nil:
+		clause = "the quotas stay as they are"
+	case all.Stay && all.Shrink:
+		clause += ", but one that cannot borrow stays, up to the GPUs that are left"
+	case all.Stay:
+		clause += ", and stay on fewer nodes"
+	}
+	return []string{clause}
+}
+
+// AssumedQuotas is the QuotaClause of some rows.
+func AssumedQuotas(rows []*Candidate) []string {
+	return QuotaClause(lists.Map(rows, func(c *Candidate) *hardware.QuotaChange { return c.setup().QuotaChange })...)
+}
+
+// ExcessQuotaNotes gives the cause of timeouts in a run whose quotas exceed its GPUs. change may be nil.
+func ExcessQuotaNotes(change *hardware.QuotaChange, run *metrics.Run) notice.List {
+	count, _ := run.Metrics.Get(timeouts)
+	if change == nil || !change.ExceedGPUs || count == 0 {
+		return nil
+	}
+	return notice.List{notice.Doubt(notice.ExcessQuotas, "On fewer nodes the quotas exceed the GPUs, so Kueue admits jobs that cannot start, and they time out.")}
+}
+
+func excessQuotaNotes(all []*Candidate) notice.List {
+	for _, c := range all {
+		if notes := ExcessQuotaNotes(c.setup().QuotaChange, c.Runs[0]); notes != nil {
+			return notes
+		}
+	}
+	return nil
+}

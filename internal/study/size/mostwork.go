@@ -1,0 +1,71 @@
+package size
+
+import (
+	"cmp"
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// A quantile over all jobs can meet its target while a few long gangs, which hold most of the work, wait for days.
+
+// Large jobs nearly always wait somewhat longer than the others, so only a wait beyond both of these belongs in a headline.
+const (
+	farFactor  = 3 // times the target
+	farSeconds = 12 * 3600
+)
+
+// MostWork is a team or size class that has over half of the work, and misses a target by far.
+type MostWork struct {
+	Miss
+	Seconds       *float64 `json:"simulated_seconds"` // null if the metric falls on a job that never starts
+	TargetSeconds float64  `json:"target_seconds"`
+}
+
+// MostWork returns nil if the point has no such group. p may be nil.
+func (p *Point) MostWork() *MostWork {
+	if p == nil {
+		return nil
+	}
+	for _, m := range p.Misses {
+		isFar := m.seconds > max(farFactor*m.bound, farSeconds)
+		if m.Share > 0.5 && isFar && m.Name != "" {
+			return &MostWork{Miss: m, Seconds: tableprint.Finite(m.seconds), TargetSeconds: m.bound}
+		}
+	}
+	return nil
+}
+
+// Sentences follows the figures of a size. It is nil for nil.
+func (m *MostWork) Sentences() []string {
+	if m == nil {
+		return nil
+	}
+	group := metrics.Group{Kind: m.Kind, Name: m.Name}
+	wait := "some of them never start"
+	if m.Seconds != nil {
+		wait = fmt.Sprintf("their simulated %s is %s", metrics.Title(m.Metric), tableprint.Rounded(*m.Seconds))
+	}
+	return []string{fmt.Sprintf("But the %s have %.0f%% of the work, and %s.", text.OneLine(group.Label()), 100*m.Share, wait)}
+}
+
+// Target returns the value of --target that holds the group to the target which it misses.
+func (m *MostWork) Target() string {
+	return fmt.Sprintf("%s.%s.%s<=%s", m.Kind, m.Name, m.Metric, file.Duration(m.TargetSeconds*1e9))
+}
+
+// mostWork is that of the size which the result proposes.
+func (f *PolicyResult) mostWork() *MostWork {
+	return cmp.Or(f.chosenHardware(), f.sufficient).MostWork()
+}
+
+// MostWork is that of the size in the headline of an answer of Find, or nil.
+func (a *Answer) MostWork() *MostWork {
+	if leader := a.leader(); leader != nil {
+		return leader.mostWork()
+	}
+	return nil
+}
