@@ -71,3 +71,10 @@ func TestWeightsSurviveStorage(t *testing.T) {
 		}
 	}
 }
+
+func TestAConvertedLogKeepsItsPendingJobs(t *testing.T) {
+	read, err := Parse(CellLines(Coverage{Pending: 133}.Cell()))
+	if err != nil || read.Pending != 133 {
+		t.Errorf("pending = %d with error %v, want 133", read.Pending, err)
+	}
+}

@@ -277,6 +277,7 @@ workload:
 workload:
   jobs: [{id: a, duration: 1h, gpus: 8, priority: 100, podPriority: 0}]
 ---
+keepHardQuotas: true
 workload:
   trace:
     file: jobs.xlsx
@@ -292,6 +293,7 @@ workload:
     skipOtherNodes: true
     namespaceIsTenant: true
     findQueues: true
+    keepPeriod: true
     readTiers: true
     priorities: order
 priorityClasses: {high: {value: 1000, kind: PriorityClass, preemptionPolicy: Never}}

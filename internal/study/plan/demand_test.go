@@ -12,7 +12,8 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// Eight jobs of one node arrive on each day of two weeks, and then only two.
+// Eight jobs of one node arrive on each day of two weeks, and then only two. The weeks end with the last
+// submission, so the third has one of the busy days.
 func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus\n"
 	for day := range 28 {
@@ -25,7 +26,7 @@ func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
 
 	const site = "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n"
 	p := planOf(t, site)
-	if want := "8, 8, 2, 2 GPUs by week; for growth, --set demand=1.2"; p.Answer().Brief.Demand != want {
+	if want := "8, 8, 3, 2 GPUs by week; for growth, --set demand=1.2"; p.Answer().Brief.Demand != want {
 		t.Errorf("%q", p.Answer().Brief.Demand)
 	}
 	if p.Shift != nil || *p.Nodes.ToBuy != 4 {
