@@ -90,7 +90,7 @@ var storedTypes = map[string]reflect.Type{
 
 // This covers the keys that are too rare for any of the stored files.
 func TestEveryKeyThatAReleaseCouldStoreIsRead(t *testing.T) {
-	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder, tenthFolder, eleventhFolder} {
+	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder, tenthFolder, eleventhFolder, twelfthFolder} {
 		for name, released := range releasedKeys(t, folder+"/storable-keys.json") {
 			keys := keysByObject{}
 			keys.addType("", storedTypes[name])
@@ -137,6 +137,7 @@ func TestEveryKeyThatAReleasePrintedIsPrinted(t *testing.T) {
 		ninthRelease:    releasedFile(t, ninthFolder+"/printed-keys.json"),
 		tenthRelease:    releasedFile(t, tenthFolder+"/printed-keys.json"),
 		eleventhRelease: releasedFile(t, eleventhFolder+"/printed-keys.json"),
+		twelfthRelease:  releasedFile(t, twelfthFolder+"/printed-keys.json"),
 	}
 	inSeventhRelease(t)
 	for release, keys := range later {
