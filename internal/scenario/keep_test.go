@@ -59,3 +59,13 @@ func TestAnAddedJobKeepsThePeriod(t *testing.T) {
 		}
 	}
 }
+
+func TestANameThatIsNoTeamSelectsAUser(t *testing.T) {
+	const jobs = `workload: {jobs: [{id: a, tenant: lab, user: u1, gpus: 1, duration: 1h}, {id: b, tenant: lab, user: u2, gpus: 1, duration: 1h},
+  {id: c, tenant: prod, user: lab, gpus: 1, duration: 1h}]}`
+	for factors, want := range map[string]int{"u1: 2": 2 + 1 + 1, "lab: 3": 3 + 3 + 1, "u1: 2, lab: 3": 6 + 3 + 1} {
+		if got := onExport(t, jobs+", scale: {tenantDemand: {"+factors+"}}").Config.NumJobs(); got != want {
+			t.Errorf("%s: %d jobs, want %d", factors, got, want)
+		}
+	}
+}

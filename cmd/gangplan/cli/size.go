@@ -179,6 +179,9 @@ var ofNetwork = regexp.MustCompile(`^fabric|^uplinks|^workload\.models|(allreduc
 
 // withTargetOf returns the command of cmd with a further target for a group. The present answer keeps its folder.
 func withTargetOf(cmd *cobra.Command, group *size.MostWork, more ...string) []string {
+	if !cmd.Flags().Changed("target") {
+		more = append(more, "--target", size.DefaultTarget)
+	}
 	stays := func(flag string) bool { return flag != "output" && flag != "out" }
 	return withGivenFlags(cmd, commandName(cmd), stays, append([]string{"--target", group.Target()}, more...)...)
 }

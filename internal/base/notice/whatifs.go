@@ -20,8 +20,8 @@ const (
 	FirstNodesText   = "the outage takes the first GPU nodes,"
 	FirstCohortText  = "the queues without a cohort join the first one,"
 	StoppedJobText   = "a stopped job queues again at once, as the youngest,"
-	MovedJobsText = "the moved jobs"
-	WholeGPUsText = "only nodes with whole GPUs count for"
+	MovedJobsText    = "the moved jobs"
+	WholeGPUsText    = "only nodes with whole GPUs count for"
 	PastEventsText   = "the stated events are the site's past"
 	PastFailuresText = "the stated failures are the site's past"
 )

@@ -109,3 +109,35 @@ func (l *Log) standingShare() float64 {
 	}
 	return min(1, float64(l.Pending)/float64(max(1, backlog)))
 }
+
+// Within returns the log for the UseOf a window of its jobs, which ends with the log if to is 0. The jobs that were running or
+// waiting at the start of the window are then the earlier ones, and those that waited at its end are pending.
+func (l *Log) Within(jobs Jobs, from, to int64) *Log {
+	cut := *l
+	cut.Earlier = map[int64]Earlier{}
+	endsEarly := to > 0 && to <= jobs.Job(jobs.Len()-1).Submit
+	if endsEarly {
+		cut.Pending = 0
+	}
+
+	for i := range jobs.Len() {
+		job := jobs.Job(i)
+		first, hasStarted := l.First(&job)
+		if !hasStarted {
+			continue
+		}
+		if endsEarly && job.Submit < to && first.Start >= to {
+			cut.Pending++
+		}
+
+		before, isEarlier := l.EarlierOf(&job)
+		switch {
+		case job.Submit < from && first.End() > from:
+			start := max(from, first.Start)
+			cut.Earlier[job.Row] = Earlier{Wait: start - from, Length: first.End() - start, Age: before.Age + from - job.Submit}
+		case job.Submit >= from && isEarlier:
+			cut.Earlier[job.Row] = before
+		}
+	}
+	return &cut
+}

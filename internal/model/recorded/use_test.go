@@ -45,3 +45,15 @@ func TestUseSumsTheRecordedTimeWithinThePeriod(t *testing.T) {
 		}
 	}
 }
+
+func TestAWindowHasItsOwnBacklogAndPendingJobs(t *testing.T) {
+	jobs := listOf(
+		workloads.Job{Row: 1, Submit: 90, RecordedWait: 30, Duration: 20},
+		workloads.Job{Row: 2, Submit: 190, RecordedWait: 30, Duration: 20},
+		workloads.Job{Row: 3, Submit: 300, RecordedWait: 30, Duration: 20},
+	)
+	cut := (&Log{Pending: 7}).Within(jobs, 100, 200)
+	if want := (Earlier{Wait: 20, Length: 20, Age: 10}); len(cut.Earlier) != 1 || cut.Earlier[1] != want || cut.Pending != 1 {
+		t.Errorf("earlier = %v with %d pending, want only %v with 1", cut.Earlier, cut.Pending, want)
+	}
+}

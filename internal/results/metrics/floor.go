@@ -28,13 +28,17 @@ const leastReplayed = 0.9
 type Floor struct {
 	GPUs float64 `json:"gpus"`
 	Load float64 `json:"load"` // GPUs over those in service, with rented pools at their maximum
-	// ReplayedGPUs is what the run's own jobs would keep busy if none waited.
+	// ReplayedGPUs is what the run's own jobs would keep busy if none waited. With feedback, it is at most what they did.
 	ReplayedGPUs float64 `json:"replayed_gpus"`
 
 	// LoadByModel has the load of the jobs that are confined to each GPU model, kind of slice, or set of those, by needs.Name.
 	LoadByModel map[string]float64 `json:"load_by_gpu_model,omitempty"`
-	GPUsByQueue map[string]float64 `json:"gpus_by_queue,omitempty"`
+	// GPUsByQuota is not stored, since only a search for a size reads it.
+	GPUsByQuota map[QuotaKey]float64 `json:"-"`
 }
+
+// A QuotaKey names the jobs of a ClusterQueue that need one GPU model, or with "" all its jobs.
+type QuotaKey struct{ Queue, Model string }
 
 // ExceedsCluster reports whether the cluster has too few GPUs. f may be nil.
 func (f *Floor) ExceedsCluster() bool { return f != nil && f.Load > FullLoad }
@@ -83,7 +87,10 @@ func FloorFrom(priority int32, r *sim.Result) *Floor {
 	// that is taken from jobs of the same class.
 	groups := ModelGroups(r.Config)
 	replayed := replayedWorkOf(r, use, groups)
-	floor := &Floor{ReplayedGPUs: replayed.all.runs / float64(use.To-use.From) / topology.Milli, GPUsByQueue: map[string]float64{}}
+	floor := &Floor{ReplayedGPUs: replayed.all.runs / float64(use.To-use.From) / topology.Milli, GPUsByQuota: map[QuotaKey]float64{}}
+	if r.Config.Feedback { // users who wait put their jobs off, so that less is done than they have asked for
+		floor.ReplayedGPUs = min(floor.ReplayedGPUs, runningGPUs(r))
+	}
 
 	// 2. Sum the use by queue and by model.
 	confined := needs.NewLoads(siteOf(r.Config))
@@ -96,7 +103,10 @@ func FloorFrom(priority int32, r *sim.Result) *Floor {
 		floor.GPUs += gpus
 		confined.Add(template, gpus)
 		if queue, isKnown := replayed.queues[class.queue]; isKnown {
-			floor.GPUsByQueue[queue] += gpus
+			floor.GPUsByQuota[QuotaKey{Queue: queue}] += gpus
+			if class.model != "" {
+				floor.GPUsByQuota[QuotaKey{queue, class.model}] += gpus
+			}
 		}
 	}
 
@@ -105,6 +115,15 @@ func FloorFrom(priority int32, r *sim.Result) *Floor {
 	floor.Load = floor.GPUs / max(1, lists.Sum(capacity))
 	floor.LoadByModel = confined.Over(capacity)
 	return floor
+}
+
+// runningGPUs returns their mean in the window.
+func runningGPUs(r *sim.Result) (gpus float64) {
+	window, sums := windowOf(r)
+	for _, account := range RunningAccounts {
+		gpus += sums.accounts[account].Float64() / float64(max(1, window.To-window.From)) / topology.Milli
+	}
+	return gpus
 }
 
 // A loadClass has jobs that mostly fit the same nodes and quota, at the same speed.

@@ -80,6 +80,8 @@ func demandByModel(runs []Run, ofRuns [][]metrics.ModelDemand) *figure.Chart {
 		var peaks []float64
 		for i := range runs {
 			accounts, queues := timelinesOf(intervalsOfModel(ofRuns[i], model))
+			accounts.dropBefore(startOfExport(runs[i]))
+			queues.dropBefore(startOfExport(runs[i]))
 			holdDeadlock(&runs[i], heldOfModel(&runs[i], model), latest(runs), accounts, queues)
 
 			p, peak := demandPanel(accounts, queues)

@@ -3,8 +3,6 @@ package workload
 import (
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -49,20 +47,6 @@ func TestACopyStaysWithinAnExport(t *testing.T) {
 		rot := rotation{period: 100, shifts: []int64{0, 50}, endOfExport: c.end}
 		if got := rot.copyOf(&c.job, 1).Submit; got != c.want {
 			t.Errorf("%s: submit = %d, want %d", name, got, c.want)
-		}
-	}
-}
-
-func TestANameThatIsNoTeamSelectsAUser(t *testing.T) {
-	jobs := &joblist.List{}
-	jobs.Append(&workloads.Job{Tenant: "lab", User: "u1"})
-	jobs.Append(&workloads.Job{Tenant: "lab", User: "u2"})
-	jobs.Append(&workloads.Job{Tenant: "prod", User: "lab"})
-
-	factors := newDemandFactors(jobs, &file.Scale{TenantDemand: map[string]float64{"u1": 2, "lab": 3}})
-	for i, want := range []float64{6, 3, 1} {
-		if got := factors.of(jobs.Template(i)); got != want {
-			t.Errorf("job %d: factor = %g, want %g", i, got, want)
 		}
 	}
 }

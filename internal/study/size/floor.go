@@ -1,11 +1,14 @@
 package size
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -55,15 +58,35 @@ func (q *Question) overloadByFloor(run *metrics.Run, r *sim.Result, discarded fl
 	}
 	for i := range r.Config.Queues {
 		queue := &r.Config.Queues[i]
-		gpus, limit := floor.GPUsByQueue[queue.Name], quotaPart(queue)
-		if !quotas.CannotBorrow(queue) || limit.gpus == 0 || gpus < leastPartShare*floor.GPUs {
+		if !quotas.CannotBorrow(queue) {
 			continue
 		}
-		if own := gpus * topology.Milli / float64(limit.gpus); own > load {
-			busiest, load = limit, own
+		for _, model := range append([]string{""}, r.Config.Cluster.Models...) {
+			gpus, limit := floor.GPUsByQuota[metrics.QuotaKey{Queue: queue.Name, Model: model}], quotaForModel(r.Config.Flavors, queue, model)
+			if limit == 0 || gpus < leastPartShare*floor.GPUs {
+				continue
+			}
+			if own := gpus * topology.Milli / float64(limit); own > load {
+				busiest, load = quotaPart(queue), own
+			}
 		}
 	}
 	return busiest, load
+}
+
+// quotaForModel returns the milli-GPU of a queue in the flavors that may have a GPU model, or in all for "".
+func quotaForModel(flavors []topology.Flavor, queue *quota.Queue, model string) (milli int64) {
+	if model == "" || len(flavors) == 0 || queue.Groups == nil {
+		return quotas.GPUsOf(queue)
+	}
+	for _, group := range queue.Groups {
+		for _, f := range group.Flavors {
+			if models := flavors[f.Flavor].Models; len(models) == 0 || slices.Contains(models, model) {
+				milli += f.Quota[topology.GPU].Nominal
+			}
+		}
+	}
+	return milli
 }
 
 // FloorNotes warns if the replay of a size has clearly less work than the recorded use.

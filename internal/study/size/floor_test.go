@@ -8,6 +8,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // Three jobs of one node began before the export, and run throughout. The submitted jobs hardly load a node.
@@ -65,6 +67,20 @@ func TestAHeadlineNamesOnlyMostOfTheWorkFarFromItsTarget(t *testing.T) {
 		}
 		if want := "tenant.llm.wait.p95_seconds<=1h"; named != nil && named.Target() != want {
 			t.Errorf("target = %q, want %q", named.Target(), want)
+		}
+	}
+}
+
+func TestTheFloorOfAModelMeetsOnlyTheQuotaOfItsFlavors(t *testing.T) {
+	flavors := []topology.Flavor{{Models: []string{"h100"}}, {Models: []string{"a100"}}}
+	given := []quota.FlavorQuota{{Flavor: 0}, {Flavor: 1}}
+	given[0].Quota[topology.GPU].Nominal = 40
+	given[1].Quota[topology.GPU].Nominal = 16
+	queue := &quota.Queue{Groups: []quota.Group{{Flavors: given}}}
+
+	for model, want := range map[string]int64{"h100": 40, "a100": 16, "": 56} {
+		if got := quotaForModel(flavors, queue, model); got != want {
+			t.Errorf("quota for %q = %d, want %d", model, got, want)
 		}
 	}
 }

@@ -25,14 +25,18 @@ type MostWork struct {
 	TargetSeconds float64  `json:"target_seconds"`
 }
 
+func (m Miss) isMostWork() bool {
+	isFar := m.seconds > max(farFactor*m.bound, farSeconds)
+	return m.Share > 0.5 && isFar && m.Name != ""
+}
+
 // MostWork returns nil if the point has no such group. p may be nil.
 func (p *Point) MostWork() *MostWork {
 	if p == nil {
 		return nil
 	}
 	for _, m := range p.Misses {
-		isFar := m.seconds > max(farFactor*m.bound, farSeconds)
-		if m.Share > 0.5 && isFar && m.Name != "" {
+		if m.isMostWork() {
 			return &MostWork{Miss: m, Seconds: tableprint.Finite(m.seconds), TargetSeconds: m.bound}
 		}
 	}
