@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -38,6 +39,8 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 		return o
 	}
 
+	o.Assumed = append(o.Assumed, p.quotaClause()...)
+
 	switch first := s.firstStep(p); {
 	case p.LeadsWithKubeScheduler():
 		o.State(s.fitting.Decision().Statement())
@@ -66,6 +69,22 @@ func (s *steps) opening(p *Plan) *answer.Opening {
 		o.Stated = append(o.Stated, size.NoForecast().Code)
 	}
 	return o
+}
+
+// quotaClause says what the sizes of the plan do to the quotas, unless its purchase already says that they grow.
+func (p *Plan) quotaClause() []string {
+	if p.QuotasGrow {
+		return nil
+	}
+
+	var changes []*hardware.QuotaChange
+	if p.Choice != nil && p.buys() {
+		changes = append(changes, p.Choice.Point().QuotaChange())
+	}
+	for _, o := range p.Sizes {
+		changes = append(changes, o.choice.Point().QuotaChange())
+	}
+	return ranking.QuotaClause(changes...)
 }
 
 // usualHeadroom is the default of the flag. Whoever states another wants to see its size.

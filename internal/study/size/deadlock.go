@@ -135,5 +135,5 @@ func (a *Answer) AssumedClauses() []string {
 	if slices.ContainsFunc(seeds, func(s Seed) bool { return s.partial.lacksPoolFlavors }) {
 		clauses = append(clauses, ranking.NoPoolFlavors)
 	}
-	return append(clauses, a.quotaClause()...)
+	return clauses
 }
