@@ -111,11 +111,6 @@ func (a *Answer) afterOpening(p Part, s *Screen) Part {
 		p.Headline = nil
 	}
 
-	return a.withoutLegend(p, s)
-}
-
-// withoutLegend returns a part without the findings that explain the dashes of the screen's table.
-func (a *Answer) withoutLegend(p Part, s *Screen) Part {
 	isInLegend := func(n notice.Note) bool { return slices.Contains(s.Legend, tableprint.None+" "+n.Brief()) }
 	p.Details = sentencesWithout(p.Details, notice.List(a.Findings).Where(isInLegend).Sentences())
 	return p

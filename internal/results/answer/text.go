@@ -11,11 +11,6 @@ func writeLeadAndText(out *tableprint.Printer, a *Answer) {
 	if a.Brief != nil {
 		writeLead(out, a)
 	}
-	if a.Brief != nil && len(a.Parts) == 1 {
-		rest := *a
-		rest.Parts = []Part{a.withoutLegend(a.Parts[0], a.Screen(Text))}
-		a = &rest
-	}
 	writeText(out, a)
 }
 
