@@ -49,7 +49,7 @@ func TestAMarkedSizeSaysWhetherItHasTheChange(t *testing.T) {
 
 func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	growing := strings.Replace(idleQuota, "steps: true", "steps: true, scale: {quotas: proportional}", 1)
-	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "is worth at most 2 nodes.", "all quotas grow with the nodes")
+	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "is worth at most 2 nodes.", "the quotas grow with the nodes")
 }
 
 // The small jobs could use the free node, but a strict queue keeps them behind the large one.
