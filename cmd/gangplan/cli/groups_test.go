@@ -49,7 +49,7 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 	write(t, "study.yaml", "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\n"+
 		"matrix: {cluster.synthetic.hosts: [4, 5]}\nmetrics: ['"+share+"']\n")
 	says(t, 0, strings.Fields("sweep -f study.yaml --out sweep"), "0.56")
-	says(t, 0, strings.Fields("sweep show sweep -o csv --metric queue.b.window.borrowed_gpu_hours"), ",112 ")
+	says(t, 0, strings.Fields("sweep show sweep -o csv --metric queue.b.window.borrowed_gpu_hours"), ",112,")
 	for _, command := range []string{"sweep show sweep", "plot sweep --kind sweep-curve --output c.svg", "compare out out"} {
 		says(t, 0, append(strings.Fields(command), "--metric", "queue.b.wait.p95_seconds"))
 		says(t, 2, append(strings.Fields(command), "--metric", misspelt), suggestion)
