@@ -84,7 +84,7 @@ func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
 
 // startOfExport returns the seconds for which the cluster of a run is empty only because its log lacks the jobs.
 func startOfExport(r Run) float64 {
-	if !r.Summary.HasEarlierJobs {
+	if r.Summary == nil || !r.Summary.HasEarlierJobs {
 		return 0
 	}
 	return windowStart(r)
