@@ -284,7 +284,7 @@ var harmlessWarning = regexp.MustCompile(`^PromQL (info|warning)|No StoreAPIs ma
 func (s *server) try(ctx context.Context, expression string, at time.Time) (model.Value, error) {
 	ctx, cancel := context.WithTimeout(ctx, queryTimeout)
 	defer cancel()
-	value, warnings, err := s.api.Query(ctx, expression, at)
+	value, warnings, _, err := s.api.Query(ctx, expression, at)
 	if err != nil {
 		return nil, err
 	}
