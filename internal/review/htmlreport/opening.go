@@ -51,6 +51,9 @@ func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table} 
 // open gives the page its first screen.
 func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 	p.explainsIgnored = a.Brief.ExplainsIgnored
+	if p.timeline != nil {
+		p.timeline.qualifications = plots.Qualifications(a)
+	}
 	p.Opening, err = openingOf(a, charts...)
 	return err
 }

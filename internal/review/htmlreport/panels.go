@@ -46,13 +46,12 @@ func (t *timeline) follow(rows []*ranking.Candidate) {
 			continue
 		}
 
-		details := figuresOfRow(rows[at], rows)
-		if isStep := rows[at].Step() != ""; isStep && !strings.Contains(rows[at].Name, own.name) { // "+ topology" cannot stand alone
-			details = slices.Insert(details, 0, own.name)
+		if isStep := rows[at].Step() != ""; isStep && !strings.Contains(rows[at].Name, own.name) {
+			own.wholeName = ranking.MarkedInChart(own.name, rows[at], rows)
 		}
 		positions[own] = at
 		own.name = ranking.MarkedInChart(rows[at].Name, rows[at], rows)
-		own.detail = strings.Join(details, tableprint.Separator)
+		own.detail = strings.Join(figuresOfRow(rows[at], rows), tableprint.Separator)
 	}
 	slices.SortStableFunc(t.panels, func(a, b *panel) int { return positions[a] - positions[b] })
 }

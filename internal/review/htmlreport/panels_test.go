@@ -4,9 +4,11 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -47,6 +49,27 @@ func TestPanelsFollowTheRowsOfTheTable(t *testing.T) {
 	drawn.follow([]*ranking.Candidate{row("B", "b", "1"), row("B packed", "b", "3"), row("as c", "a", "2"), row("A", "a", "1")})
 	if got, want := namesOf(drawn), []string{"B", "as c", "A", "absent"}; !slices.Equal(got, want) {
 		t.Errorf("panels = %q, want %q", got, want)
+	}
+}
+
+func TestTheSavedPictureNamesAStepWithoutItsTable(t *testing.T) {
+	run := &metrics.Run{Policy: "gang-topology", Digest: "1", Setup: &metrics.Setup{Step: &metrics.Step{Name: "topology"}}}
+	own := &panel{name: "Kueue with topology", run: run}
+	drawn := &timeline{panels: []*panel{own}}
+
+	drawn.follow([]*ranking.Candidate{{Name: "+ topology", Runs: []*metrics.Run{run}}})
+	if own.name != "+ topology" || own.wholeName != "Kueue with topology" {
+		t.Errorf("names = %q and %q, want that of the row and that of the scheduler", own.name, own.wholeName)
+	}
+}
+
+func TestTheSavedPictureHasTheGuessesBehindItsHeadline(t *testing.T) {
+	p := &Page{timeline: &timeline{}}
+	if err := p.open(&answer.Answer{Brief: &answer.Brief{Assumed: []string{"7:1 uplinks"}}}); err != nil {
+		t.Fatal(err)
+	}
+	if got := p.timeline.qualifications; !strings.Contains(got, "7:1 uplinks") {
+		t.Errorf("qualifications = %q, want the uplinks", got)
 	}
 }
 

@@ -5,6 +5,7 @@ const TEXT_STYLES = {
   title: {font: '600 20px system-ui, sans-serif', fillStyle: '#1b1f24', height: 28},
   name: {font: '600 17px system-ui, sans-serif', fillStyle: '#1b1f24', height: 28},
   plain: {font: '14px system-ui, sans-serif', fillStyle: '#57606a', height: 22},
+  small: {font: '12px system-ui, sans-serif', fillStyle: '#57606a', height: 18},
 };
 
 // Sheet sets words and pictures from left to right and from top to bottom.
@@ -60,7 +61,7 @@ class Sheet {
 }
 
 function fillSheet(sheet, timeline) {
-  const {title, name, plain} = TEXT_STYLES;
+  const {title, name, plain, small} = TEXT_STYLES;
   const textOf = selector => document.querySelector(selector)?.textContent.trim();
   sheet.paragraph(textOf('h1'), title);
   sheet.paragraph([...document.querySelectorAll('.outcome')].map(p => p.textContent).join(' '), plain);
@@ -73,15 +74,17 @@ function fillSheet(sheet, timeline) {
   }
 
   for (const panel of timeline.panels) {
-    sheet.paragraph(panel.name, name);
+    sheet.newLine(6);
+    sheet.paragraph(panel.whole || panel.name, name); // the picture has no table that would explain "+ topology"
     sheet.write(panel.note.textContent, plain);
     sheet.picture(panel.canvas, panel.height + AXIS);
   }
 
   const rack = byId('rack').value, search = byId('search').value;
   const caption = [textOf('header p.muted'), textOf('#timeline-notes'),
-    rack && `Only ${rack} is shown.`, search && `The jobs that match "${search}" are highlighted.`];
-  sheet.paragraph(caption.filter(Boolean).join(' '), plain);
+    rack && `Only ${rack} is shown.`, search && `The jobs that match "${search}" are highlighted.`,
+    timeline.data.qualifications];
+  sheet.paragraph(caption.filter(Boolean).join(' '), small);
   return sheet;
 }
 

@@ -75,6 +75,8 @@ type timeline struct {
 	hosts, racks *layout
 	panels       []*panel
 	start        time.Time // of time 0, or zero if the jobs have no dates
+
+	qualifications string // of the headline, for the saved picture
 }
 
 func newTimeline(cfg *sim.Config, runs []*rundir.Run) *timeline {
@@ -125,12 +127,15 @@ type timelineData struct {
 
 	// Start is the local date of time 0, in seconds since 1970. It is 0 if the jobs have no dates.
 	Start int64 `json:"start"`
+
+	Qualifications string `json:"qualifications"`
 }
 
 // panelData has a column per field of the segments, which compresses well. From and Job are
 // differences to the previous segment.
 type panelData struct {
 	Name   string   `json:"name"`
+	Whole  string   `json:"whole"` // the name without the table, if that differs
 	Detail string   `json:"detail"`
 	End    float64  `json:"end"`
 	Waits  []string `json:"waits"`  // of the listed jobs; "" for one that never started
@@ -214,7 +219,7 @@ func (t *timeline) longestWaits(n int) []int {
 
 func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineData {
 	tick, jobs := samplers[0].tick, t.longestWaits(listed)
-	d := &timelineData{From: seconds(t.from), To: seconds(t.to), Tick: seconds(tick), Rows: l.rows}
+	d := &timelineData{From: seconds(t.from), To: seconds(t.to), Tick: seconds(tick), Rows: l.rows, Qualifications: t.qualifications}
 	if w := t.panels[0].result.Window; w.Kind != sim.WindowOwn && w.From < w.To {
 		d.Window = []float64{seconds(w.From), seconds(w.To)}
 	}
@@ -230,9 +235,10 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 		previous = at
 	}
 	for i, s := range samplers {
-		p := panelData{Name: t.panels[i].name, Detail: t.panels[i].detail, End: seconds(t.panels[i].end), Waits: make([]string, len(jobs))}
+		own := t.panels[i]
+		p := panelData{Name: own.name, Whole: own.wholeName, Detail: own.detail, End: seconds(own.end), Waits: make([]string, len(jobs))}
 		for k, j := range jobs {
-			if row := t.panels[i].result.Row(j); row.FirstStart >= 0 {
+			if row := own.result.Row(j); row.FirstStart >= 0 {
 				p.Waits[k] = tableprint.Duration(seconds(row.Wait()))
 			}
 		}

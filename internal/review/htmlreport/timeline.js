@@ -43,7 +43,8 @@ function stack(segments, capacity) {
 class Panel {
   constructor(timeline, root, columns) {
     const {data} = timeline;
-    Object.assign(this, {timeline, name: columns.name, detail: columns.detail, end: columns.end, waits: columns.waits, byJob: new Map()});
+    const {name, whole, detail, end, waits} = columns;
+    Object.assign(this, {timeline, name, whole, detail, end, waits, byJob: new Map()});
     let i = 0, tick = 0, job = 0;
     this.rows = columns.counts.map(count => Array.from({length: count}, () => {
       tick += columns.from[i];
@@ -56,7 +57,9 @@ class Panel {
     }));
     this.rows.forEach((segments, row) => stack(segments, data.rows[row].milli));
     const box = Object.assign(add(root, 'div'), {className: 'panel'});
-    this.note = add(add(box, 'h3', this.name), 'small', this.detail);
+    const heading = add(box, 'h3', name);
+    if (whole) add(heading, 'small', whole + ' ·');
+    this.note = add(heading, 'small', detail);
     this.canvas = Object.assign(add(box, 'canvas'), {role: 'img', ariaLabel: 'Hosts over time under ' + this.name});
     this.listen();
   }

@@ -30,24 +30,37 @@ type Slide struct {
 // Alone returns the chart with what was simulated and assumed. The first one also has the finding as its title, and the
 // caveats that could reverse it.
 func (s Slide) Alone() *figure.Chart {
-	a := *s.Answer
-	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
-	a.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
-	major, whole := a.Screen(answer.Page), s.Answer.Screen(answer.Page)
-
+	whole := s.Answer.Screen(answer.Page)
 	c := *s.Chart
-	c.Caption = sentences(whole.Subject, c.Caption, lineOf(whole, "Found"), lineOf(whole, "Assumed"))
 	if !s.IsFirst || len(whole.Headline) == 0 {
+		c.Caption = sentences(whole.Subject, c.Caption, guessesOf(whole))
 		return &c
 	}
-	if check := a.Brief.Check; check != nil && check.Match != string(record.Good) {
-		c.Caption = sentences(c.Caption, lineOf(whole, "Match"))
-	}
-	c.Caption = sentences(c.Caption, sentences(lists.Map(major.Caveats, withoutRemedy)...))
+	c.Caption = sentences(whole.Subject, c.Caption, Qualifications(s.Answer))
 
 	finding := strings.SplitAfterN(sentences(whole.Headline...), ". ", 2)
 	c.Title, c.Subtitle = sentences(finding[0]), sentences(finding[1:]...)
 	return &c
+}
+
+// Qualifications returns what a picture must add to the headline of an answer, if it is shown without its page: the guesses, a
+// doubtful match with the log, and the caveats that could reverse the headline.
+func Qualifications(a *answer.Answer) string {
+	whole := a.Screen(answer.Page)
+	said := []string{guessesOf(whole)}
+	if check := a.Brief.Check; check != nil && check.Match != string(record.Good) {
+		said = append(said, lineOf(whole, "Match"))
+	}
+
+	major := *a
+	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
+	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
+	said = append(said, lists.Map(major.Screen(answer.Page).Caveats, withoutRemedy)...)
+	return sentences(said...)
+}
+
+func guessesOf(screen *answer.Screen) string {
+	return sentences(lineOf(screen, "Found"), lineOf(screen, "Assumed"))
 }
 
 // premises are the lesser findings that are assumptions too.
