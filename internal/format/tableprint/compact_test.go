@@ -30,6 +30,12 @@ func TestCompactWrapsHeadingsAndThenLabels(t *testing.T) {
 	}
 }
 
+func TestAMarkInParenthesesIsNotBroken(t *testing.T) {
+	if got, want := WrapCell("kube-scheduler (what-if)", 22), "kube-scheduler\n(what-if)"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestCompactAbbreviatesALongHeading(t *testing.T) {
 	g := &Grid{Header: []string{"oversubscription", "time of the end"}, Rows: [][]string{{"4", "7h"}}, Words: 1}
 	if got, want := joined(Compact(g, 14)), "oversub…  time|            of|           the|           end|4           7h"; got != want {

@@ -16,17 +16,32 @@ const (
 // Separator joins the parts of a heading.
 const Separator = " · "
 
-// tokens splits text after the spaces and punctuation at which a line may end.
+// tokens splits text after the spaces and punctuation at which a line may end. A short word in parentheses, such as the mark
+// "(what-if)", stays whole.
 func tokens(text string) []string {
 	var all []string
-	from := 0
-	for i, r := range text {
-		if strings.ContainsRune(" -/,=_·", r) {
-			end := i + utf8.RuneLen(r)
-			all, from = append(all, text[from:end]), end
+	for word := range strings.SplitAfterSeq(text, " ") {
+		isMark := strings.HasPrefix(word, "(") && strings.Contains(word, ")") && trimmedWidth(word) <= MinTextWidth
+		if isMark {
+			all = append(all, word)
+		} else {
+			all = append(all, partsOf(word)...)
 		}
 	}
-	return append(all, text[from:])
+	return all
+}
+
+// partsOf splits a word after its punctuation.
+func partsOf(word string) []string {
+	var all []string
+	from := 0
+	for i, r := range word {
+		if strings.ContainsRune("-/,=_·", r) {
+			end := i + utf8.RuneLen(r)
+			all, from = append(all, word[from:end]), end
+		}
+	}
+	return append(all, word[from:])
 }
 
 // WrapCell wraps text to width. A token wider than that is split.
