@@ -144,8 +144,9 @@ func (r *Review) addChanges(b *answer.Brief) string {
 	}
 
 	words := d.Statement()
-	if !sizeNeedsChanges && len(words.Premises) > 0 { // one sentence has the premises of both
-		words.Premises = []string{text.List(words.Premises) + " (for the changes)"}
+	if !sizeNeedsChanges { // the size and the changes are two answers, and each is followed by its own premises
+		b.Headline = answer.Statement{Sentences: b.Headline, Premises: b.Premises}.InOrder()
+		b.Premises = nil
 	}
 	b.Headline = slices.Concat(b.Headline, words.Sentences[:1])
 	b.Premises = slices.Concat(words.Premises, b.Premises)

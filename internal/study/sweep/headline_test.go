@@ -70,8 +70,12 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
 	r := s.Review(s.cells())
 	r.recommendation().BorrowedNodes = metrics.UnknownNodes
-	if got := r.brief(answer.Text).Premises; len(got) != 2 || !strings.HasSuffix(got[0], "(for the changes)") {
-		t.Errorf("premises = %q, want one of the changes and one of the size", got)
+	b := r.brief(answer.Text)
+	if len(b.Premises) != 1 || b.Premises[0] == ranking.QuotasGrow {
+		t.Errorf("premises = %q, want only that of the changes", b.Premises)
+	}
+	if beforeChanges := b.Headline[len(b.Headline)-2]; !strings.Contains(beforeChanges, ranking.QuotasGrow) {
+		t.Errorf("headline = %q, want the premise of the size before the changes", b.Headline)
 	}
 }
 
