@@ -109,7 +109,7 @@ func MeansLegend(all []*Candidate) string {
 // It is "" if they do not.
 func Ranges(row Row) string {
 	var ranges []string
-	for _, f := range Figures() {
+	for _, f := range []*Figure{Held, Idle, Slowdown, Requeues} { // the columns of a brief
 		values := f.Values(row.Candidate)
 		if values != nil && f.Format(slices.Min(values)) != f.Format(slices.Max(values)) {
 			ranges = append(ranges, text.Span(values, f.Format)+" "+strings.TrimPrefix(f.Heading, "all-reduce "))

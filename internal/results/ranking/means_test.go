@@ -33,6 +33,13 @@ func TestAFigureIsTheMeanOfTheReplays(t *testing.T) {
 	}
 }
 
+func TestTheRangesAreOfTheIdleHoursThatTheTableHas(t *testing.T) {
+	got := Ranges(namedRow(&Candidate{Name: "today", Runs: []*metrics.Run{twoReplays()}}))
+	if want := "110 to 330 " + Idle.Heading; !strings.Contains(got, want) {
+		t.Errorf("ranges = %q, want %q among them", got, want)
+	}
+}
+
 func TestTheFiguresOfAReleaseAreThoseOfItsFirstReplay(t *testing.T) {
 	stored := withRequeues("today", 9, 1)
 	stored.Runs[0].Replays[1].Figures = nil
