@@ -108,6 +108,22 @@ func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
 	}
 }
 
+func TestMoreNodesAreNoPartOfTheSharedWhatIf(t *testing.T) {
+	s := storedSweep(t, shortOfQuota, "nodes=2,4")
+	outcome := func() string {
+		r := s.Review(s.cells())
+		return r.outcome(r.WithRole(SizeRole), r.Base, r.Setups[1])
+	}
+	if got := outcome(); !strings.HasPrefix(got, "with 2 more nodes") {
+		t.Errorf("outcome = %q, want the added nodes", got)
+	}
+
+	s.WhatIf = []string{"twice the demand"}
+	if got := outcome(); !strings.HasPrefix(got, "on 4 nodes") {
+		t.Errorf("outcome = %q under a what-if, want the size", got)
+	}
+}
+
 func TestAChangeThatAnAxisOverridesIsNotShared(t *testing.T) {
 	whatIf := &study.WhatIf{Changes: []string{"scale.demand=3", "mtbf=9d"}}
 	p := &Plan{Axes: []Axis{axisOn("scale.demand", "1.5", "2")}, evaluator: &study.Evaluator{WhatIf: whatIf}}

@@ -209,9 +209,12 @@ func (m *Measure) ties(s, other *Setup) bool {
 func (r *Review) outcome(d *Dimension, base, s *Setup) string {
 	words := "on " + d.Phrase(s)
 	added := d.size(s) - d.size(base)
+
+	// A second "with" would be hard to read. Joined to a what-if, it would also make the figure of base pass for today's.
+	beginsWithChanges := r.setupPhrase() != "" || r.whatIf().Changes != nil
 	switch {
 	case !r.MarksToday(base, d) || d.counts == "":
-	case added > 0 && r.setupPhrase() == "": // a second "with" would be hard to read
+	case added > 0 && !beginsWithChanges:
 		words = "with " + text.CountOf(added, "more "+d.counts, "more "+d.counts+"s")
 	case added == 0:
 		words = "on today's " + d.Phrase(s)
