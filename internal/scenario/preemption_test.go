@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
@@ -157,6 +158,28 @@ func TestADerivedPolicyObeysAsItsBase(t *testing.T) {
 	for base, want := range map[string]bool{"gang": true, "per-pod": false} {
 		if got := s.ObeysTiers(PolicyChoice{Name: "own", Declaration: &policies.Declaration{Name: "own", Base: base}}); got != want {
 			t.Errorf("derived from %s: obeys = %v, want %v", base, got, want)
+		}
+	}
+}
+
+func TestAVictimFromBeforeThePeriodKeepsItsLastAttempt(t *testing.T) {
+	// From its first start, the victim's 20 hours would be over when the period begins at hour 40.
+	const log = "id,state,submit_hours,start_hours,end_hours,gpus\n" +
+		"victim,Preempted,0,0,10,8\nvictim,Completed,0,35,55,8\nfirst,Completed,40,40,41,8\nlast,Completed,60,60,61,8\n"
+
+	for name, ofTrace := range map[string]string{
+		"an export": "readTiers: true}, completeFrom: 40h, logged: {",
+		"a window":  "readTiers: true, window: {from: 40h}}, start: warm, logged: {",
+	} {
+		s := tiered(t, log, ofTrace, "")
+		j := s.Config.Job(0)
+		if j.ID != "victim" || !j.Carried || time.Duration(j.Duration) != 15*time.Hour {
+			t.Errorf("%s: the first job is %s with %v, want the victim with 15h", name, j.ID, time.Duration(j.Duration))
+		}
+
+		use := hardware.Of(s.Config).Use
+		if gpuHours := use.GPUs * float64(use.To-use.From) / 3600e12; math.Round(gpuHours) != 8*(15+1) {
+			t.Errorf("%s: the use is %g GPU-hours, want 128", name, gpuHours)
 		}
 	}
 }

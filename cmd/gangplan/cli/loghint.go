@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -51,9 +52,7 @@ func (f *readFlags) survey(cmd *cobra.Command, paths []string, nodeGPUs int64) (
 				if j.RecordedWait != 0 {
 					started++
 				}
-				if !j.Cancels() {
-					steps = demand.Hold(steps, j.Submit+j.RecordedWait.Or(0), j.Duration, max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli))
-				}
+				steps = withHoldsOf(j, steps)
 			})
 			if err == nil {
 				s.peak, s.recorded = (demand.Peak(steps)+topology.Milli-1)/topology.Milli, 2*started > jobs
@@ -68,6 +67,19 @@ func (f *readFlags) survey(cmd *cobra.Command, paths []string, nodeGPUs int64) (
 		_ = read(func(o *traces.Options) { o.Columns, o.GPUJobsOnly = p.Columns, o.GPUJobsOnly || p.GPUJobsOnly })
 	}
 	return s
+}
+
+// withHoldsOf adds the times in which a job held its GPUs. One without a recorded start holds them from its submission.
+func withHoldsOf(j *workloads.Job, steps []demand.Step) []demand.Step {
+	gpus := max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) // a job may have only a total
+	if j.RecordedWait == 0 && !j.Cancels() {
+		return demand.Hold(steps, j.Submit, j.Duration, gpus)
+	}
+
+	for attempt := range recorded.LogOf(j).AttemptsOf(j) {
+		steps = demand.Hold(steps, attempt.Start, attempt.Length, gpus)
+	}
+	return steps
 }
 
 // command returns the present command with the proposal and further flags, as the last line of an error.

@@ -50,6 +50,7 @@ func TestTheHintLeavesOpenWhatTheLogDoesNotShow(t *testing.T) {
 		{"submit_s,run_time,time_limit,gpus\n0,3000,60,8\n", "--nodes 2x8", "words in capitals", "--columns duration_UNIT=run_time"},
 		{"submit_s,duration_s,size\n0,5,2\n", "--nodes 2x8", "Candidates for gpus: size", "--columns gpus=COLUMN"},
 		{"submit_s,start_s,end_s,gpus\n0,0,9,16\n0,5,20,4\n0,9,20,8\n", "", "recorded peak is 20 GPUs", "--nodes 3x8"},
+		{"id,state,submit_s,start_s,end_s,gpus\n1,Preempted,0,0,100,16\n2,Completed,100,100,200,16\n1,Completed,0,200,900,16\n", "", "recorded peak is 16 GPUs", "--nodes 2x8"},
 		{"submit_s,duration_s,cards\n0,9,16\n", "", "if no job waited, its peak is 16 GPUs", "--columns gpus=cards --nodes NODESxGPUS"},
 	} {
 		write(t, "log.csv", c.log)

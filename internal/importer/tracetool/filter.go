@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -53,7 +54,7 @@ func (f *Filter) Apply(jobs []workloads.Job) ([]workloads.Job, error) {
 func (f *Filter) RunningAtFrom(jobs []workloads.Job) string {
 	running, hours := 0, 0.0
 	for i := range jobs {
-		j := &jobs[i]
+		j, _ := recorded.LogOf(&jobs[i]).FromAttemptAt(&jobs[i], f.From)
 		left := min(j.Work(), j.Submit+j.RecordedWait.Or(0)+j.Work()-f.From)
 		selected := f.Tenants == nil || slices.Contains(f.Tenants, j.Tenant)
 		if j.Submit < f.From && left > 0 && selected && !j.Cancels() {

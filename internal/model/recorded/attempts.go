@@ -101,6 +101,24 @@ func (l *Log) AttemptsOf(j *workloads.Job) iter.Seq[Attempt] {
 	}
 }
 
+// Last returns the attempt with which a job ended, and false if the log has no start for the job.
+func (l *Log) Last(j *workloads.Job) (last Attempt, hasStarted bool) {
+	for attempt := range l.AttemptsOf(j) {
+		last, hasStarted = attempt, true
+	}
+	return last, hasStarted
+}
+
+// attemptAt returns the attempt that runs at some time, or else the next one. It reports false if none is left.
+func (l *Log) attemptAt(j *workloads.Job, at int64) (Attempt, bool) {
+	for attempt := range l.AttemptsOf(j) {
+		if attempt.End() > at {
+			return attempt, true
+		}
+	}
+	return Attempt{}, false
+}
+
 // Jobs are those of a log, in the order of their submission. A sim.JobSource has these methods.
 type Jobs interface {
 	Len() int

@@ -54,3 +54,41 @@ func (l *Log) Unsaved(length int64) int64 {
 	}
 	return length % l.CheckpointInterval
 }
+
+// Progress returns the most work that a job has ever had behind it. That is 0 unless the job was preempted or requeued.
+func (l *Log) Progress(j *workloads.Job) (most int64) {
+	var kept int64
+	for _, a := range l.ofInterrupted(j) {
+		most = max(most, kept+a.Length)
+		kept += a.Length - a.Discarded
+	}
+	return most
+}
+
+// FromAttemptAt returns a job as if its first attempt were the one that runs at some time, or else the next one. It reports
+// whether that differs from the job.
+func (l *Log) FromAttemptAt(j *workloads.Job, at int64) (rest workloads.Job, differs bool) {
+	rest = *j
+	if j.Carried || j.Cancels() { // their durations are not those of their attempts
+		return rest, false
+	}
+
+	var kept int64
+	for _, a := range l.ofInterrupted(j) {
+		if a.End() > at {
+			rest.RecordedWait = workloads.DelayOf(a.Start - j.Submit)
+			rest.Duration = max(j.Duration-kept, a.Length)
+			break
+		}
+		kept += a.Length - a.Discarded
+	}
+	return rest, rest.RecordedWait != j.RecordedWait || rest.Duration != j.Duration
+}
+
+// LogOf returns the log of a single job that still has its attempts, as those of a reader do.
+func LogOf(j *workloads.Job) *Log {
+	if j.Conditions == nil || j.Conditions.RecordedAttempts == nil {
+		return &Log{}
+	}
+	return &Log{Interrupted: map[int64][]workloads.Attempt{j.Row: j.Conditions.RecordedAttempts}}
+}

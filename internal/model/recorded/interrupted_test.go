@@ -40,3 +40,35 @@ func TestAttemptsOfAPreemptedJob(t *testing.T) {
 		}
 	}
 }
+
+// victim runs from 10 to 35, and is then preempted. Its last attempt, from 50 to 90, has all its work.
+func victim() (workloads.Job, *Log) {
+	job := workloads.Job{Row: 1, Duration: 40, RecordedWait: workloads.DelayOf(10), PodSets: []workloads.PodSet{{Count: 1, Request: topology.Resources{topology.GPU: 1}}}}
+	job.Conditions = &workloads.Conditions{RecordedAttempts: []workloads.Attempt{
+		{Start: 10, Length: 25, Kind: workloads.AttemptPreempted},
+		{Start: 50, Length: 40, Kind: workloads.AttemptCompleted},
+	}}
+	return job, LogOf(&job)
+}
+
+func TestAJobFromOneOfItsAttempts(t *testing.T) {
+	for _, c := range []struct {
+		name                     string
+		at, interval, wait, work int64
+	}{
+		{"in the first attempt", 20, 0, 10, 40},
+		{"between the attempts", 40, 0, 50, 40},
+		{"in the last attempt", 60, 0, 50, 40},
+		{"with saved work", 60, 10, 50, 40},
+		{"before any work is saved", 20, 10, 10, 60},
+	} {
+		job, log := victim()
+		log.CheckpointInterval = c.interval
+		job.Duration = log.Progress(&job)
+
+		rest, _ := log.FromAttemptAt(&job, c.at)
+		if rest.RecordedWait.Or(0) != c.wait || rest.Duration != c.work {
+			t.Errorf("%s: start = %d with %d of work, want %d with %d", c.name, rest.RecordedWait.Or(0), rest.Duration, c.wait, c.work)
+		}
+	}
+}

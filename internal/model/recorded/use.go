@@ -131,10 +131,11 @@ func (l *Log) Within(jobs Jobs, from, to int64) *Log {
 		}
 
 		before, isEarlier := l.EarlierOf(&job)
+		current, isLeft := l.attemptAt(&job, from)
 		switch {
-		case job.Submit < from && first.End() > from:
-			start := max(from, first.Start)
-			cut.Earlier[job.Row] = Earlier{Wait: start - from, Length: first.End() - start, Age: before.Age + from - job.Submit}
+		case job.Submit < from && isLeft:
+			start := max(from, current.Start)
+			cut.Earlier[job.Row] = Earlier{Wait: start - from, Length: current.End() - start, Age: before.Age + from - job.Submit}
 		case job.Submit >= from && isEarlier:
 			cut.Earlier[job.Row] = before
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
@@ -35,6 +36,45 @@ func takeAttempts(j *workloads.Job, byRow map[int64][]workloads.Attempt) {
 	if j.Conditions.IsZero() {
 		j.Conditions = nil
 	}
+}
+
+// readAttempts gives the interrupted jobs the work that their attempts show.
+func (l *Log) readAttempts(t *loadedTrace) {
+	l.readsAttempts = true
+	l.Recorded.CheckpointInterval = resumeIfShown(t)
+	hasLongerJobs := keepProgress(t.jobs, &l.Recorded)
+
+	joinsTable := t.Requeues > 0 && t.Format != "sacct" && t.Format != "pbs"
+	l.HasOtherWork = joinsTable || l.Recorded.CheckpointInterval > 0 || hasLongerJobs
+}
+
+// keepProgress lets a job that never completed run as far as it once got, and reports whether that lengthens any. The end of an
+// export may cut off the last attempt after minutes, although an earlier one ran for days.
+func keepProgress(jobs *joblist.List, log *recorded.Log) (lengthens bool) {
+	if len(log.Interrupted) == 0 {
+		return false
+	}
+
+	for _, j := range jobs.Edit() {
+		attempts := log.Interrupted[j.Row]
+		if len(attempts) < 2 || attempts[len(attempts)-1].Kind == workloads.AttemptCompleted || j.Cancels() {
+			continue
+		}
+		if progress := min(log.Progress(j), workloads.MaxTime); progress > j.Duration {
+			j.Duration, lengthens = progress, true
+		}
+	}
+	return lengthens
+}
+
+// fromAttemptAt prepares a job for carriedAt, which knows only its first start.
+func (l *Log) fromAttemptAt(j *workloads.Job, at int64) *workloads.Job {
+	rest, differs := l.Recorded.FromAttemptAt(j, at)
+	if !differs || !l.readsAttempts {
+		return j
+	}
+	l.HasOtherWork = true
+	return &rest
 }
 
 // countResumed returns the preempted jobs that completed, and those of them which did so in clearly less time than they had run

@@ -40,7 +40,7 @@ func leftAt(j workloads.Job, at int64) (left workloads.Job, ok bool) {
 
 // carryEarlierPart adds to kept the jobs of a log that were running or waiting at the time from, by their
 // recorded waits. It returns the ns that the log has before that time.
-func carryEarlierPart(log *joblist.List, from int64, kept *joblist.List, r *stage.Report) int64 {
+func (l *Log) carryEarlierPart(log *joblist.List, from int64, kept *joblist.List, r *stage.Report) int64 {
 	if log.Job(0).Submit >= from {
 		return 0
 	}
@@ -49,7 +49,7 @@ func carryEarlierPart(log *joblist.List, from int64, kept *joblist.List, r *stag
 		if j.Submit >= from {
 			break
 		}
-		left, ok := carriedAt(j, from)
+		left, ok := carriedAt(l.fromAttemptAt(j, from), from)
 		if !ok {
 			continue
 		}

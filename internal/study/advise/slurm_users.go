@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -69,7 +70,7 @@ func (s *setup) jobsUnder(q *file.SlurmQOS) (jobs []userJob, share float64) {
 		all += work
 		partition, _, _ := strings.Cut(j.Partition, ",")
 		if cmp.Or(j.QOS, "normal") == q.Name || partitions[partition] {
-			own, jobs = own+work, append(jobs, userJobOf(&j))
+			own, jobs = own+work, append(jobs, userJobOf(&j, s.Recorded()))
 		}
 	}
 	return jobs, own / max(1, all)
@@ -83,9 +84,12 @@ type userJob struct {
 	request       topology.Resources
 }
 
-func userJobOf(j *workloads.Job) userJob {
+func userJobOf(j *workloads.Job, log *recorded.Log) userJob {
 	own := userJob{user: cmp.Or(j.User, j.Tenant), gpuType: j.Slurm.GPUType, nodes: int64(j.Pods()),
-		from: j.Submit, to: j.Submit + j.RecordedWait.Or(0) + j.Duration}
+		from: j.Submit, to: j.Submit + j.Duration}
+	if last, hasStarted := log.Last(j); hasStarted {
+		own.to = last.End()
+	}
 	for i := range j.PodSets {
 		own.request = own.request.Plus(j.PodSets[i].Request.Times(int64(j.PodSets[i].Count)))
 	}

@@ -152,6 +152,31 @@ func TestAnExportOfActiveJobsIsCompleteFromItsFirstEnd(t *testing.T) {
 	}
 }
 
+// The export begins on day 10. It has all attempts of a job that was active then, the first of which ended on day 0.
+func TestAnEarlyAttemptDoesNotBeginAnExport(t *testing.T) {
+	log := "id,state,submit_hours,start_hours,end_hours,gpus\nvictim,Preempted,0,0,1,8\nvictim,Completed,0,239,241,8\n"
+	for hour := 244; hour < 600; hour += 2 {
+		log += fmt.Sprintf("%d,Completed,%[1]d,%[1]d,%d,8\n", hour, hour+1)
+	}
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
+  workload: {trace: {file: log.csv, readTiers: true}}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, _, err := (&study.Evaluator{Base: f}).Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if got := time.Duration(completeFrom(s)); got != 241*time.Hour {
+		t.Errorf("the log is complete from %v, want 241h", got)
+	}
+}
+
 func TestOnlyAWholeArchiveKeepsItsFirstDays(t *testing.T) {
 	for lastHour, want := range map[int]time.Duration{600: 5241 * time.Hour, 6000: 0} {
 		log := "; Version: 2.2\n"
