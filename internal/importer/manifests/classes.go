@@ -19,14 +19,19 @@ func (k objectKey) isPriorityClass() bool {
 func (p *pair) readsClasses() bool { return file.Or(p.Base.Workload.Trace, file.Trace{}).ReadTiers }
 
 // classesOf returns the priority classes of a version. It takes those that it lacks from the other version or from the scenario,
-// so that both sides can run all jobs.
+// so that both sides can run all jobs. A class that no job names stays as it is today: the log's bare numbers do not follow
+// its value, and would otherwise begin to reach the pods.
 func (p *pair) classesOf(v *version) map[string]file.PriorityClass {
 	classes := map[string]file.PriorityClass{}
 	maps.Copy(classes, p.Base.PriorityClasses)
 	if p.readsClasses() {
-		maps.Copy(classes, p.after.File.PriorityClasses)
 		maps.Copy(classes, p.before.File.PriorityClasses)
-		maps.Copy(classes, v.File.PriorityClasses)
+		for name, class := range p.after.File.PriorityClasses {
+			_, existsToday := p.before.File.PriorityClasses[name]
+			if p.namesClass(name) && (v == p.after || !existsToday) {
+				classes[name] = class
+			}
+		}
 	}
 
 	if len(classes) == 0 {
@@ -35,13 +40,19 @@ func (p *pair) classesOf(v *version) map[string]file.PriorityClass {
 	return classes
 }
 
+// namesClass reports whether some job of the log has a class.
+func (p *pair) namesClass(name string) bool {
+	for j := range p.pooled.Config.DistinctTemplates() {
+		if j.PriorityClass == name {
+			return true
+		}
+	}
+	return false
+}
+
 // whyClassIsUntested is whyUntested for a difference of a priority class.
 func (p *pair) whyClassIsUntested(d difference) string {
-	isNamed := false
-	for j := range p.pooled.Config.DistinctTemplates() {
-		isNamed = isNamed || j.PriorityClass == d.key.name
-	}
-
+	isNamed := p.namesClass(d.key.name)
 	switch {
 	case !p.readsClasses() && isNamed:
 		return "the scenario lacks workload.trace.readTiers, so its jobs do not take their classes from the manifests"

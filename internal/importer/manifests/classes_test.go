@@ -12,6 +12,7 @@ func TestChangesOfPriorities(t *testing.T) {
 		flavor      = "{apiVersion: kueue.x-k8s.io/v1beta2, kind: ResourceFlavor, metadata: {name: f}}\n"
 		high        = "---\n{apiVersion: kueue.x-k8s.io/v1beta2, kind: WorkloadPriorityClass, metadata: {name: high}, value: 1000}\n"
 		withClasses = "submit_hours,duration_hours,gpus,priority_class\n0,1,8,high\n1,1,8,\n"
+		withNumbers = "submit_hours,duration_hours,gpus,priority\n0,1,8,1000\n1,1,8,0\n"
 	)
 	before := flavor + high + edited(team("a", 16), "namespaceSelector: {},", "namespaceSelector: {}, preemption: {withinClusterQueue: LowerPriority},")
 
@@ -22,12 +23,13 @@ func TestChangesOfPriorities(t *testing.T) {
 	}{
 		{"a value", withClasses, edited(before, "1000", "5"), gate.Simulated, 5},
 		{"a value that no job has", oneJob, edited(before, "1000", "5"), gate.NotModelled, 0},
+		{"a value that jobs have as a bare number", withNumbers, edited(before, "1000", "5"), gate.NotModelled, 1000},
 		{"a deleted class", withClasses, edited(before, high, ""), gate.NotModelled, 1000},
 		{"preemption", withClasses, edited(before, "LowerPriority", "Never"), gate.Simulated, 1000},
 		{"preemption with one priority", oneJob, edited(before, "LowerPriority", "Never"), gate.Untested, 0},
 	} {
 		site := siteWith(t, c.log)
-		readsTiers, err := file.Set("test", "workload.trace", "{file: jobs.csv, readTiers: true}")
+		readsTiers, err := file.Set("test", "workload.trace", "{file: jobs.csv, readTiers: true, findQueues: true}")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,6 +45,9 @@ func TestChangesOfPriorities(t *testing.T) {
 		effect, priority := change.Review.Changes[0].Effect, change.After.Config.Job(0).Priority
 		if effect != c.effect || priority != c.priority {
 			t.Errorf("%s: effect = %v and priority = %d, want %v and %d", c.name, effect, priority, c.effect, c.priority)
+		}
+		if job := change.After.Config.Job(0); job.PriorityOfPods() != 0 {
+			t.Errorf("%s: the pods have the priority %d, want none", c.name, job.PriorityOfPods())
 		}
 	}
 }
