@@ -85,6 +85,26 @@ func TestWhatIfsAfterARejection(t *testing.T) {
 	}
 }
 
+func TestStatedSettingsThatLackTheLogsPreemption(t *testing.T) {
+	tiers := []string{"workload.trace.priorities=tiers", "priorityClasses={scavenge: -1}"}
+	for _, c := range []struct {
+		name, log, policy string
+		sets              []string
+		want              bool
+	}{
+		{"nothing is inferred", preemptingLog, "slurm", nil, true},
+		{"priorities that only order", preemptingLog, "slurm", []string{"workload.trace.priorities=order", tiers[1]}, true},
+		{"a scheduler that cannot preempt", preemptingLog, "backfill", tiers, true},
+		{"stated tiers", preemptingLog, "slurm", tiers, false},
+		{"strays", attemptsLog(9, victimRow, preemptorRow, rerunRow), "slurm", nil, false},
+	} {
+		s := settleAsAsked(t.Context(), t, c.log, Options{Policy: c.policy}, c.sets...)
+		if (s.LacksPreemption != "") != c.want {
+			t.Errorf("%s: lack of preemption = %q, want one = %v", c.name, s.LacksPreemption, c.want)
+		}
+	}
+}
+
 func TestAPurchaseDoubtsTheAssumedSlurmBesideQuotas(t *testing.T) {
 	for quotas, want := range map[string]bool{"none": false, "gpu=32,scavenge=32": true} {
 		o := Options{Quotas: quotas, Purpose: Purpose{Use: ForPlan}}
