@@ -88,7 +88,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 			columns = append(columns, Measure{Idle.Heading, Idle.Text})
 		}
 	}
-	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, GPUJobsLegend(all))
+	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, PreemptionsLegend(all), GPUJobsLegend(all))
 	if len(all) > 0 && MeansLegend(all) != "" {
 		legend = append(legend, MeansLegend(all))
 	}

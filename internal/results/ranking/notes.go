@@ -57,7 +57,8 @@ func (f *Finding) ineligibleNotes() notice.List {
 	verbs := text.Plural(len(f.ineligible), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
 	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)
 	n.Policies = lists.Map(f.ineligible, (*Candidate).Label)
-	if slices.ContainsFunc(f.ineligible, (*Candidate).ignoresPreemption) {
+	wouldBeEligible := func(c *Candidate) bool { return c.ignoresPreemption() && !c.ignoresQuotas() }
+	if slices.ContainsFunc(f.ineligible, wouldBeEligible) {
 		n = n.WithRemedy("; ", "--set preemption=off compares all rows without preemption")
 	}
 	return notice.List{n}

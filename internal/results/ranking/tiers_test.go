@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -16,6 +17,29 @@ func TestARowWithoutPreemptionCannotWin(t *testing.T) {
 	notes := rankRows(obeying, ignoring).ineligibleNotes()
 	if len(notes) != 1 || !slices.Equal(notes[0].Policies, []string{"backfill"}) || notes[0].Remedy == "" {
 		t.Errorf("notes = %+v, want backfill as ineligible, with a remedy", notes)
+	}
+}
+
+func TestTheFlagOfPreemptionIsNoRemedyForIgnoredQuotas(t *testing.T) {
+	obeying, ignoring := replayedRow("gang", 100, 101, 102), replayedRow("coscheduling", 10, 11, 12)
+	ignoring.Runs[0].Setup = &metrics.Setup{Ignores: []string{notice.SitePreemption, "queue quotas"}}
+
+	if notes := rankRows(obeying, ignoring).ineligibleNotes(); len(notes) != 1 || notes[0].Remedy != "" {
+		t.Errorf("notes = %+v, want one without a remedy", notes)
+	}
+}
+
+func TestATableCountsThePreemptionsThatRequeuesOmit(t *testing.T) {
+	for requeues, want := range map[float64]bool{1: true, 240: false, 300: false} {
+		c := replayedRow("per-pod", 100)
+		c.Runs[0].Metrics = append(c.Runs[0].Metrics, metrics.Value{Name: metrics.Requeues, Number: requeues})
+		c.Runs[0].TierFigures = &metrics.TierFigures{Preemptions: 240}
+
+		_, legend := BriefMeasures([]Row{namedRow(c), namedRow(replayedRow("gang", 100))})
+		hasCount := strings.Contains(strings.Join(legend, " "), c.Name+" 240")
+		if hasCount != want {
+			t.Errorf("%g requeues: count = %v, want %v", requeues, hasCount, want)
+		}
 	}
 }
 

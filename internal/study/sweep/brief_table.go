@@ -223,6 +223,7 @@ func (r *Review) legend(rows []*Setup) []string {
 		legend = append(ranking.NamesLegend(lists.Map(rows, r.Policy().value)), legend...)
 	}
 	legend = append(legend, ranking.DelayLegend, ranking.IdleLegend)
+	legend = append(legend, ranking.PreemptionsLegend(all)...)
 	legend = append(legend, r.gpuJobsLegend(all)...)
 	if means := ranking.MeansLegend(all); means != "" {
 		legend = append(legend, means)
