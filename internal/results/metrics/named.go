@@ -287,6 +287,10 @@ func (s scopedName) unknownGroup(condition string, names []string) string {
 		return "the cluster has only one GPU model: leave out " + s.with("")
 	}
 
+	if s.namesTier() && len(names) == 0 {
+		return fmt.Sprintf("the jobs form no tiers, so none is called %q: rank their classes, QOS or partitions with "+
+			"--set 'priorityClasses={NAME: 2, NAME: 1}'", s.group)
+	}
 	if s.namesTier() {
 		s.kind = "tier"
 	}

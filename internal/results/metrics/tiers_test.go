@@ -23,4 +23,9 @@ func TestAMetricTakesATierByItsName(t *testing.T) {
 	if err := Resolve([]string{SpellOutTier("tier.gold.p95")}, run); err == nil || !strings.Contains(err.Error(), "low.v2") {
 		t.Errorf("error = %v, want the real tier in it", err)
 	}
+
+	err := CheckGroups([]string{SpellOutTier("tier.gold.p95")}, []GroupNames{{}})
+	if err == nil || !strings.Contains(err.Error(), "priorityClasses") {
+		t.Errorf("error = %v, want the way to state tiers in it", err)
+	}
 }
