@@ -32,6 +32,9 @@ func PurchaseNotes(s *scenario.Scenario) notice.List {
 	return notes
 }
 
+// WithoutRecordedWaitOfOthers drops the advice that rests on the real wait of the other jobs, which a what-if changes.
+func WithoutRecordedWaitOfOthers(notes notice.List) notice.List { return notes.Without(onlyOneClass) }
+
 // CauseNotes has the sentence of each cause in the audit of a scenario's log, which may be nil. One that leads could reverse an answer.
 // The notes also ask for the jobs that a cut log lacks.
 func CauseNotes(s *scenario.Scenario, a *audit.Audit) (notes notice.List) {

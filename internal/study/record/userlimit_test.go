@@ -116,6 +116,9 @@ func TestMoreNodesMayOnlyServeOneQueue(t *testing.T) {
 	if got := PurchaseNotes(onFortyNodes(t, log, "")).Only(onlyOneClass).Sentences(); len(got) != 1 || got[0] != want {
 		t.Errorf("%q", got)
 	}
+	if notes := WithoutRecordedWaitOfOthers(PurchaseNotes(onFortyNodes(t, log, ""))); notes.Has(onlyOneClass) {
+		t.Errorf("notes of a what-if = %v, want none on the real wait of the other jobs", notes)
+	}
 }
 
 func TestOtherQueuesThatWaitForHoursMayNeedNodesToo(t *testing.T) {

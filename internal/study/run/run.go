@@ -49,6 +49,9 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	} else if steps != nil && whatIf == nil {
 		onPurchase = record.CauseNotes(s, record.Audit(s))
 	}
+	if whatIf != nil {
+		onPurchase = record.WithoutRecordedWaitOfOthers(onPurchase)
+	}
 	Warn(d, onPurchase)
 	if d.Steps != nil { // the notes of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
