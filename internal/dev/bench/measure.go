@@ -109,7 +109,8 @@ func (o *options) once(binary string, args []string, dir string) *sample {
 	}
 	p := cmd.ProcessState
 	s := &sample{seconds: (p.UserTime() + p.SystemTime()).Seconds(), mebibytes: peakMebibytes(p), timedOut: err != nil}
-	if !s.timedOut && args[0] == "run" {
+	printsRuns := args[0] == "run" && slices.Contains(args, "json")
+	if !s.timedOut && printsRuns {
 		s.err = json.Unmarshal(out, s)
 	}
 	return s
