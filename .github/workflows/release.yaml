@@ -13,7 +13,8 @@ jobs:
     - uses: actions/checkout@v7
       with: {persist-credentials: false}
     - uses: actions/setup-go@v7
-      with: {go-version-file: go.mod, cache: false}
+      # go.mod would select the first patch of its Go, without the later fixes.
+      with: {go-version: 1.26.x, check-latest: true, cache: false}
     - run: make dist
     - run: gh release create "$VERSION" "dist/$VERSION"/* --draft --verify-tag --notes 'docs/upgrading.md says what has changed.'
       env:
