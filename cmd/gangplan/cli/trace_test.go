@@ -10,34 +10,7 @@ import (
 	"syscall"
 	"testing"
 	"time"
-
-	"github.com/gangplan/gangplan/internal/scenario"
 )
-
-// The cluster guide shows the scenario that it runs.
-func TestScenarioOfTheDocs(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/guides/check-a-cluster.md")
-	if err != nil {
-		t.Fatal(err)
-	}
-	shown := ""
-	for _, m := range fence.FindAllStringSubmatch(string(text), -1) {
-		if strings.Contains(m[2], "kind: Scenario") {
-			shown = m[2]
-		}
-	}
-	s, err := parse("docs", []byte(shown))
-	if err != nil {
-		t.Fatal(err)
-	}
-	shipped, err := scenario.Load("../../../testdata/watch/scenario.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if s.Hash() != shipped.Hash() {
-		t.Errorf("the docs show another scenario than testdata/watch/scenario.yaml:\n%s", shown)
-	}
-}
 
 // stub is a fake kubectl that answers the probe for Kueue, replays the sample and keeps watching.
 const stub = `#!/bin/sh

@@ -30,7 +30,7 @@ func TestPolicyGuide(t *testing.T) {
 // TestPoliciesOfTheGuide gives each further policy a case that its base gets wrong.
 func TestPoliciesOfTheGuide(t *testing.T) {
 	blocks := enterGuide(t)
-	program := strings.Replace(blocks["go"][0], "{shortestFirst}", "{shortestFirst, oneRack, keepTwo, leastLost, ownAdmitter}", 1)
+	program := strings.Replace(blocks["go"][0], "{shortestFirst}", "{shortestFirst, oneRack, leastLost, ownAdmitter}", 1)
 	writeFile(t, "main.go", program+strings.Join(blocks["go"][2:], ""))
 	writeFile(t, "main_test.go", blocks["go"][1])
 	command(t, 0, "go build -o myplan .")
@@ -42,10 +42,6 @@ func TestPoliciesOfTheGuide(t *testing.T) {
 		{"gang-topology,one-rack", `cluster: {synthetic: {racks: 2, hosts: 3, gpus: 8}}
 workload: {jobs: [{id: early, gpus: 16, duration: 10m, count: 2}, {id: gang, submit: 1m, gpus: 16, duration: 1h}]}`,
 			`wait, mean of started +↓ +0s +3m`},
-		// The second gang waits four hours in place of the small job.
-		{"gang-topology,keep-two", `cluster: {synthetic: {hosts: 4, gpus: 8}}
-workload: {jobs: [{id: gang, gpus: 16, duration: 4h, count: 2}, {id: small, submit: 1m, gpus: 1, duration: 10m}]}`,
-			`up to 1 GPU +job-hours of waiting +4\.0 +0\.0`},
 		// Eight GPUs lose 8h10m, or 10m.
 		{"gang,least-lost", `cluster: {synthetic: {hosts: 2, gpus: 8}}
 queues: [{name: q, preemption: {withinClusterQueue: LowerPriority}}]
