@@ -51,22 +51,32 @@ func TestAWrittenScenarioFindsASizeIfItsLogDoes(t *testing.T) {
 }
 
 func TestInitAppliesAWhatIfToTheSiteThatItHasFound(t *testing.T) {
-	site := inFolderWithSample(t)
+	onSample := []string{
+		"outage=4@2d+2d", "mtbf=10d", "mtbf=10d --set mttr=4h", "checkpoint=1h", "borrowing=on",
+		"maxTime=4h", "maxTime=4h --set restartTime=30m", "demand=1.5", "demand.llm=1.5", "load=1.5", "quota.llm=64",
+	}
+	onTiers := []string{"preemption=off"}
+	for _, field := range file.WhatIfFields {
+		if !strings.Contains(strings.Join(slices.Concat(onSample, onTiers), " "), field+"=") {
+			t.Errorf("no case sets %s", field)
+		}
+	}
+
+	t.Run("sample", func(t *testing.T) { expectWhatIfsOfInit(t, inFolderWithSample(t), onSample) })
+	t.Run("tiers", func(t *testing.T) {
+		t.Chdir(scratchCheckout(t))
+		expectWhatIfsOfInit(t, "docs/guides/tiers.txt --nodes 12x8", onTiers)
+	})
+}
+
+// expectWhatIfsOfInit checks that each what-if changes the run, and alike whether init or run gets it.
+func expectWhatIfsOfInit(t *testing.T, site string, whatIfs []string) {
+	t.Helper()
 	mustPass(t, "init "+site+" --out plain")
 	digestOf := func(flags string) string {
 		return answerOf[report.Document](t, "run --policy kueue --replays 1 --steps=false -f "+flags).Runs[0].Digest
 	}
 	today := digestOf("plain/scenario.yaml")
-
-	whatIfs := []string{
-		"outage=4@2d+2d", "mtbf=10d", "mtbf=10d --set mttr=4h", "checkpoint=1h", "borrowing=on",
-		"maxTime=4h", "maxTime=4h --set restartTime=30m", "demand=1.5", "demand.llm=1.5", "load=1.5", "quota.llm=64",
-	}
-	for _, field := range file.WhatIfFields {
-		if !strings.Contains(strings.Join(whatIfs, " "), field+"=") {
-			t.Errorf("no case sets %s", field)
-		}
-	}
 
 	for _, whatIf := range whatIfs {
 		out := t.TempDir()
