@@ -88,7 +88,7 @@ func (p *Plan) sizesTable() waitTable {
 		}
 		row := []string{label, strconv.Itoa(o.Nodes), wait}
 		if hasUse {
-			row = append(row, o.BusyText(o.Busy))
+			row = append(row, o.BusyText(p.busyInRow(label, o.Busy)))
 		}
 		switch {
 		case isPriced && o.Cost != nil:
