@@ -16,11 +16,13 @@ func (r *Review) weighsChangesAgainst(first reply) bool {
 	return r.namesSize(first.role) && r.grid.Refusal == nil && !r.effectLeads() && r.recommendation().HasChanges()
 }
 
+// sizeNeedsChanges reports whether the named size has the recommended changes. It then meets every target with them.
+func (r *Review) sizeNeedsChanges() bool { return r.named != nil && r.IsRecommended(r.named) }
+
 // lengthened returns a measure of the headline's size that the recommended changes make worse on the same nodes, or nil.
 func (r *Review) lengthened() *Measure {
 	changed := r.changed(r.Base)
-	sizeNeedsChanges := r.named != nil && r.IsRecommended(r.named) // it then meets every target with them
-	if changed == nil || sizeNeedsChanges || !r.weighsChangesAgainst(r.replies()[0]) {
+	if changed == nil || r.sizeNeedsChanges() || !r.weighsChangesAgainst(r.replies()[0]) {
 		return nil
 	}
 

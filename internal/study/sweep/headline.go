@@ -135,16 +135,15 @@ func (r *Review) addChanges(b *answer.Brief) string {
 	d := r.decision()
 	d.Recommendation = new(*d.Recommendation)
 	addsNodes := r.keepsDelay() || r.addsNodes(r.named)
-	sizeNeedsChanges := r.named != nil && r.IsRecommended(r.named)
 	switch {
-	case sizeNeedsChanges:
+	case r.sizeNeedsChanges():
 		d.Action = "for that, " + d.Action
 	case addsNodes && d.Concerns == nil:
 		d.Action = "before you buy, " + d.Action
 	}
 
 	words := d.Statement()
-	if !sizeNeedsChanges { // the size and the changes are two answers, and each is followed by its own premises
+	if !r.sizeNeedsChanges() { // the size and the changes are two answers, and each is followed by its own premises
 		b.Headline = answer.Statement{Sentences: b.Headline, Premises: b.Premises}.InOrder()
 		b.Premises = nil
 	}

@@ -60,8 +60,7 @@ func (r *Review) recommends(s *Setup) bool {
 
 	// A size that is named "without that" is an alternative to the recommended changes, and no part of them.
 	if changed := r.changed(r.Chosen); changed != nil {
-		sizeNeedsChanges := r.named != nil && r.IsRecommended(r.named)
-		if sizeNeedsChanges || r.lengthened() != nil {
+		if r.sizeNeedsChanges() || r.lengthened() != nil {
 			return s == r.named
 		}
 		return s == changed
