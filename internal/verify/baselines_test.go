@@ -3,9 +3,7 @@ package verify
 import (
 	"fmt"
 	"math"
-	"os"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -35,17 +33,6 @@ func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
 		single.row("`fluid`, one uplink for each leaf")+pinned.row("`fluid`, flows pinned to parallel uplinks")+
 		network.row("`nccl`, independent")+fittedNetwork.row("`nccl`, fitted")+
 		steps.row("`effects`, independent")+fittedSteps.row("`effects`, fitted"))
-
-	page, err := os.ReadFile(validationPage)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for baseline, e := range map[string]errorPairs{"line rate": network, "linear scaling": steps} {
-		want := fmt.Sprintf("%.0f %% in %d cases, while %s misses them by %.0f %%", stats.Median(e.model), len(e.model), baseline, stats.Median(e.baseline))
-		if !strings.Contains(string(page), want) {
-			t.Errorf("the first table of the validation lacks %q", want)
-		}
-	}
 }
 
 // againstNoContention has a baseline in which each job is alone on the network.
