@@ -1,11 +1,14 @@
 package sim
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/order"
@@ -172,6 +175,7 @@ type templateKey struct {
 	queue      int32
 	onePerNode bool
 	owners     uint64
+	needed     uint64 // the neededModels of its job
 }
 
 // maxTemplates bounds the map of templates in a trace whose jobs share no PodSets.
@@ -184,8 +188,9 @@ func (w *clusterState) buildSets(j int32, nodeIndex map[string]int32, templates 
 			return fmt.Errorf("job %q: %w", w.whole(j).ID, err)
 		}
 	}
+	needed := w.neededModels(spec)
 	for k := range spec.PodSets {
-		key := templateKey{&spec.PodSets[k], w.jobs[j].queue, spec.OnePodPerNode, w.ownersOf(j)}
+		key := templateKey{&spec.PodSets[k], w.jobs[j].queue, spec.OnePodPerNode, w.ownersOf(j), needed}
 		s := set{setState: templates[key], job: j, first: w.jobs[j].slots}
 		if s.setState == nil {
 			if err := w.buildTemplate(&s, key, nodeIndex); err != nil {
@@ -217,11 +222,32 @@ func (w *clusterState) buildTemplate(s *set, key templateKey, nodeIndex map[stri
 	if s.models, err = w.modelMask(id, ps.Models); err != nil {
 		return err
 	}
+	s.claimable = cmp.Or(cmp.Or(s.models, allModels)&key.needed, s.models)
 	s.owners = key.owners
 	s.filter = w.filterOf(ps, 0, s.owners)
 	s.shape = w.shapeOf(s, s.filter)
 	w.flavorSet(s, ps, key.queue)
 	return nil
+}
+
+// neededModels returns the bit set of the GPU models that a job can use, or 0 if only those that it names count. A job that
+// waits for its own pool would otherwise claim the free GPUs of all others, and so never lack GPUs.
+func (w *clusterState) neededModels(job *workloads.Job) (mask uint64) {
+	if !hardware.Of(w.cfg).ImpliesNeeds || needs.NamedModel(job) != "" {
+		return 0
+	}
+	if w.neededNodes == nil {
+		w.neededNodes = needs.NewFinder(siteOf(w.cfg))
+	}
+
+	usable := w.neededNodes.Models(job)
+	if len(usable) == len(w.cfg.Cluster.Models) {
+		return 0
+	}
+	for _, model := range usable {
+		mask |= 1 << slices.Index(w.cfg.Cluster.Models, model)
+	}
+	return mask
 }
 
 // modelMask turns GPU model names into a bit set; a model the cluster does not have is

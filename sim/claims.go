@@ -83,7 +83,7 @@ func (e *Engine) claimJob(w *waiter, models uint64, taken int64) {
 			account = ledger.BlockedGate
 		}
 		want := jb.claimOf(st)
-		e.claimFor(w, models&cmp.Or(st.models, allModels), want-taken, account)
+		e.claimFor(w, models&cmp.Or(st.claimable, allModels), want-taken, account)
 		taken = max(0, taken-want)
 	}
 }
@@ -142,8 +142,8 @@ func (e *Engine) refineReason(j int32, r Reason) Reason {
 		st := &e.sets[s]
 		if gpus := int64(st.count-st.bound-st.done-e.tx.Placeholders(s)) * st.request[topology.GPU]; gpus > 0 {
 			want += gpus
-			accepted |= st.models
-			if st.models == 0 {
+			accepted |= st.claimable
+			if st.claimable == 0 {
 				accepted = ^uint64(0)
 			}
 		}

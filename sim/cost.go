@@ -174,7 +174,7 @@ func (m *idleMeter) attributeClaims(e *Engine, l *waitList) {
 		for _, st := range e.sets[e.jobs[j].setBase:][:e.jobs[j].sets] {
 			want := e.jobs[j].claimOf(st.setState)
 			for model := range m.blocked {
-				if st.models == 0 || st.models>>model&1 == 1 {
+				if st.claimable == 0 || st.claimable>>model&1 == 1 {
 					want -= m.take(m.blocked, m.sums.Claimed, j, model, want)
 				}
 			}

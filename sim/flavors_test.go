@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -245,6 +246,32 @@ func TestAMadeUpFlavorTrapsNoJob(t *testing.T) {
 		_, r := runFlavors(t, cfg, "gang", nil)
 		if row, _ := r.Outcome(0); (row.State == sim.Finished) != isMadeUp {
 			t.Errorf("state with made-up flavors = %t: %v", isMadeUp, row.State)
+		}
+	}
+}
+
+// Two jobs select the one node of a model, so that the second waits for 60 s beside a free node of another model.
+func TestAJobClaimsOnlyTheModelsThatItCanUse(t *testing.T) {
+	for impliesNeeds, wantBlocked := range map[bool]bool{false: true, true: false} {
+		job := flavored(1, 60)
+		job.PodSets[0].NodeSelector = []topology.Requirement{{Key: "pool", Operator: topology.In, Values: []string{"new"}}}
+		cfg := flavorConfig(t, job, job)
+		cfg.Flavors, cfg.Queues = nil, []quota.Queue{{Name: "default"}}
+		hardware.Of(cfg).ImpliesNeeds = impliesNeeds
+
+		var err error
+		cfg.Cluster, err = topology.Build([]string{"host"}, []topology.Node{
+			{Name: "old", GPUModel: "a100", Allocatable: topology.DefaultAllocatable(4)},
+			{Name: "new", GPUModel: "h100", Allocatable: topology.DefaultAllocatable(4), Labels: map[string]string{"pool": "new"}},
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		_, r := runFlavors(t, cfg, "per-pod", nil)
+		blocked := r.Books.Sum(0, ledger.BlockedShape).Float64()
+		if (blocked > 0) != wantBlocked {
+			t.Errorf("with ImpliesNeeds = %t, the A100s are blocked for %g milli-GPU x ns", impliesNeeds, blocked)
 		}
 	}
 }

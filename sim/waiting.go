@@ -95,7 +95,7 @@ func (e *Engine) acceptedModels(j int32) (some, all uint64) {
 	all = allModels
 	for i := range e.jobs[j].ownSets {
 		if s := &e.jobs[j].ownSets[i]; s.request[topology.GPU] > 0 {
-			models := cmp.Or(s.models, allModels)
+			models := cmp.Or(s.claimable, allModels)
 			some, all = some|models, all&models
 		}
 	}

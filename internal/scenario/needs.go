@@ -6,7 +6,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -52,13 +51,6 @@ func ModelsBy(groupOf func(*workloads.Job) string, c *sim.Config, finder *needs.
 		}
 	}
 	return models
-}
-
-// readsImpliedNeeds reports whether that field can change the jobs of a file. Otherwise it stays out of the hash.
-func readsImpliedNeeds(f *file.File) bool {
-	namesModel := func(rule file.Rule) bool { return rule.When.GPUModel != "" || rule.Set.GPUModels != nil }
-	asksForModels := len(f.Scale.TenantDemand) > 0 || slices.ContainsFunc(f.Workload.Rules, namesModel) || file.HasModelQueues(f.Queues)
-	return f.ImpliedNeeds && asksForModels
 }
 
 // ModelsRunOn is that method of workload.Log, on the scenario's nodes.

@@ -56,11 +56,13 @@ func TestWhatIfsFindTheJobsOfAModelAsTheMetricsDo(t *testing.T) {
 	}
 }
 
-func TestImpliedNeedsIsHashedOnlyWhereItIsRead(t *testing.T) {
-	for whatIf, want := range map[string]bool{"demand=2": false, "demand.h100=2": true, moveToA100: true} {
-		if differs := mustHaveTwoModels(t, whatIf).Hash() != mustHaveTwoModels(t, whatIf, "impliedNeeds=true").Hash(); differs != want {
-			t.Errorf("%s: the hashes differ = %t, want %t", whatIf, differs, want)
-		}
+func TestImpliedNeedsReachesTheEngineAndTheHash(t *testing.T) {
+	without, with := mustHaveTwoModels(t), mustHaveTwoModels(t, "impliedNeeds=true")
+	if hardware.Of(without.Config).ImpliesNeeds || !hardware.Of(with.Config).ImpliesNeeds {
+		t.Error("ImpliesNeeds does not follow the field")
+	}
+	if without.Hash() == with.Hash() {
+		t.Error("the field leaves the hash as it is")
 	}
 }
 
