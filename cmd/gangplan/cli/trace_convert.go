@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -14,12 +15,14 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -96,11 +99,22 @@ func (f *convertFlags) run(cmd *cobra.Command, args []string) error {
 	if len(t.Budgets) > 0 {
 		t.Warnings = append(t.Warnings, "PodDisruptionBudgets are not jobs, and were not written")
 	}
+	if losesPools(*slurm.PlacementsOf(t)) {
+		t.Warnings = append(t.Warnings, "the jobs kept to pools of nodes, which only NodeList shows, and that was not written: plan from the original log")
+	}
 	out := &tableprint.Printer{W: notes}
 	out.Printf("wrote %s of %s\n", text.Number(float64(len(jobs)), 0), text.Count(len(t.Jobs), "job"))
 	out.Section("assumed", t.Assumptions)
 	out.Section("warnings", t.Warnings)
 	return out.Err
+}
+
+// losesPools reports whether the hosts of a log show pools of nodes. The GPU types that jobs ask for are written, and can stand
+// for those.
+func losesPools(log slurm.Placements) bool {
+	asksForNoType := func(at slurm.Placement) bool { return at.GPUType == "" }
+	pools, _ := record.PoolsOf(log) // an invalid hostlist shows no pools in the original either
+	return pools != nil && slices.ContainsFunc(slices.Collect(maps.Keys(log.Records)), asksForNoType)
 }
 
 // check validates the flags and returns the output format.
