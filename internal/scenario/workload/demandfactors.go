@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -141,6 +142,11 @@ func (d *demandFactors) refuse(p decode.Path, key string, r *stage.Report) {
 	teams := cmp.Or(text.Few(d.teams, most), "none")
 	if len(d.models) < 2 {
 		r.Fail(p, "no job has the tenant %s%s: the teams are %s", decode.Quote(key), text.Hint(key, d.teams), teams)
+		return
+	}
+	if len(hardware.SelectedModels(key, d.models)) > 0 {
+		r.Fail(p, "no job needs the GPU model %s: expected a team (%s), or jobs that get this model from a column gpu_model "+
+			"or from workload.rules", decode.Quote(key), teams)
 		return
 	}
 	r.Fail(p, "no job has the team %s, or needs that GPU model%s: the teams are %s, and the models are %s",
