@@ -73,3 +73,21 @@ func TestATeamHasTheDelayOfItsFinishedJobsAndCountsTheOthers(t *testing.T) {
 		t.Errorf("mean job delay = %gs with %g jobs undone, want 40s with 0.5", *a.JobDelay, a.UndoneJobs)
 	}
 }
+
+func TestATeamHasTheHoursOfItsEarlierJobsButNotOfGuessedOnes(t *testing.T) {
+	const hour = int64(3600e9)
+	for isLogged, want := range map[bool]float64{true: 2, false: 1} {
+		r := &sim.Result{Config: &sim.Config{Jobs: []workloads.Job{{Tenant: "a"}, {Tenant: "a"}, {Tenant: "b"}}}}
+		r.Window.To = hour
+		hardware.Of(r.Config).HasEarlierJobs = isLogged
+		for _, isCarried := range []bool{true, false, false} {
+			row := sim.JobRow{State: sim.Finished, GPUs: 1000, Work: hour, Finish: hour, Carried: isCarried}
+			row.Spent.Useful.Lo = uint64(1000 * hour)
+			r.Jobs = append(r.Jobs, row)
+		}
+
+		if got := teamsOf(r)[0]; got.Name != "a" || got.GPUHours != want {
+			t.Errorf("with logged earlier jobs = %t, team %s has %g GPU-hours, want a with %g", isLogged, got.Name, got.GPUHours, want)
+		}
+	}
+}

@@ -55,3 +55,15 @@ func TestABurstGetsALogScale(t *testing.T) {
 		t.Error("a burst of 25 times the usual queue is not found")
 	}
 }
+
+func TestTimeAxesBeginWithTheWindow(t *testing.T) {
+	in := smallRuns()
+	for _, r := range in.Runs {
+		r.Summary.Metrics = metricValues("window.seconds", 2700.0, "window.from_seconds", 900.0, "window.to_seconds", 3600.0)
+	}
+	for _, kind := range []string{"demand", "utilisation", "ledger-time"} {
+		if got := drawn(t, kind, in, Options{}).Panels[0].X.Min; got != 900 {
+			t.Errorf("%s: the axis begins at %gs, want 900s", kind, got)
+		}
+	}
+}
