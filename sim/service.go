@@ -29,7 +29,9 @@ func (e *Engine) startService() {
 	spec := hardware.Of(&e.cfg.configHardware)
 	e.service = hardware.NewService(e.cfg.Cluster, e.cfg.Spares)
 	e.markLaterNodes()
-	e.pace = hardware.NewPace(spec.Speeds, e.cfg.Cluster, e.cfg.Fabric, e.cfg.Reference)
+	site := siteOf(e.cfg)
+	site.NamesOnly = !spec.ImpliesNeeds
+	e.pace = hardware.NewPace(spec.Speeds, e.cfg.Cluster, site, e.cfg.Fabric, e.cfg.Reference)
 	e.tx.viewHardware = hardware.Viewing(e.service, e.pace, spec)
 	given := spec.Quotas
 	for i := range given {

@@ -113,7 +113,9 @@ func measuredModels(f *file.File, c *sim.Config) (models []string) {
 // TypicalTimes returns a function that converts a measured time of a job, in ns, to the time that it typically
 // takes on the nodes in service at time 0. The function is not safe for concurrent use.
 func TypicalTimes(c *sim.Config) func(j *workloads.Job, ns int64) int64 {
-	pace := hardware.NewPace(hardware.Of(c).Speeds, c.Cluster, c.Fabric, c.Reference)
+	site := SiteOf(c)
+	site.NamesOnly = !hardware.Of(c).ImpliesNeeds
+	pace := hardware.NewPace(hardware.Of(c).Speeds, c.Cluster, site, c.Fabric, c.Reference)
 	var gpus []int64
 	if pace != nil {
 		gpus = InService(c).GPUs()

@@ -11,7 +11,7 @@ const module = "github.com/gangplan/gangplan"
 var allowedImports = map[string][]string{
 	"internal/base":   {},
 	"internal/format": {"internal/base", "topology", "sim/quota"},
-	"internal/model":  {"topology", "workloads"},
+	"internal/model":  {"topology", "workloads", "internal/model/needs"},
 
 	"internal/model/needs":    {"topology", "workloads", "sim/quota", "internal/model/slurmsite"},
 	"internal/model/obstacle": {"topology", "workloads", "sim/quota"},

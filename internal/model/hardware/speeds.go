@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -63,6 +64,7 @@ func (s *Speeds) tableOf(j *workloads.Job) map[string]int64 {
 type Pace struct {
 	speeds  *Speeds
 	models  []string
+	usable  func(*workloads.Job) []string
 	planner *training.Planner // nil without a fabric, where a step has no communication
 	scaled  map[scaledProfile]*workloads.ModelProfile
 }
@@ -72,12 +74,13 @@ type scaledProfile struct {
 	from, to int64 // speeds
 }
 
-// NewPace returns nil unless the speeds matter. The fabrics are as in sim.Config.
-func NewPace(speeds *Speeds, c *topology.Cluster, own, reference *fabric.Fabric) *Pace {
+// NewPace returns nil unless the speeds matter. The site says which of the cluster's models a job can use, and the fabrics are
+// as in sim.Config.
+func NewPace(speeds *Speeds, c *topology.Cluster, site needs.Site, own, reference *fabric.Fabric) *Pace {
 	if !speeds.Matter() {
 		return nil
 	}
-	p := &Pace{speeds: speeds, models: c.Models, scaled: map[scaledProfile]*workloads.ModelProfile{}}
+	p := &Pace{speeds: speeds, models: c.Models, usable: needs.NewFinder(site).Models, scaled: map[scaledProfile]*workloads.ModelProfile{}}
 	if own != nil {
 		p.planner = training.NewPlanner(own, reference)
 	}
@@ -163,14 +166,12 @@ func (p *Pace) Typical(j *workloads.Job, gpus []int64, ns int64) int64 {
 	return int64(math.Round(all / throughput))
 }
 
-// eachAccepted visits the models that some pod of a job with GPUs accepts, with their amounts. If they have
+// eachAccepted visits the models that some pod of a job with GPUs can use, with their amounts. If they have
 // none, each gets 1.
 func (p *Pace) eachAccepted(j *workloads.Job, gpus []int64, visit func(model int32, amount int64)) {
-	accepts := func(name string) bool {
-		return slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool {
-			return s.Request[topology.GPU] > 0 && (len(s.Models) == 0 || slices.Contains(s.Models, name))
-		})
-	}
+	usable := p.usable(j)
+	accepts := func(name string) bool { return slices.Contains(usable, name) }
+
 	found := false
 	for model, amount := range gpus {
 		if amount > 0 && accepts(p.models[model]) {

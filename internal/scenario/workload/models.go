@@ -3,12 +3,14 @@ package workload
 import (
 	"math"
 	"slices"
+	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -86,6 +88,7 @@ type modelFitter struct {
 	cluster           *clusters.Cluster
 	fabric, reference *fabric.Fabric   // as in sim.Config
 	speeds            *hardware.Speeds // nil unless they matter
+	finder            func() *needs.Finder
 
 	gpus        []int64           // milli-GPU by model; nil until needed
 	plans       *training.Planner // nil until needed
@@ -94,7 +97,7 @@ type modelFitter struct {
 }
 
 func newModelFitter(on Platform) *modelFitter {
-	fitter := &modelFitter{cluster: on.Cluster, fabric: on.Fabric, reference: on.Reference,
+	fitter := &modelFitter{cluster: on.Cluster, fabric: on.Fabric, reference: on.Reference, finder: sync.OnceValue(on.loggedNeeds),
 		models: map[modelOn]*workloads.ModelProfile{}, shareModels: map[*workloads.ModelProfile]shareModel{}}
 	if on.Speeds.Matter() {
 		fitter.speeds = on.Speeds
@@ -124,7 +127,7 @@ func (fitter *modelFitter) onGPU(j *workloads.Job, r *stage.Report) {
 	j.Model = fitter.models[key]
 }
 
-// gpuOf returns the cluster's most common GPU model among those that a job accepts. With speeds it returns the
+// gpuOf returns the cluster's most common GPU model among those that a job can use. With speeds it returns the
 // model on which the job was measured, from which the engine scales the step.
 func (fitter *modelFitter) gpuOf(j *workloads.Job) string {
 	if fitter.speeds != nil {
@@ -133,15 +136,18 @@ func (fitter *modelFitter) gpuOf(j *workloads.Job) string {
 	if fitter.gpus == nil {
 		fitter.gpus = fitter.declaredGPUs()
 	}
-	accepts := func(string) bool { return true }
+
+	// Of several PodSets that name models, the last one decides. A job that can use no node is fitted to the whole cluster.
+	usable := file.FirstNonNil(fitter.finder().Models(j), fitter.cluster.Declared.Models)
 	for i := range j.PodSets {
 		if s := &j.PodSets[i]; len(s.Models) > 0 && s.Request[topology.GPU] > 0 {
-			accepts = func(name string) bool { return slices.Contains(s.Models, name) }
+			usable = s.Models
 		}
 	}
+
 	best, most := "", int64(0)
 	for i, name := range fitter.cluster.Declared.Models {
-		if accepts(name) && fitter.gpus[i] > most {
+		if slices.Contains(usable, name) && fitter.gpus[i] > most {
 			best, most = name, fitter.gpus[i]
 		}
 	}

@@ -48,6 +48,14 @@ func (on Platform) withQueues(site needs.Site) needs.Site {
 	return site
 }
 
+// loggedNeeds says which of today's nodes a job could have had. Its pods may be a guess, so their size plays no part.
+func (on Platform) loggedNeeds() *needs.Finder {
+	site := on.withQueues(on.Cluster.DeclaredSite())
+	site.AnySize = true
+	site.NamesOnly = !on.Cluster.ImpliesNeeds
+	return needs.NewFinder(site)
+}
+
 // modelJobs selects the jobs of the GPU models that a user's name stands for.
 type modelJobs struct {
 	name   string

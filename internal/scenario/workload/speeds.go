@@ -13,16 +13,20 @@ import (
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// markMeasured labels the jobs of a log that names their GPU model, and requires a reference for all others.
-// speeds may be nil.
-func markMeasured(jobs *joblist.List, isLog bool, speeds *hardware.Speeds, r *stage.Report) {
+// markMeasured labels the jobs of a log that shows their GPU model, and requires a reference for all others. It must precede
+// the rules, which may move jobs.
+func markMeasured(jobs *joblist.List, isLog bool, rules []file.Rule, on Platform, r *stage.Report) {
+	speeds := on.Speeds
 	if speeds == nil {
 		return
 	}
+
+	loggedModel := loggedModels(rules, on)
 	found := map[string]string{} // the result of modelWithSpeed, by the name in the log
 	for _, j := range jobs.Edit() {
 		var named string
@@ -72,10 +76,27 @@ func modelWithSpeed(logged string, tables []map[string]int64) string {
 	return same[0]
 }
 
-// loggedModel returns the GPU model that a log names for a job, or "": the type that it had in Slurm, or the only
-// one that its pods accept.
-func loggedModel(j *workloads.Job) string {
-	return cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j), needs.NamedModel(j))
+// loggedModels returns a function that gives the GPU model on which a logged job ran, or "": the type that it had in Slurm, the
+// model of its pool of nodes, or the only one that it can use.
+func loggedModels(rules []file.Rule, on Platform) func(*workloads.Job) string {
+	finder := on.loggedNeeds()
+	isPool := func(rule file.Rule) bool { return rule.When.Class != nil && len(rule.Set.GPUModels) == 1 }
+	var pools []file.Rule
+	if on.Cluster.ImpliesNeeds {
+		pools = lists.Filter(rules, isPool)
+	}
+
+	return func(j *workloads.Job) string {
+		if stated := cmp.Or(j.Labels[labels.MeasuredOn], clusters.WholeGPUType(j), needs.NamedModel(j)); stated != "" {
+			return stated
+		}
+		for i := range pools {
+			if (selector{JobSelector: &pools[i].When}).selects(j) {
+				return pools[i].Set.GPUModels[0]
+			}
+		}
+		return finder.OnlyModel(j)
+	}
 }
 
 // setLabel copies the labels, because jobs share them.

@@ -140,12 +140,13 @@ func (r *reading) shareWithOneModel() float64 {
 // up to 0.12 lack it, and all runs of a folder must have one scenario.
 func (c *cluster) setImpliedNeeds() error {
 	joinsOlderRuns := c.Joins != nil && !c.Joins.ImpliedNeeds
+	hasPoolsWithSpeeds := c.facts.Pools.Value != "" && c.evaluator.Base.Speeds != nil // a job was measured on its pool
 	switch {
 	case c.Changes.Sets("impliedNeeds"):
 		return nil
 	case joinsOlderRuns && c.evaluator.Base.ImpliedNeeds:
 		return c.set("impliedNeeds", "null")
-	case !joinsOlderRuns && c.log != nil && c.log.ImpliesNeeds():
+	case !joinsOlderRuns && (hasPoolsWithSpeeds || c.log != nil && c.log.ImpliesNeeds()):
 		return c.set("impliedNeeds", "true")
 	}
 	return nil

@@ -95,3 +95,13 @@ func TestStatedRulesKeepTheirIndexesAndWinOverPools(t *testing.T) {
 		}
 	}
 }
+
+func TestWithSpeedsAJobWasMeasuredOnItsPool(t *testing.T) {
+	s := settle(t.Context(), t, hostsLog("x|", "y|", 2), Options{},
+		"cluster={nodes: [{name: a1, gpus: 8, gpuModel: a100}, {name: b1, gpus: 8, gpuModel: h100}, "+
+			"{name: b2, gpus: 8, gpuModel: h100}, {name: b3, gpus: 8, gpuModel: h100}]}",
+		"reference.gpuModel=h100", "speeds={h100: 2, a100: 1}")
+	if s.Pools.Value == "" || !s.Base.ImpliedNeeds {
+		t.Errorf("pools = %q with impliedNeeds = %t, want both", s.Pools.Value, s.Base.ImpliedNeeds)
+	}
+}

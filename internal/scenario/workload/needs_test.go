@@ -1,0 +1,57 @@
+package workload_test
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+const withImpliedNeeds = "impliedNeeds: true"
+
+func logWith(column, cell string) string {
+	return "submit_s,duration_s,gpus," + column + "\n0,60,4," + cell + "\n"
+}
+
+func TestALoggedJobWasMeasuredOnTheModelThatItNeeds(t *testing.T) {
+	const speeds = "reference: {gpuModel: h100}, speeds: {h100: 2, a100: 1}"
+	const pool = ", rules: [{when: {class: {partition: all}}, set: {gpuModels: [a100]}}]"
+	const move = ", rules: [{set: {gpuModels: [h100]}}]"
+	for name, c := range map[string]struct {
+		log, rules, field string
+		measuredOn        string
+		typical           int64 // of 60 ns
+	}{
+		"a column":          {logWith("gpu_model", "a100"), "", withImpliedNeeds, "a100", 60},
+		"a selector":        {logWith("node_selector", "pool=old"), "", withImpliedNeeds, "a100", 60},
+		"a partition":       {logWith("partition", "old"), "", withImpliedNeeds, "a100", 60},
+		"a pool":            {logWith("partition", "all"), pool, withImpliedNeeds, "a100", 60},
+		"a moved job":       {logWith("partition", "old"), move, withImpliedNeeds, "a100", 30},
+		"any model":         {logWith("partition", "all"), "", withImpliedNeeds, "h100", 67}, // 40 GPUs do the work of 36
+		"a stored scenario": {logWith("partition", "old"), "", "", "h100", 67},
+	} {
+		config := onTwoSizes(t, "trace: log"+c.rules, c.log, speeds, c.field).Config
+		job := config.Template(0)
+		measuredOn, typical := hardware.Of(config).Speeds.MeasuredOn(job), scenario.TypicalTimes(config)(job, 60)
+		if measuredOn != c.measuredOn || typical != c.typical {
+			t.Errorf("%s: measured on %s, with a typical time of %d, want %s and %d", name, measuredOn, typical, c.measuredOn, c.typical)
+		}
+	}
+}
+
+func TestATrainingModelComputesOnTheModelThatItsJobNeeds(t *testing.T) {
+	computeOf := func(column, cell, field string) int64 {
+		return onTwoSizes(t, "trace: log, models: llm", logWith(column, cell), field).Config.Template(0).Model.Compute
+	}
+
+	onA100, onH100 := computeOf("gpu_model", "a100", ""), computeOf("gpu_model", "h100", "")
+	if onA100 <= onH100 {
+		t.Fatalf("compute time = %d on the A100 and %d on the H100", onA100, onH100)
+	}
+	if got := computeOf("partition", "old", withImpliedNeeds); got != onA100 {
+		t.Errorf("compute time in the partition of the A100s = %d, want %d", got, onA100)
+	}
+	if got := computeOf("partition", "old", ""); got != onH100 {
+		t.Errorf("compute time in a stored scenario = %d, want %d", got, onH100)
+	}
+}
