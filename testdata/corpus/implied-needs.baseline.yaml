@@ -2,7 +2,7 @@
 apiVersion: gangplan/v1alpha1
 kind: Baseline
 gangplan: "devel"
-scenario: "sha256:6dbc51b03532eb593f535ff89e3137ebe8655d282e7021a043c2abf8debd0490"
+scenario: "sha256:44d2b7d03d9a34466b69801a029e67862255c7caaa06a77526f9aef60013f4d6"
 demand: "sha256:48522fcb0ce15687c1543a297b55a6481f22ebce65b8572b7ea33c52e5f3c832"
 seeds: [1]
 policies:
@@ -98,10 +98,10 @@ policies:
     gpu_hours.blocked_latency: [0]
     gpu_hours.blocked_preemption: [0]
     gpu_hours.blocked_insufficient: [0]
-    gpu_hours.blocked_quota: [16]
+    gpu_hours.blocked_quota: [0]
     gpu_hours.blocked_shape: [0]
     gpu_hours.blocked_topology: [0]
-    gpu_hours.no_demand: [24]
+    gpu_hours.no_demand: [40]
     gpu_hours.stall_locality.nvlink: [0]
     gpu_hours.stall_locality.nic: [0]
     gpu_hours.stall_locality.tier1: [0]
@@ -127,7 +127,7 @@ policies:
     utilisation: [0.4444444444444444]
     window.utilisation: [0.4444444444444444]
     window.idle_gpu_hours: [40]
-    window.wasted_gpu_hours: [16]
+    window.wasted_gpu_hours: [0]
     window.seconds: [10800]
     window.from_seconds: [0]
     window.to_seconds: [10800]
@@ -148,10 +148,10 @@ policies:
     window.gpu_hours.blocked_latency: [0]
     window.gpu_hours.blocked_preemption: [0]
     window.gpu_hours.blocked_insufficient: [0]
-    window.gpu_hours.blocked_quota: [16]
+    window.gpu_hours.blocked_quota: [0]
     window.gpu_hours.blocked_shape: [0]
     window.gpu_hours.blocked_topology: [0]
-    window.gpu_hours.no_demand: [24]
+    window.gpu_hours.no_demand: [40]
     window.gpu_hours.stall_locality.nvlink: [0]
     window.gpu_hours.stall_locality.nic: [0]
     window.gpu_hours.stall_locality.tier1: [0]
@@ -201,7 +201,7 @@ policies:
     work.endless_jobs: [0]
     work.unknown_jobs: [0]
     window.offered_load: [0.4444444444444444]
-    window.badput_gpu_hours: [16]
+    window.badput_gpu_hours: [0]
     cost.badput: [none]
     gpus.capacity: [24]
     jobs.cancelled: [0]
