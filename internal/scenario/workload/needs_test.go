@@ -55,3 +55,16 @@ func TestATrainingModelComputesOnTheModelThatItsJobNeeds(t *testing.T) {
 		t.Errorf("compute time in a stored scenario = %d, want %d", got, onH100)
 	}
 }
+
+func TestSmallNodesMatterOnlyToJobsThatCouldUseThem(t *testing.T) {
+	for terms, want := range map[string]bool{
+		"":                    true,
+		", gpuModels: [h100]": false,
+		", partition: new":    false,
+	} {
+		s := onTwoSizes(t, "jobs: [{id: j, gpus: 8, duration: 1h"+terms+"}]", "", withImpliedNeeds)
+		if got := s.Warnings.Has("pods-exceed-nodes"); got != want {
+			t.Errorf("job with %q: caveat = %t, want %t", terms, got, want)
+		}
+	}
+}

@@ -18,10 +18,12 @@ import (
 
 // checkSmallNodes reports nodes that are too small for the pods into which totals of GPUs were divided.
 // Such nodes seem to add little to a cluster, although the real jobs might use them.
-func checkSmallNodes(jobs *joblist.List, podGPUs int64, cluster *clusters.Cluster, r *stage.Report) {
+func checkSmallNodes(jobs *joblist.List, podGPUs int64, on Platform, r *stage.Report) {
 	if podGPUs == 0 {
 		return
 	}
+
+	cluster := on.Cluster
 	size := podGPUs * topology.Milli
 	small := 0
 	var models []string // of the small nodes
@@ -31,11 +33,16 @@ func checkSmallNodes(jobs *joblist.List, podGPUs int64, cluster *clusters.Cluste
 			models = lists.AppendNew(models, cluster.Nodes[i].GPUModel)
 		}
 	}
-	mayUseSmallNodes := func(set *workloads.PodSet) bool {
-		return slices.ContainsFunc(models, func(model string) bool { return needs.AcceptsModel(set, model) })
+	if small == 0 {
+		return
 	}
-	for i := 0; small > 0 && i < jobs.Len(); i++ {
-		if sets := jobs.Template(i).PodSets; len(sets) > 0 && sets[0].Request[topology.GPU] == size && mayUseSmallNodes(&sets[0]) {
+
+	finder := needs.NewFinder(on.withQueues(cluster.QuotaSite()))
+	isOfSmallNodes := func(model string) bool { return slices.Contains(models, model) }
+	for i := range jobs.Len() {
+		j := jobs.Template(i)
+		hasWholePods := len(j.PodSets) > 0 && j.PodSets[0].Request[topology.GPU] == size
+		if hasWholePods && slices.ContainsFunc(finder.Models(j), isOfSmallNodes) {
 			r.Warnings.Add(notice.KindGuessed.Note("pods-exceed-nodes", "jobs that give only a total of GPUs have pods of %d, which do not fit %d of the %s: "+
 				"give the jobs their pods, or set workload.gang.gpusPerPod for a trace",
 				podGPUs, small, text.Count(len(cluster.Nodes), "node")))

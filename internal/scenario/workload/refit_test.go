@@ -17,7 +17,7 @@ func onTwoSizes(t *testing.T, workload, log string, fields ...string) *scenario.
 	t.Helper()
 	f, err := file.Parse("s", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {`+workload+`},
 		cluster: {nodes: [{name: h, count: 4, gpus: 8, gpuModel: h100}, {name: a, count: 2, gpus: 4, gpuModel: a100, labels: {pool: old}}]},
-		slurm: {partitions: [{name: all}, {name: old, nodes: a}]}, `+strings.Join(fields, ", ")+"}"))
+		slurm: {partitions: [{name: all}, {name: old, nodes: a}, {name: new, nodes: h}]}, `+strings.Join(fields, ", ")+"}"))
 	if err != nil {
 		t.Fatal(err)
 	}
