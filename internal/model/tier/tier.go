@@ -68,6 +68,9 @@ func (l List) At(priority int32) Tier {
 func (l List) Names() (names []string) {
 	for _, t := range l {
 		names = append(names, t.Names...)
+		if len(t.Names) > 1 {
+			names = append(names, t.Name())
+		}
 		if t.Names == nil {
 			names = append(names, t.Number())
 		}

@@ -122,6 +122,21 @@ func TierOf(metric string, c *sim.Config) (tier.Tier, bool) {
 	return tier.Tier{}, false
 }
 
+// NamesTier reports whether a metric is narrowed to a tier by one of its names.
+func NamesTier(metric string) bool { return splitName(metric).namesTier() }
+
+// WithWholeTier returns a metric under the joined name of its tier, and any other metric as it is.
+func WithWholeTier(metric string, c *sim.Config) string {
+	s := splitName(metric)
+	t, isOfTier := TierOf(metric, c)
+	if !isOfTier || !s.namesTier() || len(t.Names) < 2 {
+		return metric
+	}
+
+	s.group = t.Name()
+	return s.with(s.metric)
+}
+
 // SpellOutTier returns the name of the metric that one such as tier.high.p95 stands for, and any other name as it is.
 func SpellOutTier(name string) string {
 	kind, rest, _ := strings.Cut(name, ".")

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -37,19 +39,22 @@ func PreemptionsOf(s *scenario.Scenario) (p Preemptions) {
 
 	for i := range s.Config.NumJobs() {
 		j := s.Config.Job(i)
-		endsPreempted := false
+		var last recorded.Attempt
 		for a := range s.Recorded().AttemptsOf(&j) {
 			held := float64(float64(a.GPUs) * float64(a.Length))
 			p.heldByAll += held
-			endsPreempted = a.IsPreempted
+			last = a
 			if a.IsPreempted {
 				p.Count++
 				p.held += held
 				p.discarded += float64(float64(a.GPUs) * float64(a.Discarded))
 			}
 		}
-		if endsPreempted {
+
+		// The replay takes a last attempt as the job's work, but its preemption has discarded it like any other.
+		if last.IsPreempted {
 			p.Final++
+			p.discarded += float64(float64(last.GPUs) * float64(s.Recorded().Unsaved(last.Length)))
 		}
 	}
 	return p
@@ -58,6 +63,21 @@ func PreemptionsOf(s *scenario.Scenario) (p Preemptions) {
 // AreRegular reports whether the preemptions suggest a rule of the site.
 func (p Preemptions) AreRegular() bool {
 	return p.Count >= fewestPreemptions && p.held >= leastPreemptedShare*p.heldByAll
+}
+
+// SparedTiers returns the tiers of which no job was preempted, the highest first. It is nil unless the log shows preemption.
+func SparedTiers(s *scenario.Scenario) tier.List {
+	if !PreemptionsOf(s).AreRegular() {
+		return nil
+	}
+
+	hasVictims := map[int32]bool{}
+	for j, attempt := range s.Attempts() {
+		if attempt.IsPreempted {
+			hasVictims[j.Priority] = true
+		}
+	}
+	return lists.Filter(s.Tiers(), func(t tier.Tier) bool { return !hasVictims[t.Priority] })
 }
 
 // A LowerTier is the classes, QOS or partitions whose jobs a log shows to be preemptible.

@@ -6,6 +6,9 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/topology"
 )
 
 // scavengedLog repeats some rows on 30 days. Each begins with its hour of the day.
@@ -45,5 +48,16 @@ func TestShortPreemptedAttemptsAreStrays(t *testing.T) {
 	p := PreemptionsOf(loggedOn(t, 1, scavengedLog("0,0,6,8,a,low,preempted:0+60|completed:7200+21600"), ""))
 	if p.Count != 30 || p.AreRegular() {
 		t.Errorf("preemptions = %+v, want 30 strays", p)
+	}
+}
+
+func TestAVictimThatStillWaitsHasLostItsAttempt(t *testing.T) {
+	// On each of 30 days, 8 GPUs lose one hour of a job that completes, and one and two hours of a job that does not.
+	log := scavengedLog("0,0,6,8,a,low,preempted:0+3600|completed:7200+21600", "12,0,2,8,a,low,preempted:0+3600|preempted:7200+7200")
+	p := PreemptionsOf(loggedOn(t, 1, log, ""))
+
+	const want = 30 * 8 * (1 + 1 + 2)
+	if got := p.discarded / topology.Milli / float64(time.Hour); got != want || p.Count != 90 {
+		t.Errorf("%d preemptions discard %g GPU-hours, want 90 and %d", p.Count, got, want)
 	}
 }

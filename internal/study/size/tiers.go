@@ -3,22 +3,48 @@ package size
 import (
 	"cmp"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// This file keeps the jobs that a tier can preempt from buying nodes for that tier.
+// This file serves the targets that name a tier. The jobs that it can preempt buy no nodes for it.
 
 // allTiers is the lowest priority that a job can have.
 const allTiers = math.MinInt32
 
 // LowerTiersFallBehind is the code of the note on a size that keeps up only with the higher tiers.
 const LowerTiersFallBehind notice.Code = "lower-tiers-fall-behind"
+
+// unshownVictims is the code of the note on a tier that the replay may preempt, although the log never does.
+const unshownVictims notice.Code = "unshown-victims"
+
+// WithWholeTiers gives each target on a tier all the names of that tier. If the QOS high and normal share a priority, a target on
+// high covers both, and an answer must not pass their wait for that of high.
+func WithWholeTiers(targets []Target, e *study.Evaluator) []Target {
+	namesTier := func(t Target) bool { return metrics.NamesTier(t.Metric) }
+	if !slices.ContainsFunc(targets, namesTier) {
+		return targets
+	}
+
+	s, _, invalid := e.Resolve(nil)
+	if invalid != nil { // the command completes or refuses it
+		return targets
+	}
+	return lists.Map(targets, func(t Target) Target {
+		t.Metric = metrics.WithWholeTier(t.Metric, s.Config)
+		return t
+	})
+}
 
 // lowestCounted returns the lowest priority whose jobs count towards the load. That is allTiers, unless each target names a tier
 // that preempts the lower ones under the policy of a label.
@@ -54,6 +80,28 @@ func (p *Point) lowerTierNotes() notice.List {
 		return nil
 	}
 	return notice.List{notice.Doubt(LowerTiersFallBehind, "The lower tiers fall behind at this size: with them and the work that preemption discards, the load is %.0f%%.", 100*load)}
+}
+
+// unshownVictimNotes warns if a size leaves out the load of a tier of which the log has no victim. An order of classes does not
+// say that each may preempt all lower ones. A dump has the real rules.
+func (f *PolicyResult) unshownVictimNotes(q *Question) notice.List {
+	if q.given == nil || q.given.Parsed().Cluster.Imported {
+		return nil
+	}
+	lowest := q.lowestCounted(q.given, f.Policy)
+	if lowest == allTiers {
+		return nil
+	}
+
+	spared := lists.Filter(record.SparedTiers(q.given), func(t tier.Tier) bool { return t.Priority < lowest })
+	if len(spared) == 0 {
+		return nil
+	}
+
+	names := text.OneLine(text.List(lists.Map(spared, tier.Tier.String)))
+	n := notice.Doubt(unshownVictims, "The log has no preempted job of %s, but the replay lets higher tiers evict those jobs; "+
+		"if your site does not, fewer nodes are far worse than shown.", names)
+	return notice.List{n.WithRemedy(" ", "Give the tiers that are never preempted one value in priorityClasses")}
 }
 
 // Tiers is the line on the tiers, for the row that Models describes.

@@ -62,3 +62,52 @@ func TestTheLoadOfATarget(t *testing.T) {
 		}
 	}
 }
+
+// askOnClasses asks about a log in which high, normal and low each have a daily job, and only low is ever preempted.
+func askOnClasses(t *testing.T, classes, target string) *Question {
+	t.Helper()
+	log := "submit_hours,duration_hours,gpus,priority_class,recorded_wait_hours,recorded_attempts\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,6,8,low,0,preempted:0+3600|completed:7200+21600\n", 24*day)
+		log += fmt.Sprintf("%d,1,8,high,0,\n%d,1,8,normal,0,\n", 24*day+1, 24*day+12)
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
+		t.Fatal(err)
+	}
+
+	f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\npolicies: [gang]\npriorityClasses: "+classes+
+		"\nworkload: {trace: {file: jobs.csv, readTiers: true, priorities: tiers}}\n")
+	targets, err := ParseTargets([]string{target})
+	if err != nil {
+		t.Fatal(err)
+	}
+	q, err := Ask([]string{"cluster.synthetic.hosts=1,2"}, &study.Evaluator{Base: f, Dir: dir}, targets)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return q
+}
+
+func TestATargetOnATierSaysWhatItRestsOn(t *testing.T) {
+	const twoTiers, threeTiers = "{high: 2, normal: 2, low: 1}", "{high: 3, normal: 2, low: 1}"
+	for _, c := range []struct {
+		classes, asked, covered string
+		hasUnshownVictims       bool
+	}{
+		{twoTiers, "high", "high+normal", false},
+		{twoTiers, "high+normal", "high+normal", false},
+		{threeTiers, "high", "high", true},
+		{threeTiers, "normal", "normal", false},
+	} {
+		q := askOnClasses(t, c.classes, "tier."+c.asked+".p95<=1h")
+		if got, want := q.Targets[0].Metric, "priority."+c.covered+".wait.p95_seconds"; got != want {
+			t.Errorf("%s of %s: metric = %s, want %s", c.asked, c.classes, got, want)
+		}
+
+		_, result := findAnswer(t, q)
+		if got := result.check(q).Has(unshownVictims); got != c.hasUnshownVictims {
+			t.Errorf("%s of %s: doubt on the victims = %v, want %v", c.asked, c.classes, got, c.hasUnshownVictims)
+		}
+	}
+}

@@ -59,7 +59,13 @@ func (p *Plan) SetTargets(texts []string) error {
 	if _, _, invalid := p.evaluator.Resolve(nil); invalid != nil {
 		return fmt.Errorf("--target needs a scenario that is complete without the axes: %w", invalid)
 	}
-	p.targets = texts
+
+	p.targets = slices.Clone(texts)
+	for i, whole := range size.WithWholeTiers(targets, p.evaluator) {
+		if whole != targets[i] {
+			p.targets[i] = whole.String()
+		}
+	}
 	return p.CheckMetrics(lists.Map(targets, func(t size.Target) string { return t.Metric }))
 }
 
