@@ -6,6 +6,7 @@ import (
 	"testing/fstest"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -66,6 +67,25 @@ func TestANameThatIsNoTeamSelectsAUser(t *testing.T) {
 	for factors, want := range map[string]int{"u1: 2": 2 + 1 + 1, "lab: 3": 3 + 3 + 1, "u1: 2, lab: 3": 6 + 3 + 1} {
 		if got := onExport(t, jobs+", scale: {tenantDemand: {"+factors+"}}").Config.NumJobs(); got != want {
 			t.Errorf("%s: %d jobs, want %d", factors, got, want)
+		}
+	}
+}
+
+func TestAnEventSaysWhereItFallsInThePeriod(t *testing.T) {
+	for fields, want := range map[string]notice.Code{
+		"outage: 1@8h+4h":  eventBeforePeriod,
+		"outage: 1@12h+4h": earlyTimeZero,
+		"events: [{at: 12h, do: down, node: host-0}]": earlyTimeZero,
+		"events: [{at: 0, do: down, node: host-0}]":   "",
+	} {
+		notes := onExport(t, "workload: {trace: {file: log.csv}}, "+fields).Warnings.Only(eventBeforePeriod, earlyTimeZero)
+
+		var got notice.Code
+		if len(notes) > 0 {
+			got = notes[0].Code
+		}
+		if got != want {
+			t.Errorf("%s: note = %q, want %q", fields, got, want)
 		}
 	}
 }

@@ -18,6 +18,12 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
+// The codes of the notes on events in a log whose period begins after time 0.
+const (
+	earlyTimeZero     notice.Code = "early-time-zero"
+	eventBeforePeriod notice.Code = "event-before-period"
+)
+
 // resolveOutage adds the field outage to the calendar of a Config that has its jobs.
 func resolveOutage(f *file.File, c *sim.Config, start time.Time, cluster *clusters.Cluster, r *stage.Report) {
 	if f.Outage == "" || r.Errors.Len() > 0 {
@@ -40,6 +46,33 @@ func resolveOutage(f *file.File, c *sim.Config, start time.Time, cluster *cluste
 
 	if nodes := outageNodes(p, o, cluster, r); nodes != nil {
 		c.Calendar = append(c.Calendar, sim.CalendarEntry{Do: sim.DoDown, At: at, For: int64(o.For), Ends: true, Nodes: nodes})
+	}
+}
+
+// noteEarlyTimeZero says where the events fall in the period of an export. Their times count from its oldest job, which may have
+// begun weeks before the date that an answer shows.
+func noteEarlyTimeZero(f *file.File, c *sim.Config, r *stage.Report) {
+	if f.Workload.Trace == nil || c.NumJobs() == 0 || !c.Job(0).Carried {
+		return
+	}
+	periodStart := time.Duration(c.Job(0).Submit).Truncate(time.Hour)
+
+	moments := lists.Map(f.Events, func(e file.Event) file.Moment { return e.At })
+	if o, noOutage := file.ParseOutage(f.Outage); noOutage == nil {
+		moments = append(moments, o.At)
+	}
+	offsets := lists.Filter(moments, func(m file.Moment) bool { return !m.IsDate() && m > 0 }) // 0 means from the beginning
+	if periodStart == 0 || len(offsets) == 0 {
+		return
+	}
+
+	earliest := slices.Min(offsets)
+	const cause = "times count from the log's oldest job, %s before its period, so %s is %s"
+	const remedy = " (give a date, or add that difference)"
+	if intoPeriod := time.Duration(earliest) - periodStart; intoPeriod < 0 {
+		r.Doubt(eventBeforePeriod, cause+" before the period"+remedy, file.Duration(periodStart), earliest, file.Duration(-intoPeriod))
+	} else {
+		r.Warn(earlyTimeZero, cause+" into the period"+remedy, file.Duration(periodStart), earliest, file.Duration(intoPeriod))
 	}
 }
 

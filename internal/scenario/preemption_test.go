@@ -183,3 +183,19 @@ func TestAVictimFromBeforeThePeriodKeepsItsLastAttempt(t *testing.T) {
 		}
 	}
 }
+
+func TestRequeuesDoNotShowWhatPreemptionCosts(t *testing.T) {
+	requeued := strings.ReplaceAll(interruptedLog(0), "Preempted", "Requeued")
+	for _, c := range []struct {
+		name, log, fields string
+		want              bool
+	}{
+		{"the what-if on requeues", requeued, "preemption: false", true},
+		{"no what-if", requeued, "", false},
+		{"marked victims", interruptedLog(0), "preemption: false", false},
+	} {
+		if got := tiered(t, c.log, "readTiers: true", c.fields).Warnings.Has(unmarkedRequeues); got != c.want {
+			t.Errorf("%s: doubt = %v, want %v", c.name, got, c.want)
+		}
+	}
+}
