@@ -8,9 +8,11 @@ updates:
     kubernetes: {patterns: ['k8s.io/*']}
     prometheus: {patterns: ['github.com/prometheus/*']}
     golang: {patterns: ['golang.org/x/*']}
-  # Arrow stays at v17. Its successor is another module.
+  # CONTRIBUTING.md says why these are held back.
   ignore:
-  - dependency-name: github.com/apache/arrow/go/*
+  - {dependency-name: 'github.com/apache/arrow/go/*'}
+  - {dependency-name: github.com/spf13/pflag, versions: ['>=1.1']}
+  - {dependency-name: 'k8s.io/*', versions: ['>=0.38']}
 - package-ecosystem: github-actions
   directory: / # the workflows and action.yml
   schedule: {interval: monthly}
