@@ -51,7 +51,7 @@ func compareFields(t *testing.T, ours reflect.Type, theirs []string, both bool) 
 			t.Errorf("%v has no %s", ours, name)
 		}
 	}
-	theirs = append(theirs, "schedulingGroup", "workloadRef") // newer than the API module
+	theirs = append(theirs, "workloadRef") // only Kubernetes 1.35 has it
 	for _, name := range known {
 		if both && !slices.Contains(theirs, name) && !slices.Contains([]string{"apiVersion", "kind", "status"}, name) {
 			t.Errorf("%v has %s, which there is not", ours, name)

@@ -65,7 +65,7 @@ type Node struct {
 		Unschedulable bool    `yaml:"unschedulable"`
 		Taints        []Taint `yaml:"taints"`
 
-		_ struct{} `core:"yes" quiet:"podCIDR podCIDRs providerID configSource externalID"`
+		_ struct{} `core:"yes" quiet:"podCIDR podCIDRs providerID configSource externalID podPreemptionPolicy"`
 	} `yaml:"spec"`
 	Status struct {
 		Allocatable Amounts     `yaml:"allocatable" keys:"key" is:"amount"`

@@ -53,7 +53,7 @@ type PodSpec struct {
 	WorkloadRef workloadRef `yaml:"workloadRef"`
 
 	// Irrelevant to scheduling.
-	_ struct{} `core:"yes" quiet:"dnsPolicy securityContext terminationGracePeriodSeconds serviceAccountName serviceAccount volumes imagePullSecrets subdomain hostname ephemeralContainers enableServiceLinks automountServiceAccountToken hostPID hostIPC shareProcessNamespace dnsConfig hostAliases setHostnameAsFQDN os hostUsers hostnameOverride"`
+	_ struct{} `core:"yes" quiet:"dnsPolicy evictionResponders securityContext terminationGracePeriodSeconds serviceAccountName serviceAccount volumes imagePullSecrets subdomain hostname ephemeralContainers enableServiceLinks automountServiceAccountToken hostPID hostIPC shareProcessNamespace dnsConfig hostAliases setHostnameAsFQDN os hostUsers hostnameOverride"`
 	_ struct{} `also:"activeDeadlineSeconds readinessGates schedulingGates"`
 }
 
