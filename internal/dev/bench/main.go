@@ -23,7 +23,7 @@ func main() {
 	flag.StringVar(&o.plot, "plot", "", "SVG file for the scaling plots")
 	flag.TextVar(o.only, "works", regexp.MustCompile("^[^/]*$"), "works to run; those with a slash are slow")
 	flag.IntVar(&o.count, "count", 3, "runs of each work, of which the median is shown")
-	flag.DurationVar(&o.timeout, "timeout", 5*time.Minute, "limit of one run")
+	flag.DurationVar(&o.timeout, "timeout", 15*time.Minute, "limit of one run")
 	flag.Parse()
 	if err := o.run(); err != nil {
 		fmt.Fprintln(os.Stderr, "bench:", err)

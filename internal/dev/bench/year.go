@@ -48,13 +48,11 @@ type loggedJob struct {
 	nodes                   []int
 }
 
-// commandsOnAYear returns the commands on a year of sacct, and on its first 110,000 jobs or so.
+// commandsOnAYear returns the commands on a year of sacct.
 func commandsOnAYear() []work {
-	const plan = "plan --nodes 64x8 --policy backfill"
 	return []work{
 		{name: "year/run", log: madeUpSacct(365), command: strings.Fields("run --nodes 64x8 -o brief")},
-		{name: "year/plan", log: madeUpSacct(365), command: strings.Fields(plan)},
-		{name: "year/plan-110-days", log: madeUpSacct(110), command: strings.Fields(plan)},
+		{name: "year/plan", log: madeUpSacct(365), command: strings.Fields("plan --nodes 64x8 --policy backfill")},
 	}
 }
 
