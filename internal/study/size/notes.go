@@ -67,7 +67,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	}
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		cmp.Or(f.chosenHardware(), f.sufficient, f.decisive()).FloorNotes(), cmp.Or(f.sufficient, f.decisive()).Seeds[0].excessQuotas,
-		cmp.Or(f.chosenHardware(), f.sufficient, f.decisive()).lowerTierNotes(), f.unshownVictimNotes(q),
+		cmp.Or(f.chosenHardware(), f.sufficient, f.decisive()).lowerTierNotes(), q.unshownVictimNotes(),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
 		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),

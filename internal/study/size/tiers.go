@@ -50,7 +50,15 @@ func WithWholeTiers(targets []Target, e *study.Evaluator) []Target {
 // that preempts the lower ones under the policy of a label.
 func (q *Question) lowestCounted(own *scenario.Scenario, label string) int32 {
 	policy := lists.Find(own.Policies, func(p *scenario.PolicyChoice) bool { return p.Label == label })
-	if policy == nil || len(q.Targets) == 0 || !own.ObeysTiers(*policy) {
+	if policy == nil || !own.ObeysTiers(*policy) {
+		return allTiers
+	}
+	return q.lowestNamed(own)
+}
+
+// lowestNamed returns the lowest priority that a target names. That is allTiers, unless each target names a tier.
+func (q *Question) lowestNamed(own *scenario.Scenario) int32 {
+	if len(q.Targets) == 0 {
 		return allTiers
 	}
 
@@ -83,13 +91,14 @@ func (p *Point) lowerTierNotes() notice.List {
 }
 
 // unshownVictimNotes warns if a size leaves out the load of a tier of which the log has no victim. An order of classes does not
-// say that each may preempt all lower ones. A dump has the real rules.
-func (f *PolicyResult) unshownVictimNotes(q *Question) notice.List {
-	if q.given == nil || q.given.Parsed().Cluster.Imported {
+// say that each may preempt all lower ones.
+func (q *Question) unshownVictimNotes() notice.List {
+	if q.given == nil || !q.given.PreemptsByPriority() {
 		return nil
 	}
-	lowest := q.lowestCounted(q.given, f.Policy)
-	if lowest == allTiers {
+	hasRealRules := q.given.Parsed().Cluster.Imported || q.given.Parsed().Slurm != nil
+	lowest := q.lowestNamed(q.given)
+	if hasRealRules || lowest == allTiers {
 		return nil
 	}
 
@@ -101,7 +110,7 @@ func (f *PolicyResult) unshownVictimNotes(q *Question) notice.List {
 	names := text.OneLine(text.List(lists.Map(spared, tier.Tier.String)))
 	n := notice.Doubt(unshownVictims, "The log has no preempted job of %s, but the replay lets higher tiers evict those jobs; "+
 		"if your site does not, fewer nodes are far worse than shown.", names)
-	return notice.List{n.WithRemedy(" ", "Give the tiers that are never preempted one value in priorityClasses")}
+	return notice.List{n.WithRemedy(". ", "Give the tiers that are never preempted one value in priorityClasses")}
 }
 
 // Tiers is the line on the tiers, for the row that Models describes.

@@ -76,7 +76,7 @@ func askOnClasses(t *testing.T, classes, target string) *Question {
 		t.Fatal(err)
 	}
 
-	f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\npolicies: [gang]\npriorityClasses: "+classes+
+	f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\npriorityClasses: "+classes+
 		"\nworkload: {trace: {file: jobs.csv, readTiers: true, priorities: tiers}}\n")
 	targets, err := ParseTargets([]string{target})
 	if err != nil {
@@ -86,6 +86,7 @@ func askOnClasses(t *testing.T, classes, target string) *Question {
 	if err != nil {
 		t.Fatal(err)
 	}
+	q.Labels = []string{"slurm"} // which the scenario does not list
 	return q
 }
 
