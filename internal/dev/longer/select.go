@@ -1,0 +1,73 @@
+package main
+
+import (
+	"path"
+	"slices"
+	"strings"
+)
+
+const askForShort = "testing.Short"
+
+// librariesThatAsk do less under -short. rapid draws fewer samples, and a script can have the condition [short].
+var librariesThatAsk = []string{"rapid.", "testscript."}
+
+// longerTests returns the tests of each folder that `make test` leaves out, or may run on a smaller sample. It follows names
+// without their types, so it may select a test too many.
+func longerTests(folders map[string][]declaration) map[string][]string {
+	// A package of helpers that asks for -short counts like those libraries.
+	asking := append([]string{askForShort}, librariesThatAsk...)
+	for folder, declared := range folders {
+		isAskingHelper := func(d declaration) bool { return !d.isInTestFile && d.mentions[askForShort] }
+		if slices.ContainsFunc(declared, isAskingHelper) {
+			asking = append(asking, path.Base(folder)+".")
+		}
+	}
+
+	tests := map[string][]string{}
+	for folder, declared := range folders {
+		if folder == "internal/dev/archtest" { // `make lint` runs it
+			continue
+		}
+
+		isLeftOut := strings.HasPrefix(folder, "internal/dev/")
+		selectsAll := isLeftOut || slices.ContainsFunc(declared, asksForAllTests)
+		dependent := withDependents(asking, declared)
+		for _, d := range declared {
+			if isTest(d) && (selectsAll || slices.Contains(dependent, d.name)) {
+				tests[folder] = append(tests[folder], d.name)
+			}
+		}
+	}
+	return tests
+}
+
+// withDependents adds to some names the declarations of test files that mention one of them, directly or through others. It also
+// adds those of the files with the tag short.
+func withDependents(names []string, declared []declaration) []string {
+	names = slices.Clone(names)
+	for _, d := range declared {
+		if d.hasShortTag {
+			names = append(names, d.name)
+		}
+	}
+
+	for next := 0; next < len(names); next++ {
+		for _, d := range declared {
+			if d.isInTestFile && d.mentions[names[next]] && !slices.Contains(names, d.name) {
+				names = append(names, d.name)
+			}
+		}
+	}
+	return names
+}
+
+// asksForAllTests reports whether a declaration runs before every test of its package, and asks for -short.
+func asksForAllTests(d declaration) bool {
+	return (d.name == "TestMain" || d.name == "init") && d.mentions[askForShort]
+}
+
+// isTest reports whether the flag -run can select a declaration.
+func isTest(d declaration) bool {
+	beginsWith := func(prefix string) bool { return strings.HasPrefix(d.name, prefix) }
+	return d.isInTestFile && d.name != "TestMain" && slices.ContainsFunc([]string{"Test", "Fuzz", "Example"}, beginsWith)
+}
