@@ -65,9 +65,11 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	if q.doubts != nil {
 		return slices.Concat(q.doubts, f.searchNotes(q))
 	}
+
+	chosen := cmp.Or(f.chosenHardware(), f.sufficient, f.decisive())
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
-		cmp.Or(f.chosenHardware(), f.sufficient, f.decisive()).FloorNotes(), cmp.Or(f.sufficient, f.decisive()).Seeds[0].excessQuotas,
-		cmp.Or(f.chosenHardware(), f.sufficient, f.decisive()).lowerTierNotes(), q.unshownVictimNotes(),
+		chosen.FloorNotes(), cmp.Or(f.sufficient, f.decisive()).Seeds[0].excessQuotas,
+		chosen.lowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.tierFigures()),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
 		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),

@@ -25,8 +25,8 @@ const allTiers = math.MinInt32
 // LowerTiersFallBehind is the code of the note on a size that keeps up only with the higher tiers.
 const LowerTiersFallBehind notice.Code = "lower-tiers-fall-behind"
 
-// unshownVictims is the code of the note on a tier that the replay may preempt, although the log never does.
-const unshownVictims notice.Code = "unshown-victims"
+// UnshownVictims is the code of the note on a tier that the replay may preempt, although the log never does.
+const UnshownVictims notice.Code = "unshown-victims"
 
 // WithWholeTiers gives each target on a tier all the names of that tier. If the QOS high and normal share a priority, a target on
 // high covers both, and an answer must not pass their wait for that of high.
@@ -40,10 +40,10 @@ func WithWholeTiers(targets []Target, e *study.Evaluator) []Target {
 	if invalid != nil { // the command completes or refuses it
 		return targets
 	}
-	return lists.Map(targets, func(t Target) Target {
+	return lists.Distinct(lists.Map(targets, func(t Target) Target {
 		t.Metric = metrics.WithWholeTier(t.Metric, s.Config)
 		return t
-	})
+	}))
 }
 
 // lowestCounted returns the lowest priority whose jobs count towards the load. That is allTiers, unless each target names a tier
@@ -53,17 +53,17 @@ func (q *Question) lowestCounted(own *scenario.Scenario, label string) int32 {
 	if policy == nil || !own.ObeysTiers(*policy) {
 		return allTiers
 	}
-	return q.lowestNamed(own)
+	return lowestNamed(q.Targets, own)
 }
 
 // lowestNamed returns the lowest priority that a target names. That is allTiers, unless each target names a tier.
-func (q *Question) lowestNamed(own *scenario.Scenario) int32 {
-	if len(q.Targets) == 0 {
+func lowestNamed(targets []Target, own *scenario.Scenario) int32 {
+	if len(targets) == 0 {
 		return allTiers
 	}
 
 	lowest := int32(math.MaxInt32)
-	for _, t := range q.Targets {
+	for _, t := range targets {
 		named, isOfTier := metrics.TierOf(t.Metric, own.Config)
 		if !isOfTier {
 			return allTiers
@@ -90,27 +90,34 @@ func (p *Point) lowerTierNotes() notice.List {
 	return notice.List{notice.Doubt(LowerTiersFallBehind, "The lower tiers fall behind at this size: with them and the work that preemption discards, the load is %.0f%%.", 100*load)}
 }
 
-// unshownVictimNotes warns if a size leaves out the load of a tier of which the log has no victim. An order of classes does not
-// say that each may preempt all lower ones.
-func (q *Question) unshownVictimNotes() notice.List {
-	if q.given == nil || !q.given.PreemptsByPriority() {
+// UnshownVictimNotes warns if the targets leave out a tier of which the log has no victim, and some of the replays preempt. An order
+// of classes does not say that each may preempt all lower ones. The scenario and each of the figures may be nil.
+func UnshownVictimNotes(given *scenario.Scenario, targets []Target, replayed ...*metrics.TierFigures) notice.List {
+	preempts := func(figures *metrics.TierFigures) bool { return figures != nil && figures.Preemptions > 0 }
+	if given == nil || !slices.ContainsFunc(replayed, preempts) {
 		return nil
 	}
-	hasRealRules := q.given.Parsed().Cluster.Imported || q.given.Parsed().Slurm != nil
-	lowest := q.lowestNamed(q.given)
+
+	hasRealRules := given.Parsed().Cluster.Imported || given.Parsed().Slurm != nil
+	lowest := lowestNamed(targets, given)
 	if hasRealRules || lowest == allTiers {
 		return nil
 	}
 
-	spared := lists.Filter(record.SparedTiers(q.given), func(t tier.Tier) bool { return t.Priority < lowest })
+	spared := lists.Filter(record.SparedTiers(given), func(t tier.Tier) bool { return t.Priority < lowest })
 	if len(spared) == 0 {
 		return nil
 	}
 
 	names := text.OneLine(text.List(lists.Map(spared, tier.Tier.String)))
-	n := notice.Doubt(unshownVictims, "The log has no preempted job of %s, but the replay lets higher tiers evict those jobs; "+
+	n := notice.Doubt(UnshownVictims, "The log has no preempted job of %s, but the replay lets higher tiers evict those jobs; "+
 		"if your site does not, fewer nodes are far worse than shown.", names)
-	return notice.List{n.WithRemedy(". ", "Give the tiers that are never preempted one value in priorityClasses")}
+
+	where := "in priorityClasses"
+	if spared[0].Names == nil {
+		where = "in the log"
+	}
+	return notice.List{n.WithRemedy(". ", "Give the tiers that are never preempted one priority %s", where)}
 }
 
 // Tiers is the line on the tiers, for the row that Models describes.

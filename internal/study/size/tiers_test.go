@@ -64,7 +64,7 @@ func TestTheLoadOfATarget(t *testing.T) {
 }
 
 // askOnClasses asks about a log in which high, normal and low each have a daily job, and only low is ever preempted.
-func askOnClasses(t *testing.T, classes, target string) *Question {
+func askOnClasses(t *testing.T, classes string, asked ...string) *Question {
 	t.Helper()
 	log := "submit_hours,duration_hours,gpus,priority_class,recorded_wait_hours,recorded_attempts\n"
 	for day := range 20 {
@@ -78,7 +78,7 @@ func askOnClasses(t *testing.T, classes, target string) *Question {
 
 	f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\npriorityClasses: "+classes+
 		"\nworkload: {trace: {file: jobs.csv, readTiers: true, priorities: tiers}}\n")
-	targets, err := ParseTargets([]string{target})
+	targets, err := ParseTargets(asked)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -107,8 +107,25 @@ func TestATargetOnATierSaysWhatItRestsOn(t *testing.T) {
 		}
 
 		_, result := findAnswer(t, q)
-		if got := result.check(q).Has(unshownVictims); got != c.hasUnshownVictims {
+		if got := result.check(q).Has(UnshownVictims); got != c.hasUnshownVictims {
 			t.Errorf("%s of %s: doubt on the victims = %v, want %v", c.asked, c.classes, got, c.hasUnshownVictims)
 		}
+	}
+}
+
+func TestAPolicyThatCannotPreemptHasNoUnshownVictims(t *testing.T) {
+	q := askOnClasses(t, "{high: 3, normal: 2, low: 1}", "tier.high.p95<=10h")
+	q.Labels = []string{"backfill"}
+
+	_, result := findAnswer(t, q)
+	if notes := result.check(q).Only(UnshownVictims); len(notes) > 0 {
+		t.Errorf("notes = %q, want none", notes.Strings())
+	}
+}
+
+func TestTwoNamesOfATierGiveOneTarget(t *testing.T) {
+	q := askOnClasses(t, "{high: 2, normal: 2, low: 1}", "tier.high.p95<=1h", "tier.normal.p95<=1h")
+	if len(q.Targets) != 1 {
+		t.Errorf("targets = %v, want one", q.Targets)
 	}
 }

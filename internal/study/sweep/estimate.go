@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -60,13 +61,22 @@ func (p *Plan) SetTargets(texts []string) error {
 		return fmt.Errorf("--target needs a scenario that is complete without the axes: %w", invalid)
 	}
 
-	p.targets = slices.Clone(texts)
-	for i, whole := range size.WithWholeTiers(targets, p.evaluator) {
-		if whole != targets[i] {
-			p.targets[i] = whole.String()
-		}
+	p.targets = texts
+	if whole := size.WithWholeTiers(targets, p.evaluator); !slices.Equal(whole, targets) {
+		p.targets = lists.Map(whole, size.Target.String)
 	}
 	return p.CheckMetrics(lists.Map(targets, func(t size.Target) string { return t.Metric }))
+}
+
+// tierNotes says what the targets on tiers rest on.
+func (p *Plan) tierNotes(results *Sweep) notice.List {
+	if p.targets == nil {
+		return nil
+	}
+
+	replayed := lists.Map(results.cells(), func(c *Cell) *metrics.TierFigures { return c.Run().TierFigures })
+	given, _, _ := p.evaluator.Resolve(nil) // SetTargets has checked it
+	return size.UnshownVictimNotes(given, p.terms().Targets, replayed...)
 }
 
 func parseTargets(texts []string) ([]size.Target, error) {

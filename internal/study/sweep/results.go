@@ -77,6 +77,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		return nil, err
 	}
 	s.Warnings.Add(onPurchase...)
+	s.Warnings.Add(p.tierNotes(s)...)
 
 	if err := p.runBaseline(ctx, s); err != nil {
 		return nil, err
