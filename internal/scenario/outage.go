@@ -49,8 +49,8 @@ func resolveOutage(f *file.File, c *sim.Config, start time.Time, cluster *cluste
 	}
 }
 
-// noteEarlyTimeZero says where the events fall in the period of an export. Their times count from its oldest job, which may have
-// begun weeks before the date that an answer shows.
+// noteEarlyTimeZero says where the events fall in the period of an export. Their times count from its oldest job or from the
+// start of a window, which may be weeks before the date that an answer shows.
 func noteEarlyTimeZero(f *file.File, c *sim.Config, r *stage.Report) {
 	if f.Workload.Trace == nil || c.NumJobs() == 0 || !c.Job(0).Carried {
 		return
@@ -67,7 +67,7 @@ func noteEarlyTimeZero(f *file.File, c *sim.Config, r *stage.Report) {
 	}
 
 	earliest := slices.Min(offsets)
-	const cause = "times count from the log's oldest job, %s before its period, so %s is %s"
+	const cause = "times count from %s before the log's period, so %s is %s"
 	const remedy = " (give a date, or add that difference)"
 	if intoPeriod := time.Duration(earliest) - periodStart; intoPeriod < 0 {
 		r.Doubt(eventBeforePeriod, cause+" before the period"+remedy, file.Duration(periodStart), earliest, file.Duration(-intoPeriod))
