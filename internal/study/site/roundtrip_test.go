@@ -29,8 +29,10 @@ var threePolicies = []string{"per-pod", "gang", "gang-topology"}
 
 func TestNoGuessDecidesTheRoundTrip(t *testing.T) {
 	shortSeeds := []uint64{1, 17, 20, 32} // small sites that have each feature between them
+	const longSeeds = 16                  // a site takes seconds, so the long form adds only the first ones
 	for _, truth := range slices.Concat(drawSites(trueSites), drawAnyModelSites(trueSites)) {
-		if testing.Short() && !slices.Contains(shortSeeds, truth.seed) {
+		isOfLongForm := !testing.Short() && truth.seed < longSeeds
+		if !isOfLongForm && !slices.Contains(shortSeeds, truth.seed) {
 			continue
 		}
 		t.Run(fmt.Sprint(truth.seed), func(t *testing.T) {

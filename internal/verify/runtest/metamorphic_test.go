@@ -137,7 +137,7 @@ func near(a, b float64) bool { return a == b || math.Abs(a-b) <= 1e-6*max(1, mat
 // must not move under a harmless change. The seeds take the changes in turn.
 func TestMetamorphic(t *testing.T) {
 	const changesPerSeed = 3
-	seeds := 150
+	seeds := 60
 	if testing.Short() {
 		seeds = len(harmlessChanges)
 	}

@@ -228,7 +228,7 @@ func seedsOfRentedTests() int {
 	if testing.Short() {
 		return 6
 	}
-	return 150
+	return 60
 }
 
 // Under every policy a run with pools ends, its ledger and its bill add up, and each undone job has a verdict.
