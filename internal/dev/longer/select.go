@@ -4,6 +4,8 @@ import (
 	"path"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 const askForShort = "testing.Short"
@@ -14,14 +16,7 @@ var librariesThatAsk = []string{"rapid.", "testscript."}
 // longerTests returns the tests of each folder that `make test` leaves out, or may run on a smaller sample. It follows names
 // without their types, so it may select a test too many.
 func longerTests(folders map[string][]declaration) map[string][]string {
-	// A package of helpers that asks for -short counts like those libraries.
-	asking := append([]string{askForShort}, librariesThatAsk...)
-	for folder, declared := range folders {
-		isAskingHelper := func(d declaration) bool { return !d.isInTestFile && d.mentions[askForShort] }
-		if slices.ContainsFunc(declared, isAskingHelper) {
-			asking = append(asking, path.Base(folder)+".")
-		}
-	}
+	asking := withHelpers(append([]string{askForShort}, librariesThatAsk...), folders)
 
 	tests := map[string][]string{}
 	for folder, declared := range folders {
@@ -39,6 +34,19 @@ func longerTests(folders map[string][]declaration) map[string][]string {
 		}
 	}
 	return tests
+}
+
+// withHelpers adds to some names the packages that mention one of them outside their tests, directly or through other packages.
+func withHelpers(names []string, folders map[string][]declaration) []string {
+	for next := 0; next < len(names); next++ {
+		isHelper := func(d declaration) bool { return !d.isInTestFile && d.mentions[names[next]] }
+		for folder, declared := range folders {
+			if slices.ContainsFunc(declared, isHelper) {
+				names = lists.AppendNew(names, path.Base(folder)+".")
+			}
+		}
+	}
+	return names
 }
 
 // withDependents adds to some names the declarations of test files that mention one of them, directly or through others. It also

@@ -30,7 +30,8 @@ func TestLongerTests(t *testing.T) {
 			func FuzzProperty(f *testing.F) { f.Fuzz(rapid.MakeFuzz(holds)) }
 			func TestHelped(t *testing.T) { helpers.Check(t) }
 			func TestSame(t *testing.T) { other.Check(t) }`,
-		"internal/dev/helpers/a.go": "package helpers\nfunc Check(*testing.T) { _ = testing.Short() }",
+		"internal/dev/helpers/a.go": "package helpers\nfunc Check(t *testing.T) { inner.Check(t) }",
+		"internal/dev/inner/a.go":   "package inner\nfunc Check(*testing.T) { _ = testing.Short() }",
 
 		"tagged/a_test.go": "//go:build !short\n\npackage a\nfunc TestTagged(*testing.T) {}",
 		"tagged/b_test.go": "package a\nfunc TestSame(*testing.T) {}",
