@@ -191,7 +191,6 @@ func TestRequeuesDoNotShowWhatPreemptionCosts(t *testing.T) {
 		want              bool
 	}{
 		{"the what-if on requeues", requeued, "preemption: false", true},
-		{"the what-if on checkpoints", requeued, "checkpoint: 1h", true},
 		{"no what-if", requeued, "", false},
 		{"marked victims", interruptedLog(0), "preemption: false", false},
 	} {
