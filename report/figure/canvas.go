@@ -77,13 +77,6 @@ func writePNG(w io.Writer, c *Chart, width, height vg.Length) error {
 	return err
 }
 
-func writePDF(w io.Writer, c *Chart, width, height vg.Length) error {
-	canvas := newPDF(width, height)
-	c.drawOn(canvas)
-	_, err := canvas.WriteTo(w)
-	return err
-}
-
 // roundingCanvas rounds coordinates to 1/32 point, hiding last-bit differences between processors.
 type roundingCanvas struct{ vg.CanvasSizer }
 

@@ -46,6 +46,8 @@ func svgUnder(c vg.Canvas) *svgCanvas {
 		return c
 	case *roundingCanvas:
 		return svgUnder(c.CanvasSizer)
+	case *scaledCanvas:
+		return svgUnder(c.Canvas)
 	case *draw.Canvas:
 		return svgUnder(c.Canvas)
 	case draw.Canvas:

@@ -23,8 +23,10 @@ type Chart struct {
 	Subtitle string // continues the title in smaller type; wrapped
 
 	// Fitted puts the legend above the panels, and extends an axis of bars for their texts. Unless the chart has a
-	// Height, it gets one at which no text is cut.
+	// Height, it gets one at which no text is cut. What does not fit a stated size is drawn smaller.
 	Fitted bool
+
+	Table *Table // in place of the panels
 }
 
 // Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should
@@ -135,7 +137,8 @@ type Bars struct {
 	Sum        *Layer // optional; its Texts and Ranges stand at the end of each stack
 }
 
-// Heat is a heat map in which larger is darker. NaN is white and crossed out; +Inf is dark red.
+// Heat is a heat map in which larger is darker. NaN is white, and crossed out unless it has a text; +Inf is dark red.
+// A Fitted chart whose maps all have Texts gets no colour bar, and each Label there has its own scale.
 type Heat struct {
 	Columns, Rows []string // the first row is on top
 	Values        [][]float64
@@ -143,7 +146,22 @@ type Heat struct {
 	Label         string     // of the scale of colours, with the unit
 	Scale         Scale      // of the colours
 	Format        func(v float64) string
+
+	Span     Range    // optional; the scale covers at least this, so that small differences look small
+	Groups   []string // optional; for each row, the name of the group that begins with it, or ""
+	Outlines []Outline
 }
+
+// Outline points out some cells of a heat map. Its name gets an entry in the legend of a Fitted chart.
+type Outline struct {
+	Name   string
+	Color  Color
+	Dashed bool
+	Cells  []Cell
+}
+
+// Cell is a position in a heat map, from 0.
+type Cell struct{ Row, Column int }
 
 // Formats returns the formats of Write, which are also the file extensions.
 func Formats() []string { return []string{"svg", "png", "pdf"} }
@@ -153,17 +171,36 @@ func (c *Chart) Write(w io.Writer, format string) error {
 	if !slices.Contains(Formats(), format) {
 		return fmt.Errorf("unknown format %q of figures, expected one of %s", format, strings.Join(Formats(), ", "))
 	}
+	if format == "pdf" {
+		return WritePDF(w, c)
+	}
 	if err := c.check(); err != nil {
 		return fmt.Errorf("figure %q: %w", c.Title, err)
 	}
 	width, height := c.size()
-	switch format {
-	case "png":
+	if format == "png" {
 		return writePNG(w, c, width, height)
-	case "pdf":
-		return writePDF(w, c, width, height)
 	}
 	return writeSVG(w, c, width, height)
+}
+
+// WritePDF draws each chart as a page of its own size. It writes nothing if one of them is inconsistent.
+func WritePDF(w io.Writer, first *Chart, further ...*Chart) error {
+	pages := append([]*Chart{first}, further...)
+	for _, c := range pages {
+		if err := c.check(); err != nil {
+			return fmt.Errorf("figure %q: %w", c.Title, err)
+		}
+	}
+
+	canvas := newPDF(first.size())
+	for _, c := range pages {
+		canvas.beginPage(c.size())
+		c.drawOn(canvas)
+		canvas.endPage()
+	}
+	_, err := canvas.WriteTo(w)
+	return err
 }
 
 // Chart dimensions, and the height added by each further row of panels.
@@ -193,6 +230,9 @@ func (c *Chart) check() error {
 		if size.is != 0 && !(size.is >= size.least && size.is <= maxSize) {
 			return fmt.Errorf("a size of %g x %g inches: expected %g x %g to %d x %d", c.Width, c.Height, float64(minWidth), minHeight, maxSize, maxSize)
 		}
+	}
+	if t := c.Table; t != nil && slices.ContainsFunc(t.Rows, func(row []string) bool { return len(row) > len(t.Header) }) {
+		return fmt.Errorf("table: a row has more than the %d cells of the header", len(t.Header))
 	}
 	for i := range c.Panels {
 		if err := c.Panels[i].check(); err != nil {
@@ -247,6 +287,9 @@ func (h *Heat) check() error {
 	}
 	if !fits {
 		return fmt.Errorf("heat map: values or texts are not %d rows of %d", len(h.Rows), len(h.Columns))
+	}
+	if h.Groups != nil && len(h.Groups) != len(h.Rows) {
+		return fmt.Errorf("heat map: %d groups for %d rows", len(h.Groups), len(h.Rows))
 	}
 	return nil
 }

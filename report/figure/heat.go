@@ -3,59 +3,17 @@ package figure
 import (
 	"image/color"
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// shade is the colour scale that all heat maps of a chart share.
-type shade struct {
-	axis plot.Axis
-	heat *Heat // the first map, which provides the label and format
-}
-
-// shadeOf is nil if the chart has no heat map.
-func shadeOf(c *Chart) *shade {
-	var first *Heat
-	e := emptyExtent()
-	for i := range c.Panels {
-		if h := c.Panels[i].Heat; h != nil {
-			if first == nil {
-				first = h
-			}
-			e.addAll(h.Values)
-		}
-	}
-	if first == nil {
-		return nil
-	}
-	s := &shade{heat: first}
-	s.axis.Scale = plot.LinearScale{}
-	bound(&s.axis, Axis{Scale: first.Scale}, e)
-	if !first.Scale.log() {
-		s.axis.Min, s.axis.Max = min(e.min, e.max), max(e.max, e.min)
-	}
-	if !(s.axis.Min < s.axis.Max) {
-		s.axis.Min, s.axis.Max = e.min, e.min+1
-	}
-	if e.empty() {
-		s.axis.Min, s.axis.Max = 0, 1
-	}
-	return s
-}
-
-func (e *extent) addAll(rows [][]float64) {
-	for _, row := range rows {
-		for _, v := range row {
-			e.add(v)
-		}
-	}
-}
-
 type heatMark struct {
 	*Heat
 	shade *shade
+	frame frame
 }
 
 func (h *Heat) extents(x, y *extent) {
@@ -71,72 +29,110 @@ func (m heatMark) Plot(c draw.Canvas, p *plot.Plot) {
 		return
 	}
 	x, y := p.Transforms(&c)
-	style := smallStyle
-	style.XAlign, style.YAlign = draw.XCenter, draw.YCenter
-	texts := m.Texts != nil && m.room(style.Width, x(1)-x(0), y(1)-y(0))
+	boxOf := func(row, column int) vg.Rectangle {
+		low := float64(len(m.Rows)-1-row) - 0.5
+		return vg.Rectangle{Min: vg.Point{X: x(float64(column) - 0.5), Y: y(low)}, Max: vg.Point{X: x(float64(column) + 0.5), Y: y(low + 1)}}
+	}
+
+	style, hasRoom := m.styleIn(boxOf(0, 0).Size())
 	for i := range m.Rows {
-		low := float64(len(m.Rows)-1-i) - 0.5
 		for k := range m.Columns {
-			box := vg.Rectangle{Min: vg.Point{X: x(float64(k) - 0.5), Y: y(low)}, Max: vg.Point{X: x(float64(k) + 0.5), Y: y(low + 1)}}
-			colour := m.cell(c, box, m.Values[i][k])
-			if texts {
-				style.Color = textColour(colour)
-				write(c, style, vg.Point{X: (box.Min.X + box.Max.X) / 2, Y: (box.Min.Y + box.Max.Y) / 2}, m.Texts[i][k])
+			words := ""
+			if hasRoom {
+				words = m.Texts[i][k]
 			}
+			m.drawCell(c, boxOf(i, k), m.Values[i][k], style, words)
+		}
+	}
+
+	for i, group := range m.Groups {
+		if top := boxOf(i, 0).Max.Y; i > 0 && group != "" {
+			c.StrokeLine2(draw.LineStyle{Color: paper, Width: groupGap}, c.Min.X, top, c.Max.X, top)
+		}
+	}
+	for nth, o := range m.Outlines {
+		for _, cell := range o.Cells {
+			isOutlined := func(earlier Outline) bool { return slices.Contains(earlier.Cells, cell) }
+			o.draw(c, boxOf(cell.Row, cell.Column), slices.ContainsFunc(m.Outlines[:nth], isOutlined))
 		}
 	}
 }
 
-// room reports whether the widest label fits a cell.
-func (m heatMark) room(width func(string) vg.Length, w, h vg.Length) bool {
-	for _, row := range m.Texts {
-		for _, text := range row {
-			if width(text)+4 > w {
-				return false
-			}
-		}
+// groupGap parts two groups of rows.
+const groupGap = 2.5
+
+// styleIn returns that of the texts in cells of a size, and whether the widest fits. Those of a fitted chart grow with the cells.
+func (m heatMark) styleIn(cell vg.Point) (style draw.TextStyle, hasRoom bool) {
+	const leastHeight, largestSize, shareOfWidth, shareOfHeight = 11, 14, 0.75, 0.5
+
+	style = smallStyle
+	style.XAlign, style.YAlign = draw.XCenter, draw.YCenter
+	if m.frame.cellText > 0 {
+		size := min(largestSize, smallSize*shareOfWidth*cell.X/m.frame.cellText, shareOfHeight*cell.Y)
+		style.Font.Size = max(smallSize, roundedTo(size, 1))
 	}
-	return h >= 11
+	return style, m.Texts != nil && widestOf(slices.Concat(m.Texts...))+4 <= cell.X && cell.Y >= leastHeight
 }
 
-func (m heatMark) cell(c draw.Canvas, box vg.Rectangle, v float64) (colour color.RGBA) {
+func (m heatMark) drawCell(c draw.Canvas, box vg.Rectangle, v float64, style draw.TextStyle, words string) {
+	var colour color.RGBA
+	border := draw.LineStyle{Color: paper, Width: vg.Points(0.8)}
 	switch {
 	case math.IsInf(v, 1):
 		colour = offScale
 	case isFinite(v):
 		colour = ramp(m.shade.axis.Norm(v), blues)
 	default:
-		c.StrokeLines(draw.LineStyle{Color: faint, Width: vg.Points(0.8)},
-			outline(box), []vg.Point{box.Min, box.Max}, []vg.Point{{X: box.Min.X, Y: box.Max.Y}, {X: box.Max.X, Y: box.Min.Y}})
-		return paper
+		colour, border.Color = paper, faint
 	}
+
 	fill(c, box, colour)
-	c.StrokeLines(draw.LineStyle{Color: paper, Width: vg.Points(0.8)}, outline(box))
-	return colour
+	c.StrokeLines(border, outline(box))
+	if colour == paper && words == "" {
+		c.StrokeLines(border, []vg.Point{box.Min, box.Max}, []vg.Point{{X: box.Min.X, Y: box.Max.Y}, {X: box.Max.X, Y: box.Min.Y}})
+	}
+
+	style.Color = textColour(colour)
+	write(c, style, vg.Point{X: (box.Min.X + box.Max.X) / 2, Y: (box.Min.Y + box.Max.Y) / 2}, words)
 }
 
-// barWidth is the width of the colour bar.
-const barWidth = vg.Length(14)
-
-// drawScale draws the colour bar and its labels.
-func (s *shade) drawScale(c draw.Canvas) {
-	const steps = 48
-	style := textStyle(9, false, ink)
-	scale := Axis{Label: s.heat.Label, Scale: s.heat.Scale}
-	b := newBlock(scale.fullLabel(), style, c.Size().X)
-	b.draw(c)
-	c.Max.Y -= b.height() + 10
-	each := c.Size().Y / steps
-	for i := range steps {
-		low := c.Min.Y + vg.Length(i)*each
-		box := vg.Rectangle{Min: vg.Point{X: c.Min.X, Y: low}, Max: vg.Point{X: c.Min.X + barWidth, Y: low + each + 0.25}}
-		fill(c, box, ramp(float64(i)/(steps-1), blues))
+func (o *Outline) style() draw.LineStyle {
+	style := draw.LineStyle{Color: o.Color.rgba(), Width: 1.6}
+	if o.Dashed {
+		style.Dashes = []vg.Length{3, 2}
 	}
+	return style
+}
+
+// draw puts the line on a white one, so that it shows on a dark cell too. A second outline of a cell lies within the first.
+func (o *Outline) draw(c draw.Canvas, box vg.Rectangle, isSecond bool) {
+	style := o.style()
+	inset := vg.Point{X: style.Width / 2, Y: style.Width / 2}
+	if isSecond {
+		inset = inset.Scale(3)
+	}
+
+	box = vg.Rectangle{Min: box.Min.Add(inset), Max: box.Max.Sub(inset)}
+	for _, line := range []draw.LineStyle{{Color: paper, Width: style.Width}, style} {
+		c.SetLineStyle(line)
+		c.Stroke(box.Path())
+	}
+}
+
+// groupsWidth is that of the strip on the left of a chart in which its heat maps name their groups of rows.
+func (c *Chart) groupsWidth() (width vg.Length) {
+	for _, h := range c.heatMaps() {
+		width = max(width, widestIn(boldStyle, h.Groups))
+	}
+	return width
+}
+
+// drawGroups writes the name of each group beside its first row, in the strip that begins at left. data is the area of the cells.
+func (h *Heat) drawGroups(data draw.Canvas, left vg.Length) {
+	style := boldStyle
 	style.YAlign = draw.YCenter
-	room := func(string) vg.Length { return 16 }
-	ticks := ticker{Axis{Scale: s.heat.Scale, Format: s.heat.Format}, s.axis.Scale, c.Size().Y, room}
-	for _, tick := range ticks.Ticks(s.axis.Min, s.axis.Max) {
-		at := c.Min.Y + vg.Length(s.axis.Norm(tick.Value))*c.Size().Y
-		write(c, style, vg.Point{X: c.Min.X + barWidth + 5, Y: at}, tick.Label)
+	for i, group := range h.Groups {
+		middle := (float64(len(h.Rows)-i) - 0.5) / float64(len(h.Rows))
+		write(data, style, vg.Point{X: left, Y: data.Y(middle)}, group)
 	}
 }

@@ -21,12 +21,11 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	fill(canvas, canvas.Rectangle, color.White)
 	canvas = draw.Crop(canvas, margin, -margin, margin, -margin)
 
-	title, subtitle, caption := c.blocks(canvas.Size().X)
-	if hasFixedHeight := !c.Fitted || c.Height != 0; hasFixedHeight {
-		title.limit(canvas.Size().Y * 0.4)
-		subtitle.limit(canvas.Size().Y * 0.2)
-		caption.limit((canvas.Size().Y - title.room()) * 0.3)
+	hasFixedHeight := !c.Fitted || c.Height != 0
+	if hasFixedHeight {
+		canvas = shrunk(canvas, c.textFits)
 	}
+	title, subtitle, caption := c.blocks(canvas.Size().X)
 	for _, b := range []block{title, subtitle} {
 		b.draw(canvas)
 		canvas.Max.Y -= b.room()
@@ -37,13 +36,31 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	caption.draw(foot)
 	canvas.Min.Y += caption.room()
 
-	c.drawPanels(c.drawLegend(canvas))
+	fits := c.isWideEnough
+	if hasFixedHeight {
+		fits = c.bodyFits
+	}
+	body := shrunk(canvas, fits)
+	if c.Table != nil {
+		c.Table.draw(body)
+		return
+	}
+	c.drawPanels(c.drawLegend(body))
 }
 
 func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 	title = newBlock(c.Title, textStyle(13, true, ink), width)
 	subtitle = newBlock(c.Subtitle, textStyle(10.5, false, ink), width)
-	return title, subtitle, newBlock(c.Caption, textStyle(smallSize, false, soft), width)
+	caption = newBlock(c.Caption, textStyle(smallSize, false, soft), width)
+
+	// On a slide, a caption that nearly fits two lines takes smaller type instead of a third.
+	for _, size := range []vg.Length{8.5, 8, 7.5} {
+		smaller := newBlock(c.Caption, textStyle(size, false, soft), width)
+		if c.Fitted && c.Height != 0 && len(caption.lines) > 2 && len(smaller.lines) == 2 {
+			caption = smaller
+		}
+	}
+	return title, subtitle, caption
 }
 
 // draw draws the lines from the upper left corner down.
@@ -54,23 +71,19 @@ func (b *block) draw(c draw.Canvas) {
 	}
 }
 
-// minPanel is the size below which a panel is not drawn.
-const minPanel = 50
-
 // drawPanels draws the panels with aligned axes.
 func (c *Chart) drawPanels(canvas draw.Canvas) {
 	columns, rows := c.columns(), c.rows()
 	f := c.frameIn(canvas.Size())
-	if f.X+axesWidth < minPanel || f.Y+axesHeight < minPanel {
-		return
-	}
-	shade := shadeOf(c)
+	left := canvas.Min.X
+	canvas.Min.X += c.groupsWidth()
+
 	plots := make([][]*plot.Plot, rows)
 	for i := range plots {
 		plots[i] = make([]*plot.Plot, columns)
 	}
 	for i := range c.Panels {
-		plots[i/columns][i%columns] = c.Panels[i].plot(f, shade)
+		plots[i/columns][i%columns] = c.Panels[i].plot(f, c.shadeOf)
 	}
 	if len(c.Panels) == 0 {
 		return
@@ -81,6 +94,9 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 		p, at := plots[i/columns][i%columns], canvases[i/columns][i%columns]
 		p.Draw(at)
 		c.Panels[i].drawTexts(at, p.DataCanvas(at), f)
+		if h := c.Panels[i].Heat; h != nil && i%columns == 0 {
+			h.drawGroups(p.DataCanvas(at), left)
+		}
 	}
 }
 
@@ -140,14 +156,17 @@ func (p *Panel) yLabel(size vg.Point) []string {
 	return wrapped(p.Y.fullLabel(), labelStyle, max(size.Y, minPanel))
 }
 
+// leastBarShare is the part of an axis that the texts at the ends of bars leave to those.
+const leastBarShare = 0.4
+
 // plot builds the plot of a panel.
-func (p *Panel) plot(f frame, shade *shade) *plot.Plot {
+func (p *Panel) plot(f frame, shadeOf func(*Heat) *shade) *plot.Plot {
 	out := plot.New()
 	p.style(out, f)
 	lines := p.lineMarks()
 	p.bound(out)
 	if p.Bars != nil && f.barText > 0 {
-		share := max(0.4, 1-float64(f.barText/f.X))
+		share := max(leastBarShare, 1-float64(f.barText/f.X))
 		out.X.Max = out.X.Min + (out.X.Max-out.X.Min)/share
 	}
 	p.setTicks(out, f)
@@ -165,7 +184,7 @@ func (p *Panel) plot(f frame, shade *shade) *plot.Plot {
 		out.Add(barsMark{Bars: p.Bars})
 	}
 	if p.Heat != nil {
-		out.Add(heatMark{p.Heat, shade})
+		out.Add(heatMark{p.Heat, shadeOf(p.Heat), f})
 	}
 	out.Add(bandMarks{lines})
 	for i := range lines {
@@ -269,13 +288,16 @@ func (p *Panel) setTicks(out *plot.Plot, f frame) {
 	}
 }
 
+// leastNameWidth is the width to which the name of a column wraps at most.
+const leastNameWidth = 30
+
 // categories returns wrapped X labels, and drops some if they still do not fit.
 func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 	ticks := categoryTicks(names)
 	room := length / vg.Length(max(1, len(names)))
 	widest := vg.Length(0)
 	for i := range ticks {
-		lines := wrapped(names[i], out.X.Tick.Label, max(room-4, 30))
+		lines := wrapped(names[i], out.X.Tick.Label, max(room-4, leastNameWidth))
 		ticks[i].Label = strings.Join(lines, "\n")
 		widest = max(widest, out.X.Tick.Label.Width(ticks[i].Label)+4)
 	}
@@ -290,7 +312,7 @@ func rowsOf(names []string, out *plot.Plot, f frame) plot.Ticker {
 	for i := range ticks {
 		ticks[i].Value = float64(len(names) - 1 - i)
 		lines := wrapped(names[i], out.Y.Tick.Label, widest)
-		if most := max(1, int(room/rowStep)); len(lines) > most {
+		if most := max(1, int(room/rowStep)); len(lines) > most && !f.isFitted {
 			lines = append(lines[:most-1:most-1], cut(strings.Join(lines[most-1:], ""), out.Y.Tick.Label, widest))
 		}
 		ticks[i].Label = strings.Join(lines, "\n")

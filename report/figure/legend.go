@@ -12,6 +12,8 @@ type entry struct {
 	marked bool
 	joined bool // the points are joined
 	area   Color
+
+	outline *Outline // of some cells of a heat map
 }
 
 // entries lists the distinct names: lines in order, and stack layers from the top.
@@ -36,6 +38,14 @@ func (c *Chart) entries() []entry {
 				add(entry{name: l.Name, area: l.Color})
 			}
 		}
+		if p.Heat != nil {
+			if p.Heat.Label != p.Title && !c.hasColourBar() {
+				add(entry{name: p.Heat.Label, area: Color{blues[2].R, blues[2].G, blues[2].B}})
+			}
+			for k, o := range p.Heat.Outlines {
+				add(entry{name: o.Name, outline: &p.Heat.Outlines[k]})
+			}
+		}
 		for _, m := range p.lineMarks() {
 			add(entry{name: m.Name, line: &m.style, marked: len(m.Marks) > 0, joined: len(m.Points) > 1 || len(m.Marks) == 0})
 		}
@@ -49,17 +59,24 @@ const (
 	labelGap  = vg.Length(5)
 )
 
+// The shares of a chart that a legend beside or below the panels may take.
+const mostLegendWidth, mostLegendHeight = 0.33, 0.4
+
 var entryStyle = textStyle(9.5, false, ink)
 
 // drawLegend draws the legend and the colour bar, and returns the remaining canvas.
 func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
-	if s := shadeOf(c); s != nil {
-		return drawShade(canvas, s)
-	}
 	entries := c.entries()
 	if c.Fitted {
-		return drawAbove(canvas, entries)
+		canvas = drawAbove(canvas, entries)
 	}
+	if c.hasColourBar() {
+		return drawShade(canvas, c.shadeOf(c.heatMaps()[0]))
+	}
+	if c.Fitted {
+		return canvas
+	}
+
 	if len(entries) == 0 || len(entries) == 1 && entries[0].line != nil {
 		return canvas // the title names the only line
 	}
@@ -67,7 +84,7 @@ func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
 	for _, e := range entries {
 		widest = max(widest, swatch+labelGap+entryStyle.Width(e.name))
 	}
-	if widest <= canvas.Size().X*0.33 && vg.Length(len(entries))*entryStep <= canvas.Size().Y {
+	if widest <= canvas.Size().X*mostLegendWidth && vg.Length(len(entries))*entryStep <= canvas.Size().Y {
 		return drawBeside(canvas, entries, widest)
 	}
 	return drawBelow(canvas, entries, widest)
@@ -129,7 +146,7 @@ func drawBelow(c draw.Canvas, entries []entry, widest vg.Length) draw.Canvas {
 	widest = min(widest, c.Size().X)
 	columns := max(1, int((c.Size().X+gutter)/(widest+gutter)))
 	rows := (len(entries) + columns - 1) / columns
-	if most := max(1, int(c.Size().Y*0.4/entryStep)); rows > most {
+	if most := max(1, int(c.Size().Y*mostLegendHeight/entryStep)); rows > most {
 		rows = most
 		entries = append(entries[:rows*columns-1:rows*columns-1], entry{name: "…", line: &draw.LineStyle{Color: paper}})
 	}
@@ -143,9 +160,12 @@ func drawBelow(c draw.Canvas, entries []entry, widest vg.Length) draw.Canvas {
 
 // draw draws an entry whose middle is at y.
 func (e *entry) draw(c draw.Canvas, x, y, room vg.Length) {
+	box := vg.Rectangle{Min: vg.Point{X: x + 8, Y: y - 4.5}, Max: vg.Point{X: x + swatch, Y: y + 4.5}}
 	switch {
+	case e.outline != nil:
+		e.outline.draw(c, box, false)
 	case e.line == nil:
-		fill(c, vg.Rectangle{Min: vg.Point{X: x + 8, Y: y - 4.5}, Max: vg.Point{X: x + swatch, Y: y + 4.5}}, e.area.rgba())
+		fill(c, box, e.area.rgba())
 	case e.joined:
 		c.StrokeLine2(*e.line, x, y, x+swatch, y)
 	}
@@ -155,13 +175,4 @@ func (e *entry) draw(c draw.Canvas, x, y, room vg.Length) {
 	style := entryStyle
 	style.YAlign = draw.YCenter
 	write(c, style, vg.Point{X: x + swatch + labelGap, Y: y}, cut(e.name, style, room-swatch-labelGap))
-}
-
-// drawShade draws the scale of colours in a strip on the right.
-func drawShade(canvas draw.Canvas, s *shade) draw.Canvas {
-	const strip = 82
-	right := draw.Crop(canvas, canvas.Size().X-strip, 0, 36, -16)
-	s.drawScale(right)
-	canvas.Max.X -= strip + gutter
-	return canvas
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// pdfCanvas draws a one-page PDF with font subsets. The plotting library's canvas embeds only one
+// pdfCanvas draws a PDF with font subsets. The plotting library's canvas embeds only one
 // complete font and assumes Windows-1252.
 type pdfCanvas struct {
 	doc           *fpdf.Fpdf
@@ -33,19 +33,23 @@ func newPDF(width, height vg.Length) *pdfCanvas {
 	doc.SetCreationDate(time.Unix(0, 0).UTC())
 	doc.SetModificationDate(time.Unix(0, 0).UTC())
 	doc.SetMargins(0, 0, 0)
-	doc.AddPage()
-	c := &pdfCanvas{doc, width, height, map[bool]bool{}}
+	return &pdfCanvas{doc: doc, fonts: map[bool]bool{}}
+}
+
+func (c *pdfCanvas) beginPage(width, height vg.Length) {
+	c.width, c.height = width, height
+	c.doc.AddPageFormat("P", fpdf.SizeType{Wd: width.Points(), Ht: height.Points()})
 	c.Push()
 	vg.Initialize(c)
-	return c
 }
+
+func (c *pdfCanvas) endPage() { c.Pop() }
 
 // pdfDate matches the library's timestamps, which would make output irreproducible.
 var pdfDate = regexp.MustCompile(`(?m)^/(CreationDate|ModDate) \(D:\d+\)$`)
 
 // WriteTo ends the document.
 func (c *pdfCanvas) WriteTo(w io.Writer) (int64, error) {
-	c.Pop()
 	var b bytes.Buffer
 	if err := c.doc.Output(&b); err != nil {
 		return 0, err

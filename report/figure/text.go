@@ -31,6 +31,9 @@ var smallStyle = textStyle(smallSize, false, ink)
 
 // write draws a line of text aligned by cap height; the library's alignment includes descenders.
 func write(c draw.Canvas, style text.Style, at vg.Point, line string) {
+	if line == "" {
+		return
+	}
 	if style.YAlign == draw.YCenter {
 		at.Y += style.FontExtents().Descent
 	}
@@ -128,12 +131,4 @@ func (b *block) room() vg.Length {
 		return 0
 	}
 	return b.height() + 6
-}
-
-// limit drops the lines beyond height and marks the truncation.
-func (b *block) limit(height vg.Length) {
-	if most := max(1, int(height/b.step)); len(b.lines) > most {
-		b.lines = b.lines[:most]
-		b.lines[most-1] += " …"
-	}
 }

@@ -2,6 +2,8 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -34,12 +36,14 @@ func newPlot() *cobra.Command {
 		Use:   "plot RUN... [--kind KIND] -o FILE",
 		Short: "Draw runs, a sweep, a plan or a size as SVG, PNG or PDF",
 		Long: `Draw a result. RUN is a run directory, a folder of runs, or what sweep, plan, size or advise
-wrote with --out. The last three have only the kind answer, which is their default.
-The extension of FILE selects the format: svg, png or pdf. Equal results give equal bytes.
+wrote with --out. The last three have only the kinds review and answer, which is their default.
+The extension of FILE selects the format: svg, png or pdf. A review is always a PDF.
+Equal results give equal bytes.
 
 Kinds:
 ` + kindList(),
 		Example: `  gangplan run -f scenario.yaml --out runs
+  gangplan plot runs --kind review -o review.pdf
   gangplan plot runs -o summary.png
   gangplan plot runs --kind answer -o slide.png
   gangplan plot plan -o slide.pdf
@@ -62,7 +66,7 @@ func (f *plotFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.size, "size", "", "width x height in inches, such as 8x4.5")
 	flags.StringVar(&f.options.By, "by", "", "draw one line per policy, gang (size), queue, tenant or model (of GPU)")
 	flags.StringVar(&f.options.Level, "level", "", "level of the topology")
-	flags.StringVar(&f.options.Metric, "metric", "", "metric of a sweep; default the first that the study shows")
+	flags.StringVar(&f.options.Metric, "metric", "", "metric of a sweep; default the first that the study names, or that of the answer")
 	flags.StringVar(&f.target, "target", "", "draw the metric of a target such as 'p95<=30m', with a line at its value")
 	flags.StringVar(&f.options.X, "x", "", "axis of a sweep; default the first that varies")
 	flags.StringVar(&f.options.Y, "y", "", "second axis of a sweep")
@@ -96,24 +100,30 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 	if err := f.setTarget(); err != nil {
 		return err
 	}
-	chart, err := f.draw(cmd, kind, args)
+	pages, err := f.draw(cmd, kind, args)
 	if err != nil {
 		return err
 	}
+
 	if cmd.Flags().Changed("title") {
-		chart.Title, chart.Subtitle = f.title, ""
+		pages[0].Title, pages[0].Subtitle = f.title, ""
 	}
 	if f.size != "" {
-		if chart.Width, chart.Height, err = inches(f.size); err != nil {
+		width, height, err := inches(f.size)
+		if err != nil {
 			return err
 		}
+		for _, page := range pages {
+			page.Width, page.Height = width, height
+		}
 	}
-	return f.write(cmd.OutOrStdout(), chart, format)
+	return f.write(cmd.OutOrStdout(), pages, format)
 }
 
-func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (*figure.Chart, error) {
-	if kind.Name == plots.AnswerKind {
-		return firstChart(cmd, paths, f.options)
+// draw returns one chart, or the pages of a review.
+func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) ([]*figure.Chart, error) {
+	if kind.Name == plots.AnswerKind || kind.Name == plots.ReviewKind {
+		return chartsOfPage(cmd, kind, paths, f.options)
 	}
 	if holdsOnlyAnswers(paths) {
 		return nil, fmt.Errorf("%s: has an answer but no runs, which %s needs: leave out --kind", paths[0], kind.Name)
@@ -122,11 +132,15 @@ func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (
 	if err != nil {
 		return nil, err
 	}
-	return kind.Draw(in, f.options)
+	slide, err := kind.Draw(in, f.options)
+	if err != nil {
+		return nil, err
+	}
+	return []*figure.Chart{slide.Alone()}, nil
 }
 
-// firstChart takes it from the page of some results, so that both have the same finding.
-func firstChart(cmd *cobra.Command, paths []string, o plots.Options) (*figure.Chart, error) {
+// chartsOfPage takes them from the page of some results, so that both have the same finding.
+func chartsOfPage(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.Options) ([]*figure.Chart, error) {
 	if o.Metric != "" && !sweep.Is(paths[0]) {
 		return nil, fmt.Errorf("%s: is no sweep, so its answer has one chart: leave out --metric", paths[0])
 	}
@@ -141,8 +155,12 @@ func firstChart(cmd *cobra.Command, paths []string, o plots.Options) (*figure.Ch
 	if err != nil {
 		return nil, err
 	}
-	if chart := page.FirstChart(); chart != nil {
-		return chart, nil
+	if kind.Name == plots.ReviewKind {
+		if deck := page.Deck(); deck != nil {
+			return deck, nil
+		}
+	} else if chart := page.FirstChart(); chart != nil {
+		return []*figure.Chart{chart}, nil
 	}
 	return nil, fmt.Errorf("%s: its answer has no chart: `gangplan report` writes its page", paths[0])
 }
@@ -180,8 +198,13 @@ func (f *plotFlags) setTarget() error {
 }
 
 // write gives standard output the same bytes as a file.
-func (f *plotFlags) write(stdout io.Writer, chart *figure.Chart, format string) error {
-	draw := func(w io.Writer) error { return chart.Write(w, format) }
+func (f *plotFlags) write(stdout io.Writer, pages []*figure.Chart, format string) error {
+	draw := func(w io.Writer) error {
+		if format == deckFormat {
+			return figure.WritePDF(w, pages[0], pages[1:]...)
+		}
+		return pages[0].Write(w, format)
+	}
 	if f.out != "-" {
 		return staging.WriteFile(f.out, staging.Format(format), draw)
 	}
@@ -207,9 +230,15 @@ func (f *plotFlags) check(cmd *cobra.Command, args []string) (*plots.Kind, strin
 	if len(args) == 0 {
 		return nil, "", fmt.Errorf("plot: expected run directories, a folder of them, or the folder of a sweep, a plan or a size")
 	}
+	if format := cmp.Or(f.format, strings.TrimPrefix(filepath.Ext(f.out), ".")); kind.Name == plots.ReviewKind && format != deckFormat {
+		return nil, "", errors.New("plot: --kind review writes several pages, which only a PDF holds: expected -o FILE.pdf, or -o - --format pdf")
+	}
 	format, err := f.chosenFormat()
 	return kind, format, err
 }
+
+// deckFormat is the only one that holds several pages.
+const deckFormat = "pdf"
 
 // chosenFormat returns --format, or else the file's extension.
 func (f *plotFlags) chosenFormat() (string, error) {

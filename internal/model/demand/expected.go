@@ -2,6 +2,7 @@ package demand
 
 import (
 	"fmt"
+	"regexp"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -49,6 +50,14 @@ func MadeUp(works ...*Expected) string {
 		sentence += "; the largest has " + text.Span(largest, amountText)
 	}
 	return sentence + ". "
+}
+
+// madeUpSubject matches the sentence of MadeUp where another follows on what was simulated.
+var madeUpSubject = regexp.MustCompile(`^Made-up jobs \(.*\. Simulated `)
+
+// WithoutDetails shortens a subject that begins with MadeUp to the form of a log's, for a caption. Any other stays as it is.
+func WithoutDetails(subject string) string {
+	return madeUpSubject.ReplaceAllString(subject, "Made-up input: ")
 }
 
 func amountText(amount float64) string {

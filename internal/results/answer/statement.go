@@ -21,13 +21,15 @@ func NewStatement(premises []string, clauses ...string) Statement {
 	return Statement{Sentences: lists.Map(said, text.Sentence), Premises: premises}
 }
 
+const premiseOpening = "This holds if "
+
 // InOrder returns the answer under its what-if, its figures, and last one sentence with all premises.
 func (s Statement) InOrder() []string {
 	sentences := s.WhatIf.begin(s.Sentences)
 	if len(sentences) == 0 || len(s.Premises) == 0 {
 		return sentences
 	}
-	return append(slices.Clip(sentences), "This holds if "+text.List(lists.Distinct(s.Premises))+".")
+	return append(slices.Clip(sentences), premiseOpening+text.List(lists.Distinct(s.Premises))+".")
 }
 
 // String joins the sentences of InOrder, for a statement that does not lead.

@@ -188,8 +188,8 @@ func (h *Headline) restsOnGuessedNetwork() bool {
 func (c *Candidate) leadsByPlacement(other *Candidate) bool {
 	own, isKnown := Slowdown.Of(c)
 	others, _ := Slowdown.Of(other)
-	isSlowedLess := isKnown && own < others && differByATenth(own-1, others-1)
-	return other.setup().GuessedModels && isSlowedLess && (differByATenth(own, others) || c.LeadsByGuess(other))
+	isSlowedLess := isKnown && own < others && DifferByATenth(own-1, others-1)
+	return other.setup().GuessedModels && isSlowedLess && (DifferByATenth(own, others) || c.LeadsByGuess(other))
 }
 
 // offered returns the rows among which the headline lets the reader choose, at today's point.

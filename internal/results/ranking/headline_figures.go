@@ -45,8 +45,7 @@ func (h *Headline) differing(f *Figure) *sideEffect {
 	for _, at := range h.named {
 		row := h.quoted.Rows[at]
 		value, isKnown := f.Of(row)
-		isPetty := f == Idle && math.Abs(value-baseline) < leastIdleShare*baselineRow.amount(submittedWork)
-		differs := differByATenth(value, baseline) && !isPetty && f.Format(value) != f.Format(baseline)
+		differs := f.Differs(row, baselineRow)
 		switch {
 		case !isKnown:
 			return nil
@@ -63,6 +62,16 @@ func (h *Headline) differing(f *Figure) *sideEffect {
 	}
 	e.isShared = onOneSide == len(h.named)
 	return e
+}
+
+// Differs reports whether a figure of a row is far enough from that of a baseline to be worth a sentence. Both must have it.
+func (f *Figure) Differs(row, baseline *Candidate) bool {
+	value, _ := f.Of(row)
+	other, _ := f.Of(baseline)
+
+	isOfHours := f == Idle || f == Held
+	isPetty := isOfHours && math.Abs(value-other) < leastIdleShare*baseline.amount(submittedWork)
+	return DifferByATenth(value, other) && !isPetty && f.Format(value) != f.Format(other)
 }
 
 // words sets the values against the baseline's.

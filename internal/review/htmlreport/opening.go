@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // An opening is the first screen of a page, whose sections are then folded.
@@ -24,21 +23,24 @@ type opening struct {
 	Chart   []picture
 	Sweep   string // packed gridData, if the screen has a Grid
 
-	first *plots.Slide // of Lead
+	// These are for the plots that stand alone.
+	answer  *answer.Answer
+	charts  []*plots.Chart // of Lead, and then of Chart
+	summary *plots.Chart   // nil unless a deck has side effects for which the page has no chart of their own
 }
 
 // openingOf returns the parts of an answer that has a Brief, and draws those of some charts that are not nil and have data.
 // The first shows its headline.
-func openingOf(a *answer.Answer, charts ...*figure.Chart) (*opening, error) {
-	o := &opening{Screen: a.Screen(answer.Page)}
-	for i, chart := range lists.Filter(charts, hasData) {
+func openingOf(a *answer.Answer, charts ...*plots.Chart) (*opening, error) {
+	o := &opening{Screen: a.Screen(answer.Page), answer: a, charts: lists.Filter(charts, (*plots.Chart).HasData)}
+	for i, chart := range o.charts {
 		slide := plots.Slide{Chart: chart, Answer: a, IsFirst: i == 0}
 		drawn, err := pictureOfSlide(slide)
 		if err != nil {
 			return nil, err
 		}
 		if slide.IsFirst {
-			o.first, o.Lead = &slide, []picture{drawn}
+			o.Lead = []picture{drawn}
 		} else {
 			o.Chart = append(o.Chart, drawn)
 		}
@@ -50,7 +52,7 @@ func openingOf(a *answer.Answer, charts ...*figure.Chart) (*opening, error) {
 func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table} }
 
 // open gives the page its first screen.
-func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
+func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {
 	p.explainsIgnored = a.Brief.ExplainsIgnored
 	if p.timeline != nil {
 		p.timeline.qualifications = plots.Qualifications(a)
@@ -61,6 +63,14 @@ func (p *Page) open(a *answer.Answer, charts ...*figure.Chart) (err error) {
 
 // openRuns is open for one ranking of some stored runs.
 func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
+	if err := p.openWithCharts(f, notes, runs); err != nil {
+		return err
+	}
+	p.Opening.summary = plots.RunsSummary(f)
+	return nil
+}
+
+func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
 	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
 	compared := ranking.WithOfferedRows(f, ranking.Ordered(f))
 	aside := ranking.SetAside(compared)
@@ -79,22 +89,21 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 	if err != nil {
 		return err
 	}
-	first := plots.Comparison(rows)
-	first.Caption = strings.Join(append([]string{first.Caption}, onWhatIfs...), " ")
+	first := plots.Comparison(rows, onWhatIfs...)
 
 	a := &answer.Answer{Brief: ranking.Brief(f, ranking.WaitColumn), Findings: notes}
 	if effect := ranking.EffectIn(f); effect != nil {
 		a.Brief = ranking.BriefWithEffect(f, effect)
 		return p.openEffect(a, effect, runs, first)
 	}
-	if len(rows) == 1 && hasData(load) { // the bars of one run would only repeat its table
+	if len(rows) == 1 && load.HasData() { // the bars of one run would only repeat its table
 		return p.open(a, load, plots.Teams(compared))
 	}
 	return p.open(a, first, plots.Teams(compared), load)
 }
 
 // openEffect is open for the runs of a what-if. choice is the first chart if the effect does not lead.
-func (p *Page) openEffect(a *answer.Answer, e *ranking.Effect, runs []*rundir.Run, choice *figure.Chart) error {
+func (p *Page) openEffect(a *answer.Answer, e *ranking.Effect, runs []*rundir.Run, choice *plots.Chart) error {
 	charts, err := plots.EffectOfRuns(e, runs)
 	if err != nil {
 		return err
@@ -106,7 +115,7 @@ func (p *Page) openEffect(a *answer.Answer, e *ranking.Effect, runs []*rundir.Ru
 }
 
 // demandOfFirst draws the demand under the first of some rows that is among the stored runs. The chart may be nil.
-func demandOfFirst(rows []*ranking.Candidate, runs []*rundir.Run) (*figure.Chart, error) {
+func demandOfFirst(rows []*ranking.Candidate, runs []*rundir.Run) (*plots.Chart, error) {
 	for _, row := range rows {
 		// Clusters of different sizes can have one digest.
 		at := slices.IndexFunc(runs, func(r *rundir.Run) bool {

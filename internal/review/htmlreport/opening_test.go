@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -33,7 +34,7 @@ func TestANoteAppearsOnce(t *testing.T) {
 	var p Page
 	var page strings.Builder
 	p.addAnswer(a)
-	if err := errors.Join(p.open(a, &figure.Chart{Panels: []figure.Panel{{}}}), p.Write(&page)); err != nil {
+	if err := errors.Join(p.open(a, &plots.Chart{Chart: figure.Chart{Panels: []figure.Panel{{}}}}), p.Write(&page)); err != nil {
 		t.Fatal(err)
 	}
 	for _, words := range []string{"volumes", "sidecars", "log is odd", "lesser thing", "Kueue"} {

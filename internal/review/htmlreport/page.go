@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -119,10 +120,22 @@ func (p *Page) Notices() []string {
 
 // FirstChart returns the chart under the headline so that it stands alone, or nil if the page has none.
 func (p *Page) FirstChart() *figure.Chart {
-	if p.Opening == nil || p.Opening.first == nil {
+	if p.Opening == nil || p.Opening.charts == nil {
 		return nil
 	}
-	return p.Opening.first.Alone()
+	return plots.Slide{Chart: p.Opening.charts[0], Answer: p.Opening.answer, IsFirst: true}.Alone()
+}
+
+// Deck returns the first screen of the page as slides, or nil if the page has several answers.
+func (p *Page) Deck() []*figure.Chart {
+	o := p.Opening
+	switch {
+	case o == nil:
+		return nil
+	case o.charts == nil:
+		return plots.Deck(o.answer, nil, []*plots.Chart{o.summary})
+	}
+	return plots.Deck(o.answer, o.charts[0], append([]*plots.Chart{o.summary}, o.charts[1:]...))
 }
 
 // Write writes the page. Equal results give equal bytes.

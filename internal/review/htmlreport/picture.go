@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"html/template"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -21,22 +20,21 @@ type picture struct {
 }
 
 // pictureOf draws a chart as it is shown, and as it is downloaded.
-func pictureOf(shown, alone *figure.Chart) (picture, error) {
-	svg, err := svgOf(shown)
+func pictureOf(s plots.Slide) (picture, error) {
+	svg, err := svgOf(&s.Chart.Chart)
 	if err != nil {
 		return picture{}, err
 	}
-	p := picture{Wide: inline(svg), Name: fileName(shown.Title)}
-	if alone != shown {
-		svg, err = svgOf(alone)
-	}
+	p := picture{Wide: inline(svg), Name: fileName(s.Chart.Title)}
+
+	svg, err = svgOf(s.Alone())
 	p.File = template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg)))
 	return p, err
 }
 
 // pictureOfSlide draws an open chart, which a phone gets in its own width.
 func pictureOfSlide(s plots.Slide) (picture, error) {
-	p, err := pictureOf(s.Chart, s.Alone())
+	p, err := pictureOf(s)
 	if err != nil {
 		return p, err
 	}
@@ -69,17 +67,13 @@ func fileName(title string) string {
 	return cmp.Or(strings.Join(plainWord.FindAllString(subject, mostWords), "-"), "chart") + ".svg"
 }
 
-func hasData(c *figure.Chart) bool {
-	return c != nil && slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Empty == "" })
-}
-
-// draw adds a chart, or only its title if it has no data.
-func (s *section) draw(c *figure.Chart) error {
-	if !hasData(c) {
-		s.say(c.Title + ".")
+// draw adds a chart, or only its finding if it has no data.
+func (s *section) draw(slide plots.Slide) error {
+	if !slide.Chart.HasData() {
+		s.say(slide.Chart.Finding())
 		return nil
 	}
-	p, err := pictureOf(c, c)
+	p, err := pictureOf(slide)
 	s.Figures = append(s.Figures, p)
 	return err
 }

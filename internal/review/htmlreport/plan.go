@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/plan"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // planView is what plan.html shows beside the plan's own sentences.
@@ -34,7 +33,7 @@ type keyFigure struct{ Label, Value, Note string }
 
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
-	charts := []*figure.Chart{plots.Plan(p), plots.PlanTeams(p), plots.PlanDemand(p), waitingChart(p)}
+	charts := []*plots.Chart{plots.Plan(p), plots.PlanTeams(p), plots.PlanDemand(p), plots.PlanWaiting(p)}
 	if charts[0] == nil { // the headline is then about the waiting or the load
 		slices.Reverse(charts)
 	}
@@ -42,6 +41,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
+	screen.summary = plots.PlanIdle(p)
 
 	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
 	v.Notes = slices.Concat(p.Reasons, p.MoreDemandFigure(), v.Notes)

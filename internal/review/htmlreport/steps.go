@@ -5,7 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
 // A Step is the stored answer of backtest, advise or size.
@@ -14,7 +14,7 @@ type Step struct {
 	Command string
 	Log     *metrics.Log // may be nil
 	Answer  *answer.Answer
-	Charts  []*figure.Chart
+	Charts  []*plots.Chart
 }
 
 // Steps makes one page of some steps, each in a section of its own. It draws no conclusion across them,

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -56,7 +57,7 @@ func bandsOf(all []amounts) []band {
 		{"stall, contention", stalls[1], []ledger.Account{ledger.StallContention}},
 		{"checkpoints", green, []ledger.Account{ledger.Checkpoint}},
 		{"lost work", brown, []ledger.Account{ledger.Lost}},
-		{"held, gang incomplete", heldColor, []ledger.Account{ledger.Held}},
+		{heldName, heldColor, []ledger.Account{ledger.Held}},
 		{"starting", startingColor, []ledger.Account{ledger.Starting}},
 		{"terminating", terminatingColor, []ledger.Account{ledger.Terminating}},
 	}
@@ -140,12 +141,12 @@ func accountNamed(name string) int {
 var allocatedIdle = band{"allocated, not running", orange, metrics.AllocatedAccounts}
 
 // ledgerBars draws one bar per run.
-func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
+func ledgerBars(in *runSet, _ *Options) (*Chart, error) {
 	all := make([]amounts, len(in.Runs))
 	bars := &figure.Bars{}
 	for i := range in.Runs {
 		all[i] = windowHours(&in.Runs[i])
-		bars.Categories = append(bars.Categories, in.Runs[i].Label)
+		bars.Categories = append(bars.Categories, in.Runs[i].titleLabel())
 	}
 	losses := &figure.Bars{Categories: bars.Categories}
 	for _, b := range bandsOf(all) {
@@ -160,45 +161,13 @@ func ledgerBars(in *Input, _ *Options) (*figure.Chart, error) {
 			losses.Layers = append(losses.Layers, layer)
 		}
 	}
-	c := &figure.Chart{Title: ledgerTitle(in.Runs), Height: 2 + float64(0.62*float64(max(3, len(all)))),
-		Caption: "Unused GPU-hours (wasted, or without demand): " + windowValues(in.Runs, "window.idle_gpu_hours") + ". " + windowCaption(in.Runs),
-		Panels:  []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}}
+
+	c := in.chartOfTables("Where the GPU-hours of the window went", windowCaption(in.Runs))
+	c.Panels = []figure.Panel{{X: figure.Axis{Label: "GPU-hours"}, Bars: bars}}
 	if losses.Layers != nil { // beside the useful hours they are too narrow for a label
 		c.Panels = append(c.Panels, figure.Panel{Title: "the losses alone", X: figure.Axis{Label: "GPU-hours"}, Bars: losses})
-		c.Height *= 1.5
 	}
-	return c, nil
-}
-
-// ledgerTitle states utilisation and wasted GPU-hours as the tables have them.
-func ledgerTitle(runs []Run) string {
-	title := utilisationTitle(runs)
-	if title == noHours {
-		return title
-	}
-	return title + ". Wasted GPU-hours: " + windowValues(runs, "window.wasted_gpu_hours")
-}
-
-const noHours = "No GPU-hours"
-
-func windowValues(runs []Run, metric string) string {
-	entries := make([]titleValue, len(runs))
-	for i, r := range runs {
-		v, _ := r.Summary.WindowMetrics().Get(metric)
-		entries[i] = titleValue{r.Label, number(v), v}
-	}
-	return listValues(entries)
-}
-
-func utilisationTitle(runs []Run) string {
-	var entries []titleValue
-	for _, r := range runs {
-		if u, ok := r.Summary.WindowMetrics().Get("window.utilisation"); ok {
-			entries = append(entries, titleValue{r.titleLabel(), percent(u), -u})
-		}
-	}
-	if len(entries) == 0 {
-		return noHours
-	}
-	return "Utilisation: " + listValues(entries)
+	in.compare(c, idleHours)
+	c.explain(ranking.IdleLegend)
+	return labelBelow(c), nil
 }

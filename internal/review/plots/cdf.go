@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -32,11 +33,12 @@ func (w *waits) quantile(p int) float64 {
 	return w.values[max(1, (p*len(w.values)+99)/100)-1]
 }
 
-// line is the CDF in percent. It extends to end, which shows the share that never started.
-func (w *waits) line(end float64) figure.Line {
+// line is the CDF in percent. Shorter waits count at its start, and its end shows the share that never started.
+func (w *waits) line(ends figure.Range) figure.Line {
 	l := figure.Line{Name: w.name, Steps: true}
 	n, all := w.started(), float64(len(w.values))
 	for i, v := range w.values[:n] {
+		v = max(v, ends.Low)
 		if i == 0 {
 			l.Points = append(l.Points, figure.Point{X: v})
 		}
@@ -45,7 +47,7 @@ func (w *waits) line(end float64) figure.Line {
 		}
 	}
 	if n > 0 {
-		l.Points = append(l.Points, figure.Point{X: end, Y: 100 * float64(n) / all})
+		l.Points = append(l.Points, figure.Point{X: ends.High, Y: 100 * float64(n) / all})
 	}
 	return l
 }
@@ -55,8 +57,16 @@ func Groupings() []string { return groupings }
 
 var groupings = []string{"policy", "gang", "queue", "tenant", "model"}
 
+// groupNouns has the words for the values of --by that divide a run.
+var groupNouns = map[string]struct{ title, opening string }{
+	"gang":   {"gang size", "jobs of"},
+	"queue":  {"queue", "jobs in"},
+	"tenant": {"team", "jobs of"},
+	"model":  {"GPU model", "jobs on"},
+}
+
 // waitCDF draws one panel of all policies or, grouped otherwise, one per policy.
-func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
+func waitCDF(in *runSet, o *Options) (*Chart, error) {
 	if o.By != "" && !slices.Contains(groupings, o.By) {
 		return nil, fmt.Errorf("unknown --by %q, expected one of %s", o.By, text.ListAndHint(o.By, groupings))
 	}
@@ -75,20 +85,23 @@ func waitCDF(in *Input, o *Options) (*figure.Chart, error) {
 	for i := range in.Runs {
 		all[i] = collect(in.Runs[i].Label, jobs[i], func(*job) bool { return true })
 	}
-	c := &figure.Chart{Caption: waitCaption(all)}
+	c := in.chartOfWaits("How long jobs wait", all)
 	if o.By == "" || o.By == "policy" {
-		c.Title = waitTitle(all)
-		c.Panels = []figure.Panel{waitPanel(all, longest(all))}
+		in.compare(c, p95Waits)
+		c.Panels = []figure.Panel{waitPanel(all, waitRange(all))}
 		return c, nil
 	}
+
 	subsets := map[string]func([][]job) []subset{"gang": bySize, "queue": byQueue, "tenant": byTenant, "model": byModel}[o.By](jobs)
 	parts := make([][]waits, len(jobs))
 	for i := range jobs {
 		parts[i] = collectEach(jobs[i], subsets)
 	}
-	c.Title, c.Columns = partsTitle(all, parts), grid(len(parts))
+	c.Title, c.Columns = c.Title+", by "+groupNouns[o.By].title, across(len(parts))
+	groups := lists.Map(parts, func(of []waits) []team { return lists.Map(of, waits.asTeam) })
+	c.state(text.Sentence(cmp.Or(whoWaitsLongest(groups, groupNouns[o.By].opening), "no job was submitted")))
 	for i := range parts {
-		p := waitPanel(parts[i], longest(all))
+		p := waitPanel(parts[i], waitRange(all))
 		p.Ordered = o.By == "gang"
 		if len(parts) > 1 {
 			p.Title = all[i].name
@@ -115,27 +128,39 @@ func collect(name string, jobs []job, of func(*job) bool) waits {
 	return w
 }
 
-// longest returns the end of the X axis, slightly beyond the longest finite wait.
-func longest(all []waits) float64 {
-	end := 1.0
+// waitRange returns the ends of the X axis. It begins at a second, unless most waits are shorter, and ends slightly beyond the
+// longest finite wait.
+func waitRange(all []waits) figure.Range {
+	longest, shorter, jobs := 1.0, 0, 0
 	for i := range all {
 		if n := all[i].started(); n > 0 {
-			end = max(end, all[i].values[n-1])
+			longest = max(longest, all[i].values[n-1])
 		}
+		belowASecond, _ := slices.BinarySearch(all[i].values, 1)
+		shorter += belowASecond
+		jobs += len(all[i].values)
 	}
-	return 1.2 * end
+
+	r := figure.Range{Low: 1, High: 1.2 * longest}
+	if 2*shorter > jobs {
+		r.Low = 0
+	}
+	return r
 }
 
-func waitPanel(all []waits, end float64) figure.Panel {
+func waitPanel(all []waits, ends figure.Range) figure.Panel {
 	p := figure.Panel{
-		X:      figure.Axis{Label: "wait from submit to start", Scale: figure.LogSeconds, Format: span},
+		X:      figure.Axis{Label: "wait from submit to start", Scale: figure.LogSeconds, Format: exactTime},
 		Y:      figure.Axis{Label: "jobs started (%)", Max: 100},
 		Guides: []figure.Guide{{Y: 95, Text: "95%"}},
 	}
 	n := 0
 	for i := range all {
 		n += all[i].started()
-		p.Lines = append(p.Lines, all[i].line(end))
+		p.Lines = append(p.Lines, all[i].line(ends))
+	}
+	if ends.Low > 0 {
+		p.X.Min, p.X.Max = ends.Low, ends.High
 	}
 	if n == 0 {
 		p.Empty = "no job started"
@@ -143,53 +168,14 @@ func waitPanel(all []waits, end float64) figure.Panel {
 	return p
 }
 
-func waitTitle(all []waits) string {
-	entries := make([]titleValue, len(all))
-	never := 0
-	for i := range all {
-		q := all[i].quantile(95)
-		if math.IsNaN(q) {
-			return "No job was submitted"
-		}
-		if math.IsInf(all[i].leastTail(), 1) {
-			never++
-		}
-		entries[i] = titleValue{all[i].name, all[i].tailText(), q}
-	}
-	if never == len(all) {
-		for i := range all {
-			share := float64(all[i].started()) / float64(len(all[i].values))
-			entries[i] = titleValue{all[i].name, percent(share), -share}
-		}
-		return "Jobs that ever start: " + listValues(entries)
-	}
-	return "Wait, p95: " + listValues(entries)
+// chartOfWaits returns one without panels. Its caption counts the jobs that never started.
+func (set *runSet) chartOfWaits(title string, all []waits) *Chart {
+	c := set.chartOfTables(title, "A wait runs from submit until all pods of the job run.")
+	c.remark(unstartedRemark(all))
+	return c
 }
 
-// partsTitle names the group with the longest p95 wait.
-func partsTitle(all []waits, parts [][]waits) string {
-	entries := make([]titleValue, len(parts))
-	for i := range parts {
-		if len(parts[i]) == 0 {
-			return "No job was submitted"
-		}
-		worst := parts[i][0]
-		for _, p := range parts[i] {
-			if p.quantile(95) > worst.quantile(95) {
-				worst = p
-			}
-		}
-		entries[i] = titleValue{all[i].name, worst.tailText() + " (" + worst.name + ")", worst.quantile(95)}
-	}
-	return "Longest p95 wait: " + listValues(entries)
-}
-
-// waitCaption defines the sample and counts the jobs that never started.
-func waitCaption(all []waits) string {
-	caption := fmt.Sprintf("Over all %s, from submit until all pods of the job run.", text.Count(len(all[0].values), "job"))
-	if i := slices.IndexFunc(all, func(w waits) bool { return len(w.values) != len(all[0].values) }); i >= 0 {
-		caption = "Over all jobs submitted, from submit until all pods of the job run."
-	}
+func unstartedRemark(all []waits) string {
 	var missing []string
 	for i := range all {
 		if n := len(all[i].values) - all[i].started(); n > 0 {
@@ -197,13 +183,13 @@ func waitCaption(all []waits) string {
 		}
 	}
 	if len(missing) == 0 {
-		return caption
+		return ""
 	}
-	unstarted := " Never started"
+	unstarted := "Never started"
 	if slices.ContainsFunc(all, func(w waits) bool { return w.cutOff != nil }) {
-		unstarted = " Not started by until"
+		unstarted = "Not started by until"
 	}
-	return caption + unstarted + ", so the line ends below 100%: " + text.List(missing) + "."
+	return unstarted + ", so the line ends below 100%: " + few(missing) + "."
 }
 
 // A subset is the jobs of one line.
@@ -320,7 +306,7 @@ func mostFrequent(all [][]job, nameOf func(*job) string) (names []string) {
 }
 
 // labelBelow keeps the labels of the X axis of the lowest panels only.
-func labelBelow(c *figure.Chart) *figure.Chart {
+func labelBelow(c *Chart) *Chart {
 	columns := max(1, c.Columns)
 	for i := 0; i+columns < len(c.Panels); i++ {
 		c.Panels[i].X.Label = ""

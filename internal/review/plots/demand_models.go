@@ -72,8 +72,11 @@ func largestFirst(models []string, gpus map[string]float64) []string {
 }
 
 // demandByModel has a row of panels for each model, and in it one for each run. The models of a single run form a grid.
-func demandByModel(runs []Run, ofRuns [][]metrics.ModelDemand) *figure.Chart {
-	c := &figure.Chart{Title: demandByModelTitle, Columns: len(runs)}
+func demandByModel(in *runSet, ofRuns [][]metrics.ModelDemand) *Chart {
+	runs := in.Runs
+	c := in.chartOfTables(demandByModelTitle, "")
+	c.Columns = len(runs)
+
 	var timelines []*timeline[amounts]
 	for _, model := range drawnModels(ofRuns) {
 		var row []figure.Panel
@@ -95,11 +98,12 @@ func demandByModel(runs []Run, ofRuns [][]metrics.ModelDemand) *figure.Chart {
 		c.Panels = append(c.Panels, row...)
 	}
 
-	c.Caption = demandCaption(timelines) + " A job waits in the panel of the model that it needs."
 	if len(runs) == 1 {
 		c.Columns = grid(len(c.Panels))
-		c.Caption = "All panels show " + runs[0].titleLabel() + ". " + c.Caption
+		c.remark("All panels show " + runs[0].titleLabel() + ".")
 	}
+	explainDemand(c, timelines)
+	c.explain("A job waits in the panel of the model that it needs.")
 	return labelBelow(c)
 }
 

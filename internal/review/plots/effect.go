@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -20,17 +19,17 @@ import (
 
 // EffectCharts are those that open the page of a what-if. Teams and Demand may be nil.
 type EffectCharts struct {
-	Figures, Teams, Demand *figure.Chart
+	Figures, Teams, Demand *Chart
 
 	hasOutage bool
 }
 
 // InOrder puts the chart first that shows the effect best. Of an outage, that is the time line.
-func (c *EffectCharts) InOrder() []*figure.Chart {
+func (c *EffectCharts) InOrder() []*Chart {
 	if c.hasOutage {
-		return []*figure.Chart{c.Demand, c.Figures, c.Teams}
+		return []*Chart{c.Demand, c.Figures, c.Teams}
 	}
-	return []*figure.Chart{c.Figures, c.Teams, c.Demand}
+	return []*Chart{c.Figures, c.Teams, c.Demand}
 }
 
 // EffectOfRuns draws the effect among some stored runs. It fails if their tables are damaged.
@@ -80,7 +79,6 @@ func effectCharts(e *ranking.Effect, sides []ranking.EffectSide, pair []Run) (*E
 	if err != nil || c.Demand == nil {
 		return c, err
 	}
-	c.Demand.Caption = sentences(c.Demand.Caption, "Each panel is the first replay.")
 
 	if mayHaveOutage(e) {
 		c.hasOutage = markOutage(c.Demand)
@@ -100,8 +98,8 @@ func mayHaveOutage(e *ranking.Effect) bool {
 	return hasOtherNodes && !setupOf(after).RandomFailures
 }
 
-// askedBars draws a metric for the sides of a sweep's effect, which include today even if no cell has it.
-func askedBars(r *sweep.Review, m *sweep.Measure) figure.Panel {
+// askedEffect draws a metric for the sides of a sweep's effect, which include today even if no cell has it.
+func askedEffect(r *sweep.Review, m *sweep.Measure) *Chart {
 	sides := r.EffectSides()
 	layer := policySeries{style: todayStyle}.layer(m, lists.Map(sides, r.SetupOfSide), m.Text)
 	layer.Colors = colorsOfSides(len(sides))
@@ -110,11 +108,14 @@ func askedBars(r *sweep.Review, m *sweep.Measure) figure.Panel {
 	p := figure.Panel{X: figure.Axis{Label: m.Title, Min: m.Floor, Max: max(top, m.Floor+0.5), Format: m.Format}}
 	if m.IsTime {
 		top = max(top, time.Minute.Seconds())
-		p.X = timeUnit(top).axis(m.Title, top)
+		p.X = secondsAxis(m.Title, top)
 	}
 	names := lists.Map(sides, func(s ranking.EffectSide) string { return s.Name })
 	p.Bars = &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
-	return p
+
+	c := fittedChart(titleBy(m.Title, r.Dimensions), definitionOf(r, m), p)
+	setBasisOfSweep(c, r, m)
+	return c
 }
 
 // colorsOfSides gives today, which is the first side, and the what-ifs the colours that they have in the chart of the teams.
@@ -125,19 +126,19 @@ func colorsOfSides(n int) []figure.Color {
 }
 
 // effectBars has a panel for each figure of the headline.
-func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *figure.Chart {
+func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 	panel := func(title string, seconds func(ranking.EffectSide) *float64, words func(ranking.EffectSide) string) figure.Panel {
 		layer := figure.Layer{Color: figure.Style(todayStyle), Colors: colorsOfSides(len(sides)), Texts: lists.Map(sides, words)}
 		layer.Values = lists.Map(sides, func(s ranking.EffectSide) float64 { return file.Or(seconds(s), 0) })
 		top := max(time.Minute.Seconds(), slices.Max(layer.Values))
 		bars := &figure.Bars{Grouped: true, Categories: make([]string, len(sides)), Layers: []figure.Layer{layer}}
-		return figure.Panel{Title: title, X: timeUnit(top).axis("", top), Bars: bars}
+		return figure.Panel{Title: title, X: secondsAxis("", top), Bars: bars}
 	}
 	waits := panel(e.After.WaitTitle(), func(s ranking.EffectSide) *float64 { return s.P95WaitSeconds }, ranking.EffectSide.WaitText)
 	delays := panel("work delay", func(s ranking.EffectSide) *float64 { return s.WorkDelaySeconds }, ranking.EffectSide.DelayText)
 	waits.Bars.Categories = lists.Map(sides, func(s ranking.EffectSide) string { return s.Name })
 
-	caption := sentences(ranking.DelayLegend, meansOf(e))
+	caption := ranking.DelayLegend
 	if e.After.ExpectedWait != nil {
 		caption = sentences(caption, sweep.ExpectedLegend)
 	}
@@ -154,15 +155,19 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *figure.Chart {
 
 	c := fittedChart("The wait and the delay", caption, panels...)
 	c.Columns = len(panels)
+	c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
+	if e.After.ExpectedWait == nil {
+		c.finding = p95Waits.among(rowsOfEffect(e))
+	}
 	return c
 }
 
-func meansOf(e *ranking.Effect) string {
-	return cmp.Or(ranking.MeansLegend([]*ranking.Candidate{e.After.Setup}), "Each value is that of one replay.")
+func rowsOfEffect(e *ranking.Effect) []row {
+	return []row{{e.After.Setup, "with " + e.Change}, {e.Before.Setup, e.Before.Name}}
 }
 
 // effectTeams has the job delays that the headline quotes.
-func effectTeams(e *ranking.Effect) *figure.Chart {
+func effectTeams(e *ranking.Effect) *Chart {
 	if e.After.Setup.Runs[0].Teams == nil {
 		return nil
 	}
@@ -171,11 +176,12 @@ func effectTeams(e *ranking.Effect) *figure.Chart {
 	}
 	rows := []teamRow{row(e.Before, todayStyle), row(e.After, decidedStyle)}
 
-	caption := "The waits and delays are means over any replays and seeds, and no record corrects them."
+	c := teamChart(rows)
 	if e.TeamsHaveOneReplay() {
-		caption = "The waits are those of one replay, and no record corrects them."
+		c.showsFirstOf(len(e.Before.Setup.Runs[0].Replays))
+	} else {
+		c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
 	}
-	c := teamChart(teamsTitle, caption, rows)
 	addJobDelays(c, rows)
 	return c
 }

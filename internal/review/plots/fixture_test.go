@@ -136,7 +136,15 @@ func try(kind string, in *Input, o Options) (*figure.Chart, error) {
 	if err != nil {
 		return nil, err
 	}
-	return k.Draw(in, o)
+	slide, err := k.Draw(in, o)
+	if err != nil {
+		return nil, err
+	}
+
+	// The title is that of the slide, and the caption is whole.
+	c := slide.Alone()
+	c.Caption = slide.Chart.Caption
+	return c, nil
 }
 
 // points formats the points of a named line.

@@ -2,34 +2,19 @@ package plots
 
 import (
 	"cmp"
-	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
 )
 
-// titleValue is one run's formatted value in a title. A lower rank is better.
-type titleValue struct {
-	label, text string
-	rank        float64
-}
-
-// listValues lists up to three values, best first, or else the best and the worst.
-func listValues(all []titleValue) string {
-	all = slices.Clone(all)
-	slices.SortStableFunc(all, func(a, b titleValue) int { return cmp.Compare(a.rank, b.rank) })
-	one := func(s titleValue) string { return s.text + " under " + s.label }
-	if len(all) > 3 {
-		return fmt.Sprintf("%s, %s (best and worst of %d)", one(all[0]), one(all[len(all)-1]), len(all))
-	}
-	return strings.Join(lists.Map(all, one), ", ")
-}
+// This file has the formats of ticks and shares. A result has the format of the answer's table.
 
 // percent formats a fraction, with one decimal below 10% and above 99%.
 func percent(part float64) string {
@@ -53,12 +38,31 @@ func number(v float64) string {
 	return s
 }
 
-// span writes seconds as the tables do, and 0 without a unit.
-func span(seconds float64) string {
+// exactTime writes a tick or a target in the unit that a table would have. If that needs two decimals, it takes a smaller one.
+func exactTime(seconds float64) string {
+	const minute, hour, day = 60, 3600, 86400
+	units := []struct {
+		from, size float64
+		symbol     string
+	}{{2 * day, day, "d"}, {hour, hour, "h"}, {minute, minute, "m"}}
+
+	for _, u := range units {
+		if seconds >= u.from && math.Mod(10*seconds, u.size) == 0 {
+			return number(seconds/u.size) + u.symbol
+		}
+	}
 	if seconds == 0 {
 		return "0"
 	}
-	return tableprint.Duration(seconds)
+	return number(seconds) + "s"
+}
+
+// leastSeconds is the shortest axis of a time, on which fractions of a second look as small as they are.
+const leastSeconds = 10
+
+// secondsAxis begins at 0.
+func secondsAxis(label string, end float64) figure.Axis {
+	return figure.Axis{Label: label, Max: end, Scale: figure.Seconds, Format: exactTime}
 }
 
 // waited writes seconds, and +Inf as never.
@@ -66,7 +70,41 @@ func waited(seconds float64) string {
 	if math.IsInf(seconds, 1) {
 		return "never"
 	}
-	return tableprint.Duration(seconds)
+	return tableprint.Rounded(seconds)
+}
+
+func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
+
+// few lists some names for a title or a caption, and counts those beyond the third.
+func few(names []string) string {
+	const most = 3
+	if len(names) <= most {
+		return text.List(names)
+	}
+	return text.Few(names, most)
+}
+
+// titleBy names what is drawn, and along which settings.
+func titleBy(what string, axes []*sweep.Dimension) string {
+	settings := lists.Filter(axes, func(d *sweep.Dimension) bool { return !d.IsPolicy() })
+	if settings == nil {
+		return upper(what)
+	}
+	return upper(what) + " by " + text.List(lists.Map(settings, func(d *sweep.Dimension) string { return d.Title }))
+}
+
+// legendSentence takes an entry of a grid's legend.
+func legendSentence(entry string) string { return upper(strings.TrimSuffix(entry, ".")) + "." }
+
+// gapRemark takes the words that a grid has in the place of some figures.
+func gapRemark(words []string) string {
+	words = lists.Distinct(lists.Map(words, func(word string) string {
+		if word == tableprint.None {
+			return "no value"
+		}
+		return word
+	}))
+	return "A gap stands for: " + few(words) + "."
 }
 
 // latest is the last end of the measurement windows of some runs, in seconds. After it a cluster only drains.
@@ -79,12 +117,23 @@ func latest(runs []Run) float64 {
 	return end
 }
 
-// grid returns the number of columns for a number of panels.
+// grid returns the number of columns for some panels over time, which need the width.
 func grid(panels int) int {
-	if panels > 3 {
+	switch {
+	case panels > 6:
+		return 3
+	case panels > 3:
 		return 2
 	}
 	return 1
+}
+
+// across returns the number of columns for some panels that may be about square.
+func across(panels int) int {
+	if panels == 4 {
+		return 2
+	}
+	return min(3, max(1, panels))
 }
 
 // caveat names, for a title, the verdicts under which a number can look good only because work was

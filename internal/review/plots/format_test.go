@@ -10,22 +10,13 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
-func TestListValues(t *testing.T) {
-	all := []titleValue{{"a", "3m", 180}, {"b", "1m", 60}, {"c", "never", math.Inf(1)}, {"d", "2m", 120}}
-	for n, want := range []string{"", "3m under a", "1m under b, 3m under a", "1m under b, 3m under a, never under c", "1m under b, never under c (best and worst of 4)"} {
-		wantText(t, fmt.Sprint(n), listValues(all[:n]), want)
-	}
-	if all[0].label != "a" {
-		t.Error("the list was sorted in place")
-	}
-}
-
 func TestNumbers(t *testing.T) {
 	for _, c := range []struct{ got, want string }{
 		{percent(0), "0%"}, {percent(0.0004), "0%"}, {percent(0.007), "0.7%"}, {percent(0.0899), "9%"}, {percent(0.123), "12%"}, {percent(0.996), "99.6%"}, {percent(1), "100%"},
 		{number(0), "0"}, {number(1234567), "1,234,567"}, {number(-1234), "-1,234"}, {number(-123), "-123"}, {number(3.14159), "3.14"}, {number(0.12345), "0.123"}, {number(99.95), "100"}, {number(123.4), "123"}, {number(2.5), "2.5"},
 		{tableprint.GPUs(1), "1 GPU"}, {tableprint.GPUs(0.5), "0.5 GPUs"},
-		{span(0), "0"}, {span(90), "1m30s"}, {waited(math.Inf(1)), "never"}, {waited(0), "0s"},
+		{exactTime(0), "0"}, {exactTime(90), "1.5m"}, {exactTime(4500), "75m"}, {exactTime(36 * 3600), "36h"}, {exactTime(60 * 3600), "2.5d"},
+		{waited(math.Inf(1)), "never"}, {waited(0), "0s"},
 	} {
 		if c.got != c.want {
 			t.Errorf("%q, want %q", c.got, c.want)
@@ -43,7 +34,7 @@ func TestLabelsOfMetrics(t *testing.T) {
 		if !ok {
 			t.Fatal(name)
 		}
-		wantText(t, name, label(m), want)
+		wantText(t, name, axisLabel(m), want)
 	}
 }
 
@@ -57,9 +48,9 @@ func TestLabelled(t *testing.T) {
 		want string
 	}{
 		{[]*rundir.Run{run("a/gang", "gang", 1), run("a/per-pod", "per-pod", 1)}, "[gang per-pod]"},
-		{[]*rundir.Run{run("a/gang", "gang", 1), run("b/gang", "gang", 2), run("b/x", "x", 2)}, "[gang (seed 1) gang (seed 2) x]"},
-		{[]*rundir.Run{run("a/gang", "gang", 1), run("b/gang", "gang", 1)}, "[gang (a) gang (b)]"},
-		{[]*rundir.Run{run("a/x/gang", "gang", 1), run("b/x/gang", "gang", 1)}, "[gang (a/x/gang) gang (b/x/gang)]"},
+		{[]*rundir.Run{run("a/gang", "gang", 1), run("b/gang", "gang", 2), run("b/x", "x", 2)}, "[Kueue (seed 1) Kueue (seed 2) x]"},
+		{[]*rundir.Run{run("a/gang", "gang", 1), run("b/gang", "gang", 1)}, "[Kueue (a) Kueue (b)]"},
+		{[]*rundir.Run{run("a/x/gang", "gang", 1), run("b/x/gang", "gang", 1)}, "[Kueue (a/x/gang) Kueue (b/x/gang)]"},
 	} {
 		var got []string
 		for _, r := range labelled(c.runs) {

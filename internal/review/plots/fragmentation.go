@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -63,7 +64,7 @@ func downsamplePoints(points []figure.Point) []figure.Point {
 }
 
 // fragmentation draws all levels of one run, or one level of several.
-func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
+func fragmentation(in *runSet, o *Options) (*Chart, error) {
 	all, err := readEach(in, readSamples)
 	if err != nil {
 		return nil, err
@@ -76,7 +77,7 @@ func fragmentation(in *Input, o *Options) (*figure.Chart, error) {
 		return nil, fmt.Errorf("no level %q: expected one of %s", o.Level, text.ListAndHint(o.Level, levels))
 	}
 	if len(in.Runs) == 1 && o.Level == "" {
-		return labelBelow(fromExport(levelsChart(all[0], levels, in.Runs[0].Label), in.Runs)), nil
+		return labelBelow(fromExport(levelsChart(in, all[0], levels), in.Runs)), nil
 	}
 	level := cmp.Or(o.Level, levels[max(0, len(levels)-2)])
 	return labelBelow(fromExport(runsChart(in, all, level), in.Runs)), nil
@@ -91,7 +92,7 @@ func startOfExport(r Run) float64 {
 }
 
 // fromExport begins the axes of a chart at the earliest startOfExport.
-func fromExport(c *figure.Chart, runs []Run) *figure.Chart {
+func fromExport(c *Chart, runs []Run) *Chart {
 	for i := range c.Panels {
 		c.Panels[i].X.Min = slices.Min(lists.Map(runs, startOfExport))
 	}
@@ -102,7 +103,7 @@ const sampledCaption = "Sampled after the last decision of an instant. A gang fi
 	"free GPUs are unusable in domains that fit no waiting gang, and on hosts that fit no waiting pod."
 
 // levelsChart draws one run with a line per level. Of identical levels it keeps the widest.
-func levelsChart(all *samples, levels []string, label string) *figure.Chart {
+func levelsChart(in *runSet, all *samples, levels []string) *Chart {
 	largest, unusable := seriesPanel("largest gang that would fit"), seriesPanel("free and unusable GPUs")
 	wider := all.of("largest_gang", "")
 	largest.Lines = []figure.Line{{Name: "in the cluster", Points: wider, Style: 7}}
@@ -117,12 +118,23 @@ func levelsChart(all *samples, levels []string, label string) *figure.Chart {
 	}
 	unusable.Lines = append(unusable.Lines, figure.Line{Name: "by a typical pod (FGD)", Points: all.of("fgd", ""), Style: len(levels) + 1})
 	unusable.Stack = areaOf("total free", all.of("free", ""))
-	c := &figure.Chart{Panels: []figure.Panel{largest, unusable}, Caption: "Policy " + label + ". " + sampledCaption}
+
+	c := in.chartOfTables(fragmentationTitle, sampledCaption)
+	c.Panels = []figure.Panel{largest, unusable}
+
 	level := levels[max(0, len(levels)-2)]
-	c.Title = fmt.Sprintf("Of %s free GPUs on average, %s are in a %s that fits no waiting gang; the largest gang that would fit into one has %s",
-		number(math.Round(mean(all.of("free", "")))), number(math.Round(mean(all.of("unusable", level)))), level, tableprint.GPUs(math.Round(mean(all.of("largest_gang", level)))))
+	free, useless := mean(all.of("free", "")), mean(all.of("unusable", level))
+	amount := "Most"
+	if !(useless > free/2) {
+		amount = "At most half of the"
+	}
+	c.state(fmt.Sprintf("%s free GPUs are in a %s that fits no waiting gang, %s.", amount, level, in.Runs[0].row.where),
+		fmt.Sprintf("On average, those are %s of %s, and the largest gang that would fit into one has %s.",
+			number(math.Round(useless)), number(math.Round(free)), tableprint.GPUs(math.Round(mean(all.of("largest_gang", level))))))
 	return c
 }
+
+const fragmentationTitle = "Fragmentation over time"
 
 // areaOf returns the area under a step function of the samples.
 func areaOf(name string, points []figure.Point) *figure.Stack {
@@ -140,7 +152,7 @@ func areaOf(name string, points []figure.Point) *figure.Stack {
 }
 
 // runsChart draws one level with a line per run.
-func runsChart(in *Input, all []*samples, level string) *figure.Chart {
+func runsChart(in *runSet, all []*samples, level string) *Chart {
 	panels := []figure.Panel{
 		seriesPanel("largest gang that would fit into one " + level),
 		seriesPanel("free, in a " + level + " that fits no waiting gang"),
@@ -149,16 +161,31 @@ func runsChart(in *Input, all []*samples, level string) *figure.Chart {
 	if level == "host" {
 		panels[1].Title = "free, on hosts where no waiting pod fits (stranded)"
 	}
-	var entries []titleValue
+	var largest []reading
 	for i, s := range all {
 		for k, points := range [][]figure.Point{s.of("largest_gang", level), s.of("unusable", level), s.of("fgd", "")} {
 			panels[k].Lines = append(panels[k].Lines, figure.Line{Name: in.Runs[i].Label, Points: points})
 		}
-		if m := mean(s.of("largest_gang", level)); !math.IsNaN(m) {
-			entries = append(entries, titleValue{in.Runs[i].Label, tableprint.GPUs(math.Round(m)), -m})
-		}
+		gpus := mean(s.of("largest_gang", level))
+		largest = append(largest, reading{row: in.Runs[i].row, text: tableprint.GPUs(math.Round(gpus)), value: gpus})
 	}
-	return &figure.Chart{Panels: panels, Title: "Largest gang that fits into one " + level + ", on average: " + listValues(entries), Caption: sampledCaption}
+
+	c := in.chartOfTables(fragmentationTitle, sampledCaption)
+	c.Panels = panels
+
+	// No brief has these figures, so they follow the title.
+	q := quantity{name: "largest gang that fits into one " + level, verb: "averages", differs: func(a, b reading) bool { return ranking.DifferByATenth(a.value, b.value) }}
+	switch compared := q.compare(largest); {
+	case compared.isLevel:
+		c.state("Gangs of about the same size fit into one " + level + " " + whereAll(in.rows()) + ".")
+	case len(compared.readings) == 2:
+		most, least := slices.MaxFunc(compared.readings, byValue), slices.MinFunc(compared.readings, byValue)
+		c.state("Larger gangs fit into one " + level + " " + most.where + " than " + least.where + ".")
+		c.finding = followedBy(c.finding, compared.sentences(""))
+	default:
+		c.finding = compared.sentences("")
+	}
+	return c
 }
 
 func seriesPanel(title string) figure.Panel {

@@ -2,6 +2,7 @@ package plots
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"math"
 	"slices"
@@ -15,116 +16,144 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// candidate is one cluster size under one policy, with its cost and metric value.
+// candidate is one cluster size under one policy, with its cost and its figure.
 type candidate struct {
-	seriesName    string
+	setup         *sweep.Setup
 	gpus, cost, y float64
-	neverFit      float64 // jobs, averaged over the seeds
-	caveat        string
-	bound         string // see table.bound
-	excluded      bool   // another size of the series fits more jobs
+	excluded      bool // it leaves jobs undone that another size finishes
 }
 
-// frontier draws a metric against cluster size or cost, per policy.
-func frontier(in *Input, o *Options) (*figure.Chart, error) {
-	o.Metric = cmp.Or(o.Metric, defaultMetric)
-	t, err := newTable(in, o)
+// frontier draws a figure against the size or the cost of the cluster. Only setups with the same jobs and network compete, so each
+// combination of the further axes has a panel.
+func frontier(in *Input, o *Options) (Slide, error) {
+	d, gpus, err := frontierDrawing(in, o)
 	if err != nil {
-		return nil, err
+		return Slide{}, err
 	}
-	over := seeds{}
-	candidates, err := t.candidates(o.Cost, &over)
+
+	m, s := d.measure, arranged(d.Review, d.Shown(), d.along)
+	s.packed = nil
+	c := s.chart(d.GridTitle(m), "Rings: no other point is better at the same or a lower cost. "+definitionOf(d.Review, m))
+	y := s.scaleWith(m, levelOf(d, o.Target))
+	y.Label = d.GridTitle(m)
+
+	var ends []*sweep.Setup
+	for _, group := range sweep.Groups(s.shown, s.further...) {
+		p := figure.Panel{Title: s.describe(group[0], s.further), Y: y, Guides: s.guides()}
+		p.X, p.Uprights = costAxis(in.Sweep.Today, o.Cost)
+
+		var rings []candidate
+		p.Lines, rings = s.frontierLines(m, group, gpus, o.Cost)
+		if rings != nil && (ends == nil || group[0].Agrees(d.Base, s.further...)) {
+			ends = lists.Distinct([]*sweep.Setup{rings[0].setup, rings[len(rings)-1].setup})
+		}
+		c.Panels = append(c.Panels, p)
+	}
+
+	s.nameGaps(c, m)
+	setBasisOfSweep(c, d.Review, m)
+	d.isOfAnswer = false // the title has the two ends of the frontier
+	return d.slideOf(arrange(c), ends), nil
+}
+
+// frontierDrawing also returns the GPUs of each cell, by its folder.
+func frontierDrawing(in *Input, o *Options) (d *drawing, gpus map[string]float64, err error) {
+	d, err = measuredDrawing(in, o)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	p := figure.Panel{X: figure.Axis{Label: "GPUs", Format: number}}
-	if o.Cost > 0 {
-		p.X.Label = fmt.Sprintf("cost of 30 days, at %s per GPU-hour", number(o.Cost))
+	switch m := d.measure.Metric; {
+	case m == nil || m.Better == report.Lower:
+	case d.isOfAnswer:
+		d.use(p95Wait)
+	default:
+		return nil, nil, fmt.Errorf("%s: expected a metric for which lower is better", m.Name)
 	}
-	var never []string
-	p.Lines, never = candidateLines(candidates)
-	if err := tooMany(len(p.Lines), "lines"); err != nil {
-		return nil, err
-	}
-	values := lists.Map(candidates, func(c candidate) float64 { return c.y })
-	p.Y = metricAxis(t.metric, values)
-	t.markTarget(&p, o.Target)
-	if t.Today != nil {
-		today := figure.Upright{X: t.Today.GPUs, Text: "today: " + tableprint.GPUs(t.Today.GPUs)}
-		if o.Cost > 0 {
-			today.X = metrics.MonthlyCost(t.Today.GPUs, o.Cost)
+
+	gpus = map[string]float64{}
+	for _, c := range d.selection.Cells {
+		if gpus[c.Dir], err = sized(c); err != nil {
+			return nil, nil, err
 		}
-		p.Uprights = []figure.Upright{today}
 	}
-	caption := "Rings: no other point is better at the same or a lower cost. " + t.caption(&over, false) + t.notDrawn(never)
-	if slices.ContainsFunc(candidates, func(c candidate) bool { return c.excluded }) {
-		caption += " A size has no ring if jobs never fit there that fit another size."
+	axes := sizeAxes(in.Sweep, d.selection.Cells, gpus)
+	if axes == nil {
+		return nil, nil, errors.New("expected a sweep in which the number of GPUs varies")
 	}
-	return &figure.Chart{Title: t.frontierTitle(candidates), Panels: []figure.Panel{p}, Caption: caption}, nil
+	return d, gpus, d.layOut(in.Sweep, axes, "lines")
 }
 
-// candidateLines returns a line per policy with rings on the Pareto front, and the infinite points.
-func candidateLines(candidates []candidate) (lines []figure.Line, never []string) {
-	for i, of := range candidates {
-		if i == 0 || of.seriesName != candidates[i-1].seriesName {
-			lines = append(lines, figure.Line{Name: of.seriesName})
-		}
-		l := &lines[len(lines)-1]
-		l.Points = append(l.Points, figure.Point{X: of.cost, Y: of.y})
-		if math.IsInf(of.y, 1) {
-			never = append(never, under(withBound(tableprint.GPUs(of.gpus), of.bound), of.seriesName))
-		}
-		if !dominated(of, candidates) {
-			l.Marks = append(l.Marks, figure.Point{X: of.cost, Y: of.y})
-			l.Texts = append(l.Texts, tableprint.GPUs(of.gpus))
-		}
+// costAxis is one of GPUs if the price of a GPU-hour is 0. today may be nil.
+func costAxis(today *sweep.Today, price float64) (a figure.Axis, rules []figure.Upright) {
+	a = figure.Axis{Label: "GPUs", Format: number}
+	if price > 0 {
+		a.Label = fmt.Sprintf("cost of 30 days, at %s per GPU-hour", number(price))
 	}
-	return lines, never
+	if today != nil {
+		rules = []figure.Upright{{X: costOf(today.GPUs, price), Text: "today: " + tableprint.GPUs(today.GPUs)}}
+	}
+	return a, rules
 }
 
-// candidates lists a sweep's clusters by policy and cost, aggregated over seeds.
-func (t *table) candidates(price float64, over *seeds) (candidates []candidate, err error) {
-	if t.metric.Better != report.Lower {
-		return nil, fmt.Errorf("%s: expected a metric for which lower is better", t.metric.Name)
+func costOf(gpus, price float64) float64 {
+	if price > 0 {
+		return metrics.MonthlyCost(gpus, price)
 	}
-	sizes := map[*sweep.Cell]float64{}
-	for _, c := range t.cells {
-		if sizes[c], err = sized(c); err != nil {
-			return nil, err
-		}
-	}
-	axes := t.sizeAxes(sizes)
-	if len(axes) == 0 {
-		return nil, fmt.Errorf("expected a sweep in which the number of GPUs varies")
-	}
-	names, groups := lists.Keyed(t.cells, func(c *sweep.Cell) string { return t.rest(c, axes) })
-	for _, name := range names {
-		some := t.candidatesOf(name, groups[name], func(c *sweep.Cell) float64 { return sizes[c] }, axes, over)
-		for i := range some {
-			if some[i].cost = some[i].gpus; price > 0 {
-				some[i].cost = metrics.MonthlyCost(some[i].gpus, price)
+	return gpus
+}
+
+// frontierLines returns a line for each series among some setups, and the candidates that have rings, the cheapest first.
+func (s *arrangement) frontierLines(m *sweep.Measure, setups []*sweep.Setup, gpus map[string]float64, price float64) (lines []figure.Line, rings []candidate) {
+	byCost := func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) }
+	neverFit := func(c candidate) float64 { return c.setup.Amount("verdicts.never_fits") }
+
+	series := s.series()
+	ofSeries := make([][]candidate, len(series))
+	for i, one := range series {
+		for _, place := range sweep.Groups(setups, s.x...) {
+			if setup := s.setupOf(one, place); setup != nil {
+				size := gpus[setup.FirstCell().Dir]
+				ofSeries[i] = append(ofSeries[i], candidate{setup: setup, gpus: size, cost: costOf(size, price), y: s.GridValue(m, setup)})
 			}
 		}
-		slices.SortStableFunc(some, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })
-		candidates = append(candidates, some...)
-	}
-	return candidates, nil
-}
-
-// candidatesOf returns one policy's candidates without their costs.
-func (t *table) candidatesOf(name string, cells []*sweep.Cell, size func(*sweep.Cell) float64, axes []int, over *seeds) (some []candidate) {
-	for _, place := range lists.GroupBy(cells, func(c *sweep.Cell) string { return fmt.Sprint(t.valuesOn(c, axes)) }) {
-		over.observe(place)
-		if median, _, ok := t.centre(place); ok {
-			runs := sweep.Values(place)
-			some = append(some, candidate{seriesName: name, gpus: size(place[0]), y: median,
-				neverFit: sumMetric(runs, "verdicts.never_fits") / float64(len(runs)), caveat: caveat(runs...), bound: t.bound(place)})
+		slices.SortStableFunc(ofSeries[i], byCost)
+		for k, c := range ofSeries[i] {
+			fitsMore := func(other candidate) bool { return neverFit(other) < neverFit(c) }
+			ofSeries[i][k].excluded = c.setup.Fault != "" || slices.ContainsFunc(ofSeries[i], fitsMore)
 		}
 	}
-	for i := range some {
-		some[i].excluded = slices.ContainsFunc(some, func(o candidate) bool { return o.neverFit < some[i].neverFit })
+
+	all := slices.Concat(ofSeries...)
+	for i, one := range series {
+		line := figure.Line{Name: one.name, Style: one.style + 1, Bold: one.isBold}
+		var apart []figure.Point
+		for _, c := range ofSeries[i] {
+			at := figure.Point{X: c.cost, Y: c.y}
+			if !dominated(c, all) {
+				line.Marks, line.Texts = append(line.Marks, at), append(line.Texts, tableprint.GPUs(c.gpus))
+				rings = append(rings, c)
+			}
+
+			// A line through all mixes of nodes would zigzag, so the worse mixes are single dots.
+			if len(s.x) > 1 && dominated(c, ofSeries[i]) {
+				apart = append(apart, figure.Point{Y: math.NaN(), X: at.X}, at)
+			} else {
+				line.Points = append(line.Points, at)
+			}
+		}
+		line.Points = append(line.Points, apart...)
+		lines = append(lines, line)
 	}
-	return some
+	slices.SortStableFunc(rings, byCost)
+	return lines, rings
+}
+
+// dominated reports whether o is excluded, has no number, or is Pareto-dominated in cost and value.
+func dominated(o candidate, all []candidate) bool {
+	isBetter := func(a candidate) bool {
+		return !a.excluded && a.cost <= o.cost && a.y <= o.y && (a.cost < o.cost || a.y < o.y)
+	}
+	return o.excluded || math.IsInf(o.y, 1) || math.IsNaN(o.y) || slices.ContainsFunc(all, isBetter)
 }
 
 // sized is a variable so that tests can replace it.
@@ -151,45 +180,15 @@ func sizeOf(c *sweep.Cell) (float64, error) {
 }
 
 // sizeAxes returns the axes that change the GPU count when all others are fixed.
-func (t *table) sizeAxes(sizes map[*sweep.Cell]float64) (axes []int) {
-	for i := range t.Axes {
-		if !t.varies[i] || t.isSeed(i) || t.isPolicy(i) {
-			continue
-		}
-		for _, cells := range sweep.RowsOf(t.cells, i) {
-			if slices.ContainsFunc(cells, func(c *sweep.Cell) bool { return sizes[c] != sizes[cells[0]] }) {
-				axes = append(axes, i)
-				break
-			}
+func sizeAxes(s *sweep.Sweep, cells []*sweep.Cell, gpus map[string]float64) (axes []int) {
+	changesSize := func(line []*sweep.Cell) bool {
+		return slices.ContainsFunc(line, func(c *sweep.Cell) bool { return gpus[c.Dir] != gpus[line[0].Dir] })
+	}
+	for axis := range s.Axes {
+		isSetting := !isSeed(&s.Axes[axis]) && axis != s.Axis("policy")
+		if isSetting && slices.ContainsFunc(sweep.RowsOf(cells, axis), changesSize) {
+			axes = append(axes, axis)
 		}
 	}
 	return axes
-}
-
-func (t *table) valuesOn(c *sweep.Cell, axes []int) []int {
-	return lists.Map(axes, func(i int) int { return c.At[i] })
-}
-
-// dominated reports whether o is excluded, infinite or Pareto-dominated in cost and value.
-func dominated(o candidate, all []candidate) bool {
-	return slices.ContainsFunc(all, func(a candidate) bool {
-		return !a.excluded && a.cost <= o.cost && a.y <= o.y && (a.cost < o.cost || a.y < o.y)
-	}) || o.excluded || math.IsInf(o.y, 1)
-}
-
-// frontierTitle states both ends of the frontier.
-func (t *table) frontierTitle(candidates []candidate) string {
-	on := lists.Filter(candidates, func(c candidate) bool { return !dominated(c, candidates) })
-	slices.SortStableFunc(on, func(a, b candidate) int { return cmp.Compare(a.cost, b.cost) })
-	if len(on) == 0 {
-		return upper(title(t.metric)) + ": " + t.infinity() + ", at every size"
-	}
-	first, last := on[0], on[len(on)-1]
-	describe := func(o candidate) string {
-		return formatValue(t.metric, o.y) + " with " + under(tableprint.GPUs(o.gpus), o.seriesName) + o.caveat
-	}
-	if first == last {
-		return upper(title(t.metric)) + ": " + describe(first) + ", and no cluster is better"
-	}
-	return upper(title(t.metric)) + ": from " + describe(first) + " to " + describe(last)
 }

@@ -46,7 +46,7 @@ func TestDeterminismOfEveryKind(t *testing.T) {
 	sized = func(c *sweep.Cell) (float64, error) { return []float64{32, 64, 128}[c.At[0]], nil }
 	for i := range kinds {
 		in, o := smallRuns(), Options{}
-		if kinds[i].Sweep {
+		if kinds[i].drawRuns == nil {
 			in = smallSweep()
 		}
 		if kinds[i].Name == "frontier" {

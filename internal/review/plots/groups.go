@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/report/figure"
@@ -14,7 +15,7 @@ import (
 const recorded = "recorded"
 
 // backtest draws, for each gang size, the waits of the log beside those of each run.
-func backtest(in *Input, _ *Options) (*figure.Chart, error) {
+func backtest(in *runSet, _ *Options) (*Chart, error) {
 	jobs, err := readAllJobs(in)
 	if err != nil {
 		return nil, err
@@ -41,23 +42,31 @@ func backtest(in *Input, _ *Options) (*figure.Chart, error) {
 	}
 	all := series(func(*job) bool { return true })
 	if len(all[0].values) == 0 {
-		return &figure.Chart{Title: "No job has a recorded wait", Caption: "A backtest needs a log with start times.",
-			Panels: []figure.Panel{{Empty: "the trace has no start times"}}}, nil
+		return fittedChart("No job has a recorded wait", "A backtest needs a log with start times.", figure.Panel{Empty: "the trace has no start times"}), nil
 	}
-	c := &figure.Chart{Title: waitTitle(all[1:]) + "; recorded p95: " + waited(all[0].quantile(95)), Caption: waitCaption(all)}
+
+	// The brief compares the jobs with GPUs, if the log has others too.
+	c := in.chartOfWaits("Recorded and simulated waits, by gang size", all)
+	logged := collect(recorded, log, func(j *job) bool { return j.gpus > 0 || in.Runs[0].Summary.GPUJobs == nil })
+	in.compare(c, p95Waits)
+	if len(logged.values) > 0 && c.finding != nil {
+		replayed := c.finding[0].Text
+		c.finding[0].Text = "The log's p95 wait was " + waited(logged.quantile(95)) + "; in the replay, " + strings.ToLower(replayed[:1]) + replayed[1:]
+	}
+
 	for _, size := range bySize(jobs) {
 		if part := series(size.has); len(part[0].values) > 0 {
-			p := waitPanel(part, longest(all))
+			p := waitPanel(part, waitRange(all))
 			p.Title = size.name + ", " + text.Count(len(part[0].values), "job")
 			c.Panels = append(c.Panels, p)
 		}
 	}
-	c.Columns = grid(len(c.Panels))
+	c.Columns = across(len(c.Panels))
 	return labelBelow(c), nil
 }
 
 // readTenants is readAllJobs with the teams and their GPU-hours.
-func readTenants(in *Input) ([][]job, error) {
+func readTenants(in *runSet) ([][]job, error) {
 	jobs, err := readAllJobs(in)
 	for i := range jobs {
 		t, err := in.Runs[i].Tables.Jobs("tenant", "useful_gpu_hours", "stall_locality_gpu_hours",
@@ -94,7 +103,7 @@ func byTenant(all [][]job) []subset {
 }
 
 // readModels is readAllJobs with the GPU model that each job needs.
-func readModels(in *Input) ([][]job, error) {
+func readModels(in *runSet) ([][]job, error) {
 	jobs, err := readAllJobs(in)
 	if err != nil {
 		return nil, err

@@ -4,11 +4,13 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/report"
 )
 
 func TestTenantsAndBacktest(t *testing.T) {
 	jobs := jobsOf(jobWithWait(0), jobWithWait(3600), jobWithWait(7200), jobWithWait(-1))
-	in := &Input{Runs: []Run{{Label: "gang", Tables: stored{jobs: jobs}}}}
+	in := &Input{Runs: []Run{{Label: "gang", Summary: &report.Summary{}, Tables: stored{jobs: jobs}}}}
 	c := drawn(t, "tenants", in, Options{})
 	hours, wait := c.Panels[0].Bars, c.Panels[1].Bars
 	if got := fmt.Sprint(hours.Categories, hours.Layers[0].Values, wait.Layers[0].Values); got != "[team-1 team-0] [16 8] [0 7200]" {

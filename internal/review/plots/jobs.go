@@ -60,7 +60,7 @@ func readJobs(r *Run) ([]job, error) {
 }
 
 // readEach reads a table of every run.
-func readEach[T any](in *Input, read func(*Run) (T, error)) ([]T, error) {
+func readEach[T any](in *runSet, read func(*Run) (T, error)) ([]T, error) {
 	all := make([]T, len(in.Runs))
 	for i := range in.Runs {
 		var err error
@@ -72,4 +72,4 @@ func readEach[T any](in *Input, read func(*Run) (T, error)) ([]T, error) {
 	return all, nil
 }
 
-func readAllJobs(in *Input) ([][]job, error) { return readEach(in, readJobs) }
+func readAllJobs(in *runSet) ([][]job, error) { return readEach(in, readJobs) }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"path/filepath"
 
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -47,7 +48,7 @@ func labelled(stored []*rundir.Run) []Run {
 		} {
 			seen := map[string]bool{}
 			for _, i := range of {
-				runs[i].Label = fmt.Sprintf("%s (%s)", label, mark(stored[i]))
+				runs[i].Label = fmt.Sprintf("%s (%s)", ranking.SchedulerOf(label), mark(stored[i]))
 				seen[runs[i].Label] = true
 			}
 			if len(seen) == len(of) {

@@ -23,7 +23,7 @@ type outage struct {
 
 // markOutage takes a chart of the demand with today's panel and that of a what-if, or with such a pair for each GPU model. It
 // reports whether the what-if has an outage.
-func markOutage(c *figure.Chart) (hasOutage bool) {
+func markOutage(c *Chart) (hasOutage bool) {
 	for pair := range slices.Chunk(c.Panels, 2) {
 		if markOutageIn(pair) {
 			hasOutage = true
@@ -31,7 +31,7 @@ func markOutage(c *figure.Chart) (hasOutage bool) {
 	}
 
 	if slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Uprights != nil }) {
-		c.Caption = sentences(c.Caption, "The queue has recovered once no more GPUs wait than today.")
+		c.explain("The queue has recovered once no more GPUs wait than today.")
 	}
 	return hasOutage
 }

@@ -10,6 +10,8 @@ import (
 	"pgregory.net/rapid"
 
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
@@ -17,91 +19,23 @@ import (
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
-// A wide positive range is logarithmic, and seconds are formatted as durations.
-func TestAxisOf(t *testing.T) {
+// Only finite positive values decide a scale, and a wide range is logarithmic unless it is one of expected waits.
+func TestScaleOf(t *testing.T) {
+	expected := &sweep.Measure{IsTime: true, Estimated: p95Wait, Format: tableprint.Rounded}
 	for _, c := range []struct {
-		unit        string
-		least, most float64
-		scale       figure.Scale
-		label       string
+		measure *sweep.Measure
+		values  []float64
+		want    figure.Scale
 	}{
-		{"", 1, 29.9, figure.Linear, "x"},
-		{"", 1, 30, figure.Log, "x"},
-		{"", 0, 1e6, figure.Linear, "x"},
-		{"", math.Inf(1), 0, figure.Linear, "x"}, // no positive values
-		{"s", 60, 600, figure.Seconds, "x"},
-		{"s", 1, 3600, figure.LogSeconds, "x"},
-		{"s", 0, 3600, figure.Seconds, "x"},
+		{sweep.WorkDelay, []float64{60, 120, math.Inf(1), math.NaN()}, figure.Seconds},
+		{sweep.WorkDelay, []float64{0, 1, 7200}, figure.LogSeconds},
+		{expected, []float64{0, 1, 7200}, figure.Seconds},
+		{sweep.FigureMeasure(ranking.Idle), []float64{1, 29.9}, figure.Linear},
+		{sweep.FigureMeasure(ranking.Idle), []float64{1, 30}, figure.Log},
+		{sweep.FigureMeasure(ranking.Idle), nil, figure.Linear},
 	} {
-		a := axisOf("x", c.unit, c.least, c.most)
-		if a.Scale != c.scale || a.Label != c.label {
-			t.Errorf("%v to %v %s: scale %v, label %q", c.least, c.most, c.unit, a.Scale, a.Label)
-		}
-		want := "90"
-		if c.unit == "s" {
-			want = "1m30s"
-		}
-		wantText(t, "90 of "+c.unit, a.Format(90), want)
-	}
-}
-
-// Only finite positive values determine a metric's scale.
-func TestMetricAxis(t *testing.T) {
-	wait, _ := report.LookupMetric("wait.p95_seconds")
-	idle, _ := report.LookupMetric("window.idle_gpu_hours")
-	for _, c := range []struct {
-		metric *report.Metric
-		values []float64
-		want   string
-	}{
-		{wait, []float64{60, 120, math.Inf(1), math.NaN()}, "p95 wait true false"},
-		{wait, []float64{0, 1, 7200}, "p95 wait false true"},
-		{idle, []float64{10, 20}, "unused GPU-hours false false"},
-		{idle, nil, "unused GPU-hours false false"},
-	} {
-		a := metricAxis(c.metric, c.values)
-		wantText(t, fmt.Sprint(c.values), sprint(a.Label, a.Scale == figure.Seconds, a.Scale == figure.LogSeconds), c.want)
-	}
-}
-
-// A title names the best point and counts ties, except for neutral metrics.
-func TestTitlesOfTheBest(t *testing.T) {
-	inf, nan := math.Inf(1), math.NaN()
-	for _, c := range []struct {
-		metric string
-		values []float64
-		want   string
-	}{
-		{"wait.p95_seconds", []float64{120, 60, 180}, "Lowest p95 wait: 1m at b"},
-		{"wait.p95_seconds", []float64{60, 60, inf}, "Lowest p95 wait: 1m at a, and at 1 other point"},
-		{"wait.p95_seconds", []float64{inf, inf}, "P95 wait: never, everywhere"},
-		{"wait.p95_seconds", []float64{nan, 60}, "Lowest p95 wait: 1m at b"},
-		{"wait.p95_seconds", []float64{nan, nan}, "No p95 wait"},
-		{"jobs.finished", []float64{1, 5, 3}, "Highest finished jobs: 5 at b"},
-		{"window.utilisation", []float64{0.25, 0.5}, "Highest utilisation: 0.5 at b"},
-		{"jobs.submitted", []float64{1, 5, 3}, "Submitted jobs over axes"},
-		{"window.idle_gpu_hours", []float64{1000, 2000}, "Lowest unused GPU-hours: 1,000 at a"},
-	} {
-		m, ok := report.LookupMetric(c.metric)
-		if !ok {
-			t.Fatal(c.metric)
-		}
-		b := best{metric: m}
-		for i, v := range c.values {
-			b.observe(string(rune('a'+i)), v)
-		}
-		wantText(t, c.metric, b.title("axes"), c.want)
-	}
-}
-
-func TestPlaces(t *testing.T) {
-	wantText(t, "one", under("racks 2", ""), "racks 2")
-	wantText(t, "of a policy", under("racks 2", "gang"), "racks 2 under gang")
-	wantText(t, "of more", under("racks 2", "gang, load 1"), "racks 2 (gang, load 1)")
-	wantText(t, "some", (&table{}).notDrawn(nil)+(&table{}).notDrawn([]string{"a", "b"}), " Not drawn (never): a; b.")
-	for n, want := range map[int]int{1: 1, 3: 1, 4: 2, 12: 2} {
-		if got := grid(n); got != want {
-			t.Errorf("%d panels are in %d columns", n, got)
+		if got := scaleOf(c.measure, c.values).Scale; got != c.want {
+			t.Errorf("%s of %v: scale = %v, want %v", c.measure.Title, c.values, got, c.want)
 		}
 	}
 }
@@ -113,23 +47,6 @@ func TestNoMinusZero(t *testing.T) {
 			t.Fatalf("%v is written %s", v, got)
 		}
 	})
-}
-
-// A short numeric axis has a tick per value and padding. A categorical axis has names.
-func TestAxesOfSweeps(t *testing.T) {
-	many := make([]float64, maxTicks+1)
-	for i := range many {
-		many[i] = float64(i + 1)
-	}
-	in := sweepOf("requeues", func([]int) float64 { return 0 }, numbers("racks", "", 2, 4), numbers("memory", "B", 1, 100), numbers("timeout", "s", 60, 120),
-		words("mode", "a", "b"), numbers("many", "", many...), numbers("from zero", "", 0, 5))
-	tb := &table{Sweep: in.Sweep}
-	for i, want := range []string{"racks [2 4] 1.92 4.08", "memory (B) [1 100] 0 0", "timeout [60 120] 0 0", "mode [] 0 0", "many [] 0.52 13.48", "from zero [0 5] 0 0"} {
-		a := tb.xAxis(i)
-		wantText(t, "the axis", sprint(a.Label, a.Ticks, a.Min, a.Max), want)
-	}
-	wantText(t, "names", strings.Join(tb.xAxis(3).Names, " "), "a b")
-	wantText(t, "values", sprint(tb.text(2, 0), tb.text(3, 1), tb.text(0, 1), tb.position(3, 1), tb.position(2, 1)), "1m b 4 1 120")
 }
 
 // Every job falls into exactly one of a bounded number of size classes.
@@ -199,7 +116,7 @@ func TestLinesOfWaits(t *testing.T) {
 			w.values = append(w.values, v)
 		}
 		slices.Sort(w.values)
-		l := w.line(100)
+		l := w.line(figure.Range{High: 100})
 		if started == 0 {
 			if len(l.Points) > 0 {
 				t.Fatalf("a line of nothing: %v", l.Points)
@@ -336,7 +253,7 @@ func TestWeightedLines(t *testing.T) {
 
 // Trailing empty categories are always dropped, and inner ones on request.
 func TestBarsByRun(t *testing.T) {
-	in := &Input{Runs: []Run{runOf("a"), runOf("b")}}
+	in := &runSet{Runs: []Run{runOf("a"), runOf("b")}}
 	counts := [][]int64{{0, 0}, {3, 0}, {0, 0}, {0, 1000}, {0, 0}}
 	of := func(k, run int) int64 { return counts[k][run] }
 	all := []string{"none", "some", "hole", "many", "end"}
@@ -354,12 +271,12 @@ func TestRequeuesOfEveryKind(t *testing.T) {
 	for c := range j.evictions {
 		j.evictions[c] = int64(c) + 1
 	}
-	b := evictionsByCause(&Input{Runs: []Run{runOf("gang", j)}}, [][]job{{j}})
+	b := evictionsByCause(&runSet{Runs: []Run{runOf("gang", j)}}, [][]job{{j}})
 	if len(b.Categories) != int(sim.NumCauses) || slices.Contains(b.Categories, "") || strings.Contains(strings.Join(b.Categories, ""), "_") {
 		t.Errorf("the causes are called %q", b.Categories)
 	}
 	for _, n := range []int64{1, 2, 3, 4, 5, 16, 17, 64, 65, math.MaxInt32} {
-		b := jobsByRequeues(&Input{Runs: []Run{runOf("gang")}}, [][]job{{{requeues: n}}})
+		b := jobsByRequeues(&runSet{Runs: []Run{runOf("gang")}}, [][]job{{{requeues: n}}})
 		if got := total(b.Layers[0].Values); got != 1 || b.Layers[0].Values[len(b.Layers[0].Values)-1] != 1 {
 			t.Errorf("%d requeues: %v in %v", n, b.Layers[0].Values, b.Categories)
 		}
@@ -386,26 +303,12 @@ func TestTablesThatAreMissing(t *testing.T) {
 	}
 }
 
-// The title spans the frontier from its cheapest to its best point.
-func TestTitlesOfFrontiers(t *testing.T) {
-	m, _ := report.LookupMetric("wait.p95_seconds")
-	tb := &table{metric: m}
-	inf := math.Inf(1)
-	for _, c := range []struct {
-		candidates []candidate
-		want       string
-	}{
-		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: inf}, {seriesName: "gang", gpus: 16, cost: 16, y: inf}}, "P95 wait: never, at every size"},
-		{[]candidate{{seriesName: "gang", gpus: 8, cost: 8, y: 60}, {seriesName: "gang", gpus: 16, cost: 16, y: 60}}, "P95 wait: 1m with 8 GPUs under gang, and no cluster is better"},
-		{[]candidate{{seriesName: "gang", gpus: 16, cost: 16, y: 60}, {seriesName: "per-pod", gpus: 8, cost: 8, y: 600}, {seriesName: "gang", gpus: 8, cost: 8, y: inf}}, "P95 wait: from 10m with 8 GPUs under per-pod to 1m with 16 GPUs under gang"},
-	} {
-		wantText(t, "title", tb.frontierTitle(c.candidates), c.want)
-	}
+func TestTheFrontierHasTheCandidatesThatNoneBeats(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		var all []candidate
 		for range rapid.IntRange(1, 12).Draw(t, "offers") {
 			cost := float64(rapid.IntRange(1, 5).Draw(t, "cost"))
-			all = append(all, candidate{seriesName: "x", gpus: cost, cost: cost, y: float64(rapid.IntRange(0, 5).Draw(t, "wait"))})
+			all = append(all, candidate{gpus: cost, cost: cost, y: float64(rapid.IntRange(0, 5).Draw(t, "wait"))})
 		}
 		for _, a := range all {
 			beaten := slices.ContainsFunc(all, func(b candidate) bool { return b.cost <= a.cost && b.y <= a.y && b != a })
@@ -414,29 +317,4 @@ func TestTitlesOfFrontiers(t *testing.T) {
 			}
 		}
 	})
-}
-
-// Unequal seed counts are shown as a range.
-func TestSeedsCaption(t *testing.T) {
-	for _, c := range []struct {
-		counts []int
-		band   bool
-		want   string
-	}{
-		{nil, true, ""}, {[]int{1, 1, 0}, true, ""}, {[]int{3, 3}, false, " Median over 3 seeds."},
-		{[]int{3, 0, 2}, false, " Median over 2 to 3 seeds."}, {[]int{2}, true, " Median over 2 seeds; band: its 95% interval (percentile bootstrap)."},
-	} {
-		s := seeds{}
-		for _, n := range c.counts {
-			var cells []*sweep.Cell
-			for seed := range n {
-				cells = append(cells, &sweep.Cell{Digest: fmt.Sprint(seed)})
-			}
-			s.observe(cells)
-		}
-		wantText(t, fmt.Sprint(c.counts), s.caption(c.band), c.want)
-	}
-	var same seeds
-	same.observe([]*sweep.Cell{{Seed: 1}, {Seed: 2}})
-	wantText(t, "equal runs", same.caption(true), " The seeds change nothing, so they are one observation.")
 }

@@ -1,7 +1,7 @@
 package plots
 
 import (
-	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // Run is a stored run with a label that is unique within the plot.
@@ -23,6 +22,8 @@ type Run struct {
 	Tables  Tables
 	Start   time.Time // the date of time 0; zero if the log has no dates
 
+	row              row // of the answer
+	stored           *rundir.Run
 	scenario         string         // its hash and the seed
 	intervals        metrics.Demand // stand for the Tables of a baseline, which has none
 	intervalsByModel []metrics.ModelDemand
@@ -30,7 +31,8 @@ type Run struct {
 
 // NewRun labels a stored run.
 func NewRun(label string, r *rundir.Run) Run {
-	return Run{Label: label, Summary: &r.Summary, Tables: r, Start: r.Manifest.StartTime(), scenario: fmt.Sprint(r.Manifest.Scenario.Hash, r.Manifest.Seed)}
+	scenario := fmt.Sprint(r.Manifest.Scenario.Hash, r.Manifest.Seed)
+	return Run{Label: label, Summary: &r.Summary, Tables: r, Start: r.Manifest.StartTime(), stored: r, scenario: scenario}
 }
 
 // Tables reads a run's tables, as *rundir.Run does. The error is fs.ErrNotExist for a missing one.
@@ -46,6 +48,9 @@ type Tables interface {
 type Input struct {
 	Runs  []Run
 	Sweep *sweep.Sweep
+
+	where     []string // of selection
+	selection *Selection
 }
 
 // Options configure a plot. Kind.Takes lists those that apply; zero values select defaults.
@@ -63,35 +68,42 @@ type Options struct {
 type Kind struct {
 	Name  string
 	Doc   string   // one line
-	Sweep bool     // requires a sweep; otherwise draws runs or selected cells
 	Takes []string // flag names of the options that apply
 
-	draw func(in *Input, o *Options) (*figure.Chart, error)
+	// A kind without drawSweep draws some cells of a sweep as runs.
+	drawRuns  func(in *runSet, o *Options) (*Chart, error)
+	drawSweep func(in *Input, o *Options) (Slide, error)
 }
 
 // Kinds returns all kinds, those of runs first.
-func Kinds() []Kind { return append(slices.Clip(kinds), answerKind) }
+func Kinds() []Kind { return slices.Concat(kinds, kindsOfPage) }
 
-// AnswerKind is the first chart of a page. It needs the page's headline, so package htmlreport provides it, and Draw does not.
-const AnswerKind = "answer"
+// These kinds need the headline of a result's page, so package htmlreport provides them, and Draw does not.
+const (
+	AnswerKind = "answer"
+	ReviewKind = "review"
+)
 
-var answerKind = Kind{Name: AnswerKind, Doc: "the first chart of the result's page, with the finding as its title", Takes: []string{"where", "metric"}}
+var kindsOfPage = []Kind{
+	{Name: AnswerKind, Doc: "the first chart of the result's page, with the finding as its title", Takes: []string{"where", "metric"}},
+	{Name: ReviewKind, Doc: "a deck of slides as PDF: the answer, its main charts, and its table with the caveats", Takes: []string{"where", "metric"}},
+}
 
 var kinds = []Kind{
-	{DefaultKind, "idle GPU-hours, all-reduce slowdown and requeues, by policy or over a swept axis", false, []string{"x", "where"}, drawSummary},
-	{"wait-cdf", "share of jobs started within a time, by policy, gang size, queue, tenant or GPU model", false, []string{"by", "where"}, waitCDF},
-	{"slowdown-cdf", "share of GPU-time by all-reduce slowdown, from placement and from contention", false, []string{"where"}, slowdownCDF},
-	{"ledger", "GPU-hours by account: one bar per policy", false, []string{"where"}, ledgerBars},
-	{"ledger-time", "GPUs by account over time: a stack of areas per policy", false, []string{"where"}, ledgerTime},
-	{"utilisation", "useful share of the GPUs over time, and how many jobs and GPUs wait", false, []string{"where"}, utilisation},
-	{"requeues", "requeues per job and evictions by cause, by policy", false, []string{"where"}, requeues},
-	{"fragmentation", "largest gang that would fit, and unusable free GPUs, over time", false, []string{"level", "where"}, fragmentation},
-	{"tenants", "GPU-hours and p95 wait of the largest tenants, or else queues, by policy", false, []string{"where"}, tenants},
-	{"backtest", "recorded waits of a log beside the simulated ones, by gang size", false, []string{"where"}, backtest},
-	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy and GPU model", false, []string{"where"}, demand},
-	{"sweep-curve", "a metric along one axis, a line per policy, its 95% interval over seeds", true, []string{"metric", "target", "x", "where"}, sweepCurve},
-	{"sweep-heat", "a metric over two axes, a panel per policy", true, []string{"metric", "x", "y", "where"}, sweepHeat},
-	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against p95 wait", true, []string{"metric", "target", "where", "cost-per-gpu-hour"}, frontier},
+	{DefaultKind, "idle GPU-hours, all-reduce slowdown and requeues, by policy or over a swept axis", []string{"x", "where"}, summaryOfRuns, summaryOfSweep},
+	{"wait-cdf", "share of jobs started within a time, by policy, gang size, queue, tenant or GPU model", []string{"by", "where"}, waitCDF, nil},
+	{"slowdown-cdf", "share of GPU-time by all-reduce slowdown, from placement and from contention", []string{"where"}, slowdownCDF, nil},
+	{"ledger", "GPU-hours by account: one bar per policy", []string{"where"}, ledgerBars, nil},
+	{"ledger-time", "GPUs by account over time: a stack of areas per policy", []string{"where"}, ledgerTime, nil},
+	{"utilisation", "useful share of the GPUs over time, and how many jobs and GPUs wait", []string{"where"}, utilisation, nil},
+	{"requeues", "requeues per job and evictions by cause, by policy", []string{"where"}, requeues, nil},
+	{"fragmentation", "largest gang that would fit, and unusable free GPUs, over time", []string{"level", "where"}, fragmentation, nil},
+	{"tenants", "GPU-hours and p95 wait of the largest tenants, or else queues, by policy", []string{"where"}, tenants, nil},
+	{"backtest", "recorded waits of a log beside the simulated ones, by gang size", []string{"where"}, backtest, nil},
+	{"demand", "GPUs running and asked for by waiting jobs against capacity, by date: a panel per policy and GPU model", []string{"where"}, demandOfRuns, nil},
+	{"sweep-curve", "a figure along one axis, a line per policy, with its range over seeds and replays", []string{"metric", "target", "x", "where"}, nil, sweepCurve},
+	{"sweep-heat", "a figure over two axes, a panel per policy", []string{"metric", "x", "y", "where"}, nil, sweepHeat},
+	{"frontier", "capacity frontier over cluster sizes: cost, or GPUs, against a wait or delay", []string{"metric", "target", "where", "cost-per-gpu-hour"}, nil, frontier},
 }
 
 // Names returns the names of all kinds.
@@ -107,63 +119,28 @@ func Find(name string) (*Kind, error) {
 	return nil, fmt.Errorf("unknown kind of plot %q, expected one of %s", name, text.ListAndHint(name, Names()))
 }
 
-// Draw builds the chart. It fails if the input lacks data that the kind needs.
-func (k *Kind) Draw(in *Input, o Options) (*figure.Chart, error) {
-	if k.Sweep && in.Sweep == nil {
-		return nil, fmt.Errorf("%s: draws a sweep: expected the folder of one (gangplan sweep -f study.yaml --out DIR), got runs", k.Name)
-	}
-	drawsSweep := k.Sweep || k.Name == DefaultKind && in.Sweep != nil
-	if !drawsSweep {
-		var err error
-		if in, err = runsOf(in, o.Where); err != nil {
-			return nil, fmt.Errorf("%s: %w", k.Name, err)
-		}
-	}
-	c, err := k.draw(in, &o)
+// Draw builds the slide. It fails if the input lacks data that the kind needs.
+func (k *Kind) Draw(in *Input, o Options) (Slide, error) {
+	slide, err := k.draw(in, &o)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", k.Name, err)
+		return Slide{}, fmt.Errorf("%s: %w", k.Name, err)
 	}
-	applyStyles(c)
-	return c, nil
+	applyStyles(&slide.Chart.Chart)
+	return slide, nil
 }
 
-const maxRuns = 12
-
-// runsOf returns the runs themselves, or the cells of a sweep as runs.
-func runsOf(in *Input, where []string) (*Input, error) {
+func (k *Kind) draw(in *Input, o *Options) (Slide, error) {
 	switch {
-	case in.Sweep != nil:
-		return cellsOf(in, where)
-	case where != nil:
-		return nil, fmt.Errorf("--where chooses among the cells of a sweep, got runs")
-	case len(in.Runs) == 0:
-		return nil, fmt.Errorf("expected at least one run")
-	case len(in.Runs) > maxRuns:
-		return nil, fmt.Errorf("got %d runs; at most %d fit in one plot", len(in.Runs), maxRuns)
+	case in.Sweep != nil && k.drawSweep != nil:
+		return k.drawSweep(in, o)
+	case k.drawRuns == nil:
+		return Slide{}, errors.New("draws a sweep: expected the folder of one (gangplan sweep -f study.yaml --out DIR), got runs")
 	}
-	seen := map[string]bool{}
-	for _, r := range in.Runs {
-		if seen[r.Label] {
-			return nil, fmt.Errorf("two runs are called %q", r.Label)
-		}
-		seen[r.Label] = true
-	}
-	return in, nil
-}
 
-// cellsOf opens the chosen cells of a sweep.
-func cellsOf(in *Input, where []string) (*Input, error) {
-	t, err := newTable(in, &Options{Where: where})
+	set, err := runsOf(in, o.Where)
 	if err != nil {
-		return nil, err
+		return Slide{}, err
 	}
-	if len(t.cells) > maxRuns {
-		return nil, fmt.Errorf("the sweep has %d runs; choose at most %d with --where axis=value", len(t.cells), maxRuns)
-	}
-	runs, err := sweep.Open(t.cells)
-	out := &Input{}
-	for i, r := range runs {
-		out.Runs = append(out.Runs, NewRun(cmp.Or(t.rest(t.cells[i], nil), t.cells[i].Policy), r))
-	}
-	return out, err
+	c, err := k.drawRuns(set, o)
+	return Slide{Chart: c, Answer: set.answer}, err
 }

@@ -382,7 +382,7 @@ func TestRealPictures(t *testing.T) {
 	}
 	in, _ := realRuns(t)
 	for i := range kinds {
-		if kinds[i].Sweep {
+		if kinds[i].drawRuns == nil {
 			continue
 		}
 		for _, some := range []*Input{in, {Runs: in.Runs[:1]}} {

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/report/figure"
@@ -14,13 +15,20 @@ var bins = []struct {
 }{{"1", 1}, {"2", 2}, {"3 to 4", 4}, {"5 to 8", 8}, {"9 to 16", 16}, {"17 to 64", 64}, {"more", 1 << 62}}
 
 // requeues draws a histogram of requeues and the evictions by cause.
-func requeues(in *Input, _ *Options) (*figure.Chart, error) {
+func requeues(in *runSet, _ *Options) (*Chart, error) {
 	jobs, err := readAllJobs(in)
 	if err != nil {
 		return nil, err
 	}
 	how, why := jobsByRequeues(in, jobs), evictionsByCause(in, jobs)
-	c := &figure.Chart{Columns: 2, Title: requeueTitle(in, jobs), Caption: "Left: requeued jobs by number of requeues. Right: evictions by cause."}
+	c := in.chartOfTables("Requeues and their causes", "")
+	c.Columns = 2
+	if slices.ContainsFunc(in.rows(), func(r row) bool { return requeued.read(r).value > 0 }) || len(how.Categories) > 0 {
+		in.compare(c, requeued)
+	} else {
+		c.state("No job was requeued.")
+	}
+
 	left := figure.Panel{Title: "requeues per job", X: figure.Axis{Label: "jobs", Whole: true}, Y: figure.Axis{Label: "requeues of a job"}, Bars: how}
 	right := figure.Panel{Title: "eviction causes", X: figure.Axis{Label: "evictions", Whole: true}, Bars: why}
 	if len(how.Categories) == 0 {
@@ -34,7 +42,7 @@ func requeues(in *Input, _ *Options) (*figure.Chart, error) {
 }
 
 // byRun builds bars grouped by run. It drops trailing empty categories, or all if trim is set.
-func byRun(in *Input, names []string, of func(category, run int) int64, trim bool) *figure.Bars {
+func byRun(in *runSet, names []string, of func(category, run int) int64, trim bool) *figure.Bars {
 	b := &figure.Bars{Grouped: true}
 	any := func(k int) bool {
 		for i := range in.Runs {
@@ -70,7 +78,7 @@ func byRun(in *Input, names []string, of func(category, run int) int64, trim boo
 	return b
 }
 
-func jobsByRequeues(in *Input, jobs [][]job) *figure.Bars {
+func jobsByRequeues(in *runSet, jobs [][]job) *figure.Bars {
 	counts := make([][]int64, len(jobs))
 	names := make([]string, len(bins))
 	for i := range jobs {
@@ -91,7 +99,7 @@ func jobsByRequeues(in *Input, jobs [][]job) *figure.Bars {
 	return byRun(in, names, func(k, i int) int64 { return counts[i][k] }, false)
 }
 
-func evictionsByCause(in *Input, jobs [][]job) *figure.Bars {
+func evictionsByCause(in *runSet, jobs [][]job) *figure.Bars {
 	counts := make([][sim.NumCauses]int64, len(jobs))
 	for i := range jobs {
 		for k := range jobs[i] {
@@ -107,21 +115,4 @@ func evictionsByCause(in *Input, jobs [][]job) *figure.Bars {
 	names[sim.CausePodsReady] = "pods not ready in time"
 	names[sim.CauseNotice] = "detected as hung"
 	return byRun(in, names, func(k, i int) int64 { return counts[i][k] }, true)
-}
-
-func requeueTitle(in *Input, jobs [][]job) string {
-	entries := make([]titleValue, len(jobs))
-	all := int64(0)
-	for i := range jobs {
-		sum := int64(0)
-		for k := range jobs[i] {
-			sum += jobs[i][k].requeues
-		}
-		all += sum
-		entries[i] = titleValue{in.Runs[i].Label, number(float64(sum)), float64(sum)}
-	}
-	if all == 0 {
-		return "No job was requeued"
-	}
-	return "Requeues: " + listValues(entries)
 }

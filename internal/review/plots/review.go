@@ -17,65 +17,77 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// This file draws the two charts of a sweep's review. A policy has a colour, or else a demand has one. One axis runs along each
-// panel, and any other makes panels or groups of bars.
+// This file arranges the setups of a sweep as curves or bars. One axis runs along each panel, and another has the colours. With
+// more axes, or too many lines, the review has heat maps instead.
 
 // Bounds on what one slide can show.
 const (
 	mostValuesAsBars = 3
 	mostBars         = 36 // in a panel
-	mostGroups       = 4  // of the further axes
+	mostCurves       = 5  // of a grid
 )
 
 // An arrangement gives the setups of a review their places in a chart.
 type arrangement struct {
 	*sweep.Review
 	shown, packed        []*sweep.Setup
-	x, coloured, further []*sweep.Dimension // the first two have one at most
+	x, coloured, further []*sweep.Dimension // coloured has one at most
 	hasBars              bool
 	omission             string // a sentence on the setups that are not shown, or ""
 
-	// Only the first chart has these.
+	// Only a chart of one figure has these.
 	levels []level
+	format func(float64) string // of the levels; nil for a time
 	named  *sweep.Setup
 }
 
-// arrangementOf takes the dimension along the panels, or nil for the size or else the last.
-func arrangementOf(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *arrangement {
-	s := &arrangement{Review: r, shown: shown, packed: r.ShownPacked(), hasBars: true}
-	policy := r.Policy()
-	if policy != nil {
-		s.coloured = []*sweep.Dimension{policy}
-	}
-	settings := r.Except(policy)
-	if len(settings) == 0 {
-		return s
-	}
+// arranged returns curves along some dimensions. The policies get the colours or, if there is only one, the longest other axis.
+func arranged(r *sweep.Review, shown []*sweep.Setup, x []*sweep.Dimension) *arrangement {
+	s := &arrangement{Review: r, shown: shown, packed: r.ShownPacked(), x: x}
+	others := r.Except(x...)
+	varying := lists.Filter(others, func(d *sweep.Dimension) bool { return len(sweep.Groups(shown, d)) > 1 })
 
-	if !slices.Contains(settings, x) {
+	switch policy := r.Policy(); {
+	case slices.Contains(varying, policy), varying == nil && slices.Contains(others, policy):
+		s.coloured = []*sweep.Dimension{policy}
+	case varying != nil:
+		s.coloured = []*sweep.Dimension{r.LongestAxis(varying)}
+	}
+	s.further = slices.DeleteFunc(varying, func(d *sweep.Dimension) bool { return slices.Contains(s.coloured, d) })
+	return s
+}
+
+// arrangementOf chooses between curves and bars. It takes the dimension along the panels, or nil for the size or else the last.
+func arrangementOf(r *sweep.Review, shown []*sweep.Setup, x *sweep.Dimension) *arrangement {
+	settings := r.Except(r.Policy())
+	var along []*sweep.Dimension
+	if len(settings) > 0 && !slices.Contains(settings, x) {
 		x = cmp.Or(r.LongestAxis(r.WithRole(sweep.SizeRole)), settings[len(settings)-1])
 	}
-	s.x = []*sweep.Dimension{x}
-	s.further = r.Except(policy, x)
-	s.hasBars = x.Numbers == nil || x.Role != sweep.SizeRole && len(sweep.Groups(s.shown, x)) <= mostValuesAsBars
-
-	// The sizes that each demand needs are where its line crosses one level.
-	if demand := r.LongestAxis(r.WithRole(sweep.DemandRole)); demand != nil && x.Role == sweep.SizeRole {
-		s.coloured = []*sweep.Dimension{demand}
-		s.further = lists.Filter(r.Except(demand, x), func(d *sweep.Dimension) bool { return len(sweep.Groups(shown, d)) > 1 })
+	if len(settings) > 0 {
+		along = []*sweep.Dimension{x}
 	}
 
-	isCrowded := len(sweep.Groups(s.shown, s.further...)) > mostGroups || s.hasBars && len(s.shown) > mostBars
-	if isCrowded && s.further != nil {
-		s.shown = lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Agrees(r.Focus(), s.further...) })
-		s.omission = "Only the setups with " + sweep.Describe(r.Focus(), s.further) + " are shown."
-		s.further = nil
-	}
-	if s.hasBars && len(s.shown) > mostBars {
-		s.omission += fmt.Sprintf(" These are the first %d of %d setups.", mostBars, len(s.shown))
-		s.shown = s.shown[:mostBars]
+	s := arranged(r, shown, along)
+	s.hasBars = along == nil || x.Numbers == nil || x.Role != sweep.SizeRole && len(sweep.Groups(shown, x)) <= mostValuesAsBars
+	if s.hasBars && len(shown) > mostBars {
+		s.omission = fmt.Sprintf("These are the first %d of %d setups.", mostBars, len(shown))
+		s.shown = shown[:mostBars]
 	}
 	return s
+}
+
+// isGrid reports whether the setups differ in too much for one panel of bars or curves, unless those are hasFewCurves.
+func (s *arrangement) isGrid() bool {
+	hasTwoSettings := s.coloured != nil && !s.coloured[0].IsPolicy()
+	return s.HasGrid() || hasTwoSettings || len(s.further) > 0
+}
+
+// hasFewCurves reports whether a few lines along one axis of sizes have all cells of a grid. A line has no place for a word.
+func (s *arrangement) hasFewCurves(m *sweep.Measure) bool {
+	hasWord := func(setup *sweep.Setup) bool { return !isNumber(s.GridValue(m, setup)) }
+	isAlongSizes := !s.hasBars && slices.Equal(s.x, s.WithRole(sweep.SizeRole))
+	return isAlongSizes && len(s.further) == 0 && len(s.series()) <= mostCurves && !slices.ContainsFunc(s.shown, hasWord)
 }
 
 // changeName says what a recommended setup changes.
@@ -83,40 +95,35 @@ func changeName(r *sweep.Review, s *sweep.Setup) string {
 	return cmp.Or(r.ChangeAction(), r.Policy().Label(s))
 }
 
-// withTerms lets a chart of a review stand alone without its answer.
-func withTerms(c *figure.Chart, r *sweep.Review) *figure.Chart {
-	c.Caption = sentences(r.Subject(answer.Page), c.Caption, assumedSentence(r.Assumed()))
-	return c
-}
-
-func assumedSentence(clauses []string) string {
-	if len(clauses) == 0 {
-		return ""
+// ReviewSteps draws the work delay of all setups, also of those that the brief leaves out. It is nil for a grid, which the page has.
+func ReviewSteps(r *sweep.Review) *Chart {
+	s := arrangementOf(r, r.Setups, nil)
+	if s.isGrid() {
+		return nil
 	}
-	return "Assumed: " + strings.Join(clauses, "; ") + "."
+	return s.chartOf(sweep.WorkDelay)
 }
 
-// ReviewSteps draws the work delay of all setups, also of those that the brief leaves out.
-func ReviewSteps(r *sweep.Review) *figure.Chart {
-	return withTerms(arrangementOf(r, r.Setups, nil).timeChart(sweep.WorkDelay), r)
-}
+// chartOf draws one figure in one panel.
+func (s *arrangement) chartOf(m *sweep.Measure) *Chart {
+	c := s.chart(m.Title, definitionOf(s.Review, m))
+	if m.IsReal {
+		c.explain(s.rangeCaption())
+	}
 
-func (s *arrangement) timeChart(m *sweep.Measure) *figure.Chart {
-	definition := ranking.DelayLegend + " " + basisCaption(s.Candidates(), s.hasBars)
+	p := s.panel("", m, s.shown, s.x, m.Text)
 	switch {
-	case m.IsReal:
-		definition = sweep.ExpectedLegend + " " + s.rangeCaption()
-	case m.Estimated != "":
-		definition = "Each value is the median over the seeds."
+	case m.IsTime:
+		p = s.timePanel(m, s.shown)
+	case s.hasBars:
+		p.X.Label = m.Title
+	default:
+		p.Y.Label = m.Title
 	}
+	c.Panels = []figure.Panel{p}
 
-	c := s.chart(strings.TrimSuffix(text.Sentence(m.Title), "."), definition)
-	for _, group := range sweep.Groups(s.shown, s.further...) {
-		p := s.timePanel(m, group)
-		p.Title = s.describe(group[0], s.further)
-		c.Panels = append(c.Panels, p)
-	}
-	return s.arrange(c, 0)
+	setBasisOfSweep(c, s.Review, m)
+	return c
 }
 
 // rangeCaption says how to read a real wait.
@@ -131,78 +138,41 @@ func (s *arrangement) rangeCaption() string {
 	return caption
 }
 
-// ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
-func ReviewSummary(r *sweep.Review, x *sweep.Dimension) *figure.Chart {
-	s, all := arrangementOf(r, r.Shown(), x), r.Candidates()
-	c := s.chart(summaryTitle(all), summaryCaption(all)+" "+basisCaption(all, s.hasBars))
-
-	measures := r.SizeMeasures()
-	for _, f := range []*ranking.Figure{ranking.Held, ranking.Idle, ranking.Slowdown, ranking.Requeues} {
-		isTrivial := f == ranking.Slowdown && !ranking.SlowdownMatters(all) && r.WithRole(sweep.NetworkRole) == nil
-		if whyEmpty(f, all) == "" && !isTrivial {
-			measures = append(measures, sweep.FigureMeasure(f))
-		}
-	}
-
-	if s.hasBars || s.further == nil {
-		for _, m := range measures {
-			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, slices.Concat(s.x, s.further), m.Text))
-		}
-		return s.arrange(c, 0)
-	}
-
-	groups := sweep.Groups(s.shown, s.further...)
-	for _, m := range measures {
-		for _, group := range groups {
-			p := s.panel(s.describe(group[0], s.further), m, group, s.x, m.Text)
-			p.Y.Label = m.Heading
-			c.Panels = append(c.Panels, p)
-		}
-	}
-	return s.arrange(c, len(groups))
-}
-
 // chart returns one without panels, whose caption says how to read it.
-func (s *arrangement) chart(title, definition string) *figure.Chart {
-	isSetting := func(d *sweep.Dimension) bool { return !d.IsPolicy() }
-	if axes := lists.Filter(slices.Concat(s.x, s.coloured, s.further), isSetting); len(axes) > 0 {
-		title += " by " + text.List(lists.Map(axes, func(d *sweep.Dimension) string { return d.Title }))
-	}
+func (s *arrangement) chart(title, definition string) *Chart {
+	c := fittedChart(titleBy(title, slices.Concat(s.x, s.coloured, s.further)), definition)
+	c.remark(s.omission)
 
-	caption := []string{definition, s.omission}
 	if faulty := lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Fault != "" }); faulty != nil {
-		names := lists.Map(faulty, func(setup *sweep.Setup) string { return setup.Name })
-		caption = append(caption, "‡ Some jobs never finish with "+text.Few(names, mostGroups)+".")
+		mark := ""
+		if s.hasBars {
+			mark = "‡ "
+		}
+		c.remark(mark + "Some jobs never finish " + s.whereOf(faulty) + ".")
 	}
 	if s.Base.Fault == "" && s.Base.Amount(metrics.UndoneJobs) > 0 {
-		caption = append(caption, "Jobs that finish in no setup are left out.")
+		c.remark("Jobs that finish in no setup are left out.")
 	}
-	return fittedChart(title, sentences(caption...))
+	return c
 }
 
-func basisCaption(all []*ranking.Candidate, hasBars bool) string {
-	switch means := ranking.MeansLegend(all); {
-	case means == "":
-		return "Each value is that of one replay."
-	case hasBars:
-		return means + " Thin lines show their range."
-	default:
-		return means + " Bands show their range."
+// whereOf names one or two setups, and counts more.
+func (s *arrangement) whereOf(some []*sweep.Setup) string {
+	if len(some) > 2 {
+		return "in " + text.Count(len(some), "setup")
 	}
+	return text.List(lists.Map(some, func(setup *sweep.Setup) string { return cmp.Or(s.Apart(setup, s.shown), "here") }))
 }
 
-// arrange gives a chart its columns, unless they are stated. Bars side by side share the names of their rows.
-func (s *arrangement) arrange(c *figure.Chart, columns int) *figure.Chart {
-	c.Columns = cmp.Or(columns, min(3, max(1, len(c.Panels))))
-	if columns == 0 && len(c.Panels) == 4 {
-		c.Columns = 2
-	}
+// arrange gives a chart its columns. Bars side by side share the names of their rows.
+func arrange(c *Chart) *Chart {
+	c.Columns = across(len(c.Panels))
 	for i, p := range c.Panels {
 		if first := c.Panels[i-i%c.Columns].Bars; first != p.Bars && slices.Equal(first.Categories, p.Bars.Categories) {
 			p.Bars.Categories = make([]string, len(first.Categories))
 		}
 	}
-	return c
+	return labelBelow(c)
 }
 
 // panel draws some setups, which differ in their policy and along some dimensions.
@@ -214,14 +184,14 @@ func (s *arrangement) panel(title string, m *sweep.Measure, setups []*sweep.Setu
 		p.Bars = &figure.Bars{Grouped: true, Categories: lists.Map(places, func(same []*sweep.Setup) string {
 			name := sweep.Describe(same[0], along)
 			saysToday := len(along) == 1 && strings.HasPrefix(name, "today's")
-			if s.MarksToday(same[0], slices.Concat(s.x, s.further)...) && !saysToday {
+			if s.MarksToday(same[0], s.x...) && !saysToday {
 				return name + answer.TodayMark
 			}
 			return name
 		})}
 	} else {
 		p.Y = s.valueAxis(m, 1.25)
-		p.X, p.Uprights = s.settingAxis(places)
+		p.X, p.Uprights = s.settingAxis()
 	}
 
 	for _, one := range s.series() {
@@ -229,7 +199,7 @@ func (s *arrangement) panel(title string, m *sweep.Measure, setups []*sweep.Setu
 		if s.hasBars {
 			p.Bars.Layers = append(p.Bars.Layers, one.layer(m, own, barText))
 		} else {
-			p.Lines = append(p.Lines, one.line(m, own, s.x[0]))
+			p.Lines = append(p.Lines, s.line(one, m, own))
 		}
 	}
 	return p
@@ -256,12 +226,11 @@ func (s *arrangement) packedOf(setups []*sweep.Setup) []*sweep.Setup {
 
 // valueAxis begins at the floor, so that noise looks small, and is the same in all panels. room is a factor for the numbers.
 func (s *arrangement) valueAxis(m *sweep.Measure, room float64) figure.Axis {
-	a := figure.Axis{Min: m.Floor, Format: m.Format}
+	a := figure.Axis{Min: m.Floor, Format: tickOf(m)}
 	extent := 0.5
 	switch m.Heading {
 	case ranking.Held.Heading, ranking.Idle.Heading, ranking.Requeues.Heading:
 		a.Whole = true
-		a.Format = number
 		extent = 1
 	}
 	a.Max = m.Floor + float64(room*max(extent, s.highest(m)-m.Floor))
@@ -275,30 +244,44 @@ func (s *arrangement) highest(m *sweep.Measure) (value float64) {
 	return value
 }
 
-func (s *arrangement) settingAxis(places [][]*sweep.Setup) (a figure.Axis, today []figure.Upright) {
+// position returns the number of a setup on the axis along the panels or, if that has none, its place among the shown values.
+func (s *arrangement) position(setup *sweep.Setup) float64 {
+	x := s.x[0]
+	if x.Numbers != nil {
+		return x.Number(setup)
+	}
+	return float64(slices.IndexFunc(sweep.Groups(s.shown, x), func(same []*sweep.Setup) bool { return same[0].Agrees(setup, x) }))
+}
+
+// settingAxis is the same in all panels.
+func (s *arrangement) settingAxis() (a figure.Axis, today []figure.Upright) {
 	x := s.x[0]
 	labels := map[float64]string{}
-	for _, same := range places {
-		labels[x.Number(same[0])] = x.Label(same[0])
+	for _, same := range sweep.Groups(s.shown, x) {
+		labels[s.position(same[0])] = x.Label(same[0])
 		if s.MarksToday(same[0], x) {
-			today = []figure.Upright{{X: x.Number(same[0]), Text: "today"}}
+			today = []figure.Upright{{X: s.position(same[0]), Text: "today"}}
 		}
 	}
 
 	ticks := slices.Sorted(maps.Keys(labels))
+	if x.Numbers == nil {
+		return figure.Axis{Label: x.Title, Names: lists.Map(ticks, func(at float64) string { return labels[at] })}, today
+	}
+
 	least, most := ticks[0], ticks[len(ticks)-1]
 	a = figure.Axis{Label: x.Title, Ticks: ticks, Format: func(v float64) string { return labels[v] }}
 	if least > 0 && most >= logRatio*least {
 		a.Scale = figure.Log
 		return a, today
 	}
-	margin := float64((most - least) * 0.05)
+	margin := cmp.Or(float64((most-least)*0.05), 1)
 	a.Min = least - margin
 	a.Max = most + margin
 	return a, today
 }
 
-// A policySeries is the setups of one policy, of one row of the steps, or of one demand.
+// A policySeries is the setups of one policy, of one row of the steps, or of one value of another axis.
 type policySeries struct {
 	name    string // "" for the only one
 	style   int
@@ -324,12 +307,12 @@ func (s *arrangement) series() (all []policySeries) {
 		first := same[0]
 		name := sweep.Describe(first, s.coloured)
 		key := first.Label()
-		isDemand := len(s.coloured) > 0 && !s.coloured[0].IsPolicy()
-		if slices.Contains(keys, key) || name == ranking.RecommendedRow || isDemand {
+		isSetting := len(s.coloured) > 0 && !s.coloured[0].IsPolicy()
+		if slices.Contains(keys, key) || name == ranking.RecommendedRow || isSetting {
 			key = name
 		}
 		keys = append(keys, key)
-		all = append(all, policySeries{name: ranking.MarkedInChart(s.describe(first, s.coloured), &first.Candidate, s.Candidates()), isBold: !isDemand && s.IsRecommended(first), example: first})
+		all = append(all, policySeries{name: ranking.MarkedInChart(s.describe(first, s.coloured), &first.Candidate, s.Candidates()), isBold: !isSetting && s.IsRecommended(first), example: first})
 	}
 	for _, same := range sweep.Groups(s.packedOf(s.shown), s.coloured...) {
 		packed := same[0]
@@ -368,21 +351,21 @@ func (p policySeries) layer(m *sweep.Measure, setups []*sweep.Setup, barText fun
 	return l
 }
 
-// line leaves a gap for a setup with a fault, which the caption names.
-func (p policySeries) line(m *sweep.Measure, setups []*sweep.Setup, x *sweep.Dimension) figure.Line {
+// line leaves a gap where a grid has a word.
+func (s *arrangement) line(p policySeries, m *sweep.Measure, setups []*sweep.Setup) figure.Line {
 	l := figure.Line{Name: p.name, Style: p.style + 1, Bold: p.isBold}
-	for _, s := range setups {
-		if s == nil {
+	for _, setup := range setups {
+		if setup == nil {
 			continue
 		}
-		at := figure.Point{X: x.Number(s), Y: m.Mean(s)}
-		if s.Fault != "" {
+		at := figure.Point{X: s.position(setup), Y: m.Mean(setup)}
+		if !isNumber(s.GridValue(m, setup)) {
 			at.Y = math.NaN()
 		}
 		l.Points = append(l.Points, at)
-		l.Band = append(l.Band, rangeOf(m.Values(s)))
+		l.Band = append(l.Band, rangeOf(m.Values(setup)))
 		if p.name == "" {
-			l.Texts = append(l.Texts, m.Text(s))
+			l.Texts = append(l.Texts, m.Text(setup))
 		}
 	}
 	l.Marks = l.Points

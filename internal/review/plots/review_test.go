@@ -64,9 +64,10 @@ func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
 		column := slices.Index(table.Header, sweep.WorkDelay.Heading)
 		for i, row := range table.Rows { // by policy, ratio and size
 			policy, ratio, size := i/(2*sizes), i/sizes%2, i%sizes
-			for _, c := range []*figure.Chart{firstChartOf(f.Review), curve} {
-				if got := delayIn(c.Panels[ratio], policy, size); got != row[column] || (got == "undone") != (policy == 0 && size == 0) {
-					t.Errorf("seed %d, %q: %s is drawn as %s", seed, c.Title, row, got)
+			inHeatMap := firstChartOf(f.Review).Panels[policy].Heat.Texts[ratio][size]
+			for _, got := range []string{inHeatMap, delayIn(curve.Chart.Panels[ratio], policy, size)} {
+				if got != row[column] || (got == "undone") != (policy == 0 && size == 0) {
+					t.Errorf("seed %d: %s is drawn as %s", seed, row, got)
 				}
 			}
 		}
@@ -126,7 +127,7 @@ func delayIn(p figure.Panel, policy, size int) string {
 	return tableprint.Rounded(v)
 }
 
-func firstChartOf(r *sweep.Review) *figure.Chart {
+func firstChartOf(r *sweep.Review) *Chart {
 	return ReviewDelay(r, &answer.Answer{Brief: &answer.Brief{}})
 }
 
@@ -140,7 +141,9 @@ func TestARowWithPackingHasOneBar(t *testing.T) {
 
 	var got []float64
 	var texts []string
-	for _, panel := range arrangementOf(r, r.Shown(), r.WithRole(sweep.NetworkRole)[0]).timeChart(sweep.WorkDelay).Panels {
+	s := arrangementOf(r, r.Shown(), r.WithRole(sweep.NetworkRole)[0])
+	for _, size := range sweep.Groups(s.shown, s.further...) {
+		panel := s.timePanel(sweep.WorkDelay, size)
 		got = append(got, panel.Bars.Layers[2].Values...)
 		texts = append(texts, panel.Bars.Layers[2].Texts...)
 	}

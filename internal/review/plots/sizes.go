@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -70,11 +71,11 @@ func (p sizePoint) at() figure.Point {
 	return figure.Point{X: p.size, Y: p.value.Expected}
 }
 
-func (p sizePoint) label(u unit) string {
+func (p sizePoint) label(format func(float64) string) string {
 	if p.isRange {
-		return u.span(p.value.Low, p.value.High)
+		return text.Span([]float64{p.value.Low, p.value.High}, format)
 	}
-	return u.rounded(p.value.Expected)
+	return format(p.value.Expected)
 }
 
 // add puts a point into the curve, in the place of any other of its size.
@@ -176,26 +177,29 @@ func (s *sizePanel) fit(least float64) {
 }
 
 func (s *sizePanel) panel() figure.Panel {
-	const roomForTexts, leastSeconds = 1.15, 10
-	top, u := s.top, plainNumber
+	const roomForTexts = 1.15
+	top := s.top
 	for _, l := range s.levels {
 		top = max(top, l.value)
 	}
+
+	format, formatOfLevels := number, number
+	y := figure.Axis{Label: s.figure, Max: roomForTexts * top}
 	if s.isTime {
-		top = max(top, leastSeconds)
-		u = timeUnit(top, s.levels...)
+		format, formatOfLevels = tableprint.Rounded, nil
+		y = secondsAxis(s.figure, roomForTexts*max(top, leastSeconds))
 	}
 
-	p := figure.Panel{X: s.x, Y: u.axis(s.figure, roomForTexts*top), Uprights: s.rules}
+	p := figure.Panel{X: s.x, Y: y, Uprights: s.rules}
 	for _, l := range s.levels {
-		p.Guides = append(p.Guides, figure.Guide{Y: l.value, Text: l.text(u)})
+		p.Guides = append(p.Guides, figure.Guide{Y: l.value, Text: l.text(formatOfLevels)})
 	}
 
 	// Curves that meet share one label.
 	written := map[figure.Upright]bool{}
 	for _, c := range s.chosen {
-		p.Callouts = append(p.Callouts, figure.Callout{At: c.at(), Text: c.name + ": " + c.label(u)})
-		written[figure.Upright{X: c.size, Text: c.label(u)}] = true
+		p.Callouts = append(p.Callouts, figure.Callout{At: c.at(), Text: c.name + ": " + c.label(format)})
+		written[figure.Upright{X: c.size, Text: c.label(format)}] = true
 	}
 	for _, c := range s.curves {
 		line := figure.Line{Name: c.name, Style: c.style + 1, Bold: c.isBold}
@@ -207,7 +211,7 @@ func (s *sizePanel) panel() figure.Panel {
 				continue
 			}
 
-			label := figure.Upright{X: point.size, Text: point.label(u)}
+			label := figure.Upright{X: point.size, Text: point.label(format)}
 			isChosen := slices.ContainsFunc(s.chosen, func(c chosenSize) bool { return c.at() == point.at() })
 			if !point.isLabelled || isChosen || written[label] {
 				label.Text = ""
@@ -220,19 +224,20 @@ func (s *sizePanel) panel() figure.Panel {
 	return p
 }
 
-// text also gives a small target in its own unit, since nobody asks for 0.17h.
-func (l level) text(u unit) string {
+// text takes nil as the format of a time. A target then keeps its digits, and a delay has those of the table.
+func (l level) text(format func(float64) string) string {
 	switch {
-	case l.name != sweep.TargetLevel:
-		return l.name + ": " + u.rounded(l.value)
-	case u.isFine && 0 < l.value && l.value < u.size:
-		return fmt.Sprintf("%s: %s (%s)", l.name, u.rounded(l.value), span(l.value))
+	case format != nil:
+	case l.name == sweep.TargetLevel:
+		format = exactTime
+	default:
+		format = tableprint.Rounded
 	}
-	return l.name + ": " + u.exact(l.value)
+	return l.name + ": " + format(l.value)
 }
 
 // chart returns the panel alone. isCorrected says that a record has given the ranges.
-func (s *sizePanel) chart(isCorrected bool, remarks ...string) *figure.Chart {
+func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 	hasBands := slices.ContainsFunc(s.points(), func(p sizePoint) bool { return p.value != nil && p.value.Low < p.value.High })
 	caption := "The values are simulated."
 	switch {
@@ -247,15 +252,27 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *figure.Chart {
 		caption += " A gap has no value, as when jobs never start."
 	}
 
-	if bold := lists.Find(s.curves, func(c *sizeCurve) bool { return c.isBold }); bold != nil && s.x.Names == nil {
-		replayed := lists.Filter(bold.points, func(p sizePoint) bool { return p.replays > 1 })
-		caption += ranking.MeansCaption(lists.Map(replayed, func(p sizePoint) string { return number(p.size) }), len(bold.points))
-	}
-
 	if isCorrected {
 		s.figure = "expected " + s.figure
 	}
-	return fittedChart(upper(s.figure)+" by "+s.x.Label, sentences(caption, sentences(remarks...)), s.panel())
+	c := fittedChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
+	c.setBasis(s.basis())
+	c.remark(remarks...)
+	return c
+}
+
+// basis says which points are means of replays.
+func (s *sizePanel) basis() string {
+	isReplayed := func(p sizePoint) bool { return p.replays > 1 }
+	bold := lists.Find(s.curves, func(c *sizeCurve) bool { return c.isBold })
+	switch {
+	case !slices.ContainsFunc(s.points(), isReplayed):
+		return "Each size has one replay."
+	case bold == nil || s.x.Names != nil || !slices.ContainsFunc(bold.points, isReplayed):
+		return "Some points are means of replays."
+	}
+	sizes := lists.Map(lists.Filter(bold.points, isReplayed), func(p sizePoint) string { return number(p.size) })
+	return ranking.MeansCaption(sizes, len(bold.points))
 }
 
 const noPurchase = "These curves support no purchase."

@@ -2,11 +2,7 @@ package plots
 
 import (
 	"cmp"
-	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -18,7 +14,7 @@ import (
 
 // Plan draws the wait of a plan by the nodes or, if it has chosen a mix, the cost by the owned nodes. It returns nil if the
 // plan shows no sizes.
-func Plan(p *plan.Plan) *figure.Chart {
+func Plan(p *plan.Plan) *Chart {
 	switch {
 	case p.AsIs == nil || len(p.AsIs.Curve) == 0 || p.HidesOptions():
 		return nil
@@ -138,7 +134,7 @@ func (s *sizePanel) markSmallerPurchase(p *plan.Plan) string {
 }
 
 // planCost serves a cluster that rents, whose waits hardly depend on the nodes that it owns.
-func planCost(p *plan.Plan) *figure.Chart {
+func planCost(p *plan.Plan) *Chart {
 	s := planPanel(p, func(point *plan.Point) sizePoint {
 		at := sizePoint{size: float64(point.Nodes)}
 		if meetsTarget := point.Wait != nil && *point.Wait <= p.Bound; meetsTarget && point.CostPerHour != nil {
@@ -155,71 +151,4 @@ func planCost(p *plan.Plan) *figure.Chart {
 	s.chooseNodes(sizePoint{size: float64(p.After.Nodes), value: exactly(p.Mix.Cheapest.CostPerHour)}, 0, remark)
 	s.focus()
 	return fittedChart("The total cost by the number of owned nodes", "Owned and rented nodes together. Sizes that miss the target are left out.", s.panel())
-}
-
-// PlanTeams draws the teams today and after the decision. It is nil unless the plan has stored several.
-func PlanTeams(p *plan.Plan) *figure.Chart {
-	name := "after the decision"
-	switch {
-	case p.IsWhole:
-		name = withoutHeadroom
-	case p.MakesChanges():
-		name = p.ChangeAction()
-	}
-	rows := teamsOn("today", todayStyle, p.Today.Teams)
-	if p.WhatIf != nil {
-		name = "the what-if: " + name
-	}
-
-	isDecided := p.BeforeBuying == "" && p.PageAnswer().Lead() == answer.DecisionLeads
-	differsFromToday := p.Kind != plan.Keep || p.WhatIf != nil
-	if isDecided && differsFromToday {
-		rows = append(rows, teamsOn(name, decidedStyle, p.TeamsAfter)...)
-	}
-	return storedTeams(rows)
-}
-
-// PlanDemand draws the weekly means that a plan stores, since it keeps no run. It is nil without them.
-func PlanDemand(p *plan.Plan) *figure.Chart {
-	if len(p.WeeklyDemand) == 0 {
-		return nil
-	}
-	name := "GPUs that the log's jobs ask for"
-	if p.WhatIf != nil {
-		name += ", without the what-if"
-	}
-
-	const caption = "Each value is the mean of a week, which hides the peaks at which jobs wait."
-	if p.WeeklyByModel == nil {
-		return fittedChart(demandTitle, caption, weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
-	}
-
-	c := fittedChart(demandByModelTitle, caption+" A job counts for the model that it needs.")
-	for _, m := range p.WeeklyByModel {
-		capacity := m.GPUs
-		if m.Model == needs.Several {
-			capacity = p.Input.GPUs
-		}
-		panel := weeklyPanel(name, m.Demand, capacity)
-		panel.Title = modelTitle(m.Model)
-		c.Panels = append(c.Panels, panel)
-	}
-	c.Columns = grid(len(c.Panels))
-	return labelBelow(c)
-}
-
-func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
-	line := figure.Line{Name: name}
-	for i, gpus := range weeks {
-		line.Points = append(line.Points, figure.Point{X: float64(i + 1), Y: gpus})
-		line.Texts = append(line.Texts, text.Number(gpus, 0))
-	}
-	line.Marks = line.Points
-
-	return figure.Panel{
-		Lines:  []figure.Line{line},
-		Guides: []figure.Guide{{Y: capacity, Text: "capacity: " + tableprint.GPUs(capacity)}},
-		X:      figure.Axis{Label: "week of the log", Whole: true, Min: 0.5, Max: float64(len(line.Points)) + 0.5},
-		Y:      figure.Axis{Label: "GPUs", Max: 1.15 * max(capacity, slices.Max(weeks))},
-	}
 }

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -18,17 +19,17 @@ import (
 
 // Search draws the answer of the command size: a chart for the metric of each target, with a curve for each policy. As in a plan,
 // there is none if the log cannot tell what more nodes give.
-func Search(a *size.Answer) []*figure.Chart {
+func Search(a *size.Answer) []*Chart {
 	namesSize := slices.ContainsFunc(a.Policies, func(f size.PolicyResult) bool { return f.Needed() != nil })
 	if a.Policies[0].Today != nil && !namesSize && answer.RestLeads(a.Check) {
 		return nil
 	}
-	return lists.Map(a.Policies[0].Levels, func(l size.Level) *figure.Chart { return searchChart(a, l.Metric) })
+	return lists.Map(a.Policies[0].Levels, func(l size.Level) *Chart { return searchChart(a, l.Metric) })
 }
 
-func searchChart(a *size.Answer, metric string) *figure.Chart {
+func searchChart(a *size.Answer, metric string) *Chart {
 	m, _ := metrics.Lookup(metric)
-	s := &sizePanel{x: searchAxis(a), figure: label(m), isTime: m.Unit == "s"}
+	s := &sizePanel{x: searchAxis(a), figure: axisLabel(m), isTime: m.Unit == "s"}
 	for _, written := range a.Targets {
 		// A share of another metric differs from run to run, so it has no line.
 		if t, err := size.ParseTarget(written); err == nil && t.Metric == metric && t.Of == "" {
@@ -82,6 +83,15 @@ func searchChart(a *size.Answer, metric string) *figure.Chart {
 		return s.chart(isCorrected, size.RestStays)
 	}
 	return s.chart(isCorrected)
+}
+
+// axisLabel is the title of a metric with its unit, unless the title or the numbers carry that.
+func axisLabel(m *metrics.Metric) string {
+	title := metrics.Title(m.Name)
+	if m.Unit == "s" || strings.Contains(title, m.Unit) || m.Unit == "ratio" && strings.Contains(m.Name, "slowdown") {
+		return title
+	}
+	return title + " (" + m.Unit + ")"
 }
 
 // searchAxis puts numbers at their true distances. Other values, such as names, are evenly spaced.
@@ -140,7 +150,7 @@ func (s *sizePanel) chooseSearched(a *size.Answer, f *size.PolicyResult, c *size
 }
 
 // SearchTeams draws the teams on today's nodes and on the chosen ones. It is nil unless one policy has several teams.
-func SearchTeams(a *size.Answer) *figure.Chart {
+func SearchTeams(a *size.Answer) *Chart {
 	if len(a.Policies) > 1 {
 		return nil
 	}

@@ -7,8 +7,10 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -16,7 +18,7 @@ import (
 )
 
 // markedIn returns the sizes that have a callout.
-func markedIn(c *figure.Chart) (sizes []float64) {
+func markedIn(c *Chart) (sizes []float64) {
 	for _, p := range c.Panels {
 		for _, callout := range p.Callouts {
 			sizes = append(sizes, callout.At.X)
@@ -75,7 +77,7 @@ func TestTheSizesNearTheDecisionFillALinearPanel(t *testing.T) {
 	if p.Y.Scale != figure.Seconds || p.Y.Max > 100*3600 {
 		t.Errorf("axis = %+v, want a linear one that the wait on 16 nodes does not stretch", p.Y)
 	}
-	wantText(t, "a tick and two labels", sprint(p.Y.Format(36*3600), p.Lines[0].Texts[0], p.Callouts[0].Text), "36h 41h 48 nodes (+16): 0.5h")
+	wantText(t, "a tick and two labels", sprint(p.Y.Format(36*3600), p.Lines[0].Texts[0], p.Callouts[0].Text), "36h 41h 48 nodes (+16): 30m")
 }
 
 func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
@@ -126,7 +128,7 @@ func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	}
 	c := Slide{Chart: fittedChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
 	wantText(t, "titles", c.Title+"|"+c.Subtitle, "Buy 2.|It helps. It costs.")
-	wantText(t, "caption", c.Caption, "A log. Means. Assumed: Kueue; an operator (8 times). It may reverse.")
+	wantText(t, "caption", c.Caption, "A log. It may reverse. Assumed: Kueue; an operator (8 times). Means.")
 }
 
 func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
@@ -138,11 +140,9 @@ func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
 	wantText(t, "waits", sprint(waits.Categories, waits.Layers[0].Values, waits.Layers[1].Values), "[a b] [90 80] [9 8]")
 }
 
-func TestAWaitIsNotRoundedAcrossASmallTarget(t *testing.T) {
-	target := level{sweep.TargetLevel, 600}
-	u := timeUnit(86400, target)
-	wantText(t, "a wait and its target", sprint(u.rounded(580), target.text(u)), "0.16h target: 0.17h (10m)")
-	wantText(t, "waits without a target", timeUnit(86400).span(120, 580), "0.03h to 0.2h")
+func TestALabelHasTheUnitOfTheTableWhateverTheAxis(t *testing.T) {
+	wait := sizePoint{value: &audit.Range{Low: 41, High: 580}, isRange: true}
+	wantText(t, "a wait and its target", sprint(wait.label(tableprint.Rounded), level{sweep.TargetLevel, 600}.text(nil)), "41s to 9.7m target: 10m")
 }
 
 func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
@@ -151,7 +151,7 @@ func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
 	p.Today.Teams, p.TeamsAfter, p.BeforeBuying = today, after, "Look for drained nodes."
 	a := &size.Answer{Policies: []size.PolicyResult{{TeamsToday: today, TeamsAfter: after, Obstacle: plan.Unconfirmed}}}
 
-	for name, c := range map[string]*figure.Chart{"plan": PlanTeams(p), "size": SearchTeams(a)} {
+	for name, c := range map[string]*Chart{"plan": PlanTeams(p), "size": SearchTeams(a)} {
 		if layers := c.Panels[0].Bars.Layers; len(layers) != 1 {
 			t.Errorf("%s: layers = %v, want only today's", name, layers)
 		}

@@ -1,109 +1,202 @@
 package plots
 
 import (
-	"regexp"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/plan"
-	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// The widths of a chart, in inches. The text of an SVG shrinks with it, so a phone needs a chart of its own width.
-const slideInches, phoneInches = 11, 2.9
+// This file chooses the words around a chart that stands alone: a title, and a caption with its source.
 
-func fittedChart(title, caption string, panels ...figure.Panel) *figure.Chart {
-	return &figure.Chart{Title: title, Caption: sentences(caption), Panels: panels, Width: slideInches, Fitted: true}
-}
-
-// A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file has all of it.
-type Slide struct {
-	Chart   *figure.Chart  // its title says what is drawn, and its caption how
-	Answer  *answer.Answer // has a Brief
-	IsFirst bool           // the chart shows the headline
-}
-
-// Alone returns the chart with what was simulated and assumed. The first one also has the finding as its title, and the
-// caveats that could reverse it.
-func (s Slide) Alone() *figure.Chart {
-	whole := s.Answer.Screen(answer.Page)
-	c := *s.Chart
-	if !s.IsFirst || len(whole.Headline) == 0 {
-		c.Caption = sentences(whole.Subject, c.Caption, guessesOf(whole))
-		return &c
-	}
-	c.Caption = sentences(whole.Subject, c.Caption, Qualifications(s.Answer))
-
-	finding := strings.SplitAfterN(sentences(whole.Headline...), ". ", 2)
-	c.Title, c.Subtitle = sentences(finding[0]), sentences(finding[1:]...)
-	return &c
-}
-
-// Qualifications returns what a picture must add to the headline of an answer, if it is shown without its page: the guesses, a
-// doubtful match with the log, and the caveats that could reverse the headline.
-func Qualifications(a *answer.Answer) string {
-	whole := a.Screen(answer.Page)
-	said := []string{guessesOf(whole)}
-	if check := a.Brief.Check; check != nil && check.Match != string(record.Good) {
-		said = append(said, lineOf(whole, "Match"))
-	}
-
-	major := *a
-	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
-	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
-	said = append(said, lists.Map(major.Screen(answer.Page).Caveats, withoutRemedy)...)
-	return sentences(said...)
-}
-
-func guessesOf(screen *answer.Screen) string {
-	return sentences(lineOf(screen, "Found"), lineOf(screen, "Assumed"))
-}
+// The most text of a slide. The subtitle and the caption then have two lines each.
+const (
+	mostSlideWords      = 90
+	mostSubtitleLetters = 185
+	mostCaptionLetters  = 210
+)
 
 // premises are the lesser findings that are assumptions too.
 var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, plan.NoRecord}
 
-// lineOf returns a labelled line of a screen as a sentence, or "".
-func lineOf(screen *answer.Screen, label string) string {
-	line := lists.Find(screen.Lines, func(l *answer.Line) bool { return l.Label == label })
-	if line == nil {
-		return ""
-	}
-	return label + ": " + strings.TrimSuffix(line.Text, ".") + "."
+// A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file needs more words.
+type Slide struct {
+	Chart   *Chart
+	Answer  *answer.Answer // has a Brief
+	IsFirst bool           // the chart shows the headline
 }
 
-// flagClause matches a caveat from the clause on that names a flag.
-var flagClause = regexp.MustCompile(`[;:.] [^;:.]* --[a-z].*`)
-
-// withoutRemedy serves the notes that do not keep their remedy apart from their fact.
-func withoutRemedy(caveat string) string { return flagClause.ReplaceAllString(sentences(caveat), ".") }
-
-// sentences joins some, of which any may be "", for a reader who has no command line.
-func sentences(all ...string) string {
-	joined := strings.Join(strings.Fields(strings.Join(all, " ")), " ")
-	return answer.WithoutFlagHints(joined)
+// Alone returns the chart with its finding as the title, and with what was simulated.
+func (s Slide) Alone() *figure.Chart {
+	c, w := s.Chart.Chart, s.words()
+	c.Title = w.headline[0].text
+	c.Subtitle = shownOf(w.headline[1:])
+	c.Caption = shownOf(w.caption)
+	return &c
 }
 
-// ForPhone returns a chart with its panels under each other.
-func ForPhone(wide *figure.Chart) *figure.Chart {
-	c := *wide
-	c.Width, c.Height, c.Columns, c.Fitted = phoneInches, 0, 1, true
-	c.Panels = slices.Clone(c.Panels)
+// A piece is one or more sentences that a slide may leave out.
+type piece struct {
+	text    string
+	isShown bool
+}
 
-	// Bars side by side share the names of their rows.
-	var names []string
-	for i, p := range c.Panels {
-		switch {
-		case p.Bars == nil:
-		case strings.Join(p.Bars.Categories, "") != "":
-			names = p.Bars.Categories
-		case len(names) == len(p.Bars.Categories):
-			c.Panels[i].Bars = new(*p.Bars)
-			c.Panels[i].Bars.Categories = names
+func shownOf(pieces []*piece) string {
+	shown := lists.Filter(pieces, func(p *piece) bool { return p.isShown })
+	return sentences(lists.Map(shown, func(p *piece) string { return p.text })...)
+}
+
+// slideWords are in the order in which they are read.
+type slideWords struct{ headline, caption []*piece }
+
+func (w *slideWords) has(sentence string) bool {
+	return slices.ContainsFunc(slices.Concat(w.headline, w.caption), func(p *piece) bool { return p.isShown && p.text == sentence })
+}
+
+// keep adds to the caption some sentences that it must have.
+func (w *slideWords) keep(all ...string) {
+	for _, sentence := range all {
+		if !w.has(sentence) {
+			w.caption = append(w.caption, &piece{sentence, true})
 		}
 	}
-	return &c
+}
+
+// offer adds a sentence to the caption if there is room, and reports whether the slide has it.
+func (w *slideWords) offer(sentence string) bool {
+	if w.has(sentence) {
+		return true
+	}
+	p := &piece{text: sentence}
+	w.caption = append(w.caption, p)
+	return w.show(p, w.captionFits)
+}
+
+// show shows a piece if its part of the slide still fits, and the slide too.
+func (w *slideWords) show(p *piece, fits func() bool) bool {
+	p.isShown = true
+	words := strings.Fields(shownOf(slices.Concat(w.headline, w.caption)))
+	p.isShown = fits() && len(words) <= mostSlideWords
+	return p.isShown
+}
+
+func (w *slideWords) captionFits() bool {
+	return utf8.RuneCountInString(shownOf(w.caption)) <= mostCaptionLetters
+}
+
+func (w *slideWords) subtitleFits() bool {
+	return utf8.RuneCountInString(shownOf(w.headline[1:])) <= mostSubtitleLetters
+}
+
+// words fills the slide by importance. What must not be lost is kept even beyond the limits.
+func (s Slide) words() *slideWords {
+	c, ofAnswer := s.Chart, s.Answer.Slide(premises...)
+	showsHeadline := s.IsFirst && ofAnswer.Headline != nil
+	w := &slideWords{}
+
+	// 1. The title keeps the sentences that qualify it.
+	headline := s.finding()
+	if showsHeadline {
+		headline = ofAnswer.Headline
+	}
+	for i, sentence := range headline {
+		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
+	}
+
+	// 2. The caption keeps the input, the replays and the doubts. A drawing of one replay among several says that first.
+	if c.isOfFirstReplay {
+		w.keep(c.basis)
+	}
+	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.basis)
+	w.keep(c.remarks...)
+	w.keep(ofAnswer.Doubts...)
+
+	// 3. The caveats are about the headline. One is always there, and any that find no room are counted.
+	if showsHeadline {
+		w.addCaveats(ofAnswer.Caveats)
+	}
+
+	// 4. The sentences after the title keep their order, so none follows one that is left out.
+	for _, p := range w.headline[1:] {
+		if !p.isShown && !w.show(p, w.subtitleFits) {
+			break
+		}
+	}
+
+	// 5. Any room goes to the guesses and to the method. The guesses matter more where a decision rests on them.
+	if showsHeadline {
+		w.addGuesses(ofAnswer.Guesses)
+	}
+	for _, sentence := range c.method() {
+		w.offer(sentence)
+	}
+	if !showsHeadline {
+		w.offer(assumed(ofAnswer.Guesses))
+	}
+	return w
+}
+
+// finding returns the chart's own, under the changes to today's cluster that all its rows have.
+func (s Slide) finding() []answer.SlideSentence {
+	finding := slices.Clone(s.Chart.finding)
+	if finding == nil {
+		finding = []answer.SlideSentence{{Text: s.Chart.Title}}
+	}
+
+	title := answer.Statement{Sentences: []string{finding[0].Text}, WhatIf: s.Answer.Brief.WhatIf}
+	finding[0].Text = title.String()
+	return finding
+}
+
+// method returns the sentences of the caption that a slide can do without.
+func (c *Chart) method() []string {
+	kept := append(answer.SentencesOf(c.basis), c.remarks...)
+	return slices.DeleteFunc(answer.SentencesOf(c.Caption), func(sentence string) bool { return slices.Contains(kept, sentence) })
+}
+
+func (w *slideWords) addCaveats(caveats []string) {
+	if len(caveats) == 0 {
+		return
+	}
+	w.keep(caveats[0])
+
+	omitted := 0
+	for _, caveat := range caveats[1:] {
+		if !w.offer(caveat) {
+			omitted++
+		}
+	}
+	if omitted > 0 {
+		w.keep(text.CountOf(omitted, "more caveat applies.", "more caveats apply."))
+	}
+}
+
+// addGuesses names as many as have room.
+func (w *slideWords) addGuesses(guesses []string) {
+	isSaid := w.offer(assumed(guesses))
+	for n := len(guesses) - 1; n > 0 && !isSaid; n-- {
+		isSaid = w.offer("Assumed, among others: " + strings.Join(guesses[:n], "; ") + ".")
+	}
+}
+
+// assumed returns "" without guesses.
+func assumed(guesses []string) string {
+	if len(guesses) == 0 {
+		return ""
+	}
+	return "Assumed: " + strings.Join(guesses, "; ") + "."
+}
+
+// Qualifications returns what a picture with room for all of it adds to the headline of an answer: the guesses, the doubts, and
+// the caveats that could reverse the headline.
+func Qualifications(a *answer.Answer) string {
+	s := a.Slide(premises...)
+	return sentences(slices.Concat([]string{assumed(s.Guesses)}, s.Doubts, s.Caveats)...)
 }

@@ -35,12 +35,15 @@ var factors = []factor{
 }
 
 // slowdownCDF draws the slowdown and each component that contributes to it.
-func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
+func slowdownCDF(in *runSet, _ *Options) (*Chart, error) {
 	jobs, err := readAllJobs(in)
 	if err != nil {
 		return nil, err
 	}
-	c := &figure.Chart{Title: slowdownTitle(in), Caption: "Over jobs that ran and have an all-reduce, weighted by their GPU-time: all-reduce time over that of the job's best placement on an idle fabric."}
+	c := in.chartOfTables("All-reduce slowdown by GPU-time", "A slowdown is against the job's best placement on an idle fabric. "+
+		"The lines cover the jobs that ran and have an all-reduce.")
+	in.compare(c, slowdowns)
+
 	most := 1.0
 	for i, f := range factors {
 		p := figure.Panel{Title: f.title, X: figure.Axis{Label: "times slower", Scale: figure.Log, Format: times}, Y: figure.Axis{Label: "GPU-time (%)", Max: 100}}
@@ -52,7 +55,7 @@ func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 			}
 		}
 		if most = max(most, far); far == 1 && i > 0 && most > 1 {
-			c.Caption += " " + absentNotes[i]
+			c.explain(absentNotes[i])
 			continue
 		}
 		c.Panels = append(c.Panels, p)
@@ -62,6 +65,10 @@ func slowdownCDF(in *Input, _ *Options) (*figure.Chart, error) {
 	}
 	if len(c.Panels) == 1 {
 		c.Panels[0].Title = ""
+	}
+	c.Columns = len(c.Panels)
+	if c.finding == nil && !c.HasData() {
+		c.state("No job with an all-reduce ran.")
 	}
 	return labelBelow(c), nil
 }
@@ -95,17 +102,4 @@ func weightedLine(name string, jobs []job, of func(*job) float64) figure.Line {
 		}
 	}
 	return l
-}
-
-func slowdownTitle(in *Input) string {
-	var entries []titleValue
-	for _, r := range in.Runs {
-		if v, ok := r.Summary.Metrics.Get("allreduce_slowdown.p95"); ok {
-			entries = append(entries, titleValue{r.Label, times(v), v})
-		}
-	}
-	if len(entries) == 0 {
-		return "No job with an all-reduce ran"
-	}
-	return "95% of GPU-time has an all-reduce slowdown of at most " + listValues(entries)
 }

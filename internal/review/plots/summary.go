@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -24,6 +23,9 @@ const DefaultKind = "summary"
 // maxRows has room for a packed row under each run.
 const maxRows = 2 * maxRuns
 
+// The two parts of the idle GPU-hours.
+const heldName, freeName = "held, gang incomplete", "left free"
+
 // summaryTitle names the panels of some candidates.
 func summaryTitle(all []*ranking.Candidate) string {
 	if ranking.SlowdownMatters(all) {
@@ -32,56 +34,59 @@ func summaryTitle(all []*ranking.Candidate) string {
 	return "GPU-hours idle while jobs wait, and requeues"
 }
 
-// drawSummary draws the figures of a brief by run, or over an axis of a sweep.
-func drawSummary(in *Input, o *Options) (*figure.Chart, error) {
-	if in.Sweep == nil {
-		if o.X != "" {
-			return nil, errors.New("--x chooses an axis of a sweep, got runs")
-		}
-		all := lists.Map(in.Runs, func(r Run) *ranking.Candidate {
-			return &ranking.Candidate{Name: r.Label, Runs: []*metrics.Run{&r.Summary.Run}, Origin: ranking.Origin{Scenario: r.scenario}}
-		})
-		if steps := ranking.StepsOf(all); steps != nil {
-			rows, _ := StepRows(steps)
-			return summaryAlone(rows, append(steps.WhatIfLegend("rows", nil), ranking.Terms(steps.WithAssumptions())...)...), nil
-		}
-		f := ranking.Rank(ranking.AsSchedulers(lists.Map(all, func(c *ranking.Candidate) ranking.Candidate { return *c })))
-		return summaryAlone(ranking.WithPackedRows(f, ranking.Candidates(f)), assumedSentence(ranking.AssumedOperators(all))), nil
-	}
-	t, err := newTable(in, o)
-	if err != nil {
-		return nil, err
-	}
-
-	r := t.Review(t.cells)
-	var x *sweep.Dimension
+func summaryOfRuns(in *runSet, o *Options) (*Chart, error) {
 	if o.X != "" {
-		axis, err := t.axisNamed("--x", o.X)
-		if err != nil {
-			return nil, err
-		}
-		if at := slices.IndexFunc(r.Dimensions, func(d *sweep.Dimension) bool { return d.Index == axis }); at >= 0 {
-			x = r.Dimensions[at]
-		}
+		return nil, errors.New("--x chooses an axis of a sweep, got runs")
 	}
-	return withTerms(ReviewSummary(r, x), r), nil
+	return RunsSummary(in.ranking), nil
 }
 
-func candidateOf(seeds []*sweep.Cell) *ranking.Candidate {
-	return &ranking.Candidate{Name: seeds[0].Policy, Runs: lists.Map(seeds, (*sweep.Cell).Run)}
+// RunsSummary draws the side effects of the rows that a brief has for some runs.
+func RunsSummary(f *ranking.Finding) *Chart {
+	if e := ranking.EffectIn(f); e != nil && e.Leads {
+		named := func(side ranking.EffectSide) *ranking.Candidate {
+			return &ranking.Candidate{Name: side.Name, Runs: side.Setup.Runs}
+		}
+		return summaryBars([]*ranking.Candidate{named(e.Before), named(e.After)}, rowsOfEffect(e))
+	}
+
+	steps := ranking.StepsIn(f)
+	if steps == nil {
+		all := ranking.WithPackedRows(f, ranking.Ordered(f))
+		return summaryBars(all, lists.Map(all, func(c *ranking.Candidate) row { return rowUnder(c, all) }))
+	}
+
+	all, _ := StepRows(steps)
+	compared := []row{rowUnder(steps.All[0], steps.All)}
+	if steps.NeedsChange() {
+		compared = slices.Insert(compared, 0, row{steps.Recommended, "after the recommended changes"})
+	}
+	c := summaryBars(all, compared)
+	c.remark(steps.WhatIfLegend("rows", nil)...)
+	return c
 }
 
-// Summary draws the figures of a brief as bars, for as many of some candidates as fit.
-func Summary(all []*ranking.Candidate) *figure.Chart {
-	caption := sentences(summaryCaption(all), basisCaption(all, true), omittedRuns(all))
-	c := fittedChart(summaryTitle(all), caption, sideEffectPanels(all, ranking.SlowdownMatters(all))...)
-	c.Columns = len(c.Panels)
+// summaryBars draws as many of some candidates as fit. Its title compares some rows.
+func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
+	withSlowdown := ranking.SlowdownMatters(all)
+	c := fittedChart(summaryTitle(all), summaryCaption(all), sideEffectPanels(all, withSlowdown)...)
+	c.Columns, c.topic = len(c.Panels), onSideEffects
+	c.showsMeansOf(all)
+	c.remark(omittedRuns(all))
+
+	c.finding = idleHours.among(compared)
+	if whyEmpty(ranking.Requeues, all) == "" {
+		c.finding = followedBy(c.finding, requeued.among(compared))
+	}
+	if withSlowdown {
+		c.finding = followedBy(c.finding, slowdowns.among(compared))
+	}
 	return c
 }
 
 // Comparison draws the delays, the idle GPU-hours, the slowdown and the requeues of as many of some candidates as fit.
 // It leaves out those that may owe their delays to looser rules.
-func Comparison(all []*ranking.Candidate) *figure.Chart {
+func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	aside := ranking.SetAside(all)
 	all = lists.Filter(all, func(c *ranking.Candidate) bool { return !slices.Contains(aside, c) })
 	panels := sideEffectPanels(all, true)
@@ -91,9 +96,12 @@ func Comparison(all []*ranking.Candidate) *figure.Chart {
 		}
 	}
 
-	caption := sentences(ranking.DelayLegend, summaryCaption(all), basisCaption(all, true), omittedRuns(all), ranking.SetAsideCaption(aside))
+	caption := sentences(ranking.DelayLegend, summaryCaption(all))
 	c := fittedChart("Delays, idle GPU-hours, all-reduce slowdown and requeues", caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
+	c.showsMeansOf(all)
+	c.remark(omittedRuns(all), ranking.SetAsideCaption(aside))
+	c.remark(remarks...)
 	return c
 }
 
@@ -121,7 +129,7 @@ func sideEffectPanels(all []*ranking.Candidate, withSlowdown bool) (panels []fig
 	}
 	add("idle GPU-hours", ranking.Held, layer(ranking.Idle, "", dark))
 	if idle := panels[0].Bars; idle != nil {
-		stack(idle, layer(ranking.Held, "held, gang incomplete", heldColor), layer(ranking.Free, "left free", purple))
+		stack(idle, layer(ranking.Held, heldName, heldColor), layer(ranking.Free, freeName, purple))
 	}
 	if withSlowdown {
 		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", dark))
@@ -138,8 +146,11 @@ func stack(bars *figure.Bars, parts ...figure.Layer) {
 }
 
 // Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
-func Delays(all []*ranking.Candidate) *figure.Chart {
-	return fittedChart("Work delay and job delay", sentences(ranking.DelayLegend, basisCaption(all, true), omittedRuns(all)), delayPanel("", all))
+func Delays(all []*ranking.Candidate) *Chart {
+	c := fittedChart("Work delay and job delay", ranking.DelayLegend, delayPanel("", all))
+	c.showsMeansOf(all)
+	c.remark(omittedRuns(all))
+	return c
 }
 
 func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
@@ -155,6 +166,7 @@ func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 			}
 			if values != nil {
 				mean = stats.Mean(values)
+				words = tableprint.Rounded(mean)
 			}
 			layer.Values = append(layer.Values, mean)
 			layer.Texts = append(layer.Texts, words)
@@ -164,15 +176,7 @@ func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 	}
 
 	end := max(time.Minute.Seconds(), endOfBars(bars.Layers))
-	u := timeUnit(end)
-	for _, layer := range bars.Layers {
-		for k, mean := range layer.Values {
-			if !math.IsNaN(mean) {
-				layer.Texts[k] = u.rounded(mean)
-			}
-		}
-	}
-	return figure.Panel{Title: title, Bars: bars, X: u.axis("", end)}
+	return figure.Panel{Title: title, Bars: bars, X: secondsAxis("", end)}
 }
 
 func omittedRuns(all []*ranking.Candidate) string {
@@ -180,13 +184,6 @@ func omittedRuns(all []*ranking.Candidate) string {
 		return ""
 	}
 	return fmt.Sprintf("These are the first %d of %d.", maxRows, len(all))
-}
-
-// summaryAlone adds to a Summary what was simulated, and some further sentences.
-func summaryAlone(rows []*ranking.Candidate, terms ...string) *figure.Chart {
-	c := Summary(rows)
-	c.Caption = sentences(ranking.Subject(rows, "", answer.Page), c.Caption, sentences(terms...))
-	return c
 }
 
 // StepRows returns the rows of some steps under names that need no table: today's says so, and the recommended one names

@@ -70,15 +70,15 @@ func falling() *Input {
 }
 
 func TestWhereTakesAValueAsAnswersPrintIt(t *testing.T) {
-	in := sweepOf(defaultMetric, func([]int) float64 { return 1 },
+	in := sweepOf(p95Wait, func([]int) float64 { return 1 },
 		numbers("fabric.levels.rack.oversubscription", "", 1, 8), numbers("scale.demand", "", 1, 2), words("policy", "per-pod", "gang"))
 	for condition, axis := range map[string]int{"uplinks=8:1": 0, "demand=2×": 1, "scheduler=Kueue": 2, "policy=kueue": 2} {
-		selected, err := newTable(in, &Options{Where: []string{condition}})
+		cells, err := Cells(in.Sweep, []string{condition})
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(selected.cells) != 4 || selected.cells[0].At[axis] != 1 {
-			t.Errorf("%s selects %d cells from %v on, want the 4 of the second value", condition, len(selected.cells), selected.cells[0].At)
+		if len(cells) != 4 || cells[0].At[axis] != 1 {
+			t.Errorf("%s selects %d cells from %v on, want the 4 of the second value", condition, len(cells), cells[0].At)
 		}
 	}
 }
@@ -172,13 +172,13 @@ func TestFrontier(t *testing.T) {
 // A point that costs more and is no better is not on the frontier.
 func TestDominated(t *testing.T) {
 	inf := math.Inf(1)
-	all := []candidate{{seriesName: "a", gpus: 1, cost: 1, y: 10},
-		{seriesName: "a", gpus: 2, cost: 2, y: 5},
-		{seriesName: "b", gpus: 2, cost: 2, y: 6},
-		{seriesName: "b", gpus: 3, cost: 3, y: 5},
-		{seriesName: "c", gpus: 2, cost: 2, y: 5},
-		{seriesName: "d", gpus: 4, cost: 4, y: inf},
-		{seriesName: "d", gpus: 0, cost: 0, y: inf}}
+	all := []candidate{{gpus: 1, cost: 1, y: 10},
+		{gpus: 2, cost: 2, y: 5},
+		{gpus: 2, cost: 2, y: 6},
+		{gpus: 3, cost: 3, y: 5},
+		{gpus: 2, cost: 2, y: 5},
+		{gpus: 4, cost: 4, y: inf},
+		{gpus: 0, cost: 0, y: inf}}
 	var on []bool
 	for _, o := range all {
 		on = append(on, !dominated(o, all))

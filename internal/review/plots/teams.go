@@ -32,6 +32,7 @@ type team struct {
 	wait      float64  // p95, in seconds
 	unstarted string   // stands in place of a wait that falls on a job which has not started
 	jobDelay  *float64 // in seconds; nil if it is unknown
+	isSum     bool     // of the smaller teams
 }
 
 const noTeam = "no team"
@@ -42,14 +43,13 @@ const noNewJobs = "no new jobs"
 const teamsTitle = "Who uses the cluster, and who waits"
 
 // teamChart has a group of bars for each team of any row.
-func teamChart(title, caption string, rows []teamRow) *figure.Chart {
+func teamChart(rows []teamRow) *Chart {
 	all := slices.Concat(lists.Map(rows, func(r teamRow) []team { return r.teams })...)
 	names := lists.Distinct(lists.Map(all, func(t team) string { return t.name }))
 	mostHours, longest := 0.0, time.Minute.Seconds()
 	for _, t := range all {
 		mostHours, longest = max(mostHours, t.gpuHours), max(longest, t.wait)
 	}
-	u := timeUnit(longest)
 
 	hours := &figure.Bars{Grouped: true, Categories: names}
 	waits := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
@@ -61,20 +61,22 @@ func teamChart(title, caption string, rows []teamRow) *figure.Chart {
 		for _, t := range row.teams {
 			at := slices.Index(names, t.name)
 			used.Values[at], used.Texts[at] = t.gpuHours, number(t.gpuHours)
-			waited.Values[at], waited.Texts[at] = t.wait, cmp.Or(t.unstarted, u.rounded(t.wait))
+			waited.Values[at], waited.Texts[at] = t.wait, cmp.Or(t.unstarted, tableprint.Rounded(t.wait))
 		}
 		hours.Layers, waits.Layers = append(hours.Layers, used), append(waits.Layers, waited)
 	}
 
-	c := fittedChart(title, "The GPU-hours are those of running jobs, with stalls and lost progress. "+caption,
+	c := fittedChart(teamsTitle, "The GPU-hours are those of running jobs, with stalls and lost progress.",
 		figure.Panel{Title: "GPU-hours", X: figure.Axis{Max: mostHours}, Bars: hours},
-		figure.Panel{Title: "p95 wait", X: u.axis("", longest), Bars: waits})
-	c.Columns = 2
+		figure.Panel{Title: "p95 wait", X: secondsAxis("", longest), Bars: waits})
+	c.Columns, c.topic = 2, onTeams
+	c.remark("No record corrects these waits.")
+	c.state(teamsFinding(rows))
 	return c
 }
 
 // addJobDelays gives a teamChart of the same rows a third panel.
-func addJobDelays(c *figure.Chart, rows []teamRow) {
+func addJobDelays(c *Chart, rows []teamRow) {
 	names := c.Panels[0].Bars.Categories
 	delays := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
 	longest := time.Minute.Seconds()
@@ -92,22 +94,24 @@ func addJobDelays(c *figure.Chart, rows []teamRow) {
 		delays.Layers = append(delays.Layers, layer)
 	}
 
-	c.Panels = append(c.Panels, figure.Panel{Title: "job delay", X: timeUnit(longest).axis("", longest), Bars: delays})
+	c.Panels = append(c.Panels, figure.Panel{Title: "job delay", X: secondsAxis("", longest), Bars: delays})
 	c.Columns = len(c.Panels)
 }
 
 // storedTeams returns nil without rows.
-func storedTeams(rows []teamRow) *figure.Chart {
+func storedTeams(rows []teamRow) *Chart {
 	if len(rows) == 0 {
 		return nil
 	}
-	return teamChart(teamsTitle, "The waits are those of one replay, and no record corrects them.", rows)
+	c := teamChart(rows)
+	c.setBasis(ofOneReplay)
+	return c
 }
 
 func teamOf(stored metrics.Team) team {
 	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay}
 	if stored.Sums > 0 {
-		t.name = text.Count(stored.Sums, "other team")
+		t.name, t.isSum = text.Count(stored.Sums, "other team"), true
 	}
 	if stored.P95 == nil {
 		t.unstarted = "not started"
@@ -127,7 +131,7 @@ func teamsOn(name string, style int, on *size.Teams) []teamRow {
 }
 
 // Teams draws those of the first few candidates. It is nil unless they have stored several.
-func Teams(all []*ranking.Candidate) *figure.Chart {
+func Teams(all []*ranking.Candidate) *Chart {
 	rowStyles := []int{todayStyle, decidedStyle, 2, 3}
 	all = lists.Filter(all, func(c *ranking.Candidate) bool { return c.Runs[0].Teams != nil })
 	all = all[:min(len(all), len(rowStyles))]
@@ -145,15 +149,36 @@ func Teams(all []*ranking.Candidate) *figure.Chart {
 		rowStyles = styles(keys)
 	}
 
-	var rows []teamRow
-	for i, c := range all {
-		rows = append(rows, teamRow{c.Name, rowStyles[i], lists.Map(c.Runs[0].Teams, teamOf)})
-	}
-	return storedTeams(rows)
+	return meanTeams(all, rowStyles)
 }
 
-// tenants draws the teams of some runs from their tables.
-func tenants(in *Input, _ *Options) (*figure.Chart, error) {
+// meanTeams takes candidates that have stored their teams, and a style for each. It returns nil for none.
+func meanTeams(all []*ranking.Candidate, rowStyles []int) *Chart {
+	if len(all) == 0 {
+		return nil
+	}
+	var rows []teamRow
+	for i, c := range all {
+		rows = append(rows, teamRow{c.Name, rowStyles[i], lists.Map(ranking.MeanTeams(c), teamOf)})
+	}
+
+	c := teamChart(rows)
+	first := all[0].Runs[0]
+	if hasMeans := slices.ContainsFunc(first.Teams, func(t metrics.Team) bool { return t.MeanP95 != nil }); hasMeans || first.RanOnce() {
+		c.showsMeansOf(all)
+	} else { // as releases up to 0.10 stored them
+		c.showsFirstOf(len(first.Replays))
+	}
+	return c
+}
+
+// tenants draws the teams that the page has or, if the runs have stored none, those of their tables.
+func tenants(in *runSet, _ *Options) (*Chart, error) {
+	candidates := lists.Map(in.rows(), func(r row) *ranking.Candidate { return r.Candidate })
+	if !slices.ContainsFunc(candidates, func(c *ranking.Candidate) bool { return c.Runs[0].Teams == nil }) {
+		return meanTeams(candidates, styles(lists.Map(candidates, func(c *ranking.Candidate) string { return c.Name }))), nil
+	}
+
 	jobs, err := readTenants(in)
 	if err != nil {
 		return nil, err
@@ -161,15 +186,14 @@ func tenants(in *Input, _ *Options) (*figure.Chart, error) {
 
 	subsets := byTenant(jobs)
 	var rows []teamRow
-	runs, parts := make([]waits, len(jobs)), make([][]waits, len(jobs))
 	for i, style := range styles(lists.Map(in.Runs, func(r Run) string { return r.Label })) {
-		runs[i].name, parts[i] = in.Runs[i].Label, collectEach(jobs[i], subsets)
 		teams := lists.Map(subsets, func(s subset) waits { return collect(s.name, jobs[i], s.has) })
 		teams = lists.Filter(teams, func(w waits) bool { return len(w.values) > 0 || w.gpuHours > 0 })
-		rows = append(rows, teamRow{runs[i].name, style, lists.Map(teams, waits.asTeam)})
+		rows = append(rows, teamRow{in.Runs[i].Label, style, lists.Map(teams, waits.asTeam)})
 	}
 
-	c := teamChart(partsTitle(runs, parts), "A wait runs from submit to start.", rows)
+	c := teamChart(rows)
+	c.showsFirstOf(replays(in.Runs))
 	if len(subsets) == 0 {
 		c.Columns, c.Panels = 1, []figure.Panel{{Empty: "no job was submitted"}}
 	}

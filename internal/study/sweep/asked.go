@@ -35,11 +35,11 @@ func (r *Review) Asked() *Measure {
 	if isTarget || first.Name == metrics.WorkDelay && r.Leading() == WorkDelay {
 		return nil
 	}
-	return r.measureOf(first)
+	return r.MeasureOf(first)
 }
 
-// measureOf has the values that the brief's table shows of a metric.
-func (r *Review) measureOf(metric *report.Metric) *Measure {
+// MeasureOf has the values that the brief's table shows of a metric.
+func (r *Review) MeasureOf(metric *report.Metric) *Measure {
 	if figure := figuresByName[metric.Name]; figure != nil {
 		_, isRuledOut := figure.RuledOut(r.Candidates())
 		m := FigureMeasure(figure)
@@ -72,7 +72,7 @@ func (r *Review) askedText(metric *report.Metric, s *Setup) string {
 	if s.wasStopped() {
 		return tableprint.None
 	}
-	m := r.measureOf(metric)
+	m := r.MeasureOf(metric)
 	if m.Values(s) != nil || ranking.ShownInBrief(metric.Name) || figuresByName[metric.Name] != nil {
 		return m.Text(s)
 	}
@@ -166,11 +166,13 @@ func (r *Review) addAsked(b *answer.Brief) {
 	}
 }
 
-// IsOfFirstReplay reports whether the later replays lack the Asked metric, which must exist.
-func (r *Review) IsOfFirstReplay() bool { return r.lacksLaterReplays(r.namedMetrics()[0]) }
+// IsOfFirstReplay reports whether the later replays lack a measure.
+func (r *Review) IsOfFirstReplay(m *Measure) bool {
+	return m.Metric != nil && r.lacksLaterReplays(m.Metric)
+}
 
 func (r *Review) lacksLaterReplays(metric *report.Metric) bool {
-	hasOnePerSeed := len(r.measureOf(metric).Values(r.Base)) == len(r.Base.Runs)
+	hasOnePerSeed := len(r.MeasureOf(metric).Values(r.Base)) == len(r.Base.Runs)
 	return !r.Base.Runs[0].RanOnce() && hasOnePerSeed && !metrics.IsMeanOfReplays(metric.Name)
 }
 
@@ -180,6 +182,6 @@ func (r *Review) firstReplayLegend() []string {
 	if len(lacking) == 0 {
 		return nil
 	}
-	headings := lists.Map(lacking, func(metric *report.Metric) string { return r.measureOf(metric).Heading })
+	headings := lists.Map(lacking, func(metric *report.Metric) string { return r.MeasureOf(metric).Heading })
 	return []string{"The first replay alone gives the " + text.List(headings) + "."}
 }

@@ -15,7 +15,8 @@ const TargetLevel = "target"
 
 // Named returns the setup whose size or demand the headline names, or nil.
 func (r *Review) Named() *Setup {
-	if r.keepsDelay() || r.isRefused() || answer.RestLeads(r.check()) {
+	isUnderAlso := r.ComparesPolicies() && r.choiceLeads()
+	if isUnderAlso || r.keepsDelay() || r.isRefused() || answer.RestLeads(r.check()) {
 		return nil
 	}
 	return r.named

@@ -21,7 +21,18 @@ const (
 type Layout struct {
 	Columns *Dimension   // nil if the values of no axis fit side by side
 	Rows    []*Dimension // the outermost first, which is the policy if that is among them
-	Held    []*Dimension // at their values in the Review's Focus
+	Held    []*Dimension // at the values of At
+	At      *Setup
+}
+
+// among returns those of some setups that have the held values.
+func (l Layout) among(setups []*Setup) []*Setup {
+	return lists.Filter(setups, func(s *Setup) bool { return s.Agrees(l.At, l.Held...) })
+}
+
+// HeldTerms names the held values, as "16 nodes and 2:1 uplinks", or is "".
+func (l Layout) HeldTerms() string {
+	return text.List(lists.Map(l.Held, func(d *Dimension) string { return d.term(l.At) }))
 }
 
 // axes returns the dimensions that the user has varied. The steps and the recommended changes are none of them.
@@ -105,7 +116,7 @@ func (r *Review) Layout() Layout {
 // layoutAround takes the axis of the columns, or nil. While the cells are too many, it holds the least important of the other
 // axes, but never the policy.
 func (r *Review) layoutAround(columns *Dimension, leastFreeAxes int) Layout {
-	layout := Layout{Columns: columns}
+	layout := Layout{Columns: columns, At: r.Focus()}
 	for _, d := range slices.Backward(r.byImportance()) {
 		isCrowded := len(r.setupsIn(layout)) > mostGridCells
 		mayHold := d != columns && !d.IsPolicy() && len(r.axes())-len(layout.Held) > leastFreeAxes
@@ -119,10 +130,7 @@ func (r *Review) layoutAround(columns *Dimension, leastFreeAxes int) Layout {
 	return layout
 }
 
-func (r *Review) setupsIn(layout Layout) []*Setup {
-	focus := r.Focus()
-	return lists.Filter(r.Shown(), func(s *Setup) bool { return s.Agrees(focus, layout.Held...) })
-}
+func (r *Review) setupsIn(layout Layout) []*Setup { return layout.among(r.Shown()) }
 
 // Grid returns that of the brief.
 func (r *Review) Grid() *answer.Grid { return r.gridAs(r.Layout()) }
@@ -130,38 +138,27 @@ func (r *Review) Grid() *answer.Grid { return r.gridAs(r.Layout()) }
 func (r *Review) gridAs(layout Layout) *answer.Grid {
 	figure, marks := r.GridMeasure(), r.marks()
 	setups := r.setupsIn(layout)
-	grid := &answer.Grid{Figure: r.GridTitle(figure), Columns: []string{""}}
-	grid.RowAxes = lists.Map(layout.Rows, func(d *Dimension) string { return d.Title })
+	places := r.Place(setups, layout)
 
-	// 1. Each column has an example of its value. Without an axis for them, there is one.
-	var across []*Dimension
+	grid := &answer.Grid{Figure: r.GridTitle(figure), Columns: places.Columns}
+	grid.RowAxes = lists.Map(layout.Rows, func(d *Dimension) string { return d.Title })
 	if layout.Columns != nil {
-		across = append(across, layout.Columns)
 		grid.ColumnAxis = layout.Columns.Title
 	}
-	columns := lists.Map(Groups(setups, across...), func(same []*Setup) *Setup { return same[0] })
-	if layout.Columns != nil {
-		grid.Columns = lists.Map(columns, func(s *Setup) string { return r.GridLabel(layout.Columns, s) })
-	}
-
-	// 2. Groups sorts by its last dimension first.
-	innermostFirst := slices.Clone(layout.Rows)
-	slices.Reverse(innermostFirst)
-	for _, same := range Groups(setups, innermostFirst...) {
-		row := answer.GridRow{Cells: make([]answer.GridCell, len(columns))}
-		row.Labels = lists.Map(layout.Rows, func(d *Dimension) string { return r.GridLabel(d, same[0]) })
-		for _, s := range same {
-			at := slices.IndexFunc(columns, func(example *Setup) bool { return example.Agrees(s, across...) })
-			row.Cells[at] = answer.GridCell{Text: r.GridText(figure, s), IsToday: r.isTodaysRow(s), Marks: marks.of(s)}
+	cellOf := func(s *Setup) answer.GridCell {
+		if s == nil {
+			return answer.GridCell{}
 		}
-		grid.Rows = append(grid.Rows, row)
+		return answer.GridCell{Text: r.GridText(figure, s), IsToday: r.isTodaysRow(s), Marks: marks.of(s)}
+	}
+	for _, row := range places.Rows {
+		grid.Rows = append(grid.Rows, answer.GridRow{Labels: row.Labels, Cells: lists.Map(row.Setups, cellOf)})
 	}
 
-	// 3. The legend explains only what these cells have.
+	// The legend explains only what these cells have.
 	grid.Legend = r.gridLegend(figure, marks, setups)
 	if len(layout.Held) > 0 {
-		held := lists.Map(layout.Held, func(d *Dimension) string { return d.term(r.Focus()) })
-		grid.Legend = append(grid.Legend, "Only the cells with "+text.List(held)+" are shown; the page has all.")
+		grid.Legend = append(grid.Legend, "Only the cells with "+layout.HeldTerms()+" are shown; the page has all.")
 	}
 	return grid
 }

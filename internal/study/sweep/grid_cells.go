@@ -18,9 +18,14 @@ func (r *Review) GridMeasure() *Measure {
 	if asked := r.Asked(); asked != nil && r.hasAskedValue() {
 		return asked
 	}
+	return r.JudgedMeasure()
+}
+
+// JudgedMeasure is GridMeasure without regard to a metric that the user has named.
+func (r *Review) JudgedMeasure() *Measure {
 	if !r.hasDelays() {
 		wait, _ := report.LookupMetric(waitOfFirstReleases)
-		return r.measureOf(wait)
+		return r.MeasureOf(wait)
 	}
 
 	variesOnlySizes := len(r.axes()) == len(r.sizeAxes())
@@ -118,8 +123,11 @@ func (all marks) of(s *Setup) (signs string) {
 }
 
 // marks points out the cells of the answer. The star goes to those of the headline.
-func (r *Review) marks() marks {
-	ofAnswer := marks{r.choiceMark(), r.sizeMark()}
+func (r *Review) marks() marks { return r.marksAmong(r.Setups) }
+
+// marksAmong takes the setups that have cells, which may include packed rows.
+func (r *Review) marksAmong(setups []*Setup) marks {
+	ofAnswer := marks{r.choiceMark(setups), r.sizeMark()}
 	if r.sizeLeads() {
 		slices.Reverse(ofAnswer)
 	}
@@ -133,7 +141,7 @@ func (r *Review) marks() marks {
 
 // choiceMark is on the advised cells of the first choice or, if that has no winner, on those that keep up. It is left out if it
 // would tell no value from another.
-func (r *Review) choiceMark() mark {
+func (r *Review) choiceMark(among []*Setup) mark {
 	if r.choices == nil {
 		return mark{}
 	}
@@ -144,7 +152,7 @@ func (r *Review) choiceMark() mark {
 		meaning := strings.TrimSpace("leads or is level " + r.withOtherSettings(first.chosen, first.axes...))
 		m = mark{meaning: meaning, setups: first.keepUp}
 	}
-	m.setups = lists.Filter(m.setups, func(s *Setup) bool { return !slices.Contains(r.Packed, s) })
+	m.setups = lists.Filter(m.setups, func(s *Setup) bool { return !r.isPacked(s) || slices.Contains(among, s) })
 
 	hasUnmarkedRival := func(s *Setup) bool {
 		return slices.ContainsFunc(r.line(s, first.axes...), func(rival *Setup) bool { return !slices.Contains(m.setups, rival) })
@@ -210,7 +218,11 @@ func (r *Review) gridLegend(m *Measure, all marks, setups []*Setup) (legend []st
 			legend = append(legend, one.sign+" "+one.meaning)
 		}
 	}
+	return append(legend, r.WordLegend(m, setups)...)
+}
 
+// WordLegend explains the words that stand in place of the figures of some setups.
+func (r *Review) WordLegend(m *Measure, setups []*Setup) (legend []string) {
 	texts := lists.Map(setups, func(s *Setup) string { return r.GridText(m, s) })
 	for _, w := range wordLegends {
 		if slices.Contains(texts, w.word) {

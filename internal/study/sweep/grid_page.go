@@ -196,7 +196,7 @@ func (r *Review) keyOf(s *Setup) string {
 func (r *Review) briefMeasures() []*Measure {
 	ofName := func(name string) *Measure {
 		metric, _ := report.LookupMetric(name)
-		return r.measureOf(metric)
+		return r.MeasureOf(metric)
 	}
 
 	all := []*Measure{r.GridMeasure(), r.sizeMeasure(), WorkDelay, jobDelay}
@@ -206,7 +206,7 @@ func (r *Review) briefMeasures() []*Measure {
 	for _, t := range r.targets {
 		all = append(all, r.timeMeasure(t.Metric))
 	}
-	all = append(all, lists.Map(r.namedMetrics(), r.measureOf)...)
+	all = append(all, lists.Map(r.namedMetrics(), r.MeasureOf)...)
 	usual := []string{waitOfFirstReleases, metrics.IdleFigure, metrics.HeldFigure, metrics.SlowdownFigure, metrics.Requeues}
 	all = append(all, lists.Map(usual, ofName)...)
 	all = append(all, r.SizeMeasures()...)
@@ -247,7 +247,7 @@ func (r *Review) briefFigures(measures []*Measure, marks marks) (figures []PageF
 // furtherFigures returns those of some metrics that are not among the brief's measures, each with its meaning.
 func (r *Review) furtherFigures(further []*report.Metric, ofBrief []*Measure, marks marks) (figures []PageFigure) {
 	for _, metric := range further {
-		m := r.measureOf(metric)
+		m := r.MeasureOf(metric)
 		if slices.ContainsFunc(ofBrief, func(other *Measure) bool { return other.Title == m.Title }) {
 			continue
 		}
@@ -257,26 +257,32 @@ func (r *Review) furtherFigures(further []*report.Metric, ofBrief []*Measure, ma
 			continue
 		}
 		f.Name = metric.Name
-		meaning := strings.TrimSpace(metrics.Meaning(metric) + ". " + r.grid.ExtensionNote(metric.Name))
-		f.Legend = append(f.Legend, metrics.InWords(meaning))
+		f.Legend = append(f.Legend, r.MeaningOf(metric))
 		figures = append(figures, f)
 	}
 	return figures
 }
 
+// MeaningOf defines a metric in one or two sentences.
+func (r *Review) MeaningOf(metric *report.Metric) string {
+	meaning := text.Sentence(metrics.InWords(metrics.Meaning(metric)))
+	if note := r.grid.ExtensionNote(metric.Name); note != "" {
+		meaning += " " + text.Sentence("the "+metrics.InWords(note))
+	}
+	return meaning
+}
+
 // pageFigure also reports whether some setup has the figure.
 func (r *Review) pageFigure(m *Measure, marks marks) (f PageFigure, isKnown bool) {
 	f = PageFigure{Name: m.Heading, Title: r.GridTitle(m), Legend: r.gridLegend(m, marks, r.Setups)}
-	if m.Metric != nil && r.lacksLaterReplays(m.Metric) {
+	if r.IsOfFirstReplay(m) {
 		f.Legend = append(f.Legend, "The first replay alone gives this figure.")
 	}
 
 	for _, s := range r.Setups {
-		shown, value, span := r.GridText(m, s), m.high(s), ""
+		shown, value, span := r.GridText(m, s), r.GridValue(m, s), ""
 		switch {
-		case m.IsReal && r.isUnknownSize(s):
-			shown, value = unknownCell, math.NaN()
-		case r.wordFor(m, s) != "":
+		case math.IsNaN(value) || math.IsInf(value, 1):
 			value = math.NaN()
 		case m.Estimated == "": // the two ends of an estimate are no replays
 			span = text.Span(m.Values(s), m.Format)

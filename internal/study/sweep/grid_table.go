@@ -43,7 +43,7 @@ func (r *Review) shortRows() []*Setup {
 func (r *Review) ShortMeasures(rows []*Setup) []ranking.Measure {
 	quotesJobDelay := r.jobDelayDecides || slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return c.words.QuotesJobDelay })
 	isNamed := func(heading string) bool {
-		return slices.ContainsFunc(r.namedMetrics(), func(m *report.Metric) bool { return r.measureOf(m).Heading == heading })
+		return slices.ContainsFunc(r.namedMetrics(), func(m *report.Metric) bool { return r.MeasureOf(m).Heading == heading })
 	}
 	isTarget := func(heading string) bool {
 		return slices.ContainsFunc(r.targets, func(t size.Target) bool { return r.timeMeasure(t.Metric).Heading == heading })

@@ -145,6 +145,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 			inHeadline = len(onQuotas)
 		}
 		b.Headline = slices.Concat(b.Headline, onQuotas[:inHeadline])
+		b.Reservations = onQuotas[:1]
 		also = slices.Clone(onQuotas[inHeadline:]) // it refers to the end of the headline
 		onQuotas = nil
 	}

@@ -1,0 +1,144 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// The widths of a chart, in inches. The text of an SVG shrinks with it, so a phone needs a chart of its own width.
+const slideInches, phoneInches = 11, 2.9
+
+// A Chart is a figure as a page shows it: its title says what is drawn, and its caption how. The other fields serve a Slide.
+type Chart struct {
+	figure.Chart
+
+	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
+	topic   topic
+
+	// A slide keeps these sentences of the caption.
+	basis           string // the replays from which the values come
+	isOfFirstReplay bool   // of several
+	remarks         []string
+}
+
+// A topic is the place of a chart in a deck.
+type topic int
+
+const (
+	onAnswer topic = iota
+	onSideEffects
+	onTeams
+	onDemand
+	onCauses
+)
+
+func fittedChart(title, caption string, panels ...figure.Panel) *Chart {
+	return &Chart{Chart: figure.Chart{Title: title, Caption: sentences(caption), Panels: panels, Width: slideInches, Fitted: true}}
+}
+
+// sentences joins some, of which any may be "", for a reader who has no command line.
+func sentences(all ...string) string { return strings.Join(answer.SentencesOf(all...), " ") }
+
+// HasData accepts nil.
+func (c *Chart) HasData() bool {
+	return c != nil && slices.ContainsFunc(c.Panels, func(p figure.Panel) bool { return p.Empty == "" })
+}
+
+// Finding returns the sentence that the chart shows, or else its title as one.
+func (c *Chart) Finding() string {
+	if c.finding == nil {
+		return c.Title + "."
+	}
+	return c.finding[0].Text
+}
+
+// state adds to the finding the sentences that are not "".
+func (c *Chart) state(all ...string) {
+	for _, sentence := range all {
+		if sentence != "" {
+			c.finding = append(c.finding, answer.SlideSentence{Text: sentence})
+		}
+	}
+}
+
+// explain adds to the caption what a slide has only if there is room.
+func (c *Chart) explain(all ...string) { c.Caption = sentences(c.Caption, sentences(all...)) }
+
+// remark adds to the caption what a reader must know in order not to be misled.
+func (c *Chart) remark(all ...string) {
+	c.explain(all...)
+	c.remarks = append(c.remarks, answer.SentencesOf(all...)...)
+}
+
+func (c *Chart) setBasis(basis string) {
+	c.basis = sentences(basis)
+	c.explain(basis)
+}
+
+const ofOneReplay = "Figures of one replay."
+
+// showsMeansOf says over what the drawn figures of some rows are means, and explains the ranges that the panels have.
+func (c *Chart) showsMeansOf(rows []*ranking.Candidate) {
+	if means := ranking.MeansLegend(rows); means != "" {
+		c.setBasis(means)
+	} else {
+		c.setBasis(ofOneReplay)
+	}
+
+	switch {
+	case slices.ContainsFunc(c.Panels, hasBands):
+		c.explain("Bands show their range.")
+	case slices.ContainsFunc(c.Panels, hasRangesOfBars):
+		c.explain("Thin lines show their range.")
+	}
+}
+
+// showsFirstOf is showsMeansOf for a drawing of stored tables, which only the first of some replays has.
+func (c *Chart) showsFirstOf(replays int) {
+	if replays < 2 {
+		c.setBasis(ofOneReplay)
+		return
+	}
+	c.basis, c.isOfFirstReplay = "The first of "+text.Count(replays, "replay")+" is drawn.", true
+	c.Caption = sentences(c.basis, c.Caption)
+}
+
+func isWide(r figure.Range) bool { return r.Low < r.High }
+
+func hasBands(p figure.Panel) bool {
+	return slices.ContainsFunc(p.Lines, func(l figure.Line) bool { return slices.ContainsFunc(l.Band, isWide) })
+}
+
+func hasRangesOfBars(p figure.Panel) bool {
+	hasRanges := func(l figure.Layer) bool { return slices.ContainsFunc(l.Ranges, isWide) }
+	return p.Bars != nil && (slices.ContainsFunc(p.Bars.Layers, hasRanges) || p.Bars.Sum != nil && hasRanges(*p.Bars.Sum))
+}
+
+// ForPhone returns a chart with its panels under each other.
+func ForPhone(wide *Chart) *figure.Chart {
+	c := wide.Chart
+	c.Width, c.Height, c.Columns = phoneInches, 0, 1
+	c.Panels = slices.Clone(c.Panels)
+
+	// Panels side by side share the names of their rows.
+	var names []string
+	for i, p := range c.Panels {
+		switch {
+		case p.Heat != nil:
+			c.Panels[i].Heat = new(*p.Heat)
+			c.Panels[i].Heat.Rows, c.Panels[i].Y = c.Panels[0].Heat.Rows, c.Panels[0].Y
+		case p.Bars == nil:
+		case strings.Join(p.Bars.Categories, "") != "":
+			names = p.Bars.Categories
+		case len(names) == len(p.Bars.Categories):
+			c.Panels[i].Bars = new(*p.Bars)
+			c.Panels[i].Bars.Categories = names
+		}
+	}
+	return &c
+}

@@ -1,0 +1,228 @@
+package plots
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+)
+
+// This file words the titles that compare one figure among some rows. Their values and texts are those of the answer's table.
+
+// A row is one of the answer, as a sentence names it.
+type row struct {
+	*ranking.Candidate
+	where string // such as "under Kueue" or "today"; may be "" for the only one
+}
+
+// rowUnder returns the row of a policy among some.
+func rowUnder(c *ranking.Candidate, all []*ranking.Candidate) row {
+	name := strings.Replace(c.Name, ranking.PackingMark, " with packing", 1)
+	return row{c, "under " + ranking.MarkedInChart(name, c, all)}
+}
+
+// verdicts names those under which a figure can look good only because work was never done, or is "".
+func (r row) verdicts() string {
+	return caveat(lists.Map(r.Runs, func(run *metrics.Run) metrics.Values { return run.Metrics })...)
+}
+
+// whereAll names two rows, and counts no more.
+func whereAll(rows []row) string {
+	isOther := func(r row) bool { return !isPolicy(strings.TrimSuffix(r.Name, ranking.PackingMark)) }
+	switch {
+	case len(rows) <= 2:
+		return strings.Join(lists.Map(rows, func(r row) string { return r.where }), " and ")
+	case slices.ContainsFunc(rows, isOther):
+		return "in all setups"
+	}
+	return "under all policies"
+}
+
+// A reading is the figure of one row.
+type reading struct {
+	row
+	text    string
+	value   float64   // NaN if it is unknown, and +Inf if it is worse than any number
+	replays []float64 // of which value is the mean; may be nil
+}
+
+func (r reading) words() string { return strings.TrimSpace(r.text+" "+r.where) + r.verdicts() }
+
+// A quantity is a figure that titles compare.
+type quantity struct {
+	name    string // follows "the"
+	verb    string // "" if the name may be singular or plural
+	differs func(a, b reading) bool
+	read    func(row) reading // nil for a measure of a sweep
+}
+
+const p95Wait = "wait.p95_seconds"
+
+var (
+	idleHours = quantityOf(ranking.Idle, "idle GPU-hours", "are")
+	heldHours = quantityOf(ranking.Held, ranking.Held.Title, "are")
+	slowdowns = quantityOf(ranking.Slowdown, ranking.Slowdown.Title, "is")
+	requeued  = quantityOf(ranking.Requeues, ranking.Requeues.Title, "are")
+	p95Waits  = quantity{name: ranking.WaitColumn.Heading, verb: "is", differs: timesDiffer, read: readWait}
+)
+
+// quantitiesByTitle knows the figures of a brief by the titles that a sweep gives them.
+var quantitiesByTitle = map[string]quantity{
+	sweep.FigureMeasure(ranking.Idle).Title:     idleHours,
+	sweep.FigureMeasure(ranking.Held).Title:     heldHours,
+	sweep.FigureMeasure(ranking.Slowdown).Title: slowdowns,
+	sweep.FigureMeasure(ranking.Requeues).Title: requeued,
+}
+
+func quantityOf(f *ranking.Figure, name, verb string) quantity {
+	read := func(r row) reading {
+		return reading{row: r, text: f.Text(r.Candidate), value: valueOf(f, r.Candidate), replays: f.Values(r.Candidate)}
+	}
+	differs := func(a, b reading) bool { return f.Differs(a.Candidate, b.Candidate) }
+	return quantity{name: name, verb: verb, differs: differs, read: read}
+}
+
+func readWait(r row) reading {
+	side := ranking.SideOf("", r.Candidate)
+	wait := reading{row: r, text: side.WaitText(), value: file.Or(side.P95WaitSeconds, math.Inf(1)), replays: r.Observations(p95Wait)}
+	if wait.text == tableprint.None {
+		wait.value = math.NaN()
+	}
+	return wait
+}
+
+func timesDiffer(a, b reading) bool { return ranking.FarApart(a.value, b.value) }
+
+// A comparison has the readings that a title speaks of.
+type comparison struct {
+	quantity
+	readings []reading // all if they are level, and otherwise one or two
+	isLevel  bool
+}
+
+func byValue(a, b reading) int { return cmp.Compare(a.value, b.value) }
+
+// compare keeps two readings in their order, and of more it takes the lowest and the highest. It has none unless some has a number.
+func (q quantity) compare(all []reading) comparison {
+	c := comparison{quantity: q}
+	all = lists.Filter(all, func(r reading) bool { return !math.IsNaN(r.value) })
+	if !slices.ContainsFunc(all, func(r reading) bool { return isNumber(r.value) }) {
+		return c
+	}
+
+	lowest, highest := slices.MinFunc(all, byValue), slices.MaxFunc(all, byValue)
+	areClose := isNumber(highest.value) && !q.differs(lowest, highest)
+	other := slices.IndexFunc(all, func(r reading) bool { return r.verdicts() != all[0].verdicts() })
+	switch {
+	case len(all) > 1 && areClose && other < 0:
+		c.readings, c.isLevel = all, true
+	case len(all) <= 2:
+		c.readings = all
+	case areClose: // only a verdict tells them apart
+		c.readings = []reading{all[0], all[other]}
+	default:
+		c.readings = []reading{lowest, highest}
+	}
+	return c
+}
+
+// sentences may begin with the setting that the rows share. They are nil without readings.
+func (c comparison) sentences(setting string) []answer.SlideSentence {
+	if c.readings == nil {
+		return nil
+	}
+	lowest, highest := slices.MinFunc(c.readings, byValue), slices.MaxFunc(c.readings, byValue)
+	each := lists.Map(c.readings, reading.words)
+	rows := lists.Map(c.readings, func(r reading) row { return r.row })
+
+	var clause string
+	switch {
+	case c.isLevel && lowest.text == highest.text:
+		clause = "there is no difference in the " + c.name + ": " + lowest.text + " " + whereAll(rows) + lowest.verdicts()
+	case c.isLevel && len(rows) > 2:
+		clause = "there is little difference in the " + c.name + ": " + lowest.text + " to " + highest.text + " " + whereAll(rows) + lowest.verdicts()
+	case c.isLevel:
+		clause = "there is little difference in the " + c.name + ": " + strings.Join(each, ", and ")
+	case c.verb == "":
+		clause = "the simulation puts the " + c.name + " at " + strings.Join(each, ", against ")
+	default:
+		clause = "the " + c.name + " " + c.verb + " " + strings.Join(each, ", against ")
+	}
+	if setting != "" {
+		clause = setting + ", " + clause
+	}
+	finding := []answer.SlideSentence{{Text: text.Sentence(clause)}}
+
+	hasReplays := len(c.readings) == 2 && len(lowest.replays) > 1 && len(highest.replays) > 1
+	if hasReplays && c.differs(lowest, highest) && slices.Max(lowest.replays) >= slices.Min(highest.replays) {
+		finding = append(finding, answer.SlideSentence{Text: "The replays overlap, so that may be chance.", Qualifies: true})
+	}
+	return finding
+}
+
+// followedBy adds the finding on a further figure. A slide shows all of that or none.
+func followedBy(finding, further []answer.SlideSentence) []answer.SlideSentence {
+	if finding == nil || further == nil {
+		return append(finding, further...)
+	}
+	texts := lists.Map(further, func(s answer.SlideSentence) string { return s.Text })
+	return append(finding, answer.SlideSentence{Text: sentences(texts...)})
+}
+
+// among compares some rows. It returns nil if none has a number.
+func (q quantity) among(rows []row) []answer.SlideSentence {
+	return q.compare(lists.Map(rows, q.read)).sentences("")
+}
+
+// compareSetups is among for a measure of a sweep. It begins with the values that the named setups share.
+func compareSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup) []answer.SlideSentence {
+	c, named := comparisonOfSetups(r, m, setups)
+	if named == nil {
+		return nil
+	}
+	return c.sentences(r.Shared(named))
+}
+
+// comparisonOfSetups also returns the setups of its readings.
+func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup) (c comparison, named []*sweep.Setup) {
+	q, isOfBrief := quantitiesByTitle[m.Title]
+	switch {
+	case isOfBrief:
+	case m.IsTime:
+		q = quantity{name: r.GridTitle(m), verb: "is", differs: timesDiffer}
+	default:
+		q = quantity{name: m.Title, differs: func(a, b reading) bool { return ranking.DifferByATenth(a.value, b.value) }}
+	}
+
+	// Among many, a setup that leaves work undone is not the best, and a word is no extreme.
+	isSound := func(s *sweep.Setup) bool { return s.Fault == "" && isNumber(r.GridValue(m, s)) }
+	if sound := lists.Filter(setups, isSound); len(setups) > 2 && len(sound) > 1 {
+		setups = sound
+	}
+
+	setupOf := map[*ranking.Candidate]*sweep.Setup{}
+	c = q.compare(lists.Map(setups, func(s *sweep.Setup) reading {
+		setupOf[&s.Candidate] = s
+		own := reading{row: row{Candidate: &s.Candidate}, text: r.GridText(m, s), value: r.GridValue(m, s)}
+		if m.Estimated == "" { // the two ends of an estimate are no replays
+			own.replays = m.Values(s)
+		}
+		return own
+	}))
+
+	// A name needs no more than tells these setups apart.
+	named = lists.Map(c.readings, func(own reading) *sweep.Setup { return setupOf[own.Candidate] })
+	for i, s := range named {
+		c.readings[i].where = r.Apart(s, named)
+	}
+	return c, named
+}

@@ -1,0 +1,189 @@
+package plots
+
+import (
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// This file has the charts that follow the curve of a plan. A plan keeps no run, so they draw the sums that it stores.
+
+// decisionName names the setup after the decision, and is "" unless the headline has one that differs from today's.
+func decisionName(p *plan.Plan) string {
+	isDecided := p.BeforeBuying == "" && p.PageAnswer().Lead() == answer.DecisionLeads
+	differsFromToday := p.Kind != plan.Keep || p.WhatIf != nil
+	if !isDecided || !differsFromToday {
+		return ""
+	}
+
+	name := "after the decision"
+	switch {
+	case p.IsWhole:
+		name = withoutHeadroom
+	case p.MakesChanges():
+		name = p.ChangeAction()
+	}
+	if p.WhatIf != nil {
+		name = "the what-if: " + name
+	}
+	return name
+}
+
+// PlanTeams draws the teams today and after the decision. It is nil unless the plan has stored several.
+func PlanTeams(p *plan.Plan) *Chart {
+	rows := teamsOn("today", todayStyle, p.Today.Teams)
+	if name := decisionName(p); name != "" {
+		rows = append(rows, teamsOn(name, decidedStyle, p.TeamsAfter)...)
+	}
+	return storedTeams(rows)
+}
+
+// PlanIdle draws the GPU-hours that are idle while jobs wait, today and after the decision. It is nil without them.
+func PlanIdle(p *plan.Plan) *Chart {
+	bars := &figure.Bars{Layers: []figure.Layer{{Name: heldName, Color: heldColor}, {Name: freeName, Color: purple}}, Sum: &figure.Layer{}}
+	replays := 0
+	add := func(name string, at *plan.Point) {
+		if name == "" || at == nil || at.Held == nil || at.Free == nil {
+			return
+		}
+		bars.Categories = append(bars.Categories, name+", on "+text.Count(at.Nodes, "node"))
+		bars.Layers[0].Values = append(bars.Layers[0].Values, *at.Held)
+		bars.Layers[1].Values = append(bars.Layers[1].Values, *at.Free)
+
+		sum := math.Round(*at.Held) + math.Round(*at.Free) // as the table of the page adds them
+		bars.Sum.Values, bars.Sum.Texts = append(bars.Sum.Values, sum), append(bars.Sum.Texts, text.Number(sum, 0))
+		replays = max(replays, at.IdleReplays)
+	}
+	add(answer.BaseLabel(p.WhatIf != nil), p.AsIs.At(p.Nodes.Today))
+	add(decisionName(p), p.After)
+	if bars.Categories == nil {
+		return nil
+	}
+
+	sums := bars.Sum.Values
+	c := fittedChart(ranking.Idle.Title, ranking.IdleLegend)
+	c.Panels = []figure.Panel{{Bars: bars, X: figure.Axis{Label: ranking.Idle.Title, Format: number, Max: max(1, slices.Max(sums))}}}
+	c.topic = onSideEffects
+	c.state(idleFinding(p, sums, bars.Layers[0].Values[0]))
+	if replays > 1 {
+		c.setBasis("These are simulated, as means of " + text.Count(replays, "replay") + ".")
+	} else {
+		c.setBasis(ofOneReplay)
+	}
+	return c
+}
+
+// idleFinding has none of the sums, since the brief of a plan has none. held is the part of the first sum.
+func idleFinding(p *plan.Plan, sums []float64, held float64) string {
+	first, last := sums[0], sums[len(sums)-1]
+	switch {
+	case slices.Max(sums) == 0:
+		return "No GPU is idle while jobs wait."
+	case len(sums) == 1 && held > first/2:
+		return "Incomplete gangs hold most of the GPUs that are idle while jobs wait."
+	case len(sums) == 1:
+		return "Most of the GPUs that are idle while jobs wait are free, and no gang holds them."
+	}
+
+	planned := "With the plan on " + text.Count(p.After.Nodes, "node")
+	switch {
+	case !ranking.DifferByATenth(first, last):
+		return planned + ", about as many GPUs are idle while jobs wait."
+	case last < first:
+		return planned + ", fewer GPUs are idle while jobs wait."
+	}
+	return planned + ", more GPUs are idle while jobs wait."
+}
+
+// PlanDemand draws the weekly means of the demand. It is nil without them.
+func PlanDemand(p *plan.Plan) *Chart {
+	if len(p.WeeklyDemand) == 0 {
+		return nil
+	}
+	name := "GPUs that the log's jobs ask for"
+	if p.WhatIf != nil {
+		name += ", without the what-if"
+	}
+
+	c := fittedChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
+	if p.WeeklyByModel != nil {
+		c = fittedChart(demandByModelTitle, "A job counts for the model that it needs.")
+	}
+	for _, m := range p.WeeklyByModel {
+		capacity := m.GPUs
+		if m.Model == needs.Several {
+			capacity = p.Input.GPUs
+		}
+		panel := weeklyPanel(name, m.Demand, capacity)
+		panel.Title = modelTitle(m.Model)
+		c.Panels = append(c.Panels, panel)
+	}
+	c.Columns, c.topic = grid(len(c.Panels)), onDemand
+
+	exceeds := func(p figure.Panel) bool {
+		return slices.ContainsFunc(p.Lines[0].Points, func(week figure.Point) bool { return week.Y > p.Guides[0].Y })
+	}
+	if slices.ContainsFunc(c.Panels, exceeds) {
+		c.state("In some weeks, the log's jobs ask for more GPUs than there are.")
+	} else {
+		c.state("Over a whole week, the log's jobs ask for fewer GPUs than there are.")
+	}
+	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
+	return labelBelow(c)
+}
+
+func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
+	line := figure.Line{Name: name}
+	for i, gpus := range weeks {
+		line.Points = append(line.Points, figure.Point{X: float64(i + 1), Y: gpus})
+		line.Texts = append(line.Texts, text.Number(gpus, 0))
+	}
+	line.Marks = line.Points
+
+	return figure.Panel{
+		Lines:  []figure.Line{line},
+		Guides: []figure.Guide{{Y: capacity, Text: "capacity: " + tableprint.GPUs(capacity)}},
+		X:      figure.Axis{Label: "week of the log", Whole: true, Min: 0.5, Max: float64(len(line.Points)) + 0.5},
+		Y:      figure.Axis{Label: "GPUs", Max: 1.15 * max(capacity, slices.Max(weeks))},
+	}
+}
+
+// causeColors are in the order of audit.Causes.Parts.
+var causeColors = []figure.Color{{G: 114, B: 178}, {R: 230, G: 159}, {R: 204, G: 121, B: 167}, {G: 158, B: 115}, {R: 170, G: 170, B: 170}}
+
+// PlanWaiting stacks the waiting jobs of the record by their cause. It is nil without recorded waits.
+func PlanWaiting(p *plan.Plan) *Chart {
+	if !p.HasWaiting() || len(p.Periods) == 0 {
+		return nil
+	}
+	const day = 24 * 3600
+	stack := &figure.Stack{Edges: []float64{0}}
+	for i, part := range p.Waiting.Parts() {
+		stack.Layers = append(stack.Layers, figure.Layer{Name: part.Words, Color: causeColors[i]})
+	}
+	for _, period := range p.Periods {
+		stack.Edges = append(stack.Edges, period.To/day)
+		for i, part := range period.Jobs.Parts() {
+			stack.Layers[i].Values = append(stack.Layers[i].Values, part.Value)
+		}
+	}
+	stack.Layers = lists.Filter(stack.Layers, func(l figure.Layer) bool { return slices.Max(l.Values) > 0 })
+
+	c := fittedChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "waiting jobs"}})
+	c.topic = onCauses
+	c.state(p.Shares())
+	c.setBasis("From the recorded starts alone.")
+	c.explain(p.Shares())
+	if p.BacklogShare > 0 {
+		c.remark("The chart counts the backlog after outages as waiting for nodes.")
+	}
+	return c
+}

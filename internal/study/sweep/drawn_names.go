@@ -1,0 +1,103 @@
+package sweep
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// This file chooses and names the setups of which the title of a chart speaks.
+
+// Contrast returns the setup that the headline is about and, if there is one, that against which it sets it. The table of the
+// brief has both.
+func (r *Review) Contrast() []*Setup {
+	rows := r.shortRows()
+	if !r.hasGrid {
+		rows = lists.Distinct(slices.Concat(rows, r.briefRows()))
+	}
+
+	subject := r.Focus()
+	if changed := r.changed(r.Base); changed != nil && !r.sizeLeads() && !r.effectLeads() {
+		subject = changed
+	}
+	if !slices.Contains(rows, subject) {
+		subject = rows[len(rows)-1]
+	}
+
+	// Today's setup is the first of the rows. Without it, a choice is set against another value in the same conditions.
+	others := lists.Filter(rows, func(s *Setup) bool { return s != subject })
+	if r.choiceLeads() && len(others) > 0 && !r.IsToday(others[0]) {
+		choice := r.choices[0]
+		alike := lists.Filter(others, func(s *Setup) bool { return s.Agrees(subject, r.Except(choice.axes...)...) })
+		notAdvised := lists.Filter(alike, func(s *Setup) bool { return !slices.Contains(choice.advised, s) })
+		others = slices.Concat(notAdvised, alike, others)
+	}
+	return append([]*Setup{subject}, others[:min(1, len(others))]...)
+}
+
+// Apart tells a setup from some others in a sentence, as "under Kueue (16 nodes)" or "today". It is "" if all are alike.
+func (r *Review) Apart(s *Setup, others []*Setup) string {
+	if r.IsToday(s) && !r.ComparesPolicies() {
+		return "today"
+	}
+
+	differing := lists.Filter(r.Dimensions, func(d *Dimension) bool { return r.tellsApart(d, s, others) })
+	var words []string
+	switch policy := r.Policy(); {
+	case r.IsRecommended(s):
+		words = append(words, "after the recommended changes")
+	case r.isPacked(s):
+		words = append(words, "under "+ranking.SchedulerOf(s.Label())+" with packing")
+	case slices.Contains(differing, policy):
+		words = append(words, "under "+r.GridLabel(policy, s))
+	}
+
+	switch settings := slices.DeleteFunc(differing, (*Dimension).IsPolicy); {
+	case len(settings) == 0:
+	case words == nil:
+		words = append(words, "with "+describeInSentence(s, settings))
+	default: // the name of a policy may end in "with topology"
+		words = append(words, "("+label(s, settings)+")")
+	}
+	return strings.Join(words, " ")
+}
+
+func (r *Review) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
+	if slices.Contains(others, r.baseline) { // which only borrows the values of a cell
+		return !d.IsPolicy() && !r.MarksToday(s, d)
+	}
+	return slices.ContainsFunc(others, func(other *Setup) bool { return !s.Agrees(other, d) })
+}
+
+// Shared names the values that some setups have in common and today's cluster lacks, as "under Kueue with 16 nodes", or is "".
+func (r *Review) Shared(setups []*Setup) string {
+	first := setups[0]
+	if slices.Contains(setups, r.baseline) {
+		return ""
+	}
+	shared := lists.Filter(r.changedOn(first, r.Dimensions), func(d *Dimension) bool { return !r.tellsApart(d, first, setups) })
+
+	var words []string
+	if r.ComparesPolicies() && slices.Contains(shared, r.Policy()) {
+		words = append(words, "under "+r.GridLabel(r.Policy(), first))
+	}
+	if settings := slices.DeleteFunc(shared, (*Dimension).IsPolicy); len(settings) > 0 {
+		words = append(words, "with "+describeInSentence(first, settings))
+	}
+	return strings.Join(words, " ")
+}
+
+// SetupOfCell returns the runs that differ from one of the review's cells in their seed at most. It names them by their values,
+// since the steps give some cells no row.
+func (r *Review) SetupOfCell(c *Cell) *Setup {
+	at := slices.IndexFunc(r.grid.points, func(p *point) bool { return slices.Contains(p.cells, c) })
+	s := &Setup{point: *r.grid.points[at]}
+
+	s.Name = ranking.SchedulerOf(c.Policy)
+	if varying := lists.Filter(r.Dimensions, func(d *Dimension) bool { return slices.Contains(r.grid.varying, d.Index) }); varying != nil {
+		s.Name = Describe(s, varying)
+	}
+	return s
+}
