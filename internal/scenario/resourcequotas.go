@@ -59,7 +59,7 @@ func unassignedGPUs(f *file.File, listedGPUs int64) int64 {
 	}
 
 	for _, q := range f.Queues {
-		if q.Quota != nil {
+		if q.Quota != nil && !q.RunsOnIdleGPUs() {
 			rest -= min(rest, int64(file.Or(q.Quota.GPU, 0)))
 		}
 	}

@@ -115,7 +115,7 @@ func checkMoves(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
 
 // joinCohorts puts each queue without a cohort into that of the first queue that has one, or else into a new one.
 func joinCohorts(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
-	cohorts := lists.Map(f.Queues, func(q file.Queue) string { return q.Cohort })
+	cohorts := lists.Map(f.Queues, func(q file.Queue) string { return q.SharingCohort() })
 	shared := cmp.Or(append(cohorts, "shared")...)
 	hasChoice := slices.ContainsFunc(cohorts, func(name string) bool { return name != "" && name != shared })
 	rest := unassignedGPUs(f, cluster.Declared.Capacity()[topology.GPU])
@@ -149,6 +149,9 @@ func leaveCohorts(f *file.File) {
 	f.Queues = slices.Clone(f.Queues)
 	for i := range f.Queues {
 		q := &f.Queues[i]
+		if q.RunsOnIdleGPUs() { // the what-if concerns the teams, and the tier has no quota to stay within
+			continue
+		}
 		if q.Unlimited && q.Cohort != "" { // its quota only bounded what it lent
 			q.Quota = nil
 		}

@@ -21,9 +21,10 @@ func (s Setting) IsQueuePreemption() bool {
 	return strings.HasPrefix(s.Name, "queue preemption") || s == SiteRule("preemption between queues")
 }
 
-// These begin the sentences of Inferred.Victims and Inferred.LacksPreemption.
+// These begin the sentences of Inferred.Victims, Inferred.BeyondQuotas and Inferred.LacksPreemption.
 const (
 	victimsText         = "jobs are preempted about as often as in the log, if the victims are those of "
+	beyondQuotasText    = "preemptible jobs run on idle GPUs and count towards no team's quota, if they are those of "
 	lacksPreemptionText = "the site preempts, but the replay does not: "
 )
 

@@ -27,6 +27,7 @@ func foundLine(findings notice.Findings, medium Medium) string {
 	add(shown.OwnNodes != "", "the nodes "+shown.OwnNodes+", from the queues' names and peaks", "--nodes FILE")
 	add(shown.Quotas != "", "the quotas "+quotasArgument(shown.EvidentQuotas())+", at which jobs waited", "--quotas")
 	add(shown.Victims != "", "preemption of "+shown.Victims+", about as often as in the log", inferNothing)
+	add(shown.BeyondQuotas != "", shown.BeyondQuotas+" on idle GPUs, beyond the teams' quotas", inferNothing)
 	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
 	add(shown.Borrowing, "borrowing, as jobs ran above their quotas", inferNothing)
 	add(shown.Packing, "packed pods, as only those fit the recorded starts", "--packing=false")

@@ -16,8 +16,9 @@ func HasModelQueues(queues []Queue) bool {
 
 // NeedsNoCohort reports whether one of some queues stays as it is when the others begin to borrow. Beside the quotas of
 // single GPU models, a queue without a quota has no GPUs of its own to lend, and a cohort would begin to limit it.
+// Nor has a queue on IdleGPUs.
 func NeedsNoCohort(q *Queue, all []Queue) bool {
-	return q.Unlimited && q.Quota == nil && q.Cohort == "" && HasModelQueues(all)
+	return q.RunsOnIdleGPUs() || q.Unlimited && q.Quota == nil && q.Cohort == "" && HasModelQueues(all)
 }
 
 // CohortsWithNew returns the cohorts after gangplan has added one, in which the queues are to borrow. It returns nil if that

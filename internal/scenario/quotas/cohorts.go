@@ -12,9 +12,12 @@ import (
 // resolveSharing reads a queue's cohort, limits, weight and preemption. A queue without limits
 // keeps the short form of its quota.
 func resolveSharing(p decode.Path, given *file.Queue, q *quota.Queue, gpuResource string, r *stage.Report) {
-	q.Cohort, q.Weight = given.Cohort, WeightOf(given.FairWeight)
+	q.Cohort, q.Weight = given.SharingCohort(), WeightOf(given.FairWeight)
 	if given.Cohort == "" {
 		refuseLimits(p, "a queue without a cohort", given.BorrowingLimit, given.LendingLimit, r)
+	}
+	if given.RunsOnIdleGPUs() && (given.BorrowingLimit != nil || given.LendingLimit != nil || given.ResourceGroups != nil) {
+		r.Fail(p.To("cohort"), "%s: expected a queue with at most a plain quota, which is its limit", decode.Quote(given.Cohort))
 	}
 	if given.ResourceGroups == nil && (given.BorrowingLimit != nil || given.LendingLimit != nil || file.Or(given.Quota, file.Quota{}).Resources != nil) {
 		if l := given.LendingLimit; l != nil && exceeds(l, given.Quota) {

@@ -70,7 +70,7 @@ func rootCohorts(f *file.File) (roots []string) {
 		parents[c.Name] = c.Parent
 	}
 	for _, q := range f.Queues {
-		root := q.Cohort
+		root := q.SharingCohort()
 		for parents[root] != "" {
 			root = parents[root]
 		}
@@ -132,7 +132,7 @@ func (e *edit) removeLimits(i int, q *file.Queue) {
 func (e *edit) reclaimQuota(f *file.File) (queues []string) {
 	for i, q := range f.Queues {
 		reclaims := q.Preemption != nil && q.Preemption.ReclaimWithinCohort == "Any"
-		if len(f.Queues) > 1 && q.Cohort != "" && !reclaims {
+		if len(f.Queues) > 1 && q.SharingCohort() != "" && !reclaims {
 			e.set("Any", "queues[%d].preemption.reclaimWithinCohort", i)
 			queues = append(queues, q.Name)
 		}
