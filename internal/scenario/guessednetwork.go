@@ -154,7 +154,7 @@ func GuessedDomainHosts(f *file.File) int {
 // holds for the variant as it does for the same changes beside the log. It returns any others as they are, and also
 // invalid ones, whose errors the caller meets when it resolves them. dir is the folder of the scenario.
 func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []file.Override {
-	isOfDump := base.Cluster.Nodes != nil && (base.Cluster.Imported || base.Slurm != nil)
+	isOfDump := base.Cluster.Nodes != nil && (base.Cluster.Imported || base.DescribesSlurm())
 	isOfLog := file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag && !isOfDump
 	hasGuessedDomains := GuessedDomainHosts(base) > 0
 	outdatesGuess := func(o file.Override) bool {

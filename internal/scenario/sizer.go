@@ -86,7 +86,7 @@ func (z Sizer) CutFrom(ample int) Sizer {
 // or in a scenario's own list of nodes is a real one.
 func (s *Scenario) hasOneOpenRack() bool {
 	f := s.file
-	isOfFlag := file.Or(f.Workload.Logged, file.Logged{}).PolicyFromFlag && !f.Cluster.Imported && f.Slurm == nil
+	isOfFlag := file.Or(f.Workload.Logged, file.Logged{}).PolicyFromFlag && !f.Cluster.Imported && !f.DescribesSlurm()
 	return s.listedRacks == 1 && s.kinds != nil && (f.Cluster.Synthetic != nil || isOfFlag)
 }
 

@@ -33,7 +33,7 @@ func spellOutWhatIfs(stated *file.File, cluster *clusters.Cluster, r *stage.Repo
 
 	switch {
 	case f.Borrowing == nil:
-	case len(f.Queues) < 2 && f.Slurm != nil:
+	case len(f.Queues) < 2 && f.DescribesSlurm():
 		r.Fail(decode.At("borrowing"), "it does not change the limits of a Slurm site: `gangplan advise --require borrowing --out DIR` tries them, and writes that scenario")
 	case len(f.Queues) < 2:
 		r.Fail(decode.At("borrowing"), "there are no queues that could borrow from each other: give the quotas of a log with --quotas")

@@ -17,7 +17,7 @@ import (
 
 // dumpCommand returns the command that supplies the partitions, limits and nodes of a site, or nil if a dump has supplied them.
 func dumpCommand(settled *site.Site) []string {
-	if settled.Base.Cluster.Imported || settled.Base.Slurm != nil {
+	if settled.Base.Cluster.Imported || settled.Base.DescribesSlurm() {
 		return nil
 	}
 

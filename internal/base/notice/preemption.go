@@ -10,7 +10,8 @@ const (
 	SeemsResumed        Code = "seems-resumed"        // some job completed in less time than it had run before
 	LacksAttempts       Code = "lacks-attempts"       // the log has only the last run of each job
 	LacksPreemption     Code = "lacks-preemption"     // the log has preemptions, and the replay has none
-	UntestedCheckpoints Code = "untested-checkpoints" // a what-if on checkpoints meets one of those two; it begins the headline
+	VictimOrder         Code = "victim-order"         // the replay discards far more work than the log, and no order of the victims is stated
+	UntestedCheckpoints Code = "untested-checkpoints" // a what-if on checkpoints meets LacksAttempts or LacksPreemption; it begins the headline
 )
 
 // SitePreemption is the stored name of the setting by which jobs evict those of a lower priority.
@@ -21,11 +22,12 @@ func (s Setting) IsQueuePreemption() bool {
 	return strings.HasPrefix(s.Name, "queue preemption") || s == SiteRule("preemption between queues")
 }
 
-// These begin the sentences of Inferred.Victims, Inferred.BeyondQuotas and Inferred.LacksPreemption.
+// These begin the sentences of the fields of Inferred that concern preemption.
 const (
 	victimsText         = "jobs are preempted about as often as in the log, if the victims are those of "
 	beyondQuotasText    = "preemptible jobs run on idle GPUs and count towards no team's quota, if they are those of "
 	lacksPreemptionText = "the site preempts, but the replay does not: "
+	discardsMoreText    = "with Slurm's default order of victims, the replay discards "
 )
 
 // AssumedPreemptorText is stored with a purchase for a site with tiers and quotas, whose scheduler nobody has named.

@@ -27,6 +27,19 @@ type Slurm struct {
 	Seen *SlurmSeen `yaml:"seen" json:",omitempty"` // written by `cluster import`
 }
 
+// DescribesSlurm reports whether the scenario has the rules of a Slurm site. A log alone may state only how Slurm treats its victims.
+// Its partitions, limits and tiers are then as unknown as without that.
+func (f *File) DescribesSlurm() bool {
+	if f.Slurm == nil {
+		return false
+	}
+
+	rules := *f.Slurm
+	rules.Preemption = SlurmPreemption{Type: rules.Preemption.Type, Mode: rules.Preemption.Mode}
+	isOfLog := Or(f.Workload.Logged, Logged{}).PolicyFromFlag
+	return !isOfLog || !reflect.ValueOf(rules).IsZero()
+}
+
 // SlurmSeen holds settings of slurm.conf as `cluster import` saw them. No run reads them. `advise` needs
 // them to keep the site's other settings, and to undo its changes.
 type SlurmSeen struct {

@@ -49,7 +49,7 @@ func PerPodIgnoresQuotas(s *scenario.Scenario) bool {
 // HasQuotas reports whether the site has limits.
 func HasQuotas(s *scenario.Scenario) bool {
 	f := s.Parsed()
-	return f.Slurm != nil || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
+	return f.DescribesSlurm() || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
 }
 
 // Changed returns a scenario of one policy after those of some steps that apply to it. It returns nil if none

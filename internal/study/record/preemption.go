@@ -65,6 +65,11 @@ func (p Preemptions) AreRegular() bool {
 	return p.Count >= fewestPreemptions && p.held >= leastPreemptedShare*p.heldByAll
 }
 
+// DiscardedGPUHours is the work that the victims have lost.
+func (p Preemptions) DiscardedGPUHours() float64 {
+	return p.discarded / topology.Milli / float64(time.Hour)
+}
+
 // SparedTiers returns the tiers of which no job was preempted, the highest first. It is nil unless the log shows preemption.
 func SparedTiers(s *scenario.Scenario) tier.List {
 	if !PreemptionsOf(s).AreRegular() {
@@ -147,7 +152,7 @@ func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 	}
 
 	p := PreemptionsOf(s)
-	figures := &metrics.TierFigures{Preemptions: float64(p.Count), DiscardedGPUHours: p.discarded / topology.Milli / float64(time.Hour)}
+	figures := &metrics.TierFigures{Preemptions: float64(p.Count), DiscardedGPUHours: p.DiscardedGPUHours()}
 	for _, t := range s.Tiers() {
 		if own := waits[t.Priority]; own != nil {
 			figures.Waits = append(figures.Waits, metrics.TierWait{Tier: t, P95: new(Statistic("p95", own))})

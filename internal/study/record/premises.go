@@ -45,7 +45,7 @@ func QuotaPremise(f *file.File) []string {
 // like a quota, but its jobs may be unable to run anywhere else.
 func BorrowedNodesOf(s *scenario.Scenario) metrics.BorrowedNodes {
 	f := s.Parsed()
-	statesAccess := f.Slurm != nil || f.Cluster.Imported || len(f.Flavors) > 1
+	statesAccess := f.DescribesSlurm() || f.Cluster.Imported || len(f.Flavors) > 1
 	if s.TraceFormat == "" || statesAccess {
 		return ""
 	}

@@ -63,7 +63,7 @@ func (s *search) readRecord() error {
 	// The record is that of the site's own scheduler, whose waits are no credit to another one.
 	selectPolicy := func(logged *scenario.Scenario) error {
 		today, f := logged.Today(), logged.Parsed()
-		if describesSite := today.Source == scenario.Stated || f.Cluster.Imported || f.Slurm != nil; describesSite {
+		if describesSite := today.Source == scenario.Stated || f.Cluster.Imported || f.DescribesSlurm(); describesSite {
 			return logged.Select([]string{today.Policy})
 		}
 		return logged.Select([]string{s.label})
