@@ -71,7 +71,8 @@ func (r *Report) brief() *answer.Brief {
 	}
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
 	if c := r.Check; c != nil { // run grades by this figure
-		b.Legend = append(b.Legend, "In the whole log, the "+c.Statistic+" wait was "+tableprint.Rounded(c.RecordedSeconds)+", and is "+tableprint.Rounded(c.ReplaySeconds)+" here.")
+		wait, recorded, replayed := c.Figures()
+		b.Legend = append(b.Legend, "In the whole log, the "+wait+" was "+tableprint.Rounded(recorded)+", and is "+tableprint.Rounded(replayed)+" here.")
 	}
 	if r.sizesDecide() {
 		b.Legend = append(b.Legend, "The factor is that of each size of job, which -o table shows.")

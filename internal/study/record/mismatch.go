@@ -28,7 +28,8 @@ type Reference struct {
 // Waits are in seconds, and nil where they are unknown.
 type Waits struct {
 	mean, p90, p95 *float64
-	completion     completion // of a run
+	topTier        *metrics.TierWait // the highest; see missedTier
+	completion     completion        // of a run
 }
 
 // WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
@@ -39,7 +40,11 @@ func WaitsOf(r *report.Run) Waits {
 		}
 		return nil
 	}
-	return Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r)}
+	waits := Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r)}
+	if r.TierFigures != nil {
+		waits.topTier = &r.TierFigures.Waits[0]
+	}
+	return waits
 }
 
 // ReferenceOf returns the reference for the results of WaitsOf. It has none unless nine jobs in ten have a
@@ -66,7 +71,9 @@ func ReferenceOf(s *scenario.Scenario) Reference {
 	if len(recorded) == 0 || 10*len(recorded) < 9*jobs {
 		return newReference(s, Waits{})
 	}
-	return newReference(s, Waits{mean: new(Statistic("mean", recorded)), p90: new(Statistic("p90", recorded)), p95: new(Statistic("p95", recorded))})
+	waits := Waits{mean: new(Statistic("mean", recorded)), p90: new(Statistic("p90", recorded)), p95: new(Statistic("p95", recorded))}
+	waits.topTier = recordedTopTier(s)
+	return newReference(s, waits)
 }
 
 // isRanked reports whether a job counts in metrics.RankedValues.
@@ -111,7 +118,9 @@ func Mismatch(s *scenario.Scenario, d *report.Document) notice.List {
 			runs[i].mean, runs[i].p95 = r.Mean, r.P95
 		}
 	}
-	return newReference(s, Waits{mean: all.Recorded.Mean, p90: ReferenceOf(s).waits.p90, p95: all.Recorded.P95}).Mismatch(runs)
+	recorded := ReferenceOf(s).waits
+	recorded.mean, recorded.p95 = all.Recorded.Mean, all.Recorded.P95
+	return newReference(s, recorded).Mismatch(runs)
 }
 
 // Mismatch returns a note if each of some runs is a poor match. It has the figure that the nearest run misses most.
@@ -133,6 +142,9 @@ func (r Reference) Mismatch(runs []Waits) notice.List {
 	if nearest.NeverRun != nil {
 		return poorMatch("%s", nearest.NeverRun.Clause())
 	}
+	if t := nearest.MissedTier; t != nil {
+		return poorMatch("the %s was %s, and here it is %s", t.Title(), tableprint.Rounded(t.RecordedSeconds), tableprint.Rounded(t.ReplaySeconds))
+	}
 	return poorMatch("its %s wait was %s, and here it is %s",
 		nearest.Statistic, tableprint.Rounded(nearest.RecordedSeconds), tableprint.Rounded(nearest.ReplaySeconds))
 }
@@ -142,11 +154,15 @@ func (r Reference) neverRunIn(run Waits) *metrics.NeverRun {
 }
 
 // matchOf is the one grade of a run, whose waits have some Error. A mean or a p95 that is off twofold makes it Poor too.
-func (recorded Waits) matchOf(run Waits, err float64) Match {
-	if isOffTwofold(recorded.mean, run.mean, 0) || isOffTwofold(recorded.p95, run.p95, Slack) {
-		return Poor
+// So does the p95 wait of the highest tier, which is returned if nothing else does.
+func (recorded Waits) matchOf(run Waits, err float64) (Match, *metrics.MissedTier) {
+	if MatchOf(err) == Poor || isOffTwofold(recorded.mean, run.mean, 0) || isOffTwofold(recorded.p95, run.p95, Slack) {
+		return Poor, nil
 	}
-	return MatchOf(err)
+	if missed := recorded.missedTier(run); missed != nil {
+		return Poor, missed
+	}
+	return MatchOf(err), nil
 }
 
 // isOffTwofold adds a slack to both waits, and is false if either is unknown.

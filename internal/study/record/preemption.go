@@ -135,6 +135,11 @@ func victimsBy(column tier.Column, s *scenario.Scenario) *LowerTier {
 	return lower
 }
 
+// countsForTier reports whether a job has a recorded wait that enters the one of its tier.
+func countsForTier(s *scenario.Scenario, j *workloads.Job) bool {
+	return j.RecordedWait != 0 && isInWeeks(s, j) && isRanked(s.Config, j)
+}
+
 // recordedTiers is nil unless the jobs form tiers.
 func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 	if s.Tiers() == nil {
@@ -143,7 +148,7 @@ func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 
 	waits := map[int32][]float64{}
 	for i := range s.Config.NumJobs() {
-		if j := s.Config.Job(i); j.RecordedWait != 0 && isInWeeks(s, &j) && isRanked(s.Config, &j) {
+		if j := s.Config.Job(i); countsForTier(s, &j) {
 			waits[j.Priority] = append(waits[j.Priority], float64(j.RecordedQueueWait())/1e9)
 		}
 	}

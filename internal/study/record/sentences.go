@@ -25,7 +25,12 @@ func (r *Record) worst() string {
 }
 
 // UnderstatesWaits reports whether the match is poor because real waits were longer.
-func (r *Record) UnderstatesWaits() bool { return r.Match == Poor && r.Pair(r.worst()).TooShort() }
+func (r *Record) UnderstatesWaits() bool {
+	if t := r.missedTier; t != nil {
+		return t.ReplaySeconds < t.RecordedSeconds
+	}
+	return r.Match == Poor && r.Pair(r.worst()).TooShort()
+}
 
 // OverstatesWaits reports whether the match is poor because real waits were shorter. r may be nil.
 func (r *Record) OverstatesWaits() bool { return r != nil && r.Match == Poor && !r.UnderstatesWaits() }
@@ -56,6 +61,9 @@ func (r *Record) Note() notice.Note {
 	wait := statistic + " wait"
 	if r.fewestGPUs > 0 {
 		wait += " of GPU jobs"
+	}
+	if t := r.missedTier; t != nil {
+		wait, p = t.Title(), Pair{t.RecordedSeconds, t.ReplaySeconds}
 	}
 
 	ofBacktest := ""
