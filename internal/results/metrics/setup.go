@@ -64,6 +64,9 @@ type Setup struct {
 	// Baseline is in the run of which the answer to a what-if speaks.
 	Baseline *Baseline `json:"baseline,omitempty"`
 
+	// GrowingQueue is nil if the cluster keeps up. Only the cells of a sweep, and the run with a Baseline, are tested for that.
+	GrowingQueue *GrowingQueue `json:"growing_queue,omitempty"`
+
 	// QuotaChange is nil unless a cluster with quotas has another size. Releases up to 0.12 stored none.
 	QuotaChange *hardware.QuotaChange `json:"quota_change,omitempty"`
 

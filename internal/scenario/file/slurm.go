@@ -36,8 +36,9 @@ func (f *File) DescribesSlurm() bool {
 
 	rules := *f.Slurm
 	rules.Preemption = SlurmPreemption{Type: rules.Preemption.Type, Mode: rules.Preemption.Mode}
+	onlyTreatsVictims := reflect.ValueOf(rules).IsZero() && f.Slurm.Preemption != SlurmPreemption{}
 	isOfLog := Or(f.Workload.Logged, Logged{}).PolicyFromFlag
-	return !isOfLog || !reflect.ValueOf(rules).IsZero()
+	return !isOfLog || !onlyTreatsVictims
 }
 
 // SlurmSeen holds settings of slurm.conf as `cluster import` saw them. No run reads them. `advise` needs
@@ -114,7 +115,7 @@ type SlurmPreemption struct {
 	RequeueDelay *Duration `yaml:"requeueDelay"`
 	// if false, a victim that did not ask for `--requeue` is cancelled; default: true
 	JobRequeue    *bool `yaml:"jobRequeue"`
-	YoungestFirst bool  `yaml:"youngestFirst"` // order victims by start, not by priority and size
+	YoungestFirst *bool `yaml:"youngestFirst"` // order victims by start, not by priority and size; default: false
 }
 
 // SlurmTopology says how the levels of the cluster decide the choice of nodes. The lowest level

@@ -102,7 +102,7 @@ func (s *siteResolver) preemption() {
 	to.ExemptTime = int64(given.ExemptTime)
 	to.RequeueDelay = int64(file.Or(given.RequeueDelay, file.Duration(to.RequeueDelay)))
 	to.JobRequeue = file.Or(given.JobRequeue, to.JobRequeue)
-	to.YoungestFirst = given.YoungestFirst
+	to.YoungestFirst = file.Or(given.YoungestFirst, false)
 }
 
 // preemptMode resolves the mode of a partition or QOS, which is by default the cluster's.

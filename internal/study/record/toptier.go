@@ -1,6 +1,8 @@
 package record
 
 import (
+	"math"
+
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
@@ -13,8 +15,8 @@ import (
 const (
 	// fewestTierJobs leaves five jobs above the p95 wait. That of a smaller tier is chance.
 	fewestTierJobs = 100
-	// leastTierWait is in seconds. A tier that waits less, both in the log and in the replay, lowers no match.
-	leastTierWait = 3600
+	// leastTierGap is in seconds. A replay that is off by minutes lowers no match, since the grade decides purchases.
+	leastTierGap = 3600
 )
 
 // topTierAmong returns the p95 wait of the highest tier, from the seconds of its jobs. It is nil if those are too few.
@@ -65,7 +67,7 @@ func (recorded Waits) missedTier(run Waits) *metrics.MissedTier {
 	if logged == nil || replayed == nil || logged.Priority != replayed.Priority {
 		return nil
 	}
-	if !isOffTwofold(logged.P95, replayed.P95, Slack) || max(*logged.P95, *replayed.P95) < leastTierWait {
+	if !isOffTwofold(logged.P95, replayed.P95, Slack) || math.Abs(*logged.P95-*replayed.P95) < leastTierGap {
 		return nil
 	}
 	return &metrics.MissedTier{Tier: logged.Tier, RecordedSeconds: *logged.P95, ReplaySeconds: *replayed.P95}

@@ -15,8 +15,8 @@ import (
 // This file rules out the sizes below the recorded use of a log.
 
 // withFloor raises the load of the submitted work to the floor of a run, if that overloads the cluster or a part of it.
-func (q *Question) withFloor(steady steadyState, run *metrics.Run, r *sim.Result) steadyState {
-	overloaded, load := q.overloadByFloor(run, r, steady.discarded)
+func (scope loadScope) withFloor(steady steadyState, run *metrics.Run, r *sim.Result) steadyState {
+	overloaded, load := scope.overloadByFloor(run, r, steady.discarded)
 	if load <= fullLoad {
 		return steady
 	}
@@ -35,7 +35,7 @@ func (q *Question) withFloor(steady steadyState, run *metrics.Run, r *sim.Result
 }
 
 // overloadByFloor returns the widest part that the floor overloads, and its load. That is at most 1 if there is none.
-func (q *Question) overloadByFloor(run *metrics.Run, r *sim.Result, discarded float64) (busiest part, load float64) {
+func (scope loadScope) overloadByFloor(run *metrics.Run, r *sim.Result, discarded float64) (busiest part, load float64) {
 	floor := run.Floor
 	if floor == nil {
 		return part{}, 0
@@ -53,7 +53,7 @@ func (q *Question) overloadByFloor(run *metrics.Run, r *sim.Result, discarded fl
 	}
 
 	// 3. So must a large quota that cannot borrow, if the policy enforces it and more nodes raise it.
-	if !q.growsQuotas() || run.Setup.IgnoresQuotas() {
+	if !scope.quotas || run.Setup.IgnoresQuotas() {
 		return part{}, load
 	}
 	for i := range r.Config.Queues {
