@@ -1,0 +1,31 @@
+package ranking
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestTheWaitOfAGrowingQueueIsALowerBound(t *testing.T) {
+	overload, backlog := &metrics.GrowingQueue{Load: 1.1}, &metrics.GrowingQueue{Backlog: 0.1}
+	for _, c := range []struct {
+		name    string
+		growing *metrics.GrowingQueue
+		hours   float64 // 10 today
+		want    bool
+	}{
+		{"the cluster keeps up", nil, 20, false},
+		{"an overload", overload, 20, true},
+		{"a milder overload", overload, 5, true},
+		{"an overload of few jobs", overload, 10, false},
+		{"a backlog", backlog, 20, true},
+		{"a backlog beside a shorter wait", backlog, 5, false},
+	} {
+		today := measuredAs("gang", 0, map[string]float64{tailWait: 10 * 3600})
+		whatIf := measuredAs("gang", 0, map[string]float64{tailWait: c.hours * 3600})
+		whatIf.Runs[0].Setup = &metrics.Setup{GrowingQueue: c.growing}
+		if got := NewEffect("more", &today, &whatIf).waitIsLowerBound(); got != c.want {
+			t.Errorf("%s: lower bound = %v, want %v", c.name, got, c.want)
+		}
+	}
+}
