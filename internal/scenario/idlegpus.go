@@ -84,3 +84,18 @@ func highestOnIdleGPUs(f *file.File, c *sim.Config) int64 {
 	}
 	return int64(highest)
 }
+
+// preemptsOnlyOnIdleGPUs reports whether the jobs of all other queues have one priority. No job then needs to make room within a quota.
+func (s *Scenario) preemptsOnlyOnIdleGPUs() bool {
+	if !hardware.Of(s.Config).LendsIdleGPUs {
+		return false
+	}
+
+	priorities := map[int32]bool{}
+	for j := range s.Config.DistinctTemplates() {
+		if !runsOnIdleGPUs(s.file, j.Queue) {
+			priorities[j.Priority] = true
+		}
+	}
+	return len(priorities) == 1
+}

@@ -44,6 +44,7 @@ func TestIdleGPUsFollowTheCluster(t *testing.T) {
 		{"more nodes and fixed quotas", idleQueues + "scale: {cluster: 2}", map[string]int64{"a": 8, "b": 4, "low": 32}},
 		{"the teams keep their limits on fewer nodes", idleQueues + follows + "0.5}", map[string]int64{"a": 8, "b": 4, "low": 12}},
 		{"the tier's own quota", limitedIdle, map[string]int64{"a": 8, "b": 4, "low": 12}},
+		{"one team gets what the teams gain", limitedIdle + follows + "2, quotaShares: {b: 1}}", map[string]int64{"a": 8, "b": 16, "low": 24}},
 		{"the teams borrow only from each other", limitedIdle + "borrowing: true", map[string]int64{"a": 12, "b": 12, "low": 12}},
 		{"no borrowing", idleQueues + "borrowing: false", map[string]int64{"a": 8, "b": 4, "low": 16}},
 	} {
@@ -75,6 +76,18 @@ func TestAStatedOrderOfVictimsEndsTheNoteOnIt(t *testing.T) {
 		s := tiered(t, scavengerLog, "priorities: tiers", idleQueues+assumed+fields)
 		if got := s.Assumptions.Has(notice.VictimOrder); got != want {
 			t.Errorf("%q: note = %v, want %v", fields, got, want)
+		}
+	}
+}
+
+func TestSlurmObeysTiersIfAllVictimsAreOnIdleGPUs(t *testing.T) {
+	for log, want := range map[string]bool{scavengerLog: true, scavengerLog + "third,a,1,2,2,8\n": false} {
+		s := tiered(t, log, "priorities: tiers", idleQueues)
+		if err := s.Select([]string{"slurm"}); err != nil {
+			t.Fatal(err)
+		}
+		if got := s.ObeysTiers(s.Policies[0]); got != want {
+			t.Errorf("with %d jobs, obeys = %v, want %v", s.Config.NumJobs(), got, want)
 		}
 	}
 }

@@ -53,6 +53,10 @@ func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
 		if slices.ContainsFunc(queues.Defaults, func(d hardware.DefaultQuota) bool { return d.Name == q.Name }) {
 			continue
 		}
+		if slices.Contains(queues.onIdleGPUs, i) { // its limit grows in proportion, and takes nothing from the others
+			ScaleAmount(&q.Nominal[topology.GPU], int(topology.GPU), queues.Factor)
+			continue
+		}
 		all += float64(GPUsOf(q))
 		weights += shares[q.Name]
 		if shares[q.Name] > 0 {

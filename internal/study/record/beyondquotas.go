@@ -37,7 +37,7 @@ func TierBeyondQuotasOf(s *scenario.Scenario) *TierBeyondQuotas {
 	if own == nil {
 		return nil
 	}
-	return &TierBeyondQuotas{Victims: "queue " + text.List(own), ownQueues: own}
+	return &TierBeyondQuotas{Victims: text.Plural(len(own), "queue", "queues") + " " + text.List(own), ownQueues: own}
 }
 
 // queuesOfVictims returns the queues with preempted jobs that have no job of the highest tier, nor of one that is never preempted.

@@ -29,9 +29,9 @@ func dailyAttempts(rows ...string) string {
 	return log
 }
 
-// scavengingIn has a victim of the whole cluster in some queue. The team a runs one node at a time, and b evicts the victim.
+// scavengingIn has a victim of the whole cluster in some queue. The team a has eight GPUs at a time, and b evicts the victim.
 func scavengingIn(queue string) string {
-	return dailyAttempts("x,a,gpu,2,Completed,0,0,2,8", "y,a,gpu,2,Completed,0,2,4,8", "z,a,gpu,2,Completed,0,4,6,8",
+	return dailyAttempts("x,a,gpu,2,Completed,0,0,2,8", "y,a,gpu,2,Completed,0,2,4,4", "z,a,gpu,2,Completed,0,2,4,4", "w,a,gpu,2,Completed,0,4,6,8",
 		"victim,"+queue+",scavenge,1,Preempted,10,10,12,32", "urgent,b,gpu,2,Completed,12,12,13,16", "victim,"+queue+",scavenge,1,Completed,10,13,17,32")
 }
 
