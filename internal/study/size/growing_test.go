@@ -19,6 +19,7 @@ func TestWhichQueuesKeepGrowing(t *testing.T) {
 	}{
 		{"a load of 0.9", oneNode + hourly + "gpus: 8, duration: 54m}]}", "", false, false},
 		{"a load of 1.1", oneNode + hourly + "gpus: 8, duration: 66m}]}", "", true, false},
+		{"a few jobs", oneNode + "workload: {jobs: [{id: j, count: 8, submitEvery: 1h, gpus: 8, duration: 90m}]}", "", false, false},
 		{"one GPU model", twoModels + hourly + "gpus: 8, duration: 90m, gpuModels: [a100]}]}", "the nodes of a100", true, false},
 		{"a quota", twoModels + "queues: [{name: q, quota: {gpu: 8}}]\n" + hourly + "gpus: 8, duration: 90m}]}", "the quota of q", true, false},
 		{"jobs that leave three GPUs unused", oneNode + hourly + "gpus: 5, duration: 90m}]}", "", false, true},
