@@ -27,6 +27,20 @@ type Slurm struct {
 	Seen *SlurmSeen `yaml:"seen" json:",omitempty"` // written by `cluster import`
 }
 
+// DescribesSlurm reports whether the scenario has the rules of a Slurm site. A log alone may state only how Slurm treats its victims.
+// Its partitions, limits and tiers are then as unknown as without that.
+func (f *File) DescribesSlurm() bool {
+	if f.Slurm == nil {
+		return false
+	}
+
+	rules := *f.Slurm
+	rules.Preemption = SlurmPreemption{Type: rules.Preemption.Type, Mode: rules.Preemption.Mode}
+	onlyTreatsVictims := reflect.ValueOf(rules).IsZero() && f.Slurm.Preemption != SlurmPreemption{}
+	isOfLog := Or(f.Workload.Logged, Logged{}).PolicyFromFlag
+	return !isOfLog || !onlyTreatsVictims
+}
+
 // SlurmSeen holds settings of slurm.conf as `cluster import` saw them. No run reads them. `advise` needs
 // them to keep the site's other settings, and to undo its changes.
 type SlurmSeen struct {
@@ -101,7 +115,7 @@ type SlurmPreemption struct {
 	RequeueDelay *Duration `yaml:"requeueDelay"`
 	// if false, a victim that did not ask for `--requeue` is cancelled; default: true
 	JobRequeue    *bool `yaml:"jobRequeue"`
-	YoungestFirst bool  `yaml:"youngestFirst"` // order victims by start, not by priority and size
+	YoungestFirst *bool `yaml:"youngestFirst"` // order victims by start, not by priority and size; default: false
 }
 
 // SlurmTopology says how the levels of the cluster decide the choice of nodes. The lowest level

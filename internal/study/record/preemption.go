@@ -65,6 +65,11 @@ func (p Preemptions) AreRegular() bool {
 	return p.Count >= fewestPreemptions && p.held >= leastPreemptedShare*p.heldByAll
 }
 
+// DiscardedGPUHours is the work that the victims have lost.
+func (p Preemptions) DiscardedGPUHours() float64 {
+	return p.discarded / topology.Milli / float64(time.Hour)
+}
+
 // SparedTiers returns the tiers of which no job was preempted, the highest first. It is nil unless the log shows preemption.
 func SparedTiers(s *scenario.Scenario) tier.List {
 	if !PreemptionsOf(s).AreRegular() {
@@ -130,6 +135,11 @@ func victimsBy(column tier.Column, s *scenario.Scenario) *LowerTier {
 	return lower
 }
 
+// countsForTier reports whether a job has a recorded wait that enters the one of its tier.
+func countsForTier(s *scenario.Scenario, j *workloads.Job) bool {
+	return j.RecordedWait != 0 && isInWeeks(s, j) && isRanked(s.Config, j)
+}
+
 // recordedTiers is nil unless the jobs form tiers.
 func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 	if s.Tiers() == nil {
@@ -138,7 +148,7 @@ func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 
 	waits := map[int32][]float64{}
 	for i := range s.Config.NumJobs() {
-		if j := s.Config.Job(i); j.RecordedWait != 0 && isInWeeks(s, &j) && isRanked(s.Config, &j) {
+		if j := s.Config.Job(i); countsForTier(s, &j) {
 			waits[j.Priority] = append(waits[j.Priority], float64(j.RecordedQueueWait())/1e9)
 		}
 	}
@@ -147,7 +157,7 @@ func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 	}
 
 	p := PreemptionsOf(s)
-	figures := &metrics.TierFigures{Preemptions: float64(p.Count), DiscardedGPUHours: p.discarded / topology.Milli / float64(time.Hour)}
+	figures := &metrics.TierFigures{Preemptions: float64(p.Count), DiscardedGPUHours: p.DiscardedGPUHours()}
 	for _, t := range s.Tiers() {
 		if own := waits[t.Priority]; own != nil {
 			figures.Waits = append(figures.Waits, metrics.TierWait{Tier: t, P95: new(Statistic("p95", own))})
