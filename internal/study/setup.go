@@ -38,6 +38,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
 		Preemption:     preemptionOf(s),
 		QuotaChange:    s.QuotaChange,
+		QuotaSurplus:   s.QuotaSurplus(),
 		OutageNodes:    s.OutageNodes(),
 	}
 	if hardware.Of(c).Logged != nil {

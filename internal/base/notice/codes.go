@@ -39,7 +39,7 @@ const (
 	FittingScheduler      Code = "fitting-scheduler"     // another one than the supposed matches the log
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
 	KeptQuotas            Code = "kept-quotas"           // keepHardQuotas has spared a quota
-	ExcessQuotas          Code = "excess-quotas"         // the quotas exceed the GPUs of a smaller cluster
+	ExcessQuotas          Code = "excess-quotas"         // the quotas exceed the GPUs, so jobs time out
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 	LoggedPolicy          Code = "logged-policy"         // the scheduler under which a log's run times were measured
 	GuessedModels         Code = "guessed-models"        // the result depends on training models that were drawn at random

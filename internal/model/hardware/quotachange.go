@@ -9,3 +9,12 @@ type QuotaChange struct {
 	// ExceedGPUs says that the quotas of the cluster, or of one GPU model or flavor, then add up to more than is left of that.
 	ExceedGPUs bool `json:"exceed_gpus,omitempty"`
 }
+
+// A QuotaSurplus is stated quota far above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.
+type QuotaSurplus struct {
+	Flavor     string  `json:"flavor,omitempty"`
+	GPUModel   string  `json:"gpu_model,omitempty"`
+	GPUs       float64 `json:"gpus"`
+	QuotaGPUs  float64 `json:"quota_gpus"`
+	CohortGPUs float64 `json:"cohort_quota_gpus,omitempty"` // the part of QuotaGPUs that cohorts have on top of their queues
+}

@@ -10,5 +10,5 @@
 // A job needs a GPU model if all nodes that its pods with GPUs can use have that model. Quotas and running jobs play no part.
 //
 // question.go tells a replay from its log, site.go has the rule for one node, finder.go applies it to a cluster,
-// supply.go tells slices from whole GPUs, and groups.go divides the jobs by model for the metrics.
+// nodesets.go lists the nodes of a job, supply.go tells slices from whole GPUs, and groups.go divides the jobs by model for the metrics.
 package needs

@@ -72,8 +72,8 @@ func EntersThrough(f *topology.Flavor, s *workloads.PodSet, n *topology.Node) bo
 	return f.Tolerated(tolerations) && topology.Untolerated(n.Taints, tolerations) == nil
 }
 
-// allowedNodes yields the nodes to which the terms, the partitions and the flavors of some pods let them go.
-func (site *Site) allowedNodes(j *workloads.Job, s *workloads.PodSet, question Question) iter.Seq[*topology.Node] {
+// allowedNodes yields the nodes to which the terms, the partitions and the flavors of some pods let them go, with their positions.
+func (site *Site) allowedNodes(j *workloads.Job, s *workloads.PodSet, question Question) iter.Seq2[int32, *topology.Node] {
 	flavors, partitions := site.flavorsOf(j, s), site.partitionsOf(j)
 	isAllowed := func(position int, n *topology.Node) bool {
 		if question == ByNames {
@@ -87,10 +87,10 @@ func (site *Site) allowedNodes(j *workloads.Job, s *workloads.PodSet, question Q
 		return isInPartition && Selects(s, n) && slices.ContainsFunc(flavors, leadsThere)
 	}
 
-	return func(yield func(*topology.Node) bool) {
+	return func(yield func(int32, *topology.Node) bool) {
 		for i := range site.Cluster.Nodes {
 			n := &site.Cluster.Nodes[i]
-			if isAllowed(i, n) && !yield(n) {
+			if isAllowed(i, n) && !yield(int32(i), n) {
 				return
 			}
 		}

@@ -65,8 +65,9 @@ func (o *Outcome) losers() (all []loser) {
 			all = append(all, loser{name: name, isQueue: true, wait: q.Wait, delay: q.Delay, workDelay: q.WorkDelay, fails: q.Harmed || q.Violated})
 		}
 	}
+	all = append(all, o.protectedTiers()...)
 	for _, p := range o.Priorities {
-		if p.Delay.Trend == Worsened {
+		if p.Delay.Trend == Worsened && !o.isProtected(p) {
 			all = append(all, p.loser())
 		}
 	}
@@ -90,6 +91,22 @@ func (o *Outcome) losers() (all []loser) {
 			cmp.Compare(b.delay.Rise(), a.delay.Rise()))
 	})
 	return all
+}
+
+// protectedTiers returns those whose protection is violated.
+func (o *Outcome) protectedTiers() (all []loser) {
+	for _, t := range o.Tiers {
+		if t.Violated {
+			all = append(all, loser{name: "the protected tier " + t.Name, wait: t.Wait, delay: t.Delay, workDelay: t.WorkDelay, fails: true})
+		}
+	}
+	return all
+}
+
+// isProtected reports whether protectedTiers has the jobs of a priority.
+func (o *Outcome) isProtected(p Priority) bool {
+	name := cmp.Or(p.Tier, p.loser().name)
+	return slices.ContainsFunc(o.Tiers, func(t Queue) bool { return t.Violated && t.Name == name })
 }
 
 // namedLosers leaves out a lone queue.

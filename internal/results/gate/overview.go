@@ -93,6 +93,7 @@ func (o *Outcome) worstGroup() string {
 			groups = append(groups, l)
 		}
 	}
+	groups = append(groups, o.protectedTiers()...)
 	for _, p := range o.Priorities {
 		groups = append(groups, p.loser())
 	}

@@ -163,6 +163,10 @@ func (h *HeldJobs) wordingOfWaste() (words, remedy string) {
 	switch {
 	case h.Exclusive:
 		return "while small jobs seem to have had whole nodes", "let small jobs share nodes"
+	case h.Lacked == LackedCPUs && h.TakenWithoutGPUs:
+		return "while jobs without GPUs seem to have used up the CPUs", "keep some CPUs of the GPU nodes for jobs with GPUs"
+	case h.Lacked == LackedMemory && h.TakenWithoutGPUs:
+		return "while jobs without GPUs seem to have used up the memory", "keep some memory of the GPU nodes for jobs with GPUs"
 	case h.Lacked == LackedCPUs:
 		return "while CPUs seem to have run out", "review the CPU requests of jobs"
 	case h.Lacked == LackedMemory:

@@ -91,6 +91,8 @@ type HeldJobs struct {
 	Exclusive  bool `json:"exclusive,omitempty"`  // each of those had a node to itself
 
 	Lacked LackedResource `json:"lacked,omitempty"` // what those had used up; "" if they were only spread
+
+	TakenWithoutGPUs bool `json:"taken_by_jobs_without_gpus,omitempty"` // such jobs had most of Lacked
 }
 
 // A SlowStart is a delay that nearly every job had, even with room.

@@ -2,6 +2,7 @@ package metrics
 
 import (
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -38,6 +39,21 @@ func RankedWaiting(r *Run) (seconds Values, jobs float64) {
 type WaitCause struct {
 	Metric string
 	Label  string // completes "jobs wait because"
+}
+
+// A WaitShare is a WaitCause with its share of a run's waiting time.
+type WaitShare struct {
+	Metric string  `json:"metric"`
+	Label  string  `json:"label"`
+	Share  float64 `json:"share"`
+}
+
+// WaitShares has the largest first.
+type WaitShares []WaitShare
+
+// String returns words such as "95% because too few GPUs are free".
+func (shares WaitShares) String() string {
+	return text.List(lists.Map(shares, func(w WaitShare) string { return text.Number(100*w.Share, 0) + "% because " + w.Label }))
 }
 
 // waitCauseLabels is indexed by sim.WaitCause.

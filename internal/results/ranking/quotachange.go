@@ -2,10 +2,8 @@ package ranking
 
 import (
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file says what other sizes of a cluster do to its quotas.
@@ -46,22 +44,4 @@ func QuotaClause(changes ...*hardware.QuotaChange) []string {
 // AssumedQuotas is the QuotaClause of some rows.
 func AssumedQuotas(rows []*Candidate) []string {
 	return QuotaClause(lists.Map(rows, func(c *Candidate) *hardware.QuotaChange { return c.setup().QuotaChange })...)
-}
-
-// ExcessQuotaNotes gives the cause of timeouts in a run whose quotas exceed its GPUs. change may be nil.
-func ExcessQuotaNotes(change *hardware.QuotaChange, run *metrics.Run) notice.List {
-	count, _ := run.Metrics.Get(timeouts)
-	if change == nil || !change.ExceedGPUs || count == 0 {
-		return nil
-	}
-	return notice.List{notice.Doubt(notice.ExcessQuotas, "On fewer nodes the quotas exceed the GPUs, so Kueue admits jobs that cannot start, and they time out.")}
-}
-
-func excessQuotaNotes(all []*Candidate) notice.List {
-	for _, c := range all {
-		if notes := ExcessQuotaNotes(c.setup().QuotaChange, c.Runs[0]); notes != nil {
-			return notes
-		}
-	}
-	return nil
 }

@@ -36,7 +36,7 @@ func TestExcessQuotasExplainOnlyTimeoutsThatOccur(t *testing.T) {
 		want     bool
 	}{{true, 3, true}, {true, 0, false}, {false, 3, false}} {
 		run := &metrics.Run{Metrics: metrics.Values{{Name: timeouts, Number: c.timeouts}}}
-		if got := ExcessQuotaNotes(&hardware.QuotaChange{ExceedGPUs: c.exceeds}, run).Has(notice.ExcessQuotas); got != c.want {
+		if got := ExcessQuotaNotes(&hardware.QuotaChange{ExceedGPUs: c.exceeds}, nil, run).Has(notice.ExcessQuotas); got != c.want {
 			t.Errorf("%+v: note = %t", c, got)
 		}
 	}

@@ -2,8 +2,11 @@ package advise
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -52,8 +55,8 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	return more, nil
 }
 
-// betterPurchase adds some nodes in today's mix, or all of the GPU model whose jobs wait longest if that is clearly better. A mix
-// can leave a short model without any new node, and would then suggest that nodes do not help. The trial is nil if there is none.
+// betterPurchase adds some nodes in today's mix, or all to the GPU model or the partition whose jobs wait longest if that is clearly
+// better. A mix can leave those jobs without any new node, and would then suggest that nodes do not help. The trial is nil if there is none.
 func (c *Choice) betterPurchase(added int) (*metrics.MoreNodes, *trial, error) {
 	today := c.search.today
 	sizer := today.Sizer()
@@ -64,25 +67,55 @@ func (c *Choice) betterPurchase(added int) (*metrics.MoreNodes, *trial, error) {
 	if inMix == nil {
 		return nil, nil, err
 	}
-	mix := &metrics.MoreNodes{Added: inMix.Nodes() - today.Nodes(), IsMix: len(today.Kinds()) > 1, Kinds: sizer.Difference(nodes)}
+	more := &metrics.MoreNodes{Added: inMix.Nodes() - today.Nodes(), IsMix: len(today.Kinds()) > 1, Kinds: sizer.Difference(nodes)}
 
-	// 2. Add to the model that is still the shortest, unless its nodes are of several kinds.
-	short := clusters.KindsOfModel(longestWaiting(inMix.replayed.run.ModelLoads), today.Kinds())
-	if len(short) != 1 {
-		return mix, inMix.replayed, nil
-	}
-	kind := short[0]
-	ofModel, err := c.replayOn(sizer.ToKinds(map[string]int{kind.Name: kind.Nodes + added}))
+	// 2. Find the model that is still the shortest, and the partition that is today.
+	ofModel := kindOfShortModel(inMix.replayed.run.ModelLoads, today.Kinds())
+	ofPartition, err := c.kindsOfShortPartition()
 	if err != nil {
 		return nil, nil, err
 	}
-
-	// 3. Keep the mix unless it is clearly behind.
-	isBetter := ofModel != nil && ranking.ClearlyLonger(inMix.replayed.delays().WorkSeconds, ofModel.replayed.delays().WorkSeconds)
-	if !isBetter {
-		return mix, inMix.replayed, nil
+	if slices.EqualFunc(ofModel, ofPartition, func(a, b clusters.Kind) bool { return a.Name == b.Name }) {
+		ofPartition = nil
 	}
-	return &metrics.MoreNodes{Added: added, Kinds: "all " + kind.Words()}, ofModel.replayed, nil
+
+	// 3. Add to each of those alone, and keep the earlier purchase unless it is clearly behind.
+	best := inMix.replayed
+	for _, short := range [][]clusters.Kind{ofModel, ofPartition} {
+		if len(short) == 0 {
+			continue
+		}
+		counts, words := addTo(short, added)
+		other, err := c.replayOn(sizer.ToKinds(counts))
+		if err != nil {
+			return nil, nil, err
+		}
+		if other != nil && ranking.ClearlyLonger(best.delays().WorkSeconds, other.replayed.delays().WorkSeconds) {
+			more, best = &metrics.MoreNodes{Added: added, Kinds: words}, other.replayed
+		}
+	}
+	return more, best, nil
+}
+
+// addTo divides further nodes among some kinds in proportion. It returns the new count of each, and metrics.MoreNodes.Kinds.
+func addTo(kinds []clusters.Kind, added int) (counts map[string]int, words string) {
+	further := make([]int, len(kinds))
+	for _, i := range clusters.InProportion(lists.Map(kinds, func(k clusters.Kind) int { return k.Nodes }), added) {
+		further[i]++
+	}
+
+	counts = map[string]int{}
+	var parts []string
+	for i, k := range kinds {
+		counts[k.Name] = k.Nodes + further[i]
+		switch {
+		case further[i] == added:
+			parts = append(parts, "all "+k.Words())
+		case further[i] > 0:
+			parts = append(parts, fmt.Sprintf("%d %s", further[i], k.Words()))
+		}
+	}
+	return counts, text.List(parts)
 }
 
 // replayOn replays today's setup on the size that some pairs of a Sizer give. It returns nil if that size is invalid.
@@ -99,15 +132,4 @@ func (c *Choice) replayOn(pairs []string) (*option, error) {
 		return nil, err
 	}
 	return other.today, nil
-}
-
-// longestWaiting returns the GPU model with the longest p95 wait, or "" for a cluster of one model.
-func longestWaiting(loads metrics.ModelLoads) (model string) {
-	longest := 0.0
-	for _, l := range loads {
-		if l.GPUs > 0 && l.P95 != nil && *l.P95 > longest {
-			model, longest = l.Name, *l.P95
-		}
-	}
-	return model
 }

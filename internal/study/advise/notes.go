@@ -29,7 +29,7 @@ func (a *Answer) check(limits notice.List) notice.List {
 	if a.Limits == record.LimitsUnknown && a.Record.ShowsNoLimits() {
 		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no limits of its queues. If they have some, give --quotas.")}
 	}
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
+	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), a.excessQuotaNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
 		a.premises, a.purchaseNotes(), ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
 }
 
@@ -103,7 +103,7 @@ func (a *Answer) lossNote() notice.Note {
 // remainingNotes says what stays wrong in the last setup, which matters more than its delays.
 func (a *Answer) remainingNotes() (notes notice.List) {
 	if len(a.steps) > 0 && a.Verdict != Unranked {
-		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)})
+		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)}).Without(notice.ExcessQuotas)
 	}
 
 	const leftOut = "can never finish, and delays leave them out."
@@ -148,6 +148,14 @@ func (a *Answer) holdNotes() notice.List {
 	today := a.steps[0].shown(true)
 	today.Name = ranking.SchedulerOf(a.Policy)
 	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
+}
+
+// excessQuotaNotes gives the cause of the timeouts in today's setup, even if the advised one has none.
+func (a *Answer) excessQuotaNotes() notice.List {
+	if len(a.steps) == 0 {
+		return nil
+	}
+	return ranking.RunNotes([]*ranking.Candidate{a.steps[0].shown(false), a.lastStep().shown(false)}).Only(notice.ExcessQuotas)
 }
 
 // realCauseNotes names the cause of real waiting that leads the answer.

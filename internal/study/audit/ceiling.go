@@ -15,7 +15,7 @@ import (
 // fewerNodes explains the waiting with room on days when the use stayed near a lower level. Jobs that the log lacks look the same.
 func (q *inquiry) fewerNodes() *finding {
 	s := q.sweep
-	if q.Waiting.Held < leastShare || len(q.log.ByModel) > 1 { // a job may have waited for its model
+	if q.Waiting.Held < leastShare || q.mayHaveWaitedForOwnNodes() {
 		return nil
 	}
 	if q.isTooSmall(allWithRoom) {

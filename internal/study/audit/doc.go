@@ -6,19 +6,19 @@
 //
 //   - limit: three other users exceed a user's limit, or it is a stated quota. A QOS counts only if its peak
 //     is at most two thirds of the cluster's. Partitions, or else namespaces, count as queues, and up to 20
-//     teams of a table without queues as accounts.
+//     teams of a table without queues as accounts. A peak that fills the group's stated nodes is no limit.
 //   - daily-rule: one user or day has half of its waiting, it covers under five days, or jobs started in
 //     strict order. Only jobs that waited over two hours count.
 //   - outage: a waiting job does not fit beside the running ones.
 //   - slow-start: the fastest hundredth of the jobs waited under five minutes or over an hour.
-//   - fewer-nodes: a cluster of that size explains at most half of those days' waiting, or there are several
-//     GPU models.
+//   - fewer-nodes: a cluster of that size explains at most half of those days' waiting, or jobs may have
+//     waited for their own GPU model or partition.
 //   - lifted-limit: the p95 wait has not halved since, the group's work has, or there are under four days on
 //     either side.
 //   - reservation: the exempt jobs were held a third as long as the average job, or the others did not start
 //     as jobs ended.
 //   - part-of-node: it fits under four fifths of the waiting with room, or the scarce resource averaged under
-//     80 % of its peak.
+//     80 % of its peak, or never reached half of what the nodes are stated to have.
 //   - strict-order: a hundredth of the jobs passed a waiting one.
 //
 // The unclear share belongs to no cause, except for the jobs that a daily rule released. The rules of cut.go

@@ -16,15 +16,15 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// Protection keeps a queue from paying for the gains of others.
+// Protection keeps a queue or a tier from paying for the gains of others.
 type Protection struct {
-	Queue string
+	Queue string // or tier.NAME
 	// MaxWait is the mean wait, in seconds, past which the queue's must not rise. Without it the queue must not
 	// fare worse.
 	MaxWait *float64
 }
 
-// ParseProtections reads rules such as speech and speech=2h.
+// ParseProtections reads rules such as speech, speech=2h and tier.high=10m.
 func ParseProtections(rules []string) (all []Protection, err error) {
 	for _, rule := range rules {
 		queue, limit, hasLimit := strings.Cut(rule, "=")
@@ -32,7 +32,7 @@ func ParseProtections(rules []string) (all []Protection, err error) {
 		if hasLimit {
 			ns, err := duration.Parse(limit)
 			if err != nil {
-				return nil, fmt.Errorf("%q: expected QUEUE or QUEUE=WAIT, such as speech=2h", rule)
+				return nil, fmt.Errorf("%q: expected NAME or NAME=WAIT, such as speech=2h or tier.high=10m", rule)
 			}
 			p.MaxWait = new(seconds(int64(ns)))
 		}
@@ -159,25 +159,31 @@ func (f *fates) rank(members []fate) (c ranking.Comparison, jobDelay, workDelay 
 	return c, measure(metrics.JobDelay, a, b, c.JobDelay), measure(metrics.WorkDelay, a, b, c.WorkDelay)
 }
 
+// judge compares the jobs of one queue or tier.
+func (f *fates) judge(name string, members []fate) gate.Queue {
+	count := func(is func(fate) bool) int { return len(distinctJobs(lists.Filter(members, is))) }
+	ranked, delay, workDelay := f.rank(members)
+	q := gate.Queue{Name: name, Delay: delay, WorkDelay: workDelay, Trend: trends[ranked.Winner],
+		Wait:   gate.Measure{Before: f.before.meanWait(members), After: f.after.meanWait(members)},
+		Jobs:   len(lists.Filter(members, func(m fate) bool { return m.seed == members[0].seed })),
+		Lost:   count(func(m fate) bool { return m.isLost }),
+		Gained: count(func(m fate) bool { return m.isGained }),
+		Stuck:  count(func(m fate) bool { return m.isStuck })}
+	switch {
+	case q.Lost > 0:
+		q.Trend = gate.Worsened
+	case q.Gained > 0:
+		q.Trend = gate.Improved
+	case ranked.JobDelay == ranking.A, ranked.WorkDelay == ranking.A: // as for all jobs, either delay counts
+		q.Trend = gate.Worsened
+	}
+	return q
+}
+
 func (f *fates) queues(protected []Protection) (queues []gate.Queue) {
 	for _, members := range lists.GroupBy(f.ofJob, func(m fate) string { return m.queue }) {
-		count := func(is func(fate) bool) int { return len(distinctJobs(lists.Filter(members, is))) }
-		ranked, delay, workDelay := f.rank(members)
-		q := gate.Queue{Name: members[0].queue, Delay: delay, WorkDelay: workDelay, Trend: trends[ranked.Winner],
-			Wait:   gate.Measure{Before: f.before.meanWait(members), After: f.after.meanWait(members)},
-			Jobs:   len(lists.Filter(members, func(m fate) bool { return m.seed == members[0].seed })),
-			Lost:   count(func(m fate) bool { return m.isLost }),
-			Gained: count(func(m fate) bool { return m.isGained }),
-			Stuck:  count(func(m fate) bool { return m.isStuck })}
-		switch {
-		case q.Lost > 0:
-			q.Trend = gate.Worsened
-		case q.Gained > 0:
-			q.Trend = gate.Improved
-		case ranked.JobDelay == ranking.A, ranked.WorkDelay == ranking.A: // as for all jobs, either delay counts
-			q.Trend = gate.Worsened
-		}
-		q.Harmed = q.Trend == gate.Worsened && isHarmful(delay) // jobs that newly run may delay their own queue
+		q := f.judge(members[0].queue, members)
+		q.Harmed = q.Trend == gate.Worsened && isHarmful(q.Delay) // jobs that newly run may delay their own queue
 		q.Violated = slices.ContainsFunc(protected, func(p Protection) bool { return f.isQueueOf(p.Queue, members[0]) && p.isViolatedBy(&q) })
 		queues = append(queues, q)
 	}

@@ -28,7 +28,8 @@ type Reference struct {
 // Waits are in seconds, and nil where they are unknown.
 type Waits struct {
 	mean, p90, p95 *float64
-	completion     completion // of a run
+	completion     completion  // of a run
+	of             *report.Run // nil for recorded waits
 }
 
 // WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
@@ -39,7 +40,7 @@ func WaitsOf(r *report.Run) Waits {
 		}
 		return nil
 	}
-	return Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r)}
+	return Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r), of: r}
 }
 
 // ReferenceOf returns the reference for the results of WaitsOf. It has none unless nine jobs in ten have a

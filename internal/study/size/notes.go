@@ -68,12 +68,20 @@ func (f *PolicyResult) check(q *Question) notice.List {
 
 	chosen := cmp.Or(f.chosenHardware(), f.sufficient, f.decisive())
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
-		chosen.FloorNotes(), cmp.Or(f.sufficient, f.decisive()).Seeds[0].excessQuotas,
-		chosen.lowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.tierFigures()),
+		chosen.FloorNotes(), f.excessQuotaNotes(),
+		chosen.lowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
 		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))
+}
+
+// excessQuotaNotes gives the cause of the timeouts on today's nodes, or else on those of the answer.
+func (f *PolicyResult) excessQuotaNotes() notice.List {
+	if f.Today != nil && f.Today.point.Seeds[0].excessQuotas != nil {
+		return f.Today.point.Seeds[0].excessQuotas
+	}
+	return cmp.Or(f.sufficient, f.decisive()).Seeds[0].excessQuotas
 }
 
 func (f *PolicyResult) buysOffer() bool { return f.Choice != nil && f.Choice.Owned.HasOffer() }
