@@ -45,3 +45,14 @@ func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
 		}
 	}
 }
+
+func TestTheCauseOfAMatchingReplayPrecedesTheUnexplainedShare(t *testing.T) {
+	check := checkWith(0.1, false)
+	recorded := waitingLine(check)
+	check.ReplayCauses = metrics.WaitShares{{Label: "no topology domain has room", Share: 0.9}}
+
+	lines := (&Answer{Brief: &Brief{Check: check}}).waitingLines()
+	if len(lines) != 2 || !strings.HasSuffix(lines[0], check.ReplayCauses.String()) || !strings.HasSuffix(lines[1], recorded) {
+		t.Errorf("lines = %q", lines)
+	}
+}

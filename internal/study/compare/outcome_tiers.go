@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // tierPrefix begins the name by which a Protection selects a tier, as that of a target does.
@@ -27,13 +28,18 @@ func ProtectableNames(c *sim.Config) (names []string) {
 
 // Selects reports whether a scenario has the queue or tier of a protection.
 func (p Protection) Selects(c *sim.Config) bool {
-	return slices.Contains(ProtectableNames(c), p.Queue) || slices.ContainsFunc(hardware.Of(c).Tiers, func(t tier.Tier) bool { return p.selectsTier(c, t.Priority) })
+	isSelected := func(t tier.Tier) bool { return p.selectsTier(c, t.Priority) }
+	return p.selectsQueue(c) || slices.ContainsFunc(hardware.Of(c).Tiers, isSelected)
+}
+
+func (p Protection) selectsQueue(c *sim.Config) bool {
+	return slices.ContainsFunc(c.Queues, func(q quota.Queue) bool { return q.Name == p.Queue })
 }
 
 // selectsTier is false for the name of a queue, even if that begins with tierPrefix.
 func (p Protection) selectsTier(c *sim.Config, priority int32) bool {
 	name, isOfTier := strings.CutPrefix(p.Queue, tierPrefix)
-	if !isOfTier || slices.Contains(ProtectableNames(c)[:len(c.Queues)], p.Queue) {
+	if !isOfTier || p.selectsQueue(c) {
 		return false
 	}
 	tiers := hardware.Of(c).Tiers

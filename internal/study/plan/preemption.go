@@ -6,14 +6,17 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -35,6 +38,8 @@ type Preemption struct {
 	Tiers      *metrics.TierFigures `json:"priority_tiers"`
 	TiersToday *metrics.TierFigures `json:"priority_tiers_today"`
 
+	LowerTiersFallBehind bool `json:"lower_tiers_fall_behind"` // their work and what is discarded exceed those nodes
+
 	// Flags are those that a command needs to plan with it.
 	Flags string `json:"flags"`
 }
@@ -48,15 +53,20 @@ func (s *steps) weighPreemption(ctx context.Context, p *Plan) (*Preemption, erro
 		return nil, nil
 	}
 
+	// 1. Size the cluster as a what-if, or its gain would count as an error of the replay against the record.
 	preempting, offer := s.withPreemption()
 	if preempting == nil {
 		return nil, nil
 	}
-	found, err := s.size(ctx, preempting, sizingOthers)
+	whatIf := *s
+	whatIf.site = s.site.On(preempting)
+	whatIf.site.WhatIf = &study.WhatIf{Today: s.site.Today()}
+	found, err := whatIf.size(ctx, preempting, sizingOthers)
 	if err != nil {
 		return nil, err
 	}
 
+	// 2. It must take less than the plan, and owe that to its evictions.
 	planned := need{}
 	if p.buys() {
 		planned = s.decided(p).need()
@@ -65,28 +75,20 @@ func (s *steps) weighPreemption(ctx context.Context, p *Plan) (*Preemption, erro
 		return nil, nil
 	}
 	offer.Tiers = found.Point.TierFigures()
-	if offer.Tiers == nil || offer.Tiers.Preemptions == 0 { // the gain has another reason
+	if offer.Tiers == nil || offer.Tiers.Preemptions == 0 {
 		return nil, nil
 	}
 
-	offer.TiersToday = s.asIs.result.Today.Choice().Point().TierFigures()
+	// 3. Give its size and its price.
 	offer.Nodes = found.Needed
 	offer.ToBuy = found.need().nodes
-	offer.Wait = found.Point.Range(p.Metric)
 	if found.Cost != nil && offer.ToBuy > 0 {
 		offer.Cost = &Cost{Amount: *found.Cost, Currency: p.Currency}
 	}
-
-	action := "buy no nodes"
-	if offer.ToBuy > 0 {
-		action = "buy only " + purchaseOf(found, p) + found.raisedQuotas()
-	}
-	condition := "higher tiers preempt lower ones"
-	if offer.Policy != s.today.Policies[0].Label {
-		condition += ", as " + ranking.SchedulerOf(offer.Policy) + " can"
-	}
-	offer.Sentence = fmt.Sprintf("Or let %s, and %s: the %s would be %s. %s",
-		condition, action, metrics.Title(p.Metric), offer.Wait, offer.price(lists.Map(victims, offer.Tiers.WaitOf)))
+	offer.Wait = found.Point.Range(p.Metric)
+	offer.TiersToday = s.asIs.result.Today.Choice().Point().TierFigures()
+	offer.LowerTiersFallBehind = found.result.Notes.Has(size.LowerTiersFallBehind)
+	offer.Sentence = s.gainOf(offer, found, p) + " " + offer.price(victims)
 	return offer, nil
 }
 
@@ -112,22 +114,40 @@ func (s *steps) withPreemption() (*file.File, *Preemption) {
 	return preempting, offer
 }
 
-// price words the discarded work, and the wait of the lower tier that then waits longest. Each of the waits may be nil.
-func (offer *Preemption) price(victims []*metrics.TierWait) string {
-	discarded := text.Number(offer.Tiers.DiscardedGPUHours, 0) + " GPU-hours of work would be discarded"
-	victims = slices.DeleteFunc(victims, func(w *metrics.TierWait) bool { return w == nil })
-	if len(victims) == 0 {
-		return "In return, " + discarded + "."
+// gainOf words the purchase that is left, and the wait of the plan's metric.
+func (s *steps) gainOf(offer *Preemption, found *sizing, p *Plan) string {
+	change := "let higher tiers preempt lower ones"
+	if offer.Policy != s.today.Policies[0].Label {
+		change += ", as " + ranking.SchedulerOf(offer.Policy) + " can"
 	}
 
-	worst := slices.MaxFunc(victims, func(a, b *metrics.TierWait) int {
-		return cmp.Compare(file.Or(a.P95, math.Inf(1)), file.Or(b.P95, math.Inf(1)))
-	})
-	wait := tableprint.RoundedWait(worst.P95)
-	if today := offer.TiersToday.WaitOf(worst.Tier); today != nil {
-		wait += " instead of " + tableprint.RoundedWait(today.P95)
+	purchase := "no nodes"
+	if offer.ToBuy > 0 {
+		purchase = purchaseOf(found, p) + found.raisedQuotas()
 	}
-	return fmt.Sprintf("In return, %s, and the p95 wait of %s would be %s.", discarded, text.OneLine(worst.String()), wait)
+	return fmt.Sprintf("Or %s, and buy %s: the %s would be %s.", change, purchase, metrics.Title(p.Metric), offer.Wait)
+}
+
+// price words the discarded work, and the wait of the victims that then wait longest.
+func (offer *Preemption) price(victims tier.List) string {
+	costs := []string{text.Number(offer.Tiers.DiscardedGPUHours, 0) + " GPU-hours of work would be discarded"}
+
+	waits := lists.Filter(lists.Map(victims, offer.Tiers.WaitOf), func(w *metrics.TierWait) bool { return w != nil })
+	if len(waits) > 0 {
+		seconds := func(w *metrics.TierWait) float64 { return file.Or(w.P95, math.Inf(1)) }
+		worst := slices.MaxFunc(waits, func(a, b *metrics.TierWait) int { return cmp.Compare(seconds(a), seconds(b)) })
+		cost := "the simulated p95 wait of " + text.OneLine(worst.String()) + " would be " + tableprint.RoundedWait(worst.P95)
+		if today := offer.TiersToday.WaitOf(worst.Tier); today != nil {
+			cost += " instead of " + tableprint.RoundedWait(today.P95)
+		}
+		costs = append(costs, cost)
+	}
+
+	sentence := "In return, " + strings.Join(costs, ", and ") + "."
+	if offer.LowerTiersFallBehind {
+		sentence += " The lower tiers would not keep up, so their waits would keep growing."
+	}
+	return sentence
 }
 
 // sentences is nil for nil.

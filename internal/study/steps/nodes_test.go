@@ -23,3 +23,23 @@ func TestMoreNodesGetTheRangeOfAPlanAfterAPoorMatch(t *testing.T) {
 		}
 	}
 }
+
+// Every twelve hours, six jobs of an hour arrive for the four nodes of one partition. The other partition has as many, and no waits.
+func TestMoreNodesGoToThePartitionThatWaits(t *testing.T) {
+	log := "submit_seconds,duration_seconds,gpus,partition\n"
+	for i := range 140 {
+		partition := "busy"
+		if i%7 == 6 {
+			partition = "idle"
+		}
+		log += fmt.Sprintf("%d,7200,8,%s\n", i/7*12*3600, partition)
+	}
+	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, steps: true, today: slurm, policies: [slurm], workload: {trace: log, start: empty},
+  cluster: {nodes: [{name: p, count: 4, gpus: 8}, {name: o, count: 4, gpus: 8}]},
+  slurm: {partitions: [{name: busy, nodes: p}, {name: idle, nodes: o}]}}`, log)
+
+	more := ranking.StepsIn(d.Finding).All[0].Runs[0].Setup.Step.MoreNodes
+	if more == nil || more.Added != 2 || more.IsMix || more.WorkDelaySeconds > 60 {
+		t.Errorf("more nodes = %+v, want 2 that end the waiting", more)
+	}
+}

@@ -1,0 +1,30 @@
+package ranking
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestASurplusOfQuotaIsNamedOnlyBesideItsTimeouts(t *testing.T) {
+	twice := &hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 128}
+	for name, c := range map[string]struct {
+		surplus          *hardware.QuotaSurplus
+		timeouts, booked float64
+		want             bool
+	}{
+		"admitted jobs lack nodes": {twice, 100, 500, true},
+		"no timeouts":              {twice, 0, 500, false},
+		"hardly any":               {twice, 2, 500, false},
+		"pods only start slowly":   {twice, 100, 0, false},
+		"no surplus":               {nil, 100, 500, false},
+	} {
+		run := &metrics.Run{Metrics: metrics.Values{{Name: "work.jobs", Number: 400}, {Name: timeouts, Number: c.timeouts}, {Name: bookedQuota, Number: c.booked}}}
+		run.Setup = &metrics.Setup{QuotaSurplus: c.surplus}
+		if got := excessQuotaNotes([]*Candidate{{Runs: []*metrics.Run{run}}}).Has(notice.ExcessQuotas); got != c.want {
+			t.Errorf("%s: note = %t, want %t", name, got, c.want)
+		}
+	}
+}
