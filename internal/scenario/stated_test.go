@@ -21,7 +21,7 @@ func TestQuotasFarAboveTheGPUs(t *testing.T) {
 		"half as much again":      {queues("48", ""), hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 96}},
 		"a cohort repeats them":   {queues("32", ", cohort: ab") + cohort, hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 128, CohortGPUs: 64}},
 		"no queue may borrow it":  {queues("32", ", cohort: ab, borrowingLimit: {gpu: 0}") + cohort, hardware.QuotaSurplus{}},
-		"no queue states a quota": {"queues: [{name: a}, {name: b}]", hardware.QuotaSurplus{}},
+		"no queue states a quota": {"queues: [{name: a}]", hardware.QuotaSurplus{}},
 	} {
 		s := onExport(t, "workload: {trace: log.csv}, "+c.fields)
 		if got := file.Or(s.QuotaSurplus(), hardware.QuotaSurplus{}); got != c.want {

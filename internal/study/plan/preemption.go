@@ -136,11 +136,11 @@ func (offer *Preemption) price(victims tier.List) string {
 	if len(waits) > 0 {
 		seconds := func(w *metrics.TierWait) float64 { return file.Or(w.P95, math.Inf(1)) }
 		worst := slices.MaxFunc(waits, func(a, b *metrics.TierWait) int { return cmp.Compare(seconds(a), seconds(b)) })
-		cost := "the simulated p95 wait of " + text.OneLine(worst.String()) + " would be " + tableprint.RoundedWait(worst.P95)
-		if today := offer.TiersToday.WaitOf(worst.Tier); today != nil {
-			cost += " instead of " + tableprint.RoundedWait(today.P95)
+		wait := tableprint.RoundedWait(worst.P95)
+		if today := offer.TiersToday.WaitOf(worst.Tier); today != nil && tableprint.RoundedWait(today.P95) != wait {
+			wait += " instead of " + tableprint.RoundedWait(today.P95)
 		}
-		costs = append(costs, cost)
+		costs = append(costs, "the simulated p95 wait of "+text.OneLine(worst.String())+" would be "+wait)
 	}
 
 	sentence := "In return, " + strings.Join(costs, ", and ") + "."

@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -37,7 +38,8 @@ func TestAPlanForATierOffersPreemptionBesideItsPurchase(t *testing.T) {
 		}
 
 		const discarded = 10 * 2 * 8 // GPU-hours
-		if offer.ToBuy != 0 || offer.Wait.High > 600 || offer.Tiers.DiscardedGPUHours != discarded || offer.TiersToday.Preemptions != 0 {
+		isNear := math.Abs(offer.Tiers.DiscardedGPUHours-discarded) < 3 // pods take seconds to start and to stop
+		if offer.ToBuy != 0 || offer.Wait.High > 600 || !isNear || offer.TiersToday.Preemptions != 0 {
 			t.Errorf("%s: offer = %+v with %+v, want no nodes for %d GPU-hours", policy, offer, offer.Tiers, discarded)
 		}
 		if !slices.Contains(p.brief(answer.Page).Also, offer.Sentence) {

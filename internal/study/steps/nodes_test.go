@@ -24,7 +24,7 @@ func TestMoreNodesGetTheRangeOfAPlanAfterAPoorMatch(t *testing.T) {
 	}
 }
 
-// Every twelve hours, six jobs of an hour arrive for the four nodes of one partition. The other partition has as many, and no waits.
+// Every twelve hours, six jobs of two hours arrive for the four nodes of one partition. The other partition has as many, and no waits.
 func TestMoreNodesGoToThePartitionThatWaits(t *testing.T) {
 	log := "submit_seconds,duration_seconds,gpus,partition\n"
 	for i := range 140 {
@@ -34,7 +34,7 @@ func TestMoreNodesGoToThePartitionThatWaits(t *testing.T) {
 		}
 		log += fmt.Sprintf("%d,7200,8,%s\n", i/7*12*3600, partition)
 	}
-	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, steps: true, today: slurm, policies: [slurm], workload: {trace: log, start: empty},
+	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, steps: true, today: slurm, workload: {trace: log, start: empty},
   cluster: {nodes: [{name: p, count: 4, gpus: 8}, {name: o, count: 4, gpus: 8}]},
   slurm: {partitions: [{name: busy, nodes: p}, {name: idle, nodes: o}]}}`, log)
 
