@@ -109,7 +109,7 @@ func TestReviewRefuses(t *testing.T) {
 		{strings.Replace(kueue, ": 16}", ": x}", 1), "", "b.yaml:37:"},
 		{"---\n# nothing\n", "", "has no objects"},
 		{"{apiVersion: v1, kind: Service, metadata: {name: a}}", "", "configures no scheduler"},
-		{kueue, "--protect speach", `no queue "speach"`},
+		{kueue, "--protect speach", `no queue or tier "speach"`},
 		{kueue, "--queue speech=audio", `no queue "audio"`},
 		{kueue, "--set kueue=0.17", "the manifests give kueue"},
 		{kueue, "--update", "for a corpus"},
