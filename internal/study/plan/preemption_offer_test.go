@@ -37,7 +37,7 @@ func TestAPlanForATierOffersPreemptionBesideItsPurchase(t *testing.T) {
 			t.Fatalf("%s: decision = %q with the offer %+v, want 2 nodes and an offer", policy, p.Decision, offer)
 		}
 
-		const discarded = 10 * 2 * 8 // GPU-hours
+		const discarded = 10 * 2 * 8                                    // GPU-hours
 		isNear := math.Abs(offer.Tiers.DiscardedGPUHours-discarded) < 3 // pods take seconds to start and to stop
 		if offer.ToBuy != 0 || offer.Wait.High > 600 || !isNear || offer.TiersToday.Preemptions != 0 {
 			t.Errorf("%s: offer = %+v with %+v, want no nodes for %d GPU-hours", policy, offer, offer.Tiers, discarded)
