@@ -10,7 +10,7 @@ type QuotaChange struct {
 	ExceedGPUs bool `json:"exceed_gpus,omitempty"`
 }
 
-// A QuotaSurplus is stated quota far above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.
+// A QuotaSurplus is stated quota above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.
 type QuotaSurplus struct {
 	Flavor     string  `json:"flavor,omitempty"`
 	GPUModel   string  `json:"gpu_model,omitempty"`

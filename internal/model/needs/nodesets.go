@@ -18,12 +18,15 @@ func (set *NodeSet) Contains(other *NodeSet) bool {
 	if len(other.Nodes) > len(set.Nodes) {
 		return false
 	}
-	for _, node := range other.Nodes {
-		if _, has := slices.BinarySearch(set.Nodes, node); !has {
-			return false
-		}
-	}
-	return true
+	return !slices.ContainsFunc(other.Nodes, func(node int32) bool { return !set.has(node) })
+}
+
+// Overlaps reports whether two sets share a node.
+func (set *NodeSet) Overlaps(other *NodeSet) bool { return slices.ContainsFunc(other.Nodes, set.has) }
+
+func (set *NodeSet) has(node int32) bool {
+	_, has := slices.BinarySearch(set.Nodes, node)
+	return has
 }
 
 // nodeSets keeps the sets that a Finder has returned.

@@ -47,4 +47,7 @@ func TestNodesOfAJob(t *testing.T) {
 	if !all.Contains(old) || old.Contains(all) || old.Contains(nodesOf("new", 1)) {
 		t.Errorf("%v and %v are nested wrongly", all, old)
 	}
+	if !old.Overlaps(all) || old.Overlaps(nodesOf("new", 1)) {
+		t.Errorf("%v overlaps the wrong sets", old)
+	}
 }

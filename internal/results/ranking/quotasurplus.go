@@ -14,9 +14,6 @@ import (
 // This file names the quotas that exceed the GPUs, where they make jobs time out. A site with topology often has such quotas on
 // purpose, and no timeouts.
 
-// leastTimeouts is the number for each job from which a QuotaSurplus is worth a caveat.
-const leastTimeouts = 0.01
-
 // ExcessQuotaNotes gives the cause of timeouts in a run whose quotas exceed its GPUs. change and surplus may be nil.
 func ExcessQuotaNotes(change *hardware.QuotaChange, surplus *hardware.QuotaSurplus, run *metrics.Run) notice.List {
 	count, _ := run.Metrics.Get(timeouts)
@@ -29,12 +26,10 @@ func ExcessQuotaNotes(change *hardware.QuotaChange, surplus *hardware.QuotaSurpl
 	return nil
 }
 
-// timesOutWithoutNodes is false if all admitted pods get nodes, and only start too slowly.
+// timesOutWithoutNodes reports whether most requeues are timeouts. It is false if all admitted pods get nodes, and only start too slowly.
 func timesOutWithoutNodes(run *metrics.Run) bool {
-	count, _ := run.Metrics.Get(timeouts)
-	jobs, _ := run.Metrics.Get("work.jobs")
-	booked, _ := run.Metrics.Get(bookedQuota)
-	return count > leastTimeouts*jobs && booked > 0
+	alone := &Candidate{Runs: []*metrics.Run{run}}
+	return alone.mostlyTimesOut() && alone.amount(bookedQuota) > 0
 }
 
 // excessQuotaNotes has at most one note. A surplus on today's nodes comes first, since it is not the effect of another size.
@@ -57,7 +52,7 @@ func excessQuotaNotes(all []*Candidate) notice.List {
 	return nil
 }
 
-// statedQuotaGPUs is 0 unless they are far above the GPUs.
+// statedQuotaGPUs is 0 unless they exceed the GPUs.
 func (c *Candidate) statedQuotaGPUs() float64 {
 	return cmp.Or(c.setup().QuotaSurplus, &hardware.QuotaSurplus{}).QuotaGPUs
 }

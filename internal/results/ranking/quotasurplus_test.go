@@ -17,11 +17,11 @@ func TestASurplusOfQuotaIsNamedOnlyBesideItsTimeouts(t *testing.T) {
 	}{
 		"admitted jobs lack nodes": {twice, 100, 500, true},
 		"no timeouts":              {twice, 0, 500, false},
-		"hardly any":               {twice, 2, 500, false},
+		"most are preemptions":     {twice, 2, 500, false},
 		"pods only start slowly":   {twice, 100, 0, false},
 		"no surplus":               {nil, 100, 500, false},
 	} {
-		run := &metrics.Run{Metrics: metrics.Values{{Name: "work.jobs", Number: 400}, {Name: timeouts, Number: c.timeouts}, {Name: bookedQuota, Number: c.booked}}}
+		run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.Requeues, Number: 120}, {Name: timeouts, Number: c.timeouts}, {Name: bookedQuota, Number: c.booked}}}
 		run.Setup = &metrics.Setup{QuotaSurplus: c.surplus}
 		if got := excessQuotaNotes([]*Candidate{{Runs: []*metrics.Run{run}}}).Has(notice.ExcessQuotas); got != c.want {
 			t.Errorf("%s: note = %t, want %t", name, got, c.want)

@@ -10,10 +10,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file finds stated quotas that admit far more jobs than the nodes can run.
-
-// farAbove is the ratio of quota to GPUs from which an answer names it. A few nodes that are out of service stay below it.
-const farAbove = 1.25
+// This file finds stated quotas that admit more jobs than the nodes can run.
 
 // A grant is the GPU quota of one queue or cohort in one flavor.
 type grant struct {
@@ -23,8 +20,7 @@ type grant struct {
 	isOfCohort, mayBorrow bool
 }
 
-// SurplusOf returns the quotas of the cluster, a flavor or a GPU model that exceed their GPUs by the most. It is nil unless
-// some are far above them.
+// SurplusOf returns the quotas of the cluster, a flavor or a GPU model that exceed their GPUs by the most. It is nil if none do.
 func SurplusOf(queues *Queues, cluster *clusters.Cluster) (largest *hardware.QuotaSurplus) {
 	supply := newSupply(queues, cluster)
 	grants := supply.statedGrants()
@@ -36,8 +32,8 @@ func SurplusOf(queues *Queues, cluster *clusters.Cluster) (largest *hardware.Quo
 			surplus.Flavor = set.flavor.Name
 		}
 
-		isFarAbove := surplus.GPUs > 0 && surplus.QuotaGPUs >= farAbove*surplus.GPUs
-		if isFarAbove && (largest == nil || surplus.QuotaGPUs-surplus.GPUs > largest.QuotaGPUs-largest.GPUs) {
+		exceedsGPUs := surplus.GPUs > 0 && surplus.QuotaGPUs > surplus.GPUs
+		if exceedsGPUs && (largest == nil || surplus.QuotaGPUs-surplus.GPUs > largest.QuotaGPUs-largest.GPUs) {
 			largest = &surplus
 		}
 	}
@@ -52,13 +48,16 @@ func SurplusOf(queues *Queues, cluster *clusters.Cluster) (largest *hardware.Quo
 	return largest
 }
 
-// statedGrants leaves out the queues that are stopped, and those that have the whole cluster for lack of a quota.
+// statedGrants leaves out the queues that are stopped, and those that have the whole cluster for lack of a quota. It also
+// leaves out flavors with a topology, in which Kueue admits only jobs that have nodes.
 func (s supply) statedGrants() (grants []grant) {
 	add := func(q *quota.Queue, isOfCohort bool) {
 		for _, group := range q.Resolved() {
 			for _, f := range group.Flavors {
-				if group.Covers[topology.GPU] {
-					grants = append(grants, grant{f.Quota[topology.GPU], s.setOf(q, f.Flavor), isOfCohort, q.Cohort != ""})
+				set := s.setOf(q, f.Flavor)
+				hasTopology := set.flavor != nil && set.flavor.TopologyName != ""
+				if group.Covers[topology.GPU] && !hasTopology {
+					grants = append(grants, grant{f.Quota[topology.GPU], set, isOfCohort, q.Cohort != ""})
 				}
 			}
 		}

@@ -15,7 +15,7 @@ import (
 // fewerNodes explains the waiting with room on days when the use stayed near a lower level. Jobs that the log lacks look the same.
 func (q *inquiry) fewerNodes() *finding {
 	s := q.sweep
-	if q.Waiting.Held < leastShare || q.mayHaveWaitedForOwnNodes() {
+	if q.Waiting.Held < leastShare {
 		return nil
 	}
 	if q.isTooSmall(allWithRoom) {
@@ -32,7 +32,7 @@ func (q *inquiry) fewerNodes() *finding {
 		first, last, held := s.mostHeldBelow(int64(level))
 		return 2*held > all && s.stretches[last].to-s.stretches[first].from >= shortestLevel
 	}))
-	if level == 0 || level == s.full {
+	if level == 0 || level == s.full || q.mayHaveWaitedForOwnNodes(level) {
 		return nil
 	}
 	first, last, _ := s.mostHeldBelow(level)

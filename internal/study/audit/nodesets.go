@@ -10,7 +10,9 @@ type NodeSet struct {
 	GPUs int64
 	Size Size
 
-	Within []int // the positions in Log.NodeSets of those that have all its nodes, its own included
+	// These are positions in Log.NodeSets, and include its own.
+	Within      []int // of those that have all its nodes
+	Overlapping []int // of those that have any
 }
 
 // A Size is the stated CPUs and memory of some nodes with GPUs, in the units of a Job. Each is 0 if it is unknown.
@@ -19,7 +21,7 @@ type Size struct{ CPUs, Memory float64 }
 // A nodeSet counts the running jobs that can use no node outside it. Others may run there too, so it may be fuller than it seems.
 type nodeSet struct {
 	capacity
-	within []*nodeSet
+	within, overlapping []*nodeSet
 }
 
 func nodeSetsOf(stated []NodeSet) []nodeSet {
@@ -29,8 +31,16 @@ func nodeSetsOf(stated []NodeSet) []nodeSet {
 		for _, position := range stated[i].Within {
 			sets[i].within = append(sets[i].within, &sets[position])
 		}
+		for _, position := range stated[i].Overlapping {
+			sets[i].overlapping = append(sets[i].overlapping, &sets[position])
+		}
 	}
 	return sets
+}
+
+// overlaps reports whether two sets share a node. nil stands for all nodes.
+func (set *nodeSet) overlaps(other *nodeSet) bool {
+	return set == nil || other == nil || slices.Contains(set.overlapping, other)
 }
 
 // use accepts nil.
@@ -79,12 +89,13 @@ func (s *sweep) groupsThatFillTheirNodes() map[*group]bool {
 	return fills
 }
 
-// mayHaveWaitedForOwnNodes reports whether jobs could not use all GPUs, so that free ones say little about their waiting. A partition
-// whose jobs hardly waited, such as one for debugging, does not count.
-func (a *Audit) mayHaveWaitedForOwnNodes() bool {
+// mayHaveWaitedForOwnNodes reports whether jobs may have lacked their own nodes while at most some milli-GPU were in use, so that free
+// GPUs say little about their waiting. A partition does not count if its jobs hardly waited, or if it is nearly the whole cluster.
+func (a *Audit) mayHaveWaitedForOwnNodes(used int64) bool {
 	if len(a.log.ByModel) > 1 {
 		return true
 	}
+	mayHaveBeenFull := func(set *NodeSet) bool { return fullAt(set.GPUs) <= used && set.GPUs < fullAt(a.log.GPUs) }
 
 	var all, inSets float64
 	for i := range a.log.Jobs {
@@ -93,7 +104,7 @@ func (a *Audit) mayHaveWaitedForOwnNodes() bool {
 			continue
 		}
 		all += waitOf(j)
-		if j.NodeSet > 0 {
+		if j.NodeSet > 0 && mayHaveBeenFull(&a.log.NodeSets[j.NodeSet-1]) {
 			inSets += waitOf(j)
 		}
 	}

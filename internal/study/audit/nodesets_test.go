@@ -14,7 +14,11 @@ func inSet(set int, j Job) Job {
 // The first set has 4 of the 10 GPUs, the second is half of it, and the third is apart.
 func logOnSets(jobs ...Job) Log {
 	log := logOf(jobs...)
-	log.NodeSets = []NodeSet{{GPUs: 4000, Within: []int{0}}, {GPUs: 2000, Within: []int{0, 1}}, {GPUs: 6000, Within: []int{2}}}
+	log.NodeSets = []NodeSet{
+		{GPUs: 4000, Within: []int{0}, Overlapping: []int{0, 1}},
+		{GPUs: 2000, Within: []int{0, 1}, Overlapping: []int{0, 1}},
+		{GPUs: 6000, Within: []int{2}, Overlapping: []int{2}},
+	}
 	return log
 }
 
@@ -59,8 +63,38 @@ func TestAPeakThatFillsItsNodesIsNoLimit(t *testing.T) {
 func TestOnlySetsWithMuchWaitingRuleOutOtherCauses(t *testing.T) {
 	for hours, want := range map[float64]bool{1: false, 10: true} {
 		log := logOnSets(inSet(1, jobOf("", 1, 0, hours, 20)), jobOf("", 1, 0, 10, 20))
-		if got := Of(log).mayHaveWaitedForOwnNodes(); got != want {
+		if got := Of(log).mayHaveWaitedForOwnNodes(log.GPUs); got != want {
 			t.Errorf("after %g hours in a set: %v, want %v", hours, got, want)
+		}
+	}
+}
+
+func TestOnlyASetThatCouldBeFullRulesOutOtherCauses(t *testing.T) {
+	for name, c := range map[string]struct {
+		gpus, used int64
+		want       bool
+	}{
+		"it could be full":         {8000, 8000, true},
+		"too few GPUs were in use": {8000, 5000, false},
+		"it is nearly the cluster": {9000, 10_000, false},
+	} {
+		log := logOf(inSet(1, jobOf("", 1, 0, 10, 20)))
+		log.NodeSets = []NodeSet{{GPUs: c.gpus, Within: []int{0}, Overlapping: []int{0}}}
+		if got := Of(log).mayHaveWaitedForOwnNodes(c.used); got != c.want {
+			t.Errorf("%s: %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+// A job of the first set lacks nodes for two hours. A long one of a single GPU has room, and starts after it.
+func TestAJobDelaysOnlyThoseOnItsNodes(t *testing.T) {
+	const outer, apart = 1, 3
+	for set, want := range map[int]Causes{outer: {Nodes: 2 * hour}, 0: {Nodes: 2 * hour}, apart: {Held: 2 * hour}} {
+		long := inSet(set, jobOf("", 1, 0, 2, 9))
+		long.Requested = 7 * hour
+		log := logOnSets(long, inSet(outer, jobOf("", 3, 0, 2, 3)), inSet(outer, jobOf("", 2, 0, 0, 2)))
+		if got := Of(log).waits[0]; got != want {
+			t.Errorf("in set %d: waiting = %+v, want %+v", set, got, want)
 		}
 	}
 }

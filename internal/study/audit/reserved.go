@@ -35,7 +35,7 @@ func (q *inquiry) reservation() *finding {
 
 	s := q.sweep
 	_, isExclusive := s.fragmentation()
-	if !q.waitedForEnds() || isExclusive || q.mayHaveWaitedForOwnNodes() || s.scarceResource() != "" {
+	if !q.waitedForEnds() || isExclusive || q.mayHaveWaitedForOwnNodes(q.Peak) || s.scarceResource() != "" {
 		return nil
 	}
 	reserved, holder := s.likeliestReservation()

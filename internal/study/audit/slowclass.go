@@ -18,7 +18,7 @@ type Class struct {
 // SlowClass returns the one with four fifths of the waiting for nodes that all share, or nil. The other jobs must be a fifth of
 // the log and of its work, and have at most a third of its p95 wait. a may be nil.
 func (a *Audit) SlowClass() *Class {
-	if a == nil || a.mayHaveWaitedForOwnNodes() {
+	if a == nil || a.mayHaveWaitedForOwnNodes(a.Peak) {
 		return nil
 	}
 	if a.Waiting.Nodes <= 0.5 {

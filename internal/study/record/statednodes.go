@@ -62,7 +62,12 @@ func describeNodes(s *scenario.Scenario, log *audit.Log) *statedNodes {
 
 	for _, set := range stated.sets {
 		_, total := stated.totals(set.Nodes)
-		log.NodeSets = append(log.NodeSets, audit.NodeSet{GPUs: total[topology.GPU], Size: sizeOf(total), Within: stated.containing(set)})
+		log.NodeSets = append(log.NodeSets, audit.NodeSet{
+			GPUs:        total[topology.GPU],
+			Size:        sizeOf(total),
+			Within:      stated.positionsOf(func(outer *needs.NodeSet) bool { return outer.Contains(set) }),
+			Overlapping: stated.positionsOf(set.Overlaps),
+		})
 	}
 	return stated
 }
@@ -106,9 +111,9 @@ func (stated *statedNodes) totals(nodes []int32) (all, withGPUs topology.Resourc
 	return all, withGPUs
 }
 
-func (stated *statedNodes) containing(set *needs.NodeSet) (positions []int) {
-	for position, outer := range stated.sets {
-		if outer.Contains(set) {
+func (stated *statedNodes) positionsOf(isWanted func(*needs.NodeSet) bool) (positions []int) {
+	for position, set := range stated.sets {
+		if isWanted(set) {
 			positions = append(positions, position)
 		}
 	}
