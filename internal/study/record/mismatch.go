@@ -30,6 +30,7 @@ type Waits struct {
 	mean, p90, p95 *float64
 	topTier        *metrics.TierWait // the highest; see missedTier
 	completion     completion        // of a run
+	of             *report.Run       // nil for recorded waits
 }
 
 // WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
@@ -40,7 +41,7 @@ func WaitsOf(r *report.Run) Waits {
 		}
 		return nil
 	}
-	waits := Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r)}
+	waits := Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r), of: r}
 	if r.TierFigures != nil {
 		waits.topTier = &r.TierFigures.Waits[0]
 	}
