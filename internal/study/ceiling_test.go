@@ -2,12 +2,15 @@ package study
 
 import (
 	"errors"
+	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -72,5 +75,26 @@ func TestSomeRunsTakeNoCeiling(t *testing.T) {
 		if TakesCeiling(cfg) {
 			t.Errorf("a run with %s takes one", name)
 		}
+	}
+}
+
+func TestTheCeilingOfAMixedLogIsOnItsJobsWithGPUs(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,cpus_per_pod\n0,1,1,1\n" + strings.Repeat("1,10,0,100\n", 6) // only the jobs without GPUs wait
+	f, err := file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log.csv}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.ResolveFS(f, fstest.MapFS{"log.csv": {Data: []byte(log)}}, ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	outcomes, err := Run(t.Context(), s.Config, Choices(s), Options{Ceiling: time.Hour})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if ofAll := metrics.DelaysOf(outcomes[0].Measure().Metrics).MeanSeconds(); ofAll < 3600 {
+		t.Errorf("the mean delay of all jobs is only %gs", ofAll)
 	}
 }
