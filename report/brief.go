@@ -29,10 +29,14 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	return b
 }
 
-// loggedWaits returns MatchedJobs if that has the waits of the log and of every run, or nil.
+// loggedWaits returns MatchedJobs if that has the waits of the log and of every run, or nil. Some runs of a brief may lack figures.
 func (d *Document) loggedWaits() *Group {
 	all := d.MatchedJobs()
-	if all == nil || all.Recorded == nil || len(all.Runs) != len(d.Runs) {
+	if all == nil || all.Recorded == nil {
+		return nil
+	}
+	lacksFigures := slices.ContainsFunc(d.Runs, func(r Run) bool { return r.LacksFigures })
+	if len(all.Runs) != len(d.Runs) && !lacksFigures {
 		return nil
 	}
 	return all

@@ -20,6 +20,8 @@
 //   - A run of which only the delays are read calls Engine.SkipClaims, and one whose timeline is not read
 //     calls Engine.SkipTimeline.
 //   - A run that matters only below some delay gets that as its Options.Ceiling.
+//   - A run on which no answer rests is a Detail, and is not made for a command that does not show it.
+//   - A result is measured once, and Outcome.FirstReplay returns a copy of its figures.
 //   - No search changes the Evaluator that it is given. Evaluator.On returns one for another file, which
 //     shares the traces.
 package study

@@ -31,15 +31,19 @@ func (s *Summary) Extended(endNanos int64) (Values, error) {
 	if f.run.AtRisk, err = parseUint128(s.AtRisk); err != nil {
 		return nil, err
 	}
-	values := make(Values, len(s.Metrics))
-	for i, v := range s.Metrics {
+	values := append(Values{}, s.Metrics...)
+	extendValues(values, f)
+	return values, nil
+}
+
+// extendValues replaces the values that grow with the end of a run. The aggregates need only the extended ledger and the run.
+func extendValues(values Values, f *aggregates) {
+	for i, v := range values {
 		if m, known := Lookup(v.Name); known && m.growsWithEnd() {
 			number, ok := m.value(f)
-			v = Value{Name: v.Name, Number: number, Null: !ok}
+			values[i] = newValue(v.Name, number, ok)
 		}
-		values[i] = v
 	}
-	return values, nil
 }
 
 // growsWithEnd reports whether extending a run changes the metric. Stalls do not grow after the end.
@@ -125,8 +129,12 @@ type AccountTotals struct {
 }
 
 // NewSummary measures a run and records its exact ledger totals.
-func NewSummary(label string, r *sim.Result) *Summary {
-	s := &Summary{Run: NewRun(label, r, nil), EndNanos: r.End, Livelock: endsInLivelock(r), AtRisk: formatUint128(r.AtRisk),
+func NewSummary(label string, r *sim.Result) *Summary { return NewMeasurement(r).Summary(label) }
+
+// Summary is NewSummary for the result.
+func (m *Measurement) Summary(label string) *Summary {
+	r := m.result
+	s := &Summary{Run: m.Run(label, nil), EndNanos: r.End, Livelock: endsInLivelock(r), AtRisk: formatUint128(r.AtRisk),
 		Reserved: formatUint128(r.Reserved), Taken: r.ReservedRate, Models: make([]ModelTotals, r.Books.Models()), Fragmentation: newFragmentation(r), Waiting: newWaiting(r)}
 	for m := range s.Models {
 		rates := r.Books.Rates(m)

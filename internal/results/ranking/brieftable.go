@@ -64,6 +64,10 @@ func markedRows(rows []Row) []Row {
 	})
 }
 
+const undoneHeading = "undone GPU-h"
+
+func (c *Candidate) leavesJobsUndone() bool { return c.mostUndoneJobs() > 0 }
+
 // BriefMeasures returns the columns of BriefTable, of which SideEffects are the last.
 func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []string) {
 	some := func(is func(*Candidate) bool) bool {
@@ -78,8 +82,8 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 			columns = append(columns, m)
 		}
 	}
-	if some(func(c *Candidate) bool { return c.mostUndoneJobs() > 0 }) {
-		columns = append(columns, Measure{"undone GPU-h", func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
+	if some((*Candidate).leavesJobsUndone) {
+		columns = append(columns, Measure{undoneHeading, func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
 	}
 	all := CandidatesOf(rows)
 	for _, m := range SideEffects(all...) {

@@ -73,15 +73,25 @@ func PlainMeans(rows []*Candidate) []string {
 	return []string{allAreMeans + text.Count(rows[0].replaysRun(), "replay") + "."}
 }
 
+// ownRows returns the rows that have the scheduler of the first step, with or without changes.
+func (s *Steps) ownRows() []*Candidate {
+	return lists.Filter(s.Rows(), func(c *Candidate) bool { return !s.IsOtherScheduler(c) })
+}
+
+// speaksForWhatIf reports whether a sentence of the brief is about a what-if.
+func (s *Steps) speaksForWhatIf() bool {
+	need, _ := s.needOfKueue()
+	return len(s.FasterWhatIfs()) > 0 || need != kueueIsNoQuestion
+}
+
 // omitFromBrief leaves out the schedulers that the site does not run, unless a sentence speaks for one of them.
 func (s *Steps) omitFromBrief(b *answer.Brief) {
 	b.Needless = NeedlessIn(s.Rows())
-	need, _ := s.needOfKueue()
-	if len(s.whatIfs()) == 0 || len(s.FasterWhatIfs()) > 0 || need != kueueIsNoQuestion {
+	if len(s.whatIfs()) == 0 || s.speaksForWhatIf() {
 		return
 	}
 
-	own := lists.Filter(s.Rows(), func(c *Candidate) bool { return !s.IsOtherScheduler(c) })
+	own := s.ownRows()
 	omitted := NeedlessIn(own)
 	omitted.FromRow = WhatIfHeading
 	omitted.Words = append(omitted.Words, s.FasterScheduler())
@@ -95,6 +105,18 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 			omitted.Words = append(omitted.Words, words)
 		}
 	}
+
+	// The figures of the omitted rows must leave no trace, since the command may not have found them.
+	if !slices.ContainsFunc(own, (*Candidate).leavesJobsUndone) {
+		omitted.Columns = append(omitted.Columns, undoneHeading)
+	}
+	if !slices.ContainsFunc(own, (*Candidate).hasUncountedPreemptions) {
+		omitted.Words = append(omitted.Words, PreemptionsLegend(s.Rows())...)
+	}
+	if s.topologyNeedsCohort(own) == "" {
+		omitted.Findings = append(omitted.Findings, needsCohort)
+	}
+
 	omitted.Policies = lists.Map(own, (*Candidate).Label)
 	b.OtherSchedulers = omitted
 }

@@ -28,7 +28,7 @@ func (s *Steps) Notes() notice.List {
 	notes.Add(s.LossNotes()...)
 	notes.Add(s.siteNotes()...)
 	notes.Add(BlockingNotes(first, proposed)...)
-	notes.Add(notice.Each("needs-cohort", notice.MayChange, s.topologyNeedsCohort())...)
+	notes.Add(notice.Each(needsCohort, notice.MayChange, s.topologyNeedsCohort(s.Rows()))...)
 	notes.Add(DeclinedNotes(s.Recommendation)...)
 	if len(proposed.Runs) == 1 && proposed.Runs[0].RanOnce() {
 		notes.Add(notice.Warning(notice.Chance, OneReplay))
@@ -57,14 +57,16 @@ func MinorVerdicts(all []*Candidate) notice.List {
 	return notes
 }
 
+const needsCohort notice.Code = "needs-cohort"
+
 // topologyNeedsCohort keeps a reader from ruling out Kueue's topology for the jobs that it leaves waiting. Kueue retries
 // a job only after a release in its own cohort, so queues that share nodes need one.
-func (s *Steps) topologyNeedsCohort() string {
+func (s *Steps) topologyNeedsCohort(rows []*Candidate) string {
 	leavesMore := func(row *Candidate) bool {
 		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.IsOtherScheduler(row) && row.Label() == "gang-topology"
 		return isKueuesTopology && row.mostUndoneJobs() > s.All[0].mostUndoneJobs()
 	}
-	if !s.facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(s.Rows(), leavesMore) {
+	if !s.facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(rows, leavesMore) {
 		return ""
 	}
 	return "With Kueue's topology alone, some jobs never start; the queues must also borrow."

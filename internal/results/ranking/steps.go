@@ -85,6 +85,8 @@ func StepsAmong(policies []*Candidate) *Steps {
 	for _, policy := range policies {
 		for i, c := range append([]*Candidate{new(*policy)}, policy.storedRows()...) {
 			switch {
+			case c.lacksFigures():
+				others = append(others, c)
 			case c.Scenario != policies[0].Scenario, !c.rankable(), c.amount("work.jobs") == 0:
 				return nil
 			case c.Step() != "" && rows[c.Step()] == nil:

@@ -1,6 +1,7 @@
 package rundir
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -21,9 +22,10 @@ type Record struct {
 	Label       string
 	Manifest    Manifest
 	Result      *sim.Result
-	Transitions sim.Transitions  // nil: no decisions.parquet
-	Source      *Source          // nil: no replay.json
-	Replays     []metrics.Replay // those after the first, which is Result
+	Measurement *metrics.Measurement // of Result; nil if nobody has measured that
+	Transitions sim.Transitions      // nil: no decisions.parquet
+	Source      *Source              // nil: no replay.json
+	Replays     []metrics.Replay     // those after the first, which is Result
 	Setup       *metrics.Setup
 	Log         *metrics.Log
 	Packed      *metrics.Run
@@ -81,7 +83,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 	if err := writeJSON(filepath.Join(to, manifestFile), &manifest); err != nil {
 		return "", err
 	}
-	summary := metrics.NewSummary(r.Label, r.Result)
+	summary := cmp.Or(r.Measurement, metrics.NewMeasurement(r.Result)).Summary(r.Label)
 	summary.Setup, summary.Packed = r.Setup, r.Packed
 	summary.Further = r.Further
 	summary.Log = r.Log

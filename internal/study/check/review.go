@@ -78,7 +78,7 @@ func replay(ctx context.Context, sides []*scenario.Scenario, replays int, o Opti
 		if err != nil {
 			return nil, err
 		}
-		run := metrics.NewRun(outcomes[0].Label, outcomes[0].Result, nil)
+		run := outcomes[0].FirstReplay(nil)
 		run.Setup = outcomes[0].Setup
 		metrics.AddReplays(&run, outcomes[0].Replays)
 		versions = append(versions, &compare.Version{Configs: []*sim.Config{s.Config}, Runs: []*metrics.Run{&run}, Jobs: [][][]compare.Job{jobs}})

@@ -156,7 +156,8 @@ func (c *cell) replay(ctx context.Context, judged, parallel int) (*study.Outcome
 	first := &outcomes[0]
 
 	measure := func(replays int) *report.Run {
-		run := report.NewRun(p.Label, first.Result, nil)
+		run := first.FirstReplay(nil)
+		run.Policy = p.Label
 		metrics.AddReplays(&run, first.Replays[:replays-1])
 		return &run
 	}

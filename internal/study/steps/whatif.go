@@ -29,6 +29,11 @@ func needsMeans(s *scenario.Scenario, first []study.Outcome, i int) bool {
 	}
 
 	isEqualStep := func(o study.Outcome) bool { return stepOf(&o) != "" && o.Result.Digest == whatIf.Result.Digest }
-	today, isRegistered := policies.Lookup(s.Today().Policy)
-	return isRegistered && today.Base != "" || slices.ContainsFunc(first, isEqualStep)
+	return isOwnPolicy(s.Today().Policy) || slices.ContainsFunc(first, isEqualStep)
+}
+
+// isOwnPolicy reports whether a user has derived a policy from a built-in one.
+func isOwnPolicy(name string) bool {
+	declared, isRegistered := policies.Lookup(name)
+	return isRegistered && declared.Base != ""
 }

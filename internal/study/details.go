@@ -1,0 +1,47 @@
+package study
+
+import (
+	"context"
+	"slices"
+)
+
+// This file spares a command the runs that it would not show. A study marks the runs on which its answer does not rest, and a command
+// names those that it will not print or store. No study learns the format, so its answer is the same in all of them.
+
+// A Detail is a part of a result that takes runs of its own, and that only the long formats, the pages and the stored files have.
+// The zero value is no detail, and is always made.
+type Detail int
+
+// The details.
+const (
+	// PackedWhatIfs are the runs with packing of the schedulers that a site does not run.
+	PackedWhatIfs Detail = iota + 1
+	// SlowerWhatIfs are the figures of those schedulers, unless the answer speaks for one of them.
+	SlowerWhatIfs
+	// UncorrectedSize is the fewest nodes on which the simulated waits meet a target, beside a size by the corrected ones.
+	UncorrectedSize
+	// AdviceOnMoreNodes is the larger cluster to which an advice without changes points.
+	AdviceOnMoreNodes
+	// UnneededOptions are the larger clusters of a plan whose nodes suffice as they are.
+	UnneededOptions
+)
+
+type unreadKey struct{}
+
+// Without returns a context in which some details get no runs, because the command does not read them.
+func Without(ctx context.Context, unread ...Detail) context.Context {
+	return context.WithValue(ctx, unreadKey{}, unread)
+}
+
+// Make calls the function that makes the runs of the detail, unless the command does not read it. Run does the same for a Choice.
+func (d Detail) Make(ctx context.Context, runs func() error) error {
+	if d.isUnread(ctx) {
+		return nil
+	}
+	return runs()
+}
+
+func (d Detail) isUnread(ctx context.Context) bool {
+	unread, _ := ctx.Value(unreadKey{}).([]Detail)
+	return slices.Contains(unread, d)
+}

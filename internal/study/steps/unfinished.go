@@ -1,0 +1,98 @@
+package steps
+
+import (
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/policies"
+)
+
+// This file marks the what-ifs as details, and then makes as much of their runs as the answer needs. If the command reads all details,
+// every run is finished from the start, and nothing is left to do here.
+
+// markDetails takes the choices of allChoices, and the options with which they will run.
+func markDetails(s *scenario.Scenario, choices []study.Choice, opts study.Options) {
+	// The changes to kube-scheduler lead to Kueue, so its steps and its choice need the very runs of the other policies.
+	today := s.Today()
+	if !today.IsKnown() || today.Policy == "per-pod" {
+		return
+	}
+
+	// A ceiling bounds only one replay, and not the mean of several.
+	runOnce := opts.Replays <= 1 || opts.SkipsReplays && !isOwnPolicy(today.Policy)
+	mayStop := runOnce && study.TakesCeiling(s.Config)
+
+	for i := range choices {
+		c := &choices[i]
+		isWhatIf := i < len(s.Policies) && c.Label != today.Policy
+		switch {
+		case c.IsUnstored && c.Setup.Step.Start == metrics.AtWhatIf:
+			c.Detail = study.PackedWhatIfs
+		case isWhatIf && mayStop && slices.Contains(policies.Builtin(), s.Policies[i].Declaration): // the run of a user's policy can add warnings
+			c.Detail = study.SlowerWhatIfs
+		}
+	}
+}
+
+// settleWhatIfs runs the what-ifs among all that lack figures, and stops those that cannot appear in the answer.
+func settleWhatIfs(ctx context.Context, s *scenario.Scenario, all []study.Outcome, rows []row, choice *advise.Choice, opts study.Options) error {
+	// 1. Run each until it cannot beat the recommended row.
+	_, compared := withChoice(all, rows, choice)
+	isWhatIf := func(o *study.Outcome) bool {
+		return o.Detail == study.SlowerWhatIfs && slices.Contains(compared.WhatIfLabels(), o.Label)
+	}
+	bounded := opts
+	if seconds := math.Ceil(compared.CeilingOfWhatIfs()); seconds < math.MaxInt64/float64(time.Second) {
+		bounded.Ceiling = time.Duration(seconds) * time.Second
+	}
+	if err := finish(ctx, s, all, isWhatIf, bounded); err != nil {
+		return err
+	}
+
+	// 2. If one of them does, the table shows them all.
+	if _, after := withChoice(all, rows, choice); after != nil && !after.BriefQuotesWhatIfs() {
+		return nil
+	}
+	return finish(ctx, s, all, isWhatIf, opts)
+}
+
+// finishAll makes every run that was left out.
+func finishAll(ctx context.Context, s *scenario.Scenario, all []study.Outcome, opts study.Options) error {
+	return finish(ctx, s, all, func(*study.Outcome) bool { return true }, opts)
+}
+
+// finish runs some of the outcomes that lack figures. One that reaches the ceiling of the options stays as it is.
+func finish(ctx context.Context, s *scenario.Scenario, all []study.Outcome, isNeeded func(*study.Outcome) bool, opts study.Options) error {
+	earlier := slices.Clone(all)
+	runsOnce := opts.RunsOnce
+	opts.RunsOnce = func(own []study.Outcome, _ int) bool { return runsOnce(slices.Concat(own, earlier), 0) }
+
+	return study.Each(ctx, len(all), opts.Parallel, func(ctx context.Context, i int) error {
+		if all[i].HasFigures() || !isNeeded(&all[i]) {
+			return nil
+		}
+
+		needed := all[i].Choice
+		needed.Detail = 0
+		own, err := study.Run(ctx, s.Config, []study.Choice{needed}, opts)
+		if errors.Is(err, study.ErrAboveCeiling) {
+			return nil
+		}
+		if err == nil {
+			all[i] = own[0]
+		}
+		return err
+	})
+}
+
+func lacksFigures(all []study.Outcome) bool {
+	return lists.Find(all, func(o *study.Outcome) bool { return !o.HasFigures() }) != nil
+}
