@@ -52,7 +52,7 @@ type loggedJob struct {
 func commandsOnAYear() []work {
 	return []work{
 		{name: "year/run", log: madeUpSacct(365), command: strings.Fields("run --nodes 64x8 -o brief")},
-		{name: "year/plan", log: madeUpSacct(365), command: strings.Fields("plan --nodes 64x8 --policy backfill")},
+		{name: "year/plan", log: madeUpSacct(365), command: strings.Fields("plan --nodes 64x8 --policy backfill -o brief")},
 	}
 }
 
