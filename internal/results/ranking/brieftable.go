@@ -182,6 +182,8 @@ func ShortValue(m *metrics.Metric, v float64) string {
 		return sumOfMoney(v)
 	case strings.HasSuffix(m.Name, "utilisation"), strings.HasSuffix(m.Name, metrics.WindowShare):
 		return tableprint.Percent(v, 1)
+	case m.Unit != "ratio" && math.Abs(v) >= 10: // the mean of a count
+		return m.Text(math.Round(10*v)/10, true)
 	}
 	return m.Text(v, true)
 }

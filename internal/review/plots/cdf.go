@@ -89,6 +89,9 @@ func waitCDF(in *runSet, o *Options) (*Chart, error) {
 	if o.By == "" || o.By == "policy" {
 		in.compare(c, p95Waits)
 		c.Panels = []figure.Panel{waitPanel(all, waitRange(all))}
+		if c.finding == nil && !c.HasData() {
+			c.state("No job started.")
+		}
 		return c, nil
 	}
 

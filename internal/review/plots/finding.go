@@ -55,7 +55,13 @@ type reading struct {
 	replays []float64 // of which value is the mean; may be nil
 }
 
-func (r reading) words() string { return strings.TrimSpace(r.text+" "+r.where) + r.verdicts() }
+// words follow a verb. "Is never under Kueue" would say something else than the cell of a table does.
+func (r reading) words() string {
+	if r.text == waited(math.Inf(1)) {
+		return strings.TrimSpace("infinite "+r.where) + cmp.Or(r.verdicts(), " (some jobs never start or finish)")
+	}
+	return strings.TrimSpace(r.text+" "+r.where) + r.verdicts()
+}
 
 // A quantity is a figure that titles compare.
 type quantity struct {

@@ -3,6 +3,7 @@ package plots
 import (
 	"fmt"
 	"io/fs"
+	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -104,10 +105,37 @@ func jobsOf(jobs ...job) *parquet.Table {
 	return t
 }
 
-// runOf is a run of some jobs.
+// runOf is a run of some jobs. Its summary has the figures that a title quotes.
 func runOf(label string, jobs ...job) Run {
-	return Run{Label: label, Summary: &report.Summary{}, Tables: stored{jobs: jobsOf(jobs...)}}
+	r := Run{Label: label, Summary: &report.Summary{}, Tables: stored{jobs: jobsOf(jobs...)}}
+	r.Summary.Metrics = figuresOf(jobs)
+	return r
 }
+
+func figuresOf(jobs []job) report.Values {
+	var w waits
+	requeues := 0.0
+	for _, j := range jobs {
+		requeues += float64(j.requeues)
+		switch {
+		case !j.counted:
+		case j.wait < 0:
+			w.values = append(w.values, math.Inf(1))
+		default:
+			w.values = append(w.values, j.wait)
+		}
+	}
+	slices.Sort(w.values)
+
+	p95 := report.Value{Name: p95Wait, Null: true}
+	if isNumber(w.quantile(95)) {
+		p95 = report.Value{Name: p95Wait, Number: w.quantile(95)}
+	}
+	return append(metricValues("jobs.submitted", float64(len(w.values)), metrics.Requeues, requeues), p95)
+}
+
+// The names that an answer gives the policies.
+const kueue, kubeScheduler = "Kueue", "kube-scheduler"
 
 // metricValues builds Values from name and number pairs.
 func metricValues(pairs ...any) (out report.Values) {
@@ -129,6 +157,19 @@ func drawn(t *testing.T, kind string, in *Input, o Options) *figure.Chart {
 		t.Fatal(err)
 	}
 	return c
+}
+
+func slideOf(t *testing.T, kind string, in *Input, o Options) Slide {
+	t.Helper()
+	k, err := Find(kind)
+	if err != nil {
+		t.Fatal(err)
+	}
+	slide, err := k.Draw(in, o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slide
 }
 
 func try(kind string, in *Input, o Options) (*figure.Chart, error) {

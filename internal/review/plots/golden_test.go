@@ -22,7 +22,8 @@ func smallRuns() *Input {
 		accounts := []amounts{split(8, 0, 0, 8), split(12, held, 4-held, 0), split(6, held, 0, 10-held)}
 		sum := split(26, 2*held, 4-held, 18-held)
 		s := summary(3*width, sum)
-		s.Metrics = append(s.Metrics, metricValues("allreduce_slowdown.p95", 1.8)...)
+		s.Metrics = append(s.Metrics, metricValues("allreduce_slowdown.mean", 1+held/10)...)
+		s.Metrics = append(s.Metrics, figuresOf(jobs)...)
 		return Run{Label: label, Summary: s, Tables: stored{jobs: jobsOf(jobs...), ledger: ledgerOf(width, accounts...),
 			queues: queuesOf(width, []float64{0, 2, 1}, []float64{2, 3, 2}, []float64{2, 2, 2}, []float64{0, 16, 8}),
 			series: seriesOf(8, func(i int) int64 { return int64(8000 * (1 + i%3)) })}}

@@ -49,9 +49,13 @@ func backtest(in *runSet, _ *Options) (*Chart, error) {
 	c := in.chartOfWaits("Recorded and simulated waits, by gang size", all)
 	logged := collect(recorded, log, func(j *job) bool { return j.gpus > 0 || in.Runs[0].Summary.GPUJobs == nil })
 	in.compare(c, p95Waits)
-	if len(logged.values) > 0 && c.finding != nil {
+	switch inLog := "The log's p95 wait was " + waited(logged.quantile(95)); {
+	case len(logged.values) == 0:
+	case c.finding == nil:
+		c.state(inLog + ".")
+	default:
 		replayed := c.finding[0].Text
-		c.finding[0].Text = "The log's p95 wait was " + waited(logged.quantile(95)) + "; in the replay, " + strings.ToLower(replayed[:1]) + replayed[1:]
+		c.finding[0].Text = inLog + "; in the replay, " + strings.ToLower(replayed[:1]) + replayed[1:]
 	}
 
 	for _, size := range bySize(jobs) {

@@ -4,13 +4,11 @@ import (
 	"fmt"
 	"strings"
 	"testing"
-
-	"github.com/gangplan/gangplan/report"
 )
 
 func TestTenantsAndBacktest(t *testing.T) {
-	jobs := jobsOf(jobWithWait(0), jobWithWait(3600), jobWithWait(7200), jobWithWait(-1))
-	in := &Input{Runs: []Run{{Label: "gang", Summary: &report.Summary{}, Tables: stored{jobs: jobs}}}}
+	jobs := []job{jobWithWait(0), jobWithWait(3600), jobWithWait(7200), jobWithWait(-1)}
+	in := &Input{Runs: []Run{runOf("gang", jobs...)}}
 	c := drawn(t, "tenants", in, Options{})
 	hours, wait := c.Panels[0].Bars, c.Panels[1].Bars
 	if got := fmt.Sprint(hours.Categories, hours.Layers[0].Values, wait.Layers[0].Values); got != "[team-1 team-0] [16 8] [0 7200]" {
@@ -19,7 +17,7 @@ func TestTenantsAndBacktest(t *testing.T) {
 	if lines := drawn(t, "wait-cdf", in, Options{By: "tenant"}).Panels[0].Lines; len(lines) != 2 || lines[0].Name != "team-1" {
 		t.Errorf("lines by tenant: %v", lines)
 	}
-	if c := drawn(t, "backtest", in, Options{}); !strings.HasSuffix(c.Title, "recorded p95: 3m") {
+	if c := drawn(t, "backtest", in, Options{}); !strings.HasPrefix(c.Title, "The log's p95 wait was 3.0m") {
 		t.Errorf("title %q", c.Title)
 	}
 }

@@ -118,6 +118,9 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 			c.explain(legendSentence(entry))
 		}
 	}
+	if slices.ContainsFunc(g.places.Rows, func(row sweep.PlacedRow) bool { return slices.Contains(row.Setups, nil) }) {
+		c.explain("A crossed cell was not run.")
+	}
 	if g.showsFlags {
 		c.remark("A cell " + answer.Flagged + " " + answer.FlagMeaning + ".")
 	}

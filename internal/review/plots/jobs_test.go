@@ -19,19 +19,33 @@ func TestWaitCDF(t *testing.T) {
 		runOf("per-pod", jobWithWait(30), jobWithWait(30), jobWithWait(90), jobWithWait(120), jobWithWait(7200)),
 	}}
 	c := drawn(t, "wait-cdf", in, Options{})
-	wantText(t, "title", c.Title, "Wait, p95: 2h under per-pod, never under gang")
-	wantText(t, "caption", c.Caption, "Over all 5 jobs, from submit until all pods of the job run. Never started, so the line ends below 100%: 1 under gang.")
-	wantText(t, "gang", points(&c.Panels[0], "gang"), "0:0 0:20 60:60 3600:80 8640:80")
-	wantText(t, "per-pod", points(&c.Panels[0], "per-pod"), "30:0 30:40 90:60 120:80 7200:100 8640:100")
+	wantText(t, "title", c.Title, "The p95 wait is infinite under Kueue (some jobs never start or finish), against 2.0h under kube-scheduler.")
+	wantText(t, "caption", c.Caption, "A wait runs from submit until all pods of the job run. Figures of one replay. Never started, so the line ends below 100%: 1 under Kueue.")
+	wantText(t, "gang", points(&c.Panels[0], kueue), "1:0 1:20 60:60 3600:80 8640:80")
+	wantText(t, "per-pod", points(&c.Panels[0], kubeScheduler), "30:0 30:40 90:60 120:80 7200:100 8640:100")
 	wantText(t, "guide", fmt.Sprint(c.Panels[0].Guides), "[{95 95%}]")
 }
 
 func TestWaitCDFOfNothing(t *testing.T) {
 	c := drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang")}}, Options{})
-	wantText(t, "title", c.Title, "No job was submitted")
+	wantText(t, "title", c.Title, "No job started.")
 	wantText(t, "empty", c.Panels[0].Empty, "no job started")
 	c = drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang", jobWithWait(-1), jobWithWait(-1)), runOf("other", jobWithWait(-1), jobWithWait(2))}}, Options{})
-	wantText(t, "title", c.Title, "Jobs that ever start: 50% under other, 0% under gang")
+	wantText(t, "title", c.Title, "How long jobs wait")
+}
+
+func TestAnAxisOfWaitsBeginsAtASecondUnlessMostAreShorter(t *testing.T) {
+	for name, c := range map[string]struct {
+		seconds []float64
+		want    float64
+	}{
+		"half are shorter": {[]float64{0, 0.5, 1, 60}, 1},
+		"most are shorter": {[]float64{0, 0.1, 0.5, 60}, 0},
+	} {
+		if got := waitRange([]waits{{values: c.seconds}}).Low; got != c.want {
+			t.Errorf("%s: the axis begins at %g s, want %g", name, got, c.want)
+		}
+	}
 }
 
 func TestQuantileIsThatOfTheMetrics(t *testing.T) {
@@ -58,10 +72,10 @@ func TestWaitCDFByGang(t *testing.T) {
 		small = append(small, j)
 	}
 	c := drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang", small...), runOf("per-pod", small[:3]...)}}, Options{By: "gang"})
-	wantText(t, "title", c.Title, "Longest p95 wait: 20s (8 GPUs) under per-pod, 30s (64 GPUs) under gang")
+	wantText(t, "title", c.Title, "All wait about equally long.")
 	wantText(t, "lines", fmt.Sprint(names(&c.Panels[0]), names(&c.Panels[1])), "[1 GPU 8 GPUs 64 GPUs] [1 GPU 8 GPUs]")
-	wantText(t, "one GPU", points(&c.Panels[0], "1 GPU"), "0:0 0:50 10:100 36:100")
-	if !c.Panels[0].Ordered || c.Panels[0].X.Label != "" || c.Panels[1].X.Label == "" || c.Panels[1].Title != "per-pod" {
+	wantText(t, "one GPU", points(&c.Panels[0], "1 GPU"), "1:0 1:50 10:100 36:100")
+	if !c.Panels[0].Ordered || c.Panels[1].X.Label == "" || c.Panels[1].Title != kubeScheduler {
 		t.Error("panels are not in order, or not labelled")
 	}
 	for i, size := range []float64{0, 0.5, 1, 2, 3, 8, 9, 32, 33, 512, 513} {
@@ -88,15 +102,15 @@ func TestSlowdownCDF(t *testing.T) {
 		return job{gpus: gpus, run: run, allReduce: all, locality: local, contention: shared}
 	}
 	r := runOf("gang", slow(8, 100, 2, 2, 1), slow(8, 200, 1, 1, 1), slow(16, 50, 4, 4, 1), jobWithWait(3))
-	r.Summary.Metrics = metricValues("allreduce_slowdown.p95", 4.0)
+	r.Summary.Metrics = metricValues("allreduce_slowdown.mean", 2.0)
 	c := drawn(t, "slowdown-cdf", &Input{Runs: []Run{r, runOf("other", jobWithWait(1))}}, Options{})
-	wantText(t, "title", c.Title, "95% of GPU-time has an all-reduce slowdown of at most 4× under gang")
-	wantText(t, "all", points(&c.Panels[0], "gang"), "1:0 1:50 2:75 4:100 4:100")
+	wantText(t, "title", c.Title, "The all-reduce slowdown is 2.00× under Kueue.")
+	wantText(t, "all", points(&c.Panels[0], kueue), "1:0 1:50 2:75 4:100 4:100")
 	if len(c.Panels) != 2 || !strings.Contains(c.Caption, "Contention causes no slowdown.") || c.Panels[1].X.Max != 4 {
 		t.Errorf("%d panels, %q", len(c.Panels), c.Caption)
 	}
 	c = drawn(t, "slowdown-cdf", &Input{Runs: []Run{runOf("gang", jobWithWait(1))}}, Options{})
-	wantText(t, "title", c.Title, "No job with an all-reduce ran")
+	wantText(t, "title", c.Title, "No job with an all-reduce ran.")
 	wantText(t, "empty", c.Panels[0].Empty, "no job with an all-reduce ran")
 }
 
@@ -109,12 +123,12 @@ func TestRequeues(t *testing.T) {
 	in := &Input{Runs: []Run{runOf("gang", requeued(0, 0, 0), requeued(1, 1, 0), requeued(4, 3, 1), requeued(3, 3, 0)), runOf("per-pod", requeued(200, 200, 0))}}
 	c := drawn(t, "requeues", in, Options{})
 	how, why := c.Panels[0].Bars, c.Panels[1].Bars
-	wantText(t, "title", c.Title, "Requeues: 8 under gang, 200 under per-pod")
+	wantText(t, "title", c.Title, "The requeues are 8 under Kueue, against 200 under kube-scheduler.")
 	wantText(t, "how often", fmt.Sprint(how.Categories, how.Layers[0].Values, how.Layers[1].Values),
 		"[1 2 3 to 4 5 to 8 9 to 16 17 to 64 more] [1 0 2 0 0 0 0] [0 0 0 0 0 0 1]")
 	wantText(t, "why", fmt.Sprint(why.Categories, why.Layers[0].Values, why.Layers[1].Values, why.Layers[0].Texts), "[pods not ready in time node] [7 1] [200 0] [7 1]")
 	c = drawn(t, "requeues", &Input{Runs: []Run{runOf("gang", jobWithWait(1))}}, Options{})
-	wantText(t, "nothing", c.Title+c.Panels[0].Empty+c.Panels[1].Empty, "No job was requeuedno job was requeuedno job was evicted")
+	wantText(t, "nothing", c.Title+c.Panels[0].Empty+c.Panels[1].Empty, "No job was requeued.no job was requeuedno job was evicted")
 }
 
 func TestJobsThatCannotBeRead(t *testing.T) {

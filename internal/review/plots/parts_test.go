@@ -98,7 +98,7 @@ func TestWaitCDFOfManyQueues(t *testing.T) {
 	}
 	for _, by := range []string{"gang", "queue"} {
 		c := drawn(t, "wait-cdf", &Input{Runs: []Run{runOf("gang"), runOf("per-pod", job{queue: "carried", wait: 1, gpus: 8})}}, Options{By: by})
-		wantText(t, "of nothing", c.Title+"; "+c.Panels[0].Empty, "No job was submitted; no job started")
+		wantText(t, "of nothing", c.Title+"; "+c.Panels[0].Empty, "No job was submitted.; no job started")
 	}
 }
 
@@ -206,20 +206,20 @@ func TestFragmentationWithoutSamples(t *testing.T) {
 	for _, in := range []*Input{{Runs: []Run{none}}, {Runs: []Run{none, {Label: "x", Summary: none.Summary, Tables: none.Tables}}}} {
 		for _, o := range []Options{{}, {Level: "rack"}} {
 			_, err := try("fragmentation", in, o)
-			wantError(t, err, "fragmentation: gang has no samples: expected a run of a scenario with `sample`")
+			wantError(t, err, "fragmentation: Kueue has no samples: expected a run of a scenario with `sample`")
 		}
 	}
 	some := Run{Label: "per-pod", Summary: none.Summary, Tables: stored{series: seriesOf(3, func(int) int64 { return 8000 })}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{some, none}}, Options{})
-	wantText(t, "one of two", c.Title, "Largest gang that fits into one rack, on average: 4 GPUs under per-pod")
+	wantText(t, "one of two", c.Title, "The largest gang that fits into one rack averages 4 GPUs under kube-scheduler.")
 }
 
 // An empty ledger has its own title and causes no division by zero.
 func TestLedgerOfNothing(t *testing.T) {
 	empty := &report.Summary{Reserved: "0", AtRisk: "0"}
 	c := drawn(t, "ledger", &Input{Runs: []Run{{Label: "gang", Summary: empty}}}, Options{})
-	wantText(t, "title", c.Title, "No GPU-hours")
-	wantText(t, "bars", sprint(len(c.Panels[0].Bars.Layers), c.Panels[0].Bars.Categories), "0 [gang]")
+	wantText(t, "title", c.Title, "Where the GPU-hours of the window went")
+	wantText(t, "bars", sprint(len(c.Panels[0].Bars.Layers), c.Panels[0].Bars.Categories), "0 [Kueue]")
 }
 
 // A slowdown CDF counts each job's GPU-time once.

@@ -11,12 +11,15 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/report/figure"
 )
 
 // sizesAndTimeouts is a study of two axes, two policies and three seeds.
@@ -72,8 +75,8 @@ func realSweep(t *testing.T) (*Input, string) {
 	return in, dir
 }
 
-// medianOf is the median of a metric of the cells that have some values, +Inf where null.
-func medianOf(s *sweep.Sweep, metric string, values map[string]string) float64 {
+// meanOf is the mean of a metric of the cells that have some values, +Inf where null.
+func meanOf(s *sweep.Sweep, metric string, values map[string]string) float64 {
 	var all []float64
 	for i := range s.Cells {
 		there := true
@@ -89,13 +92,21 @@ func medianOf(s *sweep.Sweep, metric string, values map[string]string) float64 {
 		}
 		all = append(all, v)
 	}
-	if metric == "requeues" { // as in a brief
-		return stats.Mean(all)
-	}
-	return stats.Median(all)
+	return stats.Mean(all)
 }
 
-// The points of curves are medians over the seeds, with each value of the axis at its number.
+// The values of the study's axes, by what a chart calls them.
+var (
+	policyNamed  = map[string]string{kueue: "gang", kubeScheduler: "per-pod"}
+	clusterNamed = map[string]string{"4": "1", "8": "2", "16": "4"}
+)
+
+// plainLines leaves out the rows with packing, which are no cells.
+func plainLines(p figure.Panel) []figure.Line {
+	return lists.Filter(p.Lines, func(l figure.Line) bool { return policyNamed[l.Name] != "" })
+}
+
+// The points of curves are means over the seeds, with each size at its nodes.
 func TestRealCurve(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
@@ -103,56 +114,49 @@ func TestRealCurve(t *testing.T) {
 	in, _ := realSweep(t)
 	for _, metric := range in.Sweep.Shown {
 		c := drawn(t, "sweep-curve", in, Options{Metric: metric, X: "cluster", Where: []string{"timeout=5m"}})
-		if len(c.Panels[0].Lines) != 2 {
+		if len(plainLines(c.Panels[0])) != 2 {
 			t.Fatalf("lines %v", names(&c.Panels[0]))
 		}
-		for _, l := range c.Panels[0].Lines {
+		for _, l := range plainLines(c.Panels[0]) {
 			for k, at := range l.Points {
-				want := medianOf(in.Sweep, metric, map[string]string{"cluster": []string{"1", "2", "4"}[k], "timeout": "5m", "policy": l.Name})
-				if at.X != []float64{1, 2, 4}[k] || at.Y != want {
+				want := meanOf(in.Sweep, metric, map[string]string{"cluster": []string{"1", "2", "4"}[k], "timeout": "5m", "policy": policyNamed[l.Name]})
+				if at.X != []float64{4, 8, 16}[k] || math.Abs(at.Y-want) > 1e-9*want {
 					t.Errorf("%s under %s: at %v it is %v, expected %v", metric, l.Name, at.X, at.Y, want)
 				}
-				if l.Band == nil { // all seeds agree
-					continue
-				}
 				if b := l.Band[k]; !math.IsInf(want, 1) && (b.Low > want || b.High < want) {
-					t.Errorf("%s under %s: %v is not within its interval %v", metric, l.Name, want, b)
+					t.Errorf("%s under %s: %v is not within its range %v", metric, l.Name, want, b)
 				}
 			}
 		}
 	}
 }
 
-// A heat map has the same medians, rows from the bottom up, and the best of them in its title.
+// A heat map has the same means, and its rows in the order of the brief.
 func TestRealHeat(t *testing.T) {
 	in, _ := realSweep(t)
 	c := drawn(t, "sweep-heat", in, Options{Metric: "jobs.finished", X: "cluster", Y: "timeout"})
-	most := 0.0
-	for _, p := range c.Panels {
-		wantText(t, "rows and columns", sprint(p.Heat.Rows, p.Heat.Columns), "[5m 1m] [1 2 4]")
+	rows, columns := c.Panels[0].Heat.Rows, c.Panels[0].Heat.Columns
+	wantText(t, "rows and columns", sprint(rows, columns), "[1m 5m] [4 8 16]")
+	for _, p := range c.Panels[:2] { // any further one has packing
 		for r, row := range p.Heat.Values {
 			for k, got := range row {
-				want := medianOf(in.Sweep, "jobs.finished", map[string]string{"cluster": p.Heat.Columns[k], "timeout": p.Heat.Rows[r], "policy": p.Title})
-				if got != want || p.Heat.Texts[r][k] != number(want) {
-					t.Errorf("%s: %v (%s) at %s, %s, expected %v", p.Title, got, p.Heat.Texts[r][k], p.Heat.Rows[r], p.Heat.Columns[k], want)
+				want := meanOf(in.Sweep, "jobs.finished", map[string]string{"cluster": clusterNamed[columns[k]], "timeout": rows[r], "policy": policyNamed[p.Title]})
+				if got != want || p.Heat.Texts[r][k] != text.Trimmed(want, 1) {
+					t.Errorf("%s: %v (%s) at %s, %s, expected %v", p.Title, got, p.Heat.Texts[r][k], rows[r], columns[k], want)
 				}
-				most = max(most, got)
 			}
 		}
-	}
-	if !strings.HasPrefix(c.Title, "Highest finished jobs: "+number(most)+" at ") {
-		t.Errorf("the title is %q, and the most is %v", c.Title, most)
 	}
 }
 
 // The sizes of clusters are read from the cells themselves.
 func TestRealFrontier(t *testing.T) {
 	in, _ := realSweep(t)
-	c := drawn(t, "frontier", in, Options{Where: []string{"timeout=5m"}})
-	for _, l := range c.Panels[0].Lines {
+	c := drawn(t, "frontier", in, Options{Metric: p95Wait, Where: []string{"timeout=5m"}})
+	for _, l := range plainLines(c.Panels[0]) {
 		for k, at := range l.Points {
-			want := medianOf(in.Sweep, "wait.p95_seconds", map[string]string{"cluster": []string{"1", "2", "4"}[k], "timeout": "5m", "policy": l.Name})
-			if at.X != []float64{32, 64, 128}[k] || at.Y != want {
+			want := meanOf(in.Sweep, "wait.p95_seconds", map[string]string{"cluster": []string{"1", "2", "4"}[k], "timeout": "5m", "policy": policyNamed[l.Name]})
+			if at.X != []float64{32, 64, 128}[k] || math.Abs(at.Y-want) > 1e-9*want {
 				t.Errorf("%s: %v GPUs at %v, expected %v", l.Name, at.X, at.Y, want)
 			}
 		}
@@ -172,9 +176,9 @@ func TestRealCells(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantText(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "gang, seed 1; gang, seed 2; per-pod, seed 1; per-pod, seed 2")
+	wantText(t, "lines", strings.Join(names(&c.Panels[0]), "; "), "Kueue, seed 1; Kueue, seed 2; kube-scheduler, seed 1; kube-scheduler, seed 2")
 	c = drawn(t, "ledger", in, Options{Where: append(where[:2:2], "seed=3", "policy=gang")})
-	wantText(t, "the only one", strings.Join(c.Panels[0].Bars.Categories, ", "), "gang")
+	wantText(t, "the only one", strings.Join(c.Panels[0].Bars.Categories, ", "), kueue)
 	_, err = try("requeues", in, Options{})
 	wantError(t, err, "requeues: the sweep has 36 runs; choose at most 12 with --where axis=value")
 }
@@ -215,7 +219,7 @@ func TestDefaultPlots(t *testing.T) {
 					t.Fatal(err)
 				}
 				var b strings.Builder
-				if err := drawn(t, kind, in, Options{Metric: metric}).Write(&b, "svg"); err != nil || string(staging.Format("svg").Stamp([]byte(b.String()))) != string(text) {
+				if err := slideOf(t, kind, in, Options{Metric: metric}).Alone().Write(&b, "svg"); err != nil || string(staging.Format("svg").Stamp([]byte(b.String()))) != string(text) {
 					t.Errorf("%s differs from the command's output, %v", file, err)
 				}
 				now[file] = string(text)
@@ -332,9 +336,6 @@ func TestEveryMetricOfASweep(t *testing.T) {
 			if strings.Contains(c.Title+c.Caption, bad) {
 				t.Errorf("%s: %q in %q, %q", m.Name, bad, c.Title, c.Caption)
 			}
-		}
-		if m.Better == report.Higher && strings.HasPrefix(c.Title, "Least") || m.Better == report.Lower && strings.HasPrefix(c.Title, "Most") {
-			t.Errorf("%s: the best is %q", m.Name, c.Title)
 		}
 	}
 }

@@ -2,7 +2,6 @@ package plots
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -66,7 +66,7 @@ var playContended = sync.OnceValues(func() (*storedOutcomes, error) {
 	return p, err
 })
 
-// realRuns returns the runs in the order of their folders, each with its result.
+// realRuns returns the runs in the order of their folders, and their results by the names of their schedulers.
 func realRuns(t *testing.T) (*Input, map[string]*sim.Result) {
 	t.Helper()
 	p, err := playContended()
@@ -75,7 +75,7 @@ func realRuns(t *testing.T) (*Input, map[string]*sim.Result) {
 	}
 	results := map[string]*sim.Result{}
 	for i := range p.outcomes {
-		results[p.outcomes[i].Label] = p.outcomes[i].Result
+		results[ranking.SchedulerOf(p.outcomes[i].Label)] = p.outcomes[i].Result
 	}
 	if len(p.in.Runs) != len(results) {
 		t.Fatalf("%d runs of %d", len(p.in.Runs), len(results))
@@ -124,19 +124,19 @@ func wantCDF(t *testing.T, l figure.Line, values []float64) {
 	}
 }
 
-// The CDF matches the raw results, and the title's quantile matches the metric.
+// The CDF matches the raw results, and the title's quantiles match the metric.
 func TestRealWaits(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "wait-cdf", in, Options{})
 	for _, l := range c.Panels[0].Lines {
 		wantCDF(t, l, waitsOf(results[l.Name], everyJob))
 	}
-	m, _ := report.LookupMetric("wait.p95_seconds")
-	for _, r := range in.Runs {
-		want := m.TextIn(r.Summary.Metrics)
-		if !strings.Contains(c.Title, want+" under "+r.Label) {
-			t.Errorf("the title %q does not say that %s takes %s", c.Title, r.Label, want)
-		}
+
+	// The lowest wait is in the title. That of kube-scheduler is a lower bound.
+	fastest := ranking.SchedulerOf("gang-topology")
+	seconds, _ := summaryOf(in, fastest).Metrics.Get(p95Wait)
+	if want := tableprint.Rounded(seconds) + " under " + fastest + ", against ≥"; !strings.Contains(c.Title, want) {
+		t.Errorf("the title %q lacks %q", c.Title, want)
 	}
 }
 
@@ -237,7 +237,7 @@ func TestRealUtilisation(t *testing.T) {
 			t.Errorf("%s ends at %v, expected %v", useful.Name, got, end)
 		}
 		mean := area(useful) / end
-		v, _ := in.Runs[k].Summary.Metrics.Get("utilisation")
+		v, _ := summaryOf(in, useful.Name).Metrics.Get("utilisation")
 		if lost := lostShare(r); mean < 100*v-1e-6 || mean > 100*(v+lost)+1e-6 {
 			t.Errorf("%s: %v%% useful on average, expected %v to %v", useful.Name, mean, 100*v, 100*(v+lost))
 		}
@@ -287,9 +287,9 @@ func TestRealRequeues(t *testing.T) {
 	c := drawn(t, "requeues", in, Options{})
 	for k, l := range c.Panels[0].Bars.Layers {
 		r, jobs := results[l.Name], 0
-		evicted, requeued := 0.0, int32(0)
+		evicted := 0.0
 		for i := range r.NumJobs() {
-			if requeued += r.Row(i).Requeues; r.Row(i).Requeues > 0 {
+			if r.Row(i).Requeues > 0 {
 				jobs++
 			}
 			for _, n := range r.Row(i).Evictions {
@@ -302,8 +302,16 @@ func TestRealRequeues(t *testing.T) {
 		if got := total(c.Panels[1].Bars.Layers[k].Values); got != evicted {
 			t.Errorf("%s: %v evictions, expected %v", l.Name, got, evicted)
 		}
-		if !strings.Contains(c.Title, fmt.Sprintf("%s under %s", number(float64(requeued)), l.Name)) {
-			t.Errorf("the title %q does not say %d of %s", c.Title, requeued, l.Name)
+	}
+
+	var requeues []float64
+	for _, r := range in.Runs {
+		n, _ := r.Summary.Metrics.Get("requeues")
+		requeues = append(requeues, n)
+	}
+	for _, n := range []float64{slices.Min(requeues), slices.Max(requeues)} {
+		if !strings.Contains(c.Title, number(n)+" under ") {
+			t.Errorf("the title %q lacks %g requeues", c.Title, n)
 		}
 	}
 }
@@ -315,7 +323,7 @@ func total(values []float64) (sum float64) {
 	return sum
 }
 
-// The slowdown CDF matches the raw results and the title's p95.
+// The slowdown CDF matches the raw results and the table's p95.
 func TestRealSlowdowns(t *testing.T) {
 	in, results := realRuns(t)
 	c := drawn(t, "slowdown-cdf", in, Options{})
@@ -349,8 +357,8 @@ func TestRealSlowdowns(t *testing.T) {
 	}
 }
 
-func summaryOf(in *Input, label string) *report.Summary {
-	i := slices.IndexFunc(in.Runs, func(r Run) bool { return r.Label == label })
+func summaryOf(in *Input, scheduler string) *report.Summary {
+	i := slices.IndexFunc(in.Runs, func(r Run) bool { return ranking.SchedulerOf(r.Label) == scheduler })
 	return in.Runs[i].Summary
 }
 
@@ -359,18 +367,20 @@ func TestRealFragmentation(t *testing.T) {
 	in, _ := realRuns(t)
 	c := drawn(t, "fragmentation", in, Options{})
 	for k, metric := range []string{"fragmentation.largest_gang_mean", "fragmentation.unusable_mean"} {
-		for i, r := range in.Runs {
-			want, _ := r.Summary.Metrics.Get(metric)
-			if got := mean(c.Panels[k].Lines[i].Points); math.Abs(got-want) > 1e-6 {
-				t.Errorf("%s of %s: %v on average, expected %v", metric, r.Label, got, want)
+		for i := range in.Runs {
+			l := c.Panels[k].Lines[i]
+			want, _ := summaryOf(in, l.Name).Metrics.Get(metric)
+			if got := mean(l.Points); math.Abs(got-want) > 1e-6 {
+				t.Errorf("%s of %s: %v on average, expected %v", metric, l.Name, got, want)
 			}
 		}
 	}
 	stranded := drawn(t, "fragmentation", in, Options{Level: "host"})
-	for i, r := range in.Runs {
-		want, _ := r.Summary.Metrics.Get("fragmentation.stranded_mean")
-		if got := mean(stranded.Panels[1].Lines[i].Points); math.Abs(got-want) > 1e-6 {
-			t.Errorf("stranded of %s: %v on average, expected %v", r.Label, got, want)
+	for i := range in.Runs {
+		l := stranded.Panels[1].Lines[i]
+		want, _ := summaryOf(in, l.Name).Metrics.Get("fragmentation.stranded_mean")
+		if got := mean(l.Points); math.Abs(got-want) > 1e-6 {
+			t.Errorf("stranded of %s: %v on average, expected %v", l.Name, got, want)
 		}
 	}
 }
@@ -401,7 +411,7 @@ func TestRealPictures(t *testing.T) {
 func TestQuantileOfWaits(t *testing.T) {
 	in, results := realRuns(t)
 	for _, r := range in.Runs {
-		values := waitsOf(results[r.Label], everyJob)
+		values := waitsOf(results[ranking.SchedulerOf(r.Label)], everyJob)
 		w := waits{values: values}
 		for p := 1; p <= 100; p++ {
 			if got, want := w.quantile(p), values[(p*len(values)+99)/100-1]; got != want {

@@ -104,7 +104,7 @@ func TestTheCaptionSaysHowToReadARealWait(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cells, err := Cells(s, nil)
+	cells, err := Cells(s, []string{"policy=gang", "oversubscription=2"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -154,10 +154,16 @@ func TestARowWithPackingHasOneBar(t *testing.T) {
 
 func TestASweepMarksTheSizeOfItsVerdict(t *testing.T) {
 	for seed := range uint64(6) {
-		_, f, err := randomReview(rand.New(rand.NewPCG(seed, 0)), 4)
+		s, _, err := randomReview(rand.New(rand.NewPCG(seed, 0)), 4)
 		if err != nil {
 			t.Fatal(err)
 		}
+		selection, err := (&Input{Sweep: s}).Select([]string{"policy=gang", "oversubscription=2"})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		f := selection.Finding
 		verdict := lists.Find(f.Axes, func(v *sweep.Verdict) bool { return v.Role == sweep.SizeRole })
 		wantText(t, "marked sizes", sprint(markedIn(firstChartOf(f.Review))), "["+verdict.Chosen+"]")
 	}

@@ -142,6 +142,6 @@ func (set *runSet) compare(c *Chart, q quantity) {
 	c.finding = q.among(set.rows())
 	hasMeans := replays(set.Runs) > 1 || len(set.rows()) < len(set.Runs)
 	if c.finding != nil && hasMeans {
-		c.remark("The title has the means.")
+		c.remark("Quoted figures are means.")
 	}
 }

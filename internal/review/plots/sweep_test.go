@@ -36,7 +36,7 @@ func sweepOf(metric string, of func(at []int) float64, axes ...sweep.Axis) *Inpu
 	s := &sweep.Sweep{Axes: axes, Shown: []string{metric}}
 	at := make([]int, len(axes))
 	for {
-		c := sweep.Cell{ID: fmt.Sprint(at), At: slices.Clone(at), Dir: fmt.Sprint(at)}
+		c := sweep.Cell{ID: fmt.Sprint(at), At: slices.Clone(at), Dir: fmt.Sprint(at), Digest: fmt.Sprint(at)}
 		for i := range axes {
 			c.Values = append(c.Values, axes[i].Values[at[i]])
 		}
@@ -86,33 +86,33 @@ func TestWhereTakesAValueAsAnswersPrintIt(t *testing.T) {
 func TestSweepCurve(t *testing.T) {
 	c := drawn(t, "sweep-curve", falling(), Options{})
 	p := &c.Panels[0]
-	wantText(t, "title", c.Title, "Lowest p95 wait: 21m at racks 8 under gang")
-	wantText(t, "gang", points(p, "gang"), "2:3660 4:1860 8:1260")
-	wantText(t, "per-pod", points(p, "per-pod"), "2:+Inf 4:3660 8:2460")
+	wantText(t, "title", c.Title, "With racks 2, the simulation puts the p95 wait at 1.0h under Kueue and never under kube-scheduler.")
+	wantText(t, "gang", points(p, kueue), "2:3660 4:1860 8:1260")
+	wantText(t, "per-pod", points(p, kubeScheduler), "2:NaN 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
-	wantText(t, "caption", c.Caption, "Simulated the jobs. Submit to start, when the start barrier is first met; p95 over all jobs. Median over 3 seeds; band: its 95% interval (percentile bootstrap). "+
-		"Not drawn (never): racks 2 under per-pod.")
+	wantText(t, "caption", c.Caption, "Submit to start, when the start barrier is first met; p95 over all jobs. "+
+		"A gap stands for: never. All are means of 3 seeds. Bands show their range.")
 	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] p95 wait true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
-	if c.Panels[0].Lines[0].Band != nil || strings.Contains(c.Caption, "Median") {
+	if hasBands(c.Panels[0]) || strings.Contains(c.Caption, "Bands") {
 		t.Errorf("one seed has an interval: %q", c.Caption)
 	}
 	c = drawn(t, "sweep-curve", falling(), Options{X: "seed", Where: []string{"racks=2", "racks=4", "policy=gang"}})
-	wantText(t, "panels by racks", c.Panels[0].Title+", "+c.Panels[1].Title, "racks 2, racks 4")
+	wantText(t, "lines by racks", strings.Join(names(&c.Panels[0]), ", "), "racks 2, racks 4")
 }
 
 func TestSweepCurveOverWords(t *testing.T) {
 	in := sweepOf("requeues", func(at []int) float64 { return float64(10 * at[0] * at[1]) }, words("mode", "required", "preferred"), words("policy", "gang", "per-pod"))
 	c := drawn(t, "sweep-curve", in, Options{})
-	wantText(t, "title", c.Title, "Lowest requeues: 0 at mode required under gang, and at 2 other points")
-	wantText(t, "x", sprint(c.Panels[0].X.Names, points(&c.Panels[0], "per-pod")), "[required preferred] 0:0 1:10")
+	wantText(t, "title", c.Title, "With mode preferred, the simulation puts the requeues at 0 under Kueue and 10 under kube-scheduler.")
+	wantText(t, "x", sprint(c.Panels[0].X.Names, points(&c.Panels[0], kubeScheduler)), "[required preferred] 0:0 1:10")
 }
 
 // An axis from seconds to hours is logarithmic, and so is a metric over such a range.
 func TestWideRangeIsLogarithmic(t *testing.T) {
 	in := sweepOf("wait.p95_seconds", func(at []int) float64 { return math.Pow(60, float64(at[0])) }, numbers("timeout", "s", 30, 300, 3600))
 	p := drawn(t, "sweep-curve", in, Options{}).Panels[0]
-	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.LogSeconds && p.Y.Scale == figure.LogSeconds), "timeout; p95 wait true")
+	wantText(t, "axes", sprint(p.X.Label+"; "+p.Y.Label, p.X.Scale == figure.Log && p.Y.Scale == figure.LogSeconds), "timeout; p95 wait true")
 }
 
 func TestSweepHeat(t *testing.T) {
@@ -124,12 +124,12 @@ func TestSweepHeat(t *testing.T) {
 	}, numbers("timeout", "s", 60, 300), numbers("base", "s", 10, 60), words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2, 3))
 	c := drawn(t, "sweep-heat", in, Options{})
 	h := c.Panels[1].Heat
-	wantText(t, "title", c.Title, "Lowest p95 wait: 9m at timeout 1m, base 10s under gang")
-	wantText(t, "panels", c.Panels[0].Title+" "+c.Panels[1].Title, "gang per-pod")
-	wantText(t, "heat", fmt.Sprint(h.Columns, h.Rows, h.Values, h.Texts), "[1m 5m] [1m 10s] [[900 960] [780 +Inf]] [[15m 16m] [13m never]]")
+	wantText(t, "title", c.Title, "With base 10s and timeout 1m, the simulation puts the p95 wait at 9.0m under Kueue and 13m under kube-scheduler.")
+	wantText(t, "panels", c.Panels[0].Title+" "+c.Panels[1].Title, "Kueue kube-scheduler")
+	wantText(t, "heat", fmt.Sprint(h.Columns, c.Panels[0].Heat.Rows, h.Values, h.Texts), "[1m 5m] [10s 1m] [[780 +Inf] [900 960]] [[13m never] [15m 16m]]")
 	wantText(t, "scale", sprint(h.Label, c.Panels[0].Heat.Scale == h.Scale), "p95 wait true")
 	c = drawn(t, "sweep-heat", in, Options{X: "base", Y: "timeout", Where: []string{"policy=gang"}})
-	wantText(t, "turned", sprint(c.Panels[0].Heat.Columns, c.Panels[0].Heat.Rows, c.Panels[0].Title), "[10s 1m] [5m 1m]")
+	wantText(t, "turned", sprint(c.Panels[0].Heat.Columns, c.Panels[0].Heat.Rows, c.Panels[0].Title), "[10s 1m] [1m 5m] p95 wait")
 }
 
 // A missing cell is drawn like a null one.
@@ -137,27 +137,27 @@ func TestHeatWithHoles(t *testing.T) {
 	in := sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:3]
 	h := drawn(t, "sweep-heat", in, Options{}).Panels[0].Heat
-	wantText(t, "heat", fmt.Sprint(h.Rows, h.Values), "[2 1] [[1 NaN] [0 1]]")
+	wantText(t, "heat", fmt.Sprint(h.Rows, h.Values), "[1 2] [[0 1] [1 NaN]]")
 
 	in = sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2), numbers("seed", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:5]
 	c := drawn(t, "sweep-heat", in, Options{})
-	wantText(t, "caption", c.Caption, "Simulated the jobs. Returns of evicted jobs to their queue; a backoff still pending at the end does not count. The seeds change nothing, so they are one observation. Crossed: no value, or not run.")
+	wantText(t, "caption", c.Caption, "All are means of 2 seeds. A crossed cell was not run.")
 }
 
 func TestFrontier(t *testing.T) {
 	defer func() { sized = sizeOf }()
 	sized = func(c *sweep.Cell) (float64, error) { return []float64{64, 128, 256}[c.At[0]], nil }
 	c := drawn(t, "frontier", falling(), Options{})
-	wantText(t, "title", c.Title, "P95 wait: from 1h1m with 64 GPUs under gang to 21m with 256 GPUs under gang")
-	wantText(t, "gang", points(&c.Panels[0], "gang"), "64:3660 128:1860 256:1260")
+	wantText(t, "title", c.Title, "Under Kueue, the p95 wait is 1.0h with racks 2, against 21m with racks 8.")
+	wantText(t, "gang", points(&c.Panels[0], kueue), "64:3660 128:1860 256:1260")
 	wantText(t, "rings", fmt.Sprint(c.Panels[0].Lines[0].Texts, c.Panels[0].Lines[1].Texts), "[64 GPUs 128 GPUs 256 GPUs] []")
 	wantText(t, "x", c.Panels[0].X.Label, "GPUs")
-	if !strings.Contains(c.Caption, "Not drawn (never): 64 GPUs under per-pod.") {
+	if !strings.Contains(c.Caption, "A gap stands for: never.") {
 		t.Error(c.Caption)
 	}
 	c = drawn(t, "frontier", falling(), Options{Cost: 2.5, Metric: "wait.p95_seconds"})
-	wantText(t, "cost", c.Panels[0].X.Label+" "+points(&c.Panels[0], "gang"), "cost of 30 days, at 2.5 per GPU-hour 115200:3660 230400:1860 460800:1260")
+	wantText(t, "cost", c.Panels[0].X.Label+" "+points(&c.Panels[0], kueue), "cost of 30 days, at 2.5 per GPU-hour 115200:3660 230400:1860 460800:1260")
 
 	_, err := try("frontier", falling(), Options{Metric: "jobs.finished"})
 	wantError(t, err, "frontier: jobs.finished: expected a metric for which lower is better")

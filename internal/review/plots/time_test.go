@@ -86,8 +86,8 @@ func TestLedgerTime(t *testing.T) {
 		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: ledgerOf(2*hourNanos, split(10, 0, 0, 6))}},
 	}}
 	c := drawn(t, "ledger-time", in, Options{})
-	wantText(t, "title", c.Title, "GPU-hours allocated to jobs that do not run: 0 under per-pod, 8 under gang")
-	wantText(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under gang, 0s to 2h under per-pod.")
+	wantText(t, "title", c.Title, "The GPU-hours held by incomplete gangs are 8.0 under Kueue, against 0 under kube-scheduler.")
+	wantText(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay.")
 	wantText(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
 	wantText(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
 	wantText(t, "edges", fmt.Sprint(c.Panels[0].Stack.Edges, c.Panels[1].X.Max), "[0 7200 14400] 14400")
@@ -120,11 +120,13 @@ func TestDownsample(t *testing.T) {
 func TestUtilisation(t *testing.T) {
 	tables := stored{ledger: ledgerOf(hourNanos, split(6, 0, 0, 2), split(2, 2, 4, 0)),
 		queues: queuesOf(hourNanos, []float64{0, 2}, []float64{3, 3}, []float64{2, 1.5}, []float64{0, 16})}
-	c := drawn(t, "utilisation", &Input{Runs: []Run{{Label: "gang", Summary: summary(2*hourNanos, split(8, 2, 4, 2)), Tables: tables}}}, Options{})
-	wantText(t, "title", c.Title, "Utilisation: 50% under gang")
-	wantText(t, "useful", points(&c.Panels[0], "gang"), "0:75 3600:25 7200:25")
-	wantText(t, "jobs", points(&c.Panels[1], "gang"), "0:2 3600:7 7200:7")
-	wantText(t, "GPUs", points(&c.Panels[2], "gang"), "0:0 3600:32 7200:32")
+	s := summary(2*hourNanos, split(8, 2, 4, 2))
+	s.Metrics = append(s.Metrics, metricValues(p95Wait, 1800.0)...)
+	c := drawn(t, "utilisation", &Input{Runs: []Run{{Label: "gang", Summary: s, Tables: tables}}}, Options{})
+	wantText(t, "title", c.Title, "The p95 wait is 30m under Kueue.")
+	wantText(t, "useful", points(&c.Panels[0], kueue), "0:75 3600:25 7200:25")
+	wantText(t, "jobs", points(&c.Panels[1], kueue), "0:2 3600:7 7200:7")
+	wantText(t, "GPUs", points(&c.Panels[2], kueue), "0:0 3600:32 7200:32")
 }
 
 // A run that was stored without a window is drawn from 0 to its own end.
@@ -133,10 +135,10 @@ func TestLedgerBars(t *testing.T) {
 	short.Models[0].Accounts[ledger.NoDemand].Held = 8000
 	in := &Input{Runs: []Run{{Label: "gang", Summary: short}, {Label: "per-pod", Summary: summary(2*hourNanos, split(8, 2, 4, 2))}}}
 	c := drawn(t, "ledger", in, Options{})
-	wantText(t, "title", c.Title, "Utilisation: 75% under gang, 50% under per-pod. Wasted GPU-hours: 0 under gang, 6 under per-pod")
+	wantText(t, "title", c.Title, "The idle GPU-hours are 0 under Kueue, against 6.0 under kube-scheduler.")
 	wantText(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
 	wantText(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
-	wantText(t, "caption", c.Caption, "Unused GPU-hours (wasted, or without demand): 2 under gang, 8 under per-pod. Measurement window: 0s to 1h under gang, 0s to 2h under per-pod.")
+	wantText(t, "caption", c.Caption, "Measurement window: 0s to 1h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay. Idle while jobs wait: GPU-hours held by incomplete gangs, or left free.")
 }
 
 // Bands cover all amounts, with a bounded number of blocked bands.
@@ -194,7 +196,7 @@ func TestFragmentation(t *testing.T) {
 	rack := func(i int) int64 { return int64(32_000 * (1 + i)) }
 	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(2, rack)}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})
-	wantText(t, "title", c.Title, "Of 40 free GPUs on average, 5 are in a rack that fits no waiting gang; the largest gang that would fit into one has 24 GPUs")
+	wantText(t, "title", c.Title, "At most half of the free GPUs are in a rack that fits no waiting gang, under Kueue.")
 	wantText(t, "levels", strings.Join(names(&c.Panels[0]), ", "), "in the cluster, in one rack, in one host") // a zone is the cluster
 	wantText(t, "unusable", strings.Join(names(&c.Panels[1]), ", "), "in one rack, in one host, by a typical pod (FGD)")
 	wantText(t, "rack", points(&c.Panels[0], "in one rack"), "0:16 3600:32")
@@ -202,10 +204,10 @@ func TestFragmentation(t *testing.T) {
 
 	other := Run{Label: "per-pod", Summary: &report.Summary{}, Tables: stored{series: seriesOf(2, func(int) int64 { return 8000 })}}
 	c = drawn(t, "fragmentation", &Input{Runs: []Run{run, other}}, Options{})
-	wantText(t, "title", c.Title, "Largest gang that fits into one rack, on average: 24 GPUs under gang, 4 GPUs under per-pod")
-	wantText(t, "unusable", points(&c.Panels[1], "gang")+"|"+points(&c.Panels[2], "per-pod"), "0:5 3600:5|0:10 3600:10")
+	wantText(t, "title", c.Title, "Larger gangs fit into one rack under Kueue than under kube-scheduler.")
+	wantText(t, "unusable", points(&c.Panels[1], kueue)+"|"+points(&c.Panels[2], kubeScheduler), "0:5 3600:5|0:10 3600:10")
 	c = drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{Level: "host"})
-	wantText(t, "stranded", c.Panels[1].Title+" "+points(&c.Panels[1], "gang"), "free, on hosts where no waiting pod fits (stranded) 0:1 3600:1")
+	wantText(t, "stranded", c.Panels[1].Title+" "+points(&c.Panels[1], kueue), "free, on hosts where no waiting pod fits (stranded) 0:1 3600:1")
 	_, err := try("fragmentation", &Input{Runs: []Run{run}}, Options{Level: "hots"})
 	wantError(t, err, `no level "hots": expected one of zone, rack, host (did you mean host?)`)
 }

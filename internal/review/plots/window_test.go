@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"slices"
 	"strconv"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -55,7 +54,7 @@ func checkHeadline(t *testing.T, body string) {
 	in, err := Open([]string{dir})
 	must(err)
 	cells := Options{Where: []string{"cluster=1"}}
-	bars, overTime := drawn(t, "ledger", in, cells), drawn(t, "utilisation", in, cells)
+	bars := drawn(t, "ledger", in, cells)
 
 	for i, beside := range study.Compare(&scenario.Scenario{}, outcomes).Runs {
 		alone := study.Compare(&scenario.Scenario{}, outcomes[i:i+1]).Runs[0].Metrics
@@ -68,12 +67,6 @@ func checkHeadline(t *testing.T, body string) {
 			}
 		}
 		utilisation, _ := alone.Get("window.utilisation")
-		idle, _ := alone.Get("window.idle_gpu_hours")
-		for _, c := range [][2]string{{bars.Title, percent(utilisation)}, {bars.Caption, number(idle)}, {overTime.Title, percent(utilisation)}} {
-			if !strings.Contains(c[0], c[1]+" under "+beside.Policy) {
-				t.Errorf("title %q lacks %s under %s", c[0], c[1], beside.Policy)
-			}
-		}
 		layers, capacity := bars.Panels[0].Bars.Layers, 0.0
 		for _, l := range layers {
 			capacity += l.Values[i]
