@@ -2,80 +2,29 @@ package figure
 
 import (
 	"fmt"
-	"image"
-	"image/color"
 	"math"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
-	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/gangplan/gangplan/internal/dev/svgtext"
 )
 
-// recorder collects the bounding boxes of text.
-type recorder struct {
-	width, height vg.Length
-	turned        []bool
-	texts         []written
-}
-
-type written struct {
-	text string
-	box  vg.Rectangle
-	size vg.Length
-}
-
-func (r *recorder) Size() (w, h vg.Length)              { return r.width, r.height }
-func (r *recorder) SetLineWidth(vg.Length)              {}
-func (r *recorder) SetLineDash([]vg.Length, vg.Length)  {}
-func (r *recorder) SetColor(color.Color)                {}
-func (r *recorder) Translate(vg.Point)                  {}
-func (r *recorder) Scale(float64, float64)              {}
-func (r *recorder) Stroke(vg.Path)                      {}
-func (r *recorder) Fill(vg.Path)                        {}
-func (r *recorder) DrawImage(vg.Rectangle, image.Image) {}
-func (r *recorder) Push()                               { r.turned = append(r.turned, r.turned[len(r.turned)-1]) }
-func (r *recorder) Pop()                                { r.turned = r.turned[:len(r.turned)-1] }
-func (r *recorder) Rotate(rad float64)                  { r.turned[len(r.turned)-1] = math.Abs(rad) > 1 }
-
-// FillString records the box from the baseline to the cap height.
-func (r *recorder) FillString(f font.Face, at vg.Point, text string) {
-	if strings.TrimSpace(text) == "" {
-		return
+// textsOf draws a chart, and measures its texts.
+func textsOf(t *testing.T, c *Chart) *svgtext.Page {
+	t.Helper()
+	var svg strings.Builder
+	if err := c.Write(&svg, "svg"); err != nil {
+		t.Fatal(err)
 	}
-	w, h := f.Width(text), f.Font.Size*0.72
-	box := vg.Rectangle{Min: at, Max: vg.Point{X: at.X + w, Y: at.Y + h}}
-	if r.turned[len(r.turned)-1] { // by a right angle, to the left: x is up, y is to the left
-		box = vg.Rectangle{Min: vg.Point{X: -at.Y - h, Y: at.X}, Max: vg.Point{X: -at.Y, Y: at.X + w}}
+	page, err := svgtext.Read(svg.String())
+	if err != nil {
+		t.Fatal(err)
 	}
-	r.texts = append(r.texts, written{text, box, f.Font.Size})
-}
-
-// record draws a chart of a size in inches, on the scale that it would have.
-func record(c *Chart) *recorder {
-	width, height := c.size()
-	scale := dpiFor(width) / dpi
-	r := &recorder{width: width / scale, height: height / scale, turned: []bool{false}}
-	c.draw(draw.New(r))
-	return r
-}
-
-// clashes are texts that overlap or leave the page.
-func (r *recorder) clashes() (found []string) {
-	for i, a := range r.texts {
-		if a.box.Min.X < 0 || a.box.Min.Y < 0 || a.box.Max.X > r.width || a.box.Max.Y > r.height {
-			found = append(found, fmt.Sprintf("%q leaves the page: %v", a.text, a.box))
-		}
-		for _, b := range r.texts[:i] {
-			if a.box.Min.X < b.box.Max.X && b.box.Min.X < a.box.Max.X && a.box.Min.Y < b.box.Max.Y && b.box.Min.Y < a.box.Max.Y {
-				found = append(found, fmt.Sprintf("%q and %q overlap: %v %v", a.text, b.text, a.box, b.box))
-			}
-		}
-	}
-	return found
+	return page
 }
 
 // shapes returns one chart per layout, for n runs with lengthened names.
@@ -126,7 +75,7 @@ func TestNoTextsOverlap(t *testing.T) {
 			for _, size := range [][2]float64{{0, 0}, {4, 3}, {5, 5}, {12, 5}, {16, 9}} {
 				for name, c := range shapes(n, longer) {
 					c.Width, c.Height = size[0], size[1]
-					for _, clash := range record(c).clashes() {
+					for _, clash := range textsOf(t, c).Clashes() {
 						t.Errorf("%s of %d%s, %v inches: %s", name, n, longer, size, clash)
 					}
 				}
@@ -145,16 +94,16 @@ func TestAFittedChartHasAllItsTextOnASlideAndOnAPhone(t *testing.T) {
 				p.Callouts, p.Uprights, p.Guides = []Callout{{p.Lines[0].Points[1], "chosen"}}, []Upright{{32, "today"}}, []Guide{{2500, "target"}}
 			}
 
-			r := record(c)
-			for _, clash := range r.clashes() {
+			r := textsOf(t, c)
+			for _, clash := range r.Clashes() {
 				t.Errorf("%s, %g inches: %s", name, inches, clash)
 			}
 			marks := 0
-			for _, w := range r.texts {
-				if points := w.size * 11 * vg.Inch / r.width; points < 12 || strings.Contains(w.text, "…") {
-					t.Errorf("%s, %g inches: %q has %.1f points, want it whole and at least 12", name, inches, w.text, points)
+			for _, w := range r.Texts {
+				if points := w.Points * 11 * 72 / r.Width; points < 12 || strings.Contains(w.Words, "…") {
+					t.Errorf("%s, %g inches: %q has %.1f points, want it whole and at least 12", name, inches, w.Words, points)
 				}
-				if slices.Contains([]string{"chosen", "today", "target"}, w.text) {
+				if slices.Contains([]string{"chosen", "today", "target"}, w.Words) {
 					marks++
 				}
 			}
@@ -168,11 +117,11 @@ func TestAFittedChartHasAllItsTextOnASlideAndOnAPhone(t *testing.T) {
 func TestTextHasRoomToGrowInAWiderFont(t *testing.T) {
 	c := shapes(1, "")["ledger"]
 	c.Caption = strings.Repeat("a caption ", 40)
-	r := record(c)
-	for _, w := range r.texts {
+	r := textsOf(t, c)
+	for _, w := range r.Texts {
 		const dejaVuSans = 1.15
-		if end := w.box.Min.X + dejaVuSans*w.box.Size().X; end > r.width {
-			t.Errorf("%q would end at %.0f of %.0f", w.text, end, r.width)
+		if end := w.Left + dejaVuSans*(w.Right-w.Left); end > r.Width {
+			t.Errorf("%q would end at %.0f of %.0f", w.Words, end, r.Width)
 		}
 	}
 

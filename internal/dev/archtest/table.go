@@ -93,7 +93,7 @@ var libraries = []library{
 	{prefix: "github.com/xuri/excelize", users: []string{"internal/format/tableread"}, anyTests: true},
 	{prefix: "github.com/klauspost/compress", users: []string{"internal/format/tableread"}, anyTests: true},
 	{prefix: "golang.org/x/text", users: []string{"internal/importer/calibrate", "internal/format/tableread"}, anyTests: true},
-	{prefix: "gonum.org/v1/plot", users: []string{"report/figure"}},
+	{prefix: "gonum.org/v1/plot", users: []string{"report/figure", "internal/dev/svgtext"}},
 	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"report/figure"}},
 	{prefix: "golang.org/x/term", users: []string{"internal/format/tableprint"}},
 	{prefix: "golang.org/x/image", users: []string{"report/figure"}},

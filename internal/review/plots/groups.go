@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -49,13 +49,12 @@ func backtest(in *runSet, _ *Options) (*Chart, error) {
 	c := in.chartOfWaits("Recorded and simulated waits, by gang size", all)
 	logged := collect(recorded, log, func(j *job) bool { return j.gpus > 0 || in.Runs[0].Summary.GPUJobs == nil })
 	in.compare(c, p95Waits)
-	switch inLog := "The log's p95 wait was " + waited(logged.quantile(95)); {
-	case len(logged.values) == 0:
-	case c.finding == nil:
-		c.state(inLog + ".")
-	default:
-		replayed := c.finding[0].Text
-		c.finding[0].Text = inLog + "; in the replay, " + strings.ToLower(replayed[:1]) + replayed[1:]
+	if len(logged.values) > 0 { // a sentence of its own, since the changes of a what-if begin the title
+		if c.finding == nil {
+			c.state(c.Title + ".")
+		}
+		inLog := answer.SlideSentence{Text: "The log's p95 wait was " + waited(logged.quantile(95)) + ".", Qualifies: true}
+		c.finding = slices.Insert(c.finding, 1, inLog)
 	}
 
 	for _, size := range bySize(jobs) {

@@ -2,7 +2,6 @@ package plots
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 )
 
@@ -17,7 +16,7 @@ func TestTenantsAndBacktest(t *testing.T) {
 	if lines := drawn(t, "wait-cdf", in, Options{By: "tenant"}).Panels[0].Lines; len(lines) != 2 || lines[0].Name != "team-1" {
 		t.Errorf("lines by tenant: %v", lines)
 	}
-	if c := drawn(t, "backtest", in, Options{}); !strings.HasPrefix(c.Title, "The log's p95 wait was 3.0m") {
-		t.Errorf("title %q", c.Title)
+	if c := drawn(t, "backtest", in, Options{}); c.Subtitle != "The log's p95 wait was 3.0m." {
+		t.Errorf("subtitle %q", c.Subtitle)
 	}
 }
