@@ -60,9 +60,10 @@ func lastPage(a *answer.Answer, slides []Slide) *figure.Chart {
 	said := answer.SentencesOf(screen.Legend...)
 	var methods []string
 	for i, s := range slides {
-		caption := s.Alone().Caption
+		page := s.Alone()
+		shown := sentences(page.Title, page.Subtitle, page.Caption)
 		omitted := lists.Filter(s.Chart.method(), func(sentence string) bool {
-			return !strings.Contains(caption, sentence) && !slices.Contains(said, sentence)
+			return !strings.Contains(shown, sentence) && !slices.Contains(said, sentence)
 		})
 		if omitted != nil {
 			methods = append(methods, fmt.Sprintf("Page %d: %s", i+1, sentences(omitted...)))

@@ -61,7 +61,19 @@ func effectOfSweep(r *sweep.Review) (*EffectCharts, error) {
 			pair = append(pair, NewRun(side.Name, stored))
 		}
 	}
-	return effectCharts(r.Effect, r.EffectSides(), pair)
+	charts, err := effectCharts(r.Effect, r.EffectSides(), pair)
+	if err != nil {
+		return nil, err
+	}
+
+	// The name of a side has only the change, and none of the values on the other axes.
+	shared := r.Shared([]*sweep.Setup{r.SetupOfSide(r.Effect.Before), r.SetupOfSide(r.Effect.After)})
+	for _, c := range charts.InOrder() {
+		if c != nil && shared != "" {
+			c.remark("All figures are " + shared + ".")
+		}
+	}
+	return charts, nil
 }
 
 // effectCharts takes the runs of both sides for the chart of the demand, which it leaves out if one is missing.

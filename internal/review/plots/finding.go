@@ -141,6 +141,8 @@ func (q quantity) compare(all []reading) comparison {
 	return c
 }
 
+const mayBeChance = "The replays overlap, so that may be chance."
+
 // sentences may begin with the setting that the rows share. They are nil without readings.
 func (c comparison) sentences(setting string) []answer.SlideSentence {
 	if c.readings == nil {
@@ -170,7 +172,7 @@ func (c comparison) sentences(setting string) []answer.SlideSentence {
 
 	hasReplays := len(c.readings) == 2 && len(lowest.replays) > 1 && len(highest.replays) > 1
 	if hasReplays && c.differs(lowest, highest) && slices.Max(lowest.replays) >= slices.Min(highest.replays) {
-		finding = append(finding, answer.SlideSentence{Text: "The replays overlap, so that may be chance.", Qualifies: true})
+		finding = append(finding, answer.SlideSentence{Text: mayBeChance, Qualifies: true})
 	}
 	return finding
 }
@@ -180,7 +182,14 @@ func followedBy(finding, further []answer.SlideSentence) []answer.SlideSentence 
 	if finding == nil || further == nil {
 		return append(finding, further...)
 	}
-	texts := lists.Map(further, func(s answer.SlideSentence) string { return s.Text })
+
+	isDoubted := slices.ContainsFunc(finding, func(s answer.SlideSentence) bool { return strings.Contains(s.Text, mayBeChance) })
+	texts := lists.Map(further, func(s answer.SlideSentence) string {
+		if s.Text == mayBeChance && isDoubted {
+			return "That may be chance too."
+		}
+		return s.Text
+	})
 	return append(finding, answer.SlideSentence{Text: sentences(texts...)})
 }
 

@@ -1,0 +1,99 @@
+package plots
+
+import (
+	"math"
+	"math/rand/v2"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+func TestATitleStatesTheDifferenceOfSomeWaits(t *testing.T) {
+	const hour = 3600
+	for want, replays := range map[string][][]float64{
+		"The p95 wait is 2.0h under a, against 9.0h under c.":                                             {{2 * hour}, {5 * hour}, {9 * hour}},
+		"There is no difference in the p95 wait: 2.0h under a and under b.":                               {{2 * hour}, {2 * hour}},
+		"There is little difference in the p95 wait: 2.0h to 2.1h in all setups.":                         {{2 * hour}, {2 * hour}, {2.1 * hour}},
+		"The p95 wait is 2.0h under a, against 5.0h under b. The replays overlap, so that may be chance.": {{hour, 3 * hour}, {2 * hour, 8 * hour}},
+		"The p95 wait is 2.0h under a, against 5.0h under b.":                                             {{hour, 3 * hour}, {4 * hour, 6 * hour}},
+		"The p95 wait is infinite under a (some jobs never start or finish), against 2.0h under b.":       {{math.Inf(1)}, {2 * hour}},
+	} {
+		var readings []reading
+		for i, seconds := range replays {
+			name, mean := string(rune('a'+i)), stats.Mean(seconds)
+			of := row{&ranking.Candidate{Name: name}, "under " + name}
+			readings = append(readings, reading{row: of, text: waited(mean), value: mean, replays: seconds})
+		}
+
+		finding := p95Waits.compare(readings).sentences("")
+		wantText(t, "finding", sentences(lists.Map(finding, func(s answer.SlideSentence) string { return s.Text })...), want)
+	}
+}
+
+func TestATitleNamesOnlyWhoWaitsLongestInEverySetup(t *testing.T) {
+	waiting := func(a, b float64) []team { return []team{{name: "a", wait: a}, {name: "b", wait: b}} }
+	for want, setups := range map[string][][]team{
+		"jobs of a wait longest":                 {waiting(9000, 600), waiting(600, 600)},
+		"who waits longest depends on the setup": {waiting(9000, 600), waiting(600, 9000)},
+		"all wait about equally long":            {waiting(9000, 9100)},
+	} {
+		wantText(t, "clause", whoWaitsLongest(setups, "jobs of"), want)
+	}
+}
+
+// A queue at its quota exceeds the capacity too, and more nodes would not shorten it.
+func TestTheTitleOfTheDemandKeepsTheFreeGPUs(t *testing.T) {
+	tables := stored{
+		ledger: ledgerOf(hourNanos, split(8, 0, 0, 0), split(6, 0, 2, 0), split(1, 0, 0, 7)),
+		queues: queuesOf(hourNanos, []float64{0, 1, 0}, []float64{1, 1, 1}, []float64{1, 1, 1}, []float64{0, 4, 0}),
+	}
+	in := &Input{Runs: []Run{{Label: "gang", Summary: summary(3*hourNanos, split(15, 0, 2, 7)), Tables: tables}}}
+
+	c := drawn(t, "demand", in, Options{})
+	wantText(t, "title", c.Title, "The running and the waiting jobs together exceed the capacity at times.")
+	wantText(t, "subtitle", c.Subtitle, "At those times, 25% of the GPUs are free.")
+}
+
+func TestTheSlideOfAGridIsItsHeatMapUnlessAFewCurvesHaveAllCells(t *testing.T) {
+	for name, c := range map[string]struct {
+		where    []string
+		isCurves bool
+	}{
+		"three axes":          {nil, false},
+		"two lines":           {[]string{"policy=gang"}, true},
+		"a cell is no number": {[]string{"policy=per-pod"}, false},
+	} {
+		s, _, err := randomReview(rand.New(rand.NewPCG(1, 0)), 4)
+		if err != nil {
+			t.Fatal(err)
+		}
+		cells, err := Cells(s, c.where)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		hasLines := func(p figure.Panel) bool { return p.Lines != nil }
+		if got := slices.ContainsFunc(firstChartOf(s.Review(cells)).Panels, hasLines); got != c.isCurves {
+			t.Errorf("%s: curves = %t, want %t", name, got, c.isCurves)
+		}
+	}
+}
+
+func TestTheKindsOfASweepDrawTheFigureOfTheAnswer(t *testing.T) {
+	s, _, err := randomReview(rand.New(rand.NewPCG(1, 0)), 3)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	heat := slideOf(t, "sweep-heat", &Input{Sweep: s}, Options{})
+	curve := slideOf(t, "sweep-curve", &Input{Sweep: s}, Options{})
+	wantText(t, "figures", heat.Chart.Panels[0].Heat.Label+", "+curve.Chart.Panels[0].Y.Label, "work delay, work delay")
+	if !heat.IsFirst || slideOf(t, "sweep-heat", &Input{Sweep: s}, Options{Metric: "requeues"}).IsFirst {
+		t.Error("want the headline as the title of its own figure, and of no other")
+	}
+}

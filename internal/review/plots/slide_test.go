@@ -1,0 +1,72 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// wordyAnswer has more to say than a slide has room for.
+func wordyAnswer() *answer.Answer {
+	long := func(opening string) string { return opening + strings.Repeat(" and more", 14) }
+	headline := []string{"Buy 4 nodes.", long("The wait falls") + ".", long("The delay falls") + "."}
+
+	a := &answer.Answer{Brief: &answer.Brief{Subject: "jobs.csv: 9 jobs.", Headline: headline, Premises: []string{"the quotas grow"}}}
+	for _, caveat := range []string{"First", "Second", "Third"} {
+		a.Findings = append(a.Findings, notice.Note{Code: notice.Code(caveat), Weight: notice.MayReverse, Text: long(caveat) + "."})
+	}
+	return a
+}
+
+func chartWithData(title string, about topic) *Chart {
+	c := fittedChart(title, "A long method"+strings.Repeat(" of many words", 20)+".", figure.Panel{})
+	c.topic = about
+	return c
+}
+
+func TestASlideKeepsWhatQualifiesItsTitle(t *testing.T) {
+	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+	a.Brief.Check = &metrics.LogCheck{Match: "poor"}
+	c.showsFirstOf(5)
+
+	page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
+	wantText(t, "title", page.Title, "Buy 4 nodes.")
+	if !strings.HasSuffix(page.Subtitle, "This holds if the quotas grow.") || strings.Contains(page.Subtitle, "The delay") {
+		t.Errorf("subtitle = %q, want the premise, and not the third sentence", page.Subtitle)
+	}
+	if !strings.HasPrefix(page.Caption, "The first of 5 replays is drawn. jobs.csv") {
+		t.Errorf("caption = %q, want the replay and then the input", page.Caption)
+	}
+	for _, want := range []string{"poor match", "First and more", "2 more caveats apply."} {
+		if !strings.Contains(page.Caption, want) {
+			t.Errorf("caption = %q, want %q", page.Caption, want)
+		}
+	}
+	if words := strings.Fields(page.Title + " " + page.Subtitle + " " + page.Caption); len(words) > mostSlideWords {
+		t.Errorf("the slide has %d words", len(words))
+	}
+}
+
+func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
+	empty := fittedChart("Nothing", "", figure.Panel{Empty: "no job"})
+	others := []*Chart{chartWithData("Demand", onDemand), nil, empty, chartWithData("Idle", onSideEffects)}
+	pages := Deck(wordyAnswer(), chartWithData("Waits", onAnswer), others)
+
+	titles := lists.Map(pages[:len(pages)-1], func(c *figure.Chart) string { return c.Title })
+	if want := []string{"Buy 4 nodes.", "Idle", "Demand"}; !slices.Equal(titles, want) {
+		t.Errorf("titles = %q, want %q", titles, want)
+	}
+
+	notes := sprint(pages[len(pages)-1].Table.Notes)
+	for _, want := range []string{"The delay falls", "Third and more", "Page 1: A long method"} {
+		if strings.Count(notes, want) != 1 {
+			t.Errorf("the last page has %q %d times:\n%s", want, strings.Count(notes, want), notes)
+		}
+	}
+}

@@ -1,0 +1,55 @@
+package sweep
+
+import (
+	"math"
+	"slices"
+	"testing"
+)
+
+func TestOnlyAWordThatIsWorseThanAnyNumberIsInfinite(t *testing.T) {
+	s := twoKinds(func(a100, h100 int) float64 { return 1 })
+	s.Targets = []string{twoHours}
+	s.Estimates[0].Meets, s.Estimates[0].Overloaded = false, true
+	s.Estimates[1].Meets, s.Estimates[1].Unsupported = false, true
+
+	r := reviewOf(s)
+	valueOf := func(i int) float64 { return r.GridValue(r.GridMeasure(), r.setupOf(&r.grid.points[i].Candidate)) }
+	if overloaded, unsure, plain := valueOf(0), valueOf(1), valueOf(2); !math.IsInf(overloaded, 1) || !math.IsNaN(unsure) || plain != 3600 {
+		t.Errorf("values = %g, %g and %g, want +Inf, NaN and 3600", overloaded, unsure, plain)
+	}
+}
+
+func TestASummaryHasEveryPolicyAndHoldsFurtherAxes(t *testing.T) {
+	axes := []Axis{axisOn("scale.demand", "1", "2", "3"), axisOn(uplinks, "2", "4"), axisOn("policy", "gang", "per-pod"), axisOn("nodes", "8", "9")}
+	r := reviewOf(madeUpSweep(axes, oneHour))
+
+	layout := r.SummaryLayout(nil)
+	got := slices.Concat(namesOfAxes(layout.Columns), namesOfAxes(layout.Rows...), namesOfAxes(layout.Held...))
+	if want := []string{"nodes", "policy", "demand", "oversubscription"}; !slices.Equal(got, want) || len(layout.Held) != 1 {
+		t.Errorf("columns, rows and held axis = %q, want %q", got, want)
+	}
+
+	held := layout.Held[0]
+	if got := r.SummaryLayout(held).Columns; got != held {
+		t.Errorf("with --x %s, the columns are %s", held.Name, got.Name)
+	}
+}
+
+func TestATitleNamesWhatSetupsShareAndWhatTellsThemApart(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("nodes", "8", "9"), axisOn("scale.demand", "1", "2")}, oneHour)
+	s.Today = &Today{At: []int{0, 0}}
+	r := reviewOf(s)
+
+	for _, c := range []struct {
+		setups []*Setup
+		want   []string
+	}{
+		{setupsWith(r, "8 1", "9 1"), []string{"", "today", "with 9 nodes"}},
+		{setupsWith(r, "8 2", "9 2"), []string{"with twice the demand", "with 8 nodes", "with 9 nodes"}},
+	} {
+		got := []string{r.Shared(c.setups), r.Apart(c.setups[0], c.setups), r.Apart(c.setups[1], c.setups)}
+		if !slices.Equal(got, c.want) {
+			t.Errorf("names = %q, want %q", got, c.want)
+		}
+	}
+}
