@@ -54,7 +54,7 @@ func backtest(in *runSet, _ *Options) (*Chart, error) {
 			c.state(c.Title + ".")
 		}
 		inLog := answer.SlideSentence{Text: "The log's p95 wait was " + waited(logged.quantile(95)) + ".", Qualifies: true}
-		c.finding = slices.Insert(c.finding, 1, inLog)
+		c.finding = append(c.finding, inLog)
 	}
 
 	for _, size := range bySize(jobs) {
