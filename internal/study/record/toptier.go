@@ -3,10 +3,11 @@ package record
 import (
 	"math"
 
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // This file compares the wait of the highest tier. The lower tiers have most of the waiting, so a replay can match the waits of all
@@ -19,46 +20,53 @@ const (
 	leastTierGap = 3600
 )
 
-// topTierAmong returns the p95 wait of the highest tier, from the seconds of its jobs. It is nil if those are too few.
-func topTierAmong(s *scenario.Scenario, waits []float64) *metrics.TierWait {
-	if len(waits) < fewestTierJobs {
-		return nil
-	}
-	return &metrics.TierWait{Tier: s.Tiers()[0], P95: new(Statistic("p95", waits))}
-}
-
-func isOfTopTier(s *scenario.Scenario, j *workloads.Job) bool {
-	return s.Tiers() != nil && j.Priority == s.Tiers()[0].Priority
-}
-
 // recordedTopTier is nil unless the jobs form tiers, and the highest has enough recorded waits.
 func recordedTopTier(s *scenario.Scenario) *metrics.TierWait {
 	if s.Tiers() == nil {
 		return nil
 	}
+	top := s.Tiers()[0]
 
 	var waits []float64
 	for i := range s.Config.NumJobs() {
-		if j := s.Config.Job(i); isOfTopTier(s, &j) && countsForTier(s, &j) {
+		if j := s.Config.Job(i); j.Priority == top.Priority && countsForTier(s, &j) {
 			waits = append(waits, float64(j.RecordedQueueWait())/1e9)
 		}
 	}
-	return topTierAmong(s, waits)
-}
-
-// simulatedTopTier is recordedTopTier for the same jobs in a run.
-func simulatedTopTier(s *scenario.Scenario, run *sim.Result, samples []sample) *metrics.TierWait {
-	if s.Tiers() == nil {
+	if len(waits) < fewestTierJobs {
 		return nil
 	}
+	return &metrics.TierWait{Tier: top, P95: new(Statistic("p95", waits))}
+}
 
-	var waits []float64
-	for _, sample := range samples {
-		if j := run.Config.Job(sample.job); isOfTopTier(s, &j) && countsForTier(s, &j) && sample.simulated >= 0 {
-			waits = append(waits, sample.simulated)
-		}
+// p95MetricOf returns the name of the metric with the p95 wait of a tier.
+func p95MetricOf(t tier.Tier) string {
+	return string(metrics.ByPriority) + "." + t.Number() + "." + MetricOf("p95")
+}
+
+// compareTopTier sets the waits of the highest tier from a run of s.
+func (r *Record) compareTopTier(s *scenario.Scenario, run *sim.Result) {
+	r.recordedTop, r.simulatedTop = recordedTopTier(s), nil
+	if r.recordedTop == nil {
+		return
 	}
-	return topTierAmong(s, waits)
+
+	name := p95MetricOf(r.recordedTop.Tier)
+	if f := waitsBesideRecord(run, []string{name}, r.fewestGPUs)[name]; f.hasSimulated {
+		r.simulatedTop = &metrics.TierWait{Tier: r.recordedTop.Tier, P95: &f.simulated}
+	}
+}
+
+// adoptTopTier serves a changed cluster, whose own run says nothing about the match. Earlier releases stored no such wait.
+func (r *Record) adoptTopTier(m *file.Match) {
+	r.simulatedTop = nil
+	if r.recordedTop == nil {
+		return
+	}
+
+	if stored, isStored := m.Today[p95MetricOf(r.recordedTop.Tier)]; isStored {
+		r.simulatedTop = &metrics.TierWait{Tier: r.recordedTop.Tier, P95: new(float64(stored) / 1e9)}
+	}
 }
 
 // missedTier returns the highest tier if its wait in a run is off twofold, and otherwise nil.
