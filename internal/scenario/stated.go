@@ -23,7 +23,7 @@ func (s *Scenario) StatesNodeSizes() (cpus, memory bool) {
 	return len(nodes) > 0 && !lacksCPUs, len(nodes) > 0 && !lacksMemory
 }
 
-// QuotaSurplus returns the stated quotas that exceed their GPUs, or nil. The peaks of a log are no quotas that a site could lower.
+// QuotaSurplus returns the stated quotas that are far above their GPUs, or nil. The peaks of a log are no quotas that a site could lower.
 func (s *Scenario) QuotaSurplus() *hardware.QuotaSurplus {
 	if s.quotaSurplus == nil {
 		return nil

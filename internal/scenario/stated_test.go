@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-func TestQuotasAboveTheGPUs(t *testing.T) {
+func TestQuotasFarAboveTheGPUs(t *testing.T) {
 	queues := func(gpus, more string) string {
 		return "queues: [{name: a, quota: {gpu: " + gpus + "}" + more + "}, {name: b, quota: {gpu: " + gpus + "}" + more + "}]"
 	}
@@ -17,7 +17,8 @@ func TestQuotasAboveTheGPUs(t *testing.T) {
 		want   hardware.QuotaSurplus
 	}{
 		"they add up":             {queues("32", ""), hardware.QuotaSurplus{}},
-		"a little more":           {queues("36", ""), hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 72}},
+		"a little more":           {queues("36", ""), hardware.QuotaSurplus{}},
+		"half as much again":      {queues("48", ""), hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 96}},
 		"a cohort repeats them":   {queues("32", ", cohort: ab") + cohort, hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 128, CohortGPUs: 64}},
 		"no queue may borrow it":  {queues("32", ", cohort: ab, borrowingLimit: {gpu: 0}") + cohort, hardware.QuotaSurplus{}},
 		"no queue states a quota": {"queues: [{name: a}]", hardware.QuotaSurplus{}},

@@ -10,7 +10,7 @@ type QuotaChange struct {
 	ExceedGPUs bool `json:"exceed_gpus,omitempty"`
 }
 
-// A QuotaSurplus is stated quota above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.
+// A QuotaSurplus is stated quota far above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.
 type QuotaSurplus struct {
 	Flavor     string  `json:"flavor,omitempty"`
 	GPUModel   string  `json:"gpu_model,omitempty"`
@@ -18,3 +18,6 @@ type QuotaSurplus struct {
 	QuotaGPUs  float64 `json:"quota_gpus"`
 	CohortGPUs float64 `json:"cohort_quota_gpus,omitempty"` // the part of QuotaGPUs that cohorts have on top of their queues
 }
+
+// Excess returns the GPUs of quota for which there are no nodes.
+func (s *QuotaSurplus) Excess() float64 { return s.QuotaGPUs - s.GPUs }

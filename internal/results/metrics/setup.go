@@ -69,7 +69,7 @@ type Setup struct {
 
 	// QuotaChange is nil unless a cluster with quotas has another size. Releases up to 0.12 stored none.
 	QuotaChange *hardware.QuotaChange `json:"quota_change,omitempty"`
-	// QuotaSurplus is nil unless stated quotas exceed their GPUs. Releases up to 0.13 stored none.
+	// QuotaSurplus is nil unless stated quotas are far above their GPUs. Releases up to 0.13 stored none.
 	QuotaSurplus *hardware.QuotaSurplus `json:"quota_surplus,omitempty"`
 
 	// OutageNodes names those of the field outage, as "4 nodes of h100". It is "" unless the cluster has several GPU models.

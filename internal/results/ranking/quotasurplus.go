@@ -3,6 +3,7 @@ package ranking
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -32,11 +33,13 @@ func timesOutWithoutNodes(run *metrics.Run) bool {
 	return alone.mostlyTimesOut() && alone.amount(bookedQuota) > 0
 }
 
-// excessQuotaNotes has at most one note. A surplus on today's nodes comes first, since it is not the effect of another size.
+// excessQuotaNotes has at most one note. The largest surplus on today's nodes comes first, since it is not the effect of another size.
 func excessQuotaNotes(all []*Candidate) notice.List {
 	withSurplus := lists.Filter(all, func(c *Candidate) bool { return c.setup().QuotaSurplus != nil && timesOutWithoutNodes(c.Runs[0]) })
 	if ofToday := lists.Filter(withSurplus, func(c *Candidate) bool { return c.setup().QuotaChange == nil }); len(ofToday) > 0 {
-		surplus := ofToday[0].setup().QuotaSurplus
+		surpluses := lists.Map(ofToday, func(c *Candidate) *hardware.QuotaSurplus { return c.setup().QuotaSurplus })
+		surplus := slices.MaxFunc(surpluses, func(a, b *hardware.QuotaSurplus) int { return cmp.Compare(a.Excess(), b.Excess()) })
+
 		where := ""
 		if hasOtherQuotas := len(lists.GroupBy(all, (*Candidate).statedQuotaGPUs)) > 1; hasOtherQuotas {
 			where = under(lists.Filter(ofToday, func(c *Candidate) bool { return *c.setup().QuotaSurplus == *surplus }), all)
@@ -52,7 +55,7 @@ func excessQuotaNotes(all []*Candidate) notice.List {
 	return nil
 }
 
-// statedQuotaGPUs is 0 unless they exceed the GPUs.
+// statedQuotaGPUs is 0 unless they are far above the GPUs.
 func (c *Candidate) statedQuotaGPUs() float64 {
 	return cmp.Or(c.setup().QuotaSurplus, &hardware.QuotaSurplus{}).QuotaGPUs
 }

@@ -28,3 +28,15 @@ func TestASurplusOfQuotaIsNamedOnlyBesideItsTimeouts(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLargestSurplusIsNamed(t *testing.T) {
+	withQuota := func(gpus float64) *Candidate {
+		run := &metrics.Run{Metrics: metrics.Values{{Name: metrics.Requeues, Number: 9}, {Name: timeouts, Number: 9}, {Name: bookedQuota, Number: 5}}}
+		run.Setup = &metrics.Setup{QuotaSurplus: &hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: gpus}}
+		return &Candidate{Name: whole(gpus), Runs: []*metrics.Run{run}}
+	}
+	notes := excessQuotaNotes([]*Candidate{withQuota(80), withQuota(96)})
+	if want := surplusNote(&hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 96}, "under 96, "); len(notes) != 1 || notes[0].Text != want.Text {
+		t.Errorf("notes = %v, want %q", notes, want.Text)
+	}
+}

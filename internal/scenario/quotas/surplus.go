@@ -10,7 +10,11 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// This file finds stated quotas that admit more jobs than the nodes can run.
+// This file finds stated quotas that admit far more jobs than the nodes can run.
+
+// farAbove is the ratio of quota to GPUs from which an answer names it. Spread pods cause timeouts at any quota, so a small surplus
+// would get the blame for those.
+const farAbove = 1.25
 
 // A grant is the GPU quota of one queue or cohort in one flavor.
 type grant struct {
@@ -20,7 +24,8 @@ type grant struct {
 	isOfCohort, mayBorrow bool
 }
 
-// SurplusOf returns the quotas of the cluster, a flavor or a GPU model that exceed their GPUs by the most. It is nil if none do.
+// SurplusOf returns the quotas of the cluster, a flavor or a GPU model that exceed their GPUs by the most. It is nil unless
+// some are far above them.
 func SurplusOf(queues *Queues, cluster *clusters.Cluster) (largest *hardware.QuotaSurplus) {
 	supply := newSupply(queues, cluster)
 	grants := supply.statedGrants()
@@ -32,8 +37,8 @@ func SurplusOf(queues *Queues, cluster *clusters.Cluster) (largest *hardware.Quo
 			surplus.Flavor = set.flavor.Name
 		}
 
-		exceedsGPUs := surplus.GPUs > 0 && surplus.QuotaGPUs > surplus.GPUs
-		if exceedsGPUs && (largest == nil || surplus.QuotaGPUs-surplus.GPUs > largest.QuotaGPUs-largest.GPUs) {
+		isFarAbove := surplus.GPUs > 0 && surplus.QuotaGPUs >= farAbove*surplus.GPUs
+		if isFarAbove && (largest == nil || surplus.Excess() > largest.Excess()) {
 			largest = &surplus
 		}
 	}

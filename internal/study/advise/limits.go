@@ -41,6 +41,12 @@ func (s *setup) derivesQueue(name string) bool {
 	return entry == nil || entry.Text(clauses.FromQuota) == "true"
 }
 
+// isUnlimitedTier reports whether a queue has all idle GPUs, and so no limit that a site could remove.
+func (s *setup) isUnlimitedTier(name string) bool {
+	isOfTier := func(q file.Queue) bool { return q.Name == name && q.RunsOnIdleGPUs() && q.Quota == nil }
+	return slices.ContainsFunc(s.file.Queues, isOfTier)
+}
+
 // sawQueue reports whether an entry is a queue of the real cluster.
 func (s *setup) sawQueue(entry *clauses.Clause) bool {
 	return s.file.Cluster.Imported && entry.Text(clauses.FromQuota) != "true"
@@ -54,7 +60,7 @@ func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
 	}
 	tree, capacity, binds := quota.NewTree(s.Config.Queues, s.Config.Cohorts), scenario.InService(s.Config).Total(), false
 	for q := range int32(tree.Len()) {
-		if !s.derivesQueue(tree.Name(q)) {
+		if !s.derivesQueue(tree.Name(q)) || s.isUnlimitedTier(tree.Name(q)) {
 			continue
 		}
 		queues = append(queues, tree.Name(q))

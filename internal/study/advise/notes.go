@@ -150,12 +150,17 @@ func (a *Answer) holdNotes() notice.List {
 	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
 }
 
-// excessQuotaNotes gives the cause of the timeouts in today's setup, even if the advised one has none.
+// excessQuotaNotes gives the cause of the timeouts in today's setup, or else in the advised one.
 func (a *Answer) excessQuotaNotes() notice.List {
 	if len(a.steps) == 0 {
 		return nil
 	}
-	return ranking.RunNotes([]*ranking.Candidate{a.steps[0].shown(false), a.lastStep().shown(false)}).Only(notice.ExcessQuotas)
+	for _, setup := range []*trial{a.steps[0], a.lastStep()} {
+		if notes := ranking.RunNotes([]*ranking.Candidate{setup.shown(false)}).Only(notice.ExcessQuotas); len(notes) > 0 {
+			return notes
+		}
+	}
+	return nil
 }
 
 // realCauseNotes names the cause of real waiting that leads the answer.
