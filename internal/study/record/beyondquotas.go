@@ -121,8 +121,3 @@ func (g grouping) without(lower *LowerTier) grouping {
 	}
 	return g
 }
-
-// VictimsHidePeaks reports whether the audit finds the limits of a log only if it leaves out the victims of its preemptions.
-func VictimsHidePeaks(s *scenario.Scenario) bool {
-	return auditRecord(s).division == byTeamAboveVictims
-}

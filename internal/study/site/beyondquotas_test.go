@@ -101,6 +101,22 @@ func TestTheLimitsThatVictimsHideAreFound(t *testing.T) {
 	}
 }
 
+// Without its limit, the team a takes all GPUs. The lower tier then waits as long as that team did, so the mean wait matches.
+func TestTheLimitsThatTheWaitsOfVictimsMakeUpForAreFound(t *testing.T) {
+	rows := []string{"victim,low,,1,Preempted,10,10,12,32", "urgent,b,,2,Completed,12,12,13,16", "victim,low,,1,Completed,10,13,17,32"}
+	for i := range 4 {
+		rows = append(rows, fmt.Sprintf("team%d-,a,,2,Completed,0,%d,%d,8", i, 2*i, 2*i+2))
+	}
+	for i := range 12 {
+		rows = append(rows, fmt.Sprintf("small%d-,low,,1,Completed,0,0,2,2", i))
+	}
+
+	s := settle(t.Context(), t, dailyAttempts(rows...), Options{Policy: "gang-topology"})
+	if !slices.Contains(strings.Split(s.Quotas.Value, ","), "a=8") || s.BeyondQuotas != "queue low" {
+		t.Errorf("quotas = %q beside the tier %q, want a=8 beside queue low", s.Quotas.Value, s.BeyondQuotas)
+	}
+}
+
 // The site evicts the younger of two victims, which loses one hour. Slurm's default takes the older, which loses nine.
 var youngestFirstLog = dailyAttempts("old,a,scavenge,1,Completed,0,0,12,16", "young,a,scavenge,1,Preempted,8,8,9,16",
 	"urgent,a,gpu,2,Completed,9,9,10,16", "young,a,scavenge,1,Completed,8,10,14,16")
