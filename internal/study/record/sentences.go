@@ -26,8 +26,8 @@ func (r *Record) worst() string {
 
 // UnderstatesWaits reports whether the match is poor because real waits were longer.
 func (r *Record) UnderstatesWaits() bool {
-	if t := r.missedTier; t != nil {
-		return t.ReplaySeconds < t.RecordedSeconds
+	if t := r.missedTier; t != nil { // a highest tier that waits too long may leave all jobs with too short waits
+		return t.ReplaySeconds < t.RecordedSeconds || r.Pair("mean").TooShort()
 	}
 	return r.Match == Poor && r.Pair(r.worst()).TooShort()
 }
