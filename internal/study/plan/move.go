@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -20,7 +21,12 @@ func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 	if !p.buys() || isUnlikeReplay || isForbidden || !s.LogAlone || isKubernetesOwn || p.Offers != nil {
 		return nil
 	}
-	moved, err := record.With(s.site.Base, "policies", "["+moveTarget+"]")
+	pairs := []string{"policies", "[" + moveTarget + "]"}
+	if r := s.asIs.result.Record; r != nil && s.today.Tiers() != nil {
+		// The match of the backtest lacks the tiers of the targets, so what those gain would count as an error of the simulation.
+		pairs = append(pairs, "record.match", file.Block(r.Stored()))
+	}
+	moved, err := record.With(s.site.Base, pairs...)
 	if err != nil {
 		return err
 	}

@@ -87,7 +87,7 @@ func (s *steps) weighPreemption(ctx context.Context, p *Plan) (*Preemption, erro
 	}
 	offer.Wait = found.Point.Range(p.Metric)
 	offer.TiersToday = s.asIs.result.Today.Choice().Point().TierFigures()
-	offer.LowerTiersFallBehind = found.result.Notes.Has(size.LowerTiersFallBehind)
+	offer.LowerTiersFallBehind = found.Point.LowerTierNotes() != nil
 	offer.Sentence = s.gainOf(offer, found, p) + " " + offer.price(victims)
 	return offer, nil
 }

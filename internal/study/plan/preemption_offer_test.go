@@ -6,9 +6,14 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
 // siteWithTiers writes a log of ten days. On each, six jobs of the low tier fill the nodes for four hours, and two of the high tier
@@ -22,6 +27,10 @@ func siteWithTiers(t *testing.T) (dir string) {
 			log += fmt.Sprintf("%d,1,8,10,3\n", midnight+1)
 		}
 	}
+	return siteWithLog(t, log)
+}
+
+func siteWithLog(t *testing.T, log string) (dir string) {
 	dir = t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o644); err != nil {
 		t.Fatal(err)
@@ -57,5 +66,46 @@ func TestNoPreemptionIsOffered(t *testing.T) {
 		if p := planSite(t, siteWithTiers(t), c.more, 0, c.target); p.Preemption != nil {
 			t.Errorf("%s: offer = %+v", name, p.Preemption)
 		}
+	}
+}
+
+// One node would serve the high tier. The low one would fall behind there, but it keeps up on today's.
+func TestTheLowerTiersAreJudgedOnTheNodesOfThePlan(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,priority\n"
+	for day := range 20 {
+		log += strings.Repeat(fmt.Sprintf("%d,12,8,0\n", 24*day), siteNodes)
+		log += fmt.Sprintf("%d,1,8,10\n", 24*day+1)
+	}
+	dir := siteWithLog(t, log)
+
+	offer := planSite(t, dir, "policies: [slurm]", 0, "tier.10.p95<=10m").Preemption
+	if offer == nil || offer.ToBuy != 0 || offer.LowerTiersFallBehind {
+		t.Errorf("offer = %+v, want today's nodes, on which the lower tier keeps up", offer)
+	}
+	p := planSite(t, dir, "policies: [slurm]\npreemption: true", 0, "tier.10.p95<=10m")
+	if p.Kind != Keep || notice.List(p.Findings).Has("lower-tiers-fall-behind") {
+		t.Errorf("decision = %q with %v, want today's nodes, on which the lower tier keeps up", p.Decision, p.Findings)
+	}
+}
+
+// Without time limits, backfill keeps the short jobs behind the large one, as in the log. Kueue lets them pass it.
+func TestAMoveGetsCreditForWhatATierGains(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,priority,recorded_wait_hours\n"
+	for day := range 20 {
+		log += fmt.Sprintf("%d,20,40,10,0\n%d,1,48,10,19\n", 24*day, 24*day+1)
+		for hour := 2; hour < 20; hour++ {
+			log += fmt.Sprintf("%d,0.1,1,0,%d\n", 24*day+hour, 21-hour)
+		}
+	}
+
+	q := &Question{Evaluator: &study.Evaluator{Base: siteFile(t, ""), Dir: siteWithLog(t, log)}, LogAlone: true, Targets: []string{"tier.0.p95<=1h"}}
+	q.Policy = func(*scenario.Scenario) error { return nil }
+	q.Forbid = slices.DeleteFunc(advise.Names(), func(name string) bool { return name == "packing" || name == gangAdmission || name == "topology" })
+	p, err := Find(t.Context(), q)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if moved := p.steps.moved; p.Kind != Buy || moved == nil || moved.need().nodes >= *p.Nodes.ToBuy {
+		t.Errorf("decision = %q, and a move is named = %v, want a purchase and a move that takes less", p.Decision, moved != nil)
 	}
 }

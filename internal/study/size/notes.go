@@ -69,7 +69,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	chosen := cmp.Or(f.chosenHardware(), f.sufficient, f.decisive())
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
-		chosen.lowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
+		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
 		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
 		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
 		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),

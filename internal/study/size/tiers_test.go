@@ -57,8 +57,8 @@ func TestTheLoadOfATarget(t *testing.T) {
 		{"none discarded", "preemption: false", "p95<=300d", discarding, "1", false},
 	} {
 		p := sizeTiers(t, c.fields, c.target, c.rows...).decisive()
-		if p.Values[0] != c.nodes || (p.lowerTierNotes() != nil) != c.fallsBehind {
-			t.Errorf("%s: nodes = %s and notes = %v, want %s and %v", c.name, p.Values[0], p.lowerTierNotes(), c.nodes, c.fallsBehind)
+		if p.Values[0] != c.nodes || (p.LowerTierNotes() != nil) != c.fallsBehind {
+			t.Errorf("%s: nodes = %s and notes = %v, want %s and %v", c.name, p.Values[0], p.LowerTierNotes(), c.nodes, c.fallsBehind)
 		}
 	}
 }
