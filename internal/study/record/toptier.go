@@ -47,13 +47,13 @@ func recordedTopTier(s *scenario.Scenario) *metrics.TierWait {
 }
 
 // simulatedTopTier is recordedTopTier for the same jobs in a run.
-func simulatedTopTier(s *scenario.Scenario, run *sim.Result, samples []sample) *metrics.TierWait {
+func simulatedTopTier(s *scenario.Scenario, run *sim.Result) *metrics.TierWait {
 	if s.Tiers() == nil {
 		return nil
 	}
 
 	var waits []float64
-	for _, sample := range samples {
+	for _, sample := range samplesOf(run) {
 		if j := run.Config.Job(sample.job); isOfTopTier(s, &j) && countsForTier(s, &j) && sample.simulated >= 0 {
 			waits = append(waits, sample.simulated)
 		}
