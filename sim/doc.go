@@ -116,24 +116,28 @@
 //
 // # Files
 //
-// The files share the state of one [Engine], so they form one package. They fall into these groups:
+// The files share the state of one [Engine], so they form one package. Begin with engine.go. They fall
+// into these groups:
 //
 //   - Input: config.go and source.go describe a run. build.go, flavors.go and flavors_tas.go turn
 //     that into state, and feasible.go finds the jobs that can never run; neverfits.go and
 //     toolarge.go say why.
 //   - The event loop: engine.go, event.go, eventqueue.go and dispatch.go. refusals.go passes the
-//     instants in which Kueue only refuses jobs, and end.go decides when a run is over.
+//     instants in which Kueue only refuses jobs, and end.go decides when a run is over. follow.go goes on
+//     with the jobs that its end has cut off.
 //   - State: state.go counts free resources in planes, which planecopy.go helps policies to follow.
 //     gpus.go, extended.go and budgets.go add single GPUs, extended resources and disruption budgets.
 //     slots.go reuses the memory of jobs that have ended.
 //   - The interface of policies: controller.go, view.go, tx.go and the tx_*.go files. simulate.go
 //     answers what-if questions, and reserve.go holds reservations of nodes. slurm.go has what only
-//     Slurm needs, and ownpolicy.go watches the controllers that users write.
+//     Slurm needs, and ownpolicy.go watches the controllers that users write. obstacles.go asks a
+//     controller which tests a waiting job fails.
 //   - The life of a job: lifecycle.go, create.go, ratelimit.go, pods.go and progress.go. roles.go,
 //     waves.go, partial.go and reclaim.go handle jobs whose pods do not all start and end together.
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
 //     resourcequota.go refuses pods beyond the quota of a namespace, and retries.go creates them later.
-//     restore.go places the jobs that are running at a warm start.
+//     restore.go places the jobs that are running at a warm start. jobpolicies.go applies their
+//     lifecycle policies, and maxtime.go a cap on their run times.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go. interruptions.go books their cost.
 //     operator.go separates gangs that block each other, operators.go divides that work among
 //     namespaces, and hold.go finds one that holds GPUs for days.
@@ -144,12 +148,15 @@
 //     availability.go measures them.
 //   - Rented nodes: rentedreview.go has the algorithm. rentedplan.go decides which nodes the waiting jobs
 //     need, rentedfit.go, rentedtopology.go and rentedgroup.go find room for their pods, rentedpool.go lists
-//     the nodes by state, and rented.go follows a node from launch to removal.
-//   - The network: traffic.go, contention.go and bottleneck.go.
+//     the nodes by state, and rented.go follows a node from launch to removal. rentedquota.go launches
+//     none that the quotas would leave unused.
+//   - The network: traffic.go, contention.go and bottleneck.go. logged.go keeps the stalls in a logged run
+//     time from counting twice, and loggedinstants.go and loggedwaits.go save the second run that this needs.
 //   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by
-//     tenant. sample.go and fragment.go measure fragmentation.
+//     tenant. sample.go and fragment.go measure fragmentation. usage.go sums what groups of jobs got,
+//     and waitcauses.go and waitperiods.go why they waited.
 //   - Verdicts: deadlock.go, livelock.go, storm.go, starvation.go and stalled.go.
 //   - Output: transition.go, observer.go, result.go and rows.go. inspect.go shows the state between
-//     two instants, and allocationlog.go keeps its allocations for later.
+//     two instants, and allocationlog.go keeps its allocations for later. deprecated.go keeps released names.
 package sim

@@ -20,4 +20,29 @@
 // test requires that each field of sim.Config is hashed or listed as exempt.
 //
 // GuessNetwork serves --set and --vary alike, and Scenario.Racks has the ratio that is simulated.
+//
+// # Files
+//
+// Begin with resolve.go and scenario.go.
+//
+//   - Identity: hash.go lists the inputs of a run, and canonical.go encodes them alike in every release.
+//   - Policies: policies.go resolves them, and today.go chooses the one that the cluster runs. ownpolicy.go serves
+//     those that users derive, and spelledout.go states all parameters. packing.go, preemption.go and ties.go keep
+//     the policies on equal terms.
+//   - Settings: settings.go has the timing and the readiness timeout, and startup.go the share of gangs that meet it.
+//     window.go has the measurement window, and priorities.go the tiers.
+//   - The network: fabric.go compiles it, reference.go compiles the one on which durations hold, and logged.go has
+//     the cluster on which a log's were measured. guessednetwork.go guesses one for a log, uplinks.go resolves that
+//     short name, and racks.go describes the result.
+//   - GPU models: needs.go and nodepools.go say which nodes the jobs can use. modelnames.go gives each model one
+//     name, speeds.go has their speeds, and modelflavors.go gives each a flavor.
+//   - Quotas: flavornodes.go and flavorlevels.go complete the flavors. modelquotas.go keeps a quota to its model,
+//     poolscohort.go and idlegpus.go make cohorts, and resourcequotas.go gives kube-scheduler the same limits.
+//   - Capacity over time: events.go resolves the events, eventnodes.go finds their nodes, and calendar.go has those
+//     that the engine plans. service.go lets default quotas follow the nodes, failures.go reads the failures, and
+//     pastevents.go tests events against a log.
+//   - What-ifs: whatifs.go resolves their short names, with outage.go and maxtime.go for two of them. sizer.go makes
+//     a cluster larger or smaller.
+//   - Money: prices.go prices the owned nodes, and rented.go completes the rented pools.
+//   - For the studies: stated.go tells what a site has stated from what is guessed.
 package scenario

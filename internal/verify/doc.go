@@ -4,4 +4,29 @@
 //
 // A [Suite] reads cases from JSON Lines, runs each through the code that simulations use, and
 // returns one [Outcome] per case. A case that needs an unmodelled feature is skipped with a reason.
+//
+// # Files
+//
+// Begin with verify.go, which lists the suites. cases.go reads their lines, engine.go runs a case, and recorded.go
+// compares an answer with a recording. testdata/conformance/README.md says how each suite was recorded.
+//
+//   - Single decisions of Kueue: kueue_case.go has their input. kueue_quota.go compares flavors and victims, and
+//     kueue_cycle.go and kueue_cycle_run.go whole cycles. kueue_tas.go and the kueue_tas_*.go files compare the
+//     search for a topology.
+//   - Single decisions of other schedulers: kubescore.go and kubescore_binder.go have kube-scheduler's choice of a
+//     node, volcano.go and volcano_case.go a session of Volcano, and yunikorn.go and yunikorn_case.go the steps of
+//     YuniKorn.
+//   - Whole runs on real control planes: kubescheduler.go and resourcequota.go compare those of the plain
+//     kube-scheduler, and live.go those that are imported from a dump. slurm.go and slurm_sites.go have those of
+//     Slurm.
+//   - Timelines: timelines.go runs that suite, whose input is in timelines_scenario.go. timelines_convert.go,
+//     timelines_queues.go and timelines_actions.go make a scenario of it, and timelines_seeds.go tries the seeds.
+//     timelines_compare.go compares the outcomes, timelines_times.go the times and timelines_shapes.go the
+//     placements. timelines_equivalent.go lets equal jobs change places.
+//   - Model-derived scenarios: scenarios.go runs that suite. scenario_variants.go expands a case, scenario_convert.go
+//     makes a scenario file of it, and scenario_expect.go evaluates its expectations. Each of the other scenario_*.go
+//     files converts or measures one feature, such as queues, roles or the network.
+//   - Networks: maxmin.go and fluid.go compare contention with SimGrid, and collectives.go an all-reduce with
+//     ASTRA-sim. nccl.go and effects.go have the published measurements.
+//   - The packing study: fgd.go repeats its runs, and fgd_published.go has its curves.
 package verify

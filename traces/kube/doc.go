@@ -12,4 +12,30 @@
 // plane's delays. Merge adds up several dumps.
 //
 // ReadWatch reads the event stream of `kubectl get --watch`.
+//
+// # Files
+//
+// Begin with dump.go, which holds the objects, and with live.go, which makes the jobs of a cluster from them.
+//
+//   - Reading: file.go and json.go read the text, node.go handles its tree, and objects.go and errors.go keep the
+//     positions. merge.go adds up several dumps. batch.go finds the configurations of Volcano and YuniKorn, and
+//     managed.go who owns a setting.
+//   - Decoding: types.go and the types_*.go files have the structs. decode.go fills them by the tags of schema.go and
+//     formats.go, and rules.go checks them. read.go fills one without checks, gates.go lists Kueue's feature gates,
+//     and deprecated.go keeps released names.
+//   - Pods: requests.go and quantity.go sum their requests, which defaults.go completes. dra.go and dra_models.go
+//     read their claims. pod.go and podaffinity.go read their placement, and priority.go their classes.
+//   - Kinds of job: kinds.go has the table, and each kind_*.go file reads some kinds into the gang of gang.go.
+//     manifests.go makes a job of that, with tasks.go for the parts that run before or after it and backoff.go for
+//     its limit of failures. owners.go relates the objects.
+//   - Kueue: workload.go, work.go and jobs.go make jobs of Workloads, and kueuelabels.go reads its labels.
+//   - Gangs of single pods: podgroups.go and podgroup_settings.go join them. nativegang.go, the volcano_*.go files
+//     and yunikorn.go read what each scheduler takes from them.
+//   - What has run: observe.go finds the status and the pods of a job, which status.go and podruns.go read. runs.go
+//     and attempts.go derive its runs. history.go and expiry.go check them, and lags.go measures the control plane.
+//   - What waits now: snapshot.go sorts the pods of the latest dump into their jobs. The snapshot_*.go files add what
+//     each job needs, the state of its pods, its Workload and its evictions, and the GPUs that nodes have lost.
+//   - The cluster: hardware.go restores the installed GPUs, resourcequotas.go reads the quotas of namespaces, and
+//     podrules.go lists the hard rules between pods.
+//   - Watching: watch.go and watch_state.go read a stream of events.
 package kube

@@ -13,4 +13,6 @@
 //	//det:ok the sum does not depend on the order
 //
 // A waiver without a reason, or one that waives nothing, is itself a finding.
+//
+// maps.go requires that the doc.go of a large package groups all its files under the heading "Files".
 package archtest

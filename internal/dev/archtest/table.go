@@ -193,3 +193,6 @@ const (
 	mapOrder   = "map order differs between runs; slices.Sorted(maps.Keys(m)) is fine"
 	oneMachine = "differs between machines"
 )
+
+// mostFilesWithoutMap is the number of source files, with doc.go, up to which a package needs no map of them.
+const mostFilesWithoutMap = 40

@@ -11,4 +11,32 @@
 // the PriorityClass. LimitRanges, RuntimeClasses and claim templates complete the requests, and a claim's == or != on
 // productName selects nodes. Of a KubeSchedulerConfiguration only the default profile is read. The instance type gives
 // the fabric.
+//
+// # Files
+//
+// Begin with New in import.go, which calls the steps of an import in order.
+//
+//   - The dump: kubectl.go takes it, configmaps.go finds the configurations of the schedulers, redact.go removes what
+//     may be secret, and read.go loads the files.
+//   - The import: check.go validates the references between objects, notes.go collects the differences from the real
+//     cluster, and holes.go records what the dump lacks. origins.go leads an error back to its object, seen.go keeps
+//     what a later script must know, and save.go writes the scenario. settings.go imports a scheduler without any
+//     jobs.
+//   - Nodes: nodes.go converts them, with resources.go for what they offer, gpumodels.go for the names of their GPUs,
+//     vgpu.go for Volcano's shared GPUs and labelsets.go for their labels. autoscaler.go notices who manages them.
+//   - The network: levels.go, topologies.go and hypernodes.go make the tree of levels from node labels, from Kueue
+//     and from Volcano. fabric.go chooses a profile.
+//   - Kueue: version.go chooses its release, config.go reads its Configuration, and queues.go its queues and cohorts.
+//     quotacheck.go says which requests need quota.
+//   - kube-scheduler: scheduler.go reads its configuration, nativegang.go its own gangs, and resourcequotas.go the
+//     quotas of namespaces.
+//   - Volcano and YuniKorn: batch.go has what both share. volcano.go and capability.go read the former, and
+//     yunikorn.go and yunikornlimits.go the latter. behindkueue.go serves a cluster in which Kueue admits their jobs.
+//   - Jobs: jobs.go converts them, timing.go takes the latencies that they show, and synthetic.go stands in for a
+//     dump without any.
+//   - Inspection: inspect.go compares quota with capacity, inspect_tas.go finds conflicts of topology, and grids.go
+//     prints the tables.
+//   - The jobs that wait now: present.go describes them, and names.go gives them the names that their users know.
+//     restore.go rebuilds the moment of the dump, and outsiders.go adds the pods that the scenario lacks.
+//     obstacles.go then asks why a job waits, and intheway.go which jobs take its room.
 package kubernetes

@@ -1,4 +1,31 @@
 // Package metrics declares and computes every metric of a simulation run. [Measure] aggregates a
 // result in one pass over its jobs, then evaluates the registry in metrics.go. A [Summary] adds the
 // exact ledger totals, so that a stored run can be extended to the end of a longer one.
+//
+// # Files
+//
+// Begin with the registry in metrics.go, and go on to measure.go and run.go.
+//
+//   - Measuring: measure.go sums over the jobs, and measurement.go keeps the result for further questions. run.go has
+//     the Run that all reports read, verdict.go its verdicts, and replays.go its further replays. summary.go extends
+//     a stored run, and deprecated.go keeps released names.
+//   - Names: named.go resolves the metrics that the registry lacks, brieffigures.go has those of a brief's columns,
+//     and titles.go words them all.
+//   - Times of jobs: delay.go has the delays that rank runs, waiting.go the causes of waiting, and undone.go the work
+//     that never finishes. cutoff.go bounds the times that the end of a run cuts off.
+//   - Which jobs count: window.go has the measurement window. gpujobs.go leaves out the jobs without GPUs,
+//     services.go the services, and dilution.go keeps added jobs from improving a figure.
+//   - Groups: groups.go divides the jobs. sizes.go, teams.go, tiers.go and models.go measure them by size, team,
+//     priority and GPU model.
+//   - GPU time: ledger.go has its accounts. bottlenecks.go splits the network's stalls, failures.go measures outages,
+//     capped.go a cap on run times, hold.go a gang that holds idle GPUs, and fragmentation.go the scattered free
+//     ones.
+//   - Money: cost.go prices the GPU-hours, bill.go the nodes, and rented.go the rented ones.
+//   - Load: overload.go finds a queue that keeps growing, floor.go sets the recorded use against the capacity, and
+//     wholequota.go finds the quotas that limit nothing.
+//   - Facts about a log, which the studies fill in: log.go names it, logcheck.go sets the replay against its waits,
+//     and neverrun.go has the jobs that the replay cannot run. cause.go, recordedcause.go and causedetail.go say why
+//     its jobs waited.
+//   - Facts about a comparison: setup.go has those that decide whether it is fair, steps.go the rows of the steps,
+//     baseline.go today's cluster, and recommendation.go the chosen changes.
 package metrics

@@ -13,4 +13,33 @@
 // Whether two runs had the same jobs follows from the checksums in their Setup, and from the scenario, load
 // and policy that study.OriginOf finds for a stored run. Runs of releases 0.1 to 0.4 lack those checksums, so
 // any two of their input files count as different.
+//
+// # Files
+//
+// Begin with candidate.go and compare.go, and go on to rank.go and standing.go.
+//
+//   - Judging: margins.go says whether a difference is worth acting on, and bill.go compares costs. jobs.go decides
+//     which candidates had the same jobs, and unranked.go says why others have no order. losses.go finds the groups
+//     that a winner serves worse, and tally.go joins the findings of several settings.
+//   - Equal terms: fairness.go reads how a policy places pods, and packing.go adds the packed rows. quotas.go finds
+//     the rows that ignore quotas, and models.go those with GPUs of unknown speed.
+//   - The headline of a comparison: contest.go and contest_sweep.go join the standings at all points. headline.go
+//     chooses what to say, and the headline_*.go files have its figures, words and notes.
+//   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
+//     their notes. recommended.go finds the recommended row, recommendation.go and concerns.go word it, and
+//     morenodes.go sets more nodes against it. enough.go fills two released keys.
+//   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
+//     another start of the log. whatifs.go has the schedulers that the site does not run, and unfinished.go says when
+//     their runs may stop early.
+//   - The effect of a what-if: effect.go measures it, effectwords.go words it, and teamlosses.go finds the teams that
+//     pay.
+//   - Tables: table.go has the full one, brieftable.go that of a brief, and numbers.go the same figures for JSON and
+//     CSV. figures.go defines the side effects, faults.go the words that replace a delay, and means.go the legend on
+//     means.
+//   - The brief: brief.go assembles it, and needless.go says what the screen leaves out. subject.go, basis.go,
+//     waiting.go, gpumodels.go and tiers.go each fill some of its lines. schedulers.go names the policies.
+//   - Explanations: sentences.go says who loses and why, with badput.go for the lost GPU time, verdicts.go for
+//     deadlocks and the like, and gangs.go for gang scheduling that does not win.
+//   - Caveats: notes.go collects them. runnotes.go, hold.go, operator.go and load.go warn of what a run did.
+//     network.go, guessedmodels.go and unlogged.go warn of guesses, and quotachange.go and quotasurplus.go of quotas.
 package ranking

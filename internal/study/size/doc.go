@@ -9,13 +9,35 @@
 // pools, whichever matches them better. More of today's nodes cost what prices says, unless an offer has the
 // same GPUs. A cluster without nodes can own those of its first pool.
 //
-// published.go quotes these measurements of training on SXM parts, beside which the table has the ratio of
-// peak FLOP/s:
+// # Files
 //
-//	Speed of                    Peak  Least, median, most  Measured on
-//	H100 over A100 80 GB        3.2   1.81, 2.16, 2.84     39 MPT configurations in bf16 (mosaicml/llm-foundry 8c8dd48f7)
-//	H100 over A100 80 GB        3.2   1.45, 1.92, 2.05     seven models on one GPU in fp16 (lambdal/deeplearning-benchmark aa5addb6)
-//	H200 over H100              1.0   1.06, 1.13, 1.48     the same
-//	B200 over H100              2.3   1.10, 1.68, 2.20     the same
-//	A100 80 GB over V100 16 GB  2.5   1.90, 2.67, 5.17     the same
+// Begin with question.go and search.go, and go on to buy.go.
+//
+//   - The question: target.go parses the targets, vary.go the field to search, and range.go chooses its default
+//     range. policies.go chooses the policies, and support.go decides whether a log can support a purchase.
+//   - The search: bisect.go halves the range, ahead.go gives spare cores the likely next values, and climb.go saves
+//     seeds. evaluate.go runs a value within the bounds of runs.go, probe.go stops a run that has missed, and
+//     point.go sums up the seeds.
+//   - Whether a size meets the targets: judge.go decides, on the waits of corrected.go. uncorrected.go says when the
+//     simulated waits need no search. confirm.go and replays.go repeat a size, tiers.go serves a target on a tier,
+//     and today.go judges today's nodes.
+//   - Sizes that do not count: load.go and partload.go find an overloaded cluster or part of one, floor.go a size
+//     below the recorded use, and fit.go the jobs that never fit. failures.go counts only the usable GPUs.
+//   - The purchase: purchase.go sets the size against today's, options.go adds the sizes to choose from, and
+//     outlook.go sums them up for a plan. queues.go chooses the quotas to raise. backlog.go shortens the backlog of a
+//     larger cluster, and newcluster.go and services.go size a new one.
+//   - Which hardware: hardware.go begins that search. catalogue.go, supply.go and kinds.go say what can be bought,
+//     and choose.go searches the candidates of candidate.go in the ranges of box.go. offers.go compares the offers,
+//     with the speeds of published.go. mix.go and poolflavors.go weigh owning against renting.
+//   - What qualifies a size: notes.go collects it. groups.go and mostwork.go find the jobs that still miss the
+//     target, burst.go the hours that decide a purchase, and lateload.go a rising load. scarce.go, quotacap.go and
+//     deadlock.go find a lack of CPUs, of quota or of gang scheduling.
+//   - Further questions: growth.go finds the month in which a target breaks, project.go the size without the added
+//     jobs, and cap.go the cost of a cap on run times.
+//   - For other studies: estimator.go judges the sizes of a sweep, resized.go a choice under other assumptions, and
+//     growing.go the load of a what-if.
+//   - Words: headline.go, premise.go and summary.go state the answer, with the busy share of models.go. buywords.go,
+//     todaywords.go, offerwords.go and mixwords.go word the results of buy.go, today.go, offers.go and mix.go.
+//   - Output: answer.go has the result, and stored.go saves it. render.go, brief.go and brieftable.go print it, and
+//     drawn.go serves its charts.
 package size

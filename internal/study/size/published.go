@@ -20,6 +20,15 @@ const (
 
 // publishedRatios has, by a faster and a slower model, the extremes over the benchmarks of training.
 // Ratios of other pairs are not derived from these, since the extremes belong to different networks.
+//
+// These are the measurements, of training on SXM parts. The column Peak has the ratio of peak FLOP/s:
+//
+//	Speed of                    Peak  Least, median, most  Measured on
+//	H100 over A100 80 GB        3.2   1.81, 2.16, 2.84     39 MPT configurations in bf16 (mosaicml/llm-foundry 8c8dd48f7)
+//	H100 over A100 80 GB        3.2   1.45, 1.92, 2.05     seven models on one GPU in fp16 (lambdal/deeplearning-benchmark aa5addb6)
+//	H200 over H100              1.0   1.06, 1.13, 1.48     the same
+//	B200 over H100              2.3   1.10, 1.68, 2.20     the same
+//	A100 80 GB over V100 16 GB  2.5   1.90, 2.67, 5.17     the same
 var publishedRatios = map[[2]string]Published{
 	{"h100", "a100"}: {1.45, 2.84, mosaicSource + " and " + lambdaSource},
 	{"h200", "h100"}: {1.06, 1.48, lambdaSource},

@@ -14,4 +14,31 @@
 //     today's cluster, baseline.go has simulated it.
 //  4. grid.go lays the setups of several axes out, and names.go names them.
 //  5. The files brief*.go only put the result into words and tables.
+//
+// # Files
+//
+// Begin with plan.go and run.go for the runs, and with review.go for the answer.
+//
+//   - Planning: variant.go resolves each scenario of a study, and resolve.go a single cell. resize.go and uplinks.go
+//     spell out sizes and uplinks, and resize_released.go finds the cells of release 0.9. today.go finds today's
+//     cluster among the values.
+//   - Running: shard.go divides the cells, and cell.go seals each. merge.go joins the shards, and adopt.go takes the
+//     cells of another version. hopeless.go keeps a hopeless timeout from stalling a sweep.
+//   - Runs beside the cells: baseline.go has today's cluster, packing.go the packed rows, recommend.go the
+//     recommended changes, and estimate.go the runs by which a plan would judge a size.
+//   - The folder: results.go assembles it, and folder.go names its files. index.go and indexjson.go have sweep.json,
+//     and hive.go has the data set. table.go writes the rows, with the figures of means.go.
+//   - Figures: points.go joins the cells that differ only in their seed, and spread.go sums them up. period.go gives
+//     all cells one period, named.go adds the metrics of groups, and measure.go is the source of every figure in a
+//     table or chart.
+//   - The finding on a study's metric: finding.go and finding_metric.go. steps.go finds the steps at each setting.
+//   - Verdicts: dimension.go and role.go describe an axis, and verdict.go and the verdict_*.go files judge it.
+//     purchase.go orders the sizes. alternative.go and worth.go set changes of the scheduler against nodes, and
+//     whatif.go and cap.go give the effect of a what-if.
+//   - The answer: headline.go chooses what leads, asked.go adds a named metric, and refusal.go words a refused
+//     purchase. names.go names the cells, and models.go describes GPU models and tiers. notes.go, unused.go and
+//     hooks.go have the caveats. brief.go and the brief_*.go files fill the screen.
+//   - Grids: grid.go lays one out, grid_places.go places the setups, and grid_cells.go says what each shows.
+//     grid_table.go makes the table under it, and grid_page.go the data of the page.
+//   - Charts: drawn.go, drawn_grid.go and drawn_names.go have what only they need.
 package sweep
