@@ -70,6 +70,12 @@ func (b *Brief) pipedTableLines(table tableprint.Grid) []tableprint.StyledLine {
 	// The added column and rows get room of their own, because a wrapped label would move the fields of its row.
 	released.Rows = released.Rows[:len(released.Rows)-len(b.AddedRows)]
 	width += widthOfFigures(table) - widthOfFigures(released)
+
+	if b.AddedHeading != "" {
+		heading := make([]string, len(table.Header))
+		heading[0] = b.AddedHeading
+		table.Rows = slices.Insert(table.Rows, len(released.Rows), heading)
+	}
 	return tableprint.Compact(&table, width)
 }
 

@@ -35,6 +35,27 @@ func TestAReleasedRowKeepsItsFieldsAndGainsTheIdleHours(t *testing.T) {
 	}
 }
 
+func TestAnAddedRowComesLastUnderItsHeading(t *testing.T) {
+	table := tableprint.Grid{
+		Header: []string{"", "delay"},
+		Rows:   [][]string{{"today", "9h"}, {"larger", "1h"}, {"Others:", ""}, {"other", "5h"}},
+		Words:  1,
+	}
+	for heading, want := range map[string]string{
+		"":      "delay today 9h Others: other 5h larger 1h",
+		"Same:": "delay today 9h Others: other 5h Same: larger 1h",
+	} {
+		b := &Brief{AddedRows: []int{1}, AddedHeading: heading}
+		var words []string
+		for _, line := range b.pipedTableLines(table) {
+			words = append(words, strings.Fields(line.Text)...)
+		}
+		if got := strings.Join(words, " "); got != want {
+			t.Errorf("table = %q, want %q", got, want)
+		}
+	}
+}
+
 func TestTheMarkedOpeningPrecedesTheReleasedTables(t *testing.T) {
 	for _, format := range []string{"table", "markdown"} {
 		var marked string

@@ -47,6 +47,16 @@ func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
 	if !slices.Equal(b.AddedRows, []int{1}) || b.Table.Rows[1][1] != tableprint.Rounded(300) {
 		t.Errorf("rows = %q with the added ones %v, want the larger cluster under today's", b.Table.Rows, b.AddedRows)
 	}
+	if b.AddedHeading != stayHeading {
+		t.Errorf("heading behind the other schedulers = %q, want %q", b.AddedHeading, stayHeading)
+	}
+
+	underKueue := fromToday("gang", metrics.DefaultStep, 20)
+	underKueue.Setup.Step.MoreNodes = today.Setup.Step.MoreNodes
+	b = Brief(besideKubernetes(underKueue))
+	if len(b.AddedRows) != 1 || b.AddedHeading != "" {
+		t.Errorf("rows = %q with the heading %q, want an added row without one", b.Table.Rows, b.AddedHeading)
+	}
 }
 
 func TestRequeuesAreCalledTimeoutsIfTheyOutnumberTheInterruptions(t *testing.T) {
