@@ -1,7 +1,6 @@
 package sim
 
 import (
-	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -54,17 +53,13 @@ func (q *queueCount) advance(t int64) {
 
 func (e *Engine) newSeries() {
 	counts := len(e.cfg.Queues)
-	e.series.models = needs.NewGroups(siteOf(e.cfg), e.cfg.DistinctTemplates())
+	e.series.models = needs.NewGroups(e.cfg.Site(), e.cfg.DistinctTemplates())
 	if e.series.models != nil {
 		counts += len(e.series.models.Names)
 	}
 
 	e.series.queues = make([]queueCount, counts)
 	e.series.changed = make([]int32, 0, len(e.series.queues))
-}
-
-func siteOf(c *Config) needs.Site {
-	return needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
 }
 
 // timeline allocates at its first use, so that a run which skips the timeline saves up to 16 MiB.

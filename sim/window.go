@@ -96,7 +96,7 @@ type windowMeter struct {
 
 func newWindowMeter(cfg *Config) windowMeter {
 	w := windowMeter{Window: resolveWindow(cfg)}
-	site := siteOf(cfg)
+	site := cfg.Site()
 	if site.HasSeveralModels() {
 		w.useful = make([]ledger.Uint128, len(cfg.Cluster.Models))
 	}

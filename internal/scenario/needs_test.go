@@ -46,7 +46,7 @@ func TestWhatIfsFindTheJobsOfAModelAsTheMetricsDo(t *testing.T) {
 		"a model that no job names": {byPartition, "demand.a100=2", false, 4, 4, false},
 	} {
 		s := mustHaveTwoModels(t, slices.Concat(c.site, []string{c.whatIf, fmt.Sprint("impliedNeeds=", c.implies)})...)
-		finder, jobs := needs.NewFinder(SiteOf(s.Config), needs.InReplay), map[string]int{}
+		finder, jobs := needs.NewFinder(s.Config.Site(), needs.InReplay), map[string]int{}
 		for j := range s.Config.Templates() {
 			jobs[needs.Name(finder.Supplies(j))]++
 		}

@@ -38,15 +38,11 @@ func isOfNodes(metric string) bool {
 
 // ModelGroups returns the groups ByModel of a configuration, or nil unless its cluster has several models.
 func ModelGroups(c *sim.Config) *needs.Groups {
-	site := siteOf(c)
+	site := c.Site()
 	if !site.HasSeveralModels() { // a table asks for each job
 		return nil
 	}
 	return needs.NewGroups(site, c.DistinctTemplates())
-}
-
-func siteOf(c *sim.Config) needs.Site {
-	return needs.Site{Cluster: c.Cluster, Flavors: c.Flavors, Queues: c.Queues, Locals: c.Locals, Slurm: c.Slurm, Retired: hardware.Of(c).RetiredModels}
 }
 
 // measureModels returns a group for each model that the cluster has or had, and for each further name that has jobs.

@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
@@ -64,7 +63,7 @@ func (c *Choice) kindsOfShortPartition() ([]clusters.Kind, error) {
 // nodesWithMostWaiting returns nil if no job with GPUs waits.
 func nodesWithMostWaiting(r *sim.Result) (most *needs.NodeSet) {
 	c := r.Config
-	finder := needs.NewFinder(scenario.SiteOf(c), needs.InReplay)
+	finder := needs.NewFinder(c.Site(), needs.InReplay)
 	waited := map[*needs.NodeSet]float64{}
 	for i := range c.NumJobs() {
 		row, _ := r.Outcome(i)

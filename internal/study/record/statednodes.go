@@ -36,7 +36,7 @@ func describeNodes(s *scenario.Scenario, log *audit.Log) *statedNodes {
 		return nil
 	}
 	c := s.Config
-	stated := &statedNodes{finder: needs.NewFinder(scenario.SiteOf(c), needs.InLog), cluster: c.Cluster, service: scenario.InService(c),
+	stated := &statedNodes{finder: needs.NewFinder(c.Site(), needs.InLog), cluster: c.Cluster, service: scenario.InService(c),
 		places: map[*needs.NodeSet]place{}, ofJob: map[*workloads.Job]place{}}
 	for j := range c.DistinctTemplates() {
 		stated.ofJob[j] = stated.placeOf(stated.finder.NodesOf(j), log.GPUs)

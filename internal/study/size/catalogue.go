@@ -92,7 +92,7 @@ func keepToOneModel(s *scenario.Scenario) bool {
 		question = needs.ByNames
 	}
 
-	finder := needs.NewFinder(scenario.SiteOf(s.Config), question)
+	finder := needs.NewFinder(s.Config.Site(), question)
 	for j := range s.Config.DistinctTemplates() {
 		if j.TotalGPUs() > 0 && finder.OnlyModel(j) == "" {
 			return false
