@@ -3,6 +3,7 @@ package cli
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"strings"
@@ -13,15 +14,24 @@ import (
 	"github.com/gangplan/gangplan/report"
 )
 
+// backtestedLogs are the public logs with recorded waits. Each covers some whole periods of four weeks from its first day.
+var backtestedLogs = []struct {
+	log, nodes        string
+	firstDay, periods int
+}{
+	{"thetagpu/jobs.csv.gz", "24x1", 0, 7},
+	{"theta/jobs.csv.gz", "549x8", 0, 7},
+	{"kth-sp2/jobs.swf.gz", "100x1", 7, 11},
+	{"ctc-sp2/jobs.swf.gz", "338x1", 0, 12},
+}
+
 func TestValidationPageHasTheBacktests(t *testing.T) {
 	shared := fulltest.Shared(t)
 	page, err := os.ReadFile("../../../docs/validation.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct{ log, nodes string }{
-		{"thetagpu/jobs.csv.gz", "24x1"}, {"theta/jobs.csv.gz", "549x8"}, {"kth-sp2/jobs.swf.gz", "100x1"}, {"ctc-sp2/jobs.swf.gz", "338x1"},
-	} {
+	for _, c := range backtestedLogs {
 		out, _ := gangplan(t, exitOK, "backtest", "--trace", filepath.Join(shared, "traces", c.log), "--nodes", c.nodes, "-o", "json")
 		var result backtest.Report
 		if err := json.Unmarshal([]byte(out), &result); err != nil {
@@ -33,6 +43,73 @@ func TestValidationPageHasTheBacktests(t *testing.T) {
 			t.Errorf("%s: docs/validation.md lacks %s", c.log, row)
 		}
 	}
+}
+
+// Most users have a log of one month, so the README quotes these figures too.
+func TestValidationPageHasTheBacktestsOfFourWeeks(t *testing.T) {
+	shared := fulltest.Shared(t)
+	docs := pages(t)
+	wantOn := func(page, words string) {
+		t.Helper()
+		if !strings.Contains(strings.Join(strings.Fields(docs["../../../"+page]), " "), words) {
+			t.Errorf("%s lacks %q", page, words)
+		}
+	}
+
+	var all []backtest.Errors
+	for _, c := range backtestedLogs {
+		var ofLog []backtest.Errors
+		for period := range c.periods {
+			day := c.firstDay + period*daysOfFourWeeks
+			ofLog = append(ofLog, backtestFourWeeks(t, filepath.Join(shared, "traces", c.log), c.nodes, day))
+		}
+		wantOn("docs/validation.md", cellsOfPeriods(ofLog))
+		all = append(all, ofLog...)
+	}
+	wantOn("docs/validation.md", "| all "+cellsOfPeriods(all))
+
+	mean := geometricMean(all)
+	wantOn("README.md", fmt.Sprintf("On %d cuts of four weeks from those logs, they are off by %.2f, and that assumption by %.2f.", len(all), mean.Raw, mean.Naive))
+}
+
+const daysOfFourWeeks = 28
+
+// backtestFourWeeks cuts a log by submission, so the cut lacks the jobs that were there at its start.
+func backtestFourWeeks(t *testing.T, log, nodes string, firstDay int) backtest.Errors {
+	from, to := fmt.Sprintf("%dd", firstDay), fmt.Sprintf("%dd", firstDay+daysOfFourWeeks)
+	cut := filepath.Join(t.TempDir(), "cut.csv")
+	gangplan(t, exitOK, "trace", "convert", log, "--from", from, "--to", to, "--out", cut)
+
+	out, _ := gangplan(t, exitOK, "backtest", cut, "--nodes", nodes, "-o", "json")
+	var result backtest.Report
+	if err := json.Unmarshal([]byte(out), &result); err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%s from %s: %d scored jobs, %+v", log, from, result.Scored, result.Error)
+	return result.Error
+}
+
+// cellsOfPeriods returns the figures of a row of the validation page.
+func cellsOfPeriods(periods []backtest.Errors) string {
+	naiveWins := 0
+	for _, e := range periods {
+		if e.Naive < e.Corrected {
+			naiveWins++
+		}
+	}
+	mean := geometricMean(periods)
+	return fmt.Sprintf("| %.2f | %.2f | %.2f | %d of %d |", mean.Raw, mean.Corrected, mean.Naive, naiveWins, len(periods))
+}
+
+func geometricMean(periods []backtest.Errors) backtest.Errors {
+	mean := backtest.Errors{Raw: 1, Corrected: 1, Naive: 1}
+	weight := 1 / float64(len(periods))
+	for _, e := range periods {
+		mean.Raw *= math.Pow(e.Raw, weight)
+		mean.Corrected *= math.Pow(e.Corrected, weight)
+		mean.Naive *= math.Pow(e.Naive, weight)
+	}
+	return mean
 }
 
 func TestVenusWithQuotasHasItsRecordedWait(t *testing.T) {

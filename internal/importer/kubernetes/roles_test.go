@@ -14,12 +14,10 @@ import (
 )
 
 func TestRolesOfTheGuideAllowExactlyTheDump(t *testing.T) {
-	guide, err := os.ReadFile("../../../docs/guides/cluster.md")
+	roles, err := os.ReadFile("../../../docs/gangplan-dump.yaml")
 	check(t, err)
-	_, block, _ := strings.Cut(string(guide), "```yaml\n# gangplan-dump.yaml\n")
-	block, _, _ = strings.Cut(block, "```")
 	allowed, want := map[string][]string{}, map[string][]string{}
-	for document := range strings.SplitSeq(block, "---\n") {
+	for document := range strings.SplitSeq(string(roles), "---\n") {
 		var role rbac.Role // a ClusterRole has the same fields
 		check(t, yaml.UnmarshalStrict([]byte(document), &role))
 		for _, rule := range role.Rules {
@@ -49,6 +47,6 @@ func TestRolesOfTheGuideAllowExactlyTheDump(t *testing.T) {
 		want["get configmaps"] = append(want["get configmaps"], q.name)
 	}
 	if diff := cmp.Diff(want, allowed); diff != "" {
-		t.Errorf("docs/guides/cluster.md differs from what a dump lists:\n%s", diff)
+		t.Errorf("docs/gangplan-dump.yaml differs from what a dump lists:\n%s", diff)
 	}
 }

@@ -13,7 +13,7 @@ import (
 // A CauseKind is a row of the table by which an audit explains recorded waits.
 type CauseKind string
 
-// The kinds. docs/concepts/causes.md describes them.
+// The kinds. docs/guides/backtest.md describes them.
 const (
 	CauseLimit       CauseKind = "limit"
 	CauseOutage      CauseKind = "outage"

@@ -1,5 +1,5 @@
 // Package audit explains the recorded waits of a log without a simulation. It rebuilds the use of GPUs from the
-// recorded starts, and gives each second of each wait one cause. docs/concepts/causes.md tells users the method.
+// recorded starts, and gives each second of each wait one cause. docs/guides/backtest.md tells users the method.
 //
 // Start with causes.go, which has the table of causes. The log refutes a row, and so keeps chance from naming
 // a cause, as follows.
