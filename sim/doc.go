@@ -121,7 +121,7 @@
 //
 //   - Input: config.go and source.go describe a run. build.go, flavors.go and flavors_tas.go turn
 //     that into state, and feasible.go finds the jobs that can never run; neverfits.go and
-//     toolarge.go say why.
+//     toolarge.go say why. feedback.go lets a job arrive only after the previous one of its user.
 //   - The event loop: engine.go, event.go, eventqueue.go and dispatch.go. refusals.go passes the
 //     instants in which Kueue only refuses jobs, and end.go decides when a run is over. follow.go goes on
 //     with the jobs that its end has cut off.
@@ -137,7 +137,8 @@
 //     conditions.go holds a job until it is eligible, and cancel.go withdraws it for its user.
 //     resourcequota.go refuses pods beyond the quota of a namespace, and retries.go creates them later.
 //     restore.go places the jobs that are running at a warm start. jobpolicies.go applies their
-//     lifecycle policies, and maxtime.go a cap on their run times.
+//     lifecycle policies, and maxtime.go a cap on their run times. speeds.go converts the work that a job has left
+//     when it gets another GPU model.
 //   - Disruptions: actions.go, faults.go, restart.go and evict.go. interruptions.go books their cost.
 //     operator.go separates gangs that block each other, operators.go divides that work among
 //     namespaces, and hold.go finds one that holds GPUs for days.
@@ -145,7 +146,7 @@
 //     failures*.go files draw, and of the changes that calendar.go plans.
 //     nodestatus.go combines them for each node, spares.go replaces nodes, owners.go reserves them
 //     and quotachange.go sets quota. endless.go keeps these from prolonging a run, and
-//     availability.go measures them.
+//     availability.go measures them. service.go keeps the set of the nodes in service.
 //   - Rented nodes: rentedreview.go has the algorithm. rentedplan.go decides which nodes the waiting jobs
 //     need, rentedfit.go, rentedtopology.go and rentedgroup.go find room for their pods, rentedpool.go lists
 //     the nodes by state, and rented.go follows a node from launch to removal. rentedquota.go launches
