@@ -69,7 +69,8 @@ func TestValidationPageHasTheBacktestsOfFourWeeks(t *testing.T) {
 	wantOn("docs/validation.md", "| all "+cellsOfPeriods(all))
 
 	mean := geometricMean(all)
-	wantOn("README.md", fmt.Sprintf("On %d cuts of four weeks from those logs, they are off by %.2f, and that assumption by %.2f.", len(all), mean.Raw, mean.Naive))
+	const sentence = "On %d cuts of four weeks from those logs, the simulation is off by %.2f, and that assumption by %.2f."
+	wantOn("README.md", fmt.Sprintf(sentence, len(all), mean.Raw, mean.Naive))
 }
 
 const daysOfFourWeeks = 28
