@@ -208,6 +208,7 @@ func (r *Review) addChanges(b *answer.Brief) string {
 		b.Premises = nil
 	}
 	b.Headline = slices.Concat(b.Headline, words.Sentences[:1])
+	b.Reservations = slices.Concat(b.Reservations, words.Sentences[:1]) // no slide may show the purchase alone
 	b.Premises = slices.Concat(words.Premises, b.Premises)
 	return text.Sentence(withChanges + ", " + d.Gain())
 }

@@ -77,6 +77,9 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	if beforeChanges := b.Headline[len(b.Headline)-2]; !strings.Contains(beforeChanges, ranking.QuotasGrow) {
 		t.Errorf("headline = %q, want the premise of the size before the changes", b.Headline)
 	}
+	if changes := b.Headline[len(b.Headline)-1]; !slices.Contains(b.Reservations, changes) {
+		t.Errorf("a slide keeps %q, want %q among them", b.Reservations, changes)
+	}
 }
 
 func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
