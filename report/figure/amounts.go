@@ -185,24 +185,54 @@ func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int, x func(float64)
 		fill(c, box, layerColor.rgba())
 		c.StrokeLines(draw.LineStyle{Color: paper, Width: vg.Points(0.5)}, outline(box))
 	}
-	if m.Grouped && layer.Ranges != nil && layer.Ranges[i].Low < layer.Ranges[i].High {
-		middle := (box.Min.Y + box.Max.Y) / 2
-		box.Max.X = max(box.Max.X, x(layer.Ranges[i].High))
-		c.StrokeLine2(draw.LineStyle{Color: ink, Width: vg.Points(0.8)}, max(box.Min.X, x(layer.Ranges[i].Low)), middle, box.Max.X, middle)
+
+	label := ""
+	if layer.Texts != nil {
+		label = layer.Texts[i]
 	}
-	if layer.Texts == nil || layer.Texts[i] == "" {
-		return
-	}
-	style, at := smallStyle, vg.Point{X: box.Max.X + 3, Y: (box.Min.Y + box.Max.Y) / 2}
+	style, at := smallStyle, vg.Point{X: box.Max.X + barTextGap, Y: (box.Min.Y + box.Max.Y) / 2}
 	style.YAlign = draw.YCenter
 	room := vg.Point{X: math.MaxInt32, Y: box.Size().Y + 2}
 	if !m.Grouped {
 		style.Color, style.XAlign = textColour(layerColor.rgba()), draw.XCenter
 		at.X, room = (box.Min.X+box.Max.X)/2, box.Size()
 	}
-	if style.Width(layer.Texts[i])+3 <= room.X && 9 <= room.Y {
-		write(c, style, at, layer.Texts[i])
+	hasRoom := style.Width(label)+barTextGap <= room.X && 9 <= room.Y
+	if !hasRoom {
+		label = ""
 	}
+
+	if m.Grouped && layer.Ranges != nil && layer.Ranges[i].Low < layer.Ranges[i].High {
+		at.X = drawRange(c, box, x(layer.Ranges[i].Low), x(layer.Ranges[i].High), style.Width(label))
+	}
+	if label != "" {
+		write(c, style, at, label)
+	}
+}
+
+// barTextGap parts the text of a bar from the bar and its range.
+const barTextGap vg.Length = 3
+
+// drawRange draws a line across the end of a bar, and returns where the bar's text begins. A long line leaves a gap for that
+// text at the end of the bar, since a figure at the end of the line would read as the top of the range.
+func drawRange(c draw.Canvas, bar vg.Rectangle, low, high, textWidth vg.Length) vg.Length {
+	low, high = max(low, bar.Min.X), max(high, bar.Max.X)
+	middle := (bar.Min.Y + bar.Max.Y) / 2
+	stroke := func(from, to vg.Length) {
+		c.StrokeLine2(draw.LineStyle{Color: ink, Width: vg.Points(0.8)}, from, middle, to, middle)
+	}
+
+	const shortestRest = 15 // a shorter line behind the text would look like a dash
+	afterText := bar.Max.X + textWidth + 2*barTextGap
+	isLong := textWidth > 0 && high > afterText+shortestRest
+	if !isLong {
+		stroke(low, high)
+		return high + barTextGap
+	}
+
+	stroke(low, bar.Max.X)
+	stroke(afterText, high)
+	return bar.Max.X + barTextGap
 }
 
 func fill(c draw.Canvas, box vg.Rectangle, with color.Color) {

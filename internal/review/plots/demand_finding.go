@@ -23,19 +23,19 @@ func demandFinding(panels []figure.Panel) []answer.SlideSentence {
 		return []answer.SlideSentence{{Text: "The running and the waiting jobs together fit the cluster."}}
 	}
 
-	verb := "exceed"
-	if len(lists.GroupBy(panels, func(p figure.Panel) string { return excessOf(p).frequency() })) > 1 {
-		verb = "can exceed"
-	}
+	title := "The running and the waiting jobs together exceed the capacity " + e.frequency()
 	free := "At those times, " + percent(e.freeShare) + " of the GPUs are free"
-	if len(panels) > 1 {
-		name, _, _ := strings.Cut(worst.Title, cutOffMark)
+
+	// The first sentence that does not hold for all panels names its own.
+	name, _, _ := strings.Cut(worst.Title, cutOffMark)
+	frequencies := lists.Distinct(lists.Map(panels, func(p figure.Panel) string { return excessOf(p).frequency() }))
+	switch {
+	case len(frequencies) > 1:
+		title += " (" + name + ")"
+	case len(panels) > 1:
 		free += " (" + name + ")"
 	}
-	return []answer.SlideSentence{
-		{Text: "The running and the waiting jobs together " + verb + " the capacity " + e.frequency() + "."},
-		{Text: free + ".", Qualifies: true},
-	}
+	return []answer.SlideSentence{{Text: title + "."}, {Text: free + ".", Qualifies: true}}
 }
 
 // An excess is the intervals of a panel in which the jobs have and ask for more GPUs than there are.

@@ -74,7 +74,7 @@ type quantity struct {
 const p95Wait = "wait.p95_seconds"
 
 var (
-	idleHours = quantityOf(ranking.Idle, "idle GPU-hours", "are")
+	idleHours = quantityOf(ranking.Idle, ranking.Idle.Title, "are")
 	heldHours = quantityOf(ranking.Held, ranking.Held.Title, "are")
 	slowdowns = quantityOf(ranking.Slowdown, ranking.Slowdown.Title, "is")
 	requeued  = quantityOf(ranking.Requeues, ranking.Requeues.Title, "are")

@@ -57,6 +57,11 @@ func TestTheTitleOfTheDemandKeepsTheFreeGPUs(t *testing.T) {
 	c := drawn(t, "demand", in, Options{})
 	wantText(t, "title", c.Title, "The running and the waiting jobs together exceed the capacity at times.")
 	wantText(t, "subtitle", c.Subtitle, "At those times, 25% of the GPUs are free.")
+
+	tables.queues = queuesOf(hourNanos, []float64{0, 0, 0}, []float64{1, 1, 1}, []float64{1, 1, 1}, []float64{0, 0, 0})
+	in.Runs = append(in.Runs, Run{Label: "per-pod", Summary: in.Runs[0].Summary, Tables: tables})
+	c = drawn(t, "demand", in, Options{})
+	wantText(t, "beside a run that fits", c.Title, "The running and the waiting jobs together exceed the capacity at times (Kueue).")
 }
 
 func TestTheSlideOfAGridIsItsHeatMapUnlessAFewCurvesHaveAllCells(t *testing.T) {

@@ -23,8 +23,8 @@ const (
 	mostCaptionLetters  = 210
 )
 
-// premises are the lesser findings that are assumptions too.
-var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, plan.NoRecord}
+// premises are the lesser findings that are assumptions too, or limit for whom a headline holds.
+var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, plan.NoRecord}
 
 // A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file needs more words.
 type Slide struct {

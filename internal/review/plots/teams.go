@@ -70,7 +70,7 @@ func teamChart(rows []teamRow) *Chart {
 		figure.Panel{Title: "GPU-hours", X: figure.Axis{Max: mostHours}, Bars: hours},
 		figure.Panel{Title: "p95 wait", X: secondsAxis("", longest), Bars: waits})
 	c.Columns, c.topic = 2, onTeams
-	c.remark("No record corrects these waits.")
+	c.remark("The waits are simulated ones.")
 	c.state(teamsFinding(rows))
 	return c
 }

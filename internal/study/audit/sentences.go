@@ -95,7 +95,7 @@ func (s Summary) Shares() string {
 
 func (s Summary) parts() []Part {
 	w := s.Recorded()
-	parts := []Part{{"for nodes", w.NodesShare}, {"at the stated quotas", w.QuotaShare}}
+	parts := []Part{{"for nodes", w.NodesShare}, {"at quotas", w.QuotaShare}}
 	if s.InOrder {
 		parts[0].Words += " or behind a job that lacked them"
 	}

@@ -53,3 +53,20 @@ func TestATitleNamesWhatSetupsShareAndWhatTellsThemApart(t *testing.T) {
 		}
 	}
 }
+
+func TestTheMarkOfAPolicyAdvisesNoNetwork(t *testing.T) {
+	gangWins := func(values map[string]string) float64 {
+		return map[string]float64{"gang": 1, "per-pod": 5}[values["policy"]]
+	}
+	policies := axisOn("policy", "gang", "per-pod")
+
+	for want, other := range map[string]Axis{
+		"advised":                            axisOn("waitForPodsReady.timeout", "5m", "30m"),
+		"advised, at the headline's setting": axisOn(uplinks, "2", "4"),
+	} {
+		r := reviewOf(madeUpSweep([]Axis{policies, other}, gangWins))
+		if got := r.choiceMark(r.Setups).meaning; got != want {
+			t.Errorf("beside %s, the mark means %q, want %q", other.Name, got, want)
+		}
+	}
+}

@@ -54,7 +54,7 @@ const (
 
 // wordLegends explains them, in this order.
 var wordLegends = []struct{ word, meaning string }{
-	{overloadWord, "the jobs ask for more GPUs than there are"},
+	{overloadWord, "the jobs ask for more GPUs than their nodes or quota have"},
 	{unsureWord, "the log or its first replay does not support this size"},
 	{stoppedWord, "the timeout lets next to no gang start"},
 	{missesWord, "another target is missed, or too few seeds meet it"},
@@ -148,9 +148,13 @@ func (r *Review) choiceMark(among []*Setup) mark {
 
 	first := r.choices[0]
 	m := mark{meaning: "advised", setups: first.advised}
-	if !first.headline.HasWinner() {
+	hasConditions := slices.ContainsFunc(r.Except(first.axes...), func(d *Dimension) bool { return d.Role != ChoiceRole && len(d.Values) > 1 })
+	switch {
+	case !first.headline.HasWinner():
 		meaning := strings.TrimSpace("leads or is level " + r.withOtherSettings(first.chosen, first.axes...))
 		m = mark{meaning: meaning, setups: first.keepUp}
+	case hasConditions: // a reader would else take the size, demand or network of that cell to be advised too
+		m.meaning = "advised, at the headline's setting"
 	}
 	m.setups = lists.Filter(m.setups, func(s *Setup) bool { return !r.isPacked(s) || slices.Contains(among, s) })
 
