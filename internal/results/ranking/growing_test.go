@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -27,5 +28,18 @@ func TestTheWaitOfAGrowingQueueIsALowerBound(t *testing.T) {
 		if got := NewEffect("more", &today, &whatIf).waitIsLowerBound(); got != c.want {
 			t.Errorf("%s: lower bound = %v, want %v", c.name, got, c.want)
 		}
+	}
+}
+
+// The recorded waits correct the replay of today's queue, and say nothing about one that grows.
+func TestTheExpectedWaitOfAGrowingQueueIsALowerBound(t *testing.T) {
+	today := measuredAs("gang", 0, map[string]float64{tailWait: 10 * 3600})
+	whatIf := measuredAs("gang", 0, map[string]float64{tailWait: 20 * 3600})
+	whatIf.Runs[0].Setup = &metrics.Setup{GrowingQueue: &metrics.GrowingQueue{Load: 1.1}}
+
+	effect := NewEffect("more", &today, &whatIf)
+	effect.Before.ExpectedWait, effect.After.ExpectedWait = 8*time.Hour, 16*time.Hour
+	if !effect.waitIsLowerBound() {
+		t.Error("lower bound = false, want true")
 	}
 }
