@@ -61,6 +61,16 @@ func TestALogShowsPreemption(t *testing.T) {
 	}
 }
 
+func TestARejectionAsksOnlyForQuotasThatAreNotStated(t *testing.T) {
+	log := attemptsLog(12, logRow{"scavenge", "Preempted", 0, 0, 5}, logRow{"gpu", "Completed", 1, 5, 6}, logRow{"scavenge", "Completed", 0, 6, 12})
+	for quotas, want := range map[string]bool{"": true, noQuotas: false} {
+		s := settle(t.Context(), t, log, Options{Policy: "slurm", Quotas: quotas})
+		if s.LacksPreemption == "" || strings.Contains(s.LacksPreemption, "--quotas") != want {
+			t.Errorf("quotas %q: rejection = %q, want one that asks for --quotas = %v", quotas, s.LacksPreemption, want)
+		}
+	}
+}
+
 func TestJoiningRunsTakeTheStoredTiers(t *testing.T) {
 	stored := settle(t.Context(), t, preemptingLog, Options{})
 	joining := settle(t.Context(), t, preemptingLog, Options{Purpose: Purpose{Joins: stored.Base}})
