@@ -15,7 +15,7 @@ import (
 )
 
 func TestLimitsAreDocumented(t *testing.T) {
-	text, err := os.ReadFile("../../../docs/reference/limits.md")
+	text, err := os.ReadFile("../../../docs/performance.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ type Limit struct {
 	value  atomic.Int64 // 0 until it is set
 }
 
-// The limits. docs/reference/limits.md lists them for users.
+// The limits. docs/performance.md lists them for users.
 var (
 	Jobs = &Limit{Flag: "max-jobs", Default: 2_000_000,
 		Unit: "jobs", Scope: "in a workload, or rows in a trace"}
