@@ -79,9 +79,9 @@ func TestTheRunsBesideATrialGetItsScenarioAndCanFailIt(t *testing.T) {
 	for _, parallel := range []int{1, 2} {
 		trial := Trial{Variant: &Variant{Load: func() (*scenario.Scenario, error) { return s, nil }}, Policy: "backfill", ParallelReplays: parallel}
 		var label string
-		trial.Beside = func(own *scenario.Scenario) func(context.Context) error {
+		trial.Beside = func(_ context.Context, own *scenario.Scenario) error {
 			label = own.Policies[0].Label
-			return func(context.Context) error { return failed }
+			return failed
 		}
 		if _, _, err := EvaluatorOf(s).Evaluate(t.Context(), trial); !errors.Is(err, failed) || label != "backfill" {
 			t.Errorf("%d at once: error = %v under %q, want that of the task under backfill", parallel, err, label)
