@@ -56,6 +56,17 @@ func TestTheLargestDemandThatMeetsTheTargetIsNamed(t *testing.T) {
 	}
 }
 
+func TestAVerdictQuotesTheTargetThatIsMissed(t *testing.T) {
+	const jobs = `{jobs: [{id: a, tenant: often, gpus: 1, duration: 10m, count: 80, submitEvery: 1h},
+  {id: b, tenant: rare, gpus: 8, duration: 2h, count: 3, submit: 30h, submitEvery: 1m}]}`
+	const met, missed = "p50<=1h", "tenant.rare.wait.p95_seconds<=10m"
+
+	for _, axis := range []string{"nodes: [1, 2]", "scale.load: [1, 1.5]"} {
+		s := sweepForTarget(t, jobs, axis, met+" "+missed)
+		wantInBrief(t, verdictsOf(s)[0].Sentence, "rare")
+	}
+}
+
 func TestMadeUpJobsAreJudgedOnTheSeedsOfSize(t *testing.T) {
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h, arrivals: random}]}"
 	for axes, want := range map[string][2]int{"nodes: [2, 3]": {9, 10}, "nodes: [2, 3], seed: [1, 2, 3]": {3, 3}} {
