@@ -108,6 +108,9 @@ func TestABriefIsTheSameWithAndWithoutOut(t *testing.T) {
 		brief, spares = sameBrief(t, "plan "+input+" --policy "+policy+" --target "+target+oneOf("", " --set replays=1", " --set replays=1"))
 		keepsNodes = keepsNodes || spares && strings.Contains(brief, "buy nothing")
 		buysNodes = buysNodes || spares && strings.Contains(brief, "> Buy ")
+
+		whatIf := oneOf("--set mtbf=5d --set mttr=1d", "--set demand=1.3", "--set maxTime=8h")
+		sameBrief(t, "run "+input+" --set today=backfill "+whatIf)
 	}
 
 	if !omitsSchedulers || !advisesMove || !keepsNodes || !buysNodes {

@@ -42,3 +42,26 @@ func TestDiscardedWorkRestsOnTheLackOfCheckpoints(t *testing.T) {
 		}
 	}
 }
+
+func TestADetailOnOtherSchedulersLeavesTheDoubtOfAnEffect(t *testing.T) {
+	losing := func(r metrics.Run, gpuHours float64) metrics.Run {
+		r.Metrics = r.Metrics.With(metrics.Values{{Name: lostWork, Number: gpuHours}, {Name: submittedWork, Number: 100}})
+		r.Setup.NoCheckpoints = true
+		return r
+	}
+	for _, isWhatIf := range []bool{false, true} {
+		own := losing(fromToday("backfill", metrics.DefaultStep, 20), 30)
+		if isWhatIf {
+			before := losing(rowOf("backfill", "", "", 10), 0)
+			own.Setup.Baseline = &metrics.Baseline{Changes: []string{"failures"}, Runs: []*metrics.Run{&before}}
+		}
+		runs := []metrics.Run{losing(rowOf("per-pod", "", "", 50), 60), losing(rowOf("gang", "", "", 50), 60), losing(rowOf("gang-topology", "", "", 50), 30)}
+		runs[2].Further = []metrics.Run{own}
+
+		f := Rank(ByPolicy(runs))
+		isDetail, isDoubt := Notes(f).Has(LostFromStart), EffectIn(f).Notes().Has(LostFromStart)
+		if isDoubt != isWhatIf || isDetail == isWhatIf {
+			t.Errorf("what-if %t: the lack of checkpoints is a detail: %t, and a doubt of the effect: %t", isWhatIf, isDetail, isDoubt)
+		}
+	}
+}
