@@ -130,8 +130,11 @@ func ForPhone(wide *Chart) *figure.Chart {
 	for i, p := range c.Panels {
 		switch {
 		case p.Heat != nil:
-			c.Panels[i].Heat = new(*p.Heat)
-			c.Panels[i].Heat.Rows, c.Panels[i].Y = c.Panels[0].Heat.Rows, c.Panels[0].Y
+			if strings.Join(p.Heat.Rows, "") == "" { // excluded cells can give a panel rows of its own
+				first := wide.Panels[i-i%wide.Columns]
+				c.Panels[i].Heat = new(*p.Heat)
+				c.Panels[i].Heat.Rows, c.Panels[i].Y = first.Heat.Rows, first.Y
+			}
 		case p.Bars == nil:
 		case strings.Join(p.Bars.Categories, "") != "":
 			names = p.Bars.Categories

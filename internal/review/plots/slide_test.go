@@ -70,3 +70,16 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 		}
 	}
 }
+
+// Excluded cells can leave the panels of a grid with different rows.
+func TestAPhoneKeepsTheRowsOfEachHeatMap(t *testing.T) {
+	panel := func(rows ...string) figure.Panel { return figure.Panel{Heat: &figure.Heat{Rows: rows}} }
+	wide := fittedChart("", "", panel("1×"), panel("2×"), panel(""), panel("1×", "2×"), panel("", ""))
+	wide.Columns = 3
+
+	var rows [][]string
+	for _, p := range ForPhone(wide).Panels {
+		rows = append(rows, p.Heat.Rows)
+	}
+	wantText(t, "rows", sprint(rows), "[[1×] [2×] [1×] [1× 2×] [1× 2×]]")
+}
