@@ -4,6 +4,8 @@ import (
 	"math"
 	"slices"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestOnlyAWordThatIsWorseThanAnyNumberIsInfinite(t *testing.T) {
@@ -68,5 +70,26 @@ func TestTheMarkOfAPolicyAdvisesNoNetwork(t *testing.T) {
 		if got := r.choiceMark(r.Setups).meaning; got != want {
 			t.Errorf("beside %s, the mark means %q, want %q", other.Name, got, want)
 		}
+	}
+}
+
+// The baseline has the values of a cell on which it did not run.
+func TestATitleDoesNotNameTodaysClusterAsACell(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("policy", "gang", "per-pod"), axisOn("nodes", "9", "10")}, func(values map[string]string) float64 {
+		return map[string]float64{"gang": 1, "per-pod": 5}[values["policy"]]
+	})
+	s.Today = &Today{GPUs: 64}
+	today := &metrics.Run{Policy: reviewOf(s).Base.Label(), Metrics: s.Cells[0].Metrics}
+	s.Baseline = &Baseline{Baseline: metrics.Baseline{Runs: []*metrics.Run{today}}}
+	r := reviewOf(s)
+
+	both := append(setupsWith(r, "per-pod 10"), r.baseline)
+	got := []string{r.Apart(both[0], both), r.Apart(both[1], both)}
+	if want := []string{"under kube-scheduler (10 nodes)", "today under Kueue"}; !slices.Equal(got, want) {
+		t.Errorf("names = %q, want %q", got, want)
+	}
+
+	if contrast := r.Contrast(); len(contrast) != 2 || slices.Contains(contrast, r.baseline) {
+		t.Error("want the two policies that the headline compares, and not today's cluster")
 	}
 }

@@ -26,11 +26,12 @@ func (r *Review) Contrast() []*Setup {
 		subject = rows[len(rows)-1]
 	}
 
-	// Today's setup is the first of the rows. Without it, a choice is set against another value in the same conditions.
+	// Today's setup is the first of the rows. Unless it is a cell, a choice is set against another value in the same conditions.
 	others := lists.Filter(rows, func(s *Setup) bool { return s != subject })
-	if r.choiceLeads() && len(others) > 0 && !r.IsToday(others[0]) {
+	hasTodaysCell := len(others) > 0 && others[0] != r.baseline && r.IsToday(others[0])
+	if r.choiceLeads() && !hasTodaysCell {
 		choice := r.choices[0]
-		alike := lists.Filter(others, func(s *Setup) bool { return s.Agrees(subject, r.Except(choice.axes...)...) })
+		alike := lists.Filter(others, func(s *Setup) bool { return s != r.baseline && s.Agrees(subject, r.Except(choice.axes...)...) })
 		notAdvised := lists.Filter(alike, func(s *Setup) bool { return !slices.Contains(choice.advised, s) })
 		others = slices.Concat(notAdvised, alike, others)
 	}
@@ -41,6 +42,9 @@ func (r *Review) Contrast() []*Setup {
 func (r *Review) Apart(s *Setup, others []*Setup) string {
 	if r.IsToday(s) && !r.ComparesPolicies() {
 		return "today"
+	}
+	if s == r.baseline { // its other values are those of some cell
+		return "today under " + r.GridLabel(r.Policy(), s)
 	}
 
 	differing := lists.Filter(r.Dimensions, func(d *Dimension) bool { return r.tellsApart(d, s, others) })
@@ -66,7 +70,10 @@ func (r *Review) Apart(s *Setup, others []*Setup) string {
 
 func (r *Review) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
 	if slices.Contains(others, r.baseline) { // which only borrows the values of a cell
-		return !d.IsPolicy() && !r.MarksToday(s, d)
+		if d.IsPolicy() {
+			return r.ComparesPolicies()
+		}
+		return !r.MarksToday(s, d)
 	}
 	return slices.ContainsFunc(others, func(other *Setup) bool { return !s.Agrees(other, d) })
 }
