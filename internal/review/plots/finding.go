@@ -2,9 +2,11 @@ package plots
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -57,8 +59,11 @@ type reading struct {
 
 // words follow a verb. "Is never under Kueue" would say something else than the cell of a table does.
 func (r reading) words() string {
-	if r.text == waited(math.Inf(1)) {
+	switch isWord := !strings.ContainsFunc(r.text, unicode.IsDigit); {
+	case r.text == waited(math.Inf(1)):
 		return strings.TrimSpace("infinite "+r.where) + cmp.Or(r.verdicts(), " (some jobs never start or finish)")
+	case isWord: // such as undone or overload, which says why the cell has no figure
+		return strings.TrimSpace("unknown "+r.where) + cmp.Or(r.verdicts(), " ("+r.text+")")
 	}
 	return strings.TrimSpace(r.text+" "+r.where) + r.verdicts()
 }
@@ -69,6 +74,7 @@ type quantity struct {
 	verb    string // "" if the name may be singular or plural
 	differs func(a, b reading) bool
 	read    func(row) reading // nil for a measure of a sweep
+	figure  *ranking.Figure   // nil unless it is a side effect
 }
 
 const p95Wait = "wait.p95_seconds"
@@ -94,7 +100,19 @@ func quantityOf(f *ranking.Figure, name, verb string) quantity {
 		return reading{row: r, text: f.Text(r.Candidate), value: valueOf(f, r.Candidate), replays: f.Values(r.Candidate)}
 	}
 	differs := func(a, b reading) bool { return f.Differs(a.Candidate, b.Candidate) }
-	return quantity{name: name, verb: verb, differs: differs, read: read}
+	return quantity{name: name, verb: verb, differs: differs, read: read, figure: f}
+}
+
+// ruledOut says why the input keeps a quantity from showing among some rows, where the brief has dashes. It is nil otherwise.
+func (q quantity) ruledOut(rows []row) []answer.SlideSentence {
+	if q.figure == nil {
+		return nil
+	}
+	why, isRuledOut := q.figure.RuledOut(lists.Map(rows, func(r row) *ranking.Candidate { return r.Candidate }))
+	if !isRuledOut {
+		return nil
+	}
+	return []answer.SlideSentence{{Text: why.Fact()}}
 }
 
 func readWait(r row) reading {
@@ -113,13 +131,14 @@ type comparison struct {
 	quantity
 	readings []reading // all if they are level, and otherwise one or two
 	isLevel  bool
+	drawn    int // the number of rows, with those that have no figure to compare
 }
 
 func byValue(a, b reading) int { return cmp.Compare(a.value, b.value) }
 
 // compare keeps two readings in their order, and of more it takes the lowest and the highest. It has none unless some has a number.
 func (q quantity) compare(all []reading) comparison {
-	c := comparison{quantity: q}
+	c := comparison{quantity: q, drawn: len(all)}
 	all = lists.Filter(all, func(r reading) bool { return !math.IsNaN(r.value) })
 	if !slices.ContainsFunc(all, func(r reading) bool { return isNumber(r.value) }) {
 		return c
@@ -151,13 +170,17 @@ func (c comparison) sentences(setting string) []answer.SlideSentence {
 	lowest, highest := slices.MinFunc(c.readings, byValue), slices.MaxFunc(c.readings, byValue)
 	each := lists.Map(c.readings, reading.words)
 	rows := lists.Map(c.readings, func(r reading) row { return r.row })
+	where := whereAll(rows)
+	if isCounted := len(rows) > 2; isCounted && len(rows) < c.drawn {
+		where = fmt.Sprintf("in %d of %d setups", len(rows), c.drawn)
+	}
 
 	var clause string
 	switch {
 	case c.isLevel && lowest.text == highest.text:
-		clause = "there is no difference in the " + c.name + ": " + lowest.text + " " + whereAll(rows) + lowest.verdicts()
+		clause = "there is no difference in the " + c.name + ": " + lowest.text + " " + where + lowest.verdicts()
 	case c.isLevel && len(rows) > 2:
-		clause = "there is little difference in the " + c.name + ": " + lowest.text + " to " + highest.text + " " + whereAll(rows) + lowest.verdicts()
+		clause = "there is little difference in the " + c.name + ": " + lowest.text + " to " + highest.text + " " + where + lowest.verdicts()
 	case c.isLevel:
 		clause = "there is little difference in the " + c.name + ": " + strings.Join(each, ", and ")
 	case c.verb == "":
@@ -200,6 +223,11 @@ func (q quantity) among(rows []row) []answer.SlideSentence {
 
 // compareSetups is among for a measure of a sweep. It begins with the values that the named setups share.
 func compareSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup) []answer.SlideSentence {
+	rows := lists.Map(setups, func(s *sweep.Setup) row { return row{Candidate: &s.Candidate} })
+	if why := quantitiesByTitle[m.Title].ruledOut(rows); why != nil {
+		return why
+	}
+
 	c, named := comparisonOfSetups(r, m, setups)
 	if named == nil {
 		return nil
@@ -219,6 +247,7 @@ func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup
 	}
 
 	// Among many, a setup that leaves work undone is not the best, and a word is no extreme.
+	drawn := len(setups)
 	isSound := func(s *sweep.Setup) bool { return s.Fault == "" && isNumber(r.GridValue(m, s)) }
 	if sound := lists.Filter(setups, isSound); len(setups) > 2 && len(sound) > 1 {
 		setups = sound
@@ -233,6 +262,7 @@ func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup
 		}
 		return own
 	}))
+	c.drawn = drawn
 
 	// A name needs no more than tells these setups apart.
 	named = lists.Map(c.readings, func(own reading) *sweep.Setup { return setupOf[own.Candidate] })

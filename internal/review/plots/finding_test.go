@@ -102,3 +102,16 @@ func TestTheKindsOfASweepDrawTheFigureOfTheAnswer(t *testing.T) {
 		t.Error("want the headline as the title of its own figure, and of no other")
 	}
 }
+
+func TestATitleDoesNotTakeAWordForAFigure(t *testing.T) {
+	under := func(name string) row { return row{&ranking.Candidate{Name: name}, "under " + name} }
+	c := requeued.compare([]reading{{row: under("a"), text: "undone", value: math.Inf(1)}, {row: under("b"), text: "3", value: 3}})
+	wantText(t, "title", c.sentences("")[0].Text, "The requeues are unknown under a (undone), against 3 under b.")
+}
+
+func TestALevelFigureIsNotClaimedForSetupsThatLackIt(t *testing.T) {
+	neverAtFirst := func(at []int) float64 { return []float64{math.Inf(1), 60, 60, 60}[at[0]] }
+	in := sweepOf(p95Wait, neverAtFirst, numbers("nodes", "", 1, 2, 3, 4))
+	c := drawn(t, "sweep-curve", in, Options{Metric: p95Wait})
+	wantText(t, "title", c.Title, "There is no difference in the p95 wait: 1.0m in 3 of 4 setups.")
+}

@@ -139,6 +139,11 @@ func (set *runSet) chartOfTables(title, caption string) *Chart {
 
 // compare gives such a chart the means of the answer as its finding, and says so.
 func (set *runSet) compare(c *Chart, q quantity) {
+	if why := q.ruledOut(set.rows()); why != nil {
+		c.finding = why
+		return
+	}
+
 	c.finding = q.among(set.rows())
 	hasMeans := replays(set.Runs) > 1 || len(set.rows()) < len(set.Runs)
 	if c.finding != nil && hasMeans {
