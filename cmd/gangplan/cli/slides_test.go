@@ -2,6 +2,7 @@ package cli
 
 import (
 	"io"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -163,6 +164,40 @@ func TestFoldersOfEveryReleaseMakeADeck(t *testing.T) {
 		}
 		if err := figure.WritePDF(io.Discard, pages[0], pages[1:]...); err != nil || pages[len(pages)-1].Table == nil {
 			t.Errorf("%s: the deck does not end with a table: %v", folder, err)
+		}
+	}
+}
+
+// The runs do not store this caveat, which is a warning of their scenario.
+func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
+	const caveat = "The jobs' queues have no quotas here."
+	t.Chdir(t.TempDir())
+	log := "id,queue,submit_seconds,duration_seconds,gpus\n1,a,0,3600,8\n2,b,60,3600,8\n3,a,7200,3600,8\n"
+	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	gangplan(t, exitOK, words("run jobs.csv --nodes 1x8 --policy per-pod,gang --replays 1 --out runs")...)
+
+	pages, err := pagesOf(t, plots.ReviewKind, "runs")
+	if err != nil {
+		t.Fatal(err)
+	}
+	notes := pages[len(pages)-1].Table.Notes
+	if !slices.ContainsFunc(notes, func(n figure.Note) bool { return n.Text == caveat }) {
+		t.Errorf("last page = %q, want %q on it", notes, caveat)
+	}
+}
+
+func TestATitleQuotesNoFigureThatTheInputRulesOut(t *testing.T) {
+	const site = "docs/guides/log.csv --nodes 4x8 --policy gang --replays 1"
+	t.Chdir(scratchCheckout(t))
+	gangplan(t, exitOK, words("run "+site+" --out runs")...)
+	gangplan(t, exitOK, words("sweep "+site+" --vary nodes=4,5 --plots=false --out sweep")...)
+
+	for _, plot := range []string{"runs --kind slowdown-cdf", "sweep --kind sweep-curve --metric slowdown"} {
+		svg, _ := gangplan(t, exitOK, words("plot "+plot+" -o - --format svg")...)
+		if want := "With one rack, no uplink can slow a job."; !strings.Contains(svg, want) {
+			t.Errorf("plot %s lacks %q", plot, want)
 		}
 	}
 }
