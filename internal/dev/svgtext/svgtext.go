@@ -1,4 +1,3 @@
-// Package svgtext measures the texts of an SVG that package figure has written, so that tests can check what a reader sees.
 package svgtext
 
 import (
@@ -112,7 +111,7 @@ func (e element) measure(scale float64) (Text, error) {
 	width := face.Width(e.Words).Points()
 	t.Left = e.X*scale - shareLeftOfAnchor[e.Anchor]*width
 	t.Right = t.Left + width
-	t.Top = t.Bottom + capitalHeight*t.Points
+	t.Top = t.Bottom + float64(capitalHeight*t.Points)
 	return t, nil
 }
 
