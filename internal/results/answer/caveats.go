@@ -14,7 +14,7 @@ const mostCaveats = 3
 
 // caveats returns the findings that the other parts of a screen do not state. It never omits one that stops or could reverse the
 // answer, or that fails --strict.
-func (a *Answer) caveats(word func(notice.Note) string) (shown []string, omitted int) {
+func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string) {
 	// That fair share was not tried changes no figure, and so is left to the long formats.
 	notes := a.unstated().Where(func(n notice.Note) bool { return n.Text != notice.FairShareSeemsOn })
 
@@ -31,7 +31,7 @@ func (a *Answer) caveats(word func(notice.Note) string) (shown []string, omitted
 
 	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(major, word), strict))
 	room := min(len(others), max(0, mostCaveats-len(shown)))
-	return append(shown, others[:room]...), len(others) - room
+	return append(shown, others[:room]...), others[room:]
 }
 
 // unstated leaves out the findings that the headline or a labelled line has.

@@ -15,7 +15,7 @@ type Slide struct {
 
 	// Doubts hold for every figure of the answer: a finding that stops it, and a replay that does not match its log well.
 	Doubts []string
-	// Caveats could reverse the headline. AllCaveats also has the lesser ones of the screen.
+	// Caveats could reverse the headline. AllCaveats also has the lesser ones, even those for which a screen has no room.
 	Caveats, AllCaveats []string
 	// Guesses are clauses on what was found in the log or assumed.
 	Guesses []string
@@ -26,6 +26,9 @@ type SlideSentence struct {
 	Text      string
 	Qualifies bool
 }
+
+// objectionOpening begins a sentence on those for whom the headline does not hold. A stored answer keeps only the words of that.
+const objectionOpening = "But "
 
 // goodMatch is the Match of a LogCheck that needs no remark.
 const goodMatch = "good"
@@ -40,7 +43,9 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	qualifying := SentencesOf(slices.Concat(warnings, a.Brief.Reservations)...)
 	for i, sentence := range SentencesOf(screen.Headline...) {
 		isReason := i == 1 && a.Lead() == StopLeads
-		qualifies := isReason || strings.HasPrefix(sentence, premiseOpening) || slices.Contains(qualifying, sentence)
+		isPremise := strings.HasPrefix(sentence, premiseOpening)
+		isObjection := strings.HasPrefix(sentence, objectionOpening)
+		qualifies := isReason || isPremise || isObjection || slices.Contains(qualifying, sentence)
 		s.Headline = append(s.Headline, SlideSentence{sentence, qualifies})
 	}
 
@@ -57,7 +62,8 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
 	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
 	s.Caveats = lists.Map(major.Screen(Page).Caveats, withoutFlagClause)
-	s.AllCaveats = lists.Distinct(slices.Concat(s.Caveats, lists.Map(screen.Caveats, withoutFlagClause)))
+	lesser := lists.Map(slices.Concat(screen.Caveats, screen.omittedCaveats), withoutFlagClause)
+	s.AllCaveats = lists.Distinct(slices.Concat(s.Caveats, lesser))
 
 	// 4. What the log suggests is a guess too.
 	for _, line := range screen.Lines {

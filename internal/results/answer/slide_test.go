@@ -30,6 +30,23 @@ func TestASlideKnowsWhichSentencesQualifyTheTitle(t *testing.T) {
 	}
 }
 
+func TestAnObjectionQualifiesTheTitle(t *testing.T) {
+	a := &Answer{Brief: &Brief{Headline: []string{"Buy 2 nodes.", "But the large jobs still wait."}}}
+	if got := a.Slide().Headline; !got[1].Qualifies {
+		t.Errorf("headline = %v, want a second sentence that qualifies the first", got)
+	}
+}
+
+func TestADeckHasTheCaveatsForWhichAScreenHasNoRoom(t *testing.T) {
+	a := &Answer{Brief: &Brief{Headline: []string{"Buy."}}}
+	for _, code := range []notice.Code{"first", "second", "third", "fourth"} {
+		a.Findings = append(a.Findings, notice.Warning(code, "This is the %s caveat.", code))
+	}
+	if got := a.Slide().AllCaveats; len(got) != len(a.Findings) {
+		t.Errorf("caveats = %q, want all %d", got, len(a.Findings))
+	}
+}
+
 func TestOnlyAGoodMatchIsNoDoubt(t *testing.T) {
 	for match, want := range map[string]int{"good": 0, "fair": 1, "poor": 1} {
 		a := &Answer{Brief: &Brief{Headline: []string{"Buy."}, Check: &metrics.LogCheck{Match: match}}}

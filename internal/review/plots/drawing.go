@@ -182,7 +182,7 @@ func setBasisOfSweep(c *Chart, r *sweep.Review, m *sweep.Measure) {
 	switch {
 	case r.IsOfFirstReplay(m):
 		c.showsFirstOf(len(r.Base.Runs[0].Replays))
-	case m.Estimated != "" && !m.IsReal:
+	case m.IsMedian:
 		c.setBasis("Each value is the median over the seeds.")
 	case m.Estimated != "": // its range is not that of the replays
 		plain := &Chart{}

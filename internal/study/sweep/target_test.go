@@ -67,6 +67,16 @@ func TestAVerdictQuotesTheTargetThatIsMissed(t *testing.T) {
 	}
 }
 
+func TestOnlyAnEstimateOfSeveralSeedsIsAMedian(t *testing.T) {
+	for arrivals, want := range map[string]bool{"": false, ", arrivals: random": true} {
+		workload := "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h" + arrivals + "}]}"
+		s := sweepForTarget(t, workload, "nodes: [2, 3]", "p95<=30m")
+		if got := s.Review(s.cells()).sizeMeasure().IsMedian; got != want {
+			t.Errorf("%s: median = %v, want %v", workload, got, want)
+		}
+	}
+}
+
 func TestMadeUpJobsAreJudgedOnTheSeedsOfSize(t *testing.T) {
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h, arrivals: random}]}"
 	for axes, want := range map[string][2]int{"nodes: [2, 3]": {9, 10}, "nodes: [2, 3], seed: [1, 2, 3]": {3, 3}} {
