@@ -31,6 +31,9 @@ func (l *overrider) findModelQuota(steps []step) []step {
 	if !isOfQueue {
 		return steps
 	}
+	if found, isFlavors := l.findOnlyFlavor(steps); isFlavors {
+		return found
+	}
 
 	// 1. A queue of that very name wins.
 	wanted, queues := steps[1].Name, entriesOf(l.File.root, "queues")
@@ -57,6 +60,26 @@ func (l *overrider) findModelQuota(steps []step) []step {
 	expected := lists.Map(all, func(q modelQuota) string { return q.team + "/" + q.model })
 	l.failPath("%s names no single quota: expected one of %s", decode.Quote(wanted), text.ListAndHint(wanted, expected))
 	return nil
+}
+
+// findOnlyFlavor spells out queues[NAME].quota.gpu for a queue that has its GPU quota in resourceGroups. isFlavors is false for any
+// other path, and found is nil after an error.
+func (l *overrider) findOnlyFlavor(steps []step) (found []step, isFlavors bool) {
+	if len(steps) != 4 || steps[2].Name != "quota" || steps[3].Name != "gpu" {
+		return nil, false
+	}
+	isOfFlavor := func(q modelQuota) bool { return q.team == steps[1].Name && len(q.steps) > 1 }
+	own := lists.Filter(l.modelQuotas(entriesOf(l.File.root, "queues")), isOfFlavor)
+
+	switch len(own) {
+	case 0:
+		return nil, false
+	case 1:
+		return slices.Concat(steps[:1], own[0].steps, steps[2:]), true
+	}
+	expected := lists.Map(own, func(q modelQuota) string { return q.team + "/" + q.model })
+	l.failPath("%s has a GPU quota in several flavors: expected one of %s", decode.Quote(steps[1].Name), strings.Join(expected, ", "))
+	return nil, true
 }
 
 // modelQuotas lists the queues for one model, and the flavors of the other queues.
