@@ -33,10 +33,26 @@ func (f *inputFlags) askForInput(cmd *cobra.Command, a *answer.Answer) {
 	if f.needsDump(a) {
 		a.Brief.Next = f.dumpCommand
 	}
+	if next := f.withSharedLimit(cmd, a); next != nil {
+		a.Brief.Next = next
+	}
 	if lacksQueues(a) {
 		a.Brief.Next = withQueueColumn(cmd)
 	}
 	f.askForUnit(cmd, a)
+}
+
+// withSharedLimit repeats a command with the limit on all jobs that its log suggests. It is nil unless the answer leads with the
+// waiting that this would explain, and the user has said nothing about quotas.
+func (f *inputFlags) withSharedLimit(cmd *cobra.Command, a *answer.Answer) []string {
+	check := a.Brief.Check
+	if check == nil || check.SharedLimit == "" || !f.isLogAlone() || f.quotas != "" {
+		return nil
+	}
+	if !check.LacksWaiting && !a.Brief.IsRefusal {
+		return nil
+	}
+	return again(cmd, "--quotas", check.SharedLimit)
 }
 
 // lacksQueues reports whether an answer is stopped because its log names no queues of its dump. Any other command would stop too.

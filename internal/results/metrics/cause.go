@@ -151,6 +151,9 @@ func (o *RecordedOutages) wording() (words, remedy string) {
 
 func (c *Ceiling) wording() (words, remedy string) {
 	words = "while at most " + text.Number(c.GPUs, 0) + " GPUs ran "
+	if !c.IsTemporary {
+		return words + "(" + c.period() + ")", "look for a limit on all jobs, for drained or reserved nodes, or for jobs that the log lacks"
+	}
 	if !c.EndsWithGrowth {
 		return words + "(" + c.period() + ")", "look for drained or reserved nodes, or for jobs that the log lacks"
 	}

@@ -85,7 +85,7 @@ func TestAStatedQuotaExplainsNodesThatNeverRan(t *testing.T) {
 	for job := range 2 * 10 {
 		log += fmt.Sprintf("%d,2,8,%d,a\n", 24*(job/2), 7200*(job%2))
 	}
-	if s := onFortyNodes(t, log, oneNodeOfQuota); !Audit(s).WastesGPUs() || LacksMainCause(s) {
+	if s := onFortyNodes(t, log, oneNodeOfQuota); Audit(s).QuotaShare < 0.99 || LacksMainCause(s) {
 		t.Errorf("%+v", Audit(s).Recorded())
 	}
 }
