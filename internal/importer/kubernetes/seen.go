@@ -48,6 +48,9 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 	seen.KueueAPI = path.Base(d.Queues[0].APIVersion)
 	for i := range d.Queues {
 		q := seenQueue(&d.Queues[i])
+		if quotasMayRise(s) {
+			placeGPUQuotas(&q, &d.Queues[i], s.GPUResource)
+		}
 		q.NeverFit = neverFit[q.Name]
 		q.WithoutRequests = withoutRequests[q.Name]
 		seen.ClusterQueues = append(seen.ClusterQueues, q)
@@ -98,6 +101,25 @@ func seenQueue(c *kube.Item[kube.ClusterQueue]) file.SeenQueue {
 		q.ResourceGroups = append(q.ResourceGroups, group)
 	}
 	return q
+}
+
+// quotasMayRise reports whether some GPUs have no quota, so that advice may raise the quotas.
+func quotasMayRise(s *scenario.Scenario) bool {
+	total, _ := scenario.TotalGPUQuota(s.Config)
+	return total < s.OwnedGPUs()
+}
+
+// placeGPUQuotas records where each flavor of a ClusterQueue lists the GPUs, since a patch addresses a resource by its position.
+func placeGPUQuotas(seen *file.SeenQueue, c *kube.Item[kube.ClusterQueue], gpuResource string) {
+	for g, group := range c.T.Spec.ResourceGroups {
+		for f, flavor := range group.Flavors {
+			for position, resource := range flavor.Resources {
+				if resource.Name == cmp.Or(gpuResource, topology.GPU.String()) {
+					seen.ResourceGroups[g].Flavors[f].GPUPosition = &position
+				}
+			}
+		}
+	}
 }
 
 func (im *importer) seenConfiguration(c *kube.Item[kube.Configuration]) *file.SeenConfiguration {

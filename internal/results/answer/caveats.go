@@ -18,9 +18,10 @@ func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string
 	// That fair share was not tried changes no figure, and so is left to the long formats.
 	notes := a.unstated().Where(func(n notice.Note) bool { return n.Text != notice.FairShareSeemsOn })
 
-	// Unknown quotas stop a plan, so the answers that lead up to one keep them too.
-	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(notice.QueuesPooled))
-	minor := notes.OfWeight(notice.MayChange).Without(notice.QueuesPooled)
+	// Unknown quotas stop a plan, so the answers that lead up to one keep them too. Every size keeps what its log cannot show.
+	kept := []notice.Code{notice.QueuesPooled, notice.NoRecord, notice.FitsLoggedJobs}
+	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(kept...))
+	minor := notes.OfWeight(notice.MayChange).Without(kept...)
 	if a.Brief.ExplainsIgnored != nil {
 		minor = minor.WithoutIgnored(a.Brief.ExplainsIgnored)
 	}

@@ -161,7 +161,7 @@ func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
 func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {
 	a := &answer.Answer{
 		Brief:    &answer.Brief{Headline: []string{"Buy 2."}},
-		Findings: notice.Findings{notice.Warning(plan.NoRecord, "Unchecked.").Weighing(notice.MayChange)},
+		Findings: notice.Findings{notice.Warning(notice.NoRecord, "Unchecked.").Weighing(notice.MayChange)},
 	}
 	wantText(t, "caption", Slide{Chart: fittedChart("Waits", ""), Answer: a, IsFirst: true}.Alone().Caption, "Unchecked.")
 }

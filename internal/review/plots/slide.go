@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -24,7 +23,7 @@ const (
 )
 
 // premises are the lesser findings that are assumptions too, or limit for whom a headline holds.
-var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, plan.NoRecord}
+var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, notice.NoRecord}
 
 // A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file needs more words.
 type Slide struct {

@@ -67,6 +67,8 @@ type SeenGroup struct {
 type SeenFlavor struct {
 	Name   string      `yaml:"name,required,short"`
 	Limits []SeenLimit `yaml:"limits"`
+	// of the GPUs among its resources, from 0; only if the quotas are below the cluster's GPUs
+	GPUPosition *int `yaml:"gpuPosition" json:"-"`
 }
 
 // SeenLimit is a resource with a limit, as the object writes it.

@@ -18,6 +18,7 @@ var actions = map[string]string{
 	"backfill-window": "widen the backfill window",
 	"fair-share":      "change the fair-share setting",
 	"borrowing":       "let the queues borrow",
+	"quotas":          "raise the quotas to cover the cluster",
 	"user-limits":     "raise the limits per user",
 	"reclaim":         "let queues reclaim what they lend",
 	"timeout":         "shorten the timeout for incomplete jobs",

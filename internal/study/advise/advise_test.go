@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -191,6 +192,9 @@ waitForPodsReady: {timeout: 10m}
 			today, err := new(setup).with(q.resolve, onlyPolicy(&given.Policies[i]))
 			if err != nil {
 				t.Fatal(err)
+			}
+			if gap := size.QuotaGapOf(today.Scenario); gap != nil && gap.Raises != nil {
+				today.quotaGap = gap
 			}
 			for _, name := range Names() {
 				st, err := q.apply(name, today)

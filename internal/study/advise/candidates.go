@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // A candidate is a change that an administrator can make to some schedulers.
@@ -69,6 +70,8 @@ var candidates = []candidate{
 	{"borrowing", yunikorn, nil, borrowWithYuniKorn},
 	{"borrowing", backfill, nil, shareQueueLimits},
 	{"borrowing", slurm, nil, removeGroupLimits},
+
+	{metrics.QuotasChange, slices.Concat(mayGetKueue, volcano, yunikorn, backfill, slurm), nil, raiseQuotas},
 
 	{"user-limits", slurm, nil, doubleUserLimits},
 

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/kustomize"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -108,6 +109,9 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 		"{name: b, resources: {guaranteed: {nvidia.com/gpu: 16}}, properties: {preemption.policy: fence}}]"
 	const tree = "[{name: root, queues: [{name: lab, resources: {max: {nvidia.com/gpu: 24}}, queues: " + leaves + "}]}]"
 
+	capped := ofVolcano(gang, "")
+	capped.capabilities = map[string]object{"a": {"nvidia.com/gpu": 16}, "b": {"nvidia.com/gpu": 8}}
+
 	// No dump shows YuniKorn's environment, and no import is advised locality, so these two write no configuration.
 	untestable := []string{"yunikorn strategy", "volcano locality"}
 	tested := slices.Clone(untestable)
@@ -116,15 +120,17 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 		changes string // a plus joins those of one advice
 	}{
 		{ofVolcano(gang, ""), "packing strategy borrowing reclaim packing+reclaim borrowing+strategy+packing"},
+		{capped, "quotas packing+quotas"},
 		{ofVolcano("", "{name: binpack}"), "gang-admission packing gang-admission+packing packing+gang-admission"},
 		{ofVolcano(gang, "{name: binpack, enableNodeOrder: false, arguments: {binpack.weight: 1, binpack.cpu: 3, binpack.resources: rdma/hca}}"), "packing"},
 		{ofYuniKorn("name: default", leaves, true), "packing borrowing reclaim timeout packing+reclaim+timeout"},
 		{ofYuniKorn("name: default", leaves, false), "gang-admission gang-admission+timeout"},
-		{ofYuniKorn("name: p, preemption: {enabled: false}, nodesortpolicy: {resourceweights: {vcore: 2}}", tree, true), "packing borrowing reclaim"},
+		{ofYuniKorn("name: p, preemption: {enabled: false}, nodesortpolicy: {resourceweights: {vcore: 2}}", tree, true), "packing borrowing reclaim quotas packing+quotas"},
 		{ofYuniKorn("name: default, nodesortpolicy: {type: fair, resourceweights: {nvidia.com/gpu: 1}}", leaves, true), "packing"},
 		{ofYuniKorn("name: default, nodesortpolicy: {resourceweights: {rdma/hca: 1}}", "[{name: root}]", true), "packing"},
 	} {
 		site := c.imported(t)
+		site.today.quotaGap = size.QuotaGapOf(site.today.Scenario)
 		for changes := range strings.FieldsSeq(c.changes) {
 			names := strings.Split(changes, "+")
 			tested = append(tested, c.policy+" "+changes)

@@ -20,7 +20,7 @@
 //     nativegang.go, kueue.go, volcano.go, yunikorn.go, slurm.go and backfill.go. kueue_timeout.go, kueue_topology.go
 //     and slurm_users.go have single levers, and kueue_podrules.go finds the jobs that topology would stall.
 //   - Shared quota: queues.go lets the queues borrow, bans.go keeps the limits that are bans, and limits.go reads
-//     those of Volcano, YuniKorn and backfill.
+//     those of Volcano, YuniKorn and backfill. quotas.go raises the quotas to cover the cluster.
 //   - Applying the advice: kueue_script.go writes Kueue's script, and instructions.go the commands for the others.
 //     configfiles.go and rewrites.go edit whole configurations, kustomize.go makes a component for git, and stored.go
 //     saves the files.

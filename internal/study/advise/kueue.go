@@ -187,7 +187,8 @@ func borrowWithKueue(s *setup) *edit {
 		}
 		for _, q := range seen.ClusterQueues {
 			if limits := s.limitsToLift(q); len(limits) > 0 {
-				p.Object(kueuescript.ClusterQueue, seen.KueueAPI, q.Name).Limits = limits
+				queue := p.Object(kueuescript.ClusterQueue, seen.KueueAPI, q.Name)
+				queue.Limits = append(queue.Limits, limits...)
 			}
 		}
 	}

@@ -31,6 +31,12 @@ func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
 	case len(seen.ClusterQueues) != len(a.advised.file.Queues) || slices.ContainsFunc(a.advised.file.Queues, isUnseen):
 		return nil, "The queues of this scenario are not those that the import saw, so the advice is in words. For a script, " + importAdvice
 	}
+
+	edits = lists.Filter(edits, func(e *edit) bool { return e.patch != nil })
+	if edits == nil {
+		return nil, "This scenario does not record where the ClusterQueues have their GPU quotas, so the advice is in words. For a script, " + importAdvice
+	}
+
 	plan = &kueuescript.Plan{ClusterUID: seen.ClusterUID}
 	for _, e := range edits {
 		e.patch(plan, seen)

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -25,6 +26,8 @@ type setup struct {
 
 	// hadResourceQuotas says that today's setup has them. A real cluster keeps them until somebody lifts them.
 	hadResourceQuotas bool
+	// quotaGap is that of today's setup, so that the same quotas are raised whatever else changes. It may be nil; see helpfulGap.
+	quotaGap *size.QuotaGap
 }
 
 func (s *setup) policy() *scenario.PolicyChoice { return &s.Policies[0] }
@@ -47,7 +50,7 @@ type edit struct {
 	lines, undoLines []lines
 
 	// patch adds a change of Kueue to the script of a cluster that an import has seen. Only installing
-	// Kueue, and a setting of jobs that no import is advised, have none.
+	// Kueue, a setting of jobs that no import is advised, and quotas whose place the import lacks, have none.
 	patch         func(p *kueuescript.Plan, seen *file.Seen)
 	installsKueue bool
 	// expectsNoPreemption says that the edit evicts no job only as long as no queue preempts.
@@ -153,7 +156,7 @@ func (s *setup) with(resolve resolver, sets []setting) (*setup, error) {
 	}
 	resolved, f, err := resolve(overrides)
 	hasResourceQuotas := s.Scenario != nil && s.HasResourceQuotas(s.policy()) // the first setup is made from an empty one
-	return &setup{resolved, f, overrides, key, s.hadResourceQuotas || hasResourceQuotas}, err
+	return &setup{resolved, f, overrides, key, s.hadResourceQuotas || hasResourceQuotas, s.quotaGap}, err
 }
 
 // onlyPolicy leaves a scenario nothing but a policy, which is then policies[0] and today's.

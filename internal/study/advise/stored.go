@@ -27,12 +27,13 @@ const (
 	kueueUndoFile       = kueuescript.UndoFile
 	kubeSchedulerFile   = "kube-scheduler.yaml"
 	secondSchedulerFile = "kube-scheduler-second.yaml"
+	resourceQuotaFile   = "kubernetes-quotas.txt"
 	volcanoFile         = "volcano-changes.txt"
 	yunikornFile        = "yunikorn-changes.txt"
 	slurmFile           = "slurm-changes.txt"
 )
 
-var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, volcanoFile, yunikornFile, slurmFile,
+var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, resourceQuotaFile, volcanoFile, yunikornFile, slurmFile,
 	volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old, helmCheckFile,
 	componentFile, newObjectsFile, secondComponentFile}
 

@@ -43,13 +43,17 @@ func (p *Plan) PatchObjects(c *kustomize.Component) {
 		if len(fields) > 0 {
 			add("", nested(fields))
 		}
-		var removals []operation
+		var operations []operation
 		for _, l := range o.Limits {
 			tests, path := l.locate()
-			removals = append(append(removals, tests...), operation{Op: "remove", Path: path})
+			change := operation{Op: "remove", Path: path}
+			if l.To != "" {
+				change = operation{"replace", path, Text(l.To)}
+			}
+			operations = append(append(operations, tests...), change)
 		}
-		if removals != nil {
-			add("", encode(removals))
+		if operations != nil {
+			add("", encode(operations))
 		}
 	}
 }

@@ -59,7 +59,7 @@ type Object struct {
 	version, name string
 
 	Fields []Field
-	Limits []Limit // of a ClusterQueue, which the script removes
+	Limits []Limit // of a ClusterQueue
 
 	New       bool // the script creates it with the Fields, and the undo deletes it
 	Permanent bool // the undo leaves it as it is
@@ -73,11 +73,12 @@ type Field struct {
 	Default Value
 }
 
-// A Limit is a borrowingLimit or lendingLimit.
+// A Limit is the change of a nominalQuota, borrowingLimit or lendingLimit.
 type Limit struct {
 	Group, Flavor, Resource  int // positions in their lists
 	FlavorName, ResourceName string
 	Key, Quantity            string
+	To                       string // the new quantity; "" removes the limit
 }
 
 // Configuration is a change of Kueue's configuration, which takes a restart of its manager.

@@ -39,21 +39,29 @@ func (f Field) reading() reading {
 // readingOfLimits finds each limit by the names of its flavor and resource. Kueue rewrites all quantities
 // of an object in their canonical form, such as 0 for 0Gi, which a dump of manifests does not show.
 func readingOfLimits(limits []Limit) reading {
-	var templates, given, canonical, removed []string
+	var templates, before, after []string
 	for _, l := range limits {
-		label := l.FlavorName + "/" + l.ResourceName + ":" + l.Key + "="
-		rewritten := l.Quantity
-		if parsed, err := resource.ParseQuantity(l.Quantity); err == nil {
-			rewritten = parsed.String()
-		}
 		templates = append(templates, fmt.Sprintf(`%s{.spec.resourceGroups[*].flavors[?(@.name=="%s")].resources[?(@.name=="%s")].%s}`,
-			label, l.FlavorName, l.ResourceName, l.Key))
-		given = append(given, label+l.Quantity)
-		canonical = append(canonical, label+rewritten)
-		removed = append(removed, label)
+			l.label(), l.FlavorName, l.ResourceName, l.Key))
+		before = append(before, l.Quantity)
+		after = append(after, l.To)
 	}
-	from := slices.Compact([]string{strings.Join(given, " "), strings.Join(canonical, " ")})
-	return reading{strings.Join(templates, " "), from, []string{strings.Join(removed, " ")}}
+	return reading{strings.Join(templates, " "), textsOf(limits, before), textsOf(limits, after)}
+}
+
+func (l Limit) label() string { return l.FlavorName + "/" + l.ResourceName + ":" + l.Key + "=" }
+
+// textsOf returns what the template of some limits prints for their quantities, as those are given and in their canonical form.
+func textsOf(limits []Limit, quantities []string) []string {
+	var given, canonical []string
+	for i, quantity := range quantities {
+		given = append(given, limits[i].label()+quantity)
+		if parsed, err := resource.ParseQuantity(quantity); err == nil {
+			quantity = parsed.String()
+		}
+		canonical = append(canonical, limits[i].label()+quantity)
+	}
+	return slices.Compact([]string{strings.Join(given, " "), strings.Join(canonical, " ")})
 }
 
 // states returns the template that reads some fields and limits, and the lines that it may print before
@@ -168,7 +176,7 @@ func (o *Object) jsonPatch(undo bool) Value {
 		patch = append(patch, replace("/"+strings.Join(f.Path, "/"), f.From, f.To)...)
 	}
 	for _, l := range o.Limits {
-		from, to := Text(l.Quantity), Absent
+		from, to := Text(l.Quantity), Text(l.To)
 		if undo {
 			from, to = to, from
 		}

@@ -79,6 +79,16 @@ func (r *Record) Note() notice.Note {
 // MonthsDiffer qualifies a corrected wait. docs/validation.md has the evidence.
 const MonthsDiffer = "Another month's waits often differ from these by a factor of two or more."
 
+// BusierMonthNote goes with every size that is found for a log. The range of a wait is the doubt about those jobs, and no forecast.
+func BusierMonthNote() notice.Note {
+	return notice.Warning(notice.FitsLoggedJobs, "These sizes fit the jobs of this log, and a busier month needs more nodes.")
+}
+
+// UncheckedNote says that a log has no recorded waits.
+func UncheckedNote() notice.Note {
+	return notice.Warning(notice.NoRecord, "The log has no start times, so these waits are unchecked.")
+}
+
 // Cause says why the recorded jobs waited, for an answer whose simulated waits are too short.
 func (r *Record) Cause() notice.Note {
 	var found audit.Summary

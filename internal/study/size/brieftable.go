@@ -17,6 +17,12 @@ import (
 // NeededRow labels the smallest size that meets the targets.
 const NeededRow = "needed"
 
+// These label the rows of an answer that raises the quotas first.
+const (
+	raisedRow = "quotas raised, needed"
+	otherwise = "otherwise"
+)
+
 // notAsLogged is the verdict on a size of which Point.OnlyFirstMisses holds.
 const notAsLogged = "not in replay 1"
 
@@ -71,7 +77,21 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 			delete(roles, name)
 		}
 	}
+	if f.raisesFirst() {
+		return f.withRaisedRow(rows)
+	}
 	return rows
+}
+
+// withRaisedRow puts the choice after today's row, and marks the sizes of the later rows as those without it.
+func (f *PolicyResult) withRaisedRow(rows []markedPoint) []markedPoint {
+	rows = lists.Filter(rows, func(p markedPoint) bool { return p.Nodes() >= f.Today.Nodes })
+	for i := range rows[1:] {
+		if row := &rows[i+1]; row.roles != nil {
+			row.roles = []string{otherwise + " " + strings.Join(row.roles, ", ")}
+		}
+	}
+	return slices.Insert(rows, 1, markedPoint{f.Choice.point, []string{raisedRow}})
 }
 
 func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
@@ -131,6 +151,9 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 		g.Rows = append(g.Rows, row)
 
 		isAnswer := f.sufficient != nil && f.Refusal == nil && slices.Equal(p.Values, f.sufficient.Values)
+		if f.raisesFirst() {
+			isAnswer = p.Point == f.Choice.point
+		}
 		tableprint.RecommendLastIf(&g, isAnswer)
 	}
 	return g

@@ -26,6 +26,8 @@
 //   - The purchase: purchase.go sets the size against today's, options.go adds the sizes to choose from, and
 //     outlook.go sums them up for a plan. queues.go chooses the quotas to raise. backlog.go shortens the backlog of a
 //     larger cluster, and newcluster.go and services.go size a new one.
+//   - Owned GPUs without a quota: quotagap.go finds them, from the quotas that grants.go lists, and raise.go puts them before a
+//     purchase.
 //   - Which hardware: hardware.go begins that search. catalogue.go, supply.go and kinds.go say what can be bought,
 //     and choose.go searches the candidates of candidate.go in the ranges of box.go. offers.go compares the offers,
 //     with the speeds of published.go. mix.go and poolflavors.go weigh owning against renting.

@@ -112,13 +112,3 @@ func TestAnOversizedJobIsNoBurst(t *testing.T) {
 		t.Error(f.Sentences)
 	}
 }
-
-// Each of two queues needs 24 GPUs, and has a quarter of the cluster.
-func TestQuotasThatCoverTheClusterSaveNodes(t *testing.T) {
-	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\nscale: {quotas: proportional}\n"
-	const want = "The quotas cover only 16 of today's 32 GPUs. If you first raise them to a=16, b=16, buying 2 nodes would be enough."
-	_, f := sizeLog(t, 4, daily(3, "4,8,a")+daily(3, "4,8,b"), queues, "p95<=1m")
-	if !slices.Equal(f.Notes.Only(ShortQuotas).Sentences(), []string{want}) || strings.Contains(fmt.Sprint(f.Notes), "must grow too") {
-		t.Error(f.Notes)
-	}
-}

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // The codes of the notes on a search, beside those that package notice has.
@@ -70,9 +71,9 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
 		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.shortQuotas.notes(), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
 		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
-		f.purchaseNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
+		f.purchaseNotes(q), f.logNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
 		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))
 }
 
@@ -86,9 +87,9 @@ func (f *PolicyResult) excessQuotaNotes() notice.List {
 
 func (f *PolicyResult) buysOffer() bool { return f.Choice != nil && f.Choice.Owned.HasOffer() }
 
-// chosenHardware returns the point of a choice with pools or offers, or nil.
+// chosenHardware returns the point of a choice that is not on the curve, since it has pools, offers or raised quotas. It may be nil.
 func (f *PolicyResult) chosenHardware() *Point {
-	if f.buysOffer() || f.Mix != nil && f.Choice != nil {
+	if f.buysOffer() || f.raisesFirst() || f.Mix != nil && f.Choice != nil {
 		return f.Choice.point
 	}
 	return nil
@@ -124,6 +125,20 @@ func (f *PolicyResult) recordNotes(q *Question) (notes notice.List) {
 		return notes
 	}
 	return append(notes, f.Record.Note())
+}
+
+// logNotes says what a result on a log does not show.
+func (f *PolicyResult) logNotes(q *Question) (notes notice.List) {
+	if !q.hasLog {
+		return nil
+	}
+	if isUnchecked := f.Record == nil && f.Corrected == nil && !q.given.Config.HasRecordedWaits(); isUnchecked {
+		notes.Add(record.UncheckedNote())
+	}
+	if namesSize := q.buysNodes() && f.Choice != nil && f.Refusal == nil; namesSize {
+		notes.Add(record.BusierMonthNote())
+	}
+	return notes
 }
 
 // weightOfRejected is that of a note on a value which meets the targets but does not count. It matters only if

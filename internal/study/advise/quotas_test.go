@@ -1,0 +1,143 @@
+package advise
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// The only queue has one of two nodes as its quota.
+const halfQuota = "cluster: {synthetic: {hosts: 2, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 8}}]\nresourceQuotas: true\n"
+
+func TestEverySchedulerGetsQuotasThatCoverTheCluster(t *testing.T) {
+	files := map[string]string{"per-pod": resourceQuotaFile, "gang": kueueFile, "volcano": volcanoFile, "yunikorn": yunikornFile,
+		"backfill": slurmFile, "slurm": slurmFile}
+	for policy, name := range files {
+		a := find(t, ask(parse(t, halfQuota+listed+pairs("p", 10, 0)), "", policy))
+		want(t, a, Change, metrics.QuotasChange)
+		if !near(a.After.JobDelay, 0) || !slices.Contains(a.Recommendation.SitePremises(), metrics.GPUsAreNotKept) {
+			t.Errorf("%s: job delay = %v hours and premises = %q, want none and that on the GPUs", policy, a.After.JobDelay, a.Recommendation.SitePremises())
+		}
+		if text := string(a.schedulerFile(name)); !strings.Contains(text, "16") || !strings.Contains(text, "undo") {
+			t.Errorf("%s: %s lacks the new quota or its undo:\n%s", policy, name, text)
+		}
+	}
+}
+
+// The jobs wait for the quota of CPUs, so more GPUs would only be given away.
+func TestQuotasThatDoNotHelpAloneAreNoCandidate(t *testing.T) {
+	const fields = "cluster: {synthetic: {hosts: 2, gpus: 8, cpu: 64}}\nqueues: [{name: a, quota: {gpu: 8, cpu: 8}}]\n" + listed +
+		"  - {id: j, queue: a, count: 4, pods: 1, gpusPerPod: 1, cpuPerPod: 8, duration: 1h}\n"
+	q := ask(parse(t, fields), "", "gang")
+	a := find(t, q)
+	if size.QuotaGapOf(a.advised.Scenario) == nil || a.Extension(q, metrics.QuotasChange) != nil {
+		t.Errorf("extension = %+v, want none although the quotas have a gap", a.Extension(q, metrics.QuotasChange))
+	}
+}
+
+func TestOtherSizesGetTodaysRaisedQuotas(t *testing.T) {
+	f := parse(t, halfQuota+"scale: {quotas: proportional}\npolicies: [gang]\n"+listed+pairs("p", 10, 0))
+	c := choiceOn(t, ask(f, "", "gang"))
+
+	doubled := siteOf(must(f.With(must(file.Set("test", "scale.cluster", "2")))), "")
+	changed := must(c.On(doubled.today.Scenario))
+	if gap := size.QuotaGapOf(changed); gap != nil {
+		t.Errorf("gap on twice the nodes = %+v, want none", gap)
+	}
+}
+
+// raised returns the answer that raises the quotas of a site after some other changes.
+func (s trialSite) raised(t *testing.T, others ...string) *Answer {
+	t.Helper()
+	s.today.quotaGap = size.QuotaGapOf(s.today.Scenario)
+	a := &Answer{advised: s.today}
+	for _, name := range append(others, metrics.QuotasChange) {
+		st, err := s.apply(name, a.advised)
+		if st == nil {
+			t.Fatalf("%s does not apply: %v", name, err)
+		}
+		a.advised, a.edits = st.to, append(a.edits, st.edits...)
+	}
+	return a
+}
+
+func wantIn(t *testing.T, text []byte, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(string(text), part) {
+			t.Errorf("no %q in\n%s", part, text)
+		}
+	}
+}
+
+// kueueWithGap has two quotas of 8 on 24 GPUs. The queue a lists its GPUs after its CPUs.
+func kueueWithGap(t *testing.T) trialSite {
+	const groups = "{coveredResources: [cpu, nvidia.com/gpu], flavors: [{name: gpu, resources: [{name: cpu, nominalQuota: 999}, " + gpuQuota + "]}]}"
+	imported := importSite(t, map[string]string{"cluster.yaml": site{groups: groups}.manifests()})
+	jobs := "{jobs: [{id: x, queue: a, gpus: 8, duration: 1h}, {id: y, queue: b, gpus: 8, duration: 1h}]}"
+	f := must(imported.evaluator.Base.With(must(file.Set("test", "workload", jobs)), must(file.Set("test", "policies", "[gang]"))))
+	return siteOf(f, imported.evaluator.Dir)
+}
+
+func TestKueuesScriptRaisesTheQuotas(t *testing.T) {
+	const quotaOfA = `{"op":"add","path":"/spec/resourceGroups/0/flavors/0/resources/1/nominalQuota","value":"%d"}`
+	a := kueueWithGap(t).raised(t, "borrowing")
+	wantIn(t, a.schedulerFile(kueueFile), fmt.Sprintf(quotaOfA, 12), "/spec/cohortName")
+	wantIn(t, a.schedulerFile(kueueUndoFile), fmt.Sprintf(quotaOfA, 8))
+	wantIn(t, a.schedulerFile(componentFile), "op: replace", "/resources/1/nominalQuota")
+}
+
+func TestAnOlderImportKeepsTheScriptOfItsOtherChanges(t *testing.T) {
+	imported := kueueWithGap(t)
+	older := must(imported.evaluator.Base.With(must(file.Set("test", "seen.clusterQueues[0].resourceGroups[0].flavors[0].gpuPosition", "null"))))
+	if older.Fingerprint() != imported.evaluator.Base.Fingerprint() {
+		t.Error("the position changes the fingerprint, so a stored sweep could not be resumed")
+	}
+
+	a := siteOf(older, imported.evaluator.Dir).raised(t, "borrowing")
+	wantIn(t, a.schedulerFile(kueueFile), `"cohortName":"shared"`, "The script does not raise the quotas")
+}
+
+func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
+	withJobs := func(imported trialSite, queue string) trialSite {
+		jobs := must(file.Set("test", "workload", "{jobs: [{id: x, queue: "+queue+", gpus: 8, duration: 1h}]}"))
+		return siteOf(must(imported.evaluator.Base.With(jobs)), imported.evaluator.Dir)
+	}
+
+	volcano := withJobs(importSite(t, volcanoDump("allocate", "proportion")), "vision").raised(t)
+	wantIn(t, volcano.schedulerFile(volcanoFile), `'{"spec":{"capability":{"nvidia.com/gpu":"16"}}}' -- queues.scheduling.volcano.sh vision`,
+		`#   kubectl patch --type merge --patch '{"spec":{"capability":{"nvidia.com/gpu":"8"}}}'`)
+	if size.QuotaGapOf(volcano.advised.Scenario) != nil {
+		t.Error("the advised scenario of Volcano still has a gap")
+	}
+
+	const queues = "partitions: [{name: default, queues: [{name: root, queues: [{name: lab, resources: {max: {nvidia.com/gpu: 8}}, queues: [{name: a}]}]}]}]\n"
+	yunikorn := withJobs(importSite(t, map[string]string{"objects.yaml": twoNodes, "queues.yaml": queues}), "lab.a").raised(t)
+	wantIn(t, yunikorn.schedulerFile(yunikornFiles.advised), "nvidia.com/gpu: 16")
+	if size.QuotaGapOf(yunikorn.advised.Scenario) != nil {
+		t.Error("the advised scenario of YuniKorn still has a gap")
+	}
+
+	slurm := importSite(t, slurmDump("")).raised(t)
+	wantIn(t, slurm.schedulerFile(slurmFile), "\nsacctmgr -i modify account name=root cluster=falcon set GrpTRES=gres/gpu=8\n",
+		"#   sacctmgr -i modify account name=root cluster=falcon set GrpTRES=gres/gpu=7\n")
+}
+
+// A closed queue keeps its capability. A raise after borrowing would give the other queue a limit again.
+func TestLiftedLimitsAreNotRaised(t *testing.T) {
+	const policy = "policies: [{name: volcano, queues: 'a(capability.gpu=8), b(capability.gpu=2 state=Closed)'}]\n"
+	s := siteOf(parse(t, twoQueues+policy+listed+pairs("p", 1, 0)), "")
+	s.today.quotaGap = size.QuotaGapOf(s.today.Scenario)
+	if raiseQuotas(s.today) == nil {
+		t.Fatal("today's quotas cannot be raised")
+	}
+
+	if e := raiseQuotas(must(s.apply("borrowing", s.today)).to); e != nil {
+		t.Errorf("settings after borrowing = %v, want none", e.sets)
+	}
+}

@@ -1,0 +1,60 @@
+package plan
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// The jobs were limited to six nodes, and the site has ten.
+func TestAPlanRaisesTheQuotasBeforeItBuys(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.8, 0)
+	f, err := record.With(siteFile(t, "queues: [{name: a, quota: {gpu: 48}}]"), "cluster.synthetic.hosts", "10")
+	if err != nil {
+		t.Fatal(err)
+	}
+	planWithout := func(forbid ...string) *Plan {
+		keep := func(*scenario.Scenario) error { return nil }
+		p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f, Dir: dir}, Policy: keep, Targets: []string{"p95<=1h"}, Forbid: forbid})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return p
+	}
+
+	raised := planWithout()
+	if raised.Kind != Change || !slices.Equal(advise.NamesOf(raised.Changes), []string{metrics.QuotasChange}) {
+		t.Errorf("kind = %s with %v, want only higher quotas", raised.Kind, advise.NamesOf(raised.Changes))
+	}
+	if !slices.Contains(raised.Opening.Premises, metrics.GPUsAreNotKept) || raised.steps.unraised == nil {
+		t.Errorf("premises = %q and alternative = %v, want both", raised.Opening.Premises, raised.steps.unraised)
+	}
+
+	bought := planWithout(metrics.QuotasChange)
+	if bought.Kind != Buy || *bought.Nodes.AsIs != *raised.Nodes.AsIs {
+		t.Errorf("kind = %s on %d nodes, want a purchase of the %d that today's settings need", bought.Kind, *bought.Nodes.AsIs, *raised.Nodes.AsIs)
+	}
+}
+
+func TestAPurchaseComesWithItsHeadroom(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.8, 0)
+	p := planSite(t, dir, "", 0, "p95<=1h")
+	headroom := p.HeadroomFigure()[0]
+	if !p.buys() || !slices.Contains(p.Opening.Also, headroom) || slices.Contains(p.Opening.Needless.Words, headroom) {
+		t.Errorf("kind = %s and also = %q, want a purchase with %q", p.Kind, p.Opening.Also, headroom)
+	}
+	if !notice.List(p.Findings).Has(notice.FitsLoggedJobs) {
+		t.Errorf("findings = %v, want that on a busier month", p.Findings)
+	}
+
+	p.steps.asIs.result.Corrected.MostNodes = *p.Nodes.WithHeadroom - 1
+	if also := p.steps.opening(p).Also; slices.Contains(also, headroom) {
+		t.Errorf("also = %q, want no size beyond those that the log supports", also)
+	}
+}

@@ -1,0 +1,130 @@
+package size
+
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// This file puts the owned GPUs that have no quota before a purchase. quotagap.go finds them.
+
+// RaiseHelps reports whether the Raises of a QuotaGap shorten the waits by themselves, given the delays before and after them.
+// If they do not, the jobs wait for something else, and higher quotas would only give GPUs away.
+func RaiseHelps(before, after metrics.Delays) bool {
+	if after.UndoneGPUHours != before.UndoneGPUHours { // the delays are then those of different jobs
+		return after.UndoneGPUHours < before.UndoneGPUHours
+	}
+	return after.MeanSeconds() < before.MeanSeconds() && ranking.FarApart(before.MeanSeconds(), after.MeanSeconds())
+}
+
+// useOwnedGPUs makes higher quotas the choice if they save nodes. Otherwise it keeps their gap for a caveat on the purchase. asked is
+// the question that buy began with.
+func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
+	needsNodes := f.Today != nil && !f.Today.suffices() && !asked.rents && asked.doubts == nil
+	if !needsNodes {
+		return nil
+	}
+	today, err := asked.withNodes(asked.todaysNodes)
+	if err != nil {
+		return err
+	}
+	if err := today.Select([]string{s.label}); err != nil {
+		return err
+	}
+
+	f.gap = QuotaGapOf(today)
+	hasOwnChanges := asked.OnlyPurchase // a plan weighs the raise among those
+	if f.gap == nil || f.gap.Raises == nil || hasOwnChanges || f.Refusal != nil || answer.RestLeads(s.logCheck) {
+		return nil
+	}
+
+	raised, err := s.fewestWithRaise(asked, f, today.Policies[0].Entry())
+	if raised != nil {
+		f.Choice = asked.choiceOf(raised, f.Today)
+		f.Choice.CoveringQuotas = f.gap.raised()
+	}
+	return err
+}
+
+// fewestWithRaise returns the smallest cluster that suffices with the raised quotas, or nil unless that saves nodes.
+func (s *search) fewestWithRaise(q *Question, f *PolicyResult, policy file.Policy) (*Point, error) {
+	onlyPolicy := []string{"policies", file.Block([]file.Policy{policy}), "today", "null"}
+	overrides, err := record.Sets(append(onlyPolicy, f.gap.Pairs()...)...)
+	if err != nil {
+		return nil, err
+	}
+	points := map[int]*Point{} // by the nodes to buy
+	suffices := func(toBuy int) (bool, error) {
+		nodes := q.todaysNodes + toBuy
+		p, err := s.single(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, overrides...) })
+		if err != nil {
+			return false, err
+		}
+		points[toBuy] = p
+		err = s.confirm(p, (*Point).suffices)
+		return s.accepts(p), err
+	}
+
+	// 1. Try today's nodes, on which the raise has to help.
+	isEnough, err := suffices(0)
+	if err != nil || !RaiseHelps(f.Today.point.firstDelays(), points[0].firstDelays()) {
+		return nil, err
+	}
+	if isEnough {
+		return points[0], nil
+	}
+
+	// 2. Try one node fewer than the choice, and bisect downwards if that suffices. Nodes of several kinds cannot be compared by
+	// their number, and those without a quota add nothing.
+	if f.Choice == nil || f.buysOffer() || len(q.kinds) > 1 || !q.raisesQuotas() {
+		return nil, nil
+	}
+	fewer := f.Choice.point.Nodes() - q.todaysNodes - 1
+	if fewer <= 0 {
+		return nil, nil
+	}
+	if isEnough, err := suffices(fewer); !isEnough || err != nil {
+		return nil, err
+	}
+	toBuy, err := leastThat(suffices, 0, fewer)
+	if err != nil {
+		return nil, err
+	}
+	return points[toBuy], nil
+}
+
+func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0].outline.Metrics) }
+
+// raisesFirst reports whether the choice begins with quotas that cover today's GPUs.
+func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.CoveringQuotas != nil }
+
+// raiseSentences is the shortAnswer of a result that raisesFirst. The last sentence has the purchase without the raise.
+func (f *PolicyResult) raiseSentences(q *Question) []string {
+	p := f.Choice.point
+	decision := text.Sentence(f.gap.Action() + ", and buy no nodes")
+	if more := p.Nodes() - f.Today.Nodes; more > 0 {
+		decision = text.Sentence(fmt.Sprintf("%s, and then add %s with quotas to match", f.gap.Action(), text.Count(more, "node")))
+	}
+
+	otherwise := "If the GPUs without a quota are kept for others, no size that was tried meets the target."
+	if f.sufficient != nil {
+		otherwise = fmt.Sprintf("If the GPUs without a quota are kept for others, the target takes %s.", text.Count(f.sufficient.Nodes(), "node"))
+	}
+	return []string{decision, fmt.Sprintf("On %s, %s.", text.Count(p.Nodes(), "node"), f.figures(q, p)), otherwise}
+}
+
+// gapNotes says what the quotas leave unused, unless the choice raises them. For quotas that do not grow, see quotaCap.
+func (f *PolicyResult) gapNotes(q *Question) notice.List {
+	if f.gap == nil || f.raisesFirst() || !q.raisesQuotas() || f.Refusal != nil {
+		return nil
+	}
+	return notice.List{notice.Doubt(ShortQuotas, "The quotas cover only %s of today's %s GPUs. The same share of the new GPUs gets no quota.",
+		text.Number(f.gap.QuotaGPUs, 0), text.Number(f.gap.UsableGPUs, 0))}
+}
