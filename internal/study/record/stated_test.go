@@ -1,6 +1,7 @@
 package record
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -109,5 +110,65 @@ func TestJobsWithoutAQueueHaveTheWholeClusterAtEverySize(t *testing.T) {
 	}
 	if got, want := s.UnassignedGPUs(), all/2-3*topology.Milli; got != want {
 		t.Errorf("others would lend %d milli-GPU, want the %d that today's quotas leave", got, want)
+	}
+}
+
+// manyTeams returns a log with a job for each of more teams than a guess allows, and a quota for each. Its row has the team's number.
+func manyTeams(t *testing.T, header, row string) (e *study.Evaluator, quotas []string) {
+	t.Helper()
+	log := header + "\n"
+	for i := range mostGroups + 1 {
+		log += fmt.Sprintf(row+"\n", i)
+		quotas = append(quotas, fmt.Sprintf("team%d=8", i))
+	}
+
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "log.txt"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	return logIn(t, dir, "log.txt", ""), quotas
+}
+
+func TestStatedQuotasHaveNoBoundOnTheirTeams(t *testing.T) {
+	const table, ofTable = "submit_seconds,duration_seconds,gpus,", "0,60,8,team%d"
+	const sacct, times = "JobID|Account|Partition|Submit|Start|End|State|AllocTRES", "|2026-10-05T00:00:00|2026-10-05T00:00:00|2026-10-05T01:00:00|COMPLETED|gres/gpu=8"
+	for _, c := range []struct{ name, header, row string }{
+		{"queues", table + "queue", ofTable},
+		{"partitions", table + "partition", ofTable},
+		{"tenants", table + "team", ofTable},
+		{"namespaces", table + "namespace,user", ofTable + ",a"},
+		{"accounts in one partition", sacct, "%d|team%[1]d|gpu" + times},
+		{"accounts in as many partitions", sacct, "%d|team%[1]d|gpu%[1]d" + times},
+	} {
+		e, quotas := manyTeams(t, c.header, c.row)
+		if err := StateQuotas(e, strings.Join(quotas, ",")); err != nil {
+			t.Errorf("%s: %v", c.name, err)
+			continue
+		}
+		s, _, err := e.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if last := s.Config.Job(mostGroups); len(s.Config.Queues) != len(quotas) || last.Queue != fmt.Sprint("team", mostGroups) {
+			t.Errorf("%s: %d queues, and the last job is in %s, want %d and its team's", c.name, len(s.Config.Queues), last.Queue, len(quotas))
+		}
+
+		e, quotas = manyTeams(t, c.header, c.row)
+		if err := StateQuotas(e, strings.Join(quotas[1:], ",")); err == nil || !strings.Contains(err.Error(), " team0:") {
+			t.Errorf("%s: error = %v, want one that names the team without a quota", c.name, err)
+		}
+	}
+}
+
+func TestNoQuotasAreGuessedForVeryManyTeams(t *testing.T) {
+	for _, column := range []string{"queue", "namespace"} {
+		e, _ := manyTeams(t, "submit_seconds,duration_seconds,gpus,"+column, "0,60,8,team%d")
+		s, _, err := e.Resolve(nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if _, names := queuesOf(s); names != nil {
+			t.Errorf("%d of the log's %ss could get a guess, want none", len(names), column)
+		}
 	}
 }
