@@ -93,6 +93,17 @@ func TestAttemptsThatStayJobsGetARemedy(t *testing.T) {
 	}
 }
 
+func TestAPendingRowIsInNoSeries(t *testing.T) {
+	// A row without a start would follow the completed one, and make the attempts look like the tasks of an array.
+	const victim = "a,5,5,6,8,Preempted\na,5,7,9,8,Completed\n"
+	for _, row := range []string{"a,5,,,8,Pending\n", "a,5,,,8,Cancelled\n"} {
+		trace := readWithTiers(t, afterOthers("name"+seriesColumns+"state", victim+row))
+		if trace.Requeues != 1 || len(trace.Jobs) != 4 {
+			t.Errorf("beside %q: %d joins leave %d jobs, want 1 and 4", row, trace.Requeues, len(trace.Jobs))
+		}
+	}
+}
+
 func TestTheIndexOfADataFrameIsNoTask(t *testing.T) {
 	trace := readWithTiers(t, "index,name"+seriesColumns+"state\n0,a,5,5,6,8,Preempted\n1,a,5,7,9,8,Completed\n")
 	if len(trace.Jobs) != 1 {

@@ -164,3 +164,19 @@ func TestASetOfSuppliesCarriesTheJobsOfItsParts(t *testing.T) {
 		t.Errorf("loads = %v, want %v", got, want)
 	}
 }
+
+func TestTheSmallestNodeIsOneThatTheJobCanUse(t *testing.T) {
+	for _, gpus := range [][2]int64{{4, 8}, {8, 4}} { // of h100 and of a100
+		site := twoModels()
+		site.Cluster.Nodes[1].Allocatable[topology.GPU] = gpus[0] * topology.Milli
+		site.Cluster.Nodes[2].Allocatable[topology.GPU] = gpus[1] * topology.Milli
+
+		for partition, want := range map[string]int64{"all": 4, "new": gpus[0], "old": gpus[1]} {
+			job := workloads.Job{Partition: partition, PodSets: []workloads.PodSet{{Count: 1}}}
+			job.PodSets[0].Request[topology.GPU] = topology.Milli
+			if got := NewFinder(site, InReplay).SmallestNode(&job, &job.PodSets[0]); got != want*topology.Milli {
+				t.Errorf("nodes of %v GPUs, partition %s: smallest = %d milli-GPU, want %d GPUs", gpus, partition, got, want)
+			}
+		}
+	}
+}

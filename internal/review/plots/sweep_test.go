@@ -218,3 +218,14 @@ func TestSweepErrors(t *testing.T) {
 		wantError(t, err, c.want)
 	}
 }
+
+func TestATargetDrawsItsLineOnASweepCurve(t *testing.T) {
+	if guides := drawn(t, "sweep-curve", falling(), Options{}).Panels[0].Guides; len(guides) > 0 {
+		t.Errorf("guides without a target = %v, want none", guides)
+	}
+
+	guides := drawn(t, "sweep-curve", falling(), Options{Target: new(1500.0)}).Panels[0].Guides
+	if len(guides) != 1 || guides[0].Y != 1500 {
+		t.Errorf("guides = %v, want one at 1500s", guides)
+	}
+}
