@@ -75,13 +75,10 @@ func (r *reading) findSeries(isRepeat map[uint32]bool) foundSeries {
 		return slices.ContainsFunc(r.exports, func(x *export) bool { return x.identifiesJobs || !slices.Contains(x.header, title) })
 	}
 	titles := slices.DeleteFunc(r.idCandidates(), lacksColumn)
-	isOfNames := func(title string) bool {
-		return title != "" && title == r.nameOf(roleID) || titleOfNames.MatchString(inWords(title))
-	}
 	seriesOf := func(title string) foundSeries {
 		return r.seriesBy(title, func() string { return r.cellUnder(title) }, isRepeat)
 	}
-	all := lists.Map(lists.Filter(titles, isOfNames), seriesOf)
+	all := lists.Map(lists.Filter(titles, r.isTitleOfNames), seriesOf)
 
 	// 2. Without any, the values tell. They differ between most submissions, and most interrupted rows have a successor.
 	if len(all) == 0 && r.joining.interrupted > 0 {
@@ -100,6 +97,17 @@ func (r *reading) findSeries(isRepeat map[uint32]bool) foundSeries {
 	return slices.MaxFunc(all, func(a, b foundSeries) int {
 		return cmp.Or(cmp.Compare(a.names, b.names), cmp.Compare(a.furtherRows(), b.furtherRows()))
 	})
+}
+
+// isTitleOfNames reports whether a title is that of a job's name or id.
+func (r *reading) isTitleOfNames(title string) bool {
+	if titleOfNames.MatchString(inWords(title)) {
+		return true
+	}
+	if r.joining.rowIDs != "" { // the ids have taken the field from any column of commonNames
+		return title != r.joining.rowIDs && slices.Contains(strings.Fields(idColumns), tableread.TitleKey(title))
+	}
+	return title != "" && title == r.nameOf(roleID)
 }
 
 // mayHoldNames spares most unused columns a pass over all rows. It rules out those of a job's parts, and those whose first

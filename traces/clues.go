@@ -33,7 +33,7 @@ var clues = map[string]clue{
 	"end":    {patterns(`\bend|finish|complet|\bstop|terminat`), noPointInTime, (*reading).isPointInTime},
 	"duration": {patterns(`\bdur|\brun(ning|time)?\b|elaps|\bexec|\bwall.* used|used.* wall`, `latency|\btook|^(job )?len|^(sec(ond)?s|min(ute)?s|hours|hrs)$`),
 		regexp.MustCompile(ofOtherQuantity + `|\b(per|req\w*|wait\w*|queue\w*|delay|n?[gc]pus?|cores?|nodes?|count|number|start|end)\b`), (*reading).isDuration},
-	"gpus": {patterns(`gpu|\bcards?\b|accel|\b(num|n) ?accs?\b|\bdevices?\b`), noCount, (*reading).isAmount},
+	"gpus": {patterns(`gpu|\bcards?\b|accel|\b(num|n) ?accs?\b|\bdevices?\b|\bgres\b|\btres per node`), noCount, (*reading).isAmountOfGPUs},
 	"pods": {patterns(`\bn?(nodes|hosts|servers|machines|workers)\b|\bnode ?(count|num|cnt|ct)|\b(num|n) node\b`), noCount, (*reading).isAmount},
 }
 
@@ -61,6 +61,8 @@ func (r *reading) isAmount(cell string) bool {
 	n, err := strconv.ParseFloat(strings.Replace(cell, ",", ".", 1), 64)
 	return err == nil && n >= 0 && n <= most && (n < 1 || n == math.Trunc(n))
 }
+
+func (r *reading) isAmountOfGPUs(cell string) bool { return r.isAmount(parseGPUCell(cell).number) }
 
 func (r *reading) isDuration(cell string) bool {
 	ns, err := parseDuration(strings.Replace(cell, ",", ".", 1), minute)

@@ -18,6 +18,7 @@
 //     started or ended, and arrivals.go draws missing submissions.
 //   - Values: number.go, times.go and dates.go parse them. limitunit.go finds the unit of time limits, pernode.go
 //     notices GPUs that are given for each node, and requests.go and tres.go read CPUs, memory and Slurm's lists.
+//     gpucell.go reads a cell of GPUs in any notation.
 //   - Fields: fields.go has their table. podsets.go, roles.go, resources.go, filter.go, nodeaffinity.go and terms.go
 //     have those of pods and their placement. conditions.go, lifecycle.go, restarts.go and site.go have those of a
 //     job's life and owner.

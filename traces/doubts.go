@@ -158,8 +158,11 @@ func (r *reading) noteDoubts() {
 		notes.Add(notice.Doubt("conflicting-durations", "the duration and end minus start disagree in %s", text.Count(int(r.offDurations), "row")).
 			WithRemedy(": ", "check the unit, or choose with --columns duration=none or end=none"))
 	}
-	r.noteNodesAsGPUs()
-	r.noteGPUsPerNode()
+	if r.gres.all == 0 { // a GRES leaves no doubt about what it counts
+		r.noteNodesAsGPUs()
+		r.noteGPUsPerNode()
+	}
+	r.noteGRES()
 	r.noteAssumedUnits()
 }
 

@@ -117,7 +117,7 @@ func (d *draft) closePodSet() error {
 	return nil
 }
 
-var gpusSlot = slots["gpus"]
+var gpusSlot, gpusPerPodSlot = slots["gpus"], slots["gpus_per_pod"]
 
 // finish completes and validates the job. The error is a *fieldError.
 func (d *draft) finish() error {

@@ -31,11 +31,11 @@ func (r *reading) idCandidates() (titles []string) {
 
 // inferRepeats returns the positions, from 1, of the stored rows that do not count.
 func (r *reading) inferRepeats() map[uint32]bool {
-	isInAllExports := func(title string) bool {
-		return !slices.ContainsFunc(r.exports, func(x *export) bool { return x.identifiesJobs || !slices.Contains(x.header, title) })
+	if slices.ContainsFunc(r.exports, func(x *export) bool { return x.identifiesJobs }) {
+		return nil
 	}
-	shared := lists.Filter(r.header, isInAllExports)
-	for _, title := range lists.Filter(r.idCandidates(), isInAllExports) {
+	shared := r.sharedTitles()
+	for _, title := range lists.Filter(r.idCandidates(), r.isInAllExports) {
 		idAlone := func() (int64, string) { return 0, r.cellUnder(title) }
 		if !r.sharesSomeKey(idAlone) {
 			continue
@@ -48,6 +48,13 @@ func (r *reading) inferRepeats() map[uint32]bool {
 		}
 	}
 	return nil
+}
+
+// sharedTitles returns those that all exports have.
+func (r *reading) sharedTitles() []string { return lists.Filter(r.header, r.isInAllExports) }
+
+func (r *reading) isInAllExports(title string) bool {
+	return !slices.ContainsFunc(r.exports, func(x *export) bool { return !slices.Contains(x.header, title) })
 }
 
 // cellUnder returns a cell of the current row, or "".

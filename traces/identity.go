@@ -34,7 +34,11 @@ func (r *reading) readFacts(row *storedRow) {
 		row.cells = rng.StableID(cell, int64(row.cells))
 	}
 	for _, field := range [...]string{"gpus", "pods", "gpus_per_pod", podSetsKey} {
-		number, _ := r.table.Number(r.valueOf(field))
+		cell := r.valueOf(field)
+		if c := parseGPUCell(cell); c.isText() && r.format.name != "sacct" {
+			cell = c.number
+		}
+		number, _ := r.table.Number(cell)
 		row.size = rng.StableID(strings.TrimSuffix(number, ".0"), int64(row.size))
 	}
 	row.tenant = rng.StableID(tableread.Composed(r.valueOf("tenant")), 0)

@@ -104,8 +104,22 @@ func (p *proposer) sampled(column int) (cells []string, blank int) {
 
 // mostly reports whether nine in ten values of a column pass a test. The others may be bad rows.
 func (p *proposer) mostly(column int, test func(cell string) bool) bool {
+	return p.mostlyAs("", column, test)
+}
+
+// mostlyAs is mostly for a column that is tried for a field, which decides what is blank.
+func (p *proposer) mostlyAs(field string, column int, test func(cell string) bool) bool {
 	cells, _ := p.sampled(column)
+	if field == "gpus" {
+		cells = slices.DeleteFunc(cells, func(cell string) bool { return parseGPUCell(cell).number == "" })
+	}
 	return len(cells) > 0 && 10*len(lists.Filter(cells, test)) >= 9*len(cells)
+}
+
+// countsGPUsAsText reports whether some value of a column is in a scheduler's words.
+func (p *proposer) countsGPUsAsText(column int) bool {
+	cells, _ := p.sampled(column)
+	return slices.ContainsFunc(cells, func(cell string) bool { return parseGPUCell(cell).isText() })
 }
 
 // assign proposes a column for a field.
@@ -127,7 +141,10 @@ func (p *proposer) dropMisnamed(e *decode.Error) {
 		b, isBound := p.bound[field]
 		isWord := func(cell string) bool { return !isPlainNumber(cell) && strings.ContainsFunc(cell, unicode.IsLetter) }
 		isTRES := field == "gpus" && (b.key != "" || p.format.renamed)
-		if isBound && b.column >= 0 && !isTRES && p.mostly(b.column, isWord) {
+		if !isBound || b.column < 0 || isTRES || field == "gpus" && p.countsGPUsAsText(b.column) {
+			continue
+		}
+		if p.mostly(b.column, isWord) {
 			p.remark("The column %s holds no numbers", quoteName(p.header[b.column]))
 			p.assign(field, -1)
 			e.Msg = strings.Replace(e.Msg, toIgnore(field), "", 1) // the mapping says so
@@ -140,7 +157,7 @@ func (p *proposer) candidates(field string) (byValues, byBoth []int) {
 	c := clues[field]
 	for i, name := range p.header {
 		holds := func(cell string) bool { return c.holds(p.reading, cell) }
-		if name != "" && !p.uses(i) && !c.excluded.MatchString(inWords(name)) && p.mostly(i, holds) {
+		if name != "" && !p.uses(i) && !c.excluded.MatchString(inWords(name)) && p.mostlyAs(field, i, holds) {
 			byValues = append(byValues, i)
 		}
 	}
@@ -267,7 +284,7 @@ func (p *proposer) findSize(missing []string) {
 
 	_, hasPods := p.bound["gpus_per_pod"]
 	if at := p.roles[roleGPUs].column; at >= 0 && !hasPods && !p.has(rolePodSets) && !p.GPUJobsOnly && !p.format.renamed {
-		if cells, blank := p.sampled(at); blank > 0 && cells != nil {
+		if cells, blank := p.sampled(at); blank > 0 && cells != nil && !p.countsGPUsAsText(at) {
 			p.out.GPUJobsOnly = true
 			p.remark("If a blank in %s means no GPUs, gpuJobsOnly (--gpu-jobs-only) leaves those jobs out", quoteName(p.header[at]))
 		}
