@@ -24,13 +24,13 @@ func Undilute(run *Run, r *sim.Result, added []bool, without *sim.Result) {
 // raiseTimes applies undiluted to a run and its groups.
 func raiseTimes(run, all, own *Run) {
 	run.Metrics = undiluted(run.Metrics, all.Metrics, own.Metrics)
-	for i, g := range run.Groups {
+	for _, g := range run.groupsToEdit() {
 		ofOwn := own.Group(g.Kind, g.Name)
 		if ofOwn == nil {
 			continue
 		}
 		if jobs, _ := ofOwn.Metrics.Get(groupJobs); jobs > 0 {
-			run.Groups[i].Metrics = undiluted(g.Metrics, all.Group(g.Kind, g.Name).Metrics, ofOwn.Metrics)
+			g.Metrics = undiluted(g.Metrics, all.Group(g.Kind, g.Name).Metrics, ofOwn.Metrics)
 		}
 	}
 }
@@ -55,7 +55,7 @@ func timesOf(r *sim.Result, leftOut []bool) *Run {
 			groups.add(j, &outcome, final)
 		}
 	}
-	run := &Run{Groups: groups.measure()}
+	run := &Run{Groups: groups.measure(), Users: groups.measureUsers()}
 	for i := range registry {
 		if m := &registry[i]; m.isTimeOfJobs() || strings.HasPrefix(m.Name, "jobs.") {
 			number, ok := m.value(f)

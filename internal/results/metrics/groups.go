@@ -197,6 +197,7 @@ type groupings struct {
 	sizes, models      grouping[int]
 	queues, priorities grouping[int32]
 	tenants            grouping[string]
+	users              map[string]*delays // nil unless they share one tenant
 }
 
 func newGroupings(r *sim.Result) *groupings {
@@ -206,6 +207,9 @@ func newGroupings(r *sim.Result) *groupings {
 	g := &groupings{run: r, sizes: grouping[int]{}, queues: grouping[int32]{}, priorities: grouping[int32]{}, tenants: grouping[string]{}}
 	g.hasTenants, g.hasPriorities = groupedBy(r.Config)
 	g.needs, g.models = ModelGroups(r.Config), grouping[int]{}
+	if hasUsersOfOneTenant(r.Config) {
+		g.users = map[string]*delays{}
+	}
 	return g
 }
 
@@ -221,6 +225,9 @@ func (g *groupings) add(j int, row *sim.JobRow, final bool) {
 	}
 	if g.hasTenants {
 		g.tenants.of(r.Config.Template(j).Tenant).add(r, j, row, final)
+	}
+	if g.users != nil {
+		g.addToUser(j, row, final)
 	}
 	if g.hasPriorities {
 		g.priorities.of(r.Config.Template(j).Priority).add(r, j, row, final)

@@ -20,6 +20,7 @@ type Replay struct {
 	GPUJobs Values `json:"gpu_jobs,omitempty"`
 
 	groups []Group
+	users  []Group
 	teams  []Team
 	models ModelLoads
 	tiers  *TierFigures
@@ -117,13 +118,14 @@ func NewReplay(r *sim.Result) Replay {
 		}
 	}
 	run := &Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)}
+	run.Users = groups.measureUsers()
 	run.ModelLoads = modelLoadsOf(run.Groups)
 	run.TierFigures = tierFiguresOf(r, run.Groups)
 	return replayOf(run)
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold}
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -175,14 +177,14 @@ func AddReplays(r *Run, later []Replay) {
 	for i := range r.Replays {
 		replay := &r.Replays[i]
 		ofRun = append(ofRun, replay.Metrics)
-		for _, g := range replay.groups {
+		for _, g := range slices.Concat(replay.groups, replay.users) {
 			key := GroupKey{g.Kind, g.Name}
 			ofGroup[key] = append(ofGroup[key], g.Metrics)
 		}
 		if replay.hold.GPUHours() > r.Hold.GPUHours() {
 			r.Hold = replay.hold
 		}
-		replay.groups, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil
+		replay.groups, replay.users, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })
@@ -192,7 +194,7 @@ func AddReplays(r *Run, later []Replay) {
 	setMeans(r.Metrics, ofRun)
 	r.GPUJobs = slices.Clone(r.GPUJobs) // the first replay keeps its own
 	setMeans(r.GPUJobs, ofGPUJobs)
-	for _, g := range r.Groups {
+	for _, g := range r.groupsToEdit() {
 		setMeans(g.Metrics, ofGroup[GroupKey{g.Kind, g.Name}])
 	}
 }

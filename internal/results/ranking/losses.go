@@ -38,13 +38,12 @@ func TrimGroups(r *metrics.Run) {
 	}
 }
 
-// groups returns the candidate's groups, except those that are the only one of their kind.
+// groups returns the candidate's groups and users, except those that are the only one of their kind.
 func (c *Candidate) groups() (keys []metrics.GroupKey, measures map[metrics.GroupKey]*groupMeasures) {
 	measures = map[metrics.GroupKey]*groupMeasures{}
 	ofKind := map[metrics.GroupKind]int{}
 	for _, r := range c.Runs {
-		for i := range r.Groups {
-			g := &r.Groups[i]
+		for _, g := range slices.Concat(r.Groups, r.Users) {
 			key := metrics.GroupKey{Kind: g.Kind, Name: g.Name}
 			if measures[key] == nil {
 				measures[key] = &groupMeasures{label: g.Label()}
@@ -91,8 +90,14 @@ func (f *Finding) findLosses() {
 	}
 }
 
-// Losses lists the groups that fare worse under one candidate than under another, the largest first.
+// Losses lists the groups that fare worse under one candidate than under another, the largest first. It leaves out the users,
+// because a recommendation is chosen by these losses.
 func Losses(under, against *Candidate) []Loss {
+	return slices.DeleteFunc(LossesWithUsers(under, against), func(l Loss) bool { return l.Kind == metrics.ByUser })
+}
+
+// LossesWithUsers is Losses for a caveat.
+func LossesWithUsers(under, against *Candidate) []Loss {
 	f := &Finding{all: []*Candidate{under, against}, best: []*Candidate{under}}
 	f.findLosses()
 	return f.Losses

@@ -169,20 +169,27 @@ func (l Loss) isOfSameGroup(other *Loss) bool {
 
 // WhoLoses has a sentence on the groups that fare worse under one candidate than under another, if any do.
 func WhoLoses(under, against *Candidate) []string {
-	losses := Losses(under, against)
+	losses := LossesWithUsers(under, against)
 	if len(losses) == 0 {
 		return nil
 	}
 	return []string{"Under " + under.Name + ", " + shortLosses(losses) + "."}
 }
 
-// shortLosses gives the largest of some losses, and counts the others. It names a team if there is one among them.
+// shortLosses gives the largest of some losses, and counts the others. It names a team or a user if there is one among them.
 func shortLosses(losses []Loss) string {
 	s := shortLoss(losses[0])
-	if more := len(losses) - 1; more > 0 {
+	isOtherThanUser := func(l Loss) bool { return l.Kind != metrics.ByUser }
+	switch more := len(losses) - 1; {
+	case more == 0:
+	case slices.ContainsFunc(losses, isOtherThanUser):
 		s += "; " + text.CountOf(more, "more group loses", "more groups lose")
+	default:
+		s += "; " + text.CountOf(more, "more user loses", "more users lose")
 	}
-	isTeam := func(l Loss) bool { return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant }
+	isTeam := func(l Loss) bool {
+		return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant || l.Kind == metrics.ByUser
+	}
 	if at := slices.IndexFunc(losses, isTeam); at > 0 {
 		s += fmt.Sprintf(", including %s %s", losses[at].Kind, cmp.Or(losses[at].Name, "(none)"))
 	}

@@ -38,7 +38,7 @@ func (s *Steps) Notes() notice.List {
 
 // LossNotes names the groups that lose by the recommended row. Only the site can weigh that, so no screen leaves it out.
 func (s *Steps) LossNotes() notice.List {
-	losses := Losses(s.Recommended, s.All[0])
+	losses := LossesWithUsers(s.Recommended, s.All[0])
 	if s.Recommended == s.All[0] || len(losses) == 0 {
 		return nil
 	}

@@ -123,7 +123,7 @@ func losersText(losers []Loser) string {
 	shown := shownTenants
 	for _, l := range losers {
 		groups = append(groups, fmt.Sprintf("%s (%s to %s)", l.Label(), hours(l.Before), hours(l.After)))
-		if l.Kind != metrics.ByTenant {
+		if l.Kind != metrics.ByTenant && l.Kind != metrics.ByUser {
 			shown++
 		}
 	}
