@@ -133,6 +133,16 @@ func TestABadRowIsWeighedByItsGRES(t *testing.T) {
 	}
 }
 
+func TestAListWithoutGPUsIsNotProposed(t *testing.T) {
+	var o Options
+	var proposal tableread.Proposal
+	*tableread.ProposalOf(&o.proposalOptions) = &proposal
+	_, err := readSizes(tableOfSizes("ReqGRES", "cpu=8", "undefined"), o)
+	if err == nil || proposal.Columns["gpus"] != someColumn {
+		t.Errorf("proposal = %+v with the error %v, want a placeholder for the GPUs", proposal, err)
+	}
+}
+
 func TestAColumnInASchedulersWordsIsProposed(t *testing.T) {
 	for title, cells := range map[string][]string{"RequestGPUs": {"2", "undefined", "undefined", "1"}, "ReqGRES": {"gpu:2", "", "gpu:a100:1"}} {
 		var o Options

@@ -111,9 +111,15 @@ func (p *proposer) mostly(column int, test func(cell string) bool) bool {
 func (p *proposer) mostlyAs(field string, column int, test func(cell string) bool) bool {
 	cells, _ := p.sampled(column)
 	if field == "gpus" {
-		cells = slices.DeleteFunc(cells, func(cell string) bool { return parseGPUCell(cell).number == "" })
+		cells = slices.DeleteFunc(cells, namesNoGPUs)
 	}
 	return len(cells) > 0 && 10*len(lists.Filter(cells, test)) >= 9*len(cells)
+}
+
+// namesNoGPUs reports whether a cell is a scheduler's blank, or a list of other resources. Neither shows that its column has GPUs.
+func namesNoGPUs(cell string) bool {
+	c := parseGPUCell(cell)
+	return c.isText() && (c.number == "" || c.number == "0")
 }
 
 // countsGPUsAsText reports whether some value of a column is in a scheduler's words.
