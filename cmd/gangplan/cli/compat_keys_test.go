@@ -90,7 +90,7 @@ var storedTypes = map[string]reflect.Type{
 
 // This covers the keys that are too rare for any of the stored files.
 func TestEveryKeyThatAReleaseCouldStoreIsRead(t *testing.T) {
-	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder, tenthFolder, eleventhFolder, twelfthFolder, thirteenthFolder} {
+	for _, folder := range []string{seventhFolder, eighthFolder, ninthFolder, tenthFolder, eleventhFolder, twelfthFolder, thirteenthFolder, folder014} {
 		for name, released := range releasedKeys(t, folder+"/storable-keys.json") {
 			keys := keysByObject{}
 			keys.addType("", storedTypes[name])
@@ -139,6 +139,7 @@ func TestEveryKeyThatAReleasePrintedIsPrinted(t *testing.T) {
 		eleventhRelease:   releasedFile(t, eleventhFolder+"/printed-keys.json"),
 		twelfthRelease:    releasedFile(t, twelfthFolder+"/printed-keys.json"),
 		thirteenthRelease: releasedFile(t, thirteenthFolder+"/printed-keys.json"),
+		release014:        releasedFile(t, folder014+"/printed-keys.json"),
 	}
 	tiers := releasedFile(t, thirteenthFolder+"/inputs/tiers.txt")
 	inSeventhRelease(t)

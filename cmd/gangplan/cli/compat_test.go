@@ -19,7 +19,7 @@ func inReleasedFiles(t *testing.T) {
 	}
 	dir := t.TempDir()
 	for from, to := range map[string]string{"compat": dir, "cluster": dir + "/dump"} {
-		if err := os.CopyFS(to, withoutFolders{os.DirFS("../../../testdata/" + from), []string{seventhRelease, eighthRelease, ninthRelease, tenthRelease, eleventhRelease, twelfthRelease, thirteenthRelease}}); err != nil {
+		if err := os.CopyFS(to, withoutFolders{os.DirFS("../../../testdata/" + from), []string{seventhRelease, eighthRelease, ninthRelease, tenthRelease, eleventhRelease, twelfthRelease, thirteenthRelease, release014}}); err != nil {
 			t.Fatal(err)
 		}
 	}
