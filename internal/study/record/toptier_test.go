@@ -4,7 +4,11 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/sim"
 )
 
 // Each hour has a job of the lower tier, and some have one of the higher. All start at once in a replay. The higher tier is too
@@ -78,6 +82,83 @@ func TestATierThatWaitsTooLongHidesNoLackOfWaiting(t *testing.T) {
 		r.Simulated = map[string]float64{MetricOf("mean"): simulatedMean}
 		if got := r.UnderstatesWaits(); got != want {
 			t.Errorf("with a mean of %g: understates = %v, want %v", simulatedMean, got, want)
+		}
+	}
+}
+
+// missingTier returns a record whose waits of all jobs match, and whose highest tier has the priority 2.
+func missingTier(ofTier terms) *Record {
+	return &Record{
+		Match: Poor, missedTier: &metrics.MissedTier{Tier: tier.Tier{Priority: 2}},
+		terms: map[string]terms{
+			MetricOf("mean"): {recorded: 36_000, today: 36_000},
+			topTierP95:       ofTier,
+			lowTierP95:       ofTier,
+		},
+	}
+}
+
+const topTierP95, lowTierP95 = "priority.2.wait.p95_seconds", "priority.1.wait.p95_seconds"
+
+func TestAMissedTierWidensOnlyTheRangesOfGroups(t *testing.T) {
+	missed := missingTier(terms{recorded: 36_000, today: 36_000})
+	good, poor := &Record{Match: Good, terms: missed.terms}, &Record{Match: Poor, terms: missed.terms}
+
+	for metric, like := range map[string]*Record{MetricOf("mean"): good, topTierP95: poor, lowTierP95: poor} {
+		got, _ := missed.Estimate(metric, 3600)
+		if want, _ := like.Estimate(metric, 3600); got != want {
+			t.Errorf("%s = %v, want %v as with a %s match", metric, got, want, like.Match)
+		}
+	}
+	if missed.IsExplained() {
+		t.Error("the record counts as explained, which lifts the limit on a purchase")
+	}
+}
+
+func TestFewerNodesDoNotShortenTheWaitOfAMissedTier(t *testing.T) {
+	c := &sim.Config{}
+	hardware.Of(c).Tiers = tier.List{{Priority: 2}, {Priority: 1}}
+
+	for _, test := range []struct {
+		name      string
+		terms     terms
+		simulated float64
+		want      audit.Range
+	}{
+		{"the replay is too slow", terms{recorded: 720, today: 8000}, 6500, audit.Range{Low: 720, Expected: 720, High: 6500}},
+		{"the replay is too fast", terms{recorded: 8000, today: 720}, 300, audit.Range{Low: 8000, Expected: 8000, High: 8000}},
+	} {
+		r := missingTier(test.terms)
+		wait, _ := r.Estimate(topTierP95, test.simulated)
+		if got := r.BoundMissedTier(wait, topTierP95, test.simulated, c); got != test.want {
+			t.Errorf("%s: wait = %#v, want %#v", test.name, got, test.want)
+		}
+
+		for _, other := range []string{lowTierP95, MetricOf("mean")} {
+			if got := r.BoundMissedTier(wait, other, test.simulated, c); got != wait {
+				t.Errorf("%s: %s = %#v, want %#v", test.name, other, got, wait)
+			}
+		}
+		r.missedTier = nil
+		if got := r.BoundMissedTier(wait, topTierP95, test.simulated, c); got != wait {
+			t.Errorf("%s: a tier that matches has %#v, want %#v", test.name, got, wait)
+		}
+	}
+}
+
+func TestARunThatMissesTheTierIsClosestOnlyIfAllDo(t *testing.T) {
+	topTier := func(p95 float64) metrics.TierWait { return metrics.TierWait{Tier: tier.Tier{Priority: 2}, P95: &p95} }
+	runOf := func(meanWait, tierWait float64) metrics.Run {
+		return metrics.Run{
+			Metrics:     metrics.Values{{Name: MetricOf("mean"), Number: meanWait}},
+			TierFigures: &metrics.TierFigures{Waits: []metrics.TierWait{topTier(tierWait)}},
+		}
+	}
+
+	log := Reference{waits: Waits{mean: new(7200.0), topTier: new(topTier(3600))}}
+	for tierWait, want := range map[float64]int{3600: 0, 36_000: 1} {
+		if got := log.Closest([]metrics.Run{runOf(6500, tierWait), runOf(7200, 36_000)}, ""); got != want {
+			t.Errorf("if the first run gives the tier %gs, run %d is closest, want %d", tierWait, got, want)
 		}
 	}
 }
