@@ -7,12 +7,15 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
+// UsualStartUp is the seconds that jobs can wait on any cluster.
+const UsualStartUp = 60
+
 // adoptSlowStart sets slowStart if nearly every job had a delay that looks like a slow admission or start-up.
 func (a *Audit) adoptSlowStart() {
-	const fiveMinutes, hour = 300, 3600
+	const hour = 3600
 	waits := slices.Sorted(slices.Values(lists.Map(a.waits, Causes.sum)))
 	shortest := waits[len(waits)/100]
-	if shortest <= fiveMinutes || shortest >= hour {
+	if shortest == 0 || shortest >= hour {
 		return
 	}
 
@@ -29,9 +32,16 @@ func (a *Audit) adoptSlowStart() {
 		return
 	}
 
-	// A few of those may have had a hold too.
+	// The fastest starts may take under a minute although the usual one takes longer. Jobs that wait for a scheduler's next pass look
+	// the same, so that counts only if it has much of the waiting.
 	slices.Sort(delays)
 	median := delays[(len(delays)-1)/2]
+	isUsuallySlow := median > UsualStartUp && 3*shortest >= median && median >= leastShare*a.MeanWait()
+	if shortest <= UsualStartUp && !isUsuallySlow {
+		return
+	}
+
+	// A few of those jobs may have had a hold too.
 	delays = lists.Filter(delays, func(seconds float64) bool { return seconds <= 3*median })
 
 	a.slowStart = &metrics.SlowStart{LeastSeconds: shortest, P95Seconds: max(shortest, p95Of(delays))}

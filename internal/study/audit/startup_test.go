@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -26,5 +27,36 @@ func TestOneHeldJobBesideABacklogIsNoSlowStart(t *testing.T) {
 	}
 	if got := Of(log).slowStart; got != nil {
 		t.Errorf("%+v", got)
+	}
+}
+
+func TestAStartUpOfOverAMinuteIsNamed(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		fastest, usual float64 // seconds
+		heldHours      float64 // of one further job
+		want           bool
+	}{
+		{"always over a minute", 70, 480, 0, true},
+		{"usually over a minute", 45, 90, 0, true},
+		{"under a minute", 30, 55, 0, false},
+		{"some jobs start at once", 5, 90, 0, false},
+		{"a scheduler's pass beside long waits", 33, 70, 10, false},
+	} {
+		log := days(func(day int, at float64) []Job {
+			wait := c.usual
+			if day%4 == 0 {
+				wait = c.fastest
+			}
+			return []Job{jobOf("", 1, at, at+wait/hour, at+4)}
+		})
+		if c.heldHours > 0 {
+			log.Jobs = slices.Insert(log.Jobs, 1, jobOf("", 2, 5, 5+c.heldHours, 20))
+		}
+
+		a := Of(log)
+		if (a.slowStart != nil) != c.want || (a.Cause(metrics.CauseSlowStart) != nil) != c.want {
+			t.Errorf("%s: slow start = %+v with the causes %+v, want one = %v", c.name, a.slowStart, a.Causes, c.want)
+		}
 	}
 }

@@ -33,6 +33,11 @@ func (s *steps) checkLog(p *Plan) {
 		p.Check.Waiting = p.recordedWaiting()
 	}
 
+	// A start-up of a minute or two is too short to lead by itself, but it does where no size is sure to meet the target.
+	if p.hasOnlyOptions() && p.Check.Waiting.Leading().Is(metrics.CauseSlowStart) {
+		p.Check.LacksWaiting = true
+	}
+
 	// The waiting that the runs lack does not matter if the record meets the target, or the plan has its remedy.
 	packsSpreadPods := p.Record.HasHoldsOfLog() && slices.Contains(advise.NamesOf(p.Changes), "packing")
 	hasRemedy := packsSpreadPods && p.leadingCause().Is(metrics.CausePartOfNode, metrics.Unexplained)

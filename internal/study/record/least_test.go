@@ -42,3 +42,25 @@ func TestARaisedQuotaIsNoBorrowing(t *testing.T) {
 		}
 	}
 }
+
+func TestShortWaitsGetTheirCauseOnlyIfThatIsASlowStart(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		seconds [2]int // of alternate jobs
+		want    bool
+	}{
+		{"every job waits", [2]int{90, 120}, true},
+		{"half of the jobs wait", [2]int{0, 210}, false},
+	} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+		for i := range 60 {
+			log += fmt.Sprintf("%d,2,8,%d\n", 6*i, c.seconds[i%2])
+		}
+		s := loggedOn(t, 1, log, "")
+		outcome := runOf(t, s)
+		check := Check(s, WaitsOf(outcome.Measure()))
+		if (check.Waiting != nil) != c.want || check.LacksWaiting {
+			t.Errorf("%s: waiting = %+v, and leads = %v; want causes = %v that do not lead", c.name, check.Waiting, check.LacksWaiting, c.want)
+		}
+	}
+}
