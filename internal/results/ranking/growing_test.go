@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -41,5 +42,19 @@ func TestTheExpectedWaitOfAGrowingQueueIsALowerBound(t *testing.T) {
 	effect.Before.ExpectedWait, effect.After.ExpectedWait = 8*time.Hour, 16*time.Hour
 	if !effect.waitIsLowerBound() {
 		t.Error("lower bound = false, want true")
+	}
+}
+
+func TestASlideKeepsWhyAWaitIsALowerBound(t *testing.T) {
+	for growing, want := range map[*metrics.GrowingQueue]int{{Load: 1.1}: 1, nil: 0} {
+		today := measuredAs("gang", 0, map[string]float64{tailWait: 10 * 3600})
+		whatIf := measuredAs("gang", 0, map[string]float64{tailWait: 20 * 3600})
+		whatIf.Runs[0].Setup = &metrics.Setup{GrowingQueue: growing}
+
+		var b answer.Brief
+		NewEffect("more", &today, &whatIf).AddTo(&b)
+		if len(b.Reservations) != want {
+			t.Errorf("with %+v: reservations = %q, want %d", growing, b.Reservations, want)
+		}
 	}
 }
