@@ -103,6 +103,10 @@ func (l *LoggedCluster) Calibrate(seed uint64, run LoggedRun) (*hardware.Calibra
 			return nil, fmt.Errorf("the cluster of workload.logged is invalid; correct or remove that field: %w", err)
 		}
 
+		if HasHopelessTimeout(s.Config) { // the logged gangs did run, so their cluster had no such timeout
+			s.Config.PodsReady = sim.PodsReady{}
+		}
+
 		hardware.Of(s.Config).Logged = l // a run of the logged cluster has the calibration that it records
 		return run(s.Config, l.policy)
 	})

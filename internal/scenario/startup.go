@@ -1,14 +1,82 @@
 package scenario
 
 import (
+	"maps"
 	"math"
+	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // HopelessShare is the share of ready pods or gangs below which a readiness timeout lets next to nothing run.
 const HopelessShare = 0.01
+
+// manyRequeues is the number from which a run takes more than a moment.
+const manyRequeues = 20_000
+
+// HasHopelessTimeout reports whether nearly no gang can be ready in time, and their requeues would be so many that they stall a run.
+func HasHopelessTimeout(c *sim.Config) bool {
+	if !c.PodsReady.Enabled || c.PodsReady.BackoffLimit >= 0 || c.NumJobs() == 0 {
+		return false
+	}
+
+	// 1. Count the jobs by the fewest pods with which they can run.
+	jobsBySize := map[int32]float64{}
+	for i := range c.NumJobs() {
+		jobsBySize[fewestPods(c.Template(i))]++
+	}
+
+	// 2. Leave out the single pods if there are gangs. They start by luck, while the gangs are requeued all the same.
+	sizes := slices.Sorted(maps.Keys(jobsBySize))
+	if gangs := lists.Filter(sizes, func(pods int32) bool { return pods > 1 }); gangs != nil {
+		sizes = gangs
+	}
+
+	// 3. Take the share of them that is ready in one attempt. Each is requeued until it is ready, or until the run ends.
+	// The backoff soon reaches its longest value, which is an hour by default.
+	timeout := time.Duration(c.PodsReady.Timeout)
+	mostAttempts := leastRunTime(c) / float64(c.PodsReady.Timeout+c.PodsReady.BackoffMax)
+	var ready, all, requeues float64
+	for _, pods := range sizes {
+		share := ShareReady(c.Timing.Start, pods, timeout)
+		ready += float64(share * jobsBySize[pods])
+		all += jobsBySize[pods]
+		requeues += float64(min(1/share, mostAttempts) * jobsBySize[pods])
+	}
+	return ready < HopelessShare*all && requeues > manyRequeues
+}
+
+// leastRunTime returns the ns for which the jobs keep a run going, if each starts at once or the GPUs are never idle.
+func leastRunTime(c *sim.Config) float64 {
+	if c.Until > 0 {
+		return float64(c.Until)
+	}
+
+	var lastEnd int64
+	var work float64
+	for i := range c.NumJobs() {
+		job := c.Job(i)
+		lastEnd = max(lastEnd, job.Submit+job.Duration)
+		work += float64(float64(job.TotalGPUs()) * float64(job.Duration))
+	}
+	gpus := max(1, c.Cluster.Capacity()[topology.GPU])
+	return max(float64(lastEnd-c.Job(0).Submit), work/float64(gpus))
+}
+
+func fewestPods(j *workloads.Job) (pods int32) {
+	for _, set := range j.PodSets {
+		if set.MinCount > 0 {
+			pods += set.MinCount
+		} else {
+			pods += set.Count
+		}
+	}
+	return pods
+}
 
 // ShareReady returns the share of the gangs with some number of pods in which all are ready after some time. It averages the
 // log-normal starts of the pods over the uniform initialisation of their job.

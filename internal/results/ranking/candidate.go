@@ -22,6 +22,9 @@ type Candidate struct {
 
 	givenName string     // which AsSchedulers has replaced, or ""
 	plain     *Candidate // of which this is the Packed row, or nil
+
+	// IsStopped says that a sweep has given each job one attempt, because nearly no gang can meet the readiness timeout.
+	IsStopped bool
 }
 
 // A CellNamer names the cells of a sweep.

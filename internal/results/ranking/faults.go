@@ -31,3 +31,11 @@ func Faults(all []*Candidate) []string {
 		return ""
 	})
 }
+
+// FaultClause says why a candidate with a fault has no delays.
+func (c *Candidate) FaultClause() string {
+	if c.IsStopped {
+		return "nearly no gang is ready in time"
+	}
+	return "some jobs never finish"
+}

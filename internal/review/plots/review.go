@@ -143,12 +143,16 @@ func (s *arrangement) chart(title, definition string) *Chart {
 	c := fittedChart(titleBy(title, slices.Concat(s.x, s.coloured, s.further)), definition)
 	c.remark(s.omission)
 
-	if faulty := lists.Filter(s.shown, func(setup *sweep.Setup) bool { return setup.Fault != "" }); faulty != nil {
-		mark := ""
-		if s.hasBars {
-			mark = "‡ "
-		}
-		c.remark(mark + "Some jobs never finish " + s.whereOf(faulty) + ".")
+	mark := ""
+	if s.hasBars {
+		mark = "‡ "
+	}
+	unfinished, stopped := sweep.DivideByFault(s.shown)
+	if unfinished != nil {
+		c.remark(mark + "Some jobs never finish " + s.whereOf(unfinished) + ".")
+	}
+	if stopped != nil {
+		c.remark(mark + "The sweep has no figures " + s.whereOf(stopped) + ", since nearly no gang can be ready in time.")
 	}
 	if s.Base.Fault == "" && s.Base.Amount(metrics.UndoneJobs) > 0 {
 		c.remark("Jobs that finish in no setup are left out.")

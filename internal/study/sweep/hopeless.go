@@ -3,9 +3,7 @@ package sweep
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -14,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/sim"
 )
 
 // This file keeps a readiness timeout that nearly no gang can meet from stalling a sweep. Kueue would requeue each such gang
@@ -28,47 +25,11 @@ const stoppedWord = "too short"
 
 const stoppedCells notice.Code = "stopped-cells"
 
-// hasHopelessTimeout reports whether nearly no gang can be ready in time, and nothing limits their requeues.
-func hasHopelessTimeout(c *sim.Config) bool {
-	if !c.PodsReady.Enabled || c.PodsReady.BackoffLimit >= 0 || c.NumJobs() == 0 {
-		return false
-	}
-
-	// 1. Count the jobs by the fewest pods with which they can run.
-	jobsBySize := map[int32]float64{}
-	for i := range c.NumJobs() {
-		var pods int32
-		for _, set := range c.Job(i).PodSets {
-			if set.MinCount > 0 {
-				pods += set.MinCount
-			} else {
-				pods += set.Count
-			}
-		}
-		jobsBySize[pods]++
-	}
-
-	// 2. Leave out the single pods if there are gangs. They start by luck, while the gangs are requeued all the same.
-	sizes := slices.Sorted(maps.Keys(jobsBySize))
-	if gangs := lists.Filter(sizes, func(pods int32) bool { return pods > 1 }); gangs != nil {
-		sizes = gangs
-	}
-
-	// 3. Take the share of them that is ready in one attempt.
-	var ready, all float64
-	for _, pods := range sizes {
-		share := scenario.ShareReady(c.Timing.Start, pods, time.Duration(c.PodsReady.Timeout))
-		ready += float64(share * jobsBySize[pods])
-		all += jobsBySize[pods]
-	}
-	return ready < scenario.HopelessShare*all
-}
-
 // isHopelessAsWritten reports whether the scenario without the axes has such a timeout. The runs that an answer makes of it
 // beside the cells would then stall the sweep.
 func (p *Plan) isHopelessAsWritten() bool {
 	s, _, invalid := p.evaluator.Resolve(nil)
-	return invalid == nil && hasHopelessTimeout(s.Config)
+	return invalid == nil && scenario.HasHopelessTimeout(s.Config)
 }
 
 // withoutRequeues adds the override that deactivates a job at its first timeout.
@@ -98,6 +59,18 @@ func (r *Review) isStopped(s *Setup) bool {
 }
 
 func (s *Setup) wasStopped() bool { return s.Fault == stoppedWord }
+
+// DivideByFault returns the setups that leave jobs unfinished, and those that the sweep has stopped for too short a timeout.
+func DivideByFault(setups []*Setup) (unfinished, stopped []*Setup) {
+	for _, s := range setups {
+		if s.wasStopped() {
+			stopped = append(stopped, s)
+		} else if s.Fault != "" {
+			unfinished = append(unfinished, s)
+		}
+	}
+	return unfinished, stopped
+}
 
 // withFeasibleTimeout returns a setup or, if its timeout stops any policy, the same with the longest timeout that stops none.
 // Otherwise the verdicts on the other axes would rank the stops. The steps keep today's setting, for which they recommend.

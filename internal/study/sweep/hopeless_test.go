@@ -13,10 +13,10 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// A pod is ready after 2m with a chance of 7 %, so a gang of two with 0.5 %. The twenty single pods lift the mean of all jobs above 1 %.
+// A pod is ready after 2m with a chance of 7 %, so a gang of two with 0.5 %. The single pods lift the mean of all jobs above 1 %.
 const slowPods = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
   timing: {start: {median: 4m, p99: 12m}}, waitForPodsReady: {timeout: %s},
-  workload: {jobs: [{id: gang, count: 5, gpus: 16, duration: 1h}, {id: pod, count: 20, gpus: 1, duration: 1h}]}}`
+  workload: {jobs: [{id: gang, count: 120, submitEvery: 2h, gpus: 16, duration: 1h}, {id: pod, count: 20, gpus: 1, duration: 1h}]}}`
 
 func TestOnlyATimeoutThatNearlyNoGangMeetsStopsItsCell(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(slowPods, "2m"), "policy=gang,per-pod", "waitForPodsReady.timeout=2m,3m,30m")
@@ -40,6 +40,22 @@ func TestOnlyATimeoutThatNearlyNoGangMeetsStopsItsCell(t *testing.T) {
 	}
 }
 
+func TestAFewHopelessGangsStopNoCell(t *testing.T) {
+	few := strings.Replace(fmt.Sprintf(slowPods, "2m"), "count: 120", "count: 2", 1)
+	s := storedSweep(t, few, "waitForPodsReady.timeout=2m,30m")
+	if requeues, _ := s.Cells[0].Metrics.Get(metrics.Requeues); s.Cells[0].Stopped || requeues == 0 {
+		t.Errorf("stopped = %v with %v requeues, want the whole run", s.Cells[0].Stopped, requeues)
+	}
+}
+
+func TestAStoppedCellIsNotCountedAsUnfinished(t *testing.T) {
+	r := reviewOf(storedSweep(t, fmt.Sprintf(slowPods, "30m"), "waitForPodsReady.timeout=2m,30m"))
+	unfinished, stopped := DivideByFault(r.Setups)
+	if unfinished != nil || len(stopped) != 1 || !stopped[0].IsStopped {
+		t.Errorf("%d setups are unfinished and %d stopped, want only one that is stopped", len(unfinished), len(stopped))
+	}
+}
+
 func TestAStatedLimitOnRequeuesStays(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(slowPods, "2m, requeuingStrategy: {backoffLimitCount: 3}"), "waitForPodsReady.timeout=2m,30m")
 	if requeues, _ := s.Cells[0].Metrics.Get(metrics.Requeues); s.Cells[0].Stopped || requeues == 0 {
@@ -57,7 +73,7 @@ func TestNoValueIsChosenAmongStoppedCells(t *testing.T) {
 func TestAHopelessTimeoutOfTodayGetsNoRunsBesideTheCells(t *testing.T) {
 	rows := "id,submit_minutes,recorded_wait_minutes,duration_minutes,gpus\n"
 	for i := range 40 {
-		rows += fmt.Sprintf("%d,%d,%d,60,16\n", i, 20*i, 10*i)
+		rows += fmt.Sprintf("%d,%d,%d,60,16\n", i, 900*i, 10*i)
 	}
 	log := filepath.Join(t.TempDir(), "log.csv")
 	if err := os.WriteFile(log, []byte(rows), 0o666); err != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/steps"
@@ -21,7 +22,7 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 	if invalid != nil { // the axes complete it
 		return nil, nil, nil
 	}
-	if hasHopelessTimeout(s.Config) {
+	if scenario.HasHopelessTimeout(s.Config) {
 		return nil, nil, nil
 	}
 	label := results.SpeaksOf()

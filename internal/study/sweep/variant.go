@@ -64,7 +64,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 
 	// The cell still stands for today's scenario if that has such a timeout.
 	s.ownHash = r.OwnHash()
-	s.isHopeless = hasHopelessTimeout(r.Config)
+	s.isHopeless = scenario.HasHopelessTimeout(r.Config)
 	if s.isHopeless {
 		s.set, err = withoutRequeues(s.set)
 		if err != nil {

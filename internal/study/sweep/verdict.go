@@ -305,7 +305,7 @@ func sample[T comparable](items []T, n int, kept ...T) []T {
 func delaysClause(d *Dimension, line []*Setup, base *Setup) string {
 	return "the work delay is " + text.List(lists.Map(sample(line, 2, base), func(s *Setup) string {
 		if s.Fault != "" {
-			return "unknown with " + d.Phrase(s) + " (some jobs never finish)"
+			return "unknown with " + d.Phrase(s) + " (" + s.FaultClause() + ")"
 		}
 		return WorkDelay.Text(s) + " with " + d.Phrase(s)
 	}))
