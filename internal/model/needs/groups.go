@@ -11,7 +11,7 @@ import (
 const Several = "several"
 
 // Groups divides the jobs with GPUs by the model that they need. It asks InLog, so that a group has the same jobs in a log and in
-// its replays. It is not safe for concurrent use.
+// its replays, unless the site has GroupsByGuessedPods. It is not safe for concurrent use.
 type Groups struct {
 	// Names has the models of the cluster in their order, then those without nodes, and last Several.
 	Names []string
@@ -33,7 +33,12 @@ func NewGroups(site Site, jobs iter.Seq[*workloads.Job]) *Groups {
 			names = append(names, model)
 		}
 	}
-	return &Groups{Names: append(names, Several), finder: NewFinder(site, InLog), ofTemplate: map[*workloads.Job]int{}}
+
+	question := InLog
+	if site.GroupsByGuessedPods {
+		question = InReplay
+	}
+	return &Groups{Names: append(names, Several), finder: NewFinder(site, question), ofTemplate: map[*workloads.Job]int{}}
 }
 
 // NameOf returns the name of a job's group, or "" if it has none. The job must be a template. g may be nil.

@@ -22,6 +22,8 @@ type Site struct {
 
 	Retired []string // as hardware.Spec.RetiredModels
 
+	GroupsByGuessedPods bool // as in hardware.Spec
+
 	// QueueOf gives the queue of a job that has not been routed yet. If it is nil, that is the job's Queue.
 	QueueOf func(*workloads.Job) string
 }

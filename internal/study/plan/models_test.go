@@ -6,6 +6,12 @@ import (
 	"reflect"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // Each day brings four jobs of 3 hours for the two H100 nodes, and one for the two A100 nodes.
@@ -31,5 +37,33 @@ func TestAPurchaseOfOneModelHasThatModelsFigures(t *testing.T) {
 	want := []ModelWeeks{{"a100", 16, []float64{1, 1}}, {"h100", 16, []float64{4, 4}}}
 	if !reflect.DeepEqual(p.WeeklyByModel, want) {
 		t.Errorf("weeks = %v, want %v", p.WeeklyByModel, want)
+	}
+}
+
+// Three jobs of 8 GPUs arrive each day, whose guessed pods fit only the two nodes of h100.
+func TestAPlanForAModelThatOnlyGuessedPodsNeed(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for day := range 14 {
+		log += strings.Repeat(fmt.Sprintf("%d,3,8\n", 24*day), 3)
+	}
+	dir := siteWithLog(t, log)
+	planFor := func(model string) *Plan {
+		f, err := record.With(siteFile(t, ""), "cluster", "{nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: l, gpus: 4, gpuModel: l40s}]}")
+		if err != nil {
+			t.Fatal(err)
+		}
+		p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f, Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
+			Targets: []string{"model." + model + ".wait.p95_seconds<=1m"}, Forbid: advise.Names()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return p
+	}
+
+	if p := planFor("h100"); p.Kind != Buy || *p.Nodes.ToBuy != 1 || !reflect.DeepEqual(p.statement.premises, size.PodsPremise(8)) {
+		t.Errorf("decision = %q, want 1 node with the pods as its premise", p.Decision)
+	}
+	if p := planFor("l40s"); p.Obstacle != NoJobs {
+		t.Errorf("obstacle = %q, want %q", p.Obstacle, NoJobs)
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // siteWithTiers writes a log of ten days. On each, six jobs of the low tier fill the nodes for four hours, and two of the high tier
@@ -83,8 +84,18 @@ func TestTheLowerTiersAreJudgedOnTheNodesOfThePlan(t *testing.T) {
 		t.Errorf("offer = %+v, want today's nodes, on which the lower tier keeps up", offer)
 	}
 	p := planSite(t, dir, "policies: [slurm]\npreemption: true", 0, "tier.10.p95<=10m")
-	if p.Kind != Keep || notice.List(p.Findings).Has("lower-tiers-fall-behind") {
-		t.Errorf("decision = %q with %v, want today's nodes, on which the lower tier keeps up", p.Decision, p.Findings)
+	decided := p.steps.decided(p)
+	if p.Kind != Keep || decided.Point.LowerTierNotes() != nil {
+		t.Errorf("decision = %q, want today's nodes, on which the lower tier keeps up", p.Decision)
+	}
+
+	// The table also has the fewest nodes that meet the target.
+	notes := notice.List(p.Findings).Only(size.LowerTiersFallBehind)
+	if len(notes) != 1 || !strings.HasPrefix(notes[0].Text, "On 3 nodes,") {
+		t.Errorf("notes = %q, want one that names 3 nodes", notes.Strings())
+	}
+	if p := planSite(t, dir, "policies: [slurm]\npreemption: true", 0, "p95<=10h"); notice.List(p.Findings).Has(size.LowerTiersFallBehind) {
+		t.Errorf("a target on all jobs has the findings %v, want none on the lower tiers", p.Findings)
 	}
 }
 

@@ -20,7 +20,7 @@
 //     point.go sums up the seeds.
 //   - Whether a size meets the targets: judge.go decides, on the waits of corrected.go. uncorrected.go says when the
 //     simulated waits need no search. confirm.go and replays.go repeat a size, tiers.go serves a target on a tier,
-//     and today.go judges today's nodes.
+//     modeltarget.go one on a GPU model, and today.go judges today's nodes.
 //   - Sizes that do not count: load.go and partload.go find an overloaded cluster or part of one, floor.go a size
 //     below the recorded use, and fit.go the jobs that never fit. failures.go counts only the usable GPUs.
 //   - The purchase: purchase.go sets the size against today's, options.go adds the sizes to choose from, and

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 // The codes of the notes on a search, beside those that package notice has.
@@ -182,7 +183,8 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	if p.quotaCap != nil {
 		notes.Add(p.quotaCap.note())
 	}
-	if jobs := f.decisive().Seeds[0].demand.Jobs; q.hasLog && jobs < demand.JobsForRate && f.Refusal == nil {
+	isSample := q.hasLog && !study.IsBatch(q.given)
+	if jobs := f.decisive().Seeds[0].demand.Jobs; isSample && jobs < demand.JobsForRate && f.Refusal == nil {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
 	}
 	notes.Add(f.atPeaks...)

@@ -28,6 +28,7 @@ const (
 	UnexplainedWaits Obstacle = "unexplained-waits" // the simulation does not reproduce the record
 	UnknownLimits    Obstacle = "unknown-limits"
 	UnlistedQuotas   Obstacle = "unlisted-quotas" // the dump was not allowed to list them
+	NoJobs           Obstacle = "no-jobs"         // a target is on a GPU model that no job needs
 )
 
 // A Refusal is an Obstacle in words.
@@ -75,11 +76,14 @@ func RefusalOfReplay() *Refusal {
 	return &Refusal{Obstacle: UnexplainedWaits, Because: record.UnlikeCluster, Remedy: acceptLoad}
 }
 
-// refusal returns nil if the log supports a purchase. today is nil if the question asks for none, and then only the load matters.
+// refusal returns nil if the log supports a purchase. today is nil if the question asks for none, and then only the load and the targets matter.
 func (s *search) refusal(today *Today) *Refusal {
 	q := s.q
 	if q.doubts != nil {
 		return RefusalOfLoad(q.doubts)
+	}
+	if noJobs := s.targetWithoutJobs(); noJobs != nil {
+		return noJobs
 	}
 	if today == nil {
 		return nil
@@ -128,8 +132,12 @@ func (s *search) assumesKubernetes() bool {
 // isAudited reports whether the record has the waits of each job for six days, and covers the first target.
 func (s *search) isAudited() bool { return s.auditsToday && s.isRecorded(s.q.Targets[0]) }
 
-// shortLog returns nil if the jobs show the demand. Jobs that a user has listed are meant as they are.
+// shortLog returns nil if the jobs show the demand. Jobs that a user has listed are meant as they are, and so is a batch.
 func (q *Question) shortLog(today *Today) *Refusal {
+	if study.IsBatch(q.given) {
+		return nil
+	}
+
 	const day, periodsPerWait = 24 * 3600, 2
 	workload := q.given.Parsed().Workload
 	log := study.Submissions(q.given)

@@ -38,3 +38,23 @@ func TestWhichLogsSupportAPurchase(t *testing.T) {
 		}
 	}
 }
+
+func TestABatchIsNoShortLog(t *testing.T) {
+	for _, c := range []struct {
+		name, log string
+		want      Obstacle
+	}{
+		{"no times", "submit_hours,duration_hours,gpus\n" + strings.Repeat("0,1,8\n", 5), ""},
+		{"one date", "submit,duration_hours,gpus\n" + strings.Repeat("2026-03-02T10:00:00,1,8\n", 5), TooShort},
+		{"recorded waits", "submit_hours,duration_hours,gpus,recorded_wait_hours\n0,1,8,0\n0,1,8,0\n0,1,8,1\n", TooShort},
+		{"a minute", "submit_minutes,duration_hours,gpus\n0,1,8\n0,1,8\n1,1,8\n", TooShort},
+	} {
+		_, f := sizeTrace(t, "{synthetic: {hosts: 2, gpus: 8}}", c.log, "max<=1m")
+		if f.Obstacle != c.want {
+			t.Errorf("%s: obstacle = %q, want %q", c.name, f.Obstacle, c.want)
+		}
+		if isSized := c.want == ""; isSized && (label(f.Answer) != "5" || f.Notes.Has(notice.ShortLog)) {
+			t.Errorf("%s: %v nodes with the notes %q, want 5 and none on a short log", c.name, f.Answer, f.Notes.Strings())
+		}
+	}
+}
