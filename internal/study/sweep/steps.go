@@ -203,6 +203,9 @@ func (r *Review) decision() ranking.Decision {
 func (r *Review) isConditional() bool { return r.steps != nil && r.baseSteps().IsConditional() }
 
 func (r *Review) recommendationWords() answer.Statement {
+	if r.Base.wasStopped() { // its undone work is that of the stop
+		return answer.NewStatement(nil, answer.If(r.decision().Concerns, "lengthen the timeout before you change other settings"))
+	}
 	words := r.decision().Statement()
 	if !r.recommendation().HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
 		words.Sentences = words.Sentences[:1]
