@@ -21,6 +21,7 @@
 //     and slurm_users.go have single levers, and kueue_podrules.go finds the jobs that topology would stall.
 //   - Shared quota: queues.go lets the queues borrow, bans.go keeps the limits that are bans, and limits.go reads
 //     those of Volcano, YuniKorn and backfill.
+//   - For a sweep: paths.go lists the fields that each candidate sets.
 //   - Applying the advice: kueue_script.go writes Kueue's script, and instructions.go the commands for the others.
 //     configfiles.go and rewrites.go edit whole configurations, kustomize.go makes a component for git, and stored.go
 //     saves the files.
