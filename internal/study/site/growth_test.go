@@ -1,9 +1,12 @@
 package site
 
 import (
+	"cmp"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 func TestTheQuotasOfALogGrowWithItsNodes(t *testing.T) {
@@ -45,6 +48,50 @@ func TestAnEventOnAQuotaFollowsTheQueues(t *testing.T) {
 		s := settle(t.Context(), t, limitedLog, Options{Quotas: "a=8,b=32", Purpose: Purpose{Use: use}}, event)
 		if len(s.Base.Events) != 1 || (s.Today().Events != nil) != isToday {
 			t.Errorf("use %d: events = %v, and today's = %v, want them today: %v", use, s.Base.Events, s.Today().Events, isToday)
+		}
+	}
+}
+
+func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
+	const written = "cluster: {synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 16}}]"
+	const imported = "cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 16}}]"
+	const writtenSlurm = "cluster: {synthetic: {hosts: 2, gpus: 8}}, slurm: {accounts: [{name: a}]}"
+	const importedSlurm = "cluster: {synthetic: {hosts: 2, gpus: 8}}, slurm: {accounts: [{name: a}], seen: {clusterName: c}}"
+	grows := func(*study.Evaluator) bool { return true }
+	shrinks := func(*study.Evaluator) bool { return false }
+
+	for name, c := range map[string]struct {
+		site    string
+		purpose Purpose
+		isFixed bool // by --set
+		want    bool
+	}{
+		"a size":                 {imported, Purpose{Use: ForSize}, false, true},
+		"a size under Slurm":     {importedSlurm, Purpose{Use: ForSize}, false, true},
+		"larger sizes":           {imported, Purpose{AddsGPUs: grows}, false, true},
+		"only smaller sizes":     {imported, Purpose{AddsGPUs: shrinks}, false, false},
+		"a choice":               {imported, Purpose{}, false, false},
+		"stated as fixed":        {imported, Purpose{Use: ForSize}, true, false},
+		"the sweep of a release": {imported, Purpose{Use: ForSize, JoinsFixedQuotas: true}, false, false},
+		"several axes of size":   {imported, Purpose{Use: ForSize, FixesQuotas: true}, false, false},
+		"a written scenario":     {written, Purpose{Use: ForSize}, false, false},
+		"written rules of Slurm": {writtenSlurm, Purpose{Use: ForSize}, false, false},
+	} {
+		given, err := file.Parse(name, []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {jobs: [{id: j, tenant: a, gpus: 8, duration: 1h}]}, "+c.site+"}"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		changes := &quickstart.Changes{}
+		if c.isFixed {
+			changes.Set("--set", "scale.quotas", "fixed")
+		}
+		settled, err := Settle(t.Context(), Options{Scenario: given, Changes: changes, Purpose: c.purpose})
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if got := cmp.Or(settled.Purchase, settled.Evaluator).Base.Scale.GrowsQuotas(); got != c.want {
+			t.Errorf("%s: quotas grow = %v, want %v", name, got, c.want)
 		}
 	}
 }
