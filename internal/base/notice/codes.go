@@ -57,6 +57,7 @@ const (
 	RealCause        Code = "real-cause"        // the one that leads
 	GoodMatch        Code = "good-match"
 	FairMatch        Code = "fair-match"
+	FitsLoggedJobs   Code = "fits-logged-jobs"  // a named size holds for the logged period only
 	Unconfirmed      Code = "unconfirmed"       // only the simulation meets the targets
 	ShortLog         Code = "short-log"         // too few jobs or days support the answer
 	UndoneWork       Code = "undone-work"       // some jobs can never finish

@@ -18,6 +18,10 @@ func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string
 	// That fair share was not tried changes no figure, and so is left to the long formats.
 	notes := a.unstated().Where(func(n notice.Note) bool { return n.Text != notice.FairShareSeemsOn })
 
+	// Nearly every size has this one, so it comes last, and takes the room of no other.
+	scope := lists.Map(notes.Only(notice.FitsLoggedJobs), word)
+	notes = notes.Without(notice.FitsLoggedJobs)
+
 	// Unknown quotas stop a plan, so the answers that lead up to one keep them too.
 	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(notice.QueuesPooled))
 	minor := notes.OfWeight(notice.MayChange).Without(notice.QueuesPooled)
@@ -31,7 +35,7 @@ func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string
 
 	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(major, word), strict))
 	room := min(len(others), max(0, mostCaveats-len(shown)))
-	return append(shown, others[:room]...), others[room:]
+	return slices.Concat(shown, others[:room], scope), others[room:]
 }
 
 // unstated leaves out the findings that the headline or a labelled line has.

@@ -17,3 +17,15 @@ func TestAPolicyThatIgnoresTheQuotasHasOneCaveat(t *testing.T) {
 		}
 	}
 }
+
+func TestTheScopeOfASizeIsNeverDroppedAndDropsNoOtherCaveat(t *testing.T) {
+	notes := []notice.Note{notice.Doubt(notice.FitsLoggedJobs, "It fits the log.")}
+	for _, text := range []string{"First.", "Second.", "Third.", "Fourth."} {
+		notes = append(notes, notice.Warning(notice.Code(text), "%s", text))
+	}
+
+	shown, omitted := withBrief(notes...).caveats(notice.Note.Sentence)
+	if len(shown) != mostCaveats+1 || shown[mostCaveats] != notes[0].Text || len(omitted) != 1 {
+		t.Errorf("shown = %q, omitted = %q; want three caveats and then the scope", shown, omitted)
+	}
+}

@@ -15,6 +15,8 @@ type Slide struct {
 
 	// Doubts hold for every figure of the answer: a finding that stops it, and a replay that does not match its log well.
 	Doubts []string
+	// Scope says for which jobs the size of the headline holds. A slide of that headline always has it.
+	Scope []string
 	// Caveats could reverse the headline. AllCaveats also has the lesser ones, even those for which a screen has no room.
 	Caveats, AllCaveats []string
 	// Guesses are clauses on what was found in the log or assumed.
@@ -62,6 +64,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
 	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
 	s.Caveats = lists.Map(major.Screen(Page).Caveats, withoutFlagClause)
+	s.Scope = notice.List(a.Findings).Only(notice.FitsLoggedJobs).Sentences()
 	lesser := lists.Map(slices.Concat(screen.Caveats, screen.omittedCaveats), withoutFlagClause)
 	s.AllCaveats = lists.Distinct(slices.Concat(s.Caveats, lesser))
 

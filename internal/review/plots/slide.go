@@ -120,7 +120,8 @@ func (s Slide) words() *slideWords {
 
 	// 3. The caveats are about the headline. One is always there, and any that find no room are counted.
 	if showsHeadline {
-		w.addCaveats(ofAnswer.Caveats)
+		w.keep(ofAnswer.Scope...)
+		w.addCaveats(slices.DeleteFunc(ofAnswer.Caveats, w.has))
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.

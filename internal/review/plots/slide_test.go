@@ -83,3 +83,14 @@ func TestAPhoneKeepsTheRowsOfEachHeatMap(t *testing.T) {
 	}
 	wantText(t, "rows", sprint(rows), "[[1×] [2×] [1×] [1× 2×] [1× 2×]]")
 }
+
+func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
+	a := wordyAnswer()
+	scope := notice.Doubt(notice.FitsLoggedJobs, "These sizes fit the jobs of this log, and a busier month needs more nodes.")
+	a.Findings = append(a.Findings, scope)
+
+	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: a, IsFirst: true}.Alone()
+	if strings.Count(page.Caption, scope.Text) != 1 || !strings.Contains(page.Caption, "First and more") {
+		t.Errorf("caption = %q, want the scope once, and the first caveat", page.Caption)
+	}
+}
