@@ -46,10 +46,22 @@ func TestPointsOnSeveralAxesHaveNoTurningPoint(t *testing.T) {
 
 func TestOfLevelCombinationsOneIsNamed(t *testing.T) {
 	rows := []*Candidate{replayedRow("a", 100), replayedRow("b", 101), replayedRow("c", 102), replayedRow("d", 900)}
-	for today, want := range map[int]int{3: 0, 2: 2} {
-		h := NewContest([]Point{{Rows: rows}}, today).InSweep(SweepTerms{AreCombinations: true}).Headline()
-		if !slices.Equal(h.named, []int{want}) || len(h.level) != 2 {
-			t.Errorf("with row %d as today's: named = %v, level = %v; want row %d and two others", today, h.named, h.level, want)
+	for want, changes := range map[int][]int{0: {1, 1, 2, 0}, 1: {2, 1, 1, 0}, 2: {1, 2, 0, 1}} {
+		contest := NewContest([]Point{{Rows: rows}}, slices.Index(changes, 0)).InSweep(SweepTerms{AreCombinations: true, Changes: changes})
+		h := contest.Headline()
+		chosen, _ := contest.Choice()
+		if !slices.Equal(h.named, []int{want}) || chosen != want || len(h.level) != 2 {
+			t.Errorf("with the changes %v: named = %v, choice = %d, level = %v; want row %d and two others", changes, h.named, chosen, h.level, want)
+		}
+	}
+}
+
+func TestWithoutABestRowTodaysWinsATie(t *testing.T) {
+	const a, b = 0, 1
+	for delayOfB, want := range map[float64]int{101: b, 200: a} {
+		contest := contestAlong(delayOfB, 20, 900).InSweep(SweepTerms{BeginsAtToday: true, Changes: []int{1, 0}})
+		if got := contest.favourite(); got != want {
+			t.Errorf("with a delay of %g for today's row: favourite = %d, want %d", delayOfB, got, want)
 		}
 	}
 }

@@ -94,11 +94,9 @@ func (h *Headline) divide(best []int) {
 		return !slices.Contains(offered, plain) || h.beatsBaseline(row) && !h.beatsBaseline(plain)
 	})
 
-	// Of several combinations, one is named. That is today's if it keeps up, so that nobody changes settings for nothing.
+	// Of several combinations, one is named. Best has put the one with the fewest changes first.
 	if c.terms.AreCombinations {
-		kept := max(0, slices.Index(h.named, c.today))
-		h.level = slices.Delete(slices.Clone(h.named), kept, kept+1)
-		h.named = h.named[kept : kept+1]
+		h.named, h.level = h.named[:1:1], h.named[1:]
 	}
 }
 
@@ -203,6 +201,9 @@ func (h *Headline) offered() []*Candidate {
 	}
 	return lists.Map(rows, h.contest.row)
 }
+
+// Offered returns the rows that the headline names as a choice, whether or not it has a winner.
+func (h *Headline) Offered() []*Candidate { return h.offered() }
 
 // HasWinner reports whether the headline says which rows to use.
 func (h *Headline) HasWinner() bool { return !h.isOpen() }

@@ -88,6 +88,8 @@ func (g *heatGrid) nameOfPanel(row sweep.PlacedRow, panelAxes int) string {
 		switch {
 		case d.IsPolicy() && g.IsRecommended(example):
 			names = append(names, changeName(g.Review, example))
+		case g.AxisTitle(d) != d.Title: // the label does not stand alone
+			names = append(names, row.Labels[i]+" "+g.AxisTitle(d))
 		case d.IsPolicy():
 			names = append(names, row.Labels[i])
 		default:
@@ -144,7 +146,7 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 	}
 	axes := g.layout.Rows[skippedAxes:]
 	if last := len(axes) - 1; last >= 0 && !axes[last].IsPolicy() {
-		p.Y.Label = axes[last].Title
+		p.Y.Label = g.AxisTitle(axes[last])
 	}
 
 	for _, row := range rows {

@@ -21,7 +21,7 @@
 //
 //   - Planning: variant.go resolves each scenario of a study, and resolve.go a single cell. resize.go and uplinks.go
 //     spell out sizes and uplinks, and resize_released.go finds the cells of release 0.9. today.go finds today's
-//     cluster among the values.
+//     cluster among the values, and quotas.go concerns the quotas of a larger one.
 //   - Running: shard.go divides the cells, and cell.go seals each. merge.go joins the shards, and adopt.go takes the
 //     cells of another version. hopeless.go keeps a hopeless timeout from stalling a sweep.
 //   - Runs beside the cells: baseline.go has today's cluster, packing.go the packed rows, recommend.go the
@@ -33,8 +33,9 @@
 //     table or chart.
 //   - The finding on a study's metric: finding.go and finding_metric.go. steps.go finds the steps at each setting.
 //   - Verdicts: dimension.go and role.go describe an axis, and verdict.go and the verdict_*.go files judge it.
-//     purchase.go orders the sizes. alternative.go and worth.go set changes of the scheduler against nodes, and
-//     whatif.go and cap.go give the effect of a what-if.
+//     purchase.go orders the sizes, and says which suffices. alternative.go and worth.go set changes of the scheduler
+//     against nodes, and whatif.go and cap.go give the effects of what-ifs. excess.go warns of chosen quotas that
+//     exceed the cluster.
 //   - The answer: headline.go chooses what leads, asked.go adds a named metric, and refusal.go words a refused
 //     purchase. names.go names the cells, and models.go describes GPU models and tiers. notes.go, unused.go and
 //     hooks.go have the caveats. brief.go and the brief_*.go files fill the screen.

@@ -141,7 +141,7 @@ func (r *Review) gridAs(layout Layout) *answer.Grid {
 	places := r.Place(setups, layout)
 
 	grid := &answer.Grid{Figure: r.GridTitle(figure), Columns: places.Columns}
-	grid.RowAxes = lists.Map(layout.Rows, func(d *Dimension) string { return d.Title })
+	grid.RowAxes = lists.Map(layout.Rows, r.AxisTitle)
 	if layout.Columns != nil {
 		grid.ColumnAxis = layout.Columns.Title
 	}
@@ -161,6 +161,27 @@ func (r *Review) gridAs(layout Layout) *answer.Grid {
 		grid.Legend = append(grid.Legend, "Only the cells with "+layout.HeldTerms()+" are shown; the page has all.")
 	}
 	return grid
+}
+
+// hasBlocksOfSettings reports whether a dimension only tells today's settings from the recommended ones.
+func (r *Review) hasBlocksOfSettings(d *Dimension) bool {
+	return d.IsPolicy() && r.advises() && r.steps == nil
+}
+
+// AxisTitle names a dimension in a grid.
+func (r *Review) AxisTitle(d *Dimension) string {
+	if r.hasBlocksOfSettings(d) {
+		return "settings"
+	}
+	return d.Title
+}
+
+// ValueLabel names a setup's value under the AxisTitle.
+func (r *Review) ValueLabel(d *Dimension, s *Setup) string {
+	if r.hasBlocksOfSettings(d) && d.IsToday(s) {
+		return "today's"
+	}
+	return r.GridLabel(d, s)
 }
 
 // GridLabel is Label, with a warning beside a policy that may owe its figures to looser rules.

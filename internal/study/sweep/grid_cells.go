@@ -178,7 +178,7 @@ func (r *Review) sizeMark() mark {
 	case len(r.targets) > 0:
 		var enough []*Setup
 		for _, same := range Groups(r.Shown(), r.Except(axes...)...) {
-			if s := r.smallestForTargets(r.withSizeOfBase(same)); s != nil {
+			if s := r.firstEnough(r.sizesOf(same[0]), (*Setup).meetsTargets, toBuy); s != nil {
 				enough = append(enough, s)
 			}
 		}

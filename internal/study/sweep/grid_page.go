@@ -106,9 +106,9 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 		g.Cells[i], cells[s] = c, &g.Cells[i]
 	}
 	for _, d := range r.Dimensions {
-		axis := PageAxis{Name: d.Name, Title: d.Title}
+		axis := PageAxis{Name: d.Name, Title: r.AxisTitle(d)}
 		for position, same := range Groups(r.Setups, d) {
-			axis.Labels = append(axis.Labels, r.GridLabel(d, same[0]))
+			axis.Labels = append(axis.Labels, r.ValueLabel(d, same[0]))
 			for _, s := range same {
 				cells[s].At = append(cells[s].At, position)
 			}

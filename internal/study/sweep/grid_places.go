@@ -69,5 +69,5 @@ func (r *Review) placeLabel(d *Dimension, s *Setup) string {
 	if r.isAxisOfPacking(d) && r.isPacked(s) {
 		return r.GridLabel(d, s) + ranking.PackingMark
 	}
-	return r.GridLabel(d, s)
+	return r.ValueLabel(d, s)
 }

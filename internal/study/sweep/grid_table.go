@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -24,7 +25,8 @@ func (r *Review) shortRows() []*Setup {
 	}
 
 	if e := r.Effect; r.effectLeads() {
-		rows = append(rows, r.setupOf(e.Before.Setup), r.setupOf(e.After.Setup))
+		rows = append(rows, r.setupOf(e.Before.Setup))
+		rows = append(rows, r.quotedWhatIfs()...)
 	} else if replies := r.replies(); len(replies) > 0 {
 		rows = append(rows, replies[0].quoted...)
 	}
@@ -97,7 +99,11 @@ func (r *Review) rowLabels(s *Setup, rows []*Setup) []string {
 	} else if s != r.baseline {
 		labels[0] = cmp.Or(r.settingOf(s), today)
 	}
-	if r.Policy() != nil || r.Packed != nil {
+	hasBlocks := r.Policy() != nil && r.hasBlocksOfSettings(r.Policy())
+	if hasBlocks && s != r.baseline && r.IsRecommended(s) {
+		labels[0] = strings.TrimPrefix(labels[0]+", "+ranking.RecommendedRow, today+", ")
+	}
+	if r.Policy() != nil && !hasBlocks || r.Packed != nil {
 		policy := ranking.SchedulerOf(s.Label())
 		if s != r.baseline {
 			policy = cmp.Or(r.policyOf(s), policy)

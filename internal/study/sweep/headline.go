@@ -33,6 +33,8 @@ type reply struct {
 	axis       string        // "" for the recommendation
 	quoted     []*Setup      // whose figures it gives
 	choice     *judgedChoice // nil unless it compares the values of a choice
+
+	reservations []string // those of its sentences that a slide keeps
 }
 
 // replies returns the verdicts that the effect does not repeat, and the recommendation, in their order.
@@ -62,21 +64,31 @@ func (r *Review) replies() (all []reply) {
 	return r.withNeedsInHeadline(all)
 }
 
-// withNeedsInHeadline joins the size that meets a target with those that other demands need, since they answer one question.
+// withNeedsInHeadline joins the size that meets a target with the one that another demand needs, and with those for the other
+// settings of the scheduler, since they all answer one question.
 func (r *Review) withNeedsInHeadline(replies []reply) []reply {
-	if len(replies) < 2 || replies[0].precedence != ofTarget || replies[0].role != SizeRole {
+	if len(replies) == 0 || replies[0].precedence != ofTarget || replies[0].role != SizeRole {
 		return replies
 	}
-	size, demand := replies[0], replies[1]
-	clause, hasNeeds := r.needClauses[demand.axis]
-	if !hasNeeds || r.sizeNeedsChanges() || answer.RestLeads(r.check()) {
-		return replies
+	size, later := replies[0], replies[1:]
+
+	var other sizesForDemands
+	if len(later) > 0 && slices.Contains(r.sizedDemands, later[0].axis) && !answer.RestLeads(r.check()) {
+		through := r.Chosen
+		if r.sizeNeedsChanges() {
+			through = r.changed(through)
+		} else { // otherwise the size has stated them
+			size.Premises = slices.Concat(size.Premises, later[0].Premises)
+		}
+		other = r.sizesForDemands(r.dimension(func(d *Dimension) bool { return d.Name == later[0].axis }), through)
+		later = later[1:]
+
+		size.reservations = lists.Map(r.demandClauses(other), text.Sentence)
+		size.quoted = append(slices.Clip(size.quoted), other.enough)
 	}
 
-	size.Sentences = append(slices.Clip(size.Sentences), text.Sentence(clause))
-	size.Premises = slices.Concat(size.Premises, demand.Premises)
-	size.quoted = slices.Concat(size.quoted, demand.quoted)
-	return append([]reply{size}, replies[2:]...)
+	size.Sentences = slices.Concat(size.Sentences, size.reservations, r.withOtherScheduling(other))
+	return append([]reply{size}, later...)
 }
 
 // choiceLeads reports whether the headline compares the values of a choice.
@@ -136,6 +148,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 	// 1. The first reply leads, with the warning on quotas that it advises.
 	first := replies[0]
 	b.State(first.Statement)
+	b.Reservations = first.reservations
 	b.ChoiceLeads = first.choice != nil && first.precedence == ofAxis && first.choice.words.GoesByReplay
 	var also []string
 	onQuotas := r.onQuotas
@@ -182,7 +195,7 @@ func (r *Review) shownByGrid() []string {
 	for _, v := range r.verdicts {
 		switch {
 		case v.Role == NetworkRole && showsDelays,
-			v.Role == DemandRole && r.needClauses[v.Axis] != "" && marksNeeds,
+			v.Role == DemandRole && slices.Contains(r.sizedDemands, v.Axis) && marksNeeds,
 			v.Role == SizeRole && r.keepsDelay() && showsDelays:
 			sentences = append(sentences, v.Sentence)
 		}
@@ -190,25 +203,29 @@ func (r *Review) shownByGrid() []string {
 	return sentences
 }
 
-// addChanges ends a headline on a size with the recommended changes and their premises. It returns a sentence on their gain.
+// addChanges ends a headline on a size with the recommended changes and their premises, unless it begins with them. It returns a
+// sentence on their gain.
 func (r *Review) addChanges(b *answer.Brief) string {
 	d := r.decision()
+	gain := text.Sentence(withChanges + ", " + d.Gain())
+	if !r.recommendsForBase() { // no cell has these figures
+		gain = text.Sentence("on today's cluster " + withChanges + ", " + d.Gain())
+	}
+	if r.sizeNeedsChanges() {
+		return gain
+	}
+
 	d.Recommendation = new(*d.Recommendation)
 	addsNodes := r.keepsDelay() || r.addsNodes(r.named)
-	switch {
-	case r.sizeNeedsChanges():
-		d.Action = "for that, " + d.Action
-	case addsNodes && d.Concerns == nil:
+	if addsNodes && d.Concerns == nil {
 		d.Action = "before you buy, " + d.Action
 	}
 
+	// The size and the changes are two answers, and each is followed by its own premises.
 	words := d.Statement()
-	if !r.sizeNeedsChanges() { // the size and the changes are two answers, and each is followed by its own premises
-		b.Headline = answer.Statement{Sentences: b.Headline, Premises: b.Premises}.InOrder()
-		b.Premises = nil
-	}
+	b.Headline = answer.Statement{Sentences: b.Headline, Premises: b.Premises}.InOrder()
 	b.Headline = slices.Concat(b.Headline, words.Sentences[:1])
 	b.Reservations = slices.Concat(b.Reservations, words.Sentences[:1]) // no slide may show the purchase alone
-	b.Premises = slices.Concat(words.Premises, b.Premises)
-	return text.Sentence(withChanges + ", " + d.Gain())
+	b.Premises = words.Premises
+	return gain
 }

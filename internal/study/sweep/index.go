@@ -64,6 +64,8 @@ type Sweep struct {
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
+
+	onlyFlagNamesMetrics bool // see Show
 }
 
 // Today describes the scenario as it is, without the values of the axes.

@@ -43,12 +43,16 @@ func (s *Sweep) Resolve(names ...string) error {
 	return metrics.Resolve(slices.DeleteFunc(names, isKnown), outlines...)
 }
 
+// studyNamesMetrics is MetricIsNamed as it was when the sweep ran, before any Show.
+func (s *Sweep) studyNamesMetrics() bool { return s.MetricIsNamed() && !s.onlyFlagNamesMetrics }
+
 // Show replaces the study's metrics by some that --metric names, if there are any. It fails for an unknown one.
 func (s *Sweep) Show(words []string) error {
 	names, err := study.ChooseMetrics(words)
 	if err != nil || len(names) == 0 {
 		return err
 	}
+	s.onlyFlagNamesMetrics = !s.studyNamesMetrics()
 	s.Shown = names
 	return s.Resolve(names...)
 }

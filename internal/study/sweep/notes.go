@@ -59,6 +59,8 @@ func (r *Review) notesOnVerdicts() (notes notice.List) {
 	}
 	notes.Add(r.refusalNotes()...)
 	notes.Add(r.sizeNotes()...)
+	notes.Add(r.fixedQuotaNotes()...)
+	notes.Add(r.busierMonthNotes()...)
 	if r.named != nil && !notes.Has(notice.ShortReplay) {
 		notes.Add(ranking.ShortReplayNotes("", r.named.floor())...)
 	}
@@ -85,6 +87,31 @@ func (r *Review) sizeNotes() notice.List {
 		return nil
 	}
 	return notice.Each(unrankedSettings, notice.MayReverse, ranking.WhyOneLogDiffers(candidatesOf(line)))
+}
+
+// busierMonthNotes keeps a reader from taking a size for a forecast.
+func (r *Review) busierMonthNotes() notice.List {
+	namesSize := func(v Verdict) bool { return v.Role == SizeRole && v.Chosen != "" && !r.isAnsweredByEffect(v) }
+	hasSize := slices.ContainsFunc(r.verdicts, namesSize) || r.keepsDelay()
+	if !hasSize || r.cannotTellSizes() || r.Base.Runs[0].Log == nil {
+		return nil
+	}
+	return notice.List{notice.Doubt(notice.FitsLoggedJobs, "These sizes fit the jobs of this log, and a busier month needs more nodes.")}
+}
+
+// noRecord is the code that a plan gives the same note.
+const noRecord notice.Code = "no-record"
+
+// uncheckedNotes tells a buyer that no recorded wait checks the replay of a log.
+func (p *Plan) uncheckedNotes() notice.List {
+	if p.targets == nil && !p.variesSize() {
+		return nil
+	}
+	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
+	if invalid != nil || today.TraceFormat == "" || record.Exists(today) || today.Correction != nil {
+		return nil
+	}
+	return notice.List{notice.Doubt(noRecord, "The log has no start times, so these waits are unchecked.")}
 }
 
 func (r *Review) stepNotes() (notes notice.List) {

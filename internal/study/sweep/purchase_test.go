@@ -242,3 +242,43 @@ func TestAChoiceOfPoliciesNamesTheSettingWithWhichItWasMade(t *testing.T) {
 	s.Today = &Today{At: []int{-1, 0}}
 	wantInBrief(t, verdictsOf(s)[0].Sentence, "With a 1, use Kueue.")
 }
+
+func TestRacksAndHostsAreOrderedByTheirGPUs(t *testing.T) {
+	axes := []Axis{axisOn("racks", "2", "3"), axisOn(hostsField, "4", "8")}
+	axes[0].Role, axes[1].Role = SizeRole, SizeRole
+	s := withWaits(madeUpSweep(axes, func(v map[string]string) float64 { return hoursIf(v["hosts"] == "8") }))
+	for _, c := range s.Cells {
+		capacity := lists.Find(c.Metrics, func(v *metrics.Value) bool { return v.Name == "gpus.capacity" })
+		capacity.Number = 8 * axes[0].Numbers[c.At[0]] * axes[1].Numbers[c.At[1]]
+	}
+	s.Today, s.Targets = &Today{At: []int{1, 0}}, []string{twoHours}
+
+	if got, want := chosenOf(reviewOf(s)), []string{"8", "2"}; !slices.Equal(got, want) {
+		t.Errorf("chosen hosts and racks = %v, want %v", got, want)
+	}
+}
+
+func TestOnAnUnevenCurveTheNamedSizeIsTheFirstAndTheNeedIsABound(t *testing.T) {
+	axes := []Axis{axisOn("nodes", countTo(5)...), axisOn("scale.demand", "1", "2")}
+	s := withWaits(madeUpSweep(axes, func(v map[string]string) float64 { return hoursIf(v["nodes"] != "2" && v["nodes"] != "4") }))
+	s.Today, s.Targets = &Today{At: []int{1, 0}}, []string{twoHours}
+
+	r := reviewOf(s)
+	if got := chosenOf(r)[0]; got != "3" {
+		t.Errorf("chosen = %s, want 3, since 1 node can meet the target only by chance", got)
+	}
+	if got, want := needsOf(r)["2"], (Need{MoreThan: 4, AtMost: 5, Unit: "node"}); got != want {
+		t.Errorf("need = %+v, want %+v", got, want)
+	}
+}
+
+func TestOfLevelCellsTheOneWithTheFewestChangesIsChosen(t *testing.T) {
+	for both, want := range map[float64][]string{0.98: {"2", "1"}, 0.5: {"2", "2"}} {
+		hours := map[string]float64{"1 1": 5, "1 2": 4, "2 1": 1, "2 2": both}
+		s := madeUpSweep([]Axis{axisOn("a", "1", "2"), axisOn("b", "1", "2")}, func(v map[string]string) float64 { return hours[v["a"]+" "+v["b"]] })
+		s.Today = &Today{At: []int{0, 0}}
+		if got := chosenOf(reviewOf(s)); !slices.Equal(got, want) {
+			t.Errorf("with %gh for both changes: chosen = %v, want %v", both, got, want)
+		}
+	}
+}

@@ -14,8 +14,74 @@ import (
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// recommend makes the choice of changes for the scenario without the axes, if the sweep has steps or varies only the size of a log's
-// cluster. Nobody should buy what a setting gives. It returns that choice if it has changes, and the notes on it.
+// SpeaksOf returns the label of the scheduler for which a sweep tries the recommended changes, or else "". That is the one with
+// which its steps begin, or the only one of a purchase.
+func (s *Sweep) SpeaksOf() string {
+	g := s.newPointGrid(s.cells())
+	if g.isOpenPurchase() || g.variesOnlySize() {
+		return s.Cells[0].Policy
+	}
+	if lines := g.stepsBySetting(); lines != nil {
+		return lines[0].All[0].Label()
+	}
+	return ""
+}
+
+// isOpenPurchase reports whether the sweep chooses a size for a target, and no axis makes a change that could be recommended.
+func (g *pointGrid) isOpenPurchase() bool {
+	if g.Targets == nil || !g.variesSize() || g.policyAxis() >= 0 {
+		return false
+	}
+	for _, a := range g.Axes {
+		if !a.Sets(policyPath) && slices.ContainsFunc(a.Paths, isPathOfChange) {
+			return false
+		}
+	}
+	return g.Cells[0].Metrics.Has(metrics.WorkDelay)
+}
+
+// isPathOfChange is false for a list of nodes, to which the changes are applied afterwards.
+func isPathOfChange(path string) bool { return path != "cluster" && advise.MaySet(path) }
+
+func (g *pointGrid) variesSize() bool {
+	return slices.ContainsFunc(g.varying, func(axis int) bool { return g.Axes[axis].role() == SizeRole })
+}
+
+// variesOnlySize reports whether the points differ in nothing else, today's is among them, and their delays are the question.
+func (g *pointGrid) variesOnlySize() bool {
+	hasOneAxis := len(g.varying) == 1 && g.variesSize()
+	asksForMore := g.studyNamesMetrics() || ranking.DecidesBy(metrics.TotalCost, candidates(g.points))
+	return hasOneAxis && !asksForMore && slices.ContainsFunc(g.cells(), g.IsToday) && g.Cells[0].Metrics.Has(metrics.WorkDelay)
+}
+
+// addsChangesToRelease reports whether the sweep has recommended rows that releases up to 0.14 lacked. They follow all others, in
+// the piped table and among the estimates, so that scripts find those in their places.
+func (g *pointGrid) addsChangesToRelease() bool {
+	hadChanges := g.variesOnlySize() && g.points[0].Runs[0].Log != nil
+	return g.isOfRecommendedPolicy() && !hadChanges
+}
+
+// LeavesChangesUntried reports whether a sweep of sizes has made no choice of changes, although its cluster exists.
+func (s *Sweep) LeavesChangesUntried() bool {
+	if s.Recommended != nil || !s.newPointGrid(s.cells()).variesSize() {
+		return false
+	}
+	return !s.Review(s.cells()).scenario.IsNewCluster()
+}
+
+// OnlyPolicy returns the label that all cells have, or "".
+func (s *Sweep) OnlyPolicy() string {
+	if slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != s.Cells[0].Policy }) {
+		return ""
+	}
+	return s.Cells[0].Policy
+}
+
+// BaseDir returns the folder of today's cell, or of the nearest to that.
+func (s *Sweep) BaseDir() string { return s.Review(s.cells()).Base.cells[0].Dir }
+
+// recommend makes the choice of changes for the scenario without the axes, if the sweep SpeaksOf one scheduler. Nobody should buy
+// what a setting gives. It returns that choice if it has changes, and the notes on it.
 func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*advise.Choice, notice.List, error) {
 	s, _, invalid := p.evaluator.Resolve(nil)
 	if invalid != nil { // the axes complete it
@@ -25,7 +91,9 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		return nil, nil, nil
 	}
 	label := results.SpeaksOf()
-	if label == "" || !s.Parsed().Steps && s.TraceFormat == "" {
+	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster()
+	isWanted := s.Parsed().Steps || s.TraceFormat != "" || isPurchaseForSite
+	if label == "" || !isWanted {
 		return nil, nil, nil
 	}
 	if probe := *s; probe.Select([]string{label}) != nil { // only an axis has that policy

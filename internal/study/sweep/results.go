@@ -78,6 +78,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	}
 	s.Warnings.Add(onPurchase...)
 	s.Warnings.Add(p.tierNotes(s)...)
+	s.Warnings.Add(p.uncheckedNotes()...)
 
 	if err := p.runBaseline(ctx, s); err != nil {
 		return nil, err
@@ -152,7 +153,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.WhatIf = s.WhatIf
 	own.Question = s.Question // a shard need not repeat those flags
 	beforeRuns := func(warnings notice.List) []string {
-		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
+		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, noRecord, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))

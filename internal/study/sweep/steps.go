@@ -164,7 +164,7 @@ func (r *Review) recommendation() *metrics.Recommendation {
 	if r.steps != nil {
 		return cmp.Or(r.grid.recommendation(), r.baseSteps().Recommendation)
 	}
-	if r.recommendsForBase() {
+	if r.recommendsForBase() || r.advises() {
 		return r.grid.recommendation()
 	}
 	return nil

@@ -91,7 +91,6 @@ func (r *Review) decide() {
 	r.Chosen = r.withFeasibleTimeout(r.Base)
 	r.verdicts = []Verdict{}
 	r.statements = map[string]answer.Statement{}
-	r.needClauses = map[string]string{}
 	r.quoted = map[string][]*Setup{}
 
 	left := r.Dimensions
@@ -155,7 +154,11 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 	case r.refuses(d):
 		v.Sentence = r.refusalSentence()
 	case d.Role == SizeRole:
-		through = cmp.Or(r.decideSize(&v), through)
+		r.decideSize(&v)
+		through = cmp.Or(r.namedAsIs, through)
+		if r.steps != nil && r.sizeNeedsChanges() {
+			through = r.named
+		}
 	case d.Role == DemandRole:
 		r.decideDemand(&v, d, line)
 	case slices.Contains(r.grid.inert, d.Index):
@@ -183,6 +186,9 @@ func (r *Review) shareOf(whole Verdict, d *Dimension, named *Setup) Verdict {
 	v.Sentence = whole.Sentence
 	if whole.Chosen != "" {
 		v.Chosen = d.value(named)
+	}
+	if d.Role == SizeRole && r.sizeNeedsChanges() {
+		v.Chosen = d.value(r.named)
 	}
 	if words, hasParts := r.statements[whole.Axis]; hasParts {
 		r.statements[d.Name] = words

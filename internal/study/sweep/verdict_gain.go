@@ -49,7 +49,7 @@ func (r *Review) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
 	}
 
 	// If chance lets even the largest size fall short, no size has all larger ones on its side.
-	return cmp.Or(r.firstEnough(eligible, hasMost), eligible[slices.IndexFunc(eligible, hasMost)])
+	return cmp.Or(r.firstEnough(eligible, hasMost, toBuy), eligible[slices.IndexFunc(eligible, hasMost)])
 }
 
 // middle returns the middle of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.

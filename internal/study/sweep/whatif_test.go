@@ -1,9 +1,12 @@
 package sweep
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -131,5 +134,18 @@ func TestAnEffectNamesASettingOtherThanTheChosenOne(t *testing.T) {
 	r := s.Review(s.cells())
 	if got := r.Effect.Settings; len(got) != 1 || r.assumesChosen() {
 		t.Errorf("settings = %q, assumesChosen = %v; want today's checkpoints, and false", got, r.assumesChosen())
+	}
+}
+
+func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
+	r := reviewOf(storedSweep(t, strings.Replace(twoTeams, "replays: 1", "replays: 1, scale: {samePeaks: true}", 1), "outage=none,2@0h+4h", "demand=1,2"))
+
+	// The outage alone holds both jobs for 3h, and twice the demand holds two for 1h. Together they would give 4h.
+	hours := lists.Map(r.effects, func(e *ranking.Effect) float64 { return *e.After.P95WaitSeconds / 3600 })
+	if want := []float64{3, 1}; !slices.Equal(hours, want) {
+		t.Errorf("the waits after the effects are %v hours, want %v", hours, want)
+	}
+	if b := r.brief(answer.Text); len(b.Reservations) != 1 {
+		t.Errorf("reservations = %q, want the second effect", b.Reservations)
 	}
 }

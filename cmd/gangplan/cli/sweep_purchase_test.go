@@ -1,0 +1,89 @@
+package cli
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+)
+
+func sweepInto(t *testing.T, out, flags string) *sweep.Sweep {
+	t.Helper()
+	oneLineBrief(t, "sweep "+flags+" --plots=false --out "+out)
+	s, err := sweep.Read(out)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestASweepGivesAnImportedClusterQuotaForItsNewNodes(t *testing.T) {
+	const imported = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
+replays: 1, queues: [{name: a, quota: {gpu: 16}}], workload: {jobs: [{id: a, queue: a, count: 4, gpus: 8, duration: 1h}]}}`
+	t.Chdir(t.TempDir())
+	write(t, "site.yaml", imported)
+
+	// A release has stored the sizes 2 and 3.
+	base, err := file.Parse("site.yaml", []byte(imported))
+	if err != nil {
+		t.Fatal(err)
+	}
+	released, err := matrix.StudyOf(base, ".", []string{"nodes=2,3"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := sweep.NewPlan(t.Context(), released, "v0.14.0", 1)
+	if err == nil {
+		_, err = p.Run(t.Context(), sweep.Options{Dir: "released"})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	for _, c := range []struct {
+		out, flags string
+		waits      bool
+	}{
+		{"new", "", false},
+		{"fixed", " --set scale.quotas=fixed", true},
+		{"released", "", true},
+		{"released", "", true}, // beside the cells of this version too
+		{"released", " --set scale.quotas=proportional", false},
+	} {
+		s := sweepInto(t, c.out, "-f site.yaml --vary nodes=2,3,4"+c.flags)
+		delay, _ := s.Cells[2].Metrics.Get(metrics.JobDelay)
+		if waits := delay > metrics.SlackSeconds; waits != c.waits {
+			t.Errorf("%s%s: the job delay on 4 nodes is %gs, want jobs that wait: %v", c.out, c.flags, delay, c.waits)
+		}
+	}
+}
+
+func TestTodaysSchedulerHasCellsAfterTheReleasedOnes(t *testing.T) {
+	writeDays(t, true)
+	for flags, want := range map[string][]string{
+		"--set today=backfill":                       append(defaultPolicies(), "backfill"),
+		"--set today=gang":                           defaultPolicies(),
+		"--set today=backfill --set policies=[gang]": {"gang"},
+	} {
+		s := sweepInto(t, t.TempDir(), "log.csv --nodes 4x8 --replays 1 --vary nodes=4,5 "+flags)
+		if got := s.Axes[0].Values; !slices.Equal(got, want) {
+			t.Errorf("%s: the first axis has %v, want %v", flags, got, want)
+		}
+	}
+}
+
+func TestASweepOfSizesWithoutChangesNamesACommandThatTriesThem(t *testing.T) {
+	writeDays(t, true)
+	for _, c := range []struct{ flags, want string }{
+		{"log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --vary demand=1,1.1", "Next: gangplan plan log.csv --nodes 4x8 --policy gang"},
+		{"-f out/study.yaml", "Next: gangplan run -f out/cells/"},
+	} {
+		if brief := oneLineBrief(t, "sweep "+c.flags+" --plots=false --out out"); !strings.Contains(brief, c.want) {
+			t.Errorf("%s: the brief lacks %q:\n%s", c.flags, c.want, brief)
+		}
+	}
+}

@@ -1,0 +1,29 @@
+package sweep
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestAnOpenChoiceWarnsOfTheQuotasThatItOffers(t *testing.T) {
+	// Today's cell has the lowest job delay, and the larger quota the lowest work delay, so the headline offers both.
+	for excess, want := range map[float64]int{16: 1, 0: 0} {
+		work := map[string]float64{"1 1": 2, "1 2": 9, "2 1": 1, "2 2": 9}
+		s := madeUpSweep([]Axis{axisOn("a", "1", "2"), axisOn("b", "1", "2")}, func(v map[string]string) float64 { return work[v["a"]+" "+v["b"]] })
+		s.Today = &Today{At: []int{0, 0}}
+
+		larger := &s.Cells[2]
+		larger.ExcessQuota = excess
+		lists.Find(larger.Metrics, func(v *metrics.Value) bool { return v.Name == metrics.JobDelay }).Number = 3 * 3600
+
+		r := reviewOf(s)
+		if r.choices[0].headline.HasWinner() || r.Chosen != r.Base {
+			t.Fatalf("chosen = %s, want an open choice that keeps today's", r.Chosen.Name)
+		}
+		if len(r.onQuotas) != want {
+			t.Errorf("with an excess of %g GPUs, the sentences are %q, want %d", excess, r.onQuotas, want)
+		}
+	}
+}

@@ -1,0 +1,219 @@
+package sweep
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// This file words the sizes that meet a target with the recommended changes, and with other demands.
+
+// stateSizeWithChanges makes the recommended changes and a size with them the answer of a verdict.
+func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
+	v.Chosen = r.dimensionOf(*v).value(named)
+	r.named = named
+	r.quoted[v.Axis] = []*Setup{r.Chosen, named}
+
+	// A site that misses its target is not told to give up nodes, although fewer would do with the changes.
+	axes, advised := r.sizeAxes(), named
+	var spared []string
+	if onToday := r.changed(r.Chosen); axes.exceeds(onToday, named) && onToday.meetsTargets() && !r.Chosen.meetsTargets() {
+		advised = onToday
+		spared = []string{fmt.Sprintf("With these changes, even %s would meet the target.", axes.phrase(named))}
+	}
+
+	// The changes have run with this very setting, so of their conditions only that on the scheduler is left.
+	decision := r.purchaseWithChanges(advised)
+	if r.isConditional() {
+		decision = answer.If(r.decision().Concerns[:1], decision)
+	}
+	held := lists.Filter(r.axes(), func(d *Dimension) bool { return d.Role != SizeRole })
+	setup := after("with", lists.Map(r.changedOn(named, held), func(d *Dimension) string { return d.Phrase(named) }))
+
+	words := r.sizeWords(setup, decision, r.addsNodes(named))
+	words.Sentences = slices.Concat(words.Sentences, r.figuresWithChanges(advised), spared, named.mostWork().Sentences())
+	words.Premises = slices.Concat(r.decision().Statement().Premises, words.Premises)
+	r.state(v, words)
+}
+
+// purchaseWithChanges is an imperative clause with a size and the recommended changes.
+func (r *Review) purchaseWithChanges(named *Setup) string {
+	axes := r.sizeAxes()
+	added, _ := axes.added(r.Chosen, named)
+	nodes := named.cells[0].Nodes
+	purchase := "use " + axes.phrase(named)
+	switch {
+	case r.MarksToday(named, axes...) && nodes > 0:
+		purchase = "keep your " + text.Count(nodes, "node")
+	case r.MarksToday(r.Chosen, axes...) && added != "":
+		purchase = "buy " + added
+	}
+
+	changes := r.recommendation().Action
+	if isList := strings.Contains(changes, " and "); isList {
+		return purchase + ", " + changes
+	}
+	return purchase + ", and " + changes
+}
+
+// figuresWithChanges gives the wait or delay of the first target against today's, and the cost.
+func (r *Review) figuresWithChanges(named *Setup) []string {
+	m, today := r.sizeMeasure(), r.Chosen
+	title := metrics.Title(r.targets[0].Metric)
+	expected := m.spanText(named)
+	if low, high, isRange := strings.Cut(expected, " to "); isRange {
+		expected = fmt.Sprintf("between %s and %s", low, high)
+	}
+
+	sentence := fmt.Sprintf("The %s should then be %s.", title, expected)
+	falls := m.Values(today) != nil && ranking.ClearlyLonger(m.Mean(today), m.high(named))
+	switch {
+	case named.OnMostWork() != "":
+		sentence = text.Sentence(named.OnMostWork())
+	case falls && r.MarksToday(today, r.axes()...) && r.whatIf().Changes == nil:
+		sentence = fmt.Sprintf("The %s should then fall from %s to %s.", title, m.Format(m.Mean(today)), expected)
+	}
+
+	if monthlyCost.Values(named) == nil {
+		return []string{sentence}
+	}
+	cost := tableprint.Money(monthlyCost.Mean(named), ranking.Currency(named.Runs[0]))
+	return []string{sentence, fmt.Sprintf("The cluster then costs %s a month.", cost)}
+}
+
+// sizesForDemands says which sizes meet the targets with the other values of an axis of demands.
+type sizesForDemands struct {
+	axis     *Dimension
+	enough   *Setup   // for the harshest demand that some size serves, which tells a buyer most; may be nil
+	unserved []*Setup // the demands that no size serves
+}
+
+// sizesForDemands takes the demands beside that of a setup.
+func (r *Review) sizesForDemands(d *Dimension, through *Setup) sizesForDemands {
+	found := sizesForDemands{axis: d}
+	var served []*Setup
+	for _, s := range r.line(through, d) {
+		enough := r.firstEnough(r.sizesOf(s), (*Setup).meetsTargets, toBuy)
+		switch {
+		case s == through:
+		case enough == nil:
+			found.unserved = append(found.unserved, s)
+		default:
+			served = append(served, enough)
+		}
+	}
+
+	if served != nil {
+		found.enough = slices.MaxFunc(served, func(a, b *Setup) int {
+			return cmp.Or(cmp.Compare(d.severity(a), d.severity(b)), a.gpus()-b.gpus())
+		})
+	}
+	return found
+}
+
+// stateDemandsForTarget gives the verdict on an axis of demands the sizes that they need without any change.
+func (r *Review) stateDemandsForTarget(v *Verdict, d *Dimension) {
+	sizes := r.sizesForDemands(d, r.Chosen)
+	clauses := r.demandClauses(sizes)
+	words := r.sizeWords(r.setupPhrase(), clauses[0], r.addsNodes(sizes.enough))
+	words.Sentences = append(words.Sentences, lists.Map(clauses[1:], text.Sentence)...)
+
+	r.state(v, words)
+	r.quoted[v.Axis] = []*Setup{r.Chosen, sizes.enough}
+	r.sizedDemands = append(r.sizedDemands, v.Axis)
+}
+
+// demandClauses has one for the served demand, and one for those that no size serves.
+func (r *Review) demandClauses(sizes sizesForDemands) (clauses []string) {
+	d, axes := sizes.axis, r.sizeAxes()
+	if s := sizes.enough; s != nil {
+		verb := text.Plural(axes.size(s), "meets", "meet")
+		clauses = append(clauses, fmt.Sprintf("%s, %s %s the target", d.condition(s, "the "+d.Title), axes.phrase(s), verb))
+	}
+
+	switch unserved := sizes.unserved; {
+	case len(unserved) == 1:
+		clauses = append(clauses, d.condition(unserved[0], "the "+d.Title)+", no size here is sure to meet the target")
+	case len(unserved) > 1:
+		clauses = append(clauses, fmt.Sprintf("with %s, no size here is sure to meet the target", r.listOf(d, unserved)))
+	}
+	return clauses
+}
+
+// condition words a setup's value on an axis of demands. subject names that demand if it doubles.
+func (d *Dimension) condition(s *Setup, subject string) string {
+	if d.isFactor() && d.Number(s) == 2 {
+		return "if " + subject + " doubles"
+	}
+	return "with " + d.Phrase(s)
+}
+
+// withOtherScheduling gives the sizes without the recommended changes if the headline has them, and otherwise any smaller size
+// that the changes give another demand.
+func (r *Review) withOtherScheduling(other sizesForDemands) []string {
+	if r.sizeNeedsChanges() {
+		return []string{r.withoutChanges(other)}
+	}
+	if other.axis == nil || r.changed(r.Chosen) == nil {
+		return nil
+	}
+
+	axes, changed := r.sizeAxes(), r.sizesForDemands(other.axis, r.changed(r.Chosen)).enough
+	if changed == nil {
+		return nil
+	}
+	if asIs := r.enoughAsIs(changed); asIs != nil && axes.size(asIs) <= axes.size(changed) {
+		return nil
+	}
+	condition := other.axis.condition(changed, "the "+other.axis.Title)
+	return []string{fmt.Sprintf("With the recommended changes, it takes only %s %s.", axes.phrase(changed), condition)}
+}
+
+// enoughAsIs returns the size that meets the targets with the setting of a recommended setup, but without its changes, or nil.
+func (r *Review) enoughAsIs(changed *Setup) *Setup {
+	line := r.line(changed, r.Policy())
+	asIs := line[slices.IndexFunc(line, r.Policy().IsToday)]
+	return r.firstEnough(r.sizesOf(asIs), (*Setup).meetsTargets, toBuy)
+}
+
+// withoutChanges gives the sizes for the scheduler as it is.
+func (r *Review) withoutChanges(other sizesForDemands) string {
+	axes, d := r.sizeAxes(), other.axis
+	switch {
+	case d == nil && r.namedAsIs == nil:
+		return "Without these changes, no size here is sure to meet the target."
+	case d == nil:
+		return fmt.Sprintf("Without these changes, it takes %s.", axes.phrase(r.namedAsIs))
+	}
+
+	// The sentence follows one on another demand, so it names its own.
+	now := "now"
+	if !r.MarksToday(r.Chosen, d) {
+		now = "with " + d.Phrase(r.Chosen)
+	}
+	switch {
+	case r.namedAsIs == nil:
+		return fmt.Sprintf("Without these changes, no size here is sure to meet the target even %s.", now)
+	case other.enough == nil:
+		return fmt.Sprintf("Without these changes, it takes %s %s.", axes.phrase(r.namedAsIs), now)
+	}
+
+	first, then := axes.phrase(r.namedAsIs), r.enoughAsIs(other.enough)
+	condition := d.condition(other.enough, "that demand")
+	if then == nil {
+		return fmt.Sprintf("Without these changes, it takes %s %s, and no size here is sure to suffice %s.", first, now, condition)
+	}
+	second := axes.phrase(then)
+	if len(axes) == 1 && axes[0].counts != "" { // the first figure has the unit
+		second = axes[0].Label(then)
+	}
+	return fmt.Sprintf("Without these changes, it takes %s %s, and %s %s.", first, now, second, condition)
+}

@@ -1,0 +1,120 @@
+package sweep
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+// sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
+// pairs, of which one waits for quota beside the idle node of b.
+func sweepOfLentQuota(t *testing.T, axes, target string) *Sweep {
+	t.Helper()
+	log := "submit_hours,duration_hours,gpus,queue\n"
+	for hour := 0; hour < 21*24; hour += 4 {
+		log += fmt.Sprintf("%d,1,8,a\n%[1]d,1,8,a\n%d,1,8,b\n", hour, hour+2)
+	}
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, keep: summary, matrix: {%s},
+  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1, workload: {trace: %q},
+    queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], scale: {quotas: proportional, samePeaks: true}}}`, axes, path), "test")
+	if err == nil {
+		err = p.SetTargets(strings.Fields(target))
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := Read(finished(t, p, 1))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
+	for _, c := range []struct {
+		axes, target string
+		triesChanges bool
+		wantNodes    string
+	}{
+		{"nodes: [2, 4]", "p95<=10m", true, "2"},
+		{"nodes: [2, 4], demand: [1, 2]", "p95<=10m", true, "2"},
+		{"nodes: [2, 4], maxTime: [none, 90d]", "p95<=10m", true, "2"},
+		{"nodes: [3, 4]", "p95<=10m", true, "3"},
+		{"nodes: [2, 4], timeout: [30m]", "p95<=10m", false, "4"},
+		{"nodes: [2, 4], policy: [gang, gang-topology]", "p95<=10m", false, "4"},
+		{"nodes: [2, 4], demand: [1, 2]", "", false, "4"},
+	} {
+		s := sweepOfLentQuota(t, c.axes, c.target)
+		if s.Recommendation.HasChanges() != c.triesChanges || s.LeavesChangesUntried() == c.triesChanges {
+			t.Errorf("%s with the target %q: recommendation = %+v, want one: %v", c.axes, c.target, s.Recommendation, c.triesChanges)
+		}
+		size := lists.Find(verdictsOf(s), func(v *Verdict) bool { return v.Role == SizeRole })
+		if size.Chosen != c.wantNodes {
+			t.Errorf("%s with the target %q: chosen = %q, want %s", c.axes, c.target, size.Chosen, c.wantNodes)
+		}
+	}
+}
+
+func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
+	r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4, 8], demand: [1, 2]", "p95<=10m"))
+	first := r.replies()[0]
+
+	ofDemand := first.quoted[len(first.quoted)-1]
+	if nodes := ofDemand.cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
+		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
+	}
+	if b := r.brief(answer.Text); len(b.Reservations) != 1 || !slices.Contains(b.Headline, b.Reservations[0]) {
+		t.Errorf("reservations = %q, want one sentence of the headline", b.Reservations)
+	}
+	if got := r.namedAsIs.cells[0].Nodes; got != 4 {
+		t.Errorf("without the changes it takes %d nodes, want 4", got)
+	}
+	if got, want := needsOf(r)["2"], (Need{MoreThan: 4, AtMost: 8, Unit: "node"}); got != want {
+		t.Errorf("need = %+v, want %+v, which has no changes", got, want)
+	}
+
+	// Scripts find the rows without the changes first, and no column before them.
+	isChanged := func(e EstimateAt) bool { return e.Policy == ranking.RecommendedRow }
+	if first := slices.IndexFunc(r.grid.Estimates, isChanged); first != 6 {
+		t.Errorf("the first estimate with the changes is at %d, want 6", first)
+	}
+	var piped answer.Brief
+	r.fillReleasedTable(&piped)
+	if piped.Table.Words != 2 || !slices.Equal(piped.AddedRows, []int{6, 7, 8, 9, 10, 11}) {
+		t.Errorf("the piped table has %d labels and the added rows %v, want 2 and the last six", piped.Table.Words, piped.AddedRows)
+	}
+}
+
+func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
+	for name, c := range map[string]struct {
+		sweep *Sweep
+		want  bool
+	}{
+		"a size for a log":    {sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m"), true},
+		"a choice for a log":  {sweepOfLentQuota(t, "borrowing: [false, true]", ""), false},
+		"a size for own jobs": {storedSweep(t, fullQuota, "nodes=2,3"), false},
+	} {
+		f, err := c.sweep.Finding(c.sweep.cells(), answer.Text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, code := range []notice.Code{notice.FitsLoggedJobs, noRecord} {
+			if got := notice.List(f.notes).Where(notice.Note.InHeadline).Has(code); got != c.want {
+				t.Errorf("%s: has the note %s = %v, want %v", name, code, got, c.want)
+			}
+		}
+	}
+}
