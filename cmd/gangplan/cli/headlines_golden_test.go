@@ -143,7 +143,7 @@ func (c *catalogue) addRecommendations() {
 	limited.Limit = &metrics.RaisedLimit{GPUs: 64, OthersP95Seconds: 600}
 	realWait := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200}
 
-	add := func(kind string, d ranking.Decision) { c.add(kind, d.Statement().InOrder()...) }
+	add := func(kind string, d ranking.Decision) { c.add(kind, answer.Texts(d.Statement().InOrder())...) }
 	add("a change", ranking.Decision{Recommendation: change("pack pods and let the queues borrow")})
 	add("for an unknown scheduler", ranking.Decision{Recommendation: change("pack pods"), Concerns: []string{"you run kube-scheduler"}})
 	add("for a guessed network", ranking.Decision{Recommendation: guessed})

@@ -20,7 +20,7 @@ func written(t *testing.T, a *Answer, format string) string {
 
 func withBrief(warnings ...notice.Note) *Answer {
 	a := example(Listed)
-	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Headline: []string{"first wins."}, Table: a.Parts[0].Tables[0].Grid}, warnings
+	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Sentences: Decision.Of("first wins."), Table: a.Parts[0].Tables[0].Grid}, warnings
 	a.Findings = notice.Collect(nil, nil, a.Assumptions, warnings)
 	return a
 }
@@ -91,7 +91,7 @@ func TestStoredNotesKeepTheirPlaceInTheHeadline(t *testing.T) {
 
 func TestUserTextCannotRedrawTheTerminal(t *testing.T) {
 	a := withBrief()
-	a.Brief.Headline = []string{"\x1b[2Jgone"}
+	a.Brief.Sentences = Decision.Of("\x1b[2Jgone")
 	if got := written(t, a, "brief"); strings.Contains(got, "\x1b") {
 		t.Errorf("%q", got)
 	}
@@ -102,7 +102,7 @@ func TestAHeadlineHasTheFirstAndLastOfARepeatedDoubt(t *testing.T) {
 	for _, gpus := range []int{8, 16, 24, 32} {
 		notes.Add(notice.Warning(notice.LogExceedsCluster, "over %d", gpus).Weighing(notice.MayReverse))
 	}
-	if got := strings.Join(conclusionOf(&Brief{Headline: []string{"A wins."}}, notice.List(notice.Collect(nil, nil, nil, notes))), " "); got != "A wins. Over 8. Over 32." {
+	if got := strings.Join(conclusionOf(&Brief{Sentences: Decision.Of("A wins.")}, notice.List(notice.Collect(nil, nil, nil, notes))), " "); got != "A wins. Over 8. Over 32." {
 		t.Error(got)
 	}
 }
@@ -125,7 +125,7 @@ func TestEveryFormatHasAFindingOnce(t *testing.T) {
 func TestARefusalIsNotPrecededByItsOwnReason(t *testing.T) {
 	reason := notice.WrongLoad("a", "jobs are hidden")
 	refusal := []string{"No answer is given: " + reason.Subject() + "."}
-	if got := conclusionOf(&Brief{Headline: refusal, IsRefusal: true}, notice.List{reason}); !slices.Equal(got, refusal) {
+	if got := conclusionOf(&Brief{Sentences: Decision.Of(refusal...), IsRefusal: true}, notice.List{reason}); !slices.Equal(got, refusal) {
 		t.Errorf("%q", got)
 	}
 }

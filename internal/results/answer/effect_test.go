@@ -17,7 +17,7 @@ func TestAnEffectLeadsUnlessAChoiceWasAsked(t *testing.T) {
 		{Brief{EffectLeads: true, Overload: &Overload{}}, []string{"effect"}},
 		{Brief{EffectLeads: true, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 9}}, []string{"effect"}},
 	} {
-		c.brief.Headline, c.brief.Effect = []string{"choice"}, []string{"effect"}
+		c.brief.Sentences, c.brief.EffectSentences = Decision.Of("choice"), Decision.Of("effect")
 		if got := (&Answer{Brief: &c.brief}).Screen(Text).Headline; !slices.Equal(got, c.want) {
 			t.Errorf("headline = %v, want %v", got, c.want)
 		}

@@ -9,10 +9,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
-// foundLine names the settings that only the log shows, and the flags that overrule them. A page names no flags.
-func foundLine(findings notice.Findings, medium Medium) string {
+// inferredSettings returns a clause for each setting that only the log shows, and the flags that overrule them.
+func inferredSettings(findings notice.Findings) (settings, flags []string) {
 	const inferNothing = "--infer=false"
-	var settings, flags []string
 	add := func(isShown bool, setting, flag string) {
 		if isShown {
 			settings = append(settings, setting)
@@ -31,7 +30,11 @@ func foundLine(findings notice.Findings, medium Medium) string {
 	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
 	add(shown.Borrowing, "borrowing, as jobs ran above their quotas", inferNothing)
 	add(shown.Packing, "packed pods, as only those fit the recorded starts", "--packing=false")
+	return settings, flags
+}
 
+// foundLine joins the result of inferredSettings. A page names no flags.
+func foundLine(settings, flags []string, medium Medium) string {
 	line := strings.Join(settings, "; ")
 	if line == "" || medium == Page {
 		return line

@@ -36,7 +36,7 @@ func TestTheFiguresOfAGridEndTogetherWhateverTheirMarks(t *testing.T) {
 
 func TestAScriptFindsNoRowOfAGridAmongTheReleasedOnes(t *testing.T) {
 	table := tableprint.Grid{Header: []string{"policy", "work delay"}, Rows: [][]string{{"a", "19h"}}, Words: 1}
-	a := &Answer{Parts: make([]Part, 1), Brief: &Brief{Headline: []string{"Use b."}, Grid: gridOfTwoPolicies(), Table: table, Released: InPipeAndMarkdown}}
+	a := &Answer{Parts: make([]Part, 1), Brief: &Brief{Sentences: Decision.Of("Use b."), Grid: gridOfTwoPolicies(), Table: table, Released: InPipeAndMarkdown}}
 
 	for format, rowOfA := range map[string]string{"table": "> a ", "markdown": "| a "} {
 		var out strings.Builder

@@ -59,7 +59,7 @@ func TestAFindingThatTheHeadlineStatesIsNoCaveat(t *testing.T) {
 	a.Brief.Stated = []notice.Code{"a"}
 
 	s := a.Screen(Text)
-	if !slices.Equal(s.Headline, a.Brief.Headline) || !slices.Equal(s.Caveats, []string{"The log is short."}) {
+	if !slices.Equal(s.Headline, Texts(a.Brief.Sentences)) || !slices.Equal(s.Caveats, []string{"The log is short."}) {
 		t.Errorf("%+v", s)
 	}
 }

@@ -23,7 +23,7 @@ const (
 // writeLead begins the format table. All that follows the subject has the leadMark.
 func writeLead(out *tableprint.Printer, a *Answer) {
 	s := a.Screen(Text)
-	s.add("Ranges", a.Brief.Ranges)
+	s.add(Evidence, "Ranges", a.Brief.Ranges)
 	s.Caveats = append(s.Caveats, unexplainedRemedy(a.Brief.Check)...)
 
 	table := a.Brief.pipedTableLines(s.Table)

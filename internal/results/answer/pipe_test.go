@@ -14,7 +14,7 @@ func withIdleHours(released Release) *Answer {
 	label := strings.Repeat("word ", 11) + "end"
 	later := Table{Grid: tableprint.Grid{Header: []string{"LATER"}, Rows: [][]string{{"9"}}, Words: 1}, Legend: []string{"NOTE."}}
 	return &Answer{
-		Brief: &Brief{Headline: []string{"HEADLINE."}, Legend: []string{"LEGEND."}, Released: released, Table: tableprint.Grid{
+		Brief: &Brief{Sentences: Decision.Of("HEADLINE."), Legend: []string{"LEGEND."}, Released: released, Table: tableprint.Grid{
 			Header: []string{"", FreeHeading, IdleHeading, "requeues", ""},
 			Rows:   [][]string{{label, "111", "222", "333", "*"}},
 			Words:  1,

@@ -9,7 +9,7 @@ import (
 
 func TestThePremiseOfPackingPrecedesOtherDoubts(t *testing.T) {
 	notes := notice.List{notice.Doubt(notice.PoorMatch, "Poor match."), notice.Doubt(notice.MayPack, "Only if spread.")}
-	if got := conclusionOf(&Brief{Headline: []string{"Pack."}}, notes); !slices.Equal(got, []string{"Pack.", "Only if spread.", "Poor match."}) {
+	if got := conclusionOf(&Brief{Sentences: Decision.Of("Pack.")}, notes); !slices.Equal(got, []string{"Pack.", "Only if spread.", "Poor match."}) {
 		t.Error(got)
 	}
 }
@@ -21,9 +21,9 @@ func conclusionOf(b *Brief, notes notice.List) []string {
 func TestTheConclusionBeginsAsTheScreenDoes(t *testing.T) {
 	stop := notice.WrongLoad("a", "jobs are hidden").WithShort("Some jobs are hidden.")
 	for name, a := range map[string]*Answer{
-		"a decision":  {Brief: &Brief{Headline: []string{"Pack."}}},
-		"an overload": {Brief: &Brief{Headline: []string{"Pack."}, Overload: &Overload{DemandGPUs: 16, GPUs: 8}}},
-		"a stop":      {Brief: &Brief{Headline: []string{"Pack."}}, Findings: notice.Findings{stop}},
+		"a decision":  {Brief: &Brief{Sentences: Decision.Of("Pack.")}},
+		"an overload": {Brief: &Brief{Sentences: Decision.Of("Pack."), Overload: &Overload{DemandGPUs: 16, GPUs: 8}}},
+		"a stop":      {Brief: &Brief{Sentences: Decision.Of("Pack.")}, Findings: notice.Findings{stop}},
 	} {
 		want := a.Screen(Text).Headline
 		if got := a.Conclusion(Text, nil); !slices.Equal(got[:len(want)], want) || !slices.Contains(got, "Pack.") {

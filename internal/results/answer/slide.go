@@ -29,9 +29,6 @@ type SlideSentence struct {
 	Qualifies bool
 }
 
-// objectionOpening begins a sentence on those for whom the headline does not hold. A stored answer keeps only the words of that.
-const objectionOpening = "But "
-
 // goodMatch is the Match of a LogCheck that needs no remark.
 const goodMatch = "good"
 
@@ -40,20 +37,14 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	screen := a.Screen(Page)
 	s := &Slide{}
 
-	// 1. The reason for a refusal qualifies it, like the premises and the warnings that a headline may end with.
-	warnings := notice.List(a.Findings).Only(notice.CapCost, notice.PartOfModel, notice.UntestedCheckpoints).Sentences()
-	qualifying := SentencesOf(slices.Concat(warnings, a.Brief.Reservations)...)
-	for i, sentence := range SentencesOf(screen.Headline...) {
-		isReason := i == 1 && a.Lead() == StopLeads
-		isPremise := strings.HasPrefix(sentence, premiseOpening)
-		isObjection := strings.HasPrefix(sentence, objectionOpening)
-		qualifies := isReason || isPremise || isObjection || slices.Contains(qualifying, sentence)
-		s.Headline = append(s.Headline, SlideSentence{sentence, qualifies})
+	// 1. The roles say which sentences the title keeps.
+	for _, sentence := range screen.sentences {
+		s.Headline = append(s.Headline, SlideSentence{WithoutFlagHints(sentence.Text), sentence.Role.qualifies()})
 	}
 
 	// 2. Some doubts are about all figures.
 	if a.Lead() == StopLeads && !a.Brief.IsRefusal {
-		s.Doubts = SentencesOf(screen.Headline...)
+		s.Doubts = lists.Map(screen.Headline, WithoutFlagHints)
 	}
 	if check := a.Brief.Check; check != nil && check.Match != "" && check.Match != goodMatch {
 		s.Doubts = append(s.Doubts, "The replay is a "+check.Match+" match for the log.")
@@ -69,34 +60,16 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	s.AllCaveats = lists.Distinct(slices.Concat(s.Caveats, lesser))
 
 	// 4. What the log suggests is a guess too.
-	for _, line := range screen.Lines {
-		if line.Label == "Found" || line.Label == "Assumed" {
-			s.Guesses = append(s.Guesses, clausesOf(WithoutFlagHints(line.Text))...)
-		}
-	}
+	s.Guesses = screen.guesses
 	return s
 }
 
-// SentencesOf divides some texts at their full stops, for a reader who has no command line.
+// SentencesOf divides some texts at their full stops, for a reader who has no command line. It serves captions and stored answers,
+// whose sentences have no roles.
 func SentencesOf(texts ...string) []string {
 	joined := WithoutFlagHints(strings.Join(strings.Fields(strings.Join(texts, " ")), " "))
 	sentences := lists.Map(strings.SplitAfter(joined, ". "), strings.TrimSpace)
 	return lists.Filter(sentences, func(sentence string) bool { return sentence != "" })
-}
-
-// clausesOf divides a line at the semicolons outside its parentheses.
-func clausesOf(line string) (clauses []string) {
-	open := ""
-	for part := range strings.SplitSeq(strings.TrimSuffix(line, "."), "; ") {
-		open += part
-		if strings.Count(open, "(") > strings.Count(open, ")") {
-			open += "; "
-			continue
-		}
-		clauses = append(clauses, open)
-		open = ""
-	}
-	return clauses
 }
 
 // flagClause matches a caveat from the clause on that names a flag.

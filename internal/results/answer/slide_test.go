@@ -8,37 +8,45 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-func TestASlideKnowsWhichSentencesQualifyTheTitle(t *testing.T) {
-	for name, c := range map[string]struct {
-		brief Brief
-		want  []bool
-	}{
-		"figures":     {Brief{}, []bool{false, false}},
-		"premise":     {Brief{Premises: []string{"quotas grow"}}, []bool{false, false, true}},
-		"reservation": {Brief{Reservations: []string{"Second."}}, []bool{false, true}},
-		"refusal":     {Brief{IsRefusal: true}, []bool{false, true}},
+func TestTheRolesSayWhichSentencesQualifyTheTitle(t *testing.T) {
+	const title = "Double the demand of Dept. of Physics."
+	for role, want := range map[Role][]SlideSentence{
+		Figures:     {{title, false}, {"But second.", false}},
+		Reservation: {{title, false}, {"But second.", true}},
+		Premise:     {{title, false}, {"But second.", true}},
+		Remedy:      {{title, false}},
 	} {
-		c.brief.Headline = []string{"First.", "Second."}
-
-		var got []bool
-		for _, sentence := range (&Answer{Brief: &c.brief}).Slide().Headline {
-			got = append(got, sentence.Qualifies)
-		}
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s: qualifying = %v, want %v", name, got, c.want)
+		b := &Brief{Sentences: []Sentence{{Decision, title}, {role, "But second."}}}
+		if got := (&Answer{Brief: b}).Slide().Headline; !slices.Equal(got, want) {
+			t.Errorf("%s: headline = %v, want %v", role, got, want)
 		}
 	}
 }
 
-func TestAnObjectionQualifiesTheTitle(t *testing.T) {
-	a := &Answer{Brief: &Brief{Headline: []string{"Buy 2 nodes.", "But the large jobs still wait."}}}
-	if got := a.Slide().Headline; !got[1].Qualifies {
-		t.Errorf("headline = %v, want a second sentence that qualifies the first", got)
+func TestAStoredOpeningKeepsItsRoles(t *testing.T) {
+	want := []Sentence{{Decision, "Raise the quota of Dept. of Physics."}, {Reservation, "Large jobs still wait."}}
+	var o Opening
+	o.State(Statement{Sentences: want, Premises: []string{"quotas grow"}})
+	if got := o.Brief().Sentences; !slices.Equal(got, want) {
+		t.Errorf("sentences = %v, want %v", got, want)
+	}
+}
+
+func TestTheRolesOfAnEarlierReleaseFollowFromItsWords(t *testing.T) {
+	o := Opening{Headline: []string{"Buy 2 nodes. It helps.", "But large jobs still wait.", "This holds if quotas grow."}, Premises: []string{"quotas grow"}}
+	want := []Sentence{{Decision, "Buy 2 nodes."}, {Figures, "It helps."}, {Reservation, "But large jobs still wait."}}
+	if got := o.Brief().Sentences; !slices.Equal(got, want) {
+		t.Errorf("sentences = %v, want %v", got, want)
+	}
+
+	refusal := Opening{Headline: []string{"This log cannot tell.", "Use a longer one."}, IsRefusal: true}
+	if got := refusal.Brief().Sentences[1].Role; got != Reservation {
+		t.Errorf("the reason for a refusal has the role %s, want %s", got, Reservation)
 	}
 }
 
 func TestADeckHasTheCaveatsForWhichAScreenHasNoRoom(t *testing.T) {
-	a := &Answer{Brief: &Brief{Headline: []string{"Buy."}}}
+	a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy.")}}
 	for _, code := range []notice.Code{"first", "second", "third", "fourth"} {
 		a.Findings = append(a.Findings, notice.Warning(code, "This is the %s caveat.", code))
 	}
@@ -49,7 +57,7 @@ func TestADeckHasTheCaveatsForWhichAScreenHasNoRoom(t *testing.T) {
 
 func TestOnlyAGoodMatchIsNoDoubt(t *testing.T) {
 	for match, want := range map[string]int{"good": 0, "fair": 1, "poor": 1} {
-		a := &Answer{Brief: &Brief{Headline: []string{"Buy."}, Check: &metrics.LogCheck{Match: match}}}
+		a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy."), Check: &metrics.LogCheck{Match: match}}}
 		if got := a.Slide().Doubts; len(got) != want {
 			t.Errorf("%s: doubts = %q, want %d", match, got, want)
 		}
@@ -58,7 +66,7 @@ func TestOnlyAGoodMatchIsNoDoubt(t *testing.T) {
 
 func TestALesserCaveatCountsOnASlideOnlyAsAPremise(t *testing.T) {
 	note := notice.Note{Code: notice.GuessedQuotas, Weight: notice.MayChange, Text: "The quotas are guessed."}
-	a := &Answer{Brief: &Brief{Headline: []string{"Buy."}}, Findings: []notice.Note{note}}
+	a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy.")}, Findings: []notice.Note{note}}
 
 	if s := a.Slide(); len(s.Caveats) != 0 || len(s.AllCaveats) != 1 {
 		t.Errorf("caveats = %q of %q, want none of one", s.Caveats, s.AllCaveats)
@@ -68,9 +76,9 @@ func TestALesserCaveatCountsOnASlideOnlyAsAPremise(t *testing.T) {
 	}
 }
 
-func TestASemicolonInParenthesesEndsNoGuess(t *testing.T) {
-	got := clausesOf("4:1 uplinks; an operator (after 1h; 5 times); whole nodes.")
-	if want := []string{"4:1 uplinks", "an operator (after 1h; 5 times)", "whole nodes"}; !slices.Equal(got, want) {
-		t.Errorf("clauses = %q, want %q", got, want)
+func TestASlideHasEachGuessWhole(t *testing.T) {
+	a := &Answer{Brief: &Brief{Assumed: []string{"4:1 uplinks (state yours with --set)", "an operator (after 1h; 5 times)"}}}
+	if got, want := a.Slide().Guesses, []string{"4:1 uplinks", "an operator (after 1h; 5 times)"}; !slices.Equal(got, want) {
+		t.Errorf("guesses = %q, want %q", got, want)
 	}
 }

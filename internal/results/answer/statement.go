@@ -10,30 +10,31 @@ import (
 
 // A Statement answers one question.
 type Statement struct {
-	Sentences []string // the answer, which must stand alone as a title, and then its figures
-	Premises  []string // clauses on the guesses that the answer takes for granted
+	Sentences []Sentence // the Decision, and then its Figures and any Reservation
+	Premises  []string   // clauses on the guesses that the answer takes for granted
 	WhatIf    WhatIf
 }
 
-// NewStatement makes sentences of the clauses that are not "".
-func NewStatement(premises []string, clauses ...string) Statement {
-	said := lists.Filter(clauses, func(clause string) bool { return clause != "" })
-	return Statement{Sentences: lists.Map(said, text.Sentence), Premises: premises}
+// NewStatement makes sentences of a decision and its figures, which are clauses. It skips the figures that are "".
+func NewStatement(premises []string, decision string, figures ...string) Statement {
+	given := lists.Filter(figures, func(clause string) bool { return clause != "" })
+	sentences := slices.Concat(Decision.Of(text.Sentence(decision)), Figures.Of(lists.Map(given, text.Sentence)...))
+	return Statement{Sentences: sentences, Premises: premises}
 }
 
 const premiseOpening = "This holds if "
 
 // InOrder returns the answer under its what-if, its figures, and last one sentence with all premises.
-func (s Statement) InOrder() []string {
+func (s Statement) InOrder() []Sentence {
 	sentences := s.WhatIf.begin(s.Sentences)
 	if len(sentences) == 0 || len(s.Premises) == 0 {
 		return sentences
 	}
-	return append(slices.Clip(sentences), premiseOpening+text.List(lists.Distinct(s.Premises))+".")
+	return slices.Concat(sentences, Premise.Of(premiseOpening+text.List(lists.Distinct(s.Premises))+"."))
 }
 
 // String joins the sentences of InOrder, for a statement that does not lead.
-func (s Statement) String() string { return strings.Join(s.InOrder(), " ") }
+func (s Statement) String() string { return strings.Join(Texts(s.InOrder()), " ") }
 
 // If begins a clause with the conditions that say whom it concerns, such as "you run Slurm". There may be none.
 func If(conditions []string, clause string) string {

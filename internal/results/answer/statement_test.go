@@ -9,11 +9,11 @@ import (
 )
 
 func TestThePremisesEndTheDecisionWhereverItStands(t *testing.T) {
-	words := Statement{Sentences: []string{"answer", "figures"}, Premises: []string{"a", "b", "a"}}
-	premises := words.InOrder()[2]
+	words := Statement{Sentences: Decision.Of("answer", "figures"), Premises: []string{"a", "b", "a"}}
+	premises := words.InOrder()[2].Text
 	var o Opening
 	o.State(words)
-	if !slices.Equal(o.Headline, words.InOrder()) {
+	if !slices.Equal(o.Headline, Texts(words.InOrder())) {
 		t.Errorf("stored headline = %q, want it with its premises", o.Headline)
 	}
 
@@ -39,7 +39,7 @@ func TestAnAskedChoicePrecedesOnlyACauseOfWaiting(t *testing.T) {
 		"not asked":  {Brief{}, false},
 		"overloaded": {Brief{ChoiceLeads: true, Overload: &Overload{}}, false},
 	} {
-		c.brief.Headline = []string{"choice"}
+		c.brief.Sentences = Decision.Of("choice")
 		c.brief.Check = unexplained
 		c.brief.Table.Recommended = []int{0}
 		s := (&Answer{Brief: &c.brief}).Screen(Text)

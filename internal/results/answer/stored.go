@@ -1,6 +1,9 @@
 package answer
 
 import (
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
@@ -9,6 +12,7 @@ import (
 type Opening struct {
 	Subject   string   `json:"subject"`
 	Headline  []string `json:"headline"`
+	Roles     []Role   `json:"roles,omitempty"`    // of each entry of Headline; release 0.14 and earlier ones stored none
 	Premises  []string `json:"premises,omitempty"` // the last sentence of Headline has them too
 	IsRefusal bool     `json:"refusal,omitempty"`
 
@@ -29,10 +33,47 @@ type Opening struct {
 	Needless Omission `json:"-"` // a stored result is only shown as a page
 }
 
-// State sets the Headline and its Premises.
+// State sets the Headline with its Roles and Premises.
 func (o *Opening) State(s Statement) {
-	o.Headline = s.InOrder()
+	sentences := s.InOrder()
+	o.Headline = Texts(sentences)
+	o.Roles = lists.Map(sentences, func(s Sentence) Role { return s.Role })
 	o.Premises = s.Premises
+}
+
+// sentences returns the Headline without its premises, which a brief words itself.
+func (o *Opening) sentences() (sentences []Sentence) {
+	if len(o.Roles) != len(o.Headline) {
+		sentences = ParseStored(o.Headline, o.IsRefusal)
+	} else {
+		for i, text := range o.Headline {
+			sentences = append(sentences, Sentence{o.Roles[i], text})
+		}
+	}
+
+	if len(o.Premises) > 0 {
+		return Without(sentences, Premise)
+	}
+	return sentences
+}
+
+// ParseStored recovers the roles in a headline that an earlier release has stored, from the words which that release wrote.
+func ParseStored(headline []string, isRefusal bool) (sentences []Sentence) {
+	for _, entry := range headline {
+		for text := range strings.SplitAfterSeq(entry, ". ") {
+			role := Figures
+			switch isReason := isRefusal && len(sentences) == 1; {
+			case sentences == nil:
+				role = Decision
+			case strings.HasPrefix(text, premiseOpening):
+				role = Premise
+			case isReason, strings.HasPrefix(text, "But "):
+				role = Reservation
+			}
+			sentences = append(sentences, role.Of(strings.TrimSpace(text))...)
+		}
+	}
+	return sentences
 }
 
 // SetTable stores the cells of a table.
@@ -45,14 +86,9 @@ func (o *Opening) SetTable(g tableprint.Grid) {
 
 // Brief returns a new one with these parts.
 func (o *Opening) Brief() *Brief {
-	headline := o.Headline
-	if len(o.Premises) > 0 && len(headline) > 0 { // the brief words them itself
-		headline = headline[:len(headline)-1]
-	}
-
 	return &Brief{
 		Subject:   o.Subject,
-		Headline:  headline,
+		Sentences: o.sentences(),
 		Premises:  o.Premises,
 		Needless:  o.Needless,
 		IsRefusal: o.IsRefusal,

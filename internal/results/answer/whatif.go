@@ -21,11 +21,12 @@ type WhatIf struct {
 
 // begin names the changes in the first of some sentences, which becomes the title of a page or a slide. It skips those that
 // the sentence is already about.
-func (w WhatIf) begin(sentences []string) []string {
+func (w WhatIf) begin(sentences []Sentence) []Sentence {
 	if len(sentences) == 0 {
 		return sentences
 	}
-	unnamed := lists.Filter(w.Changes, func(change string) bool { return !hasPhrase(sentences[0], change) })
+	title := sentences[0]
+	unnamed := lists.Filter(w.Changes, func(change string) bool { return !hasPhrase(title.Text, change) })
 	if len(unnamed) == 0 {
 		return sentences
 	}
@@ -34,11 +35,11 @@ func (w WhatIf) begin(sentences []string) []string {
 		unnamed = append(unnamed[:mostNamedChanges], rest)
 	}
 
-	first := "With " + text.List(unnamed) + ", " + w.asClause(sentences[0])
-	if rest, hasOwnChange := strings.CutPrefix(sentences[0], "With "); hasOwnChange {
+	first := "With " + text.List(unnamed) + ", " + w.asClause(title.Text)
+	if rest, hasOwnChange := strings.CutPrefix(title.Text, "With "); hasOwnChange {
 		first = "With " + text.List(append(unnamed, rest))
 	}
-	return append([]string{first}, sentences[1:]...)
+	return append(title.Role.Of(first), sentences[1:]...)
 }
 
 // hasPhrase matches whole words, so that "14 nodes" does not pass for "4 nodes".

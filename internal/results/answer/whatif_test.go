@@ -16,7 +16,7 @@ func TestAWhatIfBeginsTheFirstSentence(t *testing.T) {
 		"So with 4 nodes, it wins.": "So with 4 nodes, it wins.",
 		"Rent 14 nodes.":            "With 4 nodes, rent 14 nodes.",
 	} {
-		got := Statement{Sentences: []string{sentence, "Figures."}, WhatIf: w}.String()
+		got := Statement{Sentences: Decision.Of(sentence, "Figures."), WhatIf: w}.String()
 		if got != want+" Figures." {
 			t.Errorf("statement = %q, want it to begin with %q", got, want)
 		}
@@ -29,11 +29,11 @@ func TestOnlyAnswersThatRestOnTheRowsNameTheWhatIf(t *testing.T) {
 		names bool
 	}{
 		"a decision":  {Brief{}, true},
-		"an effect":   {Brief{Effect: []string{"It rises."}, EffectLeads: true}, true},
+		"an effect":   {Brief{EffectSentences: Decision.Of("It rises."), EffectLeads: true}, true},
 		"an overload": {Brief{Overload: &Overload{}}, true},
 		"a refusal":   {Brief{IsRefusal: true}, false},
 	} {
-		c.brief.Headline = []string{"Do it."}
+		c.brief.Sentences = Decision.Of("Do it.")
 		c.brief.WhatIf.Changes = []string{"growth"}
 		if got := c.brief.Conclusion()[0]; strings.Contains(got, "growth") != c.names {
 			t.Errorf("%s: headline = %q, want the what-if in it: %v", name, got, c.names)

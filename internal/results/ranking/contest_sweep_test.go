@@ -69,7 +69,7 @@ func TestWithoutABestRowTodaysWinsATie(t *testing.T) {
 func TestTodaysFiguresAreNotTakenForThoseOfTheException(t *testing.T) {
 	contest := contestAlong(200, 50, 20, 50).InSweep(SweepTerms{BeginsAtToday: true})
 	contest.points[0].Name = ""
-	if got := contest.Headline().Words("", nil).Sentences[2]; !strings.HasPrefix(got, "In today's setting") {
+	if got := contest.Headline().Words("", nil).Sentences[2].Text; !strings.HasPrefix(got, "In today's setting") {
 		t.Errorf("the sentence after the exception is %q", got)
 	}
 }

@@ -53,8 +53,8 @@ func TestASlideKeepsWhyAWaitIsALowerBound(t *testing.T) {
 
 		var b answer.Brief
 		NewEffect("more", &today, &whatIf).AddTo(&b)
-		if len(b.Reservations) != want {
-			t.Errorf("with %+v: reservations = %q, want %d", growing, b.Reservations, want)
+		if len(answer.Only(b.EffectSentences, answer.Reservation)) != want {
+			t.Errorf("with %+v: reservations = %q, want %d", growing, answer.Only(b.EffectSentences, answer.Reservation), want)
 		}
 	}
 }

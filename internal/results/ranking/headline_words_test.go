@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -58,7 +59,7 @@ func TestAChangeIsNotBlamedForTodaysOverload(t *testing.T) {
 	}
 	for today, want := range map[float64]string{0.8: "is then overloaded", 1.2: "is overloaded either way"} {
 		e := Effect{Before: EffectSide{Setup: loaded(today)}, After: EffectSide{Setup: loaded(1.5)}}
-		if got := strings.Join(e.Sentences(nil), " "); !strings.Contains(got, want) {
+		if got := strings.Join(answer.Texts(e.Sentences(nil)), " "); !strings.Contains(got, want) {
 			t.Errorf("a load of %v today: %q, want %q", today, got, want)
 		}
 	}

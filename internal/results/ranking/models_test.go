@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -73,7 +74,7 @@ func TestFasterGPUsCountInTheRanking(t *testing.T) {
 		"hardly faster":             {model("fast", 1.05, 0, 100), Tie, "makes no clear difference"},
 	} {
 		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
-		quotesSpeed := strings.Contains(strings.Join(Brief(f).Headline, " "), CompletionColumn.Heading)
+		quotesSpeed := strings.Contains(strings.Join(answer.Texts(Brief(f).Sentences), " "), CompletionColumn.Heading)
 		if header := Brief(f).Table.Header; slices.Contains(header, CompletionColumn.Heading) != quotesSpeed {
 			t.Errorf("%s: columns = %q, want that of the completion: %v", name, header, quotesSpeed)
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -18,7 +19,7 @@ func TestNoHeadlineGivesDelaysThatLeaveOutMostWork(t *testing.T) {
 
 		for _, headline := range [][]string{
 			Rank(ByPolicy([]metrics.Run{run})).decision(),
-			Decision{Recommendation: &metrics.Recommendation{Before: delays, After: delays}}.Statement().Sentences,
+			answer.Texts(Decision{Recommendation: &metrics.Recommendation{Before: delays, After: delays}}.Statement().Sentences),
 		} {
 			if strings.Contains(headline[0], clause) != want {
 				t.Errorf("with %v%% undone, the headline is %q", undone, headline)

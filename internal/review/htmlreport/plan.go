@@ -48,7 +48,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 
 	// The opening has the short form of a finding, so the long one follows where it says more.
 	major := notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle))
-	if slices.ContainsFunc(screen.Lines, func(l answer.Line) bool { return l.Label == "Found" }) {
+	if screen.Has(answer.Inference) {
 		major = major.Without(notice.ChangeInPlace)
 	}
 	inFull := lists.Map(major, notice.Note.Fact)

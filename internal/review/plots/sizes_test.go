@@ -123,7 +123,7 @@ func TestASearchDrawsNoSizesIfTheLogCannotTell(t *testing.T) {
 
 func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	a := &answer.Answer{
-		Brief:    &answer.Brief{Subject: "A log.", Headline: []string{"Buy 2. It helps.", "It costs."}, Assumed: []string{"Kueue (name yours with --policy)", "an operator (8 times)"}},
+		Brief:    &answer.Brief{Subject: "A log.", Sentences: answer.NewStatement(nil, "buy 2", "it helps", "it costs").Sentences, Assumed: []string{"Kueue (name yours with --policy)", "an operator (8 times)"}},
 		Findings: notice.Findings{notice.Doubt("major", "It may reverse; if so, give --packing."), notice.Warning("minor", "It may change.").Weighing(notice.MayChange)},
 	}
 	c := Slide{Chart: fittedChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
@@ -160,7 +160,7 @@ func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
 
 func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {
 	a := &answer.Answer{
-		Brief:    &answer.Brief{Headline: []string{"Buy 2."}},
+		Brief:    &answer.Brief{Sentences: answer.Decision.Of("Buy 2.")},
 		Findings: notice.Findings{notice.Warning(notice.NoRecord, "Unchecked.").Weighing(notice.MayChange)},
 	}
 	wantText(t, "caption", Slide{Chart: fittedChart("Waits", ""), Answer: a, IsFirst: true}.Alone().Caption, "Unchecked.")

@@ -150,7 +150,7 @@ func (s Slide) finding() []answer.SlideSentence {
 		finding = []answer.SlideSentence{{Text: s.Chart.Title}}
 	}
 
-	title := answer.Statement{Sentences: []string{finding[0].Text}, WhatIf: s.Answer.Brief.WhatIf}
+	title := answer.Statement{Sentences: answer.Decision.Of(finding[0].Text), WhatIf: s.Answer.Brief.WhatIf}
 	finding[0].Text = title.String()
 	return finding
 }

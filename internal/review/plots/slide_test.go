@@ -17,7 +17,7 @@ func wordyAnswer() *answer.Answer {
 	long := func(opening string) string { return opening + strings.Repeat(" and more", 14) }
 	headline := []string{"Buy 4 nodes.", long("The wait falls") + ".", long("The delay falls") + "."}
 
-	a := &answer.Answer{Brief: &answer.Brief{Subject: "jobs.csv: 9 jobs.", Headline: headline, Premises: []string{"the quotas grow"}}}
+	a := &answer.Answer{Brief: &answer.Brief{Subject: "jobs.csv: 9 jobs.", Sentences: answer.NewStatement(nil, headline[0], headline[1:]...).Sentences, Premises: []string{"the quotas grow"}}}
 	for _, caveat := range []string{"First", "Second", "Third"} {
 		a.Findings = append(a.Findings, notice.Note{Code: notice.Code(caveat), Weight: notice.MayReverse, Text: long(caveat) + "."})
 	}

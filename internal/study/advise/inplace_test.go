@@ -123,7 +123,7 @@ func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
 		q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
 		q.AcceptLoad = true
 		a := find(t, q)
-		if headline := a.brief().Headline; !a.advises(FairShare) || (a.Answer(answer.Text).Lead() == answer.OverloadLeads) != want {
+		if headline := answer.Texts(a.brief().Sentences); !a.advises(FairShare) || (a.Answer(answer.Text).Lead() == answer.OverloadLeads) != want {
 			t.Errorf("%d jobs a day: %q", jobsADay, headline)
 		}
 	}
@@ -133,7 +133,7 @@ func TestABurstLeadsIfNoSettingHelps(t *testing.T) {
 	a := adviceOnPairs(t, 1)
 	a.Burst = &metrics.RecordedBurst{User: "a", Jobs: 90, Share: 0.8}
 	a.conclude()
-	if headline := a.brief().Headline; !strings.Contains(headline[0], "buy no nodes for one burst") || !strings.HasPrefix(a.Sentences[0], headline[0]) {
+	if headline := answer.Texts(a.brief().Sentences); !strings.Contains(headline[0], "buy no nodes for one burst") || !strings.HasPrefix(a.Sentences[0], headline[0]) {
 		t.Errorf("the headline is %q, and the answer %q", headline, a.Sentences)
 	}
 }

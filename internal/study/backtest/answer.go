@@ -46,19 +46,20 @@ func (r *Report) Answer() *answer.Answer {
 
 // brief presents the report on one screen.
 func (r *Report) brief() *answer.Brief {
+	match := notice.List(r.Findings).Only(r.Match.Code()).Sentences()
 	b := &answer.Brief{
-		Subject:  "Replayed a log under " + ranking.SchedulerOf(r.Policy) + ".",
-		Headline: append([]string{r.advice()}, notice.List(r.Findings).Only(r.Match.Code()).Sentences()...),
-		Stated:   []notice.Code{r.Match.Code()},
-		Table:    tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
+		Subject:   "Replayed a log under " + ranking.SchedulerOf(r.Policy) + ".",
+		Sentences: slices.Concat(answer.Decision.Of(r.advice()), answer.Figures.Of(match...)),
+		Stated:    []notice.Code{r.Match.Code()},
+		Table:     tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
 	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
 	b.Tiers = answer.TiersOfBase(r.TierFigures, false)
 	if r.Log != nil {
 		b.Subject = r.Log.String() + ", under " + ranking.SchedulerOf(r.Policy) + "."
 	}
-	if len(b.Headline) == 1 { // an early release stored only sentences
-		b.Headline = r.Sentences[:r.Headline]
+	if len(match) == 0 { // an early release stored only sentences
+		b.Sentences = answer.ParseStored(r.Sentences[:r.Headline], false)
 	}
 	if r.Check != nil { // the headline has the match
 		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, NeverRun: r.Check.NeverRun, LogHistory: r.Check.LogHistory}

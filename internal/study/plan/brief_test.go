@@ -150,7 +150,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue grow, or borrow if queues can use the same nodes.") {
 		t.Error(briefOf(t, p))
 	}
-	if second := p.Answer().Brief.Headline[0]; second != "Without the cause, today's 4 nodes would meet the target." || p.Peaks().Flag() != "a=8,b=32" {
+	if second := answer.Texts(p.Answer().Brief.Sentences)[0]; second != "Without the cause, today's 4 nodes would meet the target." || p.Peaks().Flag() != "a=8,b=32" {
 		t.Error(second)
 	}
 }
@@ -167,8 +167,8 @@ func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 	}
 
 	b := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n").Answer().Brief
-	if !strings.HasPrefix(b.Headline[0], "Without the cause, today's 4 nodes would meet ") || !strings.HasPrefix(b.Also[0], "If the cause stays, ") {
-		t.Error(b.Headline, b.Also)
+	if !strings.HasPrefix(answer.Texts(b.Sentences)[0], "Without the cause, today's 4 nodes would meet ") || !strings.HasPrefix(b.Also[0], "If the cause stays, ") {
+		t.Error(answer.Texts(b.Sentences), b.Also)
 	}
 }
 

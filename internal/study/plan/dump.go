@@ -32,7 +32,8 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 	p.Input.Jobs, p.Input.Seconds = jobs, span.Seconds() // an import without jobs has a synthetic workload
 	p.Decision = "This dump cannot tell what to change or buy, because " + because + "."
 	p.Reasons = []string{"Kubernetes deletes finished jobs, so a plan needs a log or regular dumps."}
-	p.Opening = &answer.Opening{Subject: p.Subject(), Headline: []string{p.Decision, p.Reasons[0]}, IsRefusal: true, Stated: []notice.Code{notice.Code(p.Obstacle)}}
+	p.Opening = &answer.Opening{Subject: p.Subject(), IsRefusal: true, Stated: []notice.Code{notice.Code(p.Obstacle)}}
+	p.Opening.State(answer.Statement{Sentences: slices.Concat(answer.Decision.Of(p.Decision), answer.Reservation.Of(p.Reasons...))})
 	p.Check = nil
 	p.Today, p.Summary = Today{}, audit.Summary{}
 	p.Match, p.Record, p.AsIs, p.WithChanges = nil, nil, nil, nil

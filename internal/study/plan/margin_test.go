@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -59,7 +60,7 @@ func TestAPlanSizesTheOtherWeeksToo(t *testing.T) {
 
 func TestAPlanJudgesTheDaysAfterARaisedLimit(t *testing.T) {
 	dir := dailySite(t, func(day int) (int, int) { return 4, 2 + 2*(day/15) })
-	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Headline, " ")
+	got := strings.Join(answer.Texts(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Sentences), " ")
 	if !strings.HasSuffix(got, "The later days meet the target, so today's demand needs no more nodes.") {
 		t.Error(got)
 	}
@@ -81,7 +82,7 @@ func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
 
 func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 	dir := dailySite(t, func(day int) (int, int) { return siteNodes + 2, []int{2, siteNodes}[day/15] })
-	got := strings.Join(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Headline, " ")
+	got := strings.Join(answer.Texts(planSite(t, dir, "", 0, "p95<=30m").Answer().Brief.Sentences), " ")
 	if !strings.HasSuffix(got, fmt.Sprintf("which takes at least %d nodes in all.", siteNodes+2)) {
 		t.Error(got)
 	}
@@ -144,6 +145,6 @@ func TestALimitIsNamedAlthoughNodesLead(t *testing.T) {
 	}
 
 	if p := planSite(t, dir, "", 0, "p95<=2h"); !p.Recorded().IsMostlyForNodes() || !strings.Contains(briefOf(t, p), "at a limit of 8 GPUs") {
-		t.Error(p.Answer().Brief.Headline)
+		t.Error(answer.Texts(p.Answer().Brief.Sentences))
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -44,7 +45,7 @@ func (p *Point) MostWork() *MostWork {
 }
 
 // Sentences follows the figures of a size. It is nil for nil.
-func (m *MostWork) Sentences() []string {
+func (m *MostWork) Sentences() []answer.Sentence {
 	if m == nil {
 		return nil
 	}
@@ -53,7 +54,7 @@ func (m *MostWork) Sentences() []string {
 	if m.Seconds != nil {
 		wait = fmt.Sprintf("their simulated %s is %s", metrics.Title(m.Metric), tableprint.Rounded(*m.Seconds))
 	}
-	return []string{fmt.Sprintf("But the %s have %.0f%% of the work, and %s.", text.OneLine(group.Label()), 100*m.Share, wait)}
+	return answer.Reservation.Of(fmt.Sprintf("But the %s have %.0f%% of the work, and %s.", text.OneLine(group.Label()), 100*m.Share, wait))
 }
 
 // Target returns the value of --target that holds the group to the target which it misses.

@@ -85,7 +85,7 @@ func (a *Answer) briefOfRelease() *answer.Brief {
 
 	return &answer.Brief{
 		IsRefusal: a.Doubts != nil,
-		Headline:  lists.Map(headline, metrics.InWords),
+		Sentences: answer.ParseStored(lists.Map(headline, metrics.InWords), a.Doubts != nil),
 		Also:      lists.Map(findings.WithoutRemedies(also), metrics.InWords),
 	}
 }

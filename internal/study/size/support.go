@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -51,9 +52,14 @@ const (
 	acceptLoad  = "If the log and the nodes are right, --accept-load gives the answer"
 )
 
-// Sentences says that the log cannot tell something, such as "what to buy", and why.
-func (r *Refusal) Sentences(what string) []string {
-	return append([]string{"This log cannot tell " + what + ", because " + r.Because + "."}, r.More...)
+// Decision says that the log cannot tell something, such as "what to buy", and why.
+func (r *Refusal) Decision(what string) string {
+	return "This log cannot tell " + what + ", because " + r.Because + "."
+}
+
+// Statement is the Decision with its further reasons.
+func (r *Refusal) Statement(what string) answer.Statement {
+	return answer.Statement{Sentences: slices.Concat(answer.Decision.Of(r.Decision(what)), answer.Reservation.Of(r.More...))}
 }
 
 // Note returns the finding that stops the answer.

@@ -160,9 +160,9 @@ func (r *Review) addAsked(b *answer.Brief) {
 	switch sentence := r.askedSentence(); {
 	case sentence == "":
 	case b.EffectLeads:
-		b.Effect = slices.Insert(b.Effect, 0, sentence)
+		b.EffectSentences = append(answer.Decision.Of(sentence), b.EffectSentences...)
 	default:
-		b.Headline = slices.Insert(b.Headline, 0, sentence)
+		b.Sentences = append(answer.Decision.Of(sentence), b.Sentences...)
 	}
 }
 

@@ -33,8 +33,6 @@ type reply struct {
 	axis       string        // "" for the recommendation
 	quoted     []*Setup      // whose figures it gives
 	choice     *judgedChoice // nil unless it compares the values of a choice
-
-	reservations []string // those of its sentences that a slide keeps
 }
 
 // replies returns the verdicts that the effect does not repeat, and the recommendation, in their order.
@@ -73,6 +71,7 @@ func (r *Review) withNeedsInHeadline(replies []reply) []reply {
 	size, later := replies[0], replies[1:]
 
 	var other sizesForDemands
+	var needs []answer.Sentence
 	if len(later) > 0 && slices.Contains(r.sizedDemands, later[0].axis) && !answer.RestLeads(r.check()) {
 		through := r.Chosen
 		if r.sizeNeedsChanges() {
@@ -83,11 +82,11 @@ func (r *Review) withNeedsInHeadline(replies []reply) []reply {
 		other = r.sizesForDemands(r.dimension(func(d *Dimension) bool { return d.Name == later[0].axis }), through)
 		later = later[1:]
 
-		size.reservations = lists.Map(r.demandClauses(other), text.Sentence)
+		needs = answer.Reservation.Of(lists.Map(r.demandClauses(other), text.Sentence)...)
 		size.quoted = append(slices.Clip(size.quoted), other.enough)
 	}
 
-	size.Sentences = slices.Concat(size.Sentences, size.reservations, r.withOtherScheduling(other))
+	size.Sentences = slices.Concat(size.Sentences, needs, answer.Figures.Of(r.withOtherScheduling(other)...))
 	return append([]reply{size}, later...)
 }
 
@@ -106,7 +105,7 @@ func (r *Review) sizeLeads() bool {
 func (r *Review) replyOf(v Verdict) reply {
 	words, hasParts := r.statements[v.Axis]
 	if !hasParts {
-		words.Sentences = []string{v.Sentence}
+		words.Sentences = answer.Decision.Of(v.Sentence)
 	}
 	own := reply{Statement: words, precedence: ofAxis, role: v.Role, axis: v.Axis, quoted: r.quoted[v.Axis]}
 	own.choice = lists.Find(r.choices, func(c *judgedChoice) bool { return c.axes[0].Name == v.Axis })
@@ -119,12 +118,12 @@ func (r *Review) replyOf(v Verdict) reply {
 		own.precedence = ofUndecided
 	case r.isOnlyListed(r.dimensionOf(v)):
 		own.precedence = ofListedPolicy
-		own.Sentences = own.Sentences[:1]
+		own.Sentences = answer.Only(own.Sentences, answer.Decision)
 	}
 
 	doubtsSize := r.grid.Refusal == nil && answer.RestLeads(r.check())
 	if r.namesSize(v.Role) && doubtsSize && v.Sentence != size.NodesMayHelp {
-		own.Sentences = append([]string{size.NodesMayHelp}, own.Sentences...)
+		own.Sentences = append(answer.Decision.Of(size.NodesMayHelp), own.Sentences...)
 	}
 	return own
 }
@@ -137,7 +136,7 @@ func (r *Review) namesSize(role Role) bool {
 // addHeadline gives a brief its headline, and begins its line Also with the other replies.
 func (r *Review) addHeadline(b *answer.Brief) {
 	if len(r.Dimensions) == 0 && r.Effect == nil {
-		b.Headline = ranking.Brief(ranking.Rank([]ranking.Candidate{r.Base.Candidate})).Headline
+		b.Sentences = ranking.Brief(ranking.Rank([]ranking.Candidate{r.Base.Candidate})).Sentences
 		return
 	}
 	replies := r.replies()
@@ -148,7 +147,6 @@ func (r *Review) addHeadline(b *answer.Brief) {
 	// 1. The first reply leads, with the warning on quotas that it advises.
 	first := replies[0]
 	b.State(first.Statement)
-	b.Reservations = first.reservations
 	b.ChoiceLeads = first.choice != nil && first.precedence == ofAxis && first.choice.words.GoesByReplay
 	var also []string
 	onQuotas := r.onQuotas
@@ -157,8 +155,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 		if len(first.choice.axes) > 1 { // the best of several quotas nearly always exceed the cluster
 			inHeadline = len(onQuotas)
 		}
-		b.Headline = slices.Concat(b.Headline, onQuotas[:inHeadline])
-		b.Reservations = onQuotas[:1]
+		b.Sentences = slices.Concat(b.Sentences, answer.Reservation.Of(onQuotas[0]), answer.Figures.Of(onQuotas[1:inHeadline]...))
 		also = slices.Clone(onQuotas[inHeadline:]) // it refers to the end of the headline
 		onQuotas = nil
 	}
@@ -169,7 +166,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 		isAdvice := later.precedence == ofAdvice || later.precedence == ofSteps
 		switch {
 		case isAdvice && r.lengthened() != nil:
-			later.Sentences = append(later.Sentences, r.lengtheningSentence())
+			later.Sentences = append(later.Sentences, answer.Reservation.Of(r.lengtheningSentence())...)
 			also = append(also, later.String())
 		case isAdvice && r.weighsChangesAgainst(first):
 			also = append(also, r.addChanges(b))
@@ -223,9 +220,8 @@ func (r *Review) addChanges(b *answer.Brief) string {
 
 	// The size and the changes are two answers, and each is followed by its own premises.
 	words := d.Statement()
-	b.Headline = answer.Statement{Sentences: b.Headline, Premises: b.Premises}.InOrder()
-	b.Headline = slices.Concat(b.Headline, words.Sentences[:1])
-	b.Reservations = slices.Concat(b.Reservations, words.Sentences[:1]) // no slide may show the purchase alone
+	advice := answer.Reservation.Of(answer.Texts(answer.Only(words.Sentences, answer.Decision))...) // no slide may show the purchase alone
+	b.Sentences = slices.Concat(answer.Statement{Sentences: b.Sentences, Premises: b.Premises}.InOrder(), advice)
 	b.Premises = words.Premises
 	return gain
 }

@@ -33,8 +33,8 @@ func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
 		if got := lists.Map(replies, func(own reply) Role { return own.role }); !slices.Equal(got, c.want) {
 			t.Fatalf("%s: replies = %v, want %v", name, got, c.want)
 		}
-		if b := r.brief(answer.Text); !slices.Equal(b.Headline, replies[0].Sentences) || b.Also[0] != replies[1].String() {
-			t.Errorf("%s: headline = %q before %q, want one reply in each", name, b.Headline, b.Also)
+		if b := r.brief(answer.Text); !slices.Equal(b.Sentences, replies[0].Sentences) || b.Also[0] != replies[1].String() {
+			t.Errorf("%s: headline = %q before %q, want one reply in each", name, answer.Texts(b.Sentences), b.Also)
 		}
 	}
 }
@@ -74,11 +74,11 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	if len(b.Premises) != 1 || b.Premises[0] == ranking.QuotasGrow {
 		t.Errorf("premises = %q, want only that of the changes", b.Premises)
 	}
-	if beforeChanges := b.Headline[len(b.Headline)-2]; !strings.Contains(beforeChanges, ranking.QuotasGrow) {
-		t.Errorf("headline = %q, want the premise of the size before the changes", b.Headline)
+	if premise := b.Sentences[len(b.Sentences)-2]; premise.Role != answer.Premise || !strings.Contains(premise.Text, ranking.QuotasGrow) {
+		t.Errorf("sentences = %q, want the premise of the size before the changes", b.Sentences)
 	}
-	if changes := b.Headline[len(b.Headline)-1]; !slices.Contains(b.Reservations, changes) {
-		t.Errorf("a slide keeps %q, want %q among them", b.Reservations, changes)
+	if changes := b.Sentences[len(b.Sentences)-1]; changes.Role != answer.Reservation {
+		t.Errorf("the changes have the role %s, want one that a slide keeps", changes.Role)
 	}
 }
 
@@ -93,7 +93,7 @@ func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 func TestAnOpenTimeoutAndAnAskedMetricGetWholeSentences(t *testing.T) {
 	s := storedSweep(t, shortOfQuota, "timeout=5m,30m")
 	s.Shown = []string{metrics.Requeues}
-	got := strings.Join(s.Review(s.cells()).brief(answer.Text).Headline, " ")
+	got := strings.Join(answer.Texts(s.Review(s.cells()).brief(answer.Text).Sentences), " ")
 	for _, want := range []string{"The simulation puts the requeues at 0", "--set timing.start.median="} {
 		if !strings.Contains(got, want) {
 			t.Errorf("headline = %q, want %q in it", got, want)

@@ -2,7 +2,6 @@ package sweep
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -17,7 +16,7 @@ func (r *Review) refuses(d *Dimension) bool {
 	return r.grid.Refusal != nil && (d.Role == SizeRole || d.Role == DemandRole)
 }
 
-func (r *Review) refusalSentence() string {
+func (r *Review) refusalWords() answer.Statement {
 	what := "what to buy"
 	if r.sizeAxes() == nil {
 		what = "which value meets the target"
@@ -30,7 +29,7 @@ func (r *Review) refusalSentence() string {
 	if refusal.Doubt != "" && hasCaveat && !r.isRefused() {
 		refusal.Because = "its load is in doubt"
 	}
-	return strings.Join(refusal.Sentences(what), " ")
+	return refusal.Statement(what)
 }
 
 // isRefused reports whether the refusal is the whole answer. Without a target, the verdicts on the other axes still lead.
@@ -60,10 +59,11 @@ func (r *Review) addRefusal(b *answer.Brief, medium answer.Medium) {
 		return
 	}
 
-	others := lists.Filter(b.Headline, func(sentence string) bool { return sentence != r.refusalSentence() })
+	words := r.refusalWords()
+	others := lists.Filter(b.Sentences, func(s answer.Sentence) bool { return !slices.Contains(words.Sentences, s) })
 	b.IsRefusal = true
-	b.Headline = append([]string{r.refusalSentence()}, remedy...)
-	b.Also = append(others, b.Also...)
+	b.Sentences = slices.Concat(words.Sentences, answer.Remedy.Of(remedy...))
+	b.Also = append(answer.Texts(others), b.Also...)
 	b.Stated = append(b.Stated, refusal.Note().Code)
 	if refusal.Obstacle == size.UnknownLimits {
 		b.Stated = append(b.Stated, notice.QueuesPooled)

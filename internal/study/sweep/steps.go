@@ -208,7 +208,7 @@ func (r *Review) recommendationWords() answer.Statement {
 	}
 	words := r.decision().Statement()
 	if !r.recommendation().HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
-		words.Sentences = words.Sentences[:1]
+		words.Sentences = answer.Only(words.Sentences, answer.Decision)
 	}
 	return words
 }

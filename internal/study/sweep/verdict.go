@@ -152,7 +152,7 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 	case !r.hasDelays():
 		v.Sentence = rank(line, axes...).Sentences[0]
 	case r.refuses(d):
-		v.Sentence = r.refusalSentence()
+		r.state(&v, r.refusalWords())
 	case d.Role == SizeRole:
 		r.decideSize(&v)
 		through = cmp.Or(r.namedAsIs, through)

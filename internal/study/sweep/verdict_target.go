@@ -39,7 +39,7 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 	setup := after("with", lists.Map(r.changedOn(named, held), func(d *Dimension) string { return d.Phrase(named) }))
 
 	words := r.sizeWords(setup, decision, r.addsNodes(named))
-	words.Sentences = slices.Concat(words.Sentences, r.figuresWithChanges(advised), spared, named.mostWork().Sentences())
+	words.Sentences = slices.Concat(words.Sentences, answer.Figures.Of(append(r.figuresWithChanges(advised), spared...)...), named.mostWork().Sentences())
 	words.Premises = slices.Concat(r.decision().Statement().Premises, words.Premises)
 	r.state(v, words)
 }
@@ -124,7 +124,7 @@ func (r *Review) stateDemandsForTarget(v *Verdict, d *Dimension) {
 	sizes := r.sizesForDemands(d, r.Chosen)
 	clauses := r.demandClauses(sizes)
 	words := r.sizeWords(r.setupPhrase(), clauses[0], r.addsNodes(sizes.enough))
-	words.Sentences = append(words.Sentences, lists.Map(clauses[1:], text.Sentence)...)
+	words.Sentences = append(words.Sentences, answer.Reservation.Of(lists.Map(clauses[1:], text.Sentence)...)...)
 
 	r.state(v, words)
 	r.quoted[v.Axis] = []*Setup{r.Chosen, sizes.enough}

@@ -76,8 +76,8 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	if nodes := ofDemand.cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
-	if b := r.brief(answer.Text); len(b.Reservations) != 1 || !slices.Contains(b.Headline, b.Reservations[0]) {
-		t.Errorf("reservations = %q, want one sentence of the headline", b.Reservations)
+	if b := r.brief(answer.Text); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
+		t.Errorf("sentences = %q, want one reservation", b.Sentences)
 	}
 	if got := r.namedAsIs.cells[0].Nodes; got != 4 {
 		t.Errorf("without the changes it takes %d nodes, want 4", got)
@@ -112,7 +112,7 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, code := range []notice.Code{notice.FitsLoggedJobs, notice.NoRecord} {
-			if got := notice.List(f.notes).Where(notice.Note.InHeadline).Has(code); got != c.want {
+			if got := notice.List(f.notes).Has(code); got != c.want {
 				t.Errorf("%s: has the note %s = %v, want %v", name, code, got, c.want)
 			}
 		}
