@@ -416,7 +416,7 @@ seen:
     admissionChecks: true
     neverFit: [ml/huge]
     withoutRequests: ml/launcher
-    resourceGroups: [{flavors: [{name: gpu, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
+    resourceGroups: [{flavors: [{name: gpu, gpuPosition: 0, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
   topologies: [{name: racks, levels: [example.com/rack]}]
   withoutTopology: true
   podRules: [{job: ml/ring, field: hostPort}]
