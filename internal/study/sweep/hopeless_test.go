@@ -70,7 +70,9 @@ func TestNoValueIsChosenAmongStoppedCells(t *testing.T) {
 	}
 }
 
-func TestAHopelessTimeoutOfTodayGetsNoRunsBesideTheCells(t *testing.T) {
+// hopelessSite returns a scenario with a log, whose timeout of 1m nearly no gang meets.
+func hopelessSite(t *testing.T) string {
+	t.Helper()
 	rows := "id,submit_minutes,recorded_wait_minutes,duration_minutes,gpus\n"
 	for i := range 40 {
 		rows += fmt.Sprintf("%d,%d,%d,60,16\n", i, 900*i, 10*i)
@@ -82,12 +84,23 @@ func TestAHopelessTimeoutOfTodayGetsNoRunsBesideTheCells(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang], today: gang,
   timing: {start: {median: 4m, p99: 12m}}, waitForPodsReady: {timeout: 1m}, workload: {trace: {file: %q}}}`
-	s := storedSweep(t, fmt.Sprintf(site, log), "nodes=4,6")
+	return fmt.Sprintf(site, log)
+}
+
+func TestAHopelessTimeoutOfTodayGetsNoRunsBesideTheCells(t *testing.T) {
+	s := storedSweep(t, hopelessSite(t), "nodes=4,6")
 	if !s.stoppedToday() {
 		t.Fatal("today's cell was not stopped")
 	}
 	if s.Recommended != nil || s.Estimates != nil || s.Today.Check != nil || s.Warnings.Has(notice.PoorMatch) {
 		t.Errorf("recommended = %v, estimates = %v, check = %v, warnings = %q; want none of them", s.Recommended != nil, s.Estimates, s.Today.Check, s.Warnings.Strings())
+	}
+}
+
+func TestAHopelessTimeoutThatNoCellHasIsNotChecked(t *testing.T) {
+	s := storedSweep(t, hopelessSite(t), "waitForPodsReady.timeout=20m,30m")
+	if s.Today.Check != nil {
+		t.Errorf("check = %+v, want none", s.Today.Check)
 	}
 }
 
