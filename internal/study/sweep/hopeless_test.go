@@ -104,6 +104,19 @@ func TestAHopelessTimeoutThatNoCellHasIsNotChecked(t *testing.T) {
 	}
 }
 
+func TestTheSizesOfStoppedCellsAreNotCalledUnfinished(t *testing.T) {
+	r := reviewOf(storedSweep(t, fmt.Sprintf(slowPods, "2m"), "nodes=4,6"))
+	want := r.Base.FaultClause()
+	for _, got := range []string{r.nameSize(r.Base).clause, lateness(r.Base)} {
+		if !r.Base.IsStopped || !strings.HasPrefix(got, want) {
+			t.Errorf("clause = %q, want one that begins with %q", got, want)
+		}
+	}
+	if got := r.grid.undoneSentences(); got != nil {
+		t.Errorf("sentences on undone work = %q, want none", got)
+	}
+}
+
 func TestPoliciesAreComparedWithATimeoutThatStopsNone(t *testing.T) {
 	r := reviewOf(storedSweep(t, fmt.Sprintf(slowPods, "2m"), "policy=gang,per-pod", "waitForPodsReady.timeout=2m,30m"))
 	if got := r.verdicts[0].At["timeout"]; got != "30m" {

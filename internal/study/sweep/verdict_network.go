@@ -121,7 +121,7 @@ func (d *Dimension) networkClause(line []*Setup) string {
 	good, worse := d.divideNetworks(line)
 	switch {
 	case good == nil:
-		return "some jobs never finish even with " + d.Phrase(worse[0])
+		return worse[0].FaultClause() + " even with " + d.Phrase(worse[0])
 	case len(good) > 1 && d.isRatio() && worse != nil && worse[0].Fault == "":
 		return fmt.Sprintf("%s do as well as %s, but with %s the work delay is %s instead of %s",
 			d.Phrase(good[len(good)-1]), d.Label(good[0]), d.Label(worse[0]), WorkDelay.Text(worse[0]), WorkDelay.Text(good[0]))
@@ -134,7 +134,7 @@ func (d *Dimension) networkClause(line []*Setup) string {
 	best, next := good[0], worse[0]
 	switch {
 	case next.Fault != "":
-		return fmt.Sprintf("you need %s, as some jobs never finish with %s", d.Phrase(best), d.Label(next))
+		return fmt.Sprintf("you need %s, as %s with %s", d.Phrase(best), next.FaultClause(), d.Label(next))
 	case ranking.FarApart(WorkDelay.Mean(best), WorkDelay.Mean(next)):
 		return fmt.Sprintf("work finishes %s late with %s, against %s with %s", WorkDelay.Text(best), d.Phrase(best), WorkDelay.Text(next), d.Label(next))
 	}
