@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study"
@@ -127,5 +128,18 @@ func TestTwoNamesOfATierGiveOneTarget(t *testing.T) {
 	q := askOnClasses(t, "{high: 2, normal: 2, low: 1}", "tier.high.p95<=1h", "tier.normal.p95<=1h")
 	if len(q.Targets) != 1 {
 		t.Errorf("targets = %v, want one", q.Targets)
+	}
+}
+
+// The log says that the higher tier never waited. In a replay, a quota keeps it two hours behind a wide job, on three nodes as on four.
+func TestFewerNodesKeepTheSimulatedWaitOfAMissedTier(t *testing.T) {
+	rows := [][4]int{{0, 3, 24, 0}, {1, 1, 8, 1}, {4, 1, 8, 1}, {5, 1, 8, 1}}
+	for hour := 6; hour < 24; hour++ { // these keep the mean wait under a minute, so that only the tier is missed
+		rows = append(rows, slices.Repeat([][4]int{{hour, 1, 1, 0}}, 8)...)
+	}
+
+	f := sizeTiers(t, "preemption: false\nqueues: [{name: default, quota: {gpu: 24}}]", "tier.1.p95<=1h", rows...)
+	if f.Corrected == nil || label(f.Corrected.Answer) != "4" {
+		t.Errorf("corrected = %+v, want today's 4 nodes", f.Corrected)
 	}
 }
