@@ -136,7 +136,7 @@ func (f *PolicyResult) logNotes(q *Question) (notes notice.List) {
 	if isUnchecked := f.Record == nil && f.Corrected == nil && !q.given.Config.HasRecordedWaits(); isUnchecked {
 		notes.Add(record.UncheckedNote())
 	}
-	if namesSize := q.buysNodes() && f.Choice != nil && f.Refusal == nil; namesSize {
+	if namesSize := q.buysNodes() && f.Choice != nil && f.Refusal == nil; namesSize && !study.IsBatch(q.given) {
 		notes.Add(record.BusierMonthNote())
 	}
 	return notes

@@ -53,6 +53,9 @@ func TestABatchIsNoShortLog(t *testing.T) {
 		if f.Obstacle != c.want {
 			t.Errorf("%s: obstacle = %q, want %q", c.name, f.Obstacle, c.want)
 		}
+		if f.Notes.Has(notice.FitsLoggedJobs) {
+			t.Errorf("%s: notes = %q, want none on a busier month", c.name, f.Notes.Strings())
+		}
 		if isSized := c.want == ""; isSized && (label(f.Answer) != "5" || f.Notes.Has(notice.ShortLog)) {
 			t.Errorf("%s: %v nodes with the notes %q, want 5 and none on a short log", c.name, f.Answer, f.Notes.Strings())
 		}

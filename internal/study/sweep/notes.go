@@ -93,7 +93,9 @@ func (r *Review) sizeNotes() notice.List {
 func (r *Review) busierMonthNotes() notice.List {
 	namesSize := func(v Verdict) bool { return v.Role == SizeRole && v.Chosen != "" && !r.isAnsweredByEffect(v) }
 	hasSize := slices.ContainsFunc(r.verdicts, namesSize) || r.keepsDelay()
-	if !hasSize || r.cannotTellSizes() || r.Base.Runs[0].Log == nil {
+	log := r.Base.Runs[0].Log
+	coversPeriod := log != nil && log.Seconds > 0 // a batch is the whole workload
+	if !hasSize || r.cannotTellSizes() || !coversPeriod {
 		return nil
 	}
 	return notice.List{record.BusierMonthNote()}

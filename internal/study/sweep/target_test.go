@@ -96,3 +96,21 @@ func TestTheWorkOfAServiceAfterThePeriodIsNoOverload(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyALogOfSomePeriodMayHaveABusierMonth(t *testing.T) {
+	for hoursApart, want := range map[int]bool{0: false, 24: true} {
+		rows := "submit_hours,duration_hours,gpus\n"
+		for i := range 40 {
+			rows += strings.Repeat(fmt.Sprintf("%d,1,1\n", i*hoursApart), 20)
+		}
+		log := filepath.Join(t.TempDir(), "log.csv")
+		if err := os.WriteFile(log, []byte(rows), 0o666); err != nil {
+			t.Fatal(err)
+		}
+
+		s := sweepForTarget(t, fmt.Sprintf("{trace: {file: %q}}", log), "cluster.synthetic.hosts: [2, 100]", "max<=1m")
+		if got := reviewOf(s).busierMonthNotes() != nil; got != want {
+			t.Errorf("jobs %d hours apart: has the note = %v, want %v", hoursApart, got, want)
+		}
+	}
+}
