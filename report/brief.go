@@ -20,7 +20,7 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 		return b
 	}
 	row := make([]string, len(b.Table.Header))
-	row[0], row[slices.Index(b.Table.Header, ranking.WaitColumn.Heading)] = "recorded", tableprint.RoundedWait(logged.Recorded.P95)
+	row[0], row[slices.Index(b.Table.Header, ranking.WaitColumn.Heading)] = answer.RecordedRow, tableprint.RoundedWait(logged.Recorded.P95)
 	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == ranking.WhatIfHeading })
 	if at < 0 {
 		at = len(b.Table.Rows)

@@ -81,6 +81,28 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	return nextOnSameInput(cmd, "advise", policy...)
 }
 
+// followLever lets the next command address the cause of waiting that a comparison leaves. A refusal keeps its own.
+func (f *runFlags) followLever(cmd *cobra.Command, r *runResult, a *answer.Answer) {
+	b := a.Brief
+	asksForReport := len(b.Next) < 2 || b.Next[1] == "report"
+	if asksForReport || a.Lead() != answer.DecisionLeads || r.scenario.Expected != nil {
+		return
+	}
+
+	finding := r.document.Finding
+	switch policy := ranking.TodaysPolicy(finding); ranking.UnchangedCauseIn(finding).Lever {
+	case ranking.QuotaLever:
+		b.NextFor = "to try borrowing and other settings of your scheduler"
+		b.Next = nextOnSameInput(cmd, "advise", "--policy", policy)
+		if f.start.isLogAlone() && !f.isWhatIf { // one policy then gives the steps
+			b.Next = nextOnSameInput(cmd, "run", "--policy", policy)
+		}
+	case ranking.NodesLever:
+		b.NextFor = "to find out how many nodes the jobs need"
+		b.Next = nextOnSameInput(cmd, "plan", "--policy", policy)
+	}
+}
+
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and
 // sees their match with the log before any advice.
 func stepsWithQuotas(cmd *cobra.Command, quotas, policy string) []string {

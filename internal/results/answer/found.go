@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"slices"
 	"strings"
 	"unicode/utf8"
 
@@ -24,7 +25,7 @@ func inferredSettings(findings notice.Findings) (settings, flags []string) {
 	add(shown.PodGPUs != "", "pods of "+shown.PodGPUs+" GPUs, as jobs also ran on the smaller nodes", inferNothing)
 	add(shown.Pools != "", "the pools of nodes "+shown.Pools+", from NodeList", inferNothing)
 	add(shown.OwnNodes != "", "the nodes "+shown.OwnNodes+", from the queues' names and peaks", "--nodes FILE")
-	add(shown.Quotas != "", "the quotas "+quotasArgument(shown.EvidentQuotas())+", at which jobs waited", "--quotas")
+	add(shown.Quotas != "", "GPU quotas of "+quotasArgument(shown.EvidentQuotas()), "--quotas")
 	add(shown.Victims != "", "preemption of "+shown.Victims+", about as often as in the log", inferNothing)
 	add(shown.BeyondQuotas != "", shown.BeyondQuotas+" on idle GPUs, beyond the teams' quotas", inferNothing)
 	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
@@ -38,6 +39,9 @@ func foundLine(settings, flags []string, medium Medium) string {
 	line := strings.Join(settings, "; ")
 	if line == "" || medium == Page {
 		return line
+	}
+	if slices.Equal(flags, []string{"--quotas"}) {
+		return line + " (state yours with --quotas)"
 	}
 	return line + " (overrule with " + strings.Join(flags, " or ") + ")"
 }

@@ -27,8 +27,8 @@ func TestTheWeeksStandInTheHeadlineOnlyIfUnexplainedWaitingLeads(t *testing.T) {
 
 func TestALongLogShowsItsLastWeeks(t *testing.T) {
 	check := &metrics.LogCheck{}
-	check.WeeklyP95Seconds = append(make([]*float64, 20), new(30.0))
-	if waits, _ := weeklyWaits(check); slices.Index(waits, "30s") != mostWeeks-1 {
+	check.WeeklyP95Seconds = slices.Concat([]*float64{new(45.0)}, make([]*float64, mostWeeks-1), []*float64{new(30.0)})
+	if waits := weeklyWaits(check); !strings.Contains(waits, "30s") || strings.Contains(waits, "45s") {
 		t.Errorf("waits = %q", waits)
 	}
 }

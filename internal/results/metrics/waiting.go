@@ -1,6 +1,9 @@
 package metrics
 
 import (
+	"fmt"
+	"strings"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
@@ -53,7 +56,15 @@ type WaitShares []WaitShare
 
 // String returns words such as "95% because too few GPUs are free".
 func (shares WaitShares) String() string {
-	return text.List(lists.Map(shares, func(w WaitShare) string { return text.Number(100*w.Share, 0) + "% because " + w.Label }))
+	var clauses []string
+	for i, w := range shares {
+		format := "%s%% because %s"
+		if i == 0 {
+			format = "%s%% of the waiting is because %s"
+		}
+		clauses = append(clauses, fmt.Sprintf(format, text.Number(100*w.Share, 0), w.Label))
+	}
+	return strings.Join(clauses, ", and ")
 }
 
 // waitCauseLabels is indexed by sim.WaitCause.

@@ -141,8 +141,8 @@ func Outline(r *metrics.Run) *metrics.Run {
 	return outline
 }
 
-// DelayLegend defines both delays in one line.
-const DelayLegend = "Delay: finish minus ideal finish, averaged by GPU-hours (work) or by job."
+// DelayLegend defines both delays.
+const DelayLegend = "Delay: how much later a job ends than on an empty cluster. The work delay weights each job by its GPU-hours."
 
 // deadlockHidesDelays reports whether a deadlock leaves jobs undone. The few finished ones may then look perfect.
 func (c *Candidate) deadlockHidesDelays() bool {

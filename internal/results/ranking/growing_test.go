@@ -2,7 +2,6 @@ package ranking
 
 import (
 	"testing"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -39,7 +38,7 @@ func TestTheExpectedWaitOfAGrowingQueueIsALowerBound(t *testing.T) {
 	whatIf.Runs[0].Setup = &metrics.Setup{GrowingQueue: &metrics.GrowingQueue{Load: 1.1}}
 
 	effect := NewEffect("more", &today, &whatIf)
-	effect.Before.ExpectedWait, effect.After.ExpectedWait = 8*time.Hour, 16*time.Hour
+	effect.Before.ExpectedWait, effect.After.ExpectedWait = &WaitRange{7 * 3600, 8 * 3600}, &WaitRange{16 * 3600, 18 * 3600}
 	if !effect.waitIsLowerBound() {
 		t.Error("lower bound = false, want true")
 	}

@@ -1,67 +1,54 @@
 package ranking
 
 import (
+	"fmt"
 	"math"
-	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // leastIdleShare is the difference in idle GPU-hours, as a share of the jobs' work, that deserves a sentence.
 const leastIdleShare = 0.001
 
-// A sideEffect has the named rows of a headline in which a figure is over a tenth off the baseline's.
-type sideEffect struct {
-	figure        *Figure
-	baseline      float64
-	baselineName  string
-	lower, higher rowValues
+// sideEffects is the third part of a headline: the idle GPU-hours and the slowdown of the quoted row, if they differ from those
+// of the baseline.
+func (w *headlineWriter) sideEffects() string {
+	at := w.quotedRow()
+	row, baseline := w.quoted.Rows[at], w.quoted.Rows[w.baseline]
 
-	// isShared says that all named rows lie on the same side. One range would otherwise hide which of them gains.
-	isShared bool
-}
-
-// rowValues has one figure of some rows.
-type rowValues struct {
-	names  []string
-	values []float64
-}
-
-func (r *rowValues) add(name string, value float64) {
-	r.names = append(r.names, name)
-	r.values = append(r.values, value)
-}
-
-// differing returns nil if no named row differs from the baseline in a figure, or if one of them lacks it.
-func (h *Headline) differing(f *Figure) *sideEffect {
-	baselineRow := h.quoted.Rows[h.baseline]
-	baseline, isKnown := f.Of(baselineRow)
-	if !isKnown {
-		return nil
+	// Only the first figure needs the names of the rows.
+	under, whose := " under "+baseline.Name, w.whose(row)
+	var clauses []string
+	if w.differs(Idle, at) {
+		change := answer.Change{Before: Idle.value(baseline, under), After: Idle.value(row, whose)}
+		clauses = append(clauses, "the idle GPU-hours "+change.Plural())
+		w.QuotesIdle = true
+		under, whose = "", ""
+	}
+	if w.differs(Slowdown, at) {
+		change := answer.Change{Before: Slowdown.value(baseline, under), After: Slowdown.value(row, whose)}
+		clauses = append(clauses, fmt.Sprintf("the all-reduce slowdown %s", change))
 	}
 
-	e := &sideEffect{figure: f, baseline: baseline, baselineName: baselineRow.Name}
-	for _, at := range h.named {
-		row := h.quoted.Rows[at]
-		value, isKnown := f.Of(row)
-		differs := f.Differs(row, baselineRow)
-		switch {
-		case !isKnown:
-			return nil
-		case differs && value < baseline:
-			e.lower.add(row.Name, value)
-		case differs:
-			e.higher.add(row.Name, value)
-		}
+	if w.quoted.Name != "" { // which the second part has just named
+		return phrase("there, ", strings.Join(clauses, ", and "))
 	}
+	return strings.Join(clauses, ", and ")
+}
 
-	onOneSide := max(len(e.lower.names), len(e.higher.names))
-	if onOneSide == 0 {
-		return nil
-	}
-	e.isShared = onOneSide == len(h.named)
-	return e
+// value quotes the figure of a row that has it, with some further words.
+func (f *Figure) value(row *Candidate, suffix string) answer.Value {
+	amount, _ := f.Of(row)
+	return answer.Amount(amount, f.Format(amount)+suffix)
+}
+
+// differs is Figure.Differs for a row and the baseline of a headline. It is false if one of them lacks the figure.
+func (h *Headline) differs(f *Figure, at int) bool {
+	row, baseline := h.quoted.Rows[at], h.quoted.Rows[h.baseline]
+	_, isInRow := f.Of(row)
+	_, isInBaseline := f.Of(baseline)
+	return isInRow && isInBaseline && f.Differs(row, baseline)
 }
 
 // Differs reports whether a figure of a row is far enough from that of a baseline to be worth a sentence. Both must have it.
@@ -72,20 +59,4 @@ func (f *Figure) Differs(row, baseline *Candidate) bool {
 	isOfHours := f == Idle || f == Held
 	isPetty := isOfHours && math.Abs(value-other) < leastIdleShare*baseline.amount(submittedWork)
 	return DifferByATenth(value, other) && !isPetty && f.Format(value) != f.Format(other)
-}
-
-// words sets the values against the baseline's.
-func (e *sideEffect) words() string {
-	baseline := e.figure.Format(e.baseline)
-	if e.isShared {
-		return text.Span(slices.Concat(e.lower.values, e.higher.values), e.figure.Format) + " instead of " + baseline
-	}
-
-	var sides []string
-	for _, side := range []rowValues{e.lower, e.higher} {
-		if len(side.names) > 0 {
-			sides = append(sides, text.Span(side.values, e.figure.Format)+" under "+few(side.names))
-		}
-	}
-	return strings.Join(sides, " but ") + ", against " + baseline + " under " + e.baselineName
 }

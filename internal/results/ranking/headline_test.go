@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -63,24 +64,11 @@ func TestAHeadlineQuotesOnlyTheFiguresThatDiffer(t *testing.T) {
 	}
 }
 
-func TestAFigureIsSharedOnlyIfAllNamedRowsLieOnOneSide(t *testing.T) {
-	type sides struct {
-		lower, higher string
-		isShared      bool
-	}
-	for heldByLevel, want := range map[float64]sides{
-		20:  {lower: "a,b", isShared: true},
-		100: {lower: "a"},
-		300: {lower: "a", higher: "b"},
-	} {
-		leader := having(replayedRow("a", 100, 100), metrics.HeldHours, 10)
-		level := having(replayedRow("b", 101, 101), metrics.HeldHours, heldByLevel)
-		loser := having(replayedRow("c", 300, 300), metrics.HeldHours, 100)
-
-		e := rankRows(leader, level, loser).headline.differing(Held)
-		got := sides{strings.Join(e.lower.names, ","), strings.Join(e.higher.names, ","), e.isShared}
-		if got != want {
-			t.Errorf("%g held GPU-hours: sides = %+v, want %+v", heldByLevel, got, want)
+func TestAHeadlineAdvisesOneRowAndKeepsTheLevelOnesOnItsSlide(t *testing.T) {
+	for level, want := range map[float64]int{101: 1, 200: 0} {
+		words := rankRows(replayedRow("a", 1000, 1000), replayedRow("b", 10*level, 10*level), replayedRow("c", 3000, 3000)).headline.Words("", nil)
+		if reservations := answer.Only(words.Sentences, answer.Reservation); len(reservations) != want {
+			t.Errorf("b has %g%% of the leader's delay: reservations = %q, want %d", level, reservations, want)
 		}
 	}
 }

@@ -23,7 +23,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
-		clauses = append(clauses, ratioText(ratios[0])+" uplinks", "guessed training models")
+		clauses = append(clauses, ratioText(ratios[0])+" uplinks", "training models that suit each job's size")
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)

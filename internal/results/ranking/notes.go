@@ -138,7 +138,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 			const longest = metrics.LongestDelay
 			notes.Add(notice.Warning(jobsLose, "Single jobs lose under %s: its longest delay is %s against %s under %s.",
 				c.Name, delay(c, longest), delay(other, longest), other.Name).
-				WithShort("Under %s the latest job is %s late, against %s under %s.", c.Name, rounded(c, longest), rounded(other, longest), other.Name))
+				WithShort("Under %s, the longest delay of a job is %s, against %s under %s.", c.Name, rounded(c, longest), rounded(other, longest), other.Name))
 		case f.Outcome != TradeOff && slices.ContainsFunc(c.Runs, hasGroups):
 			notes.Add(notice.Assumption(nobodyLoses, "No size class, queue, tenant or priority loses under %s.", under))
 		}
@@ -154,7 +154,7 @@ func (f *Finding) queueNotes() (notice.List, []*Loss) {
 	for _, c := range lists.Filter(f.best, func(c *Candidate) bool { return c != before }) {
 		pays, gains := lists.Find(Losses(c, before), isQueueDelay), lists.Find(Losses(before, c), isQueueDelay)
 		if pays != nil && gains != nil {
-			n := notice.Doubt(queuePays, "Under %s, queue %s pays for the gain of %s: its jobs finish %s late, against %s under %s.",
+			n := notice.Doubt(queuePays, "Under %s, queue %s pays for the gain of %s: its job delay is %s, against %s under %s.",
 				c.Name, pays.Name, gains.Name, tableprint.Rounded(pays.Value), tableprint.Rounded(pays.AgainstValue), before.Name)
 			return notice.List{n}, []*Loss{pays, gains}
 		}
@@ -183,9 +183,9 @@ func shortLosses(losses []Loss) string {
 	switch more := len(losses) - 1; {
 	case more == 0:
 	case slices.ContainsFunc(losses, isOtherThanUser):
-		s += "; " + text.CountOf(more, "more group loses", "more groups lose")
+		s += "; " + text.CountOf(more, "other group of jobs is slower too", "other groups of jobs are slower too")
 	default:
-		s += "; " + text.CountOf(more, "more user loses", "more users lose")
+		s += "; " + text.CountOf(more, "other user is slower too", "other users are slower too")
 	}
 	isTeam := func(l Loss) bool {
 		return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant || l.Kind == metrics.ByUser
@@ -200,7 +200,7 @@ func shortLoss(l Loss) string {
 	if l.Metric == metrics.UndoneWork {
 		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.againstName)
 	}
-	return fmt.Sprintf("%s finish %s late, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.againstName)
+	return fmt.Sprintf("the delay of %s is %s, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.againstName)
 }
 
 func hasGroups(r *metrics.Run) bool { return r.Groups != nil }

@@ -23,9 +23,9 @@ func StartNotes(other *metrics.OtherStart) notice.List {
 	var note notice.Note
 	switch {
 	case other.Changed != nil && other.AdvisesOtherwise:
-		note = notice.Doubt(notice.OtherStart, "If %s, the changes do not clearly pay: %s.", premise, effect(today, changed))
+		note = notice.Doubt(notice.OtherStart, "If %s, the changes do not clearly pay, as %s.", premise, effect(today, changed))
 	case other.Changed != nil:
-		note = notice.Doubt(notice.OtherStart, "If %s, the changes pay too: %s.", premise, effect(today, changed))
+		note = notice.Doubt(notice.OtherStart, "The advice also holds if %s. In that case, %s.", premise, effect(today, changed))
 	case other.AdvisesOtherwise || other.IsHarmed:
 		note = notice.Doubt(notice.OtherStart, "If %s, the recommendation differs, and today %s.", premise, delaysClause(today))
 	default:
@@ -34,10 +34,10 @@ func StartNotes(other *metrics.OtherStart) notice.List {
 	return notice.List{note.WithShort("%s", note.Text).WithRemedy(". ", "The real mean wait (--recorded mean=TIME) or a longer log can settle what ran before this one")}
 }
 
-// StartPremise is a clause on what a start assumes. Every real cluster was busy, so that word alone would pass for a fact.
+// StartPremise is a clause on what a start assumes.
 func StartPremise(isWarm bool) string {
 	if isWarm {
-		return "earlier weeks were as busy"
+		return "the cluster was already as busy when the log began"
 	}
 	return "the cluster started empty"
 }

@@ -96,7 +96,7 @@ func (a *Answer) lossNote() notice.Note {
 		return notice.Assumption(nobodyLoses, "%s, no queue, size class or tenant loses.", opening)
 	}
 
-	short := ranking.WorstLoser(losers, a.baseline())
+	short := ranking.WorstLoser(losers)
 	return notice.Doubt(notice.GroupsLose, "%s, the job delay rises for %s.", opening, losersText(losers)).WithShort("%s", short)
 }
 

@@ -52,7 +52,7 @@ func (r *Review) notesOnVerdicts() (notes notice.List) {
 		notes.Add(ranking.CheckpointNotes(all)...)
 	}
 	if recommended := r.recommendation(); recommended.HasChanges() && len(recommended.Losers) > 0 && !notes.Has(notice.GroupsLose) {
-		notes.Add(notice.Doubt(notice.GroupsLose, "%s", ranking.WorstLoser(recommended.Losers, "today")))
+		notes.Add(notice.Doubt(notice.GroupsLose, "%s", ranking.WorstLoser(recommended.Losers)))
 	}
 	if setup := base.Runs[0].Setup; r.WithRole(NetworkRole) != nil && setup != nil && setup.GuessedModels {
 		notes.Add(notice.Doubt(notice.GuessedModels, "The slowdowns rest on guessed training models.").WithRemedy(". ", "Before you buy a network, state yours in workload.rules"))
