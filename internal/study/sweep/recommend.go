@@ -19,7 +19,7 @@ import (
 // which its steps begin, or the only one of a purchase.
 func (s *Sweep) SpeaksOf() string {
 	g := s.newPointGrid(s.cells())
-	if g.isOpenPurchase() || g.variesOnlySize() {
+	if g.isOpenPurchase() && g.policyAxis() < 0 || g.variesOnlySize() {
 		return s.Cells[0].Policy
 	}
 	if lines := g.stepsBySetting(); lines != nil {
@@ -28,9 +28,22 @@ func (s *Sweep) SpeaksOf() string {
 	return ""
 }
 
-// isOpenPurchase reports whether the sweep chooses a size for a target, and no axis makes a change that could be recommended.
+// advisedPolicy returns the label of the scheduler whose changes a sweep chooses, or else "". A purchase that compares several
+// policies, as that of a dump does, takes today's, like a plan. Its changes then run on today's cluster alone.
+func (s *Sweep) advisedPolicy() string {
+	if label := s.SpeaksOf(); label != "" {
+		return label
+	}
+	if s.runOfToday() != nil && s.newPointGrid(s.cells()).isOpenPurchase() {
+		return s.Today.Policy
+	}
+	return ""
+}
+
+// isOpenPurchase reports whether the sweep chooses a size for a target, and no axis but that of the policies makes a change that
+// could be recommended.
 func (g *pointGrid) isOpenPurchase() bool {
-	if g.Targets == nil || !g.variesSize() || g.policyAxis() >= 0 {
+	if g.Targets == nil || !g.variesSize() {
 		return false
 	}
 	for _, a := range g.Axes {
@@ -62,9 +75,9 @@ func (g *pointGrid) addsChangesToRelease() bool {
 	return g.isOfRecommendedPolicy() && !hadChanges
 }
 
-// LeavesChangesUntried reports whether a sweep of sizes has made no choice of changes, although its cluster exists.
+// LeavesChangesUntried reports whether a sweep of sizes has not tried the changes at those sizes, although its cluster exists.
 func (s *Sweep) LeavesChangesUntried() bool {
-	if s.Recommended != nil || !s.newPointGrid(s.cells()).variesSize() {
+	if s.Recommended != nil && s.SpeaksOf() != "" || !s.newPointGrid(s.cells()).variesSize() {
 		return false
 	}
 	return !s.Review(s.cells()).scenario.IsNewCluster()
@@ -81,7 +94,7 @@ func (s *Sweep) OnlyPolicy() string {
 // BaseDir returns the folder of today's cell, or of the nearest to that.
 func (s *Sweep) BaseDir() string { return s.Review(s.cells()).Base.cells[0].Dir }
 
-// recommend makes the choice of changes for the scenario without the axes, if the sweep SpeaksOf one scheduler. Nobody should buy
+// recommend makes the choice of changes for the scenario without the axes, if the sweep has an advisedPolicy. Nobody should buy
 // what a setting gives. It returns that choice if it has changes, and the notes on it.
 func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*advise.Choice, notice.List, error) {
 	s, _, invalid := p.evaluator.Resolve(nil)
@@ -91,7 +104,7 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 	if scenario.HasHopelessTimeout(s.Config) {
 		return nil, nil, nil
 	}
-	label := results.SpeaksOf()
+	label := results.advisedPolicy()
 	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster()
 	isWanted := s.Parsed().Steps || s.TraceFormat != "" || isPurchaseForSite
 	if label == "" || !isWanted {

@@ -193,11 +193,17 @@ func (r *Review) decision() ranking.Decision {
 	if r.isConditional() {
 		d.Concerns = append(d.Concerns, "you run "+r.baseSteps().All[0].Name)
 	}
+	if r.comparesPolicies() && r.grid.Today.knownPolicy() == "" && d.Recommendation != nil {
+		d.Concerns = append(d.Concerns, "you run "+ranking.SchedulerOf(d.Recommendation.Policy))
+	}
 	if !r.recommendsForBase() {
 		d.Concerns = append(d.Concerns, "the cluster stays as it is")
 	}
 	return d
 }
+
+// comparesPolicies reports whether the policies are a choice, and no steps from today's.
+func (r *Review) comparesPolicies() bool { return r.steps == nil && r.grid.policyAxis() >= 0 }
 
 // isConditional reports whether the site may run another scheduler than that of the steps.
 func (r *Review) isConditional() bool { return r.steps != nil && r.baseSteps().IsConditional() }
@@ -221,7 +227,7 @@ func (r *Review) setupPhrase() string {
 	switch {
 	case r.isConditional():
 		return "under " + r.baseSteps().All[0].Name + " as it is"
-	case r.recommendation().HasChanges():
+	case r.recommendation().HasChanges() && !r.comparesPolicies():
 		return "with the scheduler as it is"
 	}
 	return r.underChosen()

@@ -54,7 +54,7 @@ func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
 		{"nodes: [2, 4], maxTime: [none, 90d]", "p95<=10m", true, "2"},
 		{"nodes: [3, 4]", "p95<=10m", true, "3"},
 		{"nodes: [2, 4], timeout: [30m]", "p95<=10m", false, "4"},
-		{"nodes: [2, 4], policy: [gang, gang-topology]", "p95<=10m", false, "4"},
+		{"nodes: [2, 4], policy: [per-pod, gang-topology]", "p95<=10m", false, "2"},
 		{"nodes: [2, 4], demand: [1, 2]", "", false, "4"},
 	} {
 		s := sweepOfLentQuota(t, c.axes, c.target)
@@ -65,6 +65,20 @@ func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
 		if size.Chosen != c.wantNodes {
 			t.Errorf("%s with the target %q: chosen = %q, want %s", c.axes, c.target, size.Chosen, c.wantNodes)
 		}
+	}
+}
+
+func TestAPurchaseAmongPoliciesHasTheChangesOfTodaysBesideItsSize(t *testing.T) {
+	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m")
+	if !s.Recommendation.HasChanges() || s.Recommendation.Policy != "gang" {
+		t.Fatalf("recommendation = %+v, want changes to gang", s.Recommendation)
+	}
+
+	if r := reviewOf(s); !r.weighsChangesAgainst(r.replies()[0]) {
+		t.Error("the headline has the size without the changes")
+	}
+	if s.RecommendedRuns != nil || !s.LeavesChangesUntried() {
+		t.Errorf("runs with the changes = %v, want none, and a command that tries them at each size", s.RecommendedRuns)
 	}
 }
 
