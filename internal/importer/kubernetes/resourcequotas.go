@@ -13,6 +13,7 @@ func (im *importer) readResourceQuotas() {
 	hasOtherQueues := len(im.file.Queues) > 0 || hasQueues(im.file.Policies[0].Name) || slices.Contains(unmodelledSchedulers, im.scheduler)
 	countsWholeGPUs := im.vgpuMemory == 0
 	if hasOtherQueues || !countsWholeGPUs {
+		im.file.Seen.GPUResourceQuota = im.dump.HasGPUQuota(im.gpu)
 		return
 	}
 	limits := im.dump.TakeGPUQuotas(im.gpu)

@@ -19,6 +19,9 @@ type Seen struct {
 
 	VolcanoActions string `yaml:"volcanoActions"` // all of them, also those that are not modelled
 
+	// a ResourceQuota limits GPUs beside the queues of the scheduler, and is not modelled
+	GPUResourceQuota bool `yaml:"gpuResourceQuota" json:"-"`
+
 	Managed    []SeenManaged   `yaml:"managed"`
 	ConfigMaps []SeenConfigMap `yaml:"configMaps"`
 }

@@ -92,6 +92,16 @@ func TestKueuesScriptRaisesTheQuotas(t *testing.T) {
 	wantIn(t, a.schedulerFile(componentFile), "op: replace", "/resources/1/nominalQuota")
 }
 
+func TestAnImportRecordsAResourceQuotaOnGPUsBesideKueue(t *testing.T) {
+	for hard, want := range map[string]bool{"requests.nvidia.com/gpu: 8": true, "cpu: 8": false} {
+		quota := "{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: serving}, spec: {hard: {" + hard + "}}}"
+		imported := importSite(t, map[string]string{"cluster.yaml": site{}.manifests(), "quota.yaml": quota})
+		if got := imported.evaluator.Base.Seen.GPUResourceQuota; got != want {
+			t.Errorf("%s: GPUResourceQuota = %t, want %t", hard, got, want)
+		}
+	}
+}
+
 func TestAnOlderImportKeepsTheScriptOfItsOtherChanges(t *testing.T) {
 	imported := kueueWithGap(t)
 	older := must(imported.evaluator.Base.With(must(file.Set("test", "seen.clusterQueues[0].resourceGroups[0].flavors[0].gpuPosition", "null"))))

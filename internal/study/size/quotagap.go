@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -71,9 +72,11 @@ func QuotaGapOf(s *scenario.Scenario) *QuotaGap {
 	parts, idle := divideNodes(c, grants)
 
 	// 3. Higher quotas are advice only if the site has stated today's, for the nodes that it has and keeps, and lets them
-	// change. A quota that is inferred from a log says nothing about the teams that the log lacks.
+	// change. A quota that is inferred from a log says nothing about the teams that the log lacks. A ResourceQuota that is
+	// not modelled may be the share of such a team, or may refuse the pods that a higher quota admits.
 	mustStay := s.Parsed().Scale.Quotas == "fixed"
-	mayRaise := hasStatedQuotas(s) && !mustStay && growth == 1 && !scenario.DeliversOrRetires(c)
+	hasFurtherLimits := file.Or(s.Parsed().Seen, file.Seen{}).GPUResourceQuota
+	mayRaise := hasStatedQuotas(s) && !mustStay && !hasFurtherLimits && growth == 1 && !scenario.DeliversOrRetires(c)
 
 	gap := &QuotaGap{}
 	for _, part := range parts {
