@@ -3,6 +3,7 @@ package size
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -162,36 +163,33 @@ func flavorNamed(s *scenario.Scenario, name string) *topology.Flavor {
 
 // A limitTree has the queues or accounts of a scheduler in which a limit holds for all that is below it.
 type limitTree struct {
-	limits   []grant                       // without their jobs
+	limits   map[string]grant              // by owner, without their jobs
 	parentOf func(name string) string      // "" for the root
 	leafOf   func(j *workloads.Job) string // in which a job is
 }
 
+// topmostOf returns the highest queue or account with a limit at or above a name, or "".
+func (t limitTree) topmostOf(name string) (topmost string) {
+	for ; name != ""; name = t.parentOf(name) {
+		if _, isLimited := t.limits[name]; isLimited {
+			topmost = name
+		}
+	}
+	return topmost
+}
+
 // grants returns the topmost limits, and one unlimited grant for the jobs that are below none.
 func (t limitTree) grants() []grant {
-	isLimited := map[string]bool{}
-	for _, limit := range t.limits {
-		isLimited[limit.Owner] = true
-	}
-	topmostOf := func(name string) (topmost string) {
-		for ; name != ""; name = t.parentOf(name) {
-			if isLimited[name] {
-				topmost = name
-			}
-		}
-		return topmost
-	}
-
 	grants := []grant{{isUnlimited: true}}
-	for _, limit := range t.limits {
-		if topmostOf(limit.Owner) == limit.Owner {
-			grants = append(grants, limit)
+	for _, owner := range slices.Sorted(maps.Keys(t.limits)) {
+		if t.topmostOf(owner) == owner {
+			grants = append(grants, t.limits[owner])
 		}
 	}
 	for i := range grants {
 		owner := grants[i].Owner
 		grants[i].flavor = new(topology.Flavor)
-		grants[i].holds = func(j *workloads.Job) bool { return topmostOf(t.leafOf(j)) == owner }
+		grants[i].holds = func(j *workloads.Job) bool { return t.topmostOf(t.leafOf(j)) == owner }
 	}
 	return grants
 }
@@ -200,6 +198,7 @@ func (t limitTree) grants() []grant {
 func accountGrants(accounts []file.SlurmAccount) []grant {
 	parents := map[string]string{}
 	tree := limitTree{
+		limits:   map[string]grant{},
 		parentOf: func(name string) string { return parents[name] },
 		leafOf:   func(j *workloads.Job) string { return j.Tenant },
 	}
@@ -209,7 +208,7 @@ func accountGrants(accounts []file.SlurmAccount) []grant {
 		}
 		if limit := account.GrpTRES.GPU; limit != nil {
 			place := QuotaPlace{Kind: OfAccount, Owner: account.Name, Path: fmt.Sprintf("slurm.accounts[%d].grpTRES.gpu", i)}
-			tree.limits = append(tree.limits, grant{QuotaPlace: place, name: account.Name, milli: int64(*limit)})
+			tree.limits[account.Name] = grant{QuotaPlace: place, name: account.Name, milli: int64(*limit)}
 		}
 	}
 	return tree.grants()
@@ -218,26 +217,37 @@ func accountGrants(accounts []file.SlurmAccount) []grant {
 // entryGrants returns the capabilities of Volcano's queues, or the maxima of YuniKorn's.
 func entryGrants(s *scenario.Scenario, entries []*clauses.Clause) []grant {
 	const root = "root"
-	key, field := "capability", "capability"
+	key, field, guarantee := "capability", "capability", "guarantee"
 	tree := limitTree{
+		limits:   map[string]grant{},
 		parentOf: func(string) string { return "" }, // the capability of a parent holds only with Volcano's hierarchy
 		leafOf:   func(j *workloads.Job) string { return j.Queue },
 	}
 	if s.Policies[0].Root() == "yunikorn" {
-		key, field = "max", "resources.max"
+		key, field, guarantee = "max", "resources.max", "guaranteed"
 		tree.parentOf = func(path string) string { return path[:max(0, strings.LastIndexByte(path, '.'))] }
 		tree.leafOf = func(j *workloads.Job) string { return root + "." + strings.TrimPrefix(j.Queue, root+".") }
 	}
 
+	var shares []grant
 	for _, entry := range entries {
-		limit := entry.Limits(key)[topology.GPU]
-		if !limit.Set || entry.Name == root {
+		if entry.Name == root {
 			continue
 		}
+		limit := entry.Limits(key)[topology.GPU]
+		if !limit.Set {
+			milli := max(entry.Limits(guarantee)[topology.GPU].N, entry.Limits("deserved")[topology.GPU].N)
+			shares = append(shares, grant{name: entry.Name, milli: milli, isFixed: true, flavor: new(topology.Flavor), holds: noJob})
+			continue
+		}
+
 		path := fmt.Sprintf("policies[0].queues%s.%s.gpu", file.Entry(entry.Name), field)
 		place := QuotaPlace{Kind: OfEntry, Owner: entry.Name, Path: path}
 		isClosed := entry.Text("state") == "Closed" // Volcano refuses any change of such a queue
-		tree.limits = append(tree.limits, grant{QuotaPlace: place, name: entry.Name, milli: limit.N, isFixed: isClosed})
+		tree.limits[entry.Name] = grant{QuotaPlace: place, name: entry.Name, milli: limit.N, isFixed: isClosed}
 	}
-	return tree.grants()
+
+	// A queue without a limit keeps the GPUs that it is promised, also if the log lacks its jobs. A limit above it has them already.
+	isOutsideLimits := func(g grant) bool { return g.milli > 0 && tree.topmostOf(g.name) == "" }
+	return append(tree.grants(), lists.Filter(shares, isOutsideLimits)...)
 }

@@ -32,6 +32,7 @@ func TestQuotaGap(t *testing.T) {
 	job := func(id, queue, more string) string {
 		return fmt.Sprintf("{id: %s, queue: %s, gpus: 4, duration: 1h%s}", id, queue, more)
 	}
+	unlimited := func(queue string) string { return "queues: [{name: " + queue + ", unlimited: true}]\n" }
 	jobsOfA := "workload: {jobs: [" + job("x", "a", "") + "]}\n"
 	jobsOfBoth := "workload: {jobs: [" + job("x", "a", "") + ", " + job("y", "b", "") + "]}\n"
 	lastNodeWith := func(fields string) string {
@@ -67,6 +68,7 @@ func TestQuotaGap(t *testing.T) {
 		"one team of a large cluster":  {fourNodes + kueue + "queues: [{name: a, quota: {gpu: 15}}]\n" + jobsOfA, foundGap{15, 32, nil}},
 		"inferred quotas":              {fourNodes + kueue + twoTeams + inferred + jobsOfBoth, foundGap{16, 32, nil}},
 		"fixed quotas":                 {fourNodes + kueue + twoTeams + "scale: {quotas: fixed}\n" + jobsOfBoth, foundGap{16, 32, nil}},
+		"a ResourceQuota beside them":  {fourNodes + kueue + twoTeams + "seen: {gpuResourceQuota: true}\n" + jobsOfBoth, foundGap{16, 32, nil}},
 		"a resized cluster":            {fourNodes + kueue + oneTeam + "scale: {cluster: 2, quotas: proportional}\n" + jobsOfA, foundGap{32, 64, nil}},
 
 		"a tainted node":    {tainted + kueue + oneTeam + jobsOfA, threeNodes},
@@ -82,6 +84,13 @@ func TestQuotaGap(t *testing.T) {
 		"each flavor by itself": {withH100 + kueue + jobsOfA + "flavors: [{name: old, gpuModels: [a100]}, {name: new, gpuModels: [h100]}]\n" +
 			"queues: [{name: a, resourceGroups: [{flavors: [{name: old, quota: {gpu: 16}}, {name: new, quota: {gpu: 8}}]}]}]\n",
 			foundGap{16, 24, []RaisedQuota{{"a/old", 16, 24}}}},
+
+		"a quiet team keeps what it deserves": {fourNodes + unlimited("a") + jobsOfA +
+			"policies: [{name: volcano, queues: [{name: a, capability: {gpu: 16}}, {name: b, deserved: {gpu: 8}}]}]\n", foundGap{24, 32, []RaisedQuota{{"a", 16, 24}}}},
+		"a quiet team keeps its guarantee": {fourNodes + unlimited("a") + jobsOfA + "policies: [{name: yunikorn, queues: [{name: root, queues: [" +
+			"{name: a, resources: {max: {gpu: 16}}}, {name: b, resources: {guaranteed: {gpu: 8}}}]}]}]\n", foundGap{24, 32, []RaisedQuota{{"root.a", 16, 24}}}},
+		"a guarantee below a limit": {fourNodes + unlimited("root.a.b") + "workload: {jobs: [" + job("x", "root.a.b", "") + "]}\n" + "policies: [{name: yunikorn, queues: [{name: root, queues: [" +
+			"{name: a, resources: {max: {gpu: 16}}, queues: [{name: b, resources: {guaranteed: {gpu: 8}}}]}]}]}]\n", foundGap{16, 32, []RaisedQuota{{"root.a", 16, 32}}}},
 
 		"the topmost account": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: kid, gpus: 4, duration: 1h}]}\n" +
 			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 16}}, {name: kid, parent: lab, grpTRES: {gpu: 8}}]}\n", foundGap{16, 32, []RaisedQuota{{"lab", 16, 32}}}},
