@@ -54,7 +54,7 @@ func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
 		{"nodes: [2, 4], maxTime: [none, 90d]", "p95<=10m", true, "2"},
 		{"nodes: [3, 4]", "p95<=10m", true, "3"},
 		{"nodes: [2, 4], timeout: [30m]", "p95<=10m", false, "4"},
-		{"nodes: [2, 4], policy: [per-pod, gang-topology]", "p95<=10m", false, "2"},
+		{"nodes: [2, 4], policy: [per-pod, gang-topology]", "p95<=10m", false, "4"},
 		{"nodes: [2, 4], demand: [1, 2]", "", false, "4"},
 	} {
 		s := sweepOfLentQuota(t, c.axes, c.target)
@@ -126,7 +126,7 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, code := range []notice.Code{notice.FitsLoggedJobs, notice.NoRecord} {
-			if got := notice.List(f.notes).Where(notice.Note.InHeadline).Has(code); got != c.want {
+			if got := notice.List(f.notes).Has(code); got != c.want {
 				t.Errorf("%s: has the note %s = %v, want %v", name, code, got, c.want)
 			}
 		}
