@@ -87,3 +87,13 @@ func TestASweepOfSizesWithoutChangesNamesACommandThatTriesThem(t *testing.T) {
 		}
 	}
 }
+
+func TestATargetBesideASecondAxisTriesNoChangesWithoutSteps(t *testing.T) {
+	writeDays(t, true)
+	const flags = "log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --vary demand=1,1.1 --target p95<=1h"
+	for more, want := range map[string]bool{"": true, " --steps=false": false} {
+		if s := sweepInto(t, t.TempDir(), flags+more); (s.Recommended != nil) != want {
+			t.Errorf("with %q, the sweep has tried changes: %v, want %v", more, !want, want)
+		}
+	}
+}

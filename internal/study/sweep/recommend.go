@@ -43,7 +43,7 @@ func (s *Sweep) advisedPolicy() string {
 // isOpenPurchase reports whether the sweep chooses a size for a target, and no axis but that of the policies makes a change that
 // could be recommended.
 func (g *pointGrid) isOpenPurchase() bool {
-	if g.Targets == nil || !g.variesSize() {
+	if g.Targets == nil || !g.variesSize() || g.Question.DeclinesSteps {
 		return false
 	}
 	for _, a := range g.Axes {
@@ -105,7 +105,7 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		return nil, nil, nil
 	}
 	label := results.advisedPolicy()
-	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster()
+	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster() && !p.question.DeclinesSteps
 	isWanted := s.Parsed().Steps || s.TraceFormat != "" || isPurchaseForSite
 	if label == "" || !isWanted {
 		return nil, nil, nil
