@@ -57,6 +57,7 @@ func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
 	const imported = "cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 16}}]"
 	const writtenSlurm = "cluster: {synthetic: {hosts: 2, gpus: 8}}, slurm: {accounts: [{name: a}]}"
 	const importedSlurm = "cluster: {synthetic: {hosts: 2, gpus: 8}}, slurm: {accounts: [{name: a}], seen: {clusterName: c}}"
+	const importedVolcano = imported + ", policies: [{name: volcano, queues: [{name: a, capability: {gpu: 16}}]}, gang]"
 	grows := func(*study.Evaluator) bool { return true }
 	shrinks := func(*study.Evaluator) bool { return false }
 
@@ -68,6 +69,7 @@ func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
 	}{
 		"a size":                 {imported, Purpose{Use: ForSize}, false, true},
 		"a size under Slurm":     {importedSlurm, Purpose{Use: ForSize}, false, true},
+		"a size under Volcano":   {importedVolcano, Purpose{Use: ForSize}, false, false},
 		"larger sizes":           {imported, Purpose{AddsGPUs: grows}, false, true},
 		"only smaller sizes":     {imported, Purpose{AddsGPUs: shrinks}, false, false},
 		"a choice":               {imported, Purpose{}, false, false},

@@ -76,6 +76,12 @@ func grantsOf(s *scenario.Scenario) []grant {
 	return nil
 }
 
+// LimitsInPolicy reports whether the first policy of a scenario has its GPU quotas in its parameter queues, as an imported Volcano
+// or YuniKorn has. scale.quotas does not change those.
+func LimitsInPolicy(s *scenario.Scenario) bool {
+	return slices.ContainsFunc(grantsOf(s), func(g grant) bool { return g.Kind == OfEntry })
+}
+
 // queueGrants returns the quotas of the scenario's queues. Kueue lends only what the other quotas of a cohort leave unused, whereas
 // the other schedulers let a queue that borrows take any free GPU.
 func queueGrants(s *scenario.Scenario, isKueue bool) (grants []grant) {
