@@ -416,7 +416,7 @@ seen:
     admissionChecks: true
     neverFit: [ml/huge]
     withoutRequests: ml/launcher
-    resourceGroups: [{flavors: [{name: gpu, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
+    resourceGroups: [{flavors: [{name: gpu, gpuPosition: 0, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
   topologies: [{name: racks, levels: [example.com/rack]}]
   withoutTopology: true
   podRules: [{job: ml/ring, field: hostPort}]
@@ -429,6 +429,7 @@ seen:
   schedulerName: default-scheduler
   scoringStrategy: unset
   volcanoActions: allocate
+  gpuResourceQuota: true
   managed: [{kind: Queue, name: research, owner: Flux}]
   configMaps: [{namespace: kueue-system, release: kueue, holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]
 record:
