@@ -27,6 +27,7 @@
 //   - Stored results: stored.go opens them for compare.go, diff.go, explain.go, plot.go and report.go.
 //     report_answers.go makes the page of a stored plan.
 //   - The gate: check.go judges a policy on a corpus, and check_manifests.go two versions of manifests.
+//     check_corpus.go judges those on each log of a corpus.
 //   - Making an input: init.go writes a scenario. cluster.go imports and inspects a cluster, cluster_dump.go saves
 //     one, and cluster_answer.go describes it.
 //   - Traces: trace.go validates a scenario against a recording, and trace_out.go prints the result.

@@ -124,6 +124,37 @@ func (u *update) outages() (all []gate.Outage) {
 	return all
 }
 
+// AssumedReleases returns the likeliest release of each scheduler, as Site.Releases has them. Later versions of the manifests
+// are to be judged under these, or each would excuse its own faults by pointing to an older release.
+func (s *Set) AssumedReleases() map[string]string {
+	releases := map[string]string{}
+	for _, p := range schedulers {
+		if r := s.likeliestRelease(p); r != nil {
+			releases[p.key()] = r.String()
+		}
+	}
+	return releases
+}
+
+// Outages returns those that the manifests show by themselves, in the order of the rules. releases is as Site.Releases, and may be nil.
+func (s *Set) Outages(releases map[string]string) (all []gate.Outage) {
+	u := &update{from: s, to: s, releases: releases}
+	isListed := map[outage]bool{}
+	for i := range rules {
+		r := &rules[i]
+		if r.inVersion == nil || !u.holds(r, s) {
+			continue
+		}
+		for _, o := range r.inVersion(s) {
+			if !isListed[o] {
+				all = append(all, u.report(o, r, s))
+			}
+			isListed[o] = true
+		}
+	}
+	return all
+}
+
 // repaired returns the outages that the update ends.
 func (u *update) repaired() (all []gate.Outage) {
 	for i := range rules {
@@ -143,7 +174,7 @@ func (u *update) repaired() (all []gate.Outage) {
 
 func (u *update) report(o outage, r *rule, in *Set) gate.Outage {
 	at := in.objects[o.key]
-	report := gate.Outage{Object: o.key.String(), Reason: o.reason, File: at.file, Line: at.line, Source: r.source}
+	report := gate.Outage{Object: o.key.String(), Reason: o.reason, File: at.file, Line: at.line, Source: r.source, LacksObject: o.missing != ""}
 	if r.dependsOnRelease() {
 		report.Releases = r.releases()
 	}

@@ -82,12 +82,16 @@ func (p *pair) queuesOf(name string, all []string) (today, next string) {
 
 const maxListed = 4
 
+func withAndWithoutNamespace(names []string) []string {
+	return lists.Distinct(slices.Concat(names, lists.Map(names, workload.WithoutNamespace)))
+}
+
 // checkStated rejects a mistyped entry of workload.queues, which would have no effect.
 func (p *pair) checkStated(names []string) error {
-	names = lists.Distinct(slices.Concat(names, lists.Map(names, workload.WithoutNamespace)))
+	names = withAndWithoutNamespace(names)
 	for _, name := range slices.Sorted(maps.Keys(p.Base.Workload.Queues)) {
 		queue := p.Base.Workload.Queues[name]
-		if !slices.Contains(names, name) {
+		if !slices.Contains(names, name) && !slices.Contains(p.SharedNames, name) {
 			return fmt.Errorf("%s=%s: no job of the log has the queue or tenant %q%s", name, queue, name, text.Hint(name, names))
 		}
 		if p.before.find(queue) == "" && p.after.find(queue) == "" {

@@ -26,12 +26,16 @@ type Site struct {
 	Traces    *workload.Traces
 
 	Releases map[string]string // of the schedulers for which the manifests name none; see CheckReleases
+
+	// SharedNames are those in workload.queues that were stated for several logs, so that this one need not have them.
+	SharedNames []string
 }
 
 // Change is two versions of the manifests of a site.
 type Change struct {
 	Before, After *scenario.Scenario // each has one policy
 	Review        gate.Review        // without an outcome
+	LoggedNames   []string           // the queues or tenants of the log, as workload.queues may name them
 }
 
 // version is a Set with its import.
@@ -82,6 +86,7 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		return nil, err
 	}
 	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}}
+	c.LoggedNames = withAndWithoutNamespace(p.logged)
 	c.Review.Outages = p.outages()
 	c.Review.Repaired = p.repaired()
 	c.Review.Quotas = changedQuotas(before, after)

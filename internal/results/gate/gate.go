@@ -22,7 +22,10 @@ type Report struct {
 	Updated   bool       `json:"updated,omitempty"`
 	ByOutcome bool       `json:"by_outcome,omitempty"`
 	Scenarios []Scenario `json:"scenarios"`
-	Review    *Review    `json:"review,omitempty"` // of two versions of manifests, in place of a corpus
+	Review    *Review    `json:"review,omitempty"` // of two versions of manifests; beside Scenarios, it has what their reviews share
+	Tally     *Tally     `json:"tally,omitempty"`  // if scenarios are judged by their outcome; set by Finish
+
+	WithoutLog []string `json:"without_log,omitempty"` // the scenarios that a review has left out
 
 	Program string `json:"-"` // the command that runs gangplan; "" means that name
 }
@@ -44,6 +47,16 @@ type Scenario struct {
 	HasLog   bool     `json:"-"`
 
 	Notices []notice.Notice `json:"notices,omitempty"` // they never fail the gate
+
+	Result       Result   `json:"result,omitempty"`        // set with Report.Tally
+	Outages      []Outage `json:"outages,omitempty"`       // of its manifests, if the baseline lacks them; they fail the gate
+	NamedOutages []Outage `json:"named_outages,omitempty"` // those that an update accepts, or all if the baseline cannot list any
+
+	// Review is that of a change of manifests on this log, or nil. Report.Finish fills Policies and the following from it.
+	Review   *Review         `json:"-"`
+	Verdict  Decision        `json:"verdict,omitempty"`
+	Replays  int             `json:"replays,omitempty"` // of each side
+	Findings notice.Findings `json:"findings,omitempty"`
 }
 
 // Policy is one policy of a scenario, over all seeds.
@@ -60,6 +73,8 @@ type Policy struct {
 	JobDelay *float64 `json:"job_delay_seconds,omitempty"` // the mean of its replays, if the gate judges by outcome and has made them
 	// Overruled names the stated parameters that packing replaces, unless the baseline has accepted that.
 	Overruled []string `json:"overruled,omitempty"`
+	// Untested says that most jobs of the log never finish, so that equal runs show little.
+	Untested bool `json:"untested,omitempty"`
 }
 
 // Digest is the digest of one seed's run. A change fails only if the corpus's rules say so.
@@ -167,18 +182,25 @@ func newStep(s *rundir.Step) *Step {
 
 // Finish sets Passed. An update always passes.
 func (g *Report) Finish() {
-	if g.Review != nil {
+	switch {
+	case g.reviewsLogs():
+		g.joinReviews()
+	case g.Review != nil:
 		g.Review.decide()
 		g.Passed = g.Review.passes()
 		return
+	case g.ByOutcome:
+		g.addTally()
 	}
 	g.Passed = g.Updated || !slices.ContainsFunc(g.Scenarios, func(s Scenario) bool { return s.Fails() })
 }
 
 // Fails reports whether a scenario fails the gate.
 func (s *Scenario) Fails() bool {
-	return s.Problem != "" || slices.ContainsFunc(s.Policies, func(p Policy) bool { return p.Fails() })
+	return s.failsAsWhole() || slices.ContainsFunc(s.Policies, func(p Policy) bool { return p.Fails() })
 }
+
+func (s *Scenario) failsAsWhole() bool { return s.Problem != "" || len(s.Outages) > 0 }
 
 // Fails reports whether a policy fails the gate.
 func (p *Policy) Fails() bool {
@@ -192,6 +214,10 @@ func (p *Policy) count(is func(Verdict) bool) int {
 
 func only(v Verdict) func(Verdict) bool {
 	return func(o Verdict) bool { return o == v }
+}
+
+func (p *Policy) isNew() bool {
+	return slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict == New })
 }
 
 func (p *Policy) digestsChanged() int {

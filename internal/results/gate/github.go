@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -28,9 +29,14 @@ func (g *Report) WriteGitHub(w io.Writer) error {
 	out := &tableprint.Printer{W: w}
 	errors, warnings := g.annotations()
 	total := writeAnnotations(out, "error", errors) + writeAnnotations(out, "warning", warnings)
-	if total > 0 {
-		out.Printf("::notice title=gangplan check::%s\n", commandText(fmt.Sprintf("%d more are not shown. %s: %s", total, g.title(), g.conclusion())))
+	if total == 0 {
+		return out.Err
 	}
+	result := g.title() + ": " + g.conclusion()
+	if g.reviewsLogs() {
+		result = g.Corpus + ": " + g.titleOfLogs()
+	}
+	out.Printf("::notice title=gangplan check::%s\n", commandText(fmt.Sprintf("%d more are not shown. %s", total, result)))
 	return out.Err
 }
 
@@ -44,14 +50,19 @@ func writeAnnotations(out *tableprint.Printer, kind string, as []annotation) (mo
 }
 
 func (g *Report) annotations() (errors, warnings []annotation) {
+	if g.reviewsLogs() {
+		return g.annotationsOfLogs(), nil
+	}
 	if r := g.Review; r != nil && !r.passes() {
-		file, line := r.position()
-		return []annotation{{file: file, line: line, title: "gangplan check", text: r.headline()}}, nil
+		return []annotation{r.annotation("gangplan check", r.headline())}, nil
 	}
 	for i := range g.Scenarios {
 		s := &g.Scenarios[i]
 		if s.Problem != "" {
 			errors = append(errors, annotation{s.File, s.Name, s.Problem, math.Inf(1), 0})
+		}
+		for _, o := range s.Outages {
+			errors = lists.AppendNew(errors, annotation{o.File, "gangplan check", o.sentence(), math.Inf(1), o.Line})
 		}
 		for k := range s.Policies {
 			p := &s.Policies[k]
@@ -63,6 +74,11 @@ func (g *Report) annotations() (errors, warnings []annotation) {
 		}
 	}
 	return errors, warnings
+}
+
+func (r *Review) annotation(title, text string) annotation {
+	file, line := r.position()
+	return annotation{file: file, line: line, title: title, text: text}
 }
 
 func (p *Policy) annotation(s *Scenario, updated bool) annotation {

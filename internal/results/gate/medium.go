@@ -13,6 +13,7 @@ import (
 // A medium shows the parts of a review. It leaves out empty ones.
 type medium interface {
 	verdict(passed bool, title string)
+	heading(title string)
 	paragraph(sentences string)
 	list(title string, items []string)
 	details(title string, items []string) // a list that few readers need
@@ -27,6 +28,11 @@ func (t terminal) verdict(passed bool, title string) {
 		result = "✓ passed: "
 	}
 	t.out.Lines(tableprint.Bold.Lines(result + title))
+}
+
+func (t terminal) heading(title string) {
+	t.out.Printf("\n")
+	t.out.Lines(tableprint.Bold.Lines("── " + text.OneLine(title) + " ──"))
 }
 
 func (t terminal) paragraph(sentences string) {
@@ -57,6 +63,13 @@ func (t terminal) table(g *tableprint.Grid) {
 // comment is Markdown for a pull request.
 type comment struct{ out *tableprint.Printer }
 
+// asComment returns the Markdown of some parts.
+func asComment(write func(medium)) string {
+	var b strings.Builder
+	write(comment{&tableprint.Printer{W: &b}})
+	return b.String()
+}
+
 // autolink matches the start of a mention, a reference to an issue, or an address.
 var autolink = regexp.MustCompile(`(?i)@|#|\bwww|:/`)
 
@@ -72,6 +85,8 @@ func (c comment) verdict(passed bool, title string) {
 		c.out.Printf("## ❌ gangplan check failed: %s\n", title)
 	}
 }
+
+func (c comment) heading(title string) { c.out.Printf("\n### %s\n", commentText(title)) }
 
 func (c comment) paragraph(sentences string) {
 	if sentences != "" {

@@ -2,6 +2,7 @@ package gate
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -10,14 +11,13 @@ import (
 
 // overview has a row for each policy of a log, and of any other scenario that differs from its baseline.
 // It is empty unless a corpus is judged by its outcome.
-func (g *Report) overview() *tableprint.Grid {
+func (g *Report) overview(scenarios []*Scenario) *tableprint.Grid {
 	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "work delay", "worst group", "job delay now"}, Words: 3}
 	if !g.ByOutcome {
 		return table
 	}
 	const none = tableprint.None
-	for i := range g.Scenarios {
-		s := &g.Scenarios[i]
+	for _, s := range scenarios {
 		if s.Policies == nil {
 			table.Rows = append(table.Rows, []string{s.Name, none, "failed", none, none, none, none})
 		}
@@ -32,22 +32,36 @@ func (g *Report) overview() *tableprint.Grid {
 			}
 		}
 	}
+	g.addMeans(table)
 	return table
+}
+
+// addMeans ends an overview with the geometric means. Its columns of the two delays follow those of words.
+func (g *Report) addMeans(table *tableprint.Grid) {
+	if g.Tally == nil || g.Tally.Means == nil {
+		return
+	}
+	means := g.Tally.Means
+	row := make([]string, len(table.Header))
+	row[0] = fmt.Sprint("geomean of ", means.Rows)
+	row[table.Words] = signedPercent(means.JobDelay - 1)
+	row[table.Words+1] = signedPercent(means.WorkDelay - 1)
+	table.Rows = append(table.Rows, row)
 }
 
 const equalResult = "equal"
 
 func (p *Policy) result(s *Scenario) string {
 	switch {
-	case p.Fails() || s.Problem != "":
+	case p.Fails() || s.failsAsWhole():
 		return "failed"
 	case p.Outcome != nil && p.Outcome.Improves:
 		return "better"
 	case p.Outcome != nil:
 		return "passed"
-	case slices.ContainsFunc(p.Digests, func(d Digest) bool { return d.Verdict == New }):
+	case p.isNew():
 		return "new"
-	case p.Overruled != nil:
+	case p.Overruled != nil, p.Untested:
 		return "untested"
 	}
 	return equalResult
@@ -60,7 +74,7 @@ func (m Measure) change() string {
 	case m.Before == nil || m.After == nil:
 		return tableprint.None
 	case m.Rise() == 0:
-		return "0%"
+		return noShare
 	case *m.Before <= 0 || m.Rise() > *m.Before:
 		return tableprint.Rounded(*m.Before) + " → " + tableprint.Rounded(*m.After) + m.doubt(m.Rise() > largeSeconds)
 	}

@@ -17,14 +17,18 @@ type Outage struct {
 
 	Releases string `json:"releases,omitempty"` // that have the rule, unless all do
 	Source   string `json:"source,omitempty"`   // of the rule, as a path in the upstream repository
+
+	LacksObject bool `json:"-"` // Reason names a missing object, which another repository may hold
 }
 
-func (o Outage) sentence() string {
+func (o Outage) sentence() string { return o.clause() + "." }
+
+func (o Outage) clause() string {
 	sentence := o.Object + " " + o.Reason
 	if o.Releases != "" {
 		sentence += " (in " + o.Releases + ")"
 	}
-	return text.OneLine(sentence + ".")
+	return text.OneLine(sentence)
 }
 
 // AssumedRelease is the code of the finding that the manifests name no release of their scheduler.
@@ -50,7 +54,7 @@ func (r *Review) quotaTable() *tableprint.Grid {
 	return g
 }
 
-// OfError returns a failed report whose Markdown states an error, to replace the comment of an earlier run.
+// OfError returns a failed report whose Markdown and JUnit state an error, to replace those of an earlier run.
 func OfError(err error) *Report {
 	return &Report{Review: &Review{Verdict: NotJudged, err: err}}
 }

@@ -43,11 +43,11 @@ func (g *Report) Write(w io.Writer, format string, o Options) error {
 
 func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 	if g.Review != nil {
-		g.Review.write(terminal{out}, o)
+		g.writeReview(terminal{out}, o)
 		return
 	}
 	out.Heading(g.title())
-	if overview := g.overview(); overview.Rows != nil {
+	if overview := g.overview(g.inOrder()); overview.Rows != nil {
 		out.Fitted(overview)
 		out.Printf("\n")
 	}
@@ -67,6 +67,7 @@ func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 	case quiet > 0:
 		out.Printf("✓ %s: %s\n", text.Count(quiet, "scenario"), allEqual)
 	}
+	g.writeOutages(terminal{out}, o)
 	last := g.conclusion()
 	if tableprint.CellWidth(last) > tableprint.TerminalWidth { // keep the suggested command on one line
 		last = strings.Replace(last, "; ", ";\n", 1)
@@ -88,9 +89,14 @@ func (g *Report) conclusion() string {
 	switch {
 	case g.Updated:
 		return "the baselines are up to date"
-	case !g.Passed && g.ByOutcome:
-		return fmt.Sprintf("failed: %d of %s; to accept intended changes, run %s",
-			scenarios.failed, text.Count(scenarios.all, "scenario"), g.UpdateCommand())
+	case g.Tally != nil && !g.Passed && !g.updateAccepts():
+		return "failed: " + g.counted()
+	case g.Tally != nil && !g.Passed:
+		return fmt.Sprintf("failed: %s; to accept intended changes, run %s", g.counted(), g.UpdateCommand())
+	case g.Tally != nil && g.hasChanges():
+		return fmt.Sprintf("passed: %s; to refresh the baselines, run %s", g.counted(), g.UpdateCommand())
+	case g.Tally != nil:
+		return "passed: " + g.counted()
 	case !g.Passed:
 		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s; to accept intended changes, run %s",
 			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric"), g.UpdateCommand())
@@ -106,7 +112,7 @@ func (g *Report) hasChanges() bool {
 
 // silent reports whether the scenario has nothing to display.
 func (s *Scenario) silent(o Options) bool {
-	if o.Verbose || s.Problem != "" || len(s.Notes) > 0 || s.Baseline != "" && s.Baseline != "unchanged" {
+	if o.Verbose || s.failsAsWhole() || s.NamedOutages != nil || len(s.Notes) > 0 || s.Baseline != "" && s.Baseline != "unchanged" {
 		return false
 	}
 	return !slices.ContainsFunc(s.Policies, func(p Policy) bool { return p.headline(false) != "" })
@@ -376,10 +382,13 @@ func signed(v float64) string {
 	return short(v)
 }
 
+// noShare stands for any share that rounds to zero.
+const noShare = "0%"
+
 func signedPercent(v float64) string {
 	text := strconv.FormatFloat(v*100, 'f', 1, 64)
 	if text == "0.0" || text == "-0.0" {
-		text = strconv.FormatFloat(v*100, 'g', 2, 64)
+		return noShare
 	}
 	if v > 0 {
 		text = "+" + text

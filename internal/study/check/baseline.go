@@ -39,7 +39,8 @@ type baseline struct {
 	Seeds      []uint64     `yaml:"seeds,required"`
 	Policies   []basePolicy `yaml:"policies,required"`
 
-	Untested map[string]string `yaml:"untested"` // see Options.Load
+	Untested  map[string]string `yaml:"untested"`  // see manifests.Loaded
+	Manifests *baseManifests    `yaml:"manifests"` // nil if the scenario has none, and in releases up to 0.14
 }
 
 // basePolicy is one policy. Lists have an entry for each seed.
@@ -156,6 +157,7 @@ func (v value) text() string {
 func newBaseline(e *entry, version string) *baseline {
 	b := &baseline{APIVersion: file.APIVersion, Kind: baselineKind, Version: release(version),
 		Hash: "sha256:" + e.scenario.Hash(), Demand: "sha256:" + e.scenario.Demand(), Seeds: e.seeds, Untested: e.untested}
+	b.Manifests = acceptManifests(e.manifests)
 	for i := range e.policies {
 		p := &e.policies[i]
 		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: e.values(p)}
@@ -205,6 +207,7 @@ func (b *baseline) write(name string) []byte {
 	for _, name := range slices.Sorted(maps.Keys(b.Untested)) {
 		fmt.Fprintf(&w, "  %s: %s\n", quoted(name), quoted(b.Untested[name]))
 	}
+	b.Manifests.write(&w)
 	fmt.Fprintf(&w, "policies:\n")
 	for i := range b.Policies {
 		p := &b.Policies[i]

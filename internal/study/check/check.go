@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/compare"
 )
 
@@ -21,10 +20,7 @@ type Options struct {
 	ByOutcome       bool // judge by compare.Outcome, and by a metric only if a rule names it
 	Protected       []compare.Protection
 	AllowUnmodelled bool // a change that the runs cannot show does not fail the gate
-	Strict          bool // in a review, routine and untested changes fail too
-
-	// Load reads a scenario, with a checksum of each setting that its runs cannot show. Nil means scenario.Load.
-	Load func(name string) (s *scenario.Scenario, untested map[string]string, err error)
+	Strict          bool // routine and untested changes of a review fail too, and so does an untested log
 
 	Progress func(done, all int) // called after each run, never concurrently; may be nil
 }

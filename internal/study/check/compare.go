@@ -32,6 +32,7 @@ func (e *entry) compare(update, version string) gate.Scenario {
 	g.Notes = e.notes(update, version)
 	g.Policies = e.comparePolicies()
 	e.compareUntested(&g)
+	e.compareOutages(&g)
 	return g
 }
 

@@ -4,5 +4,5 @@
 // metric of every run, and NAME.transitions.gz stores the transitions from which the first divergence
 // is found. For a log, both also keep 5 or 20 replays, by which the outcome of a change is judged. An
 // optional corpus.yaml sets seeds and tolerances. Review compares two scenarios instead, and needs no
-// baseline. Package gate renders the result.
+// baseline. Logs does that for each log of a corpus. Package gate renders the result.
 package check

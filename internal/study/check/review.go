@@ -29,10 +29,20 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	if err := checkProtected(o.Protected, before.Config, after.Config); err != nil {
 		return nil, err
 	}
+	if err := judge(ctx, &r, before, after, o, false); err != nil {
+		return nil, err
+	}
+	g := &gate.Report{Version: o.Version, Corpus: r.After.Path, ByOutcome: true, Scenarios: []gate.Scenario{}, Review: &r}
+	g.Finish()
+	return g, nil
+}
+
+// judge adds the outcome to a review. With addsReplays, a log whose replays spread widely gets decidingReplays, unless its scenario states a number.
+func judge(ctx context.Context, r *gate.Review, before, after *scenario.Scenario, o Options, addsReplays bool) error {
 	was := &before.Policies[0]
 	hidden := hiddenEdits(was.Overruled(), was.Params, &after.Policies[0])
 	if hidden != nil && r.Outages == nil {
-		return nil, errors.New(hiddenEditsProblem(hidden))
+		return errors.New(hiddenEditsProblem(hidden))
 	}
 
 	r.AllowsUnmodelled = o.AllowUnmodelled
@@ -41,27 +51,30 @@ func Review(ctx context.Context, r gate.Review, before, after *scenario.Scenario
 	isSimulated := slices.ContainsFunc(r.Changes, func(c gate.FieldChange) bool { return c.Effect == gate.Simulated })
 	changesRuns := isSimulated || len(r.Changes) > 0 && !sameRuns(before, after)
 	if changesRuns && !r.SkipsReplay {
-		r.Replays = cmp.Or(before.Replays, reviewReplays)
 		r.StartsEmpty = r.Jobs > 0 && !before.Config.Job(0).Carried
-		versions, err := replay(ctx, []*scenario.Scenario{before, after}, r.Replays, o)
-		if err != nil {
-			return nil, err
+		sides := sides{{scenario: before}, {scenario: after}}
+		r.Replays = cmp.Or(before.Replays, reviewReplays)
+		err := sides.replay(ctx, r.Replays, o)
+		if err == nil && addsReplays && before.Replays == 0 && sides.spreadWidely() {
+			r.Replays = decidingReplays
+			err = sides.replay(ctx, r.Replays, o)
 		}
-		r.Outcome = compare.Outcome(versions[0], versions[1], compare.Rules{Protected: o.Protected, GainIsUnseen: r.UnusedRecipients != nil})
+		if err != nil {
+			return err
+		}
+		r.Outcome = compare.Outcome(sides[0].version(), sides[1].version(), compare.Rules{Protected: o.Protected, GainIsUnseen: r.UnusedRecipients != nil})
 		failsAnyway := r.Outcome.Lost != nil || r.Outages != nil
 		guessedUnit := before.Warnings.OfWeight(notice.StopsAnswer).Only(notice.AssumedUnit)
 		if guessedUnit != nil && !failsAnyway { // delays and timeouts depend on the unit
-			return nil, fmt.Errorf("the change cannot be judged, because %s; %s", guessedUnit[0].Text, guessedUnit[0].Remedy)
+			return fmt.Errorf("the change cannot be judged, because %s; %s", guessedUnit[0].Text, guessedUnit[0].Remedy)
 		}
 		lostLoad := before.Warnings.Only(coverage.Hole{Lacks: coverage.Load}.Note().Code)
 		if lostLoad != nil && !failsAnyway { // a change may be harmless only at the lower load
-			return nil, fmt.Errorf("the change cannot be judged on this log: %s", lostLoad[0].Text)
+			return fmt.Errorf("the change cannot be judged on this log: %s", lostLoad[0].Text)
 		}
 		r.Findings = reviewFindings(notice.List(r.Findings), r.Outcome, before, after)
 	}
-	g := &gate.Report{Version: o.Version, Corpus: r.After.Path, ByOutcome: true, Scenarios: []gate.Scenario{}, Review: &r}
-	g.Finish()
-	return g, nil
+	return nil
 }
 
 func sameRuns(before, after *scenario.Scenario) bool {
@@ -69,19 +82,42 @@ func sameRuns(before, after *scenario.Scenario) bool {
 	return a.Name == b.Name && maps.Equal(a.Params, b.Params) && before.Hash() == after.Hash()
 }
 
-func replay(ctx context.Context, sides []*scenario.Scenario, replays int, o Options) (versions []*compare.Version, err error) {
-	progress.StageOfRuns(ctx, "replaying the log", len(sides)*replays)
-	for _, s := range sides {
-		each, jobs := collectJobs(s.Config, replays)
-		options := study.Options{Parallel: o.Parallel, Replays: replays, EachReplay: each}
-		outcomes, err := study.Run(ctx, s.Config, study.Choices(s), options)
+// A side is one version of a review, with the replays that it has so far.
+type side struct {
+	scenario *scenario.Scenario
+	run      *metrics.Run
+	later    []metrics.Replay // all but the first
+	jobs     [][]compare.Job  // by replay
+}
+
+// sides are those before and after a change.
+type sides [2]side
+
+// replay brings both sides to a number of replays, and keeps those that they have.
+func (both *sides) replay(ctx context.Context, replays int, o Options) error {
+	progress.StageOfRuns(ctx, "replaying the log", len(both)*replays)
+	for i := range both {
+		s := &both[i]
+		each, jobs := collectJobs(s.scenario.Config, replays)
+		copy(jobs, s.jobs)
+		options := study.Options{Parallel: o.Parallel, Replays: replays, EachReplay: each, MadeReplays: s.later}
+		outcomes, err := study.Run(ctx, s.scenario.Config, study.Choices(s.scenario), options)
 		if err != nil {
-			return nil, err
+			return err
 		}
+
 		run := outcomes[0].FirstReplay(nil)
 		run.Setup = outcomes[0].Setup
 		metrics.AddReplays(&run, outcomes[0].Replays)
-		versions = append(versions, &compare.Version{Configs: []*sim.Config{s.Config}, Runs: []*metrics.Run{&run}, Jobs: [][][]compare.Job{jobs}})
+		s.run, s.later, s.jobs = &run, outcomes[0].Replays, jobs
 	}
-	return versions, nil
+	return nil
+}
+
+func (both *sides) spreadWidely() bool {
+	return spreadsWidely(both[0].run) || spreadsWidely(both[1].run)
+}
+
+func (s *side) version() *compare.Version {
+	return &compare.Version{Configs: []*sim.Config{s.scenario.Config}, Runs: []*metrics.Run{s.run}, Jobs: [][][]compare.Job{s.jobs}}
 }

@@ -89,8 +89,13 @@ func (e *entry) needsMoreReplays(r *runResult) bool {
 	if !isOurChoice || len(e.seeds) > 1 {
 		return false
 	}
+	return spreadsWidely(r.replayed)
+}
+
+// spreadsWidely reports whether a delay differs much between the replays of a run, which must have several.
+func spreadsWidely(r *metrics.Run) bool {
 	return slices.ContainsFunc([]string{metrics.JobDelay, metrics.WorkDelay}, func(metric string) bool {
-		delays := lists.Map(r.replayed.Replays, func(replay metrics.Replay) float64 {
+		delays := lists.Map(r.Replays, func(replay metrics.Replay) float64 {
 			seconds, _ := replay.Metrics.Get(metric)
 			return seconds
 		})

@@ -57,6 +57,7 @@ func (e *entry) update(s *stage, version string) (gate.Scenario, error) {
 		e.baseline = nil
 	}
 	g.Policies = e.comparePolicies()
+	e.warnOfUpdate(&g)
 	if g.Baseline == unchanged {
 		return g, nil
 	}
@@ -64,6 +65,19 @@ func (e *entry) update(s *stage, version string) (gate.Scenario, error) {
 		return g, err
 	}
 	return g, s.add(e.sibling(baselineSuffix), next.write(e.name))
+}
+
+// warnOfUpdate names what the new baseline accepts, although it may be a mistake.
+func (e *entry) warnOfUpdate(g *gate.Scenario) {
+	if e.manifests != nil {
+		g.NamedOutages = e.manifests.Outages(nil)
+	}
+	for i := range e.policies {
+		if p := &e.policies[i]; e.isUntested(p) {
+			g.Policies[i].Untested = true
+			g.Notes = append(g.Notes, untestedText(p))
+		}
+	}
 }
 
 const unchanged = "unchanged"
