@@ -80,6 +80,9 @@ Features that gangplan does not model are listed here and above the result of ev
 				return a.Write(cmd.OutOrStdout(), format)
 			}
 			im, err := input.ImportKubernetes(args, levels, kueue)
+			if errors.Is(err, kubernetes.ErrNoNodes) {
+				return errors.Join(err, manifestsHint("run", args[0]))
+			}
 			if err != nil {
 				return err
 			}

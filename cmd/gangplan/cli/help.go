@@ -17,7 +17,7 @@ var flagGroups = []struct{ title, flags string }{
 	{"The question", `before after policy vary target steps set job at worst top kind x y by where growth headroom forbid
 		require protect update scenario threshold threshold-time from to since tenant filter sample load mix jobs suite workload
 		across level replays runs seed seeds share confidence all strict accept-load allow-unmodelled allow-never-fits allow-overload`},
-	{"The cluster", `nodes file trace quotas packing price cost-per-gpu-hour recorded infer scheduler release queue slurm
+	{"The cluster", `nodes file trace manifests quotas packing price cost-per-gpu-hour recorded infer scheduler release queue slurm
 		context kubeconfig kubectl kueue kueue-namespace levels gpus nics profile prometheus token-file header ca-file gpu-resource`},
 	{theOutput, `output out report metric plots title size list show trade decisions anonymize github junit summary verbose
 		exit-zero write-scenarios`},

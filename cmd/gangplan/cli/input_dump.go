@@ -51,7 +51,7 @@ func (f *inputFlags) withInput(out string, prepare func(dir string) error, run f
 	return errors.Join(err, f.draft.Discard())
 }
 
-// isDumpWithLog reports whether the input is a dump, and its scenario has finished jobs.
+// isDumpWithLog reports whether the input is a dump, and its scenario has finished jobs. Manifests beside a log count as one.
 func (f *inputFlags) isDumpWithLog(imported *file.File) bool {
-	return f.dump != "" && imported.Workload.Trace != nil
+	return (f.dump != "" || f.manifests.path != "") && imported.Workload.Trace != nil
 }
