@@ -1,18 +1,18 @@
 name: gangplan check
-description: Replay a job log under the manifests or the policy code before and after a pull request, and keep one comment up to date.
+description: Replay job logs under the manifests or the policy code before and after a pull request, and keep one comment up to date.
 inputs:
   manifests:
     description: The file or folder of the manifests. A folder with a kustomization is rendered with kubectl.
   render:
     description: In place of manifests, a shell command that prints them, such as helm template. It runs in each version's checkout.
   trace:
-    description: The job log, for manifests.
+    description: In place of corpus, one job log, for manifests.
   nodes:
-    description: The nodes, such as 32x8, or a dump of them, for manifests.
+    description: The nodes, such as 32x8, or a dump of them, for trace.
   package:
     description: In place of manifests, the folder of a main package with policies of your own, such as ./cmd/myplan.
   corpus:
-    description: With package, the folder of the scenarios and their logs. It needs no baselines.
+    description: The folder of the scenarios, each with a log and its nodes, for manifests, render or package. It needs no baselines.
   args:
     description: Further flags of gangplan check, separated by white space.
   accept-label:
@@ -68,10 +68,10 @@ runs:
       ACCEPT_LABEL: ${{ inputs.accept-label }}
       GOTOOLCHAIN: auto # setup-go sets local, and the module of the input package may need a newer Go than gangplan
     run: |
-      if [ -z "$PACKAGE$CORPUS" ]; then
+      if [ -z "$PACKAGE" ]; then
         : "${RENDER:-${MANIFESTS:?give the input manifests, render or package}}"
       else
-        : "${PACKAGE:?give the input package with corpus}" "${CORPUS:?give the input corpus with package}"
+        : "${CORPUS:?give the input corpus with package}"
       fi
       read -ra flags <<< "${ARGS//$'\n'/ }"
       comment=$RUNNER_TEMP/gangplan-comment.md
@@ -184,6 +184,13 @@ runs:
         exit 2
       elif [ -n "$PACKAGE" ]; then
         gate_policies
+      elif [ -n "$CORPUS" ] && [ -n "$TRACE$NODES" ]; then
+        fail "the change could not be checked" "Give either corpus, or trace and nodes. Each scenario of a corpus has its own log and nodes."
+        exit 2
+      fi
+      logs=(--trace "$TRACE" --nodes "$NODES")
+      if [ -n "$CORPUS" ]; then
+        logs=("$CORPUS")
       fi
 
       after=$(render . "$work/after.yaml" "$MANIFESTS")
@@ -221,7 +228,7 @@ runs:
       fi
 
       status=0
-      "$RUNNER_TEMP/gangplan-bin/gangplan" check --before "$before" --after "$after" --trace "$TRACE" --nodes "$NODES" \
+      "$RUNNER_TEMP/gangplan-bin/gangplan" check --before "$before" --after "$after" "${logs[@]}" \
         "${flags[@]}" -o markdown > "$comment" || status=$?
       if [ "$status" = 0 ] && [ -n "$removed" ]; then
         fail "the earlier manifests were not found" \

@@ -30,7 +30,12 @@ const standInForGH = `gh() {
 // pullRequest leaves a shallow checkout of a merge commit, as actions/checkout does.
 const pullRequest = `git init -qb main origin; cd origin; git config user.name test; git config user.email test@example.com
 mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
-mv ../old deploy/queues.yaml; mv ../jobs.csv .; git add .; git commit -qm first
+mv ../old deploy/queues.yaml; mv ../jobs.csv .; mkdir corpus
+for log in a b; do
+  echo '{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {racks: 3, hosts: 4, gpus: 8}},
+    workload: {trace: {file: ../jobs.csv, window: {to: 7d}}}}' > corpus/$log.yaml
+done
+git add .; git commit -qm first
 eval "$BASE"; git add .; git commit -q --allow-empty -m base
 git switch -qc change; mv ../new deploy/queues.yaml; eval "$MOVE"; git add .; git commit -qam change
 git switch -qc merge main; git merge -q --no-ff -m merge change
@@ -120,7 +125,7 @@ func TestCIWorkflow(t *testing.T) {
 	for i, c := range []struct {
 		event, base                            string // base edits the main branch before the change
 		after, move, label, input, value, want string
-		passes                                 bool
+		hasCorpus, passes                      bool
 	}{
 		{after: harmful, want: "30 jobs of llm no longer fit"},
 		{after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
@@ -141,6 +146,12 @@ func TestCIWorkflow(t *testing.T) {
 		{after: harmful, move: "mv deploy/queues.yaml chart.yaml", input: "render", value: failsHalfway, want: "were not found"},
 		{after: harmful, input: "render", value: "test -f event.json; cat deploy/queues.yaml", want: "not in a clean checkout"},
 
+		{hasCorpus: true, after: harmful, want: "2 of 2 logs are worse"},
+		{hasCorpus: true, after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
+		{hasCorpus: true, after: inOneCohort(before), input: "render", value: "cat deploy/queues.yaml", want: "geomean of 2", passes: true},
+		{hasCorpus: true, after: before, move: "cp deploy/queues.yaml first.yaml", input: "manifests", value: "first.yaml", want: "no manifests before", passes: true},
+		{hasCorpus: true, after: harmful, label: "gangplan-accept", input: "trace", value: "jobs.csv", want: "Give either corpus"},
+
 		{event: "merge_group", after: harmful, want: "30 jobs of llm no longer fit"},
 		{event: "merge_group", after: harmful, label: "gangplan-accept", want: "accepts this result", passes: true},
 		{event: "merge_group", after: before + "# a comment\n", want: "unchanged", passes: true},
@@ -158,6 +169,9 @@ func TestCIWorkflow(t *testing.T) {
 		event := cmp.Or(c.event, "pull_request")
 		writeEvent(t, event, c.label)
 		with := map[string]string{"manifests": "deploy", "trace": "jobs.csv", "nodes": "3x4x8"}
+		if c.hasCorpus {
+			with = map[string]string{"manifests": "deploy", "corpus": "corpus"}
+		}
 		with[c.input] = c.value
 		passed := action.passes(t, with, i > 0)
 		summary := textOf(t, "summary.md")

@@ -21,10 +21,10 @@ func askCheckAndRun(t *testing.T) {
 	const scenario = "corpus/a/scenario.yaml"
 	gangplan(t, exitOK, words("init --trace jobs.csv --nodes 2x4x8 --set policies=[gang] --set replays=5 --out corpus/a")...)
 	gangplan(t, exitOK, "check", "corpus", "--update")
-	before := figuresOfRun(t, scenario)
+	before := figuresOfRun(t, "-f", scenario)
 
 	write(t, scenario, strings.Replace(textOf(t, scenario), "[gang]", "[per-pod]", 1))
-	after := figuresOfRun(t, scenario)
+	after := figuresOfRun(t, "-f", scenario)
 	out, _ := gangplan(t, exitOK, words("check corpus --by outcome --exit-zero -o json")...)
 	var report gate.Report
 	if err := json.Unmarshal([]byte(out), &report); err != nil {
@@ -43,8 +43,8 @@ func askCheckAndRun(t *testing.T) {
 		way[gatedFigures]{"check", side(func(m gate.Measure) *float64 { return m.After })})
 }
 
-func figuresOfRun(t *testing.T, scenario string) gatedFigures {
-	out, _ := gangplan(t, exitOK, "run", "-f", scenario, "-o", "json")
+func figuresOfRun(t *testing.T, input ...string) gatedFigures {
+	out, _ := gangplan(t, exitOK, append([]string{"run", "-o", "json"}, input...)...)
 	var result struct{ Runs []*metrics.Run }
 	if err := json.Unmarshal([]byte(out), &result); err != nil {
 		t.Fatal(err)

@@ -116,6 +116,7 @@ func (g *Report) headlineOf(s *Scenario) string {
 	own := *s.Review
 	own.Outages, own.InvalidBase, own.EmptyBase = nil, "", false
 	own.Before = own.After
+	own.harmsLog = g.Review.isHarmful() // no flag would then let the gate pass
 	own.Changes = g.ownChanges(s)
 	own.Findings = g.findingsOf(s)
 	if own.Verdict == Unchanged {
@@ -189,8 +190,10 @@ func (g *Report) overviewOfLogs() *tableprint.Grid {
 	for _, s := range g.gravestFirst() {
 		row := []string{s.Name, s.Result.words(), none, none, none, none, none}
 		if o := s.Review.Outcome; s.Review.showsOutcome() {
-			now := cell(o.JobDelay.After, tableprint.Rounded)
-			copy(row[2:], []string{o.JobDelay.change(), o.WorkDelay.change(), o.worstGroup(), now, whole(float64(s.Replays))})
+			copy(row[4:], []string{o.worstGroup(), cell(o.JobDelay.After, tableprint.Rounded), whole(float64(s.Replays))})
+			if o.Lost == nil { // otherwise the delays are those of different jobs
+				copy(row[2:], []string{o.JobDelay.change(), o.WorkDelay.change()})
+			}
 		}
 		table.Rows = append(table.Rows, row)
 	}

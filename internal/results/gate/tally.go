@@ -22,8 +22,9 @@ const (
 	ResultOutage     Result = "outage"
 	ResultBreaksRule Result = "breaks-rule" // such as a limit on a metric
 	ResultNotJudged  Result = "not-judged"
-	ResultUnclear    Result = "unclear" // a large rise may be chance
-	ResultMixed      Result = "mixed"   // some jobs are delayed, within the gate's limits
+	ResultUnclear    Result = "unclear"    // a large rise may be chance
+	ResultMixed      Result = "mixed"      // some jobs are delayed, within the gate's limits
+	ResultHoldsMore  Result = "holds-more" // as the Decision
 	ResultUntested   Result = "untested"
 	ResultBetter     Result = "better"
 	ResultSteady     Result = "no-clear-change"
@@ -42,6 +43,7 @@ var results = []struct {
 	{ResultNotJudged, "cannot be judged", "cannot be judged"},
 	{ResultUnclear, "is unclear", "are unclear"},
 	{ResultMixed, "is mixed", "are mixed"},
+	{ResultHoldsMore, "holds more idle GPUs", "hold more idle GPUs"},
 	{ResultUntested, "is untested", "are untested"},
 	{ResultBetter, "is better", "are better"},
 	{ResultSteady, "shows no clear change", "show no clear change"},
@@ -146,8 +148,10 @@ func (r *Review) result() Result {
 		return ResultOutage
 	case r.Verdict == NotJudged && !r.passes():
 		return ResultNotJudged
-	case r.Verdict == IsMixed && r.passes(), r.Verdict == HoldsMore:
+	case r.Verdict == IsMixed && r.passes():
 		return ResultMixed
+	case r.Verdict == HoldsMore:
+		return ResultHoldsMore
 	case r.Verdict == IsUntested:
 		return ResultUntested
 	case r.Outcome != nil:
@@ -212,7 +216,7 @@ func (g *Report) counted() string {
 		case n == 0:
 		case len(g.Scenarios) == 1:
 			clauses = append(clauses, fmt.Sprintf("the %s %s", noun, verb))
-		case n == len(g.Scenarios):
+		case n == len(g.Scenarios) && n > 2:
 			clauses = append(clauses, fmt.Sprintf("all %s %s", text.Count(n, noun), verb))
 		case clauses == nil:
 			clauses = append(clauses, fmt.Sprintf("%d of %s %s", n, text.Count(len(g.Scenarios), noun), verb))

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
@@ -17,6 +18,23 @@ func TestABaselineWithoutEmptyLabelsStillPasses(t *testing.T) {
 		e.compareUntested(&g)
 		if (g.Problem != "") != fails {
 			t.Errorf("the stored checksum %q gives the problem %q", stored, g.Problem)
+		}
+	}
+}
+
+func TestALogInWhichMostJobsNeverFinishIsUntested(t *testing.T) {
+	// The jobs have 6, 8 and 1 GPUs, so two of three never finish with a quota of 1, and one with a quota of 6.
+	for quota, isUntested := range map[string]bool{"1": true, "6": false} {
+		dir := corpusOfLog(t, strings.Replace(logged, "StrictFIFO, quota: {gpu: 8}", "BestEffortFIFO, quota: {gpu: "+quota+"}", 1))
+		for _, o := range []Options{{Update: true}, byOutcome, {ByOutcome: true, Strict: true}} {
+			g := run(t, dir, o)
+			got, wantsPass := g.Scenarios[0].Policies[0].Untested, !isUntested || !o.Strict
+			if got != isUntested || g.Passed != wantsPass {
+				t.Errorf("quota %s with %+v: untested = %v and passed = %v, want %v and %v", quota, o, got, g.Passed, isUntested, wantsPass)
+			}
+		}
+		if !run(t, dir, Options{Strict: true}).Passed {
+			t.Errorf("quota %s: the check by metrics fails", quota)
 		}
 	}
 }

@@ -28,7 +28,7 @@
       <system-out><![CDATA[wait.max_seconds is 100,000, baseline 1,000,000, limit ≤ 1,020,000 (-90.0%)]]></system-out>
     </testcase>
     <testcase classname="worse.gang" name="jct.mean_seconds">
-      <system-out><![CDATA[jct.mean_seconds is 1.0000002, baseline 1.0000001, limit ≤ 1.02 (+1e-05%)]]></system-out>
+      <system-out><![CDATA[jct.mean_seconds is 1.0000002, baseline 1.0000001, limit ≤ 1.02 (0%)]]></system-out>
     </testcase>
     <testcase classname="worse.gang" name="jct.p50_seconds">
       <system-out><![CDATA[jct.p50_seconds is 7, baseline 7, limit ≤ 7.14]]></system-out>

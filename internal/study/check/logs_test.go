@@ -1,0 +1,50 @@
+package check
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario"
+)
+
+func TestOnlyANoisyLogGetsTwentyReplays(t *testing.T) {
+	const race = "id,submit_seconds,duration_seconds,gpus\nwide,0,12000,8\nnarrow,0,6000,1\n"
+	const ofLog = header + "cluster: {synthetic: {hosts: 1, gpus: 8}}\npolicies: [gang]\nworkload: {trace: {file: "
+	dir := folder(t, map[string]string{
+		"jobs.csv": jobLog, "race.csv": race, "listed.yaml": queueing,
+		"calm.yaml": ofLog + "jobs.csv}}\n", "noisy.yaml": ofLog + "race.csv}}\n", "stated.yaml": ofLog + "race.csv}}\nreplays: 6\n",
+	})
+	logs, err := ReadLogs(dir, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, log := range logs.All {
+		s, err := scenario.Resolve(log.Scenario, dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		log.Change = &manifests.Change{Before: s, After: s, Review: gate.Review{Changes: []gate.FieldChange{{Effect: gate.Simulated}}}}
+	}
+
+	g, err := logs.Review(t.Context(), Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !slices.Equal(g.WithoutLog, []string{"listed"}) {
+		t.Errorf("without a log: %v, want listed", g.WithoutLog)
+	}
+	for i, want := range []int{5, 20, 6} {
+		got, change := g.Scenarios[i], logs.All[i].Change
+		change.Before.Replays = want
+		single, err := Review(t.Context(), change.Review, change.Before, change.After, Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got.Replays != want || !reflect.DeepEqual(got.Review.Outcome, single.Review.Outcome) {
+			t.Errorf("%s: %d replays give %+v, want %d and %+v", got.Name, got.Replays, got.Review.Outcome, want, single.Review.Outcome)
+		}
+	}
+}
