@@ -153,6 +153,7 @@ func TestCorpusWithManifests(t *testing.T) {
 	}{
 		{kueue, "outcome", exitOK, "passed"},
 		{inOneCohort(kueue), "outcome", exitOK, "job delay falls"},
+		{strings.Replace(kueue, "namespaceSelector: {}", "", 1), "outcome", exitFailed, "admits nothing"},
 		{inOneCohort(kueue), "metrics", exitFailed, "must be equal"},
 		{strings.Replace(kueue, ": 48}", ": 24}", 1), "outcome", exitFailed, "30 jobs of llm no longer fit"},
 		{strings.Replace(kueue, "{name: gpu}", "{name: gpu}\nspec: {nodeLabels: {a: b}}", 1), "outcome", exitFailed, "not modelled: ResourceFlavor/gpu"},

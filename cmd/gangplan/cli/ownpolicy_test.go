@@ -144,7 +144,7 @@ func TestDerivedPolicyHasTheDigestOfItsBase(t *testing.T) {
 
 // flagsWithoutPolicy say where the jobs come from and the results go, or choose the policies.
 var flagsWithoutPolicy = strings.Fields(`arrivals arrivals-only columns date-order decimal decisions duration file format
-	gpu-jobs-only out output policy price recorded report sheet skip-bad-rows strict timezone trace trade`)
+	gpu-jobs-only manifests out output policy price queue recorded report scheduler sheet skip-bad-rows strict timezone trace trade`)
 
 // digestsUnder returns them by policy.
 func digestsUnder(t *testing.T, args []string, chosen string) map[string]string {

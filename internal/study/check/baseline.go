@@ -39,7 +39,7 @@ type baseline struct {
 	Seeds      []uint64     `yaml:"seeds,required"`
 	Policies   []basePolicy `yaml:"policies,required"`
 
-	Untested  map[string]string `yaml:"untested"`  // see manifests.Loaded
+	Untested  map[string]string `yaml:"untested"`  // see Loaded
 	Manifests *baseManifests    `yaml:"manifests"` // nil if the scenario has none, and in releases up to 0.14
 }
 

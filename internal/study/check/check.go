@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/compare"
 )
 
@@ -22,7 +23,23 @@ type Options struct {
 	AllowUnmodelled bool // a change that the runs cannot show does not fail the gate
 	Strict          bool // routine and untested changes of a review fail too, and so does an untested log
 
+	// Load reads a scenario that may refer to manifests. Nil means scenario.Load.
+	Load func(name string) (Loaded, error)
+
 	Progress func(done, all int) // called after each run, never concurrently; may be nil
+}
+
+// Loaded is a scenario with what its runs cannot show of its manifests.
+type Loaded struct {
+	Scenario  *scenario.Scenario
+	Untested  map[string]string // a checksum of each setting whose change a run would not show
+	Manifests Manifests         // nil if the scenario refers to none
+}
+
+// Manifests finds the outages of one version by itself. Releases are by the name of their scheduler.
+type Manifests interface {
+	AssumedReleases() map[string]string
+	Outages(releases map[string]string) []gate.Outage // nil stands for AssumedReleases
 }
 
 // Run simulates every scenario, policy and seed of a corpus, and compares the results with the

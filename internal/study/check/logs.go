@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"path/filepath"
 
-	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/progress"
 	"github.com/gangplan/gangplan/sim"
@@ -24,7 +24,10 @@ type Logs struct {
 type Log struct {
 	Name, File string
 	Scenario   *file.File
-	Change     *manifests.Change // the caller sets it before Logs.Review
+
+	// The caller sets these, which the function Review takes too, before Logs.Review.
+	Review        gate.Review
+	Before, After *scenario.Scenario
 }
 
 // ReadLogs parses the named scenarios of a corpus, or all if none is named. It fails if none has a log.
@@ -57,7 +60,7 @@ func ReadLogs(dir string, names []string) (*Logs, error) {
 func (l *Logs) Review(ctx context.Context, o Options) (*gate.Report, error) {
 	var configs []*sim.Config
 	for _, log := range l.All {
-		configs = append(configs, log.Change.Before.Config, log.Change.After.Config)
+		configs = append(configs, log.Before.Config, log.After.Config)
 	}
 	if err := checkProtected(o.Protected, configs...); err != nil {
 		return nil, err
@@ -66,8 +69,8 @@ func (l *Logs) Review(ctx context.Context, o Options) (*gate.Report, error) {
 	g := &gate.Report{Version: o.Version, Corpus: filepath.ToSlash(l.dir), ByOutcome: true, WithoutLog: l.withoutLog}
 	for i, log := range l.All {
 		progress.Count(ctx, progress.Tally{Done: i, All: len(l.All), Unit: "logs"})
-		review := log.Change.Review
-		if err := judge(ctx, &review, log.Change.Before, log.Change.After, o, true); err != nil {
+		review := log.Review
+		if err := judge(ctx, &review, log.Before, log.After, o, true); err != nil {
 			return nil, fmt.Errorf("%s: %w", log.File, err)
 		}
 		g.Scenarios = append(g.Scenarios, gate.Scenario{Name: log.Name, File: log.File, Review: &review})

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
@@ -26,7 +25,8 @@ func TestOnlyANoisyLogGetsTwentyReplays(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		log.Change = &manifests.Change{Before: s, After: s, Review: gate.Review{Changes: []gate.FieldChange{{Effect: gate.Simulated}}}}
+		log.Before, log.After = s, s
+		log.Review.Changes = []gate.FieldChange{{Effect: gate.Simulated}}
 	}
 
 	g, err := logs.Review(t.Context(), Options{})
@@ -37,7 +37,7 @@ func TestOnlyANoisyLogGetsTwentyReplays(t *testing.T) {
 		t.Errorf("without a log: %v, want listed", g.WithoutLog)
 	}
 	for i, want := range []int{5, 20, 6} {
-		got, change := g.Scenarios[i], logs.All[i].Change
+		got, change := g.Scenarios[i], logs.All[i]
 		change.Before.Replays = want
 		single, err := Review(t.Context(), change.Review, change.Before, change.After, Options{})
 		if err != nil {

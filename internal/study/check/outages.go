@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
@@ -22,7 +21,7 @@ type baseOutage struct {
 }
 
 // acceptManifests returns nil for a scenario without any.
-func acceptManifests(set *manifests.Set) *baseManifests {
+func acceptManifests(set Manifests) *baseManifests {
 	if set == nil {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/importer/manifests"
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
@@ -19,14 +20,27 @@ metadata: {name: default}
 spec: {capability: {nvidia.com/gpu: 8}, deserved: {nvidia.com/gpu: 8}}
 `
 
+func loadWithManifests(name string) (Loaded, error) {
+	loaded, err := manifests.Load(name)
+	if err != nil {
+		return Loaded{}, err
+	}
+	return Loaded{loaded.Scenario, loaded.Untested, loaded.Manifests}, nil
+}
+
+var (
+	updating = Options{Update: true, Load: loadWithManifests}
+	lenient  = Options{ByOutcome: true, AllowUnmodelled: true, Load: loadWithManifests}
+)
+
 func TestAnOutageFailsUnlessTheBaselineListsIt(t *testing.T) {
-	lenient := Options{ByOutcome: true, AllowUnmodelled: true}
 	for name, spec := range map[string]string{
 		"deserved above capability": "deserved: {nvidia.com/gpu: 9}",
 		// An older release accepts this, but nothing in the baseline's manifests has pointed to one.
 		"guarantee alone": "guarantee: {resource: {nvidia.com/gpu: 4}}",
 	} {
-		dir := withBaselines(t, map[string]string{"a.yaml": withManifests, "jobs.csv": jobLog, "deploy.yml": volcanoQueue})
+		dir := folder(t, map[string]string{"a.yaml": withManifests, "jobs.csv": jobLog, "deploy.yml": volcanoQueue})
+		run(t, dir, updating)
 		if g := run(t, dir, lenient); !g.Passed {
 			t.Errorf("%s: the valid manifests fail", name)
 		}
@@ -36,7 +50,7 @@ func TestAnOutageFailsUnlessTheBaselineListsIt(t *testing.T) {
 			t.Errorf("%s: passed = %v with the outages %v, want a failure with one", name, g.Passed, g.Scenarios[0].Outages)
 		}
 
-		if !run(t, dir, Options{Update: true}).Passed || !run(t, dir, lenient).Passed {
+		if !run(t, dir, updating).Passed || !run(t, dir, lenient).Passed {
 			t.Errorf("%s: the update does not accept the outage", name)
 		}
 	}
@@ -45,11 +59,11 @@ func TestAnOutageFailsUnlessTheBaselineListsIt(t *testing.T) {
 func TestAnOutageIsOnlyNamedByAnUpdateAndAgainstAnEarlierRelease(t *testing.T) {
 	broken := strings.Replace(volcanoQueue, "deserved: {nvidia.com/gpu: 8}", "deserved: {nvidia.com/gpu: 9}", 1)
 	dir := folder(t, map[string]string{"a.yaml": withManifests, "jobs.csv": jobLog, "deploy.yml": broken})
-	updated := run(t, dir, Options{Update: true})
+	updated := run(t, dir, updating)
 
 	ofManifests := regexp.MustCompile(`(?m)^manifests:\n(  .*\n)+`)
 	put(t, dir, "a.baseline.yaml", ofManifests.ReplaceAllString(get(t, dir, "a.baseline.yaml"), ""))
-	for _, g := range []*gate.Report{updated, run(t, dir, byOutcome)} {
+	for _, g := range []*gate.Report{updated, run(t, dir, lenient)} {
 		if !g.Passed || len(g.Scenarios[0].NamedOutages) != 1 {
 			t.Errorf("updated = %v: passed = %v with the named outages %v, want a pass with one", g.Updated, g.Passed, g.Scenarios[0].NamedOutages)
 		}
