@@ -12,7 +12,7 @@
 //     that bound an input, and progress.go shows the status line. answer.go prints an answer, and spells its next
 //     command.
 //   - The input: input.go has the flags, and input_load.go is the one path from them to a scenario. input_dump.go
-//     imports a dump first, input_nodes.go reads --nodes, and input_site.go names the command that supplies a missing
+//     imports a dump first, input_nodes.go reads --nodes, input_manifests.go reads --manifests, and input_site.go names the command that supplies a missing
 //     fact. today.go serves the commands that start from today's scheduler.
 //   - The log: logfiles.go finds its files, readflags.go says how they are read, and loghint.go proposes a command if
 //     that fails.
@@ -27,6 +27,7 @@
 //   - Stored results: stored.go opens them for compare.go, diff.go, explain.go, plot.go and report.go.
 //     report_answers.go makes the page of a stored plan.
 //   - The gate: check.go judges a policy on a corpus, and check_manifests.go two versions of manifests.
+//     check_corpus.go judges those on each log of a corpus.
 //   - Making an input: init.go writes a scenario. cluster.go imports and inspects a cluster, cluster_dump.go saves
 //     one, and cluster_answer.go describes it.
 //   - Traces: trace.go validates a scenario against a recording, and trace_out.go prints the result.
