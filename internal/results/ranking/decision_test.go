@@ -2,10 +2,10 @@ package ranking
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -90,33 +90,51 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 	forNodes := &metrics.RecordedWaiting{NodesShare: 1}
 	outages := &metrics.RecordedWaiting{CauseShare: 0.9, Detail: &metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}}
 
+	namesNodes := func(d Decision) bool { return d.MoreNodes != nil }
+	namesNoNodes := func(d Decision) bool { return d.MoreNodes == nil }
+	assumesOnePool := func(d Decision) bool { return slices.Contains(d.Premises, OnePool) }
 	for _, c := range []struct {
 		name   string
 		facts  metrics.Step
 		packed float64 // minutes, against 20 today
-		want   string
+		holds  func(Decision) bool
 	}{
-		{"more nodes", metrics.Step{MoreNodes: more}, 20, "With 3 more nodes, work finishes 10m late instead of 20m"},
-		{"with quotas", metrics.Step{MoreNodes: more, HasQuotas: true}, 20, "With 3 more nodes and quotas to match, "},
-		{"a guessed start", metrics.Step{MoreNodes: more, OtherStart: &metrics.OtherStart{}}, 20, "pays. Work finishes 20m late"},
-		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, "pays. Work finishes 20m late"},
-		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, "With 3 more nodes, the real p95 wait of 2.0h"},
-		{"unknown quotas", metrics.Step{PoolsQueues: true}, 20, "This holds if " + OnePool},
-		{"beside a change", metrics.Step{PoolsQueues: true}, 10, "Pack pods."},
-		{"a burst", metrics.Step{Burst: burst, MoreNodes: more}, 20, "buy no nodes for one burst of user a"},
-		{"a burst and a change", metrics.Step{Burst: burst}, 10, "Pack pods."},
-		{"the cause of a release", metrics.Step{MissedWaitSeconds: 9000, RecordedWaiting: outages}, 10, "Shorten outages"},
+		{"more nodes", metrics.Step{MoreNodes: more}, 20, namesNodes},
+		{"with quotas", metrics.Step{MoreNodes: more, HasQuotas: true}, 20, func(d Decision) bool { return d.MoreNodes.GrowsQuotas }},
+		{"a guessed start", metrics.Step{MoreNodes: more, OtherStart: &metrics.OtherStart{}}, 20, namesNoNodes},
+		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, namesNoNodes},
+		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, namesNodes},
+		{"unknown quotas", metrics.Step{PoolsQueues: true}, 20, assumesOnePool},
+		{"beside a change", metrics.Step{PoolsQueues: true}, 10, func(d Decision) bool { return d.HasChanges() && !assumesOnePool(d) }},
 	} {
-		today := fromToday("gang", metrics.DefaultStep, 20)
-		c.facts.Name = metrics.DefaultStep
-		c.facts.Start = metrics.AtToday
-		today.Setup.Step = &c.facts
-
-		got := strings.Join(besideKubernetes(today, fromToday("gang", metrics.PackingStep, c.packed)).steps.Headline(), " ")
-		if !strings.Contains(got, c.want) {
-			t.Errorf("%s: %s", c.name, got)
+		if d := stepsWithFacts(c.facts, c.packed).decision(); !c.holds(d) {
+			t.Errorf("%s: decision = %+v", c.name, d)
 		}
 	}
+
+	// A burst takes the place of more nodes, but not that of a change.
+	withBurst := stepsWithFacts(metrics.Step{Burst: burst, MoreNodes: more}, 20)
+	action, _ := BurstClauses(burst)
+	if got := withBurst.Headline()[0]; got != text.Sentence(action) {
+		t.Errorf("with a burst: %s", got)
+	}
+	withChange := stepsWithFacts(metrics.Step{Burst: burst}, 10)
+	if got := withChange.Headline()[0]; got != text.Sentence(withChange.Recommendation.Action) {
+		t.Errorf("with a burst and a change: %s", got)
+	}
+
+	if !stepsWithFacts(metrics.Step{MissedWaitSeconds: 9000, RecordedWaiting: outages}, 10).MissesRecordedWaits() {
+		t.Error("the cause that a release has stored does not lead")
+	}
+}
+
+// stepsWithFacts has delays of 20 minutes today, and of some minutes with packing.
+func stepsWithFacts(facts metrics.Step, packed float64) *Steps {
+	facts.Name = metrics.DefaultStep
+	facts.Start = metrics.AtToday
+	today := fromToday("gang", metrics.DefaultStep, 20)
+	today.Setup.Step = &facts
+	return besideKubernetes(today, fromToday("gang", metrics.PackingStep, packed)).steps
 }
 
 func TestAChangeOnAShortLogHasACaveat(t *testing.T) {

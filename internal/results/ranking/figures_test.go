@@ -79,9 +79,9 @@ func TestATieNamesTheQueueThatPays(t *testing.T) {
 		}
 		return c
 	}
-	got := Rank([]Candidate{withQueues("today", 600, 9000), withQueues("raised", 1200, 600)}).Sentences[0]
-	if !strings.Contains(got, "Under raised, queue llm pays for the gain of vision: its jobs finish 20m late, against 10m") {
-		t.Error(got)
+	notes, losses := Rank([]Candidate{withQueues("today", 600, 9000), withQueues("raised", 1200, 600)}).queueNotes()
+	if !notes.Has(queuePays) || losses[0].Name != "llm" || losses[0].Under != "raised" || losses[1].Name != "vision" {
+		t.Errorf("notes = %v, want llm to pay for vision", notes)
 	}
 
 	three := Rank([]Candidate{withQueues("today", 600, 9000), withQueues("raised", 1200, 600), withQueues("same", 600, 9000)})

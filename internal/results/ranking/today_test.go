@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -43,17 +44,15 @@ func besideKubernetes(rows ...metrics.Run) *Finding {
 	return Rank(ByPolicy(runs))
 }
 
-func wantConclusion(t *testing.T, f *Finding, want string) {
+// pinConclusion compares the sentences of a finding with a golden file.
+func pinConclusion(t *testing.T, name string, f *Finding) {
 	t.Helper()
-	if got := strings.Join(Brief(f).Conclusion(), " "); got != want {
-		t.Errorf("got  %q\nwant %q", got, want)
-	}
+	reporttest.Golden(t, name+".golden", strings.Join(Brief(f).Conclusion(), "\n")+"\n")
 }
 
 func TestAWhatIfNeverLeads(t *testing.T) {
 	f := besideKubernetes(fromToday("backfill", metrics.DefaultStep, 25), fromToday("backfill", metrics.TopologyStep, 25))
-	wantConclusion(t, f, "Keep the scheduler's settings, as no tried change clearly pays. Work finishes 25m late, and the average job 25m. "+
-		f.steps.FasterScheduler())
+	pinConclusion(t, "move-not-advised", f)
 	var labels []string
 	for _, row := range Brief(f).Table.Rows {
 		labels = append(labels, row[0])
@@ -62,8 +61,7 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 		t.Errorf("got the rows %q, want %q", labels, want)
 	}
 
-	wantConclusion(t, besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)),
-		"Keep the scheduler's settings, as no tried change clearly pays. Work finishes 30m late, and the average job 30m. If you move to Kueue, work finishes 20m late, and the average job 20m.")
+	pinConclusion(t, "move-pays", besideKubernetes(fromToday("backfill", metrics.DefaultStep, 30)))
 }
 
 func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
@@ -73,12 +71,8 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 		t.Error("a log without time limits raises no doubt")
 	}
 
-	for minutes, want := range map[float64]string{
-		35: "Keep the scheduler's settings, as no tried change clearly pays. Work finishes 40m late, and the average job 40m. If you move to Kueue, work finishes 20m late, and the average job 20m.",
-		22: "Keep the scheduler's settings, as no tried change clearly pays. Work finishes 40m late, and the average job 40m. Add the jobs' time limits to the log, as Kueue may lead only for lack of them.",
-	} {
-		wantConclusion(t, besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, minutes)), want)
-	}
+	pinConclusion(t, "move-beats-exact-limits", besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, 35)))
+	pinConclusion(t, "move-needs-limits", besideKubernetes(today, fromToday("backfill", metrics.ExactTimesRow, 22)))
 
 	today.Setup.Estimates.WithoutLimit = 0.1
 	if besideKubernetes(today).steps.All[0].LacksTimeLimits() {
@@ -187,7 +181,7 @@ func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 
 func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
 	f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, 50), fromToday("volcano", metrics.GangStep, 10))
-	wantConclusion(t, f, "Pack pods and admit whole gangs. Work finishes 10m late instead of 50m, the average job 10m instead of 50m.")
+	pinConclusion(t, "steps-of-volcano", f)
 	if got := f.steps.All[2].Name; got != "+ gang admission" {
 		t.Errorf("the row is %q", got)
 	}
@@ -306,7 +300,7 @@ func TestAnAssumedSchedulerGetsACondition(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
 	all[0].Runs[0].Setup.Step.Start = metrics.AtKubernetes
-	wantConclusion(t, Rank(all), "If you run kube-scheduler, pack pods. Work finishes 10m late instead of 50m, the average job 10m instead of 50m.")
+	pinConclusion(t, "assumed-scheduler", Rank(all))
 }
 
 func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {

@@ -103,3 +103,22 @@ func TestTheMatchIsThatOfTheJobsWithGPUs(t *testing.T) {
 		t.Errorf("p95 wait of the first week = %v s, want 7200", got)
 	}
 }
+
+func TestAMatchQuotesTheP95UnlessAnotherFigureLowersIt(t *testing.T) {
+	hours := func(mean, p90, p95 float64) Waits {
+		return Waits{mean: new(3600 * mean), p90: new(3600 * p90), p95: new(3600 * p95)}
+	}
+	log := Reference{waits: hours(2, 8, 10)}
+	for name, c := range map[string]struct {
+		run  Waits
+		want bool
+	}{
+		"a good match":       {hours(2, 7, 10), true},
+		"the mean lowers it": {hours(1.2, 6, 10), false},
+		"the p95 lowers it":  {hours(2, 8, 30), true},
+	} {
+		if check := log.Grade(c.run); (check.P95 != nil) != c.want {
+			t.Errorf("%s: check = %+v, has the p95: want %t", name, check, c.want)
+		}
+	}
+}

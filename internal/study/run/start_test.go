@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/steps"
@@ -38,13 +39,14 @@ func longJobsLast(t *testing.T, hosts int, start string) *scenario.Scenario {
 func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for _, c := range []struct {
-		hosts               int
-		start, action, note string
+		hosts         int
+		start, action string
+		differs       bool // the advice, with the other start
 	}{
 		// Spread, the carried jobs leave no node whole.
-		{4, "empty", "", "If earlier weeks were as busy, the recommendation differs"},
-		{4, "warm", "pack pods", "If the cluster started empty, the changes do not clearly pay"},
-		{8, "empty", "", ""},
+		{4, "empty", "", true},
+		{4, "warm", "pack pods", true},
+		{8, "empty", "", false},
 	} {
 		s := longJobsLast(t, c.hosts, c.start)
 		outcomes, choice, err := steps.Run(t.Context(), s, study.Options{})
@@ -56,16 +58,18 @@ func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 		}
 
 		d := Complete(s, outcomes, nil)
-		note := strings.Join(notice.List(d.Findings).Only(notice.LateWork, notice.OtherStart).Sentences(), " ")
-		if choice.Recommendation.Action != c.action || !strings.HasPrefix(note, c.note) || (note == "") != (c.note == "") {
-			t.Errorf("%+v: got %q with the note %q", c, choice.Recommendation.Action, note)
+		notes := notice.List(d.Findings).Only(notice.LateWork, notice.OtherStart)
+		other := ranking.StepsIn(d.Finding).OtherStart()
+		differs := other != nil && other.AdvisesOtherwise && other.IsWarm == (c.start == "empty")
+		if choice.Recommendation.Action != c.action || differs != c.differs || (len(notes) > 0) != c.differs {
+			t.Errorf("%+v: got %q with the notes %v", c, choice.Recommendation.Action, notes)
 		}
 	}
 }
 
 func TestOnePolicyNamesTheOtherStart(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for hosts, want := range map[int]string{4: "If the cluster started empty, work finishes 0s late", 8: ""} {
+	for hosts, want := range map[int]bool{4: true, 8: false} {
 		s := longJobsLast(t, hosts, "warm")
 		s.SetSteps(false)
 		if err := s.Select([]string{"per-pod"}); err != nil {
@@ -79,8 +83,8 @@ func TestOnePolicyNamesTheOtherStart(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		if got := strings.Join(s.Warnings.Only(notice.OtherStart).Sentences(), " "); !strings.HasPrefix(got, want) || want == "" && got != "" {
-			t.Errorf("%d hosts: %s", hosts, got)
+		if s.Warnings.Has(notice.OtherStart) != want {
+			t.Errorf("%d hosts: warnings = %v, names the other start: want %t", hosts, s.Warnings, want)
 		}
 	}
 }
