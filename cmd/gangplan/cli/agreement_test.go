@@ -149,7 +149,7 @@ policies: [gang, {name: gang, as: twin}]
 	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "twin", "--seed", "1", "--out", "b")
 	compared, _ := gangplan(t, 0, "compare", "a", "b", "-o", "json")
 	page, _ := gangplan(t, 0, "report", "a/1", "a/4", "b", "-o", "-")
-	measures := regexp.MustCompile(`clear difference\. Work finishes .*? late\.`)
+	measures := regexp.MustCompile(`clear difference\. The work delay is \d\S+`)
 	if want := measures.FindString(compared); want == "" || measures.FindString(page) != want {
 		t.Errorf("report says %q, and compare %q", measures.FindString(page), want)
 	}

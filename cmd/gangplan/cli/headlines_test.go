@@ -137,7 +137,7 @@ func TestThePageOfAStoredWhatIfHasItsEffect(t *testing.T) {
 	gangplan(t, exitOK, "run", "-f", "s.yaml", "--out", "today")
 	gangplan(t, exitOK, "run", "-f", "s.yaml", "--set", "scale.cluster=1.5", "--out", "larger")
 
-	const effect = "With scale.cluster=1.5, the p95 wait goes from 60m to 0s"
+	const effect = "With scale.cluster=1.5, the p95 wait falls from 60m to 0s"
 	gangplan(t, exitOK, "report", "larger", "-o", "page.html")
 	page, err := os.ReadFile("page.html")
 	if err != nil || !strings.Contains(string(page), "<h1>"+effect) {

@@ -34,8 +34,8 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes",
 		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
 	for _, c := range []struct{ flags, note, change string }{
-		{"--policy kueue --quotas none", "Found: packed pods", "ack pods onto|ack jobs|Advised"},
-		{"--policy backfill --quotas a=2,b=30", "Found: borrowing", "et the queues|borrowing[^,]|Advised"},
+		{"--policy kueue --quotas none", "Inferred: packed pods", "ack pods onto|ack jobs|Advised"},
+		{"--policy backfill --quotas a=2,b=30", "Inferred: borrowing", "et the queues|borrowing[^,]|Advised"},
 	} {
 		for _, command := range commands {
 			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 "+c.flags)
@@ -52,13 +52,13 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 	}
 	const line = "run log.csv --nodes 4x8 --policy kueue --quotas a=4,b=32 "
 	writeDays(t, false)
-	if brief := oneLineBrief(t, line); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Found:") {
+	if brief := oneLineBrief(t, line); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Inferred:") {
 		t.Errorf("after waits for whole nodes: %s", brief)
 	}
 
 	writeDays(t, true)
 	for flags, packs := range map[string]bool{"--packing=false": false, "--steps=false": true, "--out runs": true, "--set scale.load=1.1 --out more": true} {
-		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, "Found:") != packs {
+		if brief := oneLineBrief(t, line+flags); strings.Contains(brief, "Inferred:") != packs {
 			t.Errorf("%s: %s", flags, brief)
 		}
 	}
@@ -67,7 +67,7 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
 	writeDays(t, true)
 	brief := oneLineBrief(t, "size log.csv --nodes 4x8 --policy backfill --quotas a=2,b=30 --accept-load --target queue.b.wait.p95_seconds<=30m")
-	if !strings.Contains(brief, "Found: borrowing") {
+	if !strings.Contains(brief, "Inferred: borrowing") {
 		t.Error(brief)
 	}
 }
@@ -76,7 +76,7 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
 	for _, command := range []string{line + "--policy backfill --steps", line + "--policy volcano", "run -f runs"} {
-		if brief := oneLineBrief(t, command); !strings.Contains(brief, "Found: borrowing") {
+		if brief := oneLineBrief(t, command); !strings.Contains(brief, "Inferred: borrowing") {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}
@@ -88,7 +88,7 @@ func TestTheFlagOverrulesThePackingOfStoredRuns(t *testing.T) {
 	if brief := oneLineBrief(t, line); !strings.Contains(brief, "overrule with --packing=false") {
 		t.Fatal(brief)
 	}
-	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Found:") {
+	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Inferred:") {
 		t.Error(brief)
 	}
 }
@@ -130,7 +130,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		const site = " log.csv --nodes 4x8 --policy backfill"
 		for _, command := range []string{"run" + site, "run --steps --out runs" + site, "run -f runs", "sweep --steps --vary nodes=4,5 --plots=false --out sizes" + site} {
 			brief := oneLineBrief(t, command)
-			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "Found: the quotas a=8, at") || strings.Contains(brief, "Poor match") {
+			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "Inferred: GPU quotas of a=8") || strings.Contains(brief, "Poor match") {
 				t.Errorf("%s by %s: %s", command, column, brief)
 			}
 		}
@@ -138,7 +138,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		if brief := oneLineBrief(t, "run"+site); !strings.Contains(brief, "Next: gangplan advise log.csv --nodes 4x8 --policy backfill") {
 			t.Error(brief)
 		}
-		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "Found: the quotas") {
+		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "Inferred: GPU quotas") {
 			t.Error(brief)
 		}
 	}
@@ -263,7 +263,7 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 	for _, command := range []string{"run", "advise", "plan --target p90<=1h"} {
 		for flags, isInPlace := range map[string]bool{" queues.csv --policy kueue": true, " plain.csv --policy kueue": true, " plain.csv --policy backfill": false} {
 			brief := oneLineBrief(t, command+flags+" --nodes 4x8")
-			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "Found: StrictFIFO") != isInPlace {
+			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "Inferred: StrictFIFO") != isInPlace {
 				t.Errorf("%s%s: %s", command, flags, brief)
 			}
 		}
@@ -298,7 +298,7 @@ func TestBorrowingThatBeganInTheLogIsNotAdvised(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "advise log.csv --nodes 6x8 --policy kueue --quotas a=16,b=32")
-	if !strings.Contains(brief, "Found: borrowing") || strings.Contains(brief, "Advised") {
+	if !strings.Contains(brief, "Inferred: borrowing") || strings.Contains(brief, "Advised") {
 		t.Error(brief)
 	}
 }

@@ -132,7 +132,7 @@ func TestJobsOfATableKeepToTheirGPUModel(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "nodes.csv", "name,count,gpus,gpuModel\nnew,1,8,h100\nold,4,8,v100\n")
 	write(t, "log.csv", "submit_s,duration_s,gpus,GPU Model\n0,36000,8,NVIDIA H100 80GB\n0,36000,8,H100\n")
-	if out := either(t, words("run log.csv --nodes nodes.csv --policy gang -o brief")...); !strings.Contains(out, "instead of 5.0h") {
+	if out := either(t, words("run log.csv --nodes nodes.csv --policy gang -o brief")...); !strings.Contains(out, "from 5.0h") {
 		t.Errorf("the second job does not wait 10h:\n%s", out)
 	}
 }

@@ -36,7 +36,7 @@ func TestACapOnOneTeamOfVenus(t *testing.T) {
 	const site = "venus.csv --nodes 12x8 --policy backfill"
 
 	wantInHeadline(t, "run "+site+" --set maxTime=24h --replays 5",
-		"the p95 wait goes from 35h to 25h", "the work delay goes from 5.6h to 14h", "The cap stops 61 jobs, with 76% of the work.")
+		"from 35h to 25h", "from 5.6h to 14h", "The cap stops 61 jobs, with 76% of the work.")
 	wantInHeadline(t, "size "+site+" --target p95<=6h", "dd 10 nodes")
 
 	capped := answerOf[size.Answer](t, "size "+site+" --target p95<=6h --set maxTime=4h").Cap

@@ -26,12 +26,12 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	}
 	t.Chdir(t.TempDir())
 	for _, c := range []struct{ line, want, never string }{
-		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "With 3 more nodes, work finishes 6.3m late instead of 17m", "worth"},
+		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "from 17m to 6.3m", "worth"},
 		{"run sacct.txt.gz --nodes 3x4x8", "No tried setting of the scheduler clearly helps, but nodes do. With 3 more nodes", "gangs"},
 		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "With 2 more nodes, the expected p95 wait of 2.1h would be 15m to 41m", "gangs"},
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
-		{"run priorities.csv.gz --nodes 8x8", "Work finishes 3.0h late instead of 7.1h", "22h"},
-		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. Work finishes 1.4h late instead of 32h", "23m"},
+		{"run priorities.csv.gz --nodes 8x8", "from 7.1h to 3.0h", "22h"},
+		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. The work delay falls from 32h to 1.4h", "23m"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "recommendation is worth over 2 nodes", "at most"},
 		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "recommendation is worth 3 to 6 nodes", "at most"},
 	} {
@@ -320,7 +320,7 @@ func TestEveryCommandNamesTheSameToday(t *testing.T) {
 
 // nextOf returns the arguments of the command under Next, or nil.
 func nextOf(brief string) []string {
-	m := regexp.MustCompile(`(?s)Next:  gangplan (.*?)\nMore:`).FindStringSubmatch(brief)
+	m := regexp.MustCompile(`(?s)Next:  (?:(?:to|for) [^:]*:\s+)?gangplan (.*?)\nMore:`).FindStringSubmatch(brief)
 	if m == nil {
 		return nil
 	}
