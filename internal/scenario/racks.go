@@ -53,6 +53,36 @@ func (s *Scenario) describeNetwork() {
 	}
 }
 
+const idleRatio notice.Code = "idle-ratio"
+
+// idleRatioNotes warns of a stated ratio that limits nothing, because the uplinks of a level below are at least as narrow.
+func (s *Scenario) idleRatioNotes() (notes notice.List) {
+	compiled, c := s.Config.Fabric, s.Config.Cluster
+	if compiled == nil || s.file.Fabric == nil {
+		return nil
+	}
+	share := func(level int32) float64 {
+		return compiled.Level(level).Efficiency / compiled.Level(level).Oversubscription
+	}
+
+	narrowest := c.HostLevel() - 1
+	for level := narrowest - 1; level >= 0; level-- {
+		if share(level) < share(narrowest) {
+			narrowest = level
+			continue
+		}
+
+		name := c.Levels[level]
+		ratio, below := s.file.Fabric.Levels[name].Oversubscription, compiled.Level(narrowest).Oversubscription
+		if ratio > 1 && canBeCrossed(compiled, c, level) && !guessesRatio(s.file, name) {
+			const fact = "ratios count from the hosts, so %g:1 at %s adds nothing to %g:1 at %s"
+			notes.Add(notice.Warning(idleRatio, fact, ratio, name, below, c.Levels[narrowest]).
+				WithRemedy("; ", "if the one comes on top of the other, give %s a ratio of %g", name, ratio*below))
+		}
+	}
+	return notes
+}
+
 // RecallGuesses is for the scenario of stored runs. Their text no longer shows that the ratio of the racks was a guess,
 // but their Assumptions do.
 func (s *Scenario) RecallGuesses() {

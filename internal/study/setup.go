@@ -35,6 +35,7 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		PodsFillNodes:  PodsFillNodes(c),
 		Feedback:       c.Feedback,
 		Expected:       s.Expected,
+		Drawn:          s.Drawn,
 		NoCheckpoints:  s.Parsed().Workload.Trace != nil && !hasCheckpoints(c),
 		Preemption:     preemptionOf(s),
 		QuotaChange:    s.QuotaChange,

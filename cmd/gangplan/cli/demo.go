@@ -6,9 +6,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/testdata"
-	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -75,7 +77,17 @@ func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return scenario.Resolve(f, "")
+	return resolveDemo(f)
+}
+
+// resolveDemo leaves out the caveat on the load, since a demo states none to its reader.
+func resolveDemo(f *file.File) (*scenario.Scenario, error) {
+	s, err := scenario.Resolve(f, "")
+	if err != nil {
+		return nil, err
+	}
+	s.Warnings = s.Warnings.Without(notice.MissedLoad)
+	return s, nil
 }
 
 // demoWithFlags resolves a demo with the changes of --set.
@@ -97,5 +109,5 @@ func demoWithFlags(source []byte, start *inputFlags) (*scenario.Scenario, error)
 	if err != nil {
 		return nil, err
 	}
-	return scenario.Resolve(f, "")
+	return resolveDemo(f)
 }

@@ -25,6 +25,12 @@ func TestCommandsToPaste(t *testing.T) {
 		paste(t, all["../../../docs/tutorial.md"])
 		comparePicture(t, "docs/sweep.svg", "sweep/plots/delay.svg")
 	})
+	t.Run("the guide on a new cluster", func(t *testing.T) {
+		t.Chdir(t.TempDir())
+		mustPass(t, "init --nodes 4x8x8 --out new")
+		paste(t, all["../../../docs/guides/new-cluster.md"])
+		comparePicture(t, filepath.Join(checkout, "docs/loads.svg"), "loads.svg")
+	})
 }
 
 // paste runs the sh blocks of a page that call gangplan. A shell gets the lines before the first call.

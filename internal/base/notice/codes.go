@@ -12,6 +12,7 @@ const (
 	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
 	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
 	OverfilledQuotas      Code = "overfilled-quotas"     // a log starts empty, since a warm start would cause most of its waiting
+	MissedLoad            Code = "missed-load"           // LateWork for a mix, which no further run tests
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	RequestsOfJobs        Code = "requests-of-jobs"      // a column of a table gave the CPUs or the memory of each job
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory

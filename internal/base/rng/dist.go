@@ -75,6 +75,9 @@ func (d LogNormals) At(h uint64) float64 {
 	return d.median * exp(float64(d.sigma*Normal(h)))
 }
 
+// Mean returns that of the variates.
+func (d LogNormals) Mean() float64 { return d.median * exp(float64(d.sigma*d.sigma)/2) }
+
 // maxTime is 2^62 ns, about 146 years, in whole milliseconds.
 const maxTime = int64(1<<62) / 1e6 * 1e6
 

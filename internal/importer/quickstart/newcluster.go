@@ -2,6 +2,7 @@ package quickstart
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -24,11 +25,16 @@ func NewClusterSettings(stated []string) []string {
 		return slices.ContainsFunc(stated, func(s string) bool { return strings.HasPrefix(s, field) })
 	}
 	mix := "workload.synthetic.jobs=null"
-	if sets("workload.jobs") && !sets("workload.synthetic") {
+	listsJobs := sets("workload.jobs") && !sets("workload.synthetic")
+	if listsJobs {
 		mix = "workload.synthetic=null"
 	}
 	const policy = "assumedPolicy=gang-topology" // scripts read the runs by position, so the list keeps its order
-	return append([]string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend, rejectUnfit: true}", "waitForPodsReady={}", policy, mix}, stated...)
+	settings := []string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend, rejectUnfit: true}", "waitForPodsReady={}", policy, mix}
+	if !listsJobs { // the period of listed jobs follows their durations, whereas those of a mix can outlast it
+		settings = append(settings, "workload.start=warm # the cluster is already busy when the jobs begin to arrive")
+	}
+	return append(settings, stated...)
 }
 
 // StateDemand rewrites the mix of a scenario with NewClusterSettings in GPUs, so that no change of the nodes changes the jobs.
@@ -54,11 +60,23 @@ func (s *Start) StateDemand() error {
 	comment("demandGPUs", file.Inline(mix.DemandGPUs), "the GPUs that the jobs ask for on average")
 	comment("largestJobGPUs", file.Inline(mix.LargestJobGPUs), "a power of two; larger jobs of the mix shrink to it, and run longer")
 	comment("checkpointCost", file.Inline(*mix.CheckpointCost), "the pause of a job of 32 GPUs or more, after every 30m")
+	if given := s.file.Workload; given.Jobs == nil && given.Rules == nil {
+		c.Set(generated, "workload.rules", lonePodRule(s.NodeGPUs()))
+	}
 	f, err := c.Apply(s.file)
 	if err != nil {
 		return err
 	}
 	return s.Replace(f, nil)
+}
+
+// lonePodRule returns the value of workload.rules for a mix, whose pods have up to some GPUs.
+func lonePodRule(nodeGPUs int64) string {
+	const format = `# A job of one pod has no peer to stay close to. If it preferred a rack, it would break up empty nodes.
+- when: {maxGPUs: %d}
+  set: {topology: {unconstrained: true}}
+`
+	return fmt.Sprintf(format, nodeGPUs)
 }
 
 // TakesSeeds reports whether a sweep draws the jobs of a scenario with Seeds, unless it is given others.

@@ -49,6 +49,8 @@ type Setup struct {
 	Oversubscription float64 `json:"oversubscription,omitempty"`
 	// Expected is nil unless the cluster is new.
 	Expected *demand.Expected `json:"expected_work,omitempty"`
+	// Drawn is the same for the jobs that the seed draws on any other cluster.
+	Drawn *demand.Expected `json:"drawn_work,omitempty"`
 	// Guesses is nil unless the scenario has a log. Releases up to 0.10 stored them only with the steps.
 	Guesses *Guesses `json:"guesses,omitempty"`
 	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.

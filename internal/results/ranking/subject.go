@@ -52,6 +52,13 @@ func Subject(candidates []*Candidate, scheduler string, medium answer.Medium) st
 	return start + end
 }
 
+// DrawnJobs precedes the Subject of a sweep with the demand of its made-up jobs, unless that has it. It may be "".
+func DrawnJobs(candidates []*Candidate) string {
+	works := lists.Map(candidates, func(c *Candidate) *demand.Expected { return c.setup().Drawn })
+	keepsArriving := func(w *demand.Expected) bool { return w != nil && w.MeanGPUs > 0 }
+	return demand.MadeUp(lists.Filter(works, keepsArriving)...)
+}
+
 // phrase returns "" for an empty value.
 func phrase(preposition, value string) string {
 	if value == "" {

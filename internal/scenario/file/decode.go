@@ -46,6 +46,8 @@ func (d *Decoder) set(n *yaml.Node, v reflect.Value) {
 	switch t := v.Type(); {
 	case decode.IsNull(n):
 		d.Fail(n, "empty: expected %s, or leave the field out", Expected(t))
+	case n.Kind == yaml.ScalarNode && t == reflect.TypeFor[RunTime](): // its errors must not name a median that nobody has written
+		d.Decode(n, v.FieldByName("Median"))
 	case n.Kind == yaml.ScalarNode && t.Kind() == reflect.Struct && SchemaOf(t).Short != nil:
 		short := SchemaOf(t).Short
 		d.Step(short.Name, func() { d.Decode(n, v.FieldByIndex(short.Index)) })

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Expected describes a workload without a log, and returns the field that states its largest job. The mean is the stated
@@ -28,7 +29,11 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 		for _, j := range jobs.All() {
 			gpus := float64(j.TotalGPUs()) / topology.Milli
 			lastSubmit = max(lastSubmit, j.Submit)
-			held := min(j.Work(), period) // a service may outlast the arrivals
+			length := j.Work()
+			if jobs == w.Listed {
+				length = meanWork(j, entries)
+			}
+			held := min(length, period) // a service may outlast the arrivals
 			work += float64(gpus * float64(held) * factors.of(j))
 			if gpus > e.LargestJobGPUs {
 				e.LargestJobGPUs = gpus
@@ -38,7 +43,7 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 
 		var mean float64
 		if jobs == w.Listed {
-			mean = work / float64(period)
+			mean = work / float64(max(1, period)) // a batch has no period
 		} else {
 			e.Mix = given.Synthetic.Mix
 			lastSubmit = int64(float64(lastSubmit) * load) // as drawn, like the period
@@ -52,6 +57,22 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 	}
 	e.PeriodSeconds = float64(arrivals) / 1e9 / cmp.Or(scale.Load, given.Scale.Load, 1)
 	return e, ofLargest
+}
+
+// meanWork returns the ns that a listed job takes on average over all seeds.
+func meanWork(j *workloads.Job, entries []file.Job) int64 {
+	lastRow := 0
+	for i := range entries {
+		lastRow += max(1, entries[i].Count)
+		if j.Row > int64(lastRow) {
+			continue
+		}
+		if duration := entries[i].Duration; duration.IsDrawn() {
+			return duration.Mean()
+		}
+		break
+	}
+	return j.Work()
 }
 
 // fieldOfJob returns the field that decides the size of a listed or synthetic job.

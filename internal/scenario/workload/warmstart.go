@@ -167,3 +167,14 @@ func checkEmptyStart(jobs *joblist.List, warm bool, earlierPart int64, r *stage.
 			"before too, waits are too short", 100*late).WithRemedy("; ", "--set workload.start=warm adds them"))
 	}
 }
+
+// checkLoadOfMix warns of a mix that is short against its jobs, and so never fills an empty cluster. The jobs must be sorted.
+func checkLoadOfMix(jobs *joblist.List, r *stage.Report) {
+	submitted := demand.ArrivalsOf(jobs)
+	late := demand.WorkOf(demand.Arriving(jobs), submitted, float64(submitted.Period())).LateShare()
+	if late < demand.EmptyStartMatters {
+		return
+	}
+	r.Warnings.Add(notice.Doubt(notice.MissedLoad, "the cluster starts empty, and %.0f %% of the made-up work lies after the last submission, so the "+
+		"load is lower than stated, and the waits are too short", 100*late).WithRemedy("; ", "--set workload.start=warm fills the cluster first"))
+}

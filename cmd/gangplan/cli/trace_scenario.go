@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strconv"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/traces"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// This file lets trace convert export the jobs of a scenario.
+
+// scenarioAmong returns the file of the scenario among the arguments, or "" if they are logs.
+func scenarioAmong(args []string) (string, error) {
+	for _, given := range args {
+		kind, path := input.KindOf(given)
+		switch {
+		case kind != input.Scenario:
+		case len(args) > 1:
+			return "", fmt.Errorf("trace convert: %s is a scenario: expected no other file beside it", given)
+		default:
+			return path, nil
+		}
+	}
+	return "", nil
+}
+
+// jobsOfScenario returns the jobs that a run of a scenario gets, after its rules and its scale.
+func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string) (*traces.Trace, error) {
+	if flag := givenReadFlag(cmd); flag != "" {
+		return nil, fmt.Errorf("trace convert: --%s applies to a log: set it under workload.trace in %s", flag, name)
+	}
+
+	given, err := readScenario(cmd, name)
+	if err != nil {
+		return nil, err
+	}
+	var c quickstart.Changes
+	if cmd.Flags().Changed("seed") {
+		c.Set("--seed", "seed", strconv.FormatUint(f.filter.Seed, 10))
+	}
+	if given, err = c.Apply(given); err != nil {
+		return nil, err
+	}
+	s, err := scenario.Resolve(given, filepath.Dir(name))
+	if err != nil {
+		return nil, err
+	}
+
+	t := &traces.Trace{Jobs: s.Config.Expanded().Jobs}
+	f.holes = s.LogCovers().Holes
+	if slices.ContainsFunc(t.Jobs, func(j workloads.Job) bool { return j.Carried }) {
+		t.Assumptions = []string{"the file also has the jobs that are running at the start"}
+	}
+	return t, nil
+}
+
+// givenReadFlag returns the name of a flag for reading a log that the user has given, or "".
+func givenReadFlag(cmd *cobra.Command) (name string) {
+	ofLogs := pflag.NewFlagSet("", pflag.ContinueOnError)
+	new(readFlags).add(ofLogs)
+	ofLogs.VisitAll(func(flag *pflag.Flag) {
+		if cmd.Flags().Changed(flag.Name) {
+			name = flag.Name
+		}
+	})
+	return name
+}

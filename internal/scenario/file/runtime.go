@@ -1,0 +1,38 @@
+package file
+
+import (
+	"encoding/json"
+
+	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// RunTime is one duration, or a log-normal one that the seed draws for each copy of a job.
+type RunTime struct {
+	Median Duration `yaml:"median,required,short"`
+	P99    Duration `yaml:"p99,positive"` // at least median; default: every copy takes the median
+}
+
+// IsDrawn reports whether the copies differ.
+func (t RunTime) IsDrawn() bool { return t.P99 > t.Median }
+
+// IsPlain reports whether the field has the form that it had as a Duration. It is then written and hashed as one, so that stored
+// scenarios keep their hashes.
+func (t RunTime) IsPlain() bool { return t.P99 == 0 }
+
+// Mean returns the ns that a copy takes on average. A long tail puts that far above the median.
+func (t RunTime) Mean() int64 {
+	if !t.IsDrawn() {
+		return int64(t.Median)
+	}
+	mean := rng.LogNormalsOf(float64(t.Median), float64(t.P99)).Mean()
+	return int64(min(mean, float64(workloads.MaxTime)))
+}
+
+// MarshalJSON serves the fingerprints of a file.
+func (t RunTime) MarshalJSON() ([]byte, error) {
+	if t.IsPlain() {
+		return json.Marshal(t.Median)
+	}
+	return json.Marshal([]Duration{t.Median, t.P99})
+}
