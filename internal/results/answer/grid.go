@@ -155,15 +155,3 @@ func (g *Grid) writeMarkdown(out *tableprint.Printer) {
 		out.MarkdownParagraphs([]string{strings.Join(g.Legend, "; ")})
 	}
 }
-
-// TakesTwoLines reports whether the format brief has no room for the labels and the figures of a row on one line.
-func (b *Brief) TakesTwoLines() bool {
-	table := withOneIdleColumn(b.Table, FreeHeading)
-	for _, heading := range b.Needless.Columns {
-		table = withoutColumn(table, heading)
-	}
-
-	// LeastWidth takes every heading to wrap, but a short one above labels does not.
-	isTooWide := func(line tableprint.StyledLine) bool { return tableprint.CellWidth(line.Text) > ScreenWidth }
-	return tableprint.LeastWidth(&table) > ScreenWidth || slices.ContainsFunc(tableprint.Compact(&table, ScreenWidth), isTooWide)
-}

@@ -50,15 +50,6 @@ func TestAScriptFindsNoRowOfAGridAmongTheReleasedOnes(t *testing.T) {
 	}
 }
 
-func TestATableWhoseHeadingsMakeItTooWideTakesTwoLines(t *testing.T) {
-	for figure, want := range map[string]bool{strings.Repeat("9", 56): false, strings.Repeat("9", 60): true} {
-		table := tableprint.Grid{Header: []string{"a100 nodes", "h100 nodes", "wait"}, Rows: [][]string{{"6", "8", figure}}, Words: 2}
-		if got := (&Brief{Table: table}).TakesTwoLines(); got != want {
-			t.Errorf("with a figure of %d characters: takes two lines = %v, want %v", len(figure), got, want)
-		}
-	}
-}
-
 func TestAGridHasFlagsOnlyBesideACaveatThatPointsToThem(t *testing.T) {
 	for caveat, want := range map[string]string{"In the 3 cells " + Flagged + ", a job starves.": "*!", "This may be chance.": "*"} {
 		if got := gridOfTwoPolicies().besideCaveats([]string{caveat}).Rows[1].Cells[1].Marks; got != want {

@@ -47,7 +47,7 @@ func (c *Contest) Headline() *Headline {
 	h.divide(best)
 
 	// 3. Say where the result turns, if the points lie on one line. In one replay of a log, that point would mostly be chance.
-	if !h.countsPoints() && !c.hasSeveralAxes() && !c.isOneReplayOfLog() {
+	if !h.hasException() && !c.hasSeveralAxes() && !c.isOneReplayOfLog() {
 		h.turn = c.mainTurn()
 	}
 	return h

@@ -24,13 +24,13 @@ func IsStructured(label string) bool {
 // of these that is short and tells the values apart:
 //
 //  1. the names of their entries, as "maintenance";
-//  2. the fields in which they differ, as "at 14d";
+//  2. the fields in which they differ, as "at 14d" or, in named entries, "llm=176, vision=48";
 //  3. their positions on the axis, as "value 2".
 func ShortLabels(labels []string) []string {
 	fields := map[string][]field{}
 	for _, label := range lists.Filter(labels, IsStructured) {
 		if value, err := file.ParseValue("", label); err == nil {
-			fields[label] = fieldsOf("", value.Node)
+			fields[label] = fieldsOf(field{}, value.Node)
 		}
 	}
 
@@ -69,37 +69,58 @@ func labelsOf(labels []string, fields map[string][]field, isShown func(field) bo
 
 		shown := lists.Distinct(lists.Filter(fields[label], isShown))
 		short[i] = emptyLabels[label] + strings.Join(lists.Map(shown, field.words), ", ")
-		if short[i] == "" || len(short[i]) > longestLabel {
+		names := strings.Join(lists.Map(shown, func(f field) string { return f.entry }), "")
+		if short[i] == "" || len(short[i]) > longestLabel+len(names) { // the user's own names are worth their room
 			return nil, false
 		}
 	}
 	return short, len(lists.Distinct(short)) == len(labels)
 }
 
-// A field is a scalar with the nearest key above it, or "".
-type field struct{ key, value string }
+// A field is a scalar of a value.
+type field struct {
+	entry string // the name of the entry of a list that has it, or ""
+	key   string // the nearest above it, or ""
+	value string
+}
 
 func (f field) isName() bool { return slices.Contains([]string{"", "name", "id", "do"}, f.key) }
 
 func (f field) words() string {
-	if f.isName() {
+	switch {
+	case f.isName():
 		return f.value
+	case f.entry == "":
+		return f.key + " " + f.value
+	case f.key == "quota": // as the flag --quotas has it
+		return f.entry + "=" + f.value
 	}
-	return f.key + " " + f.value
+	return f.entry + " " + f.key + "=" + f.value
 }
 
-func fieldsOf(key string, n *yaml.Node) (fields []field) {
+// fieldsOf returns the scalars of a node, which has the entry and the key of a field.
+func fieldsOf(at field, n *yaml.Node) (fields []field) {
 	switch n = decode.Resolve(n); n.Kind {
 	case yaml.MappingNode:
 		for pair := range slices.Chunk(n.Content, 2) {
-			fields = append(fields, fieldsOf(pair[0].Value, pair[1])...)
+			if pair[0].Value == "name" || pair[0].Value == "id" {
+				at.entry = pair[1].Value
+			}
+		}
+		for pair := range slices.Chunk(n.Content, 2) {
+			inner := at
+			if pair[0].Value != "gpu" || at.entry == "" { // a number of GPUs goes by its purpose, such as quota
+				inner.key = pair[0].Value
+			}
+			fields = append(fields, fieldsOf(inner, pair[1])...)
 		}
 	case yaml.SequenceNode:
 		for _, entry := range n.Content {
-			fields = append(fields, fieldsOf(key, entry)...)
+			fields = append(fields, fieldsOf(at, entry)...)
 		}
 	default:
-		fields = []field{{key, n.Value}}
+		at.value = n.Value
+		fields = []field{at}
 	}
 	return fields
 }

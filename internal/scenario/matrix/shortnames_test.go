@@ -1,13 +1,19 @@
 package matrix
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 )
 
 func TestShortLabels(t *testing.T) {
 	const early, late = "[{at: 7d, do: maintenance, domain: rack-0}]", "[{at: 14d, do: maintenance, domain: rack-0}]"
+	queues := func(field string, llm, vision int) string {
+		return fmt.Sprintf("[{name: llm, %[1]s: {gpu: %d}}, {%[1]s: {gpu: %[3]d}, name: vision}]", field, llm, vision)
+	}
 	for _, c := range []struct{ labels, want []string }{
+		{[]string{queues("quota", 176, 48), queues("quota", 48, 176)}, []string{"llm=176, vision=48", "llm=48, vision=176"}},
+		{[]string{queues("borrowingLimit", 8, 0), queues("borrowingLimit", 16, 0)}, []string{"llm borrowingLimit=8", "llm borrowingLimit=16"}},
 		{[]string{"none", early}, []string{"none", "maintenance"}},
 		{[]string{"none", early, late}, []string{"none", "at 7d", "at 14d"}},
 		{[]string{"[]", early}, []string{"none", "maintenance"}},

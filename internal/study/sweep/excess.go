@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -93,6 +94,6 @@ func (r *Review) bestThatFit(quotas []*Dimension) []string {
 	if r.MarksToday(within, quotas...) {
 		phrases = "today's"
 	}
-	figure := withComma(r.withOtherSettings(within, quotas...)) + lateness(within)
-	return []string{fmt.Sprintf("Of those that fit, the best are %s: %s.", phrases, figure)}
+	figure := text.Sentence(withComma(cmp.Or(r.withOtherSettings(within, quotas...), "with them")) + delayOf(within))
+	return []string{fmt.Sprintf("Of the quotas that fit, the best are %s. %s", phrases, figure)}
 }

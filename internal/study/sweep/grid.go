@@ -46,19 +46,7 @@ func (r *Review) axes() []*Dimension {
 // HasGrid reports whether the answer shows its cells as a grid, and only a few of them in a table.
 func (r *Review) HasGrid() bool { return r.hasGrid }
 
-func (r *Review) needsGrid() bool {
-	rows := r.Shown()
-	if len(r.axes()) < 2 {
-		return false
-	}
-	if len(rows) > mostTableRows {
-		return true
-	}
-
-	b := &answer.Brief{Needless: r.needlessFigures(rows)}
-	r.fillTable(b, rows, (*Dimension).Label)
-	return b.TakesTwoLines()
-}
+func (r *Review) needsGrid() bool { return len(r.axes()) > 1 && len(r.Shown()) > mostTableRows }
 
 // Focus returns the setup that the headline is about.
 func (r *Review) Focus() *Setup {

@@ -40,7 +40,7 @@ func (r *Review) JudgedMeasure() *Measure {
 // GridTitle names a figure. A cell has room only for the top of a range.
 func (r *Review) GridTitle(m *Measure) string {
 	if m.IsReal {
-		return m.Title + " (top of its range)"
+		return m.Title + " (cautious estimate)"
 	}
 	return m.Title
 }
@@ -151,10 +151,10 @@ func (r *Review) choiceMark(among []*Setup) mark {
 	hasConditions := slices.ContainsFunc(r.Except(first.axes...), func(d *Dimension) bool { return d.Role != ChoiceRole && len(d.Values) > 1 })
 	switch {
 	case !first.headline.HasWinner():
-		meaning := strings.TrimSpace("leads or is level " + r.withOtherSettings(first.chosen, first.axes...))
+		meaning := strings.TrimSpace("best, or about as good " + r.withOtherSettings(first.chosen, first.axes...))
 		m = mark{meaning: meaning, setups: first.keepUp}
 	case hasConditions: // a reader would else take the size, demand or network of that cell to be advised too
-		m.meaning = "advised, at the headline's setting"
+		m.meaning = "the advised choice, as the headline quotes it"
 	}
 	m.setups = lists.Filter(m.setups, func(s *Setup) bool { return !r.isPacked(s) || slices.Contains(among, s) })
 

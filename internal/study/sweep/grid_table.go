@@ -66,9 +66,21 @@ func (r *Review) ShortMeasures(rows []*Setup) []ranking.Measure {
 	})
 }
 
-// fillShortTable gives a brief the table of shortRows. The policies with one setting stand together, under its name.
+// rowsUnderGrid returns the shortRows, after all the user's cells if only the rows of the advice have called for a grid.
+func (r *Review) rowsUnderGrid() []*Setup {
+	if !r.advises() {
+		return r.shortRows()
+	}
+	cells := lists.Filter(r.Setups, r.Policy().IsToday)
+	if len(cells) > mostTableRows {
+		return r.shortRows()
+	}
+	return lists.Distinct(slices.Concat(sortedBy(cells, r.axes()), r.shortRows()))
+}
+
+// fillShortTable gives a brief the table of rowsUnderGrid. The policies with one setting stand together, under its name.
 func (r *Review) fillShortTable(b *answer.Brief) {
-	rows := r.shortRows()
+	rows := r.rowsUnderGrid()
 	rows = slices.Concat(lists.GroupBy(rows, func(s *Setup) string { return r.rowLabels(s, rows)[0] })...)
 	columns := r.ShortMeasures(rows)
 

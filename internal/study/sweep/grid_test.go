@@ -36,7 +36,7 @@ func TestOnlySeveralAxesWithManyCellsGetAGrid(t *testing.T) {
 		"seeds are none":     {[]Axis{axisOn("nodes", countTo(20)...), axisOn("seed", "1", "2")}, false},
 		"twelve cells":       {[]Axis{axisOn("nodes", countTo(6)...), axisOn("scale.demand", "1", "2")}, false},
 		"fourteen cells":     {[]Axis{axisOn("nodes", countTo(7)...), axisOn("scale.demand", "1", "2")}, true},
-		"rows that are wide": {[]Axis{axisOn("nodes", "1", "2"), axisOn("ties", "first", "a value so long that no figure has room beside it")}, true},
+		"rows that are wide": {[]Axis{axisOn("nodes", "1", "2"), axisOn("ties", "first", "a value so long that no figure has room beside it")}, false},
 	} {
 		if got := reviewOf(madeUpSweep(c.axes, oneHour)).HasGrid(); got != c.want {
 			t.Errorf("%s: has a grid = %v, want %v", name, got, c.want)

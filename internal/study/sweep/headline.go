@@ -118,7 +118,7 @@ func (r *Review) replyOf(v Verdict) reply {
 		own.precedence = ofUndecided
 	case r.isOnlyListed(r.dimensionOf(v)):
 		own.precedence = ofListedPolicy
-		own.Sentences = answer.Only(own.Sentences, answer.Decision)
+		own.Sentences = answer.Without(own.Sentences, answer.Figures)
 	}
 
 	doubtsSize := r.grid.Refusal == nil && answer.RestLeads(r.check())

@@ -107,7 +107,7 @@ func TestAHopelessTimeoutThatNoCellHasIsNotChecked(t *testing.T) {
 func TestTheSizesOfStoppedCellsAreNotCalledUnfinished(t *testing.T) {
 	r := reviewOf(storedSweep(t, fmt.Sprintf(slowPods, "2m"), "nodes=4,6"))
 	want := r.Base.FaultClause()
-	for _, got := range []string{r.nameSize(r.Base).clause, lateness(r.Base)} {
+	for _, got := range []string{r.nameSize(r.Base).clause, delayOf(r.Base)} {
 		if !r.Base.IsStopped || !strings.HasPrefix(got, want) {
 			t.Errorf("clause = %q, want one that begins with %q", got, want)
 		}

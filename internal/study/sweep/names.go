@@ -17,11 +17,8 @@ import (
 
 // term is the short form of Phrase, for a name that has several values.
 func (d *Dimension) term(s *Setup) string {
-	switch {
-	case d.isFactor():
+	if d.isFactor() {
 		return d.Label(s) + " " + d.Title
-	case d.isSwitch():
-		return d.Title + " " + d.Label(s)
 	}
 	return d.Phrase(s)
 }
@@ -105,6 +102,32 @@ func (r *Review) combinationOf(s *Setup, on []*Dimension) string {
 	return "today's settings"
 }
 
+// actionOf is the clause that advises the values of a setup on some axes of choices.
+func (r *Review) actionOf(s *Setup, on []*Dimension) string {
+	changed := r.changedOn(s, on)
+	switches := lists.Filter(changed, (*Dimension).isSwitch)
+	if switches == nil {
+		return "use " + r.combinationOf(s, on)
+	}
+
+	actions := lists.Map(switches, func(d *Dimension) string { return d.switchAction(s) })
+	if others := slices.DeleteFunc(changed, (*Dimension).isSwitch); len(others) > 0 {
+		actions = append(actions, "use "+describeInSentence(s, others))
+	}
+	return text.List(actions)
+}
+
+// switchAction has the words of a recommendation for the switches that one can name.
+func (d *Dimension) switchAction(s *Setup) string {
+	switch d.Phrase(s) {
+	case "borrowing":
+		return "let the queues borrow"
+	case "packing":
+		return "pack pods"
+	}
+	return fmt.Sprintf("turn %s %s", d.Label(s), d.Title)
+}
+
 // magnitude is false for a value that has no place among numbers, such as none among intervals.
 func (d *Dimension) magnitude(s *Setup) (float64, bool) {
 	if d.Numbers != nil {
@@ -170,7 +193,7 @@ func (r *Review) Where(some, all []*ranking.Candidate) string {
 	}
 
 	// The names of the rows of one axis can be listed, so only a range says more.
-	if len(r.axes()) < 2 {
+	if len(r.axes()) < 2 && !slices.ContainsFunc(setups, r.IsRecommended) {
 		return r.rangeAlongOneAxis(setups, among)
 	}
 
@@ -223,11 +246,14 @@ func (r *Review) sharedBy(setups, among []*Setup) string {
 	}
 
 	var policies, sizes, others []string
+	isUnchanged := func(s *Setup) bool { return !r.IsRecommended(s) }
 	for _, d := range limited {
 		values := r.valuesOf(d, setups)
 		switch {
 		case values == "":
 			return ""
+		case d.IsPolicy() && !slices.ContainsFunc(setups, isUnchanged):
+			others = append(others, "the recommended changes")
 		case d.IsPolicy():
 			policies = append(policies, values)
 		case d.Role == SizeRole:

@@ -294,7 +294,7 @@ func unranked(f *ranking.Finding, d *Dimension, line []*Setup) string {
 	if !ranking.HasDifferentJobs(f) || ranking.HasUnknownSpeeds(f) {
 		return f.Sentences[0]
 	}
-	sentence := fmt.Sprintf("The jobs or their ideal speed change with %s, so no value wins: %s.", d.Title, delaysClause(d, line, line[0]))
+	sentence := fmt.Sprintf("The jobs or their ideal speed change with %s, so no value wins. %s", d.Title, text.Sentence(delaysClause(d, line, line[0])))
 	return cmp.Or(ranking.WhyOneLogDiffers(candidatesOf(line)), sentence)
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -25,12 +26,21 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 		v.Chosen = d.value(good[len(good)-1])
 	}
 
-	clause := r.under(r.Chosen) + d.networkClause(line) + r.networkException(d, line)
+	sentences := r.networkSentences(d, line, answer.Decision)
 	if other := r.lineOfRival(d); len(other) > 1 {
 		r.cited = append(r.cited, other...)
-		clause += "; " + r.under(other[0]) + d.networkClause(other) + r.networkException(d, other)
+		sentences = append(sentences, r.networkSentences(d, other, answer.Reservation)...)
 	}
-	v.Sentence = text.Sentence(clause)
+	r.state(v, answer.Statement{Sentences: sentences})
+}
+
+// networkSentences answers for the policy of a line. The first sentence has the role.
+func (r *Review) networkSentences(d *Dimension, line []*Setup, role answer.Role) []answer.Sentence {
+	return slices.Concat(
+		role.Of(text.Sentence(r.under(line[0])+d.networkClause(line))),
+		answer.Figures.Of(d.networkLoss(line)),
+		answer.Reservation.Of(r.networkException(d, line)),
+	)
 }
 
 // networkException names the worst other setup of a policy in which the slowest network that is enough on a line is not, or is "".
@@ -57,7 +67,7 @@ func (r *Review) networkException(d *Dimension, line []*Setup) string {
 	worst := slices.MaxFunc(exceptions, byOutcome)
 	enough, _ := d.divideNetworks(r.line(worst, d))
 	differing := lists.Filter(r.Dimensions, func(other *Dimension) bool { return !worst.Agrees(slowest, other) })
-	return fmt.Sprintf(" (but with %s, you need %s)", describeInSentence(worst, differing), d.Label(enough[len(enough)-1]))
+	return fmt.Sprintf("But with %s, you need %s.", describeInSentence(worst, differing), d.Phrase(enough[len(enough)-1]))
 }
 
 // lineOfRival returns nil without another policy. Among steps, the rival is topology, which keeps jobs off the uplinks.
@@ -122,21 +132,30 @@ func (d *Dimension) networkClause(line []*Setup) string {
 	switch {
 	case good == nil:
 		return worse[0].FaultClause() + " even with " + d.Phrase(worse[0])
-	case len(good) > 1 && d.isRatio() && worse != nil && worse[0].Fault == "":
-		return fmt.Sprintf("%s do as well as %s, but with %s the work delay is %s instead of %s",
-			d.Phrase(good[len(good)-1]), d.Label(good[0]), d.Label(worse[0]), WorkDelay.Text(worse[0]), WorkDelay.Text(good[0]))
 	case len(good) > 1 && d.isRatio():
 		return fmt.Sprintf("%s do as well as %s", d.Phrase(good[len(good)-1]), d.Label(good[0]))
 	case len(good) > 1:
 		return fmt.Sprintf("%s %s does as well as %s", d.Title, text.Alternatives(lists.Map(good[1:], d.Label)), d.Label(good[0]))
 	}
+	return "you need " + d.Phrase(good[0])
+}
+
+// networkLoss is the sentence on the first network that is not enough. It is "" if all are, or none.
+func (d *Dimension) networkLoss(line []*Setup) string {
+	good, worse := d.divideNetworks(line)
+	if len(good) == 0 || len(worse) == 0 {
+		return ""
+	}
 
 	best, next := good[0], worse[0]
-	switch {
-	case next.Fault != "":
-		return fmt.Sprintf("you need %s, as %s with %s", d.Phrase(best), next.FaultClause(), d.Label(next))
-	case ranking.FarApart(WorkDelay.Mean(best), WorkDelay.Mean(next)):
-		return fmt.Sprintf("work finishes %s late with %s, against %s with %s", WorkDelay.Text(best), d.Phrase(best), WorkDelay.Text(next), d.Label(next))
+	if next.Fault != "" {
+		return fmt.Sprintf("With %s, %s.", d.Phrase(next), next.FaultClause())
 	}
-	return fmt.Sprintf("the average job finishes %s late with %s, against %s with %s", jobDelay.Text(best), d.Phrase(best), jobDelay.Text(next), d.Label(next))
+
+	m := WorkDelay
+	if !ranking.FarApart(m.Mean(best), m.Mean(next)) {
+		m = jobDelay
+	}
+	change := answer.Change{Before: answer.Time(m.Mean(best)), After: answer.Time(m.Mean(next))}
+	return fmt.Sprintf("With %s, the %s %s.", d.Phrase(next), m.Title, change)
 }

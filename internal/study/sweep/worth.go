@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -15,7 +16,8 @@ import (
 
 // A gain is a change of the scheduler that beats the setup before it, on the same nodes.
 type gain struct {
-	name   string
+	name, rival string // the chosen policy and the one that it replaces; both are "" for the recommendation
+
 	after  *ranking.Candidate
 	before *Setup
 }
@@ -28,9 +30,9 @@ func (r *Review) gain() *gain {
 	case r.sizeAxes() == nil, r.grid.Refusal != nil, r.lengthened() != nil:
 		return nil
 	case recommended != nil:
-		g = gain{"the recommendation", recommended, r.Base}
+		g = gain{after: recommended, before: r.Base}
 	case r.rival != nil && r.rival.Agrees(r.Chosen, r.Except(r.Policy())...):
-		g = gain{fmt.Sprintf("against %s, %s", r.Policy().Label(r.rival), r.Policy().Label(r.Chosen)), &r.Chosen.Candidate, r.rival}
+		g = gain{name: r.Policy().Label(r.Chosen), rival: r.Policy().Label(r.rival), after: &r.Chosen.Candidate, before: r.rival}
 	default:
 		return nil
 	}
@@ -60,13 +62,24 @@ func (r *Review) worth(g *gain, delays ...string) Need {
 	return need
 }
 
-// worthRemark is worthSentence, which must not give a scheduler the credit for packing.
+// worthRemark measures the gain in nodes, or is "". It must not give a scheduler the credit for packing.
 func (r *Review) worthRemark() string {
-	sentence := r.worthSentence()
-	if sentence != "" && r.recommended() == nil && r.packedRivalKeepsUp() {
-		return sentence + " Packing alone may do as much."
+	g := r.gain()
+	if g == nil {
+		return ""
 	}
-	return sentence
+	words := answer.Statement{Sentences: answer.Figures.Of(r.worthSentences(g)...)}
+	if words.Sentences == nil {
+		return ""
+	}
+
+	if g.rival != "" && r.packedRivalKeepsUp() {
+		words.Sentences = append(words.Sentences, answer.Reservation.Of("Packing alone may do as much.")...)
+	}
+	if g.after.LeadsByGuess(&g.before.Candidate) { // more nodes do not remove stalls, so a guess can make the count arbitrarily large
+		words.Premises = []string{"your jobs use the network as guessed"}
+	}
+	return words.String()
 }
 
 // packedRivalKeepsUp reports whether the rival has a packed row that the chosen setup does not beat.
@@ -75,40 +88,60 @@ func (r *Review) packedRivalKeepsUp() bool {
 	return packed != nil && !r.Chosen.Beats(packed)
 }
 
-// worthSentence measures the gain in nodes, or is "". If the work delay catches up sooner, it says so, lest a buyer take one
-// delay for the other.
-func (r *Review) worthSentence() string {
-	g := r.gain()
-	if g == nil {
-		return ""
-	}
-
-	premise := ""
-	if g.after.LeadsByGuess(&g.before.Candidate) { // more nodes do not remove stalls, so a guess can make the count arbitrarily large
-		premise = ", if your jobs use the network as guessed"
-	}
+// worthSentences say so if the work delay catches up sooner, lest a buyer take one delay for the other.
+func (r *Review) worthSentences(g *gain) []string {
 	if len(r.sizesFrom(g.before)) == 1 {
-		return r.sparedSentence(g, premise)
+		return []string{r.sparedSentence(g)}
 	}
 
 	both, work := r.worth(g, bothDelays...), r.worth(g, metrics.WorkDelay)
 	switch {
 	case !behind(g.after, metrics.WorkDelay)(g.before):
-		return text.Sentence(fmt.Sprintf("%s is worth %s by the job delay, and none by the work delay%s", g.name, both, premise))
+		return []string{g.shortens(jobDelay.Title, both), "The work delay does not fall."}
 	case both != work:
-		return text.Sentence(fmt.Sprintf("%s is worth %s by the job delay, and %s by the work delay%s", g.name, both, work, premise))
+		return []string{g.shortens(jobDelay.Title, both), fmt.Sprintf("The work delay falls %s.", work.asAddedNodes())}
 	}
-	return text.Sentence(fmt.Sprintf("%s is worth %s%s", g.name, both, premise))
+	return []string{g.shortens("delays", both)}
+}
+
+// shortens is the sentence on the worth of a gain for some delays.
+func (g *gain) shortens(delays string, worth Need) string {
+	if g.rival == "" {
+		return fmt.Sprintf("The recommended changes shorten the %s %s.", delays, worth.asAddedNodes())
+	}
+	return fmt.Sprintf("Compared with %s, %s shortens the %s %s.", g.rival, g.name, delays, worth.asAddedNodes())
+}
+
+// asAddedNodes compares a gain with a purchase, as in "as much as 5 or 6 more nodes would".
+func (n Need) asAddedNodes() string {
+	more := func(count int) string { return text.Count(count, "more "+n.Unit) }
+	least := text.Number(float64(n.MoreThan+1), 0)
+	switch {
+	case n.AtMost == 0:
+		return fmt.Sprintf("further than %s would", more(n.MoreThan))
+	case n.MoreThan == 0 || n.nodes != "":
+		return fmt.Sprintf("at most as much as %s would", cmp.Or(n.nodes, more(n.AtMost)))
+	case n.AtMost == n.MoreThan+1:
+		return fmt.Sprintf("as much as %s would", more(n.AtMost))
+	case n.AtMost == n.MoreThan+2:
+		return fmt.Sprintf("as much as %s or %s would", least, more(n.AtMost))
+	}
+	return fmt.Sprintf("as much as %s to %s would", least, more(n.AtMost))
 }
 
 // sparedSentence serves a sweep without a larger size. It is "" unless the gain has run on the smaller ones.
-func (r *Review) sparedSentence(g *gain, premise string) string {
+func (r *Review) sparedSentence(g *gain) string {
 	after := r.setupOf(g.after)
 	if after == nil || len(r.sizesOf(after)) == 1 {
 		return ""
 	}
+
 	need, _ := r.needOf(r.sizesOf(after), behind(&g.before.Candidate, bothDelays...))
-	return text.Sentence(fmt.Sprintf("%s needs %s for the delays of %s%s", g.name, need, r.sizeAxes().phrase(g.before), premise))
+	size := r.sizeAxes().phrase(g.before)
+	if g.rival == "" {
+		return fmt.Sprintf("With the recommended changes, it takes %s to keep the delays of %s.", need, size)
+	}
+	return text.Sentence(fmt.Sprintf("%s needs %s for the delays that %s has on %s", g.name, need, g.rival, size))
 }
 
 // finerSizes returns the nodes of a sweep that adds today's size, or narrows a wide or open worth, or nil. They include the
