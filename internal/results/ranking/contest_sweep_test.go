@@ -2,10 +2,10 @@ package ranking
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 func TestWithoutABestRowTheHeadlineNamesTodaysLeaderOrTheMostFrequent(t *testing.T) {
@@ -66,21 +66,19 @@ func TestWithoutABestRowTodaysWinsATie(t *testing.T) {
 	}
 }
 
-func TestTodaysFiguresAreNotTakenForThoseOfTheException(t *testing.T) {
-	contest := contestAlong(200, 50, 20, 50).InSweep(SweepTerms{BeginsAtToday: true})
-	contest.points[0].Name = ""
-	if got := contest.Headline().Words("", nil).Sentences[2].Text; !strings.HasPrefix(got, "In today's setting") {
-		t.Errorf("the sentence after the exception is %q", got)
+func TestAFavouriteKeepsItsExceptionAsAReservation(t *testing.T) {
+	words := contestAlong(200, 50, 20, 50).InSweep(SweepTerms{BeginsAtToday: true}).Headline().Words("", nil)
+	roles := lists.Map(words.Sentences, func(s answer.Sentence) answer.Role { return s.Role })
+	if want := []answer.Role{answer.Decision, answer.Figures, answer.Reservation}; !slices.Equal(roles, want) || words.Record == "" {
+		t.Errorf("roles = %v and record = %q, want %v and a record", roles, words.Record, want)
 	}
 }
 
-func TestATieOnSeveralAxesSpeaksOfNoChoice(t *testing.T) {
-	points := lists.Map(contestAlong(101, 101, 101, 101).points, func(p *judgedPoint) Point { return p.Point })
-	for i := range points {
-		points[i].Place = []int{i / 2, i % 2}
-	}
-	w := &headlineWriter{Headline: NewContest(points, NoRow).Headline()}
-	if got, want := w.coverage(), "they are level in all 4 settings"; got != want {
-		t.Errorf("coverage = %q, want %q", got, want)
+func TestOnlyAResultThatHoldsAtEveryPointIsSaidToHold(t *testing.T) {
+	for lastDelay, holds := range map[float64]bool{101: true, 20: false} {
+		w := &headlineWriter{Headline: contestAlong(900, 900, 900, lastDelay).Headline()}
+		if (w.coverage() != "") != holds || (w.record() == "") != holds {
+			t.Errorf("with a last delay of %g: coverage = %q and record = %q", lastDelay, w.coverage(), w.record())
+		}
 	}
 }

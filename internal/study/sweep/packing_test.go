@@ -62,7 +62,7 @@ func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 		"policy=gang,slurm":  false,
 	} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, fields), axis)
-		needless := s.Review(s.cells()).needless()
+		needless := s.Review(s.cells()).brief(answer.Text).Needless
 		if got := slices.Contains(needless.Findings, notice.MayPack); got != want {
 			t.Errorf("%s: the doubt is needless: %v, want %v", axis, got, want)
 		}

@@ -38,7 +38,7 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 func (r *Review) networkSentences(d *Dimension, line []*Setup, role answer.Role) []answer.Sentence {
 	return slices.Concat(
 		role.Of(text.Sentence(r.under(line[0])+d.networkClause(line))),
-		answer.Figures.Of(d.networkLoss(line)),
+		answer.Figures.Of(r.networkLoss(d, line)),
 		answer.Reservation.Of(r.networkException(d, line)),
 	)
 }
@@ -141,7 +141,7 @@ func (d *Dimension) networkClause(line []*Setup) string {
 }
 
 // networkLoss is the sentence on the first network that is not enough. It is "" if all are, or none.
-func (d *Dimension) networkLoss(line []*Setup) string {
+func (r *Review) networkLoss(d *Dimension, line []*Setup) string {
 	good, worse := d.divideNetworks(line)
 	if len(good) == 0 || len(worse) == 0 {
 		return ""
@@ -149,7 +149,7 @@ func (d *Dimension) networkLoss(line []*Setup) string {
 
 	best, next := good[0], worse[0]
 	if next.Fault != "" {
-		return fmt.Sprintf("With %s, %s.", d.Phrase(next), next.FaultClause())
+		return text.Sentence(r.under(next) + fmt.Sprintf("%s with %s", next.FaultClause(), d.Phrase(next)))
 	}
 
 	m := WorkDelay
@@ -157,5 +157,5 @@ func (d *Dimension) networkLoss(line []*Setup) string {
 		m = jobDelay
 	}
 	change := answer.Change{Before: answer.Time(m.Mean(best)), After: answer.Time(m.Mean(next))}
-	return fmt.Sprintf("With %s, the %s %s.", d.Phrase(next), m.Title, change)
+	return text.Sentence(r.under(next) + fmt.Sprintf("the %s %s with %s", m.Title, change, d.Phrase(next)))
 }
