@@ -13,7 +13,7 @@ func TestPagesOfTheSixthReleaseKeepAnswersAndWarnings(t *testing.T) {
 	inSixthRelease(t)
 	expectOnPages(t, map[string][]string{
 		"runs/steps":    {"+ packing", "1.5h", "2.5h", "poor match", `id="timeline"`},
-		"sweep":         {"+ packing", "at most 2 nodes", "poor match"},
+		"sweep":         {"+ packing", "2 more nodes", "poor match"},
 		"checked":       {"good match", "1.24", "mostly chance"},
 		"advice":        {"borrowing", "chance"},
 		"size":          {"from 5 to 41", "queue llm"},

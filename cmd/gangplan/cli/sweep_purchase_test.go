@@ -79,8 +79,8 @@ func TestTodaysSchedulerHasCellsAfterTheReleasedOnes(t *testing.T) {
 func TestASweepOfSizesWithoutChangesNamesACommandThatTriesThem(t *testing.T) {
 	writeDays(t, true)
 	for _, c := range []struct{ flags, want string }{
-		{"log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --vary demand=1,1.1", "Next: gangplan plan log.csv --nodes 4x8 --policy gang"},
-		{"-f out/study.yaml", "Next: gangplan run -f out/cells/"},
+		{"log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --vary demand=1,1.1", ": gangplan plan log.csv --nodes 4x8 --policy gang"},
+		{"-f out/study.yaml", ": gangplan run -f out/cells/"},
 	} {
 		if brief := oneLineBrief(t, "sweep "+c.flags+" --plots=false --out out"); !strings.Contains(brief, c.want) {
 			t.Errorf("%s: the brief lacks %q:\n%s", c.flags, c.want, brief)

@@ -63,8 +63,8 @@ func TestTheMarkOfAPolicyAdvisesNoNetwork(t *testing.T) {
 	policies := axisOn("policy", "gang", "per-pod")
 
 	for want, other := range map[string]Axis{
-		"advised":                            axisOn("waitForPodsReady.timeout", "5m", "30m"),
-		"advised, at the headline's setting": axisOn(uplinks, "2", "4"),
+		"advised":                             axisOn("waitForPodsReady.timeout", "5m", "30m"),
+		"advised, and quoted in the headline": axisOn(uplinks, "2", "4"),
 	} {
 		r := reviewOf(madeUpSweep([]Axis{policies, other}, gangWins))
 		if got := r.choiceMark(r.Setups).meaning; got != want {

@@ -6,6 +6,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report"
 )
 
 // batch has fixed jobs of which each fills two hosts.
@@ -60,9 +63,9 @@ func TestFinding(t *testing.T) {
 			[]string{"never finish with hosts=1 (up to 768.0 GPU-hours)"}, nil},
 		"load": {"matrix: {scale.load: [1, 2]}", []string{"change with load, so no value of it is a winner"}, []string{"wins", "lowest"}},
 		"equal seeds": {"matrix: {seed: 1..3, policy: [gang, backfill]}",
-			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue, which is level with"}, []string{"median"}},
+			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue."}, []string{"median"}},
 		"policies by size": {"matrix: {cluster.synthetic.hosts: [2, 4], policy: [gang, backfill]}\nmetrics: [wait.p95_seconds]",
-			[]string{"Keep Kueue, which is level with", "Under Kueue, on 4 nodes"}, nil},
+			[]string{"Keep Kueue.", "Under Kueue, on 4 nodes"}, nil},
 		"cut off": {"  until: 12h\n" + bySize + "metrics: [wait.max_seconds]",
 			[]string{"2 at least 9h", "is unknown, because until cuts jobs off"}, []string{"never"}},
 	} {
@@ -79,6 +82,17 @@ func TestFinding(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestOnlyASingleAxisHasASentenceWithItsValues(t *testing.T) {
+	m, _ := report.LookupMetric(metrics.WorkDelay)
+	axes := []Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "1", "2")}
+	for count, want := range map[int]int{1: 1, 2: 0} {
+		g := reviewOf(madeUpSweep(axes[:count], oneHour)).grid
+		if got := g.lineSentences(m, g.mainAxis()); len(got) != want {
+			t.Errorf("with %d axes: sentences = %q, want %d", count, got, want)
+		}
 	}
 }
 
@@ -107,5 +121,5 @@ func TestFindingInEveryFormat(t *testing.T) {
 func TestABriefHasTheNamedMetrics(t *testing.T) {
 	const metric = "metrics: [delay.work_seconds, wait.max_seconds]"
 	wantInBrief(t, written(t, sweepOfBatch(t, bySize+metric), "brief"), "2 (today) 100% 34,560 17h 17h 34h")
-	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "backfill 17h 5.5h", "Kueue (today) 34,560 17h 34h")
+	wantInBrief(t, written(t, sweepOfBatch(t, "matrix: {nodes: [2, 4], policy: [gang, backfill]}\n"+metric), "brief"), "Kueue 2 (today) 34,560 17h 34h", "4 69,120 5.5h 11h")
 }

@@ -154,7 +154,7 @@ func (r *Review) choiceMark(among []*Setup) mark {
 		meaning := strings.TrimSpace("best, or about as good " + r.withOtherSettings(first.chosen, first.axes...))
 		m = mark{meaning: meaning, setups: first.keepUp}
 	case hasConditions: // a reader would else take the size, demand or network of that cell to be advised too
-		m.meaning = "the advised choice, as the headline quotes it"
+		m.meaning = "advised, and quoted in the headline"
 	}
 	m.setups = lists.Filter(m.setups, func(s *Setup) bool { return !r.isPacked(s) || slices.Contains(among, s) })
 

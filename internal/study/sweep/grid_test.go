@@ -44,6 +44,20 @@ func TestOnlySeveralAxesWithManyCellsGetAGrid(t *testing.T) {
 	}
 }
 
+func TestEachOfTwelveCellsHasARowEvenBesideTheRecommendedOnes(t *testing.T) {
+	for _, c := range []struct {
+		nodes             string
+		hasGrid, hasCells bool
+	}{{"nodes=2,3,4", false, true}, {"nodes=2..7", true, true}, {"nodes=2..8", true, false}} {
+		r := reviewOf(storedSweep(t, spreadPods, c.nodes, "scale.load=1,2"))
+		cells := len(lists.Filter(r.Setups, r.Policy().IsToday))
+		b := r.brief(answer.Text)
+		if (b.Grid != nil) != c.hasGrid || (len(b.Table.Rows) >= cells) != c.hasCells {
+			t.Errorf("%s: has a grid = %v, with %d rows for %d cells", c.nodes, b.Grid != nil, len(b.Table.Rows), cells)
+		}
+	}
+}
+
 func TestTheLayoutOfAGrid(t *testing.T) {
 	policies := axisOn("policy", "gang", "per-pod", "gang-topology")
 	for name, c := range map[string]struct {

@@ -30,7 +30,7 @@ func TestACellIsNamedByItsDifferencesFromToday(t *testing.T) {
 		"14 1.5 48 32 false": "14 nodes, 1.5× demand",
 		"12 1 80 48 false":   "quotas llm=80, vision=48",
 		"12 1 80 32 false":   "a quota of 80 GPUs for llm",
-		"12 1 48 32 true":    "packing on",
+		"12 1 48 32 true":    "packing",
 	} {
 		if got := setupsWith(r, values)[0].Name; got != want {
 			t.Errorf("%s is called %q, want %q", values, got, want)
@@ -43,7 +43,7 @@ func TestACellIsNamedByItsDifferencesFromToday(t *testing.T) {
 	}
 
 	s.Today = nil
-	if got, want := setupsWith(reviewOf(s), "12 1 48 32 true")[0].Name, "packing on, quotas llm=48, vision=32, 12 nodes, 1× demand"; got != want {
+	if got, want := setupsWith(reviewOf(s), "12 1 48 32 true")[0].Name, "packing, quotas llm=48, vision=32, 12 nodes, 1× demand"; got != want {
 		t.Errorf("without a today, the name is %q, want %q", got, want)
 	}
 }
@@ -82,6 +82,21 @@ func TestOnlyNeighboursOnAnOrderedAxisAreARange(t *testing.T) {
 	}
 }
 
+func TestASwitchIsAdvisedWithAVerbOfItsOwn(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("packing", "false", "true"), quotaAxis("llm", "48", "80")}, oneHour)
+	s.Today = &Today{At: []int{0, 0}}
+	r := reviewOf(s)
+	for values, want := range map[string]string{
+		"true 48":  "pack pods",
+		"true 80":  "pack pods and use a quota of 80 GPUs for llm",
+		"false 80": "use a quota of 80 GPUs for llm",
+	} {
+		if got := r.actionOf(setupsWith(r, values)[0], r.Dimensions); got != want {
+			t.Errorf("%s: action = %q, want %q", values, got, want)
+		}
+	}
+}
+
 func TestTheBestQuotasThatFitNameTheOtherSettingsOfTheirFigure(t *testing.T) {
 	s := madeUpSweep([]Axis{quotaAxis("llm", "48", "80"), axisOn("packing", "false", "true")}, func(v map[string]string) float64 {
 		return map[string]float64{"48 false": 9, "80 false": 7, "48 true": 3, "80 true": 1}[v["queues[llm].quota.gpu"]+" "+v["packing"]]
@@ -91,7 +106,7 @@ func TestTheBestQuotasThatFitNameTheOtherSettingsOfTheirFigure(t *testing.T) {
 		c.ExcessQuota = float64(32 * c.At[0])
 	}
 
-	if got := reviewOf(s).onQuotas; len(got) != 2 || !strings.Contains(got[1], "with packing on") {
+	if got := reviewOf(s).onQuotas; len(got) != 2 || !strings.Contains(got[1], "With packing") {
 		t.Errorf("the sentences %q give today's quotas the delay that packing gives", got)
 	}
 }

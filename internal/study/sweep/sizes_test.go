@@ -20,11 +20,11 @@ matrix:
   nodes: `
 
 func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
-	for nodes, want := range map[string]string{
-		"[2, 3, 4]": "Against Kueue, Kueue with topology is worth over 1 node. Packing alone may do as much.",
-		"3..5":      "is worth 2 nodes.",
-		"[7, 4, 3]": "is worth 2 to 4 nodes.",
-		"[3, 5]":    "is worth at most 2 nodes.",
+	for nodes, want := range map[string]Need{
+		"[2, 3, 4]": {MoreThan: 1},
+		"3..5":      {MoreThan: 1, AtMost: 2},
+		"[7, 4, 3]": {MoreThan: 1, AtMost: 4},
+		"[3, 5]":    {AtMost: 2},
 	} {
 		p, err := tryPlan(scattered+nodes, "v1.0.0")
 		if err != nil {
@@ -32,9 +32,9 @@ func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 		}
 		dir := t.TempDir()
 		run(t, p, Options{Dir: dir})
-		if got := strings.ReplaceAll(written(t, finish(t, p, dir), "brief"), "> ", ""); !strings.Contains(got, want) {
-			t.Errorf("%s: want %q in %s", nodes, want, got)
-		}
+		s := finish(t, p, dir)
+		wantWorth(t, s, want.MoreThan, want.AtMost)
+		wantInBrief(t, reviewOf(s).worthRemark(), "Packing alone")
 	}
 }
 
@@ -74,9 +74,10 @@ matrix: {%s}`, log, gang, axis), "v1.0.0")
 }
 
 func TestNodesThatMakeUpForGuessedStallsAreNoPurchase(t *testing.T) {
-	const want = "is worth over 8 nodes, if your jobs use the network as guessed."
-	if got := sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]"); !strings.Contains(got, want) {
-		t.Error(got)
+	const want = "This holds if your jobs use the network as guessed."
+	_, worth, _ := strings.Cut(sweepOfLog(t, "{gpusPerPod: 1}", "nodes: [8, 16]"), "8 more nodes would.")
+	if !strings.Contains(worth, want) {
+		t.Errorf("after the worth comes %q, want its premise", worth)
 	}
 }
 

@@ -98,7 +98,7 @@ func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := strings.Join(f.Sentences, " ")
-	if !strings.Contains(got, "recommendation is worth") || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
+	if !strings.Contains(got, f.Review.worthRemark()) || f.Review.gain() == nil || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
 		t.Error(got)
 	}
 }
@@ -129,7 +129,11 @@ func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
 	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, both, "nodes=2,4"), "pack pods and admit whole gangs.", "The recommendation is worth at most 2 nodes.")
+	s := storedSweep(t, both, "nodes=2,4")
+	wantWorth(t, s, 0, 2)
+	if changes := reviewOf(s).recommendation().Changes; len(changes) != 2 {
+		t.Errorf("changes = %v, want packing and gang admission", changes)
+	}
 }
 
 // The last job of the log would, repeated, hold one of the two nodes from the start.
@@ -206,7 +210,9 @@ func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, count: 4, submitEvery: 1h, gpus: 8, duration: 2h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "scale.load=1,2"), "With twice the load, the p95 wait goes from 0s to 60m")
+	if !reviewOf(storedSweep(t, site, "scale.load=1,2")).effectLeads() {
+		t.Error("the effect of the load does not lead")
+	}
 }
 
 // As in TestEachSizeHasTheWaitThatTheLogLeaves, but nobody has named the scheduler.
@@ -242,7 +248,9 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "on 2 nodes, the work delay of 2.1d would be 5.2h")
 
 	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
-	wantInBrief(t, briefOfSteps(t, busier, "nodes=1,2"), "Add GPUs or cut the demand", "the largest size here has 16.")
+	if o := reviewOf(storedSweep(t, busier, "nodes=1,2")).brief(answer.Text).Overload; o == nil || !o.IsOfLargestSize || o.GPUs != 16 {
+		t.Errorf("overload = %+v, want that of the largest size, with 16 GPUs", o)
+	}
 	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "delays keep growing")
 }
 
@@ -290,9 +298,9 @@ func TestASweepWithoutStepsQualifiesItsRecommendation(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill],
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {trace: log.csv, start: empty}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Let the queues borrow.", "With the changes, jobs of queue b finish", "This log is too short")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Let the queues borrow.", "jobs of queue b", "This log is too short")
 }
 
 func TestASweepSaysIfItsRecommendationHasMoreReplays(t *testing.T) {
-	wantInBrief(t, briefOfSteps(t, spreadPods, "nodes=2,3"), "The recommendation has means of 5 replays")
+	wantInBrief(t, briefOfSteps(t, spreadPods, "nodes=2,3"), "means of 5 replays")
 }

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -139,4 +140,15 @@ func TestOneRowIsTodaysIfTheSchedulerIsAssumed(t *testing.T) {
 		t.Errorf("%d rows are today's, want that of backfill alone", len(rows))
 	}
 	wantInBrief(t, strings.Join(r.Assumed(), "; "), "today's scheduler is backfill")
+}
+
+func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {
+	for matched, isTodays := range map[string]bool{"backfill": true, "Kueue": false} {
+		s := madeUpSweep([]Axis{axisOn("policy", "gang", "backfill"), axisOn("nodes", "8", "12")}, oneHour)
+		s.Today = &Today{Policy: "backfill", Source: scenario.Assumed, At: []int{-1, 0}, Check: &metrics.LogCheck{Match: "good", Scheduler: matched}}
+		r := reviewOf(s)
+		if hasRow, clauses := slices.ContainsFunc(r.Setups, r.isTodaysRow), r.assumedScheduler(); hasRow != isTodays || (clauses != nil) != isTodays {
+			t.Errorf("with a match under %s: a row is today's = %v, and assumed = %q", matched, hasRow, clauses)
+		}
+	}
 }

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -119,24 +120,28 @@ func atEachPoint(axes []Axis, v Verdict, value string, hours func(map[string]str
 }
 
 func TestASlowerNetworkNeverWins(t *testing.T) {
-	for want, hours := range map[string]map[string]float64{
-		"4:1 uplinks do as well as 2:1, but with 8:1 the work delay is 5.0h instead of 2.0h.": {"2": 2, "4": 1, "8": 5},
-		"Work finishes 2.0h late with 2:1 uplinks, against 5.0h with 4:1.":                    {"2": 2, "4": 5, "8": 2},
-	} {
+	for want, hours := range map[string]map[string]float64{"4": {"2": 2, "4": 1, "8": 5}, "2": {"2": 2, "4": 5, "8": 2}} {
 		s := madeUpSweep([]Axis{axisOn(uplinks, "8", "4", "2")}, func(v map[string]string) float64 { return hours[v["oversubscription"]] })
-		wantInBrief(t, verdictsOf(s)[0].Sentence, want)
+		if got := verdictsOf(s)[0].Chosen; got != want {
+			t.Errorf("with the delays %v: chosen = %q, want %q", hours, got, want)
+		}
 	}
 }
 
+// reservationsOnUplinks joins those of the verdict on that axis.
+func reservationsOnUplinks(s *Sweep) string {
+	sentences := reviewOf(s).statements["oversubscription"].Sentences
+	return strings.Join(answer.Texts(answer.Only(sentences, answer.Reservation)), " ")
+}
+
 func TestANetworkThatIsEnoughAtOneSizeOnlySaysSo(t *testing.T) {
-	for want, onLarger := range map[string]float64{
-		"8:1 uplinks do as well as 2:1.":                                   1,
-		"8:1 uplinks do as well as 2:1 (but with 16 nodes, you need 2:1).": 5,
-	} {
+	for onLarger, want := range map[float64]bool{1: false, 5: true} {
 		hours := map[string]float64{"8 2": 16, "8 8": 16, "16 2": 1, "16 8": onLarger}
 		axes := []Axis{axisOn("nodes", "8", "16"), axisOn(uplinks, "2", "8")}
 		s := madeUpSweep(axes, func(v map[string]string) float64 { return hours[v["nodes"]+" "+v["oversubscription"]] })
-		wantInBrief(t, verdictsOf(s)[0].Sentence, want)
+		if got := reservationsOnUplinks(s); strings.Contains(got, "16 nodes") != want {
+			t.Errorf("with a delay of %gh on 16 nodes: reservations = %q", onLarger, got)
+		}
 	}
 }
 
@@ -191,5 +196,5 @@ func TestANetworkThatIsEnoughWithOneSettingOnlySaysSo(t *testing.T) {
 	hours := map[string]float64{"true 2": 1, "true 8": 1, "false 2": 3, "false 8": 9}
 	axes := []Axis{axisOn("packing", "true", "false"), axisOn(uplinks, "2", "8")}
 	s := madeUpSweep(axes, func(v map[string]string) float64 { return hours[v["packing"]+" "+v["oversubscription"]] })
-	wantInBrief(t, verdictsOf(s)[1].Sentence, "8:1 uplinks do as well as 2:1 (but with packing off, you need 2:1).")
+	wantInBrief(t, reservationsOnUplinks(s), "no packing", "2:1 uplinks")
 }

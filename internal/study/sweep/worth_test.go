@@ -5,7 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func wantInBrief(t *testing.T, brief string, texts ...string) {
@@ -18,17 +20,29 @@ func wantInBrief(t *testing.T, brief string, texts ...string) {
 	}
 }
 
+// wantWorth checks the bounds on the added nodes that match both delays of the gain of a sweep.
+func wantWorth(t *testing.T, s *Sweep, moreThan, atMost int) {
+	t.Helper()
+	r := reviewOf(s)
+	g := r.gain()
+	if g == nil || r.worthRemark() == "" {
+		t.Fatal("the sweep has no gain, or does not say so")
+	}
+	if got := r.worth(g, bothDelays...); got.MoreThan != moreThan || got.AtMost != atMost {
+		t.Errorf("worth = %#v, want more than %d and at most %d", got, moreThan, atMost)
+	}
+}
+
 // With packing, the small pods share one node, so two nodes start every job at once.
 func TestWithoutALargerSizeTheAnswerLooksDown(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "The recommendation needs at most 2 nodes for the delays of 4 nodes.")
-	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"),
-		"Against kube-scheduler, backfill needs at most 2 nodes for the delays of 4 nodes. Packing alone may do as much.")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4"), "it takes at most 2 nodes")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,4", "policy=per-pod,backfill", "steps=false"), "needs at most 2 nodes", "Packing alone")
 }
 
 func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
 	onFour := strings.Replace(spreadPods, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "If the cluster stays as it is, pack pods.", "3 nodes in the sentences")
+	wantInBrief(t, briefOfSteps(t, onFour, "nodes=2,3,8"), "If the cluster stays as it is, pack pods.", "3 nodes, unless")
 }
 
 // Queue a has one node of quota, and twice the work for it. Two more nodes add no quota.
@@ -36,7 +50,7 @@ const idleQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {syn
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 10h}]}}`
 
 func TestBorrowingHasAWorth(t *testing.T) {
-	wantInBrief(t, briefOfSteps(t, idleQuota, "nodes=2,4"), "under Kueue.", "recommendation is worth over 2 nodes.")
+	wantWorth(t, storedSweep(t, idleQuota, "nodes=2,4"), 2, 0)
 }
 
 func TestAMarkedSizeSaysWhetherItHasTheChange(t *testing.T) {
@@ -49,7 +63,9 @@ func TestAMarkedSizeSaysWhetherItHasTheChange(t *testing.T) {
 
 func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	growing := strings.Replace(idleQuota, "steps: true", "steps: true, scale: {quotas: proportional}", 1)
-	wantInBrief(t, briefOfSteps(t, growing, "nodes=2,4"), "is worth at most 2 nodes.", "the quotas grow with the nodes")
+	s := storedSweep(t, growing, "nodes=2,4")
+	wantWorth(t, s, 0, 2)
+	wantInBrief(t, written(t, s, "brief"), "the quotas grow with the nodes")
 }
 
 // The small jobs could use the free node, but a strict queue keeps them behind the large one.
@@ -57,7 +73,9 @@ func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
 	const strict = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: q, quota: {gpu: 16}, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, strict, "nodes=2,3"), "let jobs pass one that cannot start.", "is worth at most 1 node.")
+	s := storedSweep(t, strict, "nodes=2,3")
+	wantWorth(t, s, 0, 1)
+	wantInBrief(t, reviewOf(s).recommendationWords().String(), "jobs pass one that cannot start.")
 	wantInBrief(t, briefOfSteps(t, strict, "waitForPodsReady.timeout=5m,10m,15m"),
 		"jobs pass one that cannot start.")
 }
@@ -67,7 +85,13 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 56}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 7, submit: 30h, gpus: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "is worth 5 to 48 nodes by the job delay, and at most 4 nodes by the work delay")
+	s := storedSweep(t, queues, "nodes=8,12,56")
+	wantWorth(t, s, 4, 48)
+
+	r := reviewOf(s)
+	if work := r.worth(r.gain(), metrics.WorkDelay); work.AtMost != 4 || len(r.worthSentences(r.gain())) != 2 {
+		t.Errorf("by the work delay the worth is %#v, want at most 4 nodes in a sentence of its own", work)
+	}
 }
 
 // The small jobs, which borrowing helps, have next to none of the work.
@@ -75,7 +99,7 @@ func TestAGainInTheJobDelayAloneIsWorthNoNodeByTheWorkDelay(t *testing.T) {
 	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 63}}, {name: b, quota: {gpu: 1}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 30, submit: 30h, gpus: 1, duration: 10m}]}}`
-	wantInBrief(t, briefOfSteps(t, queues, "nodes=8,12,56"), "by the job delay, and none by the work delay")
+	wantInBrief(t, reviewOf(storedSweep(t, queues, "nodes=8,12,56")).worthRemark(), "work delay does not fall")
 }
 
 func TestASweepBeginsAtToday(t *testing.T) {
@@ -97,10 +121,10 @@ func TestASweepBeginsAtToday(t *testing.T) {
 func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
 	const held = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, workload: {jobs: [
   {id: long, gpus: 8, duration: 3d}, {id: gang, submit: 1m, gpus: 16, duration: 1h}, {id: j, submit: 1h, submitEvery: 2h, count: 20, gpus: 8, duration: 1h}]}}`
-	brief := briefOfSteps(t, held, "nodes=2,3")
-	wantInBrief(t, brief, "admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")
-	if strings.Contains(brief, "worth") {
-		t.Error(brief)
+	s := storedSweep(t, held, "nodes=2,3")
+	wantInBrief(t, written(t, s, "brief"), "admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")
+	if g := reviewOf(s).gain(); g != nil {
+		t.Errorf("gain = %+v, want none", g)
 	}
 }
 
@@ -118,7 +142,19 @@ func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
 }
 
 func TestTheRecommendationIsWorthNodes(t *testing.T) {
-	for axis, want := range map[string]string{"nodes=2,4,5": "3 nodes.", "nodes=2,3,6": "2 to 4 nodes.", "nodes=2,8": "at most 6 nodes.", "nodes=2,3": "over 1 node."} {
-		wantInBrief(t, briefOfSteps(t, spreadPods, axis), "ack pods.", "The recommendation is worth "+want)
+	for axis, want := range map[string]Need{
+		"nodes=2,4,5": {MoreThan: 2, AtMost: 3}, "nodes=2,3,6": {MoreThan: 1, AtMost: 4}, "nodes=2,8": {AtMost: 6}, "nodes=2,3": {MoreThan: 1},
+	} {
+		wantWorth(t, storedSweep(t, spreadPods, axis), want.MoreThan, want.AtMost)
 	}
+}
+
+func TestTheWordsOfAWorth(t *testing.T) {
+	var lines []string
+	for _, g := range []gain{{}, {name: "Kueue", rival: "kube-scheduler"}} {
+		for _, bounds := range [][2]int{{4, 0}, {0, 2}, {0, 1}, {2, 3}, {4, 6}, {4, 48}} {
+			lines = append(lines, g.shortens("delays", Need{MoreThan: bounds[0], AtMost: bounds[1], Unit: "node"}))
+		}
+	}
+	reporttest.Golden(t, "worth.golden", strings.Join(lines, "\n")+"\n")
 }
