@@ -143,9 +143,9 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return d.value(s) + " times the " + d.Title
 	case d.hasOwnWords():
 		return cmp.Or(d.inWordsOn(d.value(s), s.outageNodes()), "no "+d.Title)
-	case d.isSwitch() && d.value(s) == "true":
+	case d.Sets("packing") && d.value(s) == "true":
 		return d.Title
-	case d.isSwitch(), d.shortLabels != nil && d.Label(s) == "none":
+	case d.Sets("packing") && d.isSwitch(), d.shortLabels != nil && d.Label(s) == "none":
 		return "no " + d.Title
 	case d.shortLabels != nil:
 		return d.Title + " (" + d.Label(s) + ")"

@@ -46,8 +46,6 @@ func (r *Review) axes() []*Dimension {
 // HasGrid reports whether the answer shows its cells as a grid, and only a few of them in a table.
 func (r *Review) HasGrid() bool { return r.hasGrid }
 
-func (r *Review) needsGrid() bool { return len(r.axes()) > 1 && len(r.Shown()) > mostTableRows }
-
 // Focus returns the setup that the headline is about.
 func (r *Review) Focus() *Setup {
 	switch {
