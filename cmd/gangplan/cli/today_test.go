@@ -32,8 +32,8 @@ func TestHeadlinesOfLogs(t *testing.T) {
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "Work finishes 3.0h late instead of 7.1h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. Work finishes 1.4h late instead of 32h", "23m"},
-		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "recommendation is worth over 2 nodes", "at most"},
-		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "recommendation is worth 3 to 6 nodes", "at most"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8 --plots=false --out b", "further than 2 more nodes", "at most"},
+		{"sweep bursts.csv.gz --nodes 6x8 --vary nodes=6,8,12,13,14 --plots=false --out b", "as much as 3 to 6 more nodes", "at most"},
 	} {
 		args := strings.Fields(c.line + " -o brief")
 		args[1] = filepath.Join(logs, args[1])
@@ -353,9 +353,9 @@ func TestFollowingNextKeepsTheHeadline(t *testing.T) {
 	})
 }
 
-var worthOfAChange = regexp.MustCompile(`(\w+) is worth (?:(over|at most) (\d+)|(?:(\d+) to )?(\d+))`)
+var worthOfAChange = regexp.MustCompile(`shorten the (delays|job delay) (?:(further than|at most as much as) (\d+)|as much as (?:(\d+) (?:to|or) )?(\d+))`)
 
-// worthsIn returns the bounds in nodes of each change in a sweep's headline.
+// worthsIn returns the bounds in nodes of the recommended changes in a sweep's brief, by the delay that they match.
 func worthsIn(brief string) map[string][2]float64 {
 	worths := map[string][2]float64{}
 	for _, m := range worthOfAChange.FindAllStringSubmatch(headlineOf(brief), -1) {
@@ -364,9 +364,9 @@ func worthsIn(brief string) map[string][2]float64 {
 			return n
 		}
 		switch m[2] {
-		case "over":
+		case "further than":
 			worths[m[1]] = [2]float64{number(3), math.Inf(1)}
-		case "at most":
+		case "at most as much as":
 			worths[m[1]] = [2]float64{0, number(3)}
 		default:
 			worths[m[1]] = [2]float64{cmp.Or(number(4), number(5)), number(5)}
