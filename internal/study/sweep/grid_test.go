@@ -36,10 +36,24 @@ func TestOnlySeveralAxesWithManyCellsGetAGrid(t *testing.T) {
 		"seeds are none":     {[]Axis{axisOn("nodes", countTo(20)...), axisOn("seed", "1", "2")}, false},
 		"twelve cells":       {[]Axis{axisOn("nodes", countTo(6)...), axisOn("scale.demand", "1", "2")}, false},
 		"fourteen cells":     {[]Axis{axisOn("nodes", countTo(7)...), axisOn("scale.demand", "1", "2")}, true},
-		"rows that are wide": {[]Axis{axisOn("nodes", "1", "2"), axisOn("ties", "first", "a value so long that no figure has room beside it")}, true},
+		"rows that are wide": {[]Axis{axisOn("nodes", "1", "2"), axisOn("ties", "first", "a value so long that no figure has room beside it")}, false},
 	} {
 		if got := reviewOf(madeUpSweep(c.axes, oneHour)).HasGrid(); got != c.want {
 			t.Errorf("%s: has a grid = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestEachOfTwelveCellsHasARowEvenBesideTheRecommendedOnes(t *testing.T) {
+	for _, c := range []struct {
+		nodes             string
+		hasGrid, hasCells bool
+	}{{"nodes=2,3,4", false, true}, {"nodes=2..7", true, true}, {"nodes=2..8", true, false}} {
+		r := reviewOf(storedSweep(t, spreadPods, c.nodes, "scale.load=1,2"))
+		cells := len(lists.Filter(r.Setups, r.Policy().IsToday))
+		b := r.brief(answer.Text)
+		if (b.Grid != nil) != c.hasGrid || (len(b.Table.Rows) >= cells) != c.hasCells {
+			t.Errorf("%s: has a grid = %v, with %d rows for %d cells", c.nodes, b.Grid != nil, len(b.Table.Rows), cells)
 		}
 	}
 }
