@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -13,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/traces"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // This file lets trace convert export the jobs of a scenario.
@@ -57,8 +55,8 @@ func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string) (*traces.
 
 	t := &traces.Trace{Jobs: s.Config.Expanded().Jobs}
 	f.holes = s.LogCovers().Holes
-	if slices.ContainsFunc(t.Jobs, func(j workloads.Job) bool { return j.Carried }) {
-		t.Assumptions = []string{"the file also has the jobs that are running at the start"}
+	if s.Config.Warm {
+		t.Warnings = []string{"the scenario starts warm: to get its results, replay the file with --set workload.start=warm"}
 	}
 	return t, nil
 }
