@@ -69,8 +69,8 @@ func TestValidationPageHasTheBacktestsOfFourWeeks(t *testing.T) {
 	wantOn("docs/validation.md", "| all "+cellsOfPeriods(all))
 
 	mean := geometricMean(all)
-	const sentence = "On %d cuts of four weeks from those logs, the simulation is off by %.2f, and that assumption by %.2f."
-	wantOn("README.md", fmt.Sprintf(sentence, len(all), mean.Raw, mean.Naive))
+	const sentence = "it is off by a factor of %.2f, and repeating the earlier waits by %.2f."
+	wantOn("README.md", fmt.Sprintf(sentence, mean.Raw, mean.Naive))
 }
 
 const daysOfFourWeeks = 28

@@ -32,7 +32,7 @@ func pages(t *testing.T) map[string]string {
 }
 
 // TestDocs runs every command of a console block and compares its output. It understands
-// `# exits with N` and continuation lines, but no pipe, so that an example is a whole output. The commands
+// `# exits with N` and continuation lines, but no pipe. An example is a whole output, or its first lines and a line "…". The commands
 // of a page share a folder that has the repository's testdata and the files that the page says to save.
 // GANGPLAN_UPDATE=1 rewrites the blocks.
 func TestDocs(t *testing.T) {
@@ -138,15 +138,15 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	if args[0] != "gangplan" {
 		t.Fatalf("expected a gangplan command")
 	}
-	if filepath.Base(file) == "README.md" { // it shows what a terminal gets, on the log that the demo writes
-		gangplan(t, exitOK, "demo", "plan", "--out", "sample")
+	hasBrief := args[1] == "run" || args[1] == "sweep"
+	if filepath.Base(file) == "README.md" && hasBrief { // it shows what a terminal gets
 		args = append(args, "-o", briefFormat)
 	}
 	var out, errOut bytes.Buffer
 	if code := execute(context.Background(), args[1:], strings.NewReader(""), &out, &errOut); code != want {
 		t.Fatalf("exit code %d: %s", code, errOut.String())
 	}
-	got := strings.Trim(out.String(), "\n")
+	got := b.shownPart(strings.Trim(out.String(), "\n"))
 	switch {
 	case trimRight(got) == trimRight(strings.Trim(b.want, "\n")):
 	case os.Getenv("GANGPLAN_UPDATE") != "":
@@ -154,6 +154,19 @@ func (b consoleBlock) check(t *testing.T, file, folder string) {
 	default:
 		t.Errorf("prints\n%s\nbut the docs say\n%s", got, b.want)
 	}
+}
+
+// shownPart cuts an output after as many lines as the block has, if that ends with an ellipsis.
+func (b consoleBlock) shownPart(output string) string {
+	const ellipsis = "\n…"
+	want := strings.Trim(b.want, "\n")
+	if !strings.HasSuffix(want, ellipsis) {
+		return output
+	}
+
+	lines := strings.Split(output, "\n")
+	shown := min(len(lines), strings.Count(want, "\n"))
+	return strings.Join(lines[:shown], "\n") + ellipsis
 }
 
 // rewrite puts what the command prints into its block.

@@ -15,10 +15,14 @@ func TestCommandsToPaste(t *testing.T) {
 	all := pages(t)
 	checkout := scratchCheckout(t)
 
-	t.Run("the README needs only the binary", func(t *testing.T) {
-		t.Chdir(t.TempDir())
-		paste(t, all["../../../README.md"])
-		comparePicture(t, filepath.Join(checkout, "docs/policies.svg"), "policies.svg")
+	t.Run("the README, in a pipe", func(t *testing.T) {
+		t.Chdir(scratchCheckout(t))
+		readme := all["../../../README.md"]
+		for _, block := range consoleBlocks(readme) {
+			pasteCall(t, strings.TrimPrefix(block.command, "gangplan "))
+		}
+		paste(t, readme)
+		comparePicture(t, "docs/answer.svg", "answer.svg")
 	})
 	t.Run("the tutorial", func(t *testing.T) {
 		t.Chdir(checkout)
@@ -76,4 +80,10 @@ func pasteCall(t *testing.T, call string) {
 func TestTheExampleDumpHasAStuckGang(t *testing.T) {
 	t.Chdir(scratchCheckout(t))
 	expectCommand(t, "cluster inspect docs/examples/stuck", exitOK, "7 of 8 pods running")
+}
+
+func TestTheREADMEStaysShort(t *testing.T) {
+	if count := len(strings.Fields(pages(t)["../../../README.md"])); count > 1400 {
+		t.Errorf("the README has %d words, want at most 1,400", count)
+	}
 }
