@@ -27,12 +27,25 @@ var flagGroups = []struct{ title, flags string }{
 
 const theOutput = "The output"
 
-// groupFlags makes every command's help list its flags by flagGroups. Only the root's lists the limits, which all commands take.
+// groupFlags makes every command's help list its flags by flagGroups. The limits, which all commands take, have a topic of their own.
 func groupFlags(root *cobra.Command) {
 	usage := root.UsageTemplate()
 	flagsBegin := strings.Index(usage, "{{if .HasAvailableLocalFlags}}")
 	flagsEnd := strings.Index(usage, "{{if .HasHelpSubCommands}}")
 	root.SetUsageTemplate(usage[:flagsBegin] + "\n{{flagsHelp . | trimTrailingWhitespaces}}" + usage[flagsEnd:])
+}
+
+// newLimitsTopic returns the page of `gangplan help limits`. root must have its flags.
+func newLimitsTopic(root *cobra.Command) *cobra.Command {
+	flags := lists.Map(limitFlags(), root.PersistentFlags().Lookup)
+	section := flagSection("Limits on the size of inputs, which every command accepts", flags)
+	return &cobra.Command{Use: "limits", Short: "The limits on the size of inputs", Long: strings.TrimSpace(section)}
+}
+
+func limitFlags() []string {
+	names := lists.Map(limits.All(), func(l *limits.Limit) string { return l.Flag })
+	slices.Sort(names)
+	return names
 }
 
 func init() { cobra.AddTemplateFunc("flagsHelp", flagsHelp) }
@@ -59,11 +72,8 @@ func flagsHelp(cmd *cobra.Command) string {
 		help.WriteString(flagSection(group.title, take(names)))
 	}
 
-	limitNames := lists.Map(limits.All(), func(l *limits.Limit) string { return l.Flag })
-	slices.Sort(limitNames)
-	ofLimits := take(limitNames)
+	take(limitFlags())
 	help.WriteString(flagSection("Other flags", rest))
-	help.WriteString(flagSection("Limits on the size of inputs, which every command accepts", ofLimits))
 	return help.String()
 }
 

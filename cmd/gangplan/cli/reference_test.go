@@ -64,7 +64,7 @@ func TestCommandReference(t *testing.T) {
 func TestPolicyReference(t *testing.T) {
 	var b strings.Builder
 	b.WriteString("# Policies\n\n" + generatedNote + "\n" +
-		"A [scenario](scenario.md) selects policies and sets their parameters. `gangplan policies` prints\n" +
+		"A [scenario](scenario.md) selects policies and sets their parameters. `gangplan policies NAME` prints\n" +
 		"this list. To add your own, see [Write a policy](../guides/write-a-policy.md).\n\n")
 	var rows, titles []string
 	users, tables := map[string][]string{}, map[string]string{}

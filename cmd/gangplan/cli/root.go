@@ -12,12 +12,13 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/spf13/cobra"
 )
 
 // The exit codes of every command.
@@ -141,7 +142,7 @@ scheduling, and reports idle GPU-hours, all-reduce slowdowns and requeues.`,
 	addGroup(root, "Read a result", newExplain(), newDiff())
 	addGroup(root, "Study the network and node scoring", newFabric(), newFragmentation())
 	addGroup(root, "Check the model", newVerify())
-	root.AddCommand(newVersion())
+	root.AddCommand(newVersion(), newLimitsTopic(root))
 	return root
 }
 

@@ -180,6 +180,9 @@ func digest(ts *testscript.TestScript, _ bool, args []string) {
 func TestHelpOfEveryCommand(t *testing.T) {
 	var visit func(c *cobra.Command)
 	visit = func(c *cobra.Command) {
+		if c.IsAdditionalHelpTopicCommand() {
+			return
+		}
 		var out, errOut strings.Builder
 		path := strings.Fields(c.CommandPath())
 		code := execute(t.Context(), append(path[1:], "--help"), strings.NewReader(""), &out, &errOut)

@@ -33,6 +33,9 @@ func TestHelpListsEachFlagOnce(t *testing.T) {
 	var check func(*cobra.Command)
 	check = func(cmd *cobra.Command) {
 		help := flagsHelp(cmd)
+		if !cmd.HasParent() {
+			help += "\n" + newLimitsTopic(cmd).Long
+		}
 		cmd.LocalFlags().VisitAll(func(flag *pflag.Flag) {
 			entry := "\n      --" + flag.Name + " "
 			if flag.Shorthand != "" {

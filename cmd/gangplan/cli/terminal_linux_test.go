@@ -8,7 +8,10 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
 	"unsafe"
+
+	"github.com/gangplan/gangplan/policies"
 )
 
 // onTerminal runs a command whose standard output is a pseudo-terminal, and returns what that shows.
@@ -115,5 +118,16 @@ func TestOnlyATerminalThatAllowsItGetsStyles(t *testing.T) {
 				t.Errorf("the terminal shows %q, want %q", shown, piped)
 			}
 		})
+	}
+}
+
+func TestTheHelpAndThePoliciesFitAScreen(t *testing.T) {
+	if lines := strings.Count(mustPass(t, "--help"), "\n"); lines > 70 {
+		t.Errorf("the help has %d lines, want at most 70", lines)
+	}
+
+	list, _, _ := strings.Cut(strings.ReplaceAll(onTerminal(t, "policies"), "\r", ""), "\n\n")
+	if got, want := len(strings.Split(list, "\n")), len(policies.Names()); got != want {
+		t.Errorf("the list has %d lines, want one for each of %d policies:\n%s", got, want, list)
 	}
 }
