@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -21,9 +22,9 @@ func TestAnAdviceIsTriedWithTheOtherStart(t *testing.T) {
 		isInDoubt bool
 	}{
 		{"empty", 1, "", false},
-		{"empty", 1000, "If earlier weeks were as busy, the changes pay too", true},
+		{"empty", 1000, ranking.StartPremise(true), true},
 		{"warm", 1, "", false},
-		{"warm", 1000, "If the cluster started empty, the changes pay too", true},
+		{"warm", 1000, ranking.StartPremise(false), true},
 	} {
 		log := "submit_seconds,duration_seconds,gpus,queue\n"
 		for i := range 60 {

@@ -3,7 +3,7 @@ package advise
 import (
 	"os"
 	"path/filepath"
-	"strings"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -30,9 +30,11 @@ func TestKubeSchedulerIsNamedIfOnlyItHasTheRecordedWaits(t *testing.T) {
 		}
 
 		fit, err := FitKubeScheduler(t.Context(), s)
-		a := &Answer{fitting: fit}
-		if got := a.OfKubeScheduler(); err != nil || strings.Contains(got, "pack pods. Work finishes 0s late") != c.want {
-			t.Errorf("%+v: %q, %v", c, got, err)
+		if err != nil || (fit != nil) != c.want {
+			t.Fatalf("%+v: fit = %v, %v", c, fit, err)
+		}
+		if c.want && (!slices.Equal(fit.Decision().Changes, []string{"packing"}) || fit.Decision().After.WorkSeconds > 1) {
+			t.Errorf("%+v: recommendation = %+v, want packing that ends the delay", c, fit.Decision().Recommendation)
 		}
 	}
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -117,3 +118,6 @@ func (s Summary) parts() []Part {
 func (r Range) String() string {
 	return strings.Join(slices.Compact([]string{tableprint.Rounded(r.Low), tableprint.Rounded(r.High)}), " to ")
 }
+
+// Value returns the range as a sentence quotes it.
+func (r Range) Value() answer.Value { return answer.TimeRange(r.Low, r.High) }

@@ -122,16 +122,19 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	s := &steps{today: &scenario.Scenario{}, asIs: &sizing{result: &size.PolicyResult{}}}
 	s.withChanges = s.asIs
 
-	if got := s.action(p, nil); got != "pack pods, and buy 3 nodes" {
-		t.Error(got)
+	purchase := s.purchaseAction(p)
+	reservations := func(st statement) []answer.Sentence { return answer.Only(st.words().Sentences, answer.Reservation) }
+	if got := s.action(p, nil); !strings.Contains(got.action, purchase) || reservations(got) != nil {
+		t.Errorf("statement = %+v, want the purchase in the decision", got)
 	}
-	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods; only if the real waits then still miss the target, buy 3 nodes" {
-		t.Error(got)
+	conditional := s.action(p, notice.List{{Code: restsOnCorrection}})
+	if later := reservations(conditional); strings.Contains(conditional.action, purchase) || len(later) != 1 || !strings.Contains(later[0].Text, purchase) {
+		t.Errorf("statement = %+v, want the purchase in a reservation", conditional)
 	}
 
 	p.WithChanges = &Sizing{Curve: []Point{{Range: &audit.Range{Low: p.Bound + 1}}}}
-	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods, measure again, and expect to buy 3 nodes" {
-		t.Error(got)
+	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got.action != conditional.action || got.further[0] == conditional.further[0] {
+		t.Errorf("statement = %+v, want a purchase without that condition", got)
 	}
 }
 

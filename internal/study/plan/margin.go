@@ -39,7 +39,7 @@ func (s *steps) smallerPurchases(p *Plan) (sentences []string) {
 			class.Name, action, tableprint.Rounded(class.OthersP95)))
 	}
 	if first := p.FirstStage; first != nil {
-		sentences = append(sentences, fmt.Sprintf("You may buy %d as a first stage, and then measure again: %s.", first.Nodes-p.Nodes.Today, p.onOption(*first)))
+		sentences = append(sentences, fmt.Sprintf("You may buy %d as a first stage, and then measure again. %s", first.Nodes-p.Nodes.Today, p.onOption(*first)))
 	}
 	if s.missesNarrowly(p) {
 		sentences = append(sentences, "Today's wait only just misses the target, so measure another month before you buy.")

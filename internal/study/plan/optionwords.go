@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -16,6 +17,10 @@ import (
 // increase words the size of an option against today's.
 func (p *Plan) increase(o Option) string {
 	return fmt.Sprintf("%.0f%%", 100*float64(o.Nodes-p.Nodes.Today)/float64(p.Nodes.Today))
+}
+
+func (p *Plan) furtherNodes(o Option) string {
+	return text.CountOf(o.Nodes-p.Nodes.Today, "more node", "more nodes")
 }
 
 // Featured returns the option that the decision names, for the kinds Options and OutOfReach. That is the smallest which may meet the
@@ -156,12 +161,12 @@ func (p *Plan) recommends(nodes int) bool {
 }
 
 func (p *Plan) labelOf(o Option) string {
-	label := p.increase(o) + " more nodes"
+	label := p.furtherNodes(o)
 	switch {
 	case p.Purchase != nil && o.Nodes == p.Purchase.Nodes:
-		return label + ", " + size.NeededRow
+		return label + " (meets the target)"
 	case p.FirstStage != nil && o.Nodes == p.FirstStage.Nodes:
-		return label + ", first stage"
+		return label + " (first stage)"
 	}
 	return label
 }
@@ -172,12 +177,20 @@ const withoutCause = "without the cause"
 func (p *Plan) remedyLabel() string {
 	label := withoutCause
 	if nodes := p.AfterRemedy.Nodes; nodes > p.Nodes.Today {
-		label += ", +" + p.increase(Option{Nodes: nodes})
+		label += ", " + p.furtherNodes(Option{Nodes: nodes})
 	}
 	if p.AfterRemedy.WithChanges {
 		label += ", with " + p.ChangeName()
 	}
 	return label
+}
+
+// wait is waitText for a sentence.
+func (p *Point) wait() answer.Value {
+	if p.Range != nil {
+		return p.Range.Value()
+	}
+	return answer.Wait(p.Wait)
 }
 
 // waitText writes the range of the wait if there is one.

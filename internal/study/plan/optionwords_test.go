@@ -42,7 +42,7 @@ func TestTheHeadlineNamesTheSmallestOptionThatMayMeetTheTarget(t *testing.T) {
 func TestNoOptionIsNamedIfTheUnexplainedRestLeads(t *testing.T) {
 	p := optionsPlan(0.5, 0)
 	p.Check = &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 9000, ReplaySeconds: 900}
-	if got := p.optionsStatement(); got.action != size.NodesMayHelp || got.outcome != "" {
+	if got := p.optionsStatement(); got.action != size.NodesMayHelp || got.outcome != nil {
 		t.Errorf("statement = %+v, want %q alone", got, size.NodesMayHelp)
 	}
 	if rows := p.sizesTable().Rows; len(rows) != 1 {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/tier"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -125,29 +125,28 @@ func (s *steps) gainOf(offer *Preemption, found *sizing, p *Plan) string {
 	if offer.ToBuy > 0 {
 		purchase = purchaseOf(found, p) + found.raisedQuotas()
 	}
-	return fmt.Sprintf("Or %s, and buy %s: the %s would be %s.", change, purchase, metrics.Title(p.Metric), offer.Wait)
+	return fmt.Sprintf("Or %s, and buy %s. %s", change, purchase, estimate(p.Metric, answer.Value{}, offer.Wait.Value()))
 }
 
 // price words the discarded work, and the wait of the victims that then wait longest.
 func (offer *Preemption) price(victims tier.List) string {
-	costs := []string{text.Number(offer.Tiers.DiscardedGPUHours, 0) + " GPU-hours of work would be discarded"}
+	sentences := []string{fmt.Sprintf("In return, %s GPU-hours of work are discarded.", text.Number(offer.Tiers.DiscardedGPUHours, 0))}
 
 	waits := lists.Filter(lists.Map(victims, offer.Tiers.WaitOf), func(w *metrics.TierWait) bool { return w != nil })
 	if len(waits) > 0 {
 		seconds := func(w *metrics.TierWait) float64 { return file.Or(w.P95, math.Inf(1)) }
 		worst := slices.MaxFunc(waits, func(a, b *metrics.TierWait) int { return cmp.Compare(seconds(a), seconds(b)) })
-		wait := tableprint.RoundedWait(worst.P95)
-		if today := offer.TiersToday.WaitOf(worst.Tier); today != nil && tableprint.RoundedWait(today.P95) != wait {
-			wait += " instead of " + tableprint.RoundedWait(today.P95)
+		wait := answer.SizeFigure{Title: "simulated p95 wait of " + text.OneLine(worst.String()), After: answer.Wait(worst.P95)}
+		if today := offer.TiersToday.WaitOf(worst.Tier); today != nil {
+			wait.Before = answer.Wait(today.P95)
 		}
-		costs = append(costs, "the simulated p95 wait of "+text.OneLine(worst.String())+" would be "+wait)
+		sentences = append(sentences, answer.SizeOutcome{Figures: []answer.SizeFigure{wait}}.String())
 	}
 
-	sentence := "In return, " + strings.Join(costs, ", and ") + "."
 	if offer.LowerTiersFallBehind {
-		sentence += " The lower tiers would not keep up, so their waits would keep growing."
+		sentences = append(sentences, "The lower tiers would not keep up, so their waits would keep growing.")
 	}
-	return sentence
+	return strings.Join(sentences, " ")
 }
 
 // sentences is nil for nil.

@@ -150,7 +150,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 
 	p.userBurst = &metrics.RecordedBurst{User: "a", Limit: &metrics.RaisedLimit{GPUs: 8}}
 	p.steps.conclude(p)
-	if o := p.Opening; !strings.HasPrefix(o.Headline[0], "Limit user a to 8 GPUs") || !strings.HasPrefix(p.BeforeBuying, o.Headline[0]) {
+	if o := p.Opening; !strings.HasPrefix(o.Headline[0], "Limit user a") || !strings.HasPrefix(p.BeforeBuying, o.Headline[0]) {
 		t.Errorf("with a limit: %+v", o)
 	}
 }

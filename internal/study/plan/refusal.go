@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -40,7 +41,9 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 		curve := cmp.Or(s.withChanges, s.asIs).result.Curve
 		largest := pointOf(&curve[len(curve)-1], p.Metric)
 		r.Because = "no change and no size up to " + text.Count(largest.Nodes, "node") + " meets the target"
-		r.More = []string{fmt.Sprintf("On those nodes, the %s would be %s.", metrics.Title(p.Metric), largest.waitText())}
+		outcome := estimate(p.Metric, answer.Value{}, largest.wait())
+		outcome.Where = "on those nodes"
+		r.More = []string{outcome.String()}
 	}
 	return r
 }

@@ -30,6 +30,7 @@ type Waits struct {
 	mean, p90, p95 *float64
 	topTier        *metrics.TierWait // the highest; see missedTier
 	completion     completion        // of a run
+	meanP95        *float64          // over the replays of a search, which the run lacks
 	of             *report.Run       // nil for recorded waits
 }
 

@@ -15,20 +15,20 @@ import (
 
 // This file offers and states one limit on all jobs. A log cannot tell such a limit from a smaller cluster, so gangplan never infers it.
 
-// allJobs is the name by which --quotas states that limit.
-const allJobs = "all"
+// AllJobs is the name by which --quotas states that limit.
+const AllJobs = "all"
 
-// asOneGroup puts every job into the group allJobs.
-var asOneGroup = grouping{kind: "log", of: func(*workloads.Job) string { return allJobs },
+// asOneGroup puts every job into the group AllJobs.
+var asOneGroup = grouping{kind: "log", of: func(*workloads.Job) string { return AllJobs },
 	selector: func(string) file.JobSelector { return file.JobSelector{} }}
 
-// limitsAllJobs reports whether some quotas are only one for allJobs. A group of the log that has this name wins.
+// limitsAllJobs reports whether some quotas are only one for AllJobs. A group of the log that has this name wins.
 func limitsAllJobs(quotas []Quota, s *scenario.Scenario) bool {
-	return len(quotas) == 1 && quotas[0].Name == allJobs && s.TraceFormat != "" && !hasGroupNamedAll(s)
+	return len(quotas) == 1 && quotas[0].Name == AllJobs && s.TraceFormat != "" && !hasGroupNamedAll(s)
 }
 
 func hasGroupNamedAll(s *scenario.Scenario) bool {
-	hasName := func(g grouping) bool { return slices.Contains(g.namesIn(s), allJobs) }
+	hasName := func(g grouping) bool { return slices.Contains(g.namesIn(s), AllJobs) }
 	return slices.ContainsFunc(groupings, hasName) || hasName(byAccount) || hasName(byNamespace)
 }
 
@@ -43,7 +43,7 @@ func sharedLimitOf(s *scenario.Scenario, a *audit.Audit) string {
 	}
 
 	// The user knows the limit of a log's only queue by that queue's name.
-	name := allJobs
+	name := AllJobs
 	_, several := groupsOf(s)
 	if g, only, err := onlyGroupOf(s, nil); several == nil && err == nil && !g.leavesSome(s) {
 		name = only[0]

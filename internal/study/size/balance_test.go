@@ -1,11 +1,11 @@
 package size
 
 import (
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -32,7 +32,7 @@ func TestASearchThatWasCutShortClaimsNoMinimum(t *testing.T) {
 	}
 	_, f := findAnswer(t, q)
 
-	saysFound := func() bool { return strings.Contains(f.firstValueSentence(q, f.sufficient), "the fewest found") }
+	saysFound := func() bool { return f.firstValue(q, f.sufficient).Standing == answer.SmallestTested }
 	if saysFound() {
 		t.Error("a whole search says that it has only found its size")
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -321,7 +322,7 @@ offers: [{name: h200, gpus: 8, gpuModel: h200, nodeHour: 10}]`)
 	}
 
 	_, f := findAnswer(t, q)
-	if none := f.noValueSentences(q)[0]; !strings.Contains(none, "like today's") {
+	if none := f.noValueSentences(q, answer.Decision)[0].Text; !strings.Contains(none, "like today's") {
 		t.Errorf("sentence = %q, want it to speak only of today's nodes", none)
 	}
 }

@@ -57,7 +57,7 @@ func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
 	}
 
 	result.logCheck = missed.Check
-	if got := result.shortAnswer(met.question); got[0] != NodesMayHelp || !strings.HasPrefix(got[1], "If "+NoHiddenCause) {
+	if got, _ := result.shortAnswer(met.question); got.headline[0].Text != NodesMayHelp || !strings.Contains(got.headline[1].Text, NoHiddenCause) {
 		t.Errorf("a size beside leading unexplained waiting = %q, want a condition", got)
 	}
 }

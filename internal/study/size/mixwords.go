@@ -2,11 +2,13 @@ package size
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -34,20 +36,25 @@ func (m *Mix) Action(b *Bill) string {
 }
 
 // sentences returns the cheapest mix and its alternative. The conditions become notes.
-func (m *Mix) sentences() []string {
+func (m *Mix) sentences() []answer.Sentence {
 	switch {
 	case !m.Priced:
-		return []string{"How many nodes to own is unknown, because the owned nodes have no price. State one, as in prices: {nodeHour: {default: 12}}."}
+		return answer.NewStatement(nil, "how many nodes to own is unknown, because the owned nodes have no price",
+			"state one, as in prices: {nodeHour: {default: 12}}").Sentences
 	case m.Cheapest == nil:
-		return []string{"No number of owned nodes is shown to meet the target, with or without renting."}
+		return answer.Decision.Of("No number of owned nodes is shown to meet the target, with or without renting.")
 	}
-	action := m.Action(m.Cheapest)
+
+	sentences := answer.Decision.Of(text.Sentence(m.Action(m.Cheapest)))
 	if m.raisesQuotas {
-		action += ", raising the quotas in proportion"
+		sentences = append(sentences, answer.Reservation.Of(RaiseInProportion)...)
 	}
-	first := fmt.Sprintf("The least total cost is %s an hour: %s.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency), action)
-	return append([]string{first}, m.Alternative()...)
+	cost := fmt.Sprintf("That has the least total cost, %s an hour.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency))
+	return slices.Concat(sentences, answer.Figures.Of(cost), answer.Figures.Of(m.Alternative()...))
 }
+
+// RaiseInProportion follows a purchase whose nodes were simulated with larger quotas.
+const RaiseInProportion = "Raise the quotas in proportion to the nodes."
 
 // Alternative compares the cheapest mix with the best one that does, or does not, rent.
 func (m *Mix) Alternative() []string {

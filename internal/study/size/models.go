@@ -41,13 +41,12 @@ func (u ModelUse) Quoted(today answer.Models, check *metrics.LogCheck) ModelUse 
 	return u
 }
 
-// BusyClause ends a sentence on a size with the share of its GPU-hours that do useful work. That is the share of its
-// ResizedModel if it has one, and otherwise the given one of all GPUs.
-func (u ModelUse) BusyClause(ofAll float64) string {
+// Busy is the share that a headline quotes. That is the share of the ResizedModel if there is one, and otherwise the given one of all GPUs.
+func (u ModelUse) Busy(ofAll float64) answer.Busy {
 	if u.ResizedModel == "" {
-		return ", with the GPUs " + u.BusyText(ofAll) + " busy"
+		return answer.Busy{Share: u.BusyText(ofAll)}
 	}
-	return ", with the " + text.OneLine(u.ResizedModel) + " GPUs " + u.BusyCell(u.ResizedModel) + " busy"
+	return answer.Busy{Share: u.BusyCell(u.ResizedModel), Model: text.OneLine(u.ResizedModel)}
 }
 
 // BusyText writes the busy share of all GPUs, given that of the replay.

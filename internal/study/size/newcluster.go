@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
@@ -127,7 +128,7 @@ func (s *search) listShares(p *Purchase) error {
 }
 
 // wholeSentences lead with the headroom, since sizes for made-up jobs often fall short of real logs with the same mean demand.
-func (f *PolicyResult) wholeSentences(q *Question) []string {
+func (f *PolicyResult) wholeSentences(q *Question) conclusion {
 	p := f.Purchase
 	nodes := text.Count(p.Difference, "node")
 	if p.Cost != nil {
@@ -138,13 +139,13 @@ func (f *PolicyResult) wholeSentences(q *Question) []string {
 		need = fmt.Sprintf("You need at least %s, as real demand is less even than these jobs.", nodes)
 	}
 
-	sentences := []string{need, f.firstValueSentence(q, f.sufficient)}
+	c := decided(need, f.firstValue(q, f.sufficient).Sentences(answer.Figures)...)
 	if p.shares != nil {
 		quotas := lists.Map(p.shares, func(s RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
-		sentences = append(sentences, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Difference, "node")))
+		c.also = append(c.also, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Difference, "node")))
 	}
 	for _, l := range p.Lifetimes {
-		sentences = append(sentences, l.OfTarget(q.Growth))
+		c.also = append(c.also, l.OfTarget(q.Growth))
 	}
-	return sentences
+	return c
 }

@@ -192,8 +192,8 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 		return nil
 	}
 	if p.Basis != ByRecord && !p.point.suffices() {
-		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it: %s.",
-			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), f.figures(q, p.point)))
+		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it. %s",
+			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), f.outcome(q, p.point)))
 	}
 	if p.quotaCap != nil {
 		notes.Add(p.quotaCap.note())

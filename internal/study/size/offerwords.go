@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -54,15 +55,15 @@ func perHour(currency string) string { return cmp.Or(currency, "cost") + " an ho
 func ratioText(ratio float64) string { return strconv.FormatFloat(ratio, 'g', 3, 64) }
 
 // choiceSentences says what to buy, unless a mix or the number of nodes says all.
-func (f *PolicyResult) choiceSentences(q *Question) []string {
+func (f *PolicyResult) choiceSentences(q *Question) conclusion {
 	c, cheapest := f.Choice, f.Offers.Cheapest()
 	switch {
 	case f.Mix != nil && f.Mix.Priced:
-		return nil
+		return conclusion{}
 	case c == nil || c.Owned.Bought() == nil || cheapest != nil && cheapest.Point == c.point:
-		return f.Offers.Sentences(q.currency)
+		return f.Offers.sentences(q.currency)
 	case f.Offers == nil && len(q.kinds) == 1:
-		return nil
+		return conclusion{}
 	}
 
 	purchase := c.Owned.Purchase()
@@ -79,33 +80,31 @@ func (f *PolicyResult) choiceSentences(q *Question) []string {
 
 	hasBreakEven := slices.ContainsFunc(f.Offers, func(o Offer) bool { return o.BreakEven != nil })
 	if cheapest == nil && !c.Owned.HasOffer() && !hasBreakEven {
-		return append([]string{sentence}, f.Offers.Sentences(q.currency)...)
+		return conclusion{answer.Decision.Of(sentence), f.Offers.sentences(q.currency).texts()}
 	}
-	return []string{sentence}
+	return decided(sentence)
 }
 
-// Sentences returns what to buy. The Conditions become notes.
-func (offers Offers) Sentences(currency string) []string {
+// sentences returns what to buy. The Conditions become notes.
+func (offers Offers) sentences(currency string) conclusion {
 	if len(offers) == 0 {
-		return nil
+		return conclusion{}
 	}
 	if n := offers[0].Nodes; n != nil && *n == 0 {
-		return []string{"No offer has to be bought."}
+		return decided("No offer has to be bought.")
 	}
-	cheapest, undecided := offers.Cheapest(), offers.Undecided()
-	var first string
-	switch {
+
+	switch cheapest, undecided := offers.Cheapest(), offers.Undecided(); {
 	case cheapest == nil && !slices.ContainsFunc(offers, Offer.helps):
-		return append([]string{"No offer alone is shown to meet the target, however many of its nodes are bought."}, offers.tooSmall()...)
+		return decided("No offer alone is shown to meet the target, however many of its nodes are bought.", answer.Figures.Of(offers.tooSmall()...)...)
 	case cheapest == nil:
-		return []string{"The offers cannot be compared, because nobody has stated how fast their GPUs are against today's. " + offers[0].unstated}
+		return decided("The offers cannot be compared, because nobody has stated how fast their GPUs are against today's.", answer.Figures.Of(offers[0].unstated)...)
 	case len(undecided) > 0:
-		first = fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated. Buying %s meets the target for %s an hour.",
-			text.List(undecided.names()), cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency))
-	default:
-		first = offers.cheapestSentence(currency)
+		depends := fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated.", text.List(undecided.names()))
+		known := fmt.Sprintf("Buying %s meets the target for %s an hour.", cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency))
+		return decided(depends, answer.Figures.Of(known)...)
 	}
-	return []string{first}
+	return decided(offers.cheapestSentence(currency))
 }
 
 // tooSmall names the offers that lose to the shape of the jobs, which a log often does not fix.

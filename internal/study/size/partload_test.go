@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -36,7 +37,7 @@ func TestOneBurstOverloadsNoQueue(t *testing.T) {
 func TestOverloadIsNoErrorOfTheSimulation(t *testing.T) {
 	const more = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\nrecord: {waits: {p50: 1s}}"
 	a, f := sizeLog(t, 8, daily(2, "16,8,a")+daily(6, "4,8,b"), more, "p50<=1h")
-	if got := f.shortToday(a.question)[0]; !strings.HasSuffix(got, "But more work arrives than the quota of a can do.") {
+	if got := answer.Only(f.shortToday(a.question, answer.Figures), answer.Reservation); len(got) != 1 || !strings.Contains(got[0].Text, "the quota of a") {
 		t.Error(got)
 	}
 }

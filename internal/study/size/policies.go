@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
@@ -56,17 +57,23 @@ func (a *Answer) refusal() *Refusal {
 func (f *PolicyResult) hasSize() bool { return f.needed() != unknown && f.needed() != noneInRange }
 
 // comparedAnswers is the conclusion for several policies, of which none leads.
-func (a *Answer) comparedAnswers() []string {
-	sentences := a.comparedToday()
+func (a *Answer) comparedAnswers() conclusion {
+	c := conclusion{headline: a.comparedToday()}
+	role := answer.Figures
+	if c.headline == nil {
+		role = answer.Decision
+	}
 	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.hasSize() }) {
-		return append(sentences, fmt.Sprintf("No %s is shown to meet the target under any policy.", a.question.valueNoun()))
+		c.headline = append(c.headline, role.Of(fmt.Sprintf("No %s is shown to meet the target under any policy.", a.question.valueNoun()))...)
+		return c
 	}
 
-	sentences = append(sentences, a.neededSentence(a.Policies))
+	c.headline = append(c.headline, role.Of(a.neededSentence(a.Policies))...)
 	if q := a.question; q.catalogue != nil && q.catalogue.offers != nil && !q.rents {
-		sentences = append(sentences, "These are more of today's nodes; --policy NAME compares the offers.")
+		c.also = []string{"These are more of today's nodes; --policy NAME compares the offers."}
 	}
-	return append(sentences, a.comparedGrowth()...)
+	c.also = append(c.also, a.comparedGrowth()...)
+	return c
 }
 
 // underOtherPolicies follows the decision of the leader. It is nil if none of them has a size.

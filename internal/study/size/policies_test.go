@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
 
@@ -60,7 +61,7 @@ func TestAGuessedUnitKeepsItsCodeInARefusal(t *testing.T) {
 func TestNoSmallerClusterLeadsForAnAssumedScheduler(t *testing.T) {
 	for policies, wantsFewestInHeadline := range map[string]bool{"[backfill]": true, "[backfill, gang]": false} {
 		a, f := sizeLog(t, 6, daily(2, "1,8,a"), "policies: "+policies, "p95<=1m")
-		if got := slices.Contains(a.Opening.Headline, f.firstValueSentence(a.question, f.sufficient)); got != wantsFewestInHeadline {
+		if got := slices.Contains(a.Opening.Headline, f.firstValue(a.question, f.sufficient).Sentences(answer.Figures)[0].Text); got != wantsFewestInHeadline {
 			t.Errorf("%s: headline = %q", policies, a.Opening.Headline)
 		}
 	}

@@ -106,18 +106,19 @@ func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0
 func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.CoveringQuotas != nil }
 
 // raiseSentences is the shortAnswer of a result that raisesFirst. The last sentence has the purchase without the raise.
-func (f *PolicyResult) raiseSentences(q *Question) []string {
+func (f *PolicyResult) raiseSentences(q *Question) conclusion {
 	p := f.Choice.point
 	decision := text.Sentence(f.gap.Action() + ", and buy no nodes")
 	if more := p.Nodes() - f.Today.Nodes; more > 0 {
 		decision = text.Sentence(fmt.Sprintf("%s, and then add %s with quotas to match", f.gap.Action(), text.Count(more, "node")))
 	}
 
-	otherwise := "If the GPUs without a quota are kept for others, no size that was tried meets the target."
+	c := decided(decision, f.outcome(q, p).Sentences(answer.Figures)...)
+	c.also = []string{"If the GPUs without a quota are kept for others, no tested size meets the target."}
 	if f.sufficient != nil {
-		otherwise = fmt.Sprintf("If the GPUs without a quota are kept for others, the target takes %s.", text.Count(f.sufficient.Nodes(), "node"))
+		c.also[0] = fmt.Sprintf("If the GPUs without a quota are kept for others, the target takes %s.", text.Count(f.sufficient.Nodes(), "node"))
 	}
-	return []string{decision, fmt.Sprintf("On %s, %s.", text.Count(p.Nodes(), "node"), f.figures(q, p)), otherwise}
+	return c
 }
 
 // gapNotes says what the quotas leave unused, unless the choice raises them. For quotas that do not grow, see quotaCap.

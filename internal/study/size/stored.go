@@ -81,7 +81,8 @@ func (a *Answer) briefOfRelease() *answer.Brief {
 	findings := notice.List(a.Findings)
 	caveats := findings.Where(notice.Note.InHeadline).Sentences()
 	rest := lists.Filter(sentences[1:], func(sentence string) bool { return !slices.Contains(caveats, sentence) })
-	headline, also := divide(slices.Concat(sentences[:1], rest))
+	second := min(1, len(rest))
+	headline, also := slices.Concat(sentences[:1], rest[:second]), rest[second:]
 
 	return &answer.Brief{
 		IsRefusal: a.Doubts != nil,

@@ -84,10 +84,10 @@ func (s *search) readRecord() error {
 	if err != nil {
 		return err
 	}
-	s.logCheck = s.record.Check(logged)
 	if err := s.replayRecord(logged); err != nil {
 		return err
 	}
+	s.logCheck = s.record.Check(logged)
 
 	hasLoggedNodes := record.HasLoggedNodes(logged)
 	s.auditsToday = hasLoggedNodes && s.record.IsAudited()

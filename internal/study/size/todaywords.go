@@ -8,41 +8,39 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // This file has the sentences of a screen on today's nodes.
 
-// shortToday judges today's nodes by the record where that is theirs, and else by the simulation.
-func (f *PolicyResult) shortToday(q *Question) []string {
+// shortToday judges today's nodes by the record where that is theirs, and else by the simulation. The verdict has the role.
+func (f *PolicyResult) shortToday(q *Question, role answer.Role) []answer.Sentence {
 	t := f.Today
 	if t == nil {
 		return nil
 	}
 	if !f.hasOwnRecord(q) {
-		return together(append([]string{f.simulatedToday(q)}, t.missWithoutChanges(q)...))
+		return append(role.Of(f.simulatedToday(q)), t.missWithoutChanges(q)...)
 	}
 
-	sentences := []string{t.recordedSentence(q)}
+	objection := ""
 	switch {
 	case t.suffices() == *t.RecordedMet: // the sizes that follow are corrected, and agree with the record
 	case t.point.Overloaded:
-		sentences = append(sentences, "But more work arrives than "+cmp.Or(t.point.OverloadedPart(), "they")+" can do.")
+		objection = "But more work arrives than " + cmp.Or(t.point.OverloadedPart(), "they") + " can do."
 	case t.Met && !*t.RecordedMet:
-		sentences = append(sentences, "The simulation meets it, so its sizes are too small.")
+		objection = "The simulation meets it, so its sizes are too small."
 	case !t.Met && *t.RecordedMet:
-		sentences = append(sentences, "The simulation misses it, so its sizes are too large.")
+		objection = "The simulation misses it, so its sizes are too large."
 	}
-	return together(sentences)
+	return append(role.Of(t.recordedSentence(q)), answer.Reservation.Of(objection)...)
 }
-
-// together keeps a verdict and its objection from being divided between the headline and a later line.
-func together(sentences []string) []string { return []string{strings.Join(sentences, " ")} }
 
 func (t *Today) recordedSentence(q *Question) string {
 	title, value := t.recordedFigure(q)
-	return fmt.Sprintf("%s %s the target: the %s was %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), title, value)
+	return fmt.Sprintf("%s %s the target, as the %s was %s.", q.todaysSubject(t.Nodes), meetOrMiss(t.Nodes, *t.RecordedMet), title, value)
 }
 
 func (f *PolicyResult) simulatedToday(q *Question) string {
@@ -66,12 +64,12 @@ func (f *PolicyResult) simulatedToday(q *Question) string {
 }
 
 // missWithoutChanges has the record of a cluster that the scenario changes, if that misses a target.
-func (t *Today) missWithoutChanges(q *Question) []string {
+func (t *Today) missWithoutChanges(q *Question) []answer.Sentence {
 	if !t.missedInRecord() {
 		return nil
 	}
 	title, value := t.recordedFigure(q)
-	return []string{fmt.Sprintf("As recorded, without this scenario's changes, the %s was %s.", title, value)}
+	return answer.Reservation.Of(fmt.Sprintf("As recorded, without this scenario's changes, the %s was %s.", title, value))
 }
 
 // todaysSubject begins a sentence on today's nodes.
@@ -117,10 +115,10 @@ func (t *Today) recordedFigure(q *Question) (title, value string) {
 }
 
 // comparedToday is shortToday for several policies.
-func (a *Answer) comparedToday() []string {
+func (a *Answer) comparedToday() []answer.Sentence {
 	q := a.question
 	if recorded := lists.Find(a.Policies, func(f *PolicyResult) bool { return f.hasOwnRecord(q) }); recorded != nil {
-		return recorded.shortToday(q)
+		return recorded.shortToday(q, answer.Decision)
 	}
 	t := a.Policies[0].Today
 	if t == nil {
@@ -136,5 +134,5 @@ func (a *Answer) comparedToday() []string {
 	if 0 < len(met) && len(met) < len(a.Policies) {
 		verdict += " only under " + text.List(policiesOf(met))
 	}
-	return together(append([]string{verdict + "."}, t.missWithoutChanges(q)...))
+	return append(answer.Decision.Of(verdict+"."), t.missWithoutChanges(q)...)
 }

@@ -73,8 +73,8 @@ func TestALackOfGPUsGetsARunOnMoreNodes(t *testing.T) {
 	}
 	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
-	if got := ranking.Brief(d.Finding).Conclusion()[1]; !strings.HasPrefix(got, "With 1 more node, work finishes 0s late") {
-		t.Error(got)
+	if more := d.Runs[0].Step.MoreNodes; more == nil || more.Added != 1 || more.WorkDelaySeconds > 1 {
+		t.Errorf("more nodes = %+v, want one that ends the delay", more)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -51,7 +52,7 @@ func (r *Review) lengtheningSentence() string {
 	if changed.Fault != "" {
 		return "That spares no nodes, as some jobs would never finish."
 	}
-	return fmt.Sprintf("That spares no nodes, as the %s of %s would be %s.", m.Title, m.Text(r.Base), m.Text(changed))
+	return fmt.Sprintf("That spares no nodes, as the %s %s.", m.Title, answer.Change{Before: m.value(r.Base), After: m.value(changed)})
 }
 
 // IsNoAlternative reports whether a setup has recommended changes that the headline and its chart leave out.

@@ -72,18 +72,22 @@ func (r *Review) withNeedsInHeadline(replies []reply) []reply {
 
 	var other sizesForDemands
 	var needs []answer.Sentence
-	if len(later) > 0 && slices.Contains(r.sizedDemands, later[0].axis) && !answer.RestLeads(r.check()) {
+	for len(later) > 0 && slices.Contains(r.sizedDemands, later[0].axis) && !answer.RestLeads(r.check()) {
 		through := r.Chosen
 		if r.sizeNeedsChanges() {
 			through = r.changed(through)
 		} else { // otherwise the size has stated them
 			size.Premises = slices.Concat(size.Premises, later[0].Premises)
 		}
-		other = r.sizesForDemands(r.dimension(func(d *Dimension) bool { return d.Name == later[0].axis }), through)
+		sizes := r.sizesForDemands(r.dimension(func(d *Dimension) bool { return d.Name == later[0].axis }), through)
 		later = later[1:]
 
-		needs = answer.Reservation.Of(lists.Map(r.demandClauses(other), text.Sentence)...)
-		size.quoted = append(slices.Clip(size.quoted), other.enough)
+		// The title does not name today's demand, so no slide may show it without these.
+		needs = append(needs, answer.Reservation.Of(lists.Map(r.demandClauses(sizes), text.Sentence)...)...)
+		size.quoted = append(slices.Clip(size.quoted), sizes.enough)
+		if other.axis == nil {
+			other = sizes
+		}
 	}
 
 	size.Sentences = slices.Concat(size.Sentences, needs, answer.Figures.Of(r.withOtherScheduling(other)...))

@@ -115,14 +115,14 @@ func TestMoreNodesAreNoPartOfTheSharedWhatIf(t *testing.T) {
 	s := storedSweep(t, shortOfQuota, "nodes=2,4")
 	outcome := func() string {
 		r := s.Review(s.cells())
-		return r.outcome(r.Base, r.Setups[1])
+		return r.outcome(r.Base, r.Setups[1]).Where
 	}
-	if got := outcome(); !strings.HasPrefix(got, "with 2 more nodes") {
+	if got := outcome(); got != "with 2 more nodes" {
 		t.Errorf("outcome = %q, want the added nodes", got)
 	}
 
 	s.WhatIf = []string{"twice the demand"}
-	if got := outcome(); !strings.HasPrefix(got, "on 4 nodes") {
+	if got := outcome(); got != "on 4 nodes" {
 		t.Errorf("outcome = %q under a what-if, want the size", got)
 	}
 }

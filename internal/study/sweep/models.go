@@ -89,13 +89,13 @@ func (r *Review) busyOfResized() *Measure {
 	return &m
 }
 
-// busyClause quotes the resizedModel, unless the setup has none of its nodes left.
-func (r *Review) busyClause(s *Setup) string {
+// quotedBusy quotes the resizedModel, unless the setup has none of its nodes left.
+func (r *Review) quotedBusy(s *Setup) answer.Busy {
 	use := size.ModelUse{ModelLoads: s.ModelLoads(), Floor: s.floor()}
 	if m := r.busyOfResized(); m != nil && m.Values(s) != nil {
 		use.ResizedModel = r.resizedModel()
 	}
-	return use.Quoted(r.models(), r.check()).BusyClause(busy.Mean(s))
+	return use.Quoted(r.models(), r.check()).Busy(busy.Mean(s))
 }
 
 // kindVariedBy returns the name of the nodes whose number an axis sets, as in nodes.h100. It is "" for other axes, and unless

@@ -248,7 +248,7 @@ func (r *Review) onOtherSchedulers() []string {
 	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
 		s := r.setupOf(assumed)
 		if r.sizeAxes() != nil {
-			sentences = append(sentences, fmt.Sprintf("If you run %s, %s.", ranking.BatchScheduler, r.nameSize(s).clause))
+			sentences = append(sentences, r.nameSize(s).concerning("you run "+ranking.BatchScheduler))
 		}
 		for _, d := range r.WithRole(DemandRole) {
 			sentences = append(sentences, fmt.Sprintf("Under %s as it is, %s.", ranking.BatchScheduler, delaysClause(d, r.line(s, d), s)))

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -55,19 +56,22 @@ func (r *Review) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
 // middle returns the middle of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.
 func (m *Measure) middle(s *Setup) float64 { return stats.Mean(m.Values(s)) }
 
-// gainClause is "" if the usual clause on a size says all.
-func (r *Review) gainClause(today, named *Setup, sizes []*Setup) string {
+// nameByGain has no Setup if the usual sentence on a size says all.
+func (r *Review) nameByGain(today, named *Setup, sizes []*Setup) namedSize {
 	m, axes := r.sizeMeasure(), r.sizeAxes()
 	sparesNodes := named != sizes[len(sizes)-1] && ranking.ClearlyLonger(m.middle(today), m.middle(named))
 	added, count := axes.added(today, named)
+	o := r.figures(today, named)
 
+	decision := "most of the gain comes with " + axes.phrase(named)
 	switch {
 	case today == r.baseline && !sparesNodes:
-		return "on " + axes.phrase(named) + ", " + r.figures(today, named)
+		o.Where = "on " + axes.phrase(named)
+		return nameBy(named, true, o)
 	case !sparesNodes:
-		return ""
+		return namedSize{}
 	case r.MarksToday(today, axes...) && added != "":
-		return added + text.Plural(count, " gives", " give") + " most of the gain: " + r.figures(today, named)
+		decision = added + text.Plural(count, " gives", " give") + " most of the gain"
 	}
-	return "most of the gain comes with " + axes.phrase(named) + ": " + r.figures(today, named)
+	return namedSize{Setup: named, isEnough: true, clause: decision, further: o.Sentences(answer.Figures)}
 }

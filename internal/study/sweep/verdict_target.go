@@ -8,9 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
@@ -39,7 +37,7 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 	setup := after("with", lists.Map(r.changedOn(named, held), func(d *Dimension) string { return d.Phrase(named) }))
 
 	words := r.sizeWords(setup, decision, r.addsNodes(named))
-	words.Sentences = slices.Concat(words.Sentences, answer.Figures.Of(append(r.figuresWithChanges(advised), spared...)...), named.mostWork().Sentences())
+	words.Sentences = slices.Concat(words.Sentences, r.figuresWithChanges(advised), answer.Figures.Of(spared...), named.mostWork().Sentences())
 	words.Premises = slices.Concat(r.decision().Statement().Premises, words.Premises)
 	r.state(v, words)
 }
@@ -57,36 +55,25 @@ func (r *Review) purchaseWithChanges(named *Setup) string {
 		purchase = "buy " + added
 	}
 
+	// A single change may list some quotas, and several may have one name, such as Kueue with topology.
 	changes := r.recommendation().Action
-	if isList := strings.Contains(changes, " and "); isList {
+	if isList := len(r.recommendation().Changes) > 1 && strings.Contains(changes, " and "); isList {
 		return purchase + ", " + changes
 	}
 	return purchase + ", and " + changes
 }
 
 // figuresWithChanges gives the wait or delay of the first target against today's, and the cost.
-func (r *Review) figuresWithChanges(named *Setup) []string {
+func (r *Review) figuresWithChanges(named *Setup) []answer.Sentence {
 	m, today := r.sizeMeasure(), r.Chosen
-	title := metrics.Title(r.targets[0].Metric)
-	expected := m.spanText(named)
-	if low, high, isRange := strings.Cut(expected, " to "); isRange {
-		expected = fmt.Sprintf("between %s and %s", low, high)
-	}
+	o := m.outcome(named)
+	o.Basis = answer.Estimated
 
-	sentence := fmt.Sprintf("The %s should then be %s.", title, expected)
 	falls := m.Values(today) != nil && ranking.ClearlyLonger(m.Mean(today), m.high(named))
-	switch {
-	case named.OnMostWork() != "":
-		sentence = text.Sentence(named.OnMostWork())
-	case falls && r.MarksToday(today, r.axes()...) && r.whatIf().Changes == nil:
-		sentence = fmt.Sprintf("The %s should then fall from %s to %s.", title, m.Format(m.Mean(today)), expected)
+	if falls && o.Fault == "" && r.MarksToday(today, r.axes()...) && r.whatIf().Changes == nil {
+		o.Figures[0].Before = answer.Time(m.Mean(today))
 	}
-
-	if monthlyCost.Values(named) == nil {
-		return []string{sentence}
-	}
-	cost := tableprint.Money(monthlyCost.Mean(named), ranking.Currency(named.Runs[0]))
-	return []string{sentence, fmt.Sprintf("The cluster then costs %s a month.", cost)}
+	return o.Sentences(answer.Figures)
 }
 
 // sizesForDemands says which sizes meet the targets with the other values of an axis of demands.
@@ -141,9 +128,9 @@ func (r *Review) demandClauses(sizes sizesForDemands) (clauses []string) {
 
 	switch unserved := sizes.unserved; {
 	case len(unserved) == 1:
-		clauses = append(clauses, d.condition(unserved[0], "the "+d.Title)+", no size here is sure to meet the target")
+		clauses = append(clauses, d.condition(unserved[0], "the "+d.Title)+", no tested size is sure to meet the target")
 	case len(unserved) > 1:
-		clauses = append(clauses, fmt.Sprintf("with %s, no size here is sure to meet the target", r.listOf(d, unserved)))
+		clauses = append(clauses, fmt.Sprintf("with %s, no tested size is sure to meet the target", r.listOf(d, unserved)))
 	}
 	return clauses
 }
@@ -184,12 +171,12 @@ func (r *Review) enoughAsIs(changed *Setup) *Setup {
 	return r.firstEnough(r.sizesOf(asIs), (*Setup).meetsTargets, toBuy)
 }
 
-// withoutChanges gives the sizes for the scheduler as it is.
+// withoutChanges gives the sizes for today's scheduler.
 func (r *Review) withoutChanges(other sizesForDemands) string {
 	axes, d := r.sizeAxes(), other.axis
 	switch {
 	case d == nil && r.namedAsIs == nil:
-		return "Without these changes, no size here is sure to meet the target."
+		return "Without these changes, no tested size is sure to meet the target."
 	case d == nil:
 		return fmt.Sprintf("Without these changes, it takes %s.", axes.phrase(r.namedAsIs))
 	}
@@ -201,7 +188,7 @@ func (r *Review) withoutChanges(other sizesForDemands) string {
 	}
 	switch {
 	case r.namedAsIs == nil:
-		return fmt.Sprintf("Without these changes, no size here is sure to meet the target even %s.", now)
+		return fmt.Sprintf("Without these changes, no tested size is sure to meet the target even %s.", now)
 	case other.enough == nil:
 		return fmt.Sprintf("Without these changes, it takes %s %s.", axes.phrase(r.namedAsIs), now)
 	}
@@ -209,7 +196,7 @@ func (r *Review) withoutChanges(other sizesForDemands) string {
 	first, then := axes.phrase(r.namedAsIs), r.enoughAsIs(other.enough)
 	condition := d.condition(other.enough, "that demand")
 	if then == nil {
-		return fmt.Sprintf("Without these changes, it takes %s %s, and no size here is sure to suffice %s.", first, now, condition)
+		return fmt.Sprintf("Without these changes, it takes %s %s, and no tested size is sure to suffice %s.", first, now, condition)
 	}
 	second := axes.phrase(then)
 	if len(axes) == 1 && axes[0].counts != "" { // the first figure has the unit
