@@ -3,6 +3,7 @@ package answer
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -161,7 +162,9 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 	}
 
 	switch {
-	case f.Before == Value{}:
+	case math.IsInf(f.After.low, 1):
+		return fmt.Sprintf("the %s is that of a job that never starts", f.Title)
+	case f.Before == Value{}, math.IsInf(f.Before.low, 1):
 		return fmt.Sprintf("the %s %s %s", f.Title, is, f.After)
 	case f.BeforeOn != "":
 		return fmt.Sprintf("the %s %s %s, against %s on %s", f.Title, is, f.After, f.Before.span(), f.BeforeOn)

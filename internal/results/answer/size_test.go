@@ -39,6 +39,7 @@ func TestEachOutcomeOfASizeHasItsWords(t *testing.T) {
 		{"all sizes are overloaded", SizeOutcome{Standing: AllOverloaded, Where: "on 18 nodes", Basis: Estimated, Figures: wait(Time(600*hour), Time(200*hour)), Busy: Busy{Share: "100%"}}},
 		{"the end of an overload", SizeOutcome{Where: "on 18 nodes", Basis: Estimated, Figures: wait(unknown, expected), EndsOverload: true}},
 		{"room for large jobs", SizeOutcome{Where: "on 18 nodes", Basis: Estimated, Figures: wait(unknown, expected), FitsLargeJobs: true}},
+		{"a job that never starts", SizeOutcome{Standing: AllMiss, Where: "on 18 nodes", Basis: Estimated, Figures: wait(today, Wait(nil))}},
 		{"work that never finishes", SizeOutcome{Standing: AllMiss, Where: "on 18 nodes", Fault: "most of the work never finishes"}},
 		{"after another decision, with a cost", SizeOutcome{Basis: Estimated, Figures: falls, MonthlyCost: "322,560 USD"}},
 		{"simulated delays", SizeOutcome{Where: "with 3 more nodes", Figures: delays, Busy: busy}},

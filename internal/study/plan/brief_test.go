@@ -87,13 +87,10 @@ func TestAStrictOrderThatTheRunsLackComesBeforeAPurchase(t *testing.T) {
 	waits := func(mean float64) map[string]float64 {
 		return map[string]float64{"wait.mean_seconds": mean, "wait.p95_seconds": 2 * mean}
 	}
-	for simulated, want := range map[float64]string{
-		900:  "Before you buy, let jobs pass a blocked one, as backfill and BestEffortFIFO do. The p95 wait of 5.0h would then be 30m.",
-		9000: "",
-	} {
+	for simulated, want := range map[float64]bool{900: true, 9000: false} {
 		p := &Plan{Kind: Options, Record: &record.Record{Recorded: waits(9000), Simulated: waits(simulated)}}
 		p.Summary = audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
-		if got := p.steps.precedingSentence(p); got != want {
+		if got := p.steps.precedingSentence(p); strings.Contains(got, metrics.LetJobsPass) != want || (got != "") != want {
 			t.Errorf("with a simulated mean of %v s: %q", simulated, got)
 		}
 	}
@@ -188,7 +185,11 @@ func TestAPlanSizesWhatIsLeftWithoutTheCause(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.Contains(briefOf(t, p), "Without the cause, the target would take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without the cause, +25%† 5 about 0s") || p.Nodes.ToBuy != nil {
+	after := p.AfterRemedy
+	if after == nil || after.Nodes != 5 || p.Nodes.ToBuy != nil {
+		t.Fatalf("without the cause: %+v, want 5 nodes and no purchase", after)
+	}
+	if brief := briefOf(t, p); !strings.Contains(brief, after.Sentence) || !strings.Contains(brief, p.remedyLabel()+"† 5 about 0s") {
 		t.Error(briefOf(t, p))
 	}
 }

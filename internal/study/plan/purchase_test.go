@@ -235,7 +235,7 @@ func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 
 func TestAPurchaseQuotesTheTargetThatIsMissed(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
-	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, "the mean wait of") {
+	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); p.steps.outcome(p).Figures[0].Title != metrics.Title("wait.mean_seconds") {
 		t.Error(p.Decision)
 	}
 }
@@ -352,7 +352,7 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	sized = sizeOf(t, e.On(logged), target)
-	if sized.Choice.Point().Nodes() >= p.After.Nodes || !strings.Contains(fmt.Sprint(sized.Sentences), "That is not simulated here") {
+	if sized.Choice.Point().Nodes() >= p.After.Nodes || !sized.Notes.Has(size.UsersWait) {
 		t.Errorf("without feedback: %q", sized.Sentences)
 	}
 }

@@ -18,7 +18,7 @@ func TestAPurchaseOffersTheNodesThatMayDoAsAFirstStage(t *testing.T) {
 	if first == nil || first.Nodes != siteNodes+4 || first.Cost.Amount != p.Purchase.Cost.Amount*4/6 || *p.Nodes.ToBuy != 6 || first.Wait.Expected > p.Bound || first.Wait.High <= p.Bound {
 		t.Fatalf("the first stage is %+v: %s", first, p.Decision)
 	}
-	if !strings.HasPrefix(p.Decision, "Buy 6 nodes for ") || !strings.Contains(briefOf(t, p), "first stage 10 ") {
+	if !strings.HasPrefix(p.Decision, "Buy 6 nodes for ") || !strings.Contains(briefOf(t, p), p.labelOf(*first)+" 10 ") {
 		t.Error(p.Decision)
 	}
 

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,14 +19,22 @@ policies: [backfill]
 workload: {jobs: [{id: j, count: 48, submitEvery: 1h, gpus: 16, duration: 1h}]}`
 
 func TestTheHeadlineClaimsOnlyWhatTheRangeShows(t *testing.T) {
-	for _, c := range []struct{ vary, target, want string }{
-		{"nodes=1..4", "p95<=1m", "On 2 nodes, the fewest that meet"},
-		{"nodes=1,3,4", "p95<=1m", "On 3 nodes, the fewest of the sizes tried that meet"},
-		{"nodes=2..5", "utilisation>=90%", "No size is recommended, as only fewer nodes than today's meet the target. On 2 nodes"},
+	for _, c := range []struct {
+		vary, target, size string
+		standing           answer.SizeStanding
+		isRecommended      bool
+	}{
+		{"nodes=1..4", "p95<=1m", "2 nodes", answer.Smallest, true},
+		{"nodes=1,3,4", "p95<=1m", "3 nodes", answer.SmallestTested, true},
+		{"nodes=2..5", "utilisation>=90%", "2 nodes", answer.SmallestTested, false},
 	} {
-		a, _ := findAnswer(t, askOf(t, parse(t, steadyJobs), []string{c.vary}, c.target))
-		if got := strings.Join(a.Opening.Headline, " "); !strings.Contains(got, c.want) {
-			t.Errorf("%s: headline = %q, want %q", c.vary, got, c.want)
+		a, f := findAnswer(t, askOf(t, parse(t, steadyJobs), []string{c.vary}, c.target))
+		got := f.firstValue(a.question, &f.Curve[f.answer])
+		if got.Size != c.size || got.Standing != c.standing || (f.sufficient != nil) != c.isRecommended {
+			t.Errorf("%+v: outcome = %+v", c, got)
+		}
+		if sentences := a.Opening.Brief().Sentences; !slices.Equal(sentences[1:], got.Sentences(answer.Figures)) {
+			t.Errorf("%s: headline = %q, want the outcome after the decision", c.vary, sentences)
 		}
 	}
 }

@@ -148,8 +148,8 @@ offers: [{name: new, gpus: 8, gpuModel: h100, nodeHour: 20}]
 	if purchase := f.Choice.Owned.Purchase(); !strings.Contains(f.Sentences[0], purchase) {
 		t.Errorf("first sentence = %q, want it to name %s", f.Sentences[0], purchase)
 	}
-	if figures := f.Sentences[1]; !strings.Contains(figures, "p90 wait") {
-		t.Errorf("second sentence = %q, want the wait after that purchase", figures)
+	if figures := strings.Join(f.Sentences[1:3], " "); !strings.Contains(figures, "p90 wait") {
+		t.Errorf("figures = %q, want the wait after that purchase", figures)
 	}
 }
 

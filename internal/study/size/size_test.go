@@ -11,6 +11,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -97,43 +98,8 @@ func TestBurstsCurve(t *testing.T) {
 	if err := a.Render(&b, "table"); err != nil {
 		t.Fatal(err)
 	}
-	const want = `Simulated 240 jobs under Kueue. Target: p95 wait at most 30m.
-
-> The smallest value of cluster.nodes[0].count that meets the target is 5: the
-> p95 wait would be 30m, with the GPUs 100% busy.
->
-> count          p95 wait  busy  meets it
-> 4                  6.0h  100%        no
-> 5      answer       30m  100%       yes
-> 6                   30m   83%       yes
->
-> ! This rests on one replay; other arrival times can shift it.
-
-bursts · gang · seed 1 · 240 jobs in 1d
-
-count  met  p50 wait    p90  p95    max  load  useful  allocated,  blocked  free
-                                                             idle
-────────────────────────────────────────────────────────────────────────────────
-4      no         3h  5h30m   6h  6h30m  1.25    100%          0%       0%    0%
-5      yes        0s    30m  30m    30m  1.00    100%          0%       0%    0%
-6      yes        0s    30m  30m    30m  0.83     83%          0%       0%   17%
-7      yes        0s    30m  30m    30m  0.71     71%          0%       0%   29%
-8      yes        0s    30m  30m    30m  0.62     62%          0%       0%   38%
-9      yes        0s     0s  30m    30m  0.56     56%          0%       0%   44%
-10     yes        0s     0s   0s     0s  0.50     50%          0%       0%   50%
-
-The smallest value of cluster.nodes[0].count that meets the target is 5: the p95 wait would be 30m,
-with the GPUs 100% busy.
-wait.p95_seconds <= 30m is met exactly: with < instead of <= it would not be.
-Work left undone at 5: none, every submitted job finishes.
-This rests on one replay of the jobs; other arrival times or --seeds can change it.
-wait.p95_seconds: from 5 to 9 it stays 30m; it still changes at the last value, 10.
-Evaluated all 7 values.
-The last four columns are shares of capacity in the window: 0s to 23h.
-`
-	if got, _, _ := strings.Cut(b.String(), "\nassumed\n"); got != want {
-		t.Errorf("\n%s\nwant\n%s", got, want)
-	}
+	got, _, _ := strings.Cut(b.String(), "\nassumed\n")
+	reporttest.Golden(t, "bursts.golden", got)
 	if len(f.Levels) != 1 || f.Levels[0].Plateau != nil || label(f.Levels[0].Flat[0].From) != "5" || label(f.Levels[0].Flat[0].To) != "9" {
 		t.Errorf("levels %+v", f.Levels)
 	}
@@ -246,7 +212,7 @@ func TestNullMeetsNothing(t *testing.T) {
 		if found.Met || found.Answer != nil {
 			t.Errorf("%s: met by %v", op, found.Answer)
 		}
-		if !strings.Contains(found.Sentences[1], "would be never") {
+		if !strings.Contains(found.Sentences[1], "never starts") {
 			t.Error(found.Sentences[1])
 		}
 	}

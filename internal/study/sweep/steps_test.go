@@ -58,10 +58,10 @@ func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
 func TestJobsThatNeverFitAreNoSignOfRoom(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 3, gpusPerPod: 8, duration: 1h}]}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "Some jobs never finish on 2 nodes; with 1 more node")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "Some jobs never finish on 2 nodes.", "With 1 more node")
 
 	roomy := strings.Replace(site, "hosts: 2", "hosts: 4", 1)
-	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "On 3 nodes, the work delay would stay at 0s", "2 11% undone undone")
+	wantInBrief(t, briefOfSteps(t, roomy, "nodes=2,3,4,5"), "On 3 nodes, the work delay stays at 0s", "2 11% undone undone")
 }
 
 // Each job really waited for five hours on an idle cluster.
@@ -200,7 +200,7 @@ func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, start: empty, logged: {policyFromFlag: true}}}`
 	brief := briefOfSteps(t, site, "nodes=2,3")
-	wantInBrief(t, brief, "If you run kube-scheduler, ", "If you run Slurm, on 3 nodes, the work delay of 1.2h would be 0s", "backfill")
+	wantInBrief(t, brief, "If you run kube-scheduler, ", "If you run Slurm, on 3 nodes, the work delay falls from 1.2h to 0s", "backfill")
 }
 
 func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
@@ -222,7 +222,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the expected p95 wait of 2.0h would be 60m to 1.2h")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the p95 wait should fall from 2.0h to between 60m and 1.2h")
 }
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.
@@ -239,7 +239,7 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "on 2 nodes, the work delay of 2.1d would be 5.2h")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "on 2 nodes, the work delay falls from 2.1d to 5.2h")
 
 	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
 	wantInBrief(t, briefOfSteps(t, busier, "nodes=1,2"), "Add GPUs or cut the demand", "the largest size here has 16.")

@@ -112,6 +112,36 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	}
 }
 
+func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
+	for axes, want := range map[string]int{
+		"nodes: [2, 4, 8], timeout: [30m]":                                     0,
+		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2]":                   1,
+		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2], demand.b: [1, 2]": 2,
+	} {
+		sentences := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m")).brief(answer.Text).Sentences
+		if got := len(answer.Only(sentences, answer.Reservation)); got != want {
+			t.Errorf("%s: %d reservations in %q, want %d", axes, got, sentences, want)
+		}
+	}
+}
+
+func TestAPurchaseJoinsItsChangesWithOneAnd(t *testing.T) {
+	r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m"))
+	for _, c := range []struct {
+		changes       []string
+		action, joint string
+	}{
+		{[]string{"quotas"}, "raise the GPU quotas to a=8 and b=16", ", and "},
+		{[]string{"gang-admission", "topology"}, "use Kueue with topology", ", and "},
+		{[]string{"packing", "borrowing"}, "pack pods and let the queues borrow", ", "},
+	} {
+		r.recommendation().Changes, r.recommendation().Action = c.changes, c.action
+		if got := r.purchaseWithChanges(r.named); !strings.HasSuffix(got, "nodes"+c.joint+c.action) {
+			t.Errorf("clause = %q, want %q before the changes", got, c.joint)
+		}
+	}
+}
+
 func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 	for name, c := range map[string]struct {
 		sweep *Sweep

@@ -152,7 +152,7 @@ func TestMoreDemandNeedsTheSizeThatKeepsTheDelay(t *testing.T) {
 	hours := map[string]float64{"8 1": 5, "8 2": 20, "12 2": 6, "16 2": 4, "8 3": 50, "12 3": 4, "16 3": 9}
 	axes := []Axis{axisOn("nodes", "8", "12", "16"), axisOn("scale.demand", "1", "2", "3")}
 	s := madeUpSweep(axes, func(v map[string]string) float64 { return hours[v["nodes"]+" "+v["demand"]] })
-	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the work delay of 5.0h on 8 nodes, twice the demand needs 13 to 16 nodes, and 3 times the demand needs over 16 nodes.")
+	wantInBrief(t, verdictsOf(s)[1].Sentence, "To keep the work delay of 5.0h on 8 nodes, twice the demand needs 13 to 16 nodes.", "3 times the demand needs over 16 nodes.")
 }
 
 func TestADelayToKeepNamesADemandThatIsNotTodays(t *testing.T) {
