@@ -205,7 +205,7 @@ func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
 	for _, step := range [][2]string{
 		{"sweep -f study.yaml --out sweep", "2 cells"},
 		{"run -f scenario.yaml --replays 5 --out runs --seed 2", "slurm"},
-		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "On 7 nodes"},
+		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "the target is 7 nodes"},
 		{"init --trace jobs.csv --nodes 3x8 --out started", "wrote"},
 		{"backtest --trace jobs.csv --nodes 2x8 --out checked/log", "wrote"},
 		{"advise -f checked/log/scenario.yaml --out advice/log", "wrote"},
@@ -250,7 +250,7 @@ func TestPagesOfTheFourthReleaseKeepAnswersAndWarnings(t *testing.T) {
 		"plans/record":   {"allow borrowing", "good match", "28,800 USD", "from month 7"},
 		"plans/dump":     {"cannot tell", "one user", hiddenJobs},
 		"plans/offers":   {"buy 1 node of a100 for 8,640 USD", "no recorded waits"},
-		"plans/rented":   {"own 2 nodes", "22,436 USD", "always in stock"},
+		"plans/rented":   {"Own 2 nodes", "22,436 USD", "always in stock"},
 	} {
 		var page strings.Builder
 		if code := execute(t.Context(), []string{"report", folder, "-o", "-"}, strings.NewReader(""), &page, &page); code != exitOK {
@@ -276,12 +276,12 @@ func TestFilesOfTheFourthReleaseAreRead(t *testing.T) {
 		{"compare runs/rented/gang new/rented/gang", "wait"},
 		{"sweep show sweep", "buy=1"},
 		{"report plans/record/advice -o -", "borrow"},
-		{"report plans/rented/size-as-is -o -", "own 2 nodes"},
+		{"report plans/rented/size-as-is -o -", "Own 2 nodes"},
 		{"run -f plans/record/advice/scenario.yaml", "100 of 100"},
 		{"run -f plans/dump/today/scenario.yaml", "100 of 100"},
 		{"size -f plans/record/today/scenario.yaml --target p95<=30m", "corrected"},
 		{"size -f plans/offers/today/scenario.yaml --target p95<=30m", "1 node of a100"},
-		{"size -f plans/rented/today/scenario.yaml --target p95<=30m", "own 2 nodes"},
+		{"size -f plans/rented/today/scenario.yaml --target p95<=30m", "Own 2 nodes"},
 	} {
 		expectCommand(t, step[0], exitOK, step[1])
 	}

@@ -56,7 +56,7 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 	}
 	says(t, 0, strings.Fields("compare out out --metric queue.b.window.running_gpu_hours"), "queue.b.window.running_gpu_hours", "112.0")
 	size := strings.Fields("size -f s.yaml --vary nodes=1..4 --target")
-	says(t, 0, append(size, "queue.a.window.running_gpu_hours>=144"), "On 4 nodes, the fewest")
+	says(t, 0, append(size, "queue.a.window.running_gpu_hours>=144"), "the target is 4 nodes")
 	says(t, 2, append(size, misspelt+">=50%"), suggestion)
 
 	if err := os.Mkdir("corpus", 0o777); err != nil {
@@ -81,7 +81,7 @@ func TestSizeClaimsOnlyWhatItKnows(t *testing.T) {
 	write(t, "s.yaml", host+"policies: [gang]\nuntil: 1h\n"+
 		"workload: {jobs: [{id: a, gpus: 8, duration: 61m}, {id: b, submit: 59m, gpus: 8, duration: 10m}]}")
 	out := says(t, 0, size("--target wait.p95_seconds<=30m --seeds 1..10"),
-		"On 1 node, the fewest", "p95 wait would be 2.0m", "2 jobs in 1h ", "one observation", "one replay")
+		"the target is 1 node", "p95 wait should be 2.0m", "2 jobs in 1h ", "one observation", "one replay")
 	if strings.Contains(out, "With confidence") || strings.Contains(out, "never") {
 		t.Errorf("a confidence or a never in %s", out)
 	}
@@ -89,8 +89,8 @@ func TestSizeClaimsOnlyWhatItKnows(t *testing.T) {
 	// On one node the two gangs deadlock, and the only job that finishes has no delay.
 	write(t, "s.yaml", host+"policies: [per-pod]\npodCreation: interleaved\nworkload: {jobs: [{id: a, gpus: 1, duration: 1m},"+
 		"{id: b, count: 2, submit: 5m, pods: 8, gpusPerPod: 1, duration: 1h}]}")
-	says(t, 0, size("--target delay.job_seconds<=1h"), "On 2 nodes, the fewest", "jobs that never finish")
-	says(t, 0, size("--target delay.job_seconds<=1h --target work.undone_gpu_hours<=16"), "On 1 node, the fewest")
+	says(t, 0, size("--target delay.job_seconds<=1h"), "the target is 2 nodes", "jobs that never finish")
+	says(t, 0, size("--target delay.job_seconds<=1h --target work.undone_gpu_hours<=16"), "the target is 1 node")
 }
 
 func TestFindingTellsQuotaFromPlacement(t *testing.T) {

@@ -67,7 +67,7 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
 	writeDays(t, true)
 	brief := oneLineBrief(t, "size log.csv --nodes 4x8 --policy backfill --quotas a=2,b=30 --accept-load --target queue.b.wait.p95_seconds<=30m")
-	if !strings.Contains(brief, "Found: borrowing") {
+	if !strings.Contains(brief, "Inferred: borrowing") {
 		t.Error(brief)
 	}
 }

@@ -207,7 +207,7 @@ func TestPlanCannotTell(t *testing.T) {
 	// The log is that of 8 nodes, on which the p95 wait was 3.4h and the target takes 18. With its load accepted on 6,
 	// those waits must not pass for today's, and shrink from there.
 	p := answerOf[plan.Plan](t, "plan reacting.csv.gz --nodes 6x8 --accept-load")
-	if p.Kind != plan.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "the p95 wait of 5.5h would be") {
+	if p.Kind != plan.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "should fall from 5.5h") {
 		t.Errorf("%s: %s %q", p.Kind, p.Decision, p.Reasons)
 	}
 }

@@ -68,7 +68,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	if f.Match != record.Poor || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) { // without the guessed quotas
 		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target: the p95 wait was", "guessed from the log", "20% headroom")
+	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "guessed from the log", "headroom of 20%")
 
 	// The guesses become advice only once the user states them.
 	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml")
@@ -107,7 +107,7 @@ func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	if f.Recommended != nil {
 		t.Errorf("recommended %v", f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "miss the target: the p95 wait was", "which alone exceeds the target", "at a limit of 16 GPUs (12 users)")
+	wantHeadline(t, f.Sentences[:f.Headline], "miss the target, as the p95 wait was", "which alone exceeds the target", "at a limit of 16 GPUs (12 users)")
 }
 
 // A quarter of the jobs is held for 4 hours on 16 half-used nodes. With the holds, the p95 on 10 nodes is 4h45m.
@@ -275,7 +275,7 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 		"policies: [backfill]\nworkload: {trace: {file: reacting.csv.gz}}\n")
 	const halved = " --set 'queues=[{name: default, quota: {gpu: 32}}]'"
 	for _, c := range []struct{ line, want, unwanted string }{
-		{"today/scenario.yaml", "meet the target: the p95 wait was 3.4h", "changes"},
+		{"today/scenario.yaml", "meet the target, as the p95 wait was 3.4h", "changes"},
 		{"today/scenario.yaml" + halved, "miss the target", "target: the p95 wait was"},
 		{"today/scenario.yaml --nodes 4x8", "With your changes, 4 nodes miss the target", "No answer"},
 		{"today/scenario.yaml --policy gang", "Today's 8 nodes", "target: the p95 wait was"},

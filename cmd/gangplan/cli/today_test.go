@@ -28,7 +28,7 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	for _, c := range []struct{ line, want, never string }{
 		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "With 3 more nodes, work finishes 6.3m late instead of 17m", "worth"},
 		{"run sacct.txt.gz --nodes 3x4x8", "No tried setting of the scheduler clearly helps, but nodes do. With 3 more nodes", "gangs"},
-		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "With 2 more nodes, the expected p95 wait of 2.1h would be 15m to 41m", "gangs"},
+		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "With 2 more nodes, the p95 wait should fall from 2.1h to between 15m and 41m", "gangs"},
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "Work finishes 3.0h late instead of 7.1h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. Work finishes 1.4h late instead of 32h", "23m"},

@@ -19,7 +19,11 @@ func (p *Plan) increase(o Option) string {
 	return fmt.Sprintf("%.0f%%", 100*float64(o.Nodes-p.Nodes.Today)/float64(p.Nodes.Today))
 }
 
+// furtherNodes counts those of an option. The page of a plan that an earlier release has stored keeps its percentages.
 func (p *Plan) furtherNodes(o Option) string {
+	if isOfRelease := p.steps == nil && (p.Opening == nil || p.Opening.Roles == nil); isOfRelease {
+		return p.increase(o) + " more nodes"
+	}
 	return text.CountOf(o.Nodes-p.Nodes.Today, "more node", "more nodes")
 }
 

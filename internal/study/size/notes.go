@@ -204,9 +204,9 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	}
 	notes.Add(f.atPeaks...)
 	if p.pooledLog {
-		notes.Add(notice.Doubt(onePool, "All jobs share one pool here. Quotas, limits per user and outages make real waits longer.").
+		notes.Add(notice.Doubt(onePool, "In the simulation, all jobs share one pool. Quotas, limits per user and outages make real waits longer.").
 			WithRemedy(", so ", "check with backtest that today's cluster gives today's waits").
-			WithShort("All jobs share one pool here. Limits and outages make real waits longer."))
+			WithShort("In the simulation, all jobs share one pool. Limits and outages make real waits longer."))
 	}
 	return notes
 }
