@@ -250,7 +250,7 @@ func TestPagesOfTheFourthReleaseKeepAnswersAndWarnings(t *testing.T) {
 		"plans/record":   {"allow borrowing", "good match", "28,800 USD", "from month 7"},
 		"plans/dump":     {"cannot tell", "one user", hiddenJobs},
 		"plans/offers":   {"buy 1 node of a100 for 8,640 USD", "no recorded waits"},
-		"plans/rented":   {"Own 2 nodes", "22,436 USD", "always in stock"},
+		"plans/rented":   {"own 2 nodes", "22,436 USD", "always in stock"},
 	} {
 		var page strings.Builder
 		if code := execute(t.Context(), []string{"report", folder, "-o", "-"}, strings.NewReader(""), &page, &page); code != exitOK {
@@ -276,7 +276,7 @@ func TestFilesOfTheFourthReleaseAreRead(t *testing.T) {
 		{"compare runs/rented/gang new/rented/gang", "wait"},
 		{"sweep show sweep", "buy=1"},
 		{"report plans/record/advice -o -", "borrow"},
-		{"report plans/rented/size-as-is -o -", "Own 2 nodes"},
+		{"report plans/rented/size-as-is -o -", "own 2 nodes"},
 		{"run -f plans/record/advice/scenario.yaml", "100 of 100"},
 		{"run -f plans/dump/today/scenario.yaml", "100 of 100"},
 		{"size -f plans/record/today/scenario.yaml --target p95<=30m", "corrected"},

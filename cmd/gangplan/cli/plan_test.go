@@ -166,8 +166,8 @@ func TestThePlanHeadlineHasOnlyOpenDoubts(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	inRecordedLogs(t)
-	_, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
-	if strings.Contains(headline, "starts empty") || !strings.Contains(headline, "the quotas blue=16,red=16") {
+	brief, headline := briefOf(t, "plan late-jobs.csv.gz --nodes 4x8 --target p95<=6h")
+	if strings.Contains(headline, "starts empty") || !strings.Contains(brief, "blue=16,red=16") {
 		t.Error(headline)
 	}
 	_, headline = briefOf(t, "plan holds.csv.gz --nodes 12x8")
@@ -183,7 +183,7 @@ func TestCorrectedWaitsAreSaidToHoldForOneMonth(t *testing.T) {
 	inRecordedLogs(t)
 	for _, command := range []string{"plan", "size --policy backfill"} {
 		brief, _ := briefOf(t, command+" reacting.csv.gz --nodes 8x8 --target p95<=2h")
-		if !strings.Contains(brief, "Another month's waits") {
+		if !strings.Contains(brief, "a busier month") {
 			t.Error(brief)
 		}
 	}

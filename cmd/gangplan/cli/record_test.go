@@ -177,7 +177,7 @@ func TestQuotasBesideALog(t *testing.T) {
 	write(t, "quotas.csv", "Limits of 2026\n\nQueue;GPUs\nred;24\nblue;24\ngreen;24\nunused;8\nTotal;80\n")
 	for _, quotas := range []string{"red=24,blue=24,green=24", "quotas.csv"} {
 		a = answerOf[advise.Answer](t, log+" --quotas "+quotas)
-		wantHeadline(t, a.Sentences[:1], "Let the queues borrow", "6.3m late instead of 39m")
+		wantHeadline(t, a.Sentences[:1], "Let the queues borrow", "from 39m to 6.3m")
 	}
 	write(t, "bad.csv", "queue,gpus\nred,many\n")
 	for quotas, message := range map[string]string{
