@@ -141,7 +141,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 	a := p.Answer()
 	onScreen, inTable := fmt.Sprint(a.Brief.Also), fmt.Sprint(a.Parts[0].Lists)
-	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "20% headroom": true} {
+	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "headroom of 20%": true} {
 		isWarning := strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure)
 		if strings.Contains(onScreen, figure) != isOnScreen || !strings.Contains(inTable, figure) || isWarning {
 			t.Errorf("%q: the brief has %s, and the table %s", figure, onScreen, inTable)
