@@ -205,7 +205,7 @@ func TestFoldersOfTheThirdReleaseAreRerun(t *testing.T) {
 	for _, step := range [][2]string{
 		{"sweep -f study.yaml --out sweep", "2 cells"},
 		{"run -f scenario.yaml --replays 5 --out runs --seed 2", "slurm"},
-		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "On 7 nodes"},
+		{"size -f scenario.yaml --policy gang --vary nodes=3..8 --target wait.p95_seconds<=1h --out size", "the target is 7 nodes"},
 		{"init --trace jobs.csv --nodes 3x8 --out started", "wrote"},
 		{"backtest --trace jobs.csv --nodes 2x8 --out checked/log", "wrote"},
 		{"advise -f checked/log/scenario.yaml --out advice/log", "wrote"},
@@ -281,7 +281,7 @@ func TestFilesOfTheFourthReleaseAreRead(t *testing.T) {
 		{"run -f plans/dump/today/scenario.yaml", "100 of 100"},
 		{"size -f plans/record/today/scenario.yaml --target p95<=30m", "corrected"},
 		{"size -f plans/offers/today/scenario.yaml --target p95<=30m", "1 node of a100"},
-		{"size -f plans/rented/today/scenario.yaml --target p95<=30m", "own 2 nodes"},
+		{"size -f plans/rented/today/scenario.yaml --target p95<=30m", "Own 2 nodes"},
 	} {
 		expectCommand(t, step[0], exitOK, step[1])
 	}

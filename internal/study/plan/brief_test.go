@@ -87,13 +87,10 @@ func TestAStrictOrderThatTheRunsLackComesBeforeAPurchase(t *testing.T) {
 	waits := func(mean float64) map[string]float64 {
 		return map[string]float64{"wait.mean_seconds": mean, "wait.p95_seconds": 2 * mean}
 	}
-	for simulated, want := range map[float64]string{
-		900:  "Before you buy, let jobs pass a blocked one, as backfill and BestEffortFIFO do. The p95 wait of 5.0h would then be 30m.",
-		9000: "",
-	} {
+	for simulated, want := range map[float64]bool{900: true, 9000: false} {
 		p := &Plan{Kind: Options, Record: &record.Record{Recorded: waits(9000), Simulated: waits(simulated)}}
 		p.Summary = audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
-		if got := p.steps.precedingSentence(p); got != want {
+		if got := p.steps.precedingSentence(p); strings.Contains(got, metrics.LetJobsPass) != want || (got != "") != want {
 			t.Errorf("with a simulated mean of %v s: %q", simulated, got)
 		}
 	}
@@ -122,16 +119,19 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	s := &steps{today: &scenario.Scenario{}, asIs: &sizing{result: &size.PolicyResult{}}}
 	s.withChanges = s.asIs
 
-	if got := s.action(p, nil); got != "pack pods, and buy 3 nodes" {
-		t.Error(got)
+	purchase := s.purchaseAction(p)
+	reservations := func(st statement) []answer.Sentence { return answer.Only(st.words().Sentences, answer.Reservation) }
+	if got := s.action(p, nil); !strings.Contains(got.action, purchase) || reservations(got) != nil {
+		t.Errorf("statement = %+v, want the purchase in the decision", got)
 	}
-	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods; only if the real waits then still miss the target, buy 3 nodes" {
-		t.Error(got)
+	conditional := s.action(p, notice.List{{Code: restsOnCorrection}})
+	if later := reservations(conditional); strings.Contains(conditional.action, purchase) || len(later) != 1 || !strings.Contains(later[0].Text, purchase) {
+		t.Errorf("statement = %+v, want the purchase in a reservation", conditional)
 	}
 
 	p.WithChanges = &Sizing{Curve: []Point{{Range: &audit.Range{Low: p.Bound + 1}}}}
-	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got != "pack pods, measure again, and expect to buy 3 nodes" {
-		t.Error(got)
+	if got := s.action(p, notice.List{{Code: restsOnCorrection}}); got.action != conditional.action || got.further[0] == conditional.further[0] {
+		t.Errorf("statement = %+v, want a purchase without that condition", got)
 	}
 }
 
@@ -185,7 +185,11 @@ func TestAPlanSizesWhatIsLeftWithoutTheCause(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.Contains(briefOf(t, p), "Without the cause, the target would take about 5 nodes in all.") || !strings.Contains(briefOf(t, p), "without the cause, +25%† 5 about 0s") || p.Nodes.ToBuy != nil {
+	after := p.AfterRemedy
+	if after == nil || after.Nodes != 5 || p.Nodes.ToBuy != nil {
+		t.Fatalf("without the cause: %+v, want 5 nodes and no purchase", after)
+	}
+	if brief := briefOf(t, p); !strings.Contains(brief, after.Sentence) || !strings.Contains(brief, p.remedyLabel()+"† 5 about 0s") {
 		t.Error(briefOf(t, p))
 	}
 }

@@ -141,7 +141,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 	a := p.Answer()
 	onScreen, inTable := fmt.Sprint(a.Brief.Also), fmt.Sprint(a.Parts[0].Lists)
-	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "20% headroom": true} {
+	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "headroom of 20%": true} {
 		isWarning := strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure)
 		if strings.Contains(onScreen, figure) != isOnScreen || !strings.Contains(inTable, figure) || isWarning {
 			t.Errorf("%q: the brief has %s, and the table %s", figure, onScreen, inTable)
@@ -150,7 +150,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 
 	p.userBurst = &metrics.RecordedBurst{User: "a", Limit: &metrics.RaisedLimit{GPUs: 8}}
 	p.steps.conclude(p)
-	if o := p.Opening; !strings.HasPrefix(o.Headline[0], "Limit user a to 8 GPUs") || !strings.HasPrefix(p.BeforeBuying, o.Headline[0]) {
+	if o := p.Opening; !strings.HasPrefix(o.Headline[0], "Limit user a") || !strings.HasPrefix(p.BeforeBuying, o.Headline[0]) {
 		t.Errorf("with a limit: %+v", o)
 	}
 }
@@ -235,7 +235,7 @@ func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 
 func TestAPurchaseQuotesTheTargetThatIsMissed(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
-	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); !strings.Contains(p.Decision, "the mean wait of") {
+	if p := planSite(t, dir, "", 0, "p95<=60h", "mean<=20m"); p.steps.outcome(p).Figures[0].Title != metrics.Title("wait.mean_seconds") {
 		t.Error(p.Decision)
 	}
 }
@@ -352,7 +352,7 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 		t.Fatal(err)
 	}
 	sized = sizeOf(t, e.On(logged), target)
-	if sized.Choice.Point().Nodes() >= p.After.Nodes || !strings.Contains(fmt.Sprint(sized.Sentences), "That is not simulated here") {
+	if sized.Choice.Point().Nodes() >= p.After.Nodes || !sized.Notes.Has(size.UsersWait) {
 		t.Errorf("without feedback: %q", sized.Sentences)
 	}
 }

@@ -192,8 +192,8 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 		return nil
 	}
 	if p.Basis != ByRecord && !p.point.suffices() {
-		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it: %s.",
-			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), f.figures(q, p.point)))
+		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it. %s",
+			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), f.outcome(q, p.point)))
 	}
 	if p.quotaCap != nil {
 		notes.Add(p.quotaCap.note())
@@ -204,9 +204,9 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	}
 	notes.Add(f.atPeaks...)
 	if p.pooledLog {
-		notes.Add(notice.Doubt(onePool, "All jobs share one pool here. Quotas, limits per user and outages make real waits longer.").
+		notes.Add(notice.Doubt(onePool, "In the simulation, all jobs share one pool. Quotas, limits per user and outages make real waits longer.").
 			WithRemedy(", so ", "check with backtest that today's cluster gives today's waits").
-			WithShort("All jobs share one pool here. Limits and outages make real waits longer."))
+			WithShort("In the simulation, all jobs share one pool. Limits and outages make real waits longer."))
 	}
 	return notes
 }
