@@ -1,7 +1,6 @@
 package htmlreport
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -72,62 +71,37 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 
 func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
 	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
-	compared := ranking.WithOfferedRows(f, ranking.Ordered(f))
-	aside := ranking.SetAside(compared)
-	compared = slices.DeleteFunc(slices.Clone(compared), func(c *ranking.Candidate) bool { return slices.Contains(aside, c) })
-
 	inTable := rows
 	var onWhatIfs []string
 	if steps := ranking.StepsIn(f); steps != nil {
-		rows, compared = plots.StepRows(steps)
+		rows, _ = plots.StepRows(steps)
 		onWhatIfs = steps.WhatIfLegend("rows", nil)
 		inTable = steps.Rows()
 	}
 	p.showTimeline(inTable)
 
-	load, err := demandOfFirst(rows, runs)
-	if err != nil {
-		return err
-	}
-	first := plots.Comparison(rows, onWhatIfs...)
-
 	a := &answer.Answer{Brief: ranking.Brief(f, ranking.WaitColumn), Findings: notes}
-	if effect := ranking.EffectIn(f); effect != nil {
+	effect := ranking.EffectIn(f)
+	if effect != nil {
 		a.Brief = ranking.BriefWithEffect(f, effect)
-		return p.openEffect(a, effect, runs, first)
 	}
-	if len(rows) == 1 && load.HasData() { // the bars of one run would only repeat its table
-		return p.open(a, load, plots.Teams(compared))
-	}
-	return p.open(a, first, plots.Teams(compared), load)
-}
-
-// openEffect is open for the runs of a what-if. choice is the first chart if the effect does not lead.
-func (p *Page) openEffect(a *answer.Answer, e *ranking.Effect, runs []*rundir.Run, choice *plots.Chart) error {
-	charts, err := plots.EffectOfRuns(e, runs)
-	if err != nil {
-		return err
-	}
-	if e.Leads {
+	if effect != nil && effect.Leads {
+		charts, err := plots.EffectOfRuns(effect, a.Brief.Check, runs)
+		if err != nil {
+			return err
+		}
 		return p.open(a, charts.InOrder()...)
 	}
-	return p.open(a, choice, charts.Teams, charts.Demand)
-}
 
-// demandOfFirst draws the demand under the first of some rows that is among the stored runs. The chart may be nil.
-func demandOfFirst(rows []*ranking.Candidate, runs []*rundir.Run) (*plots.Chart, error) {
-	for _, row := range rows {
-		// Clusters of different sizes can have one digest.
-		at := slices.IndexFunc(runs, func(r *rundir.Run) bool {
-			own, _ := r.Summary.Metrics.Get("gpus.capacity")
-			wanted, _ := row.Runs[0].Metrics.Get("gpus.capacity")
-			return r.Summary.Digest == row.Runs[0].Digest && own == wanted
-		})
-		if at >= 0 {
-			return plots.Demand(plots.NewRun(row.Name, runs[at]))
-		}
+	pair := plots.PairOfRuns(f, a, runs)
+	load, err := pair.Demand()
+	if err != nil {
+		return err
 	}
-	return nil, nil
+	if len(rows) == 1 && load.HasData() { // the bars of one run would only repeat its table
+		return p.open(a, load, pair.Teams())
+	}
+	return p.open(a, plots.Comparison(rows, onWhatIfs...), pair.Teams(), load)
 }
 
 // addFigures adds tiles that set the answer of a sweep against today's setup.

@@ -20,6 +20,8 @@ type Chart struct {
 	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
 	topic   topic
 
+	lacksFinding bool // a deck leaves it out, as it has only zeros or repeats the first page
+
 	// A slide keeps these sentences of the caption.
 	basis           string // the replays from which the values come
 	isOfFirstReplay bool   // of several

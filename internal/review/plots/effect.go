@@ -33,35 +33,28 @@ func (c *EffectCharts) InOrder() []*Chart {
 }
 
 // EffectOfRuns draws the effect among some stored runs. It fails if their tables are damaged.
-func EffectOfRuns(e *ranking.Effect, stored []*rundir.Run) (*EffectCharts, error) {
+func EffectOfRuns(e *ranking.Effect, check *metrics.LogCheck, stored []*rundir.Run) (*EffectCharts, error) {
 	after := e.After.Setup.Runs[0]
 	var pair []Run
 	if at := slices.IndexFunc(stored, func(r *rundir.Run) bool { return r.Summary.Digest == after.Digest }); at >= 0 {
 		pair = []Run{unstoredRun(e.Before, after.Setup.Baseline), NewRun(e.After.Name, stored[at])}
 	}
-	return effectCharts(e, []ranking.EffectSide{e.Before, e.After}, pair)
+	return effectCharts(e, check, []ranking.EffectSide{e.Before, e.After}, pair)
 }
 
-// effectOfSweep draws the Effect of a review, and returns nil without one. It fails if a cell is damaged.
-func effectOfSweep(r *sweep.Review) (*EffectCharts, error) {
-	if r.Effect == nil {
-		return nil, nil
-	}
-
+// effectOfSweep draws the Effect of a review. It fails if a cell is damaged.
+func effectOfSweep(r *sweep.Review, check *metrics.LogCheck) (*EffectCharts, error) {
 	var pair []Run
 	for _, side := range []ranking.EffectSide{r.Effect.Before, r.Effect.After} {
-		switch dir, baseline := r.StoredDemand(side); {
-		case baseline != nil && baseline.Demand != nil:
-			pair = append(pair, unstoredRun(side, baseline))
-		case dir != "":
-			stored, err := rundir.Open(dir)
-			if err != nil {
-				return nil, err
-			}
-			pair = append(pair, NewRun(side.Name, stored))
+		run, err := runOfSetup(r, r.SetupOfSide(side), side.Name)
+		if err != nil {
+			return nil, err
+		}
+		if run != nil {
+			pair = append(pair, *run)
 		}
 	}
-	charts, err := effectCharts(r.Effect, r.EffectSides(), pair)
+	charts, err := effectCharts(r.Effect, check, r.EffectSides(), pair)
 	if err != nil {
 		return nil, err
 	}
@@ -70,27 +63,27 @@ func effectOfSweep(r *sweep.Review) (*EffectCharts, error) {
 	shared := r.Shared([]*sweep.Setup{r.SetupOfSide(r.Effect.Before), r.SetupOfSide(r.Effect.After)})
 	for _, c := range charts.InOrder() {
 		if c != nil && shared != "" {
-			c.remark("All figures are " + shared + ".")
+			c.remark("The simulated figures are " + shared + ".")
 		}
 	}
 	return charts, nil
 }
 
 // effectCharts takes the runs of both sides for the chart of the demand, which it leaves out if one is missing.
-func effectCharts(e *ranking.Effect, sides []ranking.EffectSide, pair []Run) (*EffectCharts, error) {
-	c := &EffectCharts{Figures: effectBars(e, sides), Teams: effectTeams(e)}
+func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.EffectSide, pair []Run) (*EffectCharts, error) {
+	c := &EffectCharts{Figures: effectBars(e, sides), Teams: effectTeams(e, check)}
 	if len(pair) < 2 {
 		return c, nil
 	}
 
-	if pair[0].Tables == nil {
-		pair[0].Start = pair[1].Start
-	}
+	rows := rowsOfEffect(e)
+	pair[0].row, pair[1].row = rows[1], rows[0]
 	var err error
-	c.Demand, err = Demand(pair...)
+	c.Demand, err = demandOfChange(pair)
 	if err != nil || c.Demand == nil {
 		return c, err
 	}
+	c.Demand.remarkOnOverload(rows)
 
 	if mayHaveOutage(e) {
 		c.hasOutage = markOutage(c.Demand)
@@ -179,22 +172,21 @@ func rowsOfEffect(e *ranking.Effect) []row {
 }
 
 // effectTeams has the job delays that the headline quotes.
-func effectTeams(e *ranking.Effect) *Chart {
+func effectTeams(e *ranking.Effect, check *metrics.LogCheck) *Chart {
 	if e.After.Setup.Runs[0].Teams == nil {
 		return nil
 	}
-	row := func(side ranking.EffectSide, style int) teamRow {
-		return teamRow{side.Name, style, lists.Map(ranking.MeanTeams(side.Setup), teamOf)}
-	}
-	rows := []teamRow{row(e.Before, todayStyle), row(e.After, decidedStyle)}
+	rows := rowsOfEffect(e)
+	before, after := meanTeams(rows[1], todayStyle), meanTeams(rows[0], decidedStyle)
+	before.name, after.name = e.Before.Name, e.After.Name
 
-	c := teamChart(rows)
+	c := (&teamComparison{rows: []teamRow{before, after}, check: check, isChange: true, withJobDelays: true}).chart()
 	if e.TeamsHaveOneReplay() {
 		c.showsFirstOf(len(e.Before.Setup.Runs[0].Replays))
 	} else {
 		c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
 	}
-	addJobDelays(c, rows)
+	c.remarkOnOverload(rows)
 	return c
 }
 

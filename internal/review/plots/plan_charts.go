@@ -39,11 +39,11 @@ func decisionName(p *plan.Plan) string {
 
 // PlanTeams draws the teams today and after the decision. It is nil unless the plan has stored several.
 func PlanTeams(p *plan.Plan) *Chart {
-	rows := teamsOn("today", todayStyle, p.Today.Teams)
+	rows := teamsOn("today", "", todayStyle, p.Today.Teams)
 	if name := decisionName(p); name != "" {
-		rows = append(rows, teamsOn(name, decidedStyle, p.TeamsAfter)...)
+		rows = append(rows, teamsOn(name, "with the plan", decidedStyle, p.TeamsAfter)...)
 	}
-	return storedTeams(rows)
+	return storedTeams(rows, p.Check, false)
 }
 
 // PlanIdle draws the GPU-hours that are idle while jobs wait, today and after the decision. It is nil without them.

@@ -155,10 +155,11 @@ func SearchTeams(a *size.Answer) *Chart {
 		return nil
 	}
 	f := &a.Policies[0]
-	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), todayStyle, f.TeamsToday)
+	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, f.TeamsToday)
+	shown := a.Answer(answer.Page)
 	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
-	if isOther && f.Obstacle == "" && a.Answer(answer.Page).Lead() == answer.DecisionLeads {
-		rows = append(rows, teamsOn(size.NeededRow, decidedStyle, f.TeamsAfter)...)
+	if isOther && f.Obstacle == "" && shown.Lead() == answer.DecisionLeads {
+		rows = append(rows, teamsOn(size.NeededRow, "", decidedStyle, f.TeamsAfter)...)
 	}
-	return storedTeams(rows)
+	return storedTeams(rows, shown.Brief.Check, a.IsWhatIf)
 }

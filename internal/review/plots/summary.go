@@ -59,7 +59,7 @@ func RunsSummary(f *ranking.Finding) *Chart {
 	all, _ := StepRows(steps)
 	compared := []row{rowUnder(steps.All[0], steps.All)}
 	if steps.NeedsChange() {
-		compared = slices.Insert(compared, 0, row{steps.Recommended, "after the recommended changes"})
+		compared = slices.Insert(compared, 0, row{steps.Recommended, afterChanges})
 	}
 	c := summaryBars(all, compared)
 	c.remark(steps.WhatIfLegend("rows", nil)...)

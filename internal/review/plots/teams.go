@@ -21,9 +21,11 @@ import (
 
 // A teamRow is the teams under one setup.
 type teamRow struct {
-	name  string
-	style int
-	teams []team
+	name   string
+	where  string // as in row
+	style  int
+	teams  []team
+	pooled []team // those for which the sum stands; nil if they are unknown
 }
 
 type team struct {
@@ -32,6 +34,7 @@ type team struct {
 	wait      float64  // p95, in seconds
 	unstarted string   // stands in place of a wait that falls on a job which has not started
 	jobDelay  *float64 // in seconds; nil if it is unknown
+	undone    float64  // jobs that never finish
 	isSum     bool     // of the smaller teams
 }
 
@@ -40,76 +43,127 @@ const noTeam = "no team"
 // noNewJobs stands in place of the wait of a team whose jobs all began before its log.
 const noNewJobs = "no new jobs"
 
+// hoursColor is that of the GPU-hours that all rows share, and so of no row.
+var hoursColor = figure.Color{R: 190, G: 190, B: 190}
+
 const teamsTitle = "Who uses the cluster, and who waits"
 
-// teamChart has a group of bars for each team of any row.
-func teamChart(rows []teamRow) *Chart {
-	all := slices.Concat(lists.Map(rows, func(r teamRow) []team { return r.teams })...)
-	names := lists.Distinct(lists.Map(all, func(t team) string { return t.name }))
-	mostHours, longest := 0.0, time.Minute.Seconds()
-	for _, t := range all {
-		mostHours, longest = max(mostHours, t.gpuHours), max(longest, t.wait)
+// chart has a group of bars for each team of any row, and for a smaller team that waits longest.
+func (t *teamComparison) chart() *Chart {
+	waits := t.waitRows()
+	var names, hidden []string
+	for _, r := range t.rows {
+		for _, own := range r.teams {
+			names = lists.AppendNew(names, own.name)
+		}
+	}
+	for _, r := range waits {
+		if name := r.hiddenLongest(); name != "" && !slices.Contains(names, name) {
+			names, hidden = append(names, name), append(hidden, name)
+		}
 	}
 
-	hours := &figure.Bars{Grouped: true, Categories: names}
-	waits := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
-	for _, row := range rows {
-		newLayer := func() figure.Layer {
-			return figure.Layer{Name: row.name, Color: figure.Style(row.style), Values: make([]float64, len(names)), Texts: make([]string, len(names))}
-		}
-		used, waited := newLayer(), newLayer()
-		for _, t := range row.teams {
-			at := slices.Index(names, t.name)
-			used.Values[at], used.Texts[at] = t.gpuHours, number(t.gpuHours)
-			waited.Values[at], waited.Texts[at] = t.wait, cmp.Or(t.unstarted, tableprint.Rounded(t.wait))
-		}
-		hours.Layers, waits.Layers = append(hours.Layers, used), append(waits.Layers, waited)
+	c := fittedChart(teamsTitle, "The GPU-hours are those of running jobs, with stalls and lost progress.", t.hoursPanel(names))
+	if waits != nil {
+		c.Panels = append(c.Panels, timesPanel("p95 wait", names, waits, team.waitBar))
 	}
+	if t.withJobDelays {
+		c.Panels = append(c.Panels, timesPanel("job delay in the replay", names, t.rows, team.delayBar))
+	}
+	c.Columns, c.topic = len(c.Panels), onTeams
 
-	c := fittedChart(teamsTitle, "The GPU-hours are those of running jobs, with stalls and lost progress.",
-		figure.Panel{Title: "GPU-hours", X: figure.Axis{Max: mostHours}, Bars: hours},
-		figure.Panel{Title: "p95 wait", X: secondsAxis("", longest), Bars: waits})
-	c.Columns, c.topic = 2, onTeams
-	c.remark("The waits are simulated ones.")
-	c.state(teamsFinding(rows))
+	c.remark(sourceOfWaits(waits))
+	if hidden != nil {
+		c.remark("The other teams include " + few(hidden) + ".")
+	}
+	t.state(c, waits)
 	return c
 }
 
-// addJobDelays gives a teamChart of the same rows a third panel.
-func addJobDelays(c *Chart, rows []teamRow) {
-	names := c.Panels[0].Bars.Categories
-	delays := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
-	longest := time.Minute.Seconds()
-	for _, row := range rows {
-		layer := figure.Layer{Name: row.name, Color: figure.Style(row.style), Values: make([]float64, len(names)), Texts: make([]string, len(names))}
-		for _, t := range row.teams {
-			at := slices.Index(names, t.name)
-			layer.Texts[at] = "unknown"
-			if t.jobDelay != nil {
-				layer.Values[at] = *t.jobDelay
-				layer.Texts[at] = tableprint.Rounded(*t.jobDelay)
-			}
-		}
-		longest = max(longest, slices.Max(layer.Values))
-		delays.Layers = append(delays.Layers, layer)
+func sourceOfWaits(rows []teamRow) string {
+	switch {
+	case rows == nil:
+		return "The simulated waits are left out."
+	case rows[0].style != logStyle:
+		return "The waits are simulated ones."
+	case len(rows) == 1:
+		return "The waits are those of the log."
 	}
-
-	c.Panels = append(c.Panels, figure.Panel{Title: "job delay", X: secondsAxis("", longest), Bars: delays})
-	c.Columns = len(c.Panels)
+	return "The waits in colour are simulated."
 }
 
-// storedTeams returns nil without rows.
-func storedTeams(rows []teamRow) *Chart {
+// hoursPanel has one bar for each team, unless a row clearly changes its GPU-hours.
+func (t *teamComparison) hoursPanel(names []string) figure.Panel {
+	hours := func(own team) (float64, string) { return own.gpuHours, number(own.gpuHours) }
+	bars := barsOf(names, t.rows, hours)
+	bars.Categories = names
+
+	most, areLevel := 0.0, true
+	for _, layer := range bars.Layers {
+		for i, value := range layer.Values {
+			most = max(most, value)
+			areLevel = areLevel && !ranking.DifferByATenth(value, bars.Layers[0].Values[i])
+		}
+	}
+	if areLevel {
+		bars.Layers = bars.Layers[:1]
+		bars.Layers[0].Name, bars.Layers[0].Color = "", hoursColor
+	}
+	return figure.Panel{Title: "GPU-hours", X: figure.Axis{Max: most}, Bars: bars}
+}
+
+func timesPanel(title string, names []string, rows []teamRow, bar func(team) (float64, string)) figure.Panel {
+	bars := barsOf(names, rows, bar)
+	longest := time.Minute.Seconds()
+	for _, layer := range bars.Layers {
+		for _, seconds := range layer.Values {
+			longest = max(longest, seconds)
+		}
+	}
+	return figure.Panel{Title: title, X: secondsAxis("", longest), Bars: bars}
+}
+
+// barsOf has a layer for each row. Its categories are blank, since the first panel names them.
+func barsOf(names []string, rows []teamRow, bar func(team) (float64, string)) *figure.Bars {
+	bars := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
+	for _, r := range rows {
+		layer := figure.Layer{Name: r.name, Color: dark, Values: make([]float64, len(names)), Texts: make([]string, len(names))}
+		if r.style != logStyle {
+			layer.Color = figure.Style(r.style)
+		}
+		for i, name := range names {
+			if own := r.find(name); own != nil {
+				layer.Values[i], layer.Texts[i] = bar(*own)
+			}
+		}
+		bars.Layers = append(bars.Layers, layer)
+	}
+	return bars
+}
+
+func (t team) waitBar() (seconds float64, words string) {
+	return t.wait, cmp.Or(t.unstarted, tableprint.Rounded(t.wait))
+}
+
+func (t team) delayBar() (seconds float64, words string) {
+	if t.jobDelay == nil {
+		return 0, "unknown"
+	}
+	return *t.jobDelay, tableprint.Rounded(*t.jobDelay)
+}
+
+// storedTeams draws today's teams and perhaps those after a change. It returns nil without rows.
+func storedTeams(rows []teamRow, check *metrics.LogCheck, isWhatIf bool) *Chart {
 	if len(rows) == 0 {
 		return nil
 	}
-	c := teamChart(rows)
+	c := (&teamComparison{rows: rows, check: check, isChange: len(rows) == 2, isWhatIf: isWhatIf}).chart()
 	c.setBasis(ofOneReplay)
 	return c
 }
 
 func teamOf(stored metrics.Team) team {
-	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay}
+	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay, undone: stored.UndoneJobs}
 	if stored.Sums > 0 {
 		t.name, t.isSum = text.Count(stored.Sums, "other team"), true
 	}
@@ -122,50 +176,54 @@ func teamOf(stored metrics.Team) team {
 	return t
 }
 
-// teamsOn returns one row, or none for nil.
-func teamsOn(name string, style int, on *size.Teams) []teamRow {
+// teamsOn returns one row, or none for nil. where lacks the nodes.
+func teamsOn(name, where string, style int, on *size.Teams) []teamRow {
 	if on == nil {
 		return nil
 	}
-	return []teamRow{{name + ", on " + text.Count(on.Nodes, "node"), style, lists.Map(on.Teams, teamOf)}}
+	nodes := "on " + text.Count(on.Nodes, "node")
+	return []teamRow{{name + ", " + nodes, strings.TrimSpace(where + " " + nodes), style, lists.Map(on.Teams, teamOf), lists.Map(on.Pooled, teamOf)}}
 }
 
-// Teams draws those of the first few candidates. It is nil unless they have stored several.
-func Teams(all []*ranking.Candidate) *Chart {
-	rowStyles := []int{todayStyle, decidedStyle, 2, 3}
-	all = lists.Filter(all, func(c *ranking.Candidate) bool { return c.Runs[0].Teams != nil })
-	all = all[:min(len(all), len(rowStyles))]
-
-	// Several policies keep the colours that they have in the other charts.
-	var keys []string
-	for _, c := range all {
-		key := ranking.SchedulerOf(c.Label())
-		if slices.Contains(keys, key) || !strings.Contains(c.Name, key) {
-			key = c.Name
-		}
-		keys = append(keys, key)
-	}
-	if len(lists.Filter(keys, isPolicy)) > 1 {
-		rowStyles = styles(keys)
-	}
-
-	return meanTeams(all, rowStyles)
+// meanTeams takes a row that has stored its teams.
+func meanTeams(r row, style int) teamRow {
+	return teamRow{r.Name, r.where, style, lists.Map(ranking.MeanTeams(r.Candidate), teamOf), lists.Map(metrics.PooledTeams(r.Runs[0]), teamOf)}
 }
 
-// meanTeams takes candidates that have stored their teams, and a style for each. It returns nil for none.
-func meanTeams(all []*ranking.Candidate, rowStyles []int) *Chart {
-	if len(all) == 0 {
+func lacksTeams(r row) bool { return r.Runs[0].Teams == nil }
+
+// AdviceTeams draws the teams today and, if there is a second candidate, with the changes that name it. It may be nil.
+func AdviceTeams(all []*ranking.Candidate, check *metrics.LogCheck) *Chart {
+	rows := lists.Map(all, func(c *ranking.Candidate) row { return row{c, c.Name} })
+	rows[0].where = ""
+	return teamsOfRows(rows, check)
+}
+
+// teamsOfRows draws the rows of a Pair. It is nil unless they have stored several teams.
+func teamsOfRows(rows []row, check *metrics.LogCheck) *Chart {
+	if slices.ContainsFunc(rows, lacksTeams) {
 		return nil
 	}
-	var rows []teamRow
-	for i, c := range all {
-		rows = append(rows, teamRow{c.Name, rowStyles[i], lists.Map(ranking.MeanTeams(c), teamOf)})
+
+	// Two policies keep the colours that they have in the other charts.
+	rowStyles := []int{todayStyle, decidedStyle}
+	policies := lists.Map(rows, func(r row) string { return ranking.SchedulerOf(r.Label()) })
+	if len(rows) == 2 && policies[0] != policies[1] && strings.Contains(rows[1].Name, policies[1]) {
+		rowStyles = styles(policies)
+	}
+	return meansChart(&teamComparison{check: check, isChange: len(rows) == 2}, rows, rowStyles)
+}
+
+// meansChart gives a comparison some rows that have stored their teams, each with a style.
+func meansChart(t *teamComparison, rows []row, rowStyles []int) *Chart {
+	for i, r := range rows {
+		t.rows = append(t.rows, meanTeams(r, rowStyles[i]))
 	}
 
-	c := teamChart(rows)
-	first := all[0].Runs[0]
+	c := t.chart()
+	first := rows[0].Runs[0]
 	if hasMeans := slices.ContainsFunc(first.Teams, func(t metrics.Team) bool { return t.MeanP95 != nil }); hasMeans || first.RanOnce() {
-		c.showsMeansOf(all)
+		c.showsMeansOf(lists.Map(rows, func(r row) *ranking.Candidate { return r.Candidate }))
 	} else { // as releases up to 0.10 stored them
 		c.showsFirstOf(len(first.Replays))
 	}
@@ -174,9 +232,9 @@ func meanTeams(all []*ranking.Candidate, rowStyles []int) *Chart {
 
 // tenants draws the teams that the page has or, if the runs have stored none, those of their tables.
 func tenants(in *runSet, _ *Options) (*Chart, error) {
-	candidates := lists.Map(in.rows(), func(r row) *ranking.Candidate { return r.Candidate })
-	if !slices.ContainsFunc(candidates, func(c *ranking.Candidate) bool { return c.Runs[0].Teams == nil }) {
-		return meanTeams(candidates, styles(lists.Map(candidates, func(c *ranking.Candidate) string { return c.Name }))), nil
+	t := &teamComparison{check: in.answer.Brief.Check, isWhatIf: in.answer.Brief.WhatIf.Changes != nil}
+	if rows := in.rows(); !slices.ContainsFunc(rows, lacksTeams) {
+		return meansChart(t, rows, styles(lists.Map(rows, func(r row) string { return r.Name }))), nil
 	}
 
 	jobs, err := readTenants(in)
@@ -185,14 +243,13 @@ func tenants(in *runSet, _ *Options) (*Chart, error) {
 	}
 
 	subsets := byTenant(jobs)
-	var rows []teamRow
 	for i, style := range styles(lists.Map(in.Runs, func(r Run) string { return r.Label })) {
 		teams := lists.Map(subsets, func(s subset) waits { return collect(s.name, jobs[i], s.has) })
 		teams = lists.Filter(teams, func(w waits) bool { return len(w.values) > 0 || w.gpuHours > 0 })
-		rows = append(rows, teamRow{in.Runs[i].Label, style, lists.Map(teams, waits.asTeam)})
+		t.rows = append(t.rows, teamRow{name: in.Runs[i].Label, where: in.Runs[i].row.where, style: style, teams: lists.Map(teams, waits.asTeam)})
 	}
 
-	c := teamChart(rows)
+	c := t.chart()
 	c.showsFirstOf(replays(in.Runs))
 	if len(subsets) == 0 {
 		c.Columns, c.Panels = 1, []figure.Panel{{Empty: "no job was submitted"}}

@@ -1,6 +1,8 @@
 package sweep
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -20,6 +22,30 @@ func (r *Review) Named() *Setup {
 		return nil
 	}
 	return r.named
+}
+
+// Pair returns the setup that the headline names, and then today's or else the one against which the headline sets it. It returns
+// today's alone if the headline keeps that, unless the sweep compares policies.
+func (r *Review) Pair() []*Setup {
+	// 1. A choice may advise a packed row, which is no value of an axis.
+	contrast := r.Contrast()
+	named := contrast[0]
+	var advised []*Setup
+	if r.choiceLeads() {
+		advised = r.choices[0].advised
+	}
+	if len(advised) > 0 && !slices.Contains(advised, named) {
+		named = advised[0]
+	}
+	if r.IsToday(named) && !r.ComparesPolicies() {
+		return []*Setup{named}
+	}
+
+	// 2. The rows that are as good as the named one come last.
+	todays := lists.Filter(r.Shown(), r.IsToday)
+	notAdvised := lists.Filter(contrast, func(s *Setup) bool { return !slices.Contains(advised, s) })
+	all := lists.Distinct(slices.Concat([]*Setup{named}, todays, notAdvised, contrast))
+	return all[:min(2, len(all))]
 }
 
 // ChangeAction returns the recommended changes as an imperative clause, or "".

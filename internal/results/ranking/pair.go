@@ -1,0 +1,23 @@
+package ranking
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// Pair returns the row that the headline of a comparison names first, and then the one against which a chart sets it. That is
+// today's row, or else the baseline, or else the next best. A finding on one candidate has only that.
+func Pair(f *Finding) []*Candidate {
+	rows := Ordered(f)
+	if h := f.headline; h != nil {
+		positions := lists.Filter([]int{h.named[0], h.contest.today, h.baseline}, func(row int) bool { return row != NoRow })
+		rows = slices.Concat(lists.Map(positions, h.contest.row), h.offered(), rows)
+	}
+
+	other := slices.IndexFunc(rows, func(c *Candidate) bool { return c.Runs[0] != rows[0].Runs[0] })
+	if other < 0 {
+		return rows[:1]
+	}
+	return []*Candidate{rows[0], rows[other]}
+}

@@ -1,0 +1,151 @@
+package plots
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study/sweep"
+)
+
+// This file chooses the rows that the pages of the teams and of the demand show.
+
+// A Pair has today's row or else the baseline, and then the row that the headline names. It has one row if the headline names
+// no other.
+type Pair struct {
+	rows   []row
+	stored []Run             // those of the rows that have their demand, in the same order
+	shared string            // the values of both rows that today's cluster lacks, as "with 16 nodes"
+	check  *metrics.LogCheck // may be nil
+}
+
+// namesRow is false if the headline asks for something else first, such as a cause of waiting.
+func namesRow(a *answer.Answer) bool {
+	outranksCause := a.Brief.ChoiceLeads && a.Lead() == answer.CauseLeads && a.Brief.Overload == nil
+	return a.Lead() == answer.DecisionLeads || outranksCause
+}
+
+// PairOfRuns takes the finding on some runs, its answer, and those of the runs that are stored.
+func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pair {
+	p := &Pair{check: a.Brief.Check}
+	if steps := ranking.StepsIn(f); steps != nil {
+		_, compared := StepRows(steps)
+		p.rows = []row{{compared[0], rowUnder(steps.All[0], steps.All).where}}
+		if len(compared) > 1 && namesRow(a) {
+			p.rows = append(p.rows, row{compared[1], afterChanges})
+		}
+	} else {
+		all := ranking.WithPackedRows(f, ranking.Ordered(f))
+		for _, c := range slices.Backward(ranking.Pair(f)) {
+			p.rows = append(p.rows, rowUnder(c, all))
+		}
+	}
+
+	for _, r := range p.rows {
+		if run := storedRunOf(r.Candidate, stored); run != nil {
+			p.add(r, NewRun(r.Name, run))
+		}
+	}
+	return p
+}
+
+const afterChanges = "after the recommended changes"
+
+// storedRunOf returns nil for a row that has no folder, such as a packed one.
+func storedRunOf(c *ranking.Candidate, stored []*rundir.Run) *rundir.Run {
+	wanted, _ := c.Runs[0].Metrics.Get("gpus.capacity")
+	for _, r := range stored {
+		capacity, _ := r.Summary.Metrics.Get("gpus.capacity") // clusters of different sizes can have one digest
+		if r.Summary.Digest == c.Runs[0].Digest && capacity == wanted {
+			return r
+		}
+	}
+	return nil
+}
+
+// pairOfSweep fails if one of the two cells is damaged.
+func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
+	setups := r.Pair()
+	if !namesRow(a) {
+		setups = setups[len(setups)-1:]
+	}
+
+	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check}
+	for _, s := range slices.Backward(setups) {
+		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}
+		own.Name = cmp.Or(strings.TrimPrefix(own.where, "under "), s.Name)
+		p.rows = append(p.rows, own)
+
+		run, err := runOfSetup(r, s, own.Name)
+		if err != nil {
+			return nil, err
+		}
+		if run != nil {
+			p.add(own, *run)
+		}
+	}
+	return p, nil
+}
+
+// runOfSetup returns nil if the sweep has not stored the demand of a setup.
+func runOfSetup(r *sweep.Review, s *sweep.Setup, name string) (*Run, error) {
+	side := ranking.EffectSide{Name: name, Setup: &s.Candidate}
+	switch dir, baseline := r.StoredDemand(side); {
+	case baseline != nil && baseline.Demand != nil:
+		return new(unstoredRun(side, baseline)), nil
+	case dir == "":
+		return nil, nil
+	default:
+		stored, err := rundir.Open(dir)
+		if err != nil {
+			return nil, err
+		}
+		return new(NewRun(name, stored)), nil
+	}
+}
+
+func (p *Pair) add(r row, run Run) {
+	run.row = r
+	p.stored = append(p.stored, run)
+}
+
+// Teams is nil unless the rows have stored several.
+func (p *Pair) Teams() *Chart {
+	c := teamsOfRows(p.rows, p.check)
+	if c != nil {
+		p.qualify(c, p.rows)
+	}
+	return c
+}
+
+// Demand is nil unless a row has its tables. It fails if those are damaged.
+func (p *Pair) Demand() (*Chart, error) {
+	if p.stored == nil {
+		return nil, nil
+	}
+	c, err := demandOfChange(p.stored)
+	if c != nil {
+		p.qualify(c, lists.Map(p.stored, func(r Run) row { return r.row }))
+	}
+	return c, err
+}
+
+// qualify says what the names of the drawn rows leave out.
+func (p *Pair) qualify(c *Chart, drawn []row) {
+	if p.shared != "" {
+		c.remark("The simulated figures are " + p.shared + ".")
+	}
+	c.remarkOnOverload(drawn)
+}
+
+// remarkOnOverload names those of some quoted rows whose waits would grow with a longer log.
+func (c *Chart) remarkOnOverload(quoted []row) {
+	if overloaded := lists.Filter(quoted, func(r row) bool { return !r.KeepsUp() }); overloaded != nil {
+		c.remark(strings.TrimSpace("The cluster is overloaded "+whereAll(overloaded)) + ".")
+	}
+}
