@@ -32,6 +32,7 @@ const (
 	summary     Format = "summary.json"
 	sweepIndex  Format = "sweep.json"
 	replay      Format = "replay.json"
+	brief       Format = "brief.json"
 	sizing      Format = "size.json"
 	inputs      Format = ".inputs.json"
 	advice      Format = "advice.json"
@@ -43,7 +44,7 @@ const (
 )
 
 func formatOf(path string) Format {
-	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, sizing, inputs, advice, backtest, plan, patches, undo, changes} {
+	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, brief, sizing, inputs, advice, backtest, plan, patches, undo, changes} {
 		if strings.HasSuffix(path, string(f)) {
 			return f
 		}
@@ -60,6 +61,7 @@ var heads = map[Format]*regexp.Regexp{
 	sweepIndex: regexp.MustCompile(`^\{\s*"apiVersion": "gangplan/\w+",\s*"kind": "Sweep"`),
 	summary:    regexp.MustCompile(`^\{\s*"policy": ".*",\s*"seed": \d+,\s*"digest": "\w{16}"`),
 	replay:     regexp.MustCompile(`^\{\s*"apiVersion": "gangplan/\w+",\s*"kind": "Replay"`),
+	brief:      regexp.MustCompile(`^\{\s*"apiVersion": "gangplan/\w+",\s*"kind": "Brief"`),
 	sizing:     regexp.MustCompile(`^\{\s*"command": "gangplan size `),
 	advice:     regexp.MustCompile(`^\{\s*"command": "gangplan advise `),
 	backtest:   regexp.MustCompile(`^\{\s*"command": "gangplan backtest `),

@@ -60,7 +60,7 @@ func (s *stage) replace(name string) error {
 		return err
 	}
 	var staged []string
-	stale := []string{filepath.Join(name, summaryFile)}
+	stale := []string{filepath.Join(name, summaryFile), filepath.Join(name, briefFile)}
 	for _, file := range runFiles(name) {
 		if _, err := os.Lstat(filepath.Join(s.staging.Path, file)); err == nil {
 			staged = append(staged, file)

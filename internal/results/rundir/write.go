@@ -83,16 +83,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 	if err := writeJSON(filepath.Join(to, manifestFile), &manifest); err != nil {
 		return "", err
 	}
-	summary := cmp.Or(r.Measurement, metrics.NewMeasurement(r.Result)).Summary(r.Label)
-	summary.Setup, summary.Packed = r.Setup, r.Packed
-	summary.Further = r.Further
-	summary.Log = r.Log
-	metrics.AddReplays(&summary.Run, r.Replays)
-	if r.SkippedReplays {
-		metrics.ListOnlyReplay(&summary.Run)
-	}
-	summary.Run = *ranking.WithMeans(&summary.Run)
-	if err := writeJSON(filepath.Join(to, summaryFile), summary); err != nil {
+	if err := writeJSON(filepath.Join(to, summaryFile), r.summary()); err != nil {
 		return "", err
 	}
 	if r.Source != nil {
@@ -105,6 +96,19 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 		return "run directories have no Parquet files: " + parquet.ErrUnsupported.Error(), nil
 	}
 	return "", err
+}
+
+func (r *Record) summary() *metrics.Summary {
+	summary := cmp.Or(r.Measurement, metrics.NewMeasurement(r.Result)).Summary(r.Label)
+	summary.Setup, summary.Packed = r.Setup, r.Packed
+	summary.Further = r.Further
+	summary.Log = r.Log
+	metrics.AddReplays(&summary.Run, r.Replays)
+	if r.SkippedReplays {
+		metrics.ListOnlyReplay(&summary.Run)
+	}
+	summary.Run = *ranking.WithMeans(&summary.Run)
+	return summary
 }
 
 // writeTables writes the Parquet files, with the manifest in the metadata of each.

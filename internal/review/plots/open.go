@@ -26,6 +26,15 @@ func Open(paths []string) (*Input, error) {
 		}
 		runs = append(runs, some...)
 	}
+
+	// The further replays of a brief give the same run other means. Its steps are other runs, which have no tables.
+	briefed, err := rundir.AsInBrief(runs)
+	if err != nil {
+		return nil, err
+	}
+	if len(briefed) == 1 && briefed[0].Manifest.Label == runs[0].Manifest.Label && briefed[0].Summary.Digest == runs[0].Summary.Digest {
+		runs = briefed
+	}
 	return &Input{Runs: labelled(runs)}, nil
 }
 
