@@ -22,8 +22,9 @@ type Chart struct {
 
 	Subtitle string // continues the title in smaller type; wrapped
 
-	// Fitted puts the legend above the panels, and extends an axis of bars for their texts. Unless the chart has a
-	// Height, it gets one at which no text is cut. What does not fit a stated size is drawn smaller.
+	// Fitted puts the legend and the label of Y above the panels, names a few curves at their ends, and extends an axis of
+	// bars for their texts. Unless the chart has a Height, it gets one at which no text is cut.
+	// What does not fit a stated size is drawn smaller.
 	Fitted bool
 
 	Table *Table // in place of the panels
@@ -138,7 +139,7 @@ type Bars struct {
 }
 
 // Heat is a heat map in which larger is darker. NaN is white, and crossed out unless it has a text; +Inf is dark red.
-// A Fitted chart whose maps all have Texts gets no colour bar, and each Label there has its own scale.
+// In a Fitted chart each Label has its own scale, and there is a colour bar only for maps of one Label that lack Texts.
 type Heat struct {
 	Columns, Rows []string // the first row is on top
 	Values        [][]float64

@@ -23,6 +23,8 @@ type frame struct {
 	barText  vg.Length // kept free beyond the stated end of an axis of bars
 	cellText vg.Length // the width of the widest text in a heat map
 	isFitted bool
+
+	yLabelLines int // between the title and the data of each panel
 }
 
 // frameIn divides an area among the panels.
@@ -53,6 +55,12 @@ func (c *Chart) frameIn(area vg.Point) frame {
 		area.X -= width + gutter
 	}
 	f.X = area.X / columns
+	for _, p := range c.Panels {
+		fitsBesideTitle := p.Title != "" && labelStyle.Width(p.Y.fullLabel()) <= p.leftWidth(f)
+		if !fitsBesideTitle {
+			f.yLabelLines = max(f.yLabelLines, len(p.topLabel(f)))
+		}
+	}
 	return f
 }
 
@@ -62,11 +70,7 @@ func (p *Panel) leftWidth(f frame) vg.Length {
 		return axesWidth - gutter
 	}
 
-	width := min(f.rowWidth, widestOf(p.rowNames())) + gutter/2
-	if p.Y.Label != "" {
-		width += labelStep + labelGap
-	}
-	return width
+	return min(f.rowWidth, widestOf(p.rowNames())) + gutter/2
 }
 
 // rowNames is nil unless the panel has bars or a heat map.
@@ -185,13 +189,11 @@ func (c *Chart) bodyHeight(width vg.Length, r room) vg.Length {
 			data = minPanel
 		}
 
-		// An axis needs the length of the longest word of its label.
-		data = max(data, widestIn(labelStyle, strings.Fields(p.Y.Label)))
-		furtherLines := len(p.titleLines(f)) + max(0, len(p.xLabel(f.Point))-1)
+		furtherLines := len(p.titleLines(f)) + f.yLabelLines + max(0, len(p.xLabel(f.Point))-1)
 		panel = max(panel, data+vg.Length(vg.Length(furtherLines)*labelStep))
 	}
 
-	_, height := flow(c.entries(), width)
+	_, height := flow(c.entriesAbove(width), width)
 	for row := range slices.Chunk(c.Panels, c.columns()) {
 		height += panel + axesHeight
 		hasLabel := slices.ContainsFunc(row, func(p Panel) bool { return p.X.fullLabel() != "" })

@@ -3,6 +3,7 @@ package figure
 import (
 	"image/color"
 	"math"
+	"slices"
 	"strings"
 
 	"gonum.org/v1/plot"
@@ -74,6 +75,8 @@ func (b *block) draw(c draw.Canvas) {
 // drawPanels draws the panels with aligned axes.
 func (c *Chart) drawPanels(canvas draw.Canvas) {
 	columns, rows := c.columns(), c.rows()
+	namesWidth := c.lineNamesWidth(canvas.Size().X)
+	canvas.Max.X -= namesWidth
 	f := c.frameIn(canvas.Size())
 	left := canvas.Min.X
 	canvas.Min.X += c.groupsWidth()
@@ -88,27 +91,53 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 	if len(c.Panels) == 0 {
 		return
 	}
-	tiles := draw.Tiles{Rows: rows, Cols: columns, PadX: gutter, PadY: gutter}
-	canvases := plot.Align(plots, tiles, canvas)
+	canvases := aligned(plots, canvas)
 	for i := range c.Panels {
 		p, at := plots[i/columns][i%columns], canvases[i/columns][i%columns]
 		p.Draw(at)
 		c.Panels[i].drawTexts(at, p.DataCanvas(at), f)
+		if namesWidth > 0 {
+			c.Panels[i].drawLineNames(p, p.DataCanvas(at), namesWidth)
+		}
 		if h := c.Panels[i].Heat; h != nil && i%columns == 0 {
 			h.drawGroups(p.DataCanvas(at), left)
 		}
 	}
 }
 
+// aligned gives each plot its part of a canvas. The library first measures a plot in an equal share of the width, and divides by
+// zero if the names of its rows fill that share. The plots are then measured on a wider canvas.
+func aligned(plots [][]*plot.Plot, canvas draw.Canvas) [][]draw.Canvas {
+	tiles := draw.Tiles{Rows: len(plots), Cols: len(plots[0]), PadX: gutter, PadY: gutter}
+	canvases := plot.Align(plots, tiles, canvas)
+	if isFinite(float64(canvases[0][0].Max.X)) {
+		return canvases
+	}
+
+	extra := canvas.Size().X
+	canvas.Max.X += vg.Length(extra * vg.Length(tiles.Cols))
+	canvases = plot.Align(plots, tiles, canvas)
+	for _, row := range canvases {
+		for i := range row {
+			row[i].Min.X -= vg.Length(extra * vg.Length(i))
+			row[i].Max.X -= vg.Length(extra * vg.Length(i+1))
+		}
+	}
+	return canvases
+}
+
 // drawTexts draws the title and axis labels, which the library miscentres on logarithmic axes.
 func (p *Panel) drawTexts(c, data draw.Canvas, f frame) {
 	size := f.Point
 	room := max(size.X, data.Size().X)
-	lines := p.titleLines(f)
+	lines, left := p.titleLines(f), data.Min.X
+	if f.isFitted && f.yLabelLines == 0 && p.Y.fullLabel() != "" {
+		left = max(left, c.Min.X+labelStyle.Width(p.Y.fullLabel())+labelGap)
+	}
 	for i, line := range lines {
 		title := fitted(line, titleStyle, room)
-		above := 7 + vg.Length(len(lines)-1-i)*labelStep
-		write(c, title, vg.Point{X: data.Min.X, Y: data.Max.Y + above}, cut(line, title, room))
+		above := 7 + vg.Length(len(lines)-1-i+f.yLabelLines)*labelStep
+		write(c, title, vg.Point{X: left, Y: data.Max.Y + above}, cut(line, title, room))
 	}
 
 	style := labelStyle
@@ -117,6 +146,14 @@ func (p *Panel) drawTexts(c, data draw.Canvas, f frame) {
 	for i, line := range p.xLabel(size) {
 		write(c, style, at.Add(vg.Point{Y: vg.Length(len(p.xLabel(size))-1-i) * labelStep}), line)
 	}
+	if f.isFitted {
+		for i, line := range p.topLabel(f) {
+			above := 7 + vg.Length(len(p.topLabel(f))-1-i)*labelStep
+			write(c, labelStyle, vg.Point{X: c.Min.X, Y: data.Max.Y + above}, line)
+		}
+		return
+	}
+
 	style.Rotation = math.Pi / 2
 	at = vg.Point{X: c.Min.X + style.FontExtents().Ascent, Y: data.Center().Y}
 	for i, line := range p.yLabel(size) {
@@ -154,6 +191,11 @@ func (p *Panel) xLabel(size vg.Point) []string {
 
 func (p *Panel) yLabel(size vg.Point) []string {
 	return wrapped(p.Y.fullLabel(), labelStyle, max(size.Y, minPanel))
+}
+
+// topLabel is that of the Y axis in a fitted chart, where it stands above the axis and need not be read sideways.
+func (p *Panel) topLabel(f frame) []string {
+	return wrapped(p.Y.fullLabel(), labelStyle, max(f.X, minPanel)+p.leftWidth(f)-gutter)
 }
 
 // leastBarShare is the part of an axis that the texts at the ends of bars leave to those.
@@ -199,8 +241,8 @@ func (p *Panel) plot(f frame, shadeOf func(*Heat) *shade) *plot.Plot {
 
 func (p *Panel) style(out *plot.Plot, f frame) {
 	out.BackgroundColor = nil
-	if p.Title != "" {
-		out.Title.Text, out.Title.TextStyle, out.Title.Padding = blank(p.titleLines(f)), titleStyle, 4 // reserves space for drawTexts
+	if lines := slices.Concat(p.titleLines(f), make([]string, f.yLabelLines)); len(lines) > 0 {
+		out.Title.Text, out.Title.TextStyle, out.Title.Padding = blank(lines), titleStyle, 4 // reserves space for drawTexts
 	}
 	for _, a := range []*plot.Axis{&out.X, &out.Y} {
 		a.Label.TextStyle = labelStyle
@@ -271,9 +313,12 @@ func (p *Panel) setTicks(out *plot.Plot, f frame) {
 	size := f.Point
 	wide := func(label string) vg.Length { return out.X.Tick.Label.Width(label) + 12 }
 	high := func(string) vg.Length { return 19 }
-	out.X.Label.Text, out.Y.Label.Text = blank(p.xLabel(size)), blank(p.yLabel(size))
+	out.X.Label.Text = blank(p.xLabel(size))
+	if !f.isFitted {
+		out.Y.Label.Text = blank(p.yLabel(size))
+	}
 	out.X.Tick.Marker = &ticker{p.X, out.X.Scale, size.X, wide}
-	furtherLines := max(0, len(p.titleLines(f))+len(p.xLabel(size))-1)
+	furtherLines := max(0, len(p.titleLines(f))+f.yLabelLines+len(p.xLabel(size))-1)
 	out.Y.Tick.Marker = &ticker{p.Y, out.Y.Scale, size.Y - vg.Length(furtherLines)*labelStep, high}
 	switch {
 	case p.X.Names != nil:

@@ -68,7 +68,7 @@ var entryStyle = textStyle(9.5, false, ink)
 func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
 	entries := c.entries()
 	if c.Fitted {
-		canvas = drawAbove(canvas, entries)
+		canvas = drawAbove(canvas, c.entriesAbove(canvas.Size().X))
 	}
 	if c.hasColourBar() {
 		return drawShade(canvas, c.shadeOf(c.heatMaps()[0]))

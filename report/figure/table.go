@@ -2,6 +2,7 @@ package figure
 
 import (
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot/text"
 	"gonum.org/v1/plot/vg"
@@ -30,33 +31,75 @@ const (
 
 var boldStyle = textStyle(smallSize, true, ink)
 
-// columnWidths have room for bold text in every row.
-func (t *Table) columnWidths() []vg.Length {
-	widths := lists.Map(t.Header, boldStyle.Width)
-	for _, row := range t.Rows {
-		for i, cell := range row {
-			widths[i] = max(widths[i], boldStyle.Width(cell))
-		}
+// leastWords is the width down to which a column of words wraps.
+const leastWords = vg.Length(110)
+
+// columnWidths have room for bold text in every row. In a narrow area the headings wrap, and then the columns of words.
+func (t *Table) columnWidths(area vg.Length) []vg.Length {
+	widths, unwrapped := make([]vg.Length, len(t.Header)), make([]vg.Length, len(t.Header))
+	for i, heading := range t.Header {
+		cells := t.column(i)
+		widths[i] = max(widestIn(boldStyle, cells), widestIn(boldStyle, strings.Fields(heading)))
+		unwrapped[i] = max(widths[i], boldStyle.Width(heading))
+	}
+	if widthOfColumns(unwrapped) <= area {
+		return unwrapped
+	}
+
+	for i := range min(t.Words, len(widths)) {
+		longestWord := widestIn(boldStyle, strings.Fields(t.Header[i]+" "+strings.Join(t.column(i), " ")))
+		least := min(widths[i], max(leastWords, longestWord))
+		excess := max(0, widthOfColumns(widths)-area)
+		widths[i] = max(least, widths[i]-excess)
 	}
 	return widths
+}
+
+func (t *Table) column(i int) (cells []string) {
+	for _, row := range t.Rows {
+		if i < len(row) {
+			cells = append(cells, row[i])
+		}
+	}
+	return cells
+}
+
+func widthOfColumns(widths []vg.Length) vg.Length {
+	return lists.Sum(widths) + vg.Length(vg.Length(max(0, len(widths)-1))*gutter)
+}
+
+// cellLines wraps each cell of a row, and returns the height of the tallest.
+func cellLines(cells []string, widths []vg.Length) (lines [][]string, height vg.Length) {
+	most := 1
+	for i, cell := range cells {
+		own := []string{cell} // which keeps an indentation
+		if boldStyle.Width(cell) > widths[i] {
+			own = wrapped(cell, boldStyle, widths[i])
+		}
+		lines, most = append(lines, own), max(most, len(own))
+	}
+	return lines, tableRowStep + vg.Length(vg.Length(most-1)*rowStep)
 }
 
 func (t *Table) labelWidth() vg.Length {
 	return widestIn(boldStyle, lists.Map(t.Notes, func(n Note) string { return n.Label })) + gutter
 }
 
-func (t *Table) columnsWidth() vg.Length {
-	return lists.Sum(t.columnWidths()) + vg.Length(vg.Length(max(0, len(t.Header)-1))*gutter)
+// width is the least at which no word is split.
+func (t *Table) width() vg.Length {
+	return max(widthOfColumns(t.columnWidths(0)), t.labelWidth()+leastNote)
 }
 
-// width is the least at which no text is cut.
-func (t *Table) width() vg.Length { return max(t.columnsWidth(), t.labelWidth()+leastNote) }
-
-func (t *Table) rowsHeight() vg.Length {
+func (t *Table) rowsHeight(width vg.Length) vg.Length {
 	if len(t.Rows) == 0 {
 		return 0
 	}
-	return vg.Length(vg.Length(1+len(t.Rows))*tableRowStep) + gutter/2
+	widths, height := t.columnWidths(width), gutter/2
+	for _, cells := range append([][]string{t.Header}, t.Rows...) {
+		_, own := cellLines(cells, widths)
+		height += own
+	}
+	return height
 }
 
 // paragraphs wraps the text of each note.
@@ -66,7 +109,7 @@ func (t *Table) paragraphs(width vg.Length) []block {
 }
 
 func (t *Table) height(width vg.Length) vg.Length {
-	height := t.rowsHeight()
+	height := t.rowsHeight(width)
 	for _, paragraph := range t.paragraphs(width) {
 		height += paragraph.height() + noteGap
 	}
@@ -77,7 +120,7 @@ func (t *Table) draw(c draw.Canvas) {
 	if len(t.Rows) > 0 {
 		t.drawRows(c)
 	}
-	c.Max.Y -= t.rowsHeight()
+	c.Max.Y -= t.rowsHeight(c.Size().X)
 
 	for i, paragraph := range t.paragraphs(c.Size().X) {
 		label := newBlock(t.Notes[i].Label, boldStyle, t.labelWidth())
@@ -88,31 +131,34 @@ func (t *Table) draw(c draw.Canvas) {
 }
 
 func (t *Table) drawRows(c draw.Canvas) {
-	widths := t.columnWidths()
-	drawRow := func(cells []string, style text.Style, top vg.Length) {
+	widths, top := t.columnWidths(c.Size().X), c.Max.Y
+	drawRow := func(cells []string, style text.Style) {
 		style.YAlign = draw.YCenter
+		lines, height := cellLines(cells, widths)
 		left := c.Min.X
-		for i, cell := range cells {
+		for i := range cells {
 			at := vg.Point{X: left, Y: top - tableRowStep/2}
 			if i >= t.Words {
 				style.XAlign = draw.XRight
 				at.X += widths[i]
 			}
-			write(c, style, at, cell)
+			for _, line := range lines[i] {
+				write(c, style, at, line)
+				at.Y -= rowStep
+			}
 			left += widths[i] + gutter
 		}
+		top -= height
 	}
 
-	drawRow(t.Header, textStyle(smallSize, false, soft), c.Max.Y)
-	top := c.Max.Y - tableRowStep
-	c.StrokeLine2(draw.LineStyle{Color: soft, Width: 0.5}, c.Min.X, top, c.Min.X+t.columnsWidth(), top)
+	drawRow(t.Header, textStyle(smallSize, false, soft))
+	c.StrokeLine2(draw.LineStyle{Color: soft, Width: 0.5}, c.Min.X, top, c.Min.X+widthOfColumns(widths), top)
 
 	for i, row := range t.Rows {
 		style := smallStyle
 		if slices.Contains(t.Bold, i) {
 			style = boldStyle
 		}
-		drawRow(row, style, top)
-		top -= tableRowStep
+		drawRow(row, style)
 	}
 }
