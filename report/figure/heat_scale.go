@@ -23,9 +23,14 @@ func (c *Chart) heatMaps() (all []*Heat) {
 	return all
 }
 
-// hasColourBar is false if the colours of a fitted chart only repeat the texts of its cells.
+// hasColourBar is false if the colours of a fitted chart only repeat the texts of its cells, or stand for several figures.
 func (c *Chart) hasColourBar() bool {
-	return slices.ContainsFunc(c.heatMaps(), func(h *Heat) bool { return !c.Fitted || h.Texts == nil })
+	maps := c.heatMaps()
+	if !c.Fitted {
+		return maps != nil
+	}
+	lacksTexts := slices.ContainsFunc(maps, func(h *Heat) bool { return h.Texts == nil })
+	return lacksTexts && !slices.ContainsFunc(maps, func(h *Heat) bool { return h.Label != maps[0].Label })
 }
 
 // shadeOf returns the scale of one of the chart's heat maps. Without a colour bar, each Label has its own.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -68,7 +69,7 @@ func (f *plotFlags) add(cmd *cobra.Command) {
 	flags.StringVar(&f.options.Level, "level", "", "level of the topology")
 	flags.StringVar(&f.options.Metric, "metric", "", "metric of a sweep; default the first that the study names, or that of the answer")
 	flags.StringVar(&f.target, "target", "", "draw the metric of a target such as 'p95<=30m', with a line at its value")
-	flags.StringVar(&f.options.X, "x", "", "axis of a sweep; default the first that varies")
+	flags.StringVar(&f.options.X, "x", "", "axis of a sweep; default the size, or else the longest")
 	flags.StringVar(&f.options.Y, "y", "", "second axis of a sweep")
 	flags.StringArrayVar(&f.options.Where, "where", nil, "axis=value: only these cells of a sweep; may be repeated")
 	flags.Float64Var(&f.options.Cost, "cost-per-gpu-hour", 0, "plot cost at this price instead of GPUs")
@@ -117,7 +118,28 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 			page.Width, page.Height = width, height
 		}
 	}
-	return f.write(cmd.OutOrStdout(), pages, format)
+	if err := f.write(cmd.OutOrStdout(), pages, format); err != nil {
+		return err
+	}
+	if format != "svg" {
+		warnOfLetters(cmd.ErrOrStderr(), pages, format)
+	}
+	return nil
+}
+
+// warnOfLetters names those that the built-in font cannot show.
+func warnOfLetters(stderr io.Writer, pages []*figure.Chart, format string) {
+	const mostLetters = 20
+	var letters []string
+	for _, page := range pages {
+		for _, letter := range page.IllegibleLetters() {
+			letters = lists.AppendNew(letters, string(letter))
+		}
+	}
+	if letters != nil {
+		fmt.Fprintf(stderr, "warning: a %s cannot show the letters %s: a chart as SVG keeps them, and so does the page of `gangplan report`\n",
+			strings.ToUpper(format), text.Few(letters, mostLetters))
+	}
 }
 
 // draw returns one chart, or the pages of a review.
