@@ -86,8 +86,8 @@ func (in *Input) resolve(metric string) error {
 	return in.Sweep.Resolve(metric)
 }
 
-// pick returns the named axis, or a free one that varies: sizes and other numbers first, never the seed, and the policy only
-// as the last choice for a second axis.
+// pick returns the named axis, or the free one that a grid would prefer for its columns. It never picks the seed, and the
+// policy only as the last choice for a second axis.
 func (d *drawing) pick(s *sweep.Sweep, flag, name string, taken []int) (int, error) {
 	if name != "" {
 		axis, err := axisNamed(s, flag, name)
@@ -102,9 +102,8 @@ func (d *drawing) pick(s *sweep.Sweep, flag, name string, taken []int) (int, err
 		return varies(d.selection.Cells, axis) && !isSeed(&s.Axes[axis]) && !slices.Contains(taken, axis)
 	}
 	best := -1
-	for axis := range s.Axes {
-		isBetter := best < 0 || s.Axes[best].Numbers == nil && s.Axes[axis].Numbers != nil
-		if isFree(axis) && axis != policy && isBetter {
+	for _, axis := range d.PreferredAxes() {
+		if best < 0 && axis != policy && isFree(axis) {
 			best = axis
 		}
 	}

@@ -84,13 +84,22 @@ func few(names []string) string {
 	return text.Few(names, most)
 }
 
+// axisInWords puts words in the place of a key that says little to a reader without the manual. A table keeps the key, since scripts
+// read its columns.
+func axisInWords(title string) string {
+	if title == "maxTime" {
+		return "cap on run times"
+	}
+	return title
+}
+
 // titleBy names what is drawn, and along which settings.
 func titleBy(what string, axes []*sweep.Dimension) string {
 	settings := lists.Filter(axes, func(d *sweep.Dimension) bool { return !d.IsPolicy() })
 	if settings == nil {
 		return upper(what)
 	}
-	return upper(what) + " by " + text.List(lists.Map(settings, func(d *sweep.Dimension) string { return d.Title }))
+	return upper(what) + " by " + text.List(lists.Map(settings, func(d *sweep.Dimension) string { return axisInWords(d.Title) }))
 }
 
 // legendSentence takes an entry of a grid's legend.

@@ -71,6 +71,11 @@ func (r *Review) SummaryLayout(columns *Dimension) Layout {
 	return Layout{Columns: columns, Rows: r.Except(append(slices.Clip(held), columns)...), Held: held, At: r.Base}
 }
 
+// PreferredAxes returns the positions of the sweep's axes, in the order in which a grid offers them its columns.
+func (r *Review) PreferredAxes() []int {
+	return lists.Map(r.byImportance(), func(d *Dimension) int { return d.Index })
+}
+
 // Along returns the dimension of an axis that the user wants drawn. The seeds and an axis with one value have none, so for those
 // it returns a copy of the review that has one. That copy serves only charts.
 func (r *Review) Along(axis int) (*Review, *Dimension) {
