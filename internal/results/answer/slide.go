@@ -21,6 +21,8 @@ type Slide struct {
 	Caveats, AllCaveats []string
 	// Guesses are clauses on what was found in the log or assumed.
 	Guesses []string
+	// Terms is the legend of the table, without its flags.
+	Terms []string
 }
 
 // A SlideSentence is one of the headline. The first one must not be shown without those that qualify it.
@@ -61,6 +63,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 
 	// 4. What the log suggests is a guess too.
 	s.Guesses = screen.guesses
+	s.Terms = lists.Map(screen.Legend, withoutFlagClause)
 	return s
 }
 

@@ -20,7 +20,10 @@ type Chart struct {
 	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
 	topic   topic
 
-	lacksFinding bool // a deck leaves it out, as it has only zeros or repeats the first page
+	lacksFinding   bool   // a deck leaves it out, as it has only zeros or no difference
+	hasSideEffects bool   // beside the figure of the headline, so that a deck needs no page for them
+	hasFlags       bool   // on the cells to which a caveat points
+	addedCost      string // of the purchase in the headline, for 30 days; "" without one
 
 	// A slide keeps these sentences of the caption.
 	basis           string // the replays from which the values come

@@ -14,8 +14,11 @@ import (
 // The size of a deck's pages in inches, which is that of the usual slides of 16:9.
 const deckWidth, deckHeight = 40.0 / 3, 7.5
 
-// Deck returns the pages of a review: a slide for each of some charts that has data, and last the rest of the answer. The first
-// chart shows the headline.
+// leastPoints is the smallest type of the last pages.
+const leastPoints = 11
+
+// Deck returns the pages of a review: a slide for each of some charts that has a finding, and last the rest of the answer. The
+// first chart shows the headline.
 func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
 	others = lists.Filter(others, (*Chart).HasData)
 	slices.SortStableFunc(others, func(a, b *Chart) int { return cmp.Compare(a.topic, b.topic) })
@@ -24,20 +27,29 @@ func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
 	if first != nil {
 		slides = append(slides, Slide{Chart: first, Answer: a, IsFirst: true})
 	}
+	var unshown []string
 	for _, c := range others {
-		slides = append(slides, Slide{Chart: c, Answer: a})
+		isOfSideEffects := c.topic == onSideEffects
+		switch {
+		case isOfSideEffects && first != nil && first.hasSideEffects:
+		case isOfSideEffects && c.lacksFinding:
+			unshown = append(unshown, c.Finding())
+		case !c.lacksFinding:
+			slides = append(slides, Slide{Chart: c, Answer: a})
+		}
 	}
 
-	pages := append(lists.Map(slides, Slide.Alone), lastPage(a, slides))
+	pages := lists.Map(slides, Slide.Alone)
 	for _, page := range pages {
 		page.Width, page.Height = deckWidth, deckHeight
 	}
-	return pages
+	return append(pages, lastPage(a, first, slides, unshown).Paginate(leastPoints)...)
 }
 
-// lastPage has the brief's table and lines, and all that the slides have left out.
-func lastPage(a *answer.Answer, slides []Slide) *figure.Chart {
-	screen := a.Screen(answer.Page)
+// lastPage has the brief's table and lines, and all that the slides have left out. first may be nil, and unshown has the
+// findings on the side effects that have no slide.
+func lastPage(a *answer.Answer, first *Chart, slides []Slide, unshown []string) *figure.Chart {
+	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
 	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
 	note := func(label string, paragraphs ...string) {
 		for _, paragraph := range paragraphs {
@@ -48,13 +60,16 @@ func lastPage(a *answer.Answer, slides []Slide) *figure.Chart {
 		}
 	}
 
-	note("Terms", sentences(screen.Legend...))
+	note("Terms", sentences(parts.Terms...))
 	note("Stuck", screen.Stuck...)
 	note("Answer", sentences(screen.Headline...))
 	for _, line := range screen.Lines {
 		note(line.Label, line.Text)
 	}
-	note("Caveats", a.Slide(premises...).AllCaveats...)
+	if !slices.Contains(t.Header, answer.IdleHeading) { // as in a plan
+		note("Figures", unshown...)
+	}
+	note("Caveats", withMarksOf(first, parts.AllCaveats)...)
 
 	// A chart's method is said once, for the first slide that lacks it.
 	said := answer.SentencesOf(screen.Legend...)
@@ -72,5 +87,6 @@ func lastPage(a *answer.Answer, slides []Slide) *figure.Chart {
 	}
 	note("Charts", sentences(methods...))
 
-	return &figure.Chart{Title: "The figures, assumptions and caveats of this review", Caption: screen.Subject, Table: t, Fitted: true}
+	const title = "The figures, assumptions and caveats of this review"
+	return &figure.Chart{Title: title, Caption: screen.Subject, Table: t, Fitted: true, Width: deckWidth, Height: deckHeight}
 }

@@ -2,65 +2,86 @@ package plots
 
 import (
 	"cmp"
+	"fmt"
+	"math"
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// demandFinding says how often the demand exceeds the capacity, in the panel where it does so most. A queue also grows beside
+// demandFinding gives the peak of the demand in the panel where that exceeds the capacity most often. A queue also grows beside
 // free GPUs, as at quotas, so the title alone would read as a reason to buy.
-func demandFinding(panels []figure.Panel) []answer.SlideSentence {
-	panels = lists.Filter(panels, func(p figure.Panel) bool { return p.Stack != nil })
+// where names the setup of all panels, and may be "".
+func demandFinding(panels []figure.Panel, where string) []answer.SlideSentence {
+	panels = lists.Filter(panels, func(p figure.Panel) bool { return p.Stack != nil && excessOf(p).capacity > 0 })
 	if panels == nil {
 		return nil
 	}
-	worst := slices.MaxFunc(panels, func(a, b figure.Panel) int { return cmp.Compare(excessOf(a).share, excessOf(b).share) })
+	worst := slices.MaxFunc(panels, func(a, b figure.Panel) int {
+		ofA, ofB := excessOf(a), excessOf(b)
+		return cmp.Or(cmp.Compare(ofA.share, ofB.share), cmp.Compare(ofA.peak/ofA.capacity, ofB.peak/ofB.capacity))
+	})
 	e := excessOf(worst)
-	if e.share == 0 {
-		return []answer.SlideSentence{{Text: "The running and the waiting jobs together fit the cluster."}}
-	}
 
-	title := "The running and the waiting jobs together exceed the capacity " + e.frequency()
-	free := "At those times, " + percent(e.freeShare) + " of the GPUs are free"
-
-	// The first sentence that does not hold for all panels names its own.
-	name, _, _ := strings.Cut(worst.Title, cutOffMark)
-	frequencies := lists.Distinct(lists.Map(panels, func(p figure.Panel) string { return excessOf(p).frequency() }))
-	switch {
-	case len(frequencies) > 1:
+	title := fmt.Sprintf("the demand peaks at %s GPUs on a cluster of %s", text.Number(e.peak, 0), text.Number(e.capacity, 0))
+	if name, _, _ := strings.Cut(worst.Title, cutOffMark); len(panels) > 1 {
 		title += " (" + name + ")"
-	case len(panels) > 1:
-		free += " (" + name + ")"
 	}
-	return []answer.SlideSentence{{Text: title + "."}, {Text: free + ".", Qualifies: true}}
+	finding := []answer.SlideSentence{{Text: sentenceAt(where, title)}}
+	if e.share > 0 {
+		free := fmt.Sprintf("It exceeds the capacity %s of the time, and %s of the GPUs are then free.", percent(e.share), percent(e.freeShare))
+		finding = append(finding, answer.SlideSentence{Text: free, Qualifies: true})
+	}
+	return finding
 }
 
-// An excess is the intervals of a panel in which the jobs have and ask for more GPUs than there are.
+// demandChange compares the panels of two runs by the GPUs for which jobs wait. It is nil unless those clearly differ.
+func demandChange(panels []figure.Panel, before, after row) []answer.SlideSentence {
+	if len(panels) != 2 || panels[0].Stack == nil || panels[1].Stack == nil || before.where == "" || after.where == "" {
+		return nil
+	}
+	from, to := excessOf(panels[0]), excessOf(panels[1])
+	if !ranking.DifferByATenth(from.waiting, to.waiting) || math.Abs(from.waiting-to.waiting) < 1 {
+		return nil
+	}
+
+	amount := "fewer"
+	if to.waiting > from.waiting {
+		amount = "more"
+	}
+	whole := func(gpus float64) string { return text.Number(gpus, 0) }
+	title := fmt.Sprintf("the waiting jobs ask for %s GPUs: %s on average, against %s %s", amount, whole(to.waiting), whole(from.waiting), before.where)
+	peaks := fmt.Sprintf("The demand then peaks at %s GPUs on a cluster of %s.", whole(to.peak), whole(to.capacity))
+	return []answer.SlideSentence{{Text: sentenceAt(after.where, title)}, {Text: peaks}}
+}
+
+// An excess sets the GPUs that the jobs of a panel have and ask for against those that there are.
 type excess struct {
-	share     float64 // of the drawn period
+	share     float64 // of the drawn period, in which they are more
 	freeShare float64 // of the capacity in those intervals
-}
 
-func (e excess) frequency() string {
-	switch {
-	case e.share == 0:
-		return "never"
-	case e.share < 0.5:
-		return "at times"
-	}
-	return "most of the time"
+	peak, capacity float64 // in GPUs, at the highest interval
+	waiting        float64 // the mean GPUs that waiting jobs ask for
 }
 
 // excessOf finds none for the jobs that take several models, which have no capacity of their own.
 func excessOf(p figure.Panel) excess {
 	capacity, waiting, edges := capacityOf(&p), waitingOf(&p), p.Stack.Edges
-	var period, seconds, gpuSeconds, freeGPUSeconds float64
+	var e excess
+	var period, seconds, gpuSeconds, freeGPUSeconds, waitingGPUSeconds float64
 	for i := 0; i+1 < len(edges) && edges[i] < p.X.Max; i++ {
 		length, gpus := edges[i+1]-edges[i], heightOf(p.Stack, i)
 		period += length
+		waitingGPUSeconds += float64(waiting[i] * length)
+		if gpus > e.peak || i == 0 {
+			e.peak, e.capacity = gpus, capacity[i]
+		}
 		if capacity[i] > 0 && gpus > capacity[i]+halfGPU {
 			seconds += length
 			gpuSeconds += float64(capacity[i] * length)
@@ -68,8 +89,11 @@ func excessOf(p figure.Panel) excess {
 		}
 	}
 
-	if seconds == 0 {
-		return excess{}
+	if period > 0 {
+		e.waiting = waitingGPUSeconds / period
 	}
-	return excess{share: seconds / period, freeShare: freeGPUSeconds / gpuSeconds}
+	if seconds > 0 {
+		e.share, e.freeShare = seconds/period, freeGPUSeconds/gpuSeconds
+	}
+	return e
 }

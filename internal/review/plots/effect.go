@@ -83,7 +83,7 @@ func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.Ef
 	if err != nil || c.Demand == nil {
 		return c, err
 	}
-	c.Demand.remarkOnOverload(rows)
+	c.Demand.remarkOnOverload(overloadedOf(rows))
 
 	if mayHaveOutage(e) {
 		c.hasOutage = markOutage(c.Demand)
@@ -161,6 +161,7 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 	c := fittedChart("The wait and the delay", caption, panels...)
 	c.Columns = len(panels)
 	c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
+	c.remarkOnOverload(overloadedOf(rowsOfEffect(e)))
 	if e.After.ExpectedWait == nil {
 		c.finding = p95Waits.among(rowsOfEffect(e))
 	}
@@ -186,7 +187,7 @@ func effectTeams(e *ranking.Effect, check *metrics.LogCheck) *Chart {
 	} else {
 		c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
 	}
-	c.remarkOnOverload(rows)
+	c.remarkOnOverload(overloadedOf(rows))
 	return c
 }
 

@@ -57,12 +57,14 @@ type reading struct {
 	replays []float64 // of which value is the mean; may be nil
 }
 
+func (r reading) isWord() bool { return !strings.ContainsFunc(r.text, unicode.IsDigit) }
+
 // words follow a verb. "Is never under Kueue" would say something else than the cell of a table does.
 func (r reading) words() string {
-	switch isWord := !strings.ContainsFunc(r.text, unicode.IsDigit); {
+	switch {
 	case r.text == waited(math.Inf(1)):
 		return strings.TrimSpace("infinite "+r.where) + cmp.Or(r.verdicts(), " (some jobs never start or finish)")
-	case isWord: // such as undone or overload, which says why the cell has no figure
+	case r.isWord(): // such as undone or overload, which says why the cell has no figure
 		return strings.TrimSpace("unknown "+r.where) + cmp.Or(r.verdicts(), " ("+r.text+")")
 	}
 	return strings.TrimSpace(r.text+" "+r.where) + r.verdicts()
@@ -131,7 +133,8 @@ type comparison struct {
 	quantity
 	readings []reading // all if they are level, and otherwise one or two
 	isLevel  bool
-	drawn    int // the number of rows, with those that have no figure to compare
+	isSequel bool // an earlier sentence has named its two rows
+	drawn    int  // the number of rows, with those that have no figure to compare
 }
 
 func byValue(a, b reading) int { return cmp.Compare(a.value, b.value) }
@@ -183,6 +186,8 @@ func (c comparison) sentences(setting string) []answer.SlideSentence {
 		clause = "there is little difference in the " + c.name + ": " + lowest.text + " to " + highest.text + " " + where + lowest.verdicts()
 	case c.isLevel:
 		clause = "there is little difference in the " + c.name + ": " + strings.Join(each, ", and ")
+	case c.hasDirection():
+		clause = c.change()
 	case c.verb == "":
 		clause = "the simulation puts the " + c.name + " at " + strings.Join(each, ", against ")
 	default:
@@ -196,6 +201,59 @@ func (c comparison) sentences(setting string) []answer.SlideSentence {
 	hasReplays := len(c.readings) == 2 && len(lowest.replays) > 1 && len(highest.replays) > 1
 	if hasReplays && c.differs(lowest, highest) && slices.Max(lowest.replays) >= slices.Min(highest.replays) {
 		finding = append(finding, answer.SlideSentence{Text: mayBeChance, Qualifies: true})
+	}
+	return finding
+}
+
+// hasDirection reports whether two plain numbers differ. A word or a verdict needs a sentence of its own.
+func (c comparison) hasDirection() bool {
+	needsWords := func(r reading) bool { return !isNumber(r.value) || r.isWord() || r.verdicts() != "" || r.where == "" }
+	return c.verb != "" && !c.isLevel && len(c.readings) == 2 && !slices.ContainsFunc(c.readings, needsWords)
+}
+
+// change words how far the figure rises or falls from the second reading to the first, or from today's to the other.
+func (c comparison) change() string {
+	after, before := c.readings[0], c.readings[1]
+	if after.where == "today" {
+		after, before = before, after
+	}
+	setting, origin := after.where+", ", before.text+" "+before.where
+	if c.isSequel {
+		setting, origin = "", before.text
+	}
+
+	verb, amount := "fall", "fewer"
+	if after.value > before.value {
+		verb, amount = "rise", "more"
+	}
+	if c.verb == "is" {
+		verb += "s"
+	}
+
+	// A share says little of a time or a factor, and is hard to read once a count has more than doubled.
+	share := math.Abs(after.value-before.value) / before.value
+	hasShare := c.figure != nil && c.figure != ranking.Slowdown && share < 1
+	switch {
+	case c.figure == ranking.Idle && hasShare:
+		return fmt.Sprintf("%s%s %s GPU-hours are idle while jobs wait: %s, against %s", setting, percent(share), amount, after.text, origin)
+	case c.figure == ranking.Idle:
+		return fmt.Sprintf("%s%s GPU-hours are idle while jobs wait: %s, against %s", setting, amount, after.text, origin)
+	case hasShare:
+		return fmt.Sprintf("%sthe %s %s by %s, from %s to %s", setting, c.name, verb, percent(share), origin, after.text)
+	}
+	return fmt.Sprintf("%sthe %s %s from %s to %s", setting, c.name, verb, origin, after.text)
+}
+
+// changesIn has a sentence for each of some comparisons of the same rows that is not level, or nil. Only the first names the
+// rows and the setting that they share.
+func changesIn(all []comparison, setting string) (finding []answer.SlideSentence) {
+	for _, c := range all {
+		if c.isLevel || c.readings == nil {
+			continue
+		}
+		c.isSequel = finding != nil
+		finding = followedBy(finding, c.sentences(setting))
+		setting = ""
 	}
 	return finding
 }
@@ -244,6 +302,9 @@ func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup
 		q = quantity{name: r.GridTitle(m), verb: "is", differs: timesDiffer}
 	default:
 		q = quantity{name: m.Title, differs: func(a, b reading) bool { return ranking.DifferByATenth(a.value, b.value) }}
+		if m.Metric == nil { // the busy share or the cost
+			q.verb = "is"
+		}
 	}
 
 	// Among many, a setup that leaves work undone is not the best, and a word is no extreme.

@@ -1,6 +1,8 @@
 package plots
 
 import (
+	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -40,10 +42,12 @@ func heatGridOf(r *sweep.Review, layout sweep.Layout) *heatGrid {
 
 // answerHeat draws the grid of the brief. If that has several axes in its rows, each value of the outermost gets a panel.
 func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
-	g := heatGridOf(r, r.Layout())
-	if grid := a.Screen(answer.Page).Grid; grid != nil {
-		g.showsFlags = slices.Contains(grid.Legend, flagLegend)
+	layout := r.Layout()
+	if layout.Columns == nil && layout.Held != nil { // a slide has room for more columns than a terminal
+		layout = r.SummaryLayout(nil)
 	}
+	g := heatGridOf(r, layout)
+	g.showsFlags = slices.ContainsFunc(a.Slide(premises...).AllCaveats, citesFlags)
 
 	panelAxes := 0
 	if len(g.layout.Rows) > 1 && len(g.panelsBy(1)) <= mostPanelsInRow {
@@ -52,7 +56,7 @@ func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
 	return g.chartOf(m, panelAxes)
 }
 
-const flagLegend = tableprint.CaveatMark + " " + answer.FlagMeaning
+func citesFlags(caveat string) bool { return strings.Contains(caveat, answer.Flagged) }
 
 // panelsBy divides the rows by their first labels.
 func (g *heatGrid) panelsBy(axes int) [][]sweep.PlacedRow {
@@ -126,7 +130,8 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	if slices.ContainsFunc(g.places.Rows, func(row sweep.PlacedRow) bool { return slices.Contains(row.Setups, nil) }) {
 		c.explain("A crossed cell was not run.")
 	}
-	if g.showsFlags {
+	c.hasFlags = g.showsFlags && c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, g.IsFlagged)
+	if c.hasFlags {
 		c.remark("A cell " + answer.Flagged + " " + answer.FlagMeaning + ".")
 	}
 }
@@ -142,11 +147,11 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 
 	p := figure.Panel{Heat: h}
 	if d := g.layout.Columns; d != nil && !d.IsPolicy() {
-		p.X.Label = d.Title
+		p.X.Label = axisInWords(d.Title)
 	}
 	axes := g.layout.Rows[skippedAxes:]
 	if last := len(axes) - 1; last >= 0 && !axes[last].IsPolicy() {
-		p.Y.Label = g.AxisTitle(axes[last])
+		p.Y.Label = axisInWords(g.AxisTitle(axes[last]))
 	}
 
 	for _, row := range rows {
@@ -227,16 +232,30 @@ func (g *heatGrid) outlinesIn(rows []sweep.PlacedRow) []figure.Outline {
 // summaryHeat has a heat map for each of some measures. columns may be nil.
 func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
 	g := heatGridOf(r, r.SummaryLayout(columns))
-	c := fittedChart(titleBy(summaryTitle(r.Candidates()), g.freeAxes()), summaryCaption(r.Candidates()))
+	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), summaryCaption(r.Candidates()))
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
 		p.Title = m.Title
+		if p.Heat.Texts == nil && len(measures) > 1 { // one colour bar cannot serve several figures
+			p.Title += g.spanOf(m)
+			p.Heat.Label = p.Title
+		}
 		c.Panels = append(c.Panels, p)
 	}
 
 	c.Columns = len(c.Panels)
 	g.complete(c, measures...)
 	return c
+}
+
+// spanOf gives the figures of the lightest and the darkest cell after a colon, or "" if no cell has a number.
+func (g *heatGrid) spanOf(m *sweep.Measure) string {
+	known := lists.Filter(g.setups, func(s *sweep.Setup) bool { return isNumber(g.GridValue(m, s)) })
+	if known == nil {
+		return ""
+	}
+	byValue := func(a, b *sweep.Setup) int { return cmp.Compare(g.GridValue(m, a), g.GridValue(m, b)) }
+	return fmt.Sprintf(": %s (light) to %s (dark)", g.GridText(m, slices.MinFunc(known, byValue)), g.GridText(m, slices.MaxFunc(known, byValue)))
 }
 
 // sweepHeat draws a figure over two axes, with a panel for each combination of the other axes.

@@ -22,6 +22,8 @@ type Pair struct {
 	stored []Run             // those of the rows that have their demand, in the same order
 	shared string            // the values of both rows that today's cluster lacks, as "with 16 nodes"
 	check  *metrics.LogCheck // may be nil
+
+	overloaded []row
 }
 
 // namesRow is false if the headline asks for something else first, such as a cause of waiting.
@@ -36,6 +38,9 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 	if steps := ranking.StepsIn(f); steps != nil {
 		_, compared := StepRows(steps)
 		p.rows = []row{{compared[0], rowUnder(steps.All[0], steps.All).where}}
+		if steps.BeginsAtToday() && a.Brief.WhatIf.Changes == nil {
+			p.rows[0].where = "today"
+		}
 		if len(compared) > 1 && namesRow(a) {
 			p.rows = append(p.rows, row{compared[1], afterChanges})
 		}
@@ -46,6 +51,7 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 		}
 	}
 
+	p.overloaded = overloadedOf(p.rows)
 	for _, r := range p.rows {
 		if run := storedRunOf(r.Candidate, stored); run != nil {
 			p.add(r, NewRun(r.Name, run))
@@ -80,6 +86,9 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}
 		own.Name = cmp.Or(strings.TrimPrefix(own.where, "under "), s.Name)
 		p.rows = append(p.rows, own)
+		if s.IsOverloaded() {
+			p.overloaded = append(p.overloaded, own)
+		}
 
 		run, err := runOfSetup(r, s, own.Name)
 		if err != nil {
@@ -140,12 +149,16 @@ func (p *Pair) qualify(c *Chart, drawn []row) {
 	if p.shared != "" {
 		c.remark("The simulated figures are " + p.shared + ".")
 	}
-	c.remarkOnOverload(drawn)
+	c.remarkOnOverload(lists.Filter(p.overloaded, func(r row) bool { return slices.Contains(drawn, r) }))
 }
 
-// remarkOnOverload names those of some quoted rows whose waits would grow with a longer log.
-func (c *Chart) remarkOnOverload(quoted []row) {
-	if overloaded := lists.Filter(quoted, func(r row) bool { return !r.KeepsUp() }); overloaded != nil {
-		c.remark(strings.TrimSpace("The cluster is overloaded "+whereAll(overloaded)) + ".")
+func overloadedOf(rows []row) []row {
+	return lists.Filter(rows, func(r row) bool { return !r.KeepsUp() })
+}
+
+// remarkOnOverload takes the quoted rows whose figures would grow with a longer log.
+func (c *Chart) remarkOnOverload(rows []row) {
+	if len(rows) > 0 {
+		c.remark(strings.TrimSpace("The nodes or a quota are overloaded "+whereAll(rows)) + ".")
 	}
 }

@@ -1,6 +1,8 @@
 package plots
 
 import (
+	"cmp"
+	"fmt"
 	"math"
 	"slices"
 
@@ -73,6 +75,8 @@ func PlanIdle(p *plan.Plan) *Chart {
 	c.Panels = []figure.Panel{{Bars: bars, X: figure.Axis{Label: ranking.Idle.Title, Format: number, Max: max(1, slices.Max(sums))}}}
 	c.topic = onSideEffects
 	c.state(idleFinding(p, sums, bars.Layers[0].Values[0]))
+	isPetty := slices.Max(sums) <= leastIdleShare*p.Input.GPUs*p.Input.Seconds/3600
+	c.lacksFinding = isPetty || len(sums) == 1
 	if replays > 1 {
 		c.setBasis("These are simulated, as means of " + text.Count(replays, "replay") + ".")
 	} else {
@@ -81,26 +85,30 @@ func PlanIdle(p *plan.Plan) *Chart {
 	return c
 }
 
-// idleFinding has none of the sums, since the brief of a plan has none. held is the part of the first sum.
+// leastIdleShare is the part of a plan's capacity that must be idle while jobs wait to deserve a page.
+const leastIdleShare = 0.001
+
+// idleFinding takes the idle GPU-hours today and perhaps with the plan. held is a part of the first.
 func idleFinding(p *plan.Plan, sums []float64, held float64) string {
 	first, last := sums[0], sums[len(sums)-1]
+	before, after := text.Number(first, 0), text.Number(last, 0)
 	switch {
 	case slices.Max(sums) == 0:
-		return "No GPU is idle while jobs wait."
+		return "In the replay, no GPU is idle while jobs wait."
 	case len(sums) == 1 && held > first/2:
-		return "Incomplete gangs hold most of the GPUs that are idle while jobs wait."
+		return fmt.Sprintf("In the replay, %s GPU-hours are idle while jobs wait, and incomplete gangs hold %s of them.", before, percent(held/first))
 	case len(sums) == 1:
-		return "Most of the GPUs that are idle while jobs wait are free, and no gang holds them."
+		return fmt.Sprintf("In the replay, %s GPU-hours are idle while jobs wait.", before)
 	}
 
-	planned := "With the plan on " + text.Count(p.After.Nodes, "node")
+	nodes := text.Count(p.After.Nodes, "node")
 	switch {
 	case !ranking.DifferByATenth(first, last):
-		return planned + ", about as many GPUs are idle while jobs wait."
+		return fmt.Sprintf("On %s, the plan leaves about as many GPU-hours idle while jobs wait: %s, against %s.", nodes, after, before)
 	case last < first:
-		return planned + ", fewer GPUs are idle while jobs wait."
+		return fmt.Sprintf("On %s, the plan cuts the GPU-hours that are idle while jobs wait by %s.", nodes, percent(1-last/first))
 	}
-	return planned + ", more GPUs are idle while jobs wait."
+	return fmt.Sprintf("On %s, the plan raises the GPU-hours that are idle while jobs wait from %s to %s.", nodes, before, after)
 }
 
 // PlanDemand draws the weekly means of the demand. It is nil without them.
@@ -128,20 +136,28 @@ func PlanDemand(p *plan.Plan) *Chart {
 	}
 	c.Columns, c.topic = grid(len(c.Panels)), onDemand
 
-	exceeds := func(p figure.Panel) bool {
-		return slices.ContainsFunc(p.Lines[0].Points, func(week figure.Point) bool { return week.Y > p.Guides[0].Y })
-	}
-	if slices.ContainsFunc(c.Panels, exceeds) {
-		c.state("In some weeks, the log's jobs ask for more GPUs than there are.")
-	} else {
-		c.state("Over a whole week, the log's jobs ask for fewer GPUs than there are.")
-	}
+	c.state(busiestWeek(c.Panels))
 	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
 	return labelBelow(c)
 }
 
+// busiestWeek words the highest point of some weekly panels, as a share of its capacity.
+func busiestWeek(panels []figure.Panel) string {
+	peakOf := func(p figure.Panel) float64 {
+		return slices.Max(lists.Map(p.Lines[0].Points, func(week figure.Point) float64 { return week.Y }))
+	}
+	busiest := slices.MaxFunc(panels, func(a, b figure.Panel) int { return cmp.Compare(peakOf(a)/a.Guides[0].Y, peakOf(b)/b.Guides[0].Y) })
+
+	asked, capacity := text.Number(peakOf(busiest), 0), text.Number(busiest.Guides[0].Y, 0)
+	sentence := fmt.Sprintf("In the busiest week, the log's jobs ask for %s GPUs on average, and the cluster has %s", asked, capacity)
+	if busiest.Title != "" {
+		sentence += " (" + busiest.Title + ")"
+	}
+	return sentence + "."
+}
+
 func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
-	line := figure.Line{Name: name}
+	var line figure.Line
 	for i, gpus := range weeks {
 		line.Points = append(line.Points, figure.Point{X: float64(i + 1), Y: gpus})
 		line.Texts = append(line.Texts, text.Number(gpus, 0))
@@ -152,7 +168,7 @@ func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
 		Lines:  []figure.Line{line},
 		Guides: []figure.Guide{{Y: capacity, Text: "capacity: " + tableprint.GPUs(capacity)}},
 		X:      figure.Axis{Label: "week of the log", Whole: true, Min: 0.5, Max: float64(len(line.Points)) + 0.5},
-		Y:      figure.Axis{Label: "GPUs", Max: 1.15 * max(capacity, slices.Max(weeks))},
+		Y:      figure.Axis{Label: name, Max: 1.15 * max(capacity, slices.Max(weeks))},
 	}
 }
 

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -108,6 +109,9 @@ func (s Slide) words() *slideWords {
 	for i, sentence := range headline {
 		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
 	}
+	if showsHeadline && c.addedCost != "" && !strings.Contains(shownOf(w.headline), c.addedCost) {
+		w.headline = append(w.headline, &piece{"The further nodes add " + c.addedCost + " a month.", true})
+	}
 
 	// 2. The caption keeps the input, the replays and the doubts. A drawing of one replay among several says that first.
 	if c.isOfFirstReplay {
@@ -116,11 +120,14 @@ func (s Slide) words() *slideWords {
 	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.basis)
 	w.keep(c.remarks...)
 	w.keep(ofAnswer.Doubts...)
+	if showsHeadline || c.topic == onTeams {
+		w.keep(uncheckedWaits(s.Answer)...)
+	}
 
 	// 3. The caveats are about the headline. One is always there, and any that find no room are counted.
 	if showsHeadline {
 		w.keep(ofAnswer.Scope...)
-		w.addCaveats(slices.DeleteFunc(ofAnswer.Caveats, w.has))
+		w.addCaveats(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has))
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.
@@ -142,6 +149,29 @@ func (s Slide) words() *slideWords {
 	}
 	return w
 }
+
+// uncheckedWaits has one sentence if no log has checked the waits of an answer, and otherwise none.
+func uncheckedWaits(a *answer.Answer) []string {
+	findings := notice.List(a.Findings)
+	if own := findings.Only(notice.NoRecord); len(own) > 0 {
+		return []string{own[0].Brief()}
+	}
+	if a.Brief.Check != nil || len(findings.Only(notice.GoodMatch, notice.FairMatch, notice.PoorMatch)) > 0 {
+		return nil
+	}
+	return []string{"No log has checked these waits."}
+}
+
+// withMarksOf lets some caveats point to marked cells only if a chart has those. It may be nil.
+func withMarksOf(c *Chart, caveats []string) []string {
+	if c != nil && c.hasFlags {
+		return caveats
+	}
+	return lists.Map(caveats, func(caveat string) string { return citedFlags.ReplaceAllString(caveat, "$1$2") })
+}
+
+// citedFlags matches "the 7 cells marked !", "of the cells marked !" and "cells (marked !)". Its groups are the words that stay.
+var citedFlags = regexp.MustCompile(`the (\d+ cells) ` + answer.Flagged + `|(cells) \(?` + answer.Flagged + `\)?`)
 
 // finding returns the chart's own, under the changes to today's cluster that all its rows have.
 func (s Slide) finding() []answer.SlideSentence {

@@ -10,10 +10,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -26,12 +28,24 @@ const maxRows = 2 * maxRuns
 // The two parts of the idle GPU-hours.
 const heldName, freeName = "held, gang incomplete", "left free"
 
-// summaryTitle names the panels of some candidates.
-func summaryTitle(all []*ranking.Candidate) string {
-	if ranking.SlowdownMatters(all) {
-		return "GPU-hours idle while jobs wait, all-reduce slowdown and requeues"
+// sideEffects are the figures of a summary, in the order of its panels.
+var sideEffects = []*ranking.Figure{ranking.Idle, ranking.Slowdown, ranking.Requeues}
+
+// shownAmong returns those of some figures that have something to show among some candidates.
+func shownAmong(all []*ranking.Candidate, figures ...*ranking.Figure) []*ranking.Figure {
+	return lists.Filter(figures, func(f *ranking.Figure) bool { return whyEmpty(f, all) == "" && f.Shows(all) })
+}
+
+// summaryTitle lists the titles of some panels.
+func summaryTitle(titles []string) string {
+	if len(titles) == 2 { // the first may end in a clause
+		return upper(titles[0] + ", and " + titles[1])
 	}
-	return "GPU-hours idle while jobs wait, and requeues"
+	return upper(text.List(titles))
+}
+
+func titlesOf(figures []*ranking.Figure) []string {
+	return lists.Map(figures, func(f *ranking.Figure) string { return f.Title })
 }
 
 func summaryOfRuns(in *runSet, o *Options) (*Chart, error) {
@@ -53,7 +67,7 @@ func RunsSummary(f *ranking.Finding) *Chart {
 	steps := ranking.StepsIn(f)
 	if steps == nil {
 		all := ranking.WithPackedRows(f, ranking.Ordered(f))
-		return summaryBars(all, lists.Map(all, func(c *ranking.Candidate) row { return rowUnder(c, all) }))
+		return summaryBars(all, lists.Map(ranking.Pair(f), func(c *ranking.Candidate) row { return rowUnder(c, all) }))
 	}
 
 	all, _ := StepRows(steps)
@@ -66,30 +80,40 @@ func RunsSummary(f *ranking.Finding) *Chart {
 	return c
 }
 
-// summaryBars draws as many of some candidates as fit. Its title compares some rows.
+// summaryBars draws as many of some candidates as fit. Its title compares one or two rows.
 func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
-	withSlowdown := ranking.SlowdownMatters(all)
-	c := fittedChart(summaryTitle(all), summaryCaption(all), sideEffectPanels(all, withSlowdown)...)
+	figures := shownAmong(all, sideEffects...)
+	hasFigures := figures != nil
+	if !hasFigures { // the user may have asked for this kind
+		figures = []*ranking.Figure{ranking.Idle, ranking.Requeues}
+	}
+
+	c := fittedChart(summaryTitle(titlesOf(figures)), summaryCaption(all), sideEffectPanels(all, figures)...)
 	c.Columns, c.topic = len(c.Panels), onSideEffects
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
+	c.remarkOnOverload(overloadedOf(compared))
 
-	c.finding = idleHours.among(compared)
-	if whyEmpty(ranking.Requeues, all) == "" {
-		c.finding = followedBy(c.finding, requeued.among(compared))
+	var comparisons []comparison
+	for _, f := range figures {
+		q := quantitiesByTitle[sweep.FigureMeasure(f).Title]
+		comparisons = append(comparisons, q.compare(lists.Map(compared, q.read)))
 	}
-	if withSlowdown {
-		c.finding = followedBy(c.finding, slowdowns.among(compared))
+	c.finding = changesIn(comparisons, "")
+	c.lacksFinding = !hasFigures || c.finding == nil || len(compared) < 2
+	if c.finding == nil {
+		c.finding = comparisons[0].sentences("")
 	}
 	return c
 }
 
-// Comparison draws the delays, the idle GPU-hours, the slowdown and the requeues of as many of some candidates as fit.
+// Comparison draws the delays and any side effects of as many of some candidates as fit.
 // It leaves out those that may owe their delays to looser rules.
 func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	aside := ranking.SetAside(all)
 	all = lists.Filter(all, func(c *ranking.Candidate) bool { return !slices.Contains(aside, c) })
-	panels := sideEffectPanels(all, true)
+	figures := shownAmong(all, sideEffects...)
+	panels := sideEffectPanels(all, figures)
 	for _, p := range panels {
 		if p.Bars != nil { // the first panel names the rows
 			p.Bars.Categories = make([]string, len(p.Bars.Categories))
@@ -97,15 +121,17 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	}
 
 	caption := sentences(ranking.DelayLegend, summaryCaption(all))
-	c := fittedChart("Delays, idle GPU-hours, all-reduce slowdown and requeues", caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
+	title := summaryTitle(append([]string{"delays"}, titlesOf(figures)...))
+	c := fittedChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all), ranking.SetAsideCaption(aside))
 	c.remark(remarks...)
+	c.hasSideEffects = true
 	return c
 }
 
-func sideEffectPanels(all []*ranking.Candidate, withSlowdown bool) (panels []figure.Panel) {
+func sideEffectPanels(all []*ranking.Candidate, figures []*ranking.Figure) (panels []figure.Panel) {
 	shown := all[:min(len(all), maxRows)]
 	layer := func(f *ranking.Figure, name string, color figure.Color) figure.Layer {
 		return figure.Layer{Name: name, Color: color, Texts: lists.Map(shown, f.Text),
@@ -127,14 +153,16 @@ func sideEffectPanels(all []*ranking.Candidate, withSlowdown bool) (panels []fig
 		}
 		panels = append(panels, p)
 	}
-	add("idle GPU-hours", ranking.Held, layer(ranking.Idle, "", dark))
-	if idle := panels[0].Bars; idle != nil {
-		stack(idle, layer(ranking.Held, heldName, heldColor), layer(ranking.Free, freeName, purple))
+	for _, f := range figures {
+		if f != ranking.Idle {
+			add(f.Title, f, layer(f, "", dark))
+			continue
+		}
+		add("idle GPU-hours", ranking.Held, layer(f, "", dark))
+		if idle := panels[len(panels)-1].Bars; idle != nil {
+			stack(idle, layer(ranking.Held, heldName, heldColor), layer(ranking.Free, freeName, purple))
+		}
 	}
-	if withSlowdown {
-		add(ranking.Slowdown.Title, ranking.Slowdown, layer(ranking.Slowdown, "", dark))
-	}
-	add(ranking.Requeues.Title, ranking.Requeues, layer(ranking.Requeues, "", dark))
 	return panels
 }
 

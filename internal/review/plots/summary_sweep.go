@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -37,23 +36,27 @@ func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 // ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
 func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 	s, all := arrangementOf(r, r.Shown(), x), r.Candidates()
-	measuresOf := func(figures ...*ranking.Figure) []*sweep.Measure {
-		hasPanel := func(f *ranking.Figure) bool {
-			isTrivial := f == ranking.Slowdown && !ranking.SlowdownMatters(all) && r.WithRole(sweep.NetworkRole) == nil
-			return whyEmpty(f, all) == "" && !isTrivial
+
+	var measures []*sweep.Measure
+	if s.isGrid() {
+		measures = slices.Concat(shownMeasures(r, sideEffects...), r.SizeMeasures())
+	} else {
+		measures = slices.Concat(r.SizeMeasures(), shownMeasures(r, ranking.Held, ranking.Idle, ranking.Slowdown, ranking.Requeues))
+	}
+	hasFigures := len(measures) > 0
+	if !hasFigures { // the user may have asked for this kind
+		measures = []*sweep.Measure{sweep.FigureMeasure(ranking.Idle)}
+		if whyEmpty(ranking.Idle, all) != "" { // as in the first releases
+			measures[0] = r.GridMeasure()
 		}
-		return lists.Map(lists.Filter(figures, hasPanel), sweep.FigureMeasure)
 	}
 
 	if s.isGrid() {
-		measures := slices.Concat(measuresOf(ranking.Idle, ranking.Slowdown, ranking.Requeues), r.SizeMeasures())
-		if len(measures) == 0 { // the first releases stored none of them
-			measures = []*sweep.Measure{r.GridMeasure()}
-		}
-		c = summaryHeat(r, measures[:min(len(measures), mostHeatMaps)], x)
+		measures = measures[:min(len(measures), mostHeatMaps)]
+		c = summaryHeat(r, measures, x)
 	} else {
-		c = s.chart(summaryTitle(all), summaryCaption(all))
-		for _, m := range slices.Concat(r.SizeMeasures(), measuresOf(ranking.Held, ranking.Idle, ranking.Slowdown, ranking.Requeues)) {
+		c = s.chart(titleOfMeasures(measures), summaryCaption(all))
+		for _, m := range measures {
 			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, s.x, m.Text))
 		}
 		c = arrange(c)
@@ -61,20 +64,60 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 	}
 
 	c.topic = onSideEffects
-	c.finding = sideEffectsFinding(r, measuresOf(ranking.Idle, ranking.Requeues, ranking.Slowdown))
+	stateSideEffects(c, r, measures)
+	c.lacksFinding = c.lacksFinding || !hasFigures
 	return c
 }
 
-// sideEffectsFinding has a sentence for each measure, on the two setups that the headline sets against each other. Only the first
-// names the values that those share.
-func sideEffectsFinding(r *sweep.Review, measures []*sweep.Measure) (finding []answer.SlideSentence) {
-	for _, m := range measures {
-		c, named := comparisonOfSetups(r, m, r.Contrast())
-		setting := ""
-		if finding == nil && named != nil {
-			setting = r.Shared(named)
+func titleOfMeasures(measures []*sweep.Measure) string {
+	return summaryTitle(lists.Map(measures, func(m *sweep.Measure) string { return m.Title }))
+}
+
+// shownMeasures keeps even a slight slowdown if the sweep asks about the network.
+func shownMeasures(r *sweep.Review, figures ...*ranking.Figure) (measures []*sweep.Measure) {
+	all := r.Candidates()
+	for _, f := range figures {
+		isAsked := f == ranking.Slowdown && r.WithRole(sweep.NetworkRole) != nil
+		if whyEmpty(f, all) == "" && (isAsked || f.Shows(all)) {
+			measures = append(measures, sweep.FigureMeasure(f))
 		}
-		finding = followedBy(finding, c.sentences(setting))
 	}
-	return finding
+	return measures
+}
+
+// stateSideEffects gives a chart of some measures its finding, on the setup of the headline and the one against which it is set.
+func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
+	setups := r.Pair()
+	if len(setups) < 2 {
+		setups = r.Contrast()
+	}
+
+	// 1. The side effects come before the busy share and the cost. The held GPU-hours are a part of the idle ones.
+	isSideEffect := func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
+	measures = lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
+	var comparisons []comparison
+	for _, m := range measures {
+		isFurther := !isSideEffect(m) && slices.ContainsFunc(comparisons, func(c comparison) bool { return !c.isLevel })
+		if quantitiesByTitle[m.Title].figure != ranking.Held && !isFurther {
+			own, _ := comparisonOfSetups(r, m, setups)
+			comparisons = append(comparisons, own)
+		}
+	}
+	c.finding = changesIn(comparisons, r.Shared(setups))
+
+	// 2. If those two are level, the chart may still show that other setups are not.
+	for _, m := range measures {
+		if c.finding != nil {
+			break
+		}
+		if extremes, named := comparisonOfSetups(r, m, r.Shown()); named != nil && !extremes.isLevel {
+			c.finding, setups = extremes.sentences(r.Shared(named)), named
+		}
+	}
+	if c.finding == nil {
+		c.finding, c.lacksFinding = compareSetups(r, measures[0], setups), true
+	}
+
+	overloaded := lists.Filter(setups, (*sweep.Setup).IsOverloaded)
+	c.remarkOnOverload(lists.Map(overloaded, func(s *sweep.Setup) row { return row{&s.Candidate, r.Apart(s, setups)} }))
 }

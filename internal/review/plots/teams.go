@@ -50,6 +50,7 @@ const teamsTitle = "Who uses the cluster, and who waits"
 
 // chart has a group of bars for each team of any row, and for a smaller team that waits longest.
 func (t *teamComparison) chart() *Chart {
+	t.markSimulated()
 	waits := t.waitRows()
 	var names, hidden []string
 	for _, r := range t.rows {
@@ -63,9 +64,15 @@ func (t *teamComparison) chart() *Chart {
 		}
 	}
 
-	c := fittedChart(teamsTitle, "The GPU-hours are those of running jobs, with stalls and lost progress.", t.hoursPanel(names))
+	c := fittedChart(teamsTitle, "", t.hoursPanel(names))
+	const ofHours = "The GPU-hours are those of running jobs, with stalls and lost progress."
+	if len(c.Panels[0].Bars.Layers) > 1 { // the same jobs may then seem to do less work
+		c.remark(ofHours)
+	} else {
+		c.explain(ofHours)
+	}
 	if waits != nil {
-		c.Panels = append(c.Panels, timesPanel("p95 wait", names, waits, team.waitBar))
+		c.Panels = append(c.Panels, waitsPanel(names, waits))
 	}
 	if t.withJobDelays {
 		c.Panels = append(c.Panels, timesPanel("job delay in the replay", names, t.rows, team.delayBar))
@@ -86,10 +93,8 @@ func sourceOfWaits(rows []teamRow) string {
 		return "The simulated waits are left out."
 	case rows[0].style != logStyle:
 		return "The waits are simulated ones."
-	case len(rows) == 1:
-		return "The waits are those of the log."
 	}
-	return "The waits in colour are simulated."
+	return "" // the names of the bars say it
 }
 
 // hoursPanel has one bar for each team, unless a row clearly changes its GPU-hours.
@@ -110,6 +115,15 @@ func (t *teamComparison) hoursPanel(names []string) figure.Panel {
 		bars.Layers[0].Name, bars.Layers[0].Color = "", hoursColor
 	}
 	return figure.Panel{Title: "GPU-hours", X: figure.Axis{Max: most}, Bars: bars}
+}
+
+// waitsPanel needs no legend for the log alone.
+func waitsPanel(names []string, rows []teamRow) figure.Panel {
+	p := timesPanel("p95 wait", names, rows, team.waitBar)
+	if len(rows) == 1 && rows[0].style == logStyle {
+		p.Title, p.Bars.Layers[0].Name = "p95 wait "+inTheLog, ""
+	}
+	return p
 }
 
 func timesPanel(title string, names []string, rows []teamRow, bar func(team) (float64, string)) figure.Panel {

@@ -33,15 +33,25 @@ func (t *teamComparison) matchesPoorly() bool {
 	return t.check != nil && t.check.Match == string(record.Poor)
 }
 
+func (t *teamComparison) hasLog() bool { return t.check != nil && t.check.P95ByTeam != nil }
+
+// markSimulated keeps a reader from taking the replay of today for the log, beside which it stands.
+func (t *teamComparison) markSimulated() {
+	for i := range t.rows {
+		if t.hasLog() {
+			t.rows[i].name += ", simulated"
+		}
+	}
+}
+
 // waitRows has the recorded waits first. Simulated ones follow only to show a change, and only if the replay resembles its log.
 func (t *teamComparison) waitRows() (rows []teamRow) {
-	hasLog := t.check != nil && t.check.P95ByTeam != nil
-	if hasLog {
+	if t.hasLog() {
 		rows = append(rows, t.recordedRow())
 	}
 
 	showsChange := len(t.rows) > 1 || t.isWhatIf
-	if !t.matchesPoorly() && (showsChange || !hasLog) {
+	if !t.matchesPoorly() && (showsChange || !t.hasLog()) {
 		rows = append(rows, t.rows...)
 	}
 	return rows

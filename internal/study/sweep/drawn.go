@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -72,4 +73,23 @@ func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
 func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
 	own := &Setup{point: point{cells: []*Cell{c}}}
 	return candidatesOf(lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(own, r.Except(r.Policy())...) }))
+}
+
+// IsOverloaded reports whether the jobs of a setup ask for more GPUs than their nodes or their quota have.
+func (s *Setup) IsOverloaded() bool {
+	return !s.KeepsUp() || s.estimate != nil && s.estimate.Overloaded
+}
+
+// AddedCost returns what the size of the headline costs for 30 days beyond today's, as "46,080 USD". It is "" without prices or
+// a purchase.
+func (r *Review) AddedCost() string {
+	pair := r.Pair()
+	if len(pair) < 2 || !r.sizeLeads() || r.Named() == nil || !r.IsToday(pair[1]) {
+		return ""
+	}
+	hasPrices := monthlyCost.Values(pair[0]) != nil && monthlyCost.Values(pair[1]) != nil
+	if !hasPrices || pair[0].gpus() <= pair[1].gpus() {
+		return ""
+	}
+	return tableprint.Money(monthlyCost.Mean(pair[0])-monthlyCost.Mean(pair[1]), ranking.Currency(pair[0].Runs[0]))
 }

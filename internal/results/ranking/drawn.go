@@ -6,6 +6,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
+// This file has what only the charts of a comparison need.
+
 // Pair returns the row that the headline of a comparison names first, and then the one against which a chart sets it. That is
 // today's row, or else the baseline, or else the next best. A finding on one candidate has only that.
 func Pair(f *Finding) []*Candidate {
@@ -20,4 +22,19 @@ func Pair(f *Finding) []*Candidate {
 		return rows[:1]
 	}
 	return []*Candidate{rows[0], rows[other]}
+}
+
+// Shows reports whether some candidate has enough of a figure to deserve a panel of a chart.
+func (f *Figure) Shows(all []*Candidate) bool {
+	if f == Slowdown {
+		return SlowdownMatters(all)
+	}
+	for _, c := range all {
+		value, isKnown := f.Of(c)
+		isPetty := f != Requeues && value < leastIdleShare*c.amount(submittedWork)
+		if isKnown && !isPetty && f.Format(value) != f.Format(f.floor) {
+			return true
+		}
+	}
+	return false
 }
