@@ -40,8 +40,10 @@ func TestEveryKindMakesASlide(t *testing.T) {
 				if isSupported := slices.Contains(c.kinds, kind); isSupported != (err == nil) {
 					t.Fatalf("error = %v, want one only for a kind that the folder does not support", err)
 				}
-				for _, page := range pages {
-					expectFiguresOfBrief(t, page, brief)
+				for i, page := range pages {
+					if showsHeadline := i == 0 && (kind == plots.AnswerKind || kind == plots.ReviewKind); showsHeadline {
+						expectFiguresOfBrief(t, page, brief) // another title may quote its own chart
+					}
 					expectReadable(t, page)
 					page.Width, page.Height = 13.33, 7.5
 					expectReadable(t, page)

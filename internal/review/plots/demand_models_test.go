@@ -29,7 +29,7 @@ func runOfModels(label string, capacities map[string][3]float64) Run {
 func TestTheDemandHasARowForEachModelAndMarksTheOneWithAnOutage(t *testing.T) {
 	today := runOfModels("today", map[string][3]float64{"a": {8, 8, 8}, "b": {64, 64, 64}, "c": {4, 4, 4}, needs.Several: {}})
 	whatIf := runOfModels("what-if", map[string][3]float64{"a": {8, 0, 8}, "b": {64, 64, 64}})
-	c, err := Demand(today, whatIf)
+	c, err := demandOfChange([]Run{today, whatIf})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,7 +15,7 @@
 //     size, tenant and GPU model. slowdown.go, requeues.go and fragmentation.go draw those figures.
 //   - Demand and teams: demand.go and demand_models.go set the demand against the capacity, demand_finding.go words
 //     the result, and outage.go marks an outage. teams.go and teams_finding.go say who uses the cluster and who
-//     waits.
+//     waits, and teams_waits.go takes the waits from the log or the replay. pair.go chooses the two rows of both.
 //   - Sweeps: drawing.go chooses the figure and the axes for curve.go, heat.go and frontier.go. review.go arranges
 //     the setups of a review, summary_sweep.go draws their side effects, and folder.go writes the default plots.
 //   - Sizes: sizes.go has the one chart of a wait against the size, which sizes_sweep.go, sizes_search.go and

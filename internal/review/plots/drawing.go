@@ -39,7 +39,7 @@ func newDrawing(in *Input, o *Options, what string, flags ...string) (*drawing, 
 
 	var axes []int
 	for _, flag := range flags {
-		axis, err := d.pick(in.Sweep, flag, map[string]string{"--x": o.X, "--y": o.Y}[flag], axes)
+		axis, err := d.pick(in.Sweep, flag, map[string]string{"--x": o.X, "--y": o.Y}[flag], axes, len(flags) == 1)
 		if err != nil {
 			return nil, err
 		}
@@ -87,8 +87,8 @@ func (in *Input) resolve(metric string) error {
 }
 
 // pick returns the named axis, or the free one that a grid would prefer for its columns. It never picks the seed, and the
-// policy only as the last choice for a second axis.
-func (d *drawing) pick(s *sweep.Sweep, flag, name string, taken []int) (int, error) {
+// policy only as the last choice for a second axis. The only axis of a chart must also leave few enough lines, if any does.
+func (d *drawing) pick(s *sweep.Sweep, flag, name string, taken []int, isOnly bool) (int, error) {
 	if name != "" {
 		axis, err := axisNamed(s, flag, name)
 		if err == nil && slices.Contains(taken, axis) {
@@ -101,24 +101,23 @@ func (d *drawing) pick(s *sweep.Sweep, flag, name string, taken []int) (int, err
 	isFree := func(axis int) bool {
 		return varies(d.selection.Cells, axis) && !isSeed(&s.Axes[axis]) && !slices.Contains(taken, axis)
 	}
-	best := -1
-	for _, axis := range d.PreferredAxes() {
-		if best < 0 && axis != policy && isFree(axis) {
-			best = axis
-		}
+	free := lists.Filter(d.PreferredAxes(), func(axis int) bool { return axis != policy && isFree(axis) })
+	if isOnly {
+		fitting := lists.Filter(free, func(axis int) bool { return d.combinationsBeside(s, []int{axis}) <= maxLines })
+		free = append(fitting, free...)
 	}
-	if best < 0 && len(taken) > 0 && policy >= 0 && isFree(policy) {
-		best = policy
+	if len(taken) > 0 && policy >= 0 && isFree(policy) {
+		free = append(free, policy)
 	}
-	if best < 0 {
+	if len(free) == 0 {
 		return 0, fmt.Errorf("expected a sweep that varies more than policy and seed, for %s", flag)
 	}
-	return best, nil
+	return free[0], nil
 }
 
-// layOut gives the drawing its axes. It fails if the other axes have too many combinations.
-func (d *drawing) layOut(s *sweep.Sweep, axes []int, what string) error {
-	combinations := lists.GroupBy(d.selection.Cells, func(c *sweep.Cell) string {
+// combinationsBeside counts those of the values on all other axes than some and the seed.
+func (d *drawing) combinationsBeside(s *sweep.Sweep, axes []int) int {
+	return len(lists.GroupBy(d.selection.Cells, func(c *sweep.Cell) string {
 		others := slices.Clone(c.At)
 		for axis := range others {
 			if slices.Contains(axes, axis) || isSeed(&s.Axes[axis]) {
@@ -126,8 +125,12 @@ func (d *drawing) layOut(s *sweep.Sweep, axes []int, what string) error {
 			}
 		}
 		return fmt.Sprint(others)
-	})
-	if n := len(combinations); n > maxLines {
+	}))
+}
+
+// layOut gives the drawing its axes. It fails if the other axes have too many combinations.
+func (d *drawing) layOut(s *sweep.Sweep, axes []int, what string) error {
+	if n := d.combinationsBeside(s, axes); n > maxLines {
 		return fmt.Errorf("would draw %d %s; at most %d fit in one plot: choose with --where axis=value", n, what, maxLines)
 	}
 

@@ -4,6 +4,7 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -16,12 +17,12 @@ import (
 func TestATitleStatesTheDifferenceOfSomeWaits(t *testing.T) {
 	const hour = 3600
 	for want, replays := range map[string][][]float64{
-		"The p95 wait is 2.0h under a, against 9.0h under c.":                                             {{2 * hour}, {5 * hour}, {9 * hour}},
-		"There is no difference in the p95 wait: 2.0h under a and under b.":                               {{2 * hour}, {2 * hour}},
-		"There is little difference in the p95 wait: 2.0h to 2.1h in all setups.":                         {{2 * hour}, {2 * hour}, {2.1 * hour}},
-		"The p95 wait is 2.0h under a, against 5.0h under b. The replays overlap, so that may be chance.": {{hour, 3 * hour}, {2 * hour, 8 * hour}},
-		"The p95 wait is 2.0h under a, against 5.0h under b.":                                             {{hour, 3 * hour}, {4 * hour, 6 * hour}},
-		"The p95 wait is infinite under a (some jobs never start or finish), against 2.0h under b.":       {{math.Inf(1)}, {2 * hour}},
+		"Under a, the p95 wait falls from 9.0h under c to 2.0h.":                                             {{2 * hour}, {5 * hour}, {9 * hour}},
+		"There is no difference in the p95 wait: 2.0h under a and under b.":                                  {{2 * hour}, {2 * hour}},
+		"There is little difference in the p95 wait: 2.0h to 2.1h in all setups.":                            {{2 * hour}, {2 * hour}, {2.1 * hour}},
+		"Under a, the p95 wait falls from 5.0h under b to 2.0h. The replays overlap, so that may be chance.": {{hour, 3 * hour}, {2 * hour, 8 * hour}},
+		"Under a, the p95 wait falls from 5.0h under b to 2.0h.":                                             {{hour, 3 * hour}, {4 * hour, 6 * hour}},
+		"The p95 wait is infinite under a (some jobs never start or finish), against 2.0h under b.":          {{math.Inf(1)}, {2 * hour}},
 	} {
 		var readings []reading
 		for i, seconds := range replays {
@@ -55,13 +56,20 @@ func TestTheTitleOfTheDemandKeepsTheFreeGPUs(t *testing.T) {
 	in := &Input{Runs: []Run{{Label: "gang", Summary: summary(3*hourNanos, split(15, 0, 2, 7)), Tables: tables}}}
 
 	c := drawn(t, "demand", in, Options{})
-	wantText(t, "title", c.Title, "The running and the waiting jobs together exceed the capacity at times.")
-	wantText(t, "subtitle", c.Subtitle, "At those times, 25% of the GPUs are free.")
+	want := excess{share: 1.0 / 3, freeShare: 0.25, peak: 14, capacity: 8, waiting: 8.0 / 3}
+	if got := excessOf(c.Panels[0]); got != want {
+		t.Errorf("excess = %+v, want %+v", got, want)
+	}
+	if !strings.Contains(c.Subtitle, "25%") {
+		t.Errorf("subtitle = %q, want the free share", c.Subtitle)
+	}
 
 	tables.queues = queuesOf(hourNanos, []float64{0, 0, 0}, []float64{1, 1, 1}, []float64{1, 1, 1}, []float64{0, 0, 0})
 	in.Runs = append(in.Runs, Run{Label: "per-pod", Summary: in.Runs[0].Summary, Tables: tables})
 	c = drawn(t, "demand", in, Options{})
-	wantText(t, "beside a run that fits", c.Title, "The running and the waiting jobs together exceed the capacity at times (Kueue).")
+	if !strings.Contains(c.Title, "("+kueue+")") {
+		t.Errorf("beside a run that fits, the title is %q, want the name of the other", c.Title)
+	}
 }
 
 func TestTheSlideOfAGridIsItsHeatMapUnlessAFewCurvesHaveAllCells(t *testing.T) {

@@ -52,7 +52,8 @@ func frontier(in *Input, o *Options) (Slide, error) {
 
 	s.nameGaps(c, m)
 	setBasisOfSweep(c, d.Review, m)
-	d.isOfAnswer = false // the title has the two ends of the frontier
+	d.isOfAnswer = false // the title says what the larger end of the frontier changes
+	slices.Reverse(ends)
 	return d.slideOf(arrange(c), ends), nil
 }
 

@@ -123,7 +123,7 @@ func TestRequeues(t *testing.T) {
 	in := &Input{Runs: []Run{runOf("gang", requeued(0, 0, 0), requeued(1, 1, 0), requeued(4, 3, 1), requeued(3, 3, 0)), runOf("per-pod", requeued(200, 200, 0))}}
 	c := drawn(t, "requeues", in, Options{})
 	how, why := c.Panels[0].Bars, c.Panels[1].Bars
-	wantText(t, "title", c.Title, "The requeues are 8 under Kueue, against 200 under kube-scheduler.")
+	wantText(t, "title", c.Title, "Under Kueue, the requeues fall by 96%, from 200 under kube-scheduler to 8.")
 	wantText(t, "how often", fmt.Sprint(how.Categories, how.Layers[0].Values, how.Layers[1].Values),
 		"[1 2 3 to 4 5 to 8 9 to 16 17 to 64 more] [1 0 2 0 0 0 0] [0 0 0 0 0 0 1]")
 	wantText(t, "why", fmt.Sprint(why.Categories, why.Layers[0].Values, why.Layers[1].Values, why.Layers[0].Texts), "[pods not ready in time node] [7 1] [200 0] [7 1]")

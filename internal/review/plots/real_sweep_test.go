@@ -285,7 +285,7 @@ func TestDefaultPlotsWithTooManySeries(t *testing.T) {
 	for i := range many {
 		many[i] = float64(i + 1)
 	}
-	in := sweepOf("requeues", func(at []int) float64 { return float64(at[0]) }, numbers("racks", "", 1, 2), numbers("load", "", many...))
+	in := sweepOf("requeues", func(at []int) float64 { return float64(at[0]) }, numbers("racks", "", many...), numbers("load", "", many...))
 	if err := WriteDefaults(dir, in.Sweep); err != nil {
 		t.Fatal(err)
 	}

@@ -156,10 +156,9 @@ func SearchTeams(a *size.Answer) *Chart {
 	}
 	f := &a.Policies[0]
 	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, f.TeamsToday)
-	shown := a.Answer(answer.Page)
 	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
-	if isOther && f.Obstacle == "" && shown.Lead() == answer.DecisionLeads {
+	if isOther && f.Obstacle == "" && a.Answer(answer.Page).Lead() == answer.DecisionLeads {
 		rows = append(rows, teamsOn(size.NeededRow, "", decidedStyle, f.TeamsAfter)...)
 	}
-	return storedTeams(rows, shown.Brief.Check, a.IsWhatIf)
+	return storedTeams(rows, a.Check, a.IsWhatIf)
 }

@@ -128,7 +128,7 @@ func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	}
 	c := Slide{Chart: fittedChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
 	wantText(t, "titles", c.Title+"|"+c.Subtitle, "Buy 2.|It helps. It costs.")
-	wantText(t, "caption", c.Caption, "A log. It may reverse. Assumed: Kueue; an operator (8 times). Means.")
+	wantText(t, "caption", c.Caption, "A log. No log has checked these waits. It may reverse. Assumed: Kueue; an operator (8 times). Means.")
 }
 
 func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
@@ -152,7 +152,7 @@ func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {
 	a := &size.Answer{Policies: []size.PolicyResult{{TeamsToday: today, TeamsAfter: after, Obstacle: plan.Unconfirmed}}}
 
 	for name, c := range map[string]*Chart{"plan": PlanTeams(p), "size": SearchTeams(a)} {
-		if layers := c.Panels[0].Bars.Layers; len(layers) != 1 {
+		if layers := c.Panels[1].Bars.Layers; len(layers) != 1 {
 			t.Errorf("%s: layers = %v, want only today's", name, layers)
 		}
 	}

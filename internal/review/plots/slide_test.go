@@ -94,3 +94,40 @@ func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
 		t.Errorf("caption = %q, want the scope once, and the first caveat", page.Caption)
 	}
 }
+
+func TestADeckLeavesOutAChartWithoutAFindingAndARepeatOfItsFirstPage(t *testing.T) {
+	first, idle, teams := chartWithData("Waits", onAnswer), chartWithData("Idle", onSideEffects), chartWithData("Teams", onTeams)
+	slides := func() int {
+		return len(lists.Filter(Deck(wordyAnswer(), first, []*Chart{idle, teams}), func(c *figure.Chart) bool { return c.Table == nil }))
+	}
+
+	all := slides()
+	teams.lacksFinding = true
+	withoutTeams := slides()
+	first.hasSideEffects = true
+	if got := []int{all, withoutTeams, slides()}; !slices.Equal(got, []int{3, 2, 1}) {
+		t.Errorf("slides = %v, want 3, 2 and 1", got)
+	}
+}
+
+func TestACaveatCitesAMarkOnlyBesideMarkedCells(t *testing.T) {
+	caveats := []string{"In the 7 cells " + answer.Flagged + ", a job starves.", "In 2 of the 90 cells (" + answer.Flagged + "), a job starves."}
+	if got := withMarksOf(&Chart{hasFlags: true}, caveats); !slices.Equal(got, caveats) {
+		t.Errorf("beside marks, the caveats are %q", got)
+	}
+	if got := withMarksOf(&Chart{}, caveats); !slices.Equal(got, []string{"In 7 cells, a job starves.", "In 2 of the 90 cells, a job starves."}) {
+		t.Errorf("without marks, the caveats are %q", got)
+	}
+}
+
+func TestASlideHasTheAddedCostOnce(t *testing.T) {
+	const cost = "46,080 USD"
+	c := chartWithData("Waits", onAnswer)
+	c.addedCost = cost
+	for _, headline := range []string{"Buy 4 nodes.", "4 nodes add " + cost + "."} {
+		page := Slide{Chart: c, Answer: &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of(headline)}}, IsFirst: true}.Alone()
+		if n := strings.Count(page.Title+page.Subtitle, cost); n != 1 {
+			t.Errorf("under %q, the slide has the cost %d times", headline, n)
+		}
+	}
+}

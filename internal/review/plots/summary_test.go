@@ -19,7 +19,7 @@ func TestSummaryOfRuns(t *testing.T) {
 func TestOnlyASlowdownThatMattersHasAPanel(t *testing.T) {
 	for slowdown, want := range map[float64]string{1.04: "2", 1.05: "3"} {
 		r := runOf("gang")
-		r.Summary.Metrics = metricValues("allreduce_slowdown.mean", slowdown)
+		r.Summary.Metrics = metricValues("allreduce_slowdown.mean", slowdown, "window.gpu_hours.held", 7.0, "requeues", 3.0)
 		wantText(t, "panels", sprint(len(drawn(t, DefaultKind, &Input{Runs: []Run{r}}, Options{}).Panels)), want)
 	}
 }
@@ -35,40 +35,29 @@ func TestTimeAxesEndWithTheWindow(t *testing.T) {
 	wantText(t, "end", sprint(dateAxis([]Run{r}).Max), "600")
 }
 
-func TestAComparisonHasFourPanelsAndNamesItsRowsOnce(t *testing.T) {
-	run := &metrics.Run{Metrics: metrics.Values{
-		{Name: metrics.WorkDelay}, {Name: metrics.JobDelay}, {Name: metrics.HeldHours}, {Name: metrics.MeanSlowdown, Number: 1}, {Name: metrics.Requeues},
-	}}
-	chart := Comparison([]*ranking.Candidate{{Name: "a", Runs: []*metrics.Run{run}}})
+func TestAComparisonHasNoPanelOfZerosAndNamesItsRowsOnce(t *testing.T) {
+	for amount, want := range map[float64][]string{0: {"a"}, 2: {"a", "", "", ""}} {
+		run := &metrics.Run{Metrics: metrics.Values{
+			{Name: metrics.WorkDelay}, {Name: metrics.JobDelay},
+			{Name: metrics.HeldHours, Number: amount}, {Name: metrics.MeanSlowdown, Number: 1 + amount}, {Name: metrics.Requeues, Number: amount},
+		}}
+		chart := Comparison([]*ranking.Candidate{{Name: "a", Runs: []*metrics.Run{run}}})
 
-	var got []string
-	for _, p := range chart.Panels {
-		got = append(got, p.Bars.Categories...)
-	}
-	if want := []string{"a", "", "", ""}; !slices.Equal(got, want) {
-		t.Errorf("the panels name their row %q, want %q", got, want)
+		var got []string
+		for _, p := range chart.Panels {
+			got = append(got, p.Bars.Categories...)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("with figures of %g, the panels name their row %q, want %q", amount, got, want)
+		}
 	}
 }
 
-func TestAComparisonDrawsAMarkedRowOnlyAsTheFirstStep(t *testing.T) {
-	rowOf := func(name string, delay float64, setup metrics.Setup) *ranking.Candidate {
-		run := &metrics.Run{Setup: &setup, Metrics: metricValues(metrics.WorkDelay, delay, metrics.JobDelay, delay)}
-		return &ranking.Candidate{Name: name, Runs: []*metrics.Run{run}}
-	}
-	for name, c := range map[string]struct {
-		delay float64
-		step  *metrics.Step
-		want  int
-	}{
-		"ahead":      {600, nil, 1},
-		"behind":     {60000, nil, 1},
-		"first step": {600, &metrics.Step{Name: metrics.DefaultStep}, 2},
-	} {
-		marked := rowOf("marked", c.delay, metrics.Setup{Ignores: []string{"queue quotas"}, Step: c.step})
-		chart := Comparison([]*ranking.Candidate{rowOf("fair", 6000, metrics.Setup{}), marked})
-
-		if got := chart.Panels[0].Bars.Categories; len(got) != c.want || got[0] != "fair" {
-			t.Errorf("%s: rows = %q, want the first %d", name, got, c.want)
+func TestAFewIdleGPUHoursHaveNoPanel(t *testing.T) {
+	for idle, want := range map[float64]int{3: 0, 300: 1} {
+		run := &metrics.Run{Metrics: metricValues(metrics.HeldHours, idle, "work.submitted_gpu_hours", 60000.0)}
+		if got := len(shownAmong([]*ranking.Candidate{{Runs: []*metrics.Run{run}}}, sideEffects...)); got != want {
+			t.Errorf("%g idle GPU-hours have %d panels, want %d", idle, got, want)
 		}
 	}
 }

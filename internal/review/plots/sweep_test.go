@@ -126,10 +126,10 @@ func TestSweepHeat(t *testing.T) {
 	h := c.Panels[1].Heat
 	wantText(t, "title", c.Title, "With base 10s and timeout 1m, the simulation puts the p95 wait at 9.0m under Kueue and 13m under kube-scheduler.")
 	wantText(t, "panels", c.Panels[0].Title+" "+c.Panels[1].Title, "Kueue kube-scheduler")
-	wantText(t, "heat", fmt.Sprint(h.Columns, c.Panels[0].Heat.Rows, h.Values, h.Texts), "[1m 5m] [10s 1m] [[780 +Inf] [900 960]] [[13m never] [15m 16m]]")
+	wantText(t, "heat", fmt.Sprint(h.Columns, c.Panels[0].Heat.Rows, h.Values, h.Texts), "[10s 1m] [1m 5m] [[780 900] [+Inf 960]] [[13m 15m] [never 16m]]")
 	wantText(t, "scale", sprint(h.Label, c.Panels[0].Heat.Scale == h.Scale), "p95 wait true")
-	c = drawn(t, "sweep-heat", in, Options{X: "base", Y: "timeout", Where: []string{"policy=gang"}})
-	wantText(t, "turned", sprint(c.Panels[0].Heat.Columns, c.Panels[0].Heat.Rows, c.Panels[0].Title), "[10s 1m] [1m 5m] p95 wait")
+	c = drawn(t, "sweep-heat", in, Options{X: "timeout", Y: "base", Where: []string{"policy=gang"}})
+	wantText(t, "turned", sprint(c.Panels[0].Heat.Columns, c.Panels[0].Heat.Rows, c.Panels[0].Title), "[1m 5m] [10s 1m] p95 wait")
 }
 
 // A missing cell is drawn like a null one.
@@ -149,7 +149,7 @@ func TestFrontier(t *testing.T) {
 	defer func() { sized = sizeOf }()
 	sized = func(c *sweep.Cell) (float64, error) { return []float64{64, 128, 256}[c.At[0]], nil }
 	c := drawn(t, "frontier", falling(), Options{})
-	wantText(t, "title", c.Title, "Under Kueue, the p95 wait is 1.0h with racks 2, against 21m with racks 8.")
+	wantText(t, "title", c.Title, "Under Kueue, with racks 8, the p95 wait falls from 1.0h with racks 2 to 21m.")
 	wantText(t, "gang", points(&c.Panels[0], kueue), "64:3660 128:1860 256:1260")
 	wantText(t, "rings", fmt.Sprint(c.Panels[0].Lines[0].Texts, c.Panels[0].Lines[1].Texts), "[64 GPUs 128 GPUs 256 GPUs] []")
 	wantText(t, "x", c.Panels[0].X.Label, "GPUs")

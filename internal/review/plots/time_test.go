@@ -86,7 +86,7 @@ func TestLedgerTime(t *testing.T) {
 		{Label: "per-pod", Summary: summary(2*hourNanos, split(10, 0, 0, 6)), Tables: stored{ledger: ledgerOf(2*hourNanos, split(10, 0, 0, 6))}},
 	}}
 	c := drawn(t, "ledger-time", in, Options{})
-	wantText(t, "title", c.Title, "The GPU-hours held by incomplete gangs are 8.0 under Kueue, against 0 under kube-scheduler.")
+	wantText(t, "title", c.Title, "Under Kueue, the GPU-hours held by incomplete gangs rise from 0 under kube-scheduler to 8.0.")
 	wantText(t, "caption", c.Caption, "Averages over intervals of 2h. The title covers the window only. Measurement window: 0s to 4h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay.")
 	wantText(t, "gang", heights(c.Panels[0].Stack.Layers), "useful [5 2]; held, gang incomplete [0 4]; free, insufficient [0 2]; free, no demand [3 0]")
 	wantText(t, "per-pod", heights(c.Panels[1].Stack.Layers), "useful [5]; held, gang incomplete [0]; free, insufficient [0]; free, no demand [3]")
@@ -135,7 +135,7 @@ func TestLedgerBars(t *testing.T) {
 	short.Models[0].Accounts[ledger.NoDemand].Held = 8000
 	in := &Input{Runs: []Run{{Label: "gang", Summary: short}, {Label: "per-pod", Summary: summary(2*hourNanos, split(8, 2, 4, 2))}}}
 	c := drawn(t, "ledger", in, Options{})
-	wantText(t, "title", c.Title, "The GPU-hours idle while jobs wait are 0 under Kueue, against 6.0 under kube-scheduler.")
+	wantText(t, "title", c.Title, "Under Kueue, fewer GPU-hours are idle while jobs wait: 0, against 6.0 under kube-scheduler.")
 	wantText(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
 	wantText(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
 	wantText(t, "caption", c.Caption, "Measurement window: 0s to 1h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay. Idle while jobs wait: GPU-hours held by incomplete gangs, or left free.")

@@ -28,3 +28,15 @@ func TestTheHistoryHasTheWaitOfEachWeekAndTheBusyShare(t *testing.T) {
 		t.Errorf("busy share = %v, want %v", got.BusyShare, want)
 	}
 }
+
+func TestTheHistoryHasTheWaitOfEachOfSeveralTeams(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds,tenant\n0,1,4,7200,a\n5,1,4,7200,a\n"
+	if got := HistoryOf(logOnOneNode(t, log)).P95ByTeam; got != nil {
+		t.Errorf("a log of one team has the waits %v", got)
+	}
+
+	got := HistoryOf(logOnOneNode(t, log+"9,1,4,30,b\n")).P95ByTeam
+	if want := map[string]float64{"a": 7200, "b": 30}; !reflect.DeepEqual(got, want) {
+		t.Errorf("waits = %v, want %v", got, want)
+	}
+}

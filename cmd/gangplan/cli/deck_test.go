@@ -1,0 +1,141 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// writeBusyTeam writes a log in which team a submits four jobs of a node each day, and team b one.
+func writeBusyTeam(t *testing.T) {
+	log := "id,submit_seconds,duration_seconds,gpus,tenant\n"
+	for i := range 50 {
+		log += fmt.Sprintf("j%d,%d,%d,8,%c\n", i, i/5*86400+i%5*60, 7200+i%7*300, "aaaab"[i%5])
+	}
+	write(t, "log.csv", log)
+}
+
+// panelsOf returns those of all pages that plot would write for some cells.
+func panelsOf(t *testing.T, kind, folder string, where ...string) (panels []figure.Panel) {
+	t.Helper()
+	found, err := plots.Find(kind)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cmd := &cobra.Command{}
+	cmd.SetContext(t.Context())
+	cmd.SetErr(io.Discard)
+
+	pages, err := (&plotFlags{options: plots.Options{Where: where}}).draw(cmd, found, []string{folder})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, page := range pages {
+		panels = append(panels, page.Panels...)
+	}
+	return panels
+}
+
+func demandsIn(panels []figure.Panel) (stacks []*figure.Stack) {
+	for _, p := range panels {
+		if p.Stack != nil {
+			stacks = append(stacks, p.Stack)
+		}
+	}
+	return stacks
+}
+
+// teamWaitsIn returns the bars of the panel that follows the one with the teams' names.
+func teamWaitsIn(panels []figure.Panel) [][]float64 {
+	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && slices.Equal(p.Bars.Categories, []string{"a", "b"}) })
+	if at < 0 {
+		return nil
+	}
+	return lists.Map(panels[at+1].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
+}
+
+func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
+	const quotas = "--nodes 4x8 --quotas a=8,b=24 --policy kueue "
+	t.Chdir(t.TempDir())
+	writeBusyTeam(t)
+
+	for name, c := range map[string]struct {
+		flags string
+		cells []string // today's first
+	}{
+		"choice": {quotas + "--vary borrowing=off,on --vary demand=1,2 --vary nodes=4,5",
+			[]string{"borrowing=off demand=1 nodes=4", "borrowing=on demand=1 nodes=4"}},
+		"what-if": {quotas + "--vary demand=1,1.5,2", []string{"demand=1", "demand=2"}},
+		"size":    {"--nodes 2x8 --quotas none --policy kueue --vary nodes=2,3,5,6 --target p95<=10m", []string{"nodes=2", "nodes=5"}},
+		"kept":    {"--nodes 3x8 --quotas none --policy kueue --vary nodes=3,4,5 --target p95<=12h", []string{"nodes=3"}},
+	} {
+		gangplan(t, exitOK, words("sweep log.csv --replays 1 --steps=false --plots=false --out "+name+" "+c.flags)...)
+
+		var demands []*figure.Stack
+		var waits [][]float64
+		for _, cell := range c.cells {
+			demands = append(demands, demandsIn(panelsOf(t, "demand", name, strings.Fields(cell)...))...)
+			waits = append(waits, teamWaitsIn(panelsOf(t, "tenants", name, strings.Fields(cell)...))...)
+		}
+
+		deck := panelsOf(t, plots.ReviewKind, name)
+		if got := demandsIn(deck); !reflect.DeepEqual(got, demands) {
+			t.Errorf("%s: the %d panels of the demand are not those of %q", name, len(got), c.cells)
+		}
+		if got := teamWaitsIn(deck); len(got) != len(c.cells) || !reflect.DeepEqual(got, waits) {
+			t.Errorf("%s: the teams wait %v, want %v as in %q", name, got, waits, c.cells)
+		}
+	}
+}
+
+func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
+	const command = "run log.csv --nodes 4x8 --policy kueue --set demand=1.5 "
+	t.Chdir(t.TempDir())
+	writeTenDays(t, "log.csv", 8)
+	table := func(folder string) [][]string {
+		pages, err := pagesOf(t, plots.ReviewKind, folder)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return pages[slices.IndexFunc(pages, func(c *figure.Chart) bool { return c.Table != nil })].Table.Rows
+	}
+
+	gangplan(t, exitOK, words(command+"-o json --replays 5 --out stated")...)
+	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
+	if got, want := table("implied"), table("stated"); !reflect.DeepEqual(got, want) {
+		t.Errorf("table = %q, want %q", got, want)
+	}
+
+	gangplan(t, exitOK, words(command+"-o json --out implied")...)
+	if _, err := os.Stat("implied/gang/brief.json"); err == nil || reflect.DeepEqual(table("implied"), table("stated")) {
+		t.Error("the replays of an earlier brief outlast their run")
+	}
+
+	write(t, "implied/gang/brief.json", "my notes")
+	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
+	if textOf(t, "implied/gang/brief.json") != "my notes" || table("implied") == nil {
+		t.Error("a file of the user is replaced, or keeps the deck from being drawn")
+	}
+}
+
+func TestAPlotWarnsOfLettersThatItCannotShow(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeBusyTeam(t)
+	gangplan(t, exitOK, words("run log.csv --nodes 2x8 --policy kueue -o json --out runs")...)
+
+	for flags, want := range map[string]bool{"--title 语音 -o a.pdf": true, "--title 语音 -o a.svg": false, "-o b.pdf": false} {
+		if _, stderr := gangplan(t, exitOK, words("plot runs "+flags)...); strings.Contains(stderr, "语") != want {
+			t.Errorf("plot %s: stderr = %q, want a warning: %t", flags, stderr, want)
+		}
+	}
+}

@@ -1,0 +1,87 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/report/figure"
+)
+
+// twoTeams returns a row in which the larger team has no name.
+func twoTeams(name string, waitOfUnnamed, waitOfB float64) teamRow {
+	stored := []metrics.Team{{GPUHours: 900, P95: &waitOfUnnamed}, {Name: "b", GPUHours: 100, P95: &waitOfB}}
+	return teamRow{name: name, teams: lists.Map(stored, teamOf)}
+}
+
+func waitsIn(c *Chart) [][]float64 {
+	if len(c.Panels) < 2 {
+		return nil
+	}
+	return lists.Map(c.Panels[1].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
+}
+
+func TestTheWaitsOfTheTeamsComeFromTheLog(t *testing.T) {
+	recorded := metrics.LogHistory{P95ByTeam: map[string]float64{"": 10, "b": 72000}}
+	good, poor := &metrics.LogCheck{Match: "good", LogHistory: recorded}, &metrics.LogCheck{Match: "poor", LogHistory: recorded}
+	today, after := twoTeams("today", 500, 600), twoTeams("after", 50, 60)
+
+	for name, c := range map[string]struct {
+		check *metrics.LogCheck
+		rows  []teamRow
+		want  [][]float64
+	}{
+		"no log":                    {nil, []teamRow{today}, [][]float64{{500, 600}}},
+		"no change":                 {good, []teamRow{today}, [][]float64{{10, 72000}}},
+		"a change":                  {good, []teamRow{today, after}, [][]float64{{10, 72000}, {500, 600}, {50, 60}}},
+		"a poor match":              {poor, []teamRow{today, after}, [][]float64{{10, 72000}}},
+		"a poor match in a release": {&metrics.LogCheck{Match: "poor"}, []teamRow{today}, nil},
+	} {
+		if got := waitsIn(storedTeams(c.rows, c.check, false)); sprint(got) != sprint(c.want) {
+			t.Errorf("%s: waits = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestASmallTeamThatWaitsLongestIsDrawnAndNamed(t *testing.T) {
+	today := twoTeams("today", 500, 600)
+	today.teams = append(today.teams, teamOf(metrics.Team{Sums: 2, P95: new(5.0)}))
+	withPooled := today
+	withPooled.pooled = []team{{name: "c", wait: 5}, {name: "robotics", wait: 90000}}
+	inLog := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"b": 600, "c": 5, "robotics": 90000}}}
+
+	for source, c := range map[string]*Chart{"replay": storedTeams([]teamRow{withPooled}, nil, false), "log": storedTeams([]teamRow{today}, inLog, false)} {
+		at := slices.Index(c.Panels[0].Bars.Categories, "robotics")
+		if at < 0 || waitsIn(c)[0][at] != 90000 || !strings.Contains(c.Finding(), "robotics") {
+			t.Errorf("%s: %q has the waits %v of %q, want those of robotics", source, c.Finding(), waitsIn(c), c.Panels[0].Bars.Categories)
+		}
+	}
+
+	withPooled.pooled = withPooled.pooled[:1]
+	if names := storedTeams([]teamRow{withPooled}, nil, false).Panels[0].Bars.Categories; len(names) != 3 {
+		t.Errorf("teams = %q, want no small one if a large one waits longest", names)
+	}
+}
+
+func TestASlideOfAGainKeepsTheTeamThatPays(t *testing.T) {
+	c := storedTeams([]teamRow{twoTeams("today", 90000, 600), twoTeams("after", 600, 7200)}, nil, false)
+	if loss := c.finding[1]; !loss.Qualifies || !strings.Contains(loss.Text, "team b") {
+		t.Errorf("finding = %v, want the loss of b as its reservation", c.finding)
+	}
+	if words := strings.ToLower(sprint(c.finding)); strings.Contains(words, "team "+noTeam) {
+		t.Errorf("finding = %q, which takes jobs without a team for a team", words)
+	}
+	if layers := c.Panels[0].Bars.Layers; len(layers) != 1 {
+		t.Errorf("the same GPU-hours are drawn %d times", len(layers))
+	}
+}
+
+func TestTeamsThatDoNotWaitHaveNoFinding(t *testing.T) {
+	for wait, want := range map[float64]bool{5: true, 5000: false} {
+		if got := storedTeams([]teamRow{twoTeams("today", 0, wait)}, nil, false).lacksFinding; got != want {
+			t.Errorf("with a wait of %gs, lacksFinding = %t, want %t", wait, got, want)
+		}
+	}
+}

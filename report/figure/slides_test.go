@@ -1,0 +1,96 @@
+package figure
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
+	for notes, wantPages := range map[int]int{3: 1, 30: 2} {
+		table := &Table{Header: []string{"", "work delay", "job delay of foundation-models-pretraining"}, Words: 1}
+		table.Rows = [][]string{{"today", "1h", "2h"}, {strings.Repeat("quotas recommendation-and-ranking=96, ", 5), "3h", "4h"}}
+		for i := range notes {
+			table.Notes = append(table.Notes, Note{Text: fmt.Sprint("note ", i)})
+		}
+
+		pages := (&Chart{Title: "Figures", Table: table, Fitted: true, Width: 40.0 / 3, Height: 7.5}).Paginate(11)
+		var drawn []string
+		for _, page := range pages {
+			texts := textsOf(t, page)
+			for _, text := range texts.Texts {
+				drawn = append(drawn, text.Words)
+				if text.Points < 11 {
+					t.Errorf("%q has %g points", text.Words, text.Points)
+				}
+			}
+			for _, clash := range texts.Clashes() {
+				t.Error(clash)
+			}
+		}
+		if len(pages) != wantPages || !slices.Contains(drawn, "4h") || !slices.Contains(drawn, fmt.Sprint("note ", notes-1)) {
+			t.Errorf("%d notes give %d pages, want %d with all texts: %q", notes, len(pages), wantPages, drawn)
+		}
+	}
+}
+
+func TestHeatMapsWithoutTextsShareAScaleOnlyForOneFigure(t *testing.T) {
+	hours, share := &Heat{Label: "hours", Values: [][]float64{{0, 300}}}, &Heat{Label: "share", Values: [][]float64{{0.1, 0.5}}}
+	c := &Chart{Fitted: true, Panels: []Panel{{Heat: hours}, {Heat: share}}}
+	if top := c.shadeOf(share).axis.Max; top != 0.5 || c.hasColourBar() {
+		t.Errorf("the scale of the share ends at %g, want 0.5 and no colour bar", top)
+	}
+
+	share.Label = hours.Label
+	if top := c.shadeOf(share).axis.Max; top != 300 || !c.hasColourBar() {
+		t.Errorf("the scale of one figure ends at %g, want 300 and a colour bar", top)
+	}
+}
+
+func TestIllegibleLettersAreMissingOrRunFromTheRight(t *testing.T) {
+	for title, want := range map[string]string{"Équipe Ωμέγα Жук 1.5× –": "", "team 语音语": "语音", "של": "של"} {
+		if got := string((&Chart{Title: title}).IllegibleLetters()); got != want {
+			t.Errorf("%s: letters = %q, want %q", title, got, want)
+		}
+	}
+}
+
+func TestCurvesThatEndTogetherNeedNoLegend(t *testing.T) {
+	c := &Chart{Fitted: true, Panels: []Panel{{Y: Axis{Label: "the expected wait"}, Lines: []Line{
+		{Name: "today", Points: []Point{{1, 9}, {2, 1}}},
+		{Name: "with packing and with borrowing", Points: []Point{{1, 5}, {2, 1}}},
+	}}}}
+	page := textsOf(t, c)
+	if len(c.entriesAbove(550)) > 0 || !page.Has("today") || len(page.Clashes()) > 0 {
+		t.Errorf("want the names at the lines, and apart: %q", page.Clashes())
+	}
+	for _, text := range page.Texts {
+		if text.Words == "the expected wait" && text.Right-text.Left < 3*text.Points {
+			t.Error("the label of Y stands on its side")
+		}
+	}
+
+	c.Panels[0].Lines[1].Points[1].X = 1.5
+	if len(c.entriesAbove(550)) != 2 {
+		t.Error("want a legend if a line ends early")
+	}
+}
+
+func TestLongNamesBesideManyPanelsAreDrawn(t *testing.T) {
+	for letters := 20; letters < 60; letters += 3 {
+		c := &Chart{Fitted: true, Columns: 5}
+		for i := range c.Columns {
+			bars := &Bars{Grouped: true, Categories: []string{""}, Layers: []Layer{{Values: []float64{1}}}}
+			if i == 0 {
+				bars.Categories[0] = strings.Repeat("name ", letters/5) + strings.Repeat("n", letters%5)
+			}
+			c.Panels = append(c.Panels, Panel{Bars: bars})
+		}
+
+		var svg strings.Builder
+		if err := c.Write(&svg, "svg"); err != nil || strings.Contains(svg.String(), "NaN") {
+			t.Errorf("a name of %d letters leaves the panels without a place: %v", letters, err)
+		}
+	}
+}
