@@ -99,21 +99,21 @@ func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
 }
 
 func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
-	const command = "run log.csv --nodes 4x8 --policy kueue --set demand=1.5 "
+	const command = "run log.csv --nodes 2x8 --policy kueue --set demand=1.5 "
 	t.Chdir(t.TempDir())
-	writeTenDays(t, "log.csv", 8)
-	table := func(folder string) [][]string {
+	writeBusyTeam(t)
+	table := func(folder string) *figure.Table {
 		pages, err := pagesOf(t, plots.ReviewKind, folder)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return pages[slices.IndexFunc(pages, func(c *figure.Chart) bool { return c.Table != nil })].Table.Rows
+		return pages[slices.IndexFunc(pages, func(c *figure.Chart) bool { return c.Table != nil })].Table
 	}
 
 	gangplan(t, exitOK, words(command+"-o json --replays 5 --out stated")...)
 	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
 	if got, want := table("implied"), table("stated"); !reflect.DeepEqual(got, want) {
-		t.Errorf("table = %q, want %q", got, want)
+		t.Errorf("last page = %v, want %v", got, want)
 	}
 
 	gangplan(t, exitOK, words(command+"-o json --out implied")...)

@@ -104,7 +104,8 @@ func expectReadable(t *testing.T, page *figure.Chart) {
 	}
 
 	hasData := page.Table != nil || slices.ContainsFunc(page.Panels, func(p figure.Panel) bool { return p.Empty == "" })
-	if !hasData || numbers < 4 {
+	hasOnlyNotes := page.Table != nil && len(page.Table.Rows) == 0 // it continues the page of the table
+	if !hasData || numbers < 4 && !hasOnlyNotes {
 		faults = append(faults, "it has no data")
 	}
 	for _, cell := range cellsOf(page) {
