@@ -95,10 +95,18 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 			return nil, err
 		}
 		if run != nil {
+			own.Runs = withGroupsOf(run, own.Runs)
 			p.add(own, *run)
 		}
 	}
 	return p, nil
+}
+
+// withGroupsOf gives the first of some runs the groups of its folder. The index of a sweep lacks the waits of the smaller teams.
+func withGroupsOf(stored *Run, runs []*metrics.Run) []*metrics.Run {
+	first := *runs[0]
+	first.Groups = stored.Summary.Groups
+	return append([]*metrics.Run{&first}, runs[1:]...)
 }
 
 // runOfSetup returns nil if the sweep has not stored the demand of a setup.

@@ -110,7 +110,7 @@ func (s Slide) words() *slideWords {
 		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
 	}
 	if showsHeadline && c.addedCost != "" && !strings.Contains(shownOf(w.headline), c.addedCost) {
-		w.headline = append(w.headline, &piece{"The further nodes add " + c.addedCost + " a month.", true})
+		w.headline = slices.Insert(w.headline, 1, &piece{"The further nodes add " + c.addedCost + " a month.", true})
 	}
 
 	// 2. The caption keeps the input, the replays and the doubts. A drawing of one replay among several says that first.

@@ -92,7 +92,7 @@ func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
 		setups = r.Contrast()
 	}
 
-	// 1. The side effects come before the busy share and the cost. The held GPU-hours are a part of the idle ones.
+	// The side effects come before the busy share and the cost. The held GPU-hours are a part of the idle ones.
 	isSideEffect := func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
 	measures = lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
 	var comparisons []comparison
@@ -104,16 +104,6 @@ func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
 		}
 	}
 	c.finding = changesIn(comparisons, r.Shared(setups))
-
-	// 2. If those two are level, the chart may still show that other setups are not.
-	for _, m := range measures {
-		if c.finding != nil {
-			break
-		}
-		if extremes, named := comparisonOfSetups(r, m, r.Shown()); named != nil && !extremes.isLevel {
-			c.finding, setups = extremes.sentences(r.Shared(named)), named
-		}
-	}
 	if c.finding == nil {
 		c.finding, c.lacksFinding = compareSetups(r, measures[0], setups), true
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -83,5 +84,17 @@ func TestTeamsThatDoNotWaitHaveNoFinding(t *testing.T) {
 		if got := storedTeams([]teamRow{twoTeams("today", 0, wait)}, nil, false).lacksFinding; got != want {
 			t.Errorf("with a wait of %gs, lacksFinding = %t, want %t", wait, got, want)
 		}
+	}
+}
+
+func TestOnlyAChartOfAnOverloadedRowSaysSo(t *testing.T) {
+	today, doubled := row{&ranking.Candidate{}, "today"}, row{&ranking.Candidate{}, "with twice the demand"}
+	pair := &Pair{overloaded: []row{doubled}}
+
+	both, alone := &Chart{}, &Chart{}
+	pair.qualify(both, []row{today, doubled})
+	pair.qualify(alone, []row{today})
+	if len(both.remarks) != 1 || !strings.Contains(both.remarks[0], doubled.where) || alone.remarks != nil {
+		t.Errorf("remarks = %q and %q, want one on the overloaded row", both.remarks, alone.remarks)
 	}
 }

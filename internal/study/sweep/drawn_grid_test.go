@@ -1,10 +1,12 @@
 package sweep
 
 import (
+	"maps"
 	"math"
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -91,5 +93,22 @@ func TestATitleDoesNotNameTodaysClusterAsACell(t *testing.T) {
 
 	if contrast := r.Contrast(); len(contrast) != 2 || slices.Contains(contrast, r.baseline) {
 		t.Error("want the two policies that the headline compares, and not today's cluster")
+	}
+}
+
+func TestAPairHasTheAdvisedCellAndTodays(t *testing.T) {
+	axes := []Axis{axisOn("waitForPodsReady.timeout", "5m", "30m"), axisOn("scale.demand", "1", "2")}
+	for best, want := range map[string][]string{"30m": {"30m 1", "5m 1"}, "5m": {"5m 1"}} {
+		s := madeUpSweep(axes, func(values map[string]string) float64 {
+			if slices.Contains(slices.Collect(maps.Values(values)), best) {
+				return 1
+			}
+			return 5
+		})
+		s.Today = &Today{At: []int{0, 0}}
+
+		if r := reviewOf(s); !slices.Equal(r.Pair(), setupsWith(r, want...)) {
+			t.Errorf("if %s is best, the pair is %q, want %q", best, lists.Map(r.Pair(), func(s *Setup) string { return s.Name }), want)
+		}
 	}
 }
