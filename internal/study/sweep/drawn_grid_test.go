@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"maps"
 	"math"
 	"slices"
 	"testing"
@@ -97,17 +96,19 @@ func TestATitleDoesNotNameTodaysClusterAsACell(t *testing.T) {
 }
 
 func TestAPairHasTheAdvisedCellAndTodays(t *testing.T) {
-	axes := []Axis{axisOn("waitForPodsReady.timeout", "5m", "30m"), axisOn("scale.demand", "1", "2")}
+	axes := []Axis{axisOn("checkpoint", "5m", "30m"), axisOn("scale.demand", "1", "2")}
 	for best, want := range map[string][]string{"30m": {"30m 1", "5m 1"}, "5m": {"5m 1"}} {
 		s := madeUpSweep(axes, func(values map[string]string) float64 {
-			if slices.Contains(slices.Collect(maps.Values(values)), best) {
+			if values["checkpoint"] == best {
 				return 1
 			}
 			return 5
 		})
 		s.Today = &Today{At: []int{0, 0}}
 
-		if r := reviewOf(s); !slices.Equal(r.Pair(), setupsWith(r, want...)) {
+		r := reviewOf(s)
+		inOrder := lists.Map(want, func(values string) *Setup { return setupsWith(r, values)[0] })
+		if !slices.Equal(r.Pair(), inOrder) {
 			t.Errorf("if %s is best, the pair is %q, want %q", best, lists.Map(r.Pair(), func(s *Setup) string { return s.Name }), want)
 		}
 	}
