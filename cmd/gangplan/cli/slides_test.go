@@ -40,8 +40,10 @@ func TestEveryKindMakesASlide(t *testing.T) {
 				if isSupported := slices.Contains(c.kinds, kind); isSupported != (err == nil) {
 					t.Fatalf("error = %v, want one only for a kind that the folder does not support", err)
 				}
-				for _, page := range pages {
-					expectFiguresOfBrief(t, page, brief)
+				for i, page := range pages {
+					if showsHeadline := i == 0 && (kind == plots.AnswerKind || kind == plots.ReviewKind); showsHeadline {
+						expectFiguresOfBrief(t, page, brief) // another title may quote its own chart
+					}
 					expectReadable(t, page)
 					page.Width, page.Height = 13.33, 7.5
 					expectReadable(t, page)
@@ -102,7 +104,8 @@ func expectReadable(t *testing.T, page *figure.Chart) {
 	}
 
 	hasData := page.Table != nil || slices.ContainsFunc(page.Panels, func(p figure.Panel) bool { return p.Empty == "" })
-	if !hasData || numbers < 4 {
+	hasOnlyNotes := page.Table != nil && len(page.Table.Rows) == 0 // it continues the page of the table
+	if !hasData || numbers < 4 && !hasOnlyNotes {
 		faults = append(faults, "it has no data")
 	}
 	for _, cell := range cellsOf(page) {

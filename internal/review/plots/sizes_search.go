@@ -96,7 +96,7 @@ func axisLabel(m *metrics.Metric) string {
 
 // searchAxis puts numbers at their true distances. Other values, such as names, are evenly spaced.
 func searchAxis(a *size.Answer) figure.Axis {
-	axis := figure.Axis{Label: cmp.Or(file.TitleOf(a.Field), a.Field), Whole: true}
+	axis := figure.Axis{Label: axisInWords(cmp.Or(file.TitleOf(a.Field), a.Field)), Whole: true}
 	var names []string
 	areNumbers := true
 	for _, f := range a.Policies {
@@ -155,10 +155,10 @@ func SearchTeams(a *size.Answer) *Chart {
 		return nil
 	}
 	f := &a.Policies[0]
-	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), todayStyle, f.TeamsToday)
+	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, f.TeamsToday)
 	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
 	if isOther && f.Obstacle == "" && a.Answer(answer.Page).Lead() == answer.DecisionLeads {
-		rows = append(rows, teamsOn(size.NeededRow, decidedStyle, f.TeamsAfter)...)
+		rows = append(rows, teamsOn(size.NeededRow, "", decidedStyle, f.TeamsAfter)...)
 	}
-	return storedTeams(rows)
+	return storedTeams(rows, a.Check, a.IsWhatIf)
 }

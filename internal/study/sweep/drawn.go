@@ -1,7 +1,10 @@
 package sweep
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -20,6 +23,30 @@ func (r *Review) Named() *Setup {
 		return nil
 	}
 	return r.named
+}
+
+// Pair returns the setup that the headline names, and then today's or else the one against which the headline sets it. It returns
+// today's alone if the headline keeps that, unless the sweep compares policies.
+func (r *Review) Pair() []*Setup {
+	// 1. A choice may advise a packed row, which is no value of an axis.
+	contrast := r.Contrast()
+	named := contrast[0]
+	var advised []*Setup
+	if r.choiceLeads() {
+		advised = r.choices[0].advised
+	}
+	if len(advised) > 0 && !slices.Contains(advised, named) {
+		named = advised[0]
+	}
+	if r.IsToday(named) && !r.ComparesPolicies() {
+		return []*Setup{named}
+	}
+
+	// 2. The rows that are as good as the named one come last.
+	todays := lists.Filter(r.Shown(), r.IsToday)
+	notAdvised := lists.Filter(contrast, func(s *Setup) bool { return !slices.Contains(advised, s) })
+	all := lists.Distinct(slices.Concat([]*Setup{named}, todays, notAdvised, contrast))
+	return all[:min(2, len(all))]
 }
 
 // ChangeAction returns the recommended changes as an imperative clause, or "".
@@ -46,4 +73,23 @@ func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
 func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
 	own := &Setup{point: point{cells: []*Cell{c}}}
 	return candidatesOf(lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(own, r.Except(r.Policy())...) }))
+}
+
+// IsOverloaded reports whether the jobs of a setup ask for more GPUs than their nodes or their quota have.
+func (s *Setup) IsOverloaded() bool {
+	return !s.KeepsUp() || s.estimate != nil && s.estimate.Overloaded
+}
+
+// AddedCost returns what the size of the headline costs for 30 days beyond today's, as "46,080 USD". It is "" without prices or
+// a purchase.
+func (r *Review) AddedCost() string {
+	pair := r.Pair()
+	if len(pair) < 2 || !r.sizeLeads() || r.Named() == nil || !r.IsToday(pair[1]) {
+		return ""
+	}
+	hasPrices := monthlyCost.Values(pair[0]) != nil && monthlyCost.Values(pair[1]) != nil
+	if !hasPrices || pair[0].gpus() <= pair[1].gpus() {
+		return ""
+	}
+	return tableprint.Money(monthlyCost.Mean(pair[0])-monthlyCost.Mean(pair[1]), ranking.Currency(pair[0].Runs[0]))
 }
