@@ -2,19 +2,31 @@ package cli
 
 import (
 	"fmt"
+	"io"
+	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/report/figure"
 )
 
 // A catalogue collects one headline of each kind.
-type catalogue struct{ strings.Builder }
+type catalogue struct {
+	strings.Builder
+	t *testing.T
+
+	qualifications int // the reservations and premises that were looked for on slides
+}
 
 func (c *catalogue) section(title string) { fmt.Fprintf(c, "## %s\n\n", title) }
 
@@ -23,7 +35,47 @@ func (c *catalogue) add(kind string, sentences ...string) {
 }
 
 func (c *catalogue) addBrief(kind string, b answer.Brief, findings ...notice.Note) {
-	c.add(kind, (&answer.Answer{Brief: &b, Findings: findings}).Screen(answer.Text).Headline...)
+	a := &answer.Answer{Brief: &b, Findings: findings}
+	c.add(kind, a.Screen(answer.Text).Headline...)
+	c.expectQualified(kind, plots.Slide{Chart: &plots.Chart{}, Answer: a, IsFirst: true}.Alone(), a)
+}
+
+// expectQualified requires a slide to have the first sentence of an answer, with each reservation and premise.
+func (c *catalogue) expectQualified(kind string, slide *figure.Chart, a *answer.Answer) {
+	c.t.Helper()
+	headline := a.Slide().Headline
+	if slide.Title != headline[0].Text {
+		c.t.Errorf("%s: the title is %q, want %q", kind, slide.Title, headline[0].Text)
+	}
+
+	for _, sentence := range headline[1:] {
+		if !sentence.Qualifies {
+			continue
+		}
+		c.qualifications++
+		if !strings.Contains(slide.Subtitle, sentence.Text) {
+			c.t.Errorf("%s: the slide lacks %q, and has %q", kind, sentence.Text, slide.Subtitle)
+		}
+	}
+}
+
+// expectQualifiedFolder does that for the slide of a command's folder. A refusal writes no folder, or one without a chart.
+func (c *catalogue) expectQualifiedFolder(t *testing.T, kind, folder string) {
+	t.Helper()
+	if entries, _ := os.ReadDir(folder); len(entries) == 0 {
+		return
+	}
+
+	cmd := &cobra.Command{}
+	cmd.SetContext(t.Context())
+	cmd.SetErr(io.Discard)
+	page, err := (&replayFlags{}).page(cmd, []string{folder}, true)
+	if err != nil {
+		t.Fatalf("%s: %v", kind, err)
+	}
+	if slide := page.FirstChart(); slide != nil {
+		c.expectQualified(kind, slide, page.Answer())
+	}
 }
 
 // addCommand adds the headline of a command line on a scenario, which it calls s.yaml.
@@ -35,7 +87,14 @@ func (c *catalogue) addCommand(t *testing.T, kind, scenario, line string) {
 func (c *catalogue) addWithExit(t *testing.T, code int, kind, scenario, line string) {
 	t.Helper()
 	write(t, "s.yaml", scenarioHead+scenario)
-	brief, _ := gangplan(t, code, strings.Fields(line+" -o brief")...)
+	args := strings.Fields(line + " -o brief")
+	if args[0] != "compare" && !slices.Contains(args, "--out") {
+		args = append(args, "--out", t.TempDir())
+	}
+	brief, _ := gangplan(t, code, args...)
+	if at := slices.Index(args, "--out"); at >= 0 {
+		c.expectQualifiedFolder(t, kind, args[at+1])
+	}
 
 	var lines []string
 	for line := range strings.SplitSeq(brief, "\n") {
@@ -46,7 +105,7 @@ func (c *catalogue) addWithExit(t *testing.T, code int, kind, scenario, line str
 	c.add(kind, lines...)
 }
 
-// The golden file lets a maintainer read all that gangplan may conclude.
+// The golden file lets a maintainer read all that gangplan may conclude. The slide of each kind keeps what qualifies its title.
 func TestEachKindOfHeadline(t *testing.T) {
 	if testing.Short() {
 		t.Skip("makes many whole searches")
@@ -55,9 +114,9 @@ func TestEachKindOfHeadline(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Chdir(t.TempDir())
+	t.Chdir(scratchCheckout(t))
 
-	var c catalogue
+	c := catalogue{t: t}
 	c.addStops(t)
 	c.addCauses()
 	c.addOverloads()
@@ -70,7 +129,13 @@ func TestEachKindOfHeadline(t *testing.T) {
 	c.addBacktests(t)
 	c.addSweeps(t)
 	reporttest.GoldenFile(t, golden, c.String())
+	if c.qualifications < 10 {
+		t.Errorf("only %d reservations and premises were looked for on slides", c.qualifications)
+	}
 }
+
+// sampleSite is that of the README.
+const sampleSite = "docs/guides/month.csv --nodes 3x4x8"
 
 const oneNodeOfEight = "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"
 
@@ -143,7 +208,11 @@ func (c *catalogue) addRecommendations() {
 	limited.Limit = &metrics.RaisedLimit{GPUs: 64, OthersP95Seconds: 600}
 	realWait := &metrics.RealWait{RecordedSeconds: 10800, LowSeconds: 1800, HighSeconds: 7200}
 
-	add := func(kind string, d ranking.Decision) { c.add(kind, answer.Texts(d.Statement().InOrder())...) }
+	add := func(kind string, d ranking.Decision) {
+		var b answer.Brief
+		b.State(d.Statement())
+		c.addBrief(kind, b)
+	}
 	add("a change", ranking.Decision{Recommendation: change("pack pods and let the queues borrow")})
 	add("for an unknown scheduler", ranking.Decision{Recommendation: change("pack pods"), Concerns: []string{"you run kube-scheduler"}})
 	add("for a guessed network", ranking.Decision{Recommendation: guessed})
@@ -166,6 +235,7 @@ workload: {jobs: [{id: train, gpus: 8, duration: 10h}, {id: urgent, submit: ` + 
 	c.addCommand(t, "a winner", urgent("9h"), "run -f s.yaml --policy gang,backfill")
 	c.addCommand(t, "a tie", urgent("9h"), "run -f s.yaml --policy gang,gang-topology")
 	c.addCommand(t, "a trade-off", urgent("1h"), "run -f s.yaml --policy gang,backfill")
+	c.addCommand(t, "whose waiting no row changes", "", "run "+sampleSite+" --policy per-pod,gang,gang-topology")
 	c.addCommand(t, "no finished job", oneNodeOfEight+"workload: {jobs: [{id: a, gpus: 16, duration: 1h}]}", "run -f s.yaml")
 	c.addCommand(t, "a what-if", batches{jobs: 6, atOnce: 4}.onNodes(t, 4), "run -f s.yaml --set scale.cluster=1.5")
 

@@ -55,6 +55,10 @@ func (c *catalogue) addPlans(t *testing.T) {
 	c.addCommand(t, "on inferred quotas", "", "plan"+inferred)
 	c.addCommand(t, "the same in size", "", "size"+inferred)
 	c.addCommand(t, "the same in sweep", "", "sweep"+inferred+" --vary nodes=4,8 --plots=false --out inferred")
+
+	const smallQuotas = " " + sampleSite + " --policy backfill --quotas llm=32,speech=16,vision=16 --target p95<=24h"
+	c.addCommand(t, "quotas below the GPUs", "", "plan"+smallQuotas+" --forbid borrowing")
+	c.addCommand(t, "the same in size", "", "size"+smallQuotas)
 }
 
 // dailyLog writes the rows of 28 days, in which %[1]d is the day's first hour, and returns their scenario on four nodes.

@@ -33,6 +33,10 @@ func (c *catalogue) addSweeps(t *testing.T) {
 	} {
 		c.addCommand(t, row.kind, row.scenario+"\nqueues: [{name: q}]", "sweep -f s.yaml --plots=false --out "+t.TempDir()+" --vary "+row.axes)
 	}
+
+	const growth = "sweep " + sampleSite + " --policy kueue --target p95<=6h --vary nodes=12,14,16,18 --vary demand.llm=1,2 --plots=false"
+	c.addCommand(t, "sizes and demand with a target, as in the README", "", growth)
+	c.addCommand(t, "the same without changes", "", growth+" --steps=false")
 }
 
 func TestANewClusterTakesTwoCommands(t *testing.T) {

@@ -126,6 +126,9 @@ func (p *Page) FirstChart() *figure.Chart {
 	return plots.Slide{Chart: p.Opening.charts[0], Answer: p.Opening.answer, IsFirst: true}.Alone()
 }
 
+// Answer returns that which FirstChart shows. The page must have such a chart.
+func (p *Page) Answer() *answer.Answer { return p.Opening.answer }
+
 // Deck returns the first screen of the page as slides, or nil if the page has several answers.
 func (p *Page) Deck() []*figure.Chart {
 	o := p.Opening

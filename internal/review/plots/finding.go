@@ -315,14 +315,20 @@ func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup
 	}
 
 	setupOf := map[*ranking.Candidate]*sweep.Setup{}
-	c = q.compare(lists.Map(setups, func(s *sweep.Setup) reading {
+	read := func(s *sweep.Setup) reading {
 		setupOf[&s.Candidate] = s
 		own := reading{row: row{Candidate: &s.Candidate}, text: r.GridText(m, s), value: r.GridValue(m, s)}
 		if m.Estimated == "" { // the two ends of an estimate are no replays
 			own.replays = m.Values(s)
 		}
 		return own
-	}))
+	}
+	c = q.compare(lists.Map(setups, read))
+	if areExtremes := len(setups) > 2 && !c.isLevel && len(c.readings) == 2; areExtremes {
+		if others := oneAxisFrom(r, setupOf[c.readings[1].Candidate], setups); len(others) > 1 {
+			c = q.compare(lists.Map(others, read))
+		}
+	}
 	c.drawn = drawn
 
 	// A name needs no more than tells these setups apart.
@@ -331,4 +337,13 @@ func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup
 		c.readings[i].where = r.Apart(s, named)
 	}
 	return c, named
+}
+
+// oneAxisFrom returns a setup and those that differ from it on a single axis. A title that set two policies at two loads against
+// each other would credit the policy with the effect of the load.
+func oneAxisFrom(r *sweep.Review, from *sweep.Setup, all []*sweep.Setup) []*sweep.Setup {
+	return lists.Filter(all, func(s *sweep.Setup) bool {
+		differs := func(d *sweep.Dimension) bool { return d.Label(s) != d.Label(from) }
+		return len(lists.Filter(r.Dimensions, differs)) <= 1
+	})
 }

@@ -339,3 +339,21 @@ func TestEveryMetricOfASweep(t *testing.T) {
 		}
 	}
 }
+
+func TestATitleComparesCellsThatDifferOnOneAxis(t *testing.T) {
+	in, _ := realSweep(t)
+	cells, err := Cells(in.Sweep, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := in.Sweep.Review(cells)
+
+	_, named := comparisonOfSetups(r, sweep.WorkDelay, r.Setups)
+	if len(named) != 2 {
+		t.Fatalf("the title names %d cells, want 2", len(named))
+	}
+	differs := func(d *sweep.Dimension) bool { return d.Label(named[0]) != d.Label(named[1]) }
+	if axes := lists.Filter(r.Dimensions, differs); len(axes) != 1 {
+		t.Errorf("the two cells differ on %d axes, want 1", len(axes))
+	}
+}
