@@ -57,3 +57,15 @@ func TestASlideKeepsWhyAWaitIsALowerBound(t *testing.T) {
 		}
 	}
 }
+
+func TestTheMatchOfAWhatIfQuotesTodaysRow(t *testing.T) {
+	today := measuredAs("gang", 0, map[string]float64{tailWait: 100})
+	whatIf := measuredAs("gang", 0, map[string]float64{tailWait: 900})
+	for scheduler, want := range map[string]float64{"": 100, "Slurm": 120} {
+		b := answer.Brief{Check: &metrics.LogCheck{Scheduler: scheduler, P95: &metrics.WaitPair{ReplaySeconds: 120}}}
+		NewEffect("more", &today, &whatIf).addToRuns(&b)
+		if got := b.Check.P95.ReplaySeconds; got != want {
+			t.Errorf("a check under %q: the replay's wait is %gs, want %gs", scheduler, got, want)
+		}
+	}
+}

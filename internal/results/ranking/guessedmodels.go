@@ -33,7 +33,7 @@ func (f *Finding) guessedModelNotes() notice.List {
 	fact := "The delays include " + hours(stalls) + " GPU-hours of network stalls"
 	if f.Outcome != Single {
 		stalls -= least.stalledHours()
-		fact = fmt.Sprintf("%s stalls %s GPU-hours less than %s", least.Name, hours(stalls), most.Name)
+		fact = fmt.Sprintf("Jobs wait %s fewer GPU-hours for the network under %s than under %s", hours(stalls), least.Name, most.Name)
 	}
 	if !setup.GuessedModels || stalls <= negligible {
 		return nil

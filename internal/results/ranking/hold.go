@@ -59,7 +59,7 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 	if !worst.RestsOnHold() {
 		return notice.List{notice.Warning(longHold, "%s, %s.", worst.under(), fact)}
 	}
-	n := notice.Doubt(longHold, "%s, %s. Those delays assume that nobody clears a gang that is stuck alone.", worst.under(), fact)
+	n := notice.Doubt(longHold, "%s, %s. That job blocks no other gang, and those delays assume that nobody clears such a job.", worst.under(), fact)
 	if worst == implied {
 		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in for a lone gang: "+fact))
 	}

@@ -116,9 +116,6 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	labelBelow(c)
 
 	setBasisOfSweep(c, g.Review, measures[0])
-	if starred, _ := g.Starred(g.setups); starred != nil || measures[0].Title == g.Leading().Title {
-		c.remark(g.TargetLegend()) // a heat map has no line for it
-	}
 	if held := g.layout.HeldTerms(); held != "" {
 		c.remark("Only the cells with " + held + " are drawn.")
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
@@ -138,7 +139,7 @@ func TestLedgerBars(t *testing.T) {
 	wantText(t, "title", c.Title, "Under Kueue, fewer GPU-hours are idle while jobs wait: 0, against 6.0 under kube-scheduler.")
 	wantText(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
 	wantText(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
-	wantText(t, "caption", c.Caption, "Measurement window: 0s to 1h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay. Idle while jobs wait: GPU-hours held by incomplete gangs, or left free.")
+	wantText(t, "caption", c.Caption, "Measurement window: 0s to 1h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay. "+ranking.IdleLegend)
 }
 
 // Bands cover all amounts, with a bounded number of blocked bands.

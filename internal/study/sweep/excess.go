@@ -90,10 +90,10 @@ func (r *Review) bestThatFit(quotas []*Dimension) []string {
 	best, _ := r.contestOf(fitting, quotas...).Choice()
 	within := fitting[best]
 	r.cited = append(r.cited, within)
-	phrases := describeInSentence(within, quotas)
+	action := "use " + describeInSentence(within, quotas)
 	if r.MarksToday(within, quotas...) {
-		phrases = "today's"
+		action = "keep today's"
 	}
 	figure := text.Sentence(withComma(cmp.Or(r.withOtherSettings(within, quotas...), "with them")) + delayOf(within))
-	return []string{fmt.Sprintf("Of the quotas that fit, the best are %s. %s", phrases, figure)}
+	return []string{fmt.Sprintf("If your quotas must not exceed the GPUs, %s. %s", action, figure)}
 }

@@ -143,7 +143,7 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 	case d.isTimeout() && !r.knowsStartUp():
 		r.open = append(r.open, d.Name)
 		r.state(&v, answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
-			"state one time, as in --set timing.start.median=30s --set timing.start.p99=3m"))
+			"state their start-up time, as in --set timing.start.median=30s --set timing.start.p99=3m"))
 	case !slices.ContainsFunc(line, func(s *Setup) bool { return !s.wasStopped() }):
 		r.open = append(r.open, lists.Map(axes, func(own *Dimension) string { return own.Name })...)
 		r.state(&v, r.stoppedWords())
