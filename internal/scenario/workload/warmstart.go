@@ -133,7 +133,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 	note := notice.Assumption(WarmStartFromCycles, "warm start: %s from earlier cycles, as if the jobs repeated every %s",
 		text.Count(jobs.Len()-own, "job"), file.Duration(period/1e9*1e9))
 	if addedWork > ownWork/4 { // the result then rests on the repetition as much as on the log
-		note = notice.KindGuessed.Note(note.Code, "%s; they add %.0f %% to the work of so short a log", note.Text, 100*addedWork/ownWork)
+		note = notice.KindGuessed.Note(note.Code, "%s; they add %.0f %% to the work of so short a period", note.Text, 100*addedWork/ownWork)
 	}
 	r.Assumptions.Add(note)
 }

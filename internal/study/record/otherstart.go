@@ -11,11 +11,12 @@ import (
 //
 // A log that is short against its jobs does not show what ran before it: an empty start gives too short waits, and a warm one
 // rests on guessed jobs. Recorded waits leave no such doubt, since the match shows how well the start fits.
+// Made-up jobs leave none either: they arrive at a steady rate, and only a warm start gives them their stated load.
 func OtherStart(s *scenario.Scenario, isStated bool) *scenario.Scenario {
 	// 1. Find the start that is in doubt.
 	var start string
 	switch {
-	case Exists(s):
+	case Exists(s), s.Parsed().Workload.IsDrawn():
 		return nil
 	case s.Warnings.Has(notice.LateWork):
 		start = "warm"

@@ -46,3 +46,20 @@ func TestTheOtherStartIsTestedOnlyIfNothingSettlesIt(t *testing.T) {
 		}
 	}
 }
+
+func TestMadeUpJobsHaveNoOtherStart(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const file = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 16, gpus: 8}}, " +
+		"workload: {synthetic: {mix: deep-learning, load: 0.9, jobs: 1500}, start: warm}}"
+	if err := os.WriteFile("s.yaml", []byte(file), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.Load("s.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	if other := OtherStart(s, false); other != nil {
+		t.Errorf("other start = %q, want none", other.Parsed().Workload.Start)
+	}
+}
