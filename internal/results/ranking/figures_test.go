@@ -70,6 +70,18 @@ func TestATieNamesHeldGPUsAboveAHundredthOfTheCapacity(t *testing.T) {
 	}
 }
 
+func TestATieJudgesHeldGPUsByTheMeanOfTheReplays(t *testing.T) {
+	for later, want := range map[float64]bool{5: false, 15: true} {
+		holder := measuredAs("a", 600, map[string]float64{metrics.HeldHours: 9, "window.gpu_hours.capacity": 1000})
+		replay := metrics.Replay{Digest: "later", Metrics: delays(600)[0].values(), Figures: metrics.Values{{Name: metrics.HeldHours, Number: later}}}
+		metrics.AddReplays(holder.Runs[0], []metrics.Replay{replay})
+
+		if got := Rank([]Candidate{holder, measuredAs("b", 600, nil)}).heldInTie(); (got != "") != want {
+			t.Errorf("9 and %v GPU-hours: sentence = %q, want one = %t", later, got, want)
+		}
+	}
+}
+
 func TestATieNamesTheQueueThatPays(t *testing.T) {
 	withQueues := func(name string, llm, vision float64) Candidate {
 		c := measuredAs(name, 3600, nil)

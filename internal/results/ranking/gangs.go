@@ -71,15 +71,24 @@ func (f *Finding) heldInTie() string {
 	if f.Outcome != Tie {
 		return ""
 	}
-	held := accountMetric(ledger.Held)
-	least, most := slices.MinFunc(f.best, byAmount(held)), slices.MaxFunc(f.best, byAmount(held))
+	byHeld := func(a, b *Candidate) int { return cmp.Compare(a.heldHours(), b.heldHours()) }
+	least, most := slices.MinFunc(f.best, byHeld), slices.MaxFunc(f.best, byHeld)
 	if f.headline != nil && !slices.Contains(f.headline.offered(), most) { // a packed row has left it behind
 		return ""
 	}
-	excess := most.amount(held) - least.amount(held)
-	if excess <= max(least.amount(held), outrightShare*most.amount("window.gpu_hours.capacity")) {
+	excess := most.heldHours() - least.heldHours()
+	if excess <= max(least.heldHours(), outrightShare*most.amount("window.gpu_hours.capacity")) {
 		return ""
 	}
 	return fmt.Sprintf("But under %s, incomplete gangs hold %s GPU-hours idle, against %s under %s.",
-		most.Name, hours(most.amount(held)), hours(least.amount(held)), least.Name)
+		most.Name, hours(most.heldHours()), hours(least.heldHours()), least.Name)
+}
+
+// heldHours returns the figure Held as the table has it, which is the mean over all replays. Where the table has a
+// dash, as for a run that stops early, it returns the hours of the first replay.
+func (c *Candidate) heldHours() float64 {
+	if mean, isKnown := Held.Of(c); isKnown {
+		return mean
+	}
+	return c.amount(metrics.HeldHours)
 }
