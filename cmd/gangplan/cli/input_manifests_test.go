@@ -2,6 +2,7 @@ package cli
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,6 +60,18 @@ func TestQueueAndSchedulerGoWithManifests(t *testing.T) {
 		}
 	}
 	expectCommand(t, "run"+withManifests+"-o brief --queue team-a=llm", exitOK, "--queue team-a=llm")
+}
+
+// The nodes of a shape have made-up labels, which say nothing on those of the cluster.
+func TestAdviceWithManifestsRestsOnNoMadeUpLabel(t *testing.T) {
+	write(t, "a.yaml", inFolderWithMonth(t))
+	others := slices.DeleteFunc(advise.Names(), func(name string) bool { return name == "topology" })
+	out := mustPass(t, "advise"+withManifests+"-o json --forbid "+strings.Join(others, ","))
+	for _, label := range []string{"kubernetes.io/os", "gangplan.io/rack"} {
+		if strings.Contains(out, label) {
+			t.Errorf("the advice names the label %s:\n%s", label, out)
+		}
+	}
 }
 
 func TestMisplacedManifestsNameTheFlag(t *testing.T) {

@@ -27,6 +27,9 @@ func Numbered(name string, k, count int) string {
 // CustomProfile is the name of a profile that the scenario describes.
 const CustomProfile = "custom"
 
+// MadeUpLabelPrefix, followed by a level, is the key of Cluster.LevelLabels for nodes that stand for a shape beside manifests.
+const MadeUpLabelPrefix = "gangplan.io/"
+
 // ShortestCycle bounds the events that a mistyped unit can cause.
 const ShortestCycle = Duration(60e9)
 

@@ -19,13 +19,26 @@ const (
 	osLabel       = "kubernetes.io/os"
 )
 
+// hasRealLabels reports whether the nodes have the labels and the taints of the cluster. Those that stand for a shape beside
+// manifests count as imported, but their labels are made up.
+func (s *setup) hasRealLabels() bool {
+	for label := range s.file.Cluster.LevelLabels {
+		if isMadeUp(label) {
+			return false
+		}
+	}
+	return s.file.Cluster.Imported
+}
+
+func isMadeUp(label string) bool { return strings.HasPrefix(label, file.MadeUpLabelPrefix) }
+
 // levelLabels returns the node label of each level above the host, and whether all are known.
 func (s *setup) levelLabels() (labels []string, known bool) {
 	c, given := s.Config.Cluster, s.file.Cluster.LevelLabels
 	names := slices.Sorted(maps.Keys(given))
 	known = true
 	for _, level := range c.Levels[:c.HostLevel()] {
-		at := slices.IndexFunc(names, func(label string) bool { return given[label] == level })
+		at := slices.IndexFunc(names, func(label string) bool { return given[label] == level && !isMadeUp(label) })
 		if at < 0 {
 			labels, known = append(labels, level), false
 			continue
@@ -90,7 +103,7 @@ func enableTAS(s *setup) *edit {
 		if known && labels != nil {
 			e.set(file.Inline(labels), "flavors[%d].topologyLabels", i)
 		}
-		if len(s.file.Flavors[i].NodeLabels) == 0 && s.file.Cluster.Imported {
+		if len(s.file.Flavors[i].NodeLabels) == 0 && s.hasRealLabels() {
 			e.set(file.Inline(linux), "flavors[%d].nodeLabels", i)
 		}
 	}
@@ -170,8 +183,7 @@ func (s *setup) whyQueuesStallWithTAS() string {
 	return ""
 }
 
-// whyFlavorsStallWithTAS returns why Kueue would find too few nodes for some flavor, or "". Only the nodes of
-// an import have their real labels and taints.
+// whyFlavorsStallWithTAS returns why Kueue would find too few nodes for some flavor, or "".
 func (s *setup) whyFlavorsStallWithTAS(levels []string) string {
 	var empty []string
 	for _, i := range s.listedFlavors() {
@@ -186,7 +198,7 @@ func (s *setup) whyFlavorsStallWithTAS(levels []string) string {
 				continue
 			}
 			hasNodes = true
-			if why := whyUnusedWithTAS(f, node, levels); why != "" && s.file.Cluster.Imported {
+			if why := whyUnusedWithTAS(f, node, levels); why != "" && s.hasRealLabels() {
 				return fmt.Sprintf("Kueue would no longer use node %s of flavor %s, which %s", node.Name, f.Name, why)
 			}
 		}
