@@ -67,6 +67,23 @@ func TestAnExportedMixReplaysWithTheDigestOfItsScenario(t *testing.T) {
 	}
 }
 
+func TestAnExportWarnsOfWhatItsFileCannotHold(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const cluster = "cluster: {nodes: [{name: n, count: 2, gpus: 8, gpuModel: h100}]}\nspeeds: {h100: 1}\n"
+	const job = "jobs: [{id: a, gpus: 16, duration: 1h, model: %s}]"
+	for workload, warns := range map[string]bool{
+		fmt.Sprintf(job, "llama-3-8b"):                                             false,
+		fmt.Sprintf(job, "{name: llama-3-8b, fsdp: true}"):                         true,
+		fmt.Sprintf(job, "{gradientGB: 8, compute: 300ms}"):                        true,
+		fmt.Sprintf(job, "llama-3-8b") + ", rules: [{set: {speeds: {h100: 1.4}}}]": true,
+	} {
+		write(t, "s.yaml", scenarioHead+cluster+"workload: {"+workload+"}\n")
+		if _, notes := gangplan(t, exitOK, "trace", "convert", "s.yaml"); strings.Contains(notes, "warnings") != warns {
+			t.Errorf("%s: the notes are %q, want a warning = %t", workload, notes, warns)
+		}
+	}
+}
+
 func TestTheScenarioOfInitReachesItsLoad(t *testing.T) {
 	if testing.Short() {
 		t.Skip("simulates thirty months")

@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -11,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces"
 )
 
@@ -58,8 +61,35 @@ func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string) (*traces.
 	if s.Config.Warm {
 		t.Warnings = []string{"the scenario starts warm: to get its results, replay the file with --set workload.start=warm"}
 	}
+	if statesValuesOfModels(&given.Workload) {
+		t.Warnings = append(t.Warnings, "the file has only the names of models, and not the values that the scenario gives them, so a replay can differ")
+	}
+	if slices.ContainsFunc(given.Workload.Rules, setsSpeeds) {
+		t.Warnings = append(t.Warnings, "the file lacks the speeds that workload.rules gives some jobs: keep those rules when you replay it")
+	}
 	return t, nil
 }
+
+// statesValuesOfModels reports whether a workload has a model that is more than the name of a built-in one.
+func statesValuesOfModels(w *file.Workload) bool {
+	var models []*file.Model
+	for i := range w.Jobs {
+		models = append(models, w.Jobs[i].Model)
+	}
+	for i := range w.Rules {
+		models = append(models, w.Rules[i].Set.Model)
+	}
+	for _, choice := range file.Or(w.Models, file.Models{}).ByGPUs {
+		for i := range choice.Of {
+			models = append(models, &choice.Of[i])
+		}
+	}
+
+	hasValues := func(m *file.Model) bool { return m != nil && !reflect.DeepEqual(*m, file.Model{Name: m.Name}) }
+	return slices.ContainsFunc(models, hasValues)
+}
+
+func setsSpeeds(rule file.Rule) bool { return len(rule.Set.Speeds) > 0 }
 
 // givenReadFlag returns the name of a flag for reading a log that the user has given, or "".
 func givenReadFlag(cmd *cobra.Command) (name string) {
