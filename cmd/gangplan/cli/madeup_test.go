@@ -69,7 +69,7 @@ func TestAnExportedMixReplaysWithTheDigestOfItsScenario(t *testing.T) {
 
 func TestAnExportWarnsOfWhatItsFileCannotHold(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const cluster = "cluster: {nodes: [{name: n, count: 2, gpus: 8, gpuModel: h100}]}\nspeeds: {h100: 1}\n"
+	const cluster = "cluster: {nodes: [{name: n, count: 2, gpus: 8, gpuModel: h100}]}\nspeeds: {h100: 1}\nreference: {gpuModel: h100}\n"
 	const job = "jobs: [{id: a, gpus: 16, duration: 1h, model: %s}]"
 	for workload, warns := range map[string]bool{
 		fmt.Sprintf(job, "llama-3-8b"):                                             false,
