@@ -33,7 +33,7 @@ func (f *Finding) guessedModelNotes() notice.List {
 	fact := "The delays include " + hours(stalls) + " GPU-hours of network stalls"
 	if f.Outcome != Single {
 		stalls -= least.stalledHours()
-		fact = fmt.Sprintf("Jobs wait %s fewer GPU-hours for the network under %s than under %s", hours(stalls), least.Name, most.Name)
+		fact = fmt.Sprintf("%s loses %s fewer GPU-hours to network stalls than %s", least.Name, hours(stalls), most.Name)
 	}
 	if !setup.GuessedModels || stalls <= negligible {
 		return nil
