@@ -16,6 +16,9 @@ type Value struct {
 // Amount is a figure that is already written. The number gives the direction of a Change, and is NaN if it is unknown.
 func Amount(number float64, words string) Value { return Value{number, number, words} }
 
+// AtLeast is a figure that is already written, and of which only a lower bound is known.
+func AtLeast(bound float64, words string) Value { return Value{bound, math.Inf(1), words} }
+
 // Time is a wait or a delay.
 func Time(seconds float64) Value { return Amount(seconds, tableprint.Rounded(seconds)) }
 

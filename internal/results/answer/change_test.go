@@ -18,6 +18,8 @@ func TestAChangeSaysOnlyADirectionThatItsValuesShow(t *testing.T) {
 		"a range above":         {TimeRange(5*hour, 6*hour), "rise"},
 		"a range on both sides": {TimeRange(2*hour, 6*hour), "go"},
 		"a wait without an end": {Wait(nil), "rise"},
+		"a lower bound above":   {AtLeast(5*hour, "at least 5.0h"), "rise"},
+		"a lower bound below":   {AtLeast(2*hour, "at least 2.0h"), "go"},
 		"unknown":               {Amount(math.NaN(), "unknown"), "go"},
 	} {
 		if verb, _ := (Change{Before: Time(4 * hour), After: c.after}).words(); verb != c.verb {
