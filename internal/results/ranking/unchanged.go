@@ -76,6 +76,6 @@ func (u UnchangedCause) sentences() []answer.Sentence {
 	if !isKnown {
 		return nil
 	}
-	const format = "%s%% of the remaining wait is for %s, which none of these policies changes."
+	const format = "%s%% of the remaining wait is for %s, which none of these policies removes."
 	return answer.Reservation.Of(fmt.Sprintf(format, text.Number(100*u.Share, 0), reason))
 }
