@@ -69,7 +69,7 @@ func TestValidationPageHasTheBacktestsOfFourWeeks(t *testing.T) {
 	wantOn("docs/validation.md", "| all "+cellsOfPeriods(all))
 
 	mean := geometricMean(all)
-	const sentence = "it is off by a factor of %.2f, and repeating the earlier waits by %.2f."
+	const sentence = "it is off by a factor of %.2f. Repeating the earlier waits is off by %.2f."
 	wantOn("README.md", fmt.Sprintf(sentence, mean.Raw, mean.Naive))
 }
 
