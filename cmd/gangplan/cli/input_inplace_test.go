@@ -221,7 +221,7 @@ func TestNodesThatNeverRanLeadDespiteAFairMatch(t *testing.T) {
 	for nodes, want := range map[string]bool{"9x8": false, "11x8": true} {
 		for _, command := range []string{"run", "advise", "plan --target p95<=1h", "sweep --steps --vary nodes=9,11 --plots=false --out " + nodes} {
 			brief := oneLineBrief(t, command+" log.csv --policy backfill --nodes "+nodes)
-			if strings.Contains(brief, "> Look for drained or reserved nodes") != want {
+			if strings.Contains(brief, "for drained or reserved nodes") != want {
 				t.Errorf("%s on %s: %s", command, nodes, brief)
 			}
 		}

@@ -169,7 +169,7 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 	case f.BeforeOn != "":
 		return fmt.Sprintf("the %s %s %s, against %s on %s", f.Title, is, f.After, f.Before.span(), f.BeforeOn)
 	case f.Before.isRange():
-		return fmt.Sprintf("the %s %s %s, against %s before", f.Title, is, f.After, f.Before.span())
+		return fmt.Sprintf("the %s %s %s, against %s without that change", f.Title, is, f.After, f.Before.span())
 	}
 	return fmt.Sprintf("the %s %s", f.Title, change)
 }

@@ -194,7 +194,7 @@ func (f *Finding) untestedTieNotes() notice.List {
 	if effects == "" || f.Outcome != Tie {
 		return nil
 	}
-	n := notice.Doubt(untestedTie, "The scenario has no %s, which could break this tie.", effects)
+	n := notice.Doubt(untestedTie, "The scenario rules out %s, which could break this tie.", effects)
 	if slices.Equal(f.excluded(), []metrics.Exclusion{metrics.OneRack}) {
 		n = notice.Doubt(untestedTie, "The cluster has one rack, so topology shows no gain.")
 	}
