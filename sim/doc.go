@@ -153,7 +153,7 @@
 //     none that the quotas would leave unused.
 //   - The network: traffic.go, contention.go and bottleneck.go. logged.go keeps the stalls in a logged run
 //     time from counting twice, and loggedinstants.go and loggedwaits.go save the second run that this needs.
-//   - Accounting: waiting.go, claims.go, claimruns.go and claimgroups.go attribute free GPUs to
+//   - Accounting: waiting.go, claims.go, claimruns.go, claimgroups.go and claimscopes.go attribute free GPUs to
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by
 //     tenant. sample.go and fragment.go measure fragmentation. usage.go sums what groups of jobs got,
 //     and waitcauses.go and waitperiods.go why they waited.

@@ -14,6 +14,7 @@ type admitter struct {
 	selector
 	queue   pendingQueue
 	quotas  slurmcore.Quotas
+	scopes  slurmcore.QuotaScopes
 	signals []sim.Signal
 
 	reported *allocation   // the reservation that the ledger knows
@@ -27,7 +28,7 @@ type admitter struct {
 }
 
 func (a *admitter) Reset(v sim.View) {
-	*a = admitter{options: a.options, quotas: slurmcore.NewQuotas(v), epoch: 1, wake: sim.Never,
+	*a = admitter{options: a.options, quotas: slurmcore.NewQuotas(v), scopes: slurmcore.NewQuotaScopes(v), epoch: 1, wake: sim.Never,
 		selector: selector{plan: newPlan(v), spare: newSpareIndex(v), bound: make([]int32, len(v.Cluster().Nodes))},
 		queue: pendingQueue{priorities: newPriorities(v, a.weights), classOf: slots.New[*class](v.Jobs()),
 			classes: map[classKey]*class{}, families: map[string]*family{}}}
@@ -40,6 +41,7 @@ func (a *admitter) Reset(v sim.View) {
 }
 
 func (a *admitter) Signals(batch []sim.Signal) {
+	a.scopes.Notice(batch)
 	for _, s := range batch {
 		switch s.Kind {
 		case sim.JobQueued, sim.JobWithdrawn, sim.QuotaFreed, sim.QuotaReclaimed, sim.NodeUp, sim.NodeDown, sim.NodeFreed, sim.QuotaChanged:
@@ -203,6 +205,19 @@ func (a *admitter) ClassReason(v sim.View, id int32) (sim.Reason, bool) {
 	c := heads[len(heads)-1].class
 	j := c.jobs[len(c.jobs)-1]
 	return a.Why(v, j), !c.ownCharges && !a.reservesFirst(j) && v.State(j) == sim.Queued
+}
+
+// ReasonScope tells the engine that a family which lacks quota does so until its cohort tree changes.
+func (a *admitter) ReasonScope(id int32, why sim.Reason) (int32, bool) {
+	if why != sim.ReasonQuota {
+		return 0, false
+	}
+	return a.scopes.Watch(a.queue.byID[id-1].queue), true
+}
+
+// ChangedScopes returns the cohort trees that have changed.
+func (a *admitter) ChangedScopes(undelivered []sim.Signal) []int32 {
+	return a.scopes.Changed(undelivered)
 }
 
 func (a *admitter) reservesFirst(j int32) bool { return len(a.reserved) > 0 && a.reserved[0].job == j }

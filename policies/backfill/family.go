@@ -10,7 +10,8 @@ import (
 // family holds the classes of one queue that have equal PodSets. They lack room or quota together,
 // so a pass skips them together, even if each job requests a time of its own.
 type family struct {
-	id         int32    // from 1
+	id         int32 // from 1
+	queue      int32
 	sets       []podSet // in the order of placement
 	heads      []cursor // the first job of each class, in order
 	ownCharges bool     // a job needed other quota than its requests
@@ -27,7 +28,7 @@ func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
 	}
 	f := q.families[string(q.key)]
 	if f == nil {
-		f = &family{id: int32(len(q.byID)) + 1, sets: slices.Clone(sets)}
+		f = &family{id: int32(len(q.byID)) + 1, queue: v.Queue(j), sets: slices.Clone(sets)}
 		q.families[string(q.key)], q.byID = f, append(q.byID, f)
 	}
 	f.ownCharges = f.ownCharges || ownCharges

@@ -22,11 +22,12 @@ type waitingList struct {
 type classHead struct{ class, workload int32 }
 
 type waitingClass struct {
-	parkedIn  int64      // the round in which it was last parked
-	checkedAt int64      // the epoch in which reason was last checked
-	reason    sim.Reason // of its last refusal
-	number    int32      // its ReasonClass, or 0 until the engine asks
-	isAsked   bool       // Why was asked about one of its jobs since it was last parked
+	parkedIn   int64      // the round in which it was last parked
+	checkedAt  int64      // the epoch in which reason was last checked
+	reason     sim.Reason // of its last refusal
+	number     int32      // its ReasonClass, or 0 until the engine asks
+	headNumber int32      // the same for its first job, under StrictFIFO
+	isAsked    bool       // Why was asked about one of its jobs since it was last parked
 	order.List
 }
 

@@ -2,6 +2,7 @@ package slurm
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
@@ -112,12 +113,42 @@ func (a *admitter) ReasonClass(_ sim.View, j int32) int32 {
 }
 
 // ClassReason implements sim.ReasonClassifier.
-func (a *admitter) ClassReason(_ sim.View, id int32) (sim.Reason, bool) {
+func (a *admitter) ClassReason(v sim.View, id int32) (sim.Reason, bool) {
 	if id == 0 {
 		return sim.ReasonPreemption, true
 	}
 	c := a.classes.byID[id-1]
-	return a.classReason(c), !c.quotaBinds
+	why := a.classReason(c)
+	if a.lacksQuota(v, c) {
+		why = sim.ReasonQuota
+	}
+	return why, !c.chargesDiffer
+}
+
+// lacksQuota reports whether the quota of its queue refuses a job with the charges of a class.
+func (a *admitter) lacksQuota(v sim.View, c *class) bool {
+	return c.quotaBinds && !a.quotas.AllowCharges(v, c.queue, c.charges)
+}
+
+// ReasonScope tells the engine that a class which lacks quota does so until its cohort tree changes. The limits of
+// associations have the same reason, but end at other times.
+//
+// A class with a topology is left out. Its obstacle is that of the first question in an epoch, and would differ if that
+// question came only after a release which the scheduler has yet to see.
+func (a *admitter) ReasonScope(id int32, why sim.Reason) (int32, bool) {
+	if why != sim.ReasonQuota {
+		return 0, false
+	}
+	c := a.classes.byID[id-1]
+	if !a.lacksQuota(a.view, c) || slices.ContainsFunc(c.options, (*option).constrained) {
+		return 0, false
+	}
+	return a.scopes.Watch(c.queue), true
+}
+
+// ChangedScopes returns the cohort trees that have changed.
+func (a *admitter) ChangedScopes(undelivered []sim.Signal) []int32 {
+	return a.scopes.Changed(undelivered)
 }
 
 // classReason returns the reason in the partition in which a class is closest to a start.

@@ -47,6 +47,17 @@ func (a admitter) ClassReason(v sim.View, class int32) (sim.Reason, bool) {
 	return a.Why(v, a.classes[class].jobs.First().id), true
 }
 
+// ReasonScope tells the engine that a class stays over its quota until enqueue finds otherwise. It is its own scope.
+func (a admitter) ReasonScope(class int32, why sim.Reason) (int32, bool) {
+	if why != sim.ReasonQuota {
+		return 0, false
+	}
+	return a.leftQuota.Watch(class), true
+}
+
+// ChangedScopes returns the classes for which it has found so.
+func (a admitter) ChangedScopes([]sim.Signal) []int32 { return a.leftQuota.Take() }
+
 // ReasonClass implements sim.ReasonClassifier. Class 0 holds the jobs without peers.
 func (b binder) ReasonClass(_ sim.View, id int32) int32 {
 	switch j := b.job(id); {

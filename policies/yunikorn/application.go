@@ -71,6 +71,7 @@ type classKey struct {
 // class holds a leaf's task groups of one classKey, in order.
 type class struct {
 	id     int32
+	scope  int32 // of its leaf
 	groups [numLists]batch.Sorted[*group]
 	// The last search round in which the shape found no victims on unreserved nodes.
 	noVictims int64
@@ -96,7 +97,7 @@ func (b *binder) submit(job int32) *application {
 		g.optedOut = podsets.Label(b.v.Template(job), len(a.groups), podsets.AllowPreemptionLabel) == "false"
 		key := classKey{b.v.Shape(set), g.restricted}
 		if g.class = a.queue.classOf[key]; g.class == nil {
-			g.class = &class{id: int32(len(b.classes))}
+			g.class = &class{id: int32(len(b.classes)), scope: a.queue.scope}
 			a.queue.classOf[key], b.classes = g.class, append(b.classes, g.class)
 		}
 		a.groups, a.collecting = append(a.groups, g), a.collecting || g.minMember > 0
@@ -244,6 +245,9 @@ func (b *binder) recount(g *group) {
 	}
 	if g.asks == 0 && asks > 0 {
 		b.startDelays(g)
+	}
+	if charged < g.charged {
+		b.changes.Note(g.app.queue.scope)
 	}
 	g.app.queue.add(g.request.Times(int64(charged-g.charged)), g.request.Times(int64(asks-g.asks)))
 	g.asks, g.charged, g.awaited = asks, charged, awaited

@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/slots"
 	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies/internal/batch"
+	"github.com/gangplan/gangplan/policies/internal/scopes"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -21,8 +22,9 @@ type binder struct {
 
 	apps        slots.Table[*application] // by job
 	submissions int64
-	classes     []*class // by id; the first is nil
-	timers      []timer  // by time
+	classes     []*class       // by id; the first is nil
+	changes     scopes.Changes // of the scopes of the queues
+	timers      []timer        // by time
 	signals     []sim.Signal
 	stale       []*application
 	expired     []*application // their placeholders have timed out, and are about to be deleted

@@ -17,6 +17,7 @@ type queue struct {
 	queueSpec
 	parent   *queue
 	children []*queue
+	scope    int32 // the position of the root's child that it is, or is below
 
 	// ceiling is the max beyond which an application is rejected. A default quota only stands for the nodes
 	// in service, and YuniKorn rejects nothing for a lack of nodes, so it counts at its largest.
@@ -46,6 +47,10 @@ type tree struct {
 
 func (q *queue) addChild(spec queueSpec) *queue {
 	child := &queue{queueSpec: spec, parent: q, classOf: map[classKey]*class{}}
+	child.scope = q.scope
+	if q.parent == nil {
+		child.scope = int32(len(q.children))
+	}
 	q.children = append(q.children, child)
 	return child
 }
@@ -87,6 +92,7 @@ func (b *binder) syncQuota() {
 		}
 	}
 	b.dropSuspendedLimits()
+	b.changes.NoteAll()
 	b.settled = false
 }
 

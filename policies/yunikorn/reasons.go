@@ -64,3 +64,14 @@ func (b *binder) ClassReason(_ sim.View, id int32) (sim.Reason, bool) {
 	}
 	return sim.ReasonNone, false
 }
+
+// ReasonScope tells the engine that a class at a max stays there until usage falls in its branch of the queues, or a max changes.
+func (b *binder) ReasonScope(id int32, why sim.Reason) (int32, bool) {
+	if why != sim.ReasonQuota {
+		return 0, false
+	}
+	return b.changes.Watch(b.classes[id].scope), true
+}
+
+// ChangedScopes returns the branches in which that has happened.
+func (b *binder) ChangedScopes([]sim.Signal) []int32 { return b.changes.Take() }
