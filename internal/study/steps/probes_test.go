@@ -9,12 +9,13 @@ import (
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
 )
 
-// probed compares a log of gangs of two to four nodes in steps, with some changes as pairs of a path and a value.
-func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
+// gangsOn returns a log of gangs of two to four nodes, with some changes as pairs of a path and a value.
+func gangsOn(t *testing.T, nodes string, pairs ...string) *scenario.Scenario {
 	t.Helper()
 	check := func(err error) {
 		t.Helper()
@@ -40,11 +41,21 @@ func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
 	check(err)
 
 	start.SetSteps(true) // as a flag does
+	return start.Scenario
+}
 
-	outcomes, choice, err := Run(t.Context(), start.Scenario, study.Options{})
-	check(err)
-	check(SettleDoubts(t.Context(), start.Scenario, outcomes, choice, study.Options{}))
-	return study.Compare(start.Scenario, outcomes)
+// probed compares that log in steps.
+func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
+	t.Helper()
+	s := gangsOn(t, nodes, pairs...)
+	outcomes, choice, err := Run(t.Context(), s, study.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := SettleDoubts(t.Context(), s, outcomes, choice, study.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	return study.Compare(s, outcomes)
 }
 
 const ratio = "fabric.levels.rack.oversubscription"
@@ -88,5 +99,20 @@ func TestAnIdleClusterIsProbedFromTheHighestRatio(t *testing.T) {
 	d := probed(t, "4x16x8", "today", "backfill")
 	if len(d.Probes) != 1 || d.Probes[0].Oversubscription != 16 {
 		t.Errorf("the probes are %v", d.Probes)
+	}
+}
+
+func TestAProbeGetsOneReplayOnALargeCluster(t *testing.T) {
+	for name, c := range map[string]struct {
+		scenario *scenario.Scenario
+		want     int
+	}{
+		"256 nodes":                 {gangsOn(t, "16x16x8"), 5},
+		"257 nodes":                 {gangsOn(t, "257x1x8"), 1},
+		"257 nodes, stated replays": {gangsOn(t, "257x1x8", "replays", "5"), 5},
+	} {
+		if got := probeReplays(c.scenario, 5); got != c.want {
+			t.Errorf("%s: %d replays, want %d", name, got, c.want)
+		}
 	}
 }
