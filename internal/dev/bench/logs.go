@@ -20,7 +20,7 @@ func comparisonsOnSample() []work {
 	}
 }
 
-// commandsOnLargeSites returns small made-up logs on many racks and in many queues.
+// commandsOnLargeSites returns made-up logs on many racks, in many queues and on many GPUs.
 func commandsOnLargeSites() []work {
 	var quotas []string
 	for team := range 200 {
@@ -32,6 +32,7 @@ func commandsOnLargeSites() []work {
 	return []work{
 		{name: "many-racks", log: inCheckout("testdata/works/many-racks.csv"), command: strings.Fields(onRacks)},
 		{name: "many-queues", log: inCheckout("testdata/works/many-queues.csv"), command: strings.Fields(inQueues)},
+		{name: "gpus-10240", log: inCheckout("testdata/works/gpus-10240.csv.gz"), command: strings.Fields("run --nodes 80x16x8 -o brief")},
 	}
 }
 

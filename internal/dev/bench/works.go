@@ -62,6 +62,7 @@ func works(shared string) []work {
 	}
 	list = append(list, comparisonsOnSample()...)
 	list = append(list, commandsOnLargeSites()...)
+	list = append(list, worksOfManyTeams()...)
 	list = append(list, commandsOnAYear()...)
 	if shared == "" {
 		return list
