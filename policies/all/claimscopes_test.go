@@ -98,9 +98,11 @@ func randomTeams(t *testing.T, r *rand.Rand) *sim.Config {
 
 	var jobs []workloads.Job
 	sizes := 1 + r.Int32N(4)
+	memory := r.Int64N(2) * 800 * topology.GiB // a job within its quota can then wait beside free GPUs
 	for i := range int64(180) {
 		j := job(i/4*10, 50+10*r.Int64N(40), 4-r.Int32N(sizes))
 		j.Queue, j.Priority = queues[r.IntN(teams)].Name, r.Int32N(8)/7
+		j.PodSets[0].Request[topology.Memory] = memory
 		if r.IntN(40) == 0 {
 			j.PodSets[0].Charge = &workloads.Charge{Request: topology.Resources{topology.GPU: topology.Milli / 2}}
 		}
