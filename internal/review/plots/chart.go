@@ -24,6 +24,7 @@ type Chart struct {
 	hasSideEffects bool   // beside the figure of the headline, so that a deck needs no page for them
 	hasFlags       bool   // on the cells to which a caveat points
 	addedCost      string // of the purchase in the headline, for 30 days; "" without one
+	timesOutWhere  string // names the advised quotas if they make jobs time out, as "with quotas llm=80"
 
 	// A slide keeps these sentences of the caption.
 	basis           string // the replays from which the values come
@@ -68,6 +69,13 @@ func (c *Chart) state(all ...string) {
 		if sentence != "" {
 			c.finding = append(c.finding, answer.SlideSentence{Text: sentence})
 		}
+	}
+}
+
+// qualify adds to the finding a sentence without which its title would mislead.
+func (c *Chart) qualify(sentence string) {
+	if c.finding != nil {
+		c.finding = append(c.finding, answer.SlideSentence{Text: sentence, Qualifies: true})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -15,8 +16,8 @@ import (
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// demandFinding gives the peak of the demand in the panel where that exceeds the capacity most often. A queue also grows beside
-// free GPUs, as at quotas, so the title alone would read as a reason to buy.
+// demandFinding describes the panel in which the demand exceeds the capacity most often. It leads with the free GPUs, since a
+// backlog also grows beside those, as at quotas, and its peak would read as a reason to buy.
 // where names the setup of all panels, and may be "".
 func demandFinding(panels []figure.Panel, where string) []answer.SlideSentence {
 	panels = lists.Filter(panels, func(p figure.Panel) bool { return p.Stack != nil && excessOf(p).capacity > 0 })
@@ -29,16 +30,28 @@ func demandFinding(panels []figure.Panel, where string) []answer.SlideSentence {
 	})
 	e := excessOf(worst)
 
-	title := fmt.Sprintf("the demand peaks at %s GPUs on a cluster of %s", text.Number(e.peak, 0), text.Number(e.capacity, 0))
+	peak, capacity := text.Number(e.peak, 0), text.Number(e.capacity, 0)
+	title := fmt.Sprintf("running and waiting jobs peak at %s GPUs on a cluster of %s", peak, capacity)
+	if e.share > 0 {
+		title = fmt.Sprintf("jobs queue up while %s of the GPUs are free", percent(e.freeShare))
+	}
 	if name, _, _ := strings.Cut(worst.Title, cutOffMark); len(panels) > 1 {
 		title += " (" + name + ")"
 	}
+
 	finding := []answer.SlideSentence{{Text: sentenceAt(where, title)}}
 	if e.share > 0 {
-		free := fmt.Sprintf("It exceeds the capacity %s of the time, and %s of the GPUs are then free.", percent(e.share), percent(e.freeShare))
-		finding = append(finding, answer.SlideSentence{Text: free, Qualifies: true})
+		const format = "That is the mean over the %s of the time in which running and waiting jobs exceed the %s GPUs. With the backlog, they peak at %s."
+		finding = append(finding, answer.SlideSentence{Text: fmt.Sprintf(format, percent(e.share), capacity, peak), Qualifies: true})
 	}
 	return finding
+}
+
+// blameQuotas keeps a reader from taking a backlog at the quotas for a lack of nodes. check may be nil.
+func (c *Chart) blameQuotas(check *metrics.LogCheck) {
+	if check != nil && check.Waiting != nil && check.Waiting.QuotaShare > 0.5 {
+		c.qualify("In the log, " + percent(check.Waiting.QuotaShare) + " of the waiting was at quotas.")
+	}
 }
 
 // demandChange compares the panels of two runs by the GPUs for which jobs wait. It is nil unless those clearly differ.
@@ -57,7 +70,7 @@ func demandChange(panels []figure.Panel, before, after row) []answer.SlideSenten
 	}
 	whole := func(gpus float64) string { return text.Number(gpus, 0) }
 	title := fmt.Sprintf("the waiting jobs ask for %s GPUs: %s on average, against %s %s", amount, whole(to.waiting), whole(from.waiting), before.where)
-	peaks := fmt.Sprintf("The demand then peaks at %s GPUs on a cluster of %s.", whole(to.peak), whole(to.capacity))
+	peaks := fmt.Sprintf("Running and waiting jobs then peak at %s GPUs on a cluster of %s.", whole(to.peak), whole(to.capacity))
 	return []answer.SlideSentence{{Text: sentenceAt(after.where, title)}, {Text: peaks}}
 }
 

@@ -148,6 +148,7 @@ func (p *Pair) Demand() (*Chart, error) {
 	c, err := demandOfChange(p.stored)
 	if c != nil {
 		p.qualify(c, lists.Map(p.stored, func(r Run) row { return r.row }))
+		c.blameQuotas(p.check)
 	}
 	return c, err
 }

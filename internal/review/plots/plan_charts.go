@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
@@ -136,24 +137,36 @@ func PlanDemand(p *plan.Plan) *Chart {
 	}
 	c.Columns, c.topic = grid(len(c.Panels)), onDemand
 
-	c.state(busiestWeek(c.Panels))
+	stateWeeklyDemand(c, p.Recorded())
 	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
 	return labelBelow(c)
 }
 
+// stateWeeklyDemand lets a mean be the title only if it exceeds the capacity, since a lower one does not show that the nodes
+// suffice. waiting is nil if no job of the log waited.
+func stateWeeklyDemand(c *Chart, waiting *metrics.RecordedWaiting) {
+	busiest, exceedsCapacity := busiestWeek(c.Panels)
+	if !exceedsCapacity && waiting != nil {
+		c.state("Jobs waited, although the weekly mean of the demand never exceeded the capacity.")
+		c.qualify("In the log, " + percent(waiting.NodesShare) + " of the waiting was for lack of nodes.")
+	}
+	c.state(busiest)
+	c.lacksFinding = !exceedsCapacity && waiting == nil
+}
+
 // busiestWeek words the highest point of some weekly panels, as a share of its capacity.
-func busiestWeek(panels []figure.Panel) string {
+func busiestWeek(panels []figure.Panel) (sentence string, exceedsCapacity bool) {
 	peakOf := func(p figure.Panel) float64 {
 		return slices.Max(lists.Map(p.Lines[0].Points, func(week figure.Point) float64 { return week.Y }))
 	}
 	busiest := slices.MaxFunc(panels, func(a, b figure.Panel) int { return cmp.Compare(peakOf(a)/a.Guides[0].Y, peakOf(b)/b.Guides[0].Y) })
 
 	asked, capacity := text.Number(peakOf(busiest), 0), text.Number(busiest.Guides[0].Y, 0)
-	sentence := fmt.Sprintf("In the busiest week, the log's jobs ask for %s GPUs on average, and the cluster has %s", asked, capacity)
+	sentence = fmt.Sprintf("In the busiest week, the log's jobs ask for %s GPUs on average, and the cluster has %s", asked, capacity)
 	if busiest.Title != "" {
 		sentence += " (" + busiest.Title + ")"
 	}
-	return sentence + "."
+	return sentence + ".", peakOf(busiest) > busiest.Guides[0].Y
 }
 
 func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
