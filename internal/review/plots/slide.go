@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -97,14 +98,15 @@ func (w *slideWords) subtitleFits() bool {
 
 // words fills the slide by importance. What must not be lost is kept even beyond the limits.
 func (s Slide) words() *slideWords {
-	c, ofAnswer := s.Chart, s.Answer.Slide(premises...)
+	reservations, rest := s.reservations()
+	c, ofAnswer := s.Chart, rest.Slide(premises...)
 	showsHeadline := s.IsFirst && ofAnswer.Headline != nil
 	w := &slideWords{}
 
 	// 1. The title keeps the sentences that qualify it.
 	headline := s.finding()
 	if showsHeadline {
-		headline = ofAnswer.Headline
+		headline = slices.Concat(ofAnswer.Headline, reservations)
 	}
 	for i, sentence := range headline {
 		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
@@ -148,6 +150,40 @@ func (s Slide) words() *slideWords {
 		w.offer(assumed(ofAnswer.Guesses))
 	}
 	return w
+}
+
+// reservations returns what the first slide adds to the headline, because a reader who skips the caption would misjudge the
+// advice. rest is the answer without the findings that those sentences state.
+func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer.Answer) {
+	findings, screen := notice.List(s.Answer.Findings), s.Answer.Screen(answer.Page)
+	var all []string
+
+	// 1. Some jobs may pay for the advice.
+	if misses := findings.Only(notice.GroupsMiss); len(misses) > 0 {
+		all = append(all, sentences(misses[0].Brief()))
+		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
+	}
+	if where := s.Chart.timesOutWhere; where != "" {
+		all = append(all, sentenceAt(where, "Kueue admits jobs that cannot start, and they time out"))
+		findings = findings.Without(notice.ExcessQuotas)
+	}
+
+	// 2. A headline that asks for the cause of the waiting says neither how much is unexplained nor whether to buy.
+	if s.Chart.topic == onCauses && answer.RestLeads(s.Answer.Brief.Check) {
+		all = append(all, s.Chart.Finding())
+	}
+	if slices.ContainsFunc(screen.Lines, func(l answer.Line) bool { return strings.HasPrefix(l.Text, size.NodesMayHelp) }) {
+		all = append(all, size.NodesMayHelp)
+	}
+
+	rest = new(*s.Answer)
+	rest.Findings = notice.Findings(findings)
+	for _, sentence := range all {
+		if !slices.Contains(screen.Headline, sentence) {
+			reservations = append(reservations, answer.SlideSentence{Text: sentence, Qualifies: true})
+		}
+	}
+	return reservations, rest
 }
 
 // uncheckedWaits has one sentence if no log has checked the waits of an answer, and otherwise none.

@@ -66,7 +66,7 @@ func (r *Review) quotaSentences() []string {
 	cluster := text.Number(gpus, 0)
 	totals := lists.Map(exceeding, func(s *Setup) float64 { return gpus + s.excessQuota() })
 	if len(exceeding) < len(named) { // the headline offers quotas that fit too
-		return []string{fmt.Sprintf("With %s, the quotas add up to %s GPUs, and the cluster has %s.",
+		return []string{fmt.Sprintf("With %s, the quotas of all queues add up to %s GPUs, and the cluster has %s.",
 			describeInSentence(first, quotas), text.Number(totals[0], 0), cluster)}
 	}
 
@@ -74,7 +74,7 @@ func (r *Review) quotaSentences() []string {
 	if slices.Min(totals) < slices.Max(totals) {
 		total = "at least " + total
 	}
-	return append([]string{fmt.Sprintf("These quotas add up to %s GPUs, and the cluster has %s.", total, cluster)}, r.bestThatFit(quotas)...)
+	return append([]string{fmt.Sprintf("The quotas of all queues then add up to %s GPUs, and the cluster has %s.", total, cluster)}, r.bestThatFit(quotas)...)
 }
 
 // bestThatFit names the best values on some axes of quotas that the cluster covers. It returns nil if there are none.
