@@ -167,7 +167,7 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 		h.Texts = nil
 	}
 
-	h.Outlines = g.outlinesIn(rows)
+	h.Outlines = g.outlinesIn(m, rows)
 	return p
 }
 
@@ -209,8 +209,8 @@ func (g *heatGrid) groupsOf(rows []sweep.PlacedRow, skippedAxes int) []string {
 }
 
 // outlinesIn marks today's cell and those of the headline.
-func (g *heatGrid) outlinesIn(rows []sweep.PlacedRow) []figure.Outline {
-	starred, meaning := g.Starred(g.setups)
+func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure.Outline {
+	starred, meaning := g.Starred(m, g.setups)
 	today := figure.Outline{Name: "today", Color: figure.Color{R: 40, G: 40, B: 40}, Dashed: true}
 	ofAnswer := figure.Outline{Name: meaning, Color: orange}
 	for i, row := range rows {

@@ -46,13 +46,23 @@ func (r *Review) WithAdvisedPacking() []*Setup {
 	return slices.Concat(r.Shown(), lists.Filter(r.Packed, isOfAdvisedValue))
 }
 
-// Starred returns those of some setups that a grid marks as the answer of the headline, and what that mark means.
-func (r *Review) Starred(among []*Setup) (setups []*Setup, meaning string) {
+// Starred returns those of some setups that a heat map of a measure marks as the answer of the headline, and what that mark means.
+func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning string) {
+	const ofNamed = "named in the answer"
 	first := r.marksAmong(among)[0]
-	if first.sign == flagMark {
+	isRanked := m.Title == r.GridMeasure().Title || m.Title == r.Leading().Title
+
+	switch {
+	case first.sign == flagMark:
 		return nil, ""
+	case r.choiceLeads() && !r.choices[0].headline.HasWinner(): // the best of every setting would hide the answer
+		return lists.Map(r.choices[0].headline.Offered(), r.setupOf), ofNamed
+	case isRanked, r.choiceLeads():
+		return first.setups, first.meaning
+	case r.Named() != nil: // the marks of each setting would pass for a ranking by this measure
+		return r.Pair()[:1], ofNamed
 	}
-	return first.setups, first.meaning
+	return nil, ""
 }
 
 // SummaryLayout arranges the small grids that stand side by side. They have every policy and two further axes, and hold the
