@@ -7,7 +7,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -60,9 +62,10 @@ func lastPage(a *answer.Answer, first *Chart, slides []Slide, unshown []string) 
 		}
 	}
 
-	note("Terms", sentences(parts.Terms...))
+	terms := withoutEmptyColumns(t, answer.SentencesOf(parts.Terms...))
+	note("Terms", sentences(terms...))
 	note("Stuck", screen.Stuck...)
-	note("Answer", sentences(screen.Headline...))
+	note("Answer", screen.Headline...)
 	for _, line := range screen.Lines {
 		note(line.Label, line.Text)
 	}
@@ -85,8 +88,29 @@ func lastPage(a *answer.Answer, first *Chart, slides []Slide, unshown []string) 
 			said = append(said, omitted...)
 		}
 	}
-	note("Charts", sentences(methods...))
+	note("Charts", methods...)
 
 	const title = "The figures, assumptions and caveats of this review"
 	return &figure.Chart{Title: title, Caption: screen.Subject, Table: t, Fitted: true, Width: deckWidth, Height: deckHeight}
+}
+
+// withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and those
+// that say why a figure is missing.
+func withoutEmptyColumns(t *figure.Table, terms []string) []string {
+	for column := len(t.Header) - 1; column >= t.Words && len(t.Rows) > 0; column-- {
+		hasFigure := func(row []string) bool { return column >= len(row) || row[column] != tableprint.None }
+		if slices.ContainsFunc(t.Rows, hasFigure) {
+			continue
+		}
+		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }
+		t.Header, t.Rows = without(t.Header), lists.Map(t.Rows, without)
+	}
+
+	if !slices.Contains(t.Header, ranking.Held.Heading) {
+		terms = lists.Filter(terms, func(term string) bool { return term != strings.TrimSpace(ranking.HeldLegend) })
+	}
+	if !slices.Contains(slices.Concat(t.Rows...), tableprint.None) {
+		terms = lists.Map(terms, func(term string) string { return strings.TrimPrefix(term, tableprint.None+" ") })
+	}
+	return terms
 }

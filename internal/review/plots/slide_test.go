@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
@@ -129,5 +130,31 @@ func TestASlideHasTheAddedCostOnce(t *testing.T) {
 		if n := strings.Count(page.Title+page.Subtitle, cost); n != 1 {
 			t.Errorf("under %q, the slide has the cost %d times", headline, n)
 		}
+	}
+}
+
+func TestTheFirstSubtitleSaysWhoPaysForTheAdvice(t *testing.T) {
+	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+	miss := notice.Warning(notice.GroupsMiss, "Large jobs still miss the target.")
+	a.Findings = append(a.Findings, miss)
+	c.timesOutWhere = "with larger quotas"
+
+	page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
+	for _, want := range []string{miss.Text, "With larger quotas"} {
+		if !strings.Contains(page.Subtitle, want) || strings.Contains(page.Caption, want) {
+			t.Errorf("subtitle = %q and caption = %q, want %q in the first alone", page.Subtitle, page.Caption, want)
+		}
+	}
+	if later := (Slide{Chart: c, Answer: a}).Alone(); later.Subtitle != "" {
+		t.Errorf("a later slide has the subtitle %q", later.Subtitle)
+	}
+}
+
+func TestTheLastPageDropsOnlyAColumnWithoutFigures(t *testing.T) {
+	const none = tableprint.None
+	table := &figure.Table{Words: 1, Header: []string{"", "a", "b"}, Rows: [][]string{{"x", none, none}, {"y", none, "1"}}}
+	withoutEmptyColumns(table, nil)
+	if !slices.Equal(table.Header, []string{"", "b"}) || !slices.Equal(table.Rows[1], []string{"y", "1"}) {
+		t.Errorf("header = %q and rows = %q, want the column b", table.Header, table.Rows)
 	}
 }
