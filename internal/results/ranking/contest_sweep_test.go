@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -80,5 +81,13 @@ func TestOnlyAResultThatHoldsAtEveryPointIsSaidToHold(t *testing.T) {
 		if (w.coverage() != "") != holds || (w.record() == "") != holds {
 			t.Errorf("with a last delay of %g: coverage = %q and record = %q", lastDelay, w.coverage(), w.record())
 		}
+	}
+}
+
+func TestAFavouriteNamesTheSettingsThatAreHeld(t *testing.T) {
+	terms := SweepTerms{BeginsAtToday: true, HeldSettings: "preemption"}
+	words := contestAlong(200, 50, 20, 50).InSweep(terms).Headline().Words("", nil)
+	if decision := words.Sentences[0].Text; !strings.Contains(decision, terms.HeldSettings) {
+		t.Errorf("decision = %q, want the held setting", decision)
 	}
 }

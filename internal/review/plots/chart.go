@@ -105,9 +105,9 @@ func (c *Chart) showsMeansOf(rows []*ranking.Candidate) {
 
 	switch {
 	case slices.ContainsFunc(c.Panels, hasBands):
-		c.explain("Bands show their range.")
+		c.explain("Bands show the range behind each mean.")
 	case slices.ContainsFunc(c.Panels, hasRangesOfBars):
-		c.explain("Thin lines show their range.")
+		c.explain("Thin lines show the range behind each mean.")
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -64,6 +65,25 @@ func TestTimeAxesBeginWithTheWindow(t *testing.T) {
 	for _, kind := range []string{"demand", "utilisation", "ledger-time"} {
 		if got := drawn(t, kind, in, Options{}).Panels[0].X.Min; got != 900 {
 			t.Errorf("%s: the axis begins at %gs, want 900s", kind, got)
+		}
+	}
+}
+
+func TestAWeeklyMeanIsATitleOnlyAboveTheCapacity(t *testing.T) {
+	for _, c := range []struct {
+		mean             float64
+		waiting          *metrics.RecordedWaiting
+		isTitle, hasPage bool
+	}{
+		{30, &metrics.RecordedWaiting{}, true, true},
+		{15, &metrics.RecordedWaiting{}, false, true},
+		{15, nil, true, false},
+	} {
+		chart := fittedChart("", "", weeklyPanel("", []float64{c.mean}, 24))
+		stateWeeklyDemand(chart, c.waiting)
+		mean, _ := busiestWeek(chart.Panels)
+		if isTitle := chart.Finding() == mean; isTitle != c.isTitle || chart.lacksFinding == c.hasPage {
+			t.Errorf("%+v: title = %q, lacksFinding = %v", c, chart.Finding(), chart.lacksFinding)
 		}
 	}
 }

@@ -171,7 +171,7 @@ func definitionOf(r *sweep.Review, m *sweep.Measure) string {
 	case m.Metric != nil:
 		return r.MeaningOf(m.Metric)
 	case m.Title == ranking.Idle.Title:
-		return ranking.IdleLegend
+		return idleAlone
 	case m.Title == sweep.WorkDelay.Title, m.Title == metrics.Title(metrics.JobDelay):
 		return ranking.DelayLegend
 	}

@@ -60,8 +60,8 @@ func TestTheTitleOfTheDemandKeepsTheFreeGPUs(t *testing.T) {
 	if got := excessOf(c.Panels[0]); got != want {
 		t.Errorf("excess = %+v, want %+v", got, want)
 	}
-	if !strings.Contains(c.Subtitle, "25%") {
-		t.Errorf("subtitle = %q, want the free share", c.Subtitle)
+	if !strings.Contains(c.Title, "25%") {
+		t.Errorf("title = %q, want the free share", c.Title)
 	}
 
 	tables.queues = queuesOf(hourNanos, []float64{0, 0, 0}, []float64{1, 1, 1}, []float64{1, 1, 1}, []float64{0, 0, 0})

@@ -229,7 +229,7 @@ func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure
 // summaryHeat has a heat map for each of some measures. columns may be nil.
 func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
 	g := heatGridOf(r, r.SummaryLayout(columns))
-	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), summaryCaption(r.Candidates()))
+	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), summaryCaption(r.Candidates(), hasHeld(measures)))
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
 		p.Title = m.Title

@@ -22,6 +22,7 @@ type Pair struct {
 	stored []Run             // those of the rows that have their demand, in the same order
 	shared string            // the values of both rows that today's cluster lacks, as "with 16 nodes"
 	check  *metrics.LogCheck // may be nil
+	target float64           // as in teamComparison
 
 	overloaded []row
 }
@@ -81,7 +82,7 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 		setups = setups[len(setups)-1:]
 	}
 
-	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check}
+	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check, target: r.BoundOf(p95OfAllJobs)}
 	for _, s := range slices.Backward(setups) {
 		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}
 		own.Name = cmp.Or(strings.TrimPrefix(own.where, "under "), s.Name)
@@ -133,7 +134,7 @@ func (p *Pair) add(r row, run Run) {
 
 // Teams is nil unless the rows have stored several.
 func (p *Pair) Teams() *Chart {
-	c := teamsOfRows(p.rows, p.check)
+	c := teamsOfRows(p.rows, p.check, p.target)
 	if c != nil {
 		p.qualify(c, p.rows)
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -46,7 +47,12 @@ func PlanTeams(p *plan.Plan) *Chart {
 	if name := decisionName(p); name != "" {
 		rows = append(rows, teamsOn(name, "with the plan", decidedStyle, p.TeamsAfter)...)
 	}
-	return storedTeams(rows, p.Check, false)
+
+	t := &teamComparison{rows: rows, check: p.Check}
+	if p.Metric == p95OfAllJobs {
+		t.target = p.Bound
+	}
+	return t.storedChart()
 }
 
 // PlanIdle draws the GPU-hours that are idle while jobs wait, today and after the decision. It is nil without them.
@@ -188,6 +194,21 @@ func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
 // causeColors are in the order of audit.Causes.Parts.
 var causeColors = []figure.Color{{G: 114, B: 178}, {R: 230, G: 159}, {R: 204, G: 121, B: 167}, {G: 158, B: 115}, {R: 170, G: 170, B: 170}}
 
+// causeNames are in the order of audit.Causes.Parts. They have the words of the line Waiting, as far as that means the same jobs.
+func causeNames(p *plan.Plan) []string {
+	const limits, withRoom, unclear = 1, 3, 4
+	const roundsToZero = 0.005
+
+	names := lists.Map(p.Waiting.Parts(), func(part audit.Part) string { return part.Words })
+	if p.QuotaShare > 0 && p.Waiting.Limits-p.QuotaShare < roundsToZero {
+		names[limits] = "at quotas"
+	}
+	if p.Unexplained != nil && len(p.Causes) == 0 {
+		names[withRoom], names[unclear] = "unexplained, with GPUs free", "otherwise unexplained"
+	}
+	return names
+}
+
 // PlanWaiting stacks the waiting jobs of the record by their cause. It is nil without recorded waits.
 func PlanWaiting(p *plan.Plan) *Chart {
 	if !p.HasWaiting() || len(p.Periods) == 0 {
@@ -195,8 +216,8 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	}
 	const day = 24 * 3600
 	stack := &figure.Stack{Edges: []float64{0}}
-	for i, part := range p.Waiting.Parts() {
-		stack.Layers = append(stack.Layers, figure.Layer{Name: part.Words, Color: causeColors[i]})
+	for i, name := range causeNames(p) {
+		stack.Layers = append(stack.Layers, figure.Layer{Name: name, Color: causeColors[i]})
 	}
 	for _, period := range p.Periods {
 		stack.Edges = append(stack.Edges, period.To/day)

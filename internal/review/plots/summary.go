@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -88,7 +89,7 @@ func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
 		figures = []*ranking.Figure{ranking.Idle, ranking.Requeues}
 	}
 
-	c := fittedChart(summaryTitle(titlesOf(figures)), summaryCaption(all), sideEffectPanels(all, figures)...)
+	c := fittedChart(summaryTitle(titlesOf(figures)), summaryCaption(all, true), sideEffectPanels(all, figures)...)
 	c.Columns, c.topic = len(c.Panels), onSideEffects
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
@@ -120,13 +121,16 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 		}
 	}
 
-	caption := sentences(ranking.DelayLegend, summaryCaption(all))
+	caption := sentences(ranking.DelayLegend, summaryCaption(all, true))
 	title := summaryTitle(append([]string{"delays"}, titlesOf(figures)...))
 	c := fittedChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all), ranking.SetAsideCaption(aside))
 	c.remark(remarks...)
+	if slices.ContainsFunc(all, func(c *ranking.Candidate) bool { return strings.HasPrefix(c.Name, "+ ") }) {
+		c.remark("A row with + adds to the row above.")
+	}
 	c.hasSideEffects = true
 	return c
 }
@@ -185,8 +189,9 @@ func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 	shown := all[:min(len(all), maxRows)]
 	faults := ranking.Faults(shown)
 	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.MarkedInChart(c.Name, c, all) })}
+	weights := []string{" (by GPU-hours)", " (by job)"}
 	for i, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
-		layer := figure.Layer{Name: metrics.Title(metric), Color: []figure.Color{blue, sky}[i]}
+		layer := figure.Layer{Name: metrics.Title(metric) + weights[i], Color: []figure.Color{blue, sky}[i]}
 		for k, c := range shown {
 			values, mean, words := c.Observations(metric), math.NaN(), cmp.Or(faults[k], tableprint.None)
 			if faults[k] != "" {
@@ -277,8 +282,14 @@ func whyEmpty(f *ranking.Figure, all []*ranking.Candidate) string {
 	return ""
 }
 
-func summaryCaption(all []*ranking.Candidate) string {
-	caption := ranking.IdleLegend
+// idleAlone defines the idle GPU-hours of a chart that does not draw their held part.
+var idleAlone = strings.TrimSuffix(ranking.IdleLegend, ranking.HeldLegend)
+
+func summaryCaption(all []*ranking.Candidate, drawsHeld bool) string {
+	caption := idleAlone
+	if drawsHeld {
+		caption = ranking.IdleLegend
+	}
 	for _, f := range ranking.Figures() {
 		if why, ruledOut := f.RuledOut(all); ruledOut {
 			caption += " " + why.Fact()

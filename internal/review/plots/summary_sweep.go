@@ -55,7 +55,7 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 		measures = measures[:min(len(measures), mostHeatMaps)]
 		c = summaryHeat(r, measures, x)
 	} else {
-		c = s.chart(titleOfMeasures(measures), summaryCaption(all))
+		c = s.chart(titleOfMeasures(measures), summaryCaption(all, hasHeld(measures)))
 		for _, m := range measures {
 			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, s.x, m.Text))
 		}
@@ -69,28 +69,44 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 	return c
 }
 
+func hasHeld(measures []*sweep.Measure) bool {
+	return slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Title == ranking.Held.Title })
+}
+
 func titleOfMeasures(measures []*sweep.Measure) string {
 	return summaryTitle(lists.Map(measures, func(m *sweep.Measure) string { return m.Title }))
 }
 
-// shownMeasures keeps even a slight slowdown if the sweep asks about the network.
+// shownMeasures keeps even a slight slowdown if the sweep asks about the network. Otherwise the slowdown of a grid is chance,
+// unless the grid compares policies or the answer changes it.
 func shownMeasures(r *sweep.Review, figures ...*ranking.Figure) (measures []*sweep.Measure) {
 	all := r.Candidates()
 	for _, f := range figures {
 		isAsked := f == ranking.Slowdown && r.WithRole(sweep.NetworkRole) != nil
-		if whyEmpty(f, all) == "" && (isAsked || f.Shows(all)) {
+		isChance := f == ranking.Slowdown && r.HasGrid() && !r.ComparesPolicies() && !answerChanges(r, f)
+		if whyEmpty(f, all) == "" && (isAsked || f.Shows(all) && !isChance) {
 			measures = append(measures, sweep.FigureMeasure(f))
 		}
 	}
 	return measures
 }
 
+// quotedSetups returns the setup of the headline, and the one against which it is set.
+func quotedSetups(r *sweep.Review) []*sweep.Setup {
+	if pair := r.Pair(); len(pair) == 2 {
+		return pair
+	}
+	return r.Contrast()
+}
+
+func answerChanges(r *sweep.Review, f *ranking.Figure) bool {
+	c, _ := comparisonOfSetups(r, sweep.FigureMeasure(f), quotedSetups(r))
+	return !c.isLevel
+}
+
 // stateSideEffects gives a chart of some measures its finding, on the setup of the headline and the one against which it is set.
 func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
-	setups := r.Pair()
-	if len(setups) < 2 {
-		setups = r.Contrast()
-	}
+	setups := quotedSetups(r)
 
 	// The side effects come before the busy share and the cost. The held GPU-hours are a part of the idle ones.
 	isSideEffect := func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }

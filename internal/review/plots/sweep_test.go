@@ -91,7 +91,7 @@ func TestSweepCurve(t *testing.T) {
 	wantText(t, "per-pod", points(p, kubeScheduler), "2:NaN 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
 	wantText(t, "caption", c.Caption, "Submit to start, when the start barrier is first met; p95 over all jobs. "+
-		"A gap stands for: never. All are means of 3 seeds. Bands show their range.")
+		"A gap stands for: never. All are means of 3 seeds. Bands show the range behind each mean.")
 	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] p95 wait true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
 	if hasBands(c.Panels[0]) || strings.Contains(c.Caption, "Bands") {

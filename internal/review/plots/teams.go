@@ -38,6 +38,9 @@ type team struct {
 	isSum     bool     // of the smaller teams
 }
 
+// p95OfAllJobs is the metric of a target that the bars of the teams could be taken to miss.
+const p95OfAllJobs = "wait.p95_seconds"
+
 const noTeam = "no team"
 
 // noNewJobs stands in place of the wait of a team whose jobs all began before its log.
@@ -65,12 +68,6 @@ func (t *teamComparison) chart() *Chart {
 	}
 
 	c := fittedChart(teamsTitle, "", t.hoursPanel(names))
-	const ofHours = "The GPU-hours are those of running jobs, with stalls and lost progress."
-	if len(c.Panels[0].Bars.Layers) > 1 { // the same jobs may then seem to do less work
-		c.remark(ofHours)
-	} else {
-		c.explain(ofHours)
-	}
 	if waits != nil {
 		c.Panels = append(c.Panels, waitsPanel(names, waits))
 	}
@@ -84,6 +81,14 @@ func (t *teamComparison) chart() *Chart {
 		c.remark("The other teams include " + few(hidden) + ".")
 	}
 	t.state(c, waits)
+
+	const ofHours = "The GPU-hours include stalls and lost progress, so fewer need not mean less work."
+	if len(c.Panels[0].Bars.Layers) > 1 {
+		c.qualify(ofHours)
+		c.explain(ofHours)
+	} else {
+		c.explain("The GPU-hours are those of running jobs, with stalls and lost progress.")
+	}
 	return c
 }
 
@@ -168,11 +173,22 @@ func (t team) delayBar() (seconds float64, words string) {
 
 // storedTeams draws today's teams and perhaps those after a change. It returns nil without rows.
 func storedTeams(rows []teamRow, check *metrics.LogCheck, isWhatIf bool) *Chart {
-	if len(rows) == 0 {
+	return (&teamComparison{rows: rows, check: check, isWhatIf: isWhatIf}).storedChart()
+}
+
+// storedChart is storedTeams for a comparison that has its rows.
+func (t *teamComparison) storedChart() *Chart {
+	if len(t.rows) == 0 {
 		return nil
 	}
-	c := (&teamComparison{rows: rows, check: check, isChange: len(rows) == 2, isWhatIf: isWhatIf}).chart()
-	c.setBasis(ofOneReplay)
+	t.isChange = len(t.rows) == 2
+
+	c := t.chart()
+	if t.hasLog() && len(t.waitRows()) == 1 {
+		c.setBasis("The waits are from the log, and the GPU-hours from one replay.")
+	} else {
+		c.setBasis(ofOneReplay)
+	}
 	return c
 }
 
@@ -210,11 +226,11 @@ func lacksTeams(r row) bool { return r.Runs[0].Teams == nil }
 func AdviceTeams(all []*ranking.Candidate, check *metrics.LogCheck) *Chart {
 	rows := lists.Map(all, func(c *ranking.Candidate) row { return row{c, c.Name} })
 	rows[0].where = ""
-	return teamsOfRows(rows, check)
+	return teamsOfRows(rows, check, 0)
 }
 
-// teamsOfRows draws the rows of a Pair. It is nil unless they have stored several teams.
-func teamsOfRows(rows []row, check *metrics.LogCheck) *Chart {
+// teamsOfRows draws the rows of a Pair. It is nil unless they have stored several teams. target is as in teamComparison.
+func teamsOfRows(rows []row, check *metrics.LogCheck, target float64) *Chart {
 	if slices.ContainsFunc(rows, lacksTeams) {
 		return nil
 	}
@@ -225,7 +241,7 @@ func teamsOfRows(rows []row, check *metrics.LogCheck) *Chart {
 	if len(rows) == 2 && policies[0] != policies[1] && strings.Contains(rows[1].Name, policies[1]) {
 		rowStyles = styles(policies)
 	}
-	return meansChart(&teamComparison{check: check, isChange: len(rows) == 2}, rows, rowStyles)
+	return meansChart(&teamComparison{check: check, target: target, isChange: len(rows) == 2}, rows, rowStyles)
 }
 
 // meansChart gives a comparison some rows that have stored their teams, each with a style.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
@@ -96,5 +97,15 @@ func TestOnlyAChartOfAnOverloadedRowSaysSo(t *testing.T) {
 	pair.qualify(alone, []row{today})
 	if len(both.remarks) != 1 || !strings.Contains(both.remarks[0], doubled.where) || alone.remarks != nil {
 		t.Errorf("remarks = %q and %q, want one on the overloaded row", both.remarks, alone.remarks)
+	}
+}
+
+func TestATeamAboveTheTargetGetsASentenceOnIt(t *testing.T) {
+	for target, want := range map[float64]bool{0: false, 3600: true, 9000: false} {
+		teams := &teamComparison{rows: []teamRow{twoTeams("today", 500, 72000), twoTeams("after", 50, 7200)}, target: target}
+		isOnTarget := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "target") }
+		if got := slices.ContainsFunc(teams.storedChart().finding, isOnTarget); got != want {
+			t.Errorf("with a target of %gs, the sentence is there: %v", target, got)
+		}
 	}
 }

@@ -24,6 +24,8 @@ type teamComparison struct {
 	rows  []teamRow
 	check *metrics.LogCheck // may be nil
 
+	target float64 // on the p95 wait of all jobs, in seconds; 0 without one
+
 	isChange      bool // the rows are the two sides of a change, in their order
 	isWhatIf      bool // even a single row differs from the cluster of the log
 	withJobDelays bool

@@ -17,6 +17,16 @@ import (
 // TargetLevel is the name that Level gives a target.
 const TargetLevel = "target"
 
+// BoundOf returns the value of the first target on a metric, in the metric's unit. It is 0 without one.
+func (r *Review) BoundOf(metric string) float64 {
+	for _, t := range r.targets {
+		if t.Metric == metric && t.Of == "" {
+			return t.Value
+		}
+	}
+	return 0
+}
+
 // Named returns the setup whose size or demand the headline names, or nil.
 func (r *Review) Named() *Setup {
 	isUnderAlso := r.ComparesPolicies() && r.choiceLeads()
