@@ -32,8 +32,11 @@ func demandFinding(panels []figure.Panel, where string) []answer.SlideSentence {
 
 	peak, capacity := text.Number(e.peak, 0), text.Number(e.capacity, 0)
 	title := fmt.Sprintf("running and waiting jobs peak at %s GPUs on a cluster of %s", peak, capacity)
-	if e.share > 0 {
+	switch {
+	case e.freeShare > 0:
 		title = fmt.Sprintf("jobs queue up while %s of the GPUs are free", percent(e.freeShare))
+	case e.share > 0:
+		title = "jobs queue up while no GPU is free"
 	}
 	if name, _, _ := strings.Cut(worst.Title, cutOffMark); len(panels) > 1 {
 		title += " (" + name + ")"

@@ -113,3 +113,19 @@ func TestAPairHasTheAdvisedCellAndTodays(t *testing.T) {
 		}
 	}
 }
+
+func TestAChoiceWithoutAWinnerMarksOnlyTheCellOfItsHeadline(t *testing.T) {
+	eachWinsOnce := func(values map[string]string) float64 {
+		if (values["policy"] == "gang") == (values["nodes"] == "8") {
+			return 1
+		}
+		return 5
+	}
+	axes := []Axis{axisOn("policy", "gang", "per-pod"), axisOn("nodes", "8", "9"), axisOn(uplinks, "2", "4")}
+	r := reviewOf(madeUpSweep(axes, eachWinsOnce))
+
+	starred, _ := r.Starred(r.GridMeasure(), r.Setups)
+	if best := r.choiceMark(r.Setups).setups; len(best) != 4 || len(starred) != 1 {
+		t.Errorf("%d of the %d best cells are marked, want 1 of 4", len(starred), len(best))
+	}
+}
