@@ -24,6 +24,7 @@ type Chart struct {
 	hasSideEffects bool   // beside the figure of the headline, so that a deck needs no page for them
 	hasFlags       bool   // on the cells to which a caveat points
 	addedCost      string // of the purchase in the headline, for 30 days; "" without one
+	timesOutWhere  string // names the advised quotas if they make jobs time out, as "with quotas llm=80"
 
 	// A slide keeps these sentences of the caption.
 	basis           string // the replays from which the values come
@@ -71,6 +72,13 @@ func (c *Chart) state(all ...string) {
 	}
 }
 
+// qualify adds to the finding a sentence without which its title would mislead.
+func (c *Chart) qualify(sentence string) {
+	if c.finding != nil {
+		c.finding = append(c.finding, answer.SlideSentence{Text: sentence, Qualifies: true})
+	}
+}
+
 // explain adds to the caption what a slide has only if there is room.
 func (c *Chart) explain(all ...string) { c.Caption = sentences(c.Caption, sentences(all...)) }
 
@@ -97,9 +105,9 @@ func (c *Chart) showsMeansOf(rows []*ranking.Candidate) {
 
 	switch {
 	case slices.ContainsFunc(c.Panels, hasBands):
-		c.explain("Bands show their range.")
+		c.explain("Bands show the range behind each mean.")
 	case slices.ContainsFunc(c.Panels, hasRangesOfBars):
-		c.explain("Thin lines show their range.")
+		c.explain("Thin lines show the range behind each mean.")
 	}
 }
 

@@ -167,7 +167,7 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 		h.Texts = nil
 	}
 
-	h.Outlines = g.outlinesIn(rows)
+	h.Outlines = g.outlinesIn(m, rows)
 	return p
 }
 
@@ -209,8 +209,8 @@ func (g *heatGrid) groupsOf(rows []sweep.PlacedRow, skippedAxes int) []string {
 }
 
 // outlinesIn marks today's cell and those of the headline.
-func (g *heatGrid) outlinesIn(rows []sweep.PlacedRow) []figure.Outline {
-	starred, meaning := g.Starred(g.setups)
+func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure.Outline {
+	starred, meaning := g.Starred(m, g.setups)
 	today := figure.Outline{Name: "today", Color: figure.Color{R: 40, G: 40, B: 40}, Dashed: true}
 	ofAnswer := figure.Outline{Name: meaning, Color: orange}
 	for i, row := range rows {
@@ -229,7 +229,7 @@ func (g *heatGrid) outlinesIn(rows []sweep.PlacedRow) []figure.Outline {
 // summaryHeat has a heat map for each of some measures. columns may be nil.
 func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
 	g := heatGridOf(r, r.SummaryLayout(columns))
-	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), summaryCaption(r.Candidates()))
+	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), summaryCaption(r.Candidates(), hasHeld(measures)))
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
 		p.Title = m.Title

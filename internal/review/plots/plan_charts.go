@@ -11,7 +11,9 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -45,7 +47,12 @@ func PlanTeams(p *plan.Plan) *Chart {
 	if name := decisionName(p); name != "" {
 		rows = append(rows, teamsOn(name, "with the plan", decidedStyle, p.TeamsAfter)...)
 	}
-	return storedTeams(rows, p.Check, false)
+
+	t := &teamComparison{rows: rows, check: p.Check}
+	if p.Metric == p95OfAllJobs {
+		t.target = p.Bound
+	}
+	return t.storedChart()
 }
 
 // PlanIdle draws the GPU-hours that are idle while jobs wait, today and after the decision. It is nil without them.
@@ -136,24 +143,36 @@ func PlanDemand(p *plan.Plan) *Chart {
 	}
 	c.Columns, c.topic = grid(len(c.Panels)), onDemand
 
-	c.state(busiestWeek(c.Panels))
+	stateWeeklyDemand(c, p.Recorded())
 	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
 	return labelBelow(c)
 }
 
+// stateWeeklyDemand lets a mean be the title only if it exceeds the capacity, since a lower one does not show that the nodes
+// suffice. waiting is nil if no job of the log waited.
+func stateWeeklyDemand(c *Chart, waiting *metrics.RecordedWaiting) {
+	busiest, exceedsCapacity := busiestWeek(c.Panels)
+	if !exceedsCapacity && waiting != nil {
+		c.state("Jobs waited, although the weekly mean of the demand never exceeded the capacity.")
+		c.qualify("In the log, " + percent(waiting.NodesShare) + " of the waiting was for lack of nodes.")
+	}
+	c.state(busiest)
+	c.lacksFinding = !exceedsCapacity && waiting == nil
+}
+
 // busiestWeek words the highest point of some weekly panels, as a share of its capacity.
-func busiestWeek(panels []figure.Panel) string {
+func busiestWeek(panels []figure.Panel) (sentence string, exceedsCapacity bool) {
 	peakOf := func(p figure.Panel) float64 {
 		return slices.Max(lists.Map(p.Lines[0].Points, func(week figure.Point) float64 { return week.Y }))
 	}
 	busiest := slices.MaxFunc(panels, func(a, b figure.Panel) int { return cmp.Compare(peakOf(a)/a.Guides[0].Y, peakOf(b)/b.Guides[0].Y) })
 
 	asked, capacity := text.Number(peakOf(busiest), 0), text.Number(busiest.Guides[0].Y, 0)
-	sentence := fmt.Sprintf("In the busiest week, the log's jobs ask for %s GPUs on average, and the cluster has %s", asked, capacity)
+	sentence = fmt.Sprintf("In the busiest week, the log's jobs ask for %s GPUs on average, and the cluster has %s", asked, capacity)
 	if busiest.Title != "" {
 		sentence += " (" + busiest.Title + ")"
 	}
-	return sentence + "."
+	return sentence + ".", peakOf(busiest) > busiest.Guides[0].Y
 }
 
 func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
@@ -175,6 +194,21 @@ func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
 // causeColors are in the order of audit.Causes.Parts.
 var causeColors = []figure.Color{{G: 114, B: 178}, {R: 230, G: 159}, {R: 204, G: 121, B: 167}, {G: 158, B: 115}, {R: 170, G: 170, B: 170}}
 
+// causeNames are in the order of audit.Causes.Parts. They have the words of the line Waiting, as far as that means the same jobs.
+func causeNames(p *plan.Plan) []string {
+	const limits, withRoom, unclear = 1, 3, 4
+	const roundsToZero = 0.005
+
+	names := lists.Map(p.Waiting.Parts(), func(part audit.Part) string { return part.Words })
+	if p.QuotaShare > 0 && p.Waiting.Limits-p.QuotaShare < roundsToZero {
+		names[limits] = "at quotas"
+	}
+	if p.Unexplained != nil && len(p.Causes) == 0 {
+		names[withRoom], names[unclear] = "unexplained, with GPUs free", "otherwise unexplained"
+	}
+	return names
+}
+
 // PlanWaiting stacks the waiting jobs of the record by their cause. It is nil without recorded waits.
 func PlanWaiting(p *plan.Plan) *Chart {
 	if !p.HasWaiting() || len(p.Periods) == 0 {
@@ -182,8 +216,8 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	}
 	const day = 24 * 3600
 	stack := &figure.Stack{Edges: []float64{0}}
-	for i, part := range p.Waiting.Parts() {
-		stack.Layers = append(stack.Layers, figure.Layer{Name: part.Words, Color: causeColors[i]})
+	for i, name := range causeNames(p) {
+		stack.Layers = append(stack.Layers, figure.Layer{Name: name, Color: causeColors[i]})
 	}
 	for _, period := range p.Periods {
 		stack.Edges = append(stack.Edges, period.To/day)
