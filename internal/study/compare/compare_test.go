@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 )
 
@@ -75,7 +74,7 @@ func TestSeeds(t *testing.T) {
 			adjusted = adjusted[1:]
 		}
 	}
-	if c.A.Name != "gang" || c.B.Name != "gang-topology" || c.A.Runs != 10 || len(c.Groups) != 1 || c.codes() != string(notice.MissedLoad) {
+	if c.A.Name != "gang" || c.B.Name != "gang-topology" || c.A.Runs != 10 || len(c.Groups) != 1 || c.codes() != "" {
 		t.Errorf("%+v, %+v, %d groups, warnings %q", c.A, c.B, len(c.Groups), c.codes())
 	}
 	checkMirror(t, c, compared(t, dir+"/policy=gang-topology", dir+"/policy=gang", Options{}))

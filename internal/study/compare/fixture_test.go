@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -111,7 +112,9 @@ func (c *Comparison) rowOfMetric(t *testing.T, metric string) *Row {
 func (c *Comparison) codes() string {
 	var codes []string
 	for _, w := range c.Warnings {
-		codes = lists.AppendNew(codes, w.Code)
+		if w.Code != string(notice.MissedLoad) { // which every short mix gets
+			codes = lists.AppendNew(codes, w.Code)
+		}
 	}
 	return strings.Join(codes, " ")
 }

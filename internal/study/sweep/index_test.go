@@ -9,12 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
 	"github.com/gangplan/gangplan/internal/base/notice"
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report"
-	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
 )
 
 func TestReadIsWhatFinishReturned(t *testing.T) {
@@ -32,7 +33,7 @@ func TestReadIsWhatFinishReturned(t *testing.T) {
 		got.Cells[i].Run() // Finish has read the summaries, and Read leaves them until they are needed
 	}
 	sentence := cmp.Transformer("sentence", notice.Note.String) // the index stores no code
-	if diff := cmp.Diff(want, got, cmp.AllowUnexported(Cell{}), sentence); diff != "" {
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(Cell{}, Sweep{}), sentence); diff != "" {
 		t.Error(diff)
 	}
 	if !Is(dir) || got.Axis("racks") != 1 || got.Axis("cluster.synthetic.racks") != 1 || got.Axis("hosts") != -1 {
