@@ -140,7 +140,8 @@ async function checkDownload(page, name) {
   const chart = await browser.newPage({offline: true});
   await chart.goto(pathToFileURL(path).href);
   const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
-  assert.equal(title, (await page.locator('h1, .outcome').allTextContents()).join(' '));
+  const headline = (await page.locator('h1, .outcome').allTextContents()).join(' ');
+  assert.ok(title.startsWith(headline), title); // a chart that stands alone may add a caveat
   assert.doesNotMatch(text, /--\w/);
   assert.deepEqual(await clashesIn(chart), []);
   await chart.close();

@@ -62,7 +62,7 @@ func TestAnEffectFollowsTheHighestTier(t *testing.T) {
 		{"the same wait", side("on", 600), false, true},
 	} {
 		e := NewEffect("a change", side("on", 600), c.after)
-		if e.changesPreemption() != c.isTrade || (e.onTeams() != nil) != c.sparesTeams {
+		if (e.TierTrade() != "") != c.isTrade || (e.onTeams() != nil) != c.sparesTeams {
 			t.Errorf("%s: trade = %v and teams = %q, want %v and %v", c.name, e.changesPreemption(), e.onTeams(), c.isTrade, c.sparesTeams)
 		}
 	}

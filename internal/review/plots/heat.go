@@ -116,6 +116,12 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	labelBelow(c)
 
 	setBasisOfSweep(c, g.Review, measures[0])
+	if g.Effect != nil && !g.Effect.Leads {
+		c.remark(g.Effect.TierTrade())
+	}
+	if slices.ContainsFunc(measures, (*sweep.Measure).IsBusy) && g.Base.TierFigures() != nil {
+		c.remark("The busy share leaves out the work that preemptions discard.")
+	}
 	if held := g.layout.HeldTerms(); held != "" {
 		c.remark("Only the cells with " + held + " are drawn.")
 	}

@@ -232,6 +232,9 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	c.state(p.Shares())
 	c.setBasis("From the recorded starts alone.")
 	c.explain(p.Shares())
+	if namesNoCause := p.Unexplained != nil && len(p.Causes) == 0; namesNoCause && p.Waiting.Outages >= 0.005 {
+		c.remark("The unexplained share includes the outages, which had " + text.Number(100*p.Waiting.Outages, 0) + "% of the waiting.")
+	}
 	if p.BacklogShare > 0 {
 		c.remark("The chart counts the backlog after outages as waiting for nodes.")
 	}
