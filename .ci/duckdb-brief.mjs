@@ -1,4 +1,4 @@
-// Runs the study of the guide on sweeps, and compares the guide's query with the grids of its answer.
+// Runs the study of the guide on sweeps, and compares the guide's query with the table of its answer.
 // Arguments: the npm prefix that has DuckDB, the guide, and a scratch folder that has gangplan.
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
@@ -17,17 +17,16 @@ writeFileSync('timeout.yaml', blocks.find((block) => block.includes('kind: Study
 const gangplan = (line) => execFileSync('./gangplan', line.split(' '), { encoding: 'utf8' })
 gangplan('sweep -f timeout.yaml --replays 2 --plots=false --out results')
 
-// gridOf returns the cells of one figure without their marks, by policy, timeout and load, as the query orders them.
-function gridOf(metric) {
-  const [firstTable] = gangplan(`sweep show results --metric ${metric} -o markdown`).match(/(^> \|.*\n)+/m)
+// tableOfBrief returns the cells of each row by their headings, in the order of the query.
+function tableOfBrief() {
+  const [firstTable] = gangplan('sweep show results -o markdown').match(/(^> \|.*\n)+/m)
   const [header, , ...rows] = firstTable.trim().split('\n').map((line) => line.split('|').slice(1, -1).map((cell) => cell.trim()))
-  assert.deepEqual(header, ['policy', 'load', '1m', '5m', '15m'])
+  const axes = ['policy', 'timeout', 'load']
+  assert.deepEqual(header.slice(0, axes.length), axes)
 
-  // The grid leaves out a policy that repeats the one above.
-  rows.forEach((row, i) => (row[0] ||= rows[i - 1][0]))
-  const policies = [...new Set(rows.map((row) => row[0]))]
-  const ofPolicy = (policy) => [2, 3, 4].flatMap((timeout) => rows.filter((row) => row[0] === policy).map((row) => row[timeout]))
-  return policies.flatMap(ofPolicy).map((cell) => cell.replace(/[\\*^![\]]/g, ''))
+  // The table leaves out a value of an axis that repeats the one above.
+  rows.forEach((row, i) => axes.forEach((_, axis) => (row[axis] ||= rows[i - 1][axis])))
+  return rows.map((row) => Object.fromEntries(header.map((heading, i) => [heading, row[i]])))
 }
 
 const db = await (await DuckDBInstance.create()).connect()
@@ -35,18 +34,18 @@ const queried = (await db.runAndReadAll(blocks.find((block) => block.includes('m
 
 // The study's `until` cuts off the p95 wait of some replays, which leaves their cells without a mean.
 const columns = {
-  'delay.work_seconds': 'mean_work_delay_seconds',
-  'delay.job_seconds': 'mean_job_delay_seconds',
-  'work.undone_gpu_hours': 'undone',
-  'idle': 'mean_idle_gpu_hours',
+  'work delay': 'mean_work_delay_seconds',
+  'job delay': 'mean_job_delay_seconds',
+  'undone GPU-h': 'undone',
+  'idle GPU-h': 'mean_idle_gpu_hours',
   'requeues': 'mean_requeues',
 }
-for (const [metric, column] of Object.entries(columns)) {
-  const cells = gridOf(metric)
-  assert.equal(cells.length, queried.length)
-  for (const [i, cell] of cells.entries()) {
-    if (cell === 'too short') assert.ok(queried[i].undone > 0)
-    else shows(cell, queried[i][column])
+const rows = tableOfBrief().filter((row) => !row.policy.endsWith('+ packing')) // which is no cell
+assert.equal(rows.length, queried.length)
+for (const [i, row] of rows.entries()) {
+  for (const [heading, column] of Object.entries(columns)) {
+    if (row[heading] === 'undone') assert.ok(queried[i].undone > 0)
+    else shows(row[heading], queried[i][column])
   }
 }
 console.log(`duckdb: the query of the guide gives the ${queried.length} cells of the brief`)
