@@ -175,6 +175,8 @@ func checkLoadOfMix(jobs *joblist.List, r *stage.Report) {
 	if late < demand.EmptyStartMatters {
 		return
 	}
-	r.Warnings.Add(notice.Doubt(notice.MissedLoad, "the cluster starts empty, and %.0f %% of the made-up work lies after the last submission, so the "+
-		"load is lower than stated, and the waits are too short", 100*late).WithRemedy("; ", "--set workload.start=warm fills the cluster first"))
+
+	// The note has no figure, so that the seeds and cells of a sweep share it.
+	r.Warnings.Add(notice.Doubt(notice.MissedLoad, "the cluster starts empty, and stays below the stated load, so the waits are too short").
+		WithRemedy("; ", "--set workload.start=warm fills it first"))
 }
