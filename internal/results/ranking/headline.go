@@ -12,7 +12,7 @@ type Headline struct {
 	contest *Contest
 	quoted  *judgedPoint
 
-	named      []int // the leader, and then the level rows
+	named      []int // the leader and the level rows; the first is the one to advise
 	level      []int // of combinations, which are only counted
 	undecided  []int // of those that the user has asked for
 	trading    int   // the best row that is a trade-off, or NoRow
@@ -97,6 +97,23 @@ func (h *Headline) divide(best []int) {
 	// Of several combinations, one is named. Best has put the one with the fewest changes first.
 	if c.terms.AreCombinations {
 		h.named, h.level = h.named[:1:1], h.named[1:]
+	}
+	h.preferAskedRow()
+}
+
+// preferAskedRow puts a row that the user has asked for before a packed leader with which it is level. Their scores differ by
+// chance, and so a run and a sweep of one site would advise different rows. A script gets the asked row in any case.
+func (h *Headline) preferAskedRow() {
+	if h.isOpen() {
+		return
+	}
+
+	for _, row := range h.named {
+		showsGain := h.baseline == NoRow || h.beatsBaseline(row)
+		if !h.contest.isPacked(row) && showsGain {
+			h.named = lists.Distinct(append([]int{row}, h.named...))
+			return
+		}
 	}
 }
 
