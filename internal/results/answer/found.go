@@ -67,7 +67,7 @@ func assumedQuotas(findings notice.Findings) []string {
 	if inferredIn(findings).WaitedAt == "" {
 		return nil
 	}
-	return []string{"the other queues have their peaks, and share any GPUs left"}
+	return []string{"the other quotas are the peaks in the log, plus a share of any GPUs left"}
 }
 
 func inferredIn(findings notice.Findings) notice.Inferred {

@@ -73,3 +73,16 @@ func TestOtherCaveatsDoNotDisplaceUnknownQuotas(t *testing.T) {
 		t.Errorf("the caveats are %q", got)
 	}
 }
+
+func TestUnexplainedWaitingKeepsItsDoubtOnNodesInTheHeadline(t *testing.T) {
+	for decision, wantsDoubt := range map[string]bool{NodesMayHelp: true, "Pack pods.": false} {
+		a := &Answer{Brief: &Brief{Check: checkWith(0.1, true), Sentences: Decision.Of(decision)}}
+		headline, displaced := a.headline(Text)
+
+		hasDoubt := slices.Contains(headline, Sentence{Reservation, NodesMayHelp})
+		isDisplaced := len(slices.Concat(displaced...)) > 0
+		if hasDoubt != wantsDoubt || isDisplaced == wantsDoubt {
+			t.Errorf("for the decision %q: headline = %v, displaced = %v", decision, headline, displaced)
+		}
+	}
+}

@@ -30,7 +30,16 @@ func (s Statement) InOrder() []Sentence {
 	if len(sentences) == 0 || len(s.Premises) == 0 {
 		return sentences
 	}
-	return slices.Concat(sentences, Premise.Of(premiseOpening+text.List(lists.Distinct(s.Premises))+"."))
+	return slices.Concat(sentences, Premise.Of(premiseOpening+listOfClauses(lists.Distinct(s.Premises))+"."))
+}
+
+// listOfClauses has a comma before its "and", since a clause may have an "and" of its own.
+func listOfClauses(clauses []string) string {
+	last := len(clauses) - 1
+	if last == 0 {
+		return clauses[0]
+	}
+	return strings.Join(clauses[:last], ", ") + ", and " + clauses[last]
 }
 
 // String joins the sentences of InOrder, for a statement that does not lead.

@@ -22,6 +22,7 @@ type Candidate struct {
 
 	givenName string     // which AsSchedulers has replaced, or ""
 	plain     *Candidate // of which this is the Packed row, or nil
+	isSetting bool       // its Name is that of no scheduler
 
 	// IsStopped says that a sweep has given each job one attempt, because nearly no gang can meet the readiness timeout.
 	IsStopped bool

@@ -80,8 +80,8 @@ func (f *Finding) heldInTie() string {
 	if excess <= max(least.heldHours(), outrightShare*most.amount("window.gpu_hours.capacity")) {
 		return ""
 	}
-	return fmt.Sprintf("But under %s, incomplete gangs hold %s GPU-hours idle, against %s under %s.",
-		most.Name, hours(most.heldHours()), hours(least.heldHours()), least.Name)
+	return fmt.Sprintf("But %s, incomplete gangs hold %s GPU-hours idle, against %s %s.",
+		most.under(), hours(most.heldHours()), hours(least.heldHours()), least.under())
 }
 
 // heldHours returns the figure Held as the table has it, which is the mean over all replays. Where the table has a

@@ -18,7 +18,7 @@ func (w *headlineWriter) sideEffects() string {
 	row, baseline := w.quoted.Rows[at], w.quoted.Rows[w.baseline]
 
 	// Only the first figure needs the names of the rows.
-	under, whose := " under "+baseline.Name, w.whose(row)
+	under, whose := " "+baseline.under(), w.whose(row)
 	var clauses []string
 	if w.differs(Idle, at) {
 		change := answer.Change{Before: Idle.value(baseline, under), After: Idle.value(row, whose)}

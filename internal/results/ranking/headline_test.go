@@ -182,6 +182,23 @@ func TestAPackedRowIsNamedIfItsPlainRowDoesNotBeatTheBaseline(t *testing.T) {
 	}
 }
 
+func TestAnAskedRowIsAdvisedBeforeALevelPackedOne(t *testing.T) {
+	for _, packedMinutes := range []float64{99, 101} {
+		h := rankRows(packedAt(replayedRow("a", 200, 200), packedMinutes, packedMinutes), replayedRow("b", 100, 100)).headline
+		if got, want := names(h.Advised()), []string{"b", "a with packing"}; !slices.Equal(got, want) {
+			t.Errorf("with a packed delay of %g minutes: advised = %q, want %q", packedMinutes, got, want)
+		}
+	}
+}
+
+func TestJobsRunUnderASchedulerButWithASetting(t *testing.T) {
+	row := packedAt(replayedRow("a", 200), 100)
+	got := []string{row.under(), row.AsSetting().under(), row.AsSetting().Packed().preposition()}
+	if want := []string{"under a", "with a", "with"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
 func TestOnlyLevelRowsWithoutADrawbackTie(t *testing.T) {
 	for name, c := range map[string]struct {
 		third *Candidate

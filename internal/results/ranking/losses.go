@@ -20,7 +20,7 @@ type Loss struct {
 	Value        float64 `json:"value"`
 	AgainstValue float64 `json:"against_value"`
 
-	label, againstName string
+	label, against string // the words for the group, and for the other candidate with its preposition
 }
 
 // groupMeasures holds the measures of one group, by seed.
@@ -77,7 +77,7 @@ func (f *Finding) findLosses() {
 				loss := lossAgainst(measures[c][key], measures[other][key])
 				if loss != nil && (worst == nil || byLoss(*loss, *worst) < 0) {
 					loss.Under, loss.Against, loss.Kind, loss.Name = c.key(), other.key(), key.Kind, key.Name
-					loss.againstName = other.Name
+					loss.against = other.under()
 					worst = loss
 				}
 			}

@@ -116,8 +116,8 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		return nil
 	}
 	if f.Outcome == Winner && len(f.Losses) > 0 {
-		short := "But under " + f.best[0].Name + ", " + shortLosses(f.Losses)
-		return notice.List{notice.Doubt(notice.GroupsLose, "But under %s, %s.", f.best[0].Name, f.losers(f.best[0])).WithShort("%s.", short)}
+		short := "But " + f.best[0].under() + ", " + shortLosses(f.Losses)
+		return notice.List{notice.Doubt(notice.GroupsLose, "But %s, %s.", f.best[0].under(), f.losers(f.best[0])).WithShort("%s.", short)}
 	}
 	notes, traded := f.queueNotes()
 	for _, same := range lists.GroupBy(f.best, f.losers) {
@@ -125,22 +125,25 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		if len(same) == len(f.best) {
 			under = f.listBest("all")
 		}
+		under = c.preposition() + " " + under
+
 		losers, other := f.losers(c), f.withShorterLongestDelay(c)
 		switch {
 		case losers != "":
 			own := lists.Filter(f.Losses, func(l Loss) bool { return l.Under == c.key() })
-			n := notice.Warning(notice.GroupsLose, "Under %s, %s.", under, losers).WithShort("Under %s, %s.", c.Name, shortLosses(own))
+			n := notice.Warning(notice.GroupsLose, "%s", text.Sentence(under+", "+losers)).WithShort("%s, %s.", c.opening(), shortLosses(own))
 			if slices.ContainsFunc(traded, own[0].isOfSameGroup) { // the note on the queues has said it
 				n = n.Weighing(notice.Background)
 			}
 			notes.Add(n)
 		case other != nil:
 			const longest = metrics.LongestDelay
-			notes.Add(notice.Warning(jobsLose, "Single jobs lose under %s: its longest delay is %s against %s under %s.",
-				c.Name, delay(c, longest), delay(other, longest), other.Name).
-				WithShort("Under %s, the longest delay of a job is %s, against %s under %s.", c.Name, rounded(c, longest), rounded(other, longest), other.Name))
+			notes.Add(notice.Warning(jobsLose, "Single jobs lose %s: its longest delay is %s against %s %s.",
+				c.under(), delay(c, longest), delay(other, longest), other.under()).
+				WithShort("%s, the longest delay of a job is %s, against %s %s.",
+					c.opening(), rounded(c, longest), rounded(other, longest), other.under()))
 		case f.Outcome != TradeOff && slices.ContainsFunc(c.Runs, hasGroups):
-			notes.Add(notice.Assumption(nobodyLoses, "No size class, queue, tenant or priority loses under %s.", under))
+			notes.Add(notice.Assumption(nobodyLoses, "No size class, queue, tenant or priority loses %s.", under))
 		}
 	}
 	return notes
@@ -154,8 +157,8 @@ func (f *Finding) queueNotes() (notice.List, []*Loss) {
 	for _, c := range lists.Filter(f.best, func(c *Candidate) bool { return c != before }) {
 		pays, gains := lists.Find(Losses(c, before), isQueueDelay), lists.Find(Losses(before, c), isQueueDelay)
 		if pays != nil && gains != nil {
-			n := notice.Doubt(queuePays, "Under %s, queue %s pays for the gain of %s: its job delay is %s, against %s under %s.",
-				c.Name, pays.Name, gains.Name, tableprint.Rounded(pays.Value), tableprint.Rounded(pays.AgainstValue), before.Name)
+			n := notice.Doubt(queuePays, "%s, queue %s pays for the gain of %s: its job delay is %s, against %s %s.",
+				c.opening(), pays.Name, gains.Name, tableprint.Rounded(pays.Value), tableprint.Rounded(pays.AgainstValue), before.under())
 			return notice.List{n}, []*Loss{pays, gains}
 		}
 	}
@@ -173,7 +176,7 @@ func WhoLoses(under, against *Candidate) []string {
 	if len(losses) == 0 {
 		return nil
 	}
-	return []string{"Under " + under.Name + ", " + shortLosses(losses) + "."}
+	return []string{under.opening() + ", " + shortLosses(losses) + "."}
 }
 
 // shortLosses gives the largest of some losses, and counts the others. It names a team or a user if there is one among them.
@@ -198,9 +201,9 @@ func shortLosses(losses []Loss) string {
 
 func shortLoss(l Loss) string {
 	if l.Metric == metrics.UndoneWork {
-		return fmt.Sprintf("%s have %s GPU-hours undone, against %s under %s", l.label, hours(l.Value), hours(l.AgainstValue), l.againstName)
+		return fmt.Sprintf("%s have %s GPU-hours undone, against %s %s", l.label, hours(l.Value), hours(l.AgainstValue), l.against)
 	}
-	return fmt.Sprintf("the delay of %s is %s, against %s under %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.againstName)
+	return fmt.Sprintf("the delay of %s is %s, against %s %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.against)
 }
 
 func hasGroups(r *metrics.Run) bool { return r.Groups != nil }

@@ -8,6 +8,12 @@ import (
 
 // This file says what other sizes of a cluster do to its quotas.
 
+// WithoutGrowingQuotas drops the clause that only repeats the premise QuotasGrow, for an answer that has that.
+func WithoutGrowingQuotas(assumed []string) []string {
+	repeated := QuotaClause(&hardware.QuotaChange{Grow: true})[0]
+	return lists.Filter(assumed, func(clause string) bool { return clause != repeated })
+}
+
 // QuotaClause words the changes of some sizes for the line Assumed. It is nil if all of them are.
 func QuotaClause(changes ...*hardware.QuotaChange) []string {
 	changes = lists.Filter(changes, func(c *hardware.QuotaChange) bool { return c != nil })

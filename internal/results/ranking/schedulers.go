@@ -35,6 +35,30 @@ func (c *Candidate) Renamed(name, key string) *Candidate {
 	return &renamed
 }
 
+// AsSetting returns a candidate whose name is that of some settings, such as "no packing".
+func (c *Candidate) AsSetting() *Candidate {
+	setting := *c
+	setting.isSetting = true
+	return &setting
+}
+
+// preposition goes before the name: jobs run under a scheduler, but with a setting.
+func (c *Candidate) preposition() string {
+	if c.isSetting || c.Name == c.Setting {
+		return "with"
+	}
+	return "under"
+}
+
+// under names the candidate after one of its figures, as "under Kueue" or "with no packing".
+func (c *Candidate) under() string { return c.preposition() + " " + c.Name }
+
+// opening is under, for the beginning of a sentence.
+func (c *Candidate) opening() string {
+	words := c.under()
+	return strings.ToUpper(words[:1]) + words[1:]
+}
+
 // key is what JSON and piped tables call the candidate.
 func (c *Candidate) key() string { return cmp.Or(c.givenName, c.Name) }
 

@@ -45,7 +45,7 @@ func (c *Candidate) derived(pick func(*metrics.Run) *metrics.Run) *Candidate {
 	if slices.Contains(runs, nil) {
 		return nil
 	}
-	return &Candidate{Name: c.Name, Runs: runs, Origin: c.Origin}
+	return &Candidate{Name: c.Name, Runs: runs, Origin: c.Origin, isSetting: c.isSetting}
 }
 
 // withPacking returns the candidate's runs with packing, or nil.

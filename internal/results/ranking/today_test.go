@@ -228,7 +228,7 @@ func TestAHoldNamesItsRowInWords(t *testing.T) {
 		"Under Kueue":   {Name: "Kueue"},
 	} {
 		c.Runs = []*metrics.Run{{}}
-		got := c.under()
+		got := c.openingOfHold()
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

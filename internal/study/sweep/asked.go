@@ -90,15 +90,16 @@ func (r *Review) hasAskedValue() bool {
 	return slices.ContainsFunc(r.Setups, func(s *Setup) bool { return r.askedText(metric, s) != tableprint.None })
 }
 
-// askedSentence gives the asked metric along the first axis that the user has varied, or is "".
-func (r *Review) askedSentence() string {
+// askedSentences give the asked metric along the first axis that the user has varied, and the values of the other axes. They are
+// nil without such a metric.
+func (r *Review) askedSentences() []answer.Sentence {
 	m := r.Asked()
 	if m == nil {
-		return ""
+		return nil
 	}
 	metric := r.namedMetrics()[0]
 	if !r.hasAskedValue() {
-		return fmt.Sprintf("These runs have no value for the %s.", m.Title)
+		return answer.Decision.Of(fmt.Sprintf("These runs have no value for the %s.", m.Title))
 	}
 
 	var values []string
@@ -116,7 +117,7 @@ func (r *Review) askedSentence() string {
 		axes = r.Except(r.Policy())
 	}
 	if len(axes) == 0 {
-		return valuesSentence("", m, append(values, r.askedText(metric, r.Base)+" in this setup"), against)
+		return valuesSentence(m, append(values, r.askedText(metric, r.Base)+" in this setup"), against)
 	}
 
 	d, preposition := axes[0], " with "
@@ -136,11 +137,11 @@ func (r *Review) askedSentence() string {
 		values = append(values, r.askedText(metric, s)+preposition+d.Phrase(s))
 	}
 
-	setup := ""
-	if len(axes) > 1 {
-		setup = "with " + describeInSentence(r.Base, axes[1:])
+	sentences := valuesSentence(m, values, against)
+	if held := r.changedOn(r.Base, axes[1:]); len(held) > 0 {
+		sentences = append(sentences, answer.Reservation.Of("That is with "+describeInSentence(r.Base, held)+".")...)
 	}
-	return valuesSentence(setup, m, values, against)
+	return sentences
 }
 
 // furthestFrom returns the other setup of a line whose figure differs most from that of base. An unknown figure differs least.
@@ -150,19 +151,23 @@ func furthestFrom(base *Setup, line []*Setup, m *Measure) *Setup {
 	return slices.MaxFunc(others, func(a, b *Setup) int { return cmp.Compare(distance(a), distance(b)) })
 }
 
-// valuesSentence needs no verb that agrees with the title of the measure, which may be a plural.
-func valuesSentence(setup string, m *Measure, values []string, against string) string {
-	return text.Sentence(withComma(setup) + "the simulation puts the " + m.Title + " at " + text.List(values) + against)
+// valuesSentence has no verb that must agree with the title of a count, which may be a plural.
+func valuesSentence(m *Measure, values []string, against string) []answer.Sentence {
+	format := "The simulation puts the %s at %s%s."
+	if m.IsTime {
+		format = "The simulated %s is %s%s."
+	}
+	return answer.Decision.Of(fmt.Sprintf(format, m.Title, text.List(values), against))
 }
 
 // addAsked begins the sentences that lead a brief with the asked metric.
 func (r *Review) addAsked(b *answer.Brief) {
-	switch sentence := r.askedSentence(); {
-	case sentence == "":
+	switch sentences := r.askedSentences(); {
+	case sentences == nil:
 	case b.EffectLeads:
-		b.EffectSentences = append(answer.Decision.Of(sentence), b.EffectSentences...)
+		b.EffectSentences = append(sentences, b.EffectSentences...)
 	default:
-		b.Sentences = append(answer.Decision.Of(sentence), b.Sentences...)
+		b.Sentences = append(sentences, b.Sentences...)
 	}
 }
 

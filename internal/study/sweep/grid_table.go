@@ -17,6 +17,9 @@ import (
 
 const mostShortRows = 5
 
+// recommendedSettings follows a size in a label. The word "recommended" alone would seem to advise that size.
+const recommendedSettings = ranking.RecommendedRow + " settings"
+
 // shortRows returns today's setup, and then those that the headline quotes.
 func (r *Review) shortRows() []*Setup {
 	rows := lists.Filter(r.Shown(), r.isTodaysRow)
@@ -113,7 +116,7 @@ func (r *Review) rowLabels(s *Setup, rows []*Setup) []string {
 	}
 	hasBlocks := r.Policy() != nil && r.hasBlocksOfSettings(r.Policy())
 	if hasBlocks && s != r.baseline && r.IsRecommended(s) {
-		labels[0] = strings.TrimPrefix(labels[0]+", "+ranking.RecommendedRow, today+", ")
+		labels[0] = strings.TrimPrefix(labels[0]+", "+recommendedSettings, today+", ")
 	}
 	if r.Policy() != nil && !hasBlocks || r.Packed != nil {
 		policy := ranking.SchedulerOf(s.Label())

@@ -194,5 +194,5 @@ func TestAnAskedMetricIsQuotedForTodayAndTheCellThatDiffersMost(t *testing.T) {
 	s := madeUpSweep([]Axis{axisOn("a", countTo(4)...), axisOn("nodes", countTo(4)...)}, func(v map[string]string) float64 { return hours[v["a"]] })
 	s.Today = &Today{At: []int{0, 0}}
 	s.Shown = []string{metrics.JobDelay}
-	wantInBrief(t, reviewOf(s).askedSentence(), "at 5.0h with a 1 and 60m with a 3.")
+	wantInBrief(t, reviewOf(s).askedSentences()[0].Text, "is 5.0h with a 1 and 60m with a 3.")
 }

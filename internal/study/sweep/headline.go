@@ -148,6 +148,10 @@ func (r *Review) addHeadline(b *answer.Brief) {
 		return
 	}
 
+	if slices.ContainsFunc(replies, func(own reply) bool { return slices.Contains(own.Premises, ranking.QuotasGrow) }) {
+		b.Assumed = ranking.WithoutGrowingQuotas(b.Assumed)
+	}
+
 	// 1. The first reply leads, with the warning on quotas that it advises.
 	first := replies[0]
 	b.State(first.Statement)

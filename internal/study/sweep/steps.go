@@ -219,8 +219,11 @@ func (r *Review) recommendationWords() answer.Statement {
 	return words
 }
 
-// withChanges begins a sentence on the recommended setup.
-const withChanges = "with the recommended changes"
+// These begin a sentence on the recommended setup, and on today's beside it.
+const (
+	withChanges   = "with the recommended changes"
+	withoutAdvice = "without the recommended changes"
+)
 
 // setupPhrase names the setup of which a verdict speaks, if the answer speaks of others too. Otherwise it is "".
 func (r *Review) setupPhrase() string {
@@ -228,9 +231,18 @@ func (r *Review) setupPhrase() string {
 	case r.isConditional():
 		return "under " + r.baseSteps().All[0].Name + " as it is"
 	case r.recommendation().HasChanges() && !r.comparesPolicies():
-		return "with the scheduler as it is"
+		return withoutAdvice
 	}
 	return r.underChosen()
+}
+
+// setupOfSize is setupPhrase for the verdict on the sizes. Today's settings go without saying there, since the recommended changes
+// follow it in a sentence of their own.
+func (r *Review) setupOfSize() string {
+	if setup := r.setupPhrase(); setup != withoutAdvice {
+		return setup
+	}
+	return ""
 }
 
 // withComma lets a clause follow a phrase that may be "".

@@ -244,12 +244,12 @@ func (r *Review) hasDelays() bool { return r.Base.isRankable() }
 
 // rank names the candidates by their values on some dimensions.
 func rank(line []*Setup, on ...*Dimension) *ranking.Finding {
-	return rankNamed(line, func(s *Setup) string { return Describe(s, on) })
+	return rankNamed(line, on, func(s *Setup) string { return Describe(s, on) })
 }
 
-func rankNamed(line []*Setup, name func(*Setup) string) *ranking.Finding {
+func rankNamed(line []*Setup, on []*Dimension, name func(*Setup) string) *ranking.Finding {
 	named := lists.Map(line, func(s *Setup) ranking.Candidate {
-		c := s.Candidate
+		c := *rowOn(s, on)
 		c.Name = name(s)
 		return c
 	})

@@ -34,7 +34,7 @@ func (r *Review) decideCombination(v *Verdict, axes []*Dimension, setups []*Setu
 	// The caveats set the choice against today's settings, or else against the next best. Nobody would take most of the others.
 	row, _ := asked.Choice()
 	pair := []*Setup{rivals[row], rivals[asked.Rival(row)]}
-	f := rankNamed(pair, func(s *Setup) string { return r.combinationOf(s, axes) })
+	f := rankNamed(pair, axes, func(s *Setup) string { return r.combinationOf(s, axes) })
 	r.rankings = append(r.rankings, f)
 
 	chosen := r.choose(v, f, rivals, asked, whole, "", axes...).chosen

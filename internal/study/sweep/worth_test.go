@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func wantInBrief(t *testing.T, brief string, texts ...string) {
@@ -65,7 +66,12 @@ func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	growing := strings.Replace(idleQuota, "steps: true", "steps: true, scale: {quotas: proportional}", 1)
 	s := storedSweep(t, growing, "nodes=2,4")
 	wantWorth(t, s, 0, 2)
-	wantInBrief(t, written(t, s, "brief"), "the quotas grow with the nodes")
+
+	b := reviewOf(s).brief(answer.Text)
+	premises := answer.Texts(answer.Only(b.Sentences, answer.Premise))
+	if len(premises) != 1 || !strings.Contains(premises[0], ranking.QuotasGrow) || len(b.Assumed) > 0 {
+		t.Errorf("premises = %q and assumed = %q, want only the premise that the quotas grow", premises, b.Assumed)
+	}
 }
 
 // The small jobs could use the free node, but a strict queue keeps them behind the large one.
