@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"strings"
@@ -22,8 +23,12 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	turningPoints := []string{"8:1", "16:1"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
-		if isVenus := i == 0; isVenus && len(runs) > 29 { // two of them choose the start
+		isVenus := i == 0
+		if isVenus && len(runs) > 29 { // two of them choose the start
 			t.Errorf("%d simulations of Venus ran to their end, want at most 29", len(runs))
+		}
+		if isVenus {
+			compareWithREADME(t, brief)
 		}
 
 		delays := lists.Map(row.FindAllStringSubmatch(brief, -1), func(m []string) string { return m[1] })
@@ -36,6 +41,30 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		lead, _, _ := strings.Cut(brief, "all-reduce") // in the table's header
 		if strings.Count(lead, "\n> ") > 3 || strings.Contains(lead, "--") {
 			t.Errorf("the headline is long, or names a flag:\n%s", brief)
+		}
+	}
+}
+
+// compareWithREADME takes the brief of the steps of Venus, of which the README quotes three columns.
+func compareWithREADME(t *testing.T, brief string) {
+	t.Helper()
+	readme := textOf(t, "../../../README.md")
+	for step, name := range map[string]string{
+		"kube-scheduler": "kube-scheduler",
+		"Kueue alone":    "Kueue",
+		"+ packing":      "kube-scheduler, packing pods",
+		"+ Kueue":        "Kueue, packing pods",
+		"+ topology":     "Kueue with topology",
+	} {
+		row := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(step) + `‡? +(\d.*)`).FindStringSubmatch(brief)
+		if row == nil {
+			t.Fatalf("the brief has no row %q:\n%s", step, brief)
+		}
+
+		cells := strings.Fields(row[1])
+		workDelay, idle, requeues := cells[0], cells[4], cells[6]
+		if want := fmt.Sprintf("| %s | %s | %s | %s |\n", name, workDelay, idle, requeues); !strings.Contains(readme, want) {
+			t.Errorf("the README lacks %q", want)
 		}
 	}
 }
