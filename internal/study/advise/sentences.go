@@ -29,9 +29,9 @@ func (a *Answer) refuseLoad(doubts notice.List) {
 		a.Sentences = []string{"No advice is given, because " + unit[0].Text + ".", text.Sentence(unit[0].Remedy)}
 	} else {
 		next := notice.Doubt(loadNotAccepted, "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
-		first := "No advice is given, because this load can hardly be the cluster's: " + a.Doubts[0] + "."
+		first := []string{"No advice is given for this load.", "It can hardly be the cluster's: " + a.Doubts[0] + "."}
 		others := lists.Map(a.Doubts[1:], func(doubt string) string { return "Also, " + doubt + "." })
-		a.Sentences = slices.Concat([]string{first}, others, []string{next.Sentence()})
+		a.Sentences = slices.Concat(first, others, []string{next.Sentence()})
 		a.notes = notice.Join(doubts, notice.List{next})
 	}
 

@@ -102,12 +102,11 @@ func (r *Review) askedSentences() []answer.Sentence {
 		return answer.Decision.Of(fmt.Sprintf("These runs have no value for the %s.", m.Title))
 	}
 
-	var values []string
-	var against string
+	var values, against []string
 	switch {
 	case r.baseline == nil || m.Values(r.baseline) == nil:
 	case r.whatIf().Changes != nil: // the sentence will begin with those, which today's cluster lacks
-		against = ", against " + m.Text(r.baseline) + " today"
+		against = []string{m.Text(r.baseline) + " today"}
 	default:
 		values = append(values, m.Text(r.baseline)+" today")
 	}
@@ -117,7 +116,7 @@ func (r *Review) askedSentences() []answer.Sentence {
 		axes = r.Except(r.Policy())
 	}
 	if len(axes) == 0 {
-		return valuesSentence(m, append(values, r.askedText(metric, r.Base)+" in this setup"), against)
+		return valuesSentences(m, append(values, r.askedText(metric, r.Base)+" in this setup"), against)
 	}
 
 	d, preposition := axes[0], " with "
@@ -137,7 +136,7 @@ func (r *Review) askedSentences() []answer.Sentence {
 		values = append(values, r.askedText(metric, s)+preposition+d.Phrase(s))
 	}
 
-	sentences := valuesSentence(m, values, against)
+	sentences := valuesSentences(m, values, against)
 	if held := r.changedOn(r.Base, axes[1:]); len(held) > 0 {
 		sentences = append(sentences, answer.Reservation.Of("That is with "+describeInSentence(r.Base, held)+".")...)
 	}
@@ -151,13 +150,22 @@ func furthestFrom(base *Setup, line []*Setup, m *Measure) *Setup {
 	return slices.MaxFunc(others, func(a, b *Setup) int { return cmp.Compare(distance(a), distance(b)) })
 }
 
-// valuesSentence has no verb that must agree with the title of a count, which may be a plural.
-func valuesSentence(m *Measure, values []string, against string) []answer.Sentence {
-	format := "The simulation puts the %s at %s%s."
+// valuesSentences give some values of a measure. against has today's if a what-if will begin the first sentence, which then has
+// room for the last value alone.
+func valuesSentences(m *Measure, values, against []string) []answer.Sentence {
+	format := "The simulation puts the %s at %s." // no verb must agree with the title of a count, which may be a plural
 	if m.IsTime {
-		format = "The simulated %s is %s%s."
+		format = "The simulated %s is %s."
 	}
-	return answer.Decision.Of(fmt.Sprintf(format, m.Title, text.List(values), against))
+	if against == nil {
+		return answer.Decision.Of(fmt.Sprintf(format, m.Title, text.List(values)))
+	}
+
+	last := len(values) - 1
+	return []answer.Sentence{
+		{Role: answer.Decision, Text: fmt.Sprintf(format, m.Title, values[last])},
+		{Role: answer.Figures, Text: fmt.Sprintf("That compares with %s.", text.List(slices.Concat(values[:last], against)))},
+	}
 }
 
 // addAsked begins the sentences that lead a brief with the asked metric.
