@@ -245,7 +245,10 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=1,2"), "With 1 more node, the work delay falls from 2.1d to 5.2h")
+	r := reviewOf(storedSweep(t, site, "nodes=1,2"))
+	if o := r.brief(answer.Text).Overload; o != nil || !r.sizeLeads() || r.named.gpus() != 16 {
+		t.Errorf("overload = %+v, and the size leads = %v with %d GPUs; want no overload, and 16 GPUs", o, r.sizeLeads(), r.named.gpus())
+	}
 
 	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
 	if o := reviewOf(storedSweep(t, busier, "nodes=1,2")).brief(answer.Text).Overload; o == nil || !o.IsOfLargestSize || o.GPUs != 16 {
