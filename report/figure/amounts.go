@@ -45,6 +45,17 @@ func (s *Stack) extents(x, y *extent) {
 	}
 }
 
+// shows reports whether a layer is somewhere thick enough to be seen. A reader would else search the chart for its colour.
+func (s *Stack) shows(layer int) bool {
+	const leastShare = 0.005
+	intervals := len(s.Edges) - 1
+	if intervals < 1 {
+		return false
+	}
+	highest := slices.Max(tops(s.Layers, intervals)[len(s.Layers)-1])
+	return slices.ContainsFunc(s.Layers[layer].Values, func(v float64) bool { return amount(v) > leastShare*highest })
+}
+
 // stackMark fills each layer down to the axis, top layer first, so that no gaps show between them.
 type stackMark struct{ *Stack }
 
@@ -213,13 +224,15 @@ func (m barsMark) bar(c draw.Canvas, box vg.Rectangle, i, k int, x func(float64)
 // barTextGap parts the text of a bar from the bar and its range.
 const barTextGap vg.Length = 3
 
+var rangeStyle = draw.LineStyle{Color: ink, Width: vg.Points(0.8)}
+
 // drawRange draws a line across the end of a bar, and returns where the bar's text begins. A long line leaves a gap for that
 // text at the end of the bar, since a figure at the end of the line would read as the top of the range.
 func drawRange(c draw.Canvas, bar vg.Rectangle, low, high, textWidth vg.Length) vg.Length {
 	low, high = max(low, bar.Min.X), max(high, bar.Max.X)
 	middle := (bar.Min.Y + bar.Max.Y) / 2
 	stroke := func(from, to vg.Length) {
-		c.StrokeLine2(draw.LineStyle{Color: ink, Width: vg.Points(0.8)}, from, middle, to, middle)
+		c.StrokeLine2(rangeStyle, from, middle, to, middle)
 	}
 
 	const shortestRest = 15 // a shorter line behind the text would look like a dash

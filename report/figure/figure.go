@@ -22,12 +22,14 @@ type Chart struct {
 
 	Subtitle string // continues the title in smaller type; wrapped
 
-	// Fitted puts the legend and the label of Y above the panels, names a few curves at their ends, and extends an axis of
+	// Fitted puts the legend and the label of Y above the panels, names a few curves or bars where they stand, and extends an axis of
 	// bars for their texts. Unless the chart has a Height, it gets one at which no text is cut.
 	// What does not fit a stated size is drawn smaller.
 	Fitted bool
 
 	Table *Table // in place of the panels
+
+	RangeName string // of the bands of lines and the ranges of bars, for the legend; optional
 }
 
 // Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should

@@ -24,7 +24,8 @@ type frame struct {
 	cellText vg.Length // the width of the widest text in a heat map
 	isFitted bool
 
-	yLabelLines int // between the title and the data of each panel
+	yLabelLines int  // between the title and the data of each panel
+	namesLines  bool // within the panel
 }
 
 // frameIn divides an area among the panels.

@@ -12,7 +12,8 @@ import (
 // labelMarks writes the texts within a panel where they cover no line and no other text.
 type labelMarks struct {
 	*Panel
-	lines []lineMark
+	lines      []lineMark
+	namesLines bool
 }
 
 // A labeller knows what is drawn in a panel so far.
@@ -25,12 +26,13 @@ type labeller struct {
 
 const labelHeight = 10
 
-// Plot places the texts that must appear, and then those of the marks that still fit.
+// Plot places the texts that must appear, and then those of the marks that still fit. The names of the lines can stand
+// almost anywhere along them, and so come last.
 func (m labelMarks) Plot(c draw.Canvas, p *plot.Plot) {
 	hasTexts := slices.ContainsFunc(m.lines, func(l lineMark) bool { return l.Texts != nil })
 	l := &labeller{Canvas: c}
 	l.x, l.y = p.Transforms(&c)
-	if hasTexts || m.Callouts != nil { // other lines may have a point for every job
+	if hasTexts || m.Callouts != nil || m.namesLines { // other lines may have a point for every job
 		l.cover(m.lines)
 		l.coverRules(m.Panel)
 	}
@@ -48,6 +50,9 @@ func (m labelMarks) Plot(c draw.Canvas, p *plot.Plot) {
 		for k, words := range line.Texts {
 			l.mark(line.Marks[k], words, line.style)
 		}
+	}
+	if m.namesLines {
+		l.nameLines(m.lines)
 	}
 }
 

@@ -75,9 +75,11 @@ func (b *block) draw(c draw.Canvas) {
 // drawPanels draws the panels with aligned axes.
 func (c *Chart) drawPanels(canvas draw.Canvas) {
 	columns, rows := c.columns(), c.rows()
-	namesWidth := c.lineNamesWidth(canvas.Size().X)
+	namesWidth, group := c.lineNamesWidth(canvas.Size().X), c.namedGroup(canvas.Size().X)
+	namesLinesWithin := c.namesLinesWithin(canvas.Size().X)
 	canvas.Max.X -= namesWidth
 	f := c.frameIn(canvas.Size())
+	f.namesLines = namesLinesWithin
 	left := canvas.Min.X
 	canvas.Min.X += c.groupsWidth()
 
@@ -98,6 +100,9 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 		c.Panels[i].drawTexts(at, p.DataCanvas(at), f)
 		if namesWidth > 0 {
 			c.Panels[i].drawLineNames(p, p.DataCanvas(at), namesWidth)
+		}
+		if group != nil && group.panel == i {
+			group.draw(c.Panels[i].Bars, p, p.DataCanvas(at))
 		}
 		if h := c.Panels[i].Heat; h != nil && i%columns == 0 {
 			h.drawGroups(p.DataCanvas(at), left)
@@ -201,6 +206,9 @@ func (p *Panel) topLabel(f frame) []string {
 // leastBarShare is the part of an axis that the texts at the ends of bars leave to those.
 const leastBarShare = 0.4
 
+// barShare is the part of an axis of bars that lies before its stated end.
+func (f frame) barShare() float64 { return max(leastBarShare, 1-float64(f.barText/f.X)) }
+
 // plot builds the plot of a panel.
 func (p *Panel) plot(f frame, shadeOf func(*Heat) *shade) *plot.Plot {
 	out := plot.New()
@@ -208,8 +216,7 @@ func (p *Panel) plot(f frame, shadeOf func(*Heat) *shade) *plot.Plot {
 	lines := p.lineMarks()
 	p.bound(out)
 	if p.Bars != nil && f.barText > 0 {
-		share := max(leastBarShare, 1-float64(f.barText/f.X))
-		out.X.Max = out.X.Min + (out.X.Max-out.X.Min)/share
+		out.X.Max = out.X.Min + (out.X.Max-out.X.Min)/f.barShare()
 	}
 	p.setTicks(out, f)
 	out.Add(p.grid())
@@ -232,7 +239,7 @@ func (p *Panel) plot(f frame, shadeOf func(*Heat) *shade) *plot.Plot {
 	for i := range lines {
 		out.Add(&lines[i])
 	}
-	out.Add(labelMarks{p, lines}, breakMark{})
+	out.Add(labelMarks{p, lines, f.namesLines}, breakMark{})
 	if p.Empty != "" {
 		out.Add(emptyMark(p.Empty))
 	}

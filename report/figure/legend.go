@@ -1,6 +1,8 @@
 package figure
 
 import (
+	"slices"
+
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
@@ -30,7 +32,9 @@ func (c *Chart) entries() []entry {
 		p := &c.Panels[i]
 		if p.Stack != nil {
 			for k := len(p.Stack.Layers) - 1; k >= 0; k-- {
-				add(entry{name: p.Stack.Layers[k].Name, area: p.Stack.Layers[k].Color})
+				if !c.Fitted || p.Stack.shows(k) {
+					add(entry{name: p.Stack.Layers[k].Name, area: p.Stack.Layers[k].Color})
+				}
 			}
 		}
 		if p.Bars != nil {
@@ -50,7 +54,49 @@ func (c *Chart) entries() []entry {
 			add(entry{name: m.Name, line: &m.style, marked: len(m.Marks) > 0, joined: len(m.Points) > 1 || len(m.Marks) == 0})
 		}
 	}
-	return out
+	return append(out, c.rangeEntries()...)
+}
+
+// rangeEntries has one entry if the chart names its ranges and draws some, and otherwise none.
+func (c *Chart) rangeEntries() []entry {
+	if c.RangeName == "" {
+		return nil
+	}
+	isWide := func(r Range) bool { return r.Low < r.High }
+	for _, p := range c.Panels {
+		for _, l := range p.Lines {
+			if slices.ContainsFunc(l.Band, isWide) {
+				return []entry{{name: c.RangeName, area: bandSample}}
+			}
+		}
+		if p.Bars == nil {
+			continue
+		}
+		for _, l := range p.Bars.withSum() {
+			if slices.ContainsFunc(l.Ranges, isWide) {
+				return []entry{{name: c.RangeName, line: &rangeStyle, joined: true}}
+			}
+		}
+	}
+	return nil
+}
+
+// bandSample stands for the bands of all colours.
+var bandSample = Color{R: 215, G: 215, B: 215}
+
+// entriesAbove returns the legend of a fitted chart, without the lines and bars that have their names beside them.
+func (c *Chart) entriesAbove(width vg.Length) []entry {
+	if c.lineNamesWidth(width) > 0 || c.namesLinesWithin(width) {
+		return c.rangeEntries()
+	}
+
+	entries := c.entries()
+	if group := c.namedGroup(width); group != nil {
+		for _, l := range c.Panels[group.panel].Bars.Layers {
+			entries = slices.DeleteFunc(entries, func(e entry) bool { return e.name == l.Name })
+		}
+	}
+	return entries
 }
 
 const (

@@ -12,17 +12,22 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// This file writes the names of a few curves beside their ends, so that a reader needs no legend.
+// This file writes the names of a few curves beside their ends or along them, so that a reader needs no legend.
 
 const (
 	mostNamedLines = 5
 	mostNameLines  = 2
 	nameIndent     = swatch/2 + 2*labelGap
 	mostNamesShare = 0.22 // of the width of a chart
+
+	// Within a panel, the names must find room between the lines.
+	mostLinesWithin = 2
+	mostShareWithin = 0.4
+	mostPoints      = 50
 )
 
-// lineNamesWidth is that of the strip on the right in which a chart names its lines. It is 0 if they need a legend. That is so
-// if a name is too long, or a line ends before the others, since its name would then stand beside another.
+// lineNamesWidth is that of the strip on the right in which a chart names its lines. It is 0 if a name is too long, or a line
+// ends before the others, since its name would then stand beside another.
 func (c *Chart) lineNamesWidth(area vg.Length) vg.Length {
 	if !c.Fitted || len(c.Panels) != 1 {
 		return 0
@@ -57,12 +62,73 @@ func (l *Line) end() (last Point, ok bool) {
 	return last, isFinite(last.X) && isFinite(last.Y)
 }
 
-// entriesAbove returns the legend of a fitted chart, which is empty if its lines have their names.
-func (c *Chart) entriesAbove(width vg.Length) []entry {
-	if c.lineNamesWidth(width) > 0 {
-		return nil
+// namesLinesWithin reports whether a chart that has no strip for the names of its lines writes them in its panel.
+func (c *Chart) namesLinesWithin(area vg.Length) bool {
+	if !c.Fitted || len(c.Panels) != 1 || c.lineNamesWidth(area) > 0 {
+		return false
 	}
-	return c.entries()
+	p := &c.Panels[0]
+	needsLegend := func(l Line) bool {
+		_, hasEnd := l.end()
+		return l.Name == "" || !hasEnd || len(l.Points) > mostPoints || smallStyle.Width(l.Name)+nameIndent > vg.Length(mostShareWithin*area)
+	}
+	return p.Stack == nil && len(p.Lines) > 0 && len(p.Lines) <= mostLinesWithin && !slices.ContainsFunc(p.Lines, needsLegend)
+}
+
+// nameLines keeps the names off the bands, in whose colours they are.
+func (l *labeller) nameLines(lines []lineMark) {
+	for _, line := range lines {
+		for i := 1; i < len(line.Band); i++ {
+			l.coverBand(line.Points[i-1].X, line.Points[i].X, line.Band[i-1], line.Band[i])
+		}
+	}
+	for _, line := range lines {
+		l.name(line)
+	}
+}
+
+// coverBand covers it between two values of X with upright strips.
+func (l *labeller) coverBand(fromX, toX float64, from, to Range) {
+	const strips = 8
+	for i := range strips + 1 {
+		between := func(a, b float64) float64 { return a + float64((b-a)*float64(i))/strips }
+		x, low, high := between(fromX, toX), between(from.Low, to.Low), between(from.High, to.High)
+		if isFinite(x) && isFinite(low) && isFinite(high) && low < high {
+			l.curves = append(l.curves, vg.Rectangle{Min: l.at(Point{x, low}), Max: l.at(Point{x, high})})
+		}
+	}
+}
+
+// name tries behind the end of a line, and then ever further above and below it, from its end backwards. The name has a sample of
+// the line, since another one may be as near.
+func (l *labeller) name(line lineMark) {
+	const gap, step = 6, 4
+	half := (smallStyle.Width(line.Name) + nameIndent - labelGap) / 2
+	end, _ := line.end()
+	places := []vg.Rectangle{around(l.at(end).Add(vg.Point{X: half + gap}), half, labelHeight/2)}
+
+	for away := vg.Length(labelHeight); away < l.Size().Y; away += step {
+		for _, point := range slices.Backward(line.Points) {
+			if !isFinite(point.X) || !isFinite(point.Y) {
+				continue
+			}
+			at := l.at(point)
+			for _, offset := range []vg.Point{{Y: away}, {X: half, Y: away}, {Y: -away}} {
+				middle := vg.Point{X: l.within(at.X+offset.X, half), Y: min(at.Y, l.Max.Y) + offset.Y}
+				places = append(places, around(middle, half, labelHeight/2))
+			}
+		}
+	}
+	box, ok := l.take(places, true)
+	if !ok {
+		return
+	}
+
+	middle := (box.Min.Y + box.Max.Y) / 2
+	l.StrokeLine2(line.style, box.Min.X, middle, box.Min.X+swatch/2, middle)
+	style := textStyle(smallSize, false, line.style.Color)
+	style.YAlign = draw.YCenter
+	write(l.Canvas, style, vg.Point{X: box.Min.X + swatch/2 + labelGap, Y: middle}, line.Name)
 }
 
 // drawLineNames gives each name a sample of its line, since names move apart where the lines end close together.

@@ -56,7 +56,7 @@ func TestIllegibleLettersAreMissingOrRunFromTheRight(t *testing.T) {
 	}
 }
 
-func TestCurvesThatEndTogetherNeedNoLegend(t *testing.T) {
+func TestFewCurvesNeedNoLegend(t *testing.T) {
 	c := &Chart{Fitted: true, Panels: []Panel{{Y: Axis{Label: "the expected wait"}, Lines: []Line{
 		{Name: "today", Points: []Point{{1, 9}, {2, 1}}},
 		{Name: "with packing and with borrowing", Points: []Point{{1, 5}, {2, 1}}},
@@ -72,8 +72,39 @@ func TestCurvesThatEndTogetherNeedNoLegend(t *testing.T) {
 	}
 
 	c.Panels[0].Lines[1].Points[1].X = 1.5
-	if len(c.entriesAbove(550)) != 2 {
-		t.Error("want a legend if a line ends early")
+	page = textsOf(t, c)
+	if len(c.entriesAbove(550)) > 0 || !page.Has("today") || !page.Has(c.Panels[0].Lines[1].Name) || len(page.Clashes()) > 0 {
+		t.Errorf("if a line ends early, want the names in the panel, and apart: %q", page.Clashes())
+	}
+
+	c.Panels[0].Lines = append(c.Panels[0].Lines, Line{Name: "third", Points: []Point{{1, 3}, {2, 2}}})
+	if len(c.entriesAbove(550)) != 3 {
+		t.Error("want a legend for three lines that do not end together")
+	}
+}
+
+func TestGroupedBarsHaveTheirNamesWhereThereIsRoom(t *testing.T) {
+	for name, wantEntries := range map[string]int{"with borrowing": 0, strings.Repeat("with borrowing ", 10): 2} {
+		bars := &Bars{Grouped: true, Categories: []string{"llm"}, Layers: []Layer{
+			{Name: "today", Values: []float64{9}, Texts: []string{"9h"}},
+			{Name: name, Values: []float64{1}, Texts: []string{"1h"}},
+		}}
+		c := &Chart{Fitted: true, Panels: []Panel{{X: Axis{Max: 9}, Bars: bars}}}
+		page := textsOf(t, c)
+		if got := len(c.entriesAbove(550)); got != wantEntries || !page.Has("today") || len(page.Clashes()) > 0 {
+			t.Errorf("%q: the legend has %d entries, want %d; clashes: %q", name, got, wantEntries, page.Clashes())
+		}
+	}
+}
+
+func TestALegendHasOnlyTheRangesAndLayersThatCanBeSeen(t *testing.T) {
+	for size, want := range map[float64]int{0: 1, 0.1: 2, 30: 3} {
+		stack := &Stack{Edges: []float64{0, 1}, Layers: []Layer{{Name: "running", Values: []float64{100}}, {Name: "held", Values: []float64{size}}}}
+		line := Line{Points: []Point{{0, 1}}, Band: []Range{{1, 1 + size}}}
+		c := &Chart{Fitted: true, RangeName: "range", Panels: []Panel{{Stack: stack, Lines: []Line{line}}}}
+		if got := len(c.entries()); got != want {
+			t.Errorf("with a layer and a band of %g, the legend has %d entries, want %d", size, got, want)
+		}
 	}
 }
 

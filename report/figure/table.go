@@ -110,10 +110,18 @@ func (t *Table) paragraphs(width vg.Length) []block {
 
 func (t *Table) height(width vg.Length) vg.Length {
 	height := t.rowsHeight(width)
-	for _, paragraph := range t.paragraphs(width) {
-		height += paragraph.height() + noteGap
+	for i, paragraph := range t.paragraphs(width) {
+		height += t.gapAbove(i) + paragraph.height() + noteGap
 	}
 	return height
+}
+
+// gapAbove parts a note with a label from those of the label before.
+func (t *Table) gapAbove(note int) vg.Length {
+	if note == 0 || t.Notes[note].Label == "" {
+		return 0
+	}
+	return 2 * noteGap
 }
 
 func (t *Table) draw(c draw.Canvas) {
@@ -123,6 +131,7 @@ func (t *Table) draw(c draw.Canvas) {
 	c.Max.Y -= t.rowsHeight(c.Size().X)
 
 	for i, paragraph := range t.paragraphs(c.Size().X) {
+		c.Max.Y -= t.gapAbove(i)
 		label := newBlock(t.Notes[i].Label, boldStyle, t.labelWidth())
 		label.draw(c)
 		paragraph.draw(draw.Crop(c, t.labelWidth(), 0, 0, 0))
