@@ -55,13 +55,16 @@ func demandsIn(panels []figure.Panel) (stacks []*figure.Stack) {
 	return stacks
 }
 
-// teamWaitsIn returns the bars of the panel that follows the one with the teams' names.
+// teamWaitsIn returns the bars of the first panel of times that has the teams' names, or follows the one with them.
 func teamWaitsIn(panels []figure.Panel) [][]float64 {
-	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && slices.Equal(p.Bars.Categories, []string{"a", "b"}) })
+	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && strings.HasPrefix(p.Bars.Categories[0]+" ", "a ") })
 	if at < 0 {
 		return nil
 	}
-	return lists.Map(panels[at+1].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
+	if panels[at].X.Scale != figure.Seconds {
+		at++
+	}
+	return lists.Map(panels[at].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
 }
 
 func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {

@@ -44,7 +44,7 @@ func (c *catalogue) addBrief(kind string, b answer.Brief, findings ...notice.Not
 func (c *catalogue) expectQualified(kind string, slide *figure.Chart, a *answer.Answer) {
 	c.t.Helper()
 	headline := a.Slide().Headline
-	if slide.Title != headline[0].Text {
+	if title, _, _ := strings.Cut(slide.Title, " The purchase adds "); title != headline[0].Text {
 		c.t.Errorf("%s: the title is %q, want %q", kind, slide.Title, headline[0].Text)
 	}
 

@@ -7,14 +7,17 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // A Slide has the sentences of a screen in the parts among which a chart chooses, since it has no room for all.
 type Slide struct {
 	Headline []SlideSentence
 
-	// Doubts hold for every figure of the answer: a finding that stops it, and a replay that does not match its log well.
+	// Doubts hold for every figure of the answer, since a finding stops it.
 	Doubts []string
+	// Mismatch is "" unless the replay does not match its log well. It holds for every simulated figure.
+	Mismatch string
 	// Scope says for which jobs the size of the headline holds. A slide of that headline always has it.
 	Scope []string
 	// Caveats could reverse the headline. AllCaveats also has the lesser ones, even those for which a screen has no room.
@@ -29,6 +32,7 @@ type Slide struct {
 type SlideSentence struct {
 	Text      string
 	Qualifies bool
+	IsGain    bool // it has the first figures of the decision
 }
 
 // goodMatch is the Match of a LogCheck that needs no remark.
@@ -40,8 +44,9 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	s := &Slide{}
 
 	// 1. The roles say which sentences the title keeps.
-	for _, sentence := range screen.sentences {
-		s.Headline = append(s.Headline, SlideSentence{WithoutFlagHints(sentence.Text), sentence.Role.qualifies()})
+	gain := slices.IndexFunc(screen.sentences, func(s Sentence) bool { return s.Role == Figures })
+	for i, sentence := range screen.sentences {
+		s.Headline = append(s.Headline, SlideSentence{WithoutFlagHints(sentence.Text), sentence.Role.qualifies(), i == gain})
 	}
 
 	// 2. Some doubts are about all figures.
@@ -49,13 +54,16 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 		s.Doubts = lists.Map(screen.Headline, WithoutFlagHints)
 	}
 	if check := a.Brief.Check; check != nil && check.Match != "" && check.Match != goodMatch {
-		s.Doubts = append(s.Doubts, "The replay is a "+check.Match+" match for the log.")
+		s.Mismatch = "The replay is a " + check.Match + " match for the log."
 	}
 
 	// 3. A screen of the major findings has the caveats.
 	major := *a
 	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
 	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
+	if slices.ContainsFunc(Only(screen.sentences, Premise), assumesSpreadPods) { // the title keeps that premise, which says as much
+		major.Findings = notice.Findings(notice.List(major.Findings).Without(notice.MayPack))
+	}
 	s.Caveats = lists.Map(major.Screen(Page).Caveats, withoutFlagClause)
 	s.Scope = notice.List(a.Findings).Only(notice.FitsLoggedJobs).Sentences()
 	lesser := lists.Map(slices.Concat(screen.Caveats, screen.omittedCaveats), withoutFlagClause)
@@ -65,6 +73,20 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	s.Guesses = screen.guesses
 	s.Terms = lists.Map(screen.Legend, withoutFlagClause)
 	return s
+}
+
+func assumesSpreadPods(premise Sentence) bool {
+	return strings.Contains(premise.Text, metrics.PodsAreSpread)
+}
+
+// ForSlides returns an answer that has a Brief without the sentences and findings that the format brief can do without. It keeps
+// the whole table, and the legend of that.
+func (a *Answer) ForSlides() *Answer {
+	short := *a
+	short.Brief = new(*a.Brief)
+	short.omit(Omission{Words: a.Brief.Needless.Words, Findings: a.Brief.Needless.Findings})
+	short.Brief.Legend = a.Brief.Legend
+	return &short
 }
 
 // SentencesOf divides some texts at their full stops, for a reader who has no command line. It serves captions and stored answers,

@@ -11,10 +11,10 @@ import (
 func TestTheRolesSayWhichSentencesQualifyTheTitle(t *testing.T) {
 	const title = "Double the demand of Dept. of Physics."
 	for role, want := range map[Role][]SlideSentence{
-		Figures:     {{title, false}, {"But second.", false}},
-		Reservation: {{title, false}, {"But second.", true}},
-		Premise:     {{title, false}, {"But second.", true}},
-		Remedy:      {{title, false}},
+		Figures:     {{Text: title}, {Text: "But second.", IsGain: true}},
+		Reservation: {{Text: title}, {Text: "But second.", Qualifies: true}},
+		Premise:     {{Text: title}, {Text: "But second.", Qualifies: true}},
+		Remedy:      {{Text: title}},
 	} {
 		b := &Brief{Sentences: []Sentence{{Decision, title}, {role, "But second."}}}
 		if got := (&Answer{Brief: b}).Slide().Headline; !slices.Equal(got, want) {
@@ -56,10 +56,10 @@ func TestADeckHasTheCaveatsForWhichAScreenHasNoRoom(t *testing.T) {
 }
 
 func TestOnlyAGoodMatchIsNoDoubt(t *testing.T) {
-	for match, want := range map[string]int{"good": 0, "fair": 1, "poor": 1} {
+	for match, want := range map[string]bool{"good": false, "fair": true, "poor": true} {
 		a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy."), Check: &metrics.LogCheck{Match: match}}}
-		if got := a.Slide().Doubts; len(got) != want {
-			t.Errorf("%s: doubts = %q, want %d", match, got, want)
+		if got := a.Slide().Mismatch; (got != "") != want {
+			t.Errorf("%s: mismatch = %q, want one: %t", match, got, want)
 		}
 	}
 }
@@ -80,5 +80,26 @@ func TestASlideHasEachGuessWhole(t *testing.T) {
 	a := &Answer{Brief: &Brief{Assumed: []string{"4:1 uplinks (state yours with --set)", "an operator (after 1h; 5 times)"}}}
 	if got, want := a.Slide().Guesses, []string{"4:1 uplinks", "an operator (after 1h; 5 times)"}; !slices.Equal(got, want) {
 		t.Errorf("guesses = %q, want %q", got, want)
+	}
+}
+
+func TestAPremiseOnSpreadPodsTakesThePlaceOfItsCaveat(t *testing.T) {
+	for premise, want := range map[string]int{metrics.PodsAreSpread: 0, "quotas grow": 1} {
+		b := &Brief{Sentences: Decision.Of("Pack pods."), Premises: []string{premise}}
+		s := (&Answer{Brief: b, Findings: notice.Findings{notice.Doubt(notice.MayPack, "Pods may be packed.")}}).Slide()
+		if len(s.Caveats) != want || len(s.AllCaveats) != 1 {
+			t.Errorf("if %s, the caveats are %q of %q, want %d of one", premise, s.Caveats, s.AllCaveats, want)
+		}
+	}
+}
+
+func TestSlidesLackTheNeedlessSentencesButKeepTheTable(t *testing.T) {
+	b := &Brief{Also: []string{"Needed.", "Needless."}, Legend: []string{"Held."}}
+	b.Table.Header = []string{"held"}
+	b.Needless = Omission{Columns: b.Table.Header, Words: []string{"Needless.", "Held."}}
+
+	short := (&Answer{Brief: b}).ForSlides().Brief
+	if !slices.Equal(short.Also, b.Also[:1]) || len(short.Table.Header) != 1 || len(short.Legend) != 1 {
+		t.Errorf("also = %q, header = %q and legend = %q, want one of each", short.Also, short.Table.Header, short.Legend)
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file has what only the charts of a comparison need.
@@ -22,6 +24,21 @@ func Pair(f *Finding) []*Candidate {
 		return rows[:1]
 	}
 	return []*Candidate{rows[0], rows[other]}
+}
+
+// TopologyGainsLittle reports whether the recommended changes lack topology, and its step shortens neither delay clearly.
+func (s *Steps) TopologyGainsLittle() bool {
+	at := slices.IndexFunc(s.All, func(c *Candidate) bool { return c.Step() == metrics.TopologyStep })
+	if at < 1 || !s.NeedsChange() || s.Recommended.Label() == s.All[at].Label() {
+		return false
+	}
+	for _, delay := range []string{metrics.WorkDelay, metrics.JobDelay} {
+		before, after := s.All[at-1].Observations(delay), s.All[at].Observations(delay)
+		if before == nil || after == nil || ClearlyLonger(stats.Mean(before), stats.Mean(after)) {
+			return false
+		}
+	}
+	return true
 }
 
 // Shows reports whether some candidate has enough of a figure to deserve a panel of a chart.

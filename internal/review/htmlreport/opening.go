@@ -71,14 +71,11 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 
 func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
 	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
-	inTable := rows
-	var onWhatIfs []string
-	if steps := ranking.StepsIn(f); steps != nil {
-		rows, _ = plots.StepRows(steps)
-		onWhatIfs = steps.WhatIfLegend("rows", nil)
-		inTable = steps.Rows()
+	steps := ranking.StepsIn(f)
+	if steps != nil {
+		rows = steps.Rows()
 	}
-	p.showTimeline(inTable)
+	p.showTimeline(rows)
 
 	a := &answer.Answer{Brief: ranking.Brief(f, ranking.WaitColumn), Findings: notes}
 	effect := ranking.EffectIn(f)
@@ -101,7 +98,10 @@ func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []
 	if len(rows) == 1 && load.HasData() { // the bars of one run would only repeat its table
 		return p.open(a, load, pair.Teams())
 	}
-	return p.open(a, plots.Comparison(rows, onWhatIfs...), pair.Teams(), load)
+	if steps != nil {
+		return p.open(a, plots.StepsComparison(steps), pair.Teams(), load)
+	}
+	return p.open(a, plots.Comparison(rows), pair.Teams(), load)
 }
 
 // addFigures adds tiles that set the answer of a sweep against today's setup.

@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -20,11 +21,17 @@ type Chart struct {
 	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
 	topic   topic
 
-	lacksFinding   bool   // a deck leaves it out, as it has only zeros or no difference
-	hasSideEffects bool   // beside the figure of the headline, so that a deck needs no page for them
-	hasFlags       bool   // on the cells to which a caveat points
-	addedCost      string // of the purchase in the headline, for 30 days; "" without one
-	timesOutWhere  string // names the advised quotas if they make jobs time out, as "with quotas llm=80"
+	lacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
+	hasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them
+	hasFlags       bool     // on the cells to which a caveat points
+	isOfLog        bool     // it has no simulated wait, so the match of the replay does not matter
+	terms          []string // explain the words in its cells, for the last page
+
+	// These serve a chart that shows the headline.
+	addedCost    string   // of its purchase, for 30 days; "" without one
+	namesNoSize  bool     // although the chart has several
+	jobsTimeOut  bool     // under the quotas that it advises
+	reservations []string // answer what a reader of the chart would object to it
 
 	// A slide keeps these sentences of the caption.
 	basis           string // the replays from which the values come
@@ -95,21 +102,18 @@ func (c *Chart) setBasis(basis string) {
 
 const ofOneReplay = "Figures of one replay."
 
-// showsMeansOf says over what the drawn figures of some rows are means, and explains the ranges that the panels have.
+// showsMeansOf says over what the drawn figures of some rows are means, and names the ranges that the panels have.
 func (c *Chart) showsMeansOf(rows []*ranking.Candidate) {
 	if means := ranking.MeansLegend(rows); means != "" {
 		c.setBasis(means)
 	} else {
 		c.setBasis(ofOneReplay)
 	}
-
-	switch {
-	case slices.ContainsFunc(c.Panels, hasBands):
-		c.explain("Bands show the range behind each mean.")
-	case slices.ContainsFunc(c.Panels, hasRangesOfBars):
-		c.explain("Thin lines show the range behind each mean.")
-	}
+	c.RangeName = cmp.Or(c.RangeName, rangeOfRuns)
 }
+
+// The names of the bands of lines and of the ranges of bars.
+const rangeOfRuns, rangeOfEstimate = "range of the runs", "range of the estimate"
 
 // showsFirstOf is showsMeansOf for a drawing of stored tables, which only the first of some replays has.
 func (c *Chart) showsFirstOf(replays int) {
@@ -119,17 +123,6 @@ func (c *Chart) showsFirstOf(replays int) {
 	}
 	c.basis, c.isOfFirstReplay = "The first of "+text.Count(replays, "replay")+" is drawn.", true
 	c.Caption = sentences(c.basis, c.Caption)
-}
-
-func isWide(r figure.Range) bool { return r.Low < r.High }
-
-func hasBands(p figure.Panel) bool {
-	return slices.ContainsFunc(p.Lines, func(l figure.Line) bool { return slices.ContainsFunc(l.Band, isWide) })
-}
-
-func hasRangesOfBars(p figure.Panel) bool {
-	hasRanges := func(l figure.Layer) bool { return slices.ContainsFunc(l.Ranges, isWide) }
-	return p.Bars != nil && (slices.ContainsFunc(p.Bars.Layers, hasRanges) || p.Bars.Sum != nil && hasRanges(*p.Bars.Sum))
 }
 
 // ForPhone returns a chart with its panels under each other.

@@ -66,7 +66,7 @@ func sweepCurve(in *Input, o *Options) (Slide, error) {
 	}
 
 	if m.IsReal {
-		c.explain(s.rangeCaption())
+		s.explainEstimates(c)
 	}
 	s.nameGaps(c, m)
 	setBasisOfSweep(c, d.Review, m)

@@ -2,7 +2,6 @@ package plots
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -16,8 +15,8 @@ import (
 // The size of a deck's pages in inches, which is that of the usual slides of 16:9.
 const deckWidth, deckHeight = 40.0 / 3, 7.5
 
-// leastPoints is the smallest type of the last pages.
-const leastPoints = 11
+// The sizes of type on the last pages. They are one page as long as that can have usualPoints.
+const usualPoints, leastPoints = 14, 11
 
 // Deck returns the pages of a review: a slide for each of some charts that has a finding, and last the rest of the answer. The
 // first chart shows the headline.
@@ -45,53 +44,62 @@ func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
 	for _, page := range pages {
 		page.Width, page.Height = deckWidth, deckHeight
 	}
-	return append(pages, lastPage(a, first, slides, unshown).Paginate(leastPoints)...)
+	return append(pages, lastPages(a.ForSlides(), first, unshown)...)
 }
 
-// lastPage has the brief's table and lines, and all that the slides have left out. first may be nil, and unshown has the
-// findings on the side effects that have no slide.
-func lastPage(a *answer.Answer, first *Chart, slides []Slide, unshown []string) *figure.Chart {
+// lastPages have the brief's table and lines. first may be nil, and unshown has the findings on the side effects that have no slide.
+func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart {
 	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
-	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
-	note := func(label string, paragraphs ...string) {
-		for _, paragraph := range paragraphs {
-			if paragraph = sentences(paragraph); paragraph != "" {
-				t.Notes = append(t.Notes, figure.Note{Label: label, Text: paragraph})
-				label = ""
-			}
-		}
-	}
 
+	// 1. The table goes with the answer, and with the terms of both.
+	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
 	terms := withoutEmptyColumns(t, answer.SentencesOf(parts.Terms...))
-	note("Terms", sentences(terms...))
-	note("Stuck", screen.Stuck...)
-	note("Answer", screen.Headline...)
+	if slices.ContainsFunc(t.Header, func(heading string) bool { return strings.Contains(heading, ranking.WaitColumn.Heading) }) {
+		terms = append(terms, "95% of the jobs start within the p95 wait.")
+	}
+	if first != nil {
+		terms = lists.Distinct(append(terms, first.terms...))
+	}
+	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notes("Answer", screen.Headline...))
+
+	// 2. The other lines say what the answer rests on.
+	var grounds []figure.Note
 	for _, line := range screen.Lines {
-		note(line.Label, line.Text)
+		if line.Role == answer.FurtherAnswer {
+			t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
+		} else {
+			grounds = append(grounds, notes(line.Label, line.Text)...)
+		}
 	}
 	if !slices.Contains(t.Header, answer.IdleHeading) { // as in a plan
-		note("Figures", unshown...)
+		t.Notes = append(t.Notes, notes("Figures", unshown...)...)
 	}
-	note("Caveats", withMarksOf(first, parts.AllCaveats)...)
+	t.Notes = append(t.Notes, notes("Terms", sentences(terms...))...)
+	grounds = append(grounds, notes("Caveats", withMarksOf(first, parts.AllCaveats)...)...)
 
-	// A chart's method is said once, for the first slide that lacks it.
-	said := answer.SentencesOf(screen.Legend...)
-	var methods []string
-	for i, s := range slides {
-		page := s.Alone()
-		shown := sentences(page.Title, page.Subtitle, page.Caption)
-		omitted := lists.Filter(s.Chart.method(), func(sentence string) bool {
-			return !strings.Contains(shown, sentence) && !slices.Contains(said, sentence)
-		})
-		if omitted != nil {
-			methods = append(methods, fmt.Sprintf("Page %d: %s", i+1, sentences(omitted...)))
-			said = append(said, omitted...)
+	// 3. Two pages with a subject each are easier to read than one in small type.
+	page := func(title string, t *figure.Table) *figure.Chart {
+		return &figure.Chart{Title: title, Caption: screen.Subject, Table: t, Fitted: true, Width: deckWidth, Height: deckHeight}
+	}
+	whole := *t
+	whole.Notes = slices.Concat(t.Notes, grounds)
+	if one := page("The figures, assumptions and caveats of this review", &whole); len(one.Paginate(usualPoints)) == 1 || grounds == nil {
+		return one.Paginate(leastPoints)
+	}
+	ofAnswer := page("The answer and its figures", t)
+	ofGrounds := page("The evidence, assumptions and caveats", &figure.Table{Notes: grounds})
+	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
+}
+
+// notes gives the label to the first of some paragraphs that is not "".
+func notes(label string, paragraphs ...string) (all []figure.Note) {
+	for _, paragraph := range paragraphs {
+		if paragraph = sentences(paragraph); paragraph != "" {
+			all = append(all, figure.Note{Label: label, Text: paragraph})
+			label = ""
 		}
 	}
-	note("Charts", methods...)
-
-	const title = "The figures, assumptions and caveats of this review"
-	return &figure.Chart{Title: title, Caption: screen.Subject, Table: t, Fitted: true, Width: deckWidth, Height: deckHeight}
+	return all
 }
 
 // withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and those

@@ -186,10 +186,12 @@ func setBasisOfSweep(c *Chart, r *sweep.Review, m *sweep.Measure) {
 		c.showsFirstOf(len(r.Base.Runs[0].Replays))
 	case m.IsMedian:
 		c.setBasis("Each value is the median over the seeds.")
+		c.RangeName = rangeOfEstimate
 	case m.Estimated != "": // its range is not that of the replays
 		plain := &Chart{}
 		plain.showsMeansOf(rows)
 		c.setBasis(plain.basis)
+		c.RangeName = rangeOfEstimate
 	default:
 		c.showsMeansOf(rows)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -20,6 +21,7 @@ import (
 const (
 	mostLabelledCells = 200 // in one heat map
 	mostPanelsInRow   = 4
+	mostCellsOnSlide  = 48 // of all heat maps that a reader has not asked for
 )
 
 // A heatGrid is some setups in a layout.
@@ -29,7 +31,7 @@ type heatGrid struct {
 	layout sweep.Layout
 	places sweep.Places
 
-	showsFlags bool // a caveat points to the marks of some cells
+	flagCaveat string // points to the marks of some cells; "" leaves those out
 }
 
 func heatGridOf(r *sweep.Review, layout sweep.Layout) *heatGrid {
@@ -47,13 +49,39 @@ func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
 		layout = r.SummaryLayout(nil)
 	}
 	g := heatGridOf(r, layout)
-	g.showsFlags = slices.ContainsFunc(a.Slide(premises...).AllCaveats, citesFlags)
+	onFlags := lists.Filter(a.ForSlides().Slide(premises...).AllCaveats, citesFlags)
+	if len(onFlags) > 0 {
+		g.flagCaveat = onFlags[0]
+	}
 
+	// Every cell without preemption would look better than it is beside the delay alone.
+	if topTier := r.TopTierWait(); topTier != nil && len(g.setups) <= mostCellsOnSlide {
+		c := g.sideBySide([]*sweep.Measure{m, topTier}, definitionOf(r, m))
+		ofTier := c.Panels[1].Heat
+		ofTier.Outlines = c.Panels[0].Heat.Outlines
+		ofTier.Scale = figure.Seconds // its waits of seconds would make all hours equally dark on a logarithmic scale
+		return c
+	}
+
+	c := g.alone(m)
+	g.remarkOnTopTier(c)
+	return c
+}
+
+// alone draws one figure.
+func (g *heatGrid) alone(m *sweep.Measure) *Chart {
 	panelAxes := 0
 	if len(g.layout.Rows) > 1 && len(g.panelsBy(1)) <= mostPanelsInRow {
 		panelAxes = 1
 	}
 	return g.chartOf(m, panelAxes)
+}
+
+// remarkOnTopTier serves a chart that does not draw the wait of that tier.
+func (g *heatGrid) remarkOnTopTier(c *Chart) {
+	if g.Effect != nil && !g.Effect.Leads {
+		c.remark(g.Effect.TierTrade())
+	}
 }
 
 func citesFlags(caveat string) bool { return strings.Contains(caveat, answer.Flagged) }
@@ -116,9 +144,6 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	labelBelow(c)
 
 	setBasisOfSweep(c, g.Review, measures[0])
-	if g.Effect != nil && !g.Effect.Leads {
-		c.remark(g.Effect.TierTrade())
-	}
 	if slices.ContainsFunc(measures, (*sweep.Measure).IsBusy) && g.Base.TierFigures() != nil {
 		c.remark("The busy share leaves out the work that preemptions discard.")
 	}
@@ -128,14 +153,15 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	for _, m := range measures {
 		for _, entry := range g.WordLegend(m, g.setups) {
 			c.explain(legendSentence(entry))
+			c.terms = append(c.terms, legendSentence(entry))
 		}
 	}
 	if slices.ContainsFunc(g.places.Rows, func(row sweep.PlacedRow) bool { return slices.Contains(row.Setups, nil) }) {
 		c.explain("A crossed cell was not run.")
 	}
-	c.hasFlags = g.showsFlags && c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, g.IsFlagged)
+	c.hasFlags = g.flagCaveat != "" && c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, g.IsFlagged)
 	if c.hasFlags {
-		c.remark("A cell " + answer.Flagged + " " + answer.FlagMeaning + ".")
+		c.remark(g.flagCaveat)
 	}
 }
 
@@ -188,7 +214,7 @@ func (g *heatGrid) textOf(m *sweep.Measure, s *sweep.Setup) string {
 	switch {
 	case s == nil:
 		return ""
-	case g.showsFlags && g.IsFlagged(s):
+	case g.flagCaveat != "" && g.IsFlagged(s):
 		return g.GridText(m, s) + tableprint.CaveatMark
 	}
 	return g.GridText(m, s)
@@ -204,7 +230,7 @@ func (g *heatGrid) groupsOf(rows []sweep.PlacedRow, skippedAxes int) []string {
 		row.Labels = row.Labels[skippedAxes:]
 		name := inner.nameOfPanel(row, len(row.Labels)-1)
 		if g.layout.Rows[skippedAxes].IsPolicy() && len(row.Labels) == 2 { // the changes would take too much room
-			name = row.Labels[0]
+			name = strings.TrimSpace(row.Labels[0] + " " + inner.settingsWord())
 		}
 		if name != previous {
 			groups[i] = name
@@ -212,6 +238,14 @@ func (g *heatGrid) groupsOf(rows []sweep.PlacedRow, skippedAxes int) []string {
 		previous = name
 	}
 	return groups
+}
+
+// settingsWord follows a label of the first axis of the rows that does not stand alone, as "today's" does not. It is "" otherwise.
+func (g *heatGrid) settingsWord() string {
+	if d := g.layout.Rows[0]; g.AxisTitle(d) != d.Title {
+		return g.AxisTitle(d)
+	}
+	return ""
 }
 
 // outlinesIn marks today's cell and those of the headline.
@@ -235,11 +269,29 @@ func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure
 // summaryHeat has a heat map for each of some measures. columns may be nil.
 func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
 	g := heatGridOf(r, r.SummaryLayout(columns))
-	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), summaryCaption(r.Candidates(), hasHeld(measures)))
+	caption := summaryCaption(r.Candidates(), false)
+	if !slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Title == ranking.Idle.Title }) {
+		caption = strings.TrimPrefix(caption, idleAlone)
+	}
+
+	var c *Chart
+	if len(measures) == 1 {
+		c = g.alone(measures[0])
+		c.explain(strings.TrimPrefix(caption, idleAlone))
+	} else {
+		c = g.sideBySide(measures, caption)
+	}
+	g.remarkOnTopTier(c)
+	return c
+}
+
+// sideBySide has a panel for each of some measures.
+func (g *heatGrid) sideBySide(measures []*sweep.Measure, caption string) *Chart {
+	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), caption)
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
-		p.Title = m.Title
-		if p.Heat.Texts == nil && len(measures) > 1 { // one colour bar cannot serve several figures
+		p.Title = g.GridTitle(m)
+		if p.Heat.Texts == nil { // one colour bar cannot serve several figures
 			p.Title += g.spanOf(m)
 			p.Heat.Label = p.Title
 		}
@@ -272,5 +324,7 @@ func sweepHeat(in *Input, o *Options) (Slide, error) {
 	further := lists.Filter(d.Except(x, y), func(axis *sweep.Dimension) bool { return len(sweep.Groups(d.Shown(), axis)) > 1 })
 	layout := sweep.Layout{Columns: x, Rows: append(further, y), At: d.Base}
 	g := heatGridOf(d.Review, layout)
-	return d.slideOf(g.chartOf(d.measure, len(further)), g.setups), nil
+	c := g.chartOf(d.measure, len(further))
+	g.remarkOnTopTier(c)
+	return d.slideOf(c, g.setups), nil
 }

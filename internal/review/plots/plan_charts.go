@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -77,11 +76,15 @@ func PlanIdle(p *plan.Plan) *Chart {
 		return nil
 	}
 
-	sums := bars.Sum.Values
-	c := fittedChart(ranking.Idle.Title, ranking.IdleLegend)
+	sums, held := bars.Sum.Values, bars.Layers[0].Values[0]
+	joinSliver(bars)
+	c := fittedChart(ranking.Idle.Title, "")
 	c.Panels = []figure.Panel{{Bars: bars, X: figure.Axis{Label: ranking.Idle.Title, Format: number, Max: max(1, slices.Max(sums))}}}
+	if dividesIdle(c.Panels) {
+		c.explain(ranking.IdleLegend)
+	}
 	c.topic = onSideEffects
-	c.state(idleFinding(p, sums, bars.Layers[0].Values[0]))
+	c.state(idleFinding(p, sums, held))
 	isPetty := slices.Max(sums) <= leastIdleShare*p.Input.GPUs*p.Input.Seconds/3600
 	c.lacksFinding = isPetty || len(sums) == 1
 	if replays > 1 {
@@ -129,6 +132,9 @@ func PlanDemand(p *plan.Plan) *Chart {
 	}
 
 	c := fittedChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
+	if nodes := p.Nodes.Today; nodes > 0 && p.WhatIf == nil { // the other pages count nodes
+		c.Panels[0].Guides[0].Text += " on " + text.Count(nodes, "node")
+	}
 	if p.WeeklyByModel != nil {
 		c = fittedChart(demandByModelTitle, "A job counts for the model that it needs.")
 	}
@@ -141,7 +147,7 @@ func PlanDemand(p *plan.Plan) *Chart {
 		panel.Title = modelTitle(m.Model)
 		c.Panels = append(c.Panels, panel)
 	}
-	c.Columns, c.topic = grid(len(c.Panels)), onDemand
+	c.Columns, c.topic, c.isOfLog = grid(len(c.Panels)), onDemand, true
 
 	stateWeeklyDemand(c, p.Recorded())
 	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
@@ -194,19 +200,28 @@ func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
 // causeColors are in the order of audit.Causes.Parts.
 var causeColors = []figure.Color{{G: 114, B: 178}, {R: 230, G: 159}, {R: 204, G: 121, B: 167}, {G: 158, B: 115}, {R: 170, G: 170, B: 170}}
 
-// causeNames are in the order of audit.Causes.Parts. They have the words of the line Waiting, as far as that means the same jobs.
-func causeNames(p *plan.Plan) []string {
-	const limits, withRoom, unclear = 1, 3, 4
+// causeLayers returns the layers of the waiting, and for each of audit.Causes.Parts the position of its layer. They have the words
+// of the line Waiting. If that names no cause, one layer has all that it calls unexplained, so that the chart shows its share.
+func causeLayers(p *plan.Plan) (layers []figure.Layer, layerOf []int) {
+	const nodes, limits, unclear = 0, 1, 4
 	const roundsToZero = 0.005
 
-	names := lists.Map(p.Waiting.Parts(), func(part audit.Part) string { return part.Words })
+	namesNoCause := p.Unexplained != nil && len(p.Causes) == 0
+	for i, part := range p.Waiting.Parts() {
+		layers, layerOf = append(layers, figure.Layer{Name: part.Words, Color: causeColors[i]}), append(layerOf, i)
+		isExplained := i == nodes || i == limits && p.QuotaShare > 0
+		if namesNoCause && !isExplained {
+			layerOf[i] = unclear
+		}
+	}
+
 	if p.QuotaShare > 0 && p.Waiting.Limits-p.QuotaShare < roundsToZero {
-		names[limits] = "at quotas"
+		layers[limits].Name = "at quotas"
 	}
-	if p.Unexplained != nil && len(p.Causes) == 0 {
-		names[withRoom], names[unclear] = "unexplained, with GPUs free", "otherwise unexplained"
+	if namesNoCause {
+		layers[unclear].Name = "unexplained"
 	}
-	return names
+	return layers, layerOf
 }
 
 // PlanWaiting stacks the waiting jobs of the record by their cause. It is nil without recorded waits.
@@ -215,26 +230,24 @@ func PlanWaiting(p *plan.Plan) *Chart {
 		return nil
 	}
 	const day = 24 * 3600
-	stack := &figure.Stack{Edges: []float64{0}}
-	for i, name := range causeNames(p) {
-		stack.Layers = append(stack.Layers, figure.Layer{Name: name, Color: causeColors[i]})
+	layers, layerOf := causeLayers(p)
+	stack := &figure.Stack{Edges: []float64{0}, Layers: layers}
+	for i := range layers {
+		layers[i].Values = make([]float64, len(p.Periods))
 	}
-	for _, period := range p.Periods {
+	for at, period := range p.Periods {
 		stack.Edges = append(stack.Edges, period.To/day)
 		for i, part := range period.Jobs.Parts() {
-			stack.Layers[i].Values = append(stack.Layers[i].Values, part.Value)
+			layers[layerOf[i]].Values[at] += part.Value
 		}
 	}
 	stack.Layers = lists.Filter(stack.Layers, func(l figure.Layer) bool { return slices.Max(l.Values) > 0 })
 
 	c := fittedChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "waiting jobs"}})
-	c.topic = onCauses
+	c.topic, c.isOfLog = onCauses, true
 	c.state(p.Shares())
 	c.setBasis("From the recorded starts alone.")
 	c.explain(p.Shares())
-	if namesNoCause := p.Unexplained != nil && len(p.Causes) == 0; namesNoCause && p.Waiting.Outages >= 0.005 {
-		c.remark("The unexplained share includes the outages, which had " + text.Number(100*p.Waiting.Outages, 0) + "% of the waiting.")
-	}
 	if p.BacklogShare > 0 {
 		c.remark("The chart counts the backlog after outages as waiting for nodes.")
 	}

@@ -108,7 +108,7 @@ func ReviewSteps(r *sweep.Review) *Chart {
 func (s *arrangement) chartOf(m *sweep.Measure) *Chart {
 	c := s.chart(m.Title, definitionOf(s.Review, m))
 	if m.IsReal {
-		c.explain(s.rangeCaption())
+		s.explainEstimates(c)
 	}
 
 	p := s.panel("", m, s.shown, s.x, m.Text)
@@ -126,17 +126,15 @@ func (s *arrangement) chartOf(m *sweep.Measure) *Chart {
 	return c
 }
 
-// rangeCaption says how to read a real wait.
-func (s *arrangement) rangeCaption() string {
-	caption := "Dots are expected waits, and bands show their range."
-	if s.hasBars {
-		caption = "Bars are expected waits, and thin lines show their range."
-	}
+// explainEstimates says how to read the range of a real wait.
+func (s *arrangement) explainEstimates(c *Chart) {
+	c.RangeName = rangeOfEstimate
 	if _, target := s.Level(); target != "" {
-		caption += " The top of the range must meet the target."
+		c.explain(topMustMeet)
 	}
-	return caption
 }
+
+const topMustMeet = "The top of the range must meet the target."
 
 // chart returns one without panels, whose caption says how to read it.
 func (s *arrangement) chart(title, definition string) *Chart {

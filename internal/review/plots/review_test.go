@@ -112,11 +112,45 @@ func TestTheCaptionSaysHowToReadARealWait(t *testing.T) {
 
 	for _, targets := range [][]string{nil, {"p95<=2h"}} {
 		s.Targets = targets
-		caption := firstChartOf(s.Review(cells)).Caption
-		if !strings.Contains(caption, "Dots are expected waits") || strings.Contains(caption, "must meet the target") != (targets != nil) {
-			t.Errorf("targets %q: caption = %q, want the meaning of the dots, and of the range for a target", targets, caption)
+		c := firstChartOf(s.Review(cells))
+		if c.RangeName != rangeOfEstimate || strings.Contains(c.Caption, topMustMeet) != (targets != nil) {
+			t.Errorf("targets %q: the range is %q and the caption %q, want its meaning for a target", targets, c.RangeName, c.Caption)
 		}
 	}
+}
+
+func TestTheSummaryOfAReviewDrawsOnlyTheFiguresThatItsAnswerChanges(t *testing.T) {
+	const idle = "window.gpu_hours.blocked_shape"
+	for name, c := range map[string]struct {
+		sizes                   []float64
+		idleFactor              float64
+		wantReview, wantSummary int
+	}{
+		"both change":    {[]float64{8, 9, 10}, 9, 2, 2},
+		"one changes":    {[]float64{8, 9, 10}, 1, 1, 2},
+		"too many cells": {[]float64{8, 9, 10, 11, 12, 13, 14}, 9, 1, 2},
+	} {
+		axes := []sweep.Axis{words("policy", "gang", "per-pod"), numbers("nodes", "", c.sizes...), numbers("timeout", "", 1, 2)}
+		in := sweepOf(metrics.WorkDelay, func(at []int) float64 { return float64(3600 + 36000*at[0]) }, axes...)
+		for i := range in.Sweep.Cells {
+			cell := &in.Sweep.Cells[i]
+			worse := float64(cell.At[0] + cell.At[1] + cell.At[2])
+			cell.Metrics = append(cell.Metrics, metricValues(metrics.HeldHours, 0.0, idle, 100+100*worse*(c.idleFactor-1), "requeues", 5+90*worse)...)
+		}
+		cells, err := Cells(in.Sweep, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		r := in.Sweep.Review(cells)
+		if review, summary := figuresIn(ReviewSummary(r)), figuresIn(sweepSummary(r, nil, false)); review != c.wantReview || summary != c.wantSummary {
+			t.Errorf("%s: the review has %d figures and the kind summary %d, want %d and %d", name, review, summary, c.wantReview, c.wantSummary)
+		}
+	}
+}
+
+func figuresIn(heatMaps *Chart) int {
+	return len(lists.Distinct(lists.Map(heatMaps.Panels, func(p figure.Panel) string { return p.Heat.Label })))
 }
 
 func delayIn(p figure.Panel, policy, size int) string {

@@ -239,14 +239,12 @@ func (l level) text(format func(float64) string) string {
 // chart returns the panel alone. isCorrected says that a record has given the ranges.
 func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 	hasBands := slices.ContainsFunc(s.points(), func(p sizePoint) bool { return p.value != nil && p.value.Low < p.value.High })
-	caption := "The values are simulated."
-	switch {
-	case isCorrected && hasBands:
-		caption = "The simulation is corrected by the recorded waits. A band is the range, whose top must meet the target."
-	case isCorrected:
-		caption = "The simulation is corrected by the recorded waits."
-	case hasBands:
-		caption += " A band spans the replays or seeds of a size that had several."
+	caption, rangeName := "The values are simulated.", rangeOfRuns
+	if isCorrected {
+		caption, rangeName = "The simulation is corrected by the recorded waits.", rangeOfEstimate
+	}
+	if isCorrected && hasBands {
+		caption += " " + topMustMeet
 	}
 	if slices.ContainsFunc(s.points(), func(p sizePoint) bool { return p.value == nil }) {
 		caption += " A gap has no value, as when jobs never start."
@@ -256,6 +254,7 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 		s.figure = "expected " + s.figure
 	}
 	c := fittedChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
+	c.RangeName = rangeName
 	c.setBasis(s.basis())
 	c.remark(remarks...)
 	return c

@@ -134,10 +134,10 @@ func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
 	p := purchase()
 	p.Today.Teams = &size.Teams{Teams: []metrics.Team{{Name: "a", P95: new(90.0)}, {Name: "b", P95: new(80.0)}}}
-	p.TeamsAfter = &size.Teams{Teams: []metrics.Team{{Name: "b", P95: new(8.0)}, {Name: "a", P95: new(9.0)}}}
+	p.TeamsAfter = &size.Teams{Teams: []metrics.Team{{Name: "b", P95: new(78.0)}, {Name: "a", P95: new(89.0)}}}
 
 	waits := ForPhone(PlanTeams(p)).Panels[1].Bars
-	wantText(t, "waits", sprint(waits.Categories, waits.Layers[0].Values, waits.Layers[1].Values), "[a b] [90 80] [9 8]")
+	wantText(t, "waits", sprint(waits.Categories, waits.Layers[0].Values, waits.Layers[1].Values), "[a b] [90 80] [89 78]")
 }
 
 func TestALabelHasTheUnitOfTheTableWhateverTheAxis(t *testing.T) {

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -26,6 +27,8 @@ const (
 
 // premises are the lesser findings that are assumptions too, or limit for whom a headline holds.
 var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, notice.NoRecord}
+
+var delayDefinition = answer.SentencesOf(ranking.DelayLegend)[0]
 
 // A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file needs more words.
 type Slide struct {
@@ -55,7 +58,10 @@ func shownOf(pieces []*piece) string {
 }
 
 // slideWords are in the order in which they are read.
-type slideWords struct{ headline, caption []*piece }
+type slideWords struct {
+	headline, caption []*piece
+	reserved          int // words, for a sentence that may yet have to be kept
+}
 
 func (w *slideWords) has(sentence string) bool {
 	return slices.ContainsFunc(slices.Concat(w.headline, w.caption), func(p *piece) bool { return p.isShown && p.text == sentence })
@@ -84,7 +90,7 @@ func (w *slideWords) offer(sentence string) bool {
 func (w *slideWords) show(p *piece, fits func() bool) bool {
 	p.isShown = true
 	words := strings.Fields(shownOf(slices.Concat(w.headline, w.caption)))
-	p.isShown = fits() && len(words) <= mostSlideWords
+	p.isShown = fits() && len(words)+w.reserved <= mostSlideWords
 	return p.isShown
 }
 
@@ -99,7 +105,7 @@ func (w *slideWords) subtitleFits() bool {
 // words fills the slide by importance. What must not be lost is kept even beyond the limits.
 func (s Slide) words() *slideWords {
 	reservations, rest := s.reservations()
-	c, ofAnswer := s.Chart, rest.Slide(premises...)
+	c, ofAnswer := s.Chart, rest.ForSlides().Slide(premises...)
 	showsHeadline := s.IsFirst && ofAnswer.Headline != nil
 	w := &slideWords{}
 
@@ -111,8 +117,8 @@ func (s Slide) words() *slideWords {
 	for i, sentence := range headline {
 		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
 	}
-	if showsHeadline && c.addedCost != "" && !strings.Contains(shownOf(w.headline), c.addedCost) {
-		w.headline = slices.Insert(w.headline, 1, &piece{"The further nodes add " + c.addedCost + " a month.", true})
+	if title := w.headline[0]; showsHeadline && c.addedCost != "" && !strings.Contains(title.text, c.addedCost) {
+		title.text += " The purchase adds " + c.addedCost + " a month."
 	}
 
 	// 2. The caption keeps the input, the replays and the doubts. A drawing of one replay among several says that first.
@@ -122,14 +128,20 @@ func (s Slide) words() *slideWords {
 	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.basis)
 	w.keep(c.remarks...)
 	w.keep(ofAnswer.Doubts...)
+	if showsHeadline || !c.isOfLog {
+		w.keep(ofAnswer.Mismatch)
+	}
 	if showsHeadline || c.topic == onTeams {
 		w.keep(uncheckedWaits(s.Answer)...)
 	}
 
-	// 3. The caveats are about the headline. One is always there, and any that find no room are counted.
+	// 3. The caveats and the gain are about the headline.
 	if showsHeadline {
-		w.keep(ofAnswer.Scope...)
-		w.addCaveats(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has))
+		if !c.namesNoSize {
+			w.keep(ofAnswer.Scope...)
+		}
+		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
+		w.addCaveatsAndGain(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has), gain)
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.
@@ -139,8 +151,12 @@ func (s Slide) words() *slideWords {
 		}
 	}
 
-	// 5. Any room goes to the guesses and to the method. The guesses matter more where a decision rests on them.
+	// 5. Any room goes to the guesses and to the method. The guesses matter more where a decision rests on them, but nobody can
+	// read a chart without knowing its figure.
 	if showsHeadline {
+		if slices.Contains(c.method(), delayDefinition) {
+			w.offer(delayDefinition)
+		}
 		w.addGuesses(ofAnswer.Guesses)
 	}
 	for _, sentence := range c.method() {
@@ -163,8 +179,8 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 		all = append(all, sentences(misses[0].Brief()))
 		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
 	}
-	if where := s.Chart.timesOutWhere; where != "" {
-		all = append(all, sentenceAt(where, "Kueue admits jobs that cannot start, and they time out"))
+	if s.Chart.jobsTimeOut {
+		all = append(all, "Kueue then admits jobs that cannot start, and they time out.")
 		findings = findings.Without(notice.ExcessQuotas)
 	}
 
@@ -175,6 +191,8 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 	if slices.ContainsFunc(screen.Lines, func(l answer.Line) bool { return strings.HasPrefix(l.Text, size.NodesMayHelp) }) {
 		all = append(all, size.NodesMayHelp)
 	}
+
+	all = append(all, s.Chart.reservations...)
 
 	rest = new(*s.Answer)
 	rest.Findings = notice.Findings(findings)
@@ -227,20 +245,27 @@ func (c *Chart) method() []string {
 	return slices.DeleteFunc(answer.SentencesOf(c.Caption), func(sentence string) bool { return slices.Contains(kept, sentence) })
 }
 
-func (w *slideWords) addCaveats(caveats []string) {
-	if len(caveats) == 0 {
-		return
+// addCaveatsAndGain keeps the first caveat, and counts any that find no room. The gain goes before those, and may take a third line
+// of the subtitle. It is a position in the headline, or -1.
+func (w *slideWords) addCaveatsAndGain(caveats []string, gain int) {
+	const one, several = "more caveat applies.", "more caveats apply."
+	w.keep(caveats[:min(1, len(caveats))]...)
+	if len(caveats) > 1 {
+		w.reserved = 1 + len(strings.Fields(several))
 	}
-	w.keep(caveats[0])
+	if gain > 0 {
+		w.show(w.headline[gain], func() bool { return true })
+	}
 
 	omitted := 0
-	for _, caveat := range caveats[1:] {
+	for _, caveat := range caveats {
 		if !w.offer(caveat) {
 			omitted++
 		}
 	}
+	w.reserved = 0
 	if omitted > 0 {
-		w.keep(text.CountOf(omitted, "more caveat applies.", "more caveats apply."))
+		w.keep(text.CountOf(omitted, one, several))
 	}
 }
 
@@ -264,5 +289,5 @@ func assumed(guesses []string) string {
 // the caveats that could reverse the headline.
 func Qualifications(a *answer.Answer) string {
 	s := a.Slide(premises...)
-	return sentences(slices.Concat([]string{assumed(s.Guesses)}, s.Doubts, s.Caveats)...)
+	return sentences(slices.Concat([]string{assumed(s.Guesses)}, s.Doubts, []string{s.Mismatch}, s.Caveats)...)
 }

@@ -57,7 +57,9 @@ func TestASlideKeepsWhatQualifiesItsTitle(t *testing.T) {
 func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 	empty := fittedChart("Nothing", "", figure.Panel{Empty: "no job"})
 	others := []*Chart{chartWithData("Demand", onDemand), nil, empty, chartWithData("Idle", onSideEffects)}
-	pages := Deck(wordyAnswer(), chartWithData("Waits", onAnswer), others)
+	first := chartWithData("Waits", onAnswer)
+	first.terms = []string{"Overload: too many jobs."}
+	pages := Deck(wordyAnswer(), first, others)
 
 	titles := lists.Map(pages[:len(pages)-1], func(c *figure.Chart) string { return c.Title })
 	if want := []string{"Buy 4 nodes.", "Idle", "Demand"}; !slices.Equal(titles, want) {
@@ -65,7 +67,7 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 	}
 
 	notes := sprint(pages[len(pages)-1].Table.Notes)
-	for _, want := range []string{"The delay falls", "Third and more", "Page 1: A long method"} {
+	for _, want := range []string{"The delay falls", "Third and more", first.terms[0]} {
 		if strings.Count(notes, want) != 1 {
 			t.Errorf("the last page has %q %d times:\n%s", want, strings.Count(notes, want), notes)
 		}
@@ -121,14 +123,14 @@ func TestACaveatCitesAMarkOnlyBesideMarkedCells(t *testing.T) {
 	}
 }
 
-func TestASlideHasTheAddedCostOnce(t *testing.T) {
+func TestATitleHasTheAddedCostOnce(t *testing.T) {
 	const cost = "46,080 USD"
 	c := chartWithData("Waits", onAnswer)
 	c.addedCost = cost
 	for _, headline := range []string{"Buy 4 nodes.", "4 nodes add " + cost + "."} {
 		page := Slide{Chart: c, Answer: &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of(headline)}}, IsFirst: true}.Alone()
-		if n := strings.Count(page.Title+page.Subtitle, cost); n != 1 {
-			t.Errorf("under %q, the slide has the cost %d times", headline, n)
+		if n := strings.Count(page.Title, cost); n != 1 {
+			t.Errorf("under %q, the title has the cost %d times", headline, n)
 		}
 	}
 }
@@ -137,10 +139,10 @@ func TestTheFirstSubtitleSaysWhoPaysForTheAdvice(t *testing.T) {
 	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
 	miss := notice.Warning(notice.GroupsMiss, "Large jobs still miss the target.")
 	a.Findings = append(a.Findings, miss)
-	c.timesOutWhere = "with larger quotas"
+	c.jobsTimeOut, c.reservations = true, []string{"Topology gains little."}
 
 	page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
-	for _, want := range []string{miss.Text, "With larger quotas"} {
+	for _, want := range []string{miss.Text, "time out", c.reservations[0]} {
 		if !strings.Contains(page.Subtitle, want) || strings.Contains(page.Caption, want) {
 			t.Errorf("subtitle = %q and caption = %q, want %q in the first alone", page.Subtitle, page.Caption, want)
 		}
@@ -156,5 +158,46 @@ func TestTheLastPageDropsOnlyAColumnWithoutFigures(t *testing.T) {
 	withoutEmptyColumns(table, nil)
 	if !slices.Equal(table.Header, []string{"", "b"}) || !slices.Equal(table.Rows[1], []string{"y", "1"}) {
 		t.Errorf("header = %q and rows = %q, want the column b", table.Header, table.Rows)
+	}
+}
+
+func TestTheGainOfTheDecisionOutranksTheLengthOfTheSubtitle(t *testing.T) {
+	const gain = "The wait falls from 9h to 1h."
+	reservation := "But it holds only" + strings.Repeat(" sometimes", mostSubtitleLetters/10) + "."
+	headline := slices.Concat(answer.Decision.Of("Buy 4 nodes."), answer.Figures.Of(gain, "The GPUs are busy."), answer.Reservation.Of(reservation))
+
+	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: &answer.Answer{Brief: &answer.Brief{Sentences: headline}}, IsFirst: true}.Alone()
+	wantText(t, "subtitle", page.Subtitle, gain+" "+reservation)
+}
+
+func TestASlideLeavesOutTheDoubtsThatAreNotAboutIt(t *testing.T) {
+	a := wordyAnswer()
+	a.Brief.Check = &metrics.LogCheck{Match: "poor"}
+	scope := notice.Warning(notice.FitsLoggedJobs, "These sizes fit the jobs of this log.")
+	a.Findings = notice.Findings{scope}
+
+	for _, applies := range []bool{true, false} {
+		c := chartWithData("Waits", onAnswer)
+		c.isOfLog, c.namesNoSize = !applies, !applies
+		first, later := Slide{Chart: c, Answer: a, IsFirst: true}.Alone(), Slide{Chart: c, Answer: a}.Alone()
+		if strings.Contains(first.Caption, scope.Text) != applies || strings.Contains(later.Caption, a.Slide().Mismatch) != applies {
+			t.Errorf("captions = %q and %q, want the scope and the match: %t", first.Caption, later.Caption, applies)
+		}
+	}
+}
+
+func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
+	a := wordyAnswer()
+	if pages := Deck(a, nil, nil); len(pages) != 1 {
+		t.Fatalf("a short answer has %d pages", len(pages))
+	}
+
+	for i := range 9 {
+		a.Brief.Also = append(a.Brief.Also, sprint("Answer", i))
+		a.Findings = append(a.Findings, notice.Note{Code: notice.Code(sprint(i)), Weight: notice.MayReverse, Text: sprint("Caveat", i)})
+	}
+	labels := lists.Map(Deck(a, nil, nil), func(page *figure.Chart) string { return page.Table.Notes[0].Label })
+	if want := []string{"Answer", "Caveats"}; !slices.Equal(labels, want) {
+		t.Errorf("the pages begin with %q, want %q", labels, want)
 	}
 }

@@ -89,7 +89,8 @@ func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
 		figures = []*ranking.Figure{ranking.Idle, ranking.Requeues}
 	}
 
-	c := fittedChart(summaryTitle(titlesOf(figures)), summaryCaption(all, true), sideEffectPanels(all, figures)...)
+	panels := sideEffectPanels(all, figures)
+	c := fittedChart(summaryTitle(titlesOf(figures)), summaryCaption(all, dividesIdle(panels)), panels...)
 	c.Columns, c.topic = len(c.Panels), onSideEffects
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
@@ -121,7 +122,7 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 		}
 	}
 
-	caption := sentences(ranking.DelayLegend, summaryCaption(all, true))
+	caption := sentences(ranking.DelayLegend, summaryCaption(all, dividesIdle(panels)))
 	title := summaryTitle(append([]string{"delays"}, titlesOf(figures)...))
 	c := fittedChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
@@ -132,6 +133,16 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 		c.remark("A row with + adds to the row above.")
 	}
 	c.hasSideEffects = true
+	return c
+}
+
+// StepsComparison is the Comparison of some steps.
+func StepsComparison(steps *ranking.Steps) *Chart {
+	rows, _ := StepRows(steps)
+	c := Comparison(rows, steps.WhatIfLegend("rows", nil)...)
+	if steps.TopologyGainsLittle() { // its row often has the least slowdown and the fewest requeues
+		c.reservations = []string{"Topology is not advised, as it hardly shortens the delays."}
+	}
 	return c
 }
 
@@ -165,6 +176,7 @@ func sideEffectPanels(all []*ranking.Candidate, figures []*ranking.Figure) (pane
 		add("idle GPU-hours", ranking.Held, layer(f, "", dark))
 		if idle := panels[len(panels)-1].Bars; idle != nil {
 			stack(idle, layer(ranking.Held, heldName, heldColor), layer(ranking.Free, freeName, purple))
+			joinSliver(idle)
 		}
 	}
 	return panels
@@ -175,6 +187,20 @@ func stack(bars *figure.Bars, parts ...figure.Layer) {
 	bars.Sum = &bars.Layers[0]
 	bars.Grouped = false
 	bars.Layers = lists.Map(parts, func(l figure.Layer) figure.Layer { return figure.Layer{Name: l.Name, Color: l.Color, Values: l.Values} })
+}
+
+// joinSliver draws the idle GPU-hours in one piece if their held part is too thin to be read in any bar.
+func joinSliver(idle *figure.Bars) {
+	const leastShare = 0.05
+	if slices.Max(idle.Layers[0].Values) < leastShare*slices.Max(idle.Sum.Values) {
+		idle.Sum.Color = purple
+		idle.Layers, idle.Sum, idle.Grouped = []figure.Layer{*idle.Sum}, nil, true
+	}
+}
+
+// dividesIdle reports whether one of some panels draws the held part of the idle GPU-hours.
+func dividesIdle(panels []figure.Panel) bool {
+	return slices.ContainsFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && p.Bars.Sum != nil })
 }
 
 // Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
@@ -189,7 +215,7 @@ func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 	shown := all[:min(len(all), maxRows)]
 	faults := ranking.Faults(shown)
 	bars := &figure.Bars{Grouped: true, Categories: lists.Map(shown, func(c *ranking.Candidate) string { return ranking.MarkedInChart(c.Name, c, all) })}
-	weights := []string{" (by GPU-hours)", " (by job)"}
+	weights := []string{" (mean per GPU-hour)", " (mean per job)"}
 	for i, metric := range []string{metrics.WorkDelay, metrics.JobDelay} {
 		layer := figure.Layer{Name: metrics.Title(metric) + weights[i], Color: []figure.Color{blue, sky}[i]}
 		for k, c := range shown {

@@ -30,16 +30,22 @@ func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 			x = r.Dimensions[at]
 		}
 	}
-	return Slide{Chart: ReviewSummary(r, x), Answer: selection.Answer}, nil
+	return Slide{Chart: sweepSummary(r, x, false), Answer: selection.Answer}, nil
 }
 
-// ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
-func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
+// ReviewSummary draws what the answer of a sweep does to the other figures of its brief.
+func ReviewSummary(r *sweep.Review) *Chart { return sweepSummary(r, nil, true) }
+
+// sweepSummary takes x as for the flag --x, or nil. With onlyChanges, a grid has just the figures of its title.
+func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Chart) {
 	s, all := arrangementOf(r, r.Shown(), x), r.Candidates()
 
 	var measures []*sweep.Measure
 	if s.isGrid() {
-		measures = slices.Concat(shownMeasures(r, sideEffects...), r.SizeMeasures())
+		measures = shownMeasures(r, sideEffects...)
+		if measures == nil || sweep.DifferInGPUs(quotedSetups(r)) { // the idle GPU-hours fall as a cluster empties
+			measures = append(measures, r.SizeMeasures()...)
+		}
 	} else {
 		measures = slices.Concat(r.SizeMeasures(), shownMeasures(r, ranking.Held, ranking.Idle, ranking.Slowdown, ranking.Requeues))
 	}
@@ -53,7 +59,11 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 
 	if s.isGrid() {
 		measures = measures[:min(len(measures), mostHeatMaps)]
-		c = summaryHeat(r, measures, x)
+		drawn := measures
+		if onlyChanges {
+			drawn = changedAmong(r, measures)
+		}
+		c = summaryHeat(r, drawn, x)
 	} else {
 		c = s.chart(titleOfMeasures(measures), summaryCaption(all, hasHeld(measures)))
 		for _, m := range measures {
@@ -67,6 +77,17 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 	stateSideEffects(c, r, measures)
 	c.lacksFinding = c.lacksFinding || !hasFigures
 	return c
+}
+
+// changedAmong returns the measures in which the quoted setups differ, as far as a slide has room for their grids. It returns at
+// least one.
+func changedAmong(r *sweep.Review, measures []*sweep.Measure) []*sweep.Measure {
+	changed := lists.Filter(measures, func(m *sweep.Measure) bool { return answerChanges(r, m) })
+	if changed == nil {
+		return measures[:1]
+	}
+	room := mostCellsOnSlide / len(heatGridOf(r, r.SummaryLayout(nil)).setups)
+	return changed[:min(len(changed), max(1, room))]
 }
 
 func hasHeld(measures []*sweep.Measure) bool {
@@ -83,7 +104,7 @@ func shownMeasures(r *sweep.Review, figures ...*ranking.Figure) (measures []*swe
 	all := r.Candidates()
 	for _, f := range figures {
 		isAsked := f == ranking.Slowdown && r.WithRole(sweep.NetworkRole) != nil
-		isChance := f == ranking.Slowdown && r.HasGrid() && !r.ComparesPolicies() && !answerChanges(r, f)
+		isChance := f == ranking.Slowdown && r.HasGrid() && !r.ComparesPolicies() && !answerChanges(r, sweep.FigureMeasure(f))
 		if whyEmpty(f, all) == "" && (isAsked || f.Shows(all) && !isChance) {
 			measures = append(measures, sweep.FigureMeasure(f))
 		}
@@ -99,8 +120,8 @@ func quotedSetups(r *sweep.Review) []*sweep.Setup {
 	return r.Contrast()
 }
 
-func answerChanges(r *sweep.Review, f *ranking.Figure) bool {
-	c, _ := comparisonOfSetups(r, sweep.FigureMeasure(f), quotedSetups(r))
+func answerChanges(r *sweep.Review, m *sweep.Measure) bool {
+	c, _ := comparisonOfSetups(r, m, quotedSetups(r))
 	return !c.isLevel
 }
 

@@ -61,3 +61,13 @@ func TestAFewIdleGPUHoursHaveNoPanel(t *testing.T) {
 		}
 	}
 }
+
+func TestTheIdleGPUHoursAreDividedOnlyIfTheHeldOnesCanBeSeen(t *testing.T) {
+	for held, want := range map[float64]bool{10: false, 100: true} {
+		run := &metrics.Run{Metrics: metricValues(metrics.HeldHours, held, "window.gpu_hours.blocked_shape", 900.0)}
+		panels := sideEffectPanels([]*ranking.Candidate{{Runs: []*metrics.Run{run}}}, []*ranking.Figure{ranking.Idle})
+		if got := dividesIdle(panels); got != want {
+			t.Errorf("%g held GPU-hours beside 900 free ones have their own part: %t, want %t", held, got, want)
+		}
+	}
+}

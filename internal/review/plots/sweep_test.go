@@ -91,11 +91,12 @@ func TestSweepCurve(t *testing.T) {
 	wantText(t, "per-pod", points(p, kubeScheduler), "2:NaN 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
 	wantText(t, "caption", c.Caption, "Submit to start, when the start barrier is first met; p95 over all jobs. "+
-		"A gap stands for: never. All are means of 3 seeds. Bands show the range behind each mean.")
+		"A gap stands for: never. All are means of 3 seeds.")
+	wantText(t, "range", c.RangeName, rangeOfRuns)
 	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] p95 wait true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
-	if hasBands(c.Panels[0]) || strings.Contains(c.Caption, "Bands") {
-		t.Errorf("one seed has an interval: %q", c.Caption)
+	if band := c.Panels[0].Lines[0].Band[1]; band.Low != band.High {
+		t.Errorf("one seed has the interval %v", band)
 	}
 	c = drawn(t, "sweep-curve", falling(), Options{X: "seed", Where: []string{"racks=2", "racks=4", "policy=gang"}})
 	wantText(t, "lines by racks", strings.Join(names(&c.Panels[0]), ", "), "racks 2, racks 4")

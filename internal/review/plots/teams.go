@@ -75,12 +75,18 @@ func (t *teamComparison) chart() *Chart {
 		c.Panels = append(c.Panels, timesPanel("job delay in the replay", names, t.rows, team.delayBar))
 	}
 	c.Columns, c.topic = len(c.Panels), onTeams
+	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	c.remark(sourceOfWaits(waits))
 	if hidden != nil {
 		c.remark("The other teams include " + few(hidden) + ".")
 	}
-	t.state(c, waits)
+	if isOfChange := t.state(c, waits); isOfChange && !t.withJobDelays {
+		// The title is about the waits alone, so the size of each team needs no panel.
+		c.Panels, c.Columns = c.Panels[1:], 1
+		c.Panels[0].Bars.Categories = lists.Map(names, t.rows[0].nameWithShare)
+		return c
+	}
 
 	const ofHours = "The GPU-hours include stalls and lost progress, so fewer need not mean less work."
 	if len(c.Panels[0].Bars.Layers) > 1 {
@@ -90,6 +96,19 @@ func (t *teamComparison) chart() *Chart {
 		c.explain("The GPU-hours are those of running jobs, with stalls and lost progress.")
 	}
 	return c
+}
+
+// nameWithShare adds to the name of a team its share of the GPU-hours, if the row has that.
+func (r teamRow) nameWithShare(name string) string {
+	own := r.find(name)
+	if own == nil || own.gpuHours == 0 {
+		return name
+	}
+	return name + " (" + percent(own.gpuHours/r.gpuHours()) + " of the work)"
+}
+
+func (r teamRow) gpuHours() float64 {
+	return lists.Sum(lists.Map(r.teams, func(t team) float64 { return t.gpuHours }))
 }
 
 func sourceOfWaits(rows []teamRow) string {
@@ -127,8 +146,25 @@ func waitsPanel(names []string, rows []teamRow) figure.Panel {
 	p := timesPanel("p95 wait", names, rows, team.waitBar)
 	if len(rows) == 1 && rows[0].style == logStyle {
 		p.Title, p.Bars.Layers[0].Name = "p95 wait "+inTheLog, ""
+		p.Bars.Layers[0].Colors = colorsOfLongest(names, rows[0])
 	}
 	return p
+}
+
+// colorsOfLongest points out the teams that the title names for their wait, since a name may be a long number. It is nil if
+// all are level.
+func colorsOfLongest(names []string, r teamRow) []figure.Color {
+	all := r.withWaits()
+	longest := levelWithLongest(all)
+	if len(longest) == len(all) {
+		return nil
+	}
+	return lists.Map(names, func(name string) figure.Color {
+		if slices.ContainsFunc(longest, team{name: name}.isSame) {
+			return figure.Style(todayStyle)
+		}
+		return dark
+	})
 }
 
 func timesPanel(title string, names []string, rows []teamRow, bar func(team) (float64, string)) figure.Panel {

@@ -19,10 +19,11 @@ func twoTeams(name string, waitOfUnnamed, waitOfB float64) teamRow {
 }
 
 func waitsIn(c *Chart) [][]float64 {
-	if len(c.Panels) < 2 {
+	waits := lists.Find(c.Panels, func(p *figure.Panel) bool { return p.X.Scale == figure.Seconds })
+	if waits == nil {
 		return nil
 	}
-	return lists.Map(c.Panels[1].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
+	return lists.Map(waits.Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
 }
 
 func TestTheWaitsOfTheTeamsComeFromTheLog(t *testing.T) {
@@ -75,8 +76,33 @@ func TestASlideOfAGainKeepsTheTeamThatPays(t *testing.T) {
 	if words := strings.ToLower(sprint(c.finding)); strings.Contains(words, "team "+noTeam) {
 		t.Errorf("finding = %q, which takes jobs without a team for a team", words)
 	}
-	if layers := c.Panels[0].Bars.Layers; len(layers) != 1 {
-		t.Errorf("the same GPU-hours are drawn %d times", len(layers))
+}
+
+func TestOnlyAChangeOfTheWaitsLosesThePanelOfTheGPUHours(t *testing.T) {
+	today := twoTeams("today", 90000, 600)
+	changed := storedTeams([]teamRow{today, twoTeams("after", 600, 600)}, nil, false)
+	if names := changed.Panels[0].Bars.Categories; len(changed.Panels) != 1 || !strings.Contains(names[1], "10%") {
+		t.Errorf("a change has %d panels and the teams %q, want one panel with their shares", len(changed.Panels), names)
+	}
+
+	level := storedTeams([]teamRow{today, twoTeams("after", 90000, 600)}, nil, false)
+	if layers := level.Panels[0].Bars.Layers; len(level.Panels) != 2 || len(layers) != 1 {
+		t.Errorf("without a change, %d panels draw the same GPU-hours %d times", len(level.Panels), len(layers))
+	}
+}
+
+func TestTheLogsWaitsHaveABarForTheOtherTeamsAndPointOutTheLongest(t *testing.T) {
+	today := twoTeams("today", 0, 0)
+	today.teams = append(today.teams, teamOf(metrics.Team{Sums: 2}))
+	check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 10, "b": 72000, "c": 5, "d": 900}}}
+
+	c := storedTeams([]teamRow{today}, check, false)
+	waits := c.Panels[1].Bars.Layers[0]
+	if want := []figure.Color{dark, figure.Style(todayStyle), dark}; waits.Values[2] != 900 || !slices.Equal(waits.Colors, want) {
+		t.Errorf("waits = %v in %v, want 900 for the other teams, and the colours %v", waits.Values, waits.Colors, want)
+	}
+	if !c.isOfLog || storedTeams([]teamRow{today}, nil, false).isOfLog {
+		t.Error("want isOfLog for the recorded waits alone")
 	}
 }
 

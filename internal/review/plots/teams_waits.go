@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -83,11 +82,8 @@ func (t *teamComparison) recordedRow() teamRow {
 	}
 	if sum := lists.Find(recorded.teams, func(own *team) bool { return own.isSum }); sum != nil && recorded.pooled != nil {
 		// The percentiles of several teams do not add up to a joint one.
-		least, most := slices.MinFunc(recorded.pooled, byWait), slices.MaxFunc(recorded.pooled, byWait)
-		sum.unstarted = tableprint.Rounded(most.wait) + " each"
-		if ranking.FarApart(least.wait, most.wait) {
-			sum.unstarted = tableprint.Rounded(least.wait) + " to " + tableprint.Rounded(most.wait)
-		}
+		sum.wait = slices.MaxFunc(recorded.pooled, byWait).wait
+		sum.unstarted = "up to " + tableprint.Rounded(sum.wait)
 	}
 	return recorded
 }

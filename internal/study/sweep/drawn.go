@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -60,6 +61,29 @@ func (r *Review) Pair() []*Setup {
 	return all[:min(2, len(all))]
 }
 
+// LeadsWithChoice reports whether the headline is about policies or settings, and so names no size.
+func (r *Review) LeadsWithChoice() bool { return r.choiceLeads() }
+
+// TopTierWait returns the p95 wait of the highest tier. It is nil unless the setups differ in their preemption, which trades that
+// wait for the delay of all work.
+func (r *Review) TopTierWait() *Measure {
+	preemptionOf := func(s *Setup) string { return file.Or(s.Runs[0].Setup, metrics.Setup{}).Preemption }
+	tiers := r.Base.TierFigures().List()
+	if tiers == nil || len(lists.Distinct(lists.Map(r.Shown(), preemptionOf))) < 2 {
+		return nil
+	}
+
+	m := &Measure{Title: "p95 wait of the highest tier (" + text.OneLine(tiers[0].String()) + ")", Format: tableprint.Rounded, IsTime: true}
+	m.Values = func(s *Setup) []float64 {
+		wait := s.TierFigures().WaitOf(tiers[0])
+		if s.Fault != "" || wait == nil || wait.P95 == nil {
+			return nil
+		}
+		return []float64{*wait.P95}
+	}
+	return m
+}
+
 // ChangeAction returns the recommended changes as an imperative clause, or "".
 func (r *Review) ChangeAction() string {
 	return file.Or(r.recommendation(), metrics.Recommendation{}).Action
@@ -89,6 +113,11 @@ func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
 // IsOverloaded reports whether the jobs of a setup ask for more GPUs than their nodes or their quota have.
 func (s *Setup) IsOverloaded() bool {
 	return !s.KeepsUp() || s.estimate != nil && s.estimate.Overloaded
+}
+
+// DifferInGPUs reports whether some setups have clusters of several sizes.
+func DifferInGPUs(setups []*Setup) bool {
+	return slices.ContainsFunc(setups, func(s *Setup) bool { return s.gpus() != setups[0].gpus() })
 }
 
 // AddedCost returns what the size of the headline costs for 30 days beyond today's, as "46,080 USD". It is "" without prices or

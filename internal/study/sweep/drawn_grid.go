@@ -48,7 +48,6 @@ func (r *Review) WithAdvisedPacking() []*Setup {
 
 // Starred returns those of some setups that a heat map of a measure marks as the answer of the headline, and what that mark means.
 func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning string) {
-	const ofNamed = "named in the answer"
 	first := r.marksAmong(among)[0]
 	isRanked := m.Title == r.GridMeasure().Title || m.Title == r.Leading().Title
 
@@ -56,11 +55,18 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 	case first.sign == flagMark:
 		return nil, ""
 	case r.choiceLeads() && !r.choices[0].headline.HasWinner(): // the best of every setting would hide the answer
-		return lists.Map(r.choices[0].headline.Offered(), r.setupOf), ofNamed
+		offered := lists.Map(r.choices[0].headline.Offered(), r.setupOf)
+		if len(offered) == 1 {
+			return offered, "advised"
+		}
+		return offered, "the choices that remain"
 	case isRanked, r.choiceLeads():
 		return first.setups, first.meaning
 	case r.Named() != nil: // the marks of each setting would pass for a ranking by this measure
-		return r.Pair()[:1], ofNamed
+		pair := r.Pair()
+		if name := r.Apart(pair[0], pair); !r.IsToday(pair[0]) && name != "" { // as the title has it
+			return pair[:1], name
+		}
 	}
 	return nil, ""
 }

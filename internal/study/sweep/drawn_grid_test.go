@@ -129,3 +129,19 @@ func TestAChoiceWithoutAWinnerMarksOnlyTheCellOfItsHeadline(t *testing.T) {
 		t.Errorf("%d of the %d best cells are marked, want 1 of 4", len(starred), len(best))
 	}
 }
+
+func TestOnlyASweepOfPreemptionDrawsTheWaitOfTheHighestTier(t *testing.T) {
+	for other, want := range map[string]bool{"off": true, "on": false} {
+		r := reviewOf(madeUpSweep([]Axis{axisOn("nodes", "8", "9")}, oneHour))
+		for i, preemption := range []string{"on", other} {
+			run := r.Setups[i].Runs[0]
+			run.Setup = &metrics.Setup{Preemption: preemption}
+			run.TierFigures = &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(float64(60 * i))}}}
+		}
+
+		m := r.TopTierWait()
+		if (m != nil) != want || m != nil && m.Mean(r.Setups[1]) != 60 {
+			t.Errorf("with preemption on and %s, the measure is %+v, want one of 60s: %t", other, m, want)
+		}
+	}
+}
