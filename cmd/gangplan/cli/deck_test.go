@@ -101,6 +101,24 @@ func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
 	}
 }
 
+func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
+	const site = " docs/guides/month.csv --nodes 3x4x8 --quotas llm=48,vision=32,speech=16 --policy kueue --replays 1 -o brief --out "
+	if testing.Short() {
+		t.Skip("makes two searches for changes")
+	}
+	t.Chdir(scratchCheckout(t))
+
+	for folder, command := range map[string]string{"steps": "run", "sizes": "sweep --vary nodes=12,14 --target p95<=6h --plots=false"} {
+		gangplan(t, exitOK, words(command+site+folder)...)
+		waiting := lists.Map(demandsIn(panelsOf(t, plots.ReviewKind, folder)), func(s *figure.Stack) float64 {
+			return lists.Sum(s.Layers[len(s.Layers)-1].Values) / float64(len(s.Edges)-1)
+		})
+		if len(waiting) != 2 || waiting[1] > waiting[0]/2 {
+			t.Errorf("%s: jobs wait for %v GPUs, want today's and then far fewer", folder, waiting)
+		}
+	}
+}
+
 func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
 	const command = "run log.csv --nodes 2x8 --policy kueue --set demand=1.5 "
 	t.Chdir(t.TempDir())

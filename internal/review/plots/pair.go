@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/report"
 )
 
 // This file chooses the rows that the pages of the teams and of the demand show.
@@ -56,12 +57,22 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 	for _, r := range p.rows {
 		if run := storedRunOf(r.Candidate, stored); run != nil {
 			p.add(r, NewRun(r.Name, run))
+		} else if run := runOfRow(r.Name, r.Runs[0]); run != nil {
+			p.add(r, *run)
 		}
 	}
 	return p
 }
 
 const afterChanges = "after the recommended changes"
+
+// runOfRow serves only the kind demand. It is nil unless a row without a folder has stored that.
+func runOfRow(name string, run *metrics.Run) *Run {
+	if run.Demand == nil {
+		return nil
+	}
+	return &Run{Label: name, Summary: &report.Summary{Run: *run}, intervals: run.Demand, intervalsByModel: run.DemandByModel}
+}
 
 // storedRunOf returns nil for a row that has no folder, such as a packed one.
 func storedRunOf(c *ranking.Candidate, stored []*rundir.Run) *rundir.Run {
@@ -117,7 +128,7 @@ func runOfSetup(r *sweep.Review, s *sweep.Setup, name string) (*Run, error) {
 	case baseline != nil && baseline.Demand != nil:
 		return new(unstoredRun(side, baseline)), nil
 	case dir == "":
-		return nil, nil
+		return runOfRow(name, s.Runs[0]), nil
 	default:
 		stored, err := rundir.Open(dir)
 		if err != nil {

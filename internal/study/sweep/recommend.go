@@ -175,6 +175,31 @@ func (p *Plan) runChanges(ctx context.Context, results *Sweep, choice *advise.Ch
 	return runs, nil
 }
 
+// addRecommendedDemand serves the deck, if the headline names a row of the recommended changes. choice may be nil.
+func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice *advise.Choice) error {
+	if choice == nil || results.RecommendedRuns == nil {
+		return nil
+	}
+	r := results.Review(results.cells())
+	named := r.Pair()[0]
+	stored := results.recommendedLike(&named.point)
+	if !r.IsRecommended(named) || stored == nil {
+		return nil
+	}
+
+	setting := results.settingOf(named.cells[0].At)
+	cell := lists.Find(p.cells, func(c *plannedCell) bool { return slices.Equal(results.settingOf(c.at), setting) })
+	s, err := cell.task.variant.Load()
+	if err != nil {
+		return err
+	}
+	seeded, err := s.WithSeed(stored.Runs[0].Seed)
+	if err != nil {
+		return err
+	}
+	return steps.AddDemand(ctx, seeded, choice, stored.Runs[0])
+}
+
 // recommendedLike returns the runs of the recommended changes with the setting of a point, or nil.
 func (s *Sweep) recommendedLike(p *point) *ranking.Candidate {
 	at := s.settingOf(p.cells[0].At)
