@@ -70,7 +70,7 @@ func (p *Panel) placesOfNames(category int, f frame) (isInside []bool, fits bool
 		}
 		isInside = append(isInside, fitsInside)
 	}
-	return isInside, true
+	return isInside, slices.Contains(isInside, true) // beside bars that are all short, the names would seem to be figures
 }
 
 // draw takes the bars of the group's panel.

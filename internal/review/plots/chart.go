@@ -70,6 +70,9 @@ func (c *Chart) Finding() string {
 	return c.finding[0].Text
 }
 
+// mayBeChance reports whether the chart has one finding, and the replays leave that in doubt.
+func (c *Chart) mayBeChance() bool { return len(c.finding) == 2 && c.finding[1].Text == mayBeChance }
+
 // state adds to the finding the sentences that are not "".
 func (c *Chart) state(all ...string) {
 	for _, sentence := range all {

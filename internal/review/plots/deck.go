@@ -35,6 +35,8 @@ func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
 		case isOfSideEffects && first != nil && first.hasSideEffects:
 		case isOfSideEffects && c.lacksFinding:
 			unshown = append(unshown, c.Finding())
+		case isOfSideEffects && c.mayBeChance():
+			unshown = append(unshown, sentences(c.Finding(), mayBeChance))
 		case !c.lacksFinding:
 			slides = append(slides, Slide{Chart: c, Answer: a})
 		}

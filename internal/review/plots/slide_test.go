@@ -108,8 +108,11 @@ func TestADeckLeavesOutAChartWithoutAFindingAndARepeatOfItsFirstPage(t *testing.
 	teams.lacksFinding = true
 	withoutTeams := slides()
 	first.hasSideEffects = true
-	if got := []int{all, withoutTeams, slides()}; !slices.Equal(got, []int{3, 2, 1}) {
-		t.Errorf("slides = %v, want 3, 2 and 1", got)
+	withoutRepeat := slides()
+	first.hasSideEffects = false
+	idle.state("The requeues fall.", mayBeChance)
+	if got := []int{all, withoutTeams, withoutRepeat, slides()}; !slices.Equal(got, []int{3, 2, 1, 1}) {
+		t.Errorf("slides = %v, want 3, 2, 1 and 1", got)
 	}
 }
 

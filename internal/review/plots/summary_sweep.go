@@ -10,8 +10,8 @@ import (
 
 // This file draws the side effects of a sweep's setups.
 
-// mostHeatMaps stand side by side in the summary of a grid.
-const mostHeatMaps = 3
+// mostFigures stand side by side in the summary of a grid, and in that of a review.
+const mostFigures = 3
 
 func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 	selection, err := in.Select(o.Where)
@@ -36,7 +36,7 @@ func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 // ReviewSummary draws what the answer of a sweep does to the other figures of its brief.
 func ReviewSummary(r *sweep.Review) *Chart { return sweepSummary(r, nil, true) }
 
-// sweepSummary takes x as for the flag --x, or nil. With onlyChanges, a grid has just the figures of its title.
+// sweepSummary takes x as for the flag --x, or nil. With onlyChanges, it draws just the figures that the answer changes.
 func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Chart) {
 	s, all := arrangementOf(r, r.Shown(), x), r.Candidates()
 
@@ -58,15 +58,18 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 	}
 
 	if s.isGrid() {
-		measures = measures[:min(len(measures), mostHeatMaps)]
-		drawn := measures
-		if onlyChanges {
-			drawn = changedAmong(r, measures)
-		}
+		measures = measures[:min(len(measures), mostFigures)]
+	}
+	drawn := measures
+	if onlyChanges {
+		drawn = s.changedAmong(measures)
+	}
+
+	if s.isGrid() {
 		c = summaryHeat(r, drawn, x)
 	} else {
-		c = s.chart(titleOfMeasures(measures), summaryCaption(all, hasHeld(measures)))
-		for _, m := range measures {
+		c = s.chart(titleOfMeasures(drawn), summaryCaption(all, hasHeld(drawn)))
+		for _, m := range drawn {
 			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, s.x, m.Text))
 		}
 		c = arrange(c)
@@ -79,15 +82,27 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 	return c
 }
 
-// changedAmong returns the measures in which the quoted setups differ, as far as a slide has room for their grids. It returns at
-// least one.
-func changedAmong(r *sweep.Review, measures []*sweep.Measure) []*sweep.Measure {
-	changed := lists.Filter(measures, func(m *sweep.Measure) bool { return answerChanges(r, m) })
+// changedAmong returns the measures in which the quoted setups differ, as far as a slide has room for them. It returns at least one.
+func (s *arrangement) changedAmong(measures []*sweep.Measure) []*sweep.Measure {
+	changed := lists.Filter(statedAmong(measures), func(m *sweep.Measure) bool { return answerChanges(s.Review, m) })
 	if changed == nil {
 		return measures[:1]
 	}
-	room := mostCellsOnSlide / len(heatGridOf(r, r.SummaryLayout(nil)).setups)
-	return changed[:min(len(changed), max(1, room))]
+
+	room := mostFigures
+	if s.isGrid() {
+		room = max(1, mostCellsOnSlide/len(heatGridOf(s.Review, s.SummaryLayout(nil)).setups))
+	}
+	return changed[:min(len(changed), room)]
+}
+
+func isSideEffect(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
+
+// statedAmong puts the side effects before the busy share and the cost. It leaves out the held GPU-hours, which are a part of the
+// idle ones.
+func statedAmong(measures []*sweep.Measure) []*sweep.Measure {
+	inOrder := lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
+	return lists.Filter(inOrder, func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != ranking.Held })
 }
 
 func hasHeld(measures []*sweep.Measure) bool {
@@ -129,20 +144,18 @@ func answerChanges(r *sweep.Review, m *sweep.Measure) bool {
 func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
 	setups := quotedSetups(r)
 
-	// The side effects come before the busy share and the cost. The held GPU-hours are a part of the idle ones.
-	isSideEffect := func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
-	measures = lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
 	var comparisons []comparison
-	for _, m := range measures {
+	for _, m := range statedAmong(measures) {
 		isFurther := !isSideEffect(m) && slices.ContainsFunc(comparisons, func(c comparison) bool { return !c.isLevel })
-		if quantitiesByTitle[m.Title].figure != ranking.Held && !isFurther {
+		if !isFurther {
 			own, _ := comparisonOfSetups(r, m, setups)
 			comparisons = append(comparisons, own)
 		}
 	}
 	c.finding = changesIn(comparisons, r.Shared(setups))
 	if c.finding == nil {
-		c.finding, c.lacksFinding = compareSetups(r, measures[0], setups), true
+		first := measures[max(0, slices.IndexFunc(measures, isSideEffect))]
+		c.finding, c.lacksFinding = compareSetups(r, first, setups), true
 	}
 
 	overloaded := lists.Filter(setups, (*sweep.Setup).IsOverloaded)

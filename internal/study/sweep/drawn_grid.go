@@ -56,10 +56,13 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 		return nil, ""
 	case r.choiceLeads() && !r.choices[0].headline.HasWinner(): // the best of every setting would hide the answer
 		offered := lists.Map(r.choices[0].headline.Offered(), r.setupOf)
-		if len(offered) == 1 {
-			return offered, "advised"
+		switch {
+		case len(offered) > 1:
+			return offered, "the choices that remain"
+		case r.Shared(r.Pair()) != "": // the other values of its cell are no advice
+			return offered, "quoted in the headline"
 		}
-		return offered, "the choices that remain"
+		return offered, "advised"
 	case isRanked, r.choiceLeads():
 		return first.setups, first.meaning
 	case r.Named() != nil: // the marks of each setting would pass for a ranking by this measure
