@@ -55,13 +55,16 @@ func demandsIn(panels []figure.Panel) (stacks []*figure.Stack) {
 	return stacks
 }
 
-// teamWaitsIn returns the bars of the panel that follows the one with the teams' names.
+// teamWaitsIn returns the bars of the first panel of times that has the teams' names, or follows the one with them.
 func teamWaitsIn(panels []figure.Panel) [][]float64 {
-	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && slices.Equal(p.Bars.Categories, []string{"a", "b"}) })
+	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && strings.HasPrefix(p.Bars.Categories[0]+" ", "a ") })
 	if at < 0 {
 		return nil
 	}
-	return lists.Map(panels[at+1].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
+	if panels[at].X.Scale != figure.Seconds {
+		at++
+	}
+	return lists.Map(panels[at].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
 }
 
 func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
@@ -94,6 +97,24 @@ func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
 		}
 		if got := teamWaitsIn(deck); len(got) != len(c.cells) || !reflect.DeepEqual(got, waits) {
 			t.Errorf("%s: the teams wait %v, want %v as in %q", name, got, waits, c.cells)
+		}
+	}
+}
+
+func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
+	const site = " docs/guides/month.csv --nodes 3x4x8 --quotas llm=48,vision=32,speech=16 --policy kueue --replays 1 -o brief --out "
+	if testing.Short() {
+		t.Skip("makes two searches for changes")
+	}
+	t.Chdir(scratchCheckout(t))
+
+	for folder, command := range map[string]string{"steps": "run", "sizes": "sweep --vary nodes=12,14 --target p95<=6h --plots=false"} {
+		gangplan(t, exitOK, words(command+site+folder)...)
+		waiting := lists.Map(demandsIn(panelsOf(t, plots.ReviewKind, folder)), func(s *figure.Stack) float64 {
+			return lists.Sum(s.Layers[len(s.Layers)-1].Values) / float64(len(s.Edges)-1)
+		})
+		if len(waiting) != 2 || waiting[1] > waiting[0]/2 {
+			t.Errorf("%s: jobs wait for %v GPUs, want today's and then far fewer", folder, waiting)
 		}
 	}
 }

@@ -10,8 +10,8 @@ import (
 
 // This file draws the side effects of a sweep's setups.
 
-// mostHeatMaps stand side by side in the summary of a grid.
-const mostHeatMaps = 3
+// mostFigures stand side by side in the summary of a grid, and in that of a review.
+const mostFigures = 3
 
 func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 	selection, err := in.Select(o.Where)
@@ -30,16 +30,22 @@ func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 			x = r.Dimensions[at]
 		}
 	}
-	return Slide{Chart: ReviewSummary(r, x), Answer: selection.Answer}, nil
+	return Slide{Chart: sweepSummary(r, x, false), Answer: selection.Answer}, nil
 }
 
-// ReviewSummary draws the other figures of a sweep's brief. x is as for the flag --x, and may be nil.
-func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
+// ReviewSummary draws what the answer of a sweep does to the other figures of its brief.
+func ReviewSummary(r *sweep.Review) *Chart { return sweepSummary(r, nil, true) }
+
+// sweepSummary takes x as for the flag --x, or nil. With onlyChanges, it draws just the figures that the answer changes.
+func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Chart) {
 	s, all := arrangementOf(r, r.Shown(), x), r.Candidates()
 
 	var measures []*sweep.Measure
 	if s.isGrid() {
-		measures = slices.Concat(shownMeasures(r, sideEffects...), r.SizeMeasures())
+		measures = shownMeasures(r, sideEffects...)
+		if measures == nil || sweep.DifferInGPUs(quotedSetups(r)) { // the idle GPU-hours fall as a cluster empties
+			measures = append(measures, r.SizeMeasures()...)
+		}
 	} else {
 		measures = slices.Concat(r.SizeMeasures(), shownMeasures(r, ranking.Held, ranking.Idle, ranking.Slowdown, ranking.Requeues))
 	}
@@ -52,11 +58,18 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 	}
 
 	if s.isGrid() {
-		measures = measures[:min(len(measures), mostHeatMaps)]
-		c = summaryHeat(r, measures, x)
+		measures = measures[:min(len(measures), mostFigures)]
+	}
+	drawn := measures
+	if onlyChanges {
+		drawn = s.changedAmong(measures)
+	}
+
+	if s.isGrid() {
+		c = summaryHeat(r, drawn, x)
 	} else {
-		c = s.chart(titleOfMeasures(measures), summaryCaption(all, hasHeld(measures)))
-		for _, m := range measures {
+		c = s.chart(titleOfMeasures(drawn), summaryCaption(all, hasHeld(drawn)))
+		for _, m := range drawn {
 			c.Panels = append(c.Panels, s.panel(m.Title, m, s.shown, s.x, m.Text))
 		}
 		c = arrange(c)
@@ -67,6 +80,29 @@ func ReviewSummary(r *sweep.Review, x *sweep.Dimension) (c *Chart) {
 	stateSideEffects(c, r, measures)
 	c.lacksFinding = c.lacksFinding || !hasFigures
 	return c
+}
+
+// changedAmong returns the measures in which the quoted setups differ, as far as a slide has room for them. It returns at least one.
+func (s *arrangement) changedAmong(measures []*sweep.Measure) []*sweep.Measure {
+	changed := lists.Filter(statedAmong(measures), func(m *sweep.Measure) bool { return answerChanges(s.Review, m) })
+	if changed == nil {
+		return measures[:1]
+	}
+
+	room := mostFigures
+	if s.isGrid() {
+		room = max(1, mostCellsOnSlide/len(heatGridOf(s.Review, s.SummaryLayout(nil)).setups))
+	}
+	return changed[:min(len(changed), room)]
+}
+
+func isSideEffect(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
+
+// statedAmong puts the side effects before the busy share and the cost. It leaves out the held GPU-hours, which are a part of the
+// idle ones.
+func statedAmong(measures []*sweep.Measure) []*sweep.Measure {
+	inOrder := lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
+	return lists.Filter(inOrder, func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != ranking.Held })
 }
 
 func hasHeld(measures []*sweep.Measure) bool {
@@ -83,7 +119,7 @@ func shownMeasures(r *sweep.Review, figures ...*ranking.Figure) (measures []*swe
 	all := r.Candidates()
 	for _, f := range figures {
 		isAsked := f == ranking.Slowdown && r.WithRole(sweep.NetworkRole) != nil
-		isChance := f == ranking.Slowdown && r.HasGrid() && !r.ComparesPolicies() && !answerChanges(r, f)
+		isChance := f == ranking.Slowdown && r.HasGrid() && !r.ComparesPolicies() && !answerChanges(r, sweep.FigureMeasure(f))
 		if whyEmpty(f, all) == "" && (isAsked || f.Shows(all) && !isChance) {
 			measures = append(measures, sweep.FigureMeasure(f))
 		}
@@ -99,8 +135,8 @@ func quotedSetups(r *sweep.Review) []*sweep.Setup {
 	return r.Contrast()
 }
 
-func answerChanges(r *sweep.Review, f *ranking.Figure) bool {
-	c, _ := comparisonOfSetups(r, sweep.FigureMeasure(f), quotedSetups(r))
+func answerChanges(r *sweep.Review, m *sweep.Measure) bool {
+	c, _ := comparisonOfSetups(r, m, quotedSetups(r))
 	return !c.isLevel
 }
 
@@ -108,20 +144,18 @@ func answerChanges(r *sweep.Review, f *ranking.Figure) bool {
 func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
 	setups := quotedSetups(r)
 
-	// The side effects come before the busy share and the cost. The held GPU-hours are a part of the idle ones.
-	isSideEffect := func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
-	measures = lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
 	var comparisons []comparison
-	for _, m := range measures {
+	for _, m := range statedAmong(measures) {
 		isFurther := !isSideEffect(m) && slices.ContainsFunc(comparisons, func(c comparison) bool { return !c.isLevel })
-		if quantitiesByTitle[m.Title].figure != ranking.Held && !isFurther {
+		if !isFurther {
 			own, _ := comparisonOfSetups(r, m, setups)
 			comparisons = append(comparisons, own)
 		}
 	}
 	c.finding = changesIn(comparisons, r.Shared(setups))
 	if c.finding == nil {
-		c.finding, c.lacksFinding = compareSetups(r, measures[0], setups), true
+		first := measures[max(0, slices.IndexFunc(measures, isSideEffect))]
+		c.finding, c.lacksFinding = compareSetups(r, first, setups), true
 	}
 
 	overloaded := lists.Filter(setups, (*sweep.Setup).IsOverloaded)
