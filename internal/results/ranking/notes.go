@@ -116,7 +116,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 		return nil
 	}
 	if f.Outcome == Winner && len(f.Losses) > 0 {
-		short := "But " + f.best[0].under() + ", " + shortLosses(f.Losses)
+		short := f.best[0].opening() + ", " + shortLosses(f.Losses)
 		return notice.List{notice.Doubt(notice.GroupsLose, "But %s, %s.", f.best[0].under(), f.losers(f.best[0])).WithShort("%s.", short)}
 	}
 	notes, traded := f.queueNotes()

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -184,12 +183,9 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 		findings = findings.Without(notice.ExcessQuotas)
 	}
 
-	// 2. A headline that asks for the cause of the waiting says neither how much is unexplained nor whether to buy.
+	// 2. A headline that asks for the cause of the waiting does not say how much is unexplained.
 	if s.Chart.topic == onCauses && answer.RestLeads(s.Answer.Brief.Check) {
 		all = append(all, s.Chart.Finding())
-	}
-	if slices.ContainsFunc(screen.Lines, func(l answer.Line) bool { return strings.HasPrefix(l.Text, size.NodesMayHelp) }) {
-		all = append(all, size.NodesMayHelp)
 	}
 
 	all = append(all, s.Chart.reservations...)

@@ -86,7 +86,7 @@ func TestWhereTakesAValueAsAnswersPrintIt(t *testing.T) {
 func TestSweepCurve(t *testing.T) {
 	c := drawn(t, "sweep-curve", falling(), Options{})
 	p := &c.Panels[0]
-	wantText(t, "title", c.Title, "With racks 2, the simulation puts the p95 wait at 1.0h under Kueue and never under kube-scheduler.")
+	wantText(t, "title", c.Title, "The simulated p95 wait is 1.0h under Kueue and never under kube-scheduler.")
 	wantText(t, "gang", points(p, kueue), "2:3660 4:1860 8:1260")
 	wantText(t, "per-pod", points(p, kubeScheduler), "2:NaN 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
@@ -105,7 +105,7 @@ func TestSweepCurve(t *testing.T) {
 func TestSweepCurveOverWords(t *testing.T) {
 	in := sweepOf("requeues", func(at []int) float64 { return float64(10 * at[0] * at[1]) }, words("mode", "required", "preferred"), words("policy", "gang", "per-pod"))
 	c := drawn(t, "sweep-curve", in, Options{})
-	wantText(t, "title", c.Title, "With mode preferred, the simulation puts the requeues at 0 under Kueue and 10 under kube-scheduler.")
+	wantText(t, "title", c.Title, "The simulation puts the requeues at 0 under Kueue and 10 under kube-scheduler.")
 	wantText(t, "x", sprint(c.Panels[0].X.Names, points(&c.Panels[0], kubeScheduler)), "[required preferred] 0:0 1:10")
 }
 
@@ -125,7 +125,7 @@ func TestSweepHeat(t *testing.T) {
 	}, numbers("timeout", "s", 60, 300), numbers("base", "s", 10, 60), words("policy", "gang", "per-pod"), numbers("seed", "", 1, 2, 3))
 	c := drawn(t, "sweep-heat", in, Options{})
 	h := c.Panels[1].Heat
-	wantText(t, "title", c.Title, "With base 10s and timeout 1m, the simulation puts the p95 wait at 9.0m under Kueue and 13m under kube-scheduler.")
+	wantText(t, "title", c.Title, "The simulated p95 wait is 9.0m under Kueue and 13m under kube-scheduler.")
 	wantText(t, "panels", c.Panels[0].Title+" "+c.Panels[1].Title, "Kueue kube-scheduler")
 	wantText(t, "heat", fmt.Sprint(h.Columns, c.Panels[0].Heat.Rows, h.Values, h.Texts), "[10s 1m] [1m 5m] [[780 900] [+Inf 960]] [[13m 15m] [never 16m]]")
 	wantText(t, "scale", sprint(h.Label, c.Panels[0].Heat.Scale == h.Scale), "p95 wait true")
