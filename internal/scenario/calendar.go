@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -100,7 +101,7 @@ func newQuota(p decode.Path, e *file.Event, q *quota.Queue, queues quotas.Queues
 			r.Fail(p.To("quota"), "queue %s has no such quota for %s to change: give it one, which may be 0", decode.Quote(q.Name), topology.Resource(resource))
 		default:
 			if factor := queues.FactorOf(q.Name); factor != 1 {
-				quotas.ScaleAmount(&amounts[resource], resource, factor)
+				hardware.ScaleAmount(&amounts[resource], resource, factor)
 			}
 			items = append(items, quota.Item{FR: quota.Of(int32(flavor), resource), Amount: amounts[resource]})
 		}

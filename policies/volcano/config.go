@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/param"
@@ -29,6 +30,7 @@ type config struct {
 	actions    []string
 	period     int64 // ns; negative: by the timing
 	queueSpecs map[string]queueSpec
+	growth     *hardware.LimitGrowth // of the run; may be nil
 
 	allPodsAtOnce bool // every job counts as a batch Job
 	randomTies    bool
@@ -223,10 +225,20 @@ func parseQueues(text string) (map[string]queueSpec, error) {
 	return specs, cmp.Or(err, checkParents(specs))
 }
 
+// statedSpec returns an entry of the parameter queues, with its amounts for the size of the cluster.
+func (c *config) statedSpec(name string) queueSpec {
+	spec := c.queueSpecs[name]
+	ofShares, ofLimit := c.growth.FactorsOf(name)
+	spec.capability = batch.Scaled(spec.capability, ofLimit)
+	spec.deserved = batch.Scaled(spec.deserved, ofShares)
+	spec.guarantee = batch.Scaled(spec.guarantee, ofShares)
+	return spec
+}
+
 // specOf returns the given spec of a scenario's queue or cohort, or else derives one from its quota.
 func (c *config) specOf(t *quota.Tree, index int32) queueSpec {
-	spec, given := c.queueSpecs[t.Name(index)]
-	if !given {
+	spec := c.statedSpec(t.Name(index))
+	if _, isGiven := c.queueSpecs[t.Name(index)]; !isGiven {
 		spec = queueSpec{reclaimable: true, fromQuota: true}
 	}
 	if int(index) < t.Len() && t.Queue(index).Stopped {

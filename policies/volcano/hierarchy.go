@@ -72,7 +72,7 @@ func (c *config) buildQueues(t *quota.Tree) []*queue {
 		case isCohort && c.hierarchy:
 			known[name] = add(name, c.specOf(t, cohort))
 		default:
-			known[name] = add(name, c.queueSpecs[name])
+			known[name] = add(name, c.statedSpec(name))
 		}
 		below[known[name]] = append(below[known[name]], q)
 		if c.hierarchy && !known[name].descendsFrom(q) {

@@ -29,7 +29,7 @@ func (s *scheduler) boundingParent(child queueSpec) (parent queueSpec, exists bo
 			return q.spec, true
 		}
 	}
-	return s.queueSpecs[child.parent], true
+	return s.statedSpec(child.parent), true
 }
 
 func (s *scheduler) raiseCapability(o *obstacle.Obstacle, q *queue, r topology.Resource, amount int64) *obstacle.Change {

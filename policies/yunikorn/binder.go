@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/verify/probe"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/scopes"
@@ -42,7 +43,7 @@ type binder struct {
 
 func (b *binder) Reset(v sim.View) {
 	*b = binder{config: b.config, shim: b.shim, v: v, terms: batch.NewTerms(v),
-		tree: b.buildTree(v.Quota()), classes: []*class{nil},
+		tree: b.buildTree(v.Quota(), hardware.SpecOf(v).LimitGrowth), classes: []*class{nil},
 		apps: slots.New[*application](v.Jobs())}
 	b.resetNodes()
 	b.dropSuspendedLimits()

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/param"
@@ -91,6 +92,14 @@ func (q *queueSpec) dropZeroLimits() (dropped bool) {
 		}
 	}
 	return dropped
+}
+
+// scaled returns the entry with its amounts for the size of the cluster.
+func (q queueSpec) scaled(growth *hardware.LimitGrowth) queueSpec {
+	ofShares, ofLimit := growth.FactorsOf(strings.TrimPrefix(q.path, "root."))
+	q.guaranteed = batch.Scaled(q.guaranteed, ofShares)
+	q.max = batch.Scaled(q.max, ofLimit)
+	return q
 }
 
 // adjust takes over the settings that an entry with fromQuota gives.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/param"
@@ -61,7 +62,7 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 			return q.Preemption.Within != quota.Never || q.Preemption.WhileBorrow
 		}))...)
 	c := newConfig(s)
-	t := c.buildTree(quota.NewTree(cfg.Queues, cfg.Cohorts))
+	t := c.buildTree(quota.NewTree(cfg.Queues, cfg.Cohorts), hardware.Of(cfg).LimitGrowth)
 	for _, spec := range c.adjustments {
 		if !slices.ContainsFunc(cfg.Queues, func(q quota.Queue) bool { return spec.path == "root."+q.Name }) {
 			names = append(names, fmt.Sprintf("the settings of %q (no such queue)", spec.path))
@@ -80,7 +81,7 @@ func unmappedSettings(s policies.Settings, cfg *sim.Config) []string {
 
 func assumptions(s policies.Settings, cfg *sim.Config) (sentences []string) {
 	c := newConfig(s)
-	t := c.buildTree(quota.NewTree(cfg.Queues, cfg.Cohorts))
+	t := c.buildTree(quota.NewTree(cfg.Queues, cfg.Cohorts), hardware.Of(cfg).LimitGrowth)
 	if c.preemption && slices.ContainsFunc(t.leaves, (*queue).canPreempt) {
 		sentences = append(sentences, "a queue below its guarantee preempts equal and lower priorities, "+
 			"by the rules of YuniKorn's source; only four small runs were compared with recordings")

@@ -56,13 +56,13 @@ func (q *queue) addChild(spec queueSpec) *queue {
 }
 
 // buildTree places each queue of a scenario at the configured leaf of its name. The others, and
-// their cohorts, are derived from their quota.
-func (c *config) buildTree(quotas *quota.Tree) tree {
+// their cohorts, are derived from their quota. growth may be nil.
+func (c *config) buildTree(quotas *quota.Tree, growth *hardware.LimitGrowth) tree {
 	root := &queue{}
 	t := tree{root: root, byPath: map[string]*queue{"root": root}}
 	for _, spec := range c.queueSpecs {
 		spec.dropZeroLimits()
-		t.at(spec.path).queueSpec = spec
+		t.at(spec.path).queueSpec = spec.scaled(growth)
 	}
 	derived := map[int32]*queue{-1: root}
 	for n := range int32(quotas.Len()) {
@@ -72,7 +72,7 @@ func (c *config) buildTree(quotas *quota.Tree) tree {
 		}
 		for i := range c.adjustments {
 			if c.adjustments[i].path == "root."+quotas.Name(n) {
-				leaf.adjust(&c.adjustments[i])
+				leaf.adjust(new(c.adjustments[i].scaled(growth)))
 			}
 		}
 		t.leaves = append(t.leaves, leaf)
@@ -83,7 +83,7 @@ func (c *config) buildTree(quotas *quota.Tree) tree {
 
 // syncQuota derives the limits of the queues again after the scenario's quota has changed.
 func (b *binder) syncQuota() {
-	for i, fresh := range b.buildTree(b.v.Quota().Unused()).leaves {
+	for i, fresh := range b.buildTree(b.v.Quota().Unused(), hardware.SpecOf(b.v).LimitGrowth).leaves {
 		for q := b.leaves[i]; q != nil; q, fresh = q.parent, fresh.parent {
 			q.guaranteed, q.max = fresh.guaranteed, fresh.max
 			if hardware.InService(b.v).QuotaEvents {

@@ -1,11 +1,11 @@
 package quotas
 
 import (
-	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -45,6 +45,26 @@ func listedPerBase(scale *file.Scale, cluster *clusters.Cluster) float64 {
 		return 1
 	}
 	return float64(cluster.Declared.Capacity()[topology.GPU]) / topology.Milli / float64(scale.BaseGPUs)
+}
+
+// LimitGrowthOf returns how the queues of an imported Volcano or YuniKorn follow the cluster: as the scenario's queues of the
+// same names do, by which the other policies see them. It is nil if they stay. That holds for a scenario that a user has
+// written, who may have stated them for the new size, and with scale.quotaShares.
+func LimitGrowthOf(queues *Queues, spec Spec) *hardware.LimitGrowth {
+	if !spec.Imported || !queues.Listed || !spec.Scale.GrowsQuotas() || len(spec.Scale.QuotaShares) > 0 {
+		return nil
+	}
+
+	growth := &hardware.LimitGrowth{Factor: queues.Factor, ByQueue: map[string]float64{}, KeepsHardLimits: queues.keepsHardQuotas}
+	for _, name := range queues.Names() {
+		if factor := queues.FactorOf(name); factor != queues.Factor {
+			growth.ByQueue[name] = factor
+		}
+	}
+	if growth.Factor == 1 && len(growth.ByQueue) == 0 {
+		return nil
+	}
+	return growth
 }
 
 // AssumeScaled states that scale.quotas has changed a quota.
@@ -173,7 +193,7 @@ func (q *Queues) scaleQueue(queue *quota.Queue, ofFlavor func(int32) float64, le
 	}
 
 	for resource := range queue.Nominal {
-		ScaleAmount(&queue.Nominal[resource], resource, plain)
+		hardware.ScaleAmount(&queue.Nominal[resource], resource, plain)
 	}
 	scaleGroups(queue.Groups, func(flavor int32) float64 { return factors[flavor] })
 }
@@ -220,7 +240,7 @@ const ExtendedResource = quota.Resources
 func scaleGroups(groups []quota.Group, ofFlavor func(int32) float64) {
 	scale := func(q *quota.Quota, resource int, flavor int32) {
 		for _, amount := range []*int64{&q.Nominal, &q.Borrowing.N, &q.Lending.N} {
-			ScaleAmount(amount, resource, ofFlavor(flavor))
+			hardware.ScaleAmount(amount, resource, ofFlavor(flavor))
 		}
 	}
 	for _, g := range groups {
@@ -235,15 +255,4 @@ func scaleGroups(groups []quota.Group, ofFlavor func(int32) float64) {
 			}
 		}
 	}
-}
-
-// ScaleAmount keeps whole GPUs whole, since no job could use the fraction.
-func ScaleAmount(amount *int64, resource int, factor float64) {
-	unit := int64(1)
-	if resource == int(topology.GPU) && *amount%topology.Milli == 0 {
-		unit = topology.Milli
-	}
-	const most = 1 << 62 // an amount that stands for no limit must not overflow
-	units := math.Round(float64(*amount/unit) * factor)
-	*amount = int64(min(units, float64(most/unit))) * unit
 }

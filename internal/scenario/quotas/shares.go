@@ -54,7 +54,7 @@ func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
 			continue
 		}
 		if slices.Contains(queues.onIdleGPUs, i) { // its limit grows in proportion, and takes nothing from the others
-			ScaleAmount(&q.Nominal[topology.GPU], int(topology.GPU), queues.Factor)
+			hardware.ScaleAmount(&q.Nominal[topology.GPU], int(topology.GPU), queues.Factor)
 			continue
 		}
 		all += float64(GPUsOf(q))
@@ -68,7 +68,7 @@ func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
 		gain := all * (queues.Factor - 1) * shares[q.Name] / weights
 		factor := 1 + gain/float64(max(1, GPUsOf(q)))
 		for resource := range q.Nominal {
-			ScaleAmount(&q.Nominal[resource], resource, factor)
+			hardware.ScaleAmount(&q.Nominal[resource], resource, factor)
 		}
 		scaleGroups(q.Groups, func(int32) float64 { return factor })
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -106,7 +107,7 @@ func tresAmounts(t *file.SlurmTRES, jobs *int64) slurmsite.Amounts {
 func (s *siteResolver) furtherLimits(given *file.SlurmLimits) []slurmsite.Limit {
 	group := typedLimits(slurmsite.Group, &given.GrpTRES)
 	for i := 0; s.quotaFactor != 1 && i < len(group); i++ {
-		quotas.ScaleAmount(&group[i].Most, int(topology.GPU), s.quotaFactor)
+		hardware.ScaleAmount(&group[i].Most, int(topology.GPU), s.quotaFactor)
 	}
 	return slices.Concat(group, runMinutes(slurmsite.Group, &given.GrpTRESRunMins),
 		typedLimits(slurmsite.PerJob, &given.MaxTRES), typedLimits(slurmsite.PerNode, &given.MaxTRESPerNode))
@@ -227,7 +228,7 @@ func scaledLimits(given *file.SlurmLimits, factor float64, r *stage.Report) slur
 	group := &limits[slurmsite.Group]
 	scale := func(amount *int64, resource int) {
 		if *amount != slurmsite.Unlimited {
-			quotas.ScaleAmount(amount, resource, factor)
+			hardware.ScaleAmount(amount, resource, factor)
 		}
 	}
 	scale(&group[slurmsite.GPU], int(topology.GPU))

@@ -69,7 +69,7 @@ func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
 	}{
 		"a size":                 {imported, Purpose{Use: ForSize}, false, true},
 		"a size under Slurm":     {importedSlurm, Purpose{Use: ForSize}, false, true},
-		"a size under Volcano":   {importedVolcano, Purpose{Use: ForSize}, false, false},
+		"a size under Volcano":   {importedVolcano, Purpose{Use: ForSize}, false, true},
 		"larger sizes":           {imported, Purpose{AddsGPUs: grows}, false, true},
 		"only smaller sizes":     {imported, Purpose{AddsGPUs: shrinks}, false, false},
 		"a choice":               {imported, Purpose{}, false, false},

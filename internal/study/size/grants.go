@@ -76,10 +76,17 @@ func grantsOf(s *scenario.Scenario) []grant {
 	return nil
 }
 
-// LimitsInPolicy reports whether the first policy of a scenario has its GPU quotas in its parameter queues, as an imported Volcano
-// or YuniKorn has. scale.quotas does not change those.
-func LimitsInPolicy(s *scenario.Scenario) bool {
-	return slices.ContainsFunc(grantsOf(s), func(g grant) bool { return g.Kind == OfEntry })
+// limitsInPolicy reports whether some policy of a scenario has its GPU quotas in its parameter queues, as an imported Volcano
+// or YuniKorn has.
+func limitsInPolicy(s *scenario.Scenario) bool {
+	alone := *s
+	for i := range s.Policies {
+		alone.Policies = s.Policies[i : i+1]
+		if slices.ContainsFunc(grantsOf(&alone), func(g grant) bool { return g.Kind == OfEntry }) {
+			return true
+		}
+	}
+	return false
 }
 
 // queueGrants returns the quotas of the scenario's queues. Kueue lends only what the other quotas of a cohort leave unused, whereas

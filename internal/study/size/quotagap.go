@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -58,7 +59,7 @@ func QuotaGapOf(s *scenario.Scenario) *QuotaGap {
 	growth := quotaGrowth(s, owned)
 	var stated int64
 	for i := range grants {
-		if grants[i].Kind != OfEntry { // those do not follow the cluster
+		if grants[i].Kind != OfEntry || hardware.Of(c).LimitGrowth != nil { // those of a written scenario stay
 			grants[i].milli = int64(math.Round(float64(grants[i].milli) * growth))
 		}
 		stated += grants[i].milli
