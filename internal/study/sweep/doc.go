@@ -35,7 +35,7 @@
 //   - Verdicts: dimension.go and role.go describe an axis, and verdict.go and the verdict_*.go files judge it.
 //     purchase.go orders the sizes, and says which suffices. alternative.go and worth.go set changes of the scheduler
 //     against nodes, and whatif.go and cap.go give the effects of what-ifs. excess.go warns of chosen quotas that
-//     exceed the cluster.
+//     exceed the cluster. listed.go narrows a purchase to today's scheduler, of those that a dump lists.
 //   - The answer: headline.go chooses what leads, asked.go adds a named metric, and refusal.go words a refused
 //     purchase. names.go names the cells, and models.go describes GPU models and tiers. notes.go, unused.go and
 //     hooks.go have the caveats. brief.go and the brief_*.go files fill the screen.

@@ -31,6 +31,8 @@ type pointGrid struct {
 	varying []int // the axes with several values among the points, except the seed
 	inert   []int // of these, the settings on which no run depends
 	medium  answer.Medium
+
+	listed *Review // of all policies; nil unless the grid is ofAdvisedPolicy
 }
 
 func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {

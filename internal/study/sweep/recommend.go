@@ -16,8 +16,12 @@ import (
 )
 
 // SpeaksOf returns the label of the scheduler for which a sweep tries the recommended changes, or else "". That is the one with
-// which its steps begin, or the only one of a purchase.
+// which its steps begin, the only one of a purchase, or today's among those that a dump lists.
 func (s *Sweep) SpeaksOf() string {
+	if s.buysForListedPolicies() {
+		return s.Today.Policy
+	}
+
 	g := s.newPointGrid(s.cells())
 	if g.isOpenPurchase() && g.policyAxis() < 0 || g.variesOnlySize() {
 		return s.Cells[0].Policy
@@ -28,8 +32,8 @@ func (s *Sweep) SpeaksOf() string {
 	return ""
 }
 
-// advisedPolicy returns the label of the scheduler whose changes a sweep chooses, or else "". A purchase that compares several
-// policies, as that of a dump does, takes today's, like a plan. Its changes then run on today's cluster alone.
+// advisedPolicy returns the label of the scheduler whose changes a sweep chooses, or else "". A purchase for which the user
+// has named several policies takes today's, like a plan. Its changes then run on today's cluster alone.
 func (s *Sweep) advisedPolicy() string {
 	if label := s.SpeaksOf(); label != "" {
 		return label

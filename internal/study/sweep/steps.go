@@ -193,7 +193,8 @@ func (r *Review) decision() ranking.Decision {
 	if r.isConditional() {
 		d.Concerns = append(d.Concerns, "you run "+r.baseSteps().All[0].Name)
 	}
-	if r.comparesPolicies() && r.grid.Today.knownPolicy() == "" && d.Recommendation != nil {
+	guessesPolicy := r.comparesPolicies() && r.grid.Today.knownPolicy() == "" || r.guessesListedPolicy()
+	if guessesPolicy && d.Recommendation != nil {
 		d.Concerns = append(d.Concerns, "you run "+ranking.SchedulerOf(d.Recommendation.Policy))
 	}
 	if !r.recommendsForBase() {

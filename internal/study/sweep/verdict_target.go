@@ -30,7 +30,7 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 
 	// The changes have run with this very setting, so of their conditions only that on the scheduler is left.
 	decision := r.purchaseWithChanges(advised)
-	if r.isConditional() {
+	if r.isConditional() || r.guessesListedPolicy() {
 		decision = answer.If(r.decision().Concerns[:1], decision)
 	}
 	held := lists.Filter(r.axes(), func(d *Dimension) bool { return d.Role != SizeRole })

@@ -16,7 +16,7 @@ import (
 
 // sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
 // pairs, of which one waits for quota beside the idle node of b.
-func sweepOfLentQuota(t *testing.T, axes, target string) *Sweep {
+func sweepOfLentQuota(t *testing.T, axes, target string, asked ...Question) *Sweep {
 	t.Helper()
 	log := "submit_hours,duration_hours,gpus,queue\n"
 	for hour := 0; hour < 21*24; hour += 4 {
@@ -35,6 +35,9 @@ func sweepOfLentQuota(t *testing.T, axes, target string) *Sweep {
 	}
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, q := range asked {
+		p.Ask(q)
 	}
 	s, err := Read(finished(t, p, 1))
 	if err != nil {

@@ -1,0 +1,104 @@
+package sweep
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// A dump lists several policies, and its sweep has cells for all of them, although a buyer has asked about none. This file gives
+// that buyer the answer for today's scheduler and its recommended changes, as if --policy had named it. The comparison of the
+// policies stays where scripts read it: in the piped table, and in the verdict on its axis.
+
+// buysForListedPolicies reports whether a sweep chooses a size for a target, among policies that only its input names.
+func (s *Sweep) buysForListedPolicies() bool {
+	if !s.Question.ImpliesPolicies || s.runOfToday() == nil {
+		return false
+	}
+	g := s.newPointGrid(s.cells())
+	return g.isOpenPurchase() && g.policyAxis() >= 0 && g.stepsBySetting() == nil
+}
+
+// ofAdvisedPolicy returns the points of the scheduler whose changes have run with each setting, as a sweep of that policy alone
+// would have them. It returns nil unless the sweep buysForListedPolicies, and the grid has such points.
+func (g *pointGrid) ofAdvisedPolicy() *pointGrid {
+	if g.RecommendedRuns == nil || !g.buysForListedPolicies() {
+		return nil
+	}
+	axis := g.Axis(policyPath)
+
+	var cells []Cell
+	for _, p := range g.points {
+		for _, c := range p.cells {
+			if c.Policy == g.recommendation().Policy {
+				own := *c
+				own.At = slices.Clone(c.At)
+				own.At[axis] = 0
+				cells = append(cells, own)
+			}
+		}
+	}
+	if cells == nil {
+		return nil
+	}
+
+	alone := *g.Sweep
+	alone.Cells = cells
+	alone.Axes = slices.Clone(g.Axes)
+	alone.Axes[axis].Values, alone.Axes[axis].Role = []string{cells[0].Values[axis]}, ""
+
+	own := alone.newPointGrid(alone.cells())
+	own.medium = g.medium
+	own.listed = g.reviewOfAll()
+	return own
+}
+
+// OfAllPolicies returns the review that has every reviewed cell. That is r, unless r speaks of today's scheduler alone.
+func (r *Review) OfAllPolicies() *Review { return cmp.Or(r.grid.listed, r) }
+
+// guessesListedPolicy reports whether the review is of one listed policy, which the site may not run.
+func (r *Review) guessesListedPolicy() bool {
+	return r.grid.listed != nil && r.grid.Today.knownPolicy() == ""
+}
+
+// allVerdicts has that on the listed policies too.
+func (r *Review) allVerdicts() []Verdict {
+	listed := r.grid.listed
+	if listed == nil {
+		return r.verdicts
+	}
+	onPolicies := lists.Filter(listed.verdicts, func(v Verdict) bool { return listed.dimensionOf(v).IsPolicy() })
+	return append(onPolicies, r.verdicts...)
+}
+
+// otherListedRows counts the setups of the policies that the review leaves out.
+func (r *Review) otherListedRows() int {
+	return len(r.OfAllPolicies().grid.points) - len(r.grid.points)
+}
+
+// fillListedTable gives a brief the rows of all listed policies, and after them those of the recommended changes.
+func (r *Review) fillListedTable(b *answer.Brief) {
+	r.grid.listed.fillWholeTable(b)
+	b.Table.Recommended = nil
+
+	// The released rows decide the columns.
+	own := r.columns(r.Setups)
+	var columns []ranking.Measure
+	for _, heading := range b.Table.Header[b.Table.Words:] {
+		lacking := ranking.Measure{Heading: heading, Cell: func(*ranking.Candidate) string { return tableprint.None }}
+		columns = append(columns, file.Or(lists.Find(own, func(m *ranking.Measure) bool { return m.Heading == heading }), lacking))
+	}
+
+	changed := sortedBy(lists.Filter(r.Setups, r.IsRecommended), r.Dimensions)
+	added := r.tableOf(r.Dimensions, changed, columns, (*Dimension).releasedLabel)
+	for i, row := range added.Rows[:len(changed)] { // today's row may follow them
+		b.AddedRows = append(b.AddedRows, len(b.Table.Rows))
+		b.Table.Rows = append(b.Table.Rows, row)
+		tableprint.RecommendLastIf(&b.Table, slices.Contains(added.Recommended, i))
+	}
+}

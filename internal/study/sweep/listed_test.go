@@ -1,0 +1,55 @@
+package sweep
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+)
+
+func TestAPurchaseAmongListedPoliciesTriesTheChangesAtEachSize(t *testing.T) {
+	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m", Question{ImpliesPolicies: true})
+	if len(s.RecommendedRuns) != 2 || s.LeavesChangesUntried() || s.SpeaksOf() != "gang" {
+		t.Fatalf("%d runs with the changes to %q, want 2 for gang", len(s.RecommendedRuns), s.SpeaksOf())
+	}
+	f, err := s.Finding(s.cells(), answer.Text)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	axes := lists.Map(f.Axes, func(v Verdict) string { return v.Axis })
+	if !slices.Equal(axes, []string{"policy", "nodes"}) || f.Axes[1].Chosen != "2" {
+		t.Errorf("verdicts = %+v, want one on the policies, and then 2 nodes", f.Axes)
+	}
+
+	// Scripts find the rows of the listed policies in their places.
+	estimated := lists.Map(s.Estimates, func(e EstimateAt) string { return e.Policy })
+	if first := slices.Index(estimated, ranking.RecommendedRow); first != 4 || len(estimated) != 6 {
+		t.Errorf("estimates = %v, want the two recommended ones last", estimated)
+	}
+	table, _ := f.Review.WholeTable()
+	released, _ := f.Review.OfAllPolicies().WholeTable()
+	n := len(released.Rows)
+	if len(table.Rows) != n+2 || !slices.EqualFunc(table.Rows[:n], released.Rows, slices.Equal) {
+		t.Errorf("rows = %v, want two after %v", table.Rows, released.Rows)
+	}
+}
+
+func TestTheCellsOfOneListedPolicyHaveOnlyItsOwnChanges(t *testing.T) {
+	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m", Question{ImpliesPolicies: true})
+	for policy, want := range map[string]bool{"gang": true, "gang-topology": false} {
+		r := s.Review(lists.Filter(s.cells(), func(c *Cell) bool { return c.Policy == policy }))
+		if got := r.sizeNeedsChanges(); got != want {
+			t.Errorf("%s: the size needs the changes = %t, want %t", policy, got, want)
+		}
+	}
+}
+
+func TestDeclinedStepsLeaveTheListedPoliciesAlone(t *testing.T) {
+	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m", Question{ImpliesPolicies: true, DeclinesSteps: true})
+	if s.RecommendedRuns != nil || !reviewOf(s).ComparesPolicies() {
+		t.Errorf("runs with the changes = %v, want none, and a comparison of the policies", s.RecommendedRuns)
+	}
+}
