@@ -401,8 +401,8 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	rents := p.Mix != nil && p.Mix.Cheapest.Rents
 	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents && !s.poolsHaveQuota)
-	if decided.result.Purchase != nil && !p.BuysOffer() {
-		p.Nodes.WithHeadroom = new(decided.WithHeadroom)
+	if decided.result.Purchase != nil && !p.BuysOffer() || decided.OwnedWithHeadroom != nil {
+		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
 	}
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}

@@ -50,3 +50,30 @@ func TestAnOutlookPricesWhatItAdds(t *testing.T) {
 		}
 	}
 }
+
+func TestTheHeadroomOfAnOfferIsAShareOfAllGPUs(t *testing.T) {
+	const speeds = "\nreference: {gpuModel: a100}\nspeeds: {a100: 1, b200: 2}"
+
+	// Today's 8 nodes have 64 GPUs, and the jobs need 128. A headroom of 20 % takes 153.6, and so 89.6 more than today's.
+	for more, want := range map[string]struct{ bought, withHeadroom int }{
+		"offers: [{name: o, gpus: 8, nodeHour: 12}]":                          {8, 12},
+		"offers: [{name: o, gpus: 16, nodeHour: 12}]":                         {4, 6},
+		"offers: [{name: o, gpus: 8, nodes: 8, nodeHour: 12}]":                {8, 16},
+		"offers: [{name: o, gpus: 8, gpuModel: b200, nodeHour: 12}]" + speeds: {4, 6},
+	} {
+		q := askOf(t, parse(t, evenJobs+more), []string{"nodes=8..20"}, "wait.p90_seconds<=6h")
+		q.Headroom = 0.2
+		a, f := findAnswer(t, q)
+
+		o := a.Outlook()
+		bought, withHeadroom := f.Choice.Owned.Bought(), o.OwnedWithHeadroom.Bought()
+		if len(withHeadroom) != 1 || bought[0].Nodes != want.bought || withHeadroom[0].Nodes != want.withHeadroom || o.WithHeadroom != 8+want.withHeadroom {
+			t.Errorf("%s: bought = %+v, and with headroom %+v, want %+v", more, bought, withHeadroom, want)
+		}
+
+		a.first.mostNodes, a.first.mostGPUs = 16, 128_000
+		if lots := a.Outlook().OwnedWithHeadroom; lots != nil && want.withHeadroom > 8 {
+			t.Errorf("%s: nodes beyond the support of the log = %+v, want none", more, lots)
+		}
+	}
+}

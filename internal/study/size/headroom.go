@@ -1,0 +1,60 @@
+package size
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// offersWithHeadroom adds the question's headroom to a choice that buys an offer. Its nodes may have other GPUs than today's, so
+// the headroom is a share of all GPUs, weighted by their speeds. It goes to the lots that the choice buys, in their proportions
+// and in whole units. The result is nil if the log supports no cluster that large.
+func (s *search) offersWithHeadroom(chosen Lots) Lots {
+	const rounding = 1e-9
+	q := s.q
+	wanted := q.weightedGPUs(chosen)*(1+q.Headroom) - rounding
+
+	lots := slices.Clone(chosen)
+	growth := func(i int) float64 { return float64(lots[i].added()) / float64(chosen[i].added()) }
+	for q.weightedGPUs(lots) < wanted {
+		next := -1
+		for i := range chosen {
+			if chosen[i].added() > 0 && (next < 0 || growth(i) < growth(next)) {
+				next = i
+			}
+		}
+		_, unit := q.nodeOf(lots[next])
+		lots[next].Nodes += unit
+	}
+
+	var milli int64
+	for _, l := range lots {
+		gpus, _ := q.nodeOf(l)
+		milli += int64(l.Nodes*gpus) * topology.Milli
+	}
+	if s.mostNodes > 0 && milli > s.mostGPUs {
+		return nil
+	}
+	return lots
+}
+
+// weightedGPUs counts the GPUs of some lots in those of the model on which the durations were measured.
+func (q *Question) weightedGPUs(lots Lots) (sum float64) {
+	for _, l := range lots {
+		gpus, _ := q.nodeOf(l)
+		sum += float64(l.Nodes*gpus) * q.catalogue.speedOf(l.GPUModel)
+	}
+	return sum
+}
+
+// nodeOf returns the GPUs of one node of a lot, and the number of its nodes that are sold together.
+func (q *Question) nodeOf(l Lot) (gpus, unit int) {
+	if l.IsOffer {
+		offer := lists.Find(q.catalogue.offers, func(o *file.Offer) bool { return o.Name == l.Name })
+		return offer.GPUs, offer.Unit()
+	}
+	return lists.Find(q.kinds, func(k *clusters.Kind) bool { return k.Name == l.Name }).GPUs, 1
+}
