@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -51,18 +50,6 @@ func sharedLimitOf(s *scenario.Scenario, a *audit.Audit) string {
 		return ""
 	}
 	return fmt.Sprintf("%s=%d", name, peakGPUs(a))
-}
-
-// onlyQuotaOf returns the milli-GPU of a scenario's only queue, or 0 unless the site has stated one quota below those of the cluster.
-func onlyQuotaOf(s *scenario.Scenario, cluster int64) int64 {
-	queues := s.Config.Queues
-	if len(queues) != 1 || len(s.Parsed().Flavors) > 1 || !HasRealLimits(s) || !quotas.CannotBorrow(&queues[0]) {
-		return 0
-	}
-	if milli := quotas.GPUsOf(&queues[0]); milli < cluster {
-		return milli
-	}
-	return 0
 }
 
 func isLastingCeiling(c *metrics.Cause) bool {

@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -151,11 +152,7 @@ func hasGroup(c *sim.Config, metric string) bool {
 }
 
 func queueOfJob(c *sim.Config, job *workloads.Job) *quota.Queue {
-	name := job.Queue
-	if local := lists.Find(c.Locals, func(l *quota.LocalQueue) bool { return l.Name == name }); local != nil {
-		name = local.ClusterQueue
-	}
-	return &c.Queues[max(0, slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == name }))]
+	return &c.Queues[record.QueueOf(c, job)]
 }
 
 // takeNodes packs the pods of a service onto the last owned nodes, and reports whether all fit.
