@@ -167,8 +167,12 @@ func (e *edit) raiseWithSlurm(s *setup) {
 
 	for _, r := range s.quotaGap.Raises {
 		if r.Kind == size.OfAccount {
-			s.modifySlurm(do, "account", r.Owner, limitOf(r.GPUs))
-			s.modifySlurm(undo, "account", r.Owner, limitOf(r.Today))
+			key := "GrpTRES=gres/gpu"
+			if r.Flavor != "" {
+				key += ":" + r.Flavor
+			}
+			s.modifySlurm(do, "account", r.Owner, key+"="+quantityOf(r.GPUs))
+			s.modifySlurm(undo, "account", r.Owner, key+"="+quantityOf(r.Today))
 			continue
 		}
 		do.say("With sacctmgr, set %s for the account or QOS that %q stands for. If it stands for a\n"+

@@ -138,6 +138,20 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 		"#   sacctmgr -i modify account name=root cluster=falcon set GrpTRES=gres/gpu=7\n")
 }
 
+func TestALimitOnAGPUTypeIsRaisedByItsName(t *testing.T) {
+	const fields = `cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
+policies: [slurm]
+slurm: {accounts: [{name: lab, grpTRES: {gpuTypes: {h100: 8}}}], seen: {clusterName: falcon}}
+workload: {jobs: [{id: x, tenant: lab, gpus: 8, duration: 1h, gpuModels: [h100]}]}
+`
+	a := siteOf(parse(t, fields), "").raised(t)
+	wantIn(t, a.schedulerFile(slurmFile), "\nsacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=16\n",
+		"#   sacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=8\n")
+	if gap := size.QuotaGapOf(a.advised.Scenario); gap != nil {
+		t.Errorf("gap after the raise = %+v, want none", gap)
+	}
+}
+
 // A closed queue keeps its capability. A raise after borrowing would give the other queue a limit again.
 func TestLiftedLimitsAreNotRaised(t *testing.T) {
 	const policy = "policies: [{name: volcano, queues: 'a(capability.gpu=8), b(capability.gpu=2 state=Closed)'}]\n"

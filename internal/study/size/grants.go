@@ -1,7 +1,6 @@
 package size
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -9,10 +8,11 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
-	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -34,7 +34,7 @@ const (
 type QuotaPlace struct {
 	Kind   QuotaKind
 	Owner  string // the name of the queue or account
-	Flavor string // "" unless the quota is in a resource group
+	Flavor string // "" unless the quota is in a resource group, or on a GPU type of Slurm
 	Path   string // of the field, for an override
 }
 
@@ -57,7 +57,7 @@ func grantsOf(s *scenario.Scenario) []grant {
 	policy := &s.Policies[0]
 	switch root := policy.Root(); {
 	case root == "slurm" && s.Parsed().Slurm != nil && s.Parsed().Queues == nil:
-		return accountGrants(s.Parsed().Slurm.Accounts)
+		return accountGrants(s.Parsed().Slurm.Accounts, s.Config.Cluster.Models)
 	case root == "gang", root == "gang-topology":
 		return append(queueGrants(s, true), cohortGrants(s)...)
 	case s.HasResourceQuotas(policy):
@@ -191,7 +191,7 @@ func (t limitTree) topmostOf(name string) (topmost string) {
 	return topmost
 }
 
-// grants returns the topmost limits, and one unlimited grant for the jobs that are below none.
+// grants returns one unlimited grant for the jobs that are below no limit, and then the topmost limits.
 func (t limitTree) grants() []grant {
 	grants := []grant{{isUnlimited: true}}
 	for _, owner := range slices.Sorted(maps.Keys(t.limits)) {
@@ -207,24 +207,54 @@ func (t limitTree) grants() []grant {
 	return grants
 }
 
-// accountGrants returns the limits GrpTRES of Slurm's accounts.
-func accountGrants(accounts []file.SlurmAccount) []grant {
-	parents := map[string]string{}
-	tree := limitTree{
-		limits:   map[string]grant{},
-		parentOf: func(name string) string { return parents[name] },
-		leafOf:   func(j *workloads.Job) string { return j.Tenant },
+// accountGrants returns the limits GrpTRES of Slurm's accounts. models are those of the cluster.
+func accountGrants(accounts []file.SlurmAccount, models []string) []grant {
+	parents := record.AccountParents(accounts)
+	newTree := func() limitTree {
+		return limitTree{
+			limits:   map[string]grant{},
+			parentOf: func(name string) string { return parents[name] },
+			leafOf:   func(j *workloads.Job) string { return j.Tenant },
+		}
 	}
+
+	// 1. Collect the limits on all GPUs, and those on each type. A type is what a job names, as in --gres=gpu:h100:8.
+	untyped, typed := newTree(), map[string]limitTree{}
 	for i, account := range accounts {
-		if account.Name != slurmsite.RootAccount {
-			parents[account.Name] = cmp.Or(account.Parent, slurmsite.RootAccount)
-		}
+		path := fmt.Sprintf("slurm.accounts[%d].grpTRES.", i)
 		if limit := account.GrpTRES.GPU; limit != nil {
-			place := QuotaPlace{Kind: OfAccount, Owner: account.Name, Path: fmt.Sprintf("slurm.accounts[%d].grpTRES.gpu", i)}
-			tree.limits[account.Name] = grant{QuotaPlace: place, name: account.Name, milli: int64(*limit)}
+			place := QuotaPlace{Kind: OfAccount, Owner: account.Name, Path: path + "gpu"}
+			untyped.limits[account.Name] = grant{QuotaPlace: place, name: account.Name, milli: int64(*limit)}
+		}
+		for gpuType, limit := range account.GrpTRES.GPUTypes {
+			if _, isKnown := typed[gpuType]; !isKnown {
+				typed[gpuType] = newTree()
+			}
+			place := QuotaPlace{Kind: OfAccount, Owner: account.Name, Flavor: gpuType, Path: path + "gpuTypes" + file.Entry(gpuType)}
+			typed[gpuType].limits[account.Name] = grant{QuotaPlace: place, name: account.Name + "/" + gpuType, milli: int64(limit)}
 		}
 	}
-	return tree.grants()
+
+	// 2. A limit on a type counts if no limit on all GPUs has it already. It takes its jobs from the unlimited ones.
+	grants := untyped.grants()
+	var ofTypes []grant
+	for _, gpuType := range slices.Sorted(maps.Keys(typed)) {
+		flavor := &topology.Flavor{Models: hardware.SameModels(gpuType, models)}
+		for _, g := range typed[gpuType].grants() {
+			if g.isUnlimited || len(flavor.Models) == 0 || untyped.topmostOf(g.Owner) != "" {
+				continue
+			}
+			isBelow := g.holds
+			g.flavor = flavor
+			g.holds = func(j *workloads.Job) bool { return isBelow(j) && record.NamesGPUType(j, gpuType) }
+			ofTypes = append(ofTypes, g)
+		}
+	}
+	hasNoLimit := grants[0].holds
+	grants[0].holds = func(j *workloads.Job) bool {
+		return hasNoLimit(j) && !slices.ContainsFunc(ofTypes, func(g grant) bool { return g.holds(j) })
+	}
+	return append(grants, ofTypes...)
 }
 
 // entryGrants returns the capabilities of Volcano's queues, or the maxima of YuniKorn's.

@@ -43,6 +43,12 @@ func TestQuotaGap(t *testing.T) {
 	withH100 := lastNodeWith("gpus: 8, gpuModel: h100")
 	inferred := "assumed: " + file.Inline(notice.Inferred{Quotas: "a=12,b=4"}.Sentences()) + "\n"
 
+	const namesH100 = ", gpuModels: [h100]"
+	ofType := func(limits, ofJob string) string {
+		return "cluster: {synthetic: {hosts: 4, gpus: 8, gpuModel: h100}}\npolicies: [slurm]\nslurm: {accounts: [{name: lab, grpTRES: " + limits + "}]}\n" +
+			"workload: {jobs: [{id: x, tenant: lab, gpus: 4, duration: 1h" + ofJob + "}]}\n"
+	}
+
 	bothRaised := foundGap{16, 32, []RaisedQuota{{"a", 12, 24}, {"b", 4, 8}}}
 	threeNodes := foundGap{16, 24, []RaisedQuota{{"a", 16, 24}}}
 	for name, c := range map[string]struct {
@@ -94,6 +100,10 @@ func TestQuotaGap(t *testing.T) {
 
 		"the topmost account": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: kid, gpus: 4, duration: 1h}]}\n" +
 			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 16}}, {name: kid, parent: lab, grpTRES: {gpu: 8}}]}\n", foundGap{16, 32, []RaisedQuota{{"lab", 16, 32}}}},
+		"a limit on a GPU type":        {ofType("{gpuTypes: {h100: 16}}", namesH100), foundGap{16, 32, []RaisedQuota{{"lab/h100", 16, 32}}}},
+		"a job without that type":      {ofType("{gpuTypes: {h100: 16}}", ""), foundGap{}},
+		"a type without nodes":         {ofType("{gpuTypes: {a100: 16}}", namesH100), foundGap{}},
+		"a type within a limit on all": {ofType("{gpu: 24, gpuTypes: {h100: 8}}", namesH100), foundGap{24, 32, []RaisedQuota{{"lab", 24, 32}}}},
 		"an account without a limit": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: free, gpus: 4, duration: 1h}]}\n" +
 			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 16}}, {name: free}]}\n", foundGap{}},
 	} {
