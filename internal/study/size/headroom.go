@@ -15,7 +15,7 @@ import (
 func (s *search) offersWithHeadroom(chosen Lots) Lots {
 	const rounding = 1e-9
 	q := s.q
-	wanted := q.weightedGPUs(chosen)*(1+q.Headroom) - rounding
+	wanted := float64(q.weightedGPUs(chosen)*(1+q.Headroom)) - rounding
 
 	lots := slices.Clone(chosen)
 	growth := func(i int) float64 { return float64(lots[i].added()) / float64(chosen[i].added()) }
@@ -45,7 +45,7 @@ func (s *search) offersWithHeadroom(chosen Lots) Lots {
 func (q *Question) weightedGPUs(lots Lots) (sum float64) {
 	for _, l := range lots {
 		gpus, _ := q.nodeOf(l)
-		sum += float64(l.Nodes*gpus) * q.catalogue.speedOf(l.GPUModel)
+		sum += float64(float64(l.Nodes*gpus) * q.catalogue.speedOf(l.GPUModel))
 	}
 	return sum
 }
