@@ -61,6 +61,17 @@ func (g *pointGrid) ofAdvisedPolicy() *pointGrid {
 // OfAllPolicies returns the review that has every reviewed cell. That is r, unless r speaks of today's scheduler alone.
 func (r *Review) OfAllPolicies() *Review { return cmp.Or(r.grid.listed, r) }
 
+// underTodaysPolicy returns the setup that has today's scheduler and the other values of s, or s if there is none. A buyer
+// gets the size for that scheduler, as in a plan, even if no change is recommended and another listed policy leads.
+func (r *Review) underTodaysPolicy(s *Setup) *Setup {
+	for _, other := range r.line(s, r.Policy()) {
+		if other.Label() == r.grid.Today.Policy {
+			return other
+		}
+	}
+	return s
+}
+
 // guessesListedPolicy reports whether the review is of one listed policy, which the site may not run.
 func (r *Review) guessesListedPolicy() bool {
 	return r.grid.listed != nil && r.grid.Today.knownPolicy() == ""

@@ -53,3 +53,14 @@ func TestDeclinedStepsLeaveTheListedPoliciesAlone(t *testing.T) {
 		t.Errorf("runs with the changes = %v, want none, and a comparison of the policies", s.RecommendedRuns)
 	}
 }
+
+// The comparison chooses gang, since per-pod ignores the quotas.
+func TestAnotherListedPolicyDoesNotChooseTheSize(t *testing.T) {
+	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [per-pod, gang]", "p95<=10m", Question{ImpliesPolicies: true})
+	s.Recommended, s.RecommendedRuns = nil, nil // as if no change helped
+	s.Today.Policy = "per-pod"
+
+	if r := reviewOf(s); r.Chosen.Label() != "per-pod" || r.named.cells[0].Nodes != 2 {
+		t.Errorf("size = %d nodes under %s, want 2 under per-pod", r.named.cells[0].Nodes, r.Chosen.Label())
+	}
+}

@@ -100,6 +100,9 @@ func (r *Review) decide() {
 	for len(left) > 0 {
 		axes := r.questionOf(left)
 		r.verdicts = append(r.verdicts, r.judge(axes)...)
+		if axes[0].IsPolicy() && r.grid.buysForListedPolicies() {
+			r.Chosen = r.underTodaysPolicy(r.Chosen)
+		}
 		left = lists.Filter(left, func(d *Dimension) bool { return !slices.Contains(axes, d) })
 	}
 
