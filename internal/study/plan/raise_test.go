@@ -58,3 +58,17 @@ func TestAPurchaseComesWithItsHeadroom(t *testing.T) {
 		t.Errorf("also = %q, want no size beyond those that the log supports", also)
 	}
 }
+
+func TestThePurchaseOfAnOfferComesWithItsHeadroom(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.8, 0)
+	p := planSite(t, dir, "offers: [{name: cheap, gpus: 8, nodeHour: 5}]", 0, "p95<=1h")
+	bought := p.OwnedWithHeadroom.Bought()
+	if !p.BuysOffer() || len(bought) != 1 {
+		t.Fatalf("offer = %q, and with headroom %+v, want cheap in both", p.Offer, bought)
+	}
+
+	want := (6*p.After.Nodes + 4) / 5 // 20 % more, rounded up
+	if *p.Nodes.WithHeadroom != want || bought[0].Nodes != want-p.Nodes.Today {
+		t.Errorf("with headroom = %d nodes, of which %d are bought, want %d in all", *p.Nodes.WithHeadroom, bought[0].Nodes, want)
+	}
+}
