@@ -17,7 +17,7 @@ import (
 
 // buysForListedPolicies reports whether a sweep chooses a size for a target, among policies that only its input names.
 func (s *Sweep) buysForListedPolicies() bool {
-	if s.Targets == nil || !s.Question.ImpliesPolicies || s.runOfToday() == nil {
+	if s.Targets == nil || !s.Question.ImpliesPolicies || !s.hasTodaysPolicy() {
 		return false
 	}
 	g := s.newPointGrid(s.cells())

@@ -37,6 +37,18 @@ func TestAPurchaseAmongListedPoliciesTriesTheChangesAtEachSize(t *testing.T) {
 	}
 }
 
+func TestAPurchaseWithoutTodaysSizeTriesTheChangesToo(t *testing.T) {
+	const axes = "nodes: [3, 4], policy: [gang-topology, gang]"
+	listed := sweepOfLentQuota(t, axes, "p95<=10m", Question{ImpliesPolicies: true})
+	if len(listed.RecommendedRuns) != 2 || !reviewOf(listed).sizeNeedsChanges() {
+		t.Errorf("%d runs with the changes, want 2, and a size that needs them", len(listed.RecommendedRuns))
+	}
+
+	if named := sweepOfLentQuota(t, axes, "p95<=10m", Question{}); !reviewOf(named).recommendation().HasChanges() {
+		t.Error("among named policies, no changes are recommended")
+	}
+}
+
 func TestTheCellsOfOneListedPolicyHaveOnlyItsOwnChanges(t *testing.T) {
 	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m", Question{ImpliesPolicies: true})
 	for policy, want := range map[string]bool{"gang": true, "gang-topology": false} {

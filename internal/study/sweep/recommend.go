@@ -38,10 +38,15 @@ func (s *Sweep) advisedPolicy() string {
 	if label := s.SpeaksOf(); label != "" {
 		return label
 	}
-	if s.runOfToday() != nil && s.newPointGrid(s.cells()).isOpenPurchase() {
+	if s.hasTodaysPolicy() && s.newPointGrid(s.cells()).isOpenPurchase() {
 		return s.Today.Policy
 	}
 	return ""
+}
+
+// hasTodaysPolicy reports whether some cell runs today's scheduler, on today's nodes or on others.
+func (s *Sweep) hasTodaysPolicy() bool {
+	return s.Today != nil && slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy == s.Today.Policy })
 }
 
 // isOpenPurchase reports whether the sweep chooses a size for a target, and no axis but that of the policies makes a change that

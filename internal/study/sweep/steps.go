@@ -164,7 +164,8 @@ func (r *Review) recommendation() *metrics.Recommendation {
 	if r.steps != nil {
 		return cmp.Or(r.grid.recommendation(), r.baseSteps().Recommendation)
 	}
-	if r.recommendsForBase() || r.advises() {
+	buysBesideToday := r.comparesPolicies() && len(r.targets) > 0 && r.grid.runOfToday() == nil
+	if r.recommendsForBase() || r.advises() || buysBesideToday {
 		return r.grid.recommendation()
 	}
 	return nil
