@@ -268,7 +268,7 @@ func (c *jobChecker) warn() {
 		pooled := notice.Warning(notice.QueuesPooled, "jobs name queues (%s), but the scenario has none: all go to the queue %s", text.Few(c.unknownQueues, stage.MaxListed), file.DefaultQueue)
 		pooled = pooled.WithShort(notice.QueuesPooledText)
 		if len(c.unknownQueues) == 1 { // --quotas none leaves such a scenario as it is
-			pooled = pooled.WithShort("The jobs' one queue may use the whole cluster here.").Weighing(notice.Background)
+			pooled = pooled.WithShort("All jobs are in one queue, and no quota is assumed for it.").Weighing(notice.Background)
 		}
 		c.report.Warnings.Add(pooled)
 	}

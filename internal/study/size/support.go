@@ -57,9 +57,10 @@ func (r *Refusal) Decision(what string) string {
 	return "This log cannot tell " + what + ", because " + r.Because + "."
 }
 
-// Statement is the Decision with its further reasons.
+// Statement is the Decision for a headline, in which each reason has a sentence of its own.
 func (r *Refusal) Statement(what string) answer.Statement {
-	return answer.Statement{Sentences: slices.Concat(answer.Decision.Of(r.Decision(what)), answer.Reservation.Of(r.More...))}
+	reasons := append([]string{"That is because " + r.Because + "."}, r.More...)
+	return answer.Statement{Sentences: slices.Concat(answer.Decision.Of("This log cannot tell "+what+"."), answer.Reservation.Of(reasons...))}
 }
 
 // Note returns the finding that stops the answer.
