@@ -98,23 +98,30 @@ func (h *Headline) divide(best []int) {
 	if c.terms.AreCombinations {
 		h.named, h.level = h.named[:1:1], h.named[1:]
 	}
-	h.preferAskedRow()
+	h.putAdvisedFirst()
 }
 
-// preferAskedRow puts a row that the user has asked for before a packed leader with which it is level. Their scores differ by
-// chance, and so a run and a sweep of one site would advise different rows. A script gets the asked row in any case.
-func (h *Headline) preferAskedRow() {
+// putAdvisedFirst chooses among the named rows. Their scores differ by chance, and so the leaders of a run and of a sweep of one
+// site may differ. Packing under today's scheduler is the smallest change. After that comes a row that the user has asked for,
+// since a script gets that in any case. Either must beat the baseline.
+func (h *Headline) putAdvisedFirst() {
 	if h.isOpen() {
 		return
 	}
 
+	c := h.contest
+	var packsToday, asked []int
 	for _, row := range h.named {
-		showsGain := h.baseline == NoRow || h.beatsBaseline(row)
-		if !h.contest.isPacked(row) && showsGain {
-			h.named = lists.Distinct(append([]int{row}, h.named...))
-			return
+		switch {
+		case h.baseline != NoRow && !h.beatsBaseline(row):
+		case !c.isPacked(row):
+			asked = append(asked, row)
+		case c.plainRowOf(row) == c.today:
+			packsToday = append(packsToday, row)
 		}
 	}
+	advised := slices.Concat(packsToday, asked, h.named)[0]
+	h.named = lists.Distinct(append([]int{advised}, h.named...))
 }
 
 func (h *Headline) beatsBaseline(row int) bool {

@@ -182,11 +182,16 @@ func TestAPackedRowIsNamedIfItsPlainRowDoesNotBeatTheBaseline(t *testing.T) {
 	}
 }
 
-func TestAnAskedRowIsAdvisedBeforeALevelPackedOne(t *testing.T) {
-	for _, packedMinutes := range []float64{99, 101} {
-		h := rankRows(packedAt(replayedRow("a", 200, 200), packedMinutes, packedMinutes), replayedRow("b", 100, 100)).headline
-		if got, want := names(h.Advised()), []string{"b", "a with packing"}; !slices.Equal(got, want) {
-			t.Errorf("with a packed delay of %g minutes: advised = %q, want %q", packedMinutes, got, want)
+func TestChanceDoesNotChooseBetweenAnAskedRowAndALevelPackedOne(t *testing.T) {
+	for isToday, want := range map[bool][]string{false: {"b", "a with packing"}, true: {"a with packing", "b"}} {
+		for _, packedMinutes := range []float64{99, 101} {
+			a := packedAt(replayedRow("a", 200, 200), packedMinutes, packedMinutes)
+			a.Runs[0].Setup.IsToday = isToday
+
+			h := rankRows(a, replayedRow("b", 100, 100)).headline
+			if got := names(h.Advised()); !slices.Equal(got, want) {
+				t.Errorf("a is today's = %v, and its packed delay %g minutes: advised = %q, want %q", isToday, packedMinutes, got, want)
+			}
 		}
 	}
 }
