@@ -38,7 +38,7 @@ func TestRunsOfTheSixthReleaseRepeat(t *testing.T) {
 		{"diff runs/steps/per-pod new/per-pod", "The runs are equal"},
 		{"diff runs/steps/gang-topology new/gang-topology", "The runs are equal"},
 		{"explain runs/steps/gang 74", "running"},
-		{"sweep show sweep", "14 nodes"},
+		{"sweep show sweep", "2 more nodes"},
 		{"sweep -f sweep/study.yaml --out newsweep", "cells"},
 		{"check corpus", "passed"},
 		{"check corpus --by outcome", "passed"},

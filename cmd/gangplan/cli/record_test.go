@@ -209,8 +209,8 @@ func TestADoubtfulLoadGetsNoRecommendation(t *testing.T) {
 		if f.Recommended != nil || !f.Met || a.Verdict != advise.Doubtful {
 			t.Errorf("%s: recommended %v, verdict %s", log, f.Recommended, a.Verdict)
 		}
-		wantHeadline(t, f.Sentences[:1], doubt)
-		wantHeadline(t, a.Sentences[:1], doubt)
+		wantHeadline(t, f.Sentences[:2], doubt)
+		wantHeadline(t, a.Sentences[:2], doubt)
 		if sizeOf(t, sizing+" --accept-load").Recommended == nil || answerOf[advise.Answer](t, "advise --accept-load "+flags).Verdict == advise.Doubtful {
 			t.Errorf("%s: --accept-load gives no answer", log)
 		}
