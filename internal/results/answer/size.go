@@ -168,7 +168,7 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 		return fmt.Sprintf("the %s %s %s", f.Title, is, f.After)
 	case f.BeforeOn != "":
 		return fmt.Sprintf("the %s %s %s, against %s on %s", f.Title, is, f.After, f.Before.span(), f.BeforeOn)
-	case f.Before.isRange():
+	case f.Before.IsRange():
 		return fmt.Sprintf("the %s %s %s, against %s without that change", f.Title, is, f.After, f.Before.span())
 	}
 	return fmt.Sprintf("the %s %s", f.Title, change)
@@ -195,13 +195,14 @@ func (o SizeOutcome) use() string {
 	return ""
 }
 
-func (v Value) isRange() bool {
+// IsRange reports whether the value is written with two ends.
+func (v Value) IsRange() bool {
 	return v.low < v.high && tableprint.Rounded(v.low) != tableprint.Rounded(v.high)
 }
 
 // span writes a range as a table does, for a sentence that has a "between" already.
 func (v Value) span() string {
-	if !v.isRange() {
+	if !v.IsRange() {
 		return v.words
 	}
 	return text.Span([]float64{v.low, v.high}, tableprint.Rounded)

@@ -57,7 +57,7 @@ func (s *Steps) whenTopologyPays() string {
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	switch turn := s.turningPoint(); {
 	case turn > 0:
-		return "topology shortens the delays from about " + ratioText(turn)
+		return "topology helps if they are about " + ratioText(turn) + " or slower"
 	case doubtful != nil:
 		return "topology may shorten the delays at " + ratioText(doubtful.Oversubscription)
 	}

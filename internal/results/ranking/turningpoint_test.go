@@ -19,11 +19,11 @@ func TestProbesGiveTheRatioFromWhichTopologyPays(t *testing.T) {
 		probes       []metrics.Probe
 		want         string
 	}{
-		{25, []metrics.Probe{pays(8)}, "delays from about 8:1"},
+		{25, []metrics.Probe{pays(8)}, "helps if they are about 8:1"},
 		{25, []metrics.Probe{loses(8), loses(16)}, "does not clearly shorten the delays even at 16:1"},
 		{25, []metrics.Probe{loses(8), {Oversubscription: 16, MayPay: true}}, "may shorten the delays at 16:1"},
-		{10, []metrics.Probe{loses(2)}, "delays from about 4:1"},
-		{10, []metrics.Probe{pays(2), loses(1)}, "delays from about 2:1"},
+		{10, []metrics.Probe{loses(2)}, "helps if they are about 4:1"},
+		{10, []metrics.Probe{pays(2), loses(1)}, "helps if they are about 2:1"},
 	} {
 		today := fromToday("backfill", metrics.DefaultStep, 25)
 		today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}

@@ -59,6 +59,9 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	if slices.ContainsFunc(t.Header, func(heading string) bool { return strings.Contains(heading, ranking.WaitColumn.Heading) }) {
 		terms = append(terms, "95% of the jobs start within the p95 wait.")
 	}
+	if slices.ContainsFunc(t.Header, isOfSlowdown) {
+		terms = append(terms, "Slowdown: the time of an all-reduce, against that on the best placement.")
+	}
 	if first != nil {
 		terms = lists.Distinct(append(terms, first.terms...))
 	}
@@ -77,7 +80,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 		t.Notes = append(t.Notes, notes("Figures", unshown...)...)
 	}
 	t.Notes = append(t.Notes, notes("Terms", sentences(terms...))...)
-	grounds = append(grounds, notes("Caveats", withMarksOf(first, parts.AllCaveats)...)...)
+	grounds = append(grounds, notes("Caveats", withMarksOf(nil, parts.AllCaveats)...)...)
 
 	// 3. Two pages with a subject each are easier to read than one in small type.
 	page := func(title string, t *figure.Table) *figure.Chart {
@@ -104,6 +107,11 @@ func notes(label string, paragraphs ...string) (all []figure.Note) {
 	return all
 }
 
+// isOfSlowdown takes the heading of a column, which a sweep shortens.
+func isOfSlowdown(heading string) bool {
+	return heading != "" && strings.HasSuffix(ranking.Slowdown.Heading, heading)
+}
+
 // withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and those
 // that say why a figure is missing.
 func withoutEmptyColumns(t *figure.Table, terms []string) []string {
@@ -112,6 +120,10 @@ func withoutEmptyColumns(t *figure.Table, terms []string) []string {
 		if slices.ContainsFunc(t.Rows, hasFigure) {
 			continue
 		}
+		if isOfSlowdown(t.Header[column]) { // the term for its dashes gives the reason
+			terms = slices.Insert(terms, 0, "The table has no all-reduce slowdown.")
+		}
+
 		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }
 		t.Header, t.Rows = without(t.Header), lists.Map(t.Rows, without)
 	}

@@ -105,7 +105,7 @@ func TestTheKindsOfASweepDrawTheFigureOfTheAnswer(t *testing.T) {
 
 	heat := slideOf(t, "sweep-heat", &Input{Sweep: s}, Options{})
 	curve := slideOf(t, "sweep-curve", &Input{Sweep: s}, Options{})
-	wantText(t, "figures", heat.Chart.Panels[0].Heat.Label+", "+curve.Chart.Panels[0].Y.Label, "work delay, work delay")
+	wantText(t, "figures", heat.Chart.Panels[0].Heat.Label+", "+curve.Chart.Panels[0].Y.Label, "work delay (how much later jobs end), work delay")
 	if !heat.IsFirst || slideOf(t, "sweep-heat", &Input{Sweep: s}, Options{Metric: "requeues"}).IsFirst {
 		t.Error("want the headline as the title of its own figure, and of no other")
 	}

@@ -96,7 +96,7 @@ func (g *heatGrid) chartOf(m *sweep.Measure, panelAxes int) *Chart {
 	c := fittedChart(titleBy(g.GridTitle(m), g.freeAxes()), "")
 	for _, rows := range g.panelsBy(panelAxes) {
 		p := g.panel(m, rows, panelAxes)
-		p.Title = g.GridTitle(m)
+		p.Title = g.titleOfPanel(m)
 		if panelAxes > 0 {
 			p.Title = g.nameOfPanel(rows[0], panelAxes)
 		}
@@ -171,7 +171,7 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 	if scale.Scale == figure.Log { // on which a few requeues would be as dark as many
 		scale.Scale = figure.Linear
 	}
-	h := &figure.Heat{Columns: g.places.Columns, Label: g.GridTitle(m), Scale: scale.Scale, Format: scale.Format}
+	h := &figure.Heat{Columns: g.places.Columns, Label: g.titleOfPanel(m), Scale: scale.Scale, Format: scale.Format}
 	h.Span = figure.Range{Low: scale.Min, High: scale.Max}
 
 	p := figure.Panel{Heat: h}
@@ -285,14 +285,22 @@ func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dime
 	return c
 }
 
+// titleOfPanel explains the work delay, for which the caption of a first slide often has no room.
+func (g *heatGrid) titleOfPanel(m *sweep.Measure) string {
+	if m == sweep.WorkDelay {
+		return m.Title + " (how much later jobs end)"
+	}
+	return g.GridTitle(m)
+}
+
 // sideBySide has a panel for each of some measures.
 func (g *heatGrid) sideBySide(measures []*sweep.Measure, caption string) *Chart {
 	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), caption)
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
-		p.Title = g.GridTitle(m)
+		p.Title = g.titleOfPanel(m)
 		if p.Heat.Texts == nil { // one colour bar cannot serve several figures
-			p.Title += g.spanOf(m)
+			p.Title = g.GridTitle(m) + g.spanOf(m)
 			p.Heat.Label = p.Title
 		}
 		c.Panels = append(c.Panels, p)

@@ -39,7 +39,7 @@ func Plan(p *plan.Plan) *Chart {
 		decided.label(float64(o.Nodes))
 	}
 	if p.Nodes.AsIs != nil && p.After != nil {
-		s.curves[0].label(float64(*p.Nodes.AsIs))
+		s.curves[0].labelNodes(*p.Nodes.AsIs)
 	}
 	if p.PageAnswer().Lead() == answer.DecisionLeads {
 		s.chooseDecided(p, decided)

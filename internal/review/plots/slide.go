@@ -179,7 +179,7 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
 	}
 	if s.Chart.jobsTimeOut {
-		all = append(all, "Kueue then admits jobs that cannot start, and they time out.")
+		all = append(all, "Kueue then admits jobs that cannot start, and the delays include their timeouts.")
 		findings = findings.Without(notice.ExcessQuotas)
 	}
 

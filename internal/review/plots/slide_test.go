@@ -145,7 +145,7 @@ func TestTheFirstSubtitleSaysWhoPaysForTheAdvice(t *testing.T) {
 	c.jobsTimeOut, c.reservations = true, []string{"Topology gains little."}
 
 	page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
-	for _, want := range []string{miss.Text, "time out", c.reservations[0]} {
+	for _, want := range []string{miss.Text, "timeouts", c.reservations[0]} {
 		if !strings.Contains(page.Subtitle, want) || strings.Contains(page.Caption, want) {
 			t.Errorf("subtitle = %q and caption = %q, want %q in the first alone", page.Subtitle, page.Caption, want)
 		}

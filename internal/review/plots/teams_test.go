@@ -78,6 +78,16 @@ func TestASlideOfAGainKeepsTheTeamThatPays(t *testing.T) {
 	}
 }
 
+func TestATeamGainsMostOnlyInHoursAndInProportion(t *testing.T) {
+	for waitOfB, gainsMost := range map[float64]bool{600: true, 60000: false} {
+		before, after := twoTeams("today", 9000, 90000), twoTeams("after", 900, waitOfB)
+		title := teamChanges(before, after, false)[0]
+		if !strings.Contains(strings.ToLower(title), "team b") || strings.Contains(title, "most") != gainsMost {
+			t.Errorf("title = %q, want team b, which gains most = %v", title, gainsMost)
+		}
+	}
+}
+
 func TestOnlyAChangeOfTheWaitsLosesThePanelOfTheGPUHours(t *testing.T) {
 	today := twoTeams("today", 90000, 600)
 	changed := storedTeams([]teamRow{today, twoTeams("after", 600, 600)}, nil, false)

@@ -135,6 +135,9 @@ func TestAnEffectNamesASettingOtherThanTheChosenOne(t *testing.T) {
 	if got := r.Effect.Settings; len(got) != 1 || r.assumesChosen() {
 		t.Errorf("settings = %q, assumesChosen = %v; want today's checkpoints, and false", got, r.assumesChosen())
 	}
+	if row := r.rowOfEffect(); !strings.HasSuffix(row, r.Effect.Settings[0]) {
+		t.Errorf("the tiers are those %q, want the setting of the effect too", row)
+	}
 }
 
 func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
