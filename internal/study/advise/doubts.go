@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // SitePremises returns the clauses on what some changes take for granted about the site of a scenario, or nil.
@@ -20,8 +21,14 @@ func SitePremises(changes []string, today *scenario.Scenario) []string {
 func addDoubts(r *metrics.Recommendation, today *scenario.Scenario) {
 	if slices.Contains(r.Changes, "borrowing") {
 		r.BorrowedNodes = record.BorrowedNodesOf(today)
+		r.FreesGPUs = borrowsWithoutLimits(today) && size.QuotaGapOf(today) != nil
 	}
 	r.MayPack = PacksPods(r.Changes) && notice.ParseInferred(today.Parsed().Assumed).MayPack
+}
+
+// borrowsWithoutLimits reports whether the scheduler lets queues borrow by losing their limits. Kueue lends only the other quotas.
+func borrowsWithoutLimits(s *scenario.Scenario) bool {
+	return slices.Contains([]string{"volcano", "yunikorn", "backfill", "slurm"}, s.Policies[0].Root())
 }
 
 // PacksPods reports whether some changes pack pods, as placement by topology does too.

@@ -29,6 +29,21 @@ func TestEverySchedulerGetsQuotasThatCoverTheCluster(t *testing.T) {
 	}
 }
 
+func TestBorrowingThatRemovesTheLimitsHasThePremiseOfRaisedQuotas(t *testing.T) {
+	const queues = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n"
+	for _, c := range []struct {
+		policy string
+		hosts  int
+		want   bool
+	}{{"slurm", 3, true}, {"volcano", 3, true}, {"gang", 3, false}, {"slurm", 2, false}} {
+		site := fmt.Sprintf("cluster: {synthetic: {hosts: %d, gpus: 8}}\npolicies: [%s]\n", c.hosts, c.policy)
+		today := choiceOn(t, ask(parse(t, site+queues+listed+pairs("p", 10, 0)), "", c.policy)).search.today.Scenario
+		if premises := SitePremises([]string{"borrowing"}, today); slices.Contains(premises, metrics.GPUsAreNotKept) != c.want {
+			t.Errorf("%+v: premises = %q", c, premises)
+		}
+	}
+}
+
 // The jobs wait for the quota of CPUs, so more GPUs would only be given away.
 func TestQuotasThatDoNotHelpAloneAreNoCandidate(t *testing.T) {
 	const fields = "cluster: {synthetic: {hosts: 2, gpus: 8, cpu: 64}}\nqueues: [{name: a, quota: {gpu: 8, cpu: 8}}]\n" + listed +
