@@ -11,11 +11,19 @@ import (
 
 // offersWithHeadroom adds the question's headroom to a choice that buys an offer. Its nodes may have other GPUs than today's, so
 // the headroom is a share of all GPUs, weighted by their speeds. It goes to the lots that the choice buys, in their proportions
-// and in whole units. The result is nil if the log supports no cluster that large.
-func (s *search) offersWithHeadroom(chosen Lots) Lots {
+// and in whole units.
+//
+// A large unit may bring the headroom with it. likeToday shows that: it is the size that suffices with today's kind of node, or
+// nil. The result is nil if the log supports no cluster that large.
+func (s *search) offersWithHeadroom(chosen Lots, likeToday *Point) Lots {
 	const rounding = 1e-9
 	q := s.q
-	wanted := float64(q.weightedGPUs(chosen)*(1+q.Headroom)) - rounding
+	needed := q.weightedGPUs(chosen)
+	if today := chosen.ofToday(); likeToday != nil && len(today) == 1 {
+		today[0].Nodes = likeToday.Nodes()
+		needed = min(needed, max(q.weightedGPUs(today), q.weightedGPUs(q.withoutLastUnits(chosen))))
+	}
+	wanted := float64(needed*(1+q.Headroom)) - rounding
 
 	lots := slices.Clone(chosen)
 	growth := func(i int) float64 { return float64(lots[i].added()) / float64(chosen[i].added()) }
@@ -40,6 +48,20 @@ func (s *search) offersWithHeadroom(chosen Lots) Lots {
 	}
 	return lots
 }
+
+// withoutLastUnits takes one unit from each lot that is bought. A cheapest purchase needs more than what is left.
+func (q *Question) withoutLastUnits(chosen Lots) Lots {
+	lots := slices.Clone(chosen)
+	for i := range lots {
+		if _, unit := q.nodeOf(lots[i]); lots[i].added() > 0 {
+			lots[i].Nodes -= unit
+		}
+	}
+	return lots
+}
+
+// ofToday returns a copy of the lots of which the site has nodes.
+func (lots Lots) ofToday() Lots { return lists.Filter(lots, func(l Lot) bool { return l.Today > 0 }) }
 
 // weightedGPUs counts the GPUs of some lots in those of the model on which the durations were measured.
 func (q *Question) weightedGPUs(lots Lots) (sum float64) {

@@ -59,6 +59,7 @@ func TestTheHeadroomOfAnOfferIsAShareOfAllGPUs(t *testing.T) {
 		"offers: [{name: o, gpus: 8, nodeHour: 12}]":                          {8, 12},
 		"offers: [{name: o, gpus: 16, nodeHour: 12}]":                         {4, 6},
 		"offers: [{name: o, gpus: 8, nodes: 8, nodeHour: 12}]":                {8, 16},
+		"offers: [{name: o, gpus: 8, nodes: 12, nodeHour: 1}]":                {12, 12},
 		"offers: [{name: o, gpus: 8, gpuModel: b200, nodeHour: 12}]" + speeds: {4, 6},
 	} {
 		q := askOf(t, parse(t, evenJobs+more), []string{"nodes=8..20"}, "wait.p90_seconds<=6h")
