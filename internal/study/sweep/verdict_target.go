@@ -27,6 +27,9 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 		advised = onToday
 		spared = []string{fmt.Sprintf("With these changes, even %s would meet the target.", axes.phrase(named))}
 	}
+	if r.mayBuyFewerThan(named) {
+		spared = []string{"Fewer nodes may do, as the sweep has no smaller size."}
+	}
 
 	// The changes have run with this very setting, so of their conditions only that on the scheduler is left.
 	decision := r.purchaseWithChanges(advised)
@@ -40,6 +43,13 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 	words.Sentences = slices.Concat(words.Sentences, r.figuresWithChanges(advised), answer.Figures.Of(spared...), named.mostWork().Sentences())
 	words.Premises = slices.Concat(r.decision().Statement().Premises, words.Premises)
 	r.state(v, words)
+}
+
+// mayBuyFewerThan reports whether a size exceeds today's, and the sweep has none below it.
+func (r *Review) mayBuyFewerThan(named *Setup) bool {
+	isSmaller := func(s *Setup) bool { return s.gpus() < named.gpus() }
+	exceedsToday := r.grid.Today != nil && float64(named.gpus()) > r.grid.Today.GPUs
+	return exceedsToday && !slices.ContainsFunc(r.sizesOf(named), isSmaller)
 }
 
 // purchaseWithChanges is an imperative clause with a size and the recommended changes.
