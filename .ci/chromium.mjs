@@ -140,8 +140,9 @@ async function checkDownload(page, name) {
   const chart = await browser.newPage({offline: true});
   await chart.goto(pathToFileURL(path).href);
   const {title, text} = await chart.evaluate(() => ({title: document.title, text: document.documentElement.textContent}));
-  const headline = (await page.locator('h1, .outcome').allTextContents()).join(' ');
-  assert.ok(title.startsWith(headline), title); // a chart that stands alone may add a caveat
+  const [decision, gain, ...further] = await page.locator('h1, .outcome').allTextContents();
+  assert.ok(title.startsWith([decision, gain].join(' ').trim()), title); // a caveat may take the place of the further figures
+  for (const premise of further.filter(sentence => sentence.startsWith('This holds if'))) assert.ok(title.includes(premise), title);
   assert.doesNotMatch(text, /--\w/);
   assert.deepEqual(await clashesIn(chart), []);
   await chart.close();
