@@ -3,9 +3,9 @@ package plan
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/audit"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // optionsPlan has the options of 22, 25 and 30 nodes, whose waits are 3 to 6, 2 to 5 and 1 to 4 hours.
@@ -42,8 +42,8 @@ func TestTheHeadlineNamesTheSmallestOptionThatMayMeetTheTarget(t *testing.T) {
 func TestNoOptionIsNamedIfTheUnexplainedRestLeads(t *testing.T) {
 	p := optionsPlan(0.5, 0)
 	p.Check = &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 9000, ReplaySeconds: 900}
-	if got := p.optionsStatement(); got.action != size.NodesMayHelp || got.outcome != nil {
-		t.Errorf("statement = %+v, want %q alone", got, size.NodesMayHelp)
+	if got := p.optionsStatement(); got.action != answer.NodesMayHelp || got.outcome != nil {
+		t.Errorf("statement = %+v, want %q alone", got, answer.NodesMayHelp)
 	}
 	if rows := p.sizesTable().Rows; len(rows) != 1 {
 		t.Errorf("rows = %q, want only today's", rows)

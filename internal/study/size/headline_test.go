@@ -55,7 +55,7 @@ func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
 	f := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: {file: %q}}\npolicies: [backfill]\n", path))
 
 	missed, _ := findAnswer(t, askOf(t, f, []string{"nodes=3..5"}, "p95<=30m"))
-	if !answer.RestLeads(missed.Check) || missed.Opening.Headline[0] != NodesMayHelp {
+	if !answer.RestLeads(missed.Check) || missed.Opening.Headline[0] != answer.NodesMayHelp {
 		t.Errorf("headline = %q with the check %+v, want no verdict on nodes", missed.Opening.Headline, missed.Check)
 	}
 
@@ -66,7 +66,7 @@ func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
 	}
 
 	result.logCheck = missed.Check
-	if got, _ := result.shortAnswer(met.question); got.headline[0].Text != NodesMayHelp || !strings.Contains(got.headline[1].Text, NoHiddenCause) {
+	if got, _ := result.shortAnswer(met.question); got.headline[0].Text != answer.NodesMayHelp || !strings.Contains(got.headline[1].Text, NoHiddenCause) {
 		t.Errorf("a size beside leading unexplained waiting = %q, want a condition", got)
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // This file decides which of a sweep's answers is its headline. The others go under Also.
@@ -126,8 +125,8 @@ func (r *Review) replyOf(v Verdict) reply {
 	}
 
 	doubtsSize := r.grid.Refusal == nil && answer.RestLeads(r.check())
-	if r.namesSize(v.Role) && doubtsSize && v.Sentence != size.NodesMayHelp {
-		own.Sentences = append(answer.Decision.Of(size.NodesMayHelp), own.Sentences...)
+	if r.namesSize(v.Role) && doubtsSize && v.Sentence != answer.NodesMayHelp {
+		own.Sentences = append(answer.Decision.Of(answer.NodesMayHelp), own.Sentences...)
 	}
 	return own
 }
