@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -26,6 +27,8 @@ type Slide struct {
 	Guesses []string
 	// Terms is the legend of the table, without its flags.
 	Terms []string
+	// Lines are those of the screen, in sentences. Each guess has a line of its own.
+	Lines []Line
 }
 
 // A SlideSentence is one of the headline. The first one must not be shown without those that qualify it.
@@ -54,7 +57,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 		s.Doubts = lists.Map(screen.Headline, WithoutFlagHints)
 	}
 	if check := a.Brief.Check; check != nil && check.Match != "" && check.Match != goodMatch {
-		s.Mismatch = "The replay is a " + check.Match + " match for the log."
+		s.Mismatch = matchSentence(check.Match)
 	}
 
 	// 3. A screen of the major findings has the caveats.
@@ -72,7 +75,51 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	// 4. What the log suggests is a guess too.
 	s.Guesses = screen.guesses
 	s.Terms = lists.Map(screen.Legend, withoutFlagClause)
+	for _, line := range screen.Lines {
+		s.Lines = append(s.Lines, line.inSentences()...)
+	}
 	return s
+}
+
+// CaveatOnSlide words a finding as Slide.Caveats has it.
+func CaveatOnSlide(n notice.Note) string { return withoutFlagClause(withoutRemedy(n)) }
+
+func matchSentence(grade string) string { return "The replay is a " + grade + " match for the log." }
+
+// inSentences serves a reader who has never seen a brief, to whom its clauses would look like a log file.
+func (l Line) inSentences() (lines []Line) {
+	if isOneList := l.Label == modelsLabel; isOneList || l.Role == FurtherAnswer {
+		return []Line{l}
+	}
+
+	clauses := clausesOf(WithoutFlagHints(l.Text))
+	if l.Label == matchLabel {
+		clauses[0] = matchSentence(clauses[0])
+	}
+	sentences := lists.Map(clauses, text.Sentence)
+	if l.Role == Evidence {
+		return []Line{{l.Label, strings.Join(sentences, " "), l.Role}}
+	}
+
+	label := l.Label
+	for _, sentence := range sentences {
+		lines = append(lines, Line{label, sentence, l.Role})
+		label = ""
+	}
+	return lines
+}
+
+// clausesOf divides a line at the semicolons outside parentheses.
+func clausesOf(line string) (clauses []string) {
+	for part := range strings.SplitSeq(line, "; ") {
+		last := len(clauses) - 1
+		if isInParenthesis := last >= 0 && strings.Count(clauses[last], "(") > strings.Count(clauses[last], ")"); isInParenthesis {
+			clauses[last] += "; " + part
+		} else {
+			clauses = append(clauses, part)
+		}
+	}
+	return clauses
 }
 
 func assumesSpreadPods(premise Sentence) bool {
@@ -85,7 +132,7 @@ func (a *Answer) ForSlides() *Answer {
 	short := *a
 	short.Brief = new(*a.Brief)
 	short.omit(Omission{Words: a.Brief.Needless.Words, Findings: a.Brief.Needless.Findings})
-	short.Brief.Legend = a.Brief.Legend
+	short.Brief.Legend = Omission{Words: a.Brief.TypedNames}.without(a.Brief.Legend)
 	return &short
 }
 

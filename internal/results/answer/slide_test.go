@@ -103,3 +103,25 @@ func TestSlidesLackTheNeedlessSentencesButKeepTheTable(t *testing.T) {
 		t.Errorf("also = %q, header = %q and legend = %q, want one of each", short.Also, short.Table.Header, short.Legend)
 	}
 }
+
+func TestASlideHasTheLinesInSentencesAndEachGuessAlone(t *testing.T) {
+	for line, want := range map[Line][]Line{
+		{matchLabel, "good; the p95 wait is 1h", Evidence}: {{matchLabel, matchSentence("good") + " The p95 wait is 1h.", Evidence}},
+		{modelsLabel, "h100 61% busy; a100 29%", Evidence}: {{modelsLabel, "h100 61% busy; a100 29%", Evidence}},
+		{"Also", "Pack; or buy.", FurtherAnswer}:           {{"Also", "Pack; or buy.", FurtherAnswer}},
+		{"Assumed", "an operator (after 1h; 5 times); 4:1 uplinks (state yours with --set)", Assumption}: {
+			{"Assumed", "An operator (after 1h; 5 times).", Assumption}, {"", "4:1 uplinks.", Assumption},
+		},
+	} {
+		if got := line.inSentences(); !slices.Equal(got, want) {
+			t.Errorf("lines = %v, want %v", got, want)
+		}
+	}
+}
+
+func TestSlidesDoNotExplainTheNamesThatTheUserHasTyped(t *testing.T) {
+	b := &Brief{Legend: []string{"gang is Kueue.", "Held."}, TypedNames: []string{"gang is Kueue."}}
+	if got := (&Answer{Brief: b}).ForSlides().Brief.Legend; !slices.Equal(got, b.Legend[1:]) {
+		t.Errorf("legend = %q, want %q", got, b.Legend[1:])
+	}
+}

@@ -44,7 +44,7 @@ func (t Tiers) lines(check *metrics.LogCheck) []string {
 		return nil
 	}
 
-	simulated := "p95 wait of " + waitsOfTiers(t.Figures) + "; " + cmp.Or(costOfPreemption(t.Figures), "no preemptions")
+	simulated := "the p95 wait is " + waitsOfTiers(t.Figures) + "; " + cmp.Or(costOfPreemption(t.Figures), "no job is preempted")
 	if t.Row != "" {
 		simulated = t.Row + ", " + simulated
 	}
@@ -53,7 +53,7 @@ func (t Tiers) lines(check *metrics.LogCheck) []string {
 	}
 
 	// A log without preempted attempts may only have left them out.
-	recorded := "in the log, " + waitsOfTiers(check.Tiers)
+	recorded := "in the log, the p95 wait is " + waitsOfTiers(check.Tiers)
 	if cost := costOfPreemption(check.Tiers); cost != "" {
 		recorded += "; " + cost
 	}
@@ -62,16 +62,12 @@ func (t Tiers) lines(check *metrics.LogCheck) []string {
 
 func waitsOfTiers(figures *metrics.TierFigures) string {
 	entries := lists.Map(figures.Waits, func(w metrics.TierWait) string {
-		name := text.OneLine(w.String())
-		if w.Names == nil { // two numbers would run together
-			name += ":"
-		}
-		return name + " " + tableprint.RoundedWait(w.P95)
+		return tableprint.RoundedWait(w.P95) + " for " + text.OneLine(w.String())
 	})
 	if len(entries) > mostTiers {
-		entries = append(entries[:mostTiers], text.Count(len(entries)-mostTiers, "lower tier"))
+		return strings.Join(entries[:mostTiers], ", ") + " (and " + text.Count(len(entries)-mostTiers, "lower tier") + ")"
 	}
-	return strings.Join(entries, ", ")
+	return text.List(entries)
 }
 
 // costOfPreemption is "" without any.

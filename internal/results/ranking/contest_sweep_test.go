@@ -91,3 +91,45 @@ func TestAFavouriteNamesTheSettingsThatAreHeld(t *testing.T) {
 		t.Errorf("decision = %q, want the held setting", decision)
 	}
 }
+
+func TestAnExceptionThatTheTitleExcludesIsNoReservation(t *testing.T) {
+	for preemption, want := range map[[3]string]answer.Role{{"on", "off", "off"}: answer.Figures, {"on", "on", "off"}: answer.Reservation} {
+		points := lists.Map(contestAlong(200, 50, 20).points, func(p *judgedPoint) Point { return p.Point })
+		for i := range points {
+			points[i].Values = map[string]string{"preemption": preemption[i]}
+		}
+
+		terms := SweepTerms{BeginsAtToday: true, HeldSettings: "preemption", HeldAxes: []string{"preemption"}}
+		sentences := NewContest(points, NoRow).InSweep(terms).Headline().Words("", nil).Sentences
+		if got := sentences[len(sentences)-1]; got.Role != want || !strings.HasPrefix(got.Text, "But") {
+			t.Errorf("with preemption %q, the last sentence is %v, want an exception as %s", preemption, got, want)
+		}
+	}
+}
+
+func TestTheChoiceIsTheOneRowThatTheFirstSentenceAdvises(t *testing.T) {
+	level := func(today int, gpusOfA float64) *Contest {
+		a, b := having(replayedRow("a", 100), "gpus.capacity", gpusOfA), having(replayedRow("b", 101), "gpus.capacity", 8)
+		return NewContest([]Point{{Rows: []*Candidate{a, b, having(replayedRow("c", 900), "gpus.capacity", 8)}}}, today)
+	}
+
+	for name, c := range map[string]struct {
+		contest *Contest
+		want    string
+	}{
+		"the leader":        {level(NoRow, 8), "a"},
+		"today's":           {level(1, 8), "b"},
+		"the cheapest":      {level(NoRow, 16), "b"},
+		"a tie":             {contestAlong(101), ""},
+		"today's favourite": {contestAlong(200, 50).InSweep(SweepTerms{BeginsAtToday: true}), "a"},
+		"no today":          {contestAlong(200, 50), ""},
+	} {
+		got := ""
+		if row := c.contest.Headline().Choice(); row != nil {
+			got = row.Name
+		}
+		if got != c.want {
+			t.Errorf("%s: choice = %q, want %q", name, got, c.want)
+		}
+	}
+}

@@ -15,7 +15,11 @@ import (
 func Pair(f *Finding) []*Candidate {
 	rows := Ordered(f)
 	if h := f.headline; h != nil {
-		positions := lists.Filter([]int{h.named[0], h.contest.today, h.baseline}, func(row int) bool { return row != NoRow })
+		first := h.rowToUse()
+		if first == NoRow {
+			first = h.named[0]
+		}
+		positions := lists.Filter([]int{first, h.contest.today, h.baseline}, func(row int) bool { return row != NoRow })
 		rows = slices.Concat(lists.Map(positions, h.contest.row), h.offered(), rows)
 	}
 
@@ -24,6 +28,19 @@ func Pair(f *Finding) []*Candidate {
 		return rows[:1]
 	}
 	return []*Candidate{rows[0], rows[other]}
+}
+
+// Choice returns the one row that the headline of a comparison advises, or nil.
+func Choice(f *Finding) *Candidate {
+	if !f.offersChoice() {
+		return nil
+	}
+	return f.headline.Choice()
+}
+
+// QuotesJobDelay reports whether the answer to a comparison speaks of the job delay, as it does if only that differs clearly.
+func QuotesJobDelay(f *Finding) bool {
+	return f.offersChoice() && f.headline.Words("", nil).QuotesJobDelay
 }
 
 // TopologyGainsLittle reports whether the recommended changes lack topology, and its step shortens neither delay clearly.

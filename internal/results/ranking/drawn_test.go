@@ -24,3 +24,13 @@ func TestTopologyGainsLittleOnlyIfItIsLevelAndNotRecommended(t *testing.T) {
 		}
 	}
 }
+
+func TestAPairBeginsWithTheCheaperOfTwoLevelRows(t *testing.T) {
+	sized := func(name string, delay, gpus float64) Candidate {
+		return *having(replayedRow(name, delay), "gpus.capacity", gpus)
+	}
+	f := Rank([]Candidate{sized("large", 100, 16), sized("small", 101, 8), sized("slow", 900, 8)})
+	if got := names(Pair(f)); got[0] != "small" || Choice(f).Name != got[0] {
+		t.Errorf("pair = %q, want small first, as the headline has it", got)
+	}
+}

@@ -190,6 +190,37 @@ func (c *Contest) turnOf(row int) (closest *turn) {
 // isOpen reports whether the headline has no winner.
 func (h *Headline) isOpen() bool { return h.lacksBest || h.undecided != nil || h.trading != NoRow }
 
+// rowToUse returns the one row that a headline with a winner says to use or keep. It is NoRow if several are as good, and none
+// is cheaper or today's.
+func (h *Headline) rowToUse() int {
+	c := h.contest
+	cheapest := cheapestOf(lists.Map(h.named, func(row int) *Candidate { return h.quoted.Rows[row] }))
+
+	switch {
+	case h.isOpen():
+		return NoRow
+	case cheapest != nil:
+		return slices.Index(h.quoted.Rows, cheapest)
+	case slices.Contains(h.named, c.today):
+		return c.today
+	case h.isTie() || c.rangeOf(h.named) != "":
+		return NoRow
+	}
+	return h.named[0]
+}
+
+// Choice returns the one row that the first sentence advises, at today's point: the winner, or else the row that is best today.
+// It is nil if that sentence advises several rows, or none.
+func (h *Headline) Choice() *Candidate {
+	if h.lacksBest && h.contest.terms.BeginsAtToday {
+		return h.contest.row(h.named[0])
+	}
+	if row := h.rowToUse(); row != NoRow {
+		return h.contest.row(row)
+	}
+	return nil
+}
+
 // restsOnGuessedNetwork reports whether guessed traffic gives every named row its lead over the baseline or the nearest loser.
 func (h *Headline) restsOnGuessedNetwork() bool {
 	losesByGuess := func(p *judgedPoint, loser int) bool {

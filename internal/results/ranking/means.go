@@ -72,7 +72,7 @@ func marksLegend(all []*Candidate) string {
 	return " (" + strings.Join(marks, ", ") + ")"
 }
 
-const allAreMeans = "All are means of "
+const allAreMeans = "Figures are means of "
 
 // MeansLegend names the replays and seeds of some candidates, and explains the marks of Marked. It is "" if each ran once.
 func MeansLegend(all []*Candidate) string {

@@ -21,7 +21,7 @@ func TestAFigureIsTheMeanOfTheReplays(t *testing.T) {
 	today := withRequeues("today", 9, 1, 2)
 	table, legend := BriefTable([]string{""}, []Row{namedRow(today), namedRow(withRequeues("other", 7))})
 
-	const want = "All are means of 3 replays († one replay)."
+	const want = "Figures are means of 3 replays († one replay)."
 	if !slices.Contains(table.Rows[0], "4") || table.Rows[1][0] != "other†" || !slices.Contains(legend, want) {
 		t.Errorf("%q\n%q", table.Rows, legend)
 	}
@@ -54,7 +54,7 @@ func TestARowWithFewerReplaysIsMarked(t *testing.T) {
 	if want := []string{"today", "rival‡", "what-if†"}; !slices.Equal(labels, want) {
 		t.Errorf("labels = %q, want %q", labels, want)
 	}
-	if got, want := MeansLegend(all), "All are means of 3 replays († one replay, ‡ 2 replays)."; got != want {
+	if got, want := MeansLegend(all), "Figures are means of 3 replays († one replay, ‡ 2 replays)."; got != want {
 		t.Errorf("legend = %q, want %q", got, want)
 	}
 }

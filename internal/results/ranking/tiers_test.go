@@ -43,6 +43,21 @@ func TestATableCountsThePreemptionsThatRequeuesOmit(t *testing.T) {
 	}
 }
 
+func TestATradeHasTheGainOfAllWorkBesideTheLossOfTheHighestTier(t *testing.T) {
+	side := func(preemption string, delayMinutes, waitSeconds float64) *Candidate {
+		c := replayedRow("gang", delayMinutes)
+		c.Runs[0].Setup = &metrics.Setup{Preemption: preemption}
+		c.Runs[0].TierFigures = &metrics.TierFigures{Waits: []metrics.TierWait{{Tier: tier.Tier{Priority: 1}, P95: &waitSeconds}}}
+		return c
+	}
+
+	for after, want := range map[*Candidate]bool{side("off", 10, 7200): true, side("off", 100, 7200): false, side("off", 10, 600): false} {
+		if trade := NewEffect("a change", side("on", 100, 600), after).TierTrade(); strings.Contains(trade, "work delay") != want {
+			t.Errorf("trade = %q, want the work delay in it: %t", trade, want)
+		}
+	}
+}
+
 func TestAnEffectFollowsTheHighestTier(t *testing.T) {
 	side := func(preemption string, seconds float64) *Candidate {
 		c := replayedRow("gang", 100)

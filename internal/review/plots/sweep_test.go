@@ -91,7 +91,7 @@ func TestSweepCurve(t *testing.T) {
 	wantText(t, "per-pod", points(p, kubeScheduler), "2:NaN 4:3660 8:2460")
 	wantText(t, "band", fmt.Sprint(p.Lines[0].Band[1]), "{1800 1920}")
 	wantText(t, "caption", c.Caption, "Submit to start, when the start barrier is first met; p95 over all jobs. "+
-		"A gap stands for: never. All are means of 3 seeds.")
+		"A gap stands for: never. Figures are means of 3 seeds.")
 	wantText(t, "range", c.RangeName, rangeOfRuns)
 	wantText(t, "axes", sprint(p.X.Label, p.X.Ticks, p.Y.Label, p.Y.Scale == figure.Seconds), "racks [2 4 8] p95 wait true")
 	c = drawn(t, "sweep-curve", falling(), Options{Where: []string{"seed=1"}})
@@ -143,7 +143,7 @@ func TestHeatWithHoles(t *testing.T) {
 	in = sweepOf("requeues", func(at []int) float64 { return float64(at[0] + at[1]) }, numbers("a", "", 1, 2), numbers("b", "", 1, 2), numbers("seed", "", 1, 2))
 	in.Sweep.Cells = in.Sweep.Cells[:5]
 	c := drawn(t, "sweep-heat", in, Options{})
-	wantText(t, "caption", c.Caption, "All are means of 2 seeds. A crossed cell was not run.")
+	wantText(t, "caption", c.Caption, "Figures are means of 2 seeds. A crossed cell was not run.")
 }
 
 func TestFrontier(t *testing.T) {

@@ -113,7 +113,7 @@ func TestTheBacklogCountsWithItsOutage(t *testing.T) {
 	log.Outages = []Outage{{0, 2 * hour}}
 
 	a := Of(log)
-	if got := a.Shares(); got != "63% of the real waiting was for an outage (2.0h from day 1), 37% for nodes." {
+	if got := a.Shares(); got != "63% of the real waiting was for an outage (2.0h from day 1), 37% for lack of nodes." {
 		t.Error(got)
 	}
 	if w := a.Recorded(); w.OtherCause != metrics.WaitedForOutages || w.IsMostlyForNodes() || w.NodesShare == 0 || a.Waiting.Nodes < 0.6 {

@@ -20,7 +20,7 @@ type Part struct {
 
 // Parts lists the causes in a fixed order.
 func (c Causes) Parts() []Part {
-	return []Part{{"for nodes", c.Nodes}, {"for quota or another limit", c.Limits}, {"for outages", c.Outages},
+	return []Part{{"for lack of nodes", c.Nodes}, {"for quota or another limit", c.Limits}, {"for outages", c.Outages},
 		{"while GPUs were free", c.Held}, {"of unclear cause", c.Unclear}}
 }
 
@@ -96,7 +96,7 @@ func (s Summary) Shares() string {
 
 func (s Summary) parts() []Part {
 	w := s.Recorded()
-	parts := []Part{{"for nodes", w.NodesShare}, {"at quotas", w.QuotaShare}}
+	parts := []Part{{"for lack of nodes", w.NodesShare}, {"at quotas", w.QuotaShare}}
 	if s.InOrder {
 		parts[0].Words += " or behind a job that lacked them"
 	}

@@ -8,7 +8,7 @@ import (
 
 func TestASummaryWithoutAListOfCausesKeepsItsShares(t *testing.T) {
 	s := Summary{Waiting: &Causes{Nodes: 0.6, Outages: 0.4}, BacklogShare: 0.25, Detail: &metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}}
-	if got := s.Shares(); got != "40% of the real waiting was for outages, 35% for nodes, 25% for the backlog after outages." {
+	if got := s.Shares(); got != "40% of the real waiting was for outages, 35% for lack of nodes, 25% for the backlog after outages." {
 		t.Error(got)
 	}
 	if c := s.Recorded().Leading(); !c.Is(metrics.CauseOutage) || c.Share != 0.65 {

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -50,6 +51,7 @@ func (r *Review) Pair() []*Setup {
 	if len(advised) > 0 && !slices.Contains(advised, named) {
 		named = advised[0]
 	}
+	named = cmp.Or(r.advisedSetup(), named)
 	if r.IsToday(named) && !r.ComparesPolicies() {
 		return []*Setup{named}
 	}

@@ -63,6 +63,8 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 			return offered, "quoted in the headline"
 		}
 		return offered, "advised"
+	case r.advisedSetup() != nil: // and not the rows that are about as good
+		return []*Setup{r.advisedSetup()}, first.meaning
 	case isRanked, r.choiceLeads():
 		return first.setups, first.meaning
 	case r.Named() != nil: // the marks of each setting would pass for a ranking by this measure

@@ -145,3 +145,30 @@ func TestOnlyASweepOfPreemptionDrawsTheWaitOfTheHighestTier(t *testing.T) {
 		}
 	}
 }
+
+func TestOfTwoLevelPoliciesAHeatMapMarksTheOneToUse(t *testing.T) {
+	axes := []Axis{axisOn("policy", "gang", "gang-topology", "per-pod"), axisOn(uplinks, "2", "4")}
+	r := reviewOf(madeUpSweep(axes, func(values map[string]string) float64 {
+		return map[string]float64{"gang": 1.01, "gang-topology": 1, "per-pod": 5}[values["policy"]]
+	}))
+
+	starred, _ := r.Starred(r.GridMeasure(), r.Setups)
+	if len(r.choices[0].advised) != 2 || !slices.Equal(starred, r.Pair()[:1]) || starred[0].Label() != "gang-topology" {
+		t.Errorf("%d of the %d level cells are marked, want that of the headline", len(starred), len(r.choices[0].advised))
+	}
+}
+
+func TestTheValueThatIsBestOnlyTodayIsTheBoldRow(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("checkpoint", "5m", "30m"), axisOn("nodes", "8", "9"), axisOn(uplinks, "2", "4")}, func(values map[string]string) float64 {
+		if (values["checkpoint"] == "30m") == (values["nodes"] == "8") {
+			return 1
+		}
+		return 5
+	})
+	s.Today = &Today{At: []int{0, 0, 0}}
+
+	r := reviewOf(s)
+	if bold := lists.Filter(r.Setups, r.recommends); !slices.Equal(bold, setupsWith(r, "30m 8 2")) {
+		t.Errorf("%d rows are bold, want that of 30m on today's cluster", len(bold))
+	}
+}

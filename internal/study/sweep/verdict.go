@@ -53,6 +53,9 @@ func (r *Review) recommends(s *Setup) bool {
 	if len(r.Dimensions) == 1 && r.choices != nil {
 		return slices.Contains(r.choices[0].advised, s)
 	}
+	if advised := r.advisedSetup(); advised != nil { // any size stands under Also
+		return s == advised
+	}
 	advisesOthers := slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return !slices.Contains(c.advised, c.chosen) })
 	if advisesOthers || slices.Contains(r.Packed, s) {
 		return false
