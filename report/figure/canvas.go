@@ -69,7 +69,8 @@ func printable(text string) string {
 	}, text)
 }
 
-func writePNG(w io.Writer, c *Chart, width, height vg.Length) error {
+func writePNG(w io.Writer, c *Chart) error {
+	width, height := c.size()
 	dots := dpiFor(width)
 	canvas := vgimg.NewWith(vgimg.UseWH(width*dpi/dots, height*dpi/dots), vgimg.UseDPI(int(dots)))
 	c.draw(draw.New(&roundingCanvas{newRaster(canvas)})) // scaled through the resolution

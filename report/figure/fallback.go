@@ -18,13 +18,32 @@ import (
 const fallbackWidth, boldFallbackWidth = 1.17, 1.24
 
 // roomyText is the handler of all text.
-type roomyText struct{ text.Handler }
+type roomyText struct {
+	text.Handler
+	isExact bool // it leaves no room for the fallback font
+}
 
-var textHandler = roomyText{plot.DefaultTextHandler}
+var textHandler = roomyText{Handler: plot.DefaultTextHandler}
+
+// withEmbeddedFont returns the chart as a PNG or a PDF draws it. Those have no fallback font, so their prose fills its lines.
+func (c *Chart) withEmbeddedFont() *Chart {
+	own := *c
+	own.embedsFont = true
+	return &own
+}
+
+// prose returns a style for the paragraphs of the chart.
+func (c *Chart) prose(style text.Style) text.Style {
+	style.Handler = roomyText{plot.DefaultTextHandler, c.embedsFont}
+	return style
+}
 
 // Box measures a line in the fallback font. Rounded widths add up exactly, so a text fits the room that was measured for it.
 func (h roomyText) Box(line string, f font.Font) (width, height, depth vg.Length) {
 	width, height, depth = h.Handler.Box(line, f)
+	if h.isExact {
+		return rounded(width), height, depth
+	}
 	if f.Weight != 0 {
 		return rounded(width * boldFallbackWidth), height, depth
 	}

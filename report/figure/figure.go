@@ -9,6 +9,8 @@ import (
 	"strings"
 
 	"gonum.org/v1/plot/vg"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Chart is one or more panels with a shared title and legend.
@@ -30,6 +32,8 @@ type Chart struct {
 	Table *Table // in place of the panels
 
 	RangeName string // of the bands of lines and the ranges of bars, for the legend; optional
+
+	embedsFont bool // the format in which it is being drawn
 }
 
 // Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should
@@ -180,23 +184,23 @@ func (c *Chart) Write(w io.Writer, format string) error {
 	if err := c.check(); err != nil {
 		return fmt.Errorf("figure %q: %w", c.Title, err)
 	}
-	width, height := c.size()
 	if format == "png" {
-		return writePNG(w, c, width, height)
+		return writePNG(w, c.withEmbeddedFont())
 	}
+	width, height := c.size()
 	return writeSVG(w, c, width, height)
 }
 
 // WritePDF draws each chart as a page of its own size. It writes nothing if one of them is inconsistent.
 func WritePDF(w io.Writer, first *Chart, further ...*Chart) error {
-	pages := append([]*Chart{first}, further...)
+	pages := lists.Map(append([]*Chart{first}, further...), (*Chart).withEmbeddedFont)
 	for _, c := range pages {
 		if err := c.check(); err != nil {
 			return fmt.Errorf("figure %q: %w", c.Title, err)
 		}
 	}
 
-	canvas := newPDF(first.size())
+	canvas := newPDF(pages[0].size())
 	for _, c := range pages {
 		canvas.beginPage(c.size())
 		c.drawOn(canvas)

@@ -23,6 +23,7 @@ type frame struct {
 	barText  vg.Length // kept free beyond the stated end of an axis of bars
 	cellText vg.Length // the width of the widest text in a heat map
 	isFitted bool
+	title    text.Style // of a panel
 
 	yLabelLines int  // between the title and the data of each panel
 	namesLines  bool // within the panel
@@ -30,9 +31,9 @@ type frame struct {
 
 // frameIn divides an area among the panels.
 func (c *Chart) frameIn(area vg.Point) frame {
-	area.X -= c.groupsWidth()
+	area.X -= c.stripWidth()
 	columns := vg.Length(c.columns())
-	f := frame{isFitted: c.Fitted, rowWidth: 128}
+	f := frame{isFitted: c.Fitted, title: c.prose(titleStyle), rowWidth: 128}
 	f.X, f.Y = area.X/columns-axesWidth, area.Y/vg.Length(c.rows())-axesHeight
 	if !c.Fitted {
 		return f
@@ -56,9 +57,9 @@ func (c *Chart) frameIn(area vg.Point) frame {
 		area.X -= width + gutter
 	}
 	f.X = area.X / columns
-	for _, p := range c.Panels {
+	for i, p := range c.Panels {
 		fitsBesideTitle := p.Title != "" && labelStyle.Width(p.Y.fullLabel()) <= p.leftWidth(f)
-		if !fitsBesideTitle {
+		if !fitsBesideTitle && c.labelInStrip(i) == nil {
 			f.yLabelLines = max(f.yLabelLines, len(p.topLabel(f)))
 		}
 	}
@@ -169,7 +170,7 @@ func (c *Chart) fittedHeight(width vg.Length) vg.Length {
 // bodyHeight is that of the legend and the panels of a fitted chart, or of its table.
 func (c *Chart) bodyHeight(width vg.Length, r room) vg.Length {
 	if c.Table != nil {
-		return c.Table.height(width)
+		return c.Table.height(width, c.prose(smallStyle))
 	}
 
 	curve := r.onlyCurve

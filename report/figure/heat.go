@@ -4,6 +4,7 @@ import (
 	"image/color"
 	"math"
 	"slices"
+	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -119,12 +120,41 @@ func (o *Outline) draw(c draw.Canvas, box vg.Rectangle, isSecond bool) {
 	}
 }
 
-// groupsWidth is that of the strip on the left of a chart in which its heat maps name their groups of rows.
-func (c *Chart) groupsWidth() (width vg.Length) {
-	for _, h := range c.heatMaps() {
-		width = max(width, widestIn(boldStyle, h.Groups))
+// rowLabelWidth is that at which the label of the rows wraps beside them.
+const rowLabelWidth = 64
+
+// stripWidth is that of the strip on the left of a chart in which its heat maps name their groups of rows, or else their axis.
+func (c *Chart) stripWidth() (width vg.Length) {
+	for i, p := range c.Panels {
+		if p.Heat != nil {
+			width = max(width, widestIn(boldStyle, p.Heat.Groups))
+		}
+		if label := c.labelInStrip(i); label != nil {
+			width = max(width, widestIn(labelStyle, label)+labelGap)
+		}
 	}
 	return width
+}
+
+// labelInStrip returns the lines of the label that stands beside the rows of a heat map, or nil if it stands above them. Up there
+// it would read as a part of the panel's title.
+func (c *Chart) labelInStrip(panel int) []string {
+	const leastInches = 6 // a narrower chart needs all its width for the cells
+
+	p := &c.Panels[panel]
+	isWide := c.Width == 0 || c.Width >= leastInches
+	hasFreeStrip := p.Heat != nil && p.Heat.Groups == nil && panel%c.columns() == 0
+	if !c.Fitted || !isWide || !hasFreeStrip {
+		return nil
+	}
+
+	label := p.Y.fullLabel()
+	lines := wrapped(label, labelStyle, rowLabelWidth)
+	splitsWord := widestIn(labelStyle, strings.Fields(label)) > rowLabelWidth
+	if splitsWord || len(lines) > len(p.Heat.Rows) {
+		return nil
+	}
+	return lines
 }
 
 // drawGroups writes the name of each group beside its first row, in the strip that begins at left. data is the area of the cells.
@@ -134,5 +164,15 @@ func (h *Heat) drawGroups(data draw.Canvas, left vg.Length) {
 	for i, group := range h.Groups {
 		middle := (float64(len(h.Rows)-i) - 0.5) / float64(len(h.Rows))
 		write(data, style, vg.Point{X: left, Y: data.Y(middle)}, group)
+	}
+}
+
+// drawRowLabel centres some lines beside the cells, in the strip that begins at left.
+func drawRowLabel(data draw.Canvas, left vg.Length, lines []string) {
+	style := labelStyle
+	style.YAlign = draw.YCenter
+	for i, line := range lines {
+		linesAbove := vg.Length(len(lines)-1)/2 - vg.Length(i)
+		write(data, style, vg.Point{X: left, Y: data.Center().Y + vg.Length(linesAbove*labelStep)}, line)
 	}
 }

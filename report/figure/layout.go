@@ -43,20 +43,23 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	}
 	body := shrunk(canvas, fits)
 	if c.Table != nil {
-		c.Table.draw(body)
+		c.Table.draw(body, c.prose(smallStyle))
 		return
 	}
 	c.drawPanels(c.drawLegend(body))
 }
 
 func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
-	title = newBlock(c.Title, textStyle(13, true, ink), width)
-	subtitle = newBlock(c.Subtitle, textStyle(10.5, false, ink), width)
-	caption = newBlock(c.Caption, textStyle(smallSize, false, soft), width)
+	title = newBlock(c.Title, c.prose(textStyle(13, true, ink)), width)
+	if c.Fitted {
+		title.avoidLoneWords(c.Title, width)
+	}
+	subtitle = newBlock(c.Subtitle, c.prose(textStyle(10.5, false, ink)), width)
+	caption = newBlock(c.Caption, c.prose(textStyle(smallSize, false, soft)), width)
 
 	// On a slide, a caption that nearly fits two lines takes smaller type instead of a third.
 	for _, size := range []vg.Length{8.5, 8, 7.5} {
-		smaller := newBlock(c.Caption, textStyle(size, false, soft), width)
+		smaller := newBlock(c.Caption, c.prose(textStyle(size, false, soft)), width)
 		if c.Fitted && c.Height != 0 && len(caption.lines) > 2 && len(smaller.lines) == 2 {
 			caption = smaller
 		}
@@ -81,7 +84,7 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 	f := c.frameIn(canvas.Size())
 	f.namesLines = namesLinesWithin
 	left := canvas.Min.X
-	canvas.Min.X += c.groupsWidth()
+	canvas.Min.X += c.stripWidth()
 
 	plots := make([][]*plot.Plot, rows)
 	for i := range plots {
@@ -97,7 +100,12 @@ func (c *Chart) drawPanels(canvas draw.Canvas) {
 	for i := range c.Panels {
 		p, at := plots[i/columns][i%columns], canvases[i/columns][i%columns]
 		p.Draw(at)
-		c.Panels[i].drawTexts(at, p.DataCanvas(at), f)
+		panel := c.Panels[i]
+		if label := c.labelInStrip(i); label != nil {
+			drawRowLabel(p.DataCanvas(at), left, label)
+			panel.Y = Axis{}
+		}
+		panel.drawTexts(at, p.DataCanvas(at), f)
 		if namesWidth > 0 {
 			c.Panels[i].drawLineNames(p, p.DataCanvas(at), namesWidth)
 		}
@@ -140,7 +148,7 @@ func (p *Panel) drawTexts(c, data draw.Canvas, f frame) {
 		left = max(left, c.Min.X+labelStyle.Width(p.Y.fullLabel())+labelGap)
 	}
 	for i, line := range lines {
-		title := fitted(line, titleStyle, room)
+		title := fitted(line, f.title, room)
 		above := 7 + vg.Length(len(lines)-1-i+f.yLabelLines)*labelStep
 		write(c, title, vg.Point{X: left, Y: data.Max.Y + above}, cut(line, title, room))
 	}
@@ -172,7 +180,7 @@ const labelStep, rowStep = vg.Length(11.5), vg.Length(10.5)
 // titleLines wraps the title only in a chart that grows with its text.
 func (p *Panel) titleLines(f frame) []string {
 	if f.isFitted || p.Title == "" {
-		return wrapped(p.Title, titleStyle, max(f.X, minPanel))
+		return wrappedAtParenthesis(p.Title, f.title, max(f.X, minPanel))
 	}
 	return []string{p.Title}
 }
@@ -325,7 +333,11 @@ func (p *Panel) setTicks(out *plot.Plot, f frame) {
 		out.Y.Label.Text = blank(p.yLabel(size))
 	}
 	out.X.Tick.Marker = &ticker{p.X, out.X.Scale, size.X, wide}
-	furtherLines := max(0, len(p.titleLines(f))+f.yLabelLines+len(p.xLabel(size))-1)
+	xLabelLines := len(p.xLabel(size))
+	if f.isFitted { // of panels under each other only the last has that label, and all should have the same ticks
+		xLabelLines = max(1, xLabelLines)
+	}
+	furtherLines := max(0, len(p.titleLines(f))+f.yLabelLines+xLabelLines-1)
 	out.Y.Tick.Marker = &ticker{p.Y, out.Y.Scale, size.Y - vg.Length(furtherLines)*labelStep, high}
 	switch {
 	case p.X.Names != nil:

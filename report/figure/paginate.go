@@ -42,7 +42,7 @@ func (c *Chart) pagesAt(scale vg.Length) (pages []*Chart) {
 	area, items := c.bodyAt(scale), len(c.Table.Rows)+len(c.Table.Notes)
 	for from := 0; from < items || pages == nil; {
 		to := min(from+1, items)
-		for to < items && c.Table.part(from, to+1).height(area.X) <= area.Y {
+		for to < items && c.Table.part(from, to+1).height(area.X, smallStyle) <= area.Y {
 			to++
 		}
 

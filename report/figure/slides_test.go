@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"gonum.org/v1/plot/vg"
 )
 
 func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
@@ -122,6 +124,44 @@ func TestLongNamesBesideManyPanelsAreDrawn(t *testing.T) {
 		var svg strings.Builder
 		if err := c.Write(&svg, "svg"); err != nil || strings.Contains(svg.String(), "NaN") {
 			t.Errorf("a name of %d letters leaves the panels without a place: %v", letters, err)
+		}
+	}
+}
+
+func TestOnlyAnSVGLeavesRoomForAWiderFont(t *testing.T) {
+	c := &Chart{Title: strings.Repeat("word ", 10)}
+	width := textStyle(13, true, ink).Width(c.Title) * 0.9
+
+	inSVG, _, _ := c.blocks(width)
+	inPDF, _, _ := c.withEmbeddedFont().blocks(width)
+	if len(inSVG.lines) != 2 || len(inPDF.lines) != 1 {
+		t.Errorf("the title is %q in an SVG and %q in a PDF, want two lines and one", inSVG.lines, inPDF.lines)
+	}
+}
+
+func TestATitleDoesNotEndInALoneWord(t *testing.T) {
+	c := &Chart{Title: strings.Repeat("word ", 12), Fitted: true}
+	title, _, _ := c.blocks(textStyle(13, true, ink).Width(strings.Repeat("word ", 11)))
+	if len(title.lines) != 2 || len(strings.Fields(title.lines[1])) != 4 {
+		t.Errorf("lines = %q, want two, the last with four words", title.lines)
+	}
+}
+
+func TestAPanelsTitleBreaksBeforeItsParenthesis(t *testing.T) {
+	const title = "work delay (how much later jobs end)"
+	for width, want := range map[vg.Length][]string{400: {title}, 180: {"work delay", "(how much later jobs end)"}} {
+		if got := wrappedAtParenthesis(title, titleStyle, width); !slices.Equal(got, want) {
+			t.Errorf("in %g points, the lines are %q, want %q", width, got, want)
+		}
+	}
+}
+
+func TestTheLabelOfAHeatMapStandsBesideItsRowsWhereThereIsRoom(t *testing.T) {
+	heat := &Heat{Columns: []string{"12"}, Rows: []string{"1×", "2×"}, Values: [][]float64{{1}, {2}}, Texts: [][]string{{"1h"}, {"2h"}}}
+	for inches, want := range map[float64]int{11: 2, 3: 0} {
+		c := &Chart{Fitted: true, Width: inches, Panels: []Panel{{Title: "delay", Y: Axis{Label: "llm's quota (GPUs)"}, Heat: heat}}}
+		if lines, clashes := c.labelInStrip(0), textsOf(t, c).Clashes(); len(lines) != want || len(clashes) > 0 {
+			t.Errorf("on %g inches, the strip has %q, want %d lines; clashes: %q", inches, lines, want, clashes)
 		}
 	}
 }

@@ -103,14 +103,14 @@ func (t *Table) rowsHeight(width vg.Length) vg.Length {
 }
 
 // paragraphs wraps the text of each note.
-func (t *Table) paragraphs(width vg.Length) []block {
+func (t *Table) paragraphs(width vg.Length, style text.Style) []block {
 	width -= t.labelWidth()
-	return lists.Map(t.Notes, func(n Note) block { return newBlock(n.Text, smallStyle, width) })
+	return lists.Map(t.Notes, func(n Note) block { return newBlock(n.Text, style, width) })
 }
 
-func (t *Table) height(width vg.Length) vg.Length {
+func (t *Table) height(width vg.Length, ofNotes text.Style) vg.Length {
 	height := t.rowsHeight(width)
-	for i, paragraph := range t.paragraphs(width) {
+	for i, paragraph := range t.paragraphs(width, ofNotes) {
 		height += t.gapAbove(i) + paragraph.height() + noteGap
 	}
 	return height
@@ -124,13 +124,13 @@ func (t *Table) gapAbove(note int) vg.Length {
 	return 2 * noteGap
 }
 
-func (t *Table) draw(c draw.Canvas) {
+func (t *Table) draw(c draw.Canvas, ofNotes text.Style) {
 	if len(t.Rows) > 0 {
 		t.drawRows(c)
 	}
 	c.Max.Y -= t.rowsHeight(c.Size().X)
 
-	for i, paragraph := range t.paragraphs(c.Size().X) {
+	for i, paragraph := range t.paragraphs(c.Size().X, ofNotes) {
 		c.Max.Y -= t.gapAbove(i)
 		label := newBlock(t.Notes[i].Label, boldStyle, t.labelWidth())
 		label.draw(c)

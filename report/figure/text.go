@@ -65,6 +65,21 @@ func wrapped(words string, style text.Style, width vg.Length) []string {
 	return lines
 }
 
+// wrappedAtParenthesis is wrapped, but gives a parenthesis a line of its own if that takes no further one.
+func wrappedAtParenthesis(words string, style text.Style, width vg.Length) []string {
+	lines := wrapped(words, style, width)
+	at := strings.Index(words, " (")
+	if at < 0 {
+		return lines
+	}
+
+	parted := append(wrapped(words[:at], style, width), wrapped(words[at:], style, width)...)
+	if len(parted) == len(lines) {
+		return parted
+	}
+	return lines
+}
+
 // fitted returns a slightly smaller style if a text then fits whole.
 func fitted(s string, style text.Style, room vg.Length) text.Style {
 	smaller := style
@@ -121,6 +136,20 @@ type block struct {
 
 func newBlock(words string, style text.Style, width vg.Length) block {
 	return block{wrapped(words, style, width), style, style.Font.Size * 1.25}
+}
+
+// avoidLoneWords wraps the words of a block more narrowly, until its last line has a third of a width or it would get longer.
+func (b *block) avoidLoneWords(words string, width vg.Length) {
+	const step = 10
+	longestWord := widestIn(b.style, strings.Fields(words))
+
+	for narrower := width - step; len(b.lines) > 1 && narrower >= longestWord; narrower -= step {
+		lines := wrapped(words, b.style, narrower)
+		if b.style.Width(b.lines[len(b.lines)-1]) >= width/3 || len(lines) > len(b.lines) {
+			return
+		}
+		b.lines = lines
+	}
 }
 
 func (b *block) height() vg.Length { return vg.Length(len(b.lines)) * b.step }
