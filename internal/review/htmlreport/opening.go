@@ -101,7 +101,7 @@ func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []
 	if steps != nil {
 		return p.open(a, plots.StepsComparison(steps), pair.Teams(), load)
 	}
-	return p.open(a, plots.Comparison(rows), pair.Teams(), load)
+	return p.open(a, plots.RunsComparison(f, a), pair.Teams(), load)
 }
 
 // addFigures adds tiles that set the answer of a sweep against today's setup.

@@ -30,6 +30,7 @@ type Chart struct {
 	// These serve a chart that shows the headline.
 	addedCost    string   // of its purchase, for 30 days; "" without one
 	namesNoSize  bool     // although the chart has several
+	buysNothing  bool     // the plan stays on today's nodes
 	jobsTimeOut  bool     // under the quotas that it advises
 	reservations []string // answer what a reader of the chart would object to it
 
@@ -69,6 +70,8 @@ func (c *Chart) Finding() string {
 	}
 	return c.finding[0].Text
 }
+
+func (c *Chart) isOfWeeklyDemand() bool { return c.topic == onDemand && c.isOfLog }
 
 // mayBeChance reports whether the chart has one finding, and the replays leave that in doubt.
 func (c *Chart) mayBeChance() bool { return len(c.finding) == 2 && c.finding[1].Text == mayBeChance }

@@ -67,12 +67,12 @@ func demandChange(panels []figure.Panel, before, after row) []answer.SlideSenten
 		return nil
 	}
 
-	amount := "fewer"
+	direction := "down"
 	if to.waiting > from.waiting {
-		amount = "more"
+		direction = "up"
 	}
 	whole := func(gpus float64) string { return text.Number(gpus, 0) }
-	title := fmt.Sprintf("the waiting jobs ask for %s GPUs: %s on average, against %s %s", amount, whole(to.waiting), whole(from.waiting), before.where)
+	title := fmt.Sprintf("waiting jobs ask for %s GPUs on average, %s from %s %s", whole(to.waiting), direction, whole(from.waiting), before.where)
 	peaks := fmt.Sprintf("Running and waiting jobs then peak at %s GPUs on a cluster of %s.", whole(to.peak), whole(to.capacity))
 	return []answer.SlideSentence{{Text: sentenceAt(after.where, title)}, {Text: peaks}}
 }

@@ -102,7 +102,7 @@ func demandByModel(in *runSet, ofRuns [][]metrics.ModelDemand) *Chart {
 		c.Columns = grid(len(c.Panels))
 		c.remark("All panels show " + runs[0].titleLabel() + ".")
 	}
-	explainDemand(c, timelines)
+	explainDemand(c, runs, timelines)
 	c.explain("A job waits in the panel of the model that it needs.")
 	return labelBelow(c)
 }

@@ -2,9 +2,11 @@ package plots
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -81,9 +83,43 @@ func TestAWeeklyMeanIsATitleOnlyAboveTheCapacity(t *testing.T) {
 	} {
 		chart := fittedChart("", "", weeklyPanel("", []float64{c.mean}, 24))
 		stateWeeklyDemand(chart, c.waiting)
-		mean, _ := busiestWeek(chart.Panels)
-		if isTitle := chart.Finding() == mean; isTitle != c.isTitle || chart.lacksFinding == c.hasPage {
+		if isTitle := !strings.Contains(chart.Finding(), "lack of nodes"); isTitle != c.isTitle || chart.lacksFinding == c.hasPage {
 			t.Errorf("%+v: title = %q, lacksFinding = %v", c, chart.Finding(), chart.lacksFinding)
+		}
+	}
+}
+
+func TestOnlyABurstFarAboveTheCapacityIsCutOff(t *testing.T) {
+	for peak, wantTop := range map[float64]float64{400: 420, 1000: 315} {
+		panels := []figure.Panel{{Lines: []figure.Line{{Points: []figure.Point{{Y: 100}}}}}}
+		shareGPUAxis(panels, []float64{peak})
+		if top := panels[0].Y.Max; top != wantTop || strings.Contains(panels[0].Title, cutOffMark) != (top < peak) {
+			t.Errorf("with a peak of %g, the axis of %q ends at %g, want %g", peak, panels[0].Title, top, wantTop)
+		}
+	}
+}
+
+func TestTheCaptionOfTheDemandExplainsOnlyWhatTheRunsHave(t *testing.T) {
+	for _, amount := range []float64{0, 2} {
+		in := smallRuns()
+		stored := in.Runs[0].Summary
+		stored.Metrics = slices.Concat(metricValues("verdicts.never_fits", amount, "window.gpu_hours.down", amount), stored.Metrics)
+
+		caption := drawn(t, "demand", in, Options{}).Caption
+		for _, words := range []string{"never fit", "are down"} {
+			if strings.Contains(caption, words) != (amount > 0) {
+				t.Errorf("with %g of each, the caption is %q", amount, caption)
+			}
+		}
+	}
+}
+
+func TestALongLogLabelsOnlyItsBusiestWeek(t *testing.T) {
+	for weeks, want := range map[int]int{4: 4, 30: 1} {
+		demand := append(make([]float64, weeks-1), 9)
+		labels := lists.Filter(weeklyPanel("", demand, 24).Lines[0].Texts, func(label string) bool { return label != "" })
+		if len(labels) != want || labels[want-1] != "9" {
+			t.Errorf("%d weeks have the labels %q, want %d", weeks, labels, want)
 		}
 	}
 }

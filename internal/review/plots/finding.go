@@ -26,6 +26,9 @@ type row struct {
 	where string // such as "under Kueue" or "today"; may be "" for the only one
 }
 
+// todaysPlace is where the row of today's cluster holds.
+const todaysPlace = "today"
+
 // rowUnder returns the row of a policy among some.
 func rowUnder(c *ranking.Candidate, all []*ranking.Candidate) row {
 	name := strings.Replace(c.Name, ranking.PackingMark, " with packing", 1)
@@ -214,7 +217,7 @@ func (c comparison) hasDirection() bool {
 // change words how far the figure rises or falls from the second reading to the first, or from today's to the other.
 func (c comparison) change() string {
 	after, before := c.readings[0], c.readings[1]
-	if after.where == "today" {
+	if after.where == todaysPlace {
 		after, before = before, after
 	}
 	setting, origin := after.where+", ", before.text+" "+before.where
@@ -235,9 +238,9 @@ func (c comparison) change() string {
 	hasShare := c.figure != nil && c.figure != ranking.Slowdown && share < 1
 	switch {
 	case c.figure == ranking.Idle && hasShare:
-		return fmt.Sprintf("%s%s %s GPU-hours are idle while jobs wait: %s, against %s", setting, percent(share), amount, after.text, origin)
+		return fmt.Sprintf("%sthe cluster has %s %s idle GPU-hours while jobs wait: %s, against %s", setting, percent(share), amount, after.text, origin)
 	case c.figure == ranking.Idle:
-		return fmt.Sprintf("%s%s GPU-hours are idle while jobs wait: %s, against %s", setting, amount, after.text, origin)
+		return fmt.Sprintf("%sthe cluster has %s idle GPU-hours while jobs wait: %s, against %s", setting, amount, after.text, origin)
 	case hasShare:
 		return fmt.Sprintf("%sthe %s %s by %s, from %s to %s", setting, c.name, verb, percent(share), origin, after.text)
 	}

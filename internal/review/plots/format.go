@@ -87,8 +87,15 @@ func few(names []string) string {
 // axisInWords puts words in the place of a key that says little to a reader without the manual. A table keeps the key, since scripts
 // read its columns.
 func axisInWords(title string) string {
-	if title == "maxTime" {
+	switch {
+	case title == "maxTime":
 		return "cap on run times"
+	case title == "mtbf":
+		return "node MTBF"
+	case title == "checkpoint":
+		return "checkpoint interval"
+	case strings.HasSuffix(title, "'s quota"):
+		return title + " (GPUs)"
 	}
 	return title
 }

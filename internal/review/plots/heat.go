@@ -24,6 +24,9 @@ const (
 	mostCellsOnSlide  = 48 // of all heat maps that a reader has not asked for
 )
 
+// overloadMark is free on a heat map, which outlines the cells that have a star in a brief.
+const overloadMark = "*"
+
 // A heatGrid is some setups in a layout.
 type heatGrid struct {
 	*sweep.Review
@@ -31,7 +34,8 @@ type heatGrid struct {
 	layout sweep.Layout
 	places sweep.Places
 
-	flagCaveat string // points to the marks of some cells; "" leaves those out
+	flagCaveat    string // points to the marks of some cells; "" leaves those out
+	marksOverload bool   // in a figure that looks good in an overloaded cell
 }
 
 func heatGridOf(r *sweep.Review, layout sweep.Layout) *heatGrid {
@@ -60,6 +64,9 @@ func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
 		ofTier := c.Panels[1].Heat
 		ofTier.Outlines = c.Panels[0].Heat.Outlines
 		ofTier.Scale = figure.Seconds // its waits of seconds would make all hours equally dark on a logarithmic scale
+		if trade := g.tierTrade(); trade != "" {
+			c.reservations = []string{trade}
+		}
 		return c
 	}
 
@@ -78,10 +85,14 @@ func (g *heatGrid) alone(m *sweep.Measure) *Chart {
 }
 
 // remarkOnTopTier serves a chart that does not draw the wait of that tier.
-func (g *heatGrid) remarkOnTopTier(c *Chart) {
-	if g.Effect != nil && !g.Effect.Leads {
-		c.remark(g.Effect.TierTrade())
+func (g *heatGrid) remarkOnTopTier(c *Chart) { c.remark(g.tierTrade()) }
+
+// tierTrade says why the cells without preemption are not advised. It is "" if there are none, or the headline says that.
+func (g *heatGrid) tierTrade() string {
+	if g.Effect == nil || g.Effect.Leads {
+		return ""
 	}
+	return g.Effect.TierTrade()
 }
 
 func citesFlags(caveat string) bool { return strings.Contains(caveat, answer.Flagged) }
@@ -194,6 +205,7 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 	}
 	if len(axes) > 1 {
 		h.Groups = g.groupsOf(rows, skippedAxes)
+		nameAxisInRows(&p)
 	}
 	if len(h.Rows)*len(h.Columns) > mostLabelledCells {
 		h.Texts = nil
@@ -201,6 +213,15 @@ func (g *heatGrid) panel(m *sweep.Measure, rows []sweep.PlacedRow, skippedAxes i
 
 	h.Outlines = g.outlinesIn(m, rows)
 	return p
+}
+
+// nameAxisInRows moves a short label of Y into the names of the rows, as "preemption off", since their groups take its place.
+func nameAxisInRows(p *figure.Panel) {
+	if len(strings.Fields(p.Y.Label)) != 1 {
+		return
+	}
+	p.Heat.Rows = lists.Map(p.Heat.Rows, func(value string) string { return p.Y.Label + " " + value })
+	p.Y.Label = ""
 }
 
 func (g *heatGrid) valueOf(m *sweep.Measure, s *sweep.Setup) float64 {
@@ -216,6 +237,8 @@ func (g *heatGrid) textOf(m *sweep.Measure, s *sweep.Setup) string {
 		return ""
 	case g.flagCaveat != "" && g.IsFlagged(s):
 		return g.GridText(m, s) + tableprint.CaveatMark
+	case g.marksOverload && s.IsOverloaded():
+		return g.GridText(m, s) + overloadMark
 	}
 	return g.GridText(m, s)
 }
@@ -251,6 +274,9 @@ func (g *heatGrid) settingsWord() string {
 // outlinesIn marks today's cell and those of the headline.
 func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure.Outline {
 	starred, meaning := g.Starred(m, g.setups)
+	if seconds, name := g.Level(); name == sweep.TargetLevel && m.Title == g.Leading().Title && !g.LeadsWithChoice() {
+		meaning += " (" + exactTime(seconds) + ")"
+	}
 	today := figure.Outline{Name: "today", Color: figure.Color{R: 40, G: 40, B: 40}, Dashed: true}
 	ofAnswer := figure.Outline{Name: meaning, Color: orange}
 	for i, row := range rows {
@@ -269,6 +295,7 @@ func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure
 // summaryHeat has a heat map for each of some measures. columns may be nil.
 func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
 	g := heatGridOf(r, r.SummaryLayout(columns))
+	g.marksOverload = true
 	caption := summaryCaption(r.Candidates(), false)
 	if !slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Title == ranking.Idle.Title }) {
 		caption = strings.TrimPrefix(caption, idleAlone)
@@ -282,7 +309,30 @@ func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dime
 		c = g.sideBySide(measures, caption)
 	}
 	g.remarkOnTopTier(c)
+	if c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, (*sweep.Setup).IsOverloaded) {
+		c.remark(overloadMark + " The nodes or a quota are overloaded.")
+	}
+	if slices.ContainsFunc(measures, g.idleRisesWithNodes) {
+		c.state("More nodes can leave more GPU-hours idle, as long as jobs still wait.")
+	}
 	return c
+}
+
+// idleRisesWithNodes reports whether a measure has the idle GPU-hours, and those clearly rise along some row of sizes. A reader
+// would take that for an error.
+func (g *heatGrid) idleRisesWithNodes(m *sweep.Measure) bool {
+	if d := g.layout.Columns; m.Title != ranking.Idle.Title || d == nil || d.Role != sweep.SizeRole {
+		return false
+	}
+	for _, row := range g.places.Rows {
+		for i := 1; i < len(row.Setups); i++ {
+			smaller, larger := g.valueOf(m, row.Setups[i-1]), g.valueOf(m, row.Setups[i])
+			if larger > smaller && ranking.DifferByATenth(smaller, larger) {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // titleOfPanel explains the work delay, for which the caption of a first slide often has no room.

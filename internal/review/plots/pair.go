@@ -41,7 +41,7 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 		_, compared := StepRows(steps)
 		p.rows = []row{{compared[0], rowUnder(steps.All[0], steps.All).where}}
 		if steps.BeginsAtToday() && a.Brief.WhatIf.Changes == nil {
-			p.rows[0].where = "today"
+			p.rows[0].where = todaysPlace
 		}
 		if len(compared) > 1 && namesRow(a) {
 			p.rows = append(p.rows, row{compared[1], afterChanges})

@@ -46,6 +46,10 @@ func PlanTeams(p *plan.Plan) *Chart {
 	if name := decisionName(p); name != "" {
 		rows = append(rows, teamsOn(name, "with the plan", decidedStyle, p.TeamsAfter)...)
 	}
+	if keepsNodes := len(rows) == 2 && p.TeamsAfter.Nodes == p.Today.Teams.Nodes; keepsNodes {
+		rows[0].name, rows[0].where = "today", todaysPlace
+		rows[1].name, rows[1].where = decisionName(p), "with the plan"
+	}
 
 	t := &teamComparison{rows: rows, check: p.Check}
 	if p.Metric == p95OfAllJobs {
@@ -62,7 +66,10 @@ func PlanIdle(p *plan.Plan) *Chart {
 		if name == "" || at == nil || at.Held == nil || at.Free == nil {
 			return
 		}
-		bars.Categories = append(bars.Categories, name+", on "+text.Count(at.Nodes, "node"))
+		if p.After == nil || p.After.Nodes != p.Nodes.Today {
+			name += ", on " + text.Count(at.Nodes, "node")
+		}
+		bars.Categories = append(bars.Categories, name)
 		bars.Layers[0].Values = append(bars.Layers[0].Values, *at.Held)
 		bars.Layers[1].Values = append(bars.Layers[1].Values, *at.Free)
 
@@ -82,6 +89,8 @@ func PlanIdle(p *plan.Plan) *Chart {
 	c.Panels = []figure.Panel{{Bars: bars, X: figure.Axis{Label: ranking.Idle.Title, Format: number, Max: max(1, slices.Max(sums))}}}
 	if dividesIdle(c.Panels) {
 		c.explain(ranking.IdleLegend)
+	} else {
+		bars.Layers[0].Colors = colorsOfSides(len(sums))
 	}
 	c.topic = onSideEffects
 	c.state(idleFinding(p, sums, held))
@@ -154,38 +163,42 @@ func PlanDemand(p *plan.Plan) *Chart {
 	return labelBelow(c)
 }
 
-// stateWeeklyDemand lets a mean be the title only if it exceeds the capacity, since a lower one does not show that the nodes
+// stateWeeklyDemand lets a mean stand alone only if it exceeds the capacity, since a lower one does not show that the nodes
 // suffice. waiting is nil if no job of the log waited.
 func stateWeeklyDemand(c *Chart, waiting *metrics.RecordedWaiting) {
 	busiest, exceedsCapacity := busiestWeek(c.Panels)
 	if !exceedsCapacity && waiting != nil {
-		c.state("Jobs waited, although the weekly mean of the demand never exceeded the capacity.")
-		c.qualify("In the log, " + percent(waiting.NodesShare) + " of the waiting was for lack of nodes.")
+		c.state(fmt.Sprintf("The %s, and %s of the waiting was for lack of nodes.", busiest, percent(waiting.NodesShare)))
+		return
 	}
-	c.state(busiest)
-	c.lacksFinding = !exceedsCapacity && waiting == nil
+	c.state("The " + busiest + ".")
+	c.lacksFinding = !exceedsCapacity
 }
 
-// busiestWeek words the highest point of some weekly panels, as a share of its capacity.
-func busiestWeek(panels []figure.Panel) (sentence string, exceedsCapacity bool) {
+// busiestWeek follows "the", and words the highest point of some weekly panels, as a share of its capacity.
+func busiestWeek(panels []figure.Panel) (clause string, exceedsCapacity bool) {
 	peakOf := func(p figure.Panel) float64 {
 		return slices.Max(lists.Map(p.Lines[0].Points, func(week figure.Point) float64 { return week.Y }))
 	}
 	busiest := slices.MaxFunc(panels, func(a, b figure.Panel) int { return cmp.Compare(peakOf(a)/a.Guides[0].Y, peakOf(b)/b.Guides[0].Y) })
 
 	asked, capacity := text.Number(peakOf(busiest), 0), text.Number(busiest.Guides[0].Y, 0)
-	sentence = fmt.Sprintf("In the busiest week, the log's jobs ask for %s GPUs on average, and the cluster has %s", asked, capacity)
+	clause = fmt.Sprintf("weekly mean demand peaked at %s GPUs on a cluster of %s", asked, capacity)
 	if busiest.Title != "" {
-		sentence += " (" + busiest.Title + ")"
+		clause += " (" + busiest.Title + ")"
 	}
-	return sentence + ".", peakOf(busiest) > busiest.Guides[0].Y
+	return clause, peakOf(busiest) > busiest.Guides[0].Y
 }
 
 func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
-	var line figure.Line
+	const mostLabels = 13 // a quarter of a year; more would hide the line
+
+	line := figure.Line{Texts: make([]string, len(weeks))}
 	for i, gpus := range weeks {
 		line.Points = append(line.Points, figure.Point{X: float64(i + 1), Y: gpus})
-		line.Texts = append(line.Texts, text.Number(gpus, 0))
+		if len(weeks) <= mostLabels || gpus == slices.Max(weeks) {
+			line.Texts[i] = text.Number(gpus, 0)
+		}
 	}
 	line.Marks = line.Points
 
@@ -243,13 +256,13 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	}
 	stack.Layers = lists.Filter(stack.Layers, func(l figure.Layer) bool { return slices.Max(l.Values) > 0 })
 
-	c := fittedChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "waiting jobs"}})
+	c := fittedChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "mean number of waiting jobs"}})
 	c.topic, c.isOfLog = onCauses, true
 	c.state(p.Shares())
-	c.setBasis("From the recorded starts alone.")
+	c.setBasis("The waits are those of the log.")
 	c.explain(p.Shares())
 	if p.BacklogShare > 0 {
-		c.remark("The chart counts the backlog after outages as waiting for nodes.")
+		c.remark("The backlog after outages counts as a lack of nodes.")
 	}
 	return c
 }

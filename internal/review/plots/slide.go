@@ -127,7 +127,7 @@ func (s Slide) words() *slideWords {
 	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.basis)
 	w.keep(c.remarks...)
 	w.keep(ofAnswer.Doubts...)
-	if showsHeadline || !c.isOfLog {
+	if headlineRestsOnReplay := showsHeadline && s.Answer.Lead() != answer.CauseLeads; headlineRestsOnReplay || !c.isOfLog {
 		w.keep(ofAnswer.Mismatch)
 	}
 	if showsHeadline || c.topic == onTeams {
@@ -140,7 +140,12 @@ func (s Slide) words() *slideWords {
 			w.keep(ofAnswer.Scope...)
 		}
 		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
-		w.addCaveatsAndGain(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has), gain)
+		caveats := slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has)
+		harmless := c.harmlessCaveats(notice.List(rest.Findings))
+		if at := slices.IndexFunc(caveats, func(caveat string) bool { return !slices.Contains(harmless, caveat) }); at >= 0 {
+			w.keep(caveats[at])
+		}
+		w.addGainAndCaveats(gain, slices.DeleteFunc(caveats, w.has))
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.
@@ -161,7 +166,7 @@ func (s Slide) words() *slideWords {
 	for _, sentence := range c.method() {
 		w.offer(sentence)
 	}
-	if !showsHeadline {
+	if !showsHeadline && !c.isOfWeeklyDemand() {
 		w.offer(assumed(ofAnswer.Guesses))
 	}
 	return w
@@ -241,12 +246,21 @@ func (c *Chart) method() []string {
 	return slices.DeleteFunc(answer.SentencesOf(c.Caption), func(sentence string) bool { return slices.Contains(kept, sentence) })
 }
 
-// addCaveatsAndGain keeps the first caveat, and counts any that find no room. The gain goes before those, and may take a third line
-// of the subtitle. It is a position in the headline, or -1.
-func (w *slideWords) addCaveatsAndGain(caveats []string, gain int) {
+// harmlessCaveats returns those that a slide may only count, in order to have room for the gain. The title already says which
+// rows are undecided, and pods that are packed already could only make a purchase smaller.
+func (c *Chart) harmlessCaveats(findings notice.List) []string {
+	codes := []notice.Code{ranking.UndecidedRows}
+	if c.buysNothing {
+		codes = append(codes, notice.MayPack)
+	}
+	return lists.Map(findings.Only(codes...), answer.CaveatOnSlide)
+}
+
+// addGainAndCaveats counts the caveats that find no room. The gain goes before those, and may take a third line of the subtitle.
+// It is a position in the headline, or -1.
+func (w *slideWords) addGainAndCaveats(gain int, caveats []string) {
 	const one, several = "more caveat applies.", "more caveats apply."
-	w.keep(caveats[:min(1, len(caveats))]...)
-	if len(caveats) > 1 {
+	if len(caveats) > 0 {
 		w.reserved = 1 + len(strings.Fields(several))
 	}
 	if gain > 0 {
@@ -254,7 +268,10 @@ func (w *slideWords) addCaveatsAndGain(caveats []string, gain int) {
 	}
 
 	omitted := 0
-	for _, caveat := range caveats {
+	for i, caveat := range caveats {
+		if isLast := i == len(caveats)-1; isLast && omitted == 0 {
+			w.reserved = 0
+		}
 		if !w.offer(caveat) {
 			omitted++
 		}

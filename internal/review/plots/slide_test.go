@@ -204,3 +204,49 @@ func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
 		t.Errorf("the pages begin with %q, want %q", labels, want)
 	}
 }
+
+func TestOnlyAPlanWithoutAPurchaseCountsTheDoubtOnPackingForItsGain(t *testing.T) {
+	for _, buysNothing := range []bool{true, false} {
+		a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+		packing := notice.Note{Code: notice.MayPack, Weight: notice.MayReverse, Text: "Pods may be packed" + strings.Repeat(" now", 50) + "."}
+		a.Findings, c.buysNothing = notice.Findings{packing}, buysNothing
+
+		page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
+		hasGain, hasDoubt := strings.Contains(page.Subtitle, "The wait falls"), strings.Contains(page.Caption, "packed")
+		if hasGain != buysNothing || hasDoubt == buysNothing || strings.Contains(page.Caption, "1 more caveat") != buysNothing {
+			t.Errorf("buysNothing = %t: subtitle = %q and caption = %q", buysNothing, page.Subtitle, page.Caption)
+		}
+	}
+}
+
+func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
+	for _, lacksSlide := range []bool{true, false} {
+		a, weeks := wordyAnswer(), chartWithData("Demand", onDemand)
+		a.Brief.Demand = "52, 41 GPUs"
+		weeks.isOfLog, weeks.lacksFinding = true, lacksSlide
+
+		pages := Deck(a, nil, []*Chart{weeks})
+		if notes := sprint(pages[len(pages)-1].Table.Notes); strings.Contains(notes, a.Brief.Demand) != lacksSlide {
+			t.Errorf("lacksSlide = %t: the last page has %s", lacksSlide, notes)
+		}
+	}
+}
+
+func TestTheTermsLeaveAFullPageOfTheAnswer(t *testing.T) {
+	for furtherAnswers, wantPage := range map[int]int{3: 0, 13: 1} {
+		a, first := wordyAnswer(), chartWithData("Waits", onAnswer)
+		first.terms = []string{"One: a term.", "Two: a term.", "Three: a term.", "Four: a term."}
+		for i := range furtherAnswers {
+			a.Brief.Also = append(a.Brief.Also, sprint("Answer", i))
+		}
+		for i := range 9 {
+			a.Findings = append(a.Findings, notice.Note{Code: notice.Code(sprint(i)), Weight: notice.MayReverse, Text: sprint("Caveat", i)})
+		}
+
+		pages := lastPages(a, first, nil)
+		at := slices.IndexFunc(pages, func(page *figure.Chart) bool { return strings.Contains(sprint(page.Table.Notes), "Four") })
+		if len(pages) != 2 || at != wantPage {
+			t.Errorf("after %d answers, the terms are on page %d of %d, want %d of 2", furtherAnswers, at, len(pages), wantPage)
+		}
+	}
+}

@@ -53,22 +53,25 @@ func summaryOfRuns(in *runSet, o *Options) (*Chart, error) {
 	if o.X != "" {
 		return nil, errors.New("--x chooses an axis of a sweep, got runs")
 	}
-	return RunsSummary(in.ranking), nil
+	return runsSummary(in.ranking, false), nil
 }
 
-// RunsSummary draws the side effects of the rows that a brief has for some runs.
-func RunsSummary(f *ranking.Finding) *Chart {
+// RunsSummary draws what the answer on some runs does to the other figures of its brief.
+func RunsSummary(f *ranking.Finding) *Chart { return runsSummary(f, true) }
+
+// runsSummary draws the side effects of the rows of the brief. With onlyChanges, it draws just those that the answer changes.
+func runsSummary(f *ranking.Finding, onlyChanges bool) *Chart {
 	if e := ranking.EffectIn(f); e != nil && e.Leads {
 		named := func(side ranking.EffectSide) *ranking.Candidate {
 			return &ranking.Candidate{Name: side.Name, Runs: side.Setup.Runs}
 		}
-		return summaryBars([]*ranking.Candidate{named(e.Before), named(e.After)}, rowsOfEffect(e))
+		return summaryBars([]*ranking.Candidate{named(e.Before), named(e.After)}, rowsOfEffect(e), onlyChanges)
 	}
 
 	steps := ranking.StepsIn(f)
 	if steps == nil {
 		all := ranking.WithPackedRows(f, ranking.Ordered(f))
-		return summaryBars(all, lists.Map(ranking.Pair(f), func(c *ranking.Candidate) row { return rowUnder(c, all) }))
+		return summaryBars(all, lists.Map(ranking.Pair(f), func(c *ranking.Candidate) row { return rowUnder(c, all) }), onlyChanges)
 	}
 
 	all, _ := StepRows(steps)
@@ -76,17 +79,31 @@ func RunsSummary(f *ranking.Finding) *Chart {
 	if steps.NeedsChange() {
 		compared = slices.Insert(compared, 0, row{steps.Recommended, afterChanges})
 	}
-	c := summaryBars(all, compared)
+	c := summaryBars(all, compared, onlyChanges)
 	c.remark(steps.WhatIfLegend("rows", nil)...)
 	return c
 }
 
 // summaryBars draws as many of some candidates as fit. Its title compares one or two rows.
-func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
+func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Chart {
 	figures := shownAmong(all, sideEffects...)
 	hasFigures := figures != nil
 	if !hasFigures { // the user may have asked for this kind
 		figures = []*ranking.Figure{ranking.Idle, ranking.Requeues}
+	}
+
+	var comparisons []comparison
+	var changed []*ranking.Figure
+	for _, f := range figures {
+		q := quantitiesByTitle[sweep.FigureMeasure(f).Title]
+		own := q.compare(lists.Map(compared, q.read))
+		comparisons = append(comparisons, own)
+		if !own.isLevel {
+			changed = append(changed, f)
+		}
+	}
+	if onlyChanges && changed != nil {
+		figures = changed
 	}
 
 	panels := sideEffectPanels(all, figures)
@@ -96,11 +113,6 @@ func summaryBars(all []*ranking.Candidate, compared []row) *Chart {
 	c.remark(omittedRuns(all))
 	c.remarkOnOverload(overloadedOf(compared))
 
-	var comparisons []comparison
-	for _, f := range figures {
-		q := quantitiesByTitle[sweep.FigureMeasure(f).Title]
-		comparisons = append(comparisons, q.compare(lists.Map(compared, q.read)))
-	}
 	c.finding = changesIn(comparisons, "")
 	c.lacksFinding = !hasFigures || c.finding == nil || len(compared) < 2
 	if c.finding == nil {
@@ -134,6 +146,40 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	}
 	c.hasSideEffects = true
 	return c
+}
+
+// RunsComparison is the Comparison of the rows of a finding, as its answer sees them.
+func RunsComparison(f *ranking.Finding, a *answer.Answer) *Chart {
+	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
+	if !namesRow(a) {
+		return Comparison(rows)
+	}
+
+	advised := ranking.Choice(f)
+	c := Comparison(withAdvisedMark(rows, advised))
+	if advised != nil && !ranking.QuotesJobDelay(f) { // the table has it, and its bars would crowd those that decide
+		keepWorkDelay(&c.Panels[0])
+	}
+	return c
+}
+
+// keepWorkDelay takes a delayPanel.
+func keepWorkDelay(p *figure.Panel) {
+	work := p.Bars.Layers[0]
+	work.Name = ""
+	p.Title, p.Bars.Layers = metrics.Title(metrics.WorkDelay), []figure.Layer{work}
+}
+
+// withAdvisedMark returns some rows, of which the one that the headline advises says so. advised may be nil.
+func withAdvisedMark(rows []*ranking.Candidate, advised *ranking.Candidate) []*ranking.Candidate {
+	return lists.Map(rows, func(c *ranking.Candidate) *ranking.Candidate {
+		if advised == nil || c.Runs[0] != advised.Runs[0] {
+			return c
+		}
+		marked := *c
+		marked.Name += " (advised)"
+		return &marked
+	})
 }
 
 // StepsComparison is the Comparison of some steps.

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -69,5 +70,39 @@ func TestTheIdleGPUHoursAreDividedOnlyIfTheHeldOnesCanBeSeen(t *testing.T) {
 		if got := dividesIdle(panels); got != want {
 			t.Errorf("%g held GPU-hours beside 900 free ones have their own part: %t, want %t", held, got, want)
 		}
+	}
+}
+
+func TestADeckOfRunsHasNoPanelOfAFigureThatStays(t *testing.T) {
+	rowWith := func(name string, requeues float64) *ranking.Candidate {
+		figures := metricValues(metrics.HeldHours, 700.0, metrics.MeanSlowdown, 1.2, metrics.Requeues, requeues)
+		return &ranking.Candidate{Name: name, Runs: []*metrics.Run{{Metrics: figures}}}
+	}
+	all := []*ranking.Candidate{rowWith("after", 5), rowWith("today", 500)}
+
+	for onlyChanges, want := range map[bool]int{true: 1, false: 3} {
+		if got := len(summaryBars(all, []row{{all[0], "after"}, {all[1], todaysPlace}}, onlyChanges).Panels); got != want {
+			t.Errorf("onlyChanges = %t: %d panels, want %d", onlyChanges, got, want)
+		}
+	}
+}
+
+func TestAComparisonMarksItsAdviceAndDrawsTheJobDelayOnlyIfThatCounts(t *testing.T) {
+	rowWith := func(name string, workDelay, jobDelay float64) ranking.Candidate {
+		figures := metricValues(metrics.WorkDelay, workDelay, metrics.JobDelay, jobDelay, "work.jobs", 9.0, metrics.UndoneJobs, 0.0, metrics.UndoneWork, 0.0)
+		return ranking.Candidate{Name: name, Runs: []*metrics.Run{{Policy: name, Digest: name, Metrics: figures}}}
+	}
+
+	for name, c := range map[string]struct {
+		other ranking.Candidate
+		want  string
+	}{
+		"behind in both":   {rowWith("b", 9000, 9000), "[a (advised) b] 1"},
+		"in the job delay": {rowWith("b", 600, 9000), "[a (advised) b] 2"},
+		"level":            {rowWith("b", 600, 600), "[a b] 2"},
+	} {
+		f := ranking.Rank([]ranking.Candidate{rowWith("a", 600, 600), c.other})
+		delays := RunsComparison(f, &answer.Answer{Brief: ranking.Brief(f)}).Panels[0].Bars
+		wantText(t, name, sprint(delays.Categories, len(delays.Layers)), c.want)
 	}
 }

@@ -26,6 +26,8 @@ type teamRow struct {
 	style  int
 	teams  []team
 	pooled []team // those for which the sum stands; nil if they are unknown
+
+	scheduler string // "" if it is unknown
 }
 
 type team struct {
@@ -78,6 +80,7 @@ func (t *teamComparison) chart() *Chart {
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	c.remark(sourceOfWaits(waits))
+	c.remark(t.unmatchedReplays())
 	if hidden != nil {
 		c.remark("The other teams include " + few(hidden) + ".")
 	}
@@ -248,12 +251,16 @@ func teamsOn(name, where string, style int, on *size.Teams) []teamRow {
 		return nil
 	}
 	nodes := "on " + text.Count(on.Nodes, "node")
-	return []teamRow{{name + ", " + nodes, strings.TrimSpace(where + " " + nodes), style, lists.Map(on.Teams, teamOf), lists.Map(on.Pooled, teamOf)}}
+	own := teamRow{name: name + ", " + nodes, where: strings.TrimSpace(where + " " + nodes), style: style}
+	own.teams, own.pooled = lists.Map(on.Teams, teamOf), lists.Map(on.Pooled, teamOf)
+	return []teamRow{own}
 }
 
 // meanTeams takes a row that has stored its teams.
 func meanTeams(r row, style int) teamRow {
-	return teamRow{r.Name, r.where, style, lists.Map(ranking.MeanTeams(r.Candidate), teamOf), lists.Map(metrics.PooledTeams(r.Runs[0]), teamOf)}
+	own := teamRow{name: r.Name, where: r.where, style: style, scheduler: ranking.SchedulerOf(r.Label())}
+	own.teams, own.pooled = lists.Map(ranking.MeanTeams(r.Candidate), teamOf), lists.Map(metrics.PooledTeams(r.Runs[0]), teamOf)
+	return own
 }
 
 func lacksTeams(r row) bool { return r.Runs[0].Teams == nil }

@@ -81,6 +81,9 @@ func TestASlideOfAGainKeepsTheTeamThatPays(t *testing.T) {
 func TestATeamGainsMostOnlyInHoursAndInProportion(t *testing.T) {
 	for waitOfB, gainsMost := range map[float64]bool{600: true, 60000: false} {
 		before, after := twoTeams("today", 9000, 90000), twoTeams("after", 900, waitOfB)
+		unchanged := team{name: "c", wait: 60}
+		before.teams, after.teams = append(before.teams, unchanged), append(after.teams, unchanged)
+
 		title := teamChanges(before, after, false)[0]
 		if !strings.Contains(strings.ToLower(title), "team b") || strings.Contains(title, "most") != gainsMost {
 			t.Errorf("title = %q, want team b, which gains most = %v", title, gainsMost)
@@ -142,6 +145,36 @@ func TestATeamAboveTheTargetGetsASentenceOnIt(t *testing.T) {
 		isOnTarget := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "target") }
 		if got := slices.ContainsFunc(teams.storedChart().finding, isOnTarget); got != want {
 			t.Errorf("with a target of %gs, the sentence is there: %v", target, got)
+		}
+	}
+}
+
+func TestATitleSaysThatAllTeamsWaitLessOnlyIfEachDoes(t *testing.T) {
+	for waitOfUnnamed, want := range map[float64]bool{900: true, 9000: false} {
+		title := teamChanges(twoTeams("today", 9000, 90000), twoTeams("after", waitOfUnnamed, 600), false)[0]
+		if strings.Contains(title, "All teams") != want {
+			t.Errorf("title = %q, want all teams: %t", title, want)
+		}
+	}
+}
+
+func TestATitleNamesABaselineThatIsNotToday(t *testing.T) {
+	for where, want := range map[string]bool{todaysPlace: false, "under kube-scheduler": true} {
+		before := twoTeams("", 9000, 90000)
+		before.where = where
+		if title := teamChanges(before, twoTeams("", 9000, 600), false)[0]; strings.Contains(title, where) != want {
+			t.Errorf("title = %q, want %q in it: %t", title, where, want)
+		}
+	}
+}
+
+func TestBarsOfOtherSchedulersNeedNotMatchTheLog(t *testing.T) {
+	check := &metrics.LogCheck{Scheduler: "Kueue", LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"b": 600}}}
+	for scheduler, want := range map[string]bool{"Kueue": false, "kube-scheduler": true} {
+		rows := []teamRow{twoTeams("before", 500, 600), twoTeams("after", 50, 60)}
+		rows[0].scheduler = scheduler
+		if caption := storedTeams(rows, check, false).Caption; strings.Contains(caption, "need not match") != want {
+			t.Errorf("beside %s, the caption is %q", scheduler, caption)
 		}
 	}
 }

@@ -58,6 +58,17 @@ func (t *teamComparison) waitRows() (rows []teamRow) {
 	return rows
 }
 
+// unmatchedReplays warns that the bars beside the log's are those of other schedulers than the one that resembles it. It may be "".
+func (t *teamComparison) unmatchedReplays() string {
+	if !t.hasLog() || t.check.Scheduler == "" || len(t.waitRows()) < 2 {
+		return ""
+	}
+	if slices.ContainsFunc(t.rows, func(r teamRow) bool { return r.scheduler == t.check.Scheduler }) {
+		return ""
+	}
+	return "The log was checked against the replay under " + t.check.Scheduler + ", so these simulated waits need not match it."
+}
+
 // recordedRow has the teams of the first row with the waits of the log.
 func (t *teamComparison) recordedRow() teamRow {
 	recorded := teamRow{name: inTheLog, where: inTheLog, style: logStyle}

@@ -136,7 +136,7 @@ func TestLedgerBars(t *testing.T) {
 	short.Models[0].Accounts[ledger.NoDemand].Held = 8000
 	in := &Input{Runs: []Run{{Label: "gang", Summary: short}, {Label: "per-pod", Summary: summary(2*hourNanos, split(8, 2, 4, 2))}}}
 	c := drawn(t, "ledger", in, Options{})
-	wantText(t, "title", c.Title, "Under Kueue, fewer GPU-hours are idle while jobs wait: 0, against 6.0 under kube-scheduler.")
+	wantText(t, "title", c.Title, "Under Kueue, the cluster has fewer idle GPU-hours while jobs wait: 0, against 6.0 under kube-scheduler.")
 	wantText(t, "bars", heights(c.Panels[0].Bars.Layers), "useful [6 8]; held, gang incomplete [0 2]; free, insufficient [0 4]; free, no demand [2 2]")
 	wantText(t, "texts", fmt.Sprint(c.Panels[0].Bars.Layers[3].Texts), "[25% 12%]")
 	wantText(t, "caption", c.Caption, "Measurement window: 0s to 1h under Kueue, 0s to 2h under kube-scheduler. Figures of one replay. "+ranking.IdleLegend)
