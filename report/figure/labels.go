@@ -2,7 +2,6 @@ package figure
 
 import (
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
@@ -41,7 +40,7 @@ func (m labelMarks) Plot(c draw.Canvas, p *plot.Plot) {
 		l.upright(u)
 	}
 	for _, callout := range m.Callouts {
-		l.callout(callout)
+		l.callout(callout, m.lines)
 	}
 	for _, g := range m.Guides {
 		l.guide(g)
@@ -135,43 +134,6 @@ func (l *labeller) guide(g Guide) {
 	if box, ok := l.take(places, true); ok {
 		l.write(smallStyle, box, g.Text)
 	}
-}
-
-// callout tries ever further above and below the point, and joins the two with a line.
-func (l *labeller) callout(c Callout) {
-	const radius, nearest, furthest, step, padding = 4.5, 20, 80, 4, 3
-	at, style := l.at(c.At), textStyle(10, true, ink)
-	if !l.Contains(at) {
-		return
-	}
-	l.DrawGlyph(draw.GlyphStyle{Color: ink, Radius: radius, Shape: draw.CircleGlyph{}}, at)
-	l.texts = append(l.texts, around(at, radius, radius))
-
-	room := 0.55 * l.Size().X
-	lines := wrapped(c.Text, style, room)
-	if name, value, isPair := strings.Cut(c.Text, ": "); isPair && len(lines) > 1 { // a range stays on one line
-		lines = append(wrapped(name+":", style, room), wrapped(value, style, room)...)
-	}
-	words := strings.Join(lines, "\n")
-	halfWidth, halfHeight := style.Width(words)/2+padding, style.Height(words)/2+padding/2
-	var places []vg.Rectangle
-	for away := vg.Length(nearest); away <= furthest; away += step {
-		for _, shift := range []vg.Length{0, halfWidth + 2*radius, -halfWidth - 2*radius} {
-			x := l.within(at.X+shift, halfWidth)
-			places = append(places, around(vg.Point{X: x, Y: at.Y + away}, halfWidth, halfHeight))
-			places = append(places, around(vg.Point{X: x, Y: at.Y - away}, halfWidth, halfHeight))
-		}
-	}
-	box, ok := l.take(places, true)
-	if !ok {
-		return
-	}
-
-	edge := vg.Point{X: max(box.Min.X, min(box.Max.X, at.X)), Y: max(box.Min.Y, min(box.Max.Y, at.Y))}
-	l.curves = append(l.curves, along(at, edge)...)
-	fill(l.Canvas, box, paper)
-	l.StrokeLines(draw.LineStyle{Color: ink, Width: 0.8}, outline(box), []vg.Point{at, edge})
-	l.write(style, box, words)
 }
 
 // mark tries around the point, its right first.

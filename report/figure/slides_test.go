@@ -165,3 +165,24 @@ func TestTheLabelOfAHeatMapStandsBesideItsRowsWhereThereIsRoom(t *testing.T) {
 		}
 	}
 }
+
+func TestACalloutAvoidsABandIfItCan(t *testing.T) {
+	at := vg.Point{X: 200, Y: 20}
+	for name, c := range map[string]struct {
+		band          vg.Rectangle
+		lines         int
+		isAboveTheDot bool
+	}{
+		"no band":      {vg.Rectangle{}, 1, true},
+		"a narrow gap": {vg.Rectangle{Min: vg.Point{X: 195}, Max: vg.Point{X: 400, Y: 200}}, 2, false},
+		"no gap":       {vg.Rectangle{Max: vg.Point{X: 400, Y: 200}}, 1, true},
+	} {
+		l := &labeller{Canvas: canvasOf(400, 200)}
+		l.Min.X = 95
+
+		words, box, hasPlace := l.placeCallout("12 nodes: 38m to 2.8h", at, []vg.Rectangle{c.band})
+		if lines := strings.Count(words, "\n") + 1; !hasPlace || lines != c.lines || (box.Max.X > at.X) != c.isAboveTheDot {
+			t.Errorf("%s: %q stands at %v, want %d lines, above the dot: %t", name, words, box, c.lines, c.isAboveTheDot)
+		}
+	}
+}
