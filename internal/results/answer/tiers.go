@@ -76,5 +76,5 @@ func costOfPreemption(figures *metrics.TierFigures) string {
 		return ""
 	}
 	count := text.CountOf(max(1, int(math.Round(figures.Preemptions))), "preemption discards", "preemptions discard")
-	return count + " " + text.Number(figures.DiscardedGPUHours, 0) + " GPU-hours"
+	return "in all, " + count + " " + text.Number(figures.DiscardedGPUHours, 0) + " GPU-hours"
 }

@@ -92,17 +92,19 @@ func TestAFavouriteNamesTheSettingsThatAreHeld(t *testing.T) {
 	}
 }
 
-func TestAnExceptionThatTheTitleExcludesIsNoReservation(t *testing.T) {
-	for preemption, want := range map[[3]string]answer.Role{{"on", "off", "off"}: answer.Figures, {"on", "on", "off"}: answer.Reservation} {
+func TestAnExceptionThatTheTitleExcludesStandsUnderAlso(t *testing.T) {
+	for preemption, want := range map[[3]string]bool{{"on", "off", "off"}: false, {"on", "on", "off"}: true} {
 		points := lists.Map(contestAlong(200, 50, 20).points, func(p *judgedPoint) Point { return p.Point })
 		for i := range points {
 			points[i].Values = map[string]string{"preemption": preemption[i]}
 		}
 
 		terms := SweepTerms{BeginsAtToday: true, HeldSettings: "preemption", HeldAxes: []string{"preemption"}}
-		sentences := NewContest(points, NoRow).InSweep(terms).Headline().Words("", nil).Sentences
-		if got := sentences[len(sentences)-1]; got.Role != want || !strings.HasPrefix(got.Text, "But") {
-			t.Errorf("with preemption %q, the last sentence is %v, want an exception as %s", preemption, got, want)
+		words := NewContest(points, NoRow).InSweep(terms).Headline().Words("", nil)
+		inHeadline := len(answer.Only(words.Sentences, answer.Reservation)) == 1
+		hasRow := slices.Contains(words.Rows, points[2].Rows[0])
+		if inHeadline != want || hasRow != want || (len(words.Also) == 1) == want {
+			t.Errorf("with preemption %q: headline = %v and also = %q, want the exception in the headline: %t", preemption, words.Sentences, words.Also, want)
 		}
 	}
 }

@@ -56,6 +56,12 @@ func TestATradeHasTheGainOfAllWorkBesideTheLossOfTheHighestTier(t *testing.T) {
 			t.Errorf("trade = %q, want the work delay in it: %t", trade, want)
 		}
 	}
+
+	e := NewEffect("a change", side("on", 100, 600), side("off", 10, 7200))
+	e.Settings = []string{"no checkpoints"}
+	if trade := e.TierTrade(); !strings.Contains(trade, e.Settings[0]) {
+		t.Errorf("trade = %q, want the settings of both sides", trade)
+	}
 }
 
 func TestAnEffectFollowsTheHighestTier(t *testing.T) {

@@ -53,7 +53,11 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 		return one.Paginate(leastPoints)
 	}
 
-	const answerTitle, groundsTitle = "The answer and its figures", "The evidence, assumptions and caveats"
+	const answerTitle = "The answer and its figures"
+	groundsTitle := "The evidence and assumptions"
+	if len(parts.AllCaveats) > 0 {
+		groundsTitle = "The evidence, assumptions and caveats"
+	}
 	ofAnswer, ofGrounds := page(answerTitle, *t, glossary), page(groundsTitle, figure.Table{}, grounds)
 	if !fitsOnePage(ofAnswer, fullPoints) {
 		ofAnswer, ofGrounds = page(answerTitle, *t), page(groundsTitle, figure.Table{}, grounds, glossary)
@@ -103,7 +107,7 @@ func withoutEmptyColumns(t *figure.Table, terms []string) []string {
 			continue
 		}
 		if isOfSlowdown(t.Header[column]) { // the term for its dashes gives the reason
-			terms = withDashesExplained(terms, "The table has no all-reduce slowdown.")
+			terms = withDashesExplained(terms, "Slowdown: the table has no column for it.")
 		}
 
 		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }

@@ -34,6 +34,8 @@ type Slide struct {
 	Chart   *Chart
 	Answer  *answer.Answer // has a Brief
 	IsFirst bool           // the chart shows the headline
+
+	isInDeck bool // whose last page has all caveats
 }
 
 // Alone returns the chart with its finding as the title, and with what was simulated.
@@ -142,6 +144,9 @@ func (s Slide) words() *slideWords {
 		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
 		caveats := slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has)
 		harmless := c.harmlessCaveats(notice.List(rest.Findings))
+		if s.isInDeck {
+			caveats = slices.DeleteFunc(caveats, func(caveat string) bool { return slices.Contains(harmless, caveat) })
+		}
 		if at := slices.IndexFunc(caveats, func(caveat string) bool { return !slices.Contains(harmless, caveat) }); at >= 0 {
 			w.keep(caveats[at])
 		}
@@ -246,7 +251,7 @@ func (c *Chart) method() []string {
 	return slices.DeleteFunc(answer.SentencesOf(c.Caption), func(sentence string) bool { return slices.Contains(kept, sentence) })
 }
 
-// harmlessCaveats returns those that a slide may only count, in order to have room for the gain. The title already says which
+// harmlessCaveats returns those that a slide may only count, or leave to the last page of its deck. The title already says which
 // rows are undecided, and pods that are packed already could only make a purchase smaller.
 func (c *Chart) harmlessCaveats(findings notice.List) []string {
 	codes := []notice.Code{ranking.UndecidedRows}
@@ -284,10 +289,17 @@ func (w *slideWords) addGainAndCaveats(gain int, caveats []string) {
 
 // addGuesses names as many as have room.
 func (w *slideWords) addGuesses(guesses []string) {
+	guesses = slices.DeleteFunc(slices.Clone(guesses), w.statesValuesOf)
 	isSaid := w.offer(assumed(guesses))
 	for n := len(guesses) - 1; n > 0 && !isSaid; n-- {
 		isSaid = w.offer("Assumed, among others: " + strings.Join(guesses[:n], "; ") + ".")
 	}
+}
+
+// statesValuesOf reports whether the subtitle has the values with which a guess ends, as a premise has "llm=48,vision=32".
+func (w *slideWords) statesValuesOf(guess string) bool {
+	values := guess[strings.LastIndex(guess, " ")+1:]
+	return strings.Contains(values, "=") && strings.Contains(shownOf(w.headline), values)
 }
 
 // assumed returns "" without guesses.

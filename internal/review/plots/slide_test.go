@@ -216,6 +216,9 @@ func TestOnlyAPlanWithoutAPurchaseCountsTheDoubtOnPackingForItsGain(t *testing.T
 		if hasGain != buysNothing || hasDoubt == buysNothing || strings.Contains(page.Caption, "1 more caveat") != buysNothing {
 			t.Errorf("buysNothing = %t: subtitle = %q and caption = %q", buysNothing, page.Subtitle, page.Caption)
 		}
+		if inDeck := Deck(a, c, nil)[0].Caption; strings.Contains(inDeck, "caveat") || strings.Contains(inDeck, "packed") == buysNothing {
+			t.Errorf("buysNothing = %t: the caption in a deck is %q", buysNothing, inDeck)
+		}
 	}
 }
 
@@ -247,6 +250,16 @@ func TestTheTermsLeaveAFullPageOfTheAnswer(t *testing.T) {
 		at := slices.IndexFunc(pages, func(page *figure.Chart) bool { return strings.Contains(sprint(page.Table.Notes), "Four") })
 		if len(pages) != 2 || at != wantPage {
 			t.Errorf("after %d answers, the terms are on page %d of %d, want %d of 2", furtherAnswers, at, len(pages), wantPage)
+		}
+	}
+}
+
+func TestACaptionDoesNotRepeatTheQuotasOfAPremise(t *testing.T) {
+	for premise, want := range map[string]bool{"your quotas are a=8,b=8": false, "your quotas are those of the log": true} {
+		b := &answer.Brief{Sentences: answer.Decision.Of("Borrow."), Premises: []string{premise}, Assumed: []string{"GPU quotas of a=8,b=8"}}
+		page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: &answer.Answer{Brief: b}, IsFirst: true}.Alone()
+		if strings.Contains(page.Caption, "a=8") != want {
+			t.Errorf("if %s, the caption is %q", premise, page.Caption)
 		}
 	}
 }

@@ -178,3 +178,15 @@ func TestBarsOfOtherSchedulersNeedNotMatchTheLog(t *testing.T) {
 		}
 	}
 }
+
+func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
+	for recorded, want := range map[float64]bool{7000: true, 7300: true, 80000: false} {
+		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 500, "b": recorded}}}
+		c := storedTeams([]teamRow{twoTeams("before", 500, 90000), twoTeams("after", 500, 7200)}, check, false)
+
+		isDoubt := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "may gain little") }
+		if got := slices.ContainsFunc(c.finding, isDoubt); got != want {
+			t.Errorf("with a recorded wait of %gs, the finding is %v", recorded, c.finding)
+		}
+	}
+}

@@ -36,3 +36,12 @@ func TestChangesThatLengthenTheWaitAreNoAlternativeToASize(t *testing.T) {
 		}
 	}
 }
+
+func TestCellsWithoutTheChangesAreNamedByTodaysSettings(t *testing.T) {
+	r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m"))
+	both := []*Setup{r.Base, r.changed(r.Base)}
+	got := []string{r.sharedBy(both[:1], both), r.sharedBy(both[1:], both)}
+	if got[0] != "with today's settings" || got[1] != "with the recommended changes" {
+		t.Errorf("names = %q, want today's settings and the recommended changes", got)
+	}
+}

@@ -37,6 +37,17 @@ func (r *Review) tiers() answer.Tiers {
 	return t
 }
 
+// addTiersOfAdvice lets the line on tiers describe the advised cell, where it would describe a what-if that only Also has.
+func (r *Review) addTiersOfAdvice(b *answer.Brief) {
+	advised := r.advisedSetup()
+	if advised == nil || r.Effect == nil {
+		return
+	}
+	if where := r.Apart(advised, r.Shown()); where != "" {
+		b.Tiers = answer.TiersIn(where, advised.TierFigures())
+	}
+}
+
 // models describes today's cluster or, if the sweep lacks that, Base.
 func (r *Review) models() answer.Models {
 	today := r.setupOfToday()

@@ -254,6 +254,8 @@ func (r *Review) sharedBy(setups, among []*Setup) string {
 			return ""
 		case d.IsPolicy() && !slices.ContainsFunc(setups, isUnchanged):
 			others = append(others, "the recommended changes")
+		case r.hasBlocksOfSettings(d) && !slices.ContainsFunc(setups, r.IsRecommended): // both blocks have the same scheduler
+			others = append(others, "today's settings")
 		case d.IsPolicy():
 			policies = append(policies, values)
 		case d.Role == SizeRole:

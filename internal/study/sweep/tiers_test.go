@@ -4,8 +4,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -43,6 +47,26 @@ func TestATargetOnATierDoubtsUnshownVictims(t *testing.T) {
 		run(t, p, Options{Dir: dir})
 		if got := finish(t, p, dir).Warnings.Has(size.UnshownVictims); got != c.want {
 			t.Errorf("%s under %s: doubt on the victims = %v, want %v", c.tier, c.policy, got, c.want)
+		}
+	}
+}
+
+func TestTheLineOnTiersDescribesTheAdviceRatherThanAWhatIf(t *testing.T) {
+	for _, hasWhatIf := range []bool{true, false} {
+		s := madeUpSweep([]Axis{axisOn("checkpoint", "5m", "30m")}, func(values map[string]string) float64 {
+			return map[string]float64{"5m": 5, "30m": 1}[values["checkpoint"]]
+		})
+		s.Today = &Today{At: []int{0}}
+		r := reviewOf(s)
+		setupsWith(r, "30m")[0].Runs[0].TierFigures = &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(60.0)}}}
+		if hasWhatIf {
+			r.Effect = ranking.NewEffect("no preemption", &r.Base.Candidate, &r.Base.Candidate)
+		}
+
+		var b answer.Brief
+		r.addTiersOfAdvice(&b)
+		if isOfAdvice := b.Tiers.Figures != nil && strings.Contains(b.Tiers.Row, "30m"); isOfAdvice != hasWhatIf {
+			t.Errorf("tiers = %+v, want those of the advice: %t", b.Tiers, hasWhatIf)
 		}
 	}
 }
