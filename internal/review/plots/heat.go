@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -23,9 +22,6 @@ const (
 	mostPanelsInRow   = 4
 	mostCellsOnSlide  = 48 // of all heat maps that a reader has not asked for
 )
-
-// overloadMark is free on a heat map, which outlines the cells that have a star in a brief.
-const overloadMark = "*"
 
 // A heatGrid is some setups in a layout.
 type heatGrid struct {
@@ -290,49 +286,6 @@ func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure
 		}
 	}
 	return lists.Filter([]figure.Outline{today, ofAnswer}, func(o figure.Outline) bool { return o.Cells != nil })
-}
-
-// summaryHeat has a heat map for each of some measures. columns may be nil.
-func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
-	g := heatGridOf(r, r.SummaryLayout(columns))
-	g.marksOverload = true
-	caption := summaryCaption(r.Candidates(), false)
-	if !slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Title == ranking.Idle.Title }) {
-		caption = strings.TrimPrefix(caption, idleAlone)
-	}
-
-	var c *Chart
-	if len(measures) == 1 {
-		c = g.alone(measures[0])
-		c.explain(strings.TrimPrefix(caption, idleAlone))
-	} else {
-		c = g.sideBySide(measures, caption)
-	}
-	g.remarkOnTopTier(c)
-	if c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, (*sweep.Setup).IsOverloaded) {
-		c.remark(overloadMark + " The nodes or a quota are overloaded.")
-	}
-	if slices.ContainsFunc(measures, g.idleRisesWithNodes) {
-		c.state("More nodes can leave more GPU-hours idle, as long as jobs still wait.")
-	}
-	return c
-}
-
-// idleRisesWithNodes reports whether a measure has the idle GPU-hours, and those clearly rise along some row of sizes. A reader
-// would take that for an error.
-func (g *heatGrid) idleRisesWithNodes(m *sweep.Measure) bool {
-	if d := g.layout.Columns; m.Title != ranking.Idle.Title || d == nil || d.Role != sweep.SizeRole {
-		return false
-	}
-	for _, row := range g.places.Rows {
-		for i := 1; i < len(row.Setups); i++ {
-			smaller, larger := g.valueOf(m, row.Setups[i-1]), g.valueOf(m, row.Setups[i])
-			if larger > smaller && ranking.DifferByATenth(smaller, larger) {
-				return true
-			}
-		}
-	}
-	return false
 }
 
 // titleOfPanel explains the work delay, for which the caption of a first slide often has no room.
