@@ -25,6 +25,7 @@ type Pair struct {
 	check  *metrics.LogCheck // may be nil
 	target float64           // as in teamComparison
 
+	isWhatIf   bool // the scenario of both rows differs from the cluster of the log
 	overloaded []row
 }
 
@@ -36,7 +37,7 @@ func namesRow(a *answer.Answer) bool {
 
 // PairOfRuns takes the finding on some runs, its answer, and those of the runs that are stored.
 func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pair {
-	p := &Pair{check: a.Brief.Check}
+	p := &Pair{check: a.Brief.Check, isWhatIf: a.Brief.WhatIf.Changes != nil}
 	if steps := ranking.StepsIn(f); steps != nil {
 		_, compared := StepRows(steps)
 		p.rows = []row{{compared[0], rowUnder(steps.All[0], steps.All).where}}
@@ -94,6 +95,7 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 	}
 
 	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check, target: r.BoundOf(p95OfAllJobs)}
+	p.isWhatIf = a.Brief.WhatIf.Changes != nil
 	for _, s := range slices.Backward(setups) {
 		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}
 		own.Name = cmp.Or(strings.TrimPrefix(own.where, "under "), s.Name)
@@ -143,9 +145,11 @@ func (p *Pair) add(r row, run Run) {
 	p.stored = append(p.stored, run)
 }
 
+func (p *Pair) isAsLogged() bool { return !p.isWhatIf && p.shared == "" }
+
 // Teams is nil unless the rows have stored several.
 func (p *Pair) Teams() *Chart {
-	c := teamsOfRows(p.rows, p.check, p.target)
+	c := teamsOfRows(p.rows, &teamComparison{check: p.check, target: p.target, isAsLogged: p.isAsLogged()})
 	if c != nil {
 		p.qualify(c, p.rows)
 	}

@@ -26,8 +26,6 @@ type teamRow struct {
 	style  int
 	teams  []team
 	pooled []team // those for which the sum stands; nil if they are unknown
-
-	scheduler string // "" if it is unknown
 }
 
 type team struct {
@@ -80,7 +78,6 @@ func (t *teamComparison) chart() *Chart {
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	c.remark(sourceOfWaits(waits))
-	c.remark(t.unmatchedReplays())
 	if hidden != nil {
 		c.remark("The other teams include " + few(hidden) + ".")
 	}
@@ -258,7 +255,7 @@ func teamsOn(name, where string, style int, on *size.Teams) []teamRow {
 
 // meanTeams takes a row that has stored its teams.
 func meanTeams(r row, style int) teamRow {
-	own := teamRow{name: r.Name, where: r.where, style: style, scheduler: ranking.SchedulerOf(r.Label())}
+	own := teamRow{name: r.Name, where: r.where, style: style}
 	own.teams, own.pooled = lists.Map(ranking.MeanTeams(r.Candidate), teamOf), lists.Map(metrics.PooledTeams(r.Runs[0]), teamOf)
 	return own
 }
@@ -269,11 +266,11 @@ func lacksTeams(r row) bool { return r.Runs[0].Teams == nil }
 func AdviceTeams(all []*ranking.Candidate, check *metrics.LogCheck) *Chart {
 	rows := lists.Map(all, func(c *ranking.Candidate) row { return row{c, c.Name} })
 	rows[0].where = ""
-	return teamsOfRows(rows, check, 0)
+	return teamsOfRows(rows, &teamComparison{check: check})
 }
 
-// teamsOfRows draws the rows of a Pair. It is nil unless they have stored several teams. target is as in teamComparison.
-func teamsOfRows(rows []row, check *metrics.LogCheck, target float64) *Chart {
+// teamsOfRows draws the rows of a Pair. It is nil unless they have stored several teams.
+func teamsOfRows(rows []row, t *teamComparison) *Chart {
 	if slices.ContainsFunc(rows, lacksTeams) {
 		return nil
 	}
@@ -284,7 +281,8 @@ func teamsOfRows(rows []row, check *metrics.LogCheck, target float64) *Chart {
 	if len(rows) == 2 && policies[0] != policies[1] && strings.Contains(rows[1].Name, policies[1]) {
 		rowStyles = styles(policies)
 	}
-	return meansChart(&teamComparison{check: check, target: target, isChange: len(rows) == 2}, rows, rowStyles)
+	t.isChange = len(rows) == 2
+	return meansChart(t, rows, rowStyles)
 }
 
 // meansChart gives a comparison some rows that have stored their teams, each with a style.

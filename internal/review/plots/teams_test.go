@@ -168,25 +168,25 @@ func TestATitleNamesABaselineThatIsNotToday(t *testing.T) {
 	}
 }
 
-func TestBarsOfOtherSchedulersNeedNotMatchTheLog(t *testing.T) {
-	check := &metrics.LogCheck{Scheduler: "Kueue", LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"b": 600}}}
-	for scheduler, want := range map[string]bool{"Kueue": false, "kube-scheduler": true} {
-		rows := []teamRow{twoTeams("before", 500, 600), twoTeams("after", 50, 60)}
-		rows[0].scheduler = scheduler
-		if caption := storedTeams(rows, check, false).Caption; strings.Contains(caption, "need not match") != want {
-			t.Errorf("beside %s, the caption is %q", scheduler, caption)
-		}
-	}
-}
-
 func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
-	for recorded, want := range map[float64]bool{7000: true, 7300: true, 80000: false} {
-		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 500, "b": recorded}}}
-		c := storedTeams([]teamRow{twoTeams("before", 500, 90000), twoTeams("after", 500, 7200)}, check, false)
+	for name, c := range map[string]struct {
+		pair     Pair
+		recorded float64
+		want     bool
+	}{
+		"a shorter wait":         {Pair{}, 7000, true},
+		"a wait about as long":   {Pair{}, 7300, true},
+		"a longer wait":          {Pair{}, 80000, false},
+		"a what-if":              {Pair{isWhatIf: true}, 7000, false},
+		"cells at another point": {Pair{shared: "with twice the demand"}, 7000, false},
+	} {
+		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 500, "b": c.recorded}}}
+		rows := []teamRow{twoTeams("before", 500, 90000), twoTeams("after", 500, 7200)}
+		finding := (&teamComparison{rows: rows, check: check, isAsLogged: c.pair.isAsLogged()}).storedChart().finding
 
 		isDoubt := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "may gain little") }
-		if got := slices.ContainsFunc(c.finding, isDoubt); got != want {
-			t.Errorf("with a recorded wait of %gs, the finding is %v", recorded, c.finding)
+		if got := slices.ContainsFunc(finding, isDoubt); got != c.want {
+			t.Errorf("%s: finding = %v, want the doubt: %t", name, finding, c.want)
 		}
 	}
 }

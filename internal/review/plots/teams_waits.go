@@ -28,6 +28,7 @@ type teamComparison struct {
 	isChange      bool // the rows are the two sides of a change, in their order
 	isWhatIf      bool // even a single row differs from the cluster of the log
 	withJobDelays bool
+	isAsLogged    bool // both rows have the demand and the nodes of the log, so that its waits bound their gain
 }
 
 func (t *teamComparison) matchesPoorly() bool {
@@ -56,17 +57,6 @@ func (t *teamComparison) waitRows() (rows []teamRow) {
 		rows = append(rows, t.rows...)
 	}
 	return rows
-}
-
-// unmatchedReplays warns that the bars beside the log's are those of other schedulers than the one that resembles it. It may be "".
-func (t *teamComparison) unmatchedReplays() string {
-	if !t.hasLog() || t.check.Scheduler == "" || len(t.waitRows()) < 2 {
-		return ""
-	}
-	if slices.ContainsFunc(t.rows, func(r teamRow) bool { return r.scheduler == t.check.Scheduler }) {
-		return ""
-	}
-	return "The log was checked against the replay under " + t.check.Scheduler + ", so these simulated waits need not match it."
 }
 
 // recordedRow has the teams of the first row with the waits of the log.
