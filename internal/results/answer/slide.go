@@ -81,9 +81,6 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	return s
 }
 
-// CaveatOnSlide words a finding as Slide.Caveats has it.
-func CaveatOnSlide(n notice.Note) string { return withoutFlagClause(withoutRemedy(n)) }
-
 func matchSentence(grade string) string { return "The replay is a " + grade + " match for the log." }
 
 // inSentences serves a reader who has never seen a brief, to whom its clauses would look like a log file.

@@ -7,8 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
-// UndecidedRows is the code of the doubt that the replays cannot rank some rows.
-const UndecidedRows notice.Code = "undecided"
+const undecidedRows notice.Code = "undecided"
 
 // Qualify takes the notes on a ranking of the asked rows at today's point, and returns those that hold for the headline.
 func (h *Headline) Qualify(notes notice.List) notice.List {
@@ -20,7 +19,7 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 	}
 
 	// Who loses depends on the rows that the headline offers.
-	notes = notes.Without(notice.GroupsLose, queuePays, jobsLose, nobodyLoses, UndecidedRows)
+	notes = notes.Without(notice.GroupsLose, queuePays, jobsLose, nobodyLoses, undecidedRows)
 	onRuns := []notice.Code{unequalWork, notice.UndoneWork, verdictDetail, notice.EngineVerdict, notice.Overloaded}
 	return slices.Concat(notes.Only(onRuns...), h.lossNotes(), h.undecidedNotes(), notes.Without(onRuns...))
 }
@@ -60,7 +59,7 @@ func (h *Headline) undecidedNotes() notice.List {
 	if h.undecided == nil {
 		return nil
 	}
-	n := notice.Doubt(UndecidedRows, "The replays vary too much to rank %s.", h.contest.listAtWorst(h.undecided))
+	n := notice.Doubt(undecidedRows, "The replays vary too much to rank %s.", h.contest.listAtWorst(h.undecided))
 	return notice.List{n.WithRemedy("; ", "%s", h.contest.moreReplays())}
 }
 

@@ -32,7 +32,7 @@ func TestWhichRowsAHeadlineNames(t *testing.T) {
 		if got := (places{list(h.named), list(h.undecided), list(h.aside)}); got != c.want {
 			t.Errorf("%s: rows = %+v, want %+v", name, got, c.want)
 		}
-		if want := c.want.undecided != ""; h.isOpen() != want || f.notes.Has(UndecidedRows) != want {
+		if want := c.want.undecided != ""; h.isOpen() != want || f.notes.Has(undecidedRows) != want {
 			t.Errorf("%s: open = %v with the notes %v, want %v", name, h.isOpen(), f.notes, want)
 		}
 	}

@@ -38,7 +38,7 @@ func (c *Candidate) paysForCrossing() bool {
 	return c.setup().Oversubscription > 1 || isSlowed
 }
 
-const wholeNodePods = "each job has one pod per node"
+const wholeNodePods = "pods fill whole nodes"
 
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
 func guessedJobs(guesses *metrics.Guesses) (clauses []string) {

@@ -16,8 +16,8 @@ func TestOnlyGuessedFactsAreNamed(t *testing.T) {
 	}{
 		{nil, 4, "jobs train language models"},
 		{&metrics.Guesses{}, 4, ""},
-		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 4, "each job has one pod per node; jobs train language models"},
-		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 0, "each job has one pod per node"},
+		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 4, "pods fill whole nodes; jobs train language models"},
+		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 0, "pods fill whole nodes"},
 		{&metrics.Guesses{NVLinkHosts: 18, LanguageModels: true}, 0, "NVLink joins 18 nodes; jobs train language models"},
 	} {
 		setup := &metrics.Setup{GuessedModels: true, Guesses: c.guesses, Step: &metrics.Step{Oversubscription: c.ratio}}

@@ -30,7 +30,6 @@ type Chart struct {
 	// These serve a chart that shows the headline.
 	addedCost    string   // of its purchase, for 30 days; "" without one
 	namesNoSize  bool     // although the chart has several
-	buysNothing  bool     // the plan stays on today's nodes
 	jobsTimeOut  bool     // under the quotas that it advises
 	reservations []string // answer what a reader of the chart would object to it
 

@@ -20,7 +20,7 @@ func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
 
 	var slides []Slide
 	if first != nil {
-		slides = append(slides, Slide{Chart: first, Answer: a, IsFirst: true, isInDeck: true})
+		slides = append(slides, Slide{Chart: first, Answer: a, IsFirst: true})
 	}
 	var unshown []string
 	for _, c := range others {

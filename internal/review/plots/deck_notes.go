@@ -36,9 +36,6 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 		}
 	}
 	if tableLacksThem := !slices.Contains(t.Header, answer.IdleHeading); tableLacksThem && unshown != nil { // as in a plan
-		if parts.Mismatch != "" {
-			unshown = []string{sentences(sentences(unshown...), "That may not hold for the real cluster.")}
-		}
 		grounds = append(grounds, notes("Replay", unshown...)...)
 	}
 	grounds = append(grounds, notes("Caveats", withMarksOf(nil, parts.AllCaveats)...)...)

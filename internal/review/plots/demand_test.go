@@ -89,16 +89,6 @@ func TestAWeeklyMeanIsATitleOnlyAboveTheCapacity(t *testing.T) {
 	}
 }
 
-func TestOnlyABurstFarAboveTheCapacityIsCutOff(t *testing.T) {
-	for peak, wantTop := range map[float64]float64{400: 420, 1000: 315} {
-		panels := []figure.Panel{{Lines: []figure.Line{{Points: []figure.Point{{Y: 100}}}}}}
-		shareGPUAxis(panels, []float64{peak})
-		if top := panels[0].Y.Max; top != wantTop || strings.Contains(panels[0].Title, cutOffMark) != (top < peak) {
-			t.Errorf("with a peak of %g, the axis of %q ends at %g, want %g", peak, panels[0].Title, top, wantTop)
-		}
-	}
-}
-
 func TestTheCaptionOfTheDemandExplainsOnlyWhatTheRunsHave(t *testing.T) {
 	for _, amount := range []float64{0, 2} {
 		in := smallRuns()

@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-// This file draws the side effects of a grid, and explains the cells that look better than they are.
+// This file draws the side effects of a grid, and marks the overloaded cells, in which those look better than they are.
 
 // overloadMark is free on a heat map, which outlines the cells that have a star in a brief.
 const overloadMark = "*"
@@ -33,25 +33,5 @@ func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dime
 	if c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, (*sweep.Setup).IsOverloaded) {
 		c.remark(overloadMark + " The nodes or a quota are overloaded.")
 	}
-	if slices.ContainsFunc(measures, g.idleRisesWithNodes) {
-		c.state("More nodes can leave more GPU-hours idle, as long as jobs still wait.")
-	}
 	return c
-}
-
-// idleRisesWithNodes reports whether a measure has the idle GPU-hours, and those clearly rise along some row of sizes. A reader
-// would take that for an error.
-func (g *heatGrid) idleRisesWithNodes(m *sweep.Measure) bool {
-	if d := g.layout.Columns; m.Title != ranking.Idle.Title || d == nil || d.Role != sweep.SizeRole {
-		return false
-	}
-	for _, row := range g.places.Rows {
-		for i := 1; i < len(row.Setups); i++ {
-			smaller, larger := g.valueOf(m, row.Setups[i-1]), g.valueOf(m, row.Setups[i])
-			if larger > smaller && ranking.DifferByATenth(smaller, larger) {
-				return true
-			}
-		}
-	}
-	return false
 }

@@ -149,16 +149,15 @@ func TestTheSummaryOfAReviewDrawsOnlyTheFiguresThatItsAnswerChanges(t *testing.T
 	}
 }
 
-func TestAHeatMapOfTheIdleGPUHoursExplainsOverloadAndARiseWithTheNodes(t *testing.T) {
-	for _, hasBoth := range []bool{true, false} {
+func TestAHeatMapOfTheIdleGPUHoursMarksOverloadedCells(t *testing.T) {
+	for _, isOverloaded := range []bool{true, false} {
 		axes := []sweep.Axis{words("policy", "gang", "per-pod"), numbers("nodes", "", 8, 9, 10, 11), numbers("timeout", "", 1, 2)}
 		in := sweepOf(metrics.WorkDelay, func(at []int) float64 { return float64(3600 + 36000*at[0]) }, axes...)
 		for i := range in.Sweep.Cells {
 			cell := &in.Sweep.Cells[i]
 			cell.Policy = cell.Values[0]
 			idle := float64(1000 + 9000*cell.At[0] - 100*cell.At[1])
-			if hasBoth && i == 0 {
-				idle = 10
+			if isOverloaded && i == 0 {
 				in.Sweep.Estimates = []sweep.EstimateAt{{At: []int{-1, 0, 0}, Policy: "gang", Estimate: size.Estimate{Overloaded: true}}}
 			}
 			cell.Metrics = append(cell.Metrics, metricValues("gpus.capacity", float64(64+8*cell.At[1]), metrics.HeldHours, idle)...)
@@ -170,8 +169,8 @@ func TestAHeatMapOfTheIdleGPUHoursExplainsOverloadAndARiseWithTheNodes(t *testin
 
 		c := ReviewSummary(in.Sweep.Review(cells))
 		isMarked := strings.HasSuffix(c.Panels[0].Heat.Texts[0][0], overloadMark) && strings.Contains(c.Caption, overloadMark)
-		if isExplained := strings.Contains(sprint(c.finding), "More nodes"); isMarked != hasBoth || isExplained != hasBoth {
-			t.Errorf("cells = %q and finding = %v, want the mark and the sentence: %t", c.Panels[0].Heat.Texts, c.finding, hasBoth)
+		if isMarked != isOverloaded {
+			t.Errorf("cells = %q and caption = %q, want the mark: %t", c.Panels[0].Heat.Texts, c.Caption, isOverloaded)
 		}
 	}
 }

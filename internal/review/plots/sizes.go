@@ -266,26 +266,22 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 	}
 	c := fittedChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
 	c.RangeName = rangeName
-	if s.hasReplays() { // a slide must only warn of a single replay
-		c.explain(s.basis())
-	} else {
-		c.setBasis("Each size has one replay.")
-	}
+	c.setBasis(s.basis())
 	c.remark(remarks...)
 	return c
 }
 
-func (p sizePoint) isReplayed() bool { return p.replays > 1 }
-
-func (s *sizePanel) hasReplays() bool { return slices.ContainsFunc(s.points(), sizePoint.isReplayed) }
-
-// basis says which points are means of replays, if some are.
+// basis says which points are means of replays.
 func (s *sizePanel) basis() string {
+	isReplayed := func(p sizePoint) bool { return p.replays > 1 }
 	bold := lists.Find(s.curves, func(c *sizeCurve) bool { return c.isBold })
-	if bold == nil || s.x.Names != nil || !slices.ContainsFunc(bold.points, sizePoint.isReplayed) {
+	switch {
+	case !slices.ContainsFunc(s.points(), isReplayed):
+		return "Each size has one replay."
+	case bold == nil || s.x.Names != nil || !slices.ContainsFunc(bold.points, isReplayed):
 		return "Some points are means of replays."
 	}
-	sizes := lists.Map(lists.Filter(bold.points, sizePoint.isReplayed), func(p sizePoint) string { return number(p.size) })
+	sizes := lists.Map(lists.Filter(bold.points, isReplayed), func(p sizePoint) string { return number(p.size) })
 	return ranking.MeansCaption(sizes, len(bold.points))
 }
 

@@ -58,10 +58,7 @@ func Plan(p *plan.Plan) *Chart {
 	case p.BuysOffer():
 		remark = "The curves have nodes of today's kind, and the large dot has those of the purchase."
 	}
-
-	c := s.chart(p.AsIs.Corrected, remark)
-	c.buysNothing = p.After != nil && p.After.Nodes == p.Nodes.Today && !p.IsWhole && !p.BuysOffer()
-	return c
+	return s.chart(p.AsIs.Corrected, remark)
 }
 
 // planPanel has a curve without the changes, and one with them if the plan offers any.

@@ -34,8 +34,6 @@ type Slide struct {
 	Chart   *Chart
 	Answer  *answer.Answer // has a Brief
 	IsFirst bool           // the chart shows the headline
-
-	isInDeck bool // whose last page has all caveats
 }
 
 // Alone returns the chart with its finding as the title, and with what was simulated.
@@ -142,15 +140,7 @@ func (s Slide) words() *slideWords {
 			w.keep(ofAnswer.Scope...)
 		}
 		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
-		caveats := slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has)
-		harmless := c.harmlessCaveats(notice.List(rest.Findings))
-		if s.isInDeck {
-			caveats = slices.DeleteFunc(caveats, func(caveat string) bool { return slices.Contains(harmless, caveat) })
-		}
-		if at := slices.IndexFunc(caveats, func(caveat string) bool { return !slices.Contains(harmless, caveat) }); at >= 0 {
-			w.keep(caveats[at])
-		}
-		w.addGainAndCaveats(gain, slices.DeleteFunc(caveats, w.has))
+		w.addCaveatsAndGain(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has), gain)
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.
@@ -251,21 +241,12 @@ func (c *Chart) method() []string {
 	return slices.DeleteFunc(answer.SentencesOf(c.Caption), func(sentence string) bool { return slices.Contains(kept, sentence) })
 }
 
-// harmlessCaveats returns those that a slide may only count, or leave to the last page of its deck. The title already says which
-// rows are undecided, and pods that are packed already could only make a purchase smaller.
-func (c *Chart) harmlessCaveats(findings notice.List) []string {
-	codes := []notice.Code{ranking.UndecidedRows}
-	if c.buysNothing {
-		codes = append(codes, notice.MayPack)
-	}
-	return lists.Map(findings.Only(codes...), answer.CaveatOnSlide)
-}
-
-// addGainAndCaveats counts the caveats that find no room. The gain goes before those, and may take a third line of the subtitle.
-// It is a position in the headline, or -1.
-func (w *slideWords) addGainAndCaveats(gain int, caveats []string) {
+// addCaveatsAndGain keeps the first caveat, and counts any that find no room. The gain goes before those, and may take a third line
+// of the subtitle. It is a position in the headline, or -1.
+func (w *slideWords) addCaveatsAndGain(caveats []string, gain int) {
 	const one, several = "more caveat applies.", "more caveats apply."
-	if len(caveats) > 0 {
+	w.keep(caveats[:min(1, len(caveats))]...)
+	if len(caveats) > 1 {
 		w.reserved = 1 + len(strings.Fields(several))
 	}
 	if gain > 0 {
@@ -273,10 +254,7 @@ func (w *slideWords) addGainAndCaveats(gain int, caveats []string) {
 	}
 
 	omitted := 0
-	for i, caveat := range caveats {
-		if isLast := i == len(caveats)-1; isLast && omitted == 0 {
-			w.reserved = 0
-		}
+	for _, caveat := range caveats {
 		if !w.offer(caveat) {
 			omitted++
 		}
@@ -289,17 +267,10 @@ func (w *slideWords) addGainAndCaveats(gain int, caveats []string) {
 
 // addGuesses names as many as have room.
 func (w *slideWords) addGuesses(guesses []string) {
-	guesses = slices.DeleteFunc(slices.Clone(guesses), w.statesValuesOf)
 	isSaid := w.offer(assumed(guesses))
 	for n := len(guesses) - 1; n > 0 && !isSaid; n-- {
 		isSaid = w.offer("Assumed, among others: " + strings.Join(guesses[:n], "; ") + ".")
 	}
-}
-
-// statesValuesOf reports whether the subtitle has the values with which a guess ends, as a premise has "llm=48,vision=32".
-func (w *slideWords) statesValuesOf(guess string) bool {
-	values := guess[strings.LastIndex(guess, " ")+1:]
-	return strings.Contains(values, "=") && strings.Contains(shownOf(w.headline), values)
 }
 
 // assumed returns "" without guesses.

@@ -205,23 +205,6 @@ func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
 	}
 }
 
-func TestOnlyAPlanWithoutAPurchaseCountsTheDoubtOnPackingForItsGain(t *testing.T) {
-	for _, buysNothing := range []bool{true, false} {
-		a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
-		packing := notice.Note{Code: notice.MayPack, Weight: notice.MayReverse, Text: "Pods may be packed" + strings.Repeat(" now", 50) + "."}
-		a.Findings, c.buysNothing = notice.Findings{packing}, buysNothing
-
-		page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
-		hasGain, hasDoubt := strings.Contains(page.Subtitle, "The wait falls"), strings.Contains(page.Caption, "packed")
-		if hasGain != buysNothing || hasDoubt == buysNothing || strings.Contains(page.Caption, "1 more caveat") != buysNothing {
-			t.Errorf("buysNothing = %t: subtitle = %q and caption = %q", buysNothing, page.Subtitle, page.Caption)
-		}
-		if inDeck := Deck(a, c, nil)[0].Caption; strings.Contains(inDeck, "caveat") || strings.Contains(inDeck, "packed") == buysNothing {
-			t.Errorf("buysNothing = %t: the caption in a deck is %q", buysNothing, inDeck)
-		}
-	}
-}
-
 func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
 	for _, lacksSlide := range []bool{true, false} {
 		a, weeks := wordyAnswer(), chartWithData("Demand", onDemand)
@@ -250,16 +233,6 @@ func TestTheTermsLeaveAFullPageOfTheAnswer(t *testing.T) {
 		at := slices.IndexFunc(pages, func(page *figure.Chart) bool { return strings.Contains(sprint(page.Table.Notes), "Four") })
 		if len(pages) != 2 || at != wantPage {
 			t.Errorf("after %d answers, the terms are on page %d of %d, want %d of 2", furtherAnswers, at, len(pages), wantPage)
-		}
-	}
-}
-
-func TestACaptionDoesNotRepeatTheQuotasOfAPremise(t *testing.T) {
-	for premise, want := range map[string]bool{"your quotas are a=8,b=8": false, "your quotas are those of the log": true} {
-		b := &answer.Brief{Sentences: answer.Decision.Of("Borrow."), Premises: []string{premise}, Assumed: []string{"GPU quotas of a=8,b=8"}}
-		page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: &answer.Answer{Brief: b}, IsFirst: true}.Alone()
-		if strings.Contains(page.Caption, "a=8") != want {
-			t.Errorf("if %s, the caption is %q", premise, page.Caption)
 		}
 	}
 }

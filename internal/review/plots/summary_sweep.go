@@ -77,11 +77,7 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 	}
 
 	c.topic = onSideEffects
-	onCells := c.finding
 	stateSideEffects(c, r, measures)
-	if c.finding != nil {
-		c.finding = append(c.finding, onCells...)
-	}
 	c.lacksFinding = c.lacksFinding || !hasFigures
 	return c
 }
