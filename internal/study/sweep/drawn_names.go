@@ -75,7 +75,10 @@ func (r *Review) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
 		}
 		return !r.MarksToday(s, d)
 	}
-	return slices.ContainsFunc(others, func(other *Setup) bool { return !s.Agrees(other, d) })
+	return slices.ContainsFunc(others, func(other *Setup) bool {
+		differsInPacking := d.IsPolicy() && r.isPacked(s) != r.isPacked(other) // a packed row has the values of its plain one
+		return differsInPacking || !s.Agrees(other, d)
+	})
 }
 
 // Shared names the values that some setups have in common and today's cluster lacks, as "under Kueue with 16 nodes", or is "".

@@ -50,6 +50,16 @@ func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	}
 }
 
+func TestAPackedRowAndItsPlainOneShareNoPolicy(t *testing.T) {
+	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology")
+	r := s.Review(s.cells())
+	both := []*Setup{r.Packed[0], setupsWith(r, "gang")[0]}
+
+	if shared, plain := r.Shared(both), r.Apart(both[1], both); shared != "" || plain != "under Kueue" {
+		t.Errorf("they share %q, and the plain row is %q; want nothing, and under Kueue", shared, plain)
+	}
+}
+
 func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 	const fields = "fabric: h100-ndr, " + fourSmallPods
 	for axis, want := range map[string]bool{
