@@ -221,6 +221,14 @@ func (h *Headline) Choice() *Candidate {
 	return nil
 }
 
+// Baseline returns the row against which the headline sets its figures, at today's point. It is nil if no row is behind.
+func (h *Headline) Baseline() *Candidate {
+	if h.baseline == NoRow {
+		return nil
+	}
+	return h.contest.row(h.baseline)
+}
+
 // restsOnGuessedNetwork reports whether guessed traffic gives every named row its lead over the baseline or the nearest loser.
 func (h *Headline) restsOnGuessedNetwork() bool {
 	losesByGuess := func(p *judgedPoint, loser int) bool {

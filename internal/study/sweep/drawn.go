@@ -56,11 +56,25 @@ func (r *Review) Pair() []*Setup {
 		return []*Setup{named}
 	}
 
-	// 2. The rows that are as good as the named one come last.
-	todays := lists.Filter(r.Shown(), r.IsToday)
+	// 2. Today's row comes first, and then the headline's baseline. The rows that are as good as the named one come last.
+	all := append([]*Setup{named}, lists.Filter(r.Shown(), r.IsToday)...)
+	if baseline := r.baselineOfChoice(); baseline != nil {
+		all = append(all, baseline)
+	}
 	notAdvised := lists.Filter(contrast, func(s *Setup) bool { return !slices.Contains(advised, s) })
-	all := lists.Distinct(slices.Concat([]*Setup{named}, todays, notAdvised, contrast))
+	all = lists.Distinct(slices.Concat(all, notAdvised, contrast))
 	return all[:min(2, len(all))]
+}
+
+// baselineOfChoice returns the setup against which a leading choice sets its figures, or nil.
+func (r *Review) baselineOfChoice() *Setup {
+	if !r.choiceLeads() {
+		return nil
+	}
+	if row := r.choices[0].headline.Baseline(); row != nil {
+		return r.setupOf(row)
+	}
+	return nil
 }
 
 // LeadsWithChoice reports whether the headline is about policies or settings, and so names no size.
