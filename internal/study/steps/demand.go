@@ -2,23 +2,23 @@ package steps
 
 import (
 	"context"
+	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
-// This file keeps the demand of the recommended setup over time. A deck draws it beside today's, but its row has no tables.
+// This file keeps the demand over time of a row that has no tables: that of the recommended changes, or a packed one. A deck draws
+// it if the headline names that row.
 
-// AddDemand runs the first replay of a choice again, since its search has kept no timeline. Those of some rows that are this run
-// get its demand. The error is that of the run.
-func AddDemand(ctx context.Context, s *scenario.Scenario, choice *advise.Choice, rows ...*metrics.Run) error {
-	changed, err := Under(s, choice.Recommendation.Policy, choice)
-	if err != nil {
-		return err
-	}
-	outcomes, err := study.Run(ctx, changed.Config, study.Choices(changed), study.Options{})
+// AddDemand runs the first replay of a scenario with one policy again, since no timeline was kept. Those of some rows that are this
+// run get its demand. The error is that of the run.
+func AddDemand(ctx context.Context, s *scenario.Scenario, rows ...*metrics.Run) error {
+	outcomes, err := study.Run(ctx, s.Config, study.Choices(s), study.Options{})
 	if err != nil {
 		return err
 	}
@@ -32,11 +32,18 @@ func AddDemand(ctx context.Context, s *scenario.Scenario, choice *advise.Choice,
 	return nil
 }
 
-// AddDemandToSteps is AddDemand for the rows that are stored with some outcomes. It does nothing unless the choice, which may be
-// nil, has changes.
-func AddDemandToSteps(ctx context.Context, s *scenario.Scenario, choice *advise.Choice, outcomes []study.Outcome) error {
+// AddDrawnDemand is AddDemand for those rows of some outcomes that a deck draws. choice is that of Run, and may be nil.
+func AddDrawnDemand(ctx context.Context, s *scenario.Scenario, choice *advise.Choice, outcomes []study.Outcome) error {
+	if !s.Parsed().Steps {
+		return addPackedDemand(ctx, s, outcomes)
+	}
 	if choice == nil || !choice.Recommendation.HasChanges() {
 		return nil
+	}
+
+	changed, err := Under(s, choice.Recommendation.Policy, choice)
+	if err != nil {
+		return err
 	}
 
 	var rows []*metrics.Run
@@ -48,5 +55,26 @@ func AddDemandToSteps(ctx context.Context, s *scenario.Scenario, choice *advise.
 			rows = append(rows, &o.Further[i])
 		}
 	}
-	return AddDemand(ctx, s, choice, rows...)
+	return AddDemand(ctx, changed, rows...)
+}
+
+// addPackedDemand serves a comparison of policies. Most headlines name no packed row, and then it makes no run.
+func addPackedDemand(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome) error {
+	if !slices.ContainsFunc(outcomes, func(o study.Outcome) bool { return o.Packed != nil }) {
+		return nil
+	}
+
+	runs := lists.Map(outcomes, func(o study.Outcome) metrics.Run { return *candidateOf(o).Runs[0] })
+	finding := ranking.Rank(ranking.ByPolicy(runs))
+	drawn := lists.Map(ranking.Pair(finding), func(c *ranking.Candidate) *metrics.Run { return c.Runs[0] })
+
+	for i, o := range outcomes {
+		if !slices.Contains(drawn, o.Packed) {
+			continue
+		}
+		if err := AddDemand(ctx, WithPacking(s, s.Policies[i]), o.Packed); err != nil {
+			return err
+		}
+	}
+	return nil
 }

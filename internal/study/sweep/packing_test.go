@@ -60,6 +60,39 @@ func TestAPackedRowAndItsPlainOneShareNoPolicy(t *testing.T) {
 	}
 }
 
+func TestOnlyAPackedRowThatADeckDrawsHasItsDemand(t *testing.T) {
+	const onlySmallPods = "workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}]}"
+	for jobs, want := range map[string]int{fourSmallPods: 1, onlySmallPods: 0} {
+		s := storedSweep(t, fmt.Sprintf(twoRacks, jobs), "policy=per-pod,gang", "nodes=4,6")
+		r := s.Review(s.cells())
+
+		withDemand := lists.Filter(r.Packed, func(packed *Setup) bool { return packed.Runs[0].Demand != nil })
+		drawn := lists.Filter(r.Pair(), r.isPacked)
+		if len(drawn) != want || !slices.Equal(withDemand, drawn) {
+			t.Errorf("%s: %d packed rows are drawn and %d have their demand, want the same %d", jobs, len(drawn), len(withDemand), want)
+		}
+	}
+}
+
+func TestAnAdvisedPackedRowIsSetAgainstTheBaselineOfItsHeadline(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("policy", "per-pod", "gang", "gang-topology"), axisOn("scale.demand", "1", "2")}, func(values map[string]string) float64 {
+		return map[string]float64{"per-pod": 9, "gang": 9, "gang-topology": 3}[values["policy"]]
+	})
+	best := madeUpSweep(s.Axes, oneHour)
+	for i := range s.Cells {
+		if c := &s.Cells[i]; c.Policy == "gang" {
+			c.ID = c.Digest
+			s.PackedRuns = append(s.PackedRuns, PackedRun{Cell: c.ID, Run: best.Cells[i].Run()})
+		}
+	}
+
+	r := reviewOf(s)
+	pair := r.Pair()
+	if !r.isPacked(pair[0]) || pair[1].Label() != "per-pod" {
+		t.Errorf("the pair is %q and %q, want the packed row and per-pod", pair[0].Name, pair[1].Name)
+	}
+}
+
 func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 	const fields = "fabric: h100-ndr, " + fourSmallPods
 	for axis, want := range map[string]bool{

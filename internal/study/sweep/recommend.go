@@ -206,7 +206,11 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 	if err != nil {
 		return err
 	}
-	return steps.AddDemand(ctx, seeded, choice, stored.Runs[0])
+	changed, err := steps.Under(seeded, choice.Recommendation.Policy, choice)
+	if err != nil {
+		return err
+	}
+	return steps.AddDemand(ctx, changed, stored.Runs[0])
 }
 
 // recommendedLike returns the runs of the recommended changes with the setting of a point, or nil.

@@ -86,6 +86,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err := p.addRecommendedDemand(ctx, s, choice); err != nil {
 		return nil, err
 	}
+	if err := p.addPackedDemand(ctx, s); err != nil {
+		return nil, err
+	}
 	finding, err := s.Finding(s.cells(), answer.Text)
 	if err != nil {
 		return nil, err
