@@ -32,7 +32,8 @@ func Open(paths []string) (*Input, error) {
 	if err != nil {
 		return nil, err
 	}
-	if len(briefed) == 1 && briefed[0].Manifest.Label == runs[0].Manifest.Label && briefed[0].Summary.Digest == runs[0].Summary.Digest {
+	isOneRun := len(runs) == 1 && len(briefed) == 1
+	if isOneRun && briefed[0].Manifest.Label == runs[0].Manifest.Label && briefed[0].Summary.Digest == runs[0].Summary.Digest {
 		runs = briefed
 	}
 	return &Input{Runs: labelled(runs)}, nil
