@@ -20,6 +20,7 @@ type Chart struct {
 
 	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
 	topic   topic
+	demands []drawnDemand // of the panels of the kind demand
 
 	lacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
 	hasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them

@@ -5,49 +5,84 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
-
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
-// demandFinding describes the panel in which the demand exceeds the capacity most often. It leads with the free GPUs, since a
-// backlog also grows beside those, as at quotas, and its peak would read as a reason to buy.
-// where names the setup of all panels, and may be "".
-func demandFinding(panels []figure.Panel, where string) []answer.SlideSentence {
-	panels = lists.Filter(panels, func(p figure.Panel) bool { return p.Stack != nil && excessOf(p).capacity > 0 })
-	if panels == nil {
+// This file words the title of the demand.
+
+// A drawnDemand has the figures of one panel.
+type drawnDemand struct {
+	excess
+	run   int    // its position in the chart
+	where string // as in the row of that run
+	model string // "" for the whole cluster
+}
+
+// demandIn returns none for an empty panel.
+func demandIn(p figure.Panel, runs []Run, run int, model string) []drawnDemand {
+	if p.Stack == nil {
 		return nil
 	}
-	worst := slices.MaxFunc(panels, func(a, b figure.Panel) int {
-		ofA, ofB := excessOf(a), excessOf(b)
-		return cmp.Or(cmp.Compare(ofA.share, ofB.share), cmp.Compare(ofA.peak/ofA.capacity, ofB.peak/ofB.capacity))
-	})
-	e := excessOf(worst)
+	return []drawnDemand{{excessOf(p), run, runs[run].row.where, model}}
+}
 
-	peak, capacity := text.Number(e.peak, 0), text.Number(e.capacity, 0)
-	title := fmt.Sprintf("running and waiting jobs peak at %s GPUs on a cluster of %s", peak, capacity)
-	switch {
-	case e.freeShare > 0:
-		title = fmt.Sprintf("jobs queue up while %s of the GPUs are free", percent(e.freeShare))
-	case e.share > 0:
-		title = "jobs queue up while no GPU is free"
+func demandsOfRun(all []drawnDemand, run int) []drawnDemand {
+	return lists.Filter(all, func(d drawnDemand) bool { return d.run == run })
+}
+
+// mostExceeded returns the panel in which the demand exceeds the capacity most often. It is nil if none has a capacity.
+func mostExceeded(all []drawnDemand) *drawnDemand {
+	all = lists.Filter(all, func(d drawnDemand) bool { return d.capacity > 0 })
+	if all == nil {
+		return nil
 	}
-	if name, _, _ := strings.Cut(worst.Title, cutOffMark); len(panels) > 1 {
-		title += " (" + name + ")"
+	return new(slices.MaxFunc(all, func(a, b drawnDemand) int {
+		return cmp.Or(cmp.Compare(a.share, b.share), cmp.Compare(a.peak/a.capacity, b.peak/b.capacity))
+	}))
+}
+
+// unit is "GPU", or has the model before that.
+func (d *drawnDemand) unit() string {
+	if d.model == "" {
+		return "GPU"
+	}
+	return text.OneLine(d.model) + " GPU"
+}
+
+// peakClause follows "peak at".
+func (d *drawnDemand) peakClause() string {
+	peak, capacity := text.Count(int(math.Round(d.peak)), d.unit()), text.Number(d.capacity, 0)
+	if d.model == "" {
+		return fmt.Sprintf("%s on a cluster of %s", peak, capacity)
+	}
+	return fmt.Sprintf("%s, of which the cluster has %s", peak, capacity)
+}
+
+// demandFinding describes the mostExceeded of some panels. It leads with the free GPUs, since a backlog also grows beside those,
+// as at quotas, and its peak would read as a reason to buy.
+func demandFinding(all []drawnDemand) []answer.SlideSentence {
+	d := mostExceeded(all)
+	if d == nil {
+		return nil
+	}
+	if d.share == 0 {
+		return []answer.SlideSentence{{Text: sentenceAt(d.where, "running and waiting jobs peak at "+d.peakClause())}}
 	}
 
-	finding := []answer.SlideSentence{{Text: sentenceAt(where, title)}}
-	if e.share > 0 {
-		const format = "That is the mean over the %s of the time in which running and waiting jobs exceed the %s GPUs. With the backlog, they peak at %s."
-		finding = append(finding, answer.SlideSentence{Text: fmt.Sprintf(format, percent(e.share), capacity, peak), Qualifies: true})
+	title := fmt.Sprintf("jobs queue up while %s of the %ss are free", percent(d.freeShare), d.unit())
+	if percent(d.freeShare) == percent(0) {
+		title = fmt.Sprintf("jobs queue up while no %s is free", d.unit())
 	}
-	return finding
+
+	const format = "That is the mean over the %s of the time in which running and waiting jobs exceed the %s GPUs. With the backlog, they peak at %s."
+	method := fmt.Sprintf(format, percent(d.share), text.Number(d.capacity, 0), text.Number(d.peak, 0))
+	return []answer.SlideSentence{{Text: sentenceAt(d.where, title)}, {Text: method, Qualifies: true}}
 }
 
 // blameQuotas keeps a reader from taking a backlog at the quotas for a lack of nodes. check may be nil.
@@ -57,24 +92,39 @@ func (c *Chart) blameQuotas(check *metrics.LogCheck) {
 	}
 }
 
-// demandChange compares the panels of two runs by the GPUs for which jobs wait. It is nil unless those clearly differ.
-func demandChange(panels []figure.Panel, before, after row) []answer.SlideSentence {
-	if len(panels) != 2 || panels[0].Stack == nil || panels[1].Stack == nil || before.where == "" || after.where == "" {
-		return nil
+// demandChange compares the panels of two runs by the GPUs of all models for which jobs wait. Unless those clearly differ, it is
+// the finding on the second run, which the headline names.
+func demandChange(all []drawnDemand) []answer.SlideSentence {
+	before, after := demandsOfRun(all, 0), demandsOfRun(all, 1)
+	busiest := mostExceeded(after)
+	if before == nil || busiest == nil || before[0].where == "" || busiest.where == "" {
+		return demandFinding(all)
 	}
-	from, to := excessOf(panels[0]), excessOf(panels[1])
-	if !ranking.DifferByATenth(from.waiting, to.waiting) || math.Abs(from.waiting-to.waiting) < 1 {
-		return nil
+
+	from, to := waitingGPUs(before), waitingGPUs(after)
+	if !ranking.DifferByATenth(from, to) || math.Abs(from-to) < 1 {
+		return demandFinding(after)
 	}
 
 	direction := "down"
-	if to.waiting > from.waiting {
+	if to > from {
 		direction = "up"
 	}
-	whole := func(gpus float64) string { return text.Number(gpus, 0) }
-	title := fmt.Sprintf("waiting jobs ask for %s GPUs on average, %s from %s %s", whole(to.waiting), direction, whole(from.waiting), before.where)
-	peaks := fmt.Sprintf("Running and waiting jobs then peak at %s GPUs on a cluster of %s.", whole(to.peak), whole(to.capacity))
-	return []answer.SlideSentence{{Text: sentenceAt(after.where, title)}, {Text: peaks}}
+	title := fmt.Sprintf("waiting jobs ask for %s GPUs on average, %s from %s %s", meanGPUs(to), direction, meanGPUs(from), before[0].where)
+	peak := fmt.Sprintf("Running and waiting jobs then peak at %s.", busiest.peakClause())
+	return []answer.SlideSentence{{Text: sentenceAt(busiest.where, title)}, {Text: peak}}
+}
+
+func waitingGPUs(panels []drawnDemand) float64 {
+	return lists.Sum(lists.Map(panels, func(d drawnDemand) float64 { return d.waiting }))
+}
+
+// meanGPUs gives a small mean a decimal, since "0 GPUs" would deny the waiting that the chart shows.
+func meanGPUs(gpus float64) string {
+	if gpus < 9.95 {
+		return text.Number(gpus, 1)
+	}
+	return text.Number(gpus, 0)
 }
 
 // An excess sets the GPUs that the jobs of a panel have and ask for against those that there are.

@@ -92,6 +92,7 @@ func demandByModel(in *runSet, ofRuns [][]metrics.ModelDemand) *Chart {
 			if len(runs) > 1 {
 				p.Title += ", " + runs[i].titleLabel()
 			}
+			c.demands = append(c.demands, demandIn(p, runs, i, model)...)
 			row, peaks, timelines = append(row, p), append(peaks, peak), append(timelines, accounts)
 		}
 		shareGPUAxis(row, peaks)

@@ -67,7 +67,7 @@ func TestTheTitleOfTheDemandKeepsTheFreeGPUs(t *testing.T) {
 	tables.queues = queuesOf(hourNanos, []float64{0, 0, 0}, []float64{1, 1, 1}, []float64{1, 1, 1}, []float64{0, 0, 0})
 	in.Runs = append(in.Runs, Run{Label: "per-pod", Summary: in.Runs[0].Summary, Tables: tables})
 	c = drawn(t, "demand", in, Options{})
-	if !strings.Contains(c.Title, "("+kueue+")") {
+	if !strings.HasPrefix(c.Title, "Under "+kueue+",") {
 		t.Errorf("beside a run that fits, the title is %q, want the name of the other", c.Title)
 	}
 }
