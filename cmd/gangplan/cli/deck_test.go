@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -146,6 +147,27 @@ func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
 	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
 	if textOf(t, "implied/gang/brief.json") != "my notes" || table("implied") == nil {
 		t.Error("a file of the user is replaced, or keeps the deck from being drawn")
+	}
+}
+
+func TestTheDeckOfADumpHasTheAnswerOfItsBriefAndCitesOnlyDrawnRows(t *testing.T) {
+	dump, err := filepath.Abs("../../../internal/importer/slurm/testdata/24.11/campus")
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(t.TempDir())
+	brief, _ := gangplan(t, exitOK, "run", dump, "-o", "brief", "--out", "runs")
+
+	pages, err := pagesOf(t, plots.ReviewKind, "runs")
+	if err != nil {
+		t.Fatal(err)
+	}
+	first := pages[0]
+	if !strings.Contains(brief, "> "+first.Title) {
+		t.Errorf("title = %q, want the headline of\n%s", first.Title, brief)
+	}
+	if rows := first.Panels[0].Bars.Categories; len(rows) != 2 || strings.Contains(first.Caption, "could move to") {
+		t.Errorf("rows = %q and caption = %q, want two of Slurm, and no other scheduler cited", rows, first.Caption)
 	}
 }
 

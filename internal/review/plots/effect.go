@@ -87,6 +87,7 @@ func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.Ef
 
 	if mayHaveOutage(e) {
 		c.hasOutage = markOutage(c.Demand)
+		c.Figures.lacksFinding = c.hasOutage // the first slide then has the time line, and those figures in its title
 	}
 	return c, nil
 }

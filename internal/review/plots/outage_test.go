@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -37,6 +38,26 @@ func TestTheQueueRecoversOnceItIsAsShortAsToday(t *testing.T) {
 	} {
 		if got := findOutage(today, panel(c.capacity, c.wanted)); !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%v: outage = %+v, want %+v", c.capacity, got, c.want)
+		}
+	}
+}
+
+func TestADeckDoesNotRepeatTheFiguresOfAnOutageInBars(t *testing.T) {
+	side := func(downGPUHours float64) *ranking.Candidate {
+		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: metricValues("window.gpu_hours.down", downGPUHours)}}}
+	}
+
+	for gpusInSecondHour, isRepeat := range map[float64]bool{0: true, 8: false} {
+		e := ranking.NewEffect("a change", side(0), side(8-gpusInSecondHour))
+		today := runOfModels("today", map[string][3]float64{"a": {8, 8, 8}})
+		whatIf := runOfModels("what-if", map[string][3]float64{"a": {8, gpusInSecondHour, 8}})
+
+		charts, err := effectCharts(e, nil, []ranking.EffectSide{e.Before, e.After}, []Run{today, whatIf})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if charts.Figures.lacksFinding != isRepeat {
+			t.Errorf("with %v of 8 GPUs up, the bars are left out = %t, want %t", gpusInSecondHour, !isRepeat, isRepeat)
 		}
 	}
 }

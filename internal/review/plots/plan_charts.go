@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -40,15 +41,30 @@ func decisionName(p *plan.Plan) string {
 	return name
 }
 
+// underWhatIf begins a sentence on the plan's sizes with the changes that they have, and today's cluster lacks.
+func underWhatIf(p *plan.Plan, sentence string) string {
+	s := answer.Statement{Sentences: answer.Decision.Of(sentence)}
+	if p.WhatIf != nil {
+		s.WhatIf.Changes = lists.Map(p.WhatIf.Changes, file.InWords)
+	}
+	return s.String()
+}
+
 // PlanTeams draws the teams today and after the decision. It is nil unless the plan has stored several.
 func PlanTeams(p *plan.Plan) *Chart {
-	rows := teamsOn("today", "", todayStyle, p.Today.Teams)
+	// Only the second row has the what-if. A title that left it out would blame the plan for what it does.
+	before, after := "", underWhatIf(p, "With the plan")
+	if p.WhatIf != nil {
+		before = todaysPlace
+	}
+
+	rows := teamsOn("today", before, todayStyle, p.Today.Teams)
 	if name := decisionName(p); name != "" {
-		rows = append(rows, teamsOn(name, "with the plan", decidedStyle, p.TeamsAfter)...)
+		rows = append(rows, teamsOn(name, after, decidedStyle, p.TeamsAfter)...)
 	}
 	if keepsNodes := len(rows) == 2 && p.TeamsAfter.Nodes == p.Today.Teams.Nodes; keepsNodes {
 		rows[0].name, rows[0].where = "today", todaysPlace
-		rows[1].name, rows[1].where = decisionName(p), "with the plan"
+		rows[1].name, rows[1].where = decisionName(p), after
 	}
 
 	t := &teamComparison{rows: rows, check: p.Check}
@@ -93,7 +109,7 @@ func PlanIdle(p *plan.Plan) *Chart {
 		bars.Layers[0].Colors = colorsOfSides(len(sums))
 	}
 	c.topic = onSideEffects
-	c.state(idleFinding(p, sums, held))
+	c.state(underWhatIf(p, idleFinding(p, sums, held)))
 	isPetty := slices.Max(sums) <= leastIdleShare*p.Input.GPUs*p.Input.Seconds/3600
 	c.lacksFinding = isPetty || len(sums) == 1
 	if replays > 1 {
@@ -168,12 +184,23 @@ func PlanDemand(p *plan.Plan) *Chart {
 func stateWeeklyDemand(c *Chart, waiting *metrics.RecordedWaiting) {
 	busiest, exceedsCapacity := busiestWeek(c.Panels)
 	if !exceedsCapacity && waiting != nil {
-		c.state(fmt.Sprintf("The %s, and %s of the waiting was for lack of nodes.", busiest, percent(waiting.NodesShare)))
+		c.state(fmt.Sprintf("The %s, and %s of the waiting was for lack of nodes.", busiest, shareOfWaiting(waiting.NodesShare)))
 		return
 	}
 	c.state("The " + busiest + ".")
 	c.lacksFinding = !exceedsCapacity
 }
+
+// shareOfWaiting rounds as the line Waiting and the page of the causes do, which leave out what would round to zero.
+func shareOfWaiting(share float64) string {
+	if share > 0 && share <= roundsToZero {
+		return "under 1%"
+	}
+	return text.Number(100*share, 0) + "%"
+}
+
+// roundsToZero is the largest share that does so in whole percent.
+const roundsToZero = 0.005
 
 // busiestWeek follows "the", and words the highest point of some weekly panels, as a share of its capacity.
 func busiestWeek(panels []figure.Panel) (clause string, exceedsCapacity bool) {
@@ -217,7 +244,6 @@ var causeColors = []figure.Color{{G: 114, B: 178}, {R: 230, G: 159}, {R: 204, G:
 // of the line Waiting. If that names no cause, one layer has all that it calls unexplained, so that the chart shows its share.
 func causeLayers(p *plan.Plan) (layers []figure.Layer, layerOf []int) {
 	const nodes, limits, unclear = 0, 1, 4
-	const roundsToZero = 0.005
 
 	namesNoCause := p.Unexplained != nil && len(p.Causes) == 0
 	for i, part := range p.Waiting.Parts() {

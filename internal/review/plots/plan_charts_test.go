@@ -2,11 +2,13 @@ package plots
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestAllThatAnAnswerCallsUnexplainedIsOneLayer(t *testing.T) {
@@ -24,6 +26,32 @@ func TestAllThatAnAnswerCallsUnexplainedIsOneLayer(t *testing.T) {
 		p.Causes, p.QuotaShare, p.Unexplained = c.causes, c.quotaShare, &metrics.Cause{}
 		if _, got := causeLayers(p); !slices.Equal(got, c.want) {
 			t.Errorf("%s: the parts are in the layers %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestTheTitlesOfAPlanNameTheWhatIfThatItsSizesHave(t *testing.T) {
+	for _, whatIf := range []*plan.WhatIf{nil, {Changes: []string{"twice the demand"}}} {
+		p := purchase()
+		p.WhatIf = whatIf
+		p.Today.Teams = &size.Teams{Nodes: 32, Teams: []metrics.Team{{Name: "a", P95: new(3600.0)}, {Name: "b", P95: new(60.0)}}}
+		p.TeamsAfter = &size.Teams{Nodes: 48, Teams: []metrics.Team{{Name: "a", P95: new(36000.0)}, {Name: "b", P95: new(60.0)}}}
+		for _, at := range []*plan.Point{p.AsIs.At(32), p.After} {
+			at.Held, at.Free = new(0.0), new(100.0)
+		}
+
+		for _, c := range []*Chart{PlanTeams(p), PlanIdle(p)} {
+			if isNamed := strings.HasPrefix(c.Finding(), "With twice the demand"); isNamed != (whatIf != nil) {
+				t.Errorf("with the what-if %v, the title is %q", whatIf, c.Finding())
+			}
+		}
+	}
+}
+
+func TestAShareOfTheWaitingIsRoundedAsInTheBrief(t *testing.T) {
+	for share, want := range map[float64]string{0: "0%", 0.003: "under 1%", 0.034: "3%", 0.997: "100%"} {
+		if got := shareOfWaiting(share); got != want {
+			t.Errorf("%v reads %q, want %q", share, got, want)
 		}
 	}
 }

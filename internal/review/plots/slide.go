@@ -173,8 +173,8 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 	findings, screen := notice.List(s.Answer.Findings), s.Answer.Screen(answer.Page)
 	var all []string
 
-	// 1. Some jobs may pay for the advice.
-	if misses := findings.Only(notice.GroupsMiss); len(misses) > 0 {
+	// 1. Some jobs may pay for the advice. If the headline says so itself, the note has no weight.
+	if misses := findings.Only(notice.GroupsMiss); len(misses) > 0 && misses[0].Weight != notice.Background {
 		all = append(all, sentences(misses[0].Brief()))
 		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
 	}

@@ -155,6 +155,18 @@ func TestTheFirstSubtitleSaysWhoPaysForTheAdvice(t *testing.T) {
 	}
 }
 
+func TestASubtitleDoesNotRepeatTheMissThatItsHeadlineHas(t *testing.T) {
+	a := wordyAnswer()
+	miss := notice.Warning(notice.GroupsMiss, "Large jobs still miss the target.")
+	miss.Weight = notice.Background
+	a.Findings = append(a.Findings, miss)
+
+	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: a, IsFirst: true}.Alone()
+	if strings.Contains(page.Subtitle, miss.Text) {
+		t.Errorf("subtitle = %q, want it without %q", page.Subtitle, miss.Text)
+	}
+}
+
 func TestTheLastPageDropsOnlyAColumnWithoutFigures(t *testing.T) {
 	const none = tableprint.None
 	table := &figure.Table{Words: 1, Header: []string{"", "a", "b"}, Rows: [][]string{{"x", none, none}, {"y", none, "1"}}}

@@ -125,7 +125,7 @@ func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Ch
 // It leaves out those that may owe their delays to looser rules.
 func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	aside := ranking.SetAside(all)
-	all = lists.Filter(all, func(c *ranking.Candidate) bool { return !slices.Contains(aside, c) })
+	all = withoutLooserRows(all)
 	figures := shownAmong(all, sideEffects...)
 	panels := sideEffectPanels(all, figures)
 	for _, p := range panels {
@@ -146,6 +146,11 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	}
 	c.hasSideEffects = true
 	return c
+}
+
+func withoutLooserRows(all []*ranking.Candidate) []*ranking.Candidate {
+	aside := ranking.SetAside(all)
+	return lists.Filter(all, func(c *ranking.Candidate) bool { return !slices.Contains(aside, c) })
 }
 
 // RunsComparison is the Comparison of the rows of a finding, as its answer sees them.
@@ -185,7 +190,8 @@ func withAdvisedMark(rows []*ranking.Candidate, advised *ranking.Candidate) []*r
 // StepsComparison is the Comparison of some steps.
 func StepsComparison(steps *ranking.Steps) *Chart {
 	rows, _ := StepRows(steps)
-	c := Comparison(rows, steps.WhatIfLegend("rows", nil)...)
+	drawn := lists.Map(withoutLooserRows(rows), func(c *ranking.Candidate) string { return c.Name })
+	c := Comparison(rows, steps.WhatIfLegend("rows", drawn)...)
 	if steps.TopologyGainsLittle() { // its row often has the least slowdown and the fewest requeues
 		c.reservations = []string{"Topology is not advised, as it hardly shortens the delays."}
 	}
