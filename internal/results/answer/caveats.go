@@ -51,7 +51,7 @@ func (a *Answer) unstated() notice.List {
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}
-	if a.matchLine() != "" {
+	if a.matchClauses() != nil {
 		stated = append(stated, notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
 	}
 	if waitingLine(b.Check) != "" {

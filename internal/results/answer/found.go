@@ -34,16 +34,19 @@ func inferredSettings(findings notice.Findings) (settings, flags []string) {
 	return settings, flags
 }
 
-// foundLine joins the result of inferredSettings. A page names no flags.
-func foundLine(settings, flags []string, medium Medium) string {
-	line := strings.Join(settings, "; ")
-	if line == "" || medium == Page {
-		return line
+// withOverrulingFlags takes the results of inferredSettings, and names the flags after the last setting. A page names none.
+func withOverrulingFlags(settings, flags []string, medium Medium) []string {
+	if settings == nil || medium == Page {
+		return settings
 	}
+
+	hint := " (overrule with " + strings.Join(flags, " or ") + ")"
 	if slices.Equal(flags, []string{"--quotas"}) {
-		return line + " (state yours with --quotas)"
+		hint = " (state yours with --quotas)"
 	}
-	return line + " (overrule with " + strings.Join(flags, " or ") + ")"
+	settings = slices.Clone(settings)
+	settings[len(settings)-1] += hint
+	return settings
 }
 
 // quotasArgument returns a list of quotas as --quotas takes it. One that is wider than a line gets spaces, at which it can wrap.
@@ -62,7 +65,7 @@ func quotasArgument(list string) string {
 	return text.ShellWord(strings.Join(entries, ", "))
 }
 
-// assumedQuotas has a clause on the quotas that foundLine leaves out, if there are any.
+// assumedQuotas has a clause on the quotas that inferredSettings leaves out, if there are any.
 func assumedQuotas(findings notice.Findings) []string {
 	if inferredIn(findings).WaitedAt == "" {
 		return nil

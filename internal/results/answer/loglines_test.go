@@ -52,7 +52,7 @@ func TestTheCauseOfAMatchingReplayPrecedesTheUnexplainedShare(t *testing.T) {
 	check.ReplayCauses = metrics.WaitShares{{Label: "no topology domain has room", Share: 0.9}}
 
 	lines := (&Answer{Brief: &Brief{Check: check}}).waitingLines()
-	if len(lines) != 2 || !strings.HasSuffix(lines[0], check.ReplayCauses.String()) || !strings.HasSuffix(lines[1], recorded) {
+	if len(lines) != 2 || !strings.HasSuffix(lines[0][0], check.ReplayCauses.String()) || !strings.HasSuffix(lines[1][0], recorded) {
 		t.Errorf("lines = %q", lines)
 	}
 }

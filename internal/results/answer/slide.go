@@ -75,21 +75,21 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	// 4. What the log suggests is a guess too.
 	s.Guesses = screen.guesses
 	s.Terms = lists.Map(screen.Legend, withoutFlagClause)
-	for _, line := range screen.Lines {
-		s.Lines = append(s.Lines, line.inSentences()...)
+	for i, line := range screen.Lines {
+		s.Lines = append(s.Lines, line.inSentences(screen.clauses[i])...)
 	}
 	return s
 }
 
 func matchSentence(grade string) string { return "The replay is a " + grade + " match for the log." }
 
-// inSentences serves a reader who has never seen a brief, to whom its clauses would look like a log file.
-func (l Line) inSentences() (lines []Line) {
-	if isOneList := l.Label == modelsLabel; isOneList || l.Role == FurtherAnswer {
+// inSentences serves a reader who has never seen a brief, to whom the clauses of a line would look like a log file.
+func (l Line) inSentences(clauses []string) (lines []Line) {
+	if clauses == nil {
 		return []Line{l}
 	}
 
-	clauses := clausesOf(WithoutFlagHints(l.Text))
+	clauses = lists.Map(clauses, WithoutFlagHints)
 	if l.Label == matchLabel {
 		clauses[0] = matchSentence(clauses[0])
 	}
@@ -104,19 +104,6 @@ func (l Line) inSentences() (lines []Line) {
 		label = ""
 	}
 	return lines
-}
-
-// clausesOf divides a line at the semicolons outside parentheses.
-func clausesOf(line string) (clauses []string) {
-	for part := range strings.SplitSeq(line, "; ") {
-		last := len(clauses) - 1
-		if isInParenthesis := last >= 0 && strings.Count(clauses[last], "(") > strings.Count(clauses[last], ")"); isInParenthesis {
-			clauses[last] += "; " + part
-		} else {
-			clauses = append(clauses, part)
-		}
-	}
-	return clauses
 }
 
 func assumesSpreadPods(premise Sentence) bool {

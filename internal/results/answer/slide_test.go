@@ -105,17 +105,19 @@ func TestSlidesLackTheNeedlessSentencesButKeepTheTable(t *testing.T) {
 }
 
 func TestASlideHasTheLinesInSentencesAndEachGuessAlone(t *testing.T) {
-	for line, want := range map[Line][]Line{
-		{matchLabel, "good; the p95 wait is 1h", Evidence}: {{matchLabel, matchSentence("good") + " The p95 wait is 1h.", Evidence}},
-		{modelsLabel, "h100 61% busy; a100 29%", Evidence}: {{modelsLabel, "h100 61% busy; a100 29%", Evidence}},
-		{"Also", "Pack; or buy.", FurtherAnswer}:           {{"Also", "Pack; or buy.", FurtherAnswer}},
-		{"Assumed", "an operator (after 1h; 5 times); 4:1 uplinks (state yours with --set)", Assumption}: {
-			{"Assumed", "An operator (after 1h; 5 times).", Assumption}, {"", "4:1 uplinks.", Assumption},
-		},
-	} {
-		if got := line.inSentences(); !slices.Equal(got, want) {
-			t.Errorf("lines = %v, want %v", got, want)
-		}
+	b := &Brief{
+		Also:    []string{"Pack; or buy."},
+		Check:   &metrics.LogCheck{Match: "poor", NeverRun: &metrics.NeverRun{Jobs: 2}},
+		Assumed: []string{"queue a; b keeps its quota", "the racks have 4:1 uplinks (state yours with --set)"},
+	}
+	want := []Line{
+		{"Also", "Pack; or buy.", FurtherAnswer},
+		{matchLabel, matchSentence("poor") + " 2 jobs of the log never run in the replay.", Evidence},
+		{"Assumed", "Queue a; b keeps its quota.", Assumption},
+		{"", "The racks have 4:1 uplinks.", Assumption},
+	}
+	if got := (&Answer{Brief: b}).Slide().Lines; !slices.Equal(got, want) {
+		t.Errorf("lines = %v, want %v", got, want)
 	}
 }
 

@@ -38,26 +38,25 @@ func TiersOfBase(figures *metrics.TierFigures, isWhatIf bool) Tiers {
 	return TiersIn("in today's replay", figures)
 }
 
-// lines has the row's figures, and below them any that the log records. check may be nil.
-func (t Tiers) lines(check *metrics.LogCheck) []string {
+// lines has the row's figures, and below them any that the log records. Each line is a list of clauses, of which one may be "".
+// check may be nil.
+func (t Tiers) lines(check *metrics.LogCheck) [][]string {
 	if t.Figures == nil {
 		return nil
 	}
 
-	simulated := "the p95 wait is " + waitsOfTiers(t.Figures) + "; " + cmp.Or(costOfPreemption(t.Figures), "no job is preempted")
+	waits := "the p95 wait is " + waitsOfTiers(t.Figures)
 	if t.Row != "" {
-		simulated = t.Row + ", " + simulated
+		waits = t.Row + ", " + waits
 	}
+	simulated := []string{waits, cmp.Or(costOfPreemption(t.Figures), "no job is preempted")}
 	if check == nil || check.Tiers == nil {
-		return []string{simulated}
+		return [][]string{simulated}
 	}
 
 	// A log without preempted attempts may only have left them out.
-	recorded := "in the log, the p95 wait is " + waitsOfTiers(check.Tiers)
-	if cost := costOfPreemption(check.Tiers); cost != "" {
-		recorded += "; " + cost
-	}
-	return []string{simulated, recorded}
+	recorded := []string{"in the log, the p95 wait is " + waitsOfTiers(check.Tiers), costOfPreemption(check.Tiers)}
+	return [][]string{simulated, recorded}
 }
 
 func waitsOfTiers(figures *metrics.TierFigures) string {
