@@ -23,12 +23,16 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
-		clauses = append(clauses, ratioText(ratios[0])+" uplinks", "training models that suit each job's size")
+		clauses = append(clauses, uplinksClause(ratios[0]), "each job trains a model that suits its size")
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
 	}
 	return lists.Distinct(clauses)
+}
+
+func uplinksClause(oversubscription float64) string {
+	return "the racks have " + ratioText(oversubscription) + " uplinks"
 }
 
 // paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1.
@@ -49,7 +53,7 @@ func guessedJobs(guesses *metrics.Guesses) (clauses []string) {
 		clauses = append(clauses, wholeNodePods)
 	}
 	if guesses.WarmStart {
-		clauses = append(clauses, "a warm start with guessed earlier jobs")
+		clauses = append(clauses, "guessed earlier jobs give a warm start")
 	}
 	return clauses
 }
