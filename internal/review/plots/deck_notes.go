@@ -38,7 +38,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	if tableLacksThem := !slices.Contains(t.Header, answer.IdleHeading); tableLacksThem && unshown != nil { // as in a plan
 		grounds = append(grounds, notes("Replay", unshown...)...)
 	}
-	grounds = append(grounds, notes("Caveats", withMarksOf(nil, parts.AllCaveats)...)...)
+	grounds = append(grounds, notes("Caveats", withMarksOfFirstPage(first, parts.AllCaveats)...)...)
 	glossary := notes("Terms", withFurtherTerms(terms, t, first)...)
 
 	// 3. Two pages with a subject each are easier to read than one in small type. The terms stay with their table if they can.
@@ -60,6 +60,16 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 		ofAnswer, ofGrounds = page(answerTitle, *t), page(groundsTitle, figure.Table{}, grounds, glossary)
 	}
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
+}
+
+// withMarksOfFirstPage lets some caveats say where their marked cells are, or else cite no mark. first may be nil.
+func withMarksOfFirstPage(first *Chart, caveats []string) []string {
+	if first == nil || !first.hasFlags {
+		return withMarksOf(nil, caveats)
+	}
+	return lists.Map(caveats, func(caveat string) string {
+		return strings.ReplaceAll(caveat, answer.Flagged, answer.Flagged+" on the first page")
+	})
 }
 
 func fitsOnePage(c *figure.Chart, points float64) bool { return len(c.Paginate(points)) == 1 }
@@ -104,7 +114,7 @@ func withoutEmptyColumns(t *figure.Table, terms []string) []string {
 			continue
 		}
 		if isOfSlowdown(t.Header[column]) { // the term for its dashes gives the reason
-			terms = withDashesExplained(terms, "Slowdown: the table has no column for it.")
+			terms = withDashesExplained(terms, "This review gives no all-reduce slowdown.")
 		}
 
 		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }

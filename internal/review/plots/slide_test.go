@@ -217,6 +217,13 @@ func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
 	}
 }
 
+func TestTheLastPageSaysWhereTheMarkedCellsAre(t *testing.T) {
+	caveats := []string{"In the 7 cells " + answer.Flagged + ", a job starves."}
+	for hasFlags, want := range map[bool]string{true: "In the 7 cells marked ! on the first page, a job starves.", false: "In 7 cells, a job starves."} {
+		wantText(t, "caveat", withMarksOfFirstPage(&Chart{hasFlags: hasFlags}, caveats)[0], want)
+	}
+}
+
 func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
 	for _, lacksSlide := range []bool{true, false} {
 		a, weeks := wordyAnswer(), chartWithData("Demand", onDemand)
