@@ -113,3 +113,15 @@ func TestALongLogLabelsOnlyItsBusiestWeek(t *testing.T) {
 		}
 	}
 }
+
+func TestTheAxisOfTheDemandCutsOnlyABacklogThatWouldFlattenTheCluster(t *testing.T) {
+	for peakGPUs, want := range map[float64]float64{48: 48, 480: 50} {
+		panels := []figure.Panel{{Lines: []figure.Line{{Points: []figure.Point{{Y: 10}}}}}}
+		shareGPUAxis(panels, []float64{peakGPUs})
+
+		isCut := strings.Contains(panels[0].Title, cutOffMark)
+		if top := panels[0].Y.Max; top < want || top > 1.1*want || isCut != (want < peakGPUs) {
+			t.Errorf("a peak of %v GPUs on 10: the axis ends at %v under the title %q, want just above %v", peakGPUs, top, panels[0].Title, want)
+		}
+	}
+}
