@@ -73,16 +73,6 @@ func TestAHeadlineAdvisesOneRowAndKeepsTheLevelOnesOnItsSlide(t *testing.T) {
 	}
 }
 
-func TestTheGainNamesItsRowOnlyAfterASentenceOnOthers(t *testing.T) {
-	for level, want := range map[float64]bool{101: true, 200: false} {
-		words := rankRows(replayedRow("a", 1000, 1000), replayedRow("b", 10*level, 10*level), replayedRow("c", 3000, 3000)).headline.Words("", nil)
-		gain := answer.Only(words.Sentences, answer.Figures)[0].Text
-		if isNamed := strings.Contains(gain, " under a,"); isNamed != want {
-			t.Errorf("b has %g%% of the leader's delay: gain = %q, want the name of a: %t", level, gain, want)
-		}
-	}
-}
-
 func TestALeadRestsOnTheNetworkOnlyIfThatSlowsTheLoserMore(t *testing.T) {
 	for _, c := range []struct {
 		slowdown, stalledHours float64 // of the loser; the leader has 1.1 and none

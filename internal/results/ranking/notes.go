@@ -203,7 +203,7 @@ func shortLoss(l Loss) string {
 	if l.Metric == metrics.UndoneWork {
 		return fmt.Sprintf("%s have %s GPU-hours undone, against %s %s", l.label, hours(l.Value), hours(l.AgainstValue), l.against)
 	}
-	return fmt.Sprintf("the mean delay of %s is %s, against %s %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.against)
+	return fmt.Sprintf("the delay of %s is %s, against %s %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.against)
 }
 
 func hasGroups(r *metrics.Run) bool { return r.Groups != nil }

@@ -184,23 +184,13 @@ func PlanDemand(p *plan.Plan) *Chart {
 func stateWeeklyDemand(c *Chart, waiting *metrics.RecordedWaiting) {
 	busiest, exceedsCapacity := busiestWeek(c.Panels)
 	if !exceedsCapacity && waiting != nil {
-		c.state(fmt.Sprintf("The %s, and %s of the waiting was for lack of nodes.", busiest, shareOfWaiting(waiting.NodesShare)))
+		share := text.Number(100*waiting.NodesShare, 0) // as the line Waiting and the page of the causes round it
+		c.state(fmt.Sprintf("The %s, and %s%% of the waiting was for lack of nodes.", busiest, share))
 		return
 	}
 	c.state("The " + busiest + ".")
 	c.lacksFinding = !exceedsCapacity
 }
-
-// shareOfWaiting rounds as the line Waiting and the page of the causes do, which leave out what would round to zero.
-func shareOfWaiting(share float64) string {
-	if share > 0 && share <= roundsToZero {
-		return "under 1%"
-	}
-	return text.Number(100*share, 0) + "%"
-}
-
-// roundsToZero is the largest share that does so in whole percent.
-const roundsToZero = 0.005
 
 // busiestWeek follows "the", and words the highest point of some weekly panels, as a share of its capacity.
 func busiestWeek(panels []figure.Panel) (clause string, exceedsCapacity bool) {
@@ -244,6 +234,7 @@ var causeColors = []figure.Color{{G: 114, B: 178}, {R: 230, G: 159}, {R: 204, G:
 // of the line Waiting. If that names no cause, one layer has all that it calls unexplained, so that the chart shows its share.
 func causeLayers(p *plan.Plan) (layers []figure.Layer, layerOf []int) {
 	const nodes, limits, unclear = 0, 1, 4
+	const roundsToZero = 0.005
 
 	namesNoCause := p.Unexplained != nil && len(p.Causes) == 0
 	for i, part := range p.Waiting.Parts() {

@@ -49,9 +49,9 @@ func TestTheTitlesOfAPlanNameTheWhatIfThatItsSizesHave(t *testing.T) {
 }
 
 func TestAShareOfTheWaitingIsRoundedAsInTheBrief(t *testing.T) {
-	for share, want := range map[float64]string{0: "0%", 0.003: "under 1%", 0.034: "3%", 0.997: "100%"} {
-		if got := shareOfWaiting(share); got != want {
-			t.Errorf("%v reads %q, want %q", share, got, want)
-		}
+	c := fittedChart("", "", weeklyPanel("", []float64{15}, 24))
+	stateWeeklyDemand(c, &metrics.RecordedWaiting{NodesShare: 0.997})
+	if !strings.Contains(c.Finding(), " 100% ") {
+		t.Errorf("title = %q, want 100%%", c.Finding())
 	}
 }

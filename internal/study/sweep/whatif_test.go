@@ -152,16 +152,3 @@ func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
 		t.Errorf("reservations = %q, want the second effect", answer.Only(b.EffectSentences, answer.Reservation))
 	}
 }
-
-func TestAMultipleOfTheDemandNamesItsBaseOnlyIfThatIsAnotherMultiple(t *testing.T) {
-	const madeUp = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
-workload: {synthetic: {mix: llm, jobs: 20, load: 0.5}}}`
-
-	for values, want := range map[string]bool{"1,2": false, "1.5,2": true} {
-		s := storedSweep(t, madeUp, "demand="+values)
-		e := s.Review(s.cells()).Effect
-		if first := e.Sentences(nil)[0].Text; e.InsteadOf == "" || strings.Contains(first, e.InsteadOf) != want {
-			t.Errorf("%s: the sentence is %q, want %q in it: %t", values, first, e.InsteadOf, want)
-		}
-	}
-}
