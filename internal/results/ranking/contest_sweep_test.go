@@ -135,3 +135,12 @@ func TestTheChoiceIsTheOneRowThatTheFirstSentenceAdvises(t *testing.T) {
 		}
 	}
 }
+
+func TestTheGainDoesNotRepeatTheFavouriteThatTheTitleAdvises(t *testing.T) {
+	for _, beginsAtToday := range []bool{true, false} {
+		w := &headlineWriter{Headline: contestAlong(200, 50, 20, 50).InSweep(SweepTerms{BeginsAtToday: beginsAtToday}).Headline()}
+		if name := w.whose(w.quoted.Rows[w.named[0]]); (name == "") != beginsAtToday {
+			t.Errorf("if the title advises a row is %t, its figure has the name %q", beginsAtToday, name)
+		}
+	}
+}

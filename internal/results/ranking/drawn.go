@@ -38,6 +38,18 @@ func Choice(f *Finding) *Candidate {
 	return f.headline.Choice()
 }
 
+// ClosestToLog returns the row of a comparison whose replay matches the log, if the site's scheduler is not known. It may be nil.
+func ClosestToLog(f *Finding) *Candidate {
+	if !f.offersChoice() {
+		return nil
+	}
+	c := f.headline.contest
+	if row := c.closestRow(f.logCheck()); row != NoRow {
+		return c.row(row)
+	}
+	return nil
+}
+
 // QuotesJobDelay reports whether the answer to a comparison speaks of the job delay, as it does if only that differs clearly.
 func QuotesJobDelay(f *Finding) bool {
 	return f.offersChoice() && f.headline.Words("", nil).QuotesJobDelay

@@ -5,7 +5,11 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
+
+// poorMatch is the Match of a replay that does not bear out its log.
+const poorMatch = "poor"
 
 // A Headline has the rows and points of a contest that an answer speaks of. headline_words.go has its sentences.
 type Headline struct {
@@ -144,6 +148,20 @@ func (c *Contest) baselineAt(p *judgedPoint) int {
 	return slices.Concat(todays, perPod, asked, behind, []int{NoRow})[0]
 }
 
+// closestRow returns the row whose replay matches the log, at a site whose scheduler is not known. It is NoRow after a poor
+// match, which says nothing on what the site runs. check may be nil.
+func (c *Contest) closestRow(check *metrics.LogCheck) int {
+	if c.today != NoRow || check == nil || check.Match == poorMatch {
+		return NoRow
+	}
+
+	matching := lists.Filter(c.order, func(row int) bool { return !c.isPacked(row) && SchedulerOf(c.row(row).Label()) == check.Scheduler })
+	if len(matching) != 1 { // several rows of one scheduler differ in settings, which the check does not name
+		return NoRow
+	}
+	return matching[0]
+}
+
 // behindAt returns the rows that the leader of a point defeats, the nearest first.
 func (c *Contest) behindAt(p *judgedPoint) []int {
 	behind := lists.Filter(c.order, p.isDefeated)
@@ -209,13 +227,18 @@ func (h *Headline) rowToUse() int {
 	return h.named[0]
 }
 
-// Choice returns the one row that the first sentence advises, at today's point: the winner, or else the row that is best today.
-// It is nil if that sentence advises several rows, or none.
-func (h *Headline) Choice() *Candidate {
+// advisedRow returns the one row that the first sentence advises: the winner, or else the row that is best today. It is NoRow
+// if that sentence advises several rows, or none.
+func (h *Headline) advisedRow() int {
 	if h.lacksBest && h.contest.terms.BeginsAtToday {
-		return h.contest.row(h.named[0])
+		return h.named[0]
 	}
-	if row := h.rowToUse(); row != NoRow {
+	return h.rowToUse()
+}
+
+// Choice returns the one row that the first sentence advises, at today's point. It is nil if there is none.
+func (h *Headline) Choice() *Candidate {
+	if row := h.advisedRow(); row != NoRow {
 		return h.contest.row(row)
 	}
 	return nil

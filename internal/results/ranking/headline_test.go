@@ -258,3 +258,30 @@ func TestTheOperatorOfALeaderIsAPremiseOfTheBrief(t *testing.T) {
 		t.Errorf("premises = %q, want the operator", b.Premises)
 	}
 }
+
+func TestAHeadlineAlsoQuotesTheRowThatMatchesTheLog(t *testing.T) {
+	for name, c := range map[string]struct {
+		check   *metrics.LogCheck
+		today   string
+		minutes float64 // of the row "near"; the best has 10
+		want    bool
+	}{
+		"a good match":          {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 20, true},
+		"a poor match":          {&metrics.LogCheck{Match: poorMatch, Scheduler: "near"}, "", 20, false},
+		"no recorded waits":     {nil, "", 20, false},
+		"the baseline matches":  {&metrics.LogCheck{Match: "good", Scheduler: SchedulerOf("per-pod")}, "", 20, false},
+		"a known scheduler":     {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "per-pod", 20, false},
+		"the row is not behind": {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 10.1, false},
+	} {
+		rows := []*Candidate{replayedRow("per-pod", 50), replayedRow("near", c.minutes), replayedRow("best", 10)}
+		for _, row := range rows {
+			row.Runs[0].Setup.IsToday = row.Name == c.today
+		}
+
+		w := &headlineWriter{Headline: rankRows(rows...).headline}
+		w.gain(w.contest.closestRow(c.check))
+		if got := slices.ContainsFunc(w.Rows, func(row *Candidate) bool { return row.Name == "near" }); got != c.want {
+			t.Errorf("%s: the gain quotes the row: %t, want %t", name, got, c.want)
+		}
+	}
+}

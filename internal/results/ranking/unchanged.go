@@ -36,7 +36,7 @@ func UnchangedCauseIn(f *Finding) UnchangedCause {
 	best := f.best[0]
 	causes := best.waitShares()
 	check := f.logCheck()
-	missesLog := check != nil && (check.Match == "poor" || answer.LeadingCause(check) != nil)
+	missesLog := check != nil && (check.Match == poorMatch || answer.LeadingCause(check) != nil)
 	if causes == nil || !best.WaitsLong() || missesLog || best.Overload() != nil || differInCluster(f.all) {
 		return UnchangedCause{}
 	}

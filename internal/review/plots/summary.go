@@ -161,7 +161,12 @@ func RunsComparison(f *ranking.Finding, a *answer.Answer) *Chart {
 	}
 
 	advised := ranking.Choice(f)
-	c := Comparison(withAdvisedMark(rows, advised))
+	marked := withMark(rows, advised, "advised")
+	if closest := ranking.ClosestToLog(f); closest != advised {
+		marked = withMark(marked, closest, "closest to the log")
+	}
+
+	c := Comparison(marked)
 	if advised != nil && !ranking.QuotesJobDelay(f) { // the table has it, and its bars would crowd those that decide
 		keepWorkDelay(&c.Panels[0])
 	}
@@ -175,14 +180,14 @@ func keepWorkDelay(p *figure.Panel) {
 	p.Title, p.Bars.Layers = metrics.Title(metrics.WorkDelay), []figure.Layer{work}
 }
 
-// withAdvisedMark returns some rows, of which the one that the headline advises says so. advised may be nil.
-func withAdvisedMark(rows []*ranking.Candidate, advised *ranking.Candidate) []*ranking.Candidate {
+// withMark returns some rows, of which one has some words after its name. That one may be nil.
+func withMark(rows []*ranking.Candidate, one *ranking.Candidate, words string) []*ranking.Candidate {
 	return lists.Map(rows, func(c *ranking.Candidate) *ranking.Candidate {
-		if advised == nil || c.Runs[0] != advised.Runs[0] {
+		if one == nil || c.Runs[0] != one.Runs[0] {
 			return c
 		}
 		marked := *c
-		marked.Name += " (advised)"
+		marked.Name += " (" + words + ")"
 		return &marked
 	})
 }
