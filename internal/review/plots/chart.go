@@ -31,7 +31,6 @@ type Chart struct {
 	// These serve a chart that shows the headline.
 	addedCost    string   // of its purchase, for 30 days; "" without one
 	namesNoSize  bool     // although the chart has several
-	jobsTimeOut  bool     // under the quotas that it advises
 	reservations []string // answer what a reader of the chart would object to it
 
 	// A slide keeps these sentences of the caption.

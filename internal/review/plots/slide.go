@@ -178,10 +178,6 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 		all = append(all, sentences(misses[0].Brief()))
 		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
 	}
-	if s.Chart.jobsTimeOut {
-		all = append(all, "Kueue then admits jobs that cannot start, and the delays include their timeouts.")
-		findings = findings.Without(notice.ExcessQuotas)
-	}
 
 	// 2. A headline that asks for the cause of the waiting does not say how much is unexplained.
 	if s.Chart.topic == onCauses && answer.RestLeads(s.Answer.Brief.Check) {

@@ -142,10 +142,10 @@ func TestTheFirstSubtitleSaysWhoPaysForTheAdvice(t *testing.T) {
 	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
 	miss := notice.Warning(notice.GroupsMiss, "Large jobs still miss the target.")
 	a.Findings = append(a.Findings, miss)
-	c.jobsTimeOut, c.reservations = true, []string{"Topology gains little."}
+	c.reservations = []string{"Topology gains little."}
 
 	page := Slide{Chart: c, Answer: a, IsFirst: true}.Alone()
-	for _, want := range []string{miss.Text, "timeouts", c.reservations[0]} {
+	for _, want := range []string{miss.Text, c.reservations[0]} {
 		if !strings.Contains(page.Subtitle, want) || strings.Contains(page.Caption, want) {
 			t.Errorf("subtitle = %q and caption = %q, want %q in the first alone", page.Subtitle, page.Caption, want)
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -148,10 +147,4 @@ func (r *Review) AddedCost() string {
 		return ""
 	}
 	return tableprint.Money(monthlyCost.Mean(pair[0])-monthlyCost.Mean(pair[1]), ranking.Currency(pair[0].Runs[0]))
-}
-
-// TimesOutAtQuotas reports whether the headline warns of the quotas of a setup, and jobs time out because those exceed the GPUs.
-func (r *Review) TimesOutAtQuotas(s *Setup) bool {
-	isNamed := r.onQuotas != nil && slices.Contains(r.namedSettings(), s)
-	return isNamed && ranking.RunNotes([]*ranking.Candidate{&s.Candidate}).Has(notice.ExcessQuotas)
 }

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // This file warns of quotas that a headline names, and that add up to more than the cluster has.
@@ -75,6 +77,19 @@ func (r *Review) quotaSentences() []string {
 		total = "at least " + total
 	}
 	return append([]string{fmt.Sprintf("The quotas of all queues then add up to %s GPUs, and the cluster has %s.", total, cluster)}, r.bestThatFit(quotas)...)
+}
+
+// timeoutsSentence follows the sum of the quotas in a headline.
+const timeoutsSentence = "Kueue therefore admits jobs that cannot start, and the delays include their timeouts."
+
+// namedQuotasTimeOut reports whether jobs time out under the quotas whose sum quotaSentences gives, because those exceed the GPUs.
+func (r *Review) namedQuotasTimeOut() bool {
+	for _, s := range r.namedSettings() {
+		if s.excessQuota() > 0 {
+			return ranking.RunNotes([]*ranking.Candidate{&s.Candidate}).Has(notice.ExcessQuotas)
+		}
+	}
+	return false
 }
 
 // bestThatFit names the best values on some axes of quotas that the cluster covers. It returns nil if there are none.

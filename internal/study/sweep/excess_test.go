@@ -1,9 +1,13 @@
 package sweep
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -24,6 +28,27 @@ func TestAnOpenChoiceWarnsOfTheQuotasThatItOffers(t *testing.T) {
 		}
 		if len(r.onQuotas) != want {
 			t.Errorf("with an excess of %g GPUs, the sentences are %q, want %d", excess, r.onQuotas, want)
+		}
+	}
+}
+
+func TestTheHeadlineSaysOnceThatTheAdvisedQuotasTimeJobsOut(t *testing.T) {
+	for timeouts, want := range map[float64]bool{9: true, 0: false} {
+		s := madeUpSweep([]Axis{axisOn("a", "1", "2")}, func(v map[string]string) float64 { return map[string]float64{"1": 9, "2": 1}[v["a"]] })
+		s.Today = &Today{At: []int{0}}
+
+		larger := &s.Cells[1]
+		larger.ExcessQuota = 16
+		larger.outline = larger.Run()
+		larger.outline.Setup = &metrics.Setup{QuotaSurplus: &hardware.QuotaSurplus{GPUs: 64, QuotaGPUs: 80}}
+		for _, name := range []string{metrics.Requeues, "evictions.pods_ready", "window.quota_reserved_unused"} {
+			larger.Metrics = append(larger.Metrics, metrics.Value{Name: name, Number: timeouts})
+		}
+
+		b := reviewOf(s).brief(answer.Page)
+		isInHeadline := slices.Contains(b.Sentences, answer.Sentence{Role: answer.Reservation, Text: timeoutsSentence})
+		if isStated := slices.Contains(b.Stated, notice.ExcessQuotas); isInHeadline != want || isStated != want {
+			t.Errorf("with %g timeouts, the headline has them: %t, and the caveat is left out: %t, want %t", timeouts, isInHeadline, isStated, want)
 		}
 	}
 }

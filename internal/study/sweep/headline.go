@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -162,7 +163,12 @@ func (r *Review) addHeadline(b *answer.Brief) {
 		if len(first.choice.axes) > 1 { // the best of several quotas nearly always exceed the cluster
 			inHeadline = len(onQuotas)
 		}
-		b.Sentences = slices.Concat(b.Sentences, answer.Reservation.Of(onQuotas[0]), answer.Figures.Of(onQuotas[1:inHeadline]...))
+		b.Sentences = slices.Concat(b.Sentences, answer.Reservation.Of(onQuotas[0]))
+		if r.namedQuotasTimeOut() {
+			b.Sentences = append(b.Sentences, answer.Reservation.Of(timeoutsSentence)...)
+			b.Stated = append(b.Stated, notice.ExcessQuotas)
+		}
+		b.Sentences = append(b.Sentences, answer.Figures.Of(onQuotas[1:inHeadline]...)...)
 		also = slices.Clone(onQuotas[inHeadline:]) // it refers to the end of the headline
 		onQuotas = nil
 	}
