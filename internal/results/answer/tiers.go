@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// This file words the line Tiers, which says who waits at a site with priorities, and what preemption costs.
+// This file words the line Tiers and its table, which say who waits at a site with priorities, and what preemption costs.
 
 // mostTiers is the number of tiers that the line names.
 const mostTiers = 8
@@ -59,6 +59,69 @@ func (t Tiers) lines(check *metrics.LogCheck) [][]string {
 	return [][]string{simulated, recorded}
 }
 
+// Table has the figures of the line for a slide, with a row for any that the log records and one for the simulated ones. It has
+// no rows for jobs with one priority, or with more tiers than the line names. check may be nil.
+func (t Tiers) Table(check *metrics.LogCheck) tableprint.Grid {
+	if t.Figures == nil || len(t.Figures.Waits) > mostTiers {
+		return tableprint.Grid{}
+	}
+	var recorded *metrics.TierFigures
+	if check != nil {
+		recorded = check.Tiers
+	}
+	hasPreemption := t.Figures.Preemptions > 0 || recorded != nil && recorded.Preemptions > 0
+
+	// 1. Each tier has a column, and so has the cost of any preemption.
+	g := tableprint.Grid{Header: []string{""}, Words: 1}
+	for _, wait := range t.Figures.Waits {
+		g.Header = append(g.Header, "p95 wait of "+text.OneLine(wait.String()))
+	}
+	if hasPreemption {
+		g.Header = append(g.Header, "preemptions", "discarded GPU-h")
+	}
+
+	// 2. The log comes first, as in the chart of the teams. One without preempted attempts may only have left them out.
+	if recorded != nil {
+		row := append([]string{"in the log"}, t.waitCells(recorded)...)
+		if recorded.Preemptions > 0 {
+			row = append(row, preemptionCells(recorded)...)
+		} else if hasPreemption {
+			row = append(row, "not recorded", "not recorded")
+		}
+		g.Rows = append(g.Rows, row)
+	}
+
+	// 3. The simulated row names its setup. A reader would else take a gain for a poor match.
+	row := append([]string{strings.TrimSpace("simulated " + t.Row)}, t.waitCells(t.Figures)...)
+	if hasPreemption {
+		row = append(row, preemptionCells(t.Figures)...)
+	}
+	g.Rows = append(g.Rows, row)
+	return g
+}
+
+// waitCells has the p95 wait that some figures give to each of the simulated tiers.
+func (t Tiers) waitCells(figures *metrics.TierFigures) []string {
+	return lists.Map(t.Figures.Waits, func(column metrics.TierWait) string {
+		if wait := figures.WaitOf(column.Tier); wait != nil {
+			return tableprint.RoundedWait(wait.P95)
+		}
+		return tableprint.None
+	})
+}
+
+func preemptionCells(figures *metrics.TierFigures) []string {
+	return []string{text.Number(float64(wholePreemptions(figures)), 0), text.Number(figures.DiscardedGPUHours, 0)}
+}
+
+// wholePreemptions rounds a mean of replays, but not down to none.
+func wholePreemptions(figures *metrics.TierFigures) int {
+	if figures.Preemptions == 0 {
+		return 0
+	}
+	return max(1, int(math.Round(figures.Preemptions)))
+}
+
 func waitsOfTiers(figures *metrics.TierFigures) string {
 	entries := lists.Map(figures.Waits, func(w metrics.TierWait) string {
 		return tableprint.RoundedWait(w.P95) + " for " + text.OneLine(w.String())
@@ -74,6 +137,6 @@ func costOfPreemption(figures *metrics.TierFigures) string {
 	if figures.Preemptions == 0 {
 		return ""
 	}
-	count := text.CountOf(max(1, int(math.Round(figures.Preemptions))), "preemption discards", "preemptions discard")
+	count := text.CountOf(wholePreemptions(figures), "preemption discards", "preemptions discard")
 	return "in all, " + count + " " + text.Number(figures.DiscardedGPUHours, 0) + " GPU-hours"
 }

@@ -15,16 +15,18 @@ import (
 // This file has the last pages of a deck.
 
 // The sizes of type on the last pages. They are one page as long as that can have usualPoints.
-const fullPoints, usualPoints, leastPoints = 15, 14, 11
+const usualPoints, leastPoints = 14, 11
 
 // lastPages have the brief's table and lines. first may be nil, and unshown has the findings on the side effects that have no slide.
 func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart {
+	ofTiers, a := tableOfTiers(a)
 	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
 
-	// 1. The table goes with the answer.
+	// 1. The table goes with the answer. Its terms stand in the caption, as on the other slides, so that they do not outweigh it.
 	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
-	terms := withoutEmptyColumns(t, parts.Terms)
+	terms, ruledOut := withoutEmptyColumns(t, parts.Terms)
 	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notes("Answer", screen.Headline...))
+	legend := sentences(screen.Subject, sentences(withFurtherTerms(terms, t, first)...))
 
 	// 2. The other lines say what the answer rests on.
 	var grounds []figure.Note
@@ -35,31 +37,46 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 			grounds = append(grounds, notes(line.Label, line.Text)...)
 		}
 	}
-	if tableLacksThem := !slices.Contains(t.Header, answer.IdleHeading); tableLacksThem && unshown != nil { // as in a plan
-		grounds = append(grounds, notes("Replay", unshown...)...)
+	if tableHasThem := slices.Contains(t.Header, answer.IdleHeading); tableHasThem { // which that of a plan has not
+		unshown = nil
 	}
+	grounds = append(grounds, notes("Replay", slices.Concat(unshown, ruledOut)...)...)
 	grounds = append(grounds, notes("Caveats", withMarksOfFirstPage(first, parts.AllCaveats)...)...)
-	glossary := notes("Terms", withFurtherTerms(terms, t, first)...)
 
-	// 3. Two pages with a subject each are easier to read than one in small type. The terms stay with their table if they can.
-	page := func(title string, t figure.Table, further ...[]figure.Note) *figure.Chart {
-		t.Notes = slices.Concat(t.Notes, slices.Concat(further...))
-		return &figure.Chart{Title: title, Caption: screen.Subject, Table: &t, Fitted: true, Width: deckWidth, Height: deckHeight}
-	}
-	if one := page("The figures, assumptions and caveats of this review", *t, grounds, glossary); fitsOnePage(one, usualPoints) || grounds == nil {
+	// 3. Two pages with a subject each are easier to read than one in small type. A page has one table, so that of any tiers
+	// calls for the second.
+	one := pageOfNotes("The figures, assumptions and caveats of this review", legend, *t, grounds)
+	if ofTiers.Rows == nil && (grounds == nil || fitsOnePage(one, usualPoints)) {
 		return one.Paginate(leastPoints)
 	}
 
-	const answerTitle = "The answer and its figures"
 	groundsTitle := "The evidence and assumptions"
 	if len(parts.AllCaveats) > 0 {
 		groundsTitle = "The evidence, assumptions and caveats"
 	}
-	ofAnswer, ofGrounds := page(answerTitle, *t, glossary), page(groundsTitle, figure.Table{}, grounds)
-	if !fitsOnePage(ofAnswer, fullPoints) {
-		ofAnswer, ofGrounds = page(answerTitle, *t), page(groundsTitle, figure.Table{}, grounds, glossary)
-	}
+	ofAnswer := pageOfNotes("The answer and its figures", legend, *t, nil)
+	ofGrounds := pageOfNotes(groundsTitle, screen.Subject, ofTiers, grounds)
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
+}
+
+// pageOfNotes has further notes after those of its table, which may have no rows.
+func pageOfNotes(title, caption string, t figure.Table, further []figure.Note) *figure.Chart {
+	t.Notes = slices.Concat(t.Notes, further)
+	return &figure.Chart{Title: title, Caption: caption, Table: &t, Fitted: true, Width: deckWidth, Height: deckHeight}
+}
+
+// tableOfTiers takes the place of that line, whose many figures nobody finds in a paragraph. rest is the answer without the
+// line, unless the table has no rows.
+func tableOfTiers(a *answer.Answer) (t figure.Table, rest *answer.Answer) {
+	g := a.Brief.Tiers.Table(a.Brief.Check)
+	if g.Rows == nil {
+		return figure.Table{}, a
+	}
+
+	rest = new(*a)
+	rest.Brief = new(*a.Brief)
+	rest.Brief.Tiers = answer.Tiers{}
+	return figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words}, rest
 }
 
 // withMarksOfFirstPage lets some caveats say where their marked cells are, or else cite no mark. first may be nil.
@@ -105,16 +122,23 @@ func isOfSlowdown(heading string) bool {
 	return heading != "" && strings.HasSuffix(ranking.Slowdown.Heading, heading)
 }
 
-// withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and those
-// that say why a figure is missing.
-func withoutEmptyColumns(t *figure.Table, terms []string) []string {
+// withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and a
+// sentence for each side effect that the input rules out.
+func withoutEmptyColumns(t *figure.Table, terms []string) (needed, ruledOut []string) {
+	isOnDashes := func(term string) bool { return strings.HasPrefix(term, tableprint.None+" ") }
+	isRuledOut := slices.ContainsFunc(terms, isOnDashes) // the figures of a stopped cell are only unknown
+
 	for column := len(t.Header) - 1; column >= t.Words && len(t.Rows) > 0; column-- {
 		hasFigure := func(row []string) bool { return column >= len(row) || row[column] != tableprint.None }
 		if slices.ContainsFunc(t.Rows, hasFigure) {
 			continue
 		}
-		if isOfSlowdown(t.Header[column]) { // the term for its dashes gives the reason
-			terms = withDashesExplained(terms, "This review gives no all-reduce slowdown.")
+
+		switch heading := t.Header[column]; {
+		case isRuledOut && isOfSlowdown(heading):
+			ruledOut = append(ruledOut, "The simulated network slows no job, so this review gives no all-reduce slowdown.")
+		case isRuledOut && heading == ranking.Requeues.Heading:
+			ruledOut = append(ruledOut, "Nothing in the simulation can requeue a job.")
 		}
 
 		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }
@@ -125,17 +149,7 @@ func withoutEmptyColumns(t *figure.Table, terms []string) []string {
 		terms = lists.Map(terms, func(term string) string { return strings.TrimSuffix(term, ranking.HeldLegend) })
 	}
 	if !slices.Contains(slices.Concat(t.Rows...), tableprint.None) {
-		terms = lists.Map(terms, func(term string) string { return strings.TrimPrefix(term, tableprint.None+" ") })
+		terms = slices.DeleteFunc(slices.Clone(terms), isOnDashes)
 	}
-	return terms
-}
-
-// withDashesExplained puts a sentence before the first term on dashes, or else after all.
-func withDashesExplained(terms []string, sentence string) []string {
-	for i, term := range terms {
-		if reason, isOnDashes := strings.CutPrefix(term, tableprint.None+" "); isOnDashes {
-			return slices.Replace(slices.Clone(terms), i, i+1, sentence+" "+reason)
-		}
-	}
-	return append(terms, sentence)
+	return terms, ruledOut
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -66,7 +67,8 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 		t.Errorf("titles = %q, want %q", titles, want)
 	}
 
-	notes := sprint(pages[len(pages)-1].Table.Notes)
+	last := pages[len(pages)-1]
+	notes := sprint(last.Table.Notes) + last.Caption
 	for _, want := range []string{"The delay falls", "Third and more", first.terms[0]} {
 		if strings.Count(notes, want) != 1 {
 			t.Errorf("the last page has %q %d times:\n%s", want, strings.Count(notes, want), notes)
@@ -237,21 +239,36 @@ func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
 	}
 }
 
-func TestTheTermsLeaveAFullPageOfTheAnswer(t *testing.T) {
-	for furtherAnswers, wantPage := range map[int]int{3: 0, 13: 1} {
-		a, first := wordyAnswer(), chartWithData("Waits", onAnswer)
-		first.terms = []string{"One: a term.", "Two: a term.", "Three: a term.", "Four: a term."}
-		for i := range furtherAnswers {
-			a.Brief.Also = append(a.Brief.Also, sprint("Answer", i))
-		}
-		for i := range 9 {
-			a.Findings = append(a.Findings, notice.Note{Code: notice.Code(sprint(i)), Weight: notice.MayReverse, Text: sprint("Caveat", i)})
-		}
+func TestTheTermsStandInTheCaptionOfTheirTable(t *testing.T) {
+	a, first := wordyAnswer(), chartWithData("Waits", onAnswer)
+	first.terms = []string{"One: a term."}
+	a.Brief.Tiers = answer.TiersIn("under Kueue", &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(7200.0)}}})
 
-		pages := lastPages(a, first, nil)
-		at := slices.IndexFunc(pages, func(page *figure.Chart) bool { return strings.Contains(sprint(page.Table.Notes), "Four") })
-		if len(pages) != 2 || at != wantPage {
-			t.Errorf("after %d answers, the terms are on page %d of %d, want %d of 2", furtherAnswers, at, len(pages), wantPage)
+	captions := lists.Map(lastPages(a, first, nil), func(page *figure.Chart) string { return page.Caption })
+	if want := []string{a.Brief.Subject + " " + first.terms[0], a.Brief.Subject}; !slices.Equal(captions, want) {
+		t.Errorf("captions = %q, want %q", captions, want)
+	}
+}
+
+func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
+	a := wordyAnswer()
+	a.Brief.Tiers = answer.TiersIn("under Kueue", &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(7200.0)}}})
+
+	pages := Deck(a, nil, nil)
+	last := pages[len(pages)-1].Table
+	if notes := sprint(last.Notes); len(pages) != 2 || len(last.Rows) != 1 || strings.Contains(notes, "2.0h") {
+		t.Errorf("page %d has the rows %q and the notes %s, want page 2 with the wait in one row alone", len(pages), last.Rows, notes)
+	}
+}
+
+func TestTheLastPageNamesTheSideEffectsThatTheInputRulesOut(t *testing.T) {
+	const none = tableprint.None
+	for term, want := range map[string]int{none + " No fabric slows a job.": 2, "Stopped: no figures.": 0} {
+		table := &figure.Table{Words: 1, Header: []string{"", ranking.Slowdown.Heading, ranking.Requeues.Heading}, Rows: [][]string{{"x", none, none}}}
+
+		terms, ruledOut := withoutEmptyColumns(table, []string{term})
+		if len(ruledOut) != want || (len(terms) == 0) != (want > 0) {
+			t.Errorf("with the term %q, the terms are %q beside %q, want %d sentences in its place", term, terms, ruledOut, want)
 		}
 	}
 }
