@@ -57,6 +57,10 @@ func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 	subtitle = newBlock(c.Subtitle, c.prose(textStyle(10.5, false, ink)), width)
 	caption = newBlock(c.Caption, c.prose(textStyle(smallSize, false, soft)), width)
 
+	if c.Table != nil && c.Table.Legend != nil {
+		return title, subtitle, c.captionWithLegend(width)
+	}
+
 	// On a slide, a caption that nearly fits two lines takes smaller type instead of a third.
 	for _, size := range []vg.Length{8.5, 8, 7.5} {
 		smaller := newBlock(c.Caption, c.prose(textStyle(size, false, soft)), width)
@@ -65,6 +69,18 @@ func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 		}
 	}
 	return title, subtitle, caption
+}
+
+// captionWithLegend has the legend of the Table, and then the Caption.
+func (c *Chart) captionWithLegend(width vg.Length) block {
+	const size = 7.5 // which is 12.5 points on a page of 16:9
+	style := c.prose(textStyle(size, false, soft))
+
+	all := newBlock("", style, width)
+	for _, entry := range slices.Concat(c.Table.Legend, []string{c.Caption}) {
+		all.lines = append(all.lines, wrapped(entry, style, width)...)
+	}
+	return all
 }
 
 // draw draws the lines from the upper left corner down.

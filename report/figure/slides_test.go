@@ -13,6 +13,7 @@ func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
 	for notes, wantPages := range map[int]int{3: 1, 30: 2} {
 		table := &Table{Header: []string{"", "work delay", "job delay of foundation-models-pretraining"}, Words: 1}
 		table.Rows = [][]string{{"today", "1h", "2h"}, {strings.Repeat("quotas recommendation-and-ranking=96, ", 5), "3h", "4h"}}
+		table.Legend = []string{"Delay: a term.", "Idle: a term."}
 		for i := range notes {
 			table.Notes = append(table.Notes, Note{Text: fmt.Sprint("note ", i)})
 		}
@@ -30,6 +31,9 @@ func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
 			for _, clash := range texts.Clashes() {
 				t.Error(clash)
 			}
+		}
+		if !slices.Contains(drawn, table.Legend[1]) {
+			t.Errorf("texts = %q, want a line for %q", drawn, table.Legend[1])
 		}
 		if len(pages) != wantPages || !slices.Contains(drawn, "4h") || !slices.Contains(drawn, fmt.Sprint("note ", notes-1)) {
 			t.Errorf("%d notes give %d pages, want %d with all texts: %q", notes, len(pages), wantPages, drawn)
@@ -183,6 +187,18 @@ func TestACalloutAvoidsABandIfItCan(t *testing.T) {
 		words, box, hasPlace := l.placeCallout("12 nodes: 38m to 2.8h", at, []vg.Rectangle{c.band})
 		if lines := strings.Count(words, "\n") + 1; !hasPlace || lines != c.lines || (box.Max.X > at.X) != c.isAboveTheDot {
 			t.Errorf("%s: %q stands at %v, want %d lines, above the dot: %t", name, words, box, c.lines, c.isAboveTheDot)
+		}
+	}
+}
+
+func TestAHeadingTakesAThirdLineOnlyIfTwoDoNotFit(t *testing.T) {
+	const heading = "p95 wait of priority 1000"
+	table := &Table{Header: []string{"", heading, heading}, Words: 1, Rows: [][]string{{strings.Repeat("long name ", 9), "1h", "2h"}}}
+
+	for area, want := range map[vg.Length]int{900: 1, 300: 2, 200: 4} {
+		lines, _ := cellLines(table.Header, table.columnWidths(area))
+		if len(lines[1]) != want {
+			t.Errorf("in %g points, the heading has the lines %q, want %d", area, lines[1], want)
 		}
 	}
 }

@@ -18,6 +18,7 @@ type Table struct {
 	Words  int        // the number of leading columns that are aligned on the left
 	Bold   []int      // positions among the Rows
 	Notes  []Note
+	Legend []string // explains the table in small type above the chart's caption; each entry begins a line
 }
 
 // Note is a paragraph beside a label, which may be "".
@@ -34,25 +35,48 @@ var boldStyle = textStyle(smallSize, true, ink)
 // leastWords is the width down to which a column of words wraps.
 const leastWords = vg.Length(110)
 
-// columnWidths have room for bold text in every row. In a narrow area the headings wrap, and then the columns of words.
+// columnWidths have room for bold text in every row. In a narrow area the headings take two lines, and the columns of words
+// wrap. If that does not suffice, the headings wrap at every word.
 func (t *Table) columnWidths(area vg.Length) []vg.Length {
-	widths, unwrapped := make([]vg.Length, len(t.Header)), make([]vg.Length, len(t.Header))
-	for i, heading := range t.Header {
-		cells := t.column(i)
-		widths[i] = max(widestIn(boldStyle, cells), widestIn(boldStyle, strings.Fields(heading)))
-		unwrapped[i] = max(widths[i], boldStyle.Width(heading))
-	}
-	if widthOfColumns(unwrapped) <= area {
+	if unwrapped := t.widthsFor(boldStyle.Width); widthOfColumns(unwrapped) <= area {
 		return unwrapped
 	}
+	if halved := t.withWrappedWords(t.widthsFor(widthInTwoLines), area); widthOfColumns(halved) <= area {
+		return halved
+	}
+	return t.withWrappedWords(t.widthsFor(widthOfLongestWord), area)
+}
 
+// widthsFor gives each column the width of its cells, or that which a function finds for its heading.
+func (t *Table) widthsFor(widthOfHeading func(string) vg.Length) []vg.Length {
+	widths := make([]vg.Length, len(t.Header))
+	for i, heading := range t.Header {
+		widths[i] = max(widestIn(boldStyle, t.column(i)), widthOfHeading(heading))
+	}
+	return widths
+}
+
+// withWrappedWords narrows the columns of words among some widths, as far as an area calls for.
+func (t *Table) withWrappedWords(widths []vg.Length, area vg.Length) []vg.Length {
 	for i := range min(t.Words, len(widths)) {
-		longestWord := widestIn(boldStyle, strings.Fields(t.Header[i]+" "+strings.Join(t.column(i), " ")))
+		longestWord := widthOfLongestWord(t.Header[i] + " " + strings.Join(t.column(i), " "))
 		least := min(widths[i], max(leastWords, longestWord))
 		excess := max(0, widthOfColumns(widths)-area)
 		widths[i] = max(least, widths[i]-excess)
 	}
 	return widths
+}
+
+func widthOfLongestWord(words string) vg.Length { return widestIn(boldStyle, strings.Fields(words)) }
+
+// widthInTwoLines is the least in which some bold words take no third line.
+func widthInTwoLines(heading string) vg.Length {
+	words, least := strings.Fields(heading), boldStyle.Width(heading)
+	for at := range words {
+		lines := []string{strings.Join(words[:at], " "), strings.Join(words[at:], " ")}
+		least = min(least, widestIn(boldStyle, lines))
+	}
+	return least
 }
 
 func (t *Table) column(i int) (cells []string) {

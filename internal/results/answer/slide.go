@@ -19,8 +19,8 @@ type Slide struct {
 	Doubts []string
 	// Mismatch is "" unless the replay does not match its log well. It holds for every simulated figure.
 	Mismatch string
-	// Scope says for which jobs the size of the headline holds. A slide of that headline always has it.
-	Scope []string
+	// Scope says for which jobs the size of the headline holds, and is "" without a size. A slide of that headline always has it.
+	Scope string
 	// Caveats could reverse the headline. AllCaveats also has the lesser ones, even those for which a screen has no room.
 	Caveats, AllCaveats []string
 	// Guesses are clauses on what was found in the log or assumed.
@@ -40,6 +40,9 @@ type SlideSentence struct {
 
 // goodMatch is the Match of a LogCheck that needs no remark.
 const goodMatch = "good"
+
+// scopeOfSizes is shorter than the note, which would often take the room of the gain.
+const scopeOfSizes = "These sizes fit this log; busier months need more nodes."
 
 // Slide divides an answer that has a Brief. premises are the codes of the lesser findings that count as Caveats.
 func (a *Answer) Slide(premises ...notice.Code) *Slide {
@@ -68,7 +71,9 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 		major.Findings = notice.Findings(notice.List(major.Findings).Without(notice.MayPack))
 	}
 	s.Caveats = lists.Map(major.Screen(Page).Caveats, withoutFlagClause)
-	s.Scope = notice.List(a.Findings).Only(notice.FitsLoggedJobs).Sentences()
+	if notice.List(a.Findings).Has(notice.FitsLoggedJobs) {
+		s.Scope = scopeOfSizes
+	}
 	lesser := lists.Map(slices.Concat(screen.Caveats, screen.omittedCaveats), withoutFlagClause)
 	s.AllCaveats = lists.Distinct(slices.Concat(s.Caveats, lesser))
 

@@ -29,9 +29,10 @@ type Chart struct {
 	terms          []string // explain the words in its cells, for the last page
 
 	// These serve a chart that shows the headline.
-	addedCost    string   // of its purchase, for 30 days; "" without one
-	namesNoSize  bool     // although the chart has several
-	reservations []string // answer what a reader of the chart would object to it
+	addedCost     string   // of its purchase, for 30 days; "" without one
+	namesNoSize   bool     // although the chart has several
+	holdsIfPacked bool     // it advises neither nodes nor packing, so the doubt whether pods are packed cannot reverse it
+	reservations  []string // answer what a reader of the chart would object to it
 
 	// A slide keeps these sentences of the caption.
 	basis           string // the replays from which the values come

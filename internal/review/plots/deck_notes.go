@@ -22,11 +22,11 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	ofTiers, a := tableOfTiers(a)
 	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
 
-	// 1. The table goes with the answer. Its terms stand in the caption, as on the other slides, so that they do not outweigh it.
+	// 1. The table goes with the answer. Its terms stand at the foot of the page, so that they do not outweigh it.
 	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
 	terms, ruledOut := withoutEmptyColumns(t, parts.Terms)
 	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notes("Answer", screen.Headline...))
-	legend := sentences(screen.Subject, sentences(withFurtherTerms(terms, t, first)...))
+	t.Legend = withFurtherTerms(terms, t, first)
 
 	// 2. The other lines say what the answer rests on.
 	var grounds []figure.Note
@@ -45,7 +45,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 
 	// 3. Two pages with a subject each are easier to read than one in small type. A page has one table, so that of any tiers
 	// calls for the second.
-	one := pageOfNotes("The figures, assumptions and caveats of this review", legend, *t, grounds)
+	one := pageOfNotes("The figures, assumptions and caveats of this review", screen.Subject, *t, grounds)
 	if ofTiers.Rows == nil && (grounds == nil || fitsOnePage(one, usualPoints)) {
 		return one.Paginate(leastPoints)
 	}
@@ -54,7 +54,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	if len(parts.AllCaveats) > 0 {
 		groundsTitle = "The evidence, assumptions and caveats"
 	}
-	ofAnswer := pageOfNotes("The answer and its figures", legend, *t, nil)
+	ofAnswer := pageOfNotes("The answer and its figures", screen.Subject, *t, nil)
 	ofGrounds := pageOfNotes(groundsTitle, screen.Subject, ofTiers, grounds)
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
 }
@@ -103,7 +103,9 @@ func withFurtherTerms(terms []string, t *figure.Table, first *Chart) []string {
 	if first != nil {
 		further = append(further, first.terms...)
 	}
-	return lists.Distinct(slices.Concat(further, terms))
+
+	all := lists.Map(slices.Concat(further, terms), func(term string) string { return sentences(term) })
+	return lists.Distinct(all)
 }
 
 // notes gives the label to the first of some paragraphs that is not "".

@@ -44,8 +44,7 @@ type sizePoint struct {
 	value      *audit.Range // nil leaves a gap
 	replays    int          // of which the value is a mean
 	isLabelled bool
-	sizeName   string // begins its label, if that could pass for the label of a neighbour
-	isRange    bool   // its label has both ends, as the sentences do
+	isRange    bool // its label has both ends, as the sentences do
 }
 
 // A level is a target, or a delay to keep.
@@ -84,13 +83,6 @@ func (c *sizeCurve) add(p sizePoint) {
 	c.points = slices.DeleteFunc(c.points, func(other sizePoint) bool { return other.size == p.size })
 	c.points = append(c.points, p)
 	slices.SortFunc(c.points, func(a, b sizePoint) int { return cmp.Compare(a.size, b.size) })
-}
-
-// labelNodes is label for one number of nodes, which the label names too.
-func (c *sizeCurve) labelNodes(nodes int) {
-	if p := lists.Find(c.points, func(p *sizePoint) bool { return p.size == float64(nodes) }); p != nil {
-		p.isLabelled, p.sizeName = true, text.Count(nodes, "node")
-	}
 }
 
 // label has the values at some sizes written.
@@ -225,9 +217,6 @@ func (s *sizePanel) panel() figure.Panel {
 				label.Text = ""
 			}
 			written[label] = true
-			if label.Text != "" && point.sizeName != "" {
-				label.Text = point.sizeName + ": " + label.Text
-			}
 			line.Marks, line.Texts = append(line.Marks, point.at()), append(line.Texts, label.Text)
 		}
 		p.Lines = append(p.Lines, line)

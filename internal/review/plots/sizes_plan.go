@@ -2,10 +2,12 @@ package plots
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -39,7 +41,7 @@ func Plan(p *plan.Plan) *Chart {
 		decided.label(float64(o.Nodes))
 	}
 	if p.Nodes.AsIs != nil && p.After != nil {
-		s.curves[0].labelNodes(*p.Nodes.AsIs)
+		s.markSizeWithoutChanges(p, *p.Nodes.AsIs)
 	}
 	if p.PageAnswer().Lead() == answer.DecisionLeads {
 		s.chooseDecided(p, decided)
@@ -58,7 +60,23 @@ func Plan(p *plan.Plan) *Chart {
 	case p.BuysOffer():
 		remark = "The curves have nodes of today's kind, and the large dot has those of the purchase."
 	}
-	return s.chart(p.AsIs.Corrected, remark)
+
+	c := s.chart(p.AsIs.Corrected, remark)
+	c.holdsIfPacked = p.Kind == plan.Change && !slices.ContainsFunc(p.Changes, packsPods)
+	return c
+}
+
+func packsPods(change advise.Advice) bool {
+	return advise.PacksPods(append([]string{change.Name}, change.Includes...))
+}
+
+// markSizeWithoutChanges labels the fewest nodes that meet the target under today's settings. If the plan's changes spare some
+// of them, a rule says what that size is, since a label alone could pass for that of a neighbour.
+func (s *sizePanel) markSizeWithoutChanges(p *plan.Plan, nodes int) {
+	s.curves[0].label(float64(nodes))
+	if p.MakesChanges() && nodes > max(p.Nodes.Today, p.After.Nodes) {
+		s.markNodes("needed without a change", nodes)
+	}
 }
 
 // planPanel has a curve without the changes, and one with them if the plan offers any.

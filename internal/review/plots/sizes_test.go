@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -164,4 +165,21 @@ func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {
 		Findings: notice.Findings{notice.Warning(notice.NoRecord, "Unchecked.").Weighing(notice.MayChange)},
 	}
 	wantText(t, "caption", Slide{Chart: fittedChart("Waits", ""), Answer: a, IsFirst: true}.Alone().Caption, "Unchecked.")
+}
+
+func TestAPlanThatSparesNodesMarksTheSizeWithoutItsChanges(t *testing.T) {
+	for _, c := range []struct {
+		kind              plan.Kind
+		change            string
+		wantRules         int
+		wantHoldsIfPacked bool
+	}{{plan.Change, "borrowing", 2, true}, {plan.Change, "packing", 2, false}, {plan.ChangeAndBuy, "borrowing", 2, false}, {plan.Buy, "borrowing", 1, false}} {
+		p := purchase()
+		p.Kind, p.Changes, p.WithChanges, p.Nodes.AsIs = c.kind, []advise.Advice{{Name: c.change}}, p.AsIs, new(52)
+
+		chart := Plan(p)
+		if rules := chart.Panels[0].Uprights; len(rules) != c.wantRules || chart.holdsIfPacked != c.wantHoldsIfPacked {
+			t.Errorf("%+v: uprights = %v and holdsIfPacked = %t", c, rules, chart.holdsIfPacked)
+		}
+	}
 }

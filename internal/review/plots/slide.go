@@ -111,7 +111,7 @@ func (s Slide) words() *slideWords {
 	// 1. The title keeps the sentences that qualify it.
 	headline := s.finding()
 	if showsHeadline {
-		headline = slices.Concat(ofAnswer.Headline, reservations)
+		headline = slices.Concat(ofAnswer.Headline[:1], s.sharesOfCauses(), ofAnswer.Headline[1:], reservations)
 	}
 	for i, sentence := range headline {
 		w.headline = append(w.headline, &piece{sentence.Text, i == 0 || sentence.Qualifies})
@@ -137,7 +137,7 @@ func (s Slide) words() *slideWords {
 	// 3. The caveats and the gain are about the headline.
 	if showsHeadline {
 		if !c.namesNoSize {
-			w.keep(ofAnswer.Scope...)
+			w.keep(ofAnswer.Scope)
 		}
 		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
 		w.addCaveatsAndGain(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has), gain)
@@ -167,8 +167,17 @@ func (s Slide) words() *slideWords {
 	return w
 }
 
+// sharesOfCauses has the chart's finding for a headline that asks for the cause of the waiting, and so does not say how much is
+// unexplained. It follows the title, because the shares are of the whole log, and the next sentence may be on its last weeks.
+func (s Slide) sharesOfCauses() []answer.SlideSentence {
+	if s.Chart.topic != onCauses || !answer.RestLeads(s.Answer.Brief.Check) {
+		return nil
+	}
+	return []answer.SlideSentence{{Text: s.Chart.Finding(), Qualifies: true}}
+}
+
 // reservations returns what the first slide adds to the headline, because a reader who skips the caption would misjudge the
-// advice. rest is the answer without the findings that those sentences state.
+// advice. rest is the answer without the findings that those sentences state, or that do not bear on the advice.
 func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer.Answer) {
 	findings, screen := notice.List(s.Answer.Findings), s.Answer.Screen(answer.Page)
 	var all []string
@@ -179,12 +188,11 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
 	}
 
-	// 2. A headline that asks for the cause of the waiting does not say how much is unexplained.
-	if s.Chart.topic == onCauses && answer.RestLeads(s.Answer.Brief.Check) {
-		all = append(all, s.Chart.Finding())
-	}
-
+	// 2. The chart may have some of its own.
 	all = append(all, s.Chart.reservations...)
+	if s.Chart.holdsIfPacked {
+		findings = findings.Without(notice.MayPack)
+	}
 
 	rest = new(*s.Answer)
 	rest.Findings = notice.Findings(findings)

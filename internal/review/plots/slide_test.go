@@ -68,7 +68,7 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 	}
 
 	last := pages[len(pages)-1]
-	notes := sprint(last.Table.Notes) + last.Caption
+	notes := sprint(last.Table.Notes) + sprint(last.Table.Legend)
 	for _, want := range []string{"The delay falls", "Third and more", first.terms[0]} {
 		if strings.Count(notes, want) != 1 {
 			t.Errorf("the last page has %q %d times:\n%s", want, strings.Count(notes, want), notes)
@@ -91,11 +91,11 @@ func TestAPhoneKeepsTheRowsOfEachHeatMap(t *testing.T) {
 
 func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
 	a := wordyAnswer()
-	scope := notice.Doubt(notice.FitsLoggedJobs, "These sizes fit the jobs of this log, and a busier month needs more nodes.")
+	scope := notice.Warning(notice.FitsLoggedJobs, "These sizes fit the jobs of this log, and a busier month needs more nodes.")
 	a.Findings = append(a.Findings, scope)
 
 	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: a, IsFirst: true}.Alone()
-	if strings.Count(page.Caption, scope.Text) != 1 || !strings.Contains(page.Caption, "First and more") {
+	if strings.Count(page.Caption, "These sizes fit") != 1 || !strings.Contains(page.Caption, "First and more") {
 		t.Errorf("caption = %q, want the scope once, and the first caveat", page.Caption)
 	}
 }
@@ -197,7 +197,7 @@ func TestASlideLeavesOutTheDoubtsThatAreNotAboutIt(t *testing.T) {
 		c := chartWithData("Waits", onAnswer)
 		c.isOfLog, c.namesNoSize = !applies, !applies
 		first, later := Slide{Chart: c, Answer: a, IsFirst: true}.Alone(), Slide{Chart: c, Answer: a}.Alone()
-		if strings.Contains(first.Caption, scope.Text) != applies || strings.Contains(later.Caption, a.Slide().Mismatch) != applies {
+		if strings.Contains(first.Caption, a.Slide().Scope) != applies || strings.Contains(later.Caption, a.Slide().Mismatch) != applies {
 			t.Errorf("captions = %q and %q, want the scope and the match: %t", first.Caption, later.Caption, applies)
 		}
 	}
@@ -239,15 +239,13 @@ func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
 	}
 }
 
-func TestTheTermsStandInTheCaptionOfTheirTable(t *testing.T) {
+func TestTheTermsStayWithTheTableOfTheAnswer(t *testing.T) {
 	a, first := wordyAnswer(), chartWithData("Waits", onAnswer)
 	first.terms = []string{"One: a term."}
 	a.Brief.Tiers = answer.TiersIn("under Kueue", &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(7200.0)}}})
 
-	captions := lists.Map(lastPages(a, first, nil), func(page *figure.Chart) string { return page.Caption })
-	if want := []string{a.Brief.Subject + " " + first.terms[0], a.Brief.Subject}; !slices.Equal(captions, want) {
-		t.Errorf("captions = %q, want %q", captions, want)
-	}
+	legends := lists.Map(lastPages(a, first, nil), func(page *figure.Chart) []string { return page.Table.Legend })
+	wantText(t, "legends", sprint(legends), "[[One: a term.] []]")
 }
 
 func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
@@ -270,5 +268,29 @@ func TestTheLastPageNamesTheSideEffectsThatTheInputRulesOut(t *testing.T) {
 		if len(ruledOut) != want || (len(terms) == 0) != (want > 0) {
 			t.Errorf("with the term %q, the terms are %q beside %q, want %d sentences in its place", term, terms, ruledOut, want)
 		}
+	}
+}
+
+func TestTheDoubtOnPackingStaysOffASlideThatItCannotReverse(t *testing.T) {
+	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+	doubt := notice.Doubt(notice.MayPack, "Pods may be packed.")
+	a.Findings = notice.Findings{doubt}
+
+	for _, c.holdsIfPacked = range []bool{true, false} {
+		pages := Deck(a, c, nil)
+		isOnFirst, isOnLast := strings.Contains(pages[0].Caption, doubt.Text), strings.Contains(sprint(pages[1].Table.Notes), doubt.Text)
+		if isOnFirst == c.holdsIfPacked || !isOnLast {
+			t.Errorf("holdsIfPacked = %t: the doubt is on the first page: %t, and on the last: %t", c.holdsIfPacked, isOnFirst, isOnLast)
+		}
+	}
+}
+
+func TestTheSharesOfTheCausesFollowTheTitleThatAsksForThem(t *testing.T) {
+	a, c := wordyAnswer(), chartWithData("Causes", onCauses)
+	a.Brief.Check = &metrics.LogCheck{Match: "poor", LacksWaiting: true, RecordedSeconds: 3600}
+	c.state("All of the waiting was unexplained.")
+
+	if page := (Slide{Chart: c, Answer: a, IsFirst: true}).Alone(); !strings.HasPrefix(page.Subtitle, c.Finding()+" ") {
+		t.Errorf("subtitle = %q, want %q before the headline's figures", page.Subtitle, c.Finding())
 	}
 }

@@ -3,6 +3,7 @@ package record
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/slurm"
@@ -37,7 +38,7 @@ func QuotaPremise(f *file.File) []string {
 	case len(quotas) > longestQuotas:
 		return []string{"your quotas are those found in the log"}
 	default:
-		return []string{"your quotas are " + quotas}
+		return []string{"your quotas are " + strings.ReplaceAll(quotas, ",", ", ")}
 	}
 }
 
