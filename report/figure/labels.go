@@ -47,7 +47,7 @@ func (m labelMarks) Plot(c draw.Canvas, p *plot.Plot) {
 	}
 	for _, line := range m.lines {
 		for k, words := range line.Texts {
-			l.mark(line.Marks[k], words, line.style)
+			l.mark(line.Marks[k], words, line.style, m.Guides)
 		}
 	}
 	if m.namesLines {
@@ -136,22 +136,37 @@ func (l *labeller) guide(g Guide) {
 	}
 }
 
-// mark tries around the point, its right first.
-func (l *labeller) mark(p Point, words string, of draw.LineStyle) {
+// mark tries around the point, its right first. The places beyond a guide come last, since a value that meets a target would
+// there seem to miss it.
+func (l *labeller) mark(p Point, words string, of draw.LineStyle, guides []Guide) {
 	if words == "" || !isFinite(p.X) || !isFinite(p.Y) {
 		return
 	}
 	half := smallStyle.Width(words) / 2
-	var places []vg.Rectangle
+	var places, beyondGuide []vg.Rectangle
 	for _, up := range []vg.Length{7, 0, 10, 14, -7, -10, 18} {
 		for _, side := range []vg.Length{half + 4, -half - 4, 0} {
 			middle := vg.Point{X: l.within(l.x(p.X)+side, half), Y: l.y(p.Y) + up}
-			places = append(places, around(middle, half, labelHeight/2))
+			box := around(middle, half, labelHeight/2)
+			if l.hasGuideBetween(l.y(p.Y), middle.Y, guides) {
+				beyondGuide = append(beyondGuide, box)
+			} else {
+				places = append(places, box)
+			}
 		}
 	}
-	if box, ok := l.take(places, false); ok {
+	if box, ok := l.take(slices.Concat(places, beyondGuide), false); ok {
 		l.write(textStyle(smallSize, false, of.Color), box, words)
 	}
+}
+
+func (l *labeller) hasGuideBetween(a, b vg.Length, guides []Guide) bool {
+	for _, g := range guides {
+		if y := l.y(g.Y); rounded(y-min(a, b)) > 0 && rounded(max(a, b)-y) > 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // along covers a line with boxes.

@@ -266,12 +266,12 @@ func TestColours(t *testing.T) {
 func TestPlace(t *testing.T) {
 	same := func(v float64) vg.Length { return vg.Length(v) }
 	l := &labeller{Canvas: canvasOf(100, 100), x: same, y: same}
-	l.mark(Point{50, 50}, "a text that is wider than the picture", lineStyle(0, 1, false))
+	l.mark(Point{50, 50}, "a text that is wider than the picture", lineStyle(0, 1, false), nil)
 	if l.texts != nil {
 		t.Error("a text wider than the picture has a place")
 	}
 	for range 8 {
-		l.mark(Point{50, 50}, "label", lineStyle(0, 1, false))
+		l.mark(Point{50, 50}, "label", lineStyle(0, 1, false), nil)
 	}
 	if n := len(l.texts); n < 4 || n == 8 {
 		t.Errorf("%d of 8 texts around one mark, want some left out", n)

@@ -202,3 +202,19 @@ func TestAHeadingTakesAThirdLineOnlyIfTwoDoNotFit(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLabelOfAMarkStaysOnItsSideOfAGuide(t *testing.T) {
+	for guide, wantAbove := range map[float64]bool{5.1: false, 4.9: true} {
+		mark := Point{X: 1, Y: 5}
+		line := Line{Points: []Point{mark}, Marks: []Point{mark}, Texts: []string{"value"}}
+		panel := Panel{X: Axis{Max: 2}, Y: Axis{Max: 10}, Lines: []Line{line}, Guides: []Guide{{Y: guide, Text: "target"}}}
+
+		bottoms := map[string]float64{}
+		for _, text := range textsOf(t, &Chart{Panels: []Panel{panel}, Fitted: true}).Texts {
+			bottoms[text.Words] = text.Bottom
+		}
+		if isAbove := bottoms["value"] > bottoms["target"]-labelHeight; isAbove != wantAbove { // the guide's text stands on it
+			t.Errorf("with a guide at %g, the label is above it: %t, want %t", guide, isAbove, wantAbove)
+		}
+	}
+}
