@@ -285,3 +285,13 @@ func TestAHeadlineAlsoQuotesTheRowThatMatchesTheLog(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTableKeepsThePackedBaselineBesideTheRowThatMatchesTheLog(t *testing.T) {
+	f := rankRows(packedAt(replayedRow("per-pod", 50), 40), replayedRow("near", 20), replayedRow("best", 10))
+	words := f.headline.Words("", &metrics.LogCheck{Match: "good", Scheduler: "near"})
+
+	c := f.headline.contest
+	if packed := c.row(c.packedRowOf(f.headline.baseline)); !slices.Contains(words.Rows, packed) {
+		t.Errorf("rows = %q, want %s too", names(words.Rows), packed.Name)
+	}
+}
