@@ -11,7 +11,8 @@ import (
 // This file has what only the charts of a comparison need.
 
 // Pair returns the row that the headline of a comparison names first, and then the one against which a chart sets it. That is
-// today's row, or else the baseline, or else the next best. A finding on one candidate has only that.
+// today's row, or else the baseline, or else the next best. The row that matches the log stands for today's, since a reader
+// takes the difference for the gain of their cluster. A finding on one candidate has only that.
 func Pair(f *Finding) []*Candidate {
 	rows := Ordered(f)
 	if h := f.headline; h != nil {
@@ -19,7 +20,8 @@ func Pair(f *Finding) []*Candidate {
 		if first == NoRow {
 			first = h.named[0]
 		}
-		positions := lists.Filter([]int{first, h.contest.today, h.baseline}, func(row int) bool { return row != NoRow })
+		closest := h.contest.closestRow(f.logCheck())
+		positions := lists.Filter([]int{first, h.contest.today, closest, h.baseline}, func(row int) bool { return row != NoRow })
 		rows = slices.Concat(lists.Map(positions, h.contest.row), h.offered(), rows)
 	}
 
@@ -43,11 +45,7 @@ func ClosestToLog(f *Finding) *Candidate {
 	if !f.offersChoice() {
 		return nil
 	}
-	c := f.headline.contest
-	if row := c.closestRow(f.logCheck()); row != NoRow {
-		return c.row(row)
-	}
-	return nil
+	return f.headline.ClosestToLog(f.logCheck())
 }
 
 // QuotesJobDelay reports whether the answer to a comparison speaks of the job delay, as it does if only that differs clearly.

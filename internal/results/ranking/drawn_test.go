@@ -34,3 +34,14 @@ func TestAPairBeginsWithTheCheaperOfTwoLevelRows(t *testing.T) {
 		t.Errorf("pair = %q, want small first, as the headline has it", got)
 	}
 }
+
+func TestTheRowThatMatchesTheLogStandsForTodaysInAPair(t *testing.T) {
+	for _, c := range []struct{ match, scheduler, want string }{{"good", "near", "near"}, {poorMatch, "near", "per-pod"}, {"good", "best", "per-pod"}} {
+		rows := []*Candidate{replayedRow("per-pod", 50), replayedRow("near", 20), replayedRow("best", 10)}
+		rows[0].Runs[0].Setup.Check = &metrics.LogCheck{Match: c.match, Scheduler: c.scheduler}
+
+		if pair := Pair(rankRows(rows...)); pair[0].Label() != "best" || pair[1].Label() != c.want {
+			t.Errorf("after a %s match under %s, the pair is %q, want best and %s", c.match, c.scheduler, names(pair), c.want)
+		}
+	}
+}

@@ -252,6 +252,15 @@ func (h *Headline) Baseline() *Candidate {
 	return h.contest.row(h.baseline)
 }
 
+// ClosestToLog returns the row whose replay matches the log, at today's point. It is nil if the site's scheduler is known, and
+// after a poor match. check may be nil.
+func (h *Headline) ClosestToLog(check *metrics.LogCheck) *Candidate {
+	if row := h.contest.closestRow(check); row != NoRow {
+		return h.contest.row(row)
+	}
+	return nil
+}
+
 // restsOnGuessedNetwork reports whether guessed traffic gives every named row its lead over the baseline or the nearest loser.
 func (h *Headline) restsOnGuessedNetwork() bool {
 	losesByGuess := func(p *judgedPoint, loser int) bool {

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 )
@@ -173,6 +174,9 @@ func (p *Pair) Demand() (*Chart, error) {
 func (p *Pair) qualify(c *Chart, drawn []row) {
 	if p.shared != "" {
 		c.remark("The simulated figures are " + p.shared + ".")
+	}
+	if p.check != nil && p.check.Scheduler != "" && p.check.Match == string(record.Good) { // which may not be a drawn row
+		c.remark("The replay under " + p.check.Scheduler + " matches the log.")
 	}
 	c.remarkOnOverload(lists.Filter(p.overloaded, func(r row) bool { return slices.Contains(drawn, r) }))
 }

@@ -55,25 +55,27 @@ func (r *Review) Pair() []*Setup {
 		return []*Setup{named}
 	}
 
-	// 2. Today's row comes first, and then the headline's baseline. The rows that are as good as the named one come last.
-	all := append([]*Setup{named}, lists.Filter(r.Shown(), r.IsToday)...)
-	if baseline := r.baselineOfChoice(); baseline != nil {
-		all = append(all, baseline)
-	}
+	// 2. Today's row comes first, and then those that the headline quotes. The rows that are as good as the named one come last.
+	all := slices.Concat([]*Setup{named}, lists.Filter(r.Shown(), r.IsToday), r.baselinesOfChoice())
 	notAdvised := lists.Filter(contrast, func(s *Setup) bool { return !slices.Contains(advised, s) })
 	all = lists.Distinct(slices.Concat(all, notAdvised, contrast))
 	return all[:min(2, len(all))]
 }
 
-// baselineOfChoice returns the setup against which a leading choice sets its figures, or nil.
-func (r *Review) baselineOfChoice() *Setup {
+// baselinesOfChoice returns the setups against which a leading choice sets its figures: the one that matches the log, which
+// stands for today's, and then the baseline. Either may be missing.
+func (r *Review) baselinesOfChoice() (setups []*Setup) {
 	if !r.choiceLeads() {
 		return nil
 	}
-	if row := r.choices[0].headline.Baseline(); row != nil {
-		return r.setupOf(row)
+
+	headline := r.choices[0].headline
+	for _, row := range []*ranking.Candidate{headline.ClosestToLog(r.check()), headline.Baseline()} {
+		if row != nil {
+			setups = append(setups, r.setupOf(row))
+		}
 	}
-	return nil
+	return setups
 }
 
 // LeadsWithChoice reports whether the headline is about policies or settings, and so names no size.

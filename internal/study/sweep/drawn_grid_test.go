@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func TestOnlyAWordThatIsWorseThanAnyNumberIsInfinite(t *testing.T) {
@@ -170,5 +171,17 @@ func TestTheValueThatIsBestOnlyTodayIsTheBoldRow(t *testing.T) {
 	r := reviewOf(s)
 	if bold := lists.Filter(r.Setups, r.recommends); !slices.Equal(bold, setupsWith(r, "30m 8 2")) {
 		t.Errorf("%d rows are bold, want that of 30m on today's cluster", len(bold))
+	}
+}
+
+func TestTheSetupThatMatchesTheLogStandsForTodaysInAPair(t *testing.T) {
+	hours := map[string]float64{"per-pod": 9, "gang": 5, "gang-topology": 1}
+	for match, want := range map[string]string{"good": "gang", "poor": "per-pod"} {
+		s := madeUpSweep([]Axis{axisOn("policy", "per-pod", "gang", "gang-topology")}, func(v map[string]string) float64 { return hours[v["policy"]] })
+		s.Today = &Today{At: []int{-1}, Check: &metrics.LogCheck{Match: match, Scheduler: ranking.SchedulerOf("gang")}}
+
+		if pair := reviewOf(s).Pair(); pair[0].Label() != "gang-topology" || pair[1].Label() != want {
+			t.Errorf("after a %s match, the pair is %s and %s, want gang-topology and %s", match, pair[0].Label(), pair[1].Label(), want)
+		}
 	}
 }
