@@ -50,8 +50,9 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	s := &Slide{}
 
 	// 1. The roles say which sentences the title keeps.
-	gain := slices.IndexFunc(screen.sentences, func(s Sentence) bool { return s.Role == Figures })
-	for i, sentence := range screen.sentences {
+	headline := withAlternativeAfterGain(screen.sentences)
+	gain := slices.IndexFunc(headline, isOfFigures)
+	for i, sentence := range headline {
 		s.Headline = append(s.Headline, SlideSentence{WithoutFlagHints(sentence.Text), sentence.Role.qualifies(), i == gain})
 	}
 
@@ -84,6 +85,21 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 		s.Lines = append(s.Lines, line.inSentences(screen.clauses[i])...)
 	}
 	return s
+}
+
+func isOfFigures(s Sentence) bool { return s.Role == Figures }
+
+// withAlternativeAfterGain serves a slide, whose sentences share a paragraph. There the gain would pass for that of the row which
+// the sentence before it names.
+func withAlternativeAfterGain(headline []Sentence) []Sentence {
+	gain := slices.IndexFunc(headline, isOfFigures)
+	if gain < 1 || headline[gain-1].Role != Alternative {
+		return headline
+	}
+
+	swapped := slices.Clone(headline)
+	swapped[gain-1], swapped[gain] = headline[gain], headline[gain-1]
+	return swapped
 }
 
 func matchSentence(grade string) string { return "The replay is a " + grade + " match for the log." }

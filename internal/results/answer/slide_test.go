@@ -127,3 +127,15 @@ func TestSlidesDoNotExplainTheNamesThatTheUserHasTyped(t *testing.T) {
 		t.Errorf("legend = %q, want %q", got, b.Legend[1:])
 	}
 }
+
+func TestOnlyAnAlternativeFollowsTheGainOnASlide(t *testing.T) {
+	for role, want := range map[Role][]SlideSentence{
+		Alternative: {{Text: "Use a."}, {Text: "Gain.", IsGain: true}, {Text: "Second.", Qualifies: true}},
+		Reservation: {{Text: "Use a."}, {Text: "Second.", Qualifies: true}, {Text: "Gain.", IsGain: true}},
+	} {
+		b := &Brief{Sentences: []Sentence{{Decision, "Use a."}, {role, "Second."}, {Figures, "Gain."}}}
+		if got := (&Answer{Brief: b}).Slide().Headline; !slices.Equal(got, want) {
+			t.Errorf("%s: headline = %v, want %v", role, got, want)
+		}
+	}
+}
