@@ -3,6 +3,7 @@ package answer
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -20,6 +21,9 @@ const mostTiers = 8
 type Tiers struct {
 	Figures *metrics.TierFigures `json:"figures"`
 	Row     string               `json:"row,omitempty"` // as in Models
+
+	// Today has those of today's replay, for a table whose Row is another. It may be nil.
+	Today *metrics.TierFigures `json:"-"`
 }
 
 // TiersIn describes the row that some words name. figures may be nil.
@@ -27,7 +31,7 @@ func TiersIn(row string, figures *metrics.TierFigures) Tiers {
 	if figures == nil {
 		return Tiers{}
 	}
-	return Tiers{figures, row}
+	return Tiers{Figures: figures, Row: row}
 }
 
 // TiersOfBase describes the row that BaseLabel names.
@@ -59,8 +63,8 @@ func (t Tiers) lines(check *metrics.LogCheck) [][]string {
 	return [][]string{simulated, recorded}
 }
 
-// Table has the figures of the line for a slide, with a row for any that the log records and one for the simulated ones. It has
-// no rows for jobs with one priority, or with more tiers than the line names. check may be nil.
+// Table has the figures of the line for a slide, with rows for the log, for today's replay and for the Row, as far as they are known.
+// It has no rows for jobs with one priority, or with more tiers than the line names. check may be nil.
 func (t Tiers) Table(check *metrics.LogCheck) tableprint.Grid {
 	if t.Figures == nil || len(t.Figures.Waits) > mostTiers {
 		return tableprint.Grid{}
@@ -69,7 +73,7 @@ func (t Tiers) Table(check *metrics.LogCheck) tableprint.Grid {
 	if check != nil {
 		recorded = check.Tiers
 	}
-	hasPreemption := t.Figures.Preemptions > 0 || recorded != nil && recorded.Preemptions > 0
+	hasPreemption := slices.ContainsFunc([]*metrics.TierFigures{recorded, t.Today, t.Figures}, preempts)
 
 	// 1. Each tier has a column, and so has the cost of any preemption.
 	g := tableprint.Grid{Header: []string{""}, Words: 1}
@@ -83,7 +87,7 @@ func (t Tiers) Table(check *metrics.LogCheck) tableprint.Grid {
 	// 2. The log comes first, as in the chart of the teams. One without preempted attempts may only have left them out.
 	if recorded != nil {
 		row := append([]string{"in the log"}, t.waitCells(recorded)...)
-		if recorded.Preemptions > 0 {
+		if preempts(recorded) {
 			row = append(row, preemptionCells(recorded)...)
 		} else if hasPreemption {
 			row = append(row, "not recorded", "not recorded")
@@ -91,14 +95,23 @@ func (t Tiers) Table(check *metrics.LogCheck) tableprint.Grid {
 		g.Rows = append(g.Rows, row)
 	}
 
-	// 3. The simulated row names its setup. A reader would else take a gain for a poor match.
-	row := append([]string{strings.TrimSpace("simulated " + t.Row)}, t.waitCells(t.Figures)...)
-	if hasPreemption {
-		row = append(row, preemptionCells(t.Figures)...)
+	// 3. Today's replay shows how well the simulation matches. Without it, a reader would take a gain for a poor match.
+	addSimulated := func(label string, figures *metrics.TierFigures) {
+		row := append([]string{label}, t.waitCells(figures)...)
+		if hasPreemption {
+			row = append(row, preemptionCells(figures)...)
+		}
+		g.Rows = append(g.Rows, row)
 	}
-	g.Rows = append(g.Rows, row)
+	if t.Today != nil {
+		addSimulated("simulated as today", t.Today)
+	}
+	addSimulated(strings.TrimSpace("simulated "+t.Row), t.Figures)
 	return g
 }
+
+// preempts takes nil too.
+func preempts(figures *metrics.TierFigures) bool { return figures != nil && figures.Preemptions > 0 }
 
 // waitCells has the p95 wait that some figures give to each of the simulated tiers.
 func (t Tiers) waitCells(figures *metrics.TierFigures) []string {

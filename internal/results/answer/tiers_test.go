@@ -34,3 +34,14 @@ func TestTheTableOfTiersSetsTheSimulatedSetupUnderTheLog(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTableOfTiersHasTodaysReplayAboveAChange(t *testing.T) {
+	waits := []metrics.TierWait{{P95: new(7200.0)}}
+	tiers := TiersIn("with no preemption", &metrics.TierFigures{Waits: waits})
+	tiers.Today = &metrics.TierFigures{Waits: waits, Preemptions: 3, DiscardedGPUHours: 9}
+
+	want := [][]string{{"simulated as today", "2.0h", "3", "9"}, {"simulated with no preemption", "2.0h", "0", "0"}}
+	if got := tiers.Table(nil).Rows; !reflect.DeepEqual(got, want) {
+		t.Errorf("rows = %q, want %q", got, want)
+	}
+}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/tier"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -86,5 +87,17 @@ func TestAnEffectFollowsTheHighestTier(t *testing.T) {
 		if (e.TierTrade() != "") != c.isTrade || (e.onTeams() != nil) != c.sparesTeams {
 			t.Errorf("%s: trade = %v and teams = %q, want %v and %v", c.name, e.changesPreemption(), e.onTeams(), c.isTrade, c.sparesTeams)
 		}
+	}
+}
+
+func TestAnEffectGivesABriefTheTiersOfBothSides(t *testing.T) {
+	before, after := replayedRow("gang", 100), replayedRow("gang", 10)
+	before.Runs[0].TierFigures = &metrics.TierFigures{Waits: make([]metrics.TierWait, 2), Preemptions: 3}
+	after.Runs[0].TierFigures = &metrics.TierFigures{Waits: make([]metrics.TierWait, 2), Preemptions: 1}
+
+	var b answer.Brief
+	NewEffect("a change", before, after).AddTo(&b)
+	if today := b.Tiers.Today; today == nil || today.Preemptions != 3 || b.Tiers.Figures.Preemptions != 1 {
+		t.Errorf("tiers = %+v beside %+v, want 1 preemption beside 3", b.Tiers.Figures, today)
 	}
 }

@@ -48,6 +48,16 @@ func (r *Review) addTiersOfAdvice(b *answer.Brief) {
 	}
 }
 
+// todaysTiersBeside is nil if some tiers are today's themselves, or the sweep lacks that cell. The first side of a what-if will
+// not do, since it may have the chosen values of other axes.
+func (r *Review) todaysTiersBeside(described answer.Tiers) *metrics.TierFigures {
+	today := r.tiers()
+	if r.setupOfToday() == nil || described.Row == today.Row {
+		return nil
+	}
+	return today.Figures
+}
+
 // models describes today's cluster or, if the sweep lacks that, Base.
 func (r *Review) models() answer.Models {
 	today := r.setupOfToday()

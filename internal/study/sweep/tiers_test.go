@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 
@@ -68,5 +69,21 @@ func TestTheLineOnTiersDescribesTheAdviceRatherThanAWhatIf(t *testing.T) {
 		if isOfAdvice := b.Tiers.Figures != nil && strings.Contains(b.Tiers.Row, "30m"); isOfAdvice != hasWhatIf {
 			t.Errorf("tiers = %+v, want those of the advice: %t", b.Tiers, hasWhatIf)
 		}
+	}
+}
+
+func TestTodaysTiersStandBesideThoseOfAnotherCell(t *testing.T) {
+	s := madeUpSweep([]Axis{axisOn("checkpoint", "5m", "30m")}, func(map[string]string) float64 { return 1 })
+	s.Today = &Today{At: []int{0}}
+	r := reviewOf(s)
+	today := &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(60.0)}}}
+	setupsWith(r, "5m")[0].Runs[0].TierFigures = today
+
+	advised := answer.TiersIn("with 30m", &metrics.TierFigures{})
+	if got := r.todaysTiersBeside(advised); !reflect.DeepEqual(got, today) {
+		t.Errorf("beside another cell: tiers = %+v, want %+v", got, today)
+	}
+	if got := r.todaysTiersBeside(r.tiers()); got != nil {
+		t.Errorf("beside today's cell: tiers = %+v, want none", got)
 	}
 }
