@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -24,9 +25,13 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 
 	// 1. The table goes with the answer. Its terms stand at the foot of the page, so that they do not outweigh it.
 	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
-	terms, ruledOut := withoutEmptyColumns(t, parts.Terms)
-	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notes("Answer", screen.Headline...))
-	t.Legend = withFurtherTerms(terms, t, first)
+	markRowOfLog(t, a.Brief.Check)
+	terms := withoutEmptyColumns(t, parts.Terms)
+	t.Legend = withFurtherTerms(lists.Filter(terms, func(term string) bool { return term != a.Brief.Target }), t, first)
+
+	label, bounds, _ := strings.Cut(a.Brief.Target, ": ")
+	headline := lists.Map(parts.Headline, func(s answer.SlideSentence) string { return s.Text })
+	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notes(label, bounds), notes("Answer", headline...))
 
 	// 2. The other lines say what the answer rests on.
 	var grounds []figure.Note
@@ -37,10 +42,9 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 			grounds = append(grounds, notes(line.Label, line.Text)...)
 		}
 	}
-	if tableHasThem := slices.Contains(t.Header, answer.IdleHeading); tableHasThem { // which that of a plan has not
-		unshown = nil
+	if tableLacksThem := !slices.Contains(t.Header, answer.IdleHeading); tableLacksThem { // as in a plan
+		grounds = append(grounds, notes("Replay", unshown...)...)
 	}
-	grounds = append(grounds, notes("Replay", slices.Concat(unshown, ruledOut)...)...)
 	grounds = append(grounds, notes("Caveats", withMarksOfFirstPage(first, parts.AllCaveats)...)...)
 
 	// 3. Two pages with a subject each are easier to read than one in small type. A page has one table, so that of any tiers
@@ -57,6 +61,17 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	ofAnswer := pageOfNotes("The answer and its figures", screen.Subject, *t, nil)
 	ofGrounds := pageOfNotes(groundsTitle, screen.Subject, ofTiers, grounds)
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
+}
+
+// markRowOfLog shows which of several schedulers the site probably runs. A row that is known to be today's has a mark already.
+func markRowOfLog(t *figure.Table, check *metrics.LogCheck) {
+	scheduler := matchingScheduler(check)
+	t.Rows = lists.Map(t.Rows, func(row []string) []string {
+		if scheduler == "" || row[0] != scheduler {
+			return row
+		}
+		return append([]string{scheduler + " (matches the log)"}, row[1:]...)
+	})
 }
 
 // pageOfNotes has further notes after those of its table, which may have no rows.
@@ -124,9 +139,10 @@ func isOfSlowdown(heading string) bool {
 	return heading != "" && strings.HasSuffix(ranking.Slowdown.Heading, heading)
 }
 
-// withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and a
+// withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and then a
 // sentence for each side effect that the input rules out.
-func withoutEmptyColumns(t *figure.Table, terms []string) (needed, ruledOut []string) {
+func withoutEmptyColumns(t *figure.Table, terms []string) []string {
+	var ruledOut []string
 	isOnDashes := func(term string) bool { return strings.HasPrefix(term, tableprint.None+" ") }
 	isRuledOut := slices.ContainsFunc(terms, isOnDashes) // the figures of a stopped cell are only unknown
 
@@ -138,9 +154,9 @@ func withoutEmptyColumns(t *figure.Table, terms []string) (needed, ruledOut []st
 
 		switch heading := t.Header[column]; {
 		case isRuledOut && isOfSlowdown(heading):
-			ruledOut = append(ruledOut, "The simulated network slows no job, so this review gives no all-reduce slowdown.")
+			ruledOut = append(ruledOut, "Slowdown: the simulated network slows no job.")
 		case isRuledOut && heading == ranking.Requeues.Heading:
-			ruledOut = append(ruledOut, "Nothing in the simulation can requeue a job.")
+			ruledOut = append(ruledOut, "Requeues: nothing in the simulation can requeue a job.")
 		}
 
 		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }
@@ -153,5 +169,5 @@ func withoutEmptyColumns(t *figure.Table, terms []string) (needed, ruledOut []st
 	if !slices.Contains(slices.Concat(t.Rows...), tableprint.None) {
 		terms = slices.DeleteFunc(slices.Clone(terms), isOnDashes)
 	}
-	return terms, ruledOut
+	return slices.Concat(terms, ruledOut)
 }

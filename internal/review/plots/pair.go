@@ -175,10 +175,18 @@ func (p *Pair) qualify(c *Chart, drawn []row) {
 	if p.shared != "" {
 		c.remark("The simulated figures are " + p.shared + ".")
 	}
-	if p.check != nil && p.check.Scheduler != "" && p.check.Match == string(record.Good) { // which may not be a drawn row
-		c.remark("The replay under " + p.check.Scheduler + " matches the log.")
+	if scheduler := matchingScheduler(p.check); scheduler != "" { // which may not be a drawn row
+		c.remark("The replay under " + scheduler + " matches the log.")
 	}
 	c.remarkOnOverload(lists.Filter(p.overloaded, func(r row) bool { return slices.Contains(drawn, r) }))
+}
+
+// matchingScheduler names the one among several whose replay is a good match for the log, and is "" otherwise. check may be nil.
+func matchingScheduler(check *metrics.LogCheck) string {
+	if check == nil || check.Match != string(record.Good) {
+		return ""
+	}
+	return check.Scheduler
 }
 
 func overloadedOf(rows []row) []row {

@@ -261,12 +261,12 @@ func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
 
 func TestTheLastPageNamesTheSideEffectsThatTheInputRulesOut(t *testing.T) {
 	const none = tableprint.None
-	for term, want := range map[string]int{none + " No fabric slows a job.": 2, "Stopped: no figures.": 0} {
+	for term, want := range map[string]int{none + " No fabric slows a job.": 2, "Stopped: no figures.": 1} {
 		table := &figure.Table{Words: 1, Header: []string{"", ranking.Slowdown.Heading, ranking.Requeues.Heading}, Rows: [][]string{{"x", none, none}}}
 
-		terms, ruledOut := withoutEmptyColumns(table, []string{term})
-		if len(ruledOut) != want || (len(terms) == 0) != (want > 0) {
-			t.Errorf("with the term %q, the terms are %q beside %q, want %d sentences in its place", term, terms, ruledOut, want)
+		terms := withoutEmptyColumns(table, []string{term})
+		if isKept := slices.Contains(terms, term); len(terms) != want || isKept != (want == 1) {
+			t.Errorf("with the term %q, the terms are %q, want %d", term, terms, want)
 		}
 	}
 }
@@ -292,5 +292,25 @@ func TestTheSharesOfTheCausesFollowTheTitleThatAsksForThem(t *testing.T) {
 
 	if page := (Slide{Chart: c, Answer: a, IsFirst: true}).Alone(); !strings.HasPrefix(page.Subtitle, c.Finding()+" ") {
 		t.Errorf("subtitle = %q, want %q before the headline's figures", page.Subtitle, c.Finding())
+	}
+}
+
+func TestTheLastPageHasTheTargetInFullType(t *testing.T) {
+	a := wordyAnswer()
+	a.Brief.Table = tableprint.Grid{Header: []string{"", "nodes"}, Rows: [][]string{{"today", "4"}}, Words: 1}
+	a.Brief.Target = "Default target: p95 wait at most 30m."
+	a.Brief.Legend = []string{a.Brief.Target}
+
+	table := lastPages(a, nil, nil)[0].Table
+	if want := (figure.Note{Label: "Default target", Text: "p95 wait at most 30m."}); table.Notes[0] != want || len(table.Legend) != 0 {
+		t.Errorf("the first note is %v and the legend %q, want %v alone", table.Notes[0], table.Legend, want)
+	}
+}
+
+func TestTheLastPageMarksTheRowOfAGoodMatch(t *testing.T) {
+	for match, want := range map[string]string{"good": "[[Kueue (matches the log)] [Slurm]]", "fair": "[[Kueue] [Slurm]]"} {
+		table := &figure.Table{Rows: [][]string{{"Kueue"}, {"Slurm"}}}
+		markRowOfLog(table, &metrics.LogCheck{Match: match, Scheduler: "Kueue"})
+		wantText(t, "rows", sprint(table.Rows), want)
 	}
 }

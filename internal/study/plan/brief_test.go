@@ -336,3 +336,15 @@ func TestALimitOfUsersLeadsAlthoughTheWaitsMatch(t *testing.T) {
 		t.Error(briefOf(t, p))
 	}
 }
+
+func TestThePageOfAPlanNamesTheEntryWithItsTarget(t *testing.T) {
+	b := planOfLog(t, 1, "", "empty").PageAnswer().Brief
+	if !strings.HasPrefix(b.Target, defaultTargetLabel) || !slices.Contains(b.Legend, b.Target) {
+		t.Errorf("target = %q, want the entry of %q with the default target", b.Target, b.Legend)
+	}
+
+	stated := targetLabel + "p95 wait at most 6h."
+	if got := targetIn([]string{"Delay: how much later a job ends.", stated}); got != stated {
+		t.Errorf("target = %q, want %q", got, stated)
+	}
+}
