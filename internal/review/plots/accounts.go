@@ -57,7 +57,7 @@ func bandsOf(all []amounts) []band {
 		{"stall, contention", stalls[1], []ledger.Account{ledger.StallContention}},
 		{"checkpoints", green, []ledger.Account{ledger.Checkpoint}},
 		{"lost work", brown, []ledger.Account{ledger.Lost}},
-		{heldName, heldColor, []ledger.Account{ledger.Held}},
+		{"held, gang incomplete", heldColor, []ledger.Account{ledger.Held}},
 		{"starting", startingColor, []ledger.Account{ledger.Starting}},
 		{"terminating", terminatingColor, []ledger.Account{ledger.Terminating}},
 	}

@@ -27,7 +27,7 @@ const DefaultKind = "summary"
 const maxRows = 2 * maxRuns
 
 // The two parts of the idle GPU-hours.
-const heldName, freeName = "held, gang incomplete", "left free"
+const heldName, freeName = "held by incomplete gangs", "free while jobs wait"
 
 // sideEffects are the figures of a summary, in the order of its panels.
 var sideEffects = []*ranking.Figure{ranking.Idle, ranking.Slowdown, ranking.Requeues}
