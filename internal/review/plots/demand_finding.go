@@ -86,9 +86,12 @@ func demandFinding(all []drawnDemand) []answer.SlideSentence {
 }
 
 // blameQuotas keeps a reader from taking a backlog at the quotas for a lack of nodes. check may be nil.
-func (c *Chart) blameQuotas(check *metrics.LogCheck) {
-	if check != nil && check.Waiting != nil && check.Waiting.QuotaShare > 0.5 {
+func (c *Chart) blameQuotas(check *metrics.LogCheck, cause ranking.UnchangedCause) {
+	switch {
+	case check != nil && check.Waiting.IsAtStatedQuotas():
 		c.qualify("In the log, " + percent(check.Waiting.QuotaShare) + " of the waiting was at quotas.")
+	case cause.Lever == ranking.QuotaLever:
+		c.qualify(percent(cause.Share) + " of the remaining wait is for quota.")
 	}
 }
 

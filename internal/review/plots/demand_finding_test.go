@@ -3,6 +3,8 @@ package plots
 import (
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func TestTheTitleOfTwoDemandsIsAboutTheRowOfTheHeadline(t *testing.T) {
@@ -25,6 +27,18 @@ func TestTheTitleOfTwoDemandsIsAboutTheRowOfTheHeadline(t *testing.T) {
 			if !strings.Contains(title, want) {
 				t.Errorf("%s: title = %q, want %q in it", name, title, want)
 			}
+		}
+	}
+}
+
+func TestTheDemandNamesTheQuotasThatTheHeadlineBlames(t *testing.T) {
+	for lever, want := range map[ranking.Lever]int{ranking.QuotaLever: 2, ranking.NodesLever: 1, ranking.NoLever: 1} {
+		c := &Chart{}
+		c.state("Title.")
+
+		c.blameQuotas(nil, ranking.UnchangedCause{Lever: lever, Share: 0.88})
+		if len(c.finding) != want {
+			t.Errorf("lever %d: finding = %v, want %d sentences", lever, c.finding, want)
 		}
 	}
 }

@@ -26,6 +26,8 @@ type Pair struct {
 	check  *metrics.LogCheck // may be nil
 	target float64           // as in teamComparison
 
+	cause ranking.UnchangedCause // that which the headline gives
+
 	isWhatIf   bool // the scenario of both rows differs from the cluster of the log
 	overloaded []row
 }
@@ -38,7 +40,7 @@ func namesRow(a *answer.Answer) bool {
 
 // PairOfRuns takes the finding on some runs, its answer, and those of the runs that are stored.
 func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pair {
-	p := &Pair{check: a.Brief.Check, isWhatIf: a.Brief.WhatIf.Changes != nil}
+	p := &Pair{check: a.Brief.Check, cause: ranking.UnchangedCauseIn(f), isWhatIf: a.Brief.WhatIf.Changes != nil}
 	if steps := ranking.StepsIn(f); steps != nil {
 		_, compared := StepRows(steps)
 		p.rows = []row{{compared[0], rowUnder(steps.All[0], steps.All).where}}
@@ -165,7 +167,7 @@ func (p *Pair) Demand() (*Chart, error) {
 	c, err := demandOfChange(p.stored)
 	if c != nil {
 		p.qualify(c, lists.Map(p.stored, func(r Run) row { return r.row }))
-		c.blameQuotas(p.check)
+		c.blameQuotas(p.check, p.cause)
 	}
 	return c, err
 }
