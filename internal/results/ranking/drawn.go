@@ -12,9 +12,10 @@ import (
 
 // Pair returns the row that the headline of a comparison names first, and then the one against which a chart sets it. That is
 // today's row, or else the baseline, or else the next best. The row that matches the log stands for today's, since a reader
-// takes the difference for the gain of their cluster. A finding on one candidate has only that.
+// takes the difference for the gain of their cluster. A row that ignores the site's limits is never the next best, since the
+// site cannot have its figures. A finding without a further row has only the first.
 func Pair(f *Finding) []*Candidate {
-	rows := Ordered(f)
+	rows := lists.Filter(Ordered(f), func(c *Candidate) bool { return !slices.Contains(f.ineligible, c) })
 	if h := f.headline; h != nil {
 		first := h.rowToUse()
 		if first == NoRow {

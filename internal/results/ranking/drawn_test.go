@@ -45,3 +45,17 @@ func TestTheRowThatMatchesTheLogStandsForTodaysInAPair(t *testing.T) {
 		}
 	}
 }
+
+func TestARowThatIgnoresTheQuotasIsNotTheNextBestOfAPair(t *testing.T) {
+	for _, c := range []struct {
+		ignores []string
+		want    int
+	}{{[]string{"queue quotas"}, 1}, {nil, 2}} {
+		other := replayedRow("other", 10)
+		other.Runs[0].Setup.Ignores = c.ignores
+
+		if pair := Pair(rankRows(replayedRow("slurm", 10), other)); len(pair) != c.want {
+			t.Errorf("ignoring %q: pair = %q, want %d rows", c.ignores, names(pair), c.want)
+		}
+	}
+}

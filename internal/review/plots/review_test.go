@@ -236,3 +236,23 @@ func TestASweepMarksTheSizeOfItsVerdict(t *testing.T) {
 		wantText(t, "marked sizes", sprint(markedIn(firstChartOf(f.Review))), "["+verdict.Chosen+"]")
 	}
 }
+
+func TestTheSummaryOfASingleSetupHasNoFinding(t *testing.T) {
+	for policies, want := range map[int]bool{1: true, 2: false} {
+		axis := words("policy", []string{"gang", "per-pod"}[:policies]...)
+		in := sweepOf(metrics.WorkDelay, func([]int) float64 { return 60 }, axis)
+		for i := range in.Sweep.Cells {
+			cell := &in.Sweep.Cells[i]
+			cell.Policy = cell.Values[0]
+			cell.Metrics = append(cell.Metrics, metricValues("requeues", float64(50+500*i))...)
+		}
+		cells, err := Cells(in.Sweep, nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		if c := ReviewSummary(in.Sweep.Review(cells)); c.lacksFinding != want {
+			t.Errorf("%d policies: finding = %v, want it left out: %t", policies, c.finding, want)
+		}
+	}
+}

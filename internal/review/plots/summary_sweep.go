@@ -153,6 +153,7 @@ func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
 		}
 	}
 	c.finding = changesIn(comparisons, r.Shared(setups))
+	c.lacksFinding = c.lacksFinding || len(setups) < 2
 	if c.finding == nil {
 		first := measures[max(0, slices.IndexFunc(measures, isSideEffect))]
 		c.finding, c.lacksFinding = compareSetups(r, first, setups), true

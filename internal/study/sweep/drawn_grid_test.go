@@ -185,3 +185,17 @@ func TestTheSetupThatMatchesTheLogStandsForTodaysInAPair(t *testing.T) {
 		}
 	}
 }
+
+func TestASetupThatIgnoresTheQuotasIsNotTheNextBestOfAPair(t *testing.T) {
+	for _, c := range []struct {
+		ignores []string
+		want    int
+	}{{[]string{"queue quotas"}, 1}, {nil, 2}} {
+		r := reviewOf(madeUpSweep([]Axis{axisOn("policy", "gang", "per-pod")}, oneHour))
+		r.Pair()[1].Runs[0].Setup = &metrics.Setup{Ignores: c.ignores}
+
+		if pair := r.Pair(); len(pair) != c.want {
+			t.Errorf("ignoring %q: the pair has %d setups, want %d", c.ignores, len(pair), c.want)
+		}
+	}
+}
