@@ -26,6 +26,7 @@ type Chart struct {
 	hasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them
 	hasFlags       bool     // on the cells to which a caveat points
 	isOfLog        bool     // it has no simulated wait, so the match of the replay does not matter
+	titleIsOfLog   bool     // its finding begins with recorded waits, which no what-if changes
 	terms          []string // explain the words in its cells, for the last page
 
 	// These serve a chart that shows the headline.

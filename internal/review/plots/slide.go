@@ -234,8 +234,14 @@ func (s Slide) finding() []answer.SlideSentence {
 		finding = []answer.SlideSentence{{Text: s.Chart.Title}}
 	}
 
-	title := answer.Statement{Sentences: answer.Decision.Of(finding[0].Text), WhatIf: s.Answer.Brief.WhatIf}
-	finding[0].Text = title.String()
+	simulated := finding
+	if s.Chart.titleIsOfLog {
+		simulated = finding[1:]
+	}
+	if whatIf := s.Answer.Brief.WhatIf; whatIf.Changes != nil && len(simulated) > 0 {
+		first := answer.Statement{Sentences: answer.Decision.Of(simulated[0].Text), WhatIf: whatIf}
+		simulated[0].Text, simulated[0].Qualifies = first.String(), true
+	}
 	return finding
 }
 

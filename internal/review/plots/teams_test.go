@@ -188,5 +188,23 @@ func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
 		if got := slices.ContainsFunc(finding, isDoubt); got != c.want {
 			t.Errorf("%s: finding = %v, want the doubt: %t", name, finding, c.want)
 		}
+		if title := finding[0].Text; strings.HasPrefix(title, "In the log") != c.want {
+			t.Errorf("%s: title = %q, want that of the log: %t", name, title, c.want)
+		}
+	}
+}
+
+func TestAWhatIfDoesNotOpenATitleOnTheLog(t *testing.T) {
+	const change = "twice the demand"
+	recorded := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 500, "b": 7000}}}
+	for check, want := range map[*metrics.LogCheck]int{recorded: 1, nil: 0} {
+		a := wordyAnswer()
+		a.Brief.WhatIf.Changes = []string{change}
+		finding := Slide{Chart: storedTeams([]teamRow{twoTeams("", 500, 90000)}, check, true), Answer: a}.finding()
+
+		hasChange := func(s answer.SlideSentence) bool { return strings.Contains(s.Text, change) && s.Qualifies }
+		if got := slices.IndexFunc(finding, hasChange); got != want {
+			t.Errorf("finding = %v, want the change in sentence %d", finding, want)
+		}
 	}
 }
