@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/report/figure"
 )
@@ -25,7 +24,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 
 	// 1. The table goes with the answer. Its terms stand at the foot of the page, so that they do not outweigh it.
 	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
-	markRowOfLog(t, a.Brief.Check)
+	markRowOfLog(t, a.Brief)
 	terms := withoutEmptyColumns(t, parts.Terms)
 	t.Legend = withFurtherTerms(lists.Filter(terms, func(term string) bool { return term != a.Brief.Target }), t, first)
 
@@ -63,11 +62,16 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
 }
 
-// markRowOfLog shows which of several schedulers the site probably runs. A row that is known to be today's has a mark already.
-func markRowOfLog(t *figure.Table, check *metrics.LogCheck) {
-	scheduler := matchingScheduler(check)
+// markRowOfLog shows which of several schedulers the site probably runs. It leaves alone the rows of a what-if, and those with
+// further labels, since only the replay of today's cluster has been set against the log.
+func markRowOfLog(t *figure.Table, b *answer.Brief) {
+	scheduler := matchingScheduler(b.Check)
+	if scheduler == "" || t.Words > 1 || b.WhatIf.Changes != nil {
+		return
+	}
+
 	t.Rows = lists.Map(t.Rows, func(row []string) []string {
-		if scheduler == "" || row[0] != scheduler {
+		if row[0] != scheduler {
 			return row
 		}
 		return append([]string{scheduler + " (matches the log)"}, row[1:]...)

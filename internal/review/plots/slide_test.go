@@ -309,8 +309,20 @@ func TestTheLastPageHasTheTargetInFullType(t *testing.T) {
 
 func TestTheLastPageMarksTheRowOfAGoodMatch(t *testing.T) {
 	for match, want := range map[string]string{"good": "[[Kueue (matches the log)] [Slurm]]", "fair": "[[Kueue] [Slurm]]"} {
-		table := &figure.Table{Rows: [][]string{{"Kueue"}, {"Slurm"}}}
-		markRowOfLog(table, &metrics.LogCheck{Match: match, Scheduler: "Kueue"})
+		table := &figure.Table{Words: 1, Rows: [][]string{{"Kueue"}, {"Slurm"}}}
+		markRowOfLog(table, &answer.Brief{Check: &metrics.LogCheck{Match: match, Scheduler: "Kueue"}})
 		wantText(t, "rows", sprint(table.Rows), want)
 	}
+}
+
+func TestNoRowOfAnotherClusterOrDemandMatchesTheLog(t *testing.T) {
+	b := &answer.Brief{Check: &metrics.LogCheck{Match: "good", Scheduler: "Kueue"}}
+	table := &figure.Table{Words: 2, Rows: [][]string{{"Kueue", "2×"}}}
+	markRowOfLog(table, b)
+	wantText(t, "rows of a sweep", sprint(table.Rows), "[[Kueue 2×]]")
+
+	b.WhatIf.Changes = []string{"twice the demand"}
+	table = &figure.Table{Words: 1, Rows: [][]string{{"Kueue"}}}
+	markRowOfLog(table, b)
+	wantText(t, "rows of a what-if", sprint(table.Rows), "[[Kueue]]")
 }

@@ -3,6 +3,7 @@ package sweep
 import (
 	"cmp"
 	"maps"
+	"reflect"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -51,11 +52,11 @@ func (r *Review) addTiersOfAdvice(b *answer.Brief) {
 // todaysTiersBeside is nil if some tiers are today's themselves, or the sweep lacks that cell. The first side of a what-if will
 // not do, since it may have the chosen values of other axes.
 func (r *Review) todaysTiersBeside(described answer.Tiers) *metrics.TierFigures {
-	today := r.tiers()
-	if r.setupOfToday() == nil || described.Row == today.Row {
+	today := r.setupOfToday()
+	if today == nil || reflect.DeepEqual(described.Figures, today.TierFigures()) {
 		return nil
 	}
-	return today.Figures
+	return today.TierFigures()
 }
 
 // models describes today's cluster or, if the sweep lacks that, Base.

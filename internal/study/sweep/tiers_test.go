@@ -83,7 +83,7 @@ func TestTodaysTiersStandBesideThoseOfAnotherCell(t *testing.T) {
 	if got := r.todaysTiersBeside(advised); !reflect.DeepEqual(got, today) {
 		t.Errorf("beside another cell: tiers = %+v, want %+v", got, today)
 	}
-	if got := r.todaysTiersBeside(r.tiers()); got != nil {
+	if got := r.todaysTiersBeside(answer.TiersIn("with 5m", today)); got != nil {
 		t.Errorf("beside today's cell: tiers = %+v, want none", got)
 	}
 }
