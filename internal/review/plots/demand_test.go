@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/report/figure"
 )
 
@@ -73,17 +73,18 @@ func TestTimeAxesBeginWithTheWindow(t *testing.T) {
 
 func TestAWeeklyMeanIsATitleOnlyAboveTheCapacity(t *testing.T) {
 	for _, c := range []struct {
-		mean             float64
-		waiting          *metrics.RecordedWaiting
-		isTitle, hasPage bool
+		mean                 float64
+		causes               string
+		standsAlone, hasPage bool
 	}{
-		{30, &metrics.RecordedWaiting{}, true, true},
-		{15, &metrics.RecordedWaiting{}, false, true},
-		{15, nil, true, false},
+		{30, "Causes.", true, true},
+		{15, "Causes.", false, true},
+		{15, "", true, false},
 	} {
 		chart := fittedChart("", "", weeklyPanel("", []float64{c.mean}, 24))
-		stateWeeklyDemand(chart, c.waiting)
-		if isTitle := !strings.Contains(chart.Finding(), "lack of nodes"); isTitle != c.isTitle || chart.lacksFinding == c.hasPage {
+		stateWeeklyDemand(chart, c.causes)
+		hasCauses := slices.Contains(chart.finding, answer.SlideSentence{Text: c.causes, Qualifies: true})
+		if hasCauses == c.standsAlone || chart.lacksFinding == c.hasPage {
 			t.Errorf("%+v: title = %q, lacksFinding = %v", c, chart.Finding(), chart.lacksFinding)
 		}
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -174,18 +173,22 @@ func PlanDemand(p *plan.Plan) *Chart {
 	}
 	c.Columns, c.topic, c.isOfLog = grid(len(c.Panels)), onDemand, true
 
-	stateWeeklyDemand(c, p.Recorded())
+	var causes string
+	if p.Recorded() != nil {
+		causes = p.Shares()
+	}
+	stateWeeklyDemand(c, causes)
 	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
 	return labelBelow(c)
 }
 
 // stateWeeklyDemand lets a mean stand alone only if it exceeds the capacity, since a lower one does not show that the nodes
-// suffice. waiting is nil if no job of the log waited.
-func stateWeeklyDemand(c *Chart, waiting *metrics.RecordedWaiting) {
+// suffice. causes is the sentence on why jobs waited, and "" if none of the log did.
+func stateWeeklyDemand(c *Chart, causes string) {
 	busiest, exceedsCapacity := busiestWeek(c.Panels)
-	if !exceedsCapacity && waiting != nil {
-		share := text.Number(100*waiting.NodesShare, 0) // as the line Waiting and the page of the causes round it
-		c.state(fmt.Sprintf("The %s, and %s%% of the waiting was for lack of nodes.", busiest, share))
+	if !exceedsCapacity && causes != "" {
+		c.state("Jobs waited although the " + busiest + ".")
+		c.qualify(causes)
 		return
 	}
 	c.state("The " + busiest + ".")

@@ -47,11 +47,3 @@ func TestTheTitlesOfAPlanNameTheWhatIfThatItsSizesHave(t *testing.T) {
 		}
 	}
 }
-
-func TestAShareOfTheWaitingIsRoundedAsInTheBrief(t *testing.T) {
-	c := fittedChart("", "", weeklyPanel("", []float64{15}, 24))
-	stateWeeklyDemand(c, &metrics.RecordedWaiting{NodesShare: 0.997})
-	if !strings.Contains(c.Finding(), " 100% ") {
-		t.Errorf("title = %q, want 100%%", c.Finding())
-	}
-}
