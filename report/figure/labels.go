@@ -51,7 +51,7 @@ func (m labelMarks) Plot(c draw.Canvas, p *plot.Plot) {
 		}
 	}
 	if m.namesLines {
-		l.nameLines(m.lines)
+		l.nameLines(m.lines, m.Guides)
 	}
 }
 

@@ -75,8 +75,12 @@ func (c *Chart) namesLinesWithin(area vg.Length) bool {
 	return p.Stack == nil && len(p.Lines) > 0 && len(p.Lines) <= mostLinesWithin && !slices.ContainsFunc(p.Lines, needsLegend)
 }
 
-// nameLines keeps the names off the bands, in whose colours they are.
-func (l *labeller) nameLines(lines []lineMark) {
+// nameLines keeps the names off the bands, in whose colours they are. It also keeps them a line of text away from any guide, for
+// whose label they would pass.
+func (l *labeller) nameLines(lines []lineMark, guides []Guide) {
+	for _, g := range guides {
+		l.curves = append(l.curves, around(vg.Point{X: l.Center().X, Y: l.y(g.Y)}, l.Size().X, labelHeight))
+	}
 	for _, line := range lines {
 		for i := 1; i < len(line.Band); i++ {
 			l.coverBand(line.Points[i-1].X, line.Points[i].X, line.Band[i-1], line.Band[i])

@@ -218,3 +218,17 @@ func TestTheLabelOfAMarkStaysOnItsSideOfAGuide(t *testing.T) {
 		}
 	}
 }
+
+func TestTheNameOfALineKeepsAwayFromAGuide(t *testing.T) {
+	same := func(v float64) vg.Length { return vg.Length(v) }
+	line := lineMark{Line: &Line{Name: "name", Points: []Point{{10, 100}, {100, 100}}}, style: lineStyle(0, 1, false)}
+
+	for guide, wantAtEnd := range map[float64]bool{92: false, 50: true} {
+		l := &labeller{Canvas: canvasOf(300, 200), x: same, y: same}
+		l.nameLines([]lineMark{line}, []Guide{{Y: guide}})
+
+		if box := l.texts[0]; (box.Min.Y+box.Max.Y == 200) != wantAtEnd {
+			t.Errorf("with a guide at %g, the name stands at %v, want it level with the line's end: %t", guide, box, wantAtEnd)
+		}
+	}
+}

@@ -158,7 +158,7 @@ func MeansCaption(replayed []string, points int) string {
 	case 0:
 		return ""
 	case points:
-		return " The thick curve has means of replays."
+		return " The thick curve averages several replays."
 	}
-	return " The thick curve has means of replays at " + text.List(replayed) + ", and one replay elsewhere."
+	return " The thick curve averages several replays at " + text.List(replayed) + ", and has one replay elsewhere."
 }
