@@ -35,15 +35,15 @@ func (r *Review) Contrast() []*Setup {
 		notAdvised := lists.Filter(alike, func(s *Setup) bool { return !slices.Contains(choice.advised, s) })
 		others = slices.Concat(notAdvised, alike, others)
 	}
-	if len(others) == 0 || r.isOutOfReach(others[0], subject) {
+	if len(others) == 0 || r.ignoresLimitsOf(others[0], subject) {
 		return []*Setup{subject}
 	}
 	return []*Setup{subject, others[0]}
 }
 
-// isOutOfReach reports whether a setup other than today's ignores limits that the subject obeys. The site cannot have its figures,
+// ignoresLimitsOf reports whether a setup other than today's ignores limits that the subject obeys. The site cannot have its figures,
 // so the subject would seem to lose what nobody had.
-func (r *Review) isOutOfReach(s, subject *Setup) bool {
+func (r *Review) ignoresLimitsOf(s, subject *Setup) bool {
 	aside := ranking.SetAside([]*ranking.Candidate{&s.Candidate, &subject.Candidate})
 	return !r.IsToday(s) && slices.Contains(aside, &s.Candidate)
 }
