@@ -178,7 +178,7 @@ func (p *Pair) qualify(c *Chart, drawn []row) {
 		c.remark("The simulated figures are " + p.shared + ".")
 	}
 	if scheduler := matchingScheduler(p.check); scheduler != "" { // which may not be a drawn row
-		c.remark("Over all jobs, " + scheduler + " is the closest to the log.")
+		c.remark("Over all jobs, the replay under " + scheduler + " matches the log.")
 	}
 	c.remarkOnOverload(lists.Filter(p.overloaded, func(r row) bool { return slices.Contains(drawn, r) }))
 }

@@ -208,3 +208,18 @@ func TestAWhatIfDoesNotOpenATitleOnTheLog(t *testing.T) {
 		}
 	}
 }
+
+func TestTheLogTakesTheTitleFromNoOtherChange(t *testing.T) {
+	losingJobs := twoTeams("after", 9000, 7200)
+	losingJobs.teams[0].undone = 3
+
+	for name, after := range map[string]teamRow{"another team gains": twoTeams("after", 500, 7200), "jobs never finish": losingJobs} {
+		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{P95ByTeam: map[string]float64{"": 9000, "b": 7000}}}
+		rows := []teamRow{twoTeams("before", 9000, 90000), after}
+
+		title := (&teamComparison{rows: rows, check: check, isAsLogged: true}).storedChart().Finding()
+		if want := teamChanges(rows[0], after, false)[0]; title != want {
+			t.Errorf("%s: title = %q, want %q", name, title, want)
+		}
+	}
+}
