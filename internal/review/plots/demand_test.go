@@ -1,6 +1,7 @@
 package plots
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -71,23 +72,34 @@ func TestTimeAxesBeginWithTheWindow(t *testing.T) {
 	}
 }
 
-func TestAWeeklyMeanIsATitleOnlyAboveTheCapacity(t *testing.T) {
+func TestTheWeeklyDemandGivesItsLoadAndLeavesTheCausesToTheLog(t *testing.T) {
 	for _, c := range []struct {
-		mean                 float64
-		causes               string
-		standsAlone, hasPage bool
+		peak         float64
+		causes, load string
+		hasPage      bool
 	}{
-		{30, "Causes.", true, true},
-		{15, "Causes.", false, true},
-		{15, "", true, false},
+		{30, "Causes.", "125%", true},
+		{30, "", "125%", true},
+		{21, "Causes.", "88%", true},
+		{21, "", "88%", false},
 	} {
-		chart := fittedChart("", "", weeklyPanel("", []float64{c.mean}, 24))
+		chart := fittedChart("", "", weeklyPanel("", []float64{3, c.peak}, 24))
 		stateWeeklyDemand(chart, c.causes)
+
+		wantText(t, "title", chart.Finding(), fmt.Sprintf("In the busiest week, the mean demand was %g GPUs, or %s of the capacity.", c.peak, c.load))
 		hasCauses := slices.Contains(chart.finding, answer.SlideSentence{Text: c.causes, Qualifies: true})
-		if hasCauses == c.standsAlone || chart.lacksFinding == c.hasPage {
-			t.Errorf("%+v: title = %q, lacksFinding = %v", c, chart.Finding(), chart.lacksFinding)
+		if hasCauses != (c.causes != "") || chart.lacksFinding == c.hasPage {
+			t.Errorf("%+v: finding = %v, lacksFinding = %t", c, chart.finding, chart.lacksFinding)
 		}
 	}
+}
+
+func TestTheWeeklyDemandForAModelWithoutGPUsHasNoLoad(t *testing.T) {
+	chart := fittedChart("", "", weeklyPanel("", []float64{9}, 24), weeklyPanel("", []float64{4}, 0))
+	chart.Panels[1].Title = "h100"
+
+	stateWeeklyDemand(chart, "")
+	wantText(t, "title", chart.Finding(), "In the busiest week, the mean demand was 4 GPUs (h100), and none is in service.")
 }
 
 func TestTheCaptionOfTheDemandExplainsOnlyWhatTheRunsHave(t *testing.T) {

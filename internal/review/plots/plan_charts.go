@@ -175,40 +175,40 @@ func PlanDemand(p *plan.Plan) *Chart {
 
 	var causes string
 	if p.Recorded() != nil {
-		causes = p.Shares()
+		causes = p.SharesOfWholeLog()
 	}
 	stateWeeklyDemand(c, causes)
 	c.remark("Each value is the mean of a week, which hides the peaks at which jobs wait.")
 	return labelBelow(c)
 }
 
-// stateWeeklyDemand lets a mean stand alone only if it exceeds the capacity, since a lower one does not show that the nodes
-// suffice. causes is the sentence on why jobs waited, and "" if none of the log did.
+// stateWeeklyDemand gives the load of the busiest week, and draws no conclusion from it: jobs wait for nodes well below a mean
+// of 100%. Such a mean is a finding only beside causes, the sentence on why jobs waited, which is "" if none of the log did.
 func stateWeeklyDemand(c *Chart, causes string) {
-	busiest, exceedsCapacity := busiestWeek(c.Panels)
-	if !exceedsCapacity && causes != "" {
-		c.state("Jobs waited although the " + busiest + ".")
-		c.qualify(causes)
-		return
-	}
-	c.state("The " + busiest + ".")
-	c.lacksFinding = !exceedsCapacity
-}
-
-// busiestWeek follows "the", and words the highest point of some weekly panels, as a share of its capacity.
-func busiestWeek(panels []figure.Panel) (clause string, exceedsCapacity bool) {
-	peakOf := func(p figure.Panel) float64 {
-		return slices.Max(lists.Map(p.Lines[0].Points, func(week figure.Point) float64 { return week.Y }))
-	}
-	busiest := slices.MaxFunc(panels, func(a, b figure.Panel) int { return cmp.Compare(peakOf(a)/a.Guides[0].Y, peakOf(b)/b.Guides[0].Y) })
-
-	asked, capacity := text.Number(peakOf(busiest), 0), text.Number(busiest.Guides[0].Y, 0)
-	clause = fmt.Sprintf("weekly mean demand peaked at %s GPUs on a cluster of %s", asked, capacity)
+	busiest := slices.MaxFunc(c.Panels, func(a, b figure.Panel) int { return cmp.Compare(peakLoad(a), peakLoad(b)) })
+	demand := text.Count(int(math.Round(peakGPUs(busiest))), "GPU")
 	if busiest.Title != "" {
-		clause += " (" + busiest.Title + ")"
+		demand += " (" + busiest.Title + ")"
 	}
-	return clause, peakOf(busiest) > busiest.Guides[0].Y
+	if load := peakLoad(busiest); isNumber(load) {
+		c.state(fmt.Sprintf("In the busiest week, the mean demand was %s, or %s of the capacity.", demand, percent(load)))
+	} else {
+		c.state(fmt.Sprintf("In the busiest week, the mean demand was %s, and none is in service.", demand))
+	}
+
+	if causes != "" {
+		c.qualify(causes)
+	}
+	c.lacksFinding = causes == "" && peakLoad(busiest) <= 1
 }
+
+// peakGPUs is the highest point of a weekly panel.
+func peakGPUs(p figure.Panel) float64 {
+	return slices.Max(lists.Map(p.Lines[0].Points, func(week figure.Point) float64 { return week.Y }))
+}
+
+// peakLoad is the share of a panel's capacity that its peakGPUs are. It is infinite for a model without GPUs in service.
+func peakLoad(p figure.Panel) float64 { return peakGPUs(p) / p.Guides[0].Y }
 
 func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
 	const mostLabels = 13 // a quarter of a year; more would hide the line

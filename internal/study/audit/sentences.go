@@ -94,6 +94,15 @@ func (s Summary) Shares() string {
 	return sentence + "."
 }
 
+// SharesOfWholeLog is Shares for a place after a sentence on a part of the log, whose period a reader would else carry over.
+func (s Summary) SharesOfWholeLog() string {
+	namesItsPeriod := !s.HasWaiting() || s.FirstDays.HaveMost()
+	if namesItsPeriod {
+		return s.Shares()
+	}
+	return "Over the whole log, " + s.Shares()
+}
+
 func (s Summary) parts() []Part {
 	w := s.Recorded()
 	parts := []Part{{"for lack of nodes", w.NodesShare}, {"at quotas", w.QuotaShare}}

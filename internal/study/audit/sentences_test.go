@@ -15,3 +15,18 @@ func TestASummaryWithoutAListOfCausesKeepsItsShares(t *testing.T) {
 		t.Errorf("%+v", c)
 	}
 }
+
+func TestTheSharesAreOfTheWholeLogUnlessTheyLeaveOutItsFirstDays(t *testing.T) {
+	for name, c := range map[string]struct {
+		summary Summary
+		opening string
+	}{
+		"all days":        {Summary{Waiting: &Causes{Nodes: 1}}, "Over the whole log, "},
+		"the later days":  {Summary{Waiting: &Causes{Nodes: 1}, FirstDays: &FirstDays{Seconds: 3600, Share: 0.9}}, ""},
+		"no waiting jobs": {Summary{Waiting: &Causes{}}, ""},
+	} {
+		if got, want := c.summary.SharesOfWholeLog(), c.opening+c.summary.Shares(); got != want {
+			t.Errorf("%s: sentence = %q, want %q", name, got, want)
+		}
+	}
+}
