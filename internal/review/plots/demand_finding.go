@@ -91,7 +91,8 @@ func (c *Chart) blameQuotas(check *metrics.LogCheck, cause ranking.UnchangedCaus
 	case check != nil && check.Waiting.IsAtStatedQuotas():
 		c.qualify("In the log, " + percent(check.Waiting.QuotaShare) + " of the waiting was at quotas.")
 	case cause.Lever == ranking.QuotaLever:
-		c.qualify(percent(cause.Share) + " of the remaining wait is for quota.")
+		// The sentence before it ends in a number, with which an opening share would read as a decimal.
+		c.qualify("Of the remaining wait, " + percent(cause.Share) + " is for quota.")
 	}
 }
 

@@ -40,5 +40,8 @@ func TestTheDemandNamesTheQuotasThatTheHeadlineBlames(t *testing.T) {
 		if len(c.finding) != want {
 			t.Errorf("lever %d: finding = %v, want %d sentences", lever, c.finding, want)
 		}
+		if strings.HasPrefix(c.Finding(), "88") {
+			t.Errorf("sentence = %q, want no share at its start, where it would follow a number", c.Finding())
+		}
 	}
 }
