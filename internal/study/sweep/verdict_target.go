@@ -138,11 +138,25 @@ func (r *Review) demandClauses(sizes sizesForDemands) (clauses []string) {
 
 	switch unserved := sizes.unserved; {
 	case len(unserved) == 1:
-		clauses = append(clauses, d.condition(unserved[0], "the "+d.Title)+", no tested size is sure to meet the target")
+		clauses = append(clauses, fmt.Sprintf("%s, no tested size %s the target", d.condition(unserved[0], "the "+d.Title), r.meetsVerb(unserved...)))
 	case len(unserved) > 1:
-		clauses = append(clauses, fmt.Sprintf("with %s, no tested size is sure to meet the target", r.listOf(d, unserved)))
+		clauses = append(clauses, fmt.Sprintf("with %s, no tested size %s the target", r.listOf(d, unserved), r.meetsVerb(unserved...)))
 	}
 	return clauses
+}
+
+// meetsVerb follows "no tested size", for some setups at whose settings no size suffices. It leaves the outcome open unless the
+// whole range of every size is known to miss, since a reader would else hope for a size that is far from the target.
+func (r *Review) meetsVerb(settings ...*Setup) string {
+	for _, setting := range settings {
+		for _, s := range r.sizesOf(setting) {
+			isKnown := s.estimate != nil && !r.isUnknownSize(s)
+			if !isKnown || s.mayMeetTargets() {
+				return "is sure to meet"
+			}
+		}
+	}
+	return "meets"
 }
 
 // condition words a setup's value on an axis of demands. subject names that demand if it doubles.
@@ -176,9 +190,13 @@ func (r *Review) withOtherScheduling(other sizesForDemands) []string {
 
 // enoughAsIs returns the size that meets the targets with the setting of a recommended setup, but without its changes, or nil.
 func (r *Review) enoughAsIs(changed *Setup) *Setup {
+	return r.firstEnough(r.sizesOf(r.unchanged(changed)), (*Setup).meetsTargets, toBuy)
+}
+
+// unchanged returns the setup that differs from a recommended one only in having today's scheduler.
+func (r *Review) unchanged(changed *Setup) *Setup {
 	line := r.line(changed, r.Policy())
-	asIs := line[slices.IndexFunc(line, r.Policy().IsToday)]
-	return r.firstEnough(r.sizesOf(asIs), (*Setup).meetsTargets, toBuy)
+	return line[slices.IndexFunc(line, r.Policy().IsToday)]
 }
 
 // withoutChanges gives the sizes for today's scheduler.
@@ -186,7 +204,7 @@ func (r *Review) withoutChanges(other sizesForDemands) string {
 	axes, d := r.sizeAxes(), other.axis
 	switch {
 	case d == nil && r.namedAsIs == nil:
-		return "Without these changes, no tested size is sure to meet the target."
+		return fmt.Sprintf("Without these changes, no tested size %s the target.", r.meetsVerb(r.Chosen))
 	case d == nil:
 		return fmt.Sprintf("Without these changes, it takes %s.", axes.phrase(r.namedAsIs))
 	}
@@ -198,7 +216,7 @@ func (r *Review) withoutChanges(other sizesForDemands) string {
 	}
 	switch {
 	case r.namedAsIs == nil:
-		return fmt.Sprintf("Without these changes, no tested size is sure to meet the target even %s.", now)
+		return fmt.Sprintf("Without these changes, no tested size %s the target even %s.", r.meetsVerb(r.Chosen), now)
 	case other.enough == nil:
 		return fmt.Sprintf("Without these changes, it takes %s %s.", axes.phrase(r.namedAsIs), now)
 	}
@@ -206,7 +224,8 @@ func (r *Review) withoutChanges(other sizesForDemands) string {
 	first, then := axes.phrase(r.namedAsIs), r.enoughAsIs(other.enough)
 	condition := d.condition(other.enough, "that demand")
 	if then == nil {
-		return fmt.Sprintf("Without these changes, it takes %s %s, and no tested size is sure to suffice %s.", first, now, condition)
+		verb := r.meetsVerb(r.unchanged(other.enough))
+		return fmt.Sprintf("Without these changes, it takes %s %s, and no tested size %s the target %s.", first, now, verb, condition)
 	}
 	second := axes.phrase(then)
 	if len(axes) == 1 && axes[0].counts != "" { // the first figure has the unit

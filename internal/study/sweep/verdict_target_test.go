@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
@@ -162,6 +163,24 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 			if got := notice.List(f.notes).Has(code); got != c.want {
 				t.Errorf("%s: has the note %s = %v, want %v", name, code, got, c.want)
 			}
+		}
+	}
+}
+
+func TestASweepLeavesATargetOpenOnlyIfSomeSizeMayMeetIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		ofLargest *size.Estimate
+		want      string
+	}{
+		"every range misses":  {&size.Estimate{}, "meets"},
+		"one range may meet":  {&size.Estimate{MayMeet: true}, "is sure to meet"},
+		"one size is unknown": {nil, "is sure to meet"},
+	} {
+		r := reviewOf(madeUpSweep([]Axis{axisOn("nodes", "8", "9")}, oneHour))
+		r.Setups[0].estimate, r.Setups[1].estimate = &size.Estimate{}, c.ofLargest
+
+		if got := r.meetsVerb(r.Setups[0]); got != c.want {
+			t.Errorf("%s: verb = %q, want %q", name, got, c.want)
 		}
 	}
 }
