@@ -184,12 +184,12 @@ func TestAGainThatTheLogLeavesNoRoomForIsQualified(t *testing.T) {
 		rows := []teamRow{twoTeams("before", 500, 90000), twoTeams("after", 500, 7200)}
 		finding := (&teamComparison{rows: rows, check: check, isAsLogged: c.pair.isAsLogged()}).storedChart().finding
 
-		isDoubt := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "may gain little") }
+		isDoubt := func(s answer.SlideSentence) bool { return s.Qualifies && strings.Contains(s.Text, "may be smaller") }
 		if got := slices.ContainsFunc(finding, isDoubt); got != c.want {
 			t.Errorf("%s: finding = %v, want the doubt: %t", name, finding, c.want)
 		}
-		if title := finding[0].Text; strings.HasPrefix(title, "In the log") != c.want {
-			t.Errorf("%s: title = %q, want that of the log: %t", name, title, c.want)
+		if title := finding[0].Text; strings.Contains(title, "may wait less") != c.want {
+			t.Errorf("%s: title = %q, want only a possible gain: %t", name, title, c.want)
 		}
 	}
 }
@@ -209,7 +209,7 @@ func TestAWhatIfDoesNotOpenATitleOnTheLog(t *testing.T) {
 	}
 }
 
-func TestTheLogTakesTheTitleFromNoOtherChange(t *testing.T) {
+func TestADoubtfulGainTakesTheTitleFromNoOtherChange(t *testing.T) {
 	losingJobs := twoTeams("after", 9000, 7200)
 	losingJobs.teams[0].undone = 3
 
