@@ -23,7 +23,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
-		clauses = append(clauses, uplinksClause(ratios[0]), "each job trains a model that suits its size")
+		clauses = append(clauses, uplinksClause(ratios[0]), modelsBySize)
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
@@ -42,7 +42,21 @@ func (c *Candidate) paysForCrossing() bool {
 	return c.setup().Oversubscription > 1 || isSlowed
 }
 
-const wholeNodePods = "pods fill whole nodes"
+const (
+	modelsBySize  = "each job trains a model that suits its size"
+	wholeNodePods = "pods fill whole nodes"
+)
+
+// ExplainGuesses has an entry of a legend for each of some clauses that only a reader of the manual would understand.
+func ExplainGuesses(clauses []string) (legend []string) {
+	if slices.Contains(clauses, modelsBySize) {
+		legend = append(legend, "Model: it sets how much a job communicates, and so how much the job slows down if it spans racks.")
+	}
+	if slices.Contains(clauses, wholeNodePods) {
+		legend = append(legend, "Whole nodes: a job has as few pods as the nodes allow. Jobs that are smaller than a node still share nodes.")
+	}
+	return legend
+}
 
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
 func guessedJobs(guesses *metrics.Guesses) (clauses []string) {

@@ -75,3 +75,11 @@ func TestFullUplinksAreAnAssumptionIfACapSlowsJobs(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheGuessesThatAnAnswerNamesAreExplained(t *testing.T) {
+	for want, clauses := range [][]string{{uplinksClause(4)}, {wholeNodePods}, {modelsBySize, wholeNodePods}} {
+		if got := ExplainGuesses(clauses); len(got) != want {
+			t.Errorf("%q: legend = %q, want %d entries", clauses, got, want)
+		}
+	}
+}

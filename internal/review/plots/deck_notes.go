@@ -48,7 +48,9 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 
 	// 3. Two pages with a subject each are easier to read than one in small type. A page has one table, so that of any tiers
 	// calls for the second.
+	ofGuesses := ranking.ExplainGuesses(parts.Guesses)
 	one := pageOfNotes("The figures, assumptions and caveats of this review", screen.Subject, *t, grounds)
+	one.Table.Legend = slices.Concat(t.Legend, ofGuesses)
 	if ofTiers.Rows == nil && (grounds == nil || fitsOnePage(one, usualPoints)) {
 		return one.Paginate(leastPoints)
 	}
@@ -59,6 +61,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	}
 	ofAnswer := pageOfNotes("The answer and its figures", screen.Subject, *t, nil)
 	ofGrounds := pageOfNotes(groundsTitle, screen.Subject, ofTiers, grounds)
+	ofGrounds.Table.Legend = ofGuesses
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
 }
 
@@ -119,11 +122,15 @@ func withFurtherTerms(terms []string, t *figure.Table, first *Chart) []string {
 	if slices.ContainsFunc(t.Header, isOfSlowdown) {
 		further = append(further, "Slowdown: the time of an all-reduce, against that on the best placement.")
 	}
-	if first != nil {
-		further = append(further, first.terms...)
-	}
-
 	all := lists.Map(slices.Concat(further, terms), func(term string) string { return sentences(term) })
+
+	if first != nil {
+		for _, term := range first.terms {
+			if !slices.Contains(all, term) { // nothing else on this page has the word
+				all = append(all, strings.TrimSuffix(term, ".")+" (see the first page).")
+			}
+		}
+	}
 	return lists.Distinct(all)
 }
 
@@ -158,9 +165,9 @@ func withoutEmptyColumns(t *figure.Table, terms []string) []string {
 
 		switch heading := t.Header[column]; {
 		case isRuledOut && isOfSlowdown(heading):
-			ruledOut = append(ruledOut, "Slowdown: the simulated network slows no job.")
+			ruledOut = append(ruledOut, "The table has no slowdown, since the simulated network slows no job.")
 		case isRuledOut && heading == ranking.Requeues.Heading:
-			ruledOut = append(ruledOut, "Requeues: nothing in the simulation can requeue a job.")
+			ruledOut = append(ruledOut, "The table has no requeues, since nothing in the simulation can requeue a job.")
 		}
 
 		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }

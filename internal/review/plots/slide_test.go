@@ -69,7 +69,7 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 
 	last := pages[len(pages)-1]
 	notes := sprint(last.Table.Notes) + sprint(last.Table.Legend)
-	for _, want := range []string{"The delay falls", "Third and more", first.terms[0]} {
+	for _, want := range []string{"The delay falls", "Third and more", "Overload: too many jobs"} {
 		if strings.Count(notes, want) != 1 {
 			t.Errorf("the last page has %q %d times:\n%s", want, strings.Count(notes, want), notes)
 		}
@@ -245,7 +245,16 @@ func TestTheTermsStayWithTheTableOfTheAnswer(t *testing.T) {
 	a.Brief.Tiers = answer.TiersIn("under Kueue", &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(7200.0)}}})
 
 	legends := lists.Map(lastPages(a, first, nil), func(page *figure.Chart) []string { return page.Table.Legend })
-	wantText(t, "legends", sprint(legends), "[[One: a term.] []]")
+	wantText(t, "legends", sprint(legends), "[[One: a term (see the first page).] []]")
+}
+
+func TestATermOfTheTableDoesNotPointToTheFirstPage(t *testing.T) {
+	first := chartWithData("Waits", onAnswer)
+	first.terms = []string{"One: a term."}
+
+	if got := withFurtherTerms(first.terms, &figure.Table{}, first); !slices.Equal(got, first.terms) {
+		t.Errorf("terms = %q, want %q", got, first.terms)
+	}
 }
 
 func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
@@ -325,4 +334,19 @@ func TestNoRowOfAnotherClusterOrDemandMatchesTheLog(t *testing.T) {
 	table = &figure.Table{Words: 1, Rows: [][]string{{"Kueue"}}}
 	markRowOfLog(table, b)
 	wantText(t, "rows of a what-if", sprint(table.Rows), "[[Kueue]]")
+}
+
+func TestThePageWithTheAssumptionsExplainsThem(t *testing.T) {
+	for wantPages, caveats := range map[int]int{1: 0, 2: 12} {
+		a := &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of("Pack."), Assumed: []string{"pods fill whole nodes"}}}
+		for i := range caveats {
+			a.Findings = append(a.Findings, notice.Doubt(notice.Code(sprint(i)), "Caveat %d%s.", i, strings.Repeat(" and more", 14)))
+		}
+
+		pages := lastPages(a, nil, nil)
+		got, want := pages[len(pages)-1].Table.Legend, ranking.ExplainGuesses(a.Brief.Assumed)
+		if len(pages) != wantPages || !slices.Equal(got, want) {
+			t.Errorf("the last of %d pages has the legend %q, want %q on the last of %d", len(pages), got, want, wantPages)
+		}
+	}
 }
