@@ -145,19 +145,23 @@ func (r *Review) demandClauses(sizes sizesForDemands) (clauses []string) {
 	return clauses
 }
 
-// meetsVerb follows "no tested size", for some setups at whose settings no size suffices. It leaves the outcome open unless the
-// whole range of every size is known to miss, since a reader would else hope for a size that is far from the target.
+// meetsVerb follows "no tested size", for some setups at whose settings no size suffices. It leaves the outcome open unless a
+// headline on each would say that all sizes miss, since a reader would else hope for a size that is far from the target.
 func (r *Review) meetsVerb(settings ...*Setup) string {
 	for _, setting := range settings {
-		for _, s := range r.sizesOf(setting) {
-			isKnown := s.estimate != nil && !r.isUnknownSize(s)
-			if !isKnown || s.mayMeetTargets() {
-				return "is sure to meet"
-			}
+		named := r.nameSize(setting)
+		allFail := named.Setup == nil // no size has a figure
+		allMiss := named.standing == answer.AllMiss && !named.meetsInSomeSeed()
+		isCertain := (allFail || allMiss) && !r.cannotTellSizes()
+		if !isCertain {
+			return "is sure to meet"
 		}
 	}
 	return "meets"
 }
+
+// meetsInSomeSeed is true also if the seeds are too few. The mean in the table may then meet the targets.
+func (s *Setup) meetsInSomeSeed() bool { return s.estimate != nil && s.estimate.SeedsMet > 0 }
 
 // condition words a setup's value on an axis of demands. subject names that demand if it doubles.
 func (d *Dimension) condition(s *Setup, subject string) string {

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
@@ -169,17 +168,20 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 
 func TestASweepLeavesATargetOpenOnlyIfSomeSizeMayMeetIt(t *testing.T) {
 	for name, c := range map[string]struct {
-		ofLargest *size.Estimate
-		want      string
+		largest  [2]float64 // the range of its wait, in hours
+		seedsMet int
+		want     string
 	}{
-		"every range misses":  {&size.Estimate{}, "meets"},
-		"one range may meet":  {&size.Estimate{MayMeet: true}, "is sure to meet"},
-		"one size is unknown": {nil, "is sure to meet"},
+		"every range misses":    {[2]float64{3, 4}, 0, "meets"},
+		"one range may meet":    {[2]float64{1, 4}, 0, "is sure to meet"},
+		"too few seeds meet it": {[2]float64{3, 4}, 6, "is sure to meet"},
 	} {
-		r := reviewOf(madeUpSweep([]Axis{axisOn("nodes", "8", "9")}, oneHour))
-		r.Setups[0].estimate, r.Setups[1].estimate = &size.Estimate{}, c.ofLargest
+		s := withRealWaits([2]float64{9, 9}, c.largest)
+		s.Targets = []string{"p95<=2h"}
+		s.Estimates[1].SeedsMet = c.seedsMet
 
-		if got := r.meetsVerb(r.Setups[0]); got != c.want {
+		r := s.Review(s.cells())
+		if got := r.meetsVerb(r.Chosen); got != c.want {
 			t.Errorf("%s: verb = %q, want %q", name, got, c.want)
 		}
 	}
