@@ -67,3 +67,13 @@ func TestTodaysRowStandsUnderNoOtherSize(t *testing.T) {
 		t.Errorf("rows = %q, want one that begins with today", table.Rows)
 	}
 }
+
+func TestTwoDemandsAreJoinedByAnd(t *testing.T) {
+	r := reviewOf(madeUpSweep([]Axis{axisOn("scale.demand", "1", "2", "3")}, oneHour))
+	d, demands := r.axes()[0], r.Setups[1:]
+
+	want := d.Phrase(demands[0]) + " and " + d.Phrase(demands[1])
+	if got := r.listOf(d, demands); got != want {
+		t.Errorf("list = %q, want %q", got, want)
+	}
+}
