@@ -93,9 +93,12 @@ async function checkTimeline(page) {
   await page.click('#zoom-in');
   assert.equal(await period(), '22m30s to 1h7m30s');
   assert.ok(await heldShare(perPod) > 0.7);
-  await page.fill('#search', 'SMA');
+  await page.locator('#search').pressSequentially('SMAx');
+  await page.keyboard.press('Backspace');
+  assert.equal(await page.inputValue('#search'), 'SMA');
   assert.equal(await heldShare(perPod), 0);
-  await page.press('#search', 'Enter');
+  assert.equal(await period(), '22m30s to 1h7m30s', 'a key other than Enter has zoomed');
+  await page.keyboard.press('Enter');
   assert.equal(await period(), '0s to 1h6m');
   await page.click('#reset');
   await perPod.dragTo(perPod, {sourcePosition: {x: 300, y: 30}, targetPosition: {x: 600, y: 30}});
@@ -116,6 +119,19 @@ async function checkOpening(page, name) {
   for (const text of await page.locator('.opening :is(h1, .outcome, .notices)').allInnerTexts()) assert.doesNotMatch(text, /--\w/);
   assert.equal(await page.locator('section:visible').count(), 0);
   for (const summary of await page.locator('summary').all()) await summary.click();
+}
+
+// checkTabOrder requires that Tab leads from the first control of a page to each of the others in turn, so none traps the focus.
+async function checkTabOrder(page, name) {
+  const stops = await page.evaluateHandle(() => [...document.querySelectorAll('a[href], button, input, select, summary, [tabindex]')]
+    .filter(element => element.tabIndex >= 0 && !element.disabled && element.checkVisibility()));
+  const labels = await stops.evaluate(all => all.map(element => element.id || element.textContent.slice(0, 40)));
+  await stops.evaluate(all => all[0].focus());
+  for (let i = 1; i < labels.length; i++) {
+    await page.keyboard.press('Tab');
+    const reached = await stops.evaluate(all => all.indexOf(document.activeElement));
+    assert.equal(reached, i, `Tab does not lead from "${labels[i - 1]}" to "${labels[i]}" in ${name}`);
+  }
 }
 
 // clashesIn returns the texts of the visible charts that leave their chart or overlap another.
@@ -178,7 +194,7 @@ async function checkComparedTimeline(page, name) {
   assert.ok(whole.width > whole.height, `the picture of ${name} does not fit a slide`);
 
   // The picture is that of the present view, in which a search fades all other jobs. Only the legend stays red.
-  await page.fill('#search', 'no such job');
+  await page.locator('#search').pressSequentially('no such job');
   const faded = await saveTimeline(page, `${dir}/faded.png`);
   assert.ok(faded.held > 0 && whole.held > 3 * faded.held, `${name} has ${whole.held} of red, and ${faded.held} when faded`);
 }
@@ -235,6 +251,7 @@ try {
     }
     await page.pdf({path: `${pictures ?? dir}/${name}.pdf`, format: 'A4'});
     await check(page, name);
+    await checkTabOrder(page, name);
     if (['eighth', 'plan'].includes(name)) await checkDownload(page, name);
     assert.equal(await page.locator('b').count(), 0, 'a name became markup');
     assert.deepEqual(problems, []);

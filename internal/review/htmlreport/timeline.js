@@ -259,7 +259,9 @@ class Timeline {
     byId('rack').onchange = window.onresize = () => this.draw();
     matchMedia('print').onchange = () => this.draw();
     byId('search').oninput = event => this.search(event.target.value);
-    byId('search').onkeydown = event => event.key === 'Enter' && this.showFound();
+    byId('search').addEventListener('keydown', event => {
+      if (event.key === 'Enter') this.showFound();
+    });
     this.show(...data.window ?? [data.from, data.to]);
   }
 
