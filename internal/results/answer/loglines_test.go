@@ -25,11 +25,21 @@ func TestTheWeeksStandInTheHeadlineOnlyIfUnexplainedWaitingLeads(t *testing.T) {
 	}
 }
 
-func TestALongLogShowsItsLastWeeks(t *testing.T) {
-	check := &metrics.LogCheck{}
-	check.WeeklyP95Seconds = slices.Concat([]*float64{new(45.0)}, make([]*float64, mostWeeks-1), []*float64{new(30.0)})
-	if waits := weeklyWaits(check); !strings.Contains(waits, "30s") || strings.Contains(waits, "45s") {
-		t.Errorf("waits = %q", waits)
+func TestTheWeeklySpreadSaysWhen(t *testing.T) {
+	long, short := new(7200.0), new(30.0)
+	for name, c := range map[string]struct {
+		weeks []*float64
+		want  weeklySpread
+	}{
+		"the waits have ended":      {[]*float64{long, short, short}, weeklySpread{least: 30, most: 7200, last: 30}},
+		"the waits have begun":      {[]*float64{short, short, long}, weeklySpread{least: 30, most: 7200, last: 7200}},
+		"only the last weeks count": {slices.Concat([]*float64{long}, make([]*float64, mostWeeks-1), []*float64{short}), weeklySpread{30, 30, 30, true}},
+	} {
+		check := &metrics.LogCheck{}
+		check.WeeklyP95Seconds = c.weeks
+		if got := *weeklySpreadOf(check); got != c.want {
+			t.Errorf("%s: spread = %+v, want %+v", name, got, c.want)
+		}
 	}
 }
 
