@@ -98,32 +98,44 @@ func publishResults(stage, dir string) error {
 	return staging.Publish(stage, dir, append(names, indexFile)...)
 }
 
-// removeOutdated removes another study's results, index first, so that they cannot be mistaken for
-// this study's. It keeps cells, results that another process is publishing, and the page until a new one replaces it.
-func (p *Plan) removeOutdated(dir string) error {
-	shown := p.shown()
-	s, err := Read(dir)
-	p.hasOutdatedPage = err != nil || !p.produces(s)
+// SaveWithResults names the files of the study, which must describe whatever result the folder has.
+func (p *Plan) SaveWithResults(files []staging.File) { p.sources = files }
+
+// saveSourcesEarly writes the files of the study before its runs, unless they belong to a finished result.
+func (p *Plan) saveSourcesEarly(dir string) error {
 	switch {
-	case errors.Is(err, fs.ErrNotExist) || !p.hasOutdatedPage:
+	case p.sources == nil:
+		return nil
+	case Is(dir):
+		return staging.CheckWrite(dir, p.sources...)
+	}
+	return staging.WriteFiles(dir, p.sources)
+}
+
+// claimFolder makes the folder that of this study, once its runs are done. It writes the files of the study, and removes the
+// results of another, index first, so that they cannot be mistaken for this study's. It keeps all cells, and results that
+// another process is publishing.
+func (p *Plan) claimFolder(dir string) error {
+	defer staging.Hold()()
+	if p.sources != nil {
+		if err := staging.WriteFiles(dir, p.sources); err != nil {
+			return err
+		}
+	}
+
+	shown := p.shown()
+	stored, err := Read(dir)
+	switch {
+	case errors.Is(err, fs.ErrNotExist), err == nil && p.produces(stored):
 		return nil
 	case err == nil:
-		shown = s.Shown
+		shown = stored.Shown
 	}
 	tables, err := storedTables(dir)
 	if err != nil {
 		return err
 	}
-	defer staging.Hold()()
-	return staging.Remove(dir, slices.Concat([]string{indexFile}, plotFiles(shown), tables)...)
-}
-
-// RemoveOutdatedPage is for a finished sweep that writes no page. That of another study must not stay beside its results.
-func (p *Plan) RemoveOutdatedPage(dir string) error {
-	if !p.hasOutdatedPage {
-		return nil
-	}
-	return staging.Remove(dir, ReviewFiles...)
+	return staging.Remove(dir, slices.Concat([]string{indexFile}, ReviewFiles, plotFiles(shown), tables)...)
 }
 
 // storedTables lists the paths in a folder at which some sweep may have put a table. A copy that

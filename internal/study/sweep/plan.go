@@ -43,7 +43,7 @@ type Plan struct {
 	question   Question
 	targets    []string // see SetTargets
 
-	hasOutdatedPage bool // see RemoveOutdatedPage
+	sources []staging.File // see SaveWithResults
 
 	assumptions, warnings notice.List
 }

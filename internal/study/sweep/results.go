@@ -105,6 +105,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err := s.fill(stage.Path, finding); err != nil {
 		return nil, stage.Named(dir, err)
 	}
+	if err := p.claimFolder(dir); err != nil {
+		return nil, err
+	}
 	return s, stage.Named(dir, publishResults(stage.Path, dir))
 }
 

@@ -220,7 +220,7 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		interrupt(t, p, Options{Dir: dir}, 0)
+		run(t, p, Options{Dir: dir, Shard: Shard{0, 2}})
 		if got := available(dir); !slices.Equal(got, c.left) || len(files(t, filepath.Join(dir, cellsDir))) < cells {
 			t.Errorf("%q, version %s: left are %v and %d files of cells", c.study, c.version, got, len(files(t, filepath.Join(dir, cellsDir))))
 		}
