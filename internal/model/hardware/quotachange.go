@@ -8,6 +8,8 @@ type QuotaChange struct {
 	Stay bool `json:"stay,omitempty"`
 	// ExceedGPUs says that the quotas of the cluster, or of one GPU model or flavor, then add up to more than is left of that.
 	ExceedGPUs bool `json:"exceed_gpus,omitempty"`
+
+	SomeAreFixed bool `json:"some_are_fixed,omitempty"` // scale.fixedQuotas names some
 }
 
 // A QuotaSurplus is stated quota far above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.

@@ -26,6 +26,7 @@ func QuotaClause(changes ...*hardware.QuotaChange) []string {
 		all.Grow = all.Grow || c.Grow
 		all.Shrink = all.Shrink || c.Shrink
 		all.Stay = all.Stay || c.Stay
+		all.SomeAreFixed = all.SomeAreFixed || c.SomeAreFixed
 	}
 
 	var verbs []string
@@ -36,6 +37,9 @@ func QuotaClause(changes ...*hardware.QuotaChange) []string {
 		verbs = append(verbs, "shrink")
 	}
 	clause := "the quotas " + text.List(verbs) + " with the nodes"
+	if all.SomeAreFixed {
+		clause = "the varied quotas are as labelled, and the others " + text.List(verbs) + " with the nodes"
+	}
 	switch {
 	case verbs == nil:
 		clause = "the quotas stay as they are"

@@ -153,6 +153,7 @@ func (f *File) With(overrides ...Override) (*File, error) {
 	}}
 	out.root = whole.copy(f.root)
 	d, applied := newDecoder(out), map[*yaml.Node]bool{}
+	overrides = withTimeoutOff(overrides)
 	for _, last := range []bool{false, true} {
 		for i := range overrides {
 			if l := (&overrider{Decoder: d, given: &overrides[i], applied: applied}); last == (l.given.Path.String() == PolicyPath) {
@@ -165,6 +166,22 @@ func (f *File) With(overrides ...Override) (*File, error) {
 		return nil, err
 	}
 	return out.withStartUpOf(f)
+}
+
+// withTimeoutOff removes all of waitForPodsReady if the last word on its timeout is that there is none. The mapping without that
+// field would stand for Kueue's default timeout, so the removal follows the overrides of its other fields.
+func withTimeoutOff(overrides []Override) []Override {
+	for _, o := range slices.Backward(overrides) {
+		path := o.Path.String()
+		switch {
+		case path == timeoutPath && o.Value.Node.ShortTag() == "!!null":
+			o.Path.Node = WithText(o.Path.Node, o.Field())
+			return append(slices.Clip(overrides), o)
+		case path == timeoutPath, path == "waitForPodsReady":
+			return overrides
+		}
+	}
+	return overrides
 }
 
 // Fingerprint returns the hex SHA-256 of every field except name, policies and seed. It is stricter

@@ -49,3 +49,25 @@ exclude: [{scheduler: volcano, uplinks: 4:1, demand: high}]
 		t.Errorf("cells = %d, want 7", got)
 	}
 }
+
+func TestOnlyAFieldThatIsOffWithoutAValueIsLabelledNone(t *testing.T) {
+	s, err := ParseStudy("study.yaml", []byte(`apiVersion: gangplan/v1alpha1
+kind: Study
+scenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {jobs: [{id: a, gpus: 1, duration: 1}]}}
+matrix:
+  timeout: [none, 5m]
+  waitForPodsReady.requeuingStrategy.backoffBaseSeconds: [null, 10]
+  notice: [null, {after: 1h}]
+`), "", nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var labels []string
+	for _, axis := range s.Axes[1:] { // the policies come first
+		labels = append(labels, axis.Points[0].Label)
+	}
+	if want := []string{"none", "default", "none"}; !slices.Equal(labels, want) {
+		t.Errorf("labels = %q, want %q", labels, want)
+	}
+}

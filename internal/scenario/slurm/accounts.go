@@ -24,7 +24,7 @@ func (s *siteResolver) qosList() {
 		q := slurmsite.QOS{
 			Name:        given.Name,
 			Priority:    int64(given.Priority),
-			Limits:      scaledLimits(&given.SlurmLimits, s.quotaFactor, s.report),
+			Limits:      scaledLimits(&given.SlurmLimits, s.quotaFactor(given.Name), s.report),
 			UsageFactor: file.Or(given.UsageFactor, 1),
 			PreemptMode: s.preemptMode(p, given.PreemptMode),
 			GraceTime:   int64(given.GraceTime),
@@ -32,7 +32,7 @@ func (s *siteResolver) qosList() {
 		}
 		q.Limits[slurmsite.PerUser] = tresAmounts(&given.MaxTRESPerUser, given.MaxJobsPerUser)
 		q.Limits[slurmsite.PerAccount] = tresAmounts(&given.MaxTRESPerAccount, given.MaxJobsPerAccount)
-		q.Further = slices.Concat(s.furtherLimits(&given.SlurmLimits),
+		q.Further = slices.Concat(furtherLimits(&given.SlurmLimits, s.quotaFactor(given.Name)),
 			typedLimits(slurmsite.PerUser, &given.MaxTRESPerUser), runMinutes(slurmsite.PerUser, &given.MaxTRESRunMinsPerUser),
 			typedLimits(slurmsite.PerAccount, &given.MaxTRESPerAccount), runMinutes(slurmsite.PerAccount, &given.MaxTRESRunMinsPerAccount))
 		for k, name := range given.Preempt {
@@ -104,10 +104,10 @@ func tresAmounts(t *file.SlurmTRES, jobs *int64) slurmsite.Amounts {
 }
 
 // furtherLimits returns the limits on GPU types and run minutes. Those of GrpTRES are quotas, like its others.
-func (s *siteResolver) furtherLimits(given *file.SlurmLimits) []slurmsite.Limit {
+func furtherLimits(given *file.SlurmLimits, factor float64) []slurmsite.Limit {
 	group := typedLimits(slurmsite.Group, &given.GrpTRES)
-	for i := 0; s.quotaFactor != 1 && i < len(group); i++ {
-		hardware.ScaleAmount(&group[i].Most, int(topology.GPU), s.quotaFactor)
+	for i := 0; factor != 1 && i < len(group); i++ {
+		hardware.ScaleAmount(&group[i].Most, int(topology.GPU), factor)
 	}
 	return slices.Concat(group, runMinutes(slurmsite.Group, &given.GrpTRESRunMins),
 		typedLimits(slurmsite.PerJob, &given.MaxTRES), typedLimits(slurmsite.PerNode, &given.MaxTRESPerNode))
@@ -174,7 +174,7 @@ func (s *siteResolver) associations() {
 func (s *siteResolver) account(i, parent int) {
 	p, given := decode.At("slurm", "accounts", i), &s.given.Accounts[i]
 	own := len(s.site.Associations)
-	account := s.association(p, &given.SlurmAssociation, &given.SlurmLimits, parent)
+	account := s.association(p, given.Name, &given.SlurmAssociation, &given.SlurmLimits, parent)
 	account.Account = given.Name
 	s.site.Associations = append(s.site.Associations, account)
 
@@ -186,13 +186,13 @@ func (s *siteResolver) account(i, parent int) {
 			s.report.Fail(p.To("users", k), "%s is listed twice: expected one entry for each partition", decode.Quote(u.Name))
 		}
 		seen[key] = true
-		user := s.association(p.To("users", k), &u.SlurmAssociation, &u.SlurmLimits, own)
+		user := s.association(p.To("users", k), u.Name, &u.SlurmAssociation, &u.SlurmLimits, own)
 		user.Account, user.User, user.Partition = given.Name, u.Name, u.Partition
 		s.site.Associations = append(s.site.Associations, user)
 	}
 }
 
-func (s *siteResolver) association(p decode.Path, given *file.SlurmAssociation, limits *file.SlurmLimits, parent int) slurmsite.Association {
+func (s *siteResolver) association(p decode.Path, name string, given *file.SlurmAssociation, limits *file.SlurmLimits, parent int) slurmsite.Association {
 	a := slurmsite.Association{
 		Parent:       parent,
 		Shares:       int64(file.Or(given.Shares, 1)),
@@ -200,8 +200,8 @@ func (s *siteResolver) association(p decode.Path, given *file.SlurmAssociation, 
 		Priority:     int64(file.Or(given.Priority, 0)),
 		Usage:        given.Usage,
 		DefaultQOS:   s.qosIndex(p.To("defaultQOS"), given.DefaultQOS),
-		Limits:       scaledLimits(limits, s.quotaFactor, s.report),
-		Further:      s.furtherLimits(limits),
+		Limits:       scaledLimits(limits, s.quotaFactor(name), s.report),
+		Further:      furtherLimits(limits, s.quotaFactor(name)),
 	}
 	a.Limits[slurmsite.PerUser][slurmsite.Jobs] = file.Or(given.MaxJobs, slurmsite.Unlimited)
 	if parent == slurmsite.None {

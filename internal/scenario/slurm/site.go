@@ -29,12 +29,12 @@ type siteResolver struct {
 	site        *slurmsite.Site
 	hosts       clusters.HostIndex
 	shift       int64 // the time in the log that is time 0 of the scenario
-	quotaFactor float64
+	quotaFactor func(name string) float64
 }
 
 // Resolve returns the site, or nil if given is, and the actions of its drains in order. shift is the time
-// of the log, in ns, that is time 0 of the scenario, and quotaFactor multiplies the limits GrpTRES.
-func Resolve(given *file.Slurm, shift int64, quotaFactor float64, jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) (*slurmsite.Site, []sim.Action) {
+// of the log, in ns, that is time 0 of the scenario, and quotaFactor multiplies the GrpTRES of an account, user or QOS.
+func Resolve(given *file.Slurm, shift int64, quotaFactor func(name string) float64, jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) (*slurmsite.Site, []sim.Action) {
 	if given == nil {
 		return nil, nil
 	}

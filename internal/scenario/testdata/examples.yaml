@@ -160,7 +160,7 @@ workload:
 scale: {load: 1.5, cluster: 2}
 ---
 queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 64}}]
-scale: {cluster: 2, quotas: proportional, quotaShares: {a: 3, b: 1}, baseGPUs: 128}
+scale: {cluster: 2, quotas: proportional, quotaShares: {a: 3, b: 1}, fixedQuotas: [c], baseGPUs: 128}
 ---
 scale: {demand: 1.5, samePeaks: true, tenantDemand: {vision: 2}}
 workload:

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // Four jobs of one node come at once, and the quota covers today's two nodes.
@@ -57,6 +58,26 @@ func TestOnlyTheFolderOfAnotherVersionKeepsFixedQuotas(t *testing.T) {
 	} {
 		if got := HasFixedQuotasOfRelease(c.dir, c.version); got != c.want {
 			t.Errorf("%s: keeps fixed quotas = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestAQuotaOnAnAxisDoesNotGrowWithTheNodes(t *testing.T) {
+	base, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
+scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}],
+workload: {jobs: [{id: a, queue: a, gpus: 8, duration: 1h}]}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for axes, want := range map[string][2]int64{"nodes=6 quota.a=16": {16, 24}, "nodes=2 quota.a=8": {8, 8}, "nodes=6": {24, 24}} {
+		s, err := ResolveCell(&study.Evaluator{Base: base}, strings.Fields(axes))
+		if err != nil {
+			t.Fatal(err)
+		}
+		queues := s.Config.Queues
+		got := [2]int64{queues[0].Nominal[topology.GPU] / topology.Milli, queues[1].Nominal[topology.GPU] / topology.Milli}
+		if got != want {
+			t.Errorf("%s: quotas = %v GPUs, want %v", axes, got, want)
 		}
 	}
 }
