@@ -1,13 +1,18 @@
 package sim
 
 import (
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// A logged run time already contains the job's network stalls. This file keeps them from counting twice; see
-// hardware.Calibration.
+// A logged run time already contains the job's start-up and its network stalls. This file keeps them from counting twice; see
+// Timing.LoggedStart and hardware.Calibration.
+
+// leastWork is what remains of a logged duration, in ns, if the drawn start-up is longer than the whole job was. Such a job
+// also starts that much sooner. Real logs have many of them, which would otherwise hold their GPUs far longer than they did.
+const leastWork = 1e9
 
 // calibration is the part of an engine that applies a calibration, or records one. At most one of the two is set.
 type calibration struct {
@@ -26,6 +31,7 @@ func calibrationOf(cfg *Config) (c calibration, err error) {
 
 // idealWork returns the work of a job with a duration of the Config, in 2^-32 ns and rounded up to ns.
 func (e *Engine) idealWork(j int32, duration int64) (work ledger.Uint128, ns int64) {
+	duration = withoutStartUp(duration, e.loggedStartUp(j))
 	applied := e.calibration.applied
 	if applied == nil || duration >= workloads.MaxTime || !hardware.IsLogged(e.template(j)) {
 		return ledger.Shl32(duration), duration
@@ -35,11 +41,64 @@ func (e *Engine) idealWork(j int32, duration int64) (work ledger.Uint128, ns int
 	return work, ns
 }
 
+// loggedStartUp returns the start-up that a job's logged duration includes, or 0: the time until the slowest pod of its first
+// attempt is ready. Without it in its work, a job that starts at once holds its GPUs as long as it did in the log, and a further
+// attempt pays its start-up on top.
+func (e *Engine) loggedStartUp(j int32) (slowest int64) {
+	included := &e.cfg.Timing.LoggedStart
+	if *included == (StartUp{}) {
+		return 0
+	}
+	job := e.template(j)
+	hasOwnStartUp := job.Startup >= 0 // the log then gives it apart from the duration
+	if hasOwnStartUp || job.Labels[labels.Logged] == "" {
+		return 0
+	}
+
+	for rank := range uint64(job.Pods()) {
+		slowest = max(slowest, included.draw(e.cfg.Seed, e.stableID(j), rank, 0))
+	}
+	return slowest
+}
+
+func withoutStartUp(duration, startUp int64) int64 {
+	if duration >= workloads.MaxTime {
+		return duration
+	}
+	return max(duration-startUp, min(duration, leastWork))
+}
+
+// startUpInWork returns the part of a job's logged duration that idealWork has taken out.
+func (e *Engine) startUpInWork(j int32) int64 {
+	startUp := e.loggedStartUp(j)
+	if startUp == 0 {
+		return 0
+	}
+	_, logged := e.cfg.times(int(j))
+	return logged - withoutStartUp(logged, startUp)
+}
+
+// countStartUpAsLogged gives a row the times that a log would have, in which the start-up is part of the run and not of the
+// wait. Waits and delays can then be set against the recorded ones.
+func (e *Engine) countStartUpAsLogged(j int32, row *JobRow) {
+	inWork := e.startUpInWork(j)
+	if inWork == 0 {
+		return
+	}
+
+	row.Work += work(e.template(j), inWork)
+	if row.FirstStart >= 0 {
+		row.FirstStart = max(row.FirstStart-inWork, row.Eligible(), row.FirstAdmit)
+		row.RunNanos += inWork
+	}
+}
+
 // giveWork starts the progress of a job that arrives. The fraction of a ns matters: only with it does the logged
 // cluster repeat the run that was recorded, tie by tie.
 func (e *Engine) giveWork(j int32) {
 	jb := &e.jobs[j]
 	jb.remaining, jb.duration = e.idealWork(j, jb.duration)
+	jb.startsSooner = e.loggedStartUp(j) - e.startUpInWork(j)
 	jb.safe = jb.remaining
 	if e.calibration.recording != nil && hardware.IsLogged(jb.template) {
 		jb.recorded = &recordedProgress{}
@@ -93,6 +152,7 @@ func (e *Engine) finishRecording() {
 		}
 		_, logged := e.cfg.times(j)
 		_, ideal := e.idealWork(int32(j), logged)
+		ideal += e.startUpInWork(int32(j))
 		if ideal == logged {
 			continue
 		}

@@ -23,15 +23,19 @@ func (e *Engine) startUp(p int32) int64 {
 	if spec.Startup >= 0 {
 		return spec.Startup + held
 	}
-	s := &t.Start
-	id, attempt := e.jobs[pd.job].stableID, uint64(pd.attempt)
+	jb := &e.jobs[pd.job]
+	drawn := t.Start.draw(e.cfg.Seed, jb.stableID, uint64(p-jb.podBase), uint64(pd.attempt))
+	return d + max(0, drawn-jb.startsSooner)
+}
+
+// draw returns the start-up of one pod of the job with a stable id.
+func (s *StartUp) draw(seed, id, rank, attempt uint64) (d int64) {
 	if s.Median > 0 {
-		rank := uint64(p - e.jobs[pd.job].podBase)
-		pod := rng.Hash(e.cfg.Seed, rng.StartUp, rng.ID2(id, rank), attempt)
+		pod := rng.Hash(seed, rng.StartUp, rng.ID2(id, rank), attempt)
 		d += rng.QuantiseMillis(rng.LogNormal(pod, float64(s.Median)/1e9, float64(s.P99)/1e9))
 	}
 	if s.InitMax > 0 {
-		init := rng.Uniform(rng.Hash(e.cfg.Seed, rng.StartUp, id, attempt))
+		init := rng.Uniform(rng.Hash(seed, rng.StartUp, id, attempt))
 		d += s.InitMin + rng.QuantiseMillis(init*float64(s.InitMax-s.InitMin)/1e9)
 	}
 	return d

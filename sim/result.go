@@ -180,5 +180,6 @@ func (e *Engine) writeRow(j int32) {
 		r.Locality, _ = jb.slowdowns.localitySum.CeilDiv(uint64(jb.runNanos))
 		r.Step, _ = jb.slowdowns.stepSum.CeilDiv(uint64(jb.runNanos))
 	}
+	e.countStartUpAsLogged(j, &r)
 	e.slots.rows.write(j, &r, bounds)
 }

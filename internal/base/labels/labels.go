@@ -21,7 +21,7 @@ const (
 	MeasuredOn  = "gangplan measured on"  // the GPU model on which its duration holds
 	SpeedTable  = "gangplan speeds"       // an index of hardware.Speeds.Tables
 	GuessedPods = "gangplan guessed pods" // only its total of GPUs is stated, and some node is smaller than the usual one
-	Logged      = "gangplan logged"       // its duration includes the network stalls that it had; see hardware.Calibration
+	Logged      = "gangplan logged"       // its duration includes the start-up and the network stalls that it had
 )
 
 // These mark nodes in the cluster from which a fabric is built.

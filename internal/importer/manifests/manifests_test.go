@@ -186,7 +186,7 @@ func TestJobsAndNodesFollowTodaysManifests(t *testing.T) {
 	after := changeOf(t, kueue, edited(kueue, "64", "16", "a100", "h100", "5m", "1m")).After.Parsed()
 	got := fmt.Sprintln(after.Cluster.Nodes[0].Labels["gpu"], after.Flavors[0].NodeTaints,
 		after.Resources.ExcludeResourcePrefixes, after.Timing.Preset)
-	if want := "a100 [] [memory] kubernetes\n"; got != want {
+	if want := "a100 [] [memory] logged\n"; got != want {
 		t.Errorf("got %s, expected %s", got, want)
 	}
 }

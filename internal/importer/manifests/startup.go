@@ -45,9 +45,12 @@ func (p *pair) needsLatencies() bool {
 }
 
 // withUsualLatencies keeps the latencies that a timing states. It spells out the start-up, which the preset alone does not give to a log.
+// A log keeps its preset, by which its durations include that start-up.
 func withUsualLatencies(timing file.Timing) file.Timing {
 	usual := sim.Kubernetes.Start
-	timing.Preset = sim.Kubernetes.Name
+	if timing.Preset != file.LoggedTiming {
+		timing.Preset = sim.Kubernetes.Name
+	}
 	timing.Start = &file.StartUp{
 		Median:  new(file.Duration(usual.Median)),
 		P99:     new(file.Duration(usual.P99)),
