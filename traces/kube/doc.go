@@ -18,8 +18,8 @@
 // Begin with dump.go, which holds the objects, and with live.go, which makes the jobs of a cluster from them.
 //
 //   - Reading: file.go and json.go read the text, node.go handles its tree, and objects.go and errors.go keep the
-//     positions. merge.go adds up several dumps. batch.go finds the configurations of Volcano and YuniKorn, and
-//     managed.go who owns a setting.
+//     positions. merge.go adds up several dumps, and succession.go dates them. batch.go finds the configurations of
+//     Volcano and YuniKorn, and managed.go who owns a setting.
 //   - Decoding: types.go and the types_*.go files have the structs. decode.go fills them by the tags of schema.go and
 //     formats.go, and rules.go checks them. read.go fills one without checks, gates.go lists Kueue's feature gates,
 //     and deprecated.go keeps released names.

@@ -60,6 +60,19 @@ func (e *expiry) noteRetention(o *Object) {
 	}
 }
 
+// noteDumps records when the first of several dumps was taken, and the longest time without one.
+func (e *expiry) noteDumps(dumps []datedSource) {
+	var times []time.Time
+	for _, d := range dumps {
+		times = append(times, d.times...)
+	}
+	times = inOrder(times)
+	e.firstDump = times[0]
+	for i := 1; i < len(times); i++ {
+		e.longestGap = max(e.longestGap, interval{times[i-1], times[i]}.length())
+	}
+}
+
 // cronJobOf returns the key of the CronJob that owns an object, or "".
 func cronJobOf(o *Object) string {
 	for _, key := range ownersOf(o) {

@@ -7,9 +7,7 @@ import (
 	"hash/fnv"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
@@ -37,9 +35,12 @@ func Merge(sources ...Source) (*Dump, error) {
 		return nil, err
 	}
 	for i := 1; i < len(dumps); i++ {
-		if err := m.addEarlier(dumps[i].source, interval{dumps[i].at, dumps[i-1].at}); err != nil {
+		if err := m.addEarlier(dumps[i].source, interval{dumps[i].at, later(dumps[i].at, dumps[i-1].times[0])}); err != nil {
 			return nil, err
 		}
+	}
+	if len(dumps) > 1 {
+		m.dump.expiry.noteDumps(dumps)
 	}
 	if len(dumps) > 0 {
 		m.dump.latest = later(m.dump.latest, dumps[0].at)
@@ -65,14 +66,6 @@ func (d *Dump) addSources(each func(*Object) error, sources ...Source) error {
 	return nil
 }
 
-// datedSource is a dump with the latest time and resourceVersion in it. A node's heartbeat makes
-// that time accurate to minutes.
-type datedSource struct {
-	source  Source
-	at      time.Time
-	version uint64
-}
-
 // newestFirst orders the dumps among the sources. A single source needs no date.
 func newestFirst(sources []Source) (dumps []datedSource, others []Source, err error) {
 	if len(sources) == 1 {
@@ -80,21 +73,11 @@ func newestFirst(sources []Source) (dumps []datedSource, others []Source, err er
 	}
 	var cluster clusterIdentity
 	for _, source := range slices.Backward(sources) { // of equal dumps, the last is the latest
-		var scratch Dump
-		dated, isDump := datedSource{source: source}, false
-		err := scratch.addSources(func(o *Object) error {
-			isDump = isDump || o.Kind == "Node" || isHistory(o)
-			scratch.noteTimes(o)
-			dated.at = later(dated.at, parseTime(o.text("metadata", "creationTimestamp")))
-			version, _ := strconv.ParseUint(o.text("metadata", "resourceVersion"), 10, 64)
-			dated.version = max(dated.version, version)
-			return cluster.check(o)
-		}, source)
+		dated, err := dateOf(source, cluster.check)
 		if err != nil {
 			return nil, nil, err
 		}
-		dated.at = later(dated.at, scratch.latest)
-		if isDump {
+		if dated.isDump {
 			dumps = append(dumps, dated)
 		} else {
 			others = slices.Insert(others, 0, source)
@@ -173,8 +156,6 @@ func (m *merger) addLatest(o *Object) error {
 // addEarlier adds the objects that were deleted between a dump and the next.
 func (m *merger) addEarlier(source Source, between interval) error {
 	d := m.dump
-	d.expiry.firstDump = between.from
-	d.expiry.longestGap = max(d.expiry.longestGap, between.length())
 	// Objects refer to each other by name, so all names must be known before any is stored.
 	renamed := map[string]string{} // the suffix by key, of all history in this dump
 	groups := map[string]string{}  // likewise of the pod groups that a later dump continues

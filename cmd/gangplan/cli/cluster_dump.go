@@ -26,8 +26,8 @@ func newClusterDump() *cobra.Command {
 YuniKorn for cluster import. The command
 runs only kubectl get, and skips resources that are not installed or that you may not list.
 The files have no environment variables, commands, arguments, volumes or
-submitters, and only the annotations and messages of schedulers. Finished jobs expire, so dump regularly
-into a new folder each time, and import the folders together.
+submitters, and only the annotations and messages of schedulers. Finished jobs expire, so dump regularly.
+The folder keeps the jobs of the earlier dumps.
 
 With --slurm it saves the nodes, the queue, the site's rules and the log of jobs. It runs only scontrol show,
 squeue, sacctmgr show, sshare and sacct, and goes on if one is refused. Of each job's command it keeps only

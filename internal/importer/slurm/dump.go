@@ -56,6 +56,14 @@ var dumpedFiles = []dumpedFile{
 
 var clusterName = regexp.MustCompile(`(?m)^ClusterName\s*= *([\w.-]+)\s*$`)
 
+// clusterOf returns the name in the output of scontrol show config, or "".
+func clusterOf(config []byte) string {
+	if m := clusterName.FindSubmatch(config); m != nil {
+		return string(m[1])
+	}
+	return ""
+}
+
 // dumping collects the files of one dump.
 type dumping struct {
 	dir   string
@@ -66,11 +74,15 @@ type dumping struct {
 
 // Write saves the files in dir, and returns the name and the outcome of each, and what the user should know. A
 // command that fails leaves an empty file, unless an earlier dump has filled it: then nothing is written. Only
-// the list of nodes is required.
+// the list of nodes is required. The history of an earlier dump stays.
 func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []string, err error) {
 	var anonymizer *slurm.Anonymizer
 	if d.Anonymize {
 		anonymizer = &slurm.Anonymizer{}
+	}
+	earlier, err := d.readEarlier(dir)
+	if err != nil {
+		return nil, nil, err
 	}
 	out := &dumping{dir: dir}
 	var cluster string
@@ -93,9 +105,14 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 			data = nil // at most a sentence that there is none
 		case f.name == configFile:
 			config = data
-			if m := clusterName.FindSubmatch(data); m != nil {
-				cluster = "cluster=" + string(m[1])
+			if err := earlier.checkCluster(config); err != nil {
+				return nil, nil, err
 			}
+			if name := clusterOf(config); name != "" {
+				cluster = "cluster=" + name
+			}
+		case strings.Contains(f.command, "SINCE"):
+			data = earlier.completeTable(f.name, data)
 		}
 		if anonymizer != nil && data != nil {
 			anonymous, err := anonymizer.File(f.name, data, false)
@@ -116,11 +133,11 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 	var data []byte
 	if refusal == nil {
 		log.covers.Add(privateHoles(ctx, config, len(log.users))...)
+		if err := earlier.completeLog(log); err != nil {
+			return nil, nil, err
+		}
 		data = log.text()
 		out.notes = append(out.notes, log.covers.Notes().Strings()...)
-	}
-	if refusal == nil && len(log.rows) == 0 && hasRecords(filepath.Join(dir, logFile)) {
-		refusal = errors.New("sacct lists no job since " + formatDate(d.Since))
 	}
 	if err := out.add(logFile, data, refusal); err != nil {
 		return nil, nil, err

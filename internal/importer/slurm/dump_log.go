@@ -27,18 +27,21 @@ const shortestQuery = time.Hour
 // dumpedLog is the output of sacct for one or more periods, with each record once.
 type dumpedLog struct {
 	covers coverage.Coverage
-	header string
+	header []string
 	rows   []string
 	index  map[string]int // of rows, by the cells that identify a record
 	users  map[string]bool
+
+	dropped int // lines
 }
+
+func newLog() *dumpedLog { return &dumpedLog{index: map[string]int{}, users: map[string]bool{}} }
 
 // fetchLog asks for the jobs of a period. Where MaxQueryTimeRange refuses that, it halves the length of its
 // queries until they pass.
 func fetchLog(ctx context.Context, since, now time.Time, a *slurm.Anonymizer) (*dumpedLog, error) {
 	since, now = since.Truncate(time.Second), now.Truncate(time.Second)
-	log := &dumpedLog{covers: coverage.Coverage{From: since, To: now}, index: map[string]int{}, users: map[string]bool{}}
-	fields, length, dropped := newerFields, now.Sub(since), 0
+	log, fields, length := newLog(), newerFields, now.Sub(since)
 	for from := since; from.Before(now); {
 		// In a federation, sacct may show the jobs of other clusters unless it gets --local.
 		command := []string{"sacct", "-a", "-X", "-D", "-P", "-S", formatDate(from), "--local", "-o", slurm.SacctFields + fields[0]}
@@ -53,70 +56,70 @@ func fetchLog(ctx context.Context, since, now time.Time, a *slurm.Anonymizer) (*
 		case tooWide && length >= 2*shortestQuery:
 			length = (length / 2).Truncate(time.Second)
 			continue
-		case mayLackField && log.header == "" && len(fields) > 1:
+		case mayLackField && log.header == nil && len(fields) > 1:
 			fields = fields[1:]
 			continue
 		case err != nil:
 			return nil, err
 		}
-		n, err := log.add(data, a)
-		if err != nil {
+		if err := log.add(data, a); err != nil {
 			return nil, err
 		}
-		from, dropped = to, dropped+n
+		from = to
 	}
-	if dropped > 0 {
-		log.covers.Add(droppedRows(dropped))
+	log.covers = coverage.Coverage{From: since, To: now}
+	if log.dropped > 0 {
+		log.covers.Add(droppedRows(log.dropped))
 	}
 	return log, nil
 }
 
 // add takes the output of one query, without the commands of jobs. A job that spans several periods is in
 // the output for each, and the last has its latest state.
-func (l *dumpedLog) add(data []byte, a *slurm.Anonymizer) (dropped int, err error) {
+func (l *dumpedLog) add(data []byte, a *slurm.Anonymizer) error {
 	if len(bytes.TrimSpace(data)) == 0 {
-		return 0, errors.New("sacct printed nothing")
+		return errors.New("sacct printed nothing")
 	}
 	src, err := tableread.Open(bytes.NewReader(data), logFile, limits.InputBytes)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	cleaned, err := slurm.CleanSacct(src, a)
 	if err != nil {
-		return 0, err
+		return err
 	}
-	l.header = strings.Join(cleaned.Header, "|")
-	positions := map[string]int{}
-	for i, column := range cleaned.Header {
-		positions[column] = i
-	}
+	l.header = cleaned.Header
+	l.dropped += cleaned.Dropped
 	earlier := len(l.rows)
 	for _, row := range cleaned.Rows {
-		cells := strings.Split(row, "|")
-		cell := func(column string) string {
-			if i, ok := positions[column]; ok {
-				return cells[i]
-			}
-			return ""
-		}
+		cell := l.cellsOf(row)
 		l.users[cell("User")] = true
-		key := cell("JobID") + "|" + cell("Submit")
+		key := recordKey(cell)
 		if i, known := l.index[key]; known && i < earlier {
 			l.rows[i] = row
 			continue
 		}
 		l.index[key], l.rows = len(l.rows), append(l.rows, row)
 	}
-	return cleaned.Dropped, nil
+	l.covers, err = coverage.Parse(cleaned.Annotations) // only the log of a dump has any
+	return err
 }
 
-// hasRecords reports whether a file is a log of sacct with any job.
-func hasRecords(path string) (has bool) {
-	err := eachRecord(path, nil, func(func(string) string) { has = true })
-	return err == nil && has
+// cellsOf returns the cells of a row by column. That of a column which the log lacks is empty.
+func (l *dumpedLog) cellsOf(row string) func(column string) string {
+	cells := strings.Split(row, "|")
+	return func(column string) string {
+		if i := slices.Index(l.header, column); i >= 0 {
+			return cells[i]
+		}
+		return ""
+	}
 }
 
-func (l *dumpedLog) text() []byte { return logText(l.covers, l.header, l.rows) }
+// recordKey identifies an attempt, since a job gets a new time of submission when it is requeued.
+func recordKey(cell func(column string) string) string { return cell("JobID") + "|" + cell("Submit") }
+
+func (l *dumpedLog) text() []byte { return logText(l.covers, strings.Join(l.header, "|"), l.rows) }
 
 func logText(covers coverage.Coverage, header string, rows []string) []byte {
 	data := []byte(covers.Lines() + header + "\n")
