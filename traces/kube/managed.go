@@ -3,6 +3,8 @@ package kube
 import (
 	"slices"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 )
 
 // Sources says where the settings of a cluster come from, for those who change them.
@@ -14,7 +16,7 @@ type Sources struct {
 // ManagedObject is an object that Helm, Flux or Argo CD keeps equal to its manifest.
 type ManagedObject struct{ Kind, Name, Owner string }
 
-// ConfigText is the entry of a ConfigMap that configures Kueue or a scheduler.
+// ConfigText is the entry of a ConfigMap that configures Kueue or a scheduler, without what may be a credential.
 type ConfigText struct {
 	// Holds is Configuration, KubeSchedulerConfiguration, volcano-scheduler.conf or queues.yaml.
 	Holds           string
@@ -57,7 +59,8 @@ func (d *Dump) noteManaged(o *Object) {
 }
 
 func (d *Dump) noteConfigText(configMap *Object, holds, key, text string) {
-	entry := ConfigText{Holds: holds, Name: configMap.Name, Key: strings.Clone(key), Text: strings.Clone(text), Namespace: configMap.Namespace}
+	entry := ConfigText{Holds: holds, Name: configMap.Name, Key: strings.Clone(key), Namespace: configMap.Namespace}
+	entry.Text = strings.Clone(kustomize.Redact(holds, text))
 	if ownerOfSettings(configMap) == "Helm" {
 		entry.Release = strings.Clone(configMap.text("metadata", "annotations", "meta.helm.sh/release-name"))
 	}

@@ -6,6 +6,7 @@ import (
 	"unique"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"gopkg.in/yaml.v3"
 )
@@ -203,6 +204,11 @@ func (c *collector) collect(at *yaml.Node, depth int, aliased bool) error {
 // stringField returns a copy of a string field, so that the large input text can be freed.
 func stringField(n *yaml.Node, field string) string {
 	return strings.Clone(scalar(decode.Child(n, field)))
+}
+
+// messageOf returns the message of a condition. A scenario quotes it, and the error of an extender or a webhook has a URL.
+func messageOf(condition *yaml.Node) string {
+	return text.WithoutURLs(stringField(condition, "message"))
 }
 
 // namespaced are the kinds that other objects find by namespace.

@@ -30,7 +30,7 @@ func (d *Dump) noteKAIRefusal(group *Object) {
 		}
 
 		reason := strings.Clone(stringField(reasons[0], "reason"))
-		refusal := kaiRefusal{words: strings.TrimSuffix(reason+": "+stringField(reasons[0], "message"), ": ")}
+		refusal := kaiRefusal{words: strings.TrimSuffix(reason+": "+messageOf(reasons[0]), ": ")}
 		queue := decode.Child(reasons[0], "details", "queueDetails")
 		if limit := limitUnderKAI(reason, queue); limit != nil {
 			refusal.obstacles = []obstacle.Obstacle{{Rule: obstacle.QuotedLimit, Object: "Queue " + stringField(queue, "name"), Field: reason, Limit: limit}}

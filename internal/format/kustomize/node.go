@@ -13,9 +13,6 @@ import (
 // given as YAML must be valid.
 type Node struct{ n *yaml.Node }
 
-// Redacted begins the comment that stands for a part that a dump left out. Writing such a text back would lose that part.
-const Redacted = "# left out by gangplan:"
-
 // Parse reports whether a text is one mapping that can be edited. With anchors, an edit could change other places.
 func Parse(text string) (Node, bool) {
 	var document yaml.Node

@@ -2,7 +2,6 @@ package kubernetes
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
 	"regexp"
 	"strings"
@@ -10,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 )
 
-const kueueConfigKey = "controller_manager_config.yaml"
+const kueueConfigKey, yunikornConfigKey = "controller_manager_config.yaml", "queues.yaml"
 
 // The ConfigMaps of the Helm charts. Volcano's begins with the name of its release.
 const (
@@ -53,8 +52,6 @@ func schedulerConfigMaps(pods [][]byte) []query {
 var (
 	volcanoSetting  = regexp.MustCompile(`^volcano-scheduler.*\.conf$`)
 	yunikornSetting = regexp.MustCompile(`^(queues\.yaml|service\.(disableGangScheduling|schedulingInterval)|admissionController\.filtering\..*)$`)
-	// volcanoMetrics matches the section that has the address and the password of a monitoring system.
-	volcanoMetrics = regexp.MustCompile(`(?m)^metrics:.*(\n([ \t#].*|\r?$))*`)
 )
 
 // redactConfigMap keeps the scheduling settings, and reports whether the ConfigMap belongs in a dump.
@@ -63,17 +60,33 @@ func redactConfigMap(o object) bool {
 	name, _ := meta["name"].(string)
 	data, _ := o["data"].(object)
 	if name == yunikornDefaults || name == yunikornOverrides {
-		keepOnly(o["binaryData"], "queues.yaml.gz")
 		maps.DeleteFunc(data, func(key string, _ any) bool { return !yunikornSetting.MatchString(key) })
+		redactEntry(data, yunikornConfigKey, yunikornConfigKey)
+		redactEntry(keepOnly(o["binaryData"], yunikornConfigKey+".gz"), yunikornConfigKey+".gz", yunikornConfigKey)
 		return true // without settings it shows that YuniKorn's defaults apply
 	}
 	delete(o, "binaryData")
 	if !strings.HasSuffix(name, volcanoConfigSuffix) {
-		return len(keepOnly(data, kueueConfigKey)) > 0
+		redactEntry(keepOnly(data, kueueConfigKey), kueueConfigKey, "Configuration")
+		return len(data) > 0
 	}
 	maps.DeleteFunc(data, func(key string, _ any) bool { return !volcanoSetting.MatchString(key) })
-	for key, text := range data {
-		data[key] = volcanoMetrics.ReplaceAllLiteralString(fmt.Sprint(text), kustomize.Redacted+" metrics\n")
+	for key := range data {
+		redactEntry(data, key, "volcano-scheduler.conf")
 	}
 	return len(data) > 0
+}
+
+// redactEntry redacts the configuration under a key of a ConfigMap, if it has one. holds is as in kustomize.Redact.
+func redactEntry(data object, key, holds string) {
+	text, exists := data[key].(string)
+	switch {
+	case !exists:
+	case !kustomize.IsCompressed(key):
+		data[key] = kustomize.Redact(holds, text)
+	default:
+		if plain, err := kustomize.Decompress(text); err == nil { // the import reports any other
+			data[key] = kustomize.Compress(kustomize.Redact(holds, plain))
+		}
+	}
 }

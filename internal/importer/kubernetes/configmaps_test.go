@@ -24,8 +24,8 @@ func TestSchedulersAreFoundByTheirPods(t *testing.T) {
 func TestADumpKeepsOnlySchedulingSettingsAndReasons(t *testing.T) {
 	items, err := redactList(strings.NewReader(`{"items": [
 {"kind": "ConfigMap", "metadata": {"name": "a-scheduler-configmap"},
- "data": {"a": "hidden", "volcano-scheduler.conf": "actions: kept\nmetrics:\n  a: hidden\n\n  b: hidden\ntiers: kept"}},
-{"kind": "ConfigMap", "metadata": {"name": "yunikorn-configs"}, "data": {"queues.yaml": "kept", "log.level": "hidden"}},
+ "data": {"a": "hidden", "volcano-scheduler.conf": "actions: kept\nmetrics:\n  a: hidden\n\n  b: hidden\ntiers: [{plugins: [{name: kept}]}]"}},
+{"kind": "ConfigMap", "metadata": {"name": "yunikorn-configs"}, "data": {"queues.yaml": "partitions: [{name: kept}]", "log.level": "hidden"}},
 {"kind": "ConfigMap", "metadata": {"name": "other"}, "data": {"queues.yaml": "hidden"}},
 {"kind": "Workload", "status": {"conditions": [{"type": "Finished", "message": "hidden"}, {"type": "QuotaReserved", "status": "False", "message": "kept"}]}}]}`))
 	check(t, err)

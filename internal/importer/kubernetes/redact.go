@@ -1,6 +1,8 @@
 package kubernetes
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"regexp"
@@ -8,6 +10,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -21,9 +25,9 @@ var schedulingDomains = []string{"kueue.x-k8s.io", "gangplan.io", "volcano.sh", 
 // redactObject removes what may be secret, and reports whether the object belongs in a dump.
 func redactObject(o object) bool {
 	refusals := schedulerRefusals(o)
-	words := lists.Map(refusals, wordsOfRefusal)
+	words := lists.Map(refusals, func(refusal object) object { return keepOnly(maps.Clone(refusal), "reason", "message") })
 	status, _ := o["status"].(object)
-	ofKAI, hasReasonsOfKAI := status["schedulingConditions"]
+	ofKAI, hasReasonsOfKAI := status["schedulingConditions"].([]any)
 	delete(status, "schedulingConditions")
 	redact(o)
 	group, _, _ := strings.Cut(fmt.Sprint(o["apiVersion"]), "/")
@@ -31,31 +35,73 @@ func redactObject(o object) bool {
 		redactText(o)
 	}
 	if hasReasonsOfKAI && group == "scheduling.run.ai" {
+		for _, condition := range ofKAI {
+			keepOnly(condition, "type", "status", "lastTransitionTime", "reason", "message", "reasons")
+		}
 		status["schedulingConditions"] = ofKAI
 	}
 	switch o["kind"] {
+	case "Node":
+		keepOnly(o["spec"], "unschedulable", "taints")
+		keepOnly(status, "capacity", "allocatable", "conditions")
 	case "Pod":
 		redactPodStatus(o["status"])
 	case "ResourceClaim":
 		delete(o, "status")
 	case "ConfigMap":
-		return redactConfigMap(o)
+		if !redactConfigMap(o) {
+			return false
+		}
 	}
 	for i, refusal := range refusals {
 		maps.Copy(refusal, words[i])
 	}
+	withoutURLs(o)
 	return true
 }
 
-var urlInMessage = regexp.MustCompile(`\w+://[^\s"]+`)
-
-// wordsOfRefusal copies a reason and its message. The error of an extender or a webhook has its URL, which may hold a token.
-func wordsOfRefusal(refusal object) object {
-	words := keepOnly(maps.Clone(refusal), "reason", "message")
-	if message, isText := words["message"].(string); isText {
-		words["message"] = urlInMessage.ReplaceAllString(message, "URL")
+// withoutURLs changes all text in a value. The error of an extender or a webhook has its URL, and so may an annotation.
+func withoutURLs(value any) any {
+	switch v := value.(type) {
+	case string:
+		return text.WithoutURLs(v)
+	case []any:
+		for i, item := range v {
+			v[i] = withoutURLs(item)
+		}
+	case object:
+		for key, child := range v {
+			v[key] = withoutURLs(child)
+		}
 	}
-	return words
+	return value
+}
+
+// redactObjects redacts documents of YAML, which may come from files that the user has collected.
+func redactObjects(documents []byte) ([]byte, error) {
+	var redacted [][]byte
+	hasChanged := false
+	for node, wrong := range decode.Documents(objectsFile, string(documents)) {
+		if wrong != nil {
+			return nil, wrong
+		}
+		var o object
+		if err := node.Decode(&o); err != nil {
+			return nil, err
+		}
+		before := fmt.Sprint(o)
+		redactObject(o)
+		hasChanged = hasChanged || fmt.Sprint(o) != before
+		document, err := json.MarshalIndent(o, "", "  ")
+		if err != nil {
+			return nil, err
+		}
+		redacted = append(redacted, append(document, '\n'))
+	}
+	if !hasChanged {
+		return documents, nil
+	}
+	return bytes.Join(redacted, []byte("---\n")), nil
 }
 
 // schedulerRefusals returns the conditions and admission checks in which a scheduler says why a job or pod waits.

@@ -111,3 +111,71 @@ func TestRedactionKeepsWhetherAndWhereAJobRuns(t *testing.T) {
 		t.Errorf("the RayJob keeps %v and %v", spec, status)
 	}
 }
+
+// clusterWithCredentials is what kubectl prints of a cluster.
+const clusterWithCredentials = `apiVersion: v1
+kind: List
+items:
+- apiVersion: v1
+  kind: Node
+  metadata: {name: a, annotations: {volcano.sh/hook: "https://a:hidden@b"}}
+  spec: {providerID: hidden, taints: [{key: gpu, effect: PreferNoSchedule}]}
+  status: {addresses: [{address: hidden}], nodeInfo: {machineID: hidden}, allocatable: {nvidia.com/gpu: "8"}}
+- apiVersion: v1
+  kind: Pod
+  metadata: {name: p, namespace: lab, uid: p, creationTimestamp: "2026-03-02T08:00:00Z"}
+  spec: {restartPolicy: Never, containers: [{resources: {limits: {nvidia.com/gpu: "1"}}}]}
+  status:
+    phase: Pending
+    conditions: [{type: PodScheduled, status: "False", lastTransitionTime: "2026-03-02T09:00:00Z", message: "Post https://a:hidden@b: timeout"}]
+- apiVersion: scheduling.run.ai/v2alpha2
+  kind: PodGroup
+  metadata: {name: g, namespace: lab}
+  status: {schedulingConditions: [{message: "https://a:hidden@b", reasons: [{reason: Error, message: "https://a:hidden@b"}]}]}
+- apiVersion: trainer.kubeflow.org/v1alpha1
+  kind: ClusterTrainingRuntime
+  metadata: {name: torch}
+  spec: {template: {spec: {replicatedJobs: [{name: node, template: {spec: {template: {spec: {containers: [{name: c, env: [{name: A, value: hidden}]}]}}}}}]}}}
+- apiVersion: v1
+  kind: ConfigMap
+  metadata: {name: volcano-scheduler-configmap}
+  data:
+    volcano-scheduler.conf: |
+      actions: allocate
+      tiers:
+      - plugins:
+        - {name: binpack, arguments: {binpack.weight: 7, token: hidden}}
+        - {name: extender, arguments: {extender.urlPrefix: "https://a:hidden@b"}}
+`
+
+func TestNoCredentialReachesADumpOrAnImport(t *testing.T) {
+	list, err := yaml.YAMLToJSON([]byte(clusterWithCredentials))
+	check(t, err)
+	dumped := redacted(t, list)
+	if bytes.Contains(dumped, []byte("hidden")) {
+		t.Errorf("the dump has %s", dumped)
+	}
+
+	var scenarios [][]byte
+	for _, input := range [][]byte{list, dumped} {
+		var d kube.Dump
+		check(t, d.Add("dump", bytes.NewReader(input)))
+		im, err := New(&d, "")
+		check(t, err)
+		paths, err := im.Save(t.TempDir())
+		check(t, err)
+		for _, path := range paths {
+			saved, err := os.ReadFile(path)
+			check(t, err)
+			if bytes.Contains(saved, []byte("hidden")) {
+				t.Errorf("%s has\n%s", path, saved)
+			}
+		}
+		scenario, err := im.File.Text()
+		check(t, err)
+		scenarios = append(scenarios, scenario)
+	}
+	if diff := cmp.Diff(string(scenarios[0]), string(scenarios[1])); diff != "" {
+		t.Errorf("the dump gives another scenario than its objects: %s", diff)
+	}
+}

@@ -97,9 +97,12 @@ func (im *importer) writeTrace() error {
 	if im.trace = b.Bytes(); err != nil {
 		return err
 	}
-	if im.objects, err = im.dump.Defaults(); len(im.objects) > 0 {
-		im.file.Cluster.Objects = objectsFile
+	objects, err := im.dump.Defaults()
+	if err != nil || len(objects) == 0 {
+		return err
 	}
+	im.file.Cluster.Objects = objectsFile
+	im.objects, err = redactObjects(objects)
 	return err
 }
 

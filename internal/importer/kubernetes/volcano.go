@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies/volcano"
 	"github.com/gangplan/gangplan/topology"
@@ -178,7 +179,7 @@ func (im *importer) volcanoPlugin(settings map[string]string) *clauses.Clause {
 			continue
 		}
 		if !setIfModelled(volcano.Declaration(), "tiers", c, key, value) {
-			im.notModelled("%s: %s of Volcano's plugin %s", key, value, c.Name)
+			im.notModelled("%s: %s of Volcano's plugin %s", key, kustomize.Setting(key, value), c.Name)
 		}
 	}
 	return c

@@ -104,7 +104,8 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 		case f.name == topologyFile && !slurm.Describes(data), len(bytes.TrimSpace(data)) == 0:
 			data = nil // at most a sentence that there is none
 		case f.name == configFile:
-			config = data
+			config = redactConfig(data)
+			data = config
 			if err := earlier.checkCluster(config); err != nil {
 				return nil, nil, err
 			}

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"gopkg.in/yaml.v3"
 )
 
@@ -119,7 +118,7 @@ func TestTheCommandFitsTheInstallation(t *testing.T) {
 	for _, c := range []struct{ name, owner, key, text, want string }{
 		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText, "custom.scheduler_config_override=volcano-scheduler.old.conf"},
 		{"r-scheduler-configmap", "", volcanoConfig, volcanoText, "| kubectl patch configmap r-scheduler-configmap"},
-		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText + kustomize.Redacted, "end the last tier with"},
+		{"r-scheduler-configmap", helm, volcanoConfig, volcanoText + "metrics: {elasticsearch.password: a}", "end the last tier with"},
 		{"r-scheduler-configmap", helm, "volcano-scheduler-ci.conf", volcanoText, "\nkubectl create configmap"},
 	} {
 		config := strings.Replace(configMap("namespace: ns, "+c.owner, c.key, c.text), "name: config", "name: "+c.name, 1)
