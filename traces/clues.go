@@ -33,7 +33,7 @@ var clues = map[string]clue{
 	"end":    {patterns(`\bend|finish|complet|\bstop|terminat`), noPointInTime, (*reading).isPointInTime},
 	"duration": {patterns(`\bdur|\brun(ning|time)?\b|elaps|\bexec|\bwall.* used|used.* wall`, `latency|\btook|^(job )?len|^(sec(ond)?s|min(ute)?s|hours|hrs)$`),
 		regexp.MustCompile(ofOtherQuantity + `|\b(per|req\w*|wait\w*|queue\w*|delay|n?[gc]pus?|cores?|nodes?|count|number|start|end)\b`), (*reading).isDuration},
-	"gpus": {patterns(`gpu|\bcards?\b|accel|\b(num|n) ?accs?\b|\bdevices?\b|\bgres\b|\btres per node`), noCount, (*reading).isAmountOfGPUs},
+	"gpus": {patterns(`gpu|\bcards?\b|accel|\b(num|n) ?accs?\b|\bdevices?\b|\bgres\b|\btres per (node|job)`), noCount, (*reading).isAmountOfGPUs},
 	"pods": {patterns(`\bn?(nodes|hosts|servers|machines|workers)\b|\bnode ?(count|num|cnt|ct)|\b(num|n) node\b`), noCount, (*reading).isAmount},
 }
 
@@ -48,6 +48,11 @@ var (
 // inWords spells the name of a column in lower case, with a blank between its words.
 func inWords(name string) string {
 	return strings.TrimSpace(nonWord.ReplaceAllString(strings.ToLower(wordStart.ReplaceAllString(name, "$1 $2")), " "))
+}
+
+func isPerNode(name string) bool {
+	words := inWords(name)
+	return perNode.MatchString(words) && !strings.Contains(words, "per job")
 }
 
 func countsNodes(name string) bool {

@@ -26,6 +26,8 @@ func readSizes(table string, o Options) (*Trace, error) {
 	return Read(strings.NewReader(table), "jobs.csv", "", o)
 }
 
+func gpusFrom(title string) Options { return Options{Columns: map[string]string{"gpus": title}} }
+
 func TestAGPUCellMayBeInASchedulersWords(t *testing.T) {
 	const list = "gres/gpu=2;1" // a table of mostly such cells goes to the reader of sacct
 	for _, c := range []struct {
@@ -44,6 +46,16 @@ func TestAGPUCellMayBeInASchedulersWords(t *testing.T) {
 		{"the same, mapped", "tres;nodes", []string{"gpu:2;3", "gpu:4;1"}, Options{Columns: map[string]string{"gpus_per_node": "tres"}}, []int64{6, 4}},
 		{"beside that column", "gpus;gpus_per_node;nodes", []string{"gpu:2;2;3", "6;2;3"}, Options{}, []int64{6, 6}},
 		{"the title gres", "gres", []string{"", "gpu:2,scratch:10", "(null)", "gpu:a100:1(IDX:0),gpu:h100:2(IDX:1-2)"}, Options{}, []int64{0, 2, 0, 3}},
+		{"an allocation is a total", "AllocGRES;nodes", []string{"gpu:4;4", "gpu:8;2"}, gpusFrom("AllocGRES"), []int64{4, 8}},
+		{"so is a request per job", "TresPerJob;nodes", []string{"gres/gpu:16;2"}, gpusFrom("TresPerJob"), []int64{16}},
+		{"and a total", "total_gpus;nodes", []string{"gpu:16;2"}, Options{}, []int64{16}},
+		{"a request is per node", "ReqGRES;nodes", []string{"gpu:4;2"}, gpusFrom("ReqGRES"), []int64{8}},
+		{"so is an allocation per node", "alloc_per_node;nodes", []string{"gpu:4;2"}, gpusFrom("alloc_per_node"), []int64{8}},
+		{"Slurm's other forms", "gres", []string{"gpu", "gres/gpu", "gpu:2080ti", "gpu:2,nvme", "gpu:1,gpumem:20g"}, Options{}, []int64{1, 1, 1, 2, 1}},
+		{"a blank beside a total", "gres;tres_per_job;nodes", []string{"N/A;gres/gpu:16;2", "gpu:4;N/A;2", "N/A;N/A;1"}, Options{}, []int64{16, 8, 0}},
+		{"the reverse", "tres_per_node;tres_per_job;nodes", []string{"N/A;gpu:16;2", "gpu:4;N/A;2"}, gpusFrom("tres_per_job"), []int64{16, 8}},
+		{"a blank per node", "gpus_per_node;tres_per_job;nodes", []string{"N/A;gpu:16;2", "gpu:4;N/A;2"}, Options{}, []int64{16, 8}},
+		{"a blank beside a name", "gres;pool", []string{"N/A;gpu", "gpu:4;gpu"}, Options{}, []int64{0, 4}},
 		{"beside names of hosts", "gpus;nodes", []string{"gpu:2;n1", "gpu:4;n2"}, Options{}, []int64{2, 4}},
 		{"numbers go first", "gpus;num_gpus;gres", []string{"gpu:2;4;gpu:2", "gpu:8;16;gpu:8"}, Options{}, []int64{4, 16}},
 		{"so do those per node", "gres;gpus_per_node;nodes", []string{"gpu:1;4;2", "gpu:1;8;1"}, Options{}, []int64{8, 8}},
@@ -74,10 +86,16 @@ func TestAGPUCellGivesItsTypeUnlessAColumnDoes(t *testing.T) {
 }
 
 func TestOtherTextIsNoCountOfGPUs(t *testing.T) {
-	for _, cell := range []string{"", "gpu", "gpu:", "gpu:-2", "gpu:1.5", "gpu:a100:two", "shard:2", "gres/shard=2,cpu=1", "two", "a=2"} {
+	for _, cell := range []string{"", "H100:8", "gpumem:20g", "gpu:", "gpu:-2", "gpu:1.5", "gpu:a100:two", "shard:2", "gres/shard=2,cpu=1", "two", "a=2"} {
 		if _, err := readSizes(tableOfSizes("gpus", "4", cell), Options{}); err == nil {
 			t.Errorf("%q is read among plain numbers, want an error", cell)
 		}
+	}
+}
+
+func TestABlankBesideGPUsPerTaskIsRefused(t *testing.T) {
+	if _, err := readSizes(tableOfSizes("gres;tres_per_task", "gpu:4;N/A", "N/A;gres/gpu:1"), Options{}); err == nil {
+		t.Error("the job is read as one without GPUs, want an error")
 	}
 }
 
@@ -144,7 +162,8 @@ func TestAListWithoutGPUsIsNotProposed(t *testing.T) {
 }
 
 func TestAColumnInASchedulersWordsIsProposed(t *testing.T) {
-	for title, cells := range map[string][]string{"RequestGPUs": {"2", "undefined", "undefined", "1"}, "ReqGRES": {"gpu:2", "", "gpu:a100:1"}} {
+	for title, cells := range map[string][]string{"RequestGPUs": {"2", "undefined", "undefined", "1"}, "ReqGRES": {"gpu:2", "", "gpu:a100:1"},
+		"TresPerJob": {"gres/gpu:2", "gres/gpu:16"}} {
 		var o Options
 		var proposal tableread.Proposal
 		*tableread.ProposalOf(&o.proposalOptions) = &proposal

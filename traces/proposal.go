@@ -270,7 +270,7 @@ func (p *proposer) findSize(missing []string) {
 		columns["gpus"], p.out.Incomplete = p.header[tres]+"[ID]", true
 		p.remark("Slurm keeps the GPUs in %s, under an id that differs by site: put in the place of ID what `sacctmgr show tres` "+
 			"gives for gres/gpu, such as 1001", quoteName(p.header[tres]))
-	case len(gpuColumns) == 1 && perNode.MatchString(inWords(p.header[gpuColumns[0]])):
+	case len(gpuColumns) == 1 && isPerNode(p.header[gpuColumns[0]]):
 		p.assign("gpus_per_pod", gpuColumns[0])
 		if !p.has(roleNodes) && !p.find("pods") {
 			p.leaveOpen("pods")

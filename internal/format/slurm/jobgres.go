@@ -6,21 +6,24 @@ import (
 	"strings"
 )
 
-// jobGPUs matches a job's request of GPUs, which may lack its count and may name the devices, as in gpu:a100:2(IDX:0-1).
-var jobGPUs = regexp.MustCompile(`^(?:gres[/:])?gpu:(?:(\d{1,4})|([^:=(]+):(\d{1,4})|([A-Za-z][\w.-]*))(?:\([^()]*\))?$`)
+var (
+	// gpuItem matches the items of a list of GRES whose name is gpu. Any other, such as nvme or gpumem:20g, is another resource.
+	gpuItem = regexp.MustCompile(`^(?:gres[/:])?gpu\b`)
+	// jobGPUs matches such an item if it is valid. It may lack its type and its count, and may name the devices, as in gpu:a100:2(IDX:0-1).
+	jobGPUs = regexp.MustCompile(`^(?:gres[/:])?gpu(?::(\d{1,4})|:([^:=(]+):(\d{1,4})|:(\d*[A-Za-z][\w.-]*))?(?:\([^()]*\))?$`)
+)
 
-// ParseJobGRES reads the GPUs that a job has on each of its nodes from a list such as gpu:a100:2,scratch:10. gpuType is "" unless
-// all GPUs are of one named type. It reports false if the list names no GPUs, or names them in any other form.
-func ParseJobGRES(list string) (perNode int64, gpuType string, ok bool) {
+// ParseJobGRES reads the GPUs of a list such as gpu:a100:2,scratch:10, which does not say whether they are those of a node or of a job.
+// gpuType is "" unless all GPUs are of one named type. It reports false if the list names no GPUs, or names them in any other form.
+func ParseJobGRES(list string) (gpus int64, gpuType string, ok bool) {
 	for _, item := range splitOutside(list, '(', ')') {
 		item = strings.TrimSpace(item)
+		if !gpuItem.MatchString(item) {
+			continue
+		}
 		m := jobGPUs.FindStringSubmatch(item)
 		if m == nil {
-			isOtherResource := strings.Contains(item, ":") && !strings.Contains(item, "gpu")
-			if !isOtherResource {
-				return 0, "", false
-			}
-			continue
+			return 0, "", false
 		}
 
 		count, kind := int64(1), m[2]+m[4]
@@ -30,7 +33,7 @@ func ParseJobGRES(list string) (perNode int64, gpuType string, ok bool) {
 		if ok && kind != gpuType {
 			kind = ""
 		}
-		perNode, gpuType, ok = perNode+count, kind, true
+		gpus, gpuType, ok = gpus+count, kind, true
 	}
-	return perNode, gpuType, ok
+	return gpus, gpuType, ok
 }
