@@ -29,6 +29,7 @@ const (
 	evBringUp                          // 2: an action that gives capacity
 	evUntaint                          // 2: a node that was uncordoned takes pods
 	evFreeCheckpoint                   // 2: a checkpoint without a cost, which is complete before a failure at its instant
+	evDrainEnd                         // 2
 	evOutageEnd                        // 2
 	evEntryEnd                         // 2: of the calendar
 	evEntryGives                       // 2: the start of an entry that adds capacity
@@ -70,7 +71,7 @@ const (
 var rankOf = [numEventKinds]uint8{
 	evPodReady: 1, evJobFinish: 1, evPodComplete: 1, evRoles: 1,
 	evCheckpointEnd: 1, evPodGone: 1, evQuotaRelease: 1, evReclaim: 1, evPodsReadySeen: 1,
-	evFreeCheckpoint: 2, evOutageEnd: 2, evEntryEnd: 2, evEntryGives: 2, evSpareReleased: 2,
+	evFreeCheckpoint: 2, evOutageEnd: 2, evDrainEnd: 2, evEntryEnd: 2, evEntryGives: 2, evSpareReleased: 2,
 	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evRented: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
@@ -85,7 +86,7 @@ func (k eventKind) passive() bool {
 // endless reports whether the kind comes from failures, the calendar or a rented pool; see endless.go.
 func (k eventKind) endless() bool {
 	switch k {
-	case evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evRented:
+	case evOutageStart, evOutageEnd, evDrainEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evRented:
 		return true
 	}
 	return false

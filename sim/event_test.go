@@ -16,7 +16,7 @@ var contract = []struct {
 }{
 	{1, "completions of jobs, checkpoints, start-ups, terminations; quota release",
 		[]eventKind{evPodReady, evJobFinish, evPodComplete, evRoles, evCheckpointEnd, evPodGone, evQuotaRelease, evReclaim, evPodsReadySeen}},
-	{2, "a node comes up; a free checkpoint, after the completions", []eventKind{evBringUp, evUntaint, evFreeCheckpoint, evOutageEnd, evEntryEnd, evEntryGives, evSpareReleased}},
+	{2, "a node comes up; a free checkpoint, after the completions", []eventKind{evBringUp, evUntaint, evFreeCheckpoint, evOutageEnd, evDrainEnd, evEntryEnd, evEntryGives, evSpareReleased}},
 	{3, "a node goes down, containers fail", []eventKind{evTakeDown, evPodRestart, evJobPolicy, evOutageStart, evDrain, evEntryTakes, evRented, evBackoffLimit}},
 	{4, "quota, calendar and configuration changes", []eventKind{evConfigure, evCancel}},
 	{5, "arrivals", []eventKind{evArrival, evEligible}},
@@ -72,7 +72,7 @@ func TestTimeComesBeforeRank(t *testing.T) {
 // Passive events cannot free a GPU, so they do not keep a run alive.
 func TestPassiveKinds(t *testing.T) {
 	passive := []eventKind{evArrival, evEligible, evVisible, evStarvation, evAdmitterWake, evBinderWake,
-		evOutageStart, evOutageEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evRented}
+		evOutageStart, evOutageEnd, evDrainEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evRented}
 	for k := range numEventKinds {
 		if k.passive() != slices.Contains(passive, k) {
 			t.Errorf("kind %d: passive %v", k, k.passive())

@@ -61,6 +61,7 @@ type OutageLog struct {
 type Outage struct {
 	Slot     int32 // the recorded node
 	From, To int64
+	Drain    bool `json:",omitzero"` // the node is only cordoned, so its pods go on
 }
 
 // IsRandom reports whether the outages depend on the seed. f may be nil.
@@ -75,6 +76,7 @@ func (f *Failures) IsRandom() bool {
 type outage struct {
 	from, to    int64
 	first, last int32
+	isDrain     bool // they are only cordoned
 }
 
 // outageSource yields outages in the order of their starts, and none that ends before the run.
@@ -138,13 +140,22 @@ func (*outageFeeds) mayAdd(*Engine) bool { return false }
 
 // apply brings a node back, or takes the nodes of a feed down. Even an outage of no length ends their pods.
 func (f *outageFeeds) apply(e *Engine, ev event) {
-	if ev.kind == evOutageEnd {
+	switch ev.kind {
+	case evOutageEnd:
 		e.endOutage(ev.id)
+		return
+	case evDrainEnd:
+		e.countCordon(ev.id, -1)
 		return
 	}
 	o := f.feeds[ev.id].due
 	e.noteOutage(o.to)
 	for node := o.first; node < o.last; node++ {
+		if o.isDrain {
+			e.countCordon(node, 1)
+			e.events.push(o.to, evDrainEnd, node, ev.gen)
+			continue
+		}
 		if o.from >= 0 {
 			e.countFailure(node)
 		}

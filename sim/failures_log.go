@@ -70,7 +70,7 @@ func (r *logReader) next() (outage, bool) {
 		r.read++
 		nodes := log.Copies[r.number]
 		node := nodes[(int(row.Slot)+r.shift)%len(nodes)]
-		o := outage{from: start + into, to: start + into + (row.To - row.From), first: node, last: node + 1}
+		o := outage{from: start + into, to: start + into + (row.To - row.From), first: node, last: node + 1, isDrain: row.Drain}
 		if node < 0 || o.from < earliest && o.to <= earliest {
 			continue
 		}

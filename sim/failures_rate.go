@@ -74,7 +74,7 @@ func (r *renewal) repair(start int64) (end int64, o outage, inRun bool) {
 	from := r.failsAt
 	end = min(lastMillis, start+r.rate.Repair.millis(rng.Hash(r.seed, rng.NodeRepair, r.id, r.drawn)))
 	r.drawFailure(end)
-	return end, outage{max(from, -1) * ms, max(end, 0) * ms, r.domain.First, r.domain.Last}, from >= 0 || end > 0
+	return end, outage{from: max(from, -1) * ms, to: max(end, 0) * ms, first: r.domain.First, last: r.domain.Last}, from >= 0 || end > 0
 }
 
 func (r *renewal) next() (outage, bool) {

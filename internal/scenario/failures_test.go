@@ -40,12 +40,12 @@ func TestOutageLogsInEveryNotation(t *testing.T) {
 			"host-0,01.03.2025,01:30,01.03.2025,01:30,power\nhost-3,02.03.2025,06:00,,,GPU fault\n",
 		"sacctmgr": `Cluster|NodeName|TimeStart|TimeEnd|State|Reason|User
 site||2025-02-11T11:31:53|Unknown||Cluster Registered TRES|
-site|host-2|2025-03-01T01:00:00|2025-03-01T02:00:00|DRAIN|"xid 79 | ticket 4|root(0)
+site|host-2|2025-03-01T01:00:00|2025-03-01T02:00:00|DOWN|"xid 79 | ticket 4|root(0)
 site|host-2|2025-03-01T02:00:00|2025-03-01T06:00:00|DOWN*|Not responding|slurm(64030)
 site|host-1|2025-03-01T02:00:00|2025-03-01T09:00:00|POWERED_DOWN|Powered down|slurm(64030)
 site|host-1|2025-03-01T10:00:00|2025-03-01T12:00:00|DEG|ECC errors|root(0)
 site|host-0|2025-03-01T01:30:00|2025-03-01T01:30:00|DOWN|reboot|root(0)
-site|host-3|2025-03-02T06:00:00|Unknown|DRAIN|repair|root(0)
+site|host-3|2025-03-02T06:00:00|Unknown|DOWN+DRAIN|repair|root(0)
 `,
 	} {
 		s, err := resolveWithLog("failures: {trace: log}", log)

@@ -7,7 +7,8 @@ type EventKind int
 
 // The kinds of event.
 const (
-	Outage      EventKind = iota // the whole node is down or drained
+	Outage      EventKind = iota // the whole node is down
+	Drain                        // the node takes no further jobs, and those that it has go on
 	PowerSaving                  // the node is switched off until a job needs it
 	Future                       // the node does not exist yet
 	Degraded                     // from 26.11: some GPUs, cores or memory are drained, and the node runs jobs on the rest
@@ -21,19 +22,22 @@ func stateWith(flags string) *regexp.Regexp {
 }
 
 var (
-	closedState     = stateWith(`(?i:down|drain|drained|draining|drng|fail|failg|failing)`)
+	downState       = stateWith(`(?i:down|fail|failg|failing)`)
+	drainState      = stateWith(`(?i:drain|drained|draining|drng)`)
 	powerState      = stateWith(`POWER|(?i:power(ed|ing)?_(down|up|save))`)
 	shortPowerState = regexp.MustCompile(`^[A-Za-z_+*]+~$`)
 	futureState     = stateWith(`FUTR|(?i:future)`)
 	degradedState   = stateWith(`DEG|DEGRADED`)
 )
 
-// KindOfEvent returns the kind of an event by its state. A node that is down or drained has an outage whatever its other
-// flags, and so has one in a state that Slurm does not know.
+// KindOfEvent returns the kind of an event by its state. A node that is down or drained is that whatever its other
+// flags. A state that Slurm does not know is an outage.
 func KindOfEvent(state string) EventKind {
 	switch {
-	case closedState.MatchString(state):
+	case downState.MatchString(state):
 		return Outage
+	case drainState.MatchString(state):
+		return Drain
 	case powerState.MatchString(state), shortPowerState.MatchString(state):
 		return PowerSaving
 	case futureState.MatchString(state):

@@ -7,7 +7,8 @@ import (
 
 func TestKindOfEvent(t *testing.T) {
 	for want, states := range map[EventKind][]string{
-		Outage:      {"DOWN", "DOWN*", "DRAIN", "DRAIN~", "DOWN+POWERED_DOWN", "IDLE+DRAIN+DEGRADED", "MAINT", "Power supply failed", "Degraded link", ""},
+		Outage:      {"DOWN", "DOWN*", "DOWN+DRAIN", "DOWN+POWERED_DOWN", "MAINT", "Power supply failed", "Degraded link", ""},
+		Drain:       {"DRAIN", "DRAIN~", "drng", "IDLE+DRAIN+DEGRADED"},
 		PowerSaving: {"POWER", "POWERED_DOWN", "IDLE+POWERED_DOWN", "idle~", "powering_up"},
 		Future:      {"FUTURE", "FUTR"},
 		Degraded:    {"DEG", "DEGRADED", "IDLE+DEGRADED", "MIXED+DEGRADED+PLANNED"},

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -60,7 +61,7 @@ func Read(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r
 		return nil, nil
 	}
 	for _, row := range log.rows {
-		out.Outages = append(out.Outages, sim.Outage{Slot: slotOf[row.node], From: row.from - log.origin, To: row.to - log.origin})
+		out.Outages = append(out.Outages, sim.Outage{Slot: slotOf[row.node], From: row.from - log.origin, To: row.to - log.origin, Drain: row.kind == slurm.Drain})
 	}
 	slices.SortStableFunc(out.Outages, func(a, b sim.Outage) int { return cmp.Compare(a.From, b.From) })
 	out.Copies = copiesOf(slots, cluster)
@@ -144,9 +145,6 @@ func describeLog(given *file.Failures, log *Log, out *sim.OutageLog, r *stage.Re
 	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(demand.Day))
 	r.Assume("outage-rate", "%s has %s on %s in %s: %.2f per 1,000 node-days", given.Trace,
 		text.Count(len(out.Outages), "outage"), text.Count(slots, "node"), file.Duration(out.Period), rate)
-	if log.hasState {
-		r.Caveat("drains-as-failures", "every event of %s counts as a failure that ends the node's pods, drains too", given.Trace)
-	}
 	if len(out.Copies) > 1 {
 		r.Assume("outages-repeated", "the nodes beyond the %d of %s repeat its outages at other times, independently of each other", slots, given.Trace)
 	}

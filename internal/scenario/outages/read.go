@@ -47,7 +47,8 @@ type Log struct {
 
 type outageRow struct {
 	node     string
-	from, to int64 // to is stillDown if the log has no end
+	from, to int64           // to is stillDown if the log has no end
+	kind     slurm.EventKind // Outage or Drain
 }
 
 const stillDown = -1
@@ -205,19 +206,21 @@ func hasNoEnd(cell string) bool {
 func (l *Log) readRow(cells []string) (err error) {
 	c := &l.columns
 	name := cells[c[nodeColumn].at]
+	kind := slurm.Outage
 	if l.hasState {
 		state := cells[c[stateColumn].at]
 		if isClusterEvent := name == "" && state == ""; isClusterEvent {
 			return nil
 		}
-		switch slurm.KindOfEvent(state) {
-		case slurm.PowerSaving, slurm.Future:
-			l.powerSaving++
-			return nil
-		case slurm.Degraded:
-			l.degraded++
-			return nil
-		}
+		kind = slurm.KindOfEvent(state)
+	}
+	switch kind {
+	case slurm.PowerSaving, slurm.Future:
+		l.powerSaving++
+		return nil
+	case slurm.Degraded:
+		l.degraded++
+		return nil
 	}
 	if tableread.IsTotal(name) {
 		return nil
@@ -232,6 +235,7 @@ func (l *Log) readRow(cells []string) (err error) {
 		return l.cellError(nodeColumn, err)
 	}
 	row, err := l.readTimes(cells)
+	row.kind = kind
 	for _, row.node = range names {
 		l.rows = append(l.rows, row)
 	}
@@ -355,10 +359,12 @@ func (l *Log) length(cells []string) (int64, error) {
 	return ns, err
 }
 
-// merge cuts the outages to the time from begin to end, and joins those of a node that overlap. It sorts
-// the rows by node and start.
+// merge cuts the outages to the time from begin to end, and joins those of a node and a kind that overlap. It sorts
+// the rows by node, kind and start.
 func (l *Log) merge(begin, end int64) {
-	slices.SortStableFunc(l.rows, func(a, b outageRow) int { return cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.from, b.from)) })
+	slices.SortStableFunc(l.rows, func(a, b outageRow) int {
+		return cmp.Or(cmp.Compare(a.node, b.node), cmp.Compare(a.kind, b.kind), cmp.Compare(a.from, b.from))
+	})
 	merged := l.rows[:0]
 	for _, row := range l.rows {
 		if row.to == stillDown || row.to > end {
@@ -369,7 +375,7 @@ func (l *Log) merge(begin, end int64) {
 		last := len(merged) - 1
 		switch {
 		case endedBefore, row.from >= end:
-		case last >= 0 && merged[last].node == row.node && row.from <= merged[last].to:
+		case last >= 0 && merged[last].node == row.node && merged[last].kind == row.kind && row.from <= merged[last].to:
 			merged[last].to = max(merged[last].to, row.to)
 		default:
 			merged = append(merged, row)

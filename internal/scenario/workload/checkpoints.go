@@ -3,6 +3,7 @@ package workload
 import (
 	"math"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -55,7 +56,8 @@ func failuresPerNano(j *workloads.Job, cluster *clusters.Cluster, failures *sim.
 		rate += float64((nodes+size-1)/size) / float64(max(1, f.Uptime.Mean))
 	}
 	if log := failures.Log; log != nil {
-		rate += float64(nodes) * float64(len(log.Outages)) / float64(len(log.Copies[0])) / float64(log.Period)
+		ending := lists.Filter(log.Outages, func(o sim.Outage) bool { return !o.Drain })
+		rate += float64(nodes) * float64(len(ending)) / float64(len(log.Copies[0])) / float64(log.Period)
 	}
 	return rate
 }
