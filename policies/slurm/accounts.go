@@ -14,8 +14,8 @@ type association struct {
 	slurmsite.Association // Usage is that up to since
 	parent                *association
 	isUser                bool
-	used                  slurmsite.Amounts // by the running jobs at and below it
-	tested                *cycleCount       // shared by the associations of one user
+	used                  counter     // by the running jobs at and below it
+	tested                *cycleCount // shared by the associations of one user
 
 	since   int64
 	rate    float64 // the billing of its running jobs

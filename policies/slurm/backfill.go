@@ -105,7 +105,9 @@ func (a *admitter) startBesidePlans(tx *sim.Tx, e *entry) bool {
 	allowed.subtract(a.reservedDuring(tx.Now(), e.length))
 	switch a.startOrPreempt(tx, e, allowed) {
 	case waits:
-		a.memo(d).tooLong = e.length
+		if e.overLimit == "" { // the jobs of others have the same demand
+			a.memo(d).tooLong = e.length
+		}
 		return false
 	case started:
 		if p := &a.planner; p.planned < len(p.unplanned) {

@@ -25,7 +25,6 @@
 //
 // # Differences from Slurm
 //
-//   - A limit on nodes counts a shared node once for each job, where Slurm counts it once in all.
 //   - A job that loses a node is requeued, even with --no-requeue.
 //   - A job whose reservation has ended runs as any other job, where Slurm would put it on hold.
 //   - Victims in their graceTime are spared if the preemptor gives up.

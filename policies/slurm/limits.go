@@ -10,9 +10,9 @@ import (
 
 // limits holds the limits of an option.
 type limits struct {
-	counters []*slurmsite.Amounts // against which a running job counts
-	tallies  []*tally             // likewise
-	checks   []check              // on what those hold
+	counters []*counter // against which a running job counts
+	tallies  []*tally   // likewise
+	checks   []check    // on what those hold
 
 	refusal    string // the reason for which no job of the option ever starts, or ""
 	maxTime    int64  // the longest time that a job may request; 0 means any
@@ -21,25 +21,35 @@ type limits struct {
 
 // check is one limit on running jobs.
 type check struct {
-	used   *int64
-	most   int64 // that others may use while a job of the option starts
-	reason string
+	used    *int64
+	most    int64 // that others may use while a job of the option starts
+	reason  string
+	nodesOf *counter // nil unless the limit is one on nodes
 }
 
-// exceeded returns the reason of the first limit that one more job would exceed, or "".
-func (l *limits) exceeded() string {
-	for i := range l.checks {
-		if c := &l.checks[i]; *c.used > c.most {
+// exceeded returns the reason of the first limit that one more job would exceed wherever it starts, or "".
+func (a *admitter) exceeded(o *option) string {
+	for i := range o.checks {
+		c := &o.checks[i]
+		excess := *c.used - c.most
+		if excess > 0 && c.nodesOf != nil {
+			excess -= int64(min(o.nodeCount, a.sharableNodes(o.demand, c.nodesOf)))
+		}
+		if excess > 0 {
 			return c.reason
 		}
 	}
 	return ""
 }
 
-func (o *option) count(jobs int64) {
-	for _, counter := range o.counters {
+// count adds a job on some nodes to the counters of its option, or removes it if jobs is -1.
+func (o *option) count(jobs int64, parts []part) {
+	for _, c := range o.counters {
 		for r, amount := range o.amounts {
-			counter[r] += jobs * amount
+			c.Amounts[r] += jobs * amount
+		}
+		if c.held != nil {
+			c.countNodes(jobs, parts)
 		}
 	}
 }
@@ -62,9 +72,9 @@ type counterKey struct {
 	name  string
 }
 
-func (a *admitter) counter(key counterKey) *slurmsite.Amounts {
+func (a *admitter) counter(key counterKey) *counter {
 	if a.counters[key] == nil {
-		a.counters[key] = new(slurmsite.Amounts)
+		a.counters[key] = &counter{}
 	}
 	return a.counters[key]
 }
@@ -79,12 +89,13 @@ func (a *admitter) limitsOf(o *option, requested int64) limits {
 
 func (a *admitter) addLimits(b *limitBuilder, requested int64) {
 	o := b.option
+	b.nodeWords = len(a.nodes.up)
 	for _, q := range a.site.QOSOrder(o.partition.Partition, o.qos) {
 		b.source = source{qos: q}
 		owners := [...]string{slurmsite.Group: "", slurmsite.PerAccount: o.association.Account, slurmsite.PerUser: o.association.User}
 		for scope, name := range owners {
 			used := a.counter(counterKey{q, slurmsite.Scope(scope), name})
-			b.counters = append(b.counters, used)
+			b.countIn(used, &q.Limits[scope])
 			b.add("QOS", &q.Limits, slurmsite.Scope(scope), used)
 		}
 		b.add("QOS", &q.Limits, slurmsite.PerJob, nil)
@@ -95,7 +106,7 @@ func (a *admitter) addLimits(b *limitBuilder, requested int64) {
 	// The group limits of all accounts above a user bind together.
 	for at := o.association; at != nil; at = at.parent {
 		b.source = source{association: at}
-		b.counters = append(b.counters, &at.used)
+		b.countIn(&at.used, &at.Limits[slurmsite.Group])
 		b.add("Assoc", &at.Limits, slurmsite.Group, &at.used)
 	}
 	b.source = source{association: o.association}
@@ -113,8 +124,17 @@ type limitBuilder struct {
 	option  *option
 	defined [slurmsite.NumScopes][slurmsite.NumResources]bool // by an earlier QOS
 
-	source source  // of the limits that are being added
-	report *report // nil unless the obstacles of a job are asked for
+	nodeWords int     // the length of a nodeSet
+	source    source  // of the limits that are being added
+	report    *report // nil unless the obstacles of a job are asked for
+}
+
+// countIn lets the option's jobs count in a counter. Only one with a limit on nodes needs to know which they hold.
+func (b *limitBuilder) countIn(c *counter, most *slurmsite.Amounts) {
+	b.counters = append(b.counters, c)
+	if most[slurmsite.Nodes] != slurmsite.Unlimited && c.held == nil {
+		c.held, c.partsOn = make(nodeSet, b.nodeWords), map[int32]int64{}
+	}
 }
 
 func (b *limitBuilder) markDefined(l *slurmsite.Limits) {
@@ -126,7 +146,7 @@ func (b *limitBuilder) markDefined(l *slurmsite.Limits) {
 }
 
 // add applies the limits of one scope. used is nil for a scope within one job.
-func (b *limitBuilder) add(owner string, l *slurmsite.Limits, scope slurmsite.Scope, used *slurmsite.Amounts) {
+func (b *limitBuilder) add(owner string, l *slurmsite.Limits, scope slurmsite.Scope, used *counter) {
 	for r := range slurmsite.NumResources {
 		most, need := l[scope][r], b.option.amounts[r]
 		if most == slurmsite.Unlimited || b.defined[scope][r] {
@@ -137,15 +157,17 @@ func (b *limitBuilder) add(owner string, l *slurmsite.Limits, scope slurmsite.Sc
 		}
 		reason := reasonName(owner, scope, r)
 		if b.report != nil {
-			b.note(reason, slurmsite.Limit{Scope: scope, Resource: r, Most: most}, cmp.Or(used, &slurmsite.Amounts{})[r], need)
+			b.note(reason, slurmsite.Limit{Scope: scope, Resource: r, Most: most}, cmp.Or(used, &counter{}).Amounts[r], need)
 		}
 		switch {
 		case r == slurmsite.Wall:
 			b.limitTime(most, reason)
 		case need > most:
 			b.refuse(reason)
+		case used != nil && r == slurmsite.Nodes:
+			b.checks = append(b.checks, check{&used.Amounts[r], most - need, reason, used})
 		case used != nil:
-			b.checks = append(b.checks, check{&used[r], most - need, reason})
+			b.checks = append(b.checks, check{&used.Amounts[r], most - need, reason, nil})
 		}
 	}
 }

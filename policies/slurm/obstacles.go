@@ -1,6 +1,7 @@
 package slurm
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -55,13 +56,14 @@ func (*admitter) RecordedObstacles(site *slurmsite.Site, running []slurmsite.Req
 	a := &admitter{}
 	a.site = site
 	a.accounts = newAccounts(site)
-	a.counters = map[counterKey]*slurmsite.Amounts{}
+	a.counters = map[counterKey]*counter{}
 	a.tallies = map[tallyKey]*tally{}
 
-	for _, r := range running {
+	parts := a.recordedParts(running)
+	for i, r := range running {
 		o := a.optionsOf(r)[0]
 		o.limits = a.limitsOf(o, 0)
-		o.count(1)
+		o.count(1, parts[i])
 		for _, t := range o.tallies {
 			if strings.EqualFold(t.GPUType, r.GPUType) {
 				t.used += r.Amounts[t.Resource]
@@ -79,6 +81,25 @@ func (*admitter) RecordedObstacles(site *slurmsite.Site, running []slurmsite.Req
 	}
 	recorded := slices.IndexFunc(all, func(e exceededLimit) bool { return e.reason == reason })
 	return []obstacle.Obstacle{all[max(0, recorded)].Obstacle}
+}
+
+// recordedParts numbers the nodes of running jobs, and returns those of each. A node that the dump does not name counts as unshared.
+func (a *admitter) recordedParts(running []slurmsite.Request) [][]part {
+	parts, numbers := make([][]part, len(running)), map[string]int32{}
+	for i, r := range running {
+		for k := range int(r.Amounts[slurmsite.Nodes]) {
+			name := fmt.Sprint(i, " ", k)
+			if len(r.Hosts) == int(r.Amounts[slurmsite.Nodes]) {
+				name = r.Hosts[k]
+			}
+			if _, isKnown := numbers[name]; !isKnown {
+				numbers[name] = int32(len(numbers))
+			}
+			parts[i] = append(parts[i], part{node: numbers[name]})
+		}
+	}
+	a.nodes.up = newNodeSet(len(numbers))
+	return parts
 }
 
 // optionsOf returns options that have only what limits depend on.

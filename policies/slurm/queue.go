@@ -29,8 +29,9 @@ type entry struct {
 	option     *option
 	length     int64 // the time limit
 	priority   int64
-	inReserved bool // it names a reservation
-	limited    bool // running jobs can bring it over a limit
+	inReserved bool   // it names a reservation
+	limited    bool   // running jobs can bring it over a limit
+	overLimit  string // the reason of the limit on nodes that its last choice of nodes exceeded, or ""
 }
 
 // compareEntries is Slurm's order. Its first rule need not be transitive, so the queue never

@@ -172,7 +172,7 @@ func (a *admitter) classReason(c *class) sim.Reason {
 func (a *admitter) obstacleOf(c *class) sim.Reason {
 	reason := sim.ReasonQuota
 	for _, o := range c.options {
-		if o.refusal != "" || o.exceeded() != "" {
+		if o.refusal != "" || a.exceeded(o) != "" {
 			continue
 		}
 		allowed, usable := a.work.allowed, a.work.usable
@@ -211,7 +211,7 @@ func (a *admitter) ReasonName(v sim.View, j int32) string {
 		if o.refuses(job.requested) != "" {
 			continue
 		}
-		limit = o.exceeded()
+		limit = a.exceeded(o)
 		if limit == "" {
 			break
 		}

@@ -68,7 +68,7 @@ func (a *admitter) addFurtherLimits(b *limitBuilder, requested int64) {
 		if need > most {
 			b.refuse(reason)
 		} else if t != nil && need > 0 {
-			b.checks = append(b.checks, check{&t.used, most - need, reason})
+			b.checks = append(b.checks, check{&t.used, most - need, reason, nil})
 		}
 	}
 

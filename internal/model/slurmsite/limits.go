@@ -93,4 +93,5 @@ type Request struct {
 	Partition          string // a pending job may list several, separated by commas
 	GPUType            string // "" unless all its GPUs are of one named type
 	Amounts            Amounts
+	Hosts              []string // of a running job, if the dump names them
 }

@@ -6,19 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // siteResolver turns the field slurm into a slurmsite.Site.
@@ -34,7 +29,7 @@ type siteResolver struct {
 
 // Resolve returns the site, or nil if given is, and the actions of its drains in order. shift is the time
 // of the log, in ns, that is time 0 of the scenario, and quotaFactor multiplies the GrpTRES of an account, user or QOS.
-func Resolve(given *file.Slurm, shift int64, quotaFactor func(name string) float64, jobs *joblist.List, cluster *clusters.Cluster, r *stage.Report) (*slurmsite.Site, []sim.Action) {
+func Resolve(given *file.Slurm, shift int64, quotaFactor func(name string) float64, cluster *clusters.Cluster, r *stage.Report) (*slurmsite.Site, []sim.Action) {
 	if given == nil {
 		return nil, nil
 	}
@@ -50,7 +45,6 @@ func Resolve(given *file.Slurm, shift int64, quotaFactor func(name string) float
 	s.reservations()
 	drains := s.drains()
 	s.nodeWeights()
-	s.noteSharedNodes(jobs)
 	s.noteUnknownTypes()
 	return s.site, drains
 }
@@ -241,32 +235,6 @@ func (s *siteResolver) nodeWeights() {
 	for i, given := range s.given.NodeWeights {
 		for _, node := range s.nodes(decode.At("slurm", "nodeWeights", i), given.Nodes, withCopies) {
 			s.site.NodeWeights[node] = int64(given.Weight)
-		}
-	}
-}
-
-// noteSharedNodes says where limits on nodes are too strict. Slurm counts a node once, however many
-// jobs of a user share it, and the policy counts it for each job.
-func (s *siteResolver) noteSharedNodes(jobs *joblist.List) {
-	limitsNodes := func(l *slurmsite.Limits) bool {
-		scopes := []slurmsite.Scope{slurmsite.Group, slurmsite.PerAccount, slurmsite.PerUser}
-		return slices.ContainsFunc(scopes, func(scope slurmsite.Scope) bool { return l[scope][slurmsite.Nodes] != slurmsite.Unlimited })
-	}
-	ofQOS := lists.Find(s.site.QOS, func(q *slurmsite.QOS) bool { return limitsNodes(&q.Limits) })
-	ofAssociation := lists.Find(s.site.Associations, func(a *slurmsite.Association) bool { return limitsNodes(&a.Limits) })
-	if ofQOS == nil && ofAssociation == nil || s.report.Errors.Len() > 0 {
-		return
-	}
-	var largest int64
-	for i := range s.cluster.Nodes {
-		largest = max(largest, s.cluster.Nodes[i].Allocatable[topology.GPU])
-	}
-	for _, j := range jobs.DistinctTemplates() {
-		leavesRoom := func(set workloads.PodSet) bool { return set.Request[topology.GPU] < largest }
-		if !j.Slurm.Exclusive && slices.ContainsFunc(j.PodSets, leavesRoom) {
-			s.report.Assumptions.Add(notice.KindNotModelled.Note("slurm-shared-nodes", "Slurm's limits on nodes count a shared node once; "+
-				"the policy slurm counts it for each job, so small jobs wait too long"))
-			return
 		}
 	}
 }
