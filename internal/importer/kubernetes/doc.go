@@ -33,7 +33,7 @@
 //   - Volcano and YuniKorn: batch.go has what both share. volcano.go and capability.go read the former, and
 //     yunikorn.go and yunikornlimits.go the latter. behindkueue.go serves a cluster in which Kueue admits their jobs.
 //   - Jobs: jobs.go converts them, timing.go takes the latencies that they show, and synthetic.go stands in for a
-//     dump without any.
+//     dump without any. services.go records those that never end, and besidelog.go keeps them when a log replaces the jobs.
 //   - Inspection: inspect.go compares quota with capacity, inspect_tas.go finds conflicts of topology, and grids.go
 //     prints the tables.
 //   - The jobs that wait now: present.go describes them, and names.go gives them the names that their users know.

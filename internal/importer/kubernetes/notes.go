@@ -65,7 +65,11 @@ func (im *importer) keepNotices(s *scenario.Scenario) {
 	for _, n := range im.notes {
 		if n.kind != "" {
 			kept := n.kind.Note(n.code, "%s", text.OneLine(n.sentence()))
-			im.file.Assumed = appendOnce(im.file.Assumed, kept.Text)
+			assumed := &im.file.Assumed
+			if n.code == notice.JobsLeftOut {
+				assumed = &im.file.Workload.Assumed
+			}
+			*assumed = appendOnce(*assumed, kept.Text)
 			s.Assumptions.Add(kept)
 		}
 	}

@@ -2,6 +2,7 @@ package size
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -92,6 +93,9 @@ func (s *search) refusal(today *Today) *Refusal {
 	if noJobs := s.targetWithoutJobs(); noJobs != nil {
 		return noJobs
 	}
+	if cut := cutByUntil(q.given); cut != nil {
+		return cut
+	}
 	if today == nil {
 		return nil
 	}
@@ -126,6 +130,21 @@ func (s *search) refusal(today *Today) *Refusal {
 			Remedy: "Give the account of the dump that permission, and dump again"}
 	}
 	return nil
+}
+
+// cutByUntil returns nil unless the run ends before most jobs of a log's window are submitted.
+func cutByUntil(s *scenario.Scenario) *Refusal {
+	if s.Config.Until == 0 || s.Parsed().Workload.Trace == nil {
+		return nil
+	}
+	whole := *s.Config
+	whole.Until = 0
+	measured, all := len(scenario.MeasuredJobs(s.Config)), len(scenario.MeasuredJobs(&whole))
+	if 2*measured >= all {
+		return nil
+	}
+	because := fmt.Sprintf("until ends the run after %s, before %d of its %d jobs are submitted", file.Duration(s.Config.Until), all-measured, all)
+	return &Refusal{Obstacle: TooShort, Because: because, Remedy: "Replay all of it with --set until=null, or select a part with workload.trace.window"}
 }
 
 // assumesKubernetes reports whether the search is under a scheduler of Kubernetes that the cluster is only taken to run.

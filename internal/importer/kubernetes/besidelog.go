@@ -1,0 +1,133 @@
+package kubernetes
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// ForLog prepares a scenario in the folder dir for a log that replaces the jobs of its dump, and returns any other as it is.
+// The end that those jobs gave the run goes with them. Their services keep their GPUs, as the pods of a Deployment do.
+func ForLog(f *file.File, log *file.Trace, dir string, cache *workload.Traces) (*file.File, error) {
+	services := servicesOf(f, dir)
+	if services == nil {
+		return f, nil
+	}
+
+	// The log is read on the nodes alone, since the user may be about to change the rest for it.
+	alone := &file.File{APIVersion: file.APIVersion, Kind: file.Kind, Cluster: f.Cluster, Resources: f.Resources, Until: services.Until}
+	alone.Workload.Trace = log
+	logged, err := scenario.ResolveSharing(alone, dir, cache)
+	if err != nil {
+		return nil, err
+	}
+
+	changes := [][2]string{{"workload.services", "null"}}
+	if isDerived := f.Until == services.Until; isDerived {
+		until := "null"
+		if end := endOfRun(logged.Config.NumJobs(), logged.Config.Job); end != 0 {
+			until = end.String()
+		}
+		changes = append(changes, [2]string{"until", until})
+	}
+	if pods := notInLog(services.Pods, logged.Config); pods != nil {
+		jobs := lists.Distinct(lists.Map(pods, func(p file.ServicePod) string { return p.Job }))
+		sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", text.Few(jobs, maxListed))
+		changes = append(changes,
+			[2]string{"cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, pods))},
+			[2]string{"assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence))})
+	}
+
+	overrides := make([]file.Override, len(changes))
+	for i, change := range changes {
+		overrides[i], err = file.Set("--trace", change[0], change[1])
+		if err != nil {
+			return nil, err
+		}
+	}
+	return f.With(overrides...)
+}
+
+// servicesOf returns nil unless a scenario has the jobs of a dump, and some of those never end.
+func servicesOf(f *file.File, dir string) *file.Services {
+	trace := file.Or(f.Workload.Trace, file.Trace{})
+	mayHaveServices := f.Cluster.Imported && f.Until != 0 && filepath.Base(trace.File) == TraceFile
+	if f.Workload.Services != nil || !mayHaveServices {
+		return f.Workload.Services
+	}
+	s, err := scenario.Resolve(f, dir)
+	if err != nil { // the jobs that are replaced need not exist any more
+		return nil
+	}
+	if services := servicesOfTrace(s); services.Until != 0 {
+		return services
+	}
+	return nil
+}
+
+// notInLog returns the pods of the services of which a log has neither the job nor a pod, so that no GPU counts twice.
+func notInLog(pods []file.ServicePod, log *sim.Config) []file.ServicePod {
+	serviceOf := map[string]string{}
+	for _, p := range pods {
+		serviceOf[plainName(p.Job)] = p.Job
+		serviceOf[plainName(cmp.Or(p.Name, p.Job))] = p.Job
+	}
+
+	isLogged := map[string]bool{}
+	for i := range log.NumJobs() {
+		j := log.Job(i)
+		isLogged[serviceOf[plainName(j.ID)]] = true
+		isLogged[serviceOf[plainName(j.Namespace+"/"+j.ID)]] = true
+	}
+	return lists.Filter(pods, func(p file.ServicePod) bool { return !isLogged[p.Job] })
+}
+
+// plainName leaves out what sources spell differently: the default namespace, and the number of a name that recurs.
+func plainName(id string) string {
+	name, _, _ := strings.Cut(id, "#")
+	return strings.TrimPrefix(name, "default/")
+}
+
+// nodesWithout returns a copy of the nodes that lacks the requests of some pods.
+func nodesWithout(nodes []file.Node, pods []file.ServicePod) []file.Node {
+	_, podsOn := lists.Keyed(pods, func(p file.ServicePod) string { return p.Node })
+	nodes = slices.Clone(nodes)
+	for i := range nodes {
+		n := &nodes[i]
+		n.Resources = maps.Clone(n.Resources)
+		var milliGPUs file.Milli
+		for _, p := range podsOn[n.Name] {
+			// A node without a CPU or a memory has the default, so some of each must stay.
+			n.CPU = max(n.CPU-p.CPU, min(n.CPU, 1))
+			n.Memory = max(n.Memory-p.Memory, min(n.Memory, 1<<20))
+			for name, amount := range p.Resources {
+				if listed, isListed := n.Resources[name]; isListed {
+					n.Resources[name] = max(0, listed-amount)
+				}
+				milliGPUs += file.Milli(amount) * shareOf(n, name)
+			}
+		}
+		n.GPUs = max(0, n.GPUs-int(milliGPUs/topology.Milli))
+	}
+	return nodes
+}
+
+// shareOf returns the part of a physical GPU that one unit of a resource is.
+func shareOf(n *file.Node, resource string) file.Milli {
+	if kube.ResourceOf(resource) == topology.GPU {
+		return cmp.Or(n.GPUShares[resource], topology.Milli)
+	}
+	return n.GPUShares[resource]
+}

@@ -1,0 +1,117 @@
+package kubernetes
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// readServices ends the run if some jobs never do, and records where those hold GPUs outside the queues.
+func (im *importer) readServices() {
+	im.file.Until = endOfRun(len(im.Jobs), func(i int) workloads.Job { return im.Jobs[i] })
+	if im.file.Until == 0 {
+		return
+	}
+	im.note("the run ends after %s, since services never do", im.file.Until)
+	if im.Present.LacksPods { // ForLog then places them
+		return
+	}
+
+	outside := map[string]int{}
+	for i := range im.Jobs {
+		if j := &im.Jobs[i]; j.Queue == "" && isGPUService(j) {
+			outside[j.ID] = i
+		}
+	}
+	services := &file.Services{Until: im.file.Until}
+	for _, live := range im.Present.Jobs {
+		i, isService := tracedAs(live, outside)
+		if !isService {
+			continue
+		}
+		j := &im.Jobs[i]
+		for _, p := range boundPods(live) {
+			pod := servicePod(j, setOf(j, p), p.Node)
+			pod.Name = j.Namespace + "/" + p.Name
+			if !im.foreign[pod.Name] {
+				services.Pods = append(services.Pods, pod)
+			}
+		}
+	}
+	slices.SortStableFunc(services.Pods, func(a, b file.ServicePod) int { return strings.Compare(a.Name, b.Name) })
+	im.file.Workload.Services = services
+}
+
+// endOfRun returns a day after the last of the jobs that end, or 0 if all of them do.
+func endOfRun(jobs int, job func(int) workloads.Job) file.Duration {
+	var end int64
+	endless := false
+	for i := range jobs {
+		j := job(i)
+		end = max(end, j.Submit)
+		if j.Duration >= workloads.MaxTime {
+			endless = true
+		} else {
+			end = max(end, j.Submit+j.Work())
+		}
+	}
+	if !endless {
+		return 0
+	}
+	return file.Duration(min(workloads.MaxTime, end+int64(24*time.Hour)))
+}
+
+func isGPUService(j *workloads.Job) bool {
+	hasDevices := func(s workloads.PodSet) bool {
+		return s.Request[topology.GPU] > 0 || slices.ContainsFunc(slices.Collect(maps.Keys(s.Extended)), labels.IsAccelerator)
+	}
+	return j.Duration >= workloads.MaxTime && slices.ContainsFunc(j.PodSets, hasDevices)
+}
+
+func servicePod(j *workloads.Job, set int, node string) file.ServicePod {
+	named := []workloads.PodSet{j.PodSets[set]}
+	workload.NameNVIDIA([]workloads.Job{{PodSets: named}})
+	request := named[0].Request
+	pod := file.ServicePod{Job: j.ID, Node: node, CPU: file.Milli(request[topology.CPU]), Memory: file.Bytes(request[topology.Memory])}
+	for name, amount := range named[0].Extended {
+		put(&pod.Resources, name, file.Amount(amount))
+	}
+	return pod
+}
+
+// servicesOfTrace is for an import without workload.services, whose dump has no pods or which release 0.15 or an earlier one
+// has stored. Each pod is taken to run on the first node that it can use and that has room.
+func servicesOfTrace(s *scenario.Scenario) *file.Services {
+	c := s.Config
+	services := &file.Services{Until: endOfRun(c.NumJobs(), c.Job)}
+	finder := needs.NewFinder(c.Site(), needs.InLog)
+	used := make([]topology.Resources, len(c.Cluster.Nodes))
+	for i := range c.NumJobs() {
+		j := c.Job(i)
+		isOutside := s.Parsed().Queues == nil || j.Queue == workload.OutsideKueue
+		if !isOutside || !isGPUService(&j) {
+			continue
+		}
+		for k, set := range j.PodSets {
+			left := int64(set.Count)
+			for _, n := range finder.NodesOf(&j).Nodes {
+				node := &c.Cluster.Nodes[n]
+				free := node.Allocatable.Minus(used[n])
+				pods := min(left, set.Request.CountIn(&free))
+				left -= pods
+				used[n] = used[n].Plus(set.Request.Times(pods))
+				services.Pods = append(services.Pods, slices.Repeat([]file.ServicePod{servicePod(&j, k, node.Name)}, int(pods))...)
+			}
+		}
+	}
+	return services
+}
