@@ -19,4 +19,20 @@
 // generates docs/reference/scenario.md and the JSON Schemas from the comments of those types.
 // A field comment has the form "meaning; one of a, b; default: x"; each part is optional. The first
 // listed value is the default unless another is stated.
+//
+// # Files
+//
+// Begin with file.go and workload.go, which have most of the format.
+//
+//   - Further parts of it: queues.go, modelquotas.go, tiers.go, slurm.go, events.go, outage.go, failures.go, rented.go,
+//     offers.go, record.go, seen.go and fabricfile.go.
+//   - Single values: units.go, values.go, moment.go, runtime.go, shape.go and policyname.go.
+//   - Reading: parse.go and document.go read a file, decode.go applies the strict rules, and schema.go and errors.go word
+//     what is wrong.
+//   - Writing: write.go encodes a File, and relocate.go rewrites its paths for another folder.
+//   - Overrides: override.go and override_apply.go apply them. shortnames.go and modelquota_path.go spell out their paths, and
+//     quotaholders.go says whose quota one sets.
+//   - Packed parameters of policies: packed.go, packed_read.go, packed_write.go and packed_override.go.
+//   - What a scenario stands for: logged.go describes the cluster of its log, whatifs.go its what-ifs, guessed.go its
+//     guesses, and newcluster.go a cluster that does not exist yet.
 package file
