@@ -14,7 +14,7 @@ inputs:
   corpus:
     description: The folder of the scenarios, each with a log and its nodes, for manifests, render or package. It needs no baselines.
   args:
-    description: Further flags of gangplan check, separated by white space.
+    description: Further flags of gangplan check, separated by white space. Quotes keep a value together, and nothing is expanded.
   accept-label:
     description: The label with which a pull request accepts an intended loss.
     default: gangplan-accept
@@ -58,6 +58,7 @@ runs:
     shell: bash
     env:
       GH_TOKEN: ${{ github.token }}
+      GH_ENTERPRISE_TOKEN: ${{ github.token }}
       MANIFESTS: ${{ inputs.manifests }}
       RENDER: ${{ inputs.render }}
       TRACE: ${{ inputs.trace }}
@@ -68,12 +69,12 @@ runs:
       ACCEPT_LABEL: ${{ inputs.accept-label }}
       GOTOOLCHAIN: auto # setup-go sets local, and the module of the input package may need a newer Go than gangplan
     run: |
+      export GH_HOST=${GITHUB_SERVER_URL#*://} # or gh would send the token to github.com
       if [ -z "$PACKAGE" ]; then
         : "${RENDER:-${MANIFESTS:?give the input manifests, render or package}}"
       else
         : "${CORPUS:?give the input corpus with package}"
       fi
-      read -ra flags <<< "${ARGS//$'\n'/ }"
       comment=$RUNNER_TEMP/gangplan-comment.md
       work=$(mktemp -d "$RUNNER_TEMP/gangplan.XXXXXX")
 
@@ -170,6 +171,16 @@ runs:
         echo "$MANIFESTS"
       }
 
+      # xargs honours quotes, and runs nothing of its input.
+      if ! xargs -r printf '%s\0' <<< "${ARGS//$'\n'/ }" > "$work/flags"; then
+        fail "the change could not be checked" "The input args has a quote that does not end. Close it, or put a backslash before it."
+        exit 2
+      fi
+      flags=()
+      while IFS= read -rd '' flag; do
+        flags+=("$flag")
+      done < "$work/flags"
+
       case $GITHUB_EVENT_NAME in
       pull_request) base=$(first_parent "$GITHUB_SHA") ;; # of the merge commit
       merge_group) base=$(jq -er .merge_group.base_sha "$GITHUB_EVENT_PATH") ;;
@@ -244,8 +255,10 @@ runs:
     shell: bash
     env:
       GH_TOKEN: ${{ github.token }}
+      GH_ENTERPRISE_TOKEN: ${{ github.token }}
       MARKER: <!-- gangplan ${{ inputs.comment-id }} -->
     run: |
+      export GH_HOST=${GITHUB_SERVER_URL#*://} # or gh would send the token to github.com
       comment=$RUNNER_TEMP/gangplan-comment.md
       if [ ! -s "$comment" ]; then
         printf '## ❌ gangplan check failed: the change could not be checked\n\nThe log of the job has the error.\n' > "$comment"
@@ -258,7 +271,13 @@ runs:
         exit 0 # the token of a fork cannot comment
       fi
 
-      body=$MARKER$'\n'$(head -c 60000 "$comment") # GitHub takes 65,536 characters
+      limit=60000 # GitHub takes 65,536 characters
+      report=$(cat "$comment")
+      if [ "$(wc -c < "$comment")" -gt "$limit" ]; then
+        # The notice comes first, because the cut may fall into a folded part.
+        report=$'**This comment is cut short. The summary of the job has the whole report.**\n\n'$(head -c "$limit" "$comment" | sed '$d')
+      fi
+      body=$MARKER$'\n'$report
       issues=repos/$GITHUB_REPOSITORY/issues
       number=$(jq .pull_request.number "$GITHUB_EVENT_PATH")
       id=$(gh api "$issues/$number/comments" --paginate |

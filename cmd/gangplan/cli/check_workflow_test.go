@@ -13,10 +13,11 @@ import (
 )
 
 // standInForGH keeps the action's comment in $RUNNER_TEMP/posted, beside that of another action. It fails a second
-// POST, and any other request than the four that the action needs.
+// POST, a request to another server, and any other request than the four that the action needs.
 const standInForGH = `gh() {
   local posted=$RUNNER_TEMP/posted
   touch "$posted"
+  [ "https://${GH_HOST:-github.com}" = "$GITHUB_SERVER_URL" ] && [ "$GH_ENTERPRISE_TOKEN" = "$GH_TOKEN" ] || return 1
   case "$2 $4" in
   "repos/o/r/issues/7/comments ") jq -Rs '[{id: 1, body: "other"}, {id: 2, body: .}] | map(.user.login = "github-actions[bot]")' "$posted" ;;
   "repos/o/r/issues/7/comments POST") [ ! -s "$posted" ] && echo "${6#body=}" > "$posted" ;;
@@ -86,8 +87,8 @@ func (a *compositeAction) passes(t *testing.T, with map[string]string, isCached 
 	return passed
 }
 
-// lintedAction lints a workflow, and prepares the environment of a runner. root is the checkout, and temp $RUNNER_TEMP.
-func lintedAction(t *testing.T, workflow string) (action compositeAction, root, temp string) {
+// actionOnRunner prepares the environment of a runner. root is the checkout, and temp $RUNNER_TEMP.
+func actionOnRunner(t *testing.T) (action compositeAction, root, temp string) {
 	if os.Getenv("GANGPLAN_WORKFLOW") == "" {
 		t.Skip("make e2e-workflow runs this with actionlint, git, jq and kubectl")
 	}
@@ -103,6 +104,13 @@ func lintedAction(t *testing.T, workflow string) (action compositeAction, root, 
 		"GITHUB_OUTPUT": temp + "/output", "GITHUB_STEP_SUMMARY": "summary.md", "GITHUB_EVENT_PATH": "event.json", "GIT_CONFIG_GLOBAL": os.DevNull} {
 		t.Setenv(name, value)
 	}
+	t.Setenv("GITHUB_SERVER_URL", "https://github.com")
+	return action, root, temp
+}
+
+// lintedAction is actionOnRunner for a workflow that actionlint must accept.
+func lintedAction(t *testing.T, workflow string) (action compositeAction, root, temp string) {
+	action, root, temp = actionOnRunner(t)
 	t.Chdir(t.TempDir())
 	write(t, "gate.yml", workflow)
 	if !bashSucceeds(t, `git init -q; mkdir -p .github/workflows tools/gangplan; mv gate.yml .github/workflows
@@ -181,6 +189,54 @@ func TestCIWorkflow(t *testing.T) {
 		comment := textOf(t, temp+"/posted")
 		if strings.HasSuffix(comment, summary) != (event == "pull_request") {
 			t.Errorf("after the event %s, the comment is\n%s", event, comment)
+		}
+	}
+}
+
+// standInForGate records its last arguments, and fails with a report of $LINES_OF_REPORT lines.
+const standInForGate = `#!/bin/bash
+printf '<%s>' "${@:10}" > "$RUNNER_TEMP/arguments"
+seq -f 'line %g of the report' "$LINES_OF_REPORT"
+exit 1
+`
+
+// TestCIWorkflowOnAnyServer checks what the action hands to the gate and to gh.
+func TestCIWorkflowOnAnyServer(t *testing.T) {
+	action, _, temp := actionOnRunner(t)
+	if !bashSucceeds(t, `mkdir "$RUNNER_TEMP/gangplan-bin"; cd "$_"; echo "$GATE" > gangplan; chmod +x gangplan`, "GATE="+standInForGate) {
+		t.Fatal("the stand-in could not be made")
+	}
+	for _, c := range []struct {
+		host, event, args, want string // want is "" if the gate must not run
+		isLong                  bool
+	}{
+		{host: "github.com", want: "<-o><markdown>"},
+		{host: "git.example", event: "merge_group", args: "--strict\n --protect  a\n", want: "<--strict><--protect><a><-o><markdown>"},
+		{host: "git.example", args: "--set 'a={b: 6m,\nc: 1}' $(id) *", want: "<--set><a={b: 6m, c: 1}><$(id)><*><-o><markdown>", isLong: true},
+		{host: "git.example", args: "--set 'a"},
+	} {
+		t.Chdir(t.TempDir())
+		for _, name := range []string{"jobs.csv", "old", "new"} {
+			write(t, name, name)
+		}
+		if !bashSucceeds(t, `: > "$RUNNER_TEMP/arguments"; `+pullRequest) {
+			t.Fatal("the repository could not be made")
+		}
+		t.Chdir("checkout")
+		writeEvent(t, cmp.Or(c.event, "pull_request"), "gangplan-accept")
+		t.Setenv("GITHUB_SERVER_URL", "https://"+c.host)
+		t.Setenv("LINES_OF_REPORT", "3")
+		if c.isLong {
+			t.Setenv("LINES_OF_REPORT", "9000")
+		}
+
+		passed := action.passes(t, map[string]string{"manifests": "deploy/queues.yaml", "args": c.args}, true)
+		if got := textOf(t, temp+"/arguments"); got != c.want || passed != (c.want != "") {
+			t.Errorf("%q: arguments = %s, want %s; passed: %v", c.args, got, c.want, passed)
+		}
+		comment := textOf(t, temp+"/posted")
+		if saysCut := strings.Contains(comment, "cut short"); saysCut != c.isLong || len(comment) > 65536 {
+			t.Errorf("%q: the comment has %d bytes; says that it is cut: %v", c.args, len(comment), saysCut)
 		}
 	}
 }

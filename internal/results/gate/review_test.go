@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"slices"
 	"strings"
 	"testing"
 )
@@ -72,5 +73,17 @@ func TestFirstSentenceHasTheWorstLoser(t *testing.T) {
 	r := Review{Before: Side{Scheduler: "kueue"}, Outcome: &Outcome{Queues: []Queue{losing("a", 12), losing("b", 21)}}}
 	if got := r.headline(); !strings.HasPrefix(got, "The mean wait of b rises from 10h to 21h.") {
 		t.Error(got)
+	}
+}
+
+func TestACutSummarySaysSo(t *testing.T) {
+	g := Report{Review: &Review{Changes: slices.Repeat([]FieldChange{{Object: strings.Repeat("a", 99), After: new("1"), Effect: Simulated}}, 9)}}
+	g.Finish()
+	whole := g.Summary(SummaryLimit)
+	for limit, isCut := range map[int]bool{len(whole): false, len(whole) - 1: true} {
+		got := g.Summary(limit)
+		if hasNotice := !strings.HasPrefix(whole, got); hasNotice != isCut || len(got) > limit {
+			t.Errorf("at most %d bytes: got\n%s", limit, got)
+		}
 	}
 }
