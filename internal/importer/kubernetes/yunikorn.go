@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -207,7 +208,7 @@ func (t *yunikornTree) setProperties(c *clauses.Clause, properties map[string]st
 		value := strings.ToLower(properties[key])
 		isDefault := key == "application.sort.priority" && value == "enabled"
 		if !isDefault && !setIfModelled(yunikorn.Declaration(), "queues", c, key, value) {
-			t.im.notModelled("the queue property %s: %s", key, value)
+			t.im.notModelled("the queue property %s: %s", key, text.WithoutURLs(value))
 		}
 	}
 }

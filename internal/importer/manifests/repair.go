@@ -61,13 +61,11 @@ func (u *update) cuts(fault *decode.Error) (all []gate.FieldChange) {
 	for _, d := range u.differences {
 		field := d.path.String()
 		lowersQuota := d.lowersGPUs(resourceOfQuota(d)) && !strings.HasSuffix(field, "lendingLimit") || u.cutsNamespace(d) || u.cutsUnknownKind(d)
-		showsValues := lowersQuota && field != ""
 		removesQueue := field == "" && d.after == nil && d.key.isPolicy() && strings.HasSuffix(d.key.kind, "Queue")
 		isRepair := isFaulty(d.key.String()) || isFaulty("ClusterQueue/"+textAt(d.before, "spec", "clusterQueue"))
 		if lowersQuota || removesQueue && !isRepair {
 			o := cmp.Or(u.to.objects[d.key], u.from.objects[d.key])
-			all = append(all, gate.FieldChange{Object: d.key.String(), Field: field, File: o.file, Line: o.line,
-				Before: shown(d.before, showsValues), After: shown(d.after, showsValues), Effect: gate.NotModelled, Reason: "merge the repair first"})
+			all = append(all, d.reported(o, gate.NotModelled, "merge the repair first"))
 		}
 	}
 	return all

@@ -25,7 +25,7 @@ func loadWithManifests(name string) (Loaded, error) {
 	if err != nil {
 		return Loaded{}, err
 	}
-	return Loaded{loaded.Scenario, loaded.Untested, loaded.Manifests}, nil
+	return Loaded{Scenario: loaded.Scenario, Untested: loaded.Untested, Manifests: loaded.Manifests}, nil
 }
 
 var (
