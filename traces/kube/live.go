@@ -234,13 +234,20 @@ func (d *Dump) Installation() Installation {
 	return at
 }
 
-var kueueImage = regexp.MustCompile(`(?:^|/)kueue:(v?\d+\.\d+[\w.-]*)`)
+var (
+	kueueImage   = regexp.MustCompile(`(?:^|/)kueue:(v?\d+\.\d+[\w.-]*)`)
+	volcanoImage = regexp.MustCompile(`(?:^|/)vc-scheduler:v?(\d+\.\d+)`)
+)
 
-// readManager takes the version and the gates of Kueue's manager, and reports whether o runs it.
+// readManager takes the version and the gates of Kueue's manager, and reports whether o runs it. It also takes Volcano's release.
 func (d *Dump) readManager(o *Object) bool {
 	spec := cmp.Or(decode.Child(o.node, "spec", "template", "spec"), decode.Child(o.node, "spec"))
 	for _, c := range decode.Items(decode.Child(spec, "containers")) {
-		if m := kueueImage.FindStringSubmatch(scalar(decode.Child(c, "image"))); m != nil {
+		image := scalar(decode.Child(c, "image"))
+		if m := volcanoImage.FindStringSubmatch(image); m != nil && !hasFinished(o) {
+			d.VolcanoRelease = cmp.Or(d.VolcanoRelease, strings.Clone(m[1]))
+		}
+		if m := kueueImage.FindStringSubmatch(image); m != nil {
 			d.KueueVersion = cmp.Or(d.KueueVersion, strings.Clone(m[1]))
 			d.installation.Namespace = cmp.Or(d.installation.Namespace, o.Namespace)
 			if o.Kind == "Deployment" {

@@ -30,7 +30,7 @@
 //     quotacheck.go says which requests need quota.
 //   - kube-scheduler: scheduler.go reads its configuration, nativegang.go its own gangs, and resourcequotas.go the
 //     quotas of namespaces.
-//   - Volcano and YuniKorn: batch.go has what both share. volcano.go and capability.go read the former, and
+//   - Volcano and YuniKorn: batch.go has what both share. volcano.go, capability.go and halt.go read the former, and
 //     yunikorn.go and yunikornlimits.go the latter. behindkueue.go serves a cluster in which Kueue admits their jobs.
 //   - Jobs: jobs.go converts them, timing.go takes the latencies that they show, and synthetic.go stands in for a
 //     dump without any. services.go records those that never end, and besidelog.go keeps them when a log replaces the jobs.

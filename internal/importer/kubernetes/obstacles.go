@@ -58,6 +58,13 @@ func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 		return
 	}
 
+	if policy.Name == "volcano" && im.halts != nil { // no other rule is reached
+		for _, g := range asked {
+			g.SetAnswer(obstacle.Answer{Obstacles: im.halts})
+		}
+		return
+	}
+
 	var present *restoredDump
 	notRestored := errors.New(im.gap(policy))
 	if im.showsUsage(policy.Name) {

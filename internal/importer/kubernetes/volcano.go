@@ -163,6 +163,7 @@ func (im *importer) volcanoTiers(o *kube.Object, c *volcanoConfig) string {
 
 func (im *importer) volcanoPlugin(settings map[string]string) *clauses.Clause {
 	c := &clauses.Clause{Name: settings["name"]}
+	im.hasHierarchy = im.hasHierarchy || c.Name == "capacity" && settings["enableHierarchy"] == "true"
 	for _, key := range sorted(settings) {
 		value := settings[key]
 		if strings.HasSuffix(key, "binpack.resources") {

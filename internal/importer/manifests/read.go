@@ -25,8 +25,16 @@ type Set struct {
 
 	dump    *kube.Dump // of the files as they are, for the positions of errors
 	objects map[objectKey]*object
+	nodes   *Nodes        // on which it runs; nil until a Site has it
 	sorted  []objectKey   // caches keys
 	gates   []statedGates // caches statedGates
+}
+
+// on returns a copy that runs on some nodes, since the logs of a corpus share a Set.
+func (s *Set) on(nodes *Nodes) *Set {
+	placed := *s
+	placed.nodes = nodes
+	return &placed
 }
 
 // keys returns those of the objects, in the order of sortedKeys.

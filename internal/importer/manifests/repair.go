@@ -34,9 +34,9 @@ func (s *Site) Repair(before, after *Set, fault *decode.Error) (*Change, error) 
 	if err != nil {
 		return nil, err
 	}
-	u := &update{from: &Set{dump: &kube.Dump{}}, to: after, releases: s.Releases}
+	u := &update{from: &Set{dump: &kube.Dump{}}, to: after.on(c.nodes), releases: s.Releases}
 	if before != nil {
-		u.from = before
+		u.from = before.on(c.nodes)
 		u.differences = differences(before, after)
 		c.Review.Changes = u.cuts(fault)
 		c.Review.Quotas = changedQuotas(before, after)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/obstacle"
+	"github.com/gangplan/gangplan/internal/model/volcanohalt"
 )
 
 // A rule finds one kind of outage, in the releases of a program that have it. It has one of inVersion and inUpdate.
@@ -32,6 +33,7 @@ const (
 	kueueTopologyTypes  = "apis/kueue/*/topology_types.go"
 	kubeSchedulerScheme = "pkg/scheduler/apis/config/scheme/scheme.go"
 	volcanoWebhook      = "pkg/webhooks/admission/queues/validate/validate_queue.go"
+	volcanoCapacity     = "pkg/scheduler/plugins/capacity/capacity.go"
 	yunikornValidator   = "pkg/common/configs/configvalidator.go"
 )
 
@@ -100,6 +102,12 @@ var listedRules = []rule{
 	{program: volcanoProgram, since: "1.11", source: volcanoWebhook,
 		summary:   "The `parent` of a Queue does not exist",
 		inVersion: eachVolcanoQueue((*volcanoQueue).lacksParent), checkedBy: (*update).writesParent},
+	{program: volcanoProgram, since: volcanohalt.First, until: volcanohalt.Middle, source: volcanoCapacity,
+		summary:   "With `enableHierarchy`, a child's `capability`, or the children's `deserved` or `guarantee`, exceeds the parent's or the nodes' total",
+		inVersion: volcanoHalts(volcanohalt.Middle)},
+	{program: volcanoProgram, since: volcanohalt.Last, until: volcanohalt.Last, source: volcanoCapacity,
+		summary:   "The same, but the limits that `root` states replace the nodes' total, and a `capability` inherits absent GPUs",
+		inVersion: volcanoHalts(volcanohalt.Last)},
 	{program: volcanoProgram, since: "1.13", source: volcanoWebhook,
 		summary:   "`deserved` exceeds `capability`, or `guarantee` exceeds a stated `deserved`",
 		inVersion: eachVolcanoQueue((*volcanoQueue).ownLimits), checkedBy: (*update).writes},

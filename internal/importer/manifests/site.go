@@ -36,6 +36,8 @@ type Change struct {
 	Before, After *scenario.Scenario // each has one policy
 	Review        gate.Review        // without an outcome
 	LoggedNames   []string           // the queues or tenants of the log, as workload.queues may name them
+
+	nodes *Nodes
 }
 
 // version is a Set with its import.
@@ -85,7 +87,7 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	if err := p.routeJobs(); err != nil {
 		return nil, err
 	}
-	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}}
+	c := &Change{Review: gate.Review{Before: p.before.side(), After: p.after.side(), Changes: p.changes()}, nodes: p.nodes}
 	c.LoggedNames = withAndWithoutNamespace(p.logged)
 	c.Review.Outages = p.outages()
 	c.Review.Repaired = p.repaired()
@@ -139,7 +141,6 @@ func (v *version) side() gate.Side {
 
 func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 	p = &pair{Site: s, nodes: s.Nodes}
-	p.update = &update{from: before, to: after, differences: differences(before, after), releases: s.Releases, imported: p}
 	unrouted := *s.Base
 	unrouted.Workload.Queues, unrouted.Manifests = nil, ""
 	if file.AreOfCluster(unrouted.PriorityClasses) { // the jobs keep the classes that the log names, since each version has its own defaults
@@ -151,6 +152,8 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 	if p.nodes == nil {
 		p.nodes = generateNodes(p.pooled.Config.Cluster, before, after)
 	}
+	before, after = before.on(p.nodes), after.on(p.nodes)
+	p.update = &update{from: before, to: after, differences: differences(before, after), releases: s.Releases, imported: p}
 	if p.before, err = p.newVersion(before); err != nil {
 		return nil, err
 	}

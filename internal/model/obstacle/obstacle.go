@@ -38,6 +38,7 @@ const (
 	AtLimit         Rule = "limit"
 	Withheld        Rule = "withheld" // the object keeps unused quota from the job's queue
 	Closed          Rule = "closed"
+	Halted          Rule = "halted" // the field exceeds that of the parent in Value, so that no queue gets a job started
 	NoFlavor        Rule = "no-flavor"
 	HeadBlocks      Rule = "head-blocks"
 	HeadReserves    Rule = "head-reserves"

@@ -15,6 +15,7 @@ var sentences = map[Rule]string{
 	AtLimit:         "{object} is {at} its limit: {field} is {most}, {in use}, and {job} needs {request}",
 	Withheld:        "{object} has {field}: {value}{and others}, which leaves the job's queue {most}: {in use}, and {job} needs {request}",
 	Closed:          "{object} takes no such job: its {field} is {value}",
+	Halted:          "This release of Volcano starts no job of any queue while the {field} of {object} is {request} and {value} has only {most}",
 	NoFlavor:        "{object} has no flavor in its {field} for the job: {value}",
 	HeadBlocks:      "{holder} is ahead of it and cannot be admitted, and the {field} of {object} is {value}",
 	HeadReserves:    "{holder}, the head of the StrictFIFO {object}, reserves what is unused, since its {field} is {value}, not Any",

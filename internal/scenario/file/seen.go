@@ -17,7 +17,8 @@ type Seen struct {
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
 
-	VolcanoActions string `yaml:"volcanoActions"` // all of them, also those that are not modelled
+	VolcanoActions string `yaml:"volcanoActions"`          // all of them, also those that are not modelled
+	VolcanoRelease string `yaml:"volcanoRelease" json:"-"` // the minor one of its scheduler, such as `1.13`
 
 	// a ResourceQuota limits GPUs beside the queues of the scheduler, and is not modelled
 	GPUResourceQuota bool `yaml:"gpuResourceQuota" json:"-"`

@@ -430,6 +430,7 @@ seen:
   schedulerName: default-scheduler
   scoringStrategy: unset
   volcanoActions: allocate
+  volcanoRelease: "1.13"
   gpuResourceQuota: true
   managed: [{kind: Queue, name: research, owner: Flux}]
   configMaps: [{namespace: kueue-system, release: kueue, holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]

@@ -75,7 +75,8 @@ func (a *Answer) shortRisks() string {
 	for _, risk := range []struct {
 		kind  RiskKind
 		words string
-	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}, {Restarts, "needs a restart of the scheduler, also to undo it"}} {
+	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}, {Restarts, "needs a restart of the scheduler, also to undo it"},
+		{Halts, "can stop all scheduling"}} {
 		var names []string
 		for _, c := range a.Changes {
 			if slices.ContainsFunc(c.Risks, func(r Risk) bool { return r.Kind == risk.kind }) {

@@ -7,10 +7,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
+	"github.com/gangplan/gangplan/internal/model/volcanohalt"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // This file has the change that gives the owned GPUs without a quota to the queues. size.QuotaGapOf says which quotas rise.
@@ -125,6 +127,7 @@ func (e *edit) raiseWithVolcano(s *setup) {
 	do, undo := e.forVolcano()
 	gpu := s.gpuResource()
 	e.riskVolcanoEvictions(s)
+	e.riskHalt(s)
 
 	for i, r := range s.quotaGap.Raises {
 		if r.Kind != size.OfEntry || !s.file.Cluster.Imported {
@@ -142,6 +145,19 @@ func (e *edit) raiseWithVolcano(s *setup) {
 		patchCapability(undo, r.Owner, object{gpu: quantityOf(r.Today)})
 		queue := kustomize.Target{Group: "scheduling.volcano.sh", Kind: "Queue", Name: r.Owner}
 		e.objectPatches = append(e.objectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": raised}}.String()})
+	}
+}
+
+// riskHalt names the risk of a capability that equals the cluster's GPUs, unless a dump shows a release without it.
+func (e *edit) riskHalt(s *setup) {
+	capacity := s.tiers().plugin("capacity")
+	hasHierarchy := capacity != nil && capacity.Text("enableHierarchy") == "true"
+	release := file.Or(s.file.Seen, file.Seen{}).VolcanoRelease
+	mayHalt := release == "" || volcanohalt.Affects(release)
+	takesAllGPUs := func(r size.QuotaRaise) bool { return r.GPUs*topology.Milli >= float64(s.OwnedGPUs()) }
+	if hasHierarchy && mayHalt && slices.ContainsFunc(s.quotaGap.Raises, takesAllGPUs) {
+		e.risk(Halts, "Volcano "+volcanohalt.First+" to "+volcanohalt.Last+" stops all scheduling once a capability exceeds the nodes' GPUs, "+
+			"so one lost GPU is then enough. With such a release, remove the capability instead.")
 	}
 }
 

@@ -29,6 +29,20 @@ func TestEverySchedulerGetsQuotasThatCoverTheCluster(t *testing.T) {
 	}
 }
 
+func TestACapabilityOfAllGPUsCanHaltVolcano(t *testing.T) {
+	for _, c := range []struct {
+		plugin, release string
+		want            bool
+	}{{"{name: capacity, enableHierarchy: true}", "''", true}, {"{name: capacity, enableHierarchy: true}", "'1.13'", true},
+		{"{name: capacity, enableHierarchy: true}", "'1.14'", false}, {"capacity", "'1.13'", false}} {
+		site := fmt.Sprintf("seen: {volcanoRelease: %s}\npolicies: [{name: volcano, tiers: [{plugins: [gang, predicates, %s]}]}]\n", c.release, c.plugin)
+		risks := siteOf(parse(t, halfQuota+site+listed+pairs("p", 10, 0)), "").raised(t).edits[0].risks
+		if got := slices.ContainsFunc(risks, func(r Risk) bool { return r.Kind == Halts }); got != c.want {
+			t.Errorf("%+v: risks = %v", c, risks)
+		}
+	}
+}
+
 func TestBorrowingThatRemovesTheLimitsHasThePremiseOfRaisedQuotas(t *testing.T) {
 	const queues = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n"
 	for _, c := range []struct {

@@ -1,0 +1,56 @@
+package kubernetes
+
+import (
+	"github.com/gangplan/gangplan/internal/model/obstacle"
+	"github.com/gangplan/gangplan/internal/model/volcanohalt"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/traces/kube"
+)
+
+// findHalts notes the Queues on which the dump's release of Volcano starts no job. The policy models a later release.
+func (im *importer) findHalts() {
+	im.file.Seen.VolcanoRelease = im.dump.VolcanoRelease
+	if !im.hasHierarchy {
+		return
+	}
+	var queues []volcanohalt.Queue
+	for _, name := range sorted(im.volcanoQueues) {
+		spec := &im.volcanoQueues[name].Spec
+		queues = append(queues, volcanohalt.Queue{Name: name, Parent: spec.Parent,
+			Capability: wholeUnits(spec.Capability), Deserved: wholeUnits(spec.Deserved), Guarantee: wholeUnits(spec.Guarantee.Resource)})
+	}
+	onNodes := func(resource string) (sum float64) {
+		for i := range im.dump.Nodes {
+			sum += wholeUnits(im.dump.Nodes[i].T.Status.Allocatable)[resource]
+		}
+		return sum
+	}
+
+	for _, h := range volcanohalt.Find(im.dump.VolcanoRelease, queues, onNodes) {
+		o := obstacle.Obstacle{Rule: obstacle.Halted, Object: "Queue " + h.Queue, Field: h.Field, Value: "Queue " + h.Parent,
+			Limit: &obstacle.Limit{Resource: h.Resource, Most: h.Bound, Request: h.Amount}}
+		if h.IsSum() {
+			o.Object += " and its siblings"
+		}
+		if h.Parent == volcanohalt.Root {
+			o.Value += ", by default all nodes,"
+		}
+		im.halts = append(im.halts, o)
+		im.notModelled("that Volcano %s starts no job at all, because of the %s of %s", im.dump.VolcanoRelease, o.Field, o.Object)
+	}
+}
+
+// wholeUnits parses quantities, and gives memory in bytes.
+func wholeUnits(quantities map[string]string) map[string]float64 {
+	amounts := map[string]float64{}
+	for resource, quantity := range quantities {
+		if resource == "memory" {
+			bytes, _ := kube.Quantity(topology.Memory, quantity) // the reader has checked it
+			amounts[resource] = float64(bytes)
+		} else {
+			milli, _ := kube.Quantity(topology.CPU, quantity)
+			amounts[resource] = float64(milli) / topology.Milli
+		}
+	}
+	return amounts
+}
