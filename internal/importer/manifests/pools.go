@@ -69,7 +69,7 @@ func poolsOf(d *kube.Dump) (pools []*pool, gpu string) {
 		byLabels[key] = p
 	}
 	pools = lists.Map(slices.Sorted(maps.Keys(byLabels)), func(key string) *pool { return byLabels[key] })
-	return pools, cmp.Or(gpu, topology.GPU.String())
+	return pools, gpu
 }
 
 // labelsOfPools returns the labels of its pool for each node.

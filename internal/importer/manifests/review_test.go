@@ -159,7 +159,7 @@ func TestOnlyStatedRequestsMeetAQuota(t *testing.T) {
 		oneJob: gate.Untested,
 		edited(oneJob, "tenant", "tenant,pods,cpus_per_pod", "gpus", "gpus_per_pod", "Team", "Team,1,32"): gate.Simulated,
 	} {
-		c, err := compareTexts(t, siteWith(t, log), kueue, edited(kueue, "64", "2"))
+		c, err := compareTexts(t, siteWith(t, log), kueue, edited(kueue, "64", "65"))
 		if err != nil {
 			t.Fatal(err)
 		}

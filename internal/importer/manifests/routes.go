@@ -33,9 +33,10 @@ func (p *pair) routeJobs() error {
 	if err := p.checkStated(names); err != nil {
 		return err
 	}
+	var outside []string // the names to which no queue of the manifests applies
 	for _, name := range names {
 		today, next := p.queuesOf(name, names)
-		losesQueue := today != "" && p.before.Scheduler == p.after.Scheduler
+		losesQueue := today != "" && p.before.Scheduler == p.after.Scheduler && p.before.unlimitedQueue() == ""
 		if p.before.File.Queues != nil {
 			p.before.routes[name] = cmp.Or(today, gate.NoQueue)
 		}
@@ -44,15 +45,19 @@ func (p *pair) routeJobs() error {
 		}
 		p.before.used[p.before.clusterQueueOf(today)] = true
 		p.after.used[p.after.clusterQueueOf(next)] = true
-		if today == "" && next == "" && len(p.before.File.Queues)+len(p.after.File.Queues) > 0 {
+		hasQueues := len(p.before.File.Queues)+len(p.after.File.Queues) > 0
+		if hasQueues && today == p.before.unlimitedQueue() && next == p.after.unlimitedQueue() {
+			outside = append(outside, cmp.Or(name, "no name"))
+		}
+		if hasQueues && today == "" && next == "" {
 			p.unmatched = append(p.unmatched, cmp.Or(name, "no name"))
 			p.unmatchedJobs += jobs[name]
 		}
 	}
-	if len(p.unmatched) == len(names) {
+	if len(outside) == len(names) {
 		queues := lists.Map(file.FirstNonNil(p.before.File.Queues, p.after.File.Queues), func(q file.Queue) string { return q.Name })
 		return fmt.Errorf("no job of the log is in a queue of the manifests (%s); the log has %s: name the column with --columns queue=COLUMN, "+
-			"or pair the names with --queue NAME=QUEUE or workload.queues", text.Few(queues, maxListed), text.Few(p.unmatched, maxListed))
+			"or pair the names with --queue NAME=QUEUE or workload.queues", text.Few(queues, maxListed), text.Few(outside, maxListed))
 	}
 	return nil
 }
@@ -70,7 +75,7 @@ func (p *pair) queuesOf(name string, all []string) (today, next string) {
 		return today, p.after.find(stated)
 	case (isResubmitted || p.before.find(name) == "") && p.after.find(name) != "":
 		return today, p.after.find(name)
-	case p.after.clusterQueueOf(today) != "":
+	case p.after.clusterQueueOf(today) != "" && today != p.before.unlimitedQueue():
 		return today, today
 	case isResubmitted && p.after.find(today) != "":
 		return today, p.after.find(today)
@@ -152,6 +157,9 @@ func (p *pair) unusedQueue(d difference) string {
 	if !strings.HasSuffix(d.key.kind, "Queue") {
 		name = ""
 	}
+	if d.key.kind == "ResourceQuota" && p.before.unlimitedQueue() != "" {
+		name = namespaceOf(d.key)
+	}
 	for i, step := range d.path {
 		if item, isItem := step.(itemName); isItem && d.path[i-1] == "queues" {
 			name = strings.TrimPrefix(strings.TrimPrefix(name+"."+string(item), "."), "root.")
@@ -164,9 +172,21 @@ func (p *pair) unusedQueue(d difference) string {
 	return queue
 }
 
+// unlimitedQueue returns the queue of the namespaces without a ResourceQuota, or "" if the queues are those of a scheduler.
+func (v *version) unlimitedQueue() string {
+	if v.File.ResourceQuotas == nil {
+		return ""
+	}
+	return lists.Find(v.File.Queues, func(q *file.Queue) bool { return q.Unlimited }).Name
+}
+
 // createQueue adds a queue without limits if the scheduler would, and returns its name or "". Volcano creates its
-// default queue, and YuniKorn those of its placement rules.
+// default queue, and YuniKorn those of its placement rules. A namespace needs no ResourceQuota.
 func (v *version) createQueue(submitted string) string {
+	if v.unlimitedQueue() != "" {
+		namespace, _, _ := strings.Cut(submitted, "/")
+		return cmp.Or(v.find(namespace), v.unlimitedQueue())
+	}
 	creates := func(o *object) bool {
 		return slices.ContainsFunc(partitionsOf(o.body), func(partition any) bool {
 			rules, _ := valueAt(partition, "placementrules").([]any)

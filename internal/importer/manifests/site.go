@@ -160,6 +160,9 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 	if p.after, err = p.newVersion(after); err != nil {
 		return nil, err
 	}
+	if p.after.Scheduler == "" && p.before.unlimitedQueue() != "" { // the last ResourceQuota goes
+		p.after.Scheduler = kubernetes.KubeScheduler
+	}
 	if p.after.Scheduler == "" {
 		return nil, fmt.Errorf("%s configures no scheduler: expected the queues or the configuration of %s",
 			after.Path, text.Alternatives(kubernetes.SchedulerNames()))

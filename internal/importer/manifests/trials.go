@@ -32,6 +32,8 @@ func (p *pair) classOf(d difference) string {
 	switch {
 	case isScheduler:
 		return class + d.key.String()
+	case d.key.kind == "ResourceQuota": // one with a scope is not modelled
+		return class + scopeOf(o.body)
 	case isUnrelatedKind(d.key), isInstallation && !o.mentionsScheduling():
 		return "other programs"
 	}
