@@ -1,7 +1,7 @@
 # What .ci/duckdb reads back: two GPU models, queues that borrow and reclaim in a cohort,
 # checkpoints, preemption, a node that fails, pods that never get ready, a job that never
 # fits, jobs cut off by the end, and samples.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: cohorts
 cluster:

@@ -6,7 +6,7 @@
 set -eu
 usage='usage: kueue-load.sh COHORTS QUEUES JOBS'
 awk -v cohorts="${1:?$usage}" -v queues="${2:?$usage}" -v jobs="${3:?$usage}" 'BEGIN {
-  print "apiVersion: gangplan/v1alpha1"
+  print "apiVersion: gangplan/v1"
   print "kind: Scenario"
   print "name: " cohorts " x " queues " x " jobs " jobs"
   print "policies: [{name: gang, as: classical}, {name: gang, as: fair, fairSharing: on}]"

@@ -1,4 +1,4 @@
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: four racks
 cluster:

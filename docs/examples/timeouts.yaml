@@ -1,4 +1,4 @@
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: timeouts
 scenario:

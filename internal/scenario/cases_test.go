@@ -119,7 +119,7 @@ func resolveText(text string) (*Scenario, error) {
 // withHeader appends missing required fields, so that positions in text stay the same.
 func withHeader(text string) string {
 	parts := []struct{ field, text string }{
-		{"apiVersion", "apiVersion: gangplan/v1alpha1"},
+		{"apiVersion", "apiVersion: gangplan/v1"},
 		{"kind", "kind: Scenario"},
 		{"cluster", "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}"},
 		{"workload", "workload: {jobs: [{id: a, duration: 1m, gpus: 8}]}"},

@@ -15,7 +15,7 @@ import (
 
 func resolveWorkload(t *testing.T, fields string) *Scenario {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 32, gpus: 8}}\n"+fields))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 32, gpus: 8}}\n"+fields))
 	if err != nil {
 		t.Fatal(err)
 	}

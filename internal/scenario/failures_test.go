@@ -14,7 +14,7 @@ import (
 
 // resolveWithLog resolves a scenario on two racks of two nodes, which may name the file log.
 func resolveWithLog(fields, log string) (*Scenario, error) {
-	text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" + fields
+	text := "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" + fields
 	if !strings.Contains(fields, "workload:") {
 		text += "\nworkload: {jobs: [{id: j, gpus: 8, duration: 1h}]}"
 	}

@@ -19,7 +19,7 @@ func logOnDump(t *testing.T, finds bool, queues []string, columns, cells string)
 	for i, cell := range strings.Split(cells, " ") {
 		log += fmt.Sprintf("j%d,%d,60,1,%s\n", i, i, cell)
 	}
-	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario,
+	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario,
   cluster: {imported: true, synthetic: {hosts: 8, gpus: 8}}, queues: [%s],
   localQueues: [{name: lab/main, clusterQueue: eval}, {name: prod/main, clusterQueue: train}],
   workload: {trace: {file: log.csv, findQueues: %t}}}`, strings.Join(queues, ", "), finds))

@@ -24,7 +24,7 @@ const (
 // onTwoModels resolves a scenario with a node of each of two models, a node without GPUs, and a log.
 func onTwoModels(t *testing.T, log, fields string) *Scenario {
 	t.Helper()
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {nodes: [
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {nodes: [
 		{name: a, gpus: 8, gpuModel: `+fullA100+`, labels: {pool: a}}, {name: c, gpus: 0, labels: {pool: a}},
 		{name: h, gpus: 8, gpuModel: `+fullH100+`, labels: {pool: h}}]}, `+fields+"}"))
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-const twoModelSite = `apiVersion: gangplan/v1alpha1
+const twoModelSite = `apiVersion: gangplan/v1
 kind: Scenario
 cluster:
   nodes:

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -20,13 +19,10 @@ import (
 // usualRatio is assumed for racks unless the user states their ratio or names a profile.
 const usualRatio = 4
 
-var domainsField = decode.At("cluster", "synthetic", "nvlinkHosts")
-
-// NetworkGuess is what a log and its --nodes leave open about the network.
-type NetworkGuess struct {
-	Changes []file.Override
-	Uplinks string // a clause on the racks' ratio that follows the name of the profile, or ""
-	Domains string // a sentence on the NVLink domains, or ""
+// networkGuess is what a log and its --nodes leave open about the network.
+type networkGuess struct {
+	changes []file.Override
+	facts   notice.Facts
 }
 
 // GuessNetwork combines the shape of a log's cluster with the profile of its fabric. The shape says where the racks
@@ -36,15 +32,15 @@ type NetworkGuess struct {
 //   - Where the profile's NVLink domains have several hosts, a rack is one domain or a whole number of them.
 //
 // f has a fabric, and the changes that the user has given. c is its cluster.
-func GuessNetwork(f *file.File, c *topology.Cluster, given []file.Override) NetworkGuess {
-	var g NetworkGuess
+func GuessNetwork(f *file.File, c *topology.Cluster, given []file.Override) []file.Override {
+	var g networkGuess
 	g.guessUplinks(f, c, given, slices.ContainsFunc(given, replacesFabric))
 	g.guessDomains(f, c, given)
-	return g
+	return g.overridesOf(f)
 }
 
 // guessUplinks takes the ratio from the profile if the user has named that.
-func (g *NetworkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override, isNamed bool) {
+func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override, isNamed bool) {
 	rack := c.HostLevel() - 1
 	if racksOf(c) <= 1 || removes(given, ratioField(c.Levels[rack])) {
 		return
@@ -63,8 +59,7 @@ func (g *NetworkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []f
 		if isNamed {
 			ratio = narrowestRatio(&profile)
 		}
-		g.set(ratioField(level), file.Inline(ratio))
-		g.Uplinks = uplinksClause(level, ratio)
+		g.guess(ratioField(level), file.Inline(ratio))
 	}
 
 	// Scaling puts further racks into a copy of the only zone, where a tier of the profile would narrow them again.
@@ -93,9 +88,9 @@ func narrowestRatio(p *fabric.Profile) float64 {
 	return ratio
 }
 
-func (g *NetworkGuess) guessDomains(f *file.File, c *topology.Cluster, given []file.Override) {
+func (g *networkGuess) guessDomains(f *file.File, c *topology.Cluster, given []file.Override) {
 	shape := f.Cluster.Synthetic
-	if shape == nil || shape.NVLinkHosts != 0 || removes(given, domainsField) {
+	if shape == nil || shape.NVLinkHosts != 0 || removes(given, file.DomainsField) {
 		return
 	}
 
@@ -103,13 +98,31 @@ func (g *NetworkGuess) guessDomains(f *file.File, c *topology.Cluster, given []f
 	rackHosts := shape.Counts[clusters.Plural(c.Levels[c.HostLevel()])]
 	hosts := min(rackHosts, profile.DomainHosts)
 	if hosts > 1 && rackHosts%hosts == 0 {
-		g.set(domainsField, fmt.Sprint(hosts))
-		g.Domains = domainsSentence(hosts)
+		g.guess(file.DomainsField, fmt.Sprint(hosts))
 	}
 }
 
-func (g *NetworkGuess) set(field decode.Path, value string) {
-	g.Changes = append(g.Changes, generatedOverride(field, value))
+func (g *networkGuess) set(field decode.Path, value string) {
+	g.changes = append(g.changes, generatedOverride(field, value))
+}
+
+// guess sets a field, and lists its value as a guess.
+func (g *networkGuess) guess(field decode.Path, value string) {
+	g.set(field, value)
+	g.facts = append(g.facts, file.Guess(field, value))
+}
+
+// overridesOf returns the changes of a file, in which the facts replace its earlier ones on the same fields.
+func (g *networkGuess) overridesOf(f *file.File) []file.Override {
+	if g.facts == nil {
+		return g.changes
+	}
+
+	facts := slices.Clone(f.Facts)
+	for _, guess := range g.facts {
+		facts = slices.DeleteFunc(facts, func(earlier notice.Fact) bool { return earlier.Field == guess.Field })
+	}
+	return append(g.changes, generatedOverride(decode.At("facts"), file.FactsValue(facts.With(g.facts...))))
 }
 
 // generatedOverride takes a value that is valid YAML.
@@ -127,27 +140,14 @@ func removes(given []file.Override, field decode.Path) bool {
 	})
 }
 
-func uplinksClause(level string, ratio float64) string {
-	return notice.GuessedUplinks(level, tableprint.Decimal(ratio), ratioField(level).String())
-}
-
-func domainsSentence(hosts int) string {
-	return fmt.Sprintf("NVLink domains have %d hosts (%s)", hosts, domainsField)
-}
-
-// guessesRatio takes a file with a fabric.
-func guessesRatio(f *file.File, level string) bool {
-	ratio := f.Fabric.Levels[level].Oversubscription
-	return ratio != 0 && f.Guesses(ratioField(level), uplinksClause(level, ratio))
-}
+func guessesRatio(f *file.File, level string) bool { return f.Guesses(ratioField(level)) }
 
 // GuessedDomainHosts returns the hosts of an NVLink domain if GuessNetwork chose them, and otherwise 0.
 func GuessedDomainHosts(f *file.File) int {
-	hosts := file.Or(f.Cluster.Synthetic, file.Synthetic{}).NVLinkHosts
-	if hosts == 0 || !f.Guesses(domainsField, domainsSentence(hosts)) {
+	if !f.Guesses(file.DomainsField) {
 		return 0
 	}
-	return hosts
+	return f.Cluster.Synthetic.NVLinkHosts
 }
 
 // WithGuessedNetwork completes overrides that vary the profile or the racks of a log's scenario, so that GuessNetwork
@@ -167,7 +167,7 @@ func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []fi
 	// 1. Drop the guessed domains, and apply a whole fabric before any change of one of its fields.
 	var changes []file.Override
 	if hasGuessedDomains {
-		changes = append(changes, generatedOverride(domainsField, "null"))
+		changes = append(changes, generatedOverride(file.DomainsField, "null"))
 	}
 	changes = append(changes, lists.Filter(given, replacesFabric)...)
 	others := lists.Filter(given, func(o file.Override) bool { return !replacesFabric(o) })
@@ -196,19 +196,8 @@ func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []fi
 		return given
 	}
 
-	// 3. Guess what is open now, and list it as assumed.
-	guess := GuessNetwork(varied, c, given)
-	assumed := slices.Clone(varied.Assumed)
-	if guess.Uplinks != "" {
-		assumed = append(assumed, "as varied, fabric "+varied.Fabric.Profile+guess.Uplinks)
-	}
-	if guess.Domains != "" {
-		assumed = append(assumed, "as varied, "+guess.Domains)
-	}
-	if len(assumed) > len(varied.Assumed) {
-		guess.set(decode.At("assumed"), file.Block(assumed))
-	}
-	return append(changes, guess.Changes...)
+	// 3. Guess what is open now.
+	return append(changes, GuessNetwork(varied, c, given)...)
 }
 
 // WithGuessedUplinks completes overrides that give several racks to a generated scenario with one. They get the uplinks that
@@ -218,7 +207,7 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 	if base.Fabric == nil || !slices.ContainsFunc(given, mayAddRacks) {
 		return given
 	}
-	guessesProfile := base.Guesses(decode.At("fabric"), "as generated, fabric "+base.Fabric.Profile)
+	guessesProfile := base.Guesses(file.ProfileField)
 	isGenerated := guessesProfile || file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag
 	if !isGenerated {
 		return given
@@ -238,14 +227,13 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 		return given
 	}
 
-	// 2. Guess the ratio if it is open, and list it as assumed.
-	var guess NetworkGuess
+	// 2. Guess the ratio if it is open.
+	var guess networkGuess
 	guess.guessUplinks(varied, after, given, !guessesProfile || slices.ContainsFunc(given, replacesFabric))
-	if guess.Uplinks != "" {
-		sentence := notice.AddedRacksText + guess.Uplinks
-		guess.set(decode.At("assumed"), file.Block(append(slices.Clone(varied.Assumed), sentence)))
+	for i := range guess.facts {
+		guess.facts[i].Code = notice.FactAddedRacks
 	}
-	return slices.Concat(given, guess.Changes)
+	return slices.Concat(given, guess.overridesOf(varied))
 }
 
 // clusterOf returns the cluster of a file with some growth, or nil if it is invalid.

@@ -337,7 +337,7 @@ func TestSchemasAcceptShippedFiles(t *testing.T) {
 
 // Each case is valid. With one substitution, both the schema and the loader must reject it.
 func TestSchemasRejectTypos(t *testing.T) {
-	const study = "apiVersion: gangplan/v1alpha1\nkind: Study\n" +
+	const study = "apiVersion: gangplan/v1\nkind: Study\n" +
 		"scenario: {cluster: {nodes: [{name: a, gpus: 8}]}, workload: {trace: jobs.csv}}\n"
 	validate := newValidator(t)
 	for _, c := range []struct{ text, old, typo string }{

@@ -17,7 +17,7 @@ import (
 func onExport(t *testing.T, fields string) *Scenario {
 	t.Helper()
 	const log = "# gangplan complete from: 10h\nsubmit_hours,duration_hours,gpus,recorded_wait_hours\n0,30,8,0\n10,1,8,0\n40,1,8,0\n"
-	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, "+fields+"}"))
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, "+fields+"}"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 
 // Malformed and oversized files produce an error.
 func TestMalformedInput(t *testing.T) {
-	const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n"
+	const header = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n"
 	tests := []struct{ name, text, want string }{
 		{"a bomb of aliases", header + bomb(), "aliases expand to more than 100000 values"},
 		{"an alias of itself", header + "workload: &w\n  jobs: [&j {id: a, podSets: [*j, *j]}]\n", "workload.jobs[0].podSets[0].id: unknown field"},

@@ -24,7 +24,7 @@ func someMetrics(name string) error {
 // and last cell.
 func showStudy(text string) string {
 	parts := []struct{ field, text string }{
-		{"apiVersion", "apiVersion: gangplan/v1alpha1"},
+		{"apiVersion", "apiVersion: gangplan/v1"},
 		{"kind", "kind: Study"},
 		{"scenario", "scenario: base.yaml"},
 	}
@@ -72,7 +72,7 @@ func FuzzParseStudy(f *testing.F) {
 	f.Add("scenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {jobs: [{id: a, gpus: 1, duration: 1}]}}\nmatrix: {until: {from: 1m, to: 2m10s, step: 7s}}")
 	f.Add("scenario: base.yaml\nmatrix: {a: {x: {seed: 1}, y: {}}}\nkeep: summary\nmetrics: [gpu_hours.idle]")
 	f.Fuzz(func(t *testing.T, text string) {
-		text = "apiVersion: gangplan/v1alpha1\nkind: Study\n" + text
+		text = "apiVersion: gangplan/v1\nkind: Study\n" + text
 		s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", someMetrics)
 		if errs, ok := err.(decode.Errors); err != nil && (!ok || len(errs) == 0 || len(errs) > decode.MaxErrors) {
 			t.Fatalf("not a list of errors: %v", err)
@@ -102,7 +102,7 @@ func TestRangesAreExact(t *testing.T) {
 		{"workload.jobs[0].priority", "-2", "2", "2", "-2 0 2"},
 		{"seed", "18", "18", "5", "18"},
 	} {
-		text := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: base.yaml\nmatrix: {'%s': {from: %s, to: %s, step: %s}}", c.path, c.from, c.to, c.step)
+		text := fmt.Sprintf("apiVersion: gangplan/v1\nkind: Study\nscenario: base.yaml\nmatrix: {'%s': {from: %s, to: %s, step: %s}}", c.path, c.from, c.to, c.step)
 		s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", nil)
 		if err != nil {
 			t.Errorf("%s: %v", c.path, err)

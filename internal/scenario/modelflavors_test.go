@@ -29,7 +29,7 @@ func TestEachModelGetsAFlavorUnlessThatTakesAGuess(t *testing.T) {
 		"the quota of an event":  {onA, "events: [{at: 1h, do: setQuota, queue: default, quota: {gpu: 8}}]", nil},
 		"a job on two pools":     {onBoth, "", nil},
 	} {
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, modelFlavors: true, policies: [backfill],
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, modelFlavors: true, policies: [backfill],
 			cluster: {nodes: [{name: a, gpus: 8, gpuModel: a}, {name: b, count: 2, gpus: 8, gpuModel: b}]},
 			workload: {jobs: [`+c.jobs+"]}, "+c.fields+"}"))
 		if err != nil {
@@ -66,7 +66,7 @@ func TestFlavorsTakeNoGPUsFromAQueueThatBorrows(t *testing.T) {
 		"two new nodes in one pool":  {8, 16, 2, 24},
 		"a cohort below its pools":   {8, 32, 0, 16},
 	} {
-		f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, modelFlavors: true,
+		f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, modelFlavors: true,
 			cluster: {nodes: [{name: a, gpus: 8, gpuModel: a}, {name: b, count: 3, gpus: 8, gpuModel: b}]},
 			queues: [{name: a, cohort: all, quota: {gpu: 8}}, {name: b, cohort: all, quota: {gpu: %d}}],
 			scale: {quotas: proportional, baseGPUs: %d},

@@ -34,7 +34,7 @@ const plainQueues = "queues: [{name: h, quota: {gpu: 8}}, {name: a, quota: {gpu:
 
 // resolveOnTwoModels resolves a scenario with 16 H100s and 32 A100s.
 func resolveOnTwoModels(workload string, fields ...string) (*Scenario, error) {
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
 		cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: a, count: 4, gpus: 8, gpuModel: a100}]},
 		workload: {`+workload+"}, "+strings.Join(fields, ", ")+"}"))
 	if err != nil {
@@ -173,7 +173,7 @@ func TestAQueueForAModelIsChecked(t *testing.T) {
 
 func TestOnlyPodsThatMayUseSmallNodesAreTooLargeForThem(t *testing.T) {
 	for model, want := range map[string]bool{"h100": false, "l40s": false, "": true} {
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {trace: log.csv},
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, workload: {trace: log.csv},
 			cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: l, gpus: 4, gpuModel: l40s}]}}`))
 		if err != nil {
 			t.Fatal(err)

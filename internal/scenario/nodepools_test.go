@@ -8,7 +8,7 @@ import (
 )
 
 func TestNodesOutsideThePoolsAreNamed(t *testing.T) {
-	const pooled = `{apiVersion: gangplan/v1alpha1, kind: Scenario, assumed: ["` + notice.PoolsText + `x=1"],
+	const pooled = `{apiVersion: gangplan/v1, kind: Scenario, assumed: ["` + notice.PoolsText + `x=1"],
 		workload: {jobs: [{id: j, gpus: 1, duration: 1h}], rules: [{when: {class: {}}, set: {gpuModels: [x]}}]},
 		cluster: {gpuModels: {x: a}, nodes: [{name: a, gpus: 8}`
 
@@ -41,7 +41,7 @@ func TestNodesOutsideThePoolsAreNamed(t *testing.T) {
 
 func TestOnlyKueueOnInferredPoolsLacksFlavors(t *testing.T) {
 	for assumed, hasPools := range map[string]bool{notice.PoolsText + "x=1": true, notice.OwnNodesText + "x=1": true, "no pools": false} {
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, assumed: ["`+assumed+`"],
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, assumed: ["`+assumed+`"],
 			cluster: {nodes: [{name: a, gpus: 8}]}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]},
 			policies: [gang, gang-topology, backfill]}`))
 		if err != nil {

@@ -44,7 +44,7 @@ func TestTheQueuesOfAnImportedSchedulerFollowTheCluster(t *testing.T) {
 			&hardware.LimitGrowth{Factor: 0.5, ByQueue: map[string]float64{}, KeepsHardLimits: true}, &hardware.QuotaChange{Shrink: true, Stay: true}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			f, err := file.Parse(name, []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, "+c.fields+rest+"}"))
+			f, err := file.Parse(name, []byte("{apiVersion: gangplan/v1, kind: Scenario, "+c.fields+rest+"}"))
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -27,7 +27,7 @@ const (
 
 // resolveTiered resolves a log on two nodes, with further fields of the trace and of the scenario.
 func resolveTiered(log, ofTrace, fields string) (*Scenario, error) {
-	f, err := file.Parse("site.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: [{name: n, count: 2, gpus: 8}]}\n"+
+	f, err := file.Parse("site.yaml", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {nodes: [{name: n, count: 2, gpus: 8}]}\n"+
 		"policies: [per-pod, gang, gang-topology, volcano, yunikorn, slurm, backfill]\nworkload: {trace: {file: log.csv, "+ofTrace+"}}\n"+fields))
 	if err != nil {
 		return nil, err

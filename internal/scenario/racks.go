@@ -46,11 +46,6 @@ func (s *Scenario) describeNetwork() {
 		name := c.Levels[rack]
 		s.Racks = Racks{Level: name, Oversubscription: compiled.Level(rack).Oversubscription, IsGuessed: guessesRatio(s.file, name)}
 	}
-
-	// A saved guess that the user has replaced describes nothing, unless it still holds for the reference.
-	if !s.Racks.IsGuessed && s.Config.Reference == nil {
-		s.Assumptions = s.Assumptions.Without(notice.AddedRacks).WithoutGuessedUplinks()
-	}
 }
 
 const idleRatio notice.Code = "idle-ratio"
@@ -81,14 +76,6 @@ func (s *Scenario) idleRatioNotes() (notes notice.List) {
 		}
 	}
 	return notes
-}
-
-// RecallGuesses is for the scenario of stored runs. Their text no longer shows that the ratio of the racks was a guess,
-// but their Assumptions do.
-func (s *Scenario) RecallGuesses() {
-	if s.Racks.Level != "" && s.Assumptions.HasGuessedUplinks(uplinksClause(s.Racks.Level, s.Racks.Oversubscription)) {
-		s.Racks.IsGuessed = true
-	}
 }
 
 // canBeCrossed reports whether several domains of a level have GPUs.

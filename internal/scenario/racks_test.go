@@ -14,7 +14,7 @@ import (
 // onNetwork resolves a scenario of one job. Each of sets is the value of a --set.
 func onNetwork(t *testing.T, cluster, network string, sets ...string) *Scenario {
 	t.Helper()
-	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: "+cluster+", fabric: "+network+
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: "+cluster+", fabric: "+network+
 		", workload: {jobs: [{id: a, gpus: 1, duration: 1h}]}}"))
 	if err != nil {
 		t.Fatal(err)

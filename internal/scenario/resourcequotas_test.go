@@ -55,7 +55,7 @@ func TestALogOnAnImportedClusterFindsItsNamespaces(t *testing.T) {
 3,60,1,web,web,ml
 4,60,1,,,
 `
-	f, err := file.Parse("s.yaml", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("s.yaml", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {imported: true, nodes: [{name: n, gpus: 8}]}
 queues: [{name: others, quota: {gpu: 8}, unlimited: true}, {name: ml, quota: {gpu: 4}}]

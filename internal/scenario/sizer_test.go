@@ -14,7 +14,7 @@ import (
 // withPairs resolves a scenario of one job with some fields, after the pairs of a Sizer.
 func withPairs(t *testing.T, fields string, pairs ...string) *Scenario {
 	t.Helper()
-	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}, "+fields+"}"))
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}, "+fields+"}"))
 	if err != nil {
 		t.Fatal(err)
 	}

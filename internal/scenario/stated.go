@@ -3,7 +3,6 @@ package scenario
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -28,7 +27,7 @@ func (s *Scenario) QuotaSurplus() *hardware.QuotaSurplus {
 	if s.quotaSurplus == nil {
 		return nil
 	}
-	areGuessed := s.Assumptions.Has(notice.GuessedQuotas) || notice.ParseInferred(s.file.Assumed).EvidentQuotas() != ""
+	areGuessed := s.file.GuessesQuotas()
 	if areGuessed {
 		return nil
 	}

@@ -20,7 +20,7 @@ func TestHeadlineSaysWhereAnAutoscalerSeesNoPods(t *testing.T) {
 		{"gang-topology", true, false},
 		{"gang", false, false},
 	} {
-		f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: []}\npolicies: [%s]\n"+
+		f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {nodes: []}\npolicies: [%s]\n"+
 			"rented: [{name: c, max: 2, gpus: 8, nodeHour: 1, atomic: %t}]\nworkload: {jobs: [{id: a, gpus: 16, duration: 1h}]}", c.policy, c.atomic))
 		if err != nil {
 			t.Fatal(err)
@@ -37,7 +37,7 @@ func TestHeadlineSaysWhereAnAutoscalerSeesNoPods(t *testing.T) {
 
 func TestNotesOnAPoolFollowThePolicyAndTheQuotas(t *testing.T) {
 	for quotas, want := range map[string]bool{"fixed": false, "proportional": true} {
-		f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, scale: {quotas: %s},
+		f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, scale: {quotas: %s},
   cluster: {synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 8}}],
   rented: [{name: c, max: 2, gpus: 8, nodeHour: 1}], workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}}`, quotas))
 		if err != nil {

@@ -4,15 +4,11 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
-
-// GuessedModelsSentence is the assumption that gives the jobs of a log their traffic.
-const GuessedModelsSentence = "jobs of several GPUs train language models that suit their size (workload.models: llm)"
 
 var errOneRack = errors.New("uplinks: the cluster has one rack, and so no uplinks between racks: " +
 	"describe its racks, as --nodes 4x8x8 does for four racks of eight nodes")
@@ -61,37 +57,25 @@ func AssumedRatio(f *file.File, given []file.Override, dir string) []file.Overri
 		return nil
 	}
 
-	var guess NetworkGuess
+	var guess networkGuess
 	guess.guessUplinks(f, c, given, false)
-	if guess.Uplinks == "" {
+	if guess.facts == nil {
 		return nil
 	}
-
-	sentence := "as generated, fabric " + f.Fabric.Profile + guess.Uplinks
-	guess.set(decode.At("assumed"), file.Block(append(slices.Clone(f.Assumed), sentence)))
-	return guess.Changes
+	return guess.overridesOf(f)
 }
 
-// assumedFabric returns what a scenario lacks of the network of a log with --nodes, and lists that as assumed.
+// assumedFabric returns what a scenario lacks of the network of a log with --nodes, and lists that as guessed.
 func assumedFabric(f *file.File, c *topology.Cluster, rackLevel string) []file.Override {
-	const generated = "as generated, "
-	profile := UsualProfile(c)
-
-	var guess NetworkGuess
-	assumed := slices.Clone(f.Assumed)
+	var guess networkGuess
 	if f.Fabric == nil {
-		guess.set(decode.At("fabric"), file.Inline(profile))
-		guess.set(ratioField(rackLevel), file.Inline(usualRatio))
-		assumed = append(assumed, generated+"fabric "+profile+uplinksClause(rackLevel, usualRatio))
+		guess.guess(file.ProfileField, UsualProfile(c))
+		guess.guess(ratioField(rackLevel), file.Inline(usualRatio))
 	}
-
 	if f.Workload.Trace != nil && f.Workload.Models == nil {
-		guess.set(decode.At("workload", "models"), "llm")
-		assumed = append(assumed, generated+GuessedModelsSentence)
+		guess.guess(file.ModelsField, "llm")
 	}
-
-	guess.set(decode.At("assumed"), file.Block(assumed))
-	return guess.Changes
+	return guess.overridesOf(f)
 }
 
 // SpellOut returns a copy of some overrides, with the Field in place of the short name.

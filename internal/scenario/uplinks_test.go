@@ -17,7 +17,7 @@ func TestUplinksAreThoseAboveTheHost(t *testing.T) {
 		{"cluster: {levels: [block, host], synthetic: {blocks: 2, hosts: 2, gpus: 8}}", "fabric.levels.block.oversubscription", true, nil},
 		{"cluster: {synthetic: {hosts: 4, gpus: 8}}", "", false, errOneRack},
 	} {
-		const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\nworkload: {jobs: [{id: a, gpus: 1, duration: 1}]}\n"
+		const head = "apiVersion: gangplan/v1\nkind: Scenario\nworkload: {jobs: [{id: a, gpus: 1, duration: 1}]}\n"
 		f, err := file.Parse("s.yaml", []byte(head+c.fields))
 		if err != nil {
 			t.Fatal(err)

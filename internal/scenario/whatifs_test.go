@@ -66,7 +66,7 @@ func TestOnlyStartsDuringAnOutageContradictIt(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	const site = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {racks: 3, hosts: 1, gpus: 8}}, workload: {trace: jobs.csv}, " +
+	const site = "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {racks: 3, hosts: 1, gpus: 8}}, workload: {trace: jobs.csv}, " +
 		"events: [{at: 1h, do: retire, domain: rack-2}, %s]}"
 
 	for events, want := range map[string]bool{

@@ -16,7 +16,7 @@ import (
 // busyScenario has preemption, checkpoints, a fabric, prices, an outage and a deactivation.
 func busyScenario(t *testing.T, seed int, more string) *scenario.Scenario {
 	t.Helper()
-	text := fmt.Sprintf(`apiVersion: gangplan/v1alpha1
+	text := fmt.Sprintf(`apiVersion: gangplan/v1
 kind: Scenario
 seed: %d
 cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}

@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-const twoJobs = `apiVersion: gangplan/v1alpha1
+const twoJobs = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}

@@ -77,7 +77,7 @@ func value(vs report.Values, name string) float64 {
 func mixOf(t testing.TB, fabric, policy, contention string, seed int) *scenario.Scenario {
 	t.Helper()
 	r := map[string]int{"full": 1, "oversubscribed": 8, "narrow": 32}[fabric]
-	f, err := file.Parse("mix", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("mix", fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario
 name: mix
 seed: %d

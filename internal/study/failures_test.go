@@ -19,7 +19,7 @@ import (
 // loadBody resolves a scenario without its header, with paths relative to dir.
 func loadBody(t *testing.T, dir, format string, args ...any) *scenario.Scenario {
 	t.Helper()
-	text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\n" + fmt.Sprintf(format, args...)
+	text := "apiVersion: gangplan/v1\nkind: Scenario\n" + fmt.Sprintf(format, args...)
 	f, err := file.Parse("s.yaml", []byte(text))
 	if err != nil {
 		t.Fatal(err)

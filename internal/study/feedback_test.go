@@ -19,7 +19,7 @@ const minute = int64(60e9)
 // submission, the recorded wait and the duration, and then the GPUs, the user and the dependencies.
 func reacting(t testing.TB, nodes int, rows, more string) *scenario.Scenario {
 	t.Helper()
-	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+
+	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\n"+
 		"cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {trace: log.csv, feedback: true}\n%s", nodes, more))
 	if err != nil {
 		t.Fatal(err)

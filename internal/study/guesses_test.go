@@ -18,7 +18,7 @@ func setupOfLog(t *testing.T, workload string) metrics.Setup {
 		"long.csv":    {Data: []byte("id,submit_hours,duration_hours,gpus\na,0,1,1\nb,24,1,1\nc,48,60,1\n")},
 		"pods.csv":    {Data: []byte("id,submit_seconds,duration_seconds,pods,gpus_per_pod\na,0,60,2,8\n")},
 	}
-	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, fabric: h100-ndr, "+
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, fabric: h100-ndr, "+
 		"cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {logged: {}, "+workload+"}}"))
 	if err != nil {
 		t.Fatal(err)

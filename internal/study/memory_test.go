@@ -20,7 +20,7 @@ func liveBytes() int64 {
 // A run is refused by its least need, so that must never be too high.
 func TestARunTakesItsLeastNeed(t *testing.T) {
 	for _, jobs := range []string{"count: 5000, pods: 1", "count: 2, pods: 20000"} {
-		f, err := file.Parse("burst.yaml", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+		f, err := file.Parse("burst.yaml", fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: j, %s, gpusPerPod: 1, duration: 1h}]}

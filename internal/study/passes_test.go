@@ -27,7 +27,7 @@ func (c *countedJobs) Template(i int) *workloads.Job {
 
 func TestARunMakesFewPassesOverItsJobs(t *testing.T) {
 	const jobs = 1000
-	f, err := file.Parse("tenants.yaml", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("tenants.yaml", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload:

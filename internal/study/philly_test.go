@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-const phillyScenario = `apiVersion: gangplan/v1alpha1
+const phillyScenario = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 120, gpus: 8}}
 workload: {trace: philly_jobs_pollux_sia.csv.gz}

@@ -24,7 +24,7 @@ func onLog(t *testing.T, pairs ...string) *scenario.Scenario {
 	for i := range 60 {
 		log += fmt.Sprintf("j%d,%d,%d,%d\n", i, 170*i, 600+37*(i*i%41), []int{16, 8, 24, 1, 16}[i%5])
 	}
-	f, err := file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, timing: logged, ties: random, policies: [gang],
+	f, err := file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1, kind: Scenario, timing: logged, ties: random, policies: [gang],
 cluster: {synthetic: {racks: 3, hosts: 4, gpus: 8}}, fabric: {profile: legacy-25g, levels: {rack: {oversubscription: 8}}},
 workload: {trace: log.csv, models: llm, logged: {}}}`))
 	for pair := range slices.Chunk(pairs, 2) {

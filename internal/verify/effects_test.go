@@ -34,7 +34,7 @@ func TestEffectsFromFile(t *testing.T) {
 		}
 		return path
 	}
-	write("s.yaml", `apiVersion: gangplan/v1alpha1
+	write("s.yaml", `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {levels: [host], synthetic: {hosts: 2, gpus: 8}}
 fabric: {profile: custom, domainBusGBps: 100, nics: 1, nicGBps: 10}

@@ -38,7 +38,7 @@ func simulate(t *testing.T, text string) *outcome {
 
 func simulateUnder(t *testing.T, policy, text string) *outcome {
 	t.Helper()
-	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: ["+policy+"]\n"+text))
+	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1\nkind: Scenario\npolicies: ["+policy+"]\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -264,7 +264,7 @@ func TestQuotasLimitAQueueUnlessTheyAreLifted(t *testing.T) {
 }
 
 func TestTheAdmitterSaysFromWhenAJobIsPastItsRequestedTime(t *testing.T) {
-	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [{name: slurm, defaultTime: 1h}]\n"+
+	f, err := file.Parse("case.yaml", []byte("apiVersion: gangplan/v1\nkind: Scenario\npolicies: [{name: slurm, defaultTime: 1h}]\n"+
 		hosts(1)+"workload: {jobs: [{id: long, gpus: 8, duration: 3h}, {id: waiting, submit: 10m, gpus: 8, duration: 1h}]}"))
 	if err != nil {
 		t.Fatal(err)

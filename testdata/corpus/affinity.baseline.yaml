@@ -1,5 +1,5 @@
 # Baseline of affinity.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:e884f6c305bf67ea9d41b91a7bfa5e0f746a64df48be95d96b369ffc08e26035"

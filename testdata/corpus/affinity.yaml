@@ -1,6 +1,6 @@
 # Covers kube-scheduler's pod affinity, anti-affinity and topology spread. They influence placement
 # but do not prevent gang deadlocks.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: affinity
 cluster: {synthetic: {racks: 4, hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of block-admission.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:848857f9cb44a93381c112e03619a81fc8790227b3a8d73219495835ba50bcda"

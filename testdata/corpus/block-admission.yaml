@@ -1,5 +1,5 @@
 # Covers blockAdmission: no queue admits a job while an admitted gang is not ready.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: block-admission
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of cohorts.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:c45f0bc9313a423d7341e3a95fe0bd3de0c0b7976ebde29d0448155d700b5902"

@@ -1,7 +1,7 @@
 # Covers borrowing limits, reclaim within a cohort, preemption within a queue, and
 # borrowWithinCohort with a priority threshold. Students fill the cohort first; research and prod
 # then reclaim their nominal quota.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: cohorts
 cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of conditions.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:be793cda1ca8280e30707de8a2f3168a1919b2ea933e1547b670e74c3bc672ef"

@@ -3,7 +3,7 @@
 # The tasks run two at a time, from 0 to 2h, and train follows them until 3h. The user of impatient
 # gives up after 30m of waiting, which cancels after-impatient too. late is held until 2h30m, and then
 # waits 30m for train. Holds are no waits, so the waits are 30m twice and 0 otherwise.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 1, hosts: 1, gpus: 8}}
 timing: instant

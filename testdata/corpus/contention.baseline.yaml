@@ -1,5 +1,5 @@
 # Baseline of contention.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:a0dff7041f567afa172f4ce1dfca02390cab8ed287eda5e4dac3dec22bac4a48"

@@ -1,6 +1,6 @@
 # Covers the effect of placement and contention on all-reduce and run times, with oversubscribed
 # uplinks. Three seeds give three workloads.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: contention
 cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of control-plane.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:4e3f7c7423d901c0f76a11faba4d959c0e0d8f87425968c03472f8d43cf5b89e"

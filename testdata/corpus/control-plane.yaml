@@ -1,6 +1,6 @@
 # Covers control-plane latencies: slow-start pod creation, random start-up times, image pulls,
 # truncated timestamps, grace periods and time limits.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: control-plane
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of failures.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:78c1288dd3a2ca0f3d2d1d0dd57904ff4af876e9a6ef3e0425af357a7eb043bb"

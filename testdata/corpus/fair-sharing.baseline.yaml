@@ -1,5 +1,5 @@
 # Baseline of fair-sharing.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:382ae3a563f2fab5397594a0d1c47a72e033a927880c4358240d763c815ea820"

@@ -1,6 +1,6 @@
 # Covers fair sharing among three saturated queues with different weights. Their shares of borrowed
 # quota decide the admission order and the victims.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: fair-sharing
 cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of fifo.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:5ae29c51a32d5a3695c895fe90d9c81f396e17053701986f015040a9291e8d0b"

@@ -1,6 +1,6 @@
 # Covers the queueing strategies: behind a large gang at the head of a StrictFIFO queue GPUs stay
 # idle, and in a BestEffortFIFO queue small jobs pass it until it starves.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: fifo
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}

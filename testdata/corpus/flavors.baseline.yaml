@@ -1,5 +1,5 @@
 # Baseline of flavors.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:58800a940715632c50deda3db4db7d8a68a8698f5f5c1ea9beca9b2589c8580f"

@@ -1,6 +1,6 @@
 # Covers flavor assignment, tolerations, admission fair sharing between LocalQueues, partial
 # admission, reclaimable pods, in-place container restarts and the maximum execution time.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster:
   levels: [rack, host]

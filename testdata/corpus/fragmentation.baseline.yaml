@@ -1,5 +1,5 @@
 # Baseline of fragmentation.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:2e1c160cae130109b69668864f7323931ae80add36c9a38b099b5a1bfe3f1c48"

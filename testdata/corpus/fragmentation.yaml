@@ -1,6 +1,6 @@
 # Covers the node scorers of the fragmentation literature, GPU sharing and fragmentation sampling.
 # Pods with fractional and whole GPUs churn until no node is empty.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: fragmentation
 cluster:

@@ -1,5 +1,5 @@
 # Baseline of gang-rich.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:f4890e3b05d793cf4404552206d407dac33c2d675a84196498bc2f31a67ccaae"

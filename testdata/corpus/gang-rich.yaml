@@ -2,7 +2,7 @@
 # days on 512 GPUs, with two queues in a cohort, pods that never become ready and a failing node.
 # The synthetic trace came from the llm mix (seed 2024, keeping one single-pod job in six) and is
 # frozen, so changes to the generator do not affect it.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: gang-rich
 cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of gpu-models.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:6137c1dace08611a4f4a03370eda444afcc6d593accb76f50956410802a14f13"

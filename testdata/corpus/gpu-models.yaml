@@ -1,5 +1,5 @@
 # Covers the what-ifs that name a GPU model: its nodes, its demand, a rule that moves its jobs, and an outage of a hostlist.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster:
   nodes:

@@ -1,5 +1,5 @@
 # Baseline of gridlock.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:108e85c1f0d9d9b133461a0064aa2cd78cc2d3ce13635fe933710219be2e8c0a"

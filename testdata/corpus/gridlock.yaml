@@ -1,7 +1,7 @@
 # Covers the basic gang deadlock: under per-pod scheduling two simultaneous gangs each bind half of
 # the GPUs, and neither starts. Gang admission avoids it. No policies are listed, so all built-in
 # ones run.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: gridlock
 cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}

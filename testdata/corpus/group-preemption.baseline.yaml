@@ -1,5 +1,5 @@
 # Baseline of group-preemption.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:ea9a34e7546e77e4a770d6d8810b673c0810ff95ed241a09ddcca77e2a2bd216"

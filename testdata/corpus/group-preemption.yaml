@@ -1,5 +1,5 @@
 # Covers preemption by pod groups: pod by pod, for the whole group, of whole groups, and minResources.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: group-preemption
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of implied-needs.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:44d2b7d03d9a34466b69801a029e67862255c7caaa06a77526f9aef60013f4d6"

@@ -1,5 +1,5 @@
 # Covers impliedNeeds: the demand of a100 also doubles the job that selects those nodes, and its 8 GPUs become two pods of 4.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: implied-needs
 impliedNeeds: true

@@ -1,5 +1,5 @@
 # Baseline of kube-scheduler.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:da7c4f70babb61ffd44495d08cde489ab449f6fa72148b1c09c83bf5ef59d55b"

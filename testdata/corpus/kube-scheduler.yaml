@@ -1,6 +1,6 @@
 # Covers kube-scheduler's queue and preemption: attempt latency, backoff, queueing hints, disruption
 # budgets, affinity between jobs, and images.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: kube-scheduler
 cluster:

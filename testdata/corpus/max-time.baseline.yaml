@@ -1,5 +1,5 @@
 # Baseline of max-time.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:6db073fa8e24852d4b8c957131937294975afcc96659fef729363746f6aef66e"

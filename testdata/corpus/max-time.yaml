@@ -1,6 +1,6 @@
 # Covers a cap on run times: long jobs are stopped, queue as the youngest and pay for a restart.
 # One of them writes checkpoints and loses a node, and one ends at its own time limit.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: max-time
 cluster: {synthetic: {hosts: 4, gpus: 8}}

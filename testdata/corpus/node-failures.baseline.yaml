@@ -1,5 +1,5 @@
 # Baseline of node-failures.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:2dc5c0fa8afac5e37d7bc12a73f108f31c789f65a20607cf80deda732e66792d"

@@ -1,7 +1,7 @@
 # Covers node failures: the gang stops and loses its work since the last checkpoint. Depending on
 # the policy, pods are replaced on any node or within the topology assignment, or the gang is
 # evicted. Later a whole rack fails.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: node-failures
 cluster: {synthetic: {racks: 4, hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of nvlink.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:f7e54698e264abbebddcc0defcb3d0448892ef0f9699c685bc1d7fac63eeb098"

@@ -1,7 +1,7 @@
 # Covers multi-host NVLink domains, fully sharded training and model parallelism. Racks of nine
 # trays share NVLink. Jobs that span racks use the trays' NICs and oversubscribed uplinks. Each
 # policy places the same jobs differently.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: nvlink
 cluster:

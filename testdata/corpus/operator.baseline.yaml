@@ -1,5 +1,5 @@
 # Baseline of operator.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:2c1c5586419237a58e5eab62061ccb9298b42f8ca232f502d6752e891213af97"

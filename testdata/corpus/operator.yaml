@@ -1,6 +1,6 @@
 # Covers the defaults of a log: gangs block each other under per-pod until an operator separates them, and
 # backfill keeps its instant timing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: operator
 cluster: {synthetic: {hosts: 8, gpus: 8}}

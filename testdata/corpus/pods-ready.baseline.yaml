@@ -1,5 +1,5 @@
 # Baseline of pods-ready.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:a8e9d4ad718a6e5be1ffe98accb0a503c40c9298cc386fb449d068bbd928f128"

@@ -1,7 +1,7 @@
 # Covers waitForPodsReady. A gang that never becomes ready is evicted with growing backoff and
 # finally deactivated. A slow-starting gang meets the timeout only if all its pods bind at once,
 # which quota alone does not guarantee.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: pods-ready
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}

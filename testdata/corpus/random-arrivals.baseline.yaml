@@ -1,5 +1,5 @@
 # Baseline of random-arrivals.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:12f5adceb7b1a6e42b60c80a8ff1c717ea2d27959021a4178c18b585c6e1e0f8"

@@ -1,5 +1,5 @@
 # Covers listed jobs that arrive at random, beside a mix whose demand is stated in GPUs.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 4, gpus: 8}}
 workload:

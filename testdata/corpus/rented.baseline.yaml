@@ -1,5 +1,5 @@
 # Baseline of rented.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:59448f8a4e8fa05aca4fad3423a29fb46220afc0cdc9ed1f2db5dd6057e98a65"

@@ -1,5 +1,5 @@
 # Covers rented nodes: a spot pool whose stock falls, an atomic pool as its fallback, and their bills.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
 prices: {nodeHour: {h100: 20}}

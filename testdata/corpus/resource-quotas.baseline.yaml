@@ -1,5 +1,5 @@
 # Baseline of resource-quotas.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:c8c8a78c36f3bfea8a00c251dc04b465ed0be526cdcd358dabe6eab94f398f15"

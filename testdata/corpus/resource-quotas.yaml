@@ -1,5 +1,5 @@
 # Covers ResourceQuotas under per-pod: refused pods, their retries, and the operator of a namespace.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 16, gpus: 8}}
 timing: logged

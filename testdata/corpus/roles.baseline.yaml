@@ -1,5 +1,5 @@
 # Baseline of roles.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:37e64f8c5c6c7a0f121a2fe4f76f78c28f2601e44c43cf1345981544532893a5"

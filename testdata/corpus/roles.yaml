@@ -1,5 +1,5 @@
 # Covers roles: a task, a launcher that waits, executors with a minimum, and pods that end one by one.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 2, hosts: 3, gpus: 8}}
 workload:

@@ -1,5 +1,5 @@
 # Baseline of schedulers.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:2f2bbe9237a9b5ca55f5fad03ca1ad8daabe5a068c76e90fbfd13f2364782c6a"

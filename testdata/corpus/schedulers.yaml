@@ -1,5 +1,5 @@
 # Covers the schedulers other than Kueue on one overloaded mix, with the control plane's latencies.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: schedulers
 cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of slurm-site.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:22dcad5d59c034b2673d46f840ed2ee4f8894ba06bba35d08a8194313314bc0b"

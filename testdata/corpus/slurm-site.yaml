@@ -1,5 +1,5 @@
 # Covers the policy slurm: tiers, limits, the fair tree, preemption, a reservation and a drain on a tree.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: [{name: a, count: 4, gpus: 8, rack: r1}, {name: b, count: 4, gpus: 8, rack: r2}]}
 slurm:

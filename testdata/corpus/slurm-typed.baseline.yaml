@@ -1,5 +1,5 @@
 # Baseline of slurm-typed.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:04386af16fa185b9af7c01f98ba77006b04bf479c5d951e07b3f5f48e8aa17ce"

@@ -1,5 +1,5 @@
 # Covers Slurm's limits on a GPU type and on run minutes, and the choice of the fullest node.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: [{name: a, count: 2, gpus: 8, gpuModel: a100}, {name: h, count: 2, gpus: 8, gpuModel: h100}]}
 slurm:

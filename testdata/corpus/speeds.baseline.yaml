@@ -1,5 +1,5 @@
 # Baseline of speeds.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:22eb0bebbdd24b55c6b61e16d894d33f878860ee1b2a48d8936da4c4c4be4002"

@@ -1,6 +1,6 @@
 # Covers speeds by GPU model: a mixed gang, a rule's own speed, a time limit, a training step, and a delivery
 # that the default quota follows.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: [{name: old, count: 2, gpus: 8, gpuModel: a100}, {name: new, count: 2, gpus: 8, gpuModel: h100}]}
 fabric: legacy-25g

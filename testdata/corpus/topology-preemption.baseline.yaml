@@ -1,5 +1,5 @@
 # Baseline of topology-preemption.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:c350a57c47ece9c82710ae6e21863f2cdeb26d78ae13caa4446401ba0f7fe05e"

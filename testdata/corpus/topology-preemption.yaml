@@ -1,6 +1,6 @@
 # Covers topology with quota across Kueue versions: preemption for node capacity, reservations by
 # blocked heads, conflicting assignments, selectors, affinity, leaders, slices and node failures.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: topology and preemption
 cluster:

@@ -1,5 +1,5 @@
 # Baseline of topology.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:62a93cc6648e6d3fc412dd4eb4085d61c802a3790c8483ddbe96a66e45281b12"

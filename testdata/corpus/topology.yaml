@@ -1,7 +1,7 @@
 # Covers required, preferred and unconstrained topology requests, slices of eight pods per rack, a
 # leader with workers, and a gang too large for any block. The policies vary the placement algorithm
 # and the Kueue version; one uses quota alone.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: topology
 cluster: {levels: [zone, block, rack, host], synthetic: {zones: 2, blocks: 2, racks: 2, hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Baseline of volcano-jobs.yaml, written by `gangplan check --update`. Review the diff before committing.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
 scenario: "sha256:af0258e7577de2f07eca7bf963c3d854312ca8d4bff8b3cd2c63daa7a98e3365"

@@ -1,7 +1,7 @@
 # Covers Volcano's kinds of job, job policies, protected pods and a parent queue. At 10m urgent takes a
 # node of restarting, because safe is protected. restarting gives up its other node too, which batch
 # takes, and starts again at 40m, when two nodes are free.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: volcano-jobs
 cluster: {synthetic: {hosts: 3, gpus: 8}}

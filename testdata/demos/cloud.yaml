@@ -1,5 +1,5 @@
 # A job needs 8 rented nodes for 6h. Seven boot at once, and the eighth is out of stock for 4h.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: cloud
 cluster: {nodes: []}

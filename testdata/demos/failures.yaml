@@ -1,5 +1,5 @@
 # 60 days of training on 512 nodes, each of which fails every 240 days and takes 2 to repair.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: failures
 cluster: {synthetic: {hosts: 512, gpus: 8}}

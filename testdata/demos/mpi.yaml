@@ -1,5 +1,5 @@
 # Two MPI jobs of 6 workers arrive together on 8 hosts. A launcher waits for all its workers.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: mpi
 cluster: {synthetic: {hosts: 8, gpus: 8}}

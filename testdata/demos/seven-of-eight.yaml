@@ -1,5 +1,5 @@
 # Three jobs need 8 hosts each. Each has its own pool of 8, in which one host is busy for 2h.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: seven-of-eight
 cluster:

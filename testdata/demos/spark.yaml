@@ -1,5 +1,5 @@
 # Twelve Spark applications of a driver and 2 executors arrive on nodes with CPUs for 12 pods.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: spark
 cluster:

@@ -4,7 +4,7 @@
 # measured, which is 3 x 78.7); of the port's 25 GB/s an all-reduce over two hosts reached 11.6.
 # No overlap was seen. The same job on GPUs of one host and on one GPU of each of
 # several.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: Baskerville
 cluster: {levels: [host], synthetic: {hosts: 16, gpus: 4, gpuModel: a100}}

@@ -5,7 +5,7 @@
 # and 1.70 s beside BERT, and BERT's throughput falls by 7.7 %. How much of a step each job
 # communicates is not published; the gradients here make 0.80 s of GPT's 1.53 s and 0.072 s of
 # 0.5 s of BERT's, with which both effects come out: a consistency check, not a prediction.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: Crux
 cluster: {levels: [switch, host], synthetic: {switches: 2, hosts: 6, gpus: 8, gpuModel: a100}}

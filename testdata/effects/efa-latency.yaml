@@ -1,7 +1,7 @@
 # Eight bytes over 2, 4 and 8 hosts of AWS P3dn with one 100 Gb EFA: published times are 163.4,
 # 319.4 and 631.3 us, a ring's two steps of 39 us for every host and 7.6 us. Both constants are
 # fitted to these points: the scenario shows that a fabric's latency can grow with its hosts.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: EFA latency
 cluster: {levels: [host], synthetic: {hosts: 14, gpus: 8, gpuModel: v100}}

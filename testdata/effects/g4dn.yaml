@@ -1,6 +1,6 @@
 # Four GPUs on 1, 2 and 4 hosts of g4dn.12xlarge (siasosp23/artifacts, placements-aws.csv). The NIC
 # is fitted to BERT on four hosts, and PCIe is assumed. Compute is the step on one GPU or host.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {levels: [host], nodes: [{name: h0, gpus: 4}, {name: h1, gpus: 4}, {name: h2, gpus: 4}, {name: h3, gpus: 4}]}
 fabric: {profile: custom, domainBusGBps: 6, nics: 1, nicGBps: 0.77}

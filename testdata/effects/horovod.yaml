@@ -2,7 +2,7 @@
 # one GPU. Each job trains on one GPU and on all of them; scaling efficiency is the ratio of the
 # two. Overlap is the default; the bracket of VGG-16 is that of no overlap and all of it. Inception V3:
 # 23.8 M parameters in fp32, 64 images at 142 a second (TensorFlow's published benchmarks, as recalled).
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: Horovod
 cluster: {levels: [host], synthetic: {hosts: 129, gpus: 4, gpuModel: p100}}

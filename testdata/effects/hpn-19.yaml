@@ -3,7 +3,7 @@
 # on 16 to 64 paths reach 0.60 to 0.68 of their share, here 0.62 of a host's 372 GB/s. hpn-3.yaml
 # is the same job on HPN. Published: an all-reduce 1.59 times as fast and 14.9 % more throughput;
 # how much of a step is exposed communication is not. With a quarter of it both come out.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: DCN+, 19 segments
 cluster: {levels: [pod, segment, host], synthetic: {pods: 1, segments: 19, hosts: 16, gpus: 8, gpuModel: h800}}

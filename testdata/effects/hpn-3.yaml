@@ -1,6 +1,6 @@
 # The job of hpn-19.yaml on Alibaba HPN: three segments of 128 hosts, whose two planes leave no
 # flows to collide.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: HPN, 3 segments
 cluster: {levels: [pod, segment, host], synthetic: {pods: 1, segments: 3, hosts: 128, gpus: 8, gpuModel: h800}}

@@ -1,5 +1,5 @@
 # The jobs of moe-gb200.yaml on hosts of 8 GPUs. The compute time of GPT-OSS is scaled by peak FLOP/s.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: b200}}
 fabric: b200-400g

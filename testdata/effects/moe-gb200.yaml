@@ -1,5 +1,5 @@
 # NVIDIA's Megatron-Bridge benchmarks in one NVL72 rack. The shipped models have these step times.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 18, gpus: 4, gpuModel: gb200, nvlinkHosts: 18}}
 fabric: gb200-nvl72

@@ -1,7 +1,7 @@
 # Qwen2.5 with FSDP on 2, 4 and 8 hosts (J. Zhang, InfiniBand vs Ethernet for Multi-Node LLM
 # Fine-Tuning). The 7B compute time is that of one host. For 72B, compute and bytes are fitted to
 # the two runs on four hosts: its parameters explain only 145 of the 177 GB.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: h100}}
 fabric: h100-ndr

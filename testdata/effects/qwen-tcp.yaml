@@ -1,5 +1,5 @@
 # The jobs of qwen-ib.yaml over TCP, at the 3.19 GB/s that nccl-tests measured there.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: h100}}
 fabric: {profile: h100-ndr, nics: 1, nicGBps: 3.19, netEfficiency: 1}

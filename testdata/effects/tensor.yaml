@@ -1,7 +1,7 @@
 # A 3B model with tensor parallelism 2 to 32 (Hugging Face, Ultra-Scale Playbook). Only the chart is
 # known: the shape of Llama 3.2 3B and micro-batches of 4 x 4,096 tokens are assumed with its values in
 # view, and compute is fitted to tensor 2. Every GPU does the same work in a step.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: h100}}
 fabric: h100-ndr

@@ -1,6 +1,6 @@
 # Ten half-hour, one-node jobs arrive every hour for a day: five node-hours of work per hour. Five
 # nodes are exactly enough. With five to nine, the last jobs of each burst wait a full round.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: bursts
 cluster: {nodes: [{name: n, count: 4, gpus: 8}]}

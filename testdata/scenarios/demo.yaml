@@ -2,7 +2,7 @@
 # bandwidth inside and uplinks oversubscribed 7:1. A block has 48 racks here, and 192 there.
 # The jobs follow the statistics of the Kalos cluster (Hu et al., NSDI 2024): most are small, and
 # those of 256 GPUs and more have 96 % of the GPU-hours. The same arrivals meet three schedulers.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: demo
 cluster:

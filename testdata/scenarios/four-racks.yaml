@@ -1,7 +1,7 @@
 # Two days on 32 hosts with 8 GPUs each, in four racks whose uplinks are oversubscribed
 # 7:1. The mix is rich in gangs: a third of the GPU-hours are in jobs of 32 GPUs and more.
 # The same arrivals meet three schedulers.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: four racks
 cluster:

@@ -1,6 +1,6 @@
 # Four gangs arrive together on a cluster that holds two. Their pods are created concurrently, as by
 # the Job controller, so per-pod scheduling binds a part of each.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: gang or not
 cluster: {nodes: [{name: n, count: 8, gpus: 8}]}

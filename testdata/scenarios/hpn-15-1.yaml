@@ -1,6 +1,6 @@
 # Alibaba HPN 7.0 (SIGCOMM '24): pods of 15 segments with 128 hosts each, full bisection inside a
 # pod and 15:1 between pods. The same jobs as in meta-24k.yaml.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: HPN, two pods
 cluster:

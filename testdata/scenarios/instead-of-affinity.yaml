@@ -1,6 +1,6 @@
 # The jobs of why-not-affinity.yaml, asking Kueue for a topology instead of kube-scheduler for
 # affinity: "close" for one rack if possible, "even" for any hosts.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: instead of affinity
 cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}

@@ -1,7 +1,7 @@
 # A quota of sixteen GPUs over a cluster that has eight, and gangs of eight that come in pairs
 # every ten minutes. Both of a pair are admitted within one second, so both time out in the same
 # instant, back off alike, and return in the same instant.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: lock step
 cluster: {nodes: [{name: n, count: 8, gpus: 1}]}

@@ -1,7 +1,7 @@
 # Meta's published 24k-GPU RoCE cluster (The Llama 3 Herd of Models, 3.3.1): eight pods of 192
 # racks with two hosts each, full bisection inside a pod and 7:1 above. Fourteen jobs of 1,024
 # and 2,048 GPUs train Llama 3 8B fully sharded, in the order of their pods' numbers.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: Meta 24k
 cluster:

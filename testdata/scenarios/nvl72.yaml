@@ -2,7 +2,7 @@
 # train fully sharded; two of them fill a rack but for four trays. In one rack a job exchanges
 # over NVLink, across racks over the four NICs of each tray. kube-scheduler spreads their
 # pods; Kueue's topology keeps each job in a rack.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: NVL72
 cluster:

@@ -1,6 +1,6 @@
 # Gangs with slow-starting pods that cannot always bind together. A gang that is not ready in time
 # is requeued.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: readiness
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}

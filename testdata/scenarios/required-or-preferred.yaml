@@ -2,7 +2,7 @@
 # are oversubscribed 16:1, and gangs of three, five and seven hosts that do not fill a rack
 # evenly. Under "required" a gang waits until one rack has room for it; under "preferred" it
 # takes hosts of several racks and runs at the speed of their uplinks.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: required or preferred
 cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8, gpuModel: h100}}

@@ -1,7 +1,7 @@
 # Two days of small jobs that just fit, and one among them that needs every node. StrictFIFO
 # holds the small jobs back until the large one has started; BestEffortFIFO lets them pass,
 # and the large one starves until they end.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: strict or best effort
 cluster: {nodes: [{name: n, count: 8, gpus: 8}]}

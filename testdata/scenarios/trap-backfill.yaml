@@ -1,6 +1,6 @@
 # The large job reserves the whole cluster. The ten-minute jobs would fit before it, but they
 # request no time, so backfill must assume a day and leaves three hosts idle for four hours.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-backfill
 cluster: {synthetic: {hosts: 4, gpus: 8}}

@@ -1,6 +1,6 @@
 # Fifteen of the large job's sixteen pods fit. That is within 10 %, so they wait in Permit round
 # after round, and a short job starts only when a round ends.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-coscheduling
 cluster: {synthetic: {hosts: 16, gpus: 8}}

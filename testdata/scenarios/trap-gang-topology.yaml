@@ -1,6 +1,6 @@
 # Rack a has the cluster's only empty host. A job of one GPU prefers a rack, so Kueue takes the tightest one, and the pod
 # breaks up that host. The training job then waits 10h. With `topology: {unconstrained: true}` on notebook, no job waits.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-gang-topology
 cluster:

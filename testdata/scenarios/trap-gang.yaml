@@ -1,6 +1,6 @@
 # Small jobs leave six GPUs free on each host. Quota admits the training job, although no host can
 # take one of its pods, and the readiness timeout requeues it until the small jobs end.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-gang
 cluster: {synthetic: {hosts: 4, gpus: 8}}

@@ -1,5 +1,5 @@
 # Nothing is reserved for the large job, so small jobs pass it until they stop coming.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-native-gang
 cluster: {synthetic: {hosts: 4, gpus: 8}}

@@ -4,7 +4,7 @@
 #
 # A real Volcano 1.15.1 did this in three of three runs, with 30 s in place of an hour: see the case
 # volcano/trap-both-enqueued of `gangplan verify --suite live`.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-volcano
 cluster: {synthetic: {hosts: 7, gpus: 8}}

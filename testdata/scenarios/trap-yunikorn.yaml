@@ -1,7 +1,7 @@
 # The large gang's placeholders take the six free nodes, so the short jobs wait. After 15 minutes
 # the style Soft gives these nodes to six real pods, which hold them until the other two are free.
 # The style Hard fails the large job instead.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: trap-yunikorn
 cluster: {synthetic: {hosts: 8, gpus: 8}}

@@ -1,6 +1,6 @@
 # Twenty gangs of eight pods each run for 20 s on eight GPUs. All are submitted at once, so any gap
 # between two of them is control-plane latency.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: turn-around
 cluster: {nodes: [{name: n, count: 8, gpus: 1}]}

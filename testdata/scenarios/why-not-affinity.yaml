@@ -2,7 +2,7 @@
 # seven are free. Two jobs want eight hosts. "close" asks with pod affinity to be in one
 # rack, "even" asks with a topology spread constraint to be evenly in both. There are 14
 # free hosts: each job could run by itself, one after the other.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: why not affinity
 cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}

@@ -1,5 +1,5 @@
 # The demo on ten draws of its jobs.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: demo
 scenario: ../scenarios/demo.yaml

@@ -1,6 +1,6 @@
 # The fragmentation study as it was published: five workloads, six scorers, ten seeds.
 # `gangplan fragmentation --data DIR` runs it on the openb lists in DIR.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: FragmentationStudy
 name: fragmentation
 workloads: [default, cpu100, gpushare40, gpuspec10, multigpu20]  # openb_pod_list_NAME.csv

@@ -1,7 +1,7 @@
 # One pod fails in each of ten running gangs, at intervals of just over ten seconds. The Job
 # controller recreates it after a fixed ten seconds, so a recoveryTimeout below or slightly above
 # that evicts every gang.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: recovery timeout
 scenario:

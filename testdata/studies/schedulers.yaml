@@ -1,5 +1,5 @@
 # Every scheduler with its defaults. An operator restarts a hung job after an hour.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: schedulers
 scenario:

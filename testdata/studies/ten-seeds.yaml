@@ -1,5 +1,5 @@
 # Two policies on the same ten draws of a small cluster's demand.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: ten seeds
 scenario: ../scenarios/office.yaml

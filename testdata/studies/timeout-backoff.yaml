@@ -1,6 +1,6 @@
 # Sweeps the readiness timeout and backoff. A short timeout evicts gangs whose pods are still
 # starting; a long one leaves GPUs idle. Every pair gets the same arrivals, for three seeds.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: timeout and backoff
 scenario: ../scenarios/readiness.yaml

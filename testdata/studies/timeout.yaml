@@ -1,7 +1,7 @@
 # How long should a gang wait for its pods before it goes back into the queue? On a full
 # cluster kube-scheduler can bind half of a gang; the readiness timeout decides how long
 # its GPUs idle. Every timeout meets the same arrivals, at two loads, for three seeds.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: readiness timeout
 scenario:

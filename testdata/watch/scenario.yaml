@@ -1,7 +1,7 @@
 # Eight hosts with a quota for nine, because one host is in repair. A gang of eight is admitted
 # while another job holds one host. Seven of its pods bind, waitForPodsReady evicts it, and it runs
 # once the host is free.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: seven-of-eight
 cluster: {nodes: [{name: h, count: 8, gpus: 8}]}

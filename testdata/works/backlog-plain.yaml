@@ -1,5 +1,5 @@
 # 20,000 jobs overload 6,000 hosts. The other backlog works of make bench are variants of it.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 240, hosts: 25, gpus: 8}}
 workload:

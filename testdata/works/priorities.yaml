@@ -1,5 +1,5 @@
 # Victim searches and image locality: two priorities overload 6,000 hosts.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 240, hosts: 25, gpus: 8}}
 workload:

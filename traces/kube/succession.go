@@ -87,6 +87,6 @@ func Succeed(earlier, next Source) (Succession, error) {
 		times = inOrder(append(before.times, later(now.at, before.at)))
 	}
 	stamps := lists.Map(times, func(t time.Time) string { return t.UTC().Format(time.RFC3339Nano) })
-	s.Times, err = json.Marshal(map[string]any{"apiVersion": "gangplan/v1alpha1", "kind": timesKind, "times": stamps})
+	s.Times, err = json.Marshal(map[string]any{"apiVersion": "gangplan/v1", "kind": timesKind, "times": stamps})
 	return s, err
 }

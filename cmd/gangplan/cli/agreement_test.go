@@ -48,7 +48,7 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 		t.Run(c.path+"="+c.b, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			write(t, "s.yaml", batch)
-			write(t, "study.yaml", fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix: {%q: [%s, %s]}\n", c.path, c.a, c.b))
+			write(t, "study.yaml", fmt.Sprintf("apiVersion: gangplan/v1\nkind: Study\nscenario: s.yaml\nmatrix: {%q: [%s, %s]}\n", c.path, c.a, c.b))
 			gangplan(t, 0, "run", "-f", "s.yaml", "--set", c.path+"="+c.a, "--out", "a")
 			gangplan(t, 0, "run", "-f", "s.yaml", "--set", c.path+"="+c.b, "--out", "b")
 			wantAgreement(t, c.want)
@@ -119,7 +119,7 @@ func TestCompareSweepAndReportAgreeOnSeveralFields(t *testing.T) {
 			t.Chdir(t.TempDir())
 			write(t, "s.yaml", c.scenario)
 			write(t, "log.csv", chainLog)
-			study := "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix:\n  side:\n"
+			study := "apiVersion: gangplan/v1\nkind: Study\nscenario: s.yaml\nmatrix:\n  side:\n"
 			for _, side := range [][2]string{{"a", c.a}, {"b", c.b}} {
 				args := []string{"run", "-f", "s.yaml", "--out", side[0]}
 				var fields []string
@@ -193,7 +193,7 @@ func TestReportTakesARunWithMoreReplays(t *testing.T) {
 func TestANamedAxisCanSetTheSeed(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", batch)
-	const head = "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\nmatrix:\n"
+	const head = "apiVersion: gangplan/v1\nkind: Study\nscenario: s.yaml\nmatrix:\n"
 	write(t, "study.yaml", head+"  draw: {today: {}, other: {seed: 7}}\n")
 	gangplan(t, 0, "sweep", "-f", "study.yaml", "--out", "sweep", "--plots=false")
 	gangplan(t, 0, "compare", "sweep/seed=1", "sweep/seed=7")

@@ -92,7 +92,7 @@ func inFolderWithLogs(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Chdir(dir)
-	const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n"
+	const head = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n"
 	log := "id,submit_seconds,duration_seconds,gpus\n"
 	for i := range 120 { // three nodes' worth of work for two
 		log += fmt.Sprintf("j%d,%d,3600,8\n", i, 1200*i)

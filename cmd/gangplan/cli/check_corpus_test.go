@@ -33,7 +33,7 @@ func inFolderWithCorpus(t *testing.T) string {
 	write(t, "may.csv", logOfQueues(1, "llm", "speech", "vision"))
 	write(t, "june.csv", logOfQueues(2, "llm", "vision"))
 	gangplan(t, exitOK, words("init --trace june.csv --nodes 3x4x8 --quotas llm=16,vision=16 --out corpus/june")...)
-	write(t, "corpus/may.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\nmanifests: nowhere\n"+
+	write(t, "corpus/may.yaml", "apiVersion: gangplan/v1\nkind: Scenario\nmanifests: nowhere\n"+
 		"cluster: {synthetic: {racks: 3, hosts: 4, gpus: 8}}\nworkload: {trace: {file: ../may.csv}}\n")
 	return kueue
 }

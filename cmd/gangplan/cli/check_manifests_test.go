@@ -142,7 +142,7 @@ func TestErrorIsAComment(t *testing.T) {
 func TestCorpusWithManifests(t *testing.T) {
 	kueue := inFolderWithMonth(t)
 	write(t, "deploy.yml", kueue)
-	write(t, "site.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\nmanifests: deploy.yml\n"+
+	write(t, "site.yaml", "apiVersion: gangplan/v1\nkind: Scenario\nmanifests: deploy.yml\n"+
 		"cluster: {synthetic: {hosts: 12, gpus: 8}}\nworkload: {trace: jobs.csv}\n")
 	gangplan(t, exitOK, "run", "-f", "site.yaml")
 	gangplan(t, exitOK, "check", ".", "--update")

@@ -33,7 +33,7 @@ const pullRequest = `git init -qb main origin; cd origin; git config user.name t
 mkdir deploy; echo 'resources: [queues.yaml]' > deploy/kustomization.yaml
 mv ../old deploy/queues.yaml; mv ../jobs.csv .; mkdir corpus
 for log in a b; do
-  echo '{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {racks: 3, hosts: 4, gpus: 8}},
+  echo '{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {racks: 3, hosts: 4, gpus: 8}},
     workload: {trace: {file: ../jobs.csv, window: {to: 7d}}}}' > corpus/$log.yaml
 done
 git add .; git commit -qm first
@@ -258,7 +258,7 @@ func TestCIWorkflowForPolicies(t *testing.T) {
 	action, root, temp := lintedAction(t, workflow+"    "+strings.ReplaceAll(step, "\n", "\n    "))
 
 	const (
-		scenario = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 10, gpus: 8}},\n" +
+		scenario = "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 10, gpus: 8}},\n" +
 			"workload: {trace: {file: ../../jobs.csv}}, policies: [shortest-first]}\n"
 		longestFirst = "sed -i 's/+ min(runTime/- min(runTime/' cmd/myplan/main.go"
 		restore      = "git checkout -q HEAD~ cmd"

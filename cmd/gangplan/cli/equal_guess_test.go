@@ -44,7 +44,7 @@ func askWithTwoFirstGuesses(t *testing.T) {
 }
 
 func askForQuotasWithTwoFirstGuesses(t *testing.T) {
-	const teams = `apiVersion: gangplan/v1alpha1
+	const teams = `apiVersion: gangplan/v1
 kind: Scenario
 workload:
   jobs:

@@ -42,7 +42,7 @@ func askSizeAndPlan(t *testing.T) {
 	asScenario := func(t *testing.T) string {
 		log, _, _ := strings.Cut(sampleLog(t), " ")
 		path := filepath.Join(t.TempDir(), "site.yaml")
-		write(t, path, fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+
+		write(t, path, fmt.Sprintf("apiVersion: gangplan/v1\nkind: Scenario\n"+
 			"cluster: {synthetic: {hosts: 12, gpus: 8}}\nworkload: {trace: {file: %q}}\npolicies: [gang, backfill]\n", log))
 		return "-f " + path + " --quotas llm=48,speech=16,vision=32"
 	}

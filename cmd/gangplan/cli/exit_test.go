@@ -20,7 +20,7 @@ import (
 )
 
 // endless evicts jobs for millennia of virtual time unless it is cancelled.
-const endless = `apiVersion: gangplan/v1alpha1
+const endless = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: [{name: n, count: 2, gpus: 8}]}
 workload:

@@ -10,7 +10,7 @@ import (
 
 // On its reference, communication is free. The job's 1,000 steps thus take 1,000 s, and a further second for each ms of
 // its all-reduce.
-const timedAllReduce = `apiVersion: gangplan/v1alpha1
+const timedAllReduce = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
 fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4}}}

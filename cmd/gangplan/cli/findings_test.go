@@ -135,7 +135,7 @@ func inFolderWithDoubts(t *testing.T) {
 	write(t, "peaks.csv", peaks)
 	write(t, "steady.csv", steady)
 	scenario := func(name, workload, rest string) {
-		write(t, name+".yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+
+		write(t, name+".yaml", "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+
 			"workload: {"+workload+"}\n"+rest+"\n")
 	}
 	// Each log has a job every half hour, and then perhaps one that differs.
@@ -186,7 +186,7 @@ func inFolderWithDoubts(t *testing.T) {
 	scenario("late", "trace: late.csv", "policies: [gang]")
 	scenario("mix", "jobs: [{id: j, count: 20, submitEvery: 4h, gpus: 8, duration: 1h}]",
 		"policies: [gang]\nprices: {nodeHour: {default: 12}}\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 18}]")
-	write(t, "cpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [gang]\n"+
+	write(t, "cpus.yaml", "apiVersion: gangplan/v1\nkind: Scenario\npolicies: [gang]\n"+
 		"cluster: {nodes: [{name: g, gpus: 8}, {name: c, gpus: 0, cpu: 500}]}\n"+
 		"workload: {jobs: [{id: g, gpus: 8, duration: 1h}, {id: c, count: 2, pods: 1, gpusPerPod: 0, cpuPerPod: 400, duration: 1h}]}")
 	scenario("twelve", "trace: twelve.csv", "policies: [gang, per-pod]")
@@ -233,7 +233,7 @@ func writeDoubtfulInputs(t *testing.T, scenario func(name, workload, rest string
 	scenario("pai", "trace: pai.csv", gang)
 	write(t, "pai.csv", strings.Repeat("a", 24)+",worker,i,w,id,Terminated,100.0,700.0,m\n")
 	scenario("shares", "jobs: [{id: j, gpusPerPod: 0, duration: 1h, resources: {volcano.sh/gpu-memory: 500}}]", gang)
-	const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
+	const head = "apiVersion: gangplan/v1\nkind: Scenario\n"
 	write(t, "imported.yaml", head+"cluster: {imported: true, nodes: [{name: n, gpus: 8}]}\nworkload: {synthetic: {jobs: 20, mix: llm, load: 0.5}}\n"+gang)
 	write(t, "blocks.yaml", head+"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nworkload: {trace: twelve.csv}\n"+
 		"slurm: {topology: block}\npolicies: [slurm]"+pool)

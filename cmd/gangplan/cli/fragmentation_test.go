@@ -38,7 +38,7 @@ func smallStudy(t *testing.T) (folder, file string) {
 	file = filepath.Join(folder, "study.yaml")
 	for name, text := range map[string]string{
 		filepath.Join(folder, "openb_node_list_gpu_node.csv"): nodes, filepath.Join(folder, "openb_pod_list_mini.csv"): pods,
-		file: "apiVersion: gangplan/v1alpha1\nkind: FragmentationStudy\nname: small\nworkloads: [mini]\n" +
+		file: "apiVersion: gangplan/v1\nkind: FragmentationStudy\nname: small\nworkloads: [mini]\n" +
 			"scorers: [best-fit, fgd]\nseeds: {first: 1, count: 2}\nload: 1.3\n",
 	} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-const scenarioHead = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
+const scenarioHead = "apiVersion: gangplan/v1\nkind: Scenario\n"
 
 // sharedCluster has two tenants that compete for a window of 256 GPU-hours.
 const sharedCluster = scenarioHead + `cluster: {synthetic: {racks: 1, hosts: 4, gpus: 8}}
@@ -46,7 +46,7 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 
 	const share, misspelt = "tenant.ml/v1.2: x.window.share", "tenant.ml/v1.3: x.window.share"
 	const suggestion = "did you mean ml/v1.2: x"
-	write(t, "study.yaml", "apiVersion: gangplan/v1alpha1\nkind: Study\nscenario: s.yaml\n"+
+	write(t, "study.yaml", "apiVersion: gangplan/v1\nkind: Study\nscenario: s.yaml\n"+
 		"matrix: {cluster.synthetic.hosts: [4, 5]}\nmetrics: ['"+share+"']\n")
 	says(t, 0, strings.Fields("sweep -f study.yaml --out sweep"), "0.56")
 	says(t, 0, strings.Fields("sweep show sweep -o csv --metric queue.b.window.borrowed_gpu_hours"), ",112,")
@@ -62,7 +62,7 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 	if err := os.Mkdir("corpus", 0o777); err != nil {
 		t.Fatal(err)
 	}
-	const rules = "apiVersion: gangplan/v1alpha1\nkind: Corpus\nmetrics:\n  "
+	const rules = "apiVersion: gangplan/v1\nkind: Corpus\nmetrics:\n  "
 	write(t, "corpus/s.yaml", sharedCluster)
 	write(t, "corpus/corpus.yaml", rules+"'"+share+"': 0.01\n")
 	says(t, 0, strings.Fields("check corpus --update"))

@@ -15,7 +15,7 @@ import (
 )
 
 // The log's p95 wait was 3.4h on 8 nodes.
-const reactingSite = `apiVersion: gangplan/v1alpha1
+const reactingSite = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 8, gpus: 8, gpuModel: a100}}
 policies: [backfill]
@@ -49,7 +49,7 @@ offers: [{name: old, gpus: 8, gpuModel: a100, nodeHour: 12}, {name: new, gpus: 8
 
 func TestAPlanOfAClusterThatOwnsNothing(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const site = `apiVersion: gangplan/v1alpha1
+	const site = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: []}
 policies: [backfill]
@@ -97,7 +97,7 @@ func TestAPoolThatTheRecordNeverHadIsAWhatIf(t *testing.T) {
 func TestReleasedRunsDoNotTieOnGPUModels(t *testing.T) {
 	t.Chdir(t.TempDir())
 	for name, nodes := range map[string]string{"a100": "hosts: 2, gpuModel: a100", "h100": "hosts: 2, gpuModel: h100", "small": "hosts: 1, gpuModel: a100"} {
-		write(t, "s.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {gpus: 8, "+nodes+"}}\n"+
+		write(t, "s.yaml", "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {gpus: 8, "+nodes+"}}\n"+
 			"workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}\npolicies: [gang]\n")
 		answerOf[any](t, "run -f s.yaml --out "+name)
 		path := name + "/gang/summary.json"
@@ -115,7 +115,7 @@ func TestReleasedRunsDoNotTieOnGPUModels(t *testing.T) {
 }
 
 func TestAPriceKeepsTheCurrencyOfThePools(t *testing.T) {
-	site, err := file.Parse("site", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: []}\nworkload: {trace: jobs.csv}\n"+
+	site, err := file.Parse("site", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {nodes: []}\nworkload: {trace: jobs.csv}\n"+
 		"prices: {currency: USD}\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 30}]"))
 	if err != nil {
 		t.Fatal(err)

@@ -4,12 +4,11 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"slices"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -25,9 +24,9 @@ func meansLoggedHosts(nodes string) bool {
 	return nodes == loggedHosts && absent != nil
 }
 
-// setNodes adds --nodes to the changes of a scenario in the folder dir. assumed has that scenario's own sentences.
-func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir string, assumed []string) error {
-	cluster, sentences, err := f.listNodes(cmd)
+// setNodes adds --nodes to the changes of a scenario in the folder dir. base is that scenario, or nil.
+func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir string, base *file.File) error {
+	cluster, notes, err := f.listNodes(cmd)
 	if err != nil {
 		return err
 	}
@@ -41,14 +40,12 @@ func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir str
 		return err
 	}
 	c.Set("--nodes", "cluster", string(source))
-	if sentences != nil {
-		c.Set("--nodes", "assumed", file.Block(slices.Concat(assumed, lists.Map(sentences, text.OneLine))))
-	}
+	c.AddNotes("--nodes", base, notes)
 	return nil
 }
 
 // listNodes returns no cluster for a shape or a table, which a scenario reads by itself.
-func (f *inputFlags) listNodes(cmd *cobra.Command) (cluster *file.Cluster, assumed []string, err error) {
+func (f *inputFlags) listNodes(cmd *cobra.Command) (cluster *file.Cluster, assumed notice.List, err error) {
 	if !meansLoggedHosts(f.nodes) {
 		return input.NodesOfDump(f.nodes)
 	}
@@ -68,5 +65,5 @@ func (f *inputFlags) listNodes(cmd *cobra.Command) (cluster *file.Cluster, assum
 	if err != nil {
 		return nil, nil, fmt.Errorf("--nodes hosts: %s: %w", paths[0], err)
 	}
-	return hosts.Cluster(), hosts.Assumptions(), nil
+	return hosts.Cluster(), lists.Map(hosts.Facts(), notice.Fact.Note), nil
 }

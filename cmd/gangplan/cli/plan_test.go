@@ -279,7 +279,7 @@ func BenchmarkPlanVenus(b *testing.B) {
 // The jobs keep 7.5 nodes busy. Seven more of today's kind cost 84 an hour, three of the offer 60, and one with two 52.
 func TestAPlanWeighsAnOfferAgainstRenting(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "site.yaml", `apiVersion: gangplan/v1alpha1
+	write(t, "site.yaml", `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8, gpuModel: a100}}
 workload: {jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 450m}]}

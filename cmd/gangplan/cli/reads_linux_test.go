@@ -43,7 +43,7 @@ func TestASearchReadsItsLogOnce(t *testing.T) {
 		log += fmt.Sprintf("j%d,%d,3000,8,%d\n", i, 3600*i, i%2*60)
 	}
 	write(t, "jobs.csv", log)
-	write(t, "scenario.yaml", `apiVersion: gangplan/v1alpha1
+	write(t, "scenario.yaml", `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {trace: {file: jobs.csv}}
@@ -69,7 +69,7 @@ policies: [gang]
 // The summaries of a large sweep take minutes to read, and its finding is made more than once.
 func TestASweepReadsTheSummaryOfACellOnce(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "scenario.yaml", `apiVersion: gangplan/v1alpha1
+	write(t, "scenario.yaml", `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {jobs: [{id: a, count: 3, gpus: 8, duration: 1h}]}

@@ -215,7 +215,7 @@ func TestADoubtfulLoadGetsNoRecommendation(t *testing.T) {
 			t.Errorf("%s: --accept-load gives no answer", log)
 		}
 	}
-	write(t, "drawn.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\n"+
+	write(t, "drawn.yaml", "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\n"+
 		"workload: {synthetic: {mix: llm, jobs: 20, load: 0.01}}\npolicies: [backfill]\n")
 	if a := answerOf[size.Answer](t, "size -f drawn.yaml --target wait.p95_seconds<=1h --vary nodes=7..8"); a.Doubts != nil {
 		t.Errorf("a synthetic scenario raises doubts: %v", a.Doubts)
@@ -271,7 +271,7 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 	inRecordedLogs(t)
 	const sizes = " --vary nodes=8,9"
 	answerOf[backtest.Report](t, "backtest reacting.csv.gz --nodes 8x8 --out today")
-	write(t, "site.yaml", "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\n"+
+	write(t, "site.yaml", "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 8, gpus: 8}}\n"+
 		"policies: [backfill]\nworkload: {trace: {file: reacting.csv.gz}}\n")
 	const halved = " --set 'queues=[{name: default, quota: {gpu: 32}}]'"
 	for _, c := range []struct{ line, want, unwanted string }{

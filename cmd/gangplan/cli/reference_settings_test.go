@@ -71,7 +71,7 @@ An override of the default 'tiers' keeps the plugin network-topology-aware with 
 `
 
 func TestPackedSettingsExamplesAreValid(t *testing.T) {
-	const rest = `apiVersion: gangplan/v1alpha1
+	const rest = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: a, gpus: 1, duration: 1m}]}

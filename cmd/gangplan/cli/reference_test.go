@@ -107,7 +107,7 @@ const customExample = `policies:
 `
 
 func TestCustomProfileExampleIsValid(t *testing.T) {
-	const rest = `apiVersion: gangplan/v1alpha1
+	const rest = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: a, submit: 0s, gpus: 1, duration: 1m}]}

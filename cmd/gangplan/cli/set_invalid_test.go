@@ -19,7 +19,7 @@ var oddValues = []string{"[[]]", "[null]", "[{}]", "{x: null}", "{1: [2]}", "-1"
 func TestAnInvalidSetIsRefusedAndNeverCrashes(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "jobs.csv", "submit_seconds,duration_seconds,gpus,queue\n0,600,4,a\n60,600,8,b\n")
-	write(t, "scenario.yaml", "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}}")
+	write(t, "scenario.yaml", "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}}")
 	inputs := []string{"jobs.csv --nodes 2x2x4", drawnDump(t, false) + " --trace jobs.csv", "scenario.yaml"}
 
 	fields := file.SchemaOf(reflect.TypeFor[file.File]()).Names()

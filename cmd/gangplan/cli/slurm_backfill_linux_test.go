@@ -108,7 +108,7 @@ func (c *slurmCluster) awaitBackfill() {
 }
 
 func simulatedOrder(t *testing.T, jobs []batchJob, mode string) (starts []int) {
-	text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: [{name: n, count: 4, gpus: 2}]}\n" +
+	text := "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {nodes: [{name: n, count: 4, gpus: 2}]}\n" +
 		"policies: [{name: backfill, reservations: " + mode + "}]\nworkload:\n  jobs:\n"
 	for i, j := range jobs {
 		// Memory keeps a job to one pod per node, as -N does.

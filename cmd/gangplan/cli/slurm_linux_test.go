@@ -18,7 +18,7 @@ import (
 )
 
 // slurmStudy runs long enough to kill one of six shards midway.
-const slurmStudy = `apiVersion: gangplan/v1alpha1
+const slurmStudy = `apiVersion: gangplan/v1
 kind: Study
 name: slurm
 scenario:

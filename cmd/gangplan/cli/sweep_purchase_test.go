@@ -22,7 +22,7 @@ func sweepInto(t *testing.T, out, flags string) *sweep.Sweep {
 }
 
 func TestASweepGivesAnImportedClusterQuotaForItsNewNodes(t *testing.T) {
-	const imported = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
+	const imported = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
 replays: 1, queues: [{name: a, quota: {gpu: 16}}], workload: {jobs: [{id: a, queue: a, count: 4, gpus: 8, duration: 1h}]}}`
 	t.Chdir(t.TempDir())
 	write(t, "site.yaml", imported)

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 )
 
-const indexedStudy = `apiVersion: gangplan/v1alpha1
+const indexedStudy = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}

@@ -53,7 +53,7 @@ func underPreset(preset string, fields []string) string {
 
 func timingOf(t *testing.T, timing string) sim.Timing {
 	t.Helper()
-	f, err := file.Parse("timing", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("timing", fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: [{name: n1, gpus: 8}]}
 workload: {jobs: [{id: a, duration: 1h, gpus: 1}]}

@@ -9,7 +9,7 @@ import (
 func TestTheNextCommandAfterUnroutedJobsNamesTheirColumn(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "jobs.csv", "id,submit_minutes,duration_minutes,gpus,unit\n1,0,60,8,a\n2,0,60,8,b\n")
-	write(t, "scenario.yaml", `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {imported: true, nodes: [{name: n, gpus: 8}]},
+	write(t, "scenario.yaml", `{apiVersion: gangplan/v1, kind: Scenario, cluster: {imported: true, nodes: [{name: n, gpus: 8}]},
 		queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], localQueues: [{name: a/a, clusterQueue: a}],
 		workload: {jobs: [{id: j, queue: a, gpus: 8, duration: 1h}]}}`)
 

@@ -6,7 +6,7 @@ const (
 	IgnoredQuotas         Code = "ignored-quotas"        // its Policies do not win for that reason
 	PolicyAssumes         Code = "policy-assumes"        // a value that a policy has to assume
 	OverruledParameter    Code = "overruled-parameter"   // packing has replaced a stated parameter of a policy
-	Stated                Code = "stated"                // a sentence under a scenario's "assumed"
+	Stated                Code = "stated"                // a sentence or a notice that a scenario has
 	SplitByNodeSize       Code = "split-by-node"         // a log's jobs were divided into pods of one node
 	ShapesFromTotals      Code = "shapes-from-totals"    // jobs with only a total of GPUs were divided into pods
 	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
@@ -39,7 +39,7 @@ const (
 	BatchAnswer           Code = "batch-answer"          // the headline if the log is from Slurm
 	FittingScheduler      Code = "fitting-scheduler"     // another one than the supposed matches the log
 	UsualPolicy           Code = "usual-policy"          // nobody has named today's scheduler
-	KeptQuotas            Code = "kept-quotas"           // keepHardQuotas has spared a quota
+	KeptQuotas            Code = "kept-quotas"           // a queue that cannot borrow has kept its quota on fewer nodes
 	ExcessQuotas          Code = "excess-quotas"         // the quotas exceed the GPUs, so jobs time out
 	QuotasFollowCluster   Code = "quotas-follow-cluster" // scale.quotas has changed a quota
 	LoggedPolicy          Code = "logged-policy"         // the scheduler under which a log's run times were measured

@@ -52,13 +52,14 @@ type noteJSON struct {
 	Short    string   `json:"short,omitempty"`
 	Kind     Kind     `json:"kind,omitempty"`
 	Policies []string `json:"policies,omitempty"`
+	Fact     Fact     `json:"fact,omitzero"`
 }
 
 // MarshalJSON writes an array, also for nil.
 func (f Findings) MarshalJSON() ([]byte, error) {
 	objects := make([]noteJSON, len(f))
 	for i, n := range f {
-		objects[i] = noteJSON{cmp.Or(n.Code, uncoded), weightNames[n.Weight], n.Text, n.Remedy, n.Short, n.Kind, n.Policies}
+		objects[i] = noteJSON{cmp.Or(n.Code, uncoded), weightNames[n.Weight], n.Text, n.Remedy, n.Short, n.Kind, n.Policies, n.From}
 	}
 	var b bytes.Buffer
 	e := json.NewEncoder(&b)
@@ -79,7 +80,7 @@ func (f *Findings) UnmarshalJSON(data []byte) error {
 		if weight < 0 {
 			return fmt.Errorf("findings: weight %q: expected one of %s", o.Weight, strings.Join(weightNames, ", "))
 		}
-		n := Note{Code: o.Code, Weight: Weight(weight), Text: o.Text, Remedy: o.Remedy, Short: o.Short, Kind: o.Kind, Policies: o.Policies}
+		n := Note{Code: o.Code, Weight: Weight(weight), Text: o.Text, Remedy: o.Remedy, Short: o.Short, Kind: o.Kind, Policies: o.Policies, From: o.Fact}
 		if n.Kind == KindIgnored {
 			n.Settings = parse(n.Text).Settings
 		}

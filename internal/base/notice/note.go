@@ -21,6 +21,8 @@ type Note struct {
 	Policies []string  // the labels of the policies that it is about; none if it holds under all
 	Settings []Setting // what they ignore, for KindIgnored
 
+	From Fact // that it words, or the zero value
+
 	joint string // the punctuation between Text and Remedy
 }
 

@@ -21,14 +21,3 @@ const SitePreemption = "the site's preemption"
 func (s Setting) IsQueuePreemption() bool {
 	return strings.HasPrefix(s.Name, "queue preemption") || s == SiteRule("preemption between queues")
 }
-
-// These begin the sentences of the fields of Inferred that concern preemption.
-const (
-	victimsText         = "jobs are preempted about as often as in the log, if the victims are those of "
-	beyondQuotasText    = "preemptible jobs run on idle GPUs and count towards no team's quota, if they are those of "
-	lacksPreemptionText = "the site preempts, but the replay does not: "
-	discardsMoreText    = "with Slurm's default order of victims, the replay discards "
-)
-
-// AssumedPreemptorText is stored with a purchase for a site with tiers and quotas, whose scheduler nobody has named.
-const AssumedPreemptorText = "the assumed Slurm does not preempt within a team's quota, so the waits of the tiers can be far off; if you run Kueue, give --policy kueue"

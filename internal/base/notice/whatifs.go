@@ -14,14 +14,12 @@ const PartOfModelText = "the change reaches only"
 
 // These begin the sentences of WhatIfTerms.
 const (
-	RepairText       = "a failed node is back after"
-	CheckpointText   = "a checkpoint stops its job for"
-	ResumedText      = "today's jobs save their progress every"
-	FirstNodesText   = "the outage takes the first GPU nodes,"
-	FirstCohortText  = "the queues without a cohort join the first one,"
-	StoppedJobText   = "a stopped job queues again at once, as the youngest,"
-	MovedJobsText    = "the moved jobs"
-	WholeGPUsText    = "only nodes with whole GPUs count for"
-	PastEventsText   = "the stated events are the site's past"
-	PastFailuresText = "the stated failures are the site's past"
+	RepairText      = "a failed node is back after"
+	CheckpointText  = "a checkpoint stops its job for"
+	ResumedText     = "today's jobs save their progress every"
+	FirstNodesText  = "the outage takes the first GPU nodes,"
+	FirstCohortText = "the queues without a cohort join the first one,"
+	StoppedJobText  = "a stopped job queues again at once, as the youngest,"
+	MovedJobsText   = "the moved jobs"
+	WholeGPUsText   = "only nodes with whole GPUs count for"
 )

@@ -42,7 +42,7 @@ func start(t *testing.T, c Case) (*scenario.Scenario, *sim.Engine) {
 	if c.Racks > 0 {
 		racks = fmt.Sprintf("racks: %d, ", c.Racks)
 	}
-	text := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {%shosts: %d, gpus: 8}}\n%s\npolicies: [%s]\nworkload: {jobs: [%s]}",
+	text := fmt.Sprintf("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {%shosts: %d, gpus: 8}}\n%s\npolicies: [%s]\nworkload: {jobs: [%s]}",
 		racks, c.Nodes, c.Settings, c.Policy, c.Jobs)
 	f, err := file.Parse("case", []byte(text))
 	if err != nil {

@@ -48,7 +48,7 @@ func TestPrintedFabricPredictsOtherNodeCounts(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		f, err := file.Parse("s.yaml", []byte(fit.YAML()+`apiVersion: gangplan/v1alpha1
+		f, err := file.Parse("s.yaml", []byte(fit.YAML()+`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: a, duration: 1, gpus: 1}]}`))

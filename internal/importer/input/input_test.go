@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-const site = `apiVersion: gangplan/v1alpha1
+const site = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {trace: {file: logs/jobs.csv}}

@@ -10,19 +10,19 @@ import (
 
 // namePast says which outages and failures count as the past of a log's cluster, since the user may have meant a what-if.
 func (in *Input) namePast(r Request) error {
-	var sentences []string
+	var facts notice.Facts
 	if slices.ContainsFunc(in.Site.Events, func(e file.Event) bool { return e.IsOutage() }) {
-		sentences = append(sentences, notice.PastEventsText+" (--set outage=DOMAIN@START+LENGTH asks a what-if)")
+		facts = append(facts, notice.Fact{Code: notice.FactPastEvents})
 	}
 	if in.Site.Failures != nil {
-		sentences = append(sentences, notice.PastFailuresText+" (--set mtbf=TIME asks a what-if)")
+		facts = append(facts, notice.Fact{Code: notice.FactPastFailures})
 	}
-	if sentences == nil {
+	if facts == nil {
 		return nil
 	}
 
 	var note quickstart.Changes
-	note.Set(file.Generated, "assumed", file.Block(slices.Concat(in.Site.Assumed, sentences)))
+	note.Set(file.Generated, "facts", file.FactsValue(in.Site.Facts.With(facts...)))
 	noted, err := note.Apply(in.Site)
 	if err != nil {
 		return err

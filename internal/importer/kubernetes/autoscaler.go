@@ -71,10 +71,10 @@ func (im *importer) noteAutoscaler() {
 		return
 	}
 	im.awaitNewNodes()
-	sentence := fmt.Sprintf("%s: %s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s",
-		notice.NodesOfOneMomentText, how, im.examplePool(managed))
-	im.note("%s", sentence)
-	im.file.Assumed = appendOnce(im.file.Assumed, sentence)
+	const format = "%s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s"
+	note := notice.Fact{Code: notice.FactNodesOfOneMoment, Value: text.OneLine(fmt.Sprintf(format, how, im.examplePool(managed)))}.Note()
+	im.note("%s", note.Text)
+	im.file.Keep(note)
 }
 
 // managerOf returns the nodes of the first manager that has marked any, and a clause that names it.

@@ -42,8 +42,8 @@ func TestALogReplacesTheEndOfADumpAndKeepsItsServices(t *testing.T) {
 			check(err)
 			_, err = imported.Save(dir)
 			check(err)
-			if imported.File.Until == 0 || imported.File.Workload.Assumed == nil {
-				t.Errorf("the import has until = %s and workload.assumed = %q, want both", imported.File.Until, imported.File.Workload.Assumed)
+			if imported.File.Until == 0 || imported.File.Workload.Facts == nil {
+				t.Errorf("the import has until = %s and workload.facts = %q, want both", imported.File.Until, imported.File.Workload.Facts)
 			}
 			check(os.WriteFile(filepath.Join(dir, "log.csv"), []byte("id,submit_seconds,duration_seconds,gpus\n"+c.loggedJob+",0,60,8\n"), 0o600))
 			f, err := file.Load(filepath.Join(dir, ScenarioFile))

@@ -13,12 +13,13 @@ import (
 // noteForbidden reports a list that the dump was not allowed to read. A list of jobs is a hole of the
 // history, which another log fills. Any other is missing from the cluster, whatever jobs it runs.
 func (im *importer) noteForbidden(resource string) {
-	detail := resource + notice.NotListed
+	detail := resource + ", which the dump was not allowed to list"
 	isWorkloads := strings.HasPrefix(resource, "workloads.")
 	holdsJobs := isWorkloads || resource == "jobs.batch" || slices.Contains(operatorResources, resource)
 	switch {
 	case !holdsJobs:
 		im.notModelled("%s", detail)
+		im.file.Facts = im.file.Facts.With(notice.Fact{Code: notice.FactUnlisted, Value: resource})
 	case len(im.Jobs) == 0:
 		im.covers.Add(coverage.Hole{Lacks: coverage.Log, Detail: detail})
 	default:

@@ -65,14 +65,23 @@ func (im *importer) keepNotices(s *scenario.Scenario) {
 	for _, n := range im.notes {
 		if n.kind != "" {
 			kept := n.kind.Note(n.code, "%s", text.OneLine(n.sentence()))
-			assumed := &im.file.Assumed
 			if n.code == notice.JobsLeftOut {
-				assumed = &im.file.Workload.Assumed
+				im.noteOnJobs(kept)
+			} else {
+				im.file.Keep(kept)
 			}
-			*assumed = appendOnce(*assumed, kept.Text)
 			s.Assumptions.Add(kept)
 		}
 	}
+}
+
+// noteOnJobs keeps a note with the jobs of the dump, so that it goes when a log replaces them.
+func (im *importer) noteOnJobs(n notice.Note) {
+	fact, isFact := n.AsFact()
+	if !isFact {
+		fact = notice.Fact{Code: notice.FactRemark, Value: text.OneLine(n.Text)}
+	}
+	im.file.Workload.Facts = im.file.Workload.Facts.With(fact)
 }
 
 // assume is note for what every run of the scenario should list among its assumptions.

@@ -39,7 +39,7 @@ func newTwin(seed uint64) *twin {
 		config = ", fairSharing: {preemptionStrategies: [LessThanOrEqualToFinalShare, LessThanInitialShare]}"
 	}
 	const ready = "waitForPodsReady: {timeout: 20m, requeuingStrategy: {backoffLimitCount: 3}}"
-	w.line("apiVersion: gangplan/v1alpha1\nkind: Scenario\nkueue: %q\n%s", version, ready)
+	w.line("apiVersion: gangplan/v1\nkind: Scenario\nkueue: %q\n%s", version, ready)
 	w.object("config."+kueueAPI, "Configuration", "%s%s", ready, config)
 	w.object("apps/v1", "Deployment", `spec: {template: {spec: {containers: [{image: "kueue:v%s.0"}]}}}`, version)
 	leaf := w.pick("host", "host", "rack")

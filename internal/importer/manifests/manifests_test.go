@@ -71,7 +71,7 @@ func siteWith(t testing.TB, log string) *Site {
 	if err := os.WriteFile("jobs.csv", []byte(log), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	base, err := file.Parse("base", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, "+
+	base, err := file.Parse("base", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, "+
 		"timing: logged, ties: random, notice: {after: 1h, action: suspend}, fabric: h100-ndr, workload: {trace: jobs.csv, models: llm, logged: {}}}"))
 	if err != nil {
 		t.Fatal(err)

@@ -11,7 +11,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -20,11 +19,9 @@ import (
 
 // This file sets Kueue's readiness timeout against the time that pods need to start.
 
-// statesStartUp reports whether the user has said how long pods need. A generated start-up of zero only keeps a run from
-// counting that time twice.
+// statesStartUp reports whether the user has said how long pods need.
 func (p *pair) statesStartUp() bool {
-	isStated := p.Base.Timing.Start != nil && !p.Base.Guesses(decode.At("timing", "start"), "timing.start")
-	return isStated || p.pooled.Config.Timing.Start != sim.StartUp{}
+	return p.Base.Timing.Start != nil || p.pooled.Config.Timing.Start != sim.StartUp{}
 }
 
 // shortestStartUp returns the first percentile of the stated start-up, or else of the usual one.

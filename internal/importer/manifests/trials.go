@@ -58,6 +58,6 @@ func (p *pair) tryIn(v *version, class []difference) trial {
 // fingerprint covers all that a scenario takes from the settings.
 func fingerprint(s *kubernetes.Settings) string {
 	f := *s.File
-	f.Cluster, f.NotModelled, f.Assumed = file.Cluster{}, nil, nil
+	f.Cluster, f.NotModelled, f.Facts, f.Assumed = file.Cluster{}, nil, nil, nil
 	return fmt.Sprint(f.Fingerprint(), f.Policies)
 }

@@ -42,31 +42,21 @@ func (c *Changes) isWithinFabric(o file.Override) bool {
 }
 
 // chooseNetwork returns the changes that make the network: the profile and the models that the user left open, the
-// user's changes within the fabric, and the racks' ratio and NVLink domains if those are still open. It also returns
-// the descriptions of its choices.
+// user's changes within the fabric, and the racks' ratio and NVLink domains if those are still open. The notes say why
+// there is no fabric.
 func (s *Start) chooseNetwork(given, inFabric *Changes) (c *Changes, assumed notice.List) {
 	c, assumed = s.chooseProfile(given)
-	hasChosen := c.sets("fabric")
 	c.list = append(c.list, inFabric.list...)
 	draft, invalid := c.Apply(s.file)
 	if invalid != nil || draft.Fabric == nil { // the caller meets the error when it applies the changes
 		return c, assumed
 	}
 
-	guess := scenario.GuessNetwork(draft, s.Config.Cluster, given.list)
-	c.list = append(c.list, guess.Changes...)
-
-	note := "fabric " + draft.Fabric.Profile + guess.Uplinks
-	if hasChosen && draft.Workload.Logged == nil {
-		note += "; a job takes its duration at its best placement"
-	}
-	if hasChosen || guess.Uplinks != "" {
-		assumed = append(assumed, notice.Assumption("generated-fabric", "%s", note))
-	}
-	return c, append(assumed, notice.Each("generated-nvlink-domains", notice.Background, guess.Domains)...)
+	c.list = append(c.list, scenario.GuessNetwork(draft, s.Config.Cluster, given.list)...)
+	return c, assumed
 }
 
-// chooseProfile returns the profile and the models that the user left open, and the description of the models.
+// chooseProfile returns the profile and the models that the user left open, with their facts.
 func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) {
 	c = &Changes{}
 	some := func(is func(workloads.Job) bool) bool {
@@ -85,23 +75,29 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 	if removesFabric || !hasTraffic && !needsProfile {
 		return c, nil
 	}
+
+	facts := s.file.Facts
 	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.sets("workload.models") {
 		c.Set(generated, "workload.models", "llm")
-		assumed = append(assumed, notice.Assumption("generated-models", guessedModels))
+		facts = facts.With(file.Guess(file.ModelsField, "llm"))
 	}
-	cluster := s.Config.Cluster
-	if s.file.Fabric != nil {
-		return c, assumed
-	}
-	profile := scenario.UsualProfile(cluster)
-	if named := given.find("fabric.profile"); named != nil {
-		profile = named.Value.Node.Value
-	} else {
+
+	switch named := given.find("fabric.profile"); {
+	case s.file.Fabric != nil:
+	case named != nil:
+		c.Set(generated, "fabric", file.Inline(named.Value.Node.Value))
+	default:
+		profile := scenario.UsualProfile(s.Config.Cluster)
 		shipped, _ := fabric.Lookup(profile)
-		if _, err := fabric.New(shipped, cluster, nil); err != nil {
+		if _, err := fabric.New(shipped, s.Config.Cluster, nil); err != nil {
 			return &Changes{}, notice.List{simplified("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)}
 		}
+		c.Set(generated, "fabric", file.Inline(profile))
+		facts = facts.With(file.Guess(file.ProfileField, profile))
 	}
-	c.Set(generated, "fabric", file.Inline(profile))
-	return c, assumed
+
+	if len(facts) > len(s.file.Facts) {
+		c.Set(generated, "facts", file.FactsValue(facts))
+	}
+	return c, nil
 }

@@ -15,9 +15,6 @@ import (
 // Seeds is the axis with which made-up jobs are swept. With one draw, a slower network can win by chance.
 const Seeds = "1..3"
 
-// madeUpJobs marks the scenarios that releases up to 0.8 wrote for a new cluster.
-const madeUpJobs = asGenerated + "the jobs are made up, and a sweep draws them with three seeds"
-
 // NewClusterSettings returns some values of --set after those that a scenario without a log starts from. Its control plane
 // acts as that of a log. Listed jobs replace the mix.
 func NewClusterSettings(stated []string) []string {
@@ -80,7 +77,4 @@ func lonePodRule(nodeGPUs int64) string {
 }
 
 // TakesSeeds reports whether a sweep draws the jobs of a scenario with Seeds, unless it is given others.
-func TakesSeeds(f *file.File) bool {
-	isOfRelease := f.Workload.Synthetic != nil && slices.Contains(f.Assumed, madeUpJobs)
-	return f.Seed == nil && (f.IsNewCluster() || isOfRelease)
-}
+func TakesSeeds(f *file.File) bool { return f.Seed == nil && f.IsNewCluster() }

@@ -16,7 +16,7 @@ func restated(t *testing.T, fields string) *file.File {
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	const head = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n"
+	const head = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n"
 	f, err := file.Parse("a.yaml", []byte(head+fields))
 	if err != nil {
 		t.Fatal(err)

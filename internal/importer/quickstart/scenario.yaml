@@ -1,5 +1,5 @@
 # Run it with: gangplan run -f scenario.yaml
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 # Under synthetic, hosts counts per rack and gpus per host. Placement changes a job's speed through
 # `fabric` and `workload.models`: see `gangplan fabric profiles` and `gangplan fabric models`.

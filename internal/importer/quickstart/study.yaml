@@ -1,5 +1,5 @@
 # What if demand changes? Run it with: gangplan sweep -f study.yaml --out results
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: demand
 scenario: scenario.yaml

@@ -44,7 +44,7 @@ func sacctBetween(jobs []workloads.Job, from, to int64) (log string, used float6
 func utilisation(t *testing.T, log string, hosts, gpus int, more string) float64 {
 	t.Helper()
 	dir := t.TempDir()
-	scenario := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: %d}}\n"+
+	scenario := fmt.Sprintf("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: %d}}\n"+
 		"workload: {trace: sacct.txt}\n%s", hosts, gpus, more)
 	for name, text := range map[string]string{"sacct.txt": log, "scenario.yaml": scenario} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {

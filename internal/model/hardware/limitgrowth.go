@@ -12,7 +12,6 @@ type LimitGrowth struct {
 	Factor  float64            // of the cluster's GPUs
 	ByQueue map[string]float64 // in place of Factor, for the queues of the scenario that follow one GPU model
 
-	KeepsHardLimits bool // no capability or max falls when nodes go, since that could strand jobs that fit the nodes
 }
 
 // FactorsOf returns the factors of a queue's shares, such as its guarantee, and of its hard limit. g may be nil.
@@ -24,10 +23,7 @@ func (g *LimitGrowth) FactorsOf(queue string) (ofShares, ofLimit float64) {
 	if !hasOwn {
 		factor = g.Factor
 	}
-	if g.KeepsHardLimits {
-		return factor, max(1, factor)
-	}
-	return factor, factor
+	return factor, max(1, factor) // a lower capability or max could strand jobs that fit the nodes
 }
 
 // ScaleAmount keeps whole GPUs whole, since no job could use the fraction.

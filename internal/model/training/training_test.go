@@ -18,7 +18,7 @@ import (
 
 func resolve(t *testing.T, text string) *scenario.Scenario {
 	t.Helper()
-	f, err := file.Parse("s.yaml", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
+	f, err := file.Parse("s.yaml", []byte("apiVersion: gangplan/v1\nkind: Scenario\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -74,5 +74,5 @@ func assumedQuotas(findings notice.Findings) []string {
 }
 
 func inferredIn(findings notice.Findings) notice.Inferred {
-	return notice.ParseInferred(notice.List(findings).Only(notice.ChangeInPlace).Strings())
+	return notice.List(findings).Only(notice.ChangeInPlace).Facts().Inferred()
 }

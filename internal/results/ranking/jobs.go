@@ -29,9 +29,6 @@ func (l Load) Set(path, value string) {
 	if !ChangesLoad(path) {
 		return
 	}
-	if path == "workload.scale.load" { // a scenario has only one of the two spellings
-		path = "scale.load"
-	}
 	if number, err := strconv.ParseFloat(value, 64); err == nil {
 		value = strconv.FormatFloat(number, 'g', -1, 64)
 	}
@@ -43,7 +40,7 @@ func (l Load) Set(path, value string) {
 // syntheticLoad is the only field of the load that is no factor.
 const syntheticLoad = "workload.synthetic.load"
 
-var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.scale.load", "workload.feedback", syntheticLoad}
+var loadFields = []string{"scale.load", "scale.demand", "scale.tenantDemand", "workload.feedback", syntheticLoad}
 
 // ChangesLoad reports whether a field of a scenario belongs to its Load.
 func ChangesLoad(path string) bool {

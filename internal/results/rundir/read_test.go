@@ -112,7 +112,7 @@ func TestOpenErrors(t *testing.T) {
 		{"no jobs", remove(jobsFile), "no jobs.parquet"},
 		{"no ledger", remove(ledgerFile), "no ledger.parquet"},
 		{"cut manifest", replace(manifestFile, `{"kind":`), "manifest.json: damaged"},
-		{"manifest of something else", replace(manifestFile, `{"apiVersion": "gangplan/v1alpha1", "kind": "Study"}`), "is not a run manifest"},
+		{"manifest of something else", replace(manifestFile, `{"apiVersion": "gangplan/v1", "kind": "Study"}`), "is not a run manifest"},
 		{"cut summary", replace(summaryFile, `{"metrics": {`), "summary.json: damaged"},
 		{"empty summary", replace(summaryFile, `{}`), "summary.json: belongs to another run"},
 		{"another summary", swap(summaryFile), "summary.json: belongs to another run: per-pod"},

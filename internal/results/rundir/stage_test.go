@@ -57,7 +57,7 @@ func TestWriteRunsRefuses(t *testing.T) {
 		{"a file", "not a directory", func(t *testing.T, dir string) { write(t, filepath.Join(dir, "gang"), "") }},
 		{"a file instead of the folder", "is a file", func(t *testing.T, dir string) { write(t, dir, "") }},
 		{"a run instead of a folder of runs", "is a run itself", func(t *testing.T, dir string) {
-			write(t, filepath.Join(dir, "manifest.json"), `{"apiVersion": "gangplan/v1alpha1", "kind": "Run"}`)
+			write(t, filepath.Join(dir, "manifest.json"), `{"apiVersion": "gangplan/v1", "kind": "Run"}`)
 		}},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -201,7 +201,7 @@ func TestFindRuns(t *testing.T) {
 	if _, err := Write(dir, []Record{recordOf(t, "b", "gang"), recordOf(t, "a", "gang")}); err != nil {
 		t.Fatal(err)
 	}
-	write(t, filepath.Join(dir, ".gangplan-123", "c", "manifest.json"), `{"apiVersion": "gangplan/v1alpha1", "kind": "Run"}`)
+	write(t, filepath.Join(dir, ".gangplan-123", "c", "manifest.json"), `{"apiVersion": "gangplan/v1", "kind": "Run"}`)
 	write(t, filepath.Join(dir, "notes", "manifest.json"), `{"version": 3}`)
 	runs, err := Find(dir)
 	if err != nil || len(runs) != 2 || filepath.Base(runs[0]) != "a" || filepath.Base(runs[1]) != "b" {

@@ -88,7 +88,7 @@ func TestReasonsAndHolders(t *testing.T) {
 		{"too large", "gang", host, "{id: a, gpus: 1, duration: 1h}, {id: x, gpus: 16, duration: 1h}", "waited 1h: never_fits 1h"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\n" + c.settings + "policies: [" + c.policy + "]\nworkload: {jobs: [" + c.jobs + "]}"
+			text := "apiVersion: gangplan/v1\nkind: Scenario\n" + c.settings + "policies: [" + c.policy + "]\nworkload: {jobs: [" + c.jobs + "]}"
 			s := must(scenario.Resolve(must(file.Parse("s.yaml", []byte(text))), ""))
 			r := must((&Question{ID: "x", Policy: &s.Policies[0]}).Answer("", s.Config, func(w study.Watcher) (*sim.Result, error) {
 				return must(study.Run(t.Context(), s.Config, study.Choices(s), study.Options{Watcher: w}))[0].Result, nil

@@ -11,7 +11,7 @@ import (
 )
 
 func TestAStopAtTheCapDiffersFromTheJobsOwnLimit(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, policies: [gang], maxTime: 24h,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, policies: [gang], maxTime: 24h,
   workload: {jobs: [{id: long, gpus: 8, duration: 60h, timeLimit: 30h}, {id: short, submit: 1h, gpus: 8, duration: 1h}]}}`
 	s := must(scenario.Resolve(must(file.Parse("test", []byte(site))), ""))
 	w := newWatcher(s.Config, []int32{0}, nil)

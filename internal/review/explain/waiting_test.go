@@ -60,7 +60,7 @@ func TestWaitingTimeIsTheSumOfAllLives(t *testing.T) {
 		{"backlog", "gang", queues, fmt.Sprintf(mixed, 250), true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n" +
+			text := "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\n" +
 				"window: {from: 0s}\n" + c.settings + "policies: [" + c.policy + "]\nworkload: {jobs: [" + c.jobs + "]}"
 			s := must(scenario.Resolve(must(file.Parse("s.yaml", []byte(text))), ""))
 			want, r := lives(t, s)

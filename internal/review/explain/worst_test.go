@@ -13,7 +13,7 @@ import (
 )
 
 func TestTheStoredTableRanksJobsAsAReplayDoes(t *testing.T) {
-	const text = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {nodes: [{name: a, gpus: 8}]}, policies: [gang], until: 10h,
+	const text = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {nodes: [{name: a, gpus: 8}]}, policies: [gang], until: 10h,
   queues: [{name: q, preemption: {withinClusterQueue: LowerPriority}}],
   workload: {jobs: [{id: huge, gpus: 16, duration: 1h}, {id: first, gpus: 8, duration: 1h}, {id: second, submit: 1m, gpus: 8, duration: 20h},
     {id: waiting, submit: 2h, gpus: 8, duration: 1h}, {id: urgent, submit: 3h, gpus: 8, duration: 1h, priority: 9},

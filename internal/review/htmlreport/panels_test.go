@@ -80,7 +80,7 @@ func TestTheTimelineBeginsWithThePeriodOfALog(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f := must(file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [gang],
+	f := must(file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [gang],
 cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}, window: {from: 8d}}`)))
 
 	drawn := pageOf(t, must(scenario.Resolve(f, dir))).timeline

@@ -44,7 +44,7 @@ func TestSevenHeldGPUs(t *testing.T) {
 }
 
 func synthetic(jobs, policies string) *scenario.Scenario {
-	return must(scenario.Resolve(must(file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, timing: {preset: kubernetes},
+	return must(scenario.Resolve(must(file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1, kind: Scenario, timing: {preset: kubernetes},
 cluster: {synthetic: {racks: 8, hosts: 16, gpus: 8}}, policies: [`+policies+`],
 workload: {synthetic: {mix: llm, load: 0.7, jobs: `+jobs+`}}}`))), ""))
 }

@@ -23,7 +23,7 @@ import (
 )
 
 // sizesAndTimeouts is a study of two axes, two policies and three seeds.
-const sizesAndTimeouts = `apiVersion: gangplan/v1alpha1
+const sizesAndTimeouts = `apiVersion: gangplan/v1
 kind: Study
 name: sizes and timeouts
 scenario:

@@ -22,7 +22,7 @@ import (
 )
 
 // contended exercises every plot: two queues, waits, requeues, both kinds of stall, and samples.
-const contended = `apiVersion: gangplan/v1alpha1
+const contended = `apiVersion: gangplan/v1
 kind: Scenario
 name: contended
 cluster: {synthetic: {zones: 1, racks: 2, hosts: 4, gpus: 8, gpuModel: h100}}

@@ -9,7 +9,7 @@ import (
 )
 
 // hopelessTimeout is a study whose first cell is stopped: a gang of two pods is ready after 2m with a chance of 0.5 %.
-const hopelessTimeout = `apiVersion: gangplan/v1alpha1
+const hopelessTimeout = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {hosts: 4, gpus: 8}}

@@ -43,14 +43,14 @@ func checkHeadline(t *testing.T, body string) {
 			t.Fatal(err)
 		}
 	}
-	f, err := file.Parse("s.yaml", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, "+body+"}"))
+	f, err := file.Parse("s.yaml", []byte("{apiVersion: gangplan/v1, kind: Scenario, "+body+"}"))
 	must(err)
 	s, err := scenario.Resolve(f, "")
 	must(err)
 	outcomes, err := study.Run(testContext, s.Config, study.Choices(s), study.Options{})
 	must(err)
 	dir := t.TempDir()
-	must(finish(dir, "{apiVersion: gangplan/v1alpha1, kind: Study, scenario: {"+body+"}, matrix: {scale.cluster: [1, 2]}}"))
+	must(finish(dir, "{apiVersion: gangplan/v1, kind: Study, scenario: {"+body+"}, matrix: {scale.cluster: [1, 2]}}"))
 	in, err := Open([]string{dir})
 	must(err)
 	cells := Options{Where: []string{"cluster=1"}}

@@ -16,7 +16,7 @@ func TestOnlyARunWhoseFlagNamedTheSchedulerIsRepeated(t *testing.T) {
 		t.Fatal(err)
 	}
 	run := func(policy, logged string) *rundir.Run {
-		f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\nfabric: legacy-25g\npolicies: ["+policy+"]\n"+
+		f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\nfabric: legacy-25g\npolicies: ["+policy+"]\n"+
 			"cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv, models: llm, logged: "+logged+"}"))
 		if err != nil {
 			t.Fatal(err)

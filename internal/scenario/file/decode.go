@@ -35,6 +35,8 @@ func newDecoder(f *File) *Decoder {
 func (d *Decoder) Decode(n *yaml.Node, v reflect.Value) {
 	if v.Type() == reflect.TypeFor[Value]() {
 		v.Set(reflect.ValueOf(Value{d.File.nameOf(n), n}))
+	} else if v.Type() == reflect.TypeFor[Excerpt]() {
+		v.SetString(string(excerptOf(decode.Resolve(n))))
 	} else if !d.Errs.Full() {
 		d.Value(n, v, d.set)
 	}

@@ -4,6 +4,7 @@ import (
 	"reflect"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 )
 
 // Document is a non-scenario file that is decoded by the same strict rules and keeps its positions.
@@ -29,6 +30,7 @@ func ParseDocument(name string, data []byte, kind, expected string, v any) (*Doc
 	if err != nil {
 		return nil, err
 	}
+	upgrade.Document(root)
 	f := &File{name: name, root: root}
 	d := newDecoder(f)
 	if d.checkHeader(root, kind, expected); d.Errs.Len() == 0 {

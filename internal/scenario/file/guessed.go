@@ -2,20 +2,72 @@ package file
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // Generated is the origin of the overrides by which a command fills in what its user left open.
 const Generated = "the generated scenario"
 
-// Guesses reports whether a command chose the value of a field that the file has. A saved scenario shows that only by
-// words under assumed. They include the value, so they no longer match once a user has edited it.
-func (f *File) Guesses(field decode.Path, words string) bool {
-	origin, isOverride := f.foreign[f.Node(field)]
-	if isOverride {
-		return origin == Generated
+// The fields of which a command may guess the value, besides the ratios of the uplinks.
+var (
+	ProfileField = decode.At("fabric", "profile")
+	DomainsField = decode.At("cluster", "synthetic", "nvlinkHosts")
+	ModelsField  = decode.At("workload", "models", "mix")
+)
+
+// Guess returns the fact that a command has chosen the value of a field.
+func Guess(field decode.Path, value string) notice.Fact {
+	return notice.Fact{Code: notice.FactGuessed, Field: field.String(), Value: value}
+}
+
+// GuessOf returns the fact by which a field has a guess. A value that the user has edited, or has given again by a flag or an
+// axis, is none.
+func (f *File) GuessOf(field decode.Path) (guess notice.Fact, isGuessed bool) {
+	n := f.Node(field)
+	origin, isOverride := f.foreign[n]
+	if n == nil || isOverride && origin != Generated {
+		return notice.Fact{}, false
 	}
-	return slices.ContainsFunc(f.Assumed, func(sentence string) bool { return strings.Contains(sentence, words) })
+
+	for _, fact := range f.Facts.Only(notice.FactGuessed, notice.FactAddedRacks) {
+		if fact.Field == field.String() && fact.Value == n.Value {
+			return fact, true
+		}
+	}
+	return notice.Fact{}, false
+}
+
+// Guesses reports whether a field has a guess, as GuessOf does.
+func (f *File) Guesses(field decode.Path) bool {
+	_, isGuessed := f.GuessOf(field)
+	return isGuessed
+}
+
+// FactsValue returns the YAML with which an override gives a scenario some facts.
+func FactsValue(facts notice.Facts) string {
+	if len(facts) == 0 {
+		return "null"
+	}
+	return Block(facts)
+}
+
+// QuotaGuesses are the facts that say that the quotas are those of a backtest, or the peaks that a log has shown.
+var QuotaGuesses = []notice.FactCode{notice.FactPeakQuotas, notice.FactQuotas, notice.FactWaitedAt, notice.FactOtherQuotas}
+
+// GuessesQuotas reports whether the scenario has one of QuotaGuesses, so that --quotas may replace its queues.
+func (f *File) GuessesQuotas() bool { return f.Facts.Has(QuotaGuesses...) }
+
+// Keep adds notes to a file that is being built. A notice, or the note of a fact, becomes a fact, and any other a remark.
+func (f *File) Keep(notes ...notice.Note) {
+	for _, n := range notes {
+		if fact, isFact := n.AsFact(); isFact {
+			f.Facts = f.Facts.With(fact)
+		} else {
+			f.Assumed = lists.AppendNew(slices.Clip(f.Assumed), text.OneLine(n.String())) // names of files are user text
+		}
+	}
 }

@@ -7,7 +7,7 @@ import (
 
 func TestAScenarioTakesTheWorkOfAnother(t *testing.T) {
 	scenario := func(policy, rest string) *File {
-		f, err := Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\nfabric: h100-ndr\n"+
+		f, err := Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\nfabric: h100-ndr\n"+
 			"workload: {trace: jobs.csv, models: llm, logged: {policy: "+policy+"}}\n"+rest))
 		if err != nil {
 			t.Fatal(err)

@@ -10,7 +10,7 @@ import (
 func borrowingOf(t *testing.T, queues int) (*File, []Override) {
 	t.Helper()
 	var scenario strings.Builder
-	scenario.WriteString(`apiVersion: gangplan/v1alpha1
+	scenario.WriteString(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 4, gpus: 8}}
 fabric: h100-ndr

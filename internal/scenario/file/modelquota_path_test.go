@@ -3,7 +3,7 @@ package file
 import "testing"
 
 func TestAQueuesQuotaIsThatOfItsOnlyFlavor(t *testing.T) {
-	const text = `apiVersion: gangplan/v1alpha1
+	const text = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}

@@ -9,7 +9,7 @@ import (
 
 func parsedWith(t *testing.T, fields string) *File {
 	t.Helper()
-	f, err := Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, "+
+	f, err := Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, "+
 		"workload: {jobs: [{id: a, gpus: 1, duration: 1h}]}, "+fields+"}"))
 	if err != nil {
 		t.Fatal(err)

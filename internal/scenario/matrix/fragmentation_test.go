@@ -45,13 +45,13 @@ func TestLoadFragmentation(t *testing.T) {
 }
 
 func TestFragmentationErrors(t *testing.T) {
-	const head = "apiVersion: gangplan/v1alpha1\nkind: FragmentationStudy\n"
+	const head = "apiVersion: gangplan/v1\nkind: FragmentationStudy\n"
 	const rest = "workloads: [default]\nscorers: [fgd]\nseeds: {count: 1}\n"
 	for _, c := range []struct{ name, text, want string }{
 		{"fine", head + rest, ""},
 		{"empty", "", "study.yaml: the file is empty: expected a fragmentation study with"},
 		{"a list", "- a", "expected a fragmentation study with apiVersion, kind, workloads and scorers"},
-		{"a scenario", "apiVersion: gangplan/v1alpha1\nkind: Scenario\n", `study.yaml:2:7: kind: "Scenario": expected FragmentationStudy`},
+		{"a scenario", "apiVersion: gangplan/v1\nkind: Scenario\n", `study.yaml:2:7: kind: "Scenario": expected FragmentationStudy`},
 		{"missing", head, "scorers: missing"},
 		{"unknown field", head + rest + "lode: 1.3", `study.yaml:6:1: lode: unknown field (did you mean load?)`},
 		{"unknown scorer", head + "workloads: [a]\nscorers: [fdg]\nseeds: {count: 1}", `study.yaml:4:11: scorers[0]: unknown scorer "fdg"`},

@@ -6,7 +6,7 @@ import (
 
 func TestWhatIfsAndTodayComeTogether(t *testing.T) {
 	const inline = "{cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: jobs.csv}}\n"
-	const head = "apiVersion: gangplan/v1alpha1\nkind: Study\nmatrix: {seed: 1..2}\nscenario: " + inline
+	const head = "apiVersion: gangplan/v1\nkind: Study\nmatrix: {seed: 1..2}\nscenario: " + inline
 	for fields, isValid := range map[string]bool{
 		"whatIfs: [more]\ntoday: " + inline:   true,
 		"whatIfs: [more]\ntoday: absent.yaml": false,

@@ -27,7 +27,7 @@ func TestShortLabels(t *testing.T) {
 }
 
 func TestAStudyTakesShortNamesUnlessItHasItsOwnAxis(t *testing.T) {
-	s, err := ParseStudy("study.yaml", []byte(`apiVersion: gangplan/v1alpha1
+	s, err := ParseStudy("study.yaml", []byte(`apiVersion: gangplan/v1
 kind: Study
 scenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {jobs: [{id: a, gpus: 1, duration: 1}]}}
 matrix:
@@ -51,7 +51,7 @@ exclude: [{scheduler: volcano, uplinks: 4:1, demand: high}]
 }
 
 func TestOnlyAFieldThatIsOffWithoutAValueIsLabelledNone(t *testing.T) {
-	s, err := ParseStudy("study.yaml", []byte(`apiVersion: gangplan/v1alpha1
+	s, err := ParseStudy("study.yaml", []byte(`apiVersion: gangplan/v1
 kind: Study
 scenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {jobs: [{id: a, gpus: 1, duration: 1}]}}
 matrix:

@@ -20,7 +20,7 @@ func (n *evictions) Record(t sim.Transition) {
 
 // The job long runs from 0h to 4h, and has room for the job late beside it. That arrives within the event, which ends at 2h.
 func TestADrainEndsNoJobAndAdmitsNone(t *testing.T) {
-	const text = `apiVersion: gangplan/v1alpha1
+	const text = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {nodes: [{name: a, gpus: 8}]}
 workload: {jobs: [{id: long, gpus: 4, duration: 4h}, {id: late, gpus: 4, submit: 90m, duration: 1h}]}

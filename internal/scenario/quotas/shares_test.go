@@ -15,7 +15,7 @@ func TestSharesDivideWhatTheClusterGains(t *testing.T) {
 	for i := range 3 {
 		queues.Queues[i].Nominal[topology.GPU] = 8 * topology.Milli
 	}
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {nodes: []}\nworkload: {trace: jobs.csv}"))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {nodes: []}\nworkload: {trace: jobs.csv}"))
 	if err != nil {
 		t.Fatal(err)
 	}

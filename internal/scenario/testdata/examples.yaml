@@ -1,10 +1,10 @@
 # Scenario fragments that together use every field. Tests add the missing required fields.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}
 workload: {synthetic: {mix: llm, jobs: 200, load: 0.9}}
 ---
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: everything at once
 cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}
@@ -440,7 +440,7 @@ record:
   match: {policy: gang, nodes: 4, error: 1.2, recorded: {mean: 31m}, simulated: {mean: 37m}, baseline: {mean: 35m},
     today: {mean: 37m}, meanToday: {mean: 36m}, floor: {mean: 3m}, lowFloor: {mean: 2m}}
 ---
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8, gpuModel: h100}}
 prices: {nodeHour: {h100: 20}}

@@ -20,7 +20,7 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 	for i, jobs := range w.Sources {
 		scaled, load := &file.Scale{}, 1.0
 		if isBase := i == 0; isBase || scalesMix(given) {
-			scaled, load = scale, cmp.Or(scale.Load, given.Scale.Load, 1)
+			scaled, load = scale, cmp.Or(scale.Load, 1)
 		}
 
 		factors := newDemandFactors(jobs, scaled, w.on)
@@ -55,7 +55,7 @@ func (w *Workload) Expected() (e demand.Expected, ofLargest decode.Path) {
 		}
 		e.MeanGPUs += float64(mean * load)
 	}
-	e.PeriodSeconds = float64(arrivals) / 1e9 / cmp.Or(scale.Load, given.Scale.Load, 1)
+	e.PeriodSeconds = float64(arrivals) / 1e9 / cmp.Or(scale.Load, 1)
 	return e, ofLargest
 }
 

@@ -18,7 +18,7 @@ const realNodes, guessedNodes = "64,384GiB", ","
 // onNodes resolves jobs of the form gpus,cpus,memory. more follows the trace in the scenario.
 func onNodes(t *testing.T, nodes, jobs string, readsRequests bool, more string) *scenario.Scenario {
 	t.Helper()
-	f, err := file.Parse("s", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [gang]\n"+
+	f, err := file.Parse("s", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\npolicies: [gang]\n"+
 		"cluster: {from: {file: nodes, readResources: true}}\nworkload:\n  trace: {file: jobs, readRequests: %t}\n%s", readsRequests, more))
 	if err != nil {
 		t.Fatal(err)

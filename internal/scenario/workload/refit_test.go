@@ -17,7 +17,7 @@ import (
 // onTwoSizes resolves a workload on four nodes of 8 H100s and two of 4 A100s, with any further fields.
 func onTwoSizes(t *testing.T, workload, log string, fields ...string) *scenario.Scenario {
 	t.Helper()
-	f, err := file.Parse("s", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {`+workload+`},
+	f, err := file.Parse("s", []byte(`{apiVersion: gangplan/v1, kind: Scenario, workload: {`+workload+`},
 		cluster: {nodes: [{name: h, count: 4, gpus: 8, gpuModel: h100}, {name: a, count: 2, gpus: 4, gpuModel: a100, labels: {pool: old}}]},
 		slurm: {partitions: [{name: all}, {name: old, nodes: a}, {name: new, nodes: h}]}, `+strings.Join(fields, ", ")+"}"))
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-const sharedSite = `apiVersion: gangplan/v1alpha1
+const sharedSite = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 4, gpus: 8}}
 queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}]

@@ -43,13 +43,6 @@ func checkEnd(jobs *joblist.List, r *stage.Report) {
 
 func scaleLoad(jobs *joblist.List, spec Spec, r *stage.Report) bool {
 	p, x := decode.At("scale", "load"), spec.Scale.Load
-	if inner := spec.Workload.Scale.Load; inner != 0 {
-		if x != 0 {
-			r.Fail(p, "workload.scale.load is given too: expected only one of them")
-			return false
-		}
-		p, x = decode.At("workload", "scale", "load"), inner
-	}
 	if x == 0 || x == 1 {
 		return true
 	}

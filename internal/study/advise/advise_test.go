@@ -23,7 +23,7 @@ import (
 
 func parse(t *testing.T, fields string) *file.File {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+fields))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\n"+fields))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,7 +3,6 @@ package advise
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -23,7 +22,7 @@ func addDoubts(r *metrics.Recommendation, today *scenario.Scenario) {
 		r.BorrowedNodes = record.BorrowedNodesOf(today)
 		r.FreesGPUs = borrowsWithoutLimits(today) && size.QuotaGapOf(today) != nil
 	}
-	r.MayPack = PacksPods(r.Changes) && notice.ParseInferred(today.Parsed().Assumed).MayPack
+	r.MayPack = PacksPods(r.Changes) && today.Parsed().Facts.Inferred().MayPack
 }
 
 // borrowsWithoutLimits reports whether the scheduler lets queues borrow by losing their limits. Kueue lends only the other quotas.

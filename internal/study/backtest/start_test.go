@@ -23,7 +23,7 @@ func settleStart(t *testing.T, e *study.Evaluator, s *scenario.Scenario) error {
 
 func TestJobsContendOnlyIfTheyOverlap(t *testing.T) {
 	for submit, want := range map[string]bool{"59m": true, "1h": false} {
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
   workload: {jobs: [{id: a, gpus: 8, duration: 1h}, {id: b, gpus: 1, duration: 1h, submit: `+submit+`}]}}`))
 		if err != nil {
 			t.Fatal(err)
@@ -50,7 +50,7 @@ func TestARecordChoosesTheStart(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log+"long,696.5,200,8,1800\n"), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario,
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario,
   cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log.csv}}`))
 		if err != nil {
 			t.Fatal(err)
@@ -78,7 +78,7 @@ func TestOnlyGPUJobsAreFittedAndScored(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
   cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log.csv}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -106,7 +106,7 @@ func TestGuessedJobsMustNotOverfillQuotas(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "log.csv"), fmt.Appendf(nil, "%s698,%d,8,a\n", log, c.lastHours), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}},
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}},
   workload: {trace: log.csv}, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 32}}]}`))
 		if err != nil {
 			t.Fatal(err)
@@ -134,7 +134,7 @@ func TestAnExportOfActiveJobsIsCompleteFromItsFirstEnd(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}}`))
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -162,7 +162,7 @@ func TestAnEarlyAttemptDoesNotBeginAnExport(t *testing.T) {
 	if err := os.WriteFile("log.csv", []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
   workload: {trace: {file: log.csv, readTiers: true}}}`))
 	if err != nil {
 		t.Fatal(err)
@@ -191,7 +191,7 @@ func TestOnlyAWholeArchiveKeepsItsFirstDays(t *testing.T) {
 		if err := os.WriteFile("log.swf", []byte(log), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.swf}}`))
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.swf}}`))
 		if err != nil {
 			t.Fatal(err)
 		}

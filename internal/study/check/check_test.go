@@ -94,7 +94,7 @@ func TestOtherDemand(t *testing.T) {
 		wantReport(t, run(t, dir, Options{}), dir, true)
 	}
 	dir := withBaselines(t, map[string]string{"a.yaml": randomScenario})
-	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 3\n")
+	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1\nkind: Corpus\nseeds: 3\n")
 	wantReport(t, run(t, dir, Options{}), dir, false, "the baseline has seed 1, the scenario runs with seeds 1 to 3")
 	wantReport(t, run(t, dir, Options{Update: true}), dir, true, "1 scenario, 3 runs,")
 	wantReport(t, run(t, dir, Options{}), dir, true)
@@ -145,7 +145,7 @@ func TestDigestAlone(t *testing.T) {
 	at := strings.Index(baseline, "digests: [\"") + len("digests: [\"")
 	put(t, dir, "a.baseline.yaml", baseline[:at]+"0123456789abcdef"+baseline[at+16:])
 	wantReport(t, run(t, dir, Options{}), dir, true, "✓ a · gang: digest changed", "a.transitions.gz: the file is out of date with the baseline")
-	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1alpha1\nkind: Corpus\nmetrics: {digest: exact}\n")
+	put(t, dir, "corpus.yaml", "apiVersion: gangplan/v1\nkind: Corpus\nmetrics: {digest: exact}\n")
 	wantReport(t, run(t, dir, Options{}), dir, false, "✗ a · gang: digest changed")
 }
 
@@ -200,7 +200,7 @@ func TestOtherVersion(t *testing.T) {
 // The report and the files do not depend on parallelism.
 func TestDeterminismOfWorkers(t *testing.T) {
 	files := map[string]string{"a.yaml": queueing, "b.yaml": randomScenario, "c.yaml": strings.Replace(randomScenario, "jobs: 30", "jobs: 60", 1),
-		"corpus.yaml": "apiVersion: gangplan/v1alpha1\nkind: Corpus\nseeds: 2\n"}
+		"corpus.yaml": "apiVersion: gangplan/v1\nkind: Corpus\nseeds: 2\n"}
 	var answers []*gate.Report
 	var written []map[string]string
 	for _, workers := range []int{1, 0, 2, 7} {
@@ -252,7 +252,7 @@ func TestBadInput(t *testing.T) {
 		{"no such scenario", map[string]string{"queues.yaml": queueing}, []string{"queue"}, []string{"DIR: there is no scenario queue.yaml: expected some of queues (did you mean queues?)"}},
 		{"empty baseline", map[string]string{"a.yaml": queueing, "a.baseline.yaml": ""}, nil, []string{"DIR/a.baseline.yaml: the file is empty: expected a baseline, as check --update writes it"}},
 		{"cut off", map[string]string{"a.yaml": queueing, "a.baseline.yaml": baseline[:strings.LastIndex(baseline, "]")]}, nil, []string{"DIR/a.baseline.yaml:"}},
-		{"of a future format", damaged("gangplan/v1alpha1", "gangplan/v1beta1"), nil, []string{`DIR/a.baseline.yaml:2:13: apiVersion: "gangplan/v1beta1": expected gangplan/v1alpha1`}},
+		{"of a future format", damaged("gangplan/v1", "gangplan/v1beta1"), nil, []string{`DIR/a.baseline.yaml:2:13: apiVersion: "gangplan/v1beta1": expected gangplan/v1`}},
 		{"a scenario", map[string]string{"a.yaml": queueing, "a.baseline.yaml": queueing}, nil, []string{`a.baseline.yaml:2:7: kind: "Scenario": expected Baseline`}},
 		{"no number", damaged("jobs.finished: [3]", "jobs.finished: [three]"), nil, []string{`metrics.jobs.finished[0]: "three": expected a number, or none`}},
 		{"infinite", damaged("jobs.finished: [3]", "jobs.finished: [+Inf]"), nil, []string{`"+Inf": expected a number`}},
@@ -261,7 +261,7 @@ func TestBadInput(t *testing.T) {
 		{"no seeds", damaged("seeds: [1]", "seeds: []"), nil, []string{"seeds: the list is empty"}},
 		{"no policies", map[string]string{"a.yaml": queueing, "a.baseline.yaml": baseline[:strings.Index(baseline, "policies:")] + "policies: []\n"}, nil, []string{"policies: the list is empty: expected at least one"}},
 		{"a typo", damaged("  metrics:", "  metrisc:"), nil, []string{"metrisc: unknown field (did you mean metrics?)"}},
-		{"bad settings", map[string]string{"a.yaml": queueing, "corpus.yaml": "apiVersion: gangplan/v1alpha1\nkind: Corpus\nscenarios: {b: {seeds: 2}}\n"}, nil,
+		{"bad settings", map[string]string{"a.yaml": queueing, "corpus.yaml": "apiVersion: gangplan/v1\nkind: Corpus\nscenarios: {b: {seeds: 2}}\n"}, nil,
 			[]string{"DIR/corpus.yaml:3:16: scenarios.b: there is no scenario b.yaml here: expected some of a"}},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -42,7 +42,7 @@ func drawTransitionsOnce(t testing.TB) sim.Transitions {
 }
 
 // header begins every scenario of the tests.
-const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
+const header = "apiVersion: gangplan/v1\nkind: Scenario\n"
 
 // queueing is a scenario in which a gang of eight GPUs waits for the first job, which has six of
 // eight until 600 s. The late one would fit beside it; in a StrictFIFO queue it waits behind

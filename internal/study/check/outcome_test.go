@@ -5,7 +5,7 @@ import "testing"
 // Without StrictFIFO, late runs at once and delays nobody.
 func TestByOutcome(t *testing.T) {
 	byOutcome := Options{ByOutcome: true}
-	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "corpus.yaml": "apiVersion: gangplan/v1alpha1\nkind: Corpus\nmetrics: {requeues: exact}\n"})
+	dir := withBaselines(t, map[string]string{"a.yaml": queueing, "corpus.yaml": "apiVersion: gangplan/v1\nkind: Corpus\nmetrics: {requeues: exact}\n"})
 	edit(t, dir, "a.yaml", "StrictFIFO", "BestEffortFIFO")
 	wantReport(t, run(t, dir, Options{}), dir, false, "must be equal")
 	wantReport(t, run(t, dir, byOutcome), dir, true, "The mean job delay falls")

@@ -24,7 +24,7 @@ const scenarioOfLog = "month/scenario.yaml"
 
 // corpusOfLog has a folder as init writes it, and a study beside it.
 func corpusOfLog(t *testing.T, scenario string) string {
-	study := "apiVersion: gangplan/v1alpha1\nkind: Study\n"
+	study := "apiVersion: gangplan/v1\nkind: Study\n"
 	dir := folder(t, map[string]string{"jobs.csv": jobLog, "study.yaml": study})
 	if err := os.Mkdir(filepath.Join(dir, "month"), 0o777); err != nil {
 		t.Fatal(err)

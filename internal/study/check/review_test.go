@@ -12,7 +12,7 @@ import (
 )
 
 func TestAGuessedUnitOrLostWorkPassesNoChange(t *testing.T) {
-	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}

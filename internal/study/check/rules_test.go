@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-const corpusHeader = "apiVersion: gangplan/v1alpha1\nkind: Corpus\n"
+const corpusHeader = "apiVersion: gangplan/v1\nkind: Corpus\n"
 
 func configFrom(t *testing.T, text string, names ...string) (*config, error) {
 	t.Helper()

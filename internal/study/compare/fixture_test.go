@@ -18,7 +18,7 @@ import (
 )
 
 // randomScenario is a fast random scenario: 24 jobs on four hosts.
-const randomScenario = `apiVersion: gangplan/v1alpha1
+const randomScenario = `apiVersion: gangplan/v1
 kind: Scenario
 name: crowd
 cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
@@ -27,7 +27,7 @@ policies: [gang, gang-topology]
 `
 
 // queue is a deterministic scenario of four jobs. With lookahead the small one overtakes the large.
-const queue = `apiVersion: gangplan/v1alpha1
+const queue = `apiVersion: gangplan/v1
 kind: Scenario
 name: queue
 cluster: {nodes: [{name: n, count: 2, gpus: 8}]}
@@ -131,7 +131,7 @@ func rendered(t *testing.T, c *Comparison, format string) string {
 // runSweep runs a study over crowd and returns the folder of the sweep.
 func runSweep(t *testing.T, axes string) string {
 	t.Helper()
-	text := "apiVersion: gangplan/v1alpha1\nkind: Study\nname: crowds\nscenario:\n" +
+	text := "apiVersion: gangplan/v1\nkind: Study\nname: crowds\nscenario:\n" +
 		"  cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" +
 		"  workload: {synthetic: {mix: deep-learning, jobs: 20, load: 1}}\n  policies: [gang, gang-topology]\n" + axes
 	s, err := matrix.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)

@@ -18,7 +18,7 @@ func planOf(t *testing.T, text string) *Plan {
 
 func planUnder(t *testing.T, policy, text string, forbid ...string) *Plan {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: ["+policy+"]\n"+text))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\npolicies: ["+policy+"]\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 func TestAPlanThatKeepsTheClusterNamesStarvation(t *testing.T) {
-	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload:
@@ -48,7 +48,7 @@ func TestAPlanForATierDoubtsUnshownVictims(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	f, err := file.Parse("test", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("test", fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 priorityClasses: {high: 3, normal: 2, low: 1}
@@ -75,7 +75,7 @@ policies: [slurm]
 }
 
 func TestAPlanForAMixSaysOnceThatItStartsEmpty(t *testing.T) {
-	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 4, gpus: 8}}
 workload: {synthetic: {mix: deep-learning, load: 0.9, jobs: 200}}

@@ -14,7 +14,7 @@ import (
 // The two sites differ, so that the second choice makes runs of its own while the search for sizes goes on.
 func TestParallelChoiceAndSearchGiveTheSamePlan(t *testing.T) {
 	site := func(fields string) *study.Evaluator {
-		f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1alpha1
+		f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 policies: [gang]
 cluster: {synthetic: {hosts: 2, gpus: 8}}

@@ -52,7 +52,7 @@ func siteFile(t *testing.T, more string) *file.File {
 	if !strings.Contains(more, "policies:") {
 		more += "\npolicies: [backfill]"
 	}
-	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+
+	f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\n"+
 		"cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n%s", siteNodes, more))
 	if err != nil {
 		t.Fatal(err)

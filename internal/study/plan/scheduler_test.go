@@ -72,7 +72,7 @@ func planWithPolicies(t *testing.T, policies string, nodes int, log string) *Pla
 	if err := os.WriteFile("jobs.csv", []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: %s,
+	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, policies: %s,
   cluster: {synthetic: {hosts: %d, gpus: 8}}, workload: {start: empty, trace: jobs.csv}}`, policies, nodes))
 	if err != nil {
 		t.Fatal(err)
@@ -106,7 +106,7 @@ func TestNoCauseLeadsAPlanWhoseRecordMeetsTheTarget(t *testing.T) {
 		Recorded:  map[string]float64{record.MetricOf("mean"): 7200},
 		Simulated: map[string]float64{record.MetricOf("mean"): 0},
 	}}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
   workload: {jobs: [{id: a, gpus: 1, duration: 1h}]}}`))
 	if err != nil {
 		t.Fatal(err)

@@ -17,7 +17,7 @@ func BenchmarkAuditKTH(b *testing.B) {
 	if shared == "" {
 		b.Skip("the public logs need GANGPLAN_SHARED")
 	}
-	f, err := file.Parse("kth", fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("kth", fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 100, gpus: 1}}
 workload: {trace: {file: %q}}

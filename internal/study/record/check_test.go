@@ -45,7 +45,7 @@ func TestOnlyAReplayWithFarShorterWaitsLacksTheRecordedWaiting(t *testing.T) {
 
 func logOnOneNode(t *testing.T, log string) *scenario.Scenario {
 	t.Helper()
-	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log}}"))
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: log}}"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -103,7 +103,6 @@ func ChangedLog(f *file.File) (paths []string) {
 	add(scales(f.Scale.Demand), "scale.demand")
 	add(len(f.Scale.TenantDemand) > 0, "scale.tenantDemand")
 	add(scales(f.Scale.Load), "scale.load")
-	add(scales(f.Workload.Scale.Load), "workload.scale.load")
 	add(f.Workload.Resample == "days", "workload.resample")
 	return paths
 }

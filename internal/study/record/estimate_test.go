@@ -56,7 +56,7 @@ func TestTheFloorIsTheWaitingThatNoStatedLimitExplains(t *testing.T) {
 		t.Fatal(err)
 	}
 	for limit, want := range map[string]float64{"": 1800, "queues: [{name: default, quota: {gpu: 8}}]": 0} {
-		f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [backfill]\n"+
+		f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\npolicies: [backfill]\n"+
 			"cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\n"+limit))
 		if err != nil {
 			t.Fatal(err)

@@ -37,7 +37,7 @@ func usersLog(t *testing.T, batches, jobs int, more string, next func(submit, en
 
 // logIn returns the evaluator of a log. more continues the YAML of its workload.
 func logIn(t *testing.T, dir, log, more string) *study.Evaluator {
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 40, gpus: 8}}\n"+
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 40, gpus: 8}}\n"+
 		"workload:\n  trace: {file: "+log+"}\n"+more))
 	if err != nil {
 		t.Fatal(err)

@@ -24,7 +24,7 @@ func TestOnlyGPUJobsCountInTheMatchAndTheAudit(t *testing.T) {
 	}
 	const ofCPUJobs = "tenant.cpu.wait.mean_seconds"
 	recordOn := func(nodes int, stored *file.Match) (*scenario.Scenario, *Record) {
-		f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\npolicies: [backfill]\n"+
+		f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\npolicies: [backfill]\n"+
 			"cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\n", nodes))
 		if err != nil {
 			t.Fatal(err)

@@ -158,13 +158,13 @@ func (hosts Hosts) Cluster() *file.Cluster {
 	return &file.Cluster{Levels: []string{"host"}, Nodes: lists.Map(hosts, nodeOf)}
 }
 
-// Assumptions returns the sentences for a scenario with these nodes.
-func (hosts Hosts) Assumptions() []string {
-	sentences := []string{notice.HostsText + hosts.String()}
+// Facts returns those of a scenario with these nodes.
+func (hosts Hosts) Facts() notice.Facts {
+	facts := notice.Facts{{Code: notice.FactHosts, Value: text.OneLine(hosts.String())}}
 	if !hosts.AreWellKnown() {
-		sentences = append(sentences, notice.FewHostsText)
+		facts = append(facts, notice.Fact{Code: notice.FactFewHosts})
 	}
-	return sentences
+	return facts
 }
 
 // CountHosts returns on how many hosts the jobs with GPUs of sacct or PBS ran, as far as their hostlists can be expanded.

@@ -28,7 +28,7 @@ var (
 func (l publicLog) under(t *testing.T, policy string) *scenario.Scenario {
 	shared := fulltest.Shared(t)
 
-	f, err := file.Parse(l.name, fmt.Appendf(nil, `apiVersion: gangplan/v1alpha1
+	f, err := file.Parse(l.name, fmt.Appendf(nil, `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: %d, gpus: %d}}
 workload: {trace: {file: %q}}

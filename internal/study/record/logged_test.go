@@ -18,7 +18,7 @@ func loggedOn(t *testing.T, hosts int, log, more string) *scenario.Scenario {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
   cluster: {synthetic: {hosts: %d, gpus: 8}}, workload: {trace: log.csv, %s}}`, hosts, more))
 	if err != nil {
 		t.Fatal(err)

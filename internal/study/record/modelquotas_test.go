@@ -23,7 +23,7 @@ func onTwoModels(t *testing.T, log, more string) *study.Evaluator {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill], workload: {trace: log.csv},
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill], workload: {trace: log.csv},
 		cluster: {nodes: [{name: h, count: 4, gpus: 8, gpuModel: h100}, {name: a, count: 4, gpus: 8, gpuModel: a100}]}, `+more+"}"))
 	if err != nil {
 		t.Fatal(err)

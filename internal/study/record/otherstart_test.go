@@ -26,7 +26,7 @@ func TestTheOtherStartIsTestedOnlyIfNothingSettlesIt(t *testing.T) {
 			log += fmt.Sprintf("%d,0.5,8,%s\n", hour, c.recordedWait)
 		}
 		log += fmt.Sprintf("23.9,20,4,%s\n", c.recordedWait)
-		file := "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, workload: {trace: jobs.csv, start: " + c.start + "}}"
+		file := "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, workload: {trace: jobs.csv, start: " + c.start + "}}"
 		for name, text := range map[string]string{"jobs.csv": log, "s.yaml": file} {
 			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
@@ -49,7 +49,7 @@ func TestTheOtherStartIsTestedOnlyIfNothingSettlesIt(t *testing.T) {
 
 func TestMadeUpJobsHaveNoOtherStart(t *testing.T) {
 	t.Chdir(t.TempDir())
-	const file = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 16, gpus: 8}}, " +
+	const file = "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 16, gpus: 8}}, " +
 		"workload: {synthetic: {mix: deep-learning, load: 0.9, jobs: 1500}, start: warm}}"
 	if err := os.WriteFile("s.yaml", []byte(file), 0o600); err != nil {
 		t.Fatal(err)

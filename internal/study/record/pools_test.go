@@ -48,7 +48,7 @@ func TestPoolsBecomeKindsOfNode(t *testing.T) {
 		"synthetic: {hosts: 3, gpus: 8}":        nil,
 		"nodes: [{name: n, count: 4, gpus: 8}]": nil,
 	} {
-		f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {"+cluster+"}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
+		f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {"+cluster+"}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -20,7 +19,7 @@ const longestQuotas = 60
 
 // SitePremises returns the clauses on which a purchase holds if only the log shows its nodes or quotas, and otherwise nil.
 func SitePremises(f *file.File) []string {
-	inferred := notice.ParseInferred(f.Assumed)
+	inferred := f.Facts.Inferred()
 	switch {
 	case inferred.Hosts == "":
 		return QuotaPremise(f)
@@ -32,7 +31,7 @@ func SitePremises(f *file.File) []string {
 
 // QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
 func QuotaPremise(f *file.File) []string {
-	switch quotas := notice.ParseInferred(f.Assumed).EvidentQuotas(); {
+	switch quotas := f.Facts.Inferred().EvidentQuotas(); {
 	case quotas == "":
 		return nil
 	case len(quotas) > longestQuotas:

@@ -17,7 +17,7 @@ func withProject(t *testing.T, second, rules string) *study.Evaluator {
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("project", []byte(`apiVersion: gangplan/v1alpha1
+	f, err := file.Parse("project", []byte(`apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload:

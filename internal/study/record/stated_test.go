@@ -18,7 +18,7 @@ func TestQuotasForAccountsAreNotTakenForAListThatLacksAPartition(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}}"))
+	f, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: log.csv}}"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -65,7 +65,7 @@ func TestQuotasMayNameAccountsOrTenants(t *testing.T) {
 }
 
 func TestQuotasMayNameListedTeams(t *testing.T) {
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
   workload: {jobs: [{id: a, tenant: vision, gpus: 8, duration: 1h}, {id: b, tenant: speech, gpus: 8, duration: 1h}]}}`))
 	if err != nil {
 		t.Fatal(err)

@@ -20,7 +20,7 @@ func onHalves(t *testing.T, log, size string) *scenario.Scenario {
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [slurm], workload: {trace: log.csv, start: empty},
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [slurm], workload: {trace: log.csv, start: empty},
 		cluster: {nodes: [{name: p, count: 2, gpus: 8`+size+`}, {name: o, count: 2, gpus: 8`+size+`}, {name: c, gpus: 0}]},
 		slurm: {partitions: [{name: busy, nodes: p}, {name: idle, nodes: o}, {name: cpu, nodes: c}]}}`))
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 )
 
 func TestTheSchedulerOfADumpIsNoGuess(t *testing.T) {
-	const head = `apiVersion: gangplan/v1alpha1
+	const head = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}

@@ -24,7 +24,7 @@ func TestTheLoggedPolicyIsTheNamedOne(t *testing.T) {
 		{"{}", "", "", nil},
 		{"{}", "", "misspelt", nil},
 	} {
-		given, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+
+		given, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\n"+
 			"workload: {trace: jobs.csv, logged: "+c.logged+"}\n"+c.rest))
 		if err != nil {
 			t.Fatal(err)

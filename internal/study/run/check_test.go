@@ -16,7 +16,7 @@ import (
 func answerOfRanking(t *testing.T, log string) *answer.Answer {
 	t.Helper()
 	t.Chdir(t.TempDir())
-	const site = "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}, " +
+	const site = "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: jobs.csv}, " +
 		"policies: [backfill, gang], packing: true, today: backfill}"
 	for name, text := range map[string]string{"jobs.csv": log, "s.yaml": site} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {

@@ -47,7 +47,7 @@ func withQuota(t *testing.T, gpus, policies string) *scenario.Scenario {
 	t.Chdir(t.TempDir())
 	for name, text := range map[string]string{
 		"jobs.csv": "id,submit_seconds,duration_seconds,gpus,queue\na,0,3600,8,q\nb,0,3600,8,q\n",
-		"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\n" +
+		"s.yaml": "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\n" +
 			"queues: [{name: q, quota: {gpu: " + gpus + "}}]\npolicies: " + policies + "\n",
 	} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {

@@ -21,7 +21,7 @@ func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
 	for wait, want := range map[int]bool{1: false, 36000: true} {
 		for name, text := range map[string]string{
 			"jobs.csv": fmt.Sprintf("id,submit_seconds,duration_seconds,gpus,recorded_wait_seconds\na,0,3600,8,%d\n", wait),
-			"s.yaml": "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n" +
+			"s.yaml": "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 1, gpus: 8}}\n" +
 				"workload: {trace: jobs.csv}\npolicies: [gang]\n",
 		} {
 			if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
@@ -50,7 +50,7 @@ func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
 func completed(t *testing.T, log, more string) *report.Document {
 	t.Helper()
 	t.Chdir(t.TempDir())
-	const opening = "apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\nsteps: true\n"
+	const opening = "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {trace: jobs.csv}\nsteps: true\n"
 	for name, text := range map[string]string{"jobs.csv": log, "s.yaml": opening + more} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
 			t.Fatal(err)

@@ -22,7 +22,7 @@ func longJobsLast(t *testing.T, hosts int, start string) *scenario.Scenario {
 		fmt.Fprintf(&log, "%d,1800,8\n", hour*3600)
 	}
 	log.WriteString(strings.Repeat("86000,72000,1\n", 4))
-	file := fmt.Sprintf("apiVersion: gangplan/v1alpha1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: 8}}\n"+
+	file := fmt.Sprintf("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: 8}}\n"+
 		"workload: {trace: jobs.csv, start: %s}\nsteps: true\npolicies: [per-pod, gang, gang-topology]\n", hosts, start)
 	for name, text := range map[string]string{"jobs.csv": log.String(), "s.yaml": file} {
 		if err := os.WriteFile(name, []byte(text), 0o600); err != nil {

@@ -36,7 +36,7 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 		"older runs":     {2, plain, Purpose{ComparesOnDump: true, Joins: &file.File{}}, false, false},
 		"advice":         {2, plain, Purpose{}, false, false},
 	} {
-		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+
+		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+
 			"cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.racks, c.queues))
 		if err != nil {
 			t.Fatal(err)
@@ -70,7 +70,7 @@ func TestAComparisonBeginsAtTheSchedulerThatADumpConfigures(t *testing.T) {
 		t.Fatal(err)
 	}
 	for first, want := range map[string]string{"volcano": "volcano", "per-pod": ""} {
-		imported, err := file.Parse(first, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [%s, gang], "+
+		imported, err := file.Parse(first, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, policies: [%s, gang], "+
 			"cluster: {imported: true, levels: [host], nodes: [{name: a, gpus: 8}]}, workload: {trace: jobs.csv}}", first))
 		if err != nil {
 			t.Fatal(err)
@@ -105,7 +105,7 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 		"a named profile":    {"", "fabric=h100-ndr", 0},
 		"an imported fabric": {"fabric: h100-ndr", calibration, 0},
 	} {
-		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+
+		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+
 			"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.fields))
 		if err != nil {
 			t.Fatal(err)

@@ -79,7 +79,7 @@ func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
 		"a written scenario":     {written, Purpose{Use: ForSize}, false, false},
 		"written rules of Slurm": {writtenSlurm, Purpose{Use: ForSize}, false, false},
 	} {
-		given, err := file.Parse(name, []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, workload: {jobs: [{id: j, tenant: a, gpus: 8, duration: 1h}]}, "+c.site+"}"))
+		given, err := file.Parse(name, []byte("{apiVersion: gangplan/v1, kind: Scenario, workload: {jobs: [{id: j, tenant: a, gpus: 8, duration: 1h}]}, "+c.site+"}"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -94,10 +93,10 @@ func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
 		if truth.hasQuotas && truth.hasItsQuotasIn(inferred) {
 			found[truth.hasModelQuotas]++
 		} else if truth.hasQuotas {
-			t.Logf("%+v: the log shows %+v", truth, notice.ParseInferred(inferred.Parsed().Assumed))
+			t.Logf("%+v: the log shows %+v", truth, inferred.Parsed().Facts.Inferred())
 		}
 
-		if shown := notice.ParseInferred(inferred.Parsed().Assumed); !truth.hasQuotas && shown.Quotas != "" {
+		if shown := inferred.Parsed().Facts.Inferred(); !truth.hasQuotas && shown.Quotas != "" {
 			t.Errorf("%+v has no quotas, and the log shows %+v", truth, shown)
 		}
 
@@ -132,7 +131,7 @@ func TestTheRoundTripHasItsPublishedResult(t *testing.T) {
 
 // hasItsQuotasIn reports whether a scenario has quotas of the site's form for its teams, and all at which jobs waited are true.
 func (s trueSite) hasItsQuotasIn(inferred *scenario.Scenario) bool {
-	evident := notice.ParseInferred(inferred.Parsed().Assumed).EvidentQuotas()
+	evident := inferred.Parsed().Facts.Inferred().EvidentQuotas()
 	if evident == "" || file.HasModelQueues(inferred.Parsed().Queues) != s.hasModelQuotas {
 		return false
 	}

@@ -96,7 +96,7 @@ func TestALogShowsWhatNobodyHasStated(t *testing.T) {
 		{"neither placement", unclearLog, Options{Policy: "per-pod"}, notice.Inferred{MayPack: true}},
 	} {
 		s := settle(t.Context(), t, c.log, c.options)
-		if stored := notice.ParseInferred(s.Base.Assumed); s.inferred() != c.want || stored != c.want {
+		if stored := s.Base.Facts.Inferred(); s.inferred() != c.want || stored != c.want {
 			t.Errorf("%s: inferred %+v, stored %+v, want %+v", c.name, s.inferred(), stored, c.want)
 		}
 	}

@@ -168,7 +168,7 @@ func (s trueSite) jobs() string {
 // scenario returns the GPU nodes and their jobs under some policies. No network slows a job.
 func (s trueSite) scenario(t *testing.T, policies ...string) *scenario.Scenario {
 	t.Helper()
-	text := "apiVersion: gangplan/v1alpha1\nkind: Scenario\nworkload: {trace: jobs.csv}\npolicies: [" + strings.Join(policies, ",") + "]\n" +
+	text := "apiVersion: gangplan/v1\nkind: Scenario\nworkload: {trace: jobs.csv}\npolicies: [" + strings.Join(policies, ",") + "]\n" +
 		"timing: logged\nties: random\nwaitForPodsReady: {}\nnotice: {after: 1h, action: suspend}\nmodelFlavors: true\n"
 	if s.hasQuotas {
 		text += "resourceQuotas: true\nqueues: [" + strings.Join(s.queues(), ", ") + "]\n"

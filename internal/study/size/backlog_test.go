@@ -27,7 +27,7 @@ func TestALargerClusterHasLessOfALargeBacklog(t *testing.T) {
 			t.Fatal(err)
 		}
 		on := func(nodes int) *scenario.Scenario {
-			f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+			f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
   cluster: {synthetic: {hosts: 8, gpus: 8}}, scale: {cluster: %v}, workload: {trace: log.csv, completeFrom: 10h, %s}}`, float64(nodes)/8, c.logged))
 			if err != nil {
 				t.Fatal(err)

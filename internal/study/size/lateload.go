@@ -70,5 +70,5 @@ func keepsTimesOfLog(f *file.File) bool {
 		return false
 	}
 	isScaled := func(load float64) bool { return load != 0 && load != 1 }
-	return !isScaled(f.Scale.Load) && !isScaled(f.Workload.Scale.Load) && !f.HasEvents()
+	return !isScaled(f.Scale.Load) && !f.HasEvents()
 }

@@ -116,7 +116,7 @@ func quotaGrowth(s *scenario.Scenario, ownedMilli int64) float64 {
 }
 
 func hasStatedQuotas(s *scenario.Scenario) bool {
-	inferred := notice.ParseInferred(s.Parsed().Assumed)
+	inferred := s.Parsed().Facts.Inferred()
 	return inferred.Quotas == "" && inferred.Pools == "" && !s.Assumptions.Has(notice.GuessedQuotas)
 }
 

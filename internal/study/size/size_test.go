@@ -60,7 +60,7 @@ func findAnswer(t *testing.T, q *Question) (*Answer, *PolicyResult) {
 
 func parse(t *testing.T, text string) *file.File {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\n"+text))
 	if err != nil {
 		t.Fatal(err)
 	}

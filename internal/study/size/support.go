@@ -239,9 +239,8 @@ func unlistedQuotas(s *scenario.Scenario) (lacking []string) {
 	if slices.ContainsFunc(s.Parsed().Queues, func(q file.Queue) bool { return q.Cohort != "" }) {
 		resources = append(resources, "cohorts.kueue.x-k8s.io")
 	}
-	notes := notice.Join(s.Assumptions, s.Warnings)
 	for _, resource := range resources {
-		if notes.LacksList(resource) {
+		if slices.Contains(s.Parsed().Facts, notice.Fact{Code: notice.FactUnlisted, Value: resource}) {
 			lacking = append(lacking, resource)
 		}
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
-const twoNodes = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, `
+const twoNodes = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, `
 
 // The second job of a pair waits for quota. A large job waits for the quota of two small ones, and once it may borrow,
 // for their nodes, unless they are packed.
@@ -71,7 +71,7 @@ func TestALackOfGPUsGetsARunOnMoreNodes(t *testing.T) {
 	for i := range 100 {
 		log += fmt.Sprintf("%d,3600,8\n", i/5*3*3600)
 	}
-	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
+	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
 	if more := ranking.StepsIn(d.Finding).All[0].Runs[0].Setup.Step.MoreNodes; more == nil || more.Added != 1 || more.WorkDelaySeconds > 1 {
 		t.Errorf("more nodes = %+v, want one that ends the delay", more)
@@ -90,7 +90,7 @@ func TestFairShareGetsNoRowIfTheRecordedWaitsShowIt(t *testing.T) {
 				log += fmt.Sprintf("%d,60,8,light,light,%d\n", day*86400+1000+100*k, lightWait)
 			}
 		}
-		const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
+		const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty, logged: {policy: backfill}}`
 		if whatIf := compared(t, site+", scale: {load: 1.1}}", log); whatIf.Recommendation.HasChanges() != (lightWait > 20000) {
 			t.Errorf("after waits of %d s, a what-if has the rows %q", lightWait, rowsIn(whatIf))

@@ -14,7 +14,7 @@ func TestMoreNodesGetTheRangeOfAPlanAfterAPoorMatch(t *testing.T) {
 		for i := range 100 {
 			log += fmt.Sprintf("%d,3600,8,%d\n", i/5*12*3600, wait*(i%5/4))
 		}
-		d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
+		d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
 
 		p95 := ranking.StepsIn(d.Finding).All[0].Runs[0].Setup.Step.MoreNodes.RealP95
@@ -34,7 +34,7 @@ func TestMoreNodesGoToThePartitionThatWaits(t *testing.T) {
 		}
 		log += fmt.Sprintf("%d,7200,8,%s\n", i/7*12*3600, partition)
 	}
-	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, steps: true, today: slurm, workload: {trace: log, start: empty},
+	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, steps: true, today: slurm, workload: {trace: log, start: empty},
   cluster: {nodes: [{name: p, count: 4, gpus: 8}, {name: o, count: 4, gpus: 8}]},
   slurm: {partitions: [{name: busy, nodes: p}, {name: idle, nodes: o}]}}`, log)
 

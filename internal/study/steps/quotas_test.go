@@ -7,7 +7,7 @@ import (
 )
 
 func TestTheFirstStepOfAClusterWithQuotas(t *testing.T) {
-	const cluster = `apiVersion: gangplan/v1alpha1
+	const cluster = `apiVersion: gangplan/v1
 kind: Scenario
 steps: true
 cluster: {synthetic: {hosts: 2, gpus: 8}}

@@ -16,7 +16,7 @@ import (
 )
 
 // Two small pods are spread over both nodes, so that a whole-node job waits for ten hours unless they are packed.
-const fragmented = `apiVersion: gangplan/v1alpha1
+const fragmented = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {hosts: 2, gpus: 8}}
 steps: true
@@ -100,7 +100,7 @@ func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 }
 
 func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
-	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log, logged: {policyFromFlag: true}}}`, "id,submit_seconds,duration_seconds,gpus\n1,0,60,8\n")
 	const want = "kube-scheduler, + packing, + Kueue, + topology, Kueue alone, backfill"
 	if got := rowsIn(d); got != want || d.Today.Policy != "backfill" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
@@ -110,7 +110,7 @@ func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
 
 // One large job waits 100 hours for quota, and a hundred small ones ten hours each for GPUs.
 func TestBorrowingHasARowIfItHelpsAlthoughFewJobsWaitForQuota(t *testing.T) {
-	d := compared(t, `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}],
   workload: {jobs: [{id: large, queue: a, count: 2, gpus: 8, duration: 100h},
     {id: x, queue: a, submit: 300h, gpus: 8, duration: 20h}, {id: z, queue: b, submit: 300h, gpus: 8, duration: 10h},

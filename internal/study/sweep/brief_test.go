@@ -7,7 +7,7 @@ import (
 
 // In strict order the small job waits five hours, behind the large one. Otherwise it starts at once.
 func TestABriefAnswersWhatTheStudyAsks(t *testing.T) {
-	const study = `apiVersion: gangplan/v1alpha1
+	const study = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 1, gpus: 8}}

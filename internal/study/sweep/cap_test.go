@@ -21,7 +21,7 @@ func TestATargetThatACapMeetsComesWithBothWorkDelays(t *testing.T) {
 }
 
 func TestTheShortestCapIsTheHarshest(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: `
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: `
 	s := storedSweep(t, site+longAndShortJobs+"}", "maxTime=24h,12h,none")
 	r := s.Review(s.cells())
 	if before, after := r.Effect.Before.Name, r.Effect.After.Name; before != "today" || after != "runs of at most 12h" {

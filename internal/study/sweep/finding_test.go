@@ -12,7 +12,7 @@ import (
 )
 
 // batch has fixed jobs of which each fills two hosts.
-const batch = `apiVersion: gangplan/v1alpha1
+const batch = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {hosts: 2, gpus: 8}}

@@ -19,7 +19,7 @@ import (
 )
 
 // tiny is a fast study to which tests append a matrix.
-const tiny = `apiVersion: gangplan/v1alpha1
+const tiny = `apiVersion: gangplan/v1
 kind: Study
 name: tiny
 scenario:

@@ -37,7 +37,7 @@ func drawnJobs(random *rand.Rand) string {
 func sweepOfJobs(t *testing.T, jobs string, axes []studyAxis, target string) *Sweep {
 	t.Helper()
 	matrix := lists.Map(axes, func(a studyAxis) string { return a.name + ": [" + strings.Join(a.values, ", ") + "]" })
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, keep: summary, matrix: {%s},
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], prices: {gpuHour: {default: 2}}, workload: {jobs: %s}}}`,
 		strings.Join(matrix, ", "), jobs), "test")
 	if err == nil {

@@ -52,7 +52,7 @@ func TestOnlyAnAskedChoicePrecedesUnexplainedWaiting(t *testing.T) {
 }
 
 // Queue a has four jobs at once for its one node, and queue b has none.
-const shortOfQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
+const shortOfQuota = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang],
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}],
   workload: {jobs: [{id: j, queue: a, count: 4, gpus: 8, duration: 4h}]}}`
 

@@ -14,7 +14,7 @@ import (
 )
 
 // A pod is ready after 2m with a chance of 7 %, so a gang of two with 0.5 %. The single pods lift the mean of all jobs above 1 %.
-const slowPods = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
+const slowPods = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
   timing: {start: {median: 4m, p99: 12m}}, waitForPodsReady: {timeout: %s},
   workload: {jobs: [{id: gang, count: 120, submitEvery: 2h, gpus: 16, duration: 1h}, {id: pod, count: 20, gpus: 1, duration: 1h}]}}`
 
@@ -82,7 +82,7 @@ func hopelessSite(t *testing.T) string {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang], today: gang,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang], today: gang,
   timing: {start: {median: 4m, p99: 12m}}, waitForPodsReady: {timeout: 1m}, workload: {trace: {file: %q}}}`
 	return fmt.Sprintf(site, log)
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-const onTwoModels = `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill],
+const onTwoModels = `{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
   cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: a, count: 2, gpus: 8, gpuModel: a100}]},
   workload: {jobs: [{id: h, count: 8, gpus: 8, duration: 1h, gpuModels: [h100]}, {id: a, gpus: 8, duration: 1h, gpuModels: [a100]}]}}`
 

@@ -16,7 +16,7 @@ func TestOnlyTheScenarioAsWrittenMustMatchItsLog(t *testing.T) {
 	if err := os.WriteFile(log, []byte(rows), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	const text = `apiVersion: gangplan/v1alpha1
+	const text = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {hosts: %d, gpus: 8}}

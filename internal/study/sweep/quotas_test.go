@@ -10,7 +10,7 @@ import (
 )
 
 // Four jobs of one node come at once, and the quota covers today's two nodes.
-const fullQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
+const fullQuota = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
 queues: [{name: a, quota: {gpu: 16}}], workload: {jobs: [{id: a, queue: a, count: 4, gpus: 8, duration: 1h}]}}`
 
 func TestFixedQuotasThatLeaveNewNodesUnusedGetANote(t *testing.T) {
@@ -63,7 +63,7 @@ func TestOnlyTheFolderOfAnotherVersionKeepsFixedQuotas(t *testing.T) {
 }
 
 func TestAQuotaOnAnAxisDoesNotGrowWithTheNodes(t *testing.T) {
-	base, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
+	base, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
 scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}],
 workload: {jobs: [{id: a, queue: a, gpus: 8, duration: 1h}]}}`))
 	if err != nil {

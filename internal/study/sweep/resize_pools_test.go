@@ -12,7 +12,7 @@ import (
 )
 
 func TestALargerRackGrowsEachPool(t *testing.T) {
-	base, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
+	base, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,7 +14,7 @@ func TestASizeFindsTheCellOfTheNinthRelease(t *testing.T) {
 		"synthetic: {hosts: 2, gpus: 8}":                  {hostsField, "3"},
 		"nodes: [{name: a, gpus: 4}, {name: b, gpus: 8}]": {factorField, "1.5"},
 	} {
-		base, err := file.Parse("test", []byte("{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {"+cluster+"}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
+		base, err := file.Parse("test", []byte("{apiVersion: gangplan/v1, kind: Scenario, cluster: {"+cluster+"}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]}}"))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -24,7 +24,7 @@ func TestFurtherNodesJoinAnOnlyRack(t *testing.T) {
 		{"quotas that follow", oneRack + jobs, "scale.quotas=proportional", 1},
 		{"a scaled cluster", oneRack + jobs + "scale: {cluster: 2}\n", "seed=1", 1},
 	} {
-		base, err := file.Parse(c.name, []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+c.scenario))
+		base, err := file.Parse(c.name, []byte("apiVersion: gangplan/v1\nkind: Scenario\n"+c.scenario))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -42,7 +42,7 @@ func TestFurtherNodesJoinAnOnlyRack(t *testing.T) {
 }
 
 func TestTheQuotasOfANewClusterAreSharesOfEachSize(t *testing.T) {
-	const teams = `apiVersion: gangplan/v1alpha1
+	const teams = `apiVersion: gangplan/v1
 kind: Scenario
 workload: {jobs: [{id: a, gpus: 8, duration: 1h, submitEvery: 1d, arrivals: random}]}
 queues: [{name: a, quota: {gpu: 24}}, {name: b, quota: {gpu: 8}}]

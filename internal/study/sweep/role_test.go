@@ -11,10 +11,10 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
-const twoRacks = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, policies: [gang], %s}`
+const twoRacks = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, policies: [gang], %s}`
 
 func TestAnAxisHasTheRoleOfWhatDiffers(t *testing.T) {
-	const study = `apiVersion: gangplan/v1alpha1
+	const study = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}

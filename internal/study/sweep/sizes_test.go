@@ -9,7 +9,7 @@ import (
 )
 
 // Spread, the four small jobs block four nodes, so the large one needs a fifth. Packed, they need two in all.
-const scattered = `apiVersion: gangplan/v1alpha1
+const scattered = `apiVersion: gangplan/v1
 kind: Study
 keep: summary
 scenario:
@@ -54,7 +54,7 @@ func sweepOfLog(t *testing.T, gang, axis string) string {
 	if err := os.WriteFile(log, []byte("submit_seconds,duration_seconds,gpus\n0,36000,8\n50000,36000,8\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1alpha1
+	p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1
 kind: Study
 keep: summary
 scenario:
@@ -99,7 +99,7 @@ func TestASweepOfSizesNamesTheChangeThatNeedsNoNodes(t *testing.T) {
 	}
 
 	for policy, spreads := range map[string]bool{"gang": true, "backfill": false} {
-		p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1alpha1
+		p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1
 kind: Study
 keep: summary
 scenario:

@@ -16,7 +16,7 @@ import (
 )
 
 // Four small pods are spread over up to four nodes, so that without packing a whole-node job needs a fifth.
-const spreadPods = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, waitForPodsReady: {},
+const spreadPods = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, waitForPodsReady: {},
   workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 1h}]}}`
 
 // storedSweep sweeps a scenario, and reads the result back.
@@ -56,7 +56,7 @@ func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
 }
 
 func TestJobsThatNeverFitAreNoSignOfRoom(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, gpus: 8, duration: 2h}, {id: large, submit: 9h, pods: 3, gpusPerPod: 8, duration: 1h}]}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3,4"), "Some jobs never finish on 2 nodes.", "With 1 more node")
 
@@ -76,7 +76,7 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Find out why jobs waited", "3 33% unknown", "cannot tell whether more nodes would help", "Match: poor")
 }
@@ -117,7 +117,7 @@ func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
 
 // The operator's hour is little beside these jobs, so Kueue is worth no node.
 func TestASweepNamesTheGangsThatNeedAnOperator(t *testing.T) {
-	const gangs = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+	const gangs = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 1h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 100h}]}}`
 	if brief := briefOfSteps(t, gangs, "nodes=2,4"); !strings.Contains(brief, "gangs block each other once") {
 		t.Error(brief)
@@ -126,7 +126,7 @@ func TestASweepNamesTheGangsThatNeedAnOperator(t *testing.T) {
 
 // The two gangs block each other, and later the small pods keep a whole-node job waiting.
 func TestSeveralStepsGetTheirWorthTogether(t *testing.T) {
-	const both = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+	const both = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   podCreation: interleaved, notice: {after: 5h, action: suspend}, workload: {jobs: [{id: gang, count: 2, gpus: 16, duration: 1h},
   {id: small, submit: 20h, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 21h, gpus: 8, duration: 1h}]}}`
 	s := storedSweep(t, both, "nodes=2,4")
@@ -149,7 +149,7 @@ func TestASweepSaysIfTheStartOfItsLogDecides(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+		const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: warm}}`
 		brief := briefOfSteps(t, site, "nodes=2,3")
 		if !strings.Contains(brief, want) || strings.Contains(brief, "started empty") != (want != "") {
@@ -173,7 +173,7 @@ func TestAChangeThatOnlyGuessedJobsNeedSaysSoAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   workload: {trace: log.csv, start: warm}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If the cluster started empty")
 }
@@ -185,7 +185,7 @@ func TestOnlyTodaysClusterMustHoldTheRecordedStarts(t *testing.T) {
 		t.Fatal(err)
 	}
 	for hosts, want := range map[string]int{"4": 0, "3": 1} {
-		site := "{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: " + hosts + ", gpus: 8}}, workload: {trace: log.csv}}"
+		site := "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: " + hosts + ", gpus: 8}}, workload: {trace: log.csv}}"
 		got := storedSweep(t, site, "cluster.synthetic.hosts=1,2").Warnings.Only(notice.LogExceedsCluster)
 		if len(got) != want {
 			t.Errorf("%s hosts today: got %q, want %d warnings", hosts, got.Strings(), want)
@@ -201,14 +201,14 @@ func TestASweepOfASupposedSchedulerAlsoAnswersForSlurm(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, start: empty, logged: {policyFromFlag: true}}}`
 	brief := briefOfSteps(t, site, "nodes=2,3")
 	wantInBrief(t, brief, "If you run kube-scheduler, ", "If you run Slurm, on 3 nodes, the work delay falls from 1.2h to 0s", "backfill")
 }
 
 func TestASweepOfDemandLeadsWithItsDelays(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {jobs: [{id: job, count: 4, submitEvery: 1h, gpus: 8, duration: 2h}]}}`
 	if !reviewOf(storedSweep(t, site, "scale.load=1,2")).effectLeads() {
 		t.Error("the effect of the load does not lead")
@@ -226,7 +226,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the p95 wait should fall from 2.0h to between 60m and 1.2h")
 }
@@ -243,7 +243,7 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
 	r := reviewOf(storedSweep(t, site, "nodes=1,2"))
 	if o := r.brief(answer.Text).Overload; o != nil || !r.sizeLeads() || r.named.gpus() != 16 {
@@ -264,7 +264,7 @@ func TestASweepSaysThatEverySizeHasTodaysBacklog(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [backfill], cluster: {synthetic: {hosts: 8, gpus: 8}},
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill], cluster: {synthetic: {hosts: 8, gpus: 8}},
   workload: {trace: log.csv, completeFrom: 10h, logged: {}}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=8,10"), "Every size begins with today's backlog.")
 }
@@ -283,7 +283,7 @@ func TestASweepOfSizesNamesABurst(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,4"), "Do not buy nodes for one burst: 30 jobs of user a had 100% of the real waiting")
 }
@@ -299,7 +299,7 @@ func TestASweepWithoutStepsQualifiesItsRecommendation(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill],
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill],
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {trace: log.csv, start: empty}}`
 	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Let the queues borrow.", "jobs of queue b", "This log is too short")
 }

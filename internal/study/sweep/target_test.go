@@ -14,7 +14,7 @@ import (
 // sweepForTarget sweeps two nodes along one axis. target may be "".
 func sweepForTarget(t *testing.T, workload, axis, target string) *Sweep {
 	t.Helper()
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, matrix: {%s},
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: %s}}`, axis, workload), "test")
 	if err == nil {
 		err = p.SetTargets(strings.Fields(target))

@@ -19,7 +19,7 @@ func TestADefaultThatIsSpelledOutIsToday(t *testing.T) {
 	if err := os.WriteFile(log, []byte("submit_seconds,duration_seconds,gpus\n0,600,16\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	p, err := tryPlan(`apiVersion: gangplan/v1alpha1
+	p, err := tryPlan(`apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {hosts: 2, gpus: 8}}
@@ -39,7 +39,7 @@ matrix:
 }
 
 func TestTheValueThatADefaultStandsForIsToday(t *testing.T) {
-	const study = `apiVersion: gangplan/v1alpha1
+	const study = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
@@ -97,7 +97,7 @@ func restLeadsOnIdleCluster(t *testing.T, scale, axis string, targets ...string)
 		t.Fatal(err)
 	}
 
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, keep: summary, matrix: {%s},
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: %q}, policies: [backfill], scale: {%s}}}`, axis, log, scale), "v1.0.0")
 	if err == nil {
 		err = p.SetTargets(targets)

@@ -8,7 +8,7 @@ import (
 )
 
 // Two jobs of one node come at once, and today each has a node.
-const twoAtOnce = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
+const twoAtOnce = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
 scale: {samePeaks: true}, workload: {jobs: [{id: a, count: 2, gpus: 8, duration: 1h}, {id: later, submit: 9h, gpus: 8, duration: 1h}]}}`
 
 func needsOf(r *Review) map[string]Need {
@@ -47,7 +47,7 @@ func TestTheMildestFailureRateIsTheBase(t *testing.T) {
 
 // The long job has nearly all work, so the waits of the short ones add under a minute to the work delay.
 func TestTheJobDelayIsShownIfItDecidesANeed(t *testing.T) {
-	const shortJobs = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
+	const shortJobs = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1,
 scale: {samePeaks: true}, workload: {jobs: [{id: long, tenant: a, gpus: 8, duration: 1000h}, {id: short, tenant: b, submit: 1h, gpus: 8, duration: 1h}]}}`
 	for scenario, want := range map[string]bool{shortJobs: true, twoAtOnce: false} {
 		axis := map[bool]string{true: "demand.b=1,2", false: "demand=1,2"}[want]

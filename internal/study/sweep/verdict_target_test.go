@@ -27,7 +27,7 @@ func sweepOfLentQuota(t *testing.T, axes, target string, asked ...Question) *Swe
 		t.Fatal(err)
 	}
 
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1alpha1, kind: Study, keep: summary, matrix: {%s},
+	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1, workload: {trace: %q},
     queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], scale: {quotas: proportional, samePeaks: true}}}`, axes, path), "test")
 	if err == nil {

@@ -167,7 +167,7 @@ func TestADelayToKeepNamesADemandThatIsNotTodays(t *testing.T) {
 }
 
 func TestATimeoutNeedsTheStartUpTime(t *testing.T) {
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], %s
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], %s
   waitForPodsReady: {timeout: 1m, requeuingStrategy: {backoffLimitCount: 2}}, workload: {jobs: [{id: j, gpus: 16, duration: 1h}]}}`
 	for timing, want := range map[string]string{
 		"":                                "",

@@ -12,7 +12,7 @@ import (
 )
 
 // Both teams have one job of an hour at 1h, and today a node each.
-const twoTeams = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {racks: 2, hosts: 1, gpus: 8}}, policies: [gang], replays: 1,
+const twoTeams = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {racks: 2, hosts: 1, gpus: 8}}, policies: [gang], replays: 1,
 workload: {jobs: [{id: a, tenant: a, gpus: 8, submit: 1h, duration: 1h}, {id: b, tenant: b, gpus: 8, submit: 1h, duration: 1h}]}}`
 
 func TestTheHarshestValueIsSetAgainstToday(t *testing.T) {
@@ -53,7 +53,7 @@ func TestChoicesHaveNoEffect(t *testing.T) {
 }
 
 func TestANewClusterTakesItsMildestValue(t *testing.T) {
-	const planned = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
+	const planned = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
 workload: {jobs: [{id: a, gpus: 8, duration: 5h, submitEvery: 1d, arrivals: random}]}}`
 
 	s := storedSweep(t, planned, "mtbf=500d,900d,700d")
@@ -110,7 +110,7 @@ func TestTheMiddleOfARangeMeasuresTheGain(t *testing.T) {
 
 func TestAnOverloadedSizeIsNotNamedForItsGain(t *testing.T) {
 	// The jobs ask for 5 nodes. Against 1, already 4 have over nine tenths of the gain.
-	const site = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, policies: [gang],
+	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, policies: [gang],
 workload: {jobs: [{id: a, count: 400, submitEvery: 2h, gpus: 8, duration: 10h}]}}`
 	if got := verdictsOf(storedSweep(t, site, "nodes=1,4,6,8"))[0].Chosen; got != "6" {
 		t.Errorf("size = %s, want 6", got)

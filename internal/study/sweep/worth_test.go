@@ -47,7 +47,7 @@ func TestTheSizeNearestToTodayIsTheBase(t *testing.T) {
 }
 
 // Queue a has one node of quota, and twice the work for it. Two more nodes add no quota.
-const idleQuota = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+const idleQuota = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [{id: j, queue: a, count: 2, gpus: 8, duration: 10h}]}}`
 
 func TestBorrowingHasAWorth(t *testing.T) {
@@ -76,7 +76,7 @@ func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 
 // The small jobs could use the free node, but a strict queue keeps them behind the large one.
 func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
-	const strict = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
+	const strict = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: q, quota: {gpu: 16}, strategy: StrictFIFO}], workload: {jobs: [{id: long, gpus: 8, duration: 10h},
   {id: large, submit: 1m, gpus: 16, duration: 10m}, {id: small, submit: 5m, count: 4, gpus: 8, duration: 1h}]}}`
 	s := storedSweep(t, strict, "nodes=2,3")
@@ -88,7 +88,7 @@ func TestASettingLeadsASweepAsItDoesARun(t *testing.T) {
 
 // Borrowing helps only the small jobs. Four more nodes help the large ones far more, but give the small ones too little quota.
 func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
-	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
+	const queues = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 56}}, {name: b, quota: {gpu: 8}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 7, submit: 30h, gpus: 8, duration: 1h}]}}`
 	s := storedSweep(t, queues, "nodes=8,12,56")
@@ -102,7 +102,7 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 
 // The small jobs, which borrowing helps, have next to none of the work.
 func TestAGainInTheJobDelayAloneIsWorthNoNodeByTheWorkDelay(t *testing.T) {
-	const queues = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
+	const queues = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 63}}, {name: b, quota: {gpu: 1}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 30, submit: 30h, gpus: 1, duration: 10m}]}}`
 	wantInBrief(t, reviewOf(storedSweep(t, queues, "nodes=8,12,56")).worthRemark(), "work delay does not fall")
@@ -125,7 +125,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 
 // The gang holds one node for three days, while later jobs wait that could have used it.
 func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
-	const held = `{apiVersion: gangplan/v1alpha1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, workload: {jobs: [
+	const held = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, workload: {jobs: [
   {id: long, gpus: 8, duration: 3d}, {id: gang, submit: 1m, gpus: 16, duration: 1h}, {id: j, submit: 1h, submitEvery: 2h, count: 20, gpus: 8, duration: 1h}]}}`
 	s := storedSweep(t, held, "nodes=2,3")
 	wantInBrief(t, written(t, s, "brief"), "admit whole gangs", "job gang holds 8 GPUs idle for 3.0d")

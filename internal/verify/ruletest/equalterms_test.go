@@ -24,7 +24,7 @@ type termsRun struct {
 
 func runOnTerms(t *testing.T, policy, fields string) (r termsRun) {
 	t.Helper()
-	const text = `apiVersion: gangplan/v1alpha1
+	const text = `apiVersion: gangplan/v1
 kind: Scenario
 cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
 workload: {jobs: [{id: j, count: 4, submitEvery: 10m, gpus: 1, duration: 10h}]}

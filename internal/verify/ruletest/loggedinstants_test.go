@@ -42,7 +42,7 @@ func backloggedLog(t *testing.T, seed uint64, policy string) *scenario.Scenario 
 func onNarrowUplinks(t *testing.T, rows string, seed uint64, policy, fields, workload string) *scenario.Scenario {
 	t.Helper()
 	log := "id,submit_seconds,duration_seconds,gpus\n" + rows
-	f, err := file.Parse("s.yaml", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, seed: %d, ties: random, policies: [%s],
+	f, err := file.Parse("s.yaml", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, seed: %d, ties: random, policies: [%s],
 cluster: {synthetic: {racks: 3, hosts: 3, gpus: 8}}, fabric: {profile: legacy-25g, levels: {rack: {oversubscription: 8}}},
 workload: {trace: log.csv, logged: {policy: %[2]s}, %[4]s}, %[3]s}`, seed, policy, fields, workload))
 	if err != nil {

@@ -13,7 +13,7 @@ import (
 func TestARejectedJobDelaysNoOther(t *testing.T) {
 	for _, policy := range []string{"volcano", "gang-topology"} {
 		for _, rejects := range []bool{false, true} {
-			f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1alpha1, kind: Scenario, policies: [%s],
+			f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, policies: [%s],
   notice: {after: 1h, action: suspend, rejectUnfit: %t}, cluster: {synthetic: {hosts: 2, gpus: 4}},
   queues: [{name: q, strategy: StrictFIFO, quota: {gpu: 8}}],
   workload: {jobs: [{id: typo, pods: 1, gpusPerPod: 8, duration: 1h}, {id: next, submit: 1m, pods: 2, gpusPerPod: 4, duration: 1h}]}}`, policy, rejects))

@@ -28,7 +28,7 @@ func benchmarkLog(b *testing.B, name string, hosts, gpus int) {
 		b.Fatal(err)
 	}
 	file := filepath.Join(b.TempDir(), "scenario.yaml")
-	text := fmt.Appendf(nil, "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+
+	text := fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\n"+
 		"cluster: {synthetic: {hosts: %d, gpus: %d}}\nworkload: {trace: {file: %q}}\n", hosts, gpus, log)
 	if err := os.WriteFile(file, text, 0o666); err != nil {
 		b.Fatal(err)

@@ -14,7 +14,7 @@ import (
 
 func configOf(t *testing.T, text string) *sim.Config {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\ntiming: kubernetes\n"+
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\ntiming: kubernetes\n"+
 		"cluster: {synthetic: {racks: 4, hosts: 4, gpus: 8}}\n"+text))
 	if err != nil {
 		t.Fatal(err)

@@ -34,7 +34,7 @@ func randomScenario(seed uint64) object {
 	for i := range jobs {
 		jobs[i] = g.job(i, len(queues))
 	}
-	s := object{"apiVersion": "gangplan/v1alpha1", "kind": "Scenario", "cluster": object{"nodes": nodes},
+	s := object{"apiVersion": "gangplan/v1", "kind": "Scenario", "cluster": object{"nodes": nodes},
 		"workload": object{"jobs": jobs}, "policies": g.policies()}
 	set := func(when bool, key string, value any) {
 		if when {

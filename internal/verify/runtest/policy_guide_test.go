@@ -38,7 +38,7 @@ func TestPoliciesOfTheGuide(t *testing.T) {
 	command(t, 0, "go build -o myplan .")
 	wantMatch(t, command(t, 0, "go test -vet=off -v ."), `PASS: TestProperties/own-admitter`)
 
-	const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
+	const header = "apiVersion: gangplan/v1\nkind: Scenario\n"
 	for _, c := range []struct{ policies, scenario, want string }{
 		// Two racks have one free node each until 10m.
 		{"gang-topology,one-rack", `cluster: {synthetic: {racks: 2, hosts: 3, gpus: 8}}

@@ -21,7 +21,7 @@ func rentedScenario(owned int, given object, jobs ...object) object {
 	for i := range owned {
 		nodes = append(nodes, object{"name": fmt.Sprint("node", i), "gpus": 8, "rack": "rack0"})
 	}
-	return object{"apiVersion": "gangplan/v1alpha1", "kind": "Scenario", "cluster": object{"levels": []string{"rack", "host"}, "nodes": nodes},
+	return object{"apiVersion": "gangplan/v1", "kind": "Scenario", "cluster": object{"levels": []string{"rack", "host"}, "nodes": nodes},
 		"rented": []object{pool}, "workload": object{"jobs": jobs}, "policies": policies.Names()}
 }
 

@@ -16,7 +16,7 @@ import (
 // scenarioOf completes a scenario that is written as JSON.
 func scenarioOf(t *testing.T, text string) object {
 	t.Helper()
-	s := object{"apiVersion": "gangplan/v1alpha1", "kind": "Scenario"}
+	s := object{"apiVersion": "gangplan/v1", "kind": "Scenario"}
 	if err := json.Unmarshal([]byte(text), &s); err != nil {
 		t.Fatal(err)
 	}

@@ -19,7 +19,7 @@ const allPolicies = "policies: [per-pod, gang, gang-topology, backfill, coschedu
 
 func outcomesOf(t *testing.T, text string) []study.Outcome {
 	t.Helper()
-	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1alpha1\nkind: Scenario\n"+text))
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\n"+text))
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}

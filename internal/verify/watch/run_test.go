@@ -15,7 +15,7 @@ import (
 // rest is the remainder of the scenario.
 func runScenario(t *testing.T, rest string) *Record {
 	t.Helper()
-	text := `apiVersion: gangplan/v1alpha1
+	text := `apiVersion: gangplan/v1
 kind: Scenario
 cluster:
   nodes:

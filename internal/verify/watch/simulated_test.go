@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-const beginning = `apiVersion: gangplan/v1alpha1
+const beginning = `apiVersion: gangplan/v1
 kind: Scenario
 timing: {preset: kubernetes, start: {median: 1s, p99: 1s, initMin: 0s, initMax: 0s}, termination: 500ms}
 `

@@ -1,6 +1,6 @@
 # A gang of eight arrives at 10m and lacks one GPU until 1h. Under per-pod it holds the other seven
 # for those 50 minutes, which cost 7 x 50/60 x 6 = 35. The names are markup, and must stay text.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: </title><b>eighth
 notModelled: [<b>volumes]

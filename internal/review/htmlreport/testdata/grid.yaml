@@ -1,5 +1,5 @@
 # Eighteen cells in three axes, with two replays each. The names are markup, and must stay text.
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Study
 name: </title><b>grid
 keep: summary

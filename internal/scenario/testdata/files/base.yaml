@@ -1,4 +1,4 @@
-apiVersion: gangplan/v1alpha1
+apiVersion: gangplan/v1
 kind: Scenario
 name: base
 cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}

@@ -1,0 +1,183 @@
+package notice
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+)
+
+// Fact is something that a command has found out about a site, or has guessed. Later commands act on it, and results word it.
+type Fact struct {
+	Code  FactCode `yaml:"code,required" json:"code"`    // such as `inferred-quotas`
+	Field string   `yaml:"field" json:"field,omitempty"` // the path that it concerns
+	Value string   `yaml:"value" json:"value,omitempty"` // a guess holds only while its field has this value
+}
+
+// FactCode says what a Fact is about, and what its value means.
+type FactCode string
+
+// The facts that only a log shows. Inferred explains their values.
+const (
+	FactPodGPUs         FactCode = "inferred-pod-gpus"
+	FactOwnNodes        FactCode = "inferred-own-nodes"
+	FactPools           FactCode = "inferred-pools"
+	FactUnusedHosts     FactCode = "unused-hosts"
+	FactQuotas          FactCode = "inferred-quotas"
+	FactWaitedAt        FactCode = "waited-at-quotas" // these two take the place of FactQuotas if only some queues waited
+	FactOtherQuotas     FactCode = "completed-quotas"
+	FactStrictOrder     FactCode = "inferred-strict-order"
+	FactBorrowing       FactCode = "inferred-borrowing"
+	FactPacking         FactCode = "inferred-packing"
+	FactMayPack         FactCode = "may-pack"
+	FactVictims         FactCode = "inferred-victims"
+	FactBeyondQuotas    FactCode = "inferred-beyond-quotas"
+	FactLacksPreemption FactCode = "lacks-preemption"
+	FactDiscardsMore    FactCode = "discards-more"
+	FactHosts           FactCode = "inferred-hosts"
+	FactFewHosts        FactCode = "few-hosts"
+)
+
+// The guesses of a command.
+const (
+	// FactGuessed has a field and its value. Its words depend on the other guesses, so package scenario chooses them.
+	FactGuessed FactCode = "guessed"
+	// FactAddedRacks is FactGuessed for the uplinks of racks that today's cluster lacks.
+	FactAddedRacks FactCode = "added-racks"
+
+	FactPeakQuotas        FactCode = "peak-quotas"        // a backtest has proposed the quotas
+	FactOneQueue          FactCode = "one-queue"          // it holds while there are no queues
+	FactNeedsModels       FactCode = "needs-models"       // a purchase rests on the guessed training models
+	FactAssumedPreemptor  FactCode = "assumed-preemptor"  // a purchase has tiers and quotas, and nobody has named the scheduler
+	FactOverfilledQuotas  FactCode = "overfilled-quotas"  // its value has two mean waits, as in "37m to 5.0h"
+	FactOverfilledCluster FactCode = "overfilled-cluster" // likewise, for a site without quotas
+	FactPastEvents        FactCode = "past-events"
+	FactPastFailures      FactCode = "past-failures"
+)
+
+// What an input lacks or leaves open. The value of most is a description.
+const (
+	FactNodesOfOneMoment FactCode = "nodes-of-one-moment"
+	FactRestoredHardware FactCode = "restored-hardware"
+	FactNotModelled      FactCode = "not-modelled"
+	FactNotImported      FactCode = "not-imported"
+	FactGuessedInput     FactCode = "guessed-input"
+	FactRemark           FactCode = "remark"
+	FactUnlisted         FactCode = "unlisted"      // the resource that a dump was not allowed to list; notModelled has its words
+	FactIgnoredField     FactCode = "ignored-field" // a stated field has no effect
+)
+
+// The placeholders in the texts of factNotes.
+const (
+	value       = "{value}"
+	quotedValue = "{flag}" // as a word of a shell
+	field       = "{field}"
+)
+
+func shown(sentence string) Note {
+	return Note{Code: ChangeInPlace, Weight: MayReverse, Text: sentence}
+}
+
+// factNotes has the note of each fact. That of a fact without words of its own has no text.
+var factNotes = map[FactCode]Note{
+	FactPodGPUs:      shown("the recorded starts need the smaller nodes too, so jobs that give only a total of GPUs have pods of " + value),
+	FactOwnNodes:     shown("each GPU model has its own nodes here, as the queues' names and peaks show: " + value),
+	FactPools:        shown("each job keeps to the pools of nodes that the log's NodeList shows for its class: " + value),
+	FactQuotas:       shown("the quotas are the peaks at which jobs waited, as with --quotas " + quotedValue),
+	FactWaitedAt:     shown("jobs waited at the peaks of these queues, which are their quotas here: " + value),
+	FactOtherQuotas:  shown("the other queues have their peaks and share the GPUs that are left, as with --quotas " + quotedValue),
+	FactStrictOrder:  shown("the queues have StrictFIFO here, since the logged jobs started in order"),
+	FactBorrowing:    shown("the queues borrow here, since the log's jobs ran above their quotas"),
+	FactPacking:      shown("the scheduler packs pods here, since only that matches the recorded waits"),
+	FactVictims:      shown("jobs are preempted about as often as in the log, if the victims are those of " + value),
+	FactBeyondQuotas: shown("preemptible jobs run on idle GPUs and count towards no team's quota, if they are those of " + value),
+	FactHosts:        shown("the nodes are the hosts in the log's NodeList, without any that ran no job with GPUs: " + value),
+
+	FactUnusedHosts:     Doubt(UnusedHosts, "no pools of nodes are taken from the log's NodeList: "+value),
+	FactFewHosts:        Doubt("few-hosts", "the log has too few jobs to show all hosts and their GPUs, so the real cluster may be much larger"),
+	FactLacksPreemption: Doubt(LacksPreemption, "the site preempts, but the replay does not: "+value),
+	FactDiscardsMore:    Doubt(VictimOrder, "with Slurm's default order of victims, the replay discards "+value),
+	FactMayPack: Doubt(MayPack, "pods are spread here, which the recorded waits do not confirm").
+		WithShort("The log does not show whether pods are packed already; if they are, give --packing, and check CPU and memory requests."),
+
+	FactGuessed:     {},
+	FactAddedRacks:  {},
+	FactPeakQuotas:  KindGuessed.Note(GuessedQuotas, "the quotas are peaks of recorded use that backtest has found, not the site's own limits"),
+	FactOneQueue:    Assumption(OneQueue, "one queue for all jobs, without quotas for tenants"),
+	FactNeedsModels: Doubt(GuessedModels, "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"),
+	FactAssumedPreemptor: Doubt("assumed-preemptor",
+		"the assumed Slurm does not preempt within a team's quota, so the waits of the tiers can be far off; if you run Kueue, give --policy kueue"),
+	FactOverfilledQuotas:  Warning(OverfilledQuotas, "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from "+value),
+	FactOverfilledCluster: Warning(OverfilledQuotas, "an empty start, since guessed earlier jobs would overfill the cluster and take the mean wait from "+value),
+	FactPastEvents:        Warning(WhatIfTerms, "the stated events are the site's past (--set outage=DOMAIN@START+LENGTH asks a what-if)"),
+	FactPastFailures:      Warning(WhatIfTerms, "the stated failures are the site's past (--set mtbf=TIME asks a what-if)"),
+
+	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
+	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),
+	FactNotModelled:      KindNotModelled.Note(Stated, value),
+	FactNotImported:      KindNotImported.Note(Stated, value),
+	FactGuessedInput:     KindGuessed.Note(Stated, value),
+	FactRemark:           Assumption(Stated, value),
+	FactUnlisted:         {},
+	FactIgnoredField:     Warning("ignored-field", field+": "+value+" has no effect, since that correction always applies"),
+}
+
+// FactCodes returns all codes, sorted.
+func FactCodes() []FactCode { return slices.Sorted(maps.Keys(factNotes)) }
+
+// Note words a fact. Its text is "" if the fact has no words of its own.
+func (f Fact) Note() Note {
+	n := factNotes[f.Code]
+	n.Text = strings.NewReplacer(value, f.Value, quotedValue, text.ShellWord(f.Value), field, f.Field).Replace(n.Text)
+	n.From = f
+	return n
+}
+
+// AsFact returns the fact by which a scenario keeps a note. An ordinary note that words no fact has none.
+func (n Note) AsFact() (fact Fact, isFact bool) {
+	if n.From.Code != "" {
+		return n.From, true
+	}
+	code, isFact := map[Kind]FactCode{KindNotModelled: FactNotModelled, KindNotImported: FactNotImported, KindGuessed: FactGuessedInput}[n.Kind]
+	return Fact{Code: code, Value: text.OneLine(n.Subject())}, isFact
+}
+
+// Facts are in the order in which their notes are shown. No method changes them, so copies of a scenario may share theirs.
+type Facts []Fact
+
+// Facts returns those that the notes word.
+func (l List) Facts() (facts Facts) {
+	for _, n := range l {
+		if n.From.Code != "" {
+			facts = append(facts, n.From)
+		}
+	}
+	return facts
+}
+
+// With returns the facts and those further ones that are new.
+func (fs Facts) With(more ...Fact) Facts { return lists.Distinct(slices.Concat(fs, more)) }
+
+// Without returns the facts that have none of the codes.
+func (fs Facts) Without(codes ...FactCode) Facts {
+	return lists.Filter(fs, func(f Fact) bool { return !slices.Contains(codes, f.Code) })
+}
+
+// Only returns the facts that have one of the codes.
+func (fs Facts) Only(codes ...FactCode) Facts {
+	return lists.Filter(fs, func(f Fact) bool { return slices.Contains(codes, f.Code) })
+}
+
+// Has reports whether some fact has one of the codes.
+func (fs Facts) Has(codes ...FactCode) bool { return len(fs.Only(codes...)) > 0 }
+
+func (fs Facts) valueOf(code FactCode) string {
+	for _, f := range fs {
+		if f.Code == code {
+			return f.Value
+		}
+	}
+	return ""
+}

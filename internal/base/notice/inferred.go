@@ -1,0 +1,83 @@
+package notice
+
+import "cmp"
+
+// Inferred has the settings of a scenario that only its log shows. A zero field is not shown.
+type Inferred struct {
+	OwnNodes string // as in a100=12,h100=4
+	Pools    string // likewise, from the hosts of the jobs
+	Quotas   string // the value of --quotas
+	WaitedAt string // the part of Quotas at which jobs waited, or "" if they waited at all of them
+
+	Hosts       string // the kinds of node of --nodes hosts, whose fact comes with the nodes
+	UnusedHosts string // why the hosts of the jobs give no pools
+
+	PodGPUs string // the size of the pods of jobs that give only a total, as a number
+
+	Victims         string // the jobs that others preempt, as in "partition scavenge"
+	BeyondQuotas    string // the victims that count towards no team's quota, likewise
+	LacksPreemption string // why the replay lacks the preemptions of the log
+	DiscardsMore    string // how much more work than in the log Slurm's default order of victims discards
+
+	StrictOrder, Borrowing, Packing bool
+	MayPack                         bool // the log shows neither packed nor spread pods
+}
+
+// EvidentQuotas returns the quotas at which jobs waited, as --quotas takes them.
+func (i Inferred) EvidentQuotas() string { return cmp.Or(i.WaitedAt, i.Quotas) }
+
+// Facts returns what a scenario stores.
+func (i Inferred) Facts() (facts Facts) {
+	add := func(code FactCode, value string) {
+		if value != "" {
+			facts = append(facts, Fact{Code: code, Value: value})
+		}
+	}
+	addIf := func(code FactCode, holds bool) {
+		if holds {
+			facts = append(facts, Fact{Code: code})
+		}
+	}
+
+	add(FactPodGPUs, i.PodGPUs)
+	add(FactOwnNodes, i.OwnNodes)
+	add(FactPools, i.Pools)
+	add(FactUnusedHosts, i.UnusedHosts)
+	if i.WaitedAt == "" {
+		add(FactQuotas, i.Quotas)
+	} else {
+		add(FactWaitedAt, i.WaitedAt)
+		add(FactOtherQuotas, i.Quotas)
+	}
+	addIf(FactStrictOrder, i.StrictOrder)
+	addIf(FactBorrowing, i.Borrowing)
+	addIf(FactPacking, i.Packing)
+	addIf(FactMayPack, i.MayPack)
+	add(FactVictims, i.Victims)
+	add(FactBeyondQuotas, i.BeyondQuotas)
+	add(FactLacksPreemption, i.LacksPreemption)
+	add(FactDiscardsMore, i.DiscardsMore)
+	return facts
+}
+
+// Inferred returns those of the facts that only a log shows.
+func (fs Facts) Inferred() Inferred {
+	return Inferred{
+		PodGPUs:     fs.valueOf(FactPodGPUs),
+		OwnNodes:    fs.valueOf(FactOwnNodes),
+		Pools:       fs.valueOf(FactPools),
+		Hosts:       fs.valueOf(FactHosts),
+		UnusedHosts: fs.valueOf(FactUnusedHosts),
+		Quotas:      cmp.Or(fs.valueOf(FactQuotas), fs.valueOf(FactOtherQuotas)),
+		WaitedAt:    fs.valueOf(FactWaitedAt),
+		StrictOrder: fs.Has(FactStrictOrder),
+		Borrowing:   fs.Has(FactBorrowing),
+		Packing:     fs.Has(FactPacking),
+		MayPack:     fs.Has(FactMayPack),
+
+		Victims:         fs.valueOf(FactVictims),
+		BeyondQuotas:    fs.valueOf(FactBeyondQuotas),
+		LacksPreemption: fs.valueOf(FactLacksPreemption),
+		DiscardsMore:    fs.valueOf(FactDiscardsMore),
+	}
+}
