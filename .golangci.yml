@@ -65,7 +65,7 @@ linters:
     rules:
       - path: _test\.go
         linters: [errcheck]
-      - path: ^(cmd/gangplan|internal/dev/apiuses|internal/dev/longer)/main\.go$
+      - path: ^(cmd/gangplan|internal/dev/longer)/main\.go$
         linters: [forbidigo]
 
 formatters:

@@ -159,5 +159,5 @@
 //     and waitcauses.go and waitperiods.go why they waited.
 //   - Verdicts: deadlock.go, livelock.go, storm.go, starvation.go and stalled.go.
 //   - Output: transition.go, observer.go, result.go and rows.go. inspect.go shows the state between
-//     two instants, and allocationlog.go keeps its allocations for later. deprecated.go keeps released names.
+//     two instants, and allocationlog.go keeps its allocations for later.
 package sim

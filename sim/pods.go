@@ -232,10 +232,9 @@ func (e *Engine) endTerminating(id int32) {
 	e.nodeFreed(s.set, -1, s.node)
 }
 
-// nodeFreed signals that a pod released its resources. Pipelined pods bind first.
+// nodeFreed signals that a pod released its resources.
 func (e *Engine) nodeFreed(set, pod, node int32) {
 	e.refundPod(set)
-	e.bindPipelined(node)
 	e.releaseSpare(node)
 	e.signal(NodeFreed, e.sets[set].job, pod, set, node)
 }

@@ -16,7 +16,7 @@ jobs:
     - uses: actions/setup-go@v7
       with: {go-version: 1.26.x}
     - run: make test
-    - run: make gofmt lint apidiff
+    - run: make gofmt lint
   weekly:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-latest

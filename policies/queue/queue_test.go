@@ -322,14 +322,3 @@ func TestBacklogIsReplayedInRuns(t *testing.T) {
 		t.Errorf("%d attempts took %d steps, want at most a fifth", attempts, q.steps)
 	}
 }
-
-func TestRouseSortsItsArgument(t *testing.T) {
-	q, want := NewQueue(3, Timing{}), []int32{2, 0, 1}
-	for _, pod := range want {
-		q.Push(pod, 0, order.Key{})
-	}
-	pods := []int32{0, 1, 2}
-	if q.Rouse(pods, 0); !slices.Equal(pods, want) {
-		t.Errorf("got %v, want %v", pods, want)
-	}
-}

@@ -143,7 +143,7 @@ func checkContent(path string, format Format, known []string, writer Command) er
 		}
 		switch stamped, unchanged, by := format.readStamp(data); {
 		case unchanged && format == scenario:
-			return checkCommand(path, data, by, writer)
+			return checkCommand(path, by, writer)
 		case unchanged || slices.Contains(known, Checksum(data)):
 			return nil
 		case stamped:

@@ -46,7 +46,6 @@ func (im *Import) Save(dir string) (paths []string, err error) {
 	if len(im.objects) > 0 {
 		files = slices.Insert(files, 0, staging.File{Name: objectsFile, Data: im.objects})
 	}
-	files = keepUnstamped(dir, files)
 	if err := staging.WriteFiles(dir, files); err != nil {
 		return nil, err
 	}
@@ -54,26 +53,6 @@ func (im *Import) Save(dir string) (paths []string, err error) {
 		paths = append(paths, filepath.Join(dir, f.Name))
 	}
 	return paths, nil
-}
-
-// keepUnstamped lets files replace an import of release 1e7e850. That has no checksums, so an edit
-// cannot be ruled out, and its files are kept with the suffix .old.
-func keepUnstamped(dir string, files []staging.File) []staging.File {
-	text, err := os.ReadFile(filepath.Join(dir, ScenarioFile))
-	if err != nil || bytes.Contains(text, []byte("sha256:")) {
-		return files
-	}
-	heads := map[string]string{TraceFile: `{"id":`,
-		ScenarioFile: "apiVersion: " + file.APIVersion + "\nkind: Scenario\nname: imported\n"}
-	var copies []staging.File
-	for i, f := range files {
-		old, _ := os.ReadFile(filepath.Join(dir, f.Name)) // WriteFiles refuses what cannot be read
-		if head, ok := heads[f.Name]; ok && bytes.HasPrefix(old, []byte(head)) && !bytes.Contains(old, []byte("# ")) {
-			files[i].Replaces = []string{staging.Checksum(old)}
-			copies = append(copies, staging.File{Name: f.Name + ".old", Data: old})
-		}
-	}
-	return append(copies, files...)
 }
 
 // recordedTrace returns the checksum of the trace that an earlier import wrote, if there is one.

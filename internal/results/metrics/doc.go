@@ -8,7 +8,7 @@
 //
 //   - Measuring: measure.go sums over the jobs, and measurement.go keeps the result for further questions. run.go has
 //     the Run that all reports read, verdict.go its verdicts, and replays.go its further replays. summary.go extends
-//     a stored run, and deprecated.go keeps released names.
+//     a stored run.
 //   - Names: named.go resolves the metrics that the registry lacks, brieffigures.go has those of a brief's columns,
 //     and titles.go words them all.
 //   - Times of jobs: delay.go has the delays that rank runs, waiting.go the causes of waiting, and undone.go the work

@@ -1,4 +1,0 @@
-// Package stage forwards to the packages tas, queue and plugins.
-//
-// Deprecated: import those packages.
-package stage
