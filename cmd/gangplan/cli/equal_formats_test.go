@@ -102,7 +102,7 @@ func siteOfRun(t *testing.T, line string) (settled settledSite) {
 		if s.Parsed().Steps {
 			today = steps.First(outcomes)
 		}
-		settled = settledSite{notice.ParseInferred(s.Assumptions.Strings()), s.Parsed().Workload.Start, today.Measure().Digest}
+		settled = settledSite{s.Assumptions.Facts().Inferred(), s.Parsed().Workload.Start, today.Measure().Digest}
 		return nil
 	}
 
