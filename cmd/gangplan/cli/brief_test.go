@@ -170,7 +170,7 @@ func TestEachNextCommandWorks(t *testing.T) {
 		"advise teams.yaml", "advise calm.yaml", "advise teams.yaml --out advised",
 		"size calm.yaml --target p95<=30m", "size teams.yaml --target p95<=30m", "size calm.yaml --target p95<=30m --out sized",
 		"sweep -f teams.yaml --vary queues[red].quota.gpu=8,16 --out swept --plots=false", "compare swept/gpu=8 swept/gpu=16",
-		"cluster import testdata/cluster", "cluster import testdata/compat/19b04c40/dump --out site",
+		"cluster import testdata/cluster", "cluster import slurm-dump --out site",
 	} {
 		t.Run(line, func(t *testing.T) {
 			brief, _ := briefOf(t, line)
@@ -294,7 +294,7 @@ func TestManyPoliciesOfASiteFitAScreenWithTodays(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	inFolderWithLogs(t)
-	either(t, "cluster", "import", "testdata/compat/19b04c40/dump", "--out", "site")
+	either(t, "cluster", "import", storedFile(t, "19b04c40/dump"), "--out", "site")
 	for _, line := range []string{
 		"run site/scenario.yaml --policy all",
 		"sweep -f site/study.yaml --out swept --plots=false",

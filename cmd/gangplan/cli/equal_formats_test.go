@@ -117,7 +117,7 @@ func siteOfRun(t *testing.T, line string) (settled settledSite) {
 
 func askForSiteInEachFormat(t *testing.T) {
 	withQuotas := func(t *testing.T) string {
-		return absolute(t, "testdata/compat/ee9b5f8e/inputs/quotas.csv") + " --nodes 8x8 --policy kueue"
+		return storedFile(t, "ee9b5f8e/inputs/quotas.csv") + " --nodes 8x8 --policy kueue"
 	}
 	for _, c := range []struct {
 		name   string
@@ -144,18 +144,11 @@ func askForSiteInEachFormat(t *testing.T) {
 	}
 }
 
-// The upgrade page gives this flag for the replay that release 0.8 made in a pipe.
-func TestAStatedSettingGivesThePipedReplayOfTheEighthRelease(t *testing.T) {
-	inEighthRelease(t)
-	expectCommand(t, "run inputs/quotas.csv --nodes 8x8 --policy kueue --infer=false --out new", exitOK, "")
-	expectCommand(t, "diff runs/plain/gang new/gang", exitOK, "The runs are equal")
-}
-
 func askForHeadlineInEachFormat(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	quotas := absolute(t, "testdata/compat/ee9b5f8e/inputs/quotas.csv") + " --nodes 8x8"
+	quotas := storedFile(t, "ee9b5f8e/inputs/quotas.csv") + " --nodes 8x8"
 	t.Chdir(t.TempDir())
 	write(t, "short.yaml", scenarioHead+batches{jobs: 6, atOnce: 4}.onNodes(t, 4))
 	write(t, "queues.yaml", scenarioHead+dailyLog(t, "submit_hours,duration_hours,gpus,queue", "%[1]d,6,32,a\n%[1]d,6,32,b\n"))

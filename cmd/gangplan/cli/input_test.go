@@ -19,7 +19,7 @@ import (
 // last job outlasts the log, so that quotas, packing and the start all change the waits.
 func inTeamsLog(t *testing.T) {
 	t.Helper()
-	inThirdRelease(t) // for its dump
+	inStoredFiles(t, "19b04c40") // for its dump
 	log := "id,submit_minutes,duration_minutes,gpus,queue\n"
 	for i := range 170 {
 		log += fmt.Sprintf("j%d,%d,%d,%d,%c\n", i, 60*i+i*i%47, 60+i*53%490, []int{1, 1, 1, 2, 8}[i%5], "ab"[i%7%2])

@@ -105,7 +105,7 @@ func TestQuotasAreInferredAndPrintedForQueuesOfAnyName(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	log := releasedFile(t, "../../../testdata/demos/month.csv")
+	log := contentOf(t, "../../../testdata/demos/month.csv")
 	t.Chdir(t.TempDir())
 	write(t, "jobs.csv", strings.ReplaceAll(log, ",llm", `,"llm, EU"`))
 

@@ -346,7 +346,7 @@ func TestSizeNamesNoPurchaseUnderUnknownLimits(t *testing.T) {
 
 func TestASiteWithoutItsJobsGetsNoRecommendation(t *testing.T) {
 	inFolderWithLogs(t)
-	const dump = "testdata/compat/19b04c40/dump"
+	dump := storedFile(t, "19b04c40/dump")
 	if err := os.CopyFS("dump", os.DirFS(dump)); err != nil {
 		t.Fatal(err)
 	}

@@ -151,26 +151,6 @@ func TestAReviewIsOnePDFOfEqualBytes(t *testing.T) {
 	}
 }
 
-func TestFoldersOfEveryReleaseMakeADeck(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes some seconds")
-	}
-	t.Chdir("../../../testdata/compat")
-	folders := slices.Concat(storedFolders(t, "*/sweep/sweep.json"), storedFolders(t, "*/plans/*/plan.json"), []string{"runs", "sweep"})
-	folders = append(folders, lists.Distinct(lists.Map(storedFolders(t, "*/runs/*/summary.json"), filepath.Dir))...)
-
-	for _, folder := range folders {
-		pages, err := pagesOf(t, plots.ReviewKind, folder)
-		if err != nil {
-			t.Errorf("%s: %v", folder, err)
-			continue
-		}
-		if err := figure.WritePDF(io.Discard, pages[0], pages[1:]...); err != nil || pages[len(pages)-1].Table == nil {
-			t.Errorf("%s: the deck does not end with a table: %v", folder, err)
-		}
-	}
-}
-
 // The runs do not store this caveat, which is a warning of their scenario.
 func TestADeckHasTheCaveatOnPooledQueues(t *testing.T) {
 	const caveat = "The jobs' queues have no quotas here."

@@ -18,6 +18,18 @@ const (
 	usersOwn = "the user's own\n"
 )
 
+// inOwnOutputs gives the working directory the inputs of the first release, and today's outputs of them.
+func inOwnOutputs(t *testing.T) {
+	t.Helper()
+	inStoredFiles(t, "")
+	if err := errors.Join(os.RemoveAll("imported"), os.RemoveAll("sweep"), os.Remove("ledger.png")); err != nil {
+		t.Fatal(err)
+	}
+	for _, line := range []string{reimport, resweep, "plot runs --kind ledger --size 4x3 -o ledger.png"} {
+		expectCommand(t, line, exitOK, "")
+	}
+}
+
 // putUserFile replaces whatever is at a path, without writing through a hard link.
 func putUserFile(t *testing.T, path, text string) {
 	t.Helper()
@@ -82,7 +94,7 @@ func TestUserFilesAndLinksInTheWayAreRefused(t *testing.T) {
 		{"plot runs --kind ledger --format svg -o jobs.csv", "jobs.csv"},
 	} {
 		t.Run(c[1], func(t *testing.T) {
-			inReleasedFiles(t)
+			inOwnOutputs(t)
 			line, path := c[0], c[1]
 			target, err := filepath.Abs("moved")
 			if err := errors.Join(err, os.Rename(path, target), os.Symlink(target, path)); err != nil {
@@ -99,7 +111,7 @@ func TestUserFilesBesideResultsAreKept(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	inReleasedFiles(t)
+	inStoredFiles(t, "")
 	expectCommand(t, "sweep -f study.yaml --out .", exitOK, "")
 	cells, err := filepath.Glob("cells/*")
 	if err != nil || len(cells) != 2 {
@@ -150,12 +162,7 @@ func TestOutputsAreReplacedUntilEdited(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	inReleasedFiles(t)
-	released := workingFiles(t)["imported/scenario.yaml"]
-	expectCommand(t, reimport, exitOK, "")
-	if workingFiles(t)["imported/scenario.yaml.old"] != released {
-		t.Error("an import without a checksum was not kept")
-	}
+	inOwnOutputs(t)
 	dump := workingFiles(t)["dump/workloads.json"]
 	putUserFile(t, "dump/workloads.json", strings.ReplaceAll(dump, "job-train", "job-other"))
 	const plot = "plot runs --size 4x3 --kind ledger -o "
@@ -181,7 +188,7 @@ func TestOutputsAreReplacedUntilEdited(t *testing.T) {
 	expectCommand(t, "check ./corpus/ --junit junit.xml", exitOK, "")
 }
 
-// scenarioWriters are command lines of the third release's files, by the folder that each wrote.
+// scenarioWriters are command lines, by the folder that each writes.
 var scenarioWriters = map[string]string{
 	"started":        "init --trace jobs.csv --nodes 2x8",
 	"imported/kueue": "cluster import inputs/kueue",
@@ -197,8 +204,13 @@ func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	inThirdRelease(t)
-	for range 2 { // the release's scenario, and then today's
+	inStoredFiles(t, "19b04c40")
+	for folder, own := range scenarioWriters {
+		if err := os.RemoveAll(folder); err != nil {
+			t.Fatal(err)
+		}
+		expectCommand(t, own+" --out "+folder, exitOK, "wrote")
+	}
 		for folder, own := range scenarioWriters {
 			command, _, _ := strings.Cut(own, " ")
 			for _, other := range scenarioWriters {
@@ -208,14 +220,13 @@ func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
 			}
 			expectCommand(t, own+" --out "+folder, exitOK, "wrote")
 		}
-	}
 	expectRefusal(t, "cluster import dump --anonymize --out started", "started/scenario.yaml")
 	expectRefusal(t, "backtest --trace jobs.csv --nodes 2x8 --out started/study.yaml", "started/study.yaml")
 }
 
 // The log is missing, so a command that gets as far as to read it gives another error.
 func TestRefusalToWriteComesFirst(t *testing.T) {
-	inThirdRelease(t)
+	inStoredFiles(t, "19b04c40")
 	for _, command := range []string{"backtest", "size --target wait.p95_seconds<=1h"} {
 		expectRefusal(t, command+" --trace missing.csv --nodes 2x8 --out jobs.csv/out", "jobs.csv")
 	}

@@ -82,7 +82,7 @@ func TestTheSizesNearTheDecisionFillALinearPanel(t *testing.T) {
 }
 
 func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
-	paths, _ := filepath.Glob("../../../testdata/compat/*/plans/*/plan.json")
+	paths, _ := filepath.Glob(filepath.Join(compat.Unpack(t), "*/plans/*/plan.json"))
 	decided := 0
 	for _, path := range paths {
 		p, err := plan.Read(path)

@@ -1,0 +1,78 @@
+package compat
+
+import (
+	"archive/tar"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"strconv"
+	"testing"
+
+	"github.com/klauspost/compress/zstd"
+)
+
+// archive is found before any test changes its working directory.
+var archive = filepath.Join(moduleRoot(), "testdata", "compat", "v1alpha1.tar.zst")
+
+func moduleRoot() string {
+	dir, _ := os.Getwd() // without it, opening the archive fails
+	for dir != filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			break
+		}
+		dir = filepath.Dir(dir)
+	}
+	return dir
+}
+
+// Unpack returns a temporary folder with the files of the first release, and a subfolder for the commit of each later one.
+func Unpack(t testing.TB) string {
+	t.Helper()
+	if strconv.IntSize == 32 {
+		t.Skip("32-bit builds read no Parquet")
+	}
+	dir := t.TempDir()
+	if err := unpackInto(dir); err != nil {
+		t.Fatal(err)
+	}
+	return dir
+}
+
+func unpackInto(dir string) error {
+	packed, err := os.Open(archive)
+	if err != nil {
+		return err
+	}
+	defer packed.Close()
+	unpacked, err := zstd.NewReader(packed)
+	if err != nil {
+		return err
+	}
+	defer unpacked.Close()
+
+	files := tar.NewReader(unpacked)
+	for {
+		header, err := files.Next()
+		if errors.Is(err, io.EOF) {
+			return nil
+		}
+		if err != nil {
+			return err
+		}
+		if err := writeFile(filepath.Join(dir, header.Name), files); err != nil {
+			return err
+		}
+	}
+}
+
+func writeFile(path string, content io.Reader) error {
+	data, err := io.ReadAll(content)
+	if err != nil {
+		return err
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(path, data, 0o666)
+}
