@@ -162,6 +162,9 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 func TestEachNextCommandWorks(t *testing.T) {
 	fulltest.Only(t, "it runs many whole commands")
 	inFolderWithLogs(t)
+	if err := os.CopyFS("slurm-dump", os.DirFS(storedFile(t, "19b04c40/dump"))); err != nil {
+		t.Fatal(err)
+	}
 	for _, line := range []string{
 		"run calm.yaml", "run calm.yaml --out runs", "run runs", "compare runs/gang runs/per-pod",
 		"run docs/guides/month.csv --nodes 3x4x8 --policy backfill",

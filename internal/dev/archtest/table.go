@@ -91,7 +91,7 @@ type library struct {
 var libraries = []library{
 	{prefix: "github.com/apache/arrow", users: []string{"internal/format/parquet"}},
 	{prefix: "github.com/xuri/excelize", users: []string{"internal/format/tableread"}, anyTests: true},
-	{prefix: "github.com/klauspost/compress", users: []string{"internal/format/tableread"}, anyTests: true},
+	{prefix: "github.com/klauspost/compress", users: []string{"internal/format/tableread", "internal/dev/compat"}, anyTests: true},
 	{prefix: "golang.org/x/text", users: []string{"internal/importer/calibrate", "internal/format/tableread"}, anyTests: true},
 	{prefix: "gonum.org/v1/plot", users: []string{"report/figure", "internal/dev/svgtext"}},
 	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"report/figure"}},
