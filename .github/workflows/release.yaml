@@ -16,6 +16,6 @@ jobs:
       # go.mod would select the first patch of its Go, without the later fixes.
       with: {go-version: 1.26.x, check-latest: true, cache: false}
     - run: make dist
-    - run: gh release create "$VERSION" "dist/$VERSION"/* --draft --verify-tag --notes 'docs/upgrading.md says what has changed.'
+    - run: gh release create "$VERSION" "dist/$VERSION"/* --draft --verify-tag --notes 'CHANGELOG.md says what has changed.'
       env:
         GH_TOKEN: ${{ github.token }}
