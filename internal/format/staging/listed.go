@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -29,6 +30,9 @@ func WriteListed(dir string, files []File) error {
 // ReadListed returns those files of the last WriteListed that are still in dir. The error is a *Conflict if the user
 // has changed one, or if one lacks the suffix of the caller's own files.
 func ReadListed(dir, suffix string) (files []File, err error) {
+	if err := finishListed(dir); err != nil {
+		return nil, err
+	}
 	list, err := os.ReadFile(filepath.Join(dir, ChecksumFile))
 	if err != nil {
 		return nil, unlessAbsent(err)
@@ -50,6 +54,29 @@ func ReadListed(dir, suffix string) (files []File, err error) {
 		files = append(files, File{Name: name, Data: data})
 	}
 	return files, nil
+}
+
+// finishListed completes a WriteListed that was killed between its renames. Its stage may hold the only copy of a history,
+// and the next write would prune it. The list leaves first and arrives last, so such a stage has the old and the new one.
+func finishListed(dir string) error {
+	oldLists, _ := fs.Glob(os.DirFS(dir), Prefix+"*/"+oldFiles+"/"+ChecksumFile) // the pattern is valid
+	if oldLists == nil {
+		return nil
+	}
+	stage := filepath.Join(dir, filepath.Dir(filepath.Dir(oldLists[0])))
+	held, err := lock(stage)
+	if errors.Is(err, errLocked) {
+		return fmt.Errorf("%s: %w", dir, err)
+	}
+	defer held.Close() // nil without support for locks
+
+	staged := filepath.Join(stage, newFiles)
+	names, err := List(staged, "")
+	if err != nil {
+		return err
+	}
+	slices.Reverse(names) // its dot sorts the list first, and it must arrive last
+	return move(staged, dir, names)
 }
 
 // KeepListed copies the result of ReadListed into a new folder below dir, which appears whole or not at all. Its

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 )
@@ -108,5 +109,35 @@ func TestADraftArrivesOnlyWithItsOutput(t *testing.T) {
 	}
 	if strings.Contains(names(t, dir), Prefix) {
 		t.Error("a draft is left")
+	}
+}
+
+// A copy of the folder before a rename is what SIGKILL would leave.
+func TestAKilledListedWriteLosesNoFile(t *testing.T) {
+	t.Cleanup(func() { rename = os.Rename })
+	dir := t.TempDir()
+	if err := WriteListed(dir, filesWith("old", "a.txt", "b.txt")); err != nil {
+		t.Fatal(err)
+	}
+	var killed []string
+	rename = func(from, to string) error {
+		copied := t.TempDir()
+		killed = append(killed, copied)
+		return errors.Join(os.CopyFS(copied, os.DirFS(dir)), os.Rename(from, to))
+	}
+	if err := WriteListed(dir, filesWith("new", "a.txt", "b.txt")); err != nil {
+		t.Fatal(err)
+	}
+	rename = os.Rename
+
+	for step, left := range killed {
+		want := filesWith("new", "a.txt", "b.txt")
+		if step == 0 {
+			want = filesWith("old", "a.txt", "b.txt")
+		}
+		got, err := ReadListed(left, ".txt")
+		if err != nil || !reflect.DeepEqual(got, want) {
+			t.Errorf("after %d renames: files = %+v, error = %v; want %+v", step, got, err, want)
+		}
 	}
 }
