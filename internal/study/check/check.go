@@ -33,7 +33,6 @@ type Options struct {
 type Loaded struct {
 	Scenario  *scenario.Scenario
 	Untested  map[string]string // a checksum of each setting whose change a run would not show
-	Renamed   map[string]string // the key in Untested for a name in an older baseline
 	Manifests Manifests         // nil if the scenario refers to none
 }
 

@@ -22,18 +22,6 @@ func TestABaselineWithoutEmptyLabelsStillPasses(t *testing.T) {
 	}
 }
 
-func TestABaselineWithAFormerNameStillPasses(t *testing.T) {
-	for stored, fails := range map[string]bool{"same": false, "other": true} {
-		e := entry{untested: map[string]string{"hidden": "same"}, renamed: map[string]string{"plain": "hidden"}, options: &Options{}}
-		e.baseline = &baseline{Untested: map[string]string{"plain": stored}}
-		var g gate.Scenario
-		e.compareUntested(&g)
-		if (g.Problem != "") != fails || strings.Contains(g.Problem, "plain") {
-			t.Errorf("the stored checksum %q gives the problem %q", stored, g.Problem)
-		}
-	}
-}
-
 func TestALogInWhichMostJobsNeverFinishIsUntested(t *testing.T) {
 	// The jobs have 6, 8 and 1 GPUs, so two of three never finish with a quota of 1, and one with a quota of 6.
 	for quota, isUntested := range map[string]bool{"1": true, "6": false} {
