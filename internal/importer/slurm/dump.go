@@ -94,6 +94,7 @@ func (d Dump) Write(ctx context.Context, dir string) (rows [][]string, notes []s
 		if f.name == queueFile && refusal == nil {
 			data, refusal = completeQueue(ctx, data)
 		}
+		data = []byte(text.WithoutURLs(string(data))) // a health check may put one into a node's Reason or Comment
 		switch {
 		case ctx.Err() != nil:
 			return nil, nil, ctx.Err()

@@ -50,3 +50,23 @@ func TestARedactedConfigurationGivesTheSameScenario(t *testing.T) {
 		}
 	}
 }
+
+func TestTheNodesKeepNoURL(t *testing.T) {
+	const scontrol = `#!/bin/sh
+[ "$3" = nodes ] || exit 1
+echo 'NodeName=a CPUTot=8 Gres=gpu:8 State=IDLE+DRAIN'
+echo '   Reason=https://check:hidden@example.invalid/a failed [root@2026-03-03T00:00:00]'
+`
+	commands, dir := t.TempDir(), t.TempDir()
+	if err := os.WriteFile(filepath.Join(commands, "scontrol"), []byte(scontrol), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", commands)
+	if _, _, err := (Dump{Since: march(1)}).Write(t.Context(), dir); err != nil {
+		t.Fatal(err)
+	}
+	nodes, err := os.ReadFile(filepath.Join(dir, nodesFile))
+	if err != nil || !bytes.Contains(nodes, []byte("Reason=URL failed")) {
+		t.Errorf("nodes = %q, error = %v; want the reason without its URL", nodes, err)
+	}
+}
