@@ -3,6 +3,7 @@ package manifests
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
@@ -32,6 +33,24 @@ func TestResourceQuotasAreSimulated(t *testing.T) {
 		}
 		if obeys := change.After.Parsed().ResourceQuotas != nil; obeys != (c.queue != "default") {
 			t.Errorf("%s: the scenario has resourceQuotas: %v", name, obeys)
+		}
+	}
+}
+
+func TestALimitOnANamespaceWithoutJobsIsUntested(t *testing.T) {
+	ofTeam, ofWeb := hardLimit("team", "requests.nvidia.com/gpu: 16"), hardLimit("web", "requests.nvidia.com/gpu: 4")
+	for name, c := range map[string]struct {
+		before, after string
+		isUnused      bool
+	}{
+		"a cut":               {ofTeam + ofWeb, ofTeam + edited(ofWeb, ": 4", ": 0"), true},
+		"a new one":           {ofTeam, ofTeam + ofWeb, true},
+		"a new one with jobs": {ofWeb, ofWeb + ofTeam, false},
+		"a cut with jobs":     {ofTeam + ofWeb, edited(ofTeam, "16", "8") + ofWeb, false},
+	} {
+		findings := notice.List(changeOf(t, c.before, c.after).Review.Findings)
+		if findings.Has(gate.UnusedQueue) != c.isUnused {
+			t.Errorf("%s: findings = %v, want one on an unused queue: %v", name, findings, c.isUnused)
 		}
 	}
 }

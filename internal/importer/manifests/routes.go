@@ -157,8 +157,8 @@ func (p *pair) unusedQueue(d difference) string {
 	if !strings.HasSuffix(d.key.kind, "Queue") {
 		name = ""
 	}
-	if d.key.kind == "ResourceQuota" && p.before.unlimitedQueue() != "" {
-		name = namespaceOf(d.key)
+	if d.key.kind == "ResourceQuota" {
+		return p.unusedNamespace(namespaceOf(d.key))
 	}
 	for i, step := range d.path {
 		if item, isItem := step.(itemName); isItem && d.path[i-1] == "queues" {
@@ -170,6 +170,17 @@ func (p *pair) unusedQueue(d difference) string {
 		return ""
 	}
 	return queue
+}
+
+// unusedNamespace is unusedQueue for a ResourceQuota. A new one counts too, since its namespace had no limit before.
+func (p *pair) unusedNamespace(namespace string) string {
+	for _, v := range []*version{p.before, p.after} {
+		isSimulated := v.unlimitedQueue() != "" && v.clusterQueueOf(namespace) != ""
+		if isSimulated && !v.used[namespace] {
+			return namespace
+		}
+	}
+	return ""
 }
 
 // unlimitedQueue returns the queue of the namespaces without a ResourceQuota, or "" if the queues are those of a scheduler.
