@@ -54,7 +54,8 @@ func (o *option) exceededOn(parts []part) string {
 	return ""
 }
 
-// placeWithinLimits returns the nodes on which a job can start now, or nil. Like Slurm, it prefers those that a limit counts already.
+// placeWithinLimits returns the nodes on which a job can start now, or nil. It prefers those that a limit counts already.
+// Slurm does so by adding 1 to the weight of the others, in _build_node_list, so there a far lower Weight still wins.
 func (a *admitter) placeWithinLimits(e *entry, allowed nodeSet) []part {
 	o := e.option
 	e.overLimit = ""
