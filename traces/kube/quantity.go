@@ -64,3 +64,13 @@ func (a Amounts) resources() (sum topology.Resources) {
 func (d *Dump) Allocatable(n *Item[Node]) topology.Resources {
 	return n.T.Status.Allocatable.resources()
 }
+
+// WholeUnits parses a quantity that a reader has checked. It gives memory in bytes.
+func WholeUnits(resource, quantity string) float64 {
+	if resource == "memory" {
+		bytes, _ := Quantity(topology.Memory, quantity)
+		return float64(bytes)
+	}
+	milli, _ := Quantity(topology.CPU, quantity)
+	return float64(milli) / topology.Milli
+}

@@ -3,7 +3,6 @@ package kubernetes
 import (
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/volcanohalt"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -21,7 +20,7 @@ func (im *importer) findHalts() {
 	}
 	onNodes := func(resource string) (sum float64) {
 		for i := range im.dump.Nodes {
-			sum += wholeUnits(im.dump.Nodes[i].T.Status.Allocatable)[resource]
+			sum += kube.WholeUnits(resource, im.dump.Nodes[i].T.Status.Allocatable[resource])
 		}
 		return sum
 	}
@@ -40,17 +39,10 @@ func (im *importer) findHalts() {
 	}
 }
 
-// wholeUnits parses quantities, and gives memory in bytes.
 func wholeUnits(quantities map[string]string) map[string]float64 {
 	amounts := map[string]float64{}
 	for resource, quantity := range quantities {
-		if resource == "memory" {
-			bytes, _ := kube.Quantity(topology.Memory, quantity) // the reader has checked it
-			amounts[resource] = float64(bytes)
-		} else {
-			milli, _ := kube.Quantity(topology.CPU, quantity)
-			amounts[resource] = float64(milli) / topology.Milli
-		}
+		amounts[resource] = kube.WholeUnits(resource, quantity)
 	}
 	return amounts
 }

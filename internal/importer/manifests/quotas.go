@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces/kube"
 )
 
@@ -24,12 +23,7 @@ func (l limit) amount() float64 { return amountOf(l.resource, l.holder[l.key]) }
 
 // amountOf returns a quantity in whole units, or 0 if it is absent or malformed.
 func amountOf(resource string, quantity any) float64 {
-	if resource == "memory" {
-		bytes, _ := kube.Quantity(topology.Memory, textAt(quantity))
-		return float64(bytes)
-	}
-	milli, _ := kube.Quantity(topology.CPU, textAt(quantity))
-	return float64(milli) / topology.Milli
+	return kube.WholeUnits(resource, textAt(quantity))
 }
 
 func listAt(v any, path ...string) []any {
