@@ -31,7 +31,7 @@ func calibrationOf(cfg *Config) (c calibration, err error) {
 
 // idealWork returns the work of a job with a duration of the Config, in 2^-32 ns and rounded up to ns.
 func (e *Engine) idealWork(j int32, duration int64) (work ledger.Uint128, ns int64) {
-	duration = withoutStartUp(duration, e.loggedStartUp(j))
+	duration = e.withoutStartUp(j, duration)
 	applied := e.calibration.applied
 	if applied == nil || duration >= workloads.MaxTime || !hardware.IsLogged(e.template(j)) {
 		return ledger.Shl32(duration), duration
@@ -41,12 +41,10 @@ func (e *Engine) idealWork(j int32, duration int64) (work ledger.Uint128, ns int
 	return work, ns
 }
 
-// loggedStartUp returns the start-up that a job's logged duration includes, or 0: the time until the slowest pod of its first
-// attempt is ready. Without it in its work, a job that starts at once holds its GPUs as long as it did in the log, and a further
-// attempt pays its start-up on top.
-func (e *Engine) loggedStartUp(j int32) (slowest int64) {
-	included := &e.cfg.Timing.LoggedStart
-	if *included == (StartUp{}) {
+// firstStartUp returns how long the slowest pod of a logged job's first attempt takes with a start-up. It is 0 for any other job,
+// and unless the logged durations include a start-up.
+func (e *Engine) firstStartUp(j int32, s *StartUp) (slowest int64) {
+	if e.cfg.Timing.LoggedStart == (StartUp{}) {
 		return 0
 	}
 	job := e.template(j)
@@ -56,40 +54,52 @@ func (e *Engine) loggedStartUp(j int32) (slowest int64) {
 	}
 
 	for rank := range uint64(job.Pods()) {
-		slowest = max(slowest, included.draw(e.cfg.Seed, e.stableID(j), rank, 0))
+		slowest = max(slowest, s.draw(e.cfg.Seed, e.stableID(j), rank, 0))
 	}
 	return slowest
 }
 
-func withoutStartUp(duration, startUp int64) int64 {
+// withoutStartUp takes the logged start-up out of a job's duration. A job that starts at once then holds its GPUs as long as it
+// did in the log, and a further attempt pays its start-up on top.
+func (e *Engine) withoutStartUp(j int32, duration int64) int64 {
 	if duration >= workloads.MaxTime {
 		return duration
 	}
-	return max(duration-startUp, min(duration, leastWork))
+	return max(duration-e.firstStartUp(j, &e.cfg.Timing.LoggedStart), min(duration, leastWork))
 }
 
-// startUpInWork returns the part of a job's logged duration that idealWork has taken out.
-func (e *Engine) startUpInWork(j int32) int64 {
-	startUp := e.loggedStartUp(j)
-	if startUp == 0 {
+// excessStartUp returns by how much the drawn start-up of a job exceeds what its logged duration has room for.
+func (e *Engine) excessStartUp(j int32) int64 {
+	drawn := e.firstStartUp(j, &e.cfg.Timing.LoggedStart)
+	if drawn == 0 {
 		return 0
 	}
 	_, logged := e.cfg.times(int(j))
-	return logged - withoutStartUp(logged, startUp)
+	if logged >= workloads.MaxTime {
+		return 0
+	}
+	return drawn - (logged - e.withoutStartUp(j, logged))
+}
+
+// startUpInRun returns the start-up that a log of this run would count as a part of the job's duration.
+func (e *Engine) startUpInRun(j int32) int64 {
+	return max(0, e.firstStartUp(j, &e.cfg.Timing.Start)-e.excessStartUp(j))
 }
 
 // countStartUpAsLogged gives a row the times that a log would have, in which the start-up is part of the run and not of the
 // wait. Waits and delays can then be set against the recorded ones.
 func (e *Engine) countStartUpAsLogged(j int32, row *JobRow) {
-	inWork := e.startUpInWork(j)
-	if inWork == 0 {
+	startUp := e.startUpInRun(j)
+	if startUp == 0 {
 		return
 	}
 
-	row.Work += work(e.template(j), inWork)
+	if row.Work < workloads.MaxTime {
+		row.Work += work(e.template(j), startUp)
+	}
 	if row.FirstStart >= 0 {
-		row.FirstStart = max(row.FirstStart-inWork, row.Eligible(), row.FirstAdmit)
-		row.RunNanos += inWork
+		row.FirstStart = max(row.FirstStart-startUp, row.Eligible(), row.FirstAdmit)
+		row.RunNanos += startUp
 	}
 }
 
@@ -98,7 +108,7 @@ func (e *Engine) countStartUpAsLogged(j int32, row *JobRow) {
 func (e *Engine) giveWork(j int32) {
 	jb := &e.jobs[j]
 	jb.remaining, jb.duration = e.idealWork(j, jb.duration)
-	jb.startsSooner = e.loggedStartUp(j) - e.startUpInWork(j)
+	jb.startsSooner = e.excessStartUp(j)
 	jb.safe = jb.remaining
 	if e.calibration.recording != nil && hardware.IsLogged(jb.template) {
 		jb.recorded = &recordedProgress{}
@@ -152,7 +162,9 @@ func (e *Engine) finishRecording() {
 		}
 		_, logged := e.cfg.times(j)
 		_, ideal := e.idealWork(int32(j), logged)
-		ideal += e.startUpInWork(int32(j))
+		if logged < workloads.MaxTime {
+			ideal += e.startUpInRun(int32(j))
+		}
 		if ideal == logged {
 			continue
 		}

@@ -57,11 +57,15 @@ func TestAStatedStartUpIsPartOfALoggedDuration(t *testing.T) {
 		"a job shorter than its start-up":    {"60", log + logged, nil, 0, time.Minute},
 		"a faster start-up than today's":     {"600", log + logged, faster, 0, 6 * time.Minute},
 		"a start-up that today's file lacks": {"600", log + "timing: logged", faster, 0, 10 * time.Minute},
+		"only today's p99 is stated":         {"600", log + "timing: {preset: logged, start: {p99: 1m}}", faster, 0, 10 * time.Minute},
 		"a listed job is pure work":          {"600", listed + logged, nil, 5 * time.Minute, 15 * time.Minute},
 		"so is a log under kubernetes":       {"600", log + "timing: {preset: kubernetes, start: {median: 5m, p99: 5m, initMin: 0s, initMax: 0s}}", nil, 5 * time.Minute, 15 * time.Minute},
 	} {
 		row := loggedRow(t, c.duration, c.fields, c.vary...)
 		wait, end := time.Duration(row.Wait()).Round(time.Minute), time.Duration(row.Finish).Round(time.Minute)
+		if delay := time.Duration(row.Finish - row.Work).Round(time.Minute); delay != c.wait {
+			t.Errorf("%s: delay = %v, want the wait of %v", name, delay, c.wait)
+		}
 		if wait != c.wait || end != c.end {
 			t.Errorf("%s: wait = %v and end = %v, want %v and %v", name, wait, end, c.wait, c.end)
 		}
