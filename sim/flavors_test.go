@@ -252,26 +252,23 @@ func TestAMadeUpFlavorTrapsNoJob(t *testing.T) {
 
 // Two jobs select the one node of a model, so that the second waits for 60 s beside a free node of another model.
 func TestAJobClaimsOnlyTheModelsThatItCanUse(t *testing.T) {
-	for impliesNeeds, wantBlocked := range map[bool]bool{false: true, true: false} {
-		job := flavored(1, 60)
-		job.PodSets[0].NodeSelector = []topology.Requirement{{Key: "pool", Operator: topology.In, Values: []string{"new"}}}
-		cfg := flavorConfig(t, job, job)
-		cfg.Flavors, cfg.Queues = nil, []quota.Queue{{Name: "default"}}
-		hardware.Of(cfg).ImpliesNeeds = impliesNeeds
+	job := flavored(1, 60)
+	job.PodSets[0].NodeSelector = []topology.Requirement{{Key: "pool", Operator: topology.In, Values: []string{"new"}}}
+	cfg := flavorConfig(t, job, job)
+	cfg.Flavors, cfg.Queues = nil, []quota.Queue{{Name: "default"}}
 
-		var err error
-		cfg.Cluster, err = topology.Build([]string{"host"}, []topology.Node{
-			{Name: "old", GPUModel: "a100", Allocatable: topology.DefaultAllocatable(4)},
-			{Name: "new", GPUModel: "h100", Allocatable: topology.DefaultAllocatable(4), Labels: map[string]string{"pool": "new"}},
-		})
-		if err != nil {
-			t.Fatal(err)
-		}
+	var err error
+	cfg.Cluster, err = topology.Build([]string{"host"}, []topology.Node{
+		{Name: "old", GPUModel: "a100", Allocatable: topology.DefaultAllocatable(4)},
+		{Name: "new", GPUModel: "h100", Allocatable: topology.DefaultAllocatable(4), Labels: map[string]string{"pool": "new"}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 
-		_, r := runFlavors(t, cfg, "per-pod", nil)
-		blocked := r.Books.Sum(0, ledger.BlockedShape).Float64()
-		if (blocked > 0) != wantBlocked {
-			t.Errorf("with ImpliesNeeds = %t, the A100s are blocked for %g milli-GPU x ns", impliesNeeds, blocked)
-		}
+	_, r := runFlavors(t, cfg, "per-pod", nil)
+	blocked := r.Books.Sum(0, ledger.BlockedShape).Float64()
+	if blocked > 0 {
+		t.Errorf("the A100s are blocked for %g milli-GPU x ns, want 0", blocked)
 	}
 }

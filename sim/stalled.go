@@ -23,7 +23,7 @@ func (e *Engine) diagnose(j int32) string {
 }
 
 // findStalled gives a verdict, at the end, on the jobs that can never finish and have none. It emits
-// no transition, because stored digests of such runs must stay valid.
+// no transition, since a verdict is no part of the schedule or its digest.
 func (e *Engine) findStalled(since int64) {
 	if e.activity.ended == len(e.jobs) {
 		return

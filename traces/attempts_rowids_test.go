@@ -47,7 +47,7 @@ func TestNamesJoinAttemptsIfTheIDOnlyNumbersTheRows(t *testing.T) {
 		{"the user has chosen the id", "id,name", all, map[string]string{"id": "id"}, 0, false},
 		{"the id joins attempts", "id,name", sharedID, nil, 1, false},
 	} {
-		trace, err := Read(strings.NewReader(tableOfAttempts(c.titles, c.rows)), "log.csv", "", Options{ReadTiers: true, Columns: c.columns})
+		trace, err := Read(strings.NewReader(tableOfAttempts(c.titles, c.rows)), "log.csv", "", Options{Columns: c.columns})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -62,24 +62,22 @@ func TestAttemptsThatStayJobsGetARemedy(t *testing.T) {
 	victim := rowsEnding("Preempted", "Completed")
 	for _, c := range []struct {
 		name, states, rows string
-		readsTiers         bool
 		remedy             string // "" for no note
 	}{
-		{"without readTiers", "state", victim, false, "readTiers=true"},
-		{"an unknown column", "outcome", victim, true, "state=outcome"},
-		{"a reason beside the state", "state,reason", rowsEnding("Failed,Evicted", "Completed,"), true, "state=reason"},
-		{"an unknown word", "state", rowsEnding("PreemptedByQuota", "Completed"), true, "state Preempted"},
-		{"no states", "note", rowsEnding("x", "x"), true, "state Preempted"},
-		{"a class of both", "state,kind", rowsEnding("Failed,preemptible", "Completed,preemptible"), true, ""},
-		{"an array", "outcome", victim + "a,5,5,8,8,Completed\n", true, ""},
-		{"a throttled array", "outcome", rowsEnding("Completed", "Completed"), true, ""},
-		{"the same with a victim", "outcome", victim + "a,5,10,11,8,Completed\n", true, ""},
-		{"the same with an index", "index", rowsEnding("0", "1"), true, ""},
-		{"the same without states", "note", "a,5,5,6,8,x\na,5,6,9,8,x\n", true, ""},
+		{"an unknown column", "outcome", victim, "state=outcome"},
+		{"a reason beside the state", "state,reason", rowsEnding("Failed,Evicted", "Completed,"), "state=reason"},
+		{"an unknown word", "state", rowsEnding("PreemptedByQuota", "Completed"), "state Preempted"},
+		{"no states", "note", rowsEnding("x", "x"), "state Preempted"},
+		{"a class of both", "state,kind", rowsEnding("Failed,preemptible", "Completed,preemptible"), ""},
+		{"an array", "outcome", victim + "a,5,5,8,8,Completed\n", ""},
+		{"a throttled array", "outcome", rowsEnding("Completed", "Completed"), ""},
+		{"the same with a victim", "outcome", victim + "a,5,10,11,8,Completed\n", ""},
+		{"the same with an index", "index", rowsEnding("0", "1"), ""},
+		{"the same without states", "note", "a,5,5,6,8,x\na,5,6,9,8,x\n", ""},
 	} {
 		for _, title := range []string{"job_id", "name", "workload"} {
 			log := afterOthers(title+seriesColumns+c.states, c.rows)
-			trace, err := Read(strings.NewReader(log), "log.csv", "", Options{ReadTiers: c.readsTiers})
+			trace, err := Read(strings.NewReader(log), "log.csv", "", Options{})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -185,7 +183,7 @@ func BenchmarkOverlappingAttempts(b *testing.B) {
 		}
 
 		start := time.Now()
-		trace, err := Read(strings.NewReader(string(log)), "log.csv", "", Options{ReadTiers: true})
+		trace, err := Read(strings.NewReader(string(log)), "log.csv", "", Options{})
 		if err != nil || len(trace.Jobs) != rows/2 {
 			b.Fatalf("got %v, want %d jobs", err, rows/2)
 		}

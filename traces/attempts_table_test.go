@@ -15,7 +15,7 @@ const attemptsHeader = "job_id,submit_hours,start_hours,end_hours,gpus,state,att
 
 func readWithTiers(t *testing.T, log string) *Trace {
 	t.Helper()
-	trace, err := Read(strings.NewReader(log), "log.csv", "", Options{ReadTiers: true})
+	trace, err := Read(strings.NewReader(log), "log.csv", "", Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,13 +50,6 @@ func TestATableJoinsTheAttemptsOfAJob(t *testing.T) {
 		if back := readWithTiers(t, converted.String()).Jobs; !reflect.DeepEqual(back, jobs) {
 			t.Errorf("%s: converted jobs = %+v, want %+v", c.name, back, jobs)
 		}
-	}
-}
-
-func TestAttemptsStayJobsWithoutReadTiers(t *testing.T) {
-	trace, err := Read(strings.NewReader(attemptsHeader+"1,0,1,2,8,Preempted,1\n1,0,3,6,8,Completed,2\n"), "log.csv", "", Options{})
-	if err != nil || len(trace.Jobs) != 2 {
-		t.Errorf("got %+v and %v, want 2 jobs", trace, err)
 	}
 }
 

@@ -37,7 +37,7 @@ func BenchmarkRows(b *testing.B) {
 			}
 			timeOf := func(log []byte, jobs int) float64 {
 				start := time.Now()
-				if t, err := Read(bytes.NewReader(log), "log", "", Options{SortRows: true, ReadRequests: true}); err != nil || len(t.Jobs) != jobs {
+				if t, err := Read(bytes.NewReader(log), "log", "", Options{SortRows: true}); err != nil || len(t.Jobs) != jobs {
 					b.Fatal(err)
 				}
 				return time.Since(start).Seconds()

@@ -21,7 +21,7 @@ func TestTheClassesOfWorkloadsAndOfPodsHaveTheirColumns(t *testing.T) {
 		{"workload_priority_class,priority_class_name", "priority_class_name", [2]string{"b", ""}},
 		{"workload_priority_class,priority_class_name", "none", [2]string{}},
 	} {
-		options := Options{ReadTiers: true}
+		options := Options{}
 		if c.given != "" {
 			options.Columns = map[string]string{classField: c.given}
 		}

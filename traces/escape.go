@@ -8,8 +8,7 @@ import (
 )
 
 // A spreadsheet evaluates a cell such as =1+1. A CSV file with such a cell gets the column
-// escapedColumn, and in it a leading apostrophe is no part of a value. Without that column, as in the
-// files of earlier releases, it is.
+// escapedColumn, and in it a leading apostrophe is no part of a value. Without that column, it is.
 const escapedColumn = "escaped_text"
 
 func needsEscapes(jobs []job) bool {

@@ -23,10 +23,10 @@ func TestWhatIsSaidOfFilesThatAreNoJobLogs(t *testing.T) {
 func TestAForeignColumnIsPassedOver(t *testing.T) {
 	for column, cell := range map[string]string{
 		"group": "bio", "node": "n7", "resources": `"[{""hostname"": ""n0""}]"`, "restarts": "1", "labels": `"trial, new"`, "nodes": "[0]",
-		"priority": "high", "finished": "true", "wait": "no", "topology": "2x2", "gpu": "A100", "pods": "web-0", "time_limit": "short",
+		"finished": "true", "wait": "no", "topology": "2x2", "gpu": "A100", "pods": "web-0", "time_limit": "short",
 	} {
 		log := fmt.Sprintf("submit_s,duration_s,num_nodes,gpus_per_node,%s\n0,5,2,4,%s\n0,5,1,8,%[2]s\n", column, cell)
-		tr, err := Read(strings.NewReader(log), "log", "", Options{ReadRequests: true})
+		tr, err := Read(strings.NewReader(log), "log", "", Options{})
 		if err != nil {
 			t.Errorf("%s: %v", column, err)
 		} else if describe(tr.Jobs) != "job-1 0+5 2x4\njob-2 0+5 1x8" || !strings.Contains(fmt.Sprint(tr.Warnings), column) {

@@ -22,7 +22,6 @@ func tableOfSizes(titles string, rows ...string) string {
 }
 
 func readSizes(table string, o Options) (*Trace, error) {
-	o.ReadRequests = true
 	return Read(strings.NewReader(table), "jobs.csv", "", o)
 }
 

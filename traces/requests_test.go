@@ -30,7 +30,7 @@ func TestUsualColumnsOfRequests(t *testing.T) {
 		{"CPU %,mem_mb", `97,"64,000"`, nil, 0, 0, "--decimal"},
 	} {
 		log := "submit_s,duration_s,gpus," + c.titles + "\n0,5,8," + c.cells
-		tr, err := Read(strings.NewReader(log), "log", "", Options{ReadRequests: true, Columns: c.columns})
+		tr, err := Read(strings.NewReader(log), "log", "", Options{Columns: c.columns})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -38,9 +38,6 @@ func TestUsualColumnsOfRequests(t *testing.T) {
 		warnings := strings.Join(tr.Warnings, "\n")
 		if j.CPU != c.milliCPU || j.Memory != c.mib<<20 || !strings.Contains(warnings, c.warning) || c.warning == "" && warnings != "" {
 			t.Errorf("%s: %d milli-cores, %d bytes, %q", log, j.CPU, j.Memory, warnings)
-		}
-		if j := mustRead(t, log, "").Jobs[0]; j.CPU != 0 || j.Memory != 0 {
-			t.Errorf("%s has requests without ReadRequests", log)
 		}
 	}
 }
@@ -61,7 +58,7 @@ func TestGPUsThatNeverGrowStopTheAnswer(t *testing.T) {
 		{"1,8 4,0", "", false},
 	} {
 		log := "submit_s,duration_s,nodes,gpus\n0,5," + strings.ReplaceAll(c.sizes, " ", "\n0,5,")
-		o := Options{ReadRequests: true}
+		o := Options{}
 		if c.field != "" {
 			o.Columns = map[string]string{c.field: "gpus"}
 		}

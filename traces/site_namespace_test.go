@@ -11,14 +11,13 @@ func TestTheNamespaceIsTheTenantUnlessATeamIsGiven(t *testing.T) {
 		options       Options
 		tenant, user  string
 	}{
-		{"namespace,owner", "lab,ann", Options{NamespaceIsTenant: true}, "lab", "ann"},
-		{"Namespace", "lab", Options{NamespaceIsTenant: true}, "lab", ""},
-		{"namespace,owner,team", "lab,ann,vision", Options{NamespaceIsTenant: true}, "vision", "ann"},
-		{"namespace,owner,tenant", "lab,ann,vision", Options{NamespaceIsTenant: true}, "vision", "ann"},
-		{"namespace,owner", "lab,ann", Options{NamespaceIsTenant: true, Columns: map[string]string{"tenant": "owner"}}, "ann", "ann"},
-		{"namespace,owner", "lab,ann", Options{NamespaceIsTenant: true, Columns: map[string]string{"tenant": "none"}}, "", "ann"},
-		{"owner", "ann", Options{NamespaceIsTenant: true}, "ann", "ann"},
-		{"namespace,owner", "lab,ann", Options{}, "ann", "ann"},
+		{"namespace,owner", "lab,ann", Options{}, "lab", "ann"},
+		{"Namespace", "lab", Options{}, "lab", ""},
+		{"namespace,owner,team", "lab,ann,vision", Options{}, "vision", "ann"},
+		{"namespace,owner,tenant", "lab,ann,vision", Options{}, "vision", "ann"},
+		{"namespace,owner", "lab,ann", Options{Columns: map[string]string{"tenant": "owner"}}, "ann", "ann"},
+		{"namespace,owner", "lab,ann", Options{Columns: map[string]string{"tenant": "none"}}, "", "ann"},
+		{"owner", "ann", Options{}, "ann", "ann"},
 	} {
 		log := "submit_s,duration_s,gpus," + c.titles + "\n0,5,8," + c.cells
 		trace, err := Read(strings.NewReader(log), "log", "", c.options)

@@ -163,7 +163,7 @@ func TestResampledDaysKeepWeekdayAndTimeOfDay(t *testing.T) {
 
 func TestAWarmStartEndsTheAssumptionOfAnEmptyOne(t *testing.T) {
 	for start, want := range map[string]bool{"empty": true, "warm": false} {
-		s := resolveWorkload(t, "assumed: ['"+notice.OverfilledQuotasText+"1m to 1h']\nworkload: {start: "+start+", jobs: [{id: a, duration: 1m, gpus: 8}]}")
+		s := resolveWorkload(t, "facts: [{code: overfilled-quotas, value: 1m to 1h}]\nworkload: {start: "+start+", jobs: [{id: a, duration: 1m, gpus: 8}]}")
 		if s.Assumptions.Has(notice.OverfilledQuotas) != want {
 			t.Errorf("%s: %v", start, s.Assumptions)
 		}

@@ -27,7 +27,8 @@ func TestOnlyAFactMarksAGuess(t *testing.T) {
 		"an edited value beside it": {"v1alpha1", edited + sentence, false},
 	} {
 		s := mustResolve(t, "apiVersion: gangplan/"+c.version+"\nkind: Scenario\n"+onTwoRacks+c.fields)
-		if s.Racks.IsGuessed != c.want || s.Assumptions.Has(generatedFabric) != c.want {
+		hasGuess := c.want || c.version == "v1alpha1" // its sentence also guesses the profile
+		if s.Racks.IsGuessed != c.want || s.Assumptions.Has(generatedFabric) != hasGuess {
 			t.Errorf("%s: guessed = %v with the notes %v, want %v", name, s.Racks.IsGuessed, s.Assumptions, c.want)
 		}
 	}

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,7 +14,7 @@ import (
 )
 
 // logOnDump resolves three jobs, which have some cells in further columns, on an imported cluster with some queues.
-func logOnDump(t *testing.T, finds bool, queues []string, columns, cells string) *Scenario {
+func logOnDump(t *testing.T, queues []string, columns, cells string) *Scenario {
 	t.Helper()
 	log := "id,submit_seconds,duration_seconds,gpus," + columns + "\n"
 	for i, cell := range strings.Split(cells, " ") {
@@ -22,7 +23,7 @@ func logOnDump(t *testing.T, finds bool, queues []string, columns, cells string)
 	f, err := file.Parse("test", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario,
   cluster: {imported: true, synthetic: {hosts: 8, gpus: 8}}, queues: [%s],
   localQueues: [{name: lab/main, clusterQueue: eval}, {name: prod/main, clusterQueue: train}],
-  workload: {trace: {file: log.csv, findQueues: %t}}}`, strings.Join(queues, ", "), finds))
+  workload: {trace: {file: log.csv}}}`, strings.Join(queues, ", ")))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +58,7 @@ func TestALogFindsTheQueuesOfADumpInAnyOrder(t *testing.T) {
 	} {
 		for range 2 {
 			slices.Reverse(queues)
-			s := logOnDump(t, true, queues, c.columns, c.cells)
+			s := logOnDump(t, queues, c.columns, c.cells)
 
 			weight := notice.Background
 			for _, n := range s.Warnings.Only(notice.UnroutedJobs) {
@@ -68,8 +69,33 @@ func TestALogFindsTheQueuesOfADumpInAnyOrder(t *testing.T) {
 			}
 		}
 	}
+}
 
-	if got := queuesOfJobs(logOnDump(t, false, queues, "team", "train train")); got != "eval eval" {
-		t.Errorf("without findQueues, the queues are %q, want the first", got)
+// A table that names no queue may just lack the column. An import knows that its jobs named none, and what their pods had.
+func TestTheHistoryOfAnImportIsNoOtherLog(t *testing.T) {
+	const job = `{"id":"j","submit_seconds":0,"duration_seconds":60,"gpus":1,"namespace":"lab","priority":%d}` + "\n"
+	log := &fstest.MapFile{Data: fmt.Appendf(nil, job+job, 2, 0)}
+	log.Data = bytes.Replace(log.Data, []byte(`"j"`), []byte(`"first"`), 1)
+
+	for name, want := range map[string]struct {
+		queue       string
+		podPriority int32
+	}{
+		file.HistoryFile: {workload.OutsideKueue, 2},
+		"log.jsonl":      {"lab/main", 0},
+	} {
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {imported: true, synthetic: {hosts: 1, gpus: 8}},
+  queues: [{name: eval}], localQueues: [{name: lab/main, clusterQueue: eval}],
+  priorityClasses: {high: {value: 2, kind: WorkloadPriorityClass}}, workload: {trace: `+name+"}}"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, err := ResolveFS(f, fstest.MapFS{name: log}, ".")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if j := s.Config.Job(0); j.Queue != want.queue || j.PriorityOfPods() != want.podPriority {
+			t.Errorf("%s: queue = %q and priority of the pods = %d, want %+v", name, j.Queue, j.PriorityOfPods(), want)
+		}
 	}
 }

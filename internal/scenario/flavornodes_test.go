@@ -99,7 +99,7 @@ func TestOnlyAStatedRequestMakesAJobUnfitForAQueueOfGPUs(t *testing.T) {
 		workload  string
 		wantsCPUs bool
 	}{
-		"a guess":                  {"trace: {file: log, format: csv, readRequests: true}", false},
+		"a guess":                  {"trace: {file: log, format: csv}", false},
 		"a guess of an older file": {"trace: {file: log, format: csv}", false},
 		"a stated request":         {"trace: {file: log, format: csv}, gang: {cpuPerGPU: 4}", true},
 	} {

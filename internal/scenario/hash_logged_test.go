@@ -15,7 +15,7 @@ func TestAFlagThatNamesTheDefaultSchedulerKeepsTheHash(t *testing.T) {
 		{file.Logged{PolicyFromFlag: true}, true},
 		{file.Logged{PolicyFromFlag: true, Policy: &file.Policy{Name: "gang"}}, true},
 		{file.Logged{PolicyFromFlag: true, Policy: &file.Policy{Name: "volcano"}}, false},
-		{file.Logged{Policy: &file.Policy{Name: "gang"}}, false}, // as in the runs that releases have stored
+		{file.Logged{Policy: &file.Policy{Name: "gang"}}, false},
 	} {
 		if got := hash(c.logged) == hash(file.Logged{}); got != c.isSame {
 			t.Errorf("%+v: the hash is that of the default: %v", c.logged, got)

@@ -34,7 +34,7 @@ func TestTeamsReclaimIdleGPUsWithinTheirLimits(t *testing.T) {
 }
 
 func TestIdleGPUsFollowTheCluster(t *testing.T) {
-	const follows = "keepHardQuotas: true\nscale: {quotas: proportional, cluster: "
+	const follows = "scale: {quotas: proportional, cluster: "
 	for _, c := range []struct {
 		name, fields string
 		want         map[string]int64
@@ -71,7 +71,7 @@ func TestIdleGPUsTakeOnlyAPlainQuota(t *testing.T) {
 }
 
 func TestAStatedOrderOfVictimsEndsTheNoteOnIt(t *testing.T) {
-	assumed := "assumed: ['with Slurm''s default order of victims, the replay discards more']\n"
+	assumed := "facts: [{code: discards-more, value: more}]\n"
 	for fields, want := range map[string]bool{"": true, "slurm: {preemption: {youngestFirst: true}}": false} {
 		s := tiered(t, scavengerLog, "priorities: tiers", idleQueues+assumed+fields)
 		if got := s.Assumptions.Has(notice.VictimOrder); got != want {

@@ -15,6 +15,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -193,8 +194,12 @@ func fieldSchema(t reflect.Type, f *file.Field, doc fieldDoc) object {
 
 func typeSchema(t reflect.Type) object {
 	switch t = decode.Indirect(t); {
-	case t == reflect.TypeFor[file.Value]():
+	case t == reflect.TypeFor[file.Value](), t == reflect.TypeFor[file.Excerpt]():
 		return object{}
+	case t == reflect.TypeFor[notice.Facts]():
+		return object{"type": "array", "items": ref("Fact")}
+	case t == reflect.TypeFor[notice.FactCode]():
+		return object{"enum": notice.FactCodes()}
 	case t.PkgPath() != "":
 		return ref(t.Name())
 	case t.Kind() == reflect.Slice:

@@ -30,20 +30,18 @@ func onExport(t *testing.T, fields string) *Scenario {
 
 func TestFewerNodesCutNoHardQuota(t *testing.T) {
 	for name, c := range map[string]struct {
-		keeps  bool
 		cohort string
 		factor float64
 		gpus   int64
 		change hardware.QuotaChange
 	}{
-		"it stays":          {true, "", 0.75, 32, hardware.QuotaChange{Stay: true, ExceedGPUs: true}},
-		"up to the cluster": {true, "", 0.25, 16, hardware.QuotaChange{Shrink: true, Stay: true, ExceedGPUs: true}},
-		"it still grows":    {true, "", 1.5, 48, hardware.QuotaChange{Grow: true}},
-		"in a cohort":       {true, ", cohort: all", 0.75, 24, hardware.QuotaChange{Shrink: true}},
-		"a stored scenario": {false, "", 0.75, 24, hardware.QuotaChange{Shrink: true}},
+		"it stays":          {"", 0.75, 32, hardware.QuotaChange{Stay: true, ExceedGPUs: true}},
+		"up to the cluster": {"", 0.25, 16, hardware.QuotaChange{Shrink: true, Stay: true, ExceedGPUs: true}},
+		"it still grows":    {"", 1.5, 48, hardware.QuotaChange{Grow: true}},
+		"in a cohort":       {", cohort: all", 0.75, 24, hardware.QuotaChange{Shrink: true}},
 	} {
-		s := onExport(t, fmt.Sprintf(`workload: {trace: log.csv}, keepHardQuotas: %t, scale: {cluster: %g, quotas: proportional},
-  queues: [{name: a, quota: {gpu: 32}%[3]s}, {name: b, quota: {gpu: 32}%[3]s}]`, c.keeps, c.factor, c.cohort))
+		s := onExport(t, fmt.Sprintf(`workload: {trace: log.csv}, scale: {cluster: %g, quotas: proportional},
+  queues: [{name: a, quota: {gpu: 32}%[2]s}, {name: b, quota: {gpu: 32}%[2]s}]`, c.factor, c.cohort))
 		gpus := quotas.GPUsOf(&s.Config.Queues[0]) / topology.Milli
 		if gpus != c.gpus || *s.QuotaChange != c.change {
 			t.Errorf("%s: quota = %d with %+v, want %d with %+v", name, gpus, *s.QuotaChange, c.gpus, c.change)
@@ -52,12 +50,9 @@ func TestFewerNodesCutNoHardQuota(t *testing.T) {
 }
 
 func TestAnAddedJobKeepsThePeriod(t *testing.T) {
-	for keeps, want := range map[bool]time.Duration{true: 10 * time.Hour, false: 0} {
-		s := onExport(t, fmt.Sprintf("workload: {trace: {file: log.csv, keepPeriod: %t}, jobs: [{id: new, gpus: 1, duration: 1m}]}", keeps))
-		first := s.Config.Job(0)
-		if time.Duration(first.Submit) != want || first.Carried != keeps {
-			t.Errorf("keepPeriod %t: job %s is first, at %v; want %v", keeps, first.ID, time.Duration(first.Submit), want)
-		}
+	s := onExport(t, "workload: {trace: log.csv, jobs: [{id: new, gpus: 1, duration: 1m}]}")
+	if first := s.Config.Job(0); time.Duration(first.Submit) != 10*time.Hour || !first.Carried {
+		t.Errorf("job %s is first, at %v; want the carried one at 10h", first.ID, time.Duration(first.Submit))
 	}
 }
 
@@ -87,5 +82,13 @@ func TestAnEventSaysWhereItFallsInThePeriod(t *testing.T) {
 		if got != want {
 			t.Errorf("%s: note = %q, want %q", fields, got, want)
 		}
+	}
+}
+
+func TestTheQuotasOfANewClusterStayShares(t *testing.T) {
+	s := onExport(t, `workload: {jobs: [{id: j, queue: a, gpus: 8, duration: 1h, submitEvery: 1h, arrivals: random}]},
+  scale: {cluster: 0.5, quotas: proportional}, queues: [{name: a, quota: {gpu: 48}}, {name: b, quota: {gpu: 16}}]`)
+	if gpus := quotas.GPUsOf(&s.Config.Queues[0]) / topology.Milli; gpus != 24 {
+		t.Errorf("quota = %d, want 24", gpus)
 	}
 }

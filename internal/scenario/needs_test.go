@@ -31,21 +31,18 @@ func TestWhatIfsFindTheJobsOfAModelAsTheMetricsDo(t *testing.T) {
 	for name, c := range map[string]struct {
 		site       []string
 		whatIf     string
-		implies    bool
 		h100, a100 int // jobs that can run there
 		isPartial  bool
 	}{
-		"demand by selector":        {bySelector, "demand.h100=2", true, 8, 2, false},
-		"demand by partition":       {byPartition, "demand.h100=2", true, 8, 2, false},
-		"demand by queue":           {byQueue, "demand.h100=2", true, 8, 2, false},
-		"move by selector":          {bySelector, moveToA100, true, 0, 6, false},
-		"move by partition":         {byPartition, moveToA100, true, 0, 6, false},
-		"move by queue":             {byQueue, moveToA100, true, 0, 2, true},
-		"stored demand":             {byPartition, "demand.h100=2", false, 5, 2, true},
-		"stored move":               {byPartition, moveToA100, false, 3, 2, true},
-		"a model that no job names": {byPartition, "demand.a100=2", false, 4, 4, false},
+		"demand by selector":        {bySelector, "demand.h100=2", 8, 2, false},
+		"demand by partition":       {byPartition, "demand.h100=2", 8, 2, false},
+		"demand by queue":           {byQueue, "demand.h100=2", 8, 2, false},
+		"move by selector":          {bySelector, moveToA100, 0, 6, false},
+		"move by partition":         {byPartition, moveToA100, 0, 6, false},
+		"move by queue":             {byQueue, moveToA100, 0, 2, true},
+		"a model that no job names": {byPartition, "demand.a100=2", 4, 4, false},
 	} {
-		s := mustHaveTwoModels(t, slices.Concat(c.site, []string{c.whatIf, fmt.Sprint("impliedNeeds=", c.implies)})...)
+		s := mustHaveTwoModels(t, slices.Concat(c.site, []string{c.whatIf})...)
 		finder, jobs := needs.NewFinder(s.Config.Site(), needs.InReplay), map[string]int{}
 		for j := range s.Config.Templates() {
 			jobs[needs.Name(finder.Supplies(j))]++
@@ -53,16 +50,6 @@ func TestWhatIfsFindTheJobsOfAModelAsTheMetricsDo(t *testing.T) {
 		if jobs["h100"] != c.h100 || jobs["a100"] != c.a100 || s.Warnings.Has(notice.PartOfModel) != c.isPartial {
 			t.Errorf("%s: jobs = %v with %q, want %d on h100, %d on a100, and a doubt = %t", name, jobs, s.Warnings.Strings(), c.h100, c.a100, c.isPartial)
 		}
-	}
-}
-
-func TestImpliedNeedsReachesTheEngineAndTheHash(t *testing.T) {
-	without, with := mustHaveTwoModels(t), mustHaveTwoModels(t, "impliedNeeds=true")
-	if hardware.Of(without.Config).ImpliesNeeds || !hardware.Of(with.Config).ImpliesNeeds {
-		t.Error("ImpliesNeeds does not follow the field")
-	}
-	if without.Hash() == with.Hash() {
-		t.Error("the field leaves the hash as it is")
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 )
 
 func TestNodesOutsideThePoolsAreNamed(t *testing.T) {
-	const pooled = `{apiVersion: gangplan/v1, kind: Scenario, assumed: ["` + notice.PoolsText + `x=1"],
+	const pooled = `{apiVersion: gangplan/v1, kind: Scenario, facts: [{code: inferred-pools, value: x=1}],
 		workload: {jobs: [{id: j, gpus: 1, duration: 1h}], rules: [{when: {class: {}}, set: {gpuModels: [x]}}]},
 		cluster: {gpuModels: {x: a}, nodes: [{name: a, gpus: 8}`
 
@@ -40,8 +40,8 @@ func TestNodesOutsideThePoolsAreNamed(t *testing.T) {
 }
 
 func TestOnlyKueueOnInferredPoolsLacksFlavors(t *testing.T) {
-	for assumed, hasPools := range map[string]bool{notice.PoolsText + "x=1": true, notice.OwnNodesText + "x=1": true, "no pools": false} {
-		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, assumed: ["`+assumed+`"],
+	for code, hasPools := range map[notice.FactCode]bool{notice.FactPools: true, notice.FactOwnNodes: true, notice.FactRemark: false} {
+		f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, facts: [{code: `+string(code)+`, value: x=1}],
 			cluster: {nodes: [{name: a, gpus: 8}]}, workload: {jobs: [{id: j, gpus: 1, duration: 1h}]},
 			policies: [gang, gang-topology, backfill]}`))
 		if err != nil {
@@ -54,7 +54,7 @@ func TestOnlyKueueOnInferredPoolsLacksFlavors(t *testing.T) {
 
 		for _, policy := range s.Policies {
 			if got, want := s.LacksPoolFlavors(&policy), hasPools && policy.Name == "gang"; got != want {
-				t.Errorf("%s under %s: got %t, want %t", assumed, policy.Name, got, want)
+				t.Errorf("%s under %s: got %t, want %t", code, policy.Name, got, want)
 			}
 		}
 	}

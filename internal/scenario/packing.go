@@ -26,7 +26,7 @@ func (s *Scenario) StatesPacking() bool {
 }
 
 // packed returns the choices with the parameters that make them pack, if the scenario asks for that. Unlike the
-// scenario's other fields, packing wins over a stated parameter, since stored scenarios have both.
+// scenario's other fields, packing wins over a stated parameter, since it asks a what-if of every policy.
 func (defaults policyDefaults) packed(choices []PolicyChoice) []PolicyChoice {
 	if !defaults.packing {
 		return choices

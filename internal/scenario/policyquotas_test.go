@@ -40,8 +40,8 @@ func TestTheQueuesOfAnImportedSchedulerFollowTheCluster(t *testing.T) {
 		"beside Kueue":       {imported + ofKueue + doubled, twice, grows, false},
 		"more of one model": {imported + limits + "modelQuotas: true, scale: {nodes: {h100: 3}, quotas: proportional}",
 			&hardware.LimitGrowth{Factor: 2, ByQueue: map[string]float64{"a": 1, "b": 3}}, grows, false},
-		"a smaller cluster": {imported + limits + "keepHardQuotas: true, scale: {cluster: 0.5, quotas: proportional}",
-			&hardware.LimitGrowth{Factor: 0.5, ByQueue: map[string]float64{}, KeepsHardLimits: true}, &hardware.QuotaChange{Shrink: true, Stay: true}, false},
+		"a smaller cluster": {imported + limits + "scale: {cluster: 0.5, quotas: proportional}",
+			&hardware.LimitGrowth{Factor: 0.5, ByQueue: map[string]float64{}}, &hardware.QuotaChange{Shrink: true, Stay: true}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f, err := file.Parse(name, []byte("{apiVersion: gangplan/v1, kind: Scenario, "+c.fields+rest+"}"))

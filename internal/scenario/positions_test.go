@@ -37,6 +37,7 @@ func TestErrorPositions(t *testing.T) {
 func values(n *yaml.Node, found []*yaml.Node) []*yaml.Node {
 	for i, c := range n.Content {
 		switch {
+		case n.Kind == yaml.MappingNode && i%2 == 1 && n.Content[i-1].Value == "fields": // those of workload.logged are any YAML
 		case c.Kind != yaml.ScalarNode:
 			found = values(c, found)
 		case n.Kind == yaml.SequenceNode || i%2 == 1:

@@ -95,7 +95,7 @@ func TestTiersAreRefusedWithTheRealNames(t *testing.T) {
 
 func TestTheNumberOfAWorkloadClassDoesNotReachThePods(t *testing.T) {
 	log := strings.NewReplacer("priority_class", "priority", "high", "2", "low", "1").Replace(classesLog)
-	s := tiered(t, log, "findQueues: true", onlyQueue+kueueClasses)
+	s := tiered(t, log, "", onlyQueue+kueueClasses)
 	if j := s.Config.Job(1); j.Priority != 2 || j.PriorityOfPods() != 0 || s.Tiers()[0].Name() != "high" {
 		t.Errorf("priority = %d, of pods = %d, tiers = %v; want 2, 0 and high first", j.Priority, j.PriorityOfPods(), s.Tiers())
 	}
@@ -116,7 +116,7 @@ func interruptedLog(resumed int) string {
 
 func TestJobsThatResumeKeepTheirWork(t *testing.T) {
 	for resumed, want := range map[int]time.Duration{4: time.Hour, 5: 5 * time.Hour} {
-		j := tiered(t, interruptedLog(resumed), "readTiers: true", "").Config.Job(0)
+		j := tiered(t, interruptedLog(resumed), "", "").Config.Job(0)
 		if time.Duration(j.Duration) != want || (j.CheckpointInterval > 0) != (want > time.Hour) {
 			t.Errorf("%d resumed: work = %v with checkpoints every %v, want %v", resumed, time.Duration(j.Duration), time.Duration(j.CheckpointInterval), want)
 		}
@@ -133,21 +133,17 @@ func TestTheFieldsOfTiersAreInTheHash(t *testing.T) {
 		tiered(t, classesLog, "", onlyQueue+rankedClasses+"preemption: true"),
 		tiered(t, classesLog, "priorities: tiers", onlyQueue+rankedClasses),
 		tiered(t, interruptedLog(0), "", ""),
-		tiered(t, interruptedLog(0), "readTiers: true", ""),
 	} {
 		if seen[s.Hash()] {
 			t.Errorf("scenario %d has the hash of an earlier one", i)
 		}
 		seen[s.Hash()] = true
 	}
-	if !seen[tiered(t, classesLog, "readTiers: true", onlyQueue).Hash()] {
-		t.Error("readTiers changes the hash of a log whose jobs it leaves alone")
-	}
 }
 
 func TestClassesWithoutAnOrderGetACaveat(t *testing.T) {
 	for fields, want := range map[string]bool{"": true, "priorityClasses: {high: -1, low: -1}": true, "priorityClasses: {low: -1}": false, rankedClasses: false} {
-		if got := tiered(t, classesLog, "readTiers: true", onlyQueue+fields).Warnings.Has("unranked-classes"); got != want {
+		if got := tiered(t, classesLog, "", onlyQueue+fields).Warnings.Has("unranked-classes"); got != want {
 			t.Errorf("%q: caveat = %v, want %v", fields, got, want)
 		}
 	}
@@ -168,8 +164,8 @@ func TestAVictimFromBeforeThePeriodKeepsItsLastAttempt(t *testing.T) {
 		"victim,Preempted,0,0,10,8\nvictim,Completed,0,35,55,8\nfirst,Completed,40,40,41,8\nlast,Completed,60,60,61,8\n"
 
 	for name, ofTrace := range map[string]string{
-		"an export": "readTiers: true}, completeFrom: 40h, logged: {",
-		"a window":  "readTiers: true, window: {from: 40h}}, start: warm, logged: {",
+		"an export": "priorities: order}, completeFrom: 40h, logged: {",
+		"a window":  "window: {from: 40h}}, start: warm, logged: {",
 	} {
 		s := tiered(t, log, ofTrace, "")
 		j := s.Config.Job(0)
@@ -194,7 +190,7 @@ func TestRequeuesDoNotShowWhatPreemptionCosts(t *testing.T) {
 		{"no what-if", requeued, "", false},
 		{"marked victims", interruptedLog(0), "preemption: false", false},
 	} {
-		if got := tiered(t, c.log, "readTiers: true", c.fields).Warnings.Has(unmarkedRequeues); got != c.want {
+		if got := tiered(t, c.log, "", c.fields).Warnings.Has(unmarkedRequeues); got != c.want {
 			t.Errorf("%s: doubt = %v, want %v", c.name, got, c.want)
 		}
 	}

@@ -54,7 +54,7 @@ type comments map[string]string
 
 func readComments(t *testing.T) comments {
 	names, _ := filepath.Glob("file/*.go")
-	names = append(names, "matrix/study.go")
+	names = append(names, "matrix/study.go", "../base/notice/facts.go")
 	docs := comments{}
 	add := func(key, text string) { docs[key] = strings.Join(strings.Fields(text), " ") }
 	for _, name := range names {
@@ -279,7 +279,8 @@ func TestEveryActionIsDocumented(t *testing.T) {
 
 var scalarNames = map[string]string{
 	"Duration": "duration", "Interval": "duration", "Milli": "quantity", "Bytes": "bytes", "Amount": "quantity", "Share": "share",
-	"Moment": "duration or date", "Value": "YAML", "string": "string", "bool": "boolean", "float64": "number",
+	"Moment": "duration or date", "Value": "YAML", "Excerpt": "YAML", "FactCode": "string",
+	"string": "string", "bool": "boolean", "float64": "number",
 }
 
 func typeName(t reflect.Type) string {

@@ -54,7 +54,7 @@ func TestTheOrderOfTheNodeListChangesNoSize(t *testing.T) {
 
 func TestFurtherRacksGetTheAssumedUplinks(t *testing.T) {
 	const written = "cluster: {synthetic: {hosts: 4, gpus: 8}}, fabric: h100-ndr"
-	const generated = written + ", assumed: ['as generated, fabric h100-ndr']"
+	const generated = written + ", facts: [{code: guessed, field: fabric.profile, value: h100-ndr}]"
 	oneRack := withPairs(t, generated)
 
 	for _, c := range []struct {

@@ -16,8 +16,7 @@ func TestTheLimitsOfAQueueFollowTheCluster(t *testing.T) {
 		"as stated":         {"4", nil, 100},
 		"a larger cluster":  {"4", &hardware.LimitGrowth{Factor: 2}, 0},
 		"another GPU model": {"4", &hardware.LimitGrowth{Factor: 2, ByQueue: map[string]float64{"q": 1}}, 100},
-		"a smaller cluster": {"8", &hardware.LimitGrowth{Factor: 0.5}, 100},
-		"a kept limit":      {"8", &hardware.LimitGrowth{Factor: 0.5, KeepsHardLimits: true}, 0},
+		"a smaller cluster": {"8", &hardware.LimitGrowth{Factor: 0.5}, 0},
 	} {
 		for policy, queues := range map[string]string{"volcano": "q(capability.gpu=" + c.limit + ")", "yunikorn": "root.q(max.gpu=" + c.limit + ")"} {
 			t.Run(name+"/"+policy, func(t *testing.T) {

@@ -1,8 +1,7 @@
-# Covers impliedNeeds: the demand of a100 also doubles the job that selects those nodes, and its 8 GPUs become two pods of 4.
+# Covers jobs that need a GPU model without naming it: the demand of a100 also doubles the job that selects those nodes, and its 8 GPUs become two pods of 4.
 apiVersion: gangplan/v1
 kind: Scenario
 name: implied-needs
-impliedNeeds: true
 modelFlavors: true
 cluster:
   nodes:

@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -78,4 +80,35 @@ func TestAPlanOfANewClusterIsStored(t *testing.T) {
 	if len(stored.Seeds) != 1 || stored.Seeds[0] != 7 {
 		t.Errorf("seeds = %v, want the stated 7", stored.Seeds)
 	}
+}
+
+// The quotas are shares of the first guess, which is below the answer with two racks and above it with six.
+func TestTheQuotasOfTheGuidesNewClusterStayShares(t *testing.T) {
+	if testing.Short() {
+		t.Skip("it takes seconds: make long runs it")
+	}
+	guide, err := os.ReadFile("../../../docs/guides/new-cluster.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	_, teams, _ := strings.Cut(string(guide), "```yaml\n")
+	teams, _, _ = strings.Cut(teams, "```")
+	if !strings.Contains(teams, "racks: 2") {
+		t.Fatalf("the guide's scenario has no first guess of two racks:\n%s", teams)
+	}
+	t.Chdir(t.TempDir())
+
+	var headlines []way[[]string]
+	var delays []way[float64]
+	for _, racks := range []string{"racks: 2", "racks: 6"} {
+		write(t, "teams.yaml", strings.Replace(teams, "racks: 2", racks, 1))
+		const question = "teams.yaml --quotas llm=80,vision=40,speech=8"
+		headlines = append(headlines,
+			way[[]string]{"size with " + racks, answerOf[size.Answer](t, "size "+question).Opening.Headline},
+			way[[]string]{"plan with " + racks, answerOf[plan.Plan](t, "plan "+question).Opening.Headline})
+		swept := verdictOfSweep(t, question+" --seed 1 --vary nodes=24,32").Values[0].WorkDelaySeconds
+		delays = append(delays, way[float64]{"sweep with " + racks, *swept})
+	}
+	expectOneAnswer(t, headlines...)
+	expectOneAnswer(t, delays...)
 }

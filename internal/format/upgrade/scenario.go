@@ -23,6 +23,8 @@ func Document(root *yaml.Node) {
 		scenario(root)
 	case "Study":
 		inlineScenarios(root)
+	case "Baseline":
+		baseline(root)
 	}
 }
 

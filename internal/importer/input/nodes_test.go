@@ -39,7 +39,7 @@ func TestANodeOfAMisspelledKindIsReported(t *testing.T) {
 
 		_, assumed, err := NodesOfDump(path)
 		if err != nil || len(assumed) != want {
-			t.Errorf("%s: sentences = %q, error = %v, want %d sentences", kind, assumed, err, want)
+			t.Errorf("%s: notes = %v, error = %v, want %d sentences", kind, assumed, err, want)
 		}
 	}
 }
@@ -63,9 +63,9 @@ func TestNodesCountTheHardware(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
-		isNamed := len(assumed) == 1 && notice.ParseStated(assumed[0]).Code == notice.RestoredHardware
+		isNamed := len(assumed) == 1 && assumed[0].Code == notice.RestoredHardware
 		if cluster.Nodes[0].GPUs != 8 || cluster.Nodes[0].Taints != nil || isNamed != (name != "healthy") {
-			t.Errorf("%s: node = %+v, sentences = %q", name, cluster.Nodes[0], assumed)
+			t.Errorf("%s: node = %+v, notes = %v", name, cluster.Nodes[0], assumed)
 		}
 	}
 }

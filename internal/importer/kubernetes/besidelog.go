@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -62,8 +61,7 @@ func ForLog(f *file.File, log *file.Trace, dir string, cache *workload.Traces) (
 
 // servicesOf returns nil unless a scenario has the jobs of a dump, and some of those never end.
 func servicesOf(f *file.File, dir string) *file.Services {
-	trace := file.Or(f.Workload.Trace, file.Trace{})
-	mayHaveServices := f.Cluster.Imported && f.Until != 0 && filepath.Base(trace.File) == TraceFile
+	mayHaveServices := f.Cluster.Imported && f.Until != 0 && f.Workload.Trace.IsHistory()
 	if f.Workload.Services != nil || !mayHaveServices {
 		return f.Workload.Services
 	}

@@ -22,7 +22,7 @@ func TestALogReplacesTheEndOfADumpAndKeepsItsServices(t *testing.T) {
 		wantGPUs        []int
 	}{
 		{"the jobs of a queue", "train/a", [2]string{"name", "same"}, 0, withoutLast},
-		{"an import of an earlier release", "train/a", [2]string{"workload.services", "null"}, 0, []int{0, 0, 0, 8, 8, 8, 8, 8}},
+		{"an import without its services", "train/a", [2]string{"workload.services", "null"}, 0, []int{0, 0, 0, 8, 8, 8, 8, 8}},
 		{"the user's own end", "train/a", [2]string{"until", "7d"}, week, withoutLast},
 		{"the service is in the log", "serving/chat#2", [2]string{"name", "same"}, 0, whole},
 		{"one of its pods is", "serving/chat-gpu-1", [2]string{"name", "same"}, 0, whole},

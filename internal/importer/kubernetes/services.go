@@ -88,8 +88,8 @@ func servicePod(j *workloads.Job, set int, node string) file.ServicePod {
 	return pod
 }
 
-// servicesOfTrace is for an import without workload.services, whose dump has no pods or which release 0.15 or an earlier one
-// has stored. Each pod is taken to run on the first node that it can use and that has room.
+// servicesOfTrace is for an import without workload.services, as that of a dump without pods.
+// Each pod is taken to run on the first node that it can use and that has room.
 func servicesOfTrace(s *scenario.Scenario) *file.Services {
 	c := s.Config
 	services := &file.Services{Until: endOfRun(c.NumJobs(), c.Job)}

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func TestChangesOfPriorities(t *testing.T) {
@@ -29,15 +28,6 @@ func TestChangesOfPriorities(t *testing.T) {
 		{"preemption with one priority", oneJob, edited(before, "LowerPriority", "Never"), gate.Untested, 0},
 	} {
 		site := siteWith(t, c.log)
-		readsTiers, err := file.Set("test", "workload.trace", "{file: jobs.csv, readTiers: true, findQueues: true}")
-		if err != nil {
-			t.Fatal(err)
-		}
-		site.Base, err = site.Base.With(readsTiers)
-		if err != nil {
-			t.Fatal(err)
-		}
-
 		change, err := compareTexts(t, site, before, c.after)
 		if err != nil {
 			t.Fatal(err)
@@ -71,15 +61,6 @@ func TestTheGateKnowsDefaultAndUnknownClasses(t *testing.T) {
 		{"another default", with, edited(edited(with, ", globalDefault: true", ""), "900", "900, globalDefault: true"), [2]int32{50, 900}},
 	} {
 		site := siteWith(t, log)
-		readsTiers, err := file.Set("test", "workload.trace", "{file: jobs.csv, readTiers: true, findQueues: true}")
-		if err != nil {
-			t.Fatal(err)
-		}
-		site.Base, err = site.Base.With(readsTiers)
-		if err != nil {
-			t.Fatal(err)
-		}
-
 		change, err := compareTexts(t, site, c.before, c.after)
 		if err != nil {
 			t.Fatal(err)

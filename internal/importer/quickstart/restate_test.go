@@ -5,7 +5,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -33,8 +32,8 @@ func TestARestatedScenarioKeepsItsSettingsAndGetsTheDefaultsOfALog(t *testing.T)
 	if f.Ties != "first" || !f.Packing || f.Workload.Start != "empty" || f.Manifests != "" {
 		t.Errorf("ties = %q, packing = %v, start = %q, manifests = %q; want all but the last as stated", f.Ties, f.Packing, f.Workload.Start, f.Manifests)
 	}
-	if f.Fabric == nil || f.Timing.Preset != file.LoggedTiming || !f.Workload.Trace.ReadTiers {
-		t.Errorf("fabric = %v, timing = %q, readTiers = %v; want the defaults of a log", f.Fabric, f.Timing.Preset, f.Workload.Trace.ReadTiers)
+	if f.Fabric == nil || f.Timing.Preset != file.LoggedTiming {
+		t.Errorf("fabric = %v, timing = %q; want the defaults of a log", f.Fabric, f.Timing.Preset)
 	}
 }
 
@@ -46,11 +45,11 @@ func TestARestatedScenarioLosesWhatInitHasInferred(t *testing.T) {
   start: warm
 queues: [{name: all}]
 packing: true
-assumed: ["`+notice.PacksPodsText+`"]
+facts: [{code: inferred-packing}]
 `)
 	w := f.Workload
-	if f.Queues != nil || w.Rules != nil || f.Packing || w.Start != "" || w.Trace.Priorities != "" || w.Logged.Policy != nil || f.Assumed != nil {
-		t.Errorf("an inferred setting stays: queues = %v, packing = %v, assumed = %v, workload = %+v", f.Queues, f.Packing, f.Assumed, w)
+	if f.Queues != nil || w.Rules != nil || f.Packing || w.Start != "" || w.Trace.Priorities != "" || w.Logged.Policy != nil || f.Facts != nil {
+		t.Errorf("an inferred setting stays: queues = %v, packing = %v, facts = %v, workload = %+v", f.Queues, f.Packing, f.Facts, w)
 	}
 	if f.Fabric != nil {
 		t.Error("the fabric that the user has removed is back")

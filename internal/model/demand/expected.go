@@ -14,7 +14,7 @@ type Expected struct {
 	MeanGPUs       float64 `json:"mean_gpus"`
 	LargestJobGPUs float64 `json:"largest_job_gpus,omitempty"` // 0 if that is unknown
 
-	PeriodSeconds float64 `json:"period_seconds,omitempty"` // in which the jobs arrive; releases up to 0.9 stored none
+	PeriodSeconds float64 `json:"period_seconds,omitempty"` // in which the jobs arrive; 0 if that is unknown
 }
 
 // MadeUp begins an answer on the expected work of one scenario or several. It ends in a space, and is "" if all are nil.

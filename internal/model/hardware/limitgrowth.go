@@ -11,7 +11,6 @@ import (
 type LimitGrowth struct {
 	Factor  float64            // of the cluster's GPUs
 	ByQueue map[string]float64 // in place of Factor, for the queues of the scenario that follow one GPU model
-
 }
 
 // FactorsOf returns the factors of a queue's shares, such as its guarantee, and of its hard limit. g may be nil.

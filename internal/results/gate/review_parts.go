@@ -34,9 +34,6 @@ func (o Outage) clause() string {
 // AssumedRelease is the code of the finding that the manifests name no release of their scheduler.
 const AssumedRelease notice.Code = "assumed-release"
 
-// EmptyLabels names the checksum of the unmodelled labels without a value. The baselines of release 0.6 lack it.
-const EmptyLabels = "the labels that are empty"
-
 // Quota is a changed GPU quota.
 type Quota struct {
 	Queue  string  `json:"queue"`

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
@@ -238,7 +239,12 @@ func checkComparable(dir string, common *Manifest, names []string) error {
 		if err != nil || isHidden(e.Name()) || slices.Contains(names, e.Name()) {
 			continue // not a run, or about to be replaced
 		}
-		if what := m.differs(common); what != "" {
+		switch what := m.differs(common); what {
+		case "":
+		case "scenario":
+			return fmt.Errorf("%s: is a run of another scenario than the new runs: remove it or write to another folder, "+
+				"or add a policy to its scenario with gangplan run -f %s --policy NAME --out %[2]s", path, text.ShellWord(dir))
+		default:
 			return fmt.Errorf("%s: is a run of another %s than the new runs: remove it or write to another folder", path, what)
 		}
 	}

@@ -62,7 +62,7 @@ func (cluster *Cluster) addNodes(list *nodeList, a addition, r *stage.Report) (n
 		node, rack := template, fmt.Sprintf("%s-rack-%d", a.name, k/perRack)
 		node.Name = fmt.Sprintf("%s-%d", a.name, k)
 		if a.site != "" && a.count <= perRack {
-			rack = a.site // the name is part of the hash in stored baselines
+			rack = a.site // a single rack needs no number
 		}
 		if len(like.Path) > 0 {
 			node.Path = append(slices.Clone(aboveRack), rack)

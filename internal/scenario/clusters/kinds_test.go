@@ -22,8 +22,7 @@ func TestNodesWithSlicesAreAKindOfTheirOwn(t *testing.T) {
 		isNoted       bool
 	}{
 		"by its first node": {Growth{Nodes: map[string]int{"m": 3}}, 1, 3, false},
-		"by the model":      {Growth{Nodes: map[string]int{"a100": 4}, ImpliesNeeds: true}, 4, 1, true},
-		"a stored size":     {Growth{Nodes: map[string]int{"a100": 4}}, 2, 2, false},
+		"by the model":      {Growth{Nodes: map[string]int{"a100": 4}}, 4, 1, true},
 	} {
 		r := stage.NewReport(&file.File{})
 		nodes := Resolve(described, c.growth, topology.GPU.String(), nil, r).Nodes

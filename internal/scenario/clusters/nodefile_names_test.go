@@ -23,7 +23,7 @@ func TestNodeTablesWithOtherNames(t *testing.T) {
 		"name,gpus,rack,zone\na,8,r,z\nb,8,s,z":                      `a 8  0 0 [rack zone host] [level "zone" is below "rack"`,
 		"name,gpus,zone,rack\na,8,z,r\nb,8,z,s":                      "a 8  0 0 [zone rack host] []",
 	} {
-		f := nodeFile{errs: &file.ErrorList{}, readsResources: true}
+		f := nodeFile{errs: &file.ErrorList{}}
 		if err := f.read(strings.NewReader(text), "auto"); err != nil {
 			t.Fatal(err)
 		}

@@ -19,7 +19,7 @@ func TestAScenarioTakesTheWorkOfAnother(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := f.Workload.Logged; got.Policy.Name != "volcano" || !maps.Equal(got.Fields, map[string]string{"ties": "random"}) {
+	if got := f.Workload.Logged; got.Policy.Name != "volcano" || !maps.Equal(got.Fields, map[string]Excerpt{"ties": "random"}) {
 		t.Errorf("%+v", got)
 	}
 }

@@ -30,17 +30,3 @@ func (f *File) CohortsWithNew(name string) []Cohort {
 	}
 	return append(slices.Clone(f.Cohorts), Cohort{Name: name, ByModel: true})
 }
-
-// ListsUnlikeGPUs reports whether the listed nodes have several GPU models, or slices. Only then does ImpliedNeeds matter.
-func (c *Cluster) ListsUnlikeGPUs() bool {
-	models := map[string]bool{}
-	for _, n := range c.Nodes {
-		if len(n.GPUShares) > 0 {
-			return true
-		}
-		if n.GPUs > 0 {
-			models[n.GPUModel] = true
-		}
-	}
-	return len(models) > 1
-}

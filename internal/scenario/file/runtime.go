@@ -16,8 +16,7 @@ type RunTime struct {
 // IsDrawn reports whether the copies differ.
 func (t RunTime) IsDrawn() bool { return t.P99 > t.Median }
 
-// IsPlain reports whether the field has the form that it had as a Duration. It is then written and hashed as one, so that stored
-// scenarios keep their hashes.
+// IsPlain reports whether the field is a single duration. It is then written and hashed as one.
 func (t RunTime) IsPlain() bool { return t.P99 == 0 }
 
 // Mean returns the ns that a copy takes on average. A long tail puts that far above the median.

@@ -36,7 +36,7 @@ cluster:
 ---
 cluster: {from: {file: nodes.csv, sha256: c3c74a32cdb0fbbac8dce90f53c06b89f334ca00455879752b4f711f225539d9}}
 ---
-cluster: {from: {file: switches.csv, gpus: 8, readResources: true}}
+cluster: {from: {file: switches.csv, gpus: 8}}
 ---
 fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4, efficiency: 0.9}}}
 ---
@@ -58,7 +58,7 @@ fabric:
 ---
 workload:
   trace: {file: jobs.csv, format: csv, window: {from: 1h, to: 2d, carry: running}, timezone: UTC}
-  scale: {load: 1.5}
+scale: {load: 1.5}
 ---
 workload: {trace: {file: manifests.yaml, duration: 2h}}
 until: 7d
@@ -278,7 +278,6 @@ workload:
 workload:
   jobs: [{id: a, duration: 1h, gpus: 8, priority: 100, podPriority: 0}]
 ---
-keepHardQuotas: true
 workload:
   trace:
     file: jobs.xlsx
@@ -289,13 +288,6 @@ workload:
     arrivals: synthetic:poisson:30/h
     gpuJobsOnly: true
     skipBadRows: true
-    sortRows: true
-    readRequests: true
-    skipOtherNodes: true
-    namespaceIsTenant: true
-    findQueues: true
-    keepPeriod: true
-    readTiers: true
     priorities: order
 priorityClasses:
   high: {value: 1000, kind: PriorityClass, preemptionPolicy: Never, column: priority_class}
@@ -430,7 +422,7 @@ seen:
   schedulerName: default-scheduler
   scoringStrategy: unset
   volcanoActions: allocate
-  volcanoRelease: "1.13"
+  volcanoRelease: 1.13
   gpuResourceQuota: true
   managed: [{kind: Queue, name: research, owner: Flux}]
   configMaps: [{namespace: kueue-system, release: kueue, holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]
@@ -462,8 +454,13 @@ modelFlavors: true
 queues: [{name: others, quota: {gpu: 128}, unlimited: true}, {name: ml, quota: {gpu: 32}}]
 workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
 ---
+fabric: h100-ndr
+facts: [{code: guessed, field: fabric.profile, value: h100-ndr}]
+workload:
+  jobs: [{id: a, duration: 1h, gpus: 8}]
+  facts: [{code: remark, value: the durations are guessed}]
+---
 modelQuotas: true
-impliedNeeds: true
 cluster: {nodes: [{name: h, gpus: 8, gpuModel: h100}, {name: a, gpus: 8, gpuModel: a100}]}
 queues: [{name: ml, unlimited: true}, {name: ml/h100, partOf: ml, gpuModel: h100, quota: {gpu: 8}, cohort: all}]
 cohorts: [{name: all, byModel: true}]

@@ -98,19 +98,15 @@ func allowLaterPartitions(jobs *joblist.List, byRow map[int64][]string, cluster 
 
 // readAttempts gives the interrupted jobs the work that their attempts show.
 func (l *Log) readAttempts(t *loadedTrace) {
-	l.readsAttempts = true
 	l.Recorded.CheckpointInterval = resumeIfShown(t)
-	hasLongerJobs := keepProgress(t.jobs, &l.Recorded)
-
-	joinsTable := t.Requeues > 0 && t.Format != "sacct" && t.Format != "pbs"
-	l.HasOtherWork = joinsTable || l.Recorded.CheckpointInterval > 0 || hasLongerJobs
+	keepProgress(t.jobs, &l.Recorded)
 }
 
-// keepProgress lets a job that never completed run as far as it once got, and reports whether that lengthens any. The end of an
+// keepProgress lets a job that never completed run as far as it once got. The end of an
 // export may cut off the last attempt after minutes, although an earlier one ran for days.
-func keepProgress(jobs *joblist.List, log *recorded.Log) (lengthens bool) {
+func keepProgress(jobs *joblist.List, log *recorded.Log) {
 	if len(log.Interrupted) == 0 {
-		return false
+		return
 	}
 
 	for _, j := range jobs.Edit() {
@@ -118,20 +114,16 @@ func keepProgress(jobs *joblist.List, log *recorded.Log) (lengthens bool) {
 		if len(attempts) < 2 || attempts[len(attempts)-1].Kind == workloads.AttemptCompleted || j.Cancels() {
 			continue
 		}
-		if progress := min(log.Progress(j), workloads.MaxTime); progress > j.Duration {
-			j.Duration, lengthens = progress, true
-		}
+		j.Duration = max(j.Duration, min(log.Progress(j), workloads.MaxTime))
 	}
-	return lengthens
 }
 
 // fromAttemptAt prepares a job for carriedAt, which knows only its first start.
 func (l *Log) fromAttemptAt(j *workloads.Job, at int64) *workloads.Job {
 	rest, differs := l.Recorded.FromAttemptAt(j, at)
-	if !differs || !l.readsAttempts {
+	if !differs {
 		return j
 	}
-	l.HasOtherWork = true
 	return &rest
 }
 

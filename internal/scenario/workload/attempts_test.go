@@ -14,9 +14,9 @@ func TestAnUnfinishedVictimKeepsItsProgress(t *testing.T) {
 		jobs.Append(&workloads.Job{ID: "a", Row: 1, Duration: 5, RecordedWait: workloads.DelayOf(0), GPUs: 8})
 		attempts := []workloads.Attempt{{Length: 100, Kind: workloads.AttemptPreempted}, {Start: 120, Length: 5, Kind: end}}
 
-		lengthens := keepProgress(jobs, &recorded.Log{Interrupted: map[int64][]workloads.Attempt{1: attempts}})
-		if got := jobs.Job(0).Duration; got != want || lengthens != (want > 5) {
-			t.Errorf("last attempt %s: duration = %d and lengthens = %v, want %d", end, got, lengthens, want)
+		keepProgress(jobs, &recorded.Log{Interrupted: map[int64][]workloads.Attempt{1: attempts}})
+		if got := jobs.Job(0).Duration; got != want {
+			t.Errorf("last attempt %s: duration = %d, want %d", end, got, want)
 		}
 	}
 }

@@ -27,7 +27,7 @@ func (c rankCase) check(t *testing.T) (ranked []workloads.Job) {
 	for i := range c.jobs {
 		jobs.Append(&c.jobs[i])
 	}
-	rankJobs(jobs, Spec{Classes: c.classes, Workload: &file.Workload{Trace: &file.Trace{ReadTiers: true}}}, r)
+	rankJobs(jobs, Spec{Classes: c.classes, Cluster: &file.Cluster{}}, r)
 	if err := r.Err(); err != nil {
 		t.Fatalf("%s: %v", c.name, err)
 	}

@@ -30,7 +30,7 @@ func slurmOptions(s *file.SlurmJob) workloads.SlurmOptions {
 }
 
 // listedConditions returns the Conditions of each entry. The copies of an entry form an array if they
-// are throttled or awaited, so that the jobs of other scenarios keep their hash.
+// are throttled or awaited, since nothing else looks at one.
 func listedConditions(p decode.Path, entries []file.Job, r *stage.Report) []*workloads.Conditions {
 	all := make([]*workloads.Conditions, len(entries))
 	kinds := workloads.DependencyKinds()

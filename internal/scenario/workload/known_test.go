@@ -16,10 +16,10 @@ import (
 const realNodes, guessedNodes = "64,384GiB", ","
 
 // onNodes resolves jobs of the form gpus,cpus,memory. more follows the trace in the scenario.
-func onNodes(t *testing.T, nodes, jobs string, readsRequests bool, more string) *scenario.Scenario {
+func onNodes(t *testing.T, nodes, jobs string, more string) *scenario.Scenario {
 	t.Helper()
 	f, err := file.Parse("s", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\npolicies: [gang]\n"+
-		"cluster: {from: {file: nodes, readResources: true}}\nworkload:\n  trace: {file: jobs, readRequests: %t}\n%s", readsRequests, more))
+		"cluster: {from: {file: nodes}}\nworkload:\n  trace: {file: jobs}\n%s", more))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -50,7 +50,7 @@ func TestAResourceBindsOnlyIfBothSidesAreKnown(t *testing.T) {
 		"only memory is known": {",384GiB", "1,32,300G", "", "16/300", "unknown-node-shape"},
 		"one small CPU job":    {guessedNodes, "8,8,8G 0,1,1G", "", "8/8 0/0", "unknown-node-shape"},
 	} {
-		s := onNodes(t, c.nodes, c.jobs, true, c.more)
+		s := onNodes(t, c.nodes, c.jobs, c.more)
 		var pods []string
 		for i := range s.Config.NumJobs() {
 			for _, set := range s.Config.Job(i).PodSets {
@@ -75,7 +75,7 @@ func TestOnlyAStatedQuotaCountsTheRealRequest(t *testing.T) {
 		"queues: [{name: q, strategy: StrictFIFO}]":                             16,
 		"queues: [{name: q, unlimited: true}, {name: other, quota: {cpu: 64}}]": 16,
 	} {
-		set := onNodes(t, guessedNodes, "1,32,", true, queues).Config.Job(0).PodSets[0]
+		set := onNodes(t, guessedNodes, "1,32,", queues).Config.Job(0).PodSets[0]
 		if got := set.Charged().Request[topology.CPU] / topology.Milli; got != want {
 			t.Errorf("%s: booked CPUs = %d, want %d", queues, got, want)
 		}
@@ -83,23 +83,7 @@ func TestOnlyAStatedQuotaCountsTheRealRequest(t *testing.T) {
 }
 
 func TestAJobKeepsTheTotalOfLoweredRequests(t *testing.T) {
-	if j := onNodes(t, guessedNodes, "16,400,", true, "").Config.Job(0); j.CPU != 400*topology.Milli {
+	if j := onNodes(t, guessedNodes, "16,400,", "").Config.Job(0); j.CPU != 400*topology.Milli {
 		t.Errorf("%d milli-cores", j.CPU)
-	}
-}
-
-func TestReadRequestsChangesTheHashOnlyWithTheJobs(t *testing.T) {
-	for _, c := range []struct {
-		nodes, jobs string
-		differs     bool
-	}{{guessedNodes, "1,,", false}, {guessedNodes, "1,4,", true}, {realNodes, "1,,", true}} {
-		with := onNodes(t, c.nodes, c.jobs, true, "")
-		without := onNodes(t, c.nodes, c.jobs, false, "")
-		if differs := with.Hash() != without.Hash(); differs != c.differs {
-			t.Errorf("%+v", c)
-		}
-		if cpu := without.Config.Job(0).PodSets[0].Request[topology.CPU]; cpu != 12*topology.Milli {
-			t.Errorf("%+v: %d milli-cores without readRequests", c, cpu)
-		}
 	}
 }

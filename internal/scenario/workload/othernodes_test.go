@@ -30,7 +30,7 @@ const pbsPartitionsLog = `03/02/2026 01:00:00;E;1;qtime=1772409600 start=1772409
 func withOtherNodesSkipped(t *testing.T, log, nodes string) *scenario.Scenario {
 	t.Helper()
 	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario,
-		cluster: {from: {file: nodes, readResources: true}}, workload: {trace: {file: jobs, skipOtherNodes: true}}}`))
+		cluster: {from: {file: nodes}}, workload: {trace: {file: jobs}}}`))
 	if err != nil {
 		t.Fatal(err)
 	}

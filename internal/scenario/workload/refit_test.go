@@ -75,7 +75,7 @@ func TestALogMustFitTheNodesOfEachModel(t *testing.T) {
 func TestAJobMayUseTheModelsOfAllItsPartitions(t *testing.T) {
 	const log = "job_id,submit_s,start_s,end_s,gpus,state,partition\n1,0,0,60,4,Preempted,%s\n1,0,60,120,4,Completed,%s\n"
 	for _, c := range []struct{ first, later, want string }{{"old", "new", "old,new"}, {"all", "new", "all"}} {
-		s := onTwoSizes(t, "trace: {file: log, readTiers: true}", fmt.Sprintf(log, c.first, c.later))
+		s := onTwoSizes(t, "trace: {file: log}", fmt.Sprintf(log, c.first, c.later))
 		if got := s.Config.Job(0).Partition; got != c.want {
 			t.Errorf("%s and then %s: partition = %q, want %q", c.first, c.later, got, c.want)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/workloads"
@@ -105,7 +106,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 		return
 	}
 	var ownWork, addedWork float64
-	pace := hardware.NewPace(on.Speeds, on.Cluster.Cluster, on.withQueues(on.Cluster.KnownSite()), on.Cluster.QuotaQuestion(), on.Fabric, on.Reference)
+	pace := hardware.NewPace(on.Speeds, on.Cluster.Cluster, on.withQueues(on.Cluster.KnownSite()), needs.ByTerms, on.Fabric, on.Reference)
 	gpus := on.Cluster.FirstGPUs()
 	for i := range own {
 		j := jobs.Job(i)

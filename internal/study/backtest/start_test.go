@@ -163,7 +163,7 @@ func TestAnEarlyAttemptDoesNotBeginAnExport(t *testing.T) {
 		t.Fatal(err)
 	}
 	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}},
-  workload: {trace: {file: log.csv, readTiers: true}}}`))
+  workload: {trace: {file: log.csv}}}`))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,7 +40,7 @@ type baseline struct {
 	Policies   []basePolicy `yaml:"policies,required"`
 
 	Untested  map[string]string `yaml:"untested"`  // see Loaded
-	Manifests *baseManifests    `yaml:"manifests"` // nil if the scenario has none, and in releases up to 0.14
+	Manifests *baseManifests    `yaml:"manifests"` // nil if the scenario has none
 }
 
 // basePolicy is one policy. Lists have an entry for each seed.
@@ -58,7 +58,7 @@ type basePolicy struct {
 
 	KeepsQuotas bool `yaml:"keepsQuotas"` // set only for a user's policy, whose next edit may ignore them
 
-	// Overruled has the stated parameters that packing has replaced. It is nil without packing, and in releases up to 0.8.
+	// Overruled has the stated parameters that packing has replaced. It is nil without packing.
 	Overruled map[string]string `yaml:"overruled"`
 
 	values, replayValues map[string][]value

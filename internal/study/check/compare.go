@@ -75,17 +75,48 @@ func (e *entry) comparePolicies() (out []gate.Policy) {
 	return out
 }
 
-// problem explains why the baseline is not comparable, or returns "".
+// problem explains why the baseline is not comparable with the runs, or returns "".
 func (e *entry) problem() string {
 	switch b := e.baseline; {
 	case b == nil:
 		return "there is no baseline"
-	case b.Demand != "sha256:"+e.scenario.Demand():
+	case e.hasOtherDemand() && !e.repeatsBaseline():
 		return "the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared"
-	case !slices.Equal(b.Seeds, e.seeds):
+	case !e.hasSeedsOfBaseline():
 		return fmt.Sprintf("the baseline has %s, the scenario runs with %s", seedsText(b.Seeds), seedsText(e.seeds))
 	}
 	return ""
+}
+
+func (e *entry) hasSeedsOfBaseline() bool {
+	return e.baseline != nil && slices.Equal(e.baseline.Seeds, e.seeds)
+}
+
+// hasOtherDemand reports whether the nodes or jobs may differ from the baseline's. Their hash also changes with what only
+// describes them, such as the line ends of a log.
+func (e *entry) hasOtherDemand() bool { return e.baseline.Demand != "sha256:"+e.scenario.Demand() }
+
+// repeatsBaseline reports whether the runs have all digests and metrics of the baseline.
+func (e *entry) repeatsBaseline() bool {
+	if !e.hasSeedsOfBaseline() || e.gonePolicies() != nil {
+		return false
+	}
+	for i := range e.policies {
+		p := &e.policies[i]
+		if p.base == nil {
+			continue
+		}
+		if p.differsFrom(p.base) {
+			return false
+		}
+		for name, now := range e.values(p) {
+			stored := p.base.values[name]
+			if stored != nil && !slices.Equal(stored, now) {
+				return false
+			}
+		}
+	}
+	return true
 }
 
 func seedsText(seeds []uint64) string {
@@ -99,7 +130,9 @@ func seedsText(seeds []uint64) string {
 func (e *entry) notes(update, version string) []string {
 	var notes []string
 	b := e.baseline
-	if b.Hash != "sha256:"+e.scenario.Hash() {
+	if e.hasOtherDemand() {
+		notes = append(notes, "the nodes and jobs have another hash than in the baseline, but the same results; no change can be judged until "+update+" records it")
+	} else if b.Hash != "sha256:"+e.scenario.Hash() {
 		notes = append(notes, "the scenario changed: its settings differ from the baseline's, but its nodes and jobs are the same")
 	}
 	if now := release(version); now != b.Version && now != "devel" && b.Version != "devel" {

@@ -3,6 +3,7 @@ package check
 import (
 	"reflect"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
@@ -45,6 +46,32 @@ func TestOnlyANoisyLogGetsTwentyReplays(t *testing.T) {
 		}
 		if got.Replays != want || !reflect.DeepEqual(got.Review.Outcome, single.Review.Outcome) {
 			t.Errorf("%s: %d replays give %+v, want %d and %+v", got.Name, got.Replays, got.Review.Outcome, want, single.Review.Outcome)
+		}
+	}
+}
+
+func TestAnotherHashPassesOnlyWithEqualResults(t *testing.T) {
+	for name, c := range map[string]struct {
+		log      string
+		isEdited bool // a metric of the baseline
+		passes   bool
+	}{
+		"other line ends": {strings.ReplaceAll(jobLog, "\n", "\r\n"), false, true},
+		"another metric":  {strings.ReplaceAll(jobLog, "\n", "\r\n"), true, false},
+		"one more job":    {jobLog + "more,7300,60,1\n", false, false},
+		"one job fewer":   {strings.Replace(jobLog, "gang,3600,12000,8\n", "", 1), false, false},
+	} {
+		dir := corpusOfLog(t, logged)
+		put(t, dir, "jobs.csv", c.log)
+		if c.isEdited {
+			edit(t, dir, "month.baseline.yaml", " jobs.submitted: [3]", " jobs.submitted: [4]")
+		}
+		for _, o := range []Options{{}, byOutcome} {
+			g := run(t, dir, o)
+			isRefused := g.Scenarios[0].Problem != "" && g.Scenarios[0].Policies == nil
+			if g.Passed != c.passes || isRefused == c.passes {
+				t.Errorf("%s with %+v: passed = %v and refused = %v, want a pass = %v", name, o, g.Passed, isRefused, c.passes)
+			}
 		}
 	}
 }

@@ -39,7 +39,7 @@ func (m *baseManifests) lists(o gate.Outage) bool {
 	})
 }
 
-// compareOutages fails a scenario for the outages that its baseline lacks. If that has no list, they may be old, and so are only named.
+// compareOutages fails a scenario for the outages that its baseline lacks. If that has no list, they may have been there all along, and so are only named.
 func (e *entry) compareOutages(g *gate.Scenario) {
 	accepted := e.baseline.Manifests
 	switch {

@@ -56,7 +56,7 @@ func TestAnOutageFailsUnlessTheBaselineListsIt(t *testing.T) {
 	}
 }
 
-func TestAnOutageIsOnlyNamedByAnUpdateAndAgainstAnEarlierRelease(t *testing.T) {
+func TestAnOutageIsOnlyNamedByAnUpdateAndAgainstABaselineWithoutAList(t *testing.T) {
 	broken := strings.Replace(volcanoQueue, "deserved: {nvidia.com/gpu: 8}", "deserved: {nvidia.com/gpu: 9}", 1)
 	dir := folder(t, map[string]string{"a.yaml": withManifests, "jobs.csv": jobLog, "deploy.yml": broken})
 	updated := run(t, dir, updating)

@@ -57,7 +57,7 @@ func judgeOverruled(g *gate.Policy, base *basePolicy, p *policy) {
 	}
 }
 
-// writeOverruled also writes an empty mapping, which tells a baseline with packing from one of a release.
+// writeOverruled also writes an empty mapping, which tells a baseline with packing from one without.
 func (p *basePolicy) writeOverruled(w *bytes.Buffer) {
 	if p.Overruled == nil {
 		return

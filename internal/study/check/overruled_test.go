@@ -44,7 +44,7 @@ func TestAnEditThatPackingHidesFails(t *testing.T) {
 	}
 }
 
-func TestABaselineOfAReleasePassesWithAnOverruledParameter(t *testing.T) {
+func TestAnOverruledParameterIsOnlyNamedIfTheBaselineDoesNotListThem(t *testing.T) {
 	dir := withBaselines(t, map[string]string{"a.yaml": packedWith("{name: gang, profile: spread}")})
 	put(t, dir, "a.baseline.yaml", regexp.MustCompile(`  overruled: .*\n`).ReplaceAllString(get(t, dir, "a.baseline.yaml"), ""))
 

@@ -25,11 +25,11 @@ type cell struct {
 	seed   int
 }
 
-// simulate runs the scenarios that have a comparable baseline, or all for an update.
+// simulate runs the scenarios that have a baseline for their seeds, or all for an update.
 func (c *corpus) simulate(ctx context.Context, o Options) error {
 	var cells []cell
 	for _, e := range c.entries {
-		if !o.Update && e.problem() != "" {
+		if !o.Update && !e.hasSeedsOfBaseline() {
 			continue
 		}
 		for p := range e.policies {
@@ -123,7 +123,7 @@ func (c *cell) simulate(ctx context.Context, parallel int) error {
 			return err
 		}
 	}
-	if base == nil {
+	if base == nil || e.hasOtherDemand() { // the stored transitions may be those of other jobs
 		return nil
 	}
 

@@ -7,12 +7,12 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
-func TestABaselineWithoutEmptyLabelsStillPasses(t *testing.T) {
-	for stored, fails := range map[string]bool{"": false, "same": false, "other": true} {
-		e := entry{untested: map[string]string{gate.EmptyLabels: "same"}, baseline: &baseline{Untested: map[string]string{}}}
+func TestAnUntestedSettingFailsOnlyIfItWasMeasuredAndDiffers(t *testing.T) {
+	for stored, fails := range map[string]bool{"": true, nullText: false, "same": false, "other": true} {
+		e := entry{untested: map[string]string{"a setting": "same"}, baseline: &baseline{Untested: map[string]string{}}}
 		e.options = &Options{}
 		if stored != "" {
-			e.baseline.Untested[gate.EmptyLabels] = stored
+			e.baseline.Untested["a setting"] = stored
 		}
 		var g gate.Scenario
 		e.compareUntested(&g)

@@ -9,7 +9,7 @@ import (
 const fewestReplays = 5
 
 // pairReplays pairs the replays that share their seed and jitter. A seed that repeats both runs of another adds no
-// evidence, and so no pair. It returns nil if the sides have different numbers of replays, as with an old baseline.
+// evidence, and so no pair. It returns nil if the sides have different numbers of replays.
 func pairReplays(before, after *Version) (pairs [][2]metrics.Replay) {
 	was, is := before.replays(), after.replays()
 	if len(was) != len(is) {

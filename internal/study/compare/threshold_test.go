@@ -36,7 +36,7 @@ func TestThreshold(t *testing.T) {
 	}
 }
 
-func TestMetricMissingFromAnOlderRunIsLeftOut(t *testing.T) {
+func TestAMetricThatARunLacksIsLeftOut(t *testing.T) {
 	dir := write(t, t.TempDir(), queue, "v1", []uint64{1})
 	var sides [2]*Side
 	for i := range sides {

@@ -14,7 +14,7 @@ func inWindow(m *report.Metric) bool { return strings.HasPrefix(m.Name, "window.
 // extended are default metrics that depend on the other run's end. Tables prefer window metrics.
 var extended = []string{"gpu_hours.held", "gpu_hours.idle", "utilisation"}
 
-// stored reports whether every run has the metric. Absence in an older run must not mean "never".
+// stored reports whether every run has the metric. An absent one is not measured, and must not mean "never".
 func (v *values) stored(metric string) bool {
 	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool { return !vs.Has(metric) })
 }

@@ -32,7 +32,7 @@ func twoPoolRows(seed uint64, prefix string) (rows string) {
 
 func TestAColumnSelectorsAndPartitionsGetOneAnswer(t *testing.T) {
 	const nodes = "cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100, labels: {pool: x-h100}}, " +
-		"{name: a, count: 4, gpus: 8, gpuModel: a100, labels: {pool: x-a100}}]}\nimpliedNeeds: true\n"
+		"{name: a, count: 4, gpus: 8, gpuModel: a100, labels: {pool: x-a100}}]}\n"
 	const partitions = "slurm: {partitions: [{name: x-a100, nodes: a}, {name: x-h100, nodes: h}], mapToQueues: true}\n"
 	type result struct {
 		p95ByModel map[string]float64

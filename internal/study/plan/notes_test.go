@@ -52,7 +52,7 @@ func TestAPlanForATierDoubtsUnshownVictims(t *testing.T) {
 kind: Scenario
 cluster: {synthetic: {hosts: 1, gpus: 8}}
 priorityClasses: {high: 3, normal: 2, low: 1}
-workload: {trace: {file: %q, readTiers: true, priorities: tiers}}
+workload: {trace: {file: %q, priorities: tiers}}
 policies: [slurm]
 `, log))
 	if err != nil {

@@ -22,13 +22,7 @@ func withChangingVictims(t *testing.T, laterModel, more string) *study.Evaluator
 		log += fmt.Sprintf("p%d,%[1]d,%d,%d,32,Completed,a100\n", at, at+6, at+12)
 	}
 
-	e := onTwoModels(t, log, more)
-	joined, err := With(e.Base, "workload.trace.readTiers", "true")
-	if err != nil {
-		t.Fatal(err)
-	}
-	e.Base = joined
-	return e
+	return onTwoModels(t, log, more)
 }
 
 func TestEachAttemptCountsForItsOwnModel(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 func TestWhichDifferencesRuleOutWhichUseOfARecord(t *testing.T) {
 	uses := []Difference{ForBacktest, forMismatch, ForToday, ForSimulation}
 	recorded := &Record{Nodes: 4, Policy: "gang"}
-	varied := file.Workload{Logged: &file.Logged{Fields: map[string]string{"cluster": "{}"}}}
+	varied := file.Workload{Logged: &file.Logged{Fields: map[string]file.Excerpt{"cluster": "{}"}}}
 	for name, c := range map[string]struct {
 		file    file.File
 		nodes   int

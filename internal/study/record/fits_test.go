@@ -16,9 +16,9 @@ import (
 // replayOnTwoSizes runs a log on two nodes of 8 H100s and four of 4 A100s, with further fields of the workload.
 func replayOnTwoSizes(t *testing.T, log, workload string) (*scenario.Scenario, study.Outcome) {
 	t.Helper()
-	f, err := file.Parse("s", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill], impliedNeeds: true,
+	f, err := file.Parse("s", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
 		cluster: {nodes: [{name: h, count: 2, gpus: 8, gpuModel: h100}, {name: a, count: 4, gpus: 4, gpuModel: a100}]},
-		workload: {trace: {file: log, readTiers: true}, `+workload+"}}"))
+		workload: {trace: {file: log}, `+workload+"}}"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -23,25 +23,20 @@ func TestOnlyGPUJobsCountInTheMatchAndTheAudit(t *testing.T) {
 		t.Fatal(err)
 	}
 	const ofCPUJobs = "tenant.cpu.wait.mean_seconds"
-	recordOn := func(nodes int, stored *file.Match) (*scenario.Scenario, *Record) {
-		f, err := file.Parse("test", fmt.Appendf(nil, "apiVersion: gangplan/v1\nkind: Scenario\npolicies: [backfill]\n"+
-			"cluster: {synthetic: {hosts: %d, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\n", nodes))
-		if err != nil {
-			t.Fatal(err)
-		}
-		s, err := scenario.ResolveSharing(f, dir, nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		s.Record.Match = stored
-		r, err := Of(t.Context(), s, []string{ofCPUJobs})
-		if err != nil {
-			t.Fatal(err)
-		}
-		return s, r
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\npolicies: [backfill]\n"+
+		"cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.ResolveSharing(f, dir, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	r, err := Of(t.Context(), s, []string{ofCPUJobs})
+	if err != nil {
+		t.Fatal(err)
 	}
 
-	s, r := recordOn(1, nil)
 	if r.Match != Good || !r.IsExplained() || r.Pair("mean").Recorded != 1800 {
 		t.Errorf("%+v, want a good match with a mean of 1800", r)
 	}
@@ -60,14 +55,5 @@ func TestOnlyGPUJobsCountInTheMatchAndTheAudit(t *testing.T) {
 	}
 	if *w.recorded != 3600 {
 		t.Errorf("recorded p95 wait beside a what-if = %gs, want 3600s", *w.recorded)
-	}
-
-	ofAllJobs := &file.Match{Policy: "backfill", Nodes: 1, Error: 4, Simulated: map[string]file.Duration{"mean": 720e9},
-		Recorded: map[string]file.Duration{"mean": 5040e9, "p90": 7200e9, "p95": 7200e9}}
-	if _, same := recordOn(1, ofAllJobs); same.Match != Good {
-		t.Errorf("the recorded cluster keeps a match of all jobs: %+v", same)
-	}
-	if _, grown := recordOn(2, ofAllJobs); !grown.Backtested || grown.Nodes != 1 {
-		t.Errorf("a changed cluster loses its stored match: %+v", grown)
 	}
 }

@@ -42,7 +42,7 @@ func TestLoggedHostsAreAPremiseAndNeedEnoughJobs(t *testing.T) {
 		if err != nil || hosts.AreWellKnown() != want {
 			t.Errorf("%d jobs: error = %v, want them well known: %t", jobs, err, want)
 		}
-		if premises := SitePremises(&file.File{Assumed: hosts.Assumptions()}); len(premises) != 1 {
+		if premises := SitePremises(&file.File{Facts: hosts.Facts()}); len(premises) != 1 {
 			t.Errorf("premises = %q, want one", premises)
 		}
 	}

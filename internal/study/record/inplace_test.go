@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 )
@@ -153,7 +152,7 @@ func TestAPurchaseKeepsInferredQuotasAsItsPremise(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n0,1,8,a\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	e, err := WithoutGuessedQuotas(logIn(t, dir, "jobs.csv", oneNodeOfQuota+"\nassumed: ['"+notice.EvidentQuotasText+"a=8']"))
+	e, err := WithoutGuessedQuotas(logIn(t, dir, "jobs.csv", oneNodeOfQuota+"\nfacts: [{code: inferred-quotas, value: a=8}]"))
 	if err != nil || e.Base.Queues == nil || QuotaPremise(e.Base) == nil {
 		t.Fatalf("%+v, %v", e.Base, err)
 	}

@@ -39,7 +39,7 @@ func TestQuotasMayNameAccountsOrTenants(t *testing.T) {
 	for _, c := range []struct{ name, log, badQuotas, wantError string }{
 		{"sacct.txt", sacct, "vision=8", "also has the queue speech"},
 		{"partitions.txt", strings.Replace(sacct, "|gpu|", "|debug|", 1), "vision=8", "also has the queue speech"},
-		{"pods.csv", "submit_seconds,duration_seconds,gpus,namespace,user\n0,60,8,vision,a\n1,60,8,speech,a\n", "vision=8", "also has the namespace speech"},
+		{"pods.csv", "submit_seconds,duration_seconds,gpus,namespace,team\n0,60,8,vision,a\n1,60,8,speech,a\n", "vision=8", "also has the namespace speech"},
 		{"log.csv", "submit_seconds,duration_seconds,gpus,team\n0,60,8,vision\n1,60,8,speech\n", "other=8", "names no queue"},
 	} {
 		dir := t.TempDir()

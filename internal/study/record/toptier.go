@@ -57,7 +57,7 @@ func (r *Record) compareTopTier(s *scenario.Scenario, run *sim.Result) {
 	}
 }
 
-// adoptTopTier serves a changed cluster, whose own run says nothing about the match. Earlier releases stored no such wait.
+// adoptTopTier serves a changed cluster, whose own run says nothing about the match. The wait is unknown if that lacks it.
 func (r *Record) adoptTopTier(m *file.Match) {
 	r.simulatedTop = nil
 	if r.recordedTop == nil {

@@ -70,8 +70,6 @@ func TestATierRunsBeyondTheQuotas(t *testing.T) {
 func TestWhoSparesATier(t *testing.T) {
 	log, tiers := scavengingIn("a"), "workload.trace.priorities=tiers"
 	stated := Options{Policy: "slurm", Quotas: "a=8,b=16"}
-	with := settle(t.Context(), t, log, stated)
-	without := settleAsAsked(t.Context(), t, log, stated, tiers)
 
 	for _, c := range []struct {
 		name    string
@@ -82,8 +80,6 @@ func TestWhoSparesATier(t *testing.T) {
 		{"--infer=false", Purpose{}, nil, false},
 		{"a backtest", Purpose{Use: ForBacktest}, nil, true},
 		{"a what-if of a quota that it stays within", Purpose{Infers: true}, []string{"queues[a].quota.gpu=32"}, true},
-		{"runs that join such runs", Purpose{Infers: true, Joins: with.Base}, nil, true},
-		{"runs that join older ones", Purpose{Infers: true, Joins: without.Base}, nil, false},
 	} {
 		stated.Purpose = c.purpose
 		s := settleAsAsked(t.Context(), t, log, stated, append(c.sets, tiers)...)

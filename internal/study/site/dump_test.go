@@ -33,7 +33,6 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 		"nested limits":  {2, nested, compares, false, true},
 		"two flavors":    {2, flavors, compares, false, true},
 		"a target":       {2, plain, Purpose{ComparesOnDump: true, Use: ForSize}, true, false},
-		"older runs":     {2, plain, Purpose{ComparesOnDump: true, Joins: &file.File{}}, false, false},
 		"advice":         {2, plain, Purpose{}, false, false},
 	} {
 		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+

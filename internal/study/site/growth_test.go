@@ -10,20 +10,17 @@ import (
 )
 
 func TestTheQuotasOfALogGrowWithItsNodes(t *testing.T) {
-	stored := *settle(t.Context(), t, limitedLog, Options{}).Base
-	stored.Scale = file.Scale{}
 
 	for name, c := range map[string]struct {
 		purpose Purpose
 		sets    []string
 		want    bool
 	}{
-		"a choice":          {Purpose{}, nil, true},
-		"init":              {Purpose{Use: ForInit}, nil, true},
-		"several axes":      {Purpose{Use: ForSize, FixesQuotas: true}, nil, false},
-		"beside older runs": {Purpose{Joins: &stored}, nil, false},
-		"stated as fixed":   {Purpose{}, []string{"scale.quotas=fixed"}, false},
-		"a scaled cluster":  {Purpose{Use: ForBacktest}, []string{"scale.cluster=2"}, false},
+		"a choice":         {Purpose{}, nil, true},
+		"init":             {Purpose{Use: ForInit}, nil, true},
+		"several axes":     {Purpose{Use: ForSize, FixesQuotas: true}, nil, false},
+		"stated as fixed":  {Purpose{}, []string{"scale.quotas=fixed"}, false},
+		"a scaled cluster": {Purpose{Use: ForBacktest}, []string{"scale.cluster=2"}, false},
 	} {
 		s := settle(t.Context(), t, limitedLog, Options{Quotas: "a=8,b=32", Purpose: c.purpose}, c.sets...)
 		if got := s.Base.Scale.GrowsQuotas(); got != c.want {
@@ -74,7 +71,6 @@ func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
 		"only smaller sizes":     {imported, Purpose{AddsGPUs: shrinks}, false, false},
 		"a choice":               {imported, Purpose{}, false, false},
 		"stated as fixed":        {imported, Purpose{Use: ForSize}, true, false},
-		"the sweep of a release": {imported, Purpose{Use: ForSize, JoinsFixedQuotas: true}, false, false},
 		"several axes of size":   {imported, Purpose{Use: ForSize, FixesQuotas: true}, false, false},
 		"a written scenario":     {written, Purpose{Use: ForSize}, false, false},
 		"written rules of Slurm": {writtenSlurm, Purpose{Use: ForSize}, false, false},

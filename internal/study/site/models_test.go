@@ -47,17 +47,15 @@ func TestALogShowsQuotasByModel(t *testing.T) {
 	}
 }
 
-func TestOnlyNewRunsOnSeveralModelsGetFlavorsAndModelQuotas(t *testing.T) {
+func TestOnlySeveralModelsGetFlavorsAndModelQuotas(t *testing.T) {
 	for name, c := range map[string]struct {
 		nodes string
-		joins *file.File
 		want  bool
 	}{
-		"two models":        {nodesOfTwoModels, nil, true},
-		"one model":         {"name,gpus,gpuModel\nh[1-4],8,h100\n", nil, false},
-		"beside older runs": {nodesOfTwoModels, &file.File{}, false},
+		"two models": {nodesOfTwoModels, true},
+		"one model":  {"name,gpus,gpuModel\nh[1-4],8,h100\n", false},
 	} {
-		base := settleOnNodes(t, c.nodes, 2, Options{Quotas: "none", Purpose: Purpose{Joins: c.joins}}).Base
+		base := settleOnNodes(t, c.nodes, 2, Options{Quotas: "none"}).Base
 		if hasFlavors := base.ModelFlavors != nil; hasFlavors != c.want || base.HasModelQuotas() != c.want {
 			t.Errorf("%s: modelFlavors = %v and modelQuotas = %v, want %v", name, hasFlavors, base.HasModelQuotas(), c.want)
 		}
@@ -106,10 +104,6 @@ func TestOneStatedQuotaKeepsTheOthersOfTheLog(t *testing.T) {
 		s := settleOnNodes(t, nodesOfTwoModels, 2, Options{Quotas: stated})
 		if s.CompletedQuotas != want || record.LeavesModelsUnlimited(s.Base.Queues) {
 			t.Errorf("%s: quotas = %q in %s, want %q", stated, s.CompletedQuotas, file.Inline(s.Base.Queues), want)
-		}
-		joined := settleOnNodes(t, nodesOfTwoModels, 2, Options{Quotas: stated, Purpose: Purpose{Joins: s.Base}})
-		if joined.Facts != s.Facts {
-			t.Errorf("%s: facts beside stored runs = %+v, want %+v", stated, joined.Facts, s.Facts)
 		}
 	}
 }

@@ -21,22 +21,17 @@ func dailyTotals(atOnce int, column, cell string) string {
 
 func TestRecordedStartsShowSmallerPods(t *testing.T) {
 	onAllNodes := dailyTotals(4, "team", "x")
-	stored := settleLog(t, onAllNodes, nodesOfTwoSizes, Options{}).Base
-	storedWithout := settleLog(t, dailyTotals(2, "team", "x"), nodesOfTwoSizes, Options{}).Base
 
 	for _, c := range []struct {
 		name, log string
-		joins     *file.File
 		want      int64
 	}{
-		{"all nodes were busy", onAllNodes, nil, 4},
-		{"the large nodes sufficed", dailyTotals(2, "team", "x"), nil, 0},
-		{"the log states its pods", dailyTotals(4, "nodes", "1"), nil, 0},
-		{"the reader has made the pods", dailyTotals(4, "gpu_models", "a100|h100"), nil, 0},
-		{"stored runs have that size", onAllNodes, stored, 4},
-		{"stored runs lack it", onAllNodes, storedWithout, 0},
+		{"all nodes were busy", onAllNodes, 4},
+		{"the large nodes sufficed", dailyTotals(2, "team", "x"), 0},
+		{"the log states its pods", dailyTotals(4, "nodes", "1"), 0},
+		{"the reader has made the pods", dailyTotals(4, "gpu_models", "a100|h100"), 0},
 	} {
-		s := settleLog(t, c.log, nodesOfTwoSizes, Options{Purpose: Purpose{Joins: c.joins}})
+		s := settleLog(t, c.log, nodesOfTwoSizes, Options{})
 		if got := int64(file.Or(s.Base.Workload.Gang, file.Gang{}).GPUsPerPod); got != c.want {
 			t.Errorf("%s: gpusPerPod = %d, want %d", c.name, got, c.want)
 		}

@@ -67,15 +67,6 @@ func TestHostsShowPools(t *testing.T) {
 	}
 }
 
-func TestNewRunsTakeThePoolsOfStoredOnes(t *testing.T) {
-	log := hostsLog("x|", "y|", 2)
-	stored := settle(t.Context(), t, log, Options{})
-	joined := settle(t.Context(), t, log, Options{Purpose: Purpose{Joins: stored.Base}})
-	if len(joined.Base.Cluster.GPUModels) != 2 || joined.Facts != stored.Facts {
-		t.Errorf("facts = %+v, want %+v", joined.Facts, stored.Facts)
-	}
-}
-
 func TestStatedRulesKeepTheirIndexesAndWinOverPools(t *testing.T) {
 	const rules = `workload.rules=[{when: {partition: "y"}, set: {gpuModels: [gpu, "a[1]", "b[1-3]"]}}]`
 	s := settle(t.Context(), t, hostsLog("x|", "y|", 2), Options{}, rules)
@@ -93,15 +84,5 @@ func TestStatedRulesKeepTheirIndexesAndWinOverPools(t *testing.T) {
 		if got := j.PodSets[0].Models; len(got) != want[j.Partition] {
 			t.Fatalf("a job of %s has the models %v, want %d", j.Partition, got, want[j.Partition])
 		}
-	}
-}
-
-func TestWithSpeedsAJobWasMeasuredOnItsPool(t *testing.T) {
-	s := settle(t.Context(), t, hostsLog("x|", "y|", 2), Options{},
-		"cluster={nodes: [{name: a1, gpus: 8, gpuModel: a100}, {name: b1, gpus: 8, gpuModel: h100}, "+
-			"{name: b2, gpus: 8, gpuModel: h100}, {name: b3, gpus: 8, gpuModel: h100}]}",
-		"reference.gpuModel=h100", "speeds={h100: 2, a100: 1}")
-	if s.Pools.Value == "" || !s.Base.ImpliedNeeds {
-		t.Errorf("pools = %q with impliedNeeds = %t, want both", s.Pools.Value, s.Base.ImpliedNeeds)
 	}
 }

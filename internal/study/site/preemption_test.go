@@ -3,7 +3,6 @@ package site
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"strings"
 	"testing"
 
@@ -71,15 +70,11 @@ func TestARejectionAsksOnlyForQuotasThatAreNotStated(t *testing.T) {
 	}
 }
 
-func TestJoiningRunsTakeTheStoredTiers(t *testing.T) {
-	stored := settle(t.Context(), t, preemptingLog, Options{})
-	joining := settle(t.Context(), t, preemptingLog, Options{Purpose: Purpose{Joins: stored.Base}})
-
+func TestInferredTiersGetTheirClassesAndAPreemptingScheduler(t *testing.T) {
+	s := settle(t.Context(), t, preemptingLog, Options{})
 	want := map[string]file.PriorityClass{"scavenge": {Value: -1}}
-	for _, s := range []*Site{stored, joining} {
-		if !s.Base.HasTiers() || !maps.Equal(s.Base.PriorityClasses, want) || s.Scheduler.Value != scenario.PreemptingBatch {
-			t.Errorf("classes = %v under %s, want %v under slurm", s.Base.PriorityClasses, s.Scheduler.Value, want)
-		}
+	if !s.Base.HasTiers() || !maps.Equal(s.Base.PriorityClasses, want) || s.Scheduler.Value != scenario.PreemptingBatch {
+		t.Errorf("classes = %v under %s, want %v under slurm", s.Base.PriorityClasses, s.Scheduler.Value, want)
 	}
 }
 
@@ -131,7 +126,7 @@ func TestAPurchaseDoubtsTheAssumedSlurmBesideQuotas(t *testing.T) {
 	for quotas, want := range map[string]bool{"none": false, "gpu=32,scavenge=32": true} {
 		o := Options{Quotas: quotas, Purpose: Purpose{Use: ForPlan}}
 		s := settle(t.Context(), t, preemptingLog, o, "workload.trace.priorities=tiers", "priorityClasses={scavenge: -1}")
-		if got := slices.Contains(s.Purchase.Base.Assumed, notice.AssumedPreemptorText); got != want {
+		if got := s.Purchase.Base.Facts.Has(notice.FactAssumedPreemptor); got != want {
 			t.Errorf("quotas %s: doubt = %v, want %v", quotas, got, want)
 		}
 	}

@@ -118,7 +118,7 @@ func TestEveryChoiceHasTheSameCluster(t *testing.T) {
 	fingerprint := func(policy string, purpose Purpose) string {
 		s := settle(t.Context(), t, limitedLog, Options{Policy: policy, Purpose: purpose}, "scale.demand=1.5", "timing=instant")
 		f := *s.Base
-		f.Assumed = nil
+		f.Facts, f.Assumed = nil, nil
 		return f.Fingerprint()
 	}
 	for _, policy := range []string{"", "kueue"} {
@@ -153,26 +153,6 @@ func TestAChoiceReplaysAShortLogAsItIs(t *testing.T) {
 		s := settle(t.Context(), t, log, Options{Purpose: Purpose{Use: ForPlan}})
 		if s.Base.Workload.Start != want || s.Purchase.Base.Workload.Start != "warm" {
 			t.Errorf("%d days: the choice starts %q, and the purchase %q", days, s.Base.Workload.Start, s.Purchase.Base.Workload.Start)
-		}
-	}
-}
-
-func TestNewRunsHaveResourceQuotasOnlyIfTheStoredOnesDo(t *testing.T) {
-	stored := *settle(t.Context(), t, limitedLog, Options{}).Base
-	for _, field := range []*bool{new(true), nil} {
-		stored.ResourceQuotas = field
-		joined := settle(t.Context(), t, limitedLog, Options{Purpose: Purpose{Joins: &stored}})
-		if got, want := joined.Base.ResourceQuotas != nil, field != nil; got != want {
-			t.Errorf("has resourceQuotas = %v, want %v", got, want)
-		}
-	}
-}
-
-func TestNewRunsTakeTheFactsOfStoredOnesUnlessFlagsOverruleThem(t *testing.T) {
-	joins := Purpose{Joins: settle(t.Context(), t, limitedLog, Options{Policy: "backfill"}).Base}
-	for quotas, want := range map[string]Fact[string]{"": {"a=8,b=32", Shown}, "none": {"none", Stated}} {
-		if s := settle(t.Context(), t, limitedLog, Options{Quotas: quotas, Purpose: joins}); s.Quotas != want {
-			t.Errorf("--quotas %q: %+v", quotas, s.Quotas)
 		}
 	}
 }
@@ -248,7 +228,7 @@ func TestInferredQuotasActAsTheFlag(t *testing.T) {
 			t.Errorf("--quotas %q: the changed quota is no what-if", quotas)
 		}
 		for _, f := range []file.File{*s.Base, *s.Today(), *s.Purchase.Base} {
-			f.Assumed = nil
+			f.Facts, f.Assumed = nil, nil
 			all = append(all, f.Fingerprint())
 		}
 		return all

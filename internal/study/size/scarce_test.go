@@ -31,7 +31,7 @@ func TestAPurchaseNamesTheResourceThatDecidesIt(t *testing.T) {
 		}
 		f := parse(t, fmt.Sprintf(`cluster: {synthetic: {hosts: 2, gpus: 8, cpu: 64, memory: 64Gi}}
 policies: [backfill]
-workload: {trace: {file: %q, readRequests: true}}`, log))
+workload: {trace: {file: %q}}`, log))
 
 		_, result := findAnswer(t, askOf(t, f, []string{"nodes=2..8"}, "wait.p95_seconds<=30m"))
 		if !reflect.DeepEqual(result.scarce, c.want) || result.Notes.Has(ScarceResource) != (c.want != nil) {

@@ -78,7 +78,7 @@ func askOnClasses(t *testing.T, classes string, asked ...string) *Question {
 	}
 
 	f := parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\npriorityClasses: "+classes+
-		"\nworkload: {trace: {file: jobs.csv, readTiers: true, priorities: tiers}}\n")
+		"\nworkload: {trace: {file: jobs.csv, priorities: tiers}}\n")
 	targets, err := ParseTargets(asked)
 	if err != nil {
 		t.Fatal(err)

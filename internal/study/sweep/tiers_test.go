@@ -36,7 +36,7 @@ func TestATargetOnATierDoubtsUnshownVictims(t *testing.T) {
 	} {
 		p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {cluster.synthetic.hosts: [1, 2]},
   scenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, priorityClasses: {high: 3, normal: 2, low: 1}, policies: [%s],
-    workload: {trace: {file: %q, readTiers: true, priorities: tiers}}}}`, c.policy, log), "v1.0.0")
+    workload: {trace: {file: %q, priorities: tiers}}}}`, c.policy, log), "v1.0.0")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -97,7 +97,7 @@ func TestLoadingAllocatesLessThanASliceOfJobs(t *testing.T) {
 	}
 }
 
-// Released policies read every job and pod in Reset, and ended ones in later signals.
+// A policy may read every job and pod in Reset, and ended ones in later signals.
 func TestViewAnswersForJobsWithoutASlot(t *testing.T) {
 	e := engineOf(t, configOf(t, `workload: {jobs: [{id: a, count: 3, submitEvery: 1h, duration: 1m,
   podSets: [{name: x, pods: 1, gpusPerPod: 1}, {name: y, pods: 2, gpusPerPod: 1}]}]}`), "gang")

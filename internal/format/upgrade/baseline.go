@@ -1,0 +1,17 @@
+package upgrade
+
+import (
+	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+)
+
+// baseline says that the empty labels of some manifests are not measured if it lacks their checksum, as those of release 0.6
+// do. The gate would otherwise take them for new ones.
+func baseline(root *yaml.Node) {
+	const emptyLabels = "the labels that are empty"
+	untested := mappingAt(root, "untested")
+	if untested != nil && decode.Child(untested, emptyLabels) == nil {
+		put(untested, emptyLabels, scalar(untested, "none"))
+	}
+}
