@@ -2,7 +2,7 @@
 apiVersion: gangplan/v1
 kind: Baseline
 gangplan: "devel"
-scenario: "sha256:44d2b7d03d9a34466b69801a029e67862255c7caaa06a77526f9aef60013f4d6"
+scenario: "sha256:579a3c82e11045bf40e9b1cb93881afec1ecad48fd6961c0d0b61cb9c9747dc1"
 demand: "sha256:48522fcb0ce15687c1543a297b55a6481f22ebce65b8572b7ea33c52e5f3c832"
 seeds: [1]
 policies:
