@@ -3,10 +3,7 @@ package cli
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
-	"os"
 	"reflect"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
