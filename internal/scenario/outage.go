@@ -114,7 +114,7 @@ func outageNodes(p decode.Path, o file.Outage, cluster *clusters.Cluster, r *sta
 	nodes = nodes[:min(o.Nodes, len(nodes))]
 	if isChoice {
 		hosts := slurm.Ranges(lists.Map(nodes, func(n int32) string { return cluster.Nodes[n].Name }))
-		r.Caveat(notice.WhatIfTerms, "%s %s (name others with --set outage=HOSTLIST@START+LENGTH)", notice.FirstNodesText, text.Few(hosts, stage.MaxListed))
+		r.Caveat(notice.WhatIfTerms, "the outage takes the first GPU nodes, %s (name others with --set outage=HOSTLIST@START+LENGTH)", text.Few(hosts, stage.MaxListed))
 	}
 	return nodes
 }

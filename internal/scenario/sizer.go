@@ -190,5 +190,5 @@ func (z Sizer) Notes(nodes int) notice.List {
 	if nodes-z.bought < z.listed {
 		verb = "removes"
 	}
-	return notice.List{notice.Warning(notice.ResizedKinds, "%s%s %s %s", notice.ResizedKindsText, text.Count(nodes, "node"), verb, difference)}
+	return notice.List{notice.Warning(notice.ResizedKinds, "today's mix on %s %s %s", text.Count(nodes, "node"), verb, difference)}
 }

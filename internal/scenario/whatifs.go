@@ -63,7 +63,7 @@ func setFailureRate(f *file.File, r *stage.Report) {
 
 	if rate.MeanRepair == nil {
 		rate.MeanRepair = new(assumedRepair)
-		r.Caveat(notice.WhatIfTerms, "%s %s on average (state yours with --set mttr=TIME)", notice.RepairText, assumedRepair)
+		r.Caveat(notice.WhatIfTerms, "a failed node is back after %s on average (state yours with --set mttr=TIME)", assumedRepair)
 	}
 	f.Failures = &file.Failures{FailureRate: rate, Levels: stated.Levels} // the rate replaces a log of outages
 }
@@ -87,7 +87,7 @@ func setCheckpoints(f *file.File, r *stage.Report) {
 	}
 	if cost == nil {
 		cost = new(assumedCheckpointCost)
-		r.Caveat(notice.WhatIfTerms, "%s %s (state yours with --set workload.rules)", notice.CheckpointText, assumedCheckpointCost)
+		r.Caveat(notice.WhatIfTerms, "a checkpoint stops its job for %s (state yours with --set workload.rules)", assumedCheckpointCost)
 	}
 
 	rule := file.Rule{Set: file.JobChanges{Checkpoint: &file.Checkpoint{Interval: f.Checkpoint, Cost: *cost}}}
@@ -132,7 +132,7 @@ func joinCohorts(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
 		}
 		q.Cohort = shared
 		if hasChoice {
-			r.Caveat(notice.WhatIfTerms, "%s %s (choose another with --set 'queues[NAME].cohort=COHORT')", notice.FirstCohortText, shared)
+			r.Caveat(notice.WhatIfTerms, "the queues without a cohort join the first one, %s (choose another with --set 'queues[NAME].cohort=COHORT')", shared)
 		}
 
 		// With the whole cluster as its quota, a queue would lend GPUs that do not exist.

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -36,8 +37,7 @@ const RepeatedRun notice.Code = "repeated-run"
 // which stands for today: a proposal is meant to have other waits than the recorded ones.
 func NotesOf(runs []*rundir.Run) (notes notice.List) {
 	for i, r := range runs {
-		own := notice.Parse(slices.Concat(r.Manifest.Assumptions, r.Manifest.Notices, r.Manifest.Doubts)...)
-		own = notice.Restore(own, r.Manifest.Findings)
+		own := notice.List(r.Manifest.Findings)
 		if i > 0 {
 			own = own.Without(notice.PoorMatch)
 		}
@@ -100,8 +100,15 @@ func ReadAnswer(path string, v any) (isWhole bool, err error) {
 	err = tableread.WithFile(path, func(text *tableread.Source) error { // PowerShell redirects into UTF-16
 		text.AllowLongLines()
 		data, err := io.ReadAll(text)
+		if err != nil {
+			return err
+		}
+		data, err = upgrade.Answer(data)
+		if err != nil {
+			return fmt.Errorf("%s: %w", path, err)
+		}
 		isWhole = json.Unmarshal(data, v) == nil
-		return err
+		return nil
 	})
 	return isWhole, err
 }

@@ -138,7 +138,8 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 				}
 			}
 			in := kubernetes.Inspect(c.scenario)
-			in.Problems = append(in.Problems, c.notes...)
+			in.Problems = append(in.Problems, c.notes.Ordinary().Strings()...)
+			in.Notices = c.notes
 			return in.Write(cmd.OutOrStdout())
 		},
 	}
@@ -172,7 +173,7 @@ func inspectedJob(path, levels, job string) (string, error) {
 
 type inspectedCluster struct {
 	scenario *scenario.Scenario
-	notes    []string
+	notes    notice.List
 	waits    []string // a passage for each job that is stuck or waits in a dump
 	history  []string // see historyLines
 }
@@ -189,16 +190,16 @@ func inspected(path, levels string) (inspectedCluster, error) {
 		return inspectedCluster{}, err
 	}
 	if s != nil {
-		return inspectedCluster{scenario: s.Scenario, notes: site.Notes.Strings(), waits: site.Pending.Sentences()}, nil
+		return inspectedCluster{scenario: s.Scenario, notes: site.Notes, waits: site.Pending.Sentences()}, nil
 	}
 
 	im, err := input.ImportKubernetes([]string{path}, levels, "")
 	if err != nil {
 		return inspectedCluster{}, err
 	}
-	notes := im.Notes
+	notes := notice.Each(notice.Stated, notice.Background, im.Notes...)
 	for _, what := range im.File.NotModelled {
-		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what).Text)
+		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what))
 	}
 	im.ExplainWaits()
 	return inspectedCluster{im.Scenario, notes, im.Present.Sentences(), historyLines(im, path)}, nil

@@ -60,16 +60,6 @@ judged. With --metric, the named metrics alone decide.`,
 	return cmd
 }
 
-// policyNotices derives what a run's policy ignores from its stored scenario. A comparison needs
-// neither that scenario nor its inputs, so without them there are no notices and no error.
-func policyNotices(r *rundir.Run) []string {
-	s, err := replay.Load([]*rundir.Run{r}, replay.Options{})
-	if err != nil {
-		return nil
-	}
-	return s.Warnings.IgnoredBy(r.Manifest.Label).Strings()
-}
-
 func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 	if err := f.setThreshold(cmd.Flags().Changed("threshold-time")); err != nil {
 		return err
@@ -87,8 +77,6 @@ func (f *compareFlags) run(cmd *cobra.Command, a, b string) error {
 	if err != nil {
 		return err
 	}
-	left.RecoverNotices(policyNotices)
-	right.RecoverNotices(policyNotices)
 	c, err := compare.Compare(left, right, f.options)
 	if err != nil {
 		return err

@@ -90,6 +90,7 @@ const (
 	WhatIf           Code = "what-if"           // the scenario is not today's cluster
 	WhatIfEffect     Code = "what-if-effect"    // what that changes in a single run
 	Untried          Code = "untried"           // the search left a change out
+	HasFairShare     Code = "has-fair-share"    // Untried, because the log shows that it is on
 
 	NodesOutsidePools  Code = "nodes-outside-pools"  // listed nodes are in none of the pools of a log
 	OffersOutsidePools Code = "offers-outside-pools" // an offer or a rented pool names none of those pools
@@ -97,3 +98,13 @@ const (
 
 // IndependentFailures says that failures at a rate do not cluster, as real ones do.
 const IndependentFailures Code = "independent-failures"
+
+// The words of the notes that several packages write.
+const (
+	// CPUJobsFormat takes the number of jobs without GPUs, and that of all.
+	CPUJobsFormat = "%d of %d jobs have no GPUs, but take CPUs: gpuJobsOnly (--gpu-jobs-only) leaves them out"
+	// FairShareSeemsOn is the text of HasFairShare.
+	FairShareSeemsOn = "Fair share or a priority seems to be on already, as jobs passed those of other users."
+	// QueuesPooledText is the short text of QueuesPooled for several queues.
+	QueuesPooledText = "The jobs' queues have no quotas here. If yours have, give --quotas."
+)

@@ -1,18 +1,13 @@
 package notice
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// Findings is a List as a result stores it under the JSON key findings: with an object for each note, where
-// the released keys have a sentence.
+// Findings are the notes that apply to a result, as Collect decides them.
 type Findings List
 
 // Collect returns the findings of a result, the heaviest first. A command's own note replaces those of the
@@ -37,54 +32,4 @@ func (l List) withoutRepeats() (kept List) {
 		}
 	}
 	return kept
-}
-
-var weightNames = []string{Background: "background", MayChange: "may-change", MayReverse: "may-reverse", StopsAnswer: "stops-answer"}
-
-// uncoded is the stored code of a note that an earlier release has kept as a sentence alone.
-const uncoded Code = "uncoded"
-
-type noteJSON struct {
-	Code     Code     `json:"code"`
-	Weight   string   `json:"weight"`
-	Text     string   `json:"text"`
-	Remedy   string   `json:"remedy"`
-	Short    string   `json:"short,omitempty"`
-	Kind     Kind     `json:"kind,omitempty"`
-	Policies []string `json:"policies,omitempty"`
-	Fact     Fact     `json:"fact,omitzero"`
-}
-
-// MarshalJSON writes an array, also for nil.
-func (f Findings) MarshalJSON() ([]byte, error) {
-	objects := make([]noteJSON, len(f))
-	for i, n := range f {
-		objects[i] = noteJSON{cmp.Or(n.Code, uncoded), weightNames[n.Weight], n.Text, n.Remedy, n.Short, n.Kind, n.Policies, n.From}
-	}
-	var b bytes.Buffer
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false) // that is the choice of the caller's encoder
-	err := e.Encode(objects)
-	return b.Bytes(), err
-}
-
-// UnmarshalJSON fails on an unknown weight. An empty array gives a list that is not nil.
-func (f *Findings) UnmarshalJSON(data []byte) error {
-	var objects []noteJSON
-	if err := json.Unmarshal(data, &objects); err != nil || objects == nil {
-		return err
-	}
-	*f = Findings{}
-	for _, o := range objects {
-		weight := slices.Index(weightNames, o.Weight)
-		if weight < 0 {
-			return fmt.Errorf("findings: weight %q: expected one of %s", o.Weight, strings.Join(weightNames, ", "))
-		}
-		n := Note{Code: o.Code, Weight: Weight(weight), Text: o.Text, Remedy: o.Remedy, Short: o.Short, Kind: o.Kind, Policies: o.Policies, From: o.Fact}
-		if n.Kind == KindIgnored {
-			n.Settings = parse(n.Text).Settings
-		}
-		*f = append(*f, n)
-	}
-	return nil
 }

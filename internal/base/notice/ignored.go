@@ -10,19 +10,14 @@ import (
 
 // Setting is a part of a scenario that a policy ignores.
 type Setting struct {
-	Name string
+	Name string `json:"name"`
 	// OfSite marks a rule of a Slurm site. A policy that ignores one fails --strict: the user chose none
 	// of these rules, and may take the result for that of the same site under another scheduler.
-	OfSite bool
+	OfSite bool `json:"of_site,omitempty"`
 }
 
-// The words of a sentence of KindIgnored: the policy's label, ignores, and the settings joined by
-// separator. The name of a site's rule begins with siteRule.
-const (
-	ignores   = " ignores "
-	separator = ", "
-	siteRule  = "Slurm's "
-)
+// siteRule begins the name of a site's rule.
+const siteRule = "Slurm's "
 
 // The stored names of the settings that keep a job within one domain. A policy that ignores the first ignores both.
 const (
@@ -44,8 +39,8 @@ func IsSiteLimit(name string) bool {
 // Ignores returns the notice that the policies with some labels ignore the settings.
 func Ignores(labels []string, settings []Setting) Note {
 	n := Note{Kind: KindIgnored, Code: PolicyIgnoresSettings, Weight: MayChange, Policies: labels, Settings: settings}
-	verb := text.Plural(len(labels), ignores, " ignore ")
-	n.Text = text.List(labels) + verb + strings.Join(List{n}.IgnoredSettings(), separator)
+	verb := text.Plural(len(labels), " ignores ", " ignore ")
+	n.Text = text.List(labels) + verb + strings.Join(List{n}.IgnoredSettings(), ", ")
 	return n
 }
 

@@ -158,7 +158,7 @@ func (n Note) FailsStrict() bool {
 	return n.Kind == KindNotModelled || slices.ContainsFunc(n.Settings, func(s Setting) bool { return s.OfSite })
 }
 
-// List holds notes in the order in which they are shown. Its JSON is an array of sentences. No
+// List holds notes in the order in which they are shown. No
 // method but Add changes a list, so copies of a scenario may share theirs.
 type List []Note
 

@@ -1,14 +1,13 @@
 package notice
 
 import (
-	"slices"
 	"strings"
 )
 
-// Released keys such as sentences and warnings are filled from notes, and hold their words alone. This file
-// finds a known note among such words, so that a writer neither repeats nor omits it.
+// A headline or a paragraph may quote a note. This file finds a known note among such words, so that a writer neither repeats nor
+// omits it.
 
-// joints is the punctuation that WithRemedy may put before a remedy. JSON does not keep it.
+// joints is the punctuation that WithRemedy may put before a remedy.
 var joints = []string{"; ", ": ", ". ", ", so "}
 
 // NotIn returns the notes whose facts none of some paragraphs quotes.
@@ -35,22 +34,4 @@ func (l List) WithoutRemedies(paragraphs []string) (kept []string) {
 		}
 	}
 	return kept
-}
-
-// Restore gives notes that were read from sentences the codes, weights and remedies that were stored beside them.
-func Restore(parsed List, stored Findings) List {
-	bySentence := map[string]Note{}
-	for _, n := range stored {
-		for _, joint := range joints {
-			n.joint = joint
-			bySentence[n.String()] = n
-		}
-	}
-	restored := slices.Clone(parsed)
-	for i := range restored {
-		if n, isStored := bySentence[restored[i].String()]; isStored {
-			restored[i] = n
-		}
-	}
-	return restored
 }

@@ -6,8 +6,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-
-	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // Grid is a table of leading text columns followed by formatted numbers.
@@ -18,10 +16,6 @@ type Grid struct {
 	Words  int // number of text columns; 0 means two
 
 	Recommended []int `json:"-"` // positions of the rows that a terminal shows in bold
-
-	// These serve the public report.Grid. A command with sentences and notes builds an answer.Answer.
-	Sentences                       []string // paragraphs between the table and the lists
-	Verdicts, Assumptions, Warnings []string // lists under the table
 }
 
 // RecommendLastIf marks the last row of a grid as recommended, if a condition holds.
@@ -37,35 +31,16 @@ func Formats() []string { return []string{"table", "csv", "markdown"} }
 // Write renders the grid. Repeated leading text cells are shown once, except in CSV.
 func (g *Grid) Write(w io.Writer, format string) error {
 	out := &Printer{W: w}
-	assumed, warnings := notice.Parse(g.Assumptions...), notice.Parse(g.Warnings...)
-	notices := slices.Concat(assumed, warnings).Notices().Strings()
-	lists := []struct {
-		title     string
-		sentences []string
-	}{{"Verdicts", g.Verdicts}, {"Assumed", assumed.Ordinary().Strings()}, {"Warnings", warnings.Ordinary().Strings()}}
 	switch format {
 	case "table":
 		out.Heading(g.Title)
-		out.Notices(notices)
 		out.Fitted(g)
-		out.Paragraphs(g.Sentences)
-		for _, l := range lists {
-			if len(l.sentences) > 0 {
-				out.Printf("\n")
-			}
-			out.List(strings.ToLower(l.title), l.sentences)
-		}
 		return out.Err
 	case "csv":
 		return WriteCSV(w, append([][]string{g.Header}, g.Rows...), g.textColumns())
 	case "markdown":
 		out.MarkdownTitle(g.Title)
-		out.MarkdownNotices(notices)
 		out.MarkdownTable(g)
-		out.MarkdownParagraphs(g.Sentences)
-		for _, l := range lists {
-			out.MarkdownList(l.title, l.sentences)
-		}
 		return out.Err
 	}
 	return fmt.Errorf("unknown format %q, expected one of %s", format, strings.Join(Formats(), ", "))

@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"strings"
@@ -17,10 +18,13 @@ var laterVersion = regexp.MustCompile(`^gangplan/v([2-9]|[1-9]\d+)((alpha|beta)\
 // IsOwn reports whether an apiVersion is that of some gangplan, also a later one.
 func IsOwn(apiVersion string) bool { return strings.HasPrefix(apiVersion, "gangplan/v") }
 
+// ErrLater is the remedy with which the error of RefuseLater ends.
+var ErrLater = errors.New("install a later gangplan")
+
 // RefuseLater returns an error for the apiVersion of a later gangplan, whose fields may mean something else.
 func RefuseLater(apiVersion string) error {
 	if !laterVersion.MatchString(apiVersion) {
 		return nil
 	}
-	return fmt.Errorf("%s is newer than %s, which this gangplan reads: install a later gangplan", apiVersion, Current)
+	return fmt.Errorf("%s is newer than %s, which this gangplan reads: %w", apiVersion, Current, ErrLater)
 }

@@ -5,7 +5,6 @@ import (
 	"io"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -24,14 +23,9 @@ func (in *Inspection) Write(w io.Writer) error {
 	for i := range in.Flavors {
 		flavors.Rows = append(flavors.Rows, in.rows(&in.Flavors[i])...)
 	}
-	if !in.hasQueues {
-		flavors.Sentences = []string{"No queues were found, so the quota is the whole capacity."}
-	}
-	problems := notice.Parse(in.Problems...)
-	flavors.Warnings = problems.Ordinary().Strings()
 
 	out := &tableprint.Printer{W: w}
-	out.Notices(problems.Notices().Strings())
+	out.Notices(in.Notices.Notices().Strings())
 	for i, grid := range []*tableprint.Grid{levels, models, flavors} {
 		if i > 0 {
 			out.Printf("\n")
@@ -40,6 +34,13 @@ func (in *Inspection) Write(w io.Writer) error {
 			return err
 		}
 	}
+	if !in.hasQueues {
+		out.Paragraphs([]string{"No queues were found, so the quota is the whole capacity."})
+	}
+	if len(in.Problems) > 0 {
+		out.Printf("\n")
+	}
+	out.List("warnings", in.Problems)
 	return out.Err
 }
 

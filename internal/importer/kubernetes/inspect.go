@@ -3,6 +3,7 @@ package kubernetes
 import (
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -16,7 +17,8 @@ type Inspection struct {
 	Levels   []Level
 	Models   []Model
 	Flavors  []Flavor
-	Problems []string // each is one sentence
+	Problems []string    // each is one sentence
+	Notices  notice.List // of the import, which its caller adds
 
 	gpu       string // the name of topology.GPU
 	hasQueues bool   // otherwise the scenario has only its default queue

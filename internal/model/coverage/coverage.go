@@ -65,10 +65,10 @@ func (k Kind) makesLoadWrong() bool { return k == Log || k == OtherUsers || k ==
 func (h Hole) Note() notice.Note {
 	code := notice.Code("lacks-" + h.Lacks)
 	if h.Lacks.makesLoadWrong() {
-		return notice.WrongLoad(code, h.Detail)
+		return notice.KindNotModelled.Note(code, "%s; the simulated load is therefore wrong", h.Detail).Weighing(notice.StopsAnswer)
 	}
 	if h.Lacks == Uncounted {
-		return notice.UncountedLoad(code, h.Detail)
+		return notice.KindNotModelled.Note(code, "%s; nothing shows how much work is missing", h.Detail).Weighing(notice.MayReverse)
 	}
 	return notice.KindNotModelled.Note(code, "%s", h.Detail)
 }

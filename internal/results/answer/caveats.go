@@ -16,7 +16,7 @@ const mostCaveats = 3
 // answer, or that fails --strict.
 func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string) {
 	// That fair share was not tried changes no figure, and so is left to the long formats.
-	notes := a.unstated().Where(func(n notice.Note) bool { return n.Text != notice.FairShareSeemsOn })
+	notes := a.unstated().Without(notice.HasFairShare)
 
 	// Nearly every size has this one, so it comes last, and takes the room of no other.
 	scope := lists.Map(notes.Only(notice.FitsLoggedJobs), word)

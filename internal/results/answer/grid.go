@@ -109,7 +109,7 @@ func (g *Grid) alignedTable() tableprint.Grid {
 	return t
 }
 
-// gridMark begins the lines of a grid in the format table. Scripts select the released rows by their first word, which the rows
+// gridMark begins the lines of a grid in the format table. Scripts select the piped rows by their first word, which the rows
 // of the grid would share.
 const gridMark = leadMark + "| "
 

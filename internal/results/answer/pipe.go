@@ -10,13 +10,13 @@ import (
 
 // This file opens the format table with the screen, without moving a figure that a script may read.
 
-// A Release names the formats in which the table of a brief was released with the free GPU-hours in place of the idle ones.
+// PipedFormats names the formats in which the table of a brief has the free GPU-hours in place of the idle ones.
 // The zero value is none.
-type Release int
+type PipedFormats int
 
-// The formats of a Release. Markdown has such a table outside a block quote.
+// The values of PipedFormats. Markdown has such a table outside a block quote.
 const (
-	InPipe Release = iota + 1
+	InPipe PipedFormats = iota + 1
 	InPipeAndMarkdown
 )
 
@@ -56,25 +56,25 @@ func (b *Brief) pipedTableLines(table tableprint.Grid) []tableprint.StyledLine {
 	if len(table.Rows) == 0 {
 		return nil
 	}
-	if b.Released != 0 {
+	if b.PipedIn != 0 {
 		table = b.withFreeHours(table)
 	}
 	table = withRowsLast(table, b.AddedRows)
 
-	released := withOneIdleColumn(table, IdleHeading)
+	piped := withOneIdleColumn(table, IdleHeading)
 	width := tableWidth
 	if b.GroupsRows {
-		width = max(width, min(tableprint.LeastWidth(&released), tableprint.TerminalWidth-len(leadMark)))
+		width = max(width, min(tableprint.LeastWidth(&piped), tableprint.TerminalWidth-len(leadMark)))
 	}
 
 	// The added column and rows get room of their own, because a wrapped label would move the fields of its row.
-	released.Rows = released.Rows[:len(released.Rows)-len(b.AddedRows)]
-	width += widthOfFigures(table) - widthOfFigures(released)
+	piped.Rows = piped.Rows[:len(piped.Rows)-len(b.AddedRows)]
+	width += widthOfFigures(table) - widthOfFigures(piped)
 
 	if b.AddedHeading != "" {
 		heading := make([]string, len(table.Header))
 		heading[0] = b.AddedHeading
-		table.Rows = slices.Insert(table.Rows, len(released.Rows), heading)
+		table.Rows = slices.Insert(table.Rows, len(piped.Rows), heading)
 	}
 	return tableprint.Compact(&table, width)
 }
@@ -84,7 +84,7 @@ func widthOfFigures(g tableprint.Grid) int {
 	return tableprint.LeastWidth(&g)
 }
 
-// withFreeHours gives the table of the screen the released columns. The idle GPU-hours, which a headline quotes, follow the
+// withFreeHours gives the table of the screen the piped columns. The idle GPU-hours, which a headline quotes, follow the
 // last of their figures.
 func (b *Brief) withFreeHours(table tableprint.Grid) tableprint.Grid {
 	header := b.Table.Header

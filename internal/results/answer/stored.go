@@ -1,8 +1,6 @@
 package answer
 
 import (
-	"strings"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -12,7 +10,7 @@ import (
 type Opening struct {
 	Subject   string   `json:"subject"`
 	Headline  []string `json:"headline"`
-	Roles     []Role   `json:"roles,omitempty"`    // of each entry of Headline; release 0.14 and earlier ones stored none
+	Roles     []Role   `json:"roles,omitempty"`    // of each entry of Headline
 	Premises  []string `json:"premises,omitempty"` // the last sentence of Headline has them too
 	IsRefusal bool     `json:"refusal,omitempty"`
 
@@ -43,35 +41,12 @@ func (o *Opening) State(s Statement) {
 
 // sentences returns the Headline without its premises, which a brief words itself.
 func (o *Opening) sentences() (sentences []Sentence) {
-	if len(o.Roles) != len(o.Headline) {
-		sentences = ParseStored(o.Headline, o.IsRefusal)
-	} else {
-		for i, text := range o.Headline {
-			sentences = append(sentences, Sentence{o.Roles[i], text})
-		}
+	for i, role := range o.Roles[:min(len(o.Roles), len(o.Headline))] { // a stored result may have been edited
+		sentences = append(sentences, Sentence{role, o.Headline[i]})
 	}
 
 	if len(o.Premises) > 0 {
 		return Without(sentences, Premise)
-	}
-	return sentences
-}
-
-// ParseStored recovers the roles in a headline that an earlier release has stored, from the words which that release wrote.
-func ParseStored(headline []string, isRefusal bool) (sentences []Sentence) {
-	for _, entry := range headline {
-		for text := range strings.SplitAfterSeq(entry, ". ") {
-			role := Figures
-			switch isReason := isRefusal && len(sentences) == 1; {
-			case sentences == nil:
-				role = Decision
-			case strings.HasPrefix(text, premiseOpening):
-				role = Premise
-			case isReason, strings.HasPrefix(text, "But "):
-				role = Reservation
-			}
-			sentences = append(sentences, role.Of(strings.TrimSpace(text))...)
-		}
 	}
 	return sentences
 }

@@ -25,7 +25,7 @@ const (
 	CausePartOfNode  CauseKind = "part-of-node"
 	CauseStrictOrder CauseKind = "strict-order"
 
-	// CauseInTurn is only in the results that releases 0.7 and 0.8 stored.
+	// CauseInTurn is for jobs that started as earlier ones of their user ended. The audit does not look for it.
 	CauseInTurn CauseKind = "in-turn"
 
 	// Unexplained is the kind of the rest, which is in no list of causes.
@@ -56,9 +56,15 @@ func (c *Cause) Words() string {
 	return words
 }
 
+// Action returns the Remedy, or without one that for which the evidence calls.
+func (c *Cause) Action() string {
+	_, remedy := c.wording()
+	return cmp.Or(c.Remedy, remedy)
+}
+
 // Clause is Sentence without its full stop.
 func (c *Cause) Clause() string {
-	return fmt.Sprintf("%.0f%% of the waiting was %s: %s", 100*c.Share, c.Words(), c.Remedy)
+	return fmt.Sprintf("%.0f%% of the waiting was %s: %s", 100*c.Share, c.Words(), c.Action())
 }
 
 // Sentence is the one form in which every command states a cause.

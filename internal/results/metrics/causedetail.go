@@ -155,9 +155,6 @@ type Ceiling struct {
 
 	IsTemporary    bool `json:"temporary,omitempty"` // the cluster was full on another day
 	EndsWithGrowth bool `json:"growth,omitempty"`    // the use was higher only after those days, for an eighth of the log or more
-	IsGradual      bool `json:"gradual,omitempty"`   // the use was still falling to GPUs when those days began; only in stored results
-
-	BacklogShare float64 `json:"backlog_share,omitempty"` // of all waiting: that for nodes which followed from a temporary one; only in stored results
 
 	Growth *Recovery `json:"after_growth,omitempty"` // nil unless it EndsWithGrowth, and the later days are enough to judge
 }

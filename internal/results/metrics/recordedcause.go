@@ -1,7 +1,6 @@
 package metrics
 
 import (
-	"cmp"
 	"strings"
 )
 
@@ -40,7 +39,7 @@ type Peaks struct {
 	Kind  string   `json:"kind"`  // "partition", "queue", "account" or "namespace"
 	Pairs []string `json:"pairs"` // as NAME=GPUS
 
-	WaitedAt []string `json:"waited_at,omitempty"` // the Pairs at which jobs waited; nil in the results of releases up to 0.10
+	WaitedAt []string `json:"waited_at,omitempty"` // the Pairs at which jobs waited; nil if not measured
 }
 
 // Flag returns them as the value of --quotas.
@@ -51,13 +50,7 @@ func (w *RecordedWaiting) Named() []Cause {
 	if w == nil {
 		return nil
 	}
-	if w.Causes != nil {
-		return w.Causes
-	}
-	if stored := w.storedCause(); stored.Kind != Unexplained {
-		return []Cause{stored}
-	}
-	return nil
+	return w.Causes
 }
 
 // Leading returns the largest cause if it has more of the waiting than nodes have, and than stated quotas. Otherwise it
@@ -80,9 +73,6 @@ func (w *RecordedWaiting) LeadingOrRest() *Cause {
 	}
 
 	rest := w.Unexplained
-	if w.Causes == nil {
-		rest = new(w.storedCause())
-	}
 	if rest == nil || !w.leads(rest) {
 		return nil
 	}
@@ -90,33 +80,6 @@ func (w *RecordedWaiting) LeadingOrRest() *Cause {
 }
 
 func (w *RecordedWaiting) leads(c *Cause) bool { return c.Share > max(w.NodesShare, w.QuotaShare) }
-
-// storedCause returns the one cause that a result of release 0.7 has in place of the list.
-func (w *RecordedWaiting) storedCause() Cause {
-	evidence := *cmp.Or(w.Detail, &CauseDetail{})
-	kind := Unexplained
-	switch held := cmp.Or(evidence.Held, &HeldJobs{}); {
-	case evidence.Limit != nil:
-		kind = CauseLimit
-	case evidence.Outages != nil:
-		kind = CauseOutage
-	case held.Ceiling != nil:
-		kind = CauseFewerNodes
-	case held.Daily != nil:
-		kind = CauseDailyRule
-	case held.SlowStart != nil:
-		kind = CauseSlowStart
-	case held.Lifted != nil:
-		kind = CauseLiftedLimit
-	case held.Reserved != nil:
-		kind = CauseReservation
-	case held.Fragmented && held.Lacked != LackedUnknown:
-		kind = CausePartOfNode
-	case held.InChains:
-		kind = CauseInTurn
-	}
-	return NewCause(kind, w.CauseShare, evidence)
-}
 
 // IsMostlyForNodes reports whether over half of the waiting was. w may be nil.
 func (w *RecordedWaiting) IsMostlyForNodes() bool { return w != nil && w.NodesShare > 0.5 }

@@ -12,9 +12,9 @@ import (
 type Replay struct {
 	Digest  string `json:"digest"`
 	Metrics Values `json:"metrics"`
-	// Figures has its HeldHours, FreeHours, MeanSlowdown and Requeues. It is nil in the runs of a release.
+	// Figures has its HeldHours, FreeHours, MeanSlowdown and Requeues. It is nil if they were not measured.
 	Figures Values `json:"figures,omitempty"`
-	// Waits has the statistics of the waits of all jobs. It is nil in the runs of releases up to 0.9.
+	// Waits has the statistics of the waits of all jobs. It is nil if they were not measured.
 	Waits Values `json:"waits,omitempty"`
 	// GPUJobs is as in Run.
 	GPUJobs Values `json:"gpu_jobs,omitempty"`

@@ -31,7 +31,7 @@ type Setup struct {
 	RandomFailures bool  `json:"random_failures,omitempty"`
 	GPUs           *GPUs `json:"gpus,omitempty"` // nil if no GPU model has a name
 	// Arrivals and Sizes are checksums of the measured jobs: of their submission times, and of their GPUs and
-	// durations. They are "" in the runs of a release.
+	// durations. They are "" if not measured.
 	Arrivals string `json:"arrivals,omitempty"`
 	Sizes    string `json:"sizes,omitempty"`
 	// Backlog is a checksum of the jobs that are carried in or submitted before the window, or "" without any.
@@ -51,7 +51,7 @@ type Setup struct {
 	Expected *demand.Expected `json:"expected_work,omitempty"`
 	// Drawn is the same for the jobs that the seed draws on any other cluster.
 	Drawn *demand.Expected `json:"drawn_work,omitempty"`
-	// Guesses is nil unless the scenario has a log. Releases up to 0.10 stored them only with the steps.
+	// Guesses is nil unless the scenario has a log.
 	Guesses *Guesses `json:"guesses,omitempty"`
 	// NoCheckpoints says that the jobs come from a log, and that none is stated to write checkpoints.
 	NoCheckpoints bool `json:"no_checkpoints,omitempty"`
@@ -69,16 +69,15 @@ type Setup struct {
 	// GrowingQueue is nil if the cluster keeps up. Only the cells of a sweep, and the run with a Baseline, are tested for that.
 	GrowingQueue *GrowingQueue `json:"growing_queue,omitempty"`
 
-	// QuotaChange is nil unless a cluster with quotas has another size. Releases up to 0.12 stored none.
+	// QuotaChange is nil unless a cluster with quotas has another size.
 	QuotaChange *hardware.QuotaChange `json:"quota_change,omitempty"`
-	// QuotaSurplus is nil unless stated quotas are far above their GPUs. Releases up to 0.13 stored none.
+	// QuotaSurplus is nil unless stated quotas are far above their GPUs.
 	QuotaSurplus *hardware.QuotaSurplus `json:"quota_surplus,omitempty"`
 
 	// OutageNodes names those of the field outage, as "4 nodes of h100". It is "" unless the cluster has several GPU models.
 	OutageNodes string `json:"outage_nodes,omitempty"`
 
-	// WhatIf has the changes to today's cluster that the command run was given, in words. Releases up to 0.12 stored them only
-	// with a Baseline.
+	// WhatIf has the changes to today's cluster that the command run was given, in words.
 	WhatIf []string `json:"what_if,omitempty"`
 }
 
@@ -159,30 +158,6 @@ func GPUsOf(c *sim.Config) *GPUs {
 	}
 	g.MeasuredHours = Hours(work)
 	return g
-}
-
-// RecoverGPUs takes the GPU models of a run that a release stored from its ledger, whose accounts hold every
-// GPU. No release had speeds.
-func (s *Summary) RecoverGPUs() {
-	isNamed := func(m ModelTotals) bool { return m.Model != topology.UnnamedModel }
-	if s.Setup != nil && s.Setup.GPUs != nil || !slices.ContainsFunc(s.Models, isNamed) {
-		return
-	}
-	g := &GPUs{ByModel: map[string]float64{}}
-	for _, m := range s.Models {
-		milli := m.Running
-		for _, account := range m.Accounts {
-			milli += account.Held
-		}
-		g.ByModel[m.Model] = float64(milli) / topology.Milli
-	}
-	if len(s.Models) == 1 {
-		g.MeasuredOn = s.Models[0].Model
-	}
-	if s.Setup == nil {
-		s.Setup = &Setup{}
-	}
-	s.Setup.GPUs = g
 }
 
 // Exclusion is a setting, usually a default, under which some effect cannot occur.

@@ -31,7 +31,7 @@ const (
 // Start says how the scheduler of DefaultStep was chosen.
 type Start string
 
-// The starts. A Start is "" in the runs of a release, and for jobs that come from no log.
+// The starts. A Start is "" for jobs that come from no log.
 const (
 	AtToday      Start = "today"      // the cluster is known to run it
 	AtKubernetes Start = "kubernetes" // nobody knows what the cluster runs
@@ -59,7 +59,7 @@ type Step struct {
 	Setting string `json:"setting,omitempty"`
 	Action  string `json:"action,omitempty"`
 
-	// Recommendation is in the first step, for its scheduler. It is nil in the cells of a sweep, and in releases up to 0.7.
+	// Recommendation is in the first step, for its scheduler. It is nil in the cells of a sweep.
 	Recommendation *Recommendation `json:"recommendation,omitempty"`
 	// OfAssumed is beside it if today's scheduler is assumed to be another one.
 	OfAssumed *Recommendation `json:"recommendation_for_assumed,omitempty"`
@@ -111,7 +111,7 @@ type MoreNodes struct {
 	WorkDelaySeconds float64 `json:"work_delay_seconds"`
 	JobDelaySeconds  float64 `json:"job_delay_seconds"`
 
-	BusyShare float64 `json:"busy_share,omitempty"` // releases up to 0.9 stored none
+	BusyShare float64 `json:"busy_share,omitempty"` // 0 if not measured
 
 	// CannotTell is a clause on why the log supports no purchase, or "". No answer names the gain then.
 	CannotTell string `json:"cannot_tell_because,omitempty"`

@@ -65,7 +65,7 @@ func (s *Summary) ledgerTotals() (*LedgerTotals, error) {
 	for _, m := range s.Models {
 		var sums [ledger.NumAccounts]ledger.Uint128
 		var finalRates ledger.Rates
-		if n := len(m.Accounts); n != len(sums) && n != len(ledger.Accounts()) { // releases stored the former
+		if n := len(m.Accounts); n != len(sums) && n != len(ledger.Accounts()) { // the former if nothing withheld was measured
 			return nil, fmt.Errorf("gpu_models: %s has %d accounts, expected %d", m.Model, n, len(ledger.Accounts()))
 		}
 		for i, account := range m.Accounts {

@@ -134,8 +134,7 @@ func Outline(r *metrics.Run) *metrics.Run {
 		return !ShownInBrief(v.Name) && !metrics.IsPartOfFigure(v.Name) && !countsJobs
 	}
 	outline := &metrics.Run{Window: r.Window, Metrics: slices.Clone(slices.DeleteFunc(slices.Clone(r.Metrics), isUnread))}
-	alone := Candidate{Runs: []*metrics.Run{r}}
-	for _, same := range lists.GroupBy(r.Verdicts, alone.shownKind) {
+	for _, same := range lists.GroupBy(r.Verdicts, shownKind) {
 		outline.Verdicts = append(outline.Verdicts, same[0])
 	}
 	return outline

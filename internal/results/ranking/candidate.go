@@ -84,7 +84,7 @@ func observations(metric string, runs ...*metrics.Run) (values []float64) {
 	return values
 }
 
-// measured reports whether all runs have the metrics of the ranking. Those of a release do not.
+// measured reports whether all runs have the metrics of the ranking.
 func (c *Candidate) measured() bool { return len(valuesOf("work.jobs", c.Runs)) == len(c.Runs) }
 
 // rankable reports whether the outcome of every job is known.

@@ -11,7 +11,7 @@
 // docs/concepts/ranking.md gives the rules and the evidence for their thresholds.
 //
 // Whether two runs had the same jobs follows from the checksums in their Setup, and from the scenario, load
-// and policy that study.OriginOf finds for a stored run. Runs of releases 0.1 to 0.4 lack those checksums, so
+// and policy that study.OriginOf finds for a stored run. A run may lack those checksums, so
 // any two of their input files count as different.
 //
 // # Files
@@ -28,7 +28,7 @@
 //     of waiting that no row changes.
 //   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
 //     their notes. recommended.go finds the recommended row, recommendation.go and concerns.go word it, and
-//     morenodes.go sets more nodes against it. enough.go fills two released keys.
+//     morenodes.go sets more nodes against it. enough.go fills the keys enough and probes.
 //   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
 //     another start of the log. whatifs.go has the schedulers that the site does not run, and unfinished.go says when
 //     their runs may stop early.

@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// This file fills the released keys enough and probes. Its rules choose a recommendation only for runs that were stored without one.
+// This file fills the keys enough and probes. Its rules choose a recommendation only for runs that have none, such as the cells of a sweep.
 
 // FirstEnough returns the position of the first of some steps that no later one beats. Only the steps that beat the
 // very first take part: a step may be too noisy to lose, and still gain nothing. An earlier step with most of the

@@ -99,7 +99,7 @@ func MeansLegend(all []*Candidate) string {
 	if len(metrics.FiguresByReplay(run)) < len(run.Replays) {
 		legend = "Delays are means of " + text.List(over) + ", and the other figures are of the first replay"
 	}
-	if !run.RanOnce() && run.Replays[1].Figures != nil && run.Replays[1].Waits == nil { // as release 0.9 stored it
+	if !run.RanOnce() && run.Replays[1].Figures != nil && run.Replays[1].Waits == nil {
 		legend = "All but the waits are means of " + text.List(over)
 	}
 	return legend + marksLegend(all) + "."

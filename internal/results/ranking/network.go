@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -75,10 +76,7 @@ func guessedJobs(guesses *metrics.Guesses) (clauses []string) {
 // guessedFacts has a clause for each guess about a log's jobs and NVLink domains that can decide the steps. It
 // takes the setup of a step.
 func guessedFacts(setup *metrics.Setup) (clauses []string) {
-	guesses := setup.Guesses
-	if guesses == nil { // a release stored only whether models were drawn
-		guesses = &metrics.Guesses{LanguageModels: true}
-	}
+	guesses := cmp.Or(setup.Guesses, &metrics.Guesses{})
 
 	if guesses.NVLinkHosts > 0 {
 		clauses = append(clauses, fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts))

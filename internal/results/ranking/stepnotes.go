@@ -99,7 +99,7 @@ func (s *Steps) siteNotes() (notes notice.List) {
 		notes.Add(notice.Warning(notice.QueuesPooled, notice.QueuesPooledText))
 	}
 	if facts.HasFairShare {
-		notes.Add(notice.Warning(notice.Untried, notice.FairShareSeemsOn))
+		notes.Add(notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn))
 	}
 	if facts.WithExactLimits != "" {
 		notes.Add(ExactLimitsNote(facts.WithExactLimits))

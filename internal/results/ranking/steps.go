@@ -123,7 +123,7 @@ func StepsAmong(policies []*Candidate) *Steps {
 	if r := s.facts().Recommendation; r != nil {
 		s.Recommend(r, cmp.Or(rows[metrics.CombinedRow], rows[metrics.SettingRow]))
 	} else {
-		s.recommendAmongStored(s.Borrowing, rows[metrics.SettingRow], rows[metrics.CombinedRow])
+		s.recommendAmongRows(s.Borrowing, rows[metrics.SettingRow], rows[metrics.CombinedRow])
 	}
 	return s
 }

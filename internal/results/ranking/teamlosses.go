@@ -26,29 +26,9 @@ type TeamLoss struct {
 
 // MeanTeams returns the teams of a candidate's first run, each with its mean p95 wait and delays over all seeds and replays.
 func MeanTeams(c *Candidate) []metrics.Team {
-	ofSeeds := lists.Map(c.Runs, teamsWithDelays)
+	ofSeeds := lists.Map(c.Runs, func(r *metrics.Run) []metrics.Team { return r.Teams })
 	return lists.Map(c.Runs[0].Teams, func(t metrics.Team) metrics.Team { return t.MeanAmong(ofSeeds) })
 }
-
-// teamsWithDelays completes the teams of releases up to 0.11, which stored their delays only with the tenants or the queues.
-func teamsWithDelays(r *metrics.Run) []metrics.Team {
-	if slices.ContainsFunc(r.Teams, hasJobDelay) {
-		return r.Teams
-	}
-
-	return lists.Map(r.Teams, func(t metrics.Team) metrics.Team {
-		group := cmp.Or(r.Group(metrics.ByTenant, t.Name), r.Group(metrics.ByQueue, t.Name))
-		if group == nil || t.Sums > 0 {
-			return t
-		}
-		if seconds, isKnown := group.Metrics.Get(metrics.JobDelay); isKnown {
-			t.JobDelay = &seconds
-		}
-		return t
-	})
-}
-
-func hasJobDelay(t metrics.Team) bool { return t.JobDelay != nil }
 
 func teamLosses(before, after *Candidate) (losses []TeamLoss) {
 	today := MeanTeams(before)

@@ -29,10 +29,9 @@ func (c *Candidate) verdict(kind string) *metrics.Verdict {
 // endedLivelock is how a headline knows repeated evictions after which the job ends. No run stores this kind.
 const endedLivelock = "ended_livelock"
 
-// shownKind returns the kind under which a headline states a stored verdict. Releases up to 0.5 did not
-// store Recovered, so their counts of jobs decide.
-func (c *Candidate) shownKind(v metrics.Verdict) string {
-	if v.Kind == livelock && (v.Recovered || c.endsEveryJob()) {
+// shownKind returns the kind under which a headline states a stored verdict.
+func shownKind(v metrics.Verdict) string {
+	if v.Kind == livelock && v.Recovered {
 		return endedLivelock
 	}
 	return v.Kind
@@ -63,7 +62,7 @@ func (c *Candidate) shownVerdictBySeed(kind string) (bySeed []*metrics.Verdict) 
 		var earliest *metrics.Verdict
 		for _, v := range r.Verdicts {
 			isEarlier := earliest == nil || v.TimeNanos < earliest.TimeNanos
-			if isEarlier && c.shownKind(v) == kind {
+			if isEarlier && shownKind(v) == kind {
 				earliest = &v
 				earliest.Kind = kind
 			}

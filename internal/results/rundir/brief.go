@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -89,15 +90,14 @@ func AsInBrief(stored []*Run) ([]*Run, error) {
 	return stored, nil
 }
 
-// readBrief returns nil unless a run has one of its own. A user may have a file of that name, and an earlier release leaves it in
-// place when it replaces the run.
+// readBrief returns nil unless a run has one of its own. A user may have a file of that name, or that of another run.
 func readBrief(owner *Run) (*brief, error) {
 	if staging.Check(owner.Dir, briefFile) != nil {
 		return nil, nil
 	}
 
 	var b brief
-	switch err := readJSON(filepath.Join(owner.Dir, briefFile), &b); {
+	switch err := readJSON(filepath.Join(owner.Dir, briefFile), upgrade.Brief, &b); {
 	case errors.Is(err, fs.ErrNotExist):
 		return nil, nil
 	case err != nil:

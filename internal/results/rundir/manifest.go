@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -34,7 +35,7 @@ const (
 )
 
 const (
-	apiVersion   = "gangplan/v1alpha1"
+	apiVersion   = upgrade.Current
 	manifestKind = "Run"
 
 	// Parquet metadata keys for the manifest and for the columns' units and docs, as one-line JSON.
@@ -44,28 +45,32 @@ const (
 
 // Manifest records the inputs needed to reproduce a run. It contains no host name or timestamp.
 type Manifest struct {
-	APIVersion  string            `json:"apiVersion"`
-	Kind        string            `json:"kind"`
-	Version     string            `json:"version"` // of gangplan
-	Scenario    Input             `json:"scenario"`
-	Inputs      []Input           `json:"inputs"` // the files the scenario names
-	Label       string            `json:"label"`  // of the policy and its parameters, unique within a comparison
-	Policy      string            `json:"policy"`
-	Parameters  map[string]string `json:"parameters"` // of the policy, defaults included
-	Seed        uint64            `json:"seed"`
-	Digest      string            `json:"digest"` // 16 hex digits
-	Timing      string            `json:"timing"` // the preset; overrides are in the scenario
-	UntilNanos  int64             `json:"until_ns,omitempty"`
-	Start       string            `json:"start,omitempty"` // the date of time 0 in RFC 3339, if the log has dates
-	Assumptions []string          `json:"assumptions"`
+	APIVersion string            `json:"apiVersion"`
+	Kind       string            `json:"kind"`
+	Version    string            `json:"version"` // of gangplan
+	Scenario   Input             `json:"scenario"`
+	Inputs     []Input           `json:"inputs"` // the files the scenario names
+	Label      string            `json:"label"`  // of the policy and its parameters, unique within a comparison
+	Policy     string            `json:"policy"`
+	Parameters map[string]string `json:"parameters"` // of the policy, defaults included
+	Seed       uint64            `json:"seed"`
+	Digest     string            `json:"digest"` // 16 hex digits
+	Timing     string            `json:"timing"` // the preset; overrides are in the scenario
+	UntilNanos int64             `json:"until_ns,omitempty"`
+	Start      string            `json:"start,omitempty"` // the date of time 0 in RFC 3339, if the log has dates
 
-	// Notices says what this run's policy ignores. It is nil for the runs of releases that did not
-	// store it, and in the identity of a sweep's cell.
-	Notices []string `json:"notices,omitzero"`
-	// Doubts are the other warnings that belong in a headline. They are no part of the identity of a cell either.
-	Doubts []string `json:"doubts,omitempty"`
-	// Findings has the code, weight and remedy of each sentence above that could change an answer.
+	// These have the sentences of Findings: what the scenario assumes, what this run's policy ignores, and the other warnings that
+	// belong in a headline.
+	Assumptions []string `json:"assumptions"`
+	Notices     []string `json:"notices,omitzero"`
+	Doubts      []string `json:"doubts,omitempty"`
+
 	Findings notice.Findings `json:"findings,omitempty"`
+}
+
+// Assumed returns the findings that Assumptions lists.
+func (m *Manifest) Assumed() notice.List {
+	return notice.List(m.Findings).Where(func(n notice.Note) bool { return slices.Contains(m.Assumptions, n.String()) })
 }
 
 // StartTime returns the date of time 0, or the zero time if the run has none.
@@ -114,6 +119,11 @@ func ReadManifest(dir string) (*Manifest, error) {
 	if err != nil {
 		return nil, err
 	}
+	b, err = upgrade.Manifest(b)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
+	}
+
 	m := &Manifest{}
 	err = json.Unmarshal(b, m)
 	if !json.Valid(b) || err != nil && m.Kind == manifestKind {

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -81,7 +82,7 @@ func (r *Run) missing(file string) error {
 
 func (r *Run) readSummary() error {
 	path := filepath.Join(r.Dir, summaryFile)
-	err := readJSON(path, &r.Summary)
+	err := readJSON(path, upgrade.Summary, &r.Summary)
 	if errors.Is(err, fs.ErrNotExist) {
 		return r.missing(summaryFile)
 	}
@@ -96,7 +97,6 @@ func (r *Run) readSummary() error {
 	if len(s.Metrics) == 0 {
 		return fmt.Errorf("%s: damaged: expected metrics", path)
 	}
-	s.RecoverGPUs()
 	return nil
 }
 
@@ -130,7 +130,7 @@ const noTables = "only the summary was stored (`keep: summary` in a study), or a
 var whyMissing = map[string]string{
 	jobsFile: noTables, ledgerFile: noTables, queuesFile: noTables,
 	seriesFile:    "the scenario asks for no samples (`sample: 10m`)",
-	demandFile:    "the cluster has one GPU model, or a release up to 0.11 wrote the run",
+	demandFile:    "the cluster has one GPU model, or the run was stored without this table",
 	decisionsFile: "the run kept no decisions (run --decisions always keeps them)",
 }
 
@@ -165,10 +165,14 @@ func (r *Run) checkOwner(path string, meta [][2]string) error {
 	return fmt.Errorf("%s: expected %s in its metadata: gangplan did not write this file", path, manifestKey)
 }
 
-func readJSON(path string, into any) error {
+func readJSON(path string, upgraded func([]byte) ([]byte, error), into any) error {
 	data, err := os.ReadFile(path)
 	if err != nil {
 		return err
+	}
+	data, err = upgraded(data)
+	if err != nil {
+		return fmt.Errorf("%s: %w", path, err)
 	}
 	if err := json.Unmarshal(data, into); err != nil {
 		return fmt.Errorf("%s: damaged: %w", path, err)

@@ -3,6 +3,8 @@ package rundir
 import (
 	"fmt"
 	"path/filepath"
+
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 )
 
 const sourceKind = "Replay"
@@ -25,7 +27,8 @@ func NewSource(scenario []byte) *Source {
 func (r *Run) Source() (*Source, error) {
 	path := filepath.Join(r.Dir, sourceFile)
 	s := &Source{}
-	if err := readJSON(path, s); err != nil {
+	upgraded := func(data []byte) ([]byte, error) { return upgrade.Replay(data, r.Manifest.Assumptions) }
+	if err := readJSON(path, upgraded, s); err != nil {
 		return nil, err
 	}
 	if s.Kind != sourceKind || s.APIVersion != apiVersion {

@@ -83,7 +83,7 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 	if err := writeJSON(filepath.Join(to, manifestFile), &manifest); err != nil {
 		return "", err
 	}
-	if err := writeJSON(filepath.Join(to, summaryFile), r.summary()); err != nil {
+	if err := writeJSON(filepath.Join(to, summaryFile), storedSummary{r.summary(), apiVersion}); err != nil {
 		return "", err
 	}
 	if r.Source != nil {
@@ -96,6 +96,12 @@ func (s *stage) write(name string, r *Record) (warning string, err error) {
 		return "run directories have no Parquet files: " + parquet.ErrUnsupported.Error(), nil
 	}
 	return "", err
+}
+
+// storedSummary is summary.json.
+type storedSummary struct {
+	*metrics.Summary
+	APIVersion string `json:"apiVersion"`
 }
 
 func (r *Record) summary() *metrics.Summary {

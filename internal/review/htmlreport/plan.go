@@ -152,9 +152,6 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.Kind == plan.Keep:
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
-	if p.Shift != nil {
-		after.Note = "for the whole log, on " + all
-	}
 	buy.Value = strconv.Itoa(toBuy)
 	if p.Offer != "" {
 		buy.Label += " of " + p.Offer
@@ -185,9 +182,6 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	case p.SlowClass != nil && !p.SlowClass.IsUnsized:
 		buy.Value += fmt.Sprintf(" or %d", p.SlowClass.ToBuy)
 		buy.Note = "with or without a target for " + p.SlowClass.Name + ". With it: " + buy.Note
-	case p.Shift != nil && p.Shift.Nodes != nil:
-		buy.Value += fmt.Sprintf(" or %d", *p.Shift.Nodes-p.Nodes.Today)
-		buy.Note = "for the whole log, or for its later demand. For all of it: " + buy.Note
 	}
 	return []keyFigure{today, after, buy}
 }
@@ -235,7 +229,7 @@ func idleTable(p *plan.Plan) answer.Table {
 	return t
 }
 
-// unusedRows has the figures that earlier releases stored, which include the hours in which no job waits.
+// unusedRows serves a plan without held and free GPU-hours. Its figures include the hours in which no job waits.
 func unusedRows(points []*plan.Point) [][]string {
 	rows := [][]string{{"unused GPU-hours"}, {" allocated to jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
 	for _, point := range points {

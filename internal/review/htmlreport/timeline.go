@@ -76,6 +76,9 @@ type timeline struct {
 	panels       []*panel
 	start        time.Time // of time 0, or zero if the jobs have no dates
 
+	hasRecordedWaits bool
+	isLater          bool // some replay differs from its stored run
+
 	qualifications string // of the headline, for the saved picture
 }
 
@@ -152,6 +155,9 @@ func (t *timeline) embed(s *section, rest int) (err error) {
 	if len(t.hosts.rows) == 0 {
 		s.say("The cluster has no GPUs.")
 		return nil
+	}
+	if t.isLater {
+		s.say("A later version of gangplan has made this timeline, and its replay differs from the stored run. All figures are the stored ones.")
 	}
 	room := largePage - rest
 	if t.cfg.NumJobs() <= smallJobs {

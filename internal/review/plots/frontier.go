@@ -167,17 +167,8 @@ func sizeOf(c *sweep.Cell) (float64, error) {
 	if err != nil {
 		return 0, err
 	}
-	if gpus, ok := r.Summary.Metrics.Get("gpus.capacity"); ok {
-		return gpus, nil
-	}
-	var milli int64 // releases stored no such metric
-	for _, m := range r.Summary.Models {
-		milli += m.Running
-		for _, a := range m.Accounts {
-			milli += a.Held
-		}
-	}
-	return float64(milli) / 1000, nil
+	gpus, _ := r.Summary.Metrics.Get("gpus.capacity")
+	return gpus, nil
 }
 
 // sizeAxes returns the axes that change the GPU count when all others are fixed.

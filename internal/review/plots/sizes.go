@@ -279,7 +279,7 @@ const noPurchase = "These curves support no purchase."
 // withoutHeadroom names the smaller size of a new cluster, whose headline says that the larger one is needed.
 const withoutHeadroom = "without headroom"
 
-// choosePlanned marks a size above the one that a curve needs. Earlier releases stored no value for it, unless the curve has one.
+// choosePlanned marks a size above the one that a curve needs. Its value may not have been measured.
 func (s *sizePanel) choosePlanned(c *sizeCurve, needed, planned sizePoint, neededName, remark string) {
 	if known := lists.Find(c.points, func(p *sizePoint) bool { return p.size == planned.size }); known != nil {
 		planned = *known

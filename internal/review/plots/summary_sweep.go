@@ -52,7 +52,7 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 	hasFigures := len(measures) > 0
 	if !hasFigures { // the user may have asked for this kind
 		measures = []*sweep.Measure{sweep.FigureMeasure(ranking.Idle)}
-		if whyEmpty(ranking.Idle, all) != "" { // as in the first releases
+		if whyEmpty(ranking.Idle, all) != "" {
 			measures[0] = r.GridMeasure()
 		}
 	}

@@ -295,7 +295,7 @@ func meansChart(t *teamComparison, rows []row, rowStyles []int) *Chart {
 	first := rows[0].Runs[0]
 	if hasMeans := slices.ContainsFunc(first.Teams, func(t metrics.Team) bool { return t.MeanP95 != nil }); hasMeans || first.RanOnce() {
 		c.showsMeansOf(lists.Map(rows, func(r row) *ranking.Candidate { return r.Candidate }))
-	} else { // as releases up to 0.10 stored them
+	} else {
 		c.showsFirstOf(len(first.Replays))
 	}
 	return c
@@ -341,7 +341,7 @@ func (w waits) asTeam() team {
 // useQueuesAsTeams applies demand.TeamRule to the jobs of a stored run that has no tenants.
 func useQueuesAsTeams(r *Run, jobs []job) {
 	logged, err := r.Tables.Jobs("recorded_queue")
-	hasColumn := err == nil // releases up to 0.9 stored none, and the caller has read the table
+	hasColumn := err == nil // the caller has read the table, so only the column can be missing
 	for k := range jobs {
 		jobs[k].tenant = cmp.Or(jobs[k].queue, noTeam)
 		if hasColumn {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io/fs"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -15,8 +14,8 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// ErrCorrected marks a replay that has the stored scenario and yet another digest.
-var ErrCorrected = errors.New("this version simulates the scenario differently")
+// ErrDiffers marks a replay that has another digest than the stored run.
+var ErrDiffers = errors.New("the scenario has changed, or this version simulates it differently")
 
 // Options say where the scenario and its inputs are. The zero value uses what the runs record.
 type Options struct {
@@ -46,7 +45,7 @@ func Load(runs []*rundir.Run, o Options) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Assumptions = notice.Parse(first.Manifest.Assumptions...)
+	s.Assumptions = first.Manifest.Assumed()
 	s.SetPolicies(choices)
 	return s, nil
 }
@@ -72,8 +71,8 @@ func resolve(r *rundir.Run, o Options) (*scenario.Scenario, error) {
 	return s, err
 }
 
-// Run repeats the i-th of the runs that s was loaded for. w may be nil. Run fails if the replay
-// does not have the stored digest.
+// Run repeats the i-th of the runs that s was loaded for. w may be nil. If the replay does not have the stored
+// digest, Run returns its result with ErrDiffers.
 func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w study.Watcher) (*sim.Result, error) {
 	out, err := study.Run(ctx, s.Config, study.Choices(s)[i:i+1], study.Options{Watcher: w})
 	if err != nil {
@@ -83,10 +82,6 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 	if got == stored.Digest {
 		return out[0].Result, nil
 	}
-	if "sha256:"+s.Hash() == stored.Scenario.Hash {
-		return nil, fmt.Errorf("%s has the digest %s and its repetition %s: %w than gangplan %s did; run it again",
-			r.Dir, stored.Digest, got, ErrCorrected, stored.Version)
-	}
-	return nil, fmt.Errorf("%s has the digest %s and its repetition %s: the scenario has changed, or gangplan %s "+
-		"simulated it differently; run it again", r.Dir, stored.Digest, got, stored.Version)
+	return out[0].Result, fmt.Errorf("%s has the digest %s and its repetition %s: %w than gangplan %s did; run it again",
+		r.Dir, stored.Digest, got, ErrDiffers, stored.Version)
 }

@@ -179,7 +179,7 @@ func resumeIfShown(t *loadedTrace) int64 {
 		}
 	}
 
-	n := notice.Assumption(notice.WhatIfTerms, "%s %s, as %d of %d preempted jobs evidently resumed", notice.ResumedText, file.Duration(assumedInterval), resumed, victims)
+	n := notice.Assumption(notice.WhatIfTerms, "today's jobs save their progress every %s, as %d of %d preempted jobs evidently resumed", file.Duration(assumedInterval), resumed, victims)
 	t.assumptions = append(t.assumptions.Without(notice.PreemptedAttempts), n.Weighing(notice.MayChange))
 	t.warnings = t.warnings.Without(notice.SeemsResumed)
 	return assumedInterval

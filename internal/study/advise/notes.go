@@ -255,7 +255,7 @@ func (a *Answer) untriedNotes() (notes notice.List) {
 		case forbidden:
 			ruledOut = append(ruledOut, u.Name)
 		case string(fairShareSeemsOn):
-			notes.Add(notice.Warning(notice.Untried, notice.FairShareSeemsOn))
+			notes.Add(notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn))
 		default:
 			notes.Add(note("The search left out %s, because %s.", u.Name, u.Reason))
 		}

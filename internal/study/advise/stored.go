@@ -210,9 +210,5 @@ func Read(path string) (*Answer, error) {
 	case !isWhole || a.Headline < 1 || a.Headline > len(a.Sentences):
 		return nil, study.NoAnswerOf("advise", path)
 	}
-	if a.Findings == nil {
-		a.Sentences = notice.CutRemedies(a.Sentences)
-		a.Findings = record.Findings(nil, a.Assumptions, a.Warnings, a.Record != nil)
-	}
 	return a, nil
 }

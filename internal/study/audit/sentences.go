@@ -117,7 +117,7 @@ func (s Summary) parts() []Part {
 		parts = append(parts, Part{c.Words(), c.Share})
 	}
 
-	if isOfEarlierRelease := s.Causes == nil; isOfEarlierRelease {
+	if s.Causes == nil {
 		return slices.Concat(parts[:1], s.Waiting.Parts()[1:], []Part{{"for the backlog after outages", s.BacklogShare}})
 	}
 	return parts

@@ -58,9 +58,6 @@ func (r *Report) brief() *answer.Brief {
 	if r.Log != nil {
 		b.Subject = r.Log.String() + ", under " + ranking.SchedulerOf(r.Policy) + "."
 	}
-	if len(match) == 0 { // an early release stored only sentences
-		b.Sentences = answer.ParseStored(r.Sentences[:r.Headline], false)
-	}
 	if r.Check != nil { // the headline has the match
 		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, NeverRun: r.Check.NeverRun, LogHistory: r.Check.LogHistory}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -18,8 +19,9 @@ import (
 
 // Report is the result of a backtest. Times are in seconds.
 type Report struct {
-	Command string `json:"command,omitempty"` // only in a stored report
-	Version string `json:"version,omitempty"`
+	Command    string `json:"command,omitempty"` // only in a stored report
+	APIVersion string `json:"apiVersion"`
+	Version    string `json:"version,omitempty"`
 
 	Log *metrics.Log `json:"log,omitempty"`
 
@@ -108,7 +110,7 @@ var ErrTooShort = errors.New("expected a longer log, on the cluster that it came
 // score fails if one of the two parts of a run has no job with a recorded wait.
 func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	c := r.Config
-	report := &Report{Policy: policy, Cut: float64(cut) / 1e9}
+	report := &Report{APIVersion: upgrade.Current, Policy: policy, Cut: float64(cut) / 1e9}
 	var learned, scored part
 	simulated := record.WaitAsRecorded(c)
 	fewestGPUs := record.FewestGPUs(c)

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -248,7 +249,7 @@ func (v *variant) compareWithStated(ctx context.Context) error {
 		return err
 	}
 	jobs := len(scenario.MeasuredJobs(v.scenario.Config))
-	v.report = &Report{Policy: stated.Policy, Stated: true, Scored: jobs, Error: Errors{Raw: stated.Error}, record: stated}
+	v.report = &Report{APIVersion: upgrade.Current, Policy: stated.Policy, Stated: true, Scored: jobs, Error: Errors{Raw: stated.Error}, record: stated}
 	v.firstError = stated.Error
 	for _, statistic := range stated.Compared() {
 		p := stated.Pair(statistic)

@@ -58,23 +58,6 @@ func (s *Side) Runs() []*rundir.Run {
 	return lists.Map(s.runs, func(r run) *rundir.Run { return r.Run })
 }
 
-// RecoverNotices supplies the notices of runs that were stored without them. It calls find once for
-// each scenario and policy, because seeds do not change them.
-func (s *Side) RecoverNotices(find func(*rundir.Run) []string) {
-	type key struct{ scenario, label string }
-	found := map[key][]string{}
-	for _, r := range s.runs {
-		if r.Manifest.Notices != nil {
-			continue
-		}
-		k := key{r.Manifest.Scenario.Hash, r.Manifest.Label}
-		if _, known := found[k]; !known {
-			found[k] = find(r.Run)
-		}
-		r.Manifest.Notices = found[k]
-	}
-}
-
 // Load opens a run directory, a directory with runs one or two levels down, or a finished sweep.
 // Trailing NAME=VALUE elements filter the runs, as in results/policy=gang/load=0.9.
 func Load(path string) (*Side, error) {
@@ -124,9 +107,6 @@ func cellsOf(dir string) ([]run, error) {
 		stored, err := rundir.Open(c.Dir)
 		if err != nil {
 			return nil, err
-		}
-		if stored.Manifest.Notices == nil { // earlier releases stored them only in the index
-			stored.Manifest.Notices = s.Warnings.IgnoredBy(stored.Manifest.Label).Strings()
 		}
 		r := run{Run: stored}
 		for k := range s.Axes {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -178,7 +179,7 @@ func (s *steps) plan() *Plan {
 // blankPlan has the question and the steps, and no conclusion.
 func (s *steps) blankPlan() *Plan {
 	first := s.targets[0]
-	return &Plan{Input: s.input(), Targets: lists.Map(s.targets, size.Target.String), DefaultTarget: s.Targets == nil,
+	return &Plan{APIVersion: upgrade.Current, Input: s.input(), Targets: lists.Map(s.targets, size.Target.String), DefaultTarget: s.Targets == nil,
 		Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
 		Currency: file.Or(s.file.Prices, file.Prices{}).Currency, Steps: s.listed(), steps: s}
 }

@@ -19,11 +19,8 @@ func (p *Plan) increase(o Option) string {
 	return fmt.Sprintf("%.0f%%", 100*float64(o.Nodes-p.Nodes.Today)/float64(p.Nodes.Today))
 }
 
-// furtherNodes counts those of an option. The page of a plan that an earlier release has stored keeps its percentages.
+// furtherNodes counts those of an option.
 func (p *Plan) furtherNodes(o Option) string {
-	if isOfRelease := p.steps == nil && (p.Opening == nil || p.Opening.Roles == nil); isOfRelease {
-		return p.increase(o) + " more nodes"
-	}
 	return text.CountOf(o.Nodes-p.Nodes.Today, "more node", "more nodes")
 }
 
@@ -80,7 +77,7 @@ func (p *Plan) reproducesTargetWait() bool {
 func (p *Plan) sizesTable() waitTable {
 	g := waitTable{Grid: tableprint.Grid{Header: []string{"", "nodes", metrics.Title(p.Metric)}, Words: 1}}
 	largest := p.Sizes[len(p.Sizes)-1]
-	hasUse, isPriced := largest.Busy > 0, largest.Cost != nil // earlier releases stored no use
+	hasUse, isPriced := largest.Busy > 0, largest.Cost != nil
 	if hasUse {
 		g.Header = append(g.Header, "busy")
 	}

@@ -96,6 +96,6 @@ func Findings(own, assumptions, warnings notice.List, judgedStart bool) notice.F
 	if judgedStart {
 		settled = append(settled, notice.LateWork)
 	}
-	minor := []notice.Code{notice.Untried, Fair.Code(), notice.Chance}
+	minor := []notice.Code{notice.Untried, notice.HasFairShare, Fair.Code(), notice.Chance}
 	return notice.Collect(own.Without(minor...), own.Only(minor...), assumptions.Without(settled...), warnings.Without(settled...))
 }

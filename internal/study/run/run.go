@@ -154,7 +154,7 @@ func outcomeOf(outcomes []study.Outcome, label string) *study.Outcome {
 
 // Warn adds warnings to a document.
 func Warn(d *report.Document, warnings notice.List) {
-	d.Warnings = append(d.Warnings, warnings.Strings()...)
+	d.Warnings = slices.Concat(d.Warnings, warnings)
 	d.Findings = notice.Collect(notice.List(d.Findings), warnings, nil, nil)
 }
 

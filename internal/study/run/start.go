@@ -40,6 +40,6 @@ func CheckStart(ctx context.Context, s *scenario.Scenario, outcomes []study.Outc
 func renewNotes(s *scenario.Scenario, outcomes []study.Outcome) {
 	for i, c := range study.Choices(s) {
 		o := &outcomes[i]
-		o.Doubts, o.Caveats = notice.Join(c.Doubts, o.OwnNotes().Only(notice.UncalledHook)), c.Caveats
+		o.Doubts = notice.Join(c.Doubts, o.OwnNotes().Only(notice.UncalledHook))
 	}
 }

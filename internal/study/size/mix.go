@@ -38,7 +38,7 @@ type Bill struct {
 	RentPerHour float64 `json:"rent_per_hour"` // part of CostPerHour
 	Met         bool    `json:"met"`
 	Point       *Point  `json:"point"`
-	Choice      *Choice `json:"choice,omitempty"` // nil in the results of a release
+	Choice      *Choice `json:"choice,omitempty"` // nil if not measured
 }
 
 // OwnedMonthly is the cost of the owned nodes alone for metrics.HoursOfMonth.

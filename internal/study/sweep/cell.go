@@ -58,8 +58,8 @@ func (s *seal) names() []string {
 }
 
 // newSeal hashes the named files and returns the encoded seal.
-func newSeal(dir string, names []string, id string, key json.RawMessage) ([]byte, error) {
-	s := seal{APIVersion: apiVersion, Kind: sealKind, ID: id, Key: key, Files: []sealed{}}
+func (t *task) newSeal(dir string, names []string) ([]byte, error) {
+	s := seal{APIVersion: t.sealVersion, Kind: sealKind, ID: t.id, Key: t.key, Files: []sealed{}}
 	for _, name := range names {
 		f, err := sealOf(dir, name)
 		if err != nil {
@@ -91,7 +91,7 @@ func (t *task) verify(cells string) error {
 	if err != nil {
 		return damaged(dir, err)
 	}
-	want, err := newSeal(dir, stored.names(), t.id, t.key)
+	want, err := t.newSeal(dir, stored.names())
 	if err != nil {
 		return damaged(dir, err)
 	}
@@ -147,7 +147,7 @@ func (p *Plan) fill(tmp string, t *task, o *study.Outcome) error {
 	if err != nil {
 		return err
 	}
-	text, err := newSeal(dir, names, t.id, t.key)
+	text, err := t.newSeal(dir, names)
 	if err != nil {
 		return err
 	}

@@ -92,11 +92,11 @@ func (d *Dimension) Label(s *Setup) string {
 	case d.isSwitch():
 		return "off"
 	}
-	return d.releasedLabel(s)
+	return d.pipedLabel(s)
 }
 
-// releasedLabel is Label for the rows that scripts may read, in which a switch is true or false.
-func (d *Dimension) releasedLabel(s *Setup) string {
+// pipedLabel is Label for the rows that scripts may read, in which a switch is true or false.
+func (d *Dimension) pipedLabel(s *Setup) string {
 	switch {
 	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.cells[0].Policy: // the value may be an alias
 		return ranking.SchedulerOf(s.cells[0].Policy)

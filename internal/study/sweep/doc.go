@@ -20,9 +20,9 @@
 // Begin with plan.go and run.go for the runs, and with review.go for the answer.
 //
 //   - Planning: variant.go resolves each scenario of a study, and resolve.go a single cell. resize.go and uplinks.go
-//     spell out sizes and uplinks, and resize_released.go finds the cells of release 0.9. today.go finds today's
+//     spell out sizes and uplinks. today.go finds today's
 //     cluster among the values, and quotas.go concerns the quotas of a larger one.
-//   - Running: shard.go divides the cells, and cell.go seals each. merge.go joins the shards, and adopt.go takes the
+//   - Running: shard.go divides the cells, and cell.go seals each. merge.go joins the shards, and upgrade.go takes the
 //     cells of another version. hopeless.go keeps a hopeless timeout from stalling a sweep.
 //   - Runs beside the cells: baseline.go has today's cluster, packing.go the packed rows, recommend.go the
 //     recommended changes, and estimate.go the runs by which a plan would judge a size.

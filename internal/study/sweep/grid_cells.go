@@ -24,7 +24,7 @@ func (r *Review) GridMeasure() *Measure {
 // JudgedMeasure is GridMeasure without regard to a metric that the user has named.
 func (r *Review) JudgedMeasure() *Measure {
 	if !r.hasDelays() {
-		wait, _ := report.LookupMetric(waitOfFirstReleases)
+		wait, _ := report.LookupMetric(leadingWait)
 		return r.MeasureOf(wait)
 	}
 

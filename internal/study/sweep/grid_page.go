@@ -207,7 +207,7 @@ func (r *Review) briefMeasures() []*Measure {
 		all = append(all, r.timeMeasure(t.Metric))
 	}
 	all = append(all, lists.Map(r.namedMetrics(), r.MeasureOf)...)
-	usual := []string{waitOfFirstReleases, metrics.IdleFigure, metrics.HeldFigure, metrics.SlowdownFigure, metrics.Requeues}
+	usual := []string{leadingWait, metrics.IdleFigure, metrics.HeldFigure, metrics.SlowdownFigure, metrics.Requeues}
 	all = append(all, lists.Map(usual, ofName)...)
 	all = append(all, r.SizeMeasures()...)
 	all = append(all, busy, monthlyCost)

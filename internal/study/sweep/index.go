@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -24,7 +25,7 @@ const (
 	indexFile = "sweep.json"
 	cellsDir  = "cells"
 
-	apiVersion = "gangplan/v1alpha1"
+	apiVersion = upgrade.Current
 	indexKind  = "Sweep"
 )
 
@@ -36,7 +37,7 @@ type Sweep struct {
 	Version    string   `json:"version"` // of gangplan
 	Axes       []Axis   `json:"axes"`
 	Shown      []string `json:"shown"`           // the study's metrics, or the defaults
-	Today      *Today   `json:"today,omitempty"` // nil if the scenario is incomplete without the axes, or the sweep is a release's
+	Today      *Today   `json:"today,omitempty"` // nil if the scenario is incomplete without the axes
 	Cells      []Cell   `json:"cells"`           // in the order of the study: the last axis changes fastest
 
 	// Recommendation is for today's scheduler on the scenario without the axes. It is nil unless the sweep has steps or only sizes.
@@ -45,9 +46,9 @@ type Sweep struct {
 	Recommended *metrics.Run `json:"recommended_run,omitempty"`
 	// RecommendedFor is the digest of the run that those changes start from.
 	RecommendedFor string `json:"recommended_for,omitempty"`
-	// RecommendedRuns has those changes with each setting of the axes. Releases up to 0.8 stored none.
+	// RecommendedRuns has those changes with each setting of the axes.
 	RecommendedRuns []RunsAt `json:"recommended_runs,omitempty"`
-	// PackedRuns repeats those packed runs of the cells that the answer speaks of. Releases up to 0.9 stored none.
+	// PackedRuns repeats those packed runs of the cells that the answer speaks of.
 	PackedRuns []PackedRun `json:"packed_runs,omitempty"`
 
 	Targets []string `json:"targets,omitempty"` // as --target takes them
@@ -59,7 +60,7 @@ type Sweep struct {
 	// Baseline is nil unless the answer needs today's cluster, and no cell has it.
 	Baseline *Baseline `json:"baseline,omitempty"`
 	Question Question  `json:"question,omitzero"`
-	// WhatIf has the changes to today's cluster that all cells share, in words. Releases up to 0.12 stored them only with a Baseline.
+	// WhatIf has the changes to today's cluster that all cells share, in words.
 	WhatIf []string `json:"what_if,omitempty"`
 
 	Assumptions notice.List `json:"assumptions"`
@@ -72,7 +73,7 @@ type Sweep struct {
 type Today struct {
 	GPUs    float64           `json:"gpus"`
 	Policy  string            `json:"policy,omitempty"`  // the label
-	Source  scenario.Evidence `json:"source,omitempty"`  // "" in the sweep of a release, which has no assumed policy
+	Source  scenario.Evidence `json:"source,omitempty"`  // "" if unknown
 	Metrics report.Values     `json:"metrics,omitempty"` // nil unless some cell has that policy on this scenario
 
 	// MatchesRecord says that Metrics have been checked against recorded waits, and are close. The other two are as in metrics.Step.
@@ -80,7 +81,7 @@ type Today struct {
 	MissedWaitSeconds float64                  `json:"missed_wait_seconds,omitempty"`
 	RecordedWaiting   *metrics.RecordedWaiting `json:"recorded_waiting,omitempty"`
 
-	Check *metrics.LogCheck `json:"log_check,omitempty"` // nil without recorded waits, and in the sweep of a release
+	Check *metrics.LogCheck `json:"log_check,omitempty"` // nil without recorded waits
 
 	// At has the position of the scenario's own value on each axis, and -1 for the policy and the seed. It is nil
 	// if no cell has the scenario as it is.
@@ -102,7 +103,7 @@ type Axis struct {
 	Name    string    `json:"name"`
 	Paths   []string  `json:"paths"`          // of the fields of the scenario that it sets
 	Unit    string    `json:"unit,omitempty"` // of the numbers: "s", "B" or none
-	Role    Role      `json:"role,omitempty"` // "" for seeds, for one value, and in the sweep of a release up to 0.8
+	Role    Role      `json:"role,omitempty"` // "" for seeds, for one value, and if only the paths tell it
 	Values  []string  `json:"values"`
 	Numbers []float64 `json:"numbers,omitempty"` // of the values, if all of them are numbers
 }
@@ -115,14 +116,14 @@ type Cell struct {
 	Values      []string      `json:"values"` // its value on each axis, as written
 	Policy      string        `json:"policy"` // the label
 	Seed        uint64        `json:"seed"`
-	Nodes       int           `json:"nodes,omitempty"`             // 0 in the sweep of a release
+	Nodes       int           `json:"nodes,omitempty"`             // 0 if not measured
 	ExcessQuota float64       `json:"excess_quota_gpus,omitempty"` // by which all quotas together exceed the cluster
 	Stopped     bool          `json:"stopped,omitempty"`           // its timeout is so short that the sweep gave each job only one attempt
 	Digest      string        `json:"digest"`
 	EndSeconds  float64       `json:"end_seconds"` // its own end
 	Verdicts    int           `json:"verdicts"`
 	Metrics     report.Values `json:"metrics"`
-	Means       report.Values `json:"means,omitempty"` // as in metrics.Run; releases up to 0.12 stored none
+	Means       report.Values `json:"means,omitempty"` // as in metrics.Run
 
 	Dir string `json:"-"` // a run directory for rundir.Open
 
@@ -154,6 +155,9 @@ func Read(dir string) (*Sweep, error) {
 	s, err := readJSON(f)
 	if _, unreadable := errors.AsType[*fs.PathError](err); unreadable {
 		return nil, err
+	}
+	if errors.Is(err, upgrade.ErrLater) {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: damaged: %w", path, err)

@@ -9,12 +9,13 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 )
 
 // The JSON of a cell is larger than the cell, and encoding/json holds a whole value several times.
 // The index is therefore written and read one cell at a time.
 
-// withFinding is a sweep as JSON has it. Read skips the finding, which depends on the chosen metrics.
+// withFinding is a sweep as JSON has it. Read skips both of these, which depend on the chosen metrics.
 type withFinding struct {
 	*Sweep
 	Finding  *Finding        `json:"finding"`
@@ -89,10 +90,11 @@ func readJSON(r io.Reader) (*Sweep, error) {
 	if err != nil {
 		return nil, err
 	}
-	stored := withFinding{Sweep: s}
-	err = json.Unmarshal(frame, &stored)
-	s.Assumptions, s.Warnings = notice.Restore(s.Assumptions, stored.Findings), notice.Restore(s.Warnings, stored.Findings)
-	return s, err
+	frame, err = upgrade.Sweep(frame)
+	if err != nil {
+		return nil, err
+	}
+	return s, json.Unmarshal(frame, s)
 }
 
 func readCells(d *json.Decoder) (cells []Cell, err error) {

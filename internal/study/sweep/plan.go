@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -66,6 +67,7 @@ type task struct {
 
 	shortName    string // of that cell, for the status line
 	hasPackedRun bool
+	sealVersion  string // the apiVersion of its seal
 }
 
 // NewPlan resolves a study's scenarios, at most parallel at a time, and assigns run ids for a
@@ -244,10 +246,11 @@ func (p *Plan) shortName(c *plannedCell) string {
 	return text.OneLine(strings.Join(words, " "))
 }
 
-// identity holds every input that determines a cell's bytes.
+// identity holds every input that determines a cell's results.
 type identity struct {
-	Format   int             `json:"format"` // of the folder
-	Manifest rundir.Manifest `json:"manifest"`
+	Format   int             `json:"format"`   // of the folder
+	Manifest rundir.Manifest `json:"manifest"` // without its notes
+	Notes    []notice.Code   `json:"notes"`    // so that other words make no cell invalid
 	Scenario string          `json:"scenario"` // its fingerprint, in addition to the manifest's hash
 	Keep     string          `json:"keep"`
 	// Today is the scheduler whose row the cell has beside its own policy.
@@ -260,8 +263,11 @@ type identity struct {
 const folderFormat = 1
 
 func (p *Plan) identify(t *task) {
-	key := []byte(tableprint.MustMarshal(identity{folderFormat, p.manifest(t), t.variant.fingerprint, p.study.Keep, t.todayInCell(), t.hasPackedRun}))
-	t.id, t.key = idOf(key), key
+	m := p.manifest(t)
+	codes := lists.Map(m.Findings, func(n notice.Note) notice.Code { return n.Code })
+	m.Assumptions, m.Findings = nil, nil
+	key := []byte(tableprint.MustMarshal(identity{folderFormat, m, codes, t.variant.fingerprint, p.study.Keep, t.todayInCell(), t.hasPackedRun}))
+	t.id, t.key, t.sealVersion = idOf(key), key, apiVersion
 }
 
 // todayInCell returns "" for a cell that has no row of another policy.

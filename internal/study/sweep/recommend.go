@@ -77,9 +77,9 @@ func (g *pointGrid) variesOnlySize() bool {
 	return hasOneAxis && !asksForMore && slices.ContainsFunc(g.cells(), g.IsToday) && g.Cells[0].Metrics.Has(metrics.WorkDelay)
 }
 
-// addsChangesToRelease reports whether the sweep has recommended rows that releases up to 0.14 lacked. They follow all others, in
+// appendsChanges reports whether the sweep has recommended rows that follow all others, in
 // the piped table and among the estimates, so that scripts find those in their places.
-func (g *pointGrid) addsChangesToRelease() bool {
+func (g *pointGrid) appendsChanges() bool {
 	hadChanges := g.variesOnlySize() && g.points[0].Runs[0].Log != nil
 	return g.isOfRecommendedPolicy() && !hadChanges
 }
@@ -138,7 +138,7 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		notes.Add(ranking.ShortLogNote())
 	}
 	if facts.HasFairShare {
-		notes.Add(notice.Warning(notice.Untried, notice.FairShareSeemsOn))
+		notes.Add(notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn))
 	}
 	if !choice.Recommendation.HasChanges() {
 		return nil, notes, err

@@ -163,7 +163,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Question = s.Question // a shard need not repeat those flags
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.NoRecord, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
-			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, ranking.NoTimeLimits).Strings()
+			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, notice.HasFairShare, ranking.NoTimeLimits).Strings()
 	}
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
 	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
@@ -228,7 +228,7 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished",
 	metrics.JobDelay, metrics.WorkDelay, metrics.UndoneWork}
 
-// storedDefaults returns the default metrics that a cell has. The cells of an earlier version can
+// storedDefaults returns the default metrics that a cell has. A merged cell can
 // lack some, and then the metric of the whole run stands in for that of the window.
 func storedDefaults(cell report.Values) (names []string) {
 	wholeRun := map[string]string{"window.utilisation": "utilisation", "window.idle_gpu_hours": "gpu_hours.idle"}
@@ -276,7 +276,7 @@ func (s *Sweep) runsTable() *parquet.Table {
 		parquet.Column{Name: "digest", Doc: "digest of the run", Kind: parquet.String},
 		parquet.Column{Name: "end_seconds", Unit: "s", Doc: "the run's own end", Kind: parquet.Float64},
 		parquet.Column{Name: "verdicts", Unit: "count", Doc: "verdicts on the run", Kind: parquet.Int64})
-	// data_dir followed the last metric of release b68514a, and keeps its position.
+	// data_dir keeps its position, so later metrics follow it.
 	partitionAt, metricAt := 0, map[string]int{}
 	for _, m := range report.Metrics() {
 		if m.Name == metrics.JobDelay {

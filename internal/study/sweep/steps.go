@@ -68,7 +68,7 @@ func commonRows(lines []stepLine) []string {
 	return lists.Map(rows, func(c *ranking.Candidate) string { return c.Name })
 }
 
-// setupsOfSteps returns a setup for each row of each setting. Releases up to 0.8 ran a recommendation that is no step on today's alone.
+// setupsOfSteps returns a setup for each row of each setting. A recommendation that is no step may have run on today's alone.
 func (r *Review) setupsOfSteps() (setups []*Setup) {
 	for _, l := range r.steps {
 		rows := slices.Insert(l.Rows(), 1, r.grid.recommendedLike(l.first))
@@ -159,7 +159,7 @@ func (r *Review) baseSteps() stepLine {
 	return r.steps[slices.IndexFunc(r.steps, func(l stepLine) bool { return r.Base.Agrees(&Setup{point: *l.first}, settings...) })]
 }
 
-// recommendation returns that of the sweep, or the one among the steps that a release has stored. It may be nil.
+// recommendation returns that of the sweep, or else the one among the steps. It may be nil.
 func (r *Review) recommendation() *metrics.Recommendation {
 	if r.steps != nil {
 		return cmp.Or(r.grid.recommendation(), r.baseSteps().Recommendation)

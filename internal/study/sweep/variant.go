@@ -21,7 +21,8 @@ import (
 // variant is one scenario of a study, shared by policies and seeds.
 type variant struct {
 	study.Variant
-	set []file.Override
+	set     []file.Override
+	written []file.Override // set, as it was before describe
 
 	// Set by describe.
 	manifest    rundir.Manifest // the fields common to all runs
@@ -31,9 +32,6 @@ type variant struct {
 	stepsOwner  string // as steps.Owner returns it
 	seed        uint64
 	fingerprint string
-	standalone  string          // the fingerprint of the scenario that its cells store
-	asWritten   []string        // those two without resize, which releases up to 0.8 applied only to a number of nodes
-	asReleased  func() []string // those two in release 0.9
 	ownHash     string
 	traits      traits
 	nodes       int
@@ -48,11 +46,8 @@ type variant struct {
 
 // describe resolves the scenario and keeps only its metadata.
 func (s *variant) describe(e *study.Evaluator) error {
-	written := s.set
-	s.asWritten = fingerprintsOf(e, written)
-	s.asReleased = sync.OnceValue(func() []string { return releasedFingerprints(e, written) })
-
-	resized, notes, err := resize(e, written)
+	s.written = s.set
+	resized, notes, err := resize(e, s.written)
 	if err != nil {
 		return err
 	}
@@ -78,7 +73,6 @@ func (s *variant) describe(e *study.Evaluator) error {
 
 	s.manifest = *study.Manifest("", r)
 	s.policies, s.seed, s.fingerprint = r.Policies, r.Config.Seed, f.Fingerprint()
-	s.standalone = f.Standalone().Fingerprint()
 	s.today = r.Today().Policy
 	if logged := scenario.LoggedClusterOf(r.Config); logged != nil {
 		s.logged = logged.Policy().Name

@@ -245,7 +245,7 @@ func (r *Review) knowsStartUp() bool {
 	return isStated && r.dimension((*Dimension).isStartUp) == nil
 }
 
-// hasDelays is false for the cells of the first releases, and if the outcome of some jobs is unknown.
+// hasDelays is false if they were not measured, or if the outcome of some jobs is unknown.
 func (r *Review) hasDelays() bool { return r.Base.isRankable() }
 
 // rank names the candidates by their values on some dimensions.

@@ -109,7 +109,7 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 		t.Errorf("the first estimate with the changes is at %d, want 6", first)
 	}
 	var piped answer.Brief
-	r.fillReleasedTable(&piped)
+	r.fillPipedTable(&piped)
 	if piped.Table.Words != 2 || !slices.Equal(piped.AddedRows, []int{6, 7, 8, 9, 10, 11}) {
 		t.Errorf("the piped table has %d labels and the added rows %v, want 2 and the last six", piped.Table.Words, piped.AddedRows)
 	}

@@ -1,0 +1,117 @@
+package upgrade
+
+import (
+	"slices"
+
+	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/format/decode"
+)
+
+// This file upgrades the JSON files of a run directory.
+
+// Manifest upgrades a manifest.json.
+func Manifest(data []byte) ([]byte, error) { return result(data, manifest) }
+
+// Summary upgrades a summary.json.
+func Summary(data []byte) ([]byte, error) { return result(data, summary) }
+
+// Brief upgrades a brief.json.
+func Brief(data []byte) ([]byte, error) {
+	return result(data, func(root *object) {
+		for _, run := range root.children("runs") {
+			if run.child("manifest") != nil && run.child("summary") != nil {
+				manifest(run.child("manifest"))
+				summary(run.child("summary"))
+			}
+		}
+	})
+}
+
+// Replay upgrades a replay.json, given the assumptions in the manifest of its run. The text of its scenario has a version of its own.
+func Replay(data []byte, assumptions []string) ([]byte, error) {
+	return result(data, func(root *object) {
+		root.set("scenario", withGuessedUplinks(root.text("scenario"), assumptions))
+	})
+}
+
+// manifest gives every sentence a finding. Only those that could change an answer had one.
+func manifest(root *object) {
+	completeFindings(root)
+	notes := slices.Concat(notesAt(root, "assumptions", background), notesAt(root, "notices", background), notesAt(root, "doubts", background))
+	if !root.has("notices") {
+		notes = append(notes, newNote("not-stored", mayChange, "a run was stored without the settings that its policy ignores: run it again to see those"))
+	}
+	root.set("findings", listOf(notes...))
+}
+
+// withGuessedUplinks returns the text of a scenario with the fact that its uplinks are a guess, if some assumption says so. A run on
+// a log kept that only in its manifest.
+func withGuessedUplinks(scenario string, assumptions []string) string {
+	var guesses []Fact
+	for _, sentence := range assumptions {
+		if found := guessedUplinks.FindString(sentence); found != "" {
+			guesses = append(guesses, guessesIn(found)...)
+		}
+	}
+	var document yaml.Node
+	if guesses == nil || yaml.Unmarshal([]byte(scenario), &document) != nil || len(document.Content) != 1 {
+		return scenario
+	}
+
+	root := mappingAt(document.Content[0])
+	if root == nil {
+		return scenario
+	}
+	Document(root)
+	for _, guess := range guesses {
+		concernsField := func(fact *yaml.Node) bool {
+			field := decode.Child(fact, "field")
+			return field != nil && field.Value == guess.Field
+		}
+		if !slices.ContainsFunc(decode.Items(decode.Child(root, "facts")), concernsField) {
+			appendTo(root, "facts", guess.node(root))
+		}
+	}
+	text, invalid := yaml.Marshal(root)
+	if invalid != nil {
+		return scenario
+	}
+	return string(text)
+}
+
+func summary(root *object) {
+	gpusFromLedger(root)
+	figures(root)
+}
+
+// gpusFromLedger gives a run its GPUs, and their models. Only its ledger had them, whose accounts hold every GPU.
+func gpusFromLedger(summary *object) {
+	const unnamedModel = "gpu"
+	models := summary.children("gpu_models")
+	byModel, all, hasNames := objectOf(), 0.0, false
+	for _, model := range models {
+		milli := model.number("running_milli_gpu")
+		for _, account := range model.children("accounts") {
+			milli += account.number("milli_gpu")
+		}
+		byModel.set(model.text("model"), milli/1000)
+		all += milli / 1000
+		hasNames = hasNames || model.text("model") != unnamedModel
+	}
+
+	if metrics := summary.child("metrics"); metrics.has("utilisation") && models != nil {
+		metrics.fill("gpus.capacity", all)
+	}
+	if !hasNames {
+		return
+	}
+	gpus := objectOf("by_model", byModel)
+	if len(models) == 1 {
+		gpus.set("measured_on", models[0].get("model"))
+	}
+	summary.fill("setup", objectOf())
+	if setup := summary.child("setup"); setup != nil {
+		setup.fill("gpus", gpus)
+	}
+}
