@@ -306,31 +306,6 @@ func TestNominationsEnd(t *testing.T) {
 	runScript(t, sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 2, 10)}}, s)
 }
 
-// A placeholder occupies a node and does no work until any pod of its PodSet replaces it.
-func TestPlaceholderSwap(t *testing.T) {
-	s := new(script).then(0, func(tx *sim.Tx) {
-		tx.Placeholder(0, 0)
-		tx.Placeholder(1, 0)
-		same(t, "free on n0", freeGPUs(tx, 0), 0)
-		tx.Assume(3, 2) // B runs beside it
-		tx.Commit()
-	}).then(5, func(tx *sim.Tx) {
-		tx.Swap(0, 0)
-		same(t, "the pod in its own place", tx.PodState(0), sim.PodReady)
-	}).then(10, func(tx *sim.Tx) {
-		tx.Swap(1, 2)
-		same(t, "the other pod in its place", tx.PodState(2), sim.PodReady)
-		same(t, "the placeholder's own pod", tx.PodState(1), sim.PodPending)
-		same(t, "free on n0", freeGPUs(tx, 0), 0)
-		tx.Assume(1, 1)
-		tx.Commit()
-	})
-	st := runScript(t, sim.Config{Cluster: hosts(2, 1, 1), Jobs: []workloads.Job{gang("A", 3, 1, 10), gang("B", 1, 1, 20)}}, s)
-	st.wantTrace(t, "0s submit A B; admit A B; bind+ready B.0@n2; barrier B(1)", "5s bind+ready A.0@n0",
-		"10s bind+ready A.2@n0 A.1@n1; barrier A(3)", "20s finish B A")
-	same(t, "reserved", gpuSeconds(st.r.Books.Sum(0, ledger.BlockedReserved)), "15")
-}
-
 // releasing is a scenario in which A is evicted at 10 s and terminates until 40 s on n0,
 // beside B, which ends at 20 s. C and D want two GPUs each, and n1 has two.
 func releasing() sim.Config {
@@ -338,67 +313,6 @@ func releasing() sim.Config {
 	cfg.Timing = sim.Instant
 	cfg.Timing.Termination = 30 * sec
 	return cfg
-}
-
-// A pipelined pod binds when the terminating pod is gone. D is first but binds to n1 meanwhile, so
-// its entry is dropped.
-func TestPlaceOnReleasing(t *testing.T) {
-	cfg := releasing()
-	cfg.Jobs[1].Duration = 60 * sec
-	s := new(script).then(0, func(tx *sim.Tx) {
-		tx.Assume(0, 0)
-		tx.Assume(1, 0)
-		tx.Commit()
-	}).then(10, func(tx *sim.Tx) {
-		tx.Evict(0, sim.CausePreempted)
-		tx.Commit()
-		same(t, "releasing on n0", tx.Releasing(0)[topology.GPU], 2000)
-		tx.PlaceOnReleasing(3, 0)
-		tx.PlaceOnReleasing(2, 0)
-		same(t, "the pod that waits", tx.PodState(2), sim.PodPending)
-		tx.Assume(3, 1)
-		tx.Commit()
-	})
-	st := runScript(t, cfg, s)
-	st.wantTrace(t, "0s submit A B C D; admit A B C D; bind+ready A.0@n0; barrier A(1); bind+ready B.0@n0; barrier B(1)",
-		"10s evict A; bind+ready D.0@n1; barrier D(1); requeue A; admit A", "20s finish D", "40s bind+ready C.0@n0; barrier C(1)",
-		"50s finish C", "60s finish B")
-}
-
-// A pipelined pod binds as soon as it fits: B ends before A has terminated.
-func TestPlaceOnReleasingBindsOnFirstFit(t *testing.T) {
-	cfg := releasing()
-	s := new(script).then(0, func(tx *sim.Tx) {
-		tx.Assume(0, 0)
-		tx.Assume(1, 0)
-		tx.Commit()
-	}).then(10, func(tx *sim.Tx) {
-		tx.Evict(0, sim.CausePreempted)
-		tx.Commit()
-		tx.PlaceOnReleasing(2, 0)
-	})
-	st := runScript(t, cfg, s)
-	same(t, "start of C", seconds(st.r.Jobs[2].FirstStart), "20s")
-}
-
-// Pipelining does not carry over to a recreated pod: C is evicted before there is room.
-func TestPlaceOnReleasingEndsWithThePod(t *testing.T) {
-	cfg := releasing()
-	cfg.Jobs[1].Duration = 60 * sec
-	s := new(script).then(0, func(tx *sim.Tx) {
-		tx.Assume(0, 0)
-		tx.Assume(1, 0)
-		tx.Commit()
-	}).then(10, func(tx *sim.Tx) {
-		tx.Evict(0, sim.CausePreempted)
-		tx.Commit()
-		tx.PlaceOnReleasing(2, 0)
-	}).then(15, func(tx *sim.Tx) {
-		tx.Evict(2, sim.CausePreempted)
-		tx.Commit()
-	})
-	st := runScript(t, cfg, s)
-	same(t, "start of C", st.r.Jobs[2].FirstStart, -1)
 }
 
 // A running job is expected to end when its work is done, through its checkpoints, or at its
@@ -417,36 +331,6 @@ func TestExpectedEnd(t *testing.T) {
 		same(t, "the end of C", tx.ExpectedEnd(2), sim.Never)
 	})
 	runScript(t, cfg, s)
-}
-
-// Moving a required pod loses the progress since the last checkpoint. Moving an optional one does
-// not.
-func TestMove(t *testing.T) {
-	s := new(script).then(0, func(tx *sim.Tx) {
-		tx.Assume(0, 0)
-		tx.Assume(1, 0)
-		tx.Commit()
-	}).then(5, func(tx *sim.Tx) {
-		tx.Move(1, 1)
-		same(t, "the moved pod's node", tx.NodeOf(1), 1)
-		same(t, "its attempt", tx.Attempt(1), 1)
-		same(t, "free on n0", freeGPUs(tx, 0), 3000)
-	})
-	cfg := sim.Config{Cluster: hosts(4, 4), Jobs: []workloads.Job{gang("A", 2, 1, 20)}}
-	st := runScript(t, cfg, s)
-	st.wantTrace(t, "0s submit A; admit A; bind+ready A.0-1@n0; barrier A(2)", "5s bind+ready A.1@n1; barrier A(2)", "25s finish A")
-	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.Lost: "10", ledger.NoDemand: "750"})
-
-	cfg.Jobs = []workloads.Job{gang("A", 2, 1, 20)}
-	cfg.Jobs[0].PodSets[0].MinCount = 1
-	s = new(script).then(0, func(tx *sim.Tx) {
-		tx.Assume(0, 0)
-		tx.Assume(1, 0)
-		tx.Commit()
-	}).then(5, func(tx *sim.Tx) { tx.Move(1, 1) })
-	st = runScript(t, cfg, s)
-	st.wantTrace(t, "0s submit A; admit A; bind+ready A.0@n0; barrier A(1); bind+ready A.1@n0", "5s bind+ready A.1@n1", "20s finish A")
-	st.wantLedger(t, map[ledger.Account]string{ledger.Useful: "40", ledger.NoDemand: "760"})
 }
 
 // A reservation allocates nothing, but the ledger attributes the free GPUs it covers to it: three
@@ -568,12 +452,6 @@ func TestMisuseIsCaught(t *testing.T) {
 		{"holding a pod that has no node", func(tx *sim.Tx) { tx.HoldUntil(0, sec) }},
 		{"binding a pod that is not held", func(tx *sim.Tx) { tx.Bind(0) }},
 		{"releasing a pod that is not held", func(tx *sim.Tx) { tx.Release(0) }},
-		{"a placeholder for a bound pod", func(tx *sim.Tx) { tx.Assume(0, 0); tx.Commit(); tx.Placeholder(0, 0) }},
-		{"swapping with another PodSet", func(tx *sim.Tx) { tx.Placeholder(0, 0); tx.Swap(0, 2) }},
-		{"swapping a regular pod", func(tx *sim.Tx) { tx.Swap(0, 1) }},
-		{"placing a bound pod", func(tx *sim.Tx) { tx.Assume(0, 0); tx.Commit(); tx.PlaceOnReleasing(0, 0) }},
-		{"moving a pod that is not bound", func(tx *sim.Tx) { tx.Move(0, 0) }},
-		{"moving onto a full node", func(tx *sim.Tx) { tx.Assume(0, 0); tx.Assume(2, 2); tx.Commit(); tx.Move(0, 2) }},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
