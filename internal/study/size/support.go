@@ -132,9 +132,10 @@ func (s *search) refusal(today *Today) *Refusal {
 	return nil
 }
 
-// cutByUntil returns nil unless the run ends before most jobs of a log's window are submitted.
+// cutByUntil returns nil unless the run ends before most jobs of a log's window are submitted. s is nil if the question builds
+// its own scenarios.
 func cutByUntil(s *scenario.Scenario) *Refusal {
-	if s.Config.Until == 0 || s.Parsed().Workload.Trace == nil {
+	if s == nil || s.Config.Until == 0 || s.Parsed().Workload.Trace == nil {
 		return nil
 	}
 	whole := *s.Config
