@@ -136,7 +136,7 @@ sbatch -p gpu --gres=gpu:4 -t 5 -J foreign --wrap 'sleep 1'`)
 		t.Errorf("want the user's own job once, got:\n%s", log)
 	}
 	c.wantIn(c.run("gangplan", "cluster", "import", "dump", "--out", "site"), "3 nodes, 8 GPUs")
-	out, err := c.command("gangplan", "run", "-f", "site/scenario.yaml", "--policy", "slurm", "--strict", "--set", "assumed=[]").CombinedOutput()
+	out, err := c.command("gangplan", "run", "-f", "site/scenario.yaml", "--policy", "slurm", "--strict", "--set", "facts=[]").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "the jobs of other users") {
 		t.Errorf("--strict gave %v:\n%s", err, out)
 	}

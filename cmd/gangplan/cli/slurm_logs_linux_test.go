@@ -44,7 +44,7 @@ for d in oneline sinfo grouped; do cp ../topology.conf $d; done`)
 		if !strings.Contains(out, "3 nodes, 8 GPUs") || !strings.Contains(out, "2 leaf") {
 			t.Errorf("%s was imported as:\n%s", dir, out)
 		}
-		if out := c.run("gangplan", "run", "-f", dir+"-out/scenario.yaml", "--policy", "gang", "--strict", "--set", "assumed=[]"); !strings.Contains(out, "recorded") {
+		if out := c.run("gangplan", "run", "-f", dir+"-out/scenario.yaml", "--policy", "gang", "--strict", "--set", "facts=[]"); !strings.Contains(out, "recorded") {
 			t.Errorf("%s: no backtest in:\n%s", dir, out)
 		}
 	}

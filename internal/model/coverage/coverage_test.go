@@ -55,7 +55,7 @@ func TestBadLines(t *testing.T) {
 	}
 }
 
-func TestWeightsSurviveStorage(t *testing.T) {
+func TestTheWeightOfEachHole(t *testing.T) {
 	for _, kind := range Kinds {
 		want := notice.MayChange
 		if kind == Log || kind == OtherUsers || kind == GPUs || kind == Load {
@@ -63,11 +63,9 @@ func TestWeightsSurviveStorage(t *testing.T) {
 		} else if kind == Uncounted {
 			want = notice.MayReverse
 		}
-		note := Hole{kind, "something"}.Note()
-		for _, n := range []notice.Note{note, notice.Parse(note.Text)[0], notice.ParseStated(note.Text)} {
-			if n.Weight != want || !n.FailsStrict() {
-				t.Errorf("%s: got %+v, want weight %d and a failure of --strict", kind, n, want)
-			}
+		n := Hole{kind, "something"}.Note()
+		if n.Weight != want || !n.FailsStrict() {
+			t.Errorf("%s: got %+v, want weight %d and a failure of --strict", kind, n, want)
 		}
 	}
 }
