@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -141,7 +142,7 @@ const oneNodeOfEight = "cluster: {synthetic: {hosts: 1, gpus: 8}}\n"
 
 func (c *catalogue) addStops(t *testing.T) {
 	c.section("A finding stops the answer")
-	c.addBrief("any command", answer.Brief{}, notice.WrongLoad("hidden-jobs", "the jobs of other users"))
+	c.addBrief("any command", answer.Brief{}, coverage.Hole{Lacks: coverage.OtherUsers, Detail: "the jobs of other users"}.Note())
 
 	write(t, "short.csv", "submit_hours,duration_hours,gpus\n0,2,8\n1,2,8\n")
 	write(t, "own.csv", "submit_hours,duration_hours,gpus,user\n0,2,8,a\n1,2,8,a\n")
