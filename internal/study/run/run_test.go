@@ -38,7 +38,7 @@ func TestCompleteReportsAndStoresAPoorMatch(t *testing.T) {
 		}
 		d := Complete(s, outcomes, nil)
 		found := notice.List(d.Findings).Only(notice.PoorMatch)
-		isReported := len(found) == 1 && slices.Contains(d.Warnings, found[0].String())
+		isReported := len(found) == 1 && d.Warnings.Has(notice.PoorMatch)
 		isStored := outcomes[0].Doubts.Has(notice.PoorMatch)
 		if isReported != want || isStored != want {
 			t.Errorf("recorded wait of %ds: reported %v, stored %v, want %v", wait, isReported, isStored, want)
