@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -159,7 +160,7 @@ func TestRenderReportsTheWritersError(t *testing.T) {
 func TestMarkdownEscapes(t *testing.T) {
 	d := sampleDocument()
 	d.Runs[0].Policy = "a|b<c"
-	d.Warnings = []string{"line\nbreak `x`"}
+	d.Warnings = notice.Each("odd", notice.MayChange, "line\nbreak `x`")
 	text := render(t, "markdown", d)
 	if !strings.Contains(text, `| a\|b&lt;c |`) || !strings.Contains(text, "- line break \\`x\\`\n") {
 		t.Errorf("not escaped:\n%s", text)

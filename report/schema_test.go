@@ -6,14 +6,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 )
 
 // YAML and JSON decode to the same value.
 func TestYAMLIsTheJSON(t *testing.T) {
 	d := sampleDocument()
-	d.Warnings = append(d.Warnings, "quotes \" ' : # - and\nlines", "", "true", "1e3", "~", "ünï <&>")
+	d.Warnings = append(d.Warnings, notice.Each("odd", notice.MayChange, "quotes \" ' : # - and\nlines", "", "true", "1e3", "~", "ünï <&>")...)
 	var fromJSON, fromYAML any
 	if err := json.Unmarshal([]byte(render(t, "json", d)), &fromJSON); err != nil {
 		t.Fatal(err)

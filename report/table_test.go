@@ -5,6 +5,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/sim"
@@ -58,8 +59,8 @@ func sampleDocument() *Document {
 	topo.Books.Settle(0, &ledger.Stretch{Milli: 50_000, Useful: 10 * reporttest.Hour, Unshared: 10 * reporttest.Hour, Wall: 10 * reporttest.Hour})
 
 	return &Document{Version: "v0.1.0", Scenario: "demo", EndSeconds: 36_000,
-		Assumptions: []string{"a node has 16 CPU and 128 GiB of memory per GPU, a pod asks for 12 CPU and 96 GiB per GPU, because the trace has none"},
-		Warnings:    []string{"3 rows of the trace ask for no GPU"},
+		Assumptions: notice.Each("requests", notice.Background, "a node has 16 CPU and 128 GiB of memory per GPU, a pod asks for 12 CPU and 96 GiB per GPU, because the trace has none"),
+		Warnings:    notice.Each("cpu-jobs", notice.MayChange, "3 rows of the trace ask for no GPU"),
 		Runs:        []Run{NewRun("per-pod", perPod, nil), NewRun("gang", gang, nil), NewRun("gang-topology", topo, nil)}}
 }
 

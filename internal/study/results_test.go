@@ -13,7 +13,7 @@ import (
 // The table is extended to the common end; the run directory is at each run's own.
 func TestCompareAndSave(t *testing.T) {
 	outcomes := runAll(t, Options{Record: true}, three...)
-	d := Compare(&scenario.Scenario{Name: "gridlock", Warnings: notice.Parse("w")}, outcomes)
+	d := Compare(&scenario.Scenario{Name: "gridlock", Warnings: notice.List{notice.Warning("w", "warned")}}, outcomes)
 	if d.Scenario != "gridlock" || len(d.Runs) != 3 || len(d.Warnings) != 1 {
 		t.Fatalf("%+v", d)
 	}

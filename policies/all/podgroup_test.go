@@ -74,7 +74,7 @@ func TestKueueWithTopologyIgnoresADomainThatPodSetsShare(t *testing.T) {
 	cfg.Jobs[0].Labels = map[string]string{podsets.SharedDomainLabel: "on"}
 	for name, want := range map[string]bool{"gang-topology": true, "volcano": false} {
 		d, _ := policies.Lookup(name)
-		notes := notice.Parse(d.Notes(name, nil, cfg)...)
+		notes := d.TypedNotes(name, nil, cfg)
 		if slices.Contains(notes.IgnoredSettings(), notice.SharedDomain) != want {
 			t.Errorf("%s: notes = %q", name, notes.Sentences())
 		}

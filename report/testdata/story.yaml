@@ -2,9 +2,15 @@ version: "v0.1.0"
 scenario: "demo"
 end_seconds: 36000
 assumptions:
-  - "a node has 16 CPU and 128 GiB of memory per GPU, a pod asks for 12 CPU and 96 GiB per GPU, because the trace has none"
+  - code: "requests"
+    weight: "background"
+    text: "a node has 16 CPU and 128 GiB of memory per GPU, a pod asks for 12 CPU and 96 GiB per GPU, because the trace has none"
+    remedy: ""
 warnings:
-  - "3 rows of the trace ask for no GPU"
+  - code: "cpu-jobs"
+    weight: "may-change"
+    text: "3 rows of the trace ask for no GPU"
+    remedy: ""
 runs:
   - policy: "per-pod"
     seed: 1

@@ -16,22 +16,19 @@ func TestCollectReplacesByCodeAndOrdersByWeight(t *testing.T) {
 	}
 }
 
-func TestAStoredNoteKeepsItsCodeWeightAndRemedy(t *testing.T) {
+func TestAStoredNoteKeepsEveryField(t *testing.T) {
 	for _, joint := range joints {
 		notes := List{Doubt("new", "no table knows these words").WithRemedy(joint, "give --flag"), Ignores([]string{"gang"}, []Setting{SiteRule("QOS")})}
-		data, err := json.Marshal(Findings(notes))
+		notes = append(notes, Fact{Code: FactQuotas, Value: "a=1"}.Note().WithShort("Short."))
+		data, err := json.Marshal(notes)
 		if err != nil {
 			t.Fatal(err)
 		}
-		var stored Findings
-		if err := json.Unmarshal(data, &stored); err != nil {
-			t.Fatal(err)
+		var stored List
+		if err := json.Unmarshal(data, &stored); err != nil || !reflect.DeepEqual(stored, notes) {
+			t.Errorf("read %#v (%v), want %#v", stored, err, notes)
 		}
-		got := Restore(Parse(notes.Strings()...), stored)
-		if !reflect.DeepEqual(got[0], notes[0]) || !got[1].FailsStrict() {
-			t.Errorf("%#v", got)
-		}
-		if page := List(stored).WithoutRemedies(notes.Sentences()); page[0] != "No table knows these words." {
+		if page := stored.WithoutRemedies(notes.Sentences()); page[0] != "No table knows these words." {
 			t.Errorf("a page has %q", page)
 		}
 	}

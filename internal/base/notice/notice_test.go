@@ -1,47 +1,10 @@
 package notice
 
 import (
-	"encoding/json"
 	"reflect"
 	"slices"
 	"testing"
 )
-
-// The sentences are literals, because stored results hold them in these forms.
-func TestStoredSentences(t *testing.T) {
-	assumptions := []string{"timing instant", "guessed: 5 % of the GPU-hours", "not imported: reservations"}
-	warnings := []string{
-		"coscheduling ignores queue quotas, waitForPodsReady, preemption by priority",
-		"volcano: queues have equal weights",
-		"not modelled: a gate that ignores taints",
-		`my volcano ignores waitForPodsReady, the settings of "a, b" (no such queue, sorry)`,
-		`per-pod ignores waitForPodsReady, queue quotas`,
-		`yunikorn ignores the settings of "a, c" (no such queue, sorry)`,
-		"guessed: 5 % of the GPU-hours",
-	}
-	want := []Notice{
-		{KindGuessed, "guessed: 5 % of the GPU-hours", nil},
-		{KindNotImported, "not imported: reservations", nil},
-		{KindNotModelled, "not modelled: a gate that ignores taints", nil},
-		{KindIgnored, "coscheduling and per-pod ignore queue quotas", []string{"coscheduling", "per-pod"}},
-		{KindIgnored, "coscheduling, my volcano and per-pod ignore waitForPodsReady", []string{"coscheduling", "my volcano", "per-pod"}},
-		{KindIgnored, "coscheduling ignores preemption by priority", []string{"coscheduling"}},
-		{KindIgnored, `my volcano ignores the settings of "a, b" (no such queue, sorry)`, []string{"my volcano"}},
-		{KindIgnored, `yunikorn ignores the settings of "a, c" (no such queue, sorry)`, []string{"yunikorn"}},
-	}
-	got := Parse(slices.Concat(assumptions, warnings)...).Public()
-	if !reflect.DeepEqual(got, want) {
-		t.Errorf("got %q\nwant %q", got, want)
-	}
-	for i, n := range got {
-		if n.FailsStrict() != (i == 2) {
-			t.Errorf("%s: FailsStrict is %v", n.Text, n.FailsStrict())
-		}
-	}
-	if rest := Parse(warnings...).Ordinary().Strings(); !slices.Equal(rest, warnings[1:2]) {
-		t.Errorf("other sentences: %q", rest)
-	}
-}
 
 func TestPoliciesThatIgnoreTheSameShareASentence(t *testing.T) {
 	x, y := Setting{Name: "x"}, Setting{Name: "y"}
@@ -61,26 +24,13 @@ func TestTheKindDoesNotFollowFromTheWords(t *testing.T) {
 	}
 }
 
-func TestAStoredNoticeKeepsItsKindAndItsSettings(t *testing.T) {
-	notes := List{
-		KindNotModelled.Note("", "%d gates", 2),
-		Ignores([]string{"gang"}, []Setting{{Name: "StrictFIFO"}, SiteRule("fair share")}),
-		Assumption("", "timing instant"),
-	}
-	stored, err := json.Marshal(notes)
-	want := `["not modelled: 2 gates","gang ignores StrictFIFO, Slurm's fair share","timing instant"]`
-	if err != nil || string(stored) != want {
-		t.Fatalf("stored %s (%v), want %s", stored, err, want)
-	}
-	var read List
-	if err := json.Unmarshal(stored, &read); err != nil || !reflect.DeepEqual(read, notes) {
-		t.Errorf("read %#v (%v)", read, err)
-	}
-}
+func TestNoticesOnTheScenarioComeFirstAndEachSettingOnce(t *testing.T) {
+	quotas, timeout := Setting{Name: "quotas"}, Setting{Name: "timeout"}
+	guess := KindGuessed.Note("share", "a share")
+	notes := List{Ignores([]string{"a"}, []Setting{quotas, timeout}), Warning("w", "ordinary"), guess, Ignores([]string{"b"}, []Setting{timeout}), guess}
 
-func TestAUsersSentenceNeverBecomesTheNoticeOfAPolicy(t *testing.T) {
-	note := ParseStated("our site ignores Slurm's fair share")
-	if note.IsNotice() || Parse(note.Text)[0].IsNotice() {
-		t.Errorf("%q is a notice", note)
+	want := List{guess, Ignores([]string{"a"}, []Setting{quotas}), Ignores([]string{"a", "b"}, []Setting{timeout})}
+	if got := notes.Notices(); !reflect.DeepEqual(got, want) {
+		t.Errorf("notices = %+v, want %+v", got, want)
 	}
 }

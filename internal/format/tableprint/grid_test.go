@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"pgregory.net/rapid"
+
+	"github.com/gangplan/gangplan/internal/dev/reporttest"
 )
 
 func gridOfTwo() *Grid {
@@ -50,51 +51,9 @@ cpu100,fgd,
 	}
 }
 
-func TestGridWithSentences(t *testing.T) {
-	g := &Grid{Title: "a question", Header: []string{"nodes", "", "wait"}, Rows: [][]string{{"5", "yes", "30m"}},
-		Sentences:   []string{"5 is the smallest.", strings.Repeat("word ", 25)},
-		Assumptions: []string{"pods of 8"}}
-	for format, want := range map[string]string{
-		"table": `a question
-
-nodes       wait
-────────────────
-5      yes   30m
-
-5 is the smallest.
-word word word word word word word word word word word word word word word word word word word word
-word word word word word
-
-assumed
-  - pods of 8
-`,
-		"csv": "nodes,,wait\n5,yes,30m\n",
-		"markdown": `**a question**
-
-| nodes |  | wait |
-|:--|:--|--:|
-| 5 | yes | 30m |
-
-5 is the smallest.
-
-` + strings.Repeat("word ", 25) + `
-
-Assumed:
-
-- pods of 8
-`,
-	} {
-		var b strings.Builder
-		if err := g.Write(&b, format); err != nil || b.String() != want {
-			t.Errorf("%s: %v\n%s\nwant\n%s", format, err, b.String(), want)
-		}
-	}
-}
-
 // A wide grid is split, and repeated leading cells are blanked.
 func TestWideGrid(t *testing.T) {
-	g := &Grid{Title: "wide", Header: []string{"a", "b", "c"}, Words: 3, Rows: [][]string{{"x", "1", "p"}, {"x", "1", "q"}, {"x", "2", "q"}, {"y", "2", "q"}},
-		Verdicts: []string{"one"}, Assumptions: []string{"two"}, Warnings: []string{"three"}}
+	g := &Grid{Title: "wide", Header: []string{"a", "b", "c"}, Words: 3, Rows: [][]string{{"x", "1", "p"}, {"x", "1", "q"}, {"x", "2", "q"}, {"y", "2", "q"}}}
 	for _, metric := range []string{"first", "second", "third"} {
 		g.Header = append(g.Header, strings.Repeat(metric+" ", 5))
 		for i := range g.Rows {
@@ -106,8 +65,8 @@ func TestWideGrid(t *testing.T) {
 		t.Fatal(err)
 	}
 	parts := strings.Split(b.String(), "\n\n")
-	if len(parts) != 6 || !strings.Contains(parts[1], "second") || strings.Contains(parts[1], "third") || strings.Contains(parts[2], "second") {
-		t.Fatalf("expected a title, two parts and three notes:\n%s", b.String())
+	if len(parts) != 3 || !strings.Contains(parts[1], "second") || strings.Contains(parts[1], "third") || strings.Contains(parts[2], "second") {
+		t.Fatalf("expected a title and two parts:\n%s", b.String())
 	}
 	for _, part := range parts[1:3] {
 		lines := strings.Split(part, "\n")
@@ -116,9 +75,6 @@ func TestWideGrid(t *testing.T) {
 				t.Errorf("row %d is %q, expected %q", i, lines[2+i], words)
 			}
 		}
-	}
-	if want := "verdicts\n  - one|assumed\n  - two|warnings\n  - three\n"; strings.Join(parts[3:], "|") != want {
-		t.Errorf("the notes are %q", parts[3:])
 	}
 }
 

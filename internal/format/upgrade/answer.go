@@ -10,7 +10,7 @@ import (
 
 // Answer upgrades any of the four, which it knows by their keys.
 func Answer(data []byte) ([]byte, error) {
-	return result(data, func(root *object) {
+	return result(data, unversioned, func(root *object) {
 		figures(root)
 		typeLists(root, background)
 		switch {

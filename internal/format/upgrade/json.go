@@ -7,16 +7,19 @@ import (
 	"slices"
 )
 
-// result applies a step to a stored result of v1alpha1, whose oldest kinds have no apiVersion. It returns any other text as it is,
-// also an invalid one, whose reader knows what to expect. The error is that of RefuseLater.
-func result(data []byte, step func(*object)) ([]byte, error) {
+// unversioned stands for the apiVersion of a summary or an answer, which had none.
+const unversioned = ""
+
+// result applies a step to a stored result that has a former apiVersion. It returns any other text as it is, also an invalid one,
+// whose reader knows what to expect. The error is that of RefuseLater.
+func result(data []byte, former string, step func(*object)) ([]byte, error) {
 	var header struct {
 		APIVersion string `json:"apiVersion"`
 	}
 	if invalid := json.Unmarshal(data, &header); invalid != nil {
 		return data, nil
 	}
-	if header.APIVersion != alpha && header.APIVersion != "" {
+	if header.APIVersion != former {
 		return data, RefuseLater(header.APIVersion)
 	}
 

@@ -11,14 +11,14 @@ import (
 // This file upgrades the JSON files of a run directory.
 
 // Manifest upgrades a manifest.json.
-func Manifest(data []byte) ([]byte, error) { return result(data, manifest) }
+func Manifest(data []byte) ([]byte, error) { return result(data, alpha, manifest) }
 
 // Summary upgrades a summary.json.
-func Summary(data []byte) ([]byte, error) { return result(data, summary) }
+func Summary(data []byte) ([]byte, error) { return result(data, unversioned, summary) }
 
 // Brief upgrades a brief.json.
 func Brief(data []byte) ([]byte, error) {
-	return result(data, func(root *object) {
+	return result(data, alpha, func(root *object) {
 		for _, run := range root.children("runs") {
 			if run.child("manifest") != nil && run.child("summary") != nil {
 				manifest(run.child("manifest"))
@@ -30,7 +30,7 @@ func Brief(data []byte) ([]byte, error) {
 
 // Replay upgrades a replay.json, given the assumptions in the manifest of its run. The text of its scenario has a version of its own.
 func Replay(data []byte, assumptions []string) ([]byte, error) {
-	return result(data, func(root *object) {
+	return result(data, alpha, func(root *object) {
 		root.set("scenario", withGuessedUplinks(root.text("scenario"), assumptions))
 	})
 }

@@ -8,7 +8,7 @@ import (
 
 // Sweep upgrades a sweep.json. It needs none of the cells, which have kept their form, so a reader may leave them out.
 func Sweep(data []byte) ([]byte, error) {
-	return result(data, func(root *object) {
+	return result(data, alpha, func(root *object) {
 		figures(root)
 		walk(root.get("estimates"), onlyReplay)
 		typeLists(root, mayChange)

@@ -28,7 +28,7 @@ func withBrief(warnings ...notice.Note) *Answer {
 func TestNotesStandWhereTheirWeightPutsThem(t *testing.T) {
 	a := withBrief(notice.Warning("a", "one"), notice.Warning("b", "two"), notice.Warning("c", "three"),
 		notice.KindNotModelled.Note("d", "volumes"), notice.KindNotModelled.Note("e", "hooks"),
-		notice.Warning("f", "the start is empty").Weighing(notice.MayReverse), notice.WrongLoad("g", "jobs are hidden"))
+		notice.Warning("f", "the start is empty").Weighing(notice.MayReverse), notice.KindNotModelled.Note("g", "jobs are hidden; the simulated load is therefore wrong").Weighing(notice.StopsAnswer))
 	const lead = `Simulated two.
 
 > Do not act on this result.
@@ -82,13 +82,6 @@ func TestWhatCouldReverseTheAnswerOrFailsStrictIsNeverCut(t *testing.T) {
 	}
 }
 
-func TestStoredNotesKeepTheirPlaceInTheHeadline(t *testing.T) {
-	a := withBrief(notice.Parse("the cluster is idle for years before the first job: set the window", "a column is odd").AsWarnings()...)
-	if got := written(t, a, "brief"); !strings.Contains(got, "> Do not act") || !strings.Contains(got, "! A column is odd.") {
-		t.Error(got)
-	}
-}
-
 func TestUserTextCannotRedrawTheTerminal(t *testing.T) {
 	a := withBrief()
 	a.Brief.Sentences = Decision.Of("\x1b[2Jgone")
@@ -123,7 +116,7 @@ func TestEveryFormatHasAFindingOnce(t *testing.T) {
 }
 
 func TestARefusalIsNotPrecededByItsOwnReason(t *testing.T) {
-	reason := notice.WrongLoad("a", "jobs are hidden")
+	reason := notice.KindNotModelled.Note("a", "jobs are hidden; the simulated load is therefore wrong").Weighing(notice.StopsAnswer)
 	refusal := []string{"No answer is given: " + reason.Subject() + "."}
 	if got := conclusionOf(&Brief{Sentences: Decision.Of(refusal...), IsRefusal: true}, notice.List{reason}); !slices.Equal(got, refusal) {
 		t.Errorf("%q", got)

@@ -36,7 +36,7 @@ func TestTheFiguresOfAGridEndTogetherWhateverTheirMarks(t *testing.T) {
 
 func TestAScriptFindsNoRowOfAGridAmongTheReleasedOnes(t *testing.T) {
 	table := tableprint.Grid{Header: []string{"policy", "work delay"}, Rows: [][]string{{"a", "19h"}}, Words: 1}
-	a := &Answer{Parts: make([]Part, 1), Brief: &Brief{Sentences: Decision.Of("Use b."), Grid: gridOfTwoPolicies(), Table: table, Released: InPipeAndMarkdown}}
+	a := &Answer{Parts: make([]Part, 1), Brief: &Brief{Sentences: Decision.Of("Use b."), Grid: gridOfTwoPolicies(), Table: table, PipedIn: InPipeAndMarkdown}}
 
 	for format, rowOfA := range map[string]string{"table": "> a ", "markdown": "| a "} {
 		var out strings.Builder
@@ -45,7 +45,7 @@ func TestAScriptFindsNoRowOfAGridAmongTheReleasedOnes(t *testing.T) {
 		}
 		rows := lists.Filter(strings.Split(out.String(), "\n"), func(line string) bool { return strings.HasPrefix(line, rowOfA) })
 		if len(rows) != 1 || !strings.Contains(out.String(), "9.1h") {
-			t.Errorf("%s: want the grid, and one released row of a, in\n%s", format, &out)
+			t.Errorf("%s: want the grid, and one piped row of a, in\n%s", format, &out)
 		}
 	}
 }

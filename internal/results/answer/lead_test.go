@@ -29,7 +29,7 @@ func TestTheFirstRowThatAppliesLeads(t *testing.T) {
 		overload *Overload
 		want     Lead
 	}{
-		{"a stop", notice.List{notice.WrongLoad("a", "jobs are hidden")}, checkWith(0.6, true), overload, StopLeads},
+		{"a stop", notice.List{notice.KindNotModelled.Note("a", "jobs are hidden; the simulated load is therefore wrong").Weighing(notice.StopsAnswer)}, checkWith(0.6, true), overload, StopLeads},
 		{"jobs that never run", nil, &metrics.LogCheck{NeverRun: &metrics.NeverRun{Jobs: 3, OfJobs: 4}}, overload, StopLeads},
 		{"a cause", nil, checkWith(0.6, true), overload, CauseLeads},
 		{"the unexplained rest", nil, checkWith(0.2, true), overload, CauseLeads},
@@ -54,7 +54,7 @@ func TestTheFirstRowThatAppliesLeads(t *testing.T) {
 }
 
 func TestAFindingThatTheHeadlineStatesIsNoCaveat(t *testing.T) {
-	a := withBrief(notice.WrongLoad("a", "jobs are hidden"), notice.Doubt("b", "the log is short"))
+	a := withBrief(notice.KindNotModelled.Note("a", "jobs are hidden; the simulated load is therefore wrong").Weighing(notice.StopsAnswer), notice.Doubt("b", "the log is short"))
 	a.Brief.IsRefusal = true
 	a.Brief.Stated = []notice.Code{"a"}
 

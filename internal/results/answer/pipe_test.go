@@ -10,11 +10,11 @@ import (
 )
 
 // withIdleHours has a row that fills a line even without its idle GPU-hours.
-func withIdleHours(released Release) *Answer {
+func withIdleHours(piped PipedFormats) *Answer {
 	label := strings.Repeat("word ", 11) + "end"
 	later := Table{Grid: tableprint.Grid{Header: []string{"LATER"}, Rows: [][]string{{"9"}}, Words: 1}, Legend: []string{"NOTE."}}
 	return &Answer{
-		Brief: &Brief{Sentences: Decision.Of("HEADLINE."), Legend: []string{"LEGEND."}, Released: released, Table: tableprint.Grid{
+		Brief: &Brief{Sentences: Decision.Of("HEADLINE."), Legend: []string{"LEGEND."}, PipedIn: piped, Table: tableprint.Grid{
 			Header: []string{"", FreeHeading, IdleHeading, "requeues", ""},
 			Rows:   [][]string{{label, "111", "222", "333", "*"}},
 			Words:  1,
@@ -25,12 +25,12 @@ func withIdleHours(released Release) *Answer {
 }
 
 func TestAReleasedRowKeepsItsFieldsAndGainsTheIdleHours(t *testing.T) {
-	for released, want := range map[Release][]string{0: {"end", "222", "333", "*"}, InPipe: {"end", "111", "333", "222", "*"}} {
-		a := withIdleHours(released)
+	for piped, want := range map[PipedFormats][]string{0: {"end", "222", "333", "*"}, InPipe: {"end", "111", "333", "222", "*"}} {
+		a := withIdleHours(piped)
 		lines := a.Brief.pipedTableLines(a.Screen(Text).Table)
 		fields := strings.Fields(lines[len(lines)-1].Text)
 		if got := fields[max(0, len(fields)-len(want)):]; !slices.Equal(got, want) {
-			t.Errorf("release %d: the row ends with %q, want %q", released, got, want)
+			t.Errorf("release %d: the row ends with %q, want %q", piped, got, want)
 		}
 	}
 }
@@ -75,8 +75,8 @@ func TestTheMarkedOpeningPrecedesTheReleasedTables(t *testing.T) {
 
 func TestMarkdownSaysEachFindingOnce(t *testing.T) {
 	dash := notice.Assumption("dash", "DASH")
-	for _, released := range []Release{0, InPipeAndMarkdown} {
-		a := withIdleHours(released)
+	for _, piped := range []PipedFormats{0, InPipeAndMarkdown} {
+		a := withIdleHours(piped)
 		a.Findings = append(a.Findings, dash)
 		a.Brief.Legend = []string{tableprint.None + " " + dash.Brief()}
 		a.Parts[0].Details = []string{dash.Sentence()}
@@ -84,7 +84,7 @@ func TestMarkdownSaysEachFindingOnce(t *testing.T) {
 		got := written(t, a, "markdown")
 		for _, finding := range []string{"HEADLINE", "DOUBT", "DASH"} {
 			if strings.Count(got, finding) != 1 {
-				t.Errorf("release %d: want %s once in\n%s", released, finding, got)
+				t.Errorf("release %d: want %s once in\n%s", piped, finding, got)
 			}
 		}
 	}

@@ -19,7 +19,7 @@ func conclusionOf(b *Brief, notes notice.List) []string {
 }
 
 func TestTheConclusionBeginsAsTheScreenDoes(t *testing.T) {
-	stop := notice.WrongLoad("a", "jobs are hidden").WithShort("Some jobs are hidden.")
+	stop := notice.KindNotModelled.Note("a", "jobs are hidden; the simulated load is therefore wrong").Weighing(notice.StopsAnswer).WithShort("Some jobs are hidden.")
 	for name, a := range map[string]*Answer{
 		"a decision":  {Brief: &Brief{Sentences: Decision.Of("Pack.")}},
 		"an overload": {Brief: &Brief{Sentences: Decision.Of("Pack."), Overload: &Overload{DemandGPUs: 16, GPUs: 8}}},

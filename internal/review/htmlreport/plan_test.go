@@ -23,12 +23,7 @@ func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
 		t.Error(got)
 	}
 
-	p.Burst, p.Shift = nil, &plan.Shift{Nodes: new(8)}
-	if got := keyFigures(p)[2]; got.Value != "51 or 2" {
-		t.Error(got)
-	}
-
-	p.Shift, p.SlowClass = nil, &plan.SlowClass{Name: "QOS low"}
+	p.Burst, p.SlowClass = nil, &plan.SlowClass{Name: "QOS low"}
 	if got := keyFigures(p)[2]; got.Value != "51 or 0" {
 		t.Error(got)
 	}

@@ -14,8 +14,8 @@ func TestAdviceToPackHasAPremiseIfTheSiteMayPack(t *testing.T) {
 	const site = `cluster: {synthetic: {hosts: 2, gpus: 8}}
 workload: {jobs: [{id: small, count: 2, gpus: 1, duration: 10h}, {id: large, submit: 1m, gpus: 8, duration: 10h}]}
 `
-	for assumed, want := range map[string][]string{notice.MayPackText: {metrics.PodsAreSpread}, "something else": nil} {
-		a := find(t, ask(parse(t, site+"assumed: ['"+assumed+"']\n"), t.TempDir(), "per-pod"))
+	for assumed, want := range map[string][]string{"facts: [{code: may-pack}]": {metrics.PodsAreSpread}, "assumed: [something else]": nil} {
+		a := find(t, ask(parse(t, site+assumed+"\n"), t.TempDir(), "per-pod"))
 		if got := a.decision().Premises; !a.advises("packing") || !slices.Equal(got, want) {
 			t.Errorf("if %s: the changes %q have the premises %q, want %q", assumed, NamesOf(a.Changes), got, want)
 		}

@@ -29,7 +29,7 @@ func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
 	if want := "8, 8, 3, 2 GPUs by week; for growth, --set demand=1.2"; p.Answer().Brief.Demand != want {
 		t.Errorf("%q", p.Answer().Brief.Demand)
 	}
-	if p.Shift != nil || *p.Nodes.ToBuy != 4 {
+	if *p.Nodes.ToBuy != 4 {
 		t.Error(p.Decision)
 	}
 

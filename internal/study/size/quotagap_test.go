@@ -9,7 +9,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -41,7 +40,7 @@ func TestQuotaGap(t *testing.T) {
 	}
 	tainted := lastNodeWith("gpus: 8, gpuModel: a100, " + taint)
 	withH100 := lastNodeWith("gpus: 8, gpuModel: h100")
-	inferred := "assumed: " + file.Inline(notice.Inferred{Quotas: "a=12,b=4"}.Sentences()) + "\n"
+	inferred := "facts: [{code: inferred-quotas, value: 'a=12,b=4'}]\n"
 
 	const namesH100 = ", gpuModels: [h100]"
 	ofType := func(limits, ofJob string) string {

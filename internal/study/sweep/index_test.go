@@ -85,7 +85,7 @@ func fixedSweep(waits ...float64) *Sweep {
 	s := &Sweep{Name: "fixture", Axes: []Axis{
 		{Name: "policy", Paths: []string{"policy"}, Values: []string{"gang", "x|y"}},
 		{Name: "seed", Paths: []string{"seed"}, Values: []string{"1", "2", "3"}}},
-		Shown: []string{"wait.p95_seconds", "requeues"}, Assumptions: notice.Parse("nodes are flat")}
+		Shown: []string{"wait.p95_seconds", "requeues"}, Assumptions: notice.List{notice.Assumption("flat", "nodes are flat")}}
 	for i, w := range waits {
 		at := []int{i / 3, i % 3}
 		s.Cells = append(s.Cells, Cell{ID: strings.Repeat("a", idDigits), At: at, Digest: "0011223344556677", EndSeconds: 60, Verdicts: i % 2,

@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -31,9 +32,9 @@ func TestASizeFindsTheCellOfTheNinthRelease(t *testing.T) {
 		if err := v.describe(&study.Evaluator{Base: base}); err != nil {
 			t.Fatal(err)
 		}
-		cell := &storedCell{fingerprint: stored.Fingerprint()}
+		cell, spelled := &storedCell{fingerprint: fingerprintOf(stored)}, spellingsOf(&study.Evaluator{Base: base}, v)
 		hasOtherKinds := released[0] == factorField
-		if cell.hasScenarioOf(v) == hasOtherKinds || cell.lacksResize(&task{variant: v}) != hasOtherKinds {
+		if slices.Contains(spelled.same, cell.fingerprint) == hasOtherKinds || cell.lacksResize(spelled) != hasOtherKinds {
 			t.Errorf("%s: want the cell with %v found, and taken for another cluster: %t", cluster, released, hasOtherKinds)
 		}
 	}
