@@ -66,6 +66,7 @@ func TestEachStepOfAResult(t *testing.T) {
 		{"a mean may be null", Answer, `"decision":"D.","after":{"share_of_capacity":{},"seconds":7,"replays":3}`, "after.mean_seconds", `null`},
 		{"a purchase replaces an option", Answer, `"decision":"D.","decided_by_options":true,"today":{"recorded_seconds":9},"nodes":{"today":2},"options":[{"nodes":3}],"purchase":{"nodes":3,"busy":1}`, "sizes.1.busy", `1`},
 		{"a plan gets an opening", Answer, `"decision":"Buy. It falls. But no. This holds if x."`, "opening.roles", `["decision","figures","reservation","premise"]`},
+		{"a remedy precedes the purchase", Answer, `"decision":"Buy.","before_buying":"Look."`, "opening.also", `["Otherwise: Buy."]`},
 		{"a refusal has its reason", Answer, `"decision":"No. Why.","kind":"cannot-tell"`, "opening.roles", `["decision","reservation"]`},
 		{"a size gets an opening", Answer, `"policies":[{"policy":"a","sentences":["X."]},{"policy":"b","sentences":["Y."]}]`, "opening.headline", `["a: X.","b: Y."]`},
 		{"its remedies go", Answer, `"policies":[],"opening":{"headline":["X; do it."]},"findings":[{"remedy":"do it"}]`, "opening.headline", `["X."]`},

@@ -34,7 +34,7 @@ func TestTheFiguresOfAGridEndTogetherWhateverTheirMarks(t *testing.T) {
 	}
 }
 
-func TestAScriptFindsNoRowOfAGridAmongTheReleasedOnes(t *testing.T) {
+func TestAScriptFindsNoRowOfAGridAmongThePipedOnes(t *testing.T) {
 	table := tableprint.Grid{Header: []string{"policy", "work delay"}, Rows: [][]string{{"a", "19h"}}, Words: 1}
 	a := &Answer{Parts: make([]Part, 1), Brief: &Brief{Sentences: Decision.Of("Use b."), Grid: gridOfTwoPolicies(), Table: table, PipedIn: InPipeAndMarkdown}}
 

@@ -24,7 +24,7 @@ func withIdleHours(piped PipedFormats) *Answer {
 	}
 }
 
-func TestAReleasedRowKeepsItsFieldsAndGainsTheIdleHours(t *testing.T) {
+func TestAPipedRowKeepsItsFieldsAndGainsTheIdleHours(t *testing.T) {
 	for piped, want := range map[PipedFormats][]string{0: {"end", "222", "333", "*"}, InPipe: {"end", "111", "333", "222", "*"}} {
 		a := withIdleHours(piped)
 		lines := a.Brief.pipedTableLines(a.Screen(Text).Table)
@@ -56,7 +56,7 @@ func TestAnAddedRowComesLastUnderItsHeading(t *testing.T) {
 	}
 }
 
-func TestTheMarkedOpeningPrecedesTheReleasedTables(t *testing.T) {
+func TestTheMarkedOpeningPrecedesThePipedTables(t *testing.T) {
 	for _, format := range []string{"table", "markdown"} {
 		var marked string
 		opening, _, _ := strings.Cut(written(t, withIdleHours(0), format), "LATER")

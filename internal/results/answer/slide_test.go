@@ -32,19 +32,6 @@ func TestAStoredOpeningKeepsItsRoles(t *testing.T) {
 	}
 }
 
-func TestTheRolesOfAnEarlierReleaseFollowFromItsWords(t *testing.T) {
-	o := Opening{Headline: []string{"Buy 2 nodes. It helps.", "But large jobs still wait.", "This holds if quotas grow."}, Premises: []string{"quotas grow"}}
-	want := []Sentence{{Decision, "Buy 2 nodes."}, {Figures, "It helps."}, {Reservation, "But large jobs still wait."}}
-	if got := o.Brief().Sentences; !slices.Equal(got, want) {
-		t.Errorf("sentences = %v, want %v", got, want)
-	}
-
-	refusal := Opening{Headline: []string{"This log cannot tell.", "Use a longer one."}, IsRefusal: true}
-	if got := refusal.Brief().Sentences[1].Role; got != Reservation {
-		t.Errorf("the reason for a refusal has the role %s, want %s", got, Reservation)
-	}
-}
-
 func TestADeckHasTheCaveatsForWhichAScreenHasNoRoom(t *testing.T) {
 	a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy.")}}
 	for _, code := range []notice.Code{"first", "second", "third", "fourth"} {

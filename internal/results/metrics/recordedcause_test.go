@@ -28,7 +28,7 @@ func TestAnOrderThatTheReplayHasDoesNotLead(t *testing.T) {
 	}
 }
 
-func TestAStoredDetailStandsForTheListOfCauses(t *testing.T) {
+func TestTheWordsOfACauseFollowFromItsEvidence(t *testing.T) {
 	for detail, want := range map[string]string{
 		`{"limit": {"kind": "user", "names": ["a", "b", "c"], "jobs": 8}}`: "at a limit of 8 running jobs (3 users): review the limit.",
 		`{"limit": {"kind": "queue", "names": ["a"], "gpus": 8}}`:          "at a limit of 8 GPUs (queue a): let the queue grow, or borrow if queues can use the same nodes.",
@@ -36,11 +36,14 @@ func TestAStoredDetailStandsForTheListOfCauses(t *testing.T) {
 		`{"held": {"fragmented": true, "lacked": "cpu"}}`:                  "while CPUs seem to have run out: review the CPU requests of jobs.",
 		`{"held": {"few_jobs": {"jobs": 2, "job": "x"}}}`:                  "unexplained: look up the 2 jobs that waited longest without a cause, first job x.",
 	} {
-		var w RecordedWaiting
-		if err := json.Unmarshal([]byte(`{"cause_share": 0.31, "detail": `+detail+`}`), &w); err != nil {
+		var c Cause
+		if err := json.Unmarshal([]byte(`{"share": 0.31, "evidence": `+detail+`}`), &c); err != nil {
 			t.Fatal(err)
 		}
-		if got := w.LeadingOrRest().Sentence(); got != "31% of the waiting was "+want {
+		if held := c.Evidence.Held; held != nil && held.Fragmented {
+			c.Kind = CausePartOfNode
+		}
+		if got := c.Sentence(); got != "31% of the waiting was "+want {
 			t.Error(got)
 		}
 	}

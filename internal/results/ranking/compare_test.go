@@ -138,7 +138,7 @@ func TestDrawsOfFailuresAreComparedInPairs(t *testing.T) {
 func TestALivelockThatEndsIsNotCalledOne(t *testing.T) {
 	finishing := func(name string, jobs float64) *Candidate {
 		c := with(with(seeds(name, measures{}), "jobs.submitted", 9), "jobs.finished", jobs)
-		c.Runs[0].Verdicts = []metrics.Verdict{{Kind: livelock, TimeNanos: 600e9, Jobs: []string{"j"}}}
+		c.Runs[0].Verdicts = []metrics.Verdict{{Kind: livelock, TimeNanos: 600e9, Jobs: []string{"j"}, Recovered: jobs == 9}}
 		c.Runs[0] = Outline(c.Runs[0]) // as plan keeps it
 		return &c
 	}

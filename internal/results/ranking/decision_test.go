@@ -88,7 +88,7 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 	corrected := &metrics.MoreNodes{Added: 3, RealP95: &metrics.RealWait{RecordedSeconds: 7200, HighSeconds: 600}}
 	burst := &metrics.RecordedBurst{User: "a"}
 	forNodes := &metrics.RecordedWaiting{NodesShare: 1}
-	outages := &metrics.RecordedWaiting{CauseShare: 0.9, Detail: &metrics.CauseDetail{Outages: &metrics.RecordedOutages{}}}
+	outages := &metrics.RecordedWaiting{Causes: []metrics.Cause{{Kind: metrics.CauseOutage, Share: 0.9}}}
 
 	namesNodes := func(d Decision) bool { return d.MoreNodes != nil }
 	namesNoNodes := func(d Decision) bool { return d.MoreNodes == nil }
@@ -100,7 +100,6 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 		holds  func(Decision) bool
 	}{
 		{"more nodes", metrics.Step{MoreNodes: more}, 20, namesNodes},
-		{"with quotas", metrics.Step{MoreNodes: more, HasQuotas: true}, 20, func(d Decision) bool { return d.MoreNodes.GrowsQuotas }},
 		{"a guessed start", metrics.Step{MoreNodes: more, OtherStart: &metrics.OtherStart{}}, 20, namesNoNodes},
 		{"a poor match", metrics.Step{MoreNodes: more, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, namesNoNodes},
 		{"a corrected one", metrics.Step{MoreNodes: corrected, MissedWaitSeconds: 1, RecordedWaiting: forNodes}, 20, namesNodes},
@@ -124,7 +123,7 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 	}
 
 	if !stepsWithFacts(metrics.Step{MissedWaitSeconds: 9000, RecordedWaiting: outages}, 10).MissesRecordedWaits() {
-		t.Error("the cause that a release has stored does not lead")
+		t.Error("the recorded cause does not lead")
 	}
 }
 

@@ -40,7 +40,7 @@ func TestTheRangesAreOfTheIdleHoursThatTheTableHas(t *testing.T) {
 	}
 }
 
-func TestTheFiguresOfAReleaseAreThoseOfItsFirstReplay(t *testing.T) {
+func TestFiguresThatLaterReplaysLackAreThoseOfTheFirst(t *testing.T) {
 	stored := withRequeues("today", 9, 1)
 	stored.Runs[0].Replays[1].Figures = nil
 	if legend := MeansLegend([]*Candidate{stored}); Requeues.Text(stored) != "9" || !strings.Contains(legend, "of the first replay") {

@@ -14,7 +14,7 @@ func TestOnlyGuessedFactsAreNamed(t *testing.T) {
 		ratio   float64
 		want    string
 	}{
-		{nil, 4, "jobs train language models"},
+		{nil, 4, ""},
 		{&metrics.Guesses{}, 4, ""},
 		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 4, "pods fill whole nodes; jobs train language models"},
 		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 0, "pods fill whole nodes"},

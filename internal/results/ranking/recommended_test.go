@@ -20,7 +20,7 @@ func TestTheStoredRecommendationDecidesAndNotTheRanking(t *testing.T) {
 	}
 }
 
-func TestRunsOfAReleaseRecommendTheirBestRow(t *testing.T) {
+func TestRunsWithoutAChoiceRecommendTheirBestRow(t *testing.T) {
 	for minutes, want := range map[float64]string{29: "pack pods", 10: "pack pods and let the queues borrow"} {
 		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 30), borrowingWithPacking(minutes)).steps
 		if steps.Recommendation.Action != want || steps.ForToday() != nil {

@@ -45,20 +45,6 @@ func TestATeamWhoseJobsNeverFinishLosesMost(t *testing.T) {
 	}
 }
 
-func TestTheTeamsOfAReleaseTakeTheDelaysOfTheirGroups(t *testing.T) {
-	stored := measuredAs("gang", 0, nil)
-	stored.Runs[0].Teams = []metrics.Team{{Name: "a"}, {Name: "pooled"}}
-	stored.Runs[0].Groups = []metrics.Group{{Kind: metrics.ByQueue, Name: "a", Metrics: metrics.Values{{Name: metrics.JobDelay, Number: 70}}}}
-
-	want := []metrics.Team{{Name: "a", JobDelay: new(70.0)}, {Name: "pooled"}}
-	if got := MeanTeams(&stored); !reflect.DeepEqual(got, want) {
-		t.Errorf("teams = %v, want %v", got, want)
-	}
-	if NewEffect("more", &stored, &stored).knowsTeamDelays() {
-		t.Error("the delay of the pooled team counts as known")
-	}
-}
-
 func TestASmallShareOfALongDelayIsNoClearLoss(t *testing.T) {
 	slight := delayLoss("a", 40_000, 43_000)
 	doubled := delayLoss("b", 600, 1200)

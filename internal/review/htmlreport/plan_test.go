@@ -2,10 +2,8 @@ package htmlreport
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -42,16 +40,5 @@ func TestTheSecondFigureOfAPlanWithARemedyIsItsWait(t *testing.T) {
 	p := &plan.Plan{Kind: plan.OutOfReach, Nodes: plan.Nodes{Today: 8}, Sizes: options, Options: options[1:], AfterRemedy: &plan.AfterRemedy{Nodes: 9, Wait: 1800}}
 	if got := keyFigures(p); got[1].Value != "about 30m" || got[1].Note != "expected on 9 nodes" || got[2].Note != "if the cause stays" {
 		t.Error(got)
-	}
-}
-
-func TestThePageOfAPlanOpensWithWhatPrecedesAPurchase(t *testing.T) {
-	p := &plan.Plan{Kind: plan.Buy, Decision: "Buy 2 nodes.", BeforeBuying: "Before you buy, look for drained nodes."}
-	var page strings.Builder
-	if err := (&Page{plan: &planView{Plan: p, Screen: &opening{Screen: p.PageAnswer().Screen(answer.Page)}}}).Write(&page); err != nil {
-		t.Fatal(err)
-	}
-	if !strings.Contains(page.String(), "<h1>Before you buy, ") || !strings.Contains(page.String(), "Otherwise: Buy 2 nodes.") {
-		t.Error(page.String())
 	}
 }

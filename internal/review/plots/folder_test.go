@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -27,7 +28,7 @@ func listing(t *testing.T, dir string) string {
 // Default plots follow the sweep's axes. Stale plots and staging directories are removed.
 func TestWriteDefaults(t *testing.T) {
 	dir := t.TempDir()
-	left, old := filepath.Join(dir, folderStage+"0000000a-1"), time.Now().Add(-48*time.Hour)
+	left, old := filepath.Join(dir, staging.Prefix+"0000000a-1"), time.Now().Add(-48*time.Hour)
 	if err := errors.Join(os.Mkdir(left, 0o777), os.Chtimes(left, old, old)); err != nil {
 		t.Fatal(err)
 	}

@@ -273,7 +273,7 @@ func TestDefaultPlotsWriteError(t *testing.T) {
 	if err := os.WriteFile(file, nil, 0o666); err != nil {
 		t.Fatal(err)
 	}
-	if err := WriteDefaults(file, in.Sweep); err == nil || strings.Contains(err.Error(), folderStage) {
+	if err := WriteDefaults(file, in.Sweep); err == nil || strings.Contains(err.Error(), staging.Prefix) {
 		t.Errorf("into a file: %v", err)
 	}
 }

@@ -56,7 +56,7 @@ func TestAPurchaseWithoutRecordedWaitsHasItsOptions(t *testing.T) {
 	}
 }
 
-func TestTheReleasedKeysOfTheChecksKeepTheFirstReplay(t *testing.T) {
+func TestThePlainKeysOfTheChecksKeepTheFirstReplay(t *testing.T) {
 	dir := mixedLog(t, 1, 0)
 	p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
 	if c, want := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.FirstWait != want || *c.Wait == want {

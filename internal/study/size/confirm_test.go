@@ -56,7 +56,7 @@ func TestEachReplayIsADrawOfTheFailures(t *testing.T) {
 	}
 }
 
-func TestTheReleasedKeysKeepTheFirstReplay(t *testing.T) {
+func TestThePlainKeysKeepTheFirstReplay(t *testing.T) {
 	const longest = "wait.max_seconds"
 	_, f := sizeLog(t, 1, shortJobsFirst, "", "max<=30m")
 	p := pointOn(f, 2)

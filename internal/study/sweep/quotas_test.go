@@ -44,24 +44,6 @@ func TestWhichAxesAddGPUs(t *testing.T) {
 	}
 }
 
-func TestOnlyTheFolderOfAnotherVersionKeepsFixedQuotas(t *testing.T) {
-	fixed := finished(t, planOf(t, "matrix: {policy: [gang]}"), 1)
-	growing := finished(t, planOf(t, "matrix: {policy: [gang], scale.quotas: [proportional]}"), 1)
-	for name, c := range map[string]struct {
-		dir, version string
-		want         bool
-	}{
-		"an earlier release":       {fixed, "v2.0.0", true},
-		"the same release":         {fixed, "v1.0.0", false},
-		"quotas that grew already": {growing, "v2.0.0", false},
-		"a new folder":             {t.TempDir(), "v2.0.0", false},
-	} {
-		if got := HasFixedQuotasOfRelease(c.dir, c.version); got != c.want {
-			t.Errorf("%s: keeps fixed quotas = %v, want %v", name, got, c.want)
-		}
-	}
-}
-
 func TestAQuotaOnAnAxisDoesNotGrowWithTheNodes(t *testing.T) {
 	base, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
 scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}],
