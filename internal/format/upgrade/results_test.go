@@ -63,6 +63,7 @@ func TestEachStepOfAResult(t *testing.T) {
 		{"the heaviest finding is first", Answer, `"decision":"D.","caveats":["c"],"hazards":["h"],"warnings":["w; the simulated load is therefore wrong"]`, "findings.1.code", `"hazard"`},
 		{"an uncoded finding is read", Answer, `"findings":[{"code":"uncoded","text":"poor match with the log: x"}]`, "findings.0.code", `"poor-match"`},
 		{"the only replay is the mean", Answer, `"decision":"D.","after":{"share_of_capacity":{},"seconds":7}`, "after.mean_seconds", `7`},
+		{"so is that of a check", Answer, `"decision":"D.","other_assumptions":[{"assumption":"a","seconds":7}]`, "other_assumptions.0.mean_seconds", `7`},
 		{"a mean may be null", Answer, `"decision":"D.","after":{"share_of_capacity":{},"seconds":7,"replays":3}`, "after.mean_seconds", `null`},
 		{"a purchase replaces an option", Answer, `"decision":"D.","decided_by_options":true,"today":{"recorded_seconds":9},"nodes":{"today":2},"options":[{"nodes":3}],"purchase":{"nodes":3,"busy":1}`, "sizes.1.busy", `1`},
 		{"a plan gets an opening", Answer, `"decision":"Buy. It falls. But no. This holds if x."`, "opening.roles", `["decision","figures","reservation","premise"]`},

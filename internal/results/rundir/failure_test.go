@@ -55,6 +55,7 @@ func TestWriteRunsIntoAnImpossibleFolder(t *testing.T) {
 func TestReadForeignManifest(t *testing.T) {
 	for content, want := range map[string]string{
 		`{`: "unexpected end", `[]`: "is not a run manifest", `{"kind": "Run", "inputs": 3}`: "damaged: json: cannot unmarshal",
+		`{"apiVersion": "gangplan/v2", "kind": "Run"}`: "gangplan/v2 is newer",
 		`{"kind": "Run"}`: "expected apiVersion", `{"apiVersion": "gangplan/v1", "kind": "Sweep"}`: `got "gangplan/v1" and "Sweep"`,
 	} {
 		dir := t.TempDir()

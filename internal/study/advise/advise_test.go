@@ -116,7 +116,7 @@ func TestTheLaterJobsVetoNothing(t *testing.T) {
 }
 
 func TestLinesRepeatWhatTheScenarioGuessed(t *testing.T) {
-	f := parse(t, twoQueues+`assumed: ["guessed: the quotas"]`+"\n"+listed+pairs("p", 2, 0))
+	f := parse(t, twoQueues+`facts: [{code: guessed-input, value: the quotas}]`+"\n"+listed+pairs("p", 2, 0))
 	script := string(find(t, ask(f, "", "gang")).schedulerFile(kueueFile))
 	if !strings.Contains(script, "\n# guessed: the quotas\n") {
 		t.Errorf("the script does not say it:\n%s", script)

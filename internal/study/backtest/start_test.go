@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -118,8 +119,8 @@ func TestGuessedJobsMustNotOverfillQuotas(t *testing.T) {
 		}
 
 		// With much work after the log, the warning on an empty start takes the place of the assumption.
-		if err := settleStart(t, e, s); err != nil || e.Base.Workload.Start != c.start || (len(e.Base.Assumed) > 0) != c.isAssumed {
-			t.Errorf("%+v: start %q, assumed %q, error %v", c, e.Base.Workload.Start, e.Base.Assumed, err)
+		if err := settleStart(t, e, s); err != nil || e.Base.Workload.Start != c.start || e.Base.Facts.Has(notice.FactOverfilledQuotas) != c.isAssumed {
+			t.Errorf("%+v: start %q, facts %q, error %v", c, e.Base.Workload.Start, e.Base.Facts, err)
 		}
 	}
 }

@@ -314,6 +314,7 @@ func TestAPlanAsksForTheEarlierJobsIfTheFirstDaysHaveMostWaiting(t *testing.T) {
 func TestTheSizeWithLargeRequestsIsAnUpperBound(t *testing.T) {
 	detail := &metrics.CauseDetail{Held: &metrics.HeldJobs{Fragmented: true, Lacked: metrics.LackedCPUs}}
 	p := &Plan{Nodes: Nodes{Today: 24}, Summary: audit.Summary{Waiting: &audit.Causes{Held: 1}, Detail: detail}}
+	p.Causes = []metrics.Cause{metrics.NewCause(metrics.CausePartOfNode, 1, *detail)}
 	p.Check = &metrics.LogCheck{Waiting: p.Recorded(), LacksWaiting: true}
 	if got := p.sizeAfterRemedy(&AfterRemedy{Nodes: 28}, record.Pair{Predicted: 9000}, ""); !strings.Contains(got, "24 to 28 nodes") {
 		t.Error(got)

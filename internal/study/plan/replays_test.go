@@ -1,7 +1,6 @@
 package plan
 
 import (
-	"encoding/json"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -63,12 +62,7 @@ func TestThePlainKeysOfTheChecksKeepTheFirstReplay(t *testing.T) {
 		t.Errorf("first wait %g, and a mean %g of %d replays; want %g, and another of 3", *c.FirstWait, *c.Wait, c.Replays, want)
 	}
 	if *p.AfterRange != *once.AfterRange || p.CheckedRange().Expected != *p.After.Wait {
-		t.Errorf("released range %#v and shown range %#v, want %#v and one around the mean", p.AfterRange, p.CheckedRange(), once.AfterRange)
-	}
-
-	var released Check
-	if err := json.Unmarshal([]byte(`{"seconds": 60}`), &released); err != nil || released.Wait == nil || *released.Wait != 60 {
-		t.Errorf("a released check is read as %+v with the error %v, want a wait of 60s", released, err)
+		t.Errorf("stored range %#v and shown range %#v, want %#v and one around the mean", p.AfterRange, p.CheckedRange(), once.AfterRange)
 	}
 }
 

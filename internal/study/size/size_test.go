@@ -453,6 +453,7 @@ func TestFormats(t *testing.T) {
 | 4 | no | 3h | 5h30m | 6h | 6h30m | 1.25 | 100% | 0% | 0% | 0% |
 `,
 		"json": `{
+  "apiVersion": "gangplan/v1",
   "scenario": "bursts",
   "field": "nodes",
   "from": "4",
