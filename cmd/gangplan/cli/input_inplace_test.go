@@ -75,7 +75,7 @@ func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
 func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
-	for _, command := range []string{line + "--policy backfill --steps", line + "--policy volcano", "run -f runs"} {
+	for _, command := range []string{line + "--policy backfill --steps", "run -f runs --policy volcano --out runs", "run -f runs"} {
 		if brief := oneLineBrief(t, command); !strings.Contains(brief, "Inferred: borrowing") {
 			t.Errorf("%s: %s", command, brief)
 		}

@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -27,32 +25,13 @@ replays: 1, queues: [{name: a, quota: {gpu: 16}}], workload: {jobs: [{id: a, que
 	t.Chdir(t.TempDir())
 	write(t, "site.yaml", imported)
 
-	// A release has stored the sizes 2 and 3.
-	base, err := file.Parse("site.yaml", []byte(imported))
-	if err != nil {
-		t.Fatal(err)
-	}
-	released, err := matrix.StudyOf(base, ".", []string{"nodes=2,3"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := sweep.NewPlan(t.Context(), released, "v0.14.0", 1)
-	if err == nil {
-		_, err = p.Run(t.Context(), sweep.Options{Dir: "released"})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-
 	for _, c := range []struct {
 		out, flags string
 		waits      bool
 	}{
 		{"new", "", false},
 		{"fixed", " --set scale.quotas=fixed", true},
-		{"released", "", true},
-		{"released", "", true}, // beside the cells of this version too
-		{"released", " --set scale.quotas=proportional", false},
+		{"fixed", "", false}, // the stored cells decide nothing
 	} {
 		s := sweepInto(t, c.out, "-f site.yaml --vary nodes=2,3,4"+c.flags)
 		delay, _ := s.Cells[2].Metrics.Get(metrics.JobDelay)
