@@ -81,7 +81,7 @@ func TestSomeRunsTakeNoCeiling(t *testing.T) {
 func TestTheCeilingOfAMixedLogIsOnItsJobsWithGPUs(t *testing.T) {
 	log := "submit_hours,duration_hours,gpus,cpus_per_pod\n0,1,1,1\n" + strings.Repeat("1,10,0,100\n", 6) // only the jobs without GPUs wait
 	f, err := file.Parse("s.yaml", []byte(`{apiVersion: gangplan/v1, kind: Scenario, policies: [backfill],
-cluster: {synthetic: {hosts: 1, gpus: 8, cpus: 128}}, workload: {trace: log.csv}}`))
+cluster: {synthetic: {hosts: 1, gpus: 8, cpu: 128}}, workload: {trace: log.csv}}`))
 	if err != nil {
 		t.Fatal(err)
 	}
