@@ -77,7 +77,7 @@ type HeldJobs struct {
 	WaitSeconds float64 `json:"wait_seconds"` // for any cause
 
 	User     string      `json:"user,omitempty"`      // who has most of the waiting InChains
-	InChains bool        `json:"in_chains,omitempty"` // the jobs then started as earlier ones of their user ended; only in stored results
+	InChains bool        `json:"in_chains,omitempty"` // the jobs then started as earlier ones of their user ended; see CauseInTurn
 	Ceiling  *Ceiling    `json:"ceiling,omitempty"`
 	Daily    *DailyStart `json:"daily_start,omitempty"`
 	Passed   int         `json:"passed,omitempty"` // jobs that an identical later one of their user passed
@@ -141,8 +141,7 @@ type LackedResource string
 const (
 	LackedCPUs      LackedResource = "cpu"
 	LackedMemory    LackedResource = "memory"
-	LackedOpenNodes LackedResource = "nodes"   // those outside a Reservation
-	LackedUnknown   LackedResource = "unknown" // the jobs waited until others ended, but the log does not show for what; only in stored results
+	LackedOpenNodes LackedResource = "nodes" // those outside a Reservation
 )
 
 // A Ceiling is the most GPUs in use on some days, on which jobs waited as if the cluster had no more. Days count as in RecordedOutages.

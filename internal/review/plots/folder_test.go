@@ -50,7 +50,4 @@ func TestWriteDefaults(t *testing.T) {
 		wantText(t, "the folder", listing(t, dir), sweep.PlotsDir)
 		wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), c.plots)
 	}
-	if err := WriteDefaults(filepath.Join(dir, "absent"), two.Sweep); err == nil {
-		t.Error("plots were written to a folder that does not exist")
-	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -21,7 +22,7 @@ func TestAllThatAnAnswerCallsUnexplainedIsOneLayer(t *testing.T) {
 		"only quotas":   {quotaShare: 0.1, want: []int{0, 1, 4, 4, 4}},
 		"a named cause": {causes: []metrics.Cause{{Kind: metrics.CauseOutage}}, want: []int{0, 1, 2, 3, 4}},
 	} {
-		p := &plan.Plan{}
+		p := &plan.Plan{Opening: &answer.Opening{}}
 		p.Waiting = &audit.Causes{Nodes: 0.3, Limits: 0.1, Outages: 0.1, Held: 0.4, Unclear: 0.1}
 		p.Causes, p.QuotaShare, p.Unexplained = c.causes, c.quotaShare, &metrics.Cause{}
 		if _, got := causeLayers(p); !slices.Equal(got, c.want) {

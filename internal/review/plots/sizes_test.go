@@ -32,6 +32,8 @@ func markedIn(c *Chart) (sizes []float64) {
 // purchase is a plan that goes from 32 nodes to 48, after a search from 8 to 200.
 func purchase() *plan.Plan {
 	p := &plan.Plan{Kind: plan.Buy, Decision: "Buy 16 nodes.", Metric: "wait.p95_seconds", Bound: 3600, Nodes: plan.Nodes{Today: 32}, AsIs: &plan.Sizing{}}
+	p.Opening = &answer.Opening{}
+	p.Opening.State(answer.Statement{Sentences: answer.Decision.Of(p.Decision)})
 	for i, nodes := range []int{8, 16, 32, 48, 52, 200} {
 		hours := []float64{900, 400, 41, 0.5, 0.25, 0}[i]
 		p.AsIs.Curve = append(p.AsIs.Curve, plan.Point{Nodes: nodes, Wait: new(3600 * hours)})

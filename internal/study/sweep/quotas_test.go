@@ -46,7 +46,7 @@ func TestWhichAxesAddGPUs(t *testing.T) {
 
 func TestAQuotaOnAnAxisDoesNotGrowWithTheNodes(t *testing.T) {
 	base, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
-scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}],
+scale: {quotas: proportional}, queues: [{name: a, cohort: c, quota: {gpu: 16}}, {name: b, cohort: c, quota: {gpu: 16}}],
 workload: {jobs: [{id: a, queue: a, gpus: 8, duration: 1h}]}}`))
 	if err != nil {
 		t.Fatal(err)

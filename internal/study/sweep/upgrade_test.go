@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
@@ -37,5 +38,19 @@ func TestASizeFindsTheCellOfTheNinthRelease(t *testing.T) {
 		if slices.Contains(spelled.same, cell.fingerprint) == hasOtherKinds || cell.lacksResize(spelled) != hasOtherKinds {
 			t.Errorf("%s: want the cell with %v found, and taken for another cluster: %t", cluster, released, hasOtherKinds)
 		}
+	}
+}
+
+func TestTheKeyOfACellHasTheCodesOfItsNotesAndNotTheirWords(t *testing.T) {
+	p := planOf(t, "matrix: {policy: [gang]}")
+	idWith := func(code notice.Code, words string) string {
+		m := &p.tasks[0].variant.manifest
+		m.Assumptions, m.Findings = []string{words}, notice.Findings{{Code: code, Text: words}}
+		p.identify(p.tasks[0])
+		return p.tasks[0].id
+	}
+	first, reworded, other := idWith("a", "some words"), idWith("a", "other words"), idWith("b", "some words")
+	if reworded != first || other == first {
+		t.Errorf("the ids are %s, with other words %s, and with another code %s", first, reworded, other)
 	}
 }
