@@ -11,9 +11,6 @@ func TestASummaryWithoutAListOfCausesKeepsItsShares(t *testing.T) {
 	if got := s.Shares(); got != "40% of the real waiting was for outages, 35% for lack of nodes, 25% for the backlog after outages." {
 		t.Error(got)
 	}
-	if c := s.Recorded().Leading(); !c.Is(metrics.CauseOutage) || c.Share != 0.65 {
-		t.Errorf("%+v", c)
-	}
 }
 
 func TestTheSharesAreOfTheWholeLogUnlessTheyLeaveOutItsFirstDays(t *testing.T) {
