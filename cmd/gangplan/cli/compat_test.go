@@ -146,6 +146,8 @@ func openResult[T any](read func(path string) (T, error)) func(t *testing.T, pat
 
 // notRead matches the stored keys that a reader derives again, or that the upgrade rewrites or passes over.
 var notRead = regexp.MustCompile(strings.Join([]string{
+	`\.ceiling\.(gradual|backlog_share)$`,
+	`^\.demand_shift`,
 	`^\.finding\.`, // a sweep's is derived from its cells
 }, "|"))
 
