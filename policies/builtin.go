@@ -5,9 +5,9 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/kueue"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/model/extension"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/kueue"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/workloads"

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"maps"
 
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 )
 
 // Packed returns the parameters with which the policy packs pods onto few nodes. They equal the

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -8,9 +8,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/policies/kueue"
-	"github.com/gangplan/gangplan/policies/tas"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/workloads"
 )

@@ -3,7 +3,7 @@ package sim
 import (
 	"fmt"
 
-	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/internal/engine/devices"
 	"github.com/gangplan/gangplan/topology"
 )
 

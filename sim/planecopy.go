@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/internal/engine/devices"
 )
 
 // PodsOn returns the starting and ready pods of a node, in no order and valid until the next

@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
-	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/internal/engine/devices"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 )

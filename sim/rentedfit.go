@@ -4,9 +4,9 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/rental"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )

@@ -1,7 +1,7 @@
 package sim
 
 import (
-	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/topology"
 )
 

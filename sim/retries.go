@@ -3,7 +3,7 @@ package sim
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/topology"
 )
 

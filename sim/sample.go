@@ -3,7 +3,7 @@ package sim
 import (
 	"math"
 
-	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/topology"
 )
 

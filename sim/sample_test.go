@@ -9,10 +9,10 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"pgregory.net/rapid"
 
+	"github.com/gangplan/gangplan/internal/engine/devices"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"

@@ -3,8 +3,8 @@ package sim
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/devices"
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"

@@ -3,7 +3,7 @@ package sim
 import (
 	"cmp"
 
-	"github.com/gangplan/gangplan/sim/capacity"
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -176,6 +176,9 @@ func (v View) Refused(set int32) (tainted, mismatched uint64) {
 	st := &v.e.sets[set]
 	return st.tainted, st.mismatched
 }
+
+// PodShape is what a pod asks of a node. The alias lets a policy outside this module name it.
+type PodShape = capacity.Shape
 
 // EachShape calls f with a PodSet's shape and filter, first without flavors, then for each choice.
 func (v View) EachShape(set int32, f func(shape capacity.Shape, filter int32)) {

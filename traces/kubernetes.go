@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/coverage"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 func looksLikeKubernetes(head []byte) bool {

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )

@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/testdata"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
-	"github.com/gangplan/gangplan/policies/tas"
+	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"

@@ -7,7 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
-	"github.com/gangplan/gangplan/policies/tas"
+	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/topology"
 )
 

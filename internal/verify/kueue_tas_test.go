@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/gangplan/gangplan/policies/tas"
+	"github.com/gangplan/gangplan/internal/scheduler/tas"
 )
 
 // Every recorded topology assignment must match exactly.

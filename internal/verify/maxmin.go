@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/flow"
 	"github.com/gangplan/gangplan/testdata"
-	"github.com/gangplan/gangplan/topology/fabric/flow"
 )
 
 // flowTolerance is relative: the recorded times have nine decimals, and a round of

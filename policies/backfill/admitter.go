@@ -4,9 +4,9 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 type admitter struct {

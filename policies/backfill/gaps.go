@@ -3,9 +3,9 @@ package backfill
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 )
 

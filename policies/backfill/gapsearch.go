@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/capacity"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -1,8 +1,8 @@
 package backfill
 
 import (
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -4,9 +4,9 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // rejection is a set of term plugins that rejected a node.

@@ -2,12 +2,12 @@ package kubescheduler
 
 import (
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/engine/devices"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/policies/plugins"
-	"github.com/gangplan/gangplan/policies/queue"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/queue"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/devices"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // binder implements sim.Binder and sim.Settler.

@@ -3,8 +3,8 @@ package kubescheduler
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 )
 
 // podClass is an equivalence class of pending pods.

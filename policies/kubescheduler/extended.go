@@ -3,7 +3,7 @@ package kubescheduler
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )

@@ -2,7 +2,7 @@ package kubescheduler
 
 import (
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -1,10 +1,10 @@
 package kubescheduler
 
 import (
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/policies/internal/holders"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // Obstacles names the test of tryPreempt at which the last attempt of a job's first pending pod has ended.

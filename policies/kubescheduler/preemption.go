@@ -4,10 +4,10 @@ import (
 	"math/bits"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
 

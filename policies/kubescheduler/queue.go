@@ -1,9 +1,9 @@
 package kubescheduler
 
 import (
-	"github.com/gangplan/gangplan/policies/queue"
+	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/queue"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // podList is implemented by queue.Classes and queue.Queue.

@@ -3,8 +3,8 @@ package kubescheduler
 import (
 	"math/bits"
 
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/model/hardware"
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )

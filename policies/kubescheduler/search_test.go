@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/engine/devices"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/devices"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"

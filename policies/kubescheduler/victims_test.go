@@ -8,7 +8,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"

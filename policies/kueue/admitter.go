@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/policies/admission"
-	"github.com/gangplan/gangplan/policies/internal/shortcut"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 

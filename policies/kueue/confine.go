@@ -1,7 +1,7 @@
 package kueue
 
 import (
-	"github.com/gangplan/gangplan/policies/tas"
+	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )

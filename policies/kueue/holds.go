@@ -3,9 +3,9 @@ package kueue
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // A job that HoldUntil holds is in no waiting list, so it blocks no other job, not even under StrictFIFO. When its hold

@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/policies/internal/shortcut"
+	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 )

@@ -1,9 +1,9 @@
 package kueue
 
 import (
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // liveJobs numbers the jobs that wait, hold quota or back off. Such a number, w, is also the index

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/policies/internal/holders"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/workloads"
 )

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/gangplan/gangplan/policies/internal/shortcut"
+	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // Every release retries the heads of a whole cohort tree, and nearly all are refused. Queues that

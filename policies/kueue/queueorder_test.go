@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/sim/order"
+	"github.com/gangplan/gangplan/internal/engine/order"
 )
 
 // Each new job falls just before the youngest, which halves the same gap again and again.

@@ -3,7 +3,7 @@ package kueue
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/policies/tas"
+	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/sim"
 )
 

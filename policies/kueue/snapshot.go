@@ -1,7 +1,7 @@
 package kueue
 
 import (
-	"github.com/gangplan/gangplan/policies/admission"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // waitingList holds the pending workloads of a ClusterQueue by class. Unlike queue.Classes, it

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 	"github.com/gangplan/gangplan/topology"
 )
 

@@ -5,8 +5,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/internal/batch"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )

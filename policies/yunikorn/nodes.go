@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/internal/batch"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/topology/fabric/flow"
+	"github.com/gangplan/gangplan/internal/engine/flow"
 )
 
 // system is a number of jobs on a fabric.

@@ -14,6 +14,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -24,7 +25,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 const lastRelease = "0ae297e0"

@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // writeBusyTeam writes a log in which team a submits four jobs of a node each day, and team b one.

@@ -6,8 +6,8 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/fragmentation"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // curveJSON is a curve in JSON: columns of the same length.

@@ -17,8 +17,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // A catalogue collects one headline of each kind.

@@ -17,11 +17,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 type plotFlags struct {

@@ -12,8 +12,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/dev/svgtext"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 var kindsOfSweeps = []string{"sweep-curve", "sweep-heat", "frontier"}

@@ -10,8 +10,8 @@ import (
 	"testing"
 )
 
-// importers decode Kubernetes objects with the tags of traces/kube.
-var importers = []string{"traces/kube", "internal/importer/kubernetes"}
+// importers decode Kubernetes objects with the tags of internal/kube.
+var importers = []string{"internal/kube", "internal/importer/kubernetes"}
 
 // The decoder reports every field that has no place in a struct and is not listed as irrelevant.
 // This closes the other way to drop one: a place that only validation reads, or nothing.

@@ -18,21 +18,24 @@ var allowedImports = map[string][]string{
 	"internal/model/stuck":    {"topology", "workloads", "internal/model/obstacle"},
 
 	// The deterministic core names single packages, because others in their folders read files.
-	"topology":     {"internal/base/limits"},
-	"workloads":    {"topology", "internal/base/rng"},
-	"sim/quota":    {},
-	"sim/ledger":   {},
-	"sim/order":    {},
-	"sim/devices":  {},
-	"sim/capacity": {"topology", "sim/devices"},
-	"sim":          {"topology", "workloads", "internal/base/rng", "internal/model"},
+	"internal/engine/flow":     {"internal/base/limits"},
+	"topology":                 {"internal/base/limits", "internal/engine/flow"},
+	"workloads":                {"topology", "internal/base/rng"},
+	"sim/quota":                {},
+	"sim/ledger":               {},
+	"internal/engine/order":    {},
+	"internal/engine/devices":  {},
+	"internal/engine/capacity": {"topology", "internal/engine/devices"},
+	"sim":                      {"topology", "workloads", "internal/engine", "internal/base/rng", "internal/model"},
+	"internal/scheduler":       {"sim", "topology", "workloads", "internal/base/rng", "internal/model", "internal/engine"},
 	"policies": {
-		"sim", "topology", "workloads", "internal/base/rng", "internal/model",
+		"sim", "internal/engine", "internal/scheduler", "topology", "workloads", "internal/base/rng", "internal/model",
 		"internal/format/clauses", "internal/verify/probe",
 	},
 	"internal/verify/probe": {"topology", "sim"},
 
-	"traces":           slices.Concat(basics, []string{"sim/quota"}),
+	"internal/kube":    basics,
+	"traces":           slices.Concat(basics, []string{"sim/quota", "internal/kube"}),
 	"internal/results": slices.Concat(basics, []string{"sim"}),
 	"report":           slices.Concat(basics, []string{"sim", "internal/results"}),
 
@@ -54,7 +57,7 @@ var allowedImports = map[string][]string{
 	"internal/verify": slices.Concat(simulation, []string{
 		"internal/importer", "internal/study", "internal/verify/probe", "testdata",
 	}),
-	"internal/dev": simulation,
+	"internal/dev": slices.Concat(simulation, []string{"internal/review/figure"}),
 	"cmd": slices.Concat(simulation, []string{
 		"internal/importer", "internal/study", "internal/review", "internal/verify", "testdata",
 	}),
@@ -76,7 +79,9 @@ func scenarioPart(parts ...string) []string {
 }
 
 // simulation is everything that it takes to load a scenario, run it and store its results.
-var simulation = slices.Concat(basics, []string{"sim", "policies", "traces", "internal/scenario", "internal/results", "report"})
+var simulation = slices.Concat(basics, []string{
+	"sim", "internal/engine", "policies", "internal/scheduler", "traces", "internal/kube", "internal/scenario", "internal/results", "report",
+})
 
 // A library is a third-party module prefix and the only packages that may import it, so
 // that its successor is a change in one place.
@@ -93,12 +98,12 @@ var libraries = []library{
 	{prefix: "github.com/xuri/excelize", users: []string{"internal/format/tableread"}, anyTests: true},
 	{prefix: "github.com/klauspost/compress", users: []string{"internal/format/tableread", "internal/dev/compat"}, anyTests: true},
 	{prefix: "golang.org/x/text", users: []string{"internal/importer/calibrate", "internal/format/tableread"}, anyTests: true},
-	{prefix: "gonum.org/v1/plot", users: []string{"report/figure", "internal/dev/svgtext"}},
-	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"report/figure"}},
+	{prefix: "gonum.org/v1/plot", users: []string{"internal/review/figure", "internal/dev/svgtext"}},
+	{prefix: "codeberg.org/go-pdf/fpdf", users: []string{"internal/review/figure"}},
 	{prefix: "golang.org/x/term", users: []string{"internal/format/tableprint"}},
-	{prefix: "golang.org/x/image", users: []string{"report/figure"}},
+	{prefix: "golang.org/x/image", users: []string{"internal/review/figure"}},
 	{prefix: "gonum.org/v1/gonum", users: []string{"internal/base/stats", "internal/importer/calibrate", "report"}, anyTests: true},
-	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/kustomize", "internal/format/slurm", "internal/format/upgrade", "internal/importer/manifests", "internal/scenario/file", "internal/scenario/matrix", "traces/kube", "report"}, anyTests: true},
+	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/kustomize", "internal/format/slurm", "internal/format/upgrade", "internal/format/upgrade", "internal/importer/manifests", "internal/scenario/file", "internal/scenario/matrix", "internal/kube", "report"}, anyTests: true},
 	{prefix: "github.com/prometheus", users: []string{"internal/importer/prometheus"}},
 	{prefix: "github.com/spf13/cobra", users: []string{"cmd"}},
 	{prefix: "github.com/spf13/pflag", users: []string{"cmd"}},
@@ -109,7 +114,7 @@ var libraries = []library{
 	{prefix: "github.com/google/go-cmp", anyTests: true},
 	{prefix: "github.com/rogpeppe/go-internal", anyTests: true},
 	{prefix: "pgregory.net/rapid", users: []string{"internal/dev/seeded"}, anyTests: true},
-	{prefix: "k8s.io/apimachinery", users: []string{"traces/kube", "internal/study/kueuescript"}},
+	{prefix: "k8s.io/apimachinery", users: []string{"internal/kube", "internal/study/kueuescript"}},
 	{prefix: "github.com/santhosh-tekuri/jsonschema", anyTests: true},
 	{prefix: "k8s.io/api", anyTests: true},
 	{prefix: "sigs.k8s.io/yaml", anyTests: true},
@@ -118,7 +123,7 @@ var libraries = []library{
 
 // pureRoots are sim and everything below it: pure functions of their input, which never
 // reach for the machine they run on.
-var pureRoots = []string{"sim", "internal/model/training", "topology", "workloads", "internal/base/rng", "internal/base/stats", "internal/base/uint128"}
+var pureRoots = []string{"sim", "internal/engine", "internal/model/training", "topology", "workloads", "internal/base/rng", "internal/base/stats", "internal/base/uint128"}
 
 // impureImports must not appear in pureRoots, with the reason.
 var impureImports = map[string]string{
@@ -147,10 +152,10 @@ var fmtFiles = map[string]string{
 }
 
 // fmtRoots is where fmt needs a line in fmtFiles.
-var fmtRoots = []string{"sim"}
+var fmtRoots = []string{"sim", "internal/engine/capacity", "internal/engine/devices", "internal/engine/order"}
 
 // detRoots are the packages that must do the same thing in every run.
-var detRoots = []string{"sim", "internal/model/training", "policies", "topology", "workloads"}
+var detRoots = []string{"sim", "internal/engine", "internal/scheduler", "internal/model/training", "policies", "topology", "workloads"}
 
 // detImports must not appear in detRoots, with the reason.
 var detImports = map[string]string{

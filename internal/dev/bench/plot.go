@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"os"
 
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
 // plot draws time and memory against each axis.

@@ -9,5 +9,5 @@
 // pieces, and a Packer keeps their items in a compact form, which Resolve opens as it does an alias.
 //
 // Schema rules belong to the callers: internal/scenario rejects nulls, merge keys and unknown
-// fields, while traces/kube accepts what the Kubernetes API server accepts.
+// fields, while internal/kube accepts what the Kubernetes API server accepts.
 package decode

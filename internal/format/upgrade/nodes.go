@@ -41,15 +41,20 @@ func put(mapping *yaml.Node, key string, value *yaml.Node) {
 	mapping.Content = append(slices.Clip(mapping.Content), scalar(value, key), value)
 }
 
-// appendTo adds an entry to the list under a key of a mapping, and makes that list if need be.
+// appendTo adds a flat mapping to the list under a key of another, unless the list has it. It makes that list if need be.
 func appendTo(mapping *yaml.Node, key string, entry *yaml.Node) {
 	list := decode.Child(mapping, key)
 	if list == nil {
 		list = &yaml.Node{Kind: yaml.SequenceNode, Tag: "!!seq", Line: entry.Line, Column: entry.Column}
 		put(mapping, key, list)
 	}
-	list.Content = append(slices.Clip(list.Content), entry)
+	isListed := func(other *yaml.Node) bool { return slices.EqualFunc(other.Content, entry.Content, hasSameValue) }
+	if !slices.ContainsFunc(list.Content, isListed) {
+		list.Content = append(slices.Clip(list.Content), entry)
+	}
 }
+
+func hasSameValue(a, b *yaml.Node) bool { return a.Value == b.Value }
 
 func scalar(at *yaml.Node, text string) *yaml.Node {
 	return &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: text, Line: at.Line, Column: at.Column}

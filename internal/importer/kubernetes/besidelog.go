@@ -9,12 +9,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // ForLog prepares a scenario in the folder dir for a log that replaces the jobs of its dump, and returns any other as it is.

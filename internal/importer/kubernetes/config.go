@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 func (im *importer) readConfiguration() {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 func TestSchedulersAreFoundByTheirPods(t *testing.T) {

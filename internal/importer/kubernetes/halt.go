@@ -1,9 +1,9 @@
 package kubernetes
 
 import (
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/volcanohalt"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // findHalts notes the Queues on which the dump's release of Volcano starts no job. The policy models a later release.

@@ -7,7 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 const (

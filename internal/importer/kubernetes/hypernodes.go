@@ -9,9 +9,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 type hyperNodeObject struct {

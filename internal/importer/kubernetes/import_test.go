@@ -10,10 +10,10 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // Each case in testdata gives objects and the expected scenario or errors. A node and a LocalQueue

@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
 

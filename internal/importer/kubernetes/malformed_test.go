@@ -9,9 +9,9 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 const (

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 // A liveCluster is the dump of a cluster under YuniKorn, whose queue root.team has a max.

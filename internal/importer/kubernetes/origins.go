@@ -7,8 +7,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // origin links a scenario field to its source object.

@@ -10,8 +10,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // Read reads kubectl output from files, or from all .yaml, .yml and .json files under directories

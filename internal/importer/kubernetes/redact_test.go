@@ -5,9 +5,10 @@ import (
 	"os"
 	"testing"
 
-	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/google/go-cmp/cmp"
 	"sigs.k8s.io/yaml"
+
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 func TestRedactionKeepsTheJobsOfOperators(t *testing.T) {
@@ -24,7 +25,7 @@ func TestRedactionKeepsTheJobsOfOperators(t *testing.T) {
 		check(err)
 		return out
 	}
-	text, err := os.ReadFile("../../../traces/kube/testdata/operators.yaml")
+	text, err := os.ReadFile("../../../internal/kube/testdata/operators.yaml")
 	check(err)
 	list, err := yaml.YAMLToJSON(text)
 	check(err)

@@ -9,10 +9,10 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 	"github.com/gangplan/gangplan/workloads"
 )
 

@@ -10,10 +10,10 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // twin is one random cluster, written both as a scenario and as Kubernetes objects.

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/gangplan/gangplan/policies/plugins"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // schedulerConfig is a KubeSchedulerConfiguration, with the tags of package kube.

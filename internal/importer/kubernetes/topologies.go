@@ -6,8 +6,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/topology"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // Kueue places each flavor by its own Topology, while a scenario has one tree of levels. That tree therefore has the levels of all

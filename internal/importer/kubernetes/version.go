@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // The gates that the import applies itself.

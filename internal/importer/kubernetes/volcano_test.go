@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // volcanoJobOf returns a Volcano Job of one pod that runs for an hour.

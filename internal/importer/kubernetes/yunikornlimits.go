@@ -6,10 +6,10 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario/moment"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // queueLimits are the limits of a YuniKorn queue that the model lacks. Each also applies to the queues below.

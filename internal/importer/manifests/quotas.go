@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // A limit is one amount in the manifest of a queue.

@@ -16,7 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 // Set is one version of the manifests.

@@ -8,8 +8,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/traces/kube"
 )
 
 // FaultIn returns the fault in the manifests under a path that an error reports. It returns nil for any other error,

@@ -7,8 +7,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // A picture is a chart as a page has it.

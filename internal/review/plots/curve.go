@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // logRatio is the ratio of maximum to minimum from which an axis is logarithmic.

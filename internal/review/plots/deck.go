@@ -6,7 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
 // The size of a deck's pages in inches, which is that of the usual slides of 16:9.

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
 // This file has the last pages of a deck.

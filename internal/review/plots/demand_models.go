@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 

@@ -7,8 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // runOfModels has three hours, with the capacities of each model in them.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
 func TestDemandStacksWaitingGPUsOnAllocatedOnes(t *testing.T) {

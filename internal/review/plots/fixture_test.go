@@ -10,8 +10,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -9,9 +9,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // This file has the formats of ticks and shares. A result has the format of the answer's table.

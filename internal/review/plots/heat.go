@@ -10,8 +10,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // This file prints the grid of a sweep as heat maps. Package sweep gives each setup its place, its text and its marks.

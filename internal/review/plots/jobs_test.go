@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim"
 )
 

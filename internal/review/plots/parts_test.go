@@ -12,9 +12,9 @@ import (
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )

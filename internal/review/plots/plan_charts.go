@@ -12,9 +12,9 @@ import (
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // This file has the charts that follow the curve of a plan. A plan keeps no run, so they draw the sums that it stores.

@@ -15,11 +15,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // sizesAndTimeouts is a study of two axes, two policies and three seeds.

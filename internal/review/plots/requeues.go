@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/sim"
 )
 

@@ -12,9 +12,9 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // randomReview has two policies on some sizes and ratios, with three seeds. On the least size, per-pod leaves a job undone.

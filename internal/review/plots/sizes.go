@@ -10,10 +10,10 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // This file has the one chart of a wait against the size. A sweep, a size and a plan each fill in a sizePanel.

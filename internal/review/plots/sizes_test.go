@@ -11,12 +11,12 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // markedIn returns the sizes that have a callout.

@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
 // This file chooses the words around a chart that stands alone: a title, and a caption with its source.

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report/figure"
+	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
 // wordyAnswer has more to say than a slide has room for.

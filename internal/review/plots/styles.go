@@ -5,8 +5,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // styles numbers the series of a plot from 0, so that a policy has one colour in every plot. A

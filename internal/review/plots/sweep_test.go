@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/report/figure"
 )
 
 // numbers returns a numeric axis.

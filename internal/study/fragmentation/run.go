@@ -3,8 +3,8 @@ package fragmentation
 import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
-	"github.com/gangplan/gangplan/policies/plugins"
-	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/internal/engine/devices"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 )
 
 // Policies are the names of the scorers of the study, in its order.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/policies/plugins"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 )

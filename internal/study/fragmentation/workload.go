@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/policies/plugins"
-	"github.com/gangplan/gangplan/sim/devices"
+	"github.com/gangplan/gangplan/internal/engine/devices"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 )

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 // jobGroup holds the Jobs, Workloads and pods that share a root owner.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 // notes returns warnings about the quality of the record.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/traces/kube"
+	"github.com/gangplan/gangplan/internal/kube"
 )
 
 // Watch accumulates kubectl watch events. Streams of different kinds may be concatenated, because

@@ -3,9 +3,9 @@ package batch
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
-	"github.com/gangplan/gangplan/policies/plugins"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // victim is what workload-aware preemption evicts or reprieves at once: a pod, or a whole PodGroup.

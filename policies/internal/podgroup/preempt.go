@@ -3,8 +3,8 @@ package podgroup
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 )
 
 // preempt evicts victims if a group then has its minimum, and returns the placement that they allow.

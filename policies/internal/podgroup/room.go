@@ -3,8 +3,8 @@ package podgroup
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/engine/capacity"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/capacity"
 )
 
 // A room is the number of pods of a shape that would fit if all pods below a priority were gone. Until

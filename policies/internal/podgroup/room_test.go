@@ -8,10 +8,10 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/sim/order"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"

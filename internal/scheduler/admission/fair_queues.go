@@ -1,0 +1,235 @@
+package admission
+
+import (
+	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/sim/quota"
+)
+
+// childQueues orders a cohort's queues by descending share: opened ones in heap, others in ranked.
+type childQueues struct {
+	ranked []int32
+	at     int // in ranked
+	heap   []int32
+	used   bool
+}
+
+// target returns the next queue to take from, or quota.None when there is none left.
+func (f *fairSearch) target() int32 {
+	if f.tree.Parent(f.queue) == quota.None {
+		if f.second || f.peek(f.queue) == order.None {
+			return quota.None
+		}
+		return f.queue
+	}
+	root := f.root()
+	for f.pruned[root] != f.round {
+		if q := f.descend(root); q != quota.None {
+			return q
+		}
+	}
+	return quota.None
+}
+
+// descend follows the largest share down to a queue, or prunes a cohort and returns quota.None.
+func (f *fairSearch) descend(node int32) int32 {
+	for {
+		queue := f.largestQueue(node)
+		cohort, share := f.largestCohort(node)
+		switch {
+		case queue == quota.None && cohort == quota.None:
+			f.prune(node)
+			return quota.None
+		case cohort == quota.None || queue != quota.None && share.Compare(&f.lists[queue].share) < 0:
+			return queue
+		}
+		node = cohort
+	}
+}
+
+// prune excludes a cohort from this round: it has no candidates, or the strategies refuse them all.
+// They do once the preemptor's side has the largest share and no candidates to lower it.
+func (f *fairSearch) prune(node int32) { f.pruned[node] = f.round }
+
+// largestQueue returns the child queue with the largest share that has candidates and
+// borrows, or is the preemptor's own. Ties go to the first candidate in order.
+func (f *fairSearch) largestQueue(node int32) int32 {
+	fd := f.childrenOf(node)
+	for f.skip(node, fd); fd.at < len(fd.ranked); f.skip(node, fd) {
+		q := fd.ranked[fd.at]
+		if len(fd.heap) > 0 && !f.k.ranks.of[shareRank][q].before(&f.lists[fd.heap[0]].rankKey) {
+			break
+		}
+		fd.at++
+		if f.lists[q].search != f.count && f.tree.Exceeds(q, f.contested) && f.open(q).item != order.None {
+			f.enter(q)
+		}
+	}
+	if len(fd.heap) == 0 {
+		return quota.None
+	}
+	return fd.heap[0]
+}
+
+// skip passes over queues whose candidates the first strategy would all refuse: their share exceeds
+// that of the preemptor's side, but would fall below it after any preemption.
+func (f *fairSearch) skip(node int32, fd *childQueues) {
+	if f.second || f.within || !f.above[node] || fd.at == len(fd.ranked) || f.k.Rules.strategies()[0] != FinalShare {
+		return
+	}
+	mine := f.queue
+	for f.tree.Parent(mine) != node {
+		mine = f.tree.Parent(mine)
+	}
+	orEqual := f.spent(mine) && (f.peek(f.queue) == order.None || f.lists[f.queue].live)
+	share := f.tree.Share(mine)
+	to := f.unfairTo(skipQuery{node, f.k.ranks.version[f.root()], fd.at, share, orEqual})
+	if !orEqual && mine == f.queue {
+		for to < len(fd.ranked) && f.refusedAtEqualShare(fd.ranked[to], &share) {
+			to++
+		}
+	}
+	if to > fd.at {
+		fd.at = to
+		f.refusals++
+	}
+}
+
+// refusedAtEqualShare reports whether the first strategy refuses all candidates of a queue before the
+// preemptor's evicted workloads lower its share. At equal shares, only an evicted candidate comes first.
+func (f *fairSearch) refusedAtEqualShare(q int32, mine *quota.Share) bool {
+	key := &f.k.ranks.of[shareRank][q]
+	if key.live || key.share.Compare(mine) != 0 || key.left.Compare(mine) >= 0 {
+		return false
+	}
+	first := f.k.evicted[q].First()
+	return f.k.allowed(&f.preemptor, f.k.policyFor(&f.preemptor, q), first) && f.k.uses(first, f.contested)
+}
+
+// skipQuery is the argument of unfairTo. Many heads repeat it, so the result is cached.
+type skipQuery struct {
+	cohort  int32
+	version int64
+	from    int
+	share   quota.Share
+	orEqual bool
+}
+
+// unfairTo returns the ranking index of the first queue that may yield a victim.
+func (f *fairSearch) unfairTo(ask skipQuery) int {
+	if f.lastQuery == ask {
+		return f.answer
+	}
+	queues, to := len(f.k.ranks.queues(shareRank, ask.cohort)), ask.from
+	for to < queues {
+		n := f.k.ranks.unfair(ask.cohort, to, &ask.share, ask.orEqual)
+		if n == 0 {
+			break
+		}
+		to += n
+	}
+	if ask.from == 0 {
+		f.lastQuery, f.answer = ask, to
+	}
+	return to
+}
+
+func (f *fairSearch) root() int32 { return f.tree.Root(f.queue) }
+
+// childrenOf returns a cohort's queues, including the preemptor's.
+func (f *fairSearch) childrenOf(node int32) *childQueues {
+	fd := &f.children[node]
+	if fd.used {
+		return fd
+	}
+	f.inUse = append(f.inUse, node)
+	fd.used, fd.heap, fd.ranked, fd.at = true, fd.heap[:0], nil, 0
+	if f.tree.Queue(f.queue).Preemption.Reclaim != quota.Never {
+		fd.ranked = f.k.ranks.queues(shareRank, node)
+	}
+	if node == f.tree.Parent(f.queue) && !f.second && f.peek(f.queue) != order.None {
+		f.enter(f.queue)
+	}
+	return fd
+}
+
+// largestCohort returns the first child with the largest share that borrows or has the preemptor.
+func (f *fairSearch) largestCohort(node int32) (best int32, share quota.Share) {
+	best = quota.None
+	for _, c := range f.tree.Cohorts(node) {
+		if f.pruned[c] == f.round {
+			continue
+		}
+		s := f.tree.Share(c)
+		if !s.Borrowing && !f.above[c] {
+			f.prune(c)
+			continue
+		}
+		if best == quota.None || s.Compare(&share) > 0 {
+			best, share = c, s
+		}
+	}
+	return best, share
+}
+
+// enter pushes an eligible queue on its cohort's heap.
+func (f *fairSearch) enter(q int32) {
+	if !f.updateKey(q) {
+		return
+	}
+	h := &f.children[f.tree.Parent(q)].heap
+	*h = append(*h, q)
+	for at := len(*h) - 1; at > 0 && f.ahead((*h)[at], (*h)[(at-1)/2]); at = (at - 1) / 2 {
+		(*h)[at], (*h)[(at-1)/2] = (*h)[(at-1)/2], (*h)[at]
+	}
+}
+
+// updateKey refreshes a queue's key and reports whether the queue is still eligible.
+func (f *fairSearch) updateKey(q int32) bool {
+	l := &f.lists[q]
+	if l.item == order.None {
+		return false
+	}
+	l.live = !f.k.Work[l.item].Evicted
+	l.share, l.key = f.tree.Share(q), f.k.arena.Key(l.item)
+	return l.share.Borrowing || l.own
+}
+
+// reposition restores the heap after a candidate of its top queue was taken or refused.
+func (f *fairSearch) reposition(q int32) {
+	if parent := f.tree.Parent(q); parent == quota.None {
+		return
+	} else if fd := &f.children[parent]; f.updateKey(q) {
+		fd.sink(f, 0)
+	} else {
+		fd.drop(f)
+	}
+}
+
+func (f *fairSearch) ahead(a, b int32) bool {
+	return f.lists[a].rankKey.before(&f.lists[b].rankKey)
+}
+
+// drop takes the first queue out.
+func (fd *childQueues) drop(f *fairSearch) {
+	last := len(fd.heap) - 1
+	fd.heap[0] = fd.heap[last]
+	fd.heap = fd.heap[:last]
+	fd.sink(f, 0)
+}
+
+// sink restores the heap below a position.
+func (fd *childQueues) sink(f *fairSearch, at int) {
+	for {
+		least := at
+		for child := 2*at + 1; child <= 2*at+2; child++ {
+			if child < len(fd.heap) && f.ahead(fd.heap[child], fd.heap[least]) {
+				least = child
+			}
+		}
+		if least == at {
+			return
+		}
+		fd.heap[at], fd.heap[least] = fd.heap[least], fd.heap[at]
+		at = least
+	}
+}
