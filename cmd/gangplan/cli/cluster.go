@@ -197,7 +197,7 @@ func inspected(path, levels string) (inspectedCluster, error) {
 	if err != nil {
 		return inspectedCluster{}, err
 	}
-	notes := notice.Each(notice.Stated, notice.Background, im.Notes...)
+	notes := im.Notes
 	for _, what := range im.File.NotModelled {
 		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what))
 	}

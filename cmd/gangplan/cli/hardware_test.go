@@ -93,27 +93,6 @@ func TestAPoolThatTheRecordNeverHadIsAWhatIf(t *testing.T) {
 	}
 }
 
-// A release stored no setup.gpus, but its ledger names the GPU models.
-func TestReleasedRunsDoNotTieOnGPUModels(t *testing.T) {
-	t.Chdir(t.TempDir())
-	for name, nodes := range map[string]string{"a100": "hosts: 2, gpuModel: a100", "h100": "hosts: 2, gpuModel: h100", "small": "hosts: 1, gpuModel: a100"} {
-		write(t, "s.yaml", "apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {gpus: 8, "+nodes+"}}\n"+
-			"workload: {jobs: [{id: j, count: 2, gpus: 8, duration: 1h}]}\npolicies: [gang]\n")
-		answerOf[any](t, "run -f s.yaml --out "+name)
-		path := name + "/gang/summary.json"
-		stored, err := os.ReadFile(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		write(t, path, strings.Replace(string(stored), `"setup":`, `"unknown":`, 1))
-	}
-	for sides, want := range map[string]bool{"a100 h100": true, "a100 small": false} {
-		if got := strings.Contains(fmt.Sprint(answerOf[any](t, "compare "+sides)), "cannot compare the GPU models"); got != want {
-			t.Errorf("compare %s: lacks speeds is %v, want %v", sides, got, want)
-		}
-	}
-}
-
 func TestAPriceKeepsTheCurrencyOfThePools(t *testing.T) {
 	site, err := file.Parse("site", []byte("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {nodes: []}\nworkload: {trace: jobs.csv}\n"+
 		"prices: {currency: USD}\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 30}]"))

@@ -37,6 +37,6 @@ func moreHistory(dump string) []string {
 		command("trace", "fetch", "--prometheus", "URL", "--from", "now-30d", "--to", "now", "--out", log),
 		command("plan", dump, "--trace", log),
 		"Or put this line into a crontab, and run gangplan plan ~/dumps in some weeks:",
-		`  0 * * * * gangplan cluster dump --out ~/dumps/$(date +\%s) > /dev/null`,
+		`  0 * * * * gangplan cluster dump --out ~/dumps > /dev/null`,
 	}
 }

@@ -73,7 +73,7 @@ func show(t *testing.T, what string, im *Import) string {
 			b.WriteString(p + "\n")
 		}
 	}
-	for _, list := range [][]string{im.Notes, im.File.NotModelled} {
+	for _, list := range [][]string{im.Notes.Strings(), im.File.NotModelled} {
 		for _, line := range list {
 			b.WriteString("# " + line + "\n")
 		}

@@ -22,6 +22,8 @@ type note struct {
 
 	kind notice.Kind // if set, the scenario keeps the note as a notice
 	code notice.Code // of that notice
+
+	ofReader notice.Kind // of a notice of the reader, whose text names that kind already
 }
 
 // note records a difference from the real cluster, once. Only the import prints it, so it suits
@@ -57,8 +59,12 @@ func (n *note) sentence() string {
 	return strings.Replace(text.CountOf(len(n.names), n.one, n.many), "%s", text.Few(n.names, maxListed), 1)
 }
 
-// sentences formats the notes in order of creation.
-func (im *importer) sentences() []string { return lists.Map(im.notes, (*note).sentence) }
+// printedNotes formats the notes in order of creation.
+func (im *importer) printedNotes() notice.List {
+	return lists.Map(im.notes, func(n *note) notice.Note {
+		return notice.Note{Kind: n.ofReader, Code: notice.Stated, Text: n.sentence()}
+	})
+}
 
 // keepNotices stores the notices in the file and in s, which was resolved from it.
 func (im *importer) keepNotices(s *scenario.Scenario) {
