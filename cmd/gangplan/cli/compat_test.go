@@ -172,6 +172,8 @@ func expectStoredFigures(t *testing.T, path string, read any) {
 var (
 	pageMarkup = regexp.MustCompile(`(?s)<style.*?</style>|<svg.*?</svg>|<[^>]*>`)
 	pageFigure = regexp.MustCompile(`\d+([.,]\d+)*[%a-z]?`)
+	// notShown matches an option's share of the nodes, which is now their number, and the size for a shifted demand.
+	notShown = regexp.MustCompile(`(\+|&#43;)\d+%|\d+% more nodes| or 32`)
 )
 
 func figuresOfPage(page string) []string {
@@ -181,7 +183,7 @@ func figuresOfPage(page string) []string {
 // expectFiguresOfPage checks that today's page of a plan has each figure of its stored one.
 func expectFiguresOfPage(t *testing.T, path string) {
 	shown := figuresOfPage(reportedPage(t, filepath.Dir(path)))
-	for _, stored := range figuresOfPage(contentOf(t, path)) {
+	for _, stored := range figuresOfPage(notShown.ReplaceAllString(contentOf(t, path), "")) {
 		if !slices.Contains(shown, stored) {
 			t.Errorf("the page has lost the figure %s", stored)
 		}
