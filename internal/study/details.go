@@ -5,19 +5,17 @@ import (
 	"slices"
 )
 
-// This file spares a command the runs that it would not show. A study marks the runs on which its answer does not rest, and a command
-// names those that it will not print or store. No study learns the format, so its answer is the same in all of them.
+// This file spares a command the runs that nobody has asked for. A study marks the runs on which its answer does not rest, and a command
+// names those that its flags do not call for. The format has no part in that.
 
-// A Detail is a part of a result that takes runs of its own, and that only the long formats, the pages and the stored files have.
+// A Detail is a part of a result that takes runs of its own, and that only a flag such as --steps or --out asks for.
 // The zero value is no detail, and is always made.
 type Detail int
 
 // The details.
 const (
-	// PackedWhatIfs are the runs with packing of the schedulers that a site does not run.
-	PackedWhatIfs Detail = iota + 1
-	// SlowerWhatIfs are the figures of those schedulers, unless the answer speaks for one of them.
-	SlowerWhatIfs
+	// SlowerWhatIfs are the figures of the schedulers that a site does not run, unless the answer speaks for one of them.
+	SlowerWhatIfs Detail = iota + 1
 	// UncorrectedSize is the fewest nodes on which the simulated waits meet a target, beside a size by the corrected ones.
 	UncorrectedSize
 	// AdviceOnMoreNodes is the larger cluster to which an advice without changes points.

@@ -17,9 +17,9 @@ import (
 
 func TestOnlyTheUnreadDetailsGetNoRuns(t *testing.T) {
 	var runs atomic.Int32
-	ctx := Without(Sharing(t.Context(), func(Finished) { runs.Add(1) }), PackedWhatIfs)
+	ctx := Without(Sharing(t.Context(), func(Finished) { runs.Add(1) }), UnneededOptions)
 	choices := choose(t, three...)
-	choices[0].Detail, choices[1].Detail = PackedWhatIfs, SlowerWhatIfs
+	choices[0].Detail, choices[1].Detail = UnneededOptions, SlowerWhatIfs
 
 	never := func([]Outcome, int) bool { return false }
 	outcomes, err := Run(ctx, deadlockConfig(t), choices, Options{Replays: 2, RunsOnce: never})
@@ -32,7 +32,7 @@ func TestOnlyTheUnreadDetailsGetNoRuns(t *testing.T) {
 	}
 
 	made := errors.New("made")
-	for detail, want := range map[Detail]error{PackedWhatIfs: nil, SlowerWhatIfs: made} {
+	for detail, want := range map[Detail]error{UnneededOptions: nil, SlowerWhatIfs: made} {
 		if got := detail.Make(ctx, func() error { return made }); !errors.Is(got, want) {
 			t.Errorf("detail %d: Make = %v, want %v", detail, got, want)
 		}

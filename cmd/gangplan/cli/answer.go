@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
-// briefFormat is the default on a terminal, for the commands that have it.
+// briefFormat is the default of the commands that have it.
 const briefFormat = "brief"
 
 // givenWords returns the arguments of a command, and the flags that keep accepts.

@@ -99,7 +99,7 @@ Features that gangplan does not model are listed here and above the result of ev
 	countVar(cmd.Flags(), &gpus, "gpus", 0, 1, "Slurm: GPUs of each node, if no file gives them")
 	cmd.Flags().BoolVar(&anonymize, "anonymize", false, "Slurm: import copies of the files whose names of users, accounts, nodes and the like are numbers")
 	cmd.Flags().StringVar(&out, "out", "", "folder for the scenario and its trace; omit for a dry run")
-	formatVar(cmd, &format, "table", briefFormat)
+	formatVar(cmd, &format, briefFormat, "table")
 	return cmd
 }
 

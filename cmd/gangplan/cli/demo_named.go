@@ -26,7 +26,7 @@ type namedDemo struct {
 // its variants after those of the scenario.
 func (d *namedDemo) run(cmd *cobra.Command, f *runFlags) error {
 	ctx, out := cmd.Context(), cmd.OutOrStdout()
-	if f.format == briefFormat || !cmd.Flags().Changed("output") {
+	if f.format == briefFormat {
 		return d.printShort(ctx, out)
 	}
 	var short strings.Builder

@@ -23,12 +23,12 @@ type Options struct {
 const maxRows = 12
 
 // Formats returns the formats of Write, the default first.
-func Formats() []string { return []string{"table", "json", "markdown"} }
+func Formats() []string { return []string{"brief", "table", "json", "markdown"} }
 
 // Write renders the report. It writes nothing if the format is unknown.
 func (g *Report) Write(w io.Writer, format string, o Options) error {
 	switch format {
-	case "table":
+	case "brief", "table":
 		out := &tableprint.Printer{W: w}
 		g.writeTable(out, o)
 		return out.Err

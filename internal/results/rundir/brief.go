@@ -14,8 +14,8 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// This file keeps the further replays and steps that a command has run only for its brief. Scripts do not read it, so the other
-// files of a run are the same in every output format.
+// This file keeps the further replays and steps that a command has added for its answer. The other files of a run have only what
+// was asked for.
 
 const briefFile, briefKind = "brief.json", "Brief"
 

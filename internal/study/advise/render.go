@@ -14,7 +14,7 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
+func Formats() []string { return []string{"brief", "table", "json", "markdown"} }
 
 // Answer presents the advice. As text it has the changes or, without any, what was tried.
 func (a *Answer) Answer(medium answer.Medium) *answer.Answer {

@@ -16,7 +16,7 @@ import (
 )
 
 // Formats returns the formats of Render, the default first.
-func Formats() []string { return []string{"table", "json", "markdown", "brief"} }
+func Formats() []string { return []string{"brief", "table", "json", "markdown"} }
 
 // Answer presents a report.
 func (r *Report) Answer() *answer.Answer {

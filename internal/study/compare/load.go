@@ -121,7 +121,7 @@ func cellsOf(dir string) ([]run, error) {
 
 // runsOf opens the runs in a folder, or in the folders of a folder.
 func runsOf(path string) ([]run, error) {
-	stored, err := rundir.OpenAll(path)
+	stored, err := openWithReplays(path)
 	if err != nil {
 		stored = foldersOf(path)
 	}
@@ -129,6 +129,30 @@ func runsOf(path string) ([]run, error) {
 		return nil, err
 	}
 	return lists.Map(stored, func(r *rundir.Run) run { return run{r, []Dimension{{policyName, r.Manifest.Label}}} }), nil
+}
+
+// openWithReplays opens the runs in a folder, and gives each the replays that its command has made for the answer.
+func openWithReplays(path string) ([]*rundir.Run, error) {
+	stored, err := rundir.OpenAll(path)
+	if err != nil {
+		return nil, err
+	}
+	answered, err := rundir.AsInBrief(stored)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, own := range stored {
+		for _, r := range answered {
+			isSameRun := r.Manifest.Label == own.Manifest.Label && r.Manifest.Digest == own.Manifest.Digest
+			if isSameRun {
+				means := r.Summary
+				means.Setup, means.Packed, means.Further = own.Summary.Setup, own.Summary.Packed, own.Summary.Further // the steps are no sides
+				own.Summary = means
+			}
+		}
+	}
+	return stored, nil
 }
 
 // foldersOf opens the runs two levels below path, or returns nil.
@@ -144,7 +168,7 @@ func foldersOf(path string) (runs []*rundir.Run) {
 		if !e.IsDir() || strings.HasPrefix(e.Name(), ".") {
 			continue
 		}
-		if some, err := rundir.OpenAll(filepath.Join(path, e.Name())); err == nil {
+		if some, err := openWithReplays(filepath.Join(path, e.Name())); err == nil {
 			runs = append(runs, some...)
 		}
 	}

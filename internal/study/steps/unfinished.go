@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -33,10 +32,7 @@ func markDetails(s *scenario.Scenario, choices []study.Choice, opts study.Option
 	for i := range choices {
 		c := &choices[i]
 		isWhatIf := i < len(s.Policies) && c.Label != today.Policy
-		switch {
-		case c.IsUnstored && c.Setup.Step.Start == metrics.AtWhatIf:
-			c.Detail = study.PackedWhatIfs
-		case isWhatIf && mayStop && slices.Contains(policies.Builtin(), s.Policies[i].Declaration): // the run of a user's policy can add warnings
+		if isWhatIf && mayStop && slices.Contains(policies.Builtin(), s.Policies[i].Declaration) { // the run of a user's policy can add warnings
 			c.Detail = study.SlowerWhatIfs
 		}
 	}

@@ -37,7 +37,7 @@ func TestAWhatIfStopsOnlyIfTheBriefOmitsItsRow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		ctx := study.Without(t.Context(), study.PackedWhatIfs, study.SlowerWhatIfs)
+		ctx := study.Without(t.Context(), study.SlowerWhatIfs)
 		outcomes, _, err := Run(ctx, s, study.Options{Replays: c.replays})
 		if err != nil {
 			t.Fatal(err)
