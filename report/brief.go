@@ -29,7 +29,7 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	return b
 }
 
-// loggedWaits returns MatchedJobs if that has the waits of the log and of every run, or nil. Some runs of a brief may lack figures.
+// loggedWaits returns MatchedJobs if that has the waits of the log and of every run, or nil. Some added runs may lack figures.
 func (d *Document) loggedWaits() *Group {
 	all := d.MatchedJobs()
 	if all == nil || all.Recorded == nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -21,11 +20,12 @@ type Notice = notice.Notice
 // shownJobs is the number of jobs named per verdict.
 const shownJobs = 3
 
-func (d *Document) verdicts() (verdicts []answer.Verdict) {
+// verdicts returns a row with the policy and the words of each.
+func (d *Document) verdicts() (verdicts [][]string) {
 	kindAndReason := func(v Verdict) [2]string { return [2]string{kindInWords(v), v.Detail} }
 	for i := range d.Runs {
 		for _, same := range lists.GroupBy(d.Runs[i].Verdicts, kindAndReason) {
-			verdicts = append(verdicts, answer.Verdict{Policy: d.Runs[i].Policy, Text: verdictText(same)})
+			verdicts = append(verdicts, []string{d.Runs[i].Policy, verdictText(same)})
 		}
 	}
 	return verdicts
@@ -60,8 +60,6 @@ func verdictText(same []Verdict) string {
 	return line
 }
 
-const equalIdleNote = "every policy does the same work in the window, so idle is equal; wasted is idle less no demand"
-
 // readingNotes tell the reader what the table covers and what it cannot show.
 func readingNotes(runs []Run) []string {
 	var notes []string
@@ -84,8 +82,9 @@ func readingNotes(runs []Run) []string {
 	if len(runs) > 0 && runs[0].Window == sim.WindowArrivals.String() {
 		notes = append(notes, "the window is the first to the last submission; outcome and waits cover the whole run")
 	}
-	if !differ(runs, "window.idle_gpu_hours") && differ(runs, "window.wasted_gpu_hours") {
-		notes = append(notes, equalIdleNote)
+	hasMeansOfGroups := func(r Run) bool { return !r.RanOnce() && len(r.Groups) > 0 }
+	if slices.ContainsFunc(runs, hasMeansOfGroups) {
+		notes = append(notes, "the job delays of queues and tenants are means of all replays")
 	}
 	if slices.ContainsFunc(runs, isCutOff) {
 		notes = append(notes, "until cuts jobs off, so outcome and waits are those at that time; the delays follow every job to its end")

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -226,7 +227,7 @@ func groupGrid(title string, groups []Group, rows ...groupRow) *tableprint.Grid 
 	grid := &tableprint.Grid{Title: title, Header: []string{"", "jobs", ""}, Words: 3}
 	recorded := slices.ContainsFunc(groups, func(g Group) bool { return g.Recorded != nil })
 	if recorded {
-		grid.Header = append(grid.Header, "recorded")
+		grid.Header = append(grid.Header, answer.RecordedRow)
 	}
 	for _, w := range groups[0].Runs {
 		grid.Header = append(grid.Header, w.Policy)

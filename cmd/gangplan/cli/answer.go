@@ -97,7 +97,7 @@ func unusedName(base string) string {
 // rowOfToday is the first step, unless that lets jobs pass and the site does not.
 func rowOfToday(compared *ranking.Steps) string {
 	if waiting := compared.Check().Missed(); waiting != nil && waiting.InOrder {
-		return "recorded"
+		return answer.RecordedRow
 	}
 	return compared.All[0].Name
 }

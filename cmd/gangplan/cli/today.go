@@ -60,9 +60,5 @@ func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrot
 	}
 	a.Brief.Wrote, a.Brief.Next = wrote, next
 	f.start.askForInput(cmd, a)
-	if err := a.Write(cmd.OutOrStdout(), f.format); err != nil || wrote == "" || f.format == briefFormat {
-		return err
-	}
-	_, err := fmt.Fprintf(cmd.OutOrStdout(), "\nwrote %s\n", wrote)
-	return err
+	return a.Write(cmd.OutOrStdout(), f.format)
 }

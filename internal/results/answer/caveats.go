@@ -86,10 +86,7 @@ func (a *Answer) recordCaveats() (caveats []string) {
 // an imported cluster can have many.
 func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, others []string) {
 	var notModelled, ignored, notices []string
-	for _, n := range notes.Notices() {
-		if n.Settings != nil { // its text has the labels of the policies
-			n = notice.Ignores(lists.Map(n.Policies, metrics.PolicyTitle), n.Settings)
-		}
+	for _, n := range lists.Map(notes.Notices(), withRowNames) {
 		switch {
 		case n.Kind == notice.KindNotModelled:
 			notModelled = append(notModelled, n.Subject())
@@ -115,4 +112,12 @@ func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, oth
 		}
 	}
 	return strict, others
+}
+
+// withRowNames words a notice on ignored settings with the names of its policies, since its text has their labels.
+func withRowNames(n notice.Note) notice.Note {
+	if n.Settings == nil {
+		return n
+	}
+	return notice.Ignores(lists.Map(n.Policies, metrics.PolicyTitle), n.Settings)
 }

@@ -1,8 +1,8 @@
 // Package answer is what a planning command has to say, apart from how a format shows it.
 //
 // run, size, advise, backtest, sweep, compare and cluster import each build an [Answer] from their own
-// result, which stays their JSON type. brief.go writes an answer on one screen, text.go in full for a
-// terminal, markdown.go as Markdown, and package htmlreport as a page. A writer arranges what it is
+// result, which stays their JSON type. terminal.go writes an answer on one screen, long.go in full with the
+// markup of text.go or markdown.go, and package htmlreport as a page. A writer arranges what it is
 // given and chooses among the notes by their weights. It never decides whether a note applies.
 //
 // A command words only its own decision, and hands it over in a Brief with the results of the other stages.

@@ -109,11 +109,8 @@ func (g *Grid) alignedTable() tableprint.Grid {
 	return t
 }
 
-// gridMark begins the lines of a grid in the format table. Scripts select the piped rows by their first word, which the rows
-// of the grid would share.
-const gridMark = leadMark + "| "
-
-const gridWidth = ScreenWidth - len(gridMark)
+// gridWidth leaves a margin on the screen.
+const gridWidth = 76
 
 // Fits reports whether each row of the grid takes one line of a screen.
 func (g *Grid) Fits() bool {
@@ -122,7 +119,7 @@ func (g *Grid) Fits() bool {
 }
 
 // lines lays out a grid, which may be nil, after a prefix.
-func (g *Grid) lines(prefix string) []tableprint.StyledLine {
+func (g *Grid) lines() []tableprint.StyledLine {
 	if g == nil {
 		return nil
 	}
@@ -135,10 +132,6 @@ func (g *Grid) lines(prefix string) []tableprint.StyledLine {
 			wrapped = tableprint.Wrap(line, gridWidth)
 		}
 		lines = append(lines, tableprint.Dim.Lines(wrapped...)...)
-	}
-
-	for i := range lines {
-		lines[i].Text = prefix + lines[i].Text
 	}
 	return lines
 }

@@ -43,10 +43,9 @@ func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Gri
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
-	spare := lists.Filter(columns[len(columns)-len(Figures())-1:], isBlank)
+	spare := lists.Filter(columns[len(columns)-len(Figures()):], isBlank)
 	for _, dropped := range spare {
-		shown := lists.Filter(columns, func(m Measure) bool { return m.Heading != Idle.Heading })
-		if answer.Fits(gridOf(headings, rows, shown)) {
+		if answer.Fits(gridOf(headings, rows, columns)) {
 			break
 		}
 		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
@@ -87,10 +86,10 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 	}
 	all := CandidatesOf(rows)
 	for _, m := range SideEffects(all...) {
-		columns = append(columns, m)
-		if m.Heading == Free.Heading { // a screen shows only the idle ones
-			columns = append(columns, Measure{Idle.Heading, Idle.Text})
+		if m.Heading == Free.Heading { // a headline quotes their sum with the held ones
+			m = Measure{Idle.Heading, Idle.Text}
 		}
+		columns = append(columns, m)
 	}
 	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, PreemptionsLegend(all), GPUJobsLegend(all))
 	if len(all) > 0 && MeansLegend(all) != "" {

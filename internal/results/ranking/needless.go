@@ -119,4 +119,5 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 
 	omitted.Policies = lists.Map(own, (*Candidate).Label)
 	b.OtherSchedulers = omitted
+	b.LacksOtherSchedulers = slices.ContainsFunc(s.whatIfs(), (*Candidate).lacksFigures)
 }

@@ -46,7 +46,7 @@ func (f *Finding) check() notice.List {
 	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), CheckpointNotes(f.all), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
-		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.exclusionNotes())
+		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.seedNotes(), f.clusterNotes(), f.exclusionNotes())
 }
 
 func (f *Finding) ineligibleNotes() notice.List {

@@ -63,9 +63,9 @@ func TodaysPolicy(f *Finding) string {
 // leverFor returns NoLever for a cause that is the scheduler's own, or behind which its placement or admission may stand.
 func (c *Candidate) leverFor(cause string) Lever {
 	switch {
-	case cause == quotaWait && !c.Runs[0].WaitingTime.QuotaIsCluster && c.unusedQuota() == "":
+	case cause == quotaWait && !c.Runs[0].WaitingTime.QuotaIsCluster && !c.booksFreeGPUs():
 		return QuotaLever
-	case cause == capacityWait && c.idleCapacity() == "":
+	case cause == capacityWait && !c.leavesMuchIdle():
 		return NodesLever
 	}
 	return NoLever

@@ -57,6 +57,7 @@ type Page struct {
 
 	plan      *planView // replaces the sections
 	isOfSweep bool
+	rowNames  map[string]string // by the labels of the policies; see rowName
 }
 
 type section struct {

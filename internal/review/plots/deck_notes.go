@@ -41,7 +41,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 			grounds = append(grounds, notes(line.Label, line.Text)...)
 		}
 	}
-	if tableLacksThem := !slices.Contains(t.Header, answer.IdleHeading); tableLacksThem { // as in a plan
+	if tableLacksThem := !slices.Contains(t.Header, ranking.Idle.Heading); tableLacksThem { // as in a plan
 		grounds = append(grounds, notes("Replay", unshown...)...)
 	}
 	grounds = append(grounds, notes("Caveats", withMarksOfFirstPage(first, parts.AllCaveats)...)...)

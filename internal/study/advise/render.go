@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Formats returns the formats of Render, the default first.
@@ -34,6 +35,7 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 			part.Tables = append(part.Tables, tried)
 		}
 	} else {
+		part.Details = a.Sentences[1:] // the brief has the first, but not the text of the changes
 		shown := changes
 		if a.Verdict != Change && len(a.AllTried()) > 0 {
 			shown = tried
@@ -58,7 +60,7 @@ func losersGrid(losers []Loser) tableprint.Grid {
 
 // title names the scenario and today's policy.
 func (a *Answer) title() string {
-	title := "starting from " + a.Policy
+	title := "starting from " + ranking.SchedulerOf(a.Policy)
 	if a.Scenario != "" {
 		title = a.Scenario + " · " + title
 	}
@@ -80,7 +82,7 @@ func (a *Answer) changesGrid() *tableprint.Grid {
 	measures := []*Measures{&a.Before}
 	for _, c := range a.Changes {
 		work, job = c.After.delayTexts()
-		g.Rows = append(g.Rows, []string{c.Label(), work, c.saving(c.SavedWorkDelay),
+		g.Rows = append(g.Rows, []string{"+ " + c.Label(), work, c.saving(c.SavedWorkDelay),
 			job, c.saving(c.SavedJobDelay), text.Number(max(0, c.Discards), 0), countLosers(c.Losers)})
 		measures = append(measures, &c.After)
 	}

@@ -21,11 +21,11 @@ func Formats() []string { return []string{"brief", "table", "json", "markdown"} 
 // Answer presents a report.
 func (r *Report) Answer() *answer.Answer {
 	part := answer.Part{
-		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", r.Policy,
+		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", ranking.SchedulerOf(r.Policy),
 			r.countJobs(r.Learned), tableprint.Duration(r.Cut), r.countJobs(r.Scored)),
 	}
 	part.Conclude(r.Sentences, r.Headline)
-	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "raw", "corrected", "naive"}}
+	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "simulated", "corrected", "naive"}}
 	for _, row := range r.Rows {
 		cells := []string{metrics.SizeLabelOf(row.Size), row.Statistic, text.Number(float64(row.Jobs), 0)}
 		for _, seconds := range []float64{row.Recorded, row.Raw, row.Corrected, row.Naive} {
@@ -35,7 +35,7 @@ func (r *Report) Answer() *answer.Answer {
 	}
 	if r.Stated {
 		const measured = 5 // columns
-		part.Title = r.Policy + tableprint.Separator + r.countJobs(r.Scored) + " against the stated figures"
+		part.Title = ranking.SchedulerOf(r.Policy) + tableprint.Separator + r.countJobs(r.Scored) + " against the stated figures"
 		g.Header, g.Rows = tableprint.Columns(&g, measured, measured, measured)
 	}
 	part.Tables = []answer.Table{{Grid: g}}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -123,18 +122,13 @@ func (g *Group) worsened() bool {
 	})
 }
 
-// conclusion returns the finding, and says how it relates to the rows that are worse.
-func (c *Comparison) conclusion(g *Group) []string {
-	sentences := slices.Clone(g.Finding.Sentences)
-	worse := named(g.Rows, Worse)
-	switch {
-	case len(worse) == 0:
-	case !g.worsened():
+// details has the finding of one of several groups, and explains rows that are worse and do not fail the comparison.
+func (c *Comparison) details(g *Group) (sentences []string) {
+	if len(c.Groups) > 1 { // the headline only counts them
+		sentences = slices.Clone(g.Finding.Sentences)
+	}
+	if len(named(g.Rows, Worse)) > 0 && !g.worsened() {
 		sentences = append(sentences, "Because "+c.B.Name+" wins, the metrics in which it is worse do not fail the comparison.")
-	case g.isUnranked():
-		sentences = append(sentences, failsUnranked(c.B.Name, text.Few(worse, 4)))
-	case g.explicit || g.Finding.Outcome != ranking.Winner:
-		sentences = append(sentences, "The comparison fails, because "+c.B.Name+" is worse in "+text.Few(worse, 4)+".")
 	}
 	return sentences
 }

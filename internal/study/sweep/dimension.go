@@ -92,11 +92,11 @@ func (d *Dimension) Label(s *Setup) string {
 	case d.isSwitch():
 		return "off"
 	}
-	return d.pipedLabel(s)
+	return d.valueLabel(s)
 }
 
-// pipedLabel is Label for the rows that scripts may read, in which a switch is true or false.
-func (d *Dimension) pipedLabel(s *Setup) string {
+// valueLabel is Label with a switch as it was typed: true or false.
+func (d *Dimension) valueLabel(s *Setup) string {
 	switch {
 	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.cells[0].Policy: // the value may be an alias
 		return ranking.SchedulerOf(s.cells[0].Policy)

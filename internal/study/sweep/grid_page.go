@@ -86,7 +86,7 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 
 	// 1. Any setup may join the short table, so its columns must suit them all.
 	inTable := lists.Distinct(slices.Concat(short, r.Setups))
-	columns := lists.Filter(r.ShortMeasures(inTable), func(m ranking.Measure) bool { return m.Heading != ranking.Free.Heading })
+	columns := r.ShortMeasures(inTable)
 	g.Headings = lists.Map(columns, func(m ranking.Measure) string { return m.Heading })
 	rowOf := func(s *Setup) PageRow {
 		figures := lists.Map(columns, func(m ranking.Measure) string { return m.Cell(&s.Candidate) })
@@ -231,7 +231,7 @@ func (r *Review) briefFigures(measures []*Measure, marks marks) (figures []PageF
 
 	for _, column := range r.columns(r.Setups) {
 		isMeasured := slices.ContainsFunc(measures, func(m *Measure) bool { return m.Heading == column.Heading || m.Title == column.Heading })
-		if isMeasured || column.Heading == ranking.Free.Heading {
+		if isMeasured {
 			continue
 		}
 		f := PageFigure{Name: column.Heading, Title: column.Heading, IsOfBrief: true}

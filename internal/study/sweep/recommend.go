@@ -77,8 +77,8 @@ func (g *pointGrid) variesOnlySize() bool {
 	return hasOneAxis && !asksForMore && slices.ContainsFunc(g.cells(), g.IsToday) && g.Cells[0].Metrics.Has(metrics.WorkDelay)
 }
 
-// appendsChanges reports whether the sweep has recommended rows that follow all others, in
-// the piped table and among the estimates, so that scripts find those in their places.
+// appendsChanges reports whether the sweep has recommended rows that follow all others among the estimates, whose first has
+// today's policy.
 func (g *pointGrid) appendsChanges() bool {
 	hadChanges := g.variesOnlySize() && g.points[0].Runs[0].Log != nil
 	return g.isOfRecommendedPolicy() && !hadChanges
