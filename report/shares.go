@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -152,7 +153,7 @@ func withRecordedWaits(grid *tableprint.Grid, tenants []Group) *tableprint.Grid 
 	if grid == nil || len(recorded) == 0 {
 		return grid
 	}
-	grid.Header = slices.Insert(grid.Header, grid.Words, "recorded, whole log")
+	grid.Header = slices.Insert(grid.Header, grid.Words, answer.RecordedRow+", whole")
 	for i, cells := range grid.Rows {
 		cell := ""
 		for _, row := range []groupRow{medianRow, tailRow} {

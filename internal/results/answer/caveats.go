@@ -86,7 +86,7 @@ func (a *Answer) recordCaveats() (caveats []string) {
 // an imported cluster can have many.
 func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, others []string) {
 	var notModelled, ignored, notices []string
-	for _, n := range lists.Map(notes.Notices(), withRowNames) {
+	for _, n := range withRowNames(notes.Notices()) {
 		switch {
 		case n.Kind == notice.KindNotModelled:
 			notModelled = append(notModelled, n.Subject())
@@ -114,10 +114,13 @@ func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, oth
 	return strict, others
 }
 
-// withRowNames words a notice on ignored settings with the names of its policies, since its text has their labels.
-func withRowNames(n notice.Note) notice.Note {
-	if n.Settings == nil {
-		return n
+// withRowNames words the notices on ignored settings with the names of their policies, since their texts have the labels.
+func withRowNames(notes notice.List) (named notice.List) {
+	for _, n := range notes {
+		if n.Settings != nil {
+			n = notice.Ignores(lists.Map(n.Policies, metrics.PolicyTitle), n.Settings)
+		}
+		named = append(named, n)
 	}
-	return notice.Ignores(lists.Map(n.Policies, metrics.PolicyTitle), n.Settings)
+	return named
 }

@@ -53,8 +53,8 @@ func Plan(p *plan.Plan) (*Page, error) {
 	}
 	inFull := lists.Map(major, notice.Note.Fact)
 	earlier := screen.said()
-	v.Trust = earlier.add(append(inFull, trustOf(p, screen)...))
-	v.Notes = earlier.add(v.Notes)
+	v.Trust = earlier.Add(append(inFull, trustOf(p, screen)...))
+	v.Notes = earlier.Add(v.Notes)
 
 	if p.HasPatches() {
 		for _, c := range p.Changes {
