@@ -73,7 +73,7 @@ func TestJSONRoundTrip(t *testing.T) {
 	if err := json.Unmarshal([]byte(render(t, "json", d)), &back); err != nil {
 		t.Fatal(err)
 	}
-	if !reflect.DeepEqual(&back, d.withMeans()) {
+	if !reflect.DeepEqual(&back, d.withAnswer().Document) {
 		t.Error("a document does not read back as it was written")
 	}
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -8,8 +9,10 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -108,7 +111,7 @@ func addLevels(cmd *cobra.Command, levels *string) {
 }
 
 func newClusterInspect() *cobra.Command {
-	var levels, job string
+	var levels, job, format string
 	cmd := &cobra.Command{
 		Use:   "inspect DIR|scenario.yaml",
 		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
@@ -121,6 +124,9 @@ lack and its occupants, the nodes that are out of service, or their hold.
 The argument is a scenario, or a folder or file of kubectl output (see cluster import).`,
 		Args: exactly(1, "a scenario, or a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
+			if cmd.Flags().Changed("job") && format == "json" {
+				return errors.New("--job has no JSON: leave it out, and select the job from incomplete_gangs or waiting_jobs")
+			}
 			if cmd.Flags().Changed("job") {
 				passage, err := inspectedJob(args[0], levels, job)
 				if err != nil {
@@ -132,18 +138,22 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 			if err != nil {
 				return err
 			}
-			if len(c.waits)+len(c.history) > 0 {
-				if err := answer.WriteOpening(cmd.OutOrStdout(), c.waits, c.history); err != nil {
-					return err
-				}
-			}
 			in := kubernetes.Inspect(c.scenario)
 			in.Problems = append(in.Problems, c.notes.Ordinary().Strings()...)
 			in.Notices = c.notes
+			if format == "json" {
+				return tableprint.WriteJSON(cmd.OutOrStdout(), c.document(in.Problems))
+			}
+			if waits := c.present.Sentences(); len(waits)+len(c.history) > 0 {
+				if err := answer.WriteOpening(cmd.OutOrStdout(), waits, c.history); err != nil {
+					return err
+				}
+			}
 			return in.Write(cmd.OutOrStdout())
 		},
 	}
 	addLevels(cmd, &levels)
+	formatVar(cmd, &format, briefFormat, "json")
 	cmd.Flags().StringVar(&job, "job", "", "answer only for this job of a dump, such as lab/train or Slurm's 120")
 	return cmd
 }
@@ -174,15 +184,34 @@ func inspectedJob(path, levels, job string) (string, error) {
 type inspectedCluster struct {
 	scenario *scenario.Scenario
 	notes    notice.List
-	waits    []string // a passage for each job that is stuck or waits in a dump
-	history  []string // see historyLines
+	present  *stuck.Report // empty for a scenario
+	history  []string      // see historyLines
+}
+
+// inspection is the JSON of cluster inspect. Its keys are those of a plan, but it has an empty list where that has no key.
+type inspection struct {
+	Incomplete  []stuck.Gang         `json:"incomplete_gangs"`
+	WaitingJobs []stuck.Gang         `json:"waiting_jobs"`
+	Degraded    []stuck.DegradedNode `json:"degraded_nodes"`
+	Problems    []string             `json:"problems"`
+	Findings    notice.Findings      `json:"findings"`
+}
+
+func (c *inspectedCluster) document(problems []string) inspection {
+	return inspection{
+		Incomplete:  append([]stuck.Gang{}, c.present.Gangs...),
+		WaitingJobs: append([]stuck.Gang{}, c.present.Waits...),
+		Degraded:    append([]stuck.DegradedNode{}, c.present.Degraded...),
+		Problems:    append([]string{}, problems...),
+		Findings:    append(notice.Findings{}, notice.Join(c.present.Notes(), c.notes.Notices())...),
+	}
 }
 
 // inspected reads a scenario, or imports a cluster.
 func inspected(path, levels string) (inspectedCluster, error) {
 	if file.IsScenario(path) {
 		s, err := scenario.Load(path)
-		return inspectedCluster{scenario: s}, err
+		return inspectedCluster{scenario: s, present: new(stuck.Report)}, err
 	}
 
 	s, site, err := input.ImportSlurm(path, "", levels, 0)
@@ -190,7 +219,7 @@ func inspected(path, levels string) (inspectedCluster, error) {
 		return inspectedCluster{}, err
 	}
 	if s != nil {
-		return inspectedCluster{scenario: s.Scenario, notes: site.Notes, waits: site.Pending.Sentences()}, nil
+		return inspectedCluster{scenario: s.Scenario, notes: site.Notes, present: cmp.Or(site.Pending, new(stuck.Report))}, nil
 	}
 
 	im, err := input.ImportKubernetes([]string{path}, levels, "")
@@ -202,5 +231,5 @@ func inspected(path, levels string) (inspectedCluster, error) {
 		notes = append(notes, notice.KindNotModelled.Note("cluster-feature", "%s", what))
 	}
 	im.ExplainWaits()
-	return inspectedCluster{im.Scenario, notes, im.Present.Sentences(), historyLines(im, path)}, nil
+	return inspectedCluster{im.Scenario, notes, cmp.Or(im.Present, new(stuck.Report)), historyLines(im, path)}, nil
 }

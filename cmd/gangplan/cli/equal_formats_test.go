@@ -12,13 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
-	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
 // absolute returns the path of a file of the repository, for a test that changes its folder.
@@ -70,78 +65,6 @@ func monthOfThetaGPU(t *testing.T) string {
 	path := filepath.Join(t.TempDir(), "thetagpu.csv")
 	write(t, path, month)
 	return path + " --nodes 24x1 --policy backfill"
-}
-
-// A settledSite is what run takes today's cluster to be.
-type settledSite struct {
-	Inferred    notice.Inferred
-	Start       string
-	FirstReplay string // its digest
-}
-
-// siteOfRun follows the command up to its runs, since a brief prints no digest.
-func siteOfRun(t *testing.T, line string) (settled settledSite) {
-	t.Helper()
-	var f runFlags
-	cmd := f.command()
-	cmd.RunE = func(cmd *cobra.Command, _ []string) error {
-		s, err := f.load(cmd)
-		if err != nil {
-			return err
-		}
-		s, err = f.adjust(cmd, s)
-		if err != nil {
-			return err
-		}
-		outcomes, err := f.simulate(cmd, s)
-		if err != nil {
-			return err
-		}
-
-		today := &outcomes[0]
-		if s.Parsed().Steps {
-			today = steps.First(outcomes)
-		}
-		settled = settledSite{s.Assumptions.Facts().Inferred(), s.Parsed().Workload.Start, today.Measure().Digest}
-		return nil
-	}
-
-	ctx := study.Sharing(t.Context(), nil)
-	defer study.EndSharing(ctx)
-	cmd.SetArgs(strings.Fields(line))
-	if err := cmd.ExecuteContext(ctx); err != nil {
-		t.Fatalf("gangplan run %s: %v", line, err)
-	}
-	return settled
-}
-
-func askForSiteInEachFormat(t *testing.T) {
-	withQuotas := func(t *testing.T) string {
-		return storedFile(t, "ee9b5f8e/inputs/quotas.csv") + " --nodes 8x8 --policy kueue"
-	}
-	for _, c := range []struct {
-		name   string
-		input  func(*testing.T) string
-		quotas string
-	}{
-		{"five days of three queues", withQuotas, "audio=16,nlp=24,vision=24"},
-		{"the sample", sampleLog, "llm=48,speech=16,vision=32"},
-		{"a month of ThetaGPU", monthOfThetaGPU, ""},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			input := c.input(t)
-			t.Chdir(t.TempDir())
-
-			var ways []way[settledSite]
-			for _, flags := range []string{"-o brief", "-o table", "-o json", "-o brief --out runs", "-o table --out runs", "-o json --out runs", "--strict"} {
-				ways = append(ways, way[settledSite]{flags, siteOfRun(t, input+" "+flags)})
-			}
-			expectOneAnswer(t, ways...)
-			if got := ways[0].answer.Inferred.Quotas; got != c.quotas {
-				t.Errorf("quotas = %q, want %q", got, c.quotas)
-			}
-		})
-	}
 }
 
 func askForHeadlineInEachFormat(t *testing.T) {

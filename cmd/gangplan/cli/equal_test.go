@@ -13,7 +13,6 @@ func TestEqualQuestions(t *testing.T) {
 		name string
 		ask  func(*testing.T)
 	}{
-		{"the site in each format, with and without --out", askForSiteInEachFormat},
 		{"the headline of the screen, Markdown, the page and the sentences", askForHeadlineInEachFormat},
 		{"size and plan", askSizeAndPlan},
 		{"racks, nodes and a shape", askForSizeInEachSpelling},

@@ -8,7 +8,7 @@ import (
 // figures rewrites the values that had another key or shape. Runs and audits lie at many depths of every kind of result, so each
 // step knows its object by its keys.
 func figures(root *object) {
-	walk(root, teamDelays, recoveredEvictions, guessedJobs, growingQuotas, causeOfWaiting, causeOfAudit)
+	walk(root, teamDelays, recoveredEvictions, guessedJobs, growingQuotas, probes, causeOfWaiting, causeOfAudit)
 }
 
 // teamDelays gives the teams of a run the job delays that only its tenants or queues had.
@@ -53,6 +53,13 @@ func recoveredEvictions(run *object) {
 func guessedJobs(setup *object) {
 	if setup.has("step") && setup.isTrue("guessed_models") {
 		setup.fill("guesses", objectOf("language_models", true))
+	}
+}
+
+// probes tells each probe of a step whether topology pays. It named the first step that sufficed.
+func probes(step *object) {
+	for _, probe := range step.children("probes") {
+		probe.fill("pays", probe.text("enough") == "topology")
 	}
 }
 

@@ -12,12 +12,23 @@ func Sweep(data []byte) ([]byte, error) {
 		figures(root)
 		walk(root.get("estimates"), onlyReplay)
 		typeLists(root, mayChange)
+		adviceForAssumed(root)
 		for _, axis := range root.children("axes") {
 			renamePaths(axis)
 			warnings := slices.Concat(root.children("warnings"), grownQuota(axis, root), ignoredNone(axis))
 			root.set("warnings", listOf(warnings...))
 		}
 	})
+}
+
+// adviceForAssumed moves the recommendation for an assumed scheduler beside that of the headline, whose key it had.
+func adviceForAssumed(root *object) {
+	step := root.child("recommended_run").child("setup").child("step")
+	own, assumed := step.child("recommendation"), root.child("recommendation")
+	if own != nil && assumed != nil && own.text("policy") != assumed.text("policy") {
+		step.set("recommendation_for_assumed", assumed)
+		root.set("recommendation", own)
+	}
 }
 
 func renamePaths(axis *object) {

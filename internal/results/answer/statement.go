@@ -13,6 +13,7 @@ type Statement struct {
 	Sentences []Sentence // the Decision, and then its Figures and any Reservation
 	Premises  []string   // clauses on the guesses that the answer takes for granted
 	WhatIf    WhatIf
+	Ruling    Ruling // that the Sentences word; empty if they decide nothing
 }
 
 // NewStatement makes sentences of a decision and its figures, which are clauses. It skips the figures that are "".

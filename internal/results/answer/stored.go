@@ -28,7 +28,10 @@ type Opening struct {
 	Models Models `json:"gpu_models,omitzero"`
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
-	Needless Omission `json:"-"` // a stored result is only shown as a page
+	// A stored result is only shown as a page, which needs none of these.
+	Needless Omission `json:"-"`
+	Ruling   Ruling   `json:"-"`
+	Figures  []Row    `json:"-"` // of the Rows
 }
 
 // State sets the Headline with its Roles and Premises.
@@ -37,6 +40,7 @@ func (o *Opening) State(s Statement) {
 	o.Headline = Texts(sentences)
 	o.Roles = lists.Map(sentences, func(s Sentence) Role { return s.Role })
 	o.Premises = s.Premises
+	o.Ruling = s.Ruling
 }
 
 // sentences returns the Headline without its premises, which a brief words itself.
@@ -66,6 +70,8 @@ func (o *Opening) Brief() *Brief {
 		Sentences: o.sentences(),
 		Premises:  o.Premises,
 		Needless:  o.Needless,
+		Ruling:    o.Ruling,
+		Rows:      o.Figures,
 		IsRefusal: o.IsRefusal,
 		Table:     tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words, Recommended: o.Recommended},
 		Legend:    o.Legend,

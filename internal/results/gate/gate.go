@@ -8,7 +8,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -269,4 +271,21 @@ func (g *Report) totals() (scenarios, runs, metrics failureCount) {
 		}
 	}
 	return scenarios, runs, metrics
+}
+
+// MarshalJSON begins with the key answer.
+func (g *Report) MarshalJSON() ([]byte, error) {
+	var headline []string
+	switch {
+	case g.reviewsLogs():
+		headline = []string{text.Sentence(g.titleOfLogs()), g.Review.headline()}
+	case g.Review != nil:
+		headline = []string{text.Sentence(g.Review.title()), g.Review.headline()}
+	default:
+		headline = []string{text.Sentence(g.conclusion())}
+	}
+
+	type evidence Report
+	brief := &answer.Brief{Sentences: answer.Decision.Of(headline...), Ruling: answer.ToPass(g.Passed)}
+	return (&answer.Answer{Brief: brief}).JSON((*evidence)(g))
 }

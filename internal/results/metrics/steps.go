@@ -77,9 +77,6 @@ type Step struct {
 	// HasFairShare is in the first step, if the recorded starts show fair share or a priority. No row then turns it on.
 	HasFairShare bool `json:"has_fair_share,omitempty"`
 
-	// GainsAtOneSize is in the first step of a run of 0.7, if topology beats it, but not with one node fewer or more.
-	GainsAtOneSize bool `json:"gains_at_one_size,omitempty"`
-
 	// RaisedLimit is in the first step until RecordedWaiting takes it over.
 	RaisedLimit *RaisedLimit `json:"-"`
 
@@ -157,11 +154,11 @@ type Uplinks struct {
 	Field            string  `json:"field"` // of the scenario, which states that ratio
 }
 
-// Probe is the step that is enough with another ratio of the racks' uplinks than the guessed one.
+// Probe says whether the rule of the recommendation would add topology, with another ratio of the racks' uplinks than the guessed one.
 type Probe struct {
-	Oversubscription float64  `json:"oversubscription"`
-	Enough           StepName `json:"enough"`
-	// MayPay says that topology is not needed, but has a quarter less work delay in the mean than the step that is enough.
+	Oversubscription float64 `json:"oversubscription"`
+	Pays             bool    `json:"pays"`
+	// MayPay says that topology has the better score, but that its gain is not safe.
 	MayPay bool `json:"may_pay,omitempty"`
 }
 

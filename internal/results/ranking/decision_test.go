@@ -20,43 +20,12 @@ func withReplays(policy string, step metrics.StepName, minutes ...float64) metri
 	return r
 }
 
-func TestARiskyChangeMustTakeOffAQuarterAndMinutes(t *testing.T) {
-	for minutes, want := range map[[2]float64]bool{{100, 70}: true, {100, 80}: false, {8, 4}: false} {
-		before, after := fromToday("gang", "", minutes[0]), fromToday("gang", "", minutes[1])
-		if got := (&Candidate{Runs: []*metrics.Run{&after}}).OutweighsRisk(&Candidate{Runs: []*metrics.Run{&before}}); got != want {
-			t.Errorf("%v: got %v", minutes, got)
-		}
-	}
-}
-
-func TestARiskyChangeMayInsteadFinishMoreJobs(t *testing.T) {
-	for undone, want := range map[float64]bool{0: true, 1: false} {
-		before, after := fromToday("gang", "", 100), fromToday("gang", "", 85)
-		before.Metrics[1].Number, after.Metrics[1].Number = 1, undone
-		if got := (&Candidate{Runs: []*metrics.Run{&after}}).OutweighsRisk(&Candidate{Runs: []*metrics.Run{&before}}); got != want {
-			t.Errorf("with %v jobs undone after it: got %v", undone, got)
-		}
-	}
-}
-
 // withDelays is fromToday with a work delay and a job delay that differ, in minutes.
 func withDelays(policy string, step metrics.StepName, work, job float64) metrics.Run {
 	r := fromToday(policy, step, work)
 	at := slices.IndexFunc(r.Metrics, func(v metrics.Value) bool { return v.Name == metrics.JobDelay })
 	r.Metrics[at].Number = 60 * job
 	return r
-}
-
-func TestJobsThatNeverFinishAreNoCureForBlockedGangs(t *testing.T) {
-	for undone, want := range map[float64]int{0: 1, 500: 0} {
-		today, topology := fromToday("gang", metrics.DefaultStep, 100), fromToday("gang-topology", metrics.TopologyStep, 100)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: metrics.Interventions, Number: 2})
-		at := slices.IndexFunc(topology.Metrics, func(v metrics.Value) bool { return v.Name == metrics.UndoneWork })
-		topology.Metrics[at].Number = undone
-		if got := besideKubernetes(today, topology).steps.Enough; got != want {
-			t.Errorf("with %v GPU-hours undone, step %d is enough", undone, got)
-		}
-	}
 }
 
 func TestAMoveThatRaisesTheWorkDelayIsNotAdvised(t *testing.T) {
@@ -133,15 +102,15 @@ func stepsWithFacts(facts metrics.Step, packed float64) *Steps {
 	facts.Start = metrics.AtToday
 	today := fromToday("gang", metrics.DefaultStep, 20)
 	today.Setup.Step = &facts
+	if packed < 20 {
+		return withPackingAdvised(today, fromToday("gang", metrics.PackingStep, packed)).steps
+	}
 	return besideKubernetes(today, fromToday("gang", metrics.PackingStep, packed)).steps
 }
 
 func TestAChangeOnAShortLogHasACaveat(t *testing.T) {
 	for packed, want := range map[float64]bool{10: true, 20: false} {
-		today := fromToday("gang", metrics.DefaultStep, 20)
-		today.Setup.Step.IsShortLog = true
-
-		notes := besideKubernetes(today, fromToday("gang", metrics.PackingStep, packed)).steps.Notes()
+		notes := stepsWithFacts(metrics.Step{IsShortLog: true}, packed).Notes()
 		if notes.Has(notice.ShortLog) != want {
 			t.Errorf("with %v minutes after packing: %v", packed, notes)
 		}

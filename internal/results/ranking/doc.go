@@ -28,7 +28,7 @@
 //     of waiting that no row changes.
 //   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
 //     their notes. recommended.go finds the recommended row, recommendation.go and concerns.go word it, and
-//     morenodes.go sets more nodes against it. enough.go fills the keys enough and probes.
+//     morenodes.go sets more nodes against it.
 //   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
 //     another start of the log. whatifs.go has the schedulers that the site does not run, and unfinished.go says when
 //     their runs may stop early.

@@ -9,15 +9,10 @@ const (
 	fewMinutes = 300  // seconds
 )
 
-// hasLessMeanDelay reports whether the mean work delay is lower by enough, whether or not the replays overlap.
-func (c *Candidate) hasLessMeanDelay(other *Candidate) bool {
-	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
-	return own < others && FarApart(own, others)
-}
-
 // HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
 func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
-	return c.hasLessMeanDelay(other) && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay)
+	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
+	return FarApart(own, others) && own < clearShare*others
 }
 
 // clearlyLowerDelay returns the metric of a delay that is a quarter lower than another row's, or "".
@@ -78,28 +73,10 @@ func DifferTwofold(a, b float64) bool { return FarApart(a, b) && max(a, b) > 2*m
 // hasOtherFaults reports whether a change could cure more than the delays.
 func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mostUndoneJobs() > 0 }
 
-// GainsOnlyMinutes reports whether a candidate takes under five minutes off each delay of another, and has nothing else to cure.
-func (c *Candidate) GainsOnlyMinutes(other *Candidate) bool {
-	return c.largerGain(other) < fewMinutes && !other.hasOtherFaults()
-}
-
-// OutweighsRisk reports whether a change that cannot be undone is worth making. It must cure more than the delays, or take
-// a quarter off one of them and more than a few minutes.
-func (c *Candidate) OutweighsRisk(before *Candidate) bool {
-	curesMore := c.Interventions() < before.Interventions() || c.mostUndoneJobs() < before.mostUndoneJobs()
-	return curesMore || clearlyLowerDelay(c, before) != "" && !c.GainsOnlyMinutes(before)
-}
-
 // isNegligible reports whether some seconds of delay are a few minutes at most, and little against the candidate's completion time.
 func (c *Candidate) isNegligible(seconds float64) bool {
 	const mostShare = 0.05
 	return seconds < fewMinutes && seconds < mostShare*c.amount(completion)
-}
-
-// largerGain returns the most seconds that a candidate takes off either delay of another.
-func (c *Candidate) largerGain(other *Candidate) float64 {
-	gain := func(metric string) float64 { return other.amount(metric) - c.amount(metric) }
-	return max(gain(metrics.WorkDelay), gain(metrics.JobDelay))
 }
 
 // trades reports whether the mean of one delay rises by a twentieth, and by over a tenth of what the other falls. Replays

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -52,10 +53,17 @@ func replaysHaveFigures(r *metrics.Run) bool {
 
 // MeansOf returns the MeanColumns of a run. A figure is null if the run has none, or if its later replays were stored without
 // it: the first one alone must not pass for their mean.
-func MeansOf(r *metrics.Run) metrics.Values {
-	alone := &Candidate{Runs: []*metrics.Run{r}}
+func MeansOf(r *metrics.Run) metrics.Values { return (&Candidate{Runs: []*metrics.Run{r}}).means() }
+
+// AsRow returns the figures of a candidate under the name that it has in a table.
+func (c *Candidate) AsRow(name string, isAdvised bool) answer.Row {
+	return answer.Row{Name: name, Policy: c.Label(), Digest: c.Runs[0].Digest, Replays: c.replaysRun(), Advised: isAdvised, Means: c.means()}
+}
+
+func (c *Candidate) means() metrics.Values {
+	r := c.Runs[0]
 	return lists.Map(MeanColumns, func(column MeanColumn) metrics.Value {
-		mean, isKnown := column.of(alone)
+		mean, isKnown := column.of(c)
 		hasEveryReplay := r.RanOnce() || column.isInReplays(r)
 		if !isKnown || !hasEveryReplay {
 			return metrics.Value{Name: column.Name, Null: true}
@@ -91,4 +99,16 @@ func AllWithMeans(runs []metrics.Run) []metrics.Run {
 		all[i] = *WithMeans(&all[i])
 	}
 	return all
+}
+
+// ToUse returns the ruling that a comparison has chosen a candidate. It is empty for nil.
+func (c *Candidate) ToUse() answer.Ruling {
+	if c == nil {
+		return answer.Ruling{}
+	}
+	r := answer.Ruling{Kind: answer.Use, Policy: c.Label()}
+	if c.plain != nil {
+		r.Changes = []string{string(metrics.PackingStep)}
+	}
+	return r
 }

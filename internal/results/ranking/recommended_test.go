@@ -1,8 +1,11 @@
 package ranking
 
 import (
+	"reflect"
+	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -20,18 +23,30 @@ func TestTheStoredRecommendationDecidesAndNotTheRanking(t *testing.T) {
 	}
 }
 
-func TestRunsWithoutAChoiceRecommendTheirBestRow(t *testing.T) {
-	for minutes, want := range map[float64]string{29: "pack pods", 10: "pack pods and let the queues borrow"} {
-		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 30), borrowingWithPacking(minutes)).steps
-		if steps.Recommendation.Action != want || steps.ForToday() != nil {
-			t.Errorf("with a combination of %v minutes: %+v", minutes, steps.Recommendation)
-		}
+func TestStepsWithoutARecommendationAdviseNothing(t *testing.T) {
+	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
+	f := Rank(policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow}))
+	got := (&answer.Answer{Brief: Brief(f)}).Result()
+	if got.Ruling.Kind != answer.Report || slices.ContainsFunc(got.Rows, func(row answer.Row) bool { return row.Advised }) {
+		t.Errorf("the answer is %+v, want a report without an advised row", got)
+	}
+}
+
+func TestTheRecommendationIsTheOnlyVerdictOfSteps(t *testing.T) {
+	f := withPackingAdvised(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 30))
+	if f.Outcome != "" || f.Best != nil || f.Beaten != nil {
+		t.Errorf("the policies have the outcome %q, with %q against %q", f.Outcome, f.Best, f.Beaten)
+	}
+
+	got := (&answer.Answer{Brief: Brief(f)}).Result()
+	if want := answer.ToDo("gang", []string{"packing"}, false); !reflect.DeepEqual(got.Ruling, want) || !got.Rows[1].Advised {
+		t.Errorf("the answer is %+v, want %+v with its row", got, want)
 	}
 }
 
 func TestASmallGainHasNoPrice(t *testing.T) {
 	for minutes, hasPrice := range map[float64]bool{40: false, 30: true} {
-		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, minutes)).steps
+		steps := withPackingAdvised(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, minutes)).steps
 		if price := steps.price(); (price != "") != hasPrice {
 			t.Errorf("after %v minutes: %q", minutes, price)
 		}

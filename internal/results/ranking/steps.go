@@ -13,12 +13,12 @@ import (
 // Steps is a comparison in which each candidate adds one thing to the one before: packing, gang admission, topology.
 // The three policies differ in all of these at once, so their ranking does not say which one matters.
 type Steps struct {
-	All    []*Candidate // beginning with today's scheduler, if that is known
-	Enough int          // the position of the simplest step that suffices
+	All []*Candidate // beginning with today's scheduler, if that is known
 
 	Borrowing *Candidate // the first step with queues that borrow, or nil
 
-	// Recommendation is for the scheduler of the first step. Recommended is its row, which is that step if it has no changes.
+	// Recommendation is for the scheduler of the first step, and nil if the runs have none. Recommended is its row, which is that step
+	// without changes.
 	Recommendation *metrics.Recommendation
 	Recommended    *Candidate
 
@@ -110,7 +110,6 @@ func StepsAmong(policies []*Candidate) *Steps {
 	if !slices.ContainsFunc(s.All, (*Candidate).finishesAJob) {
 		return nil
 	}
-	s.Enough = FirstEnough(s.All)
 
 	// 3. Choose the rows beside them.
 	if assumed := rows[metrics.AssumedRow]; assumed != nil {
@@ -120,11 +119,7 @@ func StepsAmong(policies []*Candidate) *Steps {
 	s.nameRows()
 
 	// 4. Find the recommended one.
-	if r := s.facts().Recommendation; r != nil {
-		s.Recommend(r, cmp.Or(rows[metrics.CombinedRow], rows[metrics.SettingRow]))
-	} else {
-		s.recommendAmongRows(s.Borrowing, rows[metrics.SettingRow], rows[metrics.CombinedRow])
-	}
+	s.Recommend(s.facts().Recommendation, cmp.Or(rows[metrics.CombinedRow], rows[metrics.SettingRow]))
 	return s
 }
 
@@ -265,7 +260,6 @@ func (s *Steps) IsOtherScheduler(row *Candidate) bool { return slices.Contains(s
 func (s *Steps) KeepRows(kept []string) {
 	isKept := func(c *Candidate) bool { return c != nil && slices.Contains(kept, c.Name) }
 	s.All = append(s.All[:1:1], lists.Filter(s.All[1:], isKept)...)
-	s.Enough = FirstEnough(s.All)
 	s.others = lists.Filter(s.others, isKept)
 	s.added = nil
 	s.exactTimes = nil

@@ -30,36 +30,6 @@ func policiesWith(hasGangs bool, given [5]stepRun) []Candidate {
 	return ByPolicy([]metrics.Run{runs[0], runs[4], runs[3]})
 }
 
-func TestTheSimplestStepThatSufficesIsEnough(t *testing.T) {
-	slow, fast, blocked := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}, stepRun{work: 10, job: 10, interventions: 3}
-	stalled, mixed := stepRun{work: 50, job: 50, stalls: 30}, stepRun{work: 50, job: 5}
-	for _, c := range []struct {
-		runs   [5]stepRun
-		enough metrics.StepName
-	}{
-		{[...]stepRun{fast, fast, fast, fast, slow}, metrics.DefaultStep},
-		{[...]stepRun{fast, fast, mixed, mixed, slow}, metrics.DefaultStep},
-		{[...]stepRun{slow, fast, fast, fast, slow}, metrics.PackingStep},
-		{[...]stepRun{slow, blocked, fast, fast, slow}, metrics.GangStep},
-		{[...]stepRun{slow, slow, fast, fast, fast}, metrics.GangStep},
-		{[...]stepRun{blocked, blocked, slow, slow, slow}, metrics.GangStep},
-		{[...]stepRun{{work: 50, job: 10, interventions: 3}, blocked, {work: 10, job: 50}, {work: 10, job: 50}, {work: 10, job: 50}}, metrics.GangStep},
-		// Packing is too close to both neighbours to beat or to lose.
-		{[...]stepRun{slow, {work: 46, job: 46}, {work: 43, job: 43}, {work: 43, job: 43}, slow}, metrics.GangStep},
-		{[...]stepRun{blocked, blocked, blocked, blocked, slow}, metrics.DefaultStep},
-		{[...]stepRun{slow, slow, {work: 12, job: 12}, fast, slow}, metrics.TopologyStep},
-		{[...]stepRun{slow, {work: 10, job: 14}, {work: 10, job: 14}, fast, slow}, metrics.PackingStep},
-		{[...]stepRun{slow, {work: 10, job: 30}, {work: 10, job: 30}, fast, slow}, metrics.TopologyStep},
-		{[...]stepRun{slow, slow, slow, fast, slow}, metrics.TopologyStep},
-		{[...]stepRun{stalled, stalled, stalled, fast, slow}, metrics.TopologyStep},
-	} {
-		f := Rank(policiesWith(true, c.runs))
-		if enough := f.steps.All[f.steps.Enough].Step(); enough != c.enough {
-			t.Errorf("%v: %s is enough, want %s", c.runs, enough, c.enough)
-		}
-	}
-}
-
 func TestEvictionsThatEndAreNoLivelock(t *testing.T) {
 	ended, stuck := metrics.Verdict{Kind: livelock, Recovered: true}, metrics.Verdict{Kind: livelock}
 	for want, verdicts := range map[string][]metrics.Verdict{"repeated eviction": {ended}, livelock: {ended, stuck}} {

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -37,8 +36,24 @@ func borrowingWithPacking(minutes float64) metrics.Run {
 	return r
 }
 
-// besideKubernetes ranks the three policies, with 50, 20 and 20 minutes, and some further rows.
+// recommend stores with a first step the changes that lead to a row.
+func recommend(first, row metrics.Run, action string, changes ...string) {
+	first.Setup.Step.Recommendation = &metrics.Recommendation{Policy: first.Policy, Changes: changes, Action: action,
+		Before: metrics.DelaysOf(first.Metrics), After: metrics.DelaysOf(row.Metrics)}
+}
+
+// withPackingAdvised is besideKubernetes with a recommendation to pack.
+func withPackingAdvised(today, packed metrics.Run) *Finding {
+	recommend(today, packed, "pack pods", "packing")
+	return besideKubernetes(today, packed)
+}
+
+// besideKubernetes ranks the three policies, with 50, 20 and 20 minutes, and some further rows. The first is to be kept, unless
+// it has a recommendation.
 func besideKubernetes(rows ...metrics.Run) *Finding {
+	if rows[0].Setup.Step.Recommendation == nil {
+		recommend(rows[0], rows[0], "")
+	}
 	runs := []metrics.Run{rowOf("per-pod", "", "", 50), rowOf("gang", "", "", 20), rowOf("gang-topology", "", "", 20)}
 	runs[2].Further = rows
 	return Rank(ByPolicy(runs))
@@ -80,21 +95,6 @@ func TestAWhatIfMustAlsoBeatExactTimeLimits(t *testing.T) {
 	}
 }
 
-func TestANoisyStepWithMostOfTheGainIsEnough(t *testing.T) {
-	replayed := func(step metrics.StepName, minutes ...float64) metrics.Run {
-		return withReplays("gang", step, minutes...)
-	}
-	today, topology := replayed(metrics.DefaultStep, 98, 102), replayed(metrics.TopologyStep, 78, 82)
-	for want, packed := range map[string]metrics.Run{
-		"Pack pods.":                            replayed(metrics.PackingStep, 66, 100),
-		"Pack pods and place jobs by topology.": replayed(metrics.PackingStep, 76, 100),
-	} {
-		if got := besideKubernetes(today, packed, topology).steps.Headline()[0]; !strings.HasSuffix(got, want) {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
-
 func TestLongWaitsOfAnyCauseGetARunOnMoreNodes(t *testing.T) {
 	for _, cause := range []string{capacityWait, quotaWait} {
 		today := fromToday("gang", metrics.DefaultStep, 20)
@@ -103,21 +103,8 @@ func TestLongWaitsOfAnyCauseGetARunOnMoreNodes(t *testing.T) {
 		if !besideKubernetes(today).steps.LeavesLongWaits() {
 			t.Errorf("%s: more nodes are not tried", cause)
 		}
-		if besideKubernetes(today, fromToday("gang", metrics.PackingStep, 5)).steps.LeavesLongWaits() {
+		if withPackingAdvised(today, fromToday("gang", metrics.PackingStep, 5)).steps.LeavesLongWaits() {
 			t.Errorf("%s: nodes are needed although packing helps", cause)
-		}
-	}
-}
-
-func TestAFewMinutesOfLongJobsAreLittleToGain(t *testing.T) {
-	for jobMinutes, want := range map[float64]string{
-		10:  "Pack pods.",
-		600: "Keep the scheduler's settings, as no tried change clearly pays.",
-	} {
-		today := fromToday("volcano", metrics.DefaultStep, 4)
-		today.Metrics = append(today.Metrics, metrics.Value{Name: completion, Number: 60 * jobMinutes})
-		if got := besideKubernetes(today, fromToday("volcano", metrics.PackingStep, 0)).steps.Headline()[0]; got != want {
-			t.Errorf("with jobs of %v minutes: %s", jobMinutes, got)
 		}
 	}
 }
@@ -130,21 +117,6 @@ func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
 		got := strings.Join(Notes(besideKubernetes(today, topology)).Sentences(), " ")
 		if strings.Contains(got, "the queues must also borrow") != hasQuotas {
 			t.Errorf("with quotas %v: %s", hasQuotas, got)
-		}
-	}
-}
-
-func TestTopologyMustTakeAQuarterOffAStepThatCanBeUndone(t *testing.T) {
-	for minutes, want := range map[[3]float64]metrics.StepName{
-		{1600, 430, 380}: metrics.PackingStep,
-		{450, 350, 305}:  metrics.PackingStep,
-		{700, 430, 300}:  metrics.TopologyStep,
-		{10, 2, 0}:       metrics.PackingStep,
-	} {
-		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, minutes[0]), fromToday("gang", metrics.PackingStep, minutes[1]),
-			fromToday("gang-topology", metrics.TopologyStep, minutes[2])).steps
-		if got := steps.All[steps.Enough].Step(); got != want {
-			t.Errorf("%v: %s is enough", minutes, got)
 		}
 	}
 }
@@ -180,7 +152,9 @@ func TestAJobThatNeverFitsDoesNotAlsoStarve(t *testing.T) {
 }
 
 func TestTheStepsOfAnotherSchedulerDoNotNameKueue(t *testing.T) {
-	f := besideKubernetes(fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.PackingStep, 50), fromToday("volcano", metrics.GangStep, 10))
+	today, gangs := fromToday("volcano", metrics.DefaultStep, 50), fromToday("volcano", metrics.GangStep, 10)
+	recommend(today, gangs, "pack pods and admit whole gangs", "packing", "gang-admission")
+	f := besideKubernetes(today, fromToday("volcano", metrics.PackingStep, 50), gangs)
 	pinConclusion(t, "steps-of-volcano", f)
 	if got := f.steps.All[2].Name; got != "+ gang admission" {
 		t.Errorf("the row is %q", got)
@@ -198,14 +172,6 @@ func TestARiseOfEitherDelayIsATrade(t *testing.T) {
 	}
 }
 
-func TestPackingThatShortensNoDelayIsNoCure(t *testing.T) {
-	blocked, same := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 49, job: 50}
-	steps := Rank(policiesWith(true, [...]stepRun{blocked, same, same, same, same})).steps
-	if got := steps.All[steps.Enough].Step(); got != metrics.GangStep {
-		t.Errorf("%s is enough", got)
-	}
-}
-
 func TestAnUncertainGainHasNoPrice(t *testing.T) {
 	for name, doubt := range map[string]func(*Steps){
 		"a poor match":      func(s *Steps) { s.facts().MissedWaitSeconds = 1 },
@@ -213,7 +179,7 @@ func TestAnUncertainGainHasNoPrice(t *testing.T) {
 		"a guessed network": func(s *Steps) { s.Recommendation.NeedsGuessedNetwork = true },
 		"another scheduler": func(s *Steps) { s.facts().Start = metrics.AtKubernetes },
 	} {
-		steps := besideKubernetes(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 10)).steps
+		steps := withPackingAdvised(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 10)).steps
 		doubt(steps)
 		if price := steps.price(); price != "" {
 			t.Errorf("%s: %s", name, price)
@@ -242,18 +208,12 @@ func TestNoScreenLeavesOutALoser(t *testing.T) {
 		return r
 	}
 	for _, minutes := range [][2]float64{{5, 40}, {100, 170}} {
-		f := besideKubernetes(withQueues(fromToday("gang", metrics.DefaultStep, 50), minutes[0]), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes[1]))
+		today, borrowing := withQueues(fromToday("gang", metrics.DefaultStep, 50), minutes[0]), withQueues(fromToday("gang", metrics.BorrowingRow, 20), minutes[1])
+		recommend(today, borrowing, "let the queues borrow", "borrowing")
+		f := besideKubernetes(today, borrowing)
 		if notes := f.steps.LossNotes(); len(notes) != 1 || !notes[0].InHeadline() {
 			t.Errorf("with a delay of %v minutes: %+v", minutes, notes)
 		}
-	}
-}
-
-func TestOnlyGangAdmissionIsWorthALongerDelayToEndBlocking(t *testing.T) {
-	blocked, mixed := stepRun{work: 50, job: 50, interventions: 1}, stepRun{work: 10, job: 90}
-	steps := Rank(policiesWith(true, [...]stepRun{blocked, mixed, mixed, mixed, mixed})).steps
-	if got := steps.All[steps.Enough].Step(); got != metrics.GangStep {
-		t.Errorf("%s is enough", got)
 	}
 }
 
@@ -300,6 +260,7 @@ func TestAnAssumedSchedulerGetsACondition(t *testing.T) {
 	slow, fast := stepRun{work: 50, job: 50}, stepRun{work: 10, job: 10}
 	all := policiesWith(true, [...]stepRun{slow, fast, fast, fast, slow})
 	all[0].Runs[0].Setup.Step.Start = metrics.AtKubernetes
+	recommend(*all[0].Runs[0], *all[0].Runs[0].Packed, "pack pods", "packing")
 	pinConclusion(t, "assumed-scheduler", Rank(all))
 }
 
@@ -307,7 +268,9 @@ func TestALongHoldIsNamedAndGetsNoPrice(t *testing.T) {
 	for gpus, isDecisive := range map[float64]bool{56: true, 4: false} {
 		today := fromToday("per-pod", metrics.DefaultStep, 50)
 		today.Hold = &metrics.Hold{Job: "113", GPUs: gpus, Seconds: 3 * 86400}
-		f := besideKubernetes(today, fromToday("gang", metrics.GangStep, 10))
+		gangs := fromToday("gang", metrics.GangStep, 10)
+		recommend(today, gangs, "admit whole gangs", "gang-admission")
+		f := besideKubernetes(today, gangs)
 		notes := Notes(f).Only(longHold)
 		if len(notes) != 1 || !strings.Contains(notes[0].Brief(), "job 113 holds") || notes[0].InHeadline() != isDecisive {
 			t.Errorf("%v GPUs: the notes are %+v", gpus, notes)
@@ -385,28 +348,6 @@ func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
 		today.Setup.Step.HasFairShare = hasFairShare
 		if got := besideKubernetes(today).steps.FasterWhatIfs(); (len(got) == 0) != hasFairShare {
 			t.Errorf("with fair share %v: %d are advised", hasFairShare, len(got))
-		}
-	}
-}
-
-func TestPackingLeadsIfItHasNearlyAllThatTopologyGains(t *testing.T) {
-	for packed, want := range map[float64]metrics.StepName{60: metrics.PackingStep, 120: metrics.TopologyStep} {
-		rows := []metrics.Run{rowOf("gang", metrics.DefaultStep, metrics.AtToday, 400), rowOf("gang", metrics.PackingStep, metrics.AtToday, packed),
-			rowOf("gang-topology", metrics.TopologyStep, metrics.AtToday, 30)}
-		steps := lists.Map(rows, func(r metrics.Run) *Candidate { return &Candidate{Runs: []*metrics.Run{&r}} })
-		if got := steps[FirstEnough(steps)].Step(); got != want {
-			t.Errorf("if packing gives %v: %s is enough", packed, got)
-		}
-	}
-}
-
-func TestTopologyMustOutweighItsRiskForASupposedSchedulerToo(t *testing.T) {
-	for start, want := range map[metrics.Start]metrics.StepName{metrics.AtKubernetes: metrics.PackingStep, "": metrics.TopologyStep} {
-		rows := []metrics.Run{rowOf("per-pod", metrics.DefaultStep, start, 130), rowOf("per-pod", metrics.PackingStep, start, 51),
-			rowOf("gang", metrics.GangStep, start, 51), rowOf("gang-topology", metrics.TopologyStep, start, 42)}
-		steps := lists.Map(rows, func(r metrics.Run) *Candidate { return &Candidate{Runs: []*metrics.Run{&r}} })
-		if got := steps[FirstEnough(steps)].Step(); got != want {
-			t.Errorf("from %q: %s is enough", start, got)
 		}
 	}
 }

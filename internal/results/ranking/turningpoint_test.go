@@ -9,10 +9,10 @@ import (
 
 func TestProbesGiveTheRatioFromWhichTopologyPays(t *testing.T) {
 	loses := func(ratio float64) metrics.Probe {
-		return metrics.Probe{Oversubscription: ratio, Enough: metrics.DefaultStep}
+		return metrics.Probe{Oversubscription: ratio}
 	}
 	pays := func(ratio float64) metrics.Probe {
-		return metrics.Probe{Oversubscription: ratio, Enough: metrics.TopologyStep}
+		return metrics.Probe{Oversubscription: ratio, Pays: true}
 	}
 	for _, c := range []struct {
 		withTopology float64 // minutes, against 25 without
@@ -20,7 +20,7 @@ func TestProbesGiveTheRatioFromWhichTopologyPays(t *testing.T) {
 		want         string
 	}{
 		{25, []metrics.Probe{pays(8)}, "helps if they are about 8:1"},
-		{25, []metrics.Probe{loses(8), loses(16)}, "does not clearly shorten the delays even at 16:1"},
+		{25, []metrics.Probe{loses(8), loses(16)}, "does not clearly pay even at 16:1"},
 		{25, []metrics.Probe{loses(8), {Oversubscription: 16, MayPay: true}}, "may shorten the delays at 16:1"},
 		{10, []metrics.Probe{loses(2)}, "helps if they are about 4:1"},
 		{10, []metrics.Probe{pays(2), loses(1)}, "helps if they are about 2:1"},
@@ -28,7 +28,11 @@ func TestProbesGiveTheRatioFromWhichTopologyPays(t *testing.T) {
 		today := fromToday("backfill", metrics.DefaultStep, 25)
 		today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 4}
 		today.Setup.Step.Probes = c.probes
-		f := besideKubernetes(today, fromToday("backfill", metrics.TopologyStep, c.withTopology))
+		topology := fromToday("backfill", metrics.TopologyStep, c.withTopology)
+		if c.withTopology < 25 {
+			recommend(today, topology, "place jobs by topology", "topology")
+		}
+		f := besideKubernetes(today, topology)
 		if got := f.steps.whenTopologyPays(); !strings.Contains(got, c.want) {
 			t.Errorf("got %q, want %q in it", got, c.want)
 		}

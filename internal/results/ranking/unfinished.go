@@ -52,6 +52,7 @@ func stepsAlone(candidates []Candidate) *Finding {
 		return Unrankable(candidates, "There is no ranking, because some runs were not finished.")
 	}
 
+	f.Outcome, f.Best, f.Beaten = "", nil, nil
 	f.notes = f.steps.Notes()
 	f.Sentences = []string{""}
 	Conclude(f, notice.Findings(f.notes))

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
@@ -69,7 +70,7 @@ func (a *Answer) Save(dir, command string, input *staging.Draft, pages ...stagin
 func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.File, outdated []string, err error) {
 	stored := *a
 	stored.Command = command
-	answer, err := tableprint.JSON(&stored)
+	result, err := tableprint.JSON(&stored)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -81,7 +82,7 @@ func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.F
 	if err != nil {
 		return nil, nil, err
 	}
-	files = []staging.File{{Name: File, Data: answer}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
+	files = []staging.File{{Name: File, Data: result}, {Name: ScenarioFile, Data: source, Command: staging.Advise}}
 	for _, name := range schedulerFiles {
 		if data := a.schedulerFile(name); data != nil && withPatches && !a.withholdsPatches {
 			files = append(files, staging.File{Name: name, Data: data})
@@ -211,4 +212,10 @@ func Read(path string) (*Answer, error) {
 		return nil, study.NoAnswerOf("advise", path)
 	}
 	return a, nil
+}
+
+// MarshalJSON begins with the key answer.
+func (a *Answer) MarshalJSON() ([]byte, error) {
+	type evidence Answer
+	return (&answer.Answer{Brief: a.brief(), Findings: a.Findings}).JSON((*evidence)(a))
 }

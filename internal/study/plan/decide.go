@@ -127,7 +127,10 @@ func (e evidence) changesHarm() bool { return e.asIs.isBelow(e.withChanges) }
 func (s *steps) plan() *Plan {
 	p := s.blankPlan()
 	p.Nodes.Today = s.today.Nodes()
-	p.Recommendation, p.Limits, p.Changes, p.Losers = s.recommendation, s.advice.Limits, s.advice.Changes, s.advice.Losers
+	p.Limits, p.Changes, p.Losers = s.advice.Limits, s.advice.Changes, s.advice.Losers
+	if s.advice.Recommendation != nil {
+		p.Recommendation = s.advice.Made()
+	}
 	p.Assumptions, p.Warnings = s.advice.Assumptions, notice.Join(s.notes, s.advice.Warnings)
 	if backlog := size.BacklogNotes(s.today); backlog != nil {
 		p.Assumptions = notice.Join(p.Assumptions, backlog)
@@ -159,6 +162,7 @@ func (s *steps) plan() *Plan {
 	}
 	if s.withChanges != nil && changesHarm {
 		p.Changes, p.SetAside, p.Losers = []advise.Advice{}, p.Changes, []advise.Loser{}
+		p.Recommendation = nil
 	}
 	p.Action = actionOf(p.Changes)
 	switch {

@@ -34,7 +34,7 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 	p.Reasons = []string{"Kubernetes deletes finished jobs, so a plan needs a log or regular dumps."}
 	p.Opening = &answer.Opening{Subject: p.Subject(), IsRefusal: true, Stated: []notice.Code{notice.Code(p.Obstacle)}}
 	p.Opening.State(answer.Statement{Sentences: slices.Concat(answer.Decision.Of(p.Decision), answer.Reservation.Of(p.Reasons...))})
-	p.Check = nil
+	p.Check, p.Recommendation = nil, nil
 	p.Today, p.Summary = Today{}, audit.Summary{}
 	p.Match, p.Record, p.AsIs, p.WithChanges = nil, nil, nil, nil
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}

@@ -88,7 +88,8 @@ func (p *Plan) sizesTable() waitTable {
 	if model != "" {
 		g.Header = append(g.Header, size.BusyHeading(model))
 	}
-	add := func(label, wait string, o Option) {
+	add := func(label, wait string, expected *answer.Range, o Option) {
+		g.figures = append(g.figures, answer.Row{Name: label, Nodes: o.Nodes, Replays: o.Replays, ExpectedWait: expected})
 		if o.Overloaded {
 			label += ", overloaded"
 		}
@@ -108,7 +109,7 @@ func (p *Plan) sizesTable() waitTable {
 		g.add(row, o.Replays)
 	}
 	addPoint := func(label string, point *Point) {
-		add(label, point.waitText(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful, Replays: point.Replays, ModelUse: point.ModelUse})
+		add(label, point.waitText(), point.expectedWait(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful, Replays: point.Replays, ModelUse: point.ModelUse})
 	}
 	if p.WhatIf != nil {
 		addPoint("today", &p.WhatIf.Today)
@@ -121,11 +122,11 @@ func (p *Plan) sizesTable() waitTable {
 		addPoint(first, today)
 		first = "with " + p.ChangeName()
 	}
-	add(first, p.Sizes[0].Wait.String(), p.Sizes[0])
+	add(first, p.Sizes[0].Wait.String(), answer.Range(p.Sizes[0].Wait).Finite(), p.Sizes[0])
 	tableprint.RecommendLastIf(&g.Grid, p.recommends(p.Sizes[0].Nodes))
 	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
 		if !p.HidesOptions() {
-			add(p.labelOf(o), o.Wait.String(), o)
+			add(p.labelOf(o), o.Wait.String(), answer.Range(o.Wait).Finite(), o)
 			tableprint.RecommendLastIf(&g.Grid, p.recommends(o.Nodes))
 		}
 	}
@@ -136,7 +137,7 @@ func (p *Plan) sizesTable() waitTable {
 		addPoint("with "+p.ChangeName(), changed)
 	}
 	if after := p.AfterRemedy; after != nil {
-		add(p.remedyLabel(), after.WaitText(), Option{Nodes: after.Nodes, Busy: after.Busy, Replays: 1})
+		add(p.remedyLabel(), after.WaitText(), nil, Option{Nodes: after.Nodes, Busy: after.Busy, Replays: 1})
 	}
 	return g
 }

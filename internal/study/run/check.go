@@ -126,7 +126,7 @@ func runOfToday(s *scenario.Scenario, runs []report.Run) *report.Run {
 // another policy then leads without beating the site. The note says so if that holds for all of the best but today's.
 func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
 	recorded := record.ReferenceOf(s).MeanWait()
-	if d.Steps != nil || d.Finding == nil || !s.Today().IsKnown() || recorded < record.Slack {
+	if d.Finding == nil || ranking.StepsIn(d.Finding) != nil || !s.Today().IsKnown() || recorded < record.Slack {
 		return nil
 	}
 	candidates := ranking.ByPolicy(d.Runs)

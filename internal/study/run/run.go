@@ -21,7 +21,7 @@ import (
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
 	mismatch := mismatchOf(s, outcomes, d)
-	if mismatch == nil && d.Steps != nil {
+	if mismatch == nil && ranking.StepsIn(d.Finding) != nil {
 		mismatch = record.UnstatedLimits(s)
 	}
 	ofToday := checkOfToday(outcomes)
@@ -53,7 +53,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		onPurchase = record.WithoutRecordedWaitOfOthers(onPurchase)
 	}
 	Warn(d, onPurchase)
-	if d.Steps != nil { // the notes of the finding depend on those facts
+	if ranking.StepsIn(d.Finding) != nil { // the notes of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 		d.Findings = notice.Collect(notice.List(d.Findings), ranking.Notes(d.Finding).Only(notice.MayPack), nil, nil)
 	}

@@ -149,12 +149,7 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 			row = append(row, cell(p))
 		}
 		g.Rows = append(g.Rows, row)
-
-		isAnswer := f.sufficient != nil && f.Refusal == nil && slices.Equal(p.Values, f.sufficient.Values)
-		if f.raisesFirst() {
-			isAnswer = p.Point == f.Choice.point
-		}
-		tableprint.RecommendLastIf(&g, isAnswer)
+		tableprint.RecommendLastIf(&g, f.advises(p.Point))
 	}
 	return g
 }

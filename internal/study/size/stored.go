@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 )
@@ -53,4 +54,10 @@ func (a *Answer) Save(dir, command string) error {
 		return err
 	}
 	return staging.WriteFiles(dir, []staging.File{{Name: File, Data: data}})
+}
+
+// MarshalJSON begins with the key answer.
+func (a *Answer) MarshalJSON() ([]byte, error) {
+	type evidence Answer
+	return (&answer.Answer{Brief: a.brief(), Findings: a.Findings}).JSON((*evidence)(a))
 }

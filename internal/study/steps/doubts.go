@@ -52,7 +52,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 	if err := addBurst(ctx, s, compared); err != nil {
 		return err
 	}
-	return addProbes(ctx, s, compared, opts)
+	return addProbes(s, compared, choice, opts.Replays)
 }
 
 // addBurst gives the first step the result of record.FindBurst, unless a change cures its delay.

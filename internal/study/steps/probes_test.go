@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -66,18 +66,18 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 		if len(d.Probes) == 0 {
 			t.Fatalf("today %s: there is no probe", today)
 		}
-		paysNow := d.Enough == string(metrics.TopologyStep)
+		paysNow := slices.Contains(d.Recommendation.Changes, "topology")
 		isIdle := d.Probes[0].Oversubscription == 16
 		for i, p := range d.Probes {
-			pays := p.Enough == metrics.TopologyStep
+			pays := p.Pays
 			stated := probed(t, "4x4x8", "today", today, ratio, fmt.Sprint(p.Oversubscription))
-			if pays != (stated.Enough == string(metrics.TopologyStep)) || stated.Probes != nil {
-				t.Errorf("today %s: the probe is %+v, but stating it gives %q and the probes %v", today, p, stated.Enough, stated.Probes)
+			if pays != slices.Contains(stated.Recommendation.Changes, "topology") || stated.Probes != nil {
+				t.Errorf("today %s: the probe is %+v, but stating it gives %q and the probes %v", today, p, stated.Recommendation.Changes, stated.Probes)
 			}
 
 			isAtTheEnd := p.Oversubscription == 1 || p.Oversubscription == 16 && !isIdle || p.Oversubscription == 8 && isIdle
 			if isLast := i == len(d.Probes)-1; isLast != (pays != (paysNow || isIdle) || isAtTheEnd) || paysNow != (p.Oversubscription < 4) {
-				t.Errorf("today %s: %q is enough, and the probes are %v", today, d.Enough, d.Probes)
+				t.Errorf("today %s: %q is advised, and the probes are %v", today, d.Recommendation.Changes, d.Probes)
 			}
 		}
 	}

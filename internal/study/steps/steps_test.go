@@ -41,9 +41,9 @@ func TestStepsBeginAtKueueIfThereAreQuotas(t *testing.T) {
 			t.Fatal(err)
 		}
 		d := study.Compare(s, outcomes)
-		got := strings.Join(lists.Map(d.Steps, func(step report.StepResult) string { return step.Name }), " ")
-		if got != want || d.Enough != "packing" || len(d.Runs) != 3 {
-			t.Errorf("%q: %d runs, the steps %q, and %q is enough", queues, len(d.Runs), got, d.Enough)
+		got := strings.Join(lists.Map(ranking.StepsIn(d.Finding).All, func(step *ranking.Candidate) string { return string(step.Step()) }), " ")
+		if got != want || !slices.Equal(d.Recommendation.Changes, []string{"packing"}) || len(d.Runs) != 3 {
+			t.Errorf("%q: %d runs, the steps %q, and %q is advised", queues, len(d.Runs), got, d.Recommendation.Changes)
 		}
 	}
 }
@@ -93,7 +93,7 @@ func TestStepsAreTheCandidatesThatApplyToToday(t *testing.T) {
 		if got := rowsIn(d); got != want || len(d.Runs) != 3 {
 			t.Errorf("%s: %d runs and the rows %q, want %q", today, len(d.Runs), got, want)
 		}
-		if d.Today.Policy != today || d.Today.Source != "stated" || !slices.Equal(d.Today.Metrics, d.Steps[0].Metrics) {
+		if d.Today.Policy != today || d.Today.Source != "stated" || !slices.Equal(d.Today.Metrics, ranking.StepsIn(d.Finding).All[0].Runs[0].Metrics) {
 			t.Errorf("%s: today is %+v", today, d.Today)
 		}
 	}
@@ -103,7 +103,7 @@ func TestALogOfAnUnknownSchedulerGetsARowOfBackfill(t *testing.T) {
 	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log, logged: {policyFromFlag: true}}}`, "id,submit_seconds,duration_seconds,gpus\n1,0,60,8\n")
 	const want = "kube-scheduler, + packing, + Kueue, + topology, Kueue alone, backfill"
-	if got := rowsIn(d); got != want || d.Today.Policy != "backfill" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
+	if got := rowsIn(d); got != want || d.Today.Policy != "per-pod" || d.Recommendation.Policy != "per-pod" || d.Today.Source != "assumed" || d.Today.Metrics == nil {
 		t.Errorf("the rows are %q, and today is %+v", got, d.Today)
 	}
 }

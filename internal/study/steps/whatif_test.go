@@ -2,6 +2,8 @@ package steps
 
 import (
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 func TestWhatIfsAreNoStepsAndDoNotRunWithPacking(t *testing.T) {
@@ -11,8 +13,8 @@ func TestWhatIfsAreNoStepsAndDoNotRunWithPacking(t *testing.T) {
 			t.Errorf("%s has the step %+v and the packed run %+v, want neither", run.Policy, run.Setup.Step, run.Packed)
 		}
 	}
-	if len(d.Steps) != 1 {
-		t.Errorf("backfill has %d steps", len(d.Steps))
+	if steps := ranking.StepsIn(d.Finding).All; len(steps) != 1 {
+		t.Errorf("backfill has %d steps", len(steps))
 	}
 }
 

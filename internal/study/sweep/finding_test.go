@@ -113,7 +113,7 @@ func TestFindingInEveryFormat(t *testing.T) {
 	if err := json.Unmarshal([]byte(written(t, s, "json")), &got); err != nil {
 		t.Fatal(err)
 	}
-	if f := got.Finding; len(got.Cells) != 3 || f.Axis != "hosts" || f.Rankings[0].Best[0] != "hosts=7" {
+	if f := got.Finding; len(got.Cells) != 3 || f.Axis != "hosts" || f.Axes[0].Chosen != "7" {
 		t.Errorf("got %+v", f)
 	}
 }

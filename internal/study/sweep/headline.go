@@ -112,6 +112,7 @@ func (r *Review) replyOf(v Verdict) reply {
 		words.Sentences = answer.Decision.Of(v.Sentence)
 	}
 	own := reply{Statement: words, precedence: ofAxis, role: v.Role, axis: v.Axis, quoted: r.quoted[v.Axis]}
+	own.Ruling = r.rulingOn(v)
 	own.choice = lists.Find(r.choices, func(c *judgedChoice) bool { return c.axes[0].Name == v.Axis })
 
 	isAboutLoad := v.Role == SizeRole || v.Role == DemandRole
@@ -177,6 +178,9 @@ func (r *Review) addHeadline(b *answer.Brief) {
 	// Changes that lengthen the measure of the size are no alternative to it.
 	for _, later := range replies[1:] {
 		isAdvice := later.precedence == ofAdvice || later.precedence == ofSteps
+		if isInFirst := isAdvice && len(first.Ruling.Changes) > 0 && first.role == SizeRole; !isInFirst {
+			b.AlsoRulings = append(b.AlsoRulings, later.Ruling)
+		}
 		switch {
 		case isAdvice && r.lengthened() != nil:
 			later.Sentences = append(later.Sentences, answer.Reservation.Of(r.lengtheningSentence())...)

@@ -40,7 +40,7 @@ type Sweep struct {
 	Today      *Today   `json:"today,omitempty"` // nil if the scenario is incomplete without the axes
 	Cells      []Cell   `json:"cells"`           // in the order of the study: the last axis changes fastest
 
-	// Recommendation is for today's scheduler on the scenario without the axes. It is nil unless the sweep has steps or only sizes.
+	// Recommendation is for the scheduler of the headline on the scenario without the axes. It is nil unless the sweep has steps or only sizes.
 	Recommendation *metrics.Recommendation `json:"recommendation,omitempty"`
 	// Recommended is the run of the changes to the first step's scheduler. Its metrics.Step has the facts of that choice.
 	Recommended *metrics.Run `json:"recommended_run,omitempty"`
@@ -72,6 +72,7 @@ type Sweep struct {
 // Today describes the scenario as it is, without the values of the axes.
 type Today struct {
 	GPUs    float64           `json:"gpus"`
+	Nodes   int               `json:"nodes,omitempty"`   // 0 if not measured
 	Policy  string            `json:"policy,omitempty"`  // the label
 	Source  scenario.Evidence `json:"source,omitempty"`  // "" if unknown
 	Metrics report.Values     `json:"metrics,omitempty"` // nil unless some cell has that policy on this scenario

@@ -10,13 +10,15 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/upgrade"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // The JSON of a cell is larger than the cell, and encoding/json holds a whole value several times.
 // The index is therefore written and read one cell at a time.
 
-// withFinding is a sweep as JSON has it. Read skips both of these, which depend on the chosen metrics.
+// withFinding is a sweep as JSON has it. Read skips the answer and the finding, which depend on the chosen metrics.
 type withFinding struct {
+	Answer answer.Result `json:"answer"`
 	*Sweep
 	Finding  *Finding        `json:"finding"`
 	Findings notice.Findings `json:"findings"`
@@ -27,7 +29,7 @@ func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	const list, cellIndent = "\n  \"cells\": [", "    "
 	withoutCells := s.withMeansBesideCells()
 	withoutCells.Cells = []Cell{}
-	frame, err := tableprint.JSON(withFinding{&withoutCells, f, f.notes})
+	frame, err := tableprint.JSON(withFinding{f.result(), &withoutCells, f, f.notes})
 	if err != nil {
 		return err
 	}
@@ -85,6 +87,7 @@ func readJSON(r io.Reader) (*Sweep, error) {
 	if _, err := d.Token(); err != io.EOF {
 		return nil, errors.New("expected the end of the file")
 	}
+	delete(others, "answer")
 	delete(others, "finding")
 	frame, err := json.Marshal(others)
 	if err != nil {

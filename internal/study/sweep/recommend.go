@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -128,9 +127,10 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 	if err != nil || choice.Recommendation == nil {
 		return nil, nil, err
 	}
-	results.Recommendation = cmp.Or(facts.OfAssumed, facts.Recommendation)
+	results.Recommendation = facts.Recommendation
 	results.Recommended = new(choice.Row(&facts))
 	results.Recommended.Setup.Step.Recommendation = facts.Recommendation
+	results.Recommended.Setup.Step.OfAssumed = facts.OfAssumed
 	results.RecommendedFor = choice.TodaysDigest()
 
 	notes, err := choice.PremiseNotes()
@@ -240,9 +240,7 @@ func (s *Sweep) giveRecommendation(today *ranking.Steps) {
 	}
 
 	today.Recommend(r, s.recommendedBeside(first))
-	if s.Recommendation != nil && s.Recommendation.Policy != r.Policy {
-		today.All[0].Runs[0].Setup.Step.OfAssumed = s.Recommendation
-	}
+	first.Setup.Step.OfAssumed = s.Recommended.Setup.Step.OfAssumed
 }
 
 // recommendedBeside returns the recommended run with as many replays as that of a cell, so that they compare.

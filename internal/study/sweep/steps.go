@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -159,11 +158,8 @@ func (r *Review) baseSteps() stepLine {
 	return r.steps[slices.IndexFunc(r.steps, func(l stepLine) bool { return r.Base.Agrees(&Setup{point: *l.first}, settings...) })]
 }
 
-// recommendation returns that of the sweep, or else the one among the steps. It may be nil.
+// recommendation returns that of the sweep, if the answer speaks of it. It may be nil.
 func (r *Review) recommendation() *metrics.Recommendation {
-	if r.steps != nil {
-		return cmp.Or(r.grid.recommendation(), r.baseSteps().Recommendation)
-	}
 	buysBesideToday := r.comparesPolicies() && len(r.targets) > 0 && r.grid.runOfToday() == nil
 	if r.recommendsForBase() || r.advises() || buysBesideToday {
 		return r.grid.recommendation()
@@ -214,6 +210,9 @@ func (r *Review) recommendationWords() answer.Statement {
 	if r.Base.wasStopped() { // its undone work is that of the stop
 		return answer.NewStatement(nil, answer.If(r.decision().Concerns, "lengthen the timeout before you change other settings"))
 	}
+	if r.recommendation() == nil {
+		return r.baseSteps().Statement(r.decision())
+	}
 	words := r.decision().Statement()
 	if !r.recommendation().HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
 		words.Sentences = answer.Only(words.Sentences, answer.Decision)
@@ -258,7 +257,10 @@ func withComma(phrase string) string {
 // onOtherSchedulers answers for the assumed one, and names a what-if that is far faster.
 func (r *Review) onOtherSchedulers() []string {
 	steps := r.baseSteps().whole
-	sentences := steps.UnderBatch()
+	var sentences []string
+	if batch := steps.UnderBatch(); batch.Sentences != nil {
+		sentences = append(sentences, batch.String())
+	}
 	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
 		s := r.setupOf(assumed)
 		if r.sizeAxes() != nil {

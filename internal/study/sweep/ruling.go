@@ -1,0 +1,88 @@
+package sweep
+
+import (
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// This file gives the key answer its decisions and its rows.
+
+// rulingOn returns what the sentence of a verdict decides.
+func (r *Review) rulingOn(v Verdict) answer.Ruling {
+	choice := lists.Find(r.choices, func(c *judgedChoice) bool { return c.axes[0].Name == v.Axis })
+	switch {
+	case v.Role == SizeRole && r.named != nil:
+		return r.purchaseOf(r.named)
+	case r.refuses(r.dimensionOf(v)), slices.Contains(r.open, v.Axis), v.Role == SizeRole && r.cannotTellSizes():
+		return answer.Ruling{Kind: answer.CannotTell}
+	case v.Role == SizeRole && len(r.targets) > 0:
+		return answer.Ruling{Kind: answer.OutOfReach}
+	case choice != nil && choice.headline.Choice() != nil:
+		ruling := choice.headline.Choice().ToUse()
+		ruling.Values = valuesOn(choice.axes, r.setupOf(choice.headline.Choice()))
+		return ruling
+	case choice == nil && v.Chosen != "":
+		return answer.Ruling{Kind: answer.Use, Values: map[string]string{v.Axis: v.Chosen}}
+	}
+	return answer.Ruling{}
+}
+
+// purchaseOf returns the ruling to have the nodes of a setup.
+func (r *Review) purchaseOf(s *Setup) answer.Ruling {
+	policy, changes := s.Label(), r.changesOf(s)
+	if changes != nil {
+		policy = r.recommendation().Policy
+	}
+	today, nodes := r.grid.Today, s.cells[0].Nodes
+	buys := today == nil || r.scenario.IsNewCluster() || float64(s.gpus()) > today.GPUs
+
+	ruling := answer.ToDo(policy, changes, buys)
+	ruling.Values = valuesOn(r.sizeAxes(), s)
+	if nodes > 0 {
+		ruling.Nodes, ruling.NodesToBuy = &nodes, &nodes
+	}
+	if nodes > 0 && today != nil && !r.scenario.IsNewCluster() {
+		ruling.NodesToBuy = new(max(0, nodes-today.Nodes))
+	}
+	if nodes > 0 && !buys && nodes < today.Nodes && changes == nil { // which is not to keep today's
+		ruling.Kind = answer.Use
+	}
+	return ruling
+}
+
+func (r *Review) changesOf(s *Setup) []string {
+	if !r.IsRecommended(s) {
+		return nil
+	}
+	return r.recommendation().Changes
+}
+
+func valuesOn(axes []*Dimension, s *Setup) map[string]string {
+	values := map[string]string{}
+	for _, d := range axes {
+		values[d.Name] = d.value(s)
+	}
+	return values
+}
+
+// result has a row for each setup, which no table of a large sweep has.
+func (f *Finding) result() answer.Result {
+	r := f.Review
+	f.screen.Brief.Rows = nil
+	for _, s := range slices.Concat(r.Setups, r.Packed) {
+		row := s.AsRow(s.Name, r.recommends(s))
+		row.Values, row.Changes, row.Nodes = valuesOn(r.Dimensions, s), r.changesOf(s), s.cells[0].Nodes
+		if s.estimate != nil && len(r.targets) > 0 {
+			if wait, isKnown := s.estimate.Times[r.targets[0].Metric]; isKnown {
+				row.ExpectedWait = answer.Range(wait.Range).Finite()
+			}
+		}
+		f.screen.Brief.Rows = append(f.screen.Brief.Rows, row)
+	}
+	if r.baseline != nil {
+		f.screen.Brief.Rows = append(f.screen.Brief.Rows, r.baseline.AsRow("today", false))
+	}
+	return f.screen.Result()
+}
