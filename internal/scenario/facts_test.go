@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -30,6 +31,24 @@ func TestOnlyAFactMarksAGuess(t *testing.T) {
 		hasGuess := c.want || c.version == "v1alpha1" // its sentence also guesses the profile
 		if s.Racks.IsGuessed != c.want || s.Assumptions.Has(generatedFabric) != hasGuess {
 			t.Errorf("%s: guessed = %v with the notes %v, want %v", name, s.Racks.IsGuessed, s.Assumptions, c.want)
+		}
+	}
+}
+
+func TestTheUpgradeNamesTheFieldsOfTodaysGuesses(t *testing.T) {
+	f := mustResolve(t, `apiVersion: gangplan/v1alpha1
+kind: Scenario
+cluster: {synthetic: {racks: 2, hosts: 18, gpus: 4, nvlinkHosts: 18}}
+workload: {jobs: [{id: a, gpus: 8, duration: 1h}], models: llm}
+fabric: gb200-nvl72
+assumed:
+- "as generated, jobs of several GPUs train language models that suit their size (workload.models: llm)"
+- as generated, fabric gb200-nvl72
+- as generated, NVLink domains have 18 hosts (cluster.synthetic.nvlinkHosts)
+`).Parsed()
+	for _, field := range []decode.Path{file.ModelsField, file.ProfileField, file.DomainsField} {
+		if !f.Guesses(field) {
+			t.Errorf("%s counts as stated, want a guess among %v", field, f.Facts)
 		}
 	}
 }

@@ -108,7 +108,7 @@ func guessesIn(sentence string) (facts []Fact) {
 		facts = append(facts, Fact{"guessed", found[2], found[1]})
 	}
 	if guessedModels.MatchString(sentence) {
-		facts = append(facts, Fact{"guessed", "workload.models", "llm"})
+		facts = append(facts, Fact{"guessed", "workload.models.mix", "llm"})
 	}
 	return facts
 }
