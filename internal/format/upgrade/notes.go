@@ -128,8 +128,8 @@ func noteOf(sentence string) *object {
 	}
 
 	// A guess has a field, and no note stands for it alone.
-	if facts := FactsOf(sentence); len(facts) == 1 && facts[0].Field == "" {
-		note.set("fact", objectOf("code", facts[0].Code, "value", facts[0].Value))
+	if facts := factsOf(sentence); len(facts) == 1 && facts[0].field == "" {
+		note.set("fact", objectOf("code", facts[0].code, "value", facts[0].value))
 	}
 	return note
 }

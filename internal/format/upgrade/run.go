@@ -48,7 +48,7 @@ func manifest(root *object) {
 // withGuessedUplinks returns the text of a scenario with the fact that its uplinks are a guess, if some assumption says so. A run on
 // a log kept that only in its manifest.
 func withGuessedUplinks(scenario string, assumptions []string) string {
-	var guesses []Fact
+	var guesses []fact
 	for _, sentence := range assumptions {
 		if found := guessedUplinks.FindString(sentence); found != "" {
 			guesses = append(guesses, guessesIn(found)...)
@@ -65,9 +65,9 @@ func withGuessedUplinks(scenario string, assumptions []string) string {
 	}
 	Document(root)
 	for _, guess := range guesses {
-		concernsField := func(fact *yaml.Node) bool {
-			field := decode.Child(fact, "field")
-			return field != nil && field.Value == guess.Field
+		concernsField := func(entry *yaml.Node) bool {
+			field := decode.Child(entry, "field")
+			return field != nil && field.Value == guess.field
 		}
 		if !slices.ContainsFunc(decode.Items(decode.Child(root, "facts")), concernsField) {
 			appendTo(root, "facts", guess.node(root))

@@ -88,8 +88,8 @@ func Override(scenario *yaml.Node, path string, value *yaml.Node) {
 	if IsSwitch(path) {
 		facts = factsOnSwitch(path, value)
 	}
-	for _, fact := range facts {
-		appendTo(scenario, "facts", fact)
+	for _, entry := range facts {
+		appendTo(scenario, "facts", entry)
 	}
 }
 
@@ -113,7 +113,7 @@ func factsOnSwitch(path string, stated *yaml.Node) []*yaml.Node {
 	if !strings.EqualFold(decode.Resolve(stated).Value, "false") {
 		return nil
 	}
-	return []*yaml.Node{Fact{Code: "ignored-field", Field: path, Value: "false"}.node(stated)}
+	return []*yaml.Node{fact{code: "ignored-field", field: path, value: "false"}.node(stated)}
 }
 
 // The two spellings of the factor on a scenario's arrivals.

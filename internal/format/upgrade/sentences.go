@@ -12,11 +12,11 @@ import (
 
 // A scenario of v1alpha1 marks what a command has guessed or inferred only by a sentence. This file reads those.
 
-// Fact is an entry of a scenario's facts.
-type Fact struct{ Code, Field, Value string }
+// A fact is an entry of a scenario's facts.
+type fact struct{ code, field, value string }
 
-func (f Fact) node(at *yaml.Node) *yaml.Node {
-	return mappingOf(at, "code", f.Code, "field", f.Field, "value", f.Value)
+func (f fact) node(at *yaml.Node) *yaml.Node {
+	return mappingOf(at, "code", f.code, "field", f.field, "value", f.value)
 }
 
 // A phrase is the beginning of the sentence of a fact.
@@ -76,39 +76,39 @@ var (
 	unlisted       = regexp.MustCompile(`^(\S+), which the dump was not allowed to list`)
 )
 
-// FactsOf returns the facts that a sentence states, or nil if it is only a remark.
-func FactsOf(sentence string) []Fact {
+// factsOf returns the facts that a sentence states, or nil if it is only a remark.
+func factsOf(sentence string) []fact {
 	for _, p := range phrases {
 		value, begins := strings.CutPrefix(sentence, p.text)
 		switch {
 		case !begins:
 		case p.rest == noValue:
-			return []Fact{{Code: p.code}}
+			return []fact{{code: p.code}}
 		case p.rest == shellWord:
-			return []Fact{{Code: p.code, Value: text.FromShellWord(value)}}
+			return []fact{{code: p.code, value: text.FromShellWord(value)}}
 		default:
-			return []Fact{{Code: p.code, Value: value}}
+			return []fact{{code: p.code, value: value}}
 		}
 	}
 	return guessesIn(sentence)
 }
 
-func guessesIn(sentence string) (facts []Fact) {
+func guessesIn(sentence string) (facts []fact) {
 	if found := guessedProfile.FindStringSubmatch(sentence); found != nil {
-		facts = append(facts, Fact{"guessed", "fabric.profile", found[1]})
+		facts = append(facts, fact{"guessed", "fabric.profile", found[1]})
 	}
 	if found := guessedUplinks.FindStringSubmatch(sentence); found != nil {
 		code := "guessed"
 		if strings.HasPrefix(sentence, "several racks come") {
 			code = "added-racks"
 		}
-		facts = append(facts, Fact{code, found[2], found[1]})
+		facts = append(facts, fact{code, found[2], found[1]})
 	}
 	if found := guessedDomains.FindStringSubmatch(sentence); found != nil {
-		facts = append(facts, Fact{"guessed", found[2], found[1]})
+		facts = append(facts, fact{"guessed", found[2], found[1]})
 	}
 	if guessedModels.MatchString(sentence) {
-		facts = append(facts, Fact{"guessed", "workload.models.mix", "llm"})
+		facts = append(facts, fact{"guessed", "workload.models.mix", "llm"})
 	}
 	return facts
 }
@@ -132,7 +132,7 @@ const madeUpJobs = "as generated, the jobs are made up"
 func typeSentences(root *yaml.Node) {
 	for _, entry := range decode.Items(decode.Child(root, "notModelled")) {
 		if found := unlisted.FindStringSubmatch(decode.Resolve(entry).Value); found != nil {
-			appendTo(root, "facts", Fact{Code: "unlisted", Value: found[1]}.node(entry))
+			appendTo(root, "facts", fact{code: "unlisted", value: found[1]}.node(entry))
 		}
 	}
 
@@ -144,13 +144,13 @@ func typeSentences(root *yaml.Node) {
 	for _, entry := range sentences.Content {
 		sentence := decode.Resolve(entry).Value
 		lacks, detail := holeOf(sentence)
-		workload, facts := mappingAt(root, "workload"), FactsOf(sentence)
+		workload, facts := mappingAt(root, "workload"), factsOf(sentence)
 		switch {
 		case lacks != "" && workload != nil:
 			appendTo(workload, "holes", mappingOf(entry, "lacks", lacks, "detail", detail))
 		case facts != nil:
-			for _, fact := range facts {
-				appendTo(root, "facts", fact.node(entry))
+			for _, f := range facts {
+				appendTo(root, "facts", f.node(entry))
 			}
 		case strings.HasPrefix(sentence, madeUpJobs):
 			remarks = append(remarks, scalar(entry, madeUpJobs))
