@@ -9,6 +9,7 @@ import (
 	"strings"
 )
 
+// header has the version that the build of every BASE reads.
 const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
 
 // work is one scenario to measure. Those with an axis are also points of a scaling plot.
@@ -93,7 +94,7 @@ func stored(name string, edits ...string) source {
 		text, err := os.ReadFile(filepath.Join("testdata", "works", name+".yaml"))
 		return string(text), err
 	}
-	return edited(read, edits...)
+	return edited(edited(read, "apiVersion: gangplan/v1\nkind: Scenario\n", header), edits...)
 }
 
 // edited is a scenario with pairs of old and new text.
