@@ -213,7 +213,7 @@ func differInCalibration(a, b *Candidate) bool {
 }
 
 // unrecordedArrivals follows differentJobs if the difference may be one of files alone.
-const unrecordedArrivals = " A run of an earlier version counts as different if its log is another file: run it again to be sure."
+const unrecordedArrivals = " A run without a record of its arrivals counts as different if its log is another file: run it again to be sure."
 
 // HasDifferentJobs reports whether there is no ranking because the candidates got different jobs.
 func HasDifferentJobs(f *Finding) bool { return f.differentJobs }
