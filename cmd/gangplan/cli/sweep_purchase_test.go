@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -73,6 +74,32 @@ func TestATargetBesideASecondAxisTriesNoChangesWithoutSteps(t *testing.T) {
 	for more, want := range map[string]bool{"": true, " --steps=false": false} {
 		if s := sweepInto(t, t.TempDir(), flags+more); (s.Recommended != nil) != want {
 			t.Errorf("with %q, the sweep has tried changes: %v, want %v", more, !want, want)
+		}
+	}
+}
+
+func TestThePurchaseOfADumpRunsOnlyItsScheduler(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const objects = `{apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 96, memory: 768Gi, pods: 110, nvidia.com/gpu: 8}}}
+---
+{apiVersion: kueue.x-k8s.io/v1beta1, kind: ResourceFlavor, metadata: {name: f}}
+---
+{apiVersion: kueue.x-k8s.io/v1beta1, kind: ClusterQueue, metadata: {name: q}, spec: {namespaceSelector: {},
+  resourceGroups: [{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, nominalQuota: 8}]}]}]}}`
+	if err := os.Mkdir("dump", 0o777); err != nil {
+		t.Fatal(err)
+	}
+	write(t, "dump/objects.yaml", objects)
+	write(t, "jobs.csv", "submit_minutes,duration_minutes,gpus,queue\n0,10,1,q\n5,10,2,q\n")
+
+	for flags, want := range map[string][]string{
+		"--target p95<=1h":                       {"per-pod"},
+		"--target p95<=1h --policy per-pod,gang": {"per-pod", "gang"},
+		"":                                       {"per-pod", "gang"},
+	} {
+		s := sweepInto(t, t.TempDir(), "dump --trace jobs.csv --replays 1 --vary scale.cluster=1,2 "+flags)
+		if got := s.Axes[0].Values; !slices.Equal(got, want) {
+			t.Errorf("%q: the policies are %v, want %v", flags, got, want)
 		}
 	}
 }

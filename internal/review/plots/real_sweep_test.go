@@ -199,97 +199,18 @@ func wellFormed(t *testing.T, path string) {
 	}
 }
 
-// Each shown metric gets a curve and a heat map, byte-identical to those of the plot command.
-func TestDefaultPlots(t *testing.T) {
+func TestTheChartsOfAReviewAreWellFormed(t *testing.T) {
 	in, dir := realSweep(t)
-	var before map[string]string
-	for range 2 {
-		if err := WriteDefaults(dir, in.Sweep); err != nil {
-			t.Fatal(err)
-		}
-		now := map[string]string{}
-		for _, metric := range in.Sweep.Shown {
-			for kind, file := range map[string]string{"sweep-curve": metric + "-curve.svg", "sweep-heat": metric + "-heat.svg"} {
-				path := filepath.Join(dir, sweep.PlotsDir, file)
-				if kind == "sweep-curve" { // two timeouts under two policies
-					wellFormed(t, path)
-				}
-				text, err := os.ReadFile(path)
-				if err != nil {
-					t.Fatal(err)
-				}
-				var b strings.Builder
-				if err := slideOf(t, kind, in, Options{Metric: metric}).Alone().Write(&b, "svg"); err != nil || string(staging.Format("svg").Stamp([]byte(b.String()))) != string(text) {
-					t.Errorf("%s differs from the command's output, %v", file, err)
-				}
-				now[file] = string(text)
-			}
-		}
-		for file, text := range before {
-			if now[file] != text {
-				t.Errorf("%s is another the second time", file)
-			}
-		}
-		before = now
+	charts, err := ForReview(in.Sweep)
+	if err != nil || len(charts) != 2 {
+		t.Fatalf("%d charts, want 2: %v", len(charts), err)
 	}
-	if got := strings.Fields(listing(t, filepath.Join(dir, sweep.PlotsDir))); len(got) != 2*len(in.Sweep.Shown) {
-		t.Errorf("the folder has %v", got)
-	}
-}
-
-// Concurrent writers leave one complete folder and no temporary files.
-func TestDefaultPlotsConcurrently(t *testing.T) {
-	dir, in := t.TempDir(), falling()
-	var all sync.WaitGroup
-	for range 6 {
-		all.Go(func() {
-			for range 4 {
-				if err := WriteDefaults(dir, in.Sweep); err != nil {
-					t.Error(err)
-				}
-			}
-		})
-	}
-	all.Wait()
-	wantText(t, "the folder", listing(t, dir), sweep.PlotsDir)
-	wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "wait.p95_seconds-curve.svg wait.p95_seconds-heat.svg")
-	wellFormed(t, filepath.Join(dir, sweep.PlotsDir, "wait.p95_seconds-curve.svg"))
-}
-
-// A failed write preserves the old plots and other processes' staged files.
-func TestDefaultPlotsWriteError(t *testing.T) {
-	dir, in := t.TempDir(), falling()
-	if err := WriteDefaults(dir, in.Sweep); err != nil {
+	if err := staging.WriteFiles(dir, charts); err != nil {
 		t.Fatal(err)
 	}
-	plots := filepath.Join(dir, sweep.PlotsDir)
-	before := listing(t, plots)
-	broken := *in.Sweep
-	broken.Shown = []string{"wait.p95_seconds", strings.Repeat("x", 300)}
-	if err := WriteDefaults(dir, &broken); err != nil || listing(t, plots) != before {
-		t.Errorf("a metric that does not exist: %v, %s", err, listing(t, plots))
+	for _, chart := range charts {
+		wellFormed(t, filepath.Join(dir, chart.Name))
 	}
-	file := filepath.Join(t.TempDir(), "file")
-	if err := os.WriteFile(file, nil, 0o666); err != nil {
-		t.Fatal(err)
-	}
-	if err := WriteDefaults(file, in.Sweep); err == nil || strings.Contains(err.Error(), staging.Prefix) {
-		t.Errorf("into a file: %v", err)
-	}
-}
-
-// Plots that would have too many series are skipped.
-func TestDefaultPlotsWithTooManySeries(t *testing.T) {
-	dir := t.TempDir()
-	many := make([]float64, maxLines+1)
-	for i := range many {
-		many[i] = float64(i + 1)
-	}
-	in := sweepOf("requeues", func(at []int) float64 { return float64(at[0]) }, numbers("racks", "", many...), numbers("load", "", many...))
-	if err := WriteDefaults(dir, in.Sweep); err != nil {
-		t.Fatal(err)
-	}
-	wantText(t, "the plots", listing(t, filepath.Join(dir, sweep.PlotsDir)), "requeues-heat.svg")
 }
 
 // Open distinguishes runs, folders of runs and sweeps.

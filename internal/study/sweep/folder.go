@@ -3,13 +3,11 @@ package sweep
 import (
 	"errors"
 	"io/fs"
-	"net/url"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/study"
 )
 
 // tableFiles are the tables that a cell can have.
@@ -24,42 +22,6 @@ var (
 	DelayPlot   = filepath.Join(PlotsDir, "delay.svg")
 	ReviewFiles = []string{Page, SummaryPlot, DelayPlot}
 )
-
-// PlotKinds returns the kinds of plot that a sweep draws of each metric that it shows.
-func PlotKinds() []string { return []string{"curve", "heat"} }
-
-// PlotFile returns the name of a plot, relative to the sweep's folder. The name of a tenant or
-// queue in the metric may contain a slash.
-func PlotFile(metric, kind string) string {
-	return filepath.Join(PlotsDir, url.QueryEscape(metric)+"-"+kind+".svg")
-}
-
-// Plotted expands metric patterns into distinct names and skips unknown ones. To the default
-// metrics it adds the side effects of a policy.
-func Plotted(shown []string) (metrics []string) {
-	if slices.Equal(shown, defaultMetrics) {
-		metrics = []string{"window.gpu_hours.held", "allreduce_slowdown.mean", "requeues"}
-	}
-	for _, pattern := range shown {
-		if some, err := study.ChooseMetrics([]string{pattern}); err == nil {
-			metrics = append(metrics, some...)
-		}
-	}
-	slices.Sort(metrics)
-	return slices.Compact(metrics)
-}
-
-func plotFiles(shown []string) (names []string) {
-	for _, metric := range Plotted(shown) {
-		for _, kind := range PlotKinds() {
-			names = append(names, PlotFile(metric, kind))
-		}
-	}
-	return names
-}
-
-// CheckPlots returns an error if a plot would overwrite a user's file.
-func (p *Plan) CheckPlots(dir string) error { return staging.Check(dir, plotFiles(p.shown())...) }
 
 // checkResults returns an error if a result would overwrite a user's file.
 func (p *Plan) checkResults(dir string) error {
@@ -123,19 +85,15 @@ func (p *Plan) claimFolder(dir string) error {
 		}
 	}
 
-	shown := p.shown()
 	stored, err := Read(dir)
-	switch {
-	case errors.Is(err, fs.ErrNotExist), err == nil && p.produces(stored):
+	if errors.Is(err, fs.ErrNotExist) || err == nil && p.produces(stored) {
 		return nil
-	case err == nil:
-		shown = stored.Shown
 	}
 	tables, err := storedTables(dir)
 	if err != nil {
 		return err
 	}
-	return staging.Remove(dir, slices.Concat([]string{indexFile}, ReviewFiles, plotFiles(shown), tables)...)
+	return staging.Remove(dir, slices.Concat([]string{indexFile}, ReviewFiles, tables)...)
 }
 
 // storedTables lists the paths in a folder at which some sweep may have put a table. A copy that

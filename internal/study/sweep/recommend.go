@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/steps"
@@ -54,12 +55,18 @@ func (g *pointGrid) isOpenPurchase() bool {
 	if g.Targets == nil || !g.variesSize() || g.Question.DeclinesSteps {
 		return false
 	}
-	for _, a := range g.Axes {
-		if !a.Sets(policyPath) && slices.ContainsFunc(a.Paths, isPathOfChange) {
-			return false
-		}
-	}
-	return g.Cells[0].Metrics.Has(metrics.WorkDelay)
+	return !slices.ContainsFunc(g.Axes, makesChange) && g.Cells[0].Metrics.Has(metrics.WorkDelay)
+}
+
+// LeavesChangesOpen reports whether a study would be an open purchase with a target.
+func LeavesChangesOpen(s *matrix.Study) bool {
+	axes := lists.Map(s.Axes, func(a matrix.Axis) Axis { return newAxis(&a) })
+	resizes := func(a Axis) bool { return len(a.Values) > 1 && slices.ContainsFunc(a.Paths, matrix.MayResize) }
+	return slices.ContainsFunc(axes, resizes) && !slices.ContainsFunc(axes, makesChange)
+}
+
+func makesChange(a Axis) bool {
+	return !a.Sets(policyPath) && slices.ContainsFunc(a.Paths, isPathOfChange)
 }
 
 // isPathOfChange is false for a list of nodes, to which the changes are applied afterwards.

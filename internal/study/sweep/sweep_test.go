@@ -12,6 +12,9 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+	"pgregory.net/rapid"
+
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -19,8 +22,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
-	"github.com/google/go-cmp/cmp"
-	"pgregory.net/rapid"
 )
 
 const small = `matrix: {policy: [gang, random], cluster.synthetic.racks: [1, 2], seed: 1..3}` + "\n"
@@ -208,7 +209,7 @@ func TestResultsOfAnotherStudy(t *testing.T) {
 		{base, "v1.0.0", true, nil},
 	} {
 		dir := finished(t, planOf(t, base), 0)
-		plot := staging.File{Name: PlotFile(planOf(t, base).shown()[0], "curve"), Data: []byte("<svg></svg>")}
+		plot := staging.File{Name: SummaryPlot, Data: []byte("<svg></svg>")}
 		if err := staging.WriteFiles(dir, []staging.File{plot}); err != nil {
 			t.Fatal(err)
 		}
