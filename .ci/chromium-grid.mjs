@@ -32,7 +32,7 @@ async function checkFigures(page, {axes, cells}, view, valueOf) {
 export async function checkFoldedGrid(page, sweep) {
   const [a, b] = sweep.axes.filter(axis => axis.values.length > 1 && axis.name !== 'seed').map(axis => axis.name);
   await checkFigures(page, sweep, {figure: 'requeues', rows: a, columns: b}, cell => cell.means.mean_requeues);
-  await checkFigures(page, sweep, {figure: 'window.idle_gpu_hours', rows: b, columns: a}, cell => cell.metrics['window.idle_gpu_hours']);
+  await checkFigures(page, sweep, {figure: 'window.unused_gpu_hours', rows: b, columns: a}, cell => cell.metrics['window.unused_gpu_hours']);
 
   await page.locator('[data-cell]').last().click();
   assert.equal((await page.textContent('.selection pre')).match(/gangplan run/g).length, 3, 'each seed has its command');

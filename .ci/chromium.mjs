@@ -38,7 +38,7 @@ async function checkNumbers(page, {runs, tenants, finding}) {
   const ranking = (await table('ranking')).map(([name, ...cells]) => [labels[name] ?? name, ...cells]);
   assert.deepEqual(ranking.map(row => row[0]), [...finding.best, ...finding.beaten]);
   ranking.forEach(([policy, jobDelay]) => shows(jobDelay, runs.find(run => run.policy === policy).metrics['delay.job_seconds']));
-  const summary = ['window.idle_gpu_hours', 'window.wasted_gpu_hours', 'allreduce_slowdown.mean', 'requeues', 'wait.p95_seconds'];
+  const summary = ['window.unused_gpu_hours', 'window.wasted_gpu_hours', 'allreduce_slowdown.mean', 'requeues', 'wait.p95_seconds'];
   const rows = await table('summary');
   assert.deepEqual(rows.map(row => row[0]).sort(), runs.map(run => run.policy).sort());
   runs = rows.map(row => runs.find(run => run.policy === row[0]));

@@ -49,7 +49,7 @@ func costByCause(runs []Run) *tableprint.Grid {
 	}
 	g := newCostGrid("cost of the window by cause", 1, runs)
 	g.add(func(c *metrics.Cost) float64 { return c.Capacity }, "capacity")
-	g.add(func(c *metrics.Cost) float64 { return c.Idle }, "idle")
+	g.add(func(c *metrics.Cost) float64 { return c.Unused }, "unused")
 	g.add(func(c *metrics.Cost) float64 { return c.Wasted }, "wasted")
 	for a := range ledger.NoDemand {
 		g.addIfAny(func(c *metrics.Cost) float64 { return c.Causes[a.String()] }, "  "+strings.ReplaceAll(a.String(), "_", ", "))
@@ -89,7 +89,7 @@ func costByTenant(runs []Run, limit int) *tableprint.Grid {
 			}
 			return t
 		}
-		g.add(func(c *metrics.Cost) float64 { return sum(c).Allocated }, label, "allocated, idle")
+		g.add(func(c *metrics.Cost) float64 { return sum(c).Allocated }, label, "allocated, not running")
 		g.add(func(c *metrics.Cost) float64 { return sum(c).Blocked }, label, "free, jobs blocked")
 	}
 	for _, name := range names[:min(limit, len(names))] {

@@ -13,7 +13,7 @@ import (
 )
 
 func someMetrics(name string) error {
-	known := []string{"wait.p95_seconds", "gpu_hours.idle"}
+	known := []string{"wait.p95_seconds", "gpu_hours.unused"}
 	if slices.Contains(known, name) {
 		return nil
 	}
@@ -70,7 +70,7 @@ func showStudy(text string) string {
 func FuzzParseStudy(f *testing.F) {
 	f.Add("scenario: base.yaml\nmatrix: {seed: 1..3, policy: [gang, {name: gang, as: b}]}\nexclude: [{seed: 2}]")
 	f.Add("scenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {jobs: [{id: a, gpus: 1, duration: 1}]}}\nmatrix: {until: {from: 1m, to: 2m10s, step: 7s}}")
-	f.Add("scenario: base.yaml\nmatrix: {a: {x: {seed: 1}, y: {}}}\nkeep: summary\nmetrics: [gpu_hours.idle]")
+	f.Add("scenario: base.yaml\nmatrix: {a: {x: {seed: 1}, y: {}}}\nkeep: summary\nmetrics: [gpu_hours.unused]")
 	f.Fuzz(func(t *testing.T, text string) {
 		text = "apiVersion: gangplan/v1\nkind: Study\n" + text
 		s, err := matrix.ParseStudy("study.yaml", []byte(text), "testdata/files", someMetrics)

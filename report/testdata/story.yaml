@@ -119,7 +119,7 @@ runs:
       gpu_hours.stall_contention.tier1: 0
       gpu_hours.stall_contention.tier2: 0
       gpu_hours.stall_contention.tier3: 0
-      gpu_hours.idle: 320
+      gpu_hours.unused: 320
       gpu_hours.at_risk: 0
       quota_reserved_unused: 0
       gpus.stranded: 0
@@ -133,7 +133,7 @@ runs:
       verdicts.never_fits: 0
       utilisation: 0.4
       window.utilisation: 0.4
-      window.idle_gpu_hours: 320
+      window.unused_gpu_hours: 320
       window.wasted_gpu_hours: 240
       window.seconds: 36000
       window.from_seconds: 0
@@ -196,7 +196,7 @@ runs:
       gpu_hours.traffic_stall.mpi: 0
       window.gpu_hours.traffic_stall.mpi: 0
       cost.capacity: null
-      cost.idle: null
+      cost.unused: null
       cost.wasted: null
       delay.job_seconds: 8500
       delay.work_seconds: 8500
@@ -239,6 +239,7 @@ runs:
       cost.total: null
       cost.per_hour: null
       interventions: 0
+      idle_gpu_hours: 240
     verdicts:
       - kind: "deadlock"
         time_ns: 12300000000000
@@ -392,7 +393,7 @@ runs:
       gpu_hours.stall_contention.tier1: 0
       gpu_hours.stall_contention.tier2: 0
       gpu_hours.stall_contention.tier3: 0
-      gpu_hours.idle: 240
+      gpu_hours.unused: 240
       gpu_hours.at_risk: 0
       quota_reserved_unused: 0
       gpus.stranded: 0
@@ -406,7 +407,7 @@ runs:
       verdicts.never_fits: 1
       utilisation: 0.5625
       window.utilisation: 0.5625
-      window.idle_gpu_hours: 240
+      window.unused_gpu_hours: 240
       window.wasted_gpu_hours: 170
       window.seconds: 32400
       window.from_seconds: 0
@@ -469,7 +470,7 @@ runs:
       gpu_hours.traffic_stall.mpi: 0
       window.gpu_hours.traffic_stall.mpi: 0
       cost.capacity: null
-      cost.idle: null
+      cost.unused: null
       cost.wasted: null
       delay.job_seconds: 4903
       delay.work_seconds: 4903
@@ -512,6 +513,7 @@ runs:
       cost.total: null
       cost.per_hour: null
       interventions: 0
+      idle_gpu_hours: 170
     verdicts:
       - kind: "livelock"
         time_ns: 600000000000
@@ -668,7 +670,7 @@ runs:
       gpu_hours.stall_contention.tier1: 0
       gpu_hours.stall_contention.tier2: 0
       gpu_hours.stall_contention.tier3: 0
-      gpu_hours.idle: 140
+      gpu_hours.unused: 140
       gpu_hours.at_risk: 0
       quota_reserved_unused: 0
       gpus.stranded: 0
@@ -682,7 +684,7 @@ runs:
       verdicts.never_fits: 0
       utilisation: 0.78125
       window.utilisation: 0.78125
-      window.idle_gpu_hours: 140
+      window.unused_gpu_hours: 140
       window.wasted_gpu_hours: 20
       window.seconds: 28800
       window.from_seconds: 0
@@ -745,7 +747,7 @@ runs:
       gpu_hours.traffic_stall.mpi: 0
       window.gpu_hours.traffic_stall.mpi: 0
       cost.capacity: null
-      cost.idle: null
+      cost.unused: null
       cost.wasted: null
       delay.job_seconds: 3250
       delay.work_seconds: 3250
@@ -788,6 +790,7 @@ runs:
       cost.total: null
       cost.per_hour: null
       interventions: 0
+      idle_gpu_hours: 20
     verdicts: []
     groups:
       - kind: "size"

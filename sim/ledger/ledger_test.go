@@ -176,7 +176,7 @@ func TestAccountClassification(t *testing.T) {
 		}
 		seen[a.String()] = true
 	}
-	// gpu_hours.idle is held, starting, terminating, all blocked accounts and no_demand.
+	// gpu_hours.unused is held, starting, terminating, all blocked accounts and no_demand.
 	idle := map[string]bool{"held": true, "starting": true, "terminating": true, "no_demand": true}
 	for a := Account(0); a < NumAccounts; a++ {
 		name := a.String()

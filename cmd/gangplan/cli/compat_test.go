@@ -151,6 +151,9 @@ var notRead = regexp.MustCompile(strings.Join([]string{
 	`^\.finding\.`, // a sweep's is derived from its cells
 }, "|"))
 
+// renamedKey has that of a plan's point. No stored result has the metric of that name.
+var renamedKey = strings.NewReplacer("rented.idle_gpu_hours", "rented.idle_gpu_hours", ".idle_gpu_hours", ".unused_gpu_hours")
+
 // expectStoredFigures checks that what was read from a file has all its numbers and digests.
 func expectStoredFigures(t *testing.T, path string, read any) {
 	t.Helper()
@@ -161,6 +164,7 @@ func expectStoredFigures(t *testing.T, path string, read any) {
 
 	kept := jsonLeaves(t, string(written))
 	for key, want := range jsonLeaves(t, contentOf(t, path)) {
+		key = renamedKey.Replace(upgrade.Metric(key))
 		number, isNumber := want.(float64)
 		isFigure := isNumber && number != 0 || strings.HasSuffix(key, ".digest")
 		if isFigure && kept[key] != want && !notRead.MatchString(key) {

@@ -6,9 +6,18 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
-// baseline says that the empty labels of some manifests are not measured if it lacks their checksum, as those of release 0.6
-// do. The gate would otherwise take them for new ones.
 func baseline(root *yaml.Node) {
+	unmeasuredLabels(root)
+	for _, policy := range decode.Items(decode.Child(root, "policies")) {
+		metrics := mappingAt(policy, "metrics")
+		renameMetrics(metrics)
+		idleOfBaseline(metrics)
+	}
+}
+
+// unmeasuredLabels says that the empty labels of some manifests are not measured if it lacks their checksum, as those of release 0.6
+// do. The gate would otherwise take them for new ones.
+func unmeasuredLabels(root *yaml.Node) {
 	const emptyLabels = "the labels that are empty"
 	untested := mappingAt(root, "untested")
 	if untested != nil && decode.Child(untested, emptyLabels) == nil {

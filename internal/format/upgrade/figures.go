@@ -8,7 +8,7 @@ import (
 // figures rewrites the values that had another key or shape. Runs and audits lie at many depths of every kind of result, so each
 // step knows its object by its keys.
 func figures(root *object) {
-	walk(root, teamDelays, recoveredEvictions, guessedJobs, growingQuotas, probes, causeOfWaiting, causeOfAudit)
+	walk(root, teamDelays, recoveredEvictions, guessedJobs, growingQuotas, probes, causeOfWaiting, causeOfAudit, idleOfResult)
 }
 
 // teamDelays gives the teams of a run the job delays that only its tenants or queues had.

@@ -23,9 +23,7 @@ func result(data []byte, former string, step func(*object)) ([]byte, error) {
 		return data, RefuseLater(header.APIVersion)
 	}
 
-	d := json.NewDecoder(bytes.NewReader(data))
-	d.UseNumber()
-	root, isObject := readValue(d).(*object)
+	root, isObject := parse(data).(*object)
 	if !isObject {
 		return data, nil
 	}
@@ -57,6 +55,14 @@ func (o *object) set(key string, value any) {
 		o.keys = append(o.keys, key)
 	}
 	o.values[key] = value
+}
+
+// rename keeps the place of a key, if the object has it.
+func (o *object) rename(from, to string) {
+	if at := slices.Index(o.keys, from); at >= 0 && from != to {
+		o.keys[at], o.values[to] = to, o.values[from]
+		delete(o.values, from)
+	}
 }
 
 // fill sets a key that is absent or null, unless the value is so too.
@@ -134,7 +140,13 @@ func walk(value any, steps ...func(*object)) {
 	}
 }
 
-// readValue reads the next value of a text that is known to be valid.
+// parse reads a text that is known to be valid.
+func parse(data []byte) any {
+	d := json.NewDecoder(bytes.NewReader(data))
+	d.UseNumber()
+	return readValue(d)
+}
+
 func readValue(d *json.Decoder) any {
 	token, _ := d.Token()
 	switch token {

@@ -2,7 +2,6 @@ package upgrade
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"strconv"
 	"strings"
@@ -11,9 +10,7 @@ import (
 
 // valueAt returns the JSON at a path of keys and positions, such as findings.0.code.
 func valueAt(data []byte, path string) string {
-	d := json.NewDecoder(bytes.NewReader(data))
-	d.UseNumber()
-	value := readValue(d)
+	value := parse(data)
 	for key := range strings.SplitSeq(path, ".") {
 		o, _ := value.(*object)
 		list, _ := value.([]any)

@@ -23,6 +23,10 @@ func Document(root *yaml.Node) {
 		scenario(root)
 	case "Study":
 		inlineScenarios(root)
+		renameMetrics(decode.Child(root, "metrics"))
+		renameMetrics(decode.Child(root, "targets"))
+	case "Corpus":
+		renameMetrics(root)
 	case "Baseline":
 		baseline(root)
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// Sweep upgrades a sweep.json. It needs none of the cells, which have kept their form, so a reader may leave them out.
+// Sweep upgrades a sweep.json. It needs none of the cells, so a reader may take them one by one through Cell.
 func Sweep(data []byte) ([]byte, error) {
 	return result(data, alpha, func(root *object) {
 		figures(root)
@@ -29,6 +29,13 @@ func adviceForAssumed(root *object) {
 		step.set("recommendation_for_assumed", assumed)
 		root.set("recommendation", own)
 	}
+}
+
+// Cell upgrades a valid entry in the cells of a sweep.json that lacks the Current apiVersion.
+func Cell(data []byte) []byte {
+	cell := parse(data)
+	walk(cell, idleOfResult)
+	return appendValue(nil, cell)
 }
 
 func renamePaths(axis *object) {

@@ -11,7 +11,7 @@ import (
 type Cost struct {
 	Currency string                `json:"currency,omitempty"`
 	Capacity float64               `json:"capacity"`
-	Idle     float64               `json:"idle"`
+	Unused   float64               `json:"unused"`
 	Wasted   float64               `json:"wasted"`
 	Causes   map[string]float64    `json:"wasted_by_cause"` // by account
 	Tenants  map[string]TenantCost `json:"wasted_by_tenant"`
@@ -50,7 +50,7 @@ func newCost(r *sim.Result) *Cost {
 			c.addUnavailable(&r.Unavailable[m], cost)
 		}
 		c.Capacity += cost(present)
-		c.Idle += cost(t.idle())
+		c.Unused += cost(t.unused())
 		c.Wasted += cost(t.wasted())
 		for a := range ledger.NoDemand {
 			if a.Idle() {
@@ -108,7 +108,7 @@ func pricedMetric(name, hours string, better Direction, of func(c *Cost) float64
 func costMetrics() []Metric {
 	return []Metric{
 		pricedMetric("cost.capacity", "window.gpu_hours.capacity", Neutral, func(c *Cost) float64 { return c.Capacity }),
-		pricedMetric("cost.idle", "window.idle_gpu_hours", Lower, func(c *Cost) float64 { return c.Idle }),
+		pricedMetric("cost.unused", "window.unused_gpu_hours", Lower, func(c *Cost) float64 { return c.Unused }),
 		pricedMetric("cost.wasted", "window.wasted_gpu_hours", Lower, func(c *Cost) float64 { return c.Wasted }),
 	}
 }

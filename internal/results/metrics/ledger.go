@@ -112,7 +112,16 @@ func (t *totals) sum(include func(ledger.Account) bool) (sum ledger.Uint128) {
 
 func (t *totals) capacity() ledger.Uint128 { return t.sum(func(ledger.Account) bool { return true }) }
 
-func (t *totals) idle() ledger.Uint128 { return t.sum(ledger.Account.Idle) }
+func (t *totals) unused() ledger.Uint128 { return t.sum(ledger.Account.Idle) }
+
+// idleHours adds the rounded hours of the accounts, so that it equals what a brief or a script gets from their metrics.
+func (t *totals) idleHours() float64 {
+	free := 0.0
+	for _, a := range BlockedAccounts {
+		free += Hours(t.accounts[a])
+	}
+	return Hours(t.accounts[ledger.Held]) + free
+}
 
 func (t *totals) wasted() ledger.Uint128 {
 	return t.sum(func(a ledger.Account) bool { return a.Idle() && a != ledger.NoDemand })

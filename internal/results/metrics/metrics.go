@@ -116,8 +116,8 @@ var registry = slices.Concat(
 		[]int{50, 95}, func(f *aggregates) *stats.Weighted { return &f.step }),
 	accountMetrics(wholeRun),
 	[]Metric{
-		hoursMetric("gpu_hours.idle", Lower, "held, starting, terminating, all blocked and no_demand together",
-			func(f *aggregates) ledger.Uint128 { return f.whole.idle() }),
+		hoursMetric("gpu_hours.unused", Lower, "held, starting, terminating, all blocked and no_demand together",
+			func(f *aggregates) ledger.Uint128 { return f.whole.unused() }),
 		hoursMetric("gpu_hours.at_risk", Neutral, "running time since the last safe point at the end of the ledger; it counts as kept",
 			func(f *aggregates) ledger.Uint128 { return f.run.AtRisk }),
 		reservedMetric(wholeRun),
@@ -141,6 +141,8 @@ var registry = slices.Concat(
 	billMetrics(),
 	[]Metric{count(Interventions, "count", Lower, "times that an operator separated gangs which blocked each other; needs `notice.action: suspend`",
 		func(f *aggregates) int { return f.run.Interventions })},
+	[]Metric{{IdleHours, "GPU-hours", Lower, true, "GPU-hours in the measurement window that were held by incomplete gangs, or free while waiting pods asked for them",
+		func(f *aggregates) (float64, bool) { return f.window.idleHours(), true }}},
 )
 
 // Interventions is the metric of sim.Result.Interventions.
@@ -248,8 +250,8 @@ var accountDocs = [ledger.Slots]struct {
 	ledger.BlockedShape:        {Lower, "free, on hosts where the pending pods do not fit"},
 	ledger.BlockedTopology:     {Lower, "free, but violating the topology constraints of pending jobs"},
 	ledger.NoDemand:            {Neutral, "free, requested by no job"},
-	ledger.Cordoned:            {Neutral, "idle on cordoned or draining nodes"},
-	ledger.Reserved:            {Lower, "idle on nodes that were reserved for a tenant or queue"},
+	ledger.Cordoned:            {Neutral, "unused on cordoned or draining nodes"},
+	ledger.Reserved:            {Lower, "unused on nodes that were reserved for a tenant or queue"},
 	ledger.Spare:               {Neutral, "on nodes that stood by to replace failed ones"},
 }
 

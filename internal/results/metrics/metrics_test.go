@@ -188,7 +188,7 @@ func TestGPUHours(t *testing.T) {
 	for name, want := range map[string]float64{
 		"gpu_hours.capacity": 100_000, "gpu_hours.useful": 36_000, "gpu_hours.stall_locality": 2_000, "gpu_hours.stall_contention": 2_000,
 		"gpu_hours.held": 30_000, "gpu_hours.blocked_quota": 5_000, "gpu_hours.down": 10_000, "gpu_hours.no_demand": 15_000,
-		"gpu_hours.idle": 50_000, "gpu_hours.at_risk": 0.25, "gpus.stranded": 1.5, "quota_reserved_unused": 2, "utilisation": 0.36,
+		"gpu_hours.unused": 50_000, IdleHours: 35_000, "gpu_hours.at_risk": 0.25, "gpus.stranded": 1.5, "quota_reserved_unused": 2, "utilisation": 0.36,
 	} {
 		if got := reporttest.Get(t, vs, name); got != want {
 			t.Errorf("%s is %v, want %v", name, got, want)
@@ -319,7 +319,7 @@ func TestMetricText(t *testing.T) {
 		{"wait.p95_seconds", 5400, true, "1h30m"},
 		{"wait.p95_seconds", 0, false, "never"},
 		{"wait.mean_seconds", 0, false, "–"},
-		{"gpu_hours.idle", 1234.56, true, "1,234.6"},
+		{"gpu_hours.unused", 1234.56, true, "1,234.6"},
 		{"utilisation", 0.61234, true, "0.612"},
 		{"utilisation", 0, false, "–"},
 		{"requeues", 1234, true, "1,234"},

@@ -35,6 +35,9 @@ const (
 	Requeues     = "requeues"
 )
 
+// IdleHours is the metric that sums HeldHours and FreeHours.
+const IdleHours = "idle_gpu_hours"
+
 var blockedHours = lists.Map(BlockedAccounts, func(a ledger.Account) string { return "window.gpu_hours." + a.String() })
 
 // IsPartOfFigure reports whether FirstFigures reads a metric.

@@ -48,7 +48,7 @@ func extendValues(values Values, f *aggregates) {
 
 // growsWithEnd reports whether extending a run changes the metric. Stalls do not grow after the end.
 func (m *Metric) growsWithEnd() bool {
-	fixed := OnDemand(m.Name) || strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, workPrefix) ||
+	fixed := OnDemand(m.Name) || m.Name == IdleHours || strings.HasPrefix(m.Name, windowPrefix) || strings.HasPrefix(m.Name, workPrefix) ||
 		strings.HasPrefix(m.Name, "gpu_hours.stall_") || strings.HasPrefix(m.Name, failuresPrefix)
 	return m.Unit == "GPU-hours" && !fixed || m.Name == "utilisation"
 }

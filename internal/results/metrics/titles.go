@@ -11,6 +11,7 @@ import (
 // titles has the metrics that follow no pattern.
 var titles = map[string]string{
 	IdleFigure:     "GPU-hours idle while jobs wait",
+	IdleHours:      "GPU-hours idle while jobs wait",
 	HeldFigure:     "GPU-hours held by gangs",
 	SlowdownFigure: "all-reduce slowdown",
 
@@ -40,7 +41,7 @@ var titles = map[string]string{
 	CapacityGPUHours:               "GPU-hours of capacity",
 	"window.utilisation":           "utilisation",
 	"window.quota_reserved_unused": "GPU-hours of unused reserved quota",
-	"window.idle_gpu_hours":        "unused GPU-hours",
+	"window.unused_gpu_hours":      "unused GPU-hours",
 	"window.wasted_gpu_hours":      "wasted GPU-hours",
 	"window.badput_gpu_hours":      "badput GPU-hours",
 	"window.offered_load":          "offered load",
@@ -49,7 +50,7 @@ var titles = map[string]string{
 	"window.to_seconds":            "end of the window",
 
 	"cost.capacity": "cost of the capacity",
-	"cost.idle":     "cost of unused GPUs",
+	"cost.unused":   "cost of unused GPUs",
 	"cost.wasted":   "cost of wasted GPU-hours",
 	"cost.badput":   "cost of badput",
 
@@ -112,7 +113,7 @@ var quantityTitles = map[string]string{
 var accountTitles = map[string]string{
 	"capacity":             "GPU-hours of capacity",
 	"useful":               "useful GPU-hours",
-	"idle":                 "unused GPU-hours",
+	"unused":               "unused GPU-hours",
 	"at_risk":              "GPU-hours at risk",
 	"stall_locality":       "GPU-hours stalled by placement",
 	"stall_contention":     "GPU-hours stalled by contention",
@@ -122,8 +123,8 @@ var accountTitles = map[string]string{
 	"checkpoint":           "GPU-hours of checkpoints",
 	"terminating":          "GPU-hours of terminating pods",
 	"down":                 "GPU-hours of nodes that are down",
-	"cordoned":             "idle GPU-hours of cordoned nodes",
-	"reserved":             "idle GPU-hours of reserved nodes",
+	"cordoned":             "unused GPU-hours of cordoned nodes",
+	"reserved":             "unused GPU-hours of reserved nodes",
 	"spare":                "GPU-hours of spares that stand by",
 	"no_demand":            "GPU-hours without demand",
 	"blocked_insufficient": "free GPU-hours too few for the waiting jobs",
@@ -210,7 +211,7 @@ func waitingTitle(name string) string {
 	return spaced(name)
 }
 
-var dottedWord = regexp.MustCompile(`[a-z_]+(\.[\w-]+)+|makespan_seconds|quota_reserved_unused`)
+var dottedWord = regexp.MustCompile(`[a-z_]+(\.[\w-]+)+|makespan_seconds|quota_reserved_unused|idle_gpu_hours`)
 
 // InWords replaces the names of metrics in a text by their titles.
 func InWords(text string) string {

@@ -39,9 +39,9 @@ func windowMetrics() []Metric {
 	ms := []Metric{
 		{"window.utilisation", "ratio", Higher, true, "useful GPU-hours over capacity in the measurement window, 0 to 1",
 			func(f *aggregates) (float64, bool) { return f.window.utilisation() }},
-		hoursMetric("window.idle_gpu_hours", Lower, "GPU-hours in the measurement window that were free, or allocated to jobs that did not run",
-			func(f *aggregates) ledger.Uint128 { return f.window.idle() }),
-		hoursMetric("window.wasted_gpu_hours", Lower, "idle GPU-hours in the measurement window, less those that no job asked for",
+		hoursMetric("window.unused_gpu_hours", Lower, "GPU-hours in the measurement window that were free, or allocated to jobs that did not run",
+			func(f *aggregates) ledger.Uint128 { return f.window.unused() }),
+		hoursMetric("window.wasted_gpu_hours", Lower, "unused GPU-hours in the measurement window, less those that no job asked for",
 			func(f *aggregates) ledger.Uint128 { return f.window.wasted() }),
 		seconds("seconds", "length of the measurement window", func(w sim.Window) int64 { return w.To - w.From }),
 		seconds("from_seconds", "start of the measurement window", func(w sim.Window) int64 { return w.From }),
@@ -67,10 +67,10 @@ func (r *Run) WindowMetrics() Values {
 	if _, ok := r.Metrics.Get("window.seconds"); ok {
 		return r.Metrics
 	}
-	idle, _ := r.Metrics.Get("gpu_hours.idle")
+	unused, _ := r.Metrics.Get("gpu_hours.unused")
 	noDemand, _ := r.Metrics.Get("gpu_hours.no_demand")
 	values := append(slices.Clone(r.Metrics),
-		Value{Name: "window.idle_gpu_hours", Number: idle}, Value{Name: "window.wasted_gpu_hours", Number: idle - noDemand},
+		Value{Name: "window.unused_gpu_hours", Number: unused}, Value{Name: "window.wasted_gpu_hours", Number: unused - noDemand},
 		Value{Name: "window.seconds", Number: r.EndSeconds},
 		Value{Name: "window.from_seconds"}, Value{Name: "window.to_seconds", Number: r.EndSeconds})
 	for _, v := range r.Metrics {

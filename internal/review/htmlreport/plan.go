@@ -208,7 +208,7 @@ func idleTable(p *plan.Plan) answer.Table {
 		t.Header[1] = "today, renting"
 	}
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
-	if p.Kind != plan.Keep && p.After != nil && p.After.Idle != nil {
+	if p.Kind != plan.Keep && p.After != nil && p.After.Unused != nil {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
 	lacksIdleHours := func(point *plan.Point) bool { return point.Held == nil || point.Free == nil }
@@ -234,8 +234,8 @@ func unusedRows(points []*plan.Point) [][]string {
 	rows := [][]string{{"unused GPU-hours"}, {" allocated to jobs that do not run"}, {" free, but waiting jobs cannot use them"}, {" free, and no job waits"}}
 	for _, point := range points {
 		unused := "–"
-		if point.Idle != nil {
-			unused = text.Number(*point.Idle, 0)
+		if point.Unused != nil {
+			unused = text.Number(*point.Unused, 0)
 		}
 		rows[0] = append(rows[0], unused)
 		parts := []float64{point.Shares.AllocatedIdle, point.Shares.Blocked, point.Shares.Free}

@@ -60,7 +60,7 @@ func split(useful, held, blocked, free float64) (a amounts) {
 func summary(end int64, a amounts) *report.Summary {
 	s := &report.Summary{EndNanos: end}
 	s.EndSeconds = float64(end) / 1e9
-	s.Metrics = report.Values{{Name: "gpu_hours.idle", Number: a.sum() - a[ledger.Useful]}}
+	s.Metrics = report.Values{{Name: "gpu_hours.unused", Number: a.sum() - a[ledger.Useful]}}
 	model := metrics.ModelTotals{Model: "h100"}
 	for account := range ledger.NumAccounts {
 		s.Metrics = append(s.Metrics, report.Value{Name: "gpu_hours." + account.String(), Number: a[account]})

@@ -58,7 +58,7 @@ func checkHeadline(t *testing.T, body string) {
 
 	for i, beside := range study.Compare(&scenario.Scenario{}, outcomes).Runs {
 		alone := study.Compare(&scenario.Scenario{}, outcomes[i:i+1]).Runs[0].Metrics
-		for _, name := range []string{"window.utilisation", "window.idle_gpu_hours"} {
+		for _, name := range []string{"window.utilisation", "window.unused_gpu_hours"} {
 			want, _ := alone.Get(name)
 			got, _ := beside.Metrics.Get(name)
 			swept := drawn(t, "sweep-curve", in, Options{Metric: name}).Panels[0].Lines[i].Points[0].Y

@@ -25,11 +25,11 @@ type Options struct {
 // DefaultMetrics are few, because each added metric makes Holm's correction stricter for all.
 var DefaultMetrics = []string{
 	"delay.job_seconds", "delay.work_seconds", "work.undone_gpu_hours",
-	"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held",
+	"window.utilisation", "window.unused_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held",
 	"jobs.finished", "makespan_seconds", "requeues", "preemptions",
 	"wait.mean_seconds", "wait.p50_seconds", "wait.p95_seconds", "wait.max_seconds",
 	"jct.mean_seconds", "jct.p95_seconds", "bounded_slowdown.p95", "allreduce_slowdown.mean",
-	"gpu_hours.held", "gpu_hours.idle", "utilisation", "verdicts.deadlock",
+	"gpu_hours.held", "gpu_hours.unused", "utilisation", "verdicts.deadlock",
 }
 
 // Comparison is the result of comparing B with A.

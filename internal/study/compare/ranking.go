@@ -18,7 +18,7 @@ var rankingMetrics = []string{metrics.JobDelay, metrics.WorkDelay, metrics.Undon
 
 // idleMetrics fall when jobs run slower or are refused, so they are judged only on request.
 var idleMetrics = []string{
-	"window.idle_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held", "gpu_hours.held", "gpu_hours.idle",
+	metrics.IdleHours, "window.unused_gpu_hours", "window.wasted_gpu_hours", "window.gpu_hours.held", "gpu_hours.held", "gpu_hours.unused",
 }
 
 var utilisationMetrics = []string{"window.utilisation", "utilisation"}

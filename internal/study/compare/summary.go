@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // phrases describe a lower and a higher value of a metric; %s is the amount.
@@ -28,11 +29,12 @@ var phrases = map[string][2]string{
 	"requeues":                {"requeues %s fewer ", "requeues %s more "},
 	"preemptions":             {"preempts %s fewer ", "preempts %s more "},
 	"gpu_hours.held":          {"holds %s fewer GPU-hours for incomplete gangs", "holds %s more GPU-hours for incomplete gangs"},
-	"gpu_hours.idle":          {"leaves %s fewer GPU-hours idle", "leaves %s more GPU-hours idle"},
+	"gpu_hours.unused":        {"leaves %s fewer GPU-hours unused", "leaves %s more GPU-hours unused"},
+	metrics.IdleHours:         {"leaves %s fewer GPU-hours idle while jobs wait", "leaves %s more GPU-hours idle while jobs wait"},
 	"utilisation":             {"has a utilisation that is %s lower", "has a utilisation that is %s higher"},
 	"allreduce_slowdown.mean": {"slows all-reduces by %s less", "slows all-reduces by %s more"},
 	"window.utilisation":      {"has a utilisation in the window that is %s lower", "has a utilisation in the window that is %s higher"},
-	"window.idle_gpu_hours":   {"leaves %s fewer GPU-hours idle in the window", "leaves %s more GPU-hours idle in the window"},
+	"window.unused_gpu_hours": {"leaves %s fewer GPU-hours unused in the window", "leaves %s more GPU-hours unused in the window"},
 	"window.wasted_gpu_hours": {"wastes %s fewer GPU-hours in the window", "wastes %s more GPU-hours in the window"},
 	"window.gpu_hours.held":   {"holds %s fewer GPU-hours for incomplete gangs in the window", "holds %s more GPU-hours for incomplete gangs in the window"},
 	"verdicts.deadlock":       {"deadlocks %s fewer ", "deadlocks %s more "},

@@ -12,7 +12,7 @@ import (
 func inWindow(m *report.Metric) bool { return strings.HasPrefix(m.Name, "window.") }
 
 // extended are default metrics that depend on the other run's end. Tables prefer window metrics.
-var extended = []string{"gpu_hours.held", "gpu_hours.idle", "utilisation"}
+var extended = []string{"gpu_hours.held", "gpu_hours.unused", "utilisation"}
 
 // stored reports whether every run has the metric. An absent one is not measured, and must not mean "never".
 func (v *values) stored(metric string) bool {

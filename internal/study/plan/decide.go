@@ -241,7 +241,7 @@ func (s *sizing) curve(metric string) *Sizing {
 
 func pointOf(from *size.Point, metric string) Point {
 	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Shown().Metrics, metric),
-		Idle: valueOf(from.Metrics, "window.idle_gpu_hours"), Shares: from.WindowSplit, ModelUse: from.ModelUse}
+		Unused: valueOf(from.Metrics, "window.unused_gpu_hours"), Shares: from.WindowSplit, ModelUse: from.ModelUse}
 	point.Replays, point.firstReplay = from.Shown().Replays, firstReplayOf(from, metric)
 	held, free, replays := from.IdleHours()
 	point.Held, point.Free, point.IdleReplays = &held, &free, replays

@@ -64,8 +64,8 @@ func TestParseTarget(t *testing.T) {
 		{"makespan_seconds>=1d12h", Target{Metric: "makespan_seconds", Op: ">=", Value: 129600}},
 		{"utilisation>70%", Target{Metric: "utilisation", Op: ">", Value: 0.7}},
 		{"utilisation>0.7", Target{Metric: "utilisation", Op: ">", Value: 0.7}},
-		{"gpu_hours.idle<=20%", Target{Metric: "gpu_hours.idle", Op: "<=", Value: 0.2, Of: "gpu_hours.capacity"}},
-		{"gpu_hours.idle<=1000", Target{Metric: "gpu_hours.idle", Op: "<=", Value: 1000}},
+		{"gpu_hours.unused<=20%", Target{Metric: "gpu_hours.unused", Op: "<=", Value: 0.2, Of: "gpu_hours.capacity"}},
+		{"gpu_hours.unused<=1000", Target{Metric: "gpu_hours.unused", Op: "<=", Value: 1000}},
 		{"jobs.finished>=99.5%", Target{Metric: "jobs.finished", Op: ">=", Value: 0.995, Of: "jobs.submitted"}},
 		{"verdicts.deadlock==0", Target{Metric: "verdicts.deadlock", Op: "=="}},
 	} {
@@ -93,10 +93,10 @@ func TestParseTarget(t *testing.T) {
 
 func TestTargetMeets(t *testing.T) {
 	vs := report.Values{{Name: "utilisation", Number: 0.7}, {Name: "wait.p95_seconds", Null: true},
-		{Name: "gpu_hours.idle", Number: 20}, {Name: "gpu_hours.capacity", Number: 100}}
+		{Name: "gpu_hours.unused", Number: 20}, {Name: "gpu_hours.capacity", Number: 100}}
 	for text, want := range map[string]bool{
 		"utilisation<=70%": true, "utilisation<70%": false, "utilisation>=0.7": true, "utilisation>0.7": false, "utilisation==0.7": true,
-		"gpu_hours.idle<=20%": true, "gpu_hours.idle<20%": false, "gpu_hours.idle<=20": true, "gpu_hours.idle<=19": false,
+		"gpu_hours.unused<=20%": true, "gpu_hours.unused<20%": false, "gpu_hours.unused<=20": true, "gpu_hours.unused<=19": false,
 		"wait.p95_seconds>=0": false, "wait.p95_seconds<=100w": false,
 		"jct.p50_seconds>=0": false, // not measured
 	} {

@@ -20,7 +20,7 @@ import (
 // figuresByName has the figures that --metric takes.
 var figuresByName = map[string]*ranking.Figure{
 	metrics.IdleFigure: ranking.Idle, metrics.HeldFigure: ranking.Held, metrics.SlowdownFigure: ranking.Slowdown,
-	metrics.Requeues: ranking.Requeues, metrics.HeldHours: ranking.Held, metrics.MeanSlowdown: ranking.Slowdown,
+	metrics.Requeues: ranking.Requeues, metrics.IdleHours: ranking.Idle, metrics.HeldHours: ranking.Held, metrics.MeanSlowdown: ranking.Slowdown,
 }
 
 // Asked returns the first named metric. It is nil without one, if the user asks for all, or if it is the work delay or the first

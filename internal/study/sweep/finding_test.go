@@ -59,7 +59,7 @@ func TestFinding(t *testing.T) {
 			[]string{"hosts=2 (16 GPUs at 48.00 USD an hour) has the lowest", "by delay and undone work it comes last"}, nil},
 		"utilisation crowns nothing": {bySize + "metrics: [window.utilisation]", []string{"it comes last"}, nil},
 		"no metric":                  {bySize, []string{"With 5 more nodes, the work delay falls from 17h to 1.8h", "The work delay by hosts: 17h15m"}, nil},
-		"refused jobs": {"matrix: {cluster.synthetic.hosts: [1, 2]}\nmetrics: [window.idle_gpu_hours]",
+		"refused jobs": {"matrix: {cluster.synthetic.hosts: [1, 2]}\nmetrics: [window.unused_gpu_hours]",
 			[]string{"never finish with hosts=1 (up to 768.0 GPU-hours)"}, nil},
 		"load": {"matrix: {scale.load: [1, 2]}", []string{"change with load, so no value of it is a winner"}, []string{"wins", "lowest"}},
 		"equal seeds": {"matrix: {seed: 1..3, policy: [gang, backfill]}",

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
+	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -71,7 +72,7 @@ func readJSON(r io.Reader) (*Sweep, error) {
 			return nil, err
 		}
 		if key == "cells" {
-			s.Cells, err = readCells(d)
+			s.Cells, err = readCells(d, string(others["apiVersion"]) == strconv.Quote(upgrade.Current))
 		} else {
 			var value json.RawMessage
 			err = d.Decode(&value)
@@ -100,13 +101,21 @@ func readJSON(r io.Reader) (*Sweep, error) {
 	return s, json.Unmarshal(frame, s)
 }
 
-func readCells(d *json.Decoder) (cells []Cell, err error) {
+func readCells(d *json.Decoder, isCurrent bool) (cells []Cell, err error) {
 	if err := expect(d, '[', "a list of cells"); err != nil {
 		return nil, err
 	}
 	for d.More() {
+		var stored json.RawMessage
+		if err := d.Decode(&stored); err != nil {
+			return nil, err
+		}
+		if !isCurrent {
+			stored = upgrade.Cell(stored)
+		}
+
 		var c Cell
-		if err := d.Decode(&c); err != nil {
+		if err := json.Unmarshal(stored, &c); err != nil {
 			return nil, err
 		}
 		cells = append(cells, c)

@@ -21,8 +21,8 @@ func Values(cells []*Cell) []report.Values {
 
 // inWindow returns the metric that measures the same as a whole-run metric, but in the window.
 func inWindow(name string) (string, bool) {
-	if name == "gpu_hours.idle" {
-		name = "idle_gpu_hours"
+	if name == "gpu_hours.unused" {
+		name = "unused_gpu_hours"
 	}
 	_, ok := report.LookupMetric("window." + name)
 	return "window." + name, ok

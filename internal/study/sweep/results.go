@@ -225,13 +225,13 @@ func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, er
 	return s, s.Resolve(s.Shown...)
 }
 
-var defaultMetrics = []string{"window.utilisation", "window.idle_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished",
+var defaultMetrics = []string{"window.utilisation", "window.unused_gpu_hours", "window.wasted_gpu_hours", "wait.p95_seconds", "jobs.unfinished",
 	metrics.JobDelay, metrics.WorkDelay, metrics.UndoneWork}
 
 // storedDefaults returns the default metrics that a cell has. A merged cell can
 // lack some, and then the metric of the whole run stands in for that of the window.
 func storedDefaults(cell report.Values) (names []string) {
-	wholeRun := map[string]string{"window.utilisation": "utilisation", "window.idle_gpu_hours": "gpu_hours.idle"}
+	wholeRun := map[string]string{"window.utilisation": "utilisation", "window.unused_gpu_hours": "gpu_hours.unused"}
 	for _, name := range defaultMetrics {
 		if cell.Has(name) {
 			names = append(names, name)
@@ -278,17 +278,14 @@ func (s *Sweep) runsTable() *parquet.Table {
 		parquet.Column{Name: "verdicts", Unit: "count", Doc: "verdicts on the run", Kind: parquet.Int64})
 	// data_dir keeps its position, so later metrics follow it.
 	partitionAt, metricAt := 0, map[string]int{}
-	for _, m := range report.Metrics() {
+	figures := ranking.Columns()
+	for _, m := range figures {
 		if m.Name == metrics.JobDelay {
 			partitionAt = len(columns)
 			columns = append(columns, partitionColumn)
 		}
 		metricAt[m.Name] = len(columns)
 		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Doc, Kind: parquet.Float64})
-	}
-	firstMean := len(columns)
-	for _, m := range ranking.MeanColumns {
-		columns = append(columns, parquet.Column{Name: m.Name, Unit: m.Unit, Doc: m.Title + ", mean over the replays", Kind: parquet.Float64})
 	}
 	for a := range of {
 		if slices.ContainsFunc(columns[of:], func(c parquet.Column) bool { return c.Name == columns[a].Name }) {
@@ -306,11 +303,9 @@ func (s *Sweep) runsTable() *parquet.Table {
 		t.AppendString(of+3, c.Digest)
 		t.AppendFloat64(of+4, c.EndSeconds)
 		t.AppendInt64(of+5, int64(c.Verdicts))
-		for _, m := range report.Metrics() {
-			appendNumber(t, metricAt[m.Name], c.Metrics, m.Name)
-		}
-		for k, m := range ranking.MeanColumns {
-			appendNumber(t, firstMean+k, c.Means, m.Name)
+		values := slices.Concat(c.Metrics, c.Means)
+		for _, m := range figures {
+			appendNumber(t, metricAt[m.Name], values, m.Name)
 		}
 	}
 	return t

@@ -211,8 +211,8 @@ func checkAccounts(t *testing.T, s object, r metrics.Run) {
 	if work > 0 && m["jobs.unfinished"] == 0 && !near(work, m["gpu_hours.useful"]) {
 		t.Errorf("%s: %v useful GPU-hours for %v of work", r.Policy, m["gpu_hours.useful"], work)
 	}
-	if s["prices"] != nil && !near(m["cost.idle"], m["window.idle_gpu_hours"]*gpuHourPrice) {
-		t.Errorf("%s: %v idle GPU-hours cost %v", r.Policy, m["window.idle_gpu_hours"], m["cost.idle"])
+	if s["prices"] != nil && !near(m["cost.unused"], m["window.unused_gpu_hours"]*gpuHourPrice) {
+		t.Errorf("%s: %v idle GPU-hours cost %v", r.Policy, m["window.unused_gpu_hours"], m["cost.unused"])
 	}
 }
 
