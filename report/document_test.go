@@ -162,7 +162,7 @@ func TestMarkdownEscapes(t *testing.T) {
 	d.Runs[0].Policy = "a|b<c"
 	d.Warnings = notice.Each("odd", notice.MayChange, "line\nbreak `x`")
 	text := render(t, "markdown", d)
-	if !strings.Contains(text, `| a\|b&lt;c |`) || !strings.Contains(text, "- line break \\`x\\`\n") {
+	if !strings.Contains(text, `| a\|b&lt;c |`) || !strings.Contains(text, "- Line break \\`x\\`.\n") {
 		t.Errorf("not escaped:\n%s", text)
 	}
 }
@@ -178,7 +178,7 @@ func TestSummarise(t *testing.T) {
 	}}}}
 	var got []string
 	for _, v := range d.verdicts() {
-		got = append(got, v.Text)
+		got = append(got, v[1])
 	}
 	want := []string{"3 × never fits, first at 1m: a, b, c and 1 more (too big)", "livelock at 1m30s: a", "repeated eviction at 1m31s: b"}
 	if !slices.Equal(got, want) {

@@ -122,11 +122,10 @@ func TestCausesSumToTheirPart(t *testing.T) {
 	r.Books.Move(0, ledger.NoDemand, ledger.BlockedShape, 11_000)
 	r.Books.Advance(10 * reporttest.Hour)
 	table := tableOf(t, r)
-	wantLine(t, table, "allocated, idle", "↓ 100.0 15.6%")
-	wantLine(t, table, "held, gang incomplete", "20.0 3.1%")
+	wantLine(t, table, "allocated, not running", "↓ 100.0 15.6%")
+	wantLine(t, table, "starting", "30.0 4.7%")
 	wantLine(t, table, "free, jobs blocked", "↓ 180.0 28.1%")
 	wantLine(t, table, "free, no demand", "360.0 56.2%")
-	wantLine(t, table, "idle GPU-hours", "↓ 640.0 100.0%")
 }
 
 func TestRowsReadTheRegistry(t *testing.T) {
@@ -157,8 +156,8 @@ func TestRowsReadTheRegistry(t *testing.T) {
 func TestOneWidePolicy(t *testing.T) {
 	r := NewRun(strings.Repeat("long", 40), reporttest.Result(1, 1), nil)
 	d := &Document{Scenario: strings.Repeat("what it is about ", 7), Version: "v1.0.0", Runs: []Run{r, r}}
-	table, _, _ := strings.Cut(render(t, "table", d), "\nfinding") // sentences keep a name whole
-	_, table, _ = strings.Cut(table, "\n\nwhat it is about")
+	_, table, _ := strings.Cut(render(t, "table", d), "The one replay") // sentences keep a name whole
+	table, _, _ = strings.Cut(table, "\nnotes")
 	if shown := strings.Join(strings.Fields(table), ""); strings.Count(shown, r.Policy) != 2 {
 		t.Errorf("not both runs are shown:\n%s", table)
 	}

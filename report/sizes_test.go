@@ -29,8 +29,8 @@ func TestWaitsBySize(t *testing.T) {
 		}
 	}
 	table := tableOf(t, r)
-	wantLine(t, table, "up to 1 GPU", "1m")
-	wantLine(t, table, "9 to 32 GPUs", "never")
+	wantLine(t, table, "wait, p95, up to 1 GPU", "1m")
+	wantLine(t, table, "wait, p95, 9 to 32 GPUs", "never")
 	if strings.Contains(table, "2 to 8 GPUs") {
 		t.Errorf("a class without jobs is shown:\n%s", table)
 	}

@@ -11,46 +11,51 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
-func example(layout Layout) *Answer {
+func example() *Answer {
 	part := func(name string) Part {
-		grid := tableprint.Grid{Header: []string{"nodes", "wait"}, Rows: [][]string{{"4", "1m"}}, Words: 1}
-		return Part{Title: name, Headline: []string{name + " wins."}, Details: []string{"It is close."}, Tables: []Table{{Grid: grid}}}
+		grid := tableprint.Grid{Header: []string{"nodes", "wait"}, Rows: [][]string{{"4", "CELL"}}, Words: 1}
+		return Part{Title: name, Headline: []string{"OLDER."}, Details: []string{"DETAIL.", "HEADLINE."}, Tables: []Table{{Grid: grid}}}
 	}
-	return &Answer{Layout: layout, Parts: []Part{part("first"), part("second")},
-		Assumptions: notice.List{notice.Assumption("flat", "nodes are flat")},
-		Warnings:    notice.List{notice.Warning("column", "the reader ignores a column"), notice.KindGuessed.Note("gpus", "the GPUs")}}
+	a := &Answer{Parts: []Part{part("FIRST"), part("SECOND")}, Assumptions: notice.List{notice.Assumption("flat", "ASSUMED")}}
+	for _, code := range []notice.Code{"A", "B", "C", "D"} {
+		a.Warnings.Add(notice.Warning(code, "CAVEAT%s", code))
+	}
+	a.Findings = notice.Collect(notice.List{notice.Assumption("basis", "BACKGROUND")}, nil, a.Assumptions, a.Warnings)
+
+	rows := tableprint.Grid{Header: []string{"", "wait"}, Rows: [][]string{{"ROW", "1m"}, {"OMITTED", "2m"}}, Words: 1}
+	a.Brief = &Brief{Sentences: Decision.Of("HEADLINE."), Ranges: "RANGES", Table: rows}
+	a.Brief.Table.Rows = rows.Rows[:1]
+	a.Brief.AllRows = func() (tableprint.Grid, []string) { return rows, nil }
+	return a
 }
 
-func TestEachWriterShowsEverythingOnceAndInItsPlace(t *testing.T) {
-	const top, notes = "guessed: the GPUs|1m|first wins.|1m|", "nodes are flat|the reader ignores a column"
-	shown := regexp.MustCompile(`guessed: the GPUs|1m|\w+ wins\.|` + notes)
-	for _, c := range []struct {
-		layout       Layout
-		format, want string
-	}{
-		{Paragraphs, "table", top + "second wins.|" + notes},
-		{Paragraphs, "markdown", top + "second wins.|" + notes},
-		{Listed, "table", top + notes + "|second wins."},
-		{Listed, "markdown", top + notes + "|second wins."},
-		{Compact, "table", top + notes + "|second wins."},
-		{Compact, "markdown", top + "second wins.|" + notes},
-	} {
-		var b strings.Builder
-		if err := example(c.layout).Write(&b, c.format); err != nil {
-			t.Fatal(err)
+var capitals = regexp.MustCompile(`[A-Z]{3,}`)
+
+func TestTheLongFormatsHaveTheWholeBriefAndThenEverythingElseOnce(t *testing.T) {
+	const long = "HEADLINE ROW OMITTED RANGES CAVEATA CAVEATB CAVEATC CAVEATD FIRST CELL DETAIL SECOND CELL BACKGROUND ASSUMED"
+	for format, want := range map[string]string{"brief": "HEADLINE ROW CAVEATA CAVEATB CAVEATC", "table": long, "wide": long, "markdown": long} {
+		if got := strings.Join(capitals.FindAllString(written(t, example(), format), -1), " "); got != want {
+			t.Errorf("%s has %s, want %s", format, got, want)
 		}
-		if got := strings.Join(shown.FindAllString(b.String(), -1), "|"); got != c.want {
-			t.Errorf("layout %d as %s has %s, want %s:\n%s", c.layout, c.format, got, c.want, &b)
+	}
+}
+
+func TestNoFormatHasTheRowsOfUnfinishedSchedulers(t *testing.T) {
+	for _, isUnfinished := range []bool{false, true} {
+		a := example()
+		a.Brief.OtherSchedulers.FromRow, a.Brief.LacksOtherSchedulers = "OMITTED", isUnfinished
+		if rows := a.lengthened().Brief.Table.Rows; (len(rows) == 1) != isUnfinished {
+			t.Errorf("unfinished = %t: rows = %q", isUnfinished, rows)
 		}
 	}
 }
 
 func TestAWriterLeavesTheAnswerAsItIs(t *testing.T) {
-	for _, fit := range []Fit{Wrapped, Overview, ByRun, Whole} {
+	for _, fit := range []Fit{Wrapped, ByRun, Whole} {
 		tooWide := func() *Answer {
 			long := strings.Repeat("x", 2*tableprint.TerminalWidth)
 			grid := tableprint.Grid{Header: []string{"", "", long, "b"}, Words: 2}
-			for range 2 * overviewRows {
+			for range 3 {
 				grid.Rows = append(grid.Rows, []string{long, "", "1", "2"})
 			}
 			return &Answer{Parts: []Part{{Tables: []Table{{Grid: grid, Fit: fit}, {Grid: grid, Fit: fit, Dispensable: 3}}}}}

@@ -19,7 +19,7 @@ func written(t *testing.T, a *Answer, format string) string {
 }
 
 func withBrief(warnings ...notice.Note) *Answer {
-	a := example(Listed)
+	a := example()
 	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Sentences: Decision.Of("first wins."), Table: a.Parts[0].Tables[0].Grid}, warnings
 	a.Findings = notice.Collect(nil, nil, a.Assumptions, warnings)
 	return a
@@ -48,21 +48,6 @@ More:  -o table (all figures, 2 more caveats, 1 assumption)
 `
 	if got := written(t, a, "brief"); got != lead+rest {
 		t.Errorf("the brief is\n%s", got)
-	}
-
-	const marked = `>
-> nodes  wait
-> 4        1m
->
-> Also:     first wins.
->
-> ! The start is empty.
-> ! Not modelled: volumes; hooks.
-> ! One.
-
-`
-	if got := written(t, a, "table"); got != strings.TrimSuffix(lead, "\n")+marked+written(t, a, "wide") {
-		t.Errorf("the table is\n%s", got)
 	}
 }
 

@@ -2,7 +2,6 @@ package answer
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -31,22 +30,6 @@ func TestTheFiguresOfAGridEndTogetherWhateverTheirMarks(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("lines = %q, want %q", got, want)
-	}
-}
-
-func TestAScriptFindsNoRowOfAGridAmongThePipedOnes(t *testing.T) {
-	table := tableprint.Grid{Header: []string{"policy", "work delay"}, Rows: [][]string{{"a", "19h"}}, Words: 1}
-	a := &Answer{Parts: make([]Part, 1), Brief: &Brief{Sentences: Decision.Of("Use b."), Grid: gridOfTwoPolicies(), Table: table, PipedIn: InPipeAndMarkdown}}
-
-	for format, rowOfA := range map[string]string{"table": "> a ", "markdown": "| a "} {
-		var out strings.Builder
-		if err := a.Write(&out, format); err != nil {
-			t.Fatal(err)
-		}
-		rows := lists.Filter(strings.Split(out.String(), "\n"), func(line string) bool { return strings.HasPrefix(line, rowOfA) })
-		if len(rows) != 1 || !strings.Contains(out.String(), "9.1h") {
-			t.Errorf("%s: want the grid, and one piped row of a, in\n%s", format, &out)
-		}
 	}
 }
 

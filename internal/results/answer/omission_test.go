@@ -14,8 +14,8 @@ func TestOnlyTheFormatBriefLeavesOutWhatIsNeedless(t *testing.T) {
 	a := &Answer{Findings: notice.Findings{ofOther, notice.Doubt("needless", "Needless."), notice.Doubt("kept", "Kept.")}}
 	a.Brief = &Brief{
 		Table: tableprint.Grid{
-			Header: []string{"", FreeHeading, IdleHeading, "requeues"},
-			Rows:   [][]string{{"own", "1", "2", "3"}, {"others", "", "", ""}, {"other", "4", "5", "6"}},
+			Header: []string{"", "idle", "requeues"},
+			Rows:   [][]string{{"own", "2", "3"}, {"others", "", ""}, {"other", "5", "6"}},
 		},
 		Also:            []string{"Gone.", "Stays: gone."},
 		Needless:        Omission{Columns: []string{"requeues"}, Words: []string{"Gone.", ": gone"}, Findings: []notice.Code{"needless"}},

@@ -91,7 +91,7 @@ func TestGateRenderings(t *testing.T) {
 	}
 	for _, format := range Formats() {
 		text := written(t, func(w io.Writer) error { return g.Write(w, format, Options{}) })
-		reporttest.Golden(t, "gate."+format, text)
+		reporttest.Golden(t, "gate."+strings.Replace(format, "brief", "table", 1), text) // which are equal
 		for line := range strings.Lines(text) {
 			if n := len([]rune(line)); format == "table" && n > tableprint.TerminalWidth+1 && !strings.HasPrefix(line, "failed: ") {
 				t.Errorf("%d columns: %s", n, line)

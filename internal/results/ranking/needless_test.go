@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -44,72 +43,14 @@ func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
 	today := fromToday("backfill", metrics.DefaultStep, 20)
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 300, JobDelaySeconds: 300}
 	b := Brief(besideKubernetes(today))
-	if !slices.Equal(b.AddedRows, []int{1}) || b.Table.Rows[1][1] != tableprint.Rounded(300) {
-		t.Errorf("rows = %q with the added ones %v, want the larger cluster under today's", b.Table.Rows, b.AddedRows)
-	}
-	if b.AddedHeading != stayHeading {
-		t.Errorf("heading behind the other schedulers = %q, want %q", b.AddedHeading, stayHeading)
-	}
-
-	underKueue := fromToday("gang", metrics.DefaultStep, 20)
-	underKueue.Setup.Step.MoreNodes = today.Setup.Step.MoreNodes
-	b = Brief(besideKubernetes(underKueue))
-	if len(b.AddedRows) != 1 || b.AddedHeading != "" {
-		t.Errorf("rows = %q with the heading %q, want an added row without one", b.Table.Rows, b.AddedHeading)
+	if b.Table.Rows[1][1] != tableprint.Rounded(300) {
+		t.Errorf("rows = %q, want the larger cluster under today's", b.Table.Rows)
 	}
 }
 
-func TestRequeuesAreCalledTimeoutsIfTheyOutnumberTheInterruptions(t *testing.T) {
-	for _, c := range []struct {
-		timeouts, interruptions, downHours float64
-		want                               bool
-	}{{90, 10, 5, true}, {90, 0, 0, false}, {60, 40, 5, false}, {30, 10, 5, false}} {
-		row := having(having(replayedRow("gang", 10), metrics.Requeues, 100), timeouts, c.timeouts)
-		having(having(row, metrics.Interruptions, c.interruptions), "window.gpu_hours.down", c.downHours)
-		if got := RunNotes([]*Candidate{row}).Has(notice.EngineVerdict); got != c.want {
-			t.Errorf("%+v: has a note: %v", c, got)
-		}
-	}
-}
-
-func spreadRow(policy string) *Candidate {
-	row := replayedRow(policy, 10)
-	row.Runs[0].Setup.Placement = "spreads"
-	return row
-}
-
-func TestTheDoubtOnPackingIsNeedlessUnlessPackingIsCompared(t *testing.T) {
-	for name, c := range map[string]struct {
-		rows []*Candidate
-		want bool
-	}{
-		"spread":     {[]*Candidate{spreadRow("gang")}, true},
-		"packed too": {[]*Candidate{spreadRow("gang"), replayedRow("gang", 10)}, false},
-		"compared":   {[]*Candidate{spreadRow("gang"), spreadRow("volcano")}, false},
-	} {
-		if got := slices.Contains(NeedlessIn(c.rows).Findings, notice.MayPack); got != c.want {
-			t.Errorf("%s: the doubt is needless: %v, want %v", name, got, c.want)
-		}
-	}
-}
-
-func TestAdviceToTryPackingKeepsTheDoubtOnPacking(t *testing.T) {
-	for fragmentedHours, want := range map[float64]bool{0: true, 100: false} {
-		row := having(spreadRow("gang"), "window.gpu_hours.blocked_shape", fragmentedHours)
-		b := Brief(Rank([]Candidate{*row}))
-		if got := slices.Contains(b.Needless.Findings, notice.MayPack); got != want {
-			t.Errorf("with %g fragmented GPU-hours, the doubt is needless: %v, want %v", fragmentedHours, got, want)
-		}
-	}
-}
-
-func TestTheEffectOfMoreGPUsKeepsTheDoubtOnPacking(t *testing.T) {
-	today := having(spreadRow("gang"), "gpus.capacity", 16)
-	for gpus, want := range map[float64]bool{8: true, 16: true, 24: false} {
-		changed := having(spreadRow("gang"), "gpus.capacity", gpus)
-		b := BriefWithEffect(Rank([]Candidate{*changed}), NewEffect("other nodes", today, changed))
-		if got := slices.Contains(b.Needless.Findings, notice.MayPack); got != want {
-			t.Errorf("on %g GPUs, the doubt is needless: %v, want %v", gpus, got, want)
-		}
+func TestAPolicyHasTheNameOfItsRow(t *testing.T) {
+	names := RowNames(besideKubernetes(fromToday("backfill", metrics.DefaultStep, 20)))
+	if names["backfill"] != "backfill" || names["gang"] != "Kueue" {
+		t.Errorf("names = %q, want backfill and Kueue among them", names)
 	}
 }

@@ -26,6 +26,7 @@ const (
 	jobsLose       notice.Code = "jobs-lose"
 	nobodyLoses    notice.Code = "nobody-loses"
 	ownRunTimes    notice.Code = "own-run-times"
+	commonSeeds    notice.Code = "common-seeds"
 	basis          notice.Code = "basis"
 )
 
@@ -46,7 +47,7 @@ func (f *Finding) check() notice.List {
 	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), CheckpointNotes(f.all), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),
-		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.seedNotes(), f.clusterNotes(), f.exclusionNotes())
+		notice.Each(unspentWork, notice.MayReverse, f.unspentWork()), f.chanceNotes(), f.basisNotes(), f.seedNotes(), f.waitNotes(), f.clusterNotes(), f.exclusionNotes())
 }
 
 func (f *Finding) ineligibleNotes() notice.List {

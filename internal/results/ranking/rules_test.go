@@ -188,7 +188,7 @@ func TestOnlyCommonSeedsAreRanked(t *testing.T) {
 		{"no common seed", withFirstSeed(7, seeds("b", delays(5000, 100)...)), Tie, false},
 	} {
 		f := Rank([]Candidate{seeds("a", delays(2500)...), c.b})
-		if f.Outcome != c.want || slices.Contains(f.Sentences, onlyCommonSeeds) != c.leftOut {
+		if f.Outcome != c.want || f.notes.Has(commonSeeds) != c.leftOut {
 			t.Errorf("%s: %s, want %s: %q", c.name, f.Outcome, c.want, f.Sentences)
 		}
 	}

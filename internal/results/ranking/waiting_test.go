@@ -4,16 +4,17 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestAQuotaOfTheWholeClusterIsNotBlamed(t *testing.T) {
-	for isCluster, want := range map[bool]string{true: "because the GPUs are in use or booked", false: "because the queue lacks quota"} {
+	for isCluster, want := range map[bool]string{true: "the GPUs are in use or booked", false: "the queue lacks quota"} {
 		c := seeds("a", delays(1000)...)
 		r := c.Runs[0]
 		r.Metrics = r.Metrics.With(metrics.Values{{Name: bookedQuota, Number: 80}})
 		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: isCluster, Metrics: metrics.Values{{Name: quotaWait, Number: 1e6}}}
-		if got := Rank([]Candidate{c}).mainWait(); !strings.Contains(got, want) {
+		if got := c.MainWaitCauses()[0].Label; !strings.Contains(got, want) {
 			t.Errorf("want %q in %q", want, got)
 		}
 	}
@@ -22,8 +23,8 @@ func TestAQuotaOfTheWholeClusterIsNotBlamed(t *testing.T) {
 func TestALimitOfTheSchedulerIsNoQuota(t *testing.T) {
 	c := seeds("a", delays(1000)...)
 	c.Runs[0].WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: quotaWait, Number: 1e6}}}
-	const want = "Jobs wait mainly because the scheduler's own limits hold them (100% of the waiting time)."
-	if got := Rank([]Candidate{c}).mainWait(); got != want {
+	const want = "the scheduler's own limits hold them"
+	if got := c.MainWaitCauses()[0].Label; got != want {
 		t.Error(got)
 	}
 }
@@ -47,7 +48,7 @@ func TestALimitThatLeavesNoGPUFreeIsALackOfGPUs(t *testing.T) {
 		r := c.Runs[0]
 		r.Metrics = r.Metrics.With(metrics.Values{{Name: "window.gpu_hours.blocked_quota", Number: free}, {Name: "window.gpu_hours.capacity", Number: 1000}})
 		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: quotaWait, Number: 1e6}}}
-		if got := Rank([]Candidate{c}).mainWait(); !strings.Contains(got, want) {
+		if got := c.MainWaitCauses()[0].Label; !strings.Contains(got, want) {
 			t.Errorf("want %q in %q", want, got)
 		}
 	}
@@ -58,30 +59,30 @@ func TestSuspendedGangsAreNoSlowScheduler(t *testing.T) {
 	r := c.Runs[0]
 	r.Metrics = r.Metrics.With(metrics.Values{{Name: "evictions.notice", Number: 40}})
 	r.WaitingTime = &metrics.WaitingTime{Metrics: metrics.Values{{Name: "waiting.latency_seconds", Number: 1e6}}}
-	if got := Rank([]Candidate{c}).mainWait(); !strings.Contains(got, "because the operator has suspended them") {
+	if got := c.MainWaitCauses()[0].Label; !strings.Contains(got, "the operator has suspended them") {
 		t.Error(got)
 	}
 }
 
 func TestIdleGPUsQualifyALackOfGPUs(t *testing.T) {
-	const placement = "But 100 GPU-hours are free on nodes that do not suit the waiting pods, so placement may be the limit."
 	for _, c := range []struct {
 		cause, idle string
 		gpuHours    float64 // of 1,000
-		want        string
+		want        notice.Code
 	}{
-		{capacityWait, unsuitable, 10, "no packing of the free GPUs would start them."},
-		{capacityWait, unsuitable, 100, placement},
-		{capacityWait, "window.gpu_hours.held", 30, "But incomplete gangs hold 30.0 GPU-hours, so admission may be the limit."},
-		{quotaWait, unsuitable, 100, "the scheduler's own limits hold them (100% of the waiting time). " + placement},
+		{capacityWait, unsuitable, 10, ""},
+		{capacityWait, unsuitable, 100, idleCapacity},
+		{capacityWait, "window.gpu_hours.held", 30, idleCapacity},
+		{quotaWait, unsuitable, 100, idleCapacity},
+		{quotaWait, bookedQuota, 80, bookedQuotaWaits},
 	} {
 		row := seeds("a", delays(1000)...)
 		r := row.Runs[0]
 		r.Metrics = r.Metrics.With(metrics.Values{{Name: c.idle, Number: c.gpuHours}, {Name: "window.gpu_hours.capacity", Number: 1000}})
 		r.WaitingTime = &metrics.WaitingTime{QuotaIsCluster: true, Metrics: metrics.Values{{Name: c.cause, Number: 1e6}}}
 
-		if got := Rank([]Candidate{row}).mainWait(); !strings.HasSuffix(got, c.want) {
-			t.Errorf("%+v: %s", c, got)
+		if got := Rank([]Candidate{row}).waitNotes(); (got == nil) != (c.want == "") || got != nil && !got.Has(c.want) {
+			t.Errorf("%+v: notes = %v", c, got)
 		}
 	}
 }

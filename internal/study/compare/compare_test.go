@@ -284,7 +284,7 @@ BenchmarkRun/policy=lookahead 1 7320 makespan_seconds 0 wait.p50_seconds
 	} {
 		got := rendered(t, c, format)
 		if format == "markdown" {
-			_, got, _ = strings.Cut(got, "\n\n") // after the quoted answer
+			got = got[max(0, strings.Index(got, "**")):] // after the brief
 		}
 		if !strings.HasPrefix(got, want) && format != "table" || !strings.Contains(got, want) {
 			t.Errorf("%s:\n%s\nwant\n%s", format, got, want)

@@ -2,6 +2,7 @@ package size
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -37,10 +38,10 @@ func wantSentence(t *testing.T, f *PolicyResult, part string) {
 	}
 }
 
-// wantDetail is wantSentence for all sentences.
+// wantDetail is wantSentence for the sentences and the notes.
 func wantDetail(t *testing.T, f *PolicyResult, part string) {
 	t.Helper()
-	if all := strings.Join(f.Sentences, " "); !strings.Contains(all, part) {
+	if all := strings.Join(slices.Concat(f.Sentences, f.Notes.Sentences()), " "); !strings.Contains(all, part) {
 		t.Errorf("the sentences lack %q: %s", part, all)
 	}
 }

@@ -118,7 +118,7 @@ func TestBisection(t *testing.T) {
 	if n := len(f.Curve); n > 30 {
 		t.Errorf("evaluated %d values: %s", n, evaluated(f))
 	}
-	if got := f.Sentences[len(f.Sentences)-1]; !strings.Contains(got, fmt.Sprintf("%d of 1000 values", len(f.Curve))) {
+	if got := f.Notes.Only(valuesTried)[0].Text; !strings.Contains(got, fmt.Sprintf("%d of 1000 values", len(f.Curve))) {
 		t.Error(got)
 	}
 }
@@ -446,9 +446,9 @@ func TestFormats(t *testing.T) {
 	a.Assumptions = nil
 	for format, want := range map[string]string{
 		"csv": `policy,nodes,met,seeds_met,seeds,offered_load,useful,held_idle,free_unusable,free,wait.p95_seconds,wait.p95_seconds.low,wait.p95_seconds.high,wait.p50_seconds,`,
-		"markdown": `**bursts · gang · seed 1 · 240 jobs in 1d**
+		"markdown": `**bursts · Kueue · seed 1 · 240 jobs in 1d**
 
-| nodes | met | p50 wait | p90 | p95 | max | load | useful | allocated, idle | blocked | free |
+| nodes | met | p50 wait | p90 | p95 | max | load | useful | allocated, unused | blocked | free |
 |:--|:--|--:|--:|--:|--:|--:|--:|--:|--:|--:|
 | 4 | no | 3h | 5h30m | 6h | 6h30m | 1.25 | 100% | 0% | 0% | 0% |
 `,
@@ -468,7 +468,7 @@ func TestFormats(t *testing.T) {
 		err := a.Render(&b, format)
 		got := b.String()
 		if format == "markdown" {
-			_, got, _ = strings.Cut(got, "\n\n") // after the quoted answer
+			got = got[max(0, strings.Index(got, "**")):] // after the brief
 		}
 		if err != nil || !strings.HasPrefix(got, want) {
 			t.Errorf("%s: %v\n%s", format, err, b.String())

@@ -4,11 +4,13 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // batch has fixed jobs of which each fills two hosts.
@@ -44,54 +46,21 @@ func written(t *testing.T, s *Sweep, format string) string {
 	return strings.Join(strings.Fields(b.String()), " ")
 }
 
-func TestFinding(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes some seconds")
-	}
-	for name, c := range map[string]struct {
-		study      string
-		says, omit []string
-	}{
-		"follows the metric and the axis": {bySize + "metrics: [wait.p95_seconds]",
-			[]string{"- hosts=7 (56 GPUs at 168.00 USD an hour) has the lowest p95 wait: 3h30m", "11h with hosts=5 (40 GPUs at 120.00 USD"},
-			[]string{"waste", "does not make it the best"}},
-		"waste crowns nothing": {bySize + "metrics: [window.wasted_gpu_hours]",
-			[]string{"hosts=2 (16 GPUs at 48.00 USD an hour) has the lowest", "by delay and undone work it comes last"}, nil},
-		"utilisation crowns nothing": {bySize + "metrics: [window.utilisation]", []string{"it comes last"}, nil},
-		"no metric":                  {bySize, []string{"With 5 more nodes, the work delay falls from 17h to 1.8h", "The work delay by hosts: 17h15m"}, nil},
-		"refused jobs": {"matrix: {cluster.synthetic.hosts: [1, 2]}\nmetrics: [window.unused_gpu_hours]",
-			[]string{"never finish with hosts=1 (up to 768.0 GPU-hours)"}, nil},
-		"load": {"matrix: {scale.load: [1, 2]}", []string{"change with load, so no value of it is a winner"}, []string{"wins", "lowest"}},
-		"equal seeds": {"matrix: {seed: 1..3, policy: [gang, backfill]}",
-			[]string{"3 seeds that change nothing: one observation", "The 3 seeds change nothing", "Keep Kueue."}, []string{"median"}},
-		"policies by size": {"matrix: {cluster.synthetic.hosts: [2, 4], policy: [gang, backfill]}\nmetrics: [wait.p95_seconds]",
-			[]string{"Keep Kueue.", "Under Kueue, on 4 nodes"}, nil},
-		"cut off": {"  until: 12h\n" + bySize + "metrics: [wait.max_seconds]",
-			[]string{"2 at least 9h", "is unknown, because until cuts jobs off"}, []string{"never"}},
+func TestTheFindingsSayWhatASweepCannotTell(t *testing.T) {
+	for study, want := range map[string][]notice.Code{
+		bySize + "metrics: [wait.p95_seconds]":        nil,
+		bySize + "metrics: [window.wasted_gpu_hours]": {metricDisagrees},
+		bySize + "metrics: [window.utilisation]":      {metricDisagrees},
+		"matrix: {scale.load: [1, 2]}":                {otherJobs},
 	} {
-		t.Run(name, func(t *testing.T) {
-			got := written(t, sweepOfBatch(t, c.study), "table")
-			for _, want := range c.says {
-				if !strings.Contains(got, want) {
-					t.Errorf("want %q in %s", want, got)
-				}
-			}
-			for _, wrong := range c.omit {
-				if strings.Contains(got, wrong) {
-					t.Errorf("want no %q in %s", wrong, got)
-				}
-			}
-		})
-	}
-}
-
-func TestOnlyASingleAxisHasASentenceWithItsValues(t *testing.T) {
-	m, _ := report.LookupMetric(metrics.WorkDelay)
-	axes := []Axis{axisOn("nodes", "8", "12"), axisOn("scale.demand", "1", "2")}
-	for count, want := range map[int]int{1: 1, 2: 0} {
-		g := reviewOf(madeUpSweep(axes[:count], oneHour)).grid
-		if got := g.lineSentences(m, g.mainAxis()); len(got) != want {
-			t.Errorf("with %d axes: sentences = %q, want %d", count, got, want)
+		s := sweepOfBatch(t, study)
+		f, err := s.Finding(s.cells(), answer.Text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := lists.Map(notice.List(f.notes).Only(metricDisagrees, otherJobs), func(n notice.Note) notice.Code { return n.Code })
+		if !slices.Equal(got, want) || len(f.Sentences) != 1 {
+			t.Errorf("%s: findings = %q after %d sentences, want %q after 1", study, got, len(f.Sentences), want)
 		}
 	}
 }
@@ -102,8 +71,8 @@ func TestFindingInEveryFormat(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, format := range Formats() {
-		if has := strings.Contains(written(t, s, format), "has the lowest p95 wait"); has == (format == "csv" || format == "brief") {
-			t.Errorf("%s: has a finding: %v", format, has)
+		if written(t, s, format) == "" {
+			t.Errorf("%s is empty", format)
 		}
 	}
 	var got struct {

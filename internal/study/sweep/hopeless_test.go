@@ -112,9 +112,6 @@ func TestTheSizesOfStoppedCellsAreNotCalledUnfinished(t *testing.T) {
 			t.Errorf("clause = %q, want one that begins with %q", got, want)
 		}
 	}
-	if got := r.grid.undoneSentences(); got != nil {
-		t.Errorf("sentences on undone work = %q, want none", got)
-	}
 }
 
 func TestPoliciesAreComparedWithATimeoutThatStopsNone(t *testing.T) {

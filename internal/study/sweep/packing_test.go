@@ -3,11 +3,13 @@ package sweep
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Four small pods are spread over four nodes, so that a job of 8 GPUs waits for ten hours unless they are packed.
@@ -42,8 +44,8 @@ func TestThePackedRowsFollowFromTheAxes(t *testing.T) {
 func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology", "nodes=4,6")
 	r := s.Review(s.cells())
-	if got := r.brief(answer.Text).AddedRows; len(got) == 0 || got[0] != 2 {
-		t.Errorf("the packed rows are at %v, want them after the two of gang", got)
+	if rows := r.brief(answer.Text).Table.Rows; !strings.HasSuffix(rows[2][0], ranking.PackingMark) {
+		t.Errorf("rows = %q, want a packed one after the two of gang", rows)
 	}
 	if got := r.verdicts[0].Packing.Of; got != "gang" {
 		t.Errorf("packing.of = %q, want the label gang", got)

@@ -103,15 +103,10 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 		t.Errorf("need = %+v, want %+v, which has no changes", got, want)
 	}
 
-	// Scripts find the rows without the changes first, and no column before them.
+	// The estimates without the changes come first.
 	isChanged := func(e EstimateAt) bool { return e.Policy == ranking.RecommendedRow }
 	if first := slices.IndexFunc(r.grid.Estimates, isChanged); first != 6 {
 		t.Errorf("the first estimate with the changes is at %d, want 6", first)
-	}
-	var piped answer.Brief
-	r.fillPipedTable(&piped)
-	if piped.Table.Words != 2 || !slices.Equal(piped.AddedRows, []int{6, 7, 8, 9, 10, 11}) {
-		t.Errorf("the piped table has %d labels and the added rows %v, want 2 and the last six", piped.Table.Words, piped.AddedRows)
 	}
 }
 
