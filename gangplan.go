@@ -55,12 +55,12 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 		}
 	}
 	options := study.Options{Replays: selected.Replays}
-	outcomes, choice, err := steps.Run(ctx, &selected, options)
+	compared, err := steps.Run(ctx, &selected, options)
 	if err == nil {
-		err = steps.SettleDoubts(ctx, &selected, outcomes, choice, options)
+		err = compared.SettleDoubts(ctx, options)
 	}
 	if err != nil {
 		return nil, err
 	}
-	return run.Complete(&selected, outcomes, nil), nil
+	return run.Complete(&selected, compared.Stored(), nil), nil
 }

@@ -131,7 +131,8 @@ func TestEveryFormatHasOneAnswerAndOneEffort(t *testing.T) {
 		gangplan(t, exitOK, "run", "-f", "scenario.yaml", "--policy", policy, "--out", policy)
 	}
 	expectOneOutput(t, "compare gang backfill")
-	expectOneOutput(t, fmt.Sprintf("check --before %[1]s/before.yaml --after %[1]s/before.yaml --trace log.csv --nodes 4x8", examples))
+	write(t, "llm.csv", "submit_hours,duration_hours,gpus,queue\n0,6,24,llm\n0,6,24,llm\n")
+	expectOneOutput(t, fmt.Sprintf("check --before %[1]s/smaller-quota.yaml --after %[1]s/before.yaml --trace llm.csv --nodes 3x4x8", examples))
 }
 
 func TestInspectHasTheStuckGangsOfAPlan(t *testing.T) {

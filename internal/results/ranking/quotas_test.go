@@ -27,7 +27,7 @@ func TestKubeSchedulerHasARowAndAnAssumptionIfItKeepsTheQuotas(t *testing.T) {
 		today, perPod := fromToday("backfill", metrics.DefaultStep, 50), rowOf("per-pod", "", "", 60)
 		today.Setup.Step.HasQuotas = true
 		perPod.Setup.ResourceQuotas = quotas
-		steps := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&perPod}}})
+		steps := NewSteps([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&perPod}}}, nil)
 
 		hasRow := len(steps.Rows()) == 2
 		namesOperator := AssumedOperators(steps.WithAssumptions()) != nil
@@ -43,7 +43,7 @@ func TestAComparisonNamesKueuesLackOfFlavors(t *testing.T) {
 		kueue.Setup.LacksPoolFlavors = lacksFlavors
 
 		today := fromToday("backfill", metrics.DefaultStep, 50)
-		steps := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&kueue}}})
+		steps := NewSteps([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&kueue}}}, nil)
 		ranked := Rank(ByPolicy([]metrics.Run{rowOf("backfill", "", "", 50), kueue}))
 
 		for _, assumed := range [][]string{AssumedIn(steps.WithAssumptions(), ""), Brief(ranked).Assumed} {

@@ -66,7 +66,7 @@ func (s *Steps) topologyNeedsCohort(rows []*Candidate) string {
 		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.IsOtherScheduler(row) && row.Label() == "gang-topology"
 		return isKueuesTopology && row.mostUndoneJobs() > s.All[0].mostUndoneJobs()
 	}
-	if !s.facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(rows, leavesMore) {
+	if !s.Facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(rows, leavesMore) {
 		return ""
 	}
 	return "With Kueue's topology alone, some jobs never start; the queues must also borrow."
@@ -88,7 +88,7 @@ func BlockingNotes(today, recommended *Candidate) notice.List {
 
 // siteNotes says where the site may be unlike the first step.
 func (s *Steps) siteNotes() (notes notice.List) {
-	facts := s.facts()
+	facts := s.Facts()
 	if facts.IsShortLog && s.NeedsChange() {
 		notes.Add(ShortLogNote())
 	}

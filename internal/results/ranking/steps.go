@@ -29,6 +29,9 @@ type Steps struct {
 	others     []*Candidate // further schedulers, which the headline never proposes
 }
 
+// FewestPolicies is the number from which a comparison has steps.
+const FewestPolicies = 3
+
 var stepOrder = []metrics.StepName{metrics.DefaultStep, metrics.PackingStep, metrics.GangStep, metrics.TopologyStep}
 
 // Step returns "" for a candidate that is only a policy of the scenario.
@@ -48,52 +51,39 @@ func (c *Candidate) derived(pick func(*metrics.Run) *metrics.Run) *Candidate {
 	return &Candidate{Name: c.Name, Runs: runs, Origin: c.Origin, isSetting: c.isSetting}
 }
 
-// withPacking returns the candidate's runs with packing, or nil.
-func (c *Candidate) withPacking() *Candidate {
-	return c.derived(func(r *metrics.Run) *metrics.Run {
-		if r.Packed == nil || r.Packed.Setup.StepName() == "" {
-			return nil
-		}
-		return r.Packed
-	})
-}
-
-// storedRows returns the rows that are stored with a policy.
-func (c *Candidate) storedRows() []*Candidate {
-	rows := []*Candidate{c.withPacking()}
-	beside := []metrics.StepName{metrics.BorrowingRow, metrics.SettingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
-	for _, name := range slices.Concat(beside, stepOrder) {
-		rows = append(rows, c.derived(func(r *metrics.Run) *metrics.Run { return r.FurtherRow(name) }))
-	}
-	return lists.Filter(rows, func(row *Candidate) bool { return row != nil })
-}
-
-// StepsOf returns nil unless the candidates are the policies of one scenario, were run with their steps, and can be ranked.
+// StepsOf is NewSteps for stored runs, in which each row that is no policy lies with one. No other function lifts them out.
 func StepsOf(policies []*Candidate) *Steps {
-	const fewestPolicies = 3
-	if len(policies) < fewestPolicies {
+	if len(policies) < FewestPolicies {
 		return nil
 	}
-	return StepsAmong(policies)
+
+	beside := []metrics.StepName{metrics.BorrowingRow, metrics.SettingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
+	var rows []*Candidate
+	for _, policy := range policies {
+		rows = append(rows, policy.derived(func(r *metrics.Run) *metrics.Run { return r.Packed }))
+		for _, name := range slices.Concat(beside, stepOrder) {
+			rows = append(rows, policy.derived(func(r *metrics.Run) *metrics.Run { return r.FurtherRow(name) }))
+		}
+	}
+	return NewSteps(policies, lists.Filter(rows, func(row *Candidate) bool { return row != nil && row.Step() != "" }))
 }
 
-// StepsAmong is StepsOf for any number of candidates, such as the steps themselves or the one that stores them.
-func StepsAmong(policies []*Candidate) *Steps {
+// NewSteps takes the policies of one scenario, and the further rows of their comparison. It returns nil unless they have their
+// steps, and can be ranked.
+func NewSteps(policies, further []*Candidate) *Steps {
 	// 1. Sort the runs into the named rows and the other policies.
 	rows := map[metrics.StepName]*Candidate{}
 	var others []*Candidate
-	for _, policy := range policies {
-		for i, c := range append([]*Candidate{new(*policy)}, policy.storedRows()...) {
-			switch {
-			case c.lacksFigures():
-				others = append(others, c)
-			case c.Scenario != policies[0].Scenario, !c.rankable(), c.amount("work.jobs") == 0:
-				return nil
-			case c.Step() != "" && rows[c.Step()] == nil:
-				rows[c.Step()] = c
-			case i == 0:
-				others = append(others, c)
-			}
+	for i, given := range slices.Concat(policies, further) {
+		switch c := new(*given); { // it gets the name of its row
+		case c.lacksFigures():
+			others = append(others, c)
+		case c.Scenario != policies[0].Scenario, !c.rankable(), c.amount("work.jobs") == 0:
+			return nil
+		case c.Step() != "" && rows[c.Step()] == nil:
+			rows[c.Step()] = c
+		case i < len(policies):
+			others = append(others, c)
 		}
 	}
 
@@ -119,7 +109,7 @@ func StepsAmong(policies []*Candidate) *Steps {
 	s.nameRows()
 
 	// 4. Find the recommended one.
-	s.Recommend(s.facts().Recommendation, cmp.Or(rows[metrics.CombinedRow], rows[metrics.SettingRow]))
+	s.Recommend(s.Facts().Recommendation, cmp.Or(rows[metrics.CombinedRow], rows[metrics.SettingRow]))
 	return s
 }
 
@@ -134,16 +124,17 @@ func (c *Candidate) Interventions() int {
 
 func (c *Candidate) step() *metrics.Step { return c.setup().Step }
 
-func (s *Steps) facts() *metrics.Step { return s.All[0].step() }
+// Facts returns what holds for the whole comparison. A change to it is stored with the first step.
+func (s *Steps) Facts() *metrics.Step { return s.All[0].step() }
 
 // OtherStart returns nil unless a guess about the start of the log changes the answer.
-func (s *Steps) OtherStart() *metrics.OtherStart { return s.facts().OtherStart }
+func (s *Steps) OtherStart() *metrics.OtherStart { return s.Facts().OtherStart }
 
 // BeginsAtToday reports whether the cluster is known to run the scheduler of the first step.
-func (s *Steps) BeginsAtToday() bool { return s.facts().Start == metrics.AtToday }
+func (s *Steps) BeginsAtToday() bool { return s.Facts().Start == metrics.AtToday }
 
 // IsConditional reports whether the jobs come from a cluster that may run another scheduler than that of the first step.
-func (s *Steps) IsConditional() bool { return s.facts().Start == metrics.AtKubernetes }
+func (s *Steps) IsConditional() bool { return s.Facts().Start == metrics.AtKubernetes }
 
 // BatchScheduler is what a headline calls the assumed one, since most batch sites run that.
 const BatchScheduler = "Slurm"
@@ -166,7 +157,7 @@ func (s *Steps) AssumedRow() *Candidate {
 // beginsWithQueues reports whether the scheduler of the first step keeps the site's quotas in queues of its own.
 func (s *Steps) beginsWithQueues() bool {
 	if s.BeginsAtToday() {
-		return s.facts().HasQuotas && s.All[0].Label() != "per-pod"
+		return s.Facts().HasQuotas && s.All[0].Label() != "per-pod"
 	}
 	return len(s.All) < len(stepOrder)
 }
@@ -176,7 +167,8 @@ func (s *Steps) chooseOthers(policies []*Candidate) {
 	first := s.All[0]
 	stepsCoverKubernetes := first.Label() == "per-pod" || first.isKueue()
 	for _, c := range policies {
-		isKueueAlone := c.withPacking() != nil && c.Step() == "" || first.Label() == "per-pod" && c.Label() == "gang"
+		isPackedInGangStep := func(step *Candidate) bool { return step.Step() == metrics.GangStep && step.Label() == c.Label() }
+		isKueueAlone := !s.BeginsAtToday() && slices.ContainsFunc(s.All, isPackedInGangStep) || first.Label() == "per-pod" && c.Label() == "gang"
 		switch {
 		case isKueueAlone && s.kueueAlone == nil && !s.beginsWithQueues() && !s.lendsQuotas():
 			s.kueueAlone = c
@@ -243,7 +235,7 @@ func (s *Steps) addsKueue(step *Candidate) bool {
 // lendsQuotas reports whether the steps with Kueue also let the queues borrow, because the first step ignores the quotas.
 func (s *Steps) lendsQuotas() bool {
 	keepsNoQuotas := s.All[0].Label() == "per-pod" && !s.All[0].hasResourceQuotas()
-	return s.BeginsAtToday() && s.facts().HasQuotas && keepsNoQuotas
+	return s.BeginsAtToday() && s.Facts().HasQuotas && keepsNoQuotas
 }
 
 // Rows returns the steps, and then the rows beside them.

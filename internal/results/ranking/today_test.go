@@ -125,7 +125,7 @@ func TestAWhatIfWithMoreBlockedGangsIsNotNamed(t *testing.T) {
 	for interventions, want := range map[float64]int{0: 1, 2: 0} {
 		today, whatIf := fromToday("yunikorn", metrics.DefaultStep, 60), rowOf("per-pod", "", "", 20)
 		whatIf.Metrics = append(whatIf.Metrics, metrics.Value{Name: metrics.Interventions, Number: interventions})
-		if got := StepsAmong([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&whatIf}}}).FasterWhatIfs(); len(got) != want {
+		if got := NewSteps([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&whatIf}}}, nil).FasterWhatIfs(); len(got) != want {
 			t.Errorf("with %v interventions, %d are named", interventions, len(got))
 		}
 	}
@@ -174,10 +174,10 @@ func TestARiseOfEitherDelayIsATrade(t *testing.T) {
 
 func TestAnUncertainGainHasNoPrice(t *testing.T) {
 	for name, doubt := range map[string]func(*Steps){
-		"a poor match":      func(s *Steps) { s.facts().MissedWaitSeconds = 1 },
-		"a guessed start":   func(s *Steps) { s.facts().OtherStart = &metrics.OtherStart{} },
+		"a poor match":      func(s *Steps) { s.Facts().MissedWaitSeconds = 1 },
+		"a guessed start":   func(s *Steps) { s.Facts().OtherStart = &metrics.OtherStart{} },
 		"a guessed network": func(s *Steps) { s.Recommendation.NeedsGuessedNetwork = true },
-		"another scheduler": func(s *Steps) { s.facts().Start = metrics.AtKubernetes },
+		"another scheduler": func(s *Steps) { s.Facts().Start = metrics.AtKubernetes },
 	} {
 		steps := withPackingAdvised(fromToday("gang", metrics.DefaultStep, 50), fromToday("gang", metrics.PackingStep, 10)).steps
 		doubt(steps)

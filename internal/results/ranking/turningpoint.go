@@ -10,7 +10,7 @@ import (
 
 // hasTopologyForGangs reports whether the last step adds topology, and some job has several pods for it to place.
 func (s *Steps) hasTopologyForGangs() bool {
-	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.facts().HasGangs
+	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.Facts().HasGangs
 }
 
 // AdvisesTopology reports whether that is among the recommended changes.
@@ -29,12 +29,12 @@ func (s *Steps) NeedsProbes() bool {
 }
 
 // Probes returns the runs with other uplinks than the guessed ones, in the order in which they were made.
-func (s *Steps) Probes() []metrics.Probe { return s.facts().Probes }
+func (s *Steps) Probes() []metrics.Probe { return s.Facts().Probes }
 
 // turningPoint returns the lowest ratio with which topology pays, or 0 if there is none. The steps must have probes.
 func (s *Steps) turningPoint() (ratio float64) {
 	if s.AdvisesTopology() {
-		ratio = s.facts().GuessedUplinks.Oversubscription
+		ratio = s.Facts().GuessedUplinks.Oversubscription
 	}
 	for _, p := range s.Probes() {
 		if p.Pays {

@@ -70,7 +70,7 @@ func (s *Steps) objectionTo(c *Candidate) objection {
 		return starvesJob
 	case c.Interventions() > s.Recommended.Interventions():
 		return blocksGangs
-	case gain == metrics.JobDelay && s.facts().HasFairShare: // which today's row lacks
+	case gain == metrics.JobDelay && s.Facts().HasFairShare: // which today's row lacks
 		return fairShareMayMatch
 	case wins && gain != "":
 		return noObjection

@@ -38,10 +38,10 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
 	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
-		steps.All[0].Runs[0].Setup.Step.PoolsQueues = limits == record.LimitsUnknown
+		steps.Facts().PoolsQueues = limits == record.LimitsUnknown
 	}
 	if steps := ranking.StepsIn(d.Finding); steps != nil && whatIf == nil && steps.IsConditional() && steps.Recommended.Step() == metrics.PackingStep {
-		steps.All[0].Runs[0].Setup.Step.HardlyWaited = record.HardlyWaited(s)
+		steps.Facts().HardlyWaited = record.HardlyWaited(s)
 	}
 	var onPurchase notice.List
 	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLongWaits() {
@@ -90,7 +90,7 @@ func explainMissedWait(s *scenario.Scenario, d *report.Document) (notes notice.L
 		return nil
 	}
 	first := steps.All[0]
-	facts := first.Runs[0].Setup.Step
+	facts := steps.Facts()
 	if len(d.Backtest) == 0 { // the site may have stated its mean wait
 		facts.MissedWaitSeconds = record.ReferenceOf(s).MeanWait()
 		return nil

@@ -61,11 +61,11 @@ func completed(t *testing.T, log, more string) *report.Document {
 	if err != nil {
 		t.Fatal(err)
 	}
-	outcomes, _, err := steps.Run(t.Context(), s, study.Options{})
+	comparison, err := steps.Run(t.Context(), s, study.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Complete(s, outcomes, nil)
+	return Complete(s, comparison.Stored(), nil)
 }
 
 func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {

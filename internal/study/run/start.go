@@ -8,20 +8,20 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
-// CheckStart tests the choice of steps.Run, or else a single policy, with the other start of a log. It gives the outcomes the result
+// CheckStart tests the choice of a comparison, or else a single policy, with the other start of a log. It gives the outcomes the result
 // if that matters. isStated says that the user has given the start. The error is that of a run.
-func CheckStart(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, isStated bool) (err error) {
+func CheckStart(ctx context.Context, s *scenario.Scenario, c *steps.Comparison, isStated bool) (err error) {
+	outcomes, choice := c.Policies, c.Choice
 	var other *metrics.OtherStart
 	var isTested bool
 	switch {
 	case choice != nil:
 		other, isTested, err = choice.WithOtherStart(isStated)
-		steps.First(outcomes).Setup.Step.OtherStart = other
+		c.Facts().OtherStart = other
 	case len(outcomes) == 1:
 		own := outcomes[0].Measure()
 		other, isTested, err = steps.WithOtherStart(ctx, s, own, isStated, study.Options{Replays: len(own.Replays), OnlyDelays: true})

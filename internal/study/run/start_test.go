@@ -49,20 +49,20 @@ func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 		{8, "empty", "", false},
 	} {
 		s := longJobsLast(t, c.hosts, c.start)
-		outcomes, choice, err := steps.Run(t.Context(), s, study.Options{})
+		comparison, err := steps.Run(t.Context(), s, study.Options{})
 		if err == nil {
-			err = CheckStart(t.Context(), s, outcomes, choice, false)
+			err = CheckStart(t.Context(), s, comparison, false)
 		}
 		if err != nil {
 			t.Fatal(err)
 		}
 
-		d := Complete(s, outcomes, nil)
+		d := Complete(s, comparison.Stored(), nil)
 		notes := notice.List(d.Findings).Only(notice.LateWork, notice.OtherStart)
 		other := ranking.StepsIn(d.Finding).OtherStart()
 		differs := other != nil && other.AdvisesOtherwise && other.IsWarm == (c.start == "empty")
 		if choice.Recommendation.Action != c.action || differs != c.differs || (len(notes) > 0) != c.differs {
-			t.Errorf("%+v: got %q with the notes %v", c, choice.Recommendation.Action, notes)
+			t.Errorf("%+v: got %q with the notes %v", c, comparison.Choice.Recommendation.Action, notes)
 		}
 	}
 }
@@ -75,9 +75,9 @@ func TestOnePolicyNamesTheOtherStart(t *testing.T) {
 		if err := s.Select([]string{"per-pod"}); err != nil {
 			t.Fatal(err)
 		}
-		outcomes, _, err := steps.Run(t.Context(), s, study.Options{})
+		comparison, err := steps.Run(t.Context(), s, study.Options{})
 		if err == nil {
-			err = CheckStart(t.Context(), s, outcomes, nil, false)
+			err = CheckStart(t.Context(), s, comparison, false)
 		}
 		if err != nil {
 			t.Fatal(err)

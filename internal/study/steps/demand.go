@@ -32,7 +32,7 @@ func AddDemand(ctx context.Context, s *scenario.Scenario, rows ...*metrics.Run) 
 	return nil
 }
 
-// AddDrawnDemand is AddDemand for those rows of some outcomes that a deck draws. choice is that of Run, and may be nil.
+// AddDrawnDemand is AddDemand for those rows of some Stored outcomes that a deck draws. choice may be nil.
 func AddDrawnDemand(ctx context.Context, s *scenario.Scenario, choice *advise.Choice, outcomes []study.Outcome) error {
 	if !s.Parsed().Steps {
 		return addPackedDemand(ctx, s, outcomes)
@@ -64,7 +64,11 @@ func addPackedDemand(ctx context.Context, s *scenario.Scenario, outcomes []study
 		return nil
 	}
 
-	runs := lists.Map(outcomes, func(o study.Outcome) metrics.Run { return *candidateOf(o).Runs[0] })
+	runs := lists.Map(outcomes, func(o study.Outcome) metrics.Run {
+		run := o.Measure()
+		run.Packed = o.Packed
+		return *run
+	})
 	finding := ranking.Rank(ranking.ByPolicy(runs))
 	drawn := lists.Map(ranking.Pair(finding), func(c *ranking.Candidate) *metrics.Run { return c.Runs[0] })
 

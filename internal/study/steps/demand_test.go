@@ -20,10 +20,11 @@ func TestOnlyAPackedRowThatTheHeadlineNamesGetsItsDemand(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		outcomes, _, err := Run(t.Context(), s, study.Options{})
+		comparison, err := Run(t.Context(), s, study.Options{})
 		if err != nil {
 			t.Fatal(err)
 		}
+		outcomes := comparison.Policies
 		if err := CompleteComparison(t.Context(), s, outcomes, 1); err != nil {
 			t.Fatal(err)
 		}

@@ -4,39 +4,37 @@ import (
 	"context"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
-// SettleDoubts makes the runs that qualify the choice of Run, which may be nil, and stores what they show with the first step.
+// SettleDoubts makes the runs that qualify the Choice, and adds what they show to the Facts.
 // The cells of a sweep have none of these runs. Without steps, it is CompleteComparison.
-func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, choice *advise.Choice, opts study.Options) error {
+func (c *Comparison) SettleDoubts(ctx context.Context, opts study.Options) error {
+	s, choice := c.scenario, c.Choice
 	if !s.Parsed().Steps {
-		return CompleteComparison(ctx, s, outcomes, opts.Replays)
+		return CompleteComparison(ctx, s, c.Policies, opts.Replays)
 	}
 	if choice == nil {
 		return nil
 	}
 	opts.Replays = study.ForCheck.Of(s, opts.Replays)
 
-	compared := ranking.StepsOf(lists.Map(outcomes, candidateOf))
+	compared := c.steps()
 	if whatIfs := compared.WhatIfsToReplay(); opts.Replays > 1 && len(whatIfs) > 0 {
-		if err := replayWhatIfs(ctx, s, whatIfs, outcomes, opts); err != nil {
+		if err := replayWhatIfs(ctx, s, whatIfs, c.Policies, opts); err != nil {
 			return err
 		}
-		compared = ranking.StepsOf(lists.Map(outcomes, candidateOf))
+		compared = c.steps()
 	}
 	if compared == nil { // a later replay has jobs whose outcome is unknown
 		return nil
 	}
 
-	owner := &outcomes[slices.IndexFunc(outcomes, hasFirstStep)]
-	if err := addExactTimes(s, compared, choice, owner); err != nil {
+	if err := c.addExactTimes(compared); err != nil {
 		return err
 	}
 	if compared.LeavesLongWaits() {
@@ -44,7 +42,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 		if err != nil {
 			return err
 		}
-		firstStepOf(owner).Setup.Step.MoreNodes = more
+		compared.Facts().MoreNodes = more
 	}
 	if err := tryHigherLimit(ctx, s, compared); err != nil {
 		return err
@@ -58,7 +56,7 @@ func SettleDoubts(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 // addBurst gives the first step the result of record.FindBurst, unless a change cures its delay.
 func addBurst(ctx context.Context, s *scenario.Scenario, compared *ranking.Steps) (err error) {
 	if s.Today().IsKnown() && compared.LeavesLongWaits() {
-		compared.All[0].Runs[0].Setup.Step.Burst, err = record.FindBurst(ctx, s, s.Today().Policy)
+		compared.Facts().Burst, err = record.FindBurst(ctx, s, s.Today().Policy)
 	}
 	return err
 }
@@ -74,7 +72,7 @@ func tryHigherLimit(ctx context.Context, s *scenario.Scenario, compared *ranking
 	waiting, _ := record.MissedWaiting(s, mean, record.WaitsOf(first.Runs[0]).P95())
 	err := record.TryHigherLimit(ctx, s, s.Today().Policy, waiting)
 	if waiting != nil && waiting.ProtectingLimit() != nil {
-		first.Runs[0].Setup.Step.RaisedLimit = waiting.ProtectingLimit().Raised
+		compared.Facts().RaisedLimit = waiting.ProtectingLimit().Raised
 	}
 	return err
 }
@@ -99,19 +97,19 @@ func replayWhatIfs(ctx context.Context, s *scenario.Scenario, whatIfs []*ranking
 
 // addExactTimes tests the choice with the best time limits that the jobs can have had. Today's scheduler gets a row with them
 // if they may explain the lead of a change or of another scheduler.
-func addExactTimes(s *scenario.Scenario, compared *ranking.Steps, choice *advise.Choice, owner *study.Outcome) error {
-	exact, err := choice.WithExactTimes()
+func (c *Comparison) addExactTimes(compared *ranking.Steps) error {
+	exact, err := c.Choice.WithExactTimes()
 	if exact == nil {
 		return err
 	}
 	if exact.Instead != nil {
-		compared.All[0].Runs[0].Setup.Step.WithExactLimits = ranking.Recommend(exact.Instead)
+		compared.Facts().WithExactLimits = ranking.Recommend(exact.Instead)
 	}
 
 	if compared.NeedsChange() || len(compared.FasterWhatIfs()) > 0 {
 		row := exact.Today
-		row.Setup = asStep(row.Setup, s, metrics.ExactTimesRow, metrics.AtToday)
-		owner.Further = append(owner.Further, row)
+		row.Setup = asStep(row.Setup, c.scenario, metrics.ExactTimesRow, metrics.AtToday)
+		c.added = append(c.added, row)
 	}
 	return nil
 }

@@ -73,7 +73,7 @@ func TestALackOfGPUsGetsARunOnMoreNodes(t *testing.T) {
 	}
 	d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
-	if more := ranking.StepsIn(d.Finding).All[0].Runs[0].Setup.Step.MoreNodes; more == nil || more.Added != 1 || more.WorkDelaySeconds > 1 {
+	if more := ranking.StepsIn(d.Finding).Facts().MoreNodes; more == nil || more.Added != 1 || more.WorkDelaySeconds > 1 {
 		t.Errorf("more nodes = %+v, want one that ends the delay", more)
 	}
 }

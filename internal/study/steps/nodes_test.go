@@ -17,7 +17,7 @@ func TestMoreNodesGetTheRangeOfAPlanAfterAPoorMatch(t *testing.T) {
 		d := compared(t, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log, start: empty}}`, log)
 
-		p95 := ranking.StepsIn(d.Finding).All[0].Runs[0].Setup.Step.MoreNodes.RealP95
+		p95 := ranking.StepsIn(d.Finding).Facts().MoreNodes.RealP95
 		if (p95 != nil) != hasRange || hasRange && (p95.RecordedSeconds != 10800 || p95.HighSeconds < 7200) {
 			t.Errorf("after waits of %d s: %+v", wait, p95)
 		}
@@ -38,7 +38,7 @@ func TestMoreNodesGoToThePartitionThatWaits(t *testing.T) {
   cluster: {nodes: [{name: p, count: 4, gpus: 8}, {name: o, count: 4, gpus: 8}]},
   slurm: {partitions: [{name: busy, nodes: p}, {name: idle, nodes: o}]}}`, log)
 
-	more := ranking.StepsIn(d.Finding).All[0].Runs[0].Setup.Step.MoreNodes
+	more := ranking.StepsIn(d.Finding).Facts().MoreNodes
 	if more == nil || more.Added != 2 || more.IsMix || more.WorkDelaySeconds > 60 {
 		t.Errorf("more nodes = %+v, want 2 that end the waiting", more)
 	}

@@ -48,14 +48,14 @@ func gangsOn(t *testing.T, nodes string, pairs ...string) *scenario.Scenario {
 func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
 	t.Helper()
 	s := gangsOn(t, nodes, pairs...)
-	outcomes, choice, err := Run(t.Context(), s, study.Options{})
+	comparison, err := Run(t.Context(), s, study.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := SettleDoubts(t.Context(), s, outcomes, choice, study.Options{}); err != nil {
+	if err := comparison.SettleDoubts(t.Context(), study.Options{}); err != nil {
 		t.Fatal(err)
 	}
-	return study.Compare(s, outcomes)
+	return study.Compare(s, comparison.Stored())
 }
 
 const ratio = "fabric.levels.rack.oversubscription"

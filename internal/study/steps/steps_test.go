@@ -36,11 +36,11 @@ func TestStepsBeginAtKueueIfThereAreQuotas(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		outcomes, _, err := Run(t.Context(), s, study.Options{Replays: 2})
+		comparison, err := Run(t.Context(), s, study.Options{Replays: 2})
 		if err != nil {
 			t.Fatal(err)
 		}
-		d := study.Compare(s, outcomes)
+		d := study.Compare(s, comparison.Stored())
 		got := strings.Join(lists.Map(ranking.StepsIn(d.Finding).All, func(step *ranking.Candidate) string { return string(step.Step()) }), " ")
 		if got != want || !slices.Equal(d.Recommendation.Changes, []string{"packing"}) || len(d.Runs) != 3 {
 			t.Errorf("%q: %d runs, the steps %q, and %q is advised", queues, len(d.Runs), got, d.Recommendation.Changes)
@@ -60,14 +60,14 @@ func compared(t *testing.T, text, log string) *report.Document {
 		t.Fatal(err)
 	}
 	opts := study.Options{Replays: 2, SkipsReplays: true}
-	outcomes, choice, err := Run(t.Context(), s, opts)
+	comparison, err := Run(t.Context(), s, opts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := SettleDoubts(t.Context(), s, outcomes, choice, opts); err != nil {
+	if err := comparison.SettleDoubts(t.Context(), opts); err != nil {
 		t.Fatal(err)
 	}
-	return study.Compare(s, outcomes)
+	return study.Compare(s, comparison.Stored())
 }
 
 // rowsIn names the rows of a document, and marks those that ran once.
@@ -178,12 +178,12 @@ func TestOnALargeLogOnlyTodayAndTheRecommendationGetAllReplays(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := resolved(t, f)
-	outcomes, _, err := Run(t.Context(), s, study.Options{Replays: study.UsualReplays, SkipsReplays: true})
+	comparison, err := Run(t.Context(), s, study.Options{Replays: study.UsualReplays, SkipsReplays: true})
 	if err != nil {
 		t.Fatal(err)
 	}
 
-	steps := ranking.StepsIn(study.Compare(s, outcomes).Finding)
+	steps := ranking.StepsIn(study.Compare(s, comparison.Stored()).Finding)
 	got := lists.Map(steps.Rows(), func(c *ranking.Candidate) int { return len(c.Runs[0].Replays) })
 	if want := []int{5, 5, 2, 2, 2}; !slices.Equal(got, want) || steps.Recommended.Step() != metrics.PackingStep {
 		t.Errorf("the rows have %v replays, and %q is recommended; want %v and packing", got, steps.Recommended.Name, want)

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -38,10 +37,10 @@ func markDetails(s *scenario.Scenario, choices []study.Choice, opts study.Option
 	}
 }
 
-// settleWhatIfs runs the what-ifs among all that lack figures, and stops those that cannot appear in the answer.
-func settleWhatIfs(ctx context.Context, s *scenario.Scenario, all []study.Outcome, rows []row, choice *advise.Choice, opts study.Options) error {
+// settleWhatIfs runs the what-ifs that lack figures, and stops those that cannot appear in the answer.
+func (c *Comparison) settleWhatIfs(ctx context.Context, opts study.Options) error {
 	// 1. Run each until it cannot beat the recommended row.
-	_, compared := withChoice(all, rows, choice)
+	compared := c.steps()
 	isWhatIf := func(o *study.Outcome) bool {
 		return o.Detail == study.SlowerWhatIfs && slices.Contains(compared.WhatIfLabels(), o.Label)
 	}
@@ -49,15 +48,15 @@ func settleWhatIfs(ctx context.Context, s *scenario.Scenario, all []study.Outcom
 	if seconds := math.Ceil(compared.CeilingOfWhatIfs()); seconds < math.MaxInt64/float64(time.Second) {
 		bounded.Ceiling = time.Duration(seconds) * time.Second
 	}
-	if err := finish(ctx, s, all, isWhatIf, bounded); err != nil {
+	if err := finish(ctx, c.scenario, c.all, isWhatIf, bounded); err != nil {
 		return err
 	}
 
 	// 2. If one of them does, the table shows them all.
-	if _, after := withChoice(all, rows, choice); after != nil && !after.BriefQuotesWhatIfs() {
+	if after := c.steps(); after != nil && !after.BriefQuotesWhatIfs() {
 		return nil
 	}
-	return finish(ctx, s, all, isWhatIf, opts)
+	return finish(ctx, c.scenario, c.all, isWhatIf, opts)
 }
 
 // finishAll makes every run that was left out.

@@ -38,13 +38,13 @@ func TestAWhatIfStopsOnlyIfTheBriefOmitsItsRow(t *testing.T) {
 			t.Fatal(err)
 		}
 		ctx := study.Without(t.Context(), study.SlowerWhatIfs)
-		outcomes, _, err := Run(ctx, s, study.Options{Replays: c.replays})
+		comparison, err := Run(ctx, s, study.Options{Replays: c.replays})
 		if err != nil {
 			t.Fatal(err)
 		}
 
 		var got []string
-		for _, run := range study.Compare(s, outcomes).Runs {
+		for _, run := range study.Compare(s, comparison.Stored()).Runs {
 			if run.LacksFigures {
 				got = append(got, run.Policy)
 			}

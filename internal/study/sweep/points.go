@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -30,7 +29,6 @@ type pointGrid struct {
 	points  []*point
 	varying []int // the axes with several values among the points, except the seed
 	inert   []int // of these, the settings on which no run depends
-	medium  answer.Medium
 
 	listed *Review // of all policies; nil unless the grid is ofAdvisedPolicy
 }

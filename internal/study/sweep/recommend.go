@@ -247,7 +247,7 @@ func (s *Sweep) giveRecommendation(today *ranking.Steps) {
 	}
 
 	today.Recommend(r, s.recommendedBeside(first))
-	first.Setup.Step.OfAssumed = s.Recommended.Setup.Step.OfAssumed
+	today.Facts().OfAssumed = s.Recommended.Setup.Step.OfAssumed
 }
 
 // recommendedBeside returns the recommended run with as many replays as that of a cell, so that they compare.

@@ -45,7 +45,7 @@ func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 			return nil
 		}
 		if g.IsToday(points[0].cells[0]) {
-			facts := steps.All[0].Runs[0].Setup.Step
+			facts := steps.Facts()
 			facts.MissedWaitSeconds, facts.RecordedWaiting = g.Today.MissedWaitSeconds, g.Today.RecordedWaiting
 		}
 		g.giveRecommendation(steps)
@@ -292,7 +292,7 @@ func (r *Review) hasJudgedStart() bool {
 		return r.grid.Warnings.Has(notice.OtherStart)
 	}
 	matchesRecord := r.grid.Today != nil && r.grid.Today.MatchesRecord
-	return matchesRecord || r.baseSteps().All[0].Runs[0].Setup.Step.TriedOtherStart
+	return matchesRecord || r.baseSteps().Facts().TriedOtherStart
 }
 
 func (r *Review) variesCheckpoints() bool {

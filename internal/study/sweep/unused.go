@@ -87,27 +87,6 @@ func (g *pointGrid) inertAxes() (axes []int) {
 	return axes
 }
 
-// withoutCopies keeps one point of each policy that gives the same run with every setting, so that it
-// does not tie with itself. That point is named by its policy alone.
-func (g *pointGrid) withoutCopies(points []*point) []*point {
-	axis := g.policyAxis()
-	if axis < 0 {
-		return points
-	}
-	points = slices.Clone(points)
-	policies := lists.GroupBy(points, func(p *point) int { return p.at(axis) })
-	for _, own := range policies {
-		if len(own) < 2 || len(policies) < 2 || differ(own) {
-			continue
-		}
-		renamed := *own[0]
-		renamed.Name = own[0].cells[0].Values[axis]
-		points[slices.Index(points, own[0])] = &renamed
-		points = slices.DeleteFunc(points, func(p *point) bool { return slices.Contains(own, p) })
-	}
-	return points
-}
-
 // nothingMatters reports whether settings vary, and all are inert.
 func (g *pointGrid) nothingMatters() bool {
 	return len(g.varying) > 0 && len(g.inert) == len(g.varying)

@@ -262,7 +262,7 @@ func rankNamed(line []*Setup, on []*Dimension, name func(*Setup) string) *rankin
 	if len(named) > mostRanked {
 		return ranking.Unrankable(named, tooManyToRank)
 	}
-	return ranking.RankWith(named, nil)
+	return ranking.RankWithoutSteps(named)
 }
 
 // lineThatDiffers returns the line of the best policy that uses a setting, if the chosen one does not. Otherwise it is nil.
