@@ -61,7 +61,7 @@ func TestTheOtherStartIsNamedOnlyIfItChangesTheAnswer(t *testing.T) {
 		notes := notice.List(d.Findings).Only(notice.LateWork, notice.OtherStart)
 		other := ranking.StepsIn(d.Finding).OtherStart()
 		differs := other != nil && other.AdvisesOtherwise && other.IsWarm == (c.start == "empty")
-		if choice.Recommendation.Action != c.action || differs != c.differs || (len(notes) > 0) != c.differs {
+		if comparison.Choice.Recommendation.Action != c.action || differs != c.differs || (len(notes) > 0) != c.differs {
 			t.Errorf("%+v: got %q with the notes %v", c, comparison.Choice.Recommendation.Action, notes)
 		}
 	}
