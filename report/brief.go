@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -13,6 +14,12 @@ func (d *Document) brief(f *ranking.Finding) *answer.Brief {
 	b := ranking.Brief(f, ranking.WaitColumn)
 	if effect := ranking.EffectIn(f); effect != nil {
 		b = ranking.BriefWithEffect(f, effect)
+	}
+
+	asksOnlyForToday := d.Added != nil && len(d.Runs) == len(d.Added)+1
+	if asksOnlyForToday && b.OtherSchedulers.FromRow != "" {
+		b.LacksOtherSchedulers = true
+		b.Rows = lists.Filter(b.Rows, func(r answer.Row) bool { return slices.Contains(b.OtherSchedulers.Policies, r.Policy) })
 	}
 
 	logged := d.loggedWaits()

@@ -138,7 +138,7 @@ func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
 		t.Errorf("last page = %v, want %v", got, want)
 	}
 
-	gangplan(t, exitOK, words(command+"-o json --out implied")...)
+	gangplan(t, exitOK, words(command+"--replays 1 --out implied")...)
 	if _, err := os.Stat("implied/gang/brief.json"); err == nil || reflect.DeepEqual(table("implied"), table("stated")) {
 		t.Error("the replays of an earlier brief outlast their run")
 	}

@@ -99,8 +99,8 @@ func TestABriefIsTheSameWithAndWithoutOut(t *testing.T) {
 		input := fmt.Sprintf("%s --nodes %dx8 %s", log, nodes, oneOf("", "", "", "--quotas team0=24,team1=24,team2=24"))
 
 		today := oneOf("backfill", "backfill", "backfill", "slurm", "kueue", "gang", "volcano", "per-pod", "native-gang")
-		brief, spares := sameBrief(t, "run "+input+" --set today="+today+" "+oneOf("", "--set replays=1"))
-		omitsSchedulers = omitsSchedulers || spares && strings.Contains(brief, "more rows")
+		brief, spares := sameBrief(t, "run "+input+" --policy "+today+" "+oneOf("", "--set replays=1"))
+		omitsSchedulers = omitsSchedulers || spares && strings.Contains(brief, "other scheduler")
 		advisesMove = advisesMove || strings.Contains(brief, "If you move to")
 
 		policy := oneOf("backfill", "backfill", "backfill", "slurm", "gang-topology", "kueue")

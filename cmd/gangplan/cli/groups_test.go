@@ -40,21 +40,21 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", sharedCluster)
 	// Queue a has all four nodes for an hour, and then two, because each cycle admits a job of each queue.
-	says(t, 0, strings.Fields("run -f s.yaml --out out"),
+	says(t, 0, strings.Fields("run -f s.yaml --out out -o table"),
 		"a 30 GPU-hours 144.0 share 56% quota GPU-hours 64.0 borrowed GPU-hours 80.0",
-		"b 30 GPU-hours 112.0 share 44%", "Jobs wait mainly because too few GPUs are free")
+		"b 30 GPU-hours 112.0 share 44%", "of the waiting is because too few GPUs are free")
 
 	const share, misspelt = "tenant.ml/v1.2: x.window.share", "tenant.ml/v1.3: x.window.share"
 	const suggestion = "did you mean ml/v1.2: x"
 	write(t, "study.yaml", "apiVersion: gangplan/v1\nkind: Study\nscenario: s.yaml\n"+
 		"matrix: {cluster.synthetic.hosts: [4, 5]}\nmetrics: ['"+share+"']\n")
-	says(t, 0, strings.Fields("sweep -f study.yaml --out sweep"), "0.56")
+	says(t, 0, strings.Fields("sweep -f study.yaml --out sweep -o table"), "0.56")
 	says(t, 0, strings.Fields("sweep show sweep -o csv --metric queue.b.window.borrowed_gpu_hours"), ",112,")
 	for _, command := range []string{"sweep show sweep", "plot sweep --kind sweep-curve --output c.svg", "compare out out"} {
 		says(t, 0, append(strings.Fields(command), "--metric", "queue.b.wait.p95_seconds"))
 		says(t, 2, append(strings.Fields(command), "--metric", misspelt), suggestion)
 	}
-	says(t, 0, strings.Fields("compare out out --metric queue.b.window.running_gpu_hours"), "queue.b.window.running_gpu_hours", "112.0")
+	says(t, 0, strings.Fields("compare out out --metric queue.b.window.running_gpu_hours -o table"), "queue.b.window.running_gpu_hours", "112.0")
 	size := strings.Fields("size -f s.yaml --vary nodes=1..4 --target")
 	says(t, 0, append(size, "queue.a.window.running_gpu_hours>=144"), "the target is 4 nodes")
 	says(t, 2, append(size, misspelt+">=50%"), suggestion)
@@ -76,7 +76,9 @@ func TestSharesAndWaitsOfGroups(t *testing.T) {
 func TestSizeClaimsOnlyWhatItKnows(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const host = scenarioHead + "cluster: {synthetic: {racks: 1, hosts: 1, gpus: 8}}\n"
-	size := func(flags string) []string { return strings.Fields("size -f s.yaml --vary nodes=1..2 " + flags) }
+	size := func(flags string) []string {
+		return strings.Fields("size -f s.yaml -o table --vary nodes=1..2 " + flags)
+	}
 
 	write(t, "s.yaml", host+"policies: [gang]\nuntil: 1h\n"+
 		"workload: {jobs: [{id: a, gpus: 8, duration: 61m}, {id: b, submit: 59m, gpus: 8, duration: 10m}]}")
@@ -96,9 +98,9 @@ func TestSizeClaimsOnlyWhatItKnows(t *testing.T) {
 func TestFindingTellsQuotaFromPlacement(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const hosts = scenarioHead + "cluster: {synthetic: {racks: 1, hosts: 2, gpus: 8}}\npolicies: [gang]\n"
-	run := strings.Fields("run -f s.yaml")
+	run := strings.Fields("run -f s.yaml -o table")
 	write(t, "s.yaml", hosts+"queues: [{name: q, quota: {gpu: 4}}]\nworkload: {jobs: [{id: a, count: 4, gpus: 4, duration: 1h}]}")
-	says(t, 0, run, "because the queue lacks quota (100% of the waiting time)", "the quota is the limit")
+	says(t, 0, run, "100% of the waiting is because the queue lacks quota")
 
 	// The jobs a are spread over both nodes, so b holds the rest of the quota and no node.
 	write(t, "s.yaml", hosts+"workload: {jobs: [{id: a, count: 2, gpus: 4, duration: 9h}, {id: b, submit: 1m, gpus: 8, duration: 1m},"+

@@ -14,11 +14,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/dev/fulltest"
 )
 
 func TestMain(m *testing.M) {
@@ -120,14 +121,6 @@ func parses(ts *testscript.TestScript, _ bool, args []string) {
 		}
 	case "markdown":
 		got = policiesOfMarkdown(ts, text)
-	case "table":
-		const ranking = 3 // after the subject, the headline and the title
-		for _, row := range strings.Split(strings.Split(text, "\n\n")[ranking], "\n")[2:] {
-			got = append(got, strings.Fields(row)[0])
-		}
-	case "wide":
-		header := strings.Split(text, "\n")[2]
-		got = strings.Fields(header)
 	default:
 		ts.Fatalf("parses: what is %q?", args[0])
 	}
@@ -154,7 +147,7 @@ func policiesOfJSON(ts *testscript.TestScript, text []byte) (names []string) {
 
 // policiesOfMarkdown returns a table's header and checks that all rows have the same length.
 func policiesOfMarkdown(ts *testscript.TestScript, text string) (names []string) {
-	table := regexp.MustCompile(`(?m)(^\|.*\n)+`).FindString(text)
+	table := regexp.MustCompile(`(?m)(^\|.*\n)+`).FindAllString(text, 2)[1] // the first is that of the brief
 	rows := strings.Split(strings.TrimSpace(table), "\n")
 	for _, row := range rows {
 		if strings.Count(row, "|") != strings.Count(rows[0], "|") {

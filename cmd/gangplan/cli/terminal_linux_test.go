@@ -55,7 +55,7 @@ func onTerminalOf(t *testing.T, columns uint16, args ...string) string {
 	return strings.ReplaceAll(string(<-shown), "\r\n", "\n")
 }
 
-func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
+func TestATerminalAndAPipeGetTheBrief(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
@@ -74,9 +74,8 @@ func TestATerminalGetsBriefAndAPipeTheTable(t *testing.T) {
 		if brief := either(t, words(line+" -o brief")...); shown != brief {
 			t.Errorf("%s shows\n%s\nin place of\n%s", line, shown, brief)
 		}
-		piped := either(t, words(line)...)
-		if table := onTerminal(t, words(line+" -o table")...); piped != table || piped == shown {
-			t.Errorf("%s gives a pipe\n%s\nin place of\n%s", line, piped, table)
+		if piped := either(t, words(line)...); piped != shown {
+			t.Errorf("%s gives a pipe\n%s\nin place of\n%s", line, piped, shown)
 		}
 	}
 }

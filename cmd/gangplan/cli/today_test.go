@@ -96,11 +96,11 @@ func TestTheBriefOfOnePolicyNamesItsLever(t *testing.T) {
 	const line = "run log.csv --nodes 4x8 --policy kueue"
 
 	implied, asked := oneLineBrief(t, line), oneLineBrief(t, line+" --steps")
-	if !strings.Contains(implied, "> Pack pods") || implied != strings.Replace(asked, "More: -o", "More: --steps -o", 1) {
+	if !strings.Contains(implied, "> Pack pods") || implied != asked {
 		t.Errorf("without --steps:\n%s\nwith it:\n%s", implied, asked)
 	}
 
-	for _, flags := range []string{"--steps=false", "--set steps=false", "--strict", "--set scale.load=2"} {
+	for _, flags := range []string{"--steps=false", "--set steps=false", "--set scale.load=2"} {
 		if brief := oneLineBrief(t, line+" "+flags); strings.Contains(brief, "+ packing") {
 			t.Errorf("%s has steps: %s", flags, brief)
 		}
@@ -426,7 +426,7 @@ func TestEverySweepOfASmallLogHasReplaysUnlessTheyAreStated(t *testing.T) {
 	}
 }
 
-func TestOnlyTheBriefOfAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
+func TestAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", "submit_seconds,duration_seconds,gpus\n0,36000,1\n10,3600,8\n")
 	const line = "run log.csv --nodes 2x8 --policy kueue --set outage=1@5s+1h"
@@ -438,8 +438,8 @@ func TestOnlyTheBriefOfAWhatIfTakesTheReplaysOfASweep(t *testing.T) {
 	}
 
 	piped, _ := gangplan(t, exitOK, strings.Fields(line+" -o csv")...)
-	once, _ := gangplan(t, exitOK, strings.Fields(line+" -o csv --replays 1")...)
-	if piped != once {
-		t.Error("the CSV has other runs than the one that was asked for")
+	stated, _ := gangplan(t, exitOK, strings.Fields(line+" -o csv --replays 5")...)
+	if piped != stated {
+		t.Error("the CSV lacks the replays of the brief")
 	}
 }

@@ -44,7 +44,7 @@ func inCheckout(log string) source {
 // commandsOnLogs returns the commands that a user waits for, on real logs and on ten times the jobs and nodes of one.
 func commandsOnLogs(shared string) []work {
 	ctc := inPlace(filepath.Join(shared, "traces/ctc-sp2/jobs.swf.gz"))
-	list := []work{{name: "ctc-log", log: ctc, command: strings.Fields("run --nodes 338x1 --policy backfill")}}
+	list := []work{{name: "ctc-log", log: ctc, command: strings.Fields("run --nodes 338x1 --policy backfill --steps=false")}}
 
 	venus := filepath.Join(shared, "traces/helios-venus/jobs.csv.gz")
 	for _, size := range []struct {
@@ -57,8 +57,8 @@ func commandsOnLogs(shared string) []work {
 			list = append(list, work{name: size.prefix + name, log: size.log, command: strings.Fields(command)})
 		}
 		add("three", "run --policy per-pod,gang,gang-topology")
-		add("brief", "run --policy kueue -o brief") // as on a terminal
-		add("kueue", "run --policy kueue")
+		add("brief", "run --policy kueue -o brief")
+		add("kueue", "run --policy kueue --steps=false")
 		add("steps", "run")
 		add("sweep", fmt.Sprintf("sweep --vary nodes=%d,%d,%d --out results", 126*size.times, 135*size.times, 144*size.times))
 		add("plan", "plan --policy kueue --quotas none")

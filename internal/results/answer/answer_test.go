@@ -40,7 +40,7 @@ func TestTheLongFormatsHaveTheWholeBriefAndThenEverythingElseOnce(t *testing.T) 
 	}
 }
 
-func TestNoFormatHasTheRowsOfUnfinishedSchedulers(t *testing.T) {
+func TestNoTextHasTheRowsOfUnfinishedSchedulers(t *testing.T) {
 	for _, isUnfinished := range []bool{false, true} {
 		a := example()
 		a.Brief.OtherSchedulers.FromRow, a.Brief.LacksOtherSchedulers = "OMITTED", isUnfinished

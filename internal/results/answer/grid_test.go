@@ -20,7 +20,7 @@ func gridOfTwoPolicies() *Grid {
 }
 
 func TestTheFiguresOfAGridEndTogetherWhateverTheirMarks(t *testing.T) {
-	got := lists.Map(gridOfTwoPolicies().lines(""), func(line tableprint.StyledLine) string { return line.Text })
+	got := lists.Map(gridOfTwoPolicies().lines(), func(line tableprint.StyledLine) string { return line.Text })
 	want := []string{
 		"work delay, by nodes",
 		"policy     8     12",

@@ -119,5 +119,4 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 
 	omitted.Policies = lists.Map(own, (*Candidate).Label)
 	b.OtherSchedulers = omitted
-	b.LacksOtherSchedulers = slices.ContainsFunc(s.whatIfs(), (*Candidate).lacksFigures)
 }

@@ -50,7 +50,7 @@ func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
 
 func TestAPolicyHasTheNameOfItsRow(t *testing.T) {
 	names := RowNames(besideKubernetes(fromToday("backfill", metrics.DefaultStep, 20)))
-	if names["backfill"] != "backfill" || names["gang"] != "Kueue" {
-		t.Errorf("names = %q, want backfill and Kueue among them", names)
+	if names["per-pod"] != "kube-scheduler" || names["gang"] != "Kueue" {
+		t.Errorf("names = %q, want kube-scheduler and Kueue among them", names)
 	}
 }
