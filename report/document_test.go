@@ -31,14 +31,14 @@ func TestJSONShape(t *testing.T) {
 	r := reporttest.Result(1, 8)
 	r.Findings = []sim.Finding{{Kind: sim.NeverFits, Time: 5, Jobs: []int32{0}, Detail: "too <big> & wide"}}
 	text := render(t, "json", &Document{Runs: []Run{NewRun("gang/pack", r, nil)}})
-	var doc map[string][]map[string]any
+	var doc map[string]any
 	if err := json.Unmarshal([]byte(text), &doc); err != nil {
 		t.Fatal(err)
 	}
-	if len(doc) != 1 {
+	if len(doc) != 2 || doc["answer"] == nil {
 		t.Errorf("empty fields are written: %s", text)
 	}
-	run := doc["runs"][0]
+	run := doc["runs"].([]any)[0].(map[string]any)
 	if run["policy"] != "gang/pack" || run["seed"] != 1.0 || run["digest"] != "0000000000000abc" {
 		t.Errorf("the run is not named: %v", run)
 	}

@@ -52,6 +52,8 @@ func TestEachStepOfAResult(t *testing.T) {
 		{"evictions have ended", Summary, livelock + `2}`, "verdicts.0.recovered", `true`},
 		{"a livelock stays", Summary, livelock + `1}`, "verdicts.0.recovered", `null`},
 		{"drawn models are language models", Summary, `"setup":{"step":{},"guessed_models":true}`, "setup.guesses.language_models", `true`},
+		{"a sweep's recommendation is that of its headline", Sweep, `"apiVersion":"gangplan/v1alpha1","recommendation":{"policy":"backfill"},` +
+			`"recommended_run":{"setup":{"step":{"recommendation":{"policy":"gang"}}}}`, "recommendation.policy", `"gang"`},
 		{"a probe says whether topology pays", Summary, `"step":{"probes":[{"enough":"topology"}]}`, "step.probes", `[{"enough":"topology","pays":true}]`},
 		{"quotas grow with more nodes", Summary, `"step":{"has_quotas":true,"more_nodes":{}}`, "step.more_nodes.quotas_grow", `true`},
 		{"the one cause is listed", Summary, `"w":{"nodes_share":0,"cause_share":0.6,"detail":{"limit":{}}}`, "w.causes", `[{"kind":"limit","share":0.6,"evidence":{"limit":{}}}]`},

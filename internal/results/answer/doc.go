@@ -7,6 +7,7 @@
 //
 // A command words only its own decision, and hands it over in a Brief with the results of the other stages.
 // Each sentence of a headline has a role (sentence.go), by which pages and slides select. size.go words what a size gives.
+// result.go has the key answer of every JSON.
 // lead.go decides what the reader sees first, and Answer.Screen arranges the parts for a terminal and a page
 // alike. The long formats add any note that no sentence quotes. A new format is one more writer.
 package answer

@@ -273,7 +273,7 @@ func (g *Report) totals() (scenarios, runs, metrics failureCount) {
 	return scenarios, runs, metrics
 }
 
-// MarshalJSON begins with the key answer.
+// MarshalJSON adds the key answer.
 func (g *Report) MarshalJSON() ([]byte, error) {
 	var headline []string
 	switch {

@@ -214,7 +214,7 @@ func Read(path string) (*Answer, error) {
 	return a, nil
 }
 
-// MarshalJSON begins with the key answer.
+// MarshalJSON adds the key answer.
 func (a *Answer) MarshalJSON() ([]byte, error) {
 	type evidence Answer
 	return (&answer.Answer{Brief: a.brief(), Findings: a.Findings}).JSON((*evidence)(a))

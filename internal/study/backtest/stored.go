@@ -22,7 +22,7 @@ func Read(path string) (*Report, error) {
 	return r, nil
 }
 
-// MarshalJSON begins with the key answer.
+// MarshalJSON adds the key answer.
 func (r *Report) MarshalJSON() ([]byte, error) {
 	type evidence Report
 	return r.Answer().JSON((*evidence)(r))

@@ -231,7 +231,7 @@ func (g *Group) where() string {
 	return " (" + formatDimensions(g.Of) + ")"
 }
 
-// MarshalJSON begins with the key answer.
+// MarshalJSON adds the key answer.
 func (c *Comparison) MarshalJSON() ([]byte, error) {
 	type evidence Comparison
 	return c.Answer().JSON((*evidence)(c))

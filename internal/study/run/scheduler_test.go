@@ -14,11 +14,11 @@ const spreadingLog = "id,submit_seconds,duration_seconds,gpus,recorded_wait_seco
 
 func TestAnAssumedSchedulerGetsItsOwnChoice(t *testing.T) {
 	d := completed(t, spreadingLog+"36000\n", "policies: [backfill, per-pod, gang, gang-topology]\n")
-	if r := d.Recommendation; r.Policy != "backfill" || r.HasChanges() {
-		t.Errorf("the document has %+v", r)
+	if r := ranking.StepsIn(d.Finding).Facts().OfAssumed; r.Policy != "backfill" || r.HasChanges() {
+		t.Errorf("the assumed scheduler has %+v", r)
 	}
-	if r := ranking.StepsIn(d.Finding).Recommendation; r.Policy != "per-pod" || r.Action != "pack pods" {
-		t.Errorf("the steps have %+v", r)
+	if r := d.Recommendation; r.Policy != "per-pod" || d.Today.Policy != r.Policy || r.Action != "pack pods" {
+		t.Errorf("the document has %+v", r)
 	}
 }
 

@@ -56,7 +56,7 @@ func (a *Answer) Save(dir, command string) error {
 	return staging.WriteFiles(dir, []staging.File{{Name: File, Data: data}})
 }
 
-// MarshalJSON begins with the key answer.
+// MarshalJSON adds the key answer.
 func (a *Answer) MarshalJSON() ([]byte, error) {
 	type evidence Answer
 	return (&answer.Answer{Brief: a.brief(), Findings: a.Findings}).JSON((*evidence)(a))

@@ -19,10 +19,10 @@ import (
 
 // withFinding is a sweep as JSON has it. Read skips the answer and the finding, which depend on the chosen metrics.
 type withFinding struct {
-	Answer answer.Result `json:"answer"`
 	*Sweep
 	Finding  *Finding        `json:"finding"`
 	Findings notice.Findings `json:"findings"`
+	Answer   answer.Result   `json:"answer"`
 }
 
 // writeJSON writes what tableprint.WriteJSON would of a withFinding. The sweep must have a cell.
@@ -30,7 +30,7 @@ func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	const list, cellIndent = "\n  \"cells\": [", "    "
 	withoutCells := s.withMeansBesideCells()
 	withoutCells.Cells = []Cell{}
-	frame, err := tableprint.JSON(withFinding{f.result(), &withoutCells, f, f.notes})
+	frame, err := tableprint.JSON(withFinding{&withoutCells, f, f.notes, f.result()})
 	if err != nil {
 		return err
 	}

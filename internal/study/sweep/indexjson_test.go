@@ -5,13 +5,18 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
 	s := fixedSweep(1, 2, 3, 4, 5, 6)
 	s.Name, s.Cells[0].Policy = "<a>\n  \"cells\": [", "<b>"
-	f := &Finding{Sentences: []string{"a & b"}}
-	want, err := tableprint.JSON(withFinding{s, f, nil})
+	f, err := s.Finding(s.cells(), answer.Text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f.Sentences = []string{"a & b"}
+	want, err := tableprint.JSON(withFinding{s, f, f.notes, f.result()})
 	if err != nil {
 		t.Fatal(err)
 	}
