@@ -823,3 +823,55 @@ runs:
       mean_idle_gpu_hours: 20
       mean_allreduce_slowdown: 1
       mean_requeues: 0
+answer:
+  decision:
+    kind: "use"
+    policy: "gang-topology"
+    changes: []
+    nodes: null
+    nodes_to_buy: null
+  headline:
+    - "Use Kueue with topology."
+    - "The undone GPU-hours are 0, against 0.08 under kube-scheduler."
+    - "The idle GPU-hours fall from 240 under kube-scheduler to 20.0, and the all-reduce slowdown falls from 1.90× to 1.00×."
+  also: []
+  rows:
+    - name: "Kueue with topology"
+      policy: "gang-topology"
+      digest: "0000000000000001"
+      replays: 1
+      advised: true
+      means:
+        mean_work_delay_seconds: 3250
+        mean_job_delay_seconds: 3250
+        mean_p95_wait_seconds: 700
+        mean_held_gpu_hours: 0
+        mean_idle_gpu_hours: 20
+        mean_allreduce_slowdown: 1
+        mean_requeues: 0
+    - name: "Kueue"
+      policy: "gang"
+      digest: "fedcba9876543210"
+      replays: 1
+      advised: false
+      means:
+        mean_work_delay_seconds: 4903
+        mean_job_delay_seconds: 4903
+        mean_p95_wait_seconds: 2803
+        mean_held_gpu_hours: 50
+        mean_idle_gpu_hours: 170
+        mean_allreduce_slowdown: 1.45
+        mean_requeues: 16
+    - name: "kube-scheduler"
+      policy: "per-pod"
+      digest: "0123456789abcdef"
+      replays: 1
+      advised: false
+      means:
+        mean_work_delay_seconds: null
+        mean_job_delay_seconds: null
+        mean_p95_wait_seconds: null
+        mean_held_gpu_hours: 200
+        mean_idle_gpu_hours: 240
+        mean_allreduce_slowdown: 1.9
+        mean_requeues: 0
