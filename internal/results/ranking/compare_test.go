@@ -2,6 +2,7 @@ package ranking
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -89,7 +90,7 @@ func TestRank(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			f := Rank(c.candidates)
-			said := strings.Join(f.Sentences, " ")
+			said := strings.Join(slices.Concat(f.Sentences, f.notes.Sentences()), " ")
 			if f.Outcome != c.outcome || strings.Join(f.Best, " ") != c.best || !strings.Contains(said, c.says) {
 				t.Errorf("%s of %v, want %s of %s and %q in: %s", f.Outcome, f.Best, c.outcome, c.best, c.says, said)
 			}

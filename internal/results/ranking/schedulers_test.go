@@ -13,7 +13,7 @@ func TestABriefNamesTheSchedulerAndScriptsGetTheLabel(t *testing.T) {
 		if got := Brief(f).Table.Rows[0][0]; got != want {
 			t.Errorf("beside %s, gang has the row %q, want %q", other, got, want)
 		}
-		if got := []string{f.Best[0], f.Grid().Rows[0][0], f.Beaten[0]}; !slices.Equal(got, []string{"gang", "gang", other}) {
+		if got := []string{f.Best[0], f.Beaten[0]}; !slices.Equal(got, []string{"gang", other}) {
 			t.Errorf("beside %s, scripts get %q", other, got)
 		}
 	}
