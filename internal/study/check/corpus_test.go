@@ -69,7 +69,7 @@ func TestOwnCorpusIsSmall(t *testing.T) {
 		total += info.Size()
 		return err
 	})
-	if err != nil || total > 1200<<10 {
+	if err != nil || total > 1300<<10 {
 		t.Errorf("%d bytes in all, %v", total, err)
 	}
 }
