@@ -9,8 +9,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim"
@@ -162,7 +164,7 @@ func TestMarkdownEscapes(t *testing.T) {
 	d.Runs[0].Policy = "a|b<c"
 	d.Warnings = notice.Each("odd", notice.MayChange, "line\nbreak `x`")
 	text := render(t, "markdown", d)
-	if !strings.Contains(text, `| a\|b&lt;c |`) || !strings.Contains(text, "- Line break \\`x\\`.\n") {
+	if !strings.Contains(text, `| a\|b&lt;c |`) || !strings.Contains(text, "- line break \\`x\\`.\n") {
 		t.Errorf("not escaped:\n%s", text)
 	}
 }
@@ -200,6 +202,36 @@ func TestDecimalsFollowTheCluster(t *testing.T) {
 		c := newTableStyle([]Run{{Metrics: Values{{Name: "window.gpu_hours.capacity", Number: capacity}}}})
 		if c.decimals != want {
 			t.Errorf("%v GPU-hours with %d decimals, want %d", capacity, c.decimals, want)
+		}
+	}
+}
+
+func TestTheDataAndTheDetailsLeaveOutTheAddedPolicies(t *testing.T) {
+	d := sampleDocument()
+	d.Added = []string{d.Runs[0].Policy}
+	d.Tenants = []Group{{Name: "a", Runs: []GroupWaits{{Policy: d.Runs[0].Policy}, {Policy: d.Runs[1].Policy}}}}
+
+	asked := d.asked()
+	if len(asked.Runs) != len(d.Runs)-1 || len(asked.Tenants[0].Runs) != 1 || asked.Runs[0].Policy != d.Runs[1].Policy {
+		t.Errorf("asked = %q with the tenants %+v, want all policies but the first", policyLabels(asked.Runs), asked.Tenants)
+	}
+	if rows := strings.Count(render(t, "csv", d), "\n") - 1; rows != len(asked.Runs) {
+		t.Errorf("CSV has %d rows, want %d", rows, len(asked.Runs))
+	}
+}
+
+func TestTheDetailsHaveTheNamesAndNoneOfTheFiguresOfTheBrief(t *testing.T) {
+	a := AnswerOf(sampleDocument(), answer.Text)
+	details := a.Parts[0].Tables[0]
+	names := lists.Map(a.Brief.Table.Rows, func(row []string) string { return row[0] })
+	for _, name := range details.Header[details.Words:] {
+		if !slices.Contains(names, name) {
+			t.Errorf("the details have the column %q, want one of %q", name, names)
+		}
+	}
+	for _, row := range details.Rows {
+		if label := strings.TrimSpace(row[0]); label != "" && slices.Contains(a.Brief.Table.Header, label) {
+			t.Errorf("the details repeat %q", label)
 		}
 	}
 }

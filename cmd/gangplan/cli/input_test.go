@@ -161,7 +161,7 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 				t.Errorf("plan%s: %s is %s beside a what-if, want %s", given, path, got, want)
 			}
 		}
-		expectCommand(t, "plan"+given+change, exitOK, "> what-if ")
+		expectCommand(t, "plan"+given+change, exitOK, "\nwhat-if ")
 		expectCommand(t, "run"+given+change+" -o brief", exitOK, "backfill (today)")
 		for _, command := range []string{"advise", "size --target p95<=60h", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
 			expectCommand(t, command+given+change+" -o brief", exitOK, "This is with a quota of 16 GPUs for b. Without that, the p95 wait is")

@@ -57,7 +57,7 @@ func answersUnder(t *testing.T, seed uint64, policy string, name naming) map[str
 
 	answers := map[string]any{}
 	for _, arguments := range [][]string{
-		append([]string{"run", "jobs.csv", "--out", "runs"}, site...),
+		append([]string{"run", "jobs.csv", "--steps=false", "--out", "runs"}, site...),
 		{"explain", "runs/" + policy, name("job01")},
 		append([]string{"advise", "plain-ids.csv", "--accept-load", "--require", "reclaim", "--out", "advice"}, site...),
 		{"run", "-f", "advice/scenario.yaml"},

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/compare"
 )
 
 func TestFilesKeepTheAnswerOfTheScreenAndScriptsKeepTheirOneRun(t *testing.T) {
@@ -36,6 +38,34 @@ func TestFilesKeepTheAnswerOfTheScreenAndScriptsKeepTheirOneRun(t *testing.T) {
 	for _, name := range []string{"gang/summary.json", "gang/manifest.json"} {
 		if textOf(t, "seen/"+name) != textOf(t, "plain/"+name) {
 			t.Errorf("the steps change %s", name)
+		}
+	}
+}
+
+func TestStrictKeepsTheStepsAndJudgesOnlyThePolicyThatWasAskedFor(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeBusyTeam(t)
+
+	// kube-scheduler, which the steps add, ignores the timeout.
+	const line = "run log.csv --nodes 2x8 --policy kueue --set waitForPodsReady.timeout=5m --replays 1"
+	plain, _ := gangplan(t, exitOK, words(line+" -o json")...)
+	strict, _ := gangplan(t, exitOK, words(line+" -o json --strict")...)
+	if plain != strict {
+		t.Error("--strict changes the result")
+	}
+}
+
+func TestCompareHasTheReplaysThatARunHasAdded(t *testing.T) {
+	t.Chdir(t.TempDir())
+	writeBusyTeam(t)
+	for flags, want := range map[string]bool{"--steps=false --replays 1": true, "-o csv": false} {
+		gangplan(t, exitOK, words("run log.csv --nodes 2x8 --policy kueue --out runs "+flags)...)
+		side, err := compare.Load("runs")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if runs := side.Runs(); len(runs) != 1 || runs[0].Summary.RanOnce() != want {
+			t.Errorf("%s: %d runs, and the first ran once = %t, want one and %t", flags, len(runs), runs[0].Summary.RanOnce(), want)
 		}
 	}
 }

@@ -209,7 +209,7 @@ func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
 		if err := os.RemoveAll(folder); err != nil {
 			t.Fatal(err)
 		}
-		expectCommand(t, own+" --out "+folder, exitOK, "wrote")
+		expectCommand(t, own+" --out "+folder, exitOK, "Wrote: ")
 	}
 		for folder, own := range scenarioWriters {
 			command, _, _ := strings.Cut(own, " ")
@@ -218,7 +218,7 @@ func TestNoCommandReplacesTheScenarioOfAnother(t *testing.T) {
 					expectCommand(t, other+" --out "+folder, exitUsage, "scenario.yaml: was written by gangplan "+command)
 				}
 			}
-			expectCommand(t, own+" --out "+folder, exitOK, "wrote")
+			expectCommand(t, own+" --out "+folder, exitOK, "Wrote: ")
 		}
 	expectRefusal(t, "cluster import dump --anonymize --out started", "started/scenario.yaml")
 	expectRefusal(t, "backtest --trace jobs.csv --nodes 2x8 --out started/study.yaml", "started/study.yaml")

@@ -36,7 +36,7 @@ func TestNotesStandWhereTheirWeightPutsThem(t *testing.T) {
 
 `
 	const rest = `nodes  wait
-4        1m
+4      CELL
 
 Also:     first wins.
 

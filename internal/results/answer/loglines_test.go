@@ -50,7 +50,7 @@ func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
 		if err := a.Write(&out, format); err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(out.String(), a.Brief.Ranges) != want || strings.Contains(out.String(), notice.FairShareSeemsOn) != want {
+		if strings.Contains(out.String(), a.Brief.Ranges) != want || strings.Contains(strings.Join(strings.Fields(out.String()), " "), notice.FairShareSeemsOn) != want {
 			t.Errorf("%s:\n%s", format, &out)
 		}
 	}

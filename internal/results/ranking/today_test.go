@@ -287,7 +287,7 @@ func TestIgnoringQuotasDoesNotWin(t *testing.T) {
 	gang, topology := rowOf("gang", "", "", 50), rowOf("gang-topology", "", "", 20)
 	for want, runs := range map[string][]metrics.Run{"gang": {perPod, gang}, "gang-topology": {perPod, gang, topology}} {
 		f := Rank(ByPolicy(runs))
-		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(f.Grid().Rows) != len(runs) {
+		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(f.grid(Style{}).Rows) != len(runs) {
 			t.Errorf("the best are %v, and the beaten %v", f.Best, f.Beaten)
 		}
 		if !strings.Contains(f.Sentences[0], "kube-scheduler ignores the quotas, and so does not win.") {

@@ -38,8 +38,8 @@ func TestACellIsNamedByItsDifferencesFromToday(t *testing.T) {
 	}
 
 	table, _ := r.WholeTable()
-	if got := table.Rows[0][slices.Index(table.Header, "packing")]; got != "false" {
-		t.Errorf("the released row has %q for the switch, want false", got)
+	if got := table.Rows[0][slices.Index(table.Header, "packing")]; got != "off" {
+		t.Errorf("the whole table has %q for the switch, want off, as the grid has", got)
 	}
 
 	s.Today = nil
