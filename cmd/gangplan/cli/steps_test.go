@@ -20,7 +20,7 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
 	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)‡? +(\S+)`)
-	turningPoints := []string{"8:1", "16:1"}
+	turningPoints := []string{"topology helps if they are about 8:1", "topology does not clearly pay even at 16:1"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
 		isVenus := i == 0
@@ -35,7 +35,7 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		if want := "| " + strings.Join(delays, " | ") + " |\n"; !strings.Contains(page, want) {
 			t.Errorf("the page lacks %q", want)
 		}
-		if !strings.Contains(strings.Join(strings.Fields(brief), " "), "topology helps if they are about "+turningPoints[i]) || !strings.Contains(page, "at about 8:1 uplinks on Venus, and at 16:1") {
+		if !strings.Contains(strings.Join(strings.Fields(brief), " "), turningPoints[i]) || !strings.Contains(page, "at about 8:1 uplinks on Venus. On Philly it gains only minutes, even at 16:1") {
 			t.Errorf("the page or the brief has another turning point than %s:\n%s", turningPoints[i], brief)
 		}
 		lead, _, _ := strings.Cut(brief, "all-reduce") // in the table's header

@@ -53,12 +53,6 @@ type Step struct {
 	// OperatorSeconds is notice.after, or 0 without an operator.
 	OperatorSeconds float64 `json:"operator_seconds,omitempty"`
 
-	// Includes has the steps of CombinedRow, and BorrowingRow if its queues borrow.
-	Includes []StepName `json:"includes,omitempty"`
-	// Setting is the candidate of advise that SettingRow or CombinedRow applies. Action words it as an imperative clause.
-	Setting string `json:"setting,omitempty"`
-	Action  string `json:"action,omitempty"`
-
 	// Recommendation is in the first step, for its scheduler. It is nil in the cells of a sweep.
 	Recommendation *Recommendation `json:"recommendation,omitempty"`
 	// OfAssumed is beside it if today's scheduler is assumed to be another one.

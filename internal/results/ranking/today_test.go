@@ -31,9 +31,7 @@ func fromToday(policy string, step metrics.StepName, minutes float64) metrics.Ru
 }
 
 func borrowingWithPacking(minutes float64) metrics.Run {
-	r := fromToday("gang", metrics.CombinedRow, minutes)
-	r.Setup.Step.Includes = []metrics.StepName{metrics.PackingStep, metrics.BorrowingRow}
-	return r
+	return fromToday("gang", metrics.CombinedRow, minutes)
 }
 
 // recommend stores with a first step the changes that lead to a row.
