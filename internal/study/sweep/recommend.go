@@ -112,12 +112,9 @@ func (s *Sweep) BaseDir() string { return s.Review(s.cells()).Base.cells[0].Dir 
 // recommend makes the choice of changes for the scenario without the axes, if the sweep has an advisedPolicy. Nobody should buy
 // what a setting gives. It returns that choice if it has changes, and the notes on it.
 func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*advise.Choice, notice.List, error) {
-	s, _, invalid := p.evaluator.Resolve(nil)
-	if invalid != nil { // the axes complete it
-		return nil, nil, nil
-	}
-	if scenario.HasHopelessTimeout(s.Config) {
-		return nil, nil, nil
+	s, err := p.advisedScenario(results)
+	if s == nil || scenario.HasHopelessTimeout(s.Config) {
+		return nil, nil, err
 	}
 	label := results.advisedPolicy()
 	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster() && !p.question.DeclinesSteps
@@ -151,6 +148,20 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		return nil, notes, err
 	}
 	return choice, notes, err
+}
+
+// advisedScenario returns the scenario without the axes. If only those complete it, steps begin at the cell on which the answer is
+// based, and other sweeps get nil.
+func (p *Plan) advisedScenario(results *Sweep) (*scenario.Scenario, error) {
+	if s, _, incomplete := p.evaluator.Resolve(nil); incomplete == nil {
+		return s, nil
+	}
+	r := results.Review(results.cells())
+	if r.steps == nil {
+		return nil, nil
+	}
+	at := r.baseSteps().first.cells[0].At
+	return lists.Find(p.cells, func(c *plannedCell) bool { return slices.Equal(c.at, at) }).task.variant.Load()
 }
 
 // RunsAt has the runs of the recommended changes with one setting.

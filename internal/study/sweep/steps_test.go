@@ -307,3 +307,11 @@ func TestASweepWithoutStepsQualifiesItsRecommendation(t *testing.T) {
 func TestASweepSaysIfItsRecommendationHasMoreReplays(t *testing.T) {
 	wantInBrief(t, briefOfSteps(t, spreadPods, "nodes=2,3"), "means of 5 replays")
 }
+
+func TestStepsThatOnlyTheAxesCompleteGetAChoice(t *testing.T) {
+	s := storedSweep(t, `{apiVersion: gangplan/v1, kind: Scenario, steps: true, cluster: {synthetic: {gpus: 8}},
+  workload: {jobs: [{id: small, count: 2, gpus: 1, duration: 10h}, {id: whole, submit: 5m, gpus: 8, duration: 1h}]}}`, "cluster.synthetic.hosts=2,3")
+	if r := s.Recommendation; !r.HasChanges() || r.Changes[0] != "packing" || s.RecommendedFor != s.Cells[0].Digest {
+		t.Errorf("the recommendation is %+v for %s, want packing for %s", r, s.RecommendedFor, s.Cells[0].Digest)
+	}
+}
