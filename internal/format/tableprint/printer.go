@@ -238,14 +238,6 @@ func (p *Printer) Notices(sentences []string) {
 	}
 }
 
-// MarkdownNotices is Notices for Markdown.
-func (p *Printer) MarkdownNotices(sentences []string) {
-	if len(sentences) > 0 {
-		p.MarkdownList("Notices", sentences)
-		p.Printf("\n")
-	}
-}
-
 // Words writes text after head with a hanging indent, however long head is.
 func (p *Printer) Words(head, text string) {
 	if strings.TrimSpace(text) == "" {

@@ -8,7 +8,14 @@ import (
 // figures rewrites the values that had another key or shape. Runs and audits lie at many depths of every kind of result, so each
 // step knows its object by its keys.
 func figures(root *object) {
-	walk(root, teamDelays, recoveredEvictions, guessedJobs, growingQuotas, probes, causeOfWaiting, causeOfAudit, idleOfResult)
+	walk(root, teamDelays, recoveredEvictions, guessedJobs, growingQuotas, probes, stepOfWhatIf, causeOfWaiting, causeOfAudit, idleOfResult)
+}
+
+// stepOfWhatIf takes the name from the step of a scheduler that the site does not run, since that has no place in the comparison.
+func stepOfWhatIf(setup *object) {
+	if step := setup.child("step"); step.text("start") == "what-if" {
+		step.set("name", "")
+	}
 }
 
 // teamDelays gives the teams of a run the job delays that only its tenants or queues had.

@@ -44,7 +44,7 @@ func TestTheWeeklySpreadSaysWhen(t *testing.T) {
 }
 
 func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
-	a := &Answer{Parts: []Part{{}}, Brief: &Brief{Ranges: "1 to 9"}, Findings: notice.Findings{notice.Warning(notice.Untried, notice.FairShareSeemsOn)}}
+	a := &Answer{Parts: []Part{{}}, Brief: &Brief{Ranges: "1 to 9"}, Findings: notice.Findings{notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn)}}
 	for format, want := range map[string]bool{"brief": false, "table": true} {
 		var out strings.Builder
 		if err := a.Write(&out, format); err != nil {

@@ -35,7 +35,6 @@ type Start string
 const (
 	AtToday      Start = "today"      // the cluster is known to run it
 	AtKubernetes Start = "kubernetes" // nobody knows what the cluster runs
-	AtWhatIf     Start = "what-if"    // the cluster runs another, whose steps are the comparison
 )
 
 // Step is the place of a run among the steps, with the facts of the scenario that their answer states.
@@ -184,7 +183,7 @@ func RunOf(label string, runs ...Run) *Run {
 
 // StepName returns the place of a run in the comparison, or "" if it has none. s may be nil.
 func (s *Setup) StepName() StepName {
-	if s == nil || s.Step == nil || s.Step.Start == AtWhatIf {
+	if s == nil || s.Step == nil {
 		return ""
 	}
 	return s.Step.Name

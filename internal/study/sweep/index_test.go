@@ -102,7 +102,7 @@ func TestWrite(t *testing.T) {
 
 policy   wait.p95_seconds ↓  requeues ↓
 ───────────────────────────────────────
-gang         2m (1m – 1h2m)   1 (0 – 2)
+Kueue        2m (1m – 1h2m)   1 (0 – 2)
 x|y     never (30s – never)   4 (3 – 5)
 
 verdicts
