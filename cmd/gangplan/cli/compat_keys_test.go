@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
@@ -51,6 +52,13 @@ func (keys keysByObject) lostSince(released keysByObject) (lost []string) {
 	return lost
 }
 
+// hasRenamed reports whether there is a field for the name that the upgrade gives to a released key.
+func (keys keysByObject) hasRenamed(path string) bool {
+	renamed := upgrade.Metric(renamedKey.Replace(path))
+	dot := strings.LastIndex(renamed, ".")
+	return slices.Contains(keys[cmp.Or(renamed[:dot], ".")], renamed[dot+1:])
+}
+
 var storedTypes = map[string]reflect.Type{
 	"advice.json":   reflect.TypeFor[advise.Answer](),
 	"backtest.json": reflect.TypeFor[backtest.Report](),
@@ -72,7 +80,9 @@ func TestEveryKeyThatAReleaseCouldStoreHasAFieldOrAStep(t *testing.T) {
 		if len(storable[name]) == 0 {
 			t.Errorf("no keys are listed for %s", name)
 		}
-		if lost := slices.DeleteFunc(keys.lostSince(storable[name]), notRead.MatchString); len(lost) > 0 {
+		lost := slices.DeleteFunc(keys.lostSince(storable[name]), notRead.MatchString)
+		lost = slices.DeleteFunc(lost, keys.hasRenamed)
+		if len(lost) > 0 {
 			t.Errorf("%s has no field for %v", name, lost)
 		}
 	}

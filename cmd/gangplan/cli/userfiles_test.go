@@ -84,7 +84,7 @@ func TestUserFilesAndLinksInTheWayAreRefused(t *testing.T) {
 		{resweep, "sweep/data"},
 		{resweep, "sweep/data/policy=gang/timeout=5m/jobs.parquet"},
 		{resweep, "sweep/plots"},
-		{resweep, "sweep/plots/wait.p95_seconds-curve.svg"},
+		{resweep, "sweep/plots/delay.svg"},
 		{reimport, "imported/scenario.yaml"},
 		{reimport, "imported/workloads.jsonl"},
 		{"check corpus --update", "corpus/small.transitions.gz"},
@@ -112,6 +112,10 @@ func TestUserFilesBesideResultsAreKept(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	inStoredFiles(t, "")
+	if err := os.RemoveAll("imported"); err != nil { // the first release noted no checksum, so its import is never replaced
+		t.Fatal(err)
+	}
+	expectCommand(t, reimport, exitOK, "")
 	expectCommand(t, "sweep -f study.yaml --out .", exitOK, "")
 	cells, err := filepath.Glob("cells/*")
 	if err != nil || len(cells) != 2 {
@@ -121,7 +125,7 @@ func TestUserFilesBesideResultsAreKept(t *testing.T) {
 	kept := map[string]string{
 		"data/backup/jobs.parquet":   stored["runs/gang/jobs.parquet"],
 		"runs/gang/jobs-old.parquet": stored["runs/gang/jobs.parquet"],
-		"plots/copy.svg":             stored["plots/wait.p95_seconds-curve.svg"],
+		"plots/copy.svg":             stored["plots/delay.svg"],
 	}
 	for _, path := range []string{
 		"data/jobs.csv", "data/year=2026/jobs.parquet", "data/policy=gang/timeout=1m/a/b.txt",

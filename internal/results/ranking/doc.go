@@ -35,8 +35,8 @@
 //   - The effect of a what-if: effect.go measures it, effectwords.go words it, and teamlosses.go finds the teams that
 //     pay.
 //   - Tables: table.go has the full one, brieftable.go that of a brief, and numbers.go the same figures for JSON and
-//     CSV. figures.go defines the side effects, faults.go the words that replace a delay, and means.go the legend on
-//     means. drawn.go chooses the rows and the figures of charts.
+//     CSV, whose order is in columns.go. figures.go defines the side effects, faults.go the words that replace a
+//     delay, and means.go the legend on means. drawn.go chooses the rows and the figures of charts.
 //   - The brief: brief.go assembles it, and needless.go says what the screen leaves out. subject.go, basis.go,
 //     waiting.go, gpumodels.go and tiers.go each fill some of its lines. schedulers.go names the policies.
 //   - Explanations: sentences.go says who loses and why, with badput.go for the lost GPU time, verdicts.go for

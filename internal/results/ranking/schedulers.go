@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// A policy has a label, which flags, folders, JSON and piped tables use, and one name in all sentences and briefs.
+// A policy has a label, which flags, folders, JSON and CSV use, and one name in all sentences and tables.
 
 // SchedulerOf returns the name by which an operator knows the policy with a label, or else the label.
 func SchedulerOf(label string) string { return metrics.PolicyTitle(label) }
@@ -59,7 +59,7 @@ func (c *Candidate) opening() string {
 	return strings.ToUpper(words[:1]) + words[1:]
 }
 
-// key is what JSON and piped tables call the candidate.
+// key is what JSON calls the candidate.
 func (c *Candidate) key() string { return cmp.Or(c.givenName, c.Name) }
 
 func keys(candidates []*Candidate) []string { return lists.Map(candidates, (*Candidate).key) }

@@ -17,8 +17,8 @@
 //     the result, and outage.go marks an outage. teams.go and teams_finding.go say who uses the cluster and who
 //     waits, and teams_waits.go takes the waits from the log or the replay. pair.go chooses the two rows of both.
 //   - Sweeps: drawing.go chooses the figure and the axes for curve.go, heat.go and frontier.go. review.go arranges
-//     the setups of a review, summary_sweep.go and heat_summary.go draw their side effects, and folder.go writes the
-//     default plots.
+//     the setups of a review, summary_sweep.go and heat_summary.go draw their side effects, and sweep_files.go has
+//     the two charts that a sweep stores.
 //   - Sizes: sizes.go has the one chart of a wait against the size, which sizes_sweep.go, sizes_search.go and
 //     sizes_plan.go fill in. plan_charts.go has the further charts of a plan.
 //   - Slides: slide.go words a chart that stands alone, deck.go joins the pages of a review, and deck_notes.go has
