@@ -1,13 +1,16 @@
 package cli
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"regexp"
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -67,7 +70,7 @@ func wantAgreement(t *testing.T, want ranking.Outcome) {
 		t.Fatal(err)
 	}
 
-	// A sweep has no ranking of settings with different jobs, and a page no column of results.
+	// For runs with different jobs, a page has no column of results.
 	outcome := func(pattern, output string) ranking.Outcome {
 		m := regexp.MustCompile(pattern).FindStringSubmatch(output)
 		switch {
@@ -79,9 +82,26 @@ func wantAgreement(t *testing.T, want ranking.Outcome) {
 		return ranking.Outcome(m[1])
 	}
 	const inJSON, inTable = `"outcome": "([a-z-]+)"`, `<td>(wins|tie|trade-off)</td>`
-	got := [3]ranking.Outcome{outcome(inJSON, compared), outcome(inJSON, swept), outcome(inTable, string(page))}
-	if got != [3]ranking.Outcome{want, want, want} {
-		t.Errorf("compare, sweep and report find %v, want %s", got, want)
+	got := [2]ranking.Outcome{outcome(inJSON, compared), outcome(inTable, string(page))}
+	if got != [2]ranking.Outcome{want, want} {
+		t.Errorf("compare and report find %v, want %s", got, want)
+	}
+
+	// A sweep answers by the role of its axis, and has no outcome. It must agree on whether the two can be compared.
+	var result struct {
+		Finding  sweep.Finding
+		Findings notice.List
+	}
+	if err := json.Unmarshal([]byte(swept), &result); err != nil {
+		t.Fatal(err)
+	}
+	verdict := result.Finding.Axes[0]
+	if want == ranking.Unranked && (verdict.Chosen != "" || verdict.Best != nil) {
+		t.Errorf("the sweep chooses %q and finds %v best, want neither", verdict.Chosen, verdict.Best)
+	}
+	objects := result.Findings.Has("other-jobs") || result.Findings.Has("unranked-settings")
+	if want != ranking.Unranked && objects {
+		t.Errorf("the sweep does not compare runs whose outcome is %s", want)
 	}
 }
 
@@ -218,6 +238,24 @@ func TestACellOnAnotherNetworkRepeatsItsDigest(t *testing.T) {
 		again, _ := gangplan(t, 0, "run", "-f", stored.Cells[0].Dir, "-o", "csv")
 		if !strings.Contains(again, stored.Cells[0].Digest) {
 			t.Errorf("with %q, the repetition has another digest", more)
+		}
+	}
+}
+
+// Without a target, the headline gives the waits on more nodes and advises no purchase. A script must not read one into it.
+func TestOnlyATargetMakesASweepBuy(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "s.yaml", batch)
+	for flags, want := range map[string]answer.Kind{"--out open": answer.Options, "--out met --target p95<=1h": answer.Buy} {
+		swept, _ := gangplan(t, exitOK, strings.Fields("sweep -f s.yaml --vary nodes=1,3 -o json "+flags)...)
+		var result struct {
+			Answer struct{ Decision answer.Ruling }
+		}
+		if err := json.Unmarshal([]byte(swept), &result); err != nil {
+			t.Fatal(err)
+		}
+		if got := result.Answer.Decision.Kind; got != want {
+			t.Errorf("with %s, kind = %q, want %q", flags, got, want)
 		}
 	}
 }

@@ -49,6 +49,9 @@ func (r *Review) purchaseOf(s *Setup) answer.Ruling {
 	if nodes > 0 && !buys && nodes < today.Nodes && changes == nil { // which is not to keep today's
 		ruling.Kind = answer.Use
 	}
+	if ruling.Kind == answer.Buy && len(r.targets) == 0 { // the sentence only says what the nodes would give
+		ruling.Kind = answer.Options
+	}
 	return ruling
 }
 
