@@ -25,7 +25,7 @@ func (f *Finding) whyUnranked() string {
 		return otherNetworks
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
-			"idle and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
+			"unused and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
 	}
 	because, remedy := f.UnknownDelays()
 	return "There is no ranking, because " + because + ". " + remedy

@@ -63,8 +63,8 @@ func bandsOf(all []amounts) []band {
 	}
 	bands = append(bands, blockedBands(all)...)
 	bands = append(bands, band{"free, no demand", light, []ledger.Account{ledger.NoDemand}},
-		band{"reserved, idle", withheld[0], []ledger.Account{ledger.Reserved}},
-		band{"cordoned, idle", withheld[1], []ledger.Account{ledger.Cordoned}},
+		band{"reserved, unused", withheld[0], []ledger.Account{ledger.Reserved}},
+		band{"cordoned, unused", withheld[1], []ledger.Account{ledger.Cordoned}},
 		band{"spare", withheld[2], []ledger.Account{ledger.Spare}},
 		band{"down", dark, []ledger.Account{ledger.Down}})
 	return slices.DeleteFunc(bands, func(b band) bool {
