@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -173,5 +174,25 @@ func TestTheExamplesOfTheJSONPage(t *testing.T) {
 		if want := strings.ReplaceAll("\n"+example[3], "\n# ", "\n")[1:]; err != nil || string(got) != want {
 			t.Errorf("%s: jq prints (%v)\n%s\nwant\n%s", args[0], err, got, want)
 		}
+	}
+}
+
+// Today's row has the same scheduler, so that name alone would not say whose details they are.
+func TestTheDetailsOfAWhatIfHaveTheNameOfItsRow(t *testing.T) {
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", chainLog)
+	written, _ := gangplan(t, exitOK, strings.Fields("run log.csv --nodes 2x8 --policy kueue --set demand=2 -o json")...)
+	var d report.Document
+	if err := json.Unmarshal([]byte(written), &d); err != nil {
+		t.Fatal(err)
+	}
+
+	a := report.AnswerOf(&d, answer.Text)
+	if len(a.Brief.Rows) != 2 {
+		t.Fatalf("rows = %v, want those of the what-if and of today", a.Brief.Rows)
+	}
+	details := a.Parts[0].Tables[0]
+	if got, want := details.Header[details.Words], a.Brief.Rows[0].Name; got != want {
+		t.Errorf("the details have the column %q, want %q", got, want)
 	}
 }
