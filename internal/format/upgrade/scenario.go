@@ -43,6 +43,9 @@ func inlineScenarios(study *yaml.Node) {
 }
 
 func scenario(root *yaml.Node) {
+	if decode.Child(root, "infer") == nil { // nothing was inferred for a scenario
+		put(root, "infer", &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "false", Line: root.Line, Column: root.Column})
+	}
 	typeSentences(root)
 	parseLoggedFields(root)
 	for _, ignored := range dropSwitches(nil, root) {

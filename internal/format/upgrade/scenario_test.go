@@ -71,7 +71,7 @@ func TestScenario(t *testing.T) {
 	} {
 		root := parsed(t, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+c.stored+"}")
 		Document(root)
-		expectNodes(t, name, root, "{apiVersion: gangplan/v1, kind: Scenario, "+c.want+"}")
+		expectNodes(t, name, root, "{apiVersion: gangplan/v1, kind: Scenario, infer: false, "+c.want+"}")
 	}
 }
 
@@ -85,7 +85,7 @@ func TestTheSentencesOfV1AreOnlyText(t *testing.T) {
 func TestAnInlineScenarioHasTheVersionOfItsStudy(t *testing.T) {
 	root := parsed(t, `{apiVersion: gangplan/v1alpha1, kind: Study, scenario: {impliedNeeds: true}, today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
 	Document(root)
-	expectNodes(t, "study", root, `{apiVersion: gangplan/v1, kind: Study, scenario: {}, today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
+	expectNodes(t, "study", root, `{apiVersion: gangplan/v1, kind: Study, scenario: {infer: false}, today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
 }
 
 func TestAnOverrideMayNameASwitch(t *testing.T) {

@@ -79,3 +79,9 @@ func (f *File) Origin() string { return f.name }
 
 // Node returns the YAML node at p, or else the nearest above it. It is nil if f was built by a program.
 func (f *File) Node(p decode.Path) *yaml.Node { return decode.Find(f.root, p) }
+
+// States reports whether the file has a top-level field, which tells a stated false from the default.
+func (f *File) States(field string) bool {
+	n := decode.Child(f.root, field)
+	return n != nil && n.ShortTag() != "!!null"
+}

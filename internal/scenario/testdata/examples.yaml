@@ -447,6 +447,7 @@ ties: random
 steps: true
 today: gang
 assumedPolicy: gang-topology
+infer: false
 notice: {after: 1h, action: suspend, rejectUnfit: true}
 ---
 resourceQuotas: true

@@ -109,11 +109,11 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 			"Without either, go on with advise or size, and give them the limits of your queues with --quotas")
 	}
 
-	// An import has the jobs that were running, so it needs no warm start.
+	// The history of a dump has the jobs that were running, so it needs no warm start.
 	cut := cutOf(given.scenario.Config)
 	proposed := record.Propose(given.scenario, cut)
 	starts := []string{cmp.Or(f.Workload.Start, "empty")}
-	if f.Workload.Start == "" && f.Workload.Trace != nil && !f.Cluster.Imported {
+	if f.Workload.Start == "" && f.Workload.Trace != nil && !f.Workload.Trace.IsHistory() {
 		starts = append(starts, "warm")
 	}
 	var pooled []*variant

@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -16,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
 	"github.com/gangplan/gangplan/internal/study/progress"
+	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -72,9 +74,22 @@ func judge(ctx context.Context, r *gate.Review, before, after *scenario.Scenario
 		if lostLoad != nil && !failsAnyway { // a change may be harmless only at the lower load
 			return fmt.Errorf("the change cannot be judged on this log: %s", lostLoad[0].Text)
 		}
-		r.Findings = reviewFindings(notice.List(r.Findings), r.Outcome, before, after)
+		log, replayed := record.ReferenceOf(before), record.WaitsOf(sides[0].run)
+		r.Match = log.Grade(replayed)
+		own := slices.Concat(notice.List(r.Findings), overstatedWaits(log, replayed))
+		r.Findings = reviewFindings(own, r.Outcome, before, after)
 	}
 	return nil
+}
+
+func overstatedWaits(log record.Reference, before record.Waits) notice.List {
+	waits, isOverstated := log.OverstatedIn(before)
+	if !isOverstated {
+		return nil
+	}
+	note := notice.Doubt(gate.OverstatedWaits, "before the change, the mean wait is %s in the replay, and %s in the log",
+		tableprint.Rounded(waits.Predicted), tableprint.Rounded(waits.Recorded))
+	return notice.List{note.WithRemedy(": ", "check that the nodes and the manifests are those that ran the log")}
 }
 
 func sameRuns(before, after *scenario.Scenario) bool {

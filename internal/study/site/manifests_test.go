@@ -18,7 +18,7 @@ func volcano(t *testing.T) *Manifests {
 	return &Manifests{Set: set}
 }
 
-func TestManifestsGiveTheSchedulerAndNothingIsInferred(t *testing.T) {
+func TestManifestsOfVolcanoLeaveNothingToInfer(t *testing.T) {
 	base := settle(t.Context(), t, packedLog, Options{Manifests: volcano(t)}).Base
 	if inferred := base.Facts.Inferred(); base.Today != "volcano" || len(base.Policies) != 1 || inferred != (notice.Inferred{}) {
 		t.Errorf("today = %q among %v with the inferred %+v, want only volcano, and nothing inferred", base.Today, base.Policies, inferred)

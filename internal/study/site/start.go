@@ -21,7 +21,7 @@ type chosenStart struct {
 	runs backtest.StartRuns
 }
 
-// setStart gives a log alone its start.
+// setStart gives a log its start.
 func (c *cluster) setStart(ctx context.Context) error {
 	if stated := c.given.Workload.Start; stated != "" {
 		c.facts.Start = Fact[backtest.Start]{backtest.Start{Kind: stated}, Stated}
@@ -83,7 +83,7 @@ func (c *cluster) foresee(ctx context.Context, policy string) {
 }
 
 func (c *cluster) needsStart() bool {
-	if c.log == nil || c.given.Workload.Trace == nil {
+	if !c.leavesStartOpen() {
 		return false
 	}
 	if c.isOfPurchase || c.Use == ForInit { // an empty start would buy too few nodes

@@ -1,0 +1,57 @@
+package site
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+)
+
+// ForChange returns what the two sides of a change of manifests share: the log on its nodes, with the settings that it shows under
+// Options.Manifests, which are those before the change. The site starts empty, and has the scheduler of neither side.
+func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, error) {
+	before := o.Manifests
+	shared := o
+	shared.Use, shared.Manifests, shared.Infers = forGate, nil, false
+	r, err := read(&shared, nil)
+	if err != nil {
+		return nil, err
+	}
+
+	facts := statedFacts(&shared, nil)
+	if before != nil {
+		shown, err := shownBefore(ctx, o, r)
+		if err != nil {
+			return nil, err
+		}
+		facts.PodGPUs = shown.PodGPUs
+		if !after.PlacesPods(before.Scheduler) { // a change of placement is replayed as it is written
+			facts.Packing = shown.Packing
+		}
+	}
+
+	c, err := r.clusterWith(ctx, facts)
+	if err != nil {
+		return nil, err
+	}
+	if err := c.addWhatIfs(); err != nil {
+		return nil, err
+	}
+	return &Site{Evaluator: c.evaluator, Facts: c.facts, Generated: r.input.Generated, Traces: &r.root.Traces}, nil
+}
+
+// shownBefore settles the site as any other command does with these manifests. It shares the reading of the log.
+func shownBefore(ctx context.Context, o Options, shared *reading) (Facts, error) {
+	if !shared.input.Generated.Config.HasRecordedWaits() {
+		return Facts{}, nil
+	}
+	o.Use = ForBacktest // every flag describes the site
+	r, invalid := read(&o, shared.root)
+	if invalid != nil { // the review reports that with the file and the line
+		return Facts{}, nil
+	}
+	today, err := r.settle(ctx, statedFacts(&o, r.log))
+	if err != nil {
+		return Facts{}, err
+	}
+	return today.facts, nil
+}

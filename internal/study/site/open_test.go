@@ -1,0 +1,122 @@
+package site
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+)
+
+// settleScenario takes the fields of a scenario besides its nodes and its log.
+func settleScenario(t *testing.T, version, fields, log string, o Options) *Site {
+	t.Helper()
+	f, err := file.Parse("own.yaml", []byte("{apiVersion: gangplan/"+version+", kind: Scenario, workload: {trace: log.csv}, "+fields+"}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.Scenario, o.Dir, o.Changes, o.Infers = f, t.TempDir(), &quickstart.Changes{}, true
+	if err := os.WriteFile(filepath.Join(o.Dir, "log.csv"), []byte(log), 0o666); err != nil {
+		t.Fatal(err)
+	}
+
+	settled, err := Settle(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return settled
+}
+
+func TestALogShowsWhatAScenarioLeavesUnstated(t *testing.T) {
+	const (
+		own      = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}"
+		imported = "cluster: {imported: true, synthetic: {racks: 2, hosts: 2, gpus: 8}}"
+		small    = ", queues: [{name: a, quota: {gpu: 2}}, {name: b, quota: {gpu: 30}}]"
+		inOrder  = ", queues: [{name: a, strategy: BestEffortFIFO}, {name: b}]"
+	)
+	for _, c := range []struct {
+		name, version, fields, log, policy string
+		want                               notice.Inferred
+	}{
+		{"quotas", "v1", own, limitedLog, "backfill", notice.Inferred{Quotas: "a=8,b=32", WaitedAt: "a=8"}},
+		{"borrowing", "v1", own + small, packedLog, "backfill", notice.Inferred{Borrowing: true}},
+		{"order", "v1", own, strictLog, "kueue", notice.Inferred{StrictOrder: true}},
+		{"a stated order", "v1", own + inOrder, strictLog, "kueue", notice.Inferred{}},
+		{"packing", "v1", own, packedLog, "per-pod", notice.Inferred{Packing: true}},
+		{"stated spreading", "v1", own + ", packing: false", packedLog, "per-pod", notice.Inferred{}},
+		{"no inference", "v1", own + ", infer: false", packedLog, "per-pod", notice.Inferred{}},
+		{"the earlier version", "v1alpha1", own, packedLog, "per-pod", notice.Inferred{}},
+
+		{"packing of a dump", "v1", imported, packedLog, "per-pod", notice.Inferred{Packing: true}},
+		{"a dump that spreads", "v1", imported, spreadLog, "per-pod", notice.Inferred{}},
+		{"a configured kube-scheduler", "v1", imported + ", seen: {schedulerName: default-scheduler}", packedLog, "per-pod", notice.Inferred{}},
+		{"a dump without quotas", "v1", imported, limitedLog, "backfill", notice.Inferred{}},
+		{"a dump without a cohort", "v1", imported + small, packedLog, "backfill", notice.Inferred{}},
+	} {
+		s := settleScenario(t, c.version, c.fields, c.log, Options{Policy: c.policy})
+		if got := s.Base.Facts.Inferred(); got != c.want {
+			t.Errorf("%s: inferred %+v, want %+v", c.name, got, c.want)
+		}
+	}
+}
+
+func TestOnlyInitWithoutASchedulerLeavesItsScenarioOpen(t *testing.T) {
+	for _, c := range []struct {
+		options Options
+		isOpen  bool
+	}{
+		{Options{}, false},
+		{Options{Purpose: Purpose{Use: ForInit}}, true},
+		{Options{Purpose: Purpose{Use: ForInit}, Policy: "per-pod"}, false},
+	} {
+		if got := file.Or(settle(t.Context(), t, packedLog, c.options).Base.Infer, true); got != c.isOpen {
+			t.Errorf("%+v: infer = %t, want %t", c.options, got, c.isOpen)
+		}
+	}
+}
+
+func manifestsOf(t *testing.T, text string) *manifests.Set {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), "manifests.yaml")
+	if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	set, err := manifests.Read(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return set
+}
+
+func TestBothSidesOfAChangeGetThePackingThatTheLogShows(t *testing.T) {
+	const queues = `{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: a}, spec: {hard: {requests.nvidia.com/gpu: 32}}}
+---
+{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: b}, spec: {hard: {requests.nvidia.com/gpu: 32}}}`
+	const configured = queues + "\n---\n{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}"
+	for _, c := range []struct {
+		name, log, before, after string
+		packs                    bool
+	}{
+		{"packed pods", packedLog, queues, queues, true},
+		{"spread pods", spreadLog, queues, queues, false},
+		{"a configuration before", packedLog, configured, queues, false},
+		{"a configuration after", packedLog, queues, configured, false},
+	} {
+		o := Options{Manifests: &Manifests{Set: manifestsOf(t, c.before)}, Dir: ".", Stdin: strings.NewReader(c.log), Changes: &quickstart.Changes{}}
+		o.Infers = true
+		o.Changes.SetTrace([]string{"-"}, o.Dir)
+		o.Changes.SetNodes("2x2x8", o.Dir)
+
+		s, err := ForChange(t.Context(), o, manifestsOf(t, c.after))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if s.Base.Packing != c.packs || s.Base.Workload.Start != "" {
+			t.Errorf("%s: packing = %t with the start %q, want %t and none", c.name, s.Base.Packing, s.Base.Workload.Start, c.packs)
+		}
+	}
+}
