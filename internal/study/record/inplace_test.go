@@ -290,3 +290,36 @@ func TestOnlyACloserRunRulesOutAChangeThatGains(t *testing.T) {
 		}
 	}
 }
+
+// kueueObjects has a ClusterQueue of one node with two LocalQueues, and another that is never full. %s adds fields to the first.
+const kueueObjects = `
+flavors: [{name: any}]
+queues:
+  - {name: team, resourceGroups: [{flavors: [{name: any, quota: {gpu: 8}}]}]%s}
+  - {name: other, resourceGroups: [{flavors: [{name: any, quota: {gpu: 80}}]}]}
+localQueues: [{name: a, clusterQueue: team}, {name: b, clusterQueue: team}, {name: c, clusterQueue: other}]
+`
+
+func TestTheAuditKnowsTheHardQuotasOfClusterQueues(t *testing.T) {
+	const rows = "%[1]d,2,8,0,a\n%[1]d,2,8,7200,b\n%[1]d,9,16,0,c\n"
+	for fields, want := range map[string]int64{"": 8000, ", cohort: all": 0} {
+		s := daily(t, rows, fmt.Sprintf(kueueObjects, fields))
+		log, _ := recordedLog(s, byTeam)
+		first, second := log.Jobs[0], log.Jobs[1]
+		if first.Quota != want || second.Quota != want {
+			t.Errorf("with %q: quotas = %d and %d, want %d", fields, first.Quota, second.Quota, want)
+		}
+		if want > 0 && first.Queue != second.Queue {
+			t.Errorf("queues = %s and %s, want one for both LocalQueues", first.Queue, second.Queue)
+		}
+	}
+}
+
+func TestLocalQueuesExceedTheirQuotaTogether(t *testing.T) {
+	for wait, want := range map[int]bool{0: true, 7200: false} {
+		rows := fmt.Sprintf("%%[1]d,2,8,0,a\n%%[1]d,2,8,%d,b\n", wait)
+		if got := ExceedsQuotas(daily(t, rows, fmt.Sprintf(kueueObjects, ""))); got != want {
+			t.Errorf("after a wait of %d s: exceeded = %v, want %v", wait, got, want)
+		}
+	}
+}

@@ -81,11 +81,24 @@ func mostGPUsOf(tree *quota.Tree, node int32) (milli int64) {
 
 // QueueOf returns the position of a job's queue, also if the job names a LocalQueue.
 func QueueOf(c *sim.Config, job *workloads.Job) int32 {
-	name := job.Queue
-	if local := lists.Find(c.Locals, func(l *quota.LocalQueue) bool { return l.Name == name }); local != nil {
-		name = local.ClusterQueue
-	}
+	name := ownersIn(c)(job)
 	return int32(max(0, slices.IndexFunc(c.Queues, func(q quota.Queue) bool { return q.Name == name })))
+}
+
+// ownersIn returns a function that names the queue whose quota a job uses. A job of real Kueue objects names only a LocalQueue.
+func ownersIn(c *sim.Config) func(*workloads.Job) string {
+	known := map[string]string{} // a log has far more jobs than queues
+	return func(job *workloads.Job) string {
+		if owner, isKnown := known[job.Queue]; isKnown {
+			return owner
+		}
+		owner := job.Queue
+		if local := lists.Find(c.Locals, func(l *quota.LocalQueue) bool { return l.Name == job.Queue }); local != nil {
+			owner = local.ClusterQueue
+		}
+		known[job.Queue] = owner
+		return owner
+	}
 }
 
 func isAtOrBelow(tree *quota.Tree, node, ancestor int32) bool {
