@@ -7,6 +7,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/topology"
@@ -33,10 +34,21 @@ func neededGPUs(sets []workloads.PodSet) (gpus int64) {
 		s := &sets[i]
 		role := cmp.Or(s.Role, &workloads.Role{})
 		if !role.Optional && !role.IsTask() {
-			gpus += int64(cmp.Or(role.MinReady, s.MinCount, s.Count)) * s.Request[topology.GPU]
+			gpus += int64(cmp.Or(role.MinReady, s.MinCount, s.Count)) * gpusOfPod(s)
 		}
 	}
 	return gpus
+}
+
+// gpusOfPod adds the GPUs that a pod requests under the name of their model, which its total lacks until the nodes are known.
+func gpusOfPod(s *workloads.PodSet) int64 {
+	milli := s.Request[topology.GPU]
+	for name, n := range s.Extended {
+		if labels.ModelInResource(name) != "" {
+			milli += min(n, workloads.MaxGPUs) * topology.Milli
+		}
+	}
+	return milli
 }
 
 func (h *history) add(j *workloads.Job, created time.Time, r *jobRun) {
@@ -86,11 +98,11 @@ func (d *Dump) gpuCapacity() (gpus int64) {
 	for i := range d.Nodes {
 		var claimable int64
 		for _, device := range d.Devices()[d.Nodes[i].Name] {
-			if device.GPU || ResourceOf(device.Resource) == topology.GPU {
+			if device.GPU || labels.IsGPU(device.Resource) {
 				claimable += topology.Milli
 			}
 		}
-		gpus += max(claimable, d.Allocatable(&d.Nodes[i])[topology.GPU])
+		gpus += max(claimable, d.Nodes[i].T.Status.Allocatable.gpus())
 	}
 	return gpus
 }

@@ -8,6 +8,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -134,7 +135,7 @@ func (p *podRun) readRequests(spec *yaml.Node) {
 			for _, m := range decode.Members(decode.Child(c, "resources", field)) {
 				n, _ := Quantity(topology.GPU, scalar(m.Value))
 				p.device = p.device || n > 0 && isDevice(m.Key.Value)
-				if ResourceOf(m.Key.Value) == topology.GPU {
+				if labels.IsGPU(m.Key.Value) {
 					gpus = n
 				}
 			}

@@ -5,6 +5,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -14,7 +15,8 @@ type Amounts map[string]string
 // NoUnit is an extended resource: it is counted by name, in whole units.
 const NoUnit = topology.NumResources
 
-// ResourceOf maps a resource name to GPU (any vendor), CPU, memory, pods or NoUnit.
+// ResourceOf maps a resource name to GPU (any vendor), CPU, memory, pods or NoUnit. It chooses units, and
+// a resource that is named after a GPU model has none. labels.IsGPU says which resources count GPUs.
 func ResourceOf(name string) topology.Resource {
 	switch {
 	case strings.HasSuffix(name, "/gpu"):
@@ -58,6 +60,17 @@ func (a Amounts) resources() (sum topology.Resources) {
 		}
 	}
 	return sum
+}
+
+// gpus sums the milli-GPU of all resources that count GPUs. Unlike resources, it has those that are named after a model.
+func (a Amounts) gpus() (milli int64) {
+	for name, text := range a {
+		if labels.IsGPU(name) {
+			n, _ := Quantity(topology.GPU, text)
+			milli += n
+		}
+	}
+	return milli
 }
 
 // Allocatable returns a node's allocatable resources.

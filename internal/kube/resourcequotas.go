@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -68,7 +69,7 @@ func (d *Dump) GPUOfResourceQuotas() (resource string) {
 	for _, q := range d.namespaceQuotas {
 		for key := range q.hard {
 			name, isRequest := strings.CutPrefix(key, "requests.")
-			if isRequest && ResourceOf(name) == topology.GPU {
+			if isRequest && labels.IsGPU(name) {
 				resource = max(resource, name) // any choice that does not depend on the order
 			}
 		}

@@ -8,6 +8,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/resource"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
@@ -38,7 +39,7 @@ func (n *Node) check(c *checker) {
 	for _, name := range sortedKeys(n.Status.Allocatable) {
 		text := n.Status.Allocatable[name]
 		milli, ok := Quantity(topology.GPU, text)
-		if at := At("status", "allocatable", name); ResourceOf(name) != topology.GPU || !ok {
+		if at := At("status", "allocatable", name); !labels.IsGPU(name) || !ok {
 			continue
 		} else if milli > topology.MaxGPUsPerHost*topology.Milli {
 			c.fail(at, "%s: expected at most %d", decode.Quote(text), topology.MaxGPUsPerHost)

@@ -2,6 +2,7 @@ package kube
 
 import (
 	"fmt"
+	"io"
 	"strings"
 	"testing"
 	"time"
@@ -191,6 +192,20 @@ func TestHistoryChecksItself(t *testing.T) {
 			if strings.Contains(said, sign) != (sign == c.want) {
 				t.Errorf("%s: want only %q, got %s", c.name, c.want, said)
 			}
+		}
+	}
+}
+
+func TestHistoryCountsGPUsThatAreNamedAfterAModel(t *testing.T) {
+	text := nodeAt(120, 8) + batchJob("a", "1", 0, 60, 2, "") + batchJob("b", "2", 0, 120, 2, "")
+	for resource, wantsExcess := range map[string]bool{"nvidia.com/gpu": true, "nvidia.com/a100": true, "example.com/licence": false} {
+		renamed := func(add func(string, io.Reader) error) error {
+			return add("dump.yaml", strings.NewReader(strings.ReplaceAll(text, "nvidia.com/gpu", resource)))
+		}
+		d := mustMerge(t, renamed)
+		historyOf(t, d)
+		if excess := d.history.excess(d.gpuCapacity()); (excess != "") != wantsExcess {
+			t.Errorf("%s: excess = %q, want one = %v", resource, excess, wantsExcess)
 		}
 	}
 }

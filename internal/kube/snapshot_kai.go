@@ -6,6 +6,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/topology"
@@ -55,7 +56,7 @@ func (c *census) quoteKAI(j *members, pod *Object) {
 func limitUnderKAI(reason string, queue *yaml.Node) *obstacle.Limit {
 	gpus := func(field string) (milli int64, isSet bool) {
 		for _, m := range decode.Members(decode.Child(queue, field)) {
-			if ResourceOf(m.Key.Value) == topology.GPU {
+			if labels.IsGPU(m.Key.Value) {
 				return Quantity(topology.GPU, cmp.Or(scalar(m.Value), "0"))
 			}
 		}

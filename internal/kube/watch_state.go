@@ -3,10 +3,9 @@ package kube
 import (
 	"cmp"
 	"strconv"
-	"strings"
 	"time"
 
-	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/internal/base/labels"
 )
 
 // PodState is the state of a pod in a watch event.
@@ -269,7 +268,7 @@ func readNode(s sighting) error {
 	}
 	s.Node = &NodeState{Hostname: s.Labels[hostname], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
 	for _, name := range sortedKeys(o.Status.Allocatable) {
-		if strings.HasSuffix(name, "/gpu") {
+		if labels.IsGPU(name) {
 			s.Node.Allocatable[name] = o.Status.Allocatable[name]
 		}
 	}
@@ -278,5 +277,5 @@ func readNode(s sighting) error {
 
 // GPUs returns the GPUs that a node offers, in thousandths.
 func (n *NodeState) GPUs() int64 {
-	return n.Allocatable.resources()[topology.GPU]
+	return n.Allocatable.gpus()
 }

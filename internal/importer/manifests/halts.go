@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/model/volcanohalt"
 )
 
@@ -53,12 +54,12 @@ func (s *Set) enablesHierarchy() bool {
 
 // total returns what all nodes have of a resource, or +Inf if that is unknown. Of generated nodes only the GPUs are no guess.
 func (n *Nodes) total(resource string) (sum float64) {
-	if n == nil || n.areGenerated && !isGPU(resource) {
+	if n == nil || n.areGenerated && !labels.IsGPU(resource) {
 		return math.Inf(1)
 	}
 	for i := range n.items {
 		for name, quantity := range n.items[i].T.Status.Allocatable {
-			if name == resource || n.areGenerated && isGPU(name) {
+			if name == resource || n.areGenerated && labels.IsGPU(name) {
 				sum += amountOf(name, quantity)
 			}
 		}

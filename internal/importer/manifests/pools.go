@@ -47,7 +47,7 @@ func poolsOf(d *kube.Dump) (pools []*pool, gpu string) {
 	quotas := map[string]int64{} // by flavor
 	for _, g := range groups {
 		for _, f := range g.Flavors {
-			for _, r := range lists.Filter(f.Resources, func(r kube.ResourceQuota) bool { return kube.ResourceOf(r.Name) == topology.GPU }) {
+			for _, r := range lists.Filter(f.Resources, func(r kube.ResourceQuota) bool { return labels.IsGPU(r.Name) }) {
 				milli, _ := kube.Quantity(topology.CPU, r.NominalQuota)
 				quotas[f.Name] += milli
 				gpu = max(gpu, r.Name) // any choice that does not depend on the order

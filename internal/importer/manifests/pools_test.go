@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -71,4 +72,17 @@ func labelsOfText(text string) map[string]string {
 		labels[key] = value
 	}
 	return labels
+}
+
+func TestAResourceThatIsNamedAfterAModelCountsAsGPUs(t *testing.T) {
+	for resource, wantsGPUs := range map[string]bool{"nvidia.com/gpu": true, "nvidia.com/a100": true, "example.com/licence": false} {
+		before := edited(kueue, "nvidia.com/gpu", resource)
+		c := changeOf(t, before, edited(before, "16", "8"))
+		if isOfGPUs := len(c.Review.Quotas) > 0; isOfGPUs != wantsGPUs {
+			t.Errorf("%s: changed GPU quotas = %+v, want some = %v", resource, c.Review.Quotas, wantsGPUs)
+		}
+		if got := quotas.GPUsOf(&c.After.Config.Queues[0]); wantsGPUs && got != 8000 {
+			t.Errorf("%s: quota = %d milli-GPU, want 8000", resource, got)
+		}
+	}
 }

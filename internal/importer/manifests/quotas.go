@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
@@ -89,7 +90,7 @@ func (s *Set) gpuLimits() (limits []limit) {
 	for _, key := range s.keys() {
 		limits = append(limits, limitsOf(key, s.objects[key].body)...)
 	}
-	return slices.DeleteFunc(limits, func(l limit) bool { return !isGPU(l.resource) })
+	return slices.DeleteFunc(limits, func(l limit) bool { return !labels.IsGPU(l.resource) })
 }
 
 // changedQuotas lists the GPU quotas that differ. It tells flavors apart only where a queue has several, so that a

@@ -3,8 +3,8 @@ package manifests
 import (
 	"regexp"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -49,7 +49,7 @@ func resourceOfQuota(d difference) string {
 // unstatedResource returns the resource whose quota a difference changes if no job requests it, or else "".
 func (p *pair) unstatedResource(d difference) string {
 	name := resourceOfQuota(d)
-	if p.stated[name] || kube.ResourceOf(name) == topology.GPU {
+	if p.stated[name] || labels.IsGPU(name) {
 		return ""
 	}
 	return name

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
@@ -69,7 +70,9 @@ func (l limit) equals(other limit) bool {
 
 // hasGPUsIn reports whether the flavor of a limit has GPUs of its own. Otherwise it serves those of the whole queue.
 func hasGPUsIn(limits []limit, l limit) bool {
-	return slices.ContainsFunc(limits, func(other limit) bool { return other.flavor == l.flavor && isGPU(other.resource) && other.amount() > 0 })
+	return slices.ContainsFunc(limits, func(other limit) bool {
+		return other.flavor == l.flavor && labels.IsGPU(other.resource) && other.amount() > 0
+	})
 }
 
 // A share is an amount of CPUs or memory, with the GPUs that it has to serve.
@@ -85,7 +88,7 @@ func (p *pair) shareOf(limits []limit, l limit) (s share) {
 		isBelow := l.field == "borrowingLimit" && other.field == "nominalQuota"
 		switch {
 		case other.queue != l.queue, l.flavor != "" && other.flavor != l.flavor, other.field != l.field && !isBelow:
-		case isGPU(other.resource):
+		case labels.IsGPU(other.resource):
 			s.gpus += other.amount()
 			limitsGPUs = limitsGPUs || !isBelow
 		case other.resource == l.resource && (other.key == l.key || isBelow):
