@@ -46,16 +46,24 @@ func (im *importer) readPodsReady(c *kube.Item[kube.Configuration]) {
 	if im.enabled(noPodsReadyGate, false) {
 		return
 	}
-	if c == nil || c.T.WaitForPodsReady == nil {
-		if im.version.Has(kueueversion.PodsReadyByDefault) && (c == nil && im.versionKnown || c != nil && !isV1beta1(c)) {
+	if !StatesPodsReady(im.dump) {
+		runsKueue := c != nil || im.file.Kueue != ""
+		if runsKueue && im.version.Has(kueueversion.PodsReadyByDefault) {
 			im.note("waitForPodsReady is on, as by default in Kueue %s", im.version.Minor)
 			im.file.WaitForPodsReady = &file.WaitForPodsReady{}
 		}
 		return
 	}
-	if !isV1beta1(c) || c.T.WaitForPodsReady.Enable {
+	if w := c.T.WaitForPodsReady; w != nil && (w.Enable || !isV1beta1(c)) {
 		im.file.WaitForPodsReady = podsReadyOf(c)
 	}
+}
+
+// StatesPodsReady reports whether a dump has a Configuration that decides on waitForPodsReady, so that no default of Kueue's
+// version applies. One of v1beta1 turns it off by omitting it.
+func StatesPodsReady(d *kube.Dump) bool {
+	c := d.Configuration
+	return c != nil && (c.T.WaitForPodsReady != nil || isV1beta1(c))
 }
 
 // podsReadyOf converts the waitForPodsReady that a configuration has, whether it is enabled or not.

@@ -1,7 +1,6 @@
 package kubernetes
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -34,13 +33,14 @@ func (im *importer) readVersion() {
 		if slices.Contains(d.NotModelled(), "Configuration.waitForPodsReady.unscheduledTimeout") {
 			v, _ = kueueversion.Lookup("0.20")
 		}
-		without := ""
+		lacked := "do not show its version (--kueue)"
 		if d.Configuration == nil {
-			without = ", without waitForPodsReady: the files show neither its version (--kueue) nor its Configuration"
+			lacked = "show neither its version (--kueue) nor its Configuration"
 		}
-		im.assume("Kueue is taken to be %s%s", v.Minor, cmp.Or(without, ": the files do not show its version (--kueue)"))
+		im.assume("Kueue is taken to be %s: the files %s", v.Minor, lacked)
 	}
-	if im.version, im.versionKnown = v, known; known || len(d.Queues) > 0 {
+	im.version = v
+	if known || len(d.Queues) > 0 {
 		im.file.Kueue = v.Minor
 	}
 	im.featureGates = gatesOf(d)

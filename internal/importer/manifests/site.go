@@ -212,7 +212,18 @@ func (p *pair) importOf(d *kube.Dump, nodes *Nodes) (*kubernetes.Settings, error
 	if len(d.Queues) > 0 { // a version alone would make Kueue the scheduler
 		d.KueueVersion = cmp.Or(d.KueueVersion, p.Releases[kueueProgram.key()])
 	}
-	return nodes.importWith(d, p.Scheduler)
+	guessesTimeout := d.Configuration == nil && d.KueueVersion == ""
+	settings, err := nodes.importWith(d, p.Scheduler)
+	if err != nil {
+		return nil, err
+	}
+
+	// A guess must not stand against what the other version states: a change that adds a timeout would only seem to shorten one.
+	isStatedByOther := kubernetes.StatesPodsReady(p.from.dump) || kubernetes.StatesPodsReady(p.to.dump)
+	if guessesTimeout && isStatedByOther {
+		settings.File.WaitForPodsReady = nil
+	}
+	return settings, nil
 }
 
 // notes says what was assumed to bring the manifests, the nodes and the log together. changes has one item for

@@ -1,6 +1,8 @@
 package manifests
 
 import (
+	"math"
+	"strings"
 	"testing"
 	"time"
 
@@ -65,6 +67,32 @@ func TestATimeoutAgainstTheStartUp(t *testing.T) {
 		}
 		if r := change.Review; r.SkipsReplay != c.isOutage || (r.Outages != nil) != c.isOutage {
 			t.Errorf("%+v: outages = %v, skips the replay = %t", c, r.Outages, r.SkipsReplay)
+		}
+	}
+}
+
+func TestManifestsWithoutAConfigurationHaveTheDefaultTimeout(t *testing.T) {
+	queues, _, _ := strings.Cut(kueue, "---\napiVersion: v1\nkind: ConfigMap")
+	configured := func(version, fields string) string {
+		return queues + "---\n{apiVersion: config.kueue.x-k8s.io/" + version + ", kind: Configuration, " + fields + "}\n"
+	}
+	const byDefault, none = 30 * time.Minute, time.Duration(math.MaxInt64)
+	withTimeout := configured("v1beta2", "waitForPodsReady: {timeout: 5m}")
+
+	for name, c := range map[string]struct {
+		before, after         string
+		wantBefore, wantAfter time.Duration
+	}{
+		"a cut":                   {queues, edited(queues, "16", "8"), byDefault, byDefault},
+		"another setting":         {queues, configured("v1beta2", "manageJobsWithoutQueueName: true"), byDefault, byDefault},
+		"a setting under v1beta1": {queues, configured("v1beta1", "manageJobsWithoutQueueName: true"), none, none},
+		"an added timeout":        {queues, withTimeout, none, 5 * time.Minute},
+		"a removed timeout":       {withTimeout, queues, 5 * time.Minute, none},
+		"no Kueue":                {volcano, edited(volcano, "weight: 2", "weight: 3"), none, none},
+	} {
+		change := changeOf(t, c.before, c.after)
+		if before, after := timeoutOf(change.Before), timeoutOf(change.After); before != c.wantBefore || after != c.wantAfter {
+			t.Errorf("%s: timeouts = %v and %v, want %v and %v", name, before, after, c.wantBefore, c.wantAfter)
 		}
 	}
 }
