@@ -190,3 +190,22 @@ func TestJobsAndNodesFollowTodaysManifests(t *testing.T) {
 		t.Errorf("got %s, expected %s", got, want)
 	}
 }
+
+func TestAChosenSchedulerMustBeInSomeVersion(t *testing.T) {
+	const both = kueue + "---\n" + volcano
+	for name, c := range map[string]struct {
+		before, after string
+		isRefused     bool
+	}{
+		"in neither":  {kueue, edited(kueue, "16", "8"), true},
+		"only before": {volcano, kueue, false},
+		"only after":  {kueue, volcano, false},
+		"one of two":  {both, edited(both, "weight: 2", "weight: 3"), false},
+	} {
+		s := siteWith(t, oneJob)
+		s.Scheduler = "volcano"
+		if _, err := compareTexts(t, s, c.before, c.after); (err != nil) != c.isRefused {
+			t.Errorf("%s: error = %v, want one = %v", name, err, c.isRefused)
+		}
+	}
+}

@@ -167,6 +167,9 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 		return nil, fmt.Errorf("%s configures no scheduler: expected the queues or the configuration of %s",
 			after.Path, text.Alternatives(kubernetes.SchedulerNames()))
 	}
+	if err := p.checkScheduler(); err != nil {
+		return nil, err
+	}
 	if p.cluster, err = p.nodes.Cluster(before, after); err != nil {
 		return nil, err
 	}
@@ -181,6 +184,15 @@ func (s *Site) newPair(before, after *Set) (p *pair, err error) {
 		p.uncounted = uncountedResources(p.after.File)
 	}
 	return p, nil
+}
+
+// checkScheduler refuses a choice that would go unused. One version suffices, since a change may replace the scheduler.
+func (p *pair) checkScheduler() error {
+	if p.Scheduler == "" || kubernetes.Configures(p.from.dump, p.Scheduler) || kubernetes.Configures(p.to.dump, p.Scheduler) {
+		return nil
+	}
+	return fmt.Errorf("--scheduler %s: the manifests do not configure it: add its queues or its configuration, or omit the flag to simulate %s",
+		p.Scheduler, p.after.Scheduler)
 }
 
 func (p *pair) newVersion(s *Set) (*version, error) {
