@@ -82,7 +82,7 @@ Features that gangplan does not model are listed here and above the result of ev
 				a.Findings = slices.Insert(a.Findings, 0, site.Pending.Notes()...)
 				return a.Write(cmd.OutOrStdout(), format)
 			}
-			im, err := input.ImportKubernetes(args, levels, kueue)
+			im, err := input.ImportKubernetes(args, levels, kueue, nil)
 			if errors.Is(err, kubernetes.ErrNoNodes) {
 				return errors.Join(err, manifestsHint("run", args[0]))
 			}
@@ -174,7 +174,7 @@ func inspectedJob(path, levels, job string) (string, error) {
 	if s != nil {
 		return site.ExplainJob(s.Scenario, job)
 	}
-	im, err := input.ImportKubernetes([]string{path}, levels, "")
+	im, err := input.ImportInService(path, levels)
 	if err != nil {
 		return "", err
 	}
@@ -222,7 +222,7 @@ func inspected(path, levels string) (inspectedCluster, error) {
 		return inspectedCluster{scenario: s.Scenario, notes: site.Notes, present: cmp.Or(site.Pending, new(stuck.Report))}, nil
 	}
 
-	im, err := input.ImportKubernetes([]string{path}, levels, "")
+	im, err := input.ImportInService(path, levels)
 	if err != nil {
 		return inspectedCluster{}, err
 	}

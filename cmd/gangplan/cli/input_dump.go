@@ -4,12 +4,16 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
+	"sync"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/traces"
 )
 
 // inputFolder, within that of --out, has the inputs that a command makes itself, such as the import of a dump.
@@ -25,8 +29,31 @@ func (f *inputFlags) withDump(cmd *cobra.Command, out string, run func(*cobra.Co
 
 func (f *inputFlags) importDump(dir string) (err error) {
 	f.file = filepath.Join(dir, input.ScenarioFile)
-	f.imported, f.pending, err = input.ImportDump(f.dump, dir)
+	f.imported, f.pending, err = input.ImportDump(f.dump, dir, f.logStart())
 	return err
+}
+
+// logStart returns the kube.LogStart of the input's log. That of a pipe is unknown, since the command still has to read it.
+func (f *inputFlags) logStart() func() time.Time {
+	if f.trace == "" {
+		return nil
+	}
+	return sync.OnceValue(func() (start time.Time) {
+		paths, err := f.logs()
+		if err != nil || slices.Contains(paths, "-") || !canBeReadAgain(paths) {
+			return start
+		}
+
+		// Only standard input needs a command. An invalid log is reported when the command reads it.
+		_ = f.read.withLogs(nil, paths, func(first traces.File, o traces.Options) error {
+			log, err := traces.Read(first.Content, first.Name, f.read.trace.Format, o)
+			if err == nil {
+				start = time.Unix(0, log.Origin)
+			}
+			return err
+		})
+		return start
+	})
 }
 
 // withInput runs a command on an input that prepare writes into a folder. The scenarios that the command writes

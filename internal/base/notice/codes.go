@@ -28,7 +28,7 @@ const (
 	GuessedQuotas         Code = "peak-quotas"           // a backtest has guessed the quotas from a log
 	NamespaceIsTenant     Code = "namespace-is-tenant"   // a table has no column for teams
 	UnroutedJobs          Code = "unrouted-jobs"         // jobs of a log match no queue of a dump
-	RestoredHardware      Code = "restored-hardware"     // --nodes counts nodes or GPUs that are out of service
+	RestoredHardware      Code = "restored-hardware"     // the scenario counts nodes or GPUs that are out of service
 	NodesOfOneMoment      Code = "nodes-of-one-moment"   // an import has found marks of an autoscaler
 	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
 	OneQueue              Code = "one-queue"             // a generated scenario has no queues

@@ -19,7 +19,7 @@ func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		c, _, err := NodesOfDump(dir)
+		c, _, err := NodesOfDump(dir, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -37,7 +37,7 @@ func TestANodeOfAMisspelledKindIsReported(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		_, assumed, err := NodesOfDump(path)
+		_, assumed, err := NodesOfDump(path, nil)
 		if err != nil || len(assumed) != want {
 			t.Errorf("%s: notes = %v, error = %v, want %d sentences", kind, assumed, err, want)
 		}
@@ -59,7 +59,7 @@ func TestNodesCountTheHardware(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		cluster, assumed, err := NodesOfDump(path)
+		cluster, assumed, err := NodesOfDump(path, nil)
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}

@@ -24,6 +24,7 @@
 //     jobs.
 //   - Nodes: nodes.go converts them, with resources.go for what they offer, gpumodels.go for the names of their GPUs,
 //     vgpu.go for Volcano's shared GPUs and labelsets.go for their labels. autoscaler.go notices who manages them.
+//     installed.go imports those that are out of service too.
 //   - The network: levels.go, topologies.go and hypernodes.go make the tree of levels from node labels, from Kueue
 //     and from Volcano. fabric.go chooses a profile.
 //   - Kueue: version.go chooses its release, config.go reads its Configuration, and queues.go its queues and cohorts.

@@ -1,0 +1,46 @@
+package kubernetes
+
+import (
+	"time"
+
+	"github.com/gangplan/gangplan/internal/kube"
+)
+
+// NewInstalled is New for a scenario that replays the past. Its jobs ran on the hardware, while a dump shows what is in service
+// at one moment, so a purchase would replace a node that is only cordoned. What is stuck at that moment is still explained on
+// the nodes in service. logStart is that of a log that replaces the jobs of the dump.
+func NewInstalled(read func() (*kube.Dump, error), name string, logStart kube.LogStart, levels ...LevelLabel) (*Import, error) {
+	d, err := read()
+	if err != nil {
+		return nil, err
+	}
+	now, err := New(d, name, levels...)
+	if err != nil {
+		return nil, err
+	}
+	if logStart == nil {
+		logStart = func() time.Time { return now.historyStart }
+	}
+	if isAllInService := d.RestoreHardware(logStart) == nil; isAllInService {
+		return now, nil
+	}
+
+	// An import releases the objects of its dump to save memory, so the second needs its own.
+	d, err = read()
+	if err != nil {
+		return nil, err
+	}
+	restored := d.RestoreHardware(logStart)
+	installed, err := New(d, name, levels...)
+	if err != nil {
+		return nil, err
+	}
+	installed.File.Keep(restored...)
+	installed.Scenario.Assumptions.Add(restored...)
+
+	now.ExplainWaits()
+	installed.Present, installed.isExplained = now.Present, true
+	installed.File.Workload.Names = now.File.Workload.Names
+	installed.File.Workload.InDump = now.File.Workload.InDump
+	return installed, nil
+}
