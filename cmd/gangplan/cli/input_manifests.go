@@ -86,7 +86,11 @@ func (f *inputFlags) nodeObjects(today *manifests.Set) (*manifests.Nodes, error)
 	if input.IsDumpOfSlurm(f.nodes) {
 		return nil, nil
 	}
-	return manifests.ReadNodes(cmp.Or(f.nodes, today.Path))
+	nodes, err := manifests.ReadNodes(cmp.Or(f.nodes, today.Path))
+	if nodes != nil {
+		nodes.RestoreHardware(f.logStart())
+	}
+	return nodes, err
 }
 
 // setNodesAndQueues turns Node objects and the queues of a log's names into changes. Either may be nil.

@@ -57,8 +57,12 @@ func (n *Nodes) total(resource string) (sum float64) {
 	if n == nil || n.areGenerated && !labels.IsGPU(resource) {
 		return math.Inf(1)
 	}
-	for i := range n.items {
-		for name, quantity := range n.items[i].T.Status.Allocatable {
+	items := n.items
+	if n.dump != nil { // a scheduler sees no GPU that is lost
+		items = n.dump.Nodes
+	}
+	for i := range items {
+		for name, quantity := range items[i].T.Status.Allocatable {
 			if name == resource || n.areGenerated && labels.IsGPU(name) {
 				sum += amountOf(name, quantity)
 			}

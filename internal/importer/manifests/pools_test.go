@@ -2,12 +2,14 @@ package manifests
 
 import (
 	"fmt"
+	"os"
 	"reflect"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -83,6 +85,40 @@ func TestAResourceThatIsNamedAfterAModelCountsAsGPUs(t *testing.T) {
 		}
 		if got := quotas.GPUsOf(&c.After.Config.Queues[0]); wantsGPUs && got != 8000 {
 			t.Errorf("%s: quota = %d milli-GPU, want 8000", resource, got)
+		}
+	}
+}
+
+func TestTheRunsHaveTheHardwareOfNodeObjects(t *testing.T) {
+	const objects = `{apiVersion: v1, kind: Node, metadata: {name: a, labels: {gpu: a100}}, status: {allocatable: {nvidia.com/gpu: 8}}}
+---
+{apiVersion: v1, kind: Node, metadata: {name: b, labels: {gpu: a100}}, %s}`
+	for fields, inService := range map[string]float64{
+		"status: {allocatable: {nvidia.com/gpu: 8}}":                                16,
+		"status: {allocatable: {nvidia.com/gpu: 7}, capacity: {nvidia.com/gpu: 8}}": 15,
+	} {
+		s := siteWith(t, oneJob)
+		if err := os.WriteFile("nodes.yaml", fmt.Appendf(nil, objects, fields), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		nodes, err := ReadNodes("nodes.yaml")
+		if err != nil {
+			t.Fatal(err)
+		}
+		nodes.RestoreHardware(nil)
+		s.Nodes = nodes
+
+		c, err := compareTexts(t, s, kueue, edited(kueue, "16", "8"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		gpus := c.Before.Config.Cluster.Capacity()[topology.GPU] / topology.Milli
+		isNamed := notice.List(c.Review.Findings).Has(notice.RestoredHardware)
+		if gpus != 16 || isNamed != (inService < 16) {
+			t.Errorf("%s: GPUs = %d, named as restored = %v; want 16, of which %g are in service", fields, gpus, isNamed, inService)
+		}
+		if got := nodes.total("nvidia.com/gpu"); got != inService {
+			t.Errorf("%s: a scheduler sees %g GPUs, want %g", fields, got, inService)
 		}
 	}
 }

@@ -96,7 +96,7 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	if err := p.setScenarios(c); err != nil {
 		return nil, err
 	}
-	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.releaseNotes(p.after.Scheduler)))
+	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.nodes.restored, p.releaseNotes(p.after.Scheduler)))
 	return c, p.checkTimeouts(c)
 }
 
