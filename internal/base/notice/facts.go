@@ -55,6 +55,7 @@ const (
 	FactOverfilledCluster FactCode = "overfilled-cluster" // likewise, for a site without quotas
 	FactPastEvents        FactCode = "past-events"
 	FactPastFailures      FactCode = "past-failures"
+	FactStatedToday       FactCode = "stated-today" // its value is that of a --set which asks no what-if
 )
 
 // What an input lacks or leaves open. The value of most is a description.
@@ -113,6 +114,7 @@ var factNotes = map[FactCode]Note{
 	FactOverfilledCluster: Warning(OverfilledQuotas, "an empty start, since guessed earlier jobs would overfill the cluster and take the mean wait from "+value),
 	FactPastEvents:        Warning(WhatIfTerms, "the stated events are the site's past (--set outage=DOMAIN@START+LENGTH asks a what-if)"),
 	FactPastFailures:      Warning(WhatIfTerms, "the stated failures are the site's past (--set mtbf=TIME asks a what-if)"),
+	FactStatedToday:       Warning(WhatIfTerms, value+" is a fact of today's cluster (run --vary "+quotedValue+" tries it as a change)"),
 
 	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
 	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),

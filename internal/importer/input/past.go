@@ -4,18 +4,19 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// namePast says which outages and failures count as the past of a log's cluster, since the user may have meant a what-if.
-func (in *Input) namePast(r Request) error {
+// longestValue is the length up to which a fact repeats the value of its --set.
+const longestValue = 40
+
+// nameFacts says which changes of a cluster count as its present or its past, since the user may have meant a what-if.
+func (in *Input) nameFacts(r Request) error {
 	var facts notice.Facts
-	if slices.ContainsFunc(in.Site.Events, func(e file.Event) bool { return e.IsOutage() }) {
-		facts = append(facts, notice.Fact{Code: notice.FactPastEvents})
-	}
-	if in.Site.Failures != nil {
-		facts = append(facts, notice.Fact{Code: notice.FactPastFailures})
+	for _, o := range r.Changes.Matching(func(o file.Override) bool { return r.statesToday(o, in.Site) }) {
+		facts = facts.With(factOf(o, in.Site))
 	}
 	if facts == nil {
 		return nil
@@ -28,7 +29,36 @@ func (in *Input) namePast(r Request) error {
 		return err
 	}
 	in.Site = noted
+	if in.Generated == nil {
+		return nil
+	}
 	return in.Generated.Replace(noted, r.Traces)
+}
+
+// statesToday reports whether a --set changes the cluster of a site, and yet is no what-if.
+func (r *Request) statesToday(o file.Override, site *file.File) bool {
+	path := o.Path.String()
+	standsForFlag := path == "cluster" || path == "workload.queues" // --nodes and --queue beside manifests
+	if o.Value.Origin != "--set" || standsForFlag || r.isWhatIf(o) || r.addsJobs(o) {
+		return false
+	}
+	return site.ChangesCluster(o)
+}
+
+// factOf names a change that statesToday. Outages and failures have short names that ask the what-if.
+func factOf(o file.Override, site *file.File) notice.Fact {
+	switch {
+	case o.Field() == "events" && slices.ContainsFunc(site.Events, func(e file.Event) bool { return e.IsOutage() }):
+		return notice.Fact{Code: notice.FactPastEvents}
+	case o.Field() == "failures" && site.Failures != nil:
+		return notice.Fact{Code: notice.FactPastFailures}
+	}
+
+	value := text.OneLine(o.Value.String())
+	if len(value) > longestValue {
+		value = "..."
+	}
+	return notice.Fact{Code: notice.FactStatedToday, Value: o.Path.String() + "=" + value}
 }
 
 // separateWhatIfs moves the file.WhatIfFields of a scenario to the front of the changes.

@@ -2,6 +2,7 @@ package input
 
 import (
 	"os"
+	"slices"
 	"strings"
 	"testing"
 
@@ -23,6 +24,9 @@ func TestWhichChangesAreThePastOfALog(t *testing.T) {
 		"failures={meanUptime: 9d, meanRepair: 1d}":            true,
 		"outage=rack-0@1h+1h":                                  false,
 		"mtbf=9d":                                              false,
+		"waitForPodsReady.timeout=5m":                          true,
+		"fabric.levels.rack.oversubscription=1":                true,
+		"scale.demand=2":                                       false,
 		"checkpoint=1h":                                        false,
 	} {
 		var changes quickstart.Changes
@@ -45,5 +49,24 @@ func TestAShortNameInAScenarioIsAWhatIf(t *testing.T) {
 	in := must(Load(Request{Scenario: f, Changes: &quickstart.Changes{}, Dir: "."}))
 	if today, changed := must(in.Today(in.Site)), must(in.Changed(in.Site)); today.MTBF != 0 || changed.MTBF != f.MTBF {
 		t.Errorf("mtbf = %s today and %s changed, want 0 and %s", today.MTBF, changed.MTBF, f.MTBF)
+	}
+}
+
+func TestOnlyASetThatChangesTheClusterOfALogIsNamedAsAFact(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte("submit_seconds,duration_seconds,gpus\n0,60,1\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+
+	var changes quickstart.Changes
+	changes.SetNodes("2x1x8", ".")
+	changes.SetTrace([]string{"jobs.csv"}, ".")
+	changes.Set("--set", "seed", "3")
+	changes.Set("--set", "workload.trace.timezone", "UTC")
+	changes.Set("--set", "waitForPodsReady.timeout", "5m")
+
+	got := must(Load(Request{Changes: &changes, Dir: "."})).Site.Facts.Only(notice.FactStatedToday)
+	if want := (notice.Facts{{Code: notice.FactStatedToday, Value: "waitForPodsReady.timeout=5m"}}); !slices.Equal(got, want) {
+		t.Errorf("facts = %+v, want %+v", got, want)
 	}
 }
