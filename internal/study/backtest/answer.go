@@ -131,8 +131,7 @@ func (r *Report) conclusion() []string {
 // conclude stores the notes, and writes the sentences. The headline has the match and all that qualifies it.
 func (r *Report) conclude(notes notice.List) {
 	r.Findings = record.Findings(notes, r.Assumptions, r.Warnings, true)
-	details := notes.Only(unusedQuotas)
-	list := append([]string{strings.Join(r.conclusion(), " ")}, notes.Without(r.Match.Code(), unusedQuotas).Sentences()...)
+	list := append([]string{strings.Join(r.conclusion(), " ")}, notes.Without(r.Match.Code()).Sentences()...)
 	r.Headline = len(list)
 	if r.Stated {
 		r.Sentences = append(list, r.startSentence())
@@ -145,7 +144,7 @@ func (r *Report) conclude(notes notice.List) {
 	if e.Naive < min(e.Raw, e.Corrected) {
 		list = append(list, "Naive wins: on this log the simulation predicts waits worse than their own past does.")
 	}
-	r.Sentences = slices.Concat(list, details.Sentences(), []string{r.startSentence()}, useSentences(&r.Use))
+	r.Sentences = slices.Concat(list, []string{r.startSentence()}, useSentences(&r.Use))
 }
 
 func (r *Report) startSentence() string { return "The run that was scored starts " + r.Start + "." }

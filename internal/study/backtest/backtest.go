@@ -44,10 +44,7 @@ type Report struct {
 	Error Errors `json:"error"`
 	Rows  []Row  `json:"rows"`
 
-	Quotas      []record.Quota `json:"quotas"`      // proposed from the first part
-	QuotasUsed  bool           `json:"quotas_used"` // they fit the first part better, so Error and Rows rest on them
-	PooledError *Errors        `json:"error_without_quotas,omitempty"`
-	Use         record.Use     `json:"recorded_use"`
+	Use record.Use `json:"recorded_use"`
 	// UserLimit is the GPUs to which some user seems to be limited, or 0. It is not simulated.
 	UserLimit float64 `json:"user_limit_gpus"`
 	audit.Summary
@@ -63,7 +60,6 @@ type Report struct {
 	TierFigures *metrics.TierFigures `json:"priority_tiers,omitempty"`  // likewise
 
 	variant *variant
-	pooled  *variant       // variant, without guessed quotas
 	record  *record.Record // of the whole log
 	dir     string         // at which the relative paths of its file start
 }

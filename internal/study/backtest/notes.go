@@ -1,11 +1,8 @@
 package backtest
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -18,7 +15,6 @@ import (
 const (
 	noContention  notice.Code = "no-contention"
 	unstartedJobs notice.Code = "unstarted-jobs"
-	unusedQuotas  notice.Code = "unused-quotas"
 	poorFirstPart notice.Code = "poor-first-part"
 )
 
@@ -30,7 +26,7 @@ func provesNothing(notes notice.List) bool {
 
 // check decides the notes of the report. limits and load are those that package record has on its scenario.
 func (r *Report) check(limits, load notice.List) notice.List {
-	notes := slices.Concat(r.matchNotes(), r.limitNotes(limits), r.evidenceNotes(), r.CutNotes())
+	notes := slices.Concat(r.matchNotes(), limits, r.evidenceNotes(), r.CutNotes())
 	for _, n := range load {
 		notes.Add(notice.Doubt(n.Code, "This load can hardly be the cluster's: %s.", n.Text))
 	}
@@ -118,26 +114,6 @@ func (r *Report) poorTail() *Row {
 		return nil
 	}
 	return row
-}
-
-// limitNotes adds the limits that the log suggests to the notes on those that nobody has stated.
-func (r *Report) limitNotes(notes notice.List) notice.List {
-	if len(r.Quotas) > 0 {
-		const shown = 6
-		quotas := lists.Map(r.Quotas, func(q record.Quota) string { return fmt.Sprintf("%s (%g GPUs)", q.Name, q.GPUs) })
-		who := "Each " + r.Quotas[0].Kind + " whose jobs waited"
-		limits := "its peak use in the first part: " + text.Few(quotas, shown)
-		if r.QuotasUsed {
-			guessed := notice.Doubt(notice.GuessedQuotas, "%s is guessed to be limited to %s. Without these quotas the factor is %.2f.",
-				who, limits, r.PooledError.Raw).WithRemedy(". ", "If you know the real limits, state them with --quotas")
-			guessed.Short = strings.Join(lists.Map(notes, notice.Note.Brief), " ")
-			notes = notice.List{guessed}
-		} else {
-			notes.Add(notice.Assumption(unusedQuotas, "%s may have been limited to %s. Those quotas fit the first part no better, "+
-				"so they are not used.", who, limits))
-		}
-	}
-	return notes
 }
 
 // evidenceNotes says where the match rests on too little.

@@ -61,14 +61,6 @@ func TestASizeClassNeedsAHundredJobsForItsOwnRows(t *testing.T) {
 	}
 }
 
-func TestQuotasMustFitClearlyBetter(t *testing.T) {
-	for without, want := range map[float64]bool{0.9: false, 1.02: false, 1.03: true} {
-		if got := (&variant{firstError: 1}).fitsBetterThan(&variant{firstError: without}); got != want {
-			t.Errorf("an error of 1 against %v: %v", without, got)
-		}
-	}
-}
-
 func TestEachMetricTakesItsFactor(t *testing.T) {
 	one := metrics.SizeName(0)
 	c := &file.Correction{Factors: map[string]file.WaitFactors{file.AllSizes: {Mean: 2, P90: 3}, one: {Mean: 4, P90: 0.25}}}
@@ -98,7 +90,6 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		{"p95 wait matches poorly", func(r *Report) {
 			r.Match, r.Rows = record.Good, append(r.Rows, Row{Size: file.AllSizes, Statistic: "p95", Recorded: 400})
 		}},
-		{"is guessed", func(r *Report) { r.Quotas, r.QuotasUsed, r.PooledError = []record.Quota{{Name: "a"}}, true, &Errors{} }},
 		{"hardly wait", func(r *Report) { r.Rows[0] = Row{} }},
 		{"stated are not used", func(r *Report) {
 			r.variant = &variant{scenario: &scenario.Scenario{Record: file.Record{Waits: map[string]file.Duration{"mean": 1}}}}

@@ -19,9 +19,6 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// leastGain is the factor by which quotas must lower the error of the first part. Less can be chance.
-const leastGain = 1.02
-
 // Run backtests today's scenario with some overrides. selectPolicy leaves a scenario the one policy that its cluster
 // ran. Run fails if the scenario has no recorded waits, or its log lacks them in one of its two parts.
 func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error, overrides ...file.Override) (*Report, error) {
@@ -43,26 +40,19 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 	if err != nil {
 		return nil, err
 	}
-	given, chosen, unlimited, proposed := best.given, best.chosen, best.unlimited, best.proposed
+	given, chosen := best.given, best.chosen
 
-	// Describe the chosen variant, which is the one that Scenario writes.
+	// Describe the chosen variant.
 	report, s := chosen.report, chosen.scenario
 	report.Log = study.LogOf(s)
 	report.Match, report.Start = record.MatchOf(report.Error.Raw), chosen.file.Workload.Start
-	report.Quotas, report.QuotasUsed = append([]record.Quota{}, proposed.All()...), chosen != unlimited
-	if report.QuotasUsed {
-		report.PooledError = &unlimited.report.Error
-	}
-	for _, v := range []*variant{chosen, unlimited} {
-		if err := v.readRecord(ctx); err != nil {
-			return nil, err
-		}
+	if err := chosen.readRecord(ctx); err != nil {
+		return nil, err
 	}
 	if report.record.NeverRun() != nil {
 		report.Match = record.Poor
 	}
-	best.dropOutcomes()
-	report.pooled = unlimited
+	chosen.outcome = study.Outcome{} // the report would otherwise hold its result
 	report.Use = record.UseOf(given.scenario)
 	audited := record.Audit(given.scenario)
 	if audited != nil {
@@ -81,15 +71,12 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 // A fit has the variants of a scenario, and the one that fits the first part of its log best.
 type fit struct {
 	given    *variant
-	pooled   []*variant // one for each start, without the proposed quotas
-	cut      int64      // see cutOf
-	proposed record.Proposal
-
-	chosen    *variant
-	unlimited *variant // chosen, without the proposed quotas
+	variants []*variant // one for each start
+	cut      int64      // see CutOf
+	chosen   *variant
 }
 
-// variantsOf lists each start that a scenario leaves open, without and with guessed quotas.
+// variantsOf lists each start that a scenario leaves open.
 func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *scenario.Scenario) error) (*fit, error) {
 	load := func(overrides ...file.Override) (*variant, error) {
 		s, parsed, err := evaluator.ResolveFrom(f, overrides)
@@ -97,7 +84,7 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 			return nil, err
 		}
 		s.Record.Match = nil // that of an earlier backtest
-		return &variant{scenario: s, file: parsed, overrides: overrides}, selectPolicy(s)
+		return &variant{scenario: s, file: parsed}, selectPolicy(s)
 	}
 	given, err := load()
 	if err != nil {
@@ -110,13 +97,11 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 	}
 
 	// The history of a dump has the jobs that were running, so it needs no warm start.
-	cut := cutOf(given.scenario.Config)
-	proposed := record.Propose(given.scenario, cut)
 	starts := []string{cmp.Or(f.Workload.Start, "empty")}
 	if f.Workload.Start == "" && f.Workload.Trace != nil && !f.Workload.Trace.IsHistory() {
 		starts = append(starts, "warm")
 	}
-	var pooled []*variant
+	var variants []*variant
 	for _, start := range starts {
 		overrides, err := record.Sets("workload.start", start)
 		if err != nil {
@@ -126,83 +111,39 @@ func variantsOf(evaluator *study.Evaluator, f *file.File, selectPolicy func(s *s
 		if err != nil {
 			return nil, err
 		}
-		if len(pooled) > 0 && study.SameInput(pooled[0].scenario.Config, v.scenario.Config) { // a warm start that adds no job
+		if len(variants) > 0 && study.SameInput(variants[0].scenario.Config, v.scenario.Config) { // a warm start that adds no job
 			continue
 		}
-		pooled = append(pooled, v)
-		if len(proposed.All()) == 0 {
-			continue
-		}
-		guesses, err := proposed.Guesses(f)
-		if err != nil {
-			return nil, err
-		}
-		v.limited, err = load(append(overrides, guesses...)...)
-		if err != nil {
-			return nil, err
-		}
+		variants = append(variants, v)
 	}
-	return &fit{given: given, pooled: pooled, cut: cut, proposed: proposed}, nil
+	return &fit{given: given, variants: variants, cut: CutOf(given.scenario.Config)}, nil
 }
 
-// choose runs the variants. It decides by the first part alone: for each start whether to use the quotas, and then the start.
+// choose runs the variants, and decides by the first part alone, so that the scored jobs stay unseen.
 func (f *fit) choose(ctx context.Context, opts study.Options) error {
-	var variants []*variant
-	for _, v := range f.pooled {
-		variants = append(variants, v)
-		if v.limited != nil {
-			variants = append(variants, v.limited)
-		}
-	}
-	err := study.Each(ctx, len(variants), 0, func(ctx context.Context, i int) error { return variants[i].run(ctx, f.cut, opts) })
+	err := study.Each(ctx, len(f.variants), 0, func(ctx context.Context, i int) error { return f.variants[i].run(ctx, f.cut, opts) })
 	if err != nil {
 		return err
 	}
-
-	for _, v := range f.pooled {
-		best := v
-		if v.limited != nil && v.limited.fitsBetterThan(v) {
-			best = v.limited
-		}
-		if f.chosen == nil || best.firstError < f.chosen.firstError {
-			f.chosen, f.unlimited = best, v
-		}
-	}
+	f.chosen = slices.MinFunc(f.variants, func(a, b *variant) int { return cmp.Compare(a.firstError, b.firstError) })
 	return nil
 }
 
-// dropOutcomes frees the results, to which the report would otherwise lead.
-func (f *fit) dropOutcomes() {
-	for _, v := range f.pooled {
-		v.outcome = study.Outcome{}
-		if v.limited != nil {
-			v.limited.outcome = study.Outcome{}
-		}
-	}
-}
-
-// cutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
-func cutOf(c *sim.Config) int64 {
+// CutOf returns the time, in ns, from which jobs are held out. Each part should have a tenth of the jobs.
+func CutOf(c *sim.Config) int64 {
 	fewestGPUs := record.FewestGPUs(c)
 	jobs := slices.DeleteFunc(scenario.MeasuredJobs(c), func(j demand.Job) bool { return j.GPUs < fewestGPUs })
 	return demand.Cut(jobs, (len(jobs)+9)/10).Cut
 }
 
-// A variant is the scenario with one start, and with or without the proposed quotas.
+// A variant is the scenario with one start.
 type variant struct {
-	scenario  *scenario.Scenario
-	file      *file.File
-	overrides []file.Override // the start, and then any quotas
-	limited   *variant        // this one with the proposed quotas, or nil
+	scenario *scenario.Scenario
+	file     *file.File
 
 	outcome    study.Outcome // from its run until its record is read
 	report     *Report
 	firstError float64
-}
-
-// fitsBetterThan decides by the first part alone, so that the scored jobs stay unseen.
-func (v *variant) fitsBetterThan(other *variant) bool {
-	return v.firstError*leastGain < other.firstError
 }
 
 func (v *variant) run(ctx context.Context, cut int64, opts study.Options) error {
@@ -258,7 +199,7 @@ func (v *variant) compareWithStated(ctx context.Context) error {
 	return nil
 }
 
-// errorBefore is the raw error of the waiting that lies before the cut, which decides on the start and the quotas.
+// errorBefore is the raw error of the waiting that lies before the cut, which decides on the start.
 func errorBefore(r *sim.Result, cut int64) float64 {
 	var waited part
 	simulated := record.WaitAsRecorded(r.Config)
@@ -281,32 +222,25 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 	return report.errorOf(func(row *Row) float64 { return row.Raw })
 }
 
-// ScoredFile returns the scenario that was scored, with its policy, its match and the factors.
-func (r *Report) ScoredFile() (*file.File, error) {
-	policy := r.variant.scenario.Policies[0].Entry()
-	return r.withMatch(r.variant.file, "policies", file.Block([]file.Policy{policy}))
-}
-
-// AddTo gives the tested scenario, or a what-if of it, the scored start, and the match without guessed quotas.
-func (r *Report) AddTo(whatIf *file.File) (*file.File, error) {
-	f, err := whatIf.With(r.pooled.overrides...)
-	if err != nil {
-		return nil, err
-	}
-	return r.pooled.report.withMatch(f)
-}
-
-func (r *Report) withMatch(f *file.File, pairs ...string) (*file.File, error) {
-	pairs = append(pairs, "record.match", file.Block(r.record.Stored()))
+// AddTo gives a site the scored start, the match and the factors.
+func (r *Report) AddTo(site *file.File) (*file.File, error) {
+	pairs := []string{"record.match", file.Block(r.record.Stored())}
 	if !r.Stated {
 		pairs = append(pairs, "correction", file.Block(r.correction()))
 	}
-	return record.With(f, pairs...)
+	if site.Workload.Start == "" {
+		pairs = append(pairs, "workload.start", r.Start)
+	}
+	return record.With(site, pairs...)
 }
 
-// Scenario returns the text of ScoredFile for a folder.
-func (r *Report) Scenario(dir string) ([]byte, error) {
-	f, err := r.ScoredFile()
+// Scenario returns the text of a site for a folder, with the scored policy and what AddTo gives it.
+func (r *Report) Scenario(site *file.File, dir string) ([]byte, error) {
+	policy := r.variant.scenario.Policies[0].Entry()
+	f, err := record.With(site, "policies", file.Block([]file.Policy{policy}))
+	if err == nil {
+		f, err = r.AddTo(f)
+	}
 	if err != nil {
 		return nil, err
 	}

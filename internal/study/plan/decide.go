@@ -141,9 +141,6 @@ func (s *steps) plan() *Plan {
 	if s.asIs != nil && s.unchanged != nil {
 		s.describeWhatIf(p)
 	}
-	if s.backtest != nil && s.backtest.QuotasUsed && p.Limits != "" {
-		p.Limits = record.LimitsGuessed
-	}
 	e := s.evidence(p)
 	p.Kind, p.Obstacle = decide(e)
 	if s.audit != nil {

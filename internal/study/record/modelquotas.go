@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -52,25 +51,6 @@ func (g grouping) loggedModelQuotas(s *scenario.Scenario) (pairs []modelQuota) {
 	}
 	slices.SortFunc(pairs, func(a, b modelQuota) int { return strings.Compare(a.name, b.name) })
 	return pairs
-}
-
-// modelQuotasAmong takes the peaks of the groups of byModel. One that is all of its model shows only a lack of nodes.
-func (g grouping) modelQuotasAmong(peaks []Quota, s *scenario.Scenario) (quotas []modelQuota) {
-	teams := g.namesIn(s)
-	capacity := scenario.InService(s.Config).GPUs()
-	for _, pair := range g.loggedModelQuotas(s) {
-		peak := lists.Find(peaks, func(q *Quota) bool { return q.Name == pair.name })
-		if peak == nil || slices.Contains(teams, pair.name) { // the log's own queue keeps its name
-			continue
-		}
-
-		ofModel := capacity[slices.Index(s.Config.Cluster.Models, pair.model)]
-		if peak.GPUs*topology.Milli < float64(ofModel) {
-			pair.gpus = &peak.GPUs
-			quotas = append(quotas, pair)
-		}
-	}
-	return quotas
 }
 
 // separateModelQuotas divides the entries of --quotas into plain ones, and those of the form TEAM/MODEL. The team of such an entry

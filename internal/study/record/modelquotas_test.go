@@ -156,25 +156,6 @@ func TestJobsOutsideTheCohortBorrowNoNodes(t *testing.T) {
 	}
 }
 
-func TestABacktestProposesQuotasByModelOnlyIfThoseOfTeamsExplainLess(t *testing.T) {
-	const cut = 18 * 24 * 3600e9
-	fillsItsModel := slices.Repeat([]string{"0,0,x,h100"}, 4)
-	for name, c := range map[string]struct {
-		log  string
-		want []Quota
-	}{
-		"by team and model": {logWithModelQuotas, []Quota{{"queue", "x/h100", 8}}},
-		"by team":           {dailyOnModels("0,0,x,h100", "0,2,x,h100", "8,0,x,h100", "8,2,x,a100", "16,0,y,a100"), []Quota{{"queue", "x", 8}}},
-		"a full model":      {dailyOnModels(slices.Concat(fillsItsModel, []string{"0,2,x,h100", "2,0,y,a100"}, slices.Repeat([]string{"8,0,x,h100", "8,0,x,a100"}, 3))...), nil},
-	} {
-		e := onTwoModels(t, c.log, "")
-		p := Propose(resolved(t, e), cut)
-		if got := p.All(); !slices.Equal(got, c.want) {
-			t.Errorf("%s: quotas = %v, want %v", name, got, c.want)
-		}
-	}
-}
-
 func TestAQueueWithoutALimitExceedsNoQuota(t *testing.T) {
 	const onlyOneQuota = `modelQuotas: true, modelFlavors: true, queues: [{name: x, unlimited: true}, {name: y, unlimited: true},
 		{name: x/h100, partOf: x, gpuModel: h100, quota: {gpu: 8}}, {name: x/a100, partOf: x, gpuModel: a100, unlimited: true}]`

@@ -78,7 +78,7 @@ func TestWhoSparesATier(t *testing.T) {
 		want    bool
 	}{
 		{"--infer=false", Purpose{}, nil, false},
-		{"a backtest", Purpose{Use: ForBacktest}, nil, true},
+		{"a backtest", Purpose{Use: ForBacktest, Infers: true}, nil, true},
 		{"a what-if of a quota that it stays within", Purpose{Infers: true}, []string{"queues[a].quota.gpu=32"}, true},
 	} {
 		stated.Purpose = c.purpose

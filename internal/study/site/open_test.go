@@ -1,6 +1,7 @@
 package site
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -117,6 +118,20 @@ func TestBothSidesOfAChangeGetThePackingThatTheLogShows(t *testing.T) {
 		}
 		if s.Base.Packing != c.packs || s.Base.Workload.Start != "" {
 			t.Errorf("%s: packing = %t with the start %q, want %t and none", c.name, s.Base.Packing, s.Base.Workload.Start, c.packs)
+		}
+	}
+}
+
+func TestABacktestScoresASiteThatOnlyEarlierJobsHaveShown(t *testing.T) {
+	// In lateLog, the small jobs that show the placement come only in the last third.
+	lateLog := repeated(20, batch{1, 8, 1, 4, 0, "b"})
+	for day := 20; day < 30; day++ {
+		lateLog += strings.Repeat(fmt.Sprintf("%d,6,1,0,a\n", 24*day), 4) + fmt.Sprintf("%d,4,8,0,b\n", 24*day+1)
+	}
+	for log, scoresPacking := range map[string]bool{packedLog: true, lateLog: false} {
+		s := settle(t.Context(), t, log, Options{Policy: "per-pod", Purpose: Purpose{Use: ForBacktest}})
+		if !s.Purchase.Base.Packing || s.Scored.Base.Packing != scoresPacking {
+			t.Errorf("packing = %t for the whole log and %t for the score, want true and %t", s.Purchase.Base.Packing, s.Scored.Base.Packing, scoresPacking)
 		}
 	}
 }

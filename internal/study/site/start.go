@@ -2,7 +2,6 @@ package site
 
 import (
 	"context"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -18,7 +17,7 @@ type limits struct {
 // A chosenStart is that of one set of limits.
 type chosenStart struct {
 	backtest.Start
-	runs backtest.StartRuns
+	runs []study.Outcome // that a command may need again
 }
 
 // setStart gives a log its start.
@@ -58,7 +57,7 @@ func (c *cluster) chooseStart(ctx context.Context) (backtest.Start, error) {
 
 	var held []study.Outcome
 	for _, each := range c.starts {
-		held = slices.Concat(held, each.runs.Chosen, each.runs.Limited)
+		held = append(held, each.runs...)
 	}
 	study.Keep(ctx, held...)
 	return start, nil
@@ -68,7 +67,7 @@ func (c *cluster) chooseStart(ctx context.Context) (backtest.Start, error) {
 func keepRunsOf(ctx context.Context, clusters ...*cluster) {
 	var held []study.Outcome
 	for _, c := range clusters {
-		held = append(held, c.starts[c.limits].runs.Chosen...)
+		held = append(held, c.starts[c.limits].runs...)
 	}
 	study.Keep(ctx, held...)
 }
