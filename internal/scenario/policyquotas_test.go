@@ -34,7 +34,7 @@ func TestTheQueuesOfAnImportedSchedulerFollowTheCluster(t *testing.T) {
 		"a larger cluster":   {imported + limits + doubled, twice, grows, false},
 		"today's cluster":    {imported + limits + "scale: {quotas: proportional}", nil, nil, false},
 		"fixed quotas":       {imported + limits + "scale: {cluster: 2}", nil, &hardware.QuotaChange{}, false},
-		"a written scenario": {written + limits + doubled, nil, grows, true},
+		"a written scenario": {written + limits + doubled, twice, grows, false},
 		"shares of the gain": {imported + limits + "scale: {cluster: 2, quotas: proportional, quotaShares: {a: 1}}", nil, grows, true},
 		"only weights":       {imported + weights + doubled, twice, nil, false},
 		"beside Kueue":       {imported + ofKueue + doubled, twice, grows, false},

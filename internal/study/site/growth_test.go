@@ -49,7 +49,7 @@ func TestAnEventOnAQuotaFollowsTheQueues(t *testing.T) {
 	}
 }
 
-func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
+func TestTheQuotasGrowWithAPurchase(t *testing.T) {
 	const written = "cluster: {synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 16}}]"
 	const imported = "cluster: {imported: true, synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 16}}]"
 	const writtenSlurm = "cluster: {synthetic: {hosts: 2, gpus: 8}}, slurm: {accounts: [{name: a}]}"
@@ -72,8 +72,8 @@ func TestTheQuotasOfAnImportedClusterGrowWithAPurchase(t *testing.T) {
 		"a choice":               {imported, Purpose{}, false, false},
 		"stated as fixed":        {imported, Purpose{Use: ForSize}, true, false},
 		"several axes of size":   {imported, Purpose{Use: ForSize, FixesQuotas: true}, false, false},
-		"a written scenario":     {written, Purpose{Use: ForSize}, false, false},
-		"written rules of Slurm": {writtenSlurm, Purpose{Use: ForSize}, false, false},
+		"a written scenario":     {written, Purpose{Use: ForSize}, false, true},
+		"written rules of Slurm": {writtenSlurm, Purpose{Use: ForSize}, false, true},
 	} {
 		given, err := file.Parse(name, []byte("{apiVersion: gangplan/v1, kind: Scenario, workload: {jobs: [{id: j, tenant: a, gpus: 8, duration: 1h}]}, "+c.site+"}"))
 		if err != nil {
