@@ -3,11 +3,16 @@ package gangplan
 import (
 	"context"
 	"errors"
+	"path/filepath"
 	"sync"
 
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/run"
+	"github.com/gangplan/gangplan/internal/study/site"
 	"github.com/gangplan/gangplan/internal/study/steps"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
@@ -16,17 +21,23 @@ import (
 // Scenario is a validated scenario with its jobs. Runs only read it, so they may be concurrent.
 type Scenario struct {
 	loaded   scenario.Scenario
+	dir      string // at which its relative paths start
 	expanded func() *sim.Config
 }
 
 // Load reads a scenario file and the files that it names, relative to its folder. The error lists
 // each problem with its file, line and column.
 func Load(path string) (*Scenario, error) {
-	s, err := scenario.Load(path)
+	f, err := file.Load(path)
 	if err != nil {
 		return nil, err
 	}
-	return &Scenario{*s, sync.OnceValue(s.Config.Expanded)}, nil
+	dir, log := filepath.Dir(path), &workload.Traces{}
+	s, err := scenario.ResolveSharing(quickstart.Complete(f, dir, log), dir, log)
+	if err != nil {
+		return nil, err
+	}
+	return &Scenario{*s, dir, sync.OnceValue(s.Config.Expanded)}, nil
 }
 
 // Config returns the engine's input, for sim.New or policytest.Check. Do not modify it. Unlike
@@ -36,6 +47,26 @@ func (s *Scenario) Config() *sim.Config {
 		return nil
 	}
 	return s.expanded()
+}
+
+// settled returns the scenario with the start and the settings that its log shows. A single policy is today's scheduler.
+func (s *Scenario) settled(ctx context.Context, policies []string) (scenario.Scenario, error) {
+	if !s.loaded.Parsed().IsOpen() {
+		return s.loaded, nil
+	}
+	options := site.Options{Scenario: s.loaded.Parsed(), Changes: &quickstart.Changes{}, Dir: s.dir, Purpose: site.Purpose{Infers: true}}
+	if len(policies) == 1 && policies[0] != "all" {
+		options.Policy = policies[0]
+	}
+	today, err := site.Settle(ctx, options)
+	if err != nil {
+		return scenario.Scenario{}, err
+	}
+	resolved, err := today.Scenario()
+	if err != nil {
+		return scenario.Scenario{}, err
+	}
+	return *resolved, nil
 }
 
 // Run simulates the scenario under the named policies, or under its own if none is named. A name
@@ -48,7 +79,10 @@ func Run(ctx context.Context, s *Scenario, policies ...string) (*report.Document
 	if s == nil || s.loaded.Config == nil {
 		return nil, errors.New("gangplan: Run needs a scenario from Load")
 	}
-	selected := s.loaded
+	selected, err := s.settled(ctx, policies)
+	if err != nil {
+		return nil, err
+	}
 	if len(policies) > 0 {
 		if err := selected.Select(policies); err != nil {
 			return nil, err

@@ -3,11 +3,12 @@ package scenario
 import "testing"
 
 func TestAJobWithoutAQueueGoesToThatOfItsTenant(t *testing.T) {
-	s, err := resolveText(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, queues: [{name: a}, {name: b}],
+	s, err := resolveText(`queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]
 workload: {jobs: [
   {id: own, tenant: b, gpus: 1, duration: 1h},
   {id: other, tenant: c, gpus: 1, duration: 1h},
-  {id: stated, tenant: b, queue: a, gpus: 1, duration: 1h}]}}`)
+  {id: stated, tenant: b, queue: a, gpus: 1, duration: 1h}]}
+`)
 	if err != nil {
 		t.Fatal(err)
 	}

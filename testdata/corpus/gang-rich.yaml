@@ -5,6 +5,7 @@
 apiVersion: gangplan/v1
 kind: Scenario
 name: gang-rich
+infer: false
 cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}
 workload: {trace: {file: traces/gang-rich.csv.gz, sha256: 8b2740ee1e0b3f4e4eef67a06fe3c5cdf1b95ab0752952981da991f009be9655}}
 queues:

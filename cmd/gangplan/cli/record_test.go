@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
@@ -61,7 +62,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	inRecordedLogs(t)
 	first := answerOf[backtest.Report](t, "backtest --trace late-jobs.csv.gz --nodes 4x8 --out today")
 	again := answerOf[backtest.Report](t, "backtest -f today/scenario.yaml")
-	if first.Match != record.Good || first.Start != "empty" || !first.QuotasUsed || again.Error != first.Error {
+	if first.Match != record.Good || first.Start != "empty" || !first.Assumptions.Has(notice.GuessedQuotas) || again.Error != first.Error {
 		t.Errorf("%s match from the start %s with an error of %v, and then %v", first.Match, first.Start, first.Error, again.Error)
 	}
 	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=6h")
@@ -100,8 +101,8 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	inRecordedLogs(t)
 	r := answerOf[backtest.Report](t, "backtest --trace user-limits.csv.gz --nodes 16x8 --out today")
-	if len(r.Quotas) > 0 || r.UserLimit != 16 || r.Match != record.Poor {
-		t.Errorf("%s match, quotas %v, %v GPUs for each user", r.Match, r.Quotas, r.UserLimit)
+	if r.Assumptions.Has(notice.GuessedQuotas) || r.UserLimit != 16 || r.Match != record.Poor {
+		t.Errorf("%s match with %v, %v GPUs for each user", r.Match, r.Assumptions, r.UserLimit)
 	}
 	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=1h --vary nodes=12,16")
 	if f.Recommended != nil {

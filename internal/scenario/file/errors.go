@@ -85,3 +85,6 @@ func (f *File) States(field string) bool {
 	n := decode.Child(f.root, field)
 	return n != nil && n.ShortTag() != "!!null"
 }
+
+// IsOpen reports whether the file names a log, which completes the fields that it leaves out.
+func (f *File) IsOpen() bool { return f.Workload.Trace != nil && Or(f.Infer, true) }
