@@ -148,6 +148,7 @@ func openResult[T any](read func(path string) (T, error)) func(t *testing.T, pat
 var notRead = regexp.MustCompile(strings.Join([]string{
 	`\.ceiling\.(gradual|backlog_share)$`,
 	`^\.demand_shift`,
+	`^\.(quotas|error_without_quotas)`, // a backtest's findings have them
 	`\.step\.(gains_at_one_size|includes|setting|action|probes\[\]\.enough)$`,
 	`^\.finding\.`, // a sweep's is derived from its cells
 }, "|"))

@@ -54,7 +54,7 @@ func TestAnExportedMixReplaysWithTheDigestOfItsScenario(t *testing.T) {
 	const cluster = "cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}\npolicies: [gang-topology]\n"
 	for _, start := range []string{"empty", "warm"} {
 		write(t, "mix.yaml", scenarioHead+cluster+"workload: {synthetic: {mix: llm, jobs: 300, load: 0.9}, start: "+start+"}\n")
-		write(t, "replay.yaml", scenarioHead+cluster+"workload: {trace: "+start+".csv, start: "+start+"}\n")
+		write(t, "replay.yaml", scenarioHead+cluster+"infer: false\nworkload: {trace: "+start+".csv, start: "+start+"}\n")
 		mustPass(t, "trace convert mix.yaml --seed 3 --out "+start+".csv")
 
 		if drawn, replayed := onlyRunOf(t, "run mix.yaml --seed 3"), onlyRunOf(t, "run replay.yaml --seed 3"); drawn.Digest != replayed.Digest {

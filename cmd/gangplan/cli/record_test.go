@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -57,26 +57,31 @@ func wantHeadline(t *testing.T, headline []string, parts ...string) {
 	}
 }
 
+// quotasIn returns the inferred quotas of the scenario in a folder.
+func quotasIn(t *testing.T, dir string) string {
+	t.Helper()
+	f, err := file.Load(filepath.Join(dir, "scenario.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return f.Facts.Inferred().Quotas
+}
+
 // Two partitions have 16 GPUs each, and two jobs of nine days come in the last minutes.
 func TestBacktestWritesWhatItScored(t *testing.T) {
 	inRecordedLogs(t)
 	first := answerOf[backtest.Report](t, "backtest --trace late-jobs.csv.gz --nodes 4x8 --out today")
 	again := answerOf[backtest.Report](t, "backtest -f today/scenario.yaml")
-	if first.Match != record.Good || first.Start != "empty" || !first.Assumptions.Has(notice.GuessedQuotas) || again.Error != first.Error {
+	if first.Match != record.Good || first.Start != "empty" || quotasIn(t, "today") != "blue=16,red=16" || again.Error != first.Error {
 		t.Errorf("%s match from the start %s with an error of %v, and then %v", first.Match, first.Start, first.Error, again.Error)
 	}
 	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=6h")
-	if f.Match != record.Poor || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) { // without the guessed quotas
+	if f.Match != record.Good || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) {
 		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "guessed from the log", "headroom of 20%")
+	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "if your quotas are blue=16, red=16", "headroom of 20%")
 
-	// The guesses become advice only once the user states them.
-	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml")
-	if len(a.Changes) > 0 || a.Limits != record.LimitsGuessed || a.Match != record.Good {
-		t.Errorf("%s limits, %s match: %v", a.Limits, a.Match, a.Changes)
-	}
-	a = answerOf[advise.Answer](t, "advise -f today/scenario.yaml --quotas blue=16,red=16 --out advice")
+	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml --out advice")
 	if len(a.Changes) == 0 || a.Changes[0].Name != "borrowing" || a.Limits != "" {
 		t.Fatalf("%s limits: %v", a.Limits, a.Changes)
 	}
@@ -101,7 +106,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 func TestLimitsOfUsersAreNoQuotas(t *testing.T) {
 	inRecordedLogs(t)
 	r := answerOf[backtest.Report](t, "backtest --trace user-limits.csv.gz --nodes 16x8 --out today")
-	if r.Assumptions.Has(notice.GuessedQuotas) || r.UserLimit != 16 || r.Match != record.Poor {
+	if quotasIn(t, "today") != "" || r.UserLimit != 16 || r.Match != record.Poor {
 		t.Errorf("%s match with %v, %v GPUs for each user", r.Match, r.Assumptions, r.UserLimit)
 	}
 	f := sizeOf(t, "-f today/scenario.yaml --target wait.p95_seconds<=1h --vary nodes=12,16")
