@@ -1,7 +1,6 @@
 package slurm
 
 import (
-	"context"
 	"fmt"
 	"math"
 	"os"
@@ -10,9 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangplan/gangplan"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	format "github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
@@ -44,22 +44,25 @@ func sacctBetween(jobs []workloads.Job, from, to int64) (log string, used float6
 func utilisation(t *testing.T, log string, hosts, gpus int, more string) float64 {
 	t.Helper()
 	dir := t.TempDir()
-	scenario := fmt.Sprintf("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: %d}}\n"+
+	source := fmt.Sprintf("apiVersion: gangplan/v1\nkind: Scenario\ncluster: {synthetic: {hosts: %d, gpus: %d}}\n"+
 		"workload: {trace: sacct.txt}\n%s", hosts, gpus, more)
-	for name, text := range map[string]string{"sacct.txt": log, "scenario.yaml": scenario} {
+	for name, text := range map[string]string{"sacct.txt": log, "scenario.yaml": source} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
-	s, err := gangplan.Load(filepath.Join(dir, "scenario.yaml"))
+	s, err := scenario.Load(filepath.Join(dir, "scenario.yaml"))
+	if err == nil {
+		err = s.Select([]string{"backfill"})
+	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	result, err := gangplan.Run(context.Background(), s, "backfill")
+	outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	value, _ := result.Runs[0].Metrics.Get("window.utilisation")
+	value, _ := outcomes[0].Measure().Metrics.Get("window.utilisation")
 	return value
 }
 
