@@ -36,7 +36,7 @@ func TestAPairBeginsWithTheCheaperOfTwoLevelRows(t *testing.T) {
 }
 
 func TestTheRowThatMatchesTheLogStandsForTodaysInAPair(t *testing.T) {
-	for _, c := range []struct{ match, scheduler, want string }{{"good", "near", "near"}, {poorMatch, "near", "per-pod"}, {"good", "best", "per-pod"}} {
+	for _, c := range []struct{ match, scheduler, want string }{{"good", "near", "near"}, {metrics.PoorMatch, "near", "per-pod"}, {"good", "best", "per-pod"}} {
 		rows := []*Candidate{replayedRow("per-pod", 50), replayedRow("near", 20), replayedRow("best", 10)}
 		rows[0].Runs[0].Setup.Check = &metrics.LogCheck{Match: c.match, Scheduler: c.scheduler}
 

@@ -8,9 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// poorMatch is the Match of a replay that does not bear out its log.
-const poorMatch = "poor"
-
 // A Headline has the rows and points of a contest that an answer speaks of. headline_words.go has its sentences.
 type Headline struct {
 	contest *Contest
@@ -151,7 +148,7 @@ func (c *Contest) baselineAt(p *judgedPoint) int {
 // closestRow returns the row whose replay matches the log, at a site whose scheduler is not known. It is NoRow after a poor
 // match, which says nothing on what the site runs. check may be nil.
 func (c *Contest) closestRow(check *metrics.LogCheck) int {
-	if c.today != NoRow || check == nil || check.Match == poorMatch {
+	if c.today != NoRow || !check.BearsOutLog() {
 		return NoRow
 	}
 

@@ -267,7 +267,7 @@ func TestAHeadlineAlsoQuotesTheRowThatMatchesTheLog(t *testing.T) {
 		want    bool
 	}{
 		"a good match":          {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 20, true},
-		"a poor match":          {&metrics.LogCheck{Match: poorMatch, Scheduler: "near"}, "", 20, false},
+		"a poor match":          {&metrics.LogCheck{Match: metrics.PoorMatch, Scheduler: "near"}, "", 20, false},
 		"no recorded waits":     {nil, "", 20, false},
 		"the baseline matches":  {&metrics.LogCheck{Match: "good", Scheduler: SchedulerOf("per-pod")}, "", 20, false},
 		"a known scheduler":     {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "per-pod", 20, false},

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file finds the cause of waiting that outweighs a comparison, because none of its rows changes it.
@@ -36,7 +37,7 @@ func UnchangedCauseIn(f *Finding) UnchangedCause {
 	best := f.best[0]
 	causes := best.waitShares()
 	check := f.logCheck()
-	missesLog := check != nil && (check.Match == poorMatch || answer.LeadingCause(check) != nil)
+	missesLog := check != nil && (check.Match == metrics.PoorMatch || answer.LeadingCause(check) != nil)
 	if causes == nil || !best.WaitsLong() || missesLog || best.Overload() != nil || differInCluster(f.all) {
 		return UnchangedCause{}
 	}

@@ -152,3 +152,24 @@ func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {
 		}
 	}
 }
+
+func TestExpectedWaitsAreScaledFromTheListedPolicyThatMatchesTheLog(t *testing.T) {
+	for name, c := range map[string]struct {
+		source       scenario.Evidence
+		other, match string
+		want         string
+	}{
+		"a listed policy matches":   {scenario.Assumed, "per-pod", "fair", "gang"},
+		"none matches":              {scenario.Assumed, "per-pod", metrics.PoorMatch, "backfill"},
+		"the assumed one is listed": {scenario.Assumed, "backfill", "good", "backfill"},
+		"today's is known":          {scenario.Stated, "per-pod", "good", "backfill"},
+	} {
+		s := &Sweep{
+			Cells: []Cell{{Policy: c.other}, {Policy: "gang"}},
+			Today: &Today{Policy: "backfill", Source: c.source, Check: &metrics.LogCheck{Match: c.match, Scheduler: "Kueue"}},
+		}
+		if got := s.recordedPolicy(); got != c.want {
+			t.Errorf("%s: baseline = %s, want %s", name, got, c.want)
+		}
+	}
+}
