@@ -21,8 +21,7 @@ func Pair(f *Finding) []*Candidate {
 		if first == NoRow {
 			first = h.named[0]
 		}
-		closest := h.contest.closestRow(f.logCheck())
-		positions := lists.Filter([]int{first, h.contest.today, closest, h.baseline}, func(row int) bool { return row != NoRow })
+		positions := lists.Filter([]int{first, h.contest.startingRow(), h.baseline}, func(row int) bool { return row != NoRow })
 		rows = slices.Concat(lists.Map(positions, h.contest.row), h.offered(), rows)
 	}
 
@@ -46,7 +45,7 @@ func ClosestToLog(f *Finding) *Candidate {
 	if !f.offersChoice() {
 		return nil
 	}
-	return f.headline.ClosestToLog(f.logCheck())
+	return f.headline.ClosestToLog()
 }
 
 // QuotesJobDelay reports whether the answer to a comparison speaks of the job delay, as it does if only that differs clearly.

@@ -136,27 +136,37 @@ func (h *Headline) isTie() bool {
 	return !hasOtherRows && len(h.named) > 1
 }
 
-// baselineAt returns the first of these that is behind: today's row, per-pod, and the nearest other. It may be NoRow.
+// baselineAt returns the first of these that is behind: the starting row, per-pod, and the nearest other. It may be NoRow.
 func (c *Contest) baselineAt(p *judgedPoint) int {
 	behind := c.behindAt(p)
 	asked := lists.Filter(behind, func(row int) bool { return !c.isPacked(row) })
-	todays := lists.Filter(asked, func(row int) bool { return row == c.today })
+	starting := lists.Filter(asked, func(row int) bool { return row == c.startingRow() })
 	perPod := lists.Filter(asked, func(row int) bool { return c.row(row).Label() == "per-pod" })
-	return slices.Concat(todays, perPod, asked, behind, []int{NoRow})[0]
+	return slices.Concat(starting, perPod, asked, behind, []int{NoRow})[0]
 }
 
-// closestRow returns the row whose replay matches the log, at a site whose scheduler is not known. It is NoRow after a poor
-// match, which says nothing on what the site runs. check may be nil.
-func (c *Contest) closestRow(check *metrics.LogCheck) int {
+// startingRow returns the row that the site most likely has: today's, or else the one that matches the log. It may be NoRow.
+func (c *Contest) startingRow() int {
+	if c.today != NoRow {
+		return c.today
+	}
+	return c.closest
+}
+
+// Matching returns the contest with the row whose replay matches the log, at a site whose scheduler is not known. There is none
+// after a poor match, which says nothing on what the site runs. check may be nil.
+func (c *Contest) Matching(check *metrics.LogCheck) *Contest {
 	if c.today != NoRow || !check.BearsOutLog() {
-		return NoRow
+		return c
 	}
 
 	matching := lists.Filter(c.order, func(row int) bool { return !c.isPacked(row) && SchedulerOf(c.row(row).Label()) == check.Scheduler })
 	if len(matching) != 1 { // several rows of one scheduler differ in settings, which the check does not name
-		return NoRow
+		return c
 	}
-	return matching[0]
+	own := *c
+	own.closest = matching[0]
+	return &own
 }
 
 // behindAt returns the rows that the leader of a point defeats, the nearest first.
@@ -250,9 +260,9 @@ func (h *Headline) Baseline() *Candidate {
 }
 
 // ClosestToLog returns the row whose replay matches the log, at today's point. It is nil if the site's scheduler is known, and
-// after a poor match. check may be nil.
-func (h *Headline) ClosestToLog(check *metrics.LogCheck) *Candidate {
-	if row := h.contest.closestRow(check); row != NoRow {
+// after a poor match.
+func (h *Headline) ClosestToLog() *Candidate {
+	if row := h.contest.closest; row != NoRow {
 		return h.contest.row(row)
 	}
 	return nil

@@ -259,39 +259,28 @@ func TestTheOperatorOfALeaderIsAPremiseOfTheBrief(t *testing.T) {
 	}
 }
 
-func TestAHeadlineAlsoQuotesTheRowThatMatchesTheLog(t *testing.T) {
+func TestTheRowThatMatchesTheLogIsTheBaseline(t *testing.T) {
 	for name, c := range map[string]struct {
 		check   *metrics.LogCheck
 		today   string
 		minutes float64 // of the row "near"; the best has 10
-		want    bool
+		want    string
 	}{
-		"a good match":          {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 20, true},
-		"a poor match":          {&metrics.LogCheck{Match: metrics.PoorMatch, Scheduler: "near"}, "", 20, false},
-		"no recorded waits":     {nil, "", 20, false},
-		"the baseline matches":  {&metrics.LogCheck{Match: "good", Scheduler: SchedulerOf("per-pod")}, "", 20, false},
-		"a known scheduler":     {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "per-pod", 20, false},
-		"the row is not behind": {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 10.1, false},
+		"a good match":          {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 20, "near"},
+		"a poor match":          {&metrics.LogCheck{Match: metrics.PoorMatch, Scheduler: "near"}, "", 20, "per-pod"},
+		"no recorded waits":     {nil, "", 20, "per-pod"},
+		"the leader matches":    {&metrics.LogCheck{Match: "good", Scheduler: "best"}, "", 20, "per-pod"},
+		"a known scheduler":     {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "per-pod", 20, "per-pod"},
+		"the row is not behind": {&metrics.LogCheck{Match: "good", Scheduler: "near"}, "", 10.1, "per-pod"},
 	} {
 		rows := []*Candidate{replayedRow("per-pod", 50), replayedRow("near", c.minutes), replayedRow("best", 10)}
 		for _, row := range rows {
 			row.Runs[0].Setup.IsToday = row.Name == c.today
 		}
+		rows[0].Runs[0].Setup.Check = c.check
 
-		w := &headlineWriter{Headline: rankRows(rows...).headline}
-		w.gain(w.contest.closestRow(c.check))
-		if got := slices.ContainsFunc(w.Rows, func(row *Candidate) bool { return row.Name == "near" }); got != c.want {
-			t.Errorf("%s: the gain quotes the row: %t, want %t", name, got, c.want)
+		if got := rankRows(rows...).headline.Baseline().Name; got != c.want {
+			t.Errorf("%s: baseline = %s, want %s", name, got, c.want)
 		}
-	}
-}
-
-func TestTheTableKeepsThePackedBaselineBesideTheRowThatMatchesTheLog(t *testing.T) {
-	f := rankRows(packedAt(replayedRow("per-pod", 50), 40), replayedRow("near", 20), replayedRow("best", 10))
-	words := f.headline.Words("", &metrics.LogCheck{Match: "good", Scheduler: "near"})
-
-	c := f.headline.contest
-	if packed := c.row(c.packedRowOf(f.headline.baseline)); !slices.Contains(words.Rows, packed) {
-		t.Errorf("rows = %q, want %s too", names(words.Rows), packed.Name)
 	}
 }

@@ -35,6 +35,10 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if ofToday == nil {
 		storeCheck(s, d, whatIf, mismatch != nil)
 	}
+	if len(d.Runs) > 1 && ranking.StepsIn(d.Finding) == nil { // the headline starts from the row that matches the log
+		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
+		d.Findings = ranking.Findings(ranking.Notes(d.Finding), s.Assumptions, d.Warnings)
+	}
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
 	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)

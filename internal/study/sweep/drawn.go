@@ -70,7 +70,7 @@ func (r *Review) baselinesOfChoice() (setups []*Setup) {
 	}
 
 	headline := r.choices[0].headline
-	for _, row := range []*ranking.Candidate{headline.ClosestToLog(r.check()), headline.Baseline()} {
+	for _, row := range []*ranking.Candidate{headline.ClosestToLog(), headline.Baseline()} {
 		if row != nil {
 			setups = append(setups, r.setupOf(row))
 		}
