@@ -24,8 +24,8 @@
 //   - Equal terms: fairness.go reads how a policy places pods, and packing.go adds the packed rows. quotas.go finds
 //     the rows that ignore quotas, and models.go those with GPUs of unknown speed.
 //   - The headline of a comparison: contest.go and contest_sweep.go join the standings at all points. headline.go
-//     chooses what to say, and the headline_*.go files have its figures, words and notes. unchanged.go finds the cause
-//     of waiting that no row changes.
+//     chooses what to say, and the headline_*.go files have its figures, words and notes. points.go has the price of a
+//     change, and unchanged.go finds the cause of waiting that no row changes.
 //   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
 //     their notes. recommended.go finds the recommended row, recommendation.go and concerns.go word it, and
 //     morenodes.go sets more nodes against it.

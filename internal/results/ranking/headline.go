@@ -95,7 +95,7 @@ func (h *Headline) divide(best []int) {
 		return !slices.Contains(offered, plain) || h.beatsBaseline(row) && !h.beatsBaseline(plain)
 	})
 
-	// Of several combinations, one is named. Best has put the one with the fewest changes first.
+	// Of several combinations, one is named. Best has put the one with the cheapest changes first.
 	if c.terms.AreCombinations {
 		h.named, h.level = h.named[:1:1], h.named[1:]
 	}
@@ -103,25 +103,14 @@ func (h *Headline) divide(best []int) {
 }
 
 // putAdvisedFirst chooses among the named rows. Their scores differ by chance, and so the leaders of a run and of a sweep of one
-// site may differ. Packing under today's scheduler is the smallest change. After that comes a row that the user has asked for,
-// since a script gets that in any case. Either must beat the baseline.
+// site may differ. The advised row has the cheapest changes among those that beat the baseline.
 func (h *Headline) putAdvisedFirst() {
-	if h.isOpen() {
+	gaining := lists.Filter(h.named, func(row int) bool { return h.baseline == NoRow || h.beatsBaseline(row) })
+	if h.isOpen() || gaining == nil {
 		return
 	}
 
-	c := h.contest
-	var packsToday, asked []int
-	for _, row := range h.named {
-		switch {
-		case h.baseline != NoRow && !h.beatsBaseline(row):
-		case !c.isPacked(row):
-			asked = append(asked, row)
-		case c.plainRowOf(row) == c.today:
-			packsToday = append(packsToday, row)
-		}
-	}
-	advised := slices.Concat(packsToday, asked, h.named)[0]
+	advised := h.contest.withCheapestChanges(gaining[0], gaining)
 	h.named = lists.Distinct(append([]int{advised}, h.named...))
 }
 

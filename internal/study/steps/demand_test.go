@@ -11,7 +11,7 @@ import (
 )
 
 func TestOnlyAPackedRowThatTheHeadlineNamesGetsItsDemand(t *testing.T) {
-	for policies, want := range map[string][]string{"[per-pod, gang]": {"gang"}, "[gang, gang-topology]": nil} {
+	for policies, want := range map[string][]string{"[per-pod, gang]": {"gang"}, "[gang, gang-topology]\ntoday: gang-topology": nil} {
 		f, err := file.Parse("test", []byte(strings.Replace(fragmented, "steps: true", "policies: "+policies, 1)))
 		if err != nil {
 			t.Fatal(err)

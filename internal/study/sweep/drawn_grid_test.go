@@ -154,7 +154,7 @@ func TestOfTwoLevelPoliciesAHeatMapMarksTheOneToUse(t *testing.T) {
 	}))
 
 	starred, _ := r.Starred(r.GridMeasure(), r.Setups)
-	if len(r.choices[0].advised) != 2 || !slices.Equal(starred, r.Pair()[:1]) || starred[0].Label() != "gang-topology" {
+	if len(r.choices[0].advised) != 2 || !slices.Equal(starred, r.Pair()[:1]) || starred[0].Label() != "gang" {
 		t.Errorf("%d of the %d level cells are marked, want that of the headline", len(starred), len(r.choices[0].advised))
 	}
 }
