@@ -3,6 +3,7 @@ package scenario
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
@@ -12,6 +13,8 @@ type Racks struct {
 	Level            string // its name, such as rack
 	Oversubscription float64
 	IsGuessed        bool // a command on a log chose the ratio, and the user has not replaced it
+	// IsUnfounded says that the guessed ratio is narrower than any of the fabric's profile, so that no advice may rest on it.
+	IsUnfounded bool
 }
 
 // Field returns the path by which --set states the ratio.
@@ -45,7 +48,13 @@ func (s *Scenario) describeNetwork() {
 	if rack >= 0 && canBeCrossed(compiled, c, rack) {
 		name := c.Levels[rack]
 		s.Racks = Racks{Level: name, Oversubscription: compiled.Level(rack).Oversubscription, IsGuessed: guessesRatio(s.file, name)}
+		s.Racks.IsUnfounded = s.Racks.IsGuessed && s.Racks.Oversubscription > narrowestOfProfile(s.file)
 	}
+}
+
+func narrowestOfProfile(f *file.File) float64 {
+	profile, _ := fabric.Lookup(f.Fabric.Profile) // a custom one has no tiers
+	return narrowestRatio(&profile)
 }
 
 const idleRatio notice.Code = "idle-ratio"

@@ -1,10 +1,12 @@
 package ranking
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -13,14 +15,19 @@ func (s *Steps) hasTopologyForGangs() bool {
 	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.Facts().HasGangs
 }
 
-// AdvisesTopology reports whether that is among the recommended changes.
-func (s *Steps) AdvisesTopology() bool {
+// advisesTopology reports whether that is among the recommended changes.
+func (s *Steps) advisesTopology() bool {
 	return s.NeedsChange() && slices.Contains(s.Recommendation.Changes, string(metrics.TopologyStep))
+}
+
+// TopologyPays reports whether it wins with the uplinks of the scenario, even if it is not advised because they are a guess.
+func (s *Steps) TopologyPays() bool {
+	return s.advisesTopology() || s.Recommendation != nil && s.Recommendation.NarrowUplinks != nil
 }
 
 // NeedsProbes reports whether the uplinks decide on topology. They do not if it is advised although it avoids hardly any stall.
 func (s *Steps) NeedsProbes() bool {
-	if !s.hasTopologyForGangs() || !s.AdvisesTopology() {
+	if !s.hasTopologyForGangs() || !s.advisesTopology() {
 		return s.hasTopologyForGangs()
 	}
 	before, last := s.All[len(s.All)-2], s.All[len(s.All)-1]
@@ -33,7 +40,7 @@ func (s *Steps) Probes() []metrics.Probe { return s.Facts().Probes }
 
 // turningPoint returns the lowest ratio with which topology pays, or 0 if there is none. The steps must have probes.
 func (s *Steps) turningPoint() (ratio float64) {
-	if s.AdvisesTopology() {
+	if s.TopologyPays() {
 		ratio = s.Facts().GuessedUplinks.Oversubscription
 	}
 	for _, p := range s.Probes() {
@@ -59,6 +66,18 @@ func (s *Steps) whenTopologyPays() string {
 		return "topology may shorten the delays at " + ratioText(doubtful.Oversubscription)
 	}
 	return "topology does not clearly pay even at " + ratioText(probes[len(probes)-1].Oversubscription)
+}
+
+// onNarrowUplinks says when topology pays, and how to state the uplinks. It is nil for nil. where names the point of a sweep
+// that has the delays, with its preposition, and may be "".
+func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sentence {
+	if narrow == nil {
+		return nil
+	}
+	ratio := ratioText(narrow.Oversubscription)
+	return answer.Reservation.Of(
+		fmt.Sprintf("Topology pays with narrow uplinks: with the guessed %s%s, %s.", ratio, phrase(" ", where), delaysClause(narrow.Delays)),
+		fmt.Sprintf("State your ratio, as in --set uplinks=%s.", ratio))
 }
 
 func ratioText(ratio float64) string { return tableprint.Decimal(ratio) + ":1" }

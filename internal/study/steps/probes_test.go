@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -66,7 +67,7 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 		if len(d.Probes) == 0 {
 			t.Fatalf("today %s: there is no probe", today)
 		}
-		paysNow := slices.Contains(d.Recommendation.Changes, "topology")
+		paysNow := ranking.StepsIn(d.Finding).TopologyPays()
 		isIdle := d.Probes[0].Oversubscription == 16
 		for i, p := range d.Probes {
 			pays := p.Pays
@@ -113,6 +114,22 @@ func TestAProbeGetsOneReplayOnALargeCluster(t *testing.T) {
 	} {
 		if got := probeReplays(c.scenario, 5); got != c.want {
 			t.Errorf("%s: %d replays, want %d", name, got, c.want)
+		}
+	}
+}
+
+func TestGuessedUplinksAloneRecommendNoTopology(t *testing.T) {
+	for name, c := range map[string]struct {
+		pairs     []string
+		isAdvised bool
+	}{
+		"a guessed ratio": {nil, false},
+		"a stated ratio":  {[]string{ratio, "4"}, true},
+		"a named profile": {[]string{"fabric", "meta-24k"}, true},
+	} {
+		r := probed(t, "7x2x8", append(c.pairs, "today", "gang")...).Recommendation
+		if slices.Contains(r.Changes, "topology") != c.isAdvised || (r.NarrowUplinks == nil) != c.isAdvised {
+			t.Errorf("%s: changes = %q, with narrow uplinks = %+v; want topology: %t", name, r.Changes, r.NarrowUplinks, c.isAdvised)
 		}
 	}
 }

@@ -126,6 +126,13 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		return nil, nil, nil
 	}
 
+	if s.Racks.IsUnfounded && results.variesUplinks() { // its cells show what each ratio gives, so the guess counts as stated
+		s, err = steps.WithUplinks(s, s.Racks.Oversubscription)
+		if err != nil {
+			return nil, nil, err
+		}
+	}
+
 	var facts metrics.Step
 	choice, err := steps.Recommend(ctx, s, label, &facts, study.Options{Replays: advise.ReplaysOf(s), Parallel: parallel})
 	if err != nil || choice.Recommendation == nil {

@@ -46,3 +46,5 @@ func mayAddRacks(a matrix.Axis) bool {
 	countsNodes := slices.Equal(a.Paths, []string{matrix.NodesPath}) && !hasShape
 	return !countsNodes && slices.ContainsFunc(a.Paths, matrix.MayResize)
 }
+
+func (s *Sweep) variesUplinks() bool { return s.Axis(file.UplinksPath) >= 0 }
