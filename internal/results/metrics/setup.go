@@ -47,6 +47,8 @@ type Setup struct {
 	GuessedModels bool `json:"guessed_models,omitempty"`
 	// Oversubscription is the highest ratio of an uplink that the traffic of GuessedModels can cross, and otherwise 0.
 	Oversubscription float64 `json:"oversubscription,omitempty"`
+	// NeedsUplinks is 0 unless the policy adds topology, and wins its comparison with this guessed ratio, but not at 1:1.
+	NeedsUplinks float64 `json:"needs_uplinks,omitempty"`
 	// Expected is nil unless the cluster is new.
 	Expected *demand.Expected `json:"expected_work,omitempty"`
 	// Drawn is the same for the jobs that the seed draws on any other cluster.

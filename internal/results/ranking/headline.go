@@ -240,6 +240,16 @@ func (h *Headline) Choice() *Candidate {
 	return nil
 }
 
+// AdvisesTopology reports whether the first sentence prefers topology to a row without it, at a site that is not known to run it.
+func (h *Headline) AdvisesTopology() bool {
+	c, row := h.contest, h.advisedRow()
+	if h.lacksBest { // the favourite is the best choice overall
+		row = h.named[0]
+	}
+	hasOtherPolicy := c.firstRow(func(other int) bool { return !c.row(other).usesTopology() }) != NoRow
+	return row != NoRow && c.addsTopology(row) && hasOtherPolicy
+}
+
 // Baseline returns the row against which the headline sets its figures, at today's point. It is nil if no row is behind.
 func (h *Headline) Baseline() *Candidate {
 	if h.baseline == NoRow {

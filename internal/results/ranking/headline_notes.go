@@ -41,7 +41,7 @@ func (h *Headline) lossNotes() notice.List {
 		switch {
 		case slices.Contains(offered.best, row):
 			offered.all = append(offered.all, row)
-		case isAlternative && row.plain == nil && !row.hasLooserRules(rows):
+		case isAlternative && row.plain == nil && !row.hasLooserRules(rows) && !row.needsNarrowUplinks(rows):
 			offered.all = append(offered.all, row)
 			offered.beaten = append(offered.beaten, row)
 		}

@@ -51,15 +51,16 @@ func (f *Finding) check() notice.List {
 }
 
 func (f *Finding) ineligibleNotes() notice.List {
-	if f.ineligible == nil {
+	looser := lists.Filter(f.ineligible, func(c *Candidate) bool { return !c.needsNarrowUplinks(f.all) })
+	if looser == nil {
 		return nil
 	}
-	rules := droppedRules(f.ineligible)
-	verbs := text.Plural(len(f.ineligible), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
-	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(f.ineligible)), verbs)
-	n.Policies = lists.Map(f.ineligible, (*Candidate).Label)
+	rules := droppedRules(looser)
+	verbs := text.Plural(len(looser), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
+	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(looser)), verbs)
+	n.Policies = lists.Map(looser, (*Candidate).Label)
 	wouldBeEligible := func(c *Candidate) bool { return c.ignoresPreemption() && !c.ignoresQuotas() }
-	if slices.ContainsFunc(f.ineligible, wouldBeEligible) {
+	if slices.ContainsFunc(looser, wouldBeEligible) {
 		n = n.WithRemedy("; ", "--set preemption=off compares all rows without preemption")
 	}
 	return notice.List{n}

@@ -103,3 +103,22 @@ func TestSlowerGPUsMayLeadUnlessTheFasterOnesBeatThem(t *testing.T) {
 		}
 	}
 }
+
+func TestARowThatNeedsNarrowUplinksIsIneligibleBesideAnother(t *testing.T) {
+	needing := func(name string, minutes float64) *Candidate {
+		row := replayedRow(name, minutes)
+		row.Runs[0].Setup.NeedsUplinks = 4
+		return row
+	}
+	for name, c := range map[string]struct {
+		other *Candidate
+		want  []Standing
+	}{
+		"another policy":  {replayedRow("gang", 100), []Standing{Ineligible, Leads}},
+		"another setting": {needing("other", 100), []Standing{Leads, Behind}},
+	} {
+		if got := judge([]*Candidate{needing(TopologyPolicy, 10), c.other}); !slices.Equal(got, c.want) {
+			t.Errorf("against %s: standings = %v, want %v", name, got, c.want)
+		}
+	}
+}

@@ -77,7 +77,7 @@ func (c Case) summary() string {
 		return best + " are a trade-off"
 	}
 	if c.ineligible != nil {
-		return "only " + best + " obeys the quotas"
+		return "only " + best + " is eligible"
 	}
 	return "there is no ranking"
 }

@@ -12,11 +12,14 @@ import (
 )
 
 // SettleDoubts makes the runs that qualify the Choice, and adds what they show to the Facts.
-// The cells of a sweep have none of these runs. Without steps, it is CompleteComparison.
+// The cells of a sweep have none of these runs. Without steps, it completes the comparison, and checks a lead of topology.
 func (c *Comparison) SettleDoubts(ctx context.Context, opts study.Options) error {
 	s, choice := c.scenario, c.Choice
 	if !s.Parsed().Steps {
-		return CompleteComparison(ctx, s, c.Policies, opts.Replays)
+		if err := CompleteComparison(ctx, s, c.Policies, opts.Replays); err != nil {
+			return err
+		}
+		return checkUplinks(ctx, s, c.Policies, opts.Replays)
 	}
 	if choice == nil {
 		return nil

@@ -50,6 +50,8 @@ type Sweep struct {
 	RecommendedRuns []RunsAt `json:"recommended_runs,omitempty"`
 	// PackedRuns repeats those packed runs of the cells that the answer speaks of.
 	PackedRuns []PackedRun `json:"packed_runs,omitempty"`
+	// NeedsUplinks is that of metrics.Setup, for all cells with topology.
+	NeedsUplinks float64 `json:"topology_needs_uplinks,omitempty"`
 
 	Targets []string `json:"targets,omitempty"` // as --target takes them
 	// Refusal is nil if the log can tell what other sizes give, or which value meets the Targets.

@@ -69,6 +69,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err := p.estimate(ctx, s, choice, parallel); err != nil {
 		return nil, err
 	}
+	if err := p.checkUplinks(ctx, s); err != nil {
+		return nil, err
+	}
 	if err := p.indexPackedRuns(ctx, s); err != nil {
 		return nil, err
 	}
@@ -156,6 +159,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.RecommendedFor = s.RecommendedFor
 	own.RecommendedRuns = s.RecommendedRuns
 	own.PackedRuns = s.PackedRuns
+	own.NeedsUplinks = s.NeedsUplinks
 	own.Estimates = s.Estimates
 	own.Refusal = s.Refusal
 	own.Baseline = s.Baseline

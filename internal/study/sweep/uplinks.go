@@ -1,12 +1,15 @@
 package sweep
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
+	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
 // spellOutUplinks gives the axis with the short name uplinks the path of its field. A scenario without a fabric gets the
@@ -48,3 +51,23 @@ func mayAddRacks(a matrix.Axis) bool {
 }
 
 func (s *Sweep) variesUplinks() bool { return s.Axis(file.UplinksPath) >= 0 }
+
+// checkUplinks fills NeedsUplinks, if the answer would advise topology among the policies. It compares them once, at today's size.
+func (p *Plan) checkUplinks(ctx context.Context, results *Sweep) (err error) {
+	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
+	if invalid != nil || results.variesUplinks() || !steps.MayRestOnUplinks(today, results.labels()) {
+		return nil
+	}
+	choices := results.Review(results.cells()).OfAllPolicies().choices
+	if !slices.ContainsFunc(choices, func(c judgedChoice) bool { return c.headline.AdvisesTopology() }) {
+		return nil
+	}
+
+	listed := *today
+	listed.Warnings = slices.Clone(today.Warnings)
+	if unknown := listed.Select(results.labels()); unknown != nil { // only an axis defines some policy
+		return nil
+	}
+	results.NeedsUplinks, err = steps.UplinksForTopology(ctx, &listed, advise.ReplaysOf(today))
+	return err
+}
