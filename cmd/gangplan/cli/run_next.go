@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -50,16 +49,14 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	case len(s.Policies) == 1 && cmd.Flags().Changed("policy"):
 		policy = []string{"--policy", s.Policies[0].Label}
 	}
-	stated := slices.Concat(evidentQuotaFlags(s.Assumptions), f.start.evidentTierFlags(s.Parsed()), policy)
-	hasPools := s.Parsed().Cluster.GPUModels != nil && f.start.isLogAlone() // which no flag of a backtest can state
-	canBacktest := record.CanBacktest(s) && !f.isWhatIf && !hasPools
+	canBacktest := record.CanBacktest(s) && !f.isWhatIf
 	if s.Expected != nil { // the nodes of this run are a guess
 		return nextOnSameInput(cmd, "plan", policy...)
 	}
 
 	if compared == nil {
 		if canBacktest {
-			return nextOnSameInput(cmd, "backtest", stated...)
+			return nextOnSameInput(cmd, "backtest", policy...)
 		}
 		return nextOnSameInput(cmd, "advise", policy...)
 	}
@@ -70,7 +67,7 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	asksForSize := s.TraceFormat != "" && !compared.LeadsWithChange()
 	switch {
 	case canBacktest && isDistrusted:
-		return nextOnSameInput(cmd, "backtest", stated...)
+		return nextOnSameInput(cmd, "backtest", policy...)
 	case compared.RecordedPeaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, compared.RecordedPeaks().Flag(), cmp.Or(named, compared.All[0].Label()))
 	case compared.DependsOnScheduler() && isPoorMatch && f.start.isLogAlone():
