@@ -55,3 +55,14 @@ facts: [{code: inferred-packing}]
 		t.Error("the fabric that the user has removed is back")
 	}
 }
+
+func TestARestatedScenarioForbidsInferenceOnlyIfItsUserHas(t *testing.T) {
+	for workload, want := range map[string]bool{
+		"{trace: jobs.csv}": false,
+		"{trace: jobs.csv, logged: {policyFromFlag: true}}": true,
+	} {
+		if got := restated(t, "infer: false\nworkload: "+workload).IsOpen(); got != want {
+			t.Errorf("%s: IsOpen = %v, want %v", workload, got, want)
+		}
+	}
+}
