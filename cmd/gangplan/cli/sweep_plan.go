@@ -5,10 +5,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/spf13/cobra"
 )
 
 type planFlags struct {
@@ -57,7 +58,7 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	if err := requireFlags(cmd, "file"); err != nil {
 		return err
 	}
-	s, err := loadStudy(cmd, f.start.file)
+	s, err := f.readStudy(cmd)
 	if err != nil {
 		return err
 	}
