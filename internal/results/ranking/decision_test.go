@@ -9,17 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// withReplays is fromToday with both delays of each replay in minutes.
-func withReplays(policy string, step metrics.StepName, minutes ...float64) metrics.Run {
-	r := fromToday(policy, step, minutes[0])
-	var later []metrics.Replay
-	for _, m := range minutes[1:] {
-		later = append(later, metrics.Replay{Metrics: fromToday(policy, step, m).Metrics})
-	}
-	metrics.AddReplays(&r, later)
-	return r
-}
-
 // withDelays is fromToday with a work delay and a job delay that differ, in minutes.
 func withDelays(policy string, step metrics.StepName, work, job float64) metrics.Run {
 	r := fromToday(policy, step, work)

@@ -164,6 +164,5 @@ func Warn(d *report.Document, warnings notice.List) {
 
 // Answer presents a document.
 func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
-	//lint:ignore SA1019 it is deprecated for other modules, which cannot name its types
-	return report.AnswerOf(d, medium) //nolint:staticcheck // as above
+	return report.AnswerOf(d, medium)
 }
