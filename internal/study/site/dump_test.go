@@ -36,7 +36,7 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 		"advice":         {2, plain, Purpose{}, false, false},
 	} {
 		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+
-			"cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.racks, c.queues))
+			"cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {policyFromFlag: true}}, %s}", c.racks, c.queues))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -105,7 +105,7 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 		"an imported fabric": {"fabric: h100-ndr", calibration, 0},
 	} {
 		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+
-			"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {}}, %s}", c.fields))
+			"cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {policyFromFlag: true}}, %s}", c.fields))
 		if err != nil {
 			t.Fatal(err)
 		}

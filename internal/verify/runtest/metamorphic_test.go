@@ -188,7 +188,7 @@ func checkAccounts(t *testing.T, s object, r metrics.Run) {
 		var sum float64
 		for name, hours := range m {
 			account, ok := strings.CutPrefix(name, prefix)
-			if ok && !strings.Contains(account, ".") && !slices.Contains([]string{"capacity", "idle", "at_risk"}, account) {
+			if ok && !strings.Contains(account, ".") && !slices.Contains([]string{"capacity", "unused", "at_risk"}, account) {
 				sum += hours
 			}
 		}
