@@ -16,8 +16,13 @@ const fiveMinuteStart = "start: {median: 5m, p99: 5m}"
 func loggedRow(t *testing.T, duration, fields string, pairs ...string) sim.JobRow {
 	t.Helper()
 	dir := t.TempDir()
-	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte("submit_seconds,duration_seconds,gpus\n0,"+duration+",8\n"), 0o600); err != nil {
-		t.Fatal(err)
+	for name, log := range map[string]string{
+		"log.csv":        "submit_seconds,duration_seconds,gpus\n0," + duration + ",8\n",
+		file.HistoryFile: `{"submit_seconds": 0, "duration_seconds": ` + duration + `, "gpus": 8}`,
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
 	}
 	f, err := file.Parse("s.yaml", []byte(withHeader("policies: [gang]\nuntil: 1h\n"+fields)))
 	if err != nil {
@@ -45,6 +50,8 @@ func TestAStatedStartUpIsPartOfALoggedDuration(t *testing.T) {
 	const (
 		log    = "workload: {trace: log.csv, logged: {}}\n"
 		listed = "workload: {jobs: [{id: a, gpus: 8, duration: 10m}]}\n"
+		dump   = "cluster: {imported: true, synthetic: {hosts: 1, gpus: 8}}\n" +
+			"timing: {preset: kubernetes, start: {median: 5m, p99: 5m, initMin: 0s, initMax: 0s}}\n"
 		logged = "timing: {preset: logged, " + fiveMinuteStart + "}\n"
 	)
 	faster := []string{"timing.start", "{median: 1m, p99: 1m}"}
@@ -58,6 +65,8 @@ func TestAStatedStartUpIsPartOfALoggedDuration(t *testing.T) {
 		"a faster start-up than today's":     {"600", log + logged, faster, 0, 6 * time.Minute},
 		"a start-up that today's file lacks": {"600", log + "timing: logged", faster, 0, 10 * time.Minute},
 		"only today's p99 is stated":         {"600", log + "timing: {preset: logged, start: {p99: 1m}}", faster, 0, 10 * time.Minute},
+		"a log beside a dump":                {"600", dump + log, nil, 0, 10 * time.Minute},
+		"the jobs of a dump are pure work":   {"600", dump + "workload: {trace: " + file.HistoryFile + "}", nil, 5 * time.Minute, 15 * time.Minute},
 		"a listed job is pure work":          {"600", listed + logged, nil, 5 * time.Minute, 15 * time.Minute},
 		"so is a log under kubernetes":       {"600", log + "timing: {preset: kubernetes, start: {median: 5m, p99: 5m, initMin: 0s, initMax: 0s}}", nil, 5 * time.Minute, 15 * time.Minute},
 	} {
