@@ -147,7 +147,7 @@ func countLosers(losers []Loser) string {
 
 // triedGrid returns the table of the trials that ran to their end. Each round begins with the setup that it tries to beat.
 func (a *Answer) triedGrid() *tableprint.Grid {
-	g := &tableprint.Grid{Title: "what was tried", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
+	g := &tableprint.Grid{Title: "what was tried; a candidate with 1 replay has the figures of the first", Header: []string{"jobs", "candidate", "work delay", "job delay", "result"}}
 	last := ""
 	var measures []*Measures
 	var scores [][]string
