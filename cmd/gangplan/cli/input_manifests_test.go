@@ -25,8 +25,7 @@ func TestARunWithManifestsHasTheFiguresBeforeAChange(t *testing.T) {
 	expectOneAnswer(t, way[gatedFigures]{"check", before}, way[gatedFigures]{"run", figuresOfRun(t, words(withManifests)...)})
 }
 
-// A plan may give the new nodes to the queues that need them. A sweep that divides them likewise has the same waits.
-func TestAPlanAndASweepWithManifestsAgreeForEqualQuotas(t *testing.T) {
+func TestAPlanAndASweepWithManifestsAgree(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
@@ -38,8 +37,7 @@ func TestAPlanAndASweepWithManifestsAgreeForEqualQuotas(t *testing.T) {
 		t.Fatalf("the sizes of the plan are %+v, want one of 16 nodes", planned)
 	}
 
-	const shares = ` --set scale={"quotas":"proportional","quotaShares":{"llm":2,"speech":1,"vision":1}}`
-	swept := verdictOfSweep(t, question+" --vary nodes=12,16"+shares).Values[1]
+	swept := verdictOfSweep(t, question+" --vary nodes=12,16").Values[1]
 	expectOneAnswer(t, way[audit.Range]{"plan", on16.Wait}, way[audit.Range]{"sweep", *swept.MeanRealP95WaitSeconds})
 }
 

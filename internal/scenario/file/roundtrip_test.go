@@ -10,6 +10,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
@@ -39,7 +41,7 @@ func TestRoundTrip(t *testing.T) {
 		}
 		again.name, again.root = "", nil
 		if !reflect.DeepEqual(again, got) {
-			t.Fatalf("seed %d: read again it is\n%+v\nnot\n%+v\nof\n%s", seed, again, got, written)
+			t.Fatalf("seed %d: read again, it differs (-first +again):\n%s", seed, cmp.Diff(got, again, cmp.Exporter(func(reflect.Type) bool { return true })))
 		}
 		if !reflect.DeepEqual(got, want) {
 			t.Fatalf("seed %d: got\n%+v\nwant\n%+v\nof\n%s", seed, got, want, text)
@@ -55,6 +57,8 @@ type writer struct {
 // fill sets v to a random non-zero value that is valid for f.
 func (g *writer) fill(v reflect.Value, f *Field) {
 	switch {
+	case v.Type() == reflect.TypeFor[Excerpt](): // it is YAML, and no free text
+		v.SetString("{a: [1]}")
 	case isTextual(v):
 		v.SetInt(g.textual(v))
 	case v.Kind() == reflect.Pointer:
