@@ -1,7 +1,8 @@
 // Package site decides what a cluster runs today, from one reading of its log or scenario. Every command begins with it.
 //
-// settle.go tells the steps. infer.go has the rules by which recorded starts show a setting, and scenario.go turns the
-// facts into a scenario file.
+// settle.go tells the steps. open.go says what an input leaves unstated, infer.go has the rules by which recorded starts
+// show such a setting, and scenario.go turns the facts into a scenario file. gate.go serves the two sides of a change, and
+// unscored.go a backtest.
 //
 // Settle goes from the flags to the facts, and clusterWith builds the scenario for each set of facts that it
 // tries:
@@ -9,6 +10,6 @@
 //	facts -> nodes, quotas, recorded waits, start -> today -> what-ifs -> manifests
 //
 // Purpose names the intended differences between the commands. Changes are chosen on Site.Evaluator, and
-// Site.Purchase lacks its guessed training models. A scenario stores the inferred facts as
-// sentences, which notice.ParseInferred alone reads. A match with the record always uses Evaluator.Today.
+// Site.Purchase lacks its guessed training models. A scenario stores what was inferred in its field
+// facts. A match with the record always uses Evaluator.Today.
 package site
