@@ -14,7 +14,7 @@ const json = name => JSON.parse(readFileSync(`${dir}/${name}.json`));
 const rowsOf = table => table.evaluate(t => [...t.rows].map(r => [...r.cells].map(c => c.firstChild?.textContent ?? '')));
 
 function costOf(cost, label) {
-  const key = label.replace('unused', 'idle').replace(' in all', '').replace(', ', '_');
+  const key = label.replace(' in all', '').replace(', ', '_');
   return cost[key] ?? cost.wasted_by_cause[key] ?? cost.unproductive_by_cause[key];
 }
 
@@ -38,14 +38,14 @@ async function checkNumbers(page, {runs, tenants, finding}) {
   const ranking = (await table('ranking')).map(([name, ...cells]) => [labels[name] ?? name, ...cells]);
   assert.deepEqual(ranking.map(row => row[0]), [...finding.best, ...finding.beaten]);
   ranking.forEach(([policy, jobDelay]) => shows(jobDelay, runs.find(run => run.policy === policy).metrics['delay.job_seconds']));
-  const summary = ['window.unused_gpu_hours', 'window.wasted_gpu_hours', 'allreduce_slowdown.mean', 'requeues', 'wait.p95_seconds'];
-  const rows = await table('summary');
-  assert.deepEqual(rows.map(row => row[0]).sort(), runs.map(run => run.policy).sort());
-  runs = rows.map(row => runs.find(run => run.policy === row[0]));
-  rows.forEach((row, i) => summary.forEach((name, k) => showsMetric(row[k + 1], runs[i].metrics, name)));
+  // The columns of the details say in which order the page has the runs.
+  const [[, ...names]] = await rowsOf(page.locator('table:has(caption:text-matches("^outcome"))'));
+  const policies = names.map(name => labels[name] ?? name);
+  assert.deepEqual(policies.toSorted(), runs.map(run => run.policy).sort());
+  runs = policies.map(policy => runs.find(run => run.policy === policy));
   for (const [title, label, name] of [
     ['measurement', 'utilisation', 'window.utilisation'], ['GPU-hours', 'useful', 'window.gpu_hours.useful'],
-    ['GPU-hours', 'held, gang incomplete', 'window.gpu_hours.held'], ['waits', 'wait, max', 'wait.max_seconds'],
+    ['GPU-hours', 'free, no demand', 'window.gpu_hours.no_demand'], ['waits', 'wait, max', 'wait.max_seconds'],
     ['GPU-hours', 'insufficient', 'window.gpu_hours.blocked_insufficient'], ['outcome', 'makespan', 'makespan_seconds'],
   ]) {
     (await table(title)).find(row => row[0] === label).slice(1).forEach((text, i) => showsMetric(text, runs[i].metrics, name));

@@ -19,7 +19,7 @@ gangplan('sweep -f timeout.yaml --replays 2 --plots=false --out results')
 
 // tableOfBrief returns the cells of each row by their headings, in the order of the query.
 function tableOfBrief() {
-  const [firstTable] = gangplan('sweep show results -o markdown').match(/(^> \|.*\n)+/m)
+  const [firstTable] = gangplan('sweep show results -o markdown').match(/(^\|.*\n)+/m)
   const [header, , ...rows] = firstTable.trim().split('\n').map((line) => line.split('|').slice(1, -1).map((cell) => cell.trim()))
   const axes = ['policy', 'timeout', 'load']
   assert.deepEqual(header.slice(0, axes.length), axes)

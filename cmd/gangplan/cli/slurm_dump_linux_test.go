@@ -51,7 +51,7 @@ touch cancelled`)
 	host, _ := os.Hostname()
 	c.wantNotIn(c.readAll("hidden"), "falcon", "osprey", "kestrel", "heron", "plover", "bearing", "gpu01", "127.0.0.1", "="+host, c.path(""))
 	for _, dir := range []string{"site", "hidden-site"} {
-		c.wantIn(c.run("gangplan", "run", "-f", dir+"/scenario.yaml", "--policy", "slurm"), "8 of 9", "jobs cancelled")
+		c.wantIn(c.run("gangplan", "run", "-f", dir+"/scenario.yaml", "--policy", "slurm", "-o", "table"), "8 of 9", "jobs cancelled")
 	}
 }
 
@@ -135,7 +135,7 @@ sbatch -p gpu --gres=gpu:4 -t 5 -J foreign --wrap 'sleep 1'`)
 	if strings.Count(log, "|mine|") != 1 || strings.Contains(log, "foreign") {
 		t.Errorf("want the user's own job once, got:\n%s", log)
 	}
-	c.wantIn(c.run("gangplan", "cluster", "import", "dump", "--out", "site"), "3 nodes, 8 GPUs")
+	c.wantIn(c.run("gangplan", "cluster", "import", "dump", "--out", "site", "-o", "table"), "3 nodes, 8 GPUs")
 	out, err := c.command("gangplan", "run", "-f", "site/scenario.yaml", "--policy", "slurm", "--strict", "--set", "facts=[]").CombinedOutput()
 	if err == nil || !strings.Contains(string(out), "the jobs of other users") {
 		t.Errorf("--strict gave %v:\n%s", err, out)

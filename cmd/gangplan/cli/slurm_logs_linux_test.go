@@ -40,11 +40,11 @@ for d in oneline sinfo grouped; do cp ../topology.conf $d; done`)
 	}
 	for _, dir := range []string{"scontrol", "oneline", "sinfo", "grouped"} {
 		c.shell("cp some.txt " + dir)
-		out := c.run("gangplan", "cluster", "import", dir, "--out", dir+"-out")
+		out := c.run("gangplan", "cluster", "import", dir, "--out", dir+"-out", "-o", "table")
 		if !strings.Contains(out, "3 nodes, 8 GPUs") || !strings.Contains(out, "2 leaf") {
 			t.Errorf("%s was imported as:\n%s", dir, out)
 		}
-		if out := c.run("gangplan", "run", "-f", dir+"-out/scenario.yaml", "--policy", "gang", "--strict", "--set", "facts=[]"); !strings.Contains(out, "recorded") {
+		if out := c.run("gangplan", "run", "-f", dir+"-out/scenario.yaml", "--policy", "gang", "--strict", "--set", "facts=[]"); !strings.Contains(out, "Match:") {
 			t.Errorf("%s: no backtest in:\n%s", dir, out)
 		}
 	}
