@@ -38,8 +38,8 @@ var kueueParams = []Param{
 var replacementNames = []string{"default", "none", "evict", "retry", "fail-fast"}
 
 var topologyParams = []Param{
-	{Name: "mode", Values: []string{"preferred", "required", "unconstrained"}, Default: "preferred",
-		Doc: "topology request of jobs that have none"},
+	{Name: "mode", Values: []string{"preferred-for-gangs", "preferred", "required", "unconstrained"}, Default: "preferred-for-gangs",
+		Doc: "topology request of jobs that have none; preferred-for-gangs leaves a job of one pod unconstrained"},
 	{Name: "level", Level: true, Doc: "the level of that request; by default the one above the host"},
 	{Name: "placement", Values: append([]string{"kueue", "BestFit", "LeastFreeCapacity"}, tas.PlacementNames[1:]...), Default: "kueue",
 		Doc: "domain selection: kueue is BestFit or, by version, LeastFreeCapacity for unconstrained requests; the last four are not in Kueue"},
@@ -74,6 +74,8 @@ func topologyOptions(s Settings) *kueue.TopologyOptions {
 	o := &kueue.TopologyOptions{Mode: workloads.TopologyPreferred, Level: s.Get("level"), Leaf: s.Get("leaf")}
 	o.Replacement = kueue.Replacement(slices.Index(replacementNames, s.Get("replacement")))
 	switch s.Get("mode") {
+	case "preferred-for-gangs":
+		o.OnlyGangs = true
 	case "required":
 		o.Mode = workloads.TopologyRequired
 	case "unconstrained":

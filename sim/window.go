@@ -43,6 +43,9 @@ type WindowTotals struct {
 // In a shorter one most of the work is done after the last submission.
 const steadyJobs, steadyDurations = 100, 10
 
+// WindowRule returns the kind of window that a run will have, which is never WindowAuto.
+func (c *Config) WindowRule() WindowKind { return resolveWindow(c).Kind }
+
 // resolveWindow applies the rule. To is Never for a window that ends with the run.
 func resolveWindow(cfg *Config) Window {
 	w := cfg.Window

@@ -8,6 +8,7 @@ fabric:
   levels: {rack: {oversubscription: 7}}
 workload:
   synthetic: {mix: llm, jobs: 400, load: 1.0}
+  start: empty
 policies:
   - {name: per-pod, ties: random}
   - {name: gang, ties: random}

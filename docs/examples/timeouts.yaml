@@ -3,7 +3,7 @@ kind: Study
 name: timeouts
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
-  workload: {synthetic: {mix: llm, jobs: 60, load: 1.2}}
+  workload: {synthetic: {mix: llm, jobs: 60, load: 1.2}, start: empty}
   policies: [{name: gang, ties: random}, {name: gang-topology, mode: preferred, level: rack}]
   waitForPodsReady: {timeout: 5m, requeuingStrategy: {timestamp: Eviction, backoffBaseSeconds: 60}}
   timing: kubernetes

@@ -26,7 +26,8 @@
 // Begin with resolve.go and scenario.go.
 //
 //   - Identity: hash.go lists the inputs of a run, and canonical.go encodes them.
-//   - Notes: facts.go words what the file says is inferred, guessed or not modelled.
+//   - Notes: facts.go words what the file says is inferred, guessed or not modelled. formerdefaults.go tells an
+//     upgraded scenario what it lacks.
 //   - Policies: policies.go resolves them, and today.go chooses the one that the cluster runs. ownpolicy.go serves
 //     those that users derive, and spelledout.go states all parameters. packing.go, preemption.go and ties.go keep
 //     the policies on equal terms.

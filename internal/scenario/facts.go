@@ -53,8 +53,6 @@ func isOverruled(fact notice.Fact, f *file.File) bool {
 		return f.Workload.Start == "warm"
 	case notice.FactNodesOfOneMoment:
 		return len(f.Rented) > 0
-	case notice.FactOneQueue:
-		return f.Queues != nil
 	}
 	return false
 }

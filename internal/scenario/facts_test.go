@@ -73,9 +73,9 @@ func TestARemarkHasNoWeightWhateverItsWords(t *testing.T) {
 }
 
 func TestAFactThatTheScenarioOverrulesIsNotShown(t *testing.T) {
-	const fact = "facts: [{code: one-queue}]\n"
-	for fields, want := range map[string]bool{fact: true, fact + "queues: [{name: default}]": false} {
-		if got := mustResolve(t, onTwoRacks+fields).Assumptions.Has(notice.OneQueue); got != want {
+	const fact = "facts: [{code: overfilled-cluster, value: 1h to 5h}]\nworkload:\n  jobs: [{id: a, gpus: 8, duration: 1h}]\n"
+	for fields, want := range map[string]bool{fact: true, fact + "  start: warm": false} {
+		if got := mustResolve(t, fields).Assumptions.Has(notice.OverfilledQuotas); got != want {
 			t.Errorf("%q: shown = %v, want %v", fields, got, want)
 		}
 	}

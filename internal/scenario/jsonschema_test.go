@@ -183,6 +183,9 @@ func fieldSchema(t reflect.Type, f *file.Field, doc fieldDoc) object {
 	if f.IsRatio {
 		out = object{"anyOf": []any{out, object{"type": "string", "pattern": `^[0-9.]+:1$`}}}
 	}
+	if f.IsRemovable {
+		out = object{"anyOf": []any{out, object{"type": "null"}}}
+	}
 	if doc.defaultValue != "" {
 		doc.meaning = joinParts(doc.meaning, "default: "+doc.defaultValue)
 	}

@@ -57,7 +57,7 @@ func resolveLogged(f *file.File, c *sim.Config, open stage.Opener, traces *workl
 		return
 	}
 	given := f.Workload.Logged.Scheduler()
-	defaults := policyDefaults{ties: today.Ties, preemption: preemptionOf(today)}
+	defaults := policyDefaults{ties: today.Ties, mode: resolveTopologyMode(today, r), preemption: preemptionOf(today)}
 	if today.Kueue != "" {
 		defaults.kueue = kueueVersion(today.Kueue, r).Minor
 	}

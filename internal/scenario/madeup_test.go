@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/sim"
 )
 
 func mustResolveText(t *testing.T, text string) *Scenario {
@@ -17,17 +17,26 @@ func mustResolveText(t *testing.T, text string) *Scenario {
 	return s
 }
 
-func TestOnlyAMixThatOutlastsItsArrivalsMissesItsLoad(t *testing.T) {
-	const large = "cluster: {synthetic: {racks: 8, hosts: 16, gpus: 8}}\n"
-	for text, want := range map[string]bool{
-		large + "workload: {synthetic: {mix: deep-learning, load: 0.9, jobs: 2000}}":              true,
-		large + "workload: {synthetic: {mix: deep-learning, load: 0.9, jobs: 2000}, start: warm}": false,
-		"workload: {synthetic: {mix: llm, load: 0.8, jobs: 4000}}":                                false,
-		"workload: {jobs: [{id: batch, count: 9, gpus: 8, duration: 9d}]}":                        false,
+func TestOnlyAMixAloneStartsWarmAndIsMeasuredOverItsArrivals(t *testing.T) {
+	const (
+		mix    = "synthetic: {mix: llm, load: 0.9, jobs: 200}"
+		listed = "jobs: [{id: a, count: 9, submitEvery: 1h, gpus: 8, duration: 9h}]"
+	)
+	for text, want := range map[string]struct {
+		isWarm bool
+		window sim.WindowKind
+	}{
+		"workload: {" + mix + "}":                 {true, sim.WindowArrivals},
+		"workload: {" + mix + ", start: warm}":    {true, sim.WindowArrivals},
+		"workload: {" + mix + "}\nuntil: 1d":      {true, sim.WindowAuto},
+		"workload: {" + mix + "}\nwindow: own":    {true, sim.WindowOwn},
+		"workload: {" + mix + ", start: empty}":   {false, sim.WindowAuto},
+		"workload: {" + listed + "}":              {false, sim.WindowAuto},
+		"workload: {" + listed + ", " + mix + "}": {false, sim.WindowAuto},
 	} {
-		notes := mustResolveText(t, text).Warnings.Only(notice.MissedLoad)
-		if (len(notes) == 1) != want || want && notes[0].FailsStrict() {
-			t.Errorf("%s: notes = %v, want one that passes --strict: %t", text, notes, want)
+		c := mustResolveText(t, text).Config
+		if c.Warm != want.isWarm || c.Window.Kind != want.window || c.Timing.Name != sim.Instant.Name {
+			t.Errorf("%s: warm = %t, window = %v, timing = %s, want %+v and instant", text, c.Warm, c.Window.Kind, c.Timing.Name, want)
 		}
 	}
 }

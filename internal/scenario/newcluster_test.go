@@ -35,7 +35,7 @@ func submissionsIn(s *Scenario) []int64 {
 
 func TestNoClusterChangesAStatedDemand(t *testing.T) {
 	onRacks := func(racks int) []workloads.Job {
-		return jobsIn(mustResolve(t, fmt.Sprintf("cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}\nworkload: {synthetic: {mix: llm, demandGPUs: 40}}", racks)))
+		return jobsIn(mustResolve(t, fmt.Sprintf("cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}\nworkload: {synthetic: {mix: llm, demandGPUs: 40}, start: empty}", racks)))
 	}
 	small := onRacks(1)
 	if !reflect.DeepEqual(small, onRacks(32)) {
@@ -111,7 +111,7 @@ func TestTeamsArriveOverOnePeriod(t *testing.T) {
 }
 
 func TestAMixArrivesAsLongAsTheListedJobs(t *testing.T) {
-	const mix = "workload:\n  synthetic: {mix: llm, demandGPUs: 8}\n"
+	const mix = "workload:\n  synthetic: {mix: llm, demandGPUs: 8}\n  start: empty\n"
 	alone := mustResolve(t, mix).Config.NumJobs()
 	s := mustResolve(t, mix+"  jobs: [{id: a, gpus: 1, duration: 1h, submitEvery: 28d, arrivals: random}]")
 	if got, want := s.Config.NumJobs(), 10*alone+10; got != want {

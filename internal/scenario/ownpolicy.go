@@ -14,6 +14,15 @@ import (
 // a scheduler holds for the policies that a user derives from it.
 func (c *PolicyChoice) Root() string { return builtinBaseOf(c.Declaration) }
 
+// HasTopology reports whether the choice is Kueue with topology, under any name.
+func (c *PolicyChoice) HasTopology() bool { return c.Root() == "gang-topology" }
+
+// NamesTopology reports whether a label selects Kueue with topology.
+func (s *Scenario) NamesTopology(label string) bool {
+	found, unknown := s.named(label)
+	return unknown == nil && found[0].HasTopology()
+}
+
 func builtinBaseOf(d *policies.Declaration) string {
 	for d.Base != "" {
 		d, _ = policies.Lookup(d.Base) // Register has checked it

@@ -25,13 +25,14 @@ func (s *Scenario) SpelledOut(c PolicyChoice) map[string]string {
 	spell("backoff", "version", "early", true)
 	spell("balance", "version", "change", params["kubernetes"] >= "1.36")
 	spell("balance", "version", "outcome", true)
-	if c.Root() != "gang-topology" {
+	if !c.HasTopology() {
 		return params
 	}
 
 	version, _ := kueueversion.Lookup(params["version"])
 	cluster := s.Config.Cluster
-	spell("placement", "kueue", "BestFit", params["mode"] != "unconstrained" && !s.hasUnconstrainedJob())
+	spell("mode", "preferred-for-gangs", "preferred", !s.hasLonePod())
+	spell("placement", "kueue", "BestFit", slices.Contains([]string{"preferred", "required"}, params["mode"]) && !s.hasUnconstrainedJob())
 	spell("replacement", "default", "fail-fast", version.Has(kueueversion.NodeReplacement))
 	spell("replacement", "default", "none", true)
 	spell("leaf", "", cluster.Levels[cluster.HostLevel()], true)
@@ -47,6 +48,16 @@ func (s *Scenario) hasUnconstrainedJob() bool {
 	isUnconstrained := func(set workloads.PodSet) bool { return set.Topology.Mode == workloads.TopologyUnconstrained }
 	for job := range s.Config.DistinctTemplates() {
 		if slices.ContainsFunc(job.PodSets, isUnconstrained) {
+			return true
+		}
+	}
+	return false
+}
+
+// hasLonePod reports whether some job has one pod, and no topology request of its own.
+func (s *Scenario) hasLonePod() bool {
+	for job := range s.Config.DistinctTemplates() {
+		if sets := job.PodSets; len(sets) == 1 && sets[0].Count == 1 && sets[0].Topology.Mode == workloads.TopologyNone {
 			return true
 		}
 	}

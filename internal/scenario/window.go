@@ -15,7 +15,12 @@ import (
 
 // resolveWindow reads the measurement window. It needs the jobs, because an empty window would
 // report zero idle GPU-hours for every policy.
-func resolveWindow(w file.Measurement, events []file.Event, logBeginsLate bool, c *sim.Config, r *stage.Report) sim.Window {
+func resolveWindow(f *file.File, logBeginsLate bool, c *sim.Config, r *stage.Report) sim.Window {
+	w, events := f.Window, f.Events
+	if w == (file.Measurement{}) && suitsArrivals(f, c) {
+		return sim.Window{Kind: sim.WindowArrivals}
+	}
+
 	// The rules that begin with the first job keep to the period in which a log is complete. The others are told.
 	var complete file.Duration
 	if logBeginsLate && c.NumJobs() > 0 {
@@ -42,7 +47,7 @@ func resolveWindow(w file.Measurement, events []file.Event, logBeginsLate bool, 
 	from, until := file.Or(w.From, 0), file.Duration(c.Until)
 
 	switch {
-	case w.Rule != "":
+	case cmp.Or(w.Rule, "auto") != "auto":
 		r.Fail(decode.At("window", "rule"), "from or to is given too: expected a rule or times, not both")
 	case w.To != 0 && w.To <= from:
 		r.Fail(decode.At("window", "to"), "%s: expected a time after from, %s", w.To, from)
@@ -54,6 +59,14 @@ func resolveWindow(w file.Measurement, events []file.Event, logBeginsLate bool, 
 		r.Warn("events-after-run", "window: node events after a run's own end are not counted; set until: %s to count them", w.To)
 	}
 	return sim.Window{Kind: sim.WindowFixed, From: int64(from), To: int64(w.To)}
+}
+
+// suitsArrivals reports whether the jobs are a warm mix. That has its load only while jobs arrive, and the longest earlier job
+// may run for weeks after that.
+func suitsArrivals(f *file.File, c *sim.Config) bool {
+	n := c.NumJobs()
+	hasPeriod := n > 0 && c.Job(0).Submit < c.Job(n-1).Submit
+	return f.Workload.IsMixAlone() && c.Warm && c.Until == 0 && hasPeriod
 }
 
 // IsMeasured reports whether a submission, in ns, lies in a scenario's own window and before its end.

@@ -83,7 +83,7 @@ name: mix
 seed: %d
 cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
 fabric: {profile: h100-ndr, contention: %s, levels: {rack: {oversubscription: %d}}}
-workload: {synthetic: {mix: llm, jobs: 150, load: 0.9}}
+workload: {synthetic: {mix: llm, jobs: 150, load: 0.9}, start: empty}
 waitForPodsReady: {timeout: 5m}
 notice: {after: 1h, action: restart}
 policies: [%s]

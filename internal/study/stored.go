@@ -80,7 +80,7 @@ var listedDemand = regexp.MustCompile(`^workload\.jobs\[.*\.(submit|submitEvery|
 // sourceOfJobs returns Origin.Source: a checksum of the log, of the listed jobs, and of what runs at the start.
 func sourceOfJobs(f *file.File, inputs []rundir.Input) string {
 	trace := file.Or(f.Workload.Trace, file.Trace{})
-	facts := fmt.Appendln(nil, f.Workload.Start == "warm", trace.Window != nil && trace.Window.Carry == "running")
+	facts := fmt.Appendln(nil, f.Workload.StartsWarm(), trace.Window != nil && trace.Window.Carry == "running")
 	for _, input := range inputs {
 		if slices.ContainsFunc(trace.Files(), func(f file.TraceFile) bool { return f.File == input.Name }) {
 			facts = fmt.Appendln(facts, input.Hash, trace.Arrivals)

@@ -48,6 +48,7 @@ type Options struct {
 type TopologyOptions struct {
 	Mode        workloads.TopologyMode // for PodSets without a request; zero is unconstrained
 	Level       string                 // of that request; empty for the level above Leaf
+	OnlyGangs   bool                   // a job of one pod gets no such request, with which it would break up an empty node
 	Leaf        string                 // lowest level; empty for the host
 	Algorithm   *tas.Algorithm         // if set, overrides the version's choice
 	Placement   tas.Placement
@@ -106,7 +107,7 @@ func New(o Options) (sim.Admitter, error) {
 	}
 	if t := o.Topology; t != nil {
 		k.placer = &placer{preset: preset, leaf: t.Leaf, forced: t.Algorithm, by: t.Placement,
-			checksNodes: k.checksNodes, partial: k.partial, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
+			checksNodes: k.checksNodes, partial: k.partial, onlyGangs: t.OnlyGangs, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
 		choose, isHook := t.Domain.(domainHook)
 		if t.Domain != nil && !isHook {
 			return nil, fmt.Errorf("the hook Domain is a %T: expected a func(v sim.View, set int32, room []int32) int32", t.Domain)

@@ -41,6 +41,28 @@ func pinned(j workloads.Job, node string) workloads.Job {
 	return j
 }
 
+// The first rack is the tighter one, so a pod that prefers a rack breaks up its empty host, for which the last job then waits.
+func TestOnlyAJobOfSeveralPodsPrefersARackByDefault(t *testing.T) {
+	asksForRack := withTopology(long("small", 1, 1), need(workloads.TopologyPreferred, "rack"))
+	for name, c := range map[string]struct {
+		params map[string]string
+		small  workloads.Job
+		want   int64
+	}{
+		"one pod":           {nil, long("small", 1, 1), 1},
+		"two pods":          {nil, long("small", 2, 1), 1000},
+		"its own request":   {nil, asksForRack, 1000},
+		"every job prefers": {map[string]string{"mode": "preferred"}, long("small", 1, 1), 1000},
+		"every job needs":   {map[string]string{"mode": "required"}, long("small", 1, 1), 1000},
+	} {
+		left, right := pinned(long("left", 1, 1), "r1-0"), pinned(long("right", 1, 1), "r1-1")
+		s := runTopology(t, rows(t, "8", "8 8"), c.params, nil, left, right, c.small, job("whole", 1, 1, 8, 100))
+		if got := s.start(3); got != c.want {
+			t.Errorf("%s: the last job starts at %d, want %d", name, got, c.want)
+		}
+	}
+}
+
 func TestPlacementsWinAndLose(t *testing.T) {
 	for _, d := range []placementCase{
 		{

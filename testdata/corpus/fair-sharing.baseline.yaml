@@ -466,7 +466,7 @@ policies:
   policy: "gang-topology"
   parameters:
     fairSharing: "on"
-  digests: ["06179c2855f4d4cd"]
+  digests: ["d0c5ef07b39b29a5"]
   transitions: [1080]
   metrics:
     jobs.submitted: [150]

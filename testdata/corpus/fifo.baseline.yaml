@@ -468,7 +468,7 @@ policies:
   policy: "gang-topology"
   parameters:
     strategy: "StrictFIFO"
-  digests: ["b7b5ec1e900641b6"]
+  digests: ["be90dfd168a171fe"]
   transitions: [1540]
   metrics:
     jobs.submitted: [251]

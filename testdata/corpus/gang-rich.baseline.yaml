@@ -492,6 +492,8 @@ policies:
     idle_gpu_hours: [16855.253055555557]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    mode: "preferred"
   digests: ["0e8a0000077bdfba"]
   transitions: [30652]
   replayDigests: ["0e8a0000077bdfba", "a8a89f3c4ad68d5e", "dd592becde10c7c1", "ef77b73a09af70e0", "7b11d05b9be03235"]

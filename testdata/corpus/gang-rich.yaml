@@ -16,6 +16,7 @@ notice: {after: 2h, action: restart}
 events:
 - {at: 2d, node: host-17, do: down}
 - {at: 3d, node: host-17, do: up}
+topologyMode: preferred
 policies:
 - {name: per-pod, profile: pack}
 - gang

@@ -464,7 +464,7 @@ policies:
   policy: "gang-topology"
   parameters:
     replacement: "retry"
-  digests: ["272e079f3456e659"]
+  digests: ["52a439206c28ae71"]
   transitions: [228]
   metrics:
     jobs.submitted: [27]
@@ -693,7 +693,7 @@ policies:
   policy: "gang-topology"
   parameters:
     replacement: "fail-fast"
-  digests: ["65931d032fbfb1a3"]
+  digests: ["5286d3257a256d3b"]
   transitions: [228]
   metrics:
     jobs.submitted: [27]
@@ -922,7 +922,7 @@ policies:
   policy: "gang-topology"
   parameters:
     replacement: "evict"
-  digests: ["db145764cea9e9b0"]
+  digests: ["c7b8e5f6d03ba348"]
   transitions: [235]
   metrics:
     jobs.submitted: [27]

@@ -464,6 +464,7 @@ policies:
   policy: "gang-topology"
   parameters:
     level: "rack"
+    mode: "preferred"
   digests: ["2594fbc077785309"]
   transitions: [643]
   metrics:

@@ -3,7 +3,7 @@ apiVersion: gangplan/v1
 kind: Scenario
 name: schedulers
 cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}
-workload: {synthetic: {mix: llm, jobs: 80, load: 2}}
+workload: {synthetic: {mix: llm, jobs: 80, load: 2}, start: empty}
 timing: kubernetes
 policies:
 - volcano

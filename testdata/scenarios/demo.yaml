@@ -11,6 +11,7 @@ cluster:
 fabric: meta-24k
 workload:
   synthetic: {mix: pretraining, jobs: 2048, load: 1.0}
+  start: empty
 policies:
   # Among equally good nodes kube-scheduler picks at random.
   - {name: per-pod, ties: random}

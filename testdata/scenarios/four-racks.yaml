@@ -11,6 +11,7 @@ fabric:
   levels: {rack: {oversubscription: 7}}
 workload:
   synthetic: {mix: llm, jobs: 400, load: 1.0}
+  start: empty
 policies:
   # Among equally good nodes kube-scheduler picks at random.
   - {name: per-pod, ties: random}

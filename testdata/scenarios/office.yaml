@@ -4,6 +4,6 @@ apiVersion: gangplan/v1
 kind: Scenario
 name: office
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
-workload: {synthetic: {mix: deep-learning, jobs: 300, load: 0.8}}
+workload: {synthetic: {mix: deep-learning, jobs: 300, load: 0.8}, start: empty}
 policies: [gang, gang-topology]
 until: 3d

@@ -4,7 +4,7 @@ apiVersion: gangplan/v1
 kind: Scenario
 name: readiness
 cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
-workload: {synthetic: {mix: llm, jobs: 60, load: 1}}
+workload: {synthetic: {mix: llm, jobs: 60, load: 1}, start: empty}
 waitForPodsReady: {timeout: 5m}
 timing: kubernetes
 policies: [gang]

@@ -161,7 +161,7 @@ func TestCompareSweepAndReportAgreeOnSeveralFields(t *testing.T) {
 func TestCompareAndReportRankTheSameSeeds(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "s.yaml", scenarioHead+`cluster: {synthetic: {hosts: 2, gpus: 8}}
-workload: {synthetic: {mix: llm, jobs: 30, load: 1.2}}
+workload: {synthetic: {mix: llm, jobs: 30, load: 1.2}, start: empty}
 policies: [gang, {name: gang, as: twin}]
 `)
 	gangplan(t, 0, "run", "-f", "s.yaml", "--policy", "gang", "--seed", "1", "--out", "a/1")

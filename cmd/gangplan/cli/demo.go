@@ -8,7 +8,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/testdata"
 
@@ -77,17 +76,7 @@ func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
 	if err != nil {
 		return nil, err
 	}
-	return resolveDemo(f)
-}
-
-// resolveDemo leaves out the caveat on the load, since a demo states none to its reader.
-func resolveDemo(f *file.File) (*scenario.Scenario, error) {
-	s, err := scenario.Resolve(f, "")
-	if err != nil {
-		return nil, err
-	}
-	s.Warnings = s.Warnings.Without(notice.MissedLoad)
-	return s, nil
+	return scenario.Resolve(f, "")
 }
 
 // demoWithFlags resolves a demo with the changes of --set.
@@ -109,5 +98,5 @@ func demoWithFlags(source []byte, start *inputFlags) (*scenario.Scenario, error)
 	if err != nil {
 		return nil, err
 	}
-	return resolveDemo(f)
+	return scenario.Resolve(f, "")
 }

@@ -23,12 +23,12 @@ kind: Study
 name: slurm
 scenario:
   cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
-  workload: {synthetic: {mix: llm, jobs: 1500, load: 1.2}}
+  workload: {synthetic: {mix: llm, jobs: 1500, load: 1.2}, start: empty}
   timing: kubernetes
 whatIfs: [timing=kubernetes]
 today:
   cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
-  workload: {synthetic: {mix: llm, jobs: 1500, load: 1.2}}
+  workload: {synthetic: {mix: llm, jobs: 1500, load: 1.2}, start: empty}
 matrix:
   policy: [gang, gang-topology]
   nodes: [32, 40]

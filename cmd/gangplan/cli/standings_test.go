@@ -46,7 +46,7 @@ func judgedBy(t *testing.T, command string) (output judgedOutput) {
 
 func TestRunAndSweepHaveTheSameStandingsInAnyOrder(t *testing.T) {
 	t.Chdir(t.TempDir())
-	write(t, "s.yaml", scenarioHead+"cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {synthetic: {mix: llm, jobs: 60, load: 0.9}}\nreplays: 3\n")
+	write(t, "s.yaml", scenarioHead+"cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {synthetic: {mix: llm, jobs: 60, load: 0.9}, start: empty}\nreplays: 3\n")
 	byRow := func(rows []ranking.RowStanding) map[string]ranking.RowStanding {
 		named := map[string]ranking.RowStanding{}
 		for _, row := range rows {

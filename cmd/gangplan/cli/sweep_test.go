@@ -17,7 +17,7 @@ const indexedStudy = `apiVersion: gangplan/v1
 kind: Study
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
-  workload: {synthetic: {mix: llm, jobs: 10, load: 1}}
+  workload: {synthetic: {mix: llm, jobs: 10, load: 1}, start: empty}
   timing: kubernetes
   until: 1d
 matrix:

@@ -12,7 +12,6 @@ const (
 	UnixTimes             Code = "unix-times"            // a log's times were read as Unix times
 	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
 	OverfilledQuotas      Code = "overfilled-quotas"     // a log starts empty, since a warm start would cause most of its waiting
-	MissedLoad            Code = "missed-load"           // LateWork for a mix, which no further run tests
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	RequestsOfJobs        Code = "requests-of-jobs"      // a column of a table gave the CPUs or the memory of each job
 	DefaultRequests       Code = "default-requests"      // pods got the default requests of CPU and memory
@@ -31,7 +30,6 @@ const (
 	RestoredHardware      Code = "restored-hardware"     // the scenario counts nodes or GPUs that are out of service
 	NodesOfOneMoment      Code = "nodes-of-one-moment"   // an import has found marks of an autoscaler
 	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
-	OneQueue              Code = "one-queue"             // a generated scenario has no queues
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off
 	LogExceedsCluster     Code = "log-exceeds-cluster"   // the recorded starts need more GPUs than the cluster has
 	PodsExceedNodes       Code = "pods-exceed-nodes"     // guessed pods fit only some nodes; in the headline if the log has used the others

@@ -38,6 +38,7 @@ const (
 	FactDiscardsMore    FactCode = "discards-more"
 	FactHosts           FactCode = "inferred-hosts"
 	FactFewHosts        FactCode = "few-hosts"
+	FactLiftedStops     FactCode = "lifted-stops" // its value names the queues
 )
 
 // The guesses of a command.
@@ -48,7 +49,6 @@ const (
 	FactAddedRacks FactCode = "added-racks"
 
 	FactPeakQuotas        FactCode = "peak-quotas"        // a backtest has proposed the quotas
-	FactOneQueue          FactCode = "one-queue"          // it holds while there are no queues
 	FactNeedsModels       FactCode = "needs-models"       // a purchase rests on the guessed training models
 	FactAssumedPreemptor  FactCode = "assumed-preemptor"  // a purchase has tiers and quotas, and nobody has named the scheduler
 	FactOverfilledQuotas  FactCode = "overfilled-quotas"  // its value has two mean waits, as in "37m to 5.0h"
@@ -66,8 +66,9 @@ const (
 	FactNotImported      FactCode = "not-imported"
 	FactGuessedInput     FactCode = "guessed-input"
 	FactRemark           FactCode = "remark"
-	FactUnlisted         FactCode = "unlisted"      // the resource that a dump was not allowed to list; notModelled has its words
-	FactIgnoredField     FactCode = "ignored-field" // a stated field has no effect
+	FactUnlisted         FactCode = "unlisted"       // the resource that a dump was not allowed to list; notModelled has its words
+	FactIgnoredField     FactCode = "ignored-field"  // a stated field has no effect
+	FactFormerDefault    FactCode = "former-default" // the upgrade has written the field; package scenario says where that matters
 )
 
 // The placeholders in the texts of factNotes.
@@ -98,6 +99,7 @@ var factNotes = map[FactCode]Note{
 
 	FactUnusedHosts:     Doubt(UnusedHosts, "no pools of nodes are taken from the log's NodeList: "+value),
 	FactFewHosts:        Doubt("few-hosts", "the log has too few jobs to show all hosts and their GPUs, so the real cluster may be much larger"),
+	FactLiftedStops:     Warning("lifted-stops", "this lifts the stopPolicy of the queues that are stopped now, but ran logged jobs: "+value),
 	FactLacksPreemption: Doubt(LacksPreemption, "the site preempts, but the replay does not: "+value),
 	FactDiscardsMore:    Doubt(VictimOrder, "with Slurm's default order of victims, the replay discards "+value),
 	FactMayPack: Doubt(MayPack, "pods are spread here, which the recorded waits do not confirm").
@@ -106,7 +108,6 @@ var factNotes = map[FactCode]Note{
 	FactGuessed:     {},
 	FactAddedRacks:  {},
 	FactPeakQuotas:  KindGuessed.Note(GuessedQuotas, "the quotas are peaks of recorded use that backtest has found, not the site's own limits"),
-	FactOneQueue:    Assumption(OneQueue, "one queue for all jobs, without quotas for tenants"),
 	FactNeedsModels: Doubt(GuessedModels, "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"),
 	FactAssumedPreemptor: Doubt("assumed-preemptor",
 		"the assumed Slurm does not preempt within a team's quota, so the waits of the tiers can be far off; if you run Kueue, give --policy kueue"),
@@ -123,6 +124,7 @@ var factNotes = map[FactCode]Note{
 	FactGuessedInput:     KindGuessed.Note(Stated, value),
 	FactRemark:           Assumption(Stated, value),
 	FactUnlisted:         {},
+	FactFormerDefault:    {},
 	FactIgnoredField:     Warning("ignored-field", field+": "+value+" has no effect, since that correction always applies"),
 }
 

@@ -1,6 +1,8 @@
 package upgrade
 
 import (
+	"strings"
+
 	"gopkg.in/yaml.v3"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -12,6 +14,21 @@ func baseline(root *yaml.Node) {
 		metrics := mappingAt(policy, "metrics")
 		renameMetrics(metrics)
 		idleOfBaseline(metrics)
+		keepMode(policy)
+	}
+}
+
+// keepMode states the former default of gang-topology, since a baseline omits the parameters that have theirs.
+func keepMode(policy *yaml.Node) {
+	name := decode.Child(policy, "policy")
+	if name == nil || !strings.HasSuffix("@"+name.Value, "@gang-topology") {
+		return
+	}
+	if !states(policy, "parameters") {
+		put(policy, "parameters", mappingOf(policy))
+	}
+	if parameters := mappingAt(policy, "parameters"); parameters != nil && !states(parameters, "mode") {
+		put(parameters, "mode", scalar(parameters, "preferred"))
 	}
 }
 

@@ -31,3 +31,27 @@ func TestEmptyLabelsThatABaselineLacksAreNotMeasured(t *testing.T) {
 		}
 	}
 }
+
+func TestABaselineKeepsTheFormerModeOfTopology(t *testing.T) {
+	for policy, want := range map[string]string{
+		"{policy: gang-topology}":                               "preferred",
+		"{policy: gang-topology, parameters: {level: block}}":   "preferred",
+		"{policy: gang-topology, parameters: {mode: required}}": "required",
+		"{policy: volcano}":                                     "",
+	} {
+		var document yaml.Node
+		if err := yaml.Unmarshal([]byte("{apiVersion: gangplan/v1alpha1, kind: Baseline, policies: ["+policy+"]}"), &document); err != nil {
+			t.Fatal(err)
+		}
+		root := document.Content[0]
+		Document(root)
+
+		got := ""
+		if mode := decode.Child(decode.Child(root, "policies").Content[0], "parameters", "mode"); mode != nil {
+			got = mode.Value
+		}
+		if got != want {
+			t.Errorf("%s: mode = %q, want %q", policy, got, want)
+		}
+	}
+}

@@ -43,15 +43,35 @@ func inlineScenarios(study *yaml.Node) {
 }
 
 func scenario(root *yaml.Node) {
-	if decode.Child(root, "infer") == nil { // nothing was inferred for a scenario
-		put(root, "infer", &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!bool", Value: "false", Line: root.Line, Column: root.Column})
-	}
 	typeSentences(root)
 	parseLoggedFields(root)
 	for _, ignored := range dropSwitches(nil, root) {
 		appendTo(root, "facts", ignored)
 	}
+	keepDefaults(root)
 }
+
+// keepDefaults writes the former value of each omitted field whose default has changed.
+func keepDefaults(root *yaml.Node) {
+	workload := mappingAt(root, "workload")
+	keep := func(parent *yaml.Node, field, value string) {
+		key := strings.TrimPrefix(field, "workload.")
+		if states(parent, key) {
+			return
+		}
+		put(parent, key, &yaml.Node{Kind: yaml.ScalarNode, Value: value, Line: root.Line, Column: root.Column})
+		appendTo(root, "facts", fact{code: "former-default", field: field, value: value}.node(root))
+	}
+
+	keep(root, "infer", "false")
+	keep(root, "topologyMode", "preferred")
+	if isMixAlone := states(workload, "synthetic") && !states(workload, "trace") && !states(workload, "jobs"); isMixAlone {
+		keep(workload, "workload.start", "empty")
+		keep(root, "window", "auto")
+	}
+}
+
+func states(mapping *yaml.Node, key string) bool { return decode.Child(mapping, key) != nil }
 
 // parseLoggedFields replaces the strings of YAML under workload.logged.fields by their nodes.
 func parseLoggedFields(root *yaml.Node) {

@@ -69,9 +69,28 @@ func TestScenario(t *testing.T) {
 			`workload: {logged: {fields: {notice: null, cluster: {from: {file: n.csv}}}}}`,
 		},
 	} {
-		root := parsed(t, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+c.stored+"}")
+		root := parsed(t, "{apiVersion: gangplan/v1alpha1, kind: Scenario, infer: false, topologyMode: required, "+c.stored+"}")
 		Document(root)
-		expectNodes(t, name, root, "{apiVersion: gangplan/v1, kind: Scenario, infer: false, "+c.want+"}")
+		expectNodes(t, name, root, "{apiVersion: gangplan/v1, kind: Scenario, infer: false, topologyMode: required, "+c.want+"}")
+	}
+}
+
+func TestAScenarioGetsTheFormerDefaultsThatItOmits(t *testing.T) {
+	const (
+		ofAll = "infer: false, topologyMode: preferred, facts: [{code: former-default, field: infer, value: 'false'}, " +
+			"{code: former-default, field: topologyMode, value: preferred}"
+		ofStart  = ", {code: former-default, field: workload.start, value: empty}"
+		ofWindow = ", {code: former-default, field: window, value: auto}"
+	)
+	for stored, want := range map[string]string{
+		"workload: {trace: a.csv}":                            "workload: {trace: a.csv}, " + ofAll + "]",
+		"workload: {synthetic: {}, jobs: []}":                 "workload: {synthetic: {}, jobs: []}, " + ofAll + "]",
+		"workload: {synthetic: {}}":                           "workload: {synthetic: {}, start: empty}, window: auto, " + ofAll + ofStart + ofWindow + "]",
+		"workload: {synthetic: {}, start: warm}, window: own": "workload: {synthetic: {}, start: warm}, window: own, " + ofAll + "]",
+	} {
+		root := parsed(t, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+stored+"}")
+		Document(root)
+		expectNodes(t, stored, root, "{apiVersion: gangplan/v1, kind: Scenario, "+want+"}")
 	}
 }
 
@@ -83,9 +102,11 @@ func TestTheSentencesOfV1AreOnlyText(t *testing.T) {
 }
 
 func TestAnInlineScenarioHasTheVersionOfItsStudy(t *testing.T) {
-	root := parsed(t, `{apiVersion: gangplan/v1alpha1, kind: Study, scenario: {impliedNeeds: true}, today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
+	root := parsed(t, `{apiVersion: gangplan/v1alpha1, kind: Study, scenario: {impliedNeeds: true, infer: false, topologyMode: required},
+		today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
 	Document(root)
-	expectNodes(t, "study", root, `{apiVersion: gangplan/v1, kind: Study, scenario: {infer: false}, today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
+	expectNodes(t, "study", root, `{apiVersion: gangplan/v1, kind: Study, scenario: {infer: false, topologyMode: required},
+		today: {apiVersion: gangplan/v1, impliedNeeds: true}}`)
 }
 
 func TestAnOverrideMayNameASwitch(t *testing.T) {

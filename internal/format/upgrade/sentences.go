@@ -54,7 +54,6 @@ var phrases = []phrase{
 	{"inferred-hosts", "the nodes are the hosts in the log's NodeList, without any that ran no job with GPUs: ", plainValue},
 	{"few-hosts", "the log has too few jobs to show all hosts and their GPUs", noValue},
 	{"peak-quotas", "guessed: the quotas are peaks of recorded use", noValue},
-	{"one-queue", "one queue for all jobs, without quotas for tenants", noValue},
 	{"needs-models", "this answer rests on guessed training models", noValue},
 	{"assumed-preemptor", "the assumed Slurm does not preempt within a team's quota", noValue},
 	{"overfilled-quotas", "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from ", plainValue},
@@ -128,6 +127,9 @@ func holeOf(sentence string) (lacks, detail string) {
 // madeUpJobs had a sweep draw three seeds. A study names its seeds, and a new cluster gets them by its demand.
 const madeUpJobs = "as generated, the jobs are made up"
 
+// oneQueue is dropped, since it would become false when a command adds queues.
+const oneQueue = "one queue for all jobs, without quotas for tenants"
+
 // typeSentences moves what a command acts on from a scenario's sentences to its fields.
 func typeSentences(root *yaml.Node) {
 	for _, entry := range decode.Items(decode.Child(root, "notModelled")) {
@@ -152,6 +154,7 @@ func typeSentences(root *yaml.Node) {
 			for _, f := range facts {
 				appendTo(root, "facts", f.node(entry))
 			}
+		case strings.HasPrefix(sentence, oneQueue):
 		case strings.HasPrefix(sentence, madeUpJobs):
 			remarks = append(remarks, scalar(entry, madeUpJobs))
 		default:

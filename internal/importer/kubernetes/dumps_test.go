@@ -111,6 +111,9 @@ func TestSyntheticLoadFollowsQuota(t *testing.T) {
 	s, _ := loadArchive(t, archive)
 	var first, all float64
 	for _, j := range s.Config.Expanded().Jobs {
+		if j.Carried {
+			continue
+		}
 		work := float64(j.TotalGPUs()) * float64(j.Duration)
 		if all += work; j.Queue == s.Config.Queues[0].Name {
 			first += work

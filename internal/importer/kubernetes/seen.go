@@ -54,6 +54,14 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 		q.NeverFit = neverFit[q.Name]
 		q.WithoutRequests = withoutRequests[q.Name]
 		seen.ClusterQueues = append(seen.ClusterQueues, q)
+		if holds(d.Queues[i].T.Spec.StopPolicy) {
+			seen.Stopped = append(seen.Stopped, q.Name)
+		}
+	}
+	for i := range d.LocalQueues {
+		if l := &d.LocalQueues[i]; holds(l.T.Spec.StopPolicy) {
+			seen.Stopped = append(seen.Stopped, l.Namespace+"/"+l.Name)
+		}
 	}
 	for i := range d.Topologies {
 		t := file.SeenTopology{Name: d.Topologies[i].Name}

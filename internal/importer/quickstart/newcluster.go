@@ -2,7 +2,6 @@ package quickstart
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -28,9 +27,6 @@ func NewClusterSettings(stated []string) []string {
 	}
 	const policy = "assumedPolicy=gang-topology" // scripts read the runs by position, so the list keeps its order
 	settings := []string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend, rejectUnfit: true}", "waitForPodsReady={}", policy, mix}
-	if !listsJobs { // the period of listed jobs follows their durations, whereas those of a mix can outlast it
-		settings = append(settings, "workload.start=warm # the cluster is already busy when the jobs begin to arrive")
-	}
 	return append(settings, stated...)
 }
 
@@ -57,23 +53,11 @@ func (s *Start) StateDemand() error {
 	comment("demandGPUs", file.Inline(mix.DemandGPUs), "the GPUs that the jobs ask for on average")
 	comment("largestJobGPUs", file.Inline(mix.LargestJobGPUs), "a power of two; larger jobs of the mix shrink to it, and run longer")
 	comment("checkpointCost", file.Inline(*mix.CheckpointCost), "the pause of a job of 32 GPUs or more, after every 30m")
-	if given := s.file.Workload; given.Jobs == nil && given.Rules == nil {
-		c.Set(generated, "workload.rules", lonePodRule(s.NodeGPUs()))
-	}
 	f, err := c.Apply(s.file)
 	if err != nil {
 		return err
 	}
 	return s.Replace(f, nil)
-}
-
-// lonePodRule returns the value of workload.rules for a mix, whose pods have up to some GPUs.
-func lonePodRule(nodeGPUs int64) string {
-	const format = `# A job of one pod has no peer to stay close to. If it preferred a rack, it would break up empty nodes.
-- when: {maxGPUs: %d}
-  set: {topology: {unconstrained: true}}
-`
-	return fmt.Sprintf(format, nodeGPUs)
 }
 
 // TakesSeeds reports whether a sweep draws the jobs of a scenario with Seeds, unless it is given others.

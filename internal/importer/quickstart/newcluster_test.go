@@ -71,20 +71,3 @@ func TestANewClusterKeepsTheOrderOfThePoliciesAndAssumesTopology(t *testing.T) {
 		t.Errorf("today = %v, want %v", s.Today(), want)
 	}
 }
-
-func TestOnlyAMixStartsWarmAndLetsLonePodsGoAnywhere(t *testing.T) {
-	mix := newCluster(t, "4x8x4").Workload
-	if mix.Start != "warm" || len(mix.Rules) != 1 || mix.Rules[0].When.MaxGPUs != 4 || !mix.Rules[0].Set.Topology.Unconstrained {
-		t.Errorf("a mix on nodes of 4 GPUs: start = %q, rules = %+v", mix.Start, mix.Rules)
-	}
-
-	listed := newCluster(t, "4x8x8", "workload.jobs=[{id: a, gpus: 8, duration: 1h}]").Workload
-	if listed.Start != "" || listed.Rules != nil {
-		t.Errorf("listed jobs: start = %q, rules = %+v", listed.Start, listed.Rules)
-	}
-
-	stated := newCluster(t, "4x8x8", "workload.start=empty", "workload.rules=[{set: {priority: 1}}]").Workload
-	if stated.Start != "empty" || len(stated.Rules) != 1 || stated.Rules[0].Set.Priority == nil {
-		t.Errorf("the user's own settings: start = %q, rules = %+v", stated.Start, stated.Rules)
-	}
-}

@@ -28,7 +28,7 @@ kind: Study
 name: sizes and timeouts
 scenario:
   cluster: {nodes: [{name: n, count: 4, gpus: 8}]}
-  workload: {synthetic: {mix: llm, jobs: 12, load: 1.5}}
+  workload: {synthetic: {mix: llm, jobs: 12, load: 1.5}, start: empty}
   timing: kubernetes
   until: 12h
 matrix:

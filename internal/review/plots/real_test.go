@@ -27,7 +27,7 @@ kind: Scenario
 name: contended
 cluster: {synthetic: {zones: 1, racks: 2, hosts: 4, gpus: 8, gpuModel: h100}}
 fabric: {profile: h100-ndr, levels: {rack: {oversubscription: 7}}}
-workload: {synthetic: {mix: llm, jobs: 80, load: 1.2}}
+workload: {synthetic: {mix: llm, jobs: 80, load: 1.2}, start: empty}
 policies:
 - {name: per-pod, ties: random}
 - {name: gang, ties: random}

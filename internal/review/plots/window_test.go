@@ -30,7 +30,7 @@ func TestHeadlineDoesNotDependOnOtherRuns(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for _, window := range []string{"window: auto", "window: own", "window: arrivals", "window: {from: 1h, to: 90d}", "until: 9h"} {
 		body := fmt.Sprintf("cluster: {nodes: [{name: n, count: %d, gpus: 8}]}, timing: kubernetes, seed: %d, %s, "+
-			"workload: {synthetic: {mix: llm, jobs: %d, load: 1.2}}, policies: [per-pod, gang, gang-topology]",
+			"workload: {synthetic: {mix: llm, jobs: %d, load: 1.2}, start: empty}, policies: [per-pod, gang, gang-topology]",
 			2+random.IntN(6), random.IntN(1000), window, 20+random.IntN(130))
 		t.Run(window, func(t *testing.T) { checkHeadline(t, body) })
 	}

@@ -144,6 +144,9 @@ func (d *Decoder) EachField(n *yaml.Node, do func(key, value *yaml.Node)) {
 
 // field decodes the value of a field and applies its bounds.
 func (d *Decoder) field(f *Field, n *yaml.Node, v reflect.Value) {
+	if f.IsRemovable && decode.IsNull(n) && decode.Resolve(n).Value != "" { // an empty value is more likely a slip
+		return
+	}
 	before := d.Errs.Len()
 	if given := decode.Resolve(n); f.IsRatio && strings.Contains(given.Value, ":") {
 		d.ratio(given, v)

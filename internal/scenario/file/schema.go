@@ -93,6 +93,7 @@ type Field struct {
 	Index                      []int
 	Required, Positive, Signed bool
 	IsRatio                    bool
+	IsRemovable                bool // a log gives the field a default, which null declines
 	Type                       reflect.Type
 }
 
@@ -117,7 +118,7 @@ func SchemaOf(t reflect.Type) *Schema {
 	for _, tagged := range decode.Fields(t) {
 		has := func(option string) bool { return slices.Contains(tagged.Options, option) }
 		f := Field{Name: tagged.Key, Index: tagged.Index, Type: tagged.Type,
-			Required: has("required"), Positive: has("positive"), Signed: has("signed"), IsRatio: has("ratio")}
+			Required: has("required"), Positive: has("positive"), Signed: has("signed"), IsRatio: has("ratio"), IsRemovable: has("removable")}
 		for _, o := range tagged.Options {
 			if other, ok := strings.CutPrefix(o, "or="); ok {
 				f.Alias = other

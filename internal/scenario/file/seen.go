@@ -9,6 +9,8 @@ type Seen struct {
 	KueueAPI      string         `yaml:"kueueAPI"` // the version of the ClusterQueues, such as `v1beta2`
 	ClusterQueues []SeenQueue    `yaml:"clusterQueues"`
 	Topologies    []SeenTopology `yaml:"topologies"`
+	// the ClusterQueues and LocalQueues that had a stopPolicy, which is lifted for those whose logged jobs ran
+	Stopped []string `yaml:"stopped" json:"-"`
 	// the feature gate TopologyAwareScheduling is off
 	WithoutTopology bool               `yaml:"withoutTopology"`
 	Configuration   *SeenConfiguration `yaml:"configuration"` // of Kueue

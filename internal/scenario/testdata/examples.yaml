@@ -404,6 +404,7 @@ slurm:
 seen:
   clusterUID: 0b5e6c1e
   kueueAPI: v1beta2
+  stopped: [vision]
   clusterQueues:
   - name: vision
     admissionChecks: true
@@ -444,6 +445,7 @@ offers: [{name: rack, gpus: 8, gpuModel: h100, nodes: 2, nodeHour: 19, buy: 1}]
 ---
 timing: logged
 ties: random
+topologyMode: required
 steps: true
 today: gang
 assumedPolicy: gang-topology

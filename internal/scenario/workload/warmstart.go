@@ -168,16 +168,3 @@ func checkEmptyStart(jobs *joblist.List, warm bool, earlierPart int64, r *stage.
 			"before too, waits are too short", 100*late).WithRemedy("; ", "--set workload.start=warm adds them"))
 	}
 }
-
-// checkLoadOfMix warns of a mix that is short against its jobs, and so never fills an empty cluster. The jobs must be sorted.
-func checkLoadOfMix(jobs *joblist.List, r *stage.Report) {
-	submitted := demand.ArrivalsOf(jobs)
-	late := demand.WorkOf(demand.Arriving(jobs), submitted, float64(submitted.Period())).LateShare()
-	if late < demand.EmptyStartMatters {
-		return
-	}
-
-	// The note has no figure, so that the seeds and cells of a sweep share it.
-	r.Warnings.Add(notice.Doubt(notice.MissedLoad, "the cluster starts empty, and stays below the stated load, so the waits are too short").
-		WithRemedy("; ", "--set workload.start=warm fills it first"))
-}

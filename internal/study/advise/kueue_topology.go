@@ -279,9 +279,9 @@ func preferTopology(s *setup) *edit {
 		return nil
 	}
 	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
-	e.setParam("mode", "preferred")
+	e.setParam("mode", "preferred-for-gangs")
 	labels, _ := s.levelLabels()
-	e.say("Annotate the pod template of each job with kueue.x-k8s.io/podset-preferred-topology, whose value is the node label " +
+	e.say("Annotate the pod template of each job of several pods with kueue.x-k8s.io/podset-preferred-topology, whose value is the node label " +
 		"of the level " + labels[len(labels)-1] + ". To undo this, remove the annotation.")
 	return e
 }

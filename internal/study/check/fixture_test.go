@@ -9,10 +9,11 @@ import (
 	"strings"
 	"testing"
 
+	"pgregory.net/rapid"
+
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/sim"
-	"pgregory.net/rapid"
 )
 
 func zip(b []byte) []byte {
@@ -59,7 +60,7 @@ policies: [gang, {name: gang-topology, as: topology}]
 
 // randomScenario is a scenario whose jobs depend on the seed.
 const randomScenario = header + `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
-workload: {synthetic: {mix: llm, jobs: 30, load: 1.2}}
+workload: {synthetic: {mix: llm, jobs: 30, load: 1.2}, start: empty}
 policies: [gang]
 `
 

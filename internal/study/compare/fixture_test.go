@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -22,7 +21,7 @@ const randomScenario = `apiVersion: gangplan/v1
 kind: Scenario
 name: crowd
 cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
-workload: {synthetic: {mix: deep-learning, jobs: 24, load: 1}}
+workload: {synthetic: {mix: deep-learning, jobs: 24, load: 1}, start: empty}
 policies: [gang, gang-topology]
 `
 
@@ -112,9 +111,7 @@ func (c *Comparison) rowOfMetric(t *testing.T, metric string) *Row {
 func (c *Comparison) codes() string {
 	var codes []string
 	for _, w := range c.Warnings {
-		if w.Code != string(notice.MissedLoad) { // which every short mix gets
-			codes = lists.AppendNew(codes, w.Code)
-		}
+		codes = lists.AppendNew(codes, w.Code)
 	}
 	return strings.Join(codes, " ")
 }
@@ -133,7 +130,7 @@ func runSweep(t *testing.T, axes string) string {
 	t.Helper()
 	text := "apiVersion: gangplan/v1\nkind: Study\nname: crowds\nscenario:\n" +
 		"  cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\n" +
-		"  workload: {synthetic: {mix: deep-learning, jobs: 20, load: 1}}\n  policies: [gang, gang-topology]\n" + axes
+		"  workload: {synthetic: {mix: deep-learning, jobs: 20, load: 1}, start: empty}\n  policies: [gang, gang-topology]\n" + axes
 	s, err := matrix.ParseStudy("study.yaml", []byte(text), "", study.CheckMetric)
 	if err != nil {
 		t.Fatal(err)

@@ -171,9 +171,6 @@ func (s *steps) plan() *Plan {
 	if p.After != nil && s.decided(p).result.TriedOtherStart {
 		p.Warnings = notice.Join(p.Warnings.Without(notice.LateWork))
 	}
-	if p.After != nil && s.decided(p).has(notice.LateWork) { // the plan then says itself what the empty start does to its size
-		p.Warnings = notice.Join(p.Warnings.Without(notice.MissedLoad))
-	}
 	return p
 }
 

@@ -73,23 +73,3 @@ policies: [slurm]
 		}
 	}
 }
-
-func TestAPlanForAMixSaysOnceThatItStartsEmpty(t *testing.T) {
-	f, err := file.Parse("test", []byte(`apiVersion: gangplan/v1
-kind: Scenario
-cluster: {synthetic: {hosts: 4, gpus: 8}}
-workload: {synthetic: {mix: deep-learning, load: 0.9, jobs: 200}}
-policies: [gang]
-`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f}, Policy: func(*scenario.Scenario) error { return nil }})
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	if notes := notice.List(p.Findings).Only(notice.LateWork, notice.MissedLoad); len(notes) != 1 {
-		t.Errorf("the notes on the start are %q, want one", notes.Strings())
-	}
-}

@@ -64,7 +64,7 @@ func TestAClimbTakesStepsOfThreePercent(t *testing.T) {
 }
 
 func TestAClimbAddsToTodaysNodes(t *testing.T) {
-	const withLoad = fourNodes + "workload: {synthetic: {mix: llm, jobs: 60, load: 1.5}}\npolicies: [gang]\n"
+	const withLoad = fourNodes + "workload: {synthetic: {mix: llm, jobs: 60, load: 1.5}, start: empty}\npolicies: [gang]\n"
 	_, f := findAnswer(t, askAsSize(t, withLoad, nil, NewClusterTarget))
 	if today := f.Today.point; len(today.Seeds) != 10 || today.suffices() || f.sufficient.Nodes() <= 4 || f.sufficient.SeedsMet < 9 {
 		t.Errorf("the climb tried %s, want ten seeds on today's four nodes, and a larger answer", evaluated(f))
@@ -77,7 +77,7 @@ func TestDefaultSizesHoldOnFreshSeeds(t *testing.T) {
 	var held, runs, runsOfOneSeed int
 	for _, mix := range workloads.Mixes() {
 		text := fmt.Sprintf("cluster: {synthetic: {racks: 2, hosts: 8, gpus: 8}}\npolicies: [gang-topology]\npacking: true\n"+
-			"workload: {synthetic: {mix: %s, demandGPUs: 100, checkpointCost: 0s}}", mix)
+			"workload: {synthetic: {mix: %s, demandGPUs: 100, checkpointCost: 0s}, start: empty}", mix)
 		a, f := findAnswer(t, askAsSize(t, text, nil))
 		if f.sufficient == nil {
 			t.Fatalf("%s: no size meets the default target", mix)

@@ -101,7 +101,7 @@ func TestAQuoteForTodaysNodeGetsTheAnswerOfTheCurve(t *testing.T) {
 	for seed := range 6 {
 		site := fmt.Sprintf(`seed: %d
 cluster: {synthetic: {hosts: 10, gpus: 8}}
-workload: {synthetic: {mix: llm, jobs: 150, load: 0.9}}
+workload: {synthetic: {mix: llm, jobs: 150, load: 0.9}, start: empty}
 policies: [gang]
 prices: {nodeHour: {default: 20}}
 `, seed)

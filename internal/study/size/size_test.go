@@ -248,7 +248,7 @@ func TestSeedsAndWorkers(t *testing.T) {
 	var outputs []string
 	for _, parallel := range []int{1, 2, 8} {
 		q := askOf(t, parse(t, `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
-workload: {synthetic: {mix: deep-learning, jobs: 40, load: 1}}
+workload: {synthetic: {mix: deep-learning, jobs: 40, load: 1}, start: empty}
 policies: [gang-topology]
 until: 3d
 `), []string{"nodes=3..8"}, "wait.p95_seconds<=2h")

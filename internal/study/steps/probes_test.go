@@ -127,7 +127,7 @@ func TestGuessedUplinksAloneRecommendNoTopology(t *testing.T) {
 		"a stated ratio":  {[]string{ratio, "4"}, true},
 		"a named profile": {[]string{"fabric", "meta-24k"}, true},
 	} {
-		r := probed(t, "7x2x8", append(c.pairs, "today", "gang")...).Recommendation
+		r := probed(t, "6x2x8", append(c.pairs, "today", "gang")...).Recommendation
 		if slices.Contains(r.Changes, "topology") != c.isAdvised || (r.NarrowUplinks == nil) != c.isAdvised {
 			t.Errorf("%s: changes = %q, with narrow uplinks = %+v; want topology: %t", name, r.Changes, r.NarrowUplinks, c.isAdvised)
 		}

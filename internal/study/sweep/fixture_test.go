@@ -25,7 +25,7 @@ name: tiny
 scenario:
   name: two-racks
   cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
-  workload: {synthetic: {mix: llm, jobs: 6, load: 1}}
+  workload: {synthetic: {mix: llm, jobs: 6, load: 1}, start: empty}
   policies: [gang, per-pod, {name: gang, as: random, ties: random}]
   waitForPodsReady: {timeout: 5m}
   timing: kubernetes

@@ -444,7 +444,7 @@ func TestTraceIsReadOnce(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(trace), 0o666); err != nil {
 		t.Fatal(err)
 	}
-	text := strings.Replace(tiny, "{synthetic: {mix: llm, jobs: 6, load: 1}}", "{trace: jobs.csv}", 1)
+	text := strings.Replace(tiny, "{synthetic: {mix: llm, jobs: 6, load: 1}, start: empty}", "{trace: jobs.csv}", 1)
 	s, err := matrix.ParseStudy("study.yaml", []byte(text+"matrix: {policy: [gang], scale.load: [1, 2, 4], seed: 1..2}\n"), dir, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -42,7 +42,7 @@ func gangs(jobs int) string {
 }
 
 func TestSourceAndSliceGiveEqualResults(t *testing.T) {
-	cfg := configOf(t, "fabric: h100-ndr\nuntil: 4d\nworkload: {synthetic: {mix: llm, jobs: 400, load: 1.5}}")
+	cfg := configOf(t, "fabric: h100-ndr\nuntil: 4d\nworkload: {synthetic: {mix: llm, jobs: 400, load: 1.5}, start: empty}")
 	for _, policy := range policies.Names() {
 		got, want := engineOf(t, cfg, policy).Run(), engineOf(t, cfg.Expanded(), policy).Run()
 		if got.Digest != want.Digest || !reflect.DeepEqual(got.Books, want.Books) || got.Jobs != nil || got.NumJobs() != len(want.Jobs) {
@@ -90,7 +90,7 @@ func TestLoadingAllocatesLessThanASliceOfJobs(t *testing.T) {
 	const jobs, mostBytes = 20_000, 150
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
-	configOf(t, fmt.Sprintf("workload: {synthetic: {mix: llm, jobs: %d, load: 1}}", jobs))
+	configOf(t, fmt.Sprintf("workload: {synthetic: {mix: llm, jobs: %d, load: 1}, start: empty}", jobs))
 	runtime.ReadMemStats(&after)
 	if bytes := (after.TotalAlloc - before.TotalAlloc) / jobs; bytes > mostBytes {
 		t.Errorf("%d bytes a job, want at most %d", bytes, mostBytes)
