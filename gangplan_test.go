@@ -4,10 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan"
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 func Example() {
@@ -46,5 +49,31 @@ func TestErrorsLeaveTheScenarioUsable(t *testing.T) {
 	}
 	if result, err := gangplan.Run(t.Context(), s); err != nil || len(result.Runs) != 3 {
 		t.Errorf("Run without names: %v, want the scenario's three policies", err)
+	}
+}
+
+// The sample's queues have waited at their quotas, which only its recorded starts show.
+func TestRunSettlesTheSiteOfALog(t *testing.T) {
+	log, err := filepath.Abs("docs/guides/month.csv")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const format = "{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {racks: 3, hosts: 4, gpus: 8}}, workload: {trace: %q}, infer: %t}"
+	for _, infers := range []bool{true, false} {
+		path := filepath.Join(t.TempDir(), "s.yaml")
+		if err := os.WriteFile(path, fmt.Appendf(nil, format, log, infers), 0o666); err != nil {
+			t.Fatal(err)
+		}
+		s, err := gangplan.Load(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := gangplan.Run(t.Context(), s, "gang")
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := result.Assumptions.Facts().Has(notice.FactQuotas, notice.FactWaitedAt); got != infers {
+			t.Errorf("with infer: %t, the run has the quotas of the log: %t", infers, got)
+		}
 	}
 }

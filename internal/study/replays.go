@@ -63,12 +63,12 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 }
 
 // InOrderOfReplay takes a mark for each job of a scenario, and returns them in the order that one of its replays has.
-func InOrderOfReplay(marks []bool, replay *sim.Result) []bool {
+func InOrderOfReplay[T any](marks []T, replay *sim.Result) []T {
 	source, isLater := replay.Config.Source.(*postponedJobs)
 	if !isLater {
 		return marks
 	}
-	return lists.Map(source.order, func(p postponedJob) bool { return marks[p.index] })
+	return lists.Map(source.order, func(p postponedJob) T { return marks[p.index] })
 }
 
 // latestSubmit returns the last time to which a submission can move without passing until or an

@@ -1,8 +1,8 @@
 // Package site decides what a cluster runs today, from one reading of its log or scenario. Every command begins with it.
 //
 // settle.go tells the steps. open.go says what an input leaves unstated, infer.go has the rules by which recorded starts
-// show such a setting, and scenario.go turns the facts into a scenario file. gate.go serves the two sides of a change, and
-// unscored.go a backtest.
+// show such a setting, and scenario.go turns the facts into a scenario file. gate.go serves the two sides of a change,
+// named.go a scenario that names its manifests, and unscored.go a backtest.
 //
 // Settle goes from the flags to the facts, and clusterWith builds the scenario for each set of facts that it
 // tries:

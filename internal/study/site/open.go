@@ -57,7 +57,7 @@ func (r *reading) leavesPackingOpen(today *scenario.PolicyChoice) bool {
 	}
 
 	hasProfile := today.Params["profile"] != "" || file.Or(r.given.Seen, file.Seen{}).SchedulerName != ""
-	isConfigured := hasProfile || r.Manifests != nil && r.Manifests.Set.PlacesPods(r.Manifests.Scheduler)
+	isConfigured := hasProfile || r.placesPods
 	bindsWithKubeScheduler := today.Name == "gang" || today.Name == "per-pod"
 	return !isConfigured && (bindsWithKubeScheduler || !r.hasSchedulersObjects())
 }

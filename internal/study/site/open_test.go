@@ -93,11 +93,55 @@ func manifestsOf(t *testing.T, text string) *manifests.Set {
 	return set
 }
 
-func TestBothSidesOfAChangeGetThePackingThatTheLogShows(t *testing.T) {
-	const queues = `{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: a}, spec: {hard: {requests.nvidia.com/gpu: 32}}}
+const (
+	twoQuotas = `{apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: a}, spec: {hard: {requests.nvidia.com/gpu: 32}}}
 ---
 {apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: b}, spec: {hard: {requests.nvidia.com/gpu: 32}}}`
-	const configured = queues + "\n---\n{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}"
+	withConfiguration = twoQuotas + "\n---\n{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}"
+)
+
+func TestALogShowsThePackingUnderTheManifestsThatAScenarioNames(t *testing.T) {
+	for _, c := range []struct {
+		name, log, manifests, more string
+		packs                      bool
+	}{
+		{"packed pods", packedLog, twoQuotas, "", true},
+		{"spread pods", spreadLog, twoQuotas, "", false},
+		{"a configuration", packedLog, withConfiguration, "", false},
+		{"no inference", packedLog, twoQuotas, ", infer: false", false},
+	} {
+		fields := fmt.Sprintf("cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, manifests: %q%s", manifestsOf(t, c.manifests).Path, c.more)
+		if got := settleScenario(t, "v1", fields, c.log, Options{}).Base.Packing; got != c.packs {
+			t.Errorf("%s: packing = %t, want %t", c.name, got, c.packs)
+		}
+	}
+}
+
+func TestAScenarioDeclinesSingleDefaultsOfItsLog(t *testing.T) {
+	const nodes = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}"
+	if f := settleScenario(t, "v1", nodes, packedLog, Options{}).Base; f.Fabric == nil || f.Notice == nil || f.WaitForPodsReady == nil {
+		t.Errorf("fabric = %v, notice = %v, waitForPodsReady = %v, want the defaults of a log", f.Fabric, f.Notice, f.WaitForPodsReady)
+	}
+	f := settleScenario(t, "v1", nodes+", fabric: null, waitForPodsReady: null", packedLog, Options{}).Base
+	if f.Fabric != nil || f.WaitForPodsReady != nil || f.Notice == nil {
+		t.Errorf("fabric = %v, waitForPodsReady = %v, notice = %v, want only the last", f.Fabric, f.WaitForPodsReady, f.Notice)
+	}
+}
+
+func TestOnlyAStoppedQueueOfADumpWhoseJobsRanAdmitsThem(t *testing.T) {
+	const fields = `cluster: {imported: true, synthetic: {racks: 2, hosts: 2, gpus: 8}},
+		queues: [{name: a, stopPolicy: Hold, quota: {gpu: 8}}, {name: b, stopPolicy: Hold, quota: {gpu: 32}},
+		{name: unused, stopPolicy: Hold, quota: {gpu: 8}}], seen: {stopped: [a, unused]}`
+	queues := settleScenario(t, "v1", fields, limitedLog, Options{Policy: "kueue"}).Base.Queues
+	for i, want := range []string{"", "Hold", "Hold"} { // the user has stopped b
+		if got := queues[i].StopPolicy; got != want {
+			t.Errorf("the stopPolicy of %s is %q, want %q", queues[i].Name, got, want)
+		}
+	}
+}
+
+func TestBothSidesOfAChangeGetThePackingThatTheLogShows(t *testing.T) {
+	const queues, configured = twoQuotas, withConfiguration
 	for _, c := range []struct {
 		name, log, before, after string
 		packs                    bool

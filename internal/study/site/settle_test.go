@@ -159,18 +159,18 @@ func TestAChoiceReplaysAShortLogAsItIs(t *testing.T) {
 
 // The last job outlasts each log, so the two starts differ.
 func TestNoSimulationIsRepeated(t *testing.T) {
-	if runs := runsOfToday(t, packedLog+"230,100,8,0,b\n", "per-pod"); runs != 4 {
-		t.Errorf("%d runs, want two for the start and two for the placement", runs)
+	if runs := runsOfToday(t, packedLog+"230,100,8,0,b\n", "per-pod", true); runs != 2+2*study.UsualReplays {
+		t.Errorf("%d runs, want two for the start, and the replays of two placements", runs)
 	}
 
 	daily := repeated(40, batch{1, 8, 0, 2, 0, "a"}, batch{1, 8, 0, 2, 2, "a"}, batch{1, 16, 12, 1, 0, "b"}, batch{1, 16, 12, 1, 1, "b"})
-	if runs := runsOfToday(t, daily+"955,20,8,0,b\n", "gang-topology"); runs != 6 {
+	if runs := runsOfToday(t, daily+"955,20,8,0,b\n", "gang-topology", false); runs != 6 {
 		t.Errorf("%d runs, want four for the start and two for the quotas", runs)
 	}
 }
 
 // runsOfToday counts the simulations that settle a site and run it, and fails the test if one repeats another.
-func runsOfToday(t *testing.T, log, policy string) int {
+func runsOfToday(t *testing.T, log, policy string, isOfPurchase bool) int {
 	var mu sync.Mutex
 	var runs []study.Finished
 	ctx := study.Sharing(t.Context(), func(run study.Finished) {
@@ -185,6 +185,9 @@ func runsOfToday(t *testing.T, log, policy string) int {
 		runs = append(runs, run)
 	})
 	settled := settle(ctx, t, log, Options{Policy: policy, Purpose: Purpose{Use: ForPlan}})
+	if isOfPurchase { // the replays that test packing have no training models either
+		settled.Evaluator = settled.Purchase
+	}
 
 	s, err := settled.Scenario()
 	if err == nil {

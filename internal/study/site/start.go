@@ -21,13 +21,14 @@ type chosenStart struct {
 }
 
 // setStart gives a log its start.
-func (c *cluster) setStart(ctx context.Context) error {
+func (c *cluster) setStart(ctx context.Context) (err error) {
 	if stated := c.given.Workload.Start; stated != "" {
 		c.facts.Start = Fact[backtest.Start]{backtest.Start{Kind: stated}, Stated}
 		return nil
 	}
-	if !c.needsStart() {
-		return nil
+	if !c.needsStart() { // withNamedManifests may have chosen one
+		c.evaluator.Base, err = c.facts.Start.Value.AddTo(c.evaluator.Base)
+		return err
 	}
 
 	start, err := c.chooseStart(ctx)

@@ -1,0 +1,36 @@
+package site
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/importer/manifests"
+)
+
+// withNamedManifests adds what the log shows under the manifests that a scenario names. The what-ifs must reach the nodes and the
+// jobs before those are expanded, so the facts come from an expanded copy. The command reports any invalid input.
+func (r *reading) withNamedManifests(ctx context.Context, stated Facts) (Facts, error) {
+	if r.Scenario == nil || r.given.Manifests == "" || !r.given.IsOpen() {
+		return stated, nil
+	}
+	named, invalid := manifests.Named(r.given, r.Dir)
+	if invalid != nil {
+		return stated, nil
+	}
+	expanded := *r
+	expanded.placesPods = named.PlacesPods("")
+	expanded.given, invalid = r.input.Today(r.given)
+	if invalid == nil {
+		expanded.log, invalid = r.root.ResolveAsIs(expanded.given)
+	}
+	if invalid != nil {
+		return stated, nil
+	}
+
+	today, err := expanded.settle(ctx, statedFacts(r.Options, expanded.log))
+	if err != nil {
+		return stated, err
+	}
+	shown := today.facts
+	stated.PodGPUs, stated.Packing, stated.MayPack, stated.Start = shown.PodGPUs, shown.Packing, shown.MayPack, shown.Start
+	return stated, nil
+}
