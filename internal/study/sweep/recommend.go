@@ -117,9 +117,9 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		return nil, nil, err
 	}
 	label := results.advisedPolicy()
-	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster() && !p.question.DeclinesSteps
+	isPurchaseForSite := p.targets != nil && !s.Parsed().IsNewCluster()
 	isWanted := s.Parsed().Steps || s.TraceFormat != "" || isPurchaseForSite
-	if label == "" || !isWanted {
+	if label == "" || !isWanted || p.targets != nil && p.question.DeclinesSteps {
 		return nil, nil, nil
 	}
 	if probe := *s; probe.Select([]string{label}) != nil { // only an axis has that policy
