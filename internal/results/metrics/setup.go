@@ -15,6 +15,8 @@ import (
 type Setup struct {
 	Placement string   `json:"placement,omitempty"` // "packs" or "spreads"
 	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
+	// RenamesTopology says that the policy is gang-topology, or is derived from it, and has another label.
+	RenamesTopology bool `json:"renames_topology,omitempty"`
 	// ResourceQuotas is nil unless the policy keeps the quotas of the queues in that way.
 	ResourceQuotas *ResourceQuotas `json:"resource_quotas,omitempty"`
 	// LacksPoolFlavors says that the policy admits jobs by a quota that spans the pools of nodes which the log shows.

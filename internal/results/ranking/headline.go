@@ -118,10 +118,11 @@ func (h *Headline) beatsBaseline(row int) bool {
 	return h.baseline != NoRow && beats(h.quoted.Rows[row], h.quoted.Rows[h.baseline])
 }
 
-// isTie reports whether all rows are level, and none has a drawback.
+// isTie reports whether all rows are level, and none has a drawback. A row that wins only with the guessed uplinks does not count.
 func (h *Headline) isTie() bool {
 	c := h.contest
-	hasOtherRows := h.isOpen() || h.unfinished != nil || h.aside != nil || len(c.Best()) < len(c.order)
+	contenders := lists.Filter(c.order, func(row int) bool { return !c.row(row).needsNarrowUplinks(c.points[0].Rows) })
+	hasOtherRows := h.isOpen() || h.unfinished != nil || h.aside != nil || len(c.Best()) < len(contenders)
 	return !hasOtherRows && len(h.named) > 1
 }
 

@@ -32,7 +32,12 @@ func Points(changes ...string) (points int) {
 // TopologyPolicy is the label of Kueue with topology.
 const TopologyPolicy = "gang-topology"
 
-func (c *Candidate) usesTopology() bool { return c.Label() == TopologyPolicy }
+// UsesTopology reports whether a run is of Kueue with topology, under any label.
+func UsesTopology(r *metrics.Run) bool {
+	return r.Policy == TopologyPolicy || r.Setup != nil && r.Setup.RenamesTopology
+}
+
+func (c *Candidate) usesTopology() bool { return UsesTopology(c.Runs[0]) }
 
 // addsTopology reports whether a row has topology, and the site is not known to. A match with the log does not show that,
 // since packing gives nearly the same waits.

@@ -23,6 +23,14 @@ func TestOfLevelRowsTheOneWithTheCheapestChangesIsAdvised(t *testing.T) {
 	}
 }
 
+func TestTopologyHasItsPriceUnderAnotherLabel(t *testing.T) {
+	renamed := replayedRow("racks", 98, 98)
+	renamed.Runs[0].Setup.RenamesTopology = true
+	if got := Choice(rankRows(renamed, replayedRow("gang", 100, 100), replayedRow("per-pod", 200, 200))).Label(); got != "gang" {
+		t.Errorf("advised = %s, want gang", got)
+	}
+}
+
 func TestASweepChoosesNoTopologyThatIsOnlyLevel(t *testing.T) {
 	rows := []*Candidate{replayedRow(TopologyPolicy, 98, 98), replayedRow("gang", 100, 100), replayedRow("per-pod", 200, 200)}
 	if got, isAdvised := NewContest([]Point{{Rows: rows}}, NoRow).Choice(); got != 1 || !isAdvised {

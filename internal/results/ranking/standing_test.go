@@ -122,3 +122,11 @@ func TestARowThatNeedsNarrowUplinksIsIneligibleBesideAnother(t *testing.T) {
 		}
 	}
 }
+
+func TestARowThatNeedsNarrowUplinksBreaksNoTie(t *testing.T) {
+	topology := replayedRow(TopologyPolicy, 10, 10)
+	topology.Runs[0].Setup.NeedsUplinks = 4
+	if !rankRows(replayedRow("gang", 100, 100), replayedRow("per-pod", 101, 101), topology).headline.isTie() {
+		t.Error("one of two level rows is advised")
+	}
+}

@@ -40,7 +40,7 @@ func (c *Candidate) Step() metrics.StepName { return c.Runs[0].Setup.StepName() 
 // Label returns the label of the candidate's policy.
 func (c *Candidate) Label() string { return c.Runs[0].Policy }
 
-func (c *Candidate) isKueue() bool { return c.Label() == "gang" || c.usesTopology() }
+func (c *Candidate) isKueue() bool { return c.Label() == "gang" || c.Label() == TopologyPolicy }
 
 // derived returns the candidate with the run that pick finds in each of its own, or nil if one has none.
 func (c *Candidate) derived(pick func(*metrics.Run) *metrics.Run) *Candidate {

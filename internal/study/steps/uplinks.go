@@ -16,9 +16,10 @@ import (
 
 // MayRestOnUplinks reports whether some policies offer topology to a site that lacks it, and whose uplinks are a bare guess.
 func MayRestOnUplinks(s *scenario.Scenario, labels []string) bool {
-	offersTopology := len(labels) > 1 && slices.Contains(labels, ranking.TopologyPolicy)
-	runsTopology := s.Today().IsKnown() && s.Today().Policy == ranking.TopologyPolicy
-	return s.Racks.IsUnfounded && offersTopology && !runsTopology
+	offersTopology := slices.ContainsFunc(labels, s.NamesTopology)
+	offersOther := slices.ContainsFunc(labels, func(label string) bool { return !s.NamesTopology(label) })
+	runsTopology := s.Today().IsKnown() && s.NamesTopology(s.Today().Policy)
+	return s.Racks.IsUnfounded && offersTopology && offersOther && !runsTopology
 }
 
 // UplinksForTopology compares the policies of a scenario at 1:1, and returns their metrics.Setup.NeedsUplinks. That is 0 if
@@ -46,14 +47,18 @@ func UplinksForTopology(ctx context.Context, s *scenario.Scenario, replays int) 
 	return s.Racks.Oversubscription, nil
 }
 
-// checkUplinks marks the outcome with topology, if only the guessed uplinks make it the advised one.
+// checkUplinks marks the outcomes with topology, if only the guessed uplinks make one of them the advised one.
 func checkUplinks(ctx context.Context, s *scenario.Scenario, outcomes []study.Outcome, replays int) error {
 	labels := study.Labels(study.Choices(s))
 	if !MayRestOnUplinks(s, labels) || !advisesTopology(s, outcomes) {
 		return nil
 	}
 	ratio, err := UplinksForTopology(ctx, s, replays)
-	outcomes[slices.Index(labels, ranking.TopologyPolicy)].Setup.NeedsUplinks = ratio
+	for i := range s.Policies {
+		if s.Policies[i].HasTopology() {
+			outcomes[i].Setup.NeedsUplinks = ratio
+		}
+	}
 	return err
 }
 

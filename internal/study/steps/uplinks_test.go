@@ -14,6 +14,7 @@ func TestAComparisonMarksTopologyThatWinsOnlyWithGuessedUplinks(t *testing.T) {
 		"a guessed ratio":      {nil, 4},
 		"a stated ratio":       {[]string{ratio, "4"}, 0},
 		"a site with topology": {[]string{"today", "gang-topology"}, 0},
+		"another label":        {[]string{"policies", "[gang, {name: gang-topology, as: racks}]"}, 4},
 	} {
 		s := gangsOn(t, "7x2x8", c.pairs...)
 		s.SetSteps(false)
