@@ -8,3 +8,6 @@ const CapCost Code = "cap-cost"
 
 // PartOfModel is the code of the note that a what-if changes only some of the jobs of a GPU model. It follows the headline.
 const PartOfModel Code = "part-of-model"
+
+// CutOff is the code of the note on the work that a rule's maxDuration cuts off. It follows the headline.
+const CutOff Code = "cut-off-work"

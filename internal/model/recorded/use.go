@@ -3,6 +3,8 @@ package recorded
 import (
 	"cmp"
 	"iter"
+	"maps"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/workloads"
@@ -141,4 +143,28 @@ func (l *Log) Within(jobs Jobs, from, to int64) *Log {
 		}
 	}
 	return &cut
+}
+
+// Retimed returns the log of jobs that keep only some shares of their run times, which are by row. The other attempts follow from
+// the jobs' own durations. l may be nil.
+func (l *Log) Retimed(shares map[int64]float64) *Log {
+	if l == nil || len(shares) == 0 {
+		return l
+	}
+
+	own := new(*l)
+	own.Earlier, own.Interrupted = maps.Clone(l.Earlier), maps.Clone(l.Interrupted)
+	for row, share := range shares {
+		if earlier, isEarlier := own.Earlier[row]; isEarlier {
+			earlier.Length = int64(float64(earlier.Length) * share)
+			own.Earlier[row] = earlier
+		}
+		if attempts := slices.Clone(own.Interrupted[row]); attempts != nil {
+			for i := range attempts {
+				attempts[i].Length = int64(float64(attempts[i].Length) * share)
+			}
+			own.Interrupted[row] = attempts
+		}
+	}
+	return own
 }

@@ -57,3 +57,11 @@ func TestAWindowHasItsOwnBacklogAndPendingJobs(t *testing.T) {
 		t.Errorf("earlier = %v with %d pending, want only %v with 1", cut.Earlier, cut.Pending, want)
 	}
 }
+
+func TestAnEarlierJobKeepsItsShareInARetimedLog(t *testing.T) {
+	log := &Log{Earlier: map[int64]Earlier{1: {Length: 40}, 2: {Length: 40}}}
+	retimed := log.Retimed(map[int64]float64{1: 0.25, 3: 0.5})
+	if len(retimed.Earlier) != 2 || retimed.Earlier[1].Length != 10 || retimed.Earlier[2].Length != 40 || log.Earlier[1].Length != 40 {
+		t.Errorf("earlier jobs = %v, and %v in the original", retimed.Earlier, log.Earlier)
+	}
+}

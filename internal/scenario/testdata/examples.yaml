@@ -178,6 +178,7 @@ workload:
   - when: {tenant: vision, minGPUs: 2, maxGPUs: 8}
     set: {queue: default, priority: 5, checkpoint: {interval: 1h}, topology: {preferred: rack}, model: llama-3-8b, requestedTime: 3d}
   - {when: {queue: default}, set: {priority: 6}}
+  - {set: {durationFactor: 0.8, maxDuration: 1d}}
   jobs: [{id: a, count: 4, submitEvery: 1d, duration: 2d, gpus: 8, tenant: vision}]
 ---
 queues:

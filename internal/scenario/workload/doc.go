@@ -25,8 +25,8 @@
 //   - Priorities: classes.go checks the classes, clusterclasses.go applies those of a cluster, and ranks.go all
 //     others. priorities.go keeps bare numbers from evicting.
 //   - Rules and GPU models: rules.go changes the jobs that a rule selects. ofmodel.go finds those of a GPU model, and
-//     moves.go moves them to another. modelnames.go spells the models as the nodes do, and speeds.go marks the one on
-//     which a job was measured.
+//     moves.go moves them to another. runtimes.go scales and cuts their run times. modelnames.go spells the models as
+//     the nodes do, and speeds.go marks the one on which a job was measured.
 //   - Training models: model.go and layout.go resolve one, and models.go draws them for the jobs.
 //   - More or other jobs: demand.go adds copies by the factors of demandfactors.go, and redraw.go corrects their
 //     work. resample.go draws other days, and warmstart.go adds the jobs that are there at the start.

@@ -2,6 +2,8 @@ package record
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -13,7 +15,7 @@ type Difference uint8
 
 // The differences.
 const (
-	otherDemand Difference = 1 << iota // the jobs are scaled or resampled
+	otherDemand Difference = 1 << iota // the jobs are scaled or resampled, or have other run times
 	advised                            // advise has changed the scheduler
 	scaled                             // scale.cluster changes the nodes
 	otherNodes                         // a backtest has seen another number of nodes
@@ -104,5 +106,8 @@ func ChangedLog(f *file.File) (paths []string) {
 	add(len(f.Scale.TenantDemand) > 0, "scale.tenantDemand")
 	add(scales(f.Scale.Load), "scale.load")
 	add(f.Workload.Resample == "days", "workload.resample")
+	for i, rule := range slices.Backward(f.Workload.Rules) { // so that the removal of one leaves the others' paths
+		add(rule.ChangesRunTimes(), fmt.Sprintf("workload.rules[%d]", i))
+	}
 	return paths
 }

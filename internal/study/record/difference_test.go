@@ -24,6 +24,7 @@ func TestWhichDifferencesRuleOutWhichUseOfARecord(t *testing.T) {
 		"scaled":         {file.File{Scale: file.Scale{Cluster: 2}}, 4, "gang", []bool{true, false, true, true}},
 		"varied cluster": {file.File{Workload: varied}, 4, "gang", []bool{true, false, true, true}},
 		"more demand":    {file.File{Scale: file.Scale{Demand: 2}}, 4, "gang", make([]bool, 4)},
+		"shorter jobs":   {file.File{Workload: file.Workload{Rules: []file.Rule{{Set: file.JobChanges{DurationFactor: 0.8}}}}}, 4, "gang", make([]bool, 4)},
 		"advised":        {file.File{Record: &file.Record{Changes: []string{"packing"}}}, 4, "gang", make([]bool, 4)},
 	} {
 		d := DifferenceOf(&c.file).With(recorded, c.nodes, c.policy)

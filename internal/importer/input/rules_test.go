@@ -56,3 +56,12 @@ func TestAPurchaseIsNotTodays(t *testing.T) {
 		}
 	}
 }
+
+func TestARuleOnRunTimesIsNotTodays(t *testing.T) {
+	in := loadTwoModels(t, rulesField, "[{set: {priority: 1}}, {when: {tenant: x}, set: {maxDuration: 8h}}]")
+
+	today, changed := must(in.Today(in.Site)).Workload.Rules, must(in.Changed(in.Site)).Workload.Rules
+	if len(today) != 1 || len(changed) != 2 || !changed[0].ChangesRunTimes() || len(in.WhatIfs()) != 1 {
+		t.Errorf("rules = %+v today and %+v with the what-ifs %q", today, changed, in.WhatIfs())
+	}
+}
