@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // SubjectOf says what the candidates of a finding simulated.
@@ -44,7 +45,8 @@ func Subject(candidates []*Candidate, scheduler string, medium answer.Medium) st
 		expected := lists.Map(candidates, func(c *Candidate) *demand.Expected { return c.setup().Expected })
 		return demand.MadeUp(expected...) + "Simulated " + jobs + phrase(" over ", period) + end
 	}
-	start := log.Name + ": " + jobs + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
+	logs := lists.Map(candidates, func(c *Candidate) *metrics.Log { return c.Runs[0].Log })
+	start := log.Name + ": " + cmp.Or(metrics.JobsApart(logs...), jobs) + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
 	dated := start + phrase(" from ", log.From) + end
 	if medium == answer.Page || len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
 		return dated

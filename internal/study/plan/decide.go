@@ -177,7 +177,7 @@ func (s *steps) plan() *Plan {
 // blankPlan has the question and the steps, and no conclusion.
 func (s *steps) blankPlan() *Plan {
 	first := s.targets[0]
-	return &Plan{APIVersion: upgrade.Current, Input: s.input(), Targets: lists.Map(s.targets, size.Target.String), DefaultTarget: s.Targets == nil,
+	return &Plan{APIVersion: upgrade.Current, Input: s.input(), Log: study.LogOf(s.today), Targets: lists.Map(s.targets, size.Target.String), DefaultTarget: s.Targets == nil,
 		Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
 		Currency: file.Or(s.file.Prices, file.Prices{}).Currency, Steps: s.listed(), steps: s}
 }
