@@ -166,6 +166,8 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 		return fmt.Sprintf("the %s is that of a job that never starts", f.Title)
 	case f.Before == Value{}, math.IsInf(f.Before.low, 1):
 		return fmt.Sprintf("the %s %s %s", f.Title, is, f.After)
+	case f.BeforeOn != "" && o.Where == "" && o.Size != "":
+		return fmt.Sprintf("the %s %s %s on %s, against %s on %s", f.Title, is, f.After, o.Size, f.Before.span(), f.BeforeOn)
 	case f.BeforeOn != "":
 		return fmt.Sprintf("the %s %s %s, against %s on %s", f.Title, is, f.After, f.Before.span(), f.BeforeOn)
 	case f.Before.IsRange():
