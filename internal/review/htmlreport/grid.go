@@ -2,11 +2,11 @@ package htmlreport
 
 import (
 	"math"
-	"path/filepath"
+	"path"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
@@ -52,15 +52,17 @@ func packGrid(s *sweep.Sweep, r *sweep.Review, folder string) (string, error) {
 	return pack(data)
 }
 
-func commandsOf(c sweep.PageCell, folder string) string {
-	var lines strings.Builder
-	if folder == UnnamedFolder && c.IDs != nil {
-		lines.WriteString("# " + UnnamedFolder + " is the folder of the sweep.\n")
-	}
+func commandsOf(c sweep.PageCell, folder string) (lines string) {
 	for _, id := range c.IDs {
-		lines.WriteString(shell("run", "-f", filepath.Join(folder, "cells", id), "--steps=false"))
+		lines += shell(append([]string{"run", "-f", path.Join("cells", id)}, c.Flags...)...)
 	}
-	return lines.String()
+	switch {
+	case lines == "":
+		return ""
+	case folder == UnnamedFolder:
+		return "# in the folder of the sweep\n" + lines
+	}
+	return "# in the folder of the sweep, " + text.OneLine(folder) + "\n" + lines
 }
 
 // shadesOf has a logarithmic scale, so that one hopeless cell does not make all others look alike. It takes all shades only for

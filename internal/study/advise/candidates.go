@@ -91,11 +91,11 @@ func Names() []string {
 	return slices.Compact(names)
 }
 
-// CheckNames fails on a value of Question.Forbid that names no candidate.
-func CheckNames(given []string) error {
+// CheckNames fails on a value of some flag that names no candidate.
+func CheckNames(flag string, given []string) error {
 	for _, name := range given {
 		if names := Names(); !slices.Contains(names, name) {
-			return fmt.Errorf("--forbid %q: expected some of %s", name, text.ListAndHint(name, names))
+			return fmt.Errorf("%s %q: expected some of %s", flag, name, text.ListAndHint(name, names))
 		}
 	}
 	return nil

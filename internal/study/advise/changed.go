@@ -1,14 +1,17 @@
 package advise
 
 import (
+	"context"
 	"errors"
 	"math"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // stepCandidates has the candidates that make each row of a comparison in steps. Kueue places a job in one rack only if
@@ -99,4 +102,27 @@ func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) 
 		}
 	}
 	return steps, nil
+}
+
+// With returns a scenario of one policy after the changes of a recommendation. It warns of those that do not apply to it.
+func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenario.Scenario, error) {
+	if err := CheckNames("--changes", changes); err != nil {
+		return nil, err
+	}
+	if len(s.Policies) > 1 {
+		return nil, errors.New("--changes: the runs have several policies: name one with --policy")
+	}
+	q, today, err := questionOf(s)
+	if err != nil {
+		return nil, err
+	}
+	today.quotaGap = size.QuotaGapOf(s)
+
+	changed := newSearch(ctx, q, today, 1).optionOf(changes)
+	for _, name := range changes {
+		if !slices.Contains(changed.levers, name) {
+			changed.Warnings.Add(notice.Doubt("change-not-made", "The change %s is in place already, or does not apply to this run.", name))
+		}
+	}
+	return changed.Scenario, nil
 }

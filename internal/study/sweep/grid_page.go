@@ -73,12 +73,14 @@ type PageCell struct {
 	Caveats []string `json:"caveats"`
 	Basis   string   `json:"basis"` // such as "2 seeds and 3 replays"; "" for a single run
 
-	// IDs names the folder of each seed, from which run repeats it. It is nil if no folder can.
+	// IDs names the folder of each seed, from which run repeats it with the Flags. It is nil if no folder can.
 	IDs          []string `json:"-"`
+	Flags        []string `json:"-"`
 	OnRepetition string   `json:"onRepetition"` // says what those runs give, or why there are none
 }
 
-// PageGrid returns the grid with the figures of the brief, and then with some further metrics. It leaves out a figure that no setup has.
+// PageGrid returns the grid with the figures of the brief, and then with some further metrics. Of those after the first, it leaves
+// out any that reads the same in all setups.
 func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 	g := &PageGrid{View: r.pageView()}
 	shown, short, marks := r.Shown(), r.shortRows(), r.marks()
@@ -102,7 +104,7 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 		c := PageCell{PageRow: rowOf(s), At: []int{}, Name: s.Name, Marks: marks.of(s), Caveats: caveatsOf(s), Basis: basisOf(s)}
 		c.IsToday = r.isTodaysRow(s)
 		c.IsOtherStep = !slices.Contains(shown, s)
-		c.IDs, c.OnRepetition = r.repetitionOf(s, measures)
+		r.addRepetition(&c, s, measures)
 		g.Cells[i], cells[s] = c, &g.Cells[i]
 	}
 	for _, d := range r.Dimensions {
@@ -117,7 +119,9 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 	}
 
 	// 3. Give each figure.
-	g.Figures = slices.Concat(r.briefFigures(measures, marks), r.furtherFigures(further, measures, marks))
+	figures := slices.Concat(r.briefFigures(measures, marks), r.furtherFigures(further, measures, marks))
+	differs := func(f PageFigure) bool { return len(lists.Distinct(f.Texts)) > 1 }
+	g.Figures = slices.Concat(figures[:1], lists.Filter(figures[1:], differs))
 	return g
 }
 
@@ -318,27 +322,50 @@ func basisOf(s *Setup) string {
 	return text.List(over)
 }
 
-// repetitionOf returns PageCell.IDs and PageCell.OnRepetition.
-func (r *Review) repetitionOf(s *Setup, measures []*Measure) (ids []string, words string) {
-	at := slices.IndexFunc(r.grid.points, func(p *point) bool { return p.hasRunsOf(s) })
-	if at < 0 {
-		return nil, "No command repeats this setup alone: the sweep has run it beside its cells, so it has no folder."
-	}
-	cells := r.grid.points[at].cells
-	if r.scenario.Kind == "" || slices.ContainsFunc(cells, func(c *Cell) bool { return c.lacksSummary }) {
-		return nil, "No command repeats this setup alone, since its scenario is not stored with the sweep."
+// sourceOf returns the point from whose folders run repeats a setup, and the flags that it needs for that.
+func (r *Review) sourceOf(s *Setup) (source *point, flags []string) {
+	const alone = "--steps=false"
+	if at := slices.IndexFunc(r.grid.points, func(p *point) bool { return p.hasRunsOf(s) }); at >= 0 {
+		return r.grid.points[at], []string{alone}
 	}
 
-	ids = lists.Distinct(lists.Map(cells, func(c *Cell) string { return c.ID }))
-	words = "This command repeats it"
-	if len(ids) > 1 {
-		words = "Each of these commands repeats one seed, and the figures above are their means"
+	// Any other has run beside the cells of its setting, and begins at today's scheduler.
+	setting := r.grid.settingOf(s.cells[0].At)
+	beside := lists.Filter(r.grid.points, func(p *point) bool { return slices.Equal(r.grid.settingOf(p.cells[0].At), setting) })
+	if !r.IsRecommended(s) || s.Step() != metrics.CombinedRow && s.Step() != metrics.SettingRow {
+		return beside[0], []string{withSteps}
+	}
+
+	advice := r.recommendation()
+	flags = []string{alone, "--changes", strings.Join(advice.Changes, ",")}
+	if at := slices.IndexFunc(beside, func(p *point) bool { return p.Label() == advice.Policy }); at >= 0 {
+		return beside[at], flags
+	}
+	return beside[0], append(flags, "--policy", advice.Policy)
+}
+
+const withSteps = "--steps"
+
+func (r *Review) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
+	source, flags := r.sourceOf(s)
+	if r.scenario.Kind == "" || slices.ContainsFunc(source.cells, func(c *Cell) bool { return c.lacksSummary }) {
+		c.OnRepetition = "No command repeats this setup alone, since its scenario is not stored with the sweep."
+		return
+	}
+
+	c.IDs, c.Flags = lists.Distinct(lists.Map(source.cells, func(c *Cell) string { return c.ID })), flags
+	sentences := []string{"This command repeats it."}
+	if len(c.IDs) > 1 {
+		sentences[0] = "Each of these commands repeats one seed, and the figures above are their means."
+	}
+	if slices.Contains(flags, withSteps) {
+		sentences = append(sentences, "It is one of the rows of the steps.")
 	}
 
 	isOnlyOfSweep := func(m *Measure) bool { return m.Estimated != "" && (m.IsReal || s.isJudgedApart()) }
 	if estimates := lists.Filter(measures, isOnlyOfSweep); estimates != nil {
 		headings := lists.Map(estimates, func(m *Measure) string { return m.Heading })
-		words += ". Only the sweep gives the " + text.List(headings)
+		sentences = append(sentences, "Only the sweep gives the "+text.List(headings)+".")
 	}
-	return ids, words + "."
+	c.OnRepetition = strings.Join(sentences, " ")
 }

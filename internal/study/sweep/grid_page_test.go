@@ -165,7 +165,7 @@ func figureNamed(page *PageGrid, name string) *PageFigure {
 	return lists.Find(page.Figures, func(f *PageFigure) bool { return f.Name == name })
 }
 
-func TestAPageHasEverySeedOfACellAndTheCost(t *testing.T) {
+func TestAPageHasEverySeedOfACellAndOnlyFiguresThatDiffer(t *testing.T) {
 	axes := []studyAxis{
 		{"policy", []string{"gang", "per-pod"}}, {"timing.start.median", []string{"5m", "10m"}},
 		{"timing.start.p99", []string{"1h"}}, {"seed", []string{"1", "2", "3"}},
@@ -184,8 +184,8 @@ func TestAPageHasEverySeedOfACellAndTheCost(t *testing.T) {
 	if !slices.ContainsFunc(figureNamed(page, WorkDelay.Heading).Ranges, func(span string) bool { return span != "" }) {
 		t.Error("no cell has the range of its seeds")
 	}
-	if cost := figureNamed(page, monthlyCost.Heading); cost == nil || cost.Values[0] != 16*2*metrics.HoursOfMonth {
-		t.Errorf("cost = %+v, want that of 16 GPUs although no size varies", cost)
+	if cost := figureNamed(page, monthlyCost.Heading); cost != nil {
+		t.Errorf("cost = %+v, want none, since it is equal in all cells", cost)
 	}
 	if figureNamed(page, "makespan_seconds") == nil || figureNamed(page, metrics.WorkDelay) != nil {
 		t.Error("the further figures must be those that the brief lacks")
@@ -204,16 +204,21 @@ func TestOnlyTheCaveatsOfACellItselfAreOnThePage(t *testing.T) {
 	}
 }
 
-func TestOnlyTheCellsAmongTheStepsHaveAFolder(t *testing.T) {
+func TestEveryRowOfTheStepsHasACommand(t *testing.T) {
 	s := storedSweep(t, spreadPods, "nodes=2,3")
 	page := s.Review(s.cells()).PageGrid(nil)
 
 	var ids []string
 	for _, c := range page.Cells {
-		ids = append(ids, c.IDs...)
+		if len(c.IDs) != 1 {
+			t.Errorf("%s has the folders %q, want one", c.Name, c.IDs)
+		}
+		if slices.Equal(c.Flags, []string{"--steps=false"}) {
+			ids = append(ids, c.IDs...)
+		}
 	}
 	want := lists.Map(s.Cells, func(c Cell) string { return c.ID })
 	if !slices.Equal(slices.Sorted(slices.Values(ids)), slices.Sorted(slices.Values(want))) || len(page.Cells) <= len(want) {
-		t.Errorf("%d setups have the folders %q, want each of %q once, and further steps without one", len(page.Cells), ids, want)
+		t.Errorf("%d setups repeat the folders %q as they are, want each of %q once, and further steps", len(page.Cells), ids, want)
 	}
 }
