@@ -100,6 +100,9 @@ func (s *arrangement) scaleWith(m *sweep.Measure, levels []level) figure.Axis {
 
 	a := scaleOf(m, values)
 	a.Label = m.Title
+	if a.Scale == figure.Seconds && hidesTarget(levels, a.Max) {
+		a.Scale, a.Max = figure.LogSeconds, 0
+	}
 	return a
 }
 

@@ -126,7 +126,7 @@ func (g *heatGrid) nameOfPanel(row sweep.PlacedRow, panelAxes int) string {
 	for i, d := range g.layout.Rows[:panelAxes] {
 		switch {
 		case d.IsPolicy() && g.IsRecommended(example):
-			names = append(names, changeName(g.Review, example))
+			names = append(names, g.ChangedName())
 		case g.AxisTitle(d) != d.Title: // the label does not stand alone
 			names = append(names, row.Labels[i]+" "+g.AxisTitle(d))
 		case d.IsPolicy():

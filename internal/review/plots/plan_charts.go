@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
@@ -32,12 +33,16 @@ func decisionName(p *plan.Plan) string {
 	case p.IsWhole:
 		name = withoutHeadroom
 	case p.MakesChanges():
-		name = p.ChangeAction()
+		name = changedName(p)
 	}
 	if p.WhatIf != nil {
 		name = "the what-if: " + name
 	}
 	return name
+}
+
+func changedName(p *plan.Plan) string {
+	return ranking.SetupName(p.Input.Policy, advise.NamesOf(slices.Concat(p.Changes, p.SetAside)))
 }
 
 // underWhatIf begins a sentence on the plan's sizes with the changes that they have, and today's cluster lacks.
@@ -81,7 +86,7 @@ func PlanIdle(p *plan.Plan) *Chart {
 		if name == "" || at == nil || at.Held == nil || at.Free == nil {
 			return
 		}
-		if p.After == nil || p.After.Nodes != p.Nodes.Today {
+		if p.After == nil || p.After.Nodes != p.Nodes.Today || at.Nodes != p.Nodes.Today {
 			name += ", on " + text.Count(at.Nodes, "node")
 		}
 		bars.Categories = append(bars.Categories, name)
@@ -92,13 +97,19 @@ func PlanIdle(p *plan.Plan) *Chart {
 		bars.Sum.Values, bars.Sum.Texts = append(bars.Sum.Values, sum), append(bars.Sum.Texts, text.Number(sum, 0))
 		replays = max(replays, at.IdleReplays)
 	}
+	if p.WhatIf != nil {
+		add("today", &p.WhatIf.Today)
+	}
+	base := len(bars.Categories)
 	add(answer.BaseLabel(p.WhatIf != nil), p.AsIs.At(p.Nodes.Today))
-	add(decisionName(p), p.After)
-	if bars.Categories == nil {
+	if onlyRepeatsBase := p.Kind == plan.Keep; !onlyRepeatsBase {
+		add(decisionName(p), p.After)
+	}
+	if len(bars.Categories) == base {
 		return nil
 	}
 
-	sums, held := bars.Sum.Values, bars.Layers[0].Values[0]
+	sums, held := bars.Sum.Values, bars.Layers[0].Values[base]
 	joinSliver(bars)
 	c := fittedChart(ranking.Idle.Title, "")
 	c.Panels = []figure.Panel{{Bars: bars, X: figure.Axis{Label: ranking.Idle.Title, Format: number, Max: max(1, slices.Max(sums))}}}
@@ -108,7 +119,10 @@ func PlanIdle(p *plan.Plan) *Chart {
 		bars.Layers[0].Colors = colorsOfSides(len(sums))
 	}
 	c.topic = onSideEffects
-	c.state(underWhatIf(p, idleFinding(p, sums, held)))
+	c.state(underWhatIf(p, idleFinding(p, sums[base:], held)))
+	if base > 0 { // a cut may only take back a part of what the what-if adds
+		c.qualify(fmt.Sprintf("Today, %s GPU-hours are idle while jobs wait.", text.Number(sums[0], 0)))
+	}
 	isPetty := slices.Max(sums) <= leastIdleShare*p.Input.GPUs*p.Input.Seconds/3600
 	c.lacksFinding = isPetty || len(sums) == 1
 	if replays > 1 {

@@ -48,3 +48,14 @@ func TestTheTitlesOfAPlanNameTheWhatIfThatItsSizesHave(t *testing.T) {
 		}
 	}
 }
+
+func TestTheIdleHoursOfAWhatIfStandBesideTodays(t *testing.T) {
+	p := purchase()
+	p.WhatIf = &plan.WhatIf{Changes: []string{"twice the demand"}, Today: plan.Point{Nodes: 32}}
+	for hours, at := range map[float64]*plan.Point{100: &p.WhatIf.Today, 300: p.AsIs.At(32), 200: p.After} {
+		at.Held, at.Free = new(0.0), new(hours)
+	}
+	if got := PlanIdle(p).Panels[0].Bars.Layers[0].Values; !slices.Equal(got, []float64{100, 300, 200}) {
+		t.Errorf("bars = %v, want today's, the what-if's and the plan's", got)
+	}
+}

@@ -90,11 +90,6 @@ func (s *arrangement) hasFewCurves(m *sweep.Measure) bool {
 	return isAlongSizes && len(s.further) == 0 && len(s.series()) <= mostCurves && !slices.ContainsFunc(s.shown, hasWord)
 }
 
-// changeName says what a recommended setup changes.
-func changeName(r *sweep.Review, s *sweep.Setup) string {
-	return cmp.Or(r.ChangeAction(), r.Policy().Label(s))
-}
-
 // ReviewSteps draws the work delay of all setups, also of those that the brief leaves out. It is nil for a grid, which the page has.
 func ReviewSteps(r *sweep.Review) *Chart {
 	s := arrangementOf(r, r.Setups, nil)
@@ -297,7 +292,7 @@ type policySeries struct {
 func (s *arrangement) describe(setup *sweep.Setup, on []*sweep.Dimension) string {
 	name := sweep.Describe(setup, on)
 	if s.IsRecommended(setup) && slices.Contains(on, s.Policy()) {
-		return strings.Replace(name, s.Policy().Label(setup), changeName(s.Review, setup), 1)
+		return strings.Replace(name, s.Policy().Label(setup), s.ChangedName(), 1)
 	}
 	return name
 }

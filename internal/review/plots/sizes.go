@@ -18,7 +18,7 @@ import (
 
 // This file has the one chart of a wait against the size. A sweep, a size and a plan each fill in a sizePanel.
 
-// A sizePanel draws a figure on a linear axis, with its range, today's size, the target and the chosen size.
+// A sizePanel draws a figure with its range, today's size, the target and the chosen size.
 type sizePanel struct {
 	x      figure.Axis
 	figure string // names the other axis
@@ -190,6 +190,13 @@ func (s *sizePanel) panel() figure.Panel {
 		y = secondsAxis(s.figure, roomForTexts*max(top, leastSeconds))
 	}
 
+	least := 0.0
+	if s.isTime && hidesTarget(s.levels, top) {
+		y.Scale, least = figure.LogSeconds, s.levels[0].value/belowTarget
+		y.Min, y.Max, y.Ticks = least, 3*top, logTimeTicks
+	}
+	drawn := func(at figure.Point) figure.Point { return figure.Point{X: at.X, Y: zeroBelow(least, at.Y)} }
+
 	p := figure.Panel{X: s.x, Y: y, Uprights: s.rules}
 	for _, l := range s.levels {
 		p.Guides = append(p.Guides, figure.Guide{Y: l.value, Text: l.text(formatOfLevels)})
@@ -198,15 +205,15 @@ func (s *sizePanel) panel() figure.Panel {
 	// Curves that meet share one label.
 	written := map[figure.Upright]bool{}
 	for _, c := range s.chosen {
-		p.Callouts = append(p.Callouts, figure.Callout{At: c.at(), Text: c.name + ": " + c.label(format)})
+		p.Callouts = append(p.Callouts, figure.Callout{At: drawn(c.at()), Text: c.name + ": " + c.label(format)})
 		written[figure.Upright{X: c.size, Text: c.label(format)}] = true
 	}
 	for _, c := range s.curves {
 		line := figure.Line{Name: c.name, Style: c.style + 1, Bold: c.isBold}
 		for _, point := range c.points {
 			value := file.Or(point.value, audit.Range{})
-			line.Points = append(line.Points, point.at())
-			line.Band = append(line.Band, figure.Range{Low: value.Low, High: value.High})
+			line.Points = append(line.Points, drawn(point.at()))
+			line.Band = append(line.Band, figure.Range{Low: zeroBelow(least, value.Low), High: zeroBelow(least, value.High)})
 			if point.value == nil || value.Expected > p.Y.Max {
 				continue
 			}
@@ -217,11 +224,28 @@ func (s *sizePanel) panel() figure.Panel {
 				label.Text = ""
 			}
 			written[label] = true
-			line.Marks, line.Texts = append(line.Marks, point.at()), append(line.Texts, label.Text)
+			line.Marks, line.Texts = append(line.Marks, drawn(point.at())), append(line.Texts, label.Text)
 		}
 		p.Lines = append(p.Lines, line)
 	}
 	return p
+}
+
+// A linear axis that ends at aboveTarget times the target has that on its foot. A logarithmic one draws what is under a part of
+// belowTarget as 0, since waits of seconds would take half of it.
+const aboveTarget, belowTarget = 10, 60
+
+var logTimeTicks = []float64{0, 1, 10, 60, 600, 3600, 6 * 3600, 86400, 7 * 86400, 30 * 86400}
+
+func hidesTarget(levels []level, top float64) bool {
+	return len(levels) > 0 && levels[0].value > 0 && top > aboveTarget*levels[0].value
+}
+
+func zeroBelow(least, v float64) float64 {
+	if v < least {
+		return 0
+	}
+	return v
 }
 
 // text takes nil as the format of a time. A target then keeps its digits, and a delay has those of the table.

@@ -98,7 +98,7 @@ func planPanel(p *plan.Plan, pointOf func(*plan.Point) sizePoint) *sizePanel {
 	}
 	add(scheduler+" as it is", todayStyle, p.AsIs)
 	if p.WithChanges != nil && (p.MakesChanges() || p.HasPatches()) {
-		add(p.ChangeAction(), decidedStyle, p.WithChanges)
+		add(changedName(p), decidedStyle, p.WithChanges)
 	}
 	hasOtherNodes := p.WhatIf != nil && p.WhatIf.Today.Nodes != p.Nodes.Today
 	s.markNodes(answer.BaseLabel(hasOtherNodes), p.Nodes.Today)

@@ -75,13 +75,24 @@ func TestAPurchaseForOneBurstAlsoMarksTheSizeWithoutIt(t *testing.T) {
 }
 
 func TestTheSizesNearTheDecisionFillALinearPanel(t *testing.T) {
-	p := Plan(purchase()).Panels[0]
+	lenient := purchase()
+	lenient.Bound = 12 * 3600
+	p := Plan(lenient).Panels[0]
 	sizes := lists.Map(p.Lines[0].Points, func(at figure.Point) float64 { return at.X })
-	wantText(t, "sizes, today and target", sprint(sizes, p.Uprights[0].X, p.Guides[0].Y), "[16 32 48 52] 32 3600")
+	wantText(t, "sizes, today and target", sprint(sizes, p.Uprights[0].X, p.Guides[0].Y), "[16 32 48 52] 32 43200")
 	if p.Y.Scale != figure.Seconds || p.Y.Max > 100*3600 {
 		t.Errorf("axis = %+v, want a linear one that the wait on 16 nodes does not stretch", p.Y)
 	}
 	wantText(t, "a tick and two labels", sprint(p.Y.Format(36*3600), p.Lines[0].Texts[0], p.Callouts[0].Text), "36h 41h 48 nodes (+16): 30m")
+}
+
+func TestATargetFarBelowTodaysWaitGetsALogarithmicAxis(t *testing.T) {
+	far := purchase()
+	far.AsIs.At(52).Wait = new(1.1)
+	p := Plan(far).Panels[0]
+	if last := p.Lines[0].Points[len(p.Lines[0].Points)-1]; p.Y.Scale != figure.LogSeconds || p.Y.Min != 60 || last.Y != 0 {
+		t.Errorf("axis = %+v and last point = %v, want a logarithmic one that a wait of 1.1s does not stretch", p.Y, last)
+	}
 }
 
 func TestThePlansOfReleasesHaveTheChart(t *testing.T) {

@@ -315,10 +315,10 @@ func StepRows(steps *ranking.Steps) (rows, compared []*ranking.Candidate) {
 			}
 			compared = append(compared, &named)
 		case isRecommended:
-			action := cmp.Or(steps.Recommendation.Action, row.Name)
-			compared = append(compared, &ranking.Candidate{Name: action, Runs: row.Runs})
+			name := ranking.SetupName(steps.Recommendation.Policy, steps.Recommendation.Changes)
+			compared = append(compared, &ranking.Candidate{Name: name, Runs: row.Runs})
 			if row.Name == ranking.RecommendedRow {
-				named.Name = action
+				named.Name = name
 			}
 			named.Name += " (" + ranking.RecommendedRow + ")"
 		}

@@ -158,7 +158,7 @@ func borrowWithKueue(s *setup) *edit {
 		caveats = append(caveats, "The borrowing and lending limits of Cohorts stay ("+text.Few(limited, fewNames)+"), and still bind the queues below them.")
 	}
 	if s.hadResourceQuotas {
-		e.action = actions["borrowing"] + " (lift the ResourceQuotas once Kueue is in place)"
+		e.action = "replace the ResourceQuotas with Kueue's borrowing"
 		caveats = append(caveats, "The ResourceQuotas still refuse the pods that would borrow. Lift their GPU limits yourself, "+
 			"once Kueue admits all jobs of their namespaces.")
 	}

@@ -101,9 +101,9 @@ func (r *Review) TopTierWait() *Measure {
 	return m
 }
 
-// ChangeAction returns the recommended changes as an imperative clause, or "".
-func (r *Review) ChangeAction() string {
-	return file.Or(r.recommendation(), metrics.Recommendation{}).Action
+// ChangedName is that of the setups that are IsRecommended.
+func (r *Review) ChangedName() string {
+	return ranking.SetupName(r.recommendation().Policy, r.recommendation().Changes)
 }
 
 // HidesLeading reports whether the table calls that measure unknown on other sizes than today's.
