@@ -16,9 +16,7 @@ if (grid) new SweepGrid(grid, await unpack(grid.dataset.packed));
 
 const timeline = byId('timeline');
 if (timeline) {
-  // A folded section has no width to draw in.
-  const data = await unpack(timeline.dataset.packed), folded = timeline.closest('details:not([open])');
-  if (folded) folded.addEventListener('toggle', () => new Timeline(timeline, data), {once: true});
-  else new Timeline(timeline, data);
+  const drawn = new Timeline(timeline, await unpack(timeline.dataset.packed));
+  timeline.closest('details')?.addEventListener('toggle', () => drawn.draw());
 }
 document.body.dataset.ready = 'true';

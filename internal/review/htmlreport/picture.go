@@ -14,35 +14,24 @@ import (
 // A picture is a chart as a page has it.
 type picture struct {
 	Wide  template.HTML
-	Phone template.HTML // "" in the folded details
-	File  template.URL  // holds the whole SVG, so that a download needs neither a network nor a script
-	Name  string        // of the file
+	Phone template.HTML
+	File  template.URL // holds the whole SVG, so that a download needs neither a network nor a script
+	Name  string       // of the file
 }
 
-// pictureOf draws a chart as it is shown, and as it is downloaded.
+// pictureOf draws a chart as it is shown, as a phone shows it, and as it is downloaded.
 func pictureOf(s plots.Slide) (picture, error) {
-	svg, err := svgOf(&s.Chart.Chart)
-	if err != nil {
-		return picture{}, err
+	var svgs []string
+	for _, c := range []*figure.Chart{&s.Chart.Chart, plots.ForPhone(s.Chart), s.Alone()} {
+		svg, err := svgOf(c)
+		if err != nil {
+			return picture{}, err
+		}
+		svgs = append(svgs, svg)
 	}
-	p := picture{Wide: inline(svg), Name: fileName(s.Chart.Title)}
 
-	svg, err = svgOf(s.Alone())
-	p.File = template.URL("data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg)))
-	return p, err
-}
-
-// pictureOfSlide draws an open chart, which a phone gets in its own width.
-func pictureOfSlide(s plots.Slide) (picture, error) {
-	p, err := pictureOf(s)
-	if err != nil {
-		return p, err
-	}
-	svg, err := svgOf(plots.ForPhone(s.Chart))
-	if err == nil {
-		p.Phone = inline(svg)
-	}
-	return p, err
+	file := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svgs[2]))
+	return picture{Wide: inline(svgs[0]), Phone: inline(svgs[1]), File: template.URL(file), Name: fileName(s.Chart.Title)}, nil
 }
 
 func svgOf(c *figure.Chart) (string, error) {

@@ -6,6 +6,7 @@ const states = [
 const [RUNNING, HELD, FREE] = [0, 1, 7];
 const runningShades = ['#8fbddd', '#7fb1d6', '#a3c9e4']; // tell neighbouring jobs apart
 const LEFT = 72, AXIS = 20; // pixels for the names of racks and for the times
+const STEPS = {ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1]}, ZOOMS = {'+': 0.5, '-': 2};
 const byId = id => document.getElementById(id);
 
 // clock writes a time as `gangplan explain --at` reads it.
@@ -60,7 +61,7 @@ class Panel {
     const heading = add(box, 'h3', name);
     if (whole) add(heading, 'small', whole + ' ·');
     this.note = add(heading, 'small', detail);
-    this.canvas = Object.assign(add(box, 'canvas'), {role: 'img', ariaLabel: 'Hosts over time under ' + this.name});
+    this.canvas = Object.assign(add(box, 'canvas'), {role: 'application', tabIndex: 0, ariaLabel: 'Hosts over time under ' + this.name});
     this.listen();
   }
 
@@ -84,7 +85,8 @@ class Panel {
     return `${present.reduce((sum, s) => sum + s.milli, 0) / 1000} of ${this.timeline.data.milli[job] / 1000} GPUs`;
   }
 
-  draw(width = this.canvas.clientWidth, mostHeight = this.timeline.data.panels.length > 4 ? 192 : 256) {
+  // A folded section may have no width, and is printed all the same.
+  draw(width = this.canvas.clientWidth || SNAPSHOT.width, mostHeight = this.timeline.data.panels.length > 4 ? 192 : 256) {
     const {shown, found} = this.timeline, scale = Math.max(2, devicePixelRatio);
     this.width = width;
     this.height = Math.max(96, Math.min(shown.length * 24, mostHeight));
@@ -181,11 +183,17 @@ class Panel {
     }
   }
 
-  // hover describes the host under the pointer, and returns the job there or -1.
-  hover(event) {
-    const {shown, data} = this.timeline, tooltip = byId('tooltip');
-    const position = event.offsetY / this.rowHeight, row = shown[Math.floor(position)], time = this.time(event.offsetX);
-    tooltip.hidden = row === undefined || event.offsetX < LEFT;
+  // pointAt moves the cursor, which is a time and a position among the shown hosts, and returns the job there or -1.
+  pointAt({offsetX, offsetY}) {
+    this.cursor = {time: this.time(offsetX), position: offsetY / this.rowHeight};
+    return this.describe();
+  }
+
+  // describe shows the host at the cursor in the tooltip, and returns the job there or -1.
+  describe() {
+    const {shown, data, from, to} = this.timeline, tooltip = byId('tooltip');
+    const {time, position} = this.cursor, row = shown[Math.floor(position)];
+    tooltip.hidden = row === undefined || time < from || time > to;
     if (tooltip.hidden) return -1;
     const host = data.rows[row], present = this.rows[row].filter(s => s.from <= time && time < s.to);
     const lines = present.slice(0, 10).map(s => `${s.milli / 1000} ${states[s.state][0]}` +
@@ -193,40 +201,83 @@ class Panel {
     if (present.length > 10) lines.push(`and ${present.length - 10} more`);
     lines.push(`${present.reduce((free, s) => free - s.milli, host.milli) / 1000} free`);
     tooltip.textContent = [`GPUs of ${host.name} at ${clock(Math.floor(time))}`, ...lines].join('\n');
-    tooltip.style.left = Math.max(0, Math.min(event.clientX + 12, innerWidth - tooltip.offsetWidth - 20)) + 'px';
-    tooltip.style.top = Math.min(event.clientY + 16, innerHeight - tooltip.offsetHeight) + 'px';
+    const {left, top} = this.canvas.getBoundingClientRect();
+    tooltip.style.left = scrollX + Math.max(0, Math.min(left + this.x(time) + 12, innerWidth - tooltip.offsetWidth - 20)) + 'px';
+    tooltip.style.top = scrollY + Math.min(top + position * this.rowHeight + 16, innerHeight - tooltip.offsetHeight) + 'px';
     const at = position % 1 * host.milli;
     return present.find(s => s.parts.some(([low, high]) => low <= at && at < high))?.job ?? -1;
   }
 
+  find(job) {
+    this.timeline.search(byId('search').value = this.timeline.data.names[job] ?? '');
+  }
+
+  // move takes the cursor by hundredths of the period and by hosts, within the view. It draws it, since a keyboard has no pointer.
+  move(right, down) {
+    const {from, to, shown} = this.timeline, within = (value, least, most) => Math.max(least, Math.min(value, most));
+    const {time, position} = this.cursor ?? {time: (from + to) / 2, position: 0.5};
+    this.cursor = {time: within(time + right * (to - from) / 100, from, to), position: within(position + down, 0.01, shown.length - 0.01)};
+    this.draw();
+    this.canvas.getContext('2d').strokeRect(this.x(this.cursor.time) - 3, this.cursor.position * this.rowHeight - 3, 6, 6);
+    this.describe();
+  }
+
+  press(event) {
+    const {timeline} = this, {key} = event;
+    const isOwn = key in STEPS || key in ZOOMS || key === 'Enter';
+    if (!isOwn || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+
+    this.move(...STEPS[key] ?? [0, 0]);
+    if (key in ZOOMS) timeline.zoom(ZOOMS[key], this.cursor.time);
+    if (key === 'Enter') {
+      this.find(this.describe());
+      timeline.showFound();
+    }
+    this.move(0, 0);
+  }
+
   listen() {
-    const {canvas, timeline} = this;
+    const {canvas, timeline} = this, hide = () => byId('tooltip').hidden = true;
     let start = null;
     canvas.onpointerdown = event => {
       start = event.offsetX;
       canvas.setPointerCapture(event.pointerId);
     };
     canvas.onpointermove = event => {
-      this.hover(event);
+      this.pointAt(event);
       if (start === null) return;
       this.draw();
       Object.assign(canvas.getContext('2d'), {fillStyle: '#0003'}).fillRect(start, 0, event.offsetX - start, this.height);
     };
     canvas.onpointerup = event => {
       if (start === null) return;
-      const [left, right] = [start, event.offsetX].sort((a, b) => a - b), job = this.hover(event);
+      const [left, right] = [start, event.offsetX].sort((a, b) => a - b);
       start = null;
       if (right - left > 5) timeline.show(this.time(left), this.time(right));
-      else timeline.search(byId('search').value = timeline.data.names[job] ?? '');
+      else this.find(this.pointAt(event));
+      this.pointAt(event);
     };
-    canvas.onpointerleave = canvas.onpointercancel = () => {
+    canvas.onpointercancel = () => {
       start = null;
-      byId('tooltip').hidden = true;
+      timeline.draw();
     };
+    canvas.onpointerleave = event => {
+      if (event.pointerType !== 'touch') hide(); // a finger leaves with every tap
+    };
+    canvas.onfocus = () => {
+      if (canvas.matches(':focus-visible')) this.move(0, 0);
+    };
+    canvas.onblur = ({relatedTarget}) => {
+      this.draw();
+      if (relatedTarget?.tagName !== 'CANVAS') hide(); // a tap on another panel has just filled the tooltip
+    };
+    canvas.onkeydown = event => this.press(event);
     canvas.addEventListener('wheel', event => {
       if (!event.ctrlKey && !event.metaKey) return; // the wheel alone scrolls the page
       event.preventDefault();
       timeline.zoom(Math.exp(event.deltaY / 300), this.time(event.offsetX));
+      this.pointAt(event);
     }, {passive: false});
   }
 }
@@ -257,7 +308,6 @@ class Timeline {
     byId('reset').onclick = () => this.reset();
     byId('save').onclick = () => saveSnapshot(this);
     byId('rack').onchange = window.onresize = () => this.draw();
-    matchMedia('print').onchange = () => this.draw();
     byId('search').oninput = event => this.search(event.target.value);
     byId('search').addEventListener('keydown', event => {
       if (event.key === 'Enter') this.showFound();
@@ -274,6 +324,7 @@ class Timeline {
     const rack = byId('rack').value;
     this.shown = this.data.rows.flatMap((row, i) => !rack || row.rack === rack ? [i] : []);
     byId('period').textContent = `${clock(Math.floor(this.from))} to ${clock(Math.ceil(this.to))}`;
+    byId('tooltip').hidden = true;
     this.panels.forEach(panel => panel.draw());
   }
 

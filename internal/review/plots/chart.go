@@ -2,6 +2,7 @@ package plots
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -141,6 +142,15 @@ func ForPhone(wide *Chart) *figure.Chart {
 	// Panels side by side share the names of their rows.
 	var names []string
 	for i, p := range c.Panels {
+		// The text of a further line would run across the first.
+		c.Panels[i].Uprights = slices.Clone(p.Uprights)
+		for k := 1; k < len(p.Uprights); k++ {
+			if name, size, isNamed := strings.Cut(p.Uprights[k].Text, ": "); isNamed {
+				c.Panels[i].Uprights[k].Text = ""
+				c.Caption = sentences(c.Caption, fmt.Sprintf("Dashed line at %s: %s.", size, name))
+			}
+		}
+
 		switch {
 		case p.Heat != nil:
 			if strings.Join(p.Heat.Rows, "") == "" { // excluded cells can give a panel rows of its own
