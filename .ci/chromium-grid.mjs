@@ -52,19 +52,31 @@ async function checkKeyboard(page) {
   assert.ok(await last.evaluate(cell => cell.matches(':focus-visible[aria-selected=true]') && getComputedStyle(cell).outlineStyle === 'solid'));
 }
 
-// checkCommand gives the selected cell's command to a shell, and expects the figures of its row.
+// checkCommand gives the selected cell's command to a shell in the folder that it names, and expects the figures of its row.
 async function checkCommand(page) {
   const [headings, ...rows] = await textsOf(page.locator('.short tr'));
   const [selected] = await textsOf(page.locator('.short [aria-current=true]'));
   assert.ok(rows.some(row => row.join().includes('today')) && !selected.join().includes('today'), `the short table has ${rows}`);
 
   const command = (await page.textContent('.selection pre')).trim();
-  const {runs} = JSON.parse(execSync(command + ' -o json', {cwd: '/'}));
+  const [, cwd] = command.match(/^# in the folder of the sweep, (.*)/);
+  const {runs} = JSON.parse(execSync(command + ' -o json', {cwd}));
   assert.equal(runs.length, 1);
   for (const [heading, key] of [['work delay', 'mean_work_delay_seconds'], ['idle GPU-h', 'mean_idle_gpu_hours']]) {
     assert.ok(runs[0].means[key] > 0, `${key} would agree with any other cell's`);
     shows(selected[headings.indexOf(heading)], runs[0].means[key]);
   }
+}
+
+// checkAdvisedGrid takes the page of a sweep of sizes with a target, whose last cell has the recommended changes.
+export async function checkAdvisedGrid(page) {
+  assert.match(await page.textContent('header p.muted'), /p95 wait at most 6h/);
+  for (const cell of await page.locator('[data-cell]').all()) {
+    await cell.click();
+    assert.match(await page.textContent('.selection pre'), /gangplan run/);
+  }
+  assert.match(await page.textContent('.selection'), /recommended.*--changes/s);
+  await checkCommand(page);
 }
 
 async function checkAddress(page) {

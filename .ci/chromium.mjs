@@ -1,9 +1,10 @@
 // Checks the pages that .ci/chromium wrote.
 import assert from 'node:assert/strict';
+import {execFileSync} from 'node:child_process';
 import {readFileSync} from 'node:fs';
 import {createRequire} from 'node:module';
 import {pathToFileURL} from 'node:url';
-import {checkFoldedGrid, checkGrid} from './chromium-grid.mjs';
+import {checkAdvisedGrid, checkFoldedGrid, checkGrid} from './chromium-grid.mjs';
 import {shows} from './shows.mjs';
 
 const [executablePath, dir, pictures] = process.argv.slice(2);
@@ -105,7 +106,56 @@ async function checkTimeline(page) {
   assert.match(await period(), /^1\dm.* to 4\dm/);
   await perPod.click();
   assert.match(await page.textContent('#matches'), /^1 job: <\/script><b>/);
+  const clicked = await period();
+  await page.keyboard.press('Enter');
+  assert.notEqual(await period(), clicked, 'Enter does not zoom to the clicked job');
+
+  await checkTimelineByKeyboard(page);
+  await checkTimelineByTouch(page.url());
 }
+
+async function checkTimelineByKeyboard(page) {
+  await page.click('#reset');
+  assert.ok(!await page.isVisible('#tooltip'), 'the tooltip outlasts its view');
+  await page.focus('#save');
+  await page.keyboard.press('Tab');
+  const first = await page.innerText('#tooltip');
+  await page.keyboard.press('ArrowRight');
+  assert.ok(await page.isVisible('#tooltip') && await page.innerText('#tooltip') !== first, 'an arrow does not move');
+  const whole = await page.textContent('#period');
+  await page.keyboard.press('+');
+  assert.notEqual(await page.textContent('#period'), whole);
+  await page.keyboard.press('Enter');
+  assert.match(await page.textContent('#matches'), /^1 job: /);
+}
+
+async function checkTimelineByTouch(url) {
+  const phone = await browser.newPage({offline: true, hasTouch: true, viewport: {width: 390, height: 800}});
+  await phone.goto(url);
+  await phone.locator('canvas').first().tap();
+  assert.ok(await phone.isVisible('#tooltip'), 'a tap shows no details');
+  assert.match(await phone.textContent('#tooltip'), /7 held, gang incomplete/);
+  await phone.close();
+}
+
+// checkPrint prints a page as it opens, and finds the title of each chart and each panel of its timeline as often as the page has it.
+async function checkPrint(page, name) {
+  const path = `${pictures ?? dir}/${name}.pdf`, squeezed = text => text.replace(/\s/g, '');
+  await page.pdf({path, format: 'A4'});
+  const printed = squeezed(execFileSync('pdftotext', ['-raw', path, '-'], {encoding: 'utf8'}));
+  const titles = await page.locator('figure > svg:first-child > title, .panel h3').allTextContents();
+  assert.ok(titles.length > 0, `${name} has no chart`);
+  for (const title of titles) {
+    const wanted = titles.filter(other => other === title).length, got = printed.split(squeezed(title)).length - 1;
+    assert.ok(got >= wanted, `the print of ${name} has ${got} of ${wanted} charts "${title}"`);
+  }
+}
+
+// smallestText returns the pixels of the smallest type in the visible charts.
+const smallestText = page => page.evaluate(() => Math.min(...[...document.querySelectorAll('svg text')].filter(text => text.checkVisibility()).map(text => {
+  const {a, b} = text.getScreenCTM();
+  return parseFloat(getComputedStyle(text).fontSize) * Math.hypot(a, b);
+})));
 
 // checkOpening requires the headline and its chart on the first screen, with the table below, and then unfolds the rest.
 async function checkOpening(page, name) {
@@ -208,7 +258,17 @@ const checks = {
   policies: page => checkNumbers(page, json('policies')),
   demo: checkComparedTimeline,
   sample: checkComparedTimeline,
-  'seven-of-eight': checkComparedTimeline,
+  'seven-of-eight': async (page, name) => {
+    assert.match(await page.innerText('header'), /7 of 8 pods[^]*busy for 2h[^]*333 GPU-hours/);
+    assert.match(await page.locator('.opening svg').first().textContent(), /kube-scheduler/);
+    assert.equal((await page.innerText('header')).match(/ignores/g).length, 1);
+    await checkComparedTimeline(page, name);
+  },
+  advised: checkAdvisedGrid,
+  review: async page => {
+    assert.deepEqual(await page.locator('#section-0 dt').allTextContents(), ['decided', 'advised']);
+    assert.equal(await page.locator('dt:text-is("Match")').count(), 1);
+  },
   gone: async page => {
     assert.equal(await page.locator('canvas, #save').count(), 0);
     assert.match(await page.textContent('main'), /need the runs to be repeated.*month\.csv/);
@@ -242,14 +302,15 @@ try {
     await page.goto(url);
     const ready = name === 'plan' ? 'h1' : '[data-ready]'; // a plan has no script
     await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
-    if (!['plan', 'size', 'grid'].includes(name)) await checkOpening(page, name);
+    await checkPrint(page, name);
+    if (!['plan', 'size', 'grid', 'review'].includes(name)) await checkOpening(page, name);
     for (const width of [390, 1280]) {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);
       assert.deepEqual(await clashesIn(page), []);
+      assert.ok(await smallestText(page) >= 9, `a chart of ${name} has type of ${await smallestText(page)} pixels at ${width}`);
       if (pictures) await page.screenshot({path: `${pictures}/${name}-${width}.png`, fullPage: true});
     }
-    await page.pdf({path: `${pictures ?? dir}/${name}.pdf`, format: 'A4'});
     await check(page, name);
     await checkTabOrder(page, name);
     if (['eighth', 'plan'].includes(name)) await checkDownload(page, name);

@@ -13,8 +13,10 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // writeBusyTeam writes a log in which team a submits four jobs of a node each day, and team b one.
@@ -181,4 +183,65 @@ func TestAPlotWarnsOfLettersThatItCannotShow(t *testing.T) {
 			t.Errorf("plot %s: stderr = %q, want a warning: %t", flags, stderr, want)
 		}
 	}
+}
+
+func TestSeveralFoldersOfOneLogMakeOneDeck(t *testing.T) {
+	site := writeQueuedDays(t)
+	gangplan(t, exitOK, words("plan "+strings.Replace(site, "--replays 1", "", 1)+"--set demand=1.5 --target p95<=1h --out plan")...)
+	for folder, axis := range map[string]string{"failures": "mtbf=none,20d", "cap": "maxTime=none,90d", "same": "maxTime=none,90d"} {
+		gangplan(t, exitOK, words("sweep "+site+"--plots=false --vary "+axis+" --out "+folder)...)
+	}
+	deck := func(folders ...string) (pages []*figure.Chart, slides int) {
+		pages, err := pagesOf(t, plots.ReviewKind, folders...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return pages, len(lists.Filter(pages, func(c *figure.Chart) bool { return c.Table == nil }))
+	}
+
+	pages, slides := deck("plan", "failures", "plan/")
+	labels := lists.Distinct(lists.Map(pages[0].Table.Notes, func(n figure.Note) string { return n.Label }))
+	if !slices.Equal(labels, []string{"plan", "", "failures"}) || len(pages) != slides+2 {
+		t.Errorf("%d pages with %d slides begin with %q, want the decisions, the slides and one page of caveats", len(pages), slides, labels)
+	}
+	_, ofPlan := deck("plan")
+	_, ofSweep := deck("failures")
+	if slides != ofPlan+ofSweep {
+		t.Errorf("%d slides, want the %d of the plan and the %d of the sweep", slides, ofPlan, ofSweep)
+	}
+	texts := lists.Map(pages[len(pages)-1].Table.Notes, func(n figure.Note) string { return n.Text })
+	if len(lists.Distinct(texts)) != len(texts) {
+		t.Errorf("the last page repeats itself: %q", texts)
+	}
+
+	_, alone := deck("cap")
+	if _, twice := deck("cap", "same"); twice >= 2*alone {
+		t.Errorf("two equal sweeps have %d slides, and one has %d", twice, alone)
+	}
+
+	first, _ := gangplan(t, exitOK, words("report plan failures cap -o -")...)
+	if again, _ := gangplan(t, exitOK, words("report plan failures cap -o -")...); again != first {
+		t.Error("equal results give other bytes")
+	}
+
+	writeBusyTeam(t)
+	gangplan(t, exitOK, words("run "+site+"--steps=false --out other")...)
+	expectCommand(t, "report plan other -o -", exitUsage, "other has the log log.csv with 50 jobs")
+}
+
+func TestTheChangesOfASweepRepeatItsRecommendedCell(t *testing.T) {
+	if testing.Short() {
+		t.Skip("makes a search for changes")
+	}
+	line := "sweep " + inFolderWithSample(t) + " --policy kueue --replays 2 --vary nodes=12,14 --target p95<=6h --plots=false --out sizes"
+	s := answerOf[sweep.Sweep](t, line)
+	changes := strings.Join(s.Recommendation.Changes, ",")
+
+	for i, cell := range s.Cells {
+		got := answerOf[struct{ Runs []metrics.Run }](t, "run -f sizes/cells/"+cell.ID+" --steps=false --changes "+changes).Runs[0]
+		if want := s.RecommendedRuns[i].Runs[0]; got.Digest != want.Digest || got.Digest == cell.Digest {
+			t.Errorf("%v after %s has the digest %s, want %s", cell.Values, changes, got.Digest, want.Digest)
+		}
+	}
+	expectCommand(t, "run -f sizes/cells/"+s.Cells[0].ID+" --changes packign", exitUsage, "packing")
 }

@@ -50,6 +50,12 @@ the full result. With any other flag, such as --set, it runs the one scenario as
 				demo := namedDemo{source: source, scenario: s}
 				return demo.run(cmd, &f)
 			}
+			if isAsShipped := !slices.ContainsFunc([]string{"set", "policy", "steps"}, cmd.Flags().Changed); isAsShipped && s.Name == sevenOfEight && f.report != "" {
+				f.story, err = storyOfSeven(cmd.Context(), s)
+			}
+			if err != nil {
+				return err
+			}
 			return f.run(cmd, s)
 		},
 	}

@@ -15,8 +15,8 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// timelineJobs gives the job whose life a small demo prints after its table.
-var timelineJobs = map[string]string{"seven-of-eight": "retry"}
+// timelineJob is that whose life a small demo prints after its table, if it has one of that name.
+const timelineJob = "retry"
 
 // jobIndex returns -1 if no job has the ID.
 func jobIndex(cfg *sim.Config, id string) int {

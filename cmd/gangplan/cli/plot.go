@@ -38,7 +38,8 @@ func newPlot() *cobra.Command {
 		Short: "Draw runs, a sweep, a plan or a size as SVG, PNG or PDF",
 		Long: `Draw a result. RUN is a run directory, a folder of runs, or what sweep, plan, size or advise
 wrote with --out. The last three have only the kinds review and answer, which is their default.
-The extension of FILE selects the format: svg, png or pdf. A review is always a PDF.
+The extension of FILE selects the format: svg, png or pdf. A review is always a PDF, and
+takes several folders of one log, such as a plan and two sweeps.
 Equal results give equal bytes.
 
 Kinds:
@@ -91,7 +92,7 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 		_, err := fmt.Fprintln(cmd.OutOrStdout(), kindList())
 		return err
 	}
-	if !cmd.Flags().Changed("kind") && holdsOnlyAnswers(args) {
+	if !cmd.Flags().Changed("kind") && slices.ContainsFunc(args, holdsOnlyAnswer) {
 		f.kind = plots.AnswerKind
 	}
 	kind, format, err := f.check(cmd, args)
@@ -147,8 +148,8 @@ func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (
 	if kind.Name == plots.AnswerKind || kind.Name == plots.ReviewKind {
 		return chartsOfPage(cmd, kind, paths, f.options)
 	}
-	if holdsOnlyAnswers(paths) {
-		return nil, fmt.Errorf("%s: has an answer but no runs, which %s needs: leave out --kind", paths[0], kind.Name)
+	if at := slices.IndexFunc(paths, holdsOnlyAnswer); at >= 0 {
+		return nil, fmt.Errorf("%s: has an answer but no runs, which %s needs: leave out --kind", paths[at], kind.Name)
 	}
 	in, err := plots.Open(paths)
 	if err != nil {
@@ -163,14 +164,15 @@ func (f *plotFlags) draw(cmd *cobra.Command, kind *plots.Kind, paths []string) (
 
 // chartsOfPage takes them from the page of some results, so that both have the same finding.
 func chartsOfPage(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.Options) ([]*figure.Chart, error) {
-	if o.Metric != "" && !sweep.Is(paths[0]) {
-		return nil, fmt.Errorf("%s: is no sweep, so its answer has one chart: leave out --metric", paths[0])
-	}
-	switch isAnswer := holdsOnlyAnswers(paths); {
-	case isAnswer && len(paths) > 1:
-		return nil, fmt.Errorf("plot: got %d answers: expected one plan, size or advice", len(paths))
-	case isAnswer && o.Where != nil:
-		return nil, fmt.Errorf("%s: is no sweep, so it has no cells to choose from: leave out --where", paths[0])
+	for _, path := range paths {
+		switch {
+		case o.Metric != "" && !sweep.Is(path):
+			return nil, fmt.Errorf("%s: is no sweep, so its answer has one chart: leave out --metric", path)
+		case o.Where != nil && holdsOnlyAnswer(path):
+			return nil, fmt.Errorf("%s: is no sweep, so it has no cells to choose from: leave out --where", path)
+		case kind.Name == plots.AnswerKind && len(paths) > 1 && hasOwnAnswer(path):
+			return nil, fmt.Errorf("plot: got %d answers: expected one, or --kind review", len(paths))
+		}
 	}
 
 	page, err := (&replayFlags{where: o.Where, metrics: strings.Fields(o.Metric)}).page(cmd, paths, true)
@@ -178,25 +180,18 @@ func chartsOfPage(cmd *cobra.Command, kind *plots.Kind, paths []string, o plots.
 		return nil, err
 	}
 	if kind.Name == plots.ReviewKind {
-		if deck := page.Deck(); deck != nil {
-			return deck, nil
-		}
-	} else if chart := page.FirstChart(); chart != nil {
+		return page.Deck(), nil
+	}
+	if chart := page.FirstChart(); chart != nil {
 		return []*figure.Chart{chart}, nil
 	}
 	return nil, fmt.Errorf("%s: its answer has no chart: `gangplan report` writes its page", paths[0])
 }
 
-// holdsOnlyAnswers reports whether each path is what plan, size, advise or backtest wrote. A folder that also has runs is
-// drawn as those.
-func holdsOnlyAnswers(paths []string) bool {
-	hasRuns := func(path string) bool {
-		_, err := rundir.Find(path)
-		return err == nil || sweep.Is(path)
-	}
-	files := answerFiles(paths)
-	isOtherFile := func(name string) bool { return filepath.Ext(name) != ".json" }
-	return files != nil && !slices.ContainsFunc(files, isOtherFile) && !slices.ContainsFunc(paths, hasRuns)
+// holdsOnlyAnswer reports whether a path is what plan, size, advise or backtest wrote. A folder that also has runs is drawn as those.
+func holdsOnlyAnswer(path string) bool {
+	_, lacksRuns := rundir.Find(path)
+	return filepath.Ext(answerFile(path)) == ".json" && lacksRuns != nil && !sweep.Is(path)
 }
 
 // setTarget turns --target into the metric of the plot and a value of it.

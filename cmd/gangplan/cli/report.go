@@ -25,11 +25,11 @@ func newReport() *cobra.Command {
 		Use:   "report DIR... -o report.html",
 		Short: "Write runs, a sweep, a plan or its steps as one HTML page",
 		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep, plan, backtest, advise or
-size wrote with --out, or the JSON of one of the last four. Folders of backtest, advise and size can be
-given together. Folders of different scenarios, such as today's cluster and a
-proposal, are compared with their costs. Folders of one scenario are its seeds, and the first is
+size wrote with --out, or the JSON of one of the last four. Several answers, such as a plan and two
+sweeps of one log, become one review. Runs of different scenarios, such as today's cluster and a
+proposal, are compared with their costs. Runs of one scenario are its seeds, and the first is
 repeated for the timeline.`,
-		Example: "  gangplan report results -o report.html\n  gangplan report today proposal -o report.html\n  gangplan report sweep --where timeout=5m -o report.html",
+		Example: "  gangplan report results -o report.html\n  gangplan report today proposal -o report.html\n  gangplan report plan timeouts sizes -o review.html\n  gangplan report sweep --where timeout=5m -o report.html",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(args) == 0 || out == "" {
 				return errors.New("report: expected a folder of results and -o FILE, or -o - for standard output")
@@ -55,15 +55,24 @@ repeated for the timeline.`,
 }
 
 // page makes that of any results. onlyOpening is as in htmlreport.Options.
-func (f *replayFlags) page(cmd *cobra.Command, paths []string, onlyOpening bool) (_ *htmlreport.Page, err error) {
+func (f *replayFlags) page(cmd *cobra.Command, paths []string, onlyOpening bool) (*htmlreport.Page, error) {
 	defer showProgress(cmd, "loading")()
+	if len(paths) > 1 && slices.ContainsFunc(paths, hasOwnAnswer) {
+		return f.reviewPage(cmd, paths)
+	}
+	return f.pageOf(cmd, paths, onlyOpening)
+}
+
+// hasOwnAnswer is false for runs, which are ranked together with those of other folders.
+func hasOwnAnswer(path string) bool { return sweep.Is(path) || holdsOnlyAnswer(path) }
+
+// pageOf takes one result, or several folders of runs.
+func (f *replayFlags) pageOf(cmd *cobra.Command, paths []string, onlyOpening bool) (_ *htmlreport.Page, err error) {
 	o := htmlreport.Options{Paths: paths, Where: f.where, OnlyOpening: onlyOpening}
 	if o.Replay, err = f.options(cmd); err != nil {
 		return nil, err
 	}
-	if at := slices.IndexFunc(paths, sweep.Is); at >= 0 && len(paths) > 1 {
-		return nil, fmt.Errorf("%s: is a sweep, which is reported alone", paths[at])
-	} else if at == 0 {
+	if sweep.Is(paths[0]) {
 		s, err := sweep.Read(paths[0])
 		if err != nil {
 			return nil, err
@@ -82,11 +91,10 @@ func (f *replayFlags) page(cmd *cobra.Command, paths []string, onlyOpening bool)
 		}
 		return htmlreport.Runs(cmd.Context(), folders, o)
 	}
-	files := answerFiles(paths)
-	if files == nil || f.where != nil {
+	if answerFile(paths[0]) == "" || len(paths) > 1 || f.where != nil {
 		return nil, err
 	}
-	return answersPage(paths, files)
+	return answerPage(answerFile(paths[0]))
 }
 
 // openFolders opens the runs at each path.
@@ -158,7 +166,7 @@ func (f *runFlags) writeReport(cmd *cobra.Command, result *runResult) (err error
 	runs = slices.DeleteFunc(runs, func(r *rundir.Run) bool { return !slices.Contains(labels, r.Manifest.Label) })
 	sortRuns(runs, labels, func(m *rundir.Manifest) string { return m.Label })
 	page, err := htmlreport.Runs(cmd.Context(), [][]*rundir.Run{runs},
-		htmlreport.Options{Scenario: s, Trades: result.document.Trades, Command: commandLine(cmd)})
+		htmlreport.Options{Scenario: s, Trades: result.document.Trades, Command: commandLine(cmd), Story: f.story})
 	if err != nil {
 		return err
 	}

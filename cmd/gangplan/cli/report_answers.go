@@ -6,78 +6,79 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/spf13/cobra"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/htmlreport"
-	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// answerFiles returns the JSON that each path is or holds, or nil if some path has none.
-func answerFiles(paths []string) (files []string) {
-	isFile := func(path string) bool {
-		info, err := os.Stat(path)
-		return err == nil && !info.IsDir()
-	}
-	for _, path := range paths {
-		candidates := []string{path}
-		for _, name := range []string{plan.File, size.File, advise.File, backtest.File} {
-			candidates = append(candidates, filepath.Join(path, name))
+// answerFile returns the JSON that a path is or holds, or "".
+func answerFile(path string) string {
+	for _, name := range []string{"", plan.File, size.File, advise.File, backtest.File} {
+		if info, err := os.Stat(filepath.Join(path, name)); err == nil && !info.IsDir() {
+			return filepath.Join(path, name)
 		}
-		at := slices.IndexFunc(candidates, isFile)
-		if at < 0 {
-			return nil
-		}
-		files = append(files, candidates[at])
 	}
-	return files
+	return ""
 }
 
-// answersPage makes the page of a plan, or of one or more of its steps. files are the answerFiles of paths.
-func answersPage(paths, files []string) (*htmlreport.Page, error) {
-	var steps []htmlreport.Step
-	alone := len(files) == 1
-	for i, path := range files {
-		whole, err := plan.Read(path)
-		switch {
-		case err != nil:
-			return nil, err
-		case whole != nil && alone:
-			return htmlreport.Plan(whole)
-		case whole != nil:
-			return nil, fmt.Errorf("%s: is a plan, which is reported alone", paths[i])
-		}
+// answerPage makes the page of an answerFile.
+func answerPage(path string) (*htmlreport.Page, error) {
+	if whole, err := plan.Read(path); err != nil {
+		return nil, err
+	} else if whole != nil {
+		return htmlreport.Plan(whole)
+	}
+	if report, err := backtest.Read(path); err != nil {
+		return nil, err
+	} else if report != nil {
+		return htmlreport.Backtest(report)
+	}
+	if advice, err := advise.Read(path); err != nil {
+		return nil, err
+	} else if advice != nil {
+		return htmlreport.Advice(advice)
+	}
 
-		report, err := backtest.Read(path)
+	sizing, err := size.Read(path)
+	if err != nil {
+		return nil, err
+	}
+	return htmlreport.Size(sizing)
+}
+
+// reviewPage joins the answers of several folders.
+func (f *replayFlags) reviewPage(cmd *cobra.Command, paths []string) (*htmlreport.Page, error) {
+	paths = lists.Distinct(lists.Map(paths, filepath.Clean))
+	var pages []*htmlreport.Page
+	for _, path := range paths {
+		page, err := f.pageOf(cmd, []string{path}, true)
 		if err != nil {
 			return nil, err
 		}
-		if report != nil {
-			steps = append(steps, htmlreport.Step{Title: "Backtest: " + paths[i], Command: report.Command, Log: report.Log, Answer: report.Answer()})
-			continue
-		}
-
-		advice, err := advise.Read(path)
-		switch {
-		case err != nil:
-			return nil, err
-		case advice != nil && alone:
-			return htmlreport.Advice(advice)
-		case advice != nil:
-			steps = append(steps, htmlreport.Step{Title: "Advice: " + paths[i], Command: advice.Command, Log: advice.Log, Answer: advice.Answer(answer.Page)})
-			continue
-		}
-
-		sizing, err := size.Read(path)
-		switch {
-		case err != nil:
-			return nil, err
-		case alone:
-			return htmlreport.Size(sizing)
-		}
-		steps = append(steps, htmlreport.Step{Title: "Size: " + paths[i], Command: sizing.Command, Log: sizing.Log, Answer: sizing.Answer(answer.Page), Charts: plots.Search(sizing)})
+		pages = append(pages, page)
 	}
-	return htmlreport.Steps(steps)
+
+	// The steps of a plan may be those of several logs. A plan or a sweep speaks for one site.
+	if at := slices.IndexFunc(pages, (*htmlreport.Page).IsOfPlanOrSweep); at >= 0 {
+		for i, page := range pages {
+			if !page.Log.IsSame(pages[at].Log) {
+				return nil, fmt.Errorf("%s has %s, and %s has %s: expected folders of one log", paths[at], logName(pages[at].Log), paths[i], logName(page.Log))
+			}
+		}
+	}
+	return htmlreport.Several(paths, pages), nil
+}
+
+func logName(log *metrics.Log) string {
+	if log == nil {
+		return "no record of a log"
+	}
+	return fmt.Sprintf("the log %s with %s", log.Name, text.Count(log.OwnJobs(), "job"))
 }

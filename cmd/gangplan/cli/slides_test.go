@@ -53,7 +53,7 @@ func TestEveryKindMakesASlide(t *testing.T) {
 }
 
 // pagesOf returns what the command plot would write.
-func pagesOf(t *testing.T, name, folder string) ([]*figure.Chart, error) {
+func pagesOf(t *testing.T, name string, folders ...string) ([]*figure.Chart, error) {
 	t.Helper()
 	kind, err := plots.Find(name)
 	if err != nil {
@@ -63,7 +63,7 @@ func pagesOf(t *testing.T, name, folder string) ([]*figure.Chart, error) {
 	cmd := &cobra.Command{}
 	cmd.SetContext(t.Context())
 	cmd.SetErr(io.Discard)
-	return (&plotFlags{}).draw(cmd, kind, []string{folder})
+	return (&plotFlags{}).draw(cmd, kind, folders)
 }
 
 // A figureWithUnit is a number that is no part of a name such as p95.

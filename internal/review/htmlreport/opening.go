@@ -34,7 +34,7 @@ func openingOf(a *answer.Answer, charts ...*plots.Chart) (*opening, error) {
 	o := &opening{Screen: a.Screen(answer.Page), answer: a, charts: lists.Filter(charts, (*plots.Chart).HasData)}
 	for i, chart := range o.charts {
 		slide := plots.Slide{Chart: chart, Answer: a, IsFirst: i == 0}
-		drawn, err := pictureOfSlide(slide)
+		drawn, err := pictureOf(slide)
 		if err != nil {
 			return nil, err
 		}
@@ -45,6 +45,14 @@ func openingOf(a *answer.Answer, charts ...*plots.Chart) (*opening, error) {
 		}
 	}
 	return o, nil
+}
+
+func (o *opening) result(folder string) plots.Result {
+	r := plots.Result{Folder: folder, Answer: o.answer, Others: []*plots.Chart{o.summary}}
+	if len(o.charts) > 0 {
+		r.First, r.Others = o.charts[0], append(r.Others, o.charts[1:]...)
+	}
+	return r
 }
 
 // PageTable returns the table of the screen as the template takes it.

@@ -28,8 +28,6 @@ var (
 	pageCSS template.CSS
 	//go:embed plan.html
 	planHTML string
-	//go:embed plan.css
-	planCSS template.CSS
 	//go:embed page.js
 	pageJS template.JS
 	//go:embed timeline.js
@@ -45,6 +43,7 @@ var (
 // Page is a report, ready to be written.
 type Page struct {
 	Title, About string
+	Log          *metrics.Log // nil unless the jobs come from one
 	notes        notice.List
 	Opening      *opening // nil leaves the sections unfolded
 	// explainsIgnored is as in answer.Brief.
@@ -55,7 +54,8 @@ type Page struct {
 	timeline *timeline
 	host     *section // of the timeline
 
-	plan      *planView // replaces the sections
+	plan      *planView    // replaces the sections
+	review    plots.Review // nil unless the page has several answers
 	isOfSweep bool
 	rowNames  map[string]string // by the labels of the policies; see rowName
 }
@@ -73,6 +73,7 @@ type section struct {
 	Figures   []picture
 	Tables    []answer.Table
 	Items     []string
+	Lines     []answer.Line
 	Command   string
 }
 
@@ -119,6 +120,9 @@ func (p *Page) Notices() []string {
 	return p.Opening.unstated(notes.Notices()).Strings()
 }
 
+// IsOfPlanOrSweep is false for runs, and for a single step of a plan.
+func (p *Page) IsOfPlanOrSweep() bool { return p.plan != nil || p.isOfSweep }
+
 // FirstChart returns the chart under the headline so that it stands alone, or nil if the page has none.
 func (p *Page) FirstChart() *figure.Chart {
 	if p.Opening == nil || p.Opening.charts == nil {
@@ -130,16 +134,12 @@ func (p *Page) FirstChart() *figure.Chart {
 // Answer returns that which FirstChart shows. The page must have such a chart.
 func (p *Page) Answer() *answer.Answer { return p.Opening.answer }
 
-// Deck returns the first screen of the page as slides, or nil if the page has several answers.
+// Deck returns the first screen of the page as slides.
 func (p *Page) Deck() []*figure.Chart {
-	o := p.Opening
-	switch {
-	case o == nil:
-		return nil
-	case o.charts == nil:
-		return plots.Deck(o.answer, nil, []*plots.Chart{o.summary})
+	if p.review != nil {
+		return p.review.Deck(p.About)
 	}
-	return plots.Deck(o.answer, o.charts[0], append([]*plots.Chart{o.summary}, o.charts[1:]...))
+	return p.Opening.result("").Deck()
 }
 
 // Write writes the page. Equal results give equal bytes.
@@ -154,7 +154,7 @@ func (p *Page) Write(w io.Writer) error {
 		return err
 	}
 	p.dropRepeatedNotes()
-	if s := p.section(answer.Assumed); len(s.Items) == 0 && s.Tables == nil {
+	if s := p.section(answer.Assumed); len(s.Items) == 0 && s.Tables == nil && s.Lines == nil {
 		s.Sentences = []string{"The results record no further assumption or warning."}
 	}
 	if p.timeline != nil {
@@ -171,11 +171,8 @@ func (p *Page) Write(w io.Writer) error {
 }
 
 func (p *Page) style() template.CSS {
-	switch {
-	case p.isOfSweep:
-		return pageCSS + planCSS + gridCSS
-	case p.plan != nil || p.Opening != nil:
-		return pageCSS + planCSS
+	if p.isOfSweep {
+		return pageCSS + gridCSS
 	}
 	return pageCSS
 }

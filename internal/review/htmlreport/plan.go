@@ -65,7 +65,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	if p.AsIs.At(p.Nodes.Today) != nil {
 		v.Tables = append(v.Tables, idleTable(p))
 	}
-	return &Page{Title: "Capacity plan", About: p.Subject(), Opening: screen, plan: v}, nil
+	return &Page{Title: "Capacity plan", About: p.Subject(), Log: p.Log, Opening: screen, plan: v}, nil
 }
 
 // wholeFigures are those of a new cluster. There are none without a size.

@@ -12,17 +12,30 @@ import (
 // The size of a deck's pages in inches, which is that of the usual slides of 16:9.
 const deckWidth, deckHeight = 40.0 / 3, 7.5
 
-// Deck returns the pages of a review: a slide for each of some charts that has a finding, and last the rest of the answer. The
-// first chart shows the headline.
-func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
-	others = lists.Filter(others, (*Chart).HasData)
+// A Result is an answer with its charts.
+type Result struct {
+	Folder string // tells it from the others of a review
+	Answer *answer.Answer
+	First  *Chart // shows the headline; may be nil
+	Others []*Chart
+}
+
+// Deck returns the pages of a review: a slide for each chart that has a finding, and last the rest of the answer.
+func (r Result) Deck() []*figure.Chart {
+	slides, rest, unshown := r.slides()
+	return append(slides, lastPages(rest, r.First, unshown)...)
+}
+
+// slides also returns the answer without what they say, and the findings on the side effects that have no slide.
+func (r Result) slides() (pages []*figure.Chart, rest *answer.Answer, unshown []string) {
+	a, first := r.Answer, r.First
+	others := lists.Filter(r.Others, (*Chart).HasData)
 	slices.SortStableFunc(others, func(a, b *Chart) int { return cmp.Compare(a.topic, b.topic) })
 
 	var slides []Slide
 	if first != nil {
 		slides = append(slides, Slide{Chart: first, Answer: a, IsFirst: true})
 	}
-	var unshown []string
 	for _, c := range others {
 		isOfSideEffects := c.topic == onSideEffects
 		switch {
@@ -36,14 +49,14 @@ func Deck(a *answer.Answer, first *Chart, others []*Chart) []*figure.Chart {
 		}
 	}
 
-	pages := lists.Map(slides, Slide.Alone)
+	pages = lists.Map(slides, Slide.Alone)
 	for _, page := range pages {
 		page.Width, page.Height = deckWidth, deckHeight
 	}
 
-	rest := a.ForSlides()
+	rest = a.ForSlides()
 	if slices.ContainsFunc(slides, func(s Slide) bool { return s.Chart.isOfWeeklyDemand() }) {
 		rest.Brief.Demand = "" // which lists the same weeks
 	}
-	return append(pages, lastPages(rest, first, unshown)...)
+	return pages, rest, unshown
 }

@@ -22,5 +22,5 @@
 //   - Sizes: sizes.go has the one chart of a wait against the size, which sizes_sweep.go, sizes_search.go and
 //     sizes_plan.go fill in. plan_charts.go has the further charts of a plan.
 //   - Slides: slide.go words a chart that stands alone, deck.go joins the pages of a review, and deck_notes.go has
-//     its last ones.
+//     its last ones. deck_several.go joins several results.
 package plots

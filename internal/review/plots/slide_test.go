@@ -60,7 +60,7 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 	others := []*Chart{chartWithData("Demand", onDemand), nil, empty, chartWithData("Idle", onSideEffects)}
 	first := chartWithData("Waits", onAnswer)
 	first.terms = []string{"Overload: too many jobs."}
-	pages := Deck(wordyAnswer(), first, others)
+	pages := Result{Answer: wordyAnswer(), First: first, Others: others}.Deck()
 
 	titles := lists.Map(pages[:len(pages)-1], func(c *figure.Chart) string { return c.Title })
 	if want := []string{"Buy 4 nodes.", "Idle", "Demand"}; !slices.Equal(titles, want) {
@@ -103,7 +103,7 @@ func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
 func TestADeckLeavesOutAChartWithoutAFindingAndARepeatOfItsFirstPage(t *testing.T) {
 	first, idle, teams := chartWithData("Waits", onAnswer), chartWithData("Idle", onSideEffects), chartWithData("Teams", onTeams)
 	slides := func() int {
-		return len(lists.Filter(Deck(wordyAnswer(), first, []*Chart{idle, teams}), func(c *figure.Chart) bool { return c.Table == nil }))
+		return len(lists.Filter(Result{Answer: wordyAnswer(), First: first, Others: []*Chart{idle, teams}}.Deck(), func(c *figure.Chart) bool { return c.Table == nil }))
 	}
 
 	all := slides()
@@ -205,7 +205,7 @@ func TestASlideLeavesOutTheDoubtsThatAreNotAboutIt(t *testing.T) {
 
 func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
 	a := wordyAnswer()
-	if pages := Deck(a, nil, nil); len(pages) != 1 {
+	if pages := (Result{Answer: a, First: nil, Others: nil}).Deck(); len(pages) != 1 {
 		t.Fatalf("a short answer has %d pages", len(pages))
 	}
 
@@ -213,7 +213,7 @@ func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
 		a.Brief.Also = append(a.Brief.Also, sprint("Answer", i))
 		a.Findings = append(a.Findings, notice.Note{Code: notice.Code(sprint(i)), Weight: notice.MayReverse, Text: sprint("Caveat", i)})
 	}
-	labels := lists.Map(Deck(a, nil, nil), func(page *figure.Chart) string { return page.Table.Notes[0].Label })
+	labels := lists.Map((Result{Answer: a, First: nil, Others: nil}).Deck(), func(page *figure.Chart) string { return page.Table.Notes[0].Label })
 	if want := []string{"Answer", "Caveats"}; !slices.Equal(labels, want) {
 		t.Errorf("the pages begin with %q, want %q", labels, want)
 	}
@@ -232,7 +232,7 @@ func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
 		a.Brief.Demand = "52, 41 GPUs"
 		weeks.isOfLog, weeks.lacksFinding = true, lacksSlide
 
-		pages := Deck(a, nil, []*Chart{weeks})
+		pages := Result{Answer: a, First: nil, Others: []*Chart{weeks}}.Deck()
 		if notes := sprint(pages[len(pages)-1].Table.Notes); strings.Contains(notes, a.Brief.Demand) != lacksSlide {
 			t.Errorf("lacksSlide = %t: the last page has %s", lacksSlide, notes)
 		}
@@ -261,7 +261,7 @@ func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
 	a := wordyAnswer()
 	a.Brief.Tiers = answer.TiersIn("under Kueue", &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(7200.0)}}})
 
-	pages := Deck(a, nil, nil)
+	pages := Result{Answer: a, First: nil, Others: nil}.Deck()
 	last := pages[len(pages)-1].Table
 	if notes := sprint(last.Notes); len(pages) != 2 || len(last.Rows) != 1 || strings.Contains(notes, "2.0h") {
 		t.Errorf("page %d has the rows %q and the notes %s, want page 2 with the wait in one row alone", len(pages), last.Rows, notes)
@@ -286,7 +286,7 @@ func TestTheDoubtOnPackingStaysOffASlideThatItCannotReverse(t *testing.T) {
 	a.Findings = notice.Findings{doubt}
 
 	for _, c.holdsIfPacked = range []bool{true, false} {
-		pages := Deck(a, c, nil)
+		pages := Result{Answer: a, First: c, Others: nil}.Deck()
 		isOnFirst, isOnLast := strings.Contains(pages[0].Caption, doubt.Text), strings.Contains(sprint(pages[1].Table.Notes), doubt.Text)
 		if isOnFirst == c.holdsIfPacked || !isOnLast {
 			t.Errorf("holdsIfPacked = %t: the doubt is on the first page: %t, and on the last: %t", c.holdsIfPacked, isOnFirst, isOnLast)
