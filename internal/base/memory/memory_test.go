@@ -3,36 +3,8 @@ package memory
 import (
 	"strings"
 	"testing"
-	"testing/fstest"
 	"testing/synctest"
 )
-
-func TestCgroupRoom(t *testing.T) {
-	for name, c := range map[string]struct {
-		files map[string]string
-		want  int64
-	}{
-		"no cgroups": {nil, unbounded.bytes},
-		"version 2 without a limit": {map[string]string{
-			"proc/self/cgroup": "0::/a\n", "sys/fs/cgroup/a/memory.max": "max\n"}, unbounded.bytes},
-		"version 2, limited by an ancestor": {map[string]string{
-			"proc/self/cgroup":             "0::/a/b\n",
-			"sys/fs/cgroup/a/b/memory.max": "9000\n",
-			"sys/fs/cgroup/a/memory.max":   "5000\n"}, 5000},
-		"version 1 in a container": {map[string]string{
-			"proc/self/cgroup":                           "5:cpu:/other\n4:memory:/docker/1\n",
-			"sys/fs/cgroup/other/memory.max":             "1000\n",
-			"sys/fs/cgroup/memory/memory.limit_in_bytes": "7000\n"}, 7000},
-	} {
-		root := fstest.MapFS{}
-		for path, text := range c.files {
-			root[path] = &fstest.MapFile{Data: []byte(text)}
-		}
-		if got := cgroupRoom(root).bytes; got != c.want {
-			t.Errorf("%s: %d bytes, want %d", name, got, c.want)
-		}
-	}
-}
 
 // fixed returns claims on a room of 1,000 bytes, and the measurement that they see.
 func fixed() (*claims, *usage) {

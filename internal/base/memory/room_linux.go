@@ -1,8 +1,11 @@
 package memory
 
 import (
+	"fmt"
 	"os"
 	"syscall"
+
+	"github.com/KimMachineGun/automemlimit/memlimit"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 )
@@ -15,7 +18,11 @@ func machineRoom() room {
 		units := int64(info.Totalram) + int64(info.Totalswap)
 		physical = room{bytes: units * int64(info.Unit), bound: "the memory of this machine"}
 	}
-	return smaller(physical, cgroupRoom(os.DirFS("/")))
+	limit, err := memlimit.FromCgroup()
+	if err != nil { // the process has no cgroup, or that has no limit
+		return physical
+	}
+	return smaller(physical, room{bytes: int64(limit), bound: "the limit of its cgroup"})
 }
 
 // addressRoom returns the limit on the address space, of which the runtime has mapped some bytes.
@@ -25,8 +32,9 @@ func addressRoom(mapped int64) room {
 	if syscall.Getrlimit(syscall.RLIMIT_AS, &limit) != nil || limit.Cur >= limits.Off {
 		return unbounded
 	}
-	pages, ok := firstNumber(os.DirFS("/"), "proc/self/statm")
-	if !ok {
+	var pages int64
+	sizes, _ := os.ReadFile("/proc/self/statm") // Sscan fails without it
+	if _, err := fmt.Sscan(string(sizes), &pages); err != nil {
 		return unbounded
 	}
 	reserved := pages*int64(os.Getpagesize()) - mapped

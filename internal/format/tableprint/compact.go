@@ -34,10 +34,10 @@ func Compact(g *Grid, width int) (lines []StyledLine) {
 			break
 		}
 		room := max(MinTextWidth, columnWidth(table, k)-over)
-		heading := []rune(table[0][k])
-		if len(heading) > room && len(tokens(table[0][k])) == 1 {
-			kept := min(room, max(shortestHeading, columnWidth(table[1:], k), len(heading)-over))
-			table[0][k] = string(heading[:kept-1]) + "…"
+		heading := CellWidth(table[0][k])
+		if heading > room && len(tokens(table[0][k])) == 1 {
+			kept := min(room, max(shortestHeading, columnWidth(table[1:], k), heading-over))
+			table[0][k] = terminal.Truncate(table[0][k], kept-1, "") + "…"
 		}
 		for _, row := range table {
 			row[k] = WrapCell(row[k], room)

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"unicode/utf8"
+
+	"github.com/mattn/go-runewidth"
 )
 
 // Wide text is wrapped, never truncated, because users search for and copy labels and axis values.
@@ -52,9 +54,9 @@ func WrapCell(text string, width int) string {
 		if line != "" && trimmedWidth(line+token) > width {
 			lines, line = append(lines, line), ""
 		}
-		for trimmedWidth(token) > width {
-			letters := []rune(token)
-			lines, token = append(lines, string(letters[:width])), string(letters[width:])
+		for room := max(width, widestLetter); trimmedWidth(token) > room; {
+			start := terminal.Truncate(token, room, "")
+			lines, token = append(lines, start), token[len(start):]
 		}
 		line += token
 	}
@@ -67,13 +69,18 @@ func WrapCell(text string, width int) string {
 	return strings.Join(lines, "\n")
 }
 
-func trimmedWidth(text string) int { return utf8.RuneCountInString(strings.TrimRight(text, " ")) }
+// terminal measures text in columns, of which a Chinese letter takes two. It ignores the locale, as the tables do.
+var terminal = &runewidth.Condition{StrictEmojiNeutral: true}
+
+const widestLetter = 2
+
+func trimmedWidth(text string) int { return terminal.StringWidth(strings.TrimRight(text, " ")) }
 
 // CellWidth is the width of the widest line of a cell.
 func CellWidth(cell string) int {
 	width := 0
 	for line := range strings.SplitSeq(cell, "\n") {
-		width = max(width, utf8.RuneCountInString(line))
+		width = max(width, terminal.StringWidth(line))
 	}
 	return width
 }

@@ -5,7 +5,6 @@ import (
 	"math"
 	"strconv"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 )
@@ -72,7 +71,7 @@ func Money(amount float64, currency string) string {
 	return strings.TrimSpace(text.Number(amount, decimals) + " " + currency)
 }
 
-// Wrap breaks text at spaces into lines of at most width runes. A longer word gets its own line.
+// Wrap breaks text at spaces into lines of at most width columns. A longer word gets its own line.
 func Wrap(text string, width int) []string {
 	var lines []string
 	line := ""
@@ -80,7 +79,7 @@ func Wrap(text string, width int) []string {
 		switch {
 		case line == "":
 			line = word
-		case utf8.RuneCountInString(line)+1+utf8.RuneCountInString(word) > width:
+		case terminal.StringWidth(line)+1+terminal.StringWidth(word) > width:
 			lines = append(lines, line)
 			line = word
 		default:
@@ -114,7 +113,7 @@ func Exact(v *float64) string {
 
 // Hang wraps a text to a width that includes its indents: first before the first line, and later before the others.
 func Hang(first, later, text string, width int) []string {
-	lines := Wrap(text, width-utf8.RuneCountInString(later))
+	lines := Wrap(text, width-terminal.StringWidth(later))
 	for i := range lines {
 		lines[i], first = first+lines[i], later
 	}

@@ -6,8 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"pgregory.net/rapid"
+
+	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 )
 
 func TestDuration(t *testing.T) {
@@ -84,4 +85,15 @@ func TestDurationIsClose(t *testing.T) {
 			t.Fatalf("%v s is formatted as %s", seconds, text)
 		}
 	})
+}
+
+func TestWideLettersTakeTwoColumns(t *testing.T) {
+	if got, want := Wrap("语言 语音 视觉", 9), []string{"语言 语音", "视觉"}; !slices.Equal(got, want) {
+		t.Errorf("Wrap = %q, want %q", got, want)
+	}
+	for width, want := range map[int]string{5: "语言\n模型", 1: "语\n言\n模\n型"} {
+		if got := WrapCell("语言模型", width); got != want {
+			t.Errorf("WrapCell to %d = %q, want %q", width, got, want)
+		}
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/olekukonko/tablewriter"
 	"github.com/olekukonko/tablewriter/renderer"
@@ -57,7 +56,7 @@ func (p *Printer) Heading(title string) {
 		switch {
 		case line == "":
 			line = part
-		case utf8.RuneCountInString(line+Separator+part) <= p.TextWidth():
+		case terminal.StringWidth(line+Separator+part) <= p.TextWidth():
 			line += Separator + part
 		default:
 			p.wrapped(line)
@@ -98,8 +97,8 @@ func (p *Printer) List(title string, sentences []string) {
 
 // Hanging writes text after a label with a hanging indent. A long label gets its own lines.
 func (p *Printer) Hanging(label, text string) {
-	indent := utf8.RuneCountInString(label) + 1
-	if indent > maxLabel && indent+utf8.RuneCountInString(text) > p.TextWidth() {
+	indent := terminal.StringWidth(label) + 1
+	if indent > maxLabel && indent+terminal.StringWidth(text) > p.TextWidth() {
 		text, indent = strings.TrimSpace(text), 4
 		p.Printf("%s\n", strings.ReplaceAll(WrapCell(label, p.TextWidth()), "\n", "\n    "))
 		label = strings.Repeat(" ", indent-1)

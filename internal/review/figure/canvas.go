@@ -2,6 +2,7 @@ package figure
 
 import (
 	"bytes"
+	"html"
 	"image"
 	"io"
 	"math"
@@ -32,7 +33,7 @@ func writeSVG(w io.Writer, c *Chart, width, height vg.Length) error {
 	svg := strings.ReplaceAll(canvas.withAnchors(b.String()), "font-family:Liberation Sans;font-variant:normal;", "font-family:Liberation Sans,Arial,Helvetica,sans-serif;")
 	head, rest, _ := strings.Cut(svg, "xlink\">\n")
 	rest = strings.Replace(rest, `">`, `" style="`+arialWidths+`">`, 1) // on the outermost group
-	_, err := io.WriteString(w, head+"xlink\" role=\"img\">\n<title>"+escaped(strings.TrimSpace(c.Title+" "+c.Subtitle))+"</title>\n"+rest)
+	_, err := io.WriteString(w, head+"xlink\" role=\"img\">\n<title>"+html.EscapeString(printable(strings.TrimSpace(c.Title+" "+c.Subtitle)))+"</title>\n"+rest)
 	return err
 }
 
@@ -50,10 +51,6 @@ func (c *Chart) drawOn(canvas vg.CanvasSizer) {
 		s.Scale(float64(scale), float64(scale))
 	}
 	c.draw(draw.NewCanvas(s, width/scale, height/scale))
-}
-
-func escaped(text string) string {
-	return strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace(printable(text))
 }
 
 // printable replaces control characters and invalid UTF-8, which XML cannot represent.
