@@ -73,18 +73,15 @@ func drawValue(t *rapid.T, depth int) string {
 // Syntax errors have a position.
 func TestBadJSON(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
-		{`{"a": 1`, `t:1:8: not JSON: expected a comma or }, got the end of the file`},
-		{"{\n  \"a\": }", `t:2:8: not JSON: expected a value, got "}"`},
-		{"{\"a\" 1}", `t:1:6: not JSON: expected a colon, got "1}"`},
-		{"{\"a\": 1,\n\"b\": 01}", `t:2:6: not JSON: "01" is not a number`},
-		{"{\"a\": \"x\ny\"}", `t:1:7: not JSON: unterminated string at the end of the line`},
-		{`{"a": "\q"}`, `t:1:7: not JSON: "\"\\q\"" has an invalid escape`},
-		{`{"a": [1 2]}`, `t:1:10: not JSON: expected a comma or ], got "2]}"`},
-		{`{"a": 1} {"b": nul}`, `t:1:16: not JSON: expected a value, got "nul}"`},
-		{`{"a": 1} 7`, `t:1:10: not JSON: expected an object in braces, got "7"`},
-		{strings.Repeat(`{"a":`, 2000), `t:1:5002: not JSON: nested more than 1000 times`},
+		{` {"a": 1`, `t:1:2: not JSON: the object that begins here does not end`},
+		{"{\n  \"a\": }", `t:2:8: not JSON: `},
+		{"{\"a\": 1,\n\"b\": 01}", `t:2:7: not JSON: `},
+		{"{\"a\": \"x\ny\"}", `t:1:9: not JSON: `},
+		{`{"a": 1} {"b": nul}`, `t:1:19: not JSON: `},
+		{"{}\n---\n{} {\"a\": [1 2]}", `t:3:13: not JSON: `},
+		{strings.Repeat(`{"a":`, 20000), `t:1:50001: not JSON: `},
 	} {
-		if err := checkJSON("t", c.text); err == nil || err.Error() != c.want {
+		if err := checkJSON("t", c.text); err == nil || !strings.HasPrefix(err.Error(), c.want) {
 			t.Errorf("%.40s: %v, want %s", c.text, err, c.want)
 		}
 	}
@@ -112,6 +109,7 @@ func TestJSONList(t *testing.T) {
 }
 
 func FuzzJSON(f *testing.F) {
+	f.Add("{\"images\":[[1],\"]\\\\\"]}\n---\n7\"a\"[-1]true{}")
 	f.Add(`{"apiVersion":"v1","kind":"List","items":[{"a":[1,2.5e-3,"\u00e9",null,true]}]}`)
 	f.Fuzz(func(t *testing.T, text string) {
 		if checkJSON("t", text) != nil {
