@@ -54,13 +54,12 @@ func onlyKeys[T any](extra ...string) object {
 	return object{"propertyNames": object{"enum": extra}}
 }
 
-func unitPattern(units []file.Unit) string {
-	var names []string
-	for _, u := range units {
-		names = append(names, u.Name)
-	}
-	return decimalPattern + "(" + strings.Join(names, "|") + ")"
-}
+func unitPattern(units []string) string { return "(" + strings.Join(units, "|") + ")" }
+
+var (
+	termsPattern    = "(" + decimalPattern + " ?" + unitPattern(file.TimeUnits) + " ?)+"
+	quantityPattern = decimalPattern + "([eE][-+]?[0-9]{1,2}|" + unitPattern(file.QuantityUnits) + ")"
+)
 
 const decimalPattern = `[0-9]+(\.[0-9]+)?`
 
@@ -70,12 +69,12 @@ func (c comments) definitions() map[string]object {
 		return object{"type": append(types, "string"), "minimum": 0, "pattern": "^(" + pattern + ")$"}
 	}
 	defs := map[string]object{
-		"Duration":   unit(decimalPattern+"|("+unitPattern(file.TimeUnits)+")+", "number"),
-		"Interval":   unit(decimalPattern+"|("+unitPattern(file.TimeUnits)+")+|optimal", "number"),
-		"Moment":     unit(decimalPattern+"|("+unitPattern(file.TimeUnits)+")+|[0-9]{4}-[0-9]{2}-[0-9]{2}([T ][0-9:]+)?", "number"),
-		"Milli":      unit(unitPattern(file.QuantityUnits), "number"),
-		"Amount":     unit(unitPattern(file.QuantityUnits), "integer"),
-		"Bytes":      unit(unitPattern(file.QuantityUnits), "integer"),
+		"Duration":   unit(decimalPattern+"|"+termsPattern, "number"),
+		"Interval":   unit(decimalPattern+"|"+termsPattern+"|optimal", "number"),
+		"Moment":     unit(decimalPattern+"|"+termsPattern+"|[0-9]{4}-[0-9]{2}-[0-9]{2}([T ][0-9:]+)?", "number"),
+		"Milli":      unit(quantityPattern, "number"),
+		"Amount":     unit(quantityPattern, "integer"),
+		"Bytes":      unit(quantityPattern, "integer"),
 		"Share":      unit("[0-9]+%?", "integer"),
 		"NeverReady": unit("[0-9]+|true|false", "integer", "boolean"),
 		"String":     {"type": []string{"string", "number", "boolean"}}, // scalars are taken literally
@@ -350,7 +349,7 @@ func TestSchemasRejectTypos(t *testing.T) {
 	validate := newValidator(t)
 	for _, c := range []struct{ text, old, typo string }{
 		{"until: 1d", "until", "untill"},
-		{"horizon: 1h30m", "30m", "30min"},
+		{"horizon: 1h30m", "30m", "30mn"},
 		{"horizon: 1d\nseed: 2", "seed", "until"},
 		{"seed: 2", "2", "-2"},
 		{"name: 7", "7", ""},

@@ -5,6 +5,7 @@ import (
 	"math/big"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -16,16 +17,32 @@ const (
 	day    = 24 * 3600 * second
 )
 
-// Unit is a suffix and its length in ns.
+// Unit is a length in ns, with its short name and its others.
 type Unit struct {
-	Name   string
+	Names  []string
 	Length int64
 }
 
-// Units lists the suffixes, shortest first. Go accepts both the micro sign and the Greek mu.
+// Units lists the units, shortest first. Go accepts both the micro sign and the Greek mu.
 var Units = []Unit{
-	{"ns", 1}, {"us", 1e3}, {"µs", 1e3}, {"μs", 1e3}, {"ms", 1e6},
-	{"s", second}, {"m", 60 * second}, {"h", 3600 * second}, {"d", day}, {"w", 7 * day},
+	{strings.Fields("ns nanoseconds"), 1},
+	{strings.Fields("us µs μs microseconds"), 1e3},
+	{strings.Fields("ms msec millis milliseconds"), 1e6},
+	{strings.Fields("s sec secs second seconds"), second},
+	{strings.Fields("m min mins minute minutes"), 60 * second},
+	{strings.Fields("h hr hrs hour hours"), 3600 * second},
+	{strings.Fields("d day days"), day},
+	{strings.Fields("w week weeks"), 7 * day},
+}
+
+// UnitOf returns the ns of a unit such as m or hours, or 0.
+func UnitOf(name string) int64 {
+	for _, u := range Units {
+		if slices.Contains(u.Names, name) {
+			return u.Length
+		}
+	}
+	return 0
 }
 
 // The errors of Parse and ParseExact, apart from *SyntaxError.
@@ -47,11 +64,11 @@ const maxDigits = 64
 
 var (
 	seconds = regexp.MustCompile(`^[0-9]+(\.[0-9]+)?$`)
-	term    = regexp.MustCompile(`^([0-9.]*)([^0-9.-]*)`)
+	term    = regexp.MustCompile(`^([0-9.]*) ?([^0-9. -]*) ?`)
 )
 
 // Parse returns a duration from 0 to Max in ns. It accepts Go's syntax (1h30m, 500ms), days and
-// weeks (7d, 2w), and a number of seconds (90, 0.5). Like Go, it drops fractions of a nanosecond.
+// weeks (7d, 2w), words (90 min), and a number of seconds (90, 0.5). It rounds to the nearest nanosecond.
 func Parse(text string) (int64, error) { return parse(text, false) }
 
 // ParseExact is Parse for input that is never rounded: a fraction of a nanosecond is ErrTooFine.
@@ -74,7 +91,10 @@ func parse(text string, exact bool) (int64, error) {
 	var sum int64
 	for rest != "" {
 		match := term.FindStringSubmatch(rest)
-		length, err := termLength(match[1], match[2], exact)
+		length, err := scale(match[1], UnitOf(match[2]), exact)
+		if err == errNoTerm {
+			return 0, &SyntaxError{match[2]}
+		}
 		if err != nil {
 			return 0, err
 		}
@@ -90,22 +110,28 @@ func parse(text string, exact bool) (int64, error) {
 	return sum, nil
 }
 
-// termLength returns number x unit in ns, at most Max.
-func termLength(number, unit string, exact bool) (int64, error) {
-	i := slices.IndexFunc(Units, func(u Unit) bool { return u.Name == unit })
-	if i < 0 || len(number) > maxDigits {
-		return 0, &SyntaxError{unit}
+// Scale returns a decimal number of units to the nearest ns. It fails past Max, and for the unit 0.
+func Scale(number string, unit int64) (int64, error) { return scale(number, unit, false) }
+
+var errNoTerm = errors.New("expected a number and a unit")
+
+func scale(number string, unit int64, exact bool) (int64, error) {
+	if unit == 0 || len(number) > maxDigits {
+		return 0, errNoTerm
+	}
+	if n, err := strconv.ParseInt(number, 10, 64); err == nil && n <= Max/unit { // spares most numbers the fractions
+		return n * unit, nil
 	}
 	value, ok := new(big.Rat).SetString(number)
 	if !ok {
-		return 0, &SyntaxError{unit}
+		return 0, errNoTerm
 	}
-	value.Mul(value, big.NewRat(Units[i].Length, 1))
+	value.Mul(value, big.NewRat(unit, 1))
 	switch {
 	case value.Cmp(big.NewRat(Max, 1)) > 0:
 		return 0, ErrTooLong
 	case exact && !value.IsInt():
 		return 0, ErrTooFine
 	}
-	return new(big.Int).Quo(value.Num(), value.Denom()).Int64(), nil
+	return strconv.ParseInt(value.FloatString(0), 10, 64)
 }

@@ -22,7 +22,7 @@ func TitleKey(title string) string { return Key(remark.ReplaceAllString(title, "
 // after it. unit is in ns, and 0 if the title has none.
 func TimeTitle(title, name string) (unit int64, ok bool) {
 	rest, begins := strings.CutPrefix(TitleKey(title), name)
-	unit = timeUnits[strings.TrimPrefix(rest, "in")]
+	unit = TimeUnit(strings.TrimPrefix(rest, "in"))
 	qualified := unit != 0 || slices.Contains([]string{"utc", "unix", "epoch", "hhmmss"}, rest)
 	if len(rest) <= 1 { // the s of "Durations" is no unit
 		unit = UnitInName(title)
@@ -36,7 +36,7 @@ func UnitInName(title string) int64 {
 	if m == nil {
 		return 0
 	}
-	return timeUnits[strings.ToLower(m[1])]
+	return TimeUnit(strings.ToLower(m[1]))
 }
 
 // UnitOfClock returns the ns of the first unit of the layout that ends a title such as "Runtime (hh:mm)", or 0.
@@ -45,7 +45,7 @@ func UnitOfClock(title string) int64 {
 	if m == nil {
 		return 0
 	}
-	return timeUnits[strings.ToLower(m[1]+m[2])]
+	return TimeUnit(strings.ToLower(m[1] + m[2]))
 }
 
 // DaysInClock is the problem of a column for which HasDaysInClock holds.

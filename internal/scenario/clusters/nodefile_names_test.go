@@ -17,6 +17,7 @@ func TestNodeTablesWithOtherNames(t *testing.T) {
 		"Host,GPUs,RAM (GB)\na,8,\"2,048\"":                          "a 8  0 2048 [host] []",
 		"Host,GPUs,RAM (GB)\na,8,512 GB":                             "a 8  0 512 [host] []",
 		"Host;GPUs;RAM (GB)\na;8;1,5 TB":                             "a 8  0 1536 [host] []",
+		"name,gpus,memory\na,8,1890.7GiB":                            "a 8  0 1890 [host] []",
 		"name,gpus,cpus,mem_gb\na,8,96,384":                          "a 8  96 384 [host] []",
 		"name,gpus,cpus,mem\na,8,Xeon,384":                           "a 8  0 0 [cpus mem host]",
 		"name,gpus,nodes\na,8,32":                                    `a 8  0 0 [nodes host] [column "nodes" was read as a topology level`,

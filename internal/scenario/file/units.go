@@ -4,21 +4,22 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"math/big"
 	"math/bits"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	"github.com/gangplan/gangplan/internal/base/duration"
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // Duration is a time in ns. It is written as Go writes it (1h30m, 500ms), also with days
-// and weeks (7d, 2w), or as a number of seconds (90, 0.5).
+// and weeks (7d, 2w) or words (90 min), or as a number of seconds (90, 0.5).
 type Duration int64
 
 // Milli counts thousandths of a GPU or core. It is written as a Kubernetes quantity: 8,
@@ -75,25 +76,16 @@ func (s *Share) FromText(text string) error {
 	return nil
 }
 
-// Unit is a unit: num/den of the smallest one.
-type Unit struct {
-	Name     string
-	num, den int64
-}
+// QuantityUnits are the usual suffixes of a Kubernetes quantity.
+var QuantityUnits = []string{"m", "", "k", "M", "G", "T", "P", "E", "Ki", "Mi", "Gi", "Ti", "Pi", "Ei"}
 
-// TimeUnits are the units of a Duration.
-var TimeUnits = func() (units []Unit) {
+// TimeUnits are the names of the units of a Duration.
+var TimeUnits = func() (names []string) {
 	for _, u := range duration.Units {
-		units = append(units, Unit{u.Name, u.Length, 1})
+		names = append(names, u.Names...)
 	}
-	return units
+	return names
 }()
-
-// QuantityUnits are the suffixes of a Kubernetes quantity.
-var QuantityUnits = []Unit{
-	{"m", 1, 1000}, {"", 1, 1}, {"k", 1e3, 1}, {"M", 1e6, 1}, {"G", 1e9, 1}, {"T", 1e12, 1}, {"P", 1e15, 1}, {"E", 1e18, 1},
-	{"Ki", 1 << 10, 1}, {"Mi", 1 << 20, 1}, {"Gi", 1 << 30, 1}, {"Ti", 1 << 40, 1}, {"Pi", 1 << 50, 1}, {"Ei", 1 << 60, 1},
-}
 
 // maxText bounds the length of a number; longer ones cannot fit an int64.
 const maxText = 64
@@ -137,13 +129,14 @@ func (d Duration) String() string {
 		return "-" + Duration(-max(d, -math.MaxInt64)).String()
 	}
 	var b strings.Builder
-	for _, u := range slices.Backward(TimeUnits) {
-		if u.Name == "w" || u.num == 1e3 {
+	for _, u := range slices.Backward(duration.Units) {
+		name := u.Names[0]
+		if name == "w" || name == "us" {
 			continue // weeks and microseconds are read, but not written
 		}
-		if n := int64(d) / u.num; n > 0 {
-			b.WriteString(strconv.FormatInt(n, 10) + u.Name)
-			d -= Duration(n * u.num)
+		if n := int64(d) / u.Length; n > 0 {
+			b.WriteString(strconv.FormatInt(n, 10) + name)
+			d -= Duration(n * u.Length)
 		}
 	}
 	if b.Len() == 0 {
@@ -154,15 +147,18 @@ func (d Duration) String() string {
 
 // FromText implements Textual.
 func (m *Milli) FromText(s string) error {
-	n, err := quantity(s, 1000, m.Description(), "a thousandth")
+	n, isRounded, err := quantity(s, resource.Milli, m.Description())
+	if isRounded {
+		return fmt.Errorf("%s is finer than a thousandth", decode.Quote(s))
+	}
 	*m = Milli(n)
 	return err
 }
 
-// FromText rejects amounts below 1Mi, which indicate a forgotten unit.
+// FromText rounds to a byte, and rejects amounts below 1Mi, which indicate a forgotten unit.
 func (b *Bytes) FromText(s string) error {
 	const mebi = 1 << 20
-	n, err := quantity(s, 1, b.Description(), "a byte")
+	n, _, err := quantity(s, 0, b.Description())
 	if err == nil && n > 0 && n < mebi {
 		err = fmt.Errorf("%s is no more than %d B: expected a unit, as in 96Gi", decode.Quote(s), n)
 	}
@@ -188,40 +184,26 @@ func (n *NeverReady) FromText(s string) error {
 	return nil
 }
 
-// quantity reads a Kubernetes quantity in units of 1/base, exactly.
-func quantity(s string, base int64, description, step string) (int64, error) {
-	number, unit, tail := split(s)
-	if tail != "" {
-		number, unit = "", ""
-	}
-	u := lists.Find(QuantityUnits, func(u *Unit) bool { return u.Name == unit })
-	digits, negative := strings.CutPrefix(number, "-")
-	if u == nil || !IsDecimal(digits) {
-		return 0, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(unit, QuantityUnits))
-	}
-	value, _ := new(big.Rat).SetString(digits) // it accepts every decimal
-	value.Mul(value, big.NewRat(u.num, u.den))
-	value.Mul(value, big.NewRat(base, 1))
-	switch {
-	case negative:
-		return 0, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
-	case value.Cmp(big.NewRat(workloads.MaxQuantity, 1)) > 0:
-		return 0, fmt.Errorf("%s is too large", decode.Quote(s))
-	case !value.IsInt():
-		return 0, fmt.Errorf("%s is finer than %s", decode.Quote(s), step)
-	}
-	return value.Num().Int64(), nil
-}
+// quantityForm keeps from the library a unit without a number, which it reads as 0, and a long exponent, on which it hangs.
+var quantityForm = regexp.MustCompile(`^-?\d{1,32}(?:\.\d{1,32})?(?:[eE][-+]?\d\d?|(\D*))$`)
 
-// split cuts a text into a number, the letters that follow it, and the rest.
-func split(s string) (number, unit, rest string) {
-	number = s[:len(s)-len(strings.TrimLeft(s, "0123456789.-"))]
-	s = s[len(number):]
-	end := strings.IndexAny(s, "0123456789.-")
-	if end < 0 {
-		end = len(s)
+// quantity reads a Kubernetes quantity in steps of a scale. Like Kubernetes, it rounds up.
+func quantity(s string, step resource.Scale, description string) (n int64, isRounded bool, err error) {
+	parts := quantityForm.FindStringSubmatch(s)
+	if parts == nil {
+		return 0, false, fmt.Errorf("%s: expected %s", decode.Quote(s), description)
 	}
-	return number, s[:end], s[end:]
+	q, err := resource.ParseQuantity(s)
+	switch {
+	case err != nil:
+		return 0, false, fmt.Errorf("%s: expected %s%s", decode.Quote(s), description, unitHint(parts[1], QuantityUnits))
+	case q.Sign() < 0:
+		return 0, false, fmt.Errorf("%s is negative: expected 0 or more", decode.Quote(s))
+	case q.Cmp(*resource.NewScaledQuantity(workloads.MaxQuantity, step)) > 0:
+		return 0, false, fmt.Errorf("%s is too large", decode.Quote(s))
+	}
+	isExact := q.RoundUp(step)
+	return q.ScaledValue(step), !isExact, nil
 }
 
 // IsDecimal reports whether s is digits, or digits, a point and digits, and not too long.
@@ -233,14 +215,14 @@ func IsDecimal(s string) bool {
 
 // unitHint suggests a unit. A single letter is one edit from any other, so only its case is
 // corrected.
-func unitHint(unit string, units []Unit) string {
+func unitHint(unit string, units []string) string {
 	var names []string
-	for _, u := range units {
-		if u.Name == unit || unit == "" {
+	for _, name := range units {
+		if name == unit || unit == "" {
 			return ""
 		}
-		if len([]rune(unit)) > 1 || strings.EqualFold(u.Name, unit) {
-			names = append(names, u.Name)
+		if len([]rune(unit)) > 1 || strings.EqualFold(name, unit) {
+			names = append(names, name)
 		}
 	}
 	return text.Hint(unit, names)
@@ -294,7 +276,10 @@ func (*Amount) Description() string { return "a whole amount such as 2 or 100Gi"
 
 // FromText implements Textual.
 func (a *Amount) FromText(s string) error {
-	n, err := quantity(s, 1, a.Description(), "one")
+	n, isRounded, err := quantity(s, 0, a.Description())
+	if isRounded {
+		return fmt.Errorf("%s is finer than one", decode.Quote(s))
+	}
 	*a = Amount(n)
 	return err
 }
