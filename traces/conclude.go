@@ -27,6 +27,10 @@ func (r *reading) conclude(src *tableread.Source) error {
 	if r.jobs == 0 && r.firstBadRow != nil {
 		return r.firstBadRow
 	}
+	if r.jobs == 0 && t.Skipped[string(jobStep)] > 0 && r.leftOut(jobStep, "empty row") == "" {
+		return src.Errorf(1, 1, "", "no jobs in the trace: every id has a point, as those of Slurm's steps do: "+
+			"if a program has saved the id 1000 as 1000.0, save the ids as whole numbers")
+	}
 	if r.jobs == 0 {
 		return src.Errorf(1, 1, "", "no jobs in the trace: %s", cmp.Or(r.leftOut(), "expected rows after the header"))
 	}

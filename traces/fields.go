@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -144,7 +145,7 @@ func (c *context) intern(s string) (string, error) {
 
 func checkName(s string) error {
 	if !utf8.ValidString(s) {
-		return fmt.Errorf("%s is not UTF-8", decode.Quote(s))
+		return fmt.Errorf("%s is %w", decode.Quote(s), tableread.ErrNotUTF8)
 	}
 	if strings.ContainsFunc(s, unicode.IsControl) {
 		return fmt.Errorf("%s has a control character: expected one line of text", decode.Quote(s))

@@ -104,7 +104,8 @@ func (r *reading) nextFile() error {
 	}
 	r.table.Filler, r.table.Warnings = last.Filler, notice.Join(last.Warnings, r.table.Warnings)
 	r.table.Annotations = append(last.Annotations, r.table.Annotations...)
-	return r.startTable()
+	r.startTable()
+	return nil
 }
 
 // noteOverlap warns where a log may hold the same period twice, or only seems to.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/cockroachdb/datadriven"
+
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -124,7 +125,7 @@ func TestDurations(t *testing.T) {
 			t.Errorf("%s: %d ns, %v; want %d s", s, got, err, want)
 		}
 	}
-	for _, s := range []string{"1h30", "1:30", "P1M", "1-2", "-1:00:00", "1:2:3:4", "1.02:03:04", "5 weeks", "99999d", "pt"} {
+	for _, s := range []string{"1h30", "1:30", "P1M", "1-2", "-1:00:00", "1:2:3:4", "1.02:03:04", "5 months", "99999d", "pt"} {
 		if got, err := parseDuration(s, second); err == nil {
 			t.Errorf("%s: %d ns, want an error", s, got)
 		}

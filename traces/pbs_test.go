@@ -115,8 +115,8 @@ func TestPBSKeepsToTheLimits(t *testing.T) {
 	wantError(t, pbsLog+pbsEnd+strings.Repeat("x", 1<<20), "pbs", "t:4:1: the line is longer than 1048576 bytes: expected one row a line")
 	wantError(t, pbsEnd+"Resource_List.select=2000000:ngpus=1", "pbs", `t:1:1: select: "2000000" is too large: expected at most 1000000 pods`)
 
-	// Every record of a file counts, which also bounds the jobs that are kept from their start to their end.
-	for limit, needed := range map[*limits.Limit]int64{limits.Jobs: 3, limits.InputBytes: int64(len(pbsLog))} {
+	// Only the two records that end a run are rows.
+	for limit, needed := range map[*limits.Limit]int64{limits.Jobs: 2, limits.InputBytes: int64(len(pbsLog))} {
 		t.Run(fmt.Sprint(needed), func(t *testing.T) {
 			defer limit.Set(limit.Max())
 			limit.Set(needed)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // fileSize returns the bytes of a regular file, and 0 for any other reader.
@@ -22,9 +23,9 @@ func fileSize(r io.Reader) int64 {
 	return info.Size()
 }
 
-// readAll reads r to the end. It preallocates for regular files, since a dump can be 250 MB.
+// readAll reads the text of r to the end. It preallocates for regular files, since a dump can be 250 MB.
 func readAll(r io.Reader) (string, error) {
-	limited := limits.InputBytes.Reader(r)
+	limited := decode.Text(limits.InputBytes.Reader(r))
 	if size := fileSize(r); size > 0 {
 		if err := limits.InputBytes.Check(size); err != nil {
 			return "", err

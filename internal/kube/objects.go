@@ -2,12 +2,10 @@ package kube
 
 import (
 	"strings"
-	"unicode/utf8"
 	"unique"
 
 	"gopkg.in/yaml.v3"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
@@ -98,11 +96,7 @@ const maxLists = 16
 func read(name, text string, each func(*Object) error) error {
 	c := &collector{name, each, maxAliasedObjects}
 	document := func(n *yaml.Node) error { return c.collect(n, 0, false) }
-	if strings.HasPrefix(text, "\xfe\xff") || strings.HasPrefix(text, "\xff\xfe") {
-		return readYAML(name, text, document) // yaml.v3 decodes UTF-16
-	}
-	text = strings.TrimPrefix(text, "\xef\xbb\xbf")
-	if err := checkText(name, text); err != nil {
+	if err := decode.CheckText(name, text); err != nil {
 		return err
 	}
 	if first := strings.TrimLeft(text, " \t\r\n"); first != "" && (first[0] == '{' || first[0] == '[') {
@@ -119,26 +113,7 @@ func read(name, text string, each func(*Object) error) error {
 	return readYAML(name, text, document)
 }
 
-// checkText rejects NUL bytes and invalid UTF-8.
-func checkText(name, text string) error {
-	bad := strings.IndexByte(text, 0)
-	if bad < 0 && utf8.ValidString(text) {
-		return nil
-	}
-	for i, r := range text {
-		if _, size := utf8.DecodeRuneInString(text[i:]); r == utf8.RuneError && size == 1 && (bad < 0 || i < bad) {
-			bad = i
-			break
-		}
-	}
-	line := strings.Count(text[:bad], "\n")
-	return &Error{File: name, Line: line + 1, Column: bad - strings.LastIndexByte(text[:bad], '\n'), Msg: "not text: expected YAML or JSON, in UTF-8"}
-}
-
 func readYAML(name, text string, each func(*yaml.Node) error) error {
-	if err := limits.CheckYAML(text); err != nil {
-		return &Error{File: name, Line: 1, Msg: err.Error()}
-	}
 	for doc, err := range decode.Documents(name, text, "items", "") {
 		if err != nil {
 			return err

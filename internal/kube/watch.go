@@ -1,10 +1,7 @@
 package kube
 
 import (
-	"bufio"
-	"bytes"
 	"cmp"
-	"compress/gzip"
 	"io"
 	"math"
 	"slices"
@@ -20,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/decode"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // WatchEvent is one observed state of an object.
@@ -82,38 +80,23 @@ type watchReader struct {
 	forecast memory.Forecast // measures what the caller keeps of the events
 }
 
-// ReadWatch reads the output of `kubectl get --watch -o json`, optionally gzipped, with or without
+// ReadWatch reads the output of `kubectl get --watch -o json`, compressed or not, with or without
 // `--output-watch-events` and a time of receipt in "at". Objects, lists and events may come in any
 // order. It calls each for every Pod, batch Job, Kueue Workload and Node, and counts other kinds.
 // The error is an *Error or the one that each returned.
 func ReadWatch(name string, r io.Reader, each func(*WatchEvent) error) (ignored []Kind, err error) {
 	file := &progressReader{r: r, size: fileSize(r)}
-	plain, err := decompress(name, file)
+	plain, err := tableread.Open(file, name, limits.InputBytes)
 	if err != nil {
 		return nil, err
 	}
+	plain.AllowLongLines()
 	w := &watchReader{name: name, each: each, file: file}
 	err = streamJSON(name, plain, func(n *yaml.Node, items itemSource) error { return w.value(n, items, time.Time{}, 0) })
 	if err != nil {
 		return nil, err
 	}
 	return w.ignored, nil
-}
-
-// decompress returns the text of a file without compression and byte order mark.
-func decompress(name string, r io.Reader) (io.Reader, error) {
-	b := bufio.NewReader(r)
-	if head, _ := b.Peek(2); bytes.Equal(head, []byte("\x1f\x8b")) {
-		z, err := gzip.NewReader(b)
-		if err != nil {
-			return nil, decode.Errorf(name, 1, 1, "", "cannot be decompressed: %v", err)
-		}
-		b = bufio.NewReader(z)
-	}
-	if head, _ := b.Peek(3); string(head) == "\xef\xbb\xbf" {
-		b.Discard(3)
-	}
-	return limits.InputBytes.Reader(b), nil
 }
 
 // maxDepth bounds the nesting of lists in lists.

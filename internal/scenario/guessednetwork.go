@@ -238,7 +238,7 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 
 // clusterOf returns the cluster of a file with some growth, or nil if it is invalid.
 func clusterOf(f *file.File, growth clusters.Growth, dir string) *topology.Cluster {
-	files := &stage.Files{Open: func(name string) (string, io.ReadCloser, error) { return openFrom(dir, name) }}
+	files := &stage.Files{Encoding: f.Encoding, Open: func(name string) (string, io.ReadCloser, error) { return openFrom(dir, name) }}
 	cluster := clusters.Resolve(&f.Cluster, growth, f.Resources.GPUResource(), files, stage.NewReport(f))
 	if cluster == nil {
 		return nil

@@ -21,7 +21,7 @@ func withNodesModelNames(f *file.File, open stage.Opener) *file.File {
 	}
 
 	// The stage of the cluster reports any error, but it needs the names of the new nodes already.
-	listed := clusters.Resolve(&f.Cluster, clusters.Growth{}, f.Resources.GPUResource(), &stage.Files{Open: open}, stage.NewReport(f))
+	listed := clusters.Resolve(&f.Cluster, clusters.Growth{}, f.Resources.GPUResource(), &stage.Files{Open: open, Encoding: f.Encoding}, stage.NewReport(f))
 	if listed == nil {
 		return f
 	}

@@ -4,19 +4,17 @@ import (
 	"bufio"
 	"bytes"
 	"cmp"
-	"compress/gzip"
 	"encoding/json"
 	"fmt"
-	"io"
 	"maps"
 	"os"
 	"reflect"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
-
-var byteOrderMark = []byte("\ufeff")
 
 // eachLine calls f with every line of JSON of a file, plain or gzipped; shipped is used
 // when path is empty. Errors carry file and line.
@@ -108,18 +106,17 @@ func scanLines(path string, shipped []byte, f func(where string, line []byte) er
 			return err
 		}
 	}
-	r, err := maybeGunzip(data)
+	r, err := tableread.Open(bytes.NewReader(data), name, limits.InputBytes)
 	if err != nil {
-		return fmt.Errorf("%s: %w", name, err)
+		return err
 	}
+	r.AllowLongLines()
 	scan := bufio.NewScanner(r)
 	scan.Buffer(nil, 64<<20)
 	n, empty := 0, true
 	for scan.Scan() {
 		line := scan.Bytes()
-		if n++; n == 1 {
-			line = bytes.TrimPrefix(line, byteOrderMark)
-		}
+		n++
 		if len(bytes.TrimSpace(line)) == 0 {
 			continue
 		}
@@ -135,13 +132,6 @@ func scanLines(path string, shipped []byte, f func(where string, line []byte) er
 		return fmt.Errorf("%s: no cases", name)
 	}
 	return nil
-}
-
-func maybeGunzip(data []byte) (io.Reader, error) {
-	if len(data) > 2 && data[0] == 0x1f && data[1] == 0x8b {
-		return gzip.NewReader(bytes.NewReader(data))
-	}
-	return bytes.NewReader(data), nil
 }
 
 // readCase decodes a line. Unknown fields are allowed, since recordings carry remarks, unless one

@@ -21,7 +21,7 @@ var flagGroups = []struct{ title, flags string }{
 		context kubeconfig kubectl kueue kueue-namespace levels gpus nics profile prometheus token-file header ca-file gpu-resource`},
 	{theOutput, `output out report metric plots title size list show trade decisions anonymize github junit summary verbose
 		exit-zero write-scenarios`},
-	{"Reading the log", `columns format timezone date-order decimal sheet gpu-jobs-only skip-bad-rows accept-gaps duration arrivals
+	{"Reading the log", `columns format encoding timezone date-order decimal sheet gpu-jobs-only skip-bad-rows accept-gaps duration arrivals
 		arrivals-only`},
 }
 

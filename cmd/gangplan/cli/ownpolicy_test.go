@@ -143,7 +143,7 @@ func TestDerivedPolicyHasTheDigestOfItsBase(t *testing.T) {
 }
 
 // flagsWithoutPolicy say where the jobs come from and the results go, or choose the policies.
-var flagsWithoutPolicy = strings.Fields(`arrivals arrivals-only changes columns date-order decimal decisions duration file format
+var flagsWithoutPolicy = strings.Fields(`arrivals arrivals-only changes columns date-order decimal decisions duration encoding file format
 	gpu-jobs-only manifests out output policy price queue recorded report scheduler sheet skip-bad-rows strict timezone trace trade`)
 
 // digestsUnder returns them by policy.

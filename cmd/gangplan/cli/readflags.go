@@ -3,18 +3,21 @@ package cli
 import (
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// readFlags say how a trace is read. Each is a field of workload.trace.
+// readFlags say how a trace is read. Each is a field of workload.trace, but for the encoding of all tables.
 type readFlags struct {
 	trace    file.Trace
 	columns  []string
 	duration string
+	encoding string
 }
 
 // textFlag is a flag that sets a field of workload.trace to a string.
@@ -40,10 +43,17 @@ func (f *readFlags) add(flags *pflag.FlagSet) {
 	for _, t := range f.textFlags() {
 		flags.StringVar(t.to, t.name, "", t.usage)
 	}
+	flags.StringVar(&f.encoding, "encoding", "", "encoding of tables that are not UTF-8, such as windows-1252 or gbk")
 	flags.StringArrayVar(&f.columns, "columns", nil, "columns of the trace, as submit=Queued,duration_minutes=Runtime; a number is a constant")
 	flags.BoolVar(&f.trace.GPUJobsOnly, "gpu-jobs-only", false, "leave out jobs without GPUs")
 	flags.BoolVar(&f.trace.SkipBadRows, "skip-bad-rows", false, "leave out and count the rows that would be errors")
 	flags.BoolVar(&f.trace.ArrivalsOnly, "arrivals-only", false, "the pods of an openb trace never end")
+}
+
+func (f *readFlags) setEncoding(c *quickstart.Changes) {
+	if f.encoding != "" {
+		c.Set("--encoding", "encoding", strconv.Quote(f.encoding))
+	}
 }
 
 // nextPair finds a comma that is not part of a column's name.

@@ -24,6 +24,7 @@ func (f *readFlags) options() (o traces.Options, err error) {
 	if o, err = f.trace.Options(); err != nil {
 		return o, fmt.Errorf("--timezone %w", err)
 	}
+	o.Encoding = f.encoding
 	o.Duration, err = durationFlag("duration", f.duration)
 	return o, err
 }
@@ -52,6 +53,7 @@ func inspectorFor(cmd *cobra.Command, nodes string, read *readFlags, logs []stri
 	if err := start.setNodes(cmd, &changes, ".", nil); err != nil {
 		return nil, err
 	}
+	read.setEncoding(&changes)
 	cluster, err := quickstart.ReadNodes(changes)
 	if err != nil {
 		return nil, err
@@ -70,7 +72,7 @@ func newTraceInspect() *cobra.Command {
 		Use:   "inspect FILE...",
 		Short: "Show how a job log is read, and what it holds",
 		Long: `Show a job log's format, jobs, skipped and suspicious rows, sizes and offered load.
-FILE may be - for standard input. The jobs are not kept in memory, so --max-jobs does not apply.`,
+FILE may be - for standard input.`,
 		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json",
 		Args: func(cmd *cobra.Command, args []string) error {
 			return exactly(max(1, len(args)), "a job log")(cmd, args)

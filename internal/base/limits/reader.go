@@ -1,9 +1,7 @@
 package limits
 
 import (
-	"fmt"
 	"io"
-	"strings"
 )
 
 // Reader returns a reader that fails with an *Error once r has more bytes than the limit.
@@ -25,14 +23,4 @@ func (r *reader) Read(p []byte) (int, error) {
 		return 0, past
 	}
 	return n, err
-}
-
-// CheckYAML applies YAMLEntries to a text before it is parsed: the parser needs hundreds of bytes
-// for each entry and cannot be stopped within a document.
-func CheckYAML(text string) error {
-	entries := strings.Count(text, "\n") + strings.Count(text, ",")
-	if err := YAMLEntries.Check(int64(entries)); err != nil {
-		return fmt.Errorf("the YAML has %w", err)
-	}
-	return nil
 }

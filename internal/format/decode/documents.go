@@ -5,14 +5,17 @@ import (
 	"io"
 	"iter"
 	"reflect"
+	"regexp"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/memory"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/memory"
 )
 
 // Documents yields the document nodes of a YAML text, and stops after a syntax error or if the nodes
-// cannot fit in memory. The caller applies limits.CheckYAML first.
+// cannot fit in memory. It applies limits.YAMLEntries first, because the library cannot be stopped within a document.
 //
 // The items of a long list under one of the keys in packed are packed nodes, as a Packer makes them.
 // The empty key stands for a document that is a list.
@@ -22,6 +25,12 @@ func Documents(file, text string, packed ...string) iter.Seq2[*yaml.Node, *Error
 
 func documents(file, text string, packed []string, pieceSize int) iter.Seq2[*yaml.Node, *Error] {
 	return func(yield func(*yaml.Node, *Error) bool) {
+		entries := strings.Count(text, "\n") + strings.Count(text, ",")
+		if err := limits.YAMLEntries.Check(int64(entries)); err != nil {
+			yield(nil, Errorf(file, 0, 0, "", "the YAML has %v", err))
+			return
+		}
+
 		rest, lists := cutLongLists(text, packed, pieceSize)
 		yielded, restored := 0, true
 		for doc, err := range parseWhole(file, rest) {
@@ -83,8 +92,11 @@ func checkMemory(text string) error {
 }
 
 // syntaxError extracts the line from an error of yaml.v3, which omits it for the first line and
-// for unknown anchors. It also explains tab indentation, which the library does not.
+// for unknown anchors. It also names the usual causes, which the library does not.
 func syntaxError(file, text string, err error) *Error {
+	if invalid := CheckText(file, text); invalid != nil {
+		return invalid
+	}
 	msg, line := strings.TrimPrefix(err.Error(), "yaml: "), 1
 	if n, _ := fmt.Sscanf(msg, "line %d:", &line); n == 1 {
 		_, msg, _ = strings.Cut(msg, ": ")
@@ -93,11 +105,22 @@ func syntaxError(file, text string, err error) *Error {
 	}
 	// The library reports either the faulty line or the one before it.
 	lines := strings.SplitN(text, "\n", line+2)
-	for i := max(0, line-1); i < min(len(lines), line+1); i++ {
-		if strings.HasPrefix(strings.TrimLeft(lines[i], " "), "\t") {
-			return Errorf(file, i+1, strings.IndexByte(lines[i], '\t')+1, "",
-				"not valid YAML: a tab in the indentation: expected spaces")
+	for i := max(0, line-2); i < min(len(lines), line+1); i++ {
+		for _, slip := range slips {
+			if at := slip.pattern.FindStringSubmatchIndex(lines[i]); at != nil {
+				return Errorf(file, i+1, at[2]+1, "", "not valid YAML: %s", slip.cause)
+			}
 		}
 	}
 	return Errorf(file, line, 0, "", "not valid YAML: %s", msg)
+}
+
+// slips are what editors and web pages put into YAML. The group of a pattern is the faulty part of a line.
+var slips = []struct {
+	pattern *regexp.Regexp
+	cause   string
+}{
+	{regexp.MustCompile(`^ *(\t)`), "a tab in the indentation: expected spaces"},
+	{regexp.MustCompile(`^(?:[ -]*|[^#"']*:)(\x{a0})`), "a no-break space, as copied from a web page: expected a plain space"},
+	{regexp.MustCompile("^(```)"), "a Markdown code fence: remove the lines of ```"},
 }

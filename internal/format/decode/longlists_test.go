@@ -7,9 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"gopkg.in/yaml.v3"
+
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/memory"
-	"gopkg.in/yaml.v3"
 )
 
 // outline writes every node of a text with its position, and counts the nodes and the packed ones.
@@ -46,8 +47,8 @@ var listTexts = map[string]struct {
 }{
 	"block":              {"a: 1\nitems:\n  - {x: 1}\n  - y: [2]\n    z: é\n\n  # c\n  -\n    - 3\nb: 2\n", 3},
 	"not indented":       {"o:\n  items:\n  - x: 1\n  - x:\n    - 2\n  kind: List\n", 2},
-	"Windows":            {"\ufeffitems:\r\n- x: 1\r\n- x: 2\r\n", 2},
-	"flow":               {"\ufeff{\"é\": 1, \"items\": [{\"é\": \"a, \\\"b\"}, [1, 2], {y: it's}], \"z\": [3]}", 3},
+	"Windows":            {"items:\r\n- x: 1\r\n- x: 2\r\n", 2},
+	"flow":               {"{\"é\": 1, \"items\": [{\"é\": \"a, \\\"b\"}, [1, 2], {y: it's}], \"z\": [3]}", 3},
 	"flow on lines":      {"items: [ # a, b\n  {x: 1}, {x: 2},\n  {x: 'a,\n ''b'},\n]\nz: 1\n", 3},
 	"document is a list": {"- x: 1\n- x: 2\n--- [{x: 3}, {x: 4}]\n---\n- x: 5\n- x: 6\n", 6},
 	"two lists":          {"{items: [{a: 1}, {a: 2}], b: {items: [{a: 3}, {a: 4}]}}", 4},

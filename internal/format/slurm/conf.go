@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 var (
@@ -131,5 +132,5 @@ func readLimited(folder fs.FS, name string) ([]byte, error) {
 		return nil, err
 	}
 	defer f.Close()
-	return io.ReadAll(limits.InputBytes.Reader(f))
+	return io.ReadAll(decode.Text(limits.InputBytes.Reader(f)))
 }

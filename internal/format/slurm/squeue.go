@@ -75,6 +75,9 @@ func readSqueue(name string, data []byte) (header []string, jobs []Entry, err er
 		if cells == nil {
 			return table.Header, jobs, err
 		}
+		if len(jobs) == limits.Jobs.Int() {
+			return nil, nil, table.CellError(-1, "rows", "the file has %v", limits.Jobs.Exceeded())
+		}
 		e := Entry{record: record{file: name, line: table.Line(), fields: make(map[string]string, len(keys))}}
 		for i, key := range keys {
 			e.fields[key] = strings.Clone(strings.TrimSpace(cells[i]))
@@ -104,7 +107,7 @@ func openSqueue(name string, data []byte) (*tableread.Reader, error) {
 		shapes[features] = tableread.Shape{Free: true, Pattern: regexp.MustCompile(`^\S*\s*$`)}
 	}
 	table.Unquoted(shapes)
-	return table, table.LimitRows(limits.Jobs)
+	return table, nil
 }
 
 // UnavailableNodes begins the sentence that squeue prints in the place of a reason if a job's nodes are out of service or kept for others.

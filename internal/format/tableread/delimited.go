@@ -8,7 +8,6 @@ import (
 	"io"
 	"slices"
 	"strings"
-	"unicode/utf8"
 )
 
 // openDelimited tries each of the first lines with each separator.
@@ -61,46 +60,10 @@ func (r *Reader) readTitles(lines string) (titled bool) {
 	return titled
 }
 
-// startCSV reads the rows after a number of lines. encoding/csv reads only those that splitPlain
-// does not, and counts only their lines.
+// startCSV reads the rows after a number of lines.
 func (r *Reader) startCSV(lines int) {
-	var in *csv.Reader
-	uncounted := lines
-	r.read = func(to *row) error {
-		if r.splitPlain(lines+1, to) {
-			lines, uncounted = lines+1, uncounted+1
-			return nil
-		}
-		if in == nil {
-			in = newCSV(r.Source.Reader, r.comma) // it shares the buffer, which LimitRows replaces
-		}
-		err := r.readCSV(in, uncounted, to)
-		if last := len(to.cells) - 1; err == nil {
-			lines = to.at[last].line + strings.Count(to.cells[last], "\n")
-		}
-		return err
-	}
-}
-
-// splitPlain is the fast path for a buffered line without quotes.
-func (r *Reader) splitPlain(line int, to *row) bool {
-	buffered, _ := r.Source.Peek(r.Buffered())
-	end := bytes.IndexByte(buffered, '\n')
-	if end < 0 || bytes.IndexByte(buffered[:end], '"') >= 0 {
-		return false
-	}
-	text, cells, at := string(buffered[:end]), to.cells[:0], to.at[:0]
-	for from := 0; from <= end; {
-		n := strings.IndexByte(text[from:], byte(r.comma))
-		if n < 0 {
-			n = end - from
-		}
-		cells, at = append(cells, strings.TrimSpace(text[from:from+n])), append(at, position{line, from + 1})
-		from += n + 1
-	}
-	*to = row{line: line, cells: cells, at: at, clean: utf8.ValidString(text)}
-	r.Discard(end + 1)
-	return true
+	in := newCSV(r.Source.Reader, r.comma)
+	r.read = func(to *row) error { return r.readCSV(in, lines, to) }
 }
 
 func newCSV(r io.Reader, comma rune) *csv.Reader {
@@ -123,7 +86,7 @@ func (r *Reader) readCSV(in *csv.Reader, linesAbove int, to *row) error {
 		line, column := in.FieldPos(i)
 		to.at = append(to.at, position{linesAbove + line, column})
 	}
-	to.line, to.clean = to.at[0].line, false
+	to.line = to.at[0].line
 	return nil
 }
 
@@ -157,7 +120,7 @@ func (s *Source) Words(header []string) *Reader {
 				cells, at = append(cells, text[from:i]), append(at, position{line, from + 1})
 			}
 		}
-		*to = row{line: line, cells: cells, at: at, clean: utf8.ValidString(text)}
+		*to = row{line: line, cells: cells, at: at}
 		return nil
 	}
 	return r

@@ -101,14 +101,11 @@ func (o *objects) read(to *row) error {
 	if text[0] != '{' {
 		return o.r.Errorf(at.line, at.column, "", "expected an object of fields in braces")
 	}
-	if !utf8.ValidString(text) {
-		text = o.r.recode(text)
-	}
 	n := len(o.r.Header)
 	to.line, to.cells = at.line, append(to.cells[:0], make([]string, n)...)
 	to.at = append(to.at[:0], make([]position, n)...)
 	for m := range Members(text) {
-		at := o.lines.position(start + int64(min(m.offset, len(o.raw)-1)))
+		at := o.lines.position(start + int64(m.offset))
 		i, known := o.columns[m.Key]
 		if !known {
 			i = len(o.r.Header)
@@ -197,8 +194,8 @@ type Member struct {
 	offset    int // of the value
 }
 
-// Members lists the members of a valid JSON object. Unlike encoding/json, it keeps their order,
-// duplicates and positions.
+// Members lists the members of a valid JSON object. It keeps their order, duplicates and positions. So do the
+// tokens of encoding/json, but with those trace inspect took 11 s in place of 4 s for a million objects.
 func Members(object string) iter.Seq[Member] {
 	return func(yield func(Member) bool) {
 		var key string
@@ -232,7 +229,7 @@ func cellOf(value string) string {
 		return ""
 	case value[0] != '"':
 		return value
-	case !strings.Contains(value, `\`):
+	case !strings.Contains(value, `\`), !utf8.ValidString(value): // Unmarshal would hide invalid bytes from CheckText
 		return value[1 : len(value)-1]
 	}
 	var s string

@@ -11,9 +11,7 @@ import (
 	"strings"
 	"time"
 	"unicode"
-	"unicode/utf8"
 
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -26,7 +24,6 @@ type Reader struct {
 	Header   []string // grows when a JSON object has a new key
 	Warnings notice.List
 	Notation Notation
-	Counted  int // about the number of rows, if LimitRows has counted them
 
 	// Annotations has the lines of a text file that begin with "# gangplan ", from above the header and from
 	// the rows so far. Logs that were joined have some in the middle.
@@ -52,10 +49,10 @@ type Reader struct {
 	comma     rune
 	aligned   *aligned // nil unless the columns have fixed widths
 	ragged    bool     // short rows are complete
-	recoded   bool
-	quoted    bool // the header has quotes
+	leftOut   int64    // rows without data
+	quoted    bool     // the header has quotes
 
-	lastDay      string // see isoDate
+	lastDay      string // see isDay
 	lastMidnight time.Time
 }
 
@@ -64,7 +61,6 @@ type row struct {
 	line  int
 	cells []string
 	at    []position
-	clean bool // the cells are known to be trimmed UTF-8
 
 	packedAt string // at, as Pack has written it
 }
@@ -119,7 +115,7 @@ func rate(score Score, cells []string) int {
 }
 
 func (r *Reader) setHeader(header row, titled bool) {
-	r.clean(header.cells)
+	r.trim(header.cells)
 	r.header, r.row.line, r.Header = header, header.line, header.cells
 	if titled {
 		r.warn("lines-above-header", notice.Background, "the header is in line %d: the lines above it were left out", header.line)
@@ -150,15 +146,17 @@ func (r *Reader) Next() ([]string, error) {
 		} else if len(r.row.cells) > 1 || First(r.row.cells) != "" {
 			r.Filler[reason]++
 		}
+		r.leftOut++
+		if err := checkEmptyLines(r.leftOut); err != nil {
+			return nil, r.CellError(-1, "", "%v", err)
+		}
 	}
 }
 
 func (r *Reader) fetch(to *row) bool {
 	if r.err == nil {
 		r.err = r.read(to)
-		if !to.clean {
-			r.clean(to.cells)
-		}
+		r.trim(to.cells)
 	}
 	if r.err == nil && (r.Kind == "parquet" || r.Kind == "xlsx") {
 		r.err = r.countText(to.cells)
@@ -200,25 +198,13 @@ func (r *Reader) Peek(more func(cells []string) bool) {
 	}
 }
 
-func (r *Reader) clean(cells []string) {
+func (r *Reader) trim(cells []string) {
+	if r.Kind == "jsonl" { // it can hold any name
+		return
+	}
 	for i, c := range cells {
-		if !utf8.ValidString(c) {
-			c = r.recode(c)
-		}
-		if r.Kind != "jsonl" { // JSONL can hold any name
-			c = strings.TrimSpace(c)
-		}
-		cells[i] = c
+		cells[i] = strings.TrimSpace(c)
 	}
-}
-
-func (r *Reader) recode(s string) string {
-	if !r.recoded {
-		r.recoded = true
-		r.warn("windows-1252", notice.Background, "the file is not UTF-8: it was read as Windows-1252")
-	}
-	s, _ = charmap.Windows1252.NewDecoder().String(s) // every byte has a meaning
-	return s
 }
 
 const annotation = "annotation"
@@ -315,8 +301,29 @@ func (r *Reader) CellError(column int, field, format string, args ...any) error 
 	return r.errorIn(&r.row, column, field, fmt.Sprintf(format, args...))
 }
 
-// HeaderError is CellError for the header.
+// CheckCells applies CheckText to some columns of the current row, and to their titles. It ignores the column -1.
+func (r *Reader) CheckCells(columns ...int) error {
+	for _, column := range columns {
+		if column < 0 {
+			continue
+		}
+		if err := r.CheckText(r.Header[column]); err != nil {
+			return r.HeaderError(column, "", "%v", err)
+		}
+		if err := r.CheckText(r.row.cells[column]); err != nil {
+			return r.CellError(column, r.Header[column], "%v", err)
+		}
+	}
+	return nil
+}
+
+// HeaderError is CellError for the header. A title that is not text takes the place of any other fault, which it may have caused.
 func (r *Reader) HeaderError(column int, field, format string, args ...any) error {
+	for i, title := range r.Header {
+		if err := r.CheckText(title); err != nil {
+			return r.errorIn(&r.header, i, "", err.Error())
+		}
+	}
 	return r.errorIn(&r.header, column, field, fmt.Sprintf(format, args...))
 }
 

@@ -12,13 +12,15 @@ import (
 	"os"
 	"regexp"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/klauspost/compress/gzip"
 	"github.com/klauspost/compress/zstd"
-	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/encoding/htmlindex"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 )
 
 const (
@@ -29,10 +31,13 @@ const (
 	parquetMagic = "PAR1"
 )
 
-// Source is a file without its compression. Text has no byte order mark and is not UTF-16.
+// Source is a file without its compression. Its text is UTF-8 wherever CheckText accepts it.
 type Source struct {
 	*bufio.Reader
 	Name string
+
+	encoding  string // of text without a byte order mark; "" is UTF-8
+	isRecoded bool   // by a decoder that puts U+FFFD in the place of invalid bytes
 
 	size  *limits.Limit
 	bytes *int64     // unpacked so far, with those of the earlier files of the same input
@@ -41,12 +46,17 @@ type Source struct {
 
 // Open unpacks r, which may hold size bytes, and rejects binary files that are no tables.
 func Open(r io.Reader, name string, size *limits.Limit) (*Source, error) {
-	return openAs(r, &Source{Name: name, size: size, bytes: new(int64)})
+	return OpenIn("", r, name, size)
+}
+
+// OpenIn is Open for a file whose encoding the user may have named.
+func OpenIn(encoding string, r io.Reader, name string, size *limits.Limit) (*Source, error) {
+	return openAs(r, &Source{Name: name, encoding: encoding, size: size, bytes: new(int64)})
 }
 
 // OpenNext is Open for a further file of the same input. The limit applies to all of them together.
 func (s *Source) OpenNext(r io.Reader, name string) (*Source, error) {
-	return openAs(r, &Source{Name: name, size: s.size, bytes: s.bytes})
+	return openAs(r, &Source{Name: name, encoding: s.encoding, size: s.size, bytes: s.bytes})
 }
 
 func openAs(r io.Reader, s *Source) (*Source, error) {
@@ -60,11 +70,13 @@ func openAs(r io.Reader, s *Source) (*Source, error) {
 	case s.begins("\xd0\xcf\x11\xe0"):
 		return nil, s.Errorf(1, 1, "", "an xls or encrypted workbook: save it as xlsx or CSV")
 	}
-	s.decodeText()
+	if err := s.decodeText(); err != nil {
+		return nil, err
+	}
 	head := s.Head()
 	if at := bytes.IndexByte(head, 0); at >= 0 {
 		return nil, s.Errorf(1+bytes.Count(head[:at], []byte("\n")), 1, "",
-			"a NUL byte: expected text, xlsx or Parquet")
+			"a NUL byte: expected text, xlsx or Parquet; if it is UTF-16, save it as CSV UTF-8, or set encoding (--encoding) to utf-16le or utf-16be")
 	}
 	if _, err := s.Peek(1); err != nil && err != io.EOF {
 		return nil, s.readError(1, err)
@@ -102,17 +114,38 @@ func (s *Source) unpack() (err error) {
 	return nil
 }
 
-// decodeText recognises UTF-16 by its mark, or by the zero bytes of ASCII letters.
-func (s *Source) decodeText() {
-	h := string(s.Head()) + strings.Repeat(" ", 4)
-	switch {
-	case s.begins("\xef\xbb\xbf"):
-		s.Discard(3)
-	case s.begins("\xff\xfe"), h[1] == 0 && h[3] == 0:
-		s.use(unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder().Reader(s.Reader))
-	case s.begins("\xfe\xff"), h[0] == 0 && h[2] == 0:
-		s.use(unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder().Reader(s.Reader))
+func (s *Source) decodeText() error {
+	switch s.encoding {
+	case "":
+		s.use(decode.Text(s.Reader))
+	case upgrade.GuessedEncoding:
+		s.use(upgrade.GuessText(s.Reader))
+	default:
+		named, err := htmlindex.Get(s.encoding)
+		if err != nil {
+			return s.Errorf(0, 0, "encoding", "%s: expected a name such as %s", decode.Quote(s.encoding), someEncodings)
+		}
+		s.use(decode.TextIn(s.Reader, named))
+		s.isRecoded = true
 	}
+	return nil
+}
+
+const someEncodings = "windows-1252, windows-1251, gbk or shift_jis"
+
+// ErrNotUTF8 is the cause in an error of CheckText for a file whose encoding nobody has named.
+var ErrNotUTF8 = errors.New("not UTF-8: save the file as CSV UTF-8, or set encoding (--encoding) to the one that it has, such as " + someEncodings)
+
+// CheckText returns an error without a position if a cell has bytes that mean nothing in the file's encoding. Readers ask it
+// only about the cells that they use, since free text such as the name of a job can hold any bytes.
+func (s *Source) CheckText(cell string) error {
+	switch {
+	case !utf8.ValidString(cell):
+		return fmt.Errorf("%s is %w", decode.Quote(cell), ErrNotUTF8)
+	case s.isRecoded && strings.ContainsRune(cell, utf8.RuneError):
+		return fmt.Errorf("%s is not %s: save the file as CSV UTF-8, or set encoding (--encoding) to another", decode.Quote(cell), s.encoding)
+	}
+	return nil
 }
 
 // Head returns the next bytes without consuming them. They are valid until the next read.
@@ -158,13 +191,23 @@ func (s *sticky) Read(p []byte) (n int, err error) {
 	return n, s.err
 }
 
-// lineLimit is a reader that fails on an overlong line.
+// checkEmptyLines bounds the lines without data, which take time but count as no rows. Whoever expects more rows may have more of them.
+func checkEmptyLines(n int64) error {
+	const usualBound = 10_000_000
+	if most := max(usualBound, limits.Jobs.Max()); n > most {
+		return fmt.Errorf("more than %d lines hold no data: remove them, or raise the limit with --%s", most, limits.Jobs.Flag)
+	}
+	return nil
+}
+
+// lineLimit is a reader that fails on an overlong line, and on too many empty ones.
 type lineLimit struct {
 	r            io.Reader
 	name         string
 	line, length int // the current line and its bytes so far
 	most         int
-	returns      bool // lines end in a carriage return, which becomes a line feed
+	empty        int64 // lines so far
+	returns      bool  // lines end in a carriage return, which becomes a line feed
 }
 
 func (l *lineLimit) Read(p []byte) (int, error) {
@@ -177,6 +220,12 @@ func (l *lineLimit) Read(p []byte) (int, error) {
 		if l.length += len(text); l.length > l.most {
 			return 0, decode.Errorf(l.name, l.line, 1, "",
 				"the line is longer than %d bytes: expected one row a line", l.most)
+		}
+		if ended && l.length <= len("\r") {
+			l.empty++
+			if err := checkEmptyLines(l.empty); err != nil {
+				return 0, decode.Errorf(l.name, l.line, 1, "", "%v", err)
+			}
 		}
 		if ended {
 			l.line, l.length = l.line+1, 0

@@ -8,11 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/limits"
-	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/klauspost/compress/zstd"
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/encoding/unicode"
+
+	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 func open(data, sheet string) (*Reader, error) {
@@ -43,11 +44,11 @@ func dump(data, sheet string) string {
 func savings() map[string]string {
 	const plain = "id,n\nZoë,1\nb,2\n"
 	little, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(plain)
-	big, _ := unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM).NewEncoder().String(plain)
+	big, _ := unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewEncoder().String(plain)
 	z, _ := zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1))
 	return map[string]string{
 		"UTF-16LE": little, "UTF-16BE": big, "zstd": string(z.EncodeAll([]byte(plain), nil)),
-		"Windows-1252": "id;n\r\nZo\xeb;1\r\nb;2\r\n;\r\n", "CR and tabs": "id\tn\rZoë\t1\rb\t2",
+		"semicolons": "id;n\r\nZoë;1\r\nb;2\r\n;\r\n", "CR and tabs": "id\tn\rZoë\t1\rb\t2",
 		"pipes": "id | n\nZoë | 1\nb | 2\n(2 rows)\n", "quotes": "id, \"n\"\n\"Zoë\", \"1\"\nb,2,,\n",
 		"JSON": "{\"jobs\": [\n{\"id\": \"Zo\\u00eb\", \"n\": 1},\n{\"n\": 2, \"id\": \"b\"}]}",
 	}
@@ -170,4 +171,68 @@ func FuzzTable(f *testing.F) {
 			t.Fatalf("error without a line: %v", err)
 		}
 	})
+}
+
+// strayCells returns a workbook in which each row below the header has a cell in the last column.
+func strayCells(t *testing.T, rows int) string {
+	sheet := `<worksheet><sheetData><row><c t="inlineStr"><is><t>id</t></is></c></row>`
+	for y := 2; y < 2+rows; y++ {
+		sheet += fmt.Sprintf(`<row><c><v>7</v></c><c r="XFD%d"><v>1</v></c></row>`, y)
+	}
+	book := excelize.NewFile()
+	book.Sheet.Clear()
+	book.Pkg.Store("xl/worksheets/sheet1.xml", []byte(sheet+"</sheetData></worksheet>"))
+	b, err := book.WriteToBuffer()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+func TestStrayCellsOfAWorkbook(t *testing.T) {
+	if got := dump(strayCells(t, 2), ""); got != "[id] 2[7] 3[7]" {
+		t.Errorf("two stray cells: %s", got)
+	}
+	_, err := open(strayCells(t, 2*maxFarCells/excelize.MaxColumns), "")
+	if e, ok := errors.AsType[*decode.Error](err); !ok || e.Column != excelize.MaxColumns {
+		t.Errorf("thousands of stray cells: %v, want an error in the last column", err)
+	}
+}
+
+func TestEmptyLinesAreBounded(t *testing.T) {
+	const maxEmptyLines = 10_000_000
+	limits.Jobs.Set(1)
+	defer limits.Jobs.Set(0)
+	if got := dump("id,n\n"+strings.Repeat("\n", 100_000)+"a,1\n", ""); got != "[id n] 100002[a 1]" {
+		t.Errorf("many empty lines: %s", got)
+	}
+	r, _ := open("id,n\n"+strings.Repeat("\n", maxEmptyLines+1)+"a,1\n", "")
+	if cells, err := r.Next(); err == nil {
+		t.Errorf("too many empty lines gave %q", cells)
+	}
+	r, _ = open("id,n\n,\na,1\n", "")
+	r.leftOut = maxEmptyLines
+	if cells, err := r.Next(); err == nil {
+		t.Errorf("too many empty rows gave %q", cells)
+	}
+}
+
+func TestDurations(t *testing.T) {
+	const refused = -1
+	for cell, want := range map[string]time.Duration{
+		"2w": 336 * time.Hour, "90 Min": 90 * time.Minute, "1 hour, 5 minutes": 65 * time.Minute, "1 day, 2:00:00": 26 * time.Hour,
+		"1d02:00:00": 26 * time.Hour, "PT1.5H": 90 * time.Minute, "12.299999999999999s": 12300 * time.Millisecond,
+		"1,5h": refused, "1h 30": refused, "5 02:03:04": refused, "-5m": refused, "3 months": refused, "5300w": refused,
+	} {
+		got, err := Duration(cell, second)
+		if err != nil {
+			got = refused
+		}
+		if got != int64(want) {
+			t.Errorf("%s: %v, %v; want %v", cell, time.Duration(got), err, want)
+		}
+	}
+	if unit := UnitInName("Power (W)") + TimeUnit("week"); unit != 0 {
+		t.Errorf("a title has the unit %v", time.Duration(unit))
+	}
 }

@@ -22,7 +22,7 @@ import (
 type sheet struct {
 	book   *excelize.File
 	name   string
-	rows   [][]string // values as stored, since a number format may hide digits
+	rows   [][]string // see readRows
 	header int
 	rating int
 }
@@ -49,6 +49,9 @@ func (r *Reader) openWorkbook(score Score, name string) (err error) {
 	if err != nil {
 		return err
 	}
+	if err := r.readRows(&s, excelize.TotalRows, len(s.rows[s.header])); err != nil {
+		return err
+	}
 	r.Kind, r.ragged = "xlsx", true
 	line := s.header + 1
 	r.setHeader(row{line: line, cells: s.rows[s.header]}, First(slices.Concat(s.rows[:s.header]...)) != "")
@@ -73,10 +76,10 @@ func (r *Reader) chooseSheet(book *excelize.File, score Score, wanted string) (b
 	var tables []string // sheets with several known columns
 	for _, name := range names {
 		s := sheet{book: book, name: name}
-		if s.rows, err = book.GetRows(name, excelize.Options{RawCellValue: true}); err != nil {
+		if err := r.readRows(&s, maxTitleRows, excelize.MaxColumns); err != nil {
 			return best, err
 		}
-		for i, cells := range s.rows[:min(len(s.rows), maxTitleRows)] {
+		for i, cells := range s.rows {
 			if n := rate(score, cells); n > s.rating {
 				s.header, s.rating = i, n
 			}
@@ -95,6 +98,43 @@ func (r *Reader) chooseSheet(book *excelize.File, score Score, wanted string) (b
 		r.warn("other-sheets", notice.MayChange, "of the sheets %s only %q was read: sheet (--sheet) selects another", text.List(tables), best.name)
 	}
 	return best, nil
+}
+
+// The library gives a row all cells up to its last one, so a stray cell far to the right costs as much as thousands of rows.
+const (
+	usualColumns = 1024
+	maxFarCells  = 25_000_000 // beyond usualColumns; they take a second or two
+)
+
+// readRows sets the rows of a sheet to some of its first rows and columns, without any empty rows at the end. The values are
+// those that are stored, since a number format may hide digits.
+func (r *Reader) readRows(s *sheet, height, width int) error {
+	rows, err := s.book.Rows(s.name)
+	if err != nil {
+		return err
+	}
+	var all [][]string
+	filled, farCells := 0, 0
+	for len(all) < height && rows.Next() {
+		cells, err := rows.Columns(excelize.Options{RawCellValue: true})
+		if err != nil {
+			return err
+		}
+		all = append(all, slices.Clone(cells[:min(len(cells), width)]))
+		if len(cells) == 0 {
+			continue
+		}
+		filled = len(all)
+
+		last := max(len(cells), width) // Next fills each row up to the header's width
+		farCells += max(0, last-usualColumns)
+		if farCells > maxFarCells {
+			column, _ := excelize.ColumnNumberToName(last)
+			return r.Errorf(filled, last, "", "the table has stray cells as far right as the column %s: delete those columns", column)
+		}
+	}
+	s.rows = all[:filled]
+	return rows.Close()
 }
 
 // applyFormats rewrites the numbers that are formatted as dates or durations.

@@ -26,7 +26,7 @@ type cellStyle struct {
 }
 
 // eachCell visits the cells of the sheet in the order of its file. It fails for a damaged sheet, at
-// which the library's GetRows only stops.
+// which the library's Rows only stops.
 func (s *sheet) eachCell(visit func(cellStyle)) error {
 	name, err := s.partName()
 	if err != nil {

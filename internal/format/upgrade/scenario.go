@@ -43,6 +43,7 @@ func inlineScenarios(study *yaml.Node) {
 }
 
 func scenario(root *yaml.Node) {
+	keepGuessingEncoding(root)
 	typeSentences(root)
 	parseLoggedFields(root)
 	for _, ignored := range dropSwitches(nil, root) {

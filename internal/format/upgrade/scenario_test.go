@@ -34,11 +34,11 @@ func TestScenario(t *testing.T) {
 	for name, c := range map[string]struct{ stored, want string }{
 		"a switch that is on": {
 			`keepHardQuotas: true, workload: {trace: {file: a.csv, readTiers: true}}`,
-			`workload: {trace: {file: a.csv}}`,
+			`workload: {trace: {file: a.csv}}, encoding: v1alpha1`,
 		},
 		"a switch that is off": {
 			`cluster: {from: {file: n.csv, readResources: false}}`,
-			`cluster: {from: {file: n.csv}}, facts: [{code: ignored-field, field: cluster.from.readResources, value: "false"}]`,
+			`cluster: {from: {file: n.csv}}, encoding: v1alpha1, facts: [{code: ignored-field, field: cluster.from.readResources, value: "false"}]`,
 		},
 		"inferred quotas beside a remark": {
 			`assumed: ["the quotas are the peaks at which jobs waited, as with --quotas 'a b=8,c=16'", ours]`,
@@ -83,7 +83,7 @@ func TestAScenarioGetsTheFormerDefaultsThatItOmits(t *testing.T) {
 		ofWindow = ", {code: former-default, field: window, value: auto}"
 	)
 	for stored, want := range map[string]string{
-		"workload: {trace: a.csv}":                            "workload: {trace: a.csv}, " + ofAll + "]",
+		"workload: {trace: a.csv}":                            "workload: {trace: a.csv}, encoding: v1alpha1, " + ofAll + "]",
 		"workload: {synthetic: {}, jobs: []}":                 "workload: {synthetic: {}, jobs: []}, " + ofAll + "]",
 		"workload: {synthetic: {}}":                           "workload: {synthetic: {}, start: empty}, window: auto, " + ofAll + ofStart + ofWindow + "]",
 		"workload: {synthetic: {}, start: warm}, window: own": "workload: {synthetic: {}, start: warm}, window: own, " + ofAll + "]",

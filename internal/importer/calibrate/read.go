@@ -13,9 +13,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology/fabric"
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 )
 
 // Shape is the hosts of a run, and the GPUs that it uses on each.
@@ -62,7 +61,7 @@ type reader struct {
 // Read returns the runs in a log. given is the shape of runs that do not list all their ranks.
 func Read(name string, in io.Reader, given Shape) ([]Run, error) {
 	r := reader{given: given, hosts: map[int]string{}}
-	lines := bufio.NewScanner(transform.NewReader(in, unicode.BOMOverride(transform.Nop)))
+	lines := bufio.NewScanner(decode.Text(in))
 	lines.Buffer(nil, 1<<20)
 	for n := 1; lines.Scan(); n++ {
 		at := fmt.Sprintf("%s:%d", name, n)

@@ -17,9 +17,9 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// ForLog prepares a scenario in the folder dir for a log that replaces the jobs of its dump, and returns any other as it is.
+// ForLog prepares a scenario in the folder dir for the log of withLog, which replaces the jobs of its dump, and returns any other as it is.
 // The end that those jobs gave the run goes with them. Their services keep their GPUs, as the pods of a Deployment do.
-func ForLog(f *file.File, log *file.Trace, dir string, cache *workload.Traces) (*file.File, error) {
+func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.File, error) {
 	services := servicesOf(f, dir)
 	if services == nil {
 		return f, nil
@@ -27,7 +27,7 @@ func ForLog(f *file.File, log *file.Trace, dir string, cache *workload.Traces) (
 
 	// The log is read on the nodes alone, since the user may be about to change the rest for it.
 	alone := &file.File{APIVersion: file.APIVersion, Kind: file.Kind, Cluster: f.Cluster, Resources: f.Resources, Until: services.Until}
-	alone.Workload.Trace = log
+	alone.Workload.Trace, alone.Encoding = withLog.Workload.Trace, withLog.Encoding
 	logged, err := scenario.ResolveSharing(alone, dir, cache)
 	if err != nil {
 		return nil, err

@@ -53,7 +53,7 @@ func TestALogReplacesTheEndOfADumpAndKeepsItsServices(t *testing.T) {
 			f, err = f.With(edit)
 			check(err)
 
-			f, err = ForLog(f, &file.Trace{File: "log.csv"}, dir, nil)
+			f, err = ForLog(f, &file.File{Workload: file.Workload{Trace: &file.Trace{File: "log.csv"}}}, dir, nil)
 			check(err)
 			gpus := lists.Map(f.Cluster.Nodes, func(n file.Node) int { return n.GPUs })
 			if f.Until != c.wantUntil || !slices.Equal(gpus, c.wantGPUs) {

@@ -33,7 +33,7 @@ func (c *Changes) spellOutUplinks(f *file.File, dir string) (scenario.Uplinks, e
 
 	ofHardware, _ := c.Split(func(o file.Override) bool {
 		path := o.Path.String()
-		return o.Field() == "cluster" || path == "scale.cluster" || path == "fabric" || path == "fabric.profile"
+		return o.Field() == "cluster" || path == "encoding" || path == "scale.cluster" || path == "fabric" || path == "fabric.profile"
 	})
 	changed, err := f.With(ofHardware.list...)
 	if err != nil {

@@ -30,7 +30,7 @@ const (
 func Read(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r *stage.Report) (out *sim.OutageLog, log *Log) {
 	files.ReadAt(decode.At("failures", "trace"), decode.At("failures", "sha256"), given.Trace, given.SHA256, func(shown string, in io.Reader) {
 		var err error
-		log, err = readOutageLog(in, shown)
+		log, err = readOutageLog(in, shown, files.Encoding)
 		r.Errors.AddAll(shown, err)
 	}, r)
 	if r.Errors.Len() > 0 {

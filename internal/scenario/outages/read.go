@@ -106,8 +106,8 @@ func scoreOutageHeader(cells []string) (known int) {
 	return known
 }
 
-func readOutageLog(in io.Reader, name string) (*Log, error) {
-	src, err := tableread.Open(in, name, limits.ScenarioBytes)
+func readOutageLog(in io.Reader, name, encoding string) (*Log, error) {
+	src, err := tableread.OpenIn(encoding, in, name, limits.ScenarioBytes)
 	if err != nil {
 		return nil, err
 	}
@@ -123,6 +123,11 @@ func readOutageLog(in io.Reader, name string) (*Log, error) {
 		cells, err := l.table.Next()
 		if cells == nil {
 			return l, cmp.Or(err, l.conclude())
+		}
+		for _, column := range l.columns {
+			if err := l.table.CheckCells(column.at); err != nil {
+				return nil, err
+			}
 		}
 		if err := l.readRow(cells); err != nil {
 			return nil, err

@@ -17,8 +17,9 @@ type Opener func(name string) (string, io.ReadCloser, error)
 
 // Files reads the files that a scenario names, and keeps their checksums.
 type Files struct {
-	Open   Opener
-	Inputs []file.Input // in the order of reading
+	Open     Opener
+	Encoding string       // of the tables among them
+	Inputs   []file.Input // in the order of reading
 }
 
 // Read passes a file to read, verifies its optional checksum and adds it to Inputs.

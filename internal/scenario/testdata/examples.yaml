@@ -7,6 +7,7 @@ workload: {synthetic: {mix: llm, jobs: 200, load: 0.9}}
 apiVersion: gangplan/v1
 kind: Scenario
 name: everything at once
+encoding: gbk
 cluster: {synthetic: {racks: 8, hosts: 8, gpus: 8}}
 fabric: h100-ndr
 workload: {synthetic: {mix: llm, jobs: 200, load: 0.9}}
