@@ -3,6 +3,7 @@ package input
 import (
 	"cmp"
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -21,7 +22,8 @@ const rulesField = "workload.rules"
 // separateRules takes such rules out of the changes, and returns them.
 func (r *Request) separateRules() (whatIfs []file.Rule, err error) {
 	fields := []string{"durationFactor", "maxDuration"}
-	if r.Scenario == nil { // any change of a scenario's models is a what-if already
+	findsMoves := r.Scenario == nil && !r.NoWhatIfs // any change of a scenario's models is a what-if already
+	if findsMoves {
 		fields = append(fields, "gpuModels")
 	}
 	mayAsk := false
@@ -49,18 +51,19 @@ func (r *Request) separateRules() (whatIfs []file.Rule, err error) {
 
 	var kept []file.Rule
 	for _, rule := range withRules.Workload.Rules {
-		if rule.ChangesRunTimes() || r.Scenario == nil && workload.MovesJobs(&rule, logged.Generated.Config) {
+		if rule.ChangesRunTimes() || findsMoves && workload.MovesJobs(&rule, logged.Generated.Config) {
 			whatIfs = append(whatIfs, rule)
 		} else {
 			kept = append(kept, rule)
 		}
 	}
-	if whatIfs == nil {
+	changesOthers := kept != nil && !reflect.DeepEqual(kept, logged.Site.Workload.Rules)
+	if whatIfs == nil || changesOthers && r.Scenario != nil { // the whole new list is then the what-if of the scenario
 		return nil, nil
 	}
 
 	r.Changes = others
-	if kept != nil {
+	if changesOthers {
 		r.Changes.Set("--set", rulesField, file.Block(kept))
 	}
 	return whatIfs, nil

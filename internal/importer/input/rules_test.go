@@ -1,10 +1,13 @@
 package input
 
 import (
+	"fmt"
 	"os"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // loadTwoModels loads a log whose team x names a100, y names nothing, and z names a model that no node has.
@@ -63,5 +66,29 @@ func TestARuleOnRunTimesIsNotTodays(t *testing.T) {
 	today, changed := must(in.Today(in.Site)).Workload.Rules, must(in.Changed(in.Site)).Workload.Rules
 	if len(today) != 1 || len(changed) != 2 || !changed[0].ChangesRunTimes() || len(in.WhatIfs()) != 1 {
 		t.Errorf("rules = %+v today and %+v with the what-ifs %q", today, changed, in.WhatIfs())
+	}
+}
+
+func TestAScenariosRuleOnRunTimesIsNotTodays(t *testing.T) {
+	const scenario = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}},
+workload: {jobs: [{id: a, gpus: 1, duration: 9h}], rules: [{set: {priority: 1}}%s]}}`
+	const limit = "{set: {maxDuration: 8h}}"
+	for name, c := range map[string]struct{ own, set string }{
+		"in the file":        {own: ", " + limit},
+		"beside its rules":   {set: "[" + limit + "]"},
+		"with another rule":  {set: "[{set: {priority: 2}}, " + limit + "]"},
+		"in place of others": {own: ", {set: {durationFactor: 2}}", set: "[" + limit + "]"},
+	} {
+		r := Request{Scenario: must(file.Parse("test", fmt.Appendf(nil, scenario, c.own))), Changes: &quickstart.Changes{}}
+		if c.set != "" {
+			r.Changes.Set("--set", rulesField, c.set)
+		}
+		in := must(Load(r))
+
+		today, changed := must(in.Today(in.Site)).Workload.Rules, must(in.Changed(in.Site)).Workload.Rules
+		hasLimit := slices.ContainsFunc(changed, func(rule file.Rule) bool { return rule.Set.MaxDuration != 0 })
+		if len(today) != 1 || today[0].ChangesRunTimes() || len(changed) != 2 || !hasLimit {
+			t.Errorf("%s: rules = %+v today, and %+v with the what-if", name, today, changed)
+		}
 	}
 }
