@@ -142,7 +142,6 @@ func markedHeadline(printed string) string {
 }
 
 func headlineOfPage(page string) string {
-	page = strings.Replace(page, "<h1>Steps of a plan</h1>", "", 1) // the title above a backtest
 	sentences := regexp.MustCompile(`<(?:h1|p class="outcome")>([^<]*)<`).FindAllStringSubmatch(page, -1)
 	return html.UnescapeString(strings.Join(lists.Map(sentences, func(match []string) string { return match[1] }), " "))
 }
