@@ -86,7 +86,7 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 		runs int // 0: any number
 	}{
 		{"run short.csv --nodes 10x8 --policy backfill", 1},
-		{"run short.csv --nodes 10x8 --policy kueue --steps=false --out one --report first.html", 2}, // one tests whether the site packs
+		{"run short.csv --nodes 10x8 --policy kueue --steps=false --out one --report first.html", 11}, // ten test whether the site packs
 		{"run short.csv --nodes 10x8 --policy kueue --out two --report steps.html", 0},
 		{"run long.csv --nodes 10x8 --policy backfill --set workload.models=null", 0},
 		{"run long.csv --nodes 10x8 --policy backfill --set workload.models=null --out warm --report warm.html", 0},

@@ -78,6 +78,25 @@ func TestATargetBesideASecondAxisTriesNoChangesWithoutSteps(t *testing.T) {
 	}
 }
 
+func TestATargetOnALogTriesNoChangesWithoutSteps(t *testing.T) {
+	writeDays(t, true)
+	if s := sweepInto(t, "out", "log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --target p95<=1h --steps=false"); s.Recommended != nil {
+		t.Error("the sweep has tried changes")
+	}
+}
+
+func TestAStudyOfALogHasTheCellsOfItsFlags(t *testing.T) {
+	writeDays(t, true)
+	write(t, "study.yaml", `{apiVersion: gangplan/v1, kind: Study, matrix: {nodes: [4, 5]},
+scenario: {cluster: {synthetic: {hosts: 4, gpus: 8}}, workload: {trace: log.csv}, policies: [gang]}}`)
+	ofFlags, ofStudy := sweepInto(t, "flags", "log.csv --nodes 4x8 --policy gang --vary nodes=4,5"), sweepInto(t, "study", "-f study.yaml")
+	for i := range ofFlags.Cells {
+		if got, want := ofStudy.Cells[i].Run().Replays, ofFlags.Cells[i].Run().Replays; len(got) != len(want) || len(got) == 0 {
+			t.Errorf("cell %d has %d replays, want the %d of the flags", i, len(got), len(want))
+		}
+	}
+}
+
 func TestThePurchaseOfADumpRunsOnlyItsScheduler(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const objects = `{apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 96, memory: 768Gi, pods: 110, nvidia.com/gpu: 8}}}

@@ -31,7 +31,8 @@ func Brief(data []byte) ([]byte, error) {
 // Replay upgrades a replay.json, given the assumptions in the manifest of its run. The text of its scenario has a version of its own.
 func Replay(data []byte, assumptions []string) ([]byte, error) {
 	return result(data, alpha, func(root *object) {
-		root.set("scenario", withGuessedUplinks(root.text("scenario"), assumptions))
+		settled := "infer: false\n" + root.text("scenario") // the site of a run is final in every version
+		root.set("scenario", withGuessedUplinks(settled, assumptions))
 	})
 }
 

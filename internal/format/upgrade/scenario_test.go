@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"encoding/json"
 	"reflect"
 	"testing"
 
@@ -143,4 +144,18 @@ func TestOnlyALaterVersionIsRefusedAsSuch(t *testing.T) {
 			t.Errorf("%s: refused = %v, want %v", version, got, want)
 		}
 	}
+}
+
+func TestTheScenarioOfARunIsNotOpenToItsLog(t *testing.T) {
+	upgraded, err := Replay([]byte(`{"apiVersion":"gangplan/v1alpha1","scenario":"apiVersion: gangplan/v1alpha1\nkind: Scenario\ntopologyMode: required\n"}`), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var replay struct{ Scenario string }
+	if err := json.Unmarshal(upgraded, &replay); err != nil {
+		t.Fatal(err)
+	}
+	root := parsed(t, replay.Scenario)
+	Document(root)
+	expectNodes(t, "without a fact on infer", root, "{apiVersion: gangplan/v1, kind: Scenario, infer: false, topologyMode: required}")
 }

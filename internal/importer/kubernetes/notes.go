@@ -71,7 +71,7 @@ func (im *importer) keepNotices(s *scenario.Scenario) {
 	for _, n := range im.notes {
 		if n.kind != "" {
 			kept := n.kind.Note(n.code, "%s", text.OneLine(n.sentence()))
-			if n.code == notice.JobsLeftOut {
+			if n.code == notice.JobsLeftOut || n.code == placeholderJob {
 				im.noteOnJobs(kept)
 			} else {
 				im.file.Keep(kept)

@@ -128,6 +128,15 @@ func TestAScenarioDeclinesSingleDefaultsOfItsLog(t *testing.T) {
 	}
 }
 
+func TestKubeSchedulerObeysTheQueuesOfAScenarioWithALog(t *testing.T) {
+	const fields = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 32}}]"
+	for more, want := range map[string]bool{"": true, ", resourceQuotas: false": false, ", infer: false": false} {
+		if got := file.Or(settleScenario(t, "v1", fields+more, limitedLog, Options{}).Base.ResourceQuotas, false); got != want {
+			t.Errorf("with %q: resourceQuotas = %t, want %t", more, got, want)
+		}
+	}
+}
+
 func TestOnlyAStoppedQueueOfADumpWhoseJobsRanAdmitsThem(t *testing.T) {
 	const fields = `cluster: {imported: true, synthetic: {racks: 2, hosts: 2, gpus: 8}},
 		queues: [{name: a, stopPolicy: Hold, quota: {gpu: 8}}, {name: b, stopPolicy: Hold, quota: {gpu: 32}},
