@@ -4,10 +4,12 @@ package traces
 
 import (
 	"bytes"
+	"os"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 )
 
 // Parquet stores a repeated value once, so a small file can hold more text than memory does.
@@ -32,5 +34,22 @@ func TestParquetCellsCountAsInputBytes(t *testing.T) {
 	_, err = Read(&file, "t", "", Options{})
 	if err == nil || !strings.Contains(err.Error(), "--max-input-bytes") {
 		t.Errorf("got %v, want an error that names the limit", err)
+	}
+}
+
+func TestAnOldScenarioReadsParquetCellsAsWindows1252(t *testing.T) {
+	file, err := os.ReadFile("testdata/pandas.parquet")
+	if err != nil {
+		t.Fatal(err)
+	}
+	western := bytes.ReplaceAll(file, []byte("Zoë"), []byte("Zo\xeb!")) // of the same length
+
+	_, err = Read(bytes.NewReader(western), "t", "", Options{})
+	if err == nil || !strings.Contains(err.Error(), "UTF-8") {
+		t.Errorf("error = %v without an encoding, want one on UTF-8", err)
+	}
+	old, err := Read(bytes.NewReader(western), "t", "", Options{Encoding: upgrade.GuessedEncoding})
+	if err != nil || old.Jobs[0].Tenant != "Zoë!" {
+		t.Errorf("log = %+v and error = %v, want the tenant Zoë!", old, err)
 	}
 }

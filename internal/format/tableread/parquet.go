@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 )
 
 func (r *Reader) openParquet() error {
@@ -20,7 +21,19 @@ func (r *Reader) openParquet() error {
 	r.read = func(to *row) error {
 		rows++
 		to.line, to.cells = rows, append(to.cells[:0], header...)
-		return next(to.cells)
+		err := next(to.cells)
+		r.recodeForUpgrade(to.cells)
+		return err
 	}
 	return nil
+}
+
+// recodeForUpgrade reads cells of bytes as an upgraded scenario expects.
+func (r *Reader) recodeForUpgrade(cells []string) {
+	if r.encoding != upgrade.GuessedEncoding {
+		return
+	}
+	for i, cell := range cells {
+		cells[i] = string(upgrade.GuessCell([]byte(cell)))
+	}
 }

@@ -67,13 +67,14 @@ func (c *cellRecoder) Read(p []byte) (int, error) {
 	if utf8.Valid(cells) {
 		c.recoded.Write(cells)
 	} else {
-		c.recoded.Write(tableCell.ReplaceAllFunc(cells, recodeCell))
+		c.recoded.Write(tableCell.ReplaceAllFunc(cells, GuessCell))
 	}
 	c.in.Discard(len(cells))
 	return c.recoded.Read(p)
 }
 
-func recodeCell(cell []byte) []byte {
+// GuessCell is GuessText for one cell of a table that is no text, as in Parquet.
+func GuessCell(cell []byte) []byte {
 	if !utf8.Valid(cell) {
 		cell, _ = charmap.Windows1252.NewDecoder().Bytes(cell) // it refuses no byte
 	}
