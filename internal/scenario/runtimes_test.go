@@ -44,6 +44,25 @@ func TestARuleChangesOnlyTheRunTimesOfItsJobs(t *testing.T) {
 	}
 }
 
+// The job runs for 10h on one GPU, so the GPU-hours that are cut off are its scaled hours less the limit.
+func TestAJobGetsTheLastFactorAndThenTheLastLimit(t *testing.T) {
+	for rules, c := range map[string]struct {
+		hours float64
+		cut   string
+	}{
+		"{set: {maxDuration: 8h}}, {set: {maxDuration: 4h}}":                         {4, "6"},
+		"{set: {maxDuration: 4h}}, {set: {maxDuration: 8h}}":                         {8, "2"},
+		"{set: {maxDuration: 4h}}, {set: {durationFactor: 2}}":                       {4, "16"},
+		"{set: {durationFactor: 2, maxDuration: 12h}}, {set: {durationFactor: 1.5}}": {12, "3"},
+	} {
+		s := resolveWorkload(t, "workload: {jobs: [{id: a, gpus: 1, duration: 10h}], rules: ["+rules+"]}\n")
+		hours, note := time.Duration(s.Config.Job(0).Duration).Hours(), s.Warnings.Only(notice.CutOff)[0].Text
+		if hours != c.hours || !strings.Contains(note, " 1 job ") || !strings.Contains(note, " "+c.cut+" ") {
+			t.Errorf("%s: the job runs for %gh, and the note is %q, want %+v", rules, hours, note, c)
+		}
+	}
+}
+
 func TestAJobWithoutAnEndKeepsItsRunTime(t *testing.T) {
 	s := resolveWorkload(t, "until: 1d\nworkload: {jobs: [{id: a, gpus: 1, duration: 36500d}], rules: [{set: {durationFactor: 0.5, maxDuration: 8h}}]}\n")
 	if got := s.Config.Job(0).Duration; got != workloads.MaxTime {

@@ -22,12 +22,16 @@ import (
 type retimer struct {
 	shares map[int64]float64 // of its run time that a changed job keeps, by row
 
+	// What the rules have set for the current job, or 0. As with any field, the last one wins.
+	factor float64
+	limit  file.Duration
+
 	limits      []string
 	cutJobs     int
 	cutGPUHours float64
 }
 
-// changeOf checks a rule that changes run times, and returns the function that applies it to a job.
+// changeOf checks a rule that changes run times, and returns the function that notes it for retime.
 func (t *retimer) changeOf(p decode.Path, set *file.JobChanges, r *stage.Report) func(*workloads.Job) {
 	if !reflect.DeepEqual(*set, file.JobChanges{DurationFactor: set.DurationFactor, MaxDuration: set.MaxDuration}) {
 		r.Fail(p, "durationFactor and maxDuration are a what-if, and the other fields describe today's jobs: expected a rule of its own for those")
@@ -40,17 +44,23 @@ func (t *retimer) changeOf(p decode.Path, set *file.JobChanges, r *stage.Report)
 		if slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool { return s.Role.IsTask() }) {
 			r.Fail(p, "the pods of job %s have durations of their own: change those, or leave the job out under when", decode.Quote(j.ID))
 		}
-		before := j.Duration
-		if isService := before >= workloads.MaxTime; isService || before == 0 {
-			return
-		}
-
-		scale(j, cmp.Or(set.DurationFactor, 1))
-		if set.MaxDuration != 0 {
-			t.cut(j, int64(set.MaxDuration))
-		}
-		t.shares[j.Row] = cmp.Or(t.shares[j.Row], 1) * float64(j.Duration) / float64(before)
+		t.factor, t.limit = cmp.Or(set.DurationFactor, t.factor), cmp.Or(set.MaxDuration, t.limit)
 	}
+}
+
+// retime changes a job once all rules have seen it, so that it is cut only once, and no factor stretches it past its limit.
+func (t *retimer) retime(j *workloads.Job) {
+	factor, limit, before := t.factor, t.limit, j.Duration
+	t.factor, t.limit = 0, 0
+	if isService := before >= workloads.MaxTime; isService || before == 0 || factor == 0 && limit == 0 {
+		return
+	}
+
+	scale(j, cmp.Or(factor, 1))
+	if limit != 0 {
+		t.cut(j, int64(limit))
+	}
+	t.shares[j.Row] = float64(j.Duration) / float64(before)
 }
 
 // scale raises the limits of a slower job too, as its user would. It would otherwise fail at them.
