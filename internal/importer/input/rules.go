@@ -81,13 +81,27 @@ func (in *Input) withRules(site *file.File) (*quickstart.Changes, error) {
 	return in.whatIfs.After([]file.Override{rules}), err
 }
 
-// ruleWords names the what-if of a rule, as "the a100 jobs moved to h100".
-func ruleWords(rule file.Rule) string {
+// ruleWords names the what-if of a rule, as "the a100 jobs moved to h100". It leaves out a value that an axis replaces.
+func (in *Input) ruleWords(at int) string {
+	rule := in.whatIfRules[at]
+	position := len(lists.Filter(in.whatIfRules[:at], file.Rule.ChangesRunTimes)) // see withRules
+	isVaried := func(field string) bool {
+		return slices.Contains(in.varied, fmt.Sprintf("%s[%d].set.%s", rulesField, position, field))
+	}
+
 	var changes []string
-	if factor := rule.Set.DurationFactor; factor != 0 {
+	switch factor := rule.Set.DurationFactor; {
+	case factor == 0:
+	case isVaried("durationFactor"):
+		changes = append(changes, "at other run times")
+	default:
 		changes = append(changes, fmt.Sprintf("at %g times their run time", factor))
 	}
-	if limit := rule.Set.MaxDuration; limit != 0 {
+	switch limit := rule.Set.MaxDuration; {
+	case limit == 0:
+	case isVaried("maxDuration"):
+		changes = append(changes, "ended at a limit")
+	default:
 		changes = append(changes, "ended after "+limit.String())
 	}
 	if changes == nil {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -90,5 +91,14 @@ workload: {jobs: [{id: a, gpus: 1, duration: 9h}], rules: [{set: {priority: 1}}%
 		if len(today) != 1 || today[0].ChangesRunTimes() || len(changed) != 2 || !hasLimit {
 			t.Errorf("%s: rules = %+v today, and %+v with the what-if", name, today, changed)
 		}
+	}
+}
+
+func TestAWhatIfDoesNotNameTheValueThatAnAxisReplaces(t *testing.T) {
+	in := loadTwoModels(t, rulesField, "[{when: {tenant: x}, set: {maxDuration: 8h}}, {when: {tenant: y}, set: {maxDuration: 4h}}]")
+	in.varied = []string{"workload.rules[1].set.maxDuration"}
+
+	if words := in.WhatIfs(); !strings.Contains(words[0], "8h") || strings.Contains(words[1], "4h") {
+		t.Errorf("what-ifs = %q, want only the first limit", words)
 	}
 }
