@@ -31,14 +31,17 @@ func (all Review) Deck(subject string) []*figure.Chart {
 	return append(pages, pageOf("The evidence, assumptions and caveats", all.Grounds())...)
 }
 
-// Decisions has the headline of each result, under the name of its folder.
+// Decisions has the headline of each result, under the name of its folder. Each ends with its cluster and its target, without
+// which two of them may seem to contradict each other.
 func (all Review) Decisions() (lines []answer.Line) {
 	for _, r := range all {
 		screen, label := r.Answer.ForSlides().Screen(answer.Page), r.Folder
+		question := strings.TrimSpace(screen.Subject + " " + r.Answer.Brief.Target)
 		for _, sentence := range slices.Concat(screen.Stuck, screen.Headline) {
 			lines = append(lines, answer.Line{Label: label, Text: sentences(sentence)})
 			label = ""
 		}
+		lines = append(lines, answer.Line{Text: question})
 	}
 	return lines
 }
@@ -72,9 +75,6 @@ func (all Review) Grounds() (lines []answer.Line) {
 // grounds gives every line its label. The caveats follow the assumptions.
 func (r Result) grounds() (lines []answer.Line) {
 	parts, label := r.Answer.ForSlides().Slide(premises...), ""
-	if name, bounds, hasTarget := strings.Cut(r.Answer.Brief.Target, ": "); hasTarget {
-		lines = append(lines, answer.Line{Label: name, Text: bounds})
-	}
 	for _, line := range parts.Lines {
 		label = cmp.Or(line.Label, label)
 		lines = append(lines, answer.Line{Label: label, Text: sentences(line.Text), Role: line.Role})

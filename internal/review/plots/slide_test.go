@@ -350,3 +350,14 @@ func TestThePageWithTheAssumptionsExplainsThem(t *testing.T) {
 		}
 	}
 }
+
+func TestEachDecisionOfAReviewHasItsTarget(t *testing.T) {
+	const ofPlan, ofSweep = "Target: p95 wait at most 1h.", "Target: p95 wait at most 6h."
+	plan := &answer.Brief{Sentences: answer.Decision.Of("Buy 5 nodes."), Target: ofPlan}
+	sweep := &answer.Brief{Sentences: answer.Decision.Of("Keep your nodes."), Subject: ofSweep}
+
+	lines := Review{{Folder: "plan", Answer: &answer.Answer{Brief: plan}}, {Folder: "sizes", Answer: &answer.Answer{Brief: sweep}}}.Decisions()
+	if len(lines) != 4 || lines[1].Text != ofPlan || lines[3].Text != ofSweep {
+		t.Errorf("lines = %+v, want each headline and then its target", lines)
+	}
+}
