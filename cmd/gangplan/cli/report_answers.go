@@ -78,7 +78,11 @@ func (f *replayFlags) reviewPage(cmd *cobra.Command, paths []string) (*htmlrepor
 
 func logName(log *metrics.Log) string {
 	if log == nil {
-		return "no record of a log"
+		return "no record of a log (run it again if it has one)"
 	}
-	return fmt.Sprintf("the log %s with %s", log.Name, text.Count(log.OwnJobs(), "job"))
+	name := fmt.Sprintf("the log %s with %s", log.Name, text.Count(log.OwnJobs(), "job"))
+	if log.From != "" {
+		name += " from " + log.From
+	}
+	return name
 }
