@@ -177,7 +177,7 @@ func (a *admitter) Why(v sim.View, j int32) sim.Reason {
 		return sim.ReasonShape
 	case c == nil:
 		return sim.ReasonLatency
-	case !a.quotas.Allow(v, j):
+	case !a.hasQuota(v, j, c):
 		return sim.ReasonQuota
 	default:
 		return a.refusal(v, j, c)

@@ -15,6 +15,7 @@ type family struct {
 	sets       []podSet // in the order of placement
 	heads      []cursor // the first job of each class, in order
 	ownCharges bool     // a job needed other quota than its requests
+	charges    []int64  // of each job, unless ownCharges; nil until hasQuota needs them
 }
 
 func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
@@ -33,6 +34,16 @@ func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
 	}
 	f.ownCharges = f.ownCharges || ownCharges
 	return f
+}
+
+func (a *admitter) hasQuota(v sim.View, j int32, c *class) bool {
+	if c.ownCharges {
+		return a.quotas.Allow(v, j)
+	}
+	if c.charges == nil {
+		c.charges = a.quotas.AppendCharges(nil, v, j)
+	}
+	return a.quotas.AllowCharges(v, c.queue, c.charges)
 }
 
 // followFamily takes the first job of a class, and adds to the walk the next class of its family that
@@ -58,7 +69,7 @@ func (a *admitter) followFamily(v sim.View, at cursor, mayReserve bool) {
 // serve. It is -1 if there are none. Room and quota only shrink during a pass.
 func (a *admitter) longestViable(v sim.View, at cursor, mayReserve bool) int64 {
 	c := at.class
-	if !mayReserve && !c.mayFit(v) || !c.ownCharges && !a.quotas.Allow(v, at.job) {
+	if !mayReserve && !c.mayFit(v) || !c.ownCharges && !a.hasQuota(v, at.job, c) {
 		return -1
 	}
 	if !mayReserve && !a.hasRoom(v, c, slurmcore.Horizon) {

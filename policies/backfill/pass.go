@@ -48,7 +48,7 @@ func (a *admitter) pass(tx *sim.Tx) (started bool) {
 // Unless it starts now, it is the i-th reservation. Those from position i on have lower priority,
 // or are the job's own.
 func (a *admitter) reserve(v sim.View, j int32, c *class, i int) *allocation {
-	if !a.quotas.Allow(v, j) {
+	if !a.hasQuota(v, j, c) {
 		return nil
 	}
 	var old *allocation
@@ -134,7 +134,7 @@ func (a *admitter) placeNow(v sim.View, j int32, c *class) *allocation {
 		c.failedIn = a.epoch
 		return nil
 	}
-	if !a.quotas.Allow(v, j) {
+	if !a.hasQuota(v, j, c) {
 		return nil
 	}
 	a.begin(j, c, v.Now())

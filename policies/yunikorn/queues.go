@@ -17,6 +17,7 @@ type queue struct {
 	queueSpec
 	parent   *queue
 	children []*queue
+	position int   // among its siblings
 	scope    int32 // the position of the root's child that it is, or is below
 
 	// ceiling is the max beyond which an application is rejected. A default quota only stands for the nodes
@@ -29,6 +30,7 @@ type queue struct {
 
 	// The order of the current cycle.
 	sorted   []*queue // children with asks
+	isSorted bool     // it is in that list of its parent
 	priority int64
 	share    float64
 
@@ -46,7 +48,7 @@ type tree struct {
 }
 
 func (q *queue) addChild(spec queueSpec) *queue {
-	child := &queue{queueSpec: spec, parent: q, classOf: map[classKey]*class{}}
+	child := &queue{queueSpec: spec, parent: q, position: len(q.children), classOf: map[classKey]*class{}}
 	child.scope = q.scope
 	if q.parent == nil {
 		child.scope = int32(len(q.children))
@@ -217,18 +219,29 @@ func sortQueues(q *queue, limit topology.Resources) {
 			highest = max(highest, c.groups[list].First().app.priority)
 		}
 	}
-	q.sorted = q.sorted[:0]
+
+	// The order of the last cycle nearly holds, which spares the sort most comparisons.
 	for _, child := range q.children {
-		if child.pending[topology.Pods] > 0 {
+		hasAsks := child.pending[topology.Pods] > 0
+		if hasAsks {
 			sortQueues(child, limit)
-			q.sorted, highest = append(q.sorted, child), max(highest, child.priority)
+			highest = max(highest, child.priority)
 		}
+		if hasAsks && !child.isSorted {
+			q.sorted = append(q.sorted, child)
+		}
+		child.isSorted = hasAsks
 	}
 	q.priority = q.offset(highest)
-	slices.SortStableFunc(q.sorted, func(a, b *queue) int {
-		return cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.share, b.share),
-			slices.Compare(b.pending[:], a.pending[:]))
-	})
+	q.sorted = slices.DeleteFunc(q.sorted, func(child *queue) bool { return !child.isSorted })
+	slices.SortStableFunc(q.sorted, compareQueues)
+}
+
+func compareQueues(a, b *queue) int {
+	if order := cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.share, b.share)); order != 0 {
+		return order
+	}
+	return cmp.Or(slices.Compare(b.pending[:], a.pending[:]), a.position-b.position)
 }
 
 // anyLeaf calls try with the sorted leaves, depth first, until it succeeds.
