@@ -90,8 +90,13 @@ type Allocation struct {
 
 // AppendAllocations appends all allocations to a list. It takes time for every admitted job.
 func (v View) AppendAllocations(list []Allocation) []Allocation {
+	return v.AppendAllocationsOf(list, v.e.active)
+}
+
+// AppendAllocationsOf is AppendAllocations with the pods and placeholders of only some admitted jobs.
+func (v View) AppendAllocationsOf(list []Allocation, jobs []int32) []Allocation {
 	e := v.e
-	for _, j := range e.active {
+	for _, j := range jobs {
 		list = e.appendPods(list, j)
 	}
 	return e.appendReserved(e.appendTerminating(e.appendDown(list)))

@@ -19,11 +19,17 @@ const keptHolders = 20
 // cluster finds the jobs that stand in another's way.
 type cluster struct {
 	sim.View
-	cfg         *sim.Config
+	cfg      *sim.Config
+	all      []sim.Allocation
+	listed   bool // all is up to date
+	suitable []bool
+	visits   int // counts the calls of observe
+
+	// What the present call of observe looks at.
+	jobs        []int32
 	allocations []sim.Allocation
-	listed      bool // allocations is up to date
-	suitable    []bool
-	visits      int // counts the calls of observe
+
+	moving, moved []int32 // the jobs with a transition in the instant under way, and in the last complete one
 
 	arrived []int32            // jobs that entered a queue in this instant
 	queues  map[int32][]queued // in order; an entry is dropped when it is first and out of date
@@ -40,6 +46,7 @@ func newCluster(cfg *sim.Config) cluster {
 
 func (c *cluster) update(v sim.View) {
 	c.View, c.listed = v, false
+	c.moved, c.moving = c.moving, c.moved[:0]
 	for _, j := range c.arrived {
 		if c.head(v.Queue(j)); v.State(j) != sim.Queued {
 			continue
@@ -70,7 +77,63 @@ type holding struct {
 	milli, most  int64
 	duration, to int64
 	ran          bool
+	isSteady     bool  // it still holds the same, so duration and to lag behind
 	unplaced     meter // GPUs of quota for pods that fit on no node
+}
+
+// settle ends the period in which a holder, which may be nil, was steady.
+func (h *holding) settle(at int64) {
+	if h != nil && h.isSteady {
+		h.duration, h.to, h.isSteady = h.duration+(at-h.to), at, false
+	}
+}
+
+// scope is what decides, besides a job's own state, whether it is a holder.
+type scope struct {
+	suitable []bool // by node
+	atLimit  bool   // the limit of its own queue excludes the waiting job
+}
+
+// list selects the jobs and allocations that observe must look at. A steady job, which runs with all its pods, holds the
+// same until its next transition. It is therefore left out, unless the stretch or its scope is new.
+func (c *cluster) list(s *Stretch, now scope, from int64) {
+	if s.scope != nil && now.atLimit == s.scope.atLimit && slices.Equal(now.suitable, s.scope.suitable) {
+		c.jobs = slices.Concat(s.changing, c.moved)
+		slices.Sort(c.jobs)
+		c.jobs = slices.Compact(c.jobs)
+		for _, j := range c.jobs {
+			s.held[j].settle(from)
+		}
+		c.jobs = slices.DeleteFunc(c.jobs, func(j int32) bool { return c.State(j) != sim.Admitted })
+		c.allocations = c.AppendAllocationsOf(nil, c.jobs)
+		return
+	}
+
+	for _, h := range s.held {
+		h.settle(from)
+	}
+	if !c.listed {
+		c.all, c.listed = c.AppendAllocations(c.all[:0]), true
+	}
+	c.jobs, c.allocations = c.Active(), c.all
+	s.scope = &scope{slices.Clone(now.suitable), now.atLimit}
+}
+
+// noteSteady divides the listed jobs into the steady ones and those that the next period must look at again.
+func (c *cluster) noteSteady(s *Stretch) {
+	s.changing = s.changing[:0]
+	for _, j := range c.jobs {
+		if status := c.Status(j); !status.Running || status.Ready < status.Pods {
+			s.changing = append(s.changing, j)
+		} else if h := s.held[j]; h != nil {
+			h.isSteady = h.visit == c.visits
+		}
+	}
+	for _, a := range c.allocations {
+		if a.Job >= 0 && !running(a) {
+			s.changing = append(s.changing, a.Job)
+		}
+	}
 }
 
 // observe adds the period from a time to the end of the stretch.
@@ -80,9 +143,7 @@ func (c *cluster) observe(s *Stretch, j int32, status sim.JobStatus, from int64)
 		s.meters.setStall(from, c.Stall(j))
 		return
 	}
-	if !c.listed {
-		c.allocations, c.listed = c.AppendAllocations(c.allocations[:0]), true
-	}
+	c.list(s, c.scopeOf(s, j, from), from)
 	var own int64
 	for _, a := range c.allocations {
 		if a.Job == j && (a.Account == ledger.Held || a.Account == ledger.Starting) {
@@ -105,10 +166,21 @@ func (c *cluster) observe(s *Stretch, j int32, status sim.JobStatus, from int64)
 		c.ahead(s, j)
 	case "order":
 		c.ahead(s, j)
-		c.nodeHolders(s, j, from, add)
+		c.nodeHolders(s, add)
 	case "insufficient", "shape", "topology", "preemption":
-		c.nodeHolders(s, j, from, add)
+		c.nodeHolders(s, add)
 	}
+	c.noteSteady(s)
+}
+
+func (c *cluster) scopeOf(s *Stretch, j int32, from int64) scope {
+	switch s.Reason {
+	case "quota":
+		return scope{atLimit: c.isAtLimit(s, j)}
+	case "order", "insufficient", "shape", "topology", "preemption":
+		return scope{suitable: c.suitableNodes(s, j, from)}
+	}
+	return scope{}
 }
 
 func (s *Stretch) hold(job int32, visit int, from, milli int64, running bool) {
@@ -130,6 +202,7 @@ func (s *Stretch) hold(job int32, visit int, from, milli int64, running bool) {
 // close ranks the holders. It may be called again after the stretch was cut short.
 func (s *Stretch) close(cfg *sim.Config) {
 	s.Duration = s.To - s.From
+	s.scope, s.changing = nil, nil
 	s.readMeters()
 	for i := range s.Holders {
 		s.Holders[i].Duration = min(s.Holders[i].Duration, s.Duration)
@@ -140,6 +213,7 @@ func (s *Stretch) close(cfg *sim.Config) {
 	var all []Holder
 	for _, j := range slices.Sorted(maps.Keys(s.held)) {
 		h := s.held[j]
+		h.settle(s.To)
 		holder := Holder{ID: cfg.Job(int(j)).ID, GPUs: gpus(h.most), Duration: max(0, h.duration-max(0, h.to-s.To)), Idle: !h.ran}
 		if _, ns := h.unplaced.until(min(h.to, s.To)); ns >= holder.Duration/2 {
 			holder.Unplaced = h.unplaced.most
@@ -158,8 +232,8 @@ func running(a sim.Allocation) bool {
 	return a.Account == ledger.Running || a.Account == ledger.Checkpoint
 }
 
-// nodeHolders reports the allocations on the nodes that a pending pod of the job could use.
-func (c *cluster) nodeHolders(s *Stretch, j int32, from int64, add addHolder) {
+// suitableNodes marks the nodes that a pending pod of the job could use, and notes those that are out of service.
+func (c *cluster) suitableNodes(s *Stretch, j int32, from int64) []bool {
 	clear(c.suitable)
 	var unavailable, unrented int64
 	owned := int32(rental.OwnedNodes(c.cfg.Cluster, rental.PoolsOf(c.cfg)))
@@ -183,6 +257,11 @@ func (c *cluster) nodeHolders(s *Stretch, j int32, from int64, add addHolder) {
 	}
 	s.meters.unavailable.set(from, gpus(unavailable))
 	s.Unrented = max(s.Unrented, gpus(unrented))
+	return c.suitable
+}
+
+// nodeHolders reports the allocations on the suitable nodes.
+func (c *cluster) nodeHolders(s *Stretch, add addHolder) {
 	for _, a := range c.allocations {
 		switch {
 		case !c.suitable[a.Node], s.Reason == "insufficient" && a.GPUs == 0:
@@ -192,9 +271,8 @@ func (c *cluster) nodeHolders(s *Stretch, j int32, from int64, add addHolder) {
 	}
 }
 
-// quotaHolders reports the jobs that use the quota of the job's queue, and those of its cohort
-// unless the queue's own limit already excludes the job.
-func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
+// isAtLimit reports whether the limit of its own queue excludes a job, and notes whether that limit is the whole cluster.
+func (c *cluster) isAtLimit(s *Stretch, j int32) bool {
 	tree, queue := c.Quota(), c.Queue(j)
 	var limit int64
 	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
@@ -202,16 +280,22 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 	}
 	isNamedLimit := s.SchedulerReason != "" // and so no queue's quota
 	s.QuotaIsCluster = !isNamedLimit && limit == hardware.InService(c.View).Total()[topology.GPU]
-	atLimit := tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
+	return tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
+}
+
+// quotaHolders reports the jobs that use the quota of the job's queue, and those of its cohort
+// unless the queue's own limit already excludes the job.
+func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
+	tree, queue := c.Quota(), c.Queue(j)
 	shares := func(other int32) bool {
-		return other >= 0 && (c.Queue(other) == queue || !atLimit && tree.Root(c.Queue(other)) == tree.Root(queue))
+		return other >= 0 && (c.Queue(other) == queue || !s.scope.atLimit && tree.Root(c.Queue(other)) == tree.Root(queue))
 	}
 	for _, a := range c.allocations {
 		if shares(a.Job) && a.Account != ledger.BlockedReserved && (a.Account != ledger.Terminating || c.Charged(a.Job)) {
 			add(a.Job, a.GPUs, running(a))
 		}
 	}
-	for _, other := range c.Active() {
+	for _, other := range c.jobs {
 		for set, end := c.SetsOf(other); set < end && shares(other) && c.Charged(other); set++ {
 			add(other, int64(c.Unbound(set))*c.PodRequest(set)[topology.GPU], false)
 		}
@@ -220,20 +304,25 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 
 // observeBooked notes whether a job that lacks quota would also lack GPUs once all admitted pods have theirs.
 func (c *cluster) observeBooked(s *Stretch, j int32, from int64) {
-	left := hardware.InService(c.View).Total()[topology.GPU]
-	for queue := range int32(len(c.cfg.Queues)) {
-		left -= c.Quota().Used(queue)[topology.GPU]
-	}
 	booked := 0.0
-	if s.QuotaIsCluster && c.State(j) == sim.Queued && left < c.Request(j)[topology.GPU] {
+	if s.QuotaIsCluster && c.State(j) == sim.Queued && c.unbooked() < c.Request(j)[topology.GPU] {
 		booked = 1
 	}
 	s.meters.booked.set(from, booked)
 }
 
+// unbooked returns the milli-GPU in service that no queue uses.
+func (c *cluster) unbooked() int64 {
+	left := hardware.InService(c.View).Total()[topology.GPU]
+	for queue := range int32(len(c.cfg.Queues)) {
+		left -= c.Quota().Used(queue)[topology.GPU]
+	}
+	return left
+}
+
 // observeUnplaced notes the quota that the present holders have for pods that fit on no node.
 func (c *cluster) observeUnplaced(s *Stretch, from int64) {
-	for _, other := range c.Active() {
+	for _, other := range c.jobs {
 		h := s.held[other]
 		if h == nil || h.visit != c.visits {
 			continue
