@@ -65,6 +65,7 @@ const (
 	evStarvation                       // 6
 	evAdmitterWake                     // 6
 	evBinderWake                       // 6
+	evFabricDue                        // 6: a busy fabric has collected its changes for long enough
 	numEventKinds
 )
 
@@ -75,12 +76,16 @@ var rankOf = [numEventKinds]uint8{
 	evOutageStart: 3, evDrain: 3, evEntryTakes: 3, evRented: 3, evBackoffLimit: 3, evIdleNodeNoticed: 6,
 	evBringUp: 2, evUntaint: 2, evTakeDown: 3, evPodRestart: 3, evJobPolicy: 3, evConfigure: 4, evCancel: 4, evEligible: 5, evArrival: 5,
 	evReadyDeadline: 6, evBackoffEnd: 6, evVisible: 6, evPodWave: 6, evPodCreate: 6, evPodVisible: 6, evPodUngate: 6, evReplace: 6, evNodeNoticed: 6, evCheckpointStart: 6,
-	evRetry: 6, evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6,
+	evRetry: 6, evTimeLimit: 6, evBudget: 6, evNotice: 6, evHoldEnd: 6, evStarvation: 6, evAdmitterWake: 6, evBinderWake: 6, evFabricDue: 6,
 }
 
 // passive reports whether the kind frees nothing, and so cannot end a deadlock.
 func (k eventKind) passive() bool {
-	return k == evStarvation || k == evVisible || k == evAdmitterWake || k == evBinderWake || k == evArrival || k == evEligible || k.endless()
+	switch k {
+	case evStarvation, evVisible, evAdmitterWake, evBinderWake, evArrival, evEligible, evFabricDue:
+		return true
+	}
+	return k.endless()
 }
 
 // endless reports whether the kind comes from failures, the calendar or a rented pool; see endless.go.

@@ -21,7 +21,7 @@ var contract = []struct {
 	{4, "quota, calendar and configuration changes", []eventKind{evConfigure, evCancel}},
 	{5, "arrivals", []eventKind{evArrival, evEligible}},
 	{6, "all other timers", []eventKind{evReadyDeadline, evBackoffEnd, evVisible, evPodWave, evPodCreate, evRetry, evPodVisible, evPodUngate, evReplace, evNodeNoticed,
-		evIdleNodeNoticed, evCheckpointStart, evTimeLimit, evBudget, evNotice, evHoldEnd, evStarvation, evAdmitterWake, evBinderWake}},
+		evIdleNodeNoticed, evCheckpointStart, evTimeLimit, evBudget, evNotice, evHoldEnd, evStarvation, evAdmitterWake, evBinderWake, evFabricDue}},
 }
 
 func contractRank(k eventKind) int {
@@ -71,7 +71,7 @@ func TestTimeComesBeforeRank(t *testing.T) {
 
 // Passive events cannot free a GPU, so they do not keep a run alive.
 func TestPassiveKinds(t *testing.T) {
-	passive := []eventKind{evArrival, evEligible, evVisible, evStarvation, evAdmitterWake, evBinderWake,
+	passive := []eventKind{evArrival, evEligible, evVisible, evStarvation, evAdmitterWake, evBinderWake, evFabricDue,
 		evOutageStart, evOutageEnd, evDrainEnd, evDrain, evEntryGives, evEntryTakes, evEntryEnd, evIdleNodeNoticed, evRented}
 	for k := range numEventKinds {
 		if k.passive() != slices.Contains(passive, k) {

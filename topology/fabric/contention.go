@@ -35,7 +35,7 @@ type Contention struct {
 	terms    int64   // bandwidth terms computed so far, the measure of work
 	touched  []int32 // slots whose time may differ from the reported one
 	changed  []int32
-	stack    []int32
+	stack    []int32 // pools whose load has fallen since the last Solve
 }
 
 // member is one exchange of a job on the fabric.
@@ -93,6 +93,14 @@ func (c *Contention) AllReduce(job int32) Cost {
 func (c *Contention) Costs(job int32, costs []Cost) []Cost {
 	for slot := range c.slots(job) {
 		costs = append(costs, Cost{c.members[slot].time, c.members[slot].level})
+	}
+	return costs
+}
+
+// Estimate is Costs for a job that was added since the last Solve. It takes the loads of the others as they are.
+func (c *Contention) Estimate(job int32, costs []Cost) []Cost {
+	for slot := range c.slots(job) {
+		costs = append(costs, c.costNow(&c.members[slot]))
 	}
 	return costs
 }
@@ -155,7 +163,6 @@ func (c *Contention) useBy(job int32, p *pool, slot int32) *use {
 
 // Remove takes a job off the fabric.
 func (c *Contention) Remove(job int32) {
-	c.stack = c.stack[:0]
 	for slot := range c.slots(job) {
 		m := &c.members[slot]
 		for i := range m.load.uses {
@@ -166,7 +173,6 @@ func (c *Contention) Remove(job int32) {
 		c.free = append(c.free, slot)
 	}
 	c.slotOf[job] = -1
-	c.resetRaised()
 }
 
 func (c *Contention) leave(u *use, m *member) {
@@ -237,7 +243,7 @@ func (c *Contention) report() []int32 {
 		m := &c.members[slot]
 		m.touched = false
 		if m.job >= 0 && m.time != m.reported {
-			m.reported, m.level = m.time, c.levelOf(m)
+			m.reported, m.level = m.time, c.costNow(m).Level
 			c.changed = append(c.changed, m.job)
 		}
 	}

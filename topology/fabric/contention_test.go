@@ -403,3 +403,21 @@ func TestFluidAgainstFlow(t *testing.T) {
 }
 
 func (s Step) duty(allReduce int64) uint64 { return share(allReduce, s.Nanos(allReduce)) }
+
+// An estimate is one step of the reference from the times of the last solution.
+func TestANewJobIsEstimatedFromThePresentLoads(t *testing.T) {
+	for seed := range uint64(100) {
+		s := randomSystem(t, seed)
+		last := len(s.jobs) - 1
+		c := NewContention(s.f, len(s.jobs))
+		for j := range last {
+			c.Add(int32(j), &s.loads[j], s.jobs[j].step)
+		}
+		c.Solve()
+		c.Add(int32(last), &s.loads[last], s.jobs[last].step)
+
+		if got, want := c.Estimate(int32(last), nil)[0].Nanos, s.next(last, s.read(c)); got != want {
+			t.Errorf("seed %d: estimate = %d ns, want %d", seed, got, want)
+		}
+	}
+}

@@ -9,6 +9,7 @@ const visitsPerRound = 3
 // Solve iterates to the least fixed point. It returns the present jobs whose time changed since the
 // last call, in ascending order. The slice is reused.
 func (c *Contention) Solve() []int32 {
+	c.resetRaised()
 	for len(c.dirty) > 0 {
 		c.solvePool(c.dirty.pop())
 
@@ -94,8 +95,8 @@ func (c *Contention) term(m *member, u *use, p *pool) int64 {
 	return max(m.load.private, u.crossing(others))
 }
 
-// levelOf returns the level of a member's bottleneck.
-func (c *Contention) levelOf(m *member) int8 {
+// costNow returns a member's time and bottleneck under the present loads.
+func (c *Contention) costNow(m *member) Cost {
 	bw, worst := m.load.private, int32(-1)
 	for i := range m.load.uses {
 		u := &m.load.uses[i]
@@ -105,10 +106,10 @@ func (c *Contention) levelOf(m *member) int8 {
 			}
 		}
 	}
-	if worst < 0 || m.time == m.load.Idle.Nanos {
-		return m.load.Idle.Level
+	if t := m.load.timeOf(bw); worst >= 0 && t > m.load.Idle.Nanos {
+		return Cost{t, c.fabric.levelOfDomain(worst)}
 	}
-	return c.fabric.levelOfDomain(worst)
+	return m.load.Idle
 }
 
 // invalidate notes that a pool's load has fallen, so that the times that it raised may be too long.
@@ -141,6 +142,7 @@ func (c *Contention) resetRaised() {
 			}
 		}
 	}
+	c.stack = c.stack[:0]
 }
 
 func (c *Contention) markDirty(id int32) {
