@@ -22,18 +22,40 @@ func comparisonsOnSample() []work {
 
 // commandsOnLargeSites returns made-up logs on many racks, in many queues and on many GPUs.
 func commandsOnLargeSites() []work {
-	var quotas []string
-	for team := range 200 {
-		quotas = append(quotas, fmt.Sprintf("team%d=16", team))
-	}
-
 	const onRacks = "run --nodes 40x14x4 --policy per-pod,gang,gang-topology"
-	inQueues := "run --nodes 40x10x8 --quotas " + strings.Join(quotas, ",")
+	inQueues := "run --nodes 40x10x8 --quotas " + equalQuotas(200, 16)
 	return []work{
 		{name: "many-racks", log: inCheckout("testdata/works/many-racks.csv"), command: strings.Fields(onRacks)},
 		{name: "many-queues", log: inCheckout("testdata/works/many-queues.csv"), command: strings.Fields(inQueues)},
 		{name: "gpus-10240", log: inCheckout("testdata/works/gpus-10240.csv.gz"), command: strings.Fields("run --nodes 80x16x8 -o brief")},
 	}
+}
+
+// singleReplays returns made-up logs of many equal teams, and one of gangs that fill the uplinks. The flags give every BASE the same answer.
+func singleReplays() []work {
+	const run = "run --steps=false --replays 1 --packing=false --set workload.start=empty"
+	ofTeams := func(teams int, policy string) work {
+		flags := fmt.Sprintf(" --set uplinks=4:1 --nodes %dx8x8 --quotas %s --policy %s", teams/2, equalQuotas(teams, 32), policy)
+		log := inCheckout(fmt.Sprintf("testdata/works/equal-teams-%d.csv.gz", teams))
+		return work{name: fmt.Sprintf("equal-teams-%d/%s", teams, policy), log: log, command: strings.Fields(run + flags)}
+	}
+
+	explain := ofTeams(100, "gang --out runs")
+	explain.name, explain.then = "equal-teams-100/explain", strings.Fields("explain runs --worst wait")
+	const onFullUplinks = run + " --set uplinks=8:1 --nodes 240x16x8 --quotas none --policy gang"
+	list := []work{explain, {name: "gpus-30720/gang", log: inCheckout("testdata/works/gpus-30720.csv.gz"), command: strings.Fields(onFullUplinks)}}
+	for _, policy := range []string{"volcano", "slurm", "yunikorn", "backfill", "per-pod"} {
+		list = append(list, ofTeams(200, policy))
+	}
+	return list
+}
+
+func equalQuotas(teams, gpus int) string {
+	var quotas []string
+	for team := range teams {
+		quotas = append(quotas, fmt.Sprintf("team%d=%d", team, gpus))
+	}
+	return strings.Join(quotas, ",")
 }
 
 // inCheckout makes the path of a log absolute, since each command runs in a folder of its own.

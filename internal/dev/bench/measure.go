@@ -64,7 +64,7 @@ func (o *options) measure(w work, dir string, binaries []string) (row, error) {
 	for round := range max(1, o.count) {
 		for i, binary := range binaries {
 			if round == 0 || !samples[i][0].timedOut && samples[i][0].err == nil {
-				samples[i] = append(samples[i], o.once(binary, args, dir))
+				samples[i] = append(samples[i], o.once(binary, args, w.then, dir))
 			}
 		}
 	}
@@ -86,12 +86,18 @@ func median(list []*sample) *sample {
 }
 
 // once runs a command in a new folder below dir, since a sweep would take the cells of an earlier one.
-func (o *options) once(binary string, args []string, dir string) *sample {
+func (o *options) once(binary string, args, then []string, dir string) *sample {
 	folder, err := os.MkdirTemp(dir, "run")
 	if err != nil {
 		return &sample{err: err}
 	}
 	defer os.RemoveAll(folder)
+	if then != nil {
+		if _, err := output(folder, binary, args...); err != nil {
+			return &sample{err: err}
+		}
+		args = then
+	}
 	if err := resetOwnPeak(); err != nil {
 		return &sample{err: err}
 	}

@@ -19,6 +19,7 @@ type work struct {
 	policy   string   // "" for the scenario's own
 	command  []string // with its flags, on a log alone in place of the scenario
 	log      source   // returns the path of that log
+	then     []string // is measured in place of command, on what that has stored
 	axis     string
 	size     int
 }
@@ -64,6 +65,7 @@ func works(shared string) []work {
 	list = append(list, comparisonsOnSample()...)
 	list = append(list, commandsOnLargeSites()...)
 	list = append(list, worksOfManyTeams()...)
+	list = append(list, singleReplays()...)
 	list = append(list, commandsOnAYear()...)
 	if shared == "" {
 		return list
