@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/coverage"
-	"github.com/gangplan/gangplan/workloads"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 )
 
 // Coverage returns what the file says or shows that it covers. Its holes are among the Warnings.
@@ -16,7 +16,7 @@ func (t *Trace) Coverage() coverage.Coverage { return t.coverage }
 
 // WriteCovered is WriteCSV, WriteJSONL or WriteParquet, by the name of the format. The first job also has
 // what the jobs cover, in a further column, unless c is the zero value.
-func WriteCovered(w io.Writer, format string, jobs []workloads.Job, c coverage.Coverage) error {
+func WriteCovered(w io.Writer, format string, jobs *joblist.List, c coverage.Coverage) error {
 	switch format {
 	case "csv":
 		return writeCSV(w, jobs, c.Cell())

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 )
 
 func TestEveryWrittenFormatKeepsWhatALogCovers(t *testing.T) {
@@ -19,7 +20,7 @@ func TestEveryWrittenFormatKeepsWhatALogCovers(t *testing.T) {
 			continue // WriteParquet fails there
 		}
 		var b strings.Builder
-		if err := WriteCovered(&b, format, jobs, want); err != nil {
+		if err := WriteCovered(&b, format, joblist.Of(jobs), want); err != nil {
 			t.Fatal(err)
 		}
 		read := mustRead(t, b.String(), "")

@@ -9,7 +9,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -18,23 +20,23 @@ import (
 // no job uses are left out. A job that CSV cannot express is an error that names it, and
 // nothing is written. Text that a spreadsheet would evaluate gets a leading apostrophe, which the
 // reader removes.
-func WriteCSV(w io.Writer, jobs []workloads.Job) error { return writeCSV(w, jobs, "") }
+func WriteCSV(w io.Writer, jobs []workloads.Job) error { return writeCSV(w, joblist.Of(jobs), "") }
 
 // writeCSV gives the first job the text covers, unless it is empty.
-func writeCSV(w io.Writer, jobs []job, covers string) error {
-	columns, err := usedColumns(jobs)
+func writeCSV(w io.Writer, jobs *joblist.List, covers string) error {
+	found, err := survey(jobs)
 	if err != nil {
 		return err
 	}
+	columns := found.columns()
 	out := csv.NewWriter(w)
 	record := make([]string, len(columns))
-	escaped := needsEscapes(jobs)
 	write := func(cells []string, mark, coverageCell string) {
 		record = record[:len(columns)]
 		for k, slot := range columns {
 			record[k] = cells[slot]
 		}
-		if escaped {
+		if found.hasFormula {
 			escapeCells(record)
 			record = append(record, mark)
 		}
@@ -45,8 +47,8 @@ func writeCSV(w io.Writer, jobs []job, covers string) error {
 	}
 	write(columnNames, escapedColumn, coverage.Column)
 	coverageCell := covers
-	for i := range jobs {
-		write(cellsOf(jsonTexts(&jobs[i])), "true", coverageCell)
+	for _, j := range jobs.All() {
+		write(cellsOf(jsonTexts(j)), "true", coverageCell)
 		coverageCell = ""
 	}
 	out.Flush()
@@ -56,30 +58,59 @@ func writeCSV(w io.Writer, jobs []job, covers string) error {
 // columnNames are the slots, then the column for several PodSets.
 var columnNames = append(slices.Clone(slotNames), podSetsKey)
 
-// usedColumns returns the columns that are needed to write the jobs, or an error if one of
-// them cannot be written.
-func usedColumns(jobs []job) (columns []int, err error) {
-	used := make([]bool, len(columnNames))
+// contents is what a writer of columns must know before its first row. Its slices are by columnNames.
+type contents struct {
+	used       []bool
+	kinds      []parquet.Kind
+	hasFormula bool
+}
+
+// survey looks at every cell, and returns an error if a job cannot be written.
+func survey(jobs *joblist.List) (*contents, error) {
+	c := &contents{used: make([]bool, len(columnNames)), kinds: make([]parquet.Kind, len(columnNames))}
 	for _, name := range []string{"id", "row", "submit_seconds", "duration_seconds"} {
-		used[slots[name]] = true
+		c.used[slots[name]] = true
 	}
-	for i := range jobs {
-		texts := jsonTexts(&jobs[i])
+	for slot := range c.kinds {
+		if slot == len(slotNames) || formAt(slot) != number {
+			c.kinds[slot] = parquet.String
+		}
+	}
+	for _, j := range jobs.All() {
+		texts := jsonTexts(j)
 		for slot, s := range cellsOf(texts) {
 			if s != strings.TrimSpace(s) {
-				return nil, unwritable(&jobs[i], columnNames[slot]+": CSV cannot keep the blanks around "+decode.Quote(s))
+				return nil, unwritable(j, columnNames[slot]+": CSV cannot keep the blanks around "+decode.Quote(s))
 			}
-			used[slot] = used[slot] || s != ""
+			if s != "" {
+				c.add(slot, s)
+			}
 		}
 		if needsEmptyTenant(texts[0]) {
-			used[slots["tenant"]] = true
+			c.used[slots["tenant"]] = true
 		}
-		if err := checkReadBack(&jobs[i], texts...); err != nil {
+		if err := checkReadBack(j, texts...); err != nil {
 			return nil, err
 		}
 	}
+	return c, nil
+}
+
+func (c *contents) add(slot int, cell string) {
+	c.used[slot] = true
+	c.hasFormula = c.hasFormula || tableprint.IsFormula(cell)
+	if c.kinds[slot] != parquet.String && strings.Contains(cell, ".") {
+		c.kinds[slot] = parquet.Float64
+		if x, _ := strconv.ParseFloat(cell, 64); strconv.FormatFloat(x, 'f', -1, 64) != cell {
+			c.kinds[slot] = parquet.String
+		}
+	}
+}
+
+// columns returns the used slots in the order of the file.
+func (c *contents) columns() (columns []int) {
 	var last []int // the columns of a site and of conditions must not move those of the pods
-	for slot, is := range used {
+	for slot, is := range c.used {
 		switch {
 		case !is:
 		case slot >= slots[siteFields[0].name] && slot < firstPodSlot:
@@ -88,7 +119,7 @@ func usedColumns(jobs []job) (columns []int, err error) {
 			columns = append(columns, slot)
 		}
 	}
-	return append(columns, last...), nil
+	return append(columns, last...)
 }
 
 // cellsOf arranges the result of jsonTexts by columnNames.
@@ -98,26 +129,35 @@ func cellsOf(texts [][]string) []string {
 
 // WriteParquet is like WriteCSV. A column is of integers or floats if that keeps all its values,
 // and otherwise of strings. It fails on 32-bit processors.
-func WriteParquet(w io.Writer, jobs []workloads.Job) error { return writeParquet(w, jobs, "") }
+func WriteParquet(w io.Writer, jobs []workloads.Job) error {
+	return writeParquet(w, joblist.Of(jobs), "")
+}
 
 // writeParquet gives the first job the text covers, unless it is empty.
-func writeParquet(w io.Writer, jobs []job, covers string) error {
-	used, err := usedColumns(jobs)
+func writeParquet(w io.Writer, jobs *joblist.List, covers string) error {
+	found, err := survey(jobs)
 	if err != nil {
 		return err
 	}
-	columns := parquetColumns(jobs, used)
+	used := found.columns()
+	var columns []parquet.Column
+	for _, slot := range used {
+		columns = append(columns, parquet.Column{Name: columnNames[slot], Kind: found.kinds[slot]})
+	}
 	if covers != "" {
 		columns = append(columns, parquet.Column{Name: coverage.Column, Kind: parquet.String})
 	}
-	t := parquet.NewTable(columns...)
-	for i := range jobs {
+	i := 0
+	return parquet.StreamParquet(w, columns, nil, func(t *parquet.Table) bool {
+		if i == jobs.Len() {
+			return false
+		}
 		if covers != "" && i == 0 {
 			t.AppendString(len(used), covers)
 		} else if covers != "" {
 			t.AppendNull(len(used))
 		}
-		cells := cellsOf(jsonTexts(&jobs[i]))
+		cells := cellsOf(jsonTexts(new(jobs.Job(i))))
 		for k, slot := range used {
 			switch s := cells[slot]; {
 			case s == "":
@@ -132,27 +172,7 @@ func writeParquet(w io.Writer, jobs []job, covers string) error {
 				t.AppendString(k, s)
 			}
 		}
-	}
-	return parquet.WriteParquet(w, t, nil)
-}
-
-func parquetColumns(jobs []job, used []int) []parquet.Column {
-	columns := make([]parquet.Column, len(used))
-	for k, slot := range used {
-		if columns[k].Name = columnNames[slot]; slot == len(slotNames) || formAt(slot) != number {
-			columns[k].Kind = parquet.String
-		}
-	}
-	for i := range jobs {
-		cells := cellsOf(jsonTexts(&jobs[i]))
-		for k, slot := range used {
-			if s := cells[slot]; columns[k].Kind != parquet.String && strings.Contains(s, ".") {
-				columns[k].Kind = parquet.Float64
-				if x, _ := strconv.ParseFloat(s, 64); strconv.FormatFloat(x, 'f', -1, 64) != s {
-					columns[k].Kind = parquet.String
-				}
-			}
-		}
-	}
-	return columns
+		i++
+		return true
+	})
 }

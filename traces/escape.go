@@ -1,7 +1,6 @@
 package traces
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -10,15 +9,6 @@ import (
 // A spreadsheet evaluates a cell such as =1+1. A CSV file with such a cell gets the column
 // escapedColumn, and in it a leading apostrophe is no part of a value. Without that column, it is.
 const escapedColumn = "escaped_text"
-
-func needsEscapes(jobs []job) bool {
-	for i := range jobs {
-		if slices.ContainsFunc(cellsOf(jsonTexts(&jobs[i])), tableprint.IsFormula) {
-			return true
-		}
-	}
-	return false
-}
 
 func escapeCells(cells []string) {
 	for i, cell := range cells {

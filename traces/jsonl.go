@@ -9,24 +9,25 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // WriteJSONL writes jobs so that reading them back gives equal jobs, if they are in the
 // order of workloads.Sort and the reader finds their models by name. A job that cannot be
 // expressed is an error that names it, and nothing is written.
-func WriteJSONL(w io.Writer, jobs []workloads.Job) error { return writeJSONL(w, jobs, "") }
+func WriteJSONL(w io.Writer, jobs []workloads.Job) error { return writeJSONL(w, joblist.Of(jobs), "") }
 
 // writeJSONL gives the first job the text covers, unless it is empty.
-func writeJSONL(w io.Writer, jobs []job, covers string) error {
-	for i := range jobs {
-		if err := checkReadBack(&jobs[i], jsonTexts(&jobs[i])...); err != nil {
+func writeJSONL(w io.Writer, jobs *joblist.List, covers string) error {
+	for _, j := range jobs.All() {
+		if err := checkReadBack(j, jsonTexts(j)...); err != nil {
 			return err
 		}
 	}
 	out := bufio.NewWriter(w)
-	for i := range jobs {
-		line := appendJSON(nil, jsonTexts(&jobs[i]))
+	for i, j := range jobs.All() {
+		line := appendJSON(nil, jsonTexts(j))
 		if i == 0 && covers != "" {
 			line = append(bytes.TrimSuffix(line, []byte("}\n")), `,"`+coverage.Column+`":`...)
 			line = append(line, tableprint.MustMarshal(covers)+"}\n"...)

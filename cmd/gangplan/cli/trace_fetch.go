@@ -8,15 +8,17 @@ import (
 	"strings"
 	"time"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/base/duration"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/prometheus"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/study/launch"
 	"github.com/gangplan/gangplan/internal/study/progress"
-	"github.com/spf13/cobra"
 )
 
 type fetchFlags struct {
@@ -81,7 +83,7 @@ func (f *fetchFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := writeLog(f.out, format, log.Jobs, coverage.Coverage{Holes: log.Holes}); err != nil {
+	if err := writeLog(f.out, format, joblist.Of(log.Jobs), coverage.Coverage{Holes: log.Holes}); err != nil {
 		return err
 	}
 	return f.describe(cmd.OutOrStdout(), log)

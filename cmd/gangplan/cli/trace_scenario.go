@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces"
@@ -35,7 +36,7 @@ func scenarioAmong(args []string) (string, error) {
 }
 
 // jobsOfScenario returns the jobs that a run of a scenario gets, after its rules and its scale.
-func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string) (*traces.Trace, error) {
+func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string, jobs *joblist.List) (*traces.Trace, error) {
 	if flag := givenReadFlag(cmd); flag != "" {
 		return nil, fmt.Errorf("trace convert: --%s applies to a log: set it under workload.trace in %s", flag, name)
 	}
@@ -56,7 +57,10 @@ func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string) (*traces.
 		return nil, err
 	}
 
-	t := &traces.Trace{Jobs: s.Config.Expanded().Jobs}
+	for i := range s.Config.NumJobs() {
+		jobs.Append(new(s.Config.Job(i)))
+	}
+	t := &traces.Trace{}
 	f.holes = s.LogCovers().Holes
 	if s.Config.Warm {
 		t.Warnings = []string{"the scenario starts warm: to get its results, replay the file with --set workload.start=warm"}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -69,9 +70,9 @@ func recordedTrace(dir string) []string {
 // writeTrace writes the jobs and the objects as the files that the scenario names.
 func (im *importer) writeTrace() error {
 	var b bytes.Buffer
-	err := traces.WriteCovered(&b, "jsonl", im.Jobs, im.covers)
+	err := traces.WriteCovered(&b, "jsonl", joblist.Of(im.Jobs), im.covers)
 	if err != nil && im.dropUnwritable() {
-		err = traces.WriteCovered(&b, "jsonl", im.Jobs, im.covers)
+		err = traces.WriteCovered(&b, "jsonl", joblist.Of(im.Jobs), im.covers)
 	}
 	if im.trace = b.Bytes(); err != nil {
 		return err

@@ -9,19 +9,22 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
 // Anonymize numbers all names in the order of their appearance, so equal names stay equal and
-// nothing can be guessed from a hash. It returns the names that it keeps, because they have a meaning
+// nothing can be guessed from a hash. It also returns the names that it keeps, because they have a meaning
 // to gangplan, although a site may have chosen them: GPU models, model profiles and vendors' resources.
-func Anonymize(jobs []workloads.Job) (kept []string) {
+func Anonymize(jobs *joblist.List) (anonymous *joblist.List, kept []string) {
 	a := &aliases{byPrefix: map[string]map[string]string{}, kept: map[string]bool{}, levels: map[string]string{}}
-	for i := range jobs {
-		a.replace(reflect.ValueOf(&jobs[i]).Elem(), "")
+	anonymous = &joblist.List{}
+	for _, j := range jobs.All() {
+		a.replace(reflect.ValueOf(j).Elem(), "")
+		anonymous.Append(j)
 	}
-	return slices.Sorted(maps.Keys(a.kept))
+	return anonymous, slices.Sorted(maps.Keys(a.kept))
 }
 
 type aliases struct {

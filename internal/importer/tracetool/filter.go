@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -24,13 +25,13 @@ type Filter struct {
 }
 
 // Apply returns the selected jobs. It is an error if none is, or if a tenant has no job at all.
-func (f *Filter) Apply(jobs []workloads.Job) ([]workloads.Job, error) {
+func (f *Filter) Apply(jobs *joblist.List) (*joblist.List, error) {
 	if !(f.Sample > 0 && f.Sample <= 1) {
 		return nil, fmt.Errorf("--sample %v: expected a share above 0 and up to 1, such as 0.1", f.Sample)
 	}
 	known := map[string]bool{}
-	for i := range jobs {
-		known[jobs[i].Tenant] = true
+	for _, template := range jobs.DistinctTemplates() {
+		known[template.Tenant] = true
 	}
 	for _, name := range f.Tenants {
 		if names := slices.Sorted(maps.Keys(known)); !known[name] {
@@ -38,26 +39,33 @@ func (f *Filter) Apply(jobs []workloads.Job) ([]workloads.Job, error) {
 				cmp.Or(text.Few(names, 10), "no tenants"), text.Hint(name, names))
 		}
 	}
-	kept := workloads.Window(jobs, f.From, cmp.Or(f.To, math.MaxInt64), workloads.CarryNone)
-	kept = slices.DeleteFunc(kept, func(j workloads.Job) bool {
-		return f.Tenants != nil && !slices.Contains(f.Tenants, j.Tenant) ||
-			rng.Uniform(rng.Hash(f.Seed, rng.Resample, j.StableID(), 0)) >= f.Sample
-	})
-	if len(kept) == 0 {
+	kept := &joblist.List{}
+	for _, j := range jobs.All() {
+		isInWindow := j.Submit >= f.From && j.Submit < cmp.Or(f.To, math.MaxInt64)
+		isDrawn := rng.Uniform(rng.Hash(f.Seed, rng.Resample, j.StableID(), 0)) < f.Sample
+		if isInWindow && isDrawn && f.hasTenant(j) {
+			j.Submit -= f.From
+			kept.Append(j)
+		}
+	}
+	kept.Sort()
+	if kept.Len() == 0 {
 		return nil, fmt.Errorf("no job is selected: the trace has %s, the last submitted at %s",
-			text.Count(len(jobs), "job"), tableprint.Duration(float64(jobs[len(jobs)-1].Submit)/1e9))
+			text.Count(jobs.Len(), "job"), tableprint.Duration(float64(jobs.Job(jobs.Len()-1).Submit)/1e9))
 	}
 	return kept, nil
 }
 
+func (f *Filter) hasTenant(j *workloads.Job) bool {
+	return f.Tenants == nil || slices.Contains(f.Tenants, j.Tenant)
+}
+
 // RunningAtFrom describes the work that From leaves out although it had not ended, or returns "".
-func (f *Filter) RunningAtFrom(jobs []workloads.Job) string {
+func (f *Filter) RunningAtFrom(jobs *joblist.List) string {
 	running, hours := 0, 0.0
-	for i := range jobs {
-		j := &jobs[i]
+	for _, j := range jobs.All() {
 		left := runTimeAfter(j, f.From)
-		selected := f.Tenants == nil || slices.Contains(f.Tenants, j.Tenant)
-		if j.Submit < f.From && left > 0 && selected {
+		if j.Submit < f.From && left > 0 && f.hasTenant(j) {
 			running++
 			milli := max(j.TotalGPUs(), int64(j.GPUs)*topology.Milli) // a job may have only a total
 			hours += float64(milli) * float64(left) / (topology.Milli * 3600e9)

@@ -15,6 +15,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/traces"
 )
 
@@ -76,10 +78,9 @@ func TestAnonymizeLeavesNoNameAndKeepsMatches(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	jobs := slices.Repeat(trace.Jobs, 2) // they share their slices
-	Anonymize(jobs)
+	jobs, _ := Anonymize(joblist.Of(slices.Repeat(trace.Jobs, 2))) // they share their slices
 	var b strings.Builder
-	if err := traces.WriteCSV(&b, jobs); err != nil || strings.Contains(b.String(), "X") || !strings.Contains(b.String(), "rdma/resource-1") ||
+	if err := traces.WriteCovered(&b, "csv", jobs, coverage.Coverage{}); err != nil || strings.Contains(b.String(), "X") || !strings.Contains(b.String(), "rdma/resource-1") ||
 		strings.Count(b.String(), "namespace-1,name-1=name-2,image-1,rack@namespace-1#name-1=name-2") != 2 {
 		t.Errorf("%v\n%s", err, &b)
 	}
@@ -91,9 +92,9 @@ func TestAnonymizeKeepsJobPolicies(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	Anonymize(trace.Jobs)
+	jobs, _ := Anonymize(joblist.Of(trace.Jobs))
 	var b strings.Builder
-	if err := traces.WriteCSV(&b, trace.Jobs); err != nil || !strings.Contains(b.String(), "PodEvicted:RestartJob@name-1") {
+	if err := traces.WriteCovered(&b, "csv", jobs, coverage.Coverage{}); err != nil || !strings.Contains(b.String(), "PodEvicted:RestartJob@name-1") {
 		t.Errorf("%v\n%s", err, &b)
 	}
 }

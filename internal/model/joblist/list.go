@@ -40,6 +40,15 @@ type entry struct {
 	idEnd                 uint32
 }
 
+// Of returns a list of some jobs, whose slices and maps it shares.
+func Of(jobs []workloads.Job) *List {
+	l := &List{}
+	for i := range jobs {
+		l.Append(&jobs[i])
+	}
+	return l
+}
+
 // Append adds a job, whose slices and maps the list then shares.
 func (l *List) Append(j *workloads.Job) {
 	l.add(j.ID, entry{j.Row, j.Submit, j.Duration, j.RecordedWait, l.intern(j, nil), 0}, j.Conditions)
