@@ -30,10 +30,11 @@ func TestTheWordsOnTheTeamsThatLose(t *testing.T) {
 	large := delayLoss("a", 3600, 36_000)
 	slight := delayLoss("b", 40_000, 43_000)
 	doubled := delayLoss("c", 600, 1200)
+	hidden := delayLoss("b", 8200, 8300) // both are 2.3h
 	many, one := TeamLoss{Team: "d", MoreUndoneJobs: 40}, TeamLoss{Team: "e", MoreUndoneJobs: 1}
 
 	var got strings.Builder
-	for _, losers := range [][]TeamLoss{nil, {slight}, {slight, doubled}, {large, slight}, {large, slight, doubled}, {many, one}, {one, large}} {
+	for _, losers := range [][]TeamLoss{nil, {slight}, {slight, doubled}, {large, slight}, {large, slight, doubled}, {many, one}, {one, large}, {hidden}} {
 		e := Effect{Before: EffectSide{Setup: &today}, After: EffectSide{Setup: &today}, Losers: losers}
 		fmt.Fprintln(&got, strings.Join(e.onTeams(), " "))
 	}
