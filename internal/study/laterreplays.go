@@ -32,8 +32,8 @@ func LaterReplays(ctx context.Context, cfg *sim.Config, c Choice, made []metrics
 }
 
 // LaterResult makes one later replay of a scenario's first policy, counted from 1, for a caller that measures its jobs.
-func LaterResult(ctx context.Context, s *scenario.Scenario, replay int, isOptional bool) (measured metrics.Replay, result *sim.Result, err error) {
-	opts := Options{Optional: isOptional, EachReplay: func(_ int, r *sim.Result) { result = r }}
+func LaterResult(ctx context.Context, s *scenario.Scenario, replay int) (measured metrics.Replay, result *sim.Result, err error) {
+	opts := Options{EachReplay: func(_ int, r *sim.Result) { result = r }}
 	all := simulationsOf(ctx)
 	r := request{all: all, config: s.Config, choice: Choices(s)[0], opts: &opts}
 	r.simulation = all.hold(r.config, r.choice, extras{})

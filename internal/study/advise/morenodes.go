@@ -51,8 +51,8 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	if err != nil {
 		return nil, err
 	}
-	more.RealP95 = record.RealP95(today.Scenario, outcomes[0], larger.value(record.MetricOf("p95")))
-	return more, nil
+	more.RealP95, err = record.RealP95(c.search.ctx, today.Scenario, outcomes[0], larger.value(record.MetricOf("p95")))
+	return more, err
 }
 
 // betterPurchase adds some nodes in today's mix, or all to the GPU model or the partition whose jobs wait longest if that is clearly

@@ -1,11 +1,15 @@
 package record
 
 import (
+	"cmp"
+	"context"
 	"sync"
 	"weak"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -94,54 +98,114 @@ func (m waitMetric) figuresOf(run *sim.Result, samples []sample, fewestGPUs int6
 	return f
 }
 
-// An excess has the seconds by which some parts of a metric's wait are longer in the log than in a run. Waiting at any limit of the
-// scenario is in both audits, and cancels.
+// An excess has the seconds by which some parts of a metric's wait are longer in the log than in the replays. Waiting at any limit of
+// the scenario is in both audits, and cancels.
 type excess struct {
-	notForNodes, clearlyNotForNodes, atLimitsOrInOutages float64
+	waitParts
 
 	least float64 // the statistic of audit.Causes.Least in the log alone
 }
 
-// auditBesideRecord audits a run of s as its record was. It returns the mean seconds that the run's jobs waited beside free GPUs, and
-// the excess of those metrics that have jobs in both audits.
-func auditBesideRecord(s *scenario.Scenario, run *sim.Result, recorded jobAudit, names []string) (held float64, excesses map[string]excess) {
-	c := comparisonOf(run)
+// waitParts has one statistic of several parts of the waits, in seconds.
+type waitParts struct{ notForNodes, clearlyNotForNodes, atLimitsOrInOutages float64 }
+
+func partsOf(statistic string, waits []audit.Causes) waitParts {
+	of := func(part func(audit.Causes) float64) float64 { return Statistic(statistic, lists.Map(waits, part)) }
+	return waitParts{of(notForNodes), of(clearlyNotForNodes), of(atLimitsOrInOutages)}
+}
+
+// An auditedReplay has the parts of each metric that has jobs in one replay.
+type auditedReplay map[string]waitParts
+
+// replayOf takes the audit of a run.
+func (simulated jobAudit) replayOf(s *scenario.Scenario, run *sim.Result, names []string) auditedReplay {
+	replay := auditedReplay{}
+	for _, name := range names {
+		m, _ := parseWaitMetric(s.Config, name)
+		if waits := simulated.waitsOf(m, run); len(waits) > 0 {
+			replay[name] = partsOf(m.statistic, waits)
+		}
+	}
+	return replay
+}
+
+// auditBesideRecord audits the replays of s as its record was, given the first. It returns the mean seconds that its jobs waited
+// beside free GPUs, and the excess of those metrics that have jobs in both audits.
+//
+// The excess becomes the wait that no nodes remove. Where pods spread, it differs by hours from one replay to the next, so it is
+// taken against their mean.
+func auditBesideRecord(ctx context.Context, s *scenario.Scenario, first *sim.Result, recorded jobAudit, names []string) (float64, map[string]excess, error) {
+	c := comparisonOf(first)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
 	// The log of a run takes from the scenario just what that of the record does, so it is the same as long as that is.
-	simulated := sync.OnceValue(func() jobAudit { return auditRun(s, run, recorded.division) })
+	simulated := sync.OnceValue(func() jobAudit { return auditRun(s, first, recorded.division) })
 	if c.excesses == nil || c.recorded.division != recorded.division || !c.recorded.HasLogOf(recorded.Audit) {
 		c.recorded = recorded
 		c.held = simulated().meanHeld()
 		c.excesses = map[string]*excess{}
 	}
-
-	excesses = map[string]excess{}
-	for _, name := range names {
-		if _, isKnown := c.excesses[name]; !isKnown {
-			m, _ := parseWaitMetric(s.Config, name)
-			c.excesses[name] = excessOf(m.statistic, recorded.waitsOf(m, run), simulated().waitsOf(m, run))
+	unknown := lists.Filter(names, func(name string) bool {
+		_, isKnown := c.excesses[name]
+		return !isKnown
+	})
+	if len(unknown) > 0 {
+		later, err := auditLaterReplays(ctx, s, recorded.division, unknown)
+		if err != nil {
+			return 0, nil, err
 		}
+		replays := append(later, simulated().replayOf(s, first, unknown))
+		for _, name := range unknown {
+			m, _ := parseWaitMetric(s.Config, name)
+			c.excesses[name] = excessOf(name, m.statistic, recorded.waitsOf(m, first), replays)
+		}
+	}
+
+	excesses := map[string]excess{}
+	for _, name := range names {
 		if e := c.excesses[name]; e != nil {
 			excesses[name] = *e
 		}
 	}
-	return c.held, excesses
+	return c.held, excesses, nil
 }
 
-// excessOf returns nil unless both the log and the run have waits.
-func excessOf(statistic string, inLog, inRun []audit.Causes) *excess {
-	if len(inLog) == 0 || len(inRun) == 0 {
+// auditLaterReplays makes as many as an answer has after its first.
+func auditLaterReplays(ctx context.Context, s *scenario.Scenario, d division, names []string) ([]auditedReplay, error) {
+	later := make([]auditedReplay, cmp.Or(s.Replays, study.ForAnswer.Replays(s.Config.NumJobs()))-1)
+	err := study.Each(ctx, len(later), 0, func(ctx context.Context, i int) error {
+		_, run, err := study.LaterResult(ctx, s, i+1)
+		if err != nil {
+			return err
+		}
+		replayed := *s
+		replayed.Config = run.Config // its jobs arrive in another order
+		later[i] = auditRun(&replayed, run, d).replayOf(s, run, names)
+		return nil
+	})
+	return later, err
+}
+
+// excessOf returns nil unless both the log and some replay have waits.
+func excessOf(name, statistic string, inLog []audit.Causes, replays []auditedReplay) *excess {
+	var inReplays []waitParts
+	for _, replay := range replays {
+		if parts, hasJobs := replay[name]; hasJobs {
+			inReplays = append(inReplays, parts)
+		}
+	}
+	if len(inLog) == 0 || len(inReplays) == 0 {
 		return nil
 	}
-	of := func(part func(audit.Causes) float64) float64 {
-		return toMillis(max(0, Statistic(statistic, lists.Map(inLog, part))-Statistic(statistic, lists.Map(inRun, part))))
+
+	logged := partsOf(statistic, inLog)
+	of := func(part func(waitParts) float64) float64 {
+		return toMillis(max(0, part(logged)-stats.Mean(lists.Map(inReplays, part))))
 	}
-	return &excess{
-		notForNodes:         of(notForNodes),
-		clearlyNotForNodes:  of(clearlyNotForNodes),
-		atLimitsOrInOutages: of(atLimitsOrInOutages),
-		least:               toMillis(Statistic(statistic, lists.Map(inLog, audit.Causes.Least))),
-	}
+	e := &excess{least: toMillis(Statistic(statistic, lists.Map(inLog, audit.Causes.Least)))}
+	e.notForNodes = of(func(p waitParts) float64 { return p.notForNodes })
+	e.clearlyNotForNodes = of(func(p waitParts) float64 { return p.clearlyNotForNodes })
+	e.atLimitsOrInOutages = of(func(p waitParts) float64 { return p.atLimitsOrInOutages })
+	return e
 }

@@ -104,7 +104,7 @@ func TestTheLogRefutesAShortWaitOnMoreNodes(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if wait := RealP95(s, today, 0); (wait != nil) != c.isRefuted {
+		if wait, err := RealP95(t.Context(), s, today, 0); err != nil || (wait != nil) != c.isRefuted {
 			t.Errorf("%q: %+v", c.rows, wait)
 		}
 	}

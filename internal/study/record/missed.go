@@ -1,6 +1,7 @@
 package record
 
 import (
+	"context"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -82,20 +83,22 @@ func UnstatedLimits(s *scenario.Scenario) notice.List {
 
 // RealP95 corrects a p95 wait in seconds, simulated on more nodes, as a plan does. today is the run of the scenario. The result is nil
 // unless the log shows why its jobs waited, and refutes either today's run or that wait.
-func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metrics.RealWait {
+func RealP95(ctx context.Context, s *scenario.Scenario, today study.Outcome, simulated float64) (*metrics.RealWait, error) {
 	fit := FitOfRun(s, today.Measure())
 	if fit.log.MeanWait() == 0 || !CanAudit(s) {
-		return nil
+		return nil, nil
 	}
 	r := &Record{Policy: today.Label, fewestGPUs: FewestGPUs(s.Config)}
 	r.compare(s, today.Result, allWaits())
-	r.measureTerms(s, today)
+	if err := r.measureTerms(ctx, s, today); err != nil {
+		return nil, err
+	}
 
 	p95 := MetricOf("p95")
 	wait, isKnown := r.EstimateLarger(p95, simulated)
 	isRefuted := !fit.Matches() || Pair{wait.Low, simulated}.TooShort() || understatesWorkDelay(s, today.Measure()) || lacksMainCause(s, r.audit)
 	if !isKnown || !r.audit.HasWaiting() || !isRefuted {
-		return nil
+		return nil, nil
 	}
 	recorded, _ := r.OfGPUJobs(p95)
 	waiting := *r.audit.Recorded()
@@ -103,7 +106,7 @@ func RealP95(s *scenario.Scenario, today study.Outcome, simulated float64) *metr
 		waiting.ReplayP95Seconds = fit.waits.p95
 	}
 	waiting.InOrder = waiting.InOrder && fit.UnderstatesWaits() // otherwise the run has that order too
-	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, Waiting: waiting}
+	return &metrics.RealWait{RecordedSeconds: recorded, LowSeconds: wait.Low, HighSeconds: wait.High, Waiting: waiting}, nil
 }
 
 // understatesWorkDelay reports whether the recorded waits, weighted by GPU time, are too long for a fair match with the work delay of a run.
