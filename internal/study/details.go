@@ -16,8 +16,7 @@ type Detail int
 const (
 	// SlowerWhatIfs are the figures of the schedulers that a site does not run, unless the answer speaks for one of them.
 	SlowerWhatIfs Detail = iota + 1
-	// UncorrectedSize is the fewest nodes on which the simulated waits meet a target, beside a size by the corrected ones.
-	UncorrectedSize
+
 	// AdviceOnMoreNodes is the larger cluster to which an advice without changes points.
 	AdviceOnMoreNodes
 	// UnneededOptions are the larger clusters of a plan whose nodes suffice as they are.

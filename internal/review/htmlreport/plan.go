@@ -1,7 +1,6 @@
 package htmlreport
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -140,9 +139,8 @@ func keyFigures(p *plan.Plan) []keyFigure {
 	all := text.Count(p.After.Nodes, "node")
 	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
 	switch {
-	case p.AfterRange == nil:
-	case p.Record != nil:
-		after.Value = cmp.Or(p.After.Range, p.AfterRange).String()
+	case p.After.Range != nil:
+		after.Value = p.After.Range.String()
 	case p.After.Wait != nil && p.CheckedRange().String() != after.Value:
 		after.Note += "; " + p.CheckedRange().String() + " under the assumptions below"
 	}

@@ -24,7 +24,7 @@ func Search(a *size.Answer) []*Chart {
 	if a.Policies[0].Today != nil && !namesSize && answer.RestLeads(a.Check) {
 		return nil
 	}
-	return lists.Map(a.Policies[0].Levels, func(l size.Level) *Chart { return searchChart(a, l.Metric) })
+	return lists.Map(a.TargetMetrics(), func(metric string) *Chart { return searchChart(a, metric) })
 }
 
 func searchChart(a *size.Answer, metric string) *Chart {

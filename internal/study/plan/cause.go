@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -129,13 +130,14 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	}
 
 	// 1. Take the setup that needs the fewest nodes.
-	point, err := p.steps.asIs.answer.FewestSimulated(ctx, p.Nodes.Today)
+	asSimulated := size.Premise{IsUncorrected: true}
+	point, err := p.steps.asIs.answer.LeastUnder(ctx, asSimulated, p.Nodes.Today)
 	if err != nil {
 		return nil, err
 	}
 	condition := ""
 	if len(p.Changes) > 0 && p.steps.withChanges != nil {
-		changed, err := p.steps.withChanges.answer.FewestSimulated(ctx, p.Nodes.Today)
+		changed, err := p.steps.withChanges.answer.LeastUnder(ctx, asSimulated, p.Nodes.Today)
 		if err != nil {
 			return nil, err
 		}
@@ -180,10 +182,12 @@ func (p *Plan) sinceRecovery(ctx context.Context) (*AfterRemedy, error) {
 		return after, nil
 	}
 
-	nodes, err := asIs.answer.FewestSince(ctx, p.Nodes.Today, int64(p.Detail.Recovery().SinceSeconds)*1e9)
+	laterDays := size.OnlyJobsSince(int64(p.Detail.Recovery().SinceSeconds) * 1e9)
+	laterDays.IsUncorrected = true // the record has the earlier days
+	least, err := asIs.answer.LeastUnder(ctx, laterDays, p.Nodes.Today)
 	after.Sentence = "The later days still miss the target, so plan those days alone."
-	if nodes != nil && *nodes > p.Nodes.Today { // the runs lack any new limit
-		after.Sentence = "The later days still miss the target, which takes at least " + text.Count(*nodes, "node") + " in all" + asIs.quotaClause() + "."
+	if least != nil && least.Nodes() > p.Nodes.Today { // the runs lack any new limit
+		after.Sentence = "The later days still miss the target, which takes at least " + text.Count(least.Nodes(), "node") + " in all" + asIs.quotaClause() + "."
 	}
 	return after, err
 }

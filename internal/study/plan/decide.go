@@ -162,10 +162,7 @@ func (s *steps) plan() *Plan {
 		p.Recommendation = nil
 	}
 	p.Action = actionOf(p.Changes)
-	switch {
-	case p.hasOnlyOptions():
-		s.countSimulatedNodes(p)
-	case s.asIs != nil:
+	if s.asIs != nil && !p.hasOnlyOptions() {
 		s.countNodes(p)
 	}
 	if p.After != nil && s.decided(p).result.TriedOtherStart {
@@ -236,7 +233,7 @@ func (s *sizing) curve(metric string) *Sizing {
 func pointOf(from *size.Point, metric string) Point {
 	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Shown().Metrics, metric),
 		Unused: valueOf(from.Metrics, "window.unused_gpu_hours"), Shares: from.WindowSplit, ModelUse: from.ModelUse}
-	point.Replays, point.firstReplay = from.Shown().Replays, firstReplayOf(from, metric)
+	point.Replays = from.Shown().Replays
 	held, free, replays := from.IdleHours()
 	point.Held, point.Free, point.IdleReplays = &held, &free, replays
 
@@ -301,7 +298,7 @@ func (s *sizing) need() need {
 }
 
 func (s *sizing) simulationMeets() bool {
-	return slices.ContainsFunc(s.result.Curve, func(p size.Point) bool { return p.Met })
+	return slices.ContainsFunc(s.result.Curve, func(p size.Point) bool { return p.MeetsAsSimulated() })
 }
 
 // lowestWait returns the least expected wait of all sizes, with or without the changes. It is infinite if some jobs
@@ -391,9 +388,6 @@ func (s *steps) countNodes(p *Plan) {
 	decided := s.decided(p)
 	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
 	p.TeamsAfter = decided.result.TeamsAfter
-	if p.Record != nil {
-		p.AfterRange = p.After.FirstRange
-	}
 	p.Offers, p.Mix, p.Choice = decided.result.Offers, decided.result.Mix, decided.result.Choice
 	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {
 		p.Offer = bought[0].Name
@@ -405,17 +399,5 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}
-	}
-}
-
-// countSimulatedNodes gives a plan without a purchase the fewest nodes of the simulation, if that matches the record well.
-func (s *steps) countSimulatedNodes(p *Plan) {
-	fewest := lists.Find(s.asIs.result.Curve, func(point *size.Point) bool { return point.Met })
-	if fewest == nil || s.asIs.result.Match != record.Good {
-		return
-	}
-	p.Nodes.AsIs = new(fewest.Nodes())
-	if len(p.Changes) == 0 {
-		p.Nodes.WithChanges = p.Nodes.AsIs
 	}
 }

@@ -38,7 +38,7 @@ func (s *steps) weighMove(ctx context.Context, p *Plan) error {
 	if err != nil {
 		return err
 	}
-	if point := tried.at(fewer); point == nil || !point.Met {
+	if point := tried.at(fewer); point == nil || !point.MeetsAsSimulated() {
 		return nil
 	}
 

@@ -69,7 +69,7 @@ func sizeOf(t *testing.T, e *study.Evaluator, target string, vary ...string) *si
 	if err != nil {
 		t.Fatal(err)
 	}
-	q.Bisect = vary == nil
+	q.OwnRange = vary == nil
 	a, err := size.Find(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)

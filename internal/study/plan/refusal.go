@@ -3,7 +3,6 @@ package plan
 import (
 	"cmp"
 	"fmt"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -31,7 +30,7 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 	case UnexplainedWaits:
 		return size.UnexplainedBy(p.Record)
 	case Unconfirmed:
-		r.Because, r.More = "no size meets the target once the recorded waits are taken into account", s.unconfirmedSentences(p)
+		r.Because, r.More = "no size meets the target once the recorded waits are taken into account", p.unconfirmedSentences()
 	case NoPrice:
 		r.Because, r.Remedy = "the owned nodes have no price to weigh against the rented ones", "State it with --price, for one GPU and one hour"
 	case UnknownOutcomes:
@@ -48,17 +47,11 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 	return r
 }
 
-// unconfirmedSentences set the sizes of the simulation beside the wait that the record leaves.
-func (s *steps) unconfirmedSentences(p *Plan) []string {
-	var parts []string
-	if fewest := s.asIs.result.Answer; fewest != nil && s.asIs.result.Mix == nil {
-		parts = append(parts, "the simulation alone needs "+fewest[0]+" nodes")
-	}
-	if lowest := p.lowestWait(); lowest > p.Bound {
-		parts = append(parts, fmt.Sprintf("no size is expected to bring the %s below %s", metrics.Title(p.Metric), tableprint.Rounded(lowest)))
-	}
-	if parts == nil {
+// unconfirmedSentences give the wait that the record leaves.
+func (p *Plan) unconfirmedSentences() []string {
+	lowest := p.lowestWait()
+	if lowest <= p.Bound {
 		return nil
 	}
-	return []string{text.Sentence(strings.Join(parts, "; "))}
+	return []string{fmt.Sprintf("No size is expected to bring the %s below %s.", metrics.Title(p.Metric), tableprint.Rounded(lowest))}
 }

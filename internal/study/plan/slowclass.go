@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // SlowClass is a queue, QOS, priority or busy week for whose jobs a plan mainly adds its nodes. Those of a low priority may wait by design.
@@ -77,11 +78,13 @@ func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 		return slow, nil
 	}
 	from, to := int64(class.From)*1e9, int64(math.Ceil(class.To))*1e9
-	nodes, err := s.asIs.answer.FewestOutside(ctx, p.Nodes.Today+1, from, to)
-	if nodes == nil || *nodes-p.Nodes.Today >= *p.Nodes.ToBuy {
+	without := size.WithoutJobsBetween(from, to+1)
+	without.IsUncorrected = true // the record has that week
+	least, err := s.asIs.answer.LeastUnder(ctx, without, p.Nodes.Today+1)
+	if least == nil || least.Nodes()-p.Nodes.Today >= *p.Nodes.ToBuy {
 		return nil, err
 	}
-	slow.ToBuy = *nodes - p.Nodes.Today
+	slow.ToBuy = least.Nodes() - p.Nodes.Today
 	return slow, nil
 }
 

@@ -15,7 +15,7 @@ workload: {jobs: [{id: a, count: 40, gpus: 8, duration: 1h}]}
 func TestBisectionFindsTheAnswerInFewRuns(t *testing.T) {
 	for target, want := range map[string]string{"wait.max_seconds<=1h": "20", "wait.max_seconds<=1m": "40", "wait.max_seconds<=40h": "1"} {
 		q := askOf(t, parse(t, fortyJobs), []string{"nodes=1..200"}, target)
-		q.Bisect, q.Headroom = true, 0.2
+		q.OwnRange, q.Headroom = true, 0.2
 		_, f := findAnswer(t, q)
 		if label(f.Answer) != want || len(f.Curve) > 14 {
 			t.Errorf("%s: the answer is %v, want %s; evaluated %s", target, f.Answer, want, evaluated(f))
@@ -25,7 +25,7 @@ func TestBisectionFindsTheAnswerInFewRuns(t *testing.T) {
 
 func TestBisectionLeavesOtherTargetsToTheScan(t *testing.T) {
 	q := askOf(t, parse(t, fortyJobs), []string{"nodes=1..200"}, "wait.max_seconds<=1m", "utilisation>=99%")
-	q.Bisect = true
+	q.OwnRange = true
 	if _, f := findAnswer(t, q); label(f.Answer) != "40" {
 		t.Errorf("the answer is %v, want 40", f.Answer)
 	}
@@ -42,7 +42,7 @@ func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
 		for _, bisect := range []bool{false, true} {
 			f := parse(t, fortyJobs+"correction: {policy: gang, factors: {all: {mean: 1, p90: "+c.p90+"}}}")
 			q := askOf(t, f, []string{"nodes=1..50"}, "wait.max_seconds<=1h")
-			q.Bisect, q.Headroom = bisect, 0.2
+			q.OwnRange, q.Headroom = bisect, 0.2
 			_, result := findAnswer(t, q)
 			if label(result.Answer) != "20" || label(result.Corrected.Answer) != c.want {
 				t.Errorf("factor %s: raw %v and corrected %v, want 20 and %s", c.p90, result.Answer, result.Corrected.Answer, c.want)

@@ -47,6 +47,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if q.buysNodes() {
 		slices.SortStableFunc(points, func(a, b Point) int { return a.Nodes() - b.Nodes() })
 	}
+	earlier, later := f.aroundAnswer()
 	switch {
 	case f.sufficient == nil && f.Today != nil && answer.RestLeads(f.logCheck): // the log cannot tell what other sizes give
 		return []markedPoint{{f.Today.point, roles[label(f.Today.point.Values)]}}
@@ -59,13 +60,10 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 		mark(f.sufficient.Values, NeededRow)
 	default:
 		mark(f.sufficient.Values, "answer")
-		mark(f.Curve[min(f.answer+1, len(f.Curve)-1)].Values)
+		mark(later[min(1, len(later)-1)].Values)
 	}
-	if f.answer >= 0 && f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) && f.Refusal == nil {
-		mark(f.Answer, "needed in the replay")
-	}
-	if f.answer > 0 {
-		mark(f.Curve[f.answer-1].Values)
+	if f.sufficient != nil && len(earlier) > 0 {
+		mark(earlier[len(earlier)-1].Values)
 	}
 	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil {
 		mark(f.Recommended, PercentOf(p.Headroom)+" headroom")
@@ -130,12 +128,6 @@ func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
 	column("meets it", func(p markedPoint) string {
 		if p.OnlyFirstMisses() {
 			return notAsLogged
-		}
-		if p.Met && p.Corrected != nil && !p.suffices() {
-			return "as simulated"
-		}
-		if !p.Met && p.suffices() {
-			return "if corrected"
 		}
 		return a.metText(p.Point)
 	})

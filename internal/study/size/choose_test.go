@@ -135,7 +135,7 @@ func choiceOf(t *testing.T, scenario, target string) (f *PolicyResult, words str
 	if err != nil {
 		t.Fatal(err)
 	}
-	q.Bisect = true
+	q.OwnRange = true
 	_, f = findAnswer(t, q)
 	switch {
 	case f.Choice == nil:

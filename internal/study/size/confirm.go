@@ -15,14 +15,14 @@ type replayState struct {
 	overturned bool           // the later replays have changed a verdict of the search
 }
 
-// confirm replays a point of the search if its first replay meets a condition, or if it has today's size.
-func (s *search) confirm(p *Point, has func(*Point) bool) error {
-	had := has(p)
-	if !had && !p.Seeds[0].hasTodaysSize {
+// confirm replays a point of the search if its first replay suffices, or if it has today's size.
+func (s *search) confirm(p *Point) error {
+	sufficed := p.suffices()
+	if !sufficed && !p.Seeds[0].hasTodaysSize {
 		return nil
 	}
 	err := p.replay(s.ctx)
-	if has(p) != had {
+	if p.suffices() != sufficed {
 		s.replays.overturned = true
 	}
 	return err
@@ -35,7 +35,7 @@ func (s *search) variant(nodes int, build func() (*scenario.Scenario, error)) (*
 	if err != nil || !s.replays.overturned {
 		return p, err
 	}
-	if mayMeet := p.Met || p.suffices() || p.Seeds[0].hasTodaysSize; mayMeet {
+	if mayMeet := p.suffices() || p.Seeds[0].hasTodaysSize; mayMeet {
 		err = p.replay(s.ctx)
 	}
 	return p, err
@@ -49,55 +49,19 @@ func (s *search) replayShown(p *Point) error {
 	return p.replay(s.ctx)
 }
 
-// confirmToday settles the verdict on today's size before a search goes up or down from it.
-func (s *search) confirmToday() error {
-	today := s.q.todaysPosition()
-	if today < 0 || !s.q.hasLog {
-		return nil
+// isConfirmedAt reports whether a position meets the targets with all its seeds and replays.
+func (s *search) isConfirmedAt(at int) (bool, error) {
+	sparesSeeds := s.q.screensWithOneSeed() && at != s.q.todaysPosition()
+	if sparesSeeds && s.points[at] == nil {
+		if err := s.trySeeds(at); err != nil {
+			return false, err
+		}
 	}
-	_, err := s.holdsAt(today, (*Point).suffices)
-	return err
-}
-
-// holdsAt evaluates and confirms a position.
-func (s *search) holdsAt(at int, has func(*Point) bool) (bool, error) {
 	if err := s.visit(at); err != nil {
 		return false, err
 	}
-	err := s.confirm(s.points[at], has)
-	return has(s.points[at]), err
-}
-
-// confirmFrom takes the first position that meets a condition in one replay, which may be -1. It returns the first from there on
-// that meets it in all, or -1.
-func (s *search) confirmFrom(at int, has func(*Point) bool) (int, error) {
-	if at < 0 {
-		return -1, nil
-	}
-	holds := func(at int) (bool, error) { return s.holdsAt(at, has) }
-
-	found, err := s.climbFrom(at, holds)
-	if err != nil || found <= at {
-		return found, err
-	}
-	return leastThat(holds, s.before(found), found) // the steps of a large cluster skip sizes
-}
-
-// confirmSimulated confirms the answer without a correction or, if the user asks for all values, each that meets the targets.
-func (s *search) confirmSimulated() error {
-	at := s.first()
-	if isUnused := at < 0 || s.q.OnlyPurchase && s.points[at].Corrected != nil; isUnused {
-		return nil
-	}
-	if _, err := s.confirmFrom(at, isMet); err != nil || !s.q.All {
-		return err
-	}
-	for at := range s.points {
-		if _, err := s.holdsAt(at, isMet); err != nil {
-			return err
-		}
-	}
-	return nil
+	err := s.confirm(s.points[at])
+	return s.points[at].Met, err
 }
 
 // confirmCheapest replays the candidates that an answer names, and reports whether all of them still count.
@@ -109,7 +73,7 @@ func (h *chooser) confirmCheapest() (bool, error) {
 
 	allCount := true
 	for _, c := range lists.Filter(named, func(c *candidate) bool { return c != nil }) {
-		if err := h.confirm(c.point, h.accepts); err != nil {
+		if err := h.confirm(c.point); err != nil {
 			return false, err
 		}
 		c.accepted = c.accepted && c.point.suffices()

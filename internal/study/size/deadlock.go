@@ -89,7 +89,7 @@ func (f *PolicyResult) deadlockNotes(q *Question) notice.List {
 	if gangs := decisive.partialGangsWhere(func(g *partialGangs) bool { return g.Jobs != nil }); gangs != nil {
 		return notice.Each(partialGang, notice.MayReverse, describe(decisive, gangs))
 	}
-	if f.answer >= 0 && decisive.partialGangsWhere(func(g *partialGangs) bool { return g.untimed }) != nil {
+	if f.hasAnswer() && decisive.partialGangsWhere(func(g *partialGangs) bool { return g.untimed }) != nil {
 		n := notice.Doubt(partialGang, "With %s = %s, gangs wait while %s binds their pods one by one. Instant timing hides the "+
 			"deadlocks that this can cause.", q.Field, label(decisive.Values), f.Policy)
 		return notice.List{n.WithRemedy(", so ", "check the answer with --set timing=kubernetes")}

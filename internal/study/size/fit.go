@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/sim"
@@ -14,21 +15,28 @@ import (
 
 // An unfitJob does not fit the idle cluster or the whole quota of its queue.
 type unfitJob struct {
-	position  int
+	jobShape
 	id, queue string
 	gpus      float64
 	ranInLog  bool
 	isOutlier bool // see outliersAmong
 }
 
+// Jobs with the same jobShape fit the same clusters. Unlike an ID, it also knows a job under another seed or demand.
+type jobShape struct {
+	queue, pods string
+	isAdded     bool // to the log, by the user
+}
+
 // unfitJobsOf returns the jobs at some positions of a run of a scenario.
 func unfitJobsOf(r *sim.Result, own *scenario.Scenario, positions []int) []unfitJob {
-	outliers := outliersAmong(r, own, positions)
+	outliers, added := outliersAmong(r, own, positions), own.AddedJobs()
 	return lists.Map(positions, func(j int) unfitJob {
 		job := r.Config.Job(j)
 		_, ranInLog := record.Start(&job)
 		_, isOutlier := slices.BinarySearch(outliers, j)
-		return unfitJob{j, job.ID, r.Config.Queues[r.Row(j).Queue].Name, float64(r.Row(j).GPUs) / topology.Milli, ranInLog, isOutlier}
+		shape := jobShape{job.Queue, tableprint.MustMarshal(job.PodSets), added != nil && added[j]}
+		return unfitJob{shape, job.ID, r.Config.Queues[r.Row(j).Queue].Name, float64(r.Row(j).GPUs) / topology.Milli, ranInLog, isOutlier}
 	})
 }
 
@@ -75,35 +83,52 @@ func outliersAmong(r *sim.Result, own *scenario.Scenario, positions []int) []int
 	return lists.Filter(tooLarge, func(j int) bool { return r.Row(j).GPUs > justified })
 }
 
-// settleFit sets bestFit in a search that chooses its own range. It takes further runs only if some job never fits today.
+// settleFit finds the jobs that never fit today, and for which no node is bought. It takes further runs only if there are any.
 func (s *search) settleFit() error {
-	q, at := s.q, s.q.todaysPosition()
-	if !q.Bisect || at < 0 || q.AllowNeverFits {
+	q := s.q
+	if !q.buysNodes() || q.AllowNeverFits {
 		return nil
 	}
-	if err := s.visit(at); err != nil {
+	today, err := s.pointAt(q.todaysNodes)
+	if err != nil {
 		return err
 	}
 
-	today, largest := s.points[at], s.largestPurchase()
-	best := &Point{Seeds: slices.Clone(today.Seeds)}
+	// 1. A job that really ran needs no purchase, and an outlier gets none.
+	excused := map[jobShape]bool{}
+	for _, j := range today.unfitJobs() {
+		excused[j.jobShape] = excused[j.jobShape] || j.isOutlier || q.reallyFits(j)
+	}
+	unfit := lists.Filter(today.unfitJobs(), func(j unfitJob) bool { return !excused[j.jobShape] })
+
+	// 2. Nor does a job that fits the largest cluster in no way.
+	largest := s.largestPurchase()
 	for _, way := range q.waysToGrow(today, largest-q.todaysNodes) {
-		if best.count(func(seed *Seed) bool { return len(seed.Undone.NeverFit) > 0 }) == 0 {
+		if len(unfit) == 0 {
 			break
 		}
 		p, err := s.aside(way, largest)
 		if err != nil {
 			return err
 		}
-		best.dropUnfit(func(seed int, j unfitJob) bool {
-			isDemand := !q.reallyFits(j) && !j.isOutlier
-			return isDemand && p.Seeds[seed].fits(j.position)
-		})
+		stillUnfit := map[jobShape]bool{}
+		for _, j := range p.unfitJobs() {
+			stillUnfit[j.jobShape] = true
+		}
+		unfit = lists.Filter(unfit, func(j unfitJob) bool { return stillUnfit[j.jobShape] })
+	}
+	for _, j := range unfit {
+		excused[j.jobShape] = true
 	}
 
-	s.bestFit = best
-	s.markEligible()
+	s.excused = excused
+	s.judgeAll()
 	return nil
+}
+
+// jobsLeftOut returns those that never fit at a point, and that settleFit has not excused.
+func (s *search) jobsLeftOut(p *Point) []unfitJob {
+	return lists.Filter(p.unfitJobs(), func(j unfitJob) bool { return !s.excused[j.jobShape] })
 }
 
 // reallyFits reports whether the log shows a job running on today's cluster. If it never fits in the simulation, the
@@ -127,7 +152,7 @@ func (q *Question) waysToGrow(today *Point, nodes int) []*Question {
 	ways := []*Question{q}
 
 	if q.hasSeparateQueues() {
-		for _, queue := range queuesOf(today.unfitJobs(nil)) {
+		for _, queue := range queuesOf(today.unfitJobs()) {
 			if quotaOf(q.given, queue) > 0 {
 				ways = append(ways, q.raising(slices.Repeat([]string{queue}, nodes)))
 			}
@@ -150,29 +175,10 @@ func idsOf(jobs []unfitJob) []string {
 	return lists.Distinct(lists.Map(jobs, func(j unfitJob) string { return j.id }))
 }
 
-// fits reports whether the job at a position is known to fit. One that the run ends too early to submit is not.
-func (seed *Seed) fits(job int) bool {
-	_, neverFits := slices.BinarySearch(seed.Undone.NeverFit, job)
-	return !neverFits && job < seed.Undone.Arrived
-}
-
-// dropUnfit takes some jobs off those that never fit at p. It changes no list that p shares with another point.
-func (p *Point) dropUnfit(drops func(seed int, j unfitJob) bool) {
+// unfitJobs returns the jobs that never fit at p under some seed.
+func (p *Point) unfitJobs() (jobs []unfitJob) {
 	for k := range p.Seeds {
-		seed := &p.Seeds[k]
-		seed.unfit = lists.Filter(seed.unfit, func(j unfitJob) bool { return !drops(k, j) })
-		seed.Undone.NeverFit = lists.Map(seed.unfit, func(j unfitJob) int { return j.position })
-	}
-}
-
-// unfitJobs returns the jobs that never fit at p under some seed, and that fit at another point unless that is nil.
-func (p *Point) unfitJobs(butFitAt *Point) (jobs []unfitJob) {
-	for k, seed := range p.Seeds {
-		for _, j := range seed.unfit {
-			if butFitAt == nil || butFitAt.Seeds[k].fits(j.position) {
-				jobs = append(jobs, j)
-			}
-		}
+		jobs = append(jobs, p.Seeds[k].unfit...)
 	}
 	return jobs
 }
@@ -194,34 +200,4 @@ func (p *Point) fitsFewerThan(other *Point) bool {
 		}
 	}
 	return false
-}
-
-// oversized is the jobs that never fit today, if fewer nodes would do without them.
-type oversized struct {
-	ids          []string
-	toBuyWithout int
-}
-
-// findOversized repeats the purchase of a question as if jobs that never fit did not count. It returns nil unless that
-// takes fewer nodes.
-func (s *search) findOversized(asked *Question, f *PolicyResult) (*oversized, error) {
-	if s.bestFit == nil || !f.Today.point.Excluded || asked.rents {
-		return nil, nil
-	}
-	lenient := *asked
-	lenient.AllowNeverFits = true
-	lenient.OnlyPurchase = true
-	lenient.Headroom, lenient.Growth = 0, 0
-
-	var without PolicyResult
-	_, err := newSearch(s.ctx, &lenient, s.runs, s.label, s.need).buy(&without)
-	if err != nil || without.Choice == nil {
-		return nil, err
-	}
-
-	nodes := without.Choice.point.Nodes()
-	if f.Choice != nil && f.Choice.point.Nodes() <= nodes {
-		return nil, nil
-	}
-	return &oversized{idsOf(f.Today.point.unfitJobs(s.bestFit)), nodes - asked.todaysNodes}, nil
 }

@@ -56,7 +56,7 @@ workload:
 	if err != nil {
 		t.Fatal(err)
 	}
-	q.Bisect = true
+	q.OwnRange = true
 	_, f := findAnswer(t, q)
 	if f.Choice == nil || f.Choice.Owned.Purchase() != "8 nodes of h100" {
 		t.Fatalf("%+v: %q", f.Choice, f.Sentences)

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
 // Growth is followed for at most this many months, and up to this factor of demand.
@@ -51,15 +52,18 @@ func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks 
 	var ends []Lifetime
 	for _, samePeaks := range []bool{false, true} {
 		last := len(factors) - 1
-		broken, err := firstThat(func(month int) (bool, error) {
+		broken, err := decide.Least(0, decide.Doubling(0, last), func(month int) (bool, error) {
 			ok, err := holds(factors[month], samePeaks)
 			return !ok, err
-		}, last)
+		})
 		if err != nil {
 			return Lifetime{}, err
 		}
-		month := min(broken, last)
-		ends = append(ends, Lifetime{Nodes: nodes, Breaks: broken <= last, Month: month, Demand: factors[month]})
+		month := broken
+		if broken == decide.None {
+			month = last
+		}
+		ends = append(ends, Lifetime{Nodes: nodes, Breaks: broken != decide.None, Month: month, Demand: factors[month]})
 	}
 	ends[0].SamePeaks = &ends[1]
 	return ends[0], nil
@@ -73,8 +77,8 @@ func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
 
 func (s *search) lifetime(nodes int) (Lifetime, error) {
 	return LifetimeOf(nodes, s.q.Growth, func(factor float64, samePeaks bool) (bool, error) {
-		grown := s.over(nil, nil) // without the curve, which has other jobs
-		return grown.probeWith(nodes, MoreDemand(s.q.evaluator.Base, factor, samePeaks)...)
+		p, err := s.probe(nodes, Premise{Sets: MoreDemand(s.q.evaluator.Base, factor, samePeaks)})
+		return p != nil, err
 	})
 }
 
@@ -117,29 +121,4 @@ func (f *PolicyResult) growthNotes(q *Question) notice.List {
 // UnfollowedGrowth is the note of an answer that was asked about growth, and has no size.
 func UnfollowedGrowth() notice.Note {
 	return notice.Doubt("growth", "These figures are for today's demand: without a size, growth is not simulated.")
-}
-
-// peakNotes runs the fewest nodes with the added demand at the peaks of the log. It returns nil if they still suffice.
-func (s *search) peakNotes() (notice.List, error) {
-	q := s.q
-	if !q.spreadsGrowth || !q.buysNodes() || q.doubts != nil || q.rents || s.sufficient < 0 {
-		return nil, nil
-	}
-	nodes := q.nodesAt(s.sufficient)
-	if q.OnlyPurchase { // a plan gives no nodes up
-		nodes = max(nodes, q.todaysNodes)
-	}
-	most := max(nodes, cmp.Or(s.mostNodes, q.nodesAt(len(q.Values)-1)))
-	crowded := s.over(nil, nil) // without the curve, which has other jobs
-	more, err := firstThat(func(more int) (bool, error) {
-		return crowded.probeWith(nodes+more, "scale.samePeaks", "true")
-	}, most-nodes)
-	if err != nil || more == 0 {
-		return nil, err
-	}
-	outcome := fmt.Sprintf("the target takes %d nodes in place of %d", nodes+more, nodes)
-	if nodes+more > most {
-		outcome = "the target is missed even on " + text.Count(most, "node")
-	}
-	return notice.List{notice.Doubt(OtherPeaks, "If the added jobs come at today's peaks, %s.", outcome)}, nil
 }

@@ -37,7 +37,7 @@ func (s *search) chooseHardware(f *PolicyResult) (*search, error) {
 	}
 	for _, c := range h.tried { // only now, because the search takes it that more nodes never do worse
 		if c.point != nil {
-			c.accepted = c.accepted && s.isSupported(c.point)
+			c.accepted = c.accepted && c.point.isSupported()
 			s.others = append(s.others, c.point)
 		}
 	}
@@ -63,7 +63,7 @@ func (s *search) chooseHardware(f *PolicyResult) (*search, error) {
 		return s.redraw(best)
 	}
 	if q.rents && buysOffer { // the curve shows what today's kinds would cost up to that size
-		return nil, s.visit(scan(q.positionOf(best.Owned.nodes())+1, scanPoints)...)
+		return nil, s.visit(evenlySpaced(q.positionOf(best.Owned.nodes())+1, scanPoints)...)
 	}
 	return nil, nil
 }

@@ -43,7 +43,7 @@ func (s *search) offersWithHeadroom(chosen Lots, likeToday *Point) Lots {
 		gpus, _ := q.nodeOf(l)
 		milli += int64(l.Nodes*gpus) * topology.Milli
 	}
-	if s.mostNodes > 0 && milli > s.mostGPUs {
+	if !s.supportsGPUs(milli, q.given) {
 		return nil
 	}
 	return lots

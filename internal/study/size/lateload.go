@@ -36,10 +36,10 @@ func capacityBetween(r *sim.Result, from, to int64) (capacity float64) {
 // lateLoadNotes warns if the load with which a log ends would overload the recommended nodes or,
 // without a recommendation, the answer.
 func (f *PolicyResult) lateLoadNotes(q *Question) notice.List {
-	if f.answer < 0 || !q.loadVaries || q.rents {
+	if !f.hasAnswer() || !q.loadVaries || q.rents {
 		return nil
 	}
-	p := &f.Curve[f.answer]
+	p := f.decisive()
 	verdict := "the answer does not hold"
 	if f.Purchase != nil {
 		p, verdict = f.Purchase.point, "the recommendation is too small"

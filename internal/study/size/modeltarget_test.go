@@ -27,7 +27,7 @@ func sizeTrace(t *testing.T, cluster, log, target string) (*Question, *PolicyRes
 	if err != nil {
 		t.Fatal(err)
 	}
-	q.Bisect, q.AcceptLoad = true, true
+	q.OwnRange, q.AcceptLoad = true, true
 	_, result := findAnswer(t, q)
 	return q, result
 }

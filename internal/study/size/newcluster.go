@@ -71,8 +71,7 @@ func (q *Question) dropGuess() error {
 
 // buyWhole is buy for a cluster that has no nodes today.
 func (s *search) buyWhole(f *PolicyResult) (err error) {
-	defer s.ahead.Close()
-	if err := s.searchRange(); err != nil {
+	if err := s.findLeast(); err != nil {
 		return err
 	}
 	f.Refusal = s.refusal(nil)
@@ -100,7 +99,7 @@ func (s *search) buyWhole(f *PolicyResult) (err error) {
 // checkLargestJob fails if that job never fits at the answer, or without one at the largest size.
 func (s *search) checkLargestJob(p *Point) error {
 	gpus := s.q.given.Expected.LargestJobGPUs
-	isUnfit := slices.ContainsFunc(p.unfitJobs(nil), func(j unfitJob) bool { return j.gpus >= gpus })
+	isUnfit := slices.ContainsFunc(p.unfitJobs(), func(j unfitJob) bool { return j.gpus >= gpus })
 	if !isUnfit || s.q.AllowNeverFits {
 		return nil
 	}
@@ -117,7 +116,7 @@ func (s *search) listShares(p *Purchase) error {
 	if f := s.q.given.Parsed(); len(f.Queues) < 2 || !f.Scale.GrowsQuotas() {
 		return nil
 	}
-	bought, err := s.q.withNodes(p.Difference)
+	bought, err := s.q.withNodes(p.Nodes())
 	if err != nil {
 		return err
 	}
@@ -130,7 +129,7 @@ func (s *search) listShares(p *Purchase) error {
 // wholeSentences lead with the headroom, since sizes for made-up jobs often fall short of real logs with the same mean demand.
 func (f *PolicyResult) wholeSentences(q *Question) conclusion {
 	p := f.Purchase
-	nodes := text.Count(p.Difference, "node")
+	nodes := text.Count(p.Nodes(), "node")
 	if p.Cost != nil {
 		nodes += fmt.Sprintf(" (%s in 30 days)", tableprint.Money(*p.Cost, p.Currency))
 	}
@@ -142,7 +141,7 @@ func (f *PolicyResult) wholeSentences(q *Question) conclusion {
 	c := decided(need, f.firstValue(q, f.sufficient).Sentences(answer.Figures)...)
 	if p.shares != nil {
 		quotas := lists.Map(p.shares, func(s RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
-		c.also = append(c.also, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Difference, "node")))
+		c.also = append(c.also, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Nodes(), "node")))
 	}
 	for _, l := range p.Lifetimes {
 		c.also = append(c.also, l.OfTarget(q.Growth))

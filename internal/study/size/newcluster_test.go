@@ -35,7 +35,7 @@ func askAsSize(t *testing.T, text string, vary []string, targets ...string) *Que
 	if err != nil {
 		t.Fatal(err)
 	}
-	q.Bisect, q.Headroom = vary == nil, 0.2
+	q.OwnRange, q.Headroom = vary == nil, 0.2
 	return q
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -48,7 +49,8 @@ const (
 	// ScarceResource names the CPUs or the memory that decide a purchase.
 	ScarceResource notice.Code = "scarce-requests"
 
-	oneBurst       notice.Code = "one-burst"
+	// OneBurst names the hours of submissions that decide a purchase.
+	OneBurst       notice.Code = "one-burst"
 	partialGang    notice.Code = "partial-gang"
 	onlyOverloaded notice.Code = "only-overloaded"
 	onlyUnfit      notice.Code = "only-unfit"
@@ -72,10 +74,10 @@ func (f *PolicyResult) check(q *Question) notice.List {
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
 		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
-		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.feedbackNotes(q), f.oversized.notes(), f.scarce.notes(),
-		f.misfitNotes(q), f.outlierNotes(q), f.Burst.Notes(),
-		f.purchaseNotes(q), f.logNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.otherStartNotes(), f.emptyStartNotes(), f.monotoneNotes(q),
-		f.projectNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))
+		f.operatorNotes(), f.raisedQuotaNotes(q), f.gapNotes(q), f.feedbackNotes(q), f.AlternativeNotes(),
+		f.misfitNotes(q), f.outlierNotes(q),
+		f.purchaseNotes(q), f.logNotes(q), f.quotaNotes(q), f.lateLoadNotes(q), f.emptyStartNotes(), f.monotoneNotes(q),
+		f.addedJobNotes(q), f.missNotes(q), f.setupNotes(q), q.gpuJobNotes(), f.growthNotes(q), f.failureNotes(q), f.searchNotes(q))
 }
 
 // excessQuotaNotes gives the cause of the timeouts on today's nodes, or else on those of the answer.
@@ -145,7 +147,7 @@ func (f *PolicyResult) logNotes(q *Question) (notes notice.List) {
 // weightOfRejected is that of a note on a value which meets the targets but does not count. It matters only if
 // no other value does.
 func (f *PolicyResult) weightOfRejected() notice.Weight {
-	if f.answer < 0 {
+	if !f.hasAnswer() {
 		return notice.MayReverse
 	}
 	return notice.Background
@@ -168,9 +170,8 @@ func (f *PolicyResult) undoneNotes() (notes notice.List) {
 		jobs := text.Count(int(math.Ceil(undone)), "job")
 		notes.Add(notice.Doubt(notice.UndoneWork, "%s, %s can never finish.", where, jobs).WithRemedy("; ", "run says why"))
 	}
-	at := slices.IndexFunc(f.Curve, func(p Point) bool { return p.passedOver })
-	if comesFirst := at >= 0 && (f.answer < 0 || at <= f.answer); comesFirst {
-		unfit := &f.Curve[at]
+	smaller, _ := f.aroundAnswer()
+	if unfit := lists.Find(smaller, func(p *Point) bool { return p.isRejectedAs(decide.LeavesJobsOut) }); unfit != nil {
 		notes.Add(notice.Doubt(onlyUnfit, "At %s the targets hold, but %s can never fit.", label(unfit.Values), workText(unfit.Undone.NeverFits)).
 			WithRemedy("; ", "--allow-never-fits accepts that").
 			WithShort("The target holds only where some jobs never fit; --allow-never-fits accepts that.").
@@ -202,7 +203,6 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	if jobs := f.decisive().Seeds[0].demand.Jobs; isSample && jobs < demand.JobsForRate && f.Refusal == nil {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
 	}
-	notes.Add(f.atPeaks...)
 	if p.pooledLog {
 		notes.Add(notice.Doubt(onePool, "In the simulation, all jobs share one pool. Quotas, limits per user and outages make real waits longer.").
 			WithRemedy(", so ", "check with backtest that today's cluster gives today's waits").
@@ -216,23 +216,21 @@ func (f *PolicyResult) monotoneNotes(q *Question) notice.List {
 	if f.Monotone {
 		return nil
 	}
-	p := lists.Find(f.Curve[f.answer+1:], func(p *Point) bool { return !p.Met })
+	_, larger := f.aroundAnswer()
+	p := lists.Find(larger, func(p *Point) bool { return !p.suffices() })
 	steady, short := "", "and no value is safe from there on"
 	if f.Steady != nil {
 		steady = "; from " + label(f.Steady) + " on all evaluated values meet them"
 		short = "but all from " + label(f.Steady) + " on meet it"
 	}
 	n := notice.Doubt(notMonotone, "The result is not monotone: %s misses the targets (%s)%s.", label(p.Values), q.at(p), steady)
-	if f.Corrected != nil && !slices.Equal(f.Corrected.Answer, f.Answer) { // the headline has another answer
-		return notice.List{notice.Warning(notMonotone, "Without the correction, the result is not monotone: %s misses the targets (%s).", label(p.Values), q.at(p))}
-	}
-	return notice.List{n.WithShort("Some values after %s miss the target, %s.", label(f.Answer), short)}
+	return notice.List{n.WithShort("Some values after %s miss the target, %s.", f.sufficient.Label(), short)}
 }
 
 // setupNotes says where the simulated cluster is not the one that was asked about. Among several policies, the one
 // that ignores a limit may be the only one with an answer.
 func (f *PolicyResult) setupNotes(q *Question) (notes notice.List) {
-	if ignored := f.decisive().Seeds[0].notices.IgnoredSettings(); f.answer >= 0 && len(ignored) > 0 {
+	if ignored := f.decisive().Seeds[0].notices.IgnoredSettings(); f.hasAnswer() && len(ignored) > 0 {
 		notes.Add(notice.Doubt(notice.IgnoredSettings, "This answer holds only for a cluster without what %s ignores: %s.", f.Policy, strings.Join(ignored, ", ")))
 	}
 	switch {
@@ -262,7 +260,7 @@ func (f *PolicyResult) searchNotes(q *Question) (notes notice.List) {
 		notes.Add(basis)
 	}
 	n := notice.Assumption(valuesTried, "Evaluated %s.", f.coverage(q))
-	if f.bisected && len(f.Curve) < len(q.Values) {
+	if q.seeksFewest() && len(f.Curve) < len(q.Values) {
 		n = n.WithRemedy("; ", "--vary with --all tries each")
 	}
 	return append(notes, n)

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -171,15 +172,21 @@ func (h *chooser) breakEven(i int, counts []int, rival *candidate) (*BreakEven, 
 }
 
 // firstAccepted bisects n variants of the scenario, each with more capacity than the one before, for the first
-// that a purchase may rest on. It returns -1 if not even the last one is.
+// that a purchase may rest on. It returns decide.None if not even the last one is.
 func (h *chooser) firstAccepted(n int, pairs func(at int) []string) (int, error) {
 	variants := h.over(make([][]string, n), func(at int) (*scenario.Scenario, error) { return h.q.with(pairs(at)) })
-	defer variants.ahead.Close()
-	if err := variants.visit(n - 1); err != nil || !h.accepts(variants.points[n-1]) {
-		return -1, err
+	if err := variants.visit(n - 1); err != nil {
+		return decide.None, err
 	}
-	if err := variants.bisect(n-1, h.accepts); err != nil {
-		return -1, err
+	at, err := variants.narrow(variants.firstWith(h.accepts), h.accepts)
+	if at == decide.None {
+		return at, err
 	}
-	return variants.confirmFrom(variants.firstWith(h.accepts), h.accepts)
+	return decide.Least(at, decide.Doubling(at, n-1), func(at int) (bool, error) {
+		if err := variants.visit(at); err != nil {
+			return false, err
+		}
+		err := variants.confirm(variants.points[at])
+		return h.accepts(variants.points[at]), err
+	})
 }

@@ -248,12 +248,8 @@ func (offers Offers) Replays() ranking.WaitReplays {
 
 // expectedText writes the range of a corrected metric, or else the simulated value.
 func (p *Point) expectedText(metric string) string {
-	shown := p.Shown()
-	if shown.CorrectedHigh.Has(metric) {
-		return strings.Join(slices.Compact([]string{shortValue(shown.CorrectedLow, metric), shortValue(shown.CorrectedHigh, metric)}), " to ")
+	if p.CorrectedHigh.Has(metric) {
+		return strings.Join(slices.Compact([]string{shortValue(p.CorrectedLow, metric), shortValue(p.CorrectedHigh, metric)}), " to ")
 	}
-	if shown.Corrected.Has(metric) { // stored without a range
-		return shortValue(shown.Corrected, metric)
-	}
-	return shortValue(shown.Metrics, metric)
+	return shortValue(p.Corrected.With(p.Shown().Metrics), metric) // a stored correction may have no range
 }

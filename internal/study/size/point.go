@@ -7,34 +7,39 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/report"
 )
 
-// Point is one evaluated value. With several seeds its numbers are medians, with null as infinite;
-// Low and High are the minimum and maximum.
+// A Point is one simulated setup with its verdict, for a size, a plan and a sweep alike. With several seeds its numbers are medians,
+// with null as infinite; Low and High are the minimum and maximum.
 type Point struct {
-	Values      []string          `json:"values"`   // one per varied field
-	Met         bool              `json:"met"`      // enough seeds meet all targets, and it is not excluded
-	Excluded    bool              `json:"excluded"` // jobs never fit that fit at another value
-	Undone      metrics.Remaining `json:"undone"`   // the maximum over the seeds
-	SeedsMet    int               `json:"seeds_met"`
+	Values []string `json:"values"` // one per varied field
+
+	// Met says that the Verdict is decide.Meets. The next three have the evidence for that.
+	Verdict    decide.Verdict `json:"verdict,omitzero"`
+	Met        bool           `json:"met"`
+	Excluded   bool           `json:"excluded"`   // see leavesJobsOut
+	Overloaded bool           `json:"overloaded"` // more work arrives than the cluster can do
+	SeedsMet   int            `json:"seeds_met"`
+
+	Undone      metrics.Remaining `json:"undone"` // the maximum over the seeds
 	OfferedLoad *float64          `json:"offered_load"`
 	Split       Split             `json:"share_of_capacity"` // from 0 to the end of the run
 	WindowSplit Split             `json:"window_share_of_capacity"`
-	Metrics     report.Values     `json:"metrics"`
-	Low         report.Values     `json:"low,omitempty"`
-	High        report.Values     `json:"high,omitempty"`
 	Seeds       []Seed            `json:"seeds"`
-	Overloaded  bool              `json:"overloaded"` // it is no answer, because more work arrives than the cluster can do
 	Misses      []Miss            `json:"missed_by,omitempty"`
-	// Corrected has the metrics of the targets on waits and delays, corrected by a backtest.
-	Corrected report.Values `json:"corrected,omitempty"`
-	// These are the ends of its range. The high one has to meet the targets.
+
+	// These are of the first replay. Means is nil if there is no other.
+	Metrics report.Values `json:"metrics"`
+	Low     report.Values `json:"low,omitempty"`
+	High    report.Values `json:"high,omitempty"`
+	Means   *Means        `json:"means,omitempty"`
+
+	// These have the Range of each target that a record corrects. Its high end has to meet the target.
+	Corrected     report.Values `json:"corrected,omitempty"`
 	CorrectedLow  report.Values `json:"corrected_low,omitempty"`
 	CorrectedHigh report.Values `json:"corrected_high,omitempty"`
-
-	// Means is nil if the point has one replay. Met follows it, but the waits above are those of the first.
-	Means *Means `json:"means,omitempty"`
 
 	ModelUse
 
@@ -42,12 +47,9 @@ type Point struct {
 	origin   *search
 	position int
 
-	each       []bool // whether enough seeds meet each target
-	passedOver bool   // excluded, although the targets hold
-
-	onlyOverloaded bool // overloaded, although all else holds
-	metCorrected   bool // enough seeds meet the targets with CorrectedHigh
-	mayMeet        bool // with CorrectedLow
+	onTargets      decide.Verdict // as in decide.Evidence
+	each           []bool         // whether enough seeds meet each target
+	metAsSimulated bool           // enough seeds meet them before any correction
 }
 
 // sum aggregates the seeds.
@@ -57,6 +59,8 @@ func (p *Point) sum(need int) {
 		p.Undone.NeverFits.RaiseTo(p.Seeds[i].Undone.NeverFits)
 	}
 	p.SeedsMet = p.count(func(s *Seed) bool { return s.Met })
+	p.onTargets = decide.OfSeeds(lists.Map(p.Seeds, func(s Seed) decide.Verdict { return s.verdict }), need)
+	p.metAsSimulated = p.count(func(s *Seed) bool { return s.metAsSimulated }) >= need
 	for t := range p.Seeds[0].each {
 		p.each = append(p.each, p.count(func(s *Seed) bool { return s.each[t] }) >= need)
 	}
@@ -86,7 +90,7 @@ func (p *Point) sum(need int) {
 		}
 	}
 	p.addBounds()
-	p.sumCorrected(need)
+	p.sumCorrected()
 	p.sumMeans()
 }
 
@@ -165,14 +169,6 @@ func valueOf(name string, x float64) report.Value {
 		return report.Value{Name: name, Null: true}
 	}
 	return report.Value{Name: name, Number: x}
-}
-
-// same reports whether b's metric is within 1 % of a's and equally many jobs never fit.
-func same(metric string, a, b *Point) bool {
-	x, okX := a.Metrics.Get(metric)
-	y, okY := b.Metrics.Get(metric)
-	return okX == okY && math.Abs(x-y) <= math.Abs(x)/100 &&
-		a.Undone.NeverFits.Jobs == b.Undone.NeverFits.Jobs
 }
 
 // IdleHours returns the GPU-hours that incomplete gangs hold, and those that are free while jobs wait. They are means of the

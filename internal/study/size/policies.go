@@ -54,8 +54,6 @@ func (a *Answer) refusal() *Refusal {
 	return nil
 }
 
-func (f *PolicyResult) hasSize() bool { return f.needed() != unknown && f.needed() != noneInRange }
-
 // comparedAnswers is the conclusion for several policies, of which none leads.
 func (a *Answer) comparedAnswers() conclusion {
 	c := conclusion{headline: a.comparedToday()}
@@ -63,7 +61,7 @@ func (a *Answer) comparedAnswers() conclusion {
 	if c.headline == nil {
 		role = answer.Decision
 	}
-	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.hasSize() }) {
+	if !slices.ContainsFunc(a.Policies, func(f PolicyResult) bool { return f.Met }) {
 		c.headline = append(c.headline, role.Of(fmt.Sprintf("No %s is shown to meet the target under any policy.", a.question.valueNoun()))...)
 		return c
 	}
@@ -79,7 +77,7 @@ func (a *Answer) comparedAnswers() conclusion {
 // underOtherPolicies follows the decision of the leader. It is nil if none of them has a size.
 func (a *Answer) underOtherPolicies(leader *PolicyResult) []string {
 	others := lists.Filter(a.Policies, func(f PolicyResult) bool { return f.Policy != leader.Policy })
-	if leader.Refusal != nil || !slices.ContainsFunc(others, func(f PolicyResult) bool { return f.hasSize() }) {
+	if leader.Refusal != nil || !slices.ContainsFunc(others, func(f PolicyResult) bool { return f.Met }) {
 		return nil
 	}
 	return []string{a.neededSentence(others)}
@@ -126,25 +124,15 @@ func (a *Answer) comparedGrowth() []string {
 	return []string{"Under " + ranking.SchedulerOf(f.Policy) + ": " + l.OfTarget(a.question.Growth)}
 }
 
-// What needed returns for a policy without an answer.
-const unknown, noneInRange = "unknown", "none"
-
-// needed is the one value that stands for a policy: the corrected answer or else the simulated one,
-// unless the record has decided.
+// needed is the Answer in words.
 func (f *PolicyResult) needed() string {
 	switch {
-	case f.Mix != nil && !f.Met:
-		return unknown
-	case f.Mix != nil, f.Purchase != nil && f.Purchase.Basis == ByRecord:
-		return label(f.Recommended)
-	case f.Corrected != nil && f.Corrected.Answer == nil:
-		return unknown
-	case f.Corrected != nil:
-		return label(f.Corrected.Answer)
-	case f.answer < 0:
-		return noneInRange
+	case f.Met:
+		return label(f.Answer)
+	case f.Mix != nil, f.Corrected != nil, f.Refusal != nil:
+		return "unknown"
 	}
-	return label(f.Answer)
+	return "none"
 }
 
 func policiesOf(results []PolicyResult) []string {

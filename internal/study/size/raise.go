@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -40,7 +41,7 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 	}
 
 	f.gap = QuotaGapOf(today)
-	hasOwnChanges := asked.OnlyPurchase // a plan weighs the raise among those
+	hasOwnChanges := asked.ForPlan // a plan weighs the raise among those
 	if f.gap == nil || f.gap.Raises == nil || hasOwnChanges || f.Refusal != nil || answer.RestLeads(s.logCheck) {
 		return nil
 	}
@@ -68,8 +69,8 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, policy file.Polic
 			return false, err
 		}
 		points[toBuy] = p
-		err = s.confirm(p, (*Point).suffices)
-		return s.accepts(p), err
+		err = s.confirm(p)
+		return p.Met, err
 	}
 
 	// 1. Try today's nodes, on which the raise has to help.
@@ -90,14 +91,8 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, policy file.Polic
 	if fewer <= 0 {
 		return nil, nil
 	}
-	if isEnough, err := suffices(fewer); !isEnough || err != nil {
-		return nil, err
-	}
-	toBuy, err := leastThat(suffices, 0, fewer)
-	if err != nil {
-		return nil, err
-	}
-	return points[toBuy], nil
+	toBuy, err := decide.Least(1, []int{fewer}, suffices)
+	return points[toBuy], err
 }
 
 func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0].outline.Metrics) }

@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
@@ -29,10 +30,6 @@ type Means struct {
 	Metrics report.Values `json:"metrics"`
 	Least   report.Values `json:"least"` // of any replay
 	Most    report.Values `json:"most"`
-
-	Corrected     report.Values `json:"corrected,omitempty"`
-	CorrectedLow  report.Values `json:"corrected_low,omitempty"`
-	CorrectedHigh report.Values `json:"corrected_high,omitempty"`
 }
 
 // laterReplays are those of one run after the first.
@@ -87,13 +84,13 @@ func (q *Question) timesIn(run report.Run) report.Values {
 }
 
 // runLater makes the later replays of a scenario with one policy, at most some at once.
-func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel int, isOptional bool) (laterReplays, error) {
+func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel int) (laterReplays, error) {
 	replays := s.q.replaysFor(own)
 	if logged := s.replays.logged; logged.areOf(own) && len(logged.judged) == replays-1 {
 		return logged.laterReplays, nil
 	}
 	if !s.q.needsEachJob(own) {
-		return s.q.sharedLater(ctx, own, study.Options{Replays: replays, Parallel: parallel, Optional: isOptional})
+		return s.q.sharedLater(ctx, own, study.Options{Replays: replays, Parallel: parallel})
 	}
 	if err := limits.Runs.Check(int64(replays)); err != nil {
 		return laterReplays{}, fmt.Errorf("the replays make %w", err)
@@ -101,11 +98,11 @@ func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel 
 
 	later := laterReplays{make([]metrics.Replay, replays-1), make([]report.Values, replays-1)}
 	err := study.Each(ctx, replays-1, parallel, func(ctx context.Context, i int) error {
-		measured, result, err := study.LaterResult(ctx, own, i+1, isOptional)
+		measured, result, err := study.LaterResult(ctx, own, i+1)
 		if err != nil {
 			return err
 		}
-		without, err := s.q.logAlone(ctx, own, i+1, isOptional)
+		without, err := s.q.logAlone(ctx, own, i+1)
 		if err != nil {
 			return err
 		}
@@ -145,7 +142,7 @@ func (s *search) replayRecord(logged *scenario.Scenario) error {
 	if len(ofLog.q.Targets) == 0 {
 		return nil
 	}
-	later, err := ofLog.runLater(s.ctx, logged, s.q.Parallel, false)
+	later, err := ofLog.runLater(s.ctx, logged, s.q.Parallel)
 	if err != nil {
 		return err
 	}
@@ -179,7 +176,7 @@ func (p *Point) replay(ctx context.Context) error {
 		}
 		var later laterReplays
 		err = s.runs.do(func() (err error) {
-			later, err = s.runLater(ctx, own, s.q.Parallel, false)
+			later, err = s.runLater(ctx, own, s.q.Parallel)
 			return err
 		})
 		if err != nil {
@@ -190,7 +187,7 @@ func (p *Point) replay(ctx context.Context) error {
 
 	*p = Point{Values: p.Values, Seeds: seeds, Excluded: p.Excluded, Overloaded: p.Overloaded}
 	p.sum(s.need)
-	p.markMet(s.need)
+	p.judge()
 	return nil
 }
 
@@ -208,35 +205,22 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 
 	// 1. The mean of the replays has to meet each bound on a time.
 	first := *seed
-	s.judgeTimes(seed, own, overReplays(seed.times, mean), s.record.ForMeans())
+	s.judgeSeed(seed, own, overReplays(seed.times, mean).With(seed.values), s.record.ForMeans())
 
 	// 2. So does the log as it is, which is the first replay, because a search passes over a size that misses in it. Otherwise the
 	// verdict would depend on whether a command happened to replay that size. Today's size is never passed over.
 	if !s.q.hasLog || seed.hasTodaysSize {
 		return
 	}
-	s.judgeTimes(&first, own, seed.times[0], s.record)
-	seed.onlyFirstMisses = seed.metCorrected && !first.metCorrected
-	seed.Met = seed.Met && first.Met
-	seed.metCorrected = seed.metCorrected && first.metCorrected
+	s.judgeSeed(&first, own, seed.times[0].With(seed.values), s.record)
+	seed.onlyFirstMisses = seed.Met && !first.Met
+	if seed.onlyFirstMisses {
+		seed.verdict, seed.Met = decide.MayMeet, false
+	}
+	seed.metAsSimulated = seed.metAsSimulated && first.metAsSimulated
 	for t := range seed.each {
 		seed.each[t] = seed.each[t] && first.each[t]
 	}
-}
-
-// judgeTimes judges a run again, as if its waits and delays had other values.
-func (s *search) judgeTimes(seed *Seed, own *scenario.Scenario, times report.Values, by *record.Record) {
-	seed.each = slices.Clone(seed.each)
-	for i, t := range s.q.Targets {
-		if t.BoundsTime() {
-			seed.each[i] = s.q.holds(t, times, seed)
-		}
-	}
-	seed.Met = !slices.Contains(seed.each, false)
-
-	corrector := s.over(nil, nil)
-	corrector.record = by
-	corrector.correct(seed, own, times.With(seed.Metrics))
 }
 
 // takeIdleHours makes the idle GPU-hours of a run means of all its replays.
@@ -269,14 +253,13 @@ func (p *Point) sumMeans() {
 
 	m := &Means{Replays: len(p.Seeds[0].times), Metrics: overReplays(ofSeeds, stats.Median)}
 	m.Least, m.Most = overReplays(all, slices.Min), overReplays(all, slices.Max)
-	m.CorrectedLow, m.Corrected, m.CorrectedHigh = p.correctedBy(p.Range)
 	p.Means = m
 }
 
 // Shown returns the figures of a point for a brief or a chart. They are means wherever it has those.
 func (p *Point) Shown() Means {
 	if p.Means == nil {
-		return Means{Replays: 1, Metrics: p.Metrics, Corrected: p.Corrected, CorrectedLow: p.CorrectedLow, CorrectedHigh: p.CorrectedHigh}
+		return Means{Replays: 1, Metrics: p.Metrics}
 	}
 	shown := *p.Means
 	shown.Metrics = shown.Metrics.With(p.Metrics)
@@ -298,5 +281,5 @@ func (p *Point) spansReplays(metric string) bool {
 
 // OnlyFirstMisses reports whether a point misses the targets although its means meet them.
 func (p *Point) OnlyFirstMisses() bool {
-	return !p.metCorrected && p.count(func(s *Seed) bool { return s.metCorrected || s.onlyFirstMisses }) == len(p.Seeds)
+	return p.onTargets < decide.Meets && p.count(func(s *Seed) bool { return s.Met || s.onlyFirstMisses }) == len(p.Seeds)
 }

@@ -20,7 +20,7 @@ func (f *PolicyResult) ruling(q *Question) answer.Ruling {
 		return f.purchaseRuling(q)
 	case f.sufficient != nil:
 		return answer.Ruling{Kind: answer.Use, Policy: f.Policy, Values: map[string]string{q.Field: f.sufficient.Label()}}
-	case f.Met || answer.RestLeads(f.logCheck): // only the simulation meets the targets
+	case slices.ContainsFunc(f.Curve, func(p Point) bool { return p.MeetsAsSimulated() }), answer.RestLeads(f.logCheck): // only the simulation meets the targets
 		return answer.Ruling{Kind: answer.CannotTell, Policy: f.Policy}
 	}
 	return answer.Ruling{Kind: answer.OutOfReach, Policy: f.Policy}

@@ -3,7 +3,6 @@ package size
 import (
 	"fmt"
 	"sync"
-	"sync/atomic"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -14,9 +13,7 @@ import (
 type runs struct {
 	slots chan struct{} // holds a value for each run in progress
 
-	perValue int          // runs of one value, with its seeds and replays
-	mostRuns int          // at once, up to which the searches speculate
-	searches atomic.Int32 // in progress
+	perValue int // runs of one value, with its seeds and replays
 
 	mu    sync.Mutex
 	begun int
@@ -24,14 +21,8 @@ type runs struct {
 
 // newRuns takes the scenario of any value.
 func newRuns(q *Question, s *scenario.Scenario) *runs {
-	n := study.Slots(q.Parallel)
-	r := &runs{slots: make(chan struct{}, n), perValue: max(1, len(q.Seeds)) * max(1, s.Replays)}
-	r.mostRuns = min(study.CoresToFill(q.Parallel), study.RunsThatFit(s.Config)/2) // each holds a scenario too
-	return r
+	return &runs{slots: make(chan struct{}, study.Slots(q.Parallel)), perValue: max(1, len(q.Seeds)) * max(1, s.Replays)}
 }
-
-// valuesAtOnce returns how many values one search may evaluate at a time if it speculates.
-func (r *runs) valuesAtOnce() int { return r.mostRuns / int(r.searches.Load()) / r.perValue }
 
 // plan adds n runs. It fails if all runs together pass their limit.
 func (r *runs) plan(n int64) error {

@@ -4,59 +4,11 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
-
-// A scarcity is the CPUs or the memory for which jobs wait beside free GPUs, if fewer nodes would do without that.
-type scarcity struct {
-	resources []topology.Resource
-	columns   []string // of the log, as far as it has any
-	nodes     int      // that meet the targets without it
-	isToday   bool     // those are today's
-}
-
-// findScarcity repeats a purchase with requests that cannot run out before the GPUs do. It returns nil unless that saves nodes.
-func (s *search) findScarcity(f *PolicyResult) (*scarcity, error) {
-	if f.Choice == nil || s.q.rents || f.Choice.point.Nodes() <= s.q.todaysNodes {
-		return nil, nil
-	}
-	toBuy := f.Choice.point.Nodes() - s.q.todaysNodes
-
-	// 1. Only a resource of which some pod asks for more than its GPUs' share can run out first.
-	exceeded := lists.Filter([]topology.Resource{topology.CPU, topology.Memory}, func(r topology.Resource) bool { return exceedsShare(s.q.given, r) })
-	var suspects [][]topology.Resource
-	for _, r := range exceeded {
-		suspects = append(suspects, []topology.Resource{r})
-	}
-	if len(exceeded) > 1 {
-		suspects = append(suspects, exceeded)
-	}
-
-	// 2. Name the one that saves most nodes, and both only if together they save more.
-	var found *scarcity
-	for _, resources := range suspects {
-		fewer, saves, err := s.leastPurchase(f.Choice, toBuy-1, func(smaller *scenario.Scenario) *scenario.Scenario { return withinShares(smaller, resources) })
-		if err != nil {
-			return nil, err
-		}
-		if !saves {
-			continue
-		}
-
-		toBuy = fewer
-		columns := slices.DeleteFunc(lists.Map(resources, s.q.given.RequestColumn), func(title string) bool { return title == "" })
-		found = &scarcity{resources: resources, columns: lists.Distinct(columns), nodes: s.q.todaysNodes + toBuy, isToday: toBuy == 0}
-		if found.isToday {
-			break
-		}
-	}
-	return found, nil
-}
 
 // leanestNode returns the resources of the node that has least of one of them for each of its GPUs.
 func leanestNode(s *scenario.Scenario, r topology.Resource) (leanest topology.Resources) {
@@ -90,9 +42,7 @@ func exceedsShare(s *scenario.Scenario, r topology.Resource) bool {
 // that scores nodes by them would then place pods otherwise.
 func withinShares(s *scenario.Scenario, resources []topology.Resource) *scenario.Scenario {
 	nodes := lists.Map(resources, func(r topology.Resource) topology.Resources { return leanestNode(s, r) })
-	jobs := &joblist.List{}
-	for j := range s.Config.NumJobs() {
-		job := s.Config.Job(j)
+	return withEachJob(s, func(job *workloads.Job) {
 		job.PodSets = slices.Clone(job.PodSets)
 		for k := range job.PodSets {
 			request := &job.PodSets[k].Request
@@ -100,31 +50,16 @@ func withinShares(s *scenario.Scenario, resources []topology.Resource) *scenario
 				request[r] = min(request[r], shareOf(nodes[i], *request, r))
 			}
 		}
-		jobs.Append(&job)
-	}
-
-	lowered, config := *s, *s.Config
-	config.Source = jobs
-	lowered.Config = &config
-	return &lowered
+	})
 }
 
-// notes returns nil for nil.
-func (c *scarcity) notes() notice.List {
-	if c == nil {
-		return nil
-	}
-
+// resourcesInWords names CPUs or memory, with the columns of the log that have their requests.
+func resourcesInWords(s *scenario.Scenario, resources []topology.Resource) string {
 	names := map[topology.Resource]string{topology.CPU: "CPUs", topology.Memory: "memory"}
-	lacking := text.List(lists.Map(c.resources, func(r topology.Resource) string { return names[r] }))
-	if len(c.columns) > 0 {
-		lacking += " (" + text.Plural(len(c.columns), "column ", "columns ") + text.OneLine(text.List(c.columns)) + ")"
+	words := text.List(lists.Map(resources, func(r topology.Resource) string { return names[r] }))
+	columns := lists.Distinct(lists.Filter(lists.Map(resources, s.RequestColumn), func(title string) bool { return title != "" }))
+	if len(columns) == 0 {
+		return words
 	}
-
-	nodes := text.Count(c.nodes, "node")
-	if c.isToday {
-		nodes = "today's " + nodes
-	}
-	return notice.List{notice.Doubt(ScarceResource, "This purchase is for %s, and not for GPUs. "+
-		"If no job asked for more than its GPUs' share of a node, %s would meet the target.", lacking, nodes)}
+	return words + " (" + text.Plural(len(columns), "column ", "columns ") + text.OneLine(text.List(columns)) + ")"
 }

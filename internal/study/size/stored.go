@@ -7,8 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
 // File is the name of the answer in the folder of `size --out`.
@@ -25,21 +25,20 @@ func Read(path string) (*Answer, error) {
 		return f.Headline < 1 || f.Headline > len(f.Sentences) || len(f.Curve) == 0 ||
 			slices.ContainsFunc(f.Curve, func(p Point) bool { return len(p.Seeds) == 0 })
 	}
-	if !isWhole || a.Opening == nil || len(a.Policies) == 0 || len(a.Seeds) == 0 || slices.ContainsFunc(a.Policies, incomplete) {
+	if !isWhole || a.Opening == nil || len(a.Policies) == 0 || len(a.Seeds) == 0 || len(a.Targets) == 0 || slices.ContainsFunc(a.Policies, incomplete) {
 		return nil, study.NoAnswerOf("size", path)
 	}
-	for _, l := range a.Policies[0].Levels {
-		if _, ok := metrics.Lookup(l.Metric); !ok {
-			return nil, fmt.Errorf("%s: unknown metric %q", path, l.Metric)
-		}
-		a.question.Targets = append(a.question.Targets, Target{Metric: l.Metric})
+	a.question.Targets, err = ParseTargets(a.Targets)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	for k := range a.Policies {
 		f := &a.Policies[k]
 		for i := range f.Curve {
 			p := &f.Curve[i]
-			p.passedOver = p.Excluded && p.SeedsMet >= max(1, a.Needed)
-			p.onlyOverloaded = p.Overloaded && !p.Excluded && p.SeedsMet >= max(1, a.Needed)
+			if p.SeedsMet >= max(1, a.Needed) {
+				p.onTargets = decide.Meets
+			}
 		}
 	}
 	return a, nil
@@ -61,3 +60,6 @@ func (a *Answer) MarshalJSON() ([]byte, error) {
 	type evidence Answer
 	return (&answer.Answer{Brief: a.brief(), Findings: a.Findings}).JSON((*evidence)(a))
 }
+
+// TargetMetrics returns the metric of each target, once.
+func (a *Answer) TargetMetrics() []string { return a.question.targetMetrics() }

@@ -131,3 +131,9 @@ func (t Target) Meets(vs report.Values) bool {
 
 // String returns the target as it was given.
 func (t Target) String() string { return t.Metric + " " + t.Op + " " + t.text }
+
+// BoundsTime reports whether the target is an upper bound on a wait or a delay.
+func (t Target) BoundsTime() bool {
+	ofTime := strings.Contains("."+t.Metric, ".wait.") || isDelay(t.Metric)
+	return ofTime && strings.HasPrefix(t.Op, "<")
+}

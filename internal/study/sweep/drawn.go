@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
 // This file has what only the charts of a review need.
@@ -129,7 +130,7 @@ func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
 
 // IsOverloaded reports whether the jobs of a setup ask for more GPUs than their nodes or their quota have.
 func (s *Setup) IsOverloaded() bool {
-	return !s.KeepsUp() || s.estimate != nil && s.estimate.Overloaded
+	return !s.KeepsUp() || s.verdict() == decide.Overloaded
 }
 
 // DifferInGPUs reports whether some setups have clusters of several sizes.

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -91,11 +92,11 @@ func (r *Review) wordFor(m *Measure, s *Setup) string {
 	}
 
 	switch e := s.estimate; {
-	case e.Overloaded:
+	case e.Verdict == decide.Overloaded:
 		return overloadWord
 	case m.high(s) > r.targets[0].Value:
 		return ""
-	case e.Unsupported, e.OnlyFirstMisses:
+	case e.Verdict == decide.Unsupported, e.OnlyFirstMisses:
 		return unsureWord
 	}
 	return missesWord

@@ -146,10 +146,7 @@ func (r *Review) withOtherSchedulers() *Review {
 		whole.Setups = append(whole.Setups, s)
 	}
 
-	faults := ranking.Faults(whole.Candidates())
-	for i := len(r.Setups); i < len(whole.Setups); i++ {
-		whole.Setups[i].Fault = faults[i]
-	}
+	whole.markFaults(whole.Setups[len(r.Setups):])
 	return &whole
 }
 

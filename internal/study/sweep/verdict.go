@@ -41,9 +41,7 @@ type ValueResult struct {
 	MonthlyCost      *float64 `json:"monthly_cost,omitempty"`
 	Needs            *Need    `json:"needs,omitempty"` // of a demand, if the size varies too
 
-	// If the sizes differ and the log has waits, these follow from the first replay, and from the mean of all.
-	RealP95WaitSeconds     *audit.Range `json:"real_p95_wait_seconds,omitempty"`
-	MeanRealP95WaitSeconds *audit.Range `json:"mean_real_p95_wait_seconds,omitempty"`
+	RealP95WaitSeconds *audit.Range `json:"real_p95_wait_seconds,omitempty"` // if the sizes differ and the log has waits
 
 	MeetsTarget *bool `json:"meets_target,omitempty"`
 }
@@ -227,8 +225,7 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 			MonthlyCost:      tableprint.Finite(monthlyCost.Mean(s)),
 		}
 		if wait != nil && wait.Values(s) != nil {
-			result.RealP95WaitSeconds = new(s.estimate.FirstTimes[wait.Estimated].Range)
-			result.MeanRealP95WaitSeconds = new(s.estimate.Times[wait.Estimated].Range)
+			result.RealP95WaitSeconds = new(s.estimate.Times[wait.Estimated].Range)
 		}
 		if len(r.targets) > 0 && s.estimate != nil {
 			result.MeetsTarget = new(s.meetsTargets())

@@ -1,0 +1,167 @@
+package size
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/decide"
+)
+
+// This file finds the least size under another premise. premises.go lists those that qualify a purchase. None of them changes it.
+
+// A Premise says how the jobs or the site might differ from those of the search.
+type Premise struct {
+	Sets          []string                                    // paths and values, as for record.Sets
+	Edit          func(*scenario.Scenario) *scenario.Scenario // returns a copy with other jobs; may be nil
+	IsUncorrected bool                                        // the simulated waits stand as they are
+
+	allowsNeverFits bool
+	choice          *Choice   // whose kinds of node are bought; nil for those of the curve
+	ladder          *Question // nil for that of the search
+}
+
+// A doubt is a premise on which a purchase may hang, and the sizes among which the answer then lies.
+type doubt struct {
+	Premise
+	Alternative // without its Nodes
+
+	// The search begins with first, and goes down to least or up to most.
+	least, first, most int
+	isCostly           bool // the premise matters only if first is too small; otherwise only if some size suffices
+	isFallback         bool // it is tried only if no earlier doubt of its kind matters
+}
+
+// An Alternative is the least size that meets the targets under a premise.
+type Alternative struct {
+	Code      notice.Code `json:"code"`    // of its finding
+	Premise   string      `json:"premise"` // a clause that follows "if"
+	Nodes     *int        `json:"nodes"`   // null if no tested size meets the targets
+	InsteadOf int         `json:"instead_of"`
+
+	finding string // a sentence that precedes the premise; may be ""
+	remedy  string // a sentence that follows; may be ""
+	unless  string // the clause on which the size of the search holds, if a headline should have that
+	isBound bool   // fewer nodes may do
+	burst   *Burst // of which the premise speaks; may be nil
+}
+
+// findAlternatives fills in those of a result. asked is the question that buy began with.
+func (s *search) findAlternatives(asked *Question, f *PolicyResult) error {
+	kinds := []func(*PolicyResult) []doubt{
+		func(f *PolicyResult) []doubt { return s.withoutOversizedJobs(asked, f) },
+		s.withoutScarcity,
+		s.withOtherStart,
+		s.atPeaks,
+	}
+	if !s.q.ForPlan {
+		kinds = append(kinds, s.withoutAddedJobs)
+	}
+	for _, doubtsOf := range kinds {
+		if err := s.weigh(f, doubtsOf(f)); err != nil {
+			return err
+		}
+	}
+	if s.q.ForPlan {
+		return nil
+	}
+	return s.findBurst(f)
+}
+
+// weigh adds the alternative of at most one of some doubts. A later one has to save more nodes than the earlier ones.
+func (s *search) weigh(f *PolicyResult, doubts []doubt) error {
+	var found *Alternative
+	for _, d := range doubts {
+		if found != nil && d.isFallback {
+			break
+		}
+		if found != nil {
+			d.first, d.most = *found.Nodes-1, *found.Nodes-1
+		}
+		if d.first < d.least {
+			break
+		}
+
+		p, err := s.leastUnder(d.Premise, d.least, decide.Doubling(d.first, d.most))
+		if err != nil {
+			return err
+		}
+		suffices := p != nil && (!d.isCostly || p.Nodes() == d.first)
+		if suffices != d.isCostly {
+			found = &d.Alternative
+			if p != nil {
+				found.Nodes = new(p.Nodes())
+			}
+		}
+	}
+	if found != nil {
+		f.Alternatives = append(f.Alternatives, *found)
+	}
+	return nil
+}
+
+// leastUnder is decide.Least for numbers of nodes under a premise. It returns nil if none suffices.
+func (s *search) leastUnder(premise Premise, least int, probes []int) (smallest *Point, err error) {
+	_, err = decide.Least(least, probes, func(nodes int) (bool, error) {
+		p, err := s.probe(nodes, premise)
+		smallest = cmp.Or(p, smallest) // the search goes on only below a size that suffices
+		return p != nil, err
+	})
+	return smallest, err
+}
+
+// LeastUnder returns the smallest cluster from some nodes on that suffices for the first policy under a premise, or nil. All kinds of
+// node and all quotas grow in proportion.
+func (a *Answer) LeastUnder(ctx context.Context, premise Premise, least int) (*Point, error) {
+	premise.ladder = a.question
+	largest := a.question.nodesAt(len(a.question.Values) - 1)
+	return a.resume(ctx).leastUnder(premise, least, decide.Doubling(least, largest))
+}
+
+func (f *PolicyResult) alternative(code notice.Code) *Alternative {
+	return lists.Find(f.Alternatives, func(a *Alternative) bool { return a.Code == code })
+}
+
+// StartPremise returns the clause on the start of the log, if a purchase rests on that.
+func (f *PolicyResult) StartPremise() []string {
+	if other := f.alternative(notice.OtherStart); other != nil && other.note(f.Today.Nodes).InHeadline() {
+		return []string{other.unless}
+	}
+	return nil
+}
+
+// AlternativeNotes has a finding for each of the Alternatives.
+func (f *PolicyResult) AlternativeNotes() notice.List {
+	return lists.Map(f.Alternatives, func(a Alternative) notice.Note { return a.note(f.Today.Nodes) })
+}
+
+// note words the alternative for a site with some nodes.
+func (a *Alternative) note(today int) notice.Note {
+	var outcome string
+	switch {
+	case a.Nodes == nil:
+		outcome = "no tested size meets the target"
+	case *a.Nodes == a.InsteadOf:
+		outcome = "the target still takes " + text.Count(a.InsteadOf, "node")
+	case *a.Nodes == today && a.InsteadOf > today:
+		outcome = "today's nodes would meet the target"
+	case a.isBound:
+		outcome = fmt.Sprintf("the target takes at most %s instead of %d", text.Count(*a.Nodes, "node"), a.InsteadOf)
+	default:
+		outcome = fmt.Sprintf("the target takes %s instead of %d", text.Count(*a.Nodes, "node"), a.InsteadOf)
+	}
+
+	n := notice.Doubt(a.Code, "%s", strings.TrimSpace(fmt.Sprintf("%s If %s, %s.", a.finding, a.Premise, outcome)))
+	if a.remedy != "" {
+		n = n.WithRemedy(". ", "%s", a.remedy)
+	}
+	if buysNothing := a.Nodes != nil && max(*a.Nodes, a.InsteadOf) <= today; buysNothing {
+		return n.Weighing(notice.MayChange)
+	}
+	return n
+}
