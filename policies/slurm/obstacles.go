@@ -114,7 +114,7 @@ func (a *admitter) optionsOf(r slurmsite.Request) []*option {
 
 		o := &option{association: a.accounts.find(r.Account, r.User, p.Name), amounts: r.Amounts, gpuType: r.GPUType}
 		o.demand = &demand{partition: &partition{Partition: p}, nodeCount: int(r.Amounts[slurmsite.Nodes])}
-		o.qos = a.qosOf(job, o.association)
+		o.qos = a.site.QOSOf(job.QOS, o.association.DefaultQOS)
 		return o
 	})
 }

@@ -49,7 +49,7 @@ func (im *importer) recordSeen(s *scenario.Scenario) error {
 	for i := range d.Queues {
 		q := seenQueue(&d.Queues[i])
 		if quotasMayRise(s) {
-			placeGPUQuotas(&q, &d.Queues[i], s.GPUResource)
+			placeQuotas(&q, &d.Queues[i], s.GPUResource)
 		}
 		q.NeverFit = neverFit[q.Name]
 		q.WithoutRequests = withoutRequests[q.Name]
@@ -117,13 +117,16 @@ func quotasMayRise(s *scenario.Scenario) bool {
 	return total < s.OwnedGPUs()
 }
 
-// placeGPUQuotas records where each flavor of a ClusterQueue lists the GPUs, since a patch addresses a resource by its position.
-func placeGPUQuotas(seen *file.SeenQueue, c *kube.Item[kube.ClusterQueue], gpuResource string) {
+// placeQuotas records where each flavor of a ClusterQueue lists its resources, since a patch addresses a resource by its position.
+func placeQuotas(seen *file.SeenQueue, c *kube.Item[kube.ClusterQueue], gpuResource string) {
 	for g, group := range c.T.Spec.ResourceGroups {
 		for f, flavor := range group.Flavors {
 			for position, resource := range flavor.Resources {
 				if resource.Name == cmp.Or(gpuResource, topology.GPU.String()) {
 					seen.ResourceGroups[g].Flavors[f].GPUPosition = &position
+				} else {
+					other := file.SeenQuota{Resource: resource.Name, Position: position, NominalQuota: resource.NominalQuota}
+					seen.ResourceGroups[g].Flavors[f].OtherQuotas = append(seen.ResourceGroups[g].Flavors[f].OtherQuotas, other)
 				}
 			}
 		}

@@ -75,6 +75,15 @@ type SeenFlavor struct {
 	Limits []SeenLimit `yaml:"limits"`
 	// of the GPUs among its resources, from 0; only if the quotas are below the cluster's GPUs
 	GPUPosition *int `yaml:"gpuPosition" json:"-"`
+
+	OtherQuotas []SeenQuota `yaml:"otherQuotas" json:"-"` // those of its other resources; likewise
+}
+
+// SeenQuota is the quota of one resource, as its ClusterQueue writes it.
+type SeenQuota struct {
+	Resource     string `yaml:"resource,required"`
+	Position     int    `yaml:"position"` // among the resources of the flavor, from 0
+	NominalQuota string `yaml:"nominalQuota,required"`
 }
 
 // SeenLimit is a resource with a limit, as the object writes it.

@@ -17,7 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -193,7 +193,7 @@ waitForPodsReady: {timeout: 10m}
 			if err != nil {
 				t.Fatal(err)
 			}
-			if gap := size.QuotaGapOf(today.Scenario); gap != nil && gap.Raises != nil {
+			if gap := quotagap.Of(today.Scenario); gap != nil && gap.Raises != nil {
 				today.quotaGap = gap
 			}
 			for _, name := range Names() {

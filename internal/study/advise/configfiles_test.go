@@ -13,7 +13,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/kustomize"
-	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -130,7 +130,7 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 		{ofYuniKorn("name: default, nodesortpolicy: {resourceweights: {rdma/hca: 1}}", "[{name: root}]", true), "packing"},
 	} {
 		site := c.imported(t)
-		site.today.quotaGap = size.QuotaGapOf(site.today.Scenario)
+		site.today.quotaGap = quotagap.Of(site.today.Scenario)
 		for changes := range strings.FieldsSeq(c.changes) {
 			names := strings.Split(changes, "+")
 			tested = append(tested, c.policy+" "+changes)

@@ -5,8 +5,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // SitePremises returns the clauses on what some changes take for granted about the site of a scenario, or nil.
@@ -20,7 +20,7 @@ func SitePremises(changes []string, today *scenario.Scenario) []string {
 func addDoubts(r *metrics.Recommendation, today *scenario.Scenario) {
 	if slices.Contains(r.Changes, "borrowing") {
 		r.BorrowedNodes = record.BorrowedNodesOf(today)
-		r.FreesGPUs = borrowsWithoutLimits(today) && size.QuotaGapOf(today) != nil
+		r.FreesGPUs = borrowsWithoutLimits(today) && quotagap.Of(today) != nil
 	}
 	r.MayPack = PacksPods(r.Changes) && today.Parsed().Facts.Inferred().MayPack
 }

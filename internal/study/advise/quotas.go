@@ -2,25 +2,27 @@ package advise
 
 import (
 	"context"
+	"fmt"
 	"slices"
-	"strconv"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/model/volcanohalt"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/topology"
 )
 
-// This file has the change that gives the owned GPUs without a quota to the queues. size.QuotaGapOf says which quotas rise.
+// This file has the change that gives the owned GPUs without a quota to the queues. quotagap.Of says which quotas rise.
 
 // helpfulGap returns the gap of today's quotas, or nil unless closing it shortens the waits without any other change. Together
 // with another change, higher quotas can gain by chance, and they give away GPUs that the site may keep for a reason.
-func (q *Question) helpfulGap(ctx context.Context, today *setup) (*size.QuotaGap, error) {
-	gap := size.QuotaGapOf(today.Scenario)
+func (q *Question) helpfulGap(ctx context.Context, today *setup) (*quotagap.Gap, error) {
+	gap := quotagap.Of(today.Scenario)
 	if gap == nil || gap.Raises == nil {
 		return nil, nil
 	}
@@ -43,7 +45,7 @@ func (q *Question) helpfulGap(ctx context.Context, today *setup) (*size.QuotaGap
 	return gap, nil
 }
 
-func settingsOf(gap *size.QuotaGap) (sets []setting) {
+func settingsOf(gap *quotagap.Gap) (sets []setting) {
 	for pair := range slices.Chunk(gap.Pairs(), 2) {
 		sets = append(sets, setting{pair[0], pair[1]})
 	}
@@ -56,7 +58,7 @@ func raiseQuotas(s *setup) *edit {
 		return nil
 	}
 
-	e := &edit{action: s.quotaGap.Action(), sets: settingsOf(s.quotaGap)}
+	e := &edit{action: size.RaiseAction(s.quotaGap), sets: settingsOf(s.quotaGap)}
 	e.text = text.Sentence(e.action)
 	e.undoRisks = []string{oversizedJobsRisk}
 	switch s.policy().Root() {
@@ -74,34 +76,52 @@ func raiseQuotas(s *setup) *edit {
 	return e
 }
 
-func quantityOf(gpus float64) string { return strconv.FormatFloat(gpus, 'f', -1, 64) }
+// resourceName is that of Kubernetes.
+func (s *setup) resourceName(a quotagap.Raised) string {
+	if a.Resource == quotagap.GPU {
+		return s.gpuResource()
+	}
+	return a.Resource
+}
+
+// resourcesOf returns the quantities of a raise by their names in Kubernetes, before and after it.
+func (s *setup) resourcesOf(r quotagap.Raise) (today, raised object) {
+	today, raised = object{}, object{}
+	for _, a := range r.Amounts {
+		today[s.resourceName(a)], raised[s.resourceName(a)] = a.Quantity(a.Today), a.Quantity(a.To)
+	}
+	return today, raised
+}
 
 func (e *edit) raiseWithKueue(s *setup) {
-	raises := s.quotaGap.Raises
+	amounts := s.quotaGap.Amounts()
 	e.riskPreemption(s)
-	for _, r := range raises {
-		flavor := ""
-		if r.Flavor != "" {
-			flavor = ", in the flavor " + r.Flavor + ","
+	for _, a := range amounts {
+		owner, key := "ClusterQueue "+a.Owner, "nominalQuota"
+		if a.Kind == quotagap.OfCohort {
+			owner = "Cohort " + a.Owner
 		}
-		e.say("In the ClusterQueue " + r.Owner + flavor + " set the nominalQuota of " + s.gpuResource() + " to " + quantityOf(r.GPUs) +
-			". To undo this, set it to " + quantityOf(r.Today) + " again.")
+		if a.Flavor != "" {
+			owner += ", in the flavor " + a.Flavor + ","
+		}
+		if a.Borrows {
+			key = "borrowingLimit"
+		}
+		e.say(fmt.Sprintf("In the %s set the %s of %s to %s. To undo this, set it to %s again.", owner, key, s.resourceName(a), a.Quantity(a.To), a.Quantity(a.Today)))
 	}
 
-	// A patch addresses a resource by its position, which an older import has not recorded.
-	isUnseen := func(r size.QuotaRaise) bool { return s.nominalQuotaOf(r) == nil }
-	if slices.ContainsFunc(raises, isUnseen) {
+	// A patch addresses a resource by its position, which an import records only for the nominal quotas of ClusterQueues.
+	if slices.ContainsFunc(amounts, func(a quotagap.Raised) bool { return s.nominalQuotaOf(a) == nil }) {
 		if s.seen() != nil {
-			e.caveat = "The script does not raise the quotas. Raise them by hand, or import the dump again."
+			e.caveat = "The script does not raise the quotas. Raise them by hand."
 			e.say(e.caveat)
 		}
 		return
 	}
-
 	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
-		for _, r := range raises {
-			queue := p.Object(kueuescript.ClusterQueue, seen.KueueAPI, r.Owner)
-			queue.Limits = append(queue.Limits, *s.nominalQuotaOf(r))
+		for _, a := range amounts {
+			queue := p.Object(kueuescript.ClusterQueue, seen.KueueAPI, a.Owner)
+			queue.Limits = append(queue.Limits, *s.nominalQuotaOf(a))
 		}
 		if someQueuePreempts(s.file) {
 			const risk = "Some queues preempt, so they can evict the jobs that run beyond the lower quotas."
@@ -110,41 +130,57 @@ func (e *edit) raiseWithKueue(s *setup) {
 	}
 }
 
-// nominalQuotaOf returns a raise as the change of a ClusterQueue, or nil unless an import has seen the place of that quota.
-func (s *setup) nominalQuotaOf(r size.QuotaRaise) *kueuescript.Limit {
-	for g, group := range s.seenQueue(r.Owner).ResourceGroups {
+// nominalQuotaOf returns a raised amount as the change of a ClusterQueue, or nil unless an import has seen its place.
+func (s *setup) nominalQuotaOf(a quotagap.Raised) *kueuescript.Limit {
+	if a.Kind != quotagap.OfQueue || a.Borrows {
+		return nil
+	}
+	for g, group := range s.seenQueue(a.Owner).ResourceGroups {
 		for f, flavor := range group.Flavors {
-			if flavor.Name == r.Flavor && flavor.GPUPosition != nil {
-				return &kueuescript.Limit{Group: g, Flavor: f, Resource: *flavor.GPUPosition, FlavorName: flavor.Name, ResourceName: s.gpuResource(),
-					Key: "nominalQuota", Quantity: quantityOf(r.Today), To: quantityOf(r.GPUs)}
+			seen := lists.Find(flavor.OtherQuotas, func(q *file.SeenQuota) bool { return q.Resource == a.Resource })
+			if a.Resource == quotagap.GPU && flavor.GPUPosition != nil {
+				seen = &file.SeenQuota{Position: *flavor.GPUPosition, NominalQuota: a.Quantity(a.Today)}
+			}
+			if flavor.Name == a.Flavor && seen != nil {
+				return &kueuescript.Limit{Group: g, Flavor: f, Resource: seen.Position, FlavorName: flavor.Name, ResourceName: s.resourceName(a),
+					Key: "nominalQuota", Quantity: seen.NominalQuota, To: kueuescript.Canonical(a.Quantity(a.To))}
 			}
 		}
 	}
 	return nil
 }
 
+// raiseWithVolcano raises a parent before its children and lowers it after them, since Volcano refuses a child above its parent.
 func (e *edit) raiseWithVolcano(s *setup) {
 	do, undo := e.forVolcano()
-	gpu := s.gpuResource()
 	e.riskVolcanoEvictions(s)
 	e.riskHalt(s)
 
-	for i, r := range s.quotaGap.Raises {
-		if r.Kind != size.OfEntry || !s.file.Cluster.Imported {
-			do.say("In the Queue that %q stands for, set:", r.Owner)
-			do.configure("spec: {capability: {%q: %q}}", gpu, quantityOf(r.GPUs))
-			undo.say("Set the capability of %q to %s GPUs again.", r.Owner, quantityOf(r.Today))
-			continue
+	raises := s.quotaGap.Raises
+	isSeen := raises[0].Amounts[0].Kind == quotagap.OfEntry && s.file.Cluster.Imported
+	if isSeen {
+		do.say("These commands act on kubectl's current context. Check that it is the cluster of the dump.")
+	}
+	set := func(in instructions, queue string, capability object) {
+		if isSeen {
+			patchCapability(in, queue, capability)
+			return
 		}
+		in.say("In the Queue that %q stands for, set these resources, and keep all others:", queue)
+		in.configure("spec: {capability: %s}", capability)
+	}
 
-		if i == 0 {
-			do.say("These commands act on kubectl's current context. Check that it is the cluster of the dump.")
+	for _, r := range raises {
+		_, raised := s.resourcesOf(r)
+		set(do, r.Amounts[0].Owner, raised)
+		if isSeen {
+			queue := kustomize.Target{Group: "scheduling.volcano.sh", Kind: "Queue", Name: r.Amounts[0].Owner}
+			e.objectPatches = append(e.objectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": raised}}.String()})
 		}
-		raised := object{gpu: quantityOf(r.GPUs)}
-		patchCapability(do, r.Owner, raised)
-		patchCapability(undo, r.Owner, object{gpu: quantityOf(r.Today)})
-		queue := kustomize.Target{Group: "scheduling.volcano.sh", Kind: "Queue", Name: r.Owner}
-		e.objectPatches = append(e.objectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": raised}}.String()})
+	}
+	for _, r := range slices.Backward(raises) {
+		today, _ := s.resourcesOf(r)
+		set(undo, r.Amounts[0].Owner, today)
 	}
 }
 
@@ -154,8 +190,8 @@ func (e *edit) riskHalt(s *setup) {
 	hasHierarchy := capacity != nil && capacity.Text("enableHierarchy") == "true"
 	release := file.Or(s.file.Seen, file.Seen{}).VolcanoRelease
 	mayHalt := release == "" || volcanohalt.Affects(release)
-	takesAllGPUs := func(r size.QuotaRaise) bool { return r.GPUs*topology.Milli >= float64(s.OwnedGPUs()) }
-	if hasHierarchy && mayHalt && slices.ContainsFunc(s.quotaGap.Raises, takesAllGPUs) {
+	takesAllGPUs := func(a quotagap.Raised) bool { return a.Resource == quotagap.GPU && a.To >= s.OwnedGPUs() }
+	if hasHierarchy && mayHalt && slices.ContainsFunc(s.quotaGap.Amounts(), takesAllGPUs) {
 		e.risk(Halts, "Volcano "+volcanohalt.First+" to "+volcanohalt.Last+" stops all scheduling once a capability exceeds the nodes' GPUs, "+
 			"so one lost GPU is then enough. With such a release, remove the capability instead.")
 	}
@@ -163,46 +199,82 @@ func (e *edit) riskHalt(s *setup) {
 
 func (e *edit) raiseWithYuniKorn(s *setup) {
 	do, undo := e.forYuniKorn()
-	gpu := s.gpuResource()
 	do.say("%s set these resources of resources.max, and keep all else:", s.inYuniKornConfig())
 	undo.say("Set them to their earlier values:")
 
 	for _, r := range s.quotaGap.Raises {
-		do.say("  %q: %s", r.Owner, object{gpu: quantityOf(r.GPUs)})
-		undo.say("  %q: %s", r.Owner, object{gpu: quantityOf(r.Today)})
-		if r.Kind == size.OfEntry && s.file.Cluster.Imported {
-			e.rewriteAt(yunikornConfig, yunikornQueue(r.Owner), func(q kustomize.Node) { q.At("resources", "max").Set(gpu, quantityOf(r.GPUs)) })
+		today, raised := object{}, object{}
+		for _, a := range r.Amounts {
+			name := s.resourceName(a)
+			if a.Resource == quotagap.CPU {
+				name = "vcore"
+			}
+			today[name], raised[name] = a.Quantity(a.Today), a.Quantity(a.To)
+			if a.Kind == quotagap.OfEntry && s.file.Cluster.Imported {
+				e.rewriteAt(yunikornConfig, yunikornQueue(a.Owner), func(q kustomize.Node) { q.At("resources", "max").Set(name, a.Quantity(a.To)) })
+			}
 		}
+		do.say("  %q: %s", r.Amounts[0].Owner, raised)
+		undo.say("  %q: %s", r.Amounts[0].Owner, today)
 	}
 }
 
 func (e *edit) raiseWithSlurm(s *setup) {
 	do, undo := e.instructions(slurmFile, s.site().Seen != nil)
-	limitOf := func(gpus float64) string { return "GrpTRES=gres/gpu=" + quantityOf(gpus) }
 	e.riskSlurmPreemption(s.file)
 
+	entities := map[quotagap.Kind]string{quotagap.OfAccount: "account", quotagap.OfQOS: "qos"}
 	for _, r := range s.quotaGap.Raises {
-		if r.Kind == size.OfAccount {
-			key := "GrpTRES=gres/gpu"
-			if r.Flavor != "" {
-				key += ":" + r.Flavor
-			}
-			s.modifySlurm(do, "account", r.Owner, key+"="+quantityOf(r.GPUs))
-			s.modifySlurm(undo, "account", r.Owner, key+"="+quantityOf(r.Today))
+		place, limit := r.Amounts[0].Place, grpTRES(r, func(a quotagap.Raised) int64 { return a.To })
+		if entity, isOfSlurm := entities[place.Kind]; isOfSlurm {
+			s.modifySlurm(do, entity, place.Owner, limit)
 			continue
 		}
 		do.say("With sacctmgr, set %s for the account or QOS that %q stands for. If it stands for a\n"+
-			"partition with nodes of its own, add nodes to that in slurm.conf.", limitOf(r.GPUs), r.Owner)
-		undo.say("Set %s for %q again, or take those nodes out of the partition.", limitOf(r.Today), r.Owner)
+			"partition with nodes of its own, add nodes to that in slurm.conf.", limit, place.Owner)
 	}
+	for _, r := range slices.Backward(s.quotaGap.Raises) {
+		place, limit := r.Amounts[0].Place, grpTRES(r, func(a quotagap.Raised) int64 { return a.Today })
+		if entity, isOfSlurm := entities[place.Kind]; isOfSlurm {
+			s.modifySlurm(undo, entity, place.Owner, limit)
+			continue
+		}
+		undo.say("Set %s for %q again, or take those nodes out of the partition.", limit, place.Owner)
+	}
+}
+
+// grpTRES writes one side of a raise for sacctmgr, which keeps the resources that it does not name.
+func grpTRES(r quotagap.Raise, side func(quotagap.Raised) int64) string {
+	const mebibyte = 1 << 20
+	var tres []string
+	for _, a := range r.Amounts {
+		switch {
+		case a.Resource == quotagap.GPU && a.Kind != quotagap.OfQueue && a.Flavor != "":
+			tres = append(tres, "gres/gpu:"+a.Flavor+"="+a.Quantity(side(a)))
+		case a.Resource == quotagap.GPU:
+			tres = append(tres, "gres/gpu="+a.Quantity(side(a)))
+		case a.Resource == quotagap.Memory:
+			tres = append(tres, fmt.Sprintf("mem=%dM", side(a)/mebibyte))
+		case a.Resource == quotagap.CPU, a.Resource == quotagap.Nodes:
+			tres = append(tres, a.Resource+"="+a.Quantity(side(a)))
+		}
+	}
+	return "GrpTRES=" + strings.Join(tres, ",")
 }
 
 func (e *edit) raiseResourceQuotas(s *setup) {
 	do, undo := e.instructions(resourceQuotaFile, false)
-	key := "requests." + s.gpuResource()
 	for _, r := range s.quotaGap.Raises {
-		do.say("In the ResourceQuota of the namespace that %q stands for, set:", r.Owner)
-		do.configure("spec: {hard: {%q: %q}}", key, quantityOf(r.GPUs))
-		undo.say("Set %s of %q to %s again.", key, r.Owner, quantityOf(r.Today))
+		today, raised := object{}, object{}
+		for _, a := range r.Amounts {
+			key := "requests." + s.resourceName(a)
+			if a.Resource == quotagap.Pods {
+				key = a.Resource
+			}
+			today[key], raised[key] = a.Quantity(a.Today), a.Quantity(a.To)
+		}
+		do.say("In the ResourceQuota of the namespace that %q stands for, set this, and raise its other resources in proportion:", r.Amounts[0].Owner)
+		do.configure("spec: {hard: %s}", raised)
+		undo.say("Set %s for %q again, and its other resources as they were.", today, r.Amounts[0].Owner)
 	}
 }

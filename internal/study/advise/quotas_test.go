@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 )
 
 // The only queue has one of two nodes as its quota.
@@ -64,7 +64,7 @@ func TestQuotasThatDoNotHelpAloneAreNoCandidate(t *testing.T) {
 		"  - {id: j, queue: a, count: 4, pods: 1, gpusPerPod: 1, cpuPerPod: 8, duration: 1h}\n"
 	q := ask(parse(t, fields), "", "gang")
 	a := find(t, q)
-	if size.QuotaGapOf(a.advised.Scenario) == nil || a.Extension(q, metrics.QuotasChange) != nil {
+	if quotagap.Of(a.advised.Scenario) == nil || a.Extension(q, metrics.QuotasChange) != nil {
 		t.Errorf("extension = %+v, want none although the quotas have a gap", a.Extension(q, metrics.QuotasChange))
 	}
 }
@@ -75,7 +75,7 @@ func TestOtherSizesGetTodaysRaisedQuotas(t *testing.T) {
 
 	doubled := siteOf(must(f.With(must(file.Set("test", "scale.cluster", "2")))), "")
 	changed := must(c.On(doubled.today.Scenario))
-	if gap := size.QuotaGapOf(changed); gap != nil {
+	if gap := quotagap.Of(changed); gap != nil {
 		t.Errorf("gap on twice the nodes = %+v, want none", gap)
 	}
 }
@@ -83,7 +83,7 @@ func TestOtherSizesGetTodaysRaisedQuotas(t *testing.T) {
 // raised returns the answer that raises the quotas of a site after some other changes.
 func (s trialSite) raised(t *testing.T, others ...string) *Answer {
 	t.Helper()
-	s.today.quotaGap = size.QuotaGapOf(s.today.Scenario)
+	s.today.quotaGap = quotagap.Of(s.today.Scenario)
 	a := &Answer{advised: s.today}
 	for _, name := range append(others, metrics.QuotasChange) {
 		st, err := s.apply(name, a.advised)
@@ -151,14 +151,14 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 	volcano := withJobs(importSite(t, volcanoDump("allocate", "proportion")), "vision").raised(t)
 	wantIn(t, volcano.schedulerFile(volcanoFile), `'{"spec":{"capability":{"nvidia.com/gpu":"16"}}}' -- queues.scheduling.volcano.sh vision`,
 		`#   kubectl patch --type merge --patch '{"spec":{"capability":{"nvidia.com/gpu":"8"}}}'`)
-	if size.QuotaGapOf(volcano.advised.Scenario) != nil {
+	if quotagap.Of(volcano.advised.Scenario) != nil {
 		t.Error("the advised scenario of Volcano still has a gap")
 	}
 
 	const queues = "partitions: [{name: default, queues: [{name: root, queues: [{name: lab, resources: {max: {nvidia.com/gpu: 8}}, queues: [{name: a}]}]}]}]\n"
 	yunikorn := withJobs(importSite(t, map[string]string{"objects.yaml": twoNodes, "queues.yaml": queues}), "lab.a").raised(t)
 	wantIn(t, yunikorn.schedulerFile(yunikornFiles.advised), "nvidia.com/gpu: 16")
-	if size.QuotaGapOf(yunikorn.advised.Scenario) != nil {
+	if quotagap.Of(yunikorn.advised.Scenario) != nil {
 		t.Error("the advised scenario of YuniKorn still has a gap")
 	}
 
@@ -176,7 +176,7 @@ workload: {jobs: [{id: x, tenant: lab, gpus: 8, duration: 1h, gpuModels: [h100]}
 	a := siteOf(parse(t, fields), "").raised(t)
 	wantIn(t, a.schedulerFile(slurmFile), "\nsacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=16\n",
 		"#   sacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=8\n")
-	if gap := size.QuotaGapOf(a.advised.Scenario); gap != nil {
+	if gap := quotagap.Of(a.advised.Scenario); gap != nil {
 		t.Errorf("gap after the raise = %+v, want none", gap)
 	}
 }
@@ -185,7 +185,7 @@ workload: {jobs: [{id: x, tenant: lab, gpus: 8, duration: 1h, gpuModels: [h100]}
 func TestLiftedLimitsAreNotRaised(t *testing.T) {
 	const policy = "policies: [{name: volcano, queues: 'a(capability.gpu=8), b(capability.gpu=2 state=Closed)'}]\n"
 	s := siteOf(parse(t, twoQueues+policy+listed+pairs("p", 1, 0)), "")
-	s.today.quotaGap = size.QuotaGapOf(s.today.Scenario)
+	s.today.quotaGap = quotagap.Of(s.today.Scenario)
 	if raiseQuotas(s.today) == nil {
 		t.Fatal("today's quotas cannot be raised")
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
-	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -27,7 +27,7 @@ type setup struct {
 	// hadResourceQuotas says that today's setup has them. A real cluster keeps them until somebody lifts them.
 	hadResourceQuotas bool
 	// quotaGap is that of today's setup, so that the same quotas are raised whatever else changes. It may be nil; see helpfulGap.
-	quotaGap *size.QuotaGap
+	quotaGap *quotagap.Gap
 }
 
 func (s *setup) policy() *scenario.PolicyChoice { return &s.Policies[0] }

@@ -56,10 +56,7 @@ func textsOf(limits []Limit, quantities []string) []string {
 	var given, canonical []string
 	for i, quantity := range quantities {
 		given = append(given, limits[i].label()+quantity)
-		if parsed, err := resource.ParseQuantity(quantity); err == nil {
-			quantity = parsed.String()
-		}
-		canonical = append(canonical, limits[i].label()+quantity)
+		canonical = append(canonical, limits[i].label()+Canonical(quantity))
 	}
 	return slices.Compact([]string{strings.Join(given, " "), strings.Join(canonical, " ")})
 }
@@ -258,4 +255,13 @@ func listFlavors(flavorsOfQueue map[string][]string) string {
 		b.WriteString(";")
 	}
 	return b.String()
+}
+
+// Canonical returns a quantity as Kubernetes stores it, such as 1k for 1000. An undo tests for that text.
+func Canonical(quantity string) string {
+	parsed, notQuantity := resource.ParseQuantity(quantity)
+	if notQuantity != nil {
+		return quantity
+	}
+	return parsed.String()
 }

@@ -1,8 +1,10 @@
 package size
 
 import (
+	"cmp"
 	"fmt"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -11,12 +13,14 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/decide"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/topology"
 )
 
-// This file puts the owned GPUs that have no quota before a purchase. quotagap.go finds them.
+// This file puts the owned GPUs that have no quota before a purchase. Package quotagap finds them.
 
-// RaiseHelps reports whether the Raises of a QuotaGap shorten the waits by themselves, given the delays before and after them.
+// RaiseHelps reports whether the Raises of a quotagap.Gap shorten the waits by themselves, given the delays before and after them.
 // If they do not, the jobs wait for something else, and higher quotas would only give GPUs away.
 func RaiseHelps(before, after metrics.Delays) bool {
 	if after.UndoneGPUHours != before.UndoneGPUHours { // the delays are then those of different jobs
@@ -40,7 +44,7 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 		return err
 	}
 
-	f.gap = QuotaGapOf(today)
+	f.gap = quotagap.Of(today)
 	hasOwnChanges := asked.ForPlan // a plan weighs the raise among those
 	if f.gap == nil || f.gap.Raises == nil || hasOwnChanges || f.Refusal != nil || answer.RestLeads(s.logCheck) {
 		return nil
@@ -49,7 +53,7 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 	raised, err := s.fewestWithRaise(asked, f, today.Policies[0].Entry())
 	if raised != nil {
 		f.Choice = asked.choiceOf(raised, f.Today)
-		f.Choice.CoveringQuotas = f.gap.raised()
+		f.Choice.CoveringQuotas, f.Choice.isRaised = raisedGPUs(f.gap), true
 	}
 	return err
 }
@@ -98,17 +102,11 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, policy file.Polic
 func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0].outline.Metrics) }
 
 // raisesFirst reports whether the choice begins with quotas that cover today's GPUs.
-func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.CoveringQuotas != nil }
+func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.isRaised }
 
 // raiseSentences is the shortAnswer of a result that raisesFirst. The last sentence has the purchase without the raise.
 func (f *PolicyResult) raiseSentences(q *Question) conclusion {
-	p := f.Choice.point
-	decision := text.Sentence(f.gap.Action() + ", and buy no nodes")
-	if more := p.Nodes() - f.Today.Nodes; more > 0 {
-		decision = text.Sentence(fmt.Sprintf("%s, and then add %s with quotas to match", f.gap.Action(), text.Count(more, "node")))
-	}
-
-	c := decided(decision, f.outcome(q, p).Sentences(answer.Figures)...)
+	c := conclusion{headline: append(f.action(q), f.outcome(q, f.Choice.point).Sentences(answer.Figures)...)}
 	c.also = []string{"If the GPUs without a quota are kept for others, no tested size meets the target."}
 	if f.sufficient != nil {
 		c.also[0] = fmt.Sprintf("If the GPUs without a quota are kept for others, the target takes %s.", text.Count(f.sufficient.Nodes(), "node"))
@@ -121,6 +119,46 @@ func (f *PolicyResult) gapNotes(q *Question) notice.List {
 	if f.gap == nil || f.raisesFirst() || !q.raisesQuotas() || f.Refusal != nil {
 		return nil
 	}
-	return notice.List{notice.Doubt(ShortQuotas, "The quotas cover only %s of today's %s GPUs. The same share of the new GPUs gets no quota.",
-		text.Number(f.gap.QuotaGPUs, 0), text.Number(f.gap.UsableGPUs, 0))}
+	covered := fmt.Sprintf("The quotas cover only %s of today's %s GPUs", text.Number(f.gap.QuotaGPUs, 0), text.Number(f.gap.UsableGPUs, 0))
+	if f.gap.Stays != "" {
+		covered += ", and are not raised because " + string(f.gap.Stays)
+	}
+	return notice.List{notice.Doubt(ShortQuotas, "%s. The same share of the new GPUs gets no quota.", covered)}
+}
+
+// raisedGPUs lists the limits whose GPUs rise.
+func raisedGPUs(g *quotagap.Gap) (quotas []RaisedQuota) {
+	for _, raise := range g.Raises {
+		if a := raise.Amounts[0]; a.Resource == quotagap.GPU {
+			quotas = append(quotas, RaisedQuota{raise.Name, float64(a.Today) / topology.Milli, float64(a.To) / topology.Milli})
+		}
+	}
+	return quotas
+}
+
+// RaiseAction words the Raises of a gap as an imperative clause.
+func RaiseAction(g *quotagap.Gap) string {
+	const mostNamed = 3
+	if len(g.Raises) == 1 {
+		amounts := lists.Map(g.Raises[0].Amounts, amountInWords)
+		return fmt.Sprintf("raise the quota %s to %s", ownerOfQuota(g.Raises[0].Name), text.List(amounts))
+	}
+
+	gpus := raisedGPUs(g)
+	action := "raise " + quotasInWords(gpus)
+	switch {
+	case len(g.Raises) > mostNamed || len(gpus) < len(g.Raises):
+		return fmt.Sprintf("raise %s to cover the cluster", text.Count(len(g.Raises), "quota"))
+	case len(g.Amounts()) > len(gpus):
+		return action + ", with their other resources in proportion"
+	}
+	return action
+}
+
+func amountInWords(a quotagap.Raised) string {
+	if a.Resource == quotagap.Memory {
+		return a.Quantity(a.To) + " of memory"
+	}
+	nouns := map[string]string{quotagap.GPU: "GPUs", quotagap.CPU: "CPUs", quotagap.Nodes: "nodes"}
+	return a.Quantity(a.To) + " " + cmp.Or(nouns[a.Resource], a.Resource)
 }

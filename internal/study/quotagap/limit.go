@@ -1,0 +1,132 @@
+// Package quotagap decides, for all commands alike, whether a site owns GPUs that its limits keep the jobs from, and how those limits
+// would have to rise. It simulates nothing.
+//
+// limit.go has the one form of a limit, which kueue.go, entries.go and slurm.go fill in for each scheduler. gap.go measures what the
+// limits cover, on the nodes that nodes.go gives them. raise.go raises them.
+package quotagap
+
+import (
+	"math"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
+)
+
+// A Kind says what has a limit.
+type Kind int
+
+// The kinds.
+const (
+	OfQueue   Kind = iota // a queue of the scenario
+	OfCohort              // a cohort of Kueue
+	OfEntry               // a queue of Volcano or YuniKorn, in the policy's parameter queues
+	OfAccount             // an account of Slurm
+	OfQOS                 // a QOS of Slurm
+)
+
+// The resources that a scenario knows by name. Any other is an extended one.
+const (
+	GPU    = "gpu"
+	CPU    = "cpu"
+	Memory = "memory"
+	Pods   = "pods"
+	Nodes  = "node"
+)
+
+// A Place says where a scenario states the limit on one resource.
+type Place struct {
+	Kind     Kind
+	Owner    string // the name of the queue, cohort, account or QOS
+	Flavor   string // "" unless the limit is in a resource group, or on a GPU type of Slurm
+	Resource string
+	Borrows  bool   // it is a borrowingLimit
+	Path     string // of the field, for an override
+}
+
+// An amount is in milli-GPU, milli-CPU, bytes or pieces.
+type amount struct {
+	Place
+	n         int64
+	isPartial bool // other flavors have more of that resource for the same jobs
+}
+
+// A limit is what some jobs may use at once. They must also keep to the limits above it.
+type limit struct {
+	name     string // as the user knows it
+	amounts  []amount
+	flavor   *topology.Flavor // has all nodes if the limit is for no flavor
+	holds    func(*workloads.Job) bool
+	children []*limit
+
+	isFixed   bool  // it covers its GPUs, but is never raised
+	guarantee int64 // the milli-GPU that its owner keeps, if it has no limit on GPUs
+
+	// The functions of gap.go fill these in.
+	jobs       []*workloads.Job // with GPUs
+	own, below int64            // the milli-GPU that its amounts and its children let those use; may be unlimited
+}
+
+const unlimited = math.MaxInt64 / 4 // so that some can be added
+
+func (l *limit) covers() int64 { return min(l.own, l.below) }
+
+// stated returns nil if the limit does not bound a resource.
+func (l *limit) stated(resource string) *amount {
+	return lists.Find(l.amounts, func(a *amount) bool { return a.Resource == resource && !a.isPartial })
+}
+
+// A layer has the topmost limits of one kind, each with all that are below it. A job may be held by limits of several layers.
+type layer struct {
+	limits     []*limit
+	holdsEvery bool // a job that none of them holds is barred from all GPUs; otherwise it may use any
+}
+
+// layersOf returns the limits that the first policy of a scenario enforces.
+func layersOf(s *scenario.Scenario) []layer {
+	policy := &s.Policies[0]
+	switch root := policy.Root(); {
+	case root == "slurm" && s.Parsed().Slurm != nil && s.Parsed().Queues == nil:
+		return slurmLayers(s)
+	case root == "gang", root == "gang-topology":
+		return queueLayers(s, true)
+	case s.HasResourceQuotas(policy):
+		return queueLayers(s, false)
+	case AreInPolicy(policy):
+		return entryLayers(policy)
+	case policy.Declaration.Complete(policy.Params)["quotaLimits"] == "on":
+		return queueLayers(s, false)
+	}
+	return nil
+}
+
+// nest puts each of some limits below its parent, and returns those that have none.
+func nest(limits []*limit, parentOf func(*limit) *limit) (topmost []*limit) {
+	for _, l := range limits {
+		if parent := parentOf(l); parent != nil {
+			parent.children = append(parent.children, l)
+		} else {
+			topmost = append(topmost, l)
+		}
+	}
+	return topmost
+}
+
+// allOf lists some limits and those below them, each before its children.
+func allOf(limits []*limit) (all []*limit) {
+	for _, l := range limits {
+		all = slices.Concat(all, []*limit{l}, allOf(l.children))
+	}
+	return all
+}
+
+// appendAmount adds that of a resource, unless it is nil. field continues the path of the place.
+func appendAmount[N ~int64](amounts []amount, place Place, resource, field string, n *N) []amount {
+	if n == nil {
+		return amounts
+	}
+	place.Resource, place.Path = resource, place.Path+field
+	return append(amounts, amount{Place: place, n: int64(*n)})
+}
