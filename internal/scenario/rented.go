@@ -79,10 +79,6 @@ func notePoolLimits(c *sim.Config, r *stage.Report) {
 			text.Number(float64(limit)/topology.Milli, 0), text.Number(float64(owned)/topology.Milli, 0)).
 			WithRemedy(": ", "raise the quotas"))
 	}
-	if r.Assumptions.Has(notice.QuotasFollowCluster) && !hasDefaultQuota {
-		r.Warnings.Add(notice.Warning("quotas-include-pool", "the quotas grow with the pool even while nothing is rented, which shortens waits by itself").
-			WithRemedy("; ", "--set scale.quotas=fixed keeps them"))
-	}
 	if c.Slurm != nil && c.Slurm.Topology.Plugin == slurmsite.Block {
 		r.Doubt("pool-ignores-blocks", "the pool does not see Slurm's blocks, so under slurm a job may wait for a whole block "+
 			"although nodes could be rented")

@@ -10,6 +10,9 @@ type QuotaChange struct {
 	ExceedGPUs bool `json:"exceed_gpus,omitempty"`
 
 	SomeAreFixed bool `json:"some_are_fixed,omitempty"` // scale.fixedQuotas names some
+
+	// ForPools lists the GPU quotas, as in "llm=96 and vision=64", if they count the nodes that could be rented.
+	ForPools string `json:"for_pools,omitempty"`
 }
 
 // A QuotaSurplus is stated quota far above the GPUs that it covers. Without a Flavor or a GPUModel, those are the cluster's.

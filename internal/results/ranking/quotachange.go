@@ -23,6 +23,9 @@ func QuotaClause(changes ...*hardware.QuotaChange) []string {
 
 	var all hardware.QuotaChange
 	for _, c := range changes {
+		if c.ForPools != "" {
+			return []string{"the quotas count the largest pool in every row, even while nothing is rented (" + c.ForPools + ")"}
+		}
 		all.Grow = all.Grow || c.Grow
 		all.Shrink = all.Shrink || c.Shrink
 		all.Stay = all.Stay || c.Stay

@@ -128,8 +128,8 @@ func (cluster *Cluster) addRented(list nodeList, pools []file.RentedPool, descri
 
 // withFullStock returns the value of Stocked, for the list of the owned nodes.
 func (cluster *Cluster) withFullStock(list nodeList, pools []file.RentedPool, described *file.Cluster) *topology.Cluster {
-	isSoldOut := func(pool file.RentedPool) bool { return pool.Max > 0 && largestSize(&pool) == 0 }
-	if !slices.ContainsFunc(pools, isSoldOut) {
+	isShort := func(pool file.RentedPool) bool { return largestSize(&pool) < pool.Max }
+	if !slices.ContainsFunc(pools, isShort) {
 		return nil
 	}
 	pools = slices.Clone(pools)

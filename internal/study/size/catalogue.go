@@ -25,7 +25,7 @@ type catalogue struct {
 	offers []file.Offer // by name, so that their order decides nothing
 	pools  []pool       // those that can have nodes
 
-	flavorPools map[string][]string // see poolsByFlavor
+	flavorPools map[string][]string // see scenario.PoolsByFlavor
 
 	models  []string           // of the owned GPUs
 	base    string             // the model on which the durations were measured
@@ -45,7 +45,7 @@ func catalogueOf(s *scenario.Scenario, kinds []clusters.Kind) (*catalogue, error
 		return nil, fmt.Errorf("offers[%s].buy: the search for nodes chooses it: remove it, or list the bought nodes in the cluster", bought.Name)
 	}
 	c := &catalogue{file: f, today: s.Config, speeds: f.Speeds, pinned: keepToOneModel(s), topGPUs: ampleGPUs(s)}
-	c.flavorPools = poolsByFlavor(s.Config)
+	c.flavorPools = scenario.PoolsByFlavor(s.Config)
 	c.offers = slices.SortedFunc(slices.Values(f.Offers), func(a, b file.Offer) int { return cmp.Compare(a.Name, b.Name) })
 	for i := range c.offers {
 		c.complete(&c.offers[i], kinds)
@@ -174,13 +174,18 @@ func poolSets(names []string) [][]string {
 	return sets
 }
 
-// RentingOnly returns the paths and values that keep a scenario from renting, but from some pools. The others stay
-// without stock, unless none is left, the cluster lists its own nodes, and no event or flavor could name theirs.
-func RentingOnly(f *file.File, pools ...string) (pairs []string) {
-	needsPools := f.Cluster.ListsNoNodes() || f.HasEvents() || len(f.Flavors) > 0
-	if len(pools) == 0 && !needsPools {
-		return []string{"rented", "null"}
+// WithoutRenting returns the paths and values that give a scenario its owned nodes alone. Its pools stay without stock if the cluster
+// lists no nodes, or if an event or a flavor could name theirs.
+func WithoutRenting(f *file.File) []string {
+	if f.Cluster.ListsNoNodes() || f.HasEvents() || len(f.Flavors) > 0 {
+		return rentingOnly(f, nil)
 	}
+	return []string{"rented", "null"}
+}
+
+// rentingOnly takes the stock from all pools but some. The pools themselves stay, so that quotas which count their nodes are the same
+// whether or not anything is rented.
+func rentingOnly(f *file.File, pools []string) (pairs []string) {
 	for i := range f.Rented {
 		if !slices.Contains(pools, f.Rented[i].Name) {
 			pairs = append(pairs, fmt.Sprintf("rented[%d].stock", i), "[{at: 0s, nodes: 0}]")

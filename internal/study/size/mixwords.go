@@ -46,15 +46,21 @@ func (m *Mix) sentences() []answer.Sentence {
 	}
 
 	sentences := answer.Decision.Of(text.Sentence(m.Action(m.Cheapest)))
-	if m.raisesQuotas {
-		sentences = append(sentences, answer.Reservation.Of(RaiseInProportion)...)
-	}
+	sentences = append(sentences, answer.Reservation.Of(m.QuotaSentence())...)
 	cost := fmt.Sprintf("That has the least total cost, %s an hour.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency))
 	return slices.Concat(sentences, answer.Figures.Of(cost), answer.Figures.Of(m.Alternative()...))
 }
 
-// RaiseInProportion follows a purchase whose nodes were simulated with larger quotas.
-const RaiseInProportion = "Raise the quotas in proportion to the nodes."
+// QuotaSentence names the quotas with which the cheapest mix was simulated. It is "" if those are today's.
+func (m *Mix) QuotaSentence() string {
+	switch change := m.Cheapest.Point.QuotaChange(); {
+	case change != nil && change.ForPools != "":
+		return fmt.Sprintf("Set the GPU quotas to %s, which count the whole pool even while nothing is rented.", change.ForPools)
+	case m.raisesQuotas:
+		return answer.RaiseInProportion
+	}
+	return ""
+}
 
 // Alternative compares the cheapest mix with the best one that does, or does not, rent.
 func (m *Mix) Alternative() []string {

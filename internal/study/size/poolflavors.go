@@ -4,39 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/model/rental"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 )
-
-// poolsByFlavor returns the pools of each flavor that has some. It is empty unless the cluster owns nodes, and no
-// flavor has both owned and rented ones.
-func poolsByFlavor(c *sim.Config) map[string][]string {
-	pools := rental.PoolsOf(c)
-	owned := c.Cluster.Nodes[:rental.OwnedNodes(c.Cluster, pools)]
-	if len(owned) == 0 {
-		return nil
-	}
-	byFlavor := map[string][]string{}
-	for _, flavor := range c.Flavors {
-		for _, p := range pools {
-			if len(p.Nodes) > 0 && flavor.Has(&c.Cluster.Nodes[p.Nodes[0]]) {
-				byFlavor[flavor.Name] = append(byFlavor[flavor.Name], p.Name)
-			}
-		}
-		isOfFlavor := func(n topology.Node) bool { return flavor.Has(&n) }
-		if byFlavor[flavor.Name] != nil && slices.ContainsFunc(owned, isOfFlavor) {
-			return nil
-		}
-	}
-	return byFlavor
-}
 
 // PoolsHaveOwnQuota reports whether the pools are flavors apart from the owned nodes. A node that is bought cannot
 // use their quota.
-func PoolsHaveOwnQuota(s *scenario.Scenario) bool { return len(poolsByFlavor(s.Config)) > 0 }
+func PoolsHaveOwnQuota(s *scenario.Scenario) bool { return len(scenario.PoolsByFlavor(s.Config)) > 0 }
 
 // closingFlavors returns the paths and values that take the GPU quota from the flavors whose pools are all given up.
 // Kueue would admit jobs to them, which never get a node.

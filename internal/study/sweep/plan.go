@@ -100,6 +100,9 @@ func NewPlanOn(ctx context.Context, site *study.Evaluator, s *matrix.Study, vers
 	}); err != nil {
 		return nil, err
 	}
+	if err := p.givePoolsSameQuotas(); err != nil {
+		return nil, err
+	}
 	if err := p.CheckMetrics(s.Metrics); err != nil {
 		return nil, err
 	}

@@ -40,6 +40,8 @@ type variant struct {
 	warnings    notice.List
 	groups      metrics.GroupNames
 
+	pools             []file.RentedPool
+	quotasCountPools  bool
 	leavesPackingOpen bool
 	isHopeless        bool // see hopeless.go
 }
@@ -80,6 +82,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.stepsOwner = steps.Owner(r, r.Policies)
 	s.leavesPackingOpen = steps.LeavesPackingOpen(r)
 	s.traits = traitsOf(r)
+	s.pools, s.quotasCountPools = f.Rented, r.QuotasCountPools()
 	s.assumptions, s.warnings = study.StoredNotes(r), r.Warnings
 	s.assumptions.Add(notes...)
 	s.nodes, s.cost = r.Nodes(), cost(r.Config)
