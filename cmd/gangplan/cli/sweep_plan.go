@@ -66,7 +66,7 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	if err := f.setTargets(p, s); err != nil {
+	if err := f.setTargets(cmd.Context(), p, s); err != nil {
 		return err
 	}
 	if f.job.Shards, err = p.Shards(f.job.Shards); err != nil {

@@ -37,7 +37,7 @@ var operators = []struct {
 var percentBases = map[string]string{"GPU-hours": "gpu_hours.capacity", "jobs": "jobs.submitted"}
 
 // ParseTarget parses METRIC OP VALUE. VALUE may be a duration for times, or a percentage of
-// capacity for GPU-hours and of submitted jobs for jobs.
+// capacity for GPU-hours and of submitted jobs for jobs. It may also be the word today.
 func ParseTarget(s string) (Target, error) {
 	t, err := parseTarget(s)
 	if err != nil {
@@ -75,8 +75,14 @@ func parseTarget(s string) (Target, error) {
 }
 
 func (t *Target) read(unit string) error {
+	if t.isOpen() { // WithTodaysFigures replaces it
+		t.Value = math.MaxFloat64
+		return nil
+	}
+
 	var err error
-	if percent, ok := strings.CutSuffix(t.text, "%"); ok {
+	value := strings.TrimPrefix(t.text, todayWord+"=")
+	if percent, ok := strings.CutSuffix(value, "%"); ok {
 		whole, known := percentBases[unit]
 		if !known && unit != "ratio" {
 			return fmt.Errorf("a percentage of %s has no meaning: expected a number of %s", t.Metric, unit)
@@ -92,11 +98,11 @@ func (t *Target) read(unit string) error {
 		return nil
 	}
 	if unit == "s" {
-		d, err := file.ParseDuration(t.text)
+		d, err := file.ParseDuration(value)
 		t.Value = float64(d) / 1e9
 		return err
 	}
-	if t.Value, err = strconv.ParseFloat(t.text, 64); err != nil || notFinite(t.Value) {
+	if t.Value, err = strconv.ParseFloat(value, 64); err != nil || notFinite(t.Value) {
 		return fmt.Errorf("%q: expected a number of %s", t.text, unit)
 	}
 	return nil
