@@ -12,6 +12,7 @@ import (
 func Answer(data []byte) ([]byte, error) {
 	return result(data, unversioned, func(root *object) {
 		figures(root)
+		walk(root, correctedOfMeans)
 		typeLists(root, background)
 		switch {
 		case root.has("decision"):
@@ -93,7 +94,12 @@ func size(root *object) {
 	for _, policy := range policies {
 		policy.fill("headline_sentences", 1)
 		for _, point := range policy.children("curve") {
+			rejectedPoint(point)
 			point.fill("window_share_of_capacity", point.get("share_of_capacity"))
+		}
+		answerOfHeadline(policy)
+		if purchase := policy.child("purchase"); purchase != nil {
+			purchase.rename("difference", "difference_with_headroom")
 		}
 	}
 
@@ -103,6 +109,36 @@ func size(root *object) {
 	if opening := root.child("opening"); opening != nil && !opening.has("roles") {
 		opening.set("headline", listOf(withoutRemedies(opening.texts("headline"), root)...))
 		fillRoles(opening)
+	}
+}
+
+// answerOfHeadline replaces the size at which the uncorrected waits met the targets.
+func answerOfHeadline(policy *object) {
+	if corrected := policy.child("corrected"); corrected != nil && !policy.has("own_or_rent") {
+		policy.set("answer", corrected.get("answer"))
+	}
+	if policy.has("cannot_tell_because") {
+		policy.set("answer", nil)
+	}
+	policy.set("met", policy.has("answer"))
+}
+
+// rejectedPoint gives a verdict to a point that did not count. Any other was judged by its uncorrected waits, and keeps only those.
+func rejectedPoint(point *object) {
+	switch {
+	case point.isTrue("excluded"):
+		point.set("verdict", "leaves-jobs-out")
+	case point.isTrue("overloaded"):
+		point.set("verdict", "overloaded")
+	}
+}
+
+// correctedOfMeans gives a point the corrected waits of all its replays, in place of those of the first.
+func correctedOfMeans(point *object) {
+	for _, key := range []string{"corrected", "corrected_low", "corrected_high"} {
+		if means := point.child("means"); means.has(key) {
+			point.set(key, means.get(key))
+		}
 	}
 }
 

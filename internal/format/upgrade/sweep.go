@@ -11,6 +11,9 @@ func Sweep(data []byte) ([]byte, error) {
 	return result(data, alpha, func(root *object) {
 		figures(root)
 		walk(root.get("estimates"), onlyReplay)
+		if root.has("targets") {
+			walk(root, verdictOfEstimate)
+		}
 		typeLists(root, mayChange)
 		adviceForAssumed(root)
 		for _, axis := range root.children("axes") {
@@ -68,4 +71,23 @@ func ignoredNone(axis *object) []*object {
 		return nil
 	}
 	return []*object{newNote(mislabelled, mayReverse, "the cells with "+axis.text("name")+"=none ran with Kueue's default timeout")}
+}
+
+// verdictOfEstimate folds the flags of an estimate into its verdict.
+func verdictOfEstimate(estimate *object) {
+	if !estimate.has("mean_times") {
+		return
+	}
+	verdict := "misses"
+	switch {
+	case estimate.isTrue("meets_target"):
+		verdict = "meets"
+	case estimate.isTrue("overloaded"):
+		verdict = "overloaded"
+	case estimate.isTrue("unsupported"):
+		verdict = "unsupported"
+	case estimate.isTrue("may_meet_target"):
+		verdict = "may-meet"
+	}
+	estimate.set("verdict", verdict)
 }

@@ -392,9 +392,8 @@ func (s *steps) countNodes(p *Plan) {
 	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {
 		p.Offer = bought[0].Name
 	}
-	rents := p.Mix != nil && p.Mix.Cheapest.Rents
-	p.QuotasGrow = decided.quotasGrow && (*p.Nodes.ToBuy > 0 || rents && !s.poolsHaveQuota)
-	if decided.result.Purchase != nil && !p.BuysOffer() || decided.OwnedWithHeadroom != nil {
+	p.QuotasGrow = decided.quotasGrow && *p.Nodes.ToBuy > 0 || p.Mix != nil && p.Mix.QuotaSentence() != ""
+	if decided.SupportsHeadroom {
 		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
 	}
 	if decided.Cost != nil {

@@ -3,12 +3,11 @@ package plan
 import (
 	"fmt"
 	"slices"
-	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -74,74 +73,6 @@ func (p *Plan) reproducesTargetWait() bool {
 	return record.MatchOf(record.Error([]record.Pair{{Recorded: *recorded, Predicted: *simulated}})) == record.Good
 }
 
-func (p *Plan) sizesTable() waitTable {
-	g := waitTable{Grid: tableprint.Grid{Header: []string{"", "nodes", metrics.Title(p.Metric)}, Words: 1}}
-	largest := p.Sizes[len(p.Sizes)-1]
-	hasUse, isPriced := largest.Busy > 0, largest.Cost != nil
-	if hasUse {
-		g.Header = append(g.Header, "busy")
-	}
-	if isPriced {
-		g.Header = append(g.Header, "more a month")
-	}
-	model := p.boughtModel()
-	if model != "" {
-		g.Header = append(g.Header, size.BusyHeading(model))
-	}
-	add := func(label, wait string, expected *answer.Range, o Option) {
-		g.figures = append(g.figures, answer.Row{Name: label, Nodes: o.Nodes, Replays: o.Replays, ExpectedWait: expected})
-		if o.Overloaded {
-			label += ", overloaded"
-		}
-		row := []string{label, strconv.Itoa(o.Nodes), wait}
-		if hasUse {
-			row = append(row, o.BusyText(p.busyInRow(label, o.Busy)))
-		}
-		switch {
-		case isPriced && o.Cost != nil:
-			row = append(row, o.Cost.String())
-		case isPriced:
-			row = append(row, tableprint.None)
-		}
-		if model != "" {
-			row = append(row, p.useInRow(label, o.ModelUse).BusyCell(model))
-		}
-		g.add(row, o.Replays)
-	}
-	addPoint := func(label string, point *Point) {
-		add(label, point.waitText(), point.expectedWait(), Option{Nodes: point.Nodes, Busy: point.Shares.Useful, Replays: point.Replays, ModelUse: point.ModelUse})
-	}
-	if p.WhatIf != nil {
-		addPoint("today", &p.WhatIf.Today)
-	}
-	first := p.BaseLabel()
-	if today := p.AsIs.At(p.Nodes.Today); today != nil && today.CostPerHour != nil {
-		first += ", renting"
-	}
-	if today := p.AsIs.At(p.Nodes.Today); today != nil && p.MakesChanges() {
-		addPoint(first, today)
-		first = "with " + p.ChangeName()
-	}
-	add(first, p.Sizes[0].Wait.String(), answer.Range(p.Sizes[0].Wait).Finite(), p.Sizes[0])
-	tableprint.RecommendLastIf(&g.Grid, p.recommends(p.Sizes[0].Nodes))
-	for _, o := range withPurchase(p.Sizes[1:], p.FirstStage) {
-		if !p.HidesOptions() {
-			add(p.labelOf(o), o.Wait.String(), answer.Range(o.Wait).Finite(), o)
-			tableprint.RecommendLastIf(&g.Grid, p.recommends(o.Nodes))
-		}
-	}
-	if p.MakesChanges() && !p.DefaultTarget && p.Nodes.AsIs != nil && p.AsIs.At(*p.Nodes.AsIs) != nil {
-		addPoint(size.NeededRow+" without a change", p.AsIs.At(*p.Nodes.AsIs))
-	}
-	if changed := p.ChangedToday(); changed != nil {
-		addPoint("with "+p.ChangeName(), changed)
-	}
-	if after := p.AfterRemedy; after != nil {
-		add(p.remedyLabel(), after.WaitText(), nil, Option{Nodes: after.Nodes, Busy: after.Busy, Replays: 1})
-	}
-	return g
-}
-
 // boughtModel returns the GPU model whose busy share the headline quotes, or "".
 func (p *Plan) boughtModel() string {
 	switch {
@@ -169,6 +100,8 @@ func (p *Plan) labelOf(o Option) string {
 		return label + " (meets the target)"
 	case p.FirstStage != nil && o.Nodes == p.FirstStage.Nodes:
 		return label + " (first stage)"
+	case p.Purchase != nil && !p.DefaultTarget && o.Nodes == file.Or(p.Nodes.WithHeadroom, 0):
+		return label + " (" + size.PercentOf(p.Headroom) + " headroom)"
 	}
 	return label
 }

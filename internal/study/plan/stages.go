@@ -30,7 +30,7 @@ func (s *steps) findFirstStage(ctx context.Context, p *Plan) error {
 		return err
 	}
 
-	listed := lists.Map(p.Sizes[1:], func(o Option) *size.Choice { return o.choice })
+	listed := lists.Map(s.asIs.options[1:], func(o Option) *size.Choice { return o.choice })
 	for _, c := range append(listed, largest) {
 		if c.Point().Nodes() <= most && s.isExpectedToMeet(c.Point()) {
 			p.FirstStage = s.optionOf(c)

@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // NeededRow labels the smallest size that meets the targets.
@@ -65,7 +64,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if f.sufficient != nil && len(earlier) > 0 {
 		mark(earlier[len(earlier)-1].Values)
 	}
-	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil {
+	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil && p.point.isSupported() {
 		mark(f.Recommended, PercentOf(p.Headroom)+" headroom")
 	}
 	for i := range points {
@@ -96,54 +95,49 @@ func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
 	return lists.Map(f.markedPoints(q), func(p markedPoint) int { return p.Shown().Replays })
 }
 
-// valueTable shows the targets at the values that matter, with the record beside today's.
-func (a *Answer) valueTable(f *PolicyResult) tableprint.Grid {
-	q := a.question
-	hasRecord := f.Today != nil && len(f.Today.Recorded) > 0
-	g := tableprint.Grid{Header: []string{cmp.Or(file.TitleOf(a.Field), a.short()), ""}, Words: 2}
-	var cells []func(markedPoint) string
-	column := func(heading string, cell func(markedPoint) string) {
-		g.Header, cells = append(g.Header, heading), append(cells, cell)
-	}
-	for _, name := range q.targetMetrics() {
-		column(metrics.Title(name), func(p markedPoint) string { return p.targetCell(q, name) })
-		if f.Curve[0].Corrected.Has(name) {
-			column("expected", func(p markedPoint) string { return p.expectedText(name) })
+// sizeRows shows the targets at the values that matter, with the record beside today's.
+func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
+	q, replays := a.question, f.replaysOfRows(a.question)
+	return lists.Map(f.markedPoints(q), func(p markedPoint) answer.SizeRow {
+		row := answer.SizeRow{Label: strings.Join(p.roles, ", "), Value: p.Label() + replays.Mark(p.Shown().Replays)}
+		row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
+		if q.buysNodes() {
+			row.Nodes = p.Nodes()
 		}
-		if !hasRecord || !f.Today.Recorded.Has(name) {
-			continue
+		if target := q.Targets[0]; target.BoundsTime() {
+			row.ExpectedWait = answer.Range(p.Span(target.Metric)).Finite()
 		}
-		heading := "recorded"
-		if !f.hasOwnRecord(q) {
-			heading = "recorded before"
+
+		for _, metric := range q.targetMetrics() {
+			row.Figures = append(row.Figures, f.cellsOfTarget(q, p, metric)...)
 		}
-		column(heading, func(p markedPoint) string {
-			if !slices.Contains(p.roles, answer.BaseLabel(q.isWhatIf())) {
-				return ""
-			}
-			return shortValue(f.Today.Recorded, name)
-		})
-	}
-	column("busy", func(p markedPoint) string { return p.BusyText(p.WindowSplit.Useful) })
-	column("meets it", func(p markedPoint) string {
+		verdict := a.metText(p.Point)
 		if p.OnlyFirstMisses() {
-			return notAsLogged
+			verdict = notAsLogged
 		}
-		return a.metText(p.Point)
+		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), []answer.SizeCell{{Heading: "meets it", Text: verdict}})
+		return row
 	})
-	if model := f.quotedModel(); model != "" {
-		column(BusyHeading(model), func(p markedPoint) string { return p.BusyCell(model) })
+}
+
+func (f *PolicyResult) cellsOfTarget(q *Question, p markedPoint, metric string) []answer.SizeCell {
+	cells := TargetCells(metric, p.Corrected.Has(metric), p.expectedText(metric), p.targetCell(q, metric))
+	recorded := answer.SizeCell{Heading: "recorded"}
+	if !f.hasOwnRecord(q) {
+		recorded.Heading = "recorded before"
 	}
-	replays := f.replaysOfRows(q)
-	for _, p := range f.markedPoints(q) {
-		row := []string{label(p.Values) + replays.Mark(p.Shown().Replays), strings.Join(p.roles, ", ")}
-		for _, cell := range cells {
-			row = append(row, cell(p))
-		}
-		g.Rows = append(g.Rows, row)
-		tableprint.RecommendLastIf(&g, f.advises(p.Point))
+	if slices.Contains(p.roles, answer.BaseLabel(q.isWhatIf())) && f.Today.Recorded.Has(metric) {
+		recorded.Text = shortValue(f.Today.Recorded, metric)
 	}
-	return g
+	return append(cells, recorded)
+}
+
+// TargetCells has the simulated value of a target's metric, after the expected one if a record corrects that.
+func TargetCells(metric string, isCorrected bool, expected, simulated string) []answer.SizeCell {
+	if !isCorrected {
+		return []answer.SizeCell{{Heading: metrics.Title(metric), Text: simulated}}
+	}
+	return []answer.SizeCell{{Heading: "expected " + metrics.Title(metric), Text: expected}, {Heading: "simulated", Text: simulated}}
 }
 
 // targetCell writes the median of a target's metric. Where that meets the target although too many seeds miss it,

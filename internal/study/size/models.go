@@ -54,6 +54,15 @@ func (u ModelUse) BusyText(replayed float64) string {
 	return text.Number(100*u.Floor.BusyShare("", replayed), 0) + "%"
 }
 
+// BusyCells has the busy share of all GPUs, given that of the replay, and that of a model unless it is "".
+func (u ModelUse) BusyCells(replayed float64, model string) []answer.SizeCell {
+	cells := []answer.SizeCell{{Heading: "busy", Text: u.BusyText(replayed)}}
+	if model != "" {
+		cells = append(cells, answer.SizeCell{Heading: BusyHeading(model), Text: u.BusyCell(model)})
+	}
+	return cells
+}
+
 // BusyHeading is that of a column of BusyCell.
 func BusyHeading(model string) string { return text.OneLine(model) + " busy" }
 

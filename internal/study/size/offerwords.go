@@ -38,6 +38,9 @@ func (offers Offers) Undecided() Offers {
 // helps reports whether some nodes of the offer are needed and meet the targets, if only at an assumed speed.
 func (o Offer) helps() bool { return o.Point != nil || o.NodesAtEqualSpeed != nil }
 
+// Help reports whether some offer helps.
+func (offers Offers) Help() bool { return slices.ContainsFunc(offers, Offer.helps) }
+
 func (offers Offers) names() (names []string) {
 	for i := range offers {
 		names = append(names, offers[i].Name)
@@ -95,7 +98,7 @@ func (offers Offers) sentences(currency string) conclusion {
 	}
 
 	switch cheapest, undecided := offers.Cheapest(), offers.Undecided(); {
-	case cheapest == nil && !slices.ContainsFunc(offers, Offer.helps):
+	case cheapest == nil && !offers.Help():
 		return decided("No offer alone is shown to meet the target, however many of its nodes are bought.", answer.Figures.Of(offers.tooSmall()...)...)
 	case cheapest == nil:
 		return decided("The offers cannot be compared, because nobody has stated how fast their GPUs are against today's.", answer.Figures.Of(offers[0].unstated)...)
@@ -204,7 +207,7 @@ func (offers Offers) Sources() []string {
 // Table has a row for each offer, with one metric of the targets. It has none if nothing has to be bought,
 // or nothing helps.
 func (offers Offers) Table(metric, currency string) tableprint.Grid {
-	if !slices.ContainsFunc(offers, Offer.helps) {
+	if !offers.Help() {
 		return tableprint.Grid{}
 	}
 	g := tableprint.Grid{Words: 1,

@@ -25,6 +25,14 @@ func (q *Question) labelsIn(s *scenario.Scenario) []string {
 	return lists.AppendNew(labels, s.Today().Policy)
 }
 
+// onlyLabel is "" unless the question names exactly one policy.
+func (q *Question) onlyLabel() string {
+	if len(q.Labels) != 1 {
+		return ""
+	}
+	return q.Labels[0]
+}
+
 // underTodaysPolicy returns the result that leads a comparison for a log or a whole cluster, as plan decides under that policy alone. It may be nil.
 func (a *Answer) underTodaysPolicy() *PolicyResult {
 	q := a.question

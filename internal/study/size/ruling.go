@@ -41,23 +41,14 @@ func (f *PolicyResult) purchaseRuling(q *Question) answer.Ruling {
 	r.Nodes, r.NodesToBuy = &nodes, &toBuy
 	if f.Mix != nil {
 		r.Kind = answer.Own
-	} else if f.Purchase != nil && !f.buysOffer() && !f.raisesFirst() { // otherwise its headroom is that of another cluster
+	} else if f.Purchase != nil && f.chosenHardware() == nil && f.Purchase.point.isSupported() { // otherwise its headroom is that of another cluster
 		r.NodesWithHeadroom = new(f.Purchase.point.Nodes())
 	}
 	return r
 }
 
-func (f *PolicyResult) rows(q *Question) []answer.Row {
-	return lists.Map(f.markedPoints(q), func(p markedPoint) answer.Row {
-		row := answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
-		if q.buysNodes() {
-			row.Nodes = p.Nodes()
-		}
-		if target := q.Targets[0]; target.BoundsTime() {
-			row.ExpectedWait = answer.Range(p.Span(target.Metric)).Finite()
-		}
-		return row
-	})
+func (a *Answer) rows(f *PolicyResult) []answer.Row {
+	return lists.Map(a.sizeRows(f), func(row answer.SizeRow) answer.Row { return row.Row })
 }
 
 // advises reports whether a point is the answer.

@@ -26,6 +26,10 @@ type Verdict struct {
 	Best   []string      `json:"best,omitempty"`
 	Chosen string        `json:"chosen,omitempty"`
 	Values []ValueResult `json:"values"`
+
+	// WithoutChanges is nil unless the size of the headline needs the recommended changes. Values has those changes too, and this has
+	// the same values with today's settings.
+	WithoutChanges []ValueResult `json:"without_changes,omitempty"`
 	// Packing is nil unless a losing value of a choice has also run with packing.
 	Packing *ranking.PackingCheck `json:"packing,omitempty"`
 	// Standings has each value of a choice, and each packed row, with every size, demand and network.
@@ -110,6 +114,33 @@ func (r *Review) decide() {
 	position := func(v Verdict) int { return slices.Index(r.Dimensions, r.dimensionOf(v)) }
 	slices.SortFunc(r.verdicts, func(a, b Verdict) int { return position(a) - position(b) })
 	r.onQuotas = r.quotaSentences()
+	if r.sizeNeedsChanges() {
+		r.giveValuesTheChanges()
+	}
+}
+
+// giveValuesTheChanges lets the values of the sizes and the demands hold with the changes, as the chosen size does.
+func (r *Review) giveValuesTheChanges() {
+	for i := range r.verdicts {
+		v := &r.verdicts[i]
+		d := r.dimensionOf(*v)
+		if d.Role != SizeRole && d.Role != DemandRole {
+			continue
+		}
+		through := r.named
+		if d.Role == DemandRole { // its values are at today's size
+			through = r.changed(r.Chosen)
+		}
+		line := r.line(through, d)
+		changed := r.newVerdict(d, line)
+		for k, s := range line {
+			if d.Role == DemandRole && !s.Agrees(through, d) {
+				need, _ := r.needOf(upToLargestSupported(r.sizesOf(s)), func(s *Setup) bool { return !s.meetsTargets() })
+				changed.Values[k].Needs = &need
+			}
+		}
+		v.WithoutChanges, v.Values, v.At = v.Values, changed.Values, changed.At
+	}
 }
 
 func (r *Review) dimensionOf(v Verdict) *Dimension {

@@ -60,7 +60,7 @@ func (m *Measure) middle(s *Setup) float64 { return stats.Mean(m.Values(s)) }
 func (r *Review) nameByGain(today, named *Setup, sizes []*Setup) namedSize {
 	m, axes := r.sizeMeasure(), r.sizeAxes()
 	sparesNodes := named != sizes[len(sizes)-1] && ranking.ClearlyLonger(m.middle(today), m.middle(named))
-	added, count := axes.added(today, named)
+	added, count := axes.added(today, named, "more ")
 	o := r.figures(today, named)
 
 	decision := "most of the gain comes with " + axes.phrase(named)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -32,7 +31,12 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 	}
 
 	// The changes have run with this very setting, so of their conditions only that on the scheduler is left.
-	decision := r.purchaseWithChanges(advised)
+	purchase, isKnown := r.nodesToBuy(advised)
+	if !isKnown {
+		purchase.Instead = "use " + axes.phrase(advised)
+	}
+	purchase.Changes = r.recommendation().Action
+	decision := purchase.Action()
 	if r.isConditional() || r.guessesListedPolicy() {
 		decision = answer.If(r.decision().Concerns[:1], decision)
 	}
@@ -52,33 +56,21 @@ func (r *Review) mayBuyFewerThan(named *Setup) bool {
 	return exceedsToday && !slices.ContainsFunc(r.sizesOf(named), isSmaller)
 }
 
-// purchaseWithChanges is an imperative clause with a size and the recommended changes.
-func (r *Review) purchaseWithChanges(named *Setup) string {
+// nodesToBuy is what a site has to do in order to have a size. That is known only if the sweep has today's, and no smaller one is named.
+func (r *Review) nodesToBuy(named *Setup) (p answer.Purchase, isKnown bool) {
 	axes := r.sizeAxes()
-	added, _ := axes.added(r.Chosen, named)
-	nodes := named.cells[0].Nodes
-	purchase := "use " + axes.phrase(named)
-	switch {
-	case r.MarksToday(named, axes...) && nodes > 0:
-		purchase = "keep your " + text.Count(nodes, "node")
-	case r.MarksToday(r.Chosen, axes...) && added != "":
-		purchase = "buy " + added
+	if !r.MarksToday(r.Chosen, axes...) {
+		return p, false
 	}
-
-	// A single change may list some quotas, and several may have one name, such as Kueue with topology.
-	changes := r.recommendation().Action
-	if isList := len(r.recommendation().Changes) > 1 && strings.Contains(changes, " and "); isList {
-		return purchase + ", " + changes
-	}
-	return purchase + ", and " + changes
+	p.Nodes, _ = axes.added(r.Chosen, named, "")
+	return p, p.Nodes != "" || r.MarksToday(named, axes...)
 }
 
 // figuresWithChanges gives the wait or delay of the first target against today's, and the cost.
 func (r *Review) figuresWithChanges(named *Setup) []answer.Sentence {
 	m, today := r.sizeMeasure(), r.Chosen
 	o := m.outcome(named)
-	o.Basis = answer.Estimated
-
+	o.Basis, o.Where = answer.Estimated, "on "+r.sizeAxes().phrase(named)
 	falls := m.Values(today) != nil && ranking.ClearlyLonger(m.Mean(today), m.high(named))
 	if falls && o.Fault == "" && r.MarksToday(today, r.axes()...) && r.whatIf().Changes == nil {
 		o.Figures[0].Before = answer.Time(m.Mean(today))
@@ -145,23 +137,19 @@ func (r *Review) demandClauses(sizes sizesForDemands) (clauses []string) {
 	return clauses
 }
 
-// meetsVerb follows "no tested size", for some setups at whose settings no size suffices. It leaves the outcome open unless a
-// headline on each would say that all sizes miss, since a reader would else hope for a size that is far from the target.
+// meetsVerb follows "no tested size", for some setups at whose settings no size suffices. It leaves the outcome open unless all sizes
+// miss for certain, since a reader would else give up a size that may do.
 func (r *Review) meetsVerb(settings ...*Setup) string {
+	mayMeet := func(s *Setup) bool {
+		return s.mayMeetTargets() || s.Fault == "" && s.estimate != nil && s.estimate.SeedsMet > 0
+	}
 	for _, setting := range settings {
-		named := r.nameSize(setting)
-		allFail := named.Setup == nil // no size has a figure
-		allMiss := named.standing == answer.AllMiss && !named.meetsInSomeSeed()
-		isCertain := (allFail || allMiss) && !r.cannotTellSizes()
-		if !isCertain {
+		if r.cannotTellSizes() || slices.ContainsFunc(r.sizesOf(setting), mayMeet) {
 			return "is sure to meet"
 		}
 	}
 	return "meets"
 }
-
-// meetsInSomeSeed is true also if the seeds are too few. The mean in the table may then meet the targets.
-func (s *Setup) meetsInSomeSeed() bool { return s.estimate != nil && s.estimate.SeedsMet > 0 }
 
 // condition words a setup's value on an axis of demands. subject names that demand if it doubles.
 func (d *Dimension) condition(s *Setup, subject string) string {

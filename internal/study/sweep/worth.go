@@ -57,7 +57,7 @@ func (r *Review) worth(g *gain, delays ...string) Need {
 	need.MoreThan = max(0, need.MoreThan-axes.size(g.before))
 	need.AtMost = max(0, need.AtMost-axes.size(g.before))
 	if need.nodes != "" {
-		need.nodes, _ = axes.added(g.before, enough)
+		need.nodes, _ = axes.added(g.before, enough, "more ")
 	}
 	return need
 }

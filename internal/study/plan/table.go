@@ -1,0 +1,210 @@
+package plan
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// Table has the sizes of the plan or, if the decision is between those, its mixes of owned and rented nodes or its offers. It has
+// no rows if nothing was simulated.
+func (p *Plan) Table() tableprint.Grid {
+	switch {
+	case p.IsWhole:
+		return p.Opening.Brief().Table
+	case len(p.HardwareTable().Rows) > 0:
+		return p.HardwareTable()
+	}
+	return answer.SizeTable("nodes", p.sizeRows())
+}
+
+// HardwareTable compares the options, the mixes or the offers. It has no rows unless the decision is between those.
+func (p *Plan) HardwareTable() tableprint.Grid {
+	switch {
+	case p.showsSizes():
+		return answer.SizeTable("nodes", p.sizeRows())
+	case p.Mix != nil:
+		return p.Mix.Table(p.Metric)
+	}
+	g, replays := p.offersTable()
+	for i, row := range g.Rows {
+		row[0] += replays.Mark(replays[i])
+	}
+	return g
+}
+
+// showsSizes reports whether the plan has sizes, and no offer that helps.
+func (p *Plan) showsSizes() bool { return len(p.Sizes) > 0 && !p.Offers.Help() }
+
+// offersTable has the purchase, each offer alone, and more of today's nodes. It has no rows unless some offer helps.
+func (p *Plan) offersTable() (tableprint.Grid, ranking.WaitReplays) {
+	const none = tableprint.None
+	g, replays := p.Offers.Table(p.Metric, p.Currency), p.Offers.Replays()
+	if len(g.Rows) == 0 {
+		return g, nil
+	}
+
+	rowOf := func(label string, nodes int, cost *Cost, wait string) []string {
+		perHour := none
+		if cost != nil {
+			perHour = tableprint.Money(cost.Amount/metrics.HoursOfMonth, "")
+		}
+		return []string{label, strconv.Itoa(nodes - p.Nodes.Today), perHour, wait, none, none, none}
+	}
+	if lacksPurchase := p.Offer == "" && p.Choice != nil && p.Cost != nil && p.After != nil; lacksPurchase {
+		g.Rows = slices.Insert(g.Rows, 0, rowOf("the plan", p.After.Nodes, p.Cost, p.After.waitText()))
+		replays = slices.Insert(replays, 0, p.After.Replays)
+	}
+	for _, o := range p.BesideOffers {
+		wait := o.Wait.String()
+		if o.Overloaded {
+			wait = "overloaded"
+		}
+		g.Rows, replays = append(g.Rows, rowOf("+"+p.increase(o), o.Nodes, o.Cost, wait)), append(replays, o.Replays)
+	}
+	return g, replays
+}
+
+// replays returns those of the rows of Table.
+func (p *Plan) replays() ranking.WaitReplays {
+	switch {
+	case !p.showsSizes() && p.Mix != nil:
+		return nil
+	case p.Offers.Help():
+		_, replays := p.offersTable()
+		return replays
+	}
+	return lists.Map(p.shownSizes(), func(s shownSize) int { return s.Replays })
+}
+
+// hasNeededRow reports whether the Table has the fewest nodes of some settings.
+func (p *Plan) hasNeededRow() bool {
+	isNeeded := func(row []string) bool { return strings.HasPrefix(row[0], size.NeededRow) }
+	return !p.IsWhole && slices.ContainsFunc(p.Table().Rows, isNeeded)
+}
+
+// A shownSize is a point with the reason for which the table has it.
+type shownSize struct {
+	Point
+	label     string
+	wait      string // "" for that of the point
+	cost      *Cost
+	isAdvised bool
+}
+
+// shownSizes lists today's cluster, and then the sizes to choose from or else the fewest nodes without and with the changes.
+func (p *Plan) shownSizes() (sizes []shownSize) {
+	if p.AsIs == nil {
+		return nil
+	}
+	add := func(label string, s *Sizing, nodes *int) {
+		if nodes != nil && s.At(*nodes) != nil {
+			sizes = append(sizes, shownSize{Point: *s.At(*nodes), label: label, isAdvised: s == p.Decided() && p.recommends(*nodes)})
+		}
+	}
+	addFewest := func(label string, s *Sizing, nodes *int) {
+		mayShrink := !p.Input.PolicyAssumed // a log with room fits any scheduler
+		if p.Kind != CannotTell && nodes != nil && (*nodes > p.Nodes.Today || *nodes < p.Nodes.Today && mayShrink) {
+			add(size.NeededRow+label, s, nodes)
+		}
+	}
+
+	if p.WhatIf != nil {
+		sizes = append(sizes, shownSize{Point: p.WhatIf.Today, label: "today"})
+	}
+	today := p.BaseLabel()
+	if point := p.AsIs.At(p.Nodes.Today); point != nil && point.CostPerHour != nil {
+		today += ", renting"
+	}
+	add(today, p.AsIs, &p.Nodes.Today)
+
+	withChanges := " with " + p.ChangeName()
+	switch changedToday := answer.BaseLabel(p.WhatIf != nil) + "," + withChanges; {
+	case p.showsSizes():
+		if p.MakesChanges() || p.ChangedToday() != nil {
+			add(changedToday, p.WithChanges, &p.Nodes.Today)
+		}
+		sizes = append(sizes, p.largerSizes()...)
+		if p.MakesChanges() && !p.DefaultTarget {
+			addFewest(" without a change", p.AsIs, p.Nodes.AsIs)
+		}
+	case p.HasPatches():
+		addFewest(" without a change", p.AsIs, p.Nodes.AsIs)
+		add(changedToday, p.WithChanges, &p.Nodes.Today)
+		addFewest(withChanges, p.WithChanges, p.Nodes.WithChanges)
+	default:
+		addFewest(" for the target", p.AsIs, p.Nodes.AsIs)
+	}
+
+	if after := p.AfterRemedy; after != nil {
+		point := Point{Nodes: after.Nodes, Simulated: &after.Wait, Shares: size.Split{Useful: after.Busy}, Replays: 1}
+		sizes = append(sizes, shownSize{Point: point, label: p.remedyLabel(), wait: after.WaitText()})
+	}
+	return sizes
+}
+
+// largerSizes has the Sizes beyond today's, and the FirstStage.
+func (p *Plan) largerSizes() []shownSize {
+	if p.HidesOptions() {
+		return nil
+	}
+	return lists.Map(withPurchase(p.Sizes[1:], p.FirstStage), func(o Option) shownSize {
+		point := Point{Nodes: o.Nodes, Wait: &o.Wait.Expected, Simulated: o.Simulated, Range: &o.Wait, Replays: o.Replays, ModelUse: o.ModelUse}
+		point.Shares.Useful = o.Busy
+		shown := shownSize{Point: point, label: p.labelOf(o), cost: o.Cost, isAdvised: p.recommends(o.Nodes)}
+		if o.Overloaded {
+			shown.label += ", overloaded"
+		}
+		return shown
+	})
+}
+
+func (p *Plan) sizeRows() []answer.SizeRow {
+	sizes := p.shownSizes()
+	replays := ranking.WaitReplays(lists.Map(sizes, func(s shownSize) int { return s.Replays }))
+	return lists.Map(sizes, func(s shownSize) answer.SizeRow {
+		row := answer.SizeRow{Label: s.label, Value: strconv.Itoa(s.Nodes) + replays.Mark(s.Replays)}
+		row.Row = answer.Row{Name: s.label, Nodes: s.Nodes, Replays: s.Replays, Advised: s.isAdvised, ExpectedWait: s.expectedWait()}
+
+		// The wait of a group without jobs must not read as "never".
+		expected, simulated := cmp.Or(s.wait, s.waitText()), ""
+		if s.Wait == nil && p.Obstacle == NoJobs {
+			expected = tableprint.None
+		}
+		switch {
+		case !p.AsIs.Corrected:
+			simulated = expected
+		case s.Simulated != nil:
+			simulated = tableprint.Rounded(*s.Simulated)
+		}
+		row.Figures = size.TargetCells(p.Metric, p.AsIs.Corrected, expected, simulated)
+
+		busy := p.useInRow(s.label, s.ModelUse).BusyCells(p.busyInRow(s.label, s.Shares.Useful), p.boughtModel())
+		if s.Shares.Useful == 0 && s.Range != nil { // a stored option may lack it
+			busy[0].Text = ""
+		}
+		cost := answer.SizeCell{Heading: "more a month"}
+		if s.cost != nil {
+			cost.Text = s.cost.String()
+		}
+		row.Figures = append(slices.Concat(row.Figures, busy), cost)
+		return row
+	})
+}
+
+// expectedWait returns nil if some jobs never start.
+func (p *Point) expectedWait() *answer.Range {
+	if p.Wait == nil {
+		return nil
+	}
+	return answer.Range(*cmp.Or(p.Range, p.Span, &audit.Range{Low: *p.Wait, Expected: *p.Wait, High: *p.Wait})).Finite()
+}
