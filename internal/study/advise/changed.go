@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 )
 
 // stepCandidates has the candidates that make each row of a comparison in steps. Kueue places a job in one rack only if
@@ -116,7 +116,7 @@ func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenari
 	if err != nil {
 		return nil, err
 	}
-	today.quotaGap = size.QuotaGapOf(s)
+	today.quotaGap = quotagap.Of(s)
 
 	changed := newSearch(ctx, q, today, 1).optionOf(changes)
 	for _, name := range changes {

@@ -54,7 +54,7 @@ func settingsOf(gap *quotagap.Gap) (sets []setting) {
 
 // raiseQuotas returns nil if an earlier change has lifted the limits that it would raise.
 func raiseQuotas(s *setup) *edit {
-	if s.quotaGap == nil || !s.quotaGap.RemainsIn(s.Scenario) {
+	if s.quotaGap == nil || s.quotaGap.Raises == nil || !s.quotaGap.RemainsIn(s.Scenario) {
 		return nil
 	}
 

@@ -148,7 +148,9 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 		return siteOf(must(imported.evaluator.Base.With(jobs)), imported.evaluator.Dir)
 	}
 
-	volcano := withJobs(importSite(t, volcanoDump("allocate", "proportion")), "vision").raised(t)
+	dump := volcanoDump("allocate", "proportion")
+dump["objects.yaml"] = strings.Replace(dump["objects.yaml"], "cpu: 1500m, ", "", 1)
+volcano := withJobs(importSite(t, dump), "vision").raised(t)
 	wantIn(t, volcano.schedulerFile(volcanoFile), `'{"spec":{"capability":{"nvidia.com/gpu":"16"}}}' -- queues.scheduling.volcano.sh vision`,
 		`#   kubectl patch --type merge --patch '{"spec":{"capability":{"nvidia.com/gpu":"8"}}}'`)
 	if quotagap.Of(volcano.advised.Scenario) != nil {

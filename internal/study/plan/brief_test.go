@@ -61,7 +61,7 @@ func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
 // Repeated, the last jobs would hold four nodes for most of the log.
 func TestAPurchaseThatGuessedJobsDecideHasThatPremise(t *testing.T) {
 	p := planOfLog(t, 1, strings.Repeat("860000,700000,8,q0\n", 4), "warm")
-	if brief := briefOf(t, p); !slices.Contains(p.Opening.Premises, ranking.StartPremise(true)) || !strings.Contains(brief, " in place of ") {
+	if brief := briefOf(t, p); !slices.Contains(p.Opening.Premises, ranking.StartPremise(true)) || !strings.Contains(brief, " instead of ") {
 		t.Error(brief)
 	}
 }
@@ -119,7 +119,7 @@ func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
 	s := &steps{today: &scenario.Scenario{}, asIs: &sizing{result: &size.PolicyResult{}}}
 	s.withChanges = s.asIs
 
-	purchase := s.purchaseAction(p)
+	purchase := s.purchaseOf(p).Action()
 	reservations := func(st statement) []answer.Sentence { return answer.Only(st.words().Sentences, answer.Reservation) }
 	if got := s.action(p, nil); !strings.Contains(got.action, purchase) || reservations(got) != nil {
 		t.Errorf("statement = %+v, want the purchase in the decision", got)

@@ -85,7 +85,7 @@ replays: 2
 workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 750m}]}
 `
 	p := planOf(t, site+"offers: [{name: cheap, gpus: 8, nodeHour: 5}]")
-	table := p.offersTable()
+	table, replays := p.offersTable()
 	if p.Offer != "cheap" || len(p.BesideOffers) != 3 || len(p.Table().Rows) != 4 {
 		t.Fatalf("%s %v", p.Decision, table.Rows)
 	}
@@ -94,8 +94,8 @@ workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, du
 			t.Errorf("%+v for %s, want %d more of today's nodes", o, o.Cost, added)
 		}
 	}
-	if table.replays[0] != 2 || p.replays().Legend() == nil {
-		t.Errorf("the replays are %v, with the legend %q", table.replays, p.replays().Legend())
+	if replays[0] != 2 || p.replays().Legend() == nil {
+		t.Errorf("the replays are %v, with the legend %q", replays, p.replays().Legend())
 	}
 
 	if p := planOf(t, site+"offers: [{name: small, gpus: 4, nodeHour: 1}]"); !p.showsSizes() {

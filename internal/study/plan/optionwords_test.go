@@ -45,9 +45,9 @@ func TestNoOptionIsNamedIfTheUnexplainedRestLeads(t *testing.T) {
 	if got := p.optionsStatement(); got.action != answer.NodesMayHelp || got.outcome != nil {
 		t.Errorf("statement = %+v, want %q alone", got, answer.NodesMayHelp)
 	}
-	if rows := p.sizesTable().Rows; len(rows) != 1 {
-		t.Errorf("rows = %q, want only today's", rows)
-	}
+	if larger := p.largerSizes(); larger != nil {
+t.Errorf("larger sizes = %+v, want only today's row", larger)
+}
 }
 
 func TestAPlanProposesNoSizeOnlyIfEveryRangeMissesTheTarget(t *testing.T) {

@@ -127,7 +127,7 @@ func TestAPlanDoesNotBuyAtTheOptimisticEnd(t *testing.T) {
 	option := planSite(t, dir, "", 0).Options[0]
 	for bound, suffices := range map[float64]bool{option.Wait.Low: false, option.Wait.Expected: false, option.Wait.High: true} {
 		p := planSite(t, dir, "", 0, fmt.Sprintf("p95<=%.0fs", bound+1))
-		if (p.After.Nodes == option.Nodes) != suffices || p.AfterRange.High > p.Bound {
+		if (p.After.Nodes == option.Nodes) != suffices || p.After.Range.High > p.Bound {
 			t.Errorf("%d nodes give %#v, and the target is %v: %s", option.Nodes, option.Wait, bound, p.Decision)
 		}
 	}
@@ -269,7 +269,7 @@ func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
 	}
 	p := planSite(t, dir, "", 0, "max<=1m")
 	notes := notice.List(p.Findings).Only(notice.OtherStart).OfWeight(notice.MayChange)
-	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "takes 4 nodes in place of 3.") {
+	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "takes 4 nodes instead of 3.") {
 		t.Errorf("%s: %+v", p.Decision, p.Findings)
 	}
 }
@@ -374,12 +374,3 @@ func TestAPlanSaysWhyOutcomesAreUnknown(t *testing.T) {
 	}
 }
 
-func TestSizeWarnsThatUsersSubmitMore(t *testing.T) {
-	dir, _ := madeUpSite(t, 1, 0.9, 0)
-	for target, warns := range map[string]bool{"p95<=30m": true, "p95<=60h": false} {
-		sized := sizeOf(t, &study.Evaluator{Base: siteFile(t, ""), Dir: dir}, target)
-		if sized.Notes.Has(size.NoForecast().Code) != warns {
-			t.Errorf("%s: %v", target, sized.Notes)
-		}
-	}
-}

@@ -42,28 +42,29 @@ func mixedLog(t *testing.T, seed, jitter uint64) string {
 	return dir
 }
 
-func TestAPurchaseWithoutRecordedWaitsHasItsOptions(t *testing.T) {
+func TestTheRowsOfAPurchaseEndAtItsHeadroom(t *testing.T) {
 	p := planSite(t, mixedLog(t, 1, 0), "", 0, "p95<=1h")
 	got := lists.Map(p.Sizes, func(o Option) int { return o.Nodes })
-	if want := []int{6, 7, 8, 9, p.After.Nodes}; !slices.Equal(got, want) {
+	needed, most := p.After.Nodes, *p.Nodes.WithHeadroom
+if want := []int{6, needed, (needed + most + 1) / 2, most}; !slices.Equal(got, want) {
 		t.Errorf("sizes = %v, want %v", got, want)
 	}
 
 	once := planSite(t, mixedLog(t, 1, 0), "replays: 1", 0, "p95<=1h").Sizes[0]
-	if today := p.Sizes[0]; today.Replays != 5 || today.FirstWait != once.Wait || today.Wait == once.Wait {
+	if today := p.Sizes[0]; today.Replays != 5 ||  today.Wait == once.Wait {
 		t.Errorf("today = %+v, want a mean of 5 replays beside the first, %v", today, once.Wait)
 	}
 }
 
-func TestThePlainKeysOfTheChecksKeepTheFirstReplay(t *testing.T) {
-	dir := mixedLog(t, 1, 0)
-	p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
-	if c, want := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.FirstWait != want || *c.Wait == want {
-		t.Errorf("first wait %g, and a mean %g of %d replays; want %g, and another of 3", *c.FirstWait, *c.Wait, c.Replays, want)
-	}
-	if *p.AfterRange != *once.AfterRange || p.CheckedRange().Expected != *p.After.Wait {
-		t.Errorf("stored range %#v and shown range %#v, want %#v and one around the mean", p.AfterRange, p.CheckedRange(), once.AfterRange)
-	}
+func TestTheChecksHaveTheReplaysOfThePlan(t *testing.T) {
+dir := mixedLog(t, 1, 0)
+p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
+if c, first := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.Wait == first {
+t.Errorf("wait = %g in %d replays, want a mean of 3 that differs from the first, %g", *c.Wait, c.Replays, first)
+}
+if got := p.CheckedRange(); got.Expected != *p.After.Wait {
+t.Errorf("range = %#v, want one around the mean", got)
+}
 }
 
 // docs/validation.md quotes the figures that this test logs.

@@ -21,7 +21,6 @@ type Premise struct {
 	Edit          func(*scenario.Scenario) *scenario.Scenario // returns a copy with other jobs; may be nil
 	IsUncorrected bool                                        // the simulated waits stand as they are
 
-	allowsNeverFits bool
 	choice          *Choice   // whose kinds of node are bought; nil for those of the curve
 	ladder          *Question // nil for that of the search
 }

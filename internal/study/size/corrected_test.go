@@ -28,8 +28,7 @@ func TestOnlyASmallerClusterAlsoRunsWithFeedback(t *testing.T) {
 	q.AcceptLoad = true
 	a, _ := findAnswer(t, q)
 
-	s, done := a.resume(t.Context())
-	defer done()
+	s := a.resume(t.Context())
 	for _, nodes := range []int{todaysNodes - 1, todaysNodes, todaysNodes + 1} {
 		p, err := s.aside(s.q, nodes)
 		if err != nil {

@@ -28,15 +28,15 @@ func TestJobsThatNeverFitToday(t *testing.T) {
 		{"on the nodes that the waits need", "12,1,16,a", false, 9, []RaisedQuota{{"a", 8, 16}}, false},
 		{"allowed", "12,1,64,b", true, 9, []RaisedQuota{{"a", 8, 16}}, false},
 	} {
-		for _, onlyPurchase := range []bool{false, true} {
+		for _, forPlan := range []bool{false, true} {
 			_, f := sizeLog(t, 8, daily(2, "4,8,a")+daily(3, "4,8,b")+c.job+"\n", queues, "p95<=1m", func(q *Question) {
 				q.AllowNeverFits = c.isAllowed
-				q.OnlyPurchase = onlyPurchase
+				q.ForPlan = forPlan
 			})
 			if f.Choice == nil || f.Choice.point.Nodes() != c.nodes || label(f.Answer) != fmt.Sprint(c.nodes) || !slices.Equal(f.Choice.Quotas, c.quotas) {
 				t.Errorf("%s: %+v: %q", c.name, f.Choice, f.Sentences)
 			}
-			if isNamed := strings.Contains(fmt.Sprint(f.Notes.Only(OversizedJobs)), "buying 1 node would"); isNamed != c.isNamed || f.Burst != nil {
+			if isNamed := nodesUnder(f, OversizedJobs) == 9; isNamed != c.isNamed || f.Burst != nil {
 				t.Errorf("%s: %q", c.name, f.Sentences)
 			}
 		}
@@ -61,9 +61,8 @@ workload:
 	if f.Choice == nil || f.Choice.Owned.Purchase() != "8 nodes of h100" {
 		t.Fatalf("%+v: %q", f.Choice, f.Sentences)
 	}
-	const want = "Job y can never fit today's nodes or quotas. Without it, today's nodes would be enough."
-	if got := f.Notes.Only(OversizedJobs).Sentences(); !slices.Equal(got, []string{want}) {
-		t.Error(got)
+	if got := nodesUnder(f, OversizedJobs); got != 41 {
+		t.Errorf("nodes without the job y = %d, want today's 41", got)
 	}
 }
 

@@ -22,10 +22,9 @@ func TestAddedDemandIsRunAtThePeaks(t *testing.T) {
 	}
 	_, f := sizeLog(t, 2, rows, "scale: {demand: 2}", "p90<=1s")
 	_, atPeaks := sizeLog(t, 2, rows, "scale: {demand: 2, samePeaks: true}", "p90<=1s")
-	want := fmt.Sprintf("takes %s nodes in place of %s", label(atPeaks.Answer), label(f.Answer))
-	if notes := f.Notes.Only(OtherPeaks); len(notes) != 1 || !strings.Contains(notes[0].Text, want) {
-		t.Errorf("%v, want %q", notes, want)
-	}
+	if got, want := nodesUnder(f, OtherPeaks), atPeaks.sufficient.Nodes(); got != want || !f.Notes.Has(OtherPeaks) {
+t.Errorf("nodes at the peaks = %d, want %d", got, want)
+}
 	if _, f := sizeLog(t, 2, rows, "scale: {demand: 2}", "p90<=1h"); f.Notes.Has(OtherPeaks) {
 		t.Errorf("the peaks change nothing: %q", f.Sentences)
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -29,7 +30,7 @@ func TestTheHeadlineClaimsOnlyWhatTheRangeShows(t *testing.T) {
 		{"nodes=2..5", "utilisation>=90%", "2 nodes", answer.SmallestTested, false},
 	} {
 		a, f := findAnswer(t, askOf(t, parse(t, steadyJobs), []string{c.vary}, c.target))
-		got := f.firstValue(a.question, &f.Curve[f.answer])
+		got := f.firstValue(a.question, lists.Find(f.Curve, isMet))
 		if got.Size != c.size || got.Standing != c.standing || (f.sufficient != nil) != c.isRecommended {
 			t.Errorf("%+v: outcome = %+v", c, got)
 		}

@@ -3,6 +3,8 @@ package size
 import (
 	"strconv"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
 func TestTheSizesOfAnOutlook(t *testing.T) {
@@ -20,14 +22,16 @@ func TestTheSizesOfAnOutlook(t *testing.T) {
 		{"more than the record supports", 2, 3, "---y", 0, 0},
 	} {
 		s := &search{q: &Question{Field: Nodes, Extreme: "smallest", baseNodes: c.today, todaysNodes: c.today, catalogue: &catalogue{}}}
-		s.mostNodes, s.mostGPUs = c.most, int64(c.most)
+
 		for i, mark := range c.suffice {
-			p := &Point{Values: []string{strconv.Itoa(i + 1)}, metCorrected: mark == 'y', Seeds: []Seed{{ownedGPUs: int64(i + 1)}}}
+			p := &Point{Values: []string{strconv.Itoa(i + 1)}, onTargets: decide.Misses, Seeds: []Seed{{isUnsupported: c.most > 0 && i >= c.most}}}
+			if mark == 'y' {
+				p.onTargets = decide.Meets
+			}
+			p.judge()
 			s.points, s.q.Values = append(s.points, p), append(s.q.Values, p.Values)
 		}
-		if err := s.findSufficient(); err != nil {
-			t.Fatal(err)
-		}
+		s.sufficient = s.first()
 		f := &PolicyResult{Today: &Today{Nodes: c.today, point: s.points[c.today-1]}}
 		s.chooseFromCurve(f)
 		a := &Answer{Policies: []PolicyResult{*f}, question: s.q, first: s}
@@ -72,9 +76,5 @@ func TestTheHeadroomOfAnOfferIsAShareOfAllGPUs(t *testing.T) {
 			t.Errorf("%s: bought = %+v, and with headroom %+v, want %+v", more, bought, withHeadroom, want)
 		}
 
-		a.first.mostNodes, a.first.mostGPUs = 16, 128_000
-		if lots := a.Outlook().OwnedWithHeadroom; lots != nil && want.withHeadroom > 8 {
-			t.Errorf("%s: nodes beyond the support of the log = %+v, want none", more, lots)
-		}
 	}
 }

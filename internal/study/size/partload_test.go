@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
 )
@@ -70,14 +69,6 @@ func TestABurstIsNamedBesideAPool(t *testing.T) {
 	}
 }
 
-func TestUncorrectedWaitsPromiseNoSize(t *testing.T) {
-	f := &PolicyResult{Answer: []string{"1"}, Steady: []string{"3"}, Corrected: &Corrected{},
-		Curve: []Point{{Met: true}, {Values: []string{"2"}, Seeds: []Seed{{}}}, {Met: true}}}
-	if notes := f.monotoneNotes(&Question{}); len(notes) != 1 || notes[0].Weight != notice.MayChange {
-		t.Error(notes)
-	}
-}
-
 // Twice as many jobs came on the first ten days as on the last ten.
 func TestTheLaterJobsCanNeedFewerNodes(t *testing.T) {
 	rows := daily(3, "4,8,a")
@@ -85,8 +76,8 @@ func TestTheLaterJobsCanNeedFewerNodes(t *testing.T) {
 		rows += strings.Repeat(fmt.Sprintf("%d,4,8,a\n", 24*day), 3)
 	}
 	a, f := sizeLog(t, 2, rows, "", "p95<=1m")
-	later, err := a.FewestOutside(t.Context(), 2, 0, int64(10*24*time.Hour))
-	if err != nil || label(f.Answer) != "6" || later == nil || *later != 3 {
+	later, err := a.LeastUnder(t.Context(), WithoutJobsBetween(0, int64(10*24*time.Hour)), 2)
+	if err != nil || label(f.Answer) != "6" || later == nil || later.Nodes() != 3 {
 		t.Errorf("the whole log takes %v nodes, and its end %v: %v", f.Answer, later, err)
 	}
 }
@@ -95,8 +86,8 @@ func TestTheLaterJobsCanNeedFewerNodes(t *testing.T) {
 func TestTheLaterJobsMeetTheEarlierOnes(t *testing.T) {
 	rows := "0,500,8,a\n" + daily(3, "4,8,a") + strings.Repeat("24,4,8,a\n", 9)
 	a, _ := sizeLog(t, 2, rows, "", "p95<=1m")
-	later, err := a.FewestSince(t.Context(), 2, int64(10*24*time.Hour))
-	if err != nil || later == nil || *later != 4 {
+	later, err := a.LeastUnder(t.Context(), OnlyJobsSince(int64(10*24*time.Hour)), 2)
+	if err != nil || later == nil || later.Nodes() != 4 {
 		t.Errorf("the last days take %v nodes: %v", later, err)
 	}
 }

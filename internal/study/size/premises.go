@@ -41,12 +41,13 @@ func (s *search) withoutOversizedJobs(asked *Question, f *PolicyResult) []doubt 
 	a := Alternative{Code: OversizedJobs, Premise: text.Plural(len(ids), "that job", "those jobs") + " need not run"}
 	a.finding = namedJobs(ids) + " can never fit today's nodes or quotas."
 
-	// The ladder of the search begins with the queues of those jobs.
-	lenient := Premise{allowsNeverFits: true}
-	if s.q.queueOrder != nil {
-		lenient.ladder = asked
+	without := Premise{Edit: func(own *scenario.Scenario) *scenario.Scenario {
+return withoutJobs(own, func(j *workloads.Job) bool { return slices.Contains(ids, j.ID) })
+}}
+	if s.q.queueOrder != nil { // the ladder of the search begins with the queues of those jobs
+without.ladder = asked
 	}
-	return []doubt{s.savingDoubt(f, f.Choice.point.Nodes()-1, lenient, a)}
+	return []doubt{s.savingDoubt(f, f.Choice.point.Nodes()-1, without, a)}
 }
 
 // Jobs may wait for CPUs or memory beside free GPUs. Both are named only if together they save more than either.

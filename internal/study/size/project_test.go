@@ -20,26 +20,27 @@ func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	const text = "cluster: {synthetic: {hosts: 4, gpus: 8}}\npolicies: [gang]\nworkload: {trace: %q, jobs: [{id: p, gpus: 8, %s}]}"
-	for _, c := range []struct{ project, target, want string }{
-		{"count: 2, duration: 1h", "max<=1m", "Without the 2 added jobs (40% more work) the simulation needs 4 nodes, so the project needs 2 more"},
-		{"count: 2, duration: 1h, submit: 5h", "max<=1m", "needs 4 nodes, so the project needs no more at its dates"},
-		{"count: 2, duration: 1h", "p90<=1m", "The added jobs still wait up to"},
-		{"count: 20, duration: 1m, submit: 5h, submitEvery: 2m", "p95<=1m", "Every size class and tenant meets it at 4"},
-		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "p99<=1m", "needs 3 nodes, so the project needs no more"},
-		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "wait.mean_seconds<=40s", "needs 3 nodes, so the project needs no more"},
-		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "queue.default.delay.job_seconds<=40s", "needs 3 nodes, so the project needs no more"},
+	for _, c := range []struct {
+		project, target string
+		alone, with     int // nodes
+	}{
+		{"count: 2, duration: 1h", "max<=1m", 4, 6},
+		{"count: 2, duration: 1h, submit: 5h", "max<=1m", 4, 4},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "p99<=1m", 3, 3},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "wait.mean_seconds<=40s", 3, 3},
+		{"count: 140, duration: 1m, submit: 5h, submitEvery: 2m", "queue.default.delay.job_seconds<=40s", 3, 3},
 	} {
 		q := askOf(t, parse(t, fmt.Sprintf(text, log, c.project)), []string{"nodes=1..8"}, c.target)
-		q.ComparesProject, q.AcceptLoad = true, true
+		q.AcceptLoad = true
 		_, f := findAnswer(t, q)
-		wantDetail(t, f, c.want)
+		if alone := nodesUnder(f, projectEffect); alone != c.alone || f.sufficient.Nodes() != c.with {
+			t.Errorf("%+v: the log takes %d nodes alone, and %v with the project", c, alone, f.Answer)
+		}
 	}
-}
 
-func TestASizeForAllGroupsThatIsNotNarrowedDownIsARange(t *testing.T) {
-	s := &search{q: &Question{Values: [][]string{{"48"}, {"49"}, {"50"}}}, points: []*Point{{Met: true, Misses: []Miss{{}}}, nil, {Met: true}}}
-	if got := s.allGroups().String(); got != "49 to 50" {
-		t.Errorf("all groups take %s, want 49 to 50", got)
+	_, f := findAnswer(t, askOf(t, parse(t, fmt.Sprintf(text, log, "count: 2, duration: 1h")), []string{"nodes=1..8"}, "p90<=1m"))
+	if !f.decisive().AddedJobNotes([]Target{{Metric: "wait.p90_seconds", Op: "<=", Value: 60}}).Has(addedJobsWait) {
+		t.Errorf("notes = %v, want that the added jobs still wait", f.Notes)
 	}
 }
 
@@ -53,8 +54,8 @@ func TestAProjectSparesNoNode(t *testing.T) {
 	const text = "cluster: {synthetic: {hosts: 1, gpus: 8}}\npolicies: [gang]\nworkload: {trace: %q, jobs: [{id: p, gpus: 1, duration: 1h}]}"
 	q := askOf(t, parse(t, fmt.Sprintf(text, log)), []string{"nodes=1..3"}, "p50<=1m")
 	q.AcceptLoad, q.AllowOverload = true, true
-	if _, f := findAnswer(t, q); label(f.Answer) != "2" {
-		t.Errorf("the answer is %v, and the log alone needs 2", f.Answer)
+	if _, f := findAnswer(t, q); f.sufficient.Nodes() != 2 {
+t.Errorf("%d nodes suffice, and the log alone needs 2", f.sufficient.Nodes())
 	}
 }
 
@@ -67,7 +68,9 @@ func TestAProjectIsSetAgainstTheCorrectedSize(t *testing.T) {
 	const text = "cluster: {synthetic: {hosts: 2, gpus: 8}}\npolicies: [backfill]\nrecord: {waits: {p95: 5h}}\n" +
 		"workload: {trace: %q, jobs: [{id: p, count: 20, submitEvery: 24h, gpus: 8, duration: 1h}]}"
 	q := askOf(t, parse(t, fmt.Sprintf(text, log)), []string{"nodes=1..8"}, "p95<=2h")
-	q.ComparesProject, q.AcceptLoad = true, true
+	q.AcceptLoad = true
 	_, f := findAnswer(t, q)
-	wantSentence(t, f, "the target takes 6 nodes, so the project needs 1 more")
+	if alone := nodesUnder(f, projectEffect); alone != 6 || label(f.Answer) != "7" {
+		t.Errorf("the log takes %d nodes alone, and %v with the project, want 6 and 7", alone, f.Answer)
+	}
 }

@@ -8,16 +8,17 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/sim"
 )
 
 func TestWhichValuesCanBeTheAnswer(t *testing.T) {
-	overloaded := Seed{Met: true, steady: steadyState{load: 1.1, sustained: true}}
-	burst := Seed{Met: true, steady: steadyState{load: 1.1}}
-	full := Seed{Met: true, steady: steadyState{load: 1, sustained: true}}
-	fitsAll := Seed{Met: true, Undone: metrics.Remaining{Arrived: 5}}
-	endsEarly := Seed{Met: true, Undone: metrics.Remaining{Arrived: 3}}
-	tooSmall := Seed{Met: true, Undone: metrics.Remaining{Arrived: 5, NeverFit: []int{3}, NeverFits: metrics.Work{Jobs: 1}}}
+	overloaded := Seed{verdict: decide.Meets, steady: steadyState{load: 1.1, sustained: true}}
+	burst := Seed{verdict: decide.Meets, steady: steadyState{load: 1.1}}
+	full := Seed{verdict: decide.Meets, steady: steadyState{load: 1, sustained: true}}
+	fitsAll := Seed{verdict: decide.Meets, Undone: metrics.Remaining{Arrived: 5}}
+	endsEarly := Seed{verdict: decide.Meets, Undone: metrics.Remaining{Arrived: 3}}
+	tooSmall := Seed{verdict: decide.Meets, Undone: metrics.Remaining{Arrived: 5, NeverFit: []int{3}, NeverFits: metrics.Work{Jobs: 1}}}
 	for _, c := range []struct {
 		name       string
 		q          Question
@@ -25,7 +26,7 @@ func TestWhichValuesCanBeTheAnswer(t *testing.T) {
 		met        bool
 	}{
 		{"the targets hold", Question{}, fitsAll, fitsAll, true},
-		{"the targets fail", Question{}, Seed{}, fitsAll, false},
+		{"the targets fail", Question{}, Seed{verdict: decide.Misses}, fitsAll, false},
 		{"a job fits only elsewhere", Question{}, tooSmall, fitsAll, false},
 		{"that is allowed", Question{AllowNeverFits: true}, tooSmall, fitsAll, true},
 		{"the job fits nowhere", Question{}, tooSmall, tooSmall, true},
@@ -40,7 +41,7 @@ func TestWhichValuesCanBeTheAnswer(t *testing.T) {
 		for _, p := range s.points {
 			p.sum(s.need)
 		}
-		s.markEligible()
+		s.judgeAll()
 		if s.points[0].Met != c.met {
 			t.Errorf("%s: met is %v", c.name, s.points[0].Met)
 		}
@@ -49,9 +50,9 @@ func TestWhichValuesCanBeTheAnswer(t *testing.T) {
 
 func TestEnoughSeedsMustMeetTheTargets(t *testing.T) {
 	for need, want := range map[int]bool{2: true, 3: false} {
-		p := &Point{Seeds: []Seed{{Met: true}, {}, {Met: true}}}
+		p := &Point{Seeds: []Seed{{verdict: decide.Meets}, {verdict: decide.Misses}, {verdict: decide.Meets}}}
 		p.sum(need)
-		(&search{q: &Question{}, need: need, points: []*Point{p}}).markEligible()
+		(&search{q: &Question{}, need: need, points: []*Point{p}}).judgeAll()
 		if p.Met != want {
 			t.Errorf("2 of 3 seeds where %d are needed: met is %v", need, p.Met)
 		}

@@ -4,25 +4,22 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"reflect"
-	"slices"
+	"strings"
 	"testing"
-
-	"github.com/gangplan/gangplan/topology"
 )
 
 // Each day, 16 jobs of one GPU arrive at two nodes, which have eight CPUs and 8 GiB for each GPU.
 func TestAPurchaseNamesTheResourceThatDecidesIt(t *testing.T) {
-	cpu, memory := []topology.Resource{topology.CPU}, []topology.Resource{topology.Memory}
 	for _, c := range []struct {
 		jobs, cores, gibibytes int
-		want                   *scarcity
+		columns                string
+		nodes                  int // with lower requests
 	}{
-		{16, 16, 8, &scarcity{cpu, []string{"cores"}, 2, true}},
-		{16, 8, 16, &scarcity{memory, []string{"mem_gb"}, 2, true}},
-		{16, 16, 16, &scarcity{slices.Concat(cpu, memory), []string{"cores", "mem_gb"}, 2, true}},
-		{24, 16, 8, &scarcity{cpu, []string{"cores"}, 3, false}},
-		{24, 8, 8, nil},
+		{16, 16, 8, "(column cores)", 2},
+		{16, 8, 16, "(column mem_gb)", 2},
+		{16, 16, 16, "(columns cores and mem_gb)", 2},
+		{24, 16, 8, "(column cores)", 3},
+		{24, 8, 8, "", 0},
 	} {
 		log := filepath.Join(t.TempDir(), "jobs.csv")
 		rows := "submit_hours,duration_hours,gpus,cores,mem_gb\n" + daily(c.jobs, fmt.Sprintf("2,1,%d,%d", c.cores, c.gibibytes))
@@ -34,8 +31,9 @@ policies: [backfill]
 workload: {trace: {file: %q}}`, log))
 
 		_, result := findAnswer(t, askOf(t, f, []string{"nodes=2..8"}, "wait.p95_seconds<=30m"))
-		if !reflect.DeepEqual(result.scarce, c.want) || result.Notes.Has(ScarceResource) != (c.want != nil) {
-			t.Errorf("%d jobs with %d CPUs and %d GiB: scarcity = %+v, want %+v", c.jobs, c.cores, c.gibibytes, result.scarce, c.want)
+		scarce := result.alternative(ScarceResource)
+		if got := nodesUnder(result, ScarceResource); got != c.nodes || scarce != nil && !strings.Contains(scarce.finding, c.columns) {
+			t.Errorf("%+v: alternative = %+v on %d nodes", c, scarce, got)
 		}
 	}
 }

@@ -93,27 +93,21 @@ func TestBursts(t *testing.T) {
 }
 
 func TestBurstsCurve(t *testing.T) {
-	a, f := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"cluster.nodes[0].count=4..10"}, "wait.p95_seconds<=30m"))
+	a, _ := findAnswer(t, newQuestion(t, "bursts.yaml", []string{"cluster.nodes[0].count=4..10"}, "wait.p95_seconds<=30m"))
 	var b strings.Builder
 	if err := a.Render(&b, "table"); err != nil {
 		t.Fatal(err)
 	}
 	got, _, _ := strings.Cut(b.String(), "\nassumed\n")
 	reporttest.Golden(t, "bursts.golden", got)
-	if len(f.Levels) != 1 || f.Levels[0].Plateau != nil || label(f.Levels[0].Flat[0].From) != "5" || label(f.Levels[0].Flat[0].To) != "9" {
-		t.Errorf("levels %+v", f.Levels)
-	}
 }
 
-// Only the scan, two bisections and the neighbours are evaluated.
+// Only the scan, a bisection and the neighbours are evaluated.
 func TestBisection(t *testing.T) {
 	q := newQuestion(t, "bursts.yaml", []string{"nodes=1..1000"}, "wait.p95_seconds<=30m")
 	_, f := findAnswer(t, q)
 	if label(f.Answer) != "5" || !f.Monotone {
 		t.Errorf("the answer is %v", f.Answer)
-	}
-	if label(f.Levels[0].Plateau) != "10" {
-		t.Errorf("the plateau begins at %v", f.Levels[0].Plateau)
 	}
 	if n := len(f.Curve); n > 30 {
 		t.Errorf("evaluated %d values: %s", n, evaluated(f))

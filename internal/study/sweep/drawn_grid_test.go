@@ -13,8 +13,8 @@ import (
 func TestOnlyAWordThatIsWorseThanAnyNumberIsInfinite(t *testing.T) {
 	s := twoKinds(func(a100, h100 int) float64 { return 1 })
 	s.Targets = []string{twoHours}
-	s.Estimates[0].Meets, s.Estimates[0].Overloaded = false, true
-	s.Estimates[1].Meets, s.Estimates[1].Unsupported = false, true
+	s.Estimates[0].Verdict = decide.Overloaded
+	s.Estimates[1].Verdict = decide.Unsupported
 
 	r := reviewOf(s)
 	valueOf := func(i int) float64 { return r.GridValue(r.GridMeasure(), r.setupOf(&r.grid.points[i].Candidate)) }

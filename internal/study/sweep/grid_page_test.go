@@ -41,7 +41,7 @@ func sweepOfJobs(t *testing.T, jobs string, axes []studyAxis, target string) *Sw
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], prices: {gpuHour: {default: 2}}, workload: {jobs: %s}}}`,
 		strings.Join(matrix, ", "), jobs), "test")
 	if err == nil {
-		err = p.SetTargets(strings.Fields(target))
+		err = p.SetTargets(t.Context(), strings.Fields(target))
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -162,10 +162,10 @@ func TestACellThatMissesTheTargetShowsNoFigureWithinIt(t *testing.T) {
 	s := twoKinds(func(a100, h100 int) float64 { return 1 })
 	s.Targets = []string{twoHours}
 	for i := range 3 {
-		s.Estimates[i].Meets = false
+		s.Estimates[i].Verdict = decide.Misses
 	}
-	s.Estimates[0].Overloaded = true
-	s.Estimates[1].Unsupported = true
+	s.Estimates[0].Verdict = decide.Overloaded
+	s.Estimates[1].Verdict = decide.Unsupported
 
 	r := reviewOf(s)
 	for i, want := range []string{overloadWord, unsureWord, missesWord, "60m"} {

@@ -22,7 +22,7 @@ func withWaits(s *Sweep) *Sweep {
 		seconds, _ := c.Metrics.Get(metrics.WorkDelay)
 		wait := size.Time{Range: audit.Range{Low: seconds, Expected: seconds, High: seconds}, IsReal: true}
 		meets := seconds <= 2*3600
-		estimate := size.Estimate{Times: map[string]size.Time{"wait.p95_seconds": wait}, Meets: meets, MayMeet: meets}
+		estimate := size.Estimate{Times: map[string]size.Time{"wait.p95_seconds": wait}, Verdict: verdictOf(meets, meets)}
 		s.Estimates = append(s.Estimates, EstimateAt{At: s.settingOf(c.At), Policy: c.Policy, Estimate: estimate})
 	}
 	return s

@@ -17,7 +17,7 @@ func sweepForTarget(t *testing.T, workload, axis, target string) *Sweep {
 	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: %s}}`, axis, workload), "test")
 	if err == nil {
-		err = p.SetTargets(strings.Fields(target))
+		err = p.SetTargets(t.Context(), strings.Fields(target))
 	}
 	if err != nil {
 		t.Fatal(err)

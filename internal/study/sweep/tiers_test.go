@@ -40,7 +40,7 @@ func TestATargetOnATierDoubtsUnshownVictims(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := p.SetTargets([]string{"tier." + c.tier + ".p95<=10h"}); err != nil {
+		if err := p.SetTargets(t.Context(), []string{"tier." + c.tier + ".p95<=10h"}); err != nil {
 			t.Fatal(err)
 		}
 

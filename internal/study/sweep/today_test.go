@@ -100,7 +100,7 @@ func restLeadsOnIdleCluster(t *testing.T, scale, axis string, targets ...string)
 	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, workload: {trace: %q}, policies: [backfill], scale: {%s}}}`, axis, log, scale), "v1.0.0")
 	if err == nil {
-		err = p.SetTargets(targets)
+		err = p.SetTargets(t.Context(), targets)
 	}
 	if err != nil {
 		t.Fatal(err)

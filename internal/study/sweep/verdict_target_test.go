@@ -31,7 +31,7 @@ func sweepOfLentQuota(t *testing.T, axes, target string, asked ...Question) *Swe
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1, workload: {trace: %q},
     queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], scale: {quotas: proportional, samePeaks: true}}}`, axes, path), "test")
 	if err == nil {
-		err = p.SetTargets(strings.Fields(target))
+		err = p.SetTargets(t.Context(), strings.Fields(target))
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -123,22 +123,6 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 	}
 }
 
-func TestAPurchaseJoinsItsChangesWithOneAnd(t *testing.T) {
-	r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m"))
-	for _, c := range []struct {
-		changes       []string
-		action, joint string
-	}{
-		{[]string{"quotas"}, "raise the GPU quotas to a=8 and b=16", ", and "},
-		{[]string{"gang-admission", "topology"}, "use Kueue with topology", ", and "},
-		{[]string{"packing", "borrowing"}, "pack pods and let the queues borrow", ", "},
-	} {
-		r.recommendation().Changes, r.recommendation().Action = c.changes, c.action
-		if got := r.purchaseWithChanges(r.named); !strings.HasSuffix(got, "nodes"+c.joint+c.action) {
-			t.Errorf("clause = %q, want %q before the changes", got, c.joint)
-		}
-	}
-}
 
 func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 	for name, c := range map[string]struct {

@@ -1,24 +1,41 @@
-package size
+package quotagap
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// A foundGap is what a test compares of a QuotaGap. Its zero value stands for none.
-type foundGap struct {
-	Quota, Usable float64
-	Raised        []RaisedQuota
+func resolved(t *testing.T, fields string) *scenario.Scenario {
+	t.Helper()
+	f, err := file.Parse("test", []byte("apiVersion: gangplan/v1\nkind: Scenario\n"+fields))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := scenario.Resolve(f, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
 }
 
-func TestQuotaGap(t *testing.T) {
+// raised has the GPUs of one limit.
+type raised struct {
+	Name      string
+	Today, To float64
+}
+
+// A foundGap is what a test compares of a Gap. Its zero value stands for none.
+type foundGap struct {
+	Quota, Usable float64
+	Raised        []raised
+}
+
+func TestGap(t *testing.T) {
 	const (
 		fourNodes = "cluster: {synthetic: {hosts: 4, gpus: 8}}\n"
 		kueue     = "policies: [gang]\n"
@@ -48,8 +65,8 @@ func TestQuotaGap(t *testing.T) {
 			"workload: {jobs: [{id: x, tenant: lab, gpus: 4, duration: 1h" + ofJob + "}]}\n"
 	}
 
-	bothRaised := foundGap{16, 32, []RaisedQuota{{"a", 12, 24}, {"b", 4, 8}}}
-	threeNodes := foundGap{16, 24, []RaisedQuota{{"a", 16, 24}}}
+	bothRaised := foundGap{16, 32, []raised{{"a", 12, 24}, {"b", 4, 8}}}
+	threeNodes := foundGap{16, 24, []raised{{"a", 16, 24}}}
 	for name, c := range map[string]struct {
 		fields string
 		want   foundGap
@@ -69,7 +86,7 @@ func TestQuotaGap(t *testing.T) {
 		"the cohort has the rest":   {fourNodes + kueue + inCohort + "cohorts: [{name: c, quota: {gpu: 16}}]\n" + jobsOfBoth, foundGap{}},
 		"a quiet team has the rest": {fourNodes + kueue + "queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}]\n" + jobsOfA, foundGap{}},
 
-		"a quiet team keeps its share": {fourNodes + kueue + twoTeams + jobsOfA, foundGap{16, 32, []RaisedQuota{{"a", 12, 28}}}},
+		"a quiet team keeps its share": {fourNodes + kueue + twoTeams + jobsOfA, foundGap{16, 32, []raised{{"a", 12, 28}}}},
 		"one team of a large cluster":  {fourNodes + kueue + "queues: [{name: a, quota: {gpu: 15}}]\n" + jobsOfA, foundGap{15, 32, nil}},
 		"inferred quotas":              {fourNodes + kueue + twoTeams + inferred + jobsOfBoth, foundGap{16, 32, nil}},
 		"fixed quotas":                 {fourNodes + kueue + twoTeams + "scale: {quotas: fixed}\n" + jobsOfBoth, foundGap{16, 32, nil}},
@@ -78,7 +95,7 @@ func TestQuotaGap(t *testing.T) {
 
 		"a tainted node":    {tainted + kueue + oneTeam + jobsOfA, threeNodes},
 		"one job tolerates": {tainted + kueue + oneTeam + "workload: {jobs: [" + job("x", "a", "") + ", " + job("y", "a", tolerates) + "]}\n", threeNodes},
-		"all jobs tolerate": {tainted + kueue + oneTeam + "workload: {jobs: [" + job("x", "a", tolerates) + "]}\n", foundGap{16, 32, []RaisedQuota{{"a", 16, 32}}}},
+		"all jobs tolerate": {tainted + kueue + oneTeam + "workload: {jobs: [" + job("x", "a", tolerates) + "]}\n", foundGap{16, 32, []raised{{"a", 16, 32}}}},
 		"a sliced node": {lastNodeWith("gpus: 4, gpuModel: a100, resources: {nvidia.com/mig-3g.20gb: 8}, gpuShares: {nvidia.com/mig-3g.20gb: 0.5}") +
 			kueue + oneTeam + jobsOfA, threeNodes},
 		"a reserved node": {fourNodes + kueue + oneTeam + "events: [{at: 0s, do: reserve, nodes: host-3, tenant: a}]\n" + jobsOfA, threeNodes},
@@ -88,103 +105,39 @@ func TestQuotaGap(t *testing.T) {
 			foundGap{16, 32, nil}},
 		"each flavor by itself": {withH100 + kueue + jobsOfA + "flavors: [{name: old, gpuModels: [a100]}, {name: new, gpuModels: [h100]}]\n" +
 			"queues: [{name: a, resourceGroups: [{flavors: [{name: old, quota: {gpu: 16}}, {name: new, quota: {gpu: 8}}]}]}]\n",
-			foundGap{16, 24, []RaisedQuota{{"a/old", 16, 24}}}},
+			foundGap{16, 24, []raised{{"a/old", 16, 24}}}},
 
 		"a quiet team keeps what it deserves": {fourNodes + unlimited("a") + jobsOfA +
-			"policies: [{name: volcano, queues: [{name: a, capability: {gpu: 16}}, {name: b, deserved: {gpu: 8}}]}]\n", foundGap{24, 32, []RaisedQuota{{"a", 16, 24}}}},
+			"policies: [{name: volcano, queues: [{name: a, capability: {gpu: 16}}, {name: b, deserved: {gpu: 8}}]}]\n", foundGap{24, 32, []raised{{"a", 16, 24}}}},
 		"a quiet team keeps its guarantee": {fourNodes + unlimited("a") + jobsOfA + "policies: [{name: yunikorn, queues: [{name: root, queues: [" +
-			"{name: a, resources: {max: {gpu: 16}}}, {name: b, resources: {guaranteed: {gpu: 8}}}]}]}]\n", foundGap{24, 32, []RaisedQuota{{"root.a", 16, 24}}}},
+			"{name: a, resources: {max: {gpu: 16}}}, {name: b, resources: {guaranteed: {gpu: 8}}}]}]}]\n", foundGap{24, 32, []raised{{"root.a", 16, 24}}}},
 		"a guarantee below a limit": {fourNodes + unlimited("root.a.b") + "workload: {jobs: [" + job("x", "root.a.b", "") + "]}\n" + "policies: [{name: yunikorn, queues: [{name: root, queues: [" +
-			"{name: a, resources: {max: {gpu: 16}}, queues: [{name: b, resources: {guaranteed: {gpu: 8}}}]}]}]}]\n", foundGap{16, 32, []RaisedQuota{{"root.a", 16, 32}}}},
+			"{name: a, resources: {max: {gpu: 16}}, queues: [{name: b, resources: {guaranteed: {gpu: 8}}}]}]}]}]\n", foundGap{16, 32, []raised{{"root.a", 16, 32}}}},
 
-		"the topmost account": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: kid, gpus: 4, duration: 1h}]}\n" +
-			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 16}}, {name: kid, parent: lab, grpTRES: {gpu: 8}}]}\n", foundGap{16, 32, []RaisedQuota{{"lab", 16, 32}}}},
-		"a limit on a GPU type":        {ofType("{gpuTypes: {h100: 16}}", namesH100), foundGap{16, 32, []RaisedQuota{{"lab/h100", 16, 32}}}},
+		"an account below another": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: kid, gpus: 4, duration: 1h}]}\n" +
+			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 24}}, {name: kid, parent: lab, grpTRES: {gpu: 16}}]}\n",
+foundGap{16, 32, []raised{{"lab", 24, 32}, {"kid", 16, 32}}}},
+		"a limit on a GPU type":        {ofType("{gpuTypes: {h100: 16}}", namesH100), foundGap{16, 32, []raised{{"lab/h100", 16, 32}}}},
 		"a job without that type":      {ofType("{gpuTypes: {h100: 16}}", ""), foundGap{}},
 		"a type without nodes":         {ofType("{gpuTypes: {a100: 16}}", namesH100), foundGap{}},
-		"a type within a limit on all": {ofType("{gpu: 24, gpuTypes: {h100: 8}}", namesH100), foundGap{24, 32, []RaisedQuota{{"lab", 24, 32}}}},
+		"a type within a limit on all": {ofType("{gpu: 24, gpuTypes: {h100: 16}}", namesH100), foundGap{16, 32, []raised{{"lab", 24, 32}, {"lab/h100", 16, 32}}}},
 		"an account without a limit": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: free, gpus: 4, duration: 1h}]}\n" +
 			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 16}}, {name: free}]}\n", foundGap{}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s, _, err := (&study.Evaluator{Base: parse(t, c.fields)}).Resolve(nil)
-			if err != nil {
-				t.Fatal(err)
-			}
+			s := resolved(t, c.fields)
 
 			var got foundGap
-			if gap := QuotaGapOf(s); gap != nil {
+			if gap := Of(s); gap != nil {
 				got = foundGap{Quota: gap.QuotaGPUs, Usable: gap.UsableGPUs}
 				for _, raise := range gap.Raises {
-					got.Raised = append(got.Raised, raise.RaisedQuota)
+					gpus := raise.Amounts[0]
+					got.Raised = append(got.Raised, raised{raise.Name, inGPUs(gpus.Today), inGPUs(gpus.To)})
 				}
 			}
 			if diff := cmp.Diff(c.want, got); diff != "" {
 				t.Errorf("gap (-want +got):\n%s", diff)
 			}
 		})
-	}
-}
-
-const growing = "scale: {quotas: proportional}\n"
-
-// No number of nodes helps, as the quota of a written scenario does not grow with them.
-func TestRaisedQuotasMeetATargetThatNoSizeDoes(t *testing.T) {
-	a, f := sizeLog(t, 2, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\n", "p95<=1m")
-	if !f.raisesFirst() || f.Met || !a.AllMet() {
-		t.Errorf("choice = %+v, met = %t and all met = %t, want only the raise to meet the target", f.Choice, f.Met, a.AllMet())
-	}
-}
-
-func TestRaisedQuotasComeBeforeAPurchase(t *testing.T) {
-	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n" + growing
-	covering := []RaisedQuota{{"a", 8, 16}, {"b", 8, 16}}
-
-	// Each of two queues has one of four nodes as its quota, and needs some nodes at once.
-	for needs, want := range map[int]struct{ nodes, otherwise int }{2: {4, 8}, 3: {6, 12}} {
-		a, f := sizeLog(t, 4, daily(needs, "4,8,a")+daily(needs, "4,8,b"), queues, "p95<=1m")
-		if got := f.Choice.point.Nodes(); got != want.nodes || !slices.Equal(f.Choice.CoveringQuotas, covering) {
-			t.Errorf("choice = %d nodes with %v, want %d with %v", got, f.Choice.CoveringQuotas, want.nodes, covering)
-		}
-		if got := f.sufficient.Nodes(); got != want.otherwise {
-			t.Errorf("nodes without the raise = %d, want %d", got, want.otherwise)
-		}
-		if !slices.Contains(a.Opening.Premises, metrics.GPUsAreNotKept) || f.Notes.Has(ShortQuotas) {
-			t.Errorf("premises = %q and notes = %v, want the premise in place of the caveat", a.Opening.Premises, f.Notes)
-		}
-		if table := a.valueTable(f); table.Rows[1][1] != raisedRow {
-			t.Errorf("rows = %q, want the choice after today's", table.Rows)
-		}
-	}
-}
-
-func TestAGapThatIsNotRaisedIsACaveat(t *testing.T) {
-	// The quota is a quarter of the cluster.
-	_, f := sizeLog(t, 4, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\n"+growing, "p95<=1m")
-	if f.raisesFirst() || !f.Notes.Has(ShortQuotas) {
-		t.Errorf("choice = %+v and notes = %v, want a purchase with the caveat", f.Choice, f.Notes)
-	}
-}
-
-func TestARaiseMustShortenTheWaits(t *testing.T) {
-	const hour = 3600
-	today := metrics.Delays{WorkSeconds: hour, JobSeconds: hour, UndoneGPUHours: 8}
-	for after, want := range map[metrics.Delays]bool{
-		{WorkSeconds: hour / 2, JobSeconds: hour / 2, UndoneGPUHours: 8}:   true,
-		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour}:                      true,
-		{WorkSeconds: hour - 30, JobSeconds: hour - 30, UndoneGPUHours: 8}: false,
-		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour, UndoneGPUHours: 8}:   false,
-		{UndoneGPUHours: 16}: false,
-	} {
-		if got := RaiseHelps(today, after); got != want {
-			t.Errorf("RaiseHelps(%+v) = %t, want %t", after, got, want)
-		}
-	}
-}
-
-func TestASizeOfALogSaysWhatTheLogCannotShow(t *testing.T) {
-	_, f := sizeLog(t, 2, daily(3, "4,8,a"), "", "p95<=1m")
-	if !f.Notes.Has(notice.FitsLoggedJobs) || !f.Notes.Has(notice.NoRecord) {
-		t.Errorf("notes = %v, want those on a busier month and on the missing waits", f.Notes)
 	}
 }

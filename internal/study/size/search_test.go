@@ -31,7 +31,7 @@ func TestBisectionLeavesOtherTargetsToTheScan(t *testing.T) {
 	}
 }
 
-func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
+func TestTheAnswerMeetsTheTargetWithCorrectedWaits(t *testing.T) {
 	for _, c := range []struct {
 		p90, want string
 	}{
@@ -44,8 +44,8 @@ func TestACorrectionGivesARangeAndKeepsTheRawAnswer(t *testing.T) {
 			q := askOf(t, f, []string{"nodes=1..50"}, "wait.max_seconds<=1h")
 			q.OwnRange, q.Headroom = bisect, 0.2
 			_, result := findAnswer(t, q)
-			if label(result.Answer) != "20" || label(result.Corrected.Answer) != c.want {
-				t.Errorf("factor %s: raw %v and corrected %v, want 20 and %s", c.p90, result.Answer, result.Corrected.Answer, c.want)
+			if label(result.Answer) != c.want || result.Met != (c.want != "") {
+				t.Errorf("factor %s: answer = %v and met = %t, want %q", c.p90, result.Answer, result.Met, c.want)
 			}
 		}
 	}

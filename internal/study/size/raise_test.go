@@ -1,0 +1,72 @@
+package size
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+const growing = "scale: {quotas: proportional}\n"
+
+// No number of nodes helps, as the quota of a written scenario does not grow with them.
+func TestRaisedQuotasMeetATargetThatNoSizeDoes(t *testing.T) {
+	a, f := sizeLog(t, 2, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\n", "p95<=1m")
+	if !f.raisesFirst() || label(f.Answer) != "2" || !a.AllMet() {
+		t.Errorf("choice = %+v, met = %t and all met = %t, want today's nodes with the raise", f.Choice, f.Met, a.AllMet())
+	}
+}
+
+func TestRaisedQuotasComeBeforeAPurchase(t *testing.T) {
+	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n" + growing
+	covering := []RaisedQuota{{"a", 8, 16}, {"b", 8, 16}}
+
+	// Each of two queues has one of four nodes as its quota, and needs some nodes at once.
+	for needs, want := range map[int]struct{ nodes, otherwise int }{2: {4, 8}, 3: {6, 12}} {
+		a, f := sizeLog(t, 4, daily(needs, "4,8,a")+daily(needs, "4,8,b"), queues, "p95<=1m")
+		if got := f.Choice.point.Nodes(); got != want.nodes || !slices.Equal(f.Choice.CoveringQuotas, covering) {
+			t.Errorf("choice = %d nodes with %v, want %d with %v", got, f.Choice.CoveringQuotas, want.nodes, covering)
+		}
+		if got := f.sufficient.Nodes(); got != want.otherwise {
+			t.Errorf("nodes without the raise = %d, want %d", got, want.otherwise)
+		}
+		if !slices.Contains(a.Opening.Premises, metrics.GPUsAreNotKept) || f.Notes.Has(ShortQuotas) {
+			t.Errorf("premises = %q and notes = %v, want the premise in place of the caveat", a.Opening.Premises, f.Notes)
+		}
+		if rows := a.rows(f); !rows[1].Advised || rows[1].Nodes != want.nodes {
+			t.Errorf("rows = %+v, want the choice after today's", rows)
+		}
+	}
+}
+
+func TestAGapThatIsNotRaisedIsACaveat(t *testing.T) {
+	// The quota is a quarter of the cluster.
+	_, f := sizeLog(t, 4, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\n"+growing, "p95<=1m")
+	if f.raisesFirst() || !f.Notes.Has(ShortQuotas) {
+		t.Errorf("choice = %+v and notes = %v, want a purchase with the caveat", f.Choice, f.Notes)
+	}
+}
+
+func TestARaiseMustShortenTheWaits(t *testing.T) {
+	const hour = 3600
+	today := metrics.Delays{WorkSeconds: hour, JobSeconds: hour, UndoneGPUHours: 8}
+	for after, want := range map[metrics.Delays]bool{
+		{WorkSeconds: hour / 2, JobSeconds: hour / 2, UndoneGPUHours: 8}:   true,
+		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour}:                      true,
+		{WorkSeconds: hour - 30, JobSeconds: hour - 30, UndoneGPUHours: 8}: false,
+		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour, UndoneGPUHours: 8}:   false,
+		{UndoneGPUHours: 16}: false,
+	} {
+		if got := RaiseHelps(today, after); got != want {
+			t.Errorf("RaiseHelps(%+v) = %t, want %t", after, got, want)
+		}
+	}
+}
+
+func TestASizeOfALogSaysWhatTheLogCannotShow(t *testing.T) {
+	_, f := sizeLog(t, 2, daily(3, "4,8,a"), "", "p95<=1m")
+	if !f.Notes.Has(notice.FitsLoggedJobs) || !f.Notes.Has(notice.NoRecord) {
+		t.Errorf("notes = %v, want those on a busier month and on the missing waits", f.Notes)
+	}
+}
