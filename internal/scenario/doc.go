@@ -46,6 +46,7 @@
 //     pastevents.go tests events against a log.
 //   - What-ifs: whatifs.go resolves their short names, with outage.go and maxtime.go for two of them. sizer.go makes
 //     a cluster larger or smaller.
-//   - Money: prices.go prices the owned nodes, and rented.go completes the rented pools.
+//   - Money: prices.go prices the owned nodes, and rented.go completes the rented pools. poolquotas.go gives both
+//     sides of a choice about a pool the same quotas.
 //   - For the studies: stated.go tells what a site has stated from what is guessed.
 package scenario

@@ -50,7 +50,7 @@ func TestNotesOnAPoolFollowThePolicyAndTheQuotas(t *testing.T) {
 		if err := s.Select([]string{"gang"}); err != nil {
 			t.Fatal(err)
 		}
-		if s.Warnings.Has(noPodsToScale) || s.Warnings.Has("quotas-include-pool") != want {
+		if s.Warnings.Has(noPodsToScale) || s.QuotasCountPools() != want {
 			t.Errorf("%s quotas: %q", quotas, s.Warnings.Strings())
 		}
 	}

@@ -61,7 +61,7 @@ func askSweepAndPlan(t *testing.T) {
 
 			expectOneAnswer(t,
 				way[[]audit.Range]{"plan", lists.Map(sizes, func(o plan.Option) audit.Range { return o.Wait })},
-				way[[]audit.Range]{"sweep", lists.Map(values, func(v sweep.ValueResult) audit.Range { return *v.MeanRealP95WaitSeconds })})
+				way[[]audit.Range]{"sweep", lists.Map(values, func(v sweep.ValueResult) audit.Range { return *v.RealP95WaitSeconds })})
 		})
 	}
 }

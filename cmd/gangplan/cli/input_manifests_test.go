@@ -38,7 +38,7 @@ func TestAPlanAndASweepWithManifestsAgree(t *testing.T) {
 	}
 
 	swept := verdictOfSweep(t, question+" --vary nodes=12,16").Values[1]
-	expectOneAnswer(t, way[audit.Range]{"plan", on16.Wait}, way[audit.Range]{"sweep", *swept.MeanRealP95WaitSeconds})
+	expectOneAnswer(t, way[audit.Range]{"plan", on16.Wait}, way[audit.Range]{"sweep", *swept.RealP95WaitSeconds})
 }
 
 func TestQueueAndSchedulerGoWithManifests(t *testing.T) {

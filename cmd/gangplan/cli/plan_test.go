@@ -106,9 +106,6 @@ func expectWaitsOfSize(t *testing.T, sizing *plan.Sizing, curve []size.Point, me
 		if planned == nil {
 			continue
 		}
-		if want, _ := point.Corrected.Get(metric); *planned.FirstWait != want {
-			t.Errorf("the first wait on %d nodes = %v, want that of size, %v", planned.Nodes, *planned.FirstWait, want)
-		}
 		if want, _ := point.Expected(metric); planned.Replays == point.Shown().Replays && *planned.Wait != want {
 			t.Errorf("the mean wait on %d nodes = %v, want that of size, %v", planned.Nodes, *planned.Wait, want)
 		}

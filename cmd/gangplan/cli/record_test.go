@@ -234,8 +234,8 @@ func TestBothStartsAreGivenWithoutARecord(t *testing.T) {
 	write(t, "jobs.csv", "id,submit_hours,duration_hours,gpus\n1,0,12,8\n2,1,12,8\n3,2,12,8\n4,3,12,8\n5,4,12,8\n6,5,12,8\n")
 	const flags = "--trace jobs.csv --nodes 8x8 --policy backfill --allow-overload --target wait.max_seconds<=1m --vary nodes=1..20"
 	warm, empty := sizeOf(t, flags+" --set workload.start=warm"), sizeOf(t, flags+" --set workload.start=empty")
-	if warm.OtherStart == nil || *warm.OtherStart.Nodes != 6 || empty.OtherStart == nil || *empty.OtherStart.Nodes != 12 {
-		t.Errorf("warm %v with %+v, empty %v with %+v", warm.Answer, warm.OtherStart, empty.Answer, empty.OtherStart)
+	if len(warm.Alternatives) != 1 || *warm.Alternatives[0].Nodes != 6 || len(empty.Alternatives) != 1 || *empty.Alternatives[0].Nodes != 12 {
+		t.Errorf("warm %v with %+v, empty %v with %+v", warm.Answer, warm.Alternatives, empty.Answer, empty.Alternatives)
 	}
 }
 

@@ -50,10 +50,11 @@ var allowedImports = map[string][]string{
 	"internal/scenario/slurm":    scenarioPart("stage", "clusters", "quotas"),
 	"internal/scenario":          scenarioPart("stage", "clusters", "quotas", "outages", "workload", "slurm"),
 
-	"internal/importer":   simulation,
-	"internal/study":      simulation,
-	"internal/study/site": slices.Concat(simulation, []string{"internal/study", "internal/importer"}),
-	"internal/review":     slices.Concat(simulation, []string{"internal/study"}),
+	"internal/importer":     simulation,
+	"internal/study":        slices.Concat(simulation, []string{"internal/study/decide"}),
+	"internal/study/decide": {}, // it knows no scenario and no wording
+	"internal/study/site":   slices.Concat(simulation, []string{"internal/study", "internal/importer"}),
+	"internal/review":       slices.Concat(simulation, []string{"internal/study"}),
 	"internal/verify": slices.Concat(simulation, []string{
 		"internal/importer", "internal/study", "internal/verify/probe", "testdata",
 	}),

@@ -1,10 +1,16 @@
 package answer
 
-func TestAPurchaseJoinsItsChangesWithOneAnd(t *testing.T) {
-for _, changes := range []string{"use Kueue with topology", "pack pods and let the queues borrow"} {
-action := Purchase{Changes: changes, Nodes: "2 nodes"}.Action()
-if !strings.Contains(action, changes) || !strings.Contains(action, "2 nodes") || strings.Contains(action, "and and") {
-t.Errorf("action = %q, want the changes and the nodes", action)
-}
-}
+import (
+	"slices"
+	"testing"
+)
+
+func TestASizeTableLeavesOutAColumnWithoutFigures(t *testing.T) {
+	rowOf := func(nodes, recorded string) SizeRow {
+		return SizeRow{Value: nodes, Figures: []SizeCell{{"recorded", recorded}, {"more a month", ""}}}
+	}
+	got := SizeTable("nodes", []SizeRow{rowOf("12", "18h"), rowOf("16", "")})
+	if want := []string{"", "nodes", "recorded"}; !slices.Equal(got.Header, want) || len(got.Rows[1]) != len(want) {
+		t.Errorf("table = %+v, want the columns %q", got, want)
+	}
 }

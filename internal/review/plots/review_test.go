@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -158,7 +159,7 @@ func TestAHeatMapOfTheIdleGPUHoursMarksOverloadedCells(t *testing.T) {
 			cell.Policy = cell.Values[0]
 			idle := float64(1000 + 9000*cell.At[0] - 100*cell.At[1])
 			if isOverloaded && i == 0 {
-				in.Sweep.Estimates = []sweep.EstimateAt{{At: []int{-1, 0, 0}, Policy: "gang", Estimate: size.Estimate{Overloaded: true}}}
+				in.Sweep.Estimates = []sweep.EstimateAt{{At: []int{-1, 0, 0}, Policy: "gang", Estimate: size.Estimate{Verdict: decide.Overloaded}}}
 			}
 			cell.Metrics = append(cell.Metrics, metricValues("gpus.capacity", float64(64+8*cell.At[1]), metrics.HeldHours, idle)...)
 		}

@@ -129,7 +129,7 @@ func TestASearchSpacesNamesEvenlyAndNumbersTruly(t *testing.T) {
 }
 
 func TestASearchDrawsNoSizesIfTheLogCannotTell(t *testing.T) {
-	f := size.PolicyResult{Today: &size.Today{Nodes: 8}, Levels: []size.Level{{Metric: "wait.p95_seconds"}}}
+	f := size.PolicyResult{Today: &size.Today{Nodes: 8}}
 	a := &size.Answer{Policies: []size.PolicyResult{f}, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 3600}}
 	if charts := Search(a); charts != nil {
 		t.Errorf("got %d charts, want none", len(charts))

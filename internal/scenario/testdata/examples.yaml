@@ -412,7 +412,8 @@ seen:
     admissionChecks: true
     neverFit: [ml/huge]
     withoutRequests: ml/launcher
-    resourceGroups: [{flavors: [{name: gpu, gpuPosition: 0, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}]}]}]
+    resourceGroups: [{flavors: [{name: gpu, gpuPosition: 0, limits: [{resource: cpu, position: 1, borrowingLimit: 500m}],
+      otherQuotas: [{resource: cpu, position: 1, nominalQuota: 64500m}]}]}]
   topologies: [{name: racks, levels: [example.com/rack]}]
   withoutTopology: true
   podRules: [{job: ml/ring, field: hostPort}]

@@ -149,8 +149,8 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 	}
 
 	dump := volcanoDump("allocate", "proportion")
-dump["objects.yaml"] = strings.Replace(dump["objects.yaml"], "cpu: 1500m, ", "", 1)
-volcano := withJobs(importSite(t, dump), "vision").raised(t)
+	dump["objects.yaml"] = strings.Replace(dump["objects.yaml"], "cpu: 1500m, ", "", 1)
+	volcano := withJobs(importSite(t, dump), "vision").raised(t)
 	wantIn(t, volcano.schedulerFile(volcanoFile), `'{"spec":{"capability":{"nvidia.com/gpu":"16"}}}' -- queues.scheduling.volcano.sh vision`,
 		`#   kubectl patch --type merge --patch '{"spec":{"capability":{"nvidia.com/gpu":"8"}}}'`)
 	if quotagap.Of(volcano.advised.Scenario) != nil {

@@ -189,7 +189,7 @@ func TestAPlanSizesWhatIsLeftWithoutTheCause(t *testing.T) {
 	if after == nil || after.Nodes != 5 || p.Nodes.ToBuy != nil {
 		t.Fatalf("without the cause: %+v, want 5 nodes and no purchase", after)
 	}
-	if brief := briefOf(t, p); !strings.Contains(brief, after.Sentence) || !strings.Contains(brief, p.remedyLabel()+"† 5 about 0s") {
+	if brief := briefOf(t, p); !strings.Contains(brief, after.Sentence) || !strings.Contains(brief, p.remedyLabel()+" 5† about 0s") {
 		t.Error(briefOf(t, p))
 	}
 }

@@ -46,8 +46,8 @@ func TestNoOptionIsNamedIfTheUnexplainedRestLeads(t *testing.T) {
 		t.Errorf("statement = %+v, want %q alone", got, answer.NodesMayHelp)
 	}
 	if larger := p.largerSizes(); larger != nil {
-t.Errorf("larger sizes = %+v, want only today's row", larger)
-}
+		t.Errorf("larger sizes = %+v, want only today's row", larger)
+	}
 }
 
 func TestAPlanProposesNoSizeOnlyIfEveryRangeMissesTheTarget(t *testing.T) {

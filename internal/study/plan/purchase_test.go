@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -141,7 +142,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	}
 	a := p.Answer()
 	onScreen, inTable := fmt.Sprint(a.Brief.Also), fmt.Sprint(a.Parts[0].Lists)
-	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "headroom of 20%": true} {
+	for figure, isOnScreen := range map[string]bool{"5% more demand": false, "20% headroom": true} {
 		isWarning := strings.Contains(fmt.Sprint(p.Hazards, p.Caveats), figure)
 		if strings.Contains(onScreen, figure) != isOnScreen || !strings.Contains(inTable, figure) || isWarning {
 			t.Errorf("%q: the brief has %s, and the table %s", figure, onScreen, inTable)
@@ -228,8 +229,8 @@ func TestATargetIsQuotedExactly(t *testing.T) {
 
 func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 	p := Plan{Headroom: 0.2, Nodes: Nodes{Today: 6, WithHeadroom: new(5)}}
-	if got := p.HeadroomFigure()[0]; got != "With today's settings, today's nodes leave over 20% headroom." {
-		t.Error(got)
+	if got, want := p.HeadroomFigure()[0], (answer.Headroom{Share: "20%"}).Sentence(); got != want {
+		t.Errorf("sentence = %q, want %q", got, want)
 	}
 }
 
@@ -373,4 +374,3 @@ func TestAPlanSaysWhyOutcomesAreUnknown(t *testing.T) {
 		t.Errorf("%s %q", p.Decision, p.Reasons)
 	}
 }
-

@@ -46,8 +46,8 @@ func TestAPurchaseComesWithItsHeadroom(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.8, 0)
 	p := planSite(t, dir, "", 0, "p95<=1h")
 	headroom := p.HeadroomFigure()[0]
-	if !p.buys() || !slices.Contains(p.Opening.Also, headroom) || slices.Contains(p.Opening.Needless.Words, headroom) {
-		t.Errorf("kind = %s and also = %q, want a purchase with %q", p.Kind, p.Opening.Also, headroom)
+	if !p.buys() || !slices.Contains(p.Opening.Headline, headroom) {
+		t.Errorf("kind = %s and headline = %q, want a purchase with %q", p.Kind, p.Opening.Headline, headroom)
 	}
 	if !notice.List(p.Findings).Has(notice.FitsLoggedJobs) {
 		t.Errorf("findings = %v, want that on a busier month", p.Findings)

@@ -46,25 +46,25 @@ func TestTheRowsOfAPurchaseEndAtItsHeadroom(t *testing.T) {
 	p := planSite(t, mixedLog(t, 1, 0), "", 0, "p95<=1h")
 	got := lists.Map(p.Sizes, func(o Option) int { return o.Nodes })
 	needed, most := p.After.Nodes, *p.Nodes.WithHeadroom
-if want := []int{6, needed, (needed + most + 1) / 2, most}; !slices.Equal(got, want) {
+	if want := []int{6, needed, (needed + most + 1) / 2, most}; !slices.Equal(got, want) {
 		t.Errorf("sizes = %v, want %v", got, want)
 	}
 
 	once := planSite(t, mixedLog(t, 1, 0), "replays: 1", 0, "p95<=1h").Sizes[0]
-	if today := p.Sizes[0]; today.Replays != 5 ||  today.Wait == once.Wait {
+	if today := p.Sizes[0]; today.Replays != 5 || today.Wait == once.Wait {
 		t.Errorf("today = %+v, want a mean of 5 replays beside the first, %v", today, once.Wait)
 	}
 }
 
 func TestTheChecksHaveTheReplaysOfThePlan(t *testing.T) {
-dir := mixedLog(t, 1, 0)
-p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
-if c, first := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.Wait == first {
-t.Errorf("wait = %g in %d replays, want a mean of 3 that differs from the first, %g", *c.Wait, c.Replays, first)
-}
-if got := p.CheckedRange(); got.Expected != *p.After.Wait {
-t.Errorf("range = %#v, want one around the mean", got)
-}
+	dir := mixedLog(t, 1, 0)
+	p, once := planSite(t, dir, "replays: 3", 0, "p95<=100h"), planSite(t, dir, "replays: 1", 0, "p95<=100h")
+	if c, first := p.Checks[0], *once.Checks[0].Wait; c.Replays != 3 || *c.Wait == first {
+		t.Errorf("wait = %g in %d replays, want a mean of 3 that differs from the first, %g", *c.Wait, c.Replays, first)
+	}
+	if got := p.CheckedRange(); got.Expected != *p.After.Wait {
+		t.Errorf("range = %#v, want one around the mean", got)
+	}
 }
 
 // docs/validation.md quotes the figures that this test logs.

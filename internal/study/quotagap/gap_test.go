@@ -116,7 +116,7 @@ func TestGap(t *testing.T) {
 
 		"an account below another": {fourNodes + "policies: [slurm]\nworkload: {jobs: [{id: x, tenant: kid, gpus: 4, duration: 1h}]}\n" +
 			"slurm: {accounts: [{name: lab, grpTRES: {gpu: 24}}, {name: kid, parent: lab, grpTRES: {gpu: 16}}]}\n",
-foundGap{16, 32, []raised{{"lab", 24, 32}, {"kid", 16, 32}}}},
+			foundGap{16, 32, []raised{{"lab", 24, 32}, {"kid", 16, 32}}}},
 		"a limit on a GPU type":        {ofType("{gpuTypes: {h100: 16}}", namesH100), foundGap{16, 32, []raised{{"lab/h100", 16, 32}}}},
 		"a job without that type":      {ofType("{gpuTypes: {h100: 16}}", ""), foundGap{}},
 		"a type without nodes":         {ofType("{gpuTypes: {a100: 16}}", namesH100), foundGap{}},

@@ -21,8 +21,8 @@ type Premise struct {
 	Edit          func(*scenario.Scenario) *scenario.Scenario // returns a copy with other jobs; may be nil
 	IsUncorrected bool                                        // the simulated waits stand as they are
 
-	choice          *Choice   // whose kinds of node are bought; nil for those of the curve
-	ladder          *Question // nil for that of the search
+	choice *Choice   // whose kinds of node are bought; nil for those of the curve
+	ladder *Question // nil for that of the search
 }
 
 // A doubt is a premise on which a purchase may hang, and the sizes among which the answer then lies.

@@ -1,6 +1,5 @@
-// Package size finds the first value of a scenario field at which all targets are met. It scans the
-// range, bisects, and checks the neighbours of the answer. buy.go tells how a search for the fewest nodes
-// becomes a purchase.
+// Package size finds the first value of a scenario field at which all targets are met. search.go tells which values it tries, and
+// buy.go how a search for the fewest nodes becomes a purchase.
 //
 // Every value runs under the same seeds (common random numbers). The next values depend only on
 // earlier results, so the answer is the same on any number of processors.
@@ -13,21 +12,20 @@
 //
 // Begin with question.go and search.go, and go on to buy.go.
 //
-//   - The question: target.go parses the targets, vary.go the field to search, and range.go chooses its default
-//     range. policies.go chooses the policies, and support.go decides whether a log can support a purchase.
-//   - The search: bisect.go halves the range, ahead.go gives spare cores the likely next values, and climb.go saves
+//   - The question: target.go parses the targets, and todaytarget.go gives a target of today its figure. vary.go parses the
+//     field to search, and range.go chooses its default range. policies.go chooses the policies, and support.go decides whether a log can support a purchase.
+//   - The search: search.go feeds decide.Least, and seeds.go saves
 //     seeds. evaluate.go runs a value within the bounds of runs.go, probe.go stops a run that has missed, and
 //     point.go sums up the seeds.
-//   - Whether a size meets the targets: judge.go decides, on the waits of corrected.go. uncorrected.go says when the
-//     simulated waits need no search. confirm.go and replays.go repeat a size, tiers.go serves a target on a tier,
+//   - Whether a size meets the targets: verdict.go gathers the evidence for package decide. judge.go measures a
+//     run for the targets, and corrected.go corrects its waits. confirm.go and replays.go repeat a size, tiers.go serves a target on a tier,
 //     modeltarget.go one on a GPU model, and today.go judges today's nodes.
 //   - Sizes that do not count: load.go and partload.go find an overloaded cluster or part of one, floor.go a size
 //     below the recorded use, and fit.go the jobs that never fit. failures.go counts only the usable GPUs.
 //   - The purchase: purchase.go sets the size against today's, options.go adds the sizes to choose from, and
 //     outlook.go sums them up for a plan. queues.go chooses the quotas to raise. backlog.go shortens the backlog of a
 //     larger cluster, and newcluster.go and services.go size a new one.
-//   - Owned GPUs without a quota: quotagap.go finds them, from the quotas that grants.go lists, and raise.go puts them before a
-//     purchase.
+//   - Owned GPUs without a quota: raise.go puts them before a purchase.
 //   - Which hardware: hardware.go begins that search. catalogue.go, supply.go and kinds.go say what can be bought,
 //     and choose.go searches the candidates of candidate.go in the ranges of box.go. offers.go compares the offers,
 //     with the speeds of published.go, and headroom.go adds a margin to them. mix.go and poolflavors.go weigh
@@ -35,8 +33,8 @@
 //   - What qualifies a size: notes.go collects it. groups.go and mostwork.go find the jobs that still miss the
 //     target, burst.go the hours that decide a purchase, and lateload.go a rising load. scarce.go, quotacap.go and
 //     deadlock.go find a lack of CPUs, of quota or of gang scheduling.
-//   - Further questions: growth.go finds the month in which a target breaks, project.go the size without the added
-//     jobs, and cap.go the cost of a cap on run times.
+//   - Further questions: alternative.go finds the size under one of the premises of premises.go. project.go sets added jobs against
+//     the log alone, growth.go finds the month in which a target breaks, and cap.go the cost of a cap on run times.
 //   - For other studies: estimator.go judges the sizes of a sweep, resized.go a choice under other assumptions, and
 //     growing.go the load of a what-if.
 //   - Words: headline.go, premise.go and summary.go state the answer, with the busy share of models.go. buywords.go,

@@ -23,8 +23,8 @@ func TestAddedDemandIsRunAtThePeaks(t *testing.T) {
 	_, f := sizeLog(t, 2, rows, "scale: {demand: 2}", "p90<=1s")
 	_, atPeaks := sizeLog(t, 2, rows, "scale: {demand: 2, samePeaks: true}", "p90<=1s")
 	if got, want := nodesUnder(f, OtherPeaks), atPeaks.sufficient.Nodes(); got != want || !f.Notes.Has(OtherPeaks) {
-t.Errorf("nodes at the peaks = %d, want %d", got, want)
-}
+		t.Errorf("nodes at the peaks = %d, want %d", got, want)
+	}
 	if _, f := sizeLog(t, 2, rows, "scale: {demand: 2}", "p90<=1h"); f.Notes.Has(OtherPeaks) {
 		t.Errorf("the peaks change nothing: %q", f.Sentences)
 	}

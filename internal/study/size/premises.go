@@ -42,10 +42,10 @@ func (s *search) withoutOversizedJobs(asked *Question, f *PolicyResult) []doubt 
 	a.finding = namedJobs(ids) + " can never fit today's nodes or quotas."
 
 	without := Premise{Edit: func(own *scenario.Scenario) *scenario.Scenario {
-return withoutJobs(own, func(j *workloads.Job) bool { return slices.Contains(ids, j.ID) })
-}}
+		return withoutJobs(own, func(j *workloads.Job) bool { return slices.Contains(ids, j.ID) })
+	}}
 	if s.q.queueOrder != nil { // the ladder of the search begins with the queues of those jobs
-without.ladder = asked
+		without.ladder = asked
 	}
 	return []doubt{s.savingDoubt(f, f.Choice.point.Nodes()-1, without, a)}
 }

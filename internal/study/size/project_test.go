@@ -55,7 +55,7 @@ func TestAProjectSparesNoNode(t *testing.T) {
 	q := askOf(t, parse(t, fmt.Sprintf(text, log)), []string{"nodes=1..3"}, "p50<=1m")
 	q.AcceptLoad, q.AllowOverload = true, true
 	if _, f := findAnswer(t, q); f.sufficient.Nodes() != 2 {
-t.Errorf("%d nodes suffice, and the log alone needs 2", f.sufficient.Nodes())
+		t.Errorf("%d nodes suffice, and the log alone needs 2", f.sufficient.Nodes())
 	}
 }
 

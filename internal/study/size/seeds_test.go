@@ -60,9 +60,9 @@ func TestAClimbTakesStepsOfThreePercent(t *testing.T) {
 		t.Fatalf("the climb tried only %s", evaluated(f))
 	}
 	from := f.Curve[0].Nodes()
-if !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.Nodes() == from+3 }) {
-t.Errorf("the climb tried %s, want three nodes more than the first", evaluated(f))
-}
+	if !slices.ContainsFunc(f.Curve, func(p Point) bool { return p.Nodes() == from+3 }) {
+		t.Errorf("the climb tried %s, want three nodes more than the first", evaluated(f))
+	}
 }
 
 func TestAClimbAddsToTodaysNodes(t *testing.T) {

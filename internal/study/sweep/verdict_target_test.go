@@ -99,8 +99,8 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	if got := r.namedAsIs.cells[0].Nodes; got != 4 {
 		t.Errorf("without the changes it takes %d nodes, want 4", got)
 	}
-	if got, want := needsOf(r)["2"], (Need{MoreThan: 4, AtMost: 8, Unit: "node"}); got != want {
-		t.Errorf("need = %+v, want %+v, which has no changes", got, want)
+	if got, want := needsOf(r)["2"], (Need{MoreThan: 2, AtMost: 4, Unit: "node"}); got != want {
+		t.Errorf("need = %+v, want %+v, as in the headline", got, want)
 	}
 
 	// The estimates without the changes come first.
@@ -122,7 +122,6 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 		}
 	}
 }
-
 
 func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 	for name, c := range map[string]struct {
