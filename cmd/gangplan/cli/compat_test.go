@@ -151,10 +151,20 @@ var notRead = regexp.MustCompile(strings.Join([]string{
 	`^\.(quotas|error_without_quotas)`, // a backtest's findings have them
 	`\.step\.(gains_at_one_size|includes|setting|action|probes\[\]\.enough)$`,
 	`^\.finding\.`, // a sweep's is derived from its cells
+
+	// The figures of the first replay stand for their means only in a file that lacks those.
+	`(\.after|\.curve\[\d*\]|\.what_if\.today|\.other_assumptions\[\d*\])\.(seconds|simulated_seconds|range)(\.|$)`,
+	`^\.(after_range|(options|sizes|beside_offers)\[\d*\]\.(target_wait|simulated_seconds)|(purchase|first_stage)\.(target_wait|simulated_seconds))`,
+	`(point|curve\[\d*\])\.(means\.)?corrected`,
+	`(estimates\[\d*\]|estimate)\.times`,
+
+	`(estimates\[\d*\]|estimate)\.(may_meet_target|overloaded|unsupported)$`, // the verdict has them
+	`^\.policies\[\d*\]\.(levels|all_groups_from|project|other_start)`,       // the stored sentences have them
 }, "|"))
 
 // renamedKey has that of a plan's point. No stored result has the metric of that name.
-var renamedKey = strings.NewReplacer("rented.idle_gpu_hours", "rented.idle_gpu_hours", ".idle_gpu_hours", ".unused_gpu_hours")
+var renamedKey = strings.NewReplacer("rented.idle_gpu_hours", "rented.idle_gpu_hours", ".idle_gpu_hours", ".unused_gpu_hours",
+	".purchase.difference", ".purchase.difference_with_headroom")
 
 // expectStoredFigures checks that what was read from a file has all its numbers and digests.
 func expectStoredFigures(t *testing.T, path string, read any) {

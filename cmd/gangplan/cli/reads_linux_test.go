@@ -59,7 +59,11 @@ policies: [gang]
 		"backtest --trace jobs.csv --nodes 2x8",
 		"sweep -f scenario.yaml --vary scale.load=1,2 --vary seed=1,2 --plots=false --out results",
 	} {
-		opens := countOpens(t, "jobs.csv", func() { gangplan(t, exitOK, strings.Fields(line)...) })
+		code := exitOK
+		if strings.HasPrefix(line, "size") { // the log is too short for a purchase
+			code = exitFailed
+		}
+		opens := countOpens(t, "jobs.csv", func() { gangplan(t, code, strings.Fields(line)...) })
 		if opens != 1 {
 			t.Errorf("%s opens the log %d times", line, opens)
 		}

@@ -79,7 +79,7 @@ func TestBacktestWritesWhatItScored(t *testing.T) {
 	if f.Match != record.Good || !*f.Today.RecordedMet || !slices.Equal(f.Recommended, []string{"5"}) {
 		t.Errorf("%s match, recommended %v", f.Match, f.Recommended)
 	}
-	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "if your quotas are blue=16, red=16", "headroom of 20%")
+	wantHeadline(t, f.Sentences[:f.Headline], "Today's 4 nodes meet the target, as the p95 wait was", "if your quotas are blue=16, red=16", "20% headroom")
 
 	a := answerOf[advise.Answer](t, "advise -f today/scenario.yaml --out advice")
 	if len(a.Changes) == 0 || a.Changes[0].Name != "borrowing" || a.Limits != "" {
@@ -139,7 +139,7 @@ func TestNoClusterShrinksWhileItsRecordMissesTheTarget(t *testing.T) {
 		"--trace held-quarter.csv.gz --nodes 8x8 --target wait.p95_seconds<=30m --set scale.demand=0.8",
 		"--trace queues.csv.gz --nodes 30x8 --target wait.p95_seconds<=30m --recorded p95=5h",
 	} {
-		if f := sizeOf(t, "--policy backfill "+flags); f.Recommended != nil || !f.Met {
+		if f := sizeOf(t, "--policy backfill "+flags); f.Recommended != nil || f.Met {
 			t.Errorf("%s: the answer %v, recommended %v", flags, f.Answer, f.Recommended)
 		}
 	}
@@ -212,7 +212,7 @@ func TestADoubtfulLoadGetsNoRecommendation(t *testing.T) {
 		flags := "--trace " + log + " --nodes 4x8 --policy backfill"
 		sizing := flags + " --target wait.p95_seconds<=1h"
 		f, a := sizeOf(t, sizing), answerOf[advise.Answer](t, "advise "+flags)
-		if f.Recommended != nil || !f.Met || a.Verdict != advise.Doubtful {
+		if f.Recommended != nil || f.Met || a.Verdict != advise.Doubtful {
 			t.Errorf("%s: recommended %v, verdict %s", log, f.Recommended, a.Verdict)
 		}
 		wantHeadline(t, f.Sentences[:2], doubt)

@@ -37,8 +37,7 @@ func (in *Input) Select(where []string) (*Selection, error) {
 	s := in.Sweep
 	f, err := s.Finding(cells, answer.Page)
 	if err != nil { // the study names a metric that these cells lack, which must not keep others from being drawn
-		s = new(*s)
-		s.Shown = nil
+		s = s.WithoutNamedMetrics()
 		f, err = s.Finding(cells, answer.Page)
 	}
 	if err != nil {

@@ -68,7 +68,8 @@ type Sweep struct {
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`
 
-	onlyFlagNamesMetrics bool // see Show
+	onlyFlagNamesMetrics bool    // see Show
+	reviewed             *Review // see finalReview
 }
 
 // Today describes the scenario as it is, without the values of the axes.

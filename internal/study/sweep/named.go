@@ -25,6 +25,7 @@ func (s *Sweep) Resolve(names ...string) error {
 	if len(names) == 0 {
 		return nil
 	}
+	s.reviewed = nil                               // it lacks those metrics
 	outlines := make([]*metrics.Run, len(s.Cells)) // without metrics: enough to say why one is absent
 	for i := range s.Cells {
 		stored, err := rundir.Open(s.Cells[i].Dir)
@@ -53,6 +54,13 @@ func (s *Sweep) Show(words []string) error {
 		return err
 	}
 	s.onlyFlagNamesMetrics = !s.studyNamesMetrics()
-	s.Shown = names
+	s.Shown, s.reviewed = names, nil
 	return s.Resolve(names...)
+}
+
+// WithoutNamedMetrics returns a copy that shows the default ones.
+func (s *Sweep) WithoutNamedMetrics() *Sweep {
+	plain := *s
+	plain.Shown, plain.reviewed = nil, nil
+	return &plain
 }

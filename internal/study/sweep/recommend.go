@@ -92,10 +92,10 @@ func (g *pointGrid) appendsChanges() bool {
 
 // LeavesChangesUntried reports whether a sweep of sizes has not tried the changes at those sizes, although its cluster exists.
 func (s *Sweep) LeavesChangesUntried() bool {
-	if s.Recommended != nil && s.SpeaksOf() != "" || !s.newPointGrid(s.cells()).variesSize() {
+	if s.Recommended != nil && s.SpeaksOf() != "" || !s.finalReview().grid.variesSize() {
 		return false
 	}
-	return !s.Review(s.cells()).scenario.IsNewCluster()
+	return !s.finalReview().scenario.IsNewCluster()
 }
 
 // OnlyPolicy returns the label that all cells have, or "".
@@ -107,7 +107,7 @@ func (s *Sweep) OnlyPolicy() string {
 }
 
 // BaseDir returns the folder of today's cell, or of the nearest to that.
-func (s *Sweep) BaseDir() string { return s.Review(s.cells()).Base.cells[0].Dir }
+func (s *Sweep) BaseDir() string { return s.finalReview().Base.cells[0].Dir }
 
 // recommend makes the choice of changes for the scenario without the axes, if the sweep has an advisedPolicy. Nobody should buy
 // what a setting gives. It returns that choice if it has changes, and the notes on it.
@@ -177,28 +177,38 @@ type RunsAt struct {
 	Runs []*metrics.Run `json:"runs"` // one for each seed
 }
 
-// runChanges runs a choice with the setting of some cells.
-func (p *Plan) runChanges(ctx context.Context, results *Sweep, choice *advise.Choice, cells []plannedCell) (runs []*metrics.Run, err error) {
-	label, seeds := results.recommendation().Policy, seedsOf(cells)
-	today := results.todayUnder(label)
-	hasRun := p.isToday(cells[0]) && len(seeds) == 1 && today != nil && today.Digest == results.RecommendedFor
-	if hasRun && (today.RanOnce() || len(today.Replays) == len(results.Recommended.Replays)) {
-		return results.recommendedBeside(today).Runs, nil
+// changedScenarios gives the setting of some cells a choice, with each of their seeds. It returns nil for nil.
+func changedScenarios(choice *advise.Choice, cells []plannedCell) (all []*scenario.Scenario, err error) {
+	if choice == nil {
+		return nil, nil
 	}
-
 	s, err := cells[0].task.variant.Load()
 	if err != nil {
 		return nil, err
 	}
-	changed, err := steps.Under(s, label, choice)
+	changed, err := steps.Under(s, choice.Recommendation.Policy, choice)
 	if err != nil {
 		return nil, err
 	}
-	for _, seed := range seeds {
+	for _, seed := range seedsOf(cells) {
 		seeded, err := changed.WithSeed(seed)
 		if err != nil {
 			return nil, err
 		}
+		all = append(all, seeded)
+	}
+	return all, nil
+}
+
+// runChanges runs the changedScenarios of a cell's setting.
+func (p *Plan) runChanges(ctx context.Context, results *Sweep, cell plannedCell, changed []*scenario.Scenario) (runs []*metrics.Run, err error) {
+	today := results.todayUnder(results.recommendation().Policy)
+	hasRun := p.isToday(cell) && len(changed) == 1 && today != nil && today.Digest == results.RecommendedFor
+	if hasRun && (today.RanOnce() || len(today.Replays) == len(results.Recommended.Replays)) {
+		return results.recommendedBeside(today).Runs, nil
+	}
+
+	for _, seeded := range changed {
 		run, err := steps.RunChanged(ctx, seeded)
 		if err != nil {
 			return nil, err
@@ -214,7 +224,7 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 	if choice == nil || results.RecommendedRuns == nil {
 		return nil
 	}
-	r := results.Review(results.cells())
+	r := results.finalReview()
 	named := r.Pair()[0]
 	stored := results.recommendedLike(&named.point)
 	if !r.IsRecommended(named) || stored == nil {
@@ -223,19 +233,11 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 
 	setting := results.settingOf(named.cells[0].At)
 	cell := lists.Find(p.cells, func(c *plannedCell) bool { return slices.Equal(results.settingOf(c.at), setting) })
-	s, err := cell.task.variant.Load()
+	changed, err := changedScenarios(choice, []plannedCell{*cell})
 	if err != nil {
 		return err
 	}
-	seeded, err := s.WithSeed(stored.Runs[0].Seed)
-	if err != nil {
-		return err
-	}
-	changed, err := steps.Under(seeded, choice.Recommendation.Policy, choice)
-	if err != nil {
-		return err
-	}
-	return steps.AddDemand(ctx, changed, stored.Runs[0])
+	return steps.AddDemand(ctx, changed[0], stored.Runs[0])
 }
 
 // recommendedLike returns the runs of the recommended changes with the setting of a point, or nil.

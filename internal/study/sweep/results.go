@@ -163,7 +163,7 @@ func (p *Plan) produces(s *Sweep) bool {
 	own.Estimates = s.Estimates
 	own.Refusal = s.Refusal
 	own.Baseline = s.Baseline
-	own.WhatIf = s.WhatIf
+	own.WhatIf, own.reviewed = s.WhatIf, s.reviewed
 	own.Question = s.Question // a shard need not repeat those flags
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.NoRecord, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
