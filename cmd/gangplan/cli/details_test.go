@@ -89,7 +89,7 @@ func TestABriefIsTheSameWithAndWithoutOut(t *testing.T) {
 		}
 	}
 
-	var omitsSchedulers, advisesMove, keepsNodes, buysNodes bool // the last two with fewer runs
+	var omitsSchedulers, advisesMove, keepsNodes, buysNodes bool // the first and the third with fewer runs
 	for _, seed := range seeds {
 		r := rand.New(rand.NewPCG(seed, 1))
 		oneOf := func(words ...string) string { return words[r.IntN(len(words))] }
@@ -107,7 +107,7 @@ func TestABriefIsTheSameWithAndWithoutOut(t *testing.T) {
 		target := oneOf("p95<=30m", "p95<=2h", "p95<=8h")
 		brief, spares = sameBrief(t, "plan "+input+" --policy "+policy+" --target "+target+oneOf("", " --set replays=1", " --set replays=1"))
 		keepsNodes = keepsNodes || spares && strings.Contains(brief, "buy nothing")
-		buysNodes = buysNodes || spares && strings.Contains(brief, "> Buy ")
+		buysNodes = buysNodes || strings.Contains(brief, "> Buy ")
 
 		whatIf := oneOf("--set mtbf=5d --set mttr=1d", "--set demand=1.3", "--set maxTime=8h")
 		sameBrief(t, "run "+input+" --set today=backfill "+whatIf)

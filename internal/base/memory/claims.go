@@ -17,9 +17,6 @@ type Need struct {
 	Expected int64  // bytes if no backlog builds up
 	Worst    int64  // bytes if all jobs wait at once
 
-	// Optional marks a run whose result may never be used. It yields before all others, even if it
-	// is alone, and is not repeated.
-	Optional bool
 }
 
 // Claim stands for a run in progress.
@@ -139,10 +136,7 @@ func (claim *Claim) MustYield() bool {
 	c := claim.of
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.measure == nil || c.yielding != nil {
-		return false
-	}
-	if !claim.need.Optional && (len(c.running) == 1 || c.hasOptional()) {
+	if c.measure == nil || c.yielding != nil || len(c.running) == 1 {
 		return false
 	}
 	now := c.measure()
@@ -157,10 +151,6 @@ func (c *claims) hasRuns() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.running) > 0
-}
-
-func (c *claims) hasOptional() bool {
-	return slices.ContainsFunc(c.running, func(claim *Claim) bool { return claim.need.Optional })
 }
 
 // AtOnce returns how many runs with a need are expected to fit side by side, or math.MaxInt.

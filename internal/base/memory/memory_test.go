@@ -93,19 +93,6 @@ func TestErrorWhileLoadingNamesTheNeedOfTheDocument(t *testing.T) {
 	}
 }
 
-func TestAnOptionalRunYieldsFirst(t *testing.T) {
-	c, now := fixed()
-	needed, optional := c.reserve(Need{}), c.reserve(Need{Optional: true})
-	now.live = 700
-	if needed.MustYield() {
-		t.Error("a needed run yields to an optional one")
-	}
-	needed.Release()
-	if !optional.MustYield() {
-		t.Error("an optional run may fill the memory when it is alone")
-	}
-}
-
 func TestOnlyAnInputThatCannotFitIsRefusedAtOnce(t *testing.T) {
 	c, _ := fixed()
 	if err := c.checkInput("it", 850, 5000); err != nil {
