@@ -87,27 +87,35 @@ func gapOf(s *scenario.Scenario, of layer) *Gap {
 	// so it keeps its GPUs on all nodes that it could be meant for.
 	parts, idle := divideNodes(c, limits)
 	gap := &Gap{}
+	r := raiser{cluster: c.Cluster, nodes: &sharedNodes{nodes: map[int32]bool{}}, limits: allOf(limits)}
+	var rising []*sharedNodes
 	for _, part := range parts {
-		beside := lists.Filter(idle, func(l *limit) bool { return part.hasNodeOf(c.Cluster, l.flavor) })
-		usable, covered := part.capacity(c.Cluster, new(topology.Flavor), GPU), coveredBy(slices.Concat(part.limits, beside))
+		r.nodes.join(part)
+		part.idle = lists.Filter(idle, func(l *limit) bool { return part.hasNodeOf(c.Cluster, l.flavor) })
+		usable, covered := part.capacity(c.Cluster, GPU), coveredBy(slices.Concat(part.limits, part.idle))
 		if usable-covered < topology.Milli {
 			continue
 		}
 		gap.QuotaGPUs += inGPUs(covered)
 		gap.UsableGPUs += inGPUs(usable)
 
-		// 3. Close the gap, unless something speaks against that.
+		// 3. Divide the gap among those limits, unless something speaks against that.
 		if reason := reasonToStay(s, growth, part, usable, covered); reason != "" {
 			gap.Stays = reason
 			continue
 		}
-		r := raiser{cluster: c.Cluster, part: part}
-		r.share(part.limits, beside, usable-covered, 1)
-		gap.Raises = append(gap.Raises, r.raises...)
+		divide(part.limits, usable-covered, 1)
+		rising = append(rising, part)
 	}
 	if gap.UsableGPUs == 0 {
 		return nil
 	}
+
+	// 4. Raise the amounts. That needs the factors of all parts, since the flavors of a queue may share one.
+	for _, part := range rising {
+		r.raise(slices.Concat(part.limits, part.idle), part, 0, map[string]int64{})
+	}
+	gap.Raises = r.raises
 	slices.SortStableFunc(gap.Raises, func(a, b Raise) int { return cmp.Or(a.depth-b.depth, cmp.Compare(a.Name, b.Name)) })
 	return gap
 }

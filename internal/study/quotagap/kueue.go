@@ -66,7 +66,7 @@ func quotasOf(s *scenario.Scenario, owner Place, plain *file.Quota, groups []fil
 			amounts := amountsOf(given.Quota, place, ".quota")
 			if given.Quota.GPU == nil {
 				for _, a := range amounts {
-					a.isPartial = len(group.Flavors) > 1
+					a.group, a.isPartial = flavorNamed(s, given.Name), len(group.Flavors) > 1
 					beside = append(beside, a)
 				}
 				continue

@@ -45,7 +45,8 @@ type Place struct {
 type amount struct {
 	Place
 	n         int64
-	isPartial bool // other flavors have more of that resource for the same jobs
+	group     *topology.Flavor // its own, if it is in a resource group without GPUs; otherwise nil
+	isPartial bool             // other flavors have more of that resource for the same jobs
 }
 
 // A limit is what some jobs may use at once. They must also keep to the limits above it.
@@ -62,6 +63,8 @@ type limit struct {
 	// The functions of gap.go fill these in.
 	jobs       []*workloads.Job // with GPUs
 	own, below int64            // the milli-GPU that its amounts and its children let those use; may be unlimited
+
+	factor float64 // by which its amounts are to rise; 0 until divide sets it
 }
 
 const unlimited = math.MaxInt64 / 4 // so that some can be added

@@ -3,6 +3,7 @@ package quotagap
 import (
 	"fmt"
 	"maps"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -15,6 +16,7 @@ import (
 type sharedNodes struct {
 	nodes  map[int32]bool
 	limits []*limit
+	idle   []*limit // the others that are meant for some of the nodes
 
 	// isUneven says that the jobs of some limit cannot use all of the nodes.
 	isUneven bool
@@ -53,22 +55,29 @@ func (p *sharedNodes) join(other *sharedNodes) {
 // ofNodes has the resources that every node counts.
 var ofNodes = map[string]topology.Resource{GPU: topology.GPU, CPU: topology.CPU, Memory: topology.Memory}
 
-// capacity returns what those of the nodes that have a flavor offer of a resource. It is unlimited if they do not count that.
-func (p *sharedNodes) capacity(cluster *topology.Cluster, flavor *topology.Flavor, resource string) (sum int64) {
+// within returns those of the nodes that have a flavor, without limits.
+func (p *sharedNodes) within(cluster *topology.Cluster, flavor *topology.Flavor) *sharedNodes {
+	nodes := maps.Clone(p.nodes)
+	maps.DeleteFunc(nodes, func(i int32, _ bool) bool { return !flavor.Has(&cluster.Nodes[i]) })
+	return &sharedNodes{nodes: nodes}
+}
+
+// capacity returns what the nodes offer of a resource. It is unlimited if no node of the cluster counts that.
+func (p *sharedNodes) capacity(cluster *topology.Cluster, resource string) (sum int64) {
 	counted, isCounted := ofNodes[resource]
+	if resource == Nodes {
+		return int64(len(p.nodes))
+	}
+	if !isCounted && !slices.ContainsFunc(cluster.Nodes, func(n topology.Node) bool { return n.Extended[resource] > 0 }) {
+		return unlimited
+	}
+
 	for i := range p.nodes {
-		switch node := &cluster.Nodes[i]; {
-		case !flavor.Has(node):
-		case isCounted:
+		if node := &cluster.Nodes[i]; isCounted {
 			sum += node.Allocatable[counted]
-		case resource == Nodes:
-			sum++
-		default:
+		} else {
 			sum += node.Extended[resource]
 		}
-	}
-	if sum == 0 && !isCounted {
-		return unlimited
 	}
 	return sum
 }

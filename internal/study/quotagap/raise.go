@@ -2,6 +2,7 @@ package quotagap
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -24,38 +25,48 @@ type Raised struct {
 	Today, To int64
 }
 
-// A raiser raises the limits of one part of the cluster.
-type raiser struct {
-	cluster *topology.Cluster
-	part    *sharedNodes
-	depth   int
-	raises  []Raise
-}
-
-// share lets some limits with one parent cover more milli-GPU, in the proportions of what they cover. The idle ones beside them
-// stay. A limit without GPUs of its own rises at least by the factor of that parent.
-func (r *raiser) share(active, idle []*limit, more int64, ofParent float64) {
-	// 1. Divide the whole GPUs. That goes by the names, so that the order of a dump does not decide who gets the last one.
+// divide lets some limits with one parent cover more milli-GPU, in the proportions of what they cover, and sets their factors. A limit
+// without GPUs of its own rises at least by the factor of that parent.
+func divide(active []*limit, more int64, ofParent float64) {
+	// The whole GPUs go by the names, so that the order of a dump does not decide who gets the last one.
 	slices.SortFunc(active, func(a, b *limit) int { return cmp.Compare(a.name, b.name) })
 	gpus, total := max(0, more/topology.Milli), coveredBy(active)
-	targets, factors := map[*limit]int64{}, map[*limit]float64{}
 	var passed, given int64 // rounding the running total makes the parts add up
 	for _, l := range active {
 		passed = min(passed+l.covers(), unlimited)
 		own := (gpus*passed+total/2)/total - given
 		given += own
-		targets[l] = l.covers() + own*topology.Milli
-		factors[l] = max(1, float64(targets[l])/float64(l.own))
-		if l.stated(GPU) == nil {
-			factors[l] = max(factors[l], ofParent)
-		}
-	}
 
-	// 2. Multiply all resources of each limit, as far as the nodes have them beside the other limits.
-	for _, l := range active {
-		raise := Raise{Name: l.name, depth: r.depth}
+		target := l.covers() + own*topology.Milli
+		l.factor = max(1, float64(target)/float64(l.own))
+		if l.stated(GPU) == nil {
+			l.factor = max(l.factor, ofParent)
+		}
+		divide(lists.Filter(l.children, (*limit).isActive), target-l.below, l.factor)
+	}
+}
+
+// A raiser turns the factors of one layer into amounts.
+type raiser struct {
+	cluster *topology.Cluster
+	nodes   *sharedNodes // of all parts
+	limits  []*limit     // all of the layer
+	raises  []Raise
+}
+
+// raise multiplies all resources of some limits with one parent, as far as the nodes of their part have them. The idle ones stay.
+// above has the amounts of the queues above them, by resource, since Volcano and YuniKorn refuse a child that exceeds those.
+func (r *raiser) raise(siblings []*limit, part *sharedNodes, depth int, above map[string]int64) {
+	for _, l := range lists.Filter(siblings, (*limit).isActive) {
+		raise, ceilings := Raise{Name: l.name, depth: depth}, maps.Clone(above)
 		for _, a := range l.amounts {
-			to := r.raised(a, l, factors, slices.Concat(active, idle))
+			to := r.raised(a, l, siblings, part)
+			if ceiling, has := above[a.Resource]; has {
+				to = min(to, ceiling)
+			}
+			if a.Kind == OfEntry {
+				ceilings[a.Resource] = max(to, a.n)
+			}
 			if to > a.n && !r.has(a.Place) {
 				raise.Amounts = append(raise.Amounts, Raised{a.Place, a.n, to})
 			}
@@ -63,47 +74,60 @@ func (r *raiser) share(active, idle []*limit, more int64, ofParent float64) {
 		if raise.Amounts != nil {
 			r.raises = append(r.raises, raise)
 		}
+		r.raise(l.children, part, depth+1, ceilings)
 	}
-
-	// 3. The children must let the jobs use as much.
-	r.depth++
-	for _, l := range active {
-		isIdle := func(child *limit) bool { return !child.isActive() }
-		r.share(lists.Filter(l.children, (*limit).isActive), lists.Filter(l.children, isIdle), targets[l]-l.below, factors[l])
-	}
-	r.depth--
 }
 
-// raised returns an amount of a limit times its factor. If all siblings would then exceed the nodes, each gets the same share of its rise.
-func (r *raiser) raised(a amount, l *limit, factors map[*limit]float64, siblings []*limit) int64 {
+// raised returns an amount of a limit times its factor. If all rivals would then exceed the nodes, each gets the same share of its rise.
+func (r *raiser) raised(a amount, l *limit, rivals []*limit, nodes *sharedNodes) int64 {
+	if a.group != nil { // it serves the GPUs of every flavor
+		rivals, nodes = r.limits, r.nodes.within(r.cluster, a.group)
+	}
+
 	var stated, wanted float64
-	counted := map[Place]bool{} // the flavors of a queue may share the amounts of another resource group
-	for _, sibling := range siblings {
-		for _, other := range sibling.amounts {
-			if other.Resource != a.Resource || counted[other.Place] {
+	counted := map[Place]bool{}
+	for _, rival := range rivals {
+		for _, other := range rival.amounts {
+			competes := other.Resource == a.Resource && other.Borrows == a.Borrows
+			if !competes || counted[other.Place] || !nodes.hasNodeOf(r.cluster, cmp.Or(other.group, rival.flavor)) {
 				continue
 			}
 			counted[other.Place] = true
 			n := other.n
 			if a.Resource == GPU { // its children may leave it less
-				n = min(n, sibling.below)
+				n = min(n, rival.below)
 			}
 			stated += float64(n)
-			wanted += float64(float64(n) * (max(1, factors[sibling]) - 1))
+			wanted += float64(float64(n) * (r.factorOf(other, rival) - 1))
 		}
-		if a.Resource == GPU && sibling.stated(GPU) == nil && !sibling.isActive() {
-			stated += float64(sibling.covers())
+		if a.Resource == GPU && rival.stated(GPU) == nil && !rival.isActive() {
+			stated += float64(rival.covers())
 		}
 	}
 
-	room := float64(r.part.capacity(r.cluster, new(topology.Flavor), a.Resource)) - stated
+	room := float64(nodes.capacity(r.cluster, a.Resource)) - stated
 	granted := min(1, max(0, room)/max(1, wanted))
-	rise := float64(a.n) * (factors[l] - 1) * granted
+	rise := float64(a.n) * (r.factorOf(a, l) - 1) * granted
 
 	const rounding = 1e-6
 	unit := unitOf(a.Resource)
 	to := a.n + int64(rise/float64(unit)+rounding)*unit
-	return min(to, r.part.capacity(r.cluster, l.flavor, a.Resource))
+	return min(to, nodes.within(r.cluster, cmp.Or(a.group, l.flavor)).capacity(r.cluster, a.Resource))
+}
+
+// factorOf is that of the limit. For an amount that the flavors of a queue share, it is that of all their GPUs together.
+func (r *raiser) factorOf(a amount, l *limit) float64 {
+	if a.group == nil {
+		return max(1, l.factor)
+	}
+	var today, raised float64
+	for _, flavor := range r.limits {
+		if slices.Contains(flavor.amounts, a) {
+			today += float64(flavor.covers())
+			raised += float64(float64(flavor.covers()) * max(1, flavor.factor))
+		}
+	}
+	return max(1, raised/max(1, today))
 }
 
 func (r *raiser) has(place Place) bool {
