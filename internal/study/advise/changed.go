@@ -116,7 +116,12 @@ func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenari
 	if err != nil {
 		return nil, err
 	}
-	today.quotaGap = quotagap.Of(s)
+	if slices.Contains(changes, metrics.QuotasChange) {
+		today.quotaGap, err = gapBeforeResizing(s)
+		if err != nil {
+			return nil, err
+		}
+	}
 
 	changed := newSearch(ctx, q, today, 1).optionOf(changes)
 	for _, name := range changes {
@@ -125,4 +130,18 @@ func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenari
 		}
 	}
 	return changed.Scenario, nil
+}
+
+// gapBeforeResizing returns the gap of the listed nodes if the quotas follow the cluster. As in Choice.On, the raised ones then grow with it.
+func gapBeforeResizing(s *scenario.Scenario) (*quotagap.Gap, error) {
+	f := new(*s.Parsed())
+	if !f.Scale.GrowsQuotas() {
+		return quotagap.Of(s), nil
+	}
+	f.Scale.Cluster, f.Scale.Nodes = 0, nil
+	listed, err := s.WithFile(f)
+	if err != nil {
+		return nil, err
+	}
+	return quotagap.Of(listed), nil
 }

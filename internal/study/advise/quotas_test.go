@@ -78,6 +78,11 @@ func TestOtherSizesGetTodaysRaisedQuotas(t *testing.T) {
 	if gap := quotagap.Of(changed); gap != nil {
 		t.Errorf("gap on twice the nodes = %+v, want none", gap)
 	}
+
+	named := must(With(t.Context(), doubled.today.Scenario, []string{metrics.QuotasChange}))
+	if gap := quotagap.Of(named); gap != nil {
+		t.Errorf("gap on twice the nodes with --changes quotas = %+v, want none", gap)
+	}
 }
 
 // raised returns the answer that raises the quotas of a site after some other changes.
