@@ -141,7 +141,11 @@ func RaiseAction(g *quotagap.Gap) string {
 	const mostNamed = 3
 	if len(g.Raises) == 1 {
 		amounts := lists.Map(g.Raises[0].Amounts, amountInWords)
-		return fmt.Sprintf("raise the quota %s to %s", ownerOfQuota(g.Raises[0].Name), text.List(amounts))
+		owner := ownerOfQuota(g.Raises[0].Name)
+		if g.Raises[0].Amounts[0].Kind == quotagap.OfCohort {
+			owner = "of the cohort " + g.Raises[0].Name
+		}
+		return fmt.Sprintf("raise the quota %s to %s", owner, text.List(amounts))
 	}
 
 	gpus := raisedGPUs(g)

@@ -2,10 +2,13 @@ package size
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 const growing = "scale: {quotas: proportional}\n"
@@ -36,6 +39,16 @@ func TestRaisedQuotasComeBeforeAPurchase(t *testing.T) {
 		}
 		if rows := a.rows(f); !rows[1].Advised || rows[1].Nodes != want.nodes {
 			t.Errorf("rows = %+v, want the choice after today's", rows)
+		}
+	}
+}
+
+func TestACohortNamedAllIsNoLimitOnAllJobs(t *testing.T) {
+	for kind, isOnAllJobs := range map[quotagap.Kind]bool{quotagap.OfQueue: true, quotagap.OfCohort: false} {
+		gpus := quotagap.Raised{Place: quotagap.Place{Kind: kind, Resource: quotagap.GPU}, To: 8000}
+		action := RaiseAction(&quotagap.Gap{Raises: []quotagap.Raise{{Name: record.AllJobs, Amounts: []quotagap.Raised{gpus}}}})
+		if strings.Contains(action, ownerOfQuota(record.AllJobs)) != isOnAllJobs {
+			t.Errorf("kind %d: action = %q", kind, action)
 		}
 	}
 }
