@@ -22,11 +22,11 @@ func Collect(own, minor, assumptions, warnings List) Findings {
 }
 
 // withoutRepeats keeps the first and the last of the doubts with one code. Each value of an axis can raise a
-// doubt with figures of its own, and those two show their range.
+// doubt with figures of its own, and those two show their range. What each limit cuts off is part of the answer, and stays.
 func (l List) withoutRepeats() (kept List) {
 	for i, n := range l {
 		hasOwnCode := !n.IsNotice() && n.Code != "" && n.Code != Stated
-		isRepeated := n.Weight == MayReverse && hasOwnCode && l[:i].Has(n.Code) && l[i+1:].Has(n.Code)
+		isRepeated := n.Weight == MayReverse && hasOwnCode && n.Code != CutOff && l[:i].Has(n.Code) && l[i+1:].Has(n.Code)
 		if !isRepeated {
 			kept = append(kept, n)
 		}

@@ -3,10 +3,16 @@ package sweep
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
+
+// cutsOffWork reports whether the values are limits at which jobs end for good. They lower the demand by a loss, so none is advised.
+func (d *Dimension) cutsOffWork() bool {
+	return slices.ContainsFunc(d.Paths, func(path string) bool { return strings.HasSuffix(path, ".set.maxDuration") })
+}
 
 // capCost returns the sentence on the work delays with and without a cap, if a target takes the place of the effect. A cap
 // helps to meet a target on the first waits, and the answer must not pass that off as a plain gain.

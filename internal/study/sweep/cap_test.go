@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
@@ -26,5 +27,17 @@ func TestTheShortestCapIsTheHarshest(t *testing.T) {
 	r := s.Review(s.cells())
 	if before, after := r.Effect.Before.Name, r.Effect.After.Name; before != "today" || after != "runs of at most 12h" {
 		t.Errorf("the effect goes from %q to %q, want from today to the cap of 12h", before, after)
+	}
+}
+
+func TestALimitThatCutsOffWorkIsNeverChosen(t *testing.T) {
+	workload := strings.TrimSuffix(longAndShortJobs, "}") + ", rules: [{set: {maxDuration: 4h}}]}"
+	s := sweepForTarget(t, workload, `"workload.rules[0].set.maxDuration": [2h, 12h, 48h]`, "p95<=30h")
+	r := s.Review(s.cells())
+	if v := r.verdicts[0]; v.Chosen != "" || r.rulingOn(v).Kind == answer.Use {
+		t.Errorf("chosen = %q and kind = %q, want no choice", v.Chosen, r.rulingOn(v).Kind)
+	}
+	if costs := notice.List(notice.Collect(nil, nil, nil, s.Warnings)).Only(notice.CutOff); len(costs) != 3 {
+		t.Errorf("notes on the work that is cut off = %v, want one for each limit", costs)
 	}
 }
