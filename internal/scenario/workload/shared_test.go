@@ -89,13 +89,14 @@ func TestSharedJobsEqualThoseResolvedAlone(t *testing.T) {
 		pinned  = "cluster={nodes: [{name: n1, gpus: 8}, {name: n2, gpus: 8}]};workload.jobs=[{id: p, duration: 1h, podSets: [{name: w, pods: 1, gpusPerPod: 1, node: n2}]}]"
 		fitted  = "fabric={profile: h100-ndr};workload.jobs=[{id: m, gpus: 32, model: llama-3-8b, steps: 100}]"
 		mapped  = "slurm={mapToQueues: true, partitions: [{name: p, default: true}], accounts: [{name: x}]}"
+		mix     = "workload={synthetic: {mix: llm, load: 0.9, jobs: 20}}"
 		lacks   = pinned + ";scale.cluster=0.5"
 	)
 	variants := []string{"name=today", "scale.cluster=2;scale.quotas=proportional", "scale.demand=1.5", "scale.load=2",
 		"workload.start=empty", "workload.resample=days", "workload.resample=days;seed=2", "cluster.synthetic.gpus=4",
 		"queues[0].name=c", "queues=null", "queues=null;" + mapped, "offers=[{name: small, gpus: 2, nodeHour: 1, buy: 8}]",
 		optimal + "failures={meanUptime: 10d, meanRepair: 1h}", optimal + "failures={meanUptime: 90d, meanRepair: 1h}",
-		pinned, lacks, fitted, fitted + ";scale.cluster=0.5"}
+		pinned, lacks, fitted, fitted + ";scale.cluster=0.5", mix, mix + ";workload.start=empty"}
 	dir := writeLog(t)
 	describe := func(sets string, cache *workload.Traces) []any {
 		s, err := scenario.ResolveSharing(siteWith(t, sets), dir, cache)
