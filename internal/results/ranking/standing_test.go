@@ -130,3 +130,19 @@ func TestARowThatNeedsNarrowUplinksBreaksNoTie(t *testing.T) {
 		t.Error("one of two level rows is advised")
 	}
 }
+
+func TestAFewMinutesDoNotPayForTopology(t *testing.T) {
+	for name, c := range map[string]struct {
+		leader, other *Candidate
+		want          Standing
+	}{
+		"a score within a tenth": {replayedRow(TopologyPolicy, 6, 6), replayedRow("gang", 8, 8), Level},
+		"a higher score":         {replayedRow(TopologyPolicy, 6, 6), replayedRow("gang", 10, 10), Behind},
+		"a job undone":           {replayedRow(TopologyPolicy, 6, 6), having(replayedRow("gang", 8, 8), metrics.UndoneJobs, 1), Behind},
+		"another leader":         {replayedRow("volcano", 6, 6), replayedRow("gang", 8, 8), Behind},
+	} {
+		if got := judge([]*Candidate{c.leader, c.other})[1]; got != c.want {
+			t.Errorf("%s: standing = %s, want %s", name, got, c.want)
+		}
+	}
+}
