@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -42,6 +43,10 @@ func (s *Scenario) gainWithout(former notice.Fact) string {
 	case "workload.start":
 		if f.Workload.IsMixAlone() && !c.Warm {
 			return "a mix starts warm, without which its waits are too short"
+		}
+	case "workload.fitRequests":
+		if s.Warnings.Has(workload.NodesBelowRequests) {
+			return "pods ask for no more CPU and memory than their nodes have"
 		}
 	case "window":
 		if f.Window.Rule == former.Value && suitsArrivals(f, c) && c.WindowRule() == sim.WindowOwn {

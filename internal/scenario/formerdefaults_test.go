@@ -1,10 +1,12 @@
 package scenario
 
 import (
+	"fmt"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/topology"
 )
 
 func resolveVersion(t *testing.T, version, fields string) *Scenario {
@@ -65,6 +67,35 @@ func TestOneNoteNamesTheFormerDefaultsThatMatter(t *testing.T) {
 		}
 		if resolveVersion(t, "v1", fields).Warnings.Has(formerDefaults) {
 			t.Errorf("%s: a current scenario has the note", fields)
+		}
+	}
+}
+
+func TestDefaultRequestsFitTheNodesUnlessTheScenarioIsOlder(t *testing.T) {
+	for _, jobs := range []string{
+		shortMix + ", start: empty",
+		"synthetic: {mix: llm, load: 0.9, jobs: 50, shares: [{queue: default, gpus: 32}]}, start: empty",
+		"jobs: [{id: a, gpus: 16, duration: 1h}]",
+		"jobs: [{id: a, pods: 2, gpusPerPod: 8, duration: 1h}]",
+	} {
+		for _, c := range []struct {
+			version    string
+			cpus, want int64 // of a node, and for each GPU of a pod
+		}{{"v1", 64, 8}, {"v1", 128, 12}, {"v1alpha1", 64, 12}} {
+			const format = "{apiVersion: gangplan/%s, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8, cpu: %d}}, workload: {%s}}"
+			f, err := file.Parse("s.yaml", fmt.Appendf(nil, format, c.version, c.cpus, jobs))
+			if err != nil {
+				t.Fatal(err)
+			}
+			s, err := Resolve(f, "")
+			if err != nil {
+				t.Fatal(err)
+			}
+			for job := range s.Config.DistinctTemplates() {
+				if request := job.PodSets[0].Request; request[topology.CPU] != c.want*request[topology.GPU] {
+					t.Errorf("%s, %s on %d CPUs: request = %v, want %d CPUs for each GPU", c.version, jobs, c.cpus, request, c.want)
+				}
+			}
 		}
 	}
 }

@@ -66,6 +66,9 @@ func keepDefaults(root *yaml.Node) {
 
 	keep(root, "infer", "false")
 	keep(root, "topologyMode", "preferred")
+	if states(workload, "synthetic") || states(workload, "jobs") {
+		keep(workload, "workload.fitRequests", "false")
+	}
 	if isMixAlone := states(workload, "synthetic") && !states(workload, "trace") && !states(workload, "jobs"); isMixAlone {
 		keep(workload, "workload.start", "empty")
 		keep(root, "window", "auto")

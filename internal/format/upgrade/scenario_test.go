@@ -80,14 +80,15 @@ func TestAScenarioGetsTheFormerDefaultsThatItOmits(t *testing.T) {
 	const (
 		ofAll = "infer: false, topologyMode: preferred, facts: [{code: former-default, field: infer, value: 'false'}, " +
 			"{code: former-default, field: topologyMode, value: preferred}"
+		ofFit    = ", {code: former-default, field: workload.fitRequests, value: 'false'}"
 		ofStart  = ", {code: former-default, field: workload.start, value: empty}"
 		ofWindow = ", {code: former-default, field: window, value: auto}"
 	)
 	for stored, want := range map[string]string{
 		"workload: {trace: a.csv}":                            "workload: {trace: a.csv}, encoding: v1alpha1, " + ofAll + "]",
-		"workload: {synthetic: {}, jobs: []}":                 "workload: {synthetic: {}, jobs: []}, " + ofAll + "]",
-		"workload: {synthetic: {}}":                           "workload: {synthetic: {}, start: empty}, window: auto, " + ofAll + ofStart + ofWindow + "]",
-		"workload: {synthetic: {}, start: warm}, window: own": "workload: {synthetic: {}, start: warm}, window: own, " + ofAll + "]",
+		"workload: {synthetic: {}, jobs: []}":                 "workload: {synthetic: {}, jobs: [], fitRequests: false}, " + ofAll + ofFit + "]",
+		"workload: {synthetic: {}}":                           "workload: {synthetic: {}, fitRequests: false, start: empty}, window: auto, " + ofAll + ofFit + ofStart + ofWindow + "]",
+		"workload: {synthetic: {}, start: warm}, window: own": "workload: {synthetic: {}, start: warm, fitRequests: false}, window: own, " + ofAll + ofFit + "]",
 	} {
 		root := parsed(t, "{apiVersion: gangplan/v1alpha1, kind: Scenario, "+stored+"}")
 		Document(root)

@@ -168,6 +168,7 @@ workload:
   start: warm
   resample: days
   feedback: true
+  fitRequests: false
   logged: {policy: per-pod, policyFromFlag: false, fields: {timing: instant}}
   completeFrom: 1d
   names: {lab/train: lab/job-train-4f2a1}

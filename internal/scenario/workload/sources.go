@@ -92,7 +92,10 @@ func syntheticJobs(w *file.Workload, seed uint64, cluster *clusters.Cluster, r *
 		spreadLoad(p.To("shares"), jobs, given.Shares, cluster, r)
 	} else {
 		r.Assume(notice.ShapesFromTotals, "job shapes from GPU totals: pods of %d", cluster.NodeGPUs)
-		assumePods(cluster, r)
+		assumeRequests(cluster.PodPerGPU, cluster, r)
+		for _, resource := range hostResources {
+			lowerRequests(jobs, resource, cluster.PodPerGPU, false)
+		}
 		markGuessedPods(jobs, cluster, func(_ int, j *workloads.Job) bool { return hasUsualPods(j, cluster) })
 	}
 	return jobList{jobs: jobs, report: func(i int, field, msg string) {
@@ -180,7 +183,7 @@ func loadGPUs(shares []file.LoadShare, cluster *clusters.Cluster) int64 {
 
 // spreadLoad gives each job to the share that has the least GPU-time for its weight with the job.
 func spreadLoad(p decode.Path, jobs *joblist.List, shares []file.LoadShare, cluster *clusters.Cluster, r *stage.Report) {
-	given, nodeGPUs, before := make([]float64, len(shares)), cluster.NodeGPUs, r.Errors.Len()
+	given, before := make([]float64, len(shares)), r.Errors.Len()
 	for _, j := range jobs.Edit() {
 		if r.Errors.Len() > before {
 			return
@@ -193,11 +196,11 @@ func spreadLoad(p decode.Path, jobs *joblist.List, shares []file.LoadShare, clus
 			}
 		}
 		given[best] += work
-		fitShare(p.To(best), j, &shares[best], nodeGPUs, r)
+		fitShare(p.To(best), j, &shares[best], cluster, r)
 	}
 }
 
-func fitShare(p decode.Path, j *workloads.Job, s *file.LoadShare, nodeGPUs int64, r *stage.Report) {
+func fitShare(p decode.Path, j *workloads.Job, s *file.LoadShare, cluster *clusters.Cluster, r *stage.Report) {
 	if j.GPUs > s.GPUs {
 		gpus := int32(1) << (bits.Len32(uint32(s.GPUs)) - 1)
 		j.GPUs, j.Duration = gpus, j.Duration/int64(gpus)*int64(j.GPUs)
@@ -205,12 +208,12 @@ func fitShare(p decode.Path, j *workloads.Job, s *file.LoadShare, nodeGPUs int64
 			j.Model = nil
 		}
 	}
-	perGPU := topology.Resources{topology.CPU: int64(file.Or(s.CPUPerGPU, workloads.PodCPUPerGPU)),
-		topology.Memory: int64(file.Or(s.MemoryPerGPU, workloads.PodMemoryPerGPU))}
+	perGPU := topology.Resources{topology.CPU: int64(file.Or(s.CPUPerGPU, file.Milli(cluster.PodPerGPU[topology.CPU]))),
+		topology.Memory: int64(file.Or(s.MemoryPerGPU, file.Bytes(cluster.PodPerGPU[topology.Memory])))}
 	if perGPU[topology.CPU] > maxPerGPU || perGPU[topology.Memory] > maxPerGPU {
 		r.Fail(p, "cpuPerGPU or memoryPerGPU is too large")
 	}
-	j.Queue, j.PodSets = s.Queue, workloads.Shape(j.GPUs, cmp.Or(int64(s.GPUsPerPod), nodeGPUs), perGPU)
+	j.Queue, j.PodSets = s.Queue, workloads.Shape(j.GPUs, cmp.Or(int64(s.GPUsPerPod), cluster.NodeGPUs), perGPU)
 	for k := range j.PodSets {
 		set := &j.PodSets[k]
 		set.NodeSelector, set.Tolerations = podsets.Equalities(s.NodeSelector), clusters.TolerationsOf(p.To("tolerations"), s.Tolerations, r)
