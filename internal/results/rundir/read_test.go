@@ -48,9 +48,8 @@ func checkTables(t *testing.T, run *Run, jobs, transitions int) {
 	if err != nil || table.Rows() != jobs || len(table.Columns()) != 2 {
 		t.Fatalf("jobs: %v", err)
 	}
-	waits, err := table.Int64Column("wait_ns")
-	if v, ok := waits.At(1); err != nil || v != 600*reporttest.Second || !ok {
-		t.Errorf("job B waited %d, %v, %v", v, ok, err)
+	if wait := table.Int64s(table.Index("wait_ns"))[1]; wait != 600*reporttest.Second {
+		t.Errorf("job B waited %d", wait)
 	}
 	if table, err = run.Decisions(); err != nil || table.Rows() != transitions {
 		t.Errorf("decisions: %v", err)

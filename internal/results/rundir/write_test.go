@@ -231,19 +231,17 @@ func TestJobsTableOfAJob(t *testing.T) {
 		{"profile", [3]string{"bert-large"}}, {"local_queue", [3]string{1: "vision"}}, {"gpu_models", [3]string{1: "h100,a100"}},
 		{"refusal", [3]string{1: "shape"}}, {"verdicts", [3]string{1: "deadlock", 2: "deadlock,starvation"}}, {"queue", [3]string{"default", "default", "default"}},
 	} {
-		values, err := table.StringColumn(c.column)
-		if err != nil || [3]string(values.All) != c.want {
-			t.Errorf("%s is %q, want %q, %v", c.column, values.All, c.want, err)
+		if values := table.Strings(table.Index(c.column)); [3]string(values) != c.want {
+			t.Errorf("%s is %q, want %q", c.column, values, c.want)
 		}
 	}
 	for column, want := range map[string]float64{"useful_gpu_hours": 8, "stall_locality_gpu_hours": 4, "stall_contention_gpu_hours": 4, "lost_gpu_hours": 4, "bounded_slowdown": 6.1} {
-		if values, err := table.Float64Column(column); err != nil || values.All[0] != want {
-			t.Errorf("%s is %v, want %v, %v", column, values.All[0], want, err)
+		if got := table.Float64s(table.Index(column))[0]; got != want {
+			t.Errorf("%s is %v, want %v", column, got, want)
 		}
 	}
-	stable, err := table.Int64Column("stable_id")
-	if err != nil || uint64(stable.All[0]) != r.Config.Jobs[0].StableID() {
-		t.Errorf("stable id %x, %v", stable.All[0], err)
+	if stable := table.Int64s(table.Index("stable_id"))[0]; uint64(stable) != r.Config.Jobs[0].StableID() {
+		t.Errorf("stable id %x", stable)
 	}
 }
 
@@ -308,9 +306,9 @@ func TestQueuesParquet(t *testing.T) {
 			t.Fatalf("row %d is at %d", row, table.Int64s(0)[row])
 		}
 		for name, want := range c.want {
-			values, err := table.Float64Column(name)
-			if got, ok := values.At(row); err != nil || !ok || got != want {
-				t.Errorf("%s at %d s is %v, %v, %v, want %v", name, c.second, got, ok, err, want)
+			column := table.Index(name)
+			if got := table.Float64s(column)[row]; table.IsNull(column, row) || got != want {
+				t.Errorf("%s at %d s is %v or missing, want %v", name, c.second, got, want)
 			}
 		}
 	}
@@ -439,18 +437,11 @@ func TestStallsByBottleneck(t *testing.T) {
 	}
 	jobs := wholeTable(jobsTable, &Record{Result: r})
 	sum := 0.0
-	names, err := jobs.StringColumn("bottleneck")
-	if err != nil {
-		t.Fatal(err)
-	}
+	names := jobs.Index("bottleneck")
 	for column, place := range map[string]string{"stalled_tier1_gpu_hours": "rack", "stalled_nic_gpu_hours": "nic"} {
-		lost, err := jobs.Float64Column(column)
-		if err != nil {
-			t.Fatal(err)
-		}
 		for j, want := range []string{"rack", "rack", "nic", ""} {
-			v, _ := lost.At(j)
-			if name, ok := names.At(j); name != want || ok != (want != "") || v > 0 != (want == place) {
+			v := jobs.Float64s(jobs.Index(column))[j]
+			if name := jobs.Strings(names)[j]; name != want || jobs.IsNull(names, j) != (want == "") || v > 0 != (want == place) {
 				t.Errorf("job %d is bound at %q, lost %v at %s", j, name, v, place)
 			}
 			sum += v

@@ -106,13 +106,6 @@ func (c *Classes) Head() int32 {
 	return order.None
 }
 
-// EachHead calls f with the first item of every class that is not parked.
-func (c *Classes) EachHead(f func(item int32)) {
-	for _, h := range c.active.sorted() {
-		f(h.item)
-	}
-}
-
 // Before reports whether one item comes before another.
 func (c *Classes) Before(a, b int32) bool { return c.arena.Key(a).Less(c.arena.Key(b)) }
 

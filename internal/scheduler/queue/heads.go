@@ -1,8 +1,6 @@
 package queue
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/engine/order"
 )
 
@@ -56,17 +54,3 @@ func (h *heads) sift(i int, x head) {
 }
 
 func (h *heads) put(i int, x head) { h.heap[i], h.at[x.class] = x, int32(i) }
-
-// sorted returns the heads in order, until the next change. A sorted slice is still a heap.
-func (h *heads) sorted() []head {
-	slices.SortStableFunc(h.heap, func(a, b head) int {
-		if a.key.Less(b.key) {
-			return -1
-		}
-		return 1
-	})
-	for i, x := range h.heap {
-		h.put(i, x)
-	}
-	return h.heap
-}
