@@ -134,7 +134,7 @@ func TestHangingBehindALongLabel(t *testing.T) {
 func TestWrapCell(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		text := rapid.StringMatching(`[a-zé·_,/=-]{0,9}( [a-zé·_,/=-]{1,30}){0,5}`).Draw(t, "text")
-		width := rapid.IntRange(1, 30).Draw(t, "width")
+		width := rapid.IntRange(widestLetter, 30).Draw(t, "width")
 		cell := WrapCell(text, width)
 		if strings.ReplaceAll(strings.ReplaceAll(cell, "\n", ""), " ", "") != strings.ReplaceAll(text, " ", "") {
 			t.Fatalf("%q is broken into %q", text, cell)

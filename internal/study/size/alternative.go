@@ -50,10 +50,10 @@ type Alternative struct {
 	burst   *Burst // of which the premise speaks; may be nil
 }
 
-// findAlternatives fills in those of a result. asked is the question that buy began with.
-func (s *search) findAlternatives(asked *Question, f *PolicyResult) error {
+// findAlternatives fills in those of a result.
+func (s *search) findAlternatives(f *PolicyResult) error {
 	kinds := []func(*PolicyResult) []doubt{
-		func(f *PolicyResult) []doubt { return s.withoutOversizedJobs(asked, f) },
+		s.withoutOversizedJobs,
 		s.withoutScarcity,
 		s.withOtherStart,
 		s.atPeaks,

@@ -33,7 +33,7 @@ func (s *search) sizesOwnedNodes(f *PolicyResult) bool {
 }
 
 // A few jobs that never fit today may account for some of the nodes.
-func (s *search) withoutOversizedJobs(asked *Question, f *PolicyResult) []doubt {
+func (s *search) withoutOversizedJobs(f *PolicyResult) []doubt {
 	if !s.buysNodes(f) || !f.Today.point.Excluded {
 		return nil
 	}
@@ -44,10 +44,14 @@ func (s *search) withoutOversizedJobs(asked *Question, f *PolicyResult) []doubt 
 	without := Premise{Edit: func(own *scenario.Scenario) *scenario.Scenario {
 		return withoutJobs(own, func(j *workloads.Job) bool { return slices.Contains(ids, j.ID) })
 	}}
-	if s.q.queueOrder != nil { // the ladder of the search begins with the queues of those jobs
-		without.ladder = asked
+	doubts := []doubt{s.savingDoubt(f, f.Choice.point.Nodes()-1, without, a)}
+	if s.q.queueOrder != nil { // that order begins with the queues of those jobs, and ends with those that wait
+		reversed := slices.Clone(s.q.queueOrder)
+		slices.Reverse(reversed)
+		without.ladder = s.q.raising(reversed)
+		doubts = append(doubts, s.savingDoubt(f, f.Choice.point.Nodes()-1, without, a))
 	}
-	return []doubt{s.savingDoubt(f, f.Choice.point.Nodes()-1, without, a)}
+	return doubts
 }
 
 // Jobs may wait for CPUs or memory beside free GPUs. Both are named only if together they save more than either.

@@ -52,7 +52,7 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 
 	raised, err := s.fewestWithRaise(asked, f, today.Policies[0].Entry())
 	if raised != nil {
-		f.Choice = asked.choiceOf(raised, f.Today)
+		f.unraised, f.Choice = f.Choice, asked.choiceOf(raised, f.Today)
 		f.Choice.CoveringQuotas, f.Choice.isRaised = raisedGPUs(f.gap), true
 	}
 	return err
@@ -110,6 +110,9 @@ func (f *PolicyResult) raiseSentences(q *Question) conclusion {
 	c.also = []string{"If the GPUs without a quota are kept for others, no tested size meets the target."}
 	if f.sufficient != nil {
 		c.also[0] = fmt.Sprintf("If the GPUs without a quota are kept for others, the target takes %s.", text.Count(f.sufficient.Nodes(), "node"))
+	}
+	if f.unraised != nil && f.unraised.Quotas != nil {
+		c.also[0] += " " + f.unraised.QuotaSentence()
 	}
 	return c
 }

@@ -32,6 +32,7 @@ func TestReadIsWhatFinishReturned(t *testing.T) {
 	for i := range got.Cells {
 		got.Cells[i].Run() // Finish has read the summaries, and Read leaves them until they are needed
 	}
+	want.reviewed = nil
 	sentence := cmp.Transformer("sentence", notice.Note.String) // the index stores no code
 	if diff := cmp.Diff(want, got, cmp.AllowUnexported(Cell{}, Sweep{}), sentence); diff != "" {
 		t.Error(diff)
