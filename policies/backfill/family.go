@@ -12,10 +12,10 @@ import (
 type family struct {
 	id         int32 // from 1
 	queue      int32
-	sets       []podSet // in the order of placement
-	heads      []cursor // the first job of each class, in order
-	ownCharges bool     // a job needed other quota than its requests
-	charges    []int64  // of each job, unless ownCharges; nil until hasQuota needs them
+	sets       []podSet          // in the order of placement
+	heads      []cursor          // the first job of each class, in order
+	ownCharges bool              // a job needed other quota than its requests
+	charges    slurmcore.Charges // of each job, unless ownCharges; empty until hasQuota needs them
 }
 
 func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
@@ -40,10 +40,10 @@ func (a *admitter) hasQuota(v sim.View, j int32, c *class) bool {
 	if c.ownCharges {
 		return a.quotas.Allow(v, j)
 	}
-	if c.charges == nil {
-		c.charges = a.quotas.AppendCharges(nil, v, j)
+	if c.charges.Amounts == nil {
+		c.charges = slurmcore.Charges{Queue: c.queue, Amounts: a.quotas.AppendCharges(nil, v, j)}
 	}
-	return a.quotas.AllowCharges(v, c.queue, c.charges)
+	return a.quotas.AllowCharges(v, &c.charges)
 }
 
 // followFamily takes the first job of a class, and adds to the walk the next class of its family that

@@ -127,7 +127,7 @@ func (a *admitter) ClassReason(v sim.View, id int32) (sim.Reason, bool) {
 
 // lacksQuota reports whether the quota of its queue refuses a job with the charges of a class.
 func (a *admitter) lacksQuota(v sim.View, c *class) bool {
-	return c.quotaBinds && !a.quotas.AllowCharges(v, c.queue, c.charges)
+	return c.quotaBinds && !a.quotas.AllowCharges(v, &c.charges)
 }
 
 // ReasonScope tells the engine that a class which lacks quota does so until its cohort tree changes. The limits of
@@ -143,7 +143,7 @@ func (a *admitter) ReasonScope(id int32, why sim.Reason) (int32, bool) {
 	if !a.lacksQuota(a.view, c) || slices.ContainsFunc(c.options, (*option).constrained) {
 		return 0, false
 	}
-	return a.scopes.Watch(c.queue), true
+	return a.scopes.Watch(c.charges.Queue), true
 }
 
 // ChangedScopes returns the cohort trees that have changed.

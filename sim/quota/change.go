@@ -32,6 +32,7 @@ func (t *Tree) Unused() *Tree {
 	c.cells, c.lendable = slices.Clone(t.cells), slices.Clone(t.lendable)
 	c.nominal, c.potential = slices.Clone(t.nominal), slices.Clone(t.potential)
 	c.log, c.open, c.touched, c.isTouched = nil, 0, nil, make([]bool, len(t.parent))
+	c.frees = make([]int64, len(t.parent))
 	c.clearUsage()
 	return &c
 }

@@ -35,6 +35,8 @@ type Tree struct {
 	lendable           []int64 // per node and resource, of its parent
 
 	version int64
+	frees   []int64 // by root: the calls of Free
+	rewinds int64
 
 	log  []change
 	open int
@@ -149,6 +151,7 @@ func (t *Tree) allocate() {
 	t.cells, t.nominal, t.potential = make([]cell, n), make([]int64, n), make([]int64, n)
 	t.lendable = make([]int64, len(t.parent)*t.resources())
 	t.isTouched = make([]bool, len(t.parent))
+	t.frees = make([]int64, len(t.parent))
 	for i := range t.cells {
 		t.cells[i].limit = unlimited
 	}

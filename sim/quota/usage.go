@@ -19,6 +19,7 @@ func (t *Tree) Use(node int32, fr FR, v int64) {
 // Free takes an amount back, the part that counts at the parent first.
 func (t *Tree) Free(node int32, fr FR, v int64) {
 	t.touch(node)
+	t.frees[t.Root(node)]++
 	for {
 		i := t.at(node, fr)
 		above := t.cells[i].usage - t.cells[i].local
@@ -30,6 +31,9 @@ func (t *Tree) Free(node int32, fr FR, v int64) {
 		node = t.parent[node]
 	}
 }
+
+// Releases grows whenever a node may have got more room: by a fall of usage in its cohort tree, or by another quota.
+func (t *Tree) Releases(node int32) int64 { return t.frees[t.Root(node)] + t.rewinds + t.version }
 
 // UseAll and FreeAll charge and take back a list.
 func (t *Tree) UseAll(node int32, items []Item) {
@@ -89,6 +93,7 @@ func (t *Tree) Undo(m Mark) {
 func (t *Tree) Rewind(m Mark) {
 	for i := len(t.log) - 1; i >= int(m); i-- {
 		t.cells[t.log[i].at].usage = t.log[i].old
+		t.rewinds++
 	}
 	t.log = t.log[:m]
 }
