@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -48,6 +50,28 @@ func HasHopelessTimeout(c *sim.Config) bool {
 		requeues += float64(min(1/share, mostAttempts) * jobsBySize[pods])
 	}
 	return ready < HopelessShare*all && requeues > manyRequeues
+}
+
+// OneAttempt keeps a hopeless timeout from stalling a run. It is Kueue's own limit on requeues, with which a job is deactivated at
+// its first timeout. A run stores it with its scenario, so a repetition has it too.
+func OneAttempt() file.Override {
+	limit, _ := file.Set("the limit on requeues", "waitForPodsReady.requeuingStrategy.backoffLimitCount", "0") // a constant that is valid
+	return limit
+}
+
+// LimitOfRequeues returns nil unless the timeout is hopeless. It then has OneAttempt and, if one of the scenario's policies
+// obeys the timeout, the fact that stops every answer. The others need the limit too, since their steps include Kueue.
+func (s *Scenario) LimitOfRequeues() []file.Override {
+	if !HasHopelessTimeout(s.Config) {
+		return nil
+	}
+	obeysTimeout := func(c PolicyChoice) bool { return c.Declaration.New(c.Params).Readiness }
+	if !slices.ContainsFunc(s.Policies, obeysTimeout) {
+		return []file.Override{OneAttempt()}
+	}
+	fact := notice.Fact{Code: notice.FactHopelessTimeout, Value: file.Duration(s.Config.PodsReady.Timeout).String()}
+	facts, _ := file.Set(file.Generated, "facts", file.FactsValue(s.Parsed().Facts.With(fact))) // generated YAML is valid
+	return []file.Override{OneAttempt(), facts}
 }
 
 // leastRunTime returns the ns for which the jobs keep a run going, if each starts at once or the GPUs are never idle.

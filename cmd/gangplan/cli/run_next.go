@@ -39,6 +39,8 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 		return nextCommand("report", f.start.file, "-o", "report.html")
 	case f.vary != nil: // the commands below cannot run a cell, and would answer for another cluster
 		return nil
+	case s.Assumptions.Has(notice.HopelessTimeout): // the headline has the remedy
+		return nil
 	}
 
 	var policy []string // of which the headline has spoken

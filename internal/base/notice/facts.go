@@ -55,7 +55,8 @@ const (
 	FactOverfilledCluster FactCode = "overfilled-cluster" // likewise, for a site without quotas
 	FactPastEvents        FactCode = "past-events"
 	FactPastFailures      FactCode = "past-failures"
-	FactStatedToday       FactCode = "stated-today" // its value is that of a --set which asks no what-if
+	FactStatedToday       FactCode = "stated-today"     // its value is that of a --set which asks no what-if
+	FactHopelessTimeout   FactCode = "hopeless-timeout" // its value is the timeout
 )
 
 // What an input lacks or leaves open. The value of most is a description.
@@ -116,6 +117,8 @@ var factNotes = map[FactCode]Note{
 	FactPastEvents:        Warning(WhatIfTerms, "the stated events are the site's past (--set outage=DOMAIN@START+LENGTH asks a what-if)"),
 	FactPastFailures:      Warning(WhatIfTerms, "the stated failures are the site's past (--set mtbf=TIME asks a what-if)"),
 	FactStatedToday:       Warning(WhatIfTerms, value+" is a fact of today's cluster (run --vary "+quotedValue+" tries it as a change)"),
+	FactHopelessTimeout: Doubt(HopelessTimeout, "the readiness timeout of "+value+" is too short for the pods' start-up: under 1%% of the gangs can meet it").
+		WithRemedy(". ", "Each job got only one attempt, so try a longer timeout, as with --set timeout=30m").Weighing(StopsAnswer),
 
 	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
 	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),

@@ -25,8 +25,8 @@ func (a *Answer) refuseLoad(doubts notice.List) {
 	a.Doubts = lists.Map(doubts, notice.Note.Subject)
 	a.notes = doubts
 
-	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
-		a.Sentences = []string{"No advice is given, because " + unit[0].Text + ".", text.Sentence(unit[0].Remedy)}
+	if cause := doubts.Only(record.RootDoubts...); cause != nil {
+		a.Sentences = []string{"No advice is given, because " + cause[0].Text + ".", text.Sentence(cause[0].Remedy)}
 	} else {
 		next := notice.Doubt(loadNotAccepted, "Check the log and the nodes.").WithRemedy(". ", "If they are right, --accept-load gives the answer")
 		first := []string{"No advice is given for this load.", "It can hardly be the cluster's: " + a.Doubts[0] + "."}

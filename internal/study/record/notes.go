@@ -13,6 +13,9 @@ import (
 // leastLoad is the share of its GPUs below which a log is hardly the whole log of a cluster.
 const leastLoad = 0.05
 
+// RootDoubts have a remedy of their own, and the other Doubts may follow from them.
+var RootDoubts = []notice.Code{notice.AssumedUnit, notice.HopelessTimeout}
+
 // Doubts returns the reasons why the load of a scenario cannot be that of the site, each as a clause. Jobs
 // that a user has listed or drawn are meant as they are, and raise one only by a note that stops an answer.
 func Doubts(s *scenario.Scenario) notice.List {
@@ -27,6 +30,14 @@ func Doubts(s *scenario.Scenario) notice.List {
 		}
 	}
 	return doubts
+}
+
+// OpenDoubts returns the Doubts that keep a command from answering. A user can accept the load, but no hopeless timeout.
+func OpenDoubts(s *scenario.Scenario, acceptsLoad bool) notice.List {
+	if acceptsLoad {
+		return s.Assumptions.Only(notice.HopelessTimeout)
+	}
+	return Doubts(s)
 }
 
 // LoadNotes returns those Doubts that no note of the scenario states.

@@ -4,8 +4,11 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 // A gang of two pods is nearly never ready after 1m, and nearly always after 20m.
@@ -45,6 +48,46 @@ func TestNoRunOfTheInferenceHasAHopelessTimeout(t *testing.T) {
 		}
 		if settled.Base.WaitForPodsReady == nil {
 			t.Errorf("%s: the site has lost its timeout", timeout)
+		}
+	}
+}
+
+func TestOnlyAHopelessTimeoutLimitsTheRequeues(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus\n"
+	for i := range 120 {
+		log += fmt.Sprintf("%d,1,16\n", 2*i)
+	}
+
+	for _, c := range []struct {
+		policy, readiness string
+		limit             int32
+		stopsAnswer       bool
+	}{
+		{"gang", "{timeout: 1m}", 0, true},
+		{"gang", "{timeout: 20m}", -1, false},
+		{"gang", "{timeout: 1m, requeuingStrategy: {backoffLimitCount: 3}}", 3, false},
+		{"backfill", "{timeout: 1m}", 0, false}, // its steps have Kueue too
+	} {
+		o := Options{Dir: ".", Policy: c.policy, Changes: &quickstart.Changes{}}
+		o.Changes.SetTrace([]string{writeTemporary(t, "log.csv", log)}, o.Dir)
+		o.Changes.SetNodes("4x8", o.Dir)
+		o.Changes.Set("--set", "timing.start", "{median: 4m, p99: 12m}")
+		o.Changes.Set("--set", "waitForPodsReady", c.readiness)
+		settled, err := Settle(t.Context(), o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := settled.LimitRequeues(func(s *scenario.Scenario) error { return s.Select([]string{c.policy}) }); err != nil {
+			t.Fatal(err)
+		}
+		s, err := settled.Scenario()
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		limit, stops := int32(s.Config.PodsReady.BackoffLimit), record.Doubts(s).Has(notice.HopelessTimeout)
+		if limit != c.limit || stops != c.stopsAnswer {
+			t.Errorf("%s with %s: limit = %d and stops = %t, want %d and %t", c.policy, c.readiness, limit, stops, c.limit, c.stopsAnswer)
 		}
 	}
 }

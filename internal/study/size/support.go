@@ -71,9 +71,9 @@ func (r *Refusal) Note() notice.Note {
 
 // RefusalOfLoad words one or more record.Doubts.
 func RefusalOfLoad(doubts notice.List) *Refusal {
-	if unit := doubts.Only(notice.AssumedUnit); unit != nil { // the other doubts may follow from it
-		remedy := strings.TrimSuffix(text.Sentence(unit[0].Remedy), ".")
-		return &Refusal{Obstacle: DoubtfulLoad, Because: unit[0].Text, Remedy: remedy, Doubt: notice.AssumedUnit, code: notice.AssumedUnit}
+	if cause := doubts.Only(record.RootDoubts...); cause != nil {
+		remedy := strings.TrimSuffix(text.Sentence(cause[0].Remedy), ".")
+		return &Refusal{Obstacle: DoubtfulLoad, Because: cause[0].Text, Remedy: remedy, Doubt: cause[0].Code, code: cause[0].Code}
 	}
 	others := lists.Map(doubts[1:], func(n notice.Note) string { return "Also, " + n.Subject() + "." })
 	return &Refusal{Obstacle: DoubtfulLoad, Because: doubts[0].Subject(), More: others, Remedy: acceptLoad, Doubt: doubts[0].Code}

@@ -11,14 +11,10 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // This file keeps a readiness timeout that nearly no gang can meet from stalling a sweep. Kueue would requeue each such gang
-// once an hour for as long as any other job runs, which takes a million requeues on a small cluster.
-//
-// The sweep gives such a cell Kueue's own limit on requeues, so that a job is deactivated at its first timeout. The limit is
-// part of the scenario that the cell stores, so `run -f` on its folder repeats it.
+// once an hour for as long as any other job runs, which takes a million requeues on a small cluster. Such a cell gets scenario.OneAttempt.
 
 // stoppedWord stands in place of the figures of such a cell, which describe the limit and not the timeout.
 const stoppedWord = "too short"
@@ -30,12 +26,6 @@ const stoppedCells notice.Code = "stopped-cells"
 func (p *Plan) isHopelessAsWritten() bool {
 	s, _, invalid := p.evaluator.Resolve(nil)
 	return invalid == nil && scenario.HasHopelessTimeout(s.Config)
-}
-
-// withoutRequeues adds the override that deactivates a job at its first timeout.
-func withoutRequeues(set []file.Override) ([]file.Override, error) {
-	limit, err := file.Set("the sweep", "waitForPodsReady.requeuingStrategy.backoffLimitCount", "0")
-	return append(slices.Clip(set), limit), err
 }
 
 // deactivatesJobs is false for the run of a policy that has no readiness timeout.

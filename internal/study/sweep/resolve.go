@@ -10,8 +10,8 @@ import (
 )
 
 // ResolveCell returns the scenario that a sweep runs for some values of --vary. It fails if an axis other than
-// that of the policies has several values.
-func ResolveCell(e *study.Evaluator, axes []string) (*scenario.Scenario, error) {
+// that of the policies has several values. policies are those that will run, if not the scenario's own.
+func ResolveCell(e *study.Evaluator, axes []string, policies ...string) (*scenario.Scenario, error) {
 	s, err := matrix.StudyOf(e.Base, e.Dir, axes)
 	if err != nil {
 		return nil, err
@@ -37,6 +37,16 @@ func ResolveCell(e *study.Evaluator, axes []string) (*scenario.Scenario, error) 
 		return nil, err
 	}
 	resolved, _, err := e.Resolve(set)
+	if err != nil {
+		return nil, err
+	}
+	chosen := new(*resolved)
+	if policies != nil {
+		err = chosen.Select(policies)
+	}
+	if limit := chosen.LimitOfRequeues(); limit != nil && err == nil {
+		resolved, _, err = e.Resolve(append(set, limit...))
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 
@@ -63,10 +64,7 @@ func (s *variant) describe(e *study.Evaluator) error {
 	s.ownHash = r.OwnHash()
 	s.isHopeless = scenario.HasHopelessTimeout(r.Config)
 	if s.isHopeless {
-		s.set, err = withoutRequeues(s.set)
-		if err != nil {
-			return err
-		}
+		s.set = append(slices.Clip(s.set), scenario.OneAttempt())
 		r, f, err = e.Resolve(s.set)
 		if err != nil {
 			return err
