@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/rental"
@@ -32,18 +33,28 @@ func PoolsByFlavor(c *sim.Config) map[string][]string {
 				byFlavor[flavor.Name] = append(byFlavor[flavor.Name], p.Name)
 			}
 		}
-		isOfFlavor := func(n topology.Node) bool { return flavor.Has(&n) }
-		if byFlavor[flavor.Name] != nil && slices.ContainsFunc(owned, isOfFlavor) {
+		if byFlavor[flavor.Name] != nil && hasSome(flavor, owned) {
 			return nil
 		}
 	}
 	return byFlavor
 }
 
-// notePoolQuotas fills in the ForPools of a change, which may be nil.
-func notePoolQuotas(change *hardware.QuotaChange, c *sim.Config) {
-	canRent := rental.OwnedNodes(c.Cluster, rental.PoolsOf(c)) < len(c.Cluster.Nodes)
-	if change == nil || !change.Grow || !canRent || len(PoolsByFlavor(c)) > 0 {
+func hasSome(flavor topology.Flavor, nodes []topology.Node) bool {
+	return slices.ContainsFunc(nodes, func(n topology.Node) bool { return flavor.Has(&n) })
+}
+
+// notePoolQuotas fills in the ForPools of a change, which may be nil. stocked has the nodes of the pools whatever their stock.
+func notePoolQuotas(change *hardware.QuotaChange, c *sim.Config, stocked *topology.Cluster) {
+	owned := c.Cluster.Nodes[:rental.OwnedNodes(c.Cluster, rental.PoolsOf(c))]
+	rented := stocked.Nodes[len(owned):]
+	if change == nil || !change.Grow || len(rented) == 0 {
+		return
+	}
+
+	ofPools := lists.Filter(c.Flavors, func(f topology.Flavor) bool { return hasSome(f, rented) })
+	hasOwned := func(f topology.Flavor) bool { return hasSome(f, owned) }
+	if haveOwnFlavors := len(owned) > 0 && ofPools != nil && !slices.ContainsFunc(ofPools, hasOwned); haveOwnFlavors {
 		return
 	}
 

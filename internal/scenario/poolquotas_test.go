@@ -24,6 +24,28 @@ func TestQuotasCountAPoolWhateverItsStock(t *testing.T) {
 		if got, _ := TotalGPUQuota(s.Config); got != 16*topology.Milli {
 			t.Errorf("with the stock %s: quota = %d milli-GPU, want twice the stated one", stock, got)
 		}
+		if !s.QuotasCountPools() {
+			t.Errorf("with the stock %s: change = %+v, want it to name the quotas for the pool", stock, s.QuotaChange)
+		}
+	}
+}
+
+func TestASoldOutPoolWithItsOwnFlavorRaisesNoOtherQuota(t *testing.T) {
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, scale: {quotas: proportional, cluster: 2},
+  cluster: {nodes: [{name: own, count: 2, gpus: 8, labels: {capacity: reserved}}]},
+  flavors: [{name: reserved, nodeLabels: {capacity: reserved}}, {name: spot, nodeLabels: {capacity: spot}}],
+  queues: [{name: a, resourceGroups: [{flavors: [{name: reserved, quota: {gpu: 16}}, {name: spot, quota: {gpu: 8}}]}]}],
+  rented: [{name: c, max: 2, gpus: 8, nodeHour: 1, labels: {capacity: spot}, stock: [{at: 0s, nodes: 0}]}],
+  workload: {jobs: [{id: a, gpus: 8, duration: 1h}]}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	s, err := Resolve(f, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if s.QuotasCountPools() {
+		t.Errorf("change = %+v, want no quotas for the pool", s.QuotaChange)
 	}
 }
 

@@ -72,3 +72,16 @@ workload: {jobs: [{id: t, count: 100, submitEvery: 1h, gpus: 8, duration: 290m}]
 		t.Error("today meets the target, so the pool's quota has grown")
 	}
 }
+
+// The quota holds half of the jobs back, and the pool, which is too dear to use, doubles it.
+func TestAMixThatRentsNothingNamesItsQuotas(t *testing.T) {
+	p := planOf(t, `cluster: {synthetic: {hosts: 4, gpus: 8}}
+rented: [{name: spot, max: 4, gpus: 8, nodeHour: 900}]
+prices: {nodeHour: {default: 10}}
+scale: {quotas: proportional}
+queues: [{name: q, quota: {gpu: 16}}]
+workload: {start: empty, jobs: [{id: j, queue: q, count: 200, submitEvery: 1h, gpus: 8, duration: 170m}]}`)
+	if p.Mix == nil || p.Mix.Cheapest.Rents || !p.QuotasGrow {
+		t.Errorf("%s: quotas grow = %t, want a mix that rents nothing and needs higher quotas", p.Decision, p.QuotasGrow)
+	}
+}

@@ -53,13 +53,20 @@ func (m *Mix) sentences() []answer.Sentence {
 
 // QuotaSentence names the quotas with which the cheapest mix was simulated. It is "" if those are today's.
 func (m *Mix) QuotaSentence() string {
-	switch change := m.Cheapest.Point.QuotaChange(); {
-	case change != nil && change.ForPools != "":
-		return fmt.Sprintf("Set the GPU quotas to %s, which count the whole pool even while nothing is rented.", change.ForPools)
-	case m.raisesQuotas:
+	sentence := m.Cheapest.Point.PoolQuotaSentence()
+	if sentence == "" && m.raisesQuotas {
 		return answer.RaiseInProportion
 	}
-	return ""
+	return sentence
+}
+
+// PoolQuotaSentence names the quotas of a point if they count a pool, and is otherwise "".
+func (p *Point) PoolQuotaSentence() string {
+	change := p.QuotaChange()
+	if change == nil || change.ForPools == "" {
+		return ""
+	}
+	return fmt.Sprintf("Set the GPU quotas to %s, which count the whole pool even while nothing is rented.", change.ForPools)
 }
 
 // Alternative compares the cheapest mix with the best one that does, or does not, rent.
