@@ -124,9 +124,9 @@ func (w *WhatIf) BaselineFor(run *metrics.Run) *metrics.Baseline {
 }
 
 // Beside returns a copy whose notes have today's figures from an effect, which may have more replays. It returns w itself if
-// either is nil, or the effect is under another policy.
+// either is nil, or the effect is under another policy or other quotas.
 func (w *WhatIf) Beside(e *ranking.Effect) *WhatIf {
-	if w == nil || e == nil || e.Before.Setup.Label() != w.policy {
+	if w == nil || e == nil || e.Before.Setup.Label() != w.policy || e.HasQuotasOfPools() {
 		return w
 	}
 	own := *w
@@ -173,7 +173,7 @@ func (w *WhatIf) AddTo(findings notice.Findings) notice.Findings {
 // CorrectedEffect is a clause that adds the p95 wait's rise in an effect to the recorded wait. It is "" unless today's replay
 // misses that wait, and the change does not shorten it. w may be nil.
 func (w *WhatIf) CorrectedEffect(e *ranking.Effect) string {
-	isOfRecordedCluster := w != nil && w.recorded != nil && len(w.advised) == 0
+	isOfRecordedCluster := w != nil && w.recorded != nil && len(w.advised) == 0 && !e.HasQuotasOfPools()
 	if !isOfRecordedCluster || e.Before.P95WaitSeconds == nil || e.After.P95WaitSeconds == nil {
 		return ""
 	}

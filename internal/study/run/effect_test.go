@@ -72,3 +72,22 @@ func checkedWhatIf(t *testing.T, today *scenario.Scenario) *record.WhatIf {
 	}
 	return checked
 }
+
+// The pool doubles the quota of both rows, so neither shows the hour that the second job waits today.
+func TestTheQuotasOfAPoolAreNotPassedOffAsTodays(t *testing.T) {
+	today := withQuota(t, "8", "[gang]")
+	checked := checkedWhatIf(t, today)
+	s := withQuota(t, "8", "[gang]\nscale: {quotas: proportional}\nrented: [{name: c, max: 2, gpus: 8, nodeHour: 1, after: 30d}]")
+	outcomes, err := study.Run(t.Context(), s.Config, study.Choices(s), study.Options{Replays: 3})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := AddBaseline(t.Context(), s, outcomes, Question{Today: today, Checked: checked, Changes: []string{"rented=c"}}); err != nil {
+		t.Fatal(err)
+	}
+
+	e := ranking.EffectIn(Complete(s, outcomes, checked).Finding)
+	if !e.HasQuotasOfPools() || checked.Beside(e) != checked {
+		t.Errorf("has the quotas of pools = %t, want true, and today's own figures in the notes", e.HasQuotasOfPools())
+	}
+}
