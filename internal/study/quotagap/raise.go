@@ -111,8 +111,8 @@ func (r *raiser) raised(a amount, l *limit, rivals []*limit, nodes *sharedNodes)
 
 	const rounding = 1e-6
 	unit := unitOf(a.Resource)
-	to := a.n + int64(rise/float64(unit)+rounding)*unit
-	return min(to, nodes.within(r.cluster, cmp.Or(a.group, l.flavor)).capacity(r.cluster, a.Resource))
+	most := nodes.within(r.cluster, cmp.Or(a.group, l.flavor)).capacity(r.cluster, a.Resource)
+	return min(int64((float64(a.n)+rise)/float64(unit)+rounding), most/unit) * unit
 }
 
 // factorOf is that of the limit. For an amount that the flavors of a queue share, it is that of all their GPUs together.

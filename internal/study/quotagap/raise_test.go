@@ -29,6 +29,9 @@ func TestARaiseReachesEveryLimitThatHoldsTheJobsBack(t *testing.T) {
 			[]string{"queues[0].quota.gpu", "32", "queues[0].quota.cpu", "256"}},
 		"beside a queue without jobs": {nodes + kueue + ofA + "queues: [{name: a, quota: {gpu: 16, cpu: 128}}, {name: b, quota: {gpu: 4, cpu: 64}}]",
 			[]string{"queues[0].quota.gpu", "28", "queues[0].quota.cpu", "192"}},
+		"in whole units": {nodes + kueue + "workload: {jobs: [{id: x, queue: a, pods: 1, gpusPerPod: 4, memoryPerPod: 8Gi, duration: 1h}]}\n" +
+			"queues: [{name: a, quota: {gpu: 16, memory: 1000G}}]",
+			[]string{"queues[0].quota.gpu", "32", "queues[0].quota.memory", "1862Gi"}},
 		"CPUs alone": {nodes + kueue + ofA + "queues: [{name: a, quota: {gpu: 32, cpu: 128}}]", []string{"queues[0].quota.cpu", "256"}},
 		"a cohort": {nodes + kueue + ofA + "queues: [{name: a, cohort: c, quota: {gpu: 0}}]\ncohorts: [{name: c, quota: {gpu: 16}}]",
 			[]string{"cohorts[0].quota.gpu", "32"}},
