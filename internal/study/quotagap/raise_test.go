@@ -53,6 +53,10 @@ func TestARaiseReachesEveryLimitThatHoldsTheJobsBack(t *testing.T) {
 		"no child above its parent": {nodes + "queues: [{name: root.org.a, unlimited: true}]\nworkload: {jobs: [{id: x, queue: root.org.a, pods: 1, gpusPerPod: 4, cpuPerPod: 8, duration: 1h}]}\n" +
 			"policies: [{name: yunikorn, queues: [{name: root, queues: [{name: org, resources: {max: {gpu: 32, cpu: 150}}, queues: [{name: a, resources: {max: {gpu: 16, cpu: 100}}}]}]}]}]",
 			[]string{"policies[0].queues[root.org.a].resources.max.gpu", "32", "policies[0].queues[root.org.a].resources.max.cpu", "150"}},
+		"a QOS, and not the account that it overrides": {nodes + slurm + ofLab + "slurm: {accounts: [{name: lab, grpTRES: {gpu: 8}}], qos: [{name: normal, grpTRES: {gpu: 16}}]}",
+			[]string{"slurm.qos[0].grpTRES.gpu", "32"}},
+		"an account beside a QOS of other resources": {nodes + slurm + ofLab + "slurm: {accounts: [{name: lab, grpTRES: {gpu: 16}}], qos: [{name: normal, grpTRES: {cpu: 256}}]}",
+			[]string{"slurm.accounts[0].grpTRES.gpu", "32"}},
 		"not a limit for each user":       {nodes + slurm + ofLab + "slurm: {accounts: [{name: lab}], qos: [{name: normal, maxTRESPerUser: {gpu: 16}}]}", nil},
 		"not quotas that cover the nodes": {nodes + kueue + ofA + "queues: [{name: a, quota: {gpu: 32, cpu: 256}}]", nil},
 	} {

@@ -23,24 +23,38 @@ func slurmLayers(s *scenario.Scenario) []layer {
 	parents := record.AccountParents(given.Accounts)
 	parentOf := func(name string) string { return parents[name] }
 
-	accounts := map[string]*limit{}
 	var ofAccounts, ofQOS []*limit
+	for i, qos := range given.QOS {
+		place := Place{Kind: OfQOS, Owner: qos.Name, Path: fmt.Sprintf("slurm.qos[%d]", i)}
+		ofQOS = append(ofQOS, groupLimit(place, &qos.GrpTRES, models, func(j *workloads.Job) bool { return limitingQOS(s.Config.Slurm, j) == qos.Name }))
+	}
+
+	accounts := map[string]*limit{}
 	for i, account := range given.Accounts {
 		place := Place{Kind: OfAccount, Owner: account.Name, Path: fmt.Sprintf("slurm.accounts[%d]", i)}
 		l := groupLimit(place, &account.GrpTRES, models, func(j *workloads.Job) bool {
 			return slices.Contains(lineage(cmp.Or(j.Account, j.Tenant), parentOf), account.Name)
 		})
+		l.yieldTo(ofQOS)
 		if l.amounts != nil || l.children != nil {
 			accounts[account.Name], ofAccounts = l, append(ofAccounts, l)
 		}
 	}
 	ofAccounts = nest(ofAccounts, func(l *limit) *limit { return nearest(accounts, lineage(parentOf(l.name), parentOf)) })
 
-	for i, qos := range given.QOS {
-		place := Place{Kind: OfQOS, Owner: qos.Name, Path: fmt.Sprintf("slurm.qos[%d]", i)}
-		ofQOS = append(ofQOS, groupLimit(place, &qos.GrpTRES, models, func(j *workloads.Job) bool { return limitingQOS(s.Config.Slurm, j) == qos.Name }))
-	}
 	return []layer{{limits: ofAccounts}, {limits: ofQOS}}
+}
+
+// yieldTo frees the jobs of an account whose QOS limits all the same resources, since Slurm then ignores the account's limit.
+func (l *limit) yieldTo(ofQOS []*limit) {
+	overriding := lists.Filter(ofQOS, func(qos *limit) bool {
+		isLeftOpen := func(a amount) bool { return qos.stated(a.Resource) == nil }
+		return l.children == nil && !slices.ContainsFunc(l.amounts, isLeftOpen)
+	})
+	isOfAccount := l.holds
+	l.holds = func(j *workloads.Job) bool {
+		return isOfAccount(j) && !slices.ContainsFunc(overriding, func(qos *limit) bool { return qos.holds(j) })
+	}
 }
 
 // groupLimit has a child for each GPU type. A type is what a job names, as in --gres=gpu:h100:8.
