@@ -226,6 +226,9 @@ func (e *edit) raiseWithSlurm(s *setup) {
 	entities := map[quotagap.Kind]string{quotagap.OfAccount: "account", quotagap.OfQOS: "qos"}
 	for _, r := range s.quotaGap.Raises {
 		place, limit := r.Amounts[0].Place, grpTRES(r, func(a quotagap.Raised) int64 { return a.To })
+		if place.Kind == quotagap.OfQOS {
+			e.caveat = qosIsShared
+		}
 		if entity, isOfSlurm := entities[place.Kind]; isOfSlurm {
 			s.modifySlurm(do, entity, place.Owner, limit)
 			continue

@@ -188,6 +188,18 @@ workload: {jobs: [{id: x, tenant: lab, gpus: 8, duration: 1h, gpuModels: [h100]}
 	}
 }
 
+func TestARaisedQOSChangesOtherClustersToo(t *testing.T) {
+	const site = "cluster: {synthetic: {hosts: 2, gpus: 8}}\npolicies: [slurm]\nworkload: {jobs: [{id: x, tenant: lab, qos: normal, gpus: 8, duration: 1h}]}\n"
+	for limits, want := range map[string]string{
+		"{accounts: [{name: lab}], qos: [{name: normal, grpTRES: {gpu: 8}}]}": qosIsShared,
+		"{accounts: [{name: lab, grpTRES: {gpu: 8}}], qos: [{name: normal}]}": "",
+	} {
+		if got := siteOf(parse(t, site+"slurm: "+limits), "").raised(t).edits[0].caveat; got != want {
+			t.Errorf("%s: caveat = %q, want %q", limits, got, want)
+		}
+	}
+}
+
 // A closed queue keeps its capability. A raise after borrowing would give the other queue a limit again.
 func TestLiftedLimitsAreNotRaised(t *testing.T) {
 	const policy = "policies: [{name: volcano, queues: 'a(capability.gpu=8), b(capability.gpu=2 state=Closed)'}]\n"

@@ -308,8 +308,10 @@ func removeSiteLimits(s *setup) *edit {
 		remove(q.GrpTRES, "qos", i, "qos", q.Name)
 	}
 	if len(e.sets) > ofAccounts {
-		e.caveat = "A QOS belongs to every cluster of the accounting database, so their limits change too."
+		e.caveat = qosIsShared
 	}
 	e.riskSlurmPreemption(s.file)
 	return e.orNil()
 }
+
+const qosIsShared = "A QOS belongs to every cluster of the accounting database, so their limits change too."
