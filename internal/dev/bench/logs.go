@@ -10,13 +10,18 @@ import (
 	"strings"
 )
 
-// comparisonsOnSample returns the README's three policies in a run and in a sweep. Both also simulate the packed rows.
+// comparisonsOnSample returns the README's three policies in a run and in a sweep. Both also simulate the packed rows. The
+// purchases follow.
 func comparisonsOnSample() []work {
 	const question = " --nodes 3x4x8 --policy per-pod,gang,gang-topology"
+	const purchase = " --nodes 3x4x8 --policy kueue --target p95<=6h -o brief"
+	const grid = "sweep --vary nodes=12,14,16,18,20 --vary demand.llm=1,1.5,2 --out results"
 	sample := inCheckout("docs/guides/month.csv")
 	return []work{
 		{name: "sample-policies", log: sample, command: strings.Fields("run" + question)},
 		{name: "sample-sweep", log: sample, command: strings.Fields("sweep --vary nodes=10,12,16 --out results" + question)},
+		{name: "sample-grid", log: sample, command: strings.Fields(grid + purchase)},
+		{name: "sample-plan", log: sample, command: strings.Fields("plan" + purchase)},
 	}
 }
 

@@ -173,3 +173,10 @@ func TestExpectedWaitsAreScaledFromTheListedPolicyThatMatchesTheLog(t *testing.T
 		}
 	}
 }
+
+func TestAPolicyThatOnlyAnAxisDefinesIsKnownByItsLabel(t *testing.T) {
+	p := planOf(t, "matrix: {policy: [gang, {name: gang-topology, as: tas}]}")
+	if got := p.policyOf("tas"); got.Root() != "gang-topology" {
+		t.Errorf("policy = %s, want gang-topology, whose advice must be checked at 1:1 uplinks", got.Root())
+	}
+}
