@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
@@ -55,7 +56,13 @@ func (s *Sweep) variesUplinks() bool { return s.Axis(file.UplinksPath) >= 0 }
 // checkUplinks fills NeedsUplinks, if the answer would advise topology among the policies. It compares them once, at today's size.
 func (p *Plan) checkUplinks(ctx context.Context, results *Sweep) (err error) {
 	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
-	if invalid != nil || results.variesUplinks() || !steps.MayRestOnUplinks(today, results.labels()) {
+	if invalid != nil || results.variesUplinks() {
+		return nil
+	}
+	listed := *today
+	listed.Warnings = slices.Clone(today.Warnings)
+	listed.SetPolicies(lists.Map(results.labels(), p.policyOf))
+	if !steps.MayRestOnUplinks(&listed, results.labels()) {
 		return nil
 	}
 	choices := results.Review(results.cells()).OfAllPolicies().choices
@@ -63,11 +70,12 @@ func (p *Plan) checkUplinks(ctx context.Context, results *Sweep) (err error) {
 		return nil
 	}
 
-	listed := *today
-	listed.Warnings = slices.Clone(today.Warnings)
-	if unknown := listed.Select(results.labels()); unknown != nil { // only an axis defines some policy
-		return nil
-	}
 	results.NeedsUplinks, err = steps.UplinksForTopology(ctx, &listed, advise.ReplaysOf(today))
 	return err
+}
+
+// policyOf returns the policy of the first cell with a label, which only an axis may define.
+func (p *Plan) policyOf(label string) scenario.PolicyChoice {
+	of := func(c *plannedCell) scenario.PolicyChoice { return c.task.variant.policies[c.task.choice] }
+	return of(lists.Find(p.cells, func(c *plannedCell) bool { return of(c).Label == label }))
 }
