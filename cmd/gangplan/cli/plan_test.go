@@ -129,7 +129,7 @@ func TestAPlanDoesNotRentWhatAChangeWouldSpare(t *testing.T) {
 	const pool = `rented=[{"name":"cloud","max":32,"gpus":8,"nodeHour":60}]`
 	p := answerOf[plan.Plan](t, "plan ../../../docs/guides/month.csv --nodes 3x4x8 --policy gang --quotas llm=48,speech=16,vision=32 "+
 		"--forbid topology,packing --target p95<=6h --price 1.5 --set "+pool)
-	if !strings.HasPrefix(p.Decision, "Let the queues borrow, and neither buy nor rent nodes.") {
+	if p.Kind != plan.Change || p.Mix != nil || !slices.Equal(advise.NamesOf(p.Changes), []string{"borrowing"}) {
 		t.Error(p.Decision, p.Reasons)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
 func planOf(t *testing.T, text string) *Plan {
@@ -74,14 +75,19 @@ workload: {jobs: [{id: t, count: 100, submitEvery: 1h, gpus: 8, duration: 290m}]
 }
 
 // The quota holds half of the jobs back, and the pool, which is too dear to use, doubles it.
-func TestAMixThatRentsNothingNamesItsQuotas(t *testing.T) {
-	p := planOf(t, `cluster: {synthetic: {hosts: 4, gpus: 8}}
+func TestAPlanThatRentsNothingNeedsThePoolsQuotasOnlyAsALastResort(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 4, gpus: 8}}
 rented: [{name: spot, max: 4, gpus: 8, nodeHour: 900}]
 prices: {nodeHour: {default: 10}}
 scale: {quotas: proportional}
 queues: [{name: q, quota: {gpu: 16}}]
-workload: {start: empty, jobs: [{id: j, queue: q, count: 200, submitEvery: 1h, gpus: 8, duration: 170m}]}`)
+workload: {start: empty, jobs: [{id: j, queue: q, count: 200, submitEvery: 1h, gpus: 8, duration: 170m}]}`
+	if p := planOf(t, site); p.Kind != Change || p.Mix != nil {
+		t.Errorf("%s: kind = %q, want a change of the cluster without its pool", p.Decision, p.Kind)
+	}
+
+	p := planUnder(t, "gang", site, advise.Names()...)
 	if p.Mix == nil || p.Mix.Cheapest.Rents || !p.QuotasGrow {
-		t.Errorf("%s: quotas grow = %t, want a mix that rents nothing and needs higher quotas", p.Decision, p.QuotasGrow)
+		t.Errorf("%s: quotas grow = %t, want a mix that rents nothing and names its higher quotas", p.Decision, p.QuotasGrow)
 	}
 }
