@@ -169,9 +169,10 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 		t.Error("the advised scenario of YuniKorn still has a gap")
 	}
 
+	// The limit of the QOS overrides that of the account root.
 	slurm := importSite(t, slurmDump("")).raised(t)
-	wantIn(t, slurm.schedulerFile(slurmFile), "\nsacctmgr -i modify account name=root cluster=falcon set GrpTRES=gres/gpu=8\n",
-		"#   sacctmgr -i modify account name=root cluster=falcon set GrpTRES=gres/gpu=7\n")
+	wantIn(t, slurm.schedulerFile(slurmFile), "\nsacctmgr -i modify qos name=normal set GrpTRES=gres/gpu=8\n",
+		"#   sacctmgr -i modify qos name=normal set GrpTRES=gres/gpu=6\n")
 }
 
 func TestALimitOnAGPUTypeIsRaisedByItsName(t *testing.T) {
