@@ -21,7 +21,8 @@ type cluster struct {
 	sim.View
 	cfg      *sim.Config
 	all      []sim.Allocation
-	listed   bool // all is up to date
+	listed   bool             // all is up to date
+	some     []sim.Allocation // the buffer for fewer
 	suitable []bool
 	visits   int // counts the calls of observe
 
@@ -98,14 +99,15 @@ type scope struct {
 // same until its next transition. It is therefore left out, unless the stretch or its scope is new.
 func (c *cluster) list(s *Stretch, now scope, from int64) {
 	if s.scope != nil && now.atLimit == s.scope.atLimit && slices.Equal(now.suitable, s.scope.suitable) {
-		c.jobs = slices.Concat(s.changing, c.moved)
+		c.jobs = append(append(c.jobs[:0], s.changing...), c.moved...)
 		slices.Sort(c.jobs)
 		c.jobs = slices.Compact(c.jobs)
 		for _, j := range c.jobs {
 			s.held[j].settle(from)
 		}
 		c.jobs = slices.DeleteFunc(c.jobs, func(j int32) bool { return c.State(j) != sim.Admitted })
-		c.allocations = c.AppendAllocationsOf(nil, c.jobs)
+		c.some = c.AppendAllocationsOf(c.some[:0], c.jobs)
+		c.allocations = c.some
 		return
 	}
 
@@ -115,7 +117,7 @@ func (c *cluster) list(s *Stretch, now scope, from int64) {
 	if !c.listed {
 		c.all, c.listed = c.AppendAllocations(c.all[:0]), true
 	}
-	c.jobs, c.allocations = c.Active(), c.all
+	c.jobs, c.allocations = append(c.jobs[:0], c.Active()...), c.all
 	s.scope = &scope{slices.Clone(now.suitable), now.atLimit}
 }
 
