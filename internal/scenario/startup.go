@@ -59,17 +59,22 @@ func OneAttempt() file.Override {
 	return limit
 }
 
-// LimitOfRequeues returns nil unless the timeout is hopeless. It then has OneAttempt and, if one of the scenario's policies
-// obeys the timeout, the fact that stops every answer. The others need the limit too, since their steps include Kueue.
+// StallsOnTimeout reports whether the timeout is hopeless, and one of the scenario's policies obeys it.
+func (s *Scenario) StallsOnTimeout() bool {
+	obeysTimeout := func(c PolicyChoice) bool { return c.Declaration.New(c.Params).Readiness }
+	return slices.ContainsFunc(s.Policies, obeysTimeout) && HasHopelessTimeout(s.Config)
+}
+
+// LimitOfRequeues returns nil unless the timeout is hopeless. It then has OneAttempt and a fact that says so, which stops every
+// answer if the scenario StallsOnTimeout. Other policies need the limit too, since their steps include Kueue.
 func (s *Scenario) LimitOfRequeues() []file.Override {
 	if !HasHopelessTimeout(s.Config) {
 		return nil
 	}
-	obeysTimeout := func(c PolicyChoice) bool { return c.Declaration.New(c.Params).Readiness }
-	if !slices.ContainsFunc(s.Policies, obeysTimeout) {
-		return []file.Override{OneAttempt()}
+	fact := notice.Fact{Code: notice.FactOneAttempt, Value: file.Duration(s.Config.PodsReady.Timeout).String()}
+	if s.StallsOnTimeout() {
+		fact.Code = notice.FactHopelessTimeout
 	}
-	fact := notice.Fact{Code: notice.FactHopelessTimeout, Value: file.Duration(s.Config.PodsReady.Timeout).String()}
 	facts, _ := file.Set(file.Generated, "facts", file.FactsValue(s.Parsed().Facts.With(fact))) // generated YAML is valid
 	return []file.Override{OneAttempt(), facts}
 }

@@ -57,6 +57,7 @@ const (
 	FactPastFailures      FactCode = "past-failures"
 	FactStatedToday       FactCode = "stated-today"     // its value is that of a --set which asks no what-if
 	FactHopelessTimeout   FactCode = "hopeless-timeout" // its value is the timeout
+	FactOneAttempt        FactCode = "one-attempt"      // likewise, if the chosen policies ignore it
 )
 
 // What an input lacks or leaves open. The value of most is a description.
@@ -70,6 +71,7 @@ const (
 	FactUnlisted         FactCode = "unlisted"       // the resource that a dump was not allowed to list; notModelled has its words
 	FactIgnoredField     FactCode = "ignored-field"  // a stated field has no effect
 	FactFormerDefault    FactCode = "former-default" // the upgrade has written the field; package scenario says where that matters
+	FactEagerFabric      FactCode = "eager-fabric"   // a stored run solved even a very busy fabric at each change
 )
 
 // The placeholders in the texts of factNotes.
@@ -119,6 +121,7 @@ var factNotes = map[FactCode]Note{
 	FactStatedToday:       Warning(WhatIfTerms, value+" is a fact of today's cluster (run --vary "+quotedValue+" tries it as a change)"),
 	FactHopelessTimeout: Doubt(HopelessTimeout, "the readiness timeout of "+value+" is too short for the pods' start-up: under 1%% of the gangs can meet it").
 		WithRemedy(". ", "Each job got only one attempt, so try a longer timeout, as with --set timeout=30m").Weighing(StopsAnswer),
+	FactOneAttempt: Doubt("one-attempt", "a row of Kueue gives each job one attempt, since under 1%% of the gangs can meet the readiness timeout of "+value),
 
 	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
 	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),
@@ -128,6 +131,7 @@ var factNotes = map[FactCode]Note{
 	FactRemark:           Assumption(Stated, value),
 	FactUnlisted:         {},
 	FactFormerDefault:    {},
+	FactEagerFabric:      {},
 	FactIgnoredField:     Warning("ignored-field", field+": "+value+" has no effect, since that correction always applies"),
 }
 

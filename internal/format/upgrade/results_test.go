@@ -107,12 +107,12 @@ func TestAStoredScenarioGetsTheGuessedUplinksOfItsManifest(t *testing.T) {
 	const guess = "fabric h100-ndr with rack uplinks at 4:1 (fabric.levels.rack.oversubscription)"
 	const header = "apiVersion: gangplan/v1alpha1\nkind: Scenario\n"
 	for _, scenario := range []string{header, header + "assumed: ['as generated, " + guess + "']\n"} {
-		got := withGuessedUplinks(scenario, []string{"timing instant", guess})
+		got := withFactsOfRun(scenario, []string{"timing instant", guess})
 		if strings.Count(got, `{code: guessed, field: fabric.levels.rack.oversubscription, value: "4"}`) != 1 {
 			t.Errorf("want the fact once in\n%s", got)
 		}
 	}
-	if got := withGuessedUplinks(header, []string{"timing instant"}); got != header {
+	if got := withFactsOfRun(header, []string{"timing instant"}); strings.Contains(got, "guessed") {
 		t.Errorf("without a guess, the scenario became\n%s", got)
 	}
 }

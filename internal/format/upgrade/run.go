@@ -32,7 +32,7 @@ func Brief(data []byte) ([]byte, error) {
 func Replay(data []byte, assumptions []string) ([]byte, error) {
 	return result(data, alpha, func(root *object) {
 		settled := "infer: false\n" + root.text("scenario") // the site of a run is final in every version
-		root.set("scenario", withGuessedUplinks(settled, assumptions))
+		root.set("scenario", withFactsOfRun(settled, assumptions))
 	})
 }
 
@@ -46,17 +46,17 @@ func manifest(root *object) {
 	root.set("findings", listOf(notes...))
 }
 
-// withGuessedUplinks returns the text of a scenario with the fact that its uplinks are a guess, if some assumption says so. A run on
-// a log kept that only in its manifest.
-func withGuessedUplinks(scenario string, assumptions []string) string {
-	var guesses []fact
+// withFactsOfRun returns the text of a scenario with the facts that it lacked: how its fabric was solved, and that its uplinks
+// are a guess, if some assumption says so. A run on a log kept that only in its manifest.
+func withFactsOfRun(scenario string, assumptions []string) string {
+	facts := []fact{{code: "eager-fabric"}}
 	for _, sentence := range assumptions {
 		if found := guessedUplinks.FindString(sentence); found != "" {
-			guesses = append(guesses, guessesIn(found)...)
+			facts = append(facts, guessesIn(found)...)
 		}
 	}
 	var document yaml.Node
-	if guesses == nil || yaml.Unmarshal([]byte(scenario), &document) != nil || len(document.Content) != 1 {
+	if yaml.Unmarshal([]byte(scenario), &document) != nil || len(document.Content) != 1 {
 		return scenario
 	}
 
@@ -65,13 +65,13 @@ func withGuessedUplinks(scenario string, assumptions []string) string {
 		return scenario
 	}
 	Document(root)
-	for _, guess := range guesses {
+	for _, added := range facts {
 		concernsField := func(entry *yaml.Node) bool {
 			field := decode.Child(entry, "field")
-			return field != nil && field.Value == guess.field
+			return field != nil && field.Value == added.field
 		}
 		if !slices.ContainsFunc(decode.Items(decode.Child(root, "facts")), concernsField) {
-			appendTo(root, "facts", guess.node(root))
+			appendTo(root, "facts", added.node(root))
 		}
 	}
 	text, invalid := yaml.Marshal(root)

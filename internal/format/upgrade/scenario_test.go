@@ -158,5 +158,5 @@ func TestTheScenarioOfARunIsNotOpenToItsLog(t *testing.T) {
 	}
 	root := parsed(t, replay.Scenario)
 	Document(root)
-	expectNodes(t, "without a fact on infer", root, "{apiVersion: gangplan/v1, kind: Scenario, infer: false, topologyMode: required}")
+	expectNodes(t, "without a fact on infer", root, "{apiVersion: gangplan/v1, kind: Scenario, infer: false, topologyMode: required, facts: [{code: eager-fabric}]}")
 }

@@ -86,3 +86,10 @@ func TestUnexplainedWaitingKeepsItsDoubtOnNodesInTheHeadline(t *testing.T) {
 		}
 	}
 }
+
+func TestAHopelessTimeoutLeavesNoAdvice(t *testing.T) {
+	a := withBrief(notice.Fact{Code: notice.FactHopelessTimeout, Value: "3m"}.Note())
+	if leading, displaced := a.statements(Text); leading.Ruling.Kind != CannotTell || displaced != nil {
+		t.Errorf("%v leads, and displaces %v", leading, displaced)
+	}
+}

@@ -1,7 +1,11 @@
 package backtest
 
 import (
+	"errors"
+	"fmt"
 	"math"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -10,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -190,5 +195,27 @@ func TestABriefSaysIfTheSizesSetTheFactor(t *testing.T) {
 func TestALogThatExceedsTheClusterProvesNothing(t *testing.T) {
 	if provesNothing(nil) || !provesNothing(notice.List{notice.Doubt(notice.LogExceedsCluster, "more GPUs")}) {
 		t.Error("only the note should keep the backtest from recommending its scenario")
+	}
+}
+
+func TestOnlyAPolicyThatObeysAHopelessTimeoutIsRefused(t *testing.T) {
+	dir := t.TempDir()
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for i := range 120 {
+		log += fmt.Sprintf("%d,1,16,0\n", 2*i)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f, err := file.Parse("test", []byte(`{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}},
+  workload: {trace: log.csv}, timing: {start: {median: 4m, p99: 12m}}, waitForPodsReady: {timeout: 1m}}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for policy, want := range map[string]error{"gang": ErrHopelessTimeout, "backfill": nil} {
+		choose := func(s *scenario.Scenario) error { return s.Select([]string{policy}) }
+		if _, err := Run(t.Context(), &study.Evaluator{Base: f, Dir: dir}, choose); !errors.Is(err, want) {
+			t.Errorf("%s: error = %v, want %v", policy, err, want)
+		}
 	}
 }

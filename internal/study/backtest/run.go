@@ -19,6 +19,10 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
+// ErrHopelessTimeout refuses a scenario that cannot be the log's cluster, and whose requeues would stall its runs.
+var ErrHopelessTimeout = errors.New("backtest: under 1% of the gangs can meet the readiness timeout, although the logged ones did start: " +
+	"expected the cluster's own waitForPodsReady.timeout and timing.start")
+
 // Run backtests today's scenario with some overrides. selectPolicy leaves a scenario the one policy that its cluster
 // ran. Run fails if the scenario has no recorded waits, or its log lacks them in one of its two parts.
 func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *scenario.Scenario) error, overrides ...file.Override) (*Report, error) {
@@ -34,10 +38,13 @@ func Run(ctx context.Context, evaluator *study.Evaluator, selectPolicy func(s *s
 			"that advise began with", strings.Join(f.Record.Changes, ", "))
 	}
 	best, err := variantsOf(evaluator, f, selectPolicy)
-	if err == nil {
-		err = best.choose(ctx, study.Options{})
-	}
 	if err != nil {
+		return nil, err
+	}
+	if best.given.scenario.StallsOnTimeout() {
+		return nil, ErrHopelessTimeout
+	}
+	if err := best.choose(ctx, study.Options{}); err != nil {
 		return nil, err
 	}
 	given, chosen := best.given, best.chosen

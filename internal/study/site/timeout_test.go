@@ -86,6 +86,9 @@ func TestOnlyAHopelessTimeoutLimitsTheRequeues(t *testing.T) {
 		}
 
 		limit, stops := int32(s.Config.PodsReady.BackoffLimit), record.Doubts(s).Has(notice.HopelessTimeout)
+		if isSaid := stops || s.Parsed().Facts.Has(notice.FactOneAttempt); isSaid != (c.limit == 0) {
+			t.Errorf("%s with %s: a fact names the limit = %t", c.policy, c.readiness, isSaid)
+		}
 		if limit != c.limit || stops != c.stopsAnswer {
 			t.Errorf("%s with %s: limit = %d and stops = %t, want %d and %t", c.policy, c.readiness, limit, stops, c.limit, c.stopsAnswer)
 		}
