@@ -55,7 +55,7 @@ func HasHopelessTimeout(c *sim.Config) bool {
 // OneAttempt keeps a hopeless timeout from stalling a run. It is Kueue's own limit on requeues, with which a job is deactivated at
 // its first timeout. A run stores it with its scenario, so a repetition has it too.
 func OneAttempt() file.Override {
-	limit, _ := file.Set("the limit on requeues", "waitForPodsReady.requeuingStrategy.backoffLimitCount", "0") // a constant that is valid
+	limit, _ := file.Set("the limit on requeues", file.RequeueLimitPath, "0") // a constant that is valid
 	return limit
 }
 

@@ -4,8 +4,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/format/staging"
 	"gopkg.in/yaml.v3"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/staging"
 )
 
 // fileKeys are the keys whose value, in a long or a short form, can be the name of a file.
@@ -14,7 +16,7 @@ var fileKeys = []string{"file", "trace", "from", "objects"}
 // Relocated returns the text of a file for another folder. The relative names of its inputs, which are
 // those of its Scenario, lead from there to the same files.
 func (f *File) Relocated(inputs []Input, from, to string) ([]byte, error) {
-	moved, err := f.With()
+	moved, err := f.With(f.liftOneAttempt()...)
 	if err != nil {
 		return nil, err
 	}
@@ -38,6 +40,20 @@ func (f *File) Relocated(inputs []Input, from, to string) ([]byte, error) {
 		return nil, err
 	}
 	return moved.Source()
+}
+
+// RequeueLimitPath is the field by which a command gives each job one attempt.
+const RequeueLimitPath = "waitForPodsReady.requeuingStrategy.backoffLimitCount"
+
+// liftOneAttempt takes back that limit and its fact. In a file that users edit, they would outlast the timeout that caused them.
+func (f *File) liftOneAttempt() []Override {
+	others := f.Facts.Without(notice.FactHopelessTimeout, notice.FactOneAttempt)
+	if len(others) == len(f.Facts) {
+		return nil
+	}
+	limit, _ := Set(Generated, RequeueLimitPath, "null") // generated YAML is valid
+	facts, _ := Set(Generated, "facts", FactsValue(others))
+	return []Override{limit, facts}
 }
 
 // RelativePath returns the name by which a scenario in the folder dir refers to a file. A

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -89,8 +90,26 @@ func TestOnlyAHopelessTimeoutLimitsTheRequeues(t *testing.T) {
 		if isSaid := stops || s.Parsed().Facts.Has(notice.FactOneAttempt); isSaid != (c.limit == 0) {
 			t.Errorf("%s with %s: a fact names the limit = %t", c.policy, c.readiness, isSaid)
 		}
+		expectOnlyAStatedLimitIsWritten(t, settled.Base, c.limit > 0)
 		if limit != c.limit || stops != c.stopsAnswer {
 			t.Errorf("%s with %s: limit = %d and stops = %t, want %d and %t", c.policy, c.readiness, limit, stops, c.limit, c.stopsAnswer)
 		}
+	}
+}
+
+func expectOnlyAStatedLimitIsWritten(t *testing.T, f *file.File, isStated bool) {
+	t.Helper()
+	text, err := f.Relocated(nil, ".", ".")
+	if err != nil {
+		t.Fatal(err)
+	}
+	written, err := file.Parse("written", text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	hasLimit := false
+	written.EachField(func(path, _ string) { hasLimit = hasLimit || path == file.RequeueLimitPath })
+	if hasLimit != isStated || written.Facts.Has(notice.FactHopelessTimeout, notice.FactOneAttempt) {
+		t.Errorf("want a limit = %t, and no fact on it, in\n%s", isStated, text)
 	}
 }
