@@ -121,7 +121,7 @@ var factNotes = map[FactCode]Note{
 	FactStatedToday:       Warning(WhatIfTerms, value+" is a fact of today's cluster (run --vary "+quotedValue+" tries it as a change)"),
 	FactHopelessTimeout: Doubt(HopelessTimeout, "the readiness timeout of "+value+" is too short for the pods' start-up: under 1%% of the gangs can meet it").
 		WithRemedy(". ", "Each job got only one attempt, so try a longer timeout, as with --set timeout=30m").Weighing(StopsAnswer),
-	FactOneAttempt: Doubt("one-attempt", "a row of Kueue gives each job one attempt, since under 1%% of the gangs can meet the readiness timeout of "+value),
+	FactOneAttempt: Doubt(OneAttempt, "a row of Kueue gives each job one attempt, since under 1%% of the gangs can meet the readiness timeout of "+value),
 
 	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
 	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),

@@ -60,11 +60,12 @@ func WithLoggedPolicy(f *file.File, label string) (*file.File, error) {
 
 // WhatIf is today's cluster beside an answer for a changed one.
 type WhatIf struct {
-	changes []string // that today's cluster lacks
-	advised []string // the changes that the scenario has, and the recorded cluster had not
-	nodes   int
-	policy  string
-	hasCap  bool // the changes have maxTime
+	changes   []string // that today's cluster lacks
+	advised   []string // the changes that the scenario has, and the recorded cluster had not
+	nodes     int
+	policy    string
+	hasCap    bool // the changes have maxTime
+	isStopped bool // today's timeout is hopeless
 	// The p95 waits in seconds. The simulated one is nil if some jobs never start.
 	simulated, recorded *float64
 
@@ -100,6 +101,11 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	r.compare(s, outcome.Result, allWaits())
 	if p95, ok := r.Recorded[MetricOf("p95")]; ok {
 		w.recorded = &p95
+	}
+
+	w.isStopped = s.Assumptions.Has(notice.HopelessTimeout)
+	if w.isStopped { // such a replay says nothing about the log
+		return w, nil
 	}
 
 	// A change of the demand or the size leaves the limits and outages of the site as they are. Any other may add or end them.
@@ -142,6 +148,9 @@ func (w *WhatIf) Check() *metrics.LogCheck { return w.check }
 func (w *WhatIf) Notes() notice.List {
 	if w == nil {
 		return nil
+	}
+	if w.isStopped {
+		return notice.List{notice.Doubt(notice.OneAttempt, "Today's row gives each job one attempt, since under 1%% of the gangs can meet its readiness timeout.")}
 	}
 	today := "some jobs never start"
 	if w.simulated != nil {

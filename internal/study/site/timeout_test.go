@@ -113,3 +113,33 @@ func expectOnlyAStatedLimitIsWritten(t *testing.T, f *file.File, isStated bool) 
 		t.Errorf("want a limit = %t, and no fact on it, in\n%s", isStated, text)
 	}
 }
+
+func TestAWhatIfOfAHopelessTimeoutDoesNotBlameTheLog(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,recorded_wait_seconds\n"
+	for i := range 120 {
+		log += fmt.Sprintf("%d,1,16,0\n", 2*i)
+	}
+	today, err := file.Parse("today", fmt.Appendf(nil, `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 4, gpus: 8}}, policies: [gang],
+  workload: {trace: %q}, timing: {start: {median: 4m, p99: 12m}}, waitForPodsReady: {timeout: 1m}}`, writeTemporary(t, "log.csv", log)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := Options{Dir: ".", Scenario: today, Changes: &quickstart.Changes{}}
+	o.Changes.Set("--set", "waitForPodsReady.timeout", "30m")
+	settled, err := Settle(t.Context(), o)
+	if err != nil {
+		t.Fatal(err)
+	}
+	asItIs := func(*scenario.Scenario) error { return nil }
+	if err := settled.LimitRequeues(asItIs); err != nil {
+		t.Fatal(err)
+	}
+
+	w, err := record.WhatIfOf(t.Context(), settled.Evaluator, asItIs)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if w.Check() != nil || !w.Notes().Has(notice.OneAttempt) {
+		t.Errorf("the check is %+v, and the notes are %v", w.Check(), w.Notes())
+	}
+}
