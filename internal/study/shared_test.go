@@ -281,3 +281,19 @@ func TestPodPreemptionMakesAnotherRunOnlyIfPodPrioritiesDiffer(t *testing.T) {
 		}
 	}
 }
+
+func TestKeptReplaysOutliveTheFirstResult(t *testing.T) {
+	ctx := Sharing(t.Context(), nil)
+	all := simulationsOf(ctx)
+	s := &simulation{later: map[int]metrics.Replay{1: {}}, first: &product{}}
+	all.addHolder(s)
+
+	KeepReplays(ctx, &Outcome{simulation: s})
+	if s.first == nil {
+		t.Error("the result is dropped while a run holds it")
+	}
+	all.release([]*simulation{s})
+	if _, isKept := all.laterReplay(s, 1); s.first != nil || !isKept || len(all.held) != 1 {
+		t.Errorf("first = %v and replay kept = %t, want only the replay", s.first, isKept)
+	}
+}

@@ -151,11 +151,14 @@ func auditBesideRecord(ctx context.Context, s *scenario.Scenario, first *sim.Res
 		return !isKnown
 	})
 	if len(unknown) > 0 {
-		later, err := auditLaterReplays(ctx, s, recorded.division, unknown)
-		if err != nil {
-			return 0, nil, err
+		replays := []auditedReplay{simulated().replayOf(s, first, unknown)}
+		if mayVary(recorded, simulated()) {
+			later, err := auditLaterReplays(ctx, s, recorded.division, unknown)
+			if err != nil {
+				return 0, nil, err
+			}
+			replays = append(replays, later...)
 		}
-		replays := append(later, simulated().replayOf(s, first, unknown))
 		for _, name := range unknown {
 			m, _ := parseWaitMetric(s.Config, name)
 			c.excesses[name] = excessOf(name, m.statistic, recorded.waitsOf(m, first), replays)
@@ -169,6 +172,14 @@ func auditBesideRecord(ctx context.Context, s *scenario.Scenario, first *sim.Res
 		}
 	}
 	return c.held, excesses, nil
+}
+
+// mayVary reports whether another replay can have a different excess. It cannot if no job of the log waited for anything but nodes,
+// or if the scheduler causes hardly any such waiting.
+func mayVary(recorded, first jobAudit) bool {
+	const hardlyAny = 0.01
+	inLog, inReplay := stats.Mean(lists.Map(recorded.Waits(), notForNodes)), stats.Mean(lists.Map(first.Waits(), notForNodes))
+	return inLog > 0 && inReplay > hardlyAny*inLog
 }
 
 // auditLaterReplays makes as many as an answer has after its first.

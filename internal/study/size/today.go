@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
 )
@@ -66,6 +67,7 @@ func (s *search) readRecord() error {
 		return err
 	}
 	s.poolsAreNew = withoutPools != nil
+	defer study.Hold(s.ctx, logged)() // the audit and the means rest on the same replays
 	s.record, err = record.Of(s.ctx, logged, s.q.targetMetrics())
 	if err != nil {
 		return err
