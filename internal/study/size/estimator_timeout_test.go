@@ -6,14 +6,15 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
-func TestAnEstimatorRunsTodayWithoutAHopelessTimeout(t *testing.T) {
-	const site = `cluster: {synthetic: {hosts: 4, gpus: 8}}
+const slowToStart = `cluster: {synthetic: {hosts: 4, gpus: 8}}
 policies: [gang]
 timing: {start: {median: 4m, p99: 12m}}
 workload: {jobs: [{id: gang, count: 120, submitEvery: 2h, gpus: 16, duration: 1h}]}
 `
+
+func TestAnEstimatorRunsTodayWithoutAHopelessTimeout(t *testing.T) {
 	for timeout, isKept := range map[string]bool{"1m": false, "30m": true} {
-		f := parse(t, site+"waitForPodsReady: {timeout: "+timeout+"}")
+		f := parse(t, slowToStart+"waitForPodsReady: {timeout: "+timeout+"}")
 		e, err := NewEstimator(t.Context(), &study.Evaluator{Base: f}, "gang", Terms{})
 		if err != nil {
 			t.Fatal(err)
@@ -26,5 +27,16 @@ workload: {jobs: [{id: gang, count: 120, submitEvery: 2h, gpus: 16, duration: 1h
 		if err != nil || !judged.Config.PodsReady.Enabled {
 			t.Errorf("%s: the judged scenario has lost its timeout, or has the error %v", timeout, err)
 		}
+	}
+}
+
+// Hardly any gang is ready within a minute. Without a limit on its attempts, the search would stall at that value.
+func TestAHopelessTimeoutMissesEveryTarget(t *testing.T) {
+	f := parse(t, slowToStart+"waitForPodsReady: {timeout: 30m}")
+	q := askOf(t, f, []string{"waitForPodsReady.timeout=1m,30m"}, "wait.p95_seconds<=2h")
+
+	_, found := findAnswer(t, q)
+	if got := label(found.Answer); got != "30m" || !found.Met {
+		t.Errorf("answer = %q and met = %v, want 30m and true", got, found.Met)
 	}
 }
