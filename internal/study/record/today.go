@@ -90,6 +90,10 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if err != nil {
 		return nil, err
 	}
+	if getsMoreReplays := study.ForCells.Replays(s.Config.NumJobs()) > 1; getsMoreReplays {
+		study.Keep(ctx, outcome) // the what-if's baseline begins with this replay
+	}
+
 	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
 	w.hasCap = e.Base.MaxTime != 0
 	today := outcome.Measure()
