@@ -29,6 +29,7 @@ type Pair struct {
 	cause ranking.UnchangedCause // that which the headline gives
 
 	isWhatIf   bool // the scenario of both rows differs from the cluster of the log
+	keepsToday bool // the site has the second row already
 	overloaded []row
 }
 
@@ -55,6 +56,7 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 		for _, c := range slices.Backward(ranking.Pair(f)) {
 			p.rows = append(p.rows, rowUnder(c, all))
 		}
+		p.keepsToday = ranking.KeepsStartingRow(f)
 	}
 
 	p.overloaded = overloadedOf(p.rows)
@@ -152,7 +154,7 @@ func (p *Pair) isAsLogged() bool { return !p.isWhatIf && p.shared == "" }
 
 // Teams is nil unless the rows have stored several.
 func (p *Pair) Teams() *Chart {
-	c := teamsOfRows(p.rows, &teamComparison{check: p.check, target: p.target, isAsLogged: p.isAsLogged()})
+	c := teamsOfRows(p.rows, &teamComparison{check: p.check, target: p.target, isAsLogged: p.isAsLogged(), keepsToday: p.keepsToday})
 	if c != nil {
 		p.qualify(c, p.rows)
 	}

@@ -281,7 +281,7 @@ func teamsOfRows(rows []row, t *teamComparison) *Chart {
 	if len(rows) == 2 && policies[0] != policies[1] && strings.Contains(rows[1].Name, policies[1]) {
 		rowStyles = styles(policies)
 	}
-	t.isChange = len(rows) == 2
+	t.isChange = len(rows) == 2 && !t.keepsToday
 	return meansChart(t, rows, rowStyles)
 }
 
