@@ -8,9 +8,9 @@ import "embed"
 //go:embed scenarios/demo.yaml
 var Demo []byte
 
-// Scenarios are the model-derived scenarios with exact expected numbers, one per line.
+// Scenarios are the model-derived scenarios with exact expected numbers.
 //
-//go:embed conformance/scenarios.jsonl
+//go:embed conformance/scenarios.yaml
 var Scenarios []byte
 
 // SimGrid are links, flows and their finish times under max-min sharing, recorded from

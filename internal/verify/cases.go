@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -165,4 +166,20 @@ func fieldNames(t reflect.Type) (names []string) {
 		}
 	}
 	return names
+}
+
+// unsupportedError names a feature of a case that gangplan does not model.
+type unsupportedError string
+
+func (e unsupportedError) Error() string { return string(e) }
+
+func cannot(format string, args ...any) error { return unsupportedError(fmt.Sprintf(format, args...)) }
+
+// unanswered marks a case Skipped for an unsupportedError and Outside for any other error.
+func (o Outcome) unanswered(err error) Outcome {
+	o.Verdict, o.Reason = Outside, err.Error()
+	if _, ok := errors.AsType[unsupportedError](err); ok {
+		o.Verdict = Skipped
+	}
+	return o
 }

@@ -5,10 +5,11 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/testdata"
 )
 
-var shippedCases = map[string][]byte{"scenarios": testdata.Scenarios, "kube-score": testdata.KubeScore, "fgd": testdata.FGD,
+var shippedCases = map[string][]byte{"kube-score": testdata.KubeScore, "fgd": testdata.FGD,
 	"kueue-quota": testdata.KueueQuota, "kueue-cycle": testdata.KueueCycle, "kueue-tas": testdata.KueueTAS,
 	"kueue-tas-sequences": testdata.KueueTASSequences, "timelines": testdata.Timelines, "maxmin": testdata.SimGrid,
 	"fluid": testdata.SimGridJobs, "volcano": testdata.Volcano, "yunikorn": testdata.YuniKorn, "live": testdata.Live,
@@ -18,13 +19,18 @@ var shippedCases = map[string][]byte{"scenarios": testdata.Scenarios, "kube-scor
 
 var shippedEffects, _ = testdata.Effects.ReadFile("effects/effects.jsonl")
 
+// suitesOfLines returns the suites that read JSON Lines.
+func suitesOfLines() []Suite {
+	return lists.Filter(Suites(), func(s Suite) bool { return s.Name != scenarios.Name })
+}
+
 func TestUnreadableCaseFailsAlone(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, testdata.Effects); err != nil {
 		t.Fatal(err)
 	}
 	path := filepath.Join(dir, "effects", "cases.jsonl")
-	for _, s := range Suites() {
+	for _, s := range suitesOfLines() {
 		lines := "{cut off\n" + string(firstLine(t, shippedCases[s.Name])) + "\n[1]\n{}\n"
 		if err := os.WriteFile(path, []byte(lines), 0o600); err != nil {
 			t.Fatal(err)

@@ -2,8 +2,8 @@
 // kube-scheduler, SimGrid and ASTRA-sim, with published measurements, and with model-derived
 // scenarios.
 //
-// A [Suite] reads cases from JSON Lines, runs each through the code that simulations use, and
-// returns one [Outcome] per case. A case that needs an unmodelled feature is skipped with a reason.
+// A [Suite] reads cases from JSON Lines, or from YAML for the scenarios. It runs each through the code that
+// simulations use, and returns one [Outcome] per case. A case that needs an unmodelled feature is skipped with a reason.
 //
 // # Files
 //
@@ -23,9 +23,9 @@
 //     timelines_queues.go and timelines_actions.go make a scenario of it, and timelines_seeds.go tries the seeds.
 //     timelines_compare.go compares the outcomes, timelines_times.go the times and timelines_shapes.go the
 //     placements. timelines_equivalent.go lets equal jobs change places.
-//   - Model-derived scenarios: scenarios.go runs that suite. scenario_variants.go expands a case, scenario_convert.go
-//     makes a scenario file of it, and scenario_expect.go evaluates its expectations. Each of the other scenario_*.go
-//     files converts or measures one feature, such as queues, roles or the network.
+//   - Model-derived scenarios: scenarios.go runs that suite, whose cases are ordinary scenarios. scenario_expect.go
+//     compares a whole run, and scenario_state.go one moment of it. scenario_sizing.go compares a search for the
+//     fewest nodes, scenario_steady.go a queue with its theory, and scenario_log.go the reading of a log.
 //   - Networks: maxmin.go and fluid.go compare contention with SimGrid, and collectives.go an all-reduce with
 //     ASTRA-sim. nccl.go and effects.go have the published measurements.
 //   - The packing study: fgd.go repeats its runs, and fgd_published.go has its curves.

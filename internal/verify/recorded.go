@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -130,4 +131,26 @@ func writeDump[Text ~string | ~[]byte](dir string, dump map[string]Text) error {
 		}
 	}
 	return nil
+}
+
+func number(v any) float64 {
+	f, _ := v.(float64)
+	return f
+}
+
+func asString(v any) string {
+	s, _ := v.(string)
+	return s
+}
+
+func sec(ns int64) float64 { return float64(ns) / 1e9 }
+
+func seconds(v any) file.Duration { return file.Duration(math.Round(number(v) * 1e9)) }
+
+func milli(v any) *file.Milli {
+	f, ok := v.(float64)
+	if !ok {
+		return nil
+	}
+	return new(file.Milli(math.Round(f * 1000)))
 }

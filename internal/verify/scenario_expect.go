@@ -8,387 +8,289 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
+	"github.com/gangplan/gangplan/topology"
 )
 
-// measure evaluates one expectation in the case file's form: numbers as float64, times in seconds,
-// nil for an event that did not happen.
-func (r *caseRun) measure(key string, want any) (any, error) {
-	if key == "gate" {
-		return r.gate(want)
+// expectation is what a run must show. A field that is left out is not compared.
+type expectation struct {
+	Jobs       map[string]jobExpectation `yaml:"jobs"`            // by id; that of an entry with count stands for each copy
+	Makespan   *instant                  `yaml:"makespan,signed"` // the last end of a job
+	GPUSeconds map[string]float64        `yaml:"gpuSeconds"`      // see caseRun.gpuSeconds
+	Counts     map[string]int            `yaml:"counts"`          // see caseRun.counts
+	MoreThan   map[string]int            `yaml:"moreThan"`        // counts that grow without bound
+	Findings   []findingExpectation      `yaml:"findings"`        // there may be others
+	State      *stateExpectation         `yaml:"state"`
+
+	Repeatable    *bool `yaml:"repeatable"`    // a second run reports the same
+	QuotaBalances *bool `yaml:"quotaBalances"` // reserved quota always equals the requests of the admitted jobs
+}
+
+type jobExpectation struct {
+	Start       *instant   `yaml:"start,signed"` // the first
+	End         *instant   `yaml:"end,signed"`
+	Wait        *instant   `yaml:"wait,signed"`
+	LastStart   *instant   `yaml:"lastStart,signed"`
+	Deactivated *instant   `yaml:"deactivated,signed"`
+	Admitted    *[]instant `yaml:"admitted"`
+	Evicted     *[]instant `yaml:"evicted"`
+	Work        *instant   `yaml:"work"`  // its duration at ideal speed
+	Pods        *int32     `yaml:"pods"`  // in its last admission
+	Nodes       *[]string  `yaml:"nodes"` // by rank, where each pod was first bound
+}
+
+type findingExpectation struct {
+	Kind   string    `yaml:"kind,required"`
+	At     *instant  `yaml:"at"`
+	Jobs   *[]string `yaml:"jobs"`
+	Detail *string   `yaml:"detail"`
+}
+
+// instant is a time in seconds, or never.
+type instant float64
+
+const never instant = -1
+
+// instantOf converts a time of the engine, which is negative for what has not happened.
+func instantOf(ns int64) instant {
+	if ns < 0 {
+		return never
 	}
-	if m, ok := measures[key]; ok {
-		return m(r, want)
+	return instant(sec(ns))
+}
+
+func (t *instant) Description() string { return "seconds, or never" }
+
+func (t *instant) FromText(text string) error {
+	if text == "never" {
+		*t = never
+		return nil
 	}
-	if j, ok := r.index[key]; ok {
-		return []any{r.timeOf(j, "start"), r.timeOf(j, "end")}, nil
+	if !file.IsDecimal(text) {
+		return fmt.Errorf("%q: expected %s", text, t.Description())
 	}
-	if node, ok := strings.CutSuffix(key, "_max"); ok {
-		return r.heldBelow(node), nil
+	s, err := strconv.ParseFloat(text, 64)
+	*t = instant(s)
+	return err
+}
+
+// caseRun is a finished run with its transitions.
+type caseRun struct {
+	*sim.Result
+	transitions sim.Transitions
+}
+
+// runUntil runs the only policy of a scenario, to its last transition if until is 0.
+func runUntil(s *scenario.Scenario, until int64) (*caseRun, error) {
+	config, policy := *s.Config, s.Policies[0]
+	config.Until = until
+	r := &caseRun{}
+	var err error
+	r.Result, err = runToEnd(&config, policy.Declaration.New(policy.Params), &r.transitions)
+	return r, err
+}
+
+func (e *expectation) compare(m *comparison, f *file.File, dir string) error {
+	s, err := resolveCase(f, dir)
+	if err != nil {
+		return err
 	}
-	if id, ok := strings.CutPrefix(key, "evictions_of_"); ok {
-		return r.countOf(id, sim.Evict)
+	r, err := runUntil(s, s.Config.Until)
+	if err != nil {
+		return err
 	}
-	if id, at, ok := strings.Cut(key, "_reserved_gpus_after_"); ok {
-		return r.reservedAt(id, at)
-	}
-	if j, ok := r.index[strings.TrimSuffix(key, "_pods")]; ok && strings.HasSuffix(key, "_pods") {
-		return float64(r.result.Row(int(j)).Admitted), nil
-	}
-	if j, ok := r.index[strings.TrimSuffix(key, "_evicted")]; ok && strings.HasSuffix(key, "_evicted") {
-		return r.firstTime(func(t *sim.Transition) bool { return t.Kind == sim.Evict && t.Job == j && t.Rank < 0 }), nil
-	}
-	if at, ok := strings.CutPrefix(key, "free_gpus_at_"); ok {
-		return r.freeGPUsAt(at)
-	}
-	for _, suffix := range []string{"_start", "_end", "_wait", "_restart", "_admitted", "_running"} {
-		if j, ok := r.index[strings.TrimSuffix(key, suffix)]; ok && strings.HasSuffix(key, suffix) {
-			return r.timeOf(j, suffix[1:]), nil
+	for id, want := range e.Jobs {
+		jobs := r.jobsNamed(id)
+		if len(jobs) == 0 {
+			return fmt.Errorf("there is no job %q", id)
+		}
+		for _, j := range jobs {
+			want.compare(m, r, j)
 		}
 	}
-	if j, ok := r.index[strings.TrimSuffix(key, "_on")]; ok && strings.HasSuffix(key, "_on") {
-		return r.nodesOf(j), nil
+	expectValue(m, "makespan", e.Makespan, r.makespan())
+	expectEntries(m, "gpuSeconds", e.GPUSeconds, r.gpuSeconds())
+	counts := r.counts()
+	expectEntries(m, "counts", e.Counts, counts)
+	for name, bound := range e.MoreThan {
+		m.record("moreThan."+name, counts[name] > bound, bound, counts[name])
 	}
-	return nil, cannot("the expectation %s is not measured", key)
-}
-
-// idleFirstHour is an expectation that ends the run after one hour.
-const idleFirstHour = "unallocated_idle_gpu_s_0_3600"
-
-type measureFunc func(r *caseRun, want any) (any, error)
-
-// measures is keyed by expectation.
-var measures = map[string]measureFunc{
-	"start": func(r *caseRun, want any) (any, error) { return r.timesByJob("start", want) },
-	"end":   func(r *caseRun, want any) (any, error) { return r.timesByJob("end", want) },
-
-	"held_idle_gpu_s":        accounts(ledger.Held, ledger.Starting),
-	"useful_gpu_s":           accounts(ledger.Useful),
-	"lost_gpu_s":             accounts(ledger.Lost),
-	"unallocated_idle_gpu_s": unallocated,
-	"idle_node_s":            unallocated, // a node is one GPU in these cases
-	"waves":                  waves,
-	"reserved_unused_gpu_s": func(r *caseRun, _ any) (any, error) {
-		return r.result.Reserved.Float64() / 1e12, nil
-	},
-
-	"preemptions":                        preemptions,
-	"preempted":                          preempted,
-	"evictions":                          totalEvictions,
-	"evictions_total_by_horizon":         totalEvictions,
-	"livelock":                           livelock,
-	"a4":                                 neverSatisfiable,
-	"admitted":                           lastAdmitted,
-	"reported_buggy_outcome":             remark,
-	"worse_alternative":                  remark,
-	"after":                              remark,
-	"identical_event_log_across_repeats": identical,
-	"gpus":                               func(r *caseRun, want any) (any, error) { return r.heldByNode(want) },
-	"C1":                                 func(r *caseRun, _ any) (any, error) { return r.heldBelow("C1"), nil },
-	"C2":                                 func(r *caseRun, _ any) (any, error) { return r.heldBelow("C2"), nil },
-	idleFirstHour:                        unallocated,
-	"shares":                             sharesAtEnd,
-	"idle_units":                         func(r *caseRun, _ any) (any, error) { return r.freeAt(sim.Never), nil },
-	"unallocated_at_10":                  func(r *caseRun, _ any) (any, error) { return r.freeAt(10e9), nil },
-	"victim":                             remark,
-	"bound":                              boundFirst,
-	"evict_each":                         evictEach,
-	"invariant":                          quotaInvariant,
-
-	"makespan":      func(r *caseRun, _ any) (any, error) { return r.makespan(), nil },
-	"jobs_finished": countStates(sim.Finished),
-	"finished":      countStates(sim.Finished),
-	"requeues":      requeues,
-
-	"admit":          func(r *caseRun, _ any) (any, error) { return r.timesOfEvicted(sim.Admit), nil },
-	"evict":          func(r *caseRun, _ any) (any, error) { return r.timesOfEvicted(sim.Evict), nil },
-	"deactivated_at": firstDeactivation,
-
-	"pods_bound_at_0":                 boundAtZero,
-	"deadlock_detected_at":            verdictTime(sim.Deadlock),
-	"extra_wait_after_space_exists_s": extraWait,
-	"identical_report_sha256":         identical,
-	"nodes_of_s":                      nodesOfSmall,
-	"largest_free_block":              largestFreeBlock,
-
-	"assignment":            assignment,
-	"verdict":               verdict,
-	"concurrent":            concurrent,
-	"hosts_used":            hostsUsed,
-	"hosts_idle":            hostsIdle,
-	"hosts_idle_first_wave": hostsIdle,
-	"running":               settled(inStates(sim.Admitted)),
-	"pending":               settled(inStates(sim.Queued, sim.Backoff)),
-	"free_gpus":             settled(freeGPUs),
-	"stranded_gpus":         settled(strandedGPUs),
-	"note":                  remark,
-
-	"diagnosis":            diagnosis,
-	"groups_complete":      countStarted(true),
-	"groups_pending":       countStarted(false),
-	"pods_bound_per_group": boundPerJob,
-	"drivers_running":      boundOf("driver"),
-	"executors_running":    boundOf("executor"),
-	"apps_finished":        countStates(sim.Finished),
-	"concurrent_apps":      concurrent,
-	"held_idle_slot_s":     accounts(ledger.Held, ledger.Starting),
-}
-
-func sec(ns int64) float64 { return float64(ns) / 1e9 }
-
-// timesByJob answers a map of job names to times. A name may carry a remark in
-// parentheses, or stand for a range: s1..s7, all of which must then agree.
-func (r *caseRun) timesByJob(what string, want any) (any, error) {
-	asked, ok := want.(map[string]any)
-	if !ok && r.result.NumJobs() == 1 {
-		return r.timeOf(0, what), nil
-	} else if !ok {
-		return nil, cannot("%s as %v", what, want)
+	if e.QuotaBalances != nil {
+		expectValue(m, "quotaBalances", e.QuotaBalances, r.quotaBalances())
 	}
-	got := map[string]any{}
-	for name := range asked {
-		jobs, err := r.jobsNamed(name)
+	for _, want := range e.Findings {
+		want.compare(m, r)
+	}
+	if e.Repeatable != nil {
+		again, err := runUntil(s, s.Config.Until)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		got[name] = r.timeOf(jobs[0], what)
-		for _, j := range jobs[1:] {
-			if other := r.timeOf(j, what); other != got[name] {
-				got[name] = fmt.Sprintf("%v and %v", got[name], other)
-			}
-		}
+		expectValue(m, "repeatable", e.Repeatable, r.equals(again))
 	}
-	return got, nil
-}
-
-func (r *caseRun) jobsNamed(name string) ([]int32, error) {
-	bare, _, _ := strings.Cut(name, "(")
-	first, last, isRange := strings.Cut(bare, "..")
-	ids := []string{bare}
-	if isRange {
-		prefix := strings.TrimRight(first, "0123456789")
-		from, err1 := strconv.Atoi(strings.TrimPrefix(first, prefix))
-		to, err2 := strconv.Atoi(strings.TrimPrefix(last, prefix))
-		if err1 != nil || err2 != nil {
-			return nil, cannot("the jobs %q", name)
-		}
-		ids = ids[:0]
-		for k := from; k <= to; k++ {
-			ids = append(ids, prefix+strconv.Itoa(k))
-		}
-	}
-	var jobs []int32
-	for _, id := range ids {
-		j, ok := r.index[id]
-		if !ok {
-			return nil, cannot("there is no job %q", id)
-		}
-		jobs = append(jobs, j)
-	}
-	return jobs, nil
-}
-
-func (r *caseRun) timeOf(j int32, what string) any {
-	row := r.result.Row(int(j))
-	t, from := row.FirstStart, int64(0)
-	switch what {
-	case "end":
-		t = row.Finish
-	case "wait":
-		from = row.Submit
-	case "admitted":
-		t = row.FirstAdmit
-	case "restart":
-		t = r.lastBarrier(j)
-	}
-	if t < 0 {
-		return nil
-	}
-	return sec(t - from)
-}
-
-// gpuSeconds is a sum of accounts over all GPU models.
-func (r *caseRun) gpuSeconds(of ...ledger.Account) float64 {
-	var sum ledger.Uint128
-	for m := range r.result.Books.Models() {
-		for _, a := range of {
-			sum.Add(r.result.Books.Sum(m, a))
-		}
-	}
-	return sum.Float64() / 1e12
-}
-
-func accounts(of ...ledger.Account) measureFunc {
-	return func(r *caseRun, _ any) (any, error) { return r.gpuSeconds(of...), nil }
-}
-
-func unallocated(r *caseRun, _ any) (any, error) {
-	var free []ledger.Account
-	for a := ledger.Account(0); a < ledger.NumAccounts; a++ {
-		if a.Unallocated() {
-			free = append(free, a)
-		}
-	}
-	return r.gpuSeconds(free...), nil
-}
-
-// sumOverJobs adds up a count of each job.
-func sumOverJobs(r *sim.Result, count func(*sim.JobRow) int32) (sum float64) {
-	for _, row := range r.Rows() {
-		sum += float64(count(row))
-	}
-	return sum
-}
-
-// countJobs counts the jobs for which a condition holds.
-func countJobs(r *sim.Result, holds func(sim.JobRow) bool) float64 {
-	return float64(len(lists.Filter(rowsOf(r), holds)))
-}
-
-func countStates(state sim.JobState) measureFunc {
-	return func(r *caseRun, _ any) (any, error) {
-		return countJobs(r.result, func(row sim.JobRow) bool { return row.State == state }), nil
-	}
-}
-
-// waves counts the distinct start times.
-func waves(r *caseRun, _ any) (any, error) {
-	starts := map[int64]bool{}
-	for i := range r.result.NumJobs() {
-		starts[r.result.Row(i).FirstStart] = true
-	}
-	return float64(len(starts)), nil
-}
-
-func requeues(r *caseRun, _ any) (any, error) {
-	return sumOverJobs(r.result, func(row *sim.JobRow) int32 { return row.Requeues }), nil
-}
-
-func (r *caseRun) makespan() any {
-	last := int64(-1)
-	for i := range r.result.NumJobs() {
-		last = max(last, r.result.Row(i).Finish)
-	}
-	if last < 0 {
-		return nil
-	}
-	return sec(last)
-}
-
-// timesOfEvicted lists the times of a kind of transition of the one job that was evicted
-// or deactivated.
-func (r *caseRun) timesOfEvicted(kind sim.TransitionKind) any {
-	times := []any{}
-	i := slices.IndexFunc(r.transitions, func(t sim.Transition) bool { return t.Kind == sim.Evict || t.Kind == sim.Deactivate })
-	if i < 0 {
-		return times
-	}
-	for _, t := range r.transitions {
-		if t.Kind == kind && t.Job == r.transitions[i].Job {
-			times = append(times, sec(t.Time))
-		}
-	}
-	return times
-}
-
-// firstTime returns the time of the first transition that matches, or nil.
-func (r *caseRun) firstTime(matches func(*sim.Transition) bool) any {
-	if t := lists.Find(r.transitions, matches); t != nil {
-		return sec(t.Time)
+	if e.State != nil {
+		return e.State.compare(m, s)
 	}
 	return nil
 }
 
-func firstDeactivation(r *caseRun, _ any) (any, error) {
-	return r.firstTime(func(t *sim.Transition) bool { return t.Kind == sim.Deactivate }), nil
-}
+func (r *caseRun) jobID(j int32) string { return r.Config.Job(int(j)).ID }
 
-func boundAtZero(r *caseRun, want any) (any, error) {
-	asked, ok := want.(map[string]any)
-	if !ok {
-		return nil, cannot("pods_bound_at_0 as %v", want)
-	}
-	got := map[string]any{}
-	for name := range asked {
-		got[name] = 0.0
-	}
-	for _, t := range r.transitions {
-		id := r.scenario.Config.Job(int(t.Job)).ID
-		if n, ok := got[id].(float64); ok && t.Kind == sim.Bind && t.Time == 0 {
-			got[id] = n + 1
+// jobsNamed returns the job with an id, or the copies of the entry with that id.
+func (r *caseRun) jobsNamed(id string) (jobs []int32) {
+	for j := range int32(r.NumJobs()) {
+		copyNumber, hasPrefix := strings.CutPrefix(r.jobID(j), id+"-")
+		if r.jobID(j) == id || hasPrefix && file.IsDecimal(copyNumber) {
+			jobs = append(jobs, j)
 		}
 	}
-	return got, nil
+	return jobs
 }
 
-func verdictTime(kind sim.VerdictKind) measureFunc {
-	return func(r *caseRun, _ any) (any, error) {
-		for _, f := range r.result.Findings {
-			if f.Kind == kind {
-				return sec(f.Time), nil
+func (e *jobExpectation) compare(m *comparison, r *caseRun, j int32) {
+	row := r.Row(int(j))
+	times := map[sim.TransitionKind][]instant{}
+	nodes := make([]string, row.Pods)
+	for _, t := range r.transitions {
+		if t.Job != j || evictsOnePod(t) {
+			continue
+		}
+		times[t.Kind] = append(times[t.Kind], instantOf(t.Time))
+		if t.Kind == sim.Bind && nodes[t.Rank] == "" {
+			nodes[t.Rank] = r.Config.Cluster.Nodes[t.Place].Name
+		}
+	}
+	last := func(kind sim.TransitionKind) instant { return slices.Max(append(times[kind], never)) }
+
+	name := "jobs." + r.jobID(j) + "."
+	expectValue(m, name+"start", e.Start, instantOf(row.FirstStart))
+	expectValue(m, name+"end", e.End, instantOf(row.Finish))
+	expectValue(m, name+"wait", e.Wait, instantOf(row.FirstStart-row.Submit))
+	expectValue(m, name+"lastStart", e.LastStart, last(sim.Barrier))
+	expectValue(m, name+"deactivated", e.Deactivated, last(sim.Deactivate))
+	expectList(m, name+"admitted", e.Admitted, times[sim.Admit])
+	expectList(m, name+"evicted", e.Evicted, times[sim.Evict])
+	expectValue(m, name+"work", e.Work, instantOf(row.Work))
+	expectValue(m, name+"pods", e.Pods, row.Admitted)
+	expectList(m, name+"nodes", e.Nodes, nodes)
+}
+
+func evictsOnePod(t sim.Transition) bool { return t.Kind == sim.Evict && t.Rank >= 0 }
+
+// endsAdmission reports whether a job gives up its quota and all its pods.
+func endsAdmission(t sim.Transition) bool {
+	return t.Rank < 0 && (t.Kind == sim.Evict || t.Kind == sim.Finish || t.Kind == sim.Fail || t.Kind == sim.Deactivate)
+}
+
+func (r *caseRun) makespan() instant {
+	last := never
+	for _, row := range r.Rows() {
+		last = max(last, instantOf(row.Finish))
+	}
+	return last
+}
+
+// gpuSeconds has each account of the ledger, and three further sums.
+func (r *caseRun) gpuSeconds() map[string]float64 {
+	sums := map[string]ledger.Uint128{"reservedUnused": r.Reserved}
+	for _, a := range ledger.Accounts() {
+		names := []string{a.String()}
+		if a.Unallocated() {
+			names = append(names, "unallocated")
+		}
+		if a == ledger.Held || a == ledger.Starting {
+			names = append(names, "heldIdle")
+		}
+		for _, name := range names {
+			sum := sums[name]
+			for model := range r.Books.Models() {
+				sum.Add(r.Books.Sum(model, a))
 			}
-		}
-		return nil, nil
-	}
-}
-
-// extraWait returns how long the evicted job waited after the last other job freed capacity.
-func extraWait(r *caseRun, _ any) (any, error) {
-	admits := r.timesOfEvicted(sim.Admit).([]any)
-	if len(admits) == 0 {
-		return nil, nil
-	}
-	start, space := admits[len(admits)-1].(float64), 0.0
-	for i := range r.result.NumJobs() {
-		if end := r.result.Row(i).Finish; end >= 0 && sec(end) <= start {
-			space = max(space, sec(end))
+			sums[name] = sum
 		}
 	}
-	return start - space, nil
+	inSeconds := map[string]float64{}
+	for name, sum := range sums {
+		inSeconds[name] = sum.Float64() / (topology.Milli * 1e9)
+	}
+	return inSeconds
 }
 
-// identical runs the scenario again and compares everything that is reported.
-func identical(r *caseRun, _ any) (any, error) {
-	again, err := r.until(r.scenario.Config.Until)
-	if err != nil {
-		return nil, err
+func (r *caseRun) counts() map[string]int {
+	var started, finished, requeues, evictions, preemptions, concurrent int
+	starts := map[int64]bool{}
+	for _, row := range r.Rows() {
+		starts[row.FirstStart] = true
+		if row.FirstStart >= 0 {
+			started++
+		}
+		if row.State == sim.Finished {
+			finished++
+		}
+		requeues += int(row.Requeues)
+		evictions += int(lists.Sum(row.Evictions[:]))
+		preemptions += int(row.Evictions[sim.CausePreempted])
 	}
-	same := again.Digest == r.result.Digest && again.End == r.result.End &&
-		slices.Equal(rowsOf(again), rowsOf(r.result)) && reflect.DeepEqual(again.Books, r.result.Books)
-	return same, nil
-}
-
-// gate evaluates "metric==value", ignoring a trailing remark. It returns want if the gate holds.
-func (r *caseRun) gate(want any) (any, error) {
-	metric, rest, ok := strings.Cut(asString(want), "==")
-	value, _, _ := strings.Cut(rest, " ")
-	limit, err := strconv.ParseFloat(value, 64)
-	if !ok || err != nil {
-		return nil, cannot("the gate %v", want)
-	}
-	got, err := r.measure(metric, limit)
-	if err != nil {
-		return nil, err
-	}
-	if got == limit {
-		return want, nil
-	}
-	return fmt.Sprintf("%s is %v", metric, got), nil
-}
-
-// nodesOfSmall lists the nodes of the jobs s0, s1, ... in order.
-func nodesOfSmall(r *caseRun, _ any) (any, error) {
-	nodes := []any{}
+	running := map[int32]bool{}
 	for _, t := range r.transitions {
-		if t.Kind == sim.Bind && strings.HasPrefix(r.scenario.Config.Job(int(t.Job)).ID, "s") {
-			nodes = append(nodes, r.scenario.Config.Cluster.Nodes[t.Place].Name)
+		if t.Kind == sim.Barrier {
+			running[t.Job] = true
+		} else if endsAdmission(t) {
+			delete(running, t.Job)
 		}
+		concurrent = max(concurrent, len(running))
 	}
-	return nodes, nil
+	return map[string]int{
+		"started": started, "notStarted": r.NumJobs() - started, "finished": finished,
+		"requeues": requeues, "evictions": evictions, "preemptions": preemptions, "findings": len(r.Findings),
+		"waves":      len(starts), // distinct times of first starts
+		"concurrent": concurrent,  // the most jobs that ran at once
+	}
 }
 
-func rowsOf(r *sim.Result) (rows []sim.JobRow) {
+// compare takes the run's first finding of that kind.
+func (e *findingExpectation) compare(m *comparison, r *caseRun) {
+	name := "findings." + e.Kind
+	got := lists.Find(r.Findings, func(f *sim.Finding) bool { return f.Kind.String() == e.Kind })
+	m.record(name, got != nil, "found", "none")
+	if got != nil {
+		expectValue(m, name+".at", e.At, instantOf(got.Time))
+		expectList(m, name+".jobs", e.Jobs, lists.Map(got.Jobs, r.jobID))
+		expectValue(m, name+".detail", e.Detail, got.Detail)
+	}
+}
+
+// quotaBalances recomputes, from the transitions, the engine's integral of quota that is reserved but not bound.
+func (r *caseRun) quotaBalances() bool {
+	var unused ledger.Uint128
+	var reserved, since int64
+	bound := boundPods{}
+	for _, t := range r.transitions {
+		unbound := reserved
+		for pod := range bound {
+			unbound -= r.podSetOf(pod).Request[topology.GPU]
+		}
+		unused.AddProduct(uint64(t.Time-since), uint64(unbound))
+		since = t.Time
+		bound.apply(t)
+		if t.Kind == sim.Admit {
+			reserved += r.Row(int(t.Job)).GPUs
+		} else if endsAdmission(t) {
+			reserved -= r.Row(int(t.Job)).GPUs
+		}
+	}
+	return unused == r.Reserved
+}
+
+// equals compares everything that two runs report.
+func (r *caseRun) equals(other *caseRun) bool {
+	return r.Digest == other.Digest && r.End == other.End && slices.Equal(r.rows(), other.rows()) && reflect.DeepEqual(r.Books, other.Books)
+}
+
+func (r *caseRun) rows() (rows []sim.JobRow) {
 	for _, row := range r.Rows() {
 		rows = append(rows, *row)
 	}

@@ -2,167 +2,103 @@ package verify
 
 import (
 	"fmt"
-	"maps"
 	"math"
-	"slices"
-	"strings"
+	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
 
-// A stochastic scenario expects steady-state values within a number of standard errors, estimated
-// by batch means. The first batch is discarded as warm-up.
+// steadyState is what queueing theory expects if the gaps and the durations of the scenario's one entry
+// of jobs are exponential. The estimates are batch means, and the first batch is dropped as warm-up.
+type steadyState struct {
+	Batches        int `yaml:"batches,required,positive"`
+	StandardErrors int `yaml:"standardErrors,required,positive"` // the tolerance
 
-const toleranceKey = "tolerance"
-
-type tolerance struct {
-	errors, batches, size int
+	Utilisation   float64 `yaml:"utilisation,required,positive"`
+	MeanWaitHours float64 `yaml:"meanWaitHours,required,positive"`
+	ShareWaiting  float64 `yaml:"shareWaiting,required,positive"`
+	// by Little's law, the mean length of the queue is this times the mean wait
+	ArrivalsPerHour float64 `yaml:"arrivalsPerHour,required,positive"`
 }
 
-func (c *scenarioCase) toleratesErrors() bool { return c.Expect[toleranceKey] != nil }
+const leastBatches, mostDrawnJobs = 3, 1_000_000
 
-// tolerance parses the case's tolerance sentence.
-func (c *scenarioCase) tolerance() (t tolerance, err error) {
-	stated := strings.ReplaceAll(asString(c.Expect[toleranceKey]), ",", "")
-	_, err = fmt.Sscanf(stated, "%d standard errors from %d batches of %d consecutive jobs first batch dropped", &t.errors, &t.batches, &t.size)
-	if err != nil || t.errors < 1 || t.batches < 3 || t.size < 1 {
-		return t, cannot("the tolerance %q", stated)
+func (e *steadyState) compare(m *comparison, f *file.File, dir string) error {
+	entries := f.Workload.Jobs
+	if len(entries) != 1 || e.Batches < leastBatches || entries[0].Count < e.Batches || entries[0].Count > mostDrawnJobs {
+		return fmt.Errorf("steadyState: expected %d batches or more, and one entry of jobs with a count from there to %d", leastBatches, mostDrawnJobs)
 	}
-	return t, nil
-}
-
-// estimate is a mean over batches and its standard error.
-type estimate struct{ mean, err float64 }
-
-// steadyState estimates every expected value.
-func (r *caseRun) steadyState(expect map[string]any) (map[string]any, error) {
-	t, err := r.source.tolerance()
+	f.Workload.Jobs = drawJobs(entries[0])
+	s, err := resolveCase(f, dir)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if r.result.NumJobs() != t.batches*t.size {
-		return nil, cannot("%d jobs in %d batches of %d", r.result.NumJobs(), t.batches, t.size)
+	r, err := runUntil(s, s.Config.Until)
+	if err != nil {
+		return err
 	}
-	got, jobs := map[string]any{}, rowsOf(r.result)
-	for key, want := range expect {
-		of, ok := batchMeasures[key]
-		if key == toleranceKey {
-			continue
-		}
-		if !ok {
-			return nil, cannot("the stochastic expectation %s is not measured", key)
-		}
-		var values []float64
-		for k := 1; k < t.batches; k++ {
-			values = append(values, of(r.batch(jobs, k*t.size, (k+1)*t.size), asString(want)))
-		}
-		mean, se := stats.MeanError(values)
-		got[key] = estimate{mean, se}
+
+	jobs, perBatch := r.rows(), r.NumJobs()/e.Batches
+	var batches []batch
+	for k := 1; k < e.Batches; k++ {
+		batches = append(batches, measureBatch(jobs, k*perBatch, (k+1)*perBatch))
 	}
-	return got, nil
+	expect := func(name string, want float64, of func(batch) float64) {
+		mean, standardError := stats.MeanError(lists.Map(batches, of))
+		off := math.Abs(mean - want)
+		m.record(name, off <= float64(e.StandardErrors)*standardError, want, fmt.Sprintf("%.4f ± %.4f", mean, standardError))
+		if want != 0 {
+			m.largestError = max(m.largestError, off/want)
+		}
+	}
+	gpus := inGPUs(s.Config.Cluster.Capacity()[topology.GPU])
+	expect("utilisation", e.Utilisation, func(b batch) float64 { return b.busyGPUs / gpus })
+	expect("meanWaitHours", e.MeanWaitHours, func(b batch) float64 { return b.meanWaitHours })
+	expect("shareWaiting", e.ShareWaiting, func(b batch) float64 { return b.shareWaiting })
+	expect("the residual of Little's law", 0, func(b batch) float64 { return b.queued - float64(e.ArrivalsPerHour*b.meanWaitHours) })
+	return nil
 }
 
-// batch is a range of consecutive jobs. Its interval ends at the next batch's first arrival, or at
-// the last arrival.
+// drawJobs lists the copies of an entry, with exponential gaps and durations from seed 1.
+func drawJobs(entry file.Job) []file.Job {
+	jobs := make([]file.Job, entry.Count)
+	var at file.Duration
+	for i := range jobs {
+		id := rng.StableID("sentence", int64(i)) // any other word gives other draws
+		at += file.Duration(rng.QuantiseMillis(sec(int64(entry.SubmitEvery)) * rng.Exp(rng.Hash(1, rng.Arrival, id, 0))))
+		duration := rng.QuantiseMillis(sec(int64(entry.Duration.Median)) * rng.Exp(rng.Hash(1, rng.Duration, id, 0)))
+		jobs[i] = file.Job{ID: entry.ID + strconv.Itoa(i), Submit: at, Duration: file.RunTime{Median: file.Duration(duration)}, Pods: entry.Pods}
+	}
+	return jobs
+}
+
+// batch has the means of consecutive jobs.
 type batch struct {
-	*caseRun
-	jobs       []sim.JobRow // of all batches
-	from, to   int
-	begin, end int64
+	meanWaitHours, shareWaiting float64
+
+	// These are averages over time, up to the next batch's first arrival. They include the jobs of other batches.
+	busyGPUs, queued float64
 }
 
-func (r *caseRun) batch(jobs []sim.JobRow, from, to int) batch {
-	return batch{r, jobs, from, to, jobs[from].Submit, jobs[min(to, len(jobs)-1)].Submit}
-}
-
-// batchMeasures is keyed by expectation.
-var batchMeasures = map[string]func(b batch, want string) float64{
-	"utilisation": func(b batch, _ string) float64 { return b.busy() / b.nodes() },
-	"mean_wait_h": func(b batch, _ string) float64 { return b.meanWait() },
-	"p_wait":      func(b batch, _ string) float64 { return b.share() },
-	"little":      batch.little,
-}
-
-func (b batch) nodes() float64 {
-	return float64(b.scenario.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli
-}
-
-// meanWait is in hours.
-func (b batch) meanWait() float64 {
-	sum := 0.0
-	for _, row := range b.jobs[b.from:b.to] {
-		sum += float64(row.FirstStart-row.Submit) / 3600e9
-	}
-	return sum / float64(b.to-b.from)
-}
-
-// share returns the fraction of jobs that wait.
-func (b batch) share() float64 {
-	waiting := 0
-	for _, row := range b.jobs[b.from:b.to] {
+func measureBatch(jobs []sim.JobRow, from, to int) batch {
+	var waitHours, waiting, busy, queued float64
+	for _, row := range jobs[from:to] {
+		waitHours += float64(row.FirstStart-row.Submit) / 3600e9
 		if row.FirstStart > row.Submit {
 			waiting++
 		}
 	}
-	return float64(waiting) / float64(b.to-b.from)
-}
-
-// busy and queued average running GPUs and waiting jobs over the batch's interval. They include
-// jobs of other batches.
-func (b batch) busy() float64 {
-	sum := 0.0
-	for _, row := range b.jobs {
-		sum += float64(b.overlap(row.FirstStart, row.Finish)) * float64(row.GPUs) / topology.Milli
+	begin, end := jobs[from].Submit, jobs[min(to, len(jobs)-1)].Submit
+	overlap := func(since, until int64) float64 { return float64(max(0, min(until, end)-max(since, begin))) }
+	for i := range jobs {
+		busy += float64(overlap(jobs[i].FirstStart, jobs[i].Finish) * inGPUs(jobs[i].GPUs))
+		queued += overlap(jobs[i].Submit, jobs[i].FirstStart)
 	}
-	return sum / float64(b.end-b.begin)
-}
-
-func (b batch) queued() float64 {
-	sum := 0.0
-	for _, row := range b.jobs {
-		sum += float64(b.overlap(row.Submit, row.FirstStart))
-	}
-	return sum / float64(b.end-b.begin)
-}
-
-func (b batch) overlap(from, to int64) int64 { return max(0, min(to, b.end)-max(from, b.begin)) }
-
-// little returns the residual of Little's law, given as "mean queue length = RATE*mean wait". It
-// returns NaN for any other text.
-func (b batch) little(law string) float64 {
-	var rate float64
-	if n, err := fmt.Sscanf(law, "mean queue length = %g*mean wait", &rate); n != 1 || err != nil {
-		return math.NaN()
-	}
-	return b.queued() - float64(rate*b.meanWait())
-}
-
-// compareWithin checks each estimate against its expected value, which is 0 for a residual.
-func (c *scenarioCase) compareWithin(o Outcome, got map[string]any) Outcome {
-	t, err := c.tolerance()
-	if err != nil {
-		return o.unanswered(err)
-	}
-	o.Verdict, o.Reason = Within, fmt.Sprintf("within %d standard errors", t.errors)
-	for _, key := range slices.Sorted(maps.Keys(got)) {
-		e := got[key].(estimate)
-		off := math.Abs(e.mean - number(c.Expect[key]))
-		o.Error = max(o.Error, relative(off, number(c.Expect[key])))
-		if !(off <= float64(t.errors)*e.err) && o.Verdict == Within {
-			o.Verdict = Outside
-			o.Reason = fmt.Sprintf("%s is off by more than %d standard errors", key, t.errors)
-			o.Want, o.Got = c.Expect[key], fmt.Sprintf("%.4f ± %.4f", e.mean, e.err)
-		}
-	}
-	return o
-}
-
-// relative returns the relative error, or 0 for a residual.
-func relative(off, want float64) float64 {
-	if want == 0 {
-		return 0
-	}
-	return off / want
+	count, span := float64(to-from), float64(end-begin)
+	return batch{meanWaitHours: waitHours / count, shareWaiting: waiting / count, busyGPUs: busy / span, queued: queued / span}
 }

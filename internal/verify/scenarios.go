@@ -1,193 +1,217 @@
 package verify
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// scenarios converts each model-derived case to one scenario file per policy. A case that cannot be
-// expressed is skipped with the reason.
 var scenarios = Suite{
 	Name: "scenarios",
 	Doc:  "model-derived scenarios with exact numbers, from public reports and documented semantics",
 	Run:  runScenarios,
 }
 
-// scenarioCase is one line of the file. Raw parts differ from case to case and are read
-// by the converter.
-type scenarioCase struct {
-	ID      string           `json:"id"`
-	Policy  []string         `json:"policy"`
-	Cluster map[string]any   `json:"cluster"`
-	Queues  map[string]any   `json:"queues"`
-	Jobs    []map[string]any `json:"jobs"`
-	Config  map[string]any   `json:"config"`
-	Expect  map[string]any   `json:"expect"`
+// caseFile leaves its cases undecoded, so that an unreadable one fails alone.
+type caseFile struct {
+	APIVersion string       `yaml:"apiVersion,required"`
+	Kind       string       `yaml:"kind,required"`
+	Cases      []file.Value `yaml:"cases,required"`
 }
 
-// unsupportedError names a feature of a case that gangplan does not model.
-type unsupportedError string
+// scenarioCase is an ordinary scenario, with what its runs must show and why.
+type scenarioCase struct {
+	ID         string     `yaml:"id,required"`
+	Title      string     `yaml:"title"`
+	Source     []string   `yaml:"source"`
+	Reasoning  string     `yaml:"reasoning"`
+	Confidence string     `yaml:"confidence"`
+	Notes      []string   `yaml:"notes"`
+	Scenario   file.Value `yaml:"scenario"`
+	Runs       []variant  `yaml:"runs,required"`
 
-func (e unsupportedError) Error() string { return string(e) }
+	dir string // of the files that the scenario names
+}
 
-func cannot(format string, args ...any) error { return unsupportedError(fmt.Sprintf(format, args...)) }
+// variant is one run of a case. Those with the same name give one Outcome.
+type variant struct {
+	Name string                `yaml:"name"`
+	Set  map[string]file.Value `yaml:"set"` // changes of the scenario, as by --set
+
+	Expect      *expectation `yaml:"expect"`
+	Sizing      *sizing      `yaml:"sizing"`
+	SteadyState *steadyState `yaml:"steadyState"`
+	Log         *logReading  `yaml:"log"`
+}
 
 func runScenarios(o Options) ([]Outcome, error) {
+	doc, cases, err := loadCases(o.Cases)
+	if err != nil {
+		return nil, err
+	}
 	var out []Outcome
-	err := eachCase(o.Cases, testdata.Scenarios, &out, decoding(func(c *scenarioCase) error {
-		if c.ID == "" || len(c.Policy) == 0 {
-			return fmt.Errorf("expected an id and a list of policies")
-		}
-		for _, v := range c.variants() {
-			for _, policy := range c.Policy {
-				out = append(out, v.outcome(policy))
-			}
-		}
-		for _, v := range c.separateRuns() {
-			out = append(out, v.outcome(v.Policy[0]))
-		}
-		return nil
-	}))
-	return out, err
-}
-
-// outcome runs a case under one policy and compares the results with the expectations.
-func (c *scenarioCase) outcome(policy string) Outcome {
-	o := Outcome{ID: c.ID}
-	if len(c.Policy) > 1 {
-		o.ID += "/" + policy
-	}
-	got, err := c.answer(policy)
-	if err != nil {
-		return o.unanswered(err)
-	}
-	if c.toleratesErrors() {
-		return c.compareWithin(o, got)
-	}
-	o.Verdict = Equal
-	var different []string
-	want := map[string]any{}
-	for key, value := range c.expectOf(policy) {
-		if !reflect.DeepEqual(got[key], value) {
-			want[key] = value
-			different = append(different, key)
-		}
-	}
-	if len(different) > 0 {
-		slices.Sort(different)
-		maps.DeleteFunc(got, func(key string, _ any) bool { return !slices.Contains(different, key) })
-		o.Verdict, o.Reason, o.Want, o.Got = Outside, "differs in "+strings.Join(different, ", "), want, got
-	}
-	return o
-}
-
-// unanswered marks a case Skipped for an unsupportedError and Outside for any other error.
-func (o Outcome) unanswered(err error) Outcome {
-	o.Verdict, o.Reason = Outside, err.Error()
-	if _, ok := errors.AsType[unsupportedError](err); ok {
-		o.Verdict = Skipped
-	}
-	return o
-}
-
-// expectOf returns the expectations of a policy: its own block, by its name or by that of
-// its variant, or all when the scenario has one policy.
-func (c *scenarioCase) expectOf(policy string) map[string]any {
-	if own := c.ownBlock(policy); own != nil {
-		return own
-	}
-	return c.Expect
-}
-
-func (c *scenarioCase) ownBlock(policy string) map[string]any {
-	_, variant, _ := strings.Cut(policy, "/")
-	for _, name := range []string{policy, variant} {
-		if own, ok := c.Expect[name].(map[string]any); ok {
-			return own
-		}
-	}
-	return nil
-}
-
-// answer converts, runs and measures everything the policy's expectations name.
-func (c *scenarioCase) answer(policy string) (map[string]any, error) {
-	if c.isIngest() {
-		return c.answerIngest(policy)
-	}
-	if c.isNetwork() {
-		return c.answerNetwork(policy)
-	}
-	if c.sizes() != nil {
-		return c.answerSizing(policy)
-	}
-	expect := c.expectOf(policy)
-	if len(c.Policy) > 1 && c.ownBlock(policy) == nil {
-		return nil, cannot("no expectation names this policy")
-	}
-	r, err := c.run(policy)
-	if err != nil {
-		return nil, err
-	}
-	if c.toleratesErrors() {
-		return r.steadyState(expect)
-	}
-	got := map[string]any{}
-	for key, want := range expect {
-		value, err := r.measure(key, want)
+	var unreadable []error
+	for _, raw := range cases {
+		c, err := decodeCase(doc, raw)
 		if err != nil {
-			return nil, err
+			unreadable = append(unreadable, err)
+			where := fmt.Sprintf("%s:%d", raw.Origin, raw.Node.Line)
+			out = append(out, Outcome{ID: cmp.Or(c.ID, where)}.unanswered(err))
+			continue
 		}
-		got[key] = value
+		for _, runs := range lists.GroupBy(c.Runs, func(v variant) string { return v.Name }) {
+			out = append(out, c.outcome(runs))
+		}
 	}
-	return got, nil
+	if len(unreadable) == len(cases) {
+		return nil, cmp.Or(errors.Join(unreadable...), fmt.Errorf("%s: no cases", o.Cases))
+	}
+	return out, nil
 }
 
-// caseRun is a completed run on which expectations are measured.
-type caseRun struct {
-	source      *scenarioCase
-	scenario    *scenario.Scenario
-	result      *sim.Result
-	transitions sim.Transitions
-	index       map[string]int32                   // job id -> position in the trace
-	until       func(t int64) (*sim.Result, error) // the same run, cut off
+// loadCases reads a file of cases, or the shipped ones if path is empty.
+func loadCases(path string) (doc *file.Document, cases []file.Value, err error) {
+	const kind, expected = "Cases", "a YAML file with apiVersion, kind and cases"
+	var f caseFile
+	if path == "" {
+		doc, err = file.ParseDocument("shipped cases", testdata.Scenarios, kind, expected, &f)
+	} else {
+		doc, err = file.LoadDocument(path, kind, expected, &f)
+	}
+	return doc, f.Cases, err
 }
 
-func (c *scenarioCase) run(policy string) (*caseRun, error) {
-	file, err := c.convert(policy)
+func decodeCase(doc *file.Document, raw file.Value) (*scenarioCase, error) {
+	c := &scenarioCase{dir: filepath.Dir(raw.Origin)}
+	d := doc.Decoder()
+	d.Decode(raw.Node, reflect.ValueOf(c).Elem())
+	if d.Errs.Len() == 0 && len(c.Runs) == 0 {
+		d.Fail(raw.Node, "expected at least one entry under runs")
+	}
+	return c, d.Errs.Err(raw.Origin)
+}
+
+// outcome judges the runs of one name, and stops at the first that differs.
+func (c *scenarioCase) outcome(runs []variant) Outcome {
+	o := Outcome{ID: strings.TrimSuffix(c.ID+"/"+runs[0].Name, "/"), Verdict: Equal}
+	for _, v := range runs {
+		m := &comparison{want: map[string]any{}, got: map[string]any{}}
+		var err error
+		crash := catchPanic(func() { err = c.compare(m, v) })
+		if err := cmp.Or(crash, err); err != nil {
+			return o.unanswered(err)
+		}
+		switch {
+		case len(m.want) > 0:
+			o.Verdict, o.Want, o.Got = Outside, m.want, m.got
+			o.Reason = "differs in " + strings.Join(slices.Sorted(maps.Keys(m.want)), ", ")
+			return o
+		case m.compared == 0:
+			return o.unanswered(errors.New("a run expects nothing"))
+		case v.SteadyState != nil:
+			o.Verdict, o.Error = Within, m.largestError
+			o.Reason = fmt.Sprintf("within %d standard errors", v.SteadyState.StandardErrors)
+		}
+	}
+	return o
+}
+
+// compare makes one run.
+func (c *scenarioCase) compare(m *comparison, v variant) error {
+	kinds := lists.Filter([]bool{v.Expect != nil, v.Sizing != nil, v.SteadyState != nil, v.Log != nil}, func(given bool) bool { return given })
+	if len(kinds) != 1 {
+		return errors.New("a run takes exactly one of expect, sizing, steadyState and log")
+	}
+	if v.Log != nil {
+		return v.Log.compare(m)
+	}
+	f, err := c.fileWith(v.Set)
+	if err != nil {
+		return fmt.Errorf("not a valid scenario: %w", err)
+	}
+	switch {
+	case v.Sizing != nil:
+		return v.Sizing.compare(m, f, c.dir)
+	case v.SteadyState != nil:
+		return v.SteadyState.compare(m, f, c.dir)
+	}
+	return v.Expect.compare(m, f, c.dir)
+}
+
+func (c *scenarioCase) fileWith(set map[string]file.Value) (*file.File, error) {
+	if c.Scenario.Node == nil {
+		return nil, errors.New("the case has none")
+	}
+	f, err := file.ParseInline(c.Scenario.Origin, decode.Resolve(c.Scenario.Node))
 	if err != nil {
 		return nil, err
 	}
-	return c.runFile(file)
+	var overrides []file.Override
+	for _, path := range slices.Sorted(maps.Keys(set)) {
+		value := set[path]
+		overrides = append(overrides, file.Override{Path: file.Value{Origin: value.Origin, Node: file.WithText(value.Node, path)}, Value: value})
+	}
+	return f.With(overrides...)
 }
 
-// runFile runs the only policy of a scenario file.
-func (c *scenarioCase) runFile(f *file.File) (*caseRun, error) {
-	s, err := scenario.Resolve(f, "")
+// resolveCase resolves the scenario of a run.
+func resolveCase(f *file.File, dir string) (*scenario.Scenario, error) {
+	s, err := scenario.Resolve(f, dir)
 	if err != nil {
 		return nil, fmt.Errorf("not a valid scenario: %w", err)
 	}
-	choice := s.Policies[0]
-	r := &caseRun{source: c, scenario: s, index: map[string]int32{}}
-	r.until = func(t int64) (*sim.Result, error) {
-		config := *s.Config
-		config.Until = t
-		return runToEnd(&config, choice.Declaration.New(choice.Params), nil)
+	if len(s.Policies) != 1 {
+		return nil, fmt.Errorf("the scenario has %d policies: expected one", len(s.Policies))
 	}
-	r.result, err = runToEnd(s.Config, choice.Declaration.New(choice.Params), &r.transitions)
-	if err != nil {
-		return nil, err
+	return s, nil
+}
+
+// comparison collects the values of a run that differ, by name.
+type comparison struct {
+	want, got    map[string]any
+	compared     int
+	largestError float64 // relative, of the estimates of a steady state
+}
+
+func (m *comparison) record(name string, agrees bool, want, got any) {
+	m.compared++
+	if !agrees {
+		m.want[name], m.got[name] = want, got
 	}
-	for j := range s.Config.NumJobs() {
-		r.index[s.Config.Job(j).ID] = int32(j)
+}
+
+// expectValue compares a value, if the case states it.
+func expectValue[T comparable](m *comparison, name string, want *T, got T) {
+	if want != nil {
+		m.record(name, *want == got, *want, got)
 	}
-	return r, nil
+}
+
+// expectList compares a whole list, if the case states it.
+func expectList[T comparable](m *comparison, name string, want *[]T, got []T) {
+	if want != nil {
+		m.record(name, slices.Equal(*want, got), *want, got)
+	}
+}
+
+// expectEntries compares the entries that the case states. One that got lacks is misspelt, and differs even from 0.
+func expectEntries[T comparable](m *comparison, name string, want, got map[string]T) {
+	for key, value := range want {
+		if found, ok := got[key]; ok {
+			expectValue(m, name+"."+key, &value, found)
+		} else {
+			m.record(name+"."+key, false, value, "no such name")
+		}
+	}
 }

@@ -5,9 +5,10 @@ import (
 	"io"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/verify"
-	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
@@ -26,7 +27,7 @@ was chosen from its answer, and independent otherwise.
 Suites:
 ` + listSuites(),
 		Example: `  gangplan verify --suite scenarios
-  gangplan verify --suite scenarios --cases more.jsonl -o json`,
+  gangplan verify --suite scenarios --cases more.yaml -o json`,
 		Args: noArguments(""),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			s, ok := verify.Lookup(suite)
@@ -50,7 +51,7 @@ Suites:
 		},
 	}
 	cmd.Flags().StringVar(&suite, "suite", "scenarios", "one of "+strings.Join(suiteNames(), ", "))
-	cmd.Flags().StringVar(&options.Cases, "cases", "", "JSON Lines file that replaces the built-in cases")
+	cmd.Flags().StringVar(&options.Cases, "cases", "", "file that replaces the built-in cases: YAML for the suite scenarios, else JSON Lines")
 	cmd.Flags().StringVar(&options.Data, "data", "", "folder of data that a suite needs and gangplan does not ship")
 	cmd.Flags().StringVar(&scenarios, "write-scenarios", "", "write each case as a scenario into this folder, and compare nothing")
 	formatVar(cmd, &format, "table", "json")
