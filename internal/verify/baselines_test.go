@@ -29,7 +29,7 @@ func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
 	single, pinned := againstNoContention(t)
 	network, fittedNetwork := againstLineRate(t)
 	steps, fittedSteps := againstLinearScaling(t)
-	sameSection(t, validationPage, "baselines", "|Suite|Cases|Model|Baseline|\n|---|--:|--:|--:|\n"+
+	sameSection(t, validationPage, "baselines", "|Suite|Cases|Model|Naive|\n|---|--:|--:|--:|\n"+
 		single.row("`fluid`, one uplink for each leaf")+pinned.row("`fluid`, flows pinned to parallel uplinks")+
 		network.row("`nccl`, independent")+fittedNetwork.row("`nccl`, fitted")+
 		steps.row("`effects`, independent")+fittedSteps.row("`effects`, fitted"))

@@ -118,7 +118,7 @@ func TestTheManualGivesTheErrorsOnMeasuredPlacements(t *testing.T) {
 		}
 	}
 
-	table := "|Trained model|Placements|Model|Baseline|\n|---|--:|--:|--:|\n" + all.row("all")
+	table := "|Trained model|Placements|Model|Naive|\n|---|--:|--:|--:|\n" + all.row("all")
 	for _, model := range slices.Sorted(maps.Keys(byModel)) {
 		table += byModel[model].row("`" + model + "`")
 	}

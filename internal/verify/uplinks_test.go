@@ -87,7 +87,7 @@ func TestTheManualGivesTheErrorsOnMeasuredUplinks(t *testing.T) {
 	mean := func(job uplinkJob) float64 { return job.meanMillis }
 	fastest := func(job uplinkJob) float64 { return job.fastestMillis }
 
-	table := "|Routes|Measured time|Jobs|2:1|2:1 with `efficiency: 0.6`|Baseline|\n|---|---|--:|--:|--:|--:|\n"
+	table := "|Routes|Measured time|Jobs|2:1|2:1 with `efficiency: 0.6`|Naive|\n|---|---|--:|--:|--:|--:|\n"
 	for _, row := range []struct {
 		routes, time string
 		jobs         []uplinkJob

@@ -11,11 +11,12 @@ import (
 	"testing"
 )
 
-// pages returns the text of every page of the manual by its path.
+// pages returns the text of every page of the manual, and of the READMEs beside the code, by its path.
 func pages(t *testing.T) map[string]string {
 	t.Helper()
 	found := map[string]string{}
-	for _, pattern := range []string{"*.md", "docs/*.md", "docs/*/*.md", "testdata/conformance/*.md"} {
+	patterns := []string{"*.md", "docs/*.md", "docs/*/*.md", "testdata/conformance/*.md", "*/README.md", "internal/*/*/README.md"}
+	for _, pattern := range patterns {
 		files, err := filepath.Glob("../../../" + pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("no page matches %s: %v", pattern, err)

@@ -19,7 +19,7 @@ func TestQuestions(t *testing.T) {
 	page := pages(t)["../../../docs/questions.md"]
 	t.Chdir(scratchCheckout(t))
 	blocks := shellBlock.FindAllStringSubmatch(page, -1)
-	if len(blocks) < 21 { // the plan, and twenty questions
+	if len(blocks) < 13 { // the plan, and twelve questions
 		t.Errorf("the page has %d blocks of commands", len(blocks))
 	}
 	for _, block := range blocks {

@@ -87,3 +87,15 @@ func TestTheREADMEStaysShort(t *testing.T) {
 		t.Errorf("the README has %d words, want at most 1,400", count)
 	}
 }
+
+func TestTheManualStaysShort(t *testing.T) {
+	count := 0
+	for file, text := range pages(t) {
+		if file == "../../../README.md" || strings.HasPrefix(filepath.ToSlash(file), "../../../docs/") {
+			count += len(strings.Fields(text))
+		}
+	}
+	if count > 40_000 {
+		t.Errorf("the README and the manual have %d words, want at most 40,000", count)
+	}
+}

@@ -373,7 +373,7 @@ func TestCheckReleases(t *testing.T) {
 
 // GANGPLAN_UPDATE=1 rewrites the table.
 func TestTheGuideHasExactlyTheRules(t *testing.T) {
-	const path, header = "../../../docs/reference/outages.md", "| Releases | Outage | Upstream source |\n|---|---|---|\n"
+	const path, header = "../../../docs/reference/outages.md", "|Releases|Breakage|Upstream source|\n|---|---|---|\n"
 	rows := lists.Map(lists.GroupBy(rules, func(r rule) string { return r.summary + r.source }), func(same []rule) string {
 		r := same[0]
 		if r.source == kueueFeatures && len(same) > 1 { // each feature gate has its own releases
@@ -383,7 +383,7 @@ func TestTheGuideHasExactlyTheRules(t *testing.T) {
 		if r.source != "" {
 			source = "`" + source + "`"
 		}
-		return fmt.Sprintf("| %s | %s. | %s |\n", r.releases(), r.summary, source)
+		return fmt.Sprintf("|%s|%s.|%s|\n", r.releases(), r.summary, source)
 	})
 	page, err := os.ReadFile(path)
 	if err != nil {

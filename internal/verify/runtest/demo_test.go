@@ -12,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/testdata"
 )
 
-// The claims are those of docs/demos.md.
+// The claims are those of docs/tutorial.md.
 func TestDemoClaimsHoldOverSeeds(t *testing.T) {
 	fulltest.Only(t, "it makes fifteen runs for published figures")
 	wasteful, path := 0, filepath.Join(t.TempDir(), "demo.yaml")

@@ -68,12 +68,13 @@ workload:
 	wantMatch(t, command(t, 0, compared+"gang,least-lost"), `least-lost: its hook VictimCost was never called`)
 }
 
-// enterGuide returns the guide's blocks by language, and changes to a new module with its log.
+// enterGuide returns the blocks of the guide and of its further examples by language, and changes to a new module with its log.
 func enterGuide(t *testing.T) (blocks map[string][]string) {
 	fulltest.Only(t, "it builds another module")
 	blocks = map[string][]string{}
 	fence := regexp.MustCompile("(?ms)^```([a-z]+)\n(.*?)^```$")
-	for _, m := range fence.FindAllStringSubmatch(readFile(t, "../../../docs/guides/write-a-policy.md"), -1) {
+	pages := readFile(t, "../../../docs/guides/write-a-policy.md") + readFile(t, "../../../policies/README.md")
+	for _, m := range fence.FindAllStringSubmatch(pages, -1) {
 		blocks[m[1]] = append(blocks[m[1]], m[2])
 	}
 	log := readFile(t, "../../../docs/guides/month.csv")
