@@ -40,6 +40,9 @@ func (s *Scenario) gainWithout(former notice.Fact) string {
 		if f.Workload.Trace != nil && !f.IsOpen() && (!isComplete || c.HasRecordedWaits()) {
 			return "the log completes the fields that are left out"
 		}
+		if f.Workload.IsMixAlone() && !isComplete && !f.States("timing") {
+			return "a mix gets the control plane of Kubernetes"
+		}
 	case "workload.start":
 		if f.Workload.IsMixAlone() && !c.Warm {
 			return "a mix starts warm, without which its waits are too short"

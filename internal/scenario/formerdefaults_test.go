@@ -53,10 +53,11 @@ func TestAnOlderScenarioKeepsItsDefaults(t *testing.T) {
 
 func TestOneNoteNamesTheFormerDefaultsThatMatter(t *testing.T) {
 	for fields, want := range map[string]int{
-		"workload: {" + shortMix + "}":                                                           1,
-		"workload: {" + shortMix + ", start: warm}, policies: [gang]":                            1,
-		"workload: {" + shortMix + ", start: empty}, policies: [gang]":                           0,
-		"workload: {synthetic: {mix: llm, load: 0.1, jobs: 500}, start: warm}, policies: [gang]": 0, // it had that window
+		"workload: {" + shortMix + "}": 1,
+		"workload: {" + shortMix + ", start: warm}, policies: [gang], timing: kubernetes":                            1,
+		"workload: {" + shortMix + ", start: empty}, policies: [gang]":                                               1,
+		"workload: {" + shortMix + ", start: empty}, policies: [gang], timing: kubernetes":                           0,
+		"workload: {synthetic: {mix: llm, load: 0.1, jobs: 500}, start: warm}, policies: [gang], timing: kubernetes": 0, // it had that window
 		onePod:                        1,
 		onePod + ", policies: [gang]": 0,
 		onePod + ", policies: [{name: gang-topology, mode: preferred}]": 0,

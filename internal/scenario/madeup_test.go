@@ -100,3 +100,12 @@ func TestOnlyAStatedRatioThatLimitsNothingGetsACaveat(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyAStatedTimeoutOfAMixIsSaidToBeIgnored(t *testing.T) {
+	for timeout, want := range map[string]int{"{}": 0, "{timeout: 5m}": 1} {
+		s := resolveVersion(t, "v1", "workload: {"+shortMix+"}, policies: [volcano], waitForPodsReady: "+timeout)
+		if ignored := s.NotesOn(s.Policies[0]).IgnoredSettings(); len(ignored) != want {
+			t.Errorf("waitForPodsReady: %s: Volcano ignores %v, want %d settings", timeout, ignored, want)
+		}
+	}
+}

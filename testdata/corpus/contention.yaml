@@ -9,3 +9,4 @@ workload: {synthetic: {mix: llm, jobs: 120, load: 0.9}, start: empty}
 waitForPodsReady: {timeout: 5m}
 notice: {after: 1h, action: restart}
 policies: [per-pod, gang, gang-topology]
+infer: false

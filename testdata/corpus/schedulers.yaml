@@ -13,3 +13,4 @@ policies:
 - coscheduling
 - native-gang
 - {name: native-gang, as: native-1-35, kubernetes: "1.35"}
+infer: false

@@ -23,3 +23,4 @@ notice: {after: 1h, action: restart}
 timing: kubernetes
 until: 1d
 seed: 1
+infer: false

@@ -22,3 +22,4 @@ notice: {after: 1h, action: restart}
 timing: kubernetes
 until: 2d
 seed: 3
+infer: false

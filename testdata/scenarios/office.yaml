@@ -7,3 +7,4 @@ cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
 workload: {synthetic: {mix: deep-learning, jobs: 300, load: 0.8}, start: empty}
 policies: [gang, gang-topology]
 until: 3d
+infer: false

@@ -9,3 +9,4 @@ waitForPodsReady: {timeout: 5m}
 timing: kubernetes
 policies: [gang]
 until: 1d
+infer: false

@@ -4,6 +4,7 @@ kind: Study
 name: schedulers
 scenario:
   cluster: {synthetic: {racks: 4, hosts: 8, gpus: 8}}
+  infer: false
   workload: {synthetic: {mix: llm, jobs: 400, load: 0.9}, start: empty}
   waitForPodsReady: {timeout: 5m}
   notice: {after: 1h, action: restart}

@@ -6,6 +6,7 @@ kind: Study
 name: readiness timeout
 scenario:
   cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}
+  infer: false
   workload: {synthetic: {mix: llm, jobs: 60, load: 1}, start: empty}
   timing: kubernetes
   until: 1d

@@ -53,7 +53,7 @@ func TestAnExportedMixReplaysWithTheDigestOfItsScenario(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const cluster = "cluster: {synthetic: {racks: 2, hosts: 4, gpus: 8}}\npolicies: [gang-topology]\n"
 	for _, start := range []string{"empty", "warm"} {
-		write(t, "mix.yaml", scenarioHead+cluster+"workload: {synthetic: {mix: llm, jobs: 300, load: 0.9}, start: "+start+"}\n")
+		write(t, "mix.yaml", scenarioHead+cluster+"infer: false\nworkload: {synthetic: {mix: llm, jobs: 300, load: 0.9}, start: "+start+"}\n")
 		write(t, "replay.yaml", scenarioHead+cluster+"infer: false\nworkload: {trace: "+start+".csv, start: "+start+"}\n")
 		mustPass(t, "trace convert mix.yaml --seed 3 --out "+start+".csv")
 

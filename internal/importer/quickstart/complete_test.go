@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-func TestAScenarioGetsTheDefaultsOfItsLog(t *testing.T) {
+func TestAScenarioGetsTheDefaultsOfItsLogOrMix(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "log.csv"), []byte("submit_hours,duration_hours,gpus\n0,1,16\n"), 0o666); err != nil {
 		t.Fatal(err)
@@ -20,6 +20,7 @@ func TestAScenarioGetsTheDefaultsOfItsLog(t *testing.T) {
 		steps                      bool
 	}
 	const log = "workload: {trace: log.csv}"
+	const mix = "workload: {synthetic: {mix: llm, jobs: 10, load: 0.5}}"
 	for _, c := range []struct {
 		name, version, fields string
 		want                  defaults
@@ -28,6 +29,11 @@ func TestAScenarioGetsTheDefaultsOfItsLog(t *testing.T) {
 		{"stated fields", "v1", log + ", timing: kubernetes, policies: [gang]", defaults{"kubernetes", true, true, true, false}},
 		{"no inference", "v1", log + ", infer: false", defaults{}},
 		{"the earlier version", "v1alpha1", log, defaults{}},
+		{"a mix", "v1", mix, defaults{"kubernetes", true, true, false, false}},
+		{"a mix with stated fields", "v1", mix + ", timing: instant, notice: null", defaults{"instant", false, true, false, false}},
+		{"a mix under a Kueue without a timeout", "v1", mix + ", kueue: '0.14'", defaults{"kubernetes", true, false, false, false}},
+		{"a mix without inference", "v1", mix + ", infer: false", defaults{}},
+		{"a mix of the earlier version", "v1alpha1", mix, defaults{}},
 		{"listed jobs", "v1", "workload: {jobs: [{id: a, gpus: 16, duration: 1h}]}", defaults{}},
 	} {
 		text := "{apiVersion: gangplan/" + c.version + ", kind: Scenario, cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}, " + c.fields + "}"

@@ -26,7 +26,7 @@ func NewClusterSettings(stated []string) []string {
 		mix = "workload.synthetic=null"
 	}
 	const policy = "assumedPolicy=gang-topology" // scripts read the runs by position, so the list keeps its order
-	settings := []string{"timing=kubernetes", "ties=random", "notice={after: 1h, action: suspend, rejectUnfit: true}", "waitForPodsReady={}", policy, mix}
+	settings := []string{"timing=kubernetes", "ties=random", "notice=" + operator, "waitForPodsReady={}", policy, mix}
 	return append(settings, stated...)
 }
 
@@ -53,6 +53,9 @@ func (s *Start) StateDemand() error {
 	comment("demandGPUs", file.Inline(mix.DemandGPUs), "the GPUs that the jobs ask for on average")
 	comment("largestJobGPUs", file.Inline(mix.LargestJobGPUs), "a power of two; larger jobs of the mix shrink to it, and run longer")
 	comment("checkpointCost", file.Inline(*mix.CheckpointCost), "the pause of a job of 32 GPUs or more, after every 30m")
+	if hasDeclinedDefault := omittedControlPlane(s.file).list != nil; hasDeclinedDefault {
+		c.Set(generated, "infer", "false")
+	}
 	f, err := c.Apply(s.file)
 	if err != nil {
 		return err

@@ -71,3 +71,12 @@ func TestANewClusterKeepsTheOrderOfThePoliciesAndAssumesTopology(t *testing.T) {
 		t.Errorf("today = %v, want %v", s.Today(), want)
 	}
 }
+
+func TestADefaultThatInitDeclinesDoesNotComeBack(t *testing.T) {
+	if f := Complete(newCluster(t, "2x2x8", "notice=null"), ".", nil); f.Notice != nil {
+		t.Errorf("notice = %+v, want none", f.Notice)
+	}
+	if f := newCluster(t, "2x2x8"); f.Infer != nil {
+		t.Errorf("infer = %t, want it left out, so that a log can complete the scenario", *f.Infer)
+	}
+}
