@@ -34,7 +34,7 @@ func (e *Engine) startResourceQuotas() {
 
 	r := &e.resourceQuotas
 	r.byQueue = make([]*namespace, len(e.cfg.Queues))
-	r.arena = order.NewCompactArena(len(e.sets))
+	r.arena = order.NewArena(len(e.sets))
 	for _, queue := range e.cfg.ResourceQuotas {
 		ns := &namespace{queue: queue, retryAt: Never}
 		for resource := range ns.isListed {

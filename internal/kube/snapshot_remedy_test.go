@@ -21,7 +21,7 @@ func TestRemedyKnowsFinishedJobsAndPriorities(t *testing.T) {
 	} {
 		other := asOther.Replace(c.job + podsInStates(c.pods, owned, c.spec))
 		demand, _ := demandOfText(t, job("3")+podsInStates("RRW", owned, "")+other)
-		got := strings.Join(demand.Incomplete[0].EndJobs, " ")
+		got := strings.Join(demand.Present.Gangs[0].EndJobs, " ")
 		if got != c.want {
 			t.Errorf("%s: the remedy ends %q, want %q", name, got, c.want)
 		}

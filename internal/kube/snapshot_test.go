@@ -141,21 +141,21 @@ func TestWhichJobsAreIncomplete(t *testing.T) {
 				t.Fatal(d.NotModelled())
 			}
 			var got stuck.Evidence
-			for _, g := range demand.Incomplete {
+			for _, g := range demand.Present.Gangs {
 				got += g.Evidence
 				if g.Needs != g.Running+1 || g.GPUHours != float64(8*g.Running) {
 					t.Errorf("%v: expected one missing pod, for an hour", g)
 				}
 			}
 			if got != c.want {
-				t.Errorf("%v, expected the evidence %q", demand.Incomplete, c.want)
+				t.Errorf("%v, expected the evidence %q", demand.Present.Gangs, c.want)
 			}
 			for _, healthy := range []string{"RRRR", "RRII", "RRRb", "WWWW", "RRRS", "RRSW", "RRRT", "RRRN"} {
 				if name == "LeaderWorkerSet" && healthy == "RRRS" { // its pods always restart
 					continue
 				}
-				if demand, _ := demandOfText(t, c.objects+podsInStates(healthy, c.metadata, c.spec)); demand.Incomplete != nil {
-					t.Errorf("%s: %v", healthy, demand.Incomplete)
+				if demand, _ := demandOfText(t, c.objects+podsInStates(healthy, c.metadata, c.spec)); demand.Present.Gangs != nil {
+					t.Errorf("%s: %v", healthy, demand.Present.Gangs)
 				}
 			}
 		})

@@ -37,7 +37,7 @@ type plan struct {
 }
 
 func newPlan(v sim.View) plan {
-	return plan{slots: make([][]slot, len(v.Cluster().Nodes)), ends: order.NewList(order.NewCompactArena(v.Jobs())),
+	return plan{slots: make([][]slot, len(v.Cluster().Nodes)), ends: order.NewList(order.NewArena(v.Jobs())),
 		byJob: slots.New[*allocation](v.Jobs())}
 }
 

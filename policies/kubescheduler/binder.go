@@ -83,7 +83,7 @@ func (k *binder) Reset(v sim.View) {
 	if k.preempts {
 		k.onNodes = slots.New[int32](v.Jobs())
 		k.victims = newVictimCache(v)
-		k.scheduled = order.NewList(order.NewCompactArena(v.Jobs()))
+		k.scheduled = order.NewList(order.NewArena(v.Jobs()))
 	}
 	k.resetSearch(v)
 	k.counters, k.separating = newCounters(v), -1

@@ -52,7 +52,7 @@ type admitter struct {
 }
 
 func (k *admitter) Reset(v sim.View) {
-	k.liveJobs = liveJobs{numberOf: make([]int32, v.Jobs()), pending: order.NewCompactArena(0)}
+	k.liveJobs = liveJobs{numberOf: make([]int32, v.Jobs()), pending: order.NewArena(0)}
 	k.hooks.log = extension.LogOf(v)
 	k.hooks.log.Kueue = k.hooks.Options
 	k.usages.reset(v)

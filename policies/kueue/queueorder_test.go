@@ -10,7 +10,7 @@ import (
 // Each new job falls just before the youngest, which halves the same gap again and again.
 func TestLabelsKeepTheOrderOfAgeWhenAGapRunsOut(t *testing.T) {
 	const jobs = 100
-	k := &admitter{liveJobs: liveJobs{work: make([]workload, jobs), pending: order.NewCompactArena(jobs)}}
+	k := &admitter{liveJobs: liveJobs{work: make([]workload, jobs), pending: order.NewArena(jobs)}}
 	k.queues = []clusterQueue{{waiting: waitingList{arena: k.pending, round: 1}}}
 	list := &k.queues[0].waiting
 	list.grow(1)

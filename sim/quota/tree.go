@@ -303,16 +303,3 @@ func (t *Tree) Height(node int32) int32 { return t.height[node] }
 
 // Weight returns the fair-sharing weight of a node in thousandths.
 func (t *Tree) Weight(node int32) int64 { return t.weight[node] }
-
-// Additive reports whether all children are queues without local quota, so that usage is their sum.
-func (t *Tree) Additive(node int32) bool {
-	for _, q := range t.leaves[node] {
-		at := t.at(q, 0)
-		for _, c := range t.cells[at : at+t.frs] {
-			if c.local > 0 {
-				return false
-			}
-		}
-	}
-	return len(t.childCohorts[node]) == 0 && len(t.leaves[node]) > 0
-}

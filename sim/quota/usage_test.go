@@ -51,19 +51,3 @@ func TestShareWithout(t *testing.T) {
 		}
 	}
 }
-
-// A cohort is additive only if its queues lend all their quota.
-func TestAdditive(t *testing.T) {
-	lends := func(lending Limit, cohort string) Queue {
-		g := Group{Covers: [4]bool{true}, Flavors: []FlavorQuota{{}}}
-		g.Flavors[0].Quota[0] = Quota{Nominal: 4, Lending: lending}
-		return Queue{Name: cohort, Cohort: cohort, Groups: []Group{g}}
-	}
-	tree := NewTree([]Queue{lends(Limit{}, "plain"), lends(Max(4), "plain"), lends(Limit{}, "keeps"), lends(Max(3), "keeps"), lends(Limit{}, "nested")},
-		[]Cohort{{Name: "plain"}, {Name: "keeps"}, {Name: "top"}, {Name: "nested", Parent: "top"}})
-	for node, want := range []bool{false, false, false, false, false, true, false, false, true} {
-		if got := tree.Additive(int32(node)); got != want {
-			t.Errorf("%s: %v", tree.Name(int32(node)), got)
-		}
-	}
-}

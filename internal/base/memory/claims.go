@@ -2,7 +2,6 @@ package memory
 
 import (
 	"fmt"
-	"math"
 	"runtime"
 	"slices"
 	"sync"
@@ -151,14 +150,6 @@ func (c *claims) hasRuns() bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return len(c.running) > 0
-}
-
-// AtOnce returns how many runs with a need are expected to fit side by side, or math.MaxInt.
-func AtOnce(need Need) int {
-	if process.measure == nil {
-		return math.MaxInt
-	}
-	return int(min(process.measure().share(sharedUpTo)/max(1, need.Expected), math.MaxInt))
 }
 
 // Release ends the claim.

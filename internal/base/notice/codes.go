@@ -60,7 +60,6 @@ const (
 	FairMatch        Code = "fair-match"
 	FitsLoggedJobs   Code = "fits-logged-jobs"  // a named size holds for the logged period only
 	NoRecord         Code = "no-record"         // no recorded wait checks the replay
-	Unconfirmed      Code = "unconfirmed"       // only the simulation meets the targets
 	ShortLog         Code = "short-log"         // too few jobs or days support the answer
 	UndoneWork       Code = "undone-work"       // some jobs can never finish
 	EngineVerdict    Code = "verdict"           // a deadlock, a livelock, starvation or a job that never fits

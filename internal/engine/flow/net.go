@@ -35,9 +35,6 @@ type Net struct {
 // NewNet returns a network at time 0. Link capacities are in bytes per second.
 func NewNet(capacity []int64) *Net { return &Net{capacity: capacity} }
 
-// Now returns the net's time.
-func (n *Net) Now() int64 { return n.now }
-
 // Join starts a flow now. Its id is the caller's; the route is kept and must not change.
 func (n *Net) Join(id int32, route []int32, weight, bytes int64) {
 	n.ids = append(n.ids, id)

@@ -44,21 +44,14 @@ type node struct {
 // Arena holds the links of items 0..n-1. An item can be in one list of the arena at a
 // time.
 type Arena struct {
-	nodeOf  []int32 // by item; negated while the item is in no list
-	nodes   []node
-	compact bool
-	free    int32 // first of the reusable nodes, which are linked on level 0
+	nodeOf []int32 // by item; 0 while the item is in no list
+	nodes  []node
+	free   int32 // first of the reusable nodes, which are linked on level 0
 }
 
-// NewArena makes room for n items.
+// NewArena makes room for n items, of which few are in lists at a time. The others take four bytes.
 func NewArena(n int) *Arena {
-	return &Arena{nodeOf: make([]int32, n), nodes: make([]node, 1, n+1)}
-}
-
-// NewCompactArena is NewArena for items of which few are in lists at a time. The others take four
-// bytes, and their Key is zero.
-func NewCompactArena(n int) *Arena {
-	return &Arena{nodeOf: make([]int32, n), nodes: make([]node, 1, min(n, 1024)+1), compact: true}
+	return &Arena{nodeOf: make([]int32, n), nodes: make([]node, 1, min(n, 1024)+1)}
 }
 
 // Grow makes room for one item more.
@@ -67,14 +60,13 @@ func (a *Arena) Grow() { a.nodeOf = append(a.nodeOf, 0) }
 // Contains reports whether the item is in a list of the arena.
 func (a *Arena) Contains(item int32) bool { return a.nodeOf[item] > 0 }
 
-// Key returns the key an item was last inserted with.
-func (a *Arena) Key(item int32) Key { return a.nodes[max(a.nodeOf[item], -a.nodeOf[item])].key }
+// Key returns the key of an item, which is zero while the item is in no list.
+func (a *Arena) Key(item int32) Key { return a.nodes[a.nodeOf[item]].key }
 
 func (a *Arena) take(item int32) (n int32) {
-	switch n = -a.nodeOf[item]; {
-	case n < 0:
+	switch {
+	case a.Contains(item):
 		panic("order: item inserted twice")
-	case n > 0:
 	case a.free != 0:
 		n, a.free = a.free, a.nodes[a.free].next[0]
 	default:
@@ -131,7 +123,7 @@ func (l *List) FirstFrom(k Key) int32 {
 // Next returns the item after one of the list, or None.
 func (l *List) Next(item int32) int32 {
 	a := l.arena
-	return a.item(a.nodes[max(a.nodeOf[item], -a.nodeOf[item])].next[0])
+	return a.item(a.nodes[a.nodeOf[item]].next[0])
 }
 
 // Insert adds an item that is in no list of the arena.
@@ -154,7 +146,7 @@ func (l *List) Insert(item int32, k Key) {
 // Remove takes an item of this list out of it.
 func (l *List) Remove(item int32) {
 	a, n := l.arena, l.arena.nodeOf[item]
-	if n <= 0 {
+	if n == 0 {
 		panic("order: item is in no list")
 	}
 	at := &l.head
@@ -168,9 +160,8 @@ func (l *List) Remove(item int32) {
 	for l.size--; l.top > 0 && l.head[l.top-1] == 0; {
 		l.top--
 	}
-	if a.nodeOf[item] = -n; a.compact {
-		a.nodeOf[item], a.nodes[n].next[0], a.free = 0, a.free, n
-	}
+	a.nodeOf[item] = 0
+	a.nodes[n].next[0], a.free = a.free, n
 }
 
 // seek walks a level to the last tower before k.

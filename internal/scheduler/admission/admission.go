@@ -181,7 +181,7 @@ type Scheduler struct {
 
 // New returns a Scheduler in which no workload holds quota.
 func New(rules Rules, tree *quota.Tree, work []Workload) *Scheduler {
-	k := &Scheduler{Rules: rules, Tree: tree, Work: work, names: rankNames(tree), arena: order.NewCompactArena(len(work)),
+	k := &Scheduler{Rules: rules, Tree: tree, Work: work, names: rankNames(tree), arena: order.NewArena(len(work)),
 		generation: make([]int64, tree.Len()), live: make([]order.List, tree.Len()), evicted: make([]order.List, tree.Len())}
 	for q := range k.live {
 		k.live[q], k.evicted[q] = order.NewList(k.arena), order.NewList(k.arena)

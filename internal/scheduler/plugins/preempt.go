@@ -102,14 +102,7 @@ func Reprieve(node Node, pods []Victim) (s Victims, ok bool) {
 	return s, true
 }
 
-// Cheaper mirrors pickOneNodeForPreemption: fewer budget violations, lower highest priority, lower
-// sum of priorities (offset to be positive), fewer pods, later start of the highest priority.
-func (s *Victims) Cheaper(than *Victims) bool {
-	a, b := s.Cost(), than.Cost()
-	return a.Less(&b)
-}
-
-// PreemptionCost is what Cheaper compares of a node's victims.
+// PreemptionCost is what preemption compares of a node's victims.
 type PreemptionCost struct {
 	Pods, Violations int32
 	highest          int32 // the highest priority of a victim
@@ -130,7 +123,8 @@ func (s *Victims) Cost() (c PreemptionCost) {
 	return c
 }
 
-// Less is the order of Victims.Cheaper.
+// Less mirrors pickOneNodeForPreemption: fewer budget violations, lower highest priority, lower
+// sum of priorities (offset to be positive), fewer pods, later start of the highest priority.
 func (c *PreemptionCost) Less(than *PreemptionCost) bool {
 	switch {
 	case c.Violations != than.Violations:

@@ -119,7 +119,8 @@ func TestCheaper(t *testing.T) {
 	}
 	for i := range order {
 		for j := range order {
-			if got := order[i].Cheaper(&order[j]); got != (i < j) {
+			a, b := order[i].Cost(), order[j].Cost()
+			if got := a.Less(&b); got != (i < j) {
 				t.Errorf("%d cheaper than %d: %v", i, j, got)
 			}
 		}

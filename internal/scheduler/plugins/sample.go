@@ -58,12 +58,6 @@ func (s *sampler) toggle(class, node int32) {
 	}
 }
 
-// Sample is SampleWith with ties going to the lowest node. ok is always true.
-func (f *Fleet) Sample(w *PodRequest, from int32, enough int) (node, next int32, ok bool) {
-	node, next = f.SampleWith(w, from, enough, nil)
-	return node, next, true
-}
-
 // SampleWith equals a circular scan that starts at position from and stops at enough feasible
 // nodes. It returns the best node or -1, and the start of the next search. Among equal scores the
 // lowest tieBreak wins, or the lowest node if tieBreak is nil.

@@ -53,7 +53,7 @@ func (p *parking) Parked(class int32) bool { return int(class) < len(p.parked) &
 
 // NewClasses returns an empty queue for the items 0 to items-1.
 func NewClasses(items int) *Classes {
-	return NewClassesIn(order.NewCompactArena(items), make([]int32, items))
+	return NewClassesIn(order.NewArena(items), make([]int32, items))
 }
 
 // NewClassesIn returns a queue that shares storage with others. An item is in one at a time.
@@ -105,9 +105,6 @@ func (c *Classes) Head() int32 {
 	}
 	return order.None
 }
-
-// Before reports whether one item comes before another.
-func (c *Classes) Before(a, b int32) bool { return c.arena.Key(a).Less(c.arena.Key(b)) }
 
 // Park excludes a class from attempts until it is woken.
 func (c *Classes) Park(class int32) {
