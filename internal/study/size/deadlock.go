@@ -24,7 +24,6 @@ type partialGangs struct {
 	// interventions counts how often the operator separated gangs.
 	interventions int
 	lacksOperator bool // the scenario has nobody who would do so
-	isBatch       bool // the scheduler starts a job on all its nodes at once
 	lacksGangs    bool // the policy has no gang admission
 
 	resourceQuotas   *metrics.ResourceQuotas // as in metrics.Setup
@@ -34,7 +33,7 @@ type partialGangs struct {
 func partialGangsOf(outcome *study.Outcome) partialGangs {
 	policy := outcome.New()
 	untimed := policy.NoGangs && outcome.Setup.Excludes(metrics.InstantTiming) && gangsContend(outcome.Result)
-	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed, isBatch: policy.Batch,
+	return partialGangs{Deadlock: outcome.Deadlock(), placesWhole: policy.TAS, untimed: untimed,
 		interventions: outcome.Result.Interventions, lacksGangs: policy.NoGangs, resourceQuotas: outcome.Setup.ResourceQuotas,
 		lacksPoolFlavors: outcome.Setup.LacksPoolFlavors, lacksOperator: outcome.Result.Config.Notice.After == 0}
 }
@@ -124,9 +123,7 @@ func (a *Answer) AssumedClauses() []string {
 	var seeds []Seed
 	for i := range a.Policies {
 		f := &a.Policies[i]
-		if len(f.Curve) > 0 {
-			seeds = append(seeds, f.decisive().Seeds...)
-		}
+		seeds = append(seeds, f.decisive().Seeds...)
 		if f.Today != nil {
 			seeds = append(seeds, f.Today.point.Seeds...)
 		}

@@ -4,13 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
-
-// PoolsHaveOwnQuota reports whether the pools are flavors apart from the owned nodes. A node that is bought cannot
-// use their quota.
-func PoolsHaveOwnQuota(s *scenario.Scenario) bool { return len(scenario.PoolsByFlavor(s.Config)) > 0 }
 
 // closingFlavors returns the paths and values that take the GPU quota from the flavors whose pools are all given up.
 // Kueue would admit jobs to them, which never get a node.
