@@ -392,7 +392,7 @@ func (s *steps) countNodes(p *Plan) {
 	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {
 		p.Offer = bought[0].Name
 	}
-	p.QuotasGrow = decided.quotasGrow && *p.Nodes.ToBuy > 0 || p.Mix != nil && p.Mix.QuotaSentence() != ""
+	p.QuotasGrow = decided.RaisesQuotas && *p.Nodes.ToBuy > 0 || p.Mix != nil && p.Choice.QuotaSentence() != ""
 	if decided.SupportsHeadroom {
 		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
 	}

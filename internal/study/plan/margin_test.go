@@ -89,7 +89,7 @@ func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 }
 
 func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
-	s := &steps{asIs: &sizing{quotasGrow: true}}
+	s := &steps{asIs: &sizing{Outlook: size.Outlook{RaisesQuotas: true}}}
 	got := s.smallerPurchases(&Plan{Kind: Buy, SlowClass: &SlowClass{ToBuy: 2}})
 	if len(got) != 1 || !strings.Contains(got[0], " with quotas to match") {
 		t.Errorf("sentences = %q, want one that names the quotas", got)
@@ -124,7 +124,7 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 
 func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
 	choice := &size.Choice{Quotas: []size.RaisedQuota{{Queue: "nlp", GPUs: 88}}}
-	s := &sizing{quotasGrow: true, result: &size.PolicyResult{Choice: choice}}
+	s := &sizing{Outlook: size.Outlook{RaisesQuotas: true}, result: &size.PolicyResult{Choice: choice}}
 	if got := s.raisedQuotas(); got != ", raising the quota of nlp to 88 GPUs" {
 		t.Error(got)
 	}

@@ -9,12 +9,9 @@ import (
 
 // capDelays returns nil unless the cluster that the answer names has maxTime. The error is that of a run.
 func (s *search) capDelays(ctx context.Context) (*record.CapDelays, error) {
-	candidate, err := (&builtValue{q: s.q, position: s.namedPosition()}).load()
+	named := &builtValue{q: s.q, position: s.namedPosition()}
+	own, err := s.underPolicy(named.load())
 	if err != nil {
-		return nil, err
-	}
-	own := new(*candidate)
-	if err := own.Select([]string{s.label}); err != nil {
 		return nil, err
 	}
 	return record.CapDelaysOf(ctx, own)

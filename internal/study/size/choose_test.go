@@ -3,7 +3,6 @@ package size
 import (
 	"fmt"
 	"math"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -282,7 +281,7 @@ policies: [gang]
 	// Six jobs need a third node.
 	withOffer := strings.Replace(scenario, "count: 4", "count: 6", 1) + "offers: [{name: deal, gpus: 8, nodeHour: 6}]"
 	f, words, _ := choiceOf(t, withOffer, "max<=15m")
-	if words != "buy 1 node of deal, to own 3, and rent none" || !f.Mix.raisesQuotas || !f.Mix.lowersQuotas {
+	if words != "buy 1 node of deal, to own 3, and rent none" || !f.Choice.growsQuotas || !f.Mix.lowersQuotas {
 		t.Errorf("with an offer: %q", f.Sentences)
 	}
 }

@@ -23,7 +23,6 @@ type Mix struct {
 	AtEdge bool `json:"at_edge_of_range"`
 
 	unlimitedStock bool   // of some pool
-	raisesQuotas   bool   // in proportion to the owned nodes
 	lowersQuotas   bool   // of the flavors whose nodes or pools are given up
 	triedPools     bool   // none is if its speed is unknown
 	todayLosesWork bool   // although it meets the targets
@@ -63,7 +62,6 @@ func (h *chooser) mix(best *candidate) *Mix {
 	keepsToRange := len(q.kinds) == 1 && !best.Owned.HasOffer() && first < last
 	m.AtEdge = keepsToRange && m.Cheapest.Rents && nodes > 0 && (nodes <= first && first > 1 || nodes >= last)
 	quotasFollow := len(c.flavorPools) > 0 && c.file.Scale.GrowsQuotas()
-	m.raisesQuotas = q.raisesQuotas() && nodes > m.Today.Owned
 	m.lowersQuotas = quotasFollow && nodes < m.Today.Owned || c.closingFlavors(&best.Choice) != nil
 	m.unlimitedStock = slices.ContainsFunc(c.pools, func(p pool) bool { return len(p.Stock) == 0 && slices.Contains(best.Pools, p.Name) })
 	if c.file.Cluster.ListsNoNodes() && c.offers == nil && isMixed(c.today, c.today.Cluster.Nodes) {

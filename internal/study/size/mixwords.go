@@ -46,27 +46,9 @@ func (m *Mix) sentences() []answer.Sentence {
 	}
 
 	sentences := answer.Decision.Of(text.Sentence(m.Action(m.Cheapest)))
-	sentences = append(sentences, answer.Reservation.Of(m.QuotaSentence())...)
+	sentences = append(sentences, answer.Reservation.Of(m.Cheapest.Choice.QuotaSentence())...)
 	cost := fmt.Sprintf("That has the least total cost, %s an hour.", tableprint.Money(m.Cheapest.CostPerHour, m.Currency))
 	return slices.Concat(sentences, answer.Figures.Of(cost), answer.Figures.Of(m.Alternative()...))
-}
-
-// QuotaSentence names the quotas with which the cheapest mix was simulated. It is "" if those are today's.
-func (m *Mix) QuotaSentence() string {
-	sentence := m.Cheapest.Point.PoolQuotaSentence()
-	if sentence == "" && m.raisesQuotas {
-		return answer.RaiseInProportion
-	}
-	return sentence
-}
-
-// PoolQuotaSentence names the quotas of a point if they count a pool, and is otherwise "".
-func (p *Point) PoolQuotaSentence() string {
-	change := p.QuotaChange()
-	if change == nil || change.ForPools == "" {
-		return ""
-	}
-	return fmt.Sprintf("Set the GPU quotas to %s, which count the whole pool even while nothing is rented.", change.ForPools)
 }
 
 // Alternative compares the cheapest mix with the best one that does, or does not, rent.

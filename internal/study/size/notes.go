@@ -196,9 +196,7 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it. %s",
 			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), f.outcome(q, p.point)))
 	}
-	if p.quotaCap != nil {
-		notes.Add(p.quotaCap.note())
-	}
+	notes.Add(p.quotaNotes...)
 	isSample := q.hasLog && !study.IsBatch(q.given)
 	if jobs := f.decisive().Seeds[0].demand.Jobs; isSample && jobs < demand.JobsForRate && f.Refusal == nil {
 		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))

@@ -36,11 +36,8 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 	if !needsNodes {
 		return nil
 	}
-	today, err := asked.withNodes(asked.todaysNodes)
+	today, err := s.underPolicy(asked.withNodes(asked.todaysNodes))
 	if err != nil {
-		return err
-	}
-	if err := today.Select([]string{s.label}); err != nil {
 		return err
 	}
 
@@ -117,7 +114,7 @@ func (f *PolicyResult) raiseSentences(q *Question) conclusion {
 	return c
 }
 
-// gapNotes says what the quotas leave unused, unless the choice raises them. For quotas that do not grow, see quotaCap.
+// gapNotes says what the quotas leave unused, unless the choice raises them. For quotas that do not grow, see quotaCapNotes.
 func (f *PolicyResult) gapNotes(q *Question) notice.List {
 	if f.gap == nil || f.raisesFirst() || !q.raisesQuotas() || f.Refusal != nil {
 		return nil

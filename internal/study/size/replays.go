@@ -167,11 +167,8 @@ func (p *Point) replay(ctx context.Context) error {
 
 	seeds := slices.Clone(p.Seeds) // a copy of the point may share them
 	for k := range seeds {
-		own, err := candidate.WithSeed(seeds[k].Seed)
+		own, err := s.underPolicy(candidate.WithSeed(seeds[k].Seed))
 		if err != nil {
-			return err
-		}
-		if err := own.Select([]string{s.label}); err != nil {
 			return err
 		}
 		var later laterReplays

@@ -72,10 +72,7 @@ func todaysPoint(ctx context.Context, targets []Target, e *study.Evaluator, labe
 		return nil, 0, err
 	}
 
-	own, err := by.Resolve(nil)
-	if err == nil {
-		err = own.Select([]string{label})
-	}
+	own, err := by.search.underPolicy(by.Resolve(nil))
 	if err != nil {
 		return nil, 0, err
 	}
