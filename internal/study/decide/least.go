@@ -1,5 +1,7 @@
 package decide
 
+import "cmp"
+
 // A ladder lists setups by rising cost: sizes, mostly, but also the months of a growing demand, or the speeds of an offer.
 
 // None is the result of a search in which no setup passes.
@@ -23,6 +25,16 @@ func Least(from int, probes []int, passes func(at int) (bool, error)) (int, erro
 		failed = probe
 	}
 	return None, nil
+}
+
+// LeastOf is Least for a test that returns the setup at a position if that passes, and otherwise nil. It returns nil if none does.
+func LeastOf[Setup any](from int, probes []int, passing func(at int) (*Setup, error)) (least *Setup, err error) {
+	_, err = Least(from, probes, func(at int) (bool, error) {
+		setup, err := passing(at)
+		least = cmp.Or(setup, least) // the search goes on only below a setup that passes
+		return setup != nil, err
+	})
+	return least, err
 }
 
 func bisect(failed, passed int, passes func(at int) (bool, error)) (int, error) {

@@ -86,7 +86,7 @@ func (s *steps) weighPreemption(ctx context.Context, p *Plan) (*Preemption, erro
 		offer.Cost = &Cost{Amount: *found.Cost, Currency: p.Currency}
 	}
 	offer.Wait = found.Point.Range(p.Metric)
-	offer.TiersToday = s.asIs.result.Today.Choice().Point().TierFigures()
+	offer.TiersToday = s.asIs.answer.Tiers().Figures
 	offer.LowerTiersFallBehind = found.Point.LowerTierNotes() != nil
 	offer.Sentence = s.gainOf(offer, found, p) + " " + offer.price(victims)
 	return offer, nil

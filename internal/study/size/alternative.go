@@ -1,7 +1,6 @@
 package size
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -104,22 +103,16 @@ func (s *search) weigh(f *PolicyResult, doubts []doubt) error {
 	return nil
 }
 
-// leastUnder is decide.Least for numbers of nodes under a premise. It returns nil if none suffices.
-func (s *search) leastUnder(premise Premise, least int, probes []int) (smallest *Point, err error) {
-	_, err = decide.Least(least, probes, func(nodes int) (bool, error) {
-		p, err := s.probe(nodes, premise)
-		smallest = cmp.Or(p, smallest) // the search goes on only below a size that suffices
-		return p != nil, err
-	})
-	return smallest, err
+// leastUnder is decide.LeastOf for numbers of nodes under a premise.
+func (s *search) leastUnder(premise Premise, least int, probes []int) (*Point, error) {
+	return decide.LeastOf(least, probes, func(nodes int) (*Point, error) { return s.probe(nodes, premise) })
 }
 
 // LeastUnder returns the smallest cluster from some nodes on that suffices for the first policy under a premise, or nil. All kinds of
 // node and all quotas grow in proportion.
 func (a *Answer) LeastUnder(ctx context.Context, premise Premise, least int) (*Point, error) {
 	premise.ladder = a.question
-	largest := a.question.nodesAt(len(a.question.Values) - 1)
-	return a.resume(ctx).leastUnder(premise, least, decide.Doubling(least, largest))
+	return a.resume(ctx).leastUnder(premise, least, decide.Doubling(least, a.question.lastNodes()))
 }
 
 func (f *PolicyResult) alternative(code notice.Code) *Alternative {

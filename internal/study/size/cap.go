@@ -2,8 +2,8 @@ package size
 
 import (
 	"context"
-	"slices"
 
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -19,17 +19,11 @@ func (s *search) capDelays(ctx context.Context) (*record.CapDelays, error) {
 
 // namedPosition returns that of today's cluster if it suffices, else that of the first value which does, else the last that was tried.
 func (s *search) namedPosition() int {
-	today := s.q.todaysPosition()
-	if today >= 0 && s.points[today] != nil && s.points[today].suffices() {
+	switch today := s.q.todaysPosition(); {
+	case today >= 0 && s.points[today] != nil && s.points[today].suffices():
 		return today
-	}
-	if s.sufficient >= 0 {
+	case s.sufficient != decide.None:
 		return s.sufficient
 	}
-	for position, p := range slices.Backward(s.points) {
-		if p != nil {
-			return position
-		}
-	}
-	return 0
+	return s.before(len(s.points))
 }

@@ -139,7 +139,7 @@ func (q *Question) reallyFits(j unfitJob) bool {
 
 // largestPurchase returns the most nodes that the range has and the record supports.
 func (s *search) largestPurchase() int {
-	last := s.q.nodesAt(len(s.points) - 1)
+	last := s.q.lastNodes()
 	return min(last, cmp.Or(s.mostNodes, last))
 }
 

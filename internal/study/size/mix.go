@@ -58,7 +58,7 @@ func (h *chooser) mix(best *candidate) *Mix {
 	if best == nil {
 		return m
 	}
-	nodes, first, last := m.Cheapest.Owned, q.nodesAt(0), q.nodesAt(len(q.Values)-1)
+	nodes, first, last := m.Cheapest.Owned, q.nodesAt(0), q.lastNodes()
 	keepsToRange := len(q.kinds) == 1 && !best.Owned.HasOffer() && first < last
 	m.AtEdge = keepsToRange && m.Cheapest.Rents && nodes > 0 && (nodes <= first && first > 1 || nodes >= last)
 	quotasFollow := len(c.flavorPools) > 0 && c.file.Scale.GrowsQuotas()

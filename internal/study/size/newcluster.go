@@ -58,7 +58,7 @@ func WithoutGuess(sizer scenario.Sizer, listed *scenario.Scenario) scenario.Size
 
 // dropGuess keeps the number of a new cluster's nodes from reaching its size, through their names or the quotas.
 func (q *Question) dropGuess() error {
-	listed, err := q.scaledBy("1")
+	listed, err := q.unscaled()
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func (s *search) checkLargestJob(p *Point) error {
 		return nil
 	}
 
-	nodes, remedy := s.q.nodesAt(len(s.points)-1), "give it pods that fit a node, and a quota that holds it"
+	nodes, remedy := s.q.lastNodes(), "give it pods that fit a node, and a quota that holds it"
 	if float64(nodes)*float64(s.q.kinds[0].GPUs) < gpus {
 		remedy = "make the job smaller, or search larger sizes with --vary"
 	}

@@ -70,7 +70,7 @@ func (f *PolicyResult) check(q *Question) notice.List {
 		return slices.Concat(q.doubts, f.searchNotes(q))
 	}
 
-	chosen := cmp.Or(f.chosenHardware(), f.sufficient, f.decisive())
+	chosen := f.proposed()
 	return slices.Concat(f.choiceNotes, f.hardwareNotes(), f.recordNotes(q), q.limitNotes, f.deadlockNotes(q), f.undoneNotes(), f.overloadNotes(),
 		chosen.FloorNotes(), f.excessQuotaNotes(),
 		chosen.LowerTierNotes(), UnshownVictimNotes(q.given, q.Targets, chosen.TierFigures()),
@@ -96,6 +96,11 @@ func (f *PolicyResult) chosenHardware() *Point {
 		return f.Choice.point
 	}
 	return nil
+}
+
+// proposed returns the point that the notes on a size are about. Without an answer, that is the last value.
+func (f *PolicyResult) proposed() *Point {
+	return cmp.Or(f.chosenHardware(), f.sufficient, f.decisive())
 }
 
 func (f *PolicyResult) hardwareNotes() notice.List {

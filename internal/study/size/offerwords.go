@@ -41,13 +41,6 @@ func (o Offer) helps() bool { return o.Point != nil || o.NodesAtEqualSpeed != ni
 // Help reports whether some offer helps.
 func (offers Offers) Help() bool { return slices.ContainsFunc(offers, Offer.helps) }
 
-func (offers Offers) names() (names []string) {
-	for i := range offers {
-		names = append(names, offers[i].Name)
-	}
-	return names
-}
-
 // Purchase words the nodes of an offer that has some.
 func (o *Offer) Purchase() string {
 	return Lot{Name: o.Name, IsOffer: true, GPUModel: o.GPUModel}.words(*o.Nodes)
@@ -103,7 +96,8 @@ func (offers Offers) sentences(currency string) conclusion {
 	case cheapest == nil:
 		return decided("The offers cannot be compared, because nobody has stated how fast their GPUs are against today's.", answer.Figures.Of(offers[0].unstated)...)
 	case len(undecided) > 0:
-		depends := fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated.", text.List(undecided.names()))
+		names := lists.Map(undecided, func(o Offer) string { return o.Name })
+		depends := fmt.Sprintf("Which offer is cheapest depends on the speed of %s, which nobody has stated.", text.List(names))
 		known := fmt.Sprintf("Buying %s meets the target for %s an hour.", cheapest.Purchase(), tableprint.Money(*cheapest.CostPerHour, currency))
 		return decided(depends, answer.Figures.Of(known)...)
 	}

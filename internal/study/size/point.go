@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/report"
 )
@@ -70,12 +71,7 @@ func (p *Point) sum(need int) {
 	p.ResizedModel = p.Seeds[0].models.ResizedModel
 	p.Floor = p.Seeds[0].models.Floor
 	p.ModelLoads = metrics.MeanLoads(lists.Map(p.Seeds, func(s Seed) metrics.ModelLoads { return s.models.ModelLoads }))
-	load := p.median(func(s *Seed) float64 {
-		if s.OfferedLoad == nil {
-			return math.Inf(1)
-		}
-		return *s.OfferedLoad
-	})
+	load := p.median(func(s *Seed) float64 { return file.Or(s.OfferedLoad, math.Inf(1)) })
 	p.OfferedLoad = tableprint.Finite(load)
 	for _, v := range p.Seeds[0].Metrics {
 		if _, isMetric := report.LookupMetric(v.Name); !isMetric {

@@ -68,14 +68,7 @@ func (q *Question) replaysFor(own *scenario.Scenario) int {
 func (q *Question) timesIn(run report.Run) report.Values {
 	names := lists.Map(file.WaitStatistics, record.MetricOf)
 	for _, t := range lists.Filter(q.Targets, Target.BoundsTime) {
-		names = append(names, t.Metric)
-		if isDelay(t.Metric) {
-			group, _ := metrics.Scope(t.Metric)
-			names = append(names, undoneOf(t.Metric), metrics.UndoneJobs, group+record.MetricOf("mean"))
-		}
-		if t.Of != "" {
-			names = append(names, t.Of)
-		}
+		names = append(names, t.judgedBy()...)
 	}
 	return lists.Map(lists.Distinct(names), func(name string) report.Value {
 		seconds, isFinite := run.Metrics.Followed(name)
@@ -195,7 +188,9 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	seed.times = append(seed.times[:1:1], later.judged...)
 	seed.lacksReplays = false
 	seed.basis.Replays = len(seed.times)
-	seed.takeIdleHours(later.measured)
+	run := *seed.outline
+	run.Replays = append([]metrics.Replay{{Figures: metrics.FirstFigures(&run)}}, later.measured...)
+	seed.takeIdleHours(&run)
 	if own.Replays <= 1 { // with stated replays, the run has the means already
 		seed.takeTierFigures(later.measured)
 	}
@@ -220,11 +215,9 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	}
 }
 
-// takeIdleHours makes the idle GPU-hours of a run means of all its replays.
-func (seed *Seed) takeIdleHours(later []metrics.Replay) {
-	run := *seed.outline
-	run.Replays = append([]metrics.Replay{{Figures: metrics.FirstFigures(&run)}}, later...)
-	alone := &ranking.Candidate{Runs: []*metrics.Run{&run}}
+// takeIdleHours gives a seed the idle GPU-hours of a run, which are means if that has replays.
+func (seed *Seed) takeIdleHours(run *metrics.Run) {
+	alone := &ranking.Candidate{Runs: []*metrics.Run{run}}
 	seed.held, _ = ranking.Held.Of(alone)
 	seed.free, _ = ranking.Free.Of(alone)
 }

@@ -25,9 +25,6 @@ type Today struct {
 
 func (t *Today) missedInRecord() bool { return t != nil && t.RecordedMet != nil && !*t.RecordedMet }
 
-// Choice returns today's nodes, for Answer.Try.
-func (t *Today) Choice() *Choice { return &Choice{point: t.point} }
-
 func (t *Today) suffices() bool { return t.point.suffices() }
 
 // aside evaluates a number of nodes apart from the curve, with the kinds and quotas that a question gives them.
