@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // addDump adds to a plan what only the dump of a cluster shows.
@@ -16,11 +17,11 @@ func (f *decisionFlags) addDump(found *plan.Plan) {
 		return
 	}
 	if f.start.trace == "" {
-		isShort := found.Obstacle == plan.TooShort || found.Obstacle == plan.DoubtfulLoad && im.HasLittleHistory()
+		isShort := found.Obstacle == size.TooShort || found.Obstacle == size.DoubtfulLoad && im.HasLittleHistory()
 		if isShort {
 			found.DeclineShortDump(len(im.Jobs), im.Span())
 		}
-		if isShort || found.Obstacle == plan.DoubtfulLoad {
+		if isShort || found.Obstacle == size.DoubtfulLoad {
 			found.MoreHistory = moreHistory(f.start.dump)
 		}
 	}

@@ -152,7 +152,7 @@ func TestAPlanNamesAShortLog(t *testing.T) {
 	if p := answerOf[plan.Plan](t, command+"p95<=30m"); !strings.Contains(strings.Join(p.Hazards, " "), "This rests on a log of only 10h.") {
 		t.Error(p.Decision)
 	}
-	if p := answerOf[plan.Plan](t, command+"p95<=6h"); p.Obstacle != plan.TooShort {
+	if p := answerOf[plan.Plan](t, command+"p95<=6h"); p.Obstacle != size.TooShort {
 		t.Error(p.Decision)
 	}
 }
@@ -191,9 +191,9 @@ func TestPlanCannotTell(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	inRecordedLogs(t)
-	for flags, want := range map[string]plan.Cause{
-		"late-jobs.csv.gz --nodes 400x8":                                               plan.DoubtfulLoad,
-		"late-jobs.csv.gz --nodes 4x8 --set workload.trace.window.to=6h --accept-load": plan.TooShort,
+	for flags, want := range map[string]size.Obstacle{
+		"late-jobs.csv.gz --nodes 400x8":                                               size.DoubtfulLoad,
+		"late-jobs.csv.gz --nodes 4x8 --set workload.trace.window.to=6h --accept-load": size.TooShort,
 	} {
 		p := answerOf[plan.Plan](t, "plan "+flags)
 		if p.Obstacle != want || p.Nodes.ToBuy != nil || !strings.HasPrefix(p.Decision, "This log cannot tell") {

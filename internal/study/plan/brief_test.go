@@ -52,7 +52,7 @@ func TestUnknownLimitsGetTheSizesOfOnePoolAndNoPurchase(t *testing.T) {
 		if !strings.Contains(brief, want) || !strings.Contains(brief, "--quotas none") || strings.Contains(brief, "buy 2") {
 			t.Errorf("%d queues: %s", queues, brief)
 		}
-		if p.Obstacle != UnknownLimits || p.Nodes.ToBuy != nil {
+		if p.Obstacle != size.UnknownLimits || p.Nodes.ToBuy != nil {
 			t.Errorf("%d queues: the plan is %s, because %s", queues, p.Kind, p.Obstacle)
 		}
 	}
@@ -107,7 +107,7 @@ func TestSomeHoursOfLogSupportNoPurchase(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if brief := briefOf(t, p); p.Obstacle != TooShort || p.Nodes.ToBuy != nil || !strings.Contains(brief, "not even one whole day") {
+	if brief := briefOf(t, p); p.Obstacle != size.TooShort || p.Nodes.ToBuy != nil || !strings.Contains(brief, "not even one whole day") {
 		t.Errorf("%q in %s", p.Obstacle, brief)
 	}
 }

@@ -23,7 +23,7 @@ import (
 // checkLog gives a plan its Check.
 func (s *steps) checkLog(p *Plan) {
 	p.Check = p.Record.Check(cmp.Or(s.logged, s.today))
-	if p.Obstacle == DoubtfulLoad && p.Check == nil { // the plan has ended with its advice, which may have a record
+	if p.Obstacle == size.DoubtfulLoad && p.Check == nil { // the plan has ended with its advice, which may have a record
 		p.Check = s.all.advice.Check
 		return
 	}

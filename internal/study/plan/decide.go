@@ -24,9 +24,9 @@ import (
 // evidence is all that decides the kind of a plan.
 type evidence struct {
 	verdict  advise.Verdict
-	obstacle Cause        // "" if the log supports a purchase
-	match    record.Match // "" without a record
-	metInLog bool         // the record meets the targets, on this very cluster
+	obstacle size.Obstacle // "" if the log supports a purchase
+	match    record.Match  // "" without a record
+	metInLog bool          // the record meets the targets, on this very cluster
 
 	audited    bool // see isAudited
 	outOfReach bool // no cluster meets the user's own targets, even at the low end of its range
@@ -59,15 +59,15 @@ func (n need) exceeds(other need) bool {
 func (n need) isBelow(other need) bool { return n.isKnown && (!other.isKnown || other.exceeds(n)) }
 
 // decide returns the kind of a decision and, for CannotTell, its cause.
-func decide(e evidence) (Kind, Cause) {
+func decide(e evidence) (Kind, size.Obstacle) {
 	// 1. A load that is not the cluster's supports nothing.
 	if e.verdict == advise.Doubtful {
-		return CannotTell, DoubtfulLoad
+		return CannotTell, size.DoubtfulLoad
 	}
 
 	// 2. Nor does a log in which the search for nodes has found an obstacle. A quota that a dump lacks only stands in the way of nodes.
 	changesSuffice := e.withChanges.isNothing() && !e.rents
-	isObstructed := e.obstacle != "" && (e.obstacle != UnlistedQuotas || !changesSuffice)
+	isObstructed := e.obstacle != "" && (e.obstacle != size.UnlistedQuotas || !changesSuffice)
 	if isObstructed && e.verdict == advise.Unranked { // that says more, as when no job is measured at all
 		return CannotTell, UnknownOutcomes
 	}
@@ -92,7 +92,7 @@ func decide(e evidence) (Kind, Cause) {
 	case e.audited:
 		return Options, ""
 	case onlySimulationMeets && e.match != record.Good:
-		return CannotTell, UnexplainedWaits
+		return CannotTell, size.UnexplainedWaits
 	case onlySimulationMeets:
 		return CannotTell, Unconfirmed
 	default:
@@ -319,7 +319,7 @@ func (s *Sizing) waitAt(nodes int) float64 {
 // reachableTarget returns a round target below today's wait for which the plan would have a size, or "".
 func (s *steps) reachableTarget(p *Plan) string {
 	const room, hour = 1.2, 3600 // the lowest wait of a curve takes a cluster that is nearly idle
-	lacksSize := p.Obstacle == Unconfirmed || p.Obstacle == UnexplainedWaits || p.Obstacle == NoSize
+	lacksSize := p.Obstacle == Unconfirmed || p.Obstacle == size.UnexplainedWaits || p.Obstacle == NoSize
 	var lowest, today float64
 	switch {
 	case len(s.targets) > 1:
@@ -371,7 +371,7 @@ func (s *steps) decided(p *Plan) *sizing {
 // countNodes fills in the sizes and the purchase. A plan that cannot tell has no purchase, and has sizes only
 // if they would hold under the limits that it has assumed.
 func (s *steps) countNodes(p *Plan) {
-	if p.Kind == CannotTell && p.Obstacle != UnknownLimits {
+	if p.Kind == CannotTell && p.Obstacle != size.UnknownLimits {
 		return
 	}
 	fewest := func(found *sizing) *int {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestDecide(t *testing.T) {
@@ -14,7 +15,7 @@ func TestDecide(t *testing.T) {
 		name  string
 		e     evidence
 		kind  Kind
-		cause Cause
+		cause size.Obstacle
 	}{
 		{"today suffices", evidence{asIs: more(0), withChanges: more(0)}, Keep, ""},
 		{"a change suffices", evidence{asIs: more(4), withChanges: more(0)}, Change, ""},
@@ -25,8 +26,8 @@ func TestDecide(t *testing.T) {
 		{"a change that only cures a deadlock", evidence{asIs: more(4), withChanges: more(4), curesDeadlock: true}, ChangeAndBuy, ""},
 		{"a cure that costs nodes", evidence{asIs: more(4), withChanges: more(5), curesDeadlock: true}, Buy, ""},
 		{"a good match that confirms no size", evidence{match: record.Good, simulationMeets: true}, CannotTell, Unconfirmed},
-		{"a dump without its quotas", evidence{obstacle: UnlistedQuotas, asIs: more(4)}, CannotTell, UnlistedQuotas},
-		{"a change that needs no quota", evidence{obstacle: UnlistedQuotas, asIs: more(4), withChanges: more(0)}, Change, ""},
+		{"a dump without its quotas", evidence{obstacle: size.UnlistedQuotas, asIs: more(4)}, CannotTell, size.UnlistedQuotas},
+		{"a change that needs no quota", evidence{obstacle: size.UnlistedQuotas, asIs: more(4), withChanges: more(0)}, Change, ""},
 		{"an audit without a size", evidence{audited: true, match: record.Poor}, Options, ""},
 		{"an audit whose low ends miss", evidence{audited: true, outOfReach: true, rents: true}, OutOfReach, ""},
 		{"today suffices only with an operator", evidence{asIs: more(0), withChanges: more(0), sparesOperator: true}, Change, ""},
@@ -35,13 +36,13 @@ func TestDecide(t *testing.T) {
 		{"a record that met the target on an overloaded cluster", evidence{match: record.Good, metInLog: true, asIs: more(2)}, Buy, ""},
 		{"a good match and no size at all", evidence{match: record.Good}, CannotTell, NoSize},
 		{"no size", evidence{}, CannotTell, NoSize},
-		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: more(0)}, CannotTell, DoubtfulLoad},
-		{"a short log that met the target", evidence{obstacle: TooShort, metInLog: true, asIs: more(0)}, CannotTell, TooShort},
+		{"a doubtful load", evidence{verdict: advise.Doubtful, asIs: more(0)}, CannotTell, size.DoubtfulLoad},
+		{"a short log that met the target", evidence{obstacle: size.TooShort, metInLog: true, asIs: more(0)}, CannotTell, size.TooShort},
 		{"a purchase that a change might spare", evidence{verdict: advise.TooShort, asIs: more(4)}, Buy, ""},
 		{"jobs without an end", evidence{verdict: advise.Unranked, asIs: more(0)}, CannotTell, UnknownOutcomes},
 		{"a poor match that is corrected", evidence{match: record.Poor, asIs: more(4)}, Buy, ""},
-		{"a record that no size meets", evidence{match: record.Fair, simulationMeets: true}, CannotTell, UnexplainedWaits},
-		{"unknown limits", evidence{obstacle: UnknownLimits, asIs: more(0)}, CannotTell, UnknownLimits},
+		{"a record that no size meets", evidence{match: record.Fair, simulationMeets: true}, CannotTell, size.UnexplainedWaits},
+		{"unknown limits", evidence{obstacle: size.UnknownLimits, asIs: more(0)}, CannotTell, size.UnknownLimits},
 		{"a record that met the target", evidence{match: record.Poor, metInLog: true, asIs: more(0)}, Keep, ""},
 		{"a change that takes more nodes of a cheaper offer", evidence{asIs: priced(2, 50), withChanges: priced(3, 40)}, ChangeAndBuy, ""},
 		{"a change that takes a dearer offer", evidence{asIs: priced(3, 40), withChanges: priced(2, 50)}, Buy, ""},

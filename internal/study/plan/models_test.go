@@ -63,7 +63,7 @@ func TestAPlanForAModelThatOnlyGuessedPodsNeed(t *testing.T) {
 	if p := planFor("h100"); p.Kind != Buy || *p.Nodes.ToBuy != 1 || !reflect.DeepEqual(p.statement.premises, size.PodsPremise(8)) {
 		t.Errorf("decision = %q, want 1 node with the pods as its premise", p.Decision)
 	}
-	if p := planFor("l40s"); p.Obstacle != NoJobs {
-		t.Errorf("obstacle = %q, want %q", p.Obstacle, NoJobs)
+	if p := planFor("l40s"); p.Obstacle != size.NoJobs {
+		t.Errorf("obstacle = %q, want %q", p.Obstacle, size.NoJobs)
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 const expectedWork = `cluster: {synthetic: {hosts: 30, gpus: 8}}
@@ -24,9 +26,9 @@ func TestThePlanOfANewClusterBuysAllItsNodes(t *testing.T) {
 }
 
 func TestANewClusterWithoutASize(t *testing.T) {
-	for want, text := range map[Cause]string{
-		NoSize:       expectedWork + "timing: {bind: 2h}",
-		DoubtfulLoad: strings.Replace(expectedWork, "{jobs:", "{holes: [{lacks: other-users, detail: one team}], jobs:", 1),
+	for want, text := range map[size.Obstacle]string{
+		NoSize:            expectedWork + "timing: {bind: 2h}",
+		size.DoubtfulLoad: strings.Replace(expectedWork, "{jobs:", "{holes: [{lacks: other-users, detail: one team}], jobs:", 1),
 	} {
 		if p := planOf(t, text); p.Kind != CannotTell || p.Obstacle != want || p.Nodes.ToBuy != nil {
 			t.Errorf("kind = %s, obstacle = %q, nodes = %+v, want no size because of %q", p.Kind, p.Obstacle, p.Nodes, want)

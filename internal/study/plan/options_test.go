@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -86,7 +87,7 @@ workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, du
 `
 	p := planOf(t, site+"offers: [{name: cheap, gpus: 8, nodeHour: 5}]")
 	table, replays := p.offersTable()
-	if p.Offer != "cheap" || len(p.BesideOffers) != 3 || len(p.Table().Rows) != 4 {
+	if p.Offer != "cheap" || len(p.BesideOffers) != 3 || len(p.brief(answer.Text).Table.Rows) != 4 {
 		t.Fatalf("%s %v", p.Decision, table.Rows)
 	}
 	for i, added := range []int{1, 3, 5} {
@@ -99,6 +100,6 @@ workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, du
 	}
 
 	if p := planOf(t, site+"offers: [{name: small, gpus: 4, nodeHour: 1}]"); !p.showsSizes() {
-		t.Errorf("an offer that does not help hides the sizes: %v", p.Table().Rows)
+		t.Errorf("an offer that does not help hides the sizes: %v", p.brief(answer.Text).Table.Rows)
 	}
 }

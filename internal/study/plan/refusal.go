@@ -20,14 +20,14 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 
 	r := &size.Refusal{Obstacle: p.Obstacle}
 	switch p.Obstacle {
-	case DoubtfulLoad:
+	case size.DoubtfulLoad:
 		if s.all.advice.Record.NeverRun() != nil {
 			r = size.RefusalOfReplay()
 			r.Obstacle = p.Obstacle
 			return r
 		}
 		return size.RefusalOfLoad(record.Doubts(s.today))
-	case UnexplainedWaits:
+	case size.UnexplainedWaits:
 		return size.UnexplainedBy(p.Record)
 	case Unconfirmed:
 		r.Because, r.More = "no size meets the target once the recorded waits are taken into account", p.unconfirmedSentences()

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // Each day, two small jobs spread over both nodes, and keep a large one waiting.
@@ -41,7 +43,7 @@ func TestAPlanShowsNoSmallerClusterForAnAssumedScheduler(t *testing.T) {
 	if *p.Nodes.AsIs != 2 {
 		t.Errorf("fewest nodes = %d, want 2", *p.Nodes.AsIs)
 	}
-	if rows := p.Table().Rows; len(rows) != 1 {
+	if rows := p.brief(answer.Text).Table.Rows; len(rows) != 1 {
 		t.Errorf("rows = %q, want only today's", rows)
 	}
 }
@@ -53,8 +55,8 @@ func TestNoPlanRestsOnAnAssumedSchedulerThatWaitsFarLongerThanTheLog(t *testing.
 		log += fmt.Sprintf("%d,10,4,0\n%d,9,4,0\n%d,1,8,1\n%d,1,16,0\n", 24*day, 24*day+1, 24*day+2, 24*day+16)
 	}
 
-	if p := planWithPolicies(t, "[per-pod, gang]", 2, log); p.Obstacle != UnexplainedWaits {
-		t.Errorf("obstacle = %q, want %q: %s", p.Obstacle, UnexplainedWaits, p.Decision)
+	if p := planWithPolicies(t, "[per-pod, gang]", 2, log); p.Obstacle != size.UnexplainedWaits {
+		t.Errorf("obstacle = %q, want %q: %s", p.Obstacle, size.UnexplainedWaits, p.Decision)
 	}
 	if p := planWithPolicies(t, "[per-pod]", 2, log); p.Obstacle != "" {
 		t.Errorf("obstacle = %q for a stated scheduler, want none", p.Obstacle)

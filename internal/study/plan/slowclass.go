@@ -19,23 +19,15 @@ type SlowClass struct {
 	IsUnsized bool `json:"others_unsized,omitempty"` // they miss the target too, and no run gives ToBuy
 }
 
-// findCondition finds the part of the log on which the decision rests. A plan has at most one, and may have its Burst already.
-func (s *steps) findCondition(ctx context.Context, p *Plan) (err error) {
-	p.SlowClass, err = s.slowClassOf(ctx, p)
-	if p.Burst != nil {
-		p.weighBurst()
+// keepOneCondition leaves a plan that has both a Burst and a SlowClass with the one that spares more nodes.
+func (p *Plan) keepOneCondition() {
+	switch class := p.SlowClass; {
+	case p.Burst == nil || class == nil:
+	case !class.IsUnsized && class.ToBuy < p.Burst.ToBuy:
+		p.Burst, p.userBurst = nil, nil
+	default:
+		p.SlowClass = nil
 	}
-	return err
-}
-
-// weighBurst keeps the condition that spares more nodes.
-func (p *Plan) weighBurst() {
-	if class := p.SlowClass; class != nil && !class.IsUnsized && class.ToBuy < p.Burst.ToBuy {
-		p.Burst = nil
-		p.userBurst = nil
-		return
-	}
-	p.SlowClass = nil
 }
 
 // restsOnBurst reports whether a plan needs no slow class beside its Burst.

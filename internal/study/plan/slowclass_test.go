@@ -16,7 +16,7 @@ func TestABurstGivesWayToWhatSparesMore(t *testing.T) {
 	} {
 		p := &c.plan
 		p.Nodes.Today, p.Burst = 4, &size.Burst{ToBuy: 2}
-		p.weighBurst()
+		p.keepOneCondition()
 		if hasOther := p.SlowClass != nil; (p.Burst != nil) != c.keepsBurst || hasOther == c.keepsBurst || p.restsOnBurst() {
 			t.Errorf("%s: the burst is %+v", name, p.Burst)
 		}

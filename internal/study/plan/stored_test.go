@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 func TestOnlyOfferedChangesHavePatches(t *testing.T) {
@@ -15,7 +16,7 @@ func TestOnlyOfferedChangesHavePatches(t *testing.T) {
 		"needed":           {Plan{Kind: Change, Changes: one}, true},
 		"set aside":        {Plan{Kind: Buy, SetAside: one}, false},
 		"unconfirmed size": {Plan{Kind: CannotTell, Obstacle: Unconfirmed, Changes: one}, true},
-		"unsupported":      {Plan{Kind: CannotTell, Obstacle: UnexplainedWaits, Changes: one}, false},
+		"unsupported":      {Plan{Kind: CannotTell, Obstacle: size.UnexplainedWaits, Changes: one}, false},
 	} {
 		if got := c.plan.HasPatches(); got != c.want {
 			t.Errorf("%s: got %v", name, got)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -15,43 +14,27 @@ import (
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
-// Table has the sizes of the plan or, if the decision is between those, its mixes of owned and rented nodes or its offers. It has
-// no rows if nothing was simulated.
-func (p *Plan) Table() tableprint.Grid {
+// table has the sizes of the plan or, if the decision is between those, its mixes of owned and rented nodes or its offers. It has
+// no rows if nothing was simulated. It also returns the replays behind the rows that mark theirs.
+func (p *Plan) table() (tableprint.Grid, ranking.WaitReplays) {
 	switch {
 	case p.IsWhole:
-		return p.Opening.Brief().Table
-	case len(p.HardwareTable().Rows) > 0:
-		return p.HardwareTable()
+		return p.Opening.Brief().Table, nil
+	case p.Mix != nil && p.Mix.Priced && !p.showsSizes():
+		return p.Mix.Table(p.Metric), nil
+	case p.Mix == nil && p.Offers.Help():
+		return p.offersTable()
 	}
-	return answer.SizeTable("nodes", p.sizeRows())
-}
-
-// HardwareTable compares the options, the mixes or the offers. It has no rows unless the decision is between those.
-func (p *Plan) HardwareTable() tableprint.Grid {
-	switch {
-	case p.showsSizes():
-		return answer.SizeTable("nodes", p.sizeRows())
-	case p.Mix != nil:
-		return p.Mix.Table(p.Metric)
-	}
-	g, replays := p.offersTable()
-	for i, row := range g.Rows {
-		row[0] += replays.Mark(replays[i])
-	}
-	return g
+	return answer.SizeTable("nodes", p.sizeRows()), lists.Map(p.shownSizes(), func(s shownSize) int { return s.Replays })
 }
 
 // showsSizes reports whether the plan has sizes, and no offer that helps.
 func (p *Plan) showsSizes() bool { return len(p.Sizes) > 0 && !p.Offers.Help() }
 
-// offersTable has the purchase, each offer alone, and more of today's nodes. It has no rows unless some offer helps.
+// offersTable has the purchase, each offer alone, and more of today's nodes. Some offer must help.
 func (p *Plan) offersTable() (tableprint.Grid, ranking.WaitReplays) {
 	const none = tableprint.None
 	g, replays := p.Offers.Table(p.Metric, p.Currency), p.Offers.Replays()
-	if len(g.Rows) == 0 {
-		return g, nil
-	}
 
 	rowOf := func(label string, nodes int, cost *Cost, wait string) []string {
 		perHour := none
@@ -71,25 +54,7 @@ func (p *Plan) offersTable() (tableprint.Grid, ranking.WaitReplays) {
 		}
 		g.Rows, replays = append(g.Rows, rowOf("+"+p.increase(o), o.Nodes, o.Cost, wait)), append(replays, o.Replays)
 	}
-	return g, replays
-}
-
-// replays returns those of the rows of Table.
-func (p *Plan) replays() ranking.WaitReplays {
-	switch {
-	case !p.showsSizes() && p.Mix != nil:
-		return nil
-	case p.Offers.Help():
-		_, replays := p.offersTable()
-		return replays
-	}
-	return lists.Map(p.shownSizes(), func(s shownSize) int { return s.Replays })
-}
-
-// hasNeededRow reports whether the Table has the fewest nodes of some settings.
-func (p *Plan) hasNeededRow() bool {
-	isNeeded := func(row []string) bool { return strings.HasPrefix(row[0], size.NeededRow) }
-	return !p.IsWhole && slices.ContainsFunc(p.Table().Rows, isNeeded)
+	return size.WithMarks(g, replays), replays
 }
 
 // A shownSize is a point with the reason for which the table has it.
@@ -177,7 +142,7 @@ func (p *Plan) sizeRows() []answer.SizeRow {
 
 		// The wait of a group without jobs must not read as "never".
 		expected, simulated := cmp.Or(s.wait, s.waitText()), ""
-		if s.Wait == nil && p.Obstacle == NoJobs {
+		if s.Wait == nil && p.Obstacle == size.NoJobs {
 			expected = tableprint.None
 		}
 		switch {
