@@ -49,12 +49,11 @@ func (m *MostWork) Sentences() []answer.Sentence {
 	if m == nil {
 		return nil
 	}
-	group := metrics.Group{Kind: m.Kind, Name: m.Name}
 	wait := "some of them never start"
 	if m.Seconds != nil {
 		wait = fmt.Sprintf("their simulated %s is %s", metrics.Title(m.Metric), tableprint.Rounded(*m.Seconds))
 	}
-	return answer.Reservation.Of(fmt.Sprintf("But the %s have %.0f%% of the work, and %s.", text.OneLine(group.Label()), 100*m.Share, wait))
+	return answer.Reservation.Of(fmt.Sprintf("But the %s have %.0f%% of the work, and %s.", text.OneLine(m.label()), 100*m.Share, wait))
 }
 
 // Target returns the value of --target that holds the group to the target which it misses.

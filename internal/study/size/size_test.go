@@ -444,7 +444,7 @@ func TestFormats(t *testing.T) {
 
 | nodes | met | p50 wait | p90 | p95 | max | load | useful | allocated, unused | blocked | free |
 |:--|:--|--:|--:|--:|--:|--:|--:|--:|--:|--:|
-| 4 | no | 3h | 5h30m | 6h | 6h30m | 1.25 | 100% | 0% | 0% | 0% |
+| 4 | overload | 3h | 5h30m | 6h | 6h30m | 1.25 | 100% | 0% | 0% | 0% |
 `,
 		"json": `{
   "apiVersion": "gangplan/v1",

@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
 // File is the name of the answer in the folder of `size --out`.
@@ -31,15 +30,6 @@ func Read(path string) (*Answer, error) {
 	a.question.Targets, err = ParseTargets(a.Targets)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	for k := range a.Policies {
-		f := &a.Policies[k]
-		for i := range f.Curve {
-			p := &f.Curve[i]
-			if p.SeedsMet >= max(1, a.Needed) {
-				p.onTargets = decide.Meets
-			}
-		}
 	}
 	return a, nil
 }
