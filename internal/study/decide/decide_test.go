@@ -92,3 +92,18 @@ func TestASmallerSizeCountsOnlyIfTodaysSuffices(t *testing.T) {
 		}
 	}
 }
+
+func TestLeastOfReturnsTheSetupAtTheLeastPosition(t *testing.T) {
+	const last = 8
+	for least := range last + 2 {
+		got, err := LeastOf(0, Doubling(0, last), func(at int) (*int, error) {
+			if at < least {
+				return nil, nil
+			}
+			return &at, nil
+		})
+		if err != nil || (got == nil) != (least > last) || got != nil && *got != least {
+			t.Errorf("from %d on: got %v, %v", least, got, err)
+		}
+	}
+}

@@ -86,8 +86,8 @@ replays: 2
 workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, duration: 750m}]}
 `
 	p := planOf(t, site+"offers: [{name: cheap, gpus: 8, nodeHour: 5}]")
-	table, replays := p.offersTable()
-	if p.Offer != "cheap" || len(p.BesideOffers) != 3 || len(p.brief(answer.Text).Table.Rows) != 4 {
+	table, replays := p.table()
+	if p.Offer != "cheap" || len(p.BesideOffers) != 3 || len(table.Rows) != 4 {
 		t.Fatalf("%s %v", p.Decision, table.Rows)
 	}
 	for i, added := range []int{1, 3, 5} {
@@ -95,8 +95,8 @@ workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, du
 			t.Errorf("%+v for %s, want %d more of today's nodes", o, o.Cost, added)
 		}
 	}
-	if replays[0] != 2 || p.replays().Legend() == nil {
-		t.Errorf("the replays are %v, with the legend %q", replays, p.replays().Legend())
+	if replays[0] != 2 || replays.Legend() == nil {
+		t.Errorf("the replays are %v, with the legend %q", replays, replays.Legend())
 	}
 
 	if p := planOf(t, site+"offers: [{name: small, gpus: 4, nodeHour: 1}]"); !p.showsSizes() {

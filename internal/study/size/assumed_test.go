@@ -10,7 +10,7 @@ import (
 func TestASizeNamesKueuesLackOfFlavors(t *testing.T) {
 	for _, lacksFlavors := range []bool{false, true} {
 		seeds := []Seed{{partial: partialGangs{lacksPoolFlavors: lacksFlavors}}}
-		a := Answer{Policies: []PolicyResult{{Today: &Today{point: &Point{Seeds: seeds}}}}}
+		a := Answer{Policies: []PolicyResult{{Curve: []Point{{}}, Today: &Today{point: &Point{Seeds: seeds}}}}}
 
 		if got := a.AssumedClauses(); slices.Contains(got, ranking.NoPoolFlavors) != lacksFlavors {
 			t.Errorf("lacks flavors = %t, but assumed = %q", lacksFlavors, got)

@@ -3,6 +3,7 @@ package size
 import (
 	"fmt"
 	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
@@ -269,6 +270,7 @@ func TestAPoolThatIsGivenUpLosesItsQuota(t *testing.T) {
 rented: [{name: spot, max: 4, gpus: 8, nodeHour: 30, labels: {capacity: spot}}]
 prices: {nodeHour: {default: 10}}
 flavors: [{name: reserved, nodeLabels: {capacity: reserved}}, {name: spot, nodeLabels: {capacity: spot}}]
+scale: {quotas: proportional}
 queues: [{name: q, resourceGroups: [{flavors: [{name: reserved, quota: {gpu: 16}}, {name: spot, quota: {gpu: 32}}]}]}]
 workload: {jobs: [{id: t, count: 4, gpus: 8, duration: 10m}]}
 policies: [gang]

@@ -175,10 +175,7 @@ func (h *chooser) breakEven(i int, counts []int, rival *candidate) (*BreakEven, 
 // that a purchase may rest on. It returns decide.None if not even the last one is.
 func (h *chooser) firstAccepted(n int, pairs func(at int) []string) (int, error) {
 	variants := h.over(make([][]string, n), func(at int) (*scenario.Scenario, error) { return h.q.with(pairs(at)) })
-	if err := variants.visit(n - 1); err != nil {
-		return decide.None, err
-	}
-	at, err := variants.narrow(variants.firstWith(h.accepts), h.accepts)
+	at, err := variants.narrow(n-1, h.accepts)
 	if at == decide.None {
 		return at, err
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -106,7 +107,7 @@ func (s *search) withOtherStart(f *PolicyResult) []doubt {
 
 // Further demand takes more nodes if it comes at the peaks of the log.
 func (s *search) atPeaks(f *PolicyResult) []doubt {
-	if !s.sizesOwnedNodes(f) || !s.q.spreadsGrowth {
+	if !s.sizesOwnedNodes(f) || !s.q.hasLog || !spreadsAddedJobs(&s.q.given.Parsed().Scale) {
 		return nil
 	}
 	nodes := f.sufficient.Nodes()
@@ -116,6 +117,15 @@ func (s *search) atPeaks(f *PolicyResult) []doubt {
 	d := doubt{Premise: Premise{Sets: []string{"scale.samePeaks", "true"}}, least: nodes, first: nodes, most: max(nodes, s.largestPurchase()), isCostly: true}
 	d.Alternative = Alternative{Code: OtherPeaks, Premise: "the added jobs come at today's peaks", InsteadOf: nodes}
 	return []doubt{d}
+}
+
+// spreadsAddedJobs reports whether a scale adds copies of a log's jobs at other times.
+func spreadsAddedJobs(scale *file.Scale) bool {
+	most := scale.Demand
+	for _, factor := range scale.TenantDemand {
+		most = max(most, factor)
+	}
+	return most > 1 && !scale.SamePeaks
 }
 
 // Jobs that the user adds to the log may account for some of the nodes.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -81,5 +82,23 @@ func TestASizeOfALogSaysWhatTheLogCannotShow(t *testing.T) {
 	_, f := sizeLog(t, 2, daily(3, "4,8,a"), "", "p95<=1m")
 	if !f.Notes.Has(notice.FitsLoggedJobs) || !f.Notes.Has(notice.NoRecord) {
 		t.Errorf("notes = %v, want those on a busier month and on the missing waits", f.Notes)
+	}
+}
+
+func TestOnlyASiteWithLimitsIsToldToRaiseThem(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 1, gpus: 8}}
+scale: {quotas: proportional}
+`
+	const jobs = "\nworkload: {jobs: [{id: j, tenant: a, count: 2, gpus: 8, duration: 1h}]}"
+	for limits, want := range map[string]string{
+		"policies: [gang]": "",
+		"policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}]":               answer.RaiseInProportion,
+		"policies: [slurm]\nslurm: {accounts: [{name: a}]}":                    "",
+		"policies: [slurm]\nslurm: {accounts: [{name: a, grpTRES: {gpu: 8}}]}": answer.RaiseInProportion,
+	} {
+		f, _, _ := choiceOf(t, site+limits+jobs, "max<=1m")
+		if got := f.Choice.QuotaSentence(); got != want {
+			t.Errorf("%s: sentence = %q, want %q", limits, got, want)
+		}
 	}
 }
