@@ -37,7 +37,7 @@ func TestAPlanAndASweepWithManifestsAgree(t *testing.T) {
 		t.Fatalf("the sizes of the plan are %+v, want one of 16 nodes", planned)
 	}
 
-	swept := verdictOfSweep(t, question+" --vary nodes=12,16").Values[1]
+	swept := verdictOfSweep(t, question+" --vary nodes=12,16 --steps=false").Values[1]
 	expectOneAnswer(t, way[audit.Range]{"plan", on16.Wait}, way[audit.Range]{"sweep", *swept.RealP95WaitSeconds})
 }
 

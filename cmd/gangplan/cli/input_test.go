@@ -163,9 +163,12 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 		}
 		expectCommand(t, "plan"+given+change, exitOK, "\nwhat-if ")
 		expectCommand(t, "run"+given+change+" -o brief", exitOK, "backfill (today)")
-		for _, command := range []string{"advise", "size --target p95<=60h", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
-			expectCommand(t, command+given+change+" -o brief", exitOK, "This is with a quota of 16 GPUs for b. Without that, the p95 wait is")
+		const ofToday = "This is with a quota of 16 GPUs for b. Without that, the p95 wait is"
+		for _, command := range []string{"advise", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
+			expectCommand(t, command+given+change+" -o brief", exitOK, ofToday)
 		}
+		// The match is too poor for a purchase.
+		expectCommand(t, "size --target p95<=60h"+given+change+" -o brief", exitFailed, ofToday)
 	}
 }
 
