@@ -10,7 +10,7 @@ import (
 func TestTheTextOfABarStaysAtItsEndBesideALongRange(t *testing.T) {
 	layer := Layer{Values: []float64{7, 7}, Texts: []string{"plain", "ranged"}, Ranges: []Range{{7, 7}, {0, 35}}}
 	bars := &Bars{Grouped: true, Categories: []string{"a", "b"}, Layers: []Layer{layer}}
-	page := textsOf(t, &Chart{Fitted: true, Panels: []Panel{{Bars: bars}}})
+	page := textsOf(t, &Chart{Panels: []Panel{{Bars: bars}}})
 
 	leftOf := func(words string) float64 {
 		return page.Texts[slices.IndexFunc(page.Texts, func(text svgtext.Text) bool { return text.Words == words })].Left

@@ -20,9 +20,6 @@ type namedGroup struct {
 
 // namedGroup returns the first group of bars that has room for every name in a chart of a width, or nil.
 func (c *Chart) namedGroup(width vg.Length) *namedGroup {
-	if !c.Fitted {
-		return nil
-	}
 	for i := range c.Panels {
 		p := &c.Panels[i]
 		if !p.hasNamedLayers() || len(p.Bars.Layers) < c.mostLayers() { // half a legend would remain

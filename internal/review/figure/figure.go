@@ -13,21 +13,19 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// Chart is one or more panels with a shared title and legend.
+// Chart is one or more panels with a shared title and legend. The legend and the label of Y stand above the panels, a few curves
+// or bars are named where they stand, and an axis of bars is extended for their texts.
 type Chart struct {
 	Title   string // the main finding; wrapped
 	Caption string // method and omissions, below the panels; wrapped
 	Panels  []Panel
 	Columns int // of panels, filled row by row; 0 is one
 
-	Width, Height float64 // inches; 0 means a width of 8 and a height that fits the panels
+	// Width and Height are in inches. 0 means a width of 8, and a height at which no text is cut. What does not fit a stated size is
+	// drawn smaller.
+	Width, Height float64
 
 	Subtitle string // continues the title in smaller type; wrapped
-
-	// Fitted puts the legend and the label of Y above the panels, names a few curves or bars where they stand, and extends an axis of
-	// bars for their texts. Unless the chart has a Height, it gets one at which no text is cut.
-	// What does not fit a stated size is drawn smaller.
-	Fitted bool
 
 	Table *Table // in place of the panels
 
@@ -145,7 +143,7 @@ type Bars struct {
 }
 
 // Heat is a heat map in which larger is darker. NaN is white, and crossed out unless it has a text; +Inf is dark red.
-// In a Fitted chart each Label has its own scale, and there is a colour bar only for maps of one Label that lack Texts.
+// Each Label has its own scale, and there is a colour bar only for maps of one Label that lack Texts.
 type Heat struct {
 	Columns, Rows []string // the first row is on top
 	Values        [][]float64
@@ -159,7 +157,7 @@ type Heat struct {
 	Outlines []Outline
 }
 
-// Outline points out some cells of a heat map. Its name gets an entry in the legend of a Fitted chart.
+// Outline points out some cells of a heat map. Its name gets an entry in the legend.
 type Outline struct {
 	Name   string
 	Color  Color
@@ -210,22 +208,20 @@ func WritePDF(w io.Writer, first *Chart, further ...*Chart) error {
 	return err
 }
 
-// Chart dimensions, and the height added by each further row of panels.
+// Chart dimensions, in inches.
 const (
-	usualWidth, usualHeight, moreHeight = 8, 4.5, 1.8
-	minWidth, minHeight, maxSize        = 2, 1.5, 100
+	usualWidth                   = 8
+	minWidth, minHeight, maxSize = 2, 1.5, 100
 )
 
 // size returns the size in points.
 func (c *Chart) size() (width, height vg.Length) {
-	w := cmp.Or(c.Width, usualWidth)
-	if c.Fitted && c.Height == 0 {
-		width = vg.Length(w) * vg.Inch
-		scale := dpiFor(width) / dpi
-		return width, roundedTo(scale*c.fittedHeight(width/scale), 1)
+	width = vg.Length(cmp.Or(c.Width, usualWidth)) * vg.Inch
+	if c.Height != 0 {
+		return width, vg.Length(c.Height) * vg.Inch
 	}
-	h := cmp.Or(c.Height, usualHeight+float64(moreHeight*float64(c.rows()-1)))
-	return vg.Length(w) * vg.Inch, vg.Length(h) * vg.Inch
+	scale := dpiFor(width) / dpi
+	return width, roundedTo(scale*c.fittedHeight(width/scale), 1)
 }
 
 func (c *Chart) columns() int { return max(1, min(c.Columns, len(c.Panels))) }

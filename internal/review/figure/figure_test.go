@@ -164,11 +164,11 @@ func texts(t *testing.T, svg []byte) string {
 
 func TestSVGText(t *testing.T) {
 	for name, want := range map[string]string{
-		"lines":   "cpu100: <GPUs> used & free|cpu100: <GPUs> used & free|first-fit|best-fit|fgd|0|20|40|60|80|100|120|0|20|40|60|80|asked for (% of GPUs)|used (%)",
+		"lines":   "asked for (% of GPUs)|used (%)|first-fit|best-fit|fgd",
 		"log":     "half of all jobs start within 30s|over 20 jobs|gang|per-pod|0|1|10|60|600|3,600|21,600|86,400|0|20",
 		"stacks":  "two stacks|free|held|useful|0|2,000", // top layer first
-		"bars":    "bars|useful|held|free|0|2|4|6|8|10|per-pod|gang|gang-topology,level=rack,|mode=preferred|50%|70%|20%|60%|GPU-hours",
-		"heat":    "wait, p95 (s)|0|20|40|60|80|1m|5m|30s|60s|0|40|never|90|timeout|backoff",
+		"bars":    "bars|useful|held|free|0|2|4|6|8|10|12|per-pod|gang|gang-topology,level=rack,|mode=preferred|50%|70%|20%|60%|GPU-hours",
+		"heat":    "wait, p95 (s)|1m|5m|30s|60s|0|40|never|90|backoff|timeout",
 		"band":    "racks",
 		"ordered": "no job has an all-reduce",
 	} {
@@ -258,24 +258,17 @@ func TestAnyText(t *testing.T) {
 	}
 }
 
-// Rows add to the height, columns do not.
-func TestSize(t *testing.T) {
-	for _, c := range []struct {
-		panels, columns int
-		width, high     float64
-		wantW, wantHigh float64
-	}{
-		{0, 0, 0, 0, 8, 4.5},
-		{3, 0, 0, 0, 8, 8.1},
-		{3, 2, 0, 0, 8, 6.3},
-		{2, 5, 0, 0, 8, 4.5},
-		{3, 1, 5, 0, 5, 8.1},
-		{3, 1, 5, 3, 5, 3},
-	} {
-		chart := Chart{Panels: make([]Panel, c.panels), Columns: c.columns, Width: c.width, Height: c.high}
-		if w, h := chart.size(); math.Abs(w.Points()/72-c.wantW) > 1e-9 || math.Abs(h.Points()/72-c.wantHigh) > 1e-9 {
-			t.Errorf("%+v: %v x %v inches", c, w.Points()/72, h.Points()/72)
-		}
+func TestRowsAddToTheHeightUnlessItIsStated(t *testing.T) {
+	heightOf := func(c Chart) float64 {
+		_, height := c.size()
+		return height.Points()
+	}
+	panels := make([]Panel, 3)
+	if rows, columns := heightOf(Chart{Panels: panels}), heightOf(Chart{Panels: panels, Columns: 3}); rows <= columns {
+		t.Errorf("three rows take %g points, and three columns %g", rows, columns)
+	}
+	if got := heightOf(Chart{Panels: panels, Height: 3}); got != 3*72 {
+		t.Errorf("a height of 3 inches takes %g points", got)
 	}
 }
 

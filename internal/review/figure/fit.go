@@ -18,11 +18,10 @@ const minPanel = 50
 
 // A frame is the room that each panel of a chart has.
 type frame struct {
-	vg.Point           // the lengths of the axes, roughly
-	rowWidth vg.Length // at which the name of a row wraps
-	barText  vg.Length // kept free beyond the stated end of an axis of bars
-	cellText vg.Length // the width of the widest text in a heat map
-	isFitted bool
+	vg.Point            // the lengths of the axes, roughly
+	rowWidth vg.Length  // at which the name of a row wraps
+	barText  vg.Length  // kept free beyond the stated end of an axis of bars
+	cellText vg.Length  // the width of the widest text in a heat map
 	title    text.Style // of a panel
 
 	yLabelLines int  // between the title and the data of each panel
@@ -33,13 +32,9 @@ type frame struct {
 func (c *Chart) frameIn(area vg.Point) frame {
 	area.X -= c.stripWidth()
 	columns := vg.Length(c.columns())
-	f := frame{isFitted: c.Fitted, title: c.prose(titleStyle), rowWidth: 128}
-	f.X, f.Y = area.X/columns-axesWidth, area.Y/vg.Length(c.rows())-axesHeight
-	if !c.Fitted {
-		return f
-	}
+	f := frame{title: c.prose(titleStyle), rowWidth: max(105, 0.27*area.X)}
+	f.Y = area.Y/vg.Length(c.rows()) - axesHeight
 
-	f.rowWidth = max(105, 0.27*area.X)
 	names := make([]vg.Length, c.columns())
 	for i, p := range c.Panels {
 		column := &names[i%len(names)]
@@ -105,23 +100,10 @@ func (c *Chart) textHeight(width vg.Length) vg.Length {
 
 // bodyFits reports whether an area has room for all that stands between the title and the caption.
 func (c *Chart) bodyFits(area vg.Point) bool {
-	if !c.Fitted { // which cuts its texts instead
-		f := c.frameIn(area)
-		return f.X+axesWidth >= minPanel+c.legendWidth(area.X) && f.Y+axesHeight >= minPanel+c.legendHeight(area.Y)
-	}
 	return c.isWideEnough(area) && c.bodyHeight(area.X, tightRoom) <= area.Y
 }
 
-// legendWidth and legendHeight are the most that a legend beside or below the panels takes from each of them.
-func (c *Chart) legendWidth(width vg.Length) vg.Length {
-	return (max(shadeWidth, width*mostLegendWidth) + gutter) / vg.Length(c.columns())
-}
-
-func (c *Chart) legendHeight(height vg.Length) vg.Length {
-	return min(height*mostLegendHeight, vg.Length(len(c.entries()))*entryStep) / vg.Length(c.rows())
-}
-
-// isWideEnough reports whether the panels of a fitted chart can have their texts without splitting a word.
+// isWideEnough reports whether the panels can have their texts without splitting a word.
 func (c *Chart) isWideEnough(area vg.Point) bool {
 	if c.Table != nil {
 		return c.Table.width() <= area.X
@@ -167,7 +149,7 @@ func (c *Chart) fittedHeight(width vg.Length) vg.Length {
 	return 2*margin + c.textHeight(width) + vg.Length(scale*c.bodyHeight(width/scale, usualRoom))
 }
 
-// bodyHeight is that of the legend and the panels of a fitted chart, or of its table.
+// bodyHeight is that of the legend and the panels, or of the table.
 func (c *Chart) bodyHeight(width vg.Length, r room) vg.Length {
 	if c.Table != nil {
 		return c.Table.height(width, c.prose(smallStyle))

@@ -62,7 +62,7 @@ func (m heatMark) Plot(c draw.Canvas, p *plot.Plot) {
 // groupGap parts two groups of rows.
 const groupGap = 2.5
 
-// styleIn returns that of the texts in cells of a size, and whether the widest fits. Those of a fitted chart grow with the cells.
+// styleIn returns that of the texts in cells of a size, and whether the widest fits. They grow with the cells.
 func (m heatMark) styleIn(cell vg.Point) (style draw.TextStyle, hasRoom bool) {
 	const leastHeight, largestSize, shareOfWidth, shareOfHeight = 11, 14, 0.75, 0.5
 
@@ -144,7 +144,7 @@ func (c *Chart) labelInStrip(panel int) []string {
 	p := &c.Panels[panel]
 	isWide := c.Width == 0 || c.Width >= leastInches
 	hasFreeStrip := p.Heat != nil && p.Heat.Groups == nil && panel%c.columns() == 0
-	if !c.Fitted || !isWide || !hasFreeStrip {
+	if !isWide || !hasFreeStrip {
 		return nil
 	}
 

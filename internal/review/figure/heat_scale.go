@@ -23,12 +23,9 @@ func (c *Chart) heatMaps() (all []*Heat) {
 	return all
 }
 
-// hasColourBar is false if the colours of a fitted chart only repeat the texts of its cells, or stand for several figures.
+// hasColourBar is false if the colours only repeat the texts of the cells, or stand for several figures.
 func (c *Chart) hasColourBar() bool {
 	maps := c.heatMaps()
-	if !c.Fitted {
-		return maps != nil
-	}
 	lacksTexts := slices.ContainsFunc(maps, func(h *Heat) bool { return h.Texts == nil })
 	return lacksTexts && !slices.ContainsFunc(maps, func(h *Heat) bool { return h.Label != maps[0].Label })
 }

@@ -22,7 +22,7 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	fill(canvas, canvas.Rectangle, color.White)
 	canvas = draw.Crop(canvas, margin, -margin, margin, -margin)
 
-	hasFixedHeight := !c.Fitted || c.Height != 0
+	hasFixedHeight := c.Height != 0
 	if hasFixedHeight {
 		canvas = shrunk(canvas, c.textFits)
 	}
@@ -51,9 +51,7 @@ func (c *Chart) draw(canvas draw.Canvas) {
 
 func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 	title = newBlock(c.Title, c.prose(textStyle(13, true, ink)), width)
-	if c.Fitted {
-		title.avoidLoneWords(c.Title, width)
-	}
+	title.avoidLoneWords(c.Title, width)
 	subtitle = newBlock(c.Subtitle, c.prose(textStyle(10.5, false, ink)), width)
 	caption = newBlock(c.Caption, c.prose(textStyle(smallSize, false, soft)), width)
 
@@ -64,7 +62,7 @@ func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {
 	// On a slide, a caption that nearly fits two lines takes smaller type instead of a third.
 	for _, size := range []vg.Length{8.5, 8, 7.5} {
 		smaller := newBlock(c.Caption, c.prose(textStyle(size, false, soft)), width)
-		if c.Fitted && c.Height != 0 && len(caption.lines) > 2 && len(smaller.lines) == 2 {
+		if c.Height != 0 && len(caption.lines) > 2 && len(smaller.lines) == 2 {
 			caption = smaller
 		}
 	}
@@ -157,48 +155,31 @@ func aligned(plots [][]*plot.Plot, canvas draw.Canvas) [][]draw.Canvas {
 
 // drawTexts draws the title and axis labels, which the library miscentres on logarithmic axes.
 func (p *Panel) drawTexts(c, data draw.Canvas, f frame) {
-	size := f.Point
-	room := max(size.X, data.Size().X)
-	lines, left := p.titleLines(f), data.Min.X
-	if f.isFitted && f.yLabelLines == 0 && p.Y.fullLabel() != "" {
+	const gap = 7 // above the data
+	left := data.Min.X
+	if f.yLabelLines == 0 && p.Y.fullLabel() != "" {
 		left = max(left, c.Min.X+labelStyle.Width(p.Y.fullLabel())+labelGap)
 	}
+	writeAbove(c, f.title, vg.Point{X: left, Y: data.Max.Y + gap + vg.Length(vg.Length(f.yLabelLines)*labelStep)}, p.titleLines(f))
+
+	centred := labelStyle
+	centred.XAlign = draw.XCenter
+	writeAbove(c, centred, vg.Point{X: data.Center().X, Y: c.Min.Y + centred.FontExtents().Descent}, p.xLabel(f.Point))
+	writeAbove(c, labelStyle, vg.Point{X: c.Min.X, Y: data.Max.Y + gap}, p.topLabel(f))
+}
+
+// writeAbove writes some lines, the last of which stands at a point.
+func writeAbove(c draw.Canvas, style draw.TextStyle, at vg.Point, lines []string) {
 	for i, line := range lines {
-		title := fitted(line, f.title, room)
-		above := 7 + vg.Length(len(lines)-1-i+f.yLabelLines)*labelStep
-		write(c, title, vg.Point{X: left, Y: data.Max.Y + above}, cut(line, title, room))
-	}
-
-	style := labelStyle
-	style.XAlign = draw.XCenter
-	at := vg.Point{X: data.Center().X, Y: c.Min.Y + style.FontExtents().Descent}
-	for i, line := range p.xLabel(size) {
-		write(c, style, at.Add(vg.Point{Y: vg.Length(len(p.xLabel(size))-1-i) * labelStep}), line)
-	}
-	if f.isFitted {
-		for i, line := range p.topLabel(f) {
-			above := 7 + vg.Length(len(p.topLabel(f))-1-i)*labelStep
-			write(c, labelStyle, vg.Point{X: c.Min.X, Y: data.Max.Y + above}, line)
-		}
-		return
-	}
-
-	style.Rotation = math.Pi / 2
-	at = vg.Point{X: c.Min.X + style.FontExtents().Ascent, Y: data.Center().Y}
-	for i, line := range p.yLabel(size) {
-		write(c, style, at.Add(vg.Point{X: vg.Length(i) * labelStep}), line)
+		write(c, style, at.Add(vg.Point{Y: vg.Length(vg.Length(len(lines)-1-i) * labelStep)}), line)
 	}
 }
 
 // The distances between the lines of an axis label, and between those of a row's name.
 const labelStep, rowStep = vg.Length(11.5), vg.Length(10.5)
 
-// titleLines wraps the title only in a chart that grows with its text.
 func (p *Panel) titleLines(f frame) []string {
-	if f.isFitted || p.Title == "" {
-		return wrappedAtParenthesis(p.Title, f.title, max(f.X, minPanel))
-	}
-	return []string{p.Title}
+	return wrappedAtParenthesis(p.Title, f.title, max(f.X, minPanel))
 }
 
 // fullLabel says that an axis is logarithmic, unless its label does.
@@ -218,11 +199,7 @@ func (p *Panel) xLabel(size vg.Point) []string {
 	return wrapped(p.X.fullLabel(), labelStyle, max(size.X, minPanel))
 }
 
-func (p *Panel) yLabel(size vg.Point) []string {
-	return wrapped(p.Y.fullLabel(), labelStyle, max(size.Y, minPanel))
-}
-
-// topLabel is that of the Y axis in a fitted chart, where it stands above the axis and need not be read sideways.
+// topLabel is that of the Y axis. It stands above the axis, and so need not be read sideways.
 func (p *Panel) topLabel(f frame) []string {
 	return wrapped(p.Y.fullLabel(), labelStyle, max(f.X, minPanel)+p.leftWidth(f)-gutter)
 }
@@ -345,14 +322,8 @@ func (p *Panel) setTicks(out *plot.Plot, f frame) {
 	wide := func(label string) vg.Length { return out.X.Tick.Label.Width(label) + 12 }
 	high := func(string) vg.Length { return 19 }
 	out.X.Label.Text = blank(p.xLabel(size))
-	if !f.isFitted {
-		out.Y.Label.Text = blank(p.yLabel(size))
-	}
 	out.X.Tick.Marker = &ticker{p.X, out.X.Scale, size.X, wide}
-	xLabelLines := len(p.xLabel(size))
-	if f.isFitted { // of panels under each other only the last has that label, and all should have the same ticks
-		xLabelLines = max(1, xLabelLines)
-	}
+	xLabelLines := max(1, len(p.xLabel(size))) // of panels under each other only the last has that label, and all should have the same ticks
 	furtherLines := max(0, len(p.titleLines(f))+f.yLabelLines+xLabelLines-1)
 	out.Y.Tick.Marker = &ticker{p.Y, out.Y.Scale, size.Y - vg.Length(furtherLines)*labelStep, high}
 	switch {
@@ -386,16 +357,11 @@ func categories(names []string, out *plot.Plot, length vg.Length) plot.Ticker {
 
 // rowsOf returns wrapped Y labels, with the first on top.
 func rowsOf(names []string, out *plot.Plot, f frame) plot.Ticker {
-	widest, length := f.rowWidth, f.Y
 	ticks := categoryTicks(names)
-	room := length / vg.Length(max(1, len(names)))
+	room := f.Y / vg.Length(max(1, len(names)))
 	for i := range ticks {
 		ticks[i].Value = float64(len(names) - 1 - i)
-		lines := wrapped(names[i], out.Y.Tick.Label, widest)
-		if most := max(1, int(room/rowStep)); len(lines) > most && !f.isFitted {
-			lines = append(lines[:most-1:most-1], cut(strings.Join(lines[most-1:], ""), out.Y.Tick.Label, widest))
-		}
-		ticks[i].Label = strings.Join(lines, "\n")
+		ticks[i].Label = strings.Join(wrapped(names[i], out.Y.Tick.Label, f.rowWidth), "\n")
 	}
 	return everyNth(ticks, int(math.Ceil(float64(rowStep/room))))
 }

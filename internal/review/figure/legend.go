@@ -32,7 +32,7 @@ func (c *Chart) entries() []entry {
 		p := &c.Panels[i]
 		if p.Stack != nil {
 			for k := len(p.Stack.Layers) - 1; k >= 0; k-- {
-				if !c.Fitted || p.Stack.shows(k) {
+				if p.Stack.shows(k) {
 					add(entry{name: p.Stack.Layers[k].Name, area: p.Stack.Layers[k].Color})
 				}
 			}
@@ -84,7 +84,7 @@ func (c *Chart) rangeEntries() []entry {
 // bandSample stands for the bands of all colours.
 var bandSample = Color{R: 215, G: 215, B: 215}
 
-// entriesAbove returns the legend of a fitted chart, without the lines and bars that have their names beside them.
+// entriesAbove returns the legend, without the lines and bars that have their names beside them.
 func (c *Chart) entriesAbove(width vg.Length) []entry {
 	if c.lineNamesWidth(width) > 0 || c.namesLinesWithin(width) {
 		return c.rangeEntries()
@@ -105,35 +105,15 @@ const (
 	labelGap  = vg.Length(5)
 )
 
-// The shares of a chart that a legend beside or below the panels may take.
-const mostLegendWidth, mostLegendHeight = 0.33, 0.4
-
 var entryStyle = textStyle(9.5, false, ink)
 
 // drawLegend draws the legend and the colour bar, and returns the remaining canvas.
 func (c *Chart) drawLegend(canvas draw.Canvas) draw.Canvas {
-	entries := c.entries()
-	if c.Fitted {
-		canvas = drawAbove(canvas, c.entriesAbove(canvas.Size().X))
-	}
+	canvas = drawAbove(canvas, c.entriesAbove(canvas.Size().X))
 	if c.hasColourBar() {
 		return drawShade(canvas, c.shadeOf(c.heatMaps()[0]))
 	}
-	if c.Fitted {
-		return canvas
-	}
-
-	if len(entries) == 0 || len(entries) == 1 && entries[0].line != nil {
-		return canvas // the title names the only line
-	}
-	widest := vg.Length(0)
-	for _, e := range entries {
-		widest = max(widest, swatch+labelGap+entryStyle.Width(e.name))
-	}
-	if widest <= canvas.Size().X*mostLegendWidth && vg.Length(len(entries))*entryStep <= canvas.Size().Y {
-		return drawBeside(canvas, entries, widest)
-	}
-	return drawBelow(canvas, entries, widest)
+	return canvas
 }
 
 // flow sets entries side by side like words. It returns the offset of each from the upper left corner, and the height of all.
@@ -166,7 +146,7 @@ func drawAbove(c draw.Canvas, entries []entry) draw.Canvas {
 		y := c.Max.Y - offsets[i].Y - entryStep/2
 		for _, line := range e.lines(width) {
 			e.name = line
-			e.draw(c, c.Min.X+offsets[i].X, y, width)
+			e.draw(c, c.Min.X+offsets[i].X, y)
 			e = entry{line: &draw.LineStyle{}} // further lines have no sample
 			y -= entryStep
 		}
@@ -175,37 +155,8 @@ func drawAbove(c draw.Canvas, entries []entry) draw.Canvas {
 	return c
 }
 
-// drawBeside draws the entries in a strip on the right.
-func drawBeside(c draw.Canvas, entries []entry, widest vg.Length) draw.Canvas {
-	x := c.Max.X - widest
-	y := c.Max.Y - 14
-	for _, e := range entries {
-		e.draw(c, x, y, widest)
-		y -= entryStep
-	}
-	c.Max.X = x - gutter
-	return c
-}
-
-// drawBelow draws the entries in columns under the panels.
-func drawBelow(c draw.Canvas, entries []entry, widest vg.Length) draw.Canvas {
-	widest = min(widest, c.Size().X)
-	columns := max(1, int((c.Size().X+gutter)/(widest+gutter)))
-	rows := (len(entries) + columns - 1) / columns
-	if most := max(1, int(c.Size().Y*mostLegendHeight/entryStep)); rows > most {
-		rows = most
-		entries = append(entries[:rows*columns-1:rows*columns-1], entry{name: "…", line: &draw.LineStyle{Color: paper}})
-	}
-	top := c.Min.Y + vg.Length(rows)*entryStep
-	for i, e := range entries {
-		e.draw(c, c.Min.X+vg.Length(i/rows)*(widest+gutter), top-entryStep/2-vg.Length(i%rows)*entryStep, widest)
-	}
-	c.Min.Y = top + 6
-	return c
-}
-
 // draw draws an entry whose middle is at y.
-func (e *entry) draw(c draw.Canvas, x, y, room vg.Length) {
+func (e *entry) draw(c draw.Canvas, x, y vg.Length) {
 	box := vg.Rectangle{Min: vg.Point{X: x + 8, Y: y - 4.5}, Max: vg.Point{X: x + swatch, Y: y + 4.5}}
 	switch {
 	case e.outline != nil:
@@ -220,5 +171,5 @@ func (e *entry) draw(c draw.Canvas, x, y, room vg.Length) {
 	}
 	style := entryStyle
 	style.YAlign = draw.YCenter
-	write(c, style, vg.Point{X: x + swatch + labelGap, Y: y}, cut(e.name, style, room-swatch-labelGap))
+	write(c, style, vg.Point{X: x + swatch + labelGap, Y: y}, e.name)
 }

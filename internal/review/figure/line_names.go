@@ -29,7 +29,7 @@ const (
 // lineNamesWidth is that of the strip on the right in which a chart names its lines. It is 0 if a name is too long, or a line
 // ends before the others, since its name would then stand beside another.
 func (c *Chart) lineNamesWidth(area vg.Length) vg.Length {
-	if !c.Fitted || len(c.Panels) != 1 {
+	if len(c.Panels) != 1 {
 		return 0
 	}
 	p := &c.Panels[0]
@@ -64,7 +64,7 @@ func (l *Line) end() (last Point, ok bool) {
 
 // namesLinesWithin reports whether a chart that has no strip for the names of its lines writes them in its panel.
 func (c *Chart) namesLinesWithin(area vg.Length) bool {
-	if !c.Fitted || len(c.Panels) != 1 || c.lineNamesWidth(area) > 0 {
+	if len(c.Panels) != 1 || c.lineNamesWidth(area) > 0 {
 		return false
 	}
 	p := &c.Panels[0]

@@ -84,10 +84,10 @@ func TestNoTextsOverlap(t *testing.T) {
 	}
 }
 
-func TestAFittedChartHasAllItsTextOnASlideAndOnAPhone(t *testing.T) {
+func TestAChartHasAllItsTextOnASlideAndOnAPhone(t *testing.T) {
 	for _, inches := range []float64{2.9, 11} {
 		for name, c := range shapes(3, ": pack pods, place jobs by topology and let the queues borrow") {
-			c.Fitted, c.Width, c.Columns, c.Subtitle = true, inches, 1, c.Caption
+			c.Width, c.Columns, c.Subtitle = inches, 1, c.Caption
 			c.Caption = strings.Repeat(c.Caption, 5)
 			if name == "curve" {
 				p := &c.Panels[0]

@@ -8,11 +8,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// Paginate divides the Table of a Fitted chart among as few copies of the chart as keep its text at a size of at least some
+// Paginate divides the Table of a chart among as few copies of the chart as keep its text at a size of at least some
 // points. Only a row or a note that does not fit a page by itself is drawn smaller. Any other chart, and one without a Height,
 // is returned as the only page.
 func (c *Chart) Paginate(leastPoints float64) []*Chart {
-	if c.Table == nil || !c.Fitted || c.Height == 0 || c.check() != nil {
+	if c.Table == nil || c.Height == 0 || c.check() != nil {
 		return []*Chart{c}
 	}
 

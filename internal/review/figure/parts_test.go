@@ -216,9 +216,6 @@ func TestWrapped(t *testing.T) {
 			t.Errorf("%q in %v: %q, want %q", c.text, c.width, got, c.want)
 		}
 	}
-	if got := cut("gang-topology", style, 47); got != "gang-…" {
-		t.Errorf("cut: %q", got)
-	}
 }
 
 // Legend entries are distinct, and stack layers are listed from the top.
@@ -350,11 +347,6 @@ func TestGlyphs(t *testing.T) {
 		if want := f.Width(text); right < want || right > want+f.Width("|") {
 			t.Errorf("%q|: ends at %v, measured %v", text, right, want)
 		}
-	}
-	r := raster{pen: pen{cos: 1}}
-	r.Rotate(math.Pi / 2)
-	if math.Abs(r.cos) > 1e-15 || r.sin != 1 {
-		t.Errorf("turned by a right angle: %v, %v", r.cos, r.sin)
 	}
 }
 

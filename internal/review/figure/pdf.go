@@ -80,10 +80,7 @@ func (c *pdfCanvas) SetColor(of color.Color) {
 	c.doc.SetAlpha(float64(n.A)/255, "Normal")
 }
 
-func (c *pdfCanvas) Rotate(rad float64) {
-	sin, cos := math.Sincos(rad)
-	c.doc.Transform(fpdf.TransformMatrix{A: cos, B: sin, C: -sin, D: cos})
-}
+func (c *pdfCanvas) Rotate(float64) { panic("figure: rotation is not supported") }
 
 func (c *pdfCanvas) Translate(by vg.Point) {
 	c.doc.Transform(fpdf.TransformMatrix{A: 1, D: 1, E: by.X.Points(), F: by.Y.Points()})

@@ -20,13 +20,12 @@ type raster struct {
 
 // pen is the state that Push saves.
 type pen struct {
-	width    vg.Length
-	dashes   []vg.Length
-	cos, sin float64 // of the current rotation
+	width  vg.Length
+	dashes []vg.Length
 }
 
 func newRaster(canvas vg.CanvasSizer) *raster {
-	r := &raster{CanvasSizer: canvas, pen: pen{cos: 1}}
+	r := &raster{CanvasSizer: canvas}
 	vg.Initialize(r)
 	return r
 }
@@ -35,6 +34,7 @@ func (r *raster) SetLineWidth(w vg.Length)                      { r.width = w }
 func (r *raster) SetLineDash(d []vg.Length, _ vg.Length)        { r.dashes = d }
 func (r *raster) DrawImage(vg.Rectangle, image.Image)           { panic("figure: images are not supported") }
 func (r *raster) Translate(vg.Point)                            { panic("figure: translation is not supported") }
+func (r *raster) Rotate(float64)                                { panic("figure: rotation is not supported") }
 func (r *raster) Scale(float64, float64)                        { panic("figure: scaling is not supported") }
 func (r *raster) Fill(path vg.Path)                             { r.fill(flattened(path)) }
 func (r *raster) Stroke(path vg.Path)                           { r.fill(r.outlines(flattened(path))) }
@@ -49,11 +49,6 @@ func (r *raster) Pop() {
 	r.pen = r.saved[len(r.saved)-1]
 	r.saved = r.saved[:len(r.saved)-1]
 	r.CanvasSizer.Pop()
-}
-
-func (r *raster) Rotate(rad float64) {
-	sin, cos := math.Sincos(rad)
-	r.cos, r.sin = float64(r.cos*cos)-float64(r.sin*sin), float64(r.sin*cos)+float64(r.cos*sin)
 }
 
 func (r *raster) fill(polygons [][]vg.Point) {
@@ -74,16 +69,13 @@ func (r *raster) fill(polygons [][]vg.Point) {
 // finer is a rounding grid at least as fine as the library's fixed-point coordinates.
 const finer = 128
 
-// fillPath rotates, rounds and fills a path.
+// fillPath rounds and fills a path.
 func (r *raster) fillPath(path vg.Path) {
-	turned := func(p vg.Point) vg.Point {
-		x, y := float64(p.X), float64(p.Y)
-		return vg.Point{X: roundedTo(vg.Length(float64(x*r.cos)-float64(y*r.sin)), finer), Y: roundedTo(vg.Length(float64(x*r.sin)+float64(y*r.cos)), finer)}
-	}
+	onGrid := func(p vg.Point) vg.Point { return vg.Point{X: roundedTo(p.X, finer), Y: roundedTo(p.Y, finer)} }
 	for i := range path {
-		path[i].Pos = turned(path[i].Pos)
+		path[i].Pos = onGrid(path[i].Pos)
 		for k := range path[i].Control {
-			path[i].Control[k] = turned(path[i].Control[k])
+			path[i].Control[k] = onGrid(path[i].Control[k])
 		}
 	}
 	if len(path) > 0 {

@@ -27,7 +27,7 @@ func gridOf(rows, columns int) *Heat {
 
 func TestAChartKeepsItsDataAtEverySize(t *testing.T) {
 	for _, size := range [][2]float64{{13.33, 7.5}, {10, 2}, {3, 3}, {4, 9}} {
-		c := &Chart{Fitted: true, Width: size[0], Height: size[1], Columns: 2}
+		c := &Chart{Width: size[0], Height: size[1], Columns: 2}
 		c.Title, c.Caption = strings.Repeat("A long title. ", 12), strings.Repeat("A long caption. ", 14)
 		c.Panels = []Panel{{Heat: gridOf(24, 6)}, {Heat: gridOf(24, 6)}}
 
@@ -44,7 +44,7 @@ func TestAChartKeepsItsDataAtEverySize(t *testing.T) {
 }
 
 func TestTheTextLeavesOverHalfOfTheHeight(t *testing.T) {
-	c := &Chart{Fitted: true, Width: 13.33, Height: 7.5, Panels: []Panel{{Heat: gridOf(3, 3)}}}
+	c := &Chart{Width: 13.33, Height: 7.5, Panels: []Panel{{Heat: gridOf(3, 3)}}}
 	c.Title, c.Caption = strings.Repeat("Title ", 120), strings.Repeat("Caption ", 120)
 
 	page := textsOf(t, c)
@@ -68,7 +68,7 @@ func TestALongTableIsDrawnWhole(t *testing.T) {
 		table.Rows = append(table.Rows, []string{fmt.Sprint("policy ", i), fmt.Sprint(i, "h")})
 	}
 
-	page := textsOf(t, &Chart{Title: "Figures", Table: table, Fitted: true, Width: 13.33, Height: 7.5})
+	page := textsOf(t, &Chart{Title: "Figures", Table: table, Width: 13.33, Height: 7.5})
 	last := page.Texts[len(page.Texts)-1].Words
 	if !page.Has("policy 39") || !page.Has("39h") || !strings.HasSuffix(last, "End.") {
 		t.Errorf("the page lacks its last row, or ends with %q", last)
@@ -81,13 +81,13 @@ func TestALongTableIsDrawnWhole(t *testing.T) {
 func TestAnOutlineHasItsEntryInTheLegend(t *testing.T) {
 	h := gridOf(2, 2)
 	h.Outlines = []Outline{{Name: "today", Cells: []Cell{{Row: 1, Column: 0}}}}
-	if !textsOf(t, &Chart{Fitted: true, Panels: []Panel{{Heat: h}}}).Has("today") {
+	if !textsOf(t, &Chart{Panels: []Panel{{Heat: h}}}).Has("today") {
 		t.Error("the legend lacks the outline")
 	}
 }
 
 func TestAPDFHasAPageForEachChart(t *testing.T) {
-	c := &Chart{Title: "Delay", Fitted: true, Panels: []Panel{{Heat: gridOf(2, 2)}}}
+	c := &Chart{Title: "Delay", Panels: []Panel{{Heat: gridOf(2, 2)}}}
 	var first, second bytes.Buffer
 	for _, b := range []*bytes.Buffer{&first, &second} {
 		if err := WritePDF(b, c, c, c); err != nil {

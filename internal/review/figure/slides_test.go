@@ -18,7 +18,7 @@ func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
 			table.Notes = append(table.Notes, Note{Text: fmt.Sprint("note ", i)})
 		}
 
-		pages := (&Chart{Title: "Figures", Table: table, Fitted: true, Width: 40.0 / 3, Height: 7.5}).Paginate(11)
+		pages := (&Chart{Title: "Figures", Table: table, Width: 40.0 / 3, Height: 7.5}).Paginate(11)
 		var drawn []string
 		for _, page := range pages {
 			texts := textsOf(t, page)
@@ -43,7 +43,7 @@ func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
 
 func TestHeatMapsWithoutTextsShareAScaleOnlyForOneFigure(t *testing.T) {
 	hours, share := &Heat{Label: "hours", Values: [][]float64{{0, 300}}}, &Heat{Label: "share", Values: [][]float64{{0.1, 0.5}}}
-	c := &Chart{Fitted: true, Panels: []Panel{{Heat: hours}, {Heat: share}}}
+	c := &Chart{Panels: []Panel{{Heat: hours}, {Heat: share}}}
 	if top := c.shadeOf(share).axis.Max; top != 0.5 || c.hasColourBar() {
 		t.Errorf("the scale of the share ends at %g, want 0.5 and no colour bar", top)
 	}
@@ -63,7 +63,7 @@ func TestIllegibleLettersAreMissingOrRunFromTheRight(t *testing.T) {
 }
 
 func TestFewCurvesNeedNoLegend(t *testing.T) {
-	c := &Chart{Fitted: true, Panels: []Panel{{Y: Axis{Label: "the expected wait"}, Lines: []Line{
+	c := &Chart{Panels: []Panel{{Y: Axis{Label: "the expected wait"}, Lines: []Line{
 		{Name: "today", Points: []Point{{1, 9}, {2, 1}}},
 		{Name: "with packing and with borrowing", Points: []Point{{1, 5}, {2, 1}}},
 	}}}}
@@ -95,7 +95,7 @@ func TestGroupedBarsHaveTheirNamesWhereThereIsRoom(t *testing.T) {
 			{Name: "today", Values: []float64{9}, Texts: []string{"9h"}},
 			{Name: name, Values: []float64{1}, Texts: []string{"1h"}},
 		}}
-		c := &Chart{Fitted: true, Panels: []Panel{{X: Axis{Max: 9}, Bars: bars}}}
+		c := &Chart{Panels: []Panel{{X: Axis{Max: 9}, Bars: bars}}}
 		page := textsOf(t, c)
 		if got := len(c.entriesAbove(550)); got != wantEntries || !page.Has("today") || len(page.Clashes()) > 0 {
 			t.Errorf("%q: the legend has %d entries, want %d; clashes: %q", name, got, wantEntries, page.Clashes())
@@ -107,7 +107,7 @@ func TestALegendHasOnlyTheRangesAndLayersThatCanBeSeen(t *testing.T) {
 	for size, want := range map[float64]int{0: 1, 0.1: 2, 30: 3} {
 		stack := &Stack{Edges: []float64{0, 1}, Layers: []Layer{{Name: "running", Values: []float64{100}}, {Name: "held", Values: []float64{size}}}}
 		line := Line{Points: []Point{{0, 1}}, Band: []Range{{1, 1 + size}}}
-		c := &Chart{Fitted: true, RangeName: "range", Panels: []Panel{{Stack: stack, Lines: []Line{line}}}}
+		c := &Chart{RangeName: "range", Panels: []Panel{{Stack: stack, Lines: []Line{line}}}}
 		if got := len(c.entries()); got != want {
 			t.Errorf("with a layer and a band of %g, the legend has %d entries, want %d", size, got, want)
 		}
@@ -116,7 +116,7 @@ func TestALegendHasOnlyTheRangesAndLayersThatCanBeSeen(t *testing.T) {
 
 func TestLongNamesBesideManyPanelsAreDrawn(t *testing.T) {
 	for letters := 20; letters < 60; letters += 3 {
-		c := &Chart{Fitted: true, Columns: 5}
+		c := &Chart{Columns: 5}
 		for i := range c.Columns {
 			bars := &Bars{Grouped: true, Categories: []string{""}, Layers: []Layer{{Values: []float64{1}}}}
 			if i == 0 {
@@ -144,7 +144,7 @@ func TestOnlyAnSVGLeavesRoomForAWiderFont(t *testing.T) {
 }
 
 func TestATitleDoesNotEndInALoneWord(t *testing.T) {
-	c := &Chart{Title: strings.Repeat("word ", 12), Fitted: true}
+	c := &Chart{Title: strings.Repeat("word ", 12)}
 	title, _, _ := c.blocks(textStyle(13, true, ink).Width(strings.Repeat("word ", 11)))
 	if len(title.lines) != 2 || len(strings.Fields(title.lines[1])) != 4 {
 		t.Errorf("lines = %q, want two, the last with four words", title.lines)
@@ -163,7 +163,7 @@ func TestAPanelsTitleBreaksBeforeItsParenthesis(t *testing.T) {
 func TestTheLabelOfAHeatMapStandsBesideItsRowsWhereThereIsRoom(t *testing.T) {
 	heat := &Heat{Columns: []string{"12"}, Rows: []string{"1×", "2×"}, Values: [][]float64{{1}, {2}}, Texts: [][]string{{"1h"}, {"2h"}}}
 	for inches, want := range map[float64]int{11: 2, 3: 0} {
-		c := &Chart{Fitted: true, Width: inches, Panels: []Panel{{Title: "delay", Y: Axis{Label: "llm's quota (GPUs)"}, Heat: heat}}}
+		c := &Chart{Width: inches, Panels: []Panel{{Title: "delay", Y: Axis{Label: "llm's quota (GPUs)"}, Heat: heat}}}
 		if lines, clashes := c.labelInStrip(0), textsOf(t, c).Clashes(); len(lines) != want || len(clashes) > 0 {
 			t.Errorf("on %g inches, the strip has %q, want %d lines; clashes: %q", inches, lines, want, clashes)
 		}
@@ -210,7 +210,7 @@ func TestTheLabelOfAMarkStaysOnItsSideOfAGuide(t *testing.T) {
 		panel := Panel{X: Axis{Max: 2}, Y: Axis{Max: 10}, Lines: []Line{line}, Guides: []Guide{{Y: guide, Text: "target"}}}
 
 		bottoms := map[string]float64{}
-		for _, text := range textsOf(t, &Chart{Panels: []Panel{panel}, Fitted: true}).Texts {
+		for _, text := range textsOf(t, &Chart{Panels: []Panel{panel}}).Texts {
 			bottoms[text.Words] = text.Bottom
 		}
 		if isAbove := bottoms["value"] > bottoms["target"]-labelHeight; isAbove != wantAbove { // the guide's text stands on it

@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// Table is figures in columns, with notes under them. A Fitted chart can have one in place of its panels.
+// Table is figures in columns, with notes under them. A chart can have one in place of its panels.
 type Table struct {
 	Header []string
 	Rows   [][]string // none is longer than the Header

@@ -80,24 +80,6 @@ func wrappedAtParenthesis(words string, style text.Style, width vg.Length) []str
 	return lines
 }
 
-// fitted returns a slightly smaller style if a text then fits whole.
-func fitted(s string, style text.Style, room vg.Length) text.Style {
-	smaller := style
-	smaller.Font.Size *= 0.875
-	if style.Width(s) > room && smaller.Width(s) <= room {
-		return smaller
-	}
-	return style
-}
-
-// cut truncates text to fit room.
-func cut(s string, style text.Style, room vg.Length) string {
-	if style.Width(s) <= room {
-		return s
-	}
-	return s[:fitting(s, style, room-style.Width("…"))] + "…"
-}
-
 // fitting returns the bytes that fit, at least one rune, and prefers to break after punctuation.
 func fitting(s string, style text.Style, width vg.Length) int {
 	first, last, sign := 0, 0, 0

@@ -53,8 +53,8 @@ const (
 	onCauses
 )
 
-func fittedChart(title, caption string, panels ...figure.Panel) *Chart {
-	return &Chart{Chart: figure.Chart{Title: title, Caption: sentences(caption), Panels: panels, Width: slideInches, Fitted: true}}
+func newChart(title, caption string, panels ...figure.Panel) *Chart {
+	return &Chart{Chart: figure.Chart{Title: title, Caption: sentences(caption), Panels: panels, Width: slideInches}}
 }
 
 // sentences joins some, of which any may be "", for a reader who has no command line.

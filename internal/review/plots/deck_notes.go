@@ -84,7 +84,7 @@ func markRowOfLog(t *figure.Table, b *answer.Brief) {
 // pageOfNotes has further notes after those of its table, which may have no rows.
 func pageOfNotes(title, caption string, t figure.Table, further []figure.Note) *figure.Chart {
 	t.Notes = slices.Concat(t.Notes, further)
-	return &figure.Chart{Title: title, Caption: caption, Table: &t, Fitted: true, Width: deckWidth, Height: deckHeight}
+	return &figure.Chart{Title: title, Caption: caption, Table: &t, Width: deckWidth, Height: deckHeight}
 }
 
 // tableOfTiers takes the place of that line, whose many figures nobody finds in a paragraph. rest is the answer without the

@@ -83,7 +83,7 @@ func TestTheWeeklyDemandGivesItsLoadAndLeavesTheCausesToTheLog(t *testing.T) {
 		{21, "Causes.", "88%", true},
 		{21, "", "88%", false},
 	} {
-		chart := fittedChart("", "", weeklyPanel("", []float64{3, c.peak}, 24))
+		chart := newChart("", "", weeklyPanel("", []float64{3, c.peak}, 24))
 		stateWeeklyDemand(chart, c.causes)
 
 		wantText(t, "title", chart.Finding(), fmt.Sprintf("In the busiest week, the mean demand was %g GPUs, or %s of the capacity.", c.peak, c.load))
@@ -95,7 +95,7 @@ func TestTheWeeklyDemandGivesItsLoadAndLeavesTheCausesToTheLog(t *testing.T) {
 }
 
 func TestTheWeeklyDemandForAModelWithoutGPUsHasNoLoad(t *testing.T) {
-	chart := fittedChart("", "", weeklyPanel("", []float64{9}, 24), weeklyPanel("", []float64{4}, 0))
+	chart := newChart("", "", weeklyPanel("", []float64{9}, 24), weeklyPanel("", []float64{4}, 0))
 	chart.Panels[1].Title = "h100"
 
 	stateWeeklyDemand(chart, "")

@@ -119,7 +119,7 @@ func askedEffect(r *sweep.Review, m *sweep.Measure) *Chart {
 	names := lists.Map(sides, func(s ranking.EffectSide) string { return s.Name })
 	p.Bars = &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
 
-	c := fittedChart(titleBy(m.Title, r.Dimensions), definitionOf(r, m), p)
+	c := newChart(titleBy(m.Title, r.Dimensions), definitionOf(r, m), p)
 	setBasisOfSweep(c, r, m)
 	return c
 }
@@ -159,7 +159,7 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 		panels = append(panels, panel(column.Heading, seconds, func(s ranking.EffectSide) string { return column.Cell(s.Setup) }))
 	}
 
-	c := fittedChart("The wait and the delay", caption, panels...)
+	c := newChart("The wait and the delay", caption, panels...)
 	c.Columns = len(panels)
 	c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
 	c.remarkOnOverload(overloadedOf(rowsOfEffect(e)))

@@ -42,7 +42,7 @@ func backtest(in *runSet, _ *Options) (*Chart, error) {
 	}
 	all := series(func(*job) bool { return true })
 	if len(all[0].values) == 0 {
-		return fittedChart("No job has a recorded wait", "A backtest needs a log with start times.", figure.Panel{Empty: "the trace has no start times"}), nil
+		return newChart("No job has a recorded wait", "A backtest needs a log with start times.", figure.Panel{Empty: "the trace has no start times"}), nil
 	}
 
 	// The brief compares the jobs with GPUs, if the log has others too.

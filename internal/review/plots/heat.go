@@ -100,7 +100,7 @@ func (g *heatGrid) panelsBy(axes int) [][]sweep.PlacedRow {
 
 // chartOf has a panel for each combination of values on the first axes of the rows.
 func (g *heatGrid) chartOf(m *sweep.Measure, panelAxes int) *Chart {
-	c := fittedChart(titleBy(g.GridTitle(m), g.freeAxes()), "")
+	c := newChart(titleBy(g.GridTitle(m), g.freeAxes()), "")
 	for _, rows := range g.panelsBy(panelAxes) {
 		p := g.panel(m, rows, panelAxes)
 		p.Title = g.titleOfPanel(m)
@@ -298,7 +298,7 @@ func (g *heatGrid) titleOfPanel(m *sweep.Measure) string {
 
 // sideBySide has a panel for each of some measures.
 func (g *heatGrid) sideBySide(measures []*sweep.Measure, caption string) *Chart {
-	c := fittedChart(titleBy(titleOfMeasures(measures), g.freeAxes()), caption)
+	c := newChart(titleBy(titleOfMeasures(measures), g.freeAxes()), caption)
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
 		p.Title = g.titleOfPanel(m)

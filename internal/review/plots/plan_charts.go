@@ -111,7 +111,7 @@ func PlanIdle(p *plan.Plan) *Chart {
 
 	sums, held := bars.Sum.Values, bars.Layers[0].Values[base]
 	joinSliver(bars)
-	c := fittedChart(ranking.Idle.Title, "")
+	c := newChart(ranking.Idle.Title, "")
 	c.Panels = []figure.Panel{{Bars: bars, X: figure.Axis{Label: ranking.Idle.Title, Format: number, Max: max(1, slices.Max(sums))}}}
 	if dividesIdle(c.Panels) {
 		c.explain(ranking.IdleLegend)
@@ -169,12 +169,12 @@ func PlanDemand(p *plan.Plan) *Chart {
 		name += ", without the what-if"
 	}
 
-	c := fittedChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
+	c := newChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
 	if nodes := p.Nodes.Today; nodes > 0 && p.WhatIf == nil { // the other pages count nodes
 		c.Panels[0].Guides[0].Text += " on " + text.Count(nodes, "node")
 	}
 	if p.WeeklyByModel != nil {
-		c = fittedChart(demandByModelTitle, "A job counts for the model that it needs.")
+		c = newChart(demandByModelTitle, "A job counts for the model that it needs.")
 	}
 	for _, m := range p.WeeklyByModel {
 		capacity := m.GPUs
@@ -290,7 +290,7 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	}
 	stack.Layers = lists.Filter(stack.Layers, func(l figure.Layer) bool { return slices.Max(l.Values) > 0 })
 
-	c := fittedChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "mean number of waiting jobs"}})
+	c := newChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "mean number of waiting jobs"}})
 	c.topic, c.isOfLog = onCauses, true
 	c.state(p.Shares())
 	c.setBasis("The waits are those of the log.")

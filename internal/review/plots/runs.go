@@ -132,7 +132,7 @@ func replays(runs []Run) (most int) {
 
 // chartOfTables returns a chart that draws the stored tables of the runs.
 func (set *runSet) chartOfTables(title, caption string) *Chart {
-	c := fittedChart(title, caption)
+	c := newChart(title, caption)
 	c.showsFirstOf(replays(set.Runs))
 	return c
 }

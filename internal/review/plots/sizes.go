@@ -277,7 +277,7 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 	if isCorrected {
 		s.figure = "expected " + s.figure
 	}
-	c := fittedChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
+	c := newChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
 	c.RangeName = rangeName
 	c.setBasis(s.basis())
 	c.remark(remarks...)

@@ -27,7 +27,7 @@ func wordyAnswer() *answer.Answer {
 }
 
 func chartWithData(title string, about topic) *Chart {
-	c := fittedChart(title, "A long method"+strings.Repeat(" of many words", 20)+".", figure.Panel{})
+	c := newChart(title, "A long method"+strings.Repeat(" of many words", 20)+".", figure.Panel{})
 	c.topic = about
 	return c
 }
@@ -56,7 +56,7 @@ func TestASlideKeepsWhatQualifiesItsTitle(t *testing.T) {
 }
 
 func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
-	empty := fittedChart("Nothing", "", figure.Panel{Empty: "no job"})
+	empty := newChart("Nothing", "", figure.Panel{Empty: "no job"})
 	others := []*Chart{chartWithData("Demand", onDemand), nil, empty, chartWithData("Idle", onSideEffects)}
 	first := chartWithData("Waits", onAnswer)
 	first.terms = []string{"Overload: too many jobs."}
@@ -79,7 +79,7 @@ func TestADeckEndsWithAllThatItsSlidesLeaveOut(t *testing.T) {
 // Excluded cells can leave the panels of a grid with different rows.
 func TestAPhoneKeepsTheRowsOfEachHeatMap(t *testing.T) {
 	panel := func(rows ...string) figure.Panel { return figure.Panel{Heat: &figure.Heat{Rows: rows}} }
-	wide := fittedChart("", "", panel("1×"), panel("2×"), panel(""), panel("1×", "2×"), panel("", ""))
+	wide := newChart("", "", panel("1×"), panel("2×"), panel(""), panel("1×", "2×"), panel("", ""))
 	wide.Columns = 3
 
 	var rows [][]string

@@ -107,7 +107,7 @@ func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Ch
 	}
 
 	panels := sideEffectPanels(all, figures)
-	c := fittedChart(summaryTitle(titlesOf(figures)), summaryCaption(all, dividesIdle(panels)), panels...)
+	c := newChart(summaryTitle(titlesOf(figures)), summaryCaption(all, dividesIdle(panels)), panels...)
 	c.Columns, c.topic = len(c.Panels), onSideEffects
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
@@ -136,7 +136,7 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 
 	caption := sentences(ranking.DelayLegend, summaryCaption(all, dividesIdle(panels)))
 	title := summaryTitle(append([]string{"delays"}, titlesOf(figures)...))
-	c := fittedChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
+	c := newChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all), ranking.SetAsideCaption(aside))
@@ -262,7 +262,7 @@ func dividesIdle(panels []figure.Panel) bool {
 
 // Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
 func Delays(all []*ranking.Candidate) *Chart {
-	c := fittedChart("Work delay and job delay", ranking.DelayLegend, delayPanel("", all))
+	c := newChart("Work delay and job delay", ranking.DelayLegend, delayPanel("", all))
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
 	return c

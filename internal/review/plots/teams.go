@@ -67,7 +67,7 @@ func (t *teamComparison) chart() *Chart {
 		}
 	}
 
-	c := fittedChart(teamsTitle, "", t.hoursPanel(names))
+	c := newChart(teamsTitle, "", t.hoursPanel(names))
 	if waits != nil {
 		c.Panels = append(c.Panels, waitsPanel(names, waits))
 	}
