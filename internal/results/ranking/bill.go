@@ -26,35 +26,35 @@ func (c *Candidate) paysMoreThan(other *Candidate) bool {
 	if c.hasDeliveriesOf(other) {
 		return !compared(c, other).Outright && c.wholeBill() > float64(other.wholeBill()*(1+billTolerance))
 	}
-	ownsMore := c.amount("gpus.capacity") > other.amount("gpus.capacity")*rounding
+	ownsMore := c.Amount("gpus.capacity") > other.Amount("gpus.capacity")*rounding
 	if compared(c, other).Outright { // a bill is low if the work is not done
 		return ownsMore
 	}
-	margin := float64(billTolerance * max(c.amount(metrics.RentedCost), other.amount(metrics.RentedCost))) // never fused
+	margin := float64(billTolerance * max(c.Amount(metrics.RentedCost), other.Amount(metrics.RentedCost))) // never fused
 
 	// With the same owned nodes, a bill that falls after the window is no saving.
-	ownsLess := other.amount("gpus.capacity") > c.amount("gpus.capacity")*rounding
+	ownsLess := other.Amount("gpus.capacity") > c.Amount("gpus.capacity")*rounding
 	if !ownsMore && !ownsLess && c.wholeBill() > float64(other.wholeBill()*(1+billTolerance)) && c.ownedPerHour()*rounding >= other.ownedPerHour() {
 		return true
 	}
 	if !c.hasTotalCost() || !other.hasTotalCost() || Currency(c.Runs[0]) != Currency(other.Runs[0]) {
-		return ownsMore || c.amount(metrics.RentedCost) > other.amount(metrics.RentedCost)+margin
+		return ownsMore || c.Amount(metrics.RentedCost) > other.Amount(metrics.RentedCost)+margin
 	}
 
 	// Both totals cover the period of the demand. A batch has none, so its owned nodes count for the longer run.
-	longerRun := max(c.amount("window.seconds"), other.amount("window.seconds")) / 3600
+	longerRun := max(c.Amount("window.seconds"), other.Amount("window.seconds")) / 3600
 	hours := cmp.Or(max(c.furtherBill().PeriodHours, other.furtherBill().PeriodHours), longerRun)
 	total := func(c *Candidate) float64 {
-		return float64(c.ownedPerHour()*hours) + c.amount(metrics.RentedCost) + c.furtherBill().PutOff
+		return float64(c.ownedPerHour()*hours) + c.Amount(metrics.RentedCost) + c.furtherBill().PutOff
 	}
 	return total(c) > float64(total(other)*rounding)+margin
 }
 
 func (c *Candidate) ownedPerHour() float64 {
-	if c.amount("window.seconds") == 0 {
+	if c.Amount("window.seconds") == 0 {
 		return 0
 	}
-	return c.amount(metrics.OwnedCost) / c.amount("window.seconds") * 3600
+	return c.Amount(metrics.OwnedCost) / c.Amount("window.seconds") * 3600
 }
 
 // furtherBill is the mean over the seeds.
@@ -72,7 +72,7 @@ func (c *Candidate) furtherBill() (mean metrics.FurtherBill) {
 
 // wholeBill is what the rented nodes cost from the start of a run to its end.
 func (c *Candidate) wholeBill() float64 {
-	return c.amount(metrics.RentedCost) + c.furtherBill().OutsideWindow
+	return c.Amount(metrics.RentedCost) + c.furtherBill().OutsideWindow
 }
 
 // paysOutsideWindow reports whether RentedCost leaves out more than a reader would neglect.
@@ -91,7 +91,7 @@ func sumOfMoney(v float64) string { return tableprint.Money(v, "") }
 
 // moneySpan gives a cost of some candidates, as a range if they differ.
 func moneySpan(candidates []*Candidate, metric string) string {
-	return spanOfSums(candidates, func(c *Candidate) float64 { return c.amount(metric) })
+	return spanOfSums(candidates, func(c *Candidate) float64 { return c.Amount(metric) })
 }
 
 func spanOfSums(candidates []*Candidate, sum func(*Candidate) float64) string {
@@ -106,7 +106,7 @@ func Bill(candidates []*Candidate) string {
 		return ""
 	}
 	pays := func(metric string) bool {
-		return slices.ContainsFunc(renters, func(c *Candidate) bool { return c.amount(metric) > 0 })
+		return slices.ContainsFunc(renters, func(c *Candidate) bool { return c.Amount(metric) > 0 })
 	}
 	when := ""
 	if slices.ContainsFunc(renters, (*Candidate).paysOutsideWindow) {
@@ -148,7 +148,7 @@ func BillColumns(rows []Row) (columns []Measure) {
 		return nil
 	}
 	columns = []Measure{meanColumn(metrics.Title(metrics.RentedCost), metrics.RentedCost, sumOfMoney)}
-	if slices.ContainsFunc(rows, func(r Row) bool { return r.amount(metrics.OwnedCost) > 0 }) {
+	if slices.ContainsFunc(rows, func(r Row) bool { return r.Amount(metrics.OwnedCost) > 0 }) {
 		columns = append(columns, meanColumn(metrics.Title(metrics.TotalCost), metrics.TotalCost, sumOfMoney))
 	}
 	return columns
@@ -158,7 +158,7 @@ func BillColumns(rows []Row) (columns []Measure) {
 func clusterAgainst(a, b *Candidate) string {
 	kind, sum := payment(a)
 	otherKind, otherSum := payment(b)
-	ownTheSame := a.hasDeliveriesOf(b) || a.amount("gpus.capacity") == b.amount("gpus.capacity")
+	ownTheSame := a.hasDeliveriesOf(b) || a.Amount("gpus.capacity") == b.Amount("gpus.capacity")
 	if a.rents() && b.rents() && ownTheSame && kind == otherKind {
 		return kind + sum + " against " + otherSum
 	}
@@ -168,10 +168,10 @@ func clusterAgainst(a, b *Candidate) string {
 // clusterWithPool is cluster for a candidate that rents.
 func clusterWithPool(c *Candidate) string {
 	kind, sum := payment(c)
-	if c.amount("gpus.capacity") == 0 {
+	if c.Amount("gpus.capacity") == 0 {
 		return kind + sum
 	}
-	return tableprint.Decimal(c.amount("gpus.capacity")) + " owned GPUs and " + kind + sum
+	return tableprint.Decimal(c.Amount("gpus.capacity")) + " owned GPUs and " + kind + sum
 }
 
 // payment gives the sum by which a candidate that rents can be compared.
@@ -179,7 +179,7 @@ func payment(c *Candidate) (kind, sum string) {
 	switch {
 	case c.paysOutsideWindow():
 		return "a bill of ", spanOfSums([]*Candidate{c}, (*Candidate).wholeBill) + " for the whole run"
-	case c.amount(metrics.OwnedCost) > 0 && c.Runs[0].Window != "own": // totals of unequal periods do not compare
+	case c.Amount(metrics.OwnedCost) > 0 && c.Runs[0].Window != "own": // totals of unequal periods do not compare
 		return "a total cost of ", moneySpan([]*Candidate{c}, metrics.TotalCost)
 	}
 	return "a bill of ", moneySpan([]*Candidate{c}, metrics.RentedCost)

@@ -63,14 +63,11 @@ func valuesOf(metric string, runs []*metrics.Run) (values []float64) {
 	return values
 }
 
-// amount is mean, with 0 for a metric that no seed has.
-func (c *Candidate) amount(metric string) float64 {
+// Amount is the mean of a metric over the seeds, or 0 if none has it.
+func (c *Candidate) Amount(metric string) float64 {
 	v, _ := c.mean(metric)
 	return v
 }
-
-// Amount is the mean of a metric over the seeds, or 0 if none has it.
-func (c *Candidate) Amount(metric string) float64 { return c.amount(metric) }
 
 // observations returns a metric's value in each replay of some runs.
 func observations(metric string, runs ...*metrics.Run) (values []float64) {
@@ -89,7 +86,7 @@ func (c *Candidate) measured() bool { return len(valuesOf("work.jobs", c.Runs)) 
 
 // rankable reports whether the outcome of every job is known.
 func (c *Candidate) rankable() bool {
-	return c.measured() && c.amount("work.endless_jobs") == 0 && !c.hasUnknownJobs()
+	return c.measured() && c.Amount("work.endless_jobs") == 0 && !c.hasUnknownJobs()
 }
 
 func (c *Candidate) hasUnknownJobs() bool {
@@ -102,7 +99,7 @@ func (c *Candidate) hourlyCost() (float64, bool) {
 		return c.mean(metrics.CostPerHour)
 	}
 	cost, priced := c.mean("cost.capacity")
-	seconds := c.amount("window.seconds")
+	seconds := c.Amount("window.seconds")
 	return cost / seconds * 3600, priced && seconds > 0
 }
 
@@ -120,7 +117,7 @@ func (c *Candidate) CostsMoreThan(other *Candidate) bool {
 	if ownPriced && otherPriced && Currency(c.Runs[0]) == Currency(other.Runs[0]) {
 		return own > others*rounding
 	}
-	return c.amount("gpus.capacity") > other.amount("gpus.capacity")
+	return c.Amount("gpus.capacity") > other.Amount("gpus.capacity")
 }
 
 // hasDeliveriesOf reports whether two candidates own the same nodes at the same times. Their mean GPUs and costs can
@@ -131,15 +128,6 @@ func (c *Candidate) hasDeliveriesOf(other *Candidate) bool {
 
 // hasWorkDelay is false if no finished job used a GPU.
 func (c *Candidate) hasWorkDelay() bool { return c.has(metrics.WorkDelay) }
-
-// Cluster gives the size of the candidate's cluster, and its price if it has one. It returns "" for
-// runs that were stored without the size.
-func (c *Candidate) Cluster() string {
-	if !c.has("gpus.capacity") {
-		return ""
-	}
-	return cluster(c)
-}
 
 // Currency returns that of a run's prices, or "".
 func Currency(r *metrics.Run) string {
@@ -161,7 +149,7 @@ func (c *Candidate) has(metric string) bool { return valuesOf(metric, c.Runs) !=
 
 // byAmount orders candidates by their mean of a metric.
 func byAmount(metric string) func(a, b *Candidate) int {
-	return func(a, b *Candidate) int { return cmp.Compare(a.amount(metric), b.amount(metric)) }
+	return func(a, b *Candidate) int { return cmp.Compare(a.Amount(metric), b.Amount(metric)) }
 }
 
 // Observations returns a metric in each replay or, if replays do not keep it, in each seed. It is nil if the metric is unknown.

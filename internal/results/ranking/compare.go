@@ -208,12 +208,12 @@ func lastDigest(r *metrics.Run) string {
 // lessUndone returns the side that leaves less work undone, and whether that decides alone. Jobs
 // without GPU-hours count where the hours are equal.
 func lessUndone(a, b *Candidate) (side Side, outright bool) {
-	hoursA, hoursB := a.amount(metrics.UndoneWork), b.amount(metrics.UndoneWork)
-	submitted := max(a.amount("work.submitted_gpu_hours"), b.amount("work.submitted_gpu_hours"))
+	hoursA, hoursB := a.Amount(metrics.UndoneWork), b.Amount(metrics.UndoneWork)
+	submitted := max(a.Amount("work.submitted_gpu_hours"), b.Amount("work.submitted_gpu_hours"))
 	excess := math.Abs(hoursA - hoursB)
 	const rounding = 1e-12 // replays add the same jobs in another order
 	if excess <= rounding*max(hoursA, hoursB) {
-		return lower(a.amount(metrics.UndoneJobs), b.amount(metrics.UndoneJobs)), false
+		return lower(a.Amount(metrics.UndoneJobs), b.Amount(metrics.UndoneJobs)), false
 	}
 	side = lower(hoursA, hoursB)
 	if side == B {

@@ -10,19 +10,24 @@ import (
 
 // This file has what only the charts of a comparison need.
 
-// Pair returns the row that the headline of a comparison names first, and then the one against which a chart sets it. That is
-// today's row, or else the baseline, or else the next best. The row that matches the log stands for today's, since a reader
-// takes the difference for the gain of their cluster. A row that ignores the site's limits is never the next best, since the
-// site cannot have its figures. A finding without a further row has only the first.
+// DrawnRows returns the row that a headline names first, and then those against which a chart may set it: today's, the baseline
+// and the other offered ones. The row that matches the log stands for today's, since a reader takes the difference for the gain of
+// their cluster.
+func (h *Headline) DrawnRows() []*Candidate {
+	first := h.rowToUse()
+	if first == NoRow {
+		first = h.named[0]
+	}
+	positions := lists.Filter([]int{first, h.contest.startingRow(), h.baseline}, func(row int) bool { return row != NoRow })
+	return slices.Concat(lists.Map(positions, h.contest.row), h.Offered())
+}
+
+// Pair returns the first two of the DrawnRows of a comparison, or else its best rows. A row that ignores the site's limits is never
+// the next best, since the site cannot have its figures. A finding without a further row has only the first.
 func Pair(f *Finding) []*Candidate {
 	rows := lists.Filter(Ordered(f), func(c *Candidate) bool { return !slices.Contains(f.ineligible, c) })
-	if h := f.headline; h != nil {
-		first := h.rowToUse()
-		if first == NoRow {
-			first = h.named[0]
-		}
-		positions := lists.Filter([]int{first, h.contest.startingRow(), h.baseline}, func(row int) bool { return row != NoRow })
-		rows = slices.Concat(lists.Map(positions, h.contest.row), h.offered(), rows)
+	if f.headline != nil {
+		rows = append(f.headline.DrawnRows(), rows...)
 	}
 
 	other := slices.IndexFunc(rows, func(c *Candidate) bool { return c.Runs[0] != rows[0].Runs[0] })
@@ -47,10 +52,10 @@ func KeepsStartingRow(f *Finding) bool {
 
 // ClosestToLog returns the row of a comparison whose replay matches the log, if the site's scheduler is not known. It may be nil.
 func ClosestToLog(f *Finding) *Candidate {
-	if !f.offersChoice() {
+	if !f.offersChoice() || f.headline.contest.closest == NoRow {
 		return nil
 	}
-	return f.headline.ClosestToLog()
+	return f.headline.contest.row(f.headline.contest.closest)
 }
 
 // QuotesJobDelay reports whether the answer to a comparison speaks of the job delay, as it does if only that differs clearly.
@@ -80,7 +85,7 @@ func (f *Figure) Shows(all []*Candidate) bool {
 	}
 	for _, c := range all {
 		value, isKnown := f.Of(c)
-		isPetty := f != Requeues && value < leastIdleShare*c.amount(submittedWork)
+		isPetty := f != Requeues && value < leastIdleShare*c.Amount(submittedWork)
 		if isKnown && !isPetty && f.Format(value) != f.Format(f.floor) {
 			return true
 		}

@@ -76,7 +76,7 @@ func (f *Finding) packingNotes() notice.List {
 // jobs wait for that reason. A cluster that is too small wastes little, and all of it may be shape.
 func (c *Candidate) isFragmented() bool {
 	// With a readiness timeout, a job that fits no nodes spends part of its wait in backoff.
-	mostWaste := c.amount("window.gpu_hours.blocked_shape")+c.amount("window.gpu_hours.blocked_backoff") > c.amount("window.wasted_gpu_hours")/2
+	mostWaste := c.Amount("window.gpu_hours.blocked_shape")+c.Amount("window.gpu_hours.blocked_backoff") > c.Amount("window.wasted_gpu_hours")/2
 	return mostWaste && c.waitingSeconds(shapeWait) >= leastShare*c.waitingSeconds(metrics.WaitingTotal)
 }
 
@@ -112,7 +112,7 @@ const otherNetworks = "There is no ranking. This does not compare the speed of t
 // another candidate does so less. A job with its minimum of pods runs at full speed, except under
 // partial admission, so the model favours a policy that starts it short of pods.
 func (f *Finding) unspentWork() string {
-	margin := outrightShare * f.best[0].amount("work.submitted_gpu_hours")
+	margin := outrightShare * f.best[0].Amount("work.submitted_gpu_hours")
 	for _, best := range f.best {
 		unspent, known := best.unspentHours()
 		for _, other := range f.all {
@@ -130,8 +130,8 @@ func (f *Finding) unspentWork() string {
 // those are more. It returns false if until cuts a job off, whose later hours no account has.
 func (c *Candidate) unspentHours() (float64, bool) {
 	useful, measured := c.mean("gpu_hours.useful")
-	finished := c.amount("work.submitted_gpu_hours") - c.amount(metrics.UndoneWork)
-	cutOff := c.amount("jobs.unfinished") > c.amount(metrics.UndoneJobs)
+	finished := c.Amount("work.submitted_gpu_hours") - c.Amount(metrics.UndoneWork)
+	cutOff := c.Amount("jobs.unfinished") > c.Amount(metrics.UndoneJobs)
 	return max(0, finished-useful), measured && !cutOff
 }
 

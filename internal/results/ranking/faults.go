@@ -14,18 +14,18 @@ const FaultLegend = "Deadlock, undone: some jobs never finish, so a delay would 
 // jobs can finish favour nobody, and are no fault.
 func Faults(all []*Candidate) []string {
 	fewest := map[float64]float64{} // undone jobs, by the number of jobs
-	for _, same := range lists.GroupBy(all, func(c *Candidate) float64 { return c.amount("work.jobs") }) {
-		fewest[same[0].amount("work.jobs")] = slices.MinFunc(same, byAmount(metrics.UndoneJobs)).amount(metrics.UndoneJobs)
+	for _, same := range lists.GroupBy(all, func(c *Candidate) float64 { return c.Amount("work.jobs") }) {
+		fewest[same[0].Amount("work.jobs")] = slices.MinFunc(same, byAmount(metrics.UndoneJobs)).Amount(metrics.UndoneJobs)
 	}
 
 	return lists.Map(all, func(c *Candidate) string {
-		undone := c.amount(metrics.UndoneJobs)
+		undone := c.Amount(metrics.UndoneJobs)
 		switch {
 		case undone == 0:
 			return ""
 		case c.verdict(deadlock) != nil:
 			return deadlock
-		case undone > fewest[c.amount("work.jobs")] || !c.finishesAJob():
+		case undone > fewest[c.Amount("work.jobs")] || !c.finishesAJob():
 			return "undone"
 		}
 		return ""

@@ -51,8 +51,8 @@ func causeOfLoss(gang, perPod *Candidate) string {
 
 	// Admitted pods without a node show as unused quota, beside free GPUs that do not suit them.
 	free, _ := Free.Of(gang)
-	free -= gang.amount(accountMetric(ledger.BlockedBackoff)) // it follows a timeout, whatever the cause
-	misfit := min(gang.amount("window.quota_reserved_unused"), gang.amount(accountMetric(ledger.BlockedShape)))
+	free -= gang.Amount(accountMetric(ledger.BlockedBackoff)) // it follows a timeout, whatever the cause
+	misfit := min(gang.Amount("window.quota_reserved_unused"), gang.Amount(accountMetric(ledger.BlockedShape)))
 	badput, _ := gang.mainCause()
 	losesToIdling := badput == blockedCause || badput == badputCauses[ledger.Held]
 	switch {
@@ -60,7 +60,7 @@ func causeOfLoss(gang, perPod *Candidate) string {
 		return admitsMisfits
 	case WaitsLonger:
 		return "jobs spend more time in which " + grown.Label
-	case gang.amount(badputMetric) > perPod.amount(badputMetric):
+	case gang.Amount(badputMetric) > perPod.Amount(badputMetric):
 		return "it wastes more GPU-hours, above all on " + badput
 	}
 	return ""
@@ -73,11 +73,11 @@ func (f *Finding) heldInTie() string {
 	}
 	byHeld := func(a, b *Candidate) int { return cmp.Compare(a.heldHours(), b.heldHours()) }
 	least, most := slices.MinFunc(f.best, byHeld), slices.MaxFunc(f.best, byHeld)
-	if f.headline != nil && !slices.Contains(f.headline.offered(), most) { // a packed row has left it behind
+	if f.headline != nil && !slices.Contains(f.headline.Offered(), most) { // a packed row has left it behind
 		return ""
 	}
 	excess := most.heldHours() - least.heldHours()
-	if excess <= max(least.heldHours(), outrightShare*most.amount("window.gpu_hours.capacity")) {
+	if excess <= max(least.heldHours(), outrightShare*most.Amount("window.gpu_hours.capacity")) {
 		return ""
 	}
 	return fmt.Sprintf("But %s, incomplete gangs hold %s GPU-hours idle, against %s %s.",
@@ -90,5 +90,5 @@ func (c *Candidate) heldHours() float64 {
 	if mean, isKnown := Held.Of(c); isKnown {
 		return mean
 	}
-	return c.amount(metrics.HeldHours)
+	return c.Amount(metrics.HeldHours)
 }

@@ -13,12 +13,12 @@ import (
 const leastStallShare = 0.001
 
 func (c *Candidate) stalledHours() float64 {
-	return c.amount("gpu_hours.stall_locality") + c.amount("gpu_hours.stall_contention")
+	return c.Amount("gpu_hours.stall_locality") + c.Amount("gpu_hours.stall_contention")
 }
 
 // GainsByGuessedModels reports whether c stalls noticeably less than other, by training models that were drawn for a log.
 func (c *Candidate) GainsByGuessedModels(other *Candidate) bool {
-	return other.setup().GuessedModels && other.stalledHours()-c.stalledHours() > leastStallShare*other.amount(submittedWork)
+	return other.setup().GuessedModels && other.stalledHours()-c.stalledHours() > leastStallShare*other.Amount(submittedWork)
 }
 
 // guessedModelNotes says how much the candidates differ by training models that were drawn for a log.
@@ -26,7 +26,7 @@ func (f *Finding) guessedModelNotes() notice.List {
 	byStalls := func(a, b *Candidate) int { return cmp.Compare(a.stalledHours(), b.stalledHours()) }
 	least, most := slices.MinFunc(f.all, byStalls), slices.MaxFunc(f.all, byStalls)
 	setup, stalls := most.setup(), most.stalledHours()
-	negligible := leastStallShare * most.amount(submittedWork)
+	negligible := leastStallShare * most.Amount(submittedWork)
 	if f.Outcome == Winner && f.best[0].GainsByGuessedModels(most) {
 		least = f.best[0] // the headline is about its lead
 	}
@@ -48,7 +48,7 @@ func (f *Finding) guessedModelNotes() notice.List {
 
 // calibrationNotes says what a ranking lacks if each candidate took its own setup for that of the log.
 func (f *Finding) calibrationNotes() notice.List {
-	byWork := func(a, b *Candidate) int { return cmp.Compare(a.amount(submittedWork), b.amount(submittedWork)) }
+	byWork := func(a, b *Candidate) int { return cmp.Compare(a.Amount(submittedWork), b.Amount(submittedWork)) }
 	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
 	// Only stored runs have a Policy. The cells of a sweep share one calibration.
 	areSeparateRuns := least.Policy != "" && least.Scenario != most.Scenario
@@ -57,7 +57,7 @@ func (f *Finding) calibrationNotes() notice.List {
 		return nil
 	}
 	n := notice.Warning(ownRunTimes, "Each side gives the jobs their logged run times, so faster placements shorten no waits here.")
-	if least.amount(submittedWork) < (1-leastStallShare)*most.amount(submittedWork) {
+	if least.Amount(submittedWork) < (1-leastStallShare)*most.Amount(submittedWork) {
 		n.Weight = notice.MayReverse
 	}
 	return notice.List{n.WithRemedy(". ", "To include that, give --policy both names, or use --vary")}

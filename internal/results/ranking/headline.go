@@ -106,7 +106,7 @@ func (h *Headline) divide(best []int) {
 // site may differ. The advised row has the cheapest changes among those that beat the baseline.
 func (h *Headline) putAdvisedFirst() {
 	gaining := lists.Filter(h.named, func(row int) bool { return h.baseline == NoRow || h.beatsBaseline(row) })
-	if h.isOpen() || gaining == nil {
+	if h.IsOpen() || gaining == nil {
 		return
 	}
 
@@ -122,7 +122,7 @@ func (h *Headline) beatsBaseline(row int) bool {
 func (h *Headline) isTie() bool {
 	c := h.contest
 	contenders := lists.Filter(c.order, func(row int) bool { return !c.row(row).needsNarrowUplinks(c.points[0].Rows) })
-	hasOtherRows := h.isOpen() || h.unfinished != nil || h.aside != nil || len(c.Best()) < len(contenders)
+	hasOtherRows := h.IsOpen() || h.unfinished != nil || h.aside != nil || len(c.Best()) < len(contenders)
 	return !hasOtherRows && len(h.named) > 1
 }
 
@@ -202,9 +202,6 @@ func (c *Contest) turnOf(row int) (closest *turn) {
 	return closest
 }
 
-// isOpen reports whether the headline has no winner.
-func (h *Headline) isOpen() bool { return h.lacksBest || h.undecided != nil || h.trading != NoRow }
-
 // rowToUse returns the one row that a headline with a winner says to use or keep. It is NoRow if several are as good, and none
 // is cheaper or today's.
 func (h *Headline) rowToUse() int {
@@ -212,7 +209,7 @@ func (h *Headline) rowToUse() int {
 	cheapest := cheapestOf(lists.Map(h.named, func(row int) *Candidate { return h.quoted.Rows[row] }))
 
 	switch {
-	case h.isOpen():
+	case h.IsOpen():
 		return NoRow
 	case cheapest != nil:
 		return slices.Index(h.quoted.Rows, cheapest)
@@ -251,23 +248,6 @@ func (h *Headline) AdvisesTopology() bool {
 	return row != NoRow && c.addsTopology(row) && hasOtherPolicy
 }
 
-// Baseline returns the row against which the headline sets its figures, at today's point. It is nil if no row is behind.
-func (h *Headline) Baseline() *Candidate {
-	if h.baseline == NoRow {
-		return nil
-	}
-	return h.contest.row(h.baseline)
-}
-
-// ClosestToLog returns the row whose replay matches the log, at today's point. It is nil if the site's scheduler is known, and
-// after a poor match.
-func (h *Headline) ClosestToLog() *Candidate {
-	if row := h.contest.closest; row != NoRow {
-		return h.contest.row(row)
-	}
-	return nil
-}
-
 // restsOnGuessedNetwork reports whether guessed traffic gives every named row its lead over the baseline or the nearest loser.
 func (h *Headline) restsOnGuessedNetwork() bool {
 	losesByGuess := func(p *judgedPoint, loser int) bool {
@@ -292,8 +272,8 @@ func (c *Candidate) leadsByPlacement(other *Candidate) bool {
 	return other.setup().GuessedModels && isSlowedLess && (DifferByATenth(own, others) || c.LeadsByGuess(other))
 }
 
-// offered returns the rows among which the headline lets the reader choose, at today's point.
-func (h *Headline) offered() []*Candidate {
+// Offered returns the rows among which the headline lets the reader choose, at today's point.
+func (h *Headline) Offered() []*Candidate {
 	rows := slices.Concat(h.named, h.undecided)
 	if h.contest.terms.AreCombinations { // the headline only counts the others
 		rows = slices.Clone(h.named)
@@ -304,15 +284,12 @@ func (h *Headline) offered() []*Candidate {
 	return lists.Map(rows, h.contest.row)
 }
 
-// Offered returns the rows that the headline names as a choice, whether or not it has a winner.
-func (h *Headline) Offered() []*Candidate { return h.offered() }
-
-// HasWinner reports whether the headline says which rows to use.
-func (h *Headline) HasWinner() bool { return !h.isOpen() }
+// IsOpen reports whether the headline has no winner.
+func (h *Headline) IsOpen() bool { return h.lacksBest || h.undecided != nil || h.trading != NoRow }
 
 // Advised returns the rows that the headline says to use, at today's point. It is nil if there is no winner.
 func (h *Headline) Advised() []*Candidate {
-	if h.isOpen() {
+	if h.IsOpen() {
 		return nil
 	}
 	return lists.Map(h.named, h.contest.row)

@@ -57,6 +57,6 @@ func (f *Figure) Differs(row, baseline *Candidate) bool {
 	other, _ := f.Of(baseline)
 
 	isOfHours := f == Idle || f == Held
-	isPetty := isOfHours && math.Abs(value-other) < leastIdleShare*baseline.amount(submittedWork)
+	isPetty := isOfHours && math.Abs(value-other) < leastIdleShare*baseline.Amount(submittedWork)
 	return DifferByATenth(value, other) && !isPetty && f.Format(value) != f.Format(other)
 }

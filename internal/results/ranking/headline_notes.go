@@ -14,7 +14,7 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 	if h.contest.packsEveryRow() {
 		notes = notes.Without(packing)
 	}
-	if len(h.offered()) == 1 {
+	if len(h.Offered()) == 1 {
 		notes = notes.Without(untestedTie)
 	}
 
@@ -27,7 +27,7 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 // lossNotes names the groups of jobs that fare worse under an offered row than under one that the user has asked for.
 func (h *Headline) lossNotes() notice.List {
 	c := h.contest
-	offered := &Finding{Outcome: Tie, best: h.offered()}
+	offered := &Finding{Outcome: Tie, best: h.Offered()}
 	if h.trading != NoRow {
 		offered.Outcome = TradeOff
 	} else if len(offered.best) == 1 {

@@ -32,8 +32,8 @@ func TestWhichRowsAHeadlineNames(t *testing.T) {
 		if got := (places{list(h.named), list(h.undecided), list(h.aside)}); got != c.want {
 			t.Errorf("%s: rows = %+v, want %+v", name, got, c.want)
 		}
-		if want := c.want.undecided != ""; h.isOpen() != want || f.notes.Has(undecidedRows) != want {
-			t.Errorf("%s: open = %v with the notes %v, want %v", name, h.isOpen(), f.notes, want)
+		if want := c.want.undecided != ""; h.IsOpen() != want || f.notes.Has(undecidedRows) != want {
+			t.Errorf("%s: open = %v with the notes %v, want %v", name, h.IsOpen(), f.notes, want)
 		}
 	}
 }
@@ -279,7 +279,8 @@ func TestTheRowThatMatchesTheLogIsTheBaseline(t *testing.T) {
 		}
 		rows[0].Runs[0].Setup.Check = c.check
 
-		if got := rankRows(rows...).headline.Baseline().Name; got != c.want {
+		h := rankRows(rows...).headline
+		if got := h.contest.name(h.baseline); got != c.want {
 			t.Errorf("%s: baseline = %s, want %s", name, got, c.want)
 		}
 	}

@@ -35,7 +35,7 @@ func (c *Candidate) hold() (largest *metrics.Hold) {
 // delays get no price, and no worth in nodes.
 func (c *Candidate) RestsOnHold() bool {
 	h := c.hold()
-	return h != nil && h.GPUs >= decisiveHold*c.amount("gpus.capacity")
+	return h != nil && h.GPUs >= decisiveHold*c.Amount("gpus.capacity")
 }
 
 // HoldNotes names the largest hold among some candidates. implied is the one that the reader has in mind, or nil.

@@ -208,8 +208,8 @@ func WhyOneLogDiffers(candidates []*Candidate) string {
 // if each takes its own cluster, policy or models for those of the log.
 func differInCalibration(a, b *Candidate) bool {
 	isCalibrated := a.setup().LoggedUnder != "" || b.setup().LoggedUnder != ""
-	hasSameJobs := a.amount("work.jobs") == b.amount("work.jobs")
-	return isCalibrated && hasSameJobs && a.amount(submittedWork) != b.amount(submittedWork)
+	hasSameJobs := a.Amount("work.jobs") == b.Amount("work.jobs")
+	return isCalibrated && hasSameJobs && a.Amount(submittedWork) != b.Amount(submittedWork)
 }
 
 // unrecordedArrivals follows differentJobs if the difference may be one of files alone.

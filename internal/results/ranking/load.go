@@ -87,7 +87,7 @@ func overloadNotes(all []*Candidate) notice.List {
 	case !slices.ContainsFunc(affected, (*Candidate).hasBacklog):
 		n = notice.Doubt(notice.Overloaded, "Jobs ask for %s of the cluster%s, but much of that runs after the log. Only a longer log can show an overload.", load, where)
 	case !slices.ContainsFunc(affected, (*Candidate).showsLastingOverload):
-		period := tableprint.Rounded(affected[0].amount("window.seconds"))
+		period := tableprint.Rounded(affected[0].Amount("window.seconds"))
 		n = n.WithShort("For %s, jobs ask for %s of the cluster%s. If that lasts, delays keep growing.", period, load, where)
 	default:
 		n = n.WithShort("The cluster is overloaded%s: jobs ask for %s of it, so delays keep growing.", where, load)
@@ -101,7 +101,7 @@ func (c *Candidate) hasBacklog() bool {
 		return true
 	}
 	const mostUnwanted = 0.25
-	return c.amount("window.gpu_hours.no_demand") <= mostUnwanted*c.amount("window.gpu_hours.capacity")/c.steadyLoad()
+	return c.Amount("window.gpu_hours.no_demand") <= mostUnwanted*c.Amount("window.gpu_hours.capacity")/c.steadyLoad()
 }
 
 // showsLastingOverload is false for a log whose excess may be chance, or could be absorbed by the quiet days of a week,
@@ -111,7 +111,7 @@ func (c *Candidate) showsLastingOverload() bool {
 	switch {
 	case c.Runs[0].Log == nil:
 		return true
-	case c.amount("window.seconds") < month:
+	case c.Amount("window.seconds") < month:
 		return c.steadyLoad() > 7.0/workdays
 	}
 	return c.steadyLoad() > 1+leastShare
@@ -130,11 +130,11 @@ func (c *Candidate) steadyLoad() float64 {
 
 // submittedLoad returns the offered load, or 0 if the window shows no rate of demand.
 func (c *Candidate) submittedLoad() float64 {
-	if c.amount("work.jobs") < demand.JobsForRate || c.amount("window.seconds") < steadySeconds {
+	if c.Amount("work.jobs") < demand.JobsForRate || c.Amount("window.seconds") < steadySeconds {
 		return 0
 	}
 	if c.Runs[0].Window != "own" {
-		return c.amount("window.offered_load")
+		return c.Amount("window.offered_load")
 	}
 	// A window that ends with its run grows with the queue, so its load stays below 1.
 	return stats.Mean(lists.Map(c.Runs, func(r *metrics.Run) float64 { return r.Overload }))

@@ -11,7 +11,7 @@ const (
 
 // HasFarLowerMean reports whether the mean work delay is a quarter below another's, whether or not the replays overlap.
 func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
-	own, others := c.amount(metrics.WorkDelay), other.amount(metrics.WorkDelay)
+	own, others := c.Amount(metrics.WorkDelay), other.Amount(metrics.WorkDelay)
 	return FarApart(own, others) && own < clearShare*others
 }
 
@@ -19,9 +19,9 @@ func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
 func clearlyLowerDelay(c, other *Candidate) string {
 	sides := compared(c, other)
 	switch {
-	case sides.WorkDelay == A && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay):
+	case sides.WorkDelay == A && c.Amount(metrics.WorkDelay) < clearShare*other.Amount(metrics.WorkDelay):
 		return metrics.WorkDelay
-	case sides.JobDelay == A && c.amount(metrics.JobDelay) < clearShare*other.amount(metrics.JobDelay):
+	case sides.JobDelay == A && c.Amount(metrics.JobDelay) < clearShare*other.Amount(metrics.JobDelay):
 		return metrics.JobDelay
 	}
 	return ""
@@ -32,9 +32,9 @@ func clearlyLowerDelay(c, other *Candidate) string {
 func farLowerDelay(c, other *Candidate) string {
 	const jobShare = 0.5
 	switch sides := compared(c, other); {
-	case sides.WorkDelay == A && c.amount(metrics.WorkDelay) < clearShare*other.amount(metrics.WorkDelay):
+	case sides.WorkDelay == A && c.Amount(metrics.WorkDelay) < clearShare*other.Amount(metrics.WorkDelay):
 		return metrics.WorkDelay
-	case sides.JobDelay == A && c.amount(metrics.JobDelay) < jobShare*other.amount(metrics.JobDelay):
+	case sides.JobDelay == A && c.Amount(metrics.JobDelay) < jobShare*other.Amount(metrics.JobDelay):
 		return metrics.JobDelay
 	}
 	return ""
@@ -53,7 +53,7 @@ func prevails(change, row *Candidate) bool { return beats(change, row) || change
 // call it a trade-off.
 func (c *Candidate) OutweighsCost(before *Candidate) bool {
 	sides := compared(c, before)
-	halves := sides.WorkDelay == A && 2*c.amount(metrics.WorkDelay) < before.amount(metrics.WorkDelay)
+	halves := sides.WorkDelay == A && 2*c.Amount(metrics.WorkDelay) < before.Amount(metrics.WorkDelay)
 	costsLittle := !c.trades(metrics.JobDelay, before) && !c.hasFarLongerJobDelay(before)
 	return halves && sides.JobDelay == B && costsLittle && sides.Undone != B
 }
@@ -61,7 +61,7 @@ func (c *Candidate) OutweighsCost(before *Candidate) bool {
 // WaitsLong reports whether the p95 wait exceeds the default target of a plan, which would otherwise buy nothing.
 func (c *Candidate) WaitsLong() bool {
 	const target = 1800
-	return c.amount("wait.p95_seconds") > target
+	return c.Amount("wait.p95_seconds") > target
 }
 
 // ClearlyLonger reports whether a time exceeds another by the margins of a tie. Both are in seconds.
@@ -76,7 +76,7 @@ func (c *Candidate) hasOtherFaults() bool { return c.Interventions() > 0 || c.mo
 // isNegligible reports whether some seconds of delay are a few minutes at most, and little against the candidate's completion time.
 func (c *Candidate) isNegligible(seconds float64) bool {
 	const mostShare = 0.05
-	return seconds < fewMinutes && seconds < mostShare*c.amount(completion)
+	return seconds < fewMinutes && seconds < mostShare*c.Amount(completion)
 }
 
 // trades reports whether the mean of one delay rises by a twentieth, and by over a tenth of what the other falls. Replays
@@ -86,20 +86,20 @@ func (c *Candidate) trades(metric string, before *Candidate) bool {
 	if metric == metrics.WorkDelay {
 		other = metrics.JobDelay
 	}
-	own, earlier := c.amount(metric), before.amount(metric)
-	gain := before.amount(other) - c.amount(other)
+	own, earlier := c.Amount(metric), before.Amount(metric)
+	gain := before.Amount(other) - c.Amount(other)
 	rise := own - earlier
 	return rise > leastSeconds && rise > leastShare/2*own && rise > leastShare*gain
 }
 
 // hasFarLongerJobDelay reports whether the mean rises by a third and by minutes. Replays that overlap do not show that to be safe.
 func (c *Candidate) hasFarLongerJobDelay(before *Candidate) bool {
-	own, earlier := c.amount(metrics.JobDelay), before.amount(metrics.JobDelay)
+	own, earlier := c.Amount(metrics.JobDelay), before.Amount(metrics.JobDelay)
 	return own-earlier > fewMinutes && clearShare*own > earlier
 }
 
 // LeadsByGuess is GainsByGuessedModels, unless the stalls are a small part of all the badput that c avoids.
 func (c *Candidate) LeadsByGuess(other *Candidate) bool {
-	avoided := other.amount(badputMetric) - c.amount(badputMetric)
+	avoided := other.Amount(badputMetric) - c.Amount(badputMetric)
 	return c.GainsByGuessedModels(other) && other.stalledHours()-c.stalledHours() > leastShare*avoided
 }

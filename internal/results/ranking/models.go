@@ -77,7 +77,7 @@ const submittedWork, completion = "work.submitted_gpu_hours", "jct.mean_seconds"
 // fasterGPUs returns the side whose GPUs need less time for the same jobs, if these also end sooner. A delay
 // starts from the time that a job takes on the GPUs that it has, so it cannot show this.
 func fasterGPUs(a, b *Candidate) Side {
-	workA, workB := a.amount(submittedWork), b.amount(submittedWork)
+	workA, workB := a.Amount(submittedWork), b.Amount(submittedWork)
 	sameSpeed := math.Abs(workA-workB) <= outrightShare*max(workA, workB)
 	if sameSpeed || !a.hasSpeeds() && !b.hasSpeeds() {
 		return Neither
@@ -129,10 +129,10 @@ func (f *Finding) runTimes() string {
 	}
 	byWork := byAmount(work)
 	fast, slow := slices.MinFunc(f.best, byWork), slices.MaxFunc(f.best, byWork)
-	if fastest := slices.MinFunc(f.all, byWork); fastest.amount(work) < (1-outrightShare)*fast.amount(work) {
+	if fastest := slices.MinFunc(f.all, byWork); fastest.Amount(work) < (1-outrightShare)*fast.Amount(work) {
 		fast = fastest
 	}
-	if fast.amount(work) >= (1-outrightShare)*slow.amount(work) {
+	if fast.Amount(work) >= (1-outrightShare)*slow.Amount(work) {
 		return ""
 	}
 	return fmt.Sprintf("Delays leave out the speed of the GPUs: from submission to end, the average job takes %s under %s and %s under %s.",
@@ -167,7 +167,7 @@ func (f *Finding) cheapestModel() string {
 		cheapest := leading[0]
 		if other.CostsMoreThan(cheapest) && !slices.Equal(modelsOf(other), modelsOf(cheapest)) {
 			return fmt.Sprintf("Of those with the least delay, %s has the cheapest cluster: %s, against %s under %s.",
-				cheapest.Name, cheapest.Cluster(), other.Cluster(), other.Name)
+				cheapest.Name, cluster(cheapest), cluster(other), other.Name)
 		}
 	}
 	return ""

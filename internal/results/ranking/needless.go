@@ -38,7 +38,7 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 			figures = append(figures, Held, Idle)
 			needless.Words = append(needless.Words, IdleLegend)
 		}
-		hasRequeues := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.amount(metrics.Requeues) > 0 })
+		hasRequeues := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Amount(metrics.Requeues) > 0 })
 		if !hasRequeues && !slices.Contains(wanted, Requeues) {
 			figures = append(figures, Requeues)
 		}

@@ -212,7 +212,7 @@ func hasGroups(r *metrics.Run) bool { return r.Groups != nil }
 
 // withShorterLongestDelay returns a candidate that finishes as much and delays no job as long, or nil.
 func (f *Finding) withShorterLongestDelay(c *Candidate) *Candidate {
-	own := c.amount(metrics.LongestDelay)
+	own := c.Amount(metrics.LongestDelay)
 	for _, other := range f.all {
 		others, ok := other.mean(metrics.LongestDelay)
 		finishesAsMuch := compared(c, other).Undone != A
@@ -230,7 +230,7 @@ func (f *Finding) workNotes() notice.List {
 	}
 	byWork := byAmount(submittedWork)
 	least, most := slices.MinFunc(f.all, byWork), slices.MaxFunc(f.all, byWork)
-	less, more := least.amount(submittedWork), most.amount(submittedWork)
+	less, more := least.Amount(submittedWork), most.Amount(submittedWork)
 	if more-less <= outrightShare*more {
 		return nil
 	}

@@ -30,7 +30,7 @@ func ExcessQuotaNotes(change *hardware.QuotaChange, surplus *hardware.QuotaSurpl
 // timesOutWithoutNodes reports whether most requeues are timeouts. It is false if all admitted pods get nodes, and only start too slowly.
 func timesOutWithoutNodes(run *metrics.Run) bool {
 	alone := &Candidate{Runs: []*metrics.Run{run}}
-	return alone.mostlyTimesOut() && alone.amount(bookedQuota) > 0
+	return alone.mostlyTimesOut() && alone.Amount(bookedQuota) > 0
 }
 
 // excessQuotaNotes has at most one note. The largest surplus on today's nodes comes first, since it is not the effect of another size.

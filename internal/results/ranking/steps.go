@@ -78,7 +78,7 @@ func NewSteps(policies, further []*Candidate) *Steps {
 		switch c := new(*given); { // it gets the name of its row
 		case c.lacksFigures():
 			others = append(others, c)
-		case c.Scenario != policies[0].Scenario, !c.rankable(), c.amount("work.jobs") == 0:
+		case c.Scenario != policies[0].Scenario, !c.rankable(), c.Amount("work.jobs") == 0:
 			return nil
 		case c.Step() != "" && rows[c.Step()] == nil:
 			rows[c.Step()] = c

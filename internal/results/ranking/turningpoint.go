@@ -31,8 +31,8 @@ func (s *Steps) NeedsProbes() bool {
 		return s.hasTopologyForGangs()
 	}
 	before, last := s.All[len(s.All)-2], s.All[len(s.All)-1]
-	avoidsStalls := before.stalledHours()-last.stalledHours() > leastStallShare*before.amount(submittedWork)
-	return avoidsStalls || before.amount("allreduce_slowdown.mean") >= 1+leastShare
+	avoidsStalls := before.stalledHours()-last.stalledHours() > leastStallShare*before.Amount(submittedWork)
+	return avoidsStalls || before.Amount("allreduce_slowdown.mean") >= 1+leastShare
 }
 
 // Probes returns the runs with other uplinks than the guessed ones, in the order in which they were made.

@@ -57,7 +57,7 @@ func UnchangedCauseIn(f *Finding) UnchangedCause {
 
 // TodaysPolicy returns the label of the candidate that was checked against the log, or else that of the best.
 func TodaysPolicy(f *Finding) string {
-	row, _ := describedRow(f.ordered())
+	row, _ := describedRow(Ordered(f))
 	return row.Label()
 }
 

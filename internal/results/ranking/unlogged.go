@@ -52,9 +52,9 @@ func TimeLimitNotes(candidates []*Candidate) notice.List {
 // CheckpointNotes warns where some candidates differ in discarded work, which checkpoints would mostly save.
 func CheckpointNotes(candidates []*Candidate) notice.List {
 	least, most := slices.MinFunc(candidates, byAmount(lostWork)), slices.MaxFunc(candidates, byAmount(lostWork))
-	difference := most.amount(lostWork) - least.amount(lostWork)
+	difference := most.Amount(lostWork) - least.Amount(lostWork)
 	isUnstated := most.setup().NoCheckpoints && least.setup().NoCheckpoints
-	if !isUnstated || difference <= leastLostShare*most.amount(submittedWork) {
+	if !isUnstated || difference <= leastLostShare*most.Amount(submittedWork) {
 		return nil
 	}
 

@@ -39,7 +39,7 @@ func (f *Finding) UnknownDelays() (because, remedy string) {
 		if c.hasUnknownJobs() {
 			unfollowed = append(unfollowed, c.Name)
 		}
-		endless = max(endless, c.amount("work.endless_jobs"))
+		endless = max(endless, c.Amount("work.endless_jobs"))
 	}
 	switch {
 	case f.windowIsEmpty():

@@ -190,6 +190,6 @@ func (s *Steps) onNeedOfKueue() string {
 // passing over the largest jobs.
 func starvesAJob(whatIf, today *Candidate) bool {
 	const day = 24 * 3600
-	before := today.amount(longestWait)
-	return today.has(longestWait) && whatIf.amount(longestWait) > max(2*before, before+day)
+	before := today.Amount(longestWait)
+	return today.has(longestWait) && whatIf.Amount(longestWait) > max(2*before, before+day)
 }

@@ -78,11 +78,7 @@ func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundi
 }
 
 func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
-	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
-	steps := ranking.StepsIn(f)
-	if steps != nil {
-		rows = steps.Rows()
-	}
+	rows := ranking.TableRows(f)
 	p.showTimeline(rows)
 
 	a := &answer.Answer{Brief: ranking.Brief(f, ranking.WaitColumn), Findings: notes}
@@ -106,7 +102,7 @@ func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []
 	if len(rows) == 1 && load.HasData() { // the bars of one run would only repeat its table
 		return p.open(a, load, pair.Teams())
 	}
-	if steps != nil {
+	if steps := ranking.StepsIn(f); steps != nil {
 		return p.open(a, plots.StepsComparison(steps), pair.Teams(), load)
 	}
 	return p.open(a, plots.RunsComparison(f, a), pair.Teams(), load)

@@ -270,7 +270,7 @@ func (g *heatGrid) settingsWord() string {
 // outlinesIn marks today's cell and those of the headline.
 func (g *heatGrid) outlinesIn(m *sweep.Measure, rows []sweep.PlacedRow) []figure.Outline {
 	starred, meaning := g.Starred(m, g.setups)
-	if seconds, name := g.Level(); name == sweep.TargetLevel && m.Title == g.Leading().Title && !g.LeadsWithChoice() {
+	if seconds, name := g.Level(); name == sweep.TargetLevel && m.Title == g.Leading().Title && !g.ChoiceLeads() {
 		meaning += " (" + exactTime(seconds) + ")"
 	}
 	today := figure.Outline{Name: "today", Color: figure.Color{R: 40, G: 40, B: 40}, Dashed: true}

@@ -42,23 +42,17 @@ func namesRow(a *answer.Answer) bool {
 // PairOfRuns takes the finding on some runs, its answer, and those of the runs that are stored.
 func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pair {
 	p := &Pair{check: a.Brief.Check, cause: ranking.UnchangedCauseIn(f), isWhatIf: a.Brief.WhatIf.Changes != nil}
-	if steps := ranking.StepsIn(f); steps != nil {
-		_, compared := StepRows(steps)
-		p.rows = []row{{compared[0], rowUnder(steps.All[0], steps.All).where}}
-		if steps.BeginsAtToday() && a.Brief.WhatIf.Changes == nil {
-			p.rows[0].where = todaysPlace
-		}
-		if len(compared) > 1 && namesRow(a) {
-			p.rows = append(p.rows, row{compared[1], afterChanges})
-		}
-	} else {
-		all := ranking.WithPackedRows(f, ranking.Ordered(f))
-		for _, c := range slices.Backward(ranking.Pair(f)) {
-			p.rows = append(p.rows, rowUnder(c, all))
-		}
-		p.keepsToday = ranking.KeepsStartingRow(f)
-	}
+	p.keepsToday = ranking.KeepsStartingRow(f)
+	_, p.rows = rowsOfRuns(f)
+	slices.Reverse(p.rows)
 
+	steps := ranking.StepsIn(f)
+	if steps != nil && !namesRow(a) {
+		p.rows = p.rows[:1]
+	}
+	if steps != nil && steps.BeginsAtToday() && !p.isWhatIf {
+		p.rows[0].where = todaysPlace
+	}
 	p.overloaded = overloadedOf(p.rows)
 	for _, r := range p.rows {
 		if run := storedRunOf(r.Candidate, stored); run != nil {
@@ -69,8 +63,6 @@ func PairOfRuns(f *ranking.Finding, a *answer.Answer, stored []*rundir.Run) *Pai
 	}
 	return p
 }
-
-const afterChanges = "after the recommended changes"
 
 // runOfRow serves only the kind demand. It is nil unless a row without a folder has stored that.
 func runOfRow(name string, run *metrics.Run) *Run {

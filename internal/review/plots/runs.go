@@ -64,10 +64,7 @@ func ranked(runs []Run) *runSet {
 	}
 
 	// 2. Follow the rows of the table. The steps may give a run none.
-	rows := ranking.Ordered(set.ranking)
-	if steps := ranking.StepsIn(set.ranking); steps != nil {
-		rows = steps.Rows()
-	}
+	rows := ranking.TableRows(set.ranking)
 	position := func(r Run) uint {
 		return uint(slices.IndexFunc(rows, func(c *ranking.Candidate) bool { return c.Runs[0] == &r.Summary.Run }))
 	}

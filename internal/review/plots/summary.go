@@ -68,19 +68,11 @@ func runsSummary(f *ranking.Finding, onlyChanges bool) *Chart {
 		return summaryBars([]*ranking.Candidate{named(e.Before), named(e.After)}, rowsOfEffect(e), onlyChanges)
 	}
 
-	steps := ranking.StepsIn(f)
-	if steps == nil {
-		all := ranking.WithPackedRows(f, ranking.Ordered(f))
-		return summaryBars(all, lists.Map(ranking.Pair(f), func(c *ranking.Candidate) row { return rowUnder(c, all) }), onlyChanges)
-	}
-
-	all, _ := StepRows(steps)
-	compared := []row{rowUnder(steps.All[0], steps.All)}
-	if steps.NeedsChange() {
-		compared = slices.Insert(compared, 0, row{steps.Recommended, afterChanges})
-	}
+	all, compared := rowsOfRuns(f)
 	c := summaryBars(all, compared, onlyChanges)
-	c.remark(steps.WhatIfLegend("rows", nil)...)
+	if steps := ranking.StepsIn(f); steps != nil {
+		c.remark(steps.WhatIfLegend(nil)...)
+	}
 	return c
 }
 
@@ -155,7 +147,7 @@ func withoutLooserRows(all []*ranking.Candidate) []*ranking.Candidate {
 
 // RunsComparison is the Comparison of the rows of a finding, as its answer sees them.
 func RunsComparison(f *ranking.Finding, a *answer.Answer) *Chart {
-	rows := ranking.WithPackedRows(f, ranking.Ordered(f))
+	rows := ranking.TableRows(f)
 	if !namesRow(a) {
 		return Comparison(rows)
 	}
@@ -194,9 +186,9 @@ func withMark(rows []*ranking.Candidate, one *ranking.Candidate, words string) [
 
 // StepsComparison is the Comparison of some steps.
 func StepsComparison(steps *ranking.Steps) *Chart {
-	rows, _ := StepRows(steps)
+	rows, _ := stepRows(steps)
 	drawn := lists.Map(withoutLooserRows(rows), func(c *ranking.Candidate) string { return c.Name })
-	c := Comparison(rows, steps.WhatIfLegend("rows", drawn)...)
+	c := Comparison(rows, steps.WhatIfLegend(drawn)...)
 	if steps.TopologyGainsLittle() { // its row often has the least slowdown and the fewest requeues
 		c.reservations = []string{"Topology is not advised, as it hardly shortens the delays."}
 	}
@@ -302,29 +294,37 @@ func omittedRuns(all []*ranking.Candidate) string {
 	return fmt.Sprintf("These are the first %d of %d.", maxRows, len(all))
 }
 
-// StepRows returns the rows of some steps under names that need no table: today's says so, and the recommended one names
-// its changes. compared has those two, or only the first if nothing is to change.
-func StepRows(steps *ranking.Steps) (rows, compared []*ranking.Candidate) {
-	for i, row := range steps.Rows() {
-		named := *row
-		isRecommended := row == steps.Recommended && steps.NeedsChange()
+// rowsOfRuns returns the rows of a finding's table. compared has the one that its headline names, and then any against which a chart
+// sets that.
+func rowsOfRuns(f *ranking.Finding) (all []*ranking.Candidate, compared []row) {
+	if steps := ranking.StepsIn(f); steps != nil {
+		return stepRows(steps)
+	}
+	all = ranking.TableRows(f)
+	return all, lists.Map(ranking.Pair(f), func(c *ranking.Candidate) row { return rowUnder(c, all) })
+}
+
+// stepRows is rowsOfRuns for some steps. Their names need no table: today's says so, and the recommended one names its changes.
+func stepRows(steps *ranking.Steps) (all []*ranking.Candidate, compared []row) {
+	for i, own := range steps.Rows() {
+		named := *own
 		switch {
 		case i == 0:
 			if steps.BeginsAtToday() {
 				named.Name += answer.TodayMark
 			}
-			compared = append(compared, &named)
-		case isRecommended:
+			compared = []row{{&named, rowUnder(own, steps.All).where}}
+		case own == steps.Recommended && steps.NeedsChange():
 			name := ranking.SetupName(steps.Recommendation.Policy, steps.Recommendation.Changes)
-			compared = append(compared, &ranking.Candidate{Name: name, Runs: row.Runs})
-			if row.Name == ranking.RecommendedRow {
+			compared = slices.Insert(compared, 0, row{&ranking.Candidate{Name: name, Runs: own.Runs}, "after the recommended changes"})
+			if own.Name == ranking.RecommendedRow {
 				named.Name = name
 			}
 			named.Name += " (" + ranking.RecommendedRow + ")"
 		}
-		rows = append(rows, &named)
+		all = append(all, &named)
 	}
-	return rows, compared
+	return all, compared
 }
 
 // endOfBars returns the end of the longest range.

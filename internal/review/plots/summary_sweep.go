@@ -43,7 +43,7 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 	var measures []*sweep.Measure
 	if s.isGrid() {
 		measures = shownMeasures(r, sideEffects...)
-		if measures == nil || sweep.DifferInGPUs(quotedSetups(r)) { // the idle GPU-hours fall as a cluster empties
+		if measures == nil || sweep.DifferInGPUs(r.Contrast()) { // the idle GPU-hours fall as a cluster empties
 			measures = append(measures, r.SizeMeasures()...)
 		}
 	} else {
@@ -127,22 +127,14 @@ func shownMeasures(r *sweep.Review, figures ...*ranking.Figure) (measures []*swe
 	return measures
 }
 
-// quotedSetups returns the setup of the headline, and the one against which it is set.
-func quotedSetups(r *sweep.Review) []*sweep.Setup {
-	if pair := r.Pair(); len(pair) == 2 {
-		return pair
-	}
-	return r.Contrast()
-}
-
 func answerChanges(r *sweep.Review, m *sweep.Measure) bool {
-	c, _ := comparisonOfSetups(r, m, quotedSetups(r))
+	c, _ := comparisonOfSetups(r, m, r.Contrast())
 	return !c.isLevel
 }
 
 // stateSideEffects gives a chart of some measures its finding, on the setup of the headline and the one against which it is set.
 func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
-	setups := quotedSetups(r)
+	setups := r.Contrast()
 
 	var comparisons []comparison
 	for _, m := range statedAmong(measures) {

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -31,56 +30,21 @@ func (r *Review) BoundOf(metric string) float64 {
 
 // Named returns the setup whose size or demand the headline names, or nil.
 func (r *Review) Named() *Setup {
-	isUnderAlso := r.ComparesPolicies() && r.choiceLeads()
+	isUnderAlso := r.ComparesPolicies() && r.ChoiceLeads()
 	if isUnderAlso || r.keepsDelay() || r.isRefused() || answer.RestLeads(r.check()) {
 		return nil
 	}
 	return r.named
 }
 
-// Pair returns the setup that the headline names, and then today's or else the one against which the headline sets it. It returns
-// today's alone if the headline keeps that, unless the sweep compares policies.
+// Pair is Contrast, but has today's setup alone if the headline keeps that, unless the sweep compares policies.
 func (r *Review) Pair() []*Setup {
-	// 1. A choice may advise a packed row, which is no value of an axis.
-	contrast := r.Contrast()
-	named := contrast[0]
-	var advised []*Setup
-	if r.choiceLeads() {
-		advised = r.choices[0].advised
+	pair := r.Contrast()
+	if r.IsToday(pair[0]) && !r.ComparesPolicies() {
+		return pair[:1]
 	}
-	if len(advised) > 0 && !slices.Contains(advised, named) {
-		named = advised[0]
-	}
-	named = cmp.Or(r.advisedSetup(), named)
-	if r.IsToday(named) && !r.ComparesPolicies() {
-		return []*Setup{named}
-	}
-
-	// 2. Today's row comes first, and then those that the headline quotes. The rows that are as good as the named one come last.
-	all := slices.Concat([]*Setup{named}, lists.Filter(r.Shown(), r.IsToday), r.baselinesOfChoice())
-	notAdvised := lists.Filter(contrast, func(s *Setup) bool { return !slices.Contains(advised, s) })
-	all = lists.Distinct(slices.Concat(all, notAdvised, contrast))
-	return all[:min(2, len(all))]
+	return pair
 }
-
-// baselinesOfChoice returns the setups against which a leading choice sets its figures: the one that matches the log, which
-// stands for today's, and then the baseline. Either may be missing.
-func (r *Review) baselinesOfChoice() (setups []*Setup) {
-	if !r.choiceLeads() {
-		return nil
-	}
-
-	headline := r.choices[0].headline
-	for _, row := range []*ranking.Candidate{headline.ClosestToLog(), headline.Baseline()} {
-		if row != nil {
-			setups = append(setups, r.setupOf(row))
-		}
-	}
-	return setups
-}
-
-// LeadsWithChoice reports whether the headline is about policies or settings, and so names no size.
-func (r *Review) LeadsWithChoice() bool { return r.choiceLeads() }
 
 // TopTierWait returns the p95 wait of the highest tier. It is nil unless the setups differ in their preemption, which trades that
 // wait for the delay of all work.

@@ -34,7 +34,7 @@ func (r *Review) IsFlagged(s *Setup) bool { return slices.Contains(r.flagged, s)
 // WithAdvisedPacking returns the Shown setups and, with all their settings, the packed rows that the headline advises. A chart
 // under that headline would otherwise lack its answer.
 func (r *Review) WithAdvisedPacking() []*Setup {
-	if !r.choiceLeads() {
+	if !r.ChoiceLeads() {
 		return r.Shown()
 	}
 
@@ -54,7 +54,7 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 	switch {
 	case first.sign == flagMark:
 		return nil, ""
-	case r.choiceLeads() && !r.choices[0].headline.HasWinner(): // the best of every setting would hide the answer
+	case r.ChoiceLeads() && r.choices[0].headline.IsOpen(): // the best of every setting would hide the answer
 		offered := lists.Map(r.choices[0].headline.Offered(), r.setupOf)
 		switch {
 		case len(offered) > 1:
@@ -65,7 +65,7 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 		return offered, "advised"
 	case r.advisedSetup() != nil: // and not the rows that are about as good
 		return []*Setup{r.advisedSetup()}, first.meaning
-	case isRanked, r.choiceLeads():
+	case isRanked, r.ChoiceLeads():
 		return first.setups, first.meaning
 	case r.Named() != nil: // the marks of each setting would pass for a ranking by this measure
 		pair := r.Pair()

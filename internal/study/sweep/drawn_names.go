@@ -10,8 +10,8 @@ import (
 
 // This file chooses and names the setups of which the title of a chart speaks.
 
-// Contrast returns the setup that the headline is about and, if there is one, that against which it sets it. The table of the
-// brief has both.
+// Contrast returns the setup that the headline is about and, if there is one, that against which it sets it. That is today's, or
+// else one that the headline quotes.
 func (r *Review) Contrast() []*Setup {
 	rows := r.shortRows()
 	if !r.hasGrid {
@@ -19,22 +19,19 @@ func (r *Review) Contrast() []*Setup {
 	}
 
 	subject := r.Focus()
-	if changed := r.changed(r.Base); changed != nil && !r.sizeLeads() && !r.effectLeads() {
+	switch changed := r.changed(r.Base); {
+	case r.ChoiceLeads(): // it may advise a packed row, which is no value of an axis
+		drawn := lists.Map(r.choices[0].headline.DrawnRows(), r.setupOf)
+		subject = drawn[0]
+		rows = slices.Concat(lists.Filter(r.Shown(), r.IsToday), drawn, rows)
+	case changed != nil && !r.sizeLeads() && !r.effectLeads():
 		subject = changed
 	}
 	if !slices.Contains(rows, subject) {
 		subject = rows[len(rows)-1]
 	}
 
-	// Today's setup is the first of the rows. Unless it is a cell, a choice is set against another value in the same conditions.
 	others := lists.Filter(rows, func(s *Setup) bool { return s != subject })
-	hasTodaysCell := len(others) > 0 && others[0] != r.baseline && r.IsToday(others[0])
-	if r.choiceLeads() && !hasTodaysCell {
-		choice := r.choices[0]
-		alike := lists.Filter(others, func(s *Setup) bool { return s != r.baseline && s.Agrees(subject, r.Except(choice.axes...)...) })
-		notAdvised := lists.Filter(alike, func(s *Setup) bool { return !slices.Contains(choice.advised, s) })
-		others = slices.Concat(notAdvised, alike, others)
-	}
 	if len(others) == 0 || r.ignoresLimitsOf(others[0], subject) {
 		return []*Setup{subject}
 	}

@@ -35,7 +35,7 @@ func (r *Review) advisedSettings() (chosen *Setup, isAdvised bool) {
 // stays today's.
 func (r *Review) namedSettings() (named []*Setup) {
 	for _, c := range r.choices {
-		if !c.axes[0].IsPolicy() && !c.headline.HasWinner() {
+		if !c.axes[0].IsPolicy() && c.headline.IsOpen() {
 			named = append(named, lists.Map(c.headline.Offered(), r.setupOf)...)
 		}
 	}

@@ -23,7 +23,7 @@ func TestAnOpenChoiceWarnsOfTheQuotasThatItOffers(t *testing.T) {
 		lists.Find(larger.Metrics, func(v *metrics.Value) bool { return v.Name == metrics.JobDelay }).Number = 3 * 3600
 
 		r := reviewOf(s)
-		if r.choices[0].headline.HasWinner() || r.Chosen != r.Base {
+		if !r.choices[0].headline.IsOpen() || r.Chosen != r.Base {
 			t.Fatalf("chosen = %s, want an open choice that keeps today's", r.Chosen.Name)
 		}
 		if len(r.onQuotas) != want {

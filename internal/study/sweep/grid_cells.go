@@ -151,7 +151,7 @@ func (r *Review) choiceMark(among []*Setup) mark {
 	m := mark{meaning: "advised", setups: first.advised}
 	hasConditions := slices.ContainsFunc(r.Except(first.axes...), func(d *Dimension) bool { return d.Role != ChoiceRole && len(d.Values) > 1 })
 	switch {
-	case !first.headline.HasWinner():
+	case first.headline.IsOpen():
 		meaning := strings.TrimSpace("best, or about as good " + r.withOtherSettings(first.chosen, first.axes...))
 		m = mark{meaning: meaning, setups: first.keepUp}
 	case hasConditions: // a reader would else take the size, demand or network of that cell to be advised too

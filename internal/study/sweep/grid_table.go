@@ -55,7 +55,7 @@ func (r *Review) ShortMeasures(rows []*Setup) []ranking.Measure {
 	}
 
 	spare := []string{meetsHeading, ranking.Held.Heading}
-	if r.choiceLeads() { // it compares cells of one size
+	if r.ChoiceLeads() { // it compares cells of one size
 		spare = append(spare, busy.Heading)
 	}
 	if !quotesJobDelay {

@@ -94,8 +94,8 @@ func (r *Review) withNeedsInHeadline(replies []reply) []reply {
 	return append([]reply{size}, later...)
 }
 
-// choiceLeads reports whether the headline compares the values of a choice.
-func (r *Review) choiceLeads() bool {
+// ChoiceLeads reports whether the headline compares the values of a choice.
+func (r *Review) ChoiceLeads() bool {
 	replies := r.replies()
 	return len(replies) > 0 && replies[0].choice != nil && !r.effectLeads()
 }
