@@ -184,3 +184,8 @@ func payment(c *Candidate) (kind, sum string) {
 	}
 	return "a bill of ", moneySpan([]*Candidate{c}, metrics.RentedCost)
 }
+
+// SomeRents reports whether one of some candidates has a pool of rented nodes, so that their ranking weighs the bills.
+func SomeRents(candidates []*Candidate) bool {
+	return slices.ContainsFunc(candidates, (*Candidate).rents)
+}

@@ -19,6 +19,11 @@ type Row struct {
 	*Candidate
 }
 
+// Cells returns the labels of the row, and then its figure in each of some columns.
+func (r Row) Cells(columns []Measure) []string {
+	return slices.Concat(r.Labels, lists.Map(columns, func(m Measure) string { return m.Cell(r.Candidate) }))
+}
+
 // CandidatesOf returns that of each row.
 func CandidatesOf(rows []Row) []*Candidate {
 	return lists.Map(rows, func(r Row) *Candidate { return r.Candidate })
@@ -37,7 +42,7 @@ func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Gr
 	return fittedGrid(headings, rows, columns), legend
 }
 
-// fittedGrid is gridOf for a screen. A table that is too wide gives up the figures that have no values.
+// fittedGrid is GridOf for a screen. A table that is too wide gives up the figures that have no values.
 func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Grid {
 	rows = markedRows(rows)
 	isBlank := func(m Measure) bool {
@@ -45,12 +50,12 @@ func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Gri
 	}
 	spare := lists.Filter(columns[len(columns)-len(Figures()):], isBlank)
 	for _, dropped := range spare {
-		if answer.Fits(gridOf(headings, rows, columns)) {
+		if answer.Fits(GridOf(headings, rows, columns)) {
 			break
 		}
 		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
 	}
-	return gridOf(headings, rows, columns)
+	return GridOf(headings, rows, columns)
 }
 
 func markedRows(rows []Row) []Row {
@@ -106,18 +111,14 @@ func GPUJobsLegend(rows []*Candidate) []string {
 	return []string{"The delays and waits are those of the jobs with GPUs."}
 }
 
-// gridOf lays out the labels of the rows under the headings, and then a column for each measure.
-func gridOf(headings []string, rows []Row, columns []Measure) tableprint.Grid {
+// GridOf lays out the labels of the rows under the headings, and then a column for each measure.
+func GridOf(headings []string, rows []Row, columns []Measure) tableprint.Grid {
 	g := tableprint.Grid{Header: slices.Clone(headings), Words: len(headings)}
 	for _, m := range columns {
 		g.Header = append(g.Header, m.Heading)
 	}
 	for _, r := range rows {
-		cells := slices.Clone(r.Labels)
-		for _, m := range columns {
-			cells = append(cells, m.Cell(r.Candidate))
-		}
-		g.Rows = append(g.Rows, cells)
+		g.Rows = append(g.Rows, r.Cells(columns))
 	}
 	return g
 }

@@ -63,7 +63,7 @@ func measuredDrawing(in *Input, o *Options) (*drawing, error) {
 		return nil, fmt.Errorf("the sweep was stored without %s: run it again, or choose another --metric", o.Metric)
 	}
 
-	r := selection.Finding.Review
+	r := selection.Review
 	d := &drawing{Review: r, selection: selection, measure: r.GridMeasure(), isOfAnswer: o.Metric == ""}
 	if o.Metric != "" {
 		d.metric, _ = report.LookupMetric(o.Metric)

@@ -98,7 +98,7 @@ func cellsOf(in *Input, where []string) (*runSet, error) {
 		return nil, err
 	}
 
-	r := selection.Finding.Review.OfAllPolicies()
+	r := selection.Review.OfAllPolicies()
 	setups := lists.Map(cells, r.SetupOfCell)
 	set := &runSet{answer: selection.Answer}
 	for i, s := range setups {

@@ -19,7 +19,7 @@ func summaryOfSweep(in *Input, o *Options) (Slide, error) {
 		return Slide{}, err
 	}
 
-	r := selection.Finding.Review
+	r := selection.Review
 	var x *sweep.Dimension
 	if o.X != "" {
 		axis, err := axisNamed(in.Sweep, "--x", o.X)

@@ -18,9 +18,8 @@ import (
 
 // A Selection is some cells of a sweep, with their answer.
 type Selection struct {
-	Cells   []*sweep.Cell
-	Finding *sweep.Finding
-	Answer  *answer.Answer
+	Cells []*sweep.Cell
+	*sweep.Finding
 }
 
 // Select returns the cells of the input's sweep that match conditions such as axis=value, at least one. It fails for an
@@ -45,12 +44,11 @@ func (in *Input) Select(where []string) (*Selection, error) {
 	}
 
 	// A value that all these cells have is in none of their names.
-	a := s.Answer(f, nil, answer.Page)
 	if len(cells) < len(s.Cells) {
-		a.Brief.Subject += " Only the cells with " + text.OneLine(text.List(where)) + " count."
+		f.Answer.Brief.Subject += " Only the cells with " + text.OneLine(text.List(where)) + " count."
 	}
 
-	in.where, in.selection = where, &Selection{Cells: cells, Finding: f, Answer: a}
+	in.where, in.selection = where, &Selection{Cells: cells, Finding: f}
 	return in.selection, nil
 }
 

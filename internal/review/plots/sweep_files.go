@@ -15,7 +15,7 @@ func ForReview(s *sweep.Sweep) ([]staging.File, error) {
 		return nil, err
 	}
 
-	r, a := selection.Finding.Review, selection.Answer
+	r, a := selection.Review, selection.Answer
 	charts, err := ReviewCharts(r, a)
 	if err != nil {
 		return nil, err

@@ -91,13 +91,6 @@ func (d *Dimension) Label(s *Setup) string {
 		return "on"
 	case d.isSwitch():
 		return "off"
-	}
-	return d.valueLabel(s)
-}
-
-// valueLabel is Label with a switch as it was typed: true or false.
-func (d *Dimension) valueLabel(s *Setup) string {
-	switch {
 	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.cells[0].Policy: // the value may be an alias
 		return ranking.SchedulerOf(s.cells[0].Policy)
 	case d.IsPolicy():
@@ -210,12 +203,12 @@ func (g *pointGrid) countSizes(d *Dimension) {
 	}
 
 	first := g.points[0]
-	hasOtherNodes := func(p *point) bool {
+	hasOtherNodes := func(p *Setup) bool {
 		return p.cells[0].Nodes == 0 || p.gpus()*first.cells[0].Nodes != first.gpus()*p.cells[0].Nodes
 	}
-	unit, count := "node", func(p *point) int { return p.cells[0].Nodes }
+	unit, count := "node", func(p *Setup) int { return p.cells[0].Nodes }
 	if slices.ContainsFunc(g.points, hasOtherNodes) {
-		unit, count = "GPU", (*point).gpus
+		unit, count = "GPU", (*Setup).gpus
 	}
 
 	sizes := make([]float64, len(d.Values))
@@ -284,7 +277,7 @@ func (d *Dimension) title() string {
 
 // todayOn also finds today's size and demand if another axis lacks its own value.
 func (g *pointGrid) todayOn(d *Dimension) int {
-	isToday := func(p *point) bool {
+	isToday := func(p *Setup) bool {
 		switch {
 		case g.Today == nil:
 			return false

@@ -127,7 +127,7 @@ func (d *Dimension) bySeed(s *Setup) (setups []*Setup) {
 			cell.At[d.Index] = max(0, slices.Index(d.Values, cell.Values[d.Index]))
 		}
 
-		own := &Setup{point: point{Candidate: s.Candidate, cells: []*Cell{&cell}}, Fault: s.Fault}
+		own := &Setup{Candidate: s.Candidate, cells: []*Cell{&cell}, Fault: s.Fault}
 		own.Runs = s.Runs[i : i+1]
 		setups = append(setups, own)
 	}

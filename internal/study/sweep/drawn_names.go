@@ -1,6 +1,7 @@
 package sweep
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,7 +19,7 @@ func (r *Review) Contrast() []*Setup {
 		rows = lists.Distinct(slices.Concat(rows, r.briefRows()))
 	}
 
-	subject := r.Focus()
+	subject := r.focus()
 	switch changed := r.changed(r.Base); {
 	case r.ChoiceLeads(): // it may advise a packed row, which is no value of an axis
 		drawn := lists.Map(r.choices[0].headline.DrawnRows(), r.setupOf)
@@ -51,7 +52,7 @@ func (r *Review) Apart(s *Setup, others []*Setup) string {
 		return "today"
 	}
 	if s == r.baseline { // its other values are those of some cell
-		return "today under " + r.GridLabel(r.Policy(), s)
+		return "today under " + r.gridLabel(r.Policy(), s)
 	}
 
 	differing := lists.Filter(r.Dimensions, func(d *Dimension) bool { return r.tellsApart(d, s, others) })
@@ -62,7 +63,7 @@ func (r *Review) Apart(s *Setup, others []*Setup) string {
 	case r.isPacked(s):
 		words = append(words, "under "+ranking.SchedulerOf(s.Label())+" with packing")
 	case slices.Contains(differing, policy):
-		words = append(words, "under "+r.GridLabel(policy, s))
+		words = append(words, "under "+r.gridLabel(policy, s))
 	}
 
 	switch settings := slices.DeleteFunc(differing, (*Dimension).IsPolicy); {
@@ -98,7 +99,7 @@ func (r *Review) Shared(setups []*Setup) string {
 
 	var words []string
 	if r.ComparesPolicies() && slices.Contains(shared, r.Policy()) {
-		words = append(words, "under "+r.GridLabel(r.Policy(), first))
+		words = append(words, "under "+r.gridLabel(r.Policy(), first))
 	}
 	if settings := slices.DeleteFunc(shared, (*Dimension).IsPolicy); len(settings) > 0 {
 		words = append(words, "with "+describeInSentence(first, settings))
@@ -109,12 +110,8 @@ func (r *Review) Shared(setups []*Setup) string {
 // SetupOfCell returns the runs that differ from one of the review's cells in their seed at most. It names them by their values,
 // since the steps give some cells no row.
 func (r *Review) SetupOfCell(c *Cell) *Setup {
-	at := slices.IndexFunc(r.grid.points, func(p *point) bool { return slices.Contains(p.cells, c) })
-	s := &Setup{point: *r.grid.points[at]}
-
-	s.Name = ranking.SchedulerOf(c.Policy)
-	if varying := lists.Filter(r.Dimensions, func(d *Dimension) bool { return slices.Contains(r.grid.varying, d.Index) }); varying != nil {
-		s.Name = Describe(s, varying)
-	}
+	at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return slices.Contains(p.cells, c) })
+	s := new(*r.grid.points[at])
+	s.Name = cmp.Or(Describe(s, r.varying()), ranking.SchedulerOf(c.Policy))
 	return s
 }

@@ -40,7 +40,7 @@ func sweepOfBatch(t *testing.T, rest string) *Sweep {
 func written(t *testing.T, s *Sweep, format string) string {
 	t.Helper()
 	var b strings.Builder
-	if err := s.Write(&b, format); err != nil {
+	if err := s.write(&b, format); err != nil {
 		t.Fatal(err)
 	}
 	return strings.Join(strings.Fields(b.String()), " ")
@@ -58,7 +58,7 @@ func TestTheFindingsSayWhatASweepCannotTell(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := lists.Map(notice.List(f.notes).Only(metricDisagrees, otherJobs), func(n notice.Note) notice.Code { return n.Code })
+		got := lists.Map(notice.List(f.Answer.Findings).Only(metricDisagrees, otherJobs), func(n notice.Note) notice.Code { return n.Code })
 		if !slices.Equal(got, want) || len(f.Sentences) != 1 {
 			t.Errorf("%s: findings = %q after %d sentences, want %q after 1", study, got, len(f.Sentences), want)
 		}
@@ -82,7 +82,7 @@ func TestFindingInEveryFormat(t *testing.T) {
 	if err := json.Unmarshal([]byte(written(t, s, "json")), &got); err != nil {
 		t.Fatal(err)
 	}
-	if f := got.Finding; len(got.Cells) != 3 || f.Axis != "hosts" || f.Axes[0].Chosen != "7" {
+	if f := got.Finding; len(got.Cells) != 3 || f.Axes[0].Axis != "hosts" || f.Axes[0].Chosen != "7" {
 		t.Errorf("got %+v", f)
 	}
 }

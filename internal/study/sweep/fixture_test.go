@@ -6,6 +6,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -14,8 +15,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // tiny is a fast study to which tests append a matrix.
@@ -137,4 +140,9 @@ func wantError(t testing.TB, err error, words ...string) {
 			t.Errorf("%v\nexpected %q", err, w)
 		}
 	}
+}
+
+// write is Write without files or a next command.
+func (s *Sweep) write(w io.Writer, format string) error {
+	return s.Write(w, format, "", func(*answer.Answer, []int, *size.MostWork) []string { return nil })
 }

@@ -46,8 +46,8 @@ func (r *Review) axes() []*Dimension {
 // HasGrid reports whether the answer shows its cells as a grid, and only a few of them in a table.
 func (r *Review) HasGrid() bool { return r.hasGrid }
 
-// Focus returns the setup that the headline is about.
-func (r *Review) Focus() *Setup {
+// focus returns the setup that the headline is about.
+func (r *Review) focus() *Setup {
 	switch {
 	case r.effectLeads():
 		return r.setupOf(r.Effect.After.Setup)
@@ -102,7 +102,7 @@ func (r *Review) Layout() Layout {
 // layoutAround takes the axis of the columns, or nil. While the cells are too many, it holds the least important of the other
 // axes, but never the policy.
 func (r *Review) layoutAround(columns *Dimension, leastFreeAxes int) Layout {
-	layout := Layout{Columns: columns, At: r.Focus()}
+	layout := Layout{Columns: columns, At: r.focus()}
 	for _, d := range slices.Backward(r.byImportance()) {
 		isCrowded := len(r.setupsIn(layout)) > mostGridCells
 		mayHold := d != columns && !d.IsPolicy() && len(r.axes())-len(layout.Held) > leastFreeAxes
@@ -162,16 +162,16 @@ func (r *Review) AxisTitle(d *Dimension) string {
 	return d.Title
 }
 
-// ValueLabel names a setup's value under the AxisTitle.
-func (r *Review) ValueLabel(d *Dimension, s *Setup) string {
+// valueLabel names a setup's value under the AxisTitle.
+func (r *Review) valueLabel(d *Dimension, s *Setup) string {
 	if r.hasBlocksOfSettings(d) && d.IsToday(s) {
 		return "today's"
 	}
-	return r.GridLabel(d, s)
+	return r.gridLabel(d, s)
 }
 
-// GridLabel is Label, with a warning beside a policy that may owe its figures to looser rules.
-func (r *Review) GridLabel(d *Dimension, s *Setup) string {
+// gridLabel is Label, with a warning beside a policy that may owe its figures to looser rules.
+func (r *Review) gridLabel(d *Dimension, s *Setup) string {
 	if !d.IsPolicy() {
 		return d.Label(s)
 	}

@@ -88,7 +88,7 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 
 	// 1. Any setup may join the short table, so its columns must suit them all.
 	inTable := lists.Distinct(slices.Concat(short, r.Setups))
-	columns := r.ShortMeasures(inTable)
+	columns := r.shortMeasures(inTable)
 	g.Headings = lists.Map(columns, func(m ranking.Measure) string { return m.Heading })
 	rowOf := func(s *Setup) PageRow {
 		figures := lists.Map(columns, func(m ranking.Measure) string { return m.Cell(&s.Candidate) })
@@ -110,7 +110,7 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 	for _, d := range r.Dimensions {
 		axis := PageAxis{Name: d.Name, Title: r.AxisTitle(d)}
 		for position, same := range Groups(r.Setups, d) {
-			axis.Labels = append(axis.Labels, r.ValueLabel(d, same[0]))
+			axis.Labels = append(axis.Labels, r.valueLabel(d, same[0]))
 			for _, s := range same {
 				cells[s].At = append(cells[s].At, position)
 			}
@@ -151,7 +151,7 @@ func (r *Review) withOtherSchedulers() *Review {
 }
 
 // hasRunsOf reports whether a setup is that of the point's cells. Its folder cannot tell, since a step borrows that of its setting.
-func (p *point) hasRunsOf(s *Setup) bool { return slices.Equal(p.Runs, s.Runs) }
+func (p *Setup) hasRunsOf(s *Setup) bool { return slices.Equal(p.Runs, s.Runs) }
 
 // pageView gives each policy a panel, unless the panels would have a single row.
 func (r *Review) pageView() (view PageView) {
@@ -212,7 +212,7 @@ func (r *Review) briefMeasures() []*Measure {
 	all = append(all, lists.Map(usual, ofName)...)
 	all = append(all, r.SizeMeasures()...)
 	all = append(all, busy, monthlyCost)
-	if ranking.DecidesBy(metrics.TotalCost, candidates(r.grid.points)) { // rented nodes have no price for 30 days
+	if ranking.SomeRents(candidatesOf(r.grid.points)) { // rented nodes have no price for 30 days
 		all = lists.Filter(all, func(m *Measure) bool { return m.Heading != monthlyCost.Heading })
 		all = append(all, ofName(metrics.TotalCost))
 	}
@@ -267,7 +267,7 @@ func (r *Review) furtherFigures(further []*report.Metric, ofBrief []*Measure, ma
 // MeaningOf defines a metric in one or two sentences.
 func (r *Review) MeaningOf(metric *report.Metric) string {
 	meaning := text.Sentence(metrics.InWords(metrics.Meaning(metric)))
-	if note := r.grid.ExtensionNote(metric.Name); note != "" {
+	if note := r.grid.extensionNote(metric.Name); note != "" {
 		meaning += " " + text.Sentence("the "+metrics.InWords(note))
 	}
 	return meaning
@@ -320,22 +320,22 @@ func basisOf(s *Setup) string {
 }
 
 // sourceOf returns the point from whose folders run repeats a setup, and the flags that it needs for that.
-func (r *Review) sourceOf(s *Setup) (source *point, flags []string) {
+func (r *Review) sourceOf(s *Setup) (source *Setup, flags []string) {
 	const alone = "--steps=false"
-	if at := slices.IndexFunc(r.grid.points, func(p *point) bool { return p.hasRunsOf(s) }); at >= 0 {
+	if at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return p.hasRunsOf(s) }); at >= 0 {
 		return r.grid.points[at], []string{alone}
 	}
 
 	// Any other has run beside the cells of its setting, and begins at today's scheduler.
 	setting := r.grid.settingOf(s.cells[0].At)
-	beside := lists.Filter(r.grid.points, func(p *point) bool { return slices.Equal(r.grid.settingOf(p.cells[0].At), setting) })
+	beside := lists.Filter(r.grid.points, func(p *Setup) bool { return slices.Equal(r.grid.settingOf(p.cells[0].At), setting) })
 	if !r.IsRecommended(s) || s.Step() != metrics.CombinedRow && s.Step() != metrics.SettingRow {
 		return beside[0], []string{withSteps}
 	}
 
 	advice := r.recommendation()
 	flags = []string{alone, "--changes", strings.Join(advice.Changes, ",")}
-	if at := slices.IndexFunc(beside, func(p *point) bool { return p.Label() == advice.Policy }); at >= 0 {
+	if at := slices.IndexFunc(beside, func(p *Setup) bool { return p.Label() == advice.Policy }); at >= 0 {
 		return beside[at], flags
 	}
 	return beside[0], append(flags, "--policy", advice.Policy)

@@ -126,7 +126,7 @@ func checkBriefAgainstPage(t *testing.T, r *Review, page *PageGrid) {
 func checkCSVAgainstPage(t *testing.T, s *Sweep, page *PageGrid) {
 	t.Helper()
 	var written bytes.Buffer
-	if err := s.Write(&written, "csv"); err != nil {
+	if err := s.write(&written, "csv"); err != nil {
 		t.Fatal(err)
 	}
 	rows, err := csv.NewReader(&written).ReadAll()

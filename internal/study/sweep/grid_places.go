@@ -67,7 +67,7 @@ func (r *Review) groupsWithPacked(setups []*Setup, by []*Dimension) [][]*Setup {
 
 func (r *Review) placeLabel(d *Dimension, s *Setup) string {
 	if r.isAxisOfPacking(d) && r.isPacked(s) {
-		return r.GridLabel(d, s) + ranking.PackingMark
+		return r.gridLabel(d, s) + ranking.PackingMark
 	}
-	return r.ValueLabel(d, s)
+	return r.valueLabel(d, s)
 }

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -44,8 +43,8 @@ func (r *Review) shortRows() []*Setup {
 	return rows[:min(len(rows), mostShortRows)]
 }
 
-// ShortMeasures returns the columns of the short table for some setups: the usual figures, and those that the headline quotes.
-func (r *Review) ShortMeasures(rows []*Setup) []ranking.Measure {
+// shortMeasures returns the columns of the short table for some setups: the usual figures, and those that the headline quotes.
+func (r *Review) shortMeasures(rows []*Setup) []ranking.Measure {
 	quotesJobDelay := r.jobDelayDecides || slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return c.words.QuotesJobDelay })
 	isNamed := func(heading string) bool {
 		return slices.ContainsFunc(r.namedMetrics(), func(m *report.Metric) bool { return r.MeasureOf(m).Heading == heading })
@@ -85,15 +84,8 @@ func (r *Review) rowsUnderGrid() []*Setup {
 func (r *Review) fillShortTable(b *answer.Brief) {
 	rows := r.rowsUnderGrid()
 	rows = slices.Concat(lists.GroupBy(rows, func(s *Setup) string { return r.rowLabels(s, rows)[0] })...)
-	columns := r.ShortMeasures(rows)
-
-	b.Table = tableprint.Grid{Words: len(r.rowLabels(rows[0], rows))}
-	b.Table.Header = slices.Concat(make([]string, b.Table.Words), lists.Map(columns, func(m ranking.Measure) string { return m.Heading }))
-	for _, s := range rows {
-		figures := lists.Map(columns, func(m ranking.Measure) string { return m.Cell(&s.Candidate) })
-		b.Table.Rows = append(b.Table.Rows, slices.Concat(r.rowLabels(s, rows), figures))
-		tableprint.RecommendLastIf(&b.Table, s != r.baseline && r.recommends(s))
-	}
+	labelsOf := func(s *Setup) []string { return r.rowLabels(s, rows) }
+	b.Table = r.layOut(make([]string, len(labelsOf(rows[0]))), rows, r.shortMeasures(rows), labelsOf)
 	b.GroupsRows = b.Table.Words > 1
 
 	// The labels have words for looser rules, and the grid may have explained the faults.

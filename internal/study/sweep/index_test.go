@@ -146,7 +146,7 @@ Assumed:
 `,
 	} {
 		var b strings.Builder
-		if err := fixedSweep(60, 3720, 120, -1, 30, -1).Write(&b, format); err != nil {
+		if err := fixedSweep(60, 3720, 120, -1, 30, -1).write(&b, format); err != nil {
 			t.Fatal(err)
 		}
 		table := b.String()
@@ -181,7 +181,7 @@ func TestMedianOfTwo(t *testing.T) {
 
 func TestWriteCSV(t *testing.T) {
 	var b strings.Builder
-	if err := fixedSweep(60, 0.5, -1).Write(&b, "csv"); err != nil {
+	if err := fixedSweep(60, 0.5, -1).write(&b, "csv"); err != nil {
 		t.Fatal(err)
 	}
 	lines := strings.Split(strings.TrimSpace(b.String()), "\n")
@@ -198,12 +198,12 @@ func TestWriteCSV(t *testing.T) {
 
 func TestShownIsChecked(t *testing.T) {
 	s := fixedSweep(60, 30)
-	wantError(t, s.Write(io.Discard, "tabel"), "unknown format")
+	wantError(t, s.write(io.Discard, "tabel"), "unknown format")
 	s.Shown = []string{"requeue"}
-	wantError(t, s.Write(io.Discard, "table"), "did you mean requeues?")
+	wantError(t, s.write(io.Discard, "table"), "did you mean requeues?")
 	s.Shown = []string{"verdicts.*", "requeues"}
 	var b strings.Builder
-	if err := s.Write(&b, "markdown"); err != nil || !strings.Contains(b.String(), "| verdicts.never_fits ↓ | requeues ↓ |\n") {
+	if err := s.write(&b, "markdown"); err != nil || !strings.Contains(b.String(), "| verdicts.never_fits ↓ | requeues ↓ |\n") {
 		t.Errorf("%v, %s", err, &b)
 	}
 }

@@ -24,20 +24,6 @@ func (r *Review) setupOfToday() *Setup {
 	return r.baseline
 }
 
-// tiers describes the row that models does.
-func (r *Review) tiers() answer.Tiers {
-	today := r.setupOfToday()
-	if today == nil {
-		return answer.TiersIn("under "+r.Base.Name, r.Base.TierFigures())
-	}
-
-	t := answer.TiersOfBase(today.TierFigures(), false)
-	if r.Policy() != nil && !r.advises() {
-		t.Row += " under " + r.Policy().Label(r.Base)
-	}
-	return t
-}
-
 // addTiersOfAdvice lets the line on tiers describe the advised cell, where it would describe a what-if that only Also has.
 func (r *Review) addTiersOfAdvice(b *answer.Brief) {
 	advised := r.advisedSetup()
@@ -59,18 +45,20 @@ func (r *Review) todaysTiersBeside(described answer.Tiers) *metrics.TierFigures 
 	return today.TierFigures()
 }
 
-// models describes today's cluster or, if the sweep lacks that, Base.
-func (r *Review) models() answer.Models {
+// modelsAndTiers describe today's cluster or, if the sweep lacks that, Base.
+func (r *Review) modelsAndTiers() (answer.Models, answer.Tiers) {
 	today := r.setupOfToday()
 	if today == nil {
-		return answer.Models{Loads: r.Base.ModelLoads(), Row: "under " + r.Base.Name}
+		row := "under " + r.Base.Name
+		return answer.Models{Loads: r.Base.ModelLoads(), Row: row}, answer.TiersIn(row, r.Base.TierFigures())
 	}
 
-	m := answer.ModelsOfBase(today.ModelLoads(), false)
-	if r.Policy() != nil && !r.advises() {
-		m.Row += " under " + r.Policy().Label(r.Base)
+	models, tiers := answer.ModelsOfBase(today.ModelLoads(), false), answer.TiersOfBase(today.TierFigures(), false)
+	if r.ComparesPolicies() {
+		models.Row += " under " + r.Policy().Label(r.Base)
+		tiers.Row += " under " + r.Policy().Label(r.Base)
 	}
-	return m
+	return models, tiers
 }
 
 // resizedModel returns the only GPU model in whose number the sizes differ, or "".
@@ -117,13 +105,14 @@ func (r *Review) quotedBusy(s *Setup) answer.Busy {
 	if m := r.busyOfResized(); m != nil && m.Values(s) != nil {
 		use.ResizedModel = r.resizedModel()
 	}
-	return use.Quoted(r.models(), r.check()).Busy(busy.Mean(s))
+	models, _ := r.modelsAndTiers()
+	return use.Quoted(models, r.check()).Busy(busy.Mean(s))
 }
 
 // kindVariedBy returns the name of the nodes whose number an axis sets, as in nodes.h100. It is "" for other axes, and unless
 // the cluster has several GPU models.
 func (g *pointGrid) kindVariedBy(d *Dimension) string {
-	hasModels := slices.ContainsFunc(g.points, func(p *point) bool { return p.Runs[0].ModelLoads != nil })
+	hasModels := slices.ContainsFunc(g.points, func(p *Setup) bool { return p.Runs[0].ModelLoads != nil })
 	if !hasModels || d.Numbers == nil || len(d.Paths) != 1 {
 		return ""
 	}
@@ -160,6 +149,6 @@ func gpusByName(loads metrics.ModelLoads) map[string]float64 {
 }
 
 // hasModelsOf tells today's size from one that replaces the GPUs of one model with as many of another.
-func (t *Today) hasModelsOf(p *point) bool {
+func (t *Today) hasModelsOf(p *Setup) bool {
 	return t.GPUsByModel == nil || maps.Equal(t.GPUsByModel, gpusByName(p.Runs[0].ModelLoads))
 }

@@ -12,11 +12,8 @@ import (
 )
 
 // Window names the measurement window of some cells; "" if they were stored without one.
-func Window(cells []*Cell) string { return metrics.Period(Values(cells)...) }
-
-// Values returns the metrics of each cell.
-func Values(cells []*Cell) []report.Values {
-	return lists.Map(cells, func(c *Cell) report.Values { return c.Metrics })
+func Window(cells []*Cell) string {
+	return metrics.Period(lists.Map(cells, func(c *Cell) report.Values { return c.Metrics })...)
 }
 
 // inWindow returns the metric that measures the same as a whole-run metric, but in the window.
@@ -28,9 +25,9 @@ func inWindow(name string) (string, bool) {
 	return "window." + name, ok
 }
 
-// ExtensionNote names the period of a whole-run metric, which depends on the other cells. It
+// extensionNote names the period of a whole-run metric, which depends on the other cells. It
 // returns "" for other metrics, and where that period is the window of every cell.
-func (s *Sweep) ExtensionNote(name string) string {
+func (s *Sweep) extensionNote(name string) string {
 	windowed, ok := inWindow(name)
 	latest, differs := 0.0, false
 	for i := range s.Cells {
@@ -57,7 +54,7 @@ func (s *Sweep) leadWithWindow(shown []string) (metrics []string, notes notice.L
 		notes.Add(notice.Warning("no-window", "the sweep was stored without window.* metrics: run it again to get them"))
 	}
 	for _, name := range shown {
-		note := s.ExtensionNote(name)
+		note := s.extensionNote(name)
 		if note == "" {
 			continue
 		}

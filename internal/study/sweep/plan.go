@@ -182,6 +182,13 @@ func allPolicies(axis *matrix.Axis) file.Override {
 func (p *Plan) addCells(of []*variant) error {
 	tasks := map[string]*task{}
 	hasPackedRows := p.hasPackedRows()
+	var varying []int
+	for a, axis := range p.Axes {
+		if len(axis.Values) > 1 {
+			varying = append(varying, a)
+		}
+	}
+
 	for i, at := range p.study.Cells() {
 		c := plannedCell{at: at, values: make([]string, len(at))}
 		t := &task{variant: of[i], seed: of[i].seed}
@@ -199,7 +206,7 @@ func (p *Plan) addCells(of []*variant) error {
 			}
 		}
 		t.cell = p.describe(&c)
-		t.shortName = p.shortName(&c)
+		t.shortName = text.OneLine(writtenName(p.Axes, c.values, varying))
 		t.hasPackedRun = hasPackedRows && t.variant.policies[t.choice].Placement() == "spreads"
 		p.identify(t)
 		if tasks[t.id] == nil {
@@ -232,21 +239,6 @@ func (p *Plan) describe(c *plannedCell) string {
 		names = append(names, p.Axes[a].Name+" "+c.values[a])
 	}
 	return strings.Join(names, ", ")
-}
-
-// shortName has the values of a cell on the axes that vary, as "timeout=2m gang".
-func (p *Plan) shortName(c *plannedCell) string {
-	var words []string
-	for a, axis := range p.Axes {
-		switch {
-		case len(axis.Values) < 2:
-		case axis.Sets(policyPath):
-			words = append(words, c.values[a])
-		default:
-			words = append(words, axis.Name+"="+c.values[a])
-		}
-	}
-	return text.OneLine(strings.Join(words, " "))
 }
 
 // identity holds every input that determines a cell's results.

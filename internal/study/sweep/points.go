@@ -15,18 +15,12 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
-// A point is the cells that differ only in their seed, which are the runs of one candidate.
-type point struct {
-	ranking.Candidate
-	cells []*Cell
-}
+func (p *Setup) at(axis int) int { return p.cells[0].At[axis] }
 
-func (p *point) at(axis int) int { return p.cells[0].At[axis] }
-
-// A pointGrid is the part of a sweep that a finding covers.
+// A pointGrid has some cells of a sweep before they are judged. A point is the setup of those that differ only in their seed.
 type pointGrid struct {
 	*Sweep
-	points  []*point
+	points  []*Setup
 	varying []int // the axes with several values among the points, except the seed
 	inert   []int // of these, the settings on which no run depends
 
@@ -42,10 +36,9 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 		}
 	}
 	for _, row := range RowsOf(cells, s.seedAxis()) {
-		p := &point{Candidate: ranking.Candidate{Runs: lists.Map(row, s.runOf)}, cells: row}
-		p.Name = g.name(p, g.varying)
-		p.Name = cmp.Or(p.Name, row[0].Policy)
-		p.Setting = g.name(p, g.except(g.policyAxis()))
+		p := &Setup{Candidate: ranking.Candidate{Runs: lists.Map(row, s.runOf)}, cells: row}
+		p.Name = cmp.Or(writtenName(s.Axes, row[0].Values, g.varying), row[0].Policy)
+		p.Setting = writtenName(s.Axes, row[0].Values, g.except(g.policyAxis()))
 		g.points = append(g.points, p)
 	}
 	g.findOrigins()
@@ -78,16 +71,15 @@ func outlineOf(run metrics.Run) *metrics.Run {
 	return &run
 }
 
-// name gives a point's values on some axes, as in "gang", "hosts=2" or "gang/hosts=2/load=1". It has
-// no commas, because sentences list such names.
-func (g *pointGrid) name(p *point, axes []int) string {
+// writtenName gives a cell's values on some of the axes, as in "gang", "hosts=2" or "gang/hosts=2/load=1". It has no commas,
+// because sentences list such names.
+func writtenName(axes []Axis, values []string, some []int) string {
 	var parts []string
-	for _, a := range axes {
-		value := p.cells[0].Values[a]
-		if g.Axes[a].Sets(policyPath) {
-			parts = slices.Insert(parts, 0, value)
+	for _, a := range some {
+		if axes[a].Sets(policyPath) {
+			parts = slices.Insert(parts, 0, values[a])
 		} else {
-			parts = append(parts, g.Axes[a].Name+"="+value)
+			parts = append(parts, axes[a].Name+"="+values[a])
 		}
 	}
 	return strings.Join(parts, "/")
@@ -109,16 +101,16 @@ func (g *pointGrid) except(axis int) []int {
 }
 
 // along groups the points that differ only on one axis.
-func (g *pointGrid) along(axis int) (lines [][]*point) {
+func (g *pointGrid) along(axis int) (lines [][]*Setup) {
 	others := g.except(axis)
-	return lists.GroupBy(g.points, func(p *point) string { return fmt.Sprint(lists.Map(others, p.at)) })
+	return lists.GroupBy(g.points, func(p *Setup) string { return fmt.Sprint(lists.Map(others, p.at)) })
 }
 
 // byJobs groups the points that got the same jobs. Only those can be compared.
-func (g *pointGrid) byJobs() (groups [][]*point) {
+func (g *pointGrid) byJobs() (groups [][]*Setup) {
 	points := slices.Concat(g.along(g.policyAxis())...)
 	for _, positions := range ranking.ByJobs(candidates(points)) {
-		groups = append(groups, lists.Map(positions, func(i int) *point { return points[i] }))
+		groups = append(groups, lists.Map(positions, func(i int) *Setup { return points[i] }))
 	}
 	return groups
 }
@@ -146,7 +138,7 @@ func (g *pointGrid) findOrigins() {
 }
 
 // labelledLoad takes the labels of a point for the values of their fields, so each named value is another load.
-func (g *pointGrid) labelledLoad(p *point) ranking.Load {
+func (g *pointGrid) labelledLoad(p *Setup) ranking.Load {
 	load := ranking.Load{}
 	for _, a := range g.varying {
 		for _, path := range g.Axes[a].Paths {
@@ -156,35 +148,11 @@ func (g *pointGrid) labelledLoad(p *point) ranking.Load {
 	return load
 }
 
-// nameWithin names the setting that some points share, and returns copies of them that are named by
-// what tells them apart.
-func (g *pointGrid) nameWithin(points []*point) (setting string, named []*point) {
-	var shared, own []int
-	for _, a := range g.varying {
-		if slices.ContainsFunc(points, func(p *point) bool { return p.at(a) != points[0].at(a) }) {
-			own = append(own, a)
-		} else {
-			shared = append(shared, a)
-		}
-	}
-	for _, p := range points {
-		renamed := *p
-		renamed.Name = cmp.Or(g.name(p, own), p.Name)
-		named = append(named, &renamed)
-	}
-	return g.name(points[0], shared), named
+func candidates(points []*Setup) []ranking.Candidate {
+	return lists.Map(points, func(p *Setup) ranking.Candidate { return p.Candidate })
 }
 
-func candidates(points []*point) []ranking.Candidate {
-	return lists.Map(points, func(p *point) ranking.Candidate { return p.Candidate })
-}
-
-// all returns the candidate of each point.
-func (g *pointGrid) all() []*ranking.Candidate {
-	return lists.Map(g.points, func(p *point) *ranking.Candidate { return &p.Candidate })
-}
-
-func (p *point) gpus() int {
+func (p *Setup) gpus() int {
 	gpus, _ := p.cells[0].Metrics.Get("gpus.capacity")
 	return int(math.Round(gpus))
 }

@@ -209,7 +209,7 @@ func TestTheOrderOfAxesAndValuesChangesNoNamedCellAndNoHeadlineDeniesACell(t *te
 // namedCells returns the sentences of all verdicts, and the names of the cells that they rest on.
 func namedCells(r *Review) []string {
 	sentences := lists.Map(r.verdicts, func(v Verdict) string { return v.Chosen + ": " + v.Sentence })
-	cells := append(r.shortRows(), r.Chosen, r.Focus())
+	cells := append(r.shortRows(), r.Chosen, r.focus())
 	return slices.Concat(sentences, lists.Map(cells, func(s *Setup) string { return s.Name }))
 }
 

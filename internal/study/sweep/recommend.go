@@ -79,7 +79,7 @@ func (g *pointGrid) variesSize() bool {
 // variesOnlySize reports whether the points differ in nothing else, today's is among them, and their delays are the question.
 func (g *pointGrid) variesOnlySize() bool {
 	hasOneAxis := len(g.varying) == 1 && g.variesSize()
-	asksForMore := g.studyNamesMetrics() || ranking.DecidesBy(metrics.TotalCost, candidates(g.points))
+	asksForMore := g.studyNamesMetrics() || ranking.SomeRents(candidatesOf(g.points))
 	return hasOneAxis && !asksForMore && slices.ContainsFunc(g.cells(), g.IsToday) && g.Cells[0].Metrics.Has(metrics.WorkDelay)
 }
 
@@ -226,7 +226,7 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 	}
 	r := results.finalReview()
 	named := r.Pair()[0]
-	stored := results.recommendedLike(&named.point)
+	stored := results.recommendedLike(named)
 	if !r.IsRecommended(named) || stored == nil {
 		return nil
 	}
@@ -241,7 +241,7 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 }
 
 // recommendedLike returns the runs of the recommended changes with the setting of a point, or nil.
-func (s *Sweep) recommendedLike(p *point) *ranking.Candidate {
+func (s *Sweep) recommendedLike(p *Setup) *ranking.Candidate {
 	at := s.settingOf(p.cells[0].At)
 	found := lists.Find(s.RecommendedRuns, func(r *RunsAt) bool { return slices.Equal(r.At, at) })
 	if found == nil {

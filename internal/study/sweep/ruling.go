@@ -73,7 +73,7 @@ func valuesOn(axes []*Dimension, s *Setup) map[string]string {
 // result has a row for each setup, which no table of a large sweep has.
 func (f *Finding) result() answer.Result {
 	r := f.Review
-	f.screen.Brief.Rows = nil
+	var rows []answer.Row
 	for _, s := range slices.Concat(r.Setups, r.Packed) {
 		row := s.AsRow(s.Name, r.recommends(s))
 		row.Values, row.Changes, row.Nodes = valuesOn(r.Dimensions, s), r.changesOf(s), s.cells[0].Nodes
@@ -82,10 +82,11 @@ func (f *Finding) result() answer.Result {
 				row.ExpectedWait = answer.Range(wait.Range).Finite()
 			}
 		}
-		f.screen.Brief.Rows = append(f.screen.Brief.Rows, row)
+		rows = append(rows, row)
 	}
 	if r.baseline != nil {
-		f.screen.Brief.Rows = append(f.screen.Brief.Rows, r.baseline.AsRow("today", false))
+		rows = append(rows, r.baseline.AsRow("today", false))
 	}
-	return f.screen.Result()
+	f.Answer.Brief.Rows = rows
+	return f.Answer.Result()
 }

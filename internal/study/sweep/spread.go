@@ -17,7 +17,6 @@ type Spread struct {
 	Text    string  // of the median
 	Range   string  // "min – max", or "" if they read the same
 
-	least, most float64
 }
 
 // SpreadOf summarises a metric. It skips the cells in which the metric is undefined.
@@ -39,16 +38,16 @@ func SpreadOf(m *report.Metric, cells []*Cell) Spread {
 	}
 	text := func(v float64) string { return m.Text(v, !math.IsInf(v, 1)) }
 	median := stats.Median(lows)
-	s := Spread{Median: median, AtLeast: median != stats.Median(highs), Text: text(median), least: slices.Min(lows), most: slices.Max(highs)}
+	s := Spread{Median: median, AtLeast: median != stats.Median(highs), Text: text(median)}
 	if s.AtLeast {
 		s.Text = "at least " + s.Text
 		return s
 	}
-	least, most := text(s.least), text(s.most)
-	if s.most != slices.Max(lows) {
+	least, most := text(slices.Min(lows)), text(slices.Max(highs))
+	if slices.Max(highs) != slices.Max(lows) {
 		most = "cut off"
 	}
-	if s.least != slices.Min(highs) {
+	if slices.Min(lows) != slices.Min(highs) {
 		least = "at least " + least
 	}
 	if least != most {
@@ -65,17 +64,7 @@ func (s Spread) String() string {
 	return s.Text + " (" + s.Range + ")"
 }
 
-// SeedsChangeNothing reports whether several cells that differ in their seed are the same run.
-func SeedsChangeNothing(cells []*Cell) bool {
+// seedsChangeNothing reports whether several cells that differ in their seed are the same run.
+func seedsChangeNothing(cells []*Cell) bool {
 	return ranking.SeedsChangeNothing(cells, func(c *Cell) (string, report.Values) { return c.Digest, c.Metrics })
-}
-
-// unchangedRows counts the rows in which the seeds change nothing.
-func unchangedRows(rows [][]*Cell) (n int) {
-	for _, row := range rows {
-		if SeedsChangeNothing(row) {
-			n++
-		}
-	}
-	return n
 }

@@ -14,10 +14,9 @@ import (
 // A stepLine is the steps with one setting of the other axes.
 type stepLine struct {
 	*ranking.Steps
-	first *point         // of its policies
+	first *Setup         // of its policies
 	whole *ranking.Steps // also with the rows that other lines lack
 
-	policies []*ranking.Candidate
 }
 
 // findSteps returns the rows that all settings have, or nil unless each has its steps.
@@ -39,8 +38,7 @@ func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 		return nil
 	}
 	for _, points := range g.along(g.policyAxis()) {
-		policies := lists.Map(points, func(p *point) *ranking.Candidate { return &p.Candidate })
-		steps := ranking.StepsOf(policies)
+		steps := ranking.StepsOf(candidatesOf(points))
 		if steps == nil {
 			return nil
 		}
@@ -49,7 +47,7 @@ func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 			facts.MissedWaitSeconds, facts.RecordedWaiting = g.Today.MissedWaitSeconds, g.Today.RecordedWaiting
 		}
 		g.giveRecommendation(steps)
-		lines = append(lines, stepLine{steps, points[0], new(*steps), policies})
+		lines = append(lines, stepLine{steps, points[0], new(*steps)})
 	}
 	return lines
 }
@@ -103,9 +101,9 @@ func (r *Review) setupsOfChanges() (setups []*Setup) {
 }
 
 // setupOfRow gives some runs a position among the policies, and otherwise the setting of a point.
-func (r *Review) setupOfRow(row *ranking.Candidate, position int, setting *point) *Setup {
+func (r *Review) setupOfRow(row *ranking.Candidate, position int, setting *Setup) *Setup {
 	axis, like := r.Policy().Index, setting.cells[0]
-	s := &Setup{point: point{Candidate: *row}}
+	s := &Setup{Candidate: *row}
 	for _, run := range row.Runs {
 		c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir,
 			Nodes: like.Nodes, ExcessQuota: like.ExcessQuota}
@@ -155,12 +153,12 @@ func (r *Review) Shown() []*Setup {
 // baseSteps returns those with the setting of Base.
 func (r *Review) baseSteps() stepLine {
 	settings := r.Except(r.Policy())
-	return r.steps[slices.IndexFunc(r.steps, func(l stepLine) bool { return r.Base.Agrees(&Setup{point: *l.first}, settings...) })]
+	return r.steps[slices.IndexFunc(r.steps, func(l stepLine) bool { return r.Base.Agrees(l.first, settings...) })]
 }
 
 // recommendation returns that of the sweep, if the answer speaks of it. It may be nil.
 func (r *Review) recommendation() *metrics.Recommendation {
-	buysBesideToday := r.comparesPolicies() && len(r.targets) > 0 && r.grid.runOfToday() == nil
+	buysBesideToday := r.ComparesPolicies() && len(r.targets) > 0 && r.grid.runOfToday() == nil
 	if r.recommendsForBase() || r.advises() || buysBesideToday {
 		return r.grid.recommendation()
 	}
@@ -190,7 +188,7 @@ func (r *Review) decision() ranking.Decision {
 	if r.isConditional() {
 		d.Concerns = append(d.Concerns, "you run "+r.baseSteps().All[0].Name)
 	}
-	guessesPolicy := r.comparesPolicies() && r.grid.Today.knownPolicy() == "" || r.guessesListedPolicy()
+	guessesPolicy := r.ComparesPolicies() && r.grid.Today.knownPolicy() == "" || r.guessesListedPolicy()
 	if guessesPolicy && d.Recommendation != nil {
 		d.Concerns = append(d.Concerns, "you run "+ranking.SchedulerOf(d.Recommendation.Policy))
 	}
@@ -199,9 +197,6 @@ func (r *Review) decision() ranking.Decision {
 	}
 	return d
 }
-
-// comparesPolicies reports whether the policies are a choice, and no steps from today's.
-func (r *Review) comparesPolicies() bool { return r.steps == nil && r.grid.policyAxis() >= 0 }
 
 // isConditional reports whether the site may run another scheduler than that of the steps.
 func (r *Review) isConditional() bool { return r.steps != nil && r.baseSteps().IsConditional() }
@@ -231,7 +226,7 @@ func (r *Review) setupPhrase() string {
 	switch {
 	case r.isConditional():
 		return "under " + r.baseSteps().All[0].Name + " as it is"
-	case r.recommendation().HasChanges() && !r.comparesPolicies():
+	case r.recommendation().HasChanges() && !r.ComparesPolicies():
 		return withoutAdvice
 	}
 	return r.underChosen()

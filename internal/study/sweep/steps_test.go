@@ -48,7 +48,7 @@ func storedSweep(t *testing.T, scenario string, vary ...string) *Sweep {
 func briefOfSteps(t *testing.T, scenario string, vary ...string) string {
 	t.Helper()
 	var brief strings.Builder
-	err := storedSweep(t, scenario, vary...).Write(&brief, "brief")
+	err := storedSweep(t, scenario, vary...).write(&brief, "brief")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -109,7 +109,7 @@ func TestASizeThatIsStillBehindDoesNotBoundTheWorth(t *testing.T) {
 		return &ranking.Candidate{Runs: []*metrics.Run{{Metrics: values}}}
 	}
 	for earlier, want := range map[*ranking.Candidate]bool{delays(105, 105): true, delays(105, 100): true, delays(100.5, 90): false, delays(200, 100): true} {
-		if behind(delays(100, 100), bothDelays...)(&Setup{point: point{Candidate: *earlier}}) != want {
+		if behind(delays(100, 100), bothDelays...)(&Setup{Candidate: *earlier}) != want {
 			t.Errorf("%v: want %v", earlier.Runs[0].Metrics, want)
 		}
 	}

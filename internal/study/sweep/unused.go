@@ -61,7 +61,7 @@ func policyOf(path string) string {
 }
 
 // differ reports whether some points have other runs, or other metrics, under any seed.
-func differ(points []*point) bool {
+func differ(points []*Setup) bool {
 	if ranking.LacksSpeeds(candidates(points)) { // their runs are equal only by assumption
 		return true
 	}
@@ -70,7 +70,7 @@ func differ(points []*point) bool {
 		for _, p := range points {
 			cells = append(cells, p.cells[min(seed, len(p.cells)-1)])
 		}
-		if !SeedsChangeNothing(cells) {
+		if !seedsChangeNothing(cells) {
 			return true
 		}
 	}
@@ -87,17 +87,6 @@ func (g *pointGrid) inertAxes() (axes []int) {
 	return axes
 }
 
-// nothingMatters reports whether settings vary, and all are inert.
-func (g *pointGrid) nothingMatters() bool {
-	return len(g.varying) > 0 && len(g.inert) == len(g.varying)
-}
-
-// inertSentence names the inert settings, or returns "".
-func (g *pointGrid) inertSentence() string {
-	names := lists.Map(g.inert, func(a int) string { return g.Axes[a].Name })
-	if names == nil {
-		return ""
-	}
-	return "No run depends on " + text.List(names) + ", so the sweep cannot tell which value is better. " +
-		"Either the policy does not use it, or it never comes into play with these jobs."
+func inertSentence(axes string) string {
+	return "No run depends on " + axes + ", so the sweep cannot tell which value is better."
 }

@@ -198,7 +198,7 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 		r.decideDemand(&v, d, line)
 	case slices.Contains(r.grid.inert, d.Index):
 		r.open = append(r.open, d.Name)
-		v.Sentence = fmt.Sprintf("No run depends on %s, so the sweep cannot tell which value is better.", d.Title)
+		v.Sentence = inertSentence(d.Title)
 	case d.Role == NetworkRole:
 		r.decideNetwork(&v, d, line)
 	case len(axes) > 1:
@@ -296,7 +296,7 @@ func rankNamed(line []*Setup, on []*Dimension, name func(*Setup) string) *rankin
 // lineThatDiffers returns the line of the best policy that uses a setting, if the chosen one does not. Otherwise it is nil.
 func (r *Review) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
 	differs := func(line []*Setup) bool {
-		return len(line) > 1 && differ(lists.Map(line, func(s *Setup) *point { return &s.point }))
+		return len(line) > 1 && differ(line)
 	}
 	if r.Policy() == nil || d.IsPolicy() || differs(own) {
 		return nil
@@ -349,4 +349,15 @@ func delaysClause(d *Dimension, line []*Setup, base *Setup) string {
 		}
 		return WorkDelay.Text(s) + " with " + d.Phrase(s)
 	}))
+}
+
+// evenlySpaced returns at most n items, with the first and the last.
+func evenlySpaced[T any](items []T, n int) (some []T) {
+	if len(items) <= n {
+		return items
+	}
+	for i := range n {
+		some = append(some, items[i*(len(items)-1)/(n-1)])
+	}
+	return some
 }

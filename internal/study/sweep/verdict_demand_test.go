@@ -3,8 +3,6 @@ package sweep
 import (
 	"maps"
 	"testing"
-
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // Two jobs of one node come at once, and today each has a node.
@@ -61,10 +59,9 @@ scale: {samePeaks: true}, workload: {jobs: [{id: long, tenant: a, gpus: 8, durat
 
 func TestTodaysRowStandsUnderNoOtherSize(t *testing.T) {
 	s := storedSweep(t, twoAtOnce, "nodes=2,3", "demand=2,3")
-	table := tableprint.Grid{Header: []string{"nodes", "demand"}, Words: 2}
-	s.Review(s.cells()).addBaselineRow(&table, nil)
-	if len(table.Rows) != 1 || table.Rows[0][0] != "today" {
-		t.Errorf("rows = %q, want one that begins with today", table.Rows)
+	r := s.Review(s.cells())
+	if labels := r.baselineRow(r.Dimensions).Labels; labels[0] != "today" {
+		t.Errorf("labels = %q, want today first", labels)
 	}
 }
 

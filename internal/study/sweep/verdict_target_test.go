@@ -137,7 +137,7 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, code := range []notice.Code{notice.FitsLoggedJobs, notice.NoRecord} {
-			if got := notice.List(f.notes).Has(code); got != c.want {
+			if got := notice.List(f.Answer.Findings).Has(code); got != c.want {
 				t.Errorf("%s: has the note %s = %v, want %v", name, code, got, c.want)
 			}
 		}
