@@ -92,3 +92,10 @@ func (f *Figure) Shows(all []*Candidate) bool {
 	}
 	return false
 }
+
+// FirstRunOf returns the first run of today's cluster with its demand, which a baseline stores beside the runs.
+func FirstRunOf(b *metrics.Baseline) *metrics.Run {
+	run := *b.Runs[0]
+	run.Demand, run.DemandByModel = b.Demand, b.DemandByModel
+	return &run
+}

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
@@ -29,7 +28,7 @@ func readModelDemands(runs []Run) (ofRuns [][]metrics.ModelDemand, err error) {
 			return nil, nil
 		}
 
-		ofModels := r.intervalsByModel
+		ofModels := r.Summary.DemandByModel
 		if r.Tables != nil {
 			ofModels, err = r.Tables.DemandByModel()
 		}
@@ -79,24 +78,16 @@ func demandByModel(in *runSet, ofRuns [][]metrics.ModelDemand) *Chart {
 
 	var timelines []*timeline[amounts]
 	for _, model := range drawnModels(ofRuns) {
-		var row []figure.Panel
-		var peaks []float64
+		var all []demandOverTime
 		for i := range runs {
-			accounts, queues := timelinesOf(intervalsOfModel(ofRuns[i], model))
-			accounts.dropBefore(startOfExport(runs[i]))
-			queues.dropBefore(startOfExport(runs[i]))
-			holdDeadlock(&runs[i], heldOfModel(&runs[i], model), latest(runs), accounts, queues)
-
-			p, peak := demandPanel(accounts, queues)
-			p.Title, p.X = modelTitle(model), dateAxis(runs)
+			d := timelinesOf(intervalsOfModel(ofRuns[i], model))
+			d.title, d.held = modelTitle(model), heldOfModel(&runs[i], model)
 			if len(runs) > 1 {
-				p.Title += ", " + runs[i].titleLabel()
+				d.title += ", " + runs[i].titleLabel()
 			}
-			c.demands = append(c.demands, demandIn(p, runs, i, model)...)
-			row, peaks, timelines = append(row, p), append(peaks, peak), append(timelines, accounts)
+			all = append(all, d)
 		}
-		shareGPUAxis(row, peaks)
-		c.Panels = append(c.Panels, row...)
+		timelines = append(timelines, c.addDemands(runs, model, all)...)
 	}
 
 	if len(runs) == 1 {

@@ -20,7 +20,7 @@ func runOfModels(label string, capacities map[string][3]float64) Run {
 		for hour, gpus := range byHour {
 			d.Demand = append(d.Demand, metrics.DemandInterval{EndSeconds: float64(3600 * (hour + 1)), Capacity: gpus})
 		}
-		r.intervalsByModel = append(r.intervalsByModel, d)
+		r.Summary.DemandByModel = append(r.Summary.DemandByModel, d)
 		r.Summary.ModelLoads = append(r.Summary.ModelLoads, metrics.ModelLoad{Name: model})
 	}
 	return r

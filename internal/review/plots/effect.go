@@ -11,8 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
-	"github.com/gangplan/gangplan/sim/ledger"
 )
 
 // This file draws a what-if beside today.
@@ -36,8 +34,9 @@ func (c *EffectCharts) InOrder() []*Chart {
 func EffectOfRuns(e *ranking.Effect, check *metrics.LogCheck, stored []*rundir.Run) (*EffectCharts, error) {
 	after := e.After.Setup.Runs[0]
 	var pair []Run
-	if at := slices.IndexFunc(stored, func(r *rundir.Run) bool { return r.Summary.Digest == after.Digest }); at >= 0 {
-		pair = []Run{unstoredRun(e.Before, after.Setup.Baseline), NewRun(e.After.Name, stored[at])}
+	today := runOfRow(e.Before.Name, ranking.FirstRunOf(after.Setup.Baseline))
+	if whatIf := storedRunOf(e.After.Setup, stored); today != nil && whatIf != nil {
+		pair = []Run{*today, NewRun(e.After.Name, whatIf)}
 	}
 	return effectCharts(e, check, []ranking.EffectSide{e.Before, e.After}, pair)
 }
@@ -46,7 +45,7 @@ func EffectOfRuns(e *ranking.Effect, check *metrics.LogCheck, stored []*rundir.R
 func effectOfSweep(r *sweep.Review, check *metrics.LogCheck) (*EffectCharts, error) {
 	var pair []Run
 	for _, side := range []ranking.EffectSide{r.Effect.Before, r.Effect.After} {
-		run, err := runOfSetup(r, r.SetupOfSide(side), side.Name)
+		run, err := runOfSetup(r, r.SetupOf(side.Setup), side.Name)
 		if err != nil {
 			return nil, err
 		}
@@ -60,7 +59,7 @@ func effectOfSweep(r *sweep.Review, check *metrics.LogCheck) (*EffectCharts, err
 	}
 
 	// The name of a side has only the change, and none of the values on the other axes.
-	shared := r.Shared([]*sweep.Setup{r.SetupOfSide(r.Effect.Before), r.SetupOfSide(r.Effect.After)})
+	shared := r.Shared([]*sweep.Setup{r.SetupOf(r.Effect.Before.Setup), r.SetupOf(r.Effect.After.Setup)})
 	for _, c := range charts.InOrder() {
 		if c != nil && shared != "" {
 			c.remark("The simulated figures are " + shared + ".")
@@ -107,7 +106,7 @@ func mayHaveOutage(e *ranking.Effect) bool {
 // askedEffect draws a metric for the sides of a sweep's effect, which include today even if no cell has it.
 func askedEffect(r *sweep.Review, m *sweep.Measure) *Chart {
 	sides := r.EffectSides()
-	layer := policySeries{style: todayStyle}.layer(m, lists.Map(sides, r.SetupOfSide), m.Text)
+	layer := policySeries{style: todayStyle}.layer(m, lists.Map(sides, func(s ranking.EffectSide) *sweep.Setup { return r.SetupOf(s.Setup) }), m.Text)
 	layer.Colors = colorsOfSides(len(sides))
 	top := slices.Max(lists.Map(layer.Ranges, func(values figure.Range) float64 { return values.High }))
 
@@ -175,56 +174,15 @@ func rowsOfEffect(e *ranking.Effect) []row {
 
 // effectTeams has the job delays that the headline quotes.
 func effectTeams(e *ranking.Effect, check *metrics.LogCheck) *Chart {
-	if e.After.Setup.Runs[0].Teams == nil {
+	rows := rowsOfEffect(e)
+	if lacksTeams(rows[0]) {
 		return nil
 	}
-	rows := rowsOfEffect(e)
 	before, after := meanTeams(rows[1], todayStyle), meanTeams(rows[0], decidedStyle)
 	before.name, after.name = e.Before.Name, e.After.Name
 
 	c := (&teamComparison{rows: []teamRow{before, after}, check: check, isChange: true, withJobDelays: true}).chart()
-	if e.TeamsHaveOneReplay() {
-		c.showsFirstOf(len(e.Before.Setup.Runs[0].Replays))
-	} else {
-		c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
-	}
+	c.showsTeamsOf(rows[:1])
 	c.remarkOnOverload(overloadedOf(rows))
 	return c
-}
-
-// unstoredRun serves only the kind demand.
-func unstoredRun(side ranking.EffectSide, stored *metrics.Baseline) Run {
-	return Run{Label: side.Name, Summary: &report.Summary{Run: *side.Setup.Runs[0]}, intervals: stored.Demand, intervalsByModel: stored.DemandByModel}
-}
-
-// readDemand takes the tables of a run or, without those, its intervals.
-func readDemand(r *Run) (accounts *timeline[amounts], queues *timeline[queued], err error) {
-	if r.Tables != nil {
-		accounts, err = readLedger(r)
-		if err != nil {
-			return nil, nil, err
-		}
-		queues, err = readQueues(r)
-		return accounts, queues, err
-	}
-
-	accounts, queues = timelinesOf(r.intervals)
-	return accounts, queues, nil
-}
-
-func timelinesOf(intervals metrics.Demand) (accounts *timeline[amounts], queues *timeline[queued]) {
-	accounts, queues = &timeline[amounts]{}, &timeline[queued]{}
-	var from int64
-	for _, in := range intervals {
-		to := int64(in.EndSeconds * 1e9)
-		length := time.Duration(to - from)
-
-		hours := accounts.next(from, to)
-		hours[ledger.Useful] = in.Running * length.Hours()
-		hours[ledger.Held] = in.Allocated * length.Hours()
-		hours[ledger.NoDemand] = (in.Capacity - in.Running - in.Allocated) * length.Hours()
-		queues.next(from, to).gpus = in.Wanted * length.Seconds()
-		from = to
-	}
-	return accounts, queues
 }

@@ -12,15 +12,12 @@ import (
 
 func TestTheQueueRecoversOnceItIsAsShortAsToday(t *testing.T) {
 	panel := func(capacity, wanted [5]float64) *figure.Panel {
-		var r Run
+		var intervals metrics.Demand
 		for i := range capacity {
-			r.intervals = append(r.intervals, metrics.DemandInterval{EndSeconds: 3600 * float64(i+1), Capacity: capacity[i], Wanted: wanted[i]})
+			intervals = append(intervals, metrics.DemandInterval{EndSeconds: 3600 * float64(i+1), Capacity: capacity[i], Wanted: wanted[i]})
 		}
-		accounts, queues, err := readDemand(&r)
-		if err != nil {
-			t.Fatal(err)
-		}
-		p, _ := demandPanel(accounts, queues)
+		d := timelinesOf(intervals)
+		p, _ := demandPanel(d.accounts, d.queues)
 		p.X.Max = 5 * 3600
 		return &p
 	}

@@ -69,7 +69,7 @@ func runOfRow(name string, run *metrics.Run) *Run {
 	if run.Demand == nil {
 		return nil
 	}
-	return &Run{Label: name, Summary: &report.Summary{Run: *run}, intervals: run.Demand, intervalsByModel: run.DemandByModel}
+	return &Run{Label: name, Summary: &report.Summary{Run: *run}}
 }
 
 // storedRunOf returns nil for a row that has no folder, such as a packed one.
@@ -122,19 +122,15 @@ func withGroupsOf(stored *Run, runs []*metrics.Run) []*metrics.Run {
 
 // runOfSetup returns nil if the sweep has not stored the demand of a setup.
 func runOfSetup(r *sweep.Review, s *sweep.Setup, name string) (*Run, error) {
-	side := ranking.EffectSide{Name: name, Setup: &s.Candidate}
-	switch dir, baseline := r.StoredDemand(side); {
-	case baseline != nil && baseline.Demand != nil:
-		return new(unstoredRun(side, baseline)), nil
-	case dir == "":
-		return runOfRow(name, s.Runs[0]), nil
-	default:
-		stored, err := rundir.Open(dir)
-		if err != nil {
-			return nil, err
-		}
-		return new(NewRun(name, stored)), nil
+	dir, run := r.StoredDemand(s)
+	if dir == "" {
+		return runOfRow(name, run), nil
 	}
+	stored, err := rundir.Open(dir)
+	if err != nil {
+		return nil, err
+	}
+	return new(NewRun(name, stored)), nil
 }
 
 func (p *Pair) add(r row, run Run) {

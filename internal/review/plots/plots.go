@@ -19,14 +19,12 @@ import (
 type Run struct {
 	Label   string
 	Summary *report.Summary
-	Tables  Tables
+	Tables  Tables    // nil for a row without a folder, whose Summary has its demand
 	Start   time.Time // the date of time 0; zero if the log has no dates
 
-	row              row // of the answer
-	stored           *rundir.Run
-	scenario         string         // its hash and the seed
-	intervals        metrics.Demand // stand for the Tables of a baseline, which has none
-	intervalsByModel []metrics.ModelDemand
+	row      row // of the answer
+	stored   *rundir.Run
+	scenario string // its hash and the seed
 }
 
 // NewRun labels a stored run.

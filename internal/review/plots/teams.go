@@ -292,13 +292,18 @@ func meansChart(t *teamComparison, rows []row, rowStyles []int) *Chart {
 	}
 
 	c := t.chart()
+	c.showsTeamsOf(rows)
+	return c
+}
+
+// showsTeamsOf says whether the waits of the teams of some rows are means, or lack the later replays.
+func (c *Chart) showsTeamsOf(rows []row) {
 	first := rows[0].Runs[0]
 	if hasMeans := slices.ContainsFunc(first.Teams, func(t metrics.Team) bool { return t.MeanP95 != nil }); hasMeans || first.RanOnce() {
 		c.showsMeansOf(lists.Map(rows, func(r row) *ranking.Candidate { return r.Candidate }))
 	} else {
 		c.showsFirstOf(len(first.Replays))
 	}
-	return c
 }
 
 // tenants draws the teams that the page has or, if the runs have stored none, those of their tables.

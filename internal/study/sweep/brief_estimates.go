@@ -39,10 +39,10 @@ func (r *Review) isUnknownSize(s *Setup) bool {
 }
 
 func (r *Review) meetsCell(c *ranking.Candidate) string {
-	if r.isUnknownSize(r.setupOf(c)) {
+	if r.isUnknownSize(r.SetupOf(c)) {
 		return unknownCell
 	}
-	return r.setupOf(c).meetsText()
+	return r.SetupOf(c).meetsText()
 }
 
 // markedText marks an estimate that has one replay, if others have more.

@@ -55,7 +55,7 @@ func (r *Review) Starred(m *Measure, among []*Setup) (setups []*Setup, meaning s
 	case first.sign == flagMark:
 		return nil, ""
 	case r.ChoiceLeads() && r.choices[0].headline.IsOpen(): // the best of every setting would hide the answer
-		offered := lists.Map(r.choices[0].headline.Offered(), r.setupOf)
+		offered := lists.Map(r.choices[0].headline.Offered(), r.SetupOf)
 		switch {
 		case len(offered) > 1:
 			return offered, "the choices that remain"

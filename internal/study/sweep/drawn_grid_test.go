@@ -18,7 +18,7 @@ func TestOnlyAWordThatIsWorseThanAnyNumberIsInfinite(t *testing.T) {
 	s.Estimates[1].Verdict = decide.Unsupported
 
 	r := reviewOf(s)
-	valueOf := func(i int) float64 { return r.GridValue(r.GridMeasure(), r.setupOf(&r.grid.points[i].Candidate)) }
+	valueOf := func(i int) float64 { return r.GridValue(r.GridMeasure(), r.SetupOf(&r.grid.points[i].Candidate)) }
 	if overloaded, unsure, plain := valueOf(0), valueOf(1), valueOf(2); !math.IsInf(overloaded, 1) || !math.IsNaN(unsure) || plain != 3600 {
 		t.Errorf("values = %g, %g and %g, want +Inf, NaN and 3600", overloaded, unsure, plain)
 	}

@@ -22,7 +22,7 @@ func (r *Review) Contrast() []*Setup {
 	subject := r.focus()
 	switch changed := r.changed(r.Base); {
 	case r.ChoiceLeads(): // it may advise a packed row, which is no value of an axis
-		drawn := lists.Map(r.choices[0].headline.DrawnRows(), r.setupOf)
+		drawn := lists.Map(r.choices[0].headline.DrawnRows(), r.SetupOf)
 		subject = drawn[0]
 		rows = slices.Concat(lists.Filter(r.Shown(), r.IsToday), drawn, rows)
 	case changed != nil && !r.sizeLeads() && !r.effectLeads():

@@ -36,7 +36,7 @@ func (r *Review) advisedSettings() (chosen *Setup, isAdvised bool) {
 func (r *Review) namedSettings() (named []*Setup) {
 	for _, c := range r.choices {
 		if !c.axes[0].IsPolicy() && c.headline.IsOpen() {
-			named = append(named, lists.Map(c.headline.Offered(), r.setupOf)...)
+			named = append(named, lists.Map(c.headline.Offered(), r.SetupOf)...)
 		}
 	}
 	if chosen, isAdvised := r.advisedSettings(); named == nil && isAdvised {

@@ -50,7 +50,7 @@ func (r *Review) HasGrid() bool { return r.hasGrid }
 func (r *Review) focus() *Setup {
 	switch {
 	case r.effectLeads():
-		return r.setupOf(r.Effect.After.Setup)
+		return r.SetupOf(r.Effect.After.Setup)
 	case r.named != nil && r.sizeLeads():
 		return r.named
 	}

@@ -327,8 +327,7 @@ func (r *Review) sourceOf(s *Setup) (source *Setup, flags []string) {
 	}
 
 	// Any other has run beside the cells of its setting, and begins at today's scheduler.
-	setting := r.grid.settingOf(s.cells[0].At)
-	beside := lists.Filter(r.grid.points, func(p *Setup) bool { return slices.Equal(r.grid.settingOf(p.cells[0].At), setting) })
+	beside := lists.Filter(r.grid.points, func(p *Setup) bool { return sameSetting(r.grid.Axes, p.cells[0].At, s.cells[0].At) })
 	if !r.IsRecommended(s) || s.Step() != metrics.CombinedRow && s.Step() != metrics.SettingRow {
 		return beside[0], []string{withSteps}
 	}

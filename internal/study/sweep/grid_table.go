@@ -27,7 +27,7 @@ func (r *Review) shortRows() []*Setup {
 	}
 
 	if e := r.Effect; r.effectLeads() {
-		rows = append(rows, r.setupOf(e.Before.Setup))
+		rows = append(rows, r.SetupOf(e.Before.Setup))
 		rows = append(rows, r.quotedWhatIfs()...)
 	} else if replies := r.replies(); len(replies) > 0 {
 		rows = append(rows, replies[0].quoted...)

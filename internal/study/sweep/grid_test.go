@@ -170,7 +170,7 @@ func TestACellThatMissesTheTargetShowsNoFigureWithinIt(t *testing.T) {
 
 	r := reviewOf(s)
 	for i, want := range []string{overloadWord, unsureWord, missesWord, "60m"} {
-		setup := r.setupOf(&r.grid.points[i].Candidate)
+		setup := r.SetupOf(&r.grid.points[i].Candidate)
 		if got := r.GridText(r.GridMeasure(), setup); got != want {
 			t.Errorf("cell %d shows %q, want %q", i, got, want)
 		}

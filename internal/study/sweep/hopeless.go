@@ -44,8 +44,7 @@ func (r *Review) isStopped(s *Setup) bool {
 	if !slices.ContainsFunc(s.Runs, func(run *metrics.Run) bool { return deactivatesJobs(run.Metrics) }) {
 		return false
 	}
-	setting := r.grid.settingOf(s.cells[0].At)
-	return slices.ContainsFunc(r.grid.Cells, func(c Cell) bool { return c.Stopped && slices.Equal(r.grid.settingOf(c.At), setting) })
+	return slices.ContainsFunc(r.grid.Cells, func(c Cell) bool { return c.Stopped && sameSetting(r.grid.Axes, c.At, s.cells[0].At) })
 }
 
 func (s *Setup) wasStopped() bool { return s.Fault == stoppedWord }

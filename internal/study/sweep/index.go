@@ -95,11 +95,11 @@ type Today struct {
 }
 
 // IsToday reports whether a cell has the scenario as it is, under any policy and seed.
-func (s *Sweep) IsToday(c *Cell) bool {
-	if s.Today == nil || s.Today.At == nil {
-		return false
-	}
-	return slices.EqualFunc(s.Today.At, c.At, func(today, k int) bool { return today < 0 || today == k })
+func (s *Sweep) IsToday(c *Cell) bool { return s.Today.isAt(c.At) }
+
+// isAt takes the positions of a cell. t may be nil.
+func (t *Today) isAt(at []int) bool {
+	return t != nil && t.At != nil && slices.EqualFunc(t.At, at, func(today, k int) bool { return today < 0 || today == k })
 }
 
 // Axis is one dimension of a sweep. A policy axis is implied unless another axis sets policies.

@@ -24,11 +24,12 @@ func TestAPurchaseAmongListedPoliciesTriesTheChangesAtEachSize(t *testing.T) {
 		t.Errorf("verdicts = %+v, want one on the policies, and then 2 nodes", f.Axes)
 	}
 
-	// Scripts find the rows of the listed policies in their places.
 	estimated := lists.Map(s.Estimates, func(e EstimateAt) string { return e.Policy })
-	if first := slices.Index(estimated, ranking.RecommendedRow); first != 4 || len(estimated) != 6 {
-		t.Errorf("estimates = %v, want the two recommended ones last", estimated)
+	if !slices.Contains(estimated, ranking.RecommendedRow) || len(estimated) != 6 {
+		t.Errorf("estimates = %v, want both policies and the changes at each size", estimated)
 	}
+
+	// Scripts find the rows of the listed policies in their places.
 	table, _ := f.Review.WholeTable()
 	released, _ := f.Review.OfAllPolicies().WholeTable()
 	n := len(released.Rows)

@@ -184,9 +184,9 @@ const mostListed = 2
 
 // Where implements ranking.CellNamer.
 func (r *Review) Where(some, all []*ranking.Candidate) string {
-	setups, among := lists.Map(some, r.setupOf), r.Shown()
+	setups, among := lists.Map(some, r.SetupOf), r.Shown()
 	if all != nil {
-		among = lists.Map(all, r.setupOf)
+		among = lists.Map(all, r.SetupOf)
 	}
 	if slices.Contains(setups, nil) || slices.Contains(among, nil) {
 		return ""

@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -106,8 +105,8 @@ func (p *Plan) uncheckedNotes() notice.List {
 	if p.targets == nil && !p.variesSize() {
 		return nil
 	}
-	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
-	if invalid != nil || today.TraceFormat == "" || record.Exists(today) || today.Correction != nil {
+	today := p.todaysScenario()
+	if today == nil || today.TraceFormat == "" || record.Exists(today) || today.Correction != nil {
 		return nil
 	}
 	return notice.List{record.UncheckedNote()}
@@ -143,16 +142,4 @@ func verdictsFrom(base *ranking.Candidate, all []*ranking.Candidate) notice.List
 
 func notSmaller(base *ranking.Candidate, all []*ranking.Candidate) []*ranking.Candidate {
 	return lists.Filter(all, func(c *ranking.Candidate) bool { return c.Amount("gpus.capacity") >= base.Amount("gpus.capacity") })
-}
-
-// mismatch compares the log with the cells that are the scenario as written. The others are meant to differ from it.
-func (s *Sweep) mismatch(log record.Reference) notice.List {
-	runs := lists.Map(lists.Filter(s.cells(), s.IsToday), (*Cell).Run)
-	if today := s.runOfToday(); today != nil && today.Setup != nil && today.Setup.Step != nil {
-		if today.Setup.Step.Start == metrics.AtToday {
-			runs = nil
-		}
-		runs = append(runs, today)
-	}
-	return log.Mismatch(lists.Map(runs, record.WaitsOf))
 }

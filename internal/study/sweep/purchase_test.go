@@ -23,7 +23,7 @@ func withWaits(s *Sweep) *Sweep {
 		wait := size.Time{Range: audit.Range{Low: seconds, Expected: seconds, High: seconds}, IsReal: true}
 		meets := seconds <= 2*3600
 		estimate := size.Estimate{Times: map[string]size.Time{"wait.p95_seconds": wait}, Verdict: verdictOf(meets, meets)}
-		s.Estimates = append(s.Estimates, EstimateAt{At: s.settingOf(c.At), Policy: c.Policy, Estimate: estimate})
+		s.Estimates = append(s.Estimates, EstimateAt{At: settingAt(s.Axes, c.At), Policy: c.Policy, Estimate: estimate})
 	}
 	return s
 }
@@ -166,7 +166,7 @@ func drawnSweep(random *rand.Rand, axes []Axis, hours func(map[string]string) fl
 	}
 
 	s := withWaits(withGPUsOfKinds(madeUpSweep(drawn, hours)))
-	today.At = s.settingOf(today.At)
+	today.At = settingAt(s.Axes, today.At)
 	s.Today = today
 	return s
 }

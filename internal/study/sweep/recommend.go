@@ -83,13 +83,6 @@ func (g *pointGrid) variesOnlySize() bool {
 	return hasOneAxis && !asksForMore && slices.ContainsFunc(g.cells(), g.IsToday) && g.Cells[0].Metrics.Has(metrics.WorkDelay)
 }
 
-// appendsChanges reports whether the sweep has recommended rows that follow all others among the estimates, whose first has
-// today's policy.
-func (g *pointGrid) appendsChanges() bool {
-	hadChanges := g.variesOnlySize() && g.points[0].Runs[0].Log != nil
-	return g.isOfRecommendedPolicy() && !hadChanges
-}
-
 // LeavesChangesUntried reports whether a sweep of sizes has not tried the changes at those sizes, although its cluster exists.
 func (s *Sweep) LeavesChangesUntried() bool {
 	if s.Recommended != nil && s.SpeaksOf() != "" || !s.finalReview().grid.variesSize() {
@@ -100,10 +93,10 @@ func (s *Sweep) LeavesChangesUntried() bool {
 
 // OnlyPolicy returns the label that all cells have, or "".
 func (s *Sweep) OnlyPolicy() string {
-	if slices.ContainsFunc(s.Cells, func(c Cell) bool { return c.Policy != s.Cells[0].Policy }) {
-		return ""
+	if labels := s.labels(); len(labels) == 1 {
+		return labels[0]
 	}
-	return s.Cells[0].Policy
+	return ""
 }
 
 // BaseDir returns the folder of today's cell, or of the nearest to that.
@@ -167,8 +160,7 @@ func (p *Plan) advisedScenario(results *Sweep) (*scenario.Scenario, error) {
 	if r.steps == nil {
 		return nil, nil
 	}
-	at := r.baseSteps().first.cells[0].At
-	return lists.Find(p.cells, func(c *plannedCell) bool { return slices.Equal(c.at, at) }).task.variant.Load()
+	return p.plannedCellOf(r.baseSteps().first.cells[0]).task.variant.Load()
 }
 
 // RunsAt has the runs of the recommended changes with one setting.
@@ -231,9 +223,7 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 		return nil
 	}
 
-	setting := results.settingOf(named.cells[0].At)
-	cell := lists.Find(p.cells, func(c *plannedCell) bool { return slices.Equal(results.settingOf(c.at), setting) })
-	changed, err := changedScenarios(choice, []plannedCell{*cell})
+	changed, err := changedScenarios(choice, []plannedCell{*p.cellWithSettingOf(named)})
 	if err != nil {
 		return err
 	}
@@ -242,8 +232,7 @@ func (p *Plan) addRecommendedDemand(ctx context.Context, results *Sweep, choice 
 
 // recommendedLike returns the runs of the recommended changes with the setting of a point, or nil.
 func (s *Sweep) recommendedLike(p *Setup) *ranking.Candidate {
-	at := s.settingOf(p.cells[0].At)
-	found := lists.Find(s.RecommendedRuns, func(r *RunsAt) bool { return slices.Equal(r.At, at) })
+	found := lists.Find(s.RecommendedRuns, func(r *RunsAt) bool { return sameSetting(s.Axes, r.At, p.cells[0].At) })
 	if found == nil {
 		return nil
 	}

@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/report"
@@ -43,18 +44,8 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		return nil, err
 	}
 	s.WhatIf = p.sharedWhatIf(s)
-	mismatch := p.mismatchOf(s)
-	if today := s.runOfToday(); today != nil {
-		s.Today = new(*s.Today) // the plan keeps its own
-		s.Today.Metrics = today.Metrics
-		s.Today.MatchesRecord = p.log.MeanWait() > 0 && mismatch == nil
-	}
-	if mismatch != nil {
-		causes, err := p.explainMissedWait(ctx, s)
-		if err != nil {
-			return nil, err
-		}
-		s.Warnings.Add(append(mismatch, causes...)...)
+	if err := p.matchLog(ctx, s); err != nil {
+		return nil, err
 	}
 	if err := p.checkToday(ctx, s); err != nil {
 		return nil, err
@@ -140,38 +131,25 @@ func (p *Plan) checkMemory() error {
 	return memory.CheckInput("a sweep of "+text.Count(len(p.cells), "cell"), cells*leastPerCell, cells*bytesPerCell)
 }
 
-// produces reports whether s is the result of this plan.
+// produces reports whether s is the result of this plan. It compares only what is known before the runs. The Question is none of
+// that, since a shard need not repeat its flags.
 func (p *Plan) produces(s *Sweep) bool {
 	own := p.index()
-	for i := range min(len(own.Cells), len(s.Cells)) {
-		own.Cells[i] = s.Cells[i] // compare only the cell's identity
-		own.Cells[i].ID, own.Cells[i].At, own.Cells[i].Values = p.cells[i].task.id, p.cells[i].at, p.cells[i].values
+	asPlanned := func(of *Sweep) Sweep {
+		today := file.Or(of.Today, Today{})
+		return Sweep{Name: of.Name, Version: of.Version, Axes: of.Axes, Shown: of.Shown, Targets: of.Targets,
+			Today: &Today{GPUs: today.GPUs, GPUsByModel: today.GPUsByModel, Nodes: today.Nodes, Policy: today.Policy, Source: today.Source, At: today.At}}
 	}
-	// Today's metrics, the match with the log and the calls of hooks are known only after the runs.
-	if own.Today != nil && s.Today != nil {
-		own.Today = new(*own.Today)
-		own.Today.Metrics, own.Today.MissedWaitSeconds, own.Today.RecordedWaiting = s.Today.Metrics, s.Today.MissedWaitSeconds, s.Today.RecordedWaiting
-		own.Today.MatchesRecord = s.Today.MatchesRecord
-		own.Today.Check = s.Today.Check
+	isCell := func(planned plannedCell, c Cell) bool {
+		return planned.task.id == c.ID && slices.Equal(planned.at, c.At)
 	}
-	own.Recommendation = s.Recommendation
-	own.Recommended = s.Recommended
-	own.RecommendedFor = s.RecommendedFor
-	own.RecommendedRuns = s.RecommendedRuns
-	own.PackedRuns = s.PackedRuns
-	own.NeedsUplinks = s.NeedsUplinks
-	own.Estimates = s.Estimates
-	own.Refusal = s.Refusal
-	own.Baseline = s.Baseline
-	own.WhatIf, own.reviewed = s.WhatIf, s.reviewed
-	own.Question = s.Question // a shard need not repeat those flags
 	beforeRuns := func(warnings notice.List) []string {
 		return record.WithoutPurchaseNotes(warnings).Without(keptBacklog, notice.NoRecord, notice.ShortLog, notice.PoorMatch, notice.UnexplainedWaits, notice.DoubtfulLoad, notice.OtherStart, notice.UncalledHook,
 			notice.LeverToday, notice.LargeLeverToday, notice.RealWait, notice.BatchAnswer, notice.Untried, notice.HasFairShare, ranking.NoTimeLimits).Strings()
 	}
+
 	sameNotes := slices.Equal(own.Assumptions.Strings(), s.Assumptions.Strings()) && slices.Equal(beforeRuns(own.Warnings), beforeRuns(s.Warnings))
-	own.Assumptions, own.Warnings = s.Assumptions, s.Warnings
-	return sameNotes && reflect.DeepEqual(own, s)
+	return sameNotes && slices.EqualFunc(p.cells, s.Cells, isCell) && reflect.DeepEqual(asPlanned(own), asPlanned(s))
 }
 
 // index returns the parts of the index that are known before any run.
@@ -183,6 +161,9 @@ func (p *Plan) index() *Sweep {
 // gather makes the index from the cells' folders.
 func (p *Plan) gather(ctx context.Context, dir string, parallel int) (*Sweep, error) {
 	s := p.index()
+	if p.today != nil {
+		s.Today = new(*p.today) // the plan keeps its own
+	}
 	summaries := make([]*metrics.Summary, len(p.cells))
 	untils := make([]int64, len(p.cells))
 	uncalled := make([]notice.List, len(p.cells))

@@ -21,7 +21,7 @@ func (r *Review) rulingOn(v Verdict) answer.Ruling {
 		return answer.Ruling{Kind: answer.OutOfReach}
 	case choice != nil && choice.headline.Choice() != nil:
 		ruling := choice.headline.Choice().ToUse()
-		ruling.Values = valuesOn(choice.axes, r.setupOf(choice.headline.Choice()))
+		ruling.Values = valuesOn(choice.axes, r.SetupOf(choice.headline.Choice()))
 		return ruling
 	case choice == nil && v.Chosen != "":
 		return answer.Ruling{Kind: answer.Use, Values: map[string]string{v.Axis: v.Chosen}}

@@ -257,7 +257,7 @@ func (r *Review) onOtherSchedulers() []string {
 		sentences = append(sentences, batch.String())
 	}
 	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
-		s := r.setupOf(assumed)
+		s := r.SetupOf(assumed)
 		if r.sizeAxes() != nil {
 			sentences = append(sentences, r.nameSize(s).concerning("you run "+ranking.BatchScheduler))
 		}

@@ -55,8 +55,8 @@ func (s *Sweep) variesUplinks() bool { return s.Axis(file.UplinksPath) >= 0 }
 
 // checkUplinks fills NeedsUplinks, if the answer would advise topology among the policies. It compares them once, at today's size.
 func (p *Plan) checkUplinks(ctx context.Context, results *Sweep) (err error) {
-	today, _, invalid := p.evaluator.ResolveFrom(p.evaluator.Today(), nil)
-	if invalid != nil || results.variesUplinks() {
+	today := p.todaysScenario()
+	if today == nil || results.variesUplinks() {
 		return nil
 	}
 	listed := *today

@@ -4,14 +4,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
@@ -103,11 +101,6 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 		t.Errorf("need = %+v, want %+v, as in the headline", got, want)
 	}
 
-	// The estimates without the changes come first.
-	isChanged := func(e EstimateAt) bool { return e.Policy == ranking.RecommendedRow }
-	if first := slices.IndexFunc(r.grid.Estimates, isChanged); first != 6 {
-		t.Errorf("the first estimate with the changes is at %d, want 6", first)
-	}
 }
 
 func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {

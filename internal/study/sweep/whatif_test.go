@@ -58,7 +58,7 @@ workload: {jobs: [{id: a, gpus: 8, duration: 5h, submitEvery: 1d, arrivals: rand
 
 	s := storedSweep(t, planned, "mtbf=500d,900d,700d")
 	r := s.Review(s.cells())
-	valueOf := func(side ranking.EffectSide) string { return r.Dimensions[0].value(r.SetupOfSide(side)) }
+	valueOf := func(side ranking.EffectSide) string { return r.Dimensions[0].value(r.SetupOf(side.Setup)) }
 	if before, after := valueOf(r.Effect.Before), valueOf(r.Effect.After); before != "900d" || after != "500d" || s.Baseline != nil {
 		t.Errorf("sides = %s and %s beside the baseline %v, want the cells 900d and 500d", before, after, s.Baseline)
 	}
@@ -120,7 +120,7 @@ workload: {jobs: [{id: a, count: 400, submitEvery: 2h, gpus: 8, duration: 10h}]}
 func TestAnEffectKeepsTodaysChoice(t *testing.T) {
 	s := storedSweep(t, twoTeams, "outage=2@110m+1h", "checkpoint=10m,none")
 	r := s.Review(s.cells())
-	after, checkpoint := r.SetupOfSide(r.Effect.After), r.Dimensions[0]
+	after, checkpoint := r.SetupOf(r.Effect.After.Setup), r.Dimensions[0]
 	if got, chosen := checkpoint.value(after), checkpoint.value(r.Chosen); got != "none" || chosen != "10m" {
 		t.Errorf("checkpoint = %s in the effect, and %s is chosen; want none and 10m", got, chosen)
 	}

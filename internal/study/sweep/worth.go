@@ -131,7 +131,7 @@ func (n Need) asAddedNodes() string {
 
 // sparedSentence serves a sweep without a larger size. It is "" unless the gain has run on the smaller ones.
 func (r *Review) sparedSentence(g *gain) string {
-	after := r.setupOf(g.after)
+	after := r.SetupOf(g.after)
 	if after == nil || len(r.sizesOf(after)) == 1 {
 		return ""
 	}
