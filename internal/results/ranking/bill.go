@@ -82,7 +82,7 @@ func (c *Candidate) paysOutsideWindow() bool {
 
 // paysForEver reports whether jobs that never finish keep rented nodes when the run ends.
 func (c *Candidate) paysForEver() bool {
-	stuck := c.verdict(deadlock) != nil || c.shownVerdict(livelock) != nil || c.verdict(starvation) != nil
+	stuck := c.verdict(deadlock) != nil || c.verdict(livelock) != nil || c.verdict(starvation) != nil
 	return stuck && c.mostUndoneJobs() > 0 && c.furtherBill().HeldPerHour > 0
 }
 
@@ -142,8 +142,8 @@ func Bill(candidates []*Candidate) string {
 	return s
 }
 
-// BillColumns returns the columns of a brief on what the candidates pay, if one of them rents.
-func BillColumns(rows []Row) (columns []Measure) {
+// billColumns returns the columns of a brief on what the candidates pay, if one of them rents.
+func billColumns(rows []Row) (columns []Measure) {
 	if !slices.ContainsFunc(rows, func(r Row) bool { return r.rents() }) {
 		return nil
 	}

@@ -81,7 +81,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 		columns = []Measure{delayColumn(metrics.WorkDelay), delayColumn(metrics.JobDelay)}
 		legend = []string{DelayLegend}
 	}
-	for _, m := range slices.Concat(more, BillColumns(rows)) {
+	for _, m := range slices.Concat(more, billColumns(rows)) {
 		if !slices.ContainsFunc(columns, func(have Measure) bool { return have.Heading == m.Heading }) {
 			columns = append(columns, m)
 		}

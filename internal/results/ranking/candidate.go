@@ -154,7 +154,7 @@ func byAmount(metric string) func(a, b *Candidate) int {
 
 // Observations returns a metric in each replay or, if replays do not keep it, in each seed. It is nil if the metric is unknown.
 func (c *Candidate) Observations(metric string) []float64 {
-	if waits := c.ReplayedWaits(metric); waits != nil {
+	if waits := c.replayedWaits(metric); waits != nil {
 		return waits
 	}
 	if replayed := observations(metric, c.Runs...); replayed != nil && c.has(metric) {
@@ -163,8 +163,8 @@ func (c *Candidate) Observations(metric string) []float64 {
 	return valuesOf(metric, c.Runs)
 }
 
-// ReplayedWaits returns a wait in each replay of each seed. It is nil unless every seed has it in several replays.
-func (c *Candidate) ReplayedWaits(metric string) (seconds []float64) {
+// replayedWaits returns a wait in each replay of each seed. It is nil unless every seed has it in several replays.
+func (c *Candidate) replayedWaits(metric string) (seconds []float64) {
 	for _, r := range c.Runs {
 		ofSeed := r.WaitByReplay(metric)
 		if ofSeed == nil {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -36,7 +37,7 @@ func TestPendingJobsShowAnOverloadThatTheLogHides(t *testing.T) {
 
 		steps := besideKubernetes(today, packed).steps
 		if steps.Notes().Has(notice.Overloaded) != want {
-			t.Errorf("with pending jobs (%v): %v, %v", lacksPendingJobs, steps.Headline(), steps.Notes())
+			t.Errorf("with pending jobs (%v): %v, %v", lacksPendingJobs, steps.headline(), steps.Notes())
 		}
 	}
 }
@@ -72,15 +73,15 @@ func TestTheFactsOfTheFirstStepShapeTheHeadline(t *testing.T) {
 	// A burst takes the place of more nodes, but not that of a change.
 	withBurst := stepsWithFacts(metrics.Step{Burst: burst, MoreNodes: more}, 20)
 	action, _ := BurstClauses(burst)
-	if got := withBurst.Headline()[0]; got != text.Sentence(action) {
+	if got := withBurst.headline()[0]; got != text.Sentence(action) {
 		t.Errorf("with a burst: %s", got)
 	}
 	withChange := stepsWithFacts(metrics.Step{Burst: burst}, 10)
-	if got := withChange.Headline()[0]; got != text.Sentence(withChange.Recommendation.Action) {
+	if got := withChange.headline()[0]; got != text.Sentence(withChange.Recommendation.Action) {
 		t.Errorf("with a burst and a change: %s", got)
 	}
 
-	if !stepsWithFacts(metrics.Step{MissedWaitSeconds: 9000, RecordedWaiting: outages}, 10).MissesRecordedWaits() {
+	if !stepsWithFacts(metrics.Step{MissedWaitSeconds: 9000, RecordedWaiting: outages}, 10).missesRecordedWaits() {
 		t.Error("the recorded cause does not lead")
 	}
 }
@@ -104,4 +105,9 @@ func TestAChangeOnAShortLogHasACaveat(t *testing.T) {
 			t.Errorf("with %v minutes after packing: %v", packed, notes)
 		}
 	}
+}
+
+// headline returns the sentences that lead.
+func (s *Steps) headline() []string {
+	return (&answer.Answer{Brief: s.conclusion()}).Screen(answer.Text).Headline
 }

@@ -27,7 +27,7 @@
 //     chooses what to say, and the headline_*.go files have its figures, words and notes. points.go has the price of a
 //     change, and unchanged.go finds the cause of waiting that no row changes.
 //   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
-//     their notes. recommended.go finds the recommended row, recommendation.go and concerns.go word it, and
+//     their notes. recommended.go finds the recommended row, recommendation.go words it, and
 //     morenodes.go sets more nodes against it.
 //   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
 //     another start of the log. whatifs.go has the schedulers that the site does not run, and unfinished.go says when

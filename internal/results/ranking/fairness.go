@@ -32,7 +32,7 @@ func (c *Candidate) placementMatters() bool { return !c.setup().OneNode && !c.se
 func (f *Finding) packingMayDecide() bool {
 	bestPack := len(lists.Filter(f.best, (*Candidate).packs)) == len(f.best)
 	mayGain := func(c *Candidate) bool { // packing fills nodes, and does not keep a job off the uplinks
-		cause, _ := c.mainCause()
+		cause := c.mainCause()
 		return c.Spreads() && cause != badputCauses[ledger.StallContention]
 	}
 	return bestPack && slices.ContainsFunc(f.beaten, mayGain) && !f.variesPacking()
@@ -55,10 +55,10 @@ func (f *Finding) packingNotes() notice.List {
 		return nil
 	}
 	spread := func(some []*Candidate) string {
-		return few(names(some)) + text.Plural(len(some), " spreads", " spread")
+		return Few(names(some)) + text.Plural(len(some), " spreads", " spread")
 	}
 	if len(packers) > 0 {
-		pack := few(names(packers)) + text.Plural(len(packers), " packs", " pack")
+		pack := Few(names(packers)) + text.Plural(len(packers), " packs", " pack")
 		n := notice.Warning(packing, "%s pods onto few nodes and %s them, which can matter more than the scheduler.", pack, spread(spreading))
 		if f.packingMayDecide() {
 			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may explain the lead; --packing does so under all.")
@@ -91,7 +91,7 @@ func (f *Finding) otherRules() string {
 				return slices.Contains(loser.setup().Ignores, setting) || obeyedByAnother(setting)
 			})
 			if len(ignored) > 0 {
-				return fmt.Sprintf("The rules are unequal: %s ignores %s, and %s does not.", best.Name, few(ignored), loser.Name)
+				return fmt.Sprintf("The rules are unequal: %s ignores %s, and %s does not.", best.Name, Few(ignored), loser.Name)
 			}
 		}
 	}

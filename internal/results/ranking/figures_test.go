@@ -52,10 +52,10 @@ func TestADashNeedsAnExclusionAndNoEffect(t *testing.T) {
 func TestTheLossOfGangIsBlamedOnQuotaOnlyIfPodsFitNoNodes(t *testing.T) {
 	for account, want := range map[string]string{"blocked_shape": "not free nodes", "stall_contention": "stalls from contention"} {
 		gang := measuredAs("gang", 7200, map[string]float64{"window.gpu_hours." + account: 50, badputMetric: 50, "window.quota_reserved_unused": 50})
-		if got := WhyGangLoses(Rank([]Candidate{measuredAs("per-pod", 600, nil), gang})); !strings.Contains(got, want) {
+		if got := whyGangLoses(Rank([]Candidate{measuredAs("per-pod", 600, nil), gang})); !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", account, got, want)
 		}
-		if got := WhyGangLoses(Rank([]Candidate{measuredAs("per-pod", 7200, nil), gang, measuredAs("other", 0, nil)})); got != "" {
+		if got := whyGangLoses(Rank([]Candidate{measuredAs("per-pod", 7200, nil), gang, measuredAs("other", 0, nil)})); got != "" {
 			t.Errorf("they tie, but: %s", got)
 		}
 	}

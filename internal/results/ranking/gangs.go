@@ -11,8 +11,8 @@ import (
 
 // This file explains the two results that contradict what gang scheduling promises: a loss and a tie.
 
-// WhyGangLoses gives the cause if gang loses to per-pod in one scenario, and else returns "".
-func WhyGangLoses(f *Finding) string {
+// whyGangLoses gives the cause if gang loses to per-pod in one scenario, and else returns "".
+func whyGangLoses(f *Finding) string {
 	for _, gang := range f.beaten {
 		for _, perPod := range f.all {
 			isPair := gang.Runs[0].Policy == "gang" && perPod.Runs[0].Policy == "per-pod" && gang.Scenario == perPod.Scenario
@@ -53,7 +53,7 @@ func causeOfLoss(gang, perPod *Candidate) string {
 	free, _ := Free.Of(gang)
 	free -= gang.Amount(accountMetric(ledger.BlockedBackoff)) // it follows a timeout, whatever the cause
 	misfit := min(gang.Amount("window.quota_reserved_unused"), gang.Amount(accountMetric(ledger.BlockedShape)))
-	badput, _ := gang.mainCause()
+	badput := gang.mainCause()
 	losesToIdling := badput == blockedCause || badput == badputCauses[ledger.Held]
 	switch {
 	case losesToIdling && misfit > free/2:

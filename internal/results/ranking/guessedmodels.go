@@ -16,8 +16,8 @@ func (c *Candidate) stalledHours() float64 {
 	return c.Amount("gpu_hours.stall_locality") + c.Amount("gpu_hours.stall_contention")
 }
 
-// GainsByGuessedModels reports whether c stalls noticeably less than other, by training models that were drawn for a log.
-func (c *Candidate) GainsByGuessedModels(other *Candidate) bool {
+// gainsByGuessedModels reports whether c stalls noticeably less than other, by training models that were drawn for a log.
+func (c *Candidate) gainsByGuessedModels(other *Candidate) bool {
 	return other.setup().GuessedModels && other.stalledHours()-c.stalledHours() > leastStallShare*other.Amount(submittedWork)
 }
 
@@ -27,7 +27,7 @@ func (f *Finding) guessedModelNotes() notice.List {
 	least, most := slices.MinFunc(f.all, byStalls), slices.MaxFunc(f.all, byStalls)
 	setup, stalls := most.setup(), most.stalledHours()
 	negligible := leastStallShare * most.Amount(submittedWork)
-	if f.Outcome == Winner && f.best[0].GainsByGuessedModels(most) {
+	if f.Outcome == Winner && f.best[0].gainsByGuessedModels(most) {
 		least = f.best[0] // the headline is about its lead
 	}
 	fact := "The delays include " + hours(stalls) + " GPU-hours of network stalls"

@@ -15,22 +15,12 @@ func (c *Candidate) HasFarLowerMean(other *Candidate) bool {
 	return FarApart(own, others) && own < clearShare*others
 }
 
-// clearlyLowerDelay returns the metric of a delay that is a quarter lower than another row's, or "".
-func clearlyLowerDelay(c, other *Candidate) string {
-	sides := compared(c, other)
-	switch {
-	case sides.WorkDelay == A && c.Amount(metrics.WorkDelay) < clearShare*other.Amount(metrics.WorkDelay):
-		return metrics.WorkDelay
-	case sides.JobDelay == A && c.Amount(metrics.JobDelay) < clearShare*other.Amount(metrics.JobDelay):
-		return metrics.JobDelay
-	}
-	return ""
-}
+// farJobShare is the clearShare of a job delay that justifies another scheduler. It must halve, because a few starved jobs can move it.
+const farJobShare = 0.5
 
-// farLowerDelay returns the metric of a delay that is far lower than another row's, or "". The job delay must halve,
-// because a few starved jobs can move it.
-func farLowerDelay(c, other *Candidate) string {
-	const jobShare = 0.5
+// clearlyLowerDelay returns the metric of a delay that is clearly lower than another row's, or "". The work delay must fall by a quarter,
+// and the job delay below some share.
+func clearlyLowerDelay(c, other *Candidate, jobShare float64) string {
 	switch sides := compared(c, other); {
 	case sides.WorkDelay == A && c.Amount(metrics.WorkDelay) < clearShare*other.Amount(metrics.WorkDelay):
 		return metrics.WorkDelay
@@ -47,14 +37,14 @@ func (c *Candidate) isAheadInSomeMeasure(other *Candidate) bool {
 }
 
 // prevails reports whether a change beats a row, or outweighs its cost.
-func prevails(change, row *Candidate) bool { return beats(change, row) || change.OutweighsCost(row) }
+func prevails(change, row *Candidate) bool { return beats(change, row) || change.outweighsCost(row) }
 
-// OutweighsCost reports whether a change halves the work delay, and lengthens the job delay by so little that nobody would
+// outweighsCost reports whether a change halves the work delay, and lengthens the job delay by so little that nobody would
 // call it a trade-off.
-func (c *Candidate) OutweighsCost(before *Candidate) bool {
+func (c *Candidate) outweighsCost(before *Candidate) bool {
 	sides := compared(c, before)
 	halves := sides.WorkDelay == A && 2*c.Amount(metrics.WorkDelay) < before.Amount(metrics.WorkDelay)
-	costsLittle := !c.trades(metrics.JobDelay, before) && !c.hasFarLongerJobDelay(before)
+	costsLittle := !c.tradesJobDelay(before) && !c.hasFarLongerJobDelay(before)
 	return halves && sides.JobDelay == B && costsLittle && sides.Undone != B
 }
 
@@ -79,16 +69,12 @@ func (c *Candidate) isNegligible(seconds float64) bool {
 	return seconds < fewMinutes && seconds < mostShare*c.Amount(completion)
 }
 
-// trades reports whether the mean of one delay rises by a twentieth, and by over a tenth of what the other falls. Replays
+// tradesJobDelay reports whether that mean rises by a twentieth, and by over a tenth of what the work delay falls. Replays
 // that overlap do not show such a rise to be chance.
-func (c *Candidate) trades(metric string, before *Candidate) bool {
-	other := metrics.WorkDelay
-	if metric == metrics.WorkDelay {
-		other = metrics.JobDelay
-	}
-	own, earlier := c.Amount(metric), before.Amount(metric)
-	gain := before.Amount(other) - c.Amount(other)
-	rise := own - earlier
+func (c *Candidate) tradesJobDelay(before *Candidate) bool {
+	own := c.Amount(metrics.JobDelay)
+	rise := own - before.Amount(metrics.JobDelay)
+	gain := before.Amount(metrics.WorkDelay) - c.Amount(metrics.WorkDelay)
 	return rise > leastSeconds && rise > leastShare/2*own && rise > leastShare*gain
 }
 
@@ -98,8 +84,8 @@ func (c *Candidate) hasFarLongerJobDelay(before *Candidate) bool {
 	return own-earlier > fewMinutes && clearShare*own > earlier
 }
 
-// LeadsByGuess is GainsByGuessedModels, unless the stalls are a small part of all the badput that c avoids.
+// LeadsByGuess is gainsByGuessedModels, unless the stalls are a small part of all the badput that c avoids.
 func (c *Candidate) LeadsByGuess(other *Candidate) bool {
 	avoided := other.Amount(badputMetric) - c.Amount(badputMetric)
-	return c.GainsByGuessedModels(other) && other.stalledHours()-c.stalledHours() > leastShare*avoided
+	return c.gainsByGuessedModels(other) && other.stalledHours()-c.stalledHours() > leastShare*avoided
 }

@@ -151,14 +151,3 @@ func (rows WaitReplays) LegendOf(subject string) []string {
 	}
 	return []string{legend + "."}
 }
-
-// MeansCaption names those of a curve's points that have several replays, after a space. It is "" if none has.
-func MeansCaption(replayed []string, points int) string {
-	switch len(replayed) {
-	case 0:
-		return ""
-	case points:
-		return " The thick curve averages several replays."
-	}
-	return " The thick curve averages several replays at " + text.List(replayed) + ", and has one replay elsewhere."
-}

@@ -38,7 +38,7 @@ func lackOfSpeeds(candidates []Candidate) string {
 			}
 			return fmt.Sprintf("gangplan cannot compare the GPU models %s without their speeds: jobs are assumed to run equally fast on each. "+
 				"State them in the scenario, as in reference: {gpuModel: %s} and speeds: {%s: 1, %s: 2}.",
-				few(models), models[0], models[0], models[len(models)-1])
+				Few(models), models[0], models[0], models[len(models)-1])
 		}
 	}
 	return ""

@@ -75,7 +75,7 @@ func PlainMeans(rows []*Candidate) []string {
 
 // ownRows returns the rows that have the scheduler of the first step, with or without changes.
 func (s *Steps) ownRows() []*Candidate {
-	return lists.Filter(s.Rows(), func(c *Candidate) bool { return !s.IsOtherScheduler(c) })
+	return lists.Filter(s.Rows(), func(c *Candidate) bool { return !s.isOtherScheduler(c) })
 }
 
 // speaksForWhatIf reports whether a sentence of the brief is about a what-if.

@@ -97,7 +97,7 @@ func zoneNotes(all []*Candidate) notice.List {
 
 	groups := lists.GroupBy(all, (*Candidate).crossZoneGangs)
 	counts := lists.Map(groups, func(same []*Candidate) string {
-		return fmt.Sprint(same[0].crossZoneGangs(), " under ", few(names(same)))
+		return fmt.Sprint(same[0].crossZoneGangs(), " under ", Few(names(same)))
 	})
 	most := slices.Max(lists.Map(all, (*Candidate).crossZoneGangs))
 	const mostListed = 5 // as many as the steps have rows

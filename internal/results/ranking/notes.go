@@ -57,7 +57,7 @@ func (f *Finding) ineligibleNotes() notice.List {
 	}
 	rules := droppedRules(looser)
 	verbs := text.Plural(len(looser), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
-	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", few(names(looser)), verbs)
+	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", Few(names(looser)), verbs)
 	n.Policies = lists.Map(looser, (*Candidate).Label)
 	wouldBeEligible := func(c *Candidate) bool { return c.ignoresPreemption() && !c.ignoresQuotas() }
 	if slices.ContainsFunc(looser, wouldBeEligible) {
@@ -105,7 +105,7 @@ func (f *Finding) undoneNotes() (notes notice.List) {
 		return notice.Doubt(notice.UndoneWork, "Under %s, %s.", text.List(under), what).WithShort("%s", short)
 	})
 	detail := func(under []string, what string) notice.Note {
-		return notice.Assumption(verdictDetail, "Under %s there is %s.", few(under), what)
+		return notice.Assumption(verdictDetail, "Under %s there is %s.", Few(under), what)
 	}
 	add(deadlockOutsideWindow, detail)
 	add(futileEvictions, detail)
@@ -125,7 +125,7 @@ func (f *Finding) lossNotes() (notes notice.List) {
 	for _, same := range lists.GroupBy(f.best, f.losers) {
 		c, under := same[0], text.List(names(same))
 		if len(same) == len(f.best) {
-			under = f.listBest("all")
+			under = f.listBest()
 		}
 		under = c.preposition() + " " + under
 

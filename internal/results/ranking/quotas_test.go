@@ -30,7 +30,7 @@ func TestKubeSchedulerHasARowAndAnAssumptionIfItKeepsTheQuotas(t *testing.T) {
 		steps := NewSteps([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&perPod}}}, nil)
 
 		hasRow := len(steps.Rows()) == 2
-		namesOperator := AssumedOperators(steps.WithAssumptions()) != nil
+		namesOperator := AssumedOperators(steps.withAssumptions()) != nil
 		if want := quotas != nil; hasRow != want || namesOperator != want {
 			t.Errorf("with %+v: has a row = %v, names the operator = %v", quotas, hasRow, namesOperator)
 		}
@@ -46,7 +46,7 @@ func TestAComparisonNamesKueuesLackOfFlavors(t *testing.T) {
 		steps := NewSteps([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&kueue}}}, nil)
 		ranked := Rank(ByPolicy([]metrics.Run{rowOf("backfill", "", "", 50), kueue}))
 
-		for _, assumed := range [][]string{AssumedIn(steps.WithAssumptions(), ""), Brief(ranked).Assumed} {
+		for _, assumed := range [][]string{AssumedIn(steps.withAssumptions(), ""), Brief(ranked).Assumed} {
 			if slices.Contains(assumed, NoPoolFlavors) != lacksFlavors {
 				t.Errorf("lacks flavors = %t, but assumed = %q", lacksFlavors, assumed)
 			}

@@ -63,7 +63,7 @@ const needsCohort notice.Code = "needs-cohort"
 // a job only after a release in its own cohort, so queues that share nodes need one.
 func (s *Steps) topologyNeedsCohort(rows []*Candidate) string {
 	leavesMore := func(row *Candidate) bool {
-		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.IsOtherScheduler(row) && row.Label() == "gang-topology"
+		isKueuesTopology := row.Step() == metrics.TopologyStep && row.isKueue() || s.isOtherScheduler(row) && row.Label() == "gang-topology"
 		return isKueuesTopology && row.mostUndoneJobs() > s.All[0].mostUndoneJobs()
 	}
 	if !s.Facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(rows, leavesMore) {

@@ -142,7 +142,7 @@ const BatchScheduler = "Slurm"
 // DependsOnScheduler reports whether a conditional headline needs a second answer, for BatchScheduler. It does not if it is about
 // real waiting that no replay has, or if hardly a job is late.
 func (s *Steps) DependsOnScheduler() bool {
-	return s.IsConditional() && !s.MissesRecordedWaits() && !s.LittleIsAtStake()
+	return s.IsConditional() && !s.missesRecordedWaits() && !s.LittleIsAtStake()
 }
 
 // AssumedRow returns that of the scheduler which a log is assumed to come from, or nil.
@@ -244,8 +244,8 @@ func (s *Steps) Rows() []*Candidate {
 	return slices.Concat(s.All, beside, s.others)
 }
 
-// IsOtherScheduler reports whether a row has a scheduler that is not the first step's with some changes.
-func (s *Steps) IsOtherScheduler(row *Candidate) bool { return slices.Contains(s.others, row) }
+// isOtherScheduler reports whether a row has a scheduler that is not the first step's with some changes.
+func (s *Steps) isOtherScheduler(row *Candidate) bool { return slices.Contains(s.others, row) }
 
 // KeepRows leaves out the later rows whose names are not among some. It always leaves out the rows for which each
 // comparison has its own reason: an added recommendation and exact time limits.

@@ -23,7 +23,7 @@ func Tally(cases []Case) (conclusions []string) {
 			conclusions = append(conclusions, "The other settings have "+text.Count(len(byOutcome)-i, "more outcome")+".")
 			break
 		}
-		where := "With " + few(lists.Map(same, func(c Case) string { return c.Setting }))
+		where := "With " + Few(lists.Map(same, func(c Case) string { return c.Setting }))
 		if len(same) == len(cases) && len(cases) > 1 {
 			where = fmt.Sprintf("In each of the %d settings", len(cases))
 		}

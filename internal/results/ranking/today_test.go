@@ -165,7 +165,7 @@ func TestARiseOfEitherDelayIsATrade(t *testing.T) {
 		return &Candidate{Runs: []*metrics.Run{{Metrics: values}}}
 	}
 	today := row(200, 40)
-	if !row(260, 10).trades(metrics.WorkDelay, today) || row(205, 10).trades(metrics.WorkDelay, today) || row(10, 50).trades(metrics.JobDelay, today) {
+	if !row(100, 60).tradesJobDelay(today) || row(190, 41).tradesJobDelay(today) || row(10, 50).tradesJobDelay(today) {
 		t.Error("only a clear rise of over a tenth of the other delay's gain is a trade")
 	}
 }

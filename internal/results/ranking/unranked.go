@@ -25,7 +25,7 @@ func (f *Finding) whyUnranked() string {
 		return otherNetworks
 	case old != nil:
 		return fmt.Sprintf("There is no ranking, because %s %s stored without delays. Run the scenario again to get one; "+
-			"unused and wasted GPU-hours do not show which is better.", few(old), text.Plural(len(old), "was", "were"))
+			"unused and wasted GPU-hours do not show which is better.", Few(old), text.Plural(len(old), "was", "were"))
 	}
 	because, remedy := f.UnknownDelays()
 	return "There is no ranking, because " + because + ". " + remedy
@@ -47,5 +47,5 @@ func (f *Finding) UnknownDelays() (because, remedy string) {
 	case endless > 0:
 		return "the delay of a job that never ends is undefined, and the window has " + jobs(endless), "Leave such jobs out, or give them a duration."
 	}
-	return "under " + few(unfollowed) + " some jobs could not be followed from until to their end", "Raise until, or remove it."
+	return "under " + Few(unfollowed) + " some jobs could not be followed from until to their end", "Raise until, or remove it."
 }

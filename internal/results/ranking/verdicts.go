@@ -3,7 +3,6 @@ package ranking
 import (
 	"fmt"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -15,16 +14,6 @@ const (
 	neverFits  = "never_fits"
 	starvation = "starvation"
 )
-
-// verdict returns the first verdict of a kind in the first run that has one, or nil.
-func (c *Candidate) verdict(kind string) *metrics.Verdict {
-	for _, r := range c.Runs {
-		if v := lists.Find(r.Verdicts, func(v *metrics.Verdict) bool { return v.Kind == kind }); v != nil {
-			return v
-		}
-	}
-	return nil
-}
 
 // endedLivelock is how a headline knows repeated evictions after which the job ends. No run stores this kind.
 const endedLivelock = "ended_livelock"
@@ -40,30 +29,30 @@ func shownKind(v metrics.Verdict) string {
 // VerdictName returns the name of a run's verdicts of one kind. Evictions from which all jobs recover are no livelock.
 func VerdictName(kind string, run *metrics.Run) string {
 	c := &Candidate{Runs: []*metrics.Run{run}}
-	allRecover := c.shownVerdict(endedLivelock) != nil && c.shownVerdict(livelock) == nil
+	allRecover := c.verdict(endedLivelock) != nil && c.verdict(livelock) == nil
 	if kind == livelock && allRecover {
 		return "repeated eviction"
 	}
 	return kind
 }
 
-// shownVerdict is verdict for a result of shownKind.
-func (c *Candidate) shownVerdict(kind string) *metrics.Verdict {
-	bySeed := c.shownVerdictBySeed(kind)
+// verdict returns the earliest of a shownKind in the first run that has one, or nil.
+func (c *Candidate) verdict(kind string) *metrics.Verdict {
+	bySeed := c.verdictBySeed(kind)
 	if bySeed == nil {
 		return nil
 	}
 	return bySeed[0]
 }
 
-// shownVerdictBySeed returns the earliest verdict of a kind in each run that has one.
-func (c *Candidate) shownVerdictBySeed(kind string) (bySeed []*metrics.Verdict) {
+// verdictBySeed returns the earliest verdict of a kind in each run that has one.
+func (c *Candidate) verdictBySeed(kind string) (bySeed []*metrics.Verdict) {
 	for _, r := range c.Runs {
 		var earliest *metrics.Verdict
 		for _, v := range r.Verdicts {
 			isEarlier := earliest == nil || v.TimeNanos < earliest.TimeNanos
 			if isEarlier && shownKind(v) == kind {
-				earliest = &v
+				earliest = new(v)
 				earliest.Kind = kind
 			}
 		}
@@ -105,11 +94,11 @@ func deadlockOutsideWindow(c *Candidate) string {
 
 // futileEvictions describes a livelock, or else repeated evictions that end, or returns "".
 func futileEvictions(c *Candidate) string {
-	v := c.shownVerdict(livelock)
+	v := c.verdict(livelock)
 	if v != nil {
 		return describeVerdict(v) + ", in which evictions repeat to no effect"
 	}
-	v = c.shownVerdict(endedLivelock)
+	v = c.verdict(endedLivelock)
 	if v == nil {
 		return ""
 	}
@@ -118,5 +107,5 @@ func futileEvictions(c *Candidate) string {
 }
 
 func describeVerdict(v *metrics.Verdict) string {
-	return fmt.Sprintf("a %s of %s at %s", v.Kind, few(v.Jobs), tableprint.Duration(float64(v.TimeNanos)/1e9))
+	return fmt.Sprintf("a %s of %s at %s", v.Kind, Few(v.Jobs), tableprint.Duration(float64(v.TimeNanos)/1e9))
 }

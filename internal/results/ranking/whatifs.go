@@ -33,7 +33,9 @@ func (s *Steps) leadingWhatIfs() []*Candidate {
 	if s.LittleIsAtStake() {
 		return nil
 	}
-	return lists.Filter(s.whatIfs(), func(c *Candidate) bool { return farLowerDelay(c, s.Recommended) != "" && beats(c, s.Recommended) })
+	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
+		return clearlyLowerDelay(c, s.Recommended, farJobShare) != "" && beats(c, s.Recommended)
+	})
 }
 
 // temptingWhatIfs returns those that a reader of the table would take for faster than the recommended row.
@@ -42,7 +44,7 @@ func (s *Steps) temptingWhatIfs() []*Candidate {
 		return nil
 	}
 	return lists.Filter(s.whatIfs(), func(c *Candidate) bool {
-		return clearlyLowerDelay(c, s.Recommended) != "" || compared(c, s.Recommended).WorkDelay == A
+		return clearlyLowerDelay(c, s.Recommended, clearShare) != "" || compared(c, s.Recommended).WorkDelay == A
 	})
 }
 
@@ -62,7 +64,7 @@ const (
 )
 
 func (s *Steps) objectionTo(c *Candidate) objection {
-	sides, gain := compared(c, s.Recommended), farLowerDelay(c, s.Recommended)
+	sides, gain := compared(c, s.Recommended), clearlyLowerDelay(c, s.Recommended, farJobShare)
 	switch wins := beats(c, s.Recommended); {
 	case c.ignoresTopology():
 		return ignoresTopology
@@ -136,7 +138,7 @@ func (s *Steps) FasterScheduler() string {
 func (s *Steps) onMoveTo(best *Candidate) string {
 	delays := delaysClause(metrics.DelaysOf(metrics.RankedValues(best.Runs[0])))
 	switch {
-	case s.exactTimes != nil && farLowerDelay(best, s.exactTimes) == "":
+	case s.exactTimes != nil && clearlyLowerDelay(best, s.exactTimes, farJobShare) == "":
 		return fmt.Sprintf("Add the jobs' time limits to the log, as %s may lead only for lack of them.", best.Name)
 	case best.LeadsByGuess(s.Recommended):
 		return fmt.Sprintf("If you move to %s and your jobs use the network as guessed, %s.", best.Name, delays)

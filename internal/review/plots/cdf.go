@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
@@ -192,7 +193,7 @@ func unstartedRemark(all []waits) string {
 	if slices.ContainsFunc(all, func(w waits) bool { return w.cutOff != nil }) {
 		unstarted = "Not started by until"
 	}
-	return unstarted + ", so the line ends below 100%: " + few(missing) + "."
+	return unstarted + ", so the line ends below 100%: " + ranking.Few(missing) + "."
 }
 
 // A subset is the jobs of one line.

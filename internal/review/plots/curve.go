@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -118,6 +119,6 @@ func (s *arrangement) nameGaps(c *Chart, m *sweep.Measure) {
 		c.remark(gapRemark(words))
 	}
 	for _, entry := range s.WordLegend(m, gaps) {
-		c.explain(legendSentence(entry))
+		c.explain(text.Sentence(entry))
 	}
 }

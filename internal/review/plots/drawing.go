@@ -188,9 +188,7 @@ func setBasisOfSweep(c *Chart, r *sweep.Review, m *sweep.Measure) {
 		c.setBasis("Each value is the median over the seeds.")
 		c.RangeName = rangeOfEstimate
 	case m.Estimated != "": // its range is not that of the replays
-		plain := &Chart{}
-		plain.showsMeansOf(rows)
-		c.setBasis(plain.basis)
+		c.showsMeansOf(rows)
 		c.RangeName = rangeOfEstimate
 	default:
 		c.showsMeansOf(rows)

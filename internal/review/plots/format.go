@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
@@ -75,15 +76,6 @@ func waited(seconds float64) string {
 
 func upper(s string) string { return strings.ToUpper(s[:1]) + s[1:] }
 
-// few lists some names for a title or a caption, and counts those beyond the third.
-func few(names []string) string {
-	const most = 3
-	if len(names) <= most {
-		return text.List(names)
-	}
-	return text.Few(names, most)
-}
-
 // axisInWords puts words in the place of a key that says little to a reader without the manual. A table keeps the key, since scripts
 // read its columns.
 func axisInWords(title string) string {
@@ -109,9 +101,6 @@ func titleBy(what string, axes []*sweep.Dimension) string {
 	return upper(what) + " by " + text.List(lists.Map(settings, func(d *sweep.Dimension) string { return axisInWords(d.Title) }))
 }
 
-// legendSentence takes an entry of a grid's legend.
-func legendSentence(entry string) string { return upper(strings.TrimSuffix(entry, ".")) + "." }
-
 // gapRemark takes the words that a grid has in the place of some figures.
 func gapRemark(words []string) string {
 	words = lists.Distinct(lists.Map(words, func(word string) string {
@@ -120,7 +109,7 @@ func gapRemark(words []string) string {
 		}
 		return word
 	}))
-	return "A gap stands for: " + few(words) + "."
+	return "A gap stands for: " + ranking.Few(words) + "."
 }
 
 // latest is the last end of the measurement windows of some runs, in seconds. After it a cluster only drains.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/figure"
@@ -67,7 +68,7 @@ func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
 	}
 
 	c := g.alone(m)
-	g.remarkOnTopTier(c)
+	c.remark(g.tierTrade())
 	return c
 }
 
@@ -79,9 +80,6 @@ func (g *heatGrid) alone(m *sweep.Measure) *Chart {
 	}
 	return g.chartOf(m, panelAxes)
 }
-
-// remarkOnTopTier serves a chart that does not draw the wait of that tier.
-func (g *heatGrid) remarkOnTopTier(c *Chart) { c.remark(g.tierTrade()) }
 
 // tierTrade says why the cells without preemption are not advised. It is "" if there are none, or the headline says that.
 func (g *heatGrid) tierTrade() string {
@@ -159,8 +157,8 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	}
 	for _, m := range measures {
 		for _, entry := range g.WordLegend(m, g.setups) {
-			c.explain(legendSentence(entry))
-			c.terms = append(c.terms, legendSentence(entry))
+			c.explain(text.Sentence(entry))
+			c.terms = append(c.terms, text.Sentence(entry))
 		}
 	}
 	if slices.ContainsFunc(g.places.Rows, func(row sweep.PlacedRow) bool { return slices.Contains(row.Setups, nil) }) {
@@ -336,6 +334,6 @@ func sweepHeat(in *Input, o *Options) (Slide, error) {
 	layout := sweep.Layout{Columns: x, Rows: append(further, y), At: d.Base}
 	g := heatGridOf(d.Review, layout)
 	c := g.chartOf(d.measure, len(further))
-	g.remarkOnTopTier(c)
+	c.remark(g.tierTrade())
 	return d.slideOf(c, g.setups), nil
 }

@@ -29,7 +29,7 @@ func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dime
 	} else {
 		c = g.sideBySide(measures, caption)
 	}
-	g.remarkOnTopTier(c)
+	c.remark(g.tierTrade())
 	if c.Panels[0].Heat.Texts != nil && slices.ContainsFunc(g.setups, (*sweep.Setup).IsOverloaded) {
 		c.remark(overloadMark + " The nodes or a quota are overloaded.")
 	}

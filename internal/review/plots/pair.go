@@ -91,7 +91,7 @@ func pairOfSweep(r *sweep.Review, a *answer.Answer) (*Pair, error) {
 		setups = setups[len(setups)-1:]
 	}
 
-	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check, target: r.BoundOf(p95OfAllJobs)}
+	p := &Pair{shared: r.Shared(setups), check: a.Brief.Check, target: r.BoundOf(p95Wait)}
 	p.isWhatIf = a.Brief.WhatIf.Changes != nil
 	for _, s := range slices.Backward(setups) {
 		own := row{&ranking.Candidate{Runs: s.Runs}, r.Apart(s, setups)}

@@ -72,7 +72,7 @@ func PlanTeams(p *plan.Plan) *Chart {
 	}
 
 	t := &teamComparison{rows: rows, check: p.Check}
-	if p.Metric == p95OfAllJobs {
+	if p.Metric == p95Wait {
 		t.target = p.Bound
 	}
 	return t.storedChart()

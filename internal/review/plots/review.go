@@ -123,7 +123,6 @@ func (s *arrangement) chartOf(m *sweep.Measure) *Chart {
 
 // explainEstimates says how to read the range of a real wait.
 func (s *arrangement) explainEstimates(c *Chart) {
-	c.RangeName = rangeOfEstimate
 	if _, target := s.Level(); target != "" {
 		c.explain(topMustMeet)
 	}

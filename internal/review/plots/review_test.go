@@ -197,7 +197,7 @@ func delayIn(p figure.Panel, policy, size int) string {
 }
 
 func firstChartOf(r *sweep.Review) *Chart {
-	return ReviewDelay(r, &answer.Answer{Brief: &answer.Brief{}})
+	return reviewDelay(r, &answer.Answer{Brief: &answer.Brief{}})
 }
 
 func TestARowWithPackingHasOneBar(t *testing.T) {

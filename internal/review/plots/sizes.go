@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/audit"
@@ -295,7 +294,10 @@ func (s *sizePanel) basis() string {
 		return "Some points are means of replays."
 	}
 	sizes := lists.Map(lists.Filter(bold.points, isReplayed), func(p sizePoint) string { return number(p.size) })
-	return ranking.MeansCaption(sizes, len(bold.points))
+	if len(sizes) == len(bold.points) {
+		return "The thick curve averages several replays."
+	}
+	return "The thick curve averages several replays at " + text.List(sizes) + ", and has one replay elsewhere."
 }
 
 const noPurchase = "These curves support no purchase."

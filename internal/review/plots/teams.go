@@ -38,9 +38,6 @@ type team struct {
 	isSum     bool     // of the smaller teams
 }
 
-// p95OfAllJobs is the metric of a target that the bars of the teams could be taken to miss.
-const p95OfAllJobs = "wait.p95_seconds"
-
 const noTeam = "no team"
 
 // noNewJobs stands in place of the wait of a team whose jobs all began before its log.
@@ -79,7 +76,7 @@ func (t *teamComparison) chart() *Chart {
 
 	c.remark(sourceOfWaits(waits))
 	if hidden != nil {
-		c.remark("The other teams include " + few(hidden) + ".")
+		c.remark("The other teams include " + ranking.Few(hidden) + ".")
 	}
 	if isOfChange := t.state(c, waits); isOfChange && !t.withJobDelays {
 		// The title is about the waits alone, so the size of each team needs no panel.

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
@@ -45,7 +46,7 @@ func TestASiteWhoseJobsDidNotWaitMayPackAlready(t *testing.T) {
 			t.Errorf("after a wait of %s s: %q", wait, notes.Strings())
 		}
 
-		headline := ranking.StepsIn(d.Finding).Headline()
+		headline := (&answer.Answer{Brief: ranking.Brief(d.Finding)}).Screen(answer.Text).Headline
 		if hasPremise := strings.Contains(strings.Join(headline, " "), metrics.PodsAreSpread); hasPremise != want {
 			t.Errorf("after a wait of %s s, the headline is %q, want the premise: %v", wait, headline, want)
 		}

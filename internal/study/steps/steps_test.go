@@ -117,7 +117,7 @@ func TestBorrowingHasARowIfItHelpsAlthoughFewJobsWaitForQuota(t *testing.T) {
     {id: small, queue: b, count: 100, submit: 301h, gpus: 1, duration: 1s}]}}`, "")
 	steps := ranking.StepsIn(d.Finding)
 	if steps.All[0].WaitsForQuota() || steps.Recommended != steps.Borrowing {
-		t.Errorf("waits for quota: %v; %q", steps.All[0].WaitsForQuota(), steps.Headline())
+		t.Errorf("waits for quota: %v; recommended: %s", steps.All[0].WaitsForQuota(), steps.Recommended.Name)
 	}
 }
 
