@@ -31,7 +31,7 @@
 //   - Figures: points.go joins the cells that differ only in their seed, and spread.go sums them up. period.go gives
 //     all cells one period, named.go adds the metrics of groups, and measure.go is the source of every figure in a
 //     table or chart.
-//   - The finding on a study's metric: finding.go and finding_metric.go. steps.go finds the steps at each setting.
+//   - The finding on a study's metric: finding.go. steps.go finds the steps at each setting.
 //   - Verdicts: dimension.go and role.go describe an axis, and verdict.go and the verdict_*.go files judge it.
 //     purchase.go orders the sizes, and says which suffices. alternative.go and worth.go set changes of the scheduler
 //     against nodes, and whatif.go and cap.go give the effects of what-ifs. excess.go warns of chosen quotas that

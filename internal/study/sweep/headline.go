@@ -28,11 +28,11 @@ const (
 // A reply is the answer to one question of a sweep.
 type reply struct {
 	answer.Statement
-	precedence precedence
-	role       Role          // of its axis
-	axis       string        // "" for the recommendation
-	quoted     []*Setup      // whose figures it gives
-	choice     *judgedChoice // nil unless it compares the values of a choice
+	precedence  precedence
+	role        Role          // of its axis
+	sizedDemand *Dimension    // nil unless it gives the sizes that those values need
+	quoted      []*Setup      // whose figures it gives
+	choice      *judgedChoice // nil unless it compares the values of a choice
 }
 
 // replies returns the verdicts that the effect does not repeat, and the recommendation, in their order.
@@ -72,14 +72,14 @@ func (r *Review) withNeedsInHeadline(replies []reply) []reply {
 
 	var other sizesForDemands
 	var needs []answer.Sentence
-	for len(later) > 0 && slices.Contains(r.sizedDemands, later[0].axis) && !answer.RestLeads(r.check()) {
+	for len(later) > 0 && later[0].sizedDemand != nil && !answer.RestLeads(r.check()) {
 		through := r.Chosen
 		if r.sizeNeedsChanges() {
 			through = r.changed(through)
 		} else { // otherwise the size has stated them
 			size.Premises = slices.Concat(size.Premises, later[0].Premises)
 		}
-		sizes := r.sizesForDemands(r.dimension(func(d *Dimension) bool { return d.Name == later[0].axis }), through)
+		sizes := r.sizesForDemands(later[0].sizedDemand, through)
 		later = later[1:]
 
 		// The title does not name today's demand, so no slide may show it without these.
@@ -107,19 +107,22 @@ func (r *Review) sizeLeads() bool {
 }
 
 func (r *Review) replyOf(v Verdict) reply {
-	words, hasParts := r.statements[v.Axis]
-	if !hasParts {
+	words := v.words
+	if words.Sentences == nil {
 		words.Sentences = answer.Decision.Of(v.Sentence)
 	}
-	own := reply{Statement: words, precedence: ofAxis, role: v.Role, axis: v.Axis, quoted: r.quoted[v.Axis]}
+	own := reply{Statement: words, precedence: ofAxis, role: v.Role, quoted: v.quoted}
 	own.Ruling = r.rulingOn(v)
+	if v.givesSizes {
+		own.sizedDemand = r.dimensionOf(v)
+	}
 	own.choice = lists.Find(r.choices, func(c *judgedChoice) bool { return c.axes[0].Name == v.Axis })
 
 	isAboutLoad := v.Role == SizeRole || v.Role == DemandRole
 	switch {
 	case isAboutLoad && len(r.targets) > 0:
 		own.precedence = ofTarget
-	case isAboutLoad && r.grid.Refusal != nil, slices.Contains(r.open, v.Axis):
+	case isAboutLoad && r.grid.Refusal != nil, v.isOpen:
 		own.precedence = ofUndecided
 	case r.isOnlyListed(r.dimensionOf(v)):
 		own.precedence = ofListedPolicy
@@ -209,7 +212,7 @@ func (r *Review) shownByGrid() []string {
 	for _, v := range r.verdicts {
 		switch {
 		case v.Role == NetworkRole && showsDelays,
-			v.Role == DemandRole && slices.Contains(r.sizedDemands, v.Axis) && marksNeeds,
+			v.givesSizes && marksNeeds,
 			v.Role == SizeRole && r.keepsDelay() && showsDelays:
 			sentences = append(sentences, v.Sentence)
 		}

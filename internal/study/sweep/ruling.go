@@ -15,7 +15,7 @@ func (r *Review) rulingOn(v Verdict) answer.Ruling {
 	switch {
 	case v.Role == SizeRole && r.named != nil:
 		return r.purchaseOf(r.named)
-	case r.refuses(r.dimensionOf(v)), slices.Contains(r.open, v.Axis), v.Role == SizeRole && r.cannotTellSizes():
+	case r.refuses(r.dimensionOf(v)), v.isOpen, v.Role == SizeRole && r.cannotTellSizes():
 		return answer.Ruling{Kind: answer.CannotTell}
 	case v.Role == SizeRole && len(r.targets) > 0:
 		return answer.Ruling{Kind: answer.OutOfReach}

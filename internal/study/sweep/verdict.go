@@ -34,6 +34,11 @@ type Verdict struct {
 	Packing *ranking.PackingCheck `json:"packing,omitempty"`
 	// Standings has each value of a choice, and each packed row, with every size, demand and network.
 	Standings []ranking.RowStanding `json:"standings,omitempty"`
+
+	words      answer.Statement // of the Sentence
+	quoted     []*Setup         // whose figures it gives
+	isOpen     bool             // the runs can decide nothing on this choice
+	givesSizes bool             // for the values of a demand
 }
 
 // A ValueResult has the figures of one value of an axis. An unknown one is nil, as are the delays of a setup with a Fault.
@@ -95,8 +100,6 @@ func (r *Review) recommends(s *Setup) bool {
 func (r *Review) decide() {
 	r.Chosen = r.withFeasibleTimeout(r.Base)
 	r.verdicts = []Verdict{}
-	r.statements = map[string]answer.Statement{}
-	r.quoted = map[string][]*Setup{}
 
 	left := r.Dimensions
 	if r.advises() && r.steps == nil { // the study has no axis of policies
@@ -176,18 +179,18 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 	case d.IsPolicy() && r.steps != nil:
 		v.Sentence = r.recommendationWords().String()
 	case d.isTimeout() && !r.knowsStartUp():
-		r.open = append(r.open, d.Name)
-		r.state(&v, answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
+		v.isOpen = true
+		v.state(answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
 			"state their start-up time, as in --set timing.start.median=30s --set timing.start.p99=3m"))
 	case !slices.ContainsFunc(line, func(s *Setup) bool { return !s.wasStopped() }):
-		r.open = append(r.open, lists.Map(axes, func(own *Dimension) string { return own.Name })...)
-		r.state(&v, r.stoppedWords())
+		v.isOpen = true
+		v.state(r.stoppedWords())
 	case len(line) == 1:
 		v.Sentence = fmt.Sprintf("The study excludes the cells that would compare %s with another value.", describeInSentence(line[0], axes))
 	case !r.hasDelays():
 		v.Sentence = rank(line, axes...).Sentences[0]
 	case r.refuses(d):
-		r.state(&v, r.refusalWords())
+		v.state(r.refusalWords())
 	case d.Role == SizeRole:
 		r.decideSize(&v)
 		through = cmp.Or(r.namedAsIs, through)
@@ -197,7 +200,7 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 	case d.Role == DemandRole:
 		r.decideDemand(&v, d, line)
 	case slices.Contains(r.grid.inert, d.Index):
-		r.open = append(r.open, d.Name)
+		v.isOpen = true
 		v.Sentence = inertSentence(d.Title)
 	case d.Role == NetworkRole:
 		r.decideNetwork(&v, d, line)
@@ -218,15 +221,12 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 func (r *Review) shareOf(whole Verdict, d *Dimension, named *Setup) Verdict {
 	line := r.line(named, d)
 	v := r.newVerdict(d, line)
-	v.Sentence = whole.Sentence
+	v.Sentence, v.words, v.quoted, v.isOpen = whole.Sentence, whole.words, whole.quoted, whole.isOpen
 	if whole.Chosen != "" {
 		v.Chosen = d.value(named)
 	}
 	if d.Role == SizeRole && r.sizeNeedsChanges() {
 		v.Chosen = d.value(r.named)
-	}
-	if words, hasParts := r.statements[whole.Axis]; hasParts {
-		r.statements[d.Name] = words
 	}
 	if d.Role == ChoiceRole {
 		r.rankValues(&v, line, d)
@@ -235,10 +235,7 @@ func (r *Review) shareOf(whole Verdict, d *Dimension, named *Setup) Verdict {
 }
 
 // state gives a verdict its sentence, and keeps the parts of that for the headline.
-func (r *Review) state(v *Verdict, s answer.Statement) {
-	v.Sentence = s.String()
-	r.statements[v.Axis] = s
-}
+func (v *Verdict) state(s answer.Statement) { v.Sentence, v.words = s.String(), s }
 
 func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 	v := Verdict{Axis: d.Name, Role: d.Role, At: map[string]string{}}

@@ -20,7 +20,7 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 	}
 
 	good, worse := d.divideNetworks(line)
-	r.quoted[v.Axis] = slices.Concat(good[:min(1, len(good))], good[max(0, len(good)-1):], worse[:min(1, len(worse))])
+	v.quoted = slices.Concat(good[:min(1, len(good))], good[max(0, len(good)-1):], worse[:min(1, len(worse))])
 	v.Best = lists.Map(slices.DeleteFunc(slices.Clone(line), d.worseNetwork(line)), d.value)
 	if d.fastestFirst(line) != nil && good != nil {
 		v.Chosen = d.value(good[len(good)-1])
@@ -31,7 +31,7 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 		r.cited = append(r.cited, other...)
 		sentences = append(sentences, r.networkSentences(d, other, answer.Reservation)...)
 	}
-	r.state(v, answer.Statement{Sentences: sentences})
+	v.state(answer.Statement{Sentences: sentences})
 }
 
 // networkSentences answers for the policy of a line. The first sentence has the role.

@@ -17,7 +17,7 @@ import (
 func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 	v.Chosen = r.dimensionOf(*v).value(named)
 	r.named = named
-	r.quoted[v.Axis] = []*Setup{r.Chosen, named}
+	v.quoted = []*Setup{r.Chosen, named}
 
 	// A site that misses its target is not told to give up nodes, although fewer would do with the changes.
 	axes, advised := r.sizeAxes(), named
@@ -46,7 +46,7 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 	words := r.sizeWords(setup, decision, r.addsNodes(named))
 	words.Sentences = slices.Concat(words.Sentences, r.figuresWithChanges(advised), answer.Figures.Of(spared...), named.mostWork().Sentences())
 	words.Premises = slices.Concat(r.decision().Statement().Premises, words.Premises)
-	r.state(v, words)
+	v.state(words)
 }
 
 // mayBuyFewerThan reports whether a size exceeds today's, and the sweep has none below it.
@@ -115,9 +115,9 @@ func (r *Review) stateDemandsForTarget(v *Verdict, d *Dimension) {
 	words := r.sizeWords(r.setupPhrase(), clauses[0], r.addsNodes(sizes.enough))
 	words.Sentences = append(words.Sentences, answer.Reservation.Of(lists.Map(clauses[1:], text.Sentence)...)...)
 
-	r.state(v, words)
-	r.quoted[v.Axis] = []*Setup{r.Chosen, sizes.enough}
-	r.sizedDemands = append(r.sizedDemands, v.Axis)
+	v.state(words)
+	v.quoted = []*Setup{r.Chosen, sizes.enough}
+	v.givesSizes = true
 }
 
 // demandClauses has one for the served demand, and one for those that no size serves.

@@ -58,7 +58,14 @@ func axisOn(path string, values ...string) Axis {
 
 const uplinks = "fabric.levels.rack.oversubscription"
 
-func verdictsOf(s *Sweep) []Verdict { return s.Review(s.cells()).verdicts }
+// verdictsOf leaves out the quoted setups, which know their place in one sweep.
+func verdictsOf(s *Sweep) []Verdict {
+	verdicts := s.Review(s.cells()).verdicts
+	for i := range verdicts {
+		verdicts[i].quoted = nil
+	}
+	return verdicts
+}
 
 func shuffled[T any](random *rand.Rand, all []T) []T {
 	return lists.Map(random.Perm(len(all)), func(i int) T { return all[i] })
@@ -130,8 +137,9 @@ func TestASlowerNetworkNeverWins(t *testing.T) {
 
 // reservationsOnUplinks joins those of the verdict on that axis.
 func reservationsOnUplinks(s *Sweep) string {
-	sentences := reviewOf(s).statements["oversubscription"].Sentences
-	return strings.Join(answer.Texts(answer.Only(sentences, answer.Reservation)), " ")
+	verdicts := verdictsOf(s)
+	onUplinks := verdicts[slices.IndexFunc(verdicts, func(v Verdict) bool { return v.Axis == "oversubscription" })]
+	return strings.Join(answer.Texts(answer.Only(onUplinks.words.Sentences, answer.Reservation)), " ")
 }
 
 func TestANetworkThatIsEnoughAtOneSizeOnlySaysSo(t *testing.T) {
