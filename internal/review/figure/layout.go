@@ -220,13 +220,7 @@ func (p *Panel) plot(f frame, shadeOf func(*Heat) *shade) *plot.Plot {
 		out.X.Max = out.X.Min + (out.X.Max-out.X.Min)/f.barShare()
 	}
 	p.setTicks(out, f)
-	out.Add(p.grid())
-	for _, g := range p.Guides {
-		out.Add(guideMark{g})
-	}
-	for _, u := range p.Uprights {
-		out.Add(uprightMark{u})
-	}
+	out.Add(p.grid(), ruleMarks{p})
 	if p.Stack != nil {
 		out.Add(stackMark{p.Stack})
 	}
@@ -399,28 +393,23 @@ func blank(lines []string) string {
 	return strings.Repeat(" \n", len(lines)-1) + " "
 }
 
-type uprightMark struct{ Upright }
+// ruleMarks draws the guides and the uprights of a panel.
+type ruleMarks struct{ *Panel }
 
-// Plot draws the line.
-func (m uprightMark) Plot(c draw.Canvas, p *plot.Plot) {
-	x, _ := p.Transforms(&c)
-	at := x(m.X)
-	if !c.ContainsX(at) {
-		return
+// Plot leaves out those beyond the axes.
+func (m ruleMarks) Plot(c draw.Canvas, p *plot.Plot) {
+	x, y := p.Transforms(&c)
+	dashed := draw.LineStyle{Color: soft, Width: vg.Points(0.8), Dashes: []vg.Length{3, 3}}
+	for _, g := range m.Guides {
+		if at := y(g.Y); c.ContainsY(at) {
+			c.StrokeLine2(dashed, c.Min.X, at, c.Max.X, at)
+		}
 	}
-	c.StrokeLine2(draw.LineStyle{Color: soft, Width: vg.Points(0.8), Dashes: []vg.Length{3, 3}}, at, c.Min.Y, at, c.Max.Y)
-}
-
-type guideMark struct{ Guide }
-
-// Plot draws the guide.
-func (m guideMark) Plot(c draw.Canvas, p *plot.Plot) {
-	_, y := p.Transforms(&c)
-	at := y(m.Y)
-	if !c.ContainsY(at) {
-		return
+	for _, u := range m.Uprights {
+		if at := x(u.X); c.ContainsX(at) {
+			c.StrokeLine2(dashed, at, c.Min.Y, at, c.Max.Y)
+		}
 	}
-	c.StrokeLine2(draw.LineStyle{Color: soft, Width: vg.Points(0.8), Dashes: []vg.Length{3, 3}}, c.Min.X, at, c.Max.X, at)
 }
 
 // breakMark draws the break of an axis that has a place for 0.

@@ -138,7 +138,7 @@ func (e *entry) lines(width vg.Length) []string {
 	return wrapped(e.name, entryStyle, width-swatch-labelGap)
 }
 
-// drawAbove leaves the panels the whole width, and cuts no name.
+// drawAbove leaves the panels the whole width.
 func drawAbove(c draw.Canvas, entries []entry) draw.Canvas {
 	width := c.Size().X
 	offsets, height := flow(entries, width)

@@ -59,10 +59,10 @@ func sweepCurve(in *Input, o *Options) (Slide, error) {
 
 	m, s := d.measure, arranged(d.Review, d.Shown(), d.along)
 	c := s.chart(m.Title, definitionOf(d.Review, m))
-	y := s.scaleWith(m, levelOf(d, o.Target))
+	y, guides := s.scaleWith(m, levelOf(d, o.Target))
 	for _, group := range sweep.Groups(s.shown, s.further...) {
 		p := s.panel(s.describe(group[0], s.further), m, group, s.x, m.Text)
-		p.Y, p.Guides = y, s.guides()
+		p.Y, p.Guides = y, guides
 		c.Panels = append(c.Panels, p)
 	}
 
@@ -85,13 +85,8 @@ func levelOf(d *drawing, target *float64) []level {
 	return nil
 }
 
-// scaleWith gives the arrangement some levels, and returns the axis that all its panels share.
-func (s *arrangement) scaleWith(m *sweep.Measure, levels []level) figure.Axis {
-	s.levels, s.format = levels, m.Format
-	if m.IsTime {
-		s.format = nil
-	}
-
+// scaleWith returns the axis that all panels share, and the lines at some levels.
+func (s *arrangement) scaleWith(m *sweep.Measure, levels []level) (figure.Axis, []figure.Guide) {
 	values := lists.Map(levels, func(l level) float64 { return l.value })
 	for _, setup := range slices.Concat(s.shown, s.packedOf(s.shown)) {
 		if isNumber(s.GridValue(m, setup)) {
@@ -104,11 +99,7 @@ func (s *arrangement) scaleWith(m *sweep.Measure, levels []level) figure.Axis {
 	if a.Scale == figure.Seconds && hidesTarget(levels, a.Max) {
 		a.Scale, a.Max = figure.LogSeconds, 0
 	}
-	return a
-}
-
-func (s *arrangement) guides() []figure.Guide {
-	return lists.Map(s.levels, func(l level) figure.Guide { return figure.Guide{Y: l.value, Text: l.text(s.format)} })
+	return a, guidesAt(levels, m.IsTime, m.Format)
 }
 
 // nameGaps says why a curve lacks some points, by the words that a grid has in their place.

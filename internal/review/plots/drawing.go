@@ -170,7 +170,7 @@ func definitionOf(r *sweep.Review, m *sweep.Measure) string {
 		return sweep.ExpectedLegend
 	case m.Metric != nil:
 		return r.MeaningOf(m.Metric)
-	case m.Title == ranking.Idle.Title:
+	case m.Figure == ranking.Idle:
 		return idleAlone
 	case m.Title == sweep.WorkDelay.Title, m.Title == metrics.Title(metrics.JobDelay):
 		return ranking.DelayLegend

@@ -85,27 +85,26 @@ type quantity struct {
 const p95Wait = "wait.p95_seconds"
 
 var (
-	idleHours = quantityOf(ranking.Idle, ranking.Idle.Title, "are")
-	heldHours = quantityOf(ranking.Held, ranking.Held.Title, "are")
-	slowdowns = quantityOf(ranking.Slowdown, ranking.Slowdown.Title, "is")
-	requeued  = quantityOf(ranking.Requeues, ranking.Requeues.Title, "are")
+	idleHours = quantityOf(ranking.Idle, "are")
+	heldHours = quantityOf(ranking.Held, "are")
+	slowdowns = quantityOf(ranking.Slowdown, "is")
+	requeued  = quantityOf(ranking.Requeues, "are")
 	p95Waits  = quantity{name: ranking.WaitColumn.Heading, verb: "is", differs: timesDiffer, read: readWait}
 )
 
-// quantitiesByTitle knows the figures of a brief by the titles that a sweep gives them.
-var quantitiesByTitle = map[string]quantity{
-	sweep.FigureMeasure(ranking.Idle).Title:     idleHours,
-	sweep.FigureMeasure(ranking.Held).Title:     heldHours,
-	sweep.FigureMeasure(ranking.Slowdown).Title: slowdowns,
-	sweep.FigureMeasure(ranking.Requeues).Title: requeued,
+var quantityOfFigure = map[*ranking.Figure]quantity{
+	ranking.Idle:     idleHours,
+	ranking.Held:     heldHours,
+	ranking.Slowdown: slowdowns,
+	ranking.Requeues: requeued,
 }
 
-func quantityOf(f *ranking.Figure, name, verb string) quantity {
+func quantityOf(f *ranking.Figure, verb string) quantity {
 	read := func(r row) reading {
 		return reading{row: r, text: f.Text(r.Candidate), value: valueOf(f, r.Candidate), replays: f.Values(r.Candidate)}
 	}
 	differs := func(a, b reading) bool { return f.Differs(a.Candidate, b.Candidate) }
-	return quantity{name: name, verb: verb, differs: differs, read: read, figure: f}
+	return quantity{name: f.Title, verb: verb, differs: differs, read: read, figure: f}
 }
 
 // ruledOut says why the input keeps a quantity from showing among some rows, where the brief has dashes. It is nil otherwise.
@@ -285,7 +284,7 @@ func (q quantity) among(rows []row) []answer.SlideSentence {
 // compareSetups is among for a measure of a sweep. It begins with the values that the named setups share.
 func compareSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup) []answer.SlideSentence {
 	rows := lists.Map(setups, func(s *sweep.Setup) row { return row{Candidate: &s.Candidate} })
-	if why := quantitiesByTitle[m.Title].ruledOut(rows); why != nil {
+	if why := quantityOfFigure[m.Figure].ruledOut(rows); why != nil {
 		return why
 	}
 
@@ -298,7 +297,7 @@ func compareSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup) []a
 
 // comparisonOfSetups also returns the setups of its readings.
 func comparisonOfSetups(r *sweep.Review, m *sweep.Measure, setups []*sweep.Setup) (c comparison, named []*sweep.Setup) {
-	q, isOfBrief := quantitiesByTitle[m.Title]
+	q, isOfBrief := quantityOfFigure[m.Figure]
 	switch {
 	case isOfBrief:
 	case m.IsTime:

@@ -34,12 +34,12 @@ func frontier(in *Input, o *Options) (Slide, error) {
 	m, s := d.measure, arranged(d.Review, d.Shown(), d.along)
 	s.packed = nil
 	c := s.chart(d.GridTitle(m), "Rings: no other point is better at the same or a lower cost. "+definitionOf(d.Review, m))
-	y := s.scaleWith(m, levelOf(d, o.Target))
+	y, guides := s.scaleWith(m, levelOf(d, o.Target))
 	y.Label = d.GridTitle(m)
 
 	var ends []*sweep.Setup
 	for _, group := range sweep.Groups(s.shown, s.further...) {
-		p := figure.Panel{Title: s.describe(group[0], s.further), Y: y, Guides: s.guides()}
+		p := figure.Panel{Title: s.describe(group[0], s.further), Y: y, Guides: guides}
 		p.X, p.Uprights = costAxis(in.Sweep.Today, o.Cost)
 
 		var rings []candidate

@@ -18,7 +18,7 @@ func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dime
 	g := heatGridOf(r, r.SummaryLayout(columns))
 	g.marksOverload = true
 	caption := summaryCaption(r.Candidates(), false)
-	if !slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Title == ranking.Idle.Title }) {
+	if !slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Figure == ranking.Idle }) {
 		caption = strings.TrimPrefix(caption, idleAlone)
 	}
 

@@ -37,7 +37,6 @@ type arrangement struct {
 
 	// Only a chart of one figure has these.
 	levels []level
-	format func(float64) string // of the levels; nil for a time
 	named  *sweep.Setup
 }
 

@@ -182,10 +182,10 @@ func (s *sizePanel) panel() figure.Panel {
 		top = max(top, l.value)
 	}
 
-	format, formatOfLevels := number, number
+	format := number
 	y := figure.Axis{Label: s.figure, Max: roomForTexts * top}
 	if s.isTime {
-		format, formatOfLevels = tableprint.Rounded, nil
+		format = tableprint.Rounded
 		y = secondsAxis(s.figure, roomForTexts*max(top, leastSeconds))
 	}
 
@@ -196,10 +196,7 @@ func (s *sizePanel) panel() figure.Panel {
 	}
 	drawn := func(at figure.Point) figure.Point { return figure.Point{X: at.X, Y: zeroBelow(least, at.Y)} }
 
-	p := figure.Panel{X: s.x, Y: y, Uprights: s.rules}
-	for _, l := range s.levels {
-		p.Guides = append(p.Guides, figure.Guide{Y: l.value, Text: l.text(formatOfLevels)})
-	}
+	p := figure.Panel{X: s.x, Y: y, Uprights: s.rules, Guides: guidesAt(s.levels, s.isTime, number)}
 
 	// Curves that meet share one label.
 	written := map[figure.Upright]bool{}
@@ -247,16 +244,22 @@ func zeroBelow(least, v float64) float64 {
 	return v
 }
 
-// text takes nil as the format of a time. A target then keeps its digits, and a delay has those of the table.
-func (l level) text(format func(float64) string) string {
-	switch {
-	case format != nil:
-	case l.name == sweep.TargetLevel:
-		format = exactTime
-	default:
-		format = tableprint.Rounded
+// guidesAt takes the format of a figure that is no time.
+func guidesAt(levels []level, isTime bool, format func(float64) string) []figure.Guide {
+	return lists.Map(levels, func(l level) figure.Guide {
+		if isTime {
+			return figure.Guide{Y: l.value, Text: l.timeText()}
+		}
+		return figure.Guide{Y: l.value, Text: l.name + ": " + format(l.value)}
+	})
+}
+
+// timeText lets a target keep its digits. A delay has those of the table.
+func (l level) timeText() string {
+	if l.name == sweep.TargetLevel {
+		return l.name + ": " + exactTime(l.value)
 	}
-	return l.name + ": " + format(l.value)
+	return l.name + ": " + tableprint.Rounded(l.value)
 }
 
 // chart returns the panel alone. isCorrected says that a record has given the ranges.

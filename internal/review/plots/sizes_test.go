@@ -157,7 +157,7 @@ func TestTeamsAreMatchedByNameAndKeepTheirNamesOnAPhone(t *testing.T) {
 
 func TestALabelHasTheUnitOfTheTableWhateverTheAxis(t *testing.T) {
 	wait := sizePoint{value: &audit.Range{Low: 41, High: 580}, isRange: true}
-	wantText(t, "a wait and its target", sprint(wait.label(tableprint.Rounded), level{sweep.TargetLevel, 600}.text(nil)), "41s to 9.7m target: 10m")
+	wantText(t, "a wait and its target", sprint(wait.label(tableprint.Rounded), level{sweep.TargetLevel, 600}.timeText()), "41s to 9.7m target: 10m")
 }
 
 func TestTheTeamsShowNoPurchaseThatTheHeadlineWithholds(t *testing.T) {

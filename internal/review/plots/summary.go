@@ -17,7 +17,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // DefaultKind is the kind of a plot of runs or a sweep for which none is named.
@@ -87,7 +86,7 @@ func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Ch
 	var comparisons []comparison
 	var changed []*ranking.Figure
 	for _, f := range figures {
-		q := quantitiesByTitle[sweep.FigureMeasure(f).Title]
+		q := quantityOfFigure[f]
 		own := q.compare(lists.Map(compared, q.read))
 		comparisons = append(comparisons, own)
 		if !own.isLevel {

@@ -96,13 +96,13 @@ func (s *arrangement) changedAmong(measures []*sweep.Measure) []*sweep.Measure {
 	return changed[:min(len(changed), room)]
 }
 
-func isSideEffect(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != nil }
+func isSideEffect(m *sweep.Measure) bool { return m.Figure != nil }
 
 // statedAmong puts the side effects before the busy share and the cost. It leaves out the held GPU-hours, which are a part of the
 // idle ones.
 func statedAmong(measures []*sweep.Measure) []*sweep.Measure {
 	inOrder := lists.Distinct(slices.Concat(lists.Filter(measures, isSideEffect), measures))
-	return lists.Filter(inOrder, func(m *sweep.Measure) bool { return quantitiesByTitle[m.Title].figure != ranking.Held })
+	return lists.Filter(inOrder, func(m *sweep.Measure) bool { return m.Figure != ranking.Held })
 }
 
 func hasHeld(measures []*sweep.Measure) bool {
