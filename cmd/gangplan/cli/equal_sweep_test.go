@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"encoding/json"
 	"fmt"
 	"path/filepath"
 	"strconv"
@@ -34,7 +35,7 @@ func fourAtOnce(t *testing.T) string {
 
 func askForSizeInEachSpelling(t *testing.T) {
 	input := fourAtOnce(t)
-	var ways []way[sweep.Verdict]
+	var ways []way[string]
 	for _, axis := range []string{"nodes=2,4", "racks=2,4", "cluster.synthetic.racks=2,4", "nodes=2x1x8,4x1x8"} {
 		v := verdictOfSweep(t, input+" --vary "+axis)
 		if v.Role != sweep.SizeRole || v.Chosen != v.Values[1].Value || *v.Values[1].WorkDelaySeconds > 60 {
@@ -45,7 +46,11 @@ func askForSizeInEachSpelling(t *testing.T) {
 		for i := range v.Values {
 			v.Values[i].Value = ""
 		}
-		ways = append(ways, way[sweep.Verdict]{axis, v})
+		rest, err := json.MarshalIndent(v, "", " ")
+		if err != nil {
+			t.Fatal(err)
+		}
+		ways = append(ways, way[string]{axis, string(rest)})
 	}
 	expectOneAnswer(t, ways...)
 }
