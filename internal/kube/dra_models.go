@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -23,7 +24,7 @@ func productValue(product string) string {
 func (d *Dump) NodeLabels(n *Item[Node]) map[string]string {
 	for _, device := range d.Devices()[n.Name] {
 		if device.GPU && device.Product != "" {
-			return merged(n.T.Metadata.Labels, map[string]string{productLabel: productValue(device.Product)})
+			return lists.Merged(n.T.Metadata.Labels, map[string]string{productLabel: productValue(device.Product)})
 		}
 	}
 	return n.T.Metadata.Labels

@@ -2,7 +2,6 @@ package kube
 
 import (
 	"cmp"
-	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -92,18 +91,6 @@ func orOne(n *int32) int64 {
 	return int64(*n)
 }
 
-// merged returns a new map in which later entries win, or nil if it would be empty.
-func merged[M ~map[string]string](list ...M) M {
-	all := M{}
-	for _, m := range list {
-		maps.Copy(all, m)
-	}
-	if len(all) == 0 {
-		return nil
-	}
-	return all
-}
-
 // readGang reads an object and gives its parts the label that names it.
 func (m *Manifests) readGang(o *Object) (gang, error) {
 	k := kindIn(jobKinds, o)
@@ -115,7 +102,7 @@ func (m *Manifests) readGang(o *Object) (gang, error) {
 			m.dump.notePodRule(o, p.in)
 		}
 		if p.in = cmp.Or(p.in, o); k.label != "" {
-			p.labels = merged(p.labels, map[string]string{k.label: o.Name})
+			p.labels = lists.Merged(p.labels, map[string]string{k.label: o.Name})
 		}
 		if p.count > workloads.MaxPods {
 			return g, o.Fail(specPath, "%d pods of %s: expected at most %d", p.count, p.name, workloads.MaxPods)
@@ -170,7 +157,7 @@ func (m *Manifests) job(o *Object, g *gang) (j workloads.Job, err error) {
 	// select them.
 	for i := 0; i < len(g.parts) && j.HasTerms(); i++ {
 		t := j.PodSets[i].Terms
-		t.Labels = merged(t.Labels, g.parts[i].labels)
+		t.Labels = lists.Merged(t.Labels, g.parts[i].labels)
 	}
 	if g.sharesDomain() {
 		markSharedDomain(&j)

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/topology"
@@ -38,7 +39,7 @@ func (d *Dump) RestoreHardware(logStart LogStart) notice.List {
 		now := d.nodeNow(item)
 		for resource, lost := range now.LostGPUs {
 			installed := (now.Allocatable[resource] + lost) / topology.Milli
-			node.Status.Allocatable = merged(node.Status.Allocatable, Amounts{resource: strconv.FormatInt(installed, 10)})
+			node.Status.Allocatable = lists.Merged(node.Status.Allocatable, Amounts{resource: strconv.FormatInt(installed, 10)})
 			lostGPUs[item.Name] += lost / topology.Milli
 		}
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -46,7 +47,7 @@ func (m *Manifests) addReplicatedJobs(o *Object, at Path, s *jobSetSpec, g *gang
 		r := &s.Jobs[i]
 		p := batchPart(&r.Template, at.To("replicatedJobs", i, "template"))
 		if meta := &p.template.Metadata; meta.Annotations[sliceLevel] != "" { // by default a Job is a slice
-			meta.Annotations = merged(map[string]string{sliceSize: strconv.FormatInt(p.count, 10)}, meta.Annotations)
+			meta.Annotations = lists.Merged(map[string]string{sliceSize: strconv.FormatInt(p.count, 10)}, meta.Annotations)
 		}
 		p.name, p.in = r.Name, o
 		p.count, p.completions = p.count*orOne(r.Replicas), p.completions*orOne(r.Replicas)

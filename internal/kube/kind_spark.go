@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
@@ -161,7 +162,7 @@ func (r *sparkReader) part(role string, p *sparkPod) part {
 			}
 		}
 	}
-	p.NodeSelector = merged(selector, r.NodeSelector, p.NodeSelector)
+	p.NodeSelector = lists.Merged(selector, r.NodeSelector, p.NodeSelector)
 	overlay(&out.template, &PodTemplate{Metadata: Metadata{Labels: p.Labels, Annotations: p.Annotations}, Spec: p.PodSpec})
 	spec := &out.template.Spec
 	if len(spec.Containers) == 0 {
@@ -169,7 +170,7 @@ func (r *sparkReader) part(role string, p *sparkPod) part {
 	}
 	main := max(0, slices.IndexFunc(spec.Containers, func(c Container) bool { return c.Name == "spark-kubernetes-"+role }))
 	own := &spec.Containers[main].Resources
-	own.Requests = merged(own.Requests, r.requests(role, p))
+	own.Requests = lists.Merged(own.Requests, r.requests(role, p))
 	spec.Containers, spec.InitContainers = append(spec.Containers, p.Sidecars...), append(spec.InitContainers, p.InitContainers...)
 	booked := *spec
 	booked.Containers = slices.Clone(spec.Containers)

@@ -3,6 +3,8 @@ package kube
 import (
 	"cmp"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 type trainJobSpec struct {
@@ -117,8 +119,8 @@ func (m *Manifests) applyRuntime(o *Object, s *trainJobSpec, g *gang) error {
 		}
 		for k := range p.template.Spec.Containers {
 			if c := &p.template.Spec.Containers[k]; trains && c.Name == trainerNode {
-				c.Resources.Requests = merged(c.Resources.Requests, s.Trainer.Resources.Requests)
-				c.Resources.Limits = merged(c.Resources.Limits, s.Trainer.Resources.Limits)
+				c.Resources.Requests = lists.Merged(c.Resources.Requests, s.Trainer.Resources.Requests)
+				c.Resources.Limits = lists.Merged(c.Resources.Limits, s.Trainer.Resources.Limits)
 			}
 		}
 	}
@@ -127,9 +129,9 @@ func (m *Manifests) applyRuntime(o *Object, s *trainJobSpec, g *gang) error {
 
 // overlay adds the metadata and placement of one template to another.
 func overlay(t, with *PodTemplate) {
-	t.Metadata.Labels = merged(t.Metadata.Labels, with.Metadata.Labels)
-	t.Metadata.Annotations = merged(t.Metadata.Annotations, with.Metadata.Annotations)
-	t.Spec.NodeSelector = merged(t.Spec.NodeSelector, with.Spec.NodeSelector)
+	t.Metadata.Labels = lists.Merged(t.Metadata.Labels, with.Metadata.Labels)
+	t.Metadata.Annotations = lists.Merged(t.Metadata.Annotations, with.Metadata.Annotations)
+	t.Spec.NodeSelector = lists.Merged(t.Spec.NodeSelector, with.Spec.NodeSelector)
 	t.Spec.Tolerations = slices.Concat(t.Spec.Tolerations, with.Spec.Tolerations)
 	t.Spec.Affinity = cmp.Or(with.Spec.Affinity, t.Spec.Affinity)
 	t.Spec.PriorityClassName = cmp.Or(with.Spec.PriorityClassName, t.Spec.PriorityClassName)

@@ -8,6 +8,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
@@ -38,8 +39,8 @@ func readCron(kind string, path ...string) func(*Manifests, *Object) (gang, erro
 				Content: []*yaml.Node{{Kind: yaml.ScalarNode, Value: "spec"}, spec}}
 		}
 		run, err := m.readGang(o.within(template, o.APIVersion, kind))
-		g.meta.Labels = merged(g.meta.Labels, run.meta.Labels)
-		g.meta.Annotations = merged(g.meta.Annotations, run.meta.Annotations)
+		g.meta.Labels = lists.Merged(g.meta.Labels, run.meta.Labels)
+		g.meta.Annotations = lists.Merged(g.meta.Annotations, run.meta.Annotations)
 		run.meta = g.meta
 		m.dump.unknown.add("the schedule of each " + o.Kind + ": it runs once")
 		return run, err
@@ -79,7 +80,7 @@ func readAppWrapper(m *Manifests, o *Object) (gang, error) {
 		}
 		g.service, g.class = g.service && inner.service, cmp.Or(g.class, inner.class)
 		g.queue = cmp.Or(g.queue, inner.queue)
-		g.meta.Annotations = merged(inner.meta.Annotations, g.meta.Annotations)
+		g.meta.Annotations = lists.Merged(inner.meta.Annotations, g.meta.Annotations)
 		g.deadline = cmp.Or(g.deadline, inner.deadline)
 		g.backoffLimit = cmp.Or(g.backoffLimit, inner.backoffLimit)
 		if len(inner.policies) > 0 {
@@ -129,7 +130,7 @@ func (m *Manifests) readComponent(o *Object, at Path, declared []declaredPodSet)
 		if err := m.decode(p.in, &p.template); err != nil {
 			return g, err
 		}
-		p.template.Metadata.Annotations = merged(p.template.Metadata.Annotations, s.Annotations)
+		p.template.Metadata.Annotations = lists.Merged(p.template.Metadata.Annotations, s.Annotations)
 		g.parts = append(g.parts, p)
 	}
 	return g, nil

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -53,13 +54,13 @@ func commonLabels(a, b map[string]string) map[string]string {
 		other, ok := b[key]
 		return !ok || other != value
 	})
-	return merged(a)
+	return lists.Merged(a)
 }
 
 // hoistTerms moves to a job the labels and constraints that termsOf gave all its PodSets.
 func hoistTerms(j *workloads.Job) {
 	first, same := *j.PodSets[0].Terms, true
-	j.Labels = merged(first.Labels)
+	j.Labels = lists.Merged(first.Labels)
 	for _, s := range j.PodSets[1:] {
 		j.Labels, same = commonLabels(j.Labels, s.Terms.Labels), same && sameConstraints(first, *s.Terms)
 	}

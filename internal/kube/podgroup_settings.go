@@ -5,6 +5,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
@@ -28,7 +29,7 @@ func applyGroupSpec(group *Object, s *podGroupSpec, pods *part) error {
 		}
 		labels[podsets.DisruptionModeLabel] = mode
 	}
-	pods.template.Metadata.Labels = merged(pods.template.Metadata.Labels, labels)
+	pods.template.Metadata.Labels = lists.Merged(pods.template.Metadata.Labels, labels)
 	for _, t := range s.Constraints.Topology {
 		pods.topology = workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: t.Key}
 	}

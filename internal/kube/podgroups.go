@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -78,9 +79,9 @@ func batchQueueOf(meta *Metadata) string {
 // Unlike a job's own queue, one in a label need not exist in the scenario.
 func labelQueue(pod, owner *Metadata) {
 	if name := cmp.Or(pod.Annotations[volcanoQueue], owner.Annotations[volcanoQueue]); name != "" {
-		pod.Labels = merged(map[string]string{podsets.VolcanoQueueLabel: name}, pod.Labels)
+		pod.Labels = lists.Merged(map[string]string{podsets.VolcanoQueueLabel: name}, pod.Labels)
 	} else if name := pod.Annotations[podsets.YuniKornQueueLabel]; name != "" {
-		pod.Labels = merged(map[string]string{podsets.YuniKornQueueLabel: name}, pod.Labels)
+		pod.Labels = lists.Merged(map[string]string{podsets.YuniKornQueueLabel: name}, pod.Labels)
 	}
 }
 
@@ -110,7 +111,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 	if declared != nil {
 		object, s := declared.object, declared.spec
 		group.minimum, g.queue, g.class = int64(max(1, s.MinMember, s.Policy.Gang.MinCount)), cmp.Or(s.Queue, g.queue), s.PriorityClass
-		g.meta.Annotations = merged(declared.annotations, g.meta.Annotations)
+		g.meta.Annotations = lists.Merged(declared.annotations, g.meta.Annotations)
 		g.parts[0].topology = s.Network.request()
 		if object.group() == volcanoSchedulingGroup {
 			g.podGroup = s

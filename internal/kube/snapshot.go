@@ -336,7 +336,7 @@ func (d *Dump) nodeNow(n *Item[Node]) stuck.Node {
 			offers[device.Resource] += scaleOf(device.Resource)
 		}
 	}
-	now := stuck.Node{Name: n.Name, Labels: merged(map[string]string{hostname: n.Name}, d.NodeLabels(n)),
+	now := stuck.Node{Name: n.Name, Labels: lists.Merged(map[string]string{hostname: n.Name}, d.NodeLabels(n)),
 		Allocatable: offers.amounts(), LostGPUs: d.lostGPUs[n.Name]}
 	if now.LostGPUs == nil {
 		now.LostGPUs = d.lostWithPlugin(n, now.Allocatable)

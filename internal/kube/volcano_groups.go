@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -65,7 +66,7 @@ func markSharedDomain(j *workloads.Job) {
 	}
 	for i := range j.PodSets {
 		terms := j.PodSets[i].Terms
-		terms.Labels = merged(terms.Labels, map[string]string{podsets.SharedDomainLabel: "on"})
+		terms.Labels = lists.Merged(terms.Labels, map[string]string{podsets.SharedDomainLabel: "on"})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
@@ -59,7 +60,7 @@ type application struct {
 // readApplication adds the annotations of a pod to an application. The first pod to give one wins.
 func (m *Manifests) readApplication(app *application, o *Object, p *part) error {
 	annotations := p.template.Metadata.Annotations
-	app.labels = merged(m.dump.parameterLabels(annotations[policyParameters]), app.labels)
+	app.labels = lists.Merged(m.dump.parameterLabels(annotations[policyParameters]), app.labels)
 	text := annotations[taskGroups]
 	if text == "" {
 		return nil
@@ -152,7 +153,7 @@ func (d *Dump) optsOutOfPreemption(t *PodTemplate, class string) bool {
 
 func setLabels(set *workloads.PodSet, labels map[string]string) {
 	if len(labels) > 0 {
-		set.Terms.Labels = merged(set.Terms.Labels, labels)
+		set.Terms.Labels = lists.Merged(set.Terms.Labels, labels)
 	}
 }
 

@@ -1,10 +1,10 @@
 package scenario
 
 import (
-	"maps"
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
@@ -60,9 +60,7 @@ func (defaults policyDefaults) withTies(c PolicyChoice) map[string]string {
 	if defaults.ties == "" {
 		return c.Params
 	}
-	params := map[string]string{"ties": defaults.ties}
-	maps.Copy(params, c.Params)
-	return params
+	return lists.Merged(map[string]string{"ties": defaults.ties}, c.Params)
 }
 
 // withOwnLosses adds --packing to the settings that a policy ignores, if that cannot reach it. If a user's code loses

@@ -1,3 +1,3 @@
-// Package lists has the operations on slices that package slices lacks. All keep the order of the
+// Package lists has the operations on slices and maps that the standard library lacks. All keep the order of the
 // elements and leave their input as it is. An empty result is nil.
 package lists

@@ -2,6 +2,7 @@ package lists
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 )
 
@@ -85,4 +86,16 @@ func Order[K cmp.Ordered](n int, key func(i int) K) []int {
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(key(a), key(b)) })
 	return order
+}
+
+// Merged returns a new map with the entries of all, of which later ones win.
+func Merged[M ~map[K]V, K comparable, V any](all ...M) M {
+	merged := M{}
+	for _, m := range all {
+		maps.Copy(merged, m)
+	}
+	if len(merged) == 0 {
+		return nil
+	}
+	return merged
 }

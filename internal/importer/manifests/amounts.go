@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // amounts holds whole units by resource.
@@ -32,14 +34,6 @@ func (a amounts) nonZero() amounts {
 	return kept
 }
 
-// over returns a copy of farther in which these amounts replace those of the same resources.
-func (a amounts) over(farther amounts) amounts {
-	nearest := amounts{}
-	maps.Copy(nearest, farther)
-	maps.Copy(nearest, a)
-	return nearest
-}
-
 // exceeding returns an outage for each resource that is above its bound. A resource without a bound has no limit.
 func (a amounts) exceeding(bounds amounts, key objectKey, what string) (all []outage) {
 	const rounding = 1e-6
@@ -57,7 +51,7 @@ func (a amounts) exceedingWhole(bounds amounts, key objectKey, what string) []ou
 	for resource := range a {
 		zeros[resource] = 0
 	}
-	return a.exceeding(bounds.over(zeros), key, what)
+	return a.exceeding(lists.Merged(zeros, bounds), key, what)
 }
 
 // exceedingStated is exceedingWhole, unless there is no bound at all.

@@ -75,8 +75,7 @@ func (p path) String() string {
 }
 
 func differences(before, after *Set) (all []difference) {
-	either := maps.Clone(before.objects)
-	maps.Copy(either, after.objects)
+	either := lists.Merged(before.objects, after.objects)
 	for _, key := range sortedKeys(either) {
 		switch a, b := before.objects[key], after.objects[key]; {
 		case a == nil:
@@ -135,8 +134,7 @@ func (d difference) at(step, before, after any) []difference {
 }
 
 func (d difference) splitMappings(before, after fields) (parts []difference) {
-	either := maps.Clone(before)
-	maps.Copy(either, after)
+	either := lists.Merged(before, after)
 	for _, name := range slices.Sorted(maps.Keys(either)) {
 		parts = append(parts, d.at(name, before[name], after[name])...)
 	}

@@ -13,6 +13,7 @@ import (
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
@@ -178,10 +179,7 @@ func decompressQueues(configMap fields) {
 	if err != nil {
 		return
 	}
-	data := fields{}
-	maps.Copy(data, mappingOf(configMap["data"]))
-	data[yunikornConfig] = text
-	configMap["data"] = data
+	configMap["data"] = lists.Merged(mappingOf(configMap["data"]), fields{yunikornConfig: text})
 	delete(mappingOf(configMap["binaryData"]), key)
 }
 

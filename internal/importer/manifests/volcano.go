@@ -124,7 +124,7 @@ func (q *volcanoQueue) capabilityOfAncestors() []outage {
 	isSeen := map[*volcanoQueue]bool{} // parents can form a cycle
 	for ancestor := q.parent; ancestor != nil && !isSeen[ancestor]; ancestor = ancestor.parent {
 		isSeen[ancestor] = true
-		bounds = bounds.over(ancestor.capability.nonZero())
+		bounds = lists.Merged(ancestor.capability.nonZero(), bounds)
 	}
 	return q.capability.exceeding(bounds, q.key, exceedsParentCapability)
 }

@@ -42,7 +42,7 @@ func (s *Set) yunikornQueues() (queues []*yunikornQueue) {
 				guaranteed: amountsAt(spec, "resources", "guaranteed"),
 				maxAbove:   maxAbove,
 			}
-			q.guaranteedBelow = addChildren(key, q.name+".", spec, q.max.over(maxAbove))
+			q.guaranteedBelow = addChildren(key, q.name+".", spec, lists.Merged(maxAbove, q.max))
 			queues = append(queues, q)
 
 			if len(q.guaranteed.nonZero()) > 0 {
@@ -82,7 +82,7 @@ func (q *yunikornQueue) withinMax() []outage {
 	return slices.Concat(
 		q.max.exceeding(q.maxAbove, q.key, "the max of "+q.name+" exceeds its parent's"),
 		q.guaranteed.exceeding(q.max, q.key, "guaranteed of "+q.name+" exceeds its max"),
-		q.guaranteedBelow.exceeding(q.max.over(q.maxAbove), q.key, "the children of "+q.name+" are guaranteed more than its max"))
+		q.guaranteedBelow.exceeding(lists.Merged(q.maxAbove, q.max), q.key, "the children of "+q.name+" are guaranteed more than its max"))
 }
 
 func (q *yunikornQueue) childrenWithinGuarantee() []outage {

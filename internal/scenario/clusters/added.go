@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
-
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/topology"
@@ -50,7 +50,7 @@ func (cluster *Cluster) addNodes(list *nodeList, a addition, r *stage.Report) (n
 	} else {
 		relabel(template.Labels, like.GPUModel, template.GPUModel)
 	}
-	template.Labels = withLabels(template.Labels, a.labels)
+	template.Labels = lists.Merged(template.Labels, a.labels)
 	aboveRack := like.Path[:max(0, len(like.Path)-1)]
 	if a.site != "" {
 		aboveRack = slices.Repeat([]string{a.site}, len(aboveRack))
@@ -72,7 +72,7 @@ func (cluster *Cluster) addNodes(list *nodeList, a addition, r *stage.Report) (n
 			if perNVLink < perRack {
 				domain += fmt.Sprint("-", k%perRack/perNVLink)
 			}
-			node.Labels = withLabels(node.Labels, map[string]string{topology.NVLinkDomainLabel: domain})
+			node.Labels = lists.Merged(node.Labels, map[string]string{topology.NVLinkDomainLabel: domain})
 		}
 		list.nodes, names = append(list.nodes, node), append(names, node.Name)
 		cluster.likes[node.Name] = like.Name
@@ -137,17 +137,6 @@ func relabel(own map[string]string, from, to string) {
 			delete(own, key)
 		}
 	}
-}
-
-// withLabels returns both sets of labels, and changes neither.
-func withLabels(own, more map[string]string) map[string]string {
-	if len(more) == 0 {
-		return own
-	}
-	all := map[string]string{}
-	maps.Copy(all, own)
-	maps.Copy(all, more)
-	return all
 }
 
 // resized returns a node with a number of GPUs, without the labels that tell where the original is.

@@ -1,8 +1,7 @@
 package clusters
 
 import (
-	"maps"
-
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -14,9 +13,7 @@ func (c *Cluster) LabelCPUNodes() {
 			if nodes[i].Allocatable[topology.GPU] > 0 {
 				continue
 			}
-			labels := map[string]string{hardware.CPUNodeLabel: "true"} // nodes may share their map
-			maps.Copy(labels, nodes[i].Labels)
-			nodes[i].Labels = labels
+			nodes[i].Labels = lists.Merged(map[string]string{hardware.CPUNodeLabel: "true"}, nodes[i].Labels) // nodes may share their map
 		}
 	}
 }

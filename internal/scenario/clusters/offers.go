@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -82,7 +83,7 @@ func boughtByKind(offers []file.Offer) map[string][]*file.Offer {
 func labelsOfFlavors(flavors []file.Flavor, n *topology.Node) (kept map[string]string) {
 	for i := range flavors {
 		if flavor := (topology.Flavor{Labels: flavors[i].NodeLabels}); flavor.Has(n) {
-			kept = withLabels(kept, flavor.Labels)
+			kept = lists.Merged(kept, flavor.Labels)
 		}
 	}
 	copied := resized(n, 1).Labels

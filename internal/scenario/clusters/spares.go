@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/slurm"
@@ -165,9 +166,7 @@ func (c *Cluster) Marked() *topology.Cluster {
 	marked := *c.Cluster
 	marked.Nodes = slices.Clone(c.Nodes)
 	mark := func(node int32, label string) {
-		own := map[string]string{label: ""}
-		maps.Copy(own, marked.Nodes[node].Labels)
-		marked.Nodes[node].Labels = own
+		marked.Nodes[node].Labels = lists.Merged(map[string]string{label: ""}, marked.Nodes[node].Labels)
 	}
 	for _, pool := range c.Spares {
 		for _, spare := range pool.Spares {

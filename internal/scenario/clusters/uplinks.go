@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -38,9 +39,8 @@ func (c *Cluster) WithFullUplinks() *topology.Cluster {
 			if _, comesLater := first.Labels[labels.Later]; comesLater {
 				continue
 			}
-			own := map[string]string{labels.FullHosts + name: strconv.Itoa(cmp.Or(declared[domainOf(first)], smallest))}
-			maps.Copy(own, first.Labels)
-			first.Labels = own
+			full := map[string]string{labels.FullHosts + name: strconv.Itoa(cmp.Or(declared[domainOf(first)], smallest))}
+			first.Labels = lists.Merged(full, first.Labels)
 		}
 	}
 	return marked

@@ -218,9 +218,7 @@ func (m *Mapping) coversCluster(c *topology.Cluster) bool {
 func (m *Mapping) selectNodes(c *topology.Cluster) {
 	label := func(nodes []int32, key, value string) topology.Requirement {
 		for _, node := range nodes {
-			labels := map[string]string{key: value}
-			maps.Copy(labels, c.Nodes[node].Labels) // nodes may share their map
-			c.Nodes[node].Labels = labels
+			c.Nodes[node].Labels = lists.Merged(map[string]string{key: value}, c.Nodes[node].Labels) // nodes may share their map
 		}
 		return topology.Requirement{Key: key, Operator: topology.In, Values: []string{value}}
 	}

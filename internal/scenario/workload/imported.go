@@ -3,11 +3,11 @@ package workload
 import (
 	"cmp"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -103,9 +103,7 @@ func NameNVIDIA(jobs []workloads.Job) {
 				}
 			}
 			if n > 0 {
-				named := map[string]int64{topology.GPU.String(): n}
-				maps.Copy(named, s.Extended)
-				s.Extended = named
+				s.Extended = lists.Merged(map[string]int64{topology.GPU.String(): n}, s.Extended)
 			}
 		}
 	}
