@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -33,30 +34,22 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		return nil, err
 	}
 
-	changes := [][2]string{{"workload.services", "null"}}
+	var changes quickstart.Changes
+	changes.Set("--trace", "workload.services", "null")
 	if isDerived := f.Until == services.Until; isDerived {
 		until := "null"
 		if end := endOfRun(logged.Config.NumJobs(), logged.Config.Job); end != 0 {
 			until = end.String()
 		}
-		changes = append(changes, [2]string{"until", until})
+		changes.Set("--trace", "until", until)
 	}
 	if pods := notInLog(services.Pods, logged.Config); pods != nil {
 		jobs := lists.Distinct(lists.Map(pods, func(p file.ServicePod) string { return p.Job }))
 		sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", text.Few(jobs, maxListed))
-		changes = append(changes,
-			[2]string{"cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, pods))},
-			[2]string{"assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence))})
+		changes.Set("--trace", "cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, pods)))
+		changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
 	}
-
-	overrides := make([]file.Override, len(changes))
-	for i, change := range changes {
-		overrides[i], err = file.Set("--trace", change[0], change[1])
-		if err != nil {
-			return nil, err
-		}
-	}
-	return f.With(overrides...)
+	return changes.Apply(f)
 }
 
 // servicesOf returns nil unless a scenario has the jobs of a dump, and some of those never end.

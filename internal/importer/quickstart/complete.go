@@ -38,7 +38,7 @@ func completeMix(f *file.File) *file.File {
 func omittedControlPlane(f *file.File) *Changes {
 	stated := &Changes{}
 	stated.copyFields(f, nil, func(string) bool { return true })
-	_, omitted := controlPlane(sim.Kubernetes.Name).Split(func(o file.Override) bool { return stated.sets(o.Field()) })
+	_, omitted := controlPlane(sim.Kubernetes.Name).Split(func(o file.Override) bool { return stated.Sets(o.Field()) })
 	if stated.needsDefaultTimeout() {
 		omitted.Set(generated, "waitForPodsReady", "{}")
 	}

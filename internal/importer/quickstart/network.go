@@ -20,11 +20,8 @@ func (c *Changes) SetFabricFrom(name string) {
 	c.err = cmp.Or(c.err, err)
 }
 
-// sets reports whether a field was given, even as null.
-func (c *Changes) sets(path string) bool { return c.find(path) != nil }
-
-// Sets reports whether the user has given a whole field, even as null.
-func (c *Changes) Sets(path string) bool { return c.sets(path) }
+// Sets reports whether a whole field was given, even as null.
+func (c *Changes) Sets(path string) bool { return c.find(path) != nil }
 
 // find returns the last override of a field, or nil.
 func (c *Changes) find(path string) *file.Override {
@@ -38,7 +35,7 @@ func (c *Changes) find(path string) *file.Override {
 
 // isWithinFabric reports whether a change is to a field of a fabric that is not given whole.
 func (c *Changes) isWithinFabric(o file.Override) bool {
-	return strings.HasPrefix(o.Path.String(), "fabric.") && !c.sets("fabric")
+	return strings.HasPrefix(o.Path.String(), "fabric.") && !c.Sets("fabric")
 }
 
 // chooseNetwork returns the changes that make the network: the profile and the models that the user left open, the
@@ -70,14 +67,14 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 
 	// The processors of an SWF log stand in for GPUs, and train nothing. A user who describes the network still asks for one.
 	hasTraffic := s.TraceFormat != "swf" && some(func(j workloads.Job) bool { return j.TotalGPUs() >= 2*topology.Milli })
-	needsProfile := slices.ContainsFunc(given.list, given.isWithinFabric) && !given.sets("fabric.profile")
-	removesFabric := given.sets("fabric") && s.file.Fabric == nil
+	needsProfile := slices.ContainsFunc(given.list, given.isWithinFabric) && !given.Sets("fabric.profile")
+	removesFabric := given.Sets("fabric") && s.file.Fabric == nil
 	if removesFabric || !hasTraffic && !needsProfile {
 		return c, nil
 	}
 
 	facts := s.file.Facts
-	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.sets("workload.models") {
+	if w := &s.file.Workload; w.Trace != nil && w.Models == nil && !given.Sets("workload.models") {
 		c.Set(generated, "workload.models", "llm")
 		facts = facts.With(file.Guess(file.ModelsField, "llm"))
 	}

@@ -18,8 +18,8 @@ func (c *Changes) SpellOutUplinks(f *file.File, dir string) (*file.File, error) 
 // KeepAssumedRatio takes a scenario of the folder dir before and after the changes. If they have made its fabric from single
 // fields, as a calibration does, the result has the ratio that the assumed fabric would have had. The error is that of File.With.
 func (c *Changes) KeepAssumedRatio(before, after *file.File, dir string) (*file.File, error) {
-	isMadeOfFields := before.Fabric == nil && after.Fabric != nil && !c.sets("fabric")
-	if !isMadeOfFields || c.sets(file.UplinksPath) {
+	isMadeOfFields := before.Fabric == nil && after.Fabric != nil && !c.Sets("fabric")
+	if !isMadeOfFields || c.Sets(file.UplinksPath) {
 		return after, nil
 	}
 	return after.With(scenario.AssumedRatio(after, c.list, dir)...)
@@ -27,7 +27,7 @@ func (c *Changes) KeepAssumedRatio(before, after *file.File, dir string) (*file.
 
 // spellOutUplinks returns the zero value if no change has that name.
 func (c *Changes) spellOutUplinks(f *file.File, dir string) (scenario.Uplinks, error) {
-	if c.err != nil || !c.sets(file.UplinksPath) {
+	if c.err != nil || !c.Sets(file.UplinksPath) {
 		return scenario.Uplinks{}, c.err
 	}
 
