@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -70,7 +71,9 @@ func (im *importer) noteAutoscaler() {
 	if how == "" {
 		return
 	}
-	im.awaitNewNodes()
+	const provisioning = 15 * time.Minute // Cluster Autoscaler's default max-node-provision-time
+	im.Present.AwaitNodes(provisioning)
+
 	const format = "%s. To let their number change, move them from cluster.nodes to a pool with your own max and nodeHour, as in %s"
 	note := notice.Fact{Code: notice.FactNodesOfOneMoment, Value: text.OneLine(fmt.Sprintf(format, how, im.examplePool(managed)))}.Note()
 	im.note("%s", note.Text)

@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/moment"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -16,7 +17,7 @@ import (
 // outsiders returns the pods by which the schedulable nodes of a moment are smaller, but for daemons, which never leave.
 func (im *Import) outsiders(live []*liveJob) (all []moment.Outsider) {
 	cluster := im.Scenario.Config.Cluster
-	index := nodeIndex(cluster)
+	index := clusters.NodeIndex(cluster)
 	liveAs := map[*stuck.Job]*liveJob{}
 	for _, j := range live {
 		for _, part := range j.parts {

@@ -7,12 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
-// awaitNewNodes marks the incomplete gangs for which an autoscaler may still be starting nodes.
-func (im *importer) awaitNewNodes() {
-	const provisioning = 15 * time.Minute // Cluster Autoscaler's default max-node-provision-time
-	im.Present.AwaitNodes(provisioning)
-}
-
 // noteMissedManager reports a dump of a running Kueue that lacks its configuration.
 func (im *importer) noteMissedManager() {
 	d := im.dump

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/moment"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -348,7 +349,7 @@ func holderOf(j *liveJob, nodes map[string]int32) moment.Holder {
 // The result has the index of every node by its name.
 func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]int32, error) {
 	cluster := m.Config.Cluster
-	nodes, index := slices.Clone(cluster.Nodes), nodeIndex(cluster)
+	nodes, index := slices.Clone(cluster.Nodes), clusters.NodeIndex(cluster)
 	if len(nodes) == 0 {
 		return nil, errors.New("no node is schedulable")
 	}
@@ -391,7 +392,7 @@ func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]i
 	if err != nil {
 		return nil, fmt.Errorf("the nodes with their running pods are not valid: %w", err)
 	}
-	m.Config.Cluster, index = whole, nodeIndex(whole)
+	m.Config.Cluster, index = whole, clusters.NodeIndex(whole)
 	m.Unschedulable = lists.Map(closed, func(name string) int32 { return index[name] })
 	return index, nil
 }
@@ -401,12 +402,4 @@ func takeRoom(n *topology.Node, request topology.Resources) {
 	for r := range request {
 		n.Allocatable[r] = max(0, n.Allocatable[r]-request[r])
 	}
-}
-
-func nodeIndex(c *topology.Cluster) map[string]int32 {
-	index := make(map[string]int32, len(c.Nodes))
-	for n := range c.Nodes {
-		index[c.Nodes[n].Name] = int32(n)
-	}
-	return index
 }

@@ -107,14 +107,17 @@ func (u *update) causedUnder(r *rule) []outage {
 }
 
 // outages returns those that the update causes, in the order of the rules.
-func (u *update) outages() (all []gate.Outage) {
+func (u *update) outages() []gate.Outage { return u.list(u.causedUnder) }
+
+// list reports each outage under the first rule that finds it.
+func (u *update) list(find func(*rule) []outage) (all []gate.Outage) {
 	isListed := map[outage]bool{}
 	for i := range rules {
 		r := &rules[i]
 		if !u.holds(r, u.to) {
 			continue
 		}
-		for _, o := range u.causedUnder(r) {
+		for _, o := range find(r) {
 			if !isListed[o] {
 				all = append(all, u.report(o, r, u.to))
 			}
@@ -137,22 +140,14 @@ func (s *Set) AssumedReleases() map[string]string {
 }
 
 // Outages returns those that the manifests show by themselves, in the order of the rules. releases is as Site.Releases, and may be nil.
-func (s *Set) Outages(releases map[string]string) (all []gate.Outage) {
+func (s *Set) Outages(releases map[string]string) []gate.Outage {
 	u := &update{from: s, to: s, releases: releases}
-	isListed := map[outage]bool{}
-	for i := range rules {
-		r := &rules[i]
-		if r.inVersion == nil || !u.holds(r, s) {
-			continue
+	return u.list(func(r *rule) []outage {
+		if r.inVersion == nil {
+			return nil
 		}
-		for _, o := range r.inVersion(s) {
-			if !isListed[o] {
-				all = append(all, u.report(o, r, s))
-			}
-			isListed[o] = true
-		}
-	}
-	return all
+		return r.inVersion(s)
+	})
 }
 
 // repaired returns the outages that the update ends.

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // A limit is one amount in the manifest of a queue.
@@ -113,7 +114,7 @@ func changedQuotas(before, after *Set) (changed []gate.Quota) {
 				row.Flavor = l.flavor
 			}
 			both := amounts[row]
-			both[side] = new(orZero(both[side]) + l.amount())
+			both[side] = new(file.Or(both[side], 0) + l.amount())
 			amounts[row] = both
 		}
 	}
@@ -130,8 +131,6 @@ func changedQuotas(before, after *Set) (changed []gate.Quota) {
 	return changed
 }
 
-func orZero(amount *float64) float64 { return *cmp.Or(amount, new(float64)) }
-
 // unusedRecipients names the queues without jobs in the log that get the GPU quota which the others lose.
 func (p *pair) unusedRecipients(changed []gate.Quota) (names []string) {
 	var given, taken float64
@@ -143,7 +142,7 @@ func (p *pair) unusedRecipients(changed []gate.Quota) (names []string) {
 		if !wasQueue && !isQueue || isUnlimited || strings.HasSuffix(q.Field, "Limit") {
 			continue
 		}
-		gain := orZero(q.GPUs.After) - orZero(q.GPUs.Before)
+		gain := file.Or(q.GPUs.After, 0) - file.Or(q.GPUs.Before, 0)
 		switch {
 		case p.before.used[q.Queue] || p.after.used[q.Queue]:
 			taken -= gain

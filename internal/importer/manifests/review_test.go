@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // team returns a ClusterQueue and a LocalQueue to append to kueue.
@@ -146,7 +147,7 @@ func TestChangedQuotasAndTheirRecipients(t *testing.T) {
 	} {
 		r := changeOf(t, kueue, after).Review
 		rows := lists.Map(r.Quotas, func(q gate.Quota) string {
-			return fmt.Sprint(q.Queue, " ", orZero(q.GPUs.Before), orZero(q.GPUs.After))
+			return fmt.Sprint(q.Queue, " ", file.Or(q.GPUs.Before, 0), file.Or(q.GPUs.After, 0))
 		})
 		if got := fmt.Sprint(rows, r.UnusedRecipients); got != want {
 			t.Errorf("got %s, expected %s", got, want)

@@ -200,7 +200,7 @@ func (v *version) createQueue(submitted string) string {
 	}
 	creates := func(o *object) bool {
 		return slices.ContainsFunc(partitionsOf(o.body), func(partition any) bool {
-			rules, _ := valueAt(partition, "placementrules").([]any)
+			rules := listAt(partition, "placementrules")
 			return slices.ContainsFunc(rules, func(rule any) bool { return valueAt(rule, "create") == true })
 		})
 	}

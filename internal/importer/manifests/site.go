@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // Site is what manifests do not say.
@@ -276,15 +277,8 @@ func (p *pair) notes(changes []gate.FieldChange) (notes notice.List) {
 // flavorsWithoutNodes names the flavors whose labels are new, and are those of no node.
 func (p *pair) flavorsWithoutNodes() (names []string) {
 	for _, f := range p.after.File.Flavors {
-		hasLabels := func(labels map[string]string) bool {
-			for key, value := range f.NodeLabels {
-				actual, has := labels[key]
-				if !has || actual != value {
-					return false
-				}
-			}
-			return true
-		}
+		flavor := topology.Flavor{Labels: f.NodeLabels}
+		hasLabels := func(labels map[string]string) bool { return flavor.Has(&topology.Node{Labels: labels}) }
 		isKnown := slices.ContainsFunc(p.before.File.Flavors, func(old file.Flavor) bool { return hasLabels(old.NodeLabels) })
 		if !isKnown && !slices.ContainsFunc(p.cluster.Nodes, func(n file.Node) bool { return hasLabels(n.Labels) }) {
 			names = append(names, f.Name)

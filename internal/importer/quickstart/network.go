@@ -87,7 +87,8 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 		profile := scenario.UsualProfile(s.Config.Cluster)
 		shipped, _ := fabric.Lookup(profile)
 		if _, err := fabric.New(shipped, s.Config.Cluster, nil); err != nil {
-			return &Changes{}, notice.List{simplified("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)}
+			misfit := notice.Assumption("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)
+			return &Changes{}, notice.List{misfit.Weighing(notice.MayChange)}
 		}
 		c.Set(generated, "fabric", file.Inline(profile))
 		facts = facts.With(file.Guess(file.ProfileField, profile))

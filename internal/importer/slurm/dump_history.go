@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -118,11 +119,7 @@ func (e *earlierDump) completeLog(log *dumpedLog) error {
 
 	// A newer Slurm has more columns.
 	for i, row := range lost {
-		cell := e.log.cellsOf(row)
-		cells := make([]string, len(log.header))
-		for k, column := range log.header {
-			cells[k] = cell(column)
-		}
+		cells := lists.Map(log.header, e.log.cellsOf(row))
 		lost[i] = strings.Join(cells, "|")
 	}
 	log.rows = append(lost, log.rows...)

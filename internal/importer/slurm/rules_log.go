@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -39,12 +40,9 @@ func (m *ruleImport) acceptJobsThatRan(log *sim.Config) {
 		}
 	}
 	var rules []string
-	listed := map[string]bool{}
 	for _, refusal := range slurm.Accept(&m.out, ran) {
 		rule := decode.Printable(refusal.Setting + " of " + refusal.Owner)
-		if !listed[rule] {
-			listed[rule], rules = true, append(rules, rule)
-		}
+		rules = lists.AppendNew(rules, rule)
 	}
 	if rules != nil {
 		m.notices = append(m.notices, notice.KindGuessed.Note(loosenedRules, "rules are loosened that would refuse jobs which ran in the log: %s", text.Few(rules, 5)))
