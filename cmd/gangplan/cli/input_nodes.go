@@ -35,11 +35,7 @@ func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir str
 		return nil
 	}
 
-	source, err := cluster.Text()
-	if err != nil {
-		return err
-	}
-	c.Set("--nodes", "cluster", string(source))
+	c.Set("--nodes", "cluster", file.Block(cluster))
 	c.AddNotes("--nodes", base, notes)
 	return nil
 }

@@ -138,9 +138,6 @@ func (c *slurmCluster) rulesOf(dir string) string {
 		c.t.Fatal(err)
 	}
 	s, p := f.Slurm, f.Slurm.Priority
-	text, err := (&file.Slurm{Scheduler: s.Scheduler, Topology: s.Topology, QOS: s.QOS, Accounts: s.Accounts, Seen: s.Seen}).Text()
-	if err != nil {
-		c.t.Fatal(err)
-	}
-	return fmt.Sprintln("weights:", p.WeightAge, p.WeightAssoc, p.WeightFairShare, p.WeightJobSize, p.WeightPartition, p.WeightQOS) + string(text)
+	text := file.Block(file.Slurm{Scheduler: s.Scheduler, Topology: s.Topology, QOS: s.QOS, Accounts: s.Accounts, Seen: s.Seen})
+	return fmt.Sprintln("weights:", p.WeightAge, p.WeightAssoc, p.WeightFairShare, p.WeightJobSize, p.WeightPartition, p.WeightQOS) + text
 }

@@ -3,6 +3,7 @@ package slurm
 import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // setRules adds the site's rules to the changes, and lists the policy that obeys them first. It
@@ -22,11 +23,7 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (notice.List, error)
 		return nil, err
 	}
 	rules.MapToQueues = len(rules.Partitions) > 0
-	text, err := rules.Text()
-	if err != nil {
-		return nil, err
-	}
-	c.Set(s.path, "slurm", string(text))
+	c.Set(s.path, "slurm", file.Block(rules))
 	c.Set(s.path, "policies", "[slurm, per-pod, gang, gang-topology]")
 	c.Set(s.path, "workload.logged.policy", "slurm")
 	return notices, nil

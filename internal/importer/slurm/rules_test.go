@@ -7,9 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangplan/gangplan/internal/format/slurm"
-	"github.com/gangplan/gangplan/sim"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/gangplan/gangplan/internal/format/slurm"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
 )
 
 var origin = time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC)
@@ -30,17 +32,14 @@ func convert(t *testing.T, log string, files ...string) (string, []string) {
 		t.Fatal(err)
 	}
 	out.Seen = nil // it is no rule, and the tests of advise check it
-	text, err := out.Text()
-	if err != nil {
-		t.Fatal(err)
-	}
+	text := file.Block(out)
 	var notices []string
 	for _, n := range all.Strings() {
 		if !strings.Contains(n, "which no file has") {
 			notices = append(notices, n)
 		}
 	}
-	return string(text), notices
+	return text, notices
 }
 
 func TestRules(t *testing.T) {

@@ -250,9 +250,6 @@ type SlurmNodeWeight struct {
 	Weight uint32 `yaml:"weight,required"`
 }
 
-// Text encodes the rules as File.Text does.
-func (s *Slurm) Text() ([]byte, error) { return yamlText(encodeStruct(reflect.ValueOf(s).Elem())) }
-
 // SlurmQOSFlags holds the flags that a QOS may have.
 var SlurmQOSFlags = []string{"OverPartQOS", "NoReserve", "PartitionTimeLimit", "PartitionMaxNodes", "PartitionMinNodes"}
 
