@@ -47,7 +47,7 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 	}
 	var jobs []job
 	if len(d.Workloads) > 0 {
-		list, _, err := d.Jobs(nil)
+		list, err := d.Jobs()
 		if err != nil {
 			return objectError(err)
 		}

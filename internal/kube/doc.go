@@ -21,7 +21,7 @@
 //     positions. merge.go adds up several dumps, and succession.go dates them. batch.go finds the configurations of
 //     Volcano and YuniKorn, and managed.go who owns a setting.
 //   - Decoding: types.go and the types_*.go files have the structs. decode.go fills them by the tags of schema.go and
-//     formats.go, and rules.go checks them. read.go fills one without checks, and gates.go lists Kueue's feature gates.
+//     formats.go, and rules.go checks them. read.go fills one without checks.
 //   - Pods: requests.go and quantity.go sum their requests, which defaults.go completes. dra.go and dra_models.go
 //     read their claims. pod.go and podaffinity.go read their placement, and priority.go their classes.
 //   - Kinds of job: kinds.go has the table, and each kind_*.go file reads some kinds into the gang of gang.go.

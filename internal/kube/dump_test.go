@@ -38,7 +38,7 @@ func TestWorkloadErrorPositions(t *testing.T) {
 	if w := &d.Workloads[0]; w.node != nil || w.T.Spec.PodSets != nil {
 		t.Error("it is kept whole")
 	}
-	_, _, err := d.Jobs(map[string]string{})
+	_, _, err := d.workloadJobs(map[string]string{})
 	const want = `0.yaml:9:80: Workload/ns/w spec.priorityClassRef.name: "urgent": expected priority beside it, or the class among the objects
 0.yaml:13:18: Workload/ns/w spec.podSets[0].topologyRequest.preferred: "example.com/rack": no Topology has a level of this label`
 	if err == nil || err.Error() != want {

@@ -14,13 +14,12 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Jobs converts the Workloads to jobs in creation order; time 0 is the first creation. levels maps
-// node labels to level names; nil keeps the labels.
+// Jobs converts the Workloads to jobs in creation order; time 0 is the first creation. Levels remain node labels.
 //
 // A job's duration is the time of its last admission, at its full size. An unfinished
-// Workload gets the median of those that ran at least as long, and is marked as Guessed. The notes
-// describe such adjustments. The error is an Errors.
-func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []string, err error) {
+// Workload gets the median of those that ran at least as long, and is marked as Guessed. TypedNotes
+// describes such adjustments. The error is an Errors.
+func (d *Dump) Jobs() (jobs []workloads.Job, err error) {
 	counted := d.workloadOwners()
 	d.Ignored = slices.DeleteFunc(d.Ignored, makesPods)
 	for _, o := range outermost(slices.Clone(d.manifests)) {
@@ -29,10 +28,11 @@ func (d *Dump) Jobs(levels map[string]string) (jobs []workloads.Job, notes []str
 		}
 	}
 	d.noteExpiry(false)
-	jobs, d.notes, err = d.workloadJobs(levels)
-	return jobs, d.notes.Strings(), err
+	jobs, d.notes, err = d.workloadJobs(nil)
+	return jobs, err
 }
 
+// workloadJobs takes the names of the levels by their node labels; nil keeps the labels.
 func (d *Dump) workloadJobs(levels map[string]string) (jobs []workloads.Job, notes notice.List, err error) {
 	b := &jobBuilder{dump: d, levels: levels, doubts: map[doubt][]string{}}
 	d.lags = lags{}

@@ -37,11 +37,10 @@ const (
 
 // Manifests holds the jobs and budgets converted from a dump's manifests.
 type Manifests struct {
-	Jobs     []workloads.Job // in the order of submission, then of the files
-	Budgets  []workloads.Budget
-	Warnings []string // sentences
+	Jobs    []workloads.Job // in the order of submission, then of the files
+	Budgets []workloads.Budget
 
-	notes    notice.List // Warnings, typed
+	notes    notice.List
 	dump     *Dump
 	options  ManifestOptions
 	created  []time.Time // per job; zero without a creationTimestamp
@@ -71,7 +70,7 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	}
 	m.submit()
 	d.noteExpiry(false)
-	d.notes, m.Warnings = m.notes, m.notes.Strings()
+	d.notes = m.notes
 	return m, nil
 }
 

@@ -169,8 +169,8 @@ items:
 	if want := []Kind{{"Service", 1}}; !slices.Equal(d.Ignored, want) || !slices.Equal(d.NotModelled(), []string{"Deployment.spec.template.spec.containers.gpus"}) {
 		t.Errorf("ignored %v, not modelled %v", d.Ignored, d.NotModelled())
 	}
-	if !slices.Contains(m.Warnings, "2 pods of services never end") {
-		t.Error(m.Warnings)
+	if !slices.Contains(m.notes.Strings(), "2 pods of services never end") {
+		t.Error(m.notes.Strings())
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -270,6 +271,8 @@ func (f *Configuration) check(c *checker) {
 			}
 		}
 	}
+	// Newer releases add gates, so an unknown name is an error only if it is a near miss.
+	kueueGates := kueueversion.GateNames()
 	for _, name := range sortedKeys(f.FeatureGates) {
 		if !slices.Contains(kueueGates, name) && isTypo(name, kueueGates) {
 			c.fail(At("featureGates", name), "there is no such feature gate%s", text.Hint(name, kueueGates))

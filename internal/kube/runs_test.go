@@ -85,7 +85,7 @@ func historyOf(t *testing.T, d *Dump) (jobs, said string) {
 		}
 		list = append(list, text)
 	}
-	return strings.Join(list, "; "), fmt.Sprintln(demand.Notes, d.NotModelled())
+	return strings.Join(list, "; "), fmt.Sprintln(d.TypedNotes().Strings(), d.NotModelled())
 }
 
 func TestRunTimesComeFromEvidence(t *testing.T) {

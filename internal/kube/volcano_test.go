@@ -83,7 +83,7 @@ func TestMPIJobWithALateLauncherNeedsAMinimum(t *testing.T) {
 	const roles = "launcherCreationPolicy: WaitForWorkersReady, mpiReplicaSpecs: {Launcher: {TEMPLATE}, Worker: {TEMPLATE}}"
 	for spec, warns := range map[string]bool{roles: true, roles + ", runPolicy: {schedulingPolicy: {minAvailable: 1}}": false} {
 		m, _ := mustMake(t, document("kubeflow.org/v2beta1", "MPIJob", "name: m", "{"+spec+"}"), ManifestOptions{Duration: hour})
-		if got := strings.Join(m.Warnings, "; "); strings.Contains(got, "minAvailable") != warns {
+		if got := strings.Join(m.notes.Strings(), "; "); strings.Contains(got, "minAvailable") != warns {
 			t.Errorf("%s: warnings %q", spec, got)
 		}
 	}

@@ -51,8 +51,6 @@ type Host struct {
 
 // NodeState is the state of a node in a watch event.
 type NodeState struct {
-	Hostname    string
-	Cordoned    bool
 	Allocatable Amounts
 }
 
@@ -255,10 +253,7 @@ func (t *topologySlice) hosts() (hosts []Host, ok bool) {
 func readNode(s sighting) error {
 	var o struct {
 		Metadata Metadata `yaml:"metadata"`
-		Spec     struct {
-			Unschedulable bool `yaml:"unschedulable"`
-		} `yaml:"spec"`
-		Status struct {
+		Status   struct {
 			Allocatable map[string]string `yaml:"allocatable"`
 			Conditions  []Condition       `yaml:"conditions"`
 		} `yaml:"status"`
@@ -266,7 +261,7 @@ func readNode(s sighting) error {
 	if err := s.decode(&o, &o.Metadata, &o.Status.Conditions); err != nil {
 		return err
 	}
-	s.Node = &NodeState{Hostname: s.Labels[hostname], Cordoned: o.Spec.Unschedulable, Allocatable: Amounts{}}
+	s.Node = &NodeState{Allocatable: Amounts{}}
 	for _, name := range sortedKeys(o.Status.Allocatable) {
 		if labels.IsGPU(name) {
 			s.Node.Allocatable[name] = o.Status.Allocatable[name]

@@ -53,7 +53,7 @@ func TestWorkOfEachHistory(t *testing.T) {
 		if err := d.Add("w.yaml", strings.NewReader(workloadWith("a", c.status, c.conditions...)+others)); err != nil {
 			t.Fatal(err)
 		}
-		jobs, _, err := d.Jobs(nil)
+		jobs, err := d.Jobs()
 		if err != nil {
 			t.Fatal(err)
 		}
