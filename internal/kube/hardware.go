@@ -29,9 +29,8 @@ func (d *Dump) RestoreHardware(logStart LogStart) notice.List {
 		node := &item.T
 
 		ready := condition(node.Status.Conditions, "Ready")
-		isUnready := ready.Status != "" && ready.Status != "True"
 		since, unknown := time.Parse(time.RFC3339, ready.LastTransitionTime)
-		isDated := isUnready && unknown == nil
+		isDated := !node.IsReady() && unknown == nil
 		if isDated && logStart != nil && since.Before(logStart()) {
 			continue
 		}
@@ -43,7 +42,7 @@ func (d *Dump) RestoreHardware(logStart LogStart) notice.List {
 			lostGPUs[item.Name] += lost / topology.Milli
 		}
 
-		if node.Spec.Unschedulable || isUnready {
+		if node.Spec.Unschedulable || !node.IsReady() {
 			closed = append(closed, item.Name)
 		}
 		node.Spec.Unschedulable = false

@@ -306,13 +306,17 @@ func nameInKey(key string) string {
 	return name
 }
 
+// IsReady is also true for a node without the condition Ready.
+func (n *Node) IsReady() bool {
+	status := condition(n.Status.Conditions, "Ready").Status
+	return status == "" || status == "True"
+}
+
 func (d *Dump) notReadyNodes() map[string]time.Time {
 	since := map[string]time.Time{}
 	for i := range d.Nodes {
-		for _, c := range d.Nodes[i].T.Status.Conditions {
-			if c.Type == "Ready" && c.Status != "True" {
-				since[d.Nodes[i].Name] = parseTime(c.LastTransitionTime)
-			}
+		if n := &d.Nodes[i]; !n.T.IsReady() {
+			since[n.Name] = parseTime(condition(n.T.Status.Conditions, "Ready").LastTransitionTime)
 		}
 	}
 	return since
@@ -345,7 +349,7 @@ func (d *Dump) nodeNow(n *Item[Node]) stuck.Node {
 		now.Taints = append(now.Taints, topology.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
 	}
 	switch {
-	case slices.ContainsFunc(n.T.Status.Conditions, func(c Condition) bool { return c.Type == "Ready" && c.Status != "True" }):
+	case !n.T.IsReady():
 		now.Closed = "is not ready"
 	case n.T.Spec.Unschedulable:
 		now.Closed = "is cordoned"

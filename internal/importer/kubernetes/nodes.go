@@ -18,7 +18,7 @@ func (im *importer) readNodes() error {
 			im.noticeName(notice.KindNotImported, "nodes-left-out", "node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
 			continue
 		}
-		if !ready(&n.T) {
+		if !n.T.IsReady() {
 			im.noticeName(notice.KindNotImported, "nodes-left-out", "node is not ready (%s): it is left out", "nodes are not ready (%s): they are left out", n.Name)
 			continue
 		}
@@ -32,17 +32,7 @@ func (im *importer) readNodes() error {
 }
 
 func (im *importer) schedulable(n *kube.Item[kube.Node]) bool {
-	return !n.T.Spec.Unschedulable && ready(&n.T)
-}
-
-// ready treats a node without a Ready condition as ready.
-func ready(n *kube.Node) bool {
-	for _, c := range n.Status.Conditions {
-		if c.Type == "Ready" {
-			return c.Status == "True"
-		}
-	}
-	return true
+	return !n.T.Spec.Unschedulable && n.T.IsReady()
 }
 
 func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
