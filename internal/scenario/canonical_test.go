@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"reflect"
 	"testing"
 )
 
@@ -33,6 +34,13 @@ type (
 		A      int32
 	}
 )
+
+// canonical returns the encoding that canonicalHash sums.
+func canonical(v any) []byte {
+	c := canonicalEncoder{fields: map[reflect.Type][]canonicalField{}}
+	c.write(reflect.ValueOf(v))
+	return c.b
+}
 
 func form(v any) string { return string(canonical(v)) }
 

@@ -34,8 +34,7 @@ func withIdleGPUsLent(f *file.File, c *sim.Config, cluster *clusters.Cluster, qu
 	unowned.Defaults = slices.Clone(queues.Defaults)
 	limits := map[string][]quota.FlavorQuota{}
 	for _, q := range queues.Queues {
-		hasNoQuota := slices.ContainsFunc(queues.Defaults, func(d hardware.DefaultQuota) bool { return d.Name == q.Name })
-		if runsOnIdleGPUs(f, q.Name) && !hasNoQuota {
+		if runsOnIdleGPUs(f, q.Name) && !queues.HasDefault(q.Name) {
 			unowned.Defaults = append(unowned.Defaults, hardware.DefaultQuota{Name: q.Name})
 			limits[q.Name] = q.Resolved()[0].Flavors
 		}

@@ -160,7 +160,7 @@ func physicalGPUs(counts map[slice]int64) int64 {
 
 // subtractForeign takes the requests of pods outside Kueue from their nodes for the whole run.
 func (im *importer) subtractForeign(pods []workloads.PodSet) {
-	workload.NameNVIDIA([]workloads.Job{{PodSets: pods}})
+	workload.NameNVIDIA(pods)
 	var count int
 	var gpus int64
 	for i := range pods {

@@ -79,7 +79,7 @@ func isGPUService(j *workloads.Job) bool {
 
 func servicePod(j *workloads.Job, set int, node string) file.ServicePod {
 	named := []workloads.PodSet{j.PodSets[set]}
-	workload.NameNVIDIA([]workloads.Job{{PodSets: named}})
+	workload.NameNVIDIA(named)
 	request := named[0].Request
 	pod := file.ServicePod{Job: j.ID, Node: node, CPU: file.Milli(request[topology.CPU]), Memory: file.Bytes(request[topology.Memory])}
 	for name, amount := range named[0].Extended {

@@ -85,7 +85,7 @@ func OutagesInWords(events string) string {
 	type outage struct{ nodes, state string }
 	var outages []outage
 	for _, event := range list.Node.Content {
-		field := func(name string) string { return Or(decode.Child(event, name), yaml.Node{}).Value }
+		field := func(name string) string { return childText(event, name) }
 		o := outage{nodes: cmp.Or(field("node"), field("nodes"), field("domain")), state: outOfService[field("do")]}
 		if o.nodes == "" || o.state == "" || decode.Child(event, "selector") != nil {
 			return ""

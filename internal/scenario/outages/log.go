@@ -66,7 +66,7 @@ func Read(given *file.Failures, cluster *clusters.Cluster, files *stage.Files, r
 	slices.SortStableFunc(out.Outages, func(a, b sim.Outage) int { return cmp.Compare(a.From, b.From) })
 	out.Copies = copiesOf(slots, cluster)
 	log.period = out.Period
-	describeLog(given, log, out, r)
+	describeLog(given, out, r)
 	return out, log
 }
 
@@ -139,7 +139,7 @@ func copiesOf(slots int, cluster *clusters.Cluster) (copies [][]int32) {
 	return copies
 }
 
-func describeLog(given *file.Failures, log *Log, out *sim.OutageLog, r *stage.Report) {
+func describeLog(given *file.Failures, out *sim.OutageLog, r *stage.Report) {
 	const nodeDays = 1000
 	slots := len(out.Copies[0])
 	rate := nodeDays * float64(len(out.Outages)) / float64(slots) / (float64(out.Period) / float64(demand.Day))

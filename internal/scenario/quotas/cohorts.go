@@ -136,7 +136,7 @@ func resolveCohort(p decode.Path, given *file.Cohort, flavors []file.Flavor, gpu
 		refuseLimits(p, "a cohort without a parent", given.BorrowingLimit, given.LendingLimit, r)
 	}
 	if given.ResourceGroups != nil {
-		noShortForm(p, "resourceGroups", given.Quota, given.BorrowingLimit, given.LendingLimit, r)
+		noShortForm(p, given.Quota, given.BorrowingLimit, given.LendingLimit, r)
 		c.Groups = resolveGroups(p.To("resourceGroups"), given.ResourceGroups, quotaOwner{given.Parent == "", false}, flavors, gpuResource, r)
 		return c
 	}

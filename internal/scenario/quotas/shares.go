@@ -50,8 +50,7 @@ func divideGain(queues *Queues, shares map[string]float64, r *stage.Report) {
 	var all, weights float64
 	for i := range queues.Queues {
 		q := &queues.Queues[i]
-		hasDefault := slices.ContainsFunc(queues.Defaults, func(d hardware.DefaultQuota) bool { return d.Name == q.Name })
-		if hasDefault || queues.isFixed(q.Name) {
+		if queues.HasDefault(q.Name) || queues.isFixed(q.Name) {
 			continue
 		}
 		if slices.Contains(queues.onIdleGPUs, i) { // its limit grows in proportion, and takes nothing from the others

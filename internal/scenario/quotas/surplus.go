@@ -1,8 +1,6 @@
 package quotas
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
@@ -70,8 +68,7 @@ func (s supply) statedGrants() (grants []grant) {
 
 	for i := range s.queues.Queues {
 		q := &s.queues.Queues[i]
-		isDefault := slices.ContainsFunc(s.queues.Defaults, func(d hardware.DefaultQuota) bool { return d.Name == q.Name })
-		if !q.Stopped && !isDefault {
+		if !q.Stopped && !s.queues.HasDefault(q.Name) {
 			add(q, false)
 		}
 	}

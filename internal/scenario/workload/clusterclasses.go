@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/tier"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -113,7 +114,8 @@ func (c *ClusterClasses) Gives(name string, j *workloads.Job) bool {
 
 // applyImported gives the jobs the classes of a cluster. isOtherLog is false for the cluster's own history, which says what its pods have.
 func (classes priorityClasses) applyImported(jobs *joblist.List, isOtherLog bool, r *stage.Report) (concernsJobs bool) {
-	cluster := NewClusterClasses(classes, templatesOf(jobs))
+	log := sim.Config{Source: jobs}
+	cluster := NewClusterClasses(classes, log.DistinctTemplates())
 	cluster.note(jobs, r)
 
 	var valuesOfWorkloads []int32
@@ -169,7 +171,7 @@ func (c *ClusterClasses) valuesOnlyOfWorkloads() (values []int32) {
 // deleted, and manifests may leave some to another repository.
 func (c *ClusterClasses) note(jobs *joblist.List, r *stage.Report) {
 	var unknown, defaults []string
-	for j := range templatesOf(jobs) {
+	for _, j := range jobs.DistinctTemplates() {
 		row := c.classesOf(j)
 		unknown = append(unknown, row.unknown...)
 		if row.isDefault && c.decides(j, row) {

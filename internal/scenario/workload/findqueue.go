@@ -10,9 +10,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 	"github.com/gangplan/gangplan/sim/quota"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -125,15 +125,9 @@ func (c *jobChecker) queueOfUnrouted() string {
 		return file.DefaultQueue
 	}
 
-	gpus := func(q quota.Queue) (nominal int64) {
-		for _, group := range q.Resolved() {
-			for _, flavor := range group.Flavors {
-				nominal += flavor.Quota[topology.GPU].Nominal
-			}
-		}
-		return nominal
+	largestFirst := func(a, b quota.Queue) int {
+		return cmp.Or(cmp.Compare(quotas.GPUsOf(&b), quotas.GPUsOf(&a)), cmp.Compare(a.Name, b.Name))
 	}
-	largestFirst := func(a, b quota.Queue) int { return cmp.Or(cmp.Compare(gpus(b), gpus(a)), cmp.Compare(a.Name, b.Name)) }
 	return slices.MinFunc(c.tree.Queues, largestFirst).Name
 }
 

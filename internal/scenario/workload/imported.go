@@ -92,19 +92,17 @@ func (c *jobChecker) namespaceAsQueue(namespace string) string {
 
 // NameNVIDIA makes explicit that the unnamed GPUs of Kubernetes objects are nvidia.com/gpu. That
 // matters only in a scenario whose resources.gpu is another resource.
-func NameNVIDIA(jobs []workloads.Job) {
-	for i := range jobs {
-		for k := range jobs[i].PodSets {
-			s := &jobs[i].PodSets[k]
-			n := s.Request[topology.GPU] / topology.Milli
-			for name, amount := range s.Extended {
-				if clusters.IsWholeGPU(name) {
-					n -= amount
-				}
+func NameNVIDIA(sets []workloads.PodSet) {
+	for i := range sets {
+		s := &sets[i]
+		n := s.Request[topology.GPU] / topology.Milli
+		for name, amount := range s.Extended {
+			if clusters.IsWholeGPU(name) {
+				n -= amount
 			}
-			if n > 0 {
-				s.Extended = lists.Merged(map[string]int64{topology.GPU.String(): n}, s.Extended)
-			}
+		}
+		if n > 0 {
+			s.Extended = lists.Merged(map[string]int64{topology.GPU.String(): n}, s.Extended)
 		}
 	}
 }

@@ -1,19 +1,13 @@
 package workload
 
 import (
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 )
 
 // spellModels gives the GPU models that jobs accept the names that the nodes have.
 func spellModels(jobs *joblist.List, cluster *clusters.Cluster) {
-	var names []string
-	for s := range distinctPodSets(jobs) {
-		for _, name := range s.Models {
-			names = lists.AppendNew(names, name)
-		}
-	}
+	names := namedModels(jobs)
 	if names == nil {
 		return
 	}

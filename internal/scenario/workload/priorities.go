@@ -26,12 +26,9 @@ func hasBarePriorities(jobs *joblist.List) bool {
 
 // forbidPreemption gives every job the preemptionPolicy Never.
 func forbidPreemption(jobs *joblist.List, r *stage.Report) {
-	jobs.Transform(func(part []workloads.Job) bool {
-		for i := range part {
-			part[i].NoPreempt = true
-		}
-		return true
-	})
+	for _, j := range jobs.Edit() {
+		j.NoPreempt = true
+	}
 	n := notice.Assumption(PrioritiesOrder, "the log's priorities order the jobs and evict none")
 	r.Assumptions.Add(n.Weighing(notice.MayChange))
 }
