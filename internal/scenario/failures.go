@@ -38,10 +38,9 @@ func readFailures(given *file.Failures, cluster *clusters.Cluster, files *stage.
 		r.Fail(p, "missing: expected meanUptime and meanRepair, or trace")
 	}
 	refuseLogOptions(given, r)
-	above := cluster.Levels[:cluster.HostLevel()]
 	for _, name := range slices.Sorted(maps.Keys(given.Levels)) {
 		level := cluster.LevelAboveHost(p.To("levels", name), name, r)
-		if rate := given.Levels[name]; slices.Contains(above, name) {
+		if rate := given.Levels[name]; level >= 0 {
 			failures.Rates = append(failures.Rates, failureRateOf(p.To("levels", name), &rate, level, cluster, r))
 		}
 	}

@@ -15,9 +15,6 @@ const formerDefaults notice.Code = "former-defaults"
 
 // noteOnFormerDefaults says what an upgraded scenario would get as gangplan/v1, if that could change its results.
 func (s *Scenario) noteOnFormerDefaults() notice.List {
-	if s.file == nil {
-		return nil
-	}
 	var gains []string
 	for _, fact := range s.file.Facts.Only(notice.FactFormerDefault) {
 		if gain := s.gainWithout(fact); gain != "" {

@@ -2,7 +2,6 @@ package kubernetes
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -350,9 +349,6 @@ func holderOf(j *liveJob, nodes map[string]int32) moment.Holder {
 func (im *Import) completeNodes(m *moment.Moment, live []*liveJob) (map[string]int32, error) {
 	cluster := m.Config.Cluster
 	nodes, index := slices.Clone(cluster.Nodes), clusters.NodeIndex(cluster)
-	if len(nodes) == 0 {
-		return nil, errors.New("no node is schedulable")
-	}
 	labels := map[string]map[string]string{}
 	for _, n := range im.Present.Nodes {
 		labels[n.Name] = n.Labels
