@@ -196,7 +196,7 @@ func (im *Import) decidingPolicies() []*scenario.PolicyChoice {
 		return []*scenario.PolicyChoice{today}
 	}
 
-	if slices.ContainsFunc(im.File.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" }) {
+	if im.File.UsesTopology() {
 		kueue = cmp.Or(labelled("gang-topology"), kueue)
 	}
 	return []*scenario.PolicyChoice{kueue, today}

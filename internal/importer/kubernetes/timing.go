@@ -1,7 +1,6 @@
 package kubernetes
 
 import (
-	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -43,7 +42,7 @@ func (im *importer) readTiming() {
 	case lags.Ready != nil:
 		// The work then runs from PodsReady to Finished, which both follow the pods by about a second.
 		steps := preset.ReadyLag
-		if slices.ContainsFunc(im.file.Flavors, func(f file.Flavor) bool { return f.TopologyName != "" }) {
+		if im.file.UsesTopology() {
 			steps += preset.Ungate
 		}
 		timing.Start.Median = beyond(*lags.Ready, steps)
