@@ -22,7 +22,7 @@ func dumpCommand(settled *site.Site) []string {
 	}
 
 	words := []string{"cluster", "dump"}
-	if slices.Contains([]string{"", scenario.Batch, "slurm"}, settled.Scheduler.Value) {
+	if slices.Contains([]string{"", scenario.Batch, "slurm"}, settled.Scheduler.Policy) {
 		words = append(words, "--slurm")
 	}
 	return append(nextCommand(append(words, "--out", unusedName("dump"))...), "# use it in place of the log")

@@ -44,11 +44,11 @@ func TestEveryWayToAskHasTheSameSite(t *testing.T) {
 			expectOneAnswer(t, clusters...)
 		}
 
-		found := facts[0].answer
-		if got, want := found.Quotas.Value == "a=12,b=8", log.HasWaits && log.HasQuotas; got != want {
+		found := facts[0].answer.Shown
+		if got, want := found.Quotas == "a=12,b=8", log.HasWaits && log.HasQuotas; got != want {
 			t.Errorf("quotas = %+v, want them found: %t", found.Quotas, want)
 		}
-		if got, want := found.Pools.Source == site.Shown, log.IsSacct && log.HasTwoKinds; got != want {
+		if got, want := found.Pools != "", log.IsSacct && log.HasTwoKinds; got != want {
 			t.Errorf("pools = %+v, want them found: %t", found.Pools, want)
 		}
 	})

@@ -55,8 +55,8 @@ func TestATierRunsBeyondTheQuotas(t *testing.T) {
 	} {
 		s := settle(t.Context(), t, c.log, Options{Policy: c.policy, Quotas: c.quotas})
 		idle := queuesOnIdleGPUs(s)
-		if s.BeyondQuotas != c.want || (len(idle) == 1) != (c.want != "") {
-			t.Errorf("%s: tier = %q in %d queues, want %q; rejection = %q", c.name, s.BeyondQuotas, len(idle), c.want, s.LacksPreemption)
+		if s.Shown.BeyondQuotas != c.want || (len(idle) == 1) != (c.want != "") {
+			t.Errorf("%s: tier = %q in %d queues, want %q; rejection = %q", c.name, s.Shown.BeyondQuotas, len(idle), c.want, s.Shown.LacksPreemption)
 			continue
 		}
 		for _, q := range idle {
@@ -92,8 +92,8 @@ func TestWhoSparesATier(t *testing.T) {
 func TestTheLimitsThatVictimsHideAreFound(t *testing.T) {
 	log := strings.Replace(scavengingIn("a"), "job_id,queue,partition,priority", "job_id,queue,qos,priority", 1)
 	s := settle(t.Context(), t, log, Options{Policy: "slurm"})
-	if !slices.Contains(strings.Split(s.Quotas.Value, ","), "a=8") || s.BeyondQuotas != "QOS scavenge" {
-		t.Errorf("quotas = %q beside the tier %q, want a=8 beside QOS scavenge", s.Quotas.Value, s.BeyondQuotas)
+	if !slices.Contains(strings.Split(s.Shown.Quotas, ","), "a=8") || s.Shown.BeyondQuotas != "QOS scavenge" {
+		t.Errorf("quotas = %q beside the tier %q, want a=8 beside QOS scavenge", s.Shown.Quotas, s.Shown.BeyondQuotas)
 	}
 }
 
@@ -108,8 +108,8 @@ func TestTheLimitsThatTheWaitsOfVictimsMakeUpForAreFound(t *testing.T) {
 	}
 
 	s := settle(t.Context(), t, dailyAttempts(rows...), Options{Policy: "gang-topology"})
-	if !slices.Contains(strings.Split(s.Quotas.Value, ","), "a=8") || s.BeyondQuotas != "queue low" {
-		t.Errorf("quotas = %q beside the tier %q, want a=8 beside queue low", s.Quotas.Value, s.BeyondQuotas)
+	if !slices.Contains(strings.Split(s.Shown.Quotas, ","), "a=8") || s.Shown.BeyondQuotas != "queue low" {
+		t.Errorf("quotas = %q beside the tier %q, want a=8 beside queue low", s.Shown.Quotas, s.Shown.BeyondQuotas)
 	}
 }
 
@@ -129,8 +129,8 @@ func TestTheOrderOfVictims(t *testing.T) {
 		{"the default, stated", "slurm", []string{"slurm.preemption.youngestFirst=false"}, false},
 	} {
 		s := settle(t.Context(), t, youngestFirstLog, Options{Policy: c.policy, Quotas: "none"}, c.sets...)
-		if !s.Base.HasTiers() || (s.DiscardsMore != "") != c.doubts {
-			t.Errorf("%s: tiers = %v and doubt = %q, want true and %v", c.name, s.Base.HasTiers(), s.DiscardsMore, c.doubts)
+		if !s.Base.HasTiers() || (s.Shown.DiscardsMore != "") != c.doubts {
+			t.Errorf("%s: tiers = %v and doubt = %q, want true and %v", c.name, s.Base.HasTiers(), s.Shown.DiscardsMore, c.doubts)
 		}
 	}
 }

@@ -3,6 +3,7 @@ package site
 import (
 	"context"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 )
 
@@ -23,9 +24,9 @@ func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, err
 		if err != nil {
 			return nil, err
 		}
-		facts.PodGPUs = shown.PodGPUs
+		facts.Shown.PodGPUs = shown.PodGPUs
 		if !after.PlacesPods(before.Scheduler) { // a change of placement is replayed as it is written
-			facts.Packing = shown.Packing
+			facts.Shown.Packing = shown.Packing
 		}
 	}
 
@@ -40,18 +41,18 @@ func ForChange(ctx context.Context, o Options, after *manifests.Set) (*Site, err
 }
 
 // shownBefore settles the site as any other command does with these manifests. It shares the reading of the log.
-func shownBefore(ctx context.Context, o Options, shared *reading) (Facts, error) {
+func shownBefore(ctx context.Context, o Options, shared *reading) (notice.Inferred, error) {
 	if !shared.input.Generated.Config.HasRecordedWaits() {
-		return Facts{}, nil
+		return notice.Inferred{}, nil
 	}
 	o.Use = ForBacktest // every flag describes the site
 	r, invalid := read(&o, shared.root)
 	if invalid != nil { // the review reports that with the file and the line
-		return Facts{}, nil
+		return notice.Inferred{}, nil
 	}
 	today, err := r.settle(ctx, statedFacts(&o, r.log))
 	if err != nil {
-		return Facts{}, err
+		return notice.Inferred{}, err
 	}
-	return today.facts, nil
+	return today.facts.Shown, nil
 }

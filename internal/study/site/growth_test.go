@@ -33,8 +33,8 @@ func TestTheQuotasOfALogGrowWithItsNodes(t *testing.T) {
 func TestInitInfersTheSiteWithoutItsWhatIfs(t *testing.T) {
 	for _, whatIf := range []string{"outage=3@0h+900h", "borrowing=true", "queues[a].quota.gpu=16"} {
 		s := settle(t.Context(), t, limitedLog, Options{Purpose: Purpose{Use: ForInit}}, whatIf)
-		if want := (Fact[string]{"a=8,b=32", Shown}); s.Quotas != want {
-			t.Errorf("%s: quotas = %+v, want %+v", whatIf, s.Quotas, want)
+		if want := "a=8,b=32"; s.Shown.Quotas != want {
+			t.Errorf("%s: quotas = %+v, want %+v", whatIf, s.Shown.Quotas, want)
 		}
 	}
 }

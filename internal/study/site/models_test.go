@@ -41,9 +41,9 @@ func settleLog(t *testing.T, log, nodes string, o Options) *Site {
 
 func TestALogShowsQuotasByModel(t *testing.T) {
 	s := settleOnNodes(t, nodesOfTwoModels, 2, Options{})
-	want := Fact[string]{"x/a100=16,x/h100=8,y/a100=16,y/h100=24", Shown}
-	if s.Quotas != want || s.WaitedAt != "x/h100=8" {
-		t.Errorf("quotas = %+v, of which jobs waited at %q, want %+v and x/h100=8", s.Quotas, s.WaitedAt, want)
+	want := "x/a100=16,x/h100=8,y/a100=16,y/h100=24"
+	if s.Shown.Quotas != want || s.Shown.WaitedAt != "x/h100=8" {
+		t.Errorf("quotas = %+v, of which jobs waited at %q, want %+v and x/h100=8", s.Shown.Quotas, s.Shown.WaitedAt, want)
 	}
 }
 
@@ -64,8 +64,8 @@ func TestOnlySeveralModelsGetFlavorsAndModelQuotas(t *testing.T) {
 
 func TestInferredBorrowingIsWithinEachModel(t *testing.T) {
 	s := settleOnNodes(t, nodesOfTwoModels, 0, Options{Quotas: "x/h100=8,y/h100=8,x/a100=8,y/a100=8"})
-	if !s.Borrowing.Value || len(s.Base.Cohorts) != 1 || !s.Base.Cohorts[0].ByModel {
-		t.Fatalf("borrowing = %+v in the cohorts %+v, want one with byModel", s.Borrowing, s.Base.Cohorts)
+	if !s.Shown.Borrowing || len(s.Base.Cohorts) != 1 || !s.Base.Cohorts[0].ByModel {
+		t.Fatalf("borrowing = %+v in the cohorts %+v, want one with byModel", s.Shown.Borrowing, s.Base.Cohorts)
 	}
 	if plain := lists.Find(s.Base.Queues, func(q *file.Queue) bool { return q.Name == "x" }); plain.Cohort != "" || plain.Quota != nil {
 		t.Errorf("plain queue = %+v, want no cohort and no quota", plain)
@@ -81,8 +81,8 @@ func TestTooLongWaitsOnOneModelHideNoQuotaOfAnother(t *testing.T) {
 		log += fmt.Sprintf("%d,0,2,32,y,a100\n%[1]d,0,2,8,z,a100\n", 24*day+16)
 	}
 
-	if s := settleLog(t, log, nodesOfTwoModels, Options{}); s.WaitedAt != "x/h100=8" {
-		t.Errorf("quotas = %+v, of which jobs waited at %q, want x/h100=8", s.Quotas, s.WaitedAt)
+	if s := settleLog(t, log, nodesOfTwoModels, Options{}); s.Shown.WaitedAt != "x/h100=8" {
+		t.Errorf("quotas = %+v, of which jobs waited at %q, want x/h100=8", s.Shown.Quotas, s.Shown.WaitedAt)
 	}
 }
 
@@ -102,8 +102,8 @@ func TestOneStatedQuotaKeepsTheOthersOfTheLog(t *testing.T) {
 		"x=32,y=32": "",
 	} {
 		s := settleOnNodes(t, nodesOfTwoModels, 2, Options{Quotas: stated})
-		if s.CompletedQuotas != want || record.LeavesModelsUnlimited(s.Base.Queues) {
-			t.Errorf("%s: quotas = %q in %s, want %q", stated, s.CompletedQuotas, file.Inline(s.Base.Queues), want)
+		if s.Shown.Quotas != want || record.LeavesModelsUnlimited(s.Base.Queues) {
+			t.Errorf("%s: quotas = %q in %s, want %q", stated, s.Shown.Quotas, file.Inline(s.Base.Queues), want)
 		}
 	}
 }

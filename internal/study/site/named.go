@@ -3,6 +3,7 @@ package site
 import (
 	"context"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/manifests"
 )
 
@@ -30,7 +31,8 @@ func (r *reading) withNamedManifests(ctx context.Context, stated Facts) (Facts, 
 	if err != nil {
 		return stated, err
 	}
-	shown := today.facts
-	stated.PodGPUs, stated.Packing, stated.MayPack, stated.Start = shown.PodGPUs, shown.Packing, shown.MayPack, shown.Start
+	shown := today.facts.Shown
+	stated.Shown = notice.Inferred{PodGPUs: shown.PodGPUs, Packing: shown.Packing, MayPack: shown.MayPack}
+	stated.Start = today.facts.Start
 	return stated, nil
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"strconv"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -16,7 +15,9 @@ func inferPods(ctx context.Context, c *cluster) (*cluster, error) {
 		return c, nil
 	}
 
-	smaller, err := c.with(ctx, notice.Inferred{PodGPUs: strconv.FormatInt(size, 10)})
+	shown := c.facts.Shown
+	shown.PodGPUs = strconv.FormatInt(size, 10)
+	smaller, err := c.with(ctx, shown)
 	if err != nil {
 		return nil, err
 	}
@@ -31,10 +32,10 @@ func inferPods(ctx context.Context, c *cluster) (*cluster, error) {
 // setPods states the size of pods that the log shows, unless the user has stated one.
 func (c *cluster) setPods() error {
 	if file.Or(c.given.Workload.Gang, file.Gang{}).GPUsPerPod != 0 {
-		c.facts.PodGPUs = Fact[string]{}
+		c.facts.Shown.PodGPUs = ""
 	}
-	if c.facts.PodGPUs.Value == "" {
+	if c.facts.Shown.PodGPUs == "" {
 		return nil
 	}
-	return c.set("workload.gang.gpusPerPod", c.facts.PodGPUs.Value)
+	return c.set("workload.gang.gpusPerPod", c.facts.Shown.PodGPUs)
 }

@@ -50,7 +50,7 @@ func TestHostsShowPools(t *testing.T) {
 		{name: "a cut name", log: withHosts("b+"), hasNotice: true, borrowed: metrics.UnknownNodes},
 	} {
 		s := settle(t.Context(), t, c.log, c.options)
-		if s.Pools.Value != c.pools || s.OwnNodes.Value != "" || (s.UnusedHosts != "") != c.hasNotice {
+		if s.Shown.Pools != c.pools || s.Shown.OwnNodes != "" || (s.Shown.UnusedHosts != "") != c.hasNotice {
 			t.Errorf("%s: facts = %+v, want the pools %q and a notice: %t", c.name, s.Facts, c.pools, c.hasNotice)
 		}
 
@@ -70,8 +70,8 @@ func TestHostsShowPools(t *testing.T) {
 func TestStatedRulesKeepTheirIndexesAndWinOverPools(t *testing.T) {
 	const rules = `workload.rules=[{when: {partition: "y"}, set: {gpuModels: [gpu, "a[1]", "b[1-3]"]}}]`
 	s := settle(t.Context(), t, hostsLog("x|", "y|", 2), Options{}, rules)
-	if first := s.Base.Workload.Rules[0]; s.Pools.Value == "" || first.When.Partition != "y" {
-		t.Fatalf("pools = %q and first rule = %+v, want pools and the stated rule", s.Pools.Value, first)
+	if first := s.Base.Workload.Rules[0]; s.Shown.Pools == "" || first.When.Partition != "y" {
+		t.Fatalf("pools = %q and first rule = %+v, want pools and the stated rule", s.Shown.Pools, first)
 	}
 
 	resolved, err := s.Scenario()

@@ -54,8 +54,8 @@ func TestALogShowsPreemption(t *testing.T) {
 			logRow{"scavenge", "Completed", 0, 6, 12}), "slurm", false, true},
 	} {
 		s := settle(t.Context(), t, c.log, Options{Policy: c.policy})
-		if s.Base.HasTiers() != c.isFound || (s.LacksPreemption != "") != c.isRejected {
-			t.Errorf("%s: tiers = %v and rejection = %q, want %v and %v", c.name, s.Base.HasTiers(), s.LacksPreemption, c.isFound, c.isRejected)
+		if s.Base.HasTiers() != c.isFound || (s.Shown.LacksPreemption != "") != c.isRejected {
+			t.Errorf("%s: tiers = %v and rejection = %q, want %v and %v", c.name, s.Base.HasTiers(), s.Shown.LacksPreemption, c.isFound, c.isRejected)
 		}
 	}
 }
@@ -64,8 +64,8 @@ func TestARejectionAsksOnlyForQuotasThatAreNotStated(t *testing.T) {
 	log := attemptsLog(12, logRow{"scavenge", "Preempted", 0, 0, 5}, logRow{"gpu", "Completed", 1, 5, 6}, logRow{"scavenge", "Completed", 0, 6, 12})
 	for quotas, want := range map[string]bool{"": true, noQuotas: false} {
 		s := settle(t.Context(), t, log, Options{Policy: "slurm", Quotas: quotas})
-		if s.LacksPreemption == "" || strings.Contains(s.LacksPreemption, "--quotas") != want {
-			t.Errorf("quotas %q: rejection = %q, want one that asks for --quotas = %v", quotas, s.LacksPreemption, want)
+		if s.Shown.LacksPreemption == "" || strings.Contains(s.Shown.LacksPreemption, "--quotas") != want {
+			t.Errorf("quotas %q: rejection = %q, want one that asks for --quotas = %v", quotas, s.Shown.LacksPreemption, want)
 		}
 	}
 }
@@ -73,8 +73,8 @@ func TestARejectionAsksOnlyForQuotasThatAreNotStated(t *testing.T) {
 func TestInferredTiersGetTheirClassesAndAPreemptingScheduler(t *testing.T) {
 	s := settle(t.Context(), t, preemptingLog, Options{})
 	want := map[string]file.PriorityClass{"scavenge": {Value: -1}}
-	if !s.Base.HasTiers() || !maps.Equal(s.Base.PriorityClasses, want) || s.Scheduler.Value != scenario.PreemptingBatch {
-		t.Errorf("classes = %v under %s, want %v under slurm", s.Base.PriorityClasses, s.Scheduler.Value, want)
+	if !s.Base.HasTiers() || !maps.Equal(s.Base.PriorityClasses, want) || s.Scheduler.Policy != scenario.PreemptingBatch {
+		t.Errorf("classes = %v under %s, want %v under slurm", s.Base.PriorityClasses, s.Scheduler.Policy, want)
 	}
 }
 
@@ -86,7 +86,7 @@ func TestInferredTiersKeepTheirColumn(t *testing.T) {
 	s := settle(t.Context(), t, log, Options{})
 	want := map[string]file.PriorityClass{"normal": {Value: -1, Column: "partition"}}
 	if !s.Base.HasTiers() || !maps.Equal(s.Base.PriorityClasses, want) {
-		t.Errorf("classes = %v with the rejection %q, want %v", s.Base.PriorityClasses, s.LacksPreemption, want)
+		t.Errorf("classes = %v with the rejection %q, want %v", s.Base.PriorityClasses, s.Shown.LacksPreemption, want)
 	}
 }
 
@@ -116,8 +116,8 @@ func TestStatedSettingsThatLackTheLogsPreemption(t *testing.T) {
 		{"strays", attemptsLog(9, victimRow, preemptorRow, rerunRow), "slurm", nil, false},
 	} {
 		s := settleAsAsked(t.Context(), t, c.log, Options{Policy: c.policy}, c.sets...)
-		if (s.LacksPreemption != "") != c.want {
-			t.Errorf("%s: lack of preemption = %q, want one = %v", c.name, s.LacksPreemption, c.want)
+		if (s.Shown.LacksPreemption != "") != c.want {
+			t.Errorf("%s: lack of preemption = %q, want one = %v", c.name, s.Shown.LacksPreemption, c.want)
 		}
 	}
 }

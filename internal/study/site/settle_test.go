@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -96,21 +97,21 @@ func TestALogShowsWhatNobodyHasStated(t *testing.T) {
 		{"neither placement", unclearLog, Options{Policy: "per-pod"}, notice.Inferred{MayPack: true}},
 	} {
 		s := settle(t.Context(), t, c.log, c.options)
-		if stored := s.Base.Facts.Inferred(); s.inferred() != c.want || stored != c.want {
-			t.Errorf("%s: inferred %+v, stored %+v, want %+v", c.name, s.inferred(), stored, c.want)
+		if stored := s.Base.Facts.Inferred(); s.Shown != c.want || stored != c.want {
+			t.Errorf("%s: inferred %+v, stored %+v, want %+v", c.name, s.Shown, stored, c.want)
 		}
 	}
 }
 
-func TestEachFactHasItsSource(t *testing.T) {
+func TestStatedFactsAreKeptApartFromShownOnes(t *testing.T) {
 	s := settle(t.Context(), t, limitedLog, Options{Policy: "backfill"})
-	if s.Scheduler.Source != Stated || s.Quotas.Source != Shown || s.Start.Source != Shown || s.Packing.Source != Assumed {
-		t.Errorf("%+v", s.Facts)
+	if s.Scheduler.Source != scenario.Stated || s.StatedQuotas != "" || s.Shown.Quotas == "" {
+		t.Errorf("facts = %+v, want a stated scheduler and shown quotas", s.Facts)
 	}
 
 	s = settle(t.Context(), t, limitedLog, Options{Quotas: "none"}, "workload.start=warm")
-	if s.Scheduler != (Fact[string]{"backfill", Assumed}) || s.Quotas.Source != Stated || s.Start.Source != Stated {
-		t.Errorf("%+v", s.Facts)
+	if s.Scheduler.IsKnown() || s.StatedQuotas != "none" || s.Shown.Quotas != "" || s.Start.Kind != "warm" {
+		t.Errorf("facts = %+v, want an assumed scheduler, and the stated quotas and start", s.Facts)
 	}
 }
 
@@ -203,8 +204,8 @@ func runsOfToday(t *testing.T, log, policy string, isOfPurchase bool) int {
 }
 
 func TestAPlainReplayTakesTheFlagsAsTheyAre(t *testing.T) {
-	if s := settleAsAsked(t.Context(), t, limitedLog, Options{Policy: "backfill"}); s.inferred() != (notice.Inferred{}) {
-		t.Errorf("inferred %+v", s.inferred())
+	if s := settleAsAsked(t.Context(), t, limitedLog, Options{Policy: "backfill"}); s.Shown != (notice.Inferred{}) {
+		t.Errorf("inferred %+v", s.Shown)
 	}
 }
 
@@ -242,10 +243,10 @@ func TestInferredQuotasActAsTheFlag(t *testing.T) {
 }
 
 func TestSettingsAreInferredUnderTheFieldToday(t *testing.T) {
-	if s := settle(t.Context(), t, strictLog, Options{}, "today=gang"); !s.StrictOrder.Value {
+	if s := settle(t.Context(), t, strictLog, Options{}, "today=gang"); !s.Shown.StrictOrder {
 		t.Errorf("facts = %+v, want strict order", s.Facts)
 	}
-	if s := settle(t.Context(), t, packedLog, Options{}, "today=per-pod"); !s.Packing.Value {
+	if s := settle(t.Context(), t, packedLog, Options{}, "today=per-pod"); !s.Shown.Packing {
 		t.Errorf("facts = %+v, want packing", s.Facts)
 	}
 }
@@ -270,7 +271,7 @@ func TestGuessedModelsChangeNoInferredFact(t *testing.T) {
 	}
 	s := settle(t.Context(), t, string(log), Options{Purpose: Purpose{Use: ForInit}},
 		"cluster.synthetic.racks=3", "cluster.synthetic.hosts=4", "workload.gang.gpusPerPod=1")
-	if want := "llm=48,speech=16,vision=32"; s.Quotas.Value != want {
-		t.Errorf("quotas = %q, want %q", s.Quotas.Value, want)
+	if want := "llm=48,speech=16,vision=32"; s.Shown.Quotas != want {
+		t.Errorf("quotas = %q, want %q", s.Shown.Quotas, want)
 	}
 }

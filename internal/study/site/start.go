@@ -23,23 +23,17 @@ type chosenStart struct {
 // setStart gives a log its start.
 func (c *cluster) setStart(ctx context.Context) (err error) {
 	if stated := c.given.Workload.Start; stated != "" {
-		c.facts.Start = Fact[backtest.Start]{backtest.Start{Kind: stated}, Stated}
+		c.facts.Start = backtest.Start{Kind: stated}
 		return nil
 	}
-	if !c.needsStart() { // withNamedManifests may have chosen one
-		c.evaluator.Base, err = c.facts.Start.Value.AddTo(c.evaluator.Base)
-		return err
-	}
 
-	start, err := c.chooseStart(ctx)
-	if err != nil {
-		return err
+	if c.needsStart() { // otherwise withNamedManifests may have chosen one
+		c.facts.Start, err = c.chooseStart(ctx)
+		if err != nil {
+			return err
+		}
 	}
-	c.facts.Start = Fact[backtest.Start]{start, Assumed}
-	if start.IsFromRecord {
-		c.facts.Start.Source = Shown
-	}
-	c.evaluator.Base, err = start.AddTo(c.evaluator.Base)
+	c.evaluator.Base, err = c.facts.Start.AddTo(c.evaluator.Base)
 	return err
 }
 
