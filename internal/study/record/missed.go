@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/audit"
-	"github.com/gangplan/gangplan/workloads"
 )
 
 // MissedWaiting says why the jobs of a scenario's log waited, for a run that matches it poorly. The notes have the same in words.
@@ -112,7 +111,7 @@ func RealP95(ctx context.Context, s *scenario.Scenario, today study.Outcome, sim
 // understatesWorkDelay reports whether the recorded waits, weighted by GPU time, are too long for a fair match with the work delay of a run.
 // The mean and the percentiles count jobs, and so can match although the large ones waited far longer.
 func understatesWorkDelay(s *scenario.Scenario, run *metrics.Run) bool {
-	recorded := waitByWork(s, func(_ int, j *workloads.Job) int64 { return j.RecordedQueueWait() })
+	recorded := recordedWaitByWork(s)
 	delay, isKnown := run.Metrics.Get(metrics.WorkDelay)
 	p := Pair{recorded, delay}
 	return isKnown && p.TooShort() && MatchOf(Error([]Pair{p})) == Poor

@@ -135,9 +135,8 @@ func victimsBy(column tier.Column, s *scenario.Scenario) *LowerTier {
 	return lower
 }
 
-// countsForTier reports whether a job has a recorded wait that enters the one of its tier.
-func countsForTier(s *scenario.Scenario, j *workloads.Job) bool {
-	return j.RecordedWait != 0 && isInWeeks(s, j) && isRanked(s.Config, j)
+func recordedWaitsByPriority(s *scenario.Scenario) map[int32][]float64 {
+	return recordedWaitsBy(s, func(job int) int32 { return s.Config.Template(job).Priority })
 }
 
 // recordedTiers is nil unless the jobs form tiers.
@@ -146,12 +145,7 @@ func recordedTiers(s *scenario.Scenario) *metrics.TierFigures {
 		return nil
 	}
 
-	waits := map[int32][]float64{}
-	for i := range s.Config.NumJobs() {
-		if j := s.Config.Job(i); countsForTier(s, &j) {
-			waits[j.Priority] = append(waits[j.Priority], float64(j.RecordedQueueWait())/1e9)
-		}
-	}
+	waits := recordedWaitsByPriority(s)
 	if len(waits) < 2 { // the other tiers are those of added jobs
 		return nil
 	}

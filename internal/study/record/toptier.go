@@ -27,12 +27,7 @@ func recordedTopTier(s *scenario.Scenario) *metrics.TierWait {
 	}
 	top := s.Tiers()[0]
 
-	var waits []float64
-	for i := range s.Config.NumJobs() {
-		if j := s.Config.Job(i); j.Priority == top.Priority && countsForTier(s, &j) {
-			waits = append(waits, float64(j.RecordedQueueWait())/1e9)
-		}
-	}
+	waits := recordedWaitsByPriority(s)[top.Priority]
 	if len(waits) < fewestTierJobs {
 		return nil
 	}

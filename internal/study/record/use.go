@@ -17,15 +17,9 @@ func Start(j *workloads.Job) (int64, bool) {
 
 // Use is what a log's recorded starts show of its cluster. No prediction reads it.
 type Use struct {
-	GPUs         float64   `json:"cluster_gpus"`
-	MonthlyPeaks []float64 `json:"monthly_peak_gpus"` // in each 30 days from the first submission
-	Outages      []Outage  `json:"outages"`
-}
-
-// An Outage is an hour or more in which less than 5 % of the GPUs were in use, while three jobs waited; see audit.OutagesOf.
-type Outage struct {
-	From float64 `json:"from_seconds"`
-	To   float64 `json:"to_seconds"`
+	GPUs         float64        `json:"cluster_gpus"`
+	MonthlyPeaks []float64      `json:"monthly_peak_gpus"` // in each 30 days from the first submission
+	Outages      []audit.Outage `json:"outages"`
 }
 
 // OutageSeconds returns the length of all outages.
@@ -49,7 +43,7 @@ func UseOf(s *scenario.Scenario) Use {
 	first, last := c.Job(0).Submit, c.Job(c.NumJobs()-1).Submit
 	// The rest of a month is too short to show a peak, and joins the month before it.
 	months := max(1, (last-first+month/2)/month)
-	use := Use{GPUs: float64(capacity) / topology.Milli, MonthlyPeaks: make([]float64, months), Outages: []Outage{}}
+	use := Use{GPUs: float64(capacity) / topology.Milli, MonthlyPeaks: make([]float64, months), Outages: []audit.Outage{}}
 	demand.EachStretch(changes, func(from, to, gpus int64, _ int) {
 		for m := min(months-1, (from-first)/month); m <= min(months-1, (to-1-first)/month); m++ {
 			use.MonthlyPeaks[m] = max(use.MonthlyPeaks[m], float64(gpus)/topology.Milli)
@@ -57,8 +51,6 @@ func UseOf(s *scenario.Scenario) Use {
 	})
 
 	log, _ := recordedLog(s, byTeam)
-	for _, o := range audit.OutagesOf(log.Jobs, log.GPUs) {
-		use.Outages = append(use.Outages, Outage(o))
-	}
+	use.Outages = append(use.Outages, audit.OutagesOf(log.Jobs, log.GPUs)...)
 	return use
 }
