@@ -26,15 +26,10 @@ func CapDelaysOf(ctx context.Context, s *scenario.Scenario) (*CapDelays, error) 
 	if s.Parsed().MaxTime == 0 {
 		return nil, nil
 	}
-	f, err := With(s.Parsed(), "maxTime", "null")
+	uncapped, err := ScenarioWith(s, "maxTime", "null")
 	if err != nil {
 		return nil, err
 	}
-	uncapped, err := s.WithFile(f)
-	if err != nil {
-		return nil, err
-	}
-	uncapped.SetPolicies(s.Policies)
 
 	var sides []ranking.EffectSide
 	for _, side := range []*scenario.Scenario{s, uncapped} {

@@ -7,8 +7,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/sim"
-	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -17,8 +15,7 @@ type groupEvidence struct {
 	changes []demand.Step // of the GPUs in use
 	lasting []demand.Step // the same without the last minute of each job, in which a log may have started the next one
 	waits   []demand.Step // of the waiting jobs, each with the GPUs that it asks for
-	largest int64         // milli-GPU of a job, in either part
-	later   []demand.Step // of the jobs after the cut, as if none waited
+	largest int64         // milli-GPU of a job
 }
 
 func evidenceBy(groupOf func(j *workloads.Job) string, s *scenario.Scenario, cut int64) map[string]*groupEvidence {
@@ -37,10 +34,6 @@ func evidenceBy(groupOf func(j *workloads.Job) string, s *scenario.Scenario, cut
 func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 	gpus := j.TotalGPUs()
 	e.largest = max(e.largest, gpus)
-	if j.Submit > cut {
-		e.later = demand.Hold(e.later, j.Submit, j.Duration, gpus)
-		return
-	}
 	if gpus == 0 {
 		return
 	}
@@ -54,18 +47,8 @@ func (e *groupEvidence) add(s *scenario.Scenario, j *workloads.Job, cut int64) {
 	}
 }
 
-// quota returns the group's peak use, raised to its largest job. It returns false if that is no limit, or
-// if the later jobs ask for more on average, since the limit cannot have stayed then.
-func (e *groupEvidence) quota(c *sim.Config, cut int64) (milli int64, ok bool) {
-	milli = max(e.largest, demand.Peak(e.lasting))
-	end := c.Job(c.NumJobs() - 1).Submit
-	var work float64
-	demand.EachStretch(e.later, func(from, to, gpus int64, _ int) {
-		work += float64(float64(gpus) * float64(min(to, end)-min(from, end)))
-	})
-	limits := 0 < milli && milli < scenario.InService(c).Total()[topology.GPU]
-	return milli, limits && work <= float64(milli)*float64(end-cut)
-}
+// peak returns the most milli-GPU that the group used, raised to its largest job.
+func (e *groupEvidence) peak() int64 { return max(e.largest, demand.Peak(e.lasting)) }
 
 // waiting is recorded waiting time in ns, and the part of it in which the job would have fitted under a limit.
 type waiting struct{ total, fitting float64 }

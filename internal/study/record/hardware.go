@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -51,7 +50,7 @@ func OwnNodesOf(s *scenario.Scenario) string {
 	perNode := int64(shape.GPUs) * topology.Milli
 	nodes, spare := map[string]int64{}, int64(s.Nodes())
 	for _, model := range models {
-		peak := max(1, evidence[model].largest, demand.Peak(evidence[model].lasting))
+		peak := max(1, evidence[model].peak())
 		nodes[model] = (peak + perNode - 1) / perNode
 		spare -= nodes[model]
 	}

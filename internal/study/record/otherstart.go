@@ -27,14 +27,9 @@ func OtherStart(s *scenario.Scenario, isStated bool) *scenario.Scenario {
 	}
 
 	// 2. The scenario may be invalid with the other one, as when carried jobs exceed a limit, or have the same jobs.
-	f, invalid := With(s.Parsed(), "workload.start", start)
-	if invalid != nil {
-		return nil
-	}
-	other, invalid := s.WithFile(f)
+	other, invalid := ScenarioWith(s, "workload.start", start)
 	if invalid != nil || other.Config.NumJobs() == s.Config.NumJobs() {
 		return nil
 	}
-	other.SetPolicies(s.Policies)
 	return other
 }

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/dev/reporttest"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -96,18 +95,6 @@ func TestARunAdmitsAMeanWaitThatIsOffTwofoldOrMatchesPoorly(t *testing.T) {
 	}{{1000, 1950, false}, {1000, 1970, true}, {400, 799, false}, {400, 800, true}, {1000, 500, true}, {5, 50, false}} {
 		if got := (Reference{waits: Waits{mean: &c.recorded}}).Mismatch([]Waits{{mean: new(c.simulated)}}); (got != nil) != c.admits {
 			t.Errorf("%+v: %q", c, got)
-		}
-	}
-}
-
-// A group used two of eight GPUs before the cut, and the log ends 100 s after it.
-func TestAPeakIsNoQuotaIfLaterJobsAskForMore(t *testing.T) {
-	const end = 200 * reporttest.Second
-	r, _ := reporttest.Simulate(t, "gang", nil, reporttest.Gang("last", 200, 1, 1))
-	for laterGPUs, want := range map[int64]bool{2000: true, 3000: false} {
-		e := &groupEvidence{lasting: demand.Hold(nil, 0, end/2, 2000), later: demand.Hold(nil, end/2, end/2, laterGPUs)}
-		if milli, ok := e.quota(r.Config, end/2); milli != 2000 || ok != want {
-			t.Errorf("later jobs of %d milli-GPU: a quota of %d, %v", laterGPUs, milli, ok)
 		}
 	}
 }

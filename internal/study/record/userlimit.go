@@ -107,21 +107,12 @@ func limitForBurst(ctx context.Context, s *scenario.Scenario, label string, burs
 func runWithLimit(ctx context.Context, s *scenario.Scenario, label string, users []string, gpus float64) (*metrics.RaisedLimit, error) {
 	p := Proposal{grouping: byUser(s), groups: users, hasOthers: true}
 	for _, user := range users {
-		p.Quotas = append(p.Quotas, Quota{p.kind, user, gpus})
+		p.Quotas = append(p.Quotas, Quota{user, gpus})
 	}
-	overrides, err := p.overrides(s.Parsed())
-	if err != nil {
-		return nil, err
-	}
-	f, err := s.Parsed().With(overrides...)
-	if err != nil {
-		return nil, err
-	}
-	limited, invalid := s.WithFile(f)
+	limited, invalid := ScenarioWith(s, p.settings(s.Parsed())...)
 	if invalid != nil { // a user's name may be no name of a queue
 		return nil, nil
 	}
-	limited.SetPolicies(s.Policies)
 	if err := limited.Select([]string{label}); err != nil {
 		return nil, err
 	}
