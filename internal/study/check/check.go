@@ -46,7 +46,7 @@ type Manifests interface {
 // baselines or updates them. The report does not depend on parallelism.
 //
 // The error is a decode.Errors for an invalid file, a *study.InternalError, or ctx's error, or it
-// refuses a policy that is not deterministic. After an error the baselines are unchanged, unless it says that some were already replaced.
+// refuses a policy that is not deterministic. After an error the baselines are unchanged.
 func Run(ctx context.Context, dir string, o Options) (*gate.Report, error) {
 	c, err := open(dir, &o)
 	if err != nil {

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/gangplan/gangplan/internal/format/staging"
 )
 
 // An update removes a killed update's leftovers. With mismatched files, the baseline decides.
@@ -19,13 +21,13 @@ func TestUpdateAfterAKill(t *testing.T) {
 	run(t, dir, Options{Update: true})
 	after := contents(t, dir)
 	put(t, dir, "a.baseline.yaml", before["a.baseline.yaml"])
-	if err := os.Mkdir(filepath.Join(dir, stagePrefix+"0000000a-1234"), 0o777); err != nil {
+	if err := os.Mkdir(filepath.Join(dir, staging.Prefix+"0000000a-1234"), 0o777); err != nil {
 		t.Fatal(err)
 	}
-	put(t, filepath.Join(dir, stagePrefix+"0000000a-1234"), "a.baseline.yaml", "half a bas")
+	put(t, filepath.Join(dir, staging.Prefix+"0000000a-1234"), "a.baseline.yaml", "half a bas")
 	old := time.Now().Add(-48 * time.Hour)
 	for _, path := range []string{"a.baseline.yaml", ""} {
-		if err := os.Chtimes(filepath.Join(dir, stagePrefix+"0000000a-1234", path), old, old); err != nil {
+		if err := os.Chtimes(filepath.Join(dir, staging.Prefix+"0000000a-1234", path), old, old); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -77,20 +79,5 @@ func TestUpdateOfAnUnwritableFolder(t *testing.T) {
 	}
 	if _, err := Run(t.Context(), dir, Options{Update: true}); !errors.Is(err, fs.ErrPermission) {
 		t.Errorf("error %v", err)
-	}
-}
-
-// Staging in a missing directory fails, even for root.
-func TestStageNowhere(t *testing.T) {
-	dir := folder(t, map[string]string{"file": ""})
-	if _, err := newStage(filepath.Join(dir, "file")); err == nil {
-		t.Error("made below a file")
-	}
-	s, err := newStage(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := errors.Join(s.add("x/a", []byte("1")), s.add("y/a", []byte("2"))); !errors.Is(err, fs.ErrExist) {
-		t.Errorf("two files of one name: %v", err)
 	}
 }
