@@ -110,12 +110,7 @@ func hasGroups(c *sim.Config) bool {
 	if c == nil {
 		return false
 	}
-	for job := range c.DistinctTemplates() {
-		if job.Tenant != c.Template(0).Tenant {
-			return true
-		}
-	}
-	return c.HasRecordedWaits()
+	return c.HasRecordedWaits() || metrics.JobsDiffer(c, func(j *workloads.Job) string { return j.Tenant })
 }
 
 func (g *Group) mostGPUHours() (most float64) {

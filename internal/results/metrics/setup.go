@@ -210,16 +210,23 @@ func mayEvict(c *sim.Config) bool {
 	hasTimeout := c.PodsReady.Enabled || c.Notice != sim.Notice{}
 	hasOutages := c.Failures != nil || len(c.Actions) > 0 || len(c.Calendar) > 0
 	mayReclaim := len(c.Queues) > 1 || c.Slurm != nil
-	if hasTimeout || hasOutages || mayReclaim {
-		return true
-	}
-	first := c.Template(0).Priority
+	mayPreempt := JobsDiffer(c, func(j *workloads.Job) int32 { return j.Priority })
+	return hasTimeout || hasOutages || mayReclaim || mayPreempt
+}
+
+// JobsDiffer reports whether the templates of a configuration's jobs have several values of some property.
+func JobsDiffer[K comparable](c *sim.Config, property func(*workloads.Job) K) bool {
 	for job := range c.DistinctTemplates() {
-		if job.Priority != first {
+		if property(job) != property(c.Template(0)) {
 			return true
 		}
 	}
 	return false
+}
+
+// GainsFromOneDomain reports whether some job would run faster within one domain above the host.
+func GainsFromOneDomain(c *sim.Config) bool {
+	return c.Fabric != nil && !hasOneRack(c.Cluster) && hasModels(c)
 }
 
 func hasGangs(c *sim.Config) bool {

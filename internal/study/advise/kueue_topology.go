@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 	"github.com/gangplan/gangplan/topology"
@@ -52,10 +53,8 @@ func (s *setup) levelLabels() (labels []string, known bool) {
 func (s *setup) listedFlavors() (positions []int) {
 	listed := map[string]bool{}
 	for _, q := range s.file.Queues {
-		for _, g := range q.ResourceGroups {
-			for _, f := range g.Flavors {
-				listed[f.Name] = true
-			}
+		for _, f := range flavorQuotas(&q) {
+			listed[f.Name] = true
 		}
 	}
 	for i, f := range s.file.Flavors {
@@ -247,25 +246,8 @@ func flavorsOfQueues(seen *file.Seen) map[string][]string {
 
 // gainsFromLocality reports whether the jobs could ask for a domain above the host, and run faster in
 // one. The jobs of an imported cluster state their own topology, which no setting of it changes.
-func (s *setup) gainsFromLocality() bool { return !s.file.Cluster.Imported && s.gainsFromOneDomain() }
-
-// gainsFromOneDomain reports whether some job would run faster within one domain above the host.
-func (s *setup) gainsFromOneDomain() bool {
-	c := s.Config.Cluster
-	severalDomains := slices.ContainsFunc(c.Nodes, func(n topology.Node) bool {
-		return !slices.Equal(n.Path[:c.HostLevel()], c.Nodes[0].Path[:c.HostLevel()])
-	})
-	return s.Config.Fabric != nil && severalDomains && s.hasModels()
-}
-
-// hasModels reports whether some job uses the network.
-func (s *setup) hasModels() bool {
-	for j := range s.Config.DistinctTemplates() {
-		if j.Model != nil {
-			return true
-		}
-	}
-	return false
+func (s *setup) gainsFromLocality() bool {
+	return !s.file.Cluster.Imported && metrics.GainsFromOneDomain(s.Config)
 }
 
 const localityText = "Let jobs prefer the smallest network domain that holds them."

@@ -1,10 +1,14 @@
 package advise
 
-import "fmt"
+import (
+	"fmt"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
 
 // requireDomain is the lever of topology for Kubernetes' own gangs. A PodGroup can require one domain, but cannot prefer it.
 func requireDomain(s *setup) *edit {
-	if !s.gainsFromOneDomain() || s.param("requiredLevel") != "" {
+	if !metrics.GainsFromOneDomain(s.Config) || s.param("requiredLevel") != "" {
 		return nil
 	}
 	if s.param("kubernetes") == "1.35" {

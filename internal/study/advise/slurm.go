@@ -12,6 +12,7 @@ import (
 
 	slurmformat "github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -177,20 +178,11 @@ func widenBackfill(s *setup) *edit {
 
 // hasSeveralTenants counts the queue of a job that has no tenant, as fair share does.
 func (s *setup) hasSeveralTenants() bool {
-	return s.jobsDiffer(func(j *workloads.Job) string { return cmp.Or(j.Tenant, j.Queue) })
+	return metrics.JobsDiffer(s.Config, func(j *workloads.Job) string { return cmp.Or(j.Tenant, j.Queue) })
 }
 
 func (s *setup) hasSeveralUsers() bool {
-	return s.jobsDiffer(func(j *workloads.Job) string { return j.User })
-}
-
-func (s *setup) jobsDiffer(in func(*workloads.Job) string) bool {
-	for j := range s.Config.Templates() {
-		if in(j) != in(s.Config.Template(0)) {
-			return true
-		}
-	}
-	return false
+	return metrics.JobsDiffer(s.Config, func(j *workloads.Job) string { return j.User })
 }
 
 // fairShare turns fair share off if it is on, and otherwise gives it ten times the weight of age.

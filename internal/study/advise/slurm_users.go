@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/model/recorded"
@@ -133,20 +134,12 @@ func userLimitsOf(q *file.SlurmQOS) []userLimit {
 
 // isExceededBy reports whether the jobs that one user has in the system ever ask for more than the limit.
 func (l *userLimit) isExceededBy(jobs []userJob) bool {
-	type change struct {
-		at, by int64
-		user   string
-	}
-	var changes []change
-	for i := range jobs {
-		j := &jobs[i]
-		changes = append(changes, change{j.from, l.amount(j), j.user}, change{j.to, -l.amount(j), j.user})
-	}
-	slices.SortFunc(changes, func(a, b change) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.by, b.by)) })
-	asked := map[string]int64{}
-	for _, c := range changes {
-		asked[c.user] += c.by
-		if asked[c.user] > l.most {
+	for _, own := range lists.GroupBy(jobs, func(j userJob) string { return j.user }) {
+		var steps []demand.Step
+		for _, j := range own {
+			steps = demand.Hold(steps, j.from, j.to-j.from, l.amount(&j))
+		}
+		if demand.Peak(steps) > l.most {
 			return true
 		}
 	}
