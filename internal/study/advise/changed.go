@@ -33,15 +33,12 @@ func stepWith(candidate string) metrics.StepName {
 	return ""
 }
 
-// candidatesOf returns the candidates that make some steps from a scenario of one policy.
-func candidatesOf(from *scenario.Scenario, steps ...metrics.StepName) (names []string) {
-	for _, step := range steps {
-		names = append(names, stepCandidates[step]...)
-		if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && PerPodIgnoresQuotas(from) {
-			names = append(names, "borrowing") // fixed quotas would be a second change
-		}
+// candidatesOf returns the candidates that make a step from a scenario of one policy.
+func candidatesOf(from *scenario.Scenario, step metrics.StepName) []string {
+	if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && PerPodIgnoresQuotas(from) {
+		return []string{gangLever, "borrowing"} // fixed quotas would be a second change
 	}
-	return names
+	return stepCandidates[step]
 }
 
 // PerPodIgnoresQuotas reports whether the site has limits that are no ResourceQuotas, as a Slurm site or an older scenario has.
@@ -55,11 +52,10 @@ func HasQuotas(s *scenario.Scenario) bool {
 	return f.DescribesSlurm() || slices.ContainsFunc(f.Queues, func(q file.Queue) bool { return q.Quota != nil || q.ResourceGroups != nil })
 }
 
-// Changed returns a scenario of one policy after those of some steps that apply to it. It returns nil if none
-// does. A candidate that the search would leave out does not apply, and the search says why. The error says that
-// the scenario cannot even be written with its own policy.
-func Changed(s *scenario.Scenario, names ...metrics.StepName) (*scenario.Scenario, error) {
-	steps, err := applyEach(s, candidatesOf(s, names...))
+// Changed returns a scenario of one policy after a step, or nil if that does not apply to it. A candidate that the search would
+// leave out does not apply, and the search says why. The error says that the scenario cannot even be written with its own policy.
+func Changed(s *scenario.Scenario, step metrics.StepName) (*scenario.Scenario, error) {
+	steps, err := applyEach(s, candidatesOf(s, step))
 	if len(steps) == 0 {
 		return nil, err
 	}

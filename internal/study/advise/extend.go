@@ -16,7 +16,6 @@ import (
 
 // An Extension is a change that can be made on top of an advice.
 type Extension struct {
-	Name  string
 	File  *file.File // the advised scenario with the change
 	Risks []RiskKind
 	// Harms says that the change raised a delay, or left work undone, when the search last tried it.
@@ -35,7 +34,7 @@ func (a *Answer) Extension(q *Question, name string) *Extension {
 	if st == nil || err != nil {
 		return nil
 	}
-	x := &Extension{Name: name, File: st.to.file}
+	x := &Extension{File: st.to.file}
 	for _, e := range st.edits {
 		x.Risks = append(x.Risks, lists.Map(e.risks, func(r Risk) RiskKind { return r.Kind })...)
 	}

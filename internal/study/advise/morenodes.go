@@ -120,10 +120,7 @@ func addTo(kinds []clusters.Kind, added int) (counts map[string]int, words strin
 
 // replayOn replays today's setup on the size that some pairs of a Sizer give. It returns nil if that size is invalid.
 func (c *Choice) replayOn(pairs []string) (*option, error) {
-	settings := []setting{{"scale.quotas", "proportional"}}
-	for pair := range slices.Chunk(pairs, 2) {
-		settings = append(settings, setting{pair[0], pair[1]})
-	}
+	settings := append([]setting{{"scale.quotas", "proportional"}}, settingsOf(pairs)...)
 	other := c.searchWith(settings...)
 	if other == nil {
 		return nil, nil

@@ -29,7 +29,7 @@ func (a *Answer) check(limits notice.List) notice.List {
 	if a.Limits == record.LimitsUnknown && a.Record.ShowsNoLimits() {
 		limits = notice.List{limits[0].Weighing(notice.MayChange).WithShort("The log shows no limits of its queues. If they have some, give --quotas.")}
 	}
-	return slices.Concat(a.changeNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), a.excessQuotaNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
+	return slices.Concat(a.changeNotes(), a.runNotes(), limits, a.fitting.notes(), a.realCauseNotes(), a.recordNotes(), a.evidenceNotes(),
 		a.premises, a.purchaseNotes(), ranking.DeclinedNotes(a.Recommendation), a.untriedNotes())
 }
 
@@ -102,10 +102,8 @@ func (a *Answer) lossNote() notice.Note {
 }
 
 // remainingNotes says what stays wrong in the last setup, which matters more than its delays.
-func (a *Answer) remainingNotes() (notes notice.List) {
-	if len(a.steps) > 0 && a.Verdict != Unranked {
-		notes = ranking.RunNotes([]*ranking.Candidate{a.steps[len(a.steps)-1].shown(false)}).Without(notice.ExcessQuotas)
-	}
+func (a *Answer) remainingNotes() notice.List {
+	notes := a.lastStep().notes().Without(notice.ExcessQuotas)
 
 	const leftOut = "can never finish, and delays leave them out."
 	var undone notice.Note
@@ -126,10 +124,16 @@ func (a *Answer) remainingNotes() (notes notice.List) {
 	return append(notice.List{undone}, notes.Without(notice.UndoneWork)...)
 }
 
-func (a *Answer) blockingNotes() notice.List {
+// runNotes has what the runs of today's setup and of the advised one show.
+func (a *Answer) runNotes() notice.List {
 	if len(a.steps) == 0 {
 		return nil
 	}
+
+	return slices.Concat(a.remainingNotes(), a.blockingNotes(), a.holdNotes(), a.excessQuotaNotes())
+}
+
+func (a *Answer) blockingNotes() notice.List {
 	return ranking.BlockingNotes(a.steps[0].shown(false), a.lastStep().shown(false))
 }
 
@@ -143,9 +147,6 @@ func (a *Answer) purchaseNotes() notice.List {
 
 // holdNotes names a gang that holds GPUs for days in today's setup, whose delays the advice is measured against.
 func (a *Answer) holdNotes() notice.List {
-	if len(a.steps) == 0 {
-		return nil
-	}
 	today := a.steps[0].shown(true)
 	today.Name = ranking.SchedulerOf(a.Policy)
 	return ranking.HoldNotes([]*ranking.Candidate{today}, today)
@@ -153,11 +154,8 @@ func (a *Answer) holdNotes() notice.List {
 
 // excessQuotaNotes gives the cause of the timeouts in today's setup, or else in the advised one.
 func (a *Answer) excessQuotaNotes() notice.List {
-	if len(a.steps) == 0 {
-		return nil
-	}
 	for _, setup := range []*trial{a.steps[0], a.lastStep()} {
-		if notes := ranking.RunNotes([]*ranking.Candidate{setup.shown(false)}).Only(notice.ExcessQuotas); len(notes) > 0 {
+		if notes := setup.notes().Only(notice.ExcessQuotas); len(notes) > 0 {
 			return notes
 		}
 	}

@@ -9,28 +9,22 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// A split cuts the measured period of a workload in two. Times are in ns. The first part is submitted
-// before cut, and the held-out part from then on.
-type split struct {
-	cut, to        int64
-	first, heldOut int // jobs
-}
-
-// splitOf returns false if the workload is too short to be cut, or is one batch.
-func splitOf(c *sim.Config) (split, bool) {
+// splitOf cuts the measured period of a workload in two. If that is too short, or is one batch, it returns false and has all jobs
+// in the first part.
+func splitOf(c *sim.Config) (demand.Parts, bool) {
 	jobs := scenario.MeasuredJobs(c)
-	p, canSplit := demand.Split(jobs)
+	parts, canSplit := demand.Split(jobs)
 	if !canSplit {
-		return split{first: len(jobs)}, false
+		return demand.Parts{First: len(jobs)}, false
 	}
-	return split{cut: p.Cut, to: p.To, first: p.First, heldOut: p.HeldOut}, true
+	return parts, true
 }
 
 // heldOutPart runs all jobs, so that the held-out ones meet the backlog that they really met.
-func (p split) heldOutPart(s *scenario.Scenario) *scenario.Scenario {
+func heldOutPart(s *scenario.Scenario, p demand.Parts) *scenario.Scenario {
 	own := *s
 	own.Config = new(*s.Config)
-	own.Config.Window = sim.Window{Kind: sim.WindowFixed, From: p.cut, To: p.to}
+	own.Config.Window = sim.Window{Kind: sim.WindowFixed, From: p.Cut, To: p.To}
 	return &own
 }
 
@@ -44,11 +38,11 @@ func (q *Question) helpsLaterJobs(ctx context.Context, from, to *setup, replays 
 
 	q = q.forDelays()
 	replays = study.ForCheck.Of(from.Scenario, replays)
-	before, err := q.measure(ctx, parts.heldOutPart(from.Scenario), replays)
+	before, err := q.measure(ctx, heldOutPart(from.Scenario, parts), replays)
 	if err != nil {
 		return false, err
 	}
-	after, err := q.measure(ctx, parts.heldOutPart(to.Scenario), replays)
+	after, err := q.measure(ctx, heldOutPart(to.Scenario, parts), replays)
 	if err != nil {
 		return false, err
 	}

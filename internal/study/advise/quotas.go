@@ -30,7 +30,7 @@ func (q *Question) helpfulGap(ctx context.Context, today *setup) (*quotagap.Gap,
 		return gap, nil
 	}
 
-	raised, err := today.with(q.resolve, settingsOf(gap))
+	raised, err := today.with(q.resolve, settingsOf(gap.Pairs()))
 	if err != nil {
 		return nil, err
 	}
@@ -45,8 +45,9 @@ func (q *Question) helpfulGap(ctx context.Context, today *setup) (*quotagap.Gap,
 	return gap, nil
 }
 
-func settingsOf(gap *quotagap.Gap) (sets []setting) {
-	for pair := range slices.Chunk(gap.Pairs(), 2) {
+// settingsOf takes pairs of a path and a value.
+func settingsOf(pairs []string) (sets []setting) {
+	for pair := range slices.Chunk(pairs, 2) {
 		sets = append(sets, setting{pair[0], pair[1]})
 	}
 	return sets
@@ -58,7 +59,7 @@ func raiseQuotas(s *setup) *edit {
 		return nil
 	}
 
-	e := &edit{action: size.RaiseAction(s.quotaGap), sets: settingsOf(s.quotaGap)}
+	e := &edit{action: size.RaiseAction(s.quotaGap), sets: settingsOf(s.quotaGap.Pairs())}
 	e.text = text.Sentence(e.action)
 	e.undoRisks = []string{oversizedJobsRisk}
 	switch s.policy().Root() {

@@ -130,13 +130,7 @@ func checkLead(s *scenario.Scenario, d *report.Document) notice.List {
 		return nil
 	}
 	candidates := ranking.ByPolicy(d.Runs)
-	named := func(label string) *ranking.Candidate {
-		return lists.Find(candidates, func(c *ranking.Candidate) bool { return c.Label() == label })
-	}
-	today := named(s.Today().Policy)
-	if today == nil && s.Today().Policy == scenario.Batch {
-		today = named("slurm")
-	}
+	today := lists.Find(candidates, func(c *ranking.Candidate) bool { return c.Label() == labelOfToday(s) })
 	if today == nil {
 		return nil
 	}

@@ -64,12 +64,7 @@ func addPackedDemand(ctx context.Context, s *scenario.Scenario, outcomes []study
 		return nil
 	}
 
-	runs := lists.Map(outcomes, func(o study.Outcome) metrics.Run {
-		run := o.Measure()
-		run.Packed = o.Packed
-		return *run
-	})
-	finding := ranking.Rank(ranking.ByPolicy(runs))
+	finding := ranking.Rank(ranking.ByPolicy(lists.Map(outcomes, withPackedRow)))
 	drawn := lists.Map(ranking.Pair(finding), func(c *ranking.Candidate) *metrics.Run { return c.Runs[0] })
 
 	for i, o := range outcomes {

@@ -28,6 +28,13 @@ func CompleteComparison(ctx context.Context, s *scenario.Scenario, outcomes []st
 	return nil
 }
 
+// withPackedRow measures an outcome that CompleteComparison has completed.
+func withPackedRow(o study.Outcome) metrics.Run {
+	run := o.Measure()
+	run.Packed = o.Packed
+	return *run
+}
+
 // ToPack returns the positions of the policies that CompleteComparison repeats with packing.
 func ToPack(s *scenario.Scenario) (positions []int) {
 	if len(s.Policies) < 2 || !LeavesPackingOpen(s) || VariesPacking(s.Policies) {

@@ -18,10 +18,15 @@ func WithOtherStart(ctx context.Context, s *scenario.Scenario, own *metrics.Run,
 	if restarted == nil {
 		return nil, false, nil
 	}
-	row, err := runOnly(ctx, restarted, own.Policy, opts)
+	if err := restarted.Select([]string{own.Policy}); err != nil {
+		return nil, false, err
+	}
+
+	outcomes, err := study.Run(ctx, restarted.Config, study.Choices(restarted), opts)
 	if err != nil {
 		return nil, false, err
 	}
+	row := candidateOf(outcomes[0])
 
 	delay, _ := own.Metrics.Get(metrics.WorkDelay)
 	if !ranking.DifferTwofold(delay, row.Amount(metrics.WorkDelay)) {
@@ -33,16 +38,4 @@ func WithOtherStart(ctx context.Context, s *scenario.Scenario, own *metrics.Run,
 		IsWarm:           restarted.Config.Warm,
 		IsOverloaded:     ranking.RunNotes([]*ranking.Candidate{row}).Has(notice.Overloaded),
 	}, true, nil
-}
-
-func runOnly(ctx context.Context, s *scenario.Scenario, label string, opts study.Options) (*ranking.Candidate, error) {
-	alone, err := only(s, label)
-	if err != nil {
-		return nil, err
-	}
-	outcomes, err := study.Run(ctx, alone.Config, study.Choices(alone), opts)
-	if err != nil {
-		return nil, err
-	}
-	return candidateOf(outcomes[0]), nil
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -64,11 +65,7 @@ func checkUplinks(ctx context.Context, s *scenario.Scenario, outcomes []study.Ou
 
 // advisesTopology ranks some complete outcomes as their answer will.
 func advisesTopology(s *scenario.Scenario, outcomes []study.Outcome) bool {
-	runs := make([]metrics.Run, len(outcomes))
-	for i := range outcomes {
-		runs[i] = *outcomes[i].Measure()
-		runs[i].Packed = outcomes[i].Packed
-	}
+	runs := lists.Map(outcomes, withPackedRow)
 
 	// The advice starts from the row that matches the log.
 	if log := record.ReferenceOf(s); record.Exists(s) && !s.Today().IsKnown() {
