@@ -24,8 +24,6 @@ type (
 	LedgerTotals = metrics.LedgerTotals
 	// StoredRun is a run directory's Manifest and Summary, with methods that read its tables.
 	StoredRun = rundir.Run
-	// Manifest records the inputs needed to reproduce a stored run.
-	Manifest = rundir.Manifest
 	// Summary is a stored Run with its exact ledger totals.
 	Summary = metrics.Summary
 )
@@ -39,9 +37,6 @@ func Metrics() []Metric { return metrics.All() }
 // LookupMetric finds a metric by name.
 func LookupMetric(name string) (*Metric, bool) { return metrics.Lookup(name) }
 
-// NewLedgerTotals copies the accounts of a run at its own end.
-func NewLedgerTotals(r *sim.Result) *LedgerTotals { return metrics.NewLedgerTotals(r) }
-
 // Measure computes every metric. Totals are nil, or those of r extended to a later end.
 func Measure(r *sim.Result, totals *LedgerTotals) Values { return metrics.Measure(r, totals) }
 
@@ -51,9 +46,6 @@ func NewRun(label string, r *sim.Result, t *LedgerTotals) Run { return metrics.N
 // OpenRun opens a run directory. It fails if the run is incomplete or damaged, and with
 // fs.ErrNotExist if dir does not exist.
 func OpenRun(dir string) (*StoredRun, error) { return rundir.Open(dir) }
-
-// OpenRuns opens the run directory at path, or those directly inside it in name order.
-func OpenRuns(path string) ([]*StoredRun, error) { return rundir.OpenAll(path) }
 
 // Finding ranks the runs of a Document by delay and undone work. Its Outcome is "winner", "tie",
 // "trade-off", "single" or "unranked". Best and Beaten hold policy labels, Losses the groups of jobs

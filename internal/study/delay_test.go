@@ -93,7 +93,7 @@ func checkUnchangedByFollowing(t *testing.T, cfg *sim.Config, followed *Outcome)
 		t.Fatal(err)
 	}
 	stored := func(r *sim.Result) []any {
-		s := metrics.NewSummary("", r)
+		s := metrics.NewMeasurement(r).Summary("")
 		released := slices.IndexFunc(s.Metrics, func(v metrics.Value) bool { return v.Name == metrics.JobDelay })
 		all := []any{s.Digest, s.Metrics[:released], s.Verdicts, s.Cost, s.Models, r.Samples, r.Account(0, 0, 0)}
 		for _, row := range r.Rows() {

@@ -3,7 +3,7 @@ package study
 import (
 	"testing"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -17,7 +17,7 @@ func resultsOf(outcomes []Outcome) []*sim.Result {
 }
 
 // total is all accounts of a model together.
-func total(b *report.LedgerTotals, model int) ledger.Uint128 {
+func total(b *metrics.LedgerTotals, model int) ledger.Uint128 {
 	var sum ledger.Uint128
 	for a := range ledger.NumAccounts {
 		sum.Add(b.Sums[model][a])
@@ -51,13 +51,13 @@ func TestExtendKeepsFinalRates(t *testing.T) {
 	if len(hung.Findings) == 0 || hung.End >= whole.End {
 		t.Fatalf("per-pod does not hang before gang ends: %v, %d and %d", hung.Findings, hung.End, whole.End)
 	}
-	own, x := report.NewLedgerTotals(hung), Extend([]*sim.Result{hung, whole})
+	own, x := metrics.NewLedgerTotals(hung), Extend([]*sim.Result{hung, whole})
 	held := own.Sums[0][ledger.Held]
 	held.AddProduct(uint64(hung.Books.Rates(0)[ledger.Held]), uint64(whole.End-hung.End))
 	if x[0].Sums[0][ledger.Held] != held || hung.Books.Rates(0)[ledger.Held] == 0 {
 		t.Errorf("held is %v, want %v", x[0].Sums[0][ledger.Held], held)
 	}
-	if x[1].Sums[0] != report.NewLedgerTotals(whole).Sums[0] {
+	if x[1].Sums[0] != metrics.NewLedgerTotals(whole).Sums[0] {
 		t.Error("the longest run was extended")
 	}
 }
@@ -77,7 +77,7 @@ func TestExtendOfOneAndNone(t *testing.T) {
 		t.Error("nothing was extended to something")
 	}
 	r := runAll(t, Options{}, "gang")[0].Result
-	if x := Extend([]*sim.Result{r}); x[0].End != r.End || x[0].Sums[0] != report.NewLedgerTotals(r).Sums[0] {
+	if x := Extend([]*sim.Result{r}); x[0].End != r.End || x[0].Sums[0] != metrics.NewLedgerTotals(r).Sums[0] {
 		t.Error("one run alone was extended")
 	}
 }

@@ -63,7 +63,7 @@ func TestFragmentationSummary(t *testing.T) {
 	if text := reporttest.JSON(t, newFragmentation(r)); !strings.Contains(text, `"largest_gang_mean_milli_gpu": null`) {
 		t.Errorf("means without samples: %s", text)
 	}
-	if b, err := json.Marshal(NewSummary("x", reporttest.Result(1, 8))); err != nil || strings.Contains(string(b), "fragmentation\"") {
+	if b, err := json.Marshal(NewMeasurement(reporttest.Result(1, 8)).Summary("x")); err != nil || strings.Contains(string(b), "fragmentation\"") {
 		t.Errorf("%s, %v", b, err)
 	}
 }

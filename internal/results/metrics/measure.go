@@ -39,13 +39,6 @@ type aggregates struct {
 // Values.AtLeast and Values.Followed come last.
 func Measure(r *sim.Result, b *LedgerTotals) Values { return measure(r, b, nil) }
 
-// measureWithGroups is Measure, and measures the groups and the users in the same pass over the jobs.
-func measureWithGroups(r *sim.Result, b *LedgerTotals) (values Values, groups, users []Group) {
-	sums := newGroupings(r)
-	values = measure(r, b, sums)
-	return values, sums.measure(), sums.measureUsers()
-}
-
 func measure(r *sim.Result, b *LedgerTotals, groups *groupings) Values {
 	f := aggregate(r, b, groups)
 	values := make(Values, len(registry))

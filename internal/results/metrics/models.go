@@ -133,9 +133,7 @@ func modelLoadsOf(groups []Group) (loads ModelLoads) {
 		load.GPUs, _ = g.Metrics.Get(modelGPUs)
 		load.BusyGPUHours, _ = g.Metrics.Get(BusyGPUHours)
 		load.CapacityGPUHours, _ = g.Metrics.Get(CapacityGPUHours)
-		if seconds, isKnown := g.Metrics.Get("wait.p95_seconds"); isKnown {
-			load.P95 = &seconds
-		}
+		load.P95 = g.Metrics.Known("wait.p95_seconds")
 		loads = append(loads, load)
 	}
 	return loads

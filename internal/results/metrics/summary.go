@@ -128,10 +128,7 @@ type AccountTotals struct {
 	Held    int64  `json:"milli_gpu"` // milli-GPU in this account at the end
 }
 
-// NewSummary measures a run and records its exact ledger totals.
-func NewSummary(label string, r *sim.Result) *Summary { return NewMeasurement(r).Summary(label) }
-
-// Summary is NewSummary for the result.
+// Summary measures the run, and records its exact ledger totals.
 func (m *Measurement) Summary(label string) *Summary {
 	r := m.result
 	s := &Summary{Run: m.Run(label, nil), EndNanos: r.End, Livelock: endsInLivelock(r), AtRisk: formatUint128(r.AtRisk),

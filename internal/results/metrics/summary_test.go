@@ -36,7 +36,7 @@ func TestExtendedMatchesMeasure(t *testing.T) {
 			end += rapid.Int64Range(0, 1<<50).Draw(t, "later")
 		}
 		b.ExtendTo(end)
-		got, err := stored(t, NewSummary("gang", r)).Extended(end)
+		got, err := stored(t, NewMeasurement(r).Summary("gang")).Extended(end)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -61,7 +61,7 @@ func TestExtendedErrors(t *testing.T) {
 		{func(s *Summary) {}, -1, "to the earlier"},
 	} {
 		r := reporttest.Result(0, 8)
-		s := stored(t, NewSummary("gang", r))
+		s := stored(t, NewMeasurement(r).Summary("gang"))
 		c.spoil(s)
 		if _, err := s.Extended(r.End + c.end); err == nil || !strings.Contains(err.Error(), c.want) {
 			t.Errorf("%v, expected %q", err, c.want)
@@ -70,5 +70,5 @@ func TestExtendedErrors(t *testing.T) {
 }
 
 func TestSummaryGolden(t *testing.T) {
-	reporttest.Golden(t, "summary.json", reporttest.JSON(t, NewSummary("gang/strict", reporttest.FullResult())))
+	reporttest.Golden(t, "summary.json", reporttest.JSON(t, NewMeasurement(reporttest.FullResult()).Summary("gang/strict")))
 }

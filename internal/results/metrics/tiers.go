@@ -48,14 +48,9 @@ func tierFiguresOf(r *sim.Result, groups []Group) *TierFigures {
 	figures := &TierFigures{Preemptions: float64(r.Preemptions.Count), DiscardedGPUHours: Hours(r.Preemptions.Lost)}
 	for _, t := range hardware.Of(r.Config).Tiers {
 		group := lists.Find(groups, func(g *Group) bool { return g.Kind == ByPriority && g.Name == t.Number() })
-		if group == nil {
-			continue
+		if group != nil {
+			figures.Waits = append(figures.Waits, TierWait{t, group.Metrics.Known("wait.p95_seconds")})
 		}
-		wait := TierWait{Tier: t}
-		if seconds, isKnown := group.Metrics.Get("wait.p95_seconds"); isKnown {
-			wait.P95 = &seconds
-		}
-		figures.Waits = append(figures.Waits, wait)
 	}
 
 	if figures.Waits == nil {

@@ -25,7 +25,6 @@ type Difference struct {
 type DiffSide struct {
 	Dir         string
 	Manifest    *Manifest
-	Steps       int // total number of transitions
 	Next, Later *Step
 }
 
@@ -58,7 +57,6 @@ func DiffTransitions(cfg *sim.Config, a, b sim.Transitions) *Difference {
 	d := &Difference{SameScenario: true}
 	d.findDivergence(nameSteps(cfg, excerpt(a, b, common)), nameSteps(cfg, excerpt(b, a, common)))
 	d.Common += max(0, common-shownCommon)
-	d.A.Steps, d.B.Steps = len(a), len(b)
 	return d
 }
 
@@ -77,7 +75,6 @@ func excerpt(ts, others sim.Transitions, common int) sim.Transitions {
 }
 
 func (d *Difference) findDivergence(a, b []Step) {
-	d.A.Steps, d.B.Steps = len(a), len(b)
 	for d.Common < len(a) && d.Common < len(b) && a[d.Common].Same(b[d.Common].Transition) {
 		d.Common++
 	}

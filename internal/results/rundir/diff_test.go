@@ -63,7 +63,7 @@ func TestDiffDiverges(t *testing.T) {
 		sim.Transition{Time: 300 * reporttest.Second, Kind: sim.Bind, Job: 0, Rank: 12, Place: 0, Count: 1},
 		sim.Transition{Time: 301 * reporttest.Second, Kind: sim.Verdict, Job: 1, Rank: -1, Place: -1, Count: int32(sim.NeverFits)})...)
 	d, text := diffOf(t, a, b)
-	if d.Equal() || d.Common != len(opening) || len(d.Tail) != 3 || d.A.Next.Kind != sim.Admit || d.B.Next.Node != "node-a" || d.B.Steps != 7 {
+	if d.Equal() || d.Common != len(opening) || len(d.Tail) != 3 || d.A.Next.Kind != sim.Admit || d.B.Next.Node != "node-a" {
 		t.Errorf("%+v", d)
 	}
 	reporttest.Golden(t, "diff-parts.txt", text)

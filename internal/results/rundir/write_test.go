@@ -141,7 +141,7 @@ func TestSummary(t *testing.T) {
 func TestSummarySumsAreExact(t *testing.T) {
 	r := recordOf(t, "per-pod", "per-pod").Result
 	sum := new(big.Int)
-	for _, a := range metrics.NewSummary("per-pod", r).Models[0].Accounts {
+	for _, a := range metrics.NewMeasurement(r).Summary("per-pod").Models[0].Accounts {
 		n, ok := new(big.Int).SetString(a.Sum, 10)
 		if !ok {
 			t.Fatalf("%s is %q", a.Account, a.Sum)

@@ -15,9 +15,6 @@ import (
 // fewerNodes explains the waiting with room on days when the use stayed near a lower level. Jobs that the log lacks look the same.
 func (q *inquiry) fewerNodes() *finding {
 	s := q.sweep
-	if q.Waiting.Held < leastShare {
-		return nil
-	}
 	if q.isTooSmall(allWithRoom) {
 		return nil
 	}

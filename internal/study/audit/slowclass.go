@@ -46,7 +46,7 @@ func (a *Audit) SlowClass() *Class {
 			}
 
 			class.OthersP95 = a.p95(func(j *Job) bool { return classOf(j).Name != class.Name })
-			if 3*class.OthersP95 <= a.p95(func(*Job) bool { return true }) {
+			if 3*class.OthersP95 <= a.P95() {
 				return &class
 			}
 		}
@@ -76,7 +76,7 @@ func (a *Audit) heldUser() *Class {
 	}
 
 	user := a.Detail.Limit.Names[0]
-	othersP95 := a.p95(func(j *Job) bool { return j.User != user })
+	othersP95 := *a.Detail.Limit.OthersP95Seconds
 	hasOthers := slices.ContainsFunc(a.log.Jobs, func(j Job) bool { return j.User != user })
 	if !hasOthers || 2*othersP95 > a.Detail.P95Seconds {
 		return nil

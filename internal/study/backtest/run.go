@@ -213,10 +213,11 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 	fewestGPUs := record.FewestGPUs(r.Config)
 	for j, row := range r.Rows() {
 		job := r.Config.Job(j)
-		start, ok := record.Start(&job)
-		if !ok || job.Submit >= cut || job.TotalGPUs() < fewestGPUs || !scenario.IsMeasured(r.Config, job.Submit) {
+		if !isCompared(r.Config, &job, fewestGPUs) || job.Submit >= cut {
 			continue
 		}
+
+		start, _ := record.Start(&job)
 		simulatedStart, simulatedWait := row.FirstStart, simulated(row)
 		if simulatedStart < 0 {
 			simulatedStart, simulatedWait = cut, cut-job.Submit

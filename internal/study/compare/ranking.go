@@ -136,11 +136,6 @@ func (c *Comparison) details(g *Group) (sentences []string) {
 // isUnranked reports whether the sides differ in a way that rules out a winner.
 func (g *Group) isUnranked() bool { return ranking.IsIncomparable(g.Finding) }
 
-// failsUnranked explains an exit code that is no judgement of the sides.
-func failsUnranked(side, names string) string {
-	return "The comparison fails on the figures of " + side + " in " + names + ", but that does not show " + side + " to be worse."
-}
-
 // rankingFirst orders the metrics of the ranking before the others.
 func rankingFirst(a, b *report.Metric) int {
 	return cmp.Compare(stats.OneIf(slices.Contains(rankingMetrics, b.Name)), stats.OneIf(slices.Contains(rankingMetrics, a.Name)))

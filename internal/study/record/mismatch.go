@@ -36,12 +36,7 @@ type Waits struct {
 
 // WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
 func WaitsOf(r *report.Run) Waits {
-	get := func(statistic string) *float64 {
-		if seconds, ok := metrics.RankedValues(r).Get(MetricOf(statistic)); ok {
-			return &seconds
-		}
-		return nil
-	}
+	get := func(statistic string) *float64 { return metrics.RankedValues(r).Known(MetricOf(statistic)) }
 	waits := Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r), of: r}
 	if r.TierFigures != nil {
 		waits.topTier = &r.TierFigures.Waits[0]

@@ -98,9 +98,7 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	w.hasCap = e.Base.MaxTime != 0
 	today := outcome.Measure()
 	w.baseline = metrics.Baseline{Runs: []*metrics.Run{today}, Demand: metrics.DemandOf(outcome.Result)}
-	if p95, ok := metrics.RankedValues(today).Get(MetricOf("p95")); ok {
-		w.simulated = &p95
-	}
+	w.simulated = metrics.RankedValues(today).Known(MetricOf("p95"))
 	r := Record{fewestGPUs: FewestGPUs(s.Config)}
 	r.compare(s, outcome.Result, allWaits())
 	if p95, ok := r.Recorded[MetricOf("p95")]; ok {

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/report"
 )
 
 // answerOfRanking compares backfill, which is today's scheduler, with Kueue on two nodes.
@@ -32,7 +33,7 @@ func answerOfRanking(t *testing.T, log string) *answer.Answer {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Answer(Complete(s, outcomes, nil), answer.Text)
+	return report.AnswerOf(Complete(s, outcomes, nil), answer.Text)
 }
 
 // Under Kueue the small jobs pass a large one, which backfill does not allow. The site has let them pass, or it has not.

@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -160,9 +159,4 @@ func outcomeOf(outcomes []study.Outcome, label string) *study.Outcome {
 func Warn(d *report.Document, warnings notice.List) {
 	d.Warnings = slices.Concat(d.Warnings, warnings)
 	d.Findings = notice.Collect(notice.List(d.Findings), warnings, nil, nil)
-}
-
-// Answer presents a document.
-func Answer(d *report.Document, medium answer.Medium) *answer.Answer {
-	return report.AnswerOf(d, medium)
 }

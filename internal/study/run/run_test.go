@@ -71,7 +71,7 @@ func completed(t *testing.T, log, more string) *report.Document {
 func TestAJobThatNeverFitsHidesNoMissedWaits(t *testing.T) {
 	const log = "id,submit_seconds,duration_seconds,pods,gpus_per_pod,recorded_wait_seconds\na,0,3600,1,8,36000\nhuge,60,60,1,9,60\n"
 	d := completed(t, log, "today: backfill\n")
-	headline := Answer(d, answer.Text).Screen(answer.Text).Headline[0]
+	headline := report.AnswerOf(d, answer.Text).Screen(answer.Text).Headline[0]
 	if !notice.List(d.Findings).Has(notice.PoorMatch) || !strings.HasPrefix(headline, "Check for partitions") {
 		t.Errorf("%s\n%v", headline, d.Findings)
 	}
@@ -106,7 +106,7 @@ func TestOnlyRecordedWaitsConfirmOnePool(t *testing.T) {
 		"submit_hours,duration_hours,gpus,queue\n0,1,8,a\n0,1,8,b\n0.99,1,8,a\n":                              true,
 		"submit_hours,duration_hours,gpus,queue,recorded_wait_seconds\n0,1,8,a,0\n0,1,8,b,0\n0.99,1,8,a,36\n": false,
 	} {
-		premises := Answer(completed(t, log, "today: backfill\n"), answer.Text).Brief.Premises
+		premises := report.AnswerOf(completed(t, log, "today: backfill\n"), answer.Text).Brief.Premises
 		if slices.Contains(premises, ranking.OnePool) != isConditional {
 			t.Errorf("premises = %q, want that of one pool: %v", premises, isConditional)
 		}
