@@ -6,8 +6,8 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// quotaIsCluster reports whether a queue, with what it may borrow, can get all that a cluster has of each resource.
-func quotaIsCluster(tree *quota.Tree, queue int32, cluster topology.Resources) bool {
+// QuotaIsCluster reports whether a queue, with what it may borrow, can get all that a cluster has of each resource.
+func QuotaIsCluster(tree *quota.Tree, queue int32, cluster topology.Resources) bool {
 	for resource, total := range cluster {
 		var limit int64
 		for fr := quota.FR(resource); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
@@ -23,7 +23,7 @@ func quotaIsCluster(tree *quota.Tree, queue int32, cluster topology.Resources) b
 func everyQuotaIsCluster(c *sim.Config) bool {
 	tree := quota.NewTree(c.Queues, c.Cohorts)
 	for queue := range int32(len(c.Queues)) {
-		if !quotaIsCluster(tree, queue, c.Cluster.Capacity()) {
+		if !QuotaIsCluster(tree, queue, c.Cluster.Capacity()) {
 			return false
 		}
 	}

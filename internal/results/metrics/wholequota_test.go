@@ -16,7 +16,7 @@ func TestAQuotaIsTheClusterWithWhatItMayBorrow(t *testing.T) {
 		half := quota.Queue{Cohort: c.cohort, Nominal: quota.Amounts{topology.GPU: 8, topology.CPU: c.cpu}}
 		half.Covers[topology.GPU], half.Covers[topology.CPU] = true, true
 		tree := quota.NewTree([]quota.Queue{half, half}, nil)
-		if got := quotaIsCluster(tree, 0, topology.Resources{topology.GPU: 16, topology.CPU: 100, topology.Memory: 1}); got != c.want {
+		if got := QuotaIsCluster(tree, 0, topology.Resources{topology.GPU: 16, topology.CPU: 100, topology.Memory: 1}); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
 	}

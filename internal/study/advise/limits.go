@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -58,19 +59,17 @@ func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
 	if len(s.file.Queues) < 2 || s.param("quotaLimits") == "off" {
 		return nil
 	}
-	tree, capacity, binds := quota.NewTree(s.Config.Queues, s.Config.Cohorts), scenario.InService(s.Config).Total(), false
+	tree := quota.NewTree(s.Config.Queues, s.Config.Cohorts)
+	capacity := scenario.InService(s.Config).Total()
+	capacity[topology.Pods] = 0 // a limit on their number is no reason for the change
+
+	binds := false
 	for q := range int32(tree.Len()) {
 		if !s.derivesQueue(tree.Name(q)) || s.isUnlimitedTier(tree.Name(q)) {
 			continue
 		}
 		queues = append(queues, tree.Name(q))
-		for r := range int(topology.Pods) {
-			var most int64
-			for flavor := range int32(tree.Flavors()) {
-				most += min(capacity[r], tree.Potential(q, tree.Of(flavor, r)))
-			}
-			binds = binds || tree.Lists(q, r) && most < capacity[r]
-		}
+		binds = binds || !metrics.QuotaIsCluster(tree, q, capacity)
 	}
 	if !binds {
 		return nil

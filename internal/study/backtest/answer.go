@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -62,10 +63,8 @@ func (r *Report) brief() *answer.Brief {
 		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, NeverRun: r.Check.NeverRun, LogHistory: r.Check.LogHistory}
 	}
 
-	for _, row := range r.Rows {
-		if row.Size == file.AllSizes {
-			b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
-		}
+	for _, row := range r.rowsOfAllJobs() {
+		b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 	}
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
 	if c := r.Check; c != nil { // run grades by this figure
@@ -81,16 +80,14 @@ func (r *Report) brief() *answer.Brief {
 	return b
 }
 
+func (r *Report) rowsOfAllJobs() []Row {
+	return lists.Filter(r.Rows, func(row Row) bool { return row.Size == file.AllSizes })
+}
+
 // sizesDecide reports whether the rows of all jobs, which are all that a brief has, are clearly closer than the error says.
 func (r *Report) sizesDecide() bool {
-	var pairs []record.Pair
-	for _, row := range r.Rows {
-		if row.Size == file.AllSizes && record.InError(row.Statistic) {
-			pairs = append(pairs, record.Pair{Recorded: row.Recorded, Predicted: row.Raw})
-		}
-	}
 	const clearly = 1.25
-	return pairs != nil && r.Error.Raw > clearly*record.Error(pairs)
+	return r.Error.Raw > clearly*errorOf(r.rowsOfAllJobs(), rawWait)
 }
 
 func (r *Report) countJobs(n int) string {

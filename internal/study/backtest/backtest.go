@@ -132,9 +132,9 @@ func score(policy string, r *sim.Result, cut int64) (*Report, error) {
 	}
 	report.addAllRows(&learned, &scored)
 	report.Error = Errors{
-		Raw:       report.errorOf(func(row *Row) float64 { return row.Raw }),
-		Corrected: report.errorOf(func(row *Row) float64 { return row.Corrected }),
-		Naive:     report.errorOf(func(row *Row) float64 { return row.Naive }),
+		Raw:       errorOf(report.Rows, rawWait),
+		Corrected: errorOf(report.Rows, func(row Row) float64 { return row.Corrected }),
+		Naive:     errorOf(report.Rows, func(row Row) float64 { return row.Naive }),
 	}
 	return report, nil
 }
@@ -187,10 +187,12 @@ func (r *Report) addRows(class int, learned, scored *part) {
 	}
 }
 
-func (r *Report) errorOf(predicted func(row *Row) float64) float64 {
+func rawWait(row Row) float64 { return row.Raw }
+
+func errorOf(rows []Row, predicted func(Row) float64) float64 {
 	var pairs []record.Pair
-	for i := range r.Rows {
-		if row := &r.Rows[i]; record.InError(row.Statistic) {
+	for _, row := range rows {
+		if record.InError(row.Statistic) {
 			pairs = append(pairs, record.Pair{Recorded: row.Recorded, Predicted: predicted(row)})
 		}
 	}

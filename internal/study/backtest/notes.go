@@ -3,11 +3,11 @@ package backtest
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/demand"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -93,11 +93,9 @@ func (r *Report) firstPartNotes() notice.List {
 
 // overall sums the rows of all jobs, which tells in which direction the simulation errs.
 func (r *Report) overall() (sum record.Pair) {
-	for _, row := range r.Rows {
-		if row.Size == file.AllSizes {
-			sum.Recorded += row.Recorded
-			sum.Predicted += row.Raw
-		}
+	for _, row := range r.rowsOfAllJobs() {
+		sum.Recorded += row.Recorded
+		sum.Predicted += row.Raw
 	}
 	return sum
 }
@@ -105,11 +103,10 @@ func (r *Report) overall() (sum record.Pair) {
 // poorTail returns the row of a p95 that is further off than the match suggests, or nil. Most targets are
 // on the p95.
 func (r *Report) poorTail() *Row {
-	at := slices.IndexFunc(r.Rows, func(row Row) bool { return row.Size == file.AllSizes && row.Statistic == "p95" })
-	if at < 0 || r.Match == record.Poor {
+	row := lists.Find(r.rowsOfAllJobs(), func(row *Row) bool { return row.Statistic == "p95" })
+	if row == nil || r.Match == record.Poor {
 		return nil
 	}
-	row := &r.Rows[at]
 	if record.MatchOf(record.Error([]record.Pair{{Recorded: row.Recorded, Predicted: row.Raw}})) != record.Poor {
 		return nil
 	}

@@ -50,7 +50,7 @@ func TestAnErrorIsAFactorInEitherDirection(t *testing.T) {
 		{[]Row{{Recorded: 1800, Raw: 0}, {}}, 2},
 	} {
 		r := Report{Rows: c.rows}
-		if got := r.errorOf(func(row *Row) float64 { return row.Raw }); math.Abs(got-c.want) > 1e-9 {
+		if got := errorOf(r.Rows, rawWait); math.Abs(got-c.want) > 1e-9 {
 			t.Errorf("%+v: %v, want %v", c.rows, got, c.want)
 		}
 	}

@@ -227,7 +227,7 @@ func errorBefore(r *sim.Result, cut int64) float64 {
 	}
 	var report Report
 	report.addAllRows(&waited, &waited)
-	return report.errorOf(func(row *Row) float64 { return row.Raw })
+	return errorOf(report.Rows, rawWait)
 }
 
 // AddTo gives a site the scored start, the match and the factors.

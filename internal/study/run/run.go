@@ -19,8 +19,9 @@ import (
 // whatIf is nil if the scenario is today's cluster.
 func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.WhatIf) *report.Document {
 	d := study.Compare(s, outcomes)
+	steps := ranking.StepsIn(d.Finding)
 	mismatch := mismatchOf(s, outcomes, d)
-	if mismatch == nil && ranking.StepsIn(d.Finding) != nil {
+	if mismatch == nil && steps != nil {
 		mismatch = record.UnstatedLimits(s)
 	}
 	ofToday := checkOfToday(outcomes)
@@ -34,20 +35,20 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if ofToday == nil {
 		storeCheck(s, d, whatIf, mismatch != nil)
 	}
-	if len(d.Runs) > 1 && ranking.StepsIn(d.Finding) == nil { // the headline starts from the row that matches the log
+	if len(d.Runs) > 1 && steps == nil { // the headline starts from the row that matches the log
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 		d.Findings = ranking.Findings(ranking.Notes(d.Finding), s.Assumptions, d.Warnings)
 	}
 	isConfirmed := mismatch == nil && record.ReferenceOf(s).MeanWait() > 0
-	if steps := ranking.StepsIn(d.Finding); steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
+	if steps != nil && (steps.LeavesLongWaits() || !isConfirmed) {
 		limits, _ := record.LimitsOf(s)
 		steps.Facts().PoolsQueues = limits == record.LimitsUnknown
 	}
-	if steps := ranking.StepsIn(d.Finding); steps != nil && whatIf == nil && steps.IsConditional() && steps.Recommended.Step() == metrics.PackingStep {
+	if steps != nil && whatIf == nil && steps.IsConditional() && steps.Recommended.Step() == metrics.PackingStep {
 		steps.Facts().HardlyWaited = record.HardlyWaited(s)
 	}
 	var onPurchase notice.List
-	if steps := ranking.StepsIn(d.Finding); steps != nil && steps.LeavesLongWaits() {
+	if steps != nil && steps.LeavesLongWaits() {
 		onPurchase = record.PurchaseNotes(s)
 	} else if steps != nil && whatIf == nil {
 		onPurchase = record.CauseNotes(s, record.Audit(s))
@@ -56,7 +57,7 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 		onPurchase = record.WithoutRecordedWaitOfOthers(onPurchase)
 	}
 	Warn(d, onPurchase)
-	if ranking.StepsIn(d.Finding) != nil { // the notes of the finding depend on those facts
+	if steps != nil { // the notes of the finding depend on those facts
 		d.Finding = ranking.Rank(ranking.ByPolicy(d.Runs))
 		d.Findings = notice.Collect(notice.List(d.Findings), ranking.Notes(d.Finding).Only(notice.MayPack), nil, nil)
 	}

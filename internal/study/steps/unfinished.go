@@ -59,11 +59,6 @@ func (c *Comparison) settleWhatIfs(ctx context.Context, opts study.Options) erro
 	return finish(ctx, c.scenario, c.all, isWhatIf, opts)
 }
 
-// finishAll makes every run that was left out.
-func finishAll(ctx context.Context, s *scenario.Scenario, all []study.Outcome, opts study.Options) error {
-	return finish(ctx, s, all, func(*study.Outcome) bool { return true }, opts)
-}
-
 // finish runs some of the outcomes that lack figures. One that reaches the ceiling of the options stays as it is.
 func finish(ctx context.Context, s *scenario.Scenario, all []study.Outcome, isNeeded func(*study.Outcome) bool, opts study.Options) error {
 	earlier := slices.Clone(all)
