@@ -30,7 +30,7 @@ func TestBorrowingIsCombinedWithAStepThatHelpsOnlyThen(t *testing.T) {
 func TestSlurmGetsExactTimeLimitsToo(t *testing.T) {
 	d := compared(t, twoNodes+`today: slurm, workload: {jobs: [{id: first, gpus: 8, duration: 10h},
   {id: large, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h}, {id: short, submit: 2m, gpus: 8, duration: 9h}]}}`, "")
-	headline := ranking.Brief(d.Finding).Conclusion()[0]
+	headline := d.Finding.Sentences[0]
 	if !strings.Contains(rowsIn(d), "exact time limits, ") || !strings.HasPrefix(headline, "Keep the scheduler") {
 		t.Errorf("the rows are %q, and the headline is %q", rowsIn(d), headline)
 	}
@@ -40,7 +40,7 @@ func TestSlurmGetsExactTimeLimitsToo(t *testing.T) {
 func TestBackfillGetsExactTimeLimitsBeforeAWhatIfBeatsIt(t *testing.T) {
 	d := compared(t, twoNodes+`today: backfill, workload: {jobs: [{id: first, gpus: 8, duration: 10h},
   {id: large, submit: 1m, pods: 2, gpusPerPod: 8, duration: 1h}, {id: short, submit: 2m, gpus: 8, duration: 9h}]}}`, "")
-	conclusion := strings.Join(ranking.Brief(d.Finding).Conclusion(), " ")
+	conclusion := strings.Join(d.Finding.Sentences, " ")
 	if !strings.Contains(rowsIn(d), "exact time limits, ") || !strings.HasPrefix(conclusion, "Keep the scheduler") {
 		t.Errorf("the rows are %q, and the conclusion is %q", rowsIn(d), conclusion)
 	}
