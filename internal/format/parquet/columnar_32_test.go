@@ -9,9 +9,6 @@ import (
 )
 
 func Test32BitBuildsReturnUnsupported(t *testing.T) {
-	if err := WriteParquet(&bytes.Buffer{}, NewTable(), nil); !errors.Is(err, ErrUnsupported) {
-		t.Errorf("write: %v", err)
-	}
 	if err := StreamParquet(&bytes.Buffer{}, nil, nil, func(*Table) bool { return false }); !errors.Is(err, ErrUnsupported) {
 		t.Errorf("stream: %v", err)
 	}

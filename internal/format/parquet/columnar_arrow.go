@@ -44,47 +44,10 @@ func init() {
 	compress.RegisterCodec(compress.Codecs.Zstd, oneCompressor{zstd})
 }
 
-// WriteParquet writes a whole table as one zstd-compressed Parquet file, with meta as the
-// file's key-value metadata in the given order. It does not close w. The error is w's
-// own, or names a column whose values cannot be stored.
-func WriteParquet(w io.Writer, t *Table, meta [][2]string) error {
-	if err := t.checkLengths(); err != nil {
-		return fmt.Errorf("parquet: %w", err)
-	}
-	return writeFile(w, t.columns, meta, func(fw *file.Writer) error {
-		for from := 0; from < t.Rows(); from += rowGroup {
-			if err := t.writeGroup(fw.AppendRowGroup(), from, min(from+rowGroup, t.Rows())); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
-}
-
-// StreamParquet writes the same file as WriteParquet but buffers only one row group. put appends
-// one row and returns true, or returns false at the end.
-func StreamParquet(w io.Writer, columns []Column, meta [][2]string, put func(t *Table) bool) error {
-	return writeFile(w, columns, meta, func(fw *file.Writer) error {
-		t := NewTable(columns...)
-		for more := true; more; {
-			for more = put(t); more && t.Rows() < rowGroup; more = put(t) {
-			}
-			if t.Rows() == 0 {
-				return nil
-			}
-			if err := t.checkLengths(); err != nil {
-				return fmt.Errorf("parquet: %w", err)
-			}
-			if err := t.writeGroup(fw.AppendRowGroup(), 0, t.Rows()); err != nil {
-				return err
-			}
-			t.clear()
-		}
-		return nil
-	})
-}
-
-func writeFile(w io.Writer, columns []Column, meta [][2]string, groups func(fw *file.Writer) error) (err error) {
+// StreamParquet writes one zstd-compressed Parquet file, with meta as its key-value metadata in the given order. put appends
+// one row and returns true, or returns false at the end. Only one row group is buffered, and w is not closed. The error is
+// w's own, or names a column whose values cannot be stored.
+func StreamParquet(w io.Writer, columns []Column, meta [][2]string, put func(t *Table) bool) (err error) {
 	kv, err := keyValues(columns, meta)
 	if err != nil {
 		return err
@@ -93,8 +56,21 @@ func writeFile(w io.Writer, columns []Column, meta [][2]string, groups func(fw *
 	defer func() { err = out.outcome(err, recover()) }()
 	fw := file.NewParquetWriter(out, parquetSchema(columns),
 		file.WithWriterProps(properties(columns)), file.WithWriteMetadata(kv))
-	if err := groups(fw); err != nil {
-		return err
+
+	t := NewTable(columns...)
+	for more := true; more; t.clear() {
+		for more && t.Rows() < rowGroup {
+			more = put(t)
+		}
+		if err := t.checkLengths(); err != nil {
+			return fmt.Errorf("parquet: %w", err)
+		}
+		if t.Rows() == 0 {
+			break
+		}
+		if err := t.writeGroup(fw.AppendRowGroup()); err != nil {
+			return err
+		}
 	}
 	return fw.Close()
 }
@@ -206,14 +182,14 @@ func arrowSchema(columns []Column) string {
 	return base64.StdEncoding.EncodeToString(b.Bytes())
 }
 
-// writeGroup writes the rows [from, to) as one row group.
-func (t *Table) writeGroup(g file.SerialRowGroupWriter, from, to int) error {
+// writeGroup writes the rows as one row group.
+func (t *Table) writeGroup(g file.SerialRowGroupWriter) error {
 	for i := range t.series {
 		w, err := g.NextColumn()
 		if err != nil {
 			return err
 		}
-		if err := t.series[i].write(w, from, to); err != nil {
+		if err := t.series[i].write(w); err != nil {
 			return fmt.Errorf("parquet: column %q: %w", t.columns[i].Name, err)
 		}
 		if err := w.Close(); err != nil {
@@ -223,43 +199,40 @@ func (t *Table) writeGroup(g file.SerialRowGroupWriter, from, to int) error {
 	return g.Close()
 }
 
-// write hands the values of the rows [from, to) to the library, which takes a level per
+// write hands the values to the library, which takes a level per
 // row (1 present, 0 null) and the present values only.
-func (s *series) write(w file.ColumnChunkWriter, from, to int) (err error) {
-	levels, nulls := s.levels(from, to)
+func (s *series) write(w file.ColumnChunkWriter) (err error) {
+	levels := s.levels()
 	switch w := w.(type) {
 	case *file.Int64ColumnChunkWriter:
-		_, err = w.WriteBatch(present(s.ints[from:to], nulls), levels, nil)
+		_, err = w.WriteBatch(present(s.ints, s.nulls), levels, nil)
 	case *file.Float64ColumnChunkWriter:
-		_, err = w.WriteBatch(present(s.floats[from:to], nulls), levels, nil)
+		_, err = w.WriteBatch(present(s.floats, s.nulls), levels, nil)
 	case *file.BooleanColumnChunkWriter:
-		_, err = w.WriteBatch(present(s.bools[from:to], nulls), levels, nil)
+		_, err = w.WriteBatch(present(s.bools, s.nulls), levels, nil)
 	case *file.ByteArrayColumnChunkWriter:
 		var values []parquet.ByteArray
-		if values, err = encodeStrings(present(s.strings[from:to], nulls)); err == nil {
+		if values, err = encodeStrings(present(s.strings, s.nulls)); err == nil {
 			_, err = w.WriteBatch(values, levels, nil)
 		}
 	case *file.FixedLenByteArrayColumnChunkWriter:
 		var values []parquet.FixedLenByteArray
-		if values, err = encodeDecimals(present(s.decimals[from:to], nulls)); err == nil {
+		if values, err = encodeDecimals(present(s.decimals, s.nulls)); err == nil {
 			_, err = w.WriteBatch(values, levels, nil)
 		}
 	}
 	return err
 }
 
-// levels returns the definition level of each row and the rows' nulls, nil if there are none.
-func (s *series) levels(from, to int) (levels []int16, nulls []bool) {
-	levels = make([]int16, to-from)
-	if s.nulls != nil {
-		nulls = s.nulls[from:to]
-	}
+// levels returns the definition level of each row.
+func (s *series) levels() []int16 {
+	levels := make([]int16, s.rows)
 	for i := range levels {
-		if nulls == nil || !nulls[i] {
+		if s.nulls == nil || !s.nulls[i] {
 			levels[i] = 1
 		}
 	}
-	return levels, nulls
+	return levels
 }
 
 // present returns the values that are not null.

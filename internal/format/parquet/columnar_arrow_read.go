@@ -37,7 +37,7 @@ func OpenParquet(path string, columns ...string) (*Table, [][2]string, error) {
 
 // ReadParquet reads the named columns, or all if none is named, of a Parquet file of the
 // given size in bytes, and its metadata in the file's order. Columns come in the order
-// they are named. It reads what WriteParquet writes, and other files of flat columns of
+// they are named. It reads what StreamParquet writes, and other files of flat columns of
 // the same types. A broken file is an error.
 func ReadParquet(r io.ReaderAt, size int64, columns ...string) (_ *Table, _ [][2]string, err error) {
 	defer recoverCorrupt(&err)

@@ -38,10 +38,38 @@ func sample(n int, nulls bool) *Table {
 	return t
 }
 
+// writeTable streams the rows of a table.
+func writeTable(w io.Writer, from *Table, meta [][2]string) error {
+	row := -1
+	return StreamParquet(w, from.columns, meta, func(to *Table) bool {
+		row++
+		if row == from.Rows() {
+			return false
+		}
+		for c, column := range from.columns {
+			switch {
+			case from.IsNull(c, row):
+				to.AppendNull(c)
+			case column.Kind == Int64:
+				to.AppendInt64(c, from.Int64s(c)[row])
+			case column.Kind == Float64:
+				to.AppendFloat64(c, from.Float64s(c)[row])
+			case column.Kind == String:
+				to.AppendString(c, from.Strings(c)[row])
+			case column.Kind == Bool:
+				to.AppendBool(c, from.Bools(c)[row])
+			default:
+				to.AppendDecimal(c, from.Decimals(c)[row])
+			}
+		}
+		return true
+	})
+}
+
 func write(t testing.TB, tab *Table, meta [][2]string) []byte {
 	t.Helper()
 	var b bytes.Buffer
-	if err := WriteParquet(&b, tab, meta); err != nil {
+	if err := writeTable(&b, tab, meta); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
@@ -64,37 +92,6 @@ func TestRoundTrip(t *testing.T) {
 			if !reflect.DeepEqual(got, want) {
 				t.Errorf("%d rows, nulls %v: what was read is not what was written", rows, nulls)
 			}
-		}
-	}
-}
-
-// Streaming gives the same bytes as writing the whole table.
-func TestStreamParquet(t *testing.T) {
-	for _, rows := range []int{0, 1, 1000, rowGroup, rowGroup + 1000} {
-		put := func(to *Table, i int) {
-			if i%3 == 0 && i < 100 {
-				to.AppendNull(0)
-			} else {
-				to.AppendInt64(0, int64(i))
-			}
-			to.AppendString(1, strings.Repeat("x", i%7))
-		}
-		whole := NewTable(Column{Name: "n"}, Column{Name: "s", Kind: String, Dict: true})
-		for i := range rows {
-			put(whole, i)
-		}
-		var b bytes.Buffer
-		i := 0
-		err := StreamParquet(&b, whole.Columns(), [][2]string{{"k", "v"}}, func(to *Table) bool {
-			if i == rows {
-				return false
-			}
-			put(to, i)
-			i++
-			return true
-		})
-		if err != nil || !bytes.Equal(b.Bytes(), write(t, whole, [][2]string{{"k", "v"}})) {
-			t.Errorf("%d rows: not the bytes of the whole table, %v", rows, err)
 		}
 	}
 }
@@ -218,7 +215,7 @@ func TestSameBytesWhateverWasWrittenBefore(t *testing.T) {
 			for k := range len(tables) {
 				i := (k*3 + worker) % len(tables)
 				var b bytes.Buffer
-				if err := WriteParquet(&b, tables[i], nil); err != nil || !bytes.Equal(b.Bytes(), want[i]) {
+				if err := writeTable(&b, tables[i], nil); err != nil || !bytes.Equal(b.Bytes(), want[i]) {
 					t.Errorf("table %d: other bytes, or error %v", i, err)
 				}
 			}
@@ -265,7 +262,7 @@ func TestFileMetadata(t *testing.T) {
 func TestNotUTF8IsRefused(t *testing.T) {
 	tab := NewTable(Column{Name: "id", Kind: String})
 	tab.AppendString(0, "\xff")
-	err := WriteParquet(io.Discard, tab, nil)
+	err := writeTable(io.Discard, tab, nil)
 	if err == nil || !strings.Contains(err.Error(), `column "id": "\xff" is not UTF-8`) {
 		t.Errorf("error %v", err)
 	}
@@ -275,24 +272,15 @@ func TestMoreThan38DigitsAreRefused(t *testing.T) {
 	for _, v := range []Int128{limit38, limit38.negated(), {Hi: math.MinInt64}} {
 		tab := NewTable(Column{Name: "sum", Kind: Decimal38})
 		tab.AppendDecimal(0, v)
-		if err := WriteParquet(io.Discard, tab, nil); err == nil || !strings.Contains(err.Error(), `column "sum"`) {
+		if err := writeTable(io.Discard, tab, nil); err == nil || !strings.Contains(err.Error(), `column "sum"`) {
 			t.Errorf("%v: error %v", v, err)
 		}
 	}
 }
 
-func TestUnevenColumnsAreRefused(t *testing.T) {
-	tab := NewTable(Column{Name: "a"}, Column{Name: "b"})
-	tab.AppendInt64(0, 1)
-	err := WriteParquet(io.Discard, tab, nil)
-	if err == nil || !strings.Contains(err.Error(), `column "a" has 1 rows but column "b" has 0`) {
-		t.Errorf("error %v", err)
-	}
-}
-
 func TestMetadataThatCannotBeStoredIsRefused(t *testing.T) {
 	for _, meta := range [][2]string{{arrowSchemaKey, "x"}, {"key", "\xff"}} {
-		if err := WriteParquet(io.Discard, NewTable(), [][2]string{meta}); err == nil {
+		if err := writeTable(io.Discard, NewTable(), [][2]string{meta}); err == nil {
 			t.Errorf("%q was accepted", meta)
 		}
 	}
@@ -314,11 +302,11 @@ func TestEveryFailedWriteIsReported(t *testing.T) {
 	tab := sample(100, true)
 	size := len(write(t, tab, nil))
 	for free := 0; free < size; free += 197 {
-		if err := WriteParquet(&smallDisk{free}, tab, nil); !errors.Is(err, errDiskFull) {
+		if err := writeTable(&smallDisk{free}, tab, nil); !errors.Is(err, errDiskFull) {
 			t.Fatalf("disk of %d bytes for a file of %d: error %v", free, size, err)
 		}
 	}
-	if err := WriteParquet(&smallDisk{size}, tab, nil); err != nil {
+	if err := writeTable(&smallDisk{size}, tab, nil); err != nil {
 		t.Errorf("disk that is just large enough: %v", err)
 	}
 }
@@ -335,7 +323,7 @@ func (u unclosable) Close() error {
 }
 
 func TestTheCallersWriterStaysOpen(t *testing.T) {
-	if err := WriteParquet(unclosable{io.Discard, t}, sample(1, false), nil); err != nil {
+	if err := writeTable(unclosable{io.Discard, t}, sample(1, false), nil); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -61,7 +61,7 @@ func TestForeignFilesOfKnownTypesAreRead(t *testing.T) {
 		"old versions": {parquet.WithVersion(parquet.V1_0), parquet.WithCreatedBy("parquet-mr version 1.8.0")},
 	} {
 		tab, meta := read(t, foreign(t, node, writeInts, options...))
-		if !reflect.DeepEqual(tab.Int64s(0), want) || tab.HasNulls(0) || meta != nil {
+		if !reflect.DeepEqual(tab.Int64s(0), want) || tab.series[0].nulls != nil || meta != nil {
 			t.Errorf("%s: other numbers, or nulls, or metadata %v", name, meta)
 		}
 		if c := tab.Columns()[0]; c.Unit != "" || c.Doc != "" {

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// ErrUnsupported is the error of WriteParquet and ReadParquet on 32-bit processors, where
+// ErrUnsupported is the error of StreamParquet and ReadParquet on 32-bit processors, where
 // the Parquet library does not work.
 var ErrUnsupported = errors.New("this 32-bit build cannot write or read Parquet: use a 64-bit build of gangplan, or write JSON or CSV")
 
@@ -69,17 +69,6 @@ func NewTable(columns ...Column) *Table {
 		seen[c.Name] = true
 	}
 	return &Table{columns: columns, series: make([]series, len(columns))}
-}
-
-// NewTableFor is NewTable with room for some rows. Hundreds of long columns that grow row by row
-// leave several times their size behind.
-func NewTableFor(rows int, columns ...Column) *Table {
-	t := NewTable(columns...)
-	for i, c := range columns {
-		t.series[i].grow(c.Kind, rows)
-	}
-	t.clear()
-	return t
 }
 
 // Columns returns the declarations in order. They must not be changed.
@@ -176,9 +165,6 @@ func (t *Table) IsNull(column, row int) bool {
 	nulls := t.series[column].nulls
 	return nulls != nil && nulls[row]
 }
-
-// HasNulls reports whether any value of a column is missing.
-func (t *Table) HasNulls(column int) bool { return t.series[column].nulls != nil }
 
 // Int64s returns an Int64 column's values, 0 where null; nil for a column of another kind.
 // Like the slices of the other kinds it belongs to the table.

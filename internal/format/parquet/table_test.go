@@ -55,11 +55,11 @@ func TestTableHoldsWhatIsAppended(t *testing.T) {
 	}
 }
 
-func TestHasNulls(t *testing.T) {
+func TestAFullRowHasNoNulls(t *testing.T) {
 	tab := NewTable(everyKind()...)
 	appendRow(tab, 1, 1, "", "", false, Int128{})
 	for c := range tab.Columns() {
-		if tab.HasNulls(c) || tab.IsNull(c, 0) {
+		if tab.IsNull(c, 0) {
 			t.Errorf("column %d has an unexpected null", c)
 		}
 	}

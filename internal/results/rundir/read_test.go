@@ -160,8 +160,8 @@ func TestForeignTable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	table := parquet.NewTable(parquet.Column{Name: "id", Kind: parquet.String})
-	if err := errors.Join(parquet.WriteParquet(f, table, nil), f.Close()); err != nil {
+	columns, noRows := []parquet.Column{{Name: "id", Kind: parquet.String}}, func(*parquet.Table) bool { return false }
+	if err := errors.Join(parquet.StreamParquet(f, columns, nil, noRows), f.Close()); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := run.Jobs("id"); err == nil || !strings.Contains(err.Error(), "expected gangplan.manifest in its metadata") {

@@ -239,19 +239,19 @@ func (p *Plan) Name() string { return cmp.Or(p.study.Name, p.study.Base.Name) }
 
 // writeRuns writes a table with a row per cell: its values, its metrics, and then the figures of its brief.
 func (s *Sweep) writeRuns(path string) error {
-	t := s.runsTable()
+	columns, put := s.runsTable()
 	f, err := os.Create(path)
 	if err != nil {
 		return err
 	}
-	err = errors.Join(parquet.WriteParquet(f, t, [][2]string{{"gangplan.version", s.Version}}), f.Close())
+	err = errors.Join(parquet.StreamParquet(f, columns, [][2]string{{"gangplan.version", s.Version}}, put), f.Close())
 	if errors.Is(err, parquet.ErrUnsupported) {
 		return os.Remove(path)
 	}
 	return err
 }
 
-func (s *Sweep) runsTable() *parquet.Table {
+func (s *Sweep) runsTable() ([]parquet.Column, func(*parquet.Table) bool) {
 	columns := s.axisColumns()
 	of := len(columns)
 	columns = append(columns,
@@ -277,9 +277,13 @@ func (s *Sweep) runsTable() *parquet.Table {
 			columns[a].Name = "axis." + columns[a].Name
 		}
 	}
-	t := parquet.NewTableFor(len(s.Cells), columns...)
-	for i := range s.Cells {
-		c := &s.Cells[i]
+	next := 0
+	return columns, func(t *parquet.Table) bool {
+		if next == len(s.Cells) {
+			return false
+		}
+		c := &s.Cells[next]
+		next++
 		s.appendValues(t, c)
 		t.AppendString(partitionAt, partition(s.Axes, c.Values))
 		t.AppendString(of, c.Policy)
@@ -292,8 +296,8 @@ func (s *Sweep) runsTable() *parquet.Table {
 		for _, m := range figures {
 			appendNumber(t, metricAt[m.Name], values, m.Name)
 		}
+		return true
 	}
-	return t
 }
 
 func appendNumber(t *parquet.Table, column int, values metrics.Values, name string) {
