@@ -63,6 +63,13 @@ func Ranges(hosts []string) (ranges []string) {
 	return ranges
 }
 
+var rangeOfOne = regexp.MustCompile(`\[(\d+)\]`)
+
+// Hostlist joins the Ranges of some hosts, and writes a single host without brackets.
+func Hostlist(hosts []string) string {
+	return rangeOfOne.ReplaceAllString(strings.Join(Ranges(hosts), ","), "$1")
+}
+
 // mostRangeDigits leaves the last number of a range within the nine digits that hostPart takes.
 const mostRangeDigits = 8
 

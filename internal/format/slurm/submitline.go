@@ -184,23 +184,9 @@ func (l SubmitLine) Switches() (count int32, wait time.Duration) {
 	return wholeNumber(number), optionTime(longest)
 }
 
-// optionTime reads M, M:S, H:M:S, D-H, D-H:M or D-H:M:S, up to a year.
+// optionTime reads a time span, up to a year.
 func optionTime(s string) time.Duration {
-	var seconds int64
-	units := []int64{3600, 60, 1}
-	days, clock, hasDays := strings.Cut(s, "-")
-	switch {
-	case hasDays:
-		seconds = 86400 * int64(wholeNumber(days))
-	case strings.Count(s, ":") < 2:
-		clock, units = s, units[1:]
-	default:
-		clock = s
-	}
-	for i, part := range strings.SplitN(clock, ":", len(units)) {
-		seconds += units[i] * int64(wholeNumber(part))
-	}
-	return time.Duration(min(seconds, 365*86400)) * time.Second
+	return time.Duration(min(secondsIn(s), 365*86400)) * time.Second
 }
 
 // JobDependency is one job of --dependency.

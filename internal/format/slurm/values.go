@@ -50,50 +50,31 @@ func ParseTRESWeights(list string) (map[string]float64, error) {
 	return weights, nil
 }
 
-var timeSpan = regexp.MustCompile(`^(?:(\d{1,4})-)?(\d{1,7})(?::(\d\d?))?(?::(\d\d?))?$`)
+var timeSpan = regexp.MustCompile(`^(\d{1,4}-)?\d{1,7}(:\d\d?){0,2}$`)
 
 // ParseTimeSpan returns the seconds of minutes, minutes:seconds, hours:minutes:seconds or
 // days-hours[:minutes[:seconds]].
 func ParseTimeSpan(s string) (int64, error) {
-	m := timeSpan.FindStringSubmatch(s)
-	if m == nil {
+	if !timeSpan.MatchString(s) {
 		return 0, fmt.Errorf("%s is not a time: expected one such as 30, 04:00:00 or 2-00:00:00", decode.Quote(s))
 	}
-	units := []int64{86400, 3600, 60, 1}
-	if m[1] == "" && m[4] == "" {
-		units = []int64{0, 60, 1, 0}
-	}
-	var seconds int64
-	for i, unit := range units {
-		n, _ := strconv.ParseInt(m[i+1], 10, 64) // an absent part counts 0
-		seconds += n * unit
-	}
-	return seconds, nil
+	return secondsIn(s), nil
 }
 
-var numberedHost = regexp.MustCompile(`^(.*?)(\d{1,9})$`)
-
-// Hostlist joins names so that Hosts returns them, with ranges for consecutive numbers.
-func Hostlist(names []string) string {
-	var items []string
-	for i := 0; i < len(names); {
-		m := numberedHost.FindStringSubmatch(names[i])
-		count := 1
-		for m != nil && i+count < len(names) && names[i+count] == m[1]+addTo(m[2], count) {
-			count++
-		}
-		if count == 1 {
-			items = append(items, names[i])
-		} else {
-			items = append(items, m[1]+"["+m[2]+"-"+addTo(m[2], count-1)+"]")
-		}
-		i += count
+// secondsIn is ParseTimeSpan for any text. A part that is no number counts 0.
+func secondsIn(s string) (seconds int64) {
+	units := []int64{3600, 60, 1}
+	days, clock, hasDays := strings.Cut(s, "-")
+	switch {
+	case hasDays:
+		seconds = 86400 * int64(wholeNumber(days))
+	case strings.Count(s, ":") < 2:
+		clock, units = s, units[1:]
+	default:
+		clock = s
 	}
-	return strings.Join(items, ",")
-}
-
-// addTo adds to a number and keeps its leading zeros.
-func addTo(digits string, n int) string {
-	first, _ := strconv.Atoi(digits)
-	return fmt.Sprintf("%0*d", len(digits), first+n)
+	for i, part := range strings.SplitN(clock, ":", len(units)) {
+		seconds += units[i] * int64(wholeNumber(part))
+	}
+	return seconds
 }
