@@ -44,7 +44,7 @@ func TestATableJoinsTheAttemptsOfAJob(t *testing.T) {
 		}
 
 		var converted strings.Builder
-		if err := WriteCSV(&converted, jobs); err != nil {
+		if err := asCSV(&converted, jobs); err != nil {
 			t.Fatal(err)
 		}
 		if back := readWithTiers(t, converted.String()).Jobs; !reflect.DeepEqual(back, jobs) {

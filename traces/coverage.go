@@ -14,8 +14,12 @@ import (
 // Coverage returns what the file says or shows that it covers. Its holes are among the Warnings.
 func (t *Trace) Coverage() coverage.Coverage { return t.coverage }
 
-// WriteCovered is WriteCSV, WriteJSONL or WriteParquet, by the name of the format. The first job also has
-// what the jobs cover, in a further column, unless c is the zero value.
+// WriteCovered writes jobs as csv, jsonl or parquet, so that reading them back gives equal jobs if they are in the order of
+// workloads.Sort and the reader finds their models by name. Optional columns that no job uses are left out. The first job
+// also has what the jobs cover, in a further column, unless c is the zero value.
+//
+// A job that the format cannot express is an error that names it, and nothing is written. In CSV, text that a spreadsheet
+// would evaluate gets a leading apostrophe, which the reader removes. Parquet fails on 32-bit processors.
 func WriteCovered(w io.Writer, format string, jobs *joblist.List, c coverage.Coverage) error {
 	switch format {
 	case "csv":

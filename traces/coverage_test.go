@@ -17,7 +17,7 @@ func TestEveryWrittenFormatKeepsWhatALogCovers(t *testing.T) {
 		{Lacks: coverage.OtherUsers, Detail: "the jobs of others, which are hidden"}, {Lacks: coverage.Jobs, Detail: "2 lines"}}}
 	for _, format := range []string{"csv", "jsonl", "parquet"} {
 		if format == "parquet" && strconv.IntSize == 32 {
-			continue // WriteParquet fails there
+			continue // Parquet fails there
 		}
 		var b strings.Builder
 		if err := WriteCovered(&b, format, joblist.Of(jobs), want); err != nil {

@@ -12,15 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/workloads"
 )
-
-// WriteCSV writes jobs so that reading them back gives equal jobs, if they are in the
-// order of workloads.Sort and the reader finds their models by name. Optional columns that
-// no job uses are left out. A job that CSV cannot express is an error that names it, and
-// nothing is written. Text that a spreadsheet would evaluate gets a leading apostrophe, which the
-// reader removes.
-func WriteCSV(w io.Writer, jobs []workloads.Job) error { return writeCSV(w, joblist.Of(jobs), "") }
 
 // writeCSV gives the first job the text covers, unless it is empty.
 func writeCSV(w io.Writer, jobs *joblist.List, covers string) error {
@@ -127,13 +119,7 @@ func cellsOf(texts [][]string) []string {
 	return append(texts[0], string(appendPodSets(nil, texts[1:])))
 }
 
-// WriteParquet is like WriteCSV. A column is of integers or floats if that keeps all its values,
-// and otherwise of strings. It fails on 32-bit processors.
-func WriteParquet(w io.Writer, jobs []workloads.Job) error {
-	return writeParquet(w, joblist.Of(jobs), "")
-}
-
-// writeParquet gives the first job the text covers, unless it is empty.
+// writeParquet is like writeCSV. A column is of integers or floats if that keeps all its values, and otherwise of strings.
 func writeParquet(w io.Writer, jobs *joblist.List, covers string) error {
 	found, err := survey(jobs)
 	if err != nil {

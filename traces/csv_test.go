@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -173,7 +175,7 @@ func TestRowColumnIsKept(t *testing.T) {
 
 func TestWriteCSVWritesOnlyUsedColumns(t *testing.T) {
 	var b bytes.Buffer
-	if err := WriteCSV(&b, mustOpen(t, "testdata/small.csv").Jobs); err != nil {
+	if err := asCSV(&b, mustOpen(t, "testdata/small.csv").Jobs); err != nil {
 		t.Fatal(err)
 	}
 	const want = `id,row,submit_seconds,duration_seconds,gpus,queue,tenant,priority
@@ -208,7 +210,7 @@ func TestWriteCSVRejectsLossyJobs(t *testing.T) {
 		j := one()
 		change(&j)
 		var b bytes.Buffer
-		err := WriteCSV(&b, []workloads.Job{one(), j})
+		err := asCSV(&b, []workloads.Job{one(), j})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("error %v\n want %s", err, want)
 		}
@@ -227,7 +229,7 @@ func (fullDisk) Write([]byte) (int, error) { return 0, errFull }
 
 func TestFailedWritesAreReported(t *testing.T) {
 	jobs := mustOpen(t, "testdata/small.csv").Jobs
-	for name, write := range map[string]func(io.Writer, []workloads.Job) error{"csv": WriteCSV, "jsonl": WriteJSONL} {
+	for name, write := range map[string]func(io.Writer, []workloads.Job) error{"csv": asCSV, "jsonl": asJSONL} {
 		if err := write(fullDisk{}, jobs); !errors.Is(err, errFull) {
 			t.Errorf("%s: error %v", name, err)
 		}
@@ -248,8 +250,8 @@ func FuzzCSV(f *testing.F) {
 	f.Add([]byte("\"\n"))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if tr := checkInput(t, data, "csv"); tr != nil {
-			checkRoundTrip(t, tr.Jobs, WriteCSV, "csv")
-			checkRoundTrip(t, tr.Jobs, WriteJSONL, "jsonl")
+			checkRoundTrip(t, tr.Jobs, asCSV, "csv")
+			checkRoundTrip(t, tr.Jobs, asJSONL, "jsonl")
 		}
 	})
 }
@@ -269,5 +271,13 @@ func checkRoundTrip(t interface{ Fatalf(string, ...any) }, jobs []workloads.Job,
 	}
 	if len(back.Warnings) > 0 {
 		t.Fatalf("%s: warnings %q on what was written in order", format, back.Warnings)
+	}
+}
+
+var asCSV, asJSONL, asParquet = writerOf("csv"), writerOf("jsonl"), writerOf("parquet")
+
+func writerOf(format string) func(io.Writer, []workloads.Job) error {
+	return func(w io.Writer, jobs []workloads.Job) error {
+		return WriteCovered(w, format, joblist.Of(jobs), coverage.Coverage{})
 	}
 }

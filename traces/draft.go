@@ -96,20 +96,12 @@ func (d *draft) put(c *context, slot int, s string) error {
 	return nil
 }
 
-// require returns a *fieldError that names the first field without a value.
-func (d *draft) require(names ...string) error {
-	for _, name := range names {
+// closePodSet completes the current PodSet and starts a new one. The error is a *fieldError.
+func (d *draft) closePodSet() error {
+	for _, name := range []string{"pods", "gpus_per_pod"} {
 		if !d.has(name) {
 			return &fieldError{name, "missing"}
 		}
-	}
-	return nil
-}
-
-// closePodSet completes the current PodSet and starts a new one. The error is a *fieldError.
-func (d *draft) closePodSet() error {
-	if err := d.require("pods", "gpus_per_pod"); err != nil {
-		return err
 	}
 	d.sets = append(d.sets, d.pod)
 	d.pod = emptyPodSet()

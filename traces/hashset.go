@@ -28,30 +28,28 @@ func (s *hashSet) add(h uint64) bool {
 
 func (s *hashSet) has(h uint64) bool {
 	p := &s[h%uint64(len(s))]
-	n := uint64(len(p.slots))
-	for i, _ := bits.Mul64(h|1, n); n > 0 && p.slots[i] != 0; i = nextSlot(i, n) {
-		if p.slots[i] == h|1 {
-			return true
-		}
-	}
-	return false
+	return len(p.slots) > 0 && *p.slotOf(h | 1) != 0
 }
 
 func (p *hashPart) add(h uint64) bool {
-	n := uint64(len(p.slots))
-	for i, _ := bits.Mul64(h, n); p.slots[i] != h; i = nextSlot(i, n) {
-		if p.slots[i] == 0 {
-			p.slots[i], p.used = h, p.used+1
-			return true
-		}
+	slot := p.slotOf(h)
+	if *slot != 0 {
+		return false
 	}
-	return false
+	*slot = h
+	p.used++
+	return true
 }
 
-// nextSlot is (i + 1) % n without the slow division.
-func nextSlot(i, n uint64) uint64 {
-	if i+1 == n {
-		return 0
+// slotOf returns the slot that has a hash, or else the free one that it would take.
+func (p *hashPart) slotOf(h uint64) *uint64 {
+	n := uint64(len(p.slots))
+	i, _ := bits.Mul64(h, n)
+	for p.slots[i] != 0 && p.slots[i] != h {
+		i++
+		if i == n { // a division would be slow
+			i = 0
+		}
 	}
-	return i + 1
+	return &p.slots[i]
 }

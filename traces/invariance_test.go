@@ -73,7 +73,7 @@ func TestOrderOfRowsDoesNotMatterWhereRowsAreNumbered(t *testing.T) {
 func TestSlicesKeepTheIdentityOfJobs(t *testing.T) {
 	all := mustOpen(t, "testdata/small.csv").Jobs
 	var b strings.Builder
-	if err := WriteCSV(&b, all[1:3]); err != nil {
+	if err := asCSV(&b, all[1:3]); err != nil {
 		t.Fatal(err)
 	}
 	for i, j := range mustRead(t, b.String(), "").Jobs {
@@ -86,10 +86,10 @@ func TestSlicesKeepTheIdentityOfJobs(t *testing.T) {
 func TestConvertingBetweenFormatsKeepsJobs(t *testing.T) {
 	for _, path := range []string{"testdata/small.csv", "testdata/shapes.csv", "testdata/philly.csv"} {
 		jobs := mustOpen(t, path).Jobs
-		checkRoundTrip(t, jobs, WriteCSV, "csv")
-		checkRoundTrip(t, jobs, WriteJSONL, "jsonl")
+		checkRoundTrip(t, jobs, asCSV, "csv")
+		checkRoundTrip(t, jobs, asJSONL, "jsonl")
 	}
-	checkRoundTrip(t, mustOpen(t, "testdata/podsets.jsonl").Jobs, WriteJSONL, "jsonl")
+	checkRoundTrip(t, mustOpen(t, "testdata/podsets.jsonl").Jobs, asJSONL, "jsonl")
 }
 
 func TestShapedJobsKeepTheirTotalAndShape(t *testing.T) {
@@ -100,8 +100,8 @@ func TestShapedJobsKeepTheirTotalAndShape(t *testing.T) {
 		}
 		jobs[i].PodSets = workloads.Shape(jobs[i].GPUs, 8, workloads.PerGPU())
 	}
-	checkRoundTrip(t, jobs, WriteCSV, "csv")
-	checkRoundTrip(t, jobs, WriteJSONL, "jsonl")
+	checkRoundTrip(t, jobs, asCSV, "csv")
+	checkRoundTrip(t, jobs, asJSONL, "jsonl")
 }
 
 func TestPhillyStartsWithItsEarliestRow(t *testing.T) {

@@ -10,13 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/joblist"
-	"github.com/gangplan/gangplan/workloads"
 )
-
-// WriteJSONL writes jobs so that reading them back gives equal jobs, if they are in the
-// order of workloads.Sort and the reader finds their models by name. A job that cannot be
-// expressed is an error that names it, and nothing is written.
-func WriteJSONL(w io.Writer, jobs []workloads.Job) error { return writeJSONL(w, joblist.Of(jobs), "") }
 
 // writeJSONL gives the first job the text covers, unless it is empty.
 func writeJSONL(w io.Writer, jobs *joblist.List, covers string) error {

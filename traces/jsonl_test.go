@@ -78,7 +78,7 @@ func TestJSONLCountsLines(t *testing.T) {
 
 func TestWriteJSONL(t *testing.T) {
 	var b bytes.Buffer
-	if err := WriteJSONL(&b, mustOpen(t, "testdata/podsets.jsonl").Jobs); err != nil {
+	if err := asJSONL(&b, mustOpen(t, "testdata/podsets.jsonl").Jobs); err != nil {
 		t.Fatal(err)
 	}
 	const want = `{"id":"total","row":17,"submit_seconds":0,"duration_seconds":0,"gpus":3,"carried":true}
@@ -94,7 +94,7 @@ func TestWriteJSONLRejectsLossyJobs(t *testing.T) {
 	j := mustOpen(t, "testdata/podsets.jsonl").Jobs[2]
 	j.PodSets[1].Models = []string{" A100"}
 	var b bytes.Buffer
-	err := WriteJSONL(&b, []workloads.Job{j})
+	err := asJSONL(&b, []workloads.Job{j})
 	if err == nil || err.Error() != `job "mpi" (row 1) cannot be written: the format cannot represent all its fields` || b.Len() > 0 {
 		t.Errorf("error %v, written %q", err, &b)
 	}
@@ -141,8 +141,8 @@ func TestEveryFieldIsExpressed(t *testing.T) {
 			}
 		}
 	}
-	checkRoundTrip(t, []workloads.Job{j}, WriteCSV, "csv")
-	checkRoundTrip(t, []workloads.Job{j}, WriteJSONL, "jsonl")
+	checkRoundTrip(t, []workloads.Job{j}, asCSV, "csv")
+	checkRoundTrip(t, []workloads.Job{j}, asJSONL, "jsonl")
 }
 
 func TestWriteAcceptsEquivalentJobs(t *testing.T) {
@@ -150,7 +150,7 @@ func TestWriteAcceptsEquivalentJobs(t *testing.T) {
 	j.Startup = -77
 	j.PodSets[0].Models = []string{}
 	var b bytes.Buffer
-	if err := WriteJSONL(&b, []workloads.Job{j, {ID: "none", Row: 1, PodSets: []workloads.PodSet{}}}); err != nil {
+	if err := asJSONL(&b, []workloads.Job{j, {ID: "none", Row: 1, PodSets: []workloads.PodSet{}}}); err != nil {
 		t.Fatal(err)
 	}
 	if j.PodSets[0].Models == nil {
@@ -222,7 +222,7 @@ func TestRoundTrip(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		jobs := rapid.SliceOfN(anyJob(3), 1, 5).Draw(t, "jobs")
 		workloads.Sort(jobs)
-		checkRoundTrip(t, jobs, WriteJSONL, "jsonl")
+		checkRoundTrip(t, jobs, asJSONL, "jsonl")
 	})
 	rapid.Check(t, func(t *rapid.T) {
 		jobs := rapid.SliceOfN(anyJob(1), 1, 5).Draw(t, "jobs")
@@ -235,13 +235,13 @@ func TestRoundTrip(t *testing.T) {
 			}
 		}
 		workloads.Sort(jobs)
-		checkRoundTrip(t, jobs, WriteCSV, "csv")
+		checkRoundTrip(t, jobs, asCSV, "csv")
 	})
 }
 
 func BenchmarkJSONL(b *testing.B) {
 	var text bytes.Buffer
-	if err := WriteJSONL(&text, mustRead(b, phillyText(20_000), "").Jobs); err != nil {
+	if err := asJSONL(&text, mustRead(b, phillyText(20_000), "").Jobs); err != nil {
 		b.Fatal(err)
 	}
 	b.SetBytes(int64(text.Len()))
@@ -253,7 +253,7 @@ func BenchmarkJSONL(b *testing.B) {
 func BenchmarkWriteCSV(b *testing.B) {
 	jobs := mustRead(b, phillyText(20_000), "").Jobs
 	for b.Loop() {
-		if err := WriteCSV(&bytes.Buffer{}, jobs); err != nil {
+		if err := asCSV(&bytes.Buffer{}, jobs); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -270,7 +270,7 @@ func FuzzJSONL(f *testing.F) {
 	f.Add([]byte("\ufeff{\"id\":[[[[[[{"))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		if tr := checkInput(t, data, "jsonl"); tr != nil {
-			checkRoundTrip(t, tr.Jobs, WriteJSONL, "jsonl")
+			checkRoundTrip(t, tr.Jobs, asJSONL, "jsonl")
 		}
 	})
 }
@@ -287,7 +287,7 @@ func TestShortFormsEqualTheirPodSets(t *testing.T) {
 		if want := mustRead(t, begin+`"podsets":[`+sets+`}]}`, "jsonl").Jobs; !reflect.DeepEqual(got, want) {
 			t.Errorf("%s:\n got %+v\nwant %+v", short, got, want)
 		}
-		checkRoundTrip(t, got, WriteCSV, "csv")
-		checkRoundTrip(t, got, WriteJSONL, "jsonl")
+		checkRoundTrip(t, got, asCSV, "csv")
+		checkRoundTrip(t, got, asJSONL, "jsonl")
 	}
 }

@@ -71,9 +71,9 @@ func TestLogs(t *testing.T) {
 			return err.Error()
 		}
 		checkRowsAddUp(t, tr, len(tr.Jobs))
-		checkRoundTrip(t, tr.Jobs, WriteCSV, "csv")
+		checkRoundTrip(t, tr.Jobs, asCSV, "csv")
 		if strconv.IntSize == 64 {
-			checkRoundTrip(t, tr.Jobs, WriteParquet, "parquet")
+			checkRoundTrip(t, tr.Jobs, asParquet, "parquet")
 		}
 		head := fmt.Sprintf("%s, %d rows, skipped %v", tr.Format, tr.Rows, tr.Skipped)
 		return strings.Join(slices.Concat([]string{head, describe(tr.Jobs)}, tr.Assumptions, tr.Warnings), "\n")

@@ -186,10 +186,8 @@ func (r *openbRow) text(field string) string {
 	if at < 0 {
 		return ""
 	}
-	s, err := r.intern(r.cells[at])
-	if err != nil {
-		r.fail(field, "%v", err)
-	} else if s == "" && (field == "name" || field == "sn") {
+	s := r.name(field, r.cells[at])
+	if s == "" && (field == "name" || field == "sn") {
 		r.fail(field, "missing")
 	}
 	return s

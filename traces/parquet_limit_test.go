@@ -21,7 +21,7 @@ func TestParquetCellsCountAsInputBytes(t *testing.T) {
 		t.Fatal(err)
 	}
 	var file bytes.Buffer
-	if err := WriteParquet(&file, trace.Jobs); err != nil {
+	if err := asParquet(&file, trace.Jobs); err != nil {
 		t.Fatal(err)
 	}
 	const limit = 100_000

@@ -33,6 +33,7 @@ const (
 // result is shown and never applied.
 type proposer struct {
 	*reading
+	sample  [][]string // the first rows of the table
 	out     tableread.Proposal
 	remarks []string
 }
@@ -52,11 +53,11 @@ func (r *reading) withProposal(err error) error {
 	if !mayNeedMapping {
 		return err
 	}
-	r.table.Peek(func(cells []string) bool {
-		r.sample = append(r.sample, cells)
-		return len(r.sample) < sampledRows
-	})
 	p := &proposer{reading: r, out: tableread.Proposal{Columns: map[string]string{}}}
+	r.table.Peek(func(cells []string) bool {
+		p.sample = append(p.sample, cells)
+		return len(p.sample) < sampledRows
+	})
 	columns := p.out.Columns
 	maps.Copy(columns, r.Columns)
 

@@ -28,8 +28,8 @@ func TestSiteFields(t *testing.T) {
 			return err.Error()
 		}
 		checkRowsAddUp(t, tr, len(tr.Jobs))
-		checkRoundTrip(t, tr.Jobs, WriteCSV, "csv")
-		checkRoundTrip(t, tr.Jobs, WriteJSONL, "jsonl")
+		checkRoundTrip(t, tr.Jobs, asCSV, "csv")
+		checkRoundTrip(t, tr.Jobs, asJSONL, "jsonl")
 		var lines []string
 		for i := range tr.Jobs {
 			var fields []string

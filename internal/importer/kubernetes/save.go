@@ -90,7 +90,7 @@ func (im *importer) writeTrace() error {
 func (im *importer) dropUnwritable() bool {
 	var reasons []string
 	im.Jobs = slices.DeleteFunc(im.Jobs, func(j workloads.Job) bool {
-		err := traces.WriteJSONL(io.Discard, []workloads.Job{j})
+		err := traces.WriteCovered(io.Discard, "jsonl", joblist.Of([]workloads.Job{j}), im.covers)
 		if err != nil {
 			reasons = append(reasons, err.Error())
 		}

@@ -16,6 +16,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
 	"github.com/gangplan/gangplan/workloads"
@@ -88,7 +90,7 @@ func fetch(t *testing.T, url string, from, to int64) *Log {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := traces.WriteCSV(io.Discard, log.Jobs); err != nil {
+	if err := traces.WriteCovered(io.Discard, "csv", joblist.Of(log.Jobs), coverage.Coverage{}); err != nil {
 		t.Fatal(err)
 	}
 	return log
