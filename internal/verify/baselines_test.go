@@ -59,7 +59,7 @@ func againstNoContention(t *testing.T) (single, pinned errorPairs) {
 // againstLineRate has a baseline without latencies, whose NICs reach their nominal rate. It keeps the measured
 // bandwidth of NVLink, which favours it.
 func againstLineRate(t *testing.T) (independent, fitted errorPairs) {
-	rows, err := compareNCCL(Options{}, nil)
+	rows, err := ncclRows(Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -90,11 +90,11 @@ func againstLineRate(t *testing.T) (independent, fitted errorPairs) {
 // againstLinearScaling has a baseline in which a step takes only its computation, and two exchanges take equally
 // long. It includes the cases that are only reported.
 func againstLinearScaling(t *testing.T) (independent, fitted errorPairs) {
-	rows, err := measureEffects(Options{}, nil)
+	rows, err := measuredEffects(Options{})
 	if err != nil {
 		t.Fatal(err)
 	}
-	runs := &runCache{files: testdata.Effects, folder: "effects", runs: map[jobRef]*sim.Result{}}
+	runs := newRunCache("")
 	for _, e := range rows {
 		baseline := 1.0
 		if e.Measure == "step" {

@@ -20,32 +20,33 @@ import (
 // eachLine calls f with every line of JSON of a file, plain or gzipped; shipped is used
 // when path is empty. Errors carry file and line.
 func eachLine(path string, shipped []byte, f func(line []byte) error) error {
-	return scanLines(path, shipped, func(where string, line []byte) error {
-		return readLine(where, line, f)
-	})
+	return eachCase(path, shipped, nil, f)
 }
 
 // eachCase is eachLine for a suite: a line that f refuses, or panics on, adds one failed case
 // to out, and the other lines are still read. A file without any readable case is an error.
 // With a nil out, so is the first unreadable line.
 func eachCase(path string, shipped []byte, out *[]Outcome, f func(line []byte) error) error {
-	if out == nil {
-		return eachLine(path, shipped, f)
-	}
 	var first error
 	readable := false
 	err := scanLines(path, shipped, func(where string, line []byte) error {
-		before := len(*out)
-		var err error
-		crash := catchPanic(func() { err = readLine(where, line, f) })
-		first, readable = cmp.Or(first, err), readable || err == nil
-		if crash != nil {
-			err = fmt.Errorf("%s: %w", where, crash)
+		refusal := errors.New("expected one JSON object a line")
+		var crash error
+		if json.Valid(line) {
+			refusal = nil
+			crash = catchPanic(func() { refusal = f(line) })
 		}
-		if err != nil {
-			failed := Outcome{ID: cmp.Or(caseID(line), where), Verdict: Outside, Reason: err.Error()}
-			*out = append((*out)[:before], failed)
+		readable = readable || refusal == nil
+		if refusal == nil && crash == nil {
+			return nil
 		}
+
+		err := fmt.Errorf("%s: %w", where, cmp.Or(crash, refusal))
+		if out == nil {
+			return err
+		}
+		first = cmp.Or(first, err)
+		*out = append(*out, Outcome{ID: cmp.Or(caseID(line), where), Verdict: Outside, Reason: err.Error()})
 		return nil
 	})
 	if err == nil && !readable {
@@ -84,16 +85,6 @@ func caseID(line []byte) string {
 		return ""
 	}
 	return cmp.Or(c.ID, c.Case, c.Name)
-}
-
-func readLine(where string, line []byte, f func(line []byte) error) error {
-	if !json.Valid(line) {
-		return fmt.Errorf("%s: expected one JSON object a line", where)
-	}
-	if err := f(line); err != nil {
-		return fmt.Errorf("%s: %w", where, err)
-	}
-	return nil
 }
 
 // scanLines calls f with every line that is not blank, and its position as file:line.
@@ -156,6 +147,13 @@ func readCase(line []byte, into any) error {
 		return fmt.Errorf("expected a case, with fields such as %q", known[0])
 	}
 	return nil
+}
+
+// decodeStrictly refuses unknown fields.
+func decodeStrictly(data []byte, into any) error {
+	d := json.NewDecoder(bytes.NewReader(data))
+	d.DisallowUnknownFields()
+	return d.Decode(into)
 }
 
 // fieldNames returns the JSON names of a struct's fields, including embedded ones.

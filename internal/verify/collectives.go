@@ -25,22 +25,21 @@ const astraGB = 1.073741824
 const infiniteMemory = 1e9
 
 type astraCase struct {
-	Case         string    `json:"case"`
-	Backend      string    `json:"backend"`
-	Collective   string    `json:"collective"`
-	Topologies   []string  `json:"topology_per_dim"`
-	Ranks        []int64   `json:"npus_per_dim"`
-	Bandwidth    []float64 `json:"bandwidth_GiBps_per_dim"`
-	Latency      []float64 `json:"link_latency_ns_per_dim"`
-	Algorithms   []string  `json:"algorithm_per_dim"`
-	Bytes        int64     `json:"size_bytes"`
-	Optimization string    `json:"collective_optimization"`
-	Endpoint     int64     `json:"endpoint_delay_ns"`
-	Chunks       int64     `json:"preferred_dataset_splits"`
-	Memory       float64   `json:"local_mem_bw_GBps"`
-	Nanos        int64     `json:"time_ns"`
-	Caveat       string    `json:"caveat"`
-	OracleOK     bool      `json:"oracle_ok"`
+	Case       string    `json:"case"`
+	Backend    string    `json:"backend"`
+	Collective string    `json:"collective"`
+	Topologies []string  `json:"topology_per_dim"`
+	Ranks      []int64   `json:"npus_per_dim"`
+	Bandwidth  []float64 `json:"bandwidth_GiBps_per_dim"`
+	Latency    []float64 `json:"link_latency_ns_per_dim"`
+	Algorithms []string  `json:"algorithm_per_dim"`
+	Bytes      int64     `json:"size_bytes"`
+	Endpoint   int64     `json:"endpoint_delay_ns"`
+	Chunks     int64     `json:"preferred_dataset_splits"`
+	Memory     float64   `json:"local_mem_bw_GBps"`
+	Nanos      int64     `json:"time_ns"`
+	Caveat     string    `json:"caveat"`
+	OracleOK   bool      `json:"oracle_ok"`
 }
 
 func (c *astraCase) check() (Outcome, error) {
@@ -48,26 +47,23 @@ func (c *astraCase) check() (Outcome, error) {
 	if n == 0 || len(c.Topologies) != n || len(c.Bandwidth) != n || len(c.Latency) != n || len(c.Algorithms) != n {
 		return Outcome{}, errors.New("expected lists of one length, one entry per dimension")
 	}
-	return c.outcome(), nil
-}
 
-func (c *astraCase) outcome() Outcome {
 	o := Outcome{ID: c.Case, Verdict: Equal}
 	if err := c.modelled(); err != nil {
-		return o.unanswered(err)
+		return o.unanswered(err), nil
 	}
 	profile, messages, err := c.profile()
 	if err != nil {
-		return o.unanswered(err)
+		return o.unanswered(err), nil
 	}
 	f, pods, err := fabric.Alone(profile, int(c.Ranks[0]), 1)
 	if err != nil {
-		return o.unanswered(err)
+		return o.unanswered(err), nil
 	}
 	op := fabric.Collective(slices.Index(fabric.Collectives, c.Collective))
 	got := idleCost(f, pods, fabric.Traffic{Collective: op, Bytes: c.Bytes}).Nanos
 	if got == c.Nanos {
-		return o
+		return o, nil
 	}
 	o.Verdict, o.Reason = Within, fmt.Sprintf("%d ns instead of %d", got, c.Nanos)
 	o.Error = float64(got)/float64(max(1, c.Nanos)) - 1
@@ -76,7 +72,7 @@ func (c *astraCase) outcome() Outcome {
 	if got < c.Nanos || float64(got-c.Nanos) > rounding {
 		o.Verdict, o.Want, o.Got = Outside, c.Nanos, got
 	}
-	return o
+	return o, nil
 }
 
 // idleCost is the cost without other traffic, by the call that the engine makes when a job starts.

@@ -19,8 +19,8 @@
 //   - Whole runs on real control planes: kubescheduler.go and resourcequota.go compare those of the plain
 //     kube-scheduler, and live.go those that are imported from a dump. slurm.go and slurm_sites.go have those of
 //     Slurm.
-//   - Timelines: timelines.go runs that suite, whose input is in timelines_scenario.go. timelines_convert.go,
-//     timelines_queues.go and timelines_actions.go make a scenario of it, and timelines_seeds.go tries the seeds.
+//   - Timelines: timelines.go runs that suite, whose input is in timelines_scenario.go. timelines_convert.go makes a
+//     scenario of it, and timelines_seeds.go tries the seeds.
 //     timelines_compare.go compares the outcomes, timelines_times.go the times and timelines_shapes.go the
 //     placements. timelines_equivalent.go lets equal jobs change places.
 //   - Model-derived scenarios: scenarios.go runs that suite, whose cases are ordinary scenarios. scenario_expect.go

@@ -34,6 +34,8 @@ type effect struct {
 	Fitted    bool    `json:"fitted"`   // a figure of the scenario was chosen to give the effect
 	Reported  bool    `json:"reported"` // the error is shown, and nothing is claimed
 	Source    string  `json:"source"`
+
+	model float64 // the simulated ratio
 }
 
 type jobRef struct {
@@ -42,52 +44,29 @@ type jobRef struct {
 	Contention string `json:"contention"`
 }
 
-// effectResult is an effect with the simulated ratio.
-type effectResult struct {
-	effect
-	model float64
-}
-
+// runEffects simulates every effect. Scenario paths are relative to the case file.
 func runEffects(o Options) ([]Outcome, error) {
-	var out []Outcome
-	rows, err := measureEffects(o, &out)
-	for i := range rows {
-		out = append(out, rows[i].outcome())
-	}
-	return out, err
-}
-
-// measureEffects simulates every effect. Scenario paths are relative to the case file.
-func measureEffects(o Options, unreadable *[]Outcome) ([]effectResult, error) {
 	shipped, err := testdata.Effects.ReadFile("effects/effects.jsonl")
 	if err != nil {
 		return nil, err
 	}
-	files, folder := fs.FS(testdata.Effects), "effects"
-	if o.Cases != "" {
-		files, folder = os.DirFS(filepath.Dir(o.Cases)), "."
+	return recordedSuite(shipped, newRunCache(o.Cases).check)(o)
+}
+
+func (p *runCache) check(e *effect) (Outcome, error) {
+	if e.ID == "" || e.Measure != "step" && e.Measure != "exchange" || !(e.Low <= e.High) {
+		return Outcome{}, fmt.Errorf("expected an id, the measure step or exchange, and low up to high")
 	}
-	p := runCache{files: files, folder: folder, runs: map[jobRef]*sim.Result{}}
-	var rows []effectResult
-	err = eachCase(o.Cases, shipped, unreadable, decoding(func(row *effect) error {
-		if row.ID == "" || row.Measure != "step" && row.Measure != "exchange" || !(row.Low <= row.High) {
-			return fmt.Errorf("expected an id, the measure step or exchange, and low up to high")
-		}
-		a, err := p.nanos(row.Job, row.Measure)
-		if err != nil {
-			return fmt.Errorf("%s: %w", row.ID, err)
-		}
-		b := 1e9
-		if row.Over != (jobRef{}) {
-			b, err = p.nanos(row.Over, row.Measure)
-		}
-		if err != nil {
-			return fmt.Errorf("%s: %w", row.ID, err)
-		}
-		rows = append(rows, effectResult{*row, a / b})
-		return nil
-	}))
-	return rows, err
+	a, err := p.nanos(e.Job, e.Measure)
+	b := 1e9
+	if err == nil && e.Over != (jobRef{}) {
+		b, err = p.nanos(e.Over, e.Measure)
+	}
+	if err != nil {
+		return Outcome{}, fmt.Errorf("%s: %w", e.ID, err)
+	}
+	e.model = a / b
+	return e.outcome(), nil
 }
 
 // runCache runs each scenario once.
@@ -95,6 +74,14 @@ type runCache struct {
 	files  fs.FS
 	folder string
 	runs   map[jobRef]*sim.Result // by scenario and contention
+}
+
+func newRunCache(cases string) *runCache {
+	p := &runCache{files: testdata.Effects, folder: "effects", runs: map[jobRef]*sim.Result{}}
+	if cases != "" {
+		p.files, p.folder = os.DirFS(filepath.Dir(cases)), "."
+	}
+	return p
 }
 
 func (p *runCache) run(ref jobRef) (*sim.Result, error) {
@@ -145,7 +132,7 @@ func (p *runCache) nanos(ref jobRef, measure string) (float64, error) {
 	return 0, fmt.Errorf("%s: no job %s", ref.Scenario, ref.ID)
 }
 
-func (s *effectResult) outcome() Outcome {
+func (s *effect) outcome() Outcome {
 	o := Outcome{ID: s.ID, Verdict: Within, Basis: basisOf(s.Fitted), Error: s.model/s.Published - 1,
 		Reason: fmt.Sprintf("%.2f, published %.2f, claimed %s", s.model, s.Published, s.Claim)}
 	if s.Reported {

@@ -74,9 +74,19 @@ policies: [per-pod]
 	}
 }
 
+func measuredEffects(o Options) (rows []effect, _ error) {
+	runs := newRunCache(o.Cases)
+	err := eachLine(o.Cases, shippedEffects, decoding(func(e *effect) error {
+		_, err := runs.check(e)
+		rows = append(rows, *e)
+		return err
+	}))
+	return rows, err
+}
+
 // effectsTable renders the effects suite as Markdown.
 func effectsTable(o Options) (string, error) {
-	rows, err := measureEffects(o, nil)
+	rows, err := measuredEffects(o)
 	if err != nil {
 		return "", err
 	}

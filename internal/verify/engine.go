@@ -30,17 +30,6 @@ func runToEnd(cfg *sim.Config, p sim.Policy, recorder sim.Recorder) (*sim.Result
 	return e.Run(), nil
 }
 
-// simulate runs the engine until cfg.Until. The policy's controllers collect the results.
-func simulate(cfg *sim.Config, p sim.Policy) error {
-	e, err := sim.New(cfg, p, nil)
-	if err != nil {
-		return err
-	}
-	for e.Step() {
-	}
-	return nil
-}
-
 // noBinder leaves every pod pending, for recordings of Kueue without a scheduler behind it.
 type noBinder struct{}
 

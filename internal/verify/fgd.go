@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"sync"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/study"
@@ -34,6 +33,8 @@ type fgdCase struct {
 	Alloc    map[string]float64 `json:"alloc_pct"`
 	Amount   map[string]float64 `json:"frag_amount_pct"`
 	FragPct  map[string]float64 `json:"frag_ratio_pct"`
+
+	simulated []fragmentation.Point // of a random run
 }
 
 // fgdCases reads a file of published runs, or those shipped.
@@ -62,7 +63,7 @@ func runFGD(o Options) ([]Outcome, error) {
 		outcomes[i] = s.check(&cases[i])
 		return nil
 	})
-	s.checkMeans(cases, outcomes)
+	checkMeans(cases, outcomes)
 	return append(unreadable, outcomes...), err
 }
 
@@ -71,7 +72,6 @@ type fgdStudy struct {
 	data      string
 	workloads map[string]*fragmentation.Workload
 	skip      map[string]string
-	means     sync.Map // case id -> []fragmentation.Point of random runs
 }
 
 // load reads a workload once. A missing file skips its cases; an unreadable one is an error.
@@ -104,7 +104,7 @@ func (s *fgdStudy) check(c *fgdCase) Outcome {
 	}
 	points := s.workloads[c.Workload].Run(c.Policy, c.Seed, c.Ratio).Points()
 	if !c.Exact {
-		s.means.Store(c.ID, points)
+		c.simulated = points
 		return c.compare(points, singleRun, Within)
 	}
 	return c.compare(points, fgdBound{1e-9, 1e-9, 1e-9}, Equal)
@@ -160,7 +160,7 @@ func pointAt(points []fragmentation.Point, key string, column func(fragmentation
 
 // checkMeans applies the tighter bound to the mean of each workload's random runs. A violation is
 // reported on the group's first run.
-func (s *fgdStudy) checkMeans(cases []fgdCase, outcomes []Outcome) {
+func checkMeans(cases []fgdCase, outcomes []Outcome) {
 	groups := map[string][]int{}
 	for i := range cases {
 		if !cases[i].Exact && outcomes[i].Verdict == Within {
@@ -173,7 +173,7 @@ func (s *fgdStudy) checkMeans(cases []fgdCase, outcomes []Outcome) {
 			continue
 		}
 		for _, key := range slices.Sorted(maps.Keys(cases[members[0]].Alloc)) {
-			if d := s.meanDifference(cases, members, key); !(math.Abs(d) <= tenSeeds.alloc) {
+			if d := meanDifference(cases, members, key); !(math.Abs(d) <= tenSeeds.alloc) {
 				first := &outcomes[members[0]]
 				first.Verdict, first.Error = Outside, d
 				first.Reason = fmt.Sprintf("alloc_pct at %s%%: the mean of %d seeds is off by %v", key, len(members), d)
@@ -183,11 +183,10 @@ func (s *fgdStudy) checkMeans(cases []fgdCase, outcomes []Outcome) {
 }
 
 // meanDifference returns the mean of simulated minus published allocation at a percentage.
-func (s *fgdStudy) meanDifference(cases []fgdCase, members []int, key string) float64 {
+func meanDifference(cases []fgdCase, members []int, key string) float64 {
 	sum := 0.0
 	for _, i := range members {
-		points, _ := s.means.Load(cases[i].ID)
-		got, err := pointAt(points.([]fragmentation.Point), key, func(p fragmentation.Point) float64 { return p.Allocated })
+		got, err := pointAt(cases[i].simulated, key, func(p fragmentation.Point) float64 { return p.Allocated })
 		if err != nil {
 			return math.NaN()
 		}

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -48,6 +47,8 @@ const (
 	kubeSchedulerSeeds = 20
 	deadlockLevel      = 0.01 // of Fisher's test
 	standardErrors     = 3
+
+	recordedFigures = "the figures of the recorded runs"
 )
 
 func (c *kubeSchedulerCase) check() (Outcome, error) {
@@ -55,13 +56,9 @@ func (c *kubeSchedulerCase) check() (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	misses := c.misses(cfg, simulated)
-	o := Outcome{ID: c.ID, Verdict: Within, Reason: strings.Join(misses, "; ")}
-	switch {
-	case misses != nil && c.KnownMiss != "":
+	o := outcomeOfMisses(c.ID, Independent, recordedFigures, c.misses(cfg, simulated))
+	if o.Verdict == Outside && c.KnownMiss != "" {
 		o.Verdict, o.Reason = Skipped, "only reported: "+o.Reason+"; "+c.KnownMiss
-	case misses != nil:
-		o.Verdict, o.Want, o.Got = Outside, "the figures of the recorded runs", misses
 	}
 	return o, nil
 }

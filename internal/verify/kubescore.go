@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"bytes"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -14,7 +13,7 @@ import (
 var kubeScore = Suite{
 	Name: "kube-score",
 	Doc:  "one pod on a few nodes: filters, score plugins and best nodes of kube-scheduler 1.34",
-	Run:  runKubeScore,
+	Run:  recordedSuite(testdata.KubeScore, (*kubeCase).check),
 }
 
 // kubeCase is a recorded scheduling attempt for one pod.
@@ -25,6 +24,8 @@ type kubeCase struct {
 	Nodes    []kubeNode `json:"nodes"`
 	Pod      kubePod    `json:"pod"`
 	Expected kubeAnswer `json:"expected"`
+
+	unknownField error // it could matter, so the case is skipped
 }
 
 type kubeNode struct {
@@ -62,66 +63,24 @@ var kubeProfiles = map[string]func() *plugins.Profile{
 	"most-allocated-gpu": plugins.PackProfile,
 }
 
-func runKubeScore(o Options) ([]Outcome, error) {
-	var out []Outcome
-	err := eachCase(o.Cases, testdata.KubeScore, &out, func(line []byte) error {
-		outcome, err := checkKubeScore(line)
-		out = append(out, outcome)
-		return err
-	})
-	return out, err
+func (c *kubeCase) UnmarshalJSON(line []byte) error {
+	type plain kubeCase
+	c.unknownField = decodeStrictly(line, new(plain))
+	return json.Unmarshal(line, (*plain)(c))
 }
 
-// checkKubeScore compares one case. It skips cases with unknown fields, which could matter.
-func checkKubeScore(line []byte) (Outcome, error) {
-	var c kubeCase
-	if err := readCase(line, &c); err != nil {
-		return Outcome{}, err
-	}
-	strict := json.NewDecoder(bytes.NewReader(line))
-	strict.DisallowUnknownFields()
-	if err := strict.Decode(new(kubeCase)); err != nil {
-		return Outcome{ID: c.ID, Verdict: Skipped, Reason: err.Error()}, nil
+func (c *kubeCase) check() (Outcome, error) {
+	if c.unknownField != nil {
+		return Outcome{ID: c.ID, Verdict: Skipped, Reason: c.unknownField.Error()}, nil
 	}
 	profile, ok := kubeProfiles[c.Profile]
 	if !ok {
 		return Outcome{ID: c.ID, Verdict: Skipped, Reason: fmt.Sprintf("profile %q is not known", c.Profile)}, nil
 	}
-	got, want := scheduleKube(&c, profile()), c.Expected
-	difference := kubeDifference(&want, &got)
-	if difference == "" {
-		return c.checkBinder()
+	if o := compareFields(c.ID, fieldsOf(c.Expected), fieldsOf(scheduleKube(c, profile()))); o.Verdict == Outside {
+		return o, nil
 	}
-	return Outcome{ID: c.ID, Verdict: Outside, Reason: difference, Want: want, Got: got}, nil
-}
-
-// kubeDifference names the first part of two answers that is not the same.
-func kubeDifference(want, got *kubeAnswer) string {
-	for _, part := range []struct {
-		name      string
-		want, got any
-	}{
-		{"feasible", want.Feasible, got.Feasible},
-		{"infeasible", want.Infeasible, got.Infeasible},
-		{"scores", want.Scores, got.Scores},
-		{"best", want.Best, got.Best},
-		{"err", want.Err, got.Err},
-	} {
-		a, b := asJSON(part.want), asJSON(part.got)
-		if a != b {
-			return fmt.Sprintf("%s: want %s, got %s", part.name, a, b)
-		}
-	}
-	return ""
-}
-
-// asJSON writes a value with the keys of its maps sorted.
-func asJSON(v any) string {
-	b, err := json.Marshal(v)
-	if err != nil {
-		return err.Error()
-	}
-	return string(b)
+	return c.checkBinder()
 }
 
 // scheduleKube calls each plugin directly, as the Binder keeps no reasons or scores per plugin.

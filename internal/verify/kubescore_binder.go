@@ -32,7 +32,7 @@ func (c *kubeCase) checkBinder() (Outcome, error) {
 			map[string]string{"profile": binderProfiles[c.Profile], "ties": ties, "sampling": "off"})
 		run := &binderRun{inspectedBinder: p.Binder.(inspectedBinder), nodes: c.Nodes}
 		p.Binder = run
-		if err := simulate(cfg, p); err != nil {
+		if _, err := runToEnd(cfg, p, nil); err != nil {
 			return Outcome{}, err
 		}
 		if run.totals == nil || !maps.Equal(want, run.totals) {

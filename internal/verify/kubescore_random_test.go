@@ -191,7 +191,7 @@ func TestKubeScoreRandomCases(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		o, err := checkKubeScore(line)
+		o, err := c.check()
 		if err != nil || o.Verdict != Equal {
 			t.Fatalf("%s\n%s %s, %v", line, o.Verdict, o.Reason, err)
 		}

@@ -4,13 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
+	"k8s.io/apimachinery/pkg/api/resource"
 )
 
 // kueueCase is the input that the two suites of recorded Kueue decisions share.
@@ -305,18 +304,10 @@ func (w *kueueWorld) names(j int32) *admission.Names {
 
 func resourceName(r int) string { return topology.Resource(r).String() }
 
-// quantity formats a Kubernetes quantity: CPU in cores, with a decimal suffix where it is exact.
-func quantity(resource int, n int64) string {
-	if resource == int(topology.CPU) {
-		if n%1000 != 0 {
-			return strconv.FormatInt(n, 10) + "m"
-		}
-		n /= 1000
+// quantity formats an amount as Kubernetes does. That of CPU is in thousandths.
+func quantity(r int, n int64) string {
+	if r == int(topology.CPU) {
+		return resource.NewMilliQuantity(n, resource.DecimalSI).String()
 	}
-	suffix := 0
-	for n != 0 && n%1000 == 0 && suffix < 6 {
-		n /= 1000
-		suffix++
-	}
-	return strconv.FormatInt(n, 10) + strings.TrimSpace(" kMGTPE"[suffix:suffix+1])
+	return resource.NewQuantity(n, resource.DecimalSI).String()
 }

@@ -38,22 +38,19 @@ func (c *cycleCase) check() (Outcome, error) {
 	if c.ID == "" || c.StopCycles < 1 {
 		return Outcome{}, errors.New("expected an id and when victims stop")
 	}
-	return c.outcome(), nil
-}
 
-func (c *cycleCase) outcome() Outcome {
 	r, err := c.run()
 	if err != nil {
-		return Outcome{ID: c.ID}.unanswered(err)
+		return Outcome{ID: c.ID}.unanswered(err), nil
 	}
 	for i, row := range r.rows[:min(len(r.rows), len(c.Cycles))] {
 		if o := compareFields(c.ID, r.normal(c.Cycles[i]), r.normal(row)); o.Verdict == Outside {
 			o.Reason = fmt.Sprintf("cycle %d %s", i+1, o.Reason)
-			return o
+			return o, nil
 		}
 	}
 	got := map[string]any{"end": r.end, "cycles": len(r.rows)}
-	return compareFields(c.ID, map[string]any{"end": c.End, "cycles": len(c.Cycles)}, got)
+	return compareFields(c.ID, map[string]any{"end": c.End, "cycles": len(c.Cycles)}, got), nil
 }
 
 // cycle runs one cycle and returns it in the format of the recordings.

@@ -114,7 +114,8 @@ func (c *cycleCase) run() (*cycleRun, error) {
 		return nil, err
 	}
 	p.Admitter, p.Binder = pacedAdmitter{p.Admitter, r}, noBinder{}
-	return r, simulate(cfg, p)
+	_, err = runToEnd(cfg, p, nil)
+	return r, err
 }
 
 func (r *cycleRun) config() (cfg *sim.Config, err error) {

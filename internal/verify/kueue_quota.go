@@ -1,10 +1,7 @@
 package verify
 
 import (
-	"encoding/json"
 	"errors"
-	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
@@ -28,13 +25,10 @@ func (c *quotaCase) check() (Outcome, error) {
 	if c.ID == "" || c.Expected == nil {
 		return Outcome{}, errors.New("expected an id and what is expected")
 	}
-	return c.outcome(), nil
-}
 
-func (c *quotaCase) outcome() Outcome {
 	w, err := c.build([]kueueWorkload{c.Incoming})
 	if err != nil {
-		return Outcome{ID: c.ID}.unanswered(err)
+		return Outcome{ID: c.ID}.unanswered(err), nil
 	}
 	got := map[string]any{
 		"shares":       w.shares(c.Expected["shares"]),
@@ -48,40 +42,8 @@ func (c *quotaCase) outcome() Outcome {
 	got["podsets"], got["usage"] = w.podsets(j, &a), w.usage(a.Usage)
 	got["targets"] = w.targets(a.Targets)
 	got["messages"] = oneOf(a.Message(w.names(j)), c.Expected["messages"])
-	return compareFields(c.ID, c.Expected, got)
+	return compareFields(c.ID, c.Expected, got), nil
 }
-
-// compareFields compares two JSON objects field by field, in the form encoding/json reads.
-func compareFields(id string, want map[string]any, got map[string]any) Outcome {
-	o := Outcome{ID: id, Verdict: Equal}
-	wrong, right := map[string]any{}, map[string]any{}
-	for _, key := range unionOfKeys(want, got) {
-		if !sameJSON(want[key], got[key]) {
-			right[key], wrong[key] = want[key], got[key]
-			o.Verdict = Outside
-		}
-	}
-	if o.Verdict == Outside {
-		o.Want, o.Got = right, wrong
-		o.Reason = fmt.Sprintf("differs in %v", unionOfKeys(right, nil))
-	}
-	return o
-}
-
-func unionOfKeys(a, b map[string]any) []string {
-	keys := slices.AppendSeq(slices.Collect(maps.Keys(a)), maps.Keys(b))
-	slices.Sort(keys)
-	return slices.Compact(keys)
-}
-
-// sameJSON compares two values as JSON. Empty and absent values are equal.
-func sameJSON(a, b any) bool {
-	ja, errA := json.Marshal(a)
-	jb, errB := json.Marshal(b)
-	return errA == nil && errB == nil && (string(ja) == string(jb) || isEmpty(ja) && isEmpty(jb))
-}
-
-func isEmpty(text []byte) bool { return slices.Contains([]string{"null", "[]", "{}"}, string(text)) }
 
 // oneOf returns the texts that were recorded if ours is among them, else ours.
 func oneOf(text string, recorded any) any {

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/testdata"
@@ -110,28 +110,17 @@ func (c *tasCase) check() (Outcome, error) {
 		return outcome, err
 	}
 	got, err := w.replaceNode(c.Requests, c.Assigned, c.Down[0])
-	return compareTAS(c.ID, &c.Expected, got), err
+	return compareFields(c.ID, fieldsOf(c.Expected), fieldsOf(got)), err
 }
 
 // checkPlacement compares the search with a recorded answer and, if they agree, the Admitter too.
 func (w *tasWorld) checkPlacement(c *tasCluster, requests []tasRequest, want *tasAnswer) (*tasAnswer, Outcome, error) {
 	got, err := w.place(requests)
-	outcome := compareTAS(c.ID, want, got)
+	outcome := compareFields(c.ID, fieldsOf(want), fieldsOf(got))
 	if err == nil && outcome.Verdict == Equal {
 		outcome, err = w.checkAdmitter(c, requests, want)
 	}
 	return got, outcome, err
-}
-
-// compareTAS compares everything that a user of Kueue sees.
-func compareTAS(id string, want, got *tasAnswer) Outcome {
-	o := Outcome{ID: id, Verdict: Equal}
-	a, b := asJSON(want), asJSON(got)
-	if a != b {
-		o.Verdict, o.Want, o.Got = Outside, want, got
-		o.Reason = fmt.Sprintf("want %s, got %s", a, b)
-	}
-	return o
 }
 
 // preset returns the preset of a case's minor version, by default 0.17, with the case's gates.
@@ -218,7 +207,8 @@ func (w *tasWorld) place(requests []tasRequest) (*tasAnswer, error) {
 	defer func() { w.free = before }()
 	answer := &tasAnswer{Fits: true}
 	placed := map[string]tasPodSet{}
-	for _, g := range groupsOf(requests) {
+	groupOf := func(r tasRequest) string { return cmp.Or(r.Group, r.Name+" alone") }
+	for _, g := range lists.GroupBy(requests, groupOf) {
 		reason, err := w.placeGroup(g, placed)
 		if err != nil {
 			return nil, err
@@ -231,21 +221,6 @@ func (w *tasWorld) place(requests []tasRequest) (*tasAnswer, error) {
 		answer.PodSets = append(answer.PodSets, placed[r.Name])
 	}
 	return answer, nil
-}
-
-// groupsOf puts the PodSets that are placed together into one list.
-func groupsOf(requests []tasRequest) [][]tasRequest {
-	var groups [][]tasRequest
-	at := map[string]int{}
-	for i, r := range requests {
-		key := cmp.Or(r.Group, strconv.Itoa(i))
-		if _, known := at[key]; !known {
-			at[key] = len(groups)
-			groups = append(groups, nil)
-		}
-		groups[at[key]] = append(groups[at[key]], r)
-	}
-	return groups
 }
 
 // placeGroup places one PodSet, or a leader and its workers, and returns why not.

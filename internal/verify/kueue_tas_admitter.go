@@ -33,7 +33,7 @@ func (w *tasWorld) checkAdmitter(c *tasCluster, requests []tasRequest, recorded 
 	p := newPolicy("gang-topology", params)
 	run := &tasRun{Admitter: p.Admitter, world: w}
 	p.Admitter, p.Binder = run, noBinder{}
-	if err := simulate(cfg, p); err != nil {
+	if _, err := runToEnd(cfg, p, nil); err != nil {
 		return Outcome{}, err
 	}
 	want, note := recorded.leaves(), ""

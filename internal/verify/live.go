@@ -7,7 +7,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
@@ -75,10 +74,10 @@ func (c *liveCase) checkEdited(edit func(params map[string]string)) (Outcome, er
 		return Outcome{}, err
 	}
 	misses := c.misses(result)
-	outcome := Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted), Reason: strings.Join(misses, "; ")}
+	outcome := outcomeOfMisses(c.ID, basisOf(c.Fitted), c.Jobs, misses)
 	outcome.Error = float64(len(misses)) / float64(c.stableJobs())
-	if outcome.Error > c.MayMiss {
-		outcome.Verdict, outcome.Want, outcome.Got = Outside, c.Jobs, misses
+	if outcome.Error <= c.MayMiss {
+		outcome.Verdict = Within
 	}
 	return outcome, nil
 }
@@ -114,55 +113,48 @@ func (c *liveCase) importInto(dir string) (*scenario.Scenario, error) {
 // misses describes the stable jobs that do not start as recorded. One that never started is right
 // if the import leaves it out, or if it does not start before the recording ends.
 func (c *liveCase) misses(r *sim.Result) (misses []string) {
-	starts := map[string]float64{}
-	for j := range r.NumJobs() {
-		starts[r.Config.Job(j).ID] = math.Inf(1)
-		if at := r.Row(j).FirstStart; at >= 0 {
-			starts[r.Config.Job(j).ID] = float64(at) / 1e9
-		}
+	rows := map[string]*sim.JobRow{}
+	for j, row := range r.Rows() {
+		rows[r.Config.Job(j).ID] = new(*row)
 	}
 	origin := math.Inf(1) // of the simulation: the submission of the first imported job
 	for _, j := range c.Jobs {
-		if _, imported := starts[j.ID]; imported {
+		if rows[j.ID] != nil {
 			origin = min(origin, j.Submit)
 		}
 	}
 	for _, j := range c.Jobs {
-		start, imported := starts[j.ID]
-		start += origin
+		row, start := rows[j.ID], math.Inf(1)
+		if row != nil && row.FirstStart >= 0 {
+			start = origin + sec(row.FirstStart)
+		}
 		switch {
 		case !j.Stable:
 		case j.Start == nil:
-			if imported && start <= c.RecordedUntil {
+			if start <= c.RecordedUntil {
 				misses = append(misses, fmt.Sprintf("%s starts at %.0f s, recorded never", j.ID, start))
 			}
-		case !imported || math.IsInf(start, 1):
+		case math.IsInf(start, 1):
 			misses = append(misses, fmt.Sprintf("%s never starts, recorded %.0f s", j.ID, *j.Start))
 		case math.Abs(start-*j.Start) > j.Tolerance:
 			misses = append(misses, fmt.Sprintf("%s starts at %.0f s, recorded %.0f s", j.ID, start, *j.Start))
 		case j.End != nil:
-			misses = append(misses, j.missesOfEnd(r, origin)...)
+			misses = append(misses, j.missesOfEnd(row, origin)...)
 		}
 	}
 	return misses
 }
 
 // missesOfEnd compares the finish and the preemptions of a job.
-func (j *liveJob) missesOfEnd(r *sim.Result, origin float64) (misses []string) {
-	for i := range r.NumJobs() {
-		if r.Config.Job(i).ID != j.ID {
-			continue
-		}
-		row := r.Row(i)
-		end := origin + float64(row.Finish)/1e9
-		if row.State != sim.Finished {
-			misses = append(misses, fmt.Sprintf("%s does not finish, recorded %.0f s", j.ID, *j.End))
-		} else if math.Abs(end-*j.End) > j.Tolerance {
-			misses = append(misses, fmt.Sprintf("%s finishes at %.0f s, recorded %.0f s", j.ID, end, *j.End))
-		}
-		if n := row.Evictions[sim.CausePreempted]; n != j.Evictions {
-			misses = append(misses, fmt.Sprintf("%s has %d preemptions, recorded %d", j.ID, n, j.Evictions))
-		}
+func (j *liveJob) missesOfEnd(row *sim.JobRow, origin float64) (misses []string) {
+	end := origin + float64(row.Finish)/1e9
+	if row.State != sim.Finished {
+		misses = append(misses, fmt.Sprintf("%s does not finish, recorded %.0f s", j.ID, *j.End))
+	} else if math.Abs(end-*j.End) > j.Tolerance {
+		misses = append(misses, fmt.Sprintf("%s finishes at %.0f s, recorded %.0f s", j.ID, end, *j.End))
+	}
+	if n := row.Evictions[sim.CausePreempted]; n != j.Evictions {
+		misses = append(misses, fmt.Sprintf("%s has %d preemptions, recorded %d", j.ID, n, j.Evictions))
 	}
 	return misses
 }

@@ -1,10 +1,12 @@
 package verify
 
 import (
+	"errors"
 	"fmt"
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -13,7 +15,7 @@ import (
 var nccl = Suite{
 	Name: "nccl",
 	Doc:  "published all-reduce measurements against the shipped profiles: 5 % where a constant was fitted, else 15 %, from 16 MiB",
-	Run:  runNCCL,
+	Run:  recordedSuite(testdata.NCCL, (*compared).check),
 }
 
 // The model's tolerances, and the smallest message size to which they apply.
@@ -43,21 +45,11 @@ type measurement struct {
 	OnlyRule bool `json:"only_rule"`
 }
 
-func runNCCL(o Options) ([]Outcome, error) {
-	var out []Outcome
-	rows, err := compareNCCL(o, &out)
-	for i := range rows {
-		out = append(out, rows[i].outcome())
-	}
-	return out, err
-}
-
 // compared is a measurement with the model's times for sizes of at least smallestJudged.
 type compared struct {
 	measurement
 	profile string
 	points  []comparedPoint
-	skip    string
 }
 
 type comparedPoint struct {
@@ -66,36 +58,28 @@ type comparedPoint struct {
 	level              string
 }
 
-func compareNCCL(o Options, unreadable *[]Outcome) ([]compared, error) {
+func (c *compared) check() (Outcome, error) {
 	fitted, err := calibration()
 	if err != nil {
-		return nil, err
+		return Outcome{}, err
 	}
-	var rows []compared
-	err = eachCase(o.Cases, testdata.NCCL, unreadable, decoding(func(row *compared) error {
-		row.Fitted = row.Fitted || slices.ContainsFunc(fitted, row.sameValues)
-		row.Nodes = max(row.Nodes, row.M)
-		if row.Name == "" || row.Nodes < 1 || row.Ranks < int64(row.Nodes) || row.Ranks%int64(row.Nodes) != 0 {
-			return fmt.Errorf("expected a name, nodes, and ranks that divide among them")
-		}
-		if err := row.compare(); err != nil {
-			row.skip = err.Error()
-		}
-		rows = append(rows, *row)
-		return nil
-	}))
-	return rows, err
-}
+	c.Fitted = c.Fitted || slices.ContainsFunc(fitted, c.sameValues)
+	c.Nodes = max(c.Nodes, c.M)
+	if c.Name == "" || c.Nodes < 1 || c.Ranks < int64(c.Nodes) || c.Ranks%int64(c.Nodes) != 0 {
+		return Outcome{}, errors.New("expected a name, nodes, and ranks that divide among them")
+	}
 
-// compare computes the model's time for every point.
-func (c *compared) compare() error {
 	p, err := c.platform()
-	if err != nil {
-		return err
+	if err == nil {
+		err = c.compareOn(p)
 	}
-	return c.compareOn(p)
+	if err != nil {
+		return Outcome{ID: c.Name, Basis: basisOf(c.Fitted)}.unanswered(err), nil
+	}
+	return c.outcome(), nil
 }
 
+// compareOn computes the model's time for every point.
 func (c *compared) compareOn(p fabric.Profile) error {
 	c.profile, c.points = p.Name, nil
 	nodes := c.Nodes
@@ -152,12 +136,9 @@ var platforms = []struct {
 // platform returns a measurement's shipped profile, whose GPUs per host must match.
 func (c *compared) platform() (fabric.Profile, error) {
 	name := strings.ToLower(c.Name)
+	isAbsent := func(word string) bool { return !strings.Contains(name, word) }
 	for _, candidate := range platforms {
-		all := true
-		for _, w := range candidate.words {
-			all = all && strings.Contains(name, w)
-		}
-		if !all {
+		if slices.ContainsFunc(candidate.words, isAbsent) {
 			continue
 		}
 		p, _ := fabric.Lookup(candidate.profile)
@@ -174,7 +155,7 @@ func (c *compared) platform() (fabric.Profile, error) {
 }
 
 // calibration returns the shipped measurements that constants of the profiles were fitted on.
-func calibration() (fitted []measurement, err error) {
+var calibration = sync.OnceValues(func() (fitted []measurement, err error) {
 	err = eachLine("", testdata.NCCL, decoding(func(m *measurement) error {
 		if m.Fitted {
 			fitted = append(fitted, *m)
@@ -182,7 +163,7 @@ func calibration() (fitted []measurement, err error) {
 		return nil
 	}))
 	return fitted, err
-}
+})
 
 // sameValues recognises a measurement under any name.
 func (m *measurement) sameValues(other measurement) bool {
@@ -208,10 +189,6 @@ func (c *compared) judged() float64 {
 
 func (c *compared) outcome() Outcome {
 	o := Outcome{ID: c.Name, Verdict: Within, Basis: basisOf(c.Fitted)}
-	if c.skip != "" {
-		o.Verdict, o.Reason = Skipped, c.skip
-		return o
-	}
 	o.Error = c.judged()
 	o.Reason = fmt.Sprintf("%s, %+.1f %%", c.profile, 100*o.Error)
 	tolerance := independentTolerance

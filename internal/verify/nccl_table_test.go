@@ -4,12 +4,32 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
+// ncclRow is a checked measurement, with the reason if it is skipped.
+type ncclRow struct {
+	*compared
+	skip string
+}
+
+func ncclRows(o Options) (rows []ncclRow, _ error) {
+	err := eachLine(o.Cases, testdata.NCCL, decoding(func(c *compared) error {
+		outcome, err := c.check()
+		row := ncclRow{compared: c}
+		if outcome.Verdict == Skipped {
+			row.skip = outcome.Reason
+		}
+		rows = append(rows, row)
+		return err
+	}))
+	return rows, err
+}
+
 // ncclTable renders the nccl suite as Markdown.
 func ncclTable(o Options) (string, error) {
-	rows, err := compareNCCL(o, nil)
+	rows, err := ncclRows(o)
 	if err != nil {
 		return "", err
 	}
@@ -27,7 +47,7 @@ func ncclTable(o Options) (string, error) {
 	return b.String(), nil
 }
 
-func (c *compared) write(b *strings.Builder) {
+func (c ncclRow) write(b *strings.Builder) {
 	if c.skip != "" {
 		return
 	}

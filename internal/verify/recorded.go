@@ -2,12 +2,14 @@ package verify
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math"
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -19,6 +21,53 @@ import (
 
 // jsonObject is a JSON object of a recording or of the answer to it.
 type jsonObject = map[string]any
+
+// asJSON writes a value with the keys of its maps sorted.
+func asJSON(v any) string {
+	b, err := json.Marshal(v)
+	if err != nil {
+		return err.Error()
+	}
+	return string(b)
+}
+
+// fieldsOf writes an answer as the recorded cases do.
+func fieldsOf(answer any) (fields jsonObject) {
+	if written := asJSON(answer); json.Unmarshal([]byte(written), &fields) != nil {
+		return jsonObject{"error": written}
+	}
+	return fields
+}
+
+// compareFields compares two objects field by field, as JSON. Empty and absent values are equal.
+func compareFields(id string, want, got jsonObject) Outcome {
+	isEmpty := func(written string) bool { return written == "null" || written == "[]" || written == "{}" }
+	keys := slices.AppendSeq(slices.Collect(maps.Keys(want)), maps.Keys(got))
+	slices.Sort(keys)
+
+	right, wrong := jsonObject{}, jsonObject{}
+	var differences []string
+	for _, key := range slices.Compact(keys) {
+		a, b := asJSON(want[key]), asJSON(got[key])
+		if a == b || isEmpty(a) && isEmpty(b) {
+			continue
+		}
+		right[key], wrong[key] = want[key], got[key]
+		differences = append(differences, fmt.Sprintf("%s: want %s, got %s", key, a, b))
+	}
+	if differences == nil {
+		return Outcome{ID: id, Verdict: Equal}
+	}
+	return Outcome{ID: id, Verdict: Outside, Reason: strings.Join(differences, "; "), Want: right, Got: wrong}
+}
+
+// outcomeOfMisses is that of a whole run, which is within its tolerances unless something has missed what is wanted.
+func outcomeOfMisses(id string, basis Basis, want any, misses []string) Outcome {
+	if misses == nil {
+		return Outcome{ID: id, Verdict: Within, Basis: basis}
+	}
+	return Outcome{ID: id, Verdict: Outside, Basis: basis, Reason: strings.Join(misses, "; "), Want: want, Got: misses}
+}
 
 // compareRecorded compares an answer with a recording in which null stands for any value.
 func compareRecorded(id, path string, want, got any) Outcome {
@@ -110,7 +159,9 @@ func recordedSuite[C any](shipped []byte, check func(*C) (Outcome, error)) func(
 	return func(o Options) (out []Outcome, _ error) {
 		err := eachCase(o.Cases, shipped, &out, decoding(func(c *C) error {
 			outcome, err := check(c)
-			out = append(out, outcome)
+			if err == nil {
+				out = append(out, outcome)
+			}
 			return err
 		}))
 		return out, err
@@ -145,12 +196,6 @@ func asString(v any) string {
 
 func sec(ns int64) float64 { return float64(ns) / 1e9 }
 
-func seconds(v any) file.Duration { return file.Duration(math.Round(number(v) * 1e9)) }
+func seconds(s float64) file.Duration { return file.Duration(math.Round(s * 1e9)) }
 
-func milli(v any) *file.Milli {
-	f, ok := v.(float64)
-	if !ok {
-		return nil
-	}
-	return new(file.Milli(math.Round(f * 1000)))
-}
+func milli(n float64) *file.Milli { return new(file.Milli(math.Round(n * 1000))) }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -62,11 +61,7 @@ func (c *resourceQuotaCase) check() (Outcome, error) {
 		misses = append(misses, missedRange("held GPU-seconds", simulated, recorded, func(f quotaFigures) float64 { return f.heldGPUs })...)
 	}
 
-	o := Outcome{ID: c.ID, Verdict: Within, Basis: Fitted, Reason: strings.Join(misses, "; ")}
-	if misses != nil {
-		o.Verdict, o.Want, o.Got = Outside, "the figures of the recorded runs", misses
-	}
-	return o, nil
+	return outcomeOfMisses(c.ID, Fitted, recordedFigures, misses), nil
 }
 
 func (r gangRun) quotaFigures(cfg *sim.Config, until float64) (f quotaFigures) {

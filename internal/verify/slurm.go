@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
@@ -49,11 +48,7 @@ func (c *slurmCase) check() (Outcome, error) {
 	if err != nil {
 		return Outcome{}, err
 	}
-	if misses := c.misses(simulated); misses != nil {
-		return Outcome{ID: c.ID, Verdict: Outside, Basis: basisOf(c.Fitted), Reason: strings.Join(misses, "; "),
-			Want: c.Jobs, Got: misses}, nil
-	}
-	return Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(c.Fitted)}, nil
+	return outcomeOfMisses(c.ID, basisOf(c.Fitted), c.Jobs, c.misses(simulated)), nil
 }
 
 func (c *slurmCase) misses(simulated map[string]*slurmJob) (misses []string) {

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
@@ -100,10 +99,7 @@ func (c *slurmSiteCase) check() (Outcome, error) {
 				change.Set, 100*got, 100*least, 100*most))
 		}
 	}
-	if misses != nil {
-		return Outcome{ID: c.ID, Verdict: Outside, Basis: basisOf(true), Reason: strings.Join(misses, "; "), Want: c.Jobs, Got: misses}, nil
-	}
-	return Outcome{ID: c.ID, Verdict: Within, Basis: basisOf(true)}, nil
+	return outcomeOfMisses(c.ID, Fitted, c.Jobs, misses), nil
 }
 
 // groups returns the positions of all jobs, and those of each account and size class.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
@@ -32,8 +33,7 @@ type timelineCase struct {
 	Fitted *bool `json:"fitted"`
 
 	scenario *timelineScenario
-	phases   []conditions
-	known    bool // phases come from recorded repetitions
+	phases   []conditions // of the recorded repetitions
 	shapes   shapes
 	farthest distance
 }
@@ -72,32 +72,15 @@ func writeTimelines(o Options, dir string) error {
 }
 
 func (c *timelineCase) text() ([]byte, error) {
-	if err := c.read(); err != nil {
-		return nil, err
-	}
-	file, err := c.scenario.convert(c.phases[0])
+	file, err := c.scenario.convert(c.starts()[0][0])
 	if err != nil {
 		return nil, err
 	}
 	return file.Text()
 }
 
-// read parses the scenario. Without recorded conditions it uses ten evenly spaced offsets.
-func (c *timelineCase) read() (err error) {
-	if c.scenario, err = readTimeline(c.Scenario); err != nil {
-		return err
-	}
-	c.scenario.ID = c.ID // includes the variant suffix
-	if c.known = len(c.phases) > 0; !c.known {
-		for i := range 10 {
-			c.phases = append(c.phases, conditions{offset: 100 * float64(i)})
-		}
-	}
-	return nil
-}
-
-// check validates a case. Its id must be unique and usable as a file name.
-func (c *timelineCase) check(others map[string]*timelineCase) error {
+// read validates a case, and parses its scenario. Its id must be unique and usable as a file name.
+func (c *timelineCase) read(others map[string]*timelineCase) error {
 	switch {
 	case c.ID == "" || c.Scenario == nil:
 		return fmt.Errorf("expected an id and a scenario")
@@ -117,7 +100,22 @@ func (c *timelineCase) check(others map[string]*timelineCase) error {
 			return fmt.Errorf("%s: job %s: expected pods, submit_s and duration_s of at least 0, and times of at most 100 years", c.ID, j.Name)
 		}
 	}
+	s.ID = c.ID // includes the variant suffix
+	c.scenario = s
 	return nil
+}
+
+// starts returns the groups of conditions of which each must be reproduced: every recorded repetition alone, or else
+// ten evenly spaced offsets together.
+func (c *timelineCase) starts() [][]conditions {
+	if len(c.phases) > 0 {
+		return slices.Collect(slices.Chunk(c.phases, 1))
+	}
+	var offsets []conditions
+	for i := range 10 {
+		offsets = append(offsets, conditions{offset: 100 * float64(i)})
+	}
+	return [][]conditions{offsets}
 }
 
 // validSeconds reports whether a time is between 0 and 100 years.
@@ -129,7 +127,7 @@ func readTimelines(o Options, unreadable *[]Outcome) ([]*timelineCase, error) {
 	var cases []*timelineCase
 	byID := map[string]*timelineCase{}
 	err := eachCase(o.Cases, testdata.Timelines, unreadable, decoding(func(c *timelineCase) error {
-		if err := c.check(byID); err != nil {
+		if err := c.read(byID); err != nil {
 			return err
 		}
 		cases, byID[c.ID] = append(cases, c), c

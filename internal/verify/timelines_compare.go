@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"encoding/json"
 	"fmt"
 	"math"
 	"reflect"
@@ -75,19 +74,6 @@ func (c *timelineCase) compareAs(r *watch.Record) *difference {
 		}
 	}
 	return nil
-}
-
-// fieldsOf writes an outcome as the recorded cases do.
-func fieldsOf(o *watch.Outcome) map[string]any {
-	b, err := json.Marshal(o)
-	var fields map[string]any
-	if err == nil {
-		err = json.Unmarshal(b, &fields)
-	}
-	if err != nil {
-		return map[string]any{"error": err.Error()}
-	}
-	return fields
 }
 
 func (c *timelineCase) compareField(field string, got any, r *watch.Record) *difference {
@@ -164,21 +150,14 @@ func sameOrder(want, got any, times []int64) bool {
 	if len(a) != len(b) || len(b) != len(times) {
 		return false
 	}
-	b = slices.Clone(b)            // a name that is taken becomes nil
-	place := make([]int64, len(a)) // the times of b in the order of a
-	for i, name := range a {
-		at := slices.Index(b, name)
-		if at < 0 {
-			return false
-		}
-		b[at], place[i] = nil, times[at]
-	}
+	b = slices.Clone(b) // a name that is taken becomes nil
 	latest := int64(0)
-	for _, t := range place {
-		if latest-t > asyncWrites {
+	for _, name := range a {
+		at := slices.Index(b, name)
+		if at < 0 || latest-times[at] > asyncWrites {
 			return false
 		}
-		latest = max(latest, t)
+		b[at], latest = nil, max(latest, times[at])
 	}
 	return true
 }

@@ -3,7 +3,6 @@ package verify
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/verify/watch"
@@ -18,20 +17,11 @@ const (
 	minShare = 0.2
 )
 
-// outcome runs a scenario under the conditions of every repetition, each of which must be
-// reproduced. Where these are not known, the seeds are spread over ten offsets within a second.
+// outcome runs a scenario under the conditions of every repetition.
 func (c *timelineCase) outcome() Outcome {
 	o := Outcome{ID: c.ID, Verdict: Outside}
-	if err := c.read(); err != nil {
-		o.Reason = err.Error()
-		return o
-	}
-	together := len(c.phases)
-	if c.known {
-		together = 1
-	}
 	var first, failed *difference
-	for phases := range slices.Chunk(c.phases, together) {
+	for _, phases := range c.starts() {
 		fit := o.Seeds.Fit
 		d, err := c.runSeeds(phases, &o.Seeds)
 		if err != nil {

@@ -13,10 +13,10 @@ import (
 // kube-scheduler breaks ties at random, so placements differ between repetitions. They are compared
 // by shape: the sorted pod counts per node, for each job and for all jobs together.
 
-// shapes counts the seeds that produce each shape, by set of jobs.
+// shapes are what the seeds of a case produce.
 type shapes struct {
-	seeds int
-	of    map[string]map[string]int
+	placements []jsonObject              // by seed
+	counts     map[string]map[string]int // the seeds with each shape, by set of jobs
 }
 
 // A shape common to all repetitions must occur in 1/shapePart of shapeSeeds runs.
@@ -55,7 +55,7 @@ func (c *timelineCase) shapeMatches(values []any, got map[string]any, names ...s
 		return wanted[shape]
 	case len(wanted) == 1:
 		for want := range wanted {
-			return given[want]*shapePart >= c.shapes.seeds
+			return given[want]*shapePart >= len(c.shapes.placements)
 		}
 	}
 	return least <= sum && sum <= most
@@ -63,37 +63,28 @@ func (c *timelineCase) shapeMatches(values []any, got map[string]any, names ...s
 
 // simulatedShapes counts the combined shapes of the named jobs over the seeds.
 func (c *timelineCase) simulatedShapes(names []string) map[string]int {
-	if c.shapes.of == nil {
-		c.shapes.of = map[string]map[string]int{}
-		p, err := c.scenario.prepare(c.phases[0])
+	s := &c.shapes
+	if s.counts == nil {
+		s.counts = map[string]map[string]int{}
+		p, err := c.scenario.prepare(c.starts()[0][0])
 		for seed := uint64(1); err == nil && seed <= shapeSeeds; seed++ {
 			var r *watch.Record
 			if r, err = p.run(seed); err == nil {
-				c.shapes.add(fieldsOf(r.Outcome())[placementNodes])
+				jobs, _ := fieldsOf(r.Outcome())[placementNodes].(jsonObject)
+				s.placements = append(s.placements, jobs)
 			}
 		}
 	}
-	return c.shapes.of[strings.Join(names, " ")]
-}
 
-func (s *shapes) add(placements any) {
-	s.seeds++
-	jobs, _ := placements.(map[string]any)
-	names := slices.Sorted(maps.Keys(jobs))
-	subjects := [][]string{names}
-	if len(names) > 1 {
-		for i := range names {
-			subjects = append(subjects, names[i:i+1])
+	key := strings.Join(names, " ")
+	if s.counts[key] == nil {
+		s.counts[key] = map[string]int{}
+		for _, jobs := range s.placements {
+			shape, _ := shapeOf(jobs, names)
+			s.counts[key][shape]++
 		}
 	}
-	for _, names := range subjects {
-		key := strings.Join(names, " ")
-		if s.of[key] == nil {
-			s.of[key] = map[string]int{}
-		}
-		shape, _ := shapeOf(jobs, names)
-		s.of[key][shape]++
-	}
+	return s.counts[key]
 }
 
 // shapeOf returns the numbers of pods per node, sorted, and their sum.

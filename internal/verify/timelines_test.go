@@ -34,10 +34,7 @@ func TestTimelines(t *testing.T) {
 // Every recorded scenario round-trips through a scenario file.
 func TestTimelinesAsFiles(t *testing.T) {
 	for _, c := range shippedTimelines(t) {
-		if err := c.read(); err != nil {
-			t.Fatal(err)
-		}
-		file, err := c.scenario.convert(c.phases[0])
+		file, err := c.scenario.convert(c.starts()[0][0])
 		if err != nil {
 			t.Errorf("%s: %v", c.ID, err)
 			continue
@@ -289,7 +286,7 @@ func TestInvalidTimelines(t *testing.T) {
 // A case with an unknown action is outside, and the other cases still run.
 func TestTimelinesOfUnknownActions(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "cases.jsonl")
-	bad := strings.Replace(lineOf(t, "c1"), `"actions": []`, `"actions": [{"do": "cordon_node", "name": "w1", "at_s": 1}, {"do": "delete_pdo_on"}]`, 1)
+	bad := strings.Replace(lineOf(t, "c1"), `"actions": []`, `"actions": [{"do": "cordon", "node": "w1", "at_s": 1}, {"do": "delete_pdo_on"}]`, 1)
 	if err := os.WriteFile(path, []byte(bad+"\n"+lineOf(t, "a2")+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
@@ -297,7 +294,7 @@ func TestTimelinesOfUnknownActions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if want := `the action "delete_pdo_on" (did you mean delete_pod?)`; len(out) != 2 || out[0].Verdict != Outside || out[0].Reason != want || out[1].Verdict == Outside {
+	if want := `the action "delete_pdo_on" (did you mean delete_pod_on?)`; len(out) != 2 || out[0].Verdict != Outside || out[0].Reason != want || out[1].Verdict == Outside {
 		t.Errorf("%+v", out)
 	}
 }

@@ -1,8 +1,6 @@
 package verify
 
-import (
-	"cmp"
-)
+import "cmp"
 
 // Verdict says how an answer compares with the recorded one.
 type Verdict string

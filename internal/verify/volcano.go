@@ -38,7 +38,7 @@ func (c *volcanoCase) checkEdited(edit func(*sim.Config)) (Outcome, error) {
 		decided: map[int32]volcanoDecision{}}
 	run.Attach(run)
 	p.Admitter, p.Binder = volcanoAdmitter{p.Admitter, &c.Input}, run
-	if err := simulate(cfg, p); err != nil {
+	if _, err := runToEnd(cfg, p, nil); err != nil {
 		return Outcome{}, err
 	}
 	want := jsonObject{"jobs": c.Expected["jobs"], "totals": c.Expected["totals"],

@@ -30,7 +30,7 @@ func (c *yunikornCase) check() (Outcome, error) {
 	p.Binder = run
 	cfg, err := run.config()
 	if err == nil {
-		err = simulate(cfg, p)
+		_, err = runToEnd(cfg, p, nil)
 	}
 	var want []any
 	for _, step := range c.Steps {

@@ -1,7 +1,6 @@
 package watch
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -79,7 +78,7 @@ func (w *Watch) Record(ids []string) (*Watched, error) {
 			c.zero = at
 		}
 	}
-	var order []decision
+	var order marks
 	for _, id := range ids {
 		if u := named[id]; u != nil {
 			c.coarse = false
@@ -93,7 +92,7 @@ func (w *Watch) Record(ids []string) (*Watched, error) {
 		out.Others = append(out.Others, u.namespace+"/"+u.name)
 	}
 	slices.Sort(out.Others)
-	out.Decisions, out.Begin = inOrder(order), time.Unix(0, c.zero).UTC()
+	out.Decisions, out.Begin = order.inOrder(), time.Unix(0, c.zero).UTC()
 	out.End = w.end(c)
 	w.nodes(out)
 	out.Notes, out.NoPods = w.notes(c, named), !w.has(func(t *object) bool { return t.Pod != nil })
@@ -108,49 +107,28 @@ func (u *jobGroup) second() int64 {
 	return u.workloads[0].Created.Unix()
 }
 
-// decision is an admission with its event sequence number.
-type decision struct {
-	id    string
-	at    int64
-	order int
-}
-
-func (u *jobGroup) decisions(c *clock, id string) (list []decision) {
+func (u *jobGroup) decisions(c *clock, id string) (list marks) {
 	for _, t := range u.workloads {
 		for _, x := range t.changes {
 			if x.kind == admitted {
-				list = append(list, decision{id, c.at(t, x.moment), x.order})
+				list = append(list, mark{at: c.at(t, x.moment), order: x.order, what: id})
 			}
 		}
 	}
 	return list
 }
 
-// inOrder returns the ids sorted by time, then by sequence number.
-func inOrder(list []decision) (ids []string) {
-	slices.SortStableFunc(list, func(a, b decision) int {
-		return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order))
-	})
-	for _, d := range list {
-		ids = append(ids, d.id)
-	}
-	return ids
-}
-
 // end returns the time of the last event.
 func (w *Watch) end(c *clock) (end int64) {
 	for _, t := range w.order {
-		for _, m := range append([]moment{t.created, t.gone, {received: nanos(t.Received)}}, momentsOf(t.changes)...) {
+		ofChanges := lists.Map(t.changes, func(x change) moment { return x.moment })
+		for _, m := range append(ofChanges, t.created, t.gone, moment{received: nanos(t.Received)}) {
 			if m != (moment{}) {
 				end = max(end, c.at(t, m)-c.zero)
 			}
 		}
 	}
 	return end
-}
-
-func momentsOf(list []change) []moment {
-	return lists.Map(list, func(x change) moment { return x.moment })
 }
 
 func (w *Watch) nodes(out *Watched) {

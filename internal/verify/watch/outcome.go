@@ -38,10 +38,10 @@ func (r *Record) Outcome() *Outcome {
 	for i := range r.Jobs {
 		j := &r.Jobs[i]
 		for _, a := range j.Admissions {
-			admissions = append(admissions, mark{a.At, j.Name})
+			admissions = append(admissions, mark{at: a.At, what: j.Name})
 		}
 		for _, a := range j.Replacements {
-			replacements = append(replacements, mark{a.At, j.Name})
+			replacements = append(replacements, mark{at: a.At, what: j.Name})
 		}
 		written := slices.Concat(j.Admissions, j.Replacements)
 		slices.SortStableFunc(written, func(a, b Admission) int { return cmp.Compare(a.At, b.At) })
@@ -49,10 +49,10 @@ func (r *Record) Outcome() *Outcome {
 			o.Counts[j.Name] = append(o.Counts[j.Name], a.Counts)
 		}
 		for _, e := range j.Evictions {
-			evictions = append(evictions, mark{e.At, j.Name + ":" + e.Reason})
+			evictions = append(evictions, mark{at: e.At, what: j.Name + ":" + e.Reason})
 		}
-		if at := j.completed(); at != Never {
-			completions = append(completions, mark{at, j.Name})
+		if len(j.JobComplete) > 0 {
+			completions = append(completions, mark{at: j.JobComplete[0], what: j.Name})
 		}
 		o.add(j)
 	}
@@ -82,14 +82,6 @@ func (o *Outcome) add(j *Job) {
 	o.Nodes[j.Name], o.Ranked[j.Name] = j.nodes(), j.ranked()
 }
 
-// completed returns when the Job became Complete, or Never.
-func (j *Job) completed() int64 {
-	if len(j.JobComplete) == 0 {
-		return Never
-	}
-	return j.JobComplete[0]
-}
-
 // nodes counts all bindings of a job's pods per node.
 func (j *Job) nodes() []Slot {
 	slots := []Slot{}
@@ -116,8 +108,9 @@ func (j *Job) ranked() [][2]string {
 
 // mark is a label with a time.
 type mark struct {
-	at   int64
-	what string
+	at    int64
+	order int // of the event in a watch, which breaks ties
+	what  string
 }
 
 type marks []mark
@@ -125,7 +118,7 @@ type marks []mark
 // inOrder sorts the marks by time and returns their labels.
 func (m marks) inOrder() []string {
 	list := []string{}
-	slices.SortStableFunc(m, func(a, b mark) int { return cmp.Compare(a.at, b.at) })
+	slices.SortStableFunc(m, func(a, b mark) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.order, b.order)) })
 	for _, x := range m {
 		list = append(list, x.what)
 	}

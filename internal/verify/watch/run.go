@@ -83,7 +83,7 @@ func (o *observer) Record(t sim.Transition) {
 	case sim.Admit:
 		o.admit(t)
 	case sim.Bind:
-		jb.Bound = append(jb.Bound, PodEvent{t.Time, t.Rank, o.node(t.Place)})
+		jb.Bound = append(jb.Bound, PodEvent{t.Time, t.Rank, o.cfg.Cluster.Nodes[t.Place].Name})
 		jb.on[t.Place]++
 		jb.place[t.Rank] = t.Place
 		jb.step(t.Time, 1)
@@ -104,13 +104,6 @@ func (o *observer) Record(t sim.Transition) {
 		}
 		jb.barrier, jb.done = false, true
 	}
-}
-
-func (o *observer) node(n int32) string {
-	if n < 0 {
-		return ""
-	}
-	return o.cfg.Cluster.Nodes[n].Name
 }
 
 func (j *observed) step(at int64, by int32) {
