@@ -1,13 +1,14 @@
 package main
 
 import (
-	"compress/gzip"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"github.com/gangplan/gangplan/internal/format/tableread"
 )
 
 // comparisonsOnSample returns the README's three policies in a run and in a sweep. Both also simulate the packed rows. The
@@ -104,11 +105,15 @@ func inPlace(log string) source {
 // copies of each job. The copies are submitted a second apart.
 func multiplied(log string, times int) source {
 	return func(dir string) (string, error) {
-		text, err := readGzip(log)
+		var text []byte
+		err := tableread.WithFile(log, func(src *tableread.Source) (err error) {
+			text, err = io.ReadAll(src)
+			return err
+		})
 		if err != nil {
 			return "", err
 		}
-		header, rows, _ := strings.Cut(text, "\n")
+		header, rows, _ := strings.Cut(string(text), "\n")
 
 		var out strings.Builder
 		out.WriteString(header + "\n")
@@ -125,18 +130,4 @@ func multiplied(log string, times int) source {
 		path := filepath.Join(dir, "jobs.csv")
 		return path, os.WriteFile(path, []byte(out.String()), 0o666)
 	}
-}
-
-func readGzip(path string) (string, error) {
-	f, err := os.Open(path)
-	if err != nil {
-		return "", err
-	}
-	defer f.Close()
-	r, err := gzip.NewReader(f)
-	if err != nil {
-		return "", fmt.Errorf("%s: %w", path, err)
-	}
-	text, err := io.ReadAll(r)
-	return string(text), err
 }

@@ -40,9 +40,9 @@ func works(shared string) []work {
 		{name: "contention-12500", scenario: stored("contention-12500")},
 		{name: "contention-1250", scenario: stored("contention-1250")},
 		{name: "queues-1000", scenario: manyQueues(1000), axis: "queues", size: 1000},
-		{name: "queues-100", scenario: firstQueues(100), axis: "queues", size: 100},
-		{name: "queues-30", scenario: firstQueues(30), axis: "queues", size: 30},
-		{name: "queues-10", scenario: firstQueues(10), axis: "queues", size: 10},
+		{name: "queues-100", scenario: manyQueues(100), axis: "queues", size: 100},
+		{name: "queues-30", scenario: manyQueues(30), axis: "queues", size: 30},
+		{name: "queues-10", scenario: manyQueues(10), axis: "queues", size: 10},
 		{name: "lending-1000", scenario: lending, policy: "classical"},
 		{name: "per-pod-backlog", scenario: stored("per-pod-backlog")},
 		{name: "priorities", scenario: stored("priorities")},
@@ -128,18 +128,7 @@ func manyPriorities(string) (string, error) {
 		"policies: [per-pod]\ntiming: kubernetes\n", &jobs), nil
 }
 
-// firstQueues is queues-100 with only its first queues, their jobs and their racks.
-func firstQueues(n int) source {
-	edits := []string{"racks: 100", fmt.Sprint("racks: ", n)}
-	for q := n; q < 100; q++ {
-		for _, entry := range []string{"- {name: q%d,", "- {id: s%d,", "- {id: g%d,"} {
-			edits = append(edits, fmt.Sprintf(entry, q), "#")
-		}
-	}
-	return stored("queues-100", edits...)
-}
-
-// manyQueues continues the pattern of queues-100 to n queues.
+// manyQueues has n queues in one cohort that borrow, reclaim and preempt.
 func manyQueues(n int) source {
 	return func(string) (string, error) {
 		var queues, jobs strings.Builder

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"fmt"
 	"math/rand/v2"
 	"os"
@@ -63,8 +62,12 @@ func madeUpSacct(days int) source {
 		jobs := submitJobs(random, drawScripts(random), days)
 		startJobs(jobs)
 
+		text := []byte("JobID|User|Account|Partition|QOS|Priority|State|Submit|Eligible|Start|End|Timelimit|NNodes|ReqTRES|AllocTRES|NodeList\n")
+		for _, job := range jobs {
+			text = fmt.Appendln(text, strings.Join(job.sacctFields(), "|"))
+		}
 		path := filepath.Join(dir, "sacct.txt")
-		return path, writeSacct(path, jobs)
+		return path, os.WriteFile(path, text, 0o666)
 	}
 }
 
@@ -122,24 +125,6 @@ func submitJobs(random *rand.Rand, scripts []script, days int) []*loggedJob {
 		job.duration = 1 + int(float64(job.duration)*factor)
 	}
 	return jobs
-}
-
-func writeSacct(path string, jobs []*loggedJob) error {
-	file, err := os.Create(path)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-
-	out := bufio.NewWriter(file)
-	fmt.Fprintln(out, "JobID|User|Account|Partition|QOS|Priority|State|Submit|Eligible|Start|End|Timelimit|NNodes|ReqTRES|AllocTRES|NodeList")
-	for _, job := range jobs {
-		fmt.Fprintln(out, strings.Join(job.sacctFields(), "|"))
-	}
-	if err := out.Flush(); err != nil {
-		return err
-	}
-	return file.Close()
 }
 
 func (job *loggedJob) sacctFields() []string {

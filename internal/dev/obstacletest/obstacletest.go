@@ -103,9 +103,7 @@ func Check(t *testing.T, cases []Case) {
 //   - A job that goes on waiting although the nodes have room has an obstacle.
 //   - A job that waits alone, and only for nodes, is told which jobs are in its way. It starts without them.
 func CheckProperties(t *testing.T, configure func(r *rand.Rand) (policy, settings string)) {
-	if checkSeeds(t, 0, configure) == 0 {
-		t.Error("no answer has named the jobs in the way")
-	}
+	checkSeeds(t, 0, configure)
 }
 
 // CheckTopologyProperties is CheckProperties on two racks, with jobs that require a rack or a host. It also checks these:
@@ -113,13 +111,10 @@ func CheckProperties(t *testing.T, configure func(r *rand.Rand) (policy, setting
 //   - A job that is told that it can never start does not.
 //   - A job that waits alone, and only for a domain, is told which jobs are in its way. It starts without them.
 func CheckTopologyProperties(t *testing.T, configure func(r *rand.Rand) (policy, settings string)) {
-	if checkSeeds(t, 2, configure) == 0 {
-		t.Error("no answer has named the jobs in the way")
-	}
+	checkSeeds(t, 2, configure)
 }
 
-// checkSeeds returns the number of answers that named the jobs in the way.
-func checkSeeds(t *testing.T, racks int, configure func(r *rand.Rand) (policy, settings string)) (named int) {
+func checkSeeds(t *testing.T, racks int, configure func(r *rand.Rand) (policy, settings string)) {
 	seeds, ifShort := uint64(60), uint64(15)
 	if racks > 0 { // each answer takes some runs
 		seeds, ifShort = 35, 4
@@ -127,6 +122,7 @@ func checkSeeds(t *testing.T, racks int, configure func(r *rand.Rand) (policy, s
 	if testing.Short() {
 		seeds = ifShort
 	}
+	named := 0
 	for seed := range seeds {
 		r := rand.New(rand.NewPCG(seed, 81))
 		c := Case{Nodes: 2 + r.IntN(3-racks), Racks: racks}
@@ -155,7 +151,9 @@ func checkSeeds(t *testing.T, racks int, configure func(r *rand.Rand) (policy, s
 			named += checkNodes(t, c)
 		}
 	}
-	return named
+	if named == 0 {
+		t.Error("no answer has named the jobs in the way")
+	}
 }
 
 // checkDomains asks once about each job that lacks a domain. It returns the number of answers that name jobs in the way.

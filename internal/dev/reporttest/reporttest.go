@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/gangplan/gangplan/workloads"
+	"github.com/google/go-cmp/cmp"
 )
 
 const (
@@ -42,18 +43,8 @@ func GoldenFile(t *testing.T, path, got string) {
 		t.Fatalf("%v (make golden writes it)", err)
 	}
 	if got != string(want) {
-		t.Errorf("%s is out of date (GANGPLAN_UPDATE=1 rewrites it):\n%s", path, firstDifference(string(want), got))
+		t.Errorf("%s is out of date (GANGPLAN_UPDATE=1 rewrites it):\n%s", path, cmp.Diff(string(want), got))
 	}
-}
-
-func firstDifference(want, got string) string {
-	a, b := strings.Split(want, "\n"), strings.Split(got, "\n")
-	for i := range a {
-		if i >= len(b) || a[i] != b[i] {
-			return "- " + a[i] + "\n+ " + strings.Join(b[min(i, len(b)):min(i+1, len(b))], "")
-		}
-	}
-	return "+ " + b[len(a)]
 }
 
 // Result has n one-GPU jobs that arrive a minute apart and never start, and one node per GPU model.
