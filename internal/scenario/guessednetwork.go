@@ -122,7 +122,7 @@ func (g *networkGuess) overridesOf(f *file.File) []file.Override {
 	for _, guess := range g.facts {
 		facts = slices.DeleteFunc(facts, func(earlier notice.Fact) bool { return earlier.Field == guess.Field })
 	}
-	return append(g.changes, generatedOverride(decode.At("facts"), file.FactsValue(facts.With(g.facts...))))
+	return append(g.changes, generatedOverride(decode.At("facts"), file.BlockOrNull(facts.With(g.facts...))))
 }
 
 // generatedOverride takes a value that is valid YAML.

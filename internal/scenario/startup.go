@@ -75,7 +75,7 @@ func (s *Scenario) LimitOfRequeues() []file.Override {
 	if s.StallsOnTimeout() {
 		fact.Code = notice.FactHopelessTimeout
 	}
-	facts, _ := file.Set(file.Generated, "facts", file.FactsValue(s.Parsed().Facts.With(fact))) // generated YAML is valid
+	facts, _ := file.Set(file.Generated, "facts", file.BlockOrNull(s.Parsed().Facts.With(fact))) // generated YAML is valid
 	return []file.Override{OneAttempt(), facts}
 }
 

@@ -23,7 +23,7 @@ func (in *Input) nameFacts(r Request) error {
 	}
 
 	var note quickstart.Changes
-	note.Set(file.Generated, "facts", file.FactsValue(in.Site.Facts.With(facts...)))
+	note.Set(file.Generated, "facts", file.BlockOrNull(in.Site.Facts.With(facts...)))
 	noted, err := note.Apply(in.Site)
 	if err != nil {
 		return err

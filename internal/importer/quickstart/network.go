@@ -95,7 +95,7 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 	}
 
 	if len(facts) > len(s.file.Facts) {
-		c.Set(generated, "facts", file.FactsValue(facts))
+		c.Set(generated, "facts", file.BlockOrNull(facts))
 	}
 	return c, nil
 }

@@ -47,14 +47,6 @@ func (f *File) Guesses(field decode.Path) bool {
 	return isGuessed
 }
 
-// FactsValue returns the YAML with which an override gives a scenario some facts.
-func FactsValue(facts notice.Facts) string {
-	if len(facts) == 0 {
-		return "null"
-	}
-	return Block(facts)
-}
-
 // QuotaGuesses are the facts that say that the quotas are those of a backtest, or the peaks that a log has shown.
 var QuotaGuesses = []notice.FactCode{notice.FactPeakQuotas, notice.FactQuotas, notice.FactWaitedAt, notice.FactOtherQuotas}
 

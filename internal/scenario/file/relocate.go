@@ -52,7 +52,7 @@ func (f *File) liftOneAttempt() []Override {
 		return nil
 	}
 	limit, _ := Set(Generated, RequeueLimitPath, "null") // generated YAML is valid
-	facts, _ := Set(Generated, "facts", FactsValue(others))
+	facts, _ := Set(Generated, "facts", BlockOrNull(others))
 	return []Override{limit, facts}
 }
 

@@ -37,5 +37,5 @@ func (c *cluster) liftStops() error {
 		return nil
 	}
 	fact := notice.Fact{Code: notice.FactLiftedStops, Value: strings.Join(lifted, ", ")}
-	return c.set(append(pairs, "facts", file.FactsValue(c.evaluator.Base.Facts.With(fact)))...)
+	return c.set(append(pairs, "facts", file.BlockOrNull(c.evaluator.Base.Facts.With(fact)))...)
 }
