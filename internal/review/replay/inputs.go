@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // pointerFile is beside the runs, not in them, because their bytes must not depend on locations.
@@ -68,17 +69,10 @@ func newInputs(r *rundir.Run, given []string) *inputs {
 	for _, dir := range above[:min(3, len(above))] { // a cell is two levels below its sweep
 		var p pointer
 		if b, err := os.ReadFile(filepath.Join(dir, pointerFile)); err == nil && json.Unmarshal(b, &p) == nil {
-			folders = append(folders, within(dir, p.Folder))
+			folders = append(folders, file.PathIn(dir, p.Folder))
 		}
 	}
 	return &inputs{run: r, folders: slices.Concat(folders, []string{"."}, above)}
-}
-
-func within(dir, name string) string {
-	if filepath.IsAbs(name) {
-		return name
-	}
-	return filepath.Join(dir, name)
 }
 
 func (in *inputs) open(name string) (io.ReadCloser, error) {
@@ -87,7 +81,7 @@ func (in *inputs) open(name string) (io.ReadCloser, error) {
 	}
 	var changed string
 	for _, dir := range in.folders {
-		for _, path := range []string{within(dir, name), filepath.Join(dir, filepath.Base(name)), dir} {
+		for _, path := range []string{file.PathIn(dir, name), filepath.Join(dir, filepath.Base(name)), dir} {
 			sum := checksum(path)
 			if slices.ContainsFunc(in.run.Manifest.Inputs, func(i rundir.Input) bool { return i.Hash == sum }) {
 				return os.Open(path)

@@ -65,6 +65,14 @@ func RelativePath(path, dir string) string {
 	return filepath.ToSlash(staging.PathFrom(dir, path))
 }
 
+// PathIn is the inverse of RelativePath: it returns the path of a file that a document in the folder dir names.
+func PathIn(dir, name string) string {
+	if filepath.IsAbs(name) {
+		return name
+	}
+	return filepath.Join(dir, name)
+}
+
 // Input is a file that a scenario reads, with its name as written there.
 type Input struct {
 	Name, SHA256 string
