@@ -24,24 +24,11 @@ func resolveResourceQuotas(f *file.File, c *sim.Config) (limited []int32) {
 		given := lists.Find(f.Queues, func(q *file.Queue) bool { return q.Name == c.Queues[queue].Name })
 		isStated := given != nil && !given.Unlimited && (given.Quota != nil || given.ResourceGroups != nil)
 		isSetLater := slices.ContainsFunc(c.Calendar, func(e sim.CalendarEntry) bool { return e.Do == sim.DoSetQuota && e.Queue == queue })
-		if isStated || isSetLater || isBelowCapacity(tree, queue, capacity) {
+		if isStated || isSetLater || !hardware.QuotaIsCluster(tree, queue, capacity) {
 			limited = append(limited, queue)
 		}
 	}
 	return limited
-}
-
-// isBelowCapacity reports whether a queue cannot use all of some resource, even by borrowing.
-func isBelowCapacity(tree *quota.Tree, queue int32, capacity topology.Resources) bool {
-	for resource, lacking := range capacity {
-		for flavor := range int32(tree.Flavors()) {
-			lacking -= min(lacking, tree.Potential(queue, tree.Of(flavor, resource)))
-		}
-		if lacking > 0 && tree.Lists(queue, resource) {
-			return true
-		}
-	}
-	return false
 }
 
 // HasResourceQuotas reports whether a policy of the scenario keeps the quotas of the queues as ResourceQuotas.
