@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -34,7 +35,7 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 	t.Chdir(t.TempDir())
 	const target = " --target p95<=1h"
 	p := answerOf[plan.Plan](t, "demo plan --price 2 --forbid topology --out p"+target)
-	if p.Kind != plan.ChangeAndBuy || !p.QuotasGrow || *p.Today.Met {
+	if p.Kind != answer.ChangeAndBuy || !p.QuotasGrow || *p.Today.Met {
 		t.Fatalf("%s: %s", p.Kind, p.Decision)
 	}
 	if want := float64(*p.Nodes.ToBuy * 8 * 2 * 30 * 24); p.Cost.Amount != want {
@@ -69,7 +70,7 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 
 	// A later plan without changes leaves nothing of the earlier one's.
 	p = answerOf[plan.Plan](t, "demo plan --forbid topology,borrowing,packing,strategy,timeout,longer-timeout --out p --target p95<=1d")
-	if p.Kind != plan.Keep || !strings.HasPrefix(p.Decision, "Change nothing and buy nothing.") || !isAbsent(filepath.Join("p/size-with-changes", size.File)) {
+	if p.Kind != answer.Keep || !strings.HasPrefix(p.Decision, "Change nothing and buy nothing.") || !isAbsent(filepath.Join("p/size-with-changes", size.File)) {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
 }
@@ -118,7 +119,7 @@ func TestSizeAndPlanAgreeOnThePurchase(t *testing.T) {
 	}
 	const flags = "../../../docs/guides/month.csv --nodes 3x4x8 --policy backfill --quotas llm=48,speech=16,vision=32 --target p95<=8h"
 	p, f := answerOf[plan.Plan](t, "plan "+flags+" --forbid "+strings.Join(advise.Names(), ",")), sizeOf(t, flags)
-	if p.Kind != plan.Buy || !reflect.DeepEqual(p.Choice, f.Choice) || strconv.Itoa(*p.Nodes.WithHeadroom) != f.Recommended[0] {
+	if p.Kind != answer.Buy || !reflect.DeepEqual(p.Choice, f.Choice) || strconv.Itoa(*p.Nodes.WithHeadroom) != f.Recommended[0] {
 		t.Errorf("%s size gives %+v, and recommends %v", p.Decision, f.Choice, f.Recommended)
 	}
 }
@@ -129,7 +130,7 @@ func TestAPlanDoesNotRentWhatAChangeWouldSpare(t *testing.T) {
 	const pool = `rented=[{"name":"cloud","max":32,"gpus":8,"nodeHour":60}]`
 	p := answerOf[plan.Plan](t, "plan ../../../docs/guides/month.csv --nodes 3x4x8 --policy gang --quotas llm=48,speech=16,vision=32 "+
 		"--forbid topology,packing --target p95<=6h --price 1.5 --set "+pool)
-	if p.Kind != plan.Change || p.Mix != nil || !slices.Equal(advise.NamesOf(p.Changes), []string{"borrowing"}) {
+	if p.Kind != answer.MakeChanges || p.Mix != nil || !slices.Equal(advise.NamesOf(p.Changes), []string{"borrowing"}) {
 		t.Error(p.Decision, p.Reasons)
 	}
 }
@@ -204,14 +205,14 @@ func TestPlanCannotTell(t *testing.T) {
 	// The log is that of 8 nodes, on which the p95 wait was 3.4h and the target takes 18. With its load accepted on 6,
 	// those waits must not pass for today's, and shrink from there.
 	p := answerOf[plan.Plan](t, "plan reacting.csv.gz --nodes 6x8 --accept-load")
-	if p.Kind != plan.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "should fall from 5.5h") {
+	if p.Kind != answer.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "should fall from 5.5h") {
 		t.Errorf("%s: %s %q", p.Kind, p.Decision, p.Reasons)
 	}
 }
 
 func TestAPlanWithOptionsIsStoredWhole(t *testing.T) {
 	inRecordedLogs(t)
-	for target, want := range map[string]plan.Kind{"": plan.Options, " --target p95<=1h": plan.OutOfReach} {
+	for target, want := range map[string]answer.Kind{"": answer.Options, " --target p95<=1h": answer.OutOfReach} {
 		dir := t.TempDir()
 		p := answerOf[plan.Plan](t, "plan late-jobs.csv.gz --nodes 4x8 --infer=false --price 2 --out "+dir+target)
 		if p.Kind != want || p.Nodes.ToBuy != nil || len(p.Options) != 2 || p.Options[1].Cost.Amount != 2*8*2*720 {
@@ -240,13 +241,13 @@ func publicTraces(tb testing.TB) string {
 func TestPlansOfPublicLogs(t *testing.T) {
 	t.Chdir(filepath.Join(fulltest.Shared(t), "traces"))
 	venus := answerOf[plan.Plan](t, "plan -f helios-venus/scenario.yaml")
-	if venus.Kind != plan.Change || venus.ChangeName() != "borrowing" || *venus.Nodes.AsIs <= venus.Nodes.Today {
+	if venus.Kind != answer.MakeChanges || venus.ChangeName() != "borrowing" || *venus.Nodes.AsIs <= venus.Nodes.Today {
 		t.Errorf("Venus: %s %v", venus.Decision, venus.Reasons)
 	}
 	theta := answerOf[plan.Plan](t, "plan thetagpu/jobs.csv.gz --nodes 24x1")
 	wantHeadline(t, theta.Reasons, "Poor match", "of the real waiting was")
 	openb := answerOf[plan.Plan](t, "plan openb-v2023/openb_pod_list_default.csv --nodes openb-v2023/openb_node_list_gpu_node.csv")
-	if theta.Kind != plan.Options || openb.Kind != plan.CannotTell || theta.Nodes.AsIs != nil || openb.Nodes.AsIs != nil {
+	if theta.Kind != answer.Options || openb.Kind != answer.CannotTell || theta.Nodes.AsIs != nil || openb.Nodes.AsIs != nil {
 		t.Errorf("ThetaGPU: %s OpenB: %s", theta.Decision, openb.Decision)
 	}
 }
@@ -294,7 +295,7 @@ func TestATargetOnOneQueueGetsCreditForAChange(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	p := answerOf[plan.Plan](t, "demo plan --forbid topology,packing --target queue.llm.wait.p95_seconds<=10h")
-	if p.Kind != plan.Change || p.ChangeName() != "borrowing" {
+	if p.Kind != answer.MakeChanges || p.ChangeName() != "borrowing" {
 		t.Error(p.Decision)
 	}
 }

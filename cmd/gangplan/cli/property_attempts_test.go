@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
@@ -64,7 +65,7 @@ func TestEveryFormOfAttemptsHasTheSamePurchase(t *testing.T) {
 		write(t, "log.csv", models[i%len(models)].Replace(log))
 
 		p := answerOf[plan.Plan](t, line)
-		if p.Kind != plan.Buy || p.Check.Tiers == nil {
+		if p.Kind != answer.Buy || p.Check.Tiers == nil {
 			t.Fatalf("%s: %s", title, p.Decision)
 		}
 		if got := (facts{p.Input.Jobs, *p.Nodes.ToBuy, p.Check.Tiers.Preemptions}); got != want {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -124,7 +125,7 @@ func purchaseOfSize(found *size.Answer, log drawnLog) purchaseVerdict {
 
 func purchaseOfPlan(p *plan.Plan, log drawnLog) purchaseVerdict {
 	v := purchaseVerdict{p.Obstacle, map[int]bool{drawnNodes: *p.Today.Met}}
-	if choosesQueuesOrKinds := log.HasQuotas || log.HasTwoKinds; choosesQueuesOrKinds || p.Kind != plan.Buy {
+	if choosesQueuesOrKinds := log.HasQuotas || log.HasTwoKinds; choosesQueuesOrKinds || p.Kind != answer.Buy {
 		return v // its larger sizes would be other clusters
 	}
 	for _, point := range p.AsIs.Curve {

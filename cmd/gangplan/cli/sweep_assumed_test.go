@@ -5,6 +5,7 @@ import (
 	"os"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -35,7 +36,7 @@ func TestASweepAndAPlanDoubtAConfiguredSchedulerAlike(t *testing.T) {
 		planned := answerOf[plan.Plan](t, "plan "+question)
 		swept := answerOf[sweep.Sweep](t, fmt.Sprintf("sweep %s --vary nodes=2,4 --plots=false --out s%d", question, i))
 
-		if (planned.Kind == plan.CannotTell) != c.refuses || (swept.Refusal != nil) != c.refuses {
+		if (planned.Kind == answer.CannotTell) != c.refuses || (swept.Refusal != nil) != c.refuses {
 			t.Errorf("with %q: the plan is %s, and the sweep's refusal %+v; want refusals = %v", c.flags, planned.Kind, swept.Refusal, c.refuses)
 		}
 	}

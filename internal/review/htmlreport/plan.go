@@ -107,14 +107,14 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Simulated), "as simulated on "+nodes
 	}
 	today.Note += "; the target is " + plan.BoundText(p.Bound)
-	if p.Kind == plan.CannotTell {
+	if p.Kind == answer.CannotTell {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {
 			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
 		}
 		return []keyFigure{today, after, buy}
 	}
 
-	if p.Kind == plan.Options || p.Kind == plan.OutOfReach {
+	if p.Kind == answer.Options || p.Kind == answer.OutOfReach {
 		o := p.Featured()
 		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
 		if p.HidesOptions() {
@@ -145,9 +145,9 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		after.Note += "; " + p.CheckedRange().String() + " under the assumptions below"
 	}
 	switch {
-	case p.Kind == plan.Keep && p.WhatIf != nil: // today's wait may miss the target that the what-if meets
+	case p.Kind == answer.Keep && p.WhatIf != nil: // today's wait may miss the target that the what-if meets
 		after.Label, after.Note = wait+" with the what-if", "nothing else has to change"
-	case p.Kind == plan.Keep:
+	case p.Kind == answer.Keep:
 		after.Value, after.Note = today.Value, "nothing has to change"
 	}
 	buy.Value = strconv.Itoa(toBuy)
@@ -206,7 +206,7 @@ func idleTable(p *plan.Plan) answer.Table {
 		t.Header[1] = "today, renting"
 	}
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
-	if p.Kind != plan.Keep && p.After != nil && p.After.Unused != nil {
+	if p.Kind != answer.Keep && p.After != nil && p.After.Unused != nil {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
 	lacksIdleHours := func(point *plan.Point) bool { return point.Held == nil || point.Free == nil }
@@ -260,7 +260,7 @@ func trustOf(p *plan.Plan, screen *opening) (list []string) {
 	}
 	list = append(list, p.HeadroomFigure()...)
 	list = slices.Concat(list, p.Caveats, p.Offers.Sources())
-	if p.Kind != plan.CannotTell {
+	if p.Kind != answer.CannotTell {
 		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}
 	const shownNotices = 3

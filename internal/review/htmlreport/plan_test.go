@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -16,7 +17,7 @@ func TestIdleHoursOfAPlanLeaveOutThoseWithoutDemand(t *testing.T) {
 }
 
 func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
-	p := &plan.Plan{Kind: plan.Buy, DefaultTarget: true, Nodes: plan.Nodes{Today: 6, ToBuy: new(51)}, After: &plan.Point{Nodes: 57}, Burst: &size.Burst{ToBuy: 1}}
+	p := &plan.Plan{Kind: answer.Buy, DefaultTarget: true, Nodes: plan.Nodes{Today: 6, ToBuy: new(51)}, After: &plan.Point{Nodes: 57}, Burst: &size.Burst{ToBuy: 1}}
 	if got := keyFigures(p)[2]; got.Label != "nodes to buy for the default target" || got.Value != "51 or 1" {
 		t.Error(got)
 	}
@@ -29,7 +30,7 @@ func TestTheFigureOfAPurchaseSaysWhatItIsFor(t *testing.T) {
 
 func TestTheSecondFigureOfAWhatIfThatSufficesIsItsOwnWait(t *testing.T) {
 	whatIf := &plan.WhatIf{Today: plan.Point{Nodes: 8, Wait: new(72000.0)}}
-	p := &plan.Plan{Kind: plan.Keep, Nodes: plan.Nodes{Today: 8, ToBuy: new(0)}, WhatIf: whatIf, After: &plan.Point{Nodes: 8, Wait: new(1800.0)}}
+	p := &plan.Plan{Kind: answer.Keep, Nodes: plan.Nodes{Today: 8, ToBuy: new(0)}, WhatIf: whatIf, After: &plan.Point{Nodes: 8, Wait: new(1800.0)}}
 	if got := keyFigures(p); got[0].Value != "20h" || got[1].Value != "30m" {
 		t.Errorf("figures = %v, want 20h today and 30m with the what-if", got)
 	}
@@ -37,7 +38,7 @@ func TestTheSecondFigureOfAWhatIfThatSufficesIsItsOwnWait(t *testing.T) {
 
 func TestTheSecondFigureOfAPlanWithARemedyIsItsWait(t *testing.T) {
 	options := []plan.Option{{Nodes: 8}, {Nodes: 12}}
-	p := &plan.Plan{Kind: plan.OutOfReach, Nodes: plan.Nodes{Today: 8}, Sizes: options, Options: options[1:], AfterRemedy: &plan.AfterRemedy{Nodes: 9, Wait: 1800}}
+	p := &plan.Plan{Kind: answer.OutOfReach, Nodes: plan.Nodes{Today: 8}, Sizes: options, Options: options[1:], AfterRemedy: &plan.AfterRemedy{Nodes: 9, Wait: 1800}}
 	if got := keyFigures(p); got[1].Value != "about 30m" || got[1].Note != "expected on 9 nodes" || got[2].Note != "if the cause stays" {
 		t.Error(got)
 	}

@@ -23,7 +23,7 @@ import (
 // decisionName names the setup after the decision, and is "" unless the headline has one that differs from today's.
 func decisionName(p *plan.Plan) string {
 	isDecided := p.BeforeBuying == "" && p.PageAnswer().Lead() == answer.DecisionLeads
-	differsFromToday := p.Kind != plan.Keep || p.WhatIf != nil
+	differsFromToday := p.Kind != answer.Keep || p.WhatIf != nil
 	if !isDecided || !differsFromToday {
 		return ""
 	}
@@ -102,7 +102,7 @@ func PlanIdle(p *plan.Plan) *Chart {
 	}
 	base := len(bars.Categories)
 	add(answer.BaseLabel(p.WhatIf != nil), p.AsIs.At(p.Nodes.Today))
-	if onlyRepeatsBase := p.Kind == plan.Keep; !onlyRepeatsBase {
+	if onlyRepeatsBase := p.Kind == answer.Keep; !onlyRepeatsBase {
 		add(decisionName(p), p.After)
 	}
 	if len(bars.Categories) == base {

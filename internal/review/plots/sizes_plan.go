@@ -53,7 +53,7 @@ func Plan(p *plan.Plan) *Chart {
 
 	remark := ""
 	switch {
-	case p.Kind == plan.CannotTell:
+	case p.Kind == answer.CannotTell:
 		remark = noPurchase
 	case answer.RestLeads(p.Check):
 		remark = size.RestStays
@@ -62,7 +62,7 @@ func Plan(p *plan.Plan) *Chart {
 	}
 
 	c := s.chart(p.AsIs.Corrected, remark)
-	c.holdsIfPacked = p.Kind == plan.Change && !slices.ContainsFunc(p.Changes, packsPods)
+	c.holdsIfPacked = p.Kind == answer.MakeChanges && !slices.ContainsFunc(p.Changes, packsPods)
 	return c
 }
 
@@ -122,7 +122,7 @@ func (s *sizePanel) chooseDecided(p *plan.Plan, decided *sizeCurve) {
 		s.chooseNodes(sizePoint{size: float64(p.AfterRemedy.Nodes), value: exactly(p.AfterRemedy.Wait)}, today, " without the cause")
 	case p.ChangedToday() != nil:
 		s.chooseNodes(waitOf(p.ChangedToday()), today, "")
-	case p.Kind == plan.Options, p.Kind == plan.OutOfReach:
+	case p.Kind == answer.Options, p.Kind == answer.OutOfReach:
 		o := p.Featured()
 		s.chooseNodes(sizePoint{size: float64(o.Nodes), value: &o.Wait, isRange: true}, today, "")
 	case p.After == nil:

@@ -31,7 +31,7 @@ func markedIn(c *Chart) (sizes []float64) {
 
 // purchase is a plan that goes from 32 nodes to 48, after a search from 8 to 200.
 func purchase() *plan.Plan {
-	p := &plan.Plan{Kind: plan.Buy, Decision: "Buy 16 nodes.", Metric: "wait.p95_seconds", Bound: 3600, Nodes: plan.Nodes{Today: 32}, AsIs: &plan.Sizing{}}
+	p := &plan.Plan{Kind: answer.Buy, Decision: "Buy 16 nodes.", Metric: "wait.p95_seconds", Bound: 3600, Nodes: plan.Nodes{Today: 32}, AsIs: &plan.Sizing{}}
 	p.Opening = &answer.Opening{}
 	p.Opening.State(answer.Statement{Sentences: answer.Decision.Of(p.Decision)})
 	for i, nodes := range []int{8, 16, 32, 48, 52, 200} {
@@ -183,11 +183,11 @@ func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {
 
 func TestAPlanThatSparesNodesMarksTheSizeWithoutItsChanges(t *testing.T) {
 	for _, c := range []struct {
-		kind              plan.Kind
+		kind              answer.Kind
 		change            string
 		wantRules         int
 		wantHoldsIfPacked bool
-	}{{plan.Change, "borrowing", 2, true}, {plan.Change, "packing", 2, false}, {plan.ChangeAndBuy, "borrowing", 2, false}, {plan.Buy, "borrowing", 1, false}} {
+	}{{answer.MakeChanges, "borrowing", 2, true}, {answer.MakeChanges, "packing", 2, false}, {answer.ChangeAndBuy, "borrowing", 2, false}, {answer.Buy, "borrowing", 1, false}} {
 		p := purchase()
 		p.Kind, p.Changes, p.WithChanges, p.Nodes.AsIs = c.kind, []advise.Advice{{Name: c.change}}, p.AsIs, new(52)
 

@@ -88,7 +88,7 @@ func TestAStrictOrderThatTheRunsLackComesBeforeAPurchase(t *testing.T) {
 		return map[string]float64{"wait.mean_seconds": mean, "wait.p95_seconds": 2 * mean}
 	}
 	for simulated, want := range map[float64]bool{900: true, 9000: false} {
-		p := &Plan{Kind: Options, Record: &record.Record{Recorded: waits(9000), Simulated: waits(simulated)}}
+		p := &Plan{Kind: answer.Options, Record: &record.Record{Recorded: waits(9000), Simulated: waits(simulated)}}
 		p.Summary = audit.Summary{Waiting: &audit.Causes{Nodes: 1}, InOrder: true}
 		if got := p.steps.precedingSentence(p); strings.Contains(got, metrics.LetJobsPass) != want || (got != "") != want {
 			t.Errorf("with a simulated mean of %v s: %q", simulated, got)
@@ -113,7 +113,7 @@ func TestSomeHoursOfLogSupportNoPurchase(t *testing.T) {
 }
 
 func TestChangesThatMayBeEnoughComeBeforeThePurchase(t *testing.T) {
-	p := &Plan{Kind: ChangeAndBuy, Changes: []advise.Advice{{Name: "packing", Action: "pack pods"}}}
+	p := &Plan{Kind: answer.ChangeAndBuy, Changes: []advise.Advice{{Name: "packing", Action: "pack pods"}}}
 	p.Nodes.ToBuy = new(3)
 	p.Choice = &size.Choice{}
 	s := &steps{today: &scenario.Scenario{}, asIs: &sizing{result: &size.PolicyResult{}}}
@@ -217,7 +217,7 @@ func TestALimitThatStaysPromisesNoTarget(t *testing.T) {
 func TestAPurchaseWaitsForChangesWhoseRangeIncludesTheTarget(t *testing.T) {
 	for bound, want := range map[float64]bool{3600: false, 4 * 3600: true} {
 		changed := &Sizing{Curve: []Point{{Nodes: 16, Range: &audit.Range{Low: 2 * 3600, High: 6 * 3600}}}}
-		p := &Plan{Kind: ChangeAndBuy, Targets: []string{"p95"}, Bound: bound, Nodes: Nodes{Today: 16}, WithChanges: changed}
+		p := &Plan{Kind: answer.ChangeAndBuy, Targets: []string{"p95"}, Bound: bound, Nodes: Nodes{Today: 16}, WithChanges: changed}
 		if p.changesMaySuffice() != want {
 			t.Errorf("with a target of %v s: %v", bound, !want)
 		}
@@ -261,7 +261,7 @@ func TestAPlanOffersNoFewerNodesThanUnsharedOnesNeed(t *testing.T) {
 	}
 
 	p := planUnder(t, "backfill", "cluster: {synthetic: {hosts: 40, gpus: 2}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if p.Kind != Keep || *p.Nodes.AsIs != 40 {
+	if p.Kind != answer.Keep || *p.Nodes.AsIs != 40 {
 		t.Error(briefOf(t, p))
 	}
 }
@@ -304,7 +304,7 @@ func TestAPlanGivesNoSizeWithoutDependencies(t *testing.T) {
 
 func TestAPlanAsksForTheEarlierJobsIfTheFirstDaysHaveMostWaiting(t *testing.T) {
 	for share, asks := range map[float64]bool{0.4: false, 0.6: true} {
-		p := &Plan{Kind: Options, Summary: audit.Summary{FirstDays: &audit.FirstDays{Seconds: 1e5, Share: share}}}
+		p := &Plan{Kind: answer.Options, Summary: audit.Summary{FirstDays: &audit.FirstDays{Seconds: 1e5, Share: share}}}
 		if got := p.steps.precedingSentence(p); strings.Contains(got, "export the log with its earlier jobs") != asks {
 			t.Errorf("with a share of %v: %q", share, got)
 		}

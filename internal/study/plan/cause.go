@@ -42,7 +42,7 @@ func (s *steps) checkLog(p *Plan) {
 	// The waiting that the runs lack does not matter if the record meets the target, or the plan has its remedy.
 	packsSpreadPods := p.Record.HasHoldsOfLog() && slices.Contains(advise.NamesOf(p.Changes), "packing")
 	hasRemedy := packsSpreadPods && p.leadingCause().Is(metrics.CausePartOfNode, metrics.Unexplained)
-	if p.Kind == Keep || p.Kind == CannotTell || hasRemedy || p.LeadsWithKubeScheduler() {
+	if p.Kind == answer.Keep || p.Kind == answer.CannotTell || hasRemedy || p.LeadsWithKubeScheduler() {
 		p.Check.LacksWaiting = false
 	}
 }
@@ -51,7 +51,7 @@ func (p *Plan) leadingCause() *metrics.Cause { return answer.LeadingCause(p.Chec
 
 // causeNotes names each cause, and asks for the jobs that a cut log lacks.
 func (s *steps) causeNotes(p *Plan) notice.List {
-	if p.Kind == Keep || p.Record.Waiting() == nil {
+	if p.Kind == answer.Keep || p.Record.Waiting() == nil {
 		return nil
 	}
 	return record.CauseNotes(s.today, s.audit)

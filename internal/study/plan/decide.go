@@ -17,7 +17,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -59,20 +58,20 @@ func (n need) exceeds(other need) bool {
 func (n need) isBelow(other need) bool { return n.isKnown && (!other.isKnown || other.exceeds(n)) }
 
 // decide returns the kind of a decision and, for CannotTell, its cause.
-func decide(e evidence) (Kind, size.Obstacle) {
+func decide(e evidence) (answer.Kind, size.Obstacle) {
 	// 1. A load that is not the cluster's supports nothing.
 	if e.verdict == advise.Doubtful {
-		return CannotTell, size.DoubtfulLoad
+		return answer.CannotTell, size.DoubtfulLoad
 	}
 
 	// 2. Nor does a log in which the search for nodes has found an obstacle. A quota that a dump lacks only stands in the way of nodes.
 	changesSuffice := e.withChanges.isNothing() && !e.rents
 	isObstructed := e.obstacle != "" && (e.obstacle != size.UnlistedQuotas || !changesSuffice)
 	if isObstructed && e.verdict == advise.Unranked { // that says more, as when no job is measured at all
-		return CannotTell, UnknownOutcomes
+		return answer.CannotTell, UnknownOutcomes
 	}
 	if isObstructed {
-		return CannotTell, e.obstacle
+		return answer.CannotTell, e.obstacle
 	}
 
 	// 3. A cluster that really met the targets, and can keep doing so, stays as it is. Every other decision needs a size. Without
@@ -81,22 +80,22 @@ func decide(e evidence) (Kind, size.Obstacle) {
 	onlySimulationMeets := e.match != "" && e.simulationMeets
 	switch {
 	case e.metInLog && e.asIs.isNothing() && !e.rents:
-		return Keep, ""
+		return answer.Keep, ""
 	case e.verdict == advise.Unranked:
-		return CannotTell, UnknownOutcomes
+		return answer.CannotTell, UnknownOutcomes
 	case e.unpriced:
-		return CannotTell, NoPrice
+		return answer.CannotTell, NoPrice
 	case hasSize:
 	case e.audited && e.outOfReach:
-		return OutOfReach, ""
+		return answer.OutOfReach, ""
 	case e.audited:
-		return Options, ""
+		return answer.Options, ""
 	case onlySimulationMeets && e.match != record.Good:
-		return CannotTell, size.UnexplainedWaits
+		return answer.CannotTell, size.UnexplainedWaits
 	case onlySimulationMeets:
-		return CannotTell, Unconfirmed
+		return answer.CannotTell, Unconfirmed
 	default:
-		return CannotTell, NoSize
+		return answer.CannotTell, NoSize
 	}
 
 	// 4. Prefer what costs least: nothing, then a change, then nodes. With pools, today's nodes have a cost to save too. A change
@@ -104,19 +103,19 @@ func decide(e evidence) (Kind, size.Obstacle) {
 	changesSave := e.withChanges.isBelow(e.asIs)
 	switch {
 	case e.sparesOperator && changesSuffice:
-		return Change, ""
+		return answer.MakeChanges, ""
 	case e.asIs.isNothing() && !e.rents:
-		return Keep, ""
+		return answer.Keep, ""
 	case changesSuffice:
-		return Change, ""
+		return answer.MakeChanges, ""
 	case e.rents && changesSave:
-		return ChangeAndOwn, ""
+		return answer.ChangeAndOwn, ""
 	case e.rents:
-		return Own, ""
+		return answer.Own, ""
 	case changesSave, e.curesDeadlock && !e.changesHarm():
-		return ChangeAndBuy, ""
+		return answer.ChangeAndBuy, ""
 	}
-	return Buy, ""
+	return answer.Buy, ""
 }
 
 // changesHarm reports whether the changes need more than today's setup. advise lowers mean delays, which can raise
@@ -146,7 +145,7 @@ func (s *steps) plan() *Plan {
 	if s.audit != nil {
 		p.Summary = s.audit.Summary
 	}
-	if p.Kind == CannotTell {
+	if p.Kind == answer.CannotTell {
 		p.refusal = s.refusalOf(p)
 		p.NodesOfLog = p.refusal.NodesOfLog
 	}
@@ -191,14 +190,14 @@ func (s *steps) input() Input {
 func (s *steps) describeToday(p *Plan) {
 	result := s.asIs.result
 	today := result.Today
-	p.Today = Today{Met: &s.asIs.Suffices, Simulated: valueOf(today.Metrics, p.Metric), Teams: result.TeamsToday}
+	p.Today = Today{Met: &s.asIs.Suffices, Simulated: today.Metrics.Known(p.Metric), Teams: result.TeamsToday}
 	if result.Record != nil {
 		p.Match, p.Record = &result.Match, result.Record
 	}
 	if s.recordJudgesToday() {
 		// The record may lack some of the targets, which the simulation then judges.
 		met := *today.RecordedMet && (len(today.Recorded) == len(s.targets) || s.asIs.Suffices)
-		p.Today.Met, p.Today.Recorded = &met, valueOf(today.Recorded, p.Metric)
+		p.Today.Met, p.Today.Recorded = &met, today.Recorded.Known(p.Metric)
 		if seconds, ok := result.Record.Simulated[p.Metric]; ok && result.Mix != nil { // the record may be without the pools
 			p.Today.Simulated = &seconds
 		}
@@ -215,13 +214,6 @@ func (s *steps) recordJudgesToday() bool {
 	return r.Today.RecordedMet != nil && record.DifferenceOf(s.file).With(r.Record, s.today.Nodes(), r.Policy).Allows(record.ForToday)
 }
 
-func valueOf(values report.Values, metric string) *float64 {
-	if v, ok := values.Get(metric); ok {
-		return &v
-	}
-	return nil
-}
-
 func (s *sizing) curve(metric string) *Sizing {
 	c := &Sizing{Corrected: s.result.Curve[0].Corrected.Has(metric)}
 	for i := range s.result.Curve {
@@ -231,8 +223,8 @@ func (s *sizing) curve(metric string) *Sizing {
 }
 
 func pointOf(from *size.Point, metric string) Point {
-	point := Point{Nodes: from.Nodes(), CostPerHour: valueOf(from.Metrics, metrics.CostPerHour), Simulated: valueOf(from.Shown().Metrics, metric),
-		Unused: valueOf(from.Metrics, "window.unused_gpu_hours"), Shares: from.WindowSplit, ModelUse: from.ModelUse}
+	point := Point{Nodes: from.Nodes(), CostPerHour: from.Metrics.Known(metrics.CostPerHour), Simulated: from.Shown().Metrics.Known(metric),
+		Unused: from.Metrics.Known("window.unused_gpu_hours"), Shares: from.WindowSplit, ModelUse: from.ModelUse}
 	point.Replays = from.Shown().Replays
 	held, free, replays := from.IdleHours()
 	point.Held, point.Free, point.IdleReplays = &held, &free, replays
@@ -326,7 +318,7 @@ func (s *steps) reachableTarget(p *Plan) string {
 		return ""
 	case p.ChangedToday() != nil && p.ChangedToday().Range.Low <= p.Bound: // the changes may meet the user's own
 		return ""
-	case p.Kind == Options, p.Kind == OutOfReach:
+	case p.Kind == answer.Options, p.Kind == answer.OutOfReach:
 		lowest, today = p.largestOption().Wait.High, clearGain*p.Sizes[0].Wait.Expected
 	case lacksSize && file.Or(p.Match, "") != record.Poor && p.AsIs.At(p.Nodes.Today) != nil:
 		lowest, today = room*max(p.Bound, p.lowestWait()), p.AsIs.waitAt(p.Nodes.Today)
@@ -371,7 +363,7 @@ func (s *steps) decided(p *Plan) *sizing {
 // countNodes fills in the sizes and the purchase. A plan that cannot tell has no purchase, and has sizes only
 // if they would hold under the limits that it has assumed.
 func (s *steps) countNodes(p *Plan) {
-	if p.Kind == CannotTell && p.Obstacle != size.UnknownLimits {
+	if p.Kind == answer.CannotTell && p.Obstacle != size.UnknownLimits {
 		return
 	}
 	fewest := func(found *sizing) *int {
@@ -382,7 +374,7 @@ func (s *steps) countNodes(p *Plan) {
 		return &found.Fewest
 	}
 	p.Nodes.AsIs, p.Nodes.WithChanges = fewest(s.asIs), fewest(cmp.Or(s.withChanges, s.asIs))
-	if p.Kind == CannotTell {
+	if p.Kind == answer.CannotTell {
 		return
 	}
 	decided := s.decided(p)

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -82,7 +83,7 @@ prices: {nodeHour: {default: 10}}
 scale: {quotas: proportional}
 queues: [{name: q, quota: {gpu: 16}}]
 workload: {start: empty, jobs: [{id: j, queue: q, count: 200, submitEvery: 1h, gpus: 8, duration: 170m}]}`
-	if p := planOf(t, site); p.Kind != Change || p.Mix != nil {
+	if p := planOf(t, site); p.Kind != answer.MakeChanges || p.Mix != nil {
 		t.Errorf("%s: kind = %q, want a change of the cluster without its pool", p.Decision, p.Kind)
 	}
 

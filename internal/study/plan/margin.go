@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -15,7 +16,7 @@ const narrowly = 1.15
 
 // changesMayFallShort reports whether a plan spares a purchase by changes that leave over half of the target's wait, or four fifths after a good match.
 func (s *steps) changesMayFallShort(p *Plan) bool {
-	sparesPurchase := p.Kind == Change && s.asIs.need().nodes > 0
+	sparesPurchase := p.Kind == answer.MakeChanges && s.asIs.need().nodes > 0
 	if !sparesPurchase || p.Match == nil || p.After.Range == nil {
 		return false
 	}
@@ -49,7 +50,7 @@ func (s *steps) smallerPurchases(p *Plan) (sentences []string) {
 
 // missesNarrowly reports whether a purchase answers nothing but a narrow miss of the recorded wait.
 func (s *steps) missesNarrowly(p *Plan) bool {
-	if p.Kind != Buy || p.WhatIf != nil || len(p.Targets) > 1 || p.Today.Recorded == nil {
+	if p.Kind != answer.Buy || p.WhatIf != nil || len(p.Targets) > 1 || p.Today.Recorded == nil {
 		return false
 	}
 	today := s.asIs.at(p.Nodes.Today)

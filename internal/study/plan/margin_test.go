@@ -40,8 +40,8 @@ func TestOnlyANarrowMissIsWorthAnotherMonth(t *testing.T) {
 	dir := dailySite(t, func(int) (int, int) { return 3 * siteNodes, siteNodes })
 	for target, want := range map[string]bool{"p95<=110m": true, "p95<=90m": false} {
 		p := planSite(t, dir, "", 0, target)
-		if got := p.steps.missesNarrowly(p); got != want || p.Kind != Buy {
-			t.Errorf("%s: kind = %q with a narrow miss = %v, want %q and %v", target, p.Kind, got, Buy, want)
+		if got := p.steps.missesNarrowly(p); got != want || p.Kind != answer.Buy {
+			t.Errorf("%s: kind = %q with a narrow miss = %v, want %q and %v", target, p.Kind, got, answer.Buy, want)
 		}
 	}
 }
@@ -73,7 +73,7 @@ func TestChangesMayFallShortWithoutAGoodMatchOrAMargin(t *testing.T) {
 		high  float64
 		want  bool
 	}{{record.Fair, 80, true}, {record.Good, 80, false}, {record.Good, 90, true}, {record.Fair, 40, false}} {
-		p := &Plan{Kind: Change, Match: &c.match, Bound: 100, After: &Point{Range: &audit.Range{High: c.high}}}
+		p := &Plan{Kind: answer.MakeChanges, Match: &c.match, Bound: 100, After: &Point{Range: &audit.Range{High: c.high}}}
 		if got := s.changesMayFallShort(p); got != c.want {
 			t.Errorf("%+v: got %v", c, got)
 		}
@@ -90,7 +90,7 @@ func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 
 func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
 	s := &steps{asIs: &sizing{Outlook: size.Outlook{RaisesQuotas: true}}}
-	got := s.smallerPurchases(&Plan{Kind: Buy, SlowClass: &SlowClass{ToBuy: 2}})
+	got := s.smallerPurchases(&Plan{Kind: answer.Buy, SlowClass: &SlowClass{ToBuy: 2}})
 	if len(got) != 1 || !strings.Contains(got[0], " with quotas to match") {
 		t.Errorf("sentences = %q, want one that names the quotas", got)
 	}
@@ -99,7 +99,7 @@ func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
 func TestATargetThatTheChangesMayMeetIsNotLoosened(t *testing.T) {
 	s := &steps{targets: make([]size.Target, 1)}
 	for low, isLoosened := range map[float64]bool{600: false, 5000: true} {
-		p := &Plan{Kind: Options, Bound: 3600, Match: new(record.Good), Nodes: Nodes{Today: 4}, Changes: make([]advise.Advice, 1),
+		p := &Plan{Kind: answer.Options, Bound: 3600, Match: new(record.Good), Nodes: Nodes{Today: 4}, Changes: make([]advise.Advice, 1),
 			Sizes: []Option{{Wait: audit.Range{Expected: 20_000}}}, Options: []Option{{Wait: audit.Range{High: 10_000}}},
 			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{Low: low, High: 10_000}}}}}
 		if got := s.reachableTarget(p); (got != "") != isLoosened {
@@ -114,7 +114,7 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for othersP95, want := range map[float64]bool{3000: true, 4000: false} {
-		p := &Plan{Kind: Buy, Metric: targets[0].Metric}
+		p := &Plan{Kind: answer.Buy, Metric: targets[0].Metric}
 		p.Detail = &metrics.CauseDetail{Held: &metrics.HeldJobs{Few: &metrics.FewJobs{Jobs: 9, OthersP95Seconds: othersP95}}}
 		if class, err := (&steps{targets: targets}).slowClassOf(t.Context(), p); err != nil || (class != nil) != want {
 			t.Errorf("if the others wait %v s: %+v, %v", othersP95, class, err)

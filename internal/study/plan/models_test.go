@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
@@ -60,7 +61,7 @@ func TestAPlanForAModelThatOnlyGuessedPodsNeed(t *testing.T) {
 		return p
 	}
 
-	if p := planFor("h100"); p.Kind != Buy || *p.Nodes.ToBuy != 1 || !reflect.DeepEqual(p.statement.premises, size.PodsPremise(8)) {
+	if p := planFor("h100"); p.Kind != answer.Buy || *p.Nodes.ToBuy != 1 || !reflect.DeepEqual(p.statement.premises, size.PodsPremise(8)) {
 		t.Errorf("decision = %q, want 1 node with the pods as its premise", p.Decision)
 	}
 	if p := planFor("l40s"); p.Obstacle != size.NoJobs {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -39,7 +40,7 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 
 	p := s.blankPlan()
 	p.IsWhole, p.Input.GPUs = true, 0
-	p.Kind, p.Obstacle = CannotTell, cmp.Or(s.asIs.result.Obstacle, NoSize)
+	p.Kind, p.Obstacle = answer.CannotTell, cmp.Or(s.asIs.result.Obstacle, NoSize)
 	p.Opening, p.Decision, p.Reasons = &opening, strings.Join(opening.Headline, " "), append([]string{}, opening.Also...)
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
 	p.AsIs = s.asIs.curve(p.Metric)
@@ -48,7 +49,7 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 	p.Hazards = append([]string{}, findings.OfWeight(notice.MayReverse).Sentences()...)
 	p.Caveats = append([]string{}, findings.OfWeight(notice.MayChange).Sentences()...)
 	if s.asIs.Point != nil {
-		p.Kind, p.Obstacle = Buy, ""
+		p.Kind, p.Obstacle = answer.Buy, ""
 		s.countNodes(p)
 	}
 	if bought := s.asIs.result.Purchase; bought != nil {

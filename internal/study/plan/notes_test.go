@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -31,8 +32,8 @@ policies: [gang]
 		t.Fatal(err)
 	}
 	heavy := notice.List(p.Findings).OfWeight(notice.MayReverse)
-	if p.Kind != Keep || !heavy.Has(notice.EngineVerdict) {
-		t.Errorf("%s with %q, want %s with a verdict", p.Kind, heavy.Strings(), Keep)
+	if p.Kind != answer.Keep || !heavy.Has(notice.EngineVerdict) {
+		t.Errorf("%s with %q, want %s with a verdict", p.Kind, heavy.Strings(), answer.Keep)
 	}
 }
 

@@ -48,7 +48,7 @@ func TestAHarmfulChangeIsNamedOnlyIfItSavesNodes(t *testing.T) {
 func TestAChangeLeadsIfTheWaitOfTheTargetMatches(t *testing.T) {
 	today := audit.Range{Low: 9000, Expected: 9000, High: 9000}
 	for simulated, want := range map[float64]bool{9500: true, 3000: false} {
-		p := &Plan{Kind: Options, Match: new(record.Poor), Changes: []advise.Advice{{Name: "packing"}}, Nodes: Nodes{Today: 4},
+		p := &Plan{Kind: answer.Options, Match: new(record.Poor), Changes: []advise.Advice{{Name: "packing"}}, Nodes: Nodes{Today: 4},
 			Today: Today{Recorded: new(9000.0), Simulated: &simulated}, Sizes: []Option{{Nodes: 4, Wait: today}},
 			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{High: 4000}}}}}
 		if got := p.ChangedToday() != nil; got != want {
@@ -60,7 +60,7 @@ func TestAChangeLeadsIfTheWaitOfTheTargetMatches(t *testing.T) {
 func TestBorrowingLeadsIfTheLogShowsWaitingAtQuotas(t *testing.T) {
 	today := audit.Range{Low: 9000, Expected: 9000, High: 9000}
 	for share, want := range map[float64]bool{0.8: true, 0.2: false} {
-		p := &Plan{Kind: Options, Match: new(record.Poor), Changes: []advise.Advice{{Name: "borrowing"}}, Nodes: Nodes{Today: 4},
+		p := &Plan{Kind: answer.Options, Match: new(record.Poor), Changes: []advise.Advice{{Name: "borrowing"}}, Nodes: Nodes{Today: 4},
 			Summary: audit.Summary{Waiting: &audit.Causes{Limits: 1}, QuotaShare: share}, Sizes: []Option{{Nodes: 4, Wait: today}},
 			WithChanges: &Sizing{Curve: []Point{{Nodes: 4, Range: &audit.Range{High: 4000}}}}}
 		if got := p.ChangedToday() != nil; got != want {
@@ -72,7 +72,7 @@ func TestBorrowingLeadsIfTheLogShowsWaitingAtQuotas(t *testing.T) {
 func TestSizesBeginWithAnOverload(t *testing.T) {
 	for _, isOverloaded := range []bool{false, true} {
 		sizes := []Option{{Nodes: 4, Overloaded: isOverloaded}, {Nodes: 6}}
-		p := &Plan{Kind: Buy, Metric: "wait.p95_seconds", Sizes: sizes, Purchase: &sizes[1], Choice: &size.Choice{}}
+		p := &Plan{Kind: answer.Buy, Metric: "wait.p95_seconds", Sizes: sizes, Purchase: &sizes[1], Choice: &size.Choice{}}
 		if got := p.chooseTarget(); strings.HasPrefix(got, "add nodes, as the cluster is overloaded") != isOverloaded {
 			t.Error(got)
 		}

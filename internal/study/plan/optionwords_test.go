@@ -11,7 +11,7 @@ import (
 // optionsPlan has the options of 22, 25 and 30 nodes, whose waits are 3 to 6, 2 to 5 and 1 to 4 hours.
 func optionsPlan(targetHours float64, keepsUpFrom int) *Plan {
 	const hour = 3600
-	p := &Plan{Kind: Options, Metric: "wait.p95_seconds", Targets: make([]string, 1), Bound: targetHours * hour, Nodes: Nodes{Today: 20}}
+	p := &Plan{Kind: answer.Options, Metric: "wait.p95_seconds", Targets: make([]string, 1), Bound: targetHours * hour, Nodes: Nodes{Today: 20}}
 	for i, nodes := range []int{20, 22, 25, 30} {
 		low := float64(4-i) * hour
 		p.Sizes = append(p.Sizes, Option{Nodes: nodes, Wait: audit.Range{Low: low, High: low + 3*hour}, Overloaded: nodes < keepsUpFrom})

@@ -43,7 +43,7 @@ func TestAPlanForATierOffersPreemptionBesideItsPurchase(t *testing.T) {
 	for _, policy := range []string{"backfill", "gang"} {
 		p := planSite(t, siteWithTiers(t), "policies: ["+policy+"]", 0, "tier.10.p95<=10m")
 		offer := p.Preemption
-		if p.Kind != Buy || *p.Nodes.ToBuy != 2 || offer == nil {
+		if p.Kind != answer.Buy || *p.Nodes.ToBuy != 2 || offer == nil {
 			t.Fatalf("%s: decision = %q with the offer %+v, want 2 nodes and an offer", policy, p.Decision, offer)
 		}
 
@@ -85,7 +85,7 @@ func TestTheLowerTiersAreJudgedOnTheNodesOfThePlan(t *testing.T) {
 	}
 	p := planSite(t, dir, "policies: [slurm]\npreemption: true", 0, "tier.10.p95<=10m")
 	decided := p.steps.decided(p)
-	if p.Kind != Keep || decided.Point.LowerTierNotes() != nil {
+	if p.Kind != answer.Keep || decided.Point.LowerTierNotes() != nil {
 		t.Errorf("decision = %q, want today's nodes, on which the lower tier keeps up", p.Decision)
 	}
 
@@ -116,7 +116,7 @@ func TestAMoveGetsCreditForWhatATierGains(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if moved := p.steps.moved; p.Kind != Buy || moved == nil || moved.need().nodes >= *p.Nodes.ToBuy {
+	if moved := p.steps.moved; p.Kind != answer.Buy || moved == nil || moved.need().nodes >= *p.Nodes.ToBuy {
 		t.Errorf("decision = %q, and a move is named = %v, want a purchase and a move that takes less", p.Decision, moved != nil)
 	}
 }

@@ -88,7 +88,7 @@ func TestAQuoteForTodaysNodeChangesNothingUnderKueue(t *testing.T) {
 		}
 		for _, target := range []string{"p95<=4h", "p95<=20m"} {
 			p, quoted := planSite(t, dir, defaultsOfALog, 0, target), planSite(t, dir, defaultsOfALog+quote, 0, target)
-			if p.Kind != Buy || quoted.Kind != Buy || *quoted.Nodes.ToBuy != *p.Nodes.ToBuy {
+			if p.Kind != answer.Buy || quoted.Kind != answer.Buy || *quoted.Nodes.ToBuy != *p.Nodes.ToBuy {
 				t.Errorf("seed %d, %s: %s With an offer: %s", seed, target, p.Decision, quoted.Decision)
 			}
 		}
@@ -98,7 +98,7 @@ func TestAQuoteForTodaysNodeChangesNothingUnderKueue(t *testing.T) {
 func TestPropertiesOfAPurchase(t *testing.T) {
 	fulltest.Only(t, "it makes many whole searches")
 	toBuy := func(p *Plan) int { return file.Or(p.Nodes.ToBuy, math.MaxInt) }
-	kinds := map[Kind]int{}
+	kinds := map[answer.Kind]int{}
 	seeds := []int{2, 3, 0, 1, 4, 5}
 	for _, seed := range seeds {
 		dir, workNodes := madeUpSite(t, uint64(seed), []float64{0.7, 0.95, 1.3}[seed%3], seed/3*5*3600)
@@ -118,7 +118,7 @@ func TestPropertiesOfAPurchase(t *testing.T) {
 			kinds[p.Kind]++
 		}
 	}
-	if kinds[Buy] < len(seeds) || kinds[OutOfReach] == 0 || kinds[CannotTell] > 0 {
+	if kinds[answer.Buy] < len(seeds) || kinds[answer.OutOfReach] == 0 || kinds[answer.CannotTell] > 0 {
 		t.Errorf("the sites give %v", kinds)
 	}
 }
@@ -137,7 +137,7 @@ func TestAPlanDoesNotBuyAtTheOptimisticEnd(t *testing.T) {
 func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 0)
 	p := planSite(t, dir, "", 0)
-	if p.Kind != Buy || !strings.Contains(p.Decision, "Choose a target") || len(p.Sizes) < 4 {
+	if p.Kind != answer.Buy || !strings.Contains(p.Decision, "Choose a target") || len(p.Sizes) < 4 {
 		t.Errorf("%s: %s", p.Kind, p.Decision)
 	}
 	a := p.Answer()
@@ -159,7 +159,7 @@ func TestAPlanWithoutATargetLeadsWithSizesAndWarnsOfNoMargin(t *testing.T) {
 func TestGrowthAppliesToOptions(t *testing.T) {
 	dir, _ := madeUpSite(t, 3, 0.7, 5*3600)
 	p := planSite(t, dir, "", 0.1)
-	if p.Kind != Options || p.Lifetime == nil || !p.Lifetime.Breaks || !notice.List(p.Findings).Has("growth") {
+	if p.Kind != answer.Options || p.Lifetime == nil || !p.Lifetime.Breaks || !notice.List(p.Findings).Has("growth") {
 		t.Errorf("%s %+v", p.Decision, p.Lifetime)
 	}
 }
@@ -171,7 +171,7 @@ func TestAChangeIsJudgedByTheNodesThatItSaves(t *testing.T) {
 		jobs = append(jobs, fmt.Sprintf("{id: s%d, count: 4, submit: %dm, gpus: 1, duration: 2h}, {id: w%[1]d, count: 4, submit: %[3]dm, gpus: 8, duration: 2h}", day, 1440*day, 1440*day+1))
 	}
 	p := planOf(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {jobs: ["+strings.Join(jobs, ", ")+"]}")
-	if p.Kind != ChangeAndBuy || p.ChangeName() != "packing" || *p.Nodes.AsIs != 8 || *p.Nodes.WithChanges != 5 {
+	if p.Kind != answer.ChangeAndBuy || p.ChangeName() != "packing" || *p.Nodes.AsIs != 8 || *p.Nodes.WithChanges != 5 {
 		t.Error(p.Kind, p.Reasons)
 	}
 }
@@ -187,16 +187,16 @@ workload:
   - {id: a, count: 10, submit: 300h, submitEvery: 3h, gpus: 8, duration: 6m}
   - {id: b, count: 10, submit: 300h5s, submitEvery: 3h, gpus: 32, duration: 1m}
   - {id: c, count: 10, submit: 300h3m, submitEvery: 3h, gpus: 32, duration: 1m}`
-	if p := planUnder(t, "per-pod", site); p.Kind != Change || p.Changes[0].Name != gangAdmission {
+	if p := planUnder(t, "per-pod", site); p.Kind != answer.MakeChanges || p.Changes[0].Name != gangAdmission {
 		t.Error(p.Decision, p.Reasons)
 	}
-	if p := planUnder(t, "per-pod", site, gangAdmission); p.Kind != Buy || !notice.List(p.Findings).Has(size.NeedsOperator) {
+	if p := planUnder(t, "per-pod", site, gangAdmission); p.Kind != answer.Buy || !notice.List(p.Findings).Has(size.NeedsOperator) {
 		t.Error(p.Decision, p.Hazards)
 	}
 
 	// Wide jobs take eight nodes in any case, so gang admission saves none, and is still a part of the decision.
 	p := planUnder(t, "per-pod", site+"\n  - {id: wide, count: 20, submit: 400h, submitEvery: 3h, gpus: 64, duration: 1h}")
-	if p.Kind != ChangeAndBuy || p.Changes[0].Name != gangAdmission || *p.Nodes.AsIs != *p.Nodes.WithChanges {
+	if p.Kind != answer.ChangeAndBuy || p.Changes[0].Name != gangAdmission || *p.Nodes.AsIs != *p.Nodes.WithChanges {
 		t.Error(p.Decision, p.Reasons)
 	}
 }
@@ -245,7 +245,7 @@ func TestARecordedMissIsNotInDoubt(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.9, 1800)
 	today := planSite(t, dir, "", 0, "mean<=60h").Today
 	p := planSite(t, dir, "", 0, fmt.Sprintf("mean<=%.0fs", (*today.Simulated+*today.Recorded)/2))
-	if p.Kind != Buy || notice.List(p.Findings).Has("rests-on-correction") {
+	if p.Kind != answer.Buy || notice.List(p.Findings).Has("rests-on-correction") {
 		t.Error(p.Decision, p.Hazards)
 	}
 }
@@ -270,7 +270,7 @@ func TestAPlanWithoutAPurchaseGivesTheFewestNodesOfAWarmStart(t *testing.T) {
 	}
 	p := planSite(t, dir, "", 0, "max<=1m")
 	notes := notice.List(p.Findings).Only(notice.OtherStart).OfWeight(notice.MayChange)
-	if p.Kind != Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "takes 4 nodes instead of 3.") {
+	if p.Kind != answer.Keep || len(notes) != 1 || !strings.HasSuffix(notes[0].Text, "takes 4 nodes instead of 3.") {
 		t.Errorf("%s: %+v", p.Decision, p.Findings)
 	}
 }
@@ -298,10 +298,10 @@ func TestOptionsFollowTheDemand(t *testing.T) {
 	dir, _ := madeUpSite(t, 3, 0.8, 5*3600)
 	for _, scale := range []string{"scale: {demand: 2}", "scale: {load: 2}"} {
 		p := planSite(t, dir, scale, 0)
-		if p.Kind != Options || p.Options[0].Nodes < 2*siteNodes || p.Featured().Overloaded {
+		if p.Kind != answer.Options || p.Options[0].Nodes < 2*siteNodes || p.Featured().Overloaded {
 			t.Fatalf("%s: %s", scale, p.Decision)
 		}
-		if next := planSite(t, dir, scale, 0, p.ReachableTarget); next.Kind != Buy || next.Bound > p.usualWait() {
+		if next := planSite(t, dir, scale, 0, p.ReachableTarget); next.Kind != answer.Buy || next.Bound > p.usualWait() {
 			t.Errorf("%s: today's wait is %.0fs, and %s gives: %s", scale, p.usualWait(), p.ReachableTarget, next.Decision)
 		}
 	}
@@ -310,7 +310,7 @@ func TestOptionsFollowTheDemand(t *testing.T) {
 func TestASuggestedTargetIsNoLooserThanTodaysWait(t *testing.T) {
 	const hour = 3600
 	for lowest, want := range map[float64]string{2.5 * hour: "3h", 3.1 * hour: "3.5h", 3.6 * hour: "4h"} {
-		p := &Plan{Kind: Options, Metric: "p95", Bound: 1800, WhatIf: &WhatIf{Today: Point{Wait: new(3.5 * hour)}},
+		p := &Plan{Kind: answer.Options, Metric: "p95", Bound: 1800, WhatIf: &WhatIf{Today: Point{Wait: new(3.5 * hour)}},
 			Sizes: []Option{{Wait: audit.Range{Expected: 100 * hour}}}, Options: []Option{{Wait: audit.Range{High: lowest}}}}
 		if got := new(steps).reachableTarget(p); got != "p95<="+want {
 			t.Errorf("a size reaches %.0fs: %s, want %s", lowest, got, want)
@@ -341,7 +341,7 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 	dir := waitingUsersSite(t)
 	e := &study.Evaluator{Base: siteFile(t, ""), Dir: dir}
 	p, sized := planSite(t, dir, "", 0, target), sizeOf(t, e, target)
-	if p.Kind != Buy || p.After.Nodes < 11 || !notice.List(p.Findings).Has(size.UsersWait) {
+	if p.Kind != answer.Buy || p.After.Nodes < 11 || !notice.List(p.Findings).Has(size.UsersWait) {
 		t.Fatalf("%s %q", p.Decision, p.Hazards)
 	}
 	if sized.Choice.Point().Nodes() != p.After.Nodes || !sized.Notes.Has(size.UsersWait) {
@@ -362,7 +362,7 @@ func TestUsersWhoWaitForTheirResultsTakeMoreNodes(t *testing.T) {
 func TestUsersWhoWaitForTheirResultsOverloadNoCluster(t *testing.T) {
 	p := planSite(t, waitingUsersSite(t), "", 0, "p95<=4h")
 	isOverloaded := func(o Option) bool { return o.Overloaded }
-	if p.Kind != Buy || *p.Nodes.ToBuy > 2 || slices.ContainsFunc(p.Sizes, isOverloaded) {
+	if p.Kind != answer.Buy || *p.Nodes.ToBuy > 2 || slices.ContainsFunc(p.Sizes, isOverloaded) {
 		t.Errorf("%s %+v", p.Decision, p.Sizes)
 	}
 }

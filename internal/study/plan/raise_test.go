@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -29,7 +30,7 @@ func TestAPlanRaisesTheQuotasBeforeItBuys(t *testing.T) {
 	}
 
 	raised := planWithout()
-	if raised.Kind != Change || !slices.Equal(advise.NamesOf(raised.Changes), []string{metrics.QuotasChange}) {
+	if raised.Kind != answer.MakeChanges || !slices.Equal(advise.NamesOf(raised.Changes), []string{metrics.QuotasChange}) {
 		t.Errorf("kind = %s with %v, want only higher quotas", raised.Kind, advise.NamesOf(raised.Changes))
 	}
 	if !slices.Contains(raised.Opening.Premises, metrics.GPUsAreNotKept) || raised.steps.unraised == nil {
@@ -37,7 +38,7 @@ func TestAPlanRaisesTheQuotasBeforeItBuys(t *testing.T) {
 	}
 
 	bought := planWithout(metrics.QuotasChange)
-	if bought.Kind != Buy || *bought.Nodes.AsIs != *raised.Nodes.AsIs {
+	if bought.Kind != answer.Buy || *bought.Nodes.AsIs != *raised.Nodes.AsIs {
 		t.Errorf("kind = %s on %d nodes, want a purchase of the %d that today's settings need", bought.Kind, *bought.Nodes.AsIs, *raised.Nodes.AsIs)
 	}
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -77,7 +78,7 @@ func TestPurchasesOnFreshJitters(t *testing.T) {
 		var worst float64
 		for seed := uint64(1); seed <= logs; seed++ {
 			p := planSite(t, mixedLog(t, seed, 0), replays, 0, "p95<=1h")
-			if p.Kind != Buy || *p.After.Wait > target {
+			if p.Kind != answer.Buy || *p.After.Wait > target {
 				t.Fatalf("log %d: %s with %+v, want a purchase that meets the target", seed, p.Kind, p.After)
 			}
 			nodes += *p.Nodes.ToBuy

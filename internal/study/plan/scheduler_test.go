@@ -104,7 +104,7 @@ func TestIdleHoursAreMeansOfTheReplaysOfASweep(t *testing.T) {
 
 // Only a mean wait is on record, so no audit shows why the jobs waited.
 func TestNoCauseLeadsAPlanWhoseRecordMeetsTheTarget(t *testing.T) {
-	p := &Plan{Kind: Keep, Record: &record.Record{
+	p := &Plan{Kind: answer.Keep, Record: &record.Record{
 		Recorded:  map[string]float64{record.MetricOf("mean"): 7200},
 		Simulated: map[string]float64{record.MetricOf("mean"): 0},
 	}}

@@ -5,6 +5,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -58,7 +59,7 @@ func (s *steps) slowClassOf(ctx context.Context, p *Plan) (*SlowClass, error) {
 	}
 
 	// 2. Runs without a busy week show how many. Any other class keeps using the cluster beside them.
-	if canBeSized := class.To > 0 && p.Kind == Buy && !p.BuysOffer() && !p.lacksRealWaiting(); !canBeSized {
+	if canBeSized := class.To > 0 && p.Kind == answer.Buy && !p.BuysOffer() && !p.lacksRealWaiting(); !canBeSized {
 		tolerable := 2 * p.Bound
 		if p.DefaultTarget {
 			tolerable = record.LongWait

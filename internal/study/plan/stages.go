@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
@@ -15,7 +16,7 @@ import (
 
 // findFirstStage gives a plan a part of its purchase with which the expected waits meet the targets, if that spares a fifth of the purchase and two nodes.
 func (s *steps) findFirstStage(ctx context.Context, p *Plan) error {
-	isPlainPurchase := p.Kind == Buy && p.ByOptions && len(p.Choice.Owned) <= 1 && !advise.HasQuotas(s.today)
+	isPlainPurchase := p.Kind == answer.Buy && p.ByOptions && len(p.Choice.Owned) <= 1 && !advise.HasQuotas(s.today)
 	if !isPlainPurchase || p.DefaultTarget || p.Purchase == nil || s.lacksPendingJobs() {
 		return nil
 	}

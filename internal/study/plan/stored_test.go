@@ -3,6 +3,7 @@ package plan
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -13,10 +14,10 @@ func TestOnlyOfferedChangesHavePatches(t *testing.T) {
 		plan Plan
 		want bool
 	}{
-		"needed":           {Plan{Kind: Change, Changes: one}, true},
-		"set aside":        {Plan{Kind: Buy, SetAside: one}, false},
-		"unconfirmed size": {Plan{Kind: CannotTell, Obstacle: Unconfirmed, Changes: one}, true},
-		"unsupported":      {Plan{Kind: CannotTell, Obstacle: size.UnexplainedWaits, Changes: one}, false},
+		"needed":           {Plan{Kind: answer.MakeChanges, Changes: one}, true},
+		"set aside":        {Plan{Kind: answer.Buy, SetAside: one}, false},
+		"unconfirmed size": {Plan{Kind: answer.CannotTell, Obstacle: Unconfirmed, Changes: one}, true},
+		"unsupported":      {Plan{Kind: answer.CannotTell, Obstacle: size.UnexplainedWaits, Changes: one}, false},
 	} {
 		if got := c.plan.HasPatches(); got != c.want {
 			t.Errorf("%s: got %v", name, got)

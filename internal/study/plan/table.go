@@ -78,7 +78,7 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	}
 	addFewest := func(label string, s *Sizing, nodes *int) {
 		mayShrink := !p.Input.PolicyAssumed // a log with room fits any scheduler
-		if p.Kind != CannotTell && nodes != nil && (*nodes > p.Nodes.Today || *nodes < p.Nodes.Today && mayShrink) {
+		if p.Kind != answer.CannotTell && nodes != nil && (*nodes > p.Nodes.Today || *nodes < p.Nodes.Today && mayShrink) {
 			add(size.NeededRow+label, s, nodes)
 		}
 	}
