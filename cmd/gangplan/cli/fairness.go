@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"strconv"
-
 	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -29,7 +27,13 @@ func (f *fairnessFlags) addPacking(flags *pflag.FlagSet) {
 	f.packingFlag = flags.Lookup("packing")
 }
 
-func (f *fairnessFlags) statesPacking() bool { return f.packingFlag != nil && f.packingFlag.Changed }
+// statedPacking returns nil without that flag.
+func (f *fairnessFlags) statedPacking() *bool {
+	if f.packingFlag == nil || !f.packingFlag.Changed {
+		return nil
+	}
+	return &f.packing
+}
 
 // applyTo changes a loaded scenario.
 func (f *fairnessFlags) applyTo(s *scenario.Scenario) {
@@ -38,21 +42,12 @@ func (f *fairnessFlags) applyTo(s *scenario.Scenario) {
 	}
 	if f.packing {
 		s.SetPacking()
-	} else if f.statesPacking() {
+	} else if f.statedPacking() != nil {
 		s.KeepPlacements()
 	}
 }
 
 // override returns a scenario file with the flags.
 func (f *fairnessFlags) override(parsed *file.File) (*file.File, error) {
-	var changes quickstart.Changes
-	if f.replays > 0 {
-		changes.Set("--replays", "replays", strconv.Itoa(f.replays))
-	}
-	if f.packing {
-		changes.Set("--packing", "packing", "true")
-	} else if f.statesPacking() && !parsed.Packing {
-		changes.Set("--packing", "packing", "false")
-	}
-	return changes.Apply(parsed)
+	return quickstart.WithFairness(parsed, f.replays, f.statedPacking())
 }
