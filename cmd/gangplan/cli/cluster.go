@@ -49,12 +49,7 @@ topology.conf or topology.yaml, and that of sacct; see docs/guides/slurm.md.
 
 Features that gangplan does not model are listed here and above the result of every run.`,
 		Example: "  gangplan cluster import dump --out mine\n  gangplan run -f mine/scenario.yaml",
-		Args: func(cmd *cobra.Command, args []string) error {
-			if len(args) > 1 {
-				return nil
-			}
-			return exactly(1, "a folder of kubectl output")(cmd, args)
-		},
+		Args:    atLeastOne("a folder of kubectl output"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			var ownNotes []string
 			if anonymize {

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/limits"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/topology/fabric"
 	"github.com/spf13/cobra"
@@ -134,7 +133,7 @@ func (c *collectiveFlags) platform() (fabric.Profile, error) {
 	case "random":
 		p.Order = fabric.Random
 	default:
-		return p, fmt.Errorf("unknown order %q, expected topology or random%s", c.order, text.Hint(c.order, []string{"topology", "random"}))
+		return p, unknownValue("order", c.order, []string{"topology", "random"})
 	}
 	if c.algorithm != "" {
 		i := slices.Index(fabric.Algorithms, c.algorithm)

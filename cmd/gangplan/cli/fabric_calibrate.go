@@ -57,11 +57,11 @@ func (f *calibrateFlags) run(cmd *cobra.Command, names []string) error {
 		return fmt.Errorf("fabric calibrate: --level %q: expected a level above the host, such as rack", f.level)
 	}
 
-	runs, err := f.readAll(names, cmd.InOrStdin())
+	runs, err := f.readAll(cmd, names)
 	if err != nil {
 		return err
 	}
-	across, err := f.readAll(f.across, cmd.InOrStdin())
+	across, err := f.readAll(cmd, f.across)
 	if err != nil {
 		return err
 	}
@@ -95,25 +95,21 @@ func isRegularFile(w io.Writer) bool {
 	return err == nil && info.Mode().IsRegular()
 }
 
-func (f *calibrateFlags) readAll(names []string, stdin io.Reader) (runs []calibrate.Run, err error) {
+func (f *calibrateFlags) readAll(cmd *cobra.Command, names []string) (runs []calibrate.Run, err error) {
 	for _, name := range names {
-		more, err := f.read(name, stdin)
+		in, err := openInput(cmd, name)
+		if err != nil {
+			return nil, err
+		}
+		defer in.Close()
+		if name == "-" {
+			name = "standard input"
+		}
+		more, err := calibrate.Read(name, in, f.shape)
 		if err != nil {
 			return nil, err
 		}
 		runs = append(runs, more...)
 	}
 	return runs, nil
-}
-
-func (f *calibrateFlags) read(name string, stdin io.Reader) ([]calibrate.Run, error) {
-	if name == "-" {
-		return calibrate.Read("standard input", stdin, f.shape)
-	}
-	file, err := os.Open(name)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	return calibrate.Read(name, file, f.shape)
 }

@@ -74,9 +74,7 @@ func newTraceInspect() *cobra.Command {
 		Long: `Show a job log's format, jobs, skipped and suspicious rows, sizes and offered load.
 FILE may be - for standard input.`,
 		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json",
-		Args: func(cmd *cobra.Command, args []string) error {
-			return exactly(max(1, len(args)), "a job log")(cmd, args)
-		},
+		Args:    atLeastOne("a job log"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			inspector, err := inspectorFor(cmd, nodes, &f, args)
 			if err != nil {

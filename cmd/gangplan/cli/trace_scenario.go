@@ -8,7 +8,6 @@ import (
 	"strconv"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -37,7 +36,7 @@ func scenarioAmong(args []string) (string, error) {
 
 // jobsOfScenario returns the jobs that a run of a scenario gets, after its rules and its scale.
 func (f *convertFlags) jobsOfScenario(cmd *cobra.Command, name string, jobs *joblist.List) (*traces.Trace, error) {
-	if flag := givenReadFlag(cmd); flag != "" {
+	if flag := givenFlag(cmd, addedBy(new(readFlags).add)); flag != "" {
 		return nil, fmt.Errorf("trace convert: --%s applies to a log: set it under workload.trace in %s", flag, name)
 	}
 
@@ -94,15 +93,3 @@ func statesValuesOfModels(w *file.Workload) bool {
 }
 
 func setsSpeeds(rule file.Rule) bool { return len(rule.Set.Speeds) > 0 }
-
-// givenReadFlag returns the name of a flag for reading a log that the user has given, or "".
-func givenReadFlag(cmd *cobra.Command) (name string) {
-	ofLogs := pflag.NewFlagSet("", pflag.ContinueOnError)
-	new(readFlags).add(ofLogs)
-	ofLogs.VisitAll(func(flag *pflag.Flag) {
-		if cmd.Flags().Changed(flag.Name) {
-			name = flag.Name
-		}
-	})
-	return name
-}

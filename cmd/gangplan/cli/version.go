@@ -8,15 +8,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // module is the main package of another module that embeds the command tree. It is "" for gangplan
 // itself, which has no published address.
 var module = func() string {
-	const own = "github.com/gangplan/gangplan"
-	if info, ok := debug.ReadBuildInfo(); ok && info.Main.Path != "" && info.Main.Path != own {
+	if info, ok := debug.ReadBuildInfo(); ok && extension.IsOwnProgram() {
 		return info.Path
 	}
 	return ""
@@ -43,17 +42,14 @@ func newVersion() *cobra.Command {
 		Short: "Print the version",
 		Args:  noArguments(""),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			switch format {
-			case "text":
-				_, err := fmt.Fprintf(cmd.OutOrStdout(), "gangplan %s %s %s/%s\n", version(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
-				return err
-			case "json":
+			if format == "json" {
 				return json.NewEncoder(cmd.OutOrStdout()).Encode(map[string]string{"version": version(), "go": runtime.Version(),
 					"platform": runtime.GOOS + "/" + runtime.GOARCH, "scenario": file.APIVersion})
 			}
-			return fmt.Errorf("unknown output format %q, expected text or json%s", format, text.Hint(format, []string{"text", "json"}))
+			_, err := fmt.Fprintf(cmd.OutOrStdout(), "gangplan %s %s %s/%s\n", version(), runtime.Version(), runtime.GOOS, runtime.GOARCH)
+			return err
 		},
 	}
-	cmd.Flags().StringVarP(&format, "output", "o", "text", "text or json")
+	formatVar(cmd, &format, "text", "json")
 	return cmd
 }
