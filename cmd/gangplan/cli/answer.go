@@ -9,10 +9,10 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
 // briefFormat is the default of the commands that have it.
@@ -39,12 +39,12 @@ func givenWords(cmd *cobra.Command, keep func(flag string) bool) []string {
 
 // nextCommand quotes the words of a command for answer.Brief.
 func nextCommand(words ...string) []string {
-	quoted := []string{launch.ShellLine([]string{program()})}
+	quoted := []string{text.ShellWord(program())}
 	for _, word := range words {
 		if word == "--file" {
 			word = "-f"
 		}
-		word = launch.ShellLine([]string{word})
+		word = text.ShellWord(word)
 		last := &quoted[len(quoted)-1]
 		takesValue := strings.HasPrefix(*last, "-") && !strings.ContainsAny(*last, "= ")
 		if takesValue { // a line is not broken between the two
@@ -70,7 +70,7 @@ func nextOnSameInput(cmd *cobra.Command, command string, more ...string) []strin
 
 // withGivenSpelling keeps the name by which a user knows the policy of some flags, such as kueue for gang.
 func withGivenSpelling(cmd *cobra.Command, flags []string) []string {
-	named, _ := namedPolicy(cmd)
+	named := namedPolicy(cmd)
 	at := slices.Index(flags, "--policy") + 1
 	if at == 0 || named == "" || file.PolicyName(named) != flags[at] {
 		return flags
@@ -79,8 +79,12 @@ func withGivenSpelling(cmd *cobra.Command, flags []string) []string {
 }
 
 // again returns the command of cmd with more flags, or nil if it read standard input.
-func again(cmd *cobra.Command, more ...string) []string {
-	return withGivenFlags(cmd, commandName(cmd), func(flag string) bool { return flag != "output" }, more...)
+func again(cmd *cobra.Command, more ...string) []string { return againWithout(cmd, "", more...) }
+
+// againWithout is again for a command that drops or replaces one of the given flags.
+func againWithout(cmd *cobra.Command, dropped string, more ...string) []string {
+	stays := func(flag string) bool { return flag != "output" && flag != dropped }
+	return withGivenFlags(cmd, commandName(cmd), stays, more...)
 }
 
 // unusedName returns a name for the folder of a proposed command, which must replace nothing.

@@ -114,8 +114,7 @@ func (f *inputFlags) askForUnit(cmd *cobra.Command, a *answer.Answer) {
 		return
 	}
 	if columns := f.read.survey(cmd, paths, 0).proposal.Columns; columns != nil {
-		stays := func(flag string) bool { return flag != "output" && flag != "columns" }
-		a.Brief.Next = withGivenFlags(cmd, commandName(cmd), stays, "--columns", text.Pairs(columns, ","))
+		a.Brief.Next = againWithout(cmd, "columns", "--columns", text.Pairs(columns, ","))
 	}
 }
 

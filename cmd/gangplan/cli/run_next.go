@@ -44,7 +44,7 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	}
 
 	var policy []string // of which the headline has spoken
-	named, _ := namedPolicy(cmd)
+	named := namedPolicy(cmd)
 	switch {
 	case compared != nil:
 		policy = []string{"--policy", cmp.Or(named, compared.All[0].Label())}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"path/filepath"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -84,7 +85,11 @@ func (f *validateFlags) run(cmd *cobra.Command, file string) error {
 	if err != nil {
 		return err
 	}
-	s, err := load(cmd, file)
+	given, err := readScenario(cmd, file)
+	if err != nil {
+		return err
+	}
+	s, err := scenario.Resolve(given, filepath.Dir(file))
 	if err != nil {
 		return err
 	}
