@@ -53,13 +53,7 @@ the scheduling options.`,
 			if err != nil {
 				return err
 			}
-			grid := tableprint.Grid{Title: "wrote " + out, Words: 1, Header: []string{"resource", "objects"}, Rows: rows}
-			if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil {
-				return err
-			}
-			p := &tableprint.Printer{W: cmd.OutOrStdout()}
-			p.Section("notes", kubectl.Gaps(out, rows))
-			return p.Err
+			return describeDump(cmd, out, []string{"resource", "objects"}, rows, kubectl.Gaps(out, rows))
 		},
 	}
 	flags := cmd.Flags()
@@ -114,7 +108,12 @@ func (f *slurmDumpFlags) dump(cmd *cobra.Command, out string) error {
 	if err != nil {
 		return err
 	}
-	grid := tableprint.Grid{Title: "wrote " + out, Words: 1, Header: []string{"file", "size"}, Rows: rows}
+	return describeDump(cmd, out, []string{"file", "size"}, rows, notes)
+}
+
+// describeDump prints what a dump has written into the folder out.
+func describeDump(cmd *cobra.Command, out string, header []string, rows [][]string, notes []string) error {
+	grid := tableprint.Grid{Title: "wrote " + out, Words: 1, Header: header, Rows: rows}
 	if err := grid.Write(cmd.OutOrStdout(), "table"); err != nil {
 		return err
 	}
