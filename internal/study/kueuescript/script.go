@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -64,7 +65,7 @@ func (p *Plan) script(comments, opposite, remains string, risks []Risk, precondi
 	}
 	b.WriteString("set -eu\n\n")
 
-	assign := func(name, value string) { fmt.Fprintf(&b, "%s=%s\n", name, launch.ShellLine([]string{value})) }
+	assign := func(name, value string) { fmt.Fprintf(&b, "%s=%s\n", name, text.ShellWord(value)) }
 	assign("cluster", p.ClusterUID)
 	assign("opposite", opposite)
 	assign("remains", remains)

@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
-// Job describes a sharded sweep to launch.
+// Job describes a sharded sweep to launch. The command has checked its counts.
 type Job struct {
 	Name   string // letters, digits and dashes; see Name
 	Study  string // path of the study as the shards see it
@@ -58,11 +58,8 @@ func Formats() []string {
 	return names
 }
 
-// Write writes the launcher for an engine.
+// Write writes the launcher for one of the Formats.
 func (j *Job) Write(w io.Writer, format string) error {
-	if !slices.Contains(Formats(), format) {
-		return fmt.Errorf("unknown launcher %q, expected one of %s", format, text.ListAndHint(format, Formats()))
-	}
 	engine := engines[slices.Index(Formats(), format)]
 	if err := cmp.Or(j.check(), j.checkText(), engine.check(j)); err != nil {
 		return err
@@ -79,14 +76,6 @@ func (j *Job) Write(w io.Writer, format string) error {
 // check validates the fields common to all engines.
 func (j *Job) check() error {
 	switch {
-	case j.Shards < 1:
-		return fmt.Errorf("%d shards: expected at least 1", j.Shards)
-	case j.CPUs < 1:
-		return fmt.Errorf("%d processors: expected at least 1", j.CPUs)
-	case j.Workers < 1:
-		return fmt.Errorf("%d shards at a time: expected at least 1", j.Workers)
-	case j.Retry < 0:
-		return fmt.Errorf("%d retries: expected 0 or more", j.Retry)
 	case j.Study == "-":
 		return fmt.Errorf("-f -: shards cannot read the study from standard input; name a file")
 	case j.Namespace != "" && Name(j.Namespace) != j.Namespace:

@@ -179,10 +179,6 @@ func TestName(t *testing.T) {
 
 func TestRefusals(t *testing.T) {
 	for want, change := range map[string]func(*Job){
-		"0 shards":           func(j *Job) { j.Shards = 0 },
-		"0 processors":       func(j *Job) { j.CPUs = 0 },
-		"0 shards at a time": func(j *Job) { j.Workers = 0 },
-		"-1 retries":         func(j *Job) { j.Retry = -1 },
 		`"My_Job"`:           func(j *Job) { j.Name = "My_Job" },
 		`"a b"`:              func(j *Job) { j.Namespace = "a b" },
 		"control characters": func(j *Job) { j.Study = "a\nrm -rf b" },
@@ -193,9 +189,6 @@ func TestRefusals(t *testing.T) {
 		if err := j.Write(&b, "slurm"); err == nil || !strings.Contains(err.Error(), want) || b.Len() > 0 {
 			t.Errorf("%v and %q, expected %q and nothing", err, b.String(), want)
 		}
-	}
-	if err := six().Write(&bytes.Buffer{}, "slrum"); err == nil || !strings.Contains(err.Error(), "did you mean slurm?") {
-		t.Errorf("%v", err)
 	}
 }
 
