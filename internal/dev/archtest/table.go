@@ -104,7 +104,7 @@ var libraries = []library{
 	{prefix: "golang.org/x/term", users: []string{"internal/format/tableprint"}},
 	{prefix: "golang.org/x/image", users: []string{"internal/review/figure"}},
 	{prefix: "gonum.org/v1/gonum", users: []string{"internal/base/stats", "internal/importer/calibrate", "report"}, anyTests: true},
-	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/kustomize", "internal/format/slurm", "internal/format/upgrade", "internal/format/upgrade", "internal/importer/manifests", "internal/scenario/file", "internal/scenario/matrix", "internal/kube", "report"}, anyTests: true},
+	{prefix: "gopkg.in/yaml.v3", users: []string{"internal/format/decode", "internal/format/kustomize", "internal/format/slurm", "internal/format/upgrade", "internal/importer/manifests", "internal/scenario/file", "internal/scenario/matrix", "internal/kube", "report"}, anyTests: true},
 	{prefix: "github.com/prometheus", users: []string{"internal/importer/prometheus"}},
 	{prefix: "github.com/spf13/cobra", users: []string{"cmd"}},
 	{prefix: "github.com/spf13/pflag", users: []string{"cmd"}},

@@ -89,7 +89,7 @@ func StateOwnNodes(e *study.Evaluator, given string) error {
 	}
 	shape := e.Base.Cluster.Synthetic
 	if shape == nil || len(models) != s.Nodes() {
-		return fmt.Errorf("the stored runs have the nodes %s, and this cluster has %d: expected the same --nodes, or another folder", given, s.Nodes())
+		return fmt.Errorf("the log suggests the nodes %s, and this cluster has %d: expected as many in a shape such as 32x8", given, s.Nodes())
 	}
 
 	var nodes []file.Node
