@@ -76,7 +76,7 @@ func demoTitle(source []byte) string {
 // varyDemo resolves a demo with changed fields, which are pairs of a path and a value.
 func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
 	f, err := file.Parse("demo.yaml", source)
-	if err == nil && pairs != nil {
+	if err == nil {
 		f, err = record.With(f, pairs...)
 	}
 	if err != nil {
@@ -87,9 +87,6 @@ func varyDemo(source []byte, pairs ...string) (*scenario.Scenario, error) {
 
 // demoWithFlags resolves a demo with the changes of --set.
 func demoWithFlags(source []byte, start *inputFlags) (*scenario.Scenario, error) {
-	if start.set == nil {
-		return varyDemo(source)
-	}
 	changes, err := start.changes(nil, nil, ".") // only --nodes, which a demo lacks, needs those two
 	if err != nil {
 		return nil, err

@@ -10,9 +10,4 @@ const (
 )
 
 // GroupLabel returns the value that the pods of a job's first PodSet have for a label, or "".
-func GroupLabel(j *workloads.Job, key string) string {
-	if len(j.PodSets) > 0 && j.PodSets[0].Terms != nil && j.PodSets[0].Terms.Labels[key] != "" {
-		return j.PodSets[0].Terms.Labels[key]
-	}
-	return j.Labels[key]
-}
+func GroupLabel(j *workloads.Job, key string) string { return Label(j, 0, key) }

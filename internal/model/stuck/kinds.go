@@ -104,11 +104,7 @@ func (g Gang) rankAsKind() int {
 
 // equalWaits groups the positions of the jobs that ask for the same.
 func (r *Report) equalWaits() [][]int {
-	positions := make([]int, len(r.Waits))
-	for i := range positions {
-		positions[i] = i
-	}
-	return lists.GroupBy(positions, func(i int) [2]string { return [2]string{r.Waits[i].Demand.Queue, r.Waits[i].Demand.Shape} })
+	return lists.GroupBy(positionsIn(r.Waits), func(i int) [2]string { return [2]string{r.Waits[i].Demand.Queue, r.Waits[i].Demand.Shape} })
 }
 
 // kind returns a key that explained waits share if they have one cause, whatever their sizes.

@@ -34,7 +34,7 @@ const maxSizesTried = 4
 func (u *usage) never(j *Job, startsOneByOne bool) *Never {
 	alone := u.newTrialAlone(j)
 	left := alone.place(alone.restoreNode)
-	selected := lists.Filter(u.positions(), func(n int) bool { return left.selects(&u.Nodes[n]) })
+	selected := lists.Filter(positionsIn(u.Nodes), func(n int) bool { return left.selects(&u.Nodes[n]) })
 	holdsPod := func(n int) bool { return u.couldHold(n, left) }
 
 	// 1. One pod has no node at all: its selector or its size rules out each.
@@ -62,10 +62,11 @@ func (u *usage) never(j *Job, startsOneByOne bool) *Never {
 	return nil
 }
 
-func (u *usage) positions() []int {
-	all := make([]int, len(u.Nodes))
-	for n := range all {
-		all[n] = n
+// positionsIn returns those of all elements of a list.
+func positionsIn[T any](list []T) []int {
+	all := make([]int, len(list))
+	for i := range all {
+		all[i] = i
 	}
 	return all
 }
@@ -124,7 +125,7 @@ func (u *usage) unmetLabel(p *Pod, selected []int) *Never {
 
 	for i, r := range required {
 		others := slices.Delete(slices.Clone(required), i, i+1)
-		suitable := lists.Filter(u.positions(), func(n int) bool { return topology.MatchAll(others, u.Nodes[n].Labels) && u.couldHold(n, p) })
+		suitable := lists.Filter(positionsIn(u.Nodes), func(n int) bool { return topology.MatchAll(others, u.Nodes[n].Labels) && u.couldHold(n, p) })
 		isMet := slices.ContainsFunc(suitable, func(n int) bool { return r.Matches(u.Nodes[n].Labels) })
 		if r.Operator != topology.In || suitable == nil || isMet {
 			continue
