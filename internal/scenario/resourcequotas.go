@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -24,7 +25,7 @@ func resolveResourceQuotas(f *file.File, c *sim.Config) (limited []int32) {
 		given := lists.Find(f.Queues, func(q *file.Queue) bool { return q.Name == c.Queues[queue].Name })
 		isStated := given != nil && !given.Unlimited && (given.Quota != nil || given.ResourceGroups != nil)
 		isSetLater := slices.ContainsFunc(c.Calendar, func(e sim.CalendarEntry) bool { return e.Do == sim.DoSetQuota && e.Queue == queue })
-		if isStated || isSetLater || !hardware.QuotaIsCluster(tree, queue, capacity) {
+		if isStated || isSetLater || !needs.QuotaIsCluster(tree, queue, capacity) {
 			limited = append(limited, queue)
 		}
 	}

@@ -1,10 +1,5 @@
 package hardware
 
-import (
-	"github.com/gangplan/gangplan/sim/quota"
-	"github.com/gangplan/gangplan/topology"
-)
-
 // A QuotaChange says what another size of a cluster does to its stated quotas. In the zero value all of them stay.
 type QuotaChange struct {
 	Grow   bool `json:"grow,omitempty"`
@@ -31,17 +26,3 @@ type QuotaSurplus struct {
 
 // Excess returns the GPUs of quota for which there are no nodes.
 func (s *QuotaSurplus) Excess() float64 { return s.QuotaGPUs - s.GPUs }
-
-// QuotaIsCluster reports whether a queue, with what it may borrow, can get all that a cluster has of each resource.
-func QuotaIsCluster(tree *quota.Tree, queue int32, cluster topology.Resources) bool {
-	for resource, total := range cluster {
-		var limit int64
-		for fr := quota.FR(resource); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
-			limit += min(tree.Potential(queue, fr), total)
-		}
-		if tree.Lists(queue, resource) && limit < total {
-			return false
-		}
-	}
-	return true
-}

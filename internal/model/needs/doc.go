@@ -11,4 +11,6 @@
 //
 // question.go tells a replay from its log, site.go has the rule for one node, finder.go applies it to a cluster,
 // nodesets.go lists the nodes of a job, supply.go tells slices from whole GPUs, and groups.go divides the jobs by model for the metrics.
+//
+// QuotaIsCluster says whether the quota of a queue lets its jobs use all nodes.
 package needs

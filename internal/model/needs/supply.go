@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -101,3 +102,17 @@ func Name(supplies []Supply) string {
 
 // AllNodes lets Capacity count every node.
 func AllNodes(int32) bool { return true }
+
+// QuotaIsCluster reports whether a queue, with what it may borrow, can get all that a cluster has of each resource.
+func QuotaIsCluster(tree *quota.Tree, queue int32, cluster topology.Resources) bool {
+	for resource, total := range cluster {
+		var limit int64
+		for fr := quota.FR(resource); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
+			limit += min(tree.Potential(queue, fr), total)
+		}
+		if tree.Lists(queue, resource) && limit < total {
+			return false
+		}
+	}
+	return true
+}

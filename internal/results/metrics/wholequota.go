@@ -1,7 +1,7 @@
 package metrics
 
 import (
-	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -9,7 +9,7 @@ import (
 func everyQuotaIsCluster(c *sim.Config) bool {
 	tree := quota.NewTree(c.Queues, c.Cohorts)
 	for queue := range int32(len(c.Queues)) {
-		if !hardware.QuotaIsCluster(tree, queue, c.Cluster.Capacity()) {
+		if !needs.QuotaIsCluster(tree, queue, c.Cluster.Capacity()) {
 			return false
 		}
 	}

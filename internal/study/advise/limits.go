@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -69,7 +69,7 @@ func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
 			continue
 		}
 		queues = append(queues, tree.Name(q))
-		binds = binds || !hardware.QuotaIsCluster(tree, q, capacity)
+		binds = binds || !needs.QuotaIsCluster(tree, q, capacity)
 	}
 	if !binds {
 		return nil

@@ -1,4 +1,4 @@
-package hardware
+package needs
 
 import (
 	"testing"
