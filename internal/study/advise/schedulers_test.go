@@ -86,7 +86,7 @@ func checkChanges(t *testing.T, files map[string]string, lines string, changes [
 			changed[name] = strings.NewReplacer(c.replace...).Replace(changed[name])
 		}
 		describe := func(s *setup) string {
-			return fmt.Sprintln(s.policy().Declaration.Complete(s.policy().Params)) + string(must(s.site().Text()))
+			return fmt.Sprintln(s.policy().Declaration.Complete(s.policy().Params)) + file.Block(s.site())
 		}
 		if got, want := describe(st.to), describe(importSite(t, changed).today); got != want {
 			t.Errorf("%s: the advised scenario has\n%sand the changed cluster\n%s", c.name, got, want)
