@@ -7,7 +7,6 @@ import (
 	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -71,14 +70,12 @@ func (k *admitter) Reset(v sim.View) {
 	k.scheduler = admission.New(k.rules, v.Quota(), nil)
 	k.classes = classes{byJob: make([]int32, v.Jobs()), byKey: map[jobKey]int32{}}
 	k.ever = map[everKey]bool{}
-	var room shortcut.Topology
 	if k.placer != nil {
 		k.placer.reset(v)
 		k.snapshot = snapshot{placer: k.placer, liveJobs: &k.liveJobs,
 			found: make([][]domainAssignment, len(k.queues)), shared: make([]*sharedFit, len(k.queues))}
-		k.scheduler.Room, room = &k.snapshot, &k.snapshot
+		k.scheduler.Room = &k.snapshot
 	}
-	k.groups.peers = shortcut.Enable(k.scheduler, room)
 	if k.usages.on(v) {
 		k.scheduler.Locals = &localQueues{&k.usages, &k.liveJobs, v}
 	}
@@ -169,7 +166,7 @@ func (k *admitter) OnlyRefused() bool { return k.isQuiet }
 // refuseForQuota makes a cycle without nominations if all its heads lack quota, as those of a backlog do once a
 // release is used up.
 func (k *admitter) refuseForQuota(v sim.View) bool {
-	if k.nominates || len(k.groups.awake) > 0 || !shortcut.RefuseAll(k.scheduler, k.heads) {
+	if k.nominates || len(k.groups.awake) > 0 || !k.scheduler.RefuseAll(k.heads) {
 		return false
 	}
 	for _, w := range k.heads {

@@ -5,7 +5,6 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -29,7 +28,7 @@ func (k *admitter) resetHooks(v sim.View) {
 	}
 	if h.VictimCost != nil {
 		h.log.Set(extension.VictimCost, h.VictimCost)
-		shortcut.OrderVictims(k.scheduler, func(w int32) int64 { return h.victimCost(v, k.work[w].job) })
+		k.scheduler.OrderVictims(func(w int32) int64 { return h.victimCost(v, k.work[w].job) })
 	}
 	if h.hasDomain() {
 		h.log.Set(extension.Domain, h.chooseDomain)

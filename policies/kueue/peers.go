@@ -7,12 +7,11 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/engine/order"
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
 )
 
 // Every release retries the heads of a whole cohort tree, and nearly all are refused. Queues that
-// wait with one class each, and whose heads are peers (see shortcut.Peers), are therefore woken,
+// wait with one class each, and whose heads are peers (see package admission), are therefore woken,
 // refused and parked as a group. A member is in neither list of its tree. It copies the group's state
 // when someone reads its own, and leaves the group before anything in it changes.
 
@@ -50,7 +49,6 @@ type membership struct {
 
 // grouping holds the groups of a run.
 type grouping struct {
-	peers shortcut.Peers
 	byKey map[string]*peerGroup
 	awake []*peerGroup // in the current cycle
 	key   []byte       // scratch
@@ -73,7 +71,7 @@ func (k *admitter) join(q *clusterQueue, head int32) bool {
 	if len(g.heads) == 0 {
 		q.tree.groups = append(q.tree.groups, g)
 	}
-	at, _ := slices.BinarySearchFunc(g.heads, head, k.groups.peers.Compare)
+	at, _ := slices.BinarySearchFunc(g.heads, head, k.scheduler.ComparePeers)
 	g.heads = slices.Insert(g.heads, at, head)
 	m.group, m.seen = g, g.version
 	return true
@@ -85,7 +83,7 @@ func (k *admitter) groupFor(q *clusterQueue, head int32) *peerGroup {
 	if parksSingly || len(q.waiting.heads) > 1 || q.slots > 1 || q.sticky != order.None || k.block.on {
 		return nil
 	}
-	key, ok := k.groups.peers.AppendKey(k.groups.key[:0], head)
+	key, ok := k.scheduler.AppendPeerKey(k.groups.key[:0], head)
 	if !ok {
 		return nil
 	}
@@ -142,7 +140,7 @@ func (k *admitter) leave(q *clusterQueue) {
 	} else {
 		k.activate(q)
 	}
-	at, _ := slices.BinarySearchFunc(g.heads, q.waiting.heads[0].workload, k.groups.peers.Compare)
+	at, _ := slices.BinarySearchFunc(g.heads, q.waiting.heads[0].workload, k.scheduler.ComparePeers)
 	g.heads = slices.Delete(g.heads, at, at+1)
 	if len(g.heads) == 0 {
 		g.parked = false
@@ -177,7 +175,7 @@ func (k *admitter) refuseMember(g *peerGroup, w int32, r refusal) {
 		k.refuseAlone(g.heads[g.decided-1], g.outcome)
 	}
 	g.outcome = r
-	g.decided += 1 + k.groups.peers.Followers(w)
+	g.decided += 1 + k.scheduler.Followers(w)
 }
 
 // refuseGroups applies the outcomes of the cycle to the groups that still have members.

@@ -5,7 +5,7 @@ import (
 	"github.com/gangplan/gangplan/sim"
 )
 
-// snapshot implements admission.Topology and shortcut.Topology on the engine's state.
+// snapshot implements admission.Topology on the engine's state.
 type snapshot struct {
 	*liveJobs
 	placer *placer

@@ -5,7 +5,6 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -37,7 +36,6 @@ func TestMonotoneTopologySparesRemovalsAndChangesNoVictim(t *testing.T) {
 		k := p.Admitter.(*admitter)
 		counter := &removalCounter{snapshot: &k.snapshot, monotone: monotone}
 		k.scheduler.Room = counter
-		shortcut.Enable(k.scheduler, counter)
 		return e.Run().Digest, counter.count
 	}
 	var few, many int

@@ -2,7 +2,6 @@ package admission
 
 import (
 	"github.com/gangplan/gangplan/internal/engine/order"
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -27,7 +26,7 @@ type Workload struct {
 	reserved   bool
 	stable     bool  // it came through Put, so its nominations can be saved
 	entry      int32 // its index among the heads of its last cycle
-	followers  int32 // see shortcut.Peers
+	followers  int32 // see Followers
 	position   int32 // see sortVictims
 	saved      *savedNominations
 	last       lastAssignment
@@ -119,6 +118,10 @@ type Topology interface {
 	// Take reserves a head's assignment, and Clear releases all reservations.
 	Take(w int32, a *Assignment)
 	Clear()
+	// Monotone reports whether a workload that fits is sure to fit after any further removal.
+	Monotone(w int32) bool
+	// Share gives a head the topology assignment of an equal one.
+	Share(from, to int32)
 }
 
 // LocalQueues provides the usage of LocalQueues under admission fair sharing.
@@ -138,8 +141,6 @@ type Scheduler struct {
 	Work   []Workload
 	Room   Topology
 	Locals LocalQueues // nil without admission fair sharing
-
-	shortcuts shortcut.Topology // Room, if it supports them
 
 	names         []int32 // per queue: its rank by name
 	generation    []int64 // per queue: counts changes of its admitted workloads

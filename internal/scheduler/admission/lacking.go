@@ -1,17 +1,11 @@
 package admission
 
-import (
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
-	"github.com/gangplan/gangplan/sim/quota"
-)
+import "github.com/gangplan/gangplan/sim/quota"
 
-func init() {
-	shortcut.RefuseAll = func(scheduler any, heads []int32) bool { return scheduler.(*Scheduler).refuseAll(heads) }
-}
-
-// refuseAll stands for a cycle if all its heads lack quota. What a blocked head reserves matters only to
-// an entry that fits, so such a cycle needs no nominations and no order.
-func (k *Scheduler) refuseAll(heads []int32) bool {
+// RefuseAll stands for a cycle if all its heads lack quota. What a blocked head reserves matters only to
+// an entry that fits, so such a cycle needs no nominations and no order. Otherwise it returns false and does nothing.
+// The cycle must have no peers.
+func (k *Scheduler) RefuseAll(heads []int32) bool {
 	for _, w := range heads {
 		if !k.lacksQuota(w) {
 			return false

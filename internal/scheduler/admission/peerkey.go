@@ -27,9 +27,9 @@ func (key *peerKey) addFlags(flags ...bool) {
 	key.add(bits)
 }
 
-// AppendKey implements shortcut.Peers.
-func (p *peerCycle) AppendKey(to []byte, w int32) ([]byte, bool) {
-	k := p.k
+// AppendPeerKey appends what a nomination reads about a head and its queue, or returns false if the
+// head can have no peers. The key holds until the quotas or the admitted workloads of the queue change.
+func (k *Scheduler) AppendPeerKey(to []byte, w int32) ([]byte, bool) {
 	if !k.mayHavePeers(w) {
 		return to, false
 	}

@@ -3,25 +3,14 @@ package admission
 import (
 	"slices"
 	"sort"
-
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 )
 
 // Peers are heads of different queues whose nominations read the same facts, so that one nomination
 // serves them all. If one of them is refused and changes nothing, the next ones are refused alike
 // until another entry changes something. A cycle skips them, and so costs as much as it changes.
 
-func init() {
-	shortcut.Enable = func(scheduler any, topology shortcut.Topology) shortcut.Peers {
-		k := scheduler.(*Scheduler)
-		k.shortcuts, k.peers.k = topology, k
-		return &k.peers
-	}
-}
-
-// peerCycle is the state of the peers during a cycle. It implements shortcut.Peers.
+// peerCycle is the state of the peers during a cycle.
 type peerCycle struct {
-	k        *Scheduler
 	lists    []peerList
 	order    []*Entry    // being processed
 	next     int         // position in order
@@ -44,9 +33,17 @@ type peerList struct {
 	hopeful   bool
 }
 
-func (p *peerCycle) Add(heads []int32)      { p.lists = append(p.lists, peerList{rest: heads}) }
-func (p *peerCycle) Compare(a, b int32) int { return p.k.byPriority(a, b) }
-func (p *peerCycle) Followers(w int32) int  { return int(p.k.Work[w].followers) }
+// AddPeers adds heads to the next cycle. They must have equal keys and no untried flavors, be equal to
+// the topology, and be sorted by ComparePeers. Only some of them get an entry.
+func (k *Scheduler) AddPeers(heads []int32) {
+	k.peers.lists = append(k.peers.lists, peerList{rest: heads})
+}
+
+// ComparePeers returns a negative number if peer a is processed before b, and a positive one if after.
+func (k *Scheduler) ComparePeers(a, b int32) int { return k.byPriority(a, b) }
+
+// Followers counts the heads after a peer with an entry that have its outcome and no entry.
+func (k *Scheduler) Followers(w int32) int { return int(k.Work[w].followers) }
 
 // nominatePeers adds an entry for the first head of each list, or for every head if each needs a
 // search of its own.
@@ -98,7 +95,7 @@ func (k *Scheduler) nextPeer(l *peerList) *Entry {
 		e.copyFrom(&l.nominated.Assignment)
 		e.clearOutcome()
 		if k.Room != nil {
-			k.shortcuts.Share(l.nominated.Workload, w)
+			k.Room.Share(l.nominated.Workload, w)
 		}
 	}
 	if e.leavesFlavors() {

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -60,12 +59,11 @@ func randomPeers(seed uint64) (k *Scheduler, heads []int32) {
 // cycleWithPeers runs a cycle in which heads with equal keys are peers. It returns the entry that
 // decides each head, and the number of heads without one of their own.
 func cycleWithPeers(k *Scheduler, heads []int32) (decidedBy map[int32]*Entry, followers int) {
-	peers := shortcut.Enable(k, nil)
-	slices.SortFunc(heads, peers.Compare)
+	slices.SortFunc(heads, k.ComparePeers)
 	var alone []int32
 	byKey, keyOf := map[string][]int32{}, map[int32]string{}
 	for _, w := range heads {
-		key, ok := peers.AppendKey(nil, w)
+		key, ok := k.AppendPeerKey(nil, w)
 		if !ok {
 			alone = append(alone, w)
 			continue
@@ -75,7 +73,7 @@ func cycleWithPeers(k *Scheduler, heads []int32) (decidedBy map[int32]*Entry, fo
 	}
 	for _, w := range heads {
 		if list := byKey[keyOf[w]]; len(list) > 0 && list[0] == w {
-			peers.Add(list)
+			k.AddPeers(list)
 		}
 	}
 	decidedBy = map[int32]*Entry{}
@@ -83,7 +81,7 @@ func cycleWithPeers(k *Scheduler, heads []int32) (decidedBy map[int32]*Entry, fo
 		decidedBy[e.Workload] = e
 		list := byKey[keyOf[e.Workload]]
 		next := slices.Index(list, e.Workload) + 1
-		for _, w := range list[next : next+peers.Followers(e.Workload)] {
+		for _, w := range list[next : next+k.Followers(e.Workload)] {
 			decidedBy[w] = e
 			followers++
 		}

@@ -20,6 +20,8 @@ func (d *drawnTopology) Leave(int32)             {}
 func (d *drawnTopology) Return(int32)            {}
 func (d *drawnTopology) Take(int32, *Assignment) {}
 func (d *drawnTopology) Clear()                  {}
+func (d *drawnTopology) Monotone(int32) bool     { return false }
+func (d *drawnTopology) Share(_, _ int32)        {}
 
 // changingCycles returns a Scheduler and a function that changes it at random and runs a cycle.
 func changingCycles(seed uint64, save bool) (*Scheduler, func() []*Entry) {

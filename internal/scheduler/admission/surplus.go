@@ -41,7 +41,7 @@ func (s *search) mayHaveSurplus() bool {
 	if !flat || dependsOnAge || s.ownFits() {
 		return false
 	}
-	return !s.withTopology || s.k.shortcuts != nil && s.k.shortcuts.Monotone(s.w)
+	return !s.withTopology || s.k.Room.Monotone(s.w)
 }
 
 // ownFits reports whether the request fits the preemptor's queue without borrowing.

@@ -3,13 +3,10 @@ package admission
 import (
 	"cmp"
 	"slices"
-
-	"github.com/gangplan/gangplan/internal/scheduler/shortcut"
 )
 
-func init() {
-	shortcut.OrderVictims = func(scheduler any, cost func(w int32) int64) { scheduler.(*Scheduler).costs.of = cost }
-}
+// OrderVictims orders the candidates of one priority by the cost of each workload, which may change between cycles.
+func (k *Scheduler) OrderVictims(cost func(w int32) int64) { k.costs.of = cost }
 
 // victimCosts orders the candidates of one priority by a user's function. Equal costs keep Kueue's order.
 type victimCosts struct {
