@@ -187,30 +187,12 @@ func New(rules Rules, tree *quota.Tree, work []Workload) *Scheduler {
 	for q := range k.live {
 		k.live[q], k.evicted[q] = order.NewList(k.arena), order.NewList(k.arena)
 	}
-	k.preallocate()
 	k.victimsIn, k.isVictim = make([][]int32, tree.Nodes()), make([]bool, len(work))
 	k.ranks.reset(k)
 	k.search.reset(k)
 	k.fair.reset(k)
 	k.bracket.reset(tree)
 	return k
-}
-
-// preallocate sizes the buffers of every workload, so that cycles do not allocate.
-func (k *Scheduler) preallocate() {
-	items, sets := 0, 0
-	for i := range k.Work {
-		n := len(k.Work[i].Sets)
-		sets += n
-		items += min(n*quota.Resources, k.Tree.FRs())
-	}
-	holds, tried := make([]quota.Item, items), make([][quota.Resources]int8, sets)
-	for i := range k.Work {
-		wl := &k.Work[i]
-		n := min(len(wl.Sets)*quota.Resources, k.Tree.FRs())
-		wl.holds, holds = holds[:0:n], holds[n:]
-		wl.last.tried, tried = tried[:0:len(wl.Sets)], tried[len(wl.Sets):]
-	}
 }
 
 // Put copies a pending workload to Work[w], which must hold no quota, or appends it if w is

@@ -146,12 +146,13 @@ type stream struct {
 	class   relation
 	ranked  []int32 // unopened queues
 	sources []source
-	heap    []int32 // of sources that are not exhausted
+	heap    indexHeap // of sources that are not exhausted
 }
 
 // rewind starts a stream over.
 func (s *search) rewind(st *stream) {
-	st.sources, st.heap = st.sources[:0], st.heap[:0]
+	st.sources = st.sources[:0]
+	st.heap.reset()
 	if st.class == own {
 		s.k.addSource(st, &s.preemptor, source{queue: s.queue, ceiling: quota.None})
 		return
@@ -167,7 +168,7 @@ func (s *search) top(st *stream) *source {
 	for len(st.ranked) > 0 {
 		q := st.ranked[0]
 		key := &s.k.ranks.of[st.kind][q].key
-		if len(st.heap) > 0 && !key.Less(st.sources[st.heap[0]].key) {
+		if !st.heap.isEmpty() && !key.Less(st.sources[st.heap.first()].key) {
 			break
 		}
 		if s.tooHigh(key) {
@@ -182,10 +183,10 @@ func (s *search) top(st *stream) *source {
 			s.k.addSource(st, &s.preemptor, source{queue: q, ceiling: ceiling, hier: st.class == hierarchical})
 		}
 	}
-	if len(st.heap) == 0 {
+	if st.heap.isEmpty() {
 		return nil
 	}
-	return &st.sources[st.heap[0]]
+	return &st.sources[st.heap.first()]
 }
 
 // tooHigh reports whether a key, and so every later one, exceeds reclaimWithinCohort's priority.
@@ -201,50 +202,19 @@ func (k *Scheduler) addSource(st *stream, a *preemptor, src source) {
 	}
 	src.key = k.arena.Key(src.item)
 	st.sources = append(st.sources, src)
-	st.heap = append(st.heap, int32(len(st.sources)-1))
-	for at := len(st.heap) - 1; at > 0 && st.less(at, (at-1)/2); at = (at - 1) / 2 {
-		st.swap(at, (at-1)/2)
-	}
+	st.heap.push(int32(len(st.sources) - 1))
 }
 
 // advance moves the top source on to its next candidate.
 func (k *Scheduler) advance(st *stream, a *preemptor) {
-	src := &st.sources[st.heap[0]]
+	src := &st.sources[st.heap.first()]
 	k.step(a, &src.cursor)
 	if src.item == order.None {
-		st.drop()
+		st.heap.drop()
 		return
 	}
 	src.key = k.arena.Key(src.item)
-	st.sink(0)
+	st.heap.sink()
 }
 
-// drop ends the top source.
-func (st *stream) drop() {
-	last := len(st.heap) - 1
-	st.heap[0] = st.heap[last]
-	st.heap = st.heap[:last]
-	st.sink(0)
-}
-
-func (st *stream) less(i, j int) bool {
-	return st.sources[st.heap[i]].key.Less(st.sources[st.heap[j]].key)
-}
-func (st *stream) swap(i, j int) { st.heap[i], st.heap[j] = st.heap[j], st.heap[i] }
-
-// sink restores the heap below a position.
-func (st *stream) sink(at int) {
-	for {
-		least := at
-		for child := 2*at + 1; child <= 2*at+2; child++ {
-			if child < len(st.heap) && st.less(child, least) {
-				least = child
-			}
-		}
-		if least == at {
-			return
-		}
-		st.swap(at, least)
-		at = least
-	}
-}
+func (st *stream) before(a, b int32) bool { return st.sources[a].key.Less(st.sources[b].key) }

@@ -39,6 +39,9 @@ func (f *fairSearch) reset(k *Scheduler) {
 	t := k.Tree
 	*f = fairSearch{k: k, search: &k.search, tree: t, above: make([]bool, t.Nodes()), pruned: make([]int64, t.Nodes()),
 		children: make([]childQueues, t.Nodes()), lists: make([]candidateList, t.Len())}
+	for node := range f.children {
+		f.children[node].heap.before = f.ahead
+	}
 }
 
 // run searches for victims and reports whether the preemptor fits.
@@ -196,7 +199,8 @@ func (f *fairSearch) startSecond() {
 	f.round++
 	f.second = true
 	for _, node := range f.inUse {
-		f.children[node].heap, f.children[node].at = f.children[node].heap[:0], 0
+		f.children[node].heap.reset()
+		f.children[node].at = 0
 	}
 	for _, q := range f.touched {
 		l := &f.lists[q]
@@ -221,7 +225,7 @@ func (f *fairSearch) trySecond() bool {
 		} else if f.spent(mine) {
 			f.prune(f.tree.Parent(other))
 		}
-		f.children[f.tree.Parent(q)].drop(f)
+		f.children[f.tree.Parent(q)].heap.drop()
 	}
 	return false
 }

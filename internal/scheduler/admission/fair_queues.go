@@ -9,7 +9,7 @@ import (
 type childQueues struct {
 	ranked []int32
 	at     int // in ranked
-	heap   []int32
+	heap   indexHeap
 	used   bool
 }
 
@@ -56,7 +56,7 @@ func (f *fairSearch) largestQueue(node int32) int32 {
 	fd := f.childrenOf(node)
 	for f.skip(node, fd); fd.at < len(fd.ranked); f.skip(node, fd) {
 		q := fd.ranked[fd.at]
-		if len(fd.heap) > 0 && !f.k.ranks.of[shareRank][q].before(&f.lists[fd.heap[0]].rankKey) {
+		if !fd.heap.isEmpty() && !f.k.ranks.of[shareRank][q].before(&f.lists[fd.heap.first()].rankKey) {
 			break
 		}
 		fd.at++
@@ -64,10 +64,10 @@ func (f *fairSearch) largestQueue(node int32) int32 {
 			f.enter(q)
 		}
 	}
-	if len(fd.heap) == 0 {
+	if fd.heap.isEmpty() {
 		return quota.None
 	}
-	return fd.heap[0]
+	return fd.heap.first()
 }
 
 // skip passes over queues whose candidates the first strategy would all refuse: their share exceeds
@@ -142,7 +142,8 @@ func (f *fairSearch) childrenOf(node int32) *childQueues {
 		return fd
 	}
 	f.inUse = append(f.inUse, node)
-	fd.used, fd.heap, fd.ranked, fd.at = true, fd.heap[:0], nil, 0
+	fd.used, fd.ranked, fd.at = true, nil, 0
+	fd.heap.reset()
 	if f.tree.Queue(f.queue).Preemption.Reclaim != quota.Never {
 		fd.ranked = f.k.ranks.queues(shareRank, node)
 	}
@@ -173,13 +174,8 @@ func (f *fairSearch) largestCohort(node int32) (best int32, share quota.Share) {
 
 // enter pushes an eligible queue on its cohort's heap.
 func (f *fairSearch) enter(q int32) {
-	if !f.updateKey(q) {
-		return
-	}
-	h := &f.children[f.tree.Parent(q)].heap
-	*h = append(*h, q)
-	for at := len(*h) - 1; at > 0 && f.ahead((*h)[at], (*h)[(at-1)/2]); at = (at - 1) / 2 {
-		(*h)[at], (*h)[(at-1)/2] = (*h)[(at-1)/2], (*h)[at]
+	if f.updateKey(q) {
+		f.children[f.tree.Parent(q)].heap.push(q)
 	}
 }
 
@@ -199,37 +195,12 @@ func (f *fairSearch) reposition(q int32) {
 	if parent := f.tree.Parent(q); parent == quota.None {
 		return
 	} else if fd := &f.children[parent]; f.updateKey(q) {
-		fd.sink(f, 0)
+		fd.heap.sink()
 	} else {
-		fd.drop(f)
+		fd.heap.drop()
 	}
 }
 
 func (f *fairSearch) ahead(a, b int32) bool {
 	return f.lists[a].rankKey.before(&f.lists[b].rankKey)
-}
-
-// drop takes the first queue out.
-func (fd *childQueues) drop(f *fairSearch) {
-	last := len(fd.heap) - 1
-	fd.heap[0] = fd.heap[last]
-	fd.heap = fd.heap[:last]
-	fd.sink(f, 0)
-}
-
-// sink restores the heap below a position.
-func (fd *childQueues) sink(f *fairSearch, at int) {
-	for {
-		least := at
-		for child := 2*at + 1; child <= 2*at+2; child++ {
-			if child < len(fd.heap) && f.ahead(fd.heap[child], fd.heap[least]) {
-				least = child
-			}
-		}
-		if least == at {
-			return
-		}
-		fd.heap[at], fd.heap[least] = fd.heap[least], fd.heap[at]
-		at = least
-	}
 }

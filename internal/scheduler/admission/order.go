@@ -2,9 +2,9 @@ package admission
 
 import (
 	"cmp"
-	"slices"
 	"sort"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -93,11 +93,7 @@ func (k *Scheduler) byPriority(a, b int32) int {
 
 // rankNames returns each queue's rank by name.
 func rankNames(t *quota.Tree) []int32 {
-	queues := make([]int32, t.Len())
-	for q := range queues {
-		queues[q] = int32(q)
-	}
-	slices.SortStableFunc(queues, func(a, b int32) int { return cmp.Compare(t.Name(a), t.Name(b)) })
+	queues := lists.Order(t.Len(), func(q int) string { return t.Name(int32(q)) })
 	ranks := make([]int32, t.Len())
 	for i, q := range queues {
 		ranks[q] = int32(i)

@@ -48,6 +48,9 @@ type search struct {
 
 func (s *search) reset(k *Scheduler) {
 	s.k, s.streams, s.class = k, sequence, make([]relation, k.Tree.Nodes())
+	for i := range s.streams {
+		s.streams[i].heap.before = s.streams[i].before
+	}
 }
 
 // simulate mirrors the preemption oracle: the mode and borrowing level for one flavor-resource.
@@ -310,7 +313,7 @@ func (s *search) takeUntilFits(borrow bool, others *byState) bool {
 			cause := s.causeOf(item, src)
 			without := borrow && stream.class == sameCohort && cause == InCohortReclamation
 			if !s.exceeds(src.queue, src.ceiling) || without && !src.byUsage {
-				stream.drop() // no later candidate qualifies: usage only falls, priorities only rise
+				stream.heap.drop() // no later candidate qualifies: usage only falls, priorities only rise
 				continue
 			}
 			if s.k.advance(stream, &s.preemptor); without {
