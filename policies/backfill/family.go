@@ -20,11 +20,11 @@ type family struct {
 
 func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
 	q.key = q.key[:0]
-	q.addKey(v.Queue(j))
+	q.key.Add32(v.Queue(j))
 	ownCharges := false
 	for i := range sets {
 		s, spec := &sets[i], &v.Template(j).PodSets[sets[i].index]
-		q.addKey(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(spec.Topology.Mode))
+		q.key.Add32(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(spec.Topology.Mode))
 		ownCharges = ownCharges || spec.Charge != nil
 	}
 	f := q.families[string(q.key)]

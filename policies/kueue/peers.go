@@ -1,12 +1,11 @@
 package kueue
 
 import (
-	"encoding/binary"
 	"maps"
 	"slices"
-	"strconv"
 
 	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/classkey"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -51,7 +50,7 @@ type membership struct {
 type grouping struct {
 	byKey map[string]*peerGroup
 	awake []*peerGroup // in the current cycle
-	key   []byte       // scratch
+	key   classkey.Key // scratch
 }
 
 // join makes an active queue a member of a group, if it can. The cycle that follows gives all
@@ -83,27 +82,20 @@ func (k *admitter) groupFor(q *clusterQueue, head int32) *peerGroup {
 	if parksSingly || len(q.waiting.heads) > 1 || q.slots > 1 || q.sticky != order.None || k.block.on {
 		return nil
 	}
-	key, ok := k.scheduler.AppendPeerKey(k.groups.key[:0], head)
-	if !ok {
+	key, wl := &k.groups.key, &k.work[head]
+	*key = (*key)[:0]
+	if !k.scheduler.AddPeerKey(key, head) {
 		return nil
 	}
-	key = appendGroupKey(key, q, &k.work[head])
-	k.groups.key = key
-	g := k.groups.byKey[string(key)]
+	// The topology and the outcome depend on these too.
+	key.Add(int64(wl.class), wl.demand.amount, int64(wl.demand.models))
+	key.AddFlags(q.strict, wl.outsideTAS)
+	g := k.groups.byKey[string(*key)]
 	if g == nil {
 		g = new(peerGroup)
-		k.groups.byKey[string(key)] = g
+		k.groups.byKey[string(*key)] = g
 	}
 	return g
-}
-
-// appendGroupKey adds to the key of a head what the topology and the outcome depend on.
-func appendGroupKey(key []byte, q *clusterQueue, wl *workload) []byte {
-	key = binary.AppendVarint(key, int64(wl.class))
-	key = binary.AppendVarint(key, wl.demand.amount)
-	key = binary.AppendUvarint(key, wl.demand.models)
-	key = strconv.AppendBool(key, q.strict)
-	return strconv.AppendBool(key, wl.outsideTAS)
 }
 
 // catchUp copies the state of its group to a queue that is a member.

@@ -1,10 +1,10 @@
 package volcano
 
 import (
-	"encoding/binary"
 	"slices"
 	"sort"
 
+	"github.com/gangplan/gangplan/internal/scheduler/classkey"
 	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
@@ -28,7 +28,7 @@ type waitingJobs struct {
 	backlog  []*peers // that have jobs
 	allPeers []*peers // by id
 	peersOf  map[string]*peers
-	key      []byte
+	key      classkey.Key
 
 	allocations int64    // counts the runs of allocate
 	skipping    []*peers // that failed since the last turn that changed something
@@ -117,20 +117,12 @@ func (s *scheduler) isInterchangeable(j *job) bool {
 
 func (s *scheduler) findPeers(j *job) *peers {
 	s.key = s.key[:0]
-	add := func(values ...int32) {
-		for _, n := range values {
-			s.key = binary.AppendVarint(s.key, int64(n))
-		}
-	}
-	add(j.queue.index, j.priority, j.highestTier, j.MinMember)
-	for _, n := range j.MinResources {
-		s.key = binary.AppendVarint(s.key, n)
-	}
+	s.key.Add32(j.queue.index, j.priority, j.highestTier, j.MinMember)
+	s.key.Add(j.MinResources[:]...)
 	for i := range j.roles {
 		set, name := j.firstSet+int32(i), s.v.Template(j.id).PodSets[i].Name
-		add(int32(s.v.Shape(set)), s.v.PinnedNode(set), j.MinTaskMember[i], j.roles[i].count[pending],
-			int32(len(name)))
-		s.key = append(s.key, name...)
+		s.key.Add32(int32(s.v.Shape(set)), s.v.PinnedNode(set), j.MinTaskMember[i], j.roles[i].count[pending])
+		s.key.AddNames(name)
 	}
 	p := s.peersOf[string(s.key)]
 	if p == nil {

@@ -1,76 +1,55 @@
 package admission
 
 import (
-	"encoding/binary"
-
 	"github.com/gangplan/gangplan/internal/engine/order"
+	"github.com/gangplan/gangplan/internal/scheduler/classkey"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
-// peerKey holds all that a nomination reads about a workload and its queue, unless it asks the
-// topology or makes a search that isOwnSearch reports.
-type peerKey []byte
-
-func (key *peerKey) add(values ...int64) {
-	for _, v := range values {
-		*key = binary.AppendVarint(*key, v)
-	}
-}
-
-func (key *peerKey) addFlags(flags ...bool) {
-	var bits int64
-	for i, flag := range flags {
-		if flag {
-			bits |= 1 << i
-		}
-	}
-	key.add(bits)
-}
-
-// AppendPeerKey appends what a nomination reads about a head and its queue, or returns false if the
-// head can have no peers. The key holds until the quotas or the admitted workloads of the queue change.
-func (k *Scheduler) AppendPeerKey(to []byte, w int32) ([]byte, bool) {
+// AddPeerKey adds all that a nomination reads about a head and its queue, unless it asks the topology or makes a
+// search that isOwnSearch reports. It returns false if the head can have no peers. The key holds until the quotas
+// or the admitted workloads of the queue change.
+func (k *Scheduler) AddPeerKey(key *classkey.Key, w int32) bool {
 	if !k.mayHavePeers(w) {
-		return to, false
+		return false
 	}
 	wl := &k.Work[w]
 	set, spec := &wl.Sets[0], k.Tree.Queue(wl.Queue)
 	preemption, fungibility := &spec.Preemption, &spec.Fungibility
-	key := peerKey(to)
-	key.add(int64(k.Tree.Parent(wl.Queue)), int64(wl.Priority), int64(set.Count), int64(set.Tainted), int64(set.Mismatched))
-	key.add(set.Request[:]...)
-	key.add(int64(preemption.Within), int64(preemption.Reclaim), preemption.Threshold.N)
-	key.addFlags(preemption.WhileBorrow, preemption.Threshold.Set,
+	key.Add(int64(k.Tree.Parent(wl.Queue)), int64(wl.Priority), int64(set.Count), int64(set.Tainted), int64(set.Mismatched))
+	key.Add(set.Request[:]...)
+	key.Add(int64(preemption.Within), int64(preemption.Reclaim), preemption.Threshold.N)
+	key.AddFlags(preemption.WhileBorrow, preemption.Threshold.Set,
 		fungibility.BorrowTriesNext, fungibility.PreemptStops, fungibility.LevelFirst)
 	if k.Rules.FairSharing {
-		key.addShare(k.Tree, wl.Queue)
+		addShare(key, k.Tree, wl.Queue)
 	}
 	groups := k.Tree.Groups(wl.Queue)
-	key.add(int64(len(groups)))
+	key.Add(int64(len(groups)))
 	for g := range groups {
-		if !key.addGroup(k.Tree, wl.Queue, &groups[g], set) {
-			return key, false
+		if !addGroup(key, k.Tree, wl.Queue, &groups[g], set) {
+			return false
 		}
 	}
-	return key, true
+	return true
 }
 
 // addShare adds what decides a queue's share with any request.
-func (key *peerKey) addShare(t *quota.Tree, q int32) {
-	key.add(t.Weight(q))
+func addShare(key *classkey.Key, t *quota.Tree, q int32) {
+	key.Add(t.Weight(q))
 	for fr := range quota.FR(t.FRs()) {
-		key.add(t.Usage(q, fr) - t.Subtree(q, fr))
+		key.Add(t.Usage(q, fr) - t.Subtree(q, fr))
 	}
 }
 
 // addGroup adds how a resource group covers a PodSet. It returns false if a borrowing limit refuses
 // the PodSet, which may then fit once its queue has lost victims.
-func (key *peerKey) addGroup(t *quota.Tree, q int32, g *quota.Group, set *PodSet) bool {
-	key.addFlags(g.Covers[:]...)
-	key.add(int64(len(g.Flavors)))
+func addGroup(key *classkey.Key, t *quota.Tree, q int32, g *quota.Group, set *PodSet) bool {
+	key.AddFlags(g.Covers[:]...)
+	key.Add(int64(len(g.Flavors)))
 	for i := range g.Flavors {
 		flavor := g.Flavors[i].Flavor
-		key.add(int64(flavor))
+		key.Add(int64(flavor))
 		for r, covered := range g.Covers {
 			if !covered || set.Request[r] == 0 {
 				continue
@@ -80,8 +59,8 @@ func (key *peerKey) addGroup(t *quota.Tree, q int32, g *quota.Group, set *PodSet
 			if limit.Set && t.Usage(q, fr)+amount > t.Subtree(q, fr)+limit.N {
 				return false
 			}
-			key.add(t.LocalAvailable(q, fr))
-			key.addFlags(t.BorrowsWith(q, fr, amount), amount <= t.Nominal(q, fr), amount <= t.Potential(q, fr))
+			key.Add(t.LocalAvailable(q, fr))
+			key.AddFlags(t.BorrowsWith(q, fr, amount), amount <= t.Nominal(q, fr), amount <= t.Potential(q, fr))
 		}
 	}
 	return true

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scheduler/classkey"
 	"github.com/gangplan/gangplan/sim/quota"
 )
 
@@ -63,7 +64,8 @@ func cycleWithPeers(k *Scheduler, heads []int32) (decidedBy map[int32]*Entry, fo
 	var alone []int32
 	byKey, keyOf := map[string][]int32{}, map[int32]string{}
 	for _, w := range heads {
-		key, ok := k.AppendPeerKey(nil, w)
+		var key classkey.Key
+		ok := k.AddPeerKey(&key, w)
 		if !ok {
 			alone = append(alone, w)
 			continue

@@ -1,10 +1,10 @@
 package plugins
 
 import (
-	"encoding/binary"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/engine/capacity"
+	"github.com/gangplan/gangplan/internal/scheduler/classkey"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -16,7 +16,7 @@ type extendedFilter struct {
 	requests []topology.Vector // by shape
 	free     []topology.Vector // by number
 	numbers  map[string]int32
-	key      []byte
+	key      classkey.Key
 }
 
 // newExtendedFilter returns nil if no pod requests an extended resource.
@@ -33,9 +33,7 @@ func newExtendedFilter(v sim.View) *extendedFilter {
 
 func (x *extendedFilter) number(free topology.Vector) int32 {
 	x.key = x.key[:0]
-	for _, n := range free {
-		x.key = binary.AppendVarint(x.key, n)
-	}
+	x.key.Add(free...)
 	n, ok := x.numbers[string(x.key)]
 	if !ok {
 		n = int32(len(x.free))
