@@ -17,10 +17,7 @@ func (s *Search) balance() (level int32, ok bool) {
 	level = s.r.Level
 	if level < s.level {
 		if ok = s.cheapestSet(s.pool, true); ok {
-			s.pool = s.pool[:0]
-			for _, d := range s.chosen {
-				s.pool = s.appendChildren(s.pool, d)
-			}
+			s.poolChildren()
 			level++
 		}
 	} else {

@@ -44,7 +44,7 @@ func (s *Search) chooseOne() bool {
 			}
 		}
 	} else if s.holds(top, need, leaders) {
-		top = s.tightestSlices(s.pool, need, leaders)
+		top = s.tightest(s.pool, amount{need, leaders, s.size, true})
 	}
 	s.top = top
 	if s.holds(top, need, leaders) {
@@ -76,7 +76,7 @@ func (s *Search) chooseMany(level int32) bool {
 	for ; leaders > 0 && taken < len(s.pool) && s.st[s.pool[taken]].leader > 0; taken++ {
 		d := s.pool[taken]
 		if s.r.Algo == BestFit && s.st[d].slicesL >= left {
-			d = s.tightestSlices(s.pool[taken:], left, leaders)
+			d = s.tightest(s.pool[taken:], amount{left, leaders, s.size, true})
 		}
 		s.chosen = append(s.chosen, d)
 		leaders -= s.st[d].leader
@@ -93,7 +93,7 @@ func (s *Search) chooseMany(level int32) bool {
 			break
 		}
 		if s.r.Algo == BestFit && s.st[d].slices >= left {
-			d = s.tightestSlices(rest[i:], left, 0)
+			d = s.tightest(rest[i:], amount{left, 0, s.size, true})
 		}
 		s.chosen = append(s.chosen, d)
 		left -= s.st[d].slices
@@ -107,32 +107,16 @@ func (s *Search) chooseMany(level int32) bool {
 	return true
 }
 
-// tightestSlices returns the domain with the fewest slices that suffice, beside any leader.
-func (s *Search) tightestSlices(list []int32, need, leaders int32) int32 {
-	if leaders > 0 {
-		return s.tightest(list, need, leaders, func(d *domainState) int32 { return d.slicesL })
-	}
-	return s.tightest(list, need, 0, func(d *domainState) int32 { return d.slices })
-}
-
-// tightestPods is the same over pods.
-func (s *Search) tightestPods(list []int32, need, leaders int32) int32 {
-	if leaders > 0 {
-		return s.tightest(list, need, leaders, func(d *domainState) int32 { return d.podsL })
-	}
-	return s.tightest(list, need, 0, func(d *domainState) int32 { return d.pods })
-}
-
-// tightest returns the first domain with the least sufficient capacity, or list[0] if none is
-// tighter. Since 0.19 the leaders must fit too.
-func (s *Search) tightest(list []int32, need, leaders int32, avail func(*domainState) int32) int32 {
-	best := list[0]
+// tightest returns the first domain with the least capacity that suffices beside any leader, or list[0] if
+// none is tighter. Since 0.19 the leaders must fit too.
+func (s *Search) tightest(list []int32, a amount) int32 {
+	best, least := list[0], s.roomFor(list[0], a)
 	for _, d := range list {
-		if s.r.Hosts && s.st[d].leader < leaders {
+		if s.r.Hosts && s.st[d].leader < a.leaders {
 			continue
 		}
-		if n := avail(&s.st[d]); n >= need && n < avail(&s.st[best]) {
-			best = d
+		if n := s.roomFor(d, a); n >= a.left && n < least {
+			best, least = d, n
 		}
 	}
 	return best

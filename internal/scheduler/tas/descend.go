@@ -82,18 +82,7 @@ func (s *Search) takeFrom(list []int32, a amount) bool {
 		return s.takeWithTail(list, a)
 	}
 	for i := range list {
-		done := false
-		switch {
-		case a.leaders > 0 && a.slices:
-			done = s.takeSlicesWithLeader(list[i:], &a)
-		case a.leaders > 0:
-			done = s.takePodsWithLeader(list[i:], &a)
-		case a.slices:
-			done = s.takeSlices(list[i:], &a)
-		default:
-			done = s.takePods(list[i:], &a)
-		}
-		if done {
+		if s.take(list[i:], &a) {
 			return true
 		}
 	}
@@ -101,37 +90,44 @@ func (s *Search) takeFrom(list []int32, a amount) bool {
 	return false
 }
 
-// takeSlices takes slices from the first of the list.
-func (s *Search) takeSlices(list []int32, a *amount) bool {
+// take takes from the first of the list, or from the tightest that holds all the rest. It reports whether nothing is left.
+func (s *Search) take(list []int32, a *amount) bool {
+	holdsRest := func(d int32) bool { return s.roomFor(d, *a) >= a.left && s.st[d].leader >= a.leaders }
 	d := list[0]
-	if s.r.Algo == BestFit && s.st[d].slices >= a.left {
-		d = s.tightestSlices(list, a.left, 0)
+	if s.r.Algo == BestFit && holdsRest(d) {
+		d = s.tightest(list, *a)
 	}
 	s.next = append(s.next, d)
 	t := &s.st[d]
-	t.leader = 0
-	if t.slices >= a.left {
-		t.slices, t.pods = a.left, a.left*a.size
+	if holdsRest(d) {
+		t.leader, t.pods = a.leaders, a.left*a.size
+		if a.slices {
+			t.slices = a.left
+		}
 		return true
 	}
-	t.pods = t.slices * a.size
-	a.left -= t.slices
+	if a.leaders > 0 && !a.slices && !s.r.Hosts {
+		// A bug of older Kueue versions: they lose the leader, and assign more pods than they count.
+		a.left -= t.podsL
+		a.leaders -= t.leader
+		t.podsL, t.leader = min(t.podsL, a.left), min(t.leader, a.leaders)
+		return false
+	}
+	taken := min(s.roomFor(d, *a), a.left)
+	if a.leaders > 0 && a.slices {
+		t.slicesL = taken
+	}
+	t.leader, t.pods = min(t.leader, a.leaders), taken*a.size
+	a.leaders -= t.leader
+	a.left -= taken
 	return false
 }
 
-// takePods takes pods from the first of the list.
-func (s *Search) takePods(list []int32, a *amount) bool {
-	d := list[0]
-	if s.r.Algo == BestFit && s.st[d].pods >= a.left {
-		d = s.tightestPods(list, a.left, 0)
+// roomFor returns a domain's capacity in the unit of an amount, beside its leader if it has one.
+func (s *Search) roomFor(d int32, a amount) int32 {
+	avail, beside := s.capacityOf(d, a.slices)
+	if a.leaders > 0 {
+		return beside
 	}
-	s.next = append(s.next, d)
-	t := &s.st[d]
-	t.leader = 0
-	if t.pods >= a.left {
-		t.pods = a.left
-		return true
-	}
-	a.left -= t.pods
-	return false
+	return avail
 }

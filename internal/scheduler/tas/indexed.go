@@ -42,21 +42,28 @@ func (s *Search) plainLevel(x *capacity.Index, shape capacity.Shape, counts []in
 			return level, true
 		}
 		if s.r.Mode == workloads.TopologyRequired {
-			fit := int32(0)
-			if d := x.Largest(shape, level); d >= 0 {
-				fit = counts[d]
-			}
-			return level, s.fail(level, fit)
+			return level, s.failPlain(x, shape, level)
 		}
 		if level == 0 || s.r.Mode != workloads.TopologyPreferred {
 			break
 		}
 	}
-	if total := x.Total(shape); total < int64(need) {
-		return level, s.fail(level, int32(total))
+	if x.Total(shape) < int64(need) {
+		return level, s.failPlain(x, shape, level)
 	}
 	s.plainMany(x, shape, level, counts)
 	return level, true
+}
+
+// failPlain notes how many pods would have fit: in one domain if one is required, else in all.
+func (s *Search) failPlain(x *capacity.Index, shape capacity.Shape, level int32) bool {
+	if s.r.Mode != workloads.TopologyRequired {
+		return s.fail(level, int32(x.Total(shape)))
+	}
+	if d := x.Largest(shape, level); d >= 0 {
+		return s.fail(level, x.Counts(shape)[d])
+	}
+	return s.fail(level, 0)
 }
 
 // plainMany takes whole domains in order until one holds the rest (the tightest, for BestFit). A

@@ -154,11 +154,7 @@ func (s *Search) takeWithTail(list []int32, a amount) bool {
 			return true
 		}
 
-		take := s.takeSlices
-		if a.leaders > 0 {
-			take = s.takeSlicesWithLeader
-		}
-		isDone := take(list[i:], &a)
+		isDone := s.take(list[i:], &a)
 		last := s.next[len(s.next)-1]
 		if host < 0 && s.beside[last][tailAnd(s.st[last].leader)] >= s.st[last].pods/s.size {
 			host = last
@@ -190,7 +186,7 @@ func (s *Search) closeWithTail(list []int32, a amount) bool {
 		return false
 	}
 	if s.r.Algo == BestFit {
-		usual = s.tightestSlices(list, a.left, a.leaders)
+		usual = s.tightest(list, a)
 	} else {
 		list = list[:1]
 	}

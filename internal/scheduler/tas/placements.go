@@ -41,11 +41,11 @@ func (s *Search) PlaceBy(p Placement, r *Request, x *capacity.Index, shape capac
 	s.begin(&n)
 	c := chooser{s, p, x.Counts(shape), whole}
 	if p == SpreadOut {
-		return c.spread()
+		return c.spread(x, shape)
 	}
 	level, ok := c.start()
 	if !ok {
-		return s.fail(level, c.best(level, x, shape))
+		return s.failPlain(x, shape, level)
 	}
 	for ; level < s.leaf; level++ {
 		c.poolBelow()
@@ -60,17 +60,6 @@ type chooser struct {
 	*Search
 	by            Placement
 	counts, whole []int32
-}
-
-// best is how many pods would have fit: in one domain if one is required, else in all.
-func (c *chooser) best(level int32, x *capacity.Index, shape capacity.Shape) int32 {
-	if c.r.Mode != workloads.TopologyRequired {
-		return int32(x.Total(shape))
-	}
-	if d := x.Largest(shape, level); d >= 0 {
-		return c.counts[d]
-	}
-	return 0
 }
 
 // start is chooseLevel for a placement.
@@ -197,10 +186,10 @@ func (c *chooser) chooseFewest() bool {
 }
 
 // spread distributes pods evenly at every level, within one domain if the request asks for that.
-func (c *chooser) spread() bool {
-	level, ok := c.spreadFrom()
+func (c *chooser) spread(x *capacity.Index, shape capacity.Shape) bool {
+	level, ok := c.spreadFrom(x, shape)
 	if !ok {
-		return c.fail(level, c.mostOfPool())
+		return c.failPlain(x, shape, level)
 	}
 	for ; level < c.leaf; level++ {
 		c.next = c.next[:0]
@@ -215,11 +204,10 @@ func (c *chooser) spread() bool {
 }
 
 // spreadFrom picks the starting level and sets its shares.
-func (c *chooser) spreadFrom() (level int32, ok bool) {
+func (c *chooser) spreadFrom(x *capacity.Index, shape capacity.Shape) (level int32, ok bool) {
 	one := c.r.Mode == workloads.TopologyRequired || c.r.Mode == workloads.TopologyPreferred
 	for level = c.r.Level; one; level-- {
-		c.poolWith(level)
-		if d := c.largest(); d >= 0 && c.counts[d] >= c.r.Count {
+		if d := x.Largest(shape, level); d >= 0 && c.counts[d] >= c.r.Count {
 			c.st[d] = domainState{pods: c.r.Count}
 			c.chosen = append(c.chosen[:0], d)
 			return level, true
@@ -231,43 +219,14 @@ func (c *chooser) spreadFrom() (level int32, ok bool) {
 			break
 		}
 	}
-	c.poolWith(0)
-	var total int64
-	for _, d := range c.pool {
-		total += int64(c.counts[d])
-	}
-	if total < int64(c.r.Count) {
+	if x.Total(shape) < int64(c.r.Count) {
 		return 0, false
 	}
+	c.poolWith(0)
 	c.next = c.next[:0]
 	c.shareEvenly(c.r.Count)
 	c.swap()
 	return 0, true
-}
-
-func (c *chooser) largest() int32 {
-	best := int32(-1)
-	for _, d := range c.pool {
-		if best < 0 || c.largestFirst(d, best) < 0 {
-			best = d
-		}
-	}
-	return best
-}
-
-// mostOfPool is how many pods would have fit.
-func (c *chooser) mostOfPool() int32 {
-	if c.r.Mode == workloads.TopologyRequired {
-		if d := c.largest(); d >= 0 {
-			return c.counts[d]
-		}
-		return 0
-	}
-	var n int32
-	for _, d := range c.pool {
-		n += c.counts[d]
-	}
-	return n
 }
 
 // shareEvenly splits n pods evenly over the pool. Remainders go to the largest domains.
