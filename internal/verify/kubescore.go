@@ -171,7 +171,7 @@ func (n *kubeNode) filter(d *plugins.Demand, l *plugins.Load) plugins.FilterStat
 	if n.Unschedulable {
 		return plugins.NodeUnschedulable
 	}
-	if _, hard := plugins.HardTaint(n.taints()); hard {
+	if topology.Untolerated(n.taints(), nil) != nil {
 		return plugins.NodeTaint
 	}
 	return plugins.FilterResources(d, l)

@@ -32,29 +32,6 @@ func (f *Fleet) candidate(w *PodRequest, node, score int32) Candidate {
 	return Candidate{node, int64(score), Raw{TaintToleration: l.taints, NodeAffinity: l.preference}}
 }
 
-// Classes returns the number of node classes. Each nominated node counts as one.
-func (f *Fleet) Classes() int { return len(f.groups.Live()) + len(f.nominated) }
-
-// Between appends the feasible nodes in [first, last): the first per class, and nominated ones.
-func (f *Fleet) Between(w *PodRequest, first, last int32, to []Candidate) []Candidate {
-	row := f.row(w.Shape)
-	for _, class := range f.groups.Live() {
-		if value := f.scoreClass(row, w, class); value != NotFeasible {
-			if n := f.groups.Next(class, first, last); n >= 0 {
-				to = append(to, f.candidate(w, n, value))
-			}
-		}
-	}
-	for i, n := range f.nominated {
-		if n >= first && n < last {
-			if value := f.scoreNominated(w, i); value != NotFeasible {
-				to = append(to, f.candidate(w, n, value))
-			}
-		}
-	}
-	return to
-}
-
 // Rank prepares BestAmong for a pod. It is valid until the next Sync, First or sample.
 func (f *Fleet) Rank(w *PodRequest) {
 	slices.SortStableFunc(f.listFeasible(w), func(a, b feasibleClass) int { return int(b.score - a.score) })

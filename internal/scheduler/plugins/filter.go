@@ -83,28 +83,11 @@ func filterResources(request, offers, used *topology.Resources) FilterStatus {
 	return r
 }
 
-// Effects of taints that matter to a scheduler.
-const (
-	NoSchedule       = "NoSchedule"
-	NoExecute        = "NoExecute"
-	PreferNoSchedule = "PreferNoSchedule"
-)
-
-// HardTaint returns the first taint that keeps pods off a node unless tolerated.
-func HardTaint(taints []topology.Taint) (topology.Taint, bool) {
-	for _, t := range taints {
-		if t.Effect == NoSchedule || t.Effect == NoExecute {
-			return t, true
-		}
-	}
-	return topology.Taint{}, false
-}
-
 // SoftTaints counts the untolerated PreferNoSchedule taints.
 func SoftTaints(taints []topology.Taint, tolerations []topology.Toleration) (n int64) {
 	for i := range taints {
 		t := &taints[i]
-		if t.Effect == PreferNoSchedule && !slices.ContainsFunc(tolerations, func(o topology.Toleration) bool { return o.Tolerates(t) }) {
+		if t.Effect == "PreferNoSchedule" && !slices.ContainsFunc(tolerations, func(o topology.Toleration) bool { return o.Tolerates(t) }) {
 			n++
 		}
 	}

@@ -29,13 +29,7 @@ func TestFilterResources(t *testing.T) {
 }
 
 func TestTaints(t *testing.T) {
-	taints := []topology.Taint{{Key: "a", Effect: PreferNoSchedule}, {Key: "b", Effect: NoExecute}, {Key: "c", Effect: PreferNoSchedule}}
-	if hard, ok := HardTaint(taints); !ok || hard.Key != "b" {
-		t.Errorf("hard taint %v", hard)
-	}
-	if _, ok := HardTaint(taints[:1]); ok {
-		t.Error("a soft taint keeps pods off")
-	}
+	taints := []topology.Taint{{Key: "a", Effect: "PreferNoSchedule"}, {Key: "b", Effect: "NoExecute"}, {Key: "c", Effect: "PreferNoSchedule"}}
 	if n := SoftTaints(taints, nil); n != 2 {
 		t.Errorf("%d soft taints", n)
 	}

@@ -1,6 +1,9 @@
 package plugins
 
-import "math/bits"
+import (
+	"math/bits"
+	"slices"
+)
 
 // Groups partitions nodes into equivalence classes, so that a decision visits each class once. An
 // empty class keeps its number until that is needed, which keeps cached results valid.
@@ -28,13 +31,9 @@ type group[K comparable] struct {
 // NewGroups returns Groups in which no node has a class yet.
 func NewGroups[K comparable](nodes int) *Groups[K] {
 	most := 2*nodes + 64 // at most nodes classes are live; the rest are cached
-	g := &Groups[K]{ids: map[K]int32{}, classOf: make([]int32, nodes), words: (nodes + 63) / 64,
+	return &Groups[K]{ids: map[K]int32{}, classOf: slices.Repeat([]int32{-1}, nodes), words: (nodes + 63) / 64,
 		classes: make([]group[K], 0, most), ages: make([]uint32, most),
 		sizes: make([]int32, most), first: make([]int32, most), idle: make([]int32, most)}
-	for n := range g.classOf {
-		g.classOf[n] = -1
-	}
-	return g
 }
 
 // Live returns the non-empty classes, unordered. The slice is valid until the next change.

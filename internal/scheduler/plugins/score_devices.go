@@ -101,33 +101,13 @@ func (Packing) Score(g *PodInfo, s *NodeInfo) int64 {
 	if free == int64(s.GPUs.Len()) {
 		return max(33-free, free)
 	}
-	opened, left := packed(g, s)
-	if opened > 0 {
-		return max(50-opened, 33)
+	// A pod gets either unused GPUs, or a part of one that is in use.
+	left := s.GPUs.Free(s.GPUs.Best(g.Ask).Lowest())
+	if left == devices.Whole {
+		return max(50-int64(g.Ask.Count), 33)
 	}
-	return max(100-left/10, 50)
-}
-
-// packed picks the tightest GPUs. It returns how many were unused, and their summed free percent.
-func packed(g *PodInfo, s *NodeInfo) (opened, left int64) {
-	var taken devices.Mask
-	for range g.Ask.Count {
-		best := -1
-		for i := range s.GPUs.Len() {
-			if f := s.GPUs.Free(i); taken>>i&1 == 0 && f >= int64(g.Ask.Milli) && (best < 0 || f < s.GPUs.Free(best)) {
-				best = i
-			}
-		}
-		if best < 0 {
-			return opened, left
-		}
-		taken |= 1 << best
-		if s.GPUs.Free(best) == devices.Whole {
-			opened++
-		}
-		left += s.GPUs.Free(best) * 100 / devices.Whole
-	}
-	return opened, left
+	percentLeft := left * 100 / devices.Whole
+	return max(100-percentLeft/10, 50)
 }
 
 // FGD (fragmentation gradient descent) prefers the node and GPU where Fragments grows least.

@@ -53,12 +53,7 @@ func (p *parking) Parked(class int32) bool { return int(class) < len(p.parked) &
 
 // NewClasses returns an empty queue for the items 0 to items-1.
 func NewClasses(items int) *Classes {
-	return NewClassesIn(order.NewArena(items), make([]int32, items))
-}
-
-// NewClassesIn returns a queue that shares storage with others. An item is in one at a time.
-func NewClassesIn(arena *order.Arena, classOf []int32) *Classes {
-	return &Classes{arena: arena, classOf: classOf}
+	return &Classes{arena: order.NewArena(items), classOf: make([]int32, items)}
 }
 
 func (c *Classes) grow(class int32) {
