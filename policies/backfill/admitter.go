@@ -75,7 +75,7 @@ func (a *admitter) handle(v sim.View, s sim.Signal) bool {
 	switch s.Kind {
 	case sim.JobQueued:
 		if !v.NeverFits(s.Job) { // Slurm rejects such a job at submission
-			a.sets = a.podSets(v, s.Job, a.sets[:0])
+			a.sets = slurmcore.PodSets(v, s.Job, a.topology, a.sets)
 			a.queue.push(v, s.Job, a.length(v, s.Job), a.sets)
 		}
 	case sim.JobWithdrawn:
@@ -121,7 +121,7 @@ func (a *admitter) dropReservations(from int) {
 func (a *admitter) bill(r *allocation, sign, now int64) {
 	for i := range r.class.sets {
 		s := &r.class.sets[i]
-		a.queue.use(r.class.tenant, sign*int64(s.count)*s.request[a.queue.billed], now)
+		a.queue.use(r.class.tenant, sign*int64(s.Count)*s.Request[a.queue.billed], now)
 	}
 }
 
@@ -162,7 +162,7 @@ func (a *admitter) report(tx *sim.Tx) {
 		base, _ := tx.SetsOf(first.job)
 		for _, pt := range first.parts {
 			tx.Reserve(sim.Interval{Job: first.job, Node: pt.node, Pods: pt.pods,
-				Set: base + first.class.sets[pt.set].index, From: tx.Now(), To: sim.Never})
+				Set: base + first.class.sets[pt.set].Index, From: tx.Now(), To: sim.Never})
 		}
 	}
 }
@@ -228,7 +228,7 @@ func (a *admitter) refusal(v sim.View, j int32, c *class) sim.Reason {
 		return sim.ReasonShape
 	}
 	for i := range c.sets {
-		if s := &c.sets[i]; s.required >= 0 && v.Index(sim.Assigned).Smallest(s.shape, s.required, s.count) < 0 {
+		if s := &c.sets[i]; s.Required >= 0 && v.Index(sim.Assigned).Smallest(s.Shape, s.Required, s.Count) < 0 {
 			return sim.ReasonTopology
 		}
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
+	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -18,18 +19,18 @@ func (a *admitter) Diagnose(v sim.View, j int32) string {
 		return why
 	}
 	first, _ := v.SetsOf(j)
-	a.sets = a.podSets(v, j, a.sets[:0])
+	a.sets = slurmcore.PodSets(v, j, a.topology, a.sets)
 	for _, s := range a.sets {
-		room := v.Total(sim.Empty, s.shape)
-		if s.pinned >= 0 {
-			room = min(room, int64(v.Fitting(sim.Empty, first+s.index, s.pinned)))
+		room := v.Total(sim.Empty, s.Shape)
+		if s.Pinned >= 0 {
+			room = min(room, int64(v.Fitting(sim.Empty, first+s.Index, s.Pinned)))
 		}
-		if room < int64(s.count) {
+		if room < int64(s.Count) {
 			return fmt.Sprintf("Slurm allocates %s at once, and the nodes that it may use have room for %d",
-				text.Count(int(s.count), "pod"), room)
+				text.Count(int(s.Count), "pod"), room)
 		}
-		if s.required >= 0 && v.Index(sim.Empty).Smallest(s.shape, s.required, s.count) < 0 {
-			return obstacle.Domain(v, s.shape, v.PodRequest(first + s.index)[topology.GPU], s.count, s.required)
+		if s.Required >= 0 && v.Index(sim.Empty).Smallest(s.Shape, s.Required, s.Count) < 0 {
+			return obstacle.Domain(v, s.Shape, v.PodRequest(first + s.Index)[topology.GPU], s.Count, s.Required)
 		}
 	}
 	return ""

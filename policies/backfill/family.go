@@ -23,8 +23,8 @@ func (q *pendingQueue) familyOf(v sim.View, j int32, sets []podSet) *family {
 	q.key.Add32(v.Queue(j))
 	ownCharges := false
 	for i := range sets {
-		s, spec := &sets[i], &v.Template(j).PodSets[sets[i].index]
-		q.key.Add32(s.index, int32(s.shape), s.count, s.pinned, s.required, int32(spec.Topology.Mode))
+		s, spec := &sets[i], &v.Template(j).PodSets[sets[i].Index]
+		q.key.Add32(s.Index, int32(s.Shape), s.Count, s.Pinned, s.Required, int32(spec.Topology.Mode))
 		ownCharges = ownCharges || spec.Charge != nil
 	}
 	f := q.families[string(q.key)]

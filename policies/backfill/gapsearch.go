@@ -42,13 +42,13 @@ const mostIndexes = 12
 
 // indexOf returns the current gaps for a PodSet, or nil if its shape gets no index.
 func (g *gapSearch) indexOf(v sim.View, set *podSet) *gapIndex {
-	x := g.indexes[set.shape]
+	x := g.indexes[set.Shape]
 	if x == nil {
 		if len(g.indexes) == mostIndexes {
 			return nil
 		}
-		x = &gapIndex{shape: set.shape, request: set.request, byNode: make([][]nodeGap, len(g.steps))}
-		g.indexes[set.shape] = x
+		x = &gapIndex{shape: set.Shape, request: set.Request, byNode: make([][]nodeGap, len(g.steps))}
+		g.indexes[set.Shape] = x
 	}
 	x.follow(v, &g.timelines)
 	return x
@@ -57,7 +57,7 @@ func (g *gapSearch) indexOf(v sim.View, set *podSet) *gapIndex {
 // boundOf returns current gaps that include those of a PodSet, or nil. Shapes without an index share
 // that of a pod which needs only their whole GPUs.
 func (g *gapSearch) boundOf(v sim.View, set *podSet) *gapIndex {
-	x, gpus := g.indexOf(v, set), set.request[topology.GPU]/topology.Milli
+	x, gpus := g.indexOf(v, set), set.Request[topology.GPU]/topology.Milli
 	if x != nil || gpus == 0 {
 		return x
 	}
@@ -76,7 +76,7 @@ func (g *gapSearch) dropUnusedIndexes(reserved []*allocation) {
 		return
 	}
 	maps.DeleteFunc(g.indexes, func(shape capacity.Shape, _ *gapIndex) bool {
-		hasShape := func(set podSet) bool { return set.shape == shape }
+		hasShape := func(set podSet) bool { return set.Shape == shape }
 		return !slices.ContainsFunc(reserved, func(r *allocation) bool { return slices.ContainsFunc(r.class.sets, hasShape) })
 	})
 }
@@ -87,7 +87,7 @@ func (g *gapSearch) firstFit(v sim.View, c *class, starts period, own *allocatio
 	for i, fitting := 0, 0; fitting < len(c.sets) && starts.from < starts.to; i = (i + 1) % len(c.sets) {
 		set, start := &c.sets[i], starts.from
 		if x := g.boundOf(v, set); x != nil {
-			start = x.firstFit(set.count, c.length, starts, own)
+			start = x.firstFit(set.Count, c.length, starts, own)
 		}
 		if start > starts.from {
 			starts.from, fitting = start, 0
@@ -122,7 +122,7 @@ func (g *gapSearch) mayFitEarlier(v sim.View, r *allocation) bool {
 // always that of earliestByEnds, which it calls where the gaps do not know the room of the nodes.
 func (s *selector) earliest(v sim.View, j int32, c *class, before int64) *allocation {
 	set := &c.sets[0]
-	exact := set.extended == nil && set.pinned < 0 && (set.index == 0 || !v.Template(j).OnePodPerNode)
+	exact := set.Extended == nil && set.Pinned < 0 && (set.Index == 0 || !v.Template(j).OnePodPerNode)
 	if s.gaps == nil || !exact || s.gaps.indexOf(v, set) == nil {
 		return s.earliestByEnds(v, j, c, before)
 	}

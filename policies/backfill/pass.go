@@ -121,7 +121,7 @@ func (a *admitter) valid(v sim.View, r *allocation) bool {
 	}
 	base, _ := v.SetsOf(r.job)
 	return !slices.ContainsFunc(r.parts, func(pt part) bool {
-		return v.Fitting(sim.Assigned, base+r.class.sets[pt.set].index, pt.node) < pt.pods
+		return v.Fitting(sim.Assigned, base+r.class.sets[pt.set].Index, pt.node) < pt.pods
 	})
 }
 
@@ -148,7 +148,7 @@ func (a *admitter) placeNow(v sim.View, j int32, c *class) *allocation {
 // hasRoom reports whether each PodSet alone fits now for a time, beside the first reservation.
 func (a *admitter) hasRoom(v sim.View, c *class, length int64) bool {
 	for i := range c.sets {
-		if index, shape := a.index(v, &c.sets[i], length); index.Total(shape) < int64(c.sets[i].count) {
+		if index, shape := a.index(v, &c.sets[i], length); index.Total(shape) < int64(c.sets[i].Count) {
 			return false
 		}
 	}
@@ -158,7 +158,7 @@ func (a *admitter) hasRoom(v sim.View, c *class, length int64) bool {
 // mayFit reports whether each PodSet alone fits now, whatever is reserved.
 func (c *class) mayFit(v sim.View) bool {
 	for i := range c.sets {
-		if v.Total(sim.Assigned, c.sets[i].shape) < int64(c.sets[i].count) {
+		if v.Total(sim.Assigned, c.sets[i].Shape) < int64(c.sets[i].Count) {
 			return false
 		}
 	}
@@ -170,7 +170,7 @@ func (a *admitter) start(tx *sim.Tx, r *allocation) {
 	slices.SortStableFunc(r.parts, func(x, y part) int { return int(x.node - y.node) })
 	base, _ := tx.SetsOf(r.job)
 	for i := range r.class.sets {
-		pod := tx.FirstPod(base + r.class.sets[i].index)
+		pod := tx.FirstPod(base + r.class.sets[i].Index)
 		for _, pt := range r.parts {
 			for end := pod + pt.pods; int(pt.set) == i && pod < end; pod++ {
 				tx.Assign(pod, pt.node)

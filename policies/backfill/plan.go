@@ -57,7 +57,7 @@ func (p *plan) add(a *allocation) {
 
 func (p *plan) addPart(a *allocation, pt part) {
 	set := &a.class.sets[pt.set]
-	p.slots[pt.node] = append(p.slots[pt.node], slot{a.from, a.to, int64(pt.pods) * set.request[topology.GPU], set, a.job, pt.pods})
+	p.slots[pt.node] = append(p.slots[pt.node], slot{a.from, a.to, int64(pt.pods) * set.Request[topology.GPU], set, a.job, pt.pods})
 }
 
 func (p *plan) remove(a *allocation) {
@@ -100,9 +100,9 @@ func (p *plan) fitting(v sim.View, set *podSet, node int32, from, to int64) int6
 // isBlocked reports whether a single slot within [from, to) leaves a node too few GPUs for a pod. That
 // is the usual answer under a long list of reservations, and takes one look at each slot.
 func (p *plan) isBlocked(v sim.View, set *podSet, node int32, from, to int64) bool {
-	spare := v.Free(sim.Empty)[node][topology.GPU] - set.request[topology.GPU]
+	spare := v.Free(sim.Empty)[node][topology.GPU] - set.Request[topology.GPU]
 	slots := p.slots[node]
-	for i := 0; i < len(slots) && set.request[topology.GPU] > 0; i++ {
+	for i := 0; i < len(slots) && set.Request[topology.GPU] > 0; i++ {
 		if s := &slots[i]; s.from < to && from < s.to && s.gpus > spare {
 			return true
 		}
@@ -111,7 +111,7 @@ func (p *plan) isBlocked(v sim.View, set *podSet, node int32, from, to int64) bo
 }
 
 func (p *plan) fittingAt(v sim.View, set *podSet, node int32, t int64) int64 {
-	free, extended := v.Free(sim.Empty)[node], set.extended
+	free, extended := v.Free(sim.Empty)[node], set.Extended
 	if extended != nil {
 		extended = slices.Clone(v.FreeExtended(sim.Empty, v.Cluster().HostDomain(node)))
 	}
@@ -120,14 +120,14 @@ func (p *plan) fittingAt(v sim.View, set *podSet, node int32, t int64) int64 {
 			continue
 		}
 		for r := range free {
-			free[r] -= int64(s.pods) * s.set.request[r]
+			free[r] -= int64(s.pods) * s.set.Request[r]
 		}
 		if extended != nil {
-			extended.Add(s.set.extended, -int64(s.pods))
+			extended.Add(s.set.Extended, -int64(s.pods))
 		}
 	}
-	if !set.request.FitsIn(&free) {
+	if !set.Request.FitsIn(&free) {
 		return 0
 	}
-	return min(set.request.CountIn(&free), set.extended.CountIn(extended))
+	return min(set.Request.CountIn(&free), set.Extended.CountIn(extended))
 }

@@ -27,10 +27,10 @@ type selector struct {
 // room returns how many pods of a PodSet a node can take for the time of the trial.
 func (s *selector) room(v sim.View, set *podSet, node int32) int32 {
 	s.visits++
-	if v.Unschedulable(node) || set.pinned >= 0 && set.pinned != node {
+	if v.Unschedulable(node) || set.Pinned >= 0 && set.Pinned != node {
 		return 0
 	}
-	if set.index > 0 && v.Template(s.trial.job).OnePodPerNode && slices.ContainsFunc(s.trial.parts, func(p part) bool { return p.node == node }) {
+	if set.Index > 0 && v.Template(s.trial.job).OnePodPerNode && slices.ContainsFunc(s.trial.parts, func(p part) bool { return p.node == node }) {
 		return 0
 	}
 	planned := s.fitting(v, set, node, s.trial.from, s.trial.to)
@@ -42,9 +42,9 @@ func (s *selector) room(v sim.View, set *podSet, node int32) int32 {
 	if s.trial.from == v.Now() {
 		plane = sim.Assigned
 	}
-	pods := int32(min(planned, int64(v.Fitting(plane, first+set.index, node))))
-	if plane == sim.Assigned && set.request[topology.GPU]%topology.Milli != 0 {
-		pods = min(pods, v.Fitting(sim.Physical, first+set.index, node)) // only this plane knows devices
+	pods := int32(min(planned, int64(v.Fitting(plane, first+set.Index, node))))
+	if plane == sim.Assigned && set.Request[topology.GPU]%topology.Milli != 0 {
+		pods = min(pods, v.Fitting(sim.Physical, first+set.Index, node)) // only this plane knows devices
 	}
 	return pods
 }
@@ -62,11 +62,11 @@ func (s *selector) place(v sim.View, known []int32) *allocation {
 	}
 	for i := range t.class.sets {
 		set, before := &t.class.sets[i], len(t.parts)
-		if s.gather(v, int32(i), known) < set.count {
+		if s.gather(v, int32(i), known) < set.Count {
 			return nil
 		}
-		if !set.compact {
-			s.take(s.candidates, set.count)
+		if !set.Compact {
+			s.take(s.candidates, set.Count)
 		} else if !s.takeCompact(v.Cluster(), set) {
 			return nil
 		}
@@ -94,11 +94,11 @@ func (s *selector) gather(v sim.View, i int32, known []int32) (total int32) {
 			s.candidates = append(s.candidates, part{node, pods, i})
 			total += pods
 		}
-		return set.compact || total < set.count
+		return set.Compact || total < set.Count
 	}
 	switch {
-	case set.pinned >= 0:
-		more(set.pinned)
+	case set.Pinned >= 0:
+		more(set.Pinned)
 	case s.trial.from == v.Now():
 		s.eachFree(v, set, more)
 	case i == 0:
@@ -114,7 +114,7 @@ func (s *selector) gather(v sim.View, i int32, known []int32) (total int32) {
 // index returns the counts that bound the room of a PodSet that starts now and stays for a time.
 func (s *selector) index(v sim.View, set *podSet, length int64) (*capacity.Index, capacity.Shape) {
 	if len(s.reserved) == 0 || slurmcore.After(v.Now(), length) <= s.reserved[0].from {
-		return v.Index(sim.Assigned), set.shape
+		return v.Index(sim.Assigned), set.Shape
 	}
 	return s.spare.Index, s.spare.sync(v, &s.plan, s.reserved[0], set)
 }
@@ -164,17 +164,17 @@ func smallest(groups []domainRoom, pods int32) int {
 // level is above the required one.
 func (s *selector) takeCompact(c *topology.Cluster, set *podSet) bool {
 	slices.SortStableFunc(s.candidates, func(a, b part) int { return cmp.Compare(a.node, b.node) })
-	for level := c.HostLevel(); level >= max(0, set.required); level-- {
+	for level := c.HostLevel(); level >= max(0, set.Required); level-- {
 		groups := byDomain(c, s.candidates, level)
-		if i := smallest(groups, set.count); i >= 0 {
-			s.fill(c, groups[i].parts, level+1, set.count)
+		if i := smallest(groups, set.Count); i >= 0 {
+			s.fill(c, groups[i].parts, level+1, set.Count)
 			return true
 		}
 	}
-	if set.required < 0 {
-		s.fill(c, s.candidates, 0, set.count)
+	if set.Required < 0 {
+		s.fill(c, s.candidates, 0, set.Count)
 	}
-	return set.required < 0
+	return set.Required < 0
 }
 
 // fill takes the fewest domains of a level: the largest ones, then the best fit for the rest.
@@ -219,13 +219,13 @@ func (s *selector) earliestByEnds(v sim.View, j int32, c *class, before int64) *
 	s.eachFree(v, set, visit)
 	for next := s.ends.First(); next != order.None && s.of(next).to < before; {
 		s.begin(j, c, s.of(next).to)
-		s.lacking = int64(set.count - total)
+		s.lacking = int64(set.Count - total)
 		for ; next != order.None && s.of(next).to == s.trial.from; next = s.ends.Next(next) {
 			for _, pt := range s.of(next).parts {
 				visit(pt.node)
 			}
 		}
-		if total < set.count {
+		if total < set.Count {
 			continue
 		}
 		if a := s.place(v, nil); a != nil {
@@ -235,6 +235,6 @@ func (s *selector) earliestByEnds(v sim.View, j int32, c *class, before int64) *
 			visit(node)
 		}
 	}
-	s.lacking = int64(set.count - total)
+	s.lacking = int64(set.Count - total)
 	return nil
 }

@@ -2,6 +2,7 @@ package backfill
 
 import (
 	"github.com/gangplan/gangplan/internal/engine/capacity"
+	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -35,18 +36,11 @@ func (x *spareIndex) sync(v sim.View, p *plan, beside *allocation, set *podSet) 
 			}
 		}
 	}
-	changed, now, logged := v.Changes(sim.Assigned, x.seen)
-	for node := int32(0); !logged && int(node) < len(x.free); node++ {
-		x.update(v, p, node)
+	batch.EachChanged(v, sim.Assigned, &x.seen, func(node int32) { x.update(v, p, node) })
+	if x.shapes[set.Shape] == 0 {
+		x.shapes[set.Shape] = x.Register(set.Request, 0) + 1
 	}
-	for _, node := range changed {
-		x.update(v, p, node)
-	}
-	x.seen = now
-	if x.shapes[set.shape] == 0 {
-		x.shapes[set.shape] = x.Register(set.request, 0) + 1
-	}
-	return x.shapes[set.shape] - 1
+	return x.shapes[set.Shape] - 1
 }
 
 // noteEnd follows the end of a job that has left the plan. The engine's log lacks the nodes on which
@@ -67,7 +61,7 @@ func (x *spareIndex) update(v sim.View, p *plan, node int32) {
 			s := &p.slots[node][i]
 			if s.job == x.beside.job || s.to > x.beside.from && v.Charged(s.job) {
 				for r := range then {
-					then[r] -= int64(s.pods) * s.set.request[r]
+					then[r] -= int64(s.pods) * s.set.Request[r]
 				}
 			}
 		}

@@ -4,6 +4,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -46,7 +47,7 @@ func newTimelines(nodes int) timelines {
 // record adds an allocation, or removes it if sign is -1.
 func (t *timelines) record(a *allocation, sign int64) {
 	for _, pt := range a.parts {
-		request, pods := &a.class.sets[pt.set].request, sign*int64(pt.pods)
+		request, pods := &a.class.sets[pt.set].Request, sign*int64(pt.pods)
 		t.addStep(pt.node, a.from, request, pods)
 		t.addStep(pt.node, a.to, request, -pods)
 		t.touch(pt.node)
@@ -76,14 +77,7 @@ func (t *timelines) addStep(node int32, at int64, request *topology.Resources, p
 // followEngine counts a node as edited if the engine has changed which pods it takes.
 func (t *timelines) followEngine(v sim.View) {
 	for i, plane := range followedPlanes {
-		changed, position, logged := v.Changes(plane, t.logged[i])
-		t.logged[i] = position
-		for node := int32(0); !logged && int(node) < len(t.steps); node++ {
-			t.touch(node)
-		}
-		for _, node := range changed {
-			t.touch(node)
-		}
+		batch.EachChanged(v, plane, &t.logged[i], t.touch)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/slurmsite"
+	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/policies/internal/slurmcore"
 )
 
@@ -168,7 +169,7 @@ func (r *ranking) visit(accounts []*association, tiedWithLast bool) {
 		siblings = append(siblings, account.competitors...)
 	}
 	slices.SortStableFunc(siblings, func(a, b *association) int {
-		return cmp.Or(cmp.Compare(b.level, a.level), before(a.isUser, b.isUser))
+		return cmp.Or(cmp.Compare(b.level, a.level), batch.TrueFirst(a.isUser, b.isUser))
 	})
 	for i := 0; i < len(siblings); {
 		a, end := siblings[i], i+1
@@ -206,15 +207,4 @@ func setLevels(account *association) {
 			a.level = float64(a.Shares) / float64(shares) / (a.total / account.total)
 		}
 	}
-}
-
-// before orders true before false.
-func before(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case a:
-		return -1
-	}
-	return 1
 }

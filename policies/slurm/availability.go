@@ -56,7 +56,7 @@ type availabilities struct {
 const mostEntries = 1 << 23
 
 func (a *admitter) availabilityOf(set *podSet, p *preemptor) *availability {
-	key := availabilityKey{set.shape, set.pinned, set.exclusive, p}
+	key := availabilityKey{set.Shape, set.Pinned, set.exclusive, p}
 	if a.kinds.byKey[key] == nil {
 		a.kinds.byKey[key] = &availability{set: set, preemptor: p}
 	}

@@ -182,7 +182,7 @@ func (a *admitter) hasTotalRoom(d *demand) bool {
 	for i := range d.sets {
 		set := &d.sets[i]
 		knownFromNodes := i == 0 && set.single
-		if !knownFromNodes && a.view.Total(sim.Assigned, set.shape) < int64(set.count) {
+		if !knownFromNodes && a.view.Total(sim.Assigned, set.Shape) < int64(set.Count) {
 			return false
 		}
 	}

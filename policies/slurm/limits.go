@@ -58,9 +58,9 @@ func amountsOf(d *demand) slurmsite.Amounts {
 	total := slurmsite.Amounts{slurmsite.Jobs: 1, slurmsite.Nodes: int64(d.nodeCount)}
 	for i := range d.sets {
 		s := &d.sets[i]
-		total[slurmsite.CPU] += int64(s.count) * s.request[topology.CPU]
-		total[slurmsite.Memory] += int64(s.count) * s.request[topology.Memory]
-		total[slurmsite.GPU] += int64(s.count) * s.request[topology.GPU]
+		total[slurmsite.CPU] += int64(s.Count) * s.Request[topology.CPU]
+		total[slurmsite.Memory] += int64(s.Count) * s.Request[topology.Memory]
+		total[slurmsite.GPU] += int64(s.Count) * s.Request[topology.GPU]
 	}
 	return total
 }

@@ -63,21 +63,13 @@ func newNodeTable(v sim.View) nodeTable {
 
 // followEngine reports whether a node has come up or gone. The engine signals no cordon.
 func (t *nodeTable) followEngine() (changed bool) {
-	nodes, position, logged := t.view.Changes(sim.Vacant, t.enginePosition)
-	t.enginePosition = position
-	follow := func(node int32) {
+	batch.EachChanged(t.view, sim.Vacant, &t.enginePosition, func(node int32) {
 		if up := !t.view.Unschedulable(node); up != t.up.has(node) {
 			t.up.put(node, up)
 			t.touch(node)
 			changed = true
 		}
-	}
-	for node := int32(0); !logged && int(node) < len(t.holds); node++ {
-		follow(node)
-	}
-	for _, node := range nodes {
-		follow(node)
-	}
+	})
 	t.followFilters()
 	changed = changed || t.filtersChanged
 	t.filtersChanged = false
@@ -86,15 +78,10 @@ func (t *nodeTable) followEngine() (changed bool) {
 
 // followFilters notes the nodes that suit other pods than before, because an event has reserved them.
 func (t *nodeTable) followFilters() {
-	nodes, position, logged := t.view.Changes(sim.Empty, t.filterPosition)
-	t.filterPosition = position
-	for node := int32(0); !logged && int(node) < len(t.holds); node++ {
+	batch.EachChanged(t.view, sim.Empty, &t.filterPosition, func(node int32) {
 		t.touch(node)
-	}
-	for _, node := range nodes {
-		t.touch(node)
-	}
-	t.filtersChanged = t.filtersChanged || !logged || len(nodes) > 0
+		t.filtersChanged = true
+	})
 }
 
 func (t *nodeTable) touch(node int32) {
@@ -137,7 +124,7 @@ type supply struct {
 
 func (t *nodeTable) emptySupply(node int32, set *podSet) supply {
 	s := supply{resources: t.view.Free(sim.Empty)[node]}
-	if set.extended != nil {
+	if set.Extended != nil {
 		s.extended = slices.Clone(t.view.FreeExtended(sim.Empty, t.view.Cluster().HostDomain(node)))
 	}
 	return s
@@ -145,10 +132,10 @@ func (t *nodeTable) emptySupply(node int32, set *podSet) supply {
 
 func (s *supply) take(set *podSet, pods int32) {
 	for r := range s.resources {
-		s.resources[r] -= int64(pods) * set.request[r]
+		s.resources[r] -= int64(pods) * set.Request[r]
 	}
 	if s.extended != nil {
-		s.extended.Add(set.extended, -int64(pods))
+		s.extended.Add(set.Extended, -int64(pods))
 	}
 }
 
@@ -161,23 +148,23 @@ func (s *supply) takeHold(h hold) {
 func (s *supply) excludes(set *podSet) bool { return s.exclusiveHolder || set.exclusive && s.holds > 0 }
 
 func (s *supply) fitsOne(set *podSet) bool {
-	return !s.excludes(set) && set.request.FitsIn(&s.resources) && (set.extended == nil || set.extended.CountIn(s.extended) > 0)
+	return !s.excludes(set) && set.Request.FitsIn(&s.resources) && (set.Extended == nil || set.Extended.CountIn(s.extended) > 0)
 }
 
 func (s *supply) room(set *podSet) int32 {
 	if !s.fitsOne(set) {
 		return 0
 	}
-	most := set.count
+	most := set.Count
 	if set.single {
 		most = 1
 	}
-	return int32(min(int64(most), set.request.CountIn(&s.resources), set.extended.CountIn(s.extended)))
+	return int32(min(int64(most), set.Request.CountIn(&s.resources), set.Extended.CountIn(s.extended)))
 }
 
 // suits reports whether a pod could run on a node if that were empty.
 func (t *nodeTable) suits(node int32, set *podSet) bool {
-	return (set.pinned < 0 || set.pinned == node) && t.view.Index(sim.Empty).On(set.shape, node) > 0
+	return (set.Pinned < 0 || set.Pinned == node) && t.view.Index(sim.Empty).On(set.Shape, node) > 0
 }
 
 // firstFit returns the time from which a suitable node has room for a pod, and 0 if it has now.
@@ -218,9 +205,9 @@ func (t *nodeTable) supplyAt(node int32, set *podSet, m moment) supply {
 
 // actualRoom returns how many pods the engine has room for on a node.
 func (t *nodeTable) actualRoom(node int32, set *podSet) int32 {
-	pods := t.view.Index(sim.Assigned).On(set.shape, node)
+	pods := t.view.Index(sim.Assigned).On(set.Shape, node)
 	if set.sharesGPU() {
-		pods = min(pods, t.view.Index(sim.Physical).On(set.shape, node)) // only this plane knows devices
+		pods = min(pods, t.view.Index(sim.Physical).On(set.Shape, node)) // only this plane knows devices
 	}
 	return pods
 }

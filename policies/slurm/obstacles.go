@@ -40,13 +40,13 @@ func hasRoomInPartition(v sim.View, d *demand) bool {
 	return !slices.ContainsFunc(d.sets, func(set podSet) bool {
 		var room int32
 		for _, node := range d.partition.Nodes {
-			pods := v.Index(sim.Physical).On(set.shape, node)
+			pods := v.Index(sim.Physical).On(set.Shape, node)
 			if d.onePerNode {
 				pods = min(pods, 1)
 			}
 			room += pods
 		}
-		return room < set.count
+		return room < set.Count
 	})
 }
 

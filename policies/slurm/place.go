@@ -111,11 +111,11 @@ func (a *admitter) placeSet(d *demand, i int32, nodes nodeSet, m moment) bool {
 	a.findCandidates(d, i, nodes, m)
 	all := p.groupOf(0, int32(len(p.rooms)))
 	switch {
-	case all.pods < set.count:
+	case all.pods < set.Count:
 		return false
-	case a.site.Topology.Plugin != slurmsite.Flat || set.compact:
+	case a.site.Topology.Plugin != slurmsite.Flat || set.Compact:
 		return a.takeDomains(d, set, all)
-	case a.site.Scheduler.TakesFullest && len(d.sets) == 1 && set.count == 1:
+	case a.site.Scheduler.TakesFullest && len(d.sets) == 1 && set.Count == 1:
 		a.takeFullest(set, m)
 		return true
 	}
@@ -126,11 +126,11 @@ func (a *admitter) placeSet(d *demand, i int32, nodes nodeSet, m moment) bool {
 			g = p.groupOf(first, end)
 		}
 		p.groups = append(p.groups, g)
-		if g.pods == set.count { // no later one fits better
+		if g.pods == set.Count { // no later one fits better
 			break
 		}
 	}
-	p.take(p.takeLargest(set.count))
+	p.take(p.takeLargest(set.Count))
 	return true
 }
 
@@ -181,7 +181,7 @@ func (a *admitter) findCandidates(d *demand, i int32, nodes nodeSet, m moment) {
 // mayShare is false if a part alone leaves no room on its node for a pod of a later PodSet.
 func (a *admitter) mayShare(d *demand, pt part, later *podSet) bool {
 	first := &d.sets[pt.set]
-	gpus := int64(pt.pods)*first.request[topology.GPU] + later.request[topology.GPU]
+	gpus := int64(pt.pods)*first.Request[topology.GPU] + later.Request[topology.GPU]
 	return !d.onePerNode && gpus <= a.view.Free(sim.Empty)[pt.node][topology.GPU]
 }
 

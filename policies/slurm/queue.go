@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"sort"
+
+	"github.com/gangplan/gangplan/policies/internal/batch"
 )
 
 // pendingJob is one stay of a job in the queue.
@@ -40,8 +42,8 @@ func compareEntries(a, b *entry) int {
 	x, y := a.option, b.option
 	if x != y {
 		order := cmp.Or(
-			before(x.preemptor.preempts(y), y.preemptor.preempts(x)),
-			before(a.inReserved, b.inReserved),
+			batch.TrueFirst(x.preemptor.preempts(y), y.preemptor.preempts(x)),
+			batch.TrueFirst(a.inReserved, b.inReserved),
 			cmp.Compare(y.partition.Tier, x.partition.Tier))
 		if order != 0 {
 			return order

@@ -66,11 +66,11 @@ func (a *admitter) describeMisfit(d *demand) string {
 	pods := 0
 	for i := range d.sets {
 		s := &d.sets[i]
-		pods += int(s.count)
-		if s.required < 0 {
+		pods += int(s.Count)
+		if s.Required < 0 {
 			continue
 		}
-		if why := obstacle.Domain(a.view, s.shape, s.request[topology.GPU], s.count, s.required); why != "" {
+		if why := obstacle.Domain(a.view, s.Shape, s.Request[topology.GPU], s.Count, s.Required); why != "" {
 			return why
 		}
 	}

@@ -29,7 +29,7 @@ func (a *admitter) lengthOn(e *entry, parts []part) int64 {
 	}
 	slowest := int32(hardware.NoModel)
 	for _, pt := range parts {
-		if e.option.sets[pt.set].request[topology.GPU] > 0 {
+		if e.option.sets[pt.set].Request[topology.GPU] > 0 {
 			slowest = pace.Slower(spec, slowest, a.view.Cluster().Nodes[pt.node].Model)
 		}
 	}

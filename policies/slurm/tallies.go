@@ -134,7 +134,7 @@ func (a *admitter) gpusOfType(r *run, gpuType string) (gpus int64) {
 			has = a.view.Cluster().Nodes[pt.node].GPUModel
 		}
 		if strings.EqualFold(has, gpuType) {
-			gpus += int64(pt.pods) * o.sets[pt.set].request[topology.GPU]
+			gpus += int64(pt.pods) * o.sets[pt.set].Request[topology.GPU]
 		}
 	}
 	return gpus

@@ -53,7 +53,7 @@ func (a *admitter) smallestBlockFor(nodes int) int32 {
 
 // constrained reports whether enough free nodes may still not suit a job.
 func (d *demand) constrained() bool {
-	required := slices.ContainsFunc(d.sets, func(s podSet) bool { return s.required >= 0 })
+	required := slices.ContainsFunc(d.sets, func(s podSet) bool { return s.Required >= 0 })
 	return required || d.shape != topologyRules{within: slurmsite.None}
 }
 
@@ -72,21 +72,21 @@ func (a *admitter) groupByDomain(within group, level int32) {
 // level is above the required one.
 func (a *admitter) takeDomains(d *demand, set *podSet, all group) bool {
 	inSegments := d.shape.segment > 0 && len(d.sets) == 1 && set.single
-	if inSegments && a.keepWholeSegments(all, d.shape) < set.count {
+	if inSegments && a.keepWholeSegments(all, d.shape) < set.Count {
 		return false
 	}
-	required := max(set.required, d.shape.within)
+	required := max(set.Required, d.shape.within)
 	for level := max(a.leafLevel(), required); level >= max(0, required); level-- {
 		a.groupByDomain(all, level)
-		if g := a.placer.bestFit(set.count); g.pods >= set.count {
-			a.fill(d, g, level+1, set.count)
+		if g := a.placer.bestFit(set.Count); g.pods >= set.Count {
+			a.fill(d, g, level+1, set.Count)
 			return true
 		}
 	}
 	if required >= 0 {
 		return false
 	}
-	a.fill(d, all, 0, set.count)
+	a.fill(d, all, 0, set.Count)
 	return true
 }
 

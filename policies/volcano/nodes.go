@@ -67,7 +67,7 @@ func (s *scheduler) syncNodes() {
 }
 
 func (s *scheduler) readChanges() {
-	batch.EachChanged(s.v, &s.position, func(id int32) {
+	batch.EachChanged(s.v, sim.Physical, &s.position, func(id int32) {
 		n := &s.nodes[id]
 		s.scored[id] = 0
 		if used := s.v.Used(sim.Physical)[id]; used != n.used {

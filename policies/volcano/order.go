@@ -3,6 +3,8 @@ package volcano
 import (
 	"cmp"
 	"container/heap"
+
+	"github.com/gangplan/gangplan/policies/internal/batch"
 )
 
 // priorityQueue is a binary heap. As in Volcano, it is not repaired when a share changes, which
@@ -59,23 +61,13 @@ func (s *scheduler) pushJob(j *job) {
 	}
 }
 
-func falseFirst(a, b bool) int {
-	switch {
-	case a == b:
-		return 0
-	case b:
-		return -1
-	}
-	return 1
-}
-
 func (s *scheduler) compareQueues(a, b *queue) int {
 	if !s.ordersQueues {
 		return cmp.Compare(a.index, b.index)
 	}
 	x, y := branches(a, b)
 	return cmp.Or(cmp.Compare(b.spec.priority, a.spec.priority), cmp.Compare(x.share(), y.share()),
-		falseFirst(x.bestEffort, y.bestEffort), cmp.Compare(a.index, b.index))
+		batch.TrueFirst(!x.bestEffort, !y.bestEffort), cmp.Compare(a.index, b.index))
 }
 
 func (s *scheduler) compareJobs(a, b *job) int {
@@ -98,7 +90,7 @@ func (s *scheduler) compareByPlugins(a, b *job) (c int) {
 		case plugin == "priority":
 			c = cmp.Compare(b.priority, a.priority)
 		case plugin == "gang":
-			c = falseFirst(a.reaches((*role).ready, false), b.reaches((*role).ready, false))
+			c = batch.TrueFirst(!a.reaches((*role).ready, false), !b.reaches((*role).ready, false))
 		default:
 			c = cmp.Compare(s.shareOf(a), s.shareOf(b))
 		}

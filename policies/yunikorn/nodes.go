@@ -59,7 +59,7 @@ func (b *binder) resetNodes() {
 }
 
 func (b *binder) syncNodes() {
-	batch.EachChanged(b.v, &b.position, func(n int32) {
+	batch.EachChanged(b.v, sim.Physical, &b.position, func(n int32) {
 		b.settled = false
 		var capacity topology.Resources
 		if !b.v.Down(n) && !hardware.InService(b.v).IsMissing(n) {

@@ -25,10 +25,10 @@ func Span(v sim.View, set, first, last int32) (int32, int32) {
 	return first, last
 }
 
-// EachChanged calls f with every node that changed since a position in the engine's log, which it
+// EachChanged calls f with every node that changed since a position in the log of a plane, which it
 // advances. The position starts at -1.
-func EachChanged(v sim.View, position *int, f func(node int32)) {
-	nodes, now, ok := v.Changes(sim.Physical, *position)
+func EachChanged(v sim.View, p sim.Plane, position *int, f func(node int32)) {
+	nodes, now, ok := v.Changes(p, *position)
 	if *position = now; !ok {
 		for n := range v.Cluster().Nodes {
 			f(int32(n))
@@ -57,6 +57,17 @@ func SetMember[T any](list []T, x T, member bool, compare func(a, b T) int) []T 
 	default:
 		return deleteAt(list, i)
 	}
+}
+
+// TrueFirst orders true before false.
+func TrueFirst(a, b bool) int {
+	switch {
+	case a == b:
+		return 0
+	case a:
+		return -1
+	}
+	return 1
 }
 
 // deleteAt moves the shorter side, because jobs mostly leave near the front of a backlog.
