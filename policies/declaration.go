@@ -50,12 +50,7 @@ type Declaration struct {
 	inheritsPack bool         // from a built-in policy, so it holds only while the parameter profile has an effect
 }
 
-// Notes returns the results of Unmapped and Assumes as sentences about the policy with a label.
-func (d *Declaration) Notes(label string, given map[string]string, cfg *sim.Config) (notes []string) {
-	return d.TypedNotes(label, given, cfg).Strings()
-}
-
-// TypedNotes is Notes with the kind of each sentence, for gangplan's own commands.
+// TypedNotes returns the results of Unmapped and Assumes as notes about the policy with a label.
 func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim.Config) (notes notice.List) {
 	names := d.unmapped(given, cfg)
 	var ignored []notice.Setting

@@ -124,7 +124,7 @@ func TestBackfillPlansWithRequestedTimes(t *testing.T) {
 	run(t, cfg, "backfill", params{"defaultTime": "1m"}).wantStarts(t, 0, 100, 2)
 	d, _ := policies.Lookup("backfill")
 	want := []string{"b: assumes a requested time of 1d (defaultTime) for 1 job, as none is given"}
-	if got := d.Notes("b", nil, cfg); !slices.Equal(got, want) {
+	if got := d.TypedNotes("b", nil, cfg).Strings(); !slices.Equal(got, want) {
 		t.Errorf("notes %q", got)
 	}
 	cfg.Jobs[0].RequestedTime = 5000 * second // it ends early, and the reservations move forward

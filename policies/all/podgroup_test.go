@@ -64,7 +64,7 @@ func TestRequiredTopology(t *testing.T) {
 	run(t, cfg, "coscheduling", nil).wantStarts(t, 0, 0, 1)
 	cfg.Queues[0].Covers[0], cfg.Queues[0].Nominal = true, quota.Amounts{3000}
 	d, _ := policies.Lookup("coscheduling")
-	if got := d.Notes("c", nil, cfg); !slices.Equal(got, []string{"c ignores queue quotas, required topology"}) {
+	if got := d.TypedNotes("c", nil, cfg).Strings(); !slices.Equal(got, []string{"c ignores queue quotas, required topology"}) {
 		t.Errorf("notes %q", got)
 	}
 }

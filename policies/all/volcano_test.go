@@ -114,7 +114,7 @@ func TestQueueSettingsThatDoNotMapAreNamed(t *testing.T) {
 	cfg := twoTeams(cluster(t, 1, 8, job(0, 1, 1)), 2, "all")
 	for name, want := range map[string]string{"volcano": "limit of a cohort", "yunikorn": "only four small runs"} {
 		d, _ := policies.Lookup(name)
-		got := strings.Join(d.Notes(name, params{"queues": "root.typo"}, cfg), "\n")
+		got := strings.Join(d.TypedNotes(name, params{"queues": "root.typo"}, cfg).Strings(), "\n")
 		if !strings.Contains(got, want) || !strings.Contains(got, "root.typo") {
 			t.Errorf("%s: notes %q", name, got)
 		}

@@ -161,7 +161,7 @@ func TestJobsOwnGangSettings(t *testing.T) {
 
 	cfg.Jobs[1].Labels[podsets.GangTimeoutLabel] = "soon"
 	d, _ := policies.Lookup("yunikorn")
-	if notes := strings.Join(d.Notes("yunikorn", nil, cfg), "\n"); !strings.Contains(notes, `"soon"`) {
+	if notes := strings.Join(d.TypedNotes("yunikorn", nil, cfg).Strings(), "\n"); !strings.Contains(notes, `"soon"`) {
 		t.Errorf("notes %q do not name the invalid timeout", notes)
 	}
 }

@@ -109,7 +109,7 @@ func (k *binder) allows(v sim.View, pod, node int32, a *podTerms) bool {
 
 // scoreTerms sets the candidates' raw InterPodAffinity and PodTopologySpread scores.
 func (k *binder) scoreTerms(v sim.View, pod int32, a *podTerms) {
-	if a == nil || len(k.list) == 0 || k.scorer != "" {
+	if a == nil || len(k.list) == 0 || k.DeviceScorer != "" {
 		return
 	}
 	t, j := k.counters, v.JobOf(pod)

@@ -12,13 +12,7 @@ import (
 
 // binder implements sim.Binder and sim.Settler.
 type binder struct {
-	customScore func(v sim.View, pod, node int32) int64
-	profile     *plugins.Profile
-	scorer      string // device scorer that replaces the profile, or empty
-	randomTies  bool
-	preemption  bool
-	sampling    bool
-	early       bool // pop from the backoff queue when the active queue is empty
+	Options // with a Profile
 
 	fleet    *plugins.Fleet
 	newFleet func() *plugins.Fleet
@@ -68,18 +62,17 @@ type binder struct {
 	fewest     []int32   // per spread constraint of the current pod: the global minimum
 	listed     []int32
 
-	options Options
-	log     *extension.Log
+	log *extension.Log
 }
 
 func (k *binder) Reset(v sim.View) {
 	k.log = extension.LogOf(v)
-	k.log.Scheduler = k.options
-	if k.customScore != nil {
-		k.log.Set(extension.Score, k.customScore)
+	k.log.Scheduler = k.Options
+	if k.Score != nil {
+		k.log.Set(extension.Score, k.Score)
 	}
 	k.resetWaiting(v)
-	k.start, k.preempts = 0, k.preemption && PrioritiesDiffer(v)
+	k.start, k.preempts = 0, k.Preemption && PrioritiesDiffer(v)
 	if k.preempts {
 		k.onNodes = slots.New[int32](v.Jobs())
 		k.victims = newVictimCache(v)
@@ -117,7 +110,7 @@ func (k *binder) Cycle(tx *sim.Tx) bool {
 
 func (k *binder) bind(tx *sim.Tx, pod, node int32) {
 	var gpus devices.Mask
-	if k.scorer != "" {
+	if k.DeviceScorer != "" {
 		gpus = k.fleet.GPUsFor(k.request(tx.View, pod), node)
 	}
 	k.bound(tx.View, pod)

@@ -65,7 +65,7 @@ func (k *binder) partition(v sim.View, pod int32, reads []ref, nodesWithImage []
 	c.bits = append(c.bits[:0], c.mask...)
 	clear(c.mask)
 	// A random tie is drawn among the first nodes of the cells, so each range needs its own.
-	byRange := k.randomTies && v.Within(pod) >= 0
+	byRange := k.RandomTies && v.Within(pod) >= 0
 	mark := func(first, last int32) {
 		if !byRange {
 			c.mark(first, last)

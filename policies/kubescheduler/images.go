@@ -45,7 +45,7 @@ func (k *binder) addImages(v sim.View, pod int32, nodesWithImage []int32) {
 	}
 	_, bytes := v.Image(v.JobOf(pod))
 	share := float64(len(nodesWithImage)) / float64(max(len(nodesWithImage), hardware.InService(k.view).Count()))
-	score := k.profile.Weights[plugins.ImageLocality] * plugins.ImageScore(int64(float64(bytes)*share), 1)
+	score := k.Profile.Weights[plugins.ImageLocality] * plugins.ImageScore(int64(float64(bytes)*share), 1)
 	if score == 0 {
 		return
 	}

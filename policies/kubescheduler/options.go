@@ -30,7 +30,6 @@ func New(o Options) (sim.Binder, error) {
 	if o.DeviceScorer != "" && plugins.LookupDeviceScorer(o.DeviceScorer, plugins.Largest{}, nil) == nil {
 		return nil, fmt.Errorf("unknown device scorer %q", o.DeviceScorer)
 	}
-	return &binder{profile: cmp.Or(o.Profile, plugins.SpreadProfile()), scorer: o.DeviceScorer,
-		randomTies: o.RandomTies, sampling: !o.NoSampling, early: !o.LateBackoff,
-		preemption: o.Preemption, customScore: o.Score, options: o}, nil
+	o.Profile = cmp.Or(o.Profile, plugins.SpreadProfile())
+	return &binder{Options: o}, nil
 }

@@ -16,7 +16,7 @@ type Placer struct {
 
 // NewPlacer returns a Placer for one run. It breaks ties by node index.
 func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
-	p := &Placer{k: binder{profile: profile, sampling: true, counters: newCounters(v), removed: map[int32]bool{}}}
+	p := &Placer{k: binder{Options: Options{Profile: profile}, counters: newCounters(v), removed: map[int32]bool{}}}
 	p.k.resetSearch(v)
 	if p.k.counters != nil {
 		p.assumedOn = slots.New[int32](v.Pods())
@@ -25,7 +25,7 @@ func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
 }
 
 // UseRandomTies makes the Placer break ties by seed, as Options.RandomTies does for a Binder.
-func (p *Placer) UseRandomTies() { p.k.randomTies = true }
+func (p *Placer) UseRandomTies() { p.k.RandomTies = true }
 
 // Observe updates the pod counts of affinity terms and spread constraints.
 func (p *Placer) Observe(v sim.View, s sim.Signal) {

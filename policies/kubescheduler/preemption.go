@@ -180,7 +180,7 @@ func (k *binder) markResolvable(v sim.View, pod int32, a *podTerms, r *dryRuns) 
 
 // preemptionOffset returns the first node to try: 0, or a random one with random ties.
 func (k *binder) preemptionOffset(v sim.View, pod int32, nodes int) int {
-	if !k.randomTies {
+	if !k.RandomTies {
 		return 0
 	}
 	first, _ := v.PodsOf(v.JobOf(pod))

@@ -23,7 +23,7 @@ type podList interface {
 // resetWaiting prepares the queue for a run.
 func (k *binder) resetWaiting(v sim.View) {
 	t := v.Timing()
-	timing := queue.Timing{Attempt: v.BinderCycle(), Backoff: t.PodBackoff, MaxBackoff: t.PodBackoffMax, Early: k.early}
+	timing := queue.Timing{Attempt: v.BinderCycle(), Backoff: t.PodBackoff, MaxBackoff: t.PodBackoffMax, Early: !k.LateBackoff}
 	k.queue = nil
 	if timing.Attempt == 0 && timing.Backoff == 0 {
 		k.waiting = queue.NewClasses(v.Pods())

@@ -19,15 +19,15 @@ import (
 func (k *binder) resetSearch(v sim.View) {
 	nodes := v.Cluster().Nodes
 	var scorer plugins.DeviceScorer
-	if k.scorer != "" {
-		scorer = plugins.LookupDeviceScorer(k.scorer, largest(nodes), plugins.NewFragments(kindsOfPods(v)))
+	if k.DeviceScorer != "" {
+		scorer = plugins.LookupDeviceScorer(k.DeviceScorer, largest(nodes), plugins.NewFragments(kindsOfPods(v)))
 	}
 	preferences := k.resetRequests(v)
-	k.images = k.images && k.scorer == "" && k.profile.Weights[plugins.ImageLocality] != 0
+	k.images = k.images && k.DeviceScorer == "" && k.Profile.Weights[plugins.ImageLocality] != 0
 	k.imageSets = map[int32]imageSet{}
 	k.order = nodeOrder(v.Cluster(), hardware.InService(v).HadAtStart)
 	k.newFleet = func() *plugins.Fleet {
-		f := plugins.NewFleet(v, k.profile, scorer, preferences)
+		f := plugins.NewFleet(v, k.Profile, scorer, preferences)
 		f.Promised, f.FreeExtended = k.nominatedUsage, k.freeExtended
 		f.SetOrder(k.order)
 		return f
@@ -166,7 +166,7 @@ func (k *binder) request(v sim.View, pod int32) *plugins.PodRequest {
 // pick returns the best node for a pod, or -1.
 func (k *binder) pick(v sim.View, pod int32) int32 {
 	// While pinned pods fit, the node classes need not follow the cluster.
-	if node := v.Pin(pod); node >= 0 && k.scorer == "" && k.termsOf(v, pod) == nil && v.NominatedNode(pod) < 0 &&
+	if node := v.Pin(pod); node >= 0 && k.DeviceScorer == "" && k.termsOf(v, pod) == nil && v.NominatedNode(pod) < 0 &&
 		v.Nominated(node)[topology.Pods] == 0 && k.fleet.Fits(v, k.request(v, pod), node) {
 		return node
 	}
@@ -181,7 +181,7 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 		return -1
 	}
 	enough := len(k.order)
-	if inService := hardware.InService(v).Count(); k.sampling && plugins.SampleSize(inService) < inService {
+	if inService := hardware.InService(v).Count(); !k.NoSampling && plugins.SampleSize(inService) < inService {
 		enough = plugins.SampleSize(inService)
 	}
 	domain := v.Within(pod)
@@ -193,15 +193,15 @@ func (k *binder) pick(v sim.View, pod int32) int32 {
 	}
 	first, last := k.affineSpan(v, pod, a)
 	nodesWithImage := k.nodesWithImage(v, pod)
-	roundRobin := domain < 0 && (enough < len(k.order) || k.randomTies)
-	alone := domain < 0 && a == nil && nodesWithImage == nil && k.customScore == nil &&
+	roundRobin := domain < 0 && (enough < len(k.order) || k.RandomTies)
+	alone := domain < 0 && a == nil && nodesWithImage == nil && k.Score == nil &&
 		!k.fleet.Compares(k.request(v, pod)) // no score needs normalising
 	switch {
 	case roundRobin && alone:
 		return k.sampleBest(v, pod, enough)
 	case alone:
 		return k.fleet.First(k.request(v, pod))
-	case k.customScore != nil:
+	case k.Score != nil:
 		return k.pickCustom(v, pod, a, enough)
 	case roundRobin && int(last-first) < enough: // the sample would go around the whole cluster
 		k.scan(v, pod, a, first, last)
@@ -228,7 +228,7 @@ func (k *binder) pickCustom(v sim.View, pod int32, a *podTerms, enough int) int3
 	}
 	for i := range k.list {
 		k.log.Enter(extension.Score, v.JobOf(pod))
-		k.list[i].Rating = k.customScore(v, pod, k.list[i].Node)
+		k.list[i].Rating = k.Score(v, pod, k.list[i].Node)
 		k.log.Leave()
 	}
 	return k.best(v, pod, a)
@@ -273,7 +273,7 @@ func (k *binder) scan(v sim.View, pod int32, a *podTerms, first, last int32) {
 // sampleBest combines sample and best for scores that need no normalising.
 func (k *binder) sampleBest(v sim.View, pod int32, enough int) int32 {
 	var tieBreak func(int32) uint64
-	if k.randomTies {
+	if k.RandomTies {
 		ties := tiesOf(v, pod)
 		tieBreak = func(node int32) uint64 { return ties.Hash(k.nodeIDs[node]) }
 	}
@@ -296,12 +296,12 @@ func (k *binder) best(v sim.View, pod int32, a *podTerms) int32 {
 	if len(k.list) == 0 {
 		return -1
 	}
-	if k.scorer == "" && k.customScore == nil && (a != nil || k.fleet.Compares(k.request(v, pod))) {
-		k.scratch = k.profile.Compare(k.list, k.scratch)
+	if k.DeviceScorer == "" && k.Score == nil && (a != nil || k.fleet.Compares(k.request(v, pod))) {
+		k.scratch = k.Profile.Compare(k.list, k.scratch)
 	}
 	best, tieBreak := &k.list[0], uint64(0)
 	var ties rng.Pairs
-	if k.randomTies {
+	if k.RandomTies {
 		ties = tiesOf(v, pod)
 		tieBreak = ties.Hash(k.nodeIDs[best.Node])
 	}
@@ -311,7 +311,7 @@ func (k *binder) best(v sim.View, pod int32, a *podTerms) int32 {
 			continue
 		}
 		drawn := uint64(0)
-		if k.randomTies {
+		if k.RandomTies {
 			drawn = ties.Hash(k.nodeIDs[c.Node])
 		}
 		if c.Rating > best.Rating || drawn < tieBreak || drawn == tieBreak && c.Node < best.Node {

@@ -19,8 +19,8 @@ func TestKubernetesVersions(t *testing.T) {
 		{map[string]string{"backoff": "late"}, false, false},
 	} {
 		k := NewPolicy("per-pod", c.params).Binder.(*binder)
-		if k.early != c.early || k.profile.Balanced.Compared != c.compared {
-			t.Errorf("%v: early %v, compared %v", c.params, k.early, k.profile.Balanced.Compared)
+		if k.LateBackoff == c.early || k.Profile.Balanced.Compared != c.compared {
+			t.Errorf("%v: early %v, compared %v", c.params, !k.LateBackoff, k.Profile.Balanced.Compared)
 		}
 	}
 }

@@ -44,17 +44,15 @@ func (u *usages) reset(v sim.View) {
 	if u.rules.Interval > 0 {
 		u.held = slots.New[[]int64](v.Jobs())
 	}
-	counts := make([]int32, v.Quota().Len())
 	for q := range u.members {
 		u.members[q] = []int32{-1}
 	}
 	for i := range v.LocalQueues() {
 		spec := &v.LocalQueues()[i]
-		for q := range counts {
+		for q := range u.members {
 			if name := v.Quota().Name(int32(q)); name == spec.ClusterQueue {
-				counts[q]++
 				u.members[q] = append(u.members[q], int32(i))
-				u.locals = append(u.locals, localUsage{queue: int32(q), slot: counts[q], weight: weightOf(spec.Weight),
+				u.locals = append(u.locals, localUsage{queue: int32(q), slot: int32(len(u.members[q]) - 1), weight: weightOf(spec.Weight),
 					holds: make([]int64, len(u.weights)), consumed: make([]float64, len(u.weights))})
 			}
 		}

@@ -11,11 +11,10 @@ import (
 // hooks calls the user's functions, and tells the log of the run about each call.
 type hooks struct {
 	Options
-	chooseDomain domainHook // Topology.Domain, or nil
-	log          *extension.Log
+	log *extension.Log
 }
 
-func (h *hooks) hasDomain() bool { return h.chooseDomain != nil }
+func (h *hooks) hasDomain() bool { return h.Topology != nil && h.Topology.Domain != nil }
 
 // resetHooks follows the reset of the scheduler.
 func (k *admitter) resetHooks(v sim.View) {
@@ -31,7 +30,7 @@ func (k *admitter) resetHooks(v sim.View) {
 		k.scheduler.OrderVictims(func(w int32) int64 { return h.victimCost(v, k.work[w].job) })
 	}
 	if h.hasDomain() {
-		h.log.Set(extension.Domain, h.chooseDomain)
+		h.log.Set(extension.Domain, h.Topology.Domain)
 	}
 
 	// These hooks may tell equal jobs apart, so no head can stand for those of other queues.
@@ -67,7 +66,7 @@ func (h *hooks) victimCost(v sim.View, j int32) int64 {
 // domain returns an index of room, or -1. It panics if the hook does not.
 func (h *hooks) domain(v sim.View, j, set int32, room []int32) int32 {
 	h.log.Enter(extension.Domain, j)
-	d := h.chooseDomain(v, set, room)
+	d := h.Topology.Domain(v, set, room)
 	if d < -1 || int(d) >= len(room) {
 		panic(fmt.Sprintf("Domain returned %d: expected -1, or an index of room from 0 to %d", d, len(room)-1))
 	}

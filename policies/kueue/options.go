@@ -60,13 +60,8 @@ type TopologyOptions struct {
 	// and not by the View's free resources. A job waits while its domain has too little room. Within
 	// the domain its own request and Kueue's algorithm apply, in place of Placement. The hook is not
 	// asked about a PodSet that is pinned to a node, nor about the replacement of a failed node.
-	//
-	// It must be a func(v sim.View, set int32, room []int32) int32, which New checks. A field of that
-	// type would break the programs that compare TopologyOptions with ==.
-	Domain any
+	Domain func(v sim.View, set int32, room []int32) int32
 }
-
-type domainHook = func(v sim.View, set int32, room []int32) int32
 
 // Replacement is the response to a failed node in a topology assignment.
 type Replacement uint8
@@ -108,12 +103,8 @@ func New(o Options) (sim.Admitter, error) {
 	if t := o.Topology; t != nil {
 		k.placer = &placer{preset: preset, leaf: t.Leaf, forced: t.Algorithm, by: t.Placement,
 			checksNodes: k.checksNodes, partial: k.partial, onlyGangs: t.OnlyGangs, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
-		choose, isHook := t.Domain.(domainHook)
-		if t.Domain != nil && !isHook {
-			return nil, fmt.Errorf("the hook Domain is a %T: expected a func(v sim.View, set int32, room []int32) int32", t.Domain)
-		}
-		if choose != nil {
-			k.hooks.chooseDomain, k.placer.hooks = choose, &k.hooks
+		if t.Domain != nil {
+			k.placer.hooks = &k.hooks
 		}
 		mode := t.Replacement
 		if mode > ReplaceNone || mode == ReplaceDefault && version.Has(kueueversion.NodeReplacement) {

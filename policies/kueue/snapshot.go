@@ -165,7 +165,7 @@ func (r *snapshot) Take(w int32, a *admission.Assignment) {
 			list[i].times = resources(&a.Sets[list[i].set-first])
 		}
 	}
-	simulateUsage(r.tx, sim.Assigned, list, 1)
+	simulateUsage(r.tx, sim.Assigned, list, 1, true)
 	r.taken = append(r.taken, w)
 }
 
@@ -181,7 +181,7 @@ func resources(s *admission.SetAssignment) (n int32) {
 
 func (r *snapshot) Clear() {
 	for _, w := range r.taken {
-		simulateUsage(r.tx, sim.Assigned, r.domainsOf(w), -1)
+		simulateUsage(r.tx, sim.Assigned, r.domainsOf(w), -1, true)
 	}
 	r.taken = r.taken[:0]
 }
