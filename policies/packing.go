@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 )
 
@@ -21,9 +22,7 @@ func (d *Declaration) Packed(given map[string]string) (params map[string]string,
 	if len(changes) == 0 {
 		return given, true
 	}
-	params = map[string]string{}
-	maps.Copy(params, given)
-	maps.Copy(params, changes)
+	params = lists.Merged(given, changes)
 	for name, _ := d.Ignored(params); name != ""; name, _ = d.Ignored(params) {
 		delete(params, name)
 	}

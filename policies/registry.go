@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/policies/kueue"
 )
@@ -148,9 +149,6 @@ func rebased(name, root string) (*Declaration, bool) {
 }
 
 // Names returns the names of All.
-func Names() (names []string) {
-	for _, d := range All() {
-		names = append(names, d.Name)
-	}
-	return names
+func Names() []string {
+	return lists.Map(registry, func(d *Declaration) string { return d.Name })
 }

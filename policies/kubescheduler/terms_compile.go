@@ -3,6 +3,7 @@ package kubescheduler
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/workloads"
 )
 
@@ -134,23 +135,18 @@ func (f *termBuilder) symmetric() {
 // listReads lists the counters that filter or score the pods.
 func (f *termBuilder) listReads() {
 	a := f.pod
-	add := func(r ref) {
-		if !slices.Contains(a.reads, r) {
-			a.reads = append(a.reads, r)
-		}
-	}
 	for _, r := range slices.Concat(a.affinity, a.antiAffinity) {
-		add(r)
+		a.reads = lists.AppendNew(a.reads, r)
 	}
 	for _, s := range a.skew {
-		add(s.ref)
+		a.reads = lists.AppendNew(a.reads, s.ref)
 	}
 	a.required = slices.Clip(a.reads)
 	for _, s := range a.soft {
-		add(s.ref)
+		a.reads = lists.AppendNew(a.reads, s.ref)
 	}
 	for _, w := range a.preferred {
-		add(w.ref)
+		a.reads = lists.AppendNew(a.reads, w.ref)
 	}
 }
 

@@ -49,11 +49,7 @@ func (u usage) of(q *queue) topology.Resources {
 func (s *scheduler) noteBooked(limit *obstacle.Limit, below *queue) {
 	for _, id := range slices.Sorted(slices.Values(s.v.Active())) {
 		j := s.job(id)
-		q := j.queue
-		for q != nil && q != below {
-			q = q.parent
-		}
-		if q == below {
+		if below == nil || j.queue.descendsFrom(below) {
 			limit.Book(s.v.Job(id).ID, j.committed.Minus(j.allocated), nil)
 		}
 	}

@@ -9,11 +9,9 @@ import (
 // A trial shows only what the scheduler would do. The functions of this file return nil for a change that Volcano's webhook
 // would refuse before that. The webhook compares a Queue with its relatives even if no plugin uses the hierarchy.
 
-const rootName = "root"
-
 func setAmount(o *obstacle.Obstacle, q *queue, field string, r topology.Resource, amount int64) *obstacle.Change {
 	change := holders.SetAmount(o, q.name, field, r, amount)
-	if q.name == rootName {
+	if q.name == rootQueue {
 		change.WebhookFlag = obstacle.UnprotectedRoot
 	}
 	return change
@@ -21,7 +19,7 @@ func setAmount(o *obstacle.Obstacle, q *queue, field string, r topology.Resource
 
 // boundingParent returns the spec of a Queue's parent, unless that is the root, which bounds no child.
 func (s *scheduler) boundingParent(child queueSpec) (parent queueSpec, exists bool) {
-	if child.parent == "" || child.parent == rootName {
+	if child.parent == "" || child.parent == rootQueue {
 		return queueSpec{}, false
 	}
 	for _, q := range s.allQueues {

@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/policies/internal/batch"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -51,12 +52,7 @@ func (m remainder) applies() bool { return m != remainder{} }
 
 // covers reports whether a request is within the remainder wherever that is set.
 func (m remainder) covers(request *topology.Resources) bool {
-	for r, l := range m {
-		if l.Set && request[r] > 0 && request[r] > l.N {
-			return false
-		}
-	}
-	return true
+	return !batch.Exceeds(&topology.Resources{}, request, (*clauses.Limits)(&m))
 }
 
 // exceededIn reports whether the queue is over its guarantee in a resource of a request.

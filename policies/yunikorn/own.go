@@ -3,9 +3,9 @@ package yunikorn
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
@@ -60,10 +60,7 @@ func invalidLabels(cfg *sim.Config) (names []string) {
 				if value == "" || valid(value) {
 					return
 				}
-				name := fmt.Sprintf("the label %s: %q (expected %s)", key, value, expected)
-				if !slices.Contains(names, name) {
-					names = append(names, name)
-				}
+				names = lists.AppendNew(names, fmt.Sprintf("the label %s: %q (expected %s)", key, value, expected))
 			}
 			check(podsets.GangStyleLabel, "Soft or Hard", func(v string) bool { return v == "Soft" || v == "Hard" })
 			check(podsets.GangTimeoutLabel, "a duration above 0s", func(v string) bool {

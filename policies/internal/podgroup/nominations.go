@@ -3,6 +3,7 @@ package podgroup
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -11,9 +12,7 @@ func (b *binder) nominate(tx *sim.Tx, j int32, plan []placement) {
 	for _, p := range plan {
 		b.placer.Nominate(tx, p.pod, p.node)
 	}
-	if !slices.Contains(b.nominees, j) {
-		b.nominees = append(b.nominees, j)
-	}
+	b.nominees = lists.AppendNew(b.nominees, j)
 }
 
 // nominatedAhead lists the nominated pods that have at least a job's priority. Terms count them, or a

@@ -3,6 +3,7 @@ package unmapped
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -116,14 +117,7 @@ func someJob(c *sim.Config, f func(template *workloads.Job) bool) bool {
 	return false
 }
 
-func some[T any](list []T, f func(*T) bool) bool {
-	for i := range list {
-		if f(&list[i]) {
-			return true
-		}
-	}
-	return false
-}
+func some[T any](list []T, f func(*T) bool) bool { return lists.Find(list, f) != nil }
 
 // Cohorts is what ResourceQuotas lack: each lets its queue use all that it could borrow, whatever the others use.
 var Cohorts = OfQueue("the shares of queues in a cohort", func(q *quota.Queue) bool { return q.Cohort != "" })
