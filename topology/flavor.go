@@ -3,6 +3,8 @@ package topology
 import (
 	"maps"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Flavor is a Kueue ResourceFlavor. Pods admitted with it get its labels as a node selector, and
@@ -55,11 +57,5 @@ func (f *Flavor) Wanted(selector []Requirement, affinity *NodeAffinity, known ma
 }
 
 func restrict(list []Requirement, known map[string]bool) []Requirement {
-	var out []Requirement
-	for _, r := range list {
-		if known[r.Key] {
-			out = append(out, r)
-		}
-	}
-	return out
+	return lists.Filter(list, func(r Requirement) bool { return known[r.Key] })
 }

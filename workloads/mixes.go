@@ -1,6 +1,8 @@
 package workloads
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/topology"
@@ -10,7 +12,7 @@ import (
 type mix struct {
 	name       string
 	classes    []class // by ascending size; their slots add up to blockJobs
-	models     []modelChoice
+	models     []ModelChoice
 	gangsThird bool // gangs have a third of every block's GPU-hours, see block.balance
 }
 
@@ -20,12 +22,6 @@ type class struct {
 	gpus        int32 // a power of two, so that halving it to fit a cluster stays exact
 	slots       int
 	median, p99 float64
-}
-
-// modelChoice lists the models that jobs of up to maxGPUs train, drawn evenly.
-type modelChoice struct {
-	maxGPUs int32
-	models  []string
 }
 
 // blockJobs is the number of consecutive jobs whose composition is exact.
@@ -74,10 +70,10 @@ var mixes = [...]mix{
 			{32, 11, 900, 250_000},
 			{64, 4, 900, 250_000},
 		},
-		models: []modelChoice{
-			{8, []string{"resnet-50", "vgg-16", "bert-large", "gpt-2-large"}},
-			{32, []string{"bert-large", "gpt-2-large", "llama-3-8b"}},
-			{64, []string{"llama-3-8b", "t5-11b"}},
+		models: []ModelChoice{
+			{8, knownModels("resnet-50", "vgg-16", "bert-large", "gpt-2-large")},
+			{32, knownModels("bert-large", "gpt-2-large", "llama-3-8b")},
+			{64, knownModels("llama-3-8b", "t5-11b")},
 		},
 	},
 	{
@@ -95,12 +91,12 @@ var mixes = [...]mix{
 			{512, 1, 6020, 24_080},
 		},
 		gangsThird: true,
-		models: []modelChoice{
-			{8, []string{"bert-large", "gpt-2-large", "llama-3-8b"}},
-			{32, []string{"llama-3-8b", "t5-11b"}},
-			{64, []string{"llama-3-8b", "llama-3-70b"}},
-			{128, []string{"llama-3-70b", "gpt-3-175b"}},
-			{512, []string{"llama-3-70b", "gpt-3-175b", "llama-3-405b"}},
+		models: []ModelChoice{
+			{8, knownModels("bert-large", "gpt-2-large", "llama-3-8b")},
+			{32, knownModels("llama-3-8b", "t5-11b")},
+			{64, knownModels("llama-3-8b", "llama-3-70b")},
+			{128, knownModels("llama-3-70b", "gpt-3-175b")},
+			{512, knownModels("llama-3-70b", "gpt-3-175b", "llama-3-405b")},
 		},
 	},
 	{
@@ -118,11 +114,11 @@ var mixes = [...]mix{
 			{512, 12, 3600, 139_000},
 			{1024, 12, 3600, 139_000},
 		},
-		models: []modelChoice{
-			{64, []string{"llama-3-8b"}},
-			{256, []string{"llama-3-8b", "llama-3-70b"}},
-			{512, []string{"llama-3-70b", "gpt-oss-120b"}},
-			{1024, []string{"llama-3-70b", "gpt-oss-120b", "llama-3-405b"}},
+		models: []ModelChoice{
+			{64, knownModels("llama-3-8b")},
+			{256, knownModels("llama-3-8b", "llama-3-70b")},
+			{512, knownModels("llama-3-70b", "gpt-oss-120b")},
+			{1024, knownModels("llama-3-70b", "gpt-oss-120b", "llama-3-405b")},
 		},
 	},
 }
@@ -147,19 +143,13 @@ type ModelChoice struct {
 	Models  []*ModelProfile
 }
 
-// MixModels returns the model choices of a mix by ascending MaxGPUs. The last is unbounded.
+// MixModels returns the model choices of a mix by ascending MaxGPUs. The last is unbounded. Their Models are shared.
 func MixModels(name string) ([]ModelChoice, bool) {
 	m := lookupMix(name)
 	if m == nil {
 		return nil, false
 	}
-	choices := make([]ModelChoice, len(m.models))
-	for i := range m.models {
-		choices[i].MaxGPUs = m.models[i].maxGPUs
-		for _, name := range m.models[i].models {
-			choices[i].Models = append(choices[i].Models, knownModel(name))
-		}
-	}
+	choices := slices.Clone(m.models)
 	choices[len(choices)-1].MaxGPUs = 0
 	return choices, true
 }
@@ -217,15 +207,15 @@ func (m *mix) class(slot int) *class {
 	panic("workloads: the slots of a mix do not fill a block")
 }
 
-// modelsFor returns the model names for a job size. Single-GPU jobs do not communicate and get
+// modelsFor returns the models for a job size. Single-GPU jobs do not communicate and get
 // none.
-func (m *mix) modelsFor(gpus int32) []string {
+func (m *mix) modelsFor(gpus int32) []*ModelProfile {
 	if gpus == 1 {
 		return nil
 	}
 	for i := range m.models {
-		if gpus <= m.models[i].maxGPUs {
-			return m.models[i].models
+		if gpus <= m.models[i].MaxGPUs {
+			return m.models[i].Models
 		}
 	}
 	return nil

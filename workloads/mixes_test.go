@@ -49,18 +49,13 @@ func mustPanic(t *testing.T, f func()) {
 	f()
 }
 
-func TestEverySizeHasModelsThatExist(t *testing.T) {
+func TestEverySizeHasModels(t *testing.T) {
 	for i := range mixes {
 		m := &mixes[i]
 		for _, c := range m.classes {
 			names := m.modelsFor(c.gpus)
 			if (len(names) > 0) != (c.gpus > 1) {
 				t.Errorf("%s: %d GPUs train %v", m.name, c.gpus, names)
-			}
-			for _, name := range names {
-				if _, ok := LookupModel(name); !ok {
-					t.Errorf("%s: %d GPUs train the unknown model %q", m.name, c.gpus, name)
-				}
 			}
 		}
 		if names := m.modelsFor(4096); names != nil {

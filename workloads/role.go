@@ -2,8 +2,9 @@ package workloads
 
 import (
 	"fmt"
-	"maps"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Role says when the pods of a PodSet are created and when they end. The zero value is a member of
@@ -85,10 +86,7 @@ func (j *Job) LabelsOf(i int) map[string]string {
 	if t == nil || len(t.Labels) == 0 {
 		return j.Labels
 	}
-	labels := map[string]string{}
-	maps.Copy(labels, j.Labels)
-	maps.Copy(labels, t.Labels)
-	return labels
+	return lists.Merged(j.Labels, t.Labels)
 }
 
 // PodSetIndex returns the position of the PodSet with a name, or -1.

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/base/uint128"
 )
@@ -125,7 +126,9 @@ func (s Synthetic) job(m *mix, d drawn, i int) Job {
 	number := strconv.AppendInt(buffer[:0], int64(i)+1, 10)
 	j := NewJob("j-000000"[:max(2, 8-len(number))]+string(number), int64(i)+1)
 	j.GPUs, j.Duration = d.gpus, d.duration
-	j.Model = s.model(m.modelsFor(d.gpus), i)
+	if models := m.modelsFor(d.gpus); len(models) > 0 {
+		j.Model = models[rng.Below(rng.Hash(s.Seed, rng.Model, uint64(i), 0), uint64(len(models)))]
+	}
 	if d.gang {
 		j.CheckpointInterval, j.CheckpointCost = checkpointInterval, checkpointCost
 	}
@@ -138,21 +141,14 @@ func (s Synthetic) largestGang() int32 {
 	return int32(1) << (bits.Len64(half) - 1)
 }
 
-// model draws one of the named models for job i, nil if there are none.
-func (s Synthetic) model(names []string, i int) *ModelProfile {
-	if len(names) == 0 {
-		return nil
-	}
-	k := rng.Below(rng.Hash(s.Seed, rng.Model, uint64(i), 0), uint64(len(names)))
-	return knownModel(names[k])
-}
-
-func knownModel(name string) *ModelProfile {
-	m, ok := LookupModel(name)
-	if !ok {
-		panic("workloads: a mix names the unknown model " + name)
-	}
-	return m
+func knownModels(names ...string) []*ModelProfile {
+	return lists.Map(names, func(name string) *ModelProfile {
+		m, ok := LookupModel(name)
+		if !ok {
+			panic("workloads: a mix names the unknown model " + name)
+		}
+		return m
+	})
 }
 
 // span returns the arrival period in ms that gives the offered load.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -81,7 +82,7 @@ func kindsOf(f *Fabric) []domainKind {
 		hosts[d] = descending(hosts[d])
 	}
 	slices.SortStableFunc(hosts, func(a, b []int64) int {
-		return cmp.Or(cmp.Compare(sum(b), sum(a)), slices.Compare(b, a))
+		return cmp.Or(cmp.Compare(lists.Sum(b), lists.Sum(a)), slices.Compare(b, a))
 	})
 	var kinds []domainKind
 	for d := range hosts {
@@ -89,7 +90,7 @@ func kindsOf(f *Fabric) []domainKind {
 			continue
 		}
 		if d == 0 || !slices.Equal(hosts[d], hosts[d-1]) {
-			kinds = append(kinds, domainKind{gpus: sum(hosts[d]), hosts: equalHosts(hosts[d])})
+			kinds = append(kinds, domainKind{gpus: lists.Sum(hosts[d]), hosts: equalHosts(hosts[d])})
 		}
 		kinds[len(kinds)-1].count++
 	}
@@ -106,14 +107,6 @@ func equalHosts(hosts []int64) []hostGroup {
 		sizes[len(sizes)-1].hosts++
 	}
 	return sizes
-}
-
-func sum(v []int64) int64 {
-	total := int64(0)
-	for _, x := range v {
-		total += x
-	}
-	return total
 }
 
 // largest is the milli-GPU of the largest domain.

@@ -73,11 +73,7 @@ type useRef struct {
 
 // NewContention returns an idle fabric for job indices below jobs.
 func NewContention(f *Fabric, jobs int) *Contention {
-	c := &Contention{fabric: f, slotOf: make([]int32, jobs), pools: make([]pool, len(f.uplink))}
-	for j := range c.slotOf {
-		c.slotOf[j] = -1
-	}
-	return c
+	return &Contention{fabric: f, slotOf: slices.Repeat([]int32{-1}, jobs), pools: make([]pool, len(f.uplink))}
 }
 
 // Has reports whether a job is on the fabric.
@@ -226,15 +222,6 @@ func (c *Contention) touch(slot int32) {
 		m.touched = true
 		c.touched = append(c.touched, slot)
 	}
-}
-
-// levelOfDomain is the topology level of a domain above the host.
-func (f *Fabric) levelOfDomain(domain int32) int8 {
-	level := int8(0)
-	for f.cluster.LevelStart[level+1] <= domain {
-		level++
-	}
-	return level
 }
 
 func (c *Contention) report() []int32 {

@@ -3,6 +3,8 @@ package fabric
 import (
 	"fmt"
 	"math"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
 // Order is how the ranks of a gang are numbered, which is the order of its rings.
@@ -95,11 +97,7 @@ func Lookup(name string) (Profile, bool) {
 
 // Names lists the shipped profiles.
 func Names() []string {
-	names := make([]string, len(profiles))
-	for i, p := range profiles {
-		names[i] = p.Name
-	}
-	return names
+	return lists.Map(profiles, func(p Profile) string { return p.Name })
 }
 
 // Validate returns an error for the first value out of range.

@@ -136,12 +136,9 @@ func ranksOf(gpus int64) int64 { return (gpus + topology.Milli - 1) / topology.M
 func (f *Fabric) attachNICs(s *Scratch) {
 	for _, node := range s.hosts {
 		total := f.cluster.Nodes[node].Allocatable[topology.GPU]
-		s.groups[s.groupOf[f.nvlink[node]]-1].nics += f.nicRate(s.used[node], total)
+		s.groups[s.groupOf[f.nvlink[node]]-1].nics += f.attached(min(s.used[node], total), total)
 	}
 }
-
-// nicRate is the bandwidth of the NICs next to some of a host's GPUs.
-func (f *Fabric) nicRate(used, total int64) float64 { return f.attached(min(used, total), total) }
 
 // attached returns the NIC bandwidth for used milli-GPU on hosts of size full: at least one NIC's.
 func (f *Fabric) attached(used, full int64) float64 {
@@ -278,8 +275,8 @@ func (f *Fabric) worstUplink(s *Scratch, sh *shape) {
 
 // pass applies the latency and per-host cap of a crossed level.
 func (sh *shape) pass(f *Fabric, level int32) {
-	sh.delay = max(sh.delay, f.delays[level])
-	if c := f.caps[level]; c > 0 && (sh.cap == 0 || c < sh.cap) {
+	sh.delay = max(sh.delay, f.levels[level].LatencyMicros*1000)
+	if c := f.levels[level].HostGBps; c > 0 && (sh.cap == 0 || c < sh.cap) {
 		sh.cap, sh.capAt = c, int8(level)
 	}
 }

@@ -107,7 +107,7 @@ func (c *Contention) costNow(m *member) Cost {
 		}
 	}
 	if t := m.load.timeOf(bw); worst >= 0 && t > m.load.Idle.Nanos {
-		return Cost{t, c.fabric.levelOfDomain(worst)}
+		return Cost{t, int8(c.fabric.cluster.Domains[worst].Level)}
 	}
 	return m.load.Idle
 }
