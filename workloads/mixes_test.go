@@ -121,10 +121,7 @@ func TestDeepLearningStatistics(t *testing.T) {
 
 func TestPretrainingFollowsKalos(t *testing.T) {
 	const n = 16 * blockJobs
-	jobs, err := Synthetic{Mix: "pretraining", Jobs: n, Load: 1, ClusterGPUs: 2048, Seed: 1}.Generate()
-	if err != nil {
-		t.Fatal(err)
-	}
+	jobs := generate(t, Synthetic{Mix: "pretraining", Jobs: n, Load: 1, ClusterGPUs: 2048, Seed: 1})
 	var gpus, seconds, short, work, large float64
 	for i := range jobs {
 		g, s := float64(jobs[i].GPUs), float64(jobs[i].Duration)/1e9

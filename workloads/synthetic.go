@@ -26,15 +26,13 @@ type Synthetic struct {
 	NodeGPUs    int64   // whole GPUs of a node, see Shape; 0 means DefaultNodeGPUs
 	Seed        uint64
 	StartHour   int // hour of the day at time zero, 0 to 23
-	// SharePodSets gives jobs of one size the same PodSets slice, which halves their memory. The
-	// caller clones it before changing a single job.
-	SharePodSets bool
 }
 
 // MaxSyntheticJobs bounds the jobs of a synthetic workload.
 const MaxSyntheticJobs = 10_000_000
 
-// Generate returns the jobs in submission order, with IDs from j-000001 and rows from 1.
+// Stream yields the jobs in submission order, with IDs from j-000001 and rows from 1. A job is valid
+// until the next one is yielded. Jobs of one size share their PodSets, so clone those before a change.
 //
 // Arrivals are a diurnal Poisson process conditioned on the number of jobs. Exponential gaps are
 // scaled to the span that gives exactly Load, to the millisecond, and mapped through the inverse
@@ -42,19 +40,6 @@ const MaxSyntheticJobs = 10_000_000
 // that bound and keeps its GPU-time.
 //
 // It fails if a field is out of range or the span would exceed MaxTime.
-func (s Synthetic) Generate() ([]Job, error) {
-	stream, err := s.Stream()
-	if err != nil {
-		return nil, err
-	}
-	jobs := make([]Job, 0, s.Jobs)
-	for j := range stream {
-		jobs = append(jobs, *j)
-	}
-	return jobs, nil
-}
-
-// Stream is Generate in constant memory. A job is valid until the next one is yielded.
 func (s Synthetic) Stream() (iter.Seq[*Job], error) {
 	if err := s.check(); err != nil {
 		return nil, err
@@ -69,7 +54,7 @@ func (s Synthetic) Stream() (iter.Seq[*Job], error) {
 		shapes, arrive := map[int32][]PodSet{}, s.arrivals(span)
 		for i, d := range s.draws(m) {
 			j = s.job(m, d, i)
-			if j.Submit, j.PodSets = arrive(i), shapes[j.GPUs]; j.PodSets == nil || !s.SharePodSets {
+			if j.Submit, j.PodSets = arrive(i), shapes[j.GPUs]; j.PodSets == nil {
 				j.PodSets = Shape(j.GPUs, s.NodeGPUs, PerGPU())
 				shapes[j.GPUs] = j.PodSets
 			}

@@ -15,9 +15,13 @@ import (
 
 func generate(t *testing.T, s Synthetic) []Job {
 	t.Helper()
-	jobs, err := s.Generate()
+	stream, err := s.Stream()
 	if err != nil {
 		t.Fatal(err)
+	}
+	var jobs []Job
+	for j := range stream {
+		jobs = append(jobs, *j)
 	}
 	if len(jobs) != s.Jobs {
 		t.Fatalf("%d jobs, want %d", len(jobs), s.Jobs)
@@ -335,10 +339,10 @@ func TestGenerateRefuses(t *testing.T) {
 	for _, c := range cases {
 		s := llm(100)
 		c.change(&s)
-		jobs, err := s.Generate()
+		_, err := s.Stream()
 		var field *FieldError
-		if jobs != nil || !errors.As(err, &field) {
-			t.Errorf("%s %q: %d jobs, %v", c.field, c.problem, len(jobs), err)
+		if !errors.As(err, &field) {
+			t.Errorf("%s %q: %v", c.field, c.problem, err)
 			continue
 		}
 		if field.Field != c.field || !strings.Contains(field.Problem, c.problem) {
@@ -350,8 +354,11 @@ func TestGenerateRefuses(t *testing.T) {
 func BenchmarkGenerate(b *testing.B) {
 	s := llm(10_000)
 	for b.Loop() {
-		if _, err := s.Generate(); err != nil {
+		stream, err := s.Stream()
+		if err != nil {
 			b.Fatal(err)
+		}
+		for range stream {
 		}
 	}
 }

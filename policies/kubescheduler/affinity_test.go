@@ -177,11 +177,11 @@ func (w *watched) termScores(v sim.View, pod int32, found []int32) []int64 {
 	plugins.NormalizeSpread(spread)
 	plugins.NormalizePreference(prefer)
 	for i := range total {
-		total[i] = w.profile.Weights[plugins.InterPodAffinity]*affinity[i] + w.profile.Weights[plugins.NodeAffinity]*prefer[i]
+		total[i] = w.Profile.Weights[plugins.InterPodAffinity]*affinity[i] + w.Profile.Weights[plugins.NodeAffinity]*prefer[i]
 		if soft {
-			total[i] += w.profile.Weights[plugins.PodTopologySpread] * spread[i]
+			total[i] += w.Profile.Weights[plugins.PodTopologySpread] * spread[i]
 		}
-		total[i] += w.profile.Weights[plugins.ImageLocality] * w.imageScore(v, pod, found[i])
+		total[i] += w.Profile.Weights[plugins.ImageLocality] * w.imageScore(v, pod, found[i])
 	}
 	return total
 }

@@ -9,7 +9,7 @@ import (
 )
 
 func profileOf(given map[string]string) *plugins.Profile {
-	return NewPolicy("per-pod", given).Binder.(*binder).profile
+	return NewPolicy("per-pod", given).Binder.(*binder).Profile
 }
 
 func TestCustomProfile(t *testing.T) {

@@ -49,7 +49,7 @@ func (w *watched) Cycle(tx *sim.Tx) bool {
 func (w *watched) scan(v sim.View, pod int32) (best int32, start int) {
 	n := len(w.order)
 	enough := n
-	if w.sampling && n >= 100 {
+	if !w.NoSampling && n >= 100 {
 		enough = max(100, n*max(5, 50-n/125)/100)
 	}
 	var found []int32
@@ -69,7 +69,7 @@ func (w *watched) scan(v sim.View, pod int32) (best int32, start int) {
 		}
 		return -1, w.start
 	}
-	if enough == n && !w.randomTies {
+	if enough == n && !w.RandomTies {
 		at = w.start
 	}
 	return w.bestOf(v, pod, found), at
@@ -101,14 +101,14 @@ func (w *watched) bestOf(v sim.View, pod int32, found []int32) int32 {
 	terms := w.termScores(v, pod, found)
 	best, highest := int32(-1), int64(-1)
 	for i, n := range found {
-		score := w.score(v, pod, n) + w.profile.Weights[plugins.TaintToleration]*soft[i] + terms[i]
-		if w.customScore != nil {
-			score = w.customScore(v, pod, n)
+		score := w.score(v, pod, n) + w.Profile.Weights[plugins.TaintToleration]*soft[i] + terms[i]
+		if w.Score != nil {
+			score = w.Score(v, pod, n)
 		}
 		better := best < 0 || score > highest
 		if best >= 0 && score == highest {
 			better = n < best
-			if w.randomTies {
+			if w.RandomTies {
 				better = tieBreakOf(v, pod, n) < tieBreakOf(v, pod, best)
 			}
 		}
@@ -135,7 +135,7 @@ func (w *watched) score(v sim.View, pod, node int32) int64 {
 		}
 	}
 	d := plugins.NewDemand(*v.PodRequest(v.SetOf(pod)))
-	return w.profile.Resources(&d, &l)
+	return w.Profile.Resources(&d, &l)
 }
 
 // mixedCluster has some of everything: sizes, models, taints, zones, nodes without GPUs.
@@ -317,7 +317,7 @@ func TestCustomScoreAgainstScan(t *testing.T) {
 			jobs := mixedJobs(r, c, 30, i%2 == 0)
 			withTerms(r, jobs[:15])
 			policy := NewPolicy("per-pod", settings)
-			policy.Binder.(*binder).customScore = score
+			policy.Binder.(*binder).Score = score
 			if w := watchPolicy(t, c, jobs, policy); w.decisions < 12 {
 				t.Errorf("%d nodes %v: only %d decisions", nodes, settings, w.decisions)
 			}

@@ -110,7 +110,7 @@ func drawMix(p decode.Path, given *file.SyntheticJobs, period int64, seed uint64
 		return nil
 	}
 	mix := workloads.Synthetic{
-		Mix: given.Mix, Jobs: given.Jobs, Load: given.Load, StartHour: given.StartHour, SharePodSets: true,
+		Mix: given.Mix, Jobs: given.Jobs, Load: given.Load, StartHour: given.StartHour,
 		ClusterGPUs: loadGPUs(given.Shares, cluster), NodeGPUs: cluster.NodeGPUs, Seed: seed,
 	}
 

@@ -32,6 +32,9 @@ func (f *Fleet) candidate(w *PodRequest, node, score int32) Candidate {
 	return Candidate{node, int64(score), Raw{TaintToleration: l.taints, NodeAffinity: l.preference}}
 }
 
+// Classes returns the number of node classes, for tests of growth. Each nominated node counts as one.
+func (f *Fleet) Classes() int { return len(f.groups.Live()) + len(f.nominated) }
+
 // Rank prepares BestAmong for a pod. It is valid until the next Sync, First or sample.
 func (f *Fleet) Rank(w *PodRequest) {
 	slices.SortStableFunc(f.listFeasible(w), func(a, b feasibleClass) int { return int(b.score - a.score) })
