@@ -60,7 +60,7 @@ func besideKubernetes(rows ...metrics.Run) *Finding {
 // pinConclusion compares the sentences of a finding with a golden file.
 func pinConclusion(t *testing.T, name string, f *Finding) {
 	t.Helper()
-	reporttest.Golden(t, name+".golden", strings.Join(Brief(f).Conclusion(), "\n")+"\n")
+	reporttest.Golden(t, name+".golden", strings.Join(conclusionOf(f), "\n")+"\n")
 }
 
 func TestAWhatIfNeverLeads(t *testing.T) {
@@ -348,4 +348,8 @@ func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
 			t.Errorf("with fair share %v: %d are advised", hasFairShare, len(got))
 		}
 	}
+}
+
+func conclusionOf(f *Finding) []string {
+	return (&answer.Answer{Brief: Brief(f)}).Conclusion(answer.Text, nil)
 }

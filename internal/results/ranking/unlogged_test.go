@@ -22,9 +22,9 @@ func TestMissingTimeLimitsQualifyTheConclusion(t *testing.T) {
 		a.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "2d"}}
 		b.Runs[0].Setup = &metrics.Setup{Estimates: &metrics.Estimates{WithoutLimit: c.withoutLimit, DefaultTime: "1d", Actual: c.actual}}
 		f := Rank([]Candidate{a, b})
-		isOnScreen := strings.HasPrefix(Brief(f).Conclusion()[0], c.want) || Notes(f).Has(NoTimeLimits)
+		isOnScreen := strings.HasPrefix(conclusionOf(f)[0], c.want) || Notes(f).Has(NoTimeLimits)
 		if !isOnScreen || !strings.Contains(f.Sentences[0], c.want) {
-			t.Errorf("%+v: %q, and at length %q", c, Brief(f).Conclusion(), f.Sentences[0])
+			t.Errorf("%+v: %q, and at length %q", c, conclusionOf(f), f.Sentences[0])
 		}
 	}
 }
