@@ -25,9 +25,19 @@ func NewClusterSettings(stated []string) []string {
 	if listsJobs {
 		mix = "workload.synthetic=null"
 	}
+	settings := []string{"timing=kubernetes", "ties=random", "notice=" + operator}
+
+	given := &Changes{}
+	for _, setting := range stated {
+		path, value, _ := strings.Cut(setting, "=")
+		given.Set("--set", path, value)
+	}
+	if given.needsDefaultTimeout() {
+		settings = append(settings, "waitForPodsReady={}")
+	}
+
 	const policy = "assumedPolicy=gang-topology" // scripts read the runs by position, so the list keeps its order
-	settings := []string{"timing=kubernetes", "ties=random", "notice=" + operator, "waitForPodsReady={}", policy, mix}
-	return append(settings, stated...)
+	return slices.Concat(settings, []string{policy, mix}, stated)
 }
 
 // StateDemand rewrites the mix of a scenario with NewClusterSettings in GPUs, so that no change of the nodes changes the jobs.

@@ -80,3 +80,11 @@ func TestADefaultThatInitDeclinesDoesNotComeBack(t *testing.T) {
 		t.Errorf("infer = %t, want it left out, so that a log can complete the scenario", *f.Infer)
 	}
 }
+
+func TestANewClusterHasTheDefaultTimeoutOfItsKueue(t *testing.T) {
+	for version, want := range map[string]bool{"0.17": false, "0.19": true} {
+		if got := newCluster(t, "2x2x8", "kueue='"+version+"'").WaitForPodsReady != nil; got != want {
+			t.Errorf("Kueue %s: has waitForPodsReady = %t, want %t", version, got, want)
+		}
+	}
+}

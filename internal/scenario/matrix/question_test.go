@@ -19,3 +19,12 @@ func TestWhatIfsAndTodayComeTogether(t *testing.T) {
 		}
 	}
 }
+
+func TestInferIsNoAxis(t *testing.T) {
+	const head = "apiVersion: gangplan/v1\nkind: Study\nscenario: {cluster: {synthetic: {hosts: 1, gpus: 8}}, workload: {trace: jobs.csv}}\n"
+	for axis, isValid := range map[string]bool{"infer: [true, false]": false, "packing: [true, false]": true} {
+		if _, err := ParseStudy("study.yaml", []byte(head+"matrix: {"+axis+"}"), t.TempDir(), nil); (err == nil) != isValid {
+			t.Errorf("%s: error = %v, want valid = %t", axis, err, isValid)
+		}
+	}
+}
