@@ -114,10 +114,10 @@ var libraries = []library{
 	{prefix: "github.com/olekukonko/tablewriter", users: []string{"internal/format/tableprint"}},
 
 	{prefix: "github.com/cockroachdb/datadriven", anyTests: true},
-	{prefix: "github.com/google/go-cmp", anyTests: true},
+	{prefix: "github.com/google/go-cmp", users: []string{"internal/dev/reporttest"}, anyTests: true},
 	{prefix: "github.com/rogpeppe/go-internal", anyTests: true},
 	{prefix: "pgregory.net/rapid", users: []string{"internal/dev/seeded"}, anyTests: true},
-	{prefix: "k8s.io/apimachinery", users: []string{"internal/kube", "internal/scenario/file", "internal/study/kueuescript"}},
+	{prefix: "k8s.io/apimachinery", users: []string{"internal/kube", "internal/scenario/file", "internal/study/kueuescript", "internal/verify"}},
 	{prefix: "github.com/santhosh-tekuri/jsonschema", anyTests: true},
 	{prefix: "k8s.io/api", anyTests: true},
 	{prefix: "sigs.k8s.io/yaml", anyTests: true},
