@@ -106,7 +106,8 @@ func TestCommandsAgreeOnToday(t *testing.T) {
 		var digests []string
 		for _, command := range todaysCommands {
 			out := unusedName("out")
-			result := resultOf(t, command.line+" "+c.input+" --price 7.77 --out "+out)
+			// size exits with 1 where the stated waits match too poorly for a purchase.
+			result := string(answerOf[json.RawMessage](t, command.line+" "+c.input+" --price 7.77 --out "+out))
 			path := command.p95
 			isAdvised := strings.HasPrefix(command.line, "advise")
 			priced := result

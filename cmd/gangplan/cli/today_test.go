@@ -302,17 +302,24 @@ func TestEveryCommandNamesTheSameToday(t *testing.T) {
 			plan, _ := gangplan(t, exitOK, strings.Fields("plan "+input+flags+" --target p95<=30d -o json")...)
 			advice := resultOf(t, "advise "+input+flags+" --runs 12")
 
+			if got := valueAt(t, run, "today/source"); got != strconv.Quote(want[1]) {
+				t.Errorf("%q: the source is %s, want %s", flags, got, want[1])
+			}
+			if a, b := valueAt(t, run, "today/source"), valueAt(t, sweep, "today/source"); a != b {
+				t.Errorf("%q: the source is %s in run, and %s in sweep", flags, a, b)
+			}
+
+			// Where nothing shows the scheduler, run also answers for Kubernetes, and its key today follows its headline.
+			if want[1] == "assumed" {
+				run = resultOf(t, "run "+input+" --policy backfill --steps --replays 1")
+			}
 			named := []string{valueAt(t, run, "today/policy"), valueAt(t, sweep, "today/policy"), valueAt(t, advice, "policy"), valueAt(t, plan, "input/policy")}
 			if got := strings.Join(named, ""); got != strings.Repeat(strconv.Quote(want[0]), len(named)) {
 				t.Errorf("%q: run, sweep, advise and plan name %s, want %s", flags, named, want[0])
 			}
-			for _, key := range []string{"today/source", "today/metrics/delay.work_seconds"} {
-				if a, b := valueAt(t, run, key), valueAt(t, sweep, key); a != b {
-					t.Errorf("%q: %s is %s in run, and %s in sweep", flags, key, a, b)
-				}
-			}
-			if got := valueAt(t, run, "today/source"); got != strconv.Quote(want[1]) {
-				t.Errorf("%q: the source is %s, want %s", flags, got, want[1])
+			const delay = "today/metrics/delay.work_seconds"
+			if a, b := valueAt(t, run, delay), valueAt(t, sweep, delay); a != b {
+				t.Errorf("%q: today's work delay is %s in run, and %s in sweep", flags, a, b)
 			}
 		}
 	})
