@@ -145,7 +145,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"backtest " + month + " --quotas llm=48,speech=16,vision=32 --set scale.quotas=proportional --out today", []string{"Good match"}},
 		{"advise today/scenario.yaml --forbid packing --out advice", []string{"queues borrow", "cannot be fully undone"}},
 		{"size advice/scenario.yaml" + target, []string{"With the advised changes", "the p95 wait was 18h", "without this scenario's changes"}},
-		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --headroom 200%" + target, []string{"quotas must grow"}},
+		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --set scale.quotas=fixed --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"because it has only 2 jobs"}},
 		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit.", "at a limit of 16 GPUs"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target"}},
