@@ -35,6 +35,14 @@ const (
 
 // choose searches the supplies and pools whose speed and price are known, and the others only if those fail.
 func (s *search) choose(today *Point) (*chooser, error) {
+	// Work that today's cluster leaves undone may be the fault of its pools. finishesLess needs the largest size to tell.
+	leavesWork := slices.ContainsFunc(today.Seeds, func(s Seed) bool { return s.lost > 0 || s.putOff > 0 })
+	if s.q.rents && leavesWork {
+		if err := s.visit(len(s.points) - 1); err != nil {
+			return nil, err
+		}
+	}
+
 	strict, err := s.chooseAmong(today, true)
 	if err != nil || strict.cheapest(anyCandidate) != nil {
 		return strict, err
