@@ -124,6 +124,24 @@ func (s site) leastCost(t *testing.T, bound float64) float64 {
 	return least
 }
 
+// settledForSize lets the quotas of a scenario follow its nodes, as package site does before any command asks for a size.
+func settledForSize(t *testing.T, text string) *study.Evaluator {
+	t.Helper()
+	e := &study.Evaluator{Base: parse(t, text)}
+	given, _, err := e.Resolve(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if !QuotasShouldFollow(given) {
+		return e
+	}
+	f, err := record.With(e.Base, "scale.quotas", "proportional")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return e.On(f)
+}
+
 // choiceOf searches the default range, and returns the words and the whole cost of the choice.
 func choiceOf(t *testing.T, scenario, target string) (f *PolicyResult, words string, perHour float64) {
 	t.Helper()
@@ -131,7 +149,7 @@ func choiceOf(t *testing.T, scenario, target string) (f *PolicyResult, words str
 	if err != nil {
 		t.Fatal(err)
 	}
-	q, err := Ask(nil, &study.Evaluator{Base: parse(t, scenario)}, targets)
+	q, err := Ask(nil, settledForSize(t, scenario), targets)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -285,6 +303,18 @@ policies: [gang]
 	f, words, _ := choiceOf(t, withOffer, "max<=15m")
 	if words != "buy 1 node of deal, to own 3, and rent none" || !f.Choice.growsQuotas || !f.Mix.lowersQuotas {
 		t.Errorf("with an offer: %q", f.Sentences)
+	}
+}
+
+// Today's cluster meets the target, so the search for a size has no reason to try a larger one.
+func TestAPoolThatLosesJobsIsNotTheCheapest(t *testing.T) {
+	_, words, _ := choiceOf(t, `cluster: {synthetic: {hosts: 4, gpus: 8}}
+rented: [{name: spot, max: 16, gpus: 8, nodeHour: 1, stock: [{at: 12h10m, nodes: 0}, {at: 12h20m, nodes: 16}]}]
+prices: {nodeHour: {default: 12}}
+workload: {jobs: [{id: j, count: 30, submitEvery: 1h, gpus: 8, duration: 570m, backoffLimit: 0}]}
+policies: [gang]`, "max<=30m")
+	if words != "own 10 nodes (6 more than today) and rent none" {
+		t.Error(words)
 	}
 }
 
