@@ -14,7 +14,7 @@ const ampleNodes = 100
 
 const ampleRackHosts = 4
 
-// amplePool has nodes like the first of a randomScenario.
+// amplePool has nodes of the GPU model of the first node of a randomScenario.
 func amplePool(seed uint64) object {
 	pool := randomPools(seed)[0]
 	pool["max"], pool["gpus"], pool["rackHosts"] = ampleNodes, 8, ampleRackHosts
@@ -95,8 +95,16 @@ func strandedByPool(t *testing.T, s object, run metrics.Run) float64 {
 	}
 	nodes := slices.Clone(nodesOf(s))
 	events, _ := s["events"].([]object)
+
+	// Rented nodes are like the last owned node of their model. Late nodes of another kind would change them, and so the whole run.
+	var like object
+	for _, node := range nodes {
+		if node["gpuModel"] == nodes[0]["gpuModel"] {
+			like = node
+		}
+	}
 	for i := range ampleNodes {
-		node := maps.Clone(nodes[0])
+		node := maps.Clone(like)
 		node["name"], node["rack"] = fmt.Sprint("late", i), fmt.Sprint("late-rack", i/ampleRackHosts)
 		nodes = append(nodes, node)
 		events = append(events, object{"at": "5d", "do": "add", "node": node["name"]})
