@@ -52,7 +52,7 @@ func TestEveryFormatHasTheFiguresOfTheBrief(t *testing.T) {
 			}
 
 			// Markdown has the cells in the form that is easiest to take apart.
-			table := quotedTable(in("markdown"))
+			table := openingTable(in("markdown"))
 			if len(table.Rows) != c.rows {
 				t.Fatalf("rows = %q, want %d", table.Rows, c.rows)
 			}
@@ -72,12 +72,15 @@ func TestEveryFormatHasTheFiguresOfTheBrief(t *testing.T) {
 	}
 }
 
-// quotedTable returns the simulated rows with which Markdown opens.
-func quotedTable(markdown string) (g tableprint.Grid) {
+// openingTable returns the simulated rows of the first table in Markdown, which is that of the brief.
+func openingTable(markdown string) (g tableprint.Grid) {
 	for line := range strings.Lines(markdown) {
-		cells := lists.Map(strings.Split(strings.Trim(line, "> \n"), "|"), strings.TrimSpace)
+		cells := lists.Map(strings.Split(line, "|"), strings.TrimSpace)
+		isRow := strings.HasPrefix(line, "|")
 		switch {
-		case !strings.HasPrefix(line, "> |") || cells[1] == "recorded":
+		case !isRow && g.Header != nil:
+			return g
+		case !isRow || cells[1] == "your log":
 		case g.Header == nil:
 			g.Header = cells[1 : len(cells)-1]
 		case cells[1] == ":--":
@@ -143,7 +146,10 @@ func meansOfDocument(t *testing.T, printed string) (runs []map[string]float64) {
 	return runs
 }
 
-// meansOfCSV reads only the last columns, since the released ones keep their positions.
+// columnsAfterMeans counts those that CSV and Parquet gained later: idle_gpu_hours.
+const columnsAfterMeans = 1
+
+// meansOfCSV finds the means by their positions, since released columns keep those.
 func meansOfCSV(t *testing.T, printed string) (runs []map[string]float64) {
 	t.Helper()
 	records, err := csv.NewReader(strings.NewReader(printed)).ReadAll()
@@ -151,7 +157,7 @@ func meansOfCSV(t *testing.T, printed string) (runs []map[string]float64) {
 		t.Fatal(err)
 	}
 
-	header := records[0]
+	header := records[0][:len(records[0])-columnsAfterMeans]
 	for _, record := range records[1:] {
 		means := map[string]float64{}
 		for k := len(header) - len(ranking.MeanColumns); k < len(header); k++ {
@@ -175,6 +181,7 @@ func meansOfParquet(t *testing.T, path string) (runs []map[string]float64) {
 	}
 
 	columns := table.Columns()
+	columns = columns[:len(columns)-columnsAfterMeans]
 	for row := range table.Rows() {
 		means := map[string]float64{}
 		for k := len(columns) - len(ranking.MeanColumns); k < len(columns); k++ {
