@@ -26,7 +26,7 @@ var findingCases = []struct{ line, codes string }{
 	{"run -f clocks.yaml", "mixed-clocks"},
 	{"run -f twelve.yaml", "chance"},
 	{"run -f gangs.yaml", "untested-tie"},
-	{"run -f quotas.yaml", "ignored-quotas"},
+	{"run -f unenforced.yaml", "ignored-quotas"},
 	{"run -f profiles.yaml", "packing"},
 	{"run -f rented.yaml", "quotas-exclude-pool"},
 	{"run -f rushed.yaml", "log-exceeds-cluster"},
@@ -52,7 +52,7 @@ var findingCases = []struct{ line, codes string }{
 	{"advise -f lent.yaml", "discarded-work"},
 	{"advise -f lent.yaml --set until=149d --set workload.trace=service.yaml", "unranked"},
 	{"backtest tail.csv --nodes 2x8 --policy kueue", "poor-tail"},
-	{"backtest capped.csv --nodes 3x8 --policy kueue", "peak-quotas"},
+	{"backtest -f capped.yaml", "peak-quotas"},
 	{"size peaks.csv --nodes 2x8 --policy backfill --target p90<=1s --set scale.demand=2", "other-peaks"},
 	{"plan peaks.csv --nodes 2x8 --target p90<=1s --set scale.demand=2", "other-peaks"},
 	{"plan sites.csv --nodes 2x8", "several-clusters decisive-column unknown-gpu-types"},
@@ -62,7 +62,7 @@ var findingCases = []struct{ line, codes string }{
 	{"sweep over.csv --nodes 2x8 --vary nodes=2,6", "overloaded"},
 	{"sweep calm.csv --nodes 2x8 --vary policy=backfill --vary policies[backfill].estimates=requested,actual", "no-time-limits"},
 	{"sweep -f failing.yaml --vary failures.meanUptime=1h,90d", "lost-from-start"},
-	{`size -f failing.yaml --target p95<=30m --set workload.jobs=[{"id":"p","gpus":8,"duration":"1h"}]`, "project"},
+	{`size -f failing.yaml --target p95<=30m --set workload.jobs=[{"id":"p","count":2,"gpus":8,"duration":"20h"}]`, "project"},
 	{`size -f calm.yaml --target p50<=30m --set workload.jobs=[{"id":"p","count":9,"gpus":8,"duration":"1h"}]`, "added-jobs-wait"},
 	{"compare fast slow", "other-reference"},
 	{"compare a100 h100", "equally-fast"},
@@ -82,11 +82,11 @@ var findingCases = []struct{ line, codes string }{
 	{"size teams.csv --nodes 2x8 --policy kueue --target p95<=30m", "queues-pooled"},
 	{"size -f poor.yaml --target p95<=30m", "poor-match unexplained-waits"},
 	{"size -f failing.yaml --target p95<=30m --set replays=1", "random-failures failure-model"},
-	{"size -f long.yaml --target p95<=30m --set workload.trace.window.to=90d --vary cluster.synthetic.hosts=2,3", "late-work"},
+	{"size -f long.yaml --target p95<=30m --set infer=false --set workload.trace.window.to=90d --vary cluster.synthetic.hosts=2,3", "late-work"},
 	{"size -f rising.yaml --target p50<=20h --headroom 0 --vary cluster.synthetic.hosts=1,2", "rising-load"},
 	{"size -f over.yaml --target p95<=90h --vary cluster.synthetic.hosts=2,3", "only-overloaded"},
 	{"size -f unfit.yaml --target p50<=30m --vary cluster.synthetic.hosts=2,3", "undone-work"},
-	{"size -f quotas.yaml --policy per-pod --target p95<=30m", "ignored-settings"},
+	{"size -f unenforced.yaml --policy per-pod --target p95<=30m", "ignored-settings"},
 	{"size -f gangs.yaml --policy per-pod --target p95<=9h", "partial-gang"},
 	{"size -f gangs.yaml --policy per-pod --set timing=kubernetes --target p95<=9h", "deadlock"},
 	{"size -f poor.yaml --set timing=kubernetes --target p95<=9h", "what-if"},
@@ -95,8 +95,9 @@ var findingCases = []struct{ line, codes string }{
 	{"size -f mix.yaml --set rented[0].gpuModel=h100 --target p95<=30m", "unknown-speed"},
 	{"size -f long.yaml --target p95<=30m --allow-overload", "other-start"},
 	{"size -f late.yaml --target p95<=1m", "unexplained-waits"},
-	{"size -f unfit.yaml --target utilisation>=0.3 --vary nodes=2,8", "only-unfit"},
+	{"size -f large.yaml --target utilisation>=0.3 --vary nodes=2,8", "only-unfit"},
 	{"size -f quotas.yaml --policy kueue --target p95<=90h --headroom 100%", "quotas-must-grow"},
+	{"size -f quotas.yaml --policy kueue --target p95<=30m", "quotas-must-grow waits-for-quota"},
 	{"size -f calm.yaml --target p95<=30m --vary scale.load=1,9,2", "not-monotone"},
 	{"plan -f mix.yaml", "other-hardware"},
 	{"plan -f mix.yaml --set rented[0].gpuModel=h100", "unknown-speed"},
@@ -149,6 +150,7 @@ func inFolderWithDoubts(t *testing.T) {
 		{"over", 80, "", "9000,8", ""},
 		{"long", 80, "", "200000,1", ""},
 		{"unfit", 80, "", "3000,4", "big,9000,600,64\n"},
+		{"large", 80, "", "3000,4", "big,9000,6000,64\n"}, // too much work for an outlier
 		{"clocks", 12, "", "3000,4", "unix,1700000000,600,1\n"},
 		{"teams", 100, ",queue", "3000,8,a", "other,9000,600,1,b\n"},
 		{"sites", 80, ",cluster,pool,gpu_type", "3000,4,east,a,h100", "far,9000,600,1,west,b,v100\n"},
@@ -189,7 +191,7 @@ func inFolderWithDoubts(t *testing.T) {
 	write(t, "cpus.yaml", "apiVersion: gangplan/v1\nkind: Scenario\npolicies: [gang]\n"+
 		"cluster: {nodes: [{name: g, gpus: 8}, {name: c, gpus: 0, cpu: 500}]}\n"+
 		"workload: {jobs: [{id: g, gpus: 8, duration: 1h}, {id: c, count: 2, pods: 1, gpusPerPod: 0, cpuPerPod: 400, duration: 1h}]}")
-	scenario("twelve", "trace: twelve.csv", "policies: [gang, per-pod]")
+	scenario("twelve", "trace: twelve.csv", "policies: [gang, per-pod]\ninfer: false")
 	scenario("failing", "trace: calm.csv", "policies: [gang]\nfailures: {meanUptime: 2d, meanRepair: 10m}")
 	scenario("starved", "jobs: [{id: s, count: 250, submitEvery: 1h, gpus: 4, duration: 150m}, "+
 		"{id: big, submit: 90m, gpus: 16, duration: 1h}]", "policies: [gang]")
@@ -197,6 +199,8 @@ func inFolderWithDoubts(t *testing.T) {
 		"{id: late, count: 125, submit: 750h, submitEvery: 2h, gpus: 8, duration: 5h}]", "policies: [gang]")
 	const quotas = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n"
 	scenario("quotas", "trace: teams.csv", quotas+"policies: [kueue, per-pod]")
+	scenario("unenforced", "trace: teams.csv", quotas+"policies: [kueue, per-pod]\ninfer: false")
+	scenario("capped", "trace: capped.csv", quotas+"policies: [kueue]\nfacts: [{code: peak-quotas}]")
 	scenario("rented", "trace: teams.csv", quotas+"policies: [kueue]\nrented: [{name: cloud, max: 2, gpus: 8, nodeHour: 18}]")
 	scenario("rivals", "jobs: [{id: x, queue: a, gpus: 16, duration: 1h}, {id: y, queue: b, priority: 2, gpus: 16, duration: 1h}]",
 		"queues: [{name: a, cohort: c, quota: {gpu: 8}}, {name: b, cohort: c, quota: {gpu: 8}}]\npolicies: [kueue]")
@@ -348,6 +352,8 @@ var statedOtherwise = map[notice.Code]string{
 	notice.UnexplainedWaits: "% unexplained",
 	"unknown-limits":        "nobody has stated their limits",
 	notice.QueuesPooled:     "nobody has stated their limits",
+	"quotas-must-grow":      "With the new nodes, raise the quota of a to 16 GPUs",
+	"waits-for-quota":       "jobs wait mostly for quota, so borrowing may save some of these nodes",
 }
 
 // statesNote looks for a note's fact or short text, however a format wraps and escapes it.
