@@ -10,10 +10,11 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
-// readNodes imports the schedulable nodes.
+// readNodes imports the schedulable nodes. It keeps the domains of the others too, since a remedy may be to bring one back.
 func (im *importer) readNodes() error {
 	for i := range im.dump.Nodes {
 		n := &im.dump.Nodes[i]
+		put(&im.paths, n.Name, im.pathOf(n))
 		if n.T.Spec.Unschedulable {
 			im.noticeName(notice.KindNotImported, "nodes-left-out", "node is cordoned (%s): it is left out", "nodes are cordoned (%s): they are left out", n.Name)
 			continue
@@ -44,9 +45,7 @@ func (im *importer) node(n *kube.Item[kube.Node]) file.Node {
 	out := file.Node{Name: n.Name, Labels: labels, NVLinkDomain: nvlinkDomain(labels)}
 	im.supply[n.Name].fill(&out, im.gpu)
 	out.GPUModel = im.supply[n.Name].model
-	if len(im.labels) > 0 {
-		out.Path = im.pathOf(n)
-	}
+	out.Path = im.paths[n.Name]
 	for _, t := range n.T.Spec.Taints {
 		if !strings.HasPrefix(t.Key, conditionTaints) {
 			out.Taints = append(out.Taints, file.Taint{Key: t.Key, Value: t.Value, Effect: t.Effect})
@@ -70,8 +69,10 @@ func (im *importer) pathOf(n *kube.Item[kube.Node]) []string {
 		} else if value == "" && label == awsLayer+"4" && len(path) > 0 { // its network has three layers
 			value = path[len(path)-1]
 		} else if value == "" {
-			im.noticeName(notice.KindGuessed, "nodes-outside-topology", "node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
 			value = "without-label-" + n.Name
+			if im.schedulable(n) {
+				im.noticeName(notice.KindGuessed, "nodes-outside-topology", "node has no label "+label+" (%s): it is alone in its domain of that level", "nodes have no label "+label+" (%s): they are alone in their domains of that level", n.Name)
+			}
 		}
 		path = append(path, value)
 	}

@@ -1,7 +1,7 @@
 package kubernetes
 
 import (
-	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
@@ -61,16 +61,14 @@ func (im *Import) foreignPod(job string, p stuck.Pod, node *topology.Node) momen
 }
 
 func (im *Import) impairedNodes() (nodes []moment.ImpairedNode) {
-	levels := im.Scenario.Config.Cluster.Levels
-	aboveHost := lists.Map(levels[:len(levels)-1], im.labelOf)
 	for _, n := range im.Present.Nodes {
 		if n.Closed == "" && len(n.LostGPUs) == 0 {
 			continue
 		}
 		whole := requestOf(stuck.Pod{Requests: n.Allocatable}).Plus(requestOf(stuck.Pod{Requests: n.LostGPUs}))
 		whole[topology.Pods] = n.Allocatable["pods"]
-		path := lists.Map(aboveHost, func(label string) string { return cmp.Or(n.Labels[label], "without-label-"+n.Name) })
-		nodes = append(nodes, moment.ImpairedNode{Name: n.Name, Path: append(path, n.Name), Whole: whole})
+		path := append(slices.Clone(im.paths[n.Name]), n.Name)
+		nodes = append(nodes, moment.ImpairedNode{Name: n.Name, Path: path, Whole: whole})
 	}
 	return nodes
 }

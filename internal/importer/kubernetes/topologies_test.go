@@ -12,7 +12,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// importPools imports a flavor for each pool, with a Topology of the labels that the pool lists. A node is POOL LABEL=VALUE....
+// importPools imports a flavor for each pool, with a Topology of the labels that the pool lists. A node is POOL LABEL=VALUE...,
+// and may end with "cordoned".
 func importPools(t *testing.T, pools []string, nodes ...string) *Import {
 	t.Helper()
 	var objects, quotas []string
@@ -27,9 +28,10 @@ func importPools(t *testing.T, pools []string, nodes ...string) *Import {
 	objects = append(objects, "{apiVersion: kueue.x-k8s.io/v1beta2, kind: ClusterQueue, metadata: {name: q}, spec: {namespaceSelector: {}, "+
 		"resourceGroups: [{coveredResources: [nvidia.com/gpu], flavors: ["+strings.Join(quotas, ", ")+"]}]}}")
 	for i, node := range nodes {
+		node, isCordoned := strings.CutSuffix(node, " cordoned")
 		labels := strings.NewReplacer(" ", ", ", "=", ": ").Replace("pool=" + node)
-		objects = append(objects, fmt.Sprintf("{apiVersion: v1, kind: Node, metadata: {name: n%d, labels: {%s}}, "+
-			"status: {allocatable: {cpu: 96, memory: 900Gi, nvidia.com/gpu: 8}}}", i, labels))
+		objects = append(objects, fmt.Sprintf("{apiVersion: v1, kind: Node, metadata: {name: n%d, labels: {%s}}, spec: {unschedulable: %t}, "+
+			"status: {allocatable: {cpu: 96, memory: 900Gi, nvidia.com/gpu: 8}}}", i, labels, isCordoned))
 	}
 
 	path := filepath.Join(t.TempDir(), "dump.yaml")
@@ -96,5 +98,21 @@ func TestEveryTopologyOfAFlavorCounts(t *testing.T) {
 				t.Errorf("%s: a note says that nodes lack a label, want none", name)
 			}
 		}
+	}
+}
+
+func TestACordonedNodeHasTheDomainsOfItsPeers(t *testing.T) {
+	im := importPools(t, []string{"a leaf " + hostname, "b leaf nvlink " + hostname},
+		"a leaf=l0", "a leaf=l0 cordoned", "b leaf=l1 nvlink=r0", "b leaf=l1 nvlink=r0 cordoned", "b leaf=l1 cordoned")
+
+	var got []string
+	for _, n := range im.impairedNodes() {
+		got = append(got, strings.Join(n.Path, "/"))
+	}
+	if want := []string{"l0/l0/n1", "l1/r0/n3", "l1/without-label-n4/n4"}; !slices.Equal(got, want) {
+		t.Errorf("paths = %q, want %q", got, want)
+	}
+	if im.Scenario.Assumptions.Has("nodes-outside-topology") {
+		t.Error("a note says that a node lacks a label, although the scenario leaves it out")
 	}
 }
