@@ -83,6 +83,9 @@ func TestATargetOnALogTriesNoChangesWithoutSteps(t *testing.T) {
 	if s := sweepInto(t, "out", "log.csv --nodes 4x8 --policy gang --replays 1 --vary nodes=4,5 --target p95<=1h --steps=false"); s.Recommended != nil {
 		t.Error("the sweep has tried changes")
 	}
+	if s := sweepInto(t, "again", "-f out/study.yaml"); s.Recommended != nil {
+		t.Error("the saved study has tried changes")
+	}
 }
 
 func TestAStudyOfALogHasTheCellsOfItsFlags(t *testing.T) {

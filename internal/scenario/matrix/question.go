@@ -46,6 +46,7 @@ func (s *Study) SourceWithQuestion() []byte {
 	add(len(s.Targets) > 0, "targets", quotedList(s.Targets))
 	add(s.AcceptLoad, "acceptLoad", "true")
 	add(s.LeadWithSteps, "leadWithSteps", "true")
+	add(s.KeepSettings, "keepSettings", "true")
 	add(s.TodayBase != nil, "whatIfs", quotedList(s.WhatIfs))
 	add(s.TodayBase != nil, "today", TodayFile)
 	return source
