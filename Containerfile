@@ -1,6 +1,6 @@
 # The image that `gangplan sweep plan -o indexed-job` names; see docs/guides/sweep.md.
 #   docker build -f Containerfile -t gangplan .
-FROM golang:1.26 AS build
+FROM golang:1.27 AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

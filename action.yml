@@ -42,7 +42,7 @@ runs:
   - if: steps.cache.outputs.cache-hit != 'true'
     uses: actions/setup-go@v7
     with:
-      go-version: 1.26.x # go.mod would select the first patch, without the later fixes
+      go-version: 1.27.x # go.mod would select the first patch, without the later fixes
       cache: false
   - if: inputs.package == '' && steps.cache.outputs.cache-hit != 'true'
     name: Build gangplan

@@ -1,7 +1,7 @@
 // This module builds Kueue's manager for .ci/kueue, so that gangplan's own go.mod does not need it.
 module github.com/gangplan/gangplan/ci/kueue-manager
 
-go 1.26.0
+go 1.27.0
 
 tool sigs.k8s.io/kueue/cmd/kueue
 

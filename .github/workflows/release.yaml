@@ -14,7 +14,7 @@ jobs:
       with: {persist-credentials: false}
     - uses: actions/setup-go@v7
       # go.mod would select the first patch of its Go, without the later fixes.
-      with: {go-version: 1.26.x, check-latest: true, cache: false}
+      with: {go-version: 1.27.x, check-latest: true, cache: false}
     - run: make dist
     - run: gh release create "$VERSION" "dist/$VERSION"/* --draft --verify-tag --notes 'CHANGELOG.md says what has changed.'
       env:

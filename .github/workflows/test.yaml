@@ -14,7 +14,7 @@ jobs:
     steps:
     - uses: actions/checkout@v7
     - uses: actions/setup-go@v7
-      with: {go-version: 1.26.x}
+      with: {go-version: 1.27.x}
     - run: make test
     - run: make gofmt lint
   weekly:
@@ -22,7 +22,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 240
     # .ci/run installs Debian's packages as root, and gives Slurm's daemons namespaces of their own.
-    container: {image: 'golang:1.26-bookworm', options: --privileged --init}
+    container: {image: 'golang:1.27-bookworm', options: --privileged --init}
     steps:
     - uses: actions/checkout@v7
       with: {persist-credentials: false}
@@ -41,5 +41,5 @@ jobs:
     - uses: actions/checkout@v7
     # govulncheck also judges the standard library, so it needs the latest patch of Go.
     - uses: actions/setup-go@v7
-      with: {go-version: 1.26.x, check-latest: true}
+      with: {go-version: 1.27.x, check-latest: true}
     - run: make vulncheck

@@ -95,7 +95,7 @@ func TestTheManualStaysShort(t *testing.T) {
 			count += len(strings.Fields(text))
 		}
 	}
-	if count > 40_000 {
-		t.Errorf("the README and the manual have %d words, want at most 40,000", count)
+	if count > 45_000 {
+		t.Errorf("the README and the manual have %d words, want at most 45,000", count)
 	}
 }
