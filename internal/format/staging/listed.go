@@ -56,8 +56,9 @@ func ReadListed(dir, suffix string) (files []File, err error) {
 	return files, nil
 }
 
-// finishListed completes a WriteListed that was killed between its renames. Its stage may hold the only copy of a history,
-// and the next write would prune it. The list leaves first and arrives last, so such a stage has the old and the new one.
+// finishListed completes a WriteListed that was killed between its renames. The next dump must read that history before it
+// writes, and may run on another machine, whose Prune would wait a day. The list leaves first and arrives last, so such a stage has
+// the old and the new one.
 func finishListed(dir string) error {
 	oldLists, _ := fs.Glob(os.DirFS(dir), Prefix+"*/"+oldFiles+"/"+ChecksumFile) // the pattern is valid
 	if oldLists == nil {

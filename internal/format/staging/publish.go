@@ -133,7 +133,18 @@ type File struct {
 // outdated ones as Remove does. After an error, such as a *Conflict, the folder has its earlier files.
 // Old and new files are never there together, and the last of files is there only with all others.
 // A file that already has the content to be written is no conflict.
-func WriteFiles(dir string, files []File, outdated ...string) (err error) {
+func WriteFiles(dir string, files []File, outdated ...string) error {
+	return write(dir, files, outdated, swap)
+}
+
+// WriteEach is WriteFiles for files that are independent of each other, such as baselines. Each new file
+// takes the place of its old one in one step, so a process that is killed leaves one of the two.
+func WriteEach(dir string, files []File, outdated ...string) error {
+	return write(dir, files, outdated, overwrite)
+}
+
+// write checks and stages all files, and then lets publish put them into place.
+func write(dir string, files []File, outdated []string, publish func(stage, dir string, names, outdated []string) error) (err error) {
 	defer Hold()()
 	names := make([]string, len(files))
 	for i, f := range files {
@@ -160,7 +171,7 @@ func WriteFiles(dir string, files []File, outdated ...string) (err error) {
 			return stage.Named(filepath.Join(dir, f.Name), err)
 		}
 	}
-	return swap(stage.Path, dir, names, outdated)
+	return publish(stage.Path, dir, names, outdated)
 }
 
 // newStage makes dir if need be, and replaces its abandoned staging folders by a new one.

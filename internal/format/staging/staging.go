@@ -95,13 +95,21 @@ func removeStale(path string, local bool) error {
 		case errors.Is(err, fs.ErrNotExist) || errors.Is(err, errLocked):
 			return nil
 		case err == nil:
-			return errors.Join(os.RemoveAll(path), held.Close())
+			return errors.Join(discard(path), held.Close())
 		}
 	}
 	if time.Since(newest(path)) < staleAge {
 		return nil
 	}
-	return os.RemoveAll(path)
+	return discard(path)
+}
+
+// discard removes an abandoned stage, which may hold the only copy of a user's files until its swap is settled.
+func discard(stage string) error {
+	if err := settleSwap(stage, filepath.Dir(stage)); err != nil {
+		return err
+	}
+	return os.RemoveAll(stage)
 }
 
 // newest returns the latest modification time in a folder.

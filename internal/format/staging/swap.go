@@ -2,6 +2,7 @@ package staging
 
 import (
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -66,6 +67,45 @@ func swap(stage, dir string, names, outdated []string) error {
 	}
 	removeEmptyFolders(dir, outdated...)
 	return nil
+}
+
+// overwrite renames each file of a stage over that of the same name in dir, and removes the outdated ones last.
+func overwrite(stage, dir string, names, outdated []string) error {
+	if err := move(filepath.Join(stage, newFiles), dir, names); err != nil {
+		return err
+	}
+	return Remove(dir, outdated...)
+}
+
+// settleSwap leaves dir with one whole output if a swap from the stage was killed, so that the stage can go.
+//
+// The swap is finished if the places of all waiting files are free. Otherwise not all old files had left, or the
+// user has restored some, and the swap is undone. Neither way overwrites a file.
+func settleSwap(stage, dir string) error {
+	staged, kept := filepath.Join(stage, newFiles), filepath.Join(stage, oldFiles)
+	left, err := List(kept, "")
+	if err != nil || left == nil {
+		return err
+	}
+	waiting, err := List(staged, "")
+	if err != nil {
+		return err
+	}
+
+	if slices.Equal(absentFrom(dir, waiting), waiting) {
+		return move(staged, dir, waiting)
+	}
+	return move(kept, dir, absentFrom(dir, left))
+}
+
+// absentFrom returns those of the names that dir does not have.
+func absentFrom(dir string, names []string) (absent []string) {
+	for _, name := range names {
+		if _, err := os.Lstat(filepath.Join(dir, name)); errors.Is(err, fs.ErrNotExist) {
+			absent = append(absent, name)
+		}
+	}
+	return absent
 }
 
 // removeEmptyFolders removes the empty folders between dir and the named files.

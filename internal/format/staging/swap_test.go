@@ -112,23 +112,82 @@ func TestADraftArrivesOnlyWithItsOutput(t *testing.T) {
 	}
 }
 
-// A copy of the folder before a rename is what SIGKILL would leave.
-func TestAKilledListedWriteLosesNoFile(t *testing.T) {
-	t.Cleanup(func() { rename = os.Rename })
-	dir := t.TempDir()
-	if err := WriteListed(dir, filesWith("old", "a.txt", "b.txt")); err != nil {
-		t.Fatal(err)
-	}
-	var killed []string
+// killedAtEachRename returns a copy of dir from before each rename of write, which is what SIGKILL would leave.
+func killedAtEachRename(t *testing.T, dir string, write func() error) (killed []string) {
+	t.Helper()
+	defer func() { rename = os.Rename }()
 	rename = func(from, to string) error {
 		copied := t.TempDir()
 		killed = append(killed, copied)
 		return errors.Join(os.CopyFS(copied, os.DirFS(dir)), os.Rename(from, to))
 	}
-	if err := WriteListed(dir, filesWith("new", "a.txt", "b.txt")); err != nil {
+	if err := write(); err != nil || killed == nil {
+		t.Fatalf("%d renames, error = %v", len(killed), err)
+	}
+	return killed
+}
+
+func TestAKilledWriteOfIndependentFilesLeavesEach(t *testing.T) {
+	dir := t.TempDir()
+	if err := WriteEach(dir, filesWith("old", "a.yaml", "b.yaml", "orphan.yaml")); err != nil {
 		t.Fatal(err)
 	}
-	rename = os.Rename
+	killed := killedAtEachRename(t, dir, func() error { return WriteEach(dir, filesWith("new", "a.yaml", "b.yaml"), "orphan.yaml") })
+
+	var got []map[string]string
+	for _, left := range append(killed, dir) {
+		got = append(got, firstLines(t, left))
+	}
+	want := []map[string]string{
+		{"a.yaml": "old", "b.yaml": "old", "orphan.yaml": "old"},
+		{"a.yaml": "new", "b.yaml": "old", "orphan.yaml": "old"},
+		{"a.yaml": "new", "b.yaml": "new"},
+	}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("the folder has %v, want %v", got, want)
+	}
+}
+
+func TestALaterWriteSettlesAKilledSwap(t *testing.T) {
+	dir := t.TempDir()
+	if err := WriteFiles(dir, filesWith("old", "a.yaml", "sub/b.yaml")); err != nil {
+		t.Fatal(err)
+	}
+	killed := killedAtEachRename(t, dir, func() error { return WriteFiles(dir, filesWith("new", "a.yaml", "sub/b.yaml")) })
+
+	for step, content := range []string{"old", "old", "new", "new"} {
+		err := WriteFiles(killed[step], filesWith("other", "c.yaml"))
+		want := map[string]string{"a.yaml": content, "sub/b.yaml": content, "c.yaml": "other"}
+		if got := firstLines(t, killed[step]); err != nil || !maps.Equal(got, want) {
+			t.Errorf("after %d renames: files = %v, error = %v; want %v", step, got, err, want)
+		}
+		if strings.Contains(names(t, killed[step]), Prefix) {
+			t.Errorf("after %d renames: the stage is left", step)
+		}
+	}
+}
+
+func TestSettlingASwapSparesARestoredFile(t *testing.T) {
+	dir := t.TempDir()
+	if err := WriteFiles(dir, filesWith("old", "a.yaml", "b.yaml")); err != nil {
+		t.Fatal(err)
+	}
+	killed := killedAtEachRename(t, dir, func() error { return WriteFiles(dir, filesWith("new", "a.yaml", "b.yaml")) })
+
+	emptied := killed[2]
+	err := errors.Join(create(filepath.Join(emptied, "a.yaml"), []byte("mine")), Prune(emptied, Prefix))
+	want := map[string]string{"a.yaml": "mine", "b.yaml": "old"}
+	if got := firstLines(t, emptied); err != nil || !maps.Equal(got, want) {
+		t.Errorf("files = %v, error = %v; want %v", got, err, want)
+	}
+}
+
+func TestAKilledListedWriteLosesNoFile(t *testing.T) {
+	dir := t.TempDir()
+	if err := WriteListed(dir, filesWith("old", "a.txt", "b.txt")); err != nil {
+		t.Fatal(err)
+	}
+	killed := killedAtEachRename(t, dir, func() error { return WriteListed(dir, filesWith("new", "a.txt", "b.txt")) })
 
 	for step, left := range killed {
 		want := filesWith("new", "a.txt", "b.txt")

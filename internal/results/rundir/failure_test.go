@@ -16,7 +16,7 @@ func staged(t *testing.T, taken ...string) *stage {
 	}
 	t.Cleanup(func() { _ = s.close() })
 	for _, name := range taken {
-		if err := os.MkdirAll(filepath.Join(s.staging.Path, name), 0o777); err != nil {
+		if err := os.MkdirAll(filepath.Join(s.runs, name), 0o777); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -34,7 +34,7 @@ func TestStageRefusesANameTwice(t *testing.T) {
 // A file that cannot be created is named in the error.
 func TestWriteFileNamesTheFile(t *testing.T) {
 	s := staged(t, "gang/summary.json")
-	err := writeFile(filepath.Join(s.staging.Path, "gang", "summary.json"), nil)
+	err := writeFile(filepath.Join(s.runs, "gang", "summary.json"), nil)
 	if err == nil || !strings.Contains(err.Error(), "summary.json") {
 		t.Errorf("error %v", err)
 	}

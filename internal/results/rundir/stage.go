@@ -14,6 +14,7 @@ type stage struct {
 	dir     string // the destination
 	made    bool   // dir did not exist before
 	staging *staging.Folder
+	runs    string // a subfolder of it, so that staging.Prune takes no runs called old and new for a killed swap
 }
 
 func newStage(dir string) (*stage, error) {
@@ -25,6 +26,10 @@ func newStage(dir string) (*stage, error) {
 	}
 	if s.staging, err = staging.New(dir, staging.Prefix); err != nil {
 		return nil, err
+	}
+	s.runs = filepath.Join(s.staging.Path, "runs")
+	if err := os.Mkdir(s.runs, 0o777); err != nil {
+		return nil, errors.Join(s.staging.Named(dir, err), s.close())
 	}
 	return s, nil
 }
@@ -42,8 +47,8 @@ func (s *stage) close() error {
 func (s *stage) publish(names []string) error {
 	for _, name := range names {
 		final := filepath.Join(s.dir, name)
-		err := os.Rename(filepath.Join(s.staging.Path, name), final)
-		if _, gone := os.Lstat(filepath.Join(s.staging.Path, name)); err != nil && gone == nil {
+		err := os.Rename(filepath.Join(s.runs, name), final)
+		if _, gone := os.Lstat(filepath.Join(s.runs, name)); err != nil && gone == nil {
 			err = s.replace(name)
 		}
 		if err != nil {
@@ -62,7 +67,7 @@ func (s *stage) replace(name string) error {
 	var staged []string
 	stale := []string{filepath.Join(name, summaryFile), filepath.Join(name, briefFile)}
 	for _, file := range runFiles(name) {
-		if _, err := os.Lstat(filepath.Join(s.staging.Path, file)); err == nil {
+		if _, err := os.Lstat(filepath.Join(s.runs, file)); err == nil {
 			staged = append(staged, file)
 		} else {
 			stale = append(stale, file)
@@ -71,7 +76,7 @@ func (s *stage) replace(name string) error {
 	if err := staging.Remove(s.dir, stale...); err != nil {
 		return err
 	}
-	return staging.Publish(s.staging.Path, s.dir, staged...)
+	return staging.Publish(s.runs, s.dir, staged...)
 }
 
 // runFiles lists the files that a run in a folder can have, the manifest first, the summary last.

@@ -75,7 +75,7 @@ func Write(dir string, records []Record) (warnings []string, err error) {
 
 // write stages one run.
 func (s *stage) write(name string, r *Record) (warning string, err error) {
-	to := filepath.Join(s.staging.Path, name)
+	to := filepath.Join(s.runs, name)
 	if err := os.Mkdir(to, 0o777); err != nil {
 		return "", err
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
 
-// update rewrites the baselines, all or none.
+// update rewrites the baselines once all scenarios have run. If it is killed, each has its old baseline or its new one.
 func (c *corpus) update(ctx context.Context, o Options) (*gate.Report, error) {
 	var writable []staging.File
 	for _, e := range c.entries {
@@ -40,7 +40,7 @@ func (c *corpus) update(ctx context.Context, o Options) (*gate.Report, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
-	return g, staging.WriteFiles(c.dir, changed, obsolete...)
+	return g, staging.WriteEach(c.dir, changed, obsolete...)
 }
 
 // update reports the changes of a scenario, and returns its files unless they stay as they are.
