@@ -70,8 +70,15 @@ var storedTypes = map[string]reflect.Type{
 
 // This covers the keys that are too rare for any of the stored files.
 func TestEveryKeyThatAReleaseCouldStoreHasAFieldOrAStep(t *testing.T) {
+	inStoredFiles(t, "")
+	expectFieldsForKeys(t, "storable-keys.json")
+	expectFieldsForKeys(t, lastRelease+"/storable-keys.json")
+}
+
+func expectFieldsForKeys(t *testing.T, path string) {
+	t.Helper()
 	var storable map[string]keysByObject
-	if err := json.Unmarshal([]byte(contentOf(t, storedFile(t, "storable-keys.json"))), &storable); err != nil {
+	if err := json.Unmarshal([]byte(contentOf(t, path)), &storable); err != nil {
 		t.Fatal(err)
 	}
 	for name, stored := range storedTypes {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/figure"
@@ -27,13 +28,18 @@ import (
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
-const lastRelease = "0ae297e0"
+// The commits of releases, which name their folders in the archives.
+const (
+	release015  = "0ae297e0" // the last that wrote gangplan/v1alpha1
+	lastRelease = "c667a772"
+)
 
 func TestEveryStoredFileOpens(t *testing.T) {
 	inStoredFiles(t, "")
 	found := map[string]int{}
 	err := filepath.WalkDir(".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() || testing.Short() && !strings.HasPrefix(path, lastRelease) {
+		isRecent := strings.HasPrefix(path, release015) || strings.HasPrefix(path, lastRelease)
+		if err != nil || entry.IsDir() || testing.Short() && !isRecent {
 			return err
 		}
 		kind := kindOfStored(t, path)
@@ -76,6 +82,12 @@ var storedOpeners = map[string]func(t *testing.T, path string){
 	"size.json":     openResult(size.Read),
 	"backtest.json": openResult(backtest.Read),
 	"plan.html":     expectFiguresOfPage,
+
+	staging.ChecksumFile: openDump,
+}
+
+func openDump(t *testing.T, path string) {
+	gangplan(t, exitOK, "cluster", "import", filepath.Dir(path), "--out", t.TempDir())
 }
 
 // openScenario also checks that the upgraded scenario, as gangplan writes it, needs no further upgrade.
@@ -92,7 +104,10 @@ func openScenario(t *testing.T, path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	again, err := file.Parse(path, []byte(strings.Replace(string(upgraded), upgrade.Current, "gangplan/v1alpha1", 1)))
+	if !strings.HasPrefix(path, lastRelease) {
+		upgraded = []byte(strings.Replace(string(upgraded), upgrade.Current, "gangplan/v1alpha1", 1))
+	}
+	again, err := file.Parse(path, upgraded)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +165,7 @@ var notRead = regexp.MustCompile(strings.Join([]string{
 	`^\.demand_shift`,
 	`^\.(quotas|error_without_quotas)`, // a backtest's findings have them
 	`\.step\.(gains_at_one_size|includes|setting|action|probes\[\]\.enough)$`,
-	`^\.finding\.`, // a sweep's is derived from its cells
+	`^\.(finding|answer)\.`, // those of a sweep and a size are derived from their runs
 
 	// The figures of the first replay stand for their means only in a file that lacks those.
 	`(\.after|\.curve\[\d*\]|\.what_if\.today|\.other_assumptions\[\d*\])\.(seconds|simulated_seconds|range)(\.|$)`,
@@ -176,7 +191,9 @@ func expectStoredFigures(t *testing.T, path string, read any) {
 
 	kept := jsonLeaves(t, string(written))
 	for key, want := range jsonLeaves(t, contentOf(t, path)) {
-		key = renamedKey.Replace(upgrade.Metric(key))
+		if !strings.HasPrefix(path, lastRelease) {
+			key = renamedKey.Replace(upgrade.Metric(key))
+		}
 		number, isNumber := want.(float64)
 		isFigure := isNumber && number != 0 || strings.HasSuffix(key, ".digest")
 		if isFigure && kept[key] != want && !notRead.MatchString(key) {
@@ -238,7 +255,7 @@ func TestStoredFoldersMakeADeck(t *testing.T) {
 func TestStoredShardsMerge(t *testing.T) {
 	inStoredFiles(t, "")
 	gangplan(t, exitUsage, words("sweep merge -f study.yaml --out half shard0")...)
-	for dir, studyPath := range map[string]string{".": "study.yaml", "b68514a": "study.yaml", lastRelease: "shard0/study.yaml"} {
+	for dir, studyPath := range map[string]string{".": "study.yaml", "b68514a": "study.yaml", release015: "shard0/study.yaml", lastRelease: "shard0/study.yaml"} {
 		shards := []string{filepath.Join(dir, "shard0"), filepath.Join(dir, "shard1")}
 		merged := filepath.Join(dir, "merged")
 		gangplan(t, exitOK, append([]string{"sweep", "merge", "-f", filepath.Join(dir, studyPath), "--plots=false", "--out", merged}, shards...)...)
@@ -262,18 +279,33 @@ func TestStoredShardsMerge(t *testing.T) {
 	gangplan(t, exitUsage, words("sweep merge -f b68514a/study.yaml --out changed b68514a/shard0 b68514a/shard1")...)
 }
 
-func TestRunsOfTheLastReleaseRepeat(t *testing.T) {
+func TestRunsOfRecentReleasesRepeat(t *testing.T) {
+	inStoredFiles(t, "")
+	for release, runs := range map[string][]string{
+		release015:  {"mix/gang", "topology/gang-topology", "fields/gang", "what-if/gang", "steps/gang"},
+		lastRelease: {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm"},
+	} {
+		for _, run := range runs {
+			stored := filepath.Join(release, "runs", run)
+			repeated := filepath.Join(release, "repeated", run)
+			gangplan(t, exitOK, "explain", stored, "--worst", "wait")
+			gangplan(t, exitOK, "run", "-f", stored, "--steps=false", "--replays", "1", "--out", filepath.Dir(repeated))
+			gangplan(t, exitOK, "diff", stored, repeated)
+		}
+	}
+}
+
+func TestAStoredDumpKeepsItsHistory(t *testing.T) {
 	inStoredFiles(t, lastRelease)
-	for _, run := range []string{"mix/gang", "topology/gang-topology", "fields/gang", "what-if/gang", "steps/gang"} {
-		stored := filepath.Join("runs", run)
-		gangplan(t, exitOK, "explain", stored, "--worst", "wait")
-		gangplan(t, exitOK, "run", "-f", stored, "--steps=false", "--replays", "1", "--out", filepath.Join("new", filepath.Dir(run)))
-		gangplan(t, exitOK, "diff", stored, filepath.Join("new", run))
+	for dump, stored := range map[string]string{"dumps/kubernetes": "runs/kubernetes/gang", "dumps/slurm": "runs/slurm/slurm"} {
+		policy, again := filepath.Base(stored), t.TempDir()
+		gangplan(t, exitOK, "run", dump, "--policy", policy, "--steps=false", "--replays", "1", "--out", again)
+		gangplan(t, exitOK, "diff", stored, filepath.Join(again, policy))
 	}
 }
 
 func TestAStoredBaselineIsRefusedForOtherJobs(t *testing.T) {
-	inStoredFiles(t, lastRelease)
+	inStoredFiles(t, release015)
 	write(t, "inputs/cpus.csv", contentOf(t, "inputs/cpus.csv")+"extra,100,600,1,4\n")
 	gangplan(t, exitFailed, "check", "corpus")
 }

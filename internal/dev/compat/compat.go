@@ -12,8 +12,10 @@ import (
 	"github.com/klauspost/compress/zstd"
 )
 
-// archive is found before any test changes its working directory.
-var archive = filepath.Join(moduleRoot(), "testdata", "compat", "v1alpha1.tar.zst")
+// folder is found before any test changes its working directory.
+var folder = filepath.Join(moduleRoot(), "testdata", "compat")
+
+var archives = []string{"v1alpha1.tar.zst", "0.16.tar.zst"}
 
 func moduleRoot() string {
 	dir, _ := os.Getwd() // without it, opening the archive fails
@@ -33,13 +35,15 @@ func Unpack(t testing.TB) string {
 		t.Skip("32-bit builds read no Parquet")
 	}
 	dir := t.TempDir()
-	if err := unpackInto(dir); err != nil {
-		t.Fatal(err)
+	for _, name := range archives {
+		if err := unpack(filepath.Join(folder, name), dir); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return dir
 }
 
-func unpackInto(dir string) error {
+func unpack(archive, dir string) error {
 	packed, err := os.Open(archive)
 	if err != nil {
 		return err
