@@ -35,6 +35,17 @@ func TestOnlyAFactMarksAGuess(t *testing.T) {
 	}
 }
 
+func TestGuessedUplinksMatterOnlyIfAJobUsesTheNetwork(t *testing.T) {
+	const site = "cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}\nfabric: {profile: h100-ndr, levels: {rack: {oversubscription: 4}}}\n" +
+		"facts: [{code: guessed, field: fabric.levels.rack.oversubscription, value: 4}]\n"
+	for models, want := range map[string]bool{"llm": true, "null": false} {
+		racks := mustResolve(t, site+"workload: {models: "+models+", jobs: [{id: a, gpus: 32, duration: 1h}]}").Racks
+		if !racks.IsGuessed || racks.GuessMatters != want || racks.IsUnfounded != want {
+			t.Errorf("models %s: racks = %+v, want a guess that matters: %t", models, racks, want)
+		}
+	}
+}
+
 func TestTheUpgradeNamesTheFieldsOfTodaysGuesses(t *testing.T) {
 	f := mustResolve(t, `apiVersion: gangplan/v1alpha1
 kind: Scenario

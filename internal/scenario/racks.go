@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
@@ -13,7 +14,9 @@ type Racks struct {
 	Level            string // its name, such as rack
 	Oversubscription float64
 	IsGuessed        bool // a command on a log chose the ratio, and the user has not replaced it
-	// IsUnfounded says that the guessed ratio is narrower than any of the fabric's profile, so that no advice may rest on it.
+	// GuessMatters says that the ratio is a guess, and that some job uses the network. Otherwise no answer tests another ratio.
+	GuessMatters bool
+	// IsUnfounded says that such a guess is narrower than any ratio of the fabric's profile, so that no advice may rest on it.
 	IsUnfounded bool
 }
 
@@ -48,8 +51,19 @@ func (s *Scenario) describeNetwork() {
 	if rack >= 0 && canBeCrossed(compiled, c, rack) {
 		name := c.Levels[rack]
 		s.Racks = Racks{Level: name, Oversubscription: compiled.Level(rack).Oversubscription, IsGuessed: guessesRatio(s.file, name)}
-		s.Racks.IsUnfounded = s.Racks.IsGuessed && s.Racks.Oversubscription > narrowestOfProfile(s.file)
+		s.Racks.GuessMatters = s.Racks.IsGuessed && usesNetwork(s.Config)
+		s.Racks.IsUnfounded = s.Racks.GuessMatters && s.Racks.Oversubscription > narrowestOfProfile(s.file)
 	}
+}
+
+// usesNetwork reports whether some job has a training model. No other job sends anything over the fabric.
+func usesNetwork(c *sim.Config) bool {
+	for job := range c.DistinctTemplates() {
+		if job.Model != nil {
+			return true
+		}
+	}
+	return false
 }
 
 func narrowestOfProfile(f *file.File) float64 {

@@ -64,9 +64,9 @@ func TestFurtherRacksGetTheAssumedUplinks(t *testing.T) {
 		want         Racks
 	}{
 		{"more nodes", generated, oneRack.Sizer().To(12), 1, Racks{}},
-		{"more racks", generated, oneRack.RackSizer().To(12), 3, Racks{"rack", 4, true, true}},
-		{"a stated factor", generated, []string{"scale.cluster", "3"}, 3, Racks{"rack", 1, false, false}},
-		{"a stated fabric", written, oneRack.RackSizer().To(12), 3, Racks{"rack", 1, false, false}},
+		{"more racks", generated, oneRack.RackSizer().To(12), 3, Racks{Level: "rack", Oversubscription: 4, IsGuessed: true}},
+		{"a stated factor", generated, []string{"scale.cluster", "3"}, 3, Racks{Level: "rack", Oversubscription: 1}},
+		{"a stated fabric", written, oneRack.RackSizer().To(12), 3, Racks{Level: "rack", Oversubscription: 1}},
 	} {
 		s := withPairs(t, c.fields, c.pairs...)
 		if racks := racksOf(s.Config.Cluster); racks != c.racks || s.Racks != c.want {

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
@@ -24,11 +23,8 @@ func MayRestOnUplinks(s *scenario.Scenario, labels []string) bool {
 }
 
 // UplinksForTopology compares the policies of a scenario at 1:1, and returns their metrics.Setup.NeedsUplinks. That is 0 if
-// topology wins there, or if no job uses the network. The error is that of a run.
+// topology wins there. The error is that of a run.
 func UplinksForTopology(ctx context.Context, s *scenario.Scenario, replays int) (float64, error) {
-	if study.Choices(s)[0].Setup.Excludes(metrics.NoModels) {
-		return 0, nil
-	}
 	full, err := WithUplinks(s, 1)
 	if err != nil {
 		return 0, err
