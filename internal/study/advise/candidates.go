@@ -32,6 +32,7 @@ var (
 
 // The levers that the choice treats in a way of their own.
 const (
+	packingLever  = "packing"
 	gangLever     = "gang-admission"
 	topologyLever = "topology"
 	localityLever = "locality"

@@ -18,28 +18,32 @@ import (
 // gangsOn returns a log of gangs of two to four nodes, with some changes as pairs of a path and a value.
 func gangsOn(t *testing.T, nodes string, pairs ...string) *scenario.Scenario {
 	t.Helper()
-	check := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	var log strings.Builder
 	log.WriteString("submit_seconds,duration_seconds,gpus\n")
 	for i := range 150 {
 		fmt.Fprintf(&log, "%d,%d,%d\n", 1500*i, 3600+i*2713%9000, []int{8, 16, 32, 8, 16, 24}[i*7%6])
 	}
-	dir := t.TempDir()
-	check(os.WriteFile(filepath.Join(dir, "log.csv"), []byte(log.String()), 0o666))
+	path := filepath.Join(t.TempDir(), "log.csv")
+	if err := os.WriteFile(path, []byte(log.String()), 0o666); err != nil {
+		t.Fatal(err)
+	}
+	return logOn(t, path, nodes, pairs...)
+}
 
+// logOn is gangsOn for the log in a file.
+func logOn(t *testing.T, path, nodes string, pairs ...string) *scenario.Scenario {
+	t.Helper()
+	dir := filepath.Dir(path)
 	var c quickstart.Changes
-	c.SetTrace([]string{filepath.Join(dir, "log.csv")}, dir)
+	c.SetTrace([]string{path}, dir)
 	c.SetNodes(nodes, dir)
 	for i := 0; i < len(pairs); i += 2 {
 		c.Set("test", pairs[i], pairs[i+1])
 	}
 	start, err := quickstart.New(&c, dir, nil)
-	check(err)
+	if err != nil {
+		t.Fatal(err)
+	}
 
 	start.SetSteps(true) // as a flag does
 	return start.Scenario
@@ -48,12 +52,16 @@ func gangsOn(t *testing.T, nodes string, pairs ...string) *scenario.Scenario {
 // probed compares that log in steps.
 func probed(t *testing.T, nodes string, pairs ...string) *report.Document {
 	t.Helper()
-	s := gangsOn(t, nodes, pairs...)
-	comparison, err := Run(t.Context(), s, study.Options{})
+	return inSteps(t, gangsOn(t, nodes, pairs...))
+}
+
+func inSteps(t *testing.T, s *scenario.Scenario) *report.Document {
+	t.Helper()
+	comparison, err := Run(t.Context(), s, study.Options{Replays: s.Replays})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := comparison.SettleDoubts(t.Context(), study.Options{}); err != nil {
+	if err := comparison.SettleDoubts(t.Context(), study.Options{Replays: s.Replays}); err != nil {
 		t.Fatal(err)
 	}
 	return study.Compare(s, comparison.Stored())
@@ -80,6 +88,25 @@ func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 			if isLast := i == len(d.Probes)-1; isLast != (pays != (paysNow || isIdle) || isAtTheEnd) || paysNow != (p.Oversubscription < 4) {
 				t.Errorf("today %s: %q is advised, and the probes are %v", today, d.Recommendation.Changes, d.Probes)
 			}
+		}
+	}
+}
+
+// The logs are drawn alike, with other loads. On the medium one, topology pays only without locality, which costs a further point.
+func TestAProbeTriesEachSetupWithTopology(t *testing.T) {
+	for log, want := range map[string]bool{"calm": false, "medium": true, "busy": true} {
+		path := filepath.Join("testdata", log+".csv")
+		probes := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5")).Probes
+		paysAtSomeRatio := false
+		for _, p := range probes {
+			changes := inSteps(t, logOn(t, path, "3x11x8", "workload.start", "empty", "replays", "5", ratio, fmt.Sprint(p.Oversubscription))).Recommendation.Changes
+			if p.Pays != slices.Contains(changes, "topology") {
+				t.Errorf("%s: the probe is %+v, but stating its ratio gives %q", log, p, changes)
+			}
+			paysAtSomeRatio = paysAtSomeRatio || p.Pays
+		}
+		if len(probes) == 0 || paysAtSomeRatio != want {
+			t.Errorf("%s: probes = %+v, want one that pays: %t", log, probes, want)
 		}
 	}
 }
