@@ -12,8 +12,9 @@ import (
 // rulingOn returns what the sentence of a verdict decides.
 func (r *Review) rulingOn(v Verdict) answer.Ruling {
 	choice := lists.Find(r.choices, func(c *judgedChoice) bool { return c.axes[0].Name == v.Axis })
+	namesPurchase := r.named != nil && (len(r.targets) == 0 || r.named.meetsTargets())
 	switch {
-	case v.Role == SizeRole && r.named != nil:
+	case v.Role == SizeRole && namesPurchase:
 		return r.purchaseOf(r.named)
 	case r.refuses(r.dimensionOf(v)), v.isOpen, v.Role == SizeRole && r.cannotTellSizes():
 		return answer.Ruling{Kind: answer.CannotTell}

@@ -69,6 +69,17 @@ func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
 	}
 }
 
+// Queue a needs two nodes, which its half of the cluster has from four on.
+func TestADecisionHasOnlyASizeThatMeetsTheTarget(t *testing.T) {
+	for axes, want := range map[string]answer.Kind{"nodes: [2, 3]": answer.OutOfReach, "nodes: [1, 2]": answer.OutOfReach, "nodes: [2, 4]": answer.Buy} {
+		r := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m", Question{DeclinesSteps: true}))
+		ruling := r.rulingOn(r.verdicts[0])
+		if hasNodes := ruling.Nodes != nil; ruling.Kind != want || hasNodes != (want == answer.Buy) {
+			t.Errorf("%s: decision = %+v, want %s", axes, ruling, want)
+		}
+	}
+}
+
 func TestAPurchaseAmongPoliciesHasTheChangesOfTodaysBesideItsSize(t *testing.T) {
 	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m")
 	if !s.Recommendation.HasChanges() || s.Recommendation.Policy != "gang" {
