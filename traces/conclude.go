@@ -150,5 +150,6 @@ func (r *reading) concludeClocks() {
 	}
 	if r.clocks != 0 && r.clocks&relative == 0 {
 		r.trace.Origin = r.earliest
+		r.trace.began = time.Unix(0, r.earliest)
 	}
 }

@@ -9,9 +9,13 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/coverage"
+	"github.com/gangplan/gangplan/topology"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 func looksLikeKubernetes(head []byte) bool {
@@ -23,12 +27,13 @@ func looksLikeKubernetes(head []byte) bool {
 	return bytes.Contains(head, []byte("apiVersion:")) || bytes.Contains(head, []byte(`"apiVersion":`))
 }
 
-// readKubernetes converts Kueue Workloads if there are any, since they record actual times, and
-// otherwise every object that makes pods.
+// readKubernetes reads the objects of a source and of the further files.
 func readKubernetes(r *reading, src *tableread.Source) error {
 	src.AllowLongLines()
-	t := r.trace
-	d := &kube.Dump{}
+	d, err := kube.ReadDumps(r.folders...)
+	if err != nil {
+		return objectError(err)
+	}
 	if err := d.Add(src.Name, src); err != nil {
 		return objectError(err)
 	}
@@ -45,23 +50,16 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 	if err := d.Inherit("cluster.objects", r.Objects); err != nil {
 		return objectError(err)
 	}
-	var jobs []job
-	if len(d.Workloads) > 0 {
-		list, err := d.Jobs()
-		if err != nil {
-			return objectError(err)
-		}
-		jobs = list
-	} else {
-		m, err := d.Manifests(kube.ManifestOptions{Duration: r.Duration})
-		if err != nil {
-			return objectError(err)
-		}
-		jobs, t.Budgets = m.Jobs, m.Budgets
+
+	jobs, err := r.jobsOfObjects(d)
+	if err != nil {
+		return objectError(err)
 	}
 	if err := limits.Jobs.Check(int64(len(jobs))); err != nil {
 		return src.Errorf(0, 0, "", "the objects make %v", err)
 	}
+	t := r.trace
+	t.began = d.FirstCreated()
 	t.coverage.Add(d.Holes()...)
 	t.warnings = notice.Join(t.warnings, d.TypedNotes(), ignoredWarnings(d))
 	if len(jobs) == 0 {
@@ -74,6 +72,60 @@ func readKubernetes(r *reading, src *tableread.Source) error {
 		r.emit(&jobs[i], openRun{})
 	}
 	return nil
+}
+
+// jobsOfObjects converts Kueue's Workloads if there are any, since they record actual times, and otherwise every object that
+// makes pods. A history may have periods of either sort, so it has the jobs that the import of its cluster has.
+func (r *reading) jobsOfObjects(d *kube.Dump) ([]job, error) {
+	switch {
+	case d.IsHistory():
+		demand, err := d.Demand(nil)
+		if err != nil {
+			return nil, err
+		}
+		r.trace.Budgets = demand.Budgets
+		r.trace.coverage = demand.Covers
+		r.noteForeignGPUs(demand.Foreign)
+		return demand.Jobs, nil
+	case len(d.Workloads) > 0:
+		return d.Jobs()
+	}
+
+	m, err := d.Manifests(kube.ManifestOptions{Duration: r.Duration})
+	if err != nil {
+		return nil, err
+	}
+	r.trace.Budgets = m.Budgets
+	return m.Jobs, nil
+}
+
+// noteForeignGPUs names the pods that hold GPUs and belong to no job. Only an import can make their nodes smaller.
+func (r *reading) noteForeignGPUs(pods []workloads.PodSet) {
+	var names []string
+	for _, pod := range pods {
+		if pod.Request[topology.GPU] > 0 {
+			names = append(names, pod.Name)
+		}
+	}
+	if names != nil {
+		r.warn(notice.JobsLeftOut, "pods with GPUs that belong to no job were left out: %s", text.Few(names, 3))
+	}
+}
+
+// takeFolders removes the open folders of dumps from some files, and keeps their paths. If no file
+// is left, it returns an empty one under the name of the first folder, for the errors that concern the whole log.
+func (r *reading) takeFolders(all []File) (files []File) {
+	for _, f := range all {
+		if path, isFolder := staging.OpenFolder(f.Content); isFolder && kube.HoldsDumps(path) {
+			r.folders = append(r.folders, path)
+		} else {
+			files = append(files, f)
+		}
+	}
+	if files == nil {
+		return []File{{Name: all[0].Name, Content: strings.NewReader("")}}
+	}
+	return files
 }
 
 // schedulerOf returns Trace.Scheduler. Under kube-scheduler, only Kueue gives a job a queue.

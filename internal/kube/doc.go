@@ -18,8 +18,8 @@
 // Begin with dump.go, which holds the objects, and with live.go, which makes the jobs of a cluster from them.
 //
 //   - Reading: file.go and json.go read the text, node.go handles its tree, and objects.go and errors.go keep the
-//     positions. merge.go adds up several dumps, and succession.go dates them. batch.go finds the configurations of
-//     Volcano and YuniKorn, and managed.go who owns a setting.
+//     positions. folder.go finds the dumps in a folder, merge.go adds them up, and succession.go dates them.
+//     batch.go finds the configurations of Volcano and YuniKorn, and managed.go who owns a setting.
 //   - Decoding: types.go and the types_*.go files have the structs. decode.go fills them by the tags of schema.go and
 //     formats.go, and rules.go checks them. read.go fills one without checks.
 //   - Pods: requests.go and quantity.go sum their requests, which defaults.go completes. dra.go and dra_models.go
@@ -28,13 +28,14 @@
 //     manifests.go makes a job of that, with tasks.go for the parts that run before or after it and backoff.go for
 //     its limit of failures. owners.go relates the objects.
 //   - Kueue: workload.go, work.go and jobs.go make jobs of Workloads, and kueuelabels.go reads its labels.
+//     admitted.go finds the queue of a job whose LocalQueue has gone.
 //   - Gangs of single pods: podgroups.go and podgroup_settings.go join them. nativegang.go, the volcano_*.go files
 //     and yunikorn.go read what each scheduler takes from them.
 //   - What has run: observe.go finds the status and the pods of a job, which status.go and podruns.go read. runs.go
 //     and attempts.go derive its runs. history.go and expiry.go check them, and lags.go measures the control plane.
 //   - What waits now: snapshot.go sorts the pods of the latest dump into their jobs. The snapshot_*.go files add what
 //     each job needs, the state of its pods, its Workload and its evictions, and the GPUs that nodes have lost.
-//   - The cluster: hardware.go restores the installed GPUs, resourcequotas.go reads the quotas of namespaces, and
-//     podrules.go lists the hard rules between pods.
+//   - The cluster: hardware.go restores the nodes and GPUs that ran a log, resourcequotas.go reads the quotas of
+//     namespaces, and podrules.go lists the hard rules between pods.
 //   - Watching: watch.go and watch_state.go read a stream of events.
 package kube

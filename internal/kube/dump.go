@@ -57,7 +57,7 @@ type Dump struct {
 	errs           Errors
 	objects        int64     // read so far
 	leftOut        int       // objects that tolerate let pass
-	firstCreated   time.Time // time 0 of Jobs
+	firstCreated   time.Time // see FirstCreated
 	pods           podIndex
 	expiry         expiry
 	history        history
@@ -71,8 +71,10 @@ type Dump struct {
 	topologyKeys   []string
 	queued         []queuedJob              // see noteQueued
 	ownedGroups    map[string]string        // the name of a PodGroup of Volcano, by the key of its owner
+	ownedJobSets   map[string]*Object       // by the key of a TrainJob
 	kaiRefusals    map[string]kaiRefusal    // by the key of a PodGroup
 	lostGPUs       map[string]stuck.Amounts // by node; see noteLostGPUs
+	followers      map[string]bool          // by the ID of a job; see followAdmissions
 	references
 
 	namespaceQuotas []namespaceQuota   // see TakeGPUQuotas
@@ -81,6 +83,7 @@ type Dump struct {
 	notes notice.List // see TypedNotes
 
 	hasUnreadableTime bool // see checkTimes
+	isHistory         bool // see IsHistory
 }
 
 // occurrence is the first occurrence of an object name.
@@ -105,6 +108,9 @@ type Kind struct {
 // TypedNotes returns the notes or warnings of the last call of Jobs, Manifests or Demand, with their codes
 // and weights.
 func (d *Dump) TypedNotes() notice.List { return d.notes }
+
+// FirstCreated returns the date of time 0 in the last call of Jobs, Manifests or Demand. It is zero if no job has a date.
+func (d *Dump) FirstCreated() time.Time { return d.firstCreated }
 
 // NotModelled lists what is set but not modelled, once each: fields as Kind.path, the rest in words.
 func (d *Dump) NotModelled() []string { return d.unknown.list }
@@ -370,6 +376,7 @@ func (d *Dump) store(o *Object) {
 		d.indexPods(o)
 		d.expiry.noteRetention(o)
 		o.node = d.packer.Pack(o.node)
+		d.noteOwnedJobSet(o)
 		d.manifests = append(d.manifests, *o)
 		d.ignore(o.Kind)
 	}

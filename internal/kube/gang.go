@@ -95,6 +95,7 @@ func orOne(n *int32) int64 {
 func (m *Manifests) readGang(o *Object) (gang, error) {
 	k := kindIn(jobKinds, o)
 	g, err := k.read(m, o)
+	m.hasOperatorJobs = m.hasOperatorJobs || k.depth > cronDepth && k.depth < controllerDepth
 	m.dump.notePodRule(o, o)
 	for i := range g.parts {
 		p := &g.parts[i]

@@ -29,6 +29,7 @@ func (d *Dump) Jobs() (jobs []workloads.Job, err error) {
 	}
 	d.noteExpiry(false)
 	jobs, d.notes, err = d.workloadJobs(nil)
+	d.followAdmissions(jobs)
 	return jobs, err
 }
 

@@ -3,6 +3,7 @@ package kube
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
@@ -64,20 +65,77 @@ type runtimeSpec struct {
 // trainerNode names both the replicated Job and the container that train.
 const trainerNode = "node"
 
+// noteOwnedJobSet keeps the JobSet that Trainer has made for a TrainJob. o must be packed.
+func (d *Dump) noteOwnedJobSet(o *Object) {
+	if o.Kind != "JobSet" {
+		return
+	}
+	for _, key := range ownersOf(o.unpacked()) {
+		if strings.HasPrefix(key, "TrainJob/") {
+			if d.ownedJobSets == nil {
+				d.ownedJobSets = map[string]*Object{}
+			}
+			d.ownedJobSets[key] = new(*o)
+		}
+	}
+}
+
+// readTrainJob takes the pods from the JobSet if the dump has it. The runtime may have been edited since they ran, and the
+// releases of Trainer differ in how they apply it.
 func readTrainJob(m *Manifests, o *Object) (gang, error) {
 	s, g, err := readSpec[trainJobSpec](m, o)
 	if err != nil {
 		return g, err
 	}
 	g.deadline = s.Deadline
-	kind := cmp.Or(s.Runtime.Kind, "ClusterTrainingRuntime")
-	if runtime := m.dump.auxiliaryObject(kind, o.Namespace, s.Runtime.Name); runtime != nil {
-		err = m.applyRuntime(runtime, s, &g)
+
+	runtime := m.dump.auxiliaryObject(s.runtimeKind(), o.Namespace, s.Runtime.Name)
+	jobSet := m.dump.ownedJobSets[o.key()]
+	if jobSet != nil {
+		err = m.applyJobSet(jobSet.unpacked(), runtime, &g)
 	} else {
-		m.dump.unknown.add(kind + " " + s.Runtime.Name + ", which is not among the objects: its TrainJobs have only numNodes pods of resourcesPerNode")
+		err = m.buildPods(runtime, s, &g)
+	}
+
+	g.queue = cmp.Or(batchQueueOf(&Metadata{Annotations: s.Annotations}), g.queue)
+	for _, p := range s.Patches {
+		g.queue = cmp.Or(batchQueueOf(&p.Runtime.Template.Metadata), g.queue)
+	}
+	return g, err
+}
+
+func (s *trainJobSpec) runtimeKind() string { return cmp.Or(s.Runtime.Kind, "ClusterTrainingRuntime") }
+
+// applyJobSet adds the parts of a TrainJob's own JobSet. Only the runtime, which may be nil, has the policy of their PodGroup.
+func (m *Manifests) applyJobSet(jobSet, runtime *Object, g *gang) error {
+	s, own, err := readSpec[jobSetSpec](m, jobSet)
+	if err = cmp.Or(err, m.addReplicatedJobs(jobSet, specPath, s, g)); err != nil {
+		return err
+	}
+	m.dump.noteKueueKeys(&own.meta)
+	g.queue = batchQueueOf(&own.meta)
+	if runtime == nil {
+		return nil
+	}
+
+	r, _, err := readSpec[runtimeSpec](m, runtime)
+	g.queue = cmp.Or(g.queue, batchQueueOf(&r.Template.Metadata))
+	for i := range g.parts {
+		g.parts[i].setNetwork(r.Group.Volcano.Network)
+	}
+	return err
+}
+
+// buildPods adds the parts that Trainer would make of a TrainJob and its runtime, which may be nil.
+func (m *Manifests) buildPods(runtime *Object, s *trainJobSpec, g *gang) (err error) {
+	if runtime != nil {
+		err = m.applyRuntime(runtime, s, g)
+	} else {
+		m.dump.unknown.add(s.runtimeKind() + " " + s.Runtime.Name + ", which is not among the objects: its TrainJobs have only numNodes pods of resourcesPerNode")
 		g.parts = []part{{name: trainerNode, count: orOne(s.Trainer.Nodes), at: specPath.To("trainer")}}
 		g.parts[0].template.Spec.Containers = []Container{{Resources: s.Trainer.Resources}}
 	}
+
 	patch := func(name string, t *PodTemplate) {
 		if i := slices.Index(g.names(), name); i >= 0 {
 			overlay(&g.parts[i].template, t)
@@ -88,14 +146,12 @@ func readTrainJob(m *Manifests, o *Object) (gang, error) {
 			patch(target.Name, &override.PodTemplate)
 		}
 	}
-	g.queue = cmp.Or(batchQueueOf(&Metadata{Annotations: s.Annotations}), g.queue)
 	for _, p := range s.Patches {
-		g.queue = cmp.Or(batchQueueOf(&p.Runtime.Template.Metadata), g.queue)
 		for _, r := range p.Runtime.Template.Spec.Jobs {
 			patch(r.Name, &r.Template.Spec.Template)
 		}
 	}
-	return g, err
+	return err
 }
 
 // applyRuntime adds the parts of a runtime's JobSet, with the TrainJob's nodes and resources.

@@ -155,3 +155,35 @@ func TestOperatorErrors(t *testing.T) {
 		}
 	}
 }
+
+func TestATrainJobHasThePodsOfItsJobSet(t *testing.T) {
+	const replicated = `{replicatedJobs: [{name: node, template: {metadata: {labels: {trainer.kubeflow.org/trainjob-ancestor-step: trainer}},
+  spec: {parallelism: %d, template: {spec: {containers: [{name: node, resources: {limits: {nvidia.com/gpu: %d}}}]}}}}}]}`
+	const trainer = "trainer.kubeflow.org/v1alpha1"
+	runtime := document(trainer, "ClusterTrainingRuntime", "name: tune", "{template: {spec: "+fmt.Sprintf(replicated, 1, 2)+"}}")
+	job := document(trainer, "TrainJob", "name: train", "{runtimeRef: {name: tune}, trainer: {numNodes: 3}}")
+	jobSet := func(owner string, gpus int) string {
+		metadata := "name: " + owner + ", ownerReferences: [{apiVersion: " + trainer + ", kind: TrainJob, name: " + owner + "}]"
+		return document("jobset.x-k8s.io/v1alpha2", "JobSet", metadata, fmt.Sprintf(replicated, 3, gpus))
+	}
+
+	for name, c := range map[string]struct {
+		objects string
+		want    []int64 // the GPUs of each job
+	}{
+		"no JobSet":               {runtime + job, []int64{6}},
+		"an edited runtime":       {runtime + job + jobSet("train", 4), []int64{12}},
+		"replaced resources":      {jobSet("train", 0) + runtime + job, []int64{0}},
+		"a deleted runtime":       {job + jobSet("train", 4), []int64{12}},
+		"the JobSet of other job": {runtime + job + jobSet("other", 4), []int64{6, 12}},
+	} {
+		m, d := mustMake(t, c.objects, ManifestOptions{Duration: hour})
+		var got []int64
+		for i := range m.Jobs {
+			got = append(got, m.Jobs[i].TotalGPUs()/topology.Milli)
+		}
+		if !cmp.Equal(got, c.want) || d.NotModelled() != nil {
+			t.Errorf("%s: GPUs = %v and not modelled = %q, want %v and nothing", name, got, d.NotModelled(), c.want)
+		}
+	}
+}

@@ -50,6 +50,8 @@ type Manifests struct {
 	replicas int64       // of all controllers so far
 	live     bool        // guess unknown durations, and tolerate odd objects
 	groups   map[string]*podGroup
+
+	hasOperatorJobs bool // as in Demand
 }
 
 // ManifestOptions supplies defaults for Dump.Manifests.
@@ -68,7 +70,7 @@ func (d *Dump) Manifests(o ManifestOptions) (*Manifests, error) {
 	if err := m.convert(); err != nil {
 		return nil, err
 	}
-	m.submit()
+	d.firstCreated = m.submit()
 	d.noteExpiry(false)
 	d.notes = m.notes
 	return m, nil

@@ -40,6 +40,7 @@ func Merge(sources ...Source) (*Dump, error) {
 		}
 	}
 	if len(dumps) > 1 {
+		m.dump.isHistory = true
 		m.dump.expiry.noteDumps(dumps)
 	}
 	if len(dumps) > 0 {
@@ -47,6 +48,9 @@ func Merge(sources ...Source) (*Dump, error) {
 	}
 	return m.dump, nil
 }
+
+// IsHistory reports whether Merge has added up several dumps.
+func (d *Dump) IsHistory() bool { return d.isHistory }
 
 // addSources passes the objects of all files to each, and collects their errors.
 func (d *Dump) addSources(each func(*Object) error, sources ...Source) error {

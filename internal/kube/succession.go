@@ -59,8 +59,9 @@ type Succession struct {
 	Times        []byte    // a file of JSON that belongs in the next dump
 }
 
-// Succeed compares a dump with the next one, and fails if they are of different clusters.
-func Succeed(earlier, next Source) (Succession, error) {
+// Succeed compares a dump with the next one, and fails if they are of different clusters. mustStay says that the earlier one
+// has objects of a kind that has been uninstalled since.
+func Succeed(earlier, next Source, mustStay bool) (Succession, error) {
 	var cluster clusterIdentity
 	gone := map[string]bool{} // by identity
 	before, err := dateOf(earlier, func(o *Object) error {
@@ -81,7 +82,7 @@ func Succeed(earlier, next Source) (Succession, error) {
 	}
 
 	// The deleted job may have had the latest time of all, but Merge must take the nodes and queues of the next dump.
-	s := Succession{LosesHistory: len(gone) > 0, EarlierAt: before.at}
+	s := Succession{LosesHistory: mustStay || len(gone) > 0, EarlierAt: before.at}
 	times := []time.Time{later(now.at, before.at.Add(time.Second))}
 	if !s.LosesHistory {
 		times = inOrder(append(before.times, later(now.at, before.at)))

@@ -13,7 +13,7 @@ func historyOfFolder(t *testing.T, dumps ...Source) (kept []Source) {
 	t.Helper()
 	current := dumps[0]
 	for _, next := range dumps[1:] {
-		s, err := Succeed(current, next)
+		s, err := Succeed(current, next, false)
 		if err != nil {
 			t.Fatal(err)
 		}

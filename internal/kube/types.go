@@ -42,7 +42,9 @@ type Taint struct {
 	Value  string `yaml:"value" is:"value"`
 	Effect string `yaml:"effect" need:"yes" one:"NoSchedule PreferNoSchedule NoExecute"`
 
-	_ struct{} `core:"yes" quiet:"timeAdded"`
+	TimeAdded string `yaml:"timeAdded" is:"time"`
+
+	_ struct{} `core:"yes"`
 }
 
 // Toleration of a pod or flavor.

@@ -155,7 +155,7 @@ type Workload struct {
 	Status struct {
 		Conditions []Condition `yaml:"conditions"`
 		Admission  *struct {
-			ClusterQueue string `yaml:"clusterQueue" irrelevant:"yes"`
+			ClusterQueue string `yaml:"clusterQueue"`
 			PodSets      []struct {
 				Name  string  `yaml:"name"`
 				Count *int32  `yaml:"count" min:"0"`

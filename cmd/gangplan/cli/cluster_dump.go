@@ -49,6 +49,7 @@ the scheduling options.`,
 					kubectl.Flags = append(kubectl.Flags, "--"+name+"="+f.Value.String())
 				}
 			}
+			kubectl.Log = cmd.ErrOrStderr()
 			rows, err := kubectl.Dump(cmd.Context(), out)
 			if err != nil {
 				return err

@@ -6,12 +6,12 @@ import (
 	"path/filepath"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/input"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces"
 )
@@ -29,30 +29,30 @@ func (f *inputFlags) withDump(cmd *cobra.Command, out string, run func(*cobra.Co
 
 func (f *inputFlags) importDump(dir string) (err error) {
 	f.file = filepath.Join(dir, input.ScenarioFile)
-	f.imported, f.pending, err = input.ImportDump(f.dump, dir, f.logStart())
+	f.imported, f.pending, err = input.ImportDump(f.dump, dir, f.logPeriod())
 	return err
 }
 
-// logStart returns the kube.LogStart of the input's log. That of a pipe is unknown, since the command still has to read it.
-func (f *inputFlags) logStart() func() time.Time {
+// logPeriod returns the kube.LogPeriod of the input's log. That of a pipe is unknown, since the command still has to read it.
+func (f *inputFlags) logPeriod() kube.LogPeriod {
 	if f.trace == "" {
 		return nil
 	}
-	return sync.OnceValue(func() (start time.Time) {
+	return sync.OnceValue(func() (period kube.Period) {
 		paths, err := f.logs()
 		if err != nil || slices.Contains(paths, "-") || !canBeReadAgain(paths) {
-			return start
+			return period
 		}
 
 		// Only standard input needs a command. An invalid log is reported when the command reads it.
 		_ = f.read.withLogs(nil, paths, func(first traces.File, o traces.Options) error {
 			log, err := traces.Read(first.Content, first.Name, f.read.trace.Format, o)
 			if err == nil {
-				start = time.Unix(0, log.Origin)
+				period = kube.PeriodOf(log.Began(), log.Jobs)
 			}
 			return err
 		})
-		return start
+		return period
 	})
 }
 

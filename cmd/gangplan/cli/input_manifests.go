@@ -88,7 +88,7 @@ func (f *inputFlags) nodeObjects(today *manifests.Set) (*manifests.Nodes, error)
 	}
 	nodes, err := manifests.ReadNodes(cmp.Or(f.nodes, today.Path))
 	if nodes != nil {
-		nodes.RestoreHardware(f.logStart())
+		nodes.RestoreHardware(f.logPeriod())
 	}
 	return nodes, err
 }
@@ -128,7 +128,7 @@ func (f *inputFlags) withManifestsHint(cmd *cobra.Command, err error) error {
 
 // manifestsHint returns nil unless a file or folder has the manifests of a scheduler.
 func manifestsHint(command, path string) error {
-	isReadable := input.IsFolder(path) || canBeReadAgain([]string{path})
+	isReadable := canBeReadAgain([]string{path})
 	if !isReadable || !manifests.ConfigureScheduler(path) {
 		return nil
 	}

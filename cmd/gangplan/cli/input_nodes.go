@@ -43,7 +43,7 @@ func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir str
 // listNodes returns no cluster for a shape or a table, which a scenario reads by itself.
 func (f *inputFlags) listNodes(cmd *cobra.Command) (cluster *file.Cluster, assumed notice.List, err error) {
 	if !meansLoggedHosts(f.nodes) {
-		return input.NodesOfDump(f.nodes, f.logStart())
+		return input.NodesOfDump(f.nodes, f.logPeriod())
 	}
 	paths, err := f.logs()
 	if err != nil {

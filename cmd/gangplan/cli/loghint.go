@@ -121,7 +121,7 @@ func (f *inputFlags) askForUnit(cmd *cobra.Command, a *answer.Answer) {
 func canBeReadAgain(paths []string) bool {
 	return !slices.ContainsFunc(paths, func(path string) bool {
 		info, err := os.Stat(path)
-		return err != nil || !info.Mode().IsRegular()
+		return err != nil || !info.Mode().IsRegular() && !info.IsDir()
 	})
 }
 

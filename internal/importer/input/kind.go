@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableread"
 	"github.com/gangplan/gangplan/internal/importer/slurm"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -63,15 +64,15 @@ func kindOfFile(path string) Kind {
 	return Log
 }
 
-// LogFiles replaces each folder among some paths by its tables, but for those that other flags name. The result is
-// sorted, so that no output depends on the order of the arguments.
+// LogFiles replaces each folder among some paths by its tables, but for those that other flags name. A folder of dumps stays,
+// since its files are read together. The result is sorted, so that no output depends on the order of the arguments.
 func LogFiles(paths []string, others ...string) (files []string, err error) {
 	if len(paths) > 1 && slices.Contains(paths, "-") {
 		return nil, errors.New("standard input is a whole log: expected either - or files")
 	}
 	for _, path := range paths {
 		found := []string{path}
-		if IsFolder(path) {
+		if IsFolder(path) && !isLogOfDumps(path) {
 			found = lists.Filter(tablesIn(path), func(table string) bool { return !IsAmong(table, others) })
 		}
 		if found == nil {
@@ -81,6 +82,11 @@ func LogFiles(paths []string, others ...string) (files []string, err error) {
 	}
 	slices.Sort(files)
 	return files, nil
+}
+
+// isLogOfDumps tells the folder of one or more dumps from a folder of exports, which may have a dump beside them.
+func isLogOfDumps(dir string) bool {
+	return kube.IsDumpFolder(dir) || tablesIn(dir) == nil && kube.HoldsDumps(dir)
 }
 
 // IsAmong reports whether a path names the same file as one of some others.

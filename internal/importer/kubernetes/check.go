@@ -129,7 +129,7 @@ func parentOf(c *kube.Item[kube.Cohort]) kube.Path {
 	return kube.At("spec", "parent")
 }
 
-// inQueues returns the jobs whose LocalQueue exists. A dangling reference is skipped in a live
+// inQueues returns the jobs whose queue exists. A dangling reference is skipped in a live
 // cluster, where the Workload stays pending, and is an error in a manifest without a UID.
 func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 	var list []string
@@ -141,28 +141,41 @@ func (im *importer) inQueues(jobs []workloads.Job) (kept []workloads.Job) {
 	for i := range im.dump.Workloads {
 		served[im.dump.Workloads[i].Namespace+"/"+im.dump.Workloads[i].Name] = &im.dump.Workloads[i]
 	}
+	hasKueue := len(im.dump.Queues) > 0
+	listsLocalQueues := len(list) > 0 || im.dump.IsHistory() // otherwise the user may have forgotten them
+
+	var lost lostWork
 	kept = jobs[:0] // a copy of a large dump's jobs may not fit
 	for i := range jobs {
 		j := &jobs[i]
 		w := served[j.ID]
+		if im.dump.FollowsAdmission(j) {
+			kept = append(kept, *j)
+			continue
+		}
+
 		ofVolcano := func(q *kube.Object) bool { return q.Name == j.Queue }
-		if len(im.dump.Queues) > 0 && !queues.has[j.Namespace+"/"+j.Queue] && slices.ContainsFunc(volcano, ofVolcano) {
+		if hasKueue && !queues.has[j.Namespace+"/"+j.Queue] && slices.ContainsFunc(volcano, ofVolcano) {
 			j.Queue = "" // Kueue's queues are the scenario's
 		}
 		if w == nil && j.Queue != "" {
 			j.Queue = j.Namespace + "/" + j.Queue
 		}
+		ranBeforeKueueLeft := !hasKueue && im.dump.IsHistory() && kube.HasRun(j)
 		switch {
-		case queues.has[j.Queue], w == nil && (j.Queue == "" || len(im.dump.Queues) == 0):
+		case queues.has[j.Queue], w == nil && (j.Queue == "" || !hasKueue), ranBeforeKueueLeft:
 			kept = append(kept, *j)
 		case j.Queue == "":
 			im.noticeName(notice.KindNotImported, notice.JobsLeftOut, "Workload names no queue (%s): it is left out", "Workloads name no queue (%s): they are left out", j.ID)
-		case w == nil, w.T.Metadata.UID != "" && len(list) > 0:
+		case w != nil && (w.T.Metadata.UID == "" || !listsLocalQueues):
+			im.missingReference(&w.Object, kube.At("spec", "queueName"), "LocalQueue", "localqueues.kueue.x-k8s.io -A", j.Queue, queues)
+		case kube.HasRun(j):
+			lost.add(j)
+		default:
 			im.notModelled("the jobs of LocalQueue %s, which does not exist", j.Queue)
 			im.noticeName(notice.KindNotImported, notice.JobsLeftOut, "Workload names a missing LocalQueue (%s): it is left out", "Workloads name missing LocalQueues (%s): they are left out", j.ID)
-		default:
-			im.missingReference(&w.Object, kube.At("spec", "queueName"), "LocalQueue", "localqueues.kueue.x-k8s.io -A", j.Queue, queues)
 		}
 	}
+	im.noteLostWork(lost, kept)
 	return kept
 }

@@ -17,7 +17,7 @@
 // Begin with New in import.go, which calls the steps of an import in order.
 //
 //   - The dump: kubectl.go takes it, configmaps.go finds the configurations of the schedulers, redact.go removes what
-//     may be secret, history.go keeps the earlier dumps, and read.go loads the files.
+//     may be secret, and history.go keeps and loads the earlier dumps.
 //   - The import: check.go validates the references between objects, notes.go collects the differences from the real
 //     cluster, and holes.go records what the dump lacks. origins.go leads an error back to its object, seen.go keeps
 //     what a later script must know, and save.go writes the scenario. settings.go imports a scheduler without any

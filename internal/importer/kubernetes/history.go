@@ -15,9 +15,12 @@ const (
 	timesFile     = "times.json"
 )
 
-// writeDump puts a dump in the place of the one in dir. If that has jobs which the cluster has deleted since, it
-// first gets a folder of its own, where Read finds it. So the jobs are in some file at every moment.
-func writeDump(dir string, files []staging.File) error {
+// Read returns the objects in some files or folders, with the jobs of all their dumps.
+func Read(paths ...string) (*kube.Dump, error) { return kube.ReadDumps(paths...) }
+
+// writeDump puts a dump in the place of the one in dir. If that has jobs which the cluster has deleted since, or resources
+// which it has removed, it first gets a folder of its own, where Read finds it. So the jobs are in some file at every moment.
+func writeDump(dir string, files []staging.File, removed ...string) error {
 	earlier, err := staging.ReadListed(dir, ".json")
 	if err != nil {
 		return err
@@ -25,7 +28,7 @@ func writeDump(dir string, files []staging.File) error {
 	if earlier == nil {
 		return staging.WriteListed(dir, files)
 	}
-	next, err := kube.Succeed(sourceOf(dir, earlier), sourceOf("the new dump", files))
+	next, err := kube.Succeed(sourceOf(dir, earlier), sourceOf("the new dump", files), removed != nil)
 	if err != nil {
 		return fmt.Errorf("%w\nnothing was written: give another folder as --out", err)
 	}

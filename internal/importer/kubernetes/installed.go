@@ -1,15 +1,11 @@
 package kubernetes
 
-import (
-	"time"
-
-	"github.com/gangplan/gangplan/internal/kube"
-)
+import "github.com/gangplan/gangplan/internal/kube"
 
 // NewInstalled is New for a scenario that replays the past. Its jobs ran on the hardware, while a dump shows what is in service
 // at one moment, so a purchase would replace a node that is only cordoned. What is stuck at that moment is still explained on
-// the nodes in service. logStart is that of a log that replaces the jobs of the dump.
-func NewInstalled(read func() (*kube.Dump, error), name string, logStart kube.LogStart, levels ...LevelLabel) (*Import, error) {
+// the nodes in service. logPeriod is that of a log that replaces the jobs of the dump.
+func NewInstalled(read func() (*kube.Dump, error), name string, logPeriod kube.LogPeriod, levels ...LevelLabel) (*Import, error) {
 	d, err := read()
 	if err != nil {
 		return nil, err
@@ -18,10 +14,10 @@ func NewInstalled(read func() (*kube.Dump, error), name string, logStart kube.Lo
 	if err != nil {
 		return nil, err
 	}
-	if logStart == nil {
-		logStart = func() time.Time { return now.historyStart }
+	if logPeriod == nil {
+		logPeriod = func() kube.Period { return now.history }
 	}
-	if isAllInService := d.RestoreHardware(logStart) == nil; isAllInService {
+	if isAllInService := d.RestoreHardware(logPeriod) == nil; isAllInService {
 		return now, nil
 	}
 
@@ -30,7 +26,7 @@ func NewInstalled(read func() (*kube.Dump, error), name string, logStart kube.Lo
 	if err != nil {
 		return nil, err
 	}
-	restored := d.RestoreHardware(logStart)
+	restored := d.RestoreHardware(logPeriod)
 	installed, err := New(d, name, levels...)
 	if err != nil {
 		return nil, err

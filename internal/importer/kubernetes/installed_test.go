@@ -9,13 +9,13 @@ import (
 	"github.com/gangplan/gangplan/internal/kube"
 )
 
-func installedText(t *testing.T, text string, logStart kube.LogStart) *Import {
+func installedText(t *testing.T, text string, logPeriod kube.LogPeriod) *Import {
 	t.Helper()
 	read := func() (*kube.Dump, error) {
 		d := &kube.Dump{}
 		return d, d.Add("dump.yaml", strings.NewReader(text))
 	}
-	im, err := NewInstalled(read, "live", logStart)
+	im, err := NewInstalled(read, "live", logPeriod)
 	check(t, err)
 	return im
 }
@@ -30,11 +30,11 @@ func TestAnImportHasTheHardwareOnWhichItsLogRan(t *testing.T) {
 		return strings.Replace(nodes, "status: 'True',", "status: Unknown, lastTransitionTime: '"+at+"',", 1)
 	}
 	job := nativeGang("train", "", "n1") // created on the morning of 2 March
-	february := func() time.Time { return time.Date(2026, time.February, 1, 0, 0, 0, 0, time.UTC) }
+	february := func() kube.Period { return kube.Period{Start: time.Date(2026, time.February, 1, 0, 0, 0, 0, time.UTC)} }
 
 	for name, c := range map[string]struct {
 		dump       string
-		logStart   kube.LogStart
+		logPeriod  kube.LogPeriod
 		wantNodes  int
 		isRestored bool
 	}{
@@ -45,7 +45,7 @@ func TestAnImportHasTheHardwareOnWhichItsLogRan(t *testing.T) {
 		"lost during a longer log":  {unreadySince("2026-02-20T00:00:00Z") + job, february, 2, true},
 		"lost before that log, too": {unreadySince("2026-01-20T00:00:00Z") + job, february, 1, false},
 	} {
-		im := installedText(t, c.dump, c.logStart)
+		im := installedText(t, c.dump, c.logPeriod)
 		got, isNamed := len(im.File.Cluster.Nodes), im.File.Facts.Has(notice.FactRestoredHardware)
 		if got != c.wantNodes || isNamed != c.isRestored {
 			t.Errorf("%s: nodes = %d, named as restored = %v; want %d and %v", name, got, isNamed, c.wantNodes, c.isRestored)

@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
-	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/kube"
 )
 
@@ -96,7 +95,7 @@ var ErrEmpty = errors.New("has no objects")
 
 // Read reads a file, or the YAML and JSON files under a folder. An error in a file has its line.
 func Read(path string) (*Set, error) {
-	names, err := kubernetes.Files(path)
+	names, err := kube.Files(path)
 	if err != nil {
 		return nil, err
 	}

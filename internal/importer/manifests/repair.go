@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/results/gate"
 )
@@ -20,7 +19,7 @@ func FaultIn(path string, err error) *decode.Error {
 	if len(several) > 0 {
 		fault = several[0]
 	}
-	names, _ := kubernetes.Files(path) // an unreadable path has no such fault
+	names, _ := kube.Files(path) // an unreadable path has no such fault
 	if fault == nil || fault.Line == 0 || fault.Msg == errTooDeep.Error() || !slices.Contains(names, fault.File) {
 		return nil
 	}

@@ -82,7 +82,7 @@ func (in *inputs) open(name string) (io.ReadCloser, error) {
 	var changed string
 	for _, dir := range in.folders {
 		for _, path := range []string{file.PathIn(dir, name), filepath.Join(dir, filepath.Base(name)), dir} {
-			sum := checksum(path)
+			sum := checksum(path, name)
 			if slices.ContainsFunc(in.run.Manifest.Inputs, func(i rundir.Input) bool { return i.Hash == sum }) {
 				return os.Open(path)
 			}
@@ -95,9 +95,16 @@ func (in *inputs) open(name string) (io.ReadCloser, error) {
 	return nil, in.err
 }
 
-// checksum returns "" unless the path is a regular file that can be read.
-func checksum(path string) string {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+// checksum returns "" unless the path can be read, and is a regular file or a folder that is called as the input is.
+func checksum(path, input string) string {
+	info, err := os.Stat(path)
+	if err == nil && info.IsDir() && filepath.Base(path) == filepath.Base(input) {
+		sum, unreadable := staging.FolderChecksum(path)
+		if unreadable == nil {
+			return "sha256:" + sum
+		}
+	}
+	if err != nil || !info.Mode().IsRegular() {
 		return ""
 	}
 	f, err := os.Open(path)
@@ -112,18 +119,23 @@ func checksum(path string) string {
 	return fmt.Sprintf("sha256:%x", sum.Sum(nil))
 }
 
-// Pack compresses an input for rundir.Source.Files.
-func Pack(s *scenario.Scenario, name string) ([]byte, error) {
+// Pack compresses an input into the files of a source. A folder of dumps is too large for that, so it returns its path instead.
+func Pack(source *rundir.Source, s *scenario.Scenario, name string) (folder string, err error) {
 	r, err := s.Open(name)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	defer r.Close()
+	if path, isFolder := staging.OpenFolder(r); isFolder {
+		return path, nil
+	}
+
 	var b bytes.Buffer
 	z := gzip.NewWriter(&b)
 	if _, err := io.Copy(z, r); err != nil {
-		return nil, err
+		return "", err
 	}
 	err = z.Close()
-	return b.Bytes(), err
+	source.Files[name] = b.Bytes()
+	return "", err
 }

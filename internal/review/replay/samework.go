@@ -1,6 +1,7 @@
 package replay
 
 import (
+	"cmp"
 	"context"
 	"os"
 	"path/filepath"
@@ -87,15 +88,22 @@ func store(ctx context.Context, s *scenario.Scenario, version, dir string) (*run
 	}
 	o := &outcomes[0]
 	o.Source = rundir.NewSource(text)
+	var dumps string
 	for _, in := range s.Inputs {
-		o.Source.Files[in.Name], err = Pack(s, in.Name)
+		folder, err := Pack(o.Source, s, in.Name)
 		if err != nil {
 			return nil, err
 		}
+		dumps = cmp.Or(dumps, folder)
 	}
 	o.Doubts.Add(notice.Warning(study.RepeatedRun, "%s was run again with the same work as the other side, so its stored figures can differ", o.Label))
 	if _, err := study.Save(dir, *study.Manifest(version, s), outcomes); err != nil {
 		return nil, err
+	}
+	if dumps != "" {
+		if err := NoteFolder(dir, filepath.Dir(dumps), study.Manifest(version, s).Inputs); err != nil {
+			return nil, err
+		}
 	}
 	stored, err := rundir.OpenAll(dir)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -35,23 +36,35 @@ func (files *Files) ReadAt(nameAt, checksumAt decode.Path, name, checksum string
 		return
 	}
 	defer f.Close()
-	sum := sha256.New()
-	in := io.TeeReader(f, sum)
+	in, finish := withChecksum(f)
 	before := r.Errors.Len()
 	if read(shown, in); r.Errors.Len() > before && checksum == "" {
 		return
 	}
-	if _, err := io.Copy(io.Discard, in); err != nil {
+	got, err := finish()
+	if err != nil {
 		r.Fail(nameAt, "%s cannot be read: %s", decode.Quote(name), file.Cause(err))
 		return
 	}
-	got := hex.EncodeToString(sum.Sum(nil))
 	if problem := compareChecksums(name, checksum, got); problem != "" {
 		r.Errors.Truncate(before) // errors in the wrong file would mislead
 		r.Fail(checksumAt, "%s", problem)
 		return
 	}
 	files.Inputs = append(files.Inputs, file.Input{Name: name, SHA256: got})
+}
+
+// withChecksum returns what to read in the place of a file, and a function that then gives its checksum. A log may be a folder.
+func withChecksum(f io.Reader) (in io.Reader, finish func() (string, error)) {
+	if dir, isFolder := staging.OpenFolder(f); isFolder {
+		return f, func() (string, error) { return staging.FolderChecksum(dir) }
+	}
+	sum := sha256.New()
+	in = io.TeeReader(f, sum)
+	return in, func() (string, error) {
+		_, err := io.Copy(io.Discard, in)
+		return hex.EncodeToString(sum.Sum(nil)), err
+	}
 }
 
 var hexSHA256 = regexp.MustCompile("^(sha256:)?[0-9a-f]{64}$")

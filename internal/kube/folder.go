@@ -1,6 +1,7 @@
-package kubernetes
+package kube
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -10,16 +11,14 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/kube"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// Read reads kubectl output from files, or from all .yaml, .yml and .json files under directories
+// ReadDumps reads kubectl output from files, or from all .yaml, .yml and .json files under directories
 // in name order. It follows links to files and skips dotfiles. Each path is one dump, unless it holds
-// several folders that Kubectl.Dump wrote, and kube.Merge adds them up. The error is a kube.Errors or
+// several folders that cluster dump wrote, and Merge adds them up. The error is an Errors or
 // a read error.
-func Read(paths ...string) (*kube.Dump, error) {
-	var sources []kube.Source
+func ReadDumps(paths ...string) (*Dump, error) {
+	var sources []Source
 	for _, path := range paths {
 		dumps, err := dumpsOf(path)
 		if err != nil {
@@ -29,7 +28,34 @@ func Read(paths ...string) (*kube.Dump, error) {
 			sources = append(sources, dump.read)
 		}
 	}
-	return kube.Merge(sources...)
+	return Merge(sources...)
+}
+
+// Files lists the files under a path that ReadDumps reads.
+func Files(path string) ([]string, error) {
+	dumps, err := dumpsOf(path)
+	return slices.Concat(dumps...), err
+}
+
+// IsDumpFolder reports whether cluster dump has written the objects of a cluster into a folder.
+func IsDumpFolder(dir string) bool {
+	_, lacksList := os.Stat(filepath.Join(dir, staging.ChecksumFile))
+	_, lacksNodes := os.Stat(filepath.Join(dir, "nodes.json")) // a dump of Slurm has that list too
+	return lacksList == nil && lacksNodes == nil
+}
+
+// HoldsDumps reports whether IsDumpFolder holds for a folder, or for one in it.
+func HoldsDumps(dir string) bool {
+	entries, _ := os.ReadDir(dir) // an unreadable folder has none
+	isDump := func(e os.DirEntry) bool { return IsDumpFolder(filepath.Join(dir, e.Name())) }
+	return IsDumpFolder(dir) || slices.ContainsFunc(entries, isDump)
+}
+
+func unreadable(path string, err error) error {
+	if e, ok := errors.AsType[*fs.PathError](err); ok {
+		err = e.Err
+	}
+	return fmt.Errorf("%s cannot be read: %w", path, err)
 }
 
 // dumpFiles are the paths of the files of one dump.
@@ -39,7 +65,7 @@ func (names dumpFiles) read(add func(name string, r io.Reader) error) error {
 	for _, name := range names {
 		f, err := os.Open(name)
 		if err != nil {
-			return fmt.Errorf("%s cannot be read: %w", name, file.Cause(err))
+			return unreadable(name, err)
 		}
 		err = add(name, f)
 		f.Close()
@@ -54,7 +80,7 @@ func dumpsOf(path string) ([]dumpFiles, error) {
 	info, err := os.Stat(path)
 	switch {
 	case err != nil:
-		return nil, fmt.Errorf("%s cannot be read: %w", path, file.Cause(err))
+		return nil, unreadable(path, err)
 	case info.Mode().IsRegular():
 		return []dumpFiles{{path}}, nil
 	case !info.IsDir():
@@ -64,7 +90,7 @@ func dumpsOf(path string) ([]dumpFiles, error) {
 	if err != nil {
 		return nil, err
 	}
-	byFolder := map[string]dumpFiles{} // "" has the files outside the folders of Kubectl.Dump
+	byFolder := map[string]dumpFiles{} // "" has the files outside the folders of cluster dump
 	for _, name := range names {
 		folder := filepath.Dir(name)
 		if _, err := os.Stat(filepath.Join(folder, staging.ChecksumFile)); err != nil {
@@ -76,7 +102,7 @@ func dumpsOf(path string) ([]dumpFiles, error) {
 		return []dumpFiles{names}, nil
 	}
 	var dumps []dumpFiles
-	for _, folder := range sorted(byFolder) {
+	for _, folder := range sortedKeys(byFolder) {
 		dumps = append(dumps, byFolder[folder])
 	}
 	return dumps, nil
@@ -102,7 +128,7 @@ func filesOf(dir string) (names []string, err error) {
 		return nil
 	})
 	if err != nil {
-		return nil, fmt.Errorf("%s cannot be read: %w", dir, file.Cause(err))
+		return nil, unreadable(dir, err)
 	}
 	if len(names) == 0 {
 		return nil, fmt.Errorf("%s has no files that end in .yaml, .yml or .json", dir)
