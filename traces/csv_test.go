@@ -94,7 +94,6 @@ func TestCSVHeaderErrors(t *testing.T) {
 		"id,submit_seconds,duration_seconds,gpus,id\n": "t:1:41: id: the column is duplicated",
 		"id,submit_seconds,gpus\n":                     "t:1:1: duration_seconds: missing column: the header has id, submit_seconds, gpus" + paste("duration"),
 		"\nid,submit_seconds,duration_seconds\n":       "t:2:1: gpus: missing column: the header has id, submit_seconds, duration_seconds. If a column counts whole nodes, give pods=COLUMN,gpus_per_pod=GPUS_PER_NODE instead" + paste("gpus"),
-		"id,submit_seconds\"\n":                        `t:1:18: bare " in non-quoted-field`,
 	} {
 		wantError(t, text, "csv", want)
 	}
@@ -105,7 +104,7 @@ func TestCSVRowErrors(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{header + "a,0,1\n", "t:2:1: 3 fields: expected 4 as in the header"},
 		{header + "a,0,1,1\nb,0,1,1,1\n", "t:3:1: 5 fields: expected 4 as in the header"},
-		{header + "a,0,1,1\n\"b,0,1,1\n", `t:3:10: extraneous or missing " in quoted-field`},
+		{header + "a,0,1,1\n\"b,0,1,1\n", "t:3:1: 1 fields: expected 4 as in the header"},
 		{header + "a,0,1,1\n\nb,-1,1,1\n", "t:4:3: submit_seconds: -1 is negative: expected 0 or more seconds"},
 		{header + "a,0,,1\n", "t:2:5: duration_seconds: missing"},
 		{header + ",0,1,1\n", "t:2:1: id: missing"},

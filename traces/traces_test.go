@@ -181,7 +181,7 @@ func TestNothingToRead(t *testing.T) {
 func TestNotText(t *testing.T) {
 	for _, text := range []string{"\x00\x01\x02", "\x7fELF\x00"} {
 		wantError(t, text, "csv", "t:1:1: a NUL byte: expected text, xlsx or Parquet; "+
-			"if it is UTF-16, save it as CSV UTF-8, or set encoding (--encoding) to utf-16le or utf-16be")
+			"if it is UTF-16, save it as CSV UTF-8, or set encoding (--encoding) to utf-16le or utf-16be, if all tables of the command have that encoding")
 	}
 }
 

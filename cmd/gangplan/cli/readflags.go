@@ -43,7 +43,7 @@ func (f *readFlags) add(flags *pflag.FlagSet) {
 	for _, t := range f.textFlags() {
 		flags.StringVar(t.to, t.name, "", t.usage)
 	}
-	flags.StringVar(&f.encoding, "encoding", "", "encoding of tables that are not UTF-8, such as windows-1252 or gbk")
+	flags.StringVar(&f.encoding, "encoding", "", "encoding of every table of the command, such as windows-1252 or gbk; default UTF-8")
 	flags.StringArrayVar(&f.columns, "columns", nil, "columns of the trace, as submit=Queued,duration_minutes=Runtime; a number is a constant")
 	flags.BoolVar(&f.trace.GPUJobsOnly, "gpu-jobs-only", false, "leave out jobs without GPUs")
 	flags.BoolVar(&f.trace.SkipBadRows, "skip-bad-rows", false, "leave out and count the rows that would be errors")

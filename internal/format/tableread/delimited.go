@@ -2,9 +2,7 @@ package tableread
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/csv"
-	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -15,7 +13,6 @@ func (r *Reader) openDelimited(score Score) error {
 	head := r.Head()
 	var header row
 	var best, from, to, offset, lines int
-	var firstErr error
 	for text := range bytes.Lines(head) {
 		if isAnnotation(strings.TrimPrefix(string(text), `"`)) {
 			offset, lines = offset+len(text), lines+1
@@ -23,9 +20,10 @@ func (r *Reader) openDelimited(score Score) error {
 		}
 		for _, comma := range ",;\t|" {
 			in, candidate := newCSV(bytes.NewReader(head[offset:]), comma), row{}
-			if err := r.readCSV(in, lines, &candidate); err != nil {
-				firstErr = cmp.Or(firstErr, err)
-			} else if n := rate(score, candidate.cells); n > best {
+			if r.readCSV(in, lines, &candidate) != nil {
+				continue // only blank lines are left
+			}
+			if n := rate(score, candidate.cells); n > best {
 				best, header, r.comma = n, candidate, comma
 				from, to = offset, offset+int(in.InputOffset())
 			}
@@ -33,9 +31,6 @@ func (r *Reader) openDelimited(score Score) error {
 		if offset, lines = offset+len(text), lines+1; lines > maxTitleRows {
 			break
 		}
-	}
-	if len(header.cells) < 2 && firstErr != nil && firstErr != io.EOF {
-		return firstErr
 	}
 	if best == 0 {
 		return r.Errorf(1, 1, "", "no header: expected a row of column names")
@@ -63,22 +58,25 @@ func (r *Reader) readTitles(lines string) (titled bool) {
 // startCSV reads the rows after a number of lines.
 func (r *Reader) startCSV(lines int) {
 	in := newCSV(r.Source.Reader, r.comma)
-	r.read = func(to *row) error { return r.readCSV(in, lines, to) }
+	r.read = func(to *row) error {
+		if err := r.readCSV(in, lines, to); err != nil {
+			return err
+		}
+		return r.checkJoinedRows(to)
+	}
 }
 
 func newCSV(r io.Reader, comma rune) *csv.Reader {
 	in := csv.NewReader(r)
 	in.Comma, in.FieldsPerRecord, in.ReuseRecord = comma, -1, true
 	in.TrimLeadingSpace = comma != '\t'
+	in.LazyQuotes = true // many exports quote nothing, and have quotes in the names and commands of jobs
 	return in
 }
 
 func (r *Reader) readCSV(in *csv.Reader, linesAbove int, to *row) error {
 	record, err := in.Read()
 	if err != nil {
-		if p, ok := errors.AsType[*csv.ParseError](err); ok {
-			return r.Errorf(linesAbove+p.Line, p.Column, "", "%v", p.Err)
-		}
 		return err
 	}
 	to.cells, to.at = append(to.cells[:0], record...), to.at[:0]

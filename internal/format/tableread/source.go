@@ -76,7 +76,7 @@ func openAs(r io.Reader, s *Source) (*Source, error) {
 	head := s.Head()
 	if at := bytes.IndexByte(head, 0); at >= 0 {
 		return nil, s.Errorf(1+bytes.Count(head[:at], []byte("\n")), 1, "",
-			"a NUL byte: expected text, xlsx or Parquet; if it is UTF-16, save it as CSV UTF-8, or set encoding (--encoding) to utf-16le or utf-16be")
+			"a NUL byte: expected text, xlsx or Parquet; if it is UTF-16, save it as CSV UTF-8, or set encoding (--encoding) to utf-16le or utf-16be, %s", ifAllTables)
 	}
 	if _, err := s.Peek(1); err != nil && err != io.EOF {
 		return nil, s.readError(1, err)
@@ -131,10 +131,15 @@ func (s *Source) decodeText() error {
 	return nil
 }
 
-const someEncodings = "windows-1252, windows-1251, gbk or shift_jis"
+const (
+	someEncodings = "windows-1252, windows-1251, gbk or shift_jis"
+
+	// ifAllTables goes with all advice on --encoding, since the flag would silently garble the tables that are UTF-8.
+	ifAllTables = "if all tables of the command have that encoding"
+)
 
 // ErrNotUTF8 is the cause in an error of CheckText for a file whose encoding nobody has named.
-var ErrNotUTF8 = errors.New("not UTF-8: save the file as CSV UTF-8, or set encoding (--encoding) to the one that it has, such as " + someEncodings)
+var ErrNotUTF8 = errors.New("not UTF-8: save the file as CSV UTF-8, or name its encoding (--encoding), such as " + someEncodings + ", " + ifAllTables)
 
 // CheckText returns an error without a position if a cell has bytes that mean nothing in the file's encoding. Readers ask it
 // only about the cells that they use, since free text such as the name of a job can hold any bytes.
@@ -143,7 +148,8 @@ func (s *Source) CheckText(cell string) error {
 	case !utf8.ValidString(cell):
 		return fmt.Errorf("%s is %w", decode.Quote(cell), ErrNotUTF8)
 	case s.isRecoded && strings.ContainsRune(cell, utf8.RuneError):
-		return fmt.Errorf("%s is not %s: save the file as CSV UTF-8, or set encoding (--encoding) to another", decode.Quote(cell), s.encoding)
+		return fmt.Errorf("%s is not %s, which encoding (--encoding) sets for every table of the command: name another, or save all as CSV UTF-8 and omit it",
+			decode.Quote(cell), s.encoding)
 	}
 	return nil
 }

@@ -64,11 +64,11 @@ func TestSavingsGiveTheSameRows(t *testing.T) {
 
 func TestErrorsHaveTheirLine(t *testing.T) {
 	for data, want := range map[string]string{
-		"title\n\nid,n\na,1\n\"b\nb\",\"2\n\"\n\nc,3\n\"d\",4\ne\n":                  "t:11:1: 1 fields",
-		"id,n\n" + strings.Repeat(strings.Repeat("a", 400)+",1\n", 200) + "a\"b,1\n": "t:202:2: bare",
-		"[{\"id\": 1},\n{\"id\": 2}":                                                 "t:2:10: the file ends inside",
-		"[{\"id\": 1}]\n[{\"id\": 2}]":                                               "t:2: cannot be read: something follows",
-		zipMagic + "cut":                                                             "t:1: cannot be read: not a valid xlsx",
+		"title\n\nid,n\na,1\n\"b\nb\",\"2\n\"\n\nc,3\n\"d\",4\ne\n":                        "t:11:1: 1 fields",
+		"id,n\n" + strings.Repeat(strings.Repeat("a", 400)+",1\n", 200) + "a,\"b\nc,1\"\n": "t:202:3: this quote",
+		"[{\"id\": 1},\n{\"id\": 2}":                                                       "t:2:10: the file ends inside",
+		"[{\"id\": 1}]\n[{\"id\": 2}]":                                                     "t:2: cannot be read: something follows",
+		zipMagic + "cut":                                                                   "t:1: cannot be read: not a valid xlsx",
 	} {
 		if got := dump(data, ""); !strings.HasPrefix(got, want) {
 			t.Errorf("got %s, want %s", got, want)
