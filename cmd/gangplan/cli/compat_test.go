@@ -309,3 +309,30 @@ func TestAStoredBaselineIsRefusedForOtherJobs(t *testing.T) {
 	write(t, "inputs/cpus.csv", contentOf(t, "inputs/cpus.csv")+"extra,100,600,1,4\n")
 	gangplan(t, exitFailed, "check", "corpus")
 }
+
+func TestAStoredBaselineJudgesAnEditOfItsScenario(t *testing.T) {
+	inStoredFiles(t, "25df48ca") // whose hash covers the corrections that changed the jobs of the log
+	write(t, "corpus/classes.yaml", contentOf(t, "corpus/classes.yaml")+"packing: true\n")
+	if report := either(t, "check", "corpus", "--by", "outcome"); strings.Contains(report, "nodes or jobs differ") {
+		t.Errorf("the edit is not judged:\n%s", report)
+	}
+}
+
+func TestStoredRunsRefuseANewOneForTheirVersion(t *testing.T) {
+	inStoredFiles(t, "")
+	expectCommand(t, "run -f 0ae297e0/runs/topology --policy volcano --out 0ae297e0/runs/topology", exitUsage, "another version of gangplan")
+	gangplan(t, exitOK, words("run -f c667a772/runs/what-if --policy volcano --replays 1 --out c667a772/runs/what-if")...)
+}
+
+func TestAStoredPlanJoinsOnlyResultsOfItsLog(t *testing.T) {
+	inStoredFiles(t, "")
+	for _, missing := range []string{"", "size-as-is"} {
+		if missing != "" {
+			if err := os.RemoveAll(filepath.Join("0ae297e0/plans/log", missing)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		gangplan(t, exitOK, words("report 0ae297e0/plans/log 0ae297e0/plans/log/advice -o -")...)
+		expectCommand(t, "report 0ae297e0/plans/log 25df48ca/plans/log -o -", exitUsage, "expected folders of one log")
+	}
+}

@@ -50,6 +50,9 @@ func scenario(root *yaml.Node) {
 		appendTo(root, "facts", ignored)
 	}
 	keepDefaults(root)
+	if states(root, "manifests") {
+		take(root, "resourceQuotas") // which init wrote, and the manifests replaced
+	}
 }
 
 // keepDefaults writes the former value of each omitted field whose default has changed.
@@ -108,6 +111,9 @@ var switches = []string{
 	"workload.trace.sortRows", "workload.trace.readRequests", "workload.trace.skipOtherNodes", "workload.trace.namespaceIsTenant",
 	"workload.trace.findQueues", "workload.trace.readTiers", "workload.trace.keepPeriod",
 }
+
+// HashedSwitches has the names under which the switches of a trace entered the hashes of a scenario, if they had an effect.
+var HashedSwitches = []string{"FindQueues", "KeepPeriod", "NamespaceIsTenant", "ReadRequests", "ReadTiers", "SkipOtherNodes", "SortRows"}
 
 // IsSwitch reports whether the path of an override is that of a field which no longer exists, and which it may still name.
 func IsSwitch(path string) bool { return slices.Contains(switches, path) }

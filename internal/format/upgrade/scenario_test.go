@@ -37,6 +37,8 @@ func TestScenario(t *testing.T) {
 			`keepHardQuotas: true, workload: {trace: {file: a.csv, readTiers: true}}`,
 			`workload: {trace: {file: a.csv}}, encoding: v1alpha1`,
 		},
+		"ResourceQuotas beside manifests": {`manifests: rendered, resourceQuotas: true`, `manifests: rendered`},
+		"ResourceQuotas alone":            {`resourceQuotas: true`, `resourceQuotas: true`},
 		"a switch that is off": {
 			`cluster: {from: {file: n.csv, readResources: false}}`,
 			`cluster: {from: {file: n.csv}}, encoding: v1alpha1, facts: [{code: ignored-field, field: cluster.from.readResources, value: "false"}]`,

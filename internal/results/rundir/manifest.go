@@ -1,6 +1,7 @@
 package rundir
 
 import (
+	"bytes"
 	"cmp"
 	"encoding/json"
 	"errors"
@@ -66,6 +67,8 @@ type Manifest struct {
 	Doubts      []string `json:"doubts,omitempty"`
 
 	Findings notice.Findings `json:"findings,omitempty"`
+
+	isUpgraded bool // its file has an earlier apiVersion, so another gangplan wrote it, even if both are called devel
 }
 
 // Assumed returns the findings that Assumptions lists.
@@ -115,16 +118,16 @@ var errForeign = errors.New("is not a run manifest")
 // ReadManifest reads the manifest of a run directory. The error is fs.ErrNotExist if it has none.
 func ReadManifest(dir string) (*Manifest, error) {
 	path := filepath.Join(dir, manifestFile)
-	b, err := os.ReadFile(path)
+	stored, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
 	}
-	b, err = upgrade.Manifest(b)
+	b, err := upgrade.Manifest(stored)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 
-	m := &Manifest{}
+	m := &Manifest{isUpgraded: !bytes.Equal(b, stored)}
 	err = json.Unmarshal(b, m)
 	if !json.Valid(b) || err != nil && m.Kind == manifestKind {
 		return nil, fmt.Errorf("%s: damaged: %w", path, err)
@@ -263,13 +266,14 @@ func checkComparable(dir string, common *Manifest, names []string) error {
 
 // differs names the first property that makes two runs incomparable, or returns "".
 func (m *Manifest) differs(o *Manifest) string {
+	hasOtherHash := m.Scenario.Hash != o.Scenario.Hash
 	switch {
-	case m.Scenario.Hash != o.Scenario.Hash:
+	case m.Version != o.Version, hasOtherHash && m.isUpgraded != o.isUpgraded: // a release may hash the same scenario differently
+		return "version of gangplan"
+	case hasOtherHash:
 		return "scenario"
 	case m.Seed != o.Seed:
 		return "seed"
-	case m.Version != o.Version:
-		return "version of gangplan"
 	}
 	return ""
 }

@@ -94,7 +94,9 @@ func (e *entry) hasSeedsOfBaseline() bool {
 
 // hasOtherDemand reports whether the nodes or jobs may differ from the baseline's. Their hash also changes with what only
 // describes them, such as the line ends of a log.
-func (e *entry) hasOtherDemand() bool { return e.baseline.Demand != "sha256:"+e.scenario.Demand() }
+func (e *entry) hasOtherDemand() bool {
+	return !e.scenario.HasDemand(strings.TrimPrefix(e.baseline.Demand, "sha256:"))
+}
 
 // repeatsBaseline reports whether the runs have all digests and metrics of the baseline.
 func (e *entry) repeatsBaseline() bool {
