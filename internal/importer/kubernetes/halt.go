@@ -1,9 +1,13 @@
 package kubernetes
 
 import (
+	"math"
+
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/volcanohalt"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // findHalts notes the Queues on which the dump's release of Volcano starts no job. The policy models a later release.
@@ -25,6 +29,11 @@ func (im *importer) findHalts() {
 		return sum
 	}
 
+	mayHalt := im.dump.VolcanoRelease == "" || volcanohalt.Affects(im.dump.VolcanoRelease)
+	if mayHalt && onNodes(im.gpu) > 0 {
+		im.file.Seen.VolcanoTotal = &file.SeenTotal{GPU: inMilli(onNodes(im.gpu)), CPU: inMilli(onNodes("cpu")), Memory: file.Bytes(onNodes("memory"))}
+	}
+
 	for _, h := range volcanohalt.Find(im.dump.VolcanoRelease, queues, onNodes) {
 		o := obstacle.Obstacle{Rule: obstacle.Halted, Object: "Queue " + h.Queue, Field: h.Field, Value: "Queue " + h.Parent,
 			Limit: &obstacle.Limit{Resource: h.Resource, Most: h.Bound, Request: h.Amount}}
@@ -38,6 +47,8 @@ func (im *importer) findHalts() {
 		im.notModelled("that Volcano %s starts no job at all, because of the %s of %s", im.dump.VolcanoRelease, o.Field, o.Object)
 	}
 }
+
+func inMilli(units float64) file.Milli { return file.Milli(math.Round(units * topology.Milli)) }
 
 func wholeUnits(quantities map[string]string) map[string]float64 {
 	amounts := map[string]float64{}

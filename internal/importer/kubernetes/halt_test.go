@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/model/obstacle"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // haltedCluster has 7 GPUs, a capability of 8, and a job that waits in another queue.
@@ -36,5 +37,19 @@ func TestADumpNamesTheQueueThatHaltsVolcano(t *testing.T) {
 		if isNamed != c.halts {
 			t.Errorf("%+v: obstacles = %+v", c, got)
 		}
+	}
+}
+
+func TestAnImportKeepsWhatTheNodesOfferAVolcanoThatCanHalt(t *testing.T) {
+	withLostGPU := strings.Replace(haltedCluster, "status: {allocatable:", "status: {capacity: {nvidia.com/gpu: 8}, allocatable:", 1)
+	im := installedText(t, withLostGPU, nil)
+	want := file.SeenTotal{GPU: 7000, CPU: 96_000, Memory: 900 << 30}
+	if got := im.File.Seen.VolcanoTotal; got == nil || *got != want || im.Scenario.OwnedGPUs() != 8000 {
+		t.Errorf("total = %+v on %d milli-GPU, want %+v on 8000", got, im.Scenario.OwnedGPUs(), want)
+	}
+
+	later := installedText(t, strings.Replace(withLostGPU, "v1.13.0", "v1.14.0", 1), nil)
+	if got := later.File.Seen.VolcanoTotal; got != nil {
+		t.Errorf("total in a later release = %+v, want none", got)
 	}
 }

@@ -16,6 +16,9 @@ const (
 	Last   = "1.13"
 )
 
+// Releases names them in a sentence.
+const Releases = "Volcano " + First + " to " + Last
+
 // Affects reports whether a minor release halts.
 func Affects(minor string) bool { return minor == First || minor == Middle || minor == Last }
 

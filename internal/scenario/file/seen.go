@@ -21,12 +21,21 @@ type Seen struct {
 
 	VolcanoActions string `yaml:"volcanoActions"`          // all of them, also those that are not modelled
 	VolcanoRelease string `yaml:"volcanoRelease" json:"-"` // the minor one of its scheduler, such as `1.13`
+	// what the nodes offered at the moment of the dump; only if a queue above that stops the release from scheduling
+	VolcanoTotal *SeenTotal `yaml:"volcanoTotal" json:"-"`
 
 	// a ResourceQuota limits GPUs beside the queues of the scheduler, and is not modelled
 	GPUResourceQuota bool `yaml:"gpuResourceQuota" json:"-"`
 
 	Managed    []SeenManaged   `yaml:"managed"`
 	ConfigMaps []SeenConfigMap `yaml:"configMaps"`
+}
+
+// SeenTotal is the sum of the nodes' allocatable resources.
+type SeenTotal struct {
+	GPU    Milli `yaml:"gpu"`
+	CPU    Milli `yaml:"cpu"`
+	Memory Bytes `yaml:"memory"`
 }
 
 // SeenManaged is an object that Helm, Flux or Argo CD owns.

@@ -161,7 +161,7 @@ workload:
 scale: {load: 1.5, cluster: 2}
 ---
 queues: [{name: a, quota: {gpu: 64}}, {name: b, quota: {gpu: 64}}]
-scale: {cluster: 2, quotas: proportional, quotaShares: {a: 3, b: 1}, fixedQuotas: [c], baseGPUs: 128}
+scale: {cluster: 2, quotas: proportional, quotaShares: {a: 3, b: 1}, fixedQuotas: [c], baseGPUs: 128, raiseQuotas: 1.5}
 ---
 scale: {demand: 1.5, samePeaks: true, tenantDemand: {vision: 2}}
 workload:
@@ -428,6 +428,7 @@ seen:
   scoringStrategy: unset
   volcanoActions: allocate
   volcanoRelease: 1.13
+  volcanoTotal: {gpu: 63, cpu: 1024, memory: 8000Gi}
   gpuResourceQuota: true
   managed: [{kind: Queue, name: research, owner: Flux}]
   configMaps: [{namespace: kueue-system, release: kueue, holds: volcano-scheduler.conf, name: volcano, key: volcano-scheduler.conf, text: shortened}]

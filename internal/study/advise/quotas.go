@@ -185,17 +185,22 @@ func (e *edit) raiseWithVolcano(s *setup) {
 	}
 }
 
-// riskHalt names the risk of a capability that equals the cluster's GPUs, unless a dump shows a release without it.
+// riskHalt names the risk of a capability near the cluster's GPUs, unless a dump shows a release without it.
 func (e *edit) riskHalt(s *setup) {
-	capacity := s.tiers().plugin("capacity")
-	hasHierarchy := capacity != nil && capacity.Text("enableHierarchy") == "true"
-	release := file.Or(s.file.Seen, file.Seen{}).VolcanoRelease
-	mayHalt := release == "" || volcanohalt.Affects(release)
-	takesAllGPUs := func(a quotagap.Raised) bool { return a.Resource == quotagap.GPU && a.To >= s.OwnedGPUs() }
-	if hasHierarchy && mayHalt && slices.ContainsFunc(s.quotaGap.Amounts(), takesAllGPUs) {
-		e.risk(Halts, "Volcano "+volcanohalt.First+" to "+volcanohalt.Last+" stops all scheduling once a capability exceeds the nodes' GPUs, "+
-			"so one lost GPU is then enough. With such a release, remove the capability instead.")
+	if gpus, isNear := s.quotaGap.GPUsBeforeHalt(s.Scenario); isNear {
+		e.risk(Halts, fmt.Sprintf("%s stops all scheduling once a capability exceeds the nodes' GPUs, so lower it before they lose more than %s.",
+			volcanohalt.Releases, text.Count(int(gpus), "GPU")))
 	}
+}
+
+// refuseHalt returns the refusal of a change after which Volcano may start no job, and otherwise nil.
+func refuseHalt(before, after *setup) error {
+	halt := quotagap.AddedHalt(before.Scenario, after.Scenario)
+	if halt == nil {
+		return nil
+	}
+	return refusal(fmt.Sprintf("%s would stop all scheduling, as the %s of the queue %q would exceed that of %q",
+		volcanohalt.Releases, halt.Field, halt.Queue, halt.Parent))
 }
 
 func (e *edit) raiseWithYuniKorn(s *setup) {

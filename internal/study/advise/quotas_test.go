@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -29,16 +30,30 @@ func TestEverySchedulerGetsQuotasThatCoverTheCluster(t *testing.T) {
 	}
 }
 
-func TestACapabilityOfAllGPUsCanHaltVolcano(t *testing.T) {
+func TestACapabilityNearAllGPUsCanHaltVolcano(t *testing.T) {
 	for _, c := range []struct {
 		plugin, release string
 		want            bool
 	}{{"{name: capacity, enableHierarchy: true}", "''", true}, {"{name: capacity, enableHierarchy: true}", "'1.13'", true},
 		{"{name: capacity, enableHierarchy: true}", "'1.14'", false}, {"capacity", "'1.13'", false}} {
 		site := fmt.Sprintf("seen: {volcanoRelease: %s}\npolicies: [{name: volcano, tiers: [{plugins: [gang, predicates, %s]}]}]\n", c.release, c.plugin)
-		risks := siteOf(parse(t, halfQuota+site+listed+pairs("p", 10, 0)), "").raised(t).edits[0].risks
+		const quota = "cluster: {synthetic: {hosts: 8, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 40}}]\n"
+		risks := siteOf(parse(t, quota+site+listed+pairs("p", 10, 0)), "").raised(t).edits[0].risks
 		if got := slices.ContainsFunc(risks, func(r Risk) bool { return r.Kind == Halts }); got != c.want {
 			t.Errorf("%+v: risks = %v", c, risks)
+		}
+	}
+}
+
+// Before 1.13, a parent without a capability has none of the GPUs, and its closed child keeps its own.
+func TestBorrowingThatWouldHaltVolcanoIsRefused(t *testing.T) {
+	const policy = "policies: [{name: volcano, tiers: [{plugins: [gang, predicates, {name: capacity, enableHierarchy: true}]}], queues: [" +
+		"{name: org, capability: {gpu: 12}}, {name: a, parent: org, capability: {gpu: 8}}, {name: b, parent: org, capability: {gpu: 4}, state: Closed}]}]\n"
+	for release, want := range map[string]bool{"1.12": true, "1.13": false, "1.14": false} {
+		s := siteOf(parse(t, twoQueues+policy+"seen: {volcanoRelease: '"+release+"'}\n"+listed+pairs("p", 1, 0)), "")
+		st, err := s.apply("borrowing", s.today)
+		if _, isRefused := errors.AsType[refusal](err); isRefused != want || (st == nil) != want {
+			t.Errorf("release %s: step = %v with the error %v, want a refusal: %t", release, st, err, want)
 		}
 	}
 }

@@ -223,5 +223,8 @@ func (q *Question) apply(name string, from *setup) (*step, error) {
 	if slices.ContainsFunc(q.Forbid, func(f string) bool { return f == name || slices.Contains(st.includes, f) }) {
 		return nil, errForbidden
 	}
+	if err := refuseHalt(from, st.to); err != nil {
+		return nil, err
+	}
 	return st, nil
 }

@@ -43,6 +43,25 @@ func TestAPlanRaisesTheQuotasBeforeItBuys(t *testing.T) {
 	}
 }
 
+// The jobs were limited to six nodes, and the site has twenty.
+func TestAPlanRaisesASmallShareOnlyAsFarAsItsTargetNeeds(t *testing.T) {
+	dir, _ := madeUpSite(t, 1, 0.8, 0)
+	f, err := record.With(siteFile(t, "queues: [{name: a, quota: {gpu: 48}}]"), "cluster.synthetic.hosts", "20")
+	if err != nil {
+		t.Fatal(err)
+	}
+	keep := func(*scenario.Scenario) error { return nil }
+	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f, Dir: dir}, Policy: keep, Targets: []string{"p95<=1h"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	factor := p.Recommendation.RaiseQuotas
+	if p.Kind != answer.MakeChanges || factor <= 1 || factor >= 2 || p.steps.file.Scale.RaiseQuotas != factor {
+		t.Errorf("kind = %s with the factor %g, want a change by less than the double, which today's scenario repeats", p.Kind, factor)
+	}
+}
+
 func TestAPurchaseComesWithItsHeadroom(t *testing.T) {
 	dir, _ := madeUpSite(t, 1, 0.8, 0)
 	p := planSite(t, dir, "", 0, "p95<=1h")

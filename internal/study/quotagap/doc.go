@@ -2,5 +2,5 @@
 // would have to rise. It simulates nothing.
 //
 // limit.go has the one form of a limit, which kueue.go, entries.go and slurm.go fill in for each scheduler. gap.go measures what the
-// limits cover, on the nodes that nodes.go gives them. raise.go raises them.
+// limits cover, on the nodes that nodes.go gives them. raise.go raises them, and halt.go keeps that from stopping Volcano.
 package quotagap

@@ -86,8 +86,8 @@ func TestGap(t *testing.T) {
 		"the cohort has the rest":   {fourNodes + kueue + inCohort + "cohorts: [{name: c, quota: {gpu: 16}}]\n" + jobsOfBoth, foundGap{}},
 		"a quiet team has the rest": {fourNodes + kueue + "queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}]\n" + jobsOfA, foundGap{}},
 
-		"a quiet team keeps its share": {fourNodes + kueue + twoTeams + jobsOfA, foundGap{16, 32, []raised{{"a", 12, 28}}}},
-		"one team of a large cluster":  {fourNodes + kueue + "queues: [{name: a, quota: {gpu: 15}}]\n" + jobsOfA, foundGap{15, 32, nil}},
+		"a quiet team keeps its share": {fourNodes + kueue + twoTeams + "scale: {raiseQuotas: 3}\n" + jobsOfA, foundGap{16, 32, []raised{{"a", 12, 28}}}},
+		"one team of a large cluster":  {fourNodes + kueue + "queues: [{name: a, quota: {gpu: 6}}]\n" + jobsOfA, foundGap{6, 32, []raised{{"a", 6, 12}}}},
 		"inferred quotas":              {fourNodes + kueue + twoTeams + inferred + jobsOfBoth, foundGap{16, 32, nil}},
 		"fixed quotas":                 {fourNodes + kueue + twoTeams + "scale: {quotas: fixed}\n" + jobsOfBoth, foundGap{16, 32, nil}},
 		"a ResourceQuota beside them":  {fourNodes + kueue + twoTeams + "seen: {gpuResourceQuota: true}\n" + jobsOfBoth, foundGap{16, 32, nil}},
@@ -139,5 +139,19 @@ func TestGap(t *testing.T) {
 				t.Errorf("gap (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestOnlyARaiseBeyondTheDoubleFollowsATarget(t *testing.T) {
+	const site = "cluster: {synthetic: {hosts: 4, gpus: 8}}\npolicies: [gang]\nworkload: {jobs: [{id: x, gpus: 4, duration: 1h}]}\n"
+	for fields, want := range map[string]bool{
+		"queues: [{name: a, quota: {gpu: 15}}]":                           true,
+		"queues: [{name: a, quota: {gpu: 16}}]":                           false,
+		"queues: [{name: a, quota: {gpu: 8}}]\nscale: {raiseQuotas: 1.5}": false,
+		"queues: [{name: a, quota: {gpu: 8}}]\nscale: {quotas: fixed}":    false,
+	} {
+		if got := Of(resolved(t, site+fields)).FollowsTarget(); got != want {
+			t.Errorf("%s: follows a target = %t, want %t", fields, got, want)
+		}
 	}
 }

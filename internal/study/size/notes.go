@@ -44,6 +44,8 @@ const (
 	// ShortQuotas says that a purchase rests on quotas which add up to less than the cluster.
 	ShortQuotas notice.Code = "short-quotas"
 
+	// QuotasMayHalt says that quotas which grow before the nodes do would stop Volcano.
+	QuotasMayHalt notice.Code = "quotas-may-halt"
 	// HeadroomMisses says that the size with headroom misses a target which the answer meets.
 	HeadroomMisses notice.Code = "headroom-misses"
 	// ScarceResource names the CPUs or the memory that decide a purchase.

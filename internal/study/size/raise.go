@@ -7,11 +7,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/volcanohalt"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -47,31 +47,45 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 		return nil
 	}
 
-	raised, err := s.fewestWithRaise(asked, f, today.Policies[0].Entry())
+	factor, err := neededRaise(today, func(pairs []string) (*Point, error) {
+		return s.withQuotas(asked, asked.todaysNodes, append(onlyPolicy(today), pairs...))
+	})
+	if err != nil {
+		return err
+	}
+	if factor != 0 {
+		f.gap = quotagap.UpTo(today, factor)
+	}
+
+	raised, err := s.fewestWithRaise(asked, f, append(onlyPolicy(today), f.gap.Pairs()...))
 	if raised != nil {
 		f.unraised, f.Choice = f.Choice, asked.choiceOf(raised, f.Today)
 		f.Choice.CoveringQuotas, f.Choice.isRaised = raisedGPUs(f.gap), true
+		f.Choice.RaiseQuotas = factor
 	}
 	return err
 }
 
-// fewestWithRaise returns the smallest cluster that suffices with the raised quotas, or nil unless that saves nodes.
-func (s *search) fewestWithRaise(q *Question, f *PolicyResult, policy file.Policy) (*Point, error) {
-	onlyPolicy := []string{"policies", file.Block([]file.Policy{policy}), "today", "null"}
-	overrides, err := record.Sets(append(onlyPolicy, f.gap.Pairs()...)...)
+// withQuotas evaluates and confirms a number of nodes with the pairs of a raise.
+func (s *search) withQuotas(q *Question, nodes int, pairs []string) (*Point, error) {
+	overrides, err := record.Sets(pairs...)
 	if err != nil {
 		return nil, err
 	}
+	p, err := s.single(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, overrides...) })
+	if err != nil {
+		return nil, err
+	}
+	return p, s.confirm(p)
+}
+
+// fewestWithRaise returns the smallest cluster that suffices with the pairs of a raise, or nil unless that saves nodes.
+func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string) (*Point, error) {
 	points := map[int]*Point{} // by the nodes to buy
 	suffices := func(toBuy int) (bool, error) {
-		nodes := q.todaysNodes + toBuy
-		p, err := s.single(nodes, func() (*scenario.Scenario, error) { return q.withNodes(nodes, overrides...) })
-		if err != nil {
-			return false, err
-		}
+		p, err := s.withQuotas(q, q.todaysNodes+toBuy, pairs)
 		points[toBuy] = p
-		err = s.confirm(p)
-		return p.Met, err
+		return err == nil && p.Met, err
 	}
 
 	// 1. Try today's nodes, on which the raise has to help.
@@ -98,7 +112,7 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, policy file.Polic
 
 func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0].outline.Metrics) }
 
-// raisesFirst reports whether the choice begins with quotas that cover today's GPUs.
+// raisesFirst reports whether the choice begins with higher quotas on today's GPUs.
 func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.isRaised }
 
 // raiseSentences is the shortAnswer of a result that raisesFirst. The last sentence has the purchase without the raise.
@@ -126,6 +140,16 @@ func (f *PolicyResult) gapNotes(q *Question) notice.List {
 	return notice.List{notice.Doubt(ShortQuotas, "%s. The same share of the new GPUs gets no quota.", covered)}
 }
 
+// HaltNotes gives the order in which to grow a scenario and its quotas to some GPUs, if another order stops Volcano.
+func HaltNotes(today *scenario.Scenario, milliGPU int64) notice.List {
+	factor := float64(milliGPU) / float64(max(1, today.OwnedGPUs()))
+	if !today.Parsed().Scale.GrowsQuotas() || factor <= 1 || !quotagap.HaltsBeforeNodes(today, factor) {
+		return nil
+	}
+	return notice.List{notice.Doubt(QuotasMayHalt, "%s stops all scheduling once a queue exceeds its parent or the nodes. "+
+		"Raise the quotas only after the new nodes have joined, and any limits of root first.", volcanohalt.Releases)}
+}
+
 // raisedGPUs lists the limits whose GPUs rise.
 func raisedGPUs(g *quotagap.Gap) (quotas []RaisedQuota) {
 	for _, raise := range g.Raises {
@@ -150,8 +174,11 @@ func RaiseAction(g *quotagap.Gap) string {
 
 	gpus := raisedGPUs(g)
 	action := "raise " + quotasInWords(gpus)
+	isUnlisted := len(g.Raises) > mostNamed || len(gpus) < len(g.Raises)
 	switch {
-	case len(g.Raises) > mostNamed || len(gpus) < len(g.Raises):
+	case isUnlisted && g.StopsShort():
+		return fmt.Sprintf("raise %s by up to %s", text.Count(len(g.Raises), "quota"), PercentOf(g.Factor-1))
+	case isUnlisted:
 		return fmt.Sprintf("raise %s to cover the cluster", text.Count(len(g.Raises), "quota"))
 	case len(g.Amounts()) > len(gpus):
 		return action + ", with their other resources in proportion"

@@ -1,6 +1,7 @@
 package size
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -54,9 +55,47 @@ func TestACohortNamedAllIsNoLimitOnAllJobs(t *testing.T) {
 	}
 }
 
+func TestALargeRaiseGoesOnlyAsFarAsTheTargetNeeds(t *testing.T) {
+	// The queue has a quota of some nodes among 16, and needs some at once.
+	for _, c := range []struct {
+		quota, needs int
+		want         float64
+	}{
+		{2, 3, 24},
+		{2, 7, 56},
+		{8, 9, 128}, // that is only the double
+	} {
+		queues := fmt.Sprintf("policies: [gang]\nqueues: [{name: a, quota: {gpu: %d}}]\n", 8*c.quota)
+		_, f := sizeLog(t, 16, daily(c.needs, "8,8,a"), queues+growing, "p95<=1m")
+		want := []RaisedQuota{{"a", float64(8 * c.quota), c.want}}
+		if f.Choice.point.Nodes() != 16 || !slices.Equal(f.Choice.CoveringQuotas, want) {
+			t.Errorf("%+v: choice = %d nodes with %v, want today's with %v", c, f.Choice.point.Nodes(), f.Choice.CoveringQuotas, want)
+		}
+	}
+}
+
+func TestARaiseThatCannotMeetTheTargetEndsWhereTheJobsUseNoMore(t *testing.T) {
+	for needs, want := range map[int]float64{3: 24, 5: 32} {
+		_, f := sizeLog(t, 4, daily(needs, "4,8,a"), "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}]\n"+growing, "utilisation>=0.99")
+		if got := raisedGPUs(f.gap); got[0].GPUs != want {
+			t.Errorf("%d jobs at once: raise = %v, want %g GPUs", needs, got, want)
+		}
+	}
+}
+
+func TestAPurchaseSaysInWhichOrderVolcanoGrows(t *testing.T) {
+	const site = "policies: [{name: volcano, tiers: [{plugins: [gang, predicates, {name: capacity, enableHierarchy: true}]}], " +
+		"queues: [{name: a, capability: {gpu: 16}}]}]\nqueues: [{name: a, quota: {gpu: 16}}]\n" + growing
+	for release, want := range map[string]bool{"1.13": true, "1.14": false} {
+		_, f := sizeLog(t, 2, daily(3, "4,8,a"), site+"seen: {volcanoRelease: '"+release+"'}\n", "p95<=1m")
+		if got := f.Notes.Has(QuotasMayHalt); got != want {
+			t.Errorf("release %s: notes = %v, want that on a halt: %t", release, f.Notes, want)
+		}
+	}
+}
+
 func TestAGapThatIsNotRaisedIsACaveat(t *testing.T) {
-	// The quota is a quarter of the cluster.
-	_, f := sizeLog(t, 4, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\n"+growing, "p95<=1m")
+	_, f := sizeLog(t, 4, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\nseen: {gpuResourceQuota: true}\n"+growing, "p95<=1m")
 	if f.raisesFirst() || !f.Notes.Has(ShortQuotas) {
 		t.Errorf("choice = %+v and notes = %v, want a purchase with the caveat", f.Choice, f.Notes)
 	}

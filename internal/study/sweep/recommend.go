@@ -12,6 +12,8 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/steps"
 )
 
@@ -126,6 +128,11 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		}
 	}
 
+	s, err = p.withRaiseForTargets(ctx, s, label)
+	if err != nil {
+		return nil, nil, err
+	}
+
 	var facts metrics.Step
 	choice, err := steps.Recommend(ctx, s, label, &facts, study.Options{Replays: advise.ReplaysOf(s), Parallel: parallel})
 	if err != nil || choice.Recommendation == nil {
@@ -148,6 +155,18 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 		return nil, notes, err
 	}
 	return choice, notes, err
+}
+
+// withRaiseForTargets returns the advised scenario, in which a raise of the quotas under a policy goes as far as the targets need.
+func (p *Plan) withRaiseForTargets(ctx context.Context, s *scenario.Scenario, label string) (*scenario.Scenario, error) {
+	if p.targets == nil || p.todaysScenario() == nil {
+		return s, nil
+	}
+	pairs, err := size.RaiseForTargets(ctx, p.evaluator, label, p.terms(), nil)
+	if pairs == nil {
+		return s, err
+	}
+	return record.ScenarioWith(s, pairs...)
 }
 
 // advisedScenario returns the scenario without the axes. If only those complete it, steps begin at the cell on which the answer is

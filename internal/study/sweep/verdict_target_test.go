@@ -4,12 +4,14 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
@@ -20,14 +22,20 @@ func sweepOfLentQuota(t *testing.T, axes, target string, asked ...Question) *Swe
 	for hour := 0; hour < 21*24; hour += 4 {
 		log += fmt.Sprintf("%d,1,8,a\n%[1]d,1,8,a\n%d,1,8,b\n", hour, hour+2)
 	}
+	const site = "cluster: {synthetic: {hosts: 2, gpus: 8}}, queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]"
+	return sweepOfSite(t, log, site, axes, target, asked...)
+}
+
+// sweepOfSite sweeps a log under Kueue. site has the cluster and the queues.
+func sweepOfSite(t *testing.T, log, site, axes, target string, asked ...Question) *Sweep {
+	t.Helper()
 	path := filepath.Join(t.TempDir(), "log.csv")
 	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
 		t.Fatal(err)
 	}
 
 	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
-  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], replays: 1, workload: {trace: %q},
-    queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}], scale: {quotas: proportional, samePeaks: true}}}`, axes, path), "test")
+  scenario: {%s, policies: [gang], replays: 1, workload: {trace: %q}, scale: {quotas: proportional, samePeaks: true}}}`, axes, site, path), "test")
 	if err == nil {
 		err = p.SetTargets(t.Context(), strings.Fields(target))
 	}
@@ -76,6 +84,21 @@ func TestADecisionHasOnlyASizeThatMeetsTheTarget(t *testing.T) {
 		ruling := r.rulingOn(r.verdicts[0])
 		if hasNodes := ruling.Nodes != nil; ruling.Kind != want || hasNodes != (want == answer.Buy) {
 			t.Errorf("%s: decision = %+v, want %s", axes, ruling, want)
+		}
+	}
+}
+
+// One queue has one of eight nodes as its quota, and needs three at once.
+func TestATargetSaysHowFarASweepRaisesASmallShare(t *testing.T) {
+	log := "submit_hours,duration_hours,gpus,queue\n"
+	for hour := 0; hour < 21*24; hour += 4 {
+		log += strings.Repeat(fmt.Sprintf("%d,1,8,a\n", hour), 3)
+	}
+	site := "cluster: {synthetic: {hosts: 8, gpus: 8}}, queues: [{name: a, quota: {gpu: 8}}]"
+	for target, want := range map[string]float64{"p95<=10m": 3, "": 0} {
+		r := sweepOfSite(t, log, site, "nodes: [8, 24]", target).Recommendation
+		if !slices.Equal(r.Changes, []string{metrics.QuotasChange}) || r.RaiseQuotas != want {
+			t.Errorf("target %q: changes = %q by the factor %g, want higher quotas by %g", target, r.Changes, r.RaiseQuotas, want)
 		}
 	}
 }
