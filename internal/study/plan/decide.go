@@ -387,6 +387,7 @@ func (s *steps) countNodes(p *Plan) {
 	p.QuotasGrow = decided.RaisesQuotas && *p.Nodes.ToBuy > 0 || p.Mix != nil && p.Choice.QuotaSentence() != ""
 	if decided.SupportsHeadroom {
 		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
+		p.HeadroomQuotas = decided.result.HeadroomQuotas()
 	}
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}

@@ -64,7 +64,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	if f.sufficient != nil && len(earlier) > 0 {
 		mark(earlier[len(earlier)-1].Values)
 	}
-	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil && p.point.isSupported() {
+	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil && p.hasHeadroom() {
 		mark(f.Recommended, PercentOf(p.Headroom)+" headroom")
 	}
 	for i := range points {

@@ -71,8 +71,17 @@ func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks 
 
 // MoreDemand returns the pairs for record.Sets that multiply the demand of a scenario by a factor.
 func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
-	factor *= cmp.Or(f.Scale.Demand, 1)
-	return []string{"scale.demand", strconv.FormatFloat(factor, 'g', 6, 64), "scale.samePeaks", strconv.FormatBool(samePeaks)}
+	times := func(stated float64) string { return strconv.FormatFloat(factor*stated, 'g', 6, 64) }
+	pairs := []string{"scale.demand", times(cmp.Or(f.Scale.Demand, 1)), "scale.samePeaks", strconv.FormatBool(samePeaks)}
+	if len(f.Scale.TenantDemand) == 0 {
+		return pairs
+	}
+
+	ofTenants := map[string]float64{} // which stand in place of scale.demand
+	for tenant, own := range f.Scale.TenantDemand {
+		ofTenants[tenant] = factor * own
+	}
+	return append(pairs, "scale.tenantDemand", file.Block(ofTenants))
 }
 
 func (s *search) lifetime(nodes int) (Lifetime, error) {

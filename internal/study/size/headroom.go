@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -14,8 +15,8 @@ import (
 // and in whole units.
 //
 // A large unit may bring the headroom with it. likeToday shows that: it is the size that suffices with today's kind of node, or
-// nil. The result is nil if the log supports no cluster that large.
-func (s *search) offersWithHeadroom(chosen Lots, likeToday *Point) Lots {
+// nil. The result is nil if no cluster that the log supports holds in a busier month, as in forBusierMonth.
+func (s *search) offersWithHeadroom(chosen Lots, likeToday *Point) (Lots, error) {
 	const rounding = 1e-9
 	q := s.q
 	needed := q.weightedGPUs(chosen)
@@ -23,30 +24,60 @@ func (s *search) offersWithHeadroom(chosen Lots, likeToday *Point) Lots {
 		today[0].Nodes = likeToday.Nodes()
 		needed = min(needed, max(q.weightedGPUs(today), q.weightedGPUs(q.withoutLastUnits(chosen))))
 	}
-	wanted := float64(needed*(1+q.Headroom)) - rounding
 
-	lots := slices.Clone(chosen)
-	growth := func(i int) float64 { return float64(lots[i].added()) / float64(chosen[i].added()) }
-	for q.weightedGPUs(lots) < wanted {
-		next := -1
-		for i := range chosen {
-			if chosen[i].added() > 0 && (next < 0 || growth(i) < growth(next)) {
-				next = i
-			}
-		}
-		_, unit := q.nodeOf(lots[next])
-		lots[next].Nodes += unit
+	// 1. Add the share of the headroom.
+	lots := chosen
+	for q.weightedGPUs(lots) < float64(needed*(1+q.Headroom))-rounding {
+		lots = q.withNextUnit(lots, chosen)
+	}
+	if !s.supportsLots(lots) {
+		return nil, nil
+	}
+	if q.Headroom == 0 {
+		return lots, nil
 	}
 
+	// 2. Add further units while those miss the targets in a busier month.
+	ladder := []Lots{lots}
+	for {
+		lots = q.withNextUnit(lots, chosen)
+		if q.weightedGPUs(lots) > float64(needed*q.mostFactor())+rounding || !s.supportsLots(lots) {
+			break
+		}
+		ladder = append(ladder, lots)
+	}
+	at, err := decide.Least(0, decide.Doubling(0, len(ladder)-1), func(at int) (bool, error) {
+		return s.holdsWhenBusier(ladder[at].nodes(), &Choice{Owned: ladder[at]})
+	})
+	if at == decide.None {
+		return nil, unlessInvalid(err)
+	}
+	return ladder[at], nil
+}
+
+// withNextUnit returns a copy of some lots with one more unit, of the bought lot that has grown least beyond a choice.
+func (q *Question) withNextUnit(lots, chosen Lots) Lots {
+	growth := func(i int) float64 { return float64(lots[i].added()) / float64(chosen[i].added()) }
+	next := -1
+	for i := range chosen {
+		if chosen[i].added() > 0 && (next < 0 || growth(i) < growth(next)) {
+			next = i
+		}
+	}
+
+	more := slices.Clone(lots)
+	_, unit := q.nodeOf(lots[next])
+	more[next].Nodes += unit
+	return more
+}
+
+func (s *search) supportsLots(lots Lots) bool {
 	var milli int64
 	for _, l := range lots {
-		gpus, _ := q.nodeOf(l)
+		gpus, _ := s.q.nodeOf(l)
 		milli += int64(l.Nodes*gpus) * topology.Milli
 	}
-	if !s.supportsGPUs(milli, q.given) {
-		return nil
-	}
-	return lots
+	return s.supportsGPUs(milli, s.q.given)
 }
 
 // withoutLastUnits takes one unit from each lot that is bought. A cheapest purchase needs more than what is left.

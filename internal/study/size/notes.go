@@ -46,6 +46,8 @@ const (
 
 	// QuotasMayHalt says that quotas which grow before the nodes do would stop Volcano.
 	QuotasMayHalt notice.Code = "quotas-may-halt"
+	// NoHeadroom says that no size near the answer meets the targets in a busier month.
+	NoHeadroom notice.Code = "no-headroom"
 	// HeadroomMisses says that the size with headroom misses a target which the answer meets.
 	HeadroomMisses notice.Code = "headroom-misses"
 	// ScarceResource names the CPUs or the memory that decide a purchase.
@@ -199,9 +201,12 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	if p == nil {
 		return nil
 	}
-	if p.Basis != ByRecord && !p.point.suffices() {
+	if p.Basis != ByRecord && !p.MissesBusierMonth && !p.point.suffices() {
 		notes.Add(notice.Warning(HeadroomMisses, "The %s with headroom miss the target, although %d meet it. %s",
 			text.Count(p.point.Nodes(), "node"), f.sufficient.Nodes(), f.outcome(q, p.point)))
+	}
+	if f.chosenHardware() == nil && f.Refusal == nil { // otherwise the answer has no headroom of this curve
+		notes.Add(p.noHeadroomNotes()...)
 	}
 	notes.Add(p.quotaNotes...)
 	isSample := q.hasLog && !study.IsBatch(q.given)

@@ -67,7 +67,7 @@ func TestTheHeadroomOfAnOfferIsAShareOfAllGPUs(t *testing.T) {
 		"offers: [{name: o, gpus: 8, gpuModel: b200, nodeHour: 12}]" + speeds: {4, 6},
 	} {
 		q := askOf(t, parse(t, evenJobs+more), []string{"nodes=8..20"}, "wait.p90_seconds<=6h")
-		q.Headroom = 0.2
+		q.Headroom, q.ForPlan = 0.2, true
 		a, f := findAnswer(t, q)
 
 		o := a.Outlook()

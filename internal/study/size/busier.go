@@ -1,0 +1,195 @@
+package size
+
+import (
+	"errors"
+	"math"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/decide"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// Spare nodes give no headroom where a quota is the limit. This file tries the size with headroom in a busier month, which has that
+// share more demand, and adds nodes while it misses the targets there.
+
+// The search ends at the higher of these factors, over the fewest nodes and over those with headroom. They agree for a headroom of a fifth.
+// Where large jobs shut out small ones, more nodes help so little that it would go on to several times the cluster.
+const (
+	mostOverFewest   = 1.6
+	mostOverHeadroom = 4.0 / 3
+)
+
+// A margin is the size with headroom.
+type margin struct {
+	nodes   int
+	isShort bool          // no size holds in a busier month; nodes then has only the share of the headroom
+	missed  int           // the largest size that has been tried and has not held, if isShort; 0 if none could be tried
+	quotas  []RaisedQuota // nil unless the further nodes go to certain queues
+}
+
+// mostFactor is the end of the search, over the fewest nodes.
+func (q *Question) mostFactor() float64 {
+	return max(mostOverFewest, mostOverHeadroom*(1+q.Headroom))
+}
+
+// forBusierMonth returns the margin of the fewest nodes that suffice. It never has less than the share of the headroom, since real
+// months differ in more than their demand.
+func (s *search) forBusierMonth() (margin, error) {
+	const rounding = 1e-9
+	q, fewest := s.q, s.q.nodesAt(s.sufficient)
+	least := q.withHeadroom(fewest)
+
+	// 1. A new cluster has its margin for uneven demand, and no answer names a size that the log does not support.
+	isUnsupported := s.mostNodes > 0 && least > s.mostNodes
+	if q.Headroom == 0 || q.isWhole || isUnsupported {
+		return margin{nodes: least}, nil
+	}
+
+	// 2. Bound the search. A site that could still raise its quotas needs no further nodes for that.
+	most := int(float64(float64(fewest)*q.mostFactor()) + rounding)
+	if s.mostNodes > 0 {
+		most = min(most, s.mostNodes)
+	}
+	today, err := s.underPolicy(q.given, nil)
+	if err != nil {
+		return margin{}, err
+	}
+	if gap := quotagap.Of(today); fewest <= q.todaysNodes && gap != nil && gap.Raises != nil {
+		most = min(most, q.todaysNodes)
+	}
+	most = max(most, least)
+
+	// 3. Add nodes as the purchase does.
+	found, err := decide.Least(least, decide.Doubling(least, most), func(nodes int) (bool, error) { return s.holdsWhenBusier(nodes, nil) })
+	if err != nil {
+		return margin{nodes: least, isShort: true}, unlessInvalid(err)
+	}
+	if found == least {
+		return margin{nodes: least}, nil
+	}
+
+	// 4. Give them to the queues that wait most, if that takes fewer.
+	m, fewer := margin{nodes: found}, found-1
+	if found == decide.None {
+		m, fewer = margin{nodes: least, isShort: true, missed: most}, most
+	}
+	divided, err := s.busierByQueue(least, fewer)
+	if divided != nil {
+		m = *divided
+	}
+	return m, err
+}
+
+// unlessInvalid drops the error of a scenario that cannot be made busier, as at the limit on jobs. Only its headroom is lost.
+func unlessInvalid(err error) error {
+	if _, isInvalid := errors.AsType[decode.Errors](err); isInvalid {
+		return nil
+	}
+	return err
+}
+
+// busierSets returns the pairs for record.Sets that make a busier month.
+func (q *Question) busierSets() []string {
+	base := q.evaluator.Base
+	return MoreDemand(base, 1+q.Headroom, base.Scale.SamePeaks)
+}
+
+// holdsWhenBusier reports whether some nodes suffice in a busier month, with all replays. They are those of a choice, or for nil those
+// of the curve.
+func (s *search) holdsWhenBusier(nodes int, choice *Choice) (bool, error) {
+	p, err := s.probe(nodes, Premise{Sets: s.q.busierSets(), choice: choice})
+	if p == nil || err != nil {
+		return false, err
+	}
+	err = p.replay(s.ctx)
+	return p.suffices(), err
+}
+
+// busierByQueue is byQueue for a busier month, from some nodes to others. It continues the order of the purchase, and any nodes beyond
+// its own go to all queues in proportion. It returns nil if none of those sizes holds.
+func (s *search) busierByQueue(least, most int) (*margin, error) {
+	q := s.q
+	if !q.hasSeparateQueues() || most <= q.todaysNodes {
+		return nil, nil
+	}
+	overrides, err := record.Sets(q.busierSets()...)
+	if err != nil {
+		return nil, err
+	}
+
+	bought := min(len(q.queueOrder), max(0, q.nodesAt(s.sufficient)-q.todaysNodes))
+	order := q.queueOrder[:bought:bought]
+	for {
+		ladder, nodes := q.raising(order), max(least, q.todaysNodes+len(order))
+		p, err := s.single(nodes, func() (*scenario.Scenario, error) { return ladder.withNodes(nodes, overrides...) })
+		if err == nil && p.suffices() {
+			err = p.replay(s.ctx)
+		}
+		if err != nil {
+			return nil, err
+		}
+		if p.suffices() {
+			raised, err := ladder.withNodes(nodes)
+			if err != nil {
+				return nil, err
+			}
+			return &margin{nodes: nodes, quotas: q.quotasRaisedIn(raised)}, nil
+		}
+
+		more, err := s.nextNodes(p, order, len(order), most-q.todaysNodes-len(order))
+		if err != nil || more == nil {
+			return nil, err
+		}
+		order = append(order, more...)
+	}
+}
+
+func (q *Question) withHeadroom(nodes int) int {
+	const rounding = 1e-9
+	return int(math.Ceil(float64(float64(nodes)*(1+q.Headroom)) - rounding))
+}
+
+// hasHeadroom reports whether an answer may name the size with headroom.
+func (p *Purchase) hasHeadroom() bool { return p.point.isSupported() && !p.MissesBusierMonth }
+
+// HeadroomQuotas are the quotas that the size with headroom needs beyond those of the choice.
+type HeadroomQuotas struct {
+	Raised []RaisedQuota `json:"raised,omitempty"` // nil if all grow in proportion
+}
+
+// HeadroomQuotas returns nil if no quota grows with the headroom, or if the choice has them grow in the same way.
+func (f *PolicyResult) HeadroomQuotas() *HeadroomQuotas {
+	p := f.Purchase
+	if p == nil || p.margin.nodes <= p.Today {
+		return nil
+	}
+	growsOnlyNow := p.growsQuotas && f.Choice.QuotaSentence() == ""
+	if p.Quotas == nil && !growsOnlyNow {
+		return nil
+	}
+	return &HeadroomQuotas{p.Quotas}
+}
+
+// Clause continues the size with headroom. It is "" for nil.
+func (h *HeadroomQuotas) Clause() string {
+	switch {
+	case h == nil:
+		return ""
+	case h.Raised != nil:
+		return ", and raising " + quotasInWords(h.Raised)
+	}
+	return ", and quotas that grow with them"
+}
+
+// noHeadroomNotes says why an answer names no size with headroom.
+func (p *Purchase) noHeadroomNotes() notice.List {
+	if p.margin.missed == 0 {
+		return nil
+	}
+	return notice.List{notice.Warning(NoHeadroom, "No size is named for a busier month: with %s more demand, the target is missed even on %s.",
+		PercentOf(p.Headroom), text.Count(p.margin.missed, "node"))}
+}
