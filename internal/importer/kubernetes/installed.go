@@ -38,6 +38,8 @@ func NewInstalled(read func() (*kube.Dump, error), name string, logPeriod kube.L
 	installed.Present, installed.isExplained = now.Present, true
 	installed.File.Workload.Names = now.File.Workload.Names
 	installed.File.Workload.InDump = now.File.Workload.InDump
-	installed.File.Seen.VolcanoTotal = now.File.Seen.VolcanoTotal
+	if installed.File.Seen != nil && now.File.Seen != nil {
+		installed.File.Seen.VolcanoTotal = now.File.Seen.VolcanoTotal
+	}
 	return installed, nil
 }
