@@ -39,6 +39,19 @@ func (v *slurmValue) UnmarshalJSON(b []byte) (err error) {
 	return err
 }
 
+// slurmLimit is the slurmValue of a time limit, where infinite is a value of its own.
+type slurmLimit slurmValue
+
+func (l *slurmLimit) UnmarshalJSON(b []byte) error {
+	var n struct{ Infinite bool }
+	isInfinite := string(b) == "4294967295" || b[0] == '{' && json.Unmarshal(b, &n) == nil && n.Infinite
+	if isInfinite {
+		*l = "UNLIMITED"
+		return nil
+	}
+	return (*slurmValue)(l).UnmarshalJSON(b)
+}
+
 // slurmRecord is the nested members of a job of sacct --json.
 type slurmRecord struct {
 	array, het struct {
@@ -48,8 +61,11 @@ type slurmRecord struct {
 	}
 	reservation struct{ Name slurmValue }
 	state       struct{ Current, Reason slurmValue }
-	time        struct{ Submission, Eligible, Start, End, Elapsed, Limit slurmValue }
-	tres        struct {
+	time        struct {
+		Submission, Eligible, Start, End, Elapsed slurmValue
+		Limit                                     slurmLimit
+	}
+	tres struct {
 		Allocated, Requested []slurmTRES
 	}
 }
@@ -88,7 +104,7 @@ func (v *slurmRecord) cells(id slurmValue) (cells []string) {
 		id = v.het.Job + "+" + v.het.Offset
 	}
 	t := &v.time
-	for _, value := range []slurmValue{id, v.state.Current, t.Submission, t.Eligible, t.Start, t.End, t.Elapsed, t.Limit} {
+	for _, value := range []slurmValue{id, v.state.Current, t.Submission, t.Eligible, t.Start, t.End, t.Elapsed, slurmValue(t.Limit)} {
 		cells = append(cells, string(value))
 	}
 	cells = append(cells, string(v.state.Reason), string(v.reservation.Name))

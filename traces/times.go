@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/format/tableread"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // Times are ns.
@@ -57,8 +57,8 @@ func (r *reading) length(f role) int64 {
 		if t, ok := seconds.smallCount(s); ok && b.unit == second {
 			return t, nil
 		}
-		if f == roleRequested && isUnlimited(s) {
-			return absent, nil
+		if limit, isWord := limitInWords(s); isWord && f == roleRequested {
+			return limit, nil
 		}
 		s, err := r.table.Number(s)
 		if err != nil {
@@ -81,8 +81,18 @@ func (r *reading) length(f role) int64 {
 	})
 }
 
-func isUnlimited(cell string) bool {
-	return cell[0] > '9' && slices.Contains([]string{"unlimited", "partitionlimit", "infinite"}, tableread.Key(cell))
+// limitInWords returns the time limit of a cell that has a word in place of a length.
+func limitInWords(cell string) (limit int64, isWord bool) {
+	if cell[0] <= '9' {
+		return 0, false
+	}
+	switch tableread.Key(cell) {
+	case "unlimited", "infinite":
+		return workloads.Unlimited, true
+	case "partitionlimit": // which the log does not show
+		return absent, true
+	}
+	return 0, false
 }
 
 // parseDuration reads a number of units, or what tableread.Duration reads.

@@ -103,7 +103,7 @@ type Job struct {
 	Spread       []SpreadConstraint `json:",omitempty"`
 
 	TimeLimit          int64 // longest running time; 0 means none
-	RequestedTime      int64 `json:",omitzero"` // running time that backfill plans with, not enforced; 0 means TimeLimit
+	RequestedTime      int64 `json:",omitzero"` // running time that backfill plans with, not enforced; 0 means TimeLimit; see Unlimited
 	AdmittedLimit      int64 `json:",omitzero"` // longest time with quota, over all its admissions; 0 means none
 	CheckpointInterval int64 // 0 means no checkpoints: an interruption loses all progress
 	CheckpointCost     int64

@@ -98,7 +98,7 @@ func (j Job) remainder(t int64) Job {
 	if j.TimeLimit > 0 {
 		j.TimeLimit -= ran
 	}
-	if j.RequestedTime > 0 {
+	if j.RequestedTime > 0 && j.RequestedTime != Unlimited {
 		j.RequestedTime = max(1, j.RequestedTime-ran)
 	}
 	return j

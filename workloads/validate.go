@@ -9,6 +9,10 @@ import (
 	"github.com/gangplan/gangplan/topology"
 )
 
+// Unlimited is the RequestedTime of a job that has no time limit, unlike one whose limit is not known. Slurm plans such a job with
+// the MaxTime of its partition, or else with a year. Its limits are whole minutes, so the extra second keeps this apart from 365 days.
+const Unlimited = (365*24*3600 + 1) * int64(1e9)
+
 // Bounds on a job's values. They keep the sum of two times below 2^63 and a job's work (milli-GPU x
 // ns) below 2^92, so that a 128-bit ledger of 2^35 jobs cannot overflow.
 const (

@@ -137,7 +137,10 @@ type source struct {
 }
 
 func (a *admitter) exceededBy(o *option, requested int64) []exceededLimit {
-	b := limitBuilder{option: o, report: &report{requested: requested}}
+	b := limitBuilder{option: o, report: &report{}}
+	if isOwnTime(requested) {
+		b.report.requested = requested
+	}
 	a.addLimits(&b, requested)
 	return b.report.exceeded
 }

@@ -25,7 +25,7 @@ var holdNames = [...]string{sim.HoldDependency: "Dependency", sim.HoldBeginTime:
 
 // refuses returns the reason for which a job with a requested time never starts in a partition, or "".
 func (o *option) refuses(requested int64) string {
-	if o.refusal == "" && o.maxTime > 0 && requested > o.maxTime {
+	if o.refusal == "" && o.maxTime > 0 && requested > o.maxTime && isOwnTime(requested) {
 		return o.timeReason
 	}
 	return o.refusal

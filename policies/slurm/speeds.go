@@ -10,7 +10,11 @@ import (
 
 // requestedIn returns the time that a pending job requests on the slowest GPUs that it may get in a partition.
 func (a *admitter) requestedIn(p *partition, job *pendingJob) int64 {
-	return hardware.PaceOf(a.view).Longest(a.view.Template(job.id), p.gpus, a.estimateOf(job))
+	estimate := a.estimateOf(job)
+	if !isOwnTime(estimate) {
+		return estimate
+	}
+	return hardware.PaceOf(a.view).Longest(a.view.Template(job.id), p.gpus, estimate)
 }
 
 // estimateOf returns the time to plan with, or 0 for the default. Limits on run minutes count the requested time.
@@ -24,7 +28,7 @@ func (a *admitter) estimateOf(job *pendingJob) int64 {
 // lengthOn returns the time limit of a job on the nodes that it gets.
 func (a *admitter) lengthOn(e *entry, parts []part) int64 {
 	pace, spec := hardware.PaceOf(a.view), a.view.Template(e.job.id)
-	if pace == nil || a.estimateOf(e.job) == 0 {
+	if pace == nil || !isOwnTime(a.estimateOf(e.job)) {
 		return e.length
 	}
 	slowest := int32(hardware.NoModel)

@@ -62,7 +62,7 @@ func (a *admitter) addFurtherLimits(b *limitBuilder, requested int64) {
 			most, need = min(inTallyUnits(l, most), mostRunMinutes)*60, inTallyUnits(l, need)*o.countedSeconds(length)
 			reason = runMinutesReason(kind, l)
 		}
-		if l.RunMinutes && requested == 0 {
+		if l.RunMinutes && !isOwnTime(requested) {
 			need = min(need, most) // Slurm gives such a job the time that the limit allows
 		}
 		if need > most {

@@ -51,7 +51,11 @@ func refusals(s *file.Slurm, jobs iter.Seq[*workloads.Job]) iter.Seq[Refusal] {
 		if !seen {
 			keys = append(keys, key)
 		}
-		longest[key] = max(before, file.Duration(cmp.Or(j.RequestedTime, j.TimeLimit)))
+		requested := cmp.Or(j.RequestedTime, j.TimeLimit)
+		if requested == workloads.Unlimited { // it gets the time of its partition
+			requested = 0
+		}
+		longest[key] = max(before, file.Duration(requested))
 	}
 	return func(yield func(Refusal) bool) {
 		for _, key := range keys {

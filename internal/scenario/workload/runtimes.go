@@ -68,7 +68,9 @@ func scale(j *workloads.Job, factor float64) {
 	times := func(ns int64) int64 { return int64(min(float64(ns)*factor, float64(workloads.MaxTime-1))) }
 	j.Duration = max(1, times(j.Duration))
 	j.TimeLimit = max(j.TimeLimit, times(j.TimeLimit))
-	j.RequestedTime = max(j.RequestedTime, times(j.RequestedTime))
+	if j.RequestedTime != workloads.Unlimited {
+		j.RequestedTime = max(j.RequestedTime, times(j.RequestedTime))
+	}
 }
 
 // cut also lets a scheduler plan with the limit.
