@@ -50,16 +50,26 @@ func profileOf(labels map[string]string) (profile, source string) {
 	return "", ""
 }
 
-// nvlinkDomain returns a node's multi-node NVLink domain, or "". Clouds set the other labels on
-// machines without one too.
-func nvlinkDomain(labels map[string]string) string {
-	clique := labels["nvidia.com/gpu.clique"]
+// nvlinkLabels name a multi-node NVLink domain. Clouds set all but the first on machines without one too.
+var nvlinkLabels = []string{"nvidia.com/gpu.clique", "accelerator.topograph.run/domain", "network.topology.nvidia.com/accelerator",
+	"topology.k8s.aws/ultraserver-id", gkeSubblock}
+
+// nvlinkLabel returns the label that names a node's multi-node NVLink domain, or "".
+func nvlinkLabel(labels map[string]string) string {
+	candidates := nvlinkLabels
 	if profile, _ := profileOf(labels); profile != nvl72 {
-		return clique
+		candidates = nvlinkLabels[:1]
 	}
-	return cmp.Or(clique, labels["accelerator.topograph.run/domain"], labels["network.topology.nvidia.com/accelerator"],
-		labels["topology.k8s.aws/ultraserver-id"], labels[gkeSubblock])
+	for _, label := range candidates {
+		if labels[label] != "" {
+			return label
+		}
+	}
+	return ""
 }
+
+// nvlinkDomain returns a node's multi-node NVLink domain, or "".
+func nvlinkDomain(labels map[string]string) string { return labels[nvlinkLabel(labels)] }
 
 // readFabric sets the fabric if all GPU nodes map to the same profile.
 func (im *importer) readFabric() {
