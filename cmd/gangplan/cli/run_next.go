@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/spf13/cobra"
 
@@ -43,6 +44,10 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 		return nil
 	}
 
+	if withRules := f.withSlurmRules(cmd, s); withRules != nil {
+		return withRules
+	}
+
 	var policy []string // of which the headline has spoken
 	named := namedPolicy(cmd)
 	switch {
@@ -80,11 +85,30 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	return nextOnSameInput(cmd, "advise", policy...)
 }
 
+// withSlurmRules returns the same run on the whole dump, if Slurm ran on only its nodes. Otherwise it returns nil.
+func (f *runFlags) withSlurmRules(cmd *cobra.Command, s *scenario.Scenario) []string {
+	isSlurm := func(p scenario.PolicyChoice) bool { return p.Root() == "slurm" }
+	if !f.start.startsFromLog() || !s.Assumptions.Has(notice.RulesLeftOut) || !slices.ContainsFunc(s.Policies, isSlurm) {
+		return nil
+	}
+
+	words := []string{"run", f.start.nodes}
+	logs := cmd.Flags().Args()
+	for _, log := range logs {
+		words = append(words, "--trace", log)
+	}
+	flags := givenWords(cmd, func(name string) bool { return name == "policy" || name != "nodes" && isInputFlag(name) })[len(logs):]
+	if words = append(words, flags...); slices.Contains(words, "-") {
+		return nil
+	}
+	return nextCommand(words...)
+}
+
 // followLever lets the next command address the cause of waiting that a comparison leaves. A refusal keeps its own.
 func (f *runFlags) followLever(cmd *cobra.Command, r *runResult, a *answer.Answer) {
 	b := a.Brief
 	asksForReport := len(b.Next) < 2 || b.Next[1] == "report"
-	if asksForReport || a.Lead() != answer.DecisionLeads || r.scenario.Expected != nil {
+	if asksForReport || f.withSlurmRules(cmd, r.scenario) != nil || a.Lead() != answer.DecisionLeads || r.scenario.Expected != nil {
 		return
 	}
 

@@ -64,6 +64,7 @@ const (
 const (
 	FactNodesOfOneMoment FactCode = "nodes-of-one-moment"
 	FactRestoredHardware FactCode = "restored-hardware"
+	FactRulesLeftOut     FactCode = "slurm-rules-left-out"
 	FactNotModelled      FactCode = "not-modelled"
 	FactNotImported      FactCode = "not-imported"
 	FactGuessedInput     FactCode = "guessed-input"
@@ -73,6 +74,9 @@ const (
 	FactFormerDefault    FactCode = "former-default" // the upgrade has written the field; package scenario says where that matters
 	FactEagerFabric      FactCode = "eager-fabric"   // a stored run solved even a very busy fabric at each change
 )
+
+// RulesLeftOut is the code of the note of FactRulesLeftOut.
+const RulesLeftOut Code = "slurm-rules-left-out"
 
 // The placeholders in the texts of factNotes.
 const (
@@ -125,14 +129,16 @@ var factNotes = map[FactCode]Note{
 
 	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
 	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),
-	FactNotModelled:      KindNotModelled.Note(Stated, value),
-	FactNotImported:      KindNotImported.Note(Stated, value),
-	FactGuessedInput:     KindGuessed.Note(Stated, value),
-	FactRemark:           Assumption(Stated, value),
-	FactUnlisted:         {},
-	FactFormerDefault:    {},
-	FactEagerFabric:      {},
-	FactIgnoredField:     Warning("ignored-field", field+": "+value+" has no effect, since that correction always applies"),
+	FactRulesLeftOut: Warning(RulesLeftOut, "only the nodes of Slurm's files are used, and none of its rules, such as partitions, limits and the topology plugin").
+		WithRemedy("; ", "to simulate those, give the folder in place of --nodes, as in run FOLDER --trace LOG"),
+	FactNotModelled:   KindNotModelled.Note(Stated, value),
+	FactNotImported:   KindNotImported.Note(Stated, value),
+	FactGuessedInput:  KindGuessed.Note(Stated, value),
+	FactRemark:        Assumption(Stated, value),
+	FactUnlisted:      {},
+	FactFormerDefault: {},
+	FactEagerFabric:   {},
+	FactIgnoredField:  Warning("ignored-field", field+": "+value+" has no effect, since that correction always applies"),
 }
 
 // FactCodes returns all codes, sorted.

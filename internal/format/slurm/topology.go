@@ -7,11 +7,15 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 )
 
 // unlisted is the domain of the nodes that the topology omits.
 const unlisted = "unlisted"
+
+// BlocksAsDomains is the code of the one note of a Cluster that states an assumption, and nothing that was left out.
+const BlocksAsDomains notice.Code = "blocks-as-nvlink-domains"
 
 // rackScale matches the GPUs whose NVLink joins hosts.
 var rackScale = regexp.MustCompile(`(?i)gb[23]00`)
@@ -58,7 +62,7 @@ func (c *Cluster) place() *decode.Error {
 			n.Path, outside = slices.Repeat([]string{unlisted}, len(c.Levels)), append(outside, n.Name)
 		}
 	}
-	c.noteNames("blocks-as-nvlink-domains", "blocks of GB200 or GB300 hosts are NVLink domains", domains)
+	c.noteNames(BlocksAsDomains, "blocks of GB200 or GB300 hosts are NVLink domains", domains)
 	c.noteNames("unknown-topology-nodes", "nodes of the topology that are not in the list of nodes were left out", unknown)
 	c.noteNames("several-switches", "nodes under several switches or blocks are under the first", twice)
 	c.noteNames("nodes-outside-topology", "nodes that the topology omits are in the domain "+unlisted, outside)

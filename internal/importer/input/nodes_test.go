@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/format/slurm"
 )
 
 func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
@@ -25,6 +26,30 @@ func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
 		}
 		if c.Imported || len(c.Nodes) != 2 || c.Nodes[0].GPUs != 8 || c.Nodes[0].Taints != nil {
 			t.Errorf("%s: cluster = %+v, want two plain nodes of 8 GPUs", name, c)
+		}
+	}
+}
+
+func TestTheRulesOfAFolderAreSaidToBeLeftOut(t *testing.T) {
+	const nodes = "NodeName=a,b Gres=gpu:gb200:4 CPUs=9 RealMemory=9000\n"
+	for content, want := range map[string]bool{
+		nodes: false,
+		"NODELIST GRES CPUS MEMORY PARTITION\na gpu:8 9 9000 p\n":         false,
+		nodes + "PartitionName=p Nodes=ALL MaxTime=60\n":                  true,
+		nodes + "TopologyPlugin=topology/block\nBlockName=b1 Nodes=a,b\n": true,
+	} {
+		dir := t.TempDir()
+		if err := os.WriteFile(filepath.Join(dir, "slurm.conf"), []byte(content), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		_, assumed, err := NodesOfDump(dir, nil)
+		if err != nil || assumed.Has(notice.RulesLeftOut) != want {
+			t.Errorf("%q: notes = %q, error = %v, want one on the rules: %t", content, assumed.Strings(), err, want)
+		}
+		for _, note := range assumed.Only(slurm.BlocksAsDomains) {
+			if note.Kind == notice.KindNotImported {
+				t.Errorf("%q: the imported domains are called %q", content, note.Kind)
+			}
 		}
 	}
 }
