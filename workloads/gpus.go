@@ -26,6 +26,9 @@ func lookupGPU(name string) *gpu {
 	return lists.Find(gpus[:], func(g *gpu) bool { return strings.Contains(name, g.word) })
 }
 
+// KnowsGPU reports whether On can scale a compute time to a GPU product name.
+func KnowsGPU(name string) bool { return lookupGPU(name) != nil }
+
 // On returns the profile for a GPU product name such as NVIDIA-H100-80GB-HBM3. It uses a published
 // compute time if there is one; otherwise it scales by peak FLOP/s and reports scaled. It returns p
 // unchanged if either GPU is unknown.

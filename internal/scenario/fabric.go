@@ -47,9 +47,13 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 		r.Fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
 	}
 	if hosts := profile.DomainHosts; hosts > 1 && !compiled.Joined() {
+		remedy := "give each node its nvlinkDomain"
+		if cluster.IsSynthetic {
+			remedy = "set cluster.synthetic.nvlinkHosts"
+		}
 		r.Assumptions.Add(notice.Warning("no-nvlink-domains",
 			"fabric %s has NVLink domains of %d hosts, and no node names one: each host is one domain", profile.Name, hosts).
-			WithRemedy("; ", "set cluster.synthetic.nvlinkHosts, or the nvlinkDomain of each node"))
+			WithRemedy("; ", "%s", remedy))
 	}
 	estimates := openEstimates(&profile, given)
 	if estimates != nil {

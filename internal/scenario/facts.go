@@ -19,6 +19,7 @@ const (
 	generatedFabric  notice.Code = "generated-fabric"
 	generatedDomains notice.Code = "generated-nvlink-domains"
 	generatedModels  notice.Code = "generated-models"
+	generatedGPU     notice.Code = "generated-gpu"
 )
 
 // noteStated lists the sentences of a file, and those of its facts that still hold.
@@ -53,6 +54,8 @@ func isOverruled(fact notice.Fact, f *file.File) bool {
 		return f.Workload.Start == "warm"
 	case notice.FactNodesOfOneMoment:
 		return len(f.Rented) > 0
+	case notice.FactRulesLeftOut:
+		return f.Slurm != nil
 	}
 	return false
 }
@@ -64,7 +67,10 @@ func guessNotes(f *file.File) (notes notice.List) {
 	}
 	notes.Add(fabricNotes(f)...)
 	if hosts := GuessedDomainHosts(f); hosts > 0 {
-		notes.Add(notice.Assumption(generatedDomains, "NVLink domains have %d hosts (%s)", hosts, file.DomainsField))
+		notes.Add(notice.Assumption(generatedDomains, "NVLink domains have %d hosts (%s)", hosts, f.DomainsField()))
+	}
+	if f.Guesses(file.ComputeField) {
+		notes.Add(notice.Assumption(generatedGPU, "nodes that name no GPU compute as the %s of the fabric (%s)", f.Workload.ComputeOn, file.ComputeField))
 	}
 	return notes
 }

@@ -57,7 +57,7 @@ assumed:
 - as generated, fabric gb200-nvl72
 - as generated, NVLink domains have 18 hosts (cluster.synthetic.nvlinkHosts)
 `).Parsed()
-	for _, field := range []decode.Path{file.ModelsField, file.ProfileField, file.DomainsField} {
+	for _, field := range []decode.Path{file.ModelsField, file.ProfileField, f.DomainsField()} {
 		if !f.Guesses(field) {
 			t.Errorf("%s counts as stated, want a guess among %v", field, f.Facts)
 		}

@@ -1,6 +1,7 @@
 package scenario
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/training"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
@@ -30,12 +32,33 @@ type networkGuess struct {
 //
 //   - The racks' ratio is the stated one, else the narrowest of a profile that replaced the whole fabric, else 4:1.
 //   - Where the profile's NVLink domains have several hosts, a rack is one domain or a whole number of them.
+//   - Nodes that name no GPU compute as that of the profile.
 //
 // f has a fabric, and the changes that the user has given. c is its cluster.
 func GuessNetwork(f *file.File, c *topology.Cluster, given []file.Override) []file.Override {
-	var g networkGuess
+	g := guessLinks(f, c, given)
+	g.guessGPU(f, c, given)
+	return g.overridesOf(f)
+}
+
+// guessLinks is the part of GuessNetwork that follows a varied fabric. The GPUs stay those on which the log ran.
+func guessLinks(f *file.File, c *topology.Cluster, given []file.Override) *networkGuess {
+	g := &networkGuess{}
 	g.guessUplinks(f, c, given, slices.ContainsFunc(given, replacesFabric))
 	g.guessDomains(f, c, given)
+	return g
+}
+
+// GuessFromProfile returns the NVLink domains and the GPU of GuessNetwork for the scenario of a dump in the folder dir. It returns
+// nil unless that has a fabric and a valid cluster.
+func GuessFromProfile(f *file.File, given []file.Override, dir string) []file.Override {
+	c := clusterOf(f, clusters.Growth{}, dir)
+	if c == nil || f.Fabric == nil {
+		return nil
+	}
+	var g networkGuess
+	g.guessDomains(f, c, given)
+	g.guessGPU(f, c, given)
 	return g.overridesOf(f)
 }
 
@@ -88,17 +111,52 @@ func narrowestRatio(p *fabric.Profile) float64 {
 	return ratio
 }
 
+// guessDomains gives the racks the NVLink domains of the profile, unless the cluster states its own.
 func (g *networkGuess) guessDomains(f *file.File, c *topology.Cluster, given []file.Override) {
 	shape := f.Cluster.Synthetic
-	if shape == nil || shape.NVLinkHosts != 0 || removes(given, file.DomainsField) {
+	isStated := f.Cluster.NVLinkHosts != 0 || shape != nil && shape.NVLinkHosts != 0
+	listsNoRacks := shape == nil && (racksOf(c) == 0 || c.Levels[c.HostLevel()-1] == "zone")
+	if isStated || listsNoRacks || removes(given, f.DomainsField()) {
 		return
 	}
 
+	var rackHosts []int
+	if shape != nil {
+		rackHosts = []int{shape.Counts[clusters.Plural(c.Levels[c.HostLevel()])]}
+	} else {
+		for _, rack := range clusters.NVLinkRacks(c.Nodes) {
+			rackHosts = append(rackHosts, len(rack))
+		}
+	}
 	profile, _ := fabric.Lookup(f.Fabric.Profile)
-	rackHosts := shape.Counts[clusters.Plural(c.Levels[c.HostLevel()])]
-	hosts := min(rackHosts, profile.DomainHosts)
-	if hosts > 1 && rackHosts%hosts == 0 {
-		g.guess(file.DomainsField, fmt.Sprint(hosts))
+	if hosts := hostsOfDomain(rackHosts, profile.DomainHosts); hosts > 1 {
+		g.guess(f.DomainsField(), fmt.Sprint(hosts))
+	}
+}
+
+// hostsOfDomain returns the size of the NVLink domains in racks of some sizes. A rack may lack hosts of the profile's domain. It
+// returns 0 if a larger rack is no whole number of domains, since nothing then says which hosts belong together.
+func hostsOfDomain(rackHosts []int, profileHosts int) (hosts int) {
+	for _, inRack := range rackHosts {
+		if inRack > profileHosts && inRack%max(1, profileHosts) != 0 {
+			return 0
+		}
+		hosts = max(hosts, min(inRack, profileHosts))
+	}
+	return hosts
+}
+
+// guessGPU lets the jobs of a log compute on the GPU of the fabric on which they ran, if some nodes name none.
+func (g *networkGuess) guessGPU(f *file.File, c *topology.Cluster, given []file.Override) {
+	w := &f.Workload
+	isOpen := w.Trace != nil && w.ComputeOn == "" && !removes(given, file.ComputeField)
+	if !isOpen || !slices.Contains(c.Models, topology.UnnamedModel) {
+		return
+	}
+
+	logged := cmp.Or(file.Or(f.Standalone().Reference, file.Reference{}).Fabric, f.Fabric)
+	if gpu := training.GPUOf(logged.Profile); gpu != "" {
+		g.guess(file.ComputeField, gpu)
 	}
 }
 
@@ -144,10 +202,10 @@ func guessesRatio(f *file.File, level string) bool { return f.Guesses(ratioField
 
 // GuessedDomainHosts returns the hosts of an NVLink domain if GuessNetwork chose them, and otherwise 0.
 func GuessedDomainHosts(f *file.File) int {
-	if !f.Guesses(file.DomainsField) {
+	if !f.Guesses(f.DomainsField()) {
 		return 0
 	}
-	return f.Cluster.Synthetic.NVLinkHosts
+	return max(f.Cluster.NVLinkHosts, file.Or(f.Cluster.Synthetic, file.Synthetic{}).NVLinkHosts)
 }
 
 // WithGuessedNetwork completes overrides that vary the profile or the racks of a log's scenario, so that GuessNetwork
@@ -167,7 +225,7 @@ func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []fi
 	// 1. Drop the guessed domains, and apply a whole fabric before any change of one of its fields.
 	var changes []file.Override
 	if hasGuessedDomains {
-		changes = append(changes, generatedOverride(file.DomainsField, "null"))
+		changes = append(changes, generatedOverride(base.DomainsField(), "null"))
 	}
 	changes = append(changes, lists.Filter(given, replacesFabric)...)
 	others := lists.Filter(given, func(o file.Override) bool { return !replacesFabric(o) })
@@ -197,7 +255,7 @@ func WithGuessedNetwork(base *file.File, given []file.Override, dir string) []fi
 	}
 
 	// 3. Guess what is open now.
-	return append(changes, GuessNetwork(varied, c, given)...)
+	return append(changes, guessLinks(varied, c, given).overridesOf(varied)...)
 }
 
 // WithGuessedUplinks completes overrides that give several racks to a generated scenario with one. They get the uplinks that

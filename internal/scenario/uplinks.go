@@ -90,7 +90,20 @@ func (u Uplinks) SpellOut(overrides []file.Override) []file.Override {
 }
 
 // UsualProfile returns the fabric that usually comes with the most common GPU model of a cluster.
-func UsualProfile(c *topology.Cluster) string { return training.ProfileFor(commonGPU(c)) }
+func UsualProfile(c *topology.Cluster) string {
+	profile, _ := training.ProfileFor(commonGPU(c))
+	return profile
+}
+
+// GPUWithoutFabric returns the most common GPU model if the fabric is a guess that describes another one, and otherwise "".
+func (s *Scenario) GPUWithoutFabric() string {
+	gpu := commonGPU(s.Config.Cluster)
+	_, hasOwnProfile := training.ProfileFor(gpu)
+	if hasOwnProfile || gpu == topology.UnnamedModel || !s.file.Guesses(file.ProfileField) {
+		return ""
+	}
+	return gpu
+}
 
 // commonGPU returns the model of which the cluster has most GPUs, or "".
 func commonGPU(c *topology.Cluster) (name string) {

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -73,12 +74,43 @@ func guessesOf(s *scenario.Scenario) *metrics.Guesses {
 	w := &s.Parsed().Workload
 	statesPods := file.Or(w.Gang, file.Gang{}).GPUsPerPod != 0
 	splitsByNode := s.Assumptions.Has(notice.SplitByNodeSize) || s.Assumptions.Has(notice.ShapesFromTotals) && !statesPods
-	return &metrics.Guesses{
+	guesses := &metrics.Guesses{
 		WholeNodePods:  splitsByNode && hasPodOfSeveralGPUs(s.Config),
 		NVLinkHosts:    scenario.GuessedDomainHosts(s.Parsed()),
 		LanguageModels: w.GuessesModels() && w.Models.Mix == "llm",
 		WarmStart:      s.Assumptions.Has(workload.WarmStartFromCycles) && hasCarriedJob(s.Config),
 	}
+
+	computedOn := gpusOfTrainingModels(s.Config)
+	if computedOn == nil || s.Config.Fabric == nil {
+		return guesses
+	}
+	if s.Parsed().Guesses(file.ComputeField) {
+		guesses.ComputeOn = w.ComputeOn
+	}
+	if s.Assumptions.Has(workload.UnknownGPU) {
+		guesses.UnknownGPUs = &metrics.UnknownGPUs{Names: lists.Filter(s.Config.Cluster.Models, isUnknownGPU), ComputedOn: computedOn}
+	}
+	if gpu := s.GPUWithoutFabric(); gpu != "" {
+		profile := s.Config.Fabric.Profile()
+		guesses.ForeignFabric = &metrics.ForeignFabric{GPU: gpu, Profile: profile.Name, NICGBps: profile.NICGBps}
+	}
+	return guesses
+}
+
+func isUnknownGPU(name string) bool {
+	return name != topology.UnnamedModel && !workloads.KnowsGPU(name)
+}
+
+// gpusOfTrainingModels returns the GPUs for which the compute times of the jobs hold, sorted.
+func gpusOfTrainingModels(c *sim.Config) (gpus []string) {
+	for job := range c.DistinctTemplates() {
+		if job.Model != nil && job.Model.GPU != "" {
+			gpus = lists.AppendNew(gpus, job.Model.GPU)
+		}
+	}
+	slices.Sort(gpus)
+	return gpus
 }
 
 func hasCarriedJob(c *sim.Config) bool {

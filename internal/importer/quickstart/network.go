@@ -39,7 +39,7 @@ func (c *Changes) isWithinFabric(o file.Override) bool {
 }
 
 // chooseNetwork returns the changes that make the network: the profile and the models that the user left open, the
-// user's changes within the fabric, and the racks' ratio and NVLink domains if those are still open. The notes say why
+// user's changes within the fabric, and the racks' ratio, NVLink domains and GPU if those are still open. The notes say why
 // there is no fabric.
 func (s *Start) chooseNetwork(given, inFabric *Changes) (c *Changes, assumed notice.List) {
 	c, assumed = s.chooseProfile(given)

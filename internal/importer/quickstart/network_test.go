@@ -11,6 +11,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
+	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
@@ -122,6 +124,7 @@ func assumes(s *scenario.Scenario, words string) bool {
 }
 
 func TestTheRacksOfNVL72AreNVLinkDomains(t *testing.T) {
+	table := func(rows string) string { return nodeFile(t, "name,gpus,gpuModel,rack\n"+rows+"\n") }
 	for _, c := range []struct {
 		nodes, sets string
 		hosts       int
@@ -136,12 +139,88 @@ func TestTheRacksOfNVL72AreNVLinkDomains(t *testing.T) {
 		{"4x18x4", "fabric=gb200-nvl72; cluster.synthetic.nvlinkHosts=9", 0, false},
 		{"4x18x4", "fabric=gb200-nvl72; cluster.synthetic.nvlinkHosts=null", 0, true},
 		{"4x18x4", "fabric=b200-400g", 0, false},
+		{table("a[1-18],4,gb200,a\nb[1-17],4,gb200,b\nhead,0,,b"), "", 18, false},
+		{table("a[1-36],4,gb200,a"), "", 18, false},
+		{table("a[1-18],4,gb200,a\nb[1-20],4,gb200,b"), "", 0, true},
+		{table("a[1-18],4,gb200,a"), "cluster.nvlinkHosts=9", 0, false},
+		{table("a[1-18],4,gb200,a"), "cluster.nvlinkHosts=null", 0, true},
+		{table("a[1-18],8,h100,a\nb[1-18],8,h100,b"), "", 0, false},
+		{table("a[1-18],8,b200,a\nb[1-18],8,b200,b"), "", 0, false},
+		{nodeFile(t, "name,gpus,gpuModel\na[1-18],4,gb200\n"), "", 0, true},
+		{nodeFile(t, "name,gpus,gpuModel,zone\na[1-18],4,gb200,a\n"), "", 0, true},
+		{nodeFile(t, "name,gpus,gpuModel,rack,nvlinkDomain\na[1-9],4,gb200,a,x\nb[1-9],4,gb200,a,y\n"), "", 0, false},
 	} {
 		s := gangsOn(t, c.nodes, splitSets(c.sets)...)
 		hosts := scenario.GuessedDomainHosts(s.file)
 		isListed := s.Assumptions.Has("generated-nvlink-domains")
 		if hosts != c.hosts || isListed != (hosts > 0) || s.Assumptions.Has("no-nvlink-domains") != c.hasCaveat {
 			t.Errorf("%+v: %d hosts, %q", c, hosts, s.Assumptions.Strings())
+		}
+	}
+}
+
+func TestOnlyTheRackScaleNodesOfATableShareNVLink(t *testing.T) {
+	s := gangsOn(t, nodeFile(t, "name,gpus,gpuModel,rack\na[1-3],4,gb200,a\nb[1-2],4,gb200,b\nc[1-2],4,h100,c\n"))
+	var domains []string
+	for i := range s.Config.Cluster.Nodes {
+		domains = append(domains, topology.NVLinkDomain(&s.Config.Cluster.Nodes[i]))
+	}
+	if want := []string{"nvlink-0", "nvlink-0", "nvlink-0", "nvlink-1", "nvlink-1", "", ""}; !slices.Equal(domains, want) {
+		t.Errorf("domains = %q, want %q", domains, want)
+	}
+}
+
+// computeTimes returns those of the training models of the jobs.
+func computeTimes(s *scenario.Scenario) (times []int64) {
+	for j := range s.Config.NumJobs() {
+		times = append(times, s.Config.Job(j).Model.Compute)
+	}
+	return times
+}
+
+func TestUnnamedNodesComputeAsTheGPUOfTheFabric(t *testing.T) {
+	for _, c := range []struct{ sets, sameAs, guess string }{
+		{"fabric=a100-hdr", "cluster.synthetic.gpuModel=a100", "a100"},
+		{"fabric.profile=b200-400g", "cluster.synthetic.gpuModel=b200", "b200"},
+		{"fabric=a100-hdr; cluster.synthetic.gpuModel=h100", "cluster.synthetic.gpuModel=h100", ""},
+		{"fabric=a100-hdr; workload.computeOn=null", "", ""},
+		{"fabric=a3-mega", "", ""},
+	} {
+		s := gangsOn(t, "2x4x8", splitSets(c.sets)...)
+		got, want := computeTimes(s.Scenario), computeTimes(gangsOn(t, "2x4x8", splitSets(c.sameAs)...).Scenario)
+		if !slices.Equal(got, want) {
+			t.Errorf("%s: compute times = %v, want %v", c.sets, got, want)
+		}
+		if guess, _ := saved(t, s, unedited).GuessOf(file.ComputeField); guess.Value != c.guess {
+			t.Errorf("%s: guess = %q, want %q", c.sets, guess.Value, c.guess)
+		}
+	}
+}
+
+func TestAVariedFabricKeepsTheGPUs(t *testing.T) {
+	s := gangsOn(t, "2x4x8")
+	varied, err := s.file.With(scenario.WithGuessedNetwork(s.file, overrides(t, "fabric=a100-hdr"), s.dir)...)
+	check(t, err)
+	if gpu := varied.Workload.ComputeOn; gpu != "" {
+		t.Errorf("computeOn = %q, want none", gpu)
+	}
+}
+
+func TestAGPUWithoutAProfileOrASpeedIsNamed(t *testing.T) {
+	for _, c := range []struct {
+		sets, withoutFabric string
+		isUnknown           bool
+	}{
+		{"", "", false},
+		{"cluster.synthetic.gpuModel=NVIDIA-H100-80GB-HBM3", "", false},
+		{"cluster.synthetic.gpuModel=a10", "a10", false},
+		{"cluster.synthetic.gpuModel=a10; fabric=legacy-25g", "", false},
+		{"cluster.synthetic.gpuModel=a40", "a40", true},
+		{"cluster.synthetic.gpuModel=a40; fabric=a100-hdr", "", true},
+	} {
+		s := gangsOn(t, "2x4x8", splitSets(c.sets)...)
+		if got := s.GPUWithoutFabric(); got != c.withoutFabric || s.Assumptions.Has(workload.UnknownGPU) != c.isUnknown {
+			t.Errorf("%+v: GPU without a fabric = %q, assumptions = %q", c, got, s.Assumptions.Strings())
 		}
 	}
 }

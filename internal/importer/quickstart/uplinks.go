@@ -25,6 +25,11 @@ func (c *Changes) KeepAssumedRatio(before, after *file.File, dir string) (*file.
 	return after.With(scenario.AssumedRatio(after, c.list, dir)...)
 }
 
+// GuessFromProfile is scenario.GuessFromProfile for a scenario that has these changes.
+func (c *Changes) GuessFromProfile(f *file.File, dir string) []file.Override {
+	return scenario.GuessFromProfile(f, c.list, dir)
+}
+
 // spellOutUplinks returns the zero value if no change has that name.
 func (c *Changes) spellOutUplinks(f *file.File, dir string) (scenario.Uplinks, error) {
 	if c.err != nil || !c.Sets(file.UplinksPath) {

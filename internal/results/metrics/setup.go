@@ -106,6 +106,24 @@ type Guesses struct {
 	LanguageModels bool `json:"language_models"` // the jobs' models were drawn from the mix llm
 
 	WarmStart bool `json:"warm_start,omitempty"` // the jobs that run at the start are copies of the log's last ones
+
+	// These are empty unless some job uses the network.
+	ComputeOn     string         `json:"compute_on,omitempty"` // the GPU of the fabric, which nodes that name none have got
+	UnknownGPUs   *UnknownGPUs   `json:"unknown_gpus,omitempty"`
+	ForeignFabric *ForeignFabric `json:"foreign_fabric,omitempty"` // nil unless the guessed profile describes another GPU than the nodes name
+}
+
+// UnknownGPUs are those of the nodes to which no compute time can be scaled.
+type UnknownGPUs struct {
+	Names      []string `json:"names"`
+	ComputedOn []string `json:"computed_on"` // the GPUs for which the compute times hold
+}
+
+// ForeignFabric is the default network, where nothing says that it suits the nodes.
+type ForeignFabric struct {
+	GPU     string  `json:"gpu"` // of the nodes
+	Profile string  `json:"profile"`
+	NICGBps float64 `json:"nic_gigabytes_per_second"`
 }
 
 // Estimates describes the times with which a policy plans.

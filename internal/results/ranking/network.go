@@ -14,12 +14,15 @@ import (
 
 const crossZoneGangs notice.Code = "cross-zone-gangs"
 
-// AssumedOfLog names the guesses about a log's traffic and jobs on which a comparison of several policies rests. The steps
-// have their own clauses.
+// AssumedOfLog names the guesses about a log's hardware, and those about its traffic and jobs on which a comparison of several
+// policies rests. The steps have their own clauses.
 func AssumedOfLog(rows []*Candidate) (clauses []string) {
+	for _, row := range rows {
+		clauses = append(clauses, guessedHardware(row.setup().Guesses)...)
+	}
 	policies := lists.Distinct(lists.Map(rows, (*Candidate).Label))
 	if len(policies) < 2 {
-		return nil
+		return lists.Distinct(clauses)
 	}
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
@@ -73,15 +76,35 @@ func guessedJobs(guesses *metrics.Guesses) (clauses []string) {
 	return clauses
 }
 
-// guessedFacts has a clause for each guess about a log's jobs and NVLink domains that can decide the steps. It
+// guessedHardware has a clause for each guess about the GPUs and their links that the nodes do not bear out. It accepts nil.
+func guessedHardware(guesses *metrics.Guesses) (clauses []string) {
+	if guesses == nil {
+		return nil
+	}
+	if guesses.NVLinkHosts > 0 {
+		clauses = append(clauses, fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts))
+	}
+	if foreign := guesses.ForeignFabric; foreign != nil {
+		const bitsPerByte = 8
+		clauses = append(clauses, fmt.Sprintf("the %s nodes have the NVLink and the %g Gb/s NICs of %s (name your network with --set fabric=NAME)",
+			text.OneLine(foreign.GPU), foreign.NICGBps*bitsPerByte, foreign.Profile))
+	}
+	if guesses.ComputeOn != "" {
+		clauses = append(clauses, "the GPUs are "+strings.ToUpper(guesses.ComputeOn)+"s, as in the fabric")
+	}
+	if unknown := guesses.UnknownGPUs; unknown != nil {
+		clauses = append(clauses, fmt.Sprintf("jobs compute as on the %s, since the speed of the %s is not known",
+			text.List(lists.Map(unknown.ComputedOn, strings.ToUpper)), text.OneLine(Few(unknown.Names))))
+	}
+	return clauses
+}
+
+// guessedFacts has a clause for each guess about a log's jobs and hardware that can decide the steps. It
 // takes the setup of a step.
 func guessedFacts(setup *metrics.Setup) (clauses []string) {
 	guesses := cmp.Or(setup.Guesses, &metrics.Guesses{})
 
-	if guesses.NVLinkHosts > 0 {
-		clauses = append(clauses, fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts))
-	}
-	clauses = append(clauses, guessedJobs(guesses)...)
+	clauses = slices.Concat(guessedHardware(guesses), guessedJobs(guesses))
 	networkCanSlow := setup.Step.Oversubscription > 0 || guesses.NVLinkHosts > 0
 	if setup.GuessedModels && guesses.LanguageModels && networkCanSlow {
 		clauses = append(clauses, "jobs train language models")

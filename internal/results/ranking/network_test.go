@@ -27,6 +27,23 @@ func TestOnlyGuessedFactsAreNamed(t *testing.T) {
 	}
 }
 
+func TestEachGuessOfTheHardwareHasAClause(t *testing.T) {
+	for name, c := range map[string]struct {
+		guesses metrics.Guesses
+		clauses int
+	}{
+		"none":                 {metrics.Guesses{}, 0},
+		"NVLink domains":       {metrics.Guesses{NVLinkHosts: 18}, 1},
+		"the GPU of a fabric":  {metrics.Guesses{ComputeOn: "a100"}, 1},
+		"an unknown GPU":       {metrics.Guesses{UnknownGPUs: &metrics.UnknownGPUs{Names: []string{"a40"}, ComputedOn: []string{"h100"}}}, 1},
+		"another GPU's fabric": {metrics.Guesses{ForeignFabric: &metrics.ForeignFabric{GPU: "a10", Profile: "h100-ndr", NICGBps: 50}}, 1},
+	} {
+		if got := guessedHardware(&c.guesses); len(got) != c.clauses {
+			t.Errorf("%s: clauses = %q, want %d", name, got, c.clauses)
+		}
+	}
+}
+
 func TestGangsAcrossZonesAreCountedForEachCandidate(t *testing.T) {
 	for want, counts := range map[string][]int{
 		"":                               {0, 0},

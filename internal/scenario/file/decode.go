@@ -87,7 +87,7 @@ func isTextual(v reflect.Value) bool {
 
 // Expected names the accepted form of a type, for messages.
 func Expected(t reflect.Type) string {
-	const maxListed = 10
+	const maxListed = 11
 	t = decode.Indirect(t)
 	if unit, ok := reflect.New(t).Interface().(Textual); ok {
 		return unit.Description()

@@ -15,9 +15,17 @@ const Generated = "the generated scenario"
 // The fields of which a command may guess the value, besides the ratios of the uplinks.
 var (
 	ProfileField = decode.At("fabric", "profile")
-	DomainsField = decode.At("cluster", "synthetic", "nvlinkHosts")
 	ModelsField  = decode.At("workload", "models", "mix")
+	ComputeField = decode.At("workload", "computeOn")
 )
+
+// DomainsField returns the field in which a command guesses the hosts of an NVLink domain.
+func (f *File) DomainsField() decode.Path {
+	if f.Cluster.Synthetic != nil {
+		return decode.At("cluster", "synthetic", "nvlinkHosts")
+	}
+	return decode.At("cluster", "nvlinkHosts")
+}
 
 // Guess returns the fact that a command has chosen the value of a field.
 func Guess(field decode.Path, value string) notice.Fact {

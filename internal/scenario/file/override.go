@@ -282,10 +282,7 @@ func onlyResizes(overrides []Override) bool {
 }
 
 func (c *Cluster) nvlinkHosts() int {
-	if c.Synthetic == nil {
-		return 1
-	}
-	return max(1, int(c.Synthetic.NVLinkHosts))
+	return max(1, Or(c.Synthetic, Synthetic{}).NVLinkHosts, c.NVLinkHosts)
 }
 
 // OriginalGPUModels returns the GPU models that the cluster named before an override changed them. It does not

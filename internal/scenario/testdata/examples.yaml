@@ -487,3 +487,12 @@ mtbf: 50d
 mttr: 4h
 checkpoint: 1h
 borrowing: true
+---
+# Racks of NVL72 in a list of nodes that name no GPU.
+cluster:
+  nodes: [{name: a, count: 18, gpus: 4, rack: a}, {name: b, count: 17, gpus: 4, rack: b}]
+  nvlinkHosts: 18
+fabric: gb200-nvl72
+workload:
+  jobs: [{id: wide, gpus: 96, duration: 1h, model: llama-3-8b}]
+  computeOn: gb200
