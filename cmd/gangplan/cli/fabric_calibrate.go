@@ -66,7 +66,8 @@ func (f *calibrateFlags) run(cmd *cobra.Command, names []string) error {
 		return err
 	}
 
-	base, ok := fabric.Lookup(cmp.Or(f.profile, training.ProfileFor(runs[0].Device)))
+	usual, isOwn := training.ProfileFor(runs[0].Device)
+	base, ok := fabric.Lookup(cmp.Or(f.profile, usual))
 	if !ok {
 		return unknownValue("profile", f.profile, fabric.Names())
 	}
@@ -74,6 +75,9 @@ func (f *calibrateFlags) run(cmd *cobra.Command, names []string) error {
 	fit, err := calibrate.New(base, runs)
 	if err != nil {
 		return err
+	}
+	if f.profile == "" && !isOwn {
+		fit.UnknownDevice = runs[0].Device
 	}
 	if err := fit.AddAcross(f.level, across); err != nil {
 		return err

@@ -120,3 +120,43 @@ func TestRunsOfTwoSystemsAreReported(t *testing.T) {
 		t.Errorf("no warning; error %v", err)
 	}
 }
+
+// runOfBandwidths has one bus bandwidth in GB/s for each size from 1 MiB on.
+func runOfBandwidths(shape Shape, busGBps ...float64) Run {
+	r := Run{Shape: shape, Name: "log", Op: fabric.AllReduce}
+	for i, speed := range busGBps {
+		size := int64(1 << 20 << i)
+		r.Sizes = append(r.Sizes, size)
+		r.Nanos = append(r.Nanos, float64(size)*fabric.BusFactor(r.Op, int64(shape.Nodes*shape.GPUs))/speed)
+	}
+	return r
+}
+
+func TestTheLargestMessagesDecideTheBandwidth(t *testing.T) {
+	base, _ := fabric.Lookup("a100-hdr")
+	rising := []float64{30, 50, 75, 100, 125, 150, 170, 185, 194, 215, 225, 230, 234, 235}
+	oneHost, fourHosts := Shape{Nodes: 1, GPUs: 8}, Shape{Nodes: 4, GPUs: 8}
+	for name, c := range map[string]struct {
+		run                Run
+		busGBps            float64
+		lacksLarge, isPoor bool
+	}{
+		"a plateau":    {run: runOfBandwidths(oneHost, rising...), busGBps: 235},
+		"still rising": {run: runOfBandwidths(oneHost, rising[:9]...), busGBps: 194, lacksLarge: true},
+		"a collapse":   {run: runOfBandwidths(fourHosts, 4, 7, 12, 17, 24, 30, 5, 5, 5, 5, 5, 5, 5, 5), busGBps: 5, isPoor: true},
+	} {
+		fit, err := New(base, []Run{c.run})
+		if err != nil {
+			t.Fatal(err)
+		}
+		model := c.run
+		model.Nanos = fit.model(&c.run)
+		if got := peak([]Run{*model.largestUpTo(model.largest())}); math.Abs(got/c.busGBps-1) > 0.03 {
+			t.Errorf("%s: large messages reach %.1f GB/s, want %v", name, got, c.busGBps)
+		}
+		lacksLarge := strings.Contains(strings.Join(fit.gaps(), "\n"), "large messages")
+		if lacksLarge != c.lacksLarge || fit.warnings().Has(poorFit) != c.isPoor {
+			t.Errorf("%s: notes = %q", name, fit.Notes())
+		}
+	}
+}

@@ -59,11 +59,17 @@ func (f *Fit) YAML() string {
 func writeErrors(b *strings.Builder, r *Run, model []float64, basis string) {
 	fmt.Fprintf(b, "#\n# %q: %s on %s of %s\n# %14s %14s %14s %8s\n", r.Name, fabric.Collectives[r.Op],
 		text.Count(r.Nodes, "node"), text.Count(r.GPUs, "GPU"), "size (B)", "measured (us)", "model (us)", "error")
-	mean := 0.0
 	for i, t := range model {
 		e := 100 * (t/r.Nanos[i] - 1)
-		mean += math.Abs(e) / float64(len(r.Sizes))
 		fmt.Fprintf(b, "# %14d %14.1f %14.1f %+7.1f%%\n", r.Sizes[i], r.Nanos[i]/1000, t/1000, e)
 	}
-	fmt.Fprintf(b, "# mean absolute error %.1f%%, %s\n", mean, basis)
+	fmt.Fprintf(b, "# mean absolute error %.1f%%, %s\n", 100*meanError(r, model), basis)
+}
+
+// meanError returns the share by which the model's ns miss those of a run.
+func meanError(r *Run, model []float64) (mean float64) {
+	for i, t := range model {
+		mean += math.Abs(t/r.Nanos[i]-1) / float64(len(model))
+	}
+	return mean
 }
