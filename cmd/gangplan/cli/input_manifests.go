@@ -75,8 +75,6 @@ func (f *inputFlags) checkManifestFlags(cmd *cobra.Command) error {
 	case m.path == "":
 	case !f.isLogAlone() || f.trace == "":
 		return fmt.Errorf("%s: --manifests goes with a log and --nodes; a scenario names them in its field manifests", commandName(cmd))
-	case f.quotas != "":
-		return fmt.Errorf("%s: --manifests gives the quotas already: expected no --quotas; to try another, give --set quota.QUEUE=24", commandName(cmd))
 	}
 	return nil
 }
