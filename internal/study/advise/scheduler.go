@@ -19,7 +19,8 @@ type KubeFit struct{ choice *Choice }
 // them, what looks like a hold may be its spreading of pods. Otherwise the result is nil. The error is that of a run.
 func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit, error) {
 	isAssumed := logged.Warnings.Has(notice.UsualPolicy) && !PerPodIgnoresQuotas(logged)
-	if !isAssumed || !logged.Config.HasRecordedWaits() || record.LacksMainCause(logged) {
+	isOfKubernetes := logged.Parsed().Cluster.Imported // the dump has the configuration of the assumed scheduler
+	if !isAssumed || isOfKubernetes || !logged.Config.HasRecordedWaits() || record.LacksMainCause(logged) {
 		return nil, nil
 	}
 	assumed, err := record.FitOf(ctx, logged)

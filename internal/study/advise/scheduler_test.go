@@ -38,3 +38,19 @@ func TestKubeSchedulerIsNamedIfOnlyItHasTheRecordedWaits(t *testing.T) {
 		}
 	}
 }
+
+func TestADumpKeepsTheSchedulerThatItConfigures(t *testing.T) {
+	dir := t.TempDir()
+	const log = "submit_seconds,duration_seconds,gpus,recorded_wait_seconds\n0,36000,4,1\n1,36000,4,1\n60,3600,8,36000\n"
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	f := parse(t, "cluster: {imported: true, nodes: [{name: a, gpus: 8}, {name: b, gpus: 8}]}\nworkload: {trace: jobs.csv}\npolicies: [backfill, per-pod]\n")
+	s := must(scenario.Resolve(f, dir))
+	if err := record.SelectToday(s, ""); err != nil {
+		t.Fatal(err)
+	}
+	if fit, err := FitKubeScheduler(t.Context(), s); fit != nil || err != nil {
+		t.Errorf("fit = %v, %v, want none", fit, err)
+	}
+}
