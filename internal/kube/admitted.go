@@ -2,6 +2,7 @@ package kube
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/workloads"
@@ -66,4 +67,23 @@ func (d *Dump) wayInto(clusterQueue, namespace string) string {
 		return namespace + "/" + names[0]
 	}
 	return clusterQueue
+}
+
+// serviceKinds are the owners of a Workload whose pods run until somebody deletes them.
+var serviceKinds = []string{"Deployment", "StatefulSet", "LeaderWorkerSet", "RayCluster", "RayService"}
+
+// ServiceWorkloads returns the IDs of the unfinished Workloads that never end by themselves. Their jobs have guessed durations.
+func (d *Dump) ServiceWorkloads() map[string]bool {
+	ids := map[string]bool{}
+	for i := range d.Workloads {
+		w := &d.Workloads[i].T
+		restarts := len(w.trace.pods) > 0 && w.trace.pods[0].RestartPolicy == "Always"
+		for _, owner := range w.Metadata.OwnerReferences {
+			isService := owner.Kind == "Pod" && restarts || slices.Contains(serviceKinds, owner.Kind)
+			if isService && w.Since("Finished").IsZero() {
+				ids[w.trace.job.ID] = true
+			}
+		}
+	}
+	return ids
 }

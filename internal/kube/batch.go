@@ -19,8 +19,8 @@ const (
 // yunikornDefaults is the ConfigMap of YuniKorn's Helm chart, which yunikorn-configs overrides.
 const yunikornDefaults = "yunikorn-defaults"
 
-// yunikornBuiltIn applies if neither ConfigMap has a queues.yaml: each namespace gets a queue without limits.
-const yunikornBuiltIn = `partitions:
+// YuniKornBuiltIn applies if neither ConfigMap has a queues.yaml: each namespace gets a queue without limits.
+const YuniKornBuiltIn = `partitions:
 - name: default
   placementrules: [{name: tag, value: namespace, create: true}]
   queues: [{name: root, submitacl: '*'}]

@@ -28,7 +28,7 @@
 //     manifests.go makes a job of that, with tasks.go for the parts that run before or after it and backoff.go for
 //     its limit of failures. owners.go relates the objects.
 //   - Kueue: workload.go, work.go and jobs.go make jobs of Workloads, and kueuelabels.go reads its labels.
-//     admitted.go finds the queue of a job whose LocalQueue has gone.
+//     admitted.go finds the queue of a job whose LocalQueue has gone, and the Workloads of services.
 //   - Gangs of single pods: podgroups.go and podgroup_settings.go join them. nativegang.go, the volcano_*.go files
 //     and yunikorn.go read what each scheduler takes from them.
 //   - What has run: observe.go finds the status and the pods of a job, which status.go and podruns.go read. runs.go

@@ -531,7 +531,7 @@ func (d *Dump) addConfigMap(o *Object) {
 		text = &yaml.Node{Kind: yaml.ScalarNode, Value: plain, Line: compressed.Line, Column: compressed.Column}
 	}
 	if text == nil && o.Name == yunikornDefaults {
-		key, text = yunikornConfig, &yaml.Node{Kind: yaml.ScalarNode, Value: yunikornBuiltIn, Line: o.Line, Column: o.Column}
+		key, text = yunikornConfig, &yaml.Node{Kind: yaml.ScalarNode, Value: YuniKornBuiltIn, Line: o.Line, Column: o.Column}
 	}
 	if text == nil {
 		d.ignore(o.Kind)

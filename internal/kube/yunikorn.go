@@ -224,7 +224,44 @@ func (d *Dump) noteNamespace(name string) {
 	}
 	for _, key := range sortedKeys(ns.Metadata.Annotations) {
 		if strings.HasPrefix(key, yunikornPrefix) || volcanoKey.MatchString(key) {
-			d.unknown.add("the annotation " + key + " of a namespace")
+			d.unknown.add(NamespaceAnnotation(key))
 		}
 	}
+}
+
+// NamespaceAnnotation returns the words by which NotModelled lists one.
+func NamespaceAnnotation(key string) string { return "the annotation " + key + " of a namespace" }
+
+// NamespaceQuotaAnnotation has the max of a queue that a placement rule of YuniKorn creates for the pods of a namespace.
+const NamespaceQuotaAnnotation = yunikornPrefix + "namespace.quota"
+
+// A YuniKornNamespace is a Namespace with the quantities of its NamespaceQuotaAnnotation.
+type YuniKornNamespace struct {
+	*Object
+	Max map[string]string // nil unless the annotation is a JSON object of quantities, as the shim requires
+}
+
+// TakeYuniKornNamespaces returns all namespaces, sorted by name. The caller accounts for their quotas, so NotModelled no longer does.
+func (d *Dump) TakeYuniKornNamespaces() (all []YuniKornNamespace) {
+	for i := range d.namespaces {
+		n := &d.namespaces[i]
+		all = append(all, YuniKornNamespace{&n.Object, parseQuota(n.T.Metadata.Annotations[NamespaceQuotaAnnotation])})
+	}
+	slices.SortFunc(all, func(a, b YuniKornNamespace) int { return strings.Compare(a.Name, b.Name) })
+
+	// A copy of the dump shares this list.
+	d.unknown.list = lists.Filter(d.unknown.list, func(subject string) bool { return subject != NamespaceAnnotation(NamespaceQuotaAnnotation) })
+	return all
+}
+
+func parseQuota(annotation string) (quota map[string]string) {
+	if json.Unmarshal([]byte(annotation), &quota) != nil || len(quota) == 0 {
+		return nil
+	}
+	for _, quantity := range quota {
+		if amount, isValid := Quantity(topology.Memory, quantity); !isValid || amount < 0 {
+			return nil
+		}
+	}
+	return quota
 }

@@ -65,6 +65,11 @@ const (
 	FactNodesOfOneMoment FactCode = "nodes-of-one-moment"
 	FactRestoredHardware FactCode = "restored-hardware"
 	FactRulesLeftOut     FactCode = "slurm-rules-left-out"
+	FactOtherRelease     FactCode = "other-release"        // its value says as which release that of the scheduler is simulated
+	FactIdleQuotas       FactCode = "idle-resource-quotas" // the namespaces that have one, if no logged job is in any
+	FactServiceQuota     FactCode = "service-quota"        // the GPUs by which services have lowered the limits of a queue; its field is that queue
+	FactNamespaceQuota   FactCode = "namespace-quota"      // a namespace whose annotation is the max of its YuniKorn queue
+	FactUnplacedQuotas   FactCode = "unplaced-quotas"      // the namespaces with such an annotation, if their queues are unknown
 	FactNotModelled      FactCode = "not-modelled"
 	FactNotImported      FactCode = "not-imported"
 	FactGuessedInput     FactCode = "guessed-input"
@@ -77,6 +82,9 @@ const (
 
 // RulesLeftOut is the code of the note of FactRulesLeftOut.
 const RulesLeftOut Code = "slurm-rules-left-out"
+
+// OtherRelease is the code of the note on a release that is not the modelled one. The line Assumed and the gate's headline have it.
+const OtherRelease Code = "other-release"
 
 // The placeholders in the texts of factNotes.
 const (
@@ -131,6 +139,13 @@ var factNotes = map[FactCode]Note{
 	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),
 	FactRulesLeftOut: Warning(RulesLeftOut, "only the nodes of Slurm's files are used, and none of its rules, such as partitions, limits and the topology plugin").
 		WithRemedy("; ", "to simulate those, give the folder in place of --nodes, as in run FOLDER --trace LOG"),
+	FactOtherRelease: Warning(OtherRelease, value),
+	FactIdleQuotas: Warning("idle-resource-quotas", "no logged job is in a namespace with a ResourceQuota ("+value+"), so none has a limit").
+		WithRemedy("; ", "if some are, give --queue NAME=NAMESPACE"),
+	FactServiceQuota:   Warning(WhatIfTerms, "services hold "+value+" GPUs of "+field+", which its quota here leaves out"),
+	FactNamespaceQuota: {},
+	FactUnplacedQuotas: Doubt("unplaced-quotas", "YuniKorn's annotation namespace.quota may limit the GPUs of "+value+", but is not simulated under these placement rules").
+		WithRemedy(". ", "Write each limit as the max of a queue in queues.yaml").Weighing(StopsAnswer),
 	FactNotModelled:   KindNotModelled.Note(Stated, value),
 	FactNotImported:   KindNotImported.Note(Stated, value),
 	FactGuessedInput:  KindGuessed.Note(Stated, value),

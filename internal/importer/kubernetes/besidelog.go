@@ -19,7 +19,8 @@ import (
 )
 
 // ForLog prepares a scenario in the folder dir for the log of withLog, which replaces the jobs of its dump, and returns any other as it is.
-// The end that those jobs gave the run goes with them. Their services keep their GPUs, as the pods of a Deployment do.
+// The end that those jobs gave the run goes with them. Their services keep their GPUs, as the pods of a Deployment do,
+// and their quotas.
 func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.File, error) {
 	services := servicesOf(f, dir)
 	if services == nil {
@@ -48,6 +49,7 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", text.Few(jobs, maxListed))
 		changes.Set("--trace", "cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, pods)))
 		changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
+		chargeServices(&changes, f, dir, pods)
 	}
 	return changes.Apply(f)
 }
@@ -107,12 +109,20 @@ func nodesWithout(nodes []file.Node, pods []file.ServicePod) []file.Node {
 				if listed, isListed := n.Resources[name]; isListed {
 					n.Resources[name] = max(0, listed-amount)
 				}
-				milliGPUs += file.Milli(amount) * shareOf(n, name)
 			}
+			milliGPUs += gpusOf(p, n)
 		}
 		n.GPUs = max(0, n.GPUs-int(milliGPUs/topology.Milli))
 	}
 	return nodes
+}
+
+// gpusOf returns the physical GPUs that a pod holds on its node.
+func gpusOf(p file.ServicePod, n *file.Node) (gpus file.Milli) {
+	for name, amount := range p.Resources {
+		gpus += file.Milli(amount) * shareOf(n, name)
+	}
+	return gpus
 }
 
 // shareOf returns the part of a physical GPU that one unit of a resource is.

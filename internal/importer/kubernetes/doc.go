@@ -32,9 +32,11 @@
 //   - kube-scheduler: scheduler.go reads its configuration, nativegang.go its own gangs, and resourcequotas.go the
 //     quotas of namespaces.
 //   - Volcano and YuniKorn: batch.go has what both share. volcano.go, capability.go and halt.go read the former, and
-//     yunikorn.go and yunikornlimits.go the latter. behindkueue.go serves a cluster in which Kueue admits their jobs.
+//     yunikorn.go, yunikornlimits.go and namespacequotas.go the latter.
+//     behindkueue.go serves a cluster in which Kueue admits their jobs.
 //   - Jobs: jobs.go converts them, timing.go takes the latencies that they show, and synthetic.go stands in for a
 //     dump without any. services.go records those that never end, and besidelog.go keeps them when a log replaces the jobs.
+//     servicequotas.go then takes their GPUs from the quotas.
 //   - Inspection: inspect.go compares quota with capacity, inspect_tas.go finds conflicts of topology, and grids.go
 //     prints the tables.
 //   - The jobs that wait now: present.go describes them, and names.go gives them the names that their users know.

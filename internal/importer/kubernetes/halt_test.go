@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
@@ -51,5 +52,14 @@ func TestAnImportKeepsWhatTheNodesOfferAVolcanoThatCanHalt(t *testing.T) {
 	later := installedText(t, strings.Replace(withLostGPU, "v1.13.0", "v1.14.0", 1), nil)
 	if got := later.File.Seen.VolcanoTotal; got != nil {
 		t.Errorf("total in a later release = %+v, want none", got)
+	}
+}
+
+func TestADumpNamesAReleaseOfVolcanoThatIsNotModelled(t *testing.T) {
+	for tag, want := range map[string]bool{"v1.9.0": true, "v1.15.1": false, "latest": false} {
+		im := importedText(t, strings.Replace(haltedCluster, "v1.13.0", tag, 1))
+		if got := im.File.Facts.Has(notice.FactOtherRelease); got != want {
+			t.Errorf("%s: named = %v, want %v", tag, got, want)
+		}
 	}
 }

@@ -15,26 +15,26 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// readServices ends the run if some jobs never do, and records where those hold GPUs outside the queues.
+// readServices ends the run if some jobs never do, and records where services hold GPUs, in a queue or outside.
 func (im *importer) readServices() {
 	im.file.Until = endOfRun(len(im.Jobs), func(i int) workloads.Job { return im.Jobs[i] })
-	if im.file.Until == 0 {
-		return
+	if im.file.Until != 0 {
+		im.note("the run ends after %s, since services never do", im.file.Until)
 	}
-	im.note("the run ends after %s, since services never do", im.file.Until)
 	if im.Present.LacksPods { // ForLog then places them
 		return
 	}
 
-	outside := map[string]int{}
+	ofKueue := im.dump.ServiceWorkloads()
+	byID := map[string]int{}
 	for i := range im.Jobs {
-		if j := &im.Jobs[i]; j.Queue == "" && isGPUService(j) {
-			outside[j.ID] = i
+		if j := &im.Jobs[i]; (j.Duration >= workloads.MaxTime || ofKueue[j.ID]) && hasDevices(j) {
+			byID[j.ID] = i
 		}
 	}
 	services := &file.Services{Until: im.file.Until}
 	for _, live := range im.Present.Jobs {
-		i, isService := tracedAs(live, outside)
+		i, isService := tracedAs(live, byID)
 		if !isService {
 			continue
 		}
@@ -48,7 +48,9 @@ func (im *importer) readServices() {
 		}
 	}
 	slices.SortStableFunc(services.Pods, func(a, b file.ServicePod) int { return strings.Compare(a.Name, b.Name) })
-	im.file.Workload.Services = services
+	if services.Until != 0 || services.Pods != nil {
+		im.file.Workload.Services = services
+	}
 }
 
 // endOfRun returns a day after the last of the jobs that end, or 0 if all of them do.
@@ -70,11 +72,10 @@ func endOfRun(jobs int, job func(int) workloads.Job) file.Duration {
 	return file.Duration(min(workloads.MaxTime, end+int64(24*time.Hour)))
 }
 
-func isGPUService(j *workloads.Job) bool {
-	hasDevices := func(s workloads.PodSet) bool {
+func hasDevices(j *workloads.Job) bool {
+	return slices.ContainsFunc(j.PodSets, func(s workloads.PodSet) bool {
 		return s.Request[topology.GPU] > 0 || slices.ContainsFunc(slices.Collect(maps.Keys(s.Extended)), labels.IsAccelerator)
-	}
-	return j.Duration >= workloads.MaxTime && slices.ContainsFunc(j.PodSets, hasDevices)
+	})
 }
 
 func servicePod(j *workloads.Job, set int, node string) file.ServicePod {
@@ -98,7 +99,8 @@ func servicesOfTrace(s *scenario.Scenario) *file.Services {
 	for i := range c.NumJobs() {
 		j := c.Job(i)
 		isOutside := s.Parsed().Queues == nil || j.Queue == workload.OutsideKueue
-		if !isOutside || !isGPUService(&j) {
+		hasStarted := isOutside || j.RecordedWait != 0
+		if !hasStarted || j.Duration < workloads.MaxTime || !hasDevices(&j) {
 			continue
 		}
 		for k, set := range j.PodSets {

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 )
@@ -45,6 +46,24 @@ func (im *importer) readVersion() {
 	}
 	im.featureGates = gatesOf(d)
 	d.DefaultsPriorityClass = im.enabled(defaultClassGate, v.Has(kueueversion.DefaultPriorityClass))
+}
+
+// modelledVolcano is the minor release whose rules the policy volcano has.
+const modelledVolcano = "1.15"
+
+// VolcanoReleaseFacts names a minor release of Volcano, unless it is "" or the modelled one.
+func VolcanoReleaseFacts(minor string) notice.Facts {
+	if minor == "" || minor == modelledVolcano {
+		return nil
+	}
+	return notice.Facts{{Code: notice.FactOtherRelease, Value: "Volcano " + minor + " is simulated as " + modelledVolcano}}
+}
+
+// noteVolcanoRelease names the release if Volcano is the cluster's scheduler.
+func (im *importer) noteVolcanoRelease() {
+	if im.file.Policies[0].Name == "volcano" {
+		im.file.Facts = im.file.Facts.With(VolcanoReleaseFacts(im.dump.VolcanoRelease)...)
+	}
 }
 
 func gatesOf(d *kube.Dump) map[string]bool {

@@ -94,6 +94,7 @@ func (im *importer) readYuniKorn() (*file.Policy, []batchQueue) {
 		prefix = ""
 	}
 	t.add(p.Queues, kube.At("partitions", i), prefix, quota.Limit{}, false)
+	t.addNamespaces(readPlacementRules(configs[0], i))
 	params["style"] = im.takeGangStyle()
 	params["queues"] = clauses.Format(t.specs...)
 	return &file.Policy{Name: d.Name, Params: params}, t.leaves

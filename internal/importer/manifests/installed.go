@@ -11,7 +11,9 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 )
 
@@ -132,6 +134,15 @@ func (s *Set) namedRelease(p *program) release {
 		return parseRelease(s.dump.KueueVersion)
 	}
 	return s.oldestRelease(func(body fields) string { return chartVersion(body, p.key()) })
+}
+
+// releaseFacts names the release of Volcano that runs with a version, if it is known and is not the modelled one.
+func (p *pair) releaseFacts(v *version) notice.Facts {
+	installed, isAssumed := p.releaseIn(v.Set, volcanoProgram)
+	if isAssumed || v.Scheduler != volcanoProgram.key() {
+		return nil
+	}
+	return kubernetes.VolcanoReleaseFacts(installed[:2].String())
 }
 
 // likeliestRelease returns the candidate under which the manifests have the fewest outages, or nil. A cluster has

@@ -55,6 +55,9 @@ func limitsOf(key objectKey, body fields) (limits []limit) {
 		add(key.name, "deserved", valueAt(body, "spec", "deserved"))
 		add(key.name, "guarantee", valueAt(body, "spec", "guarantee", "resource"))
 	}
+	if key.kind == "Namespace" {
+		add(key.name, "max", annotatedQuota(body))
+	}
 	var addChildren func(prefix string, parent any)
 	addChildren = func(prefix string, parent any) {
 		for _, q := range listAt(parent, "queues") {

@@ -295,8 +295,8 @@ func dumpOf(objects map[objectKey]*object) (*kube.Dump, error) {
 		}
 	}
 	hasChart := slices.ContainsFunc(sortedKeys(objects), func(k objectKey) bool { return k.name == "yunikorn-defaults" })
-	if hasChart && len(d.Batch(yunikornConfig)) == 0 { // YuniKorn then has no limits
-		return d, d.Add(yunikornConfig, strings.NewReader("partitions: [{name: default, queues: [{name: root}]}]"))
+	if hasChart && len(d.Batch(yunikornConfig)) == 0 {
+		return d, d.Add(yunikornConfig, strings.NewReader(kube.YuniKornBuiltIn))
 	}
 	return d, nil
 }

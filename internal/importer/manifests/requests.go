@@ -1,10 +1,12 @@
 package manifests
 
 import (
+	"encoding/json"
 	"regexp"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -61,7 +63,8 @@ var ampleQuota = map[string]string{"cpu": "1M", "vcore": "1M", "memory": "1Pi"}
 // liftUnstatedQuotas edits an object so that no default request waits for quota. A quota of zero stays, because it
 // rejects a request of any size.
 func (p *pair) liftUnstatedQuotas(key objectKey, body fields) {
-	for _, l := range limitsOf(key, body) {
+	limits := limitsOf(key, body)
+	for _, l := range limits {
 		switch {
 		case ampleQuota[l.resource] == "" || p.stated[l.resource] || l.amount() == 0:
 		case key.group == kueueGroup: // Kueue rejects a request for which it has no quota
@@ -71,5 +74,9 @@ func (p *pair) liftUnstatedQuotas(key objectKey, body fields) {
 		default:
 			delete(l.holder, l.key)
 		}
+	}
+	if key.kind == "Namespace" && limits != nil { // they are within a text
+		annotation, _ := json.Marshal(limits[0].holder) // it was read from JSON
+		mappingOf(valueAt(body, "metadata", "annotations"))[kube.NamespaceQuotaAnnotation] = string(annotation)
 	}
 }

@@ -1,6 +1,8 @@
 package manifests
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -66,9 +68,101 @@ func TestOtherResourceQuotasAreNotModelled(t *testing.T) {
 }
 
 func TestManifestsThatLimitNoJobAreRefused(t *testing.T) {
-	for _, text := range []string{service, hardLimit("team", "cpu: 8"), hardLimit("web", "requests.nvidia.com/gpu: 4")} {
+	for _, text := range []string{service, hardLimit("team", "cpu: 8")} {
 		if _, err := compareTexts(t, siteWith(t, oneJob), text, text); err == nil {
 			t.Errorf("no error for %s", text)
+		}
+	}
+}
+
+func TestAResourceQuotaLimitsOnlyItsOwnNamespace(t *testing.T) {
+	for namespace, want := range map[string]struct {
+		queue  string
+		isIdle bool
+	}{"web": {"others", true}, "team": {"team", false}} {
+		quota := hardLimit(namespace, "requests.nvidia.com/gpu: 8")
+		before := changeOf(t, quota, quota).Before
+		queue, isIdle := before.Config.Job(0).Queue, before.Parsed().Facts.Has(notice.FactIdleQuotas)
+		if queue != want.queue || isIdle != want.isIdle {
+			t.Errorf("%s: queue = %q, named as idle = %v, want %+v", namespace, queue, isIdle, want)
+		}
+	}
+
+	ofOthers := edited(kueue, "namespace: team", "namespace: a") + team("b", 8)
+	if _, err := compareTexts(t, siteWith(t, oneJob), ofOthers, ofOthers); err == nil {
+		t.Error("no error for a log that matches none of Kueue's queues")
+	}
+}
+
+func annotated(namespace, quota string) string {
+	return "\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: " + namespace + ", annotations: {yunikorn.apache.org/namespace.quota: '{" + quota + "}'}}}"
+}
+
+func TestLowerLimitsOnPodsAndJobsAreLeftToTheReplay(t *testing.T) {
+	ofTeam := func(hard string) string { return kueue + hardLimit("team", hard) }
+	capability := edited(volcano, "weight: 2", "capability: {pods: 200}")
+	pods := []gate.CountLimit{{Namespace: "team", Most: 2}}
+	for name, c := range map[string]struct {
+		before, after string
+		want          []gate.CountLimit
+	}{
+		"a cut":              {ofTeam("pods: 200"), ofTeam("pods: 2"), pods},
+		"a first limit":      {kueue, ofTeam("count/pods: 2"), pods},
+		"one on Jobs":        {ofTeam("pods: 9"), ofTeam("pods: 9, count/jobs.batch: 1"), []gate.CountLimit{{Namespace: "team", OfJobs: true, Most: 1}}},
+		"an annotation":      {yunikorn + annotated("team", `"pods": "200"`), yunikorn + annotated("team", `"pods": "2"`), pods},
+		"a raise":            {ofTeam("pods: 1"), ofTeam("pods: 2"), nil},
+		"a new team":         {kueue, kueue + hardLimit("new", "pods: 2"), nil},
+		"Volcano ignores it": {capability, edited(capability, "200", "2"), nil},
+	} {
+		if got := changeOf(t, c.before, c.after).Review.Changes[0].Counts; !slices.Equal(got, c.want) {
+			t.Errorf("%s: limits = %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
+func TestTheQuotaOfANamespaceIsReplayedUnderYuniKorn(t *testing.T) {
+	const rules = "partitions: [{name: default, placementrules: [{name: tag, value: namespace, create: true}], queues: [{name: root}]}]"
+	limited := rules + annotated("team", `"nvidia.com/gpu": "16", "cpu": "777"`)
+	for name, c := range map[string]struct{ before, after, queue string }{
+		"a cut":         {limited, edited(limited, "16", "8"), "team"},
+		"the first one": {rules + annotated("team", ""), limited, "team"},
+		"the last goes": {limited, rules + annotated("team", ""), "default"},
+	} {
+		change := changeOf(t, c.before, c.after)
+		if got := change.Review.Changes[0]; got.Effect != gate.Simulated || len(change.Review.Quotas) != 1 {
+			t.Errorf("%s: change = %+v and quotas = %+v, want a simulated change of one", name, got, change.Review.Quotas)
+		}
+		if got := change.After.Config.Job(0).Queue; got != c.queue {
+			t.Errorf("%s: queue = %q, want %q", name, got, c.queue)
+		}
+		if entries := change.After.Policies[0].Params["queues"]; strings.Contains(entries, "777") {
+			t.Errorf("%s: guessed requests meet the limit on CPUs in %s", name, entries)
+		}
+	}
+}
+
+func TestAReleaseOfVolcanoThatIsNotModelledIsNamed(t *testing.T) {
+	for name, c := range map[string]struct {
+		manifests, stated string
+		isNamed           bool
+	}{
+		"an old image":     {volcano + deployment("vc-scheduler:v1.9.0"), "", true},
+		"a newer one":      {volcano + deployment("vc-scheduler:v1.16.0"), "", true},
+		"a stated release": {volcano, "1.9.0", true},
+		"the modelled one": {volcano + deployment("vc-scheduler:v1.15.1"), "", false},
+		"no release":       {volcano, "", false},
+		"beside Kueue":     {kueue, "1.9.0", false},
+	} {
+		site := siteWith(t, oneJob)
+		site.Releases = map[string]string{"volcano": c.stated}
+		change, err := compareTexts(t, site, c.manifests, c.manifests)
+		if err != nil {
+			t.Fatal(err)
+		}
+		notes := notice.List(change.Review.Findings).Only(notice.OtherRelease)
+		inScenario := change.Before.Parsed().Facts.Has(notice.FactOtherRelease)
+		if (len(notes) == 1) != c.isNamed || inScenario != c.isNamed || slices.ContainsFunc(notes, notice.Note.FailsStrict) {
+			t.Errorf("%s: notes = %v, in the scenario = %v, want named = %v", name, notes, inScenario, c.isNamed)
 		}
 	}
 }

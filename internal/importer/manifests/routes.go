@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/results/gate"
@@ -33,10 +34,9 @@ func (p *pair) routeJobs() error {
 	if err := p.checkStated(names); err != nil {
 		return err
 	}
-	var outside []string // the names to which no queue of the manifests applies
 	for _, name := range names {
 		today, next := p.queuesOf(name, names)
-		losesQueue := today != "" && p.before.Scheduler == p.after.Scheduler && p.before.unlimitedQueue() == ""
+		losesQueue := today != "" && p.before.Scheduler == p.after.Scheduler && p.before.unlimitedQueue() == "" && !p.after.createsQueues()
 		if p.before.File.Queues != nil {
 			p.before.routes[name] = cmp.Or(today, gate.NoQueue)
 		}
@@ -46,20 +46,35 @@ func (p *pair) routeJobs() error {
 		p.before.used[p.before.clusterQueueOf(today)] = true
 		p.after.used[p.after.clusterQueueOf(next)] = true
 		hasQueues := len(p.before.File.Queues)+len(p.after.File.Queues) > 0
-		if hasQueues && today == p.before.unlimitedQueue() && next == p.after.unlimitedQueue() {
-			outside = append(outside, cmp.Or(name, "no name"))
-		}
 		if hasQueues && today == "" && next == "" {
 			p.unmatched = append(p.unmatched, cmp.Or(name, "no name"))
 			p.unmatchedJobs += jobs[name]
 		}
 	}
-	if len(outside) == len(names) {
+	if len(p.unmatched) == len(names) {
 		queues := lists.Map(file.FirstNonNil(p.before.File.Queues, p.after.File.Queues), func(q file.Queue) string { return q.Name })
 		return fmt.Errorf("no job of the log is in a queue of the manifests (%s); the log has %s: name the column with --columns queue=COLUMN, "+
-			"or pair the names with --queue NAME=QUEUE or workload.queues", text.Few(queues, maxListed), text.Few(outside, maxListed))
+			"or pair the names with --queue NAME=QUEUE or workload.queues", text.Few(queues, maxListed), text.Few(p.unmatched, maxListed))
 	}
 	return nil
+}
+
+// idleQuotaFacts names the namespaces with a ResourceQuota if none of them has a job. The log may have other names for them.
+func (p *pair) idleQuotaFacts(v *version) notice.Facts {
+	if v.unlimitedQueue() == "" || p.logged == nil {
+		return nil
+	}
+	var namespaces []string
+	for _, q := range v.File.Queues {
+		if q.Unlimited {
+			continue
+		}
+		if v.used[q.Name] {
+			return nil
+		}
+		namespaces = append(namespaces, q.Name)
+	}
+	return notice.Facts{{Code: notice.FactIdleQuotas, Value: text.Few(namespaces, maxListed)}}
 }
 
 // queuesOf returns the queue of one of all the names of a log in each version, or "".
@@ -157,6 +172,9 @@ func (p *pair) unusedQueue(d difference) string {
 	if !strings.HasSuffix(d.key.kind, "Queue") {
 		name = ""
 	}
+	if d.key.kind == "Namespace" && slices.Contains(p.before.File.Facts, notice.Fact{Code: notice.FactNamespaceQuota, Value: d.key.name}) {
+		name = d.key.name
+	}
 	if d.key.kind == "ResourceQuota" {
 		return p.unusedNamespace(namespaceOf(d.key))
 	}
@@ -198,14 +216,8 @@ func (v *version) createQueue(submitted string) string {
 		namespace, _, _ := strings.Cut(submitted, "/")
 		return cmp.Or(v.find(namespace), v.unlimitedQueue())
 	}
-	creates := func(o *object) bool {
-		return slices.ContainsFunc(partitionsOf(o.body), func(partition any) bool {
-			rules := listAt(partition, "placementrules")
-			return slices.ContainsFunc(rules, func(rule any) bool { return valueAt(rule, "create") == true })
-		})
-	}
 	name := strings.ToLower(workload.WithoutNamespace(strings.TrimSuffix(submitted, "/")))
-	byYuniKorn := v.Scheduler == "yunikorn" && name != "" && slices.ContainsFunc(slices.Collect(maps.Values(v.objects)), creates)
+	byYuniKorn := name != "" && v.createsQueues()
 	byVolcano := v.Scheduler == "volcano" && name == file.DefaultQueue
 	if v.File.Queues == nil || !byYuniKorn && !byVolcano {
 		return ""
@@ -215,6 +227,23 @@ func (v *version) createQueue(submitted string) string {
 		v.File.Queues = append(v.File.Queues, file.Queue{Name: name, Cohort: v.File.Queues[0].Cohort, Quota: &file.Quota{GPU: new(file.Milli)}})
 	}
 	return name
+}
+
+// createsQueues reports whether a placement rule of YuniKorn creates the queues that the configuration lacks.
+func (v *version) createsQueues() bool {
+	if v.Scheduler != "yunikorn" {
+		return false
+	}
+	hasConfiguration := false
+	for _, o := range v.objects {
+		for _, partition := range partitionsOf(o.body) {
+			hasConfiguration = true
+			if slices.ContainsFunc(listAt(partition, "placementrules"), func(rule any) bool { return valueAt(rule, "create") == true }) {
+				return true
+			}
+		}
+	}
+	return !hasConfiguration // the built-in one has such a rule
 }
 
 // addNoQueue gives a scenario the queue in which jobs without one wait.

@@ -1,6 +1,7 @@
 package manifests
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -24,7 +25,8 @@ const rounding = 0.01
 func (p *pair) whyTooSmall(d difference) string {
 	was, is := p.from.objects[d.key], p.to.objects[d.key]
 	isOfNamespace := d.key.kind == "ResourceQuota"
-	if was == nil || is == nil || !isOfNamespace && resourceOfQuota(d) == "" && !d.path.isWithin("spec.resourceGroups") {
+	isOfQuota := isOfNamespace || d.key.kind == "Namespace" || resourceOfQuota(d) != "" || d.path.isWithin("spec.resourceGroups")
+	if was == nil || is == nil || !isOfQuota {
 		return ""
 	}
 	before, after := quotasIn(d.key, was.body), quotasIn(d.key, is.body)
@@ -41,12 +43,47 @@ func (p *pair) whyTooSmall(d difference) string {
 		}
 		old, now := p.shareOf(before, l), p.shareOf(after, l)
 		needed := p.assumedPerGPU(l.resource)
-		if now.gpus > 0 && now.amount < old.amount && now.perGPU() < min(needed, old.perGPU()*(1-rounding)) {
+		mayBorrowEnough := now.amount+p.spareInCohort(d.key, l, needed) >= needed*now.gpus
+		if now.gpus > 0 && now.amount < old.amount && !mayBorrowEnough && now.perGPU() < min(needed, old.perGPU()*(1-rounding)) {
 			return fmt.Sprintf("it leaves %s for each GPU, down from %s, and a pod is assumed to need %s",
 				amountText(l.resource, now.perGPU()), amountText(l.resource, old.perGPU()), amountText(l.resource, needed))
 		}
 	}
 	return ""
+}
+
+// spareInCohort returns how much of a resource a ClusterQueue may borrow on top of a nominalQuota after the change, while the
+// other queues of its cohort keep what their own GPUs need.
+func (p *pair) spareInCohort(queue objectKey, l limit, neededPerGPU float64) (spare float64) {
+	cohort := cohortOf(p.to.objects[queue].body)
+	if cohort == "" || l.field != "nominalQuota" {
+		return 0
+	}
+	for _, key := range p.to.keys() {
+		body := p.to.objects[key].body
+		if key == queue || key.kind != queue.kind || cohortOf(body) != cohort {
+			continue
+		}
+		limits := limitsOf(key, body)
+		own := p.shareOf(limits, limit{queue: key.name, flavor: l.flavor, field: l.field, resource: l.resource, key: l.key})
+		spare += min(own.amount-neededPerGPU*own.gpus, leastOf(limits, "lendingLimit", l.resource))
+	}
+	return min(max(0, spare), leastOf(limitsOf(queue, p.to.objects[queue].body), "borrowingLimit", l.resource))
+}
+
+func cohortOf(clusterQueue fields) string {
+	return cmp.Or(textAt(clusterQueue, "spec", "cohortName"), textAt(clusterQueue, "spec", "cohort"))
+}
+
+// leastOf returns the least amount of a field in any flavor, or +Inf.
+func leastOf(limits []limit, field, resource string) float64 {
+	least := math.Inf(1)
+	for _, l := range limits {
+		if l.field == field && l.resource == resource {
+			least = min(least, l.amount())
+		}
+	}
+	return least
 }
 
 // quotasIn is limitsOf with the limits of a ResourceQuota, in a fixed order. The queue of those is their namespace.

@@ -15,6 +15,8 @@ func TestAnUntestedCutMustLeaveEnoughForEachGPU(t *testing.T) {
 	ofKueue := edited(kueue, "cpu", "memory", "64", "1920Gi")
 	ofVolcano := edited(volcano, "weight: 2", "capability: {memory: 1920Gi, nvidia.com/gpu: 16}")
 	ofYuniKorn := edited(yunikorn, "team", "team, resources: {max: {vcore: 240}}")
+	withLender := kueue + edited(team("b", 8), "spec: {namespaceSelector", "spec: {cohortName: all, namespaceSelector",
+		"[nvidia.com/gpu]", "[cpu, nvidia.com/gpu]", "resources: [", "resources: [{name: cpu, nominalQuota: 2000}, ")
 	for name, c := range map[string]struct {
 		before string
 		edits  []string
@@ -27,6 +29,9 @@ func TestAnUntestedCutMustLeaveEnoughForEachGPU(t *testing.T) {
 		"a first capability":        {volcano, []string{"weight: 2", "weight: 2, capability: {memory: 1920Mi}"}, true},
 		"a max without GPUs":        {ofYuniKorn, []string{"240", "240m"}, true},
 		"a ResourceQuota":           {kueue + hardLimit("team", "requests.memory: 1920Gi"), []string{"1920Gi", "1920Mi"}, true},
+		"too little to borrow":      {edited(withLender, "2000", "100"), []string{"64", "6"}, true},
+		"a borrowingLimit":          {edited(withLender, "64", "64, borrowingLimit: 8"), []string{"64", "6"}, true},
+		"enough to borrow":          {withLender, []string{"64", "6"}, false},
 		"a raise":                   {kueue, []string{"64", "65"}, false},
 		"enough for a pod":          {ofKueue, []string{"1920Gi", "1536Gi"}, false},
 		"in proportion":             {kueue, []string{"64", "32", "16", "8"}, false},

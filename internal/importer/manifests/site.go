@@ -97,7 +97,8 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 	if err := p.setScenarios(c); err != nil {
 		return nil, err
 	}
-	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.nodes.restored, p.releaseNotes(p.after.Scheduler)))
+	otherReleases := lists.Map(p.releaseFacts(p.before).With(p.releaseFacts(p.after)...), notice.Fact.Note)
+	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.nodes.restored, p.releaseNotes(p.after.Scheduler), otherReleases))
 	return c, p.checkTimeouts(c)
 }
 

@@ -47,7 +47,7 @@ func (a *Answer) unstated() notice.List {
 		notes = slices.Delete(slices.Clone(notes), first, first+1)
 	}
 
-	stated := slices.Concat(b.Stated, []notice.Code{notice.IncompleteGang, notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints, notice.ChangeInPlace, notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms})
+	stated := slices.Concat(b.Stated, []notice.Code{notice.IncompleteGang, notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints, notice.ChangeInPlace, notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease})
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}

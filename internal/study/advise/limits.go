@@ -1,10 +1,12 @@
 package advise
 
 import (
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
@@ -102,6 +104,18 @@ func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.
 		}
 	}
 	return lifted
+}
+
+// realLimits returns those of an entry as the cluster has them. Beside a log, the entry lacks the GPUs that services hold.
+func (s *setup) realLimits(entry *clauses.Clause, key string) clauses.Limits {
+	limits := entry.Limits(key)
+	for _, fact := range s.file.Facts.Only(notice.FactServiceQuota) {
+		gpus, notNumber := strconv.ParseFloat(fact.Value, 64)
+		if notNumber == nil && fact.Field == strings.TrimPrefix(entry.Name, "root.") {
+			limits[topology.GPU].N += int64(math.Round(gpus * topology.Milli))
+		}
+	}
+	return limits
 }
 
 // quantities returns limits as Kubernetes writes them, by resource. cpu is the scheduler's name for CPUs.

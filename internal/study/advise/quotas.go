@@ -205,10 +205,17 @@ func refuseHalt(before, after *setup) error {
 
 func (e *edit) raiseWithYuniKorn(s *setup) {
 	do, undo := e.forYuniKorn()
-	do.say("%s set these resources of resources.max, and keep all else:", s.inYuniKornConfig())
-	undo.say("Set them to their earlier values:")
-
+	var annotated []quotagap.Raise
 	for _, r := range s.quotaGap.Raises {
+		if s.isAnnotated(r.Amounts[0].Owner) {
+			annotated = append(annotated, r)
+			continue
+		}
+		if len(e.lines) == 0 {
+			do.say("%s set these resources of resources.max, and keep all else:", s.inYuniKornConfig())
+			undo.say("Set them to their earlier values:")
+		}
+
 		today, raised := object{}, object{}
 		for _, a := range r.Amounts {
 			name := s.resourceName(a)
@@ -222,6 +229,15 @@ func (e *edit) raiseWithYuniKorn(s *setup) {
 		}
 		do.say("  %q: %s", r.Amounts[0].Owner, raised)
 		undo.say("  %q: %s", r.Amounts[0].Owner, today)
+	}
+
+	for _, r := range annotated {
+		today, raised := object{}, object{}
+		for _, a := range r.Amounts {
+			today[s.resourceName(a)], raised[s.resourceName(a)] = a.Quantity(a.Today), a.Quantity(a.To)
+		}
+		do.say("%s set %s, and keep all else.", inAnnotationOf(r.Amounts[0].Owner), raised)
+		undo.say("%s set %s again.", inAnnotationOf(r.Amounts[0].Owner), today)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
+	"github.com/gangplan/gangplan/topology"
 )
 
 // The only queue has one of two nodes as its quota.
@@ -227,5 +228,33 @@ func TestLiftedLimitsAreNotRaised(t *testing.T) {
 
 	if e := raiseQuotas(must(s.apply("borrowing", s.today)).to); e != nil {
 		t.Errorf("settings after borrowing = %v, want none", e.sets)
+	}
+}
+
+func TestAdviceOnAQuotaOfANamespaceNamesItsAnnotation(t *testing.T) {
+	const queues = "partitions: [{name: default, placementrules: [{name: tag, value: namespace, create: true}], queues: [{name: root}]}]\n"
+	const namespace = `
+--- {apiVersion: v1, kind: Namespace, metadata: {name: lab, annotations: {yunikorn.apache.org/namespace.quota: '{"nvidia.com/gpu": "8"}'}}}`
+	imported := importSite(t, map[string]string{"objects.yaml": twoNodes + namespace, "queues.yaml": queues})
+	jobs := must(file.Set("test", "workload", "{jobs: [{id: x, queue: lab, gpus: 8, duration: 1h}]}"))
+	a := siteOf(must(imported.evaluator.Base.With(jobs)), imported.evaluator.Dir).raised(t)
+
+	wantIn(t, a.schedulerFile(yunikornFile), `namespace.quota of the namespace "lab", set {"nvidia.com/gpu":"16"}`)
+	if text := a.schedulerFile(yunikornFiles.advised); text != nil {
+		t.Errorf("queues.yaml is rewritten as %s", text)
+	}
+}
+
+func TestAQuotaThatServicesShareIsNotPatchedWithoutThem(t *testing.T) {
+	imported := importSite(t, volcanoDump("allocate", "proportion"))
+	jobs := must(file.Set("test", "workload", "{jobs: [{id: x, queue: vision, gpus: 8, duration: 1h}]}"))
+	held := must(file.Set("test", "facts", "[{code: service-quota, field: vision, value: '4'}]"))
+	s := siteOf(must(imported.evaluator.Base.With(jobs, held)), imported.evaluator.Dir).today
+
+	if gap := quotagap.Of(s.Scenario); gap == nil || gap.Raises != nil {
+		t.Errorf("gap = %+v, want one without raises", gap)
+	}
+	if got := s.realLimits(s.entryOf("vision"), "capability")[topology.GPU].N; got != 12*topology.Milli {
+		t.Errorf("the undo restores %d milli-GPU, want the 8 of the entry and the 4 of the services", got)
 	}
 }

@@ -214,7 +214,7 @@ func borrowWithVolcano(s *setup) *edit {
 				"custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,QUEUE:.spec.queue,PHASE:.status.phase,MINIMUM:.spec.minResources")
 		}
 		// Only the simulated resources lose their limits.
-		present, removed := s.quantities(c.Limits("capability"), "cpu"), object{}
+		present, removed := s.quantities(s.realLimits(c, "capability"), "cpu"), object{}
 		for resource := range present {
 			removed[resource] = nil
 		}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -22,6 +23,16 @@ func (s *setup) inYuniKornConfig() string {
 		entry = "the compressed queues.yaml.gz (binaryData)"
 	}
 	return "In " + entry + " of the ConfigMap yunikorn-configs, or else of yunikorn-defaults,"
+}
+
+// isAnnotated reports whether a queue has its max from the annotation of its namespace. queues.yaml does not have such a queue.
+func (s *setup) isAnnotated(queue string) bool {
+	return slices.Contains(s.file.Facts, notice.Fact{Code: notice.FactNamespaceQuota, Value: strings.TrimPrefix(queue, "root.")})
+}
+
+// inAnnotationOf begins an instruction for such a queue.
+func inAnnotationOf(queue string) string {
+	return fmt.Sprintf("In the annotation yunikorn.apache.org/namespace.quota of the namespace %q,", strings.TrimPrefix(queue, "root."))
 }
 
 func (e *edit) forYuniKorn() (do, undo instructions) {
@@ -113,16 +124,21 @@ func borrowWithYuniKorn(s *setup) *edit {
 	do, undo := e.forYuniKorn()
 	e.undoRisks = []string{oversizedJobsRisk + " They could never start whole."}
 	unseen := e.liftQuotaLimits(s)
+	var annotated []*clauses.Clause
 	for _, c := range e.liftEntryLimits(s, "max", "resources.max", func(*clauses.Clause) bool { return false }) {
 		if name := strings.TrimPrefix(c.Name, "root."); !s.sawQueue(c) {
 			unseen = lists.AppendNew(unseen, name)
+			continue
+		}
+		if s.isAnnotated(c.Name) {
+			annotated = append(annotated, c)
 			continue
 		}
 		if len(e.lines) == 0 {
 			do.say("%s remove these resources from resources.max, and keep all else:", s.inYuniKornConfig())
 			undo.say("Add to resources.max again:")
 		}
-		present := s.quantities(c.Limits("max"), "vcore")
+		present := s.quantities(s.realLimits(c, "max"), "vcore")
 		do.say("  %q: %q", c.Name, slices.Sorted(maps.Keys(present)))
 		undo.say("  %q: %s", c.Name, present)
 		e.rewriteAt(yunikornConfig, yunikornQueue(c.Name), func(q kustomize.Node) {
@@ -130,6 +146,11 @@ func borrowWithYuniKorn(s *setup) *edit {
 				q.At("resources", "max").Delete(resource)
 			}
 		})
+	}
+	for _, c := range annotated {
+		present := s.quantities(s.realLimits(c, "max"), "cpu")
+		do.say("%s remove %q, and keep all else.", inAnnotationOf(c.Name), slices.Sorted(maps.Keys(present)))
+		undo.say("%s add %s again.", inAnnotationOf(c.Name), present)
 	}
 	sayUnseenLimits(do, undo, "resources.max", unseen)
 	if unseen != nil && slices.ContainsFunc(s.Config.Queues, func(q quota.Queue) bool { return q.Cohort != "" }) {

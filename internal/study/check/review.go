@@ -79,7 +79,7 @@ func judge(ctx context.Context, r *gate.Review, before, after *scenario.Scenario
 		own := slices.Concat(notice.List(r.Findings), overstatedWaits(log, replayed))
 		r.Findings = reviewFindings(own, r.Outcome, before, after)
 	}
-	return nil
+	return judgeCounts(ctx, r, before)
 }
 
 func overstatedWaits(log record.Reference, before record.Waits) notice.List {

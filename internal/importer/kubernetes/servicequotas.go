@@ -1,0 +1,189 @@
+package kubernetes
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// Beside a log, a service is no job: its nodes are smaller by its GPUs. This file makes the limits of its queue smaller too, or
+// the logged jobs would get its quota.
+
+// chargeServices adds the changes that lower those limits. f is the scenario of the dump, whose jobs show the queues of the pods.
+func chargeServices(changes *quickstart.Changes, f *file.File, dir string, pods []file.ServicePod) {
+	if f.Queues == nil {
+		return
+	}
+	s, invalid := scenario.Resolve(f, dir)
+	own, _ := f.With()                // a copy, which is as valid as f
+	if invalid != nil || own == nil { // the jobs that are replaced need not exist any more
+		return
+	}
+	queueOf := map[string]string{}
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		queueOf[j.ID] = j.Queue
+	}
+
+	c := charger{File: own, held: map[string]file.Milli{}}
+	for _, p := range pods {
+		c.charge(p, queueOf[p.Job])
+	}
+	if len(c.held) == 0 {
+		return
+	}
+
+	changes.Set("--trace", "queues", file.Block(c.Queues))
+	changes.Set("--trace", "cohorts", file.BlockOrNull(c.Cohorts))
+	c.lowerPolicies(changes)
+	facts := c.Facts
+	for _, queue := range sorted(c.held) {
+		facts = facts.With(notice.Fact{Code: notice.FactServiceQuota, Field: queue, Value: text.Trimmed(float64(c.held[queue])/topology.Milli, 3)})
+	}
+	changes.Set("--trace", "facts", file.Block(facts))
+}
+
+// A charger lowers the limits of its own copy of a scenario.
+type charger struct {
+	*file.File
+	held map[string]file.Milli // by queue, and by each parent with a limit under Volcano or YuniKorn
+}
+
+// charge takes the GPUs of a pod from a queue or LocalQueue. What exceeds its quota is borrowed from its cohort.
+func (c *charger) charge(p file.ServicePod, name string) {
+	if local := lists.Find(c.LocalQueues, func(l *file.LocalQueue) bool { return l.Name == name }); local != nil {
+		name = local.ClusterQueue
+	}
+	q := lists.Find(c.Queues, func(q *file.Queue) bool { return q.Name == name })
+	node := lists.Find(c.Cluster.Nodes, func(n *file.Node) bool { return n.Name == p.Node })
+	if q == nil || q.Unlimited || node == nil {
+		return
+	}
+	gpus := gpusOf(p, node)
+	if gpus == 0 {
+		return
+	}
+	c.held[name] += gpus
+
+	borrowed := gpus
+	own := c.quotasOn(node, q.ResourceGroups, file.FlavorQuota{Quota: q.Quota, BorrowingLimit: q.BorrowingLimit, LendingLimit: q.LendingLimit})
+	for _, fq := range own {
+		borrowed = takeNominal(fq, borrowed)
+	}
+	if q.Cohort == "" || own == nil {
+		return
+	}
+
+	take(own[0].BorrowingLimit, borrowed)
+	for _, fq := range c.lendersOn(node, q.Cohort) {
+		borrowed = takeNominal(fq, borrowed)
+	}
+}
+
+// lendersOn returns the quotas of a cohort itself, and then those of its queues, the largest first.
+func (c *charger) lendersOn(node *file.Node, cohort string) (lenders []file.FlavorQuota) {
+	for _, q := range c.Queues {
+		if q.Cohort == cohort {
+			lenders = append(lenders, c.quotasOn(node, q.ResourceGroups, file.FlavorQuota{Quota: q.Quota, LendingLimit: q.LendingLimit})...)
+		}
+	}
+	slices.SortStableFunc(lenders, func(a, b file.FlavorQuota) int { return cmp.Compare(*b.Quota.GPU, *a.Quota.GPU) })
+
+	if own := lists.Find(c.Cohorts, func(o *file.Cohort) bool { return o.Name == cohort }); own != nil {
+		return append(c.quotasOn(node, own.ResourceGroups, file.FlavorQuota{Quota: own.Quota}), lenders...)
+	}
+	return lenders
+}
+
+// quotasOn returns the quotas of GPUs whose flavors have a node. plain is that of an owner without flavors.
+func (c *charger) quotasOn(node *file.Node, groups []file.ResourceGroup, plain file.FlavorQuota) (found []file.FlavorQuota) {
+	for _, fq := range append(flavorQuotas(groups), plain) {
+		flavor := file.Or(lists.Find(c.Flavors, func(f *file.Flavor) bool { return f.Name == fq.Name }), file.Flavor{})
+		selects := maps.Equal(lists.Merged(node.Labels, flavor.NodeLabels), node.Labels)
+		if selects && fq.Quota != nil && fq.Quota.GPU != nil {
+			found = append(found, fq)
+		}
+	}
+	return found
+}
+
+// takeNominal is take for the quota of a flavor, which must stay as large as its lendingLimit.
+func takeNominal(fq file.FlavorQuota, gpus file.Milli) (left file.Milli) {
+	left = take(fq.Quota, gpus)
+	if lent := fq.LendingLimit; lent != nil && lent.GPU != nil {
+		*lent.GPU = min(*lent.GPU, *fq.Quota.GPU)
+	}
+	return left
+}
+
+// take lowers the GPUs of a quota, which may be nil, and returns those that it lacks.
+func take(q *file.Quota, gpus file.Milli) (left file.Milli) {
+	if q == nil || q.GPU == nil {
+		return gpus
+	}
+	taken := min(gpus, *q.GPU)
+	*q.GPU -= taken
+	return gpus - taken
+}
+
+// lowerPolicies does the same in the queues of Volcano and YuniKorn, and in their parents.
+func (c *charger) lowerPolicies(changes *quickstart.Changes) {
+	leaves := maps.Clone(c.held)
+	for i, policy := range c.Policies {
+		entries, _ := clauses.Parse(policy.Params["queues"]) // the scenario has validated them
+		if len(entries) == 0 || !hasQueues(policy.Name) {
+			continue
+		}
+		for _, e := range entries {
+			var gpus file.Milli
+			for leaf, held := range leaves {
+				if isWithin(leaf, e.Name, entries) {
+					gpus += held
+				}
+			}
+			if lowerEntry(e, int64(gpus)) {
+				c.held[strings.TrimPrefix(e.Name, "root.")] = gpus
+			}
+		}
+		changes.Set("--trace", "policies["+strconv.Itoa(i)+"].queues", strconv.Quote(clauses.Format(entries...)))
+	}
+}
+
+// isWithin reports whether a leaf is the queue of an entry, or lies below it. YuniKorn has paths, and Volcano names parents.
+func isWithin(leaf, name string, entries []*clauses.Clause) bool {
+	if strings.HasPrefix("root."+leaf+".", name+".") {
+		return true
+	}
+	for range entries { // a cycle of parents ends too
+		own := slices.IndexFunc(entries, func(e *clauses.Clause) bool { return e.Name == leaf })
+		if own < 0 || leaf == name {
+			break
+		}
+		leaf = entries[own].Text("parent")
+	}
+	return leaf == name
+}
+
+// lowerEntry takes some milli-GPU from each amount of GPUs in an entry, and reports whether that has changed one.
+func lowerEntry(e *clauses.Clause, gpus int64) (isLowered bool) {
+	for _, key := range []string{"capability", "deserved", "guarantee", "max", "guaranteed"} {
+		limits := e.Limits(key)
+		if limit := &limits[topology.GPU]; limit.Set && gpus > 0 {
+			limit.N = max(0, limit.N-gpus)
+			e.SetLimits(key, limits)
+			isLowered = true
+		}
+	}
+	return isLowered
+}

@@ -1,0 +1,99 @@
+package kubernetes
+
+import (
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// besideLog returns the scenario of a dump for a log with one job.
+func besideLog(t *testing.T, dump, loggedJob string) *scenario.Scenario {
+	t.Helper()
+	dir := t.TempDir()
+	_, err := importedText(t, dump).Save(dir)
+	check(t, err)
+	check(t, os.WriteFile(filepath.Join(dir, "log.csv"), []byte("id,submit_seconds,duration_seconds,gpus,queue\n"+loggedJob+",0,60,8,train\n"), 0o600))
+	f, err := file.Load(filepath.Join(dir, ScenarioFile))
+	check(t, err)
+	log, err := file.Set("--trace", "workload.trace.file", "log.csv")
+	check(t, err)
+	withLog, err := f.With(log)
+	check(t, err)
+
+	f, err = ForLog(f, withLog, dir, nil)
+	check(t, err)
+	f, err = f.With(log)
+	check(t, err)
+	s, err := scenario.Resolve(f, dir)
+	check(t, err)
+	return s
+}
+
+func TestAServiceKeepsItsGPUsAndItsQuotaBesideALog(t *testing.T) {
+	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
+	kueue := func(train, serve int) string {
+		objects := racksOf(1, 4) + api + "kind: ResourceFlavor, metadata: {name: f}}\n"
+		for name, gpus := range map[string]int{"train": train, "serve": serve} {
+			objects += fmt.Sprintf(api+"kind: ClusterQueue, metadata: {name: %s}, spec: {cohortName: all, namespaceSelector: {}, resourceGroups: "+
+				"[{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, nominalQuota: %d}]}]}]}}\n"+
+				api+"kind: LocalQueue, metadata: {name: %[1]s, namespace: lab}, spec: {clusterQueue: %[1]s}}\n", name, gpus)
+		}
+		return objects
+	}
+	service := func(node, queue string) string {
+		return lonePod("model", node, "labels: {kueue.x-k8s.io/queue-name: "+queue+"}", "")
+	}
+	workload := func(restartPolicy string) string {
+		return api + `kind: Workload, metadata: {name: pod-model-1, namespace: lab, uid: w, creationTimestamp: '2026-03-02T06:00:00Z',
+  ownerReferences: [{apiVersion: v1, kind: Pod, name: model, uid: model}]}, spec: {queueName: serve, podSets: [{name: main, template:
+  {spec: {restartPolicy: ` + restartPolicy + `, containers: [{resources: {limits: {nvidia.com/gpu: 8}}}]}}}]},
+  status: {admission: {clusterQueue: serve}, conditions: [{type: Admitted, status: 'True', lastTransitionTime: '2026-03-02T06:00:00Z'}]}}
+`
+	}
+
+	type gpus = map[string]int64 // of the nodes, and of each quota
+	whole := gpus{"nodes": 32, "train": 24, "serve": 8}
+	for name, c := range map[string]struct {
+		dump, loggedJob string
+		want            gpus
+	}{
+		"its own queue":        {kueue(24, 8) + service("n0", "serve"), "a", gpus{"nodes": 24, "train": 24, "serve": 0}},
+		"that of the jobs":     {kueue(24, 8) + service("n0", "train"), "a", gpus{"nodes": 24, "train": 16, "serve": 8}},
+		"it borrows":           {kueue(30, 2) + service("n0", "serve"), "a", gpus{"nodes": 24, "train": 24, "serve": 0}},
+		"with a Workload":      {kueue(24, 8) + service("n0", "serve") + workload("Always"), "a", gpus{"nodes": 24, "train": 24, "serve": 0}},
+		"a Workload that ends": {kueue(24, 8) + service("n0", "serve") + workload("Never"), "a", whole},
+		"it waits":             {kueue(24, 8) + service("", "serve"), "a", whole},
+		"the log has it":       {kueue(24, 8) + service("n0", "serve"), "lab/model", whole},
+	} {
+		cfg := besideLog(t, c.dump, c.loggedJob).Config
+		got := gpus{"nodes": cfg.Cluster.Capacity()[topology.GPU] / topology.Milli}
+		for i := range cfg.Queues {
+			got[cfg.Queues[i].Name] = quotas.GPUsOf(&cfg.Queues[i]) / topology.Milli
+		}
+		if !maps.Equal(got, c.want) {
+			t.Errorf("%s: GPUs = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestAServiceLowersTheMaxOfItsQueueAndOfItsParent(t *testing.T) {
+	const queues = `--- {partitions: [{name: default, queues: [{name: root, queues: [{name: org, resources: {max: {nvidia.com/gpu: 32}},
+  queues: [{name: train, resources: {max: {nvidia.com/gpu: 24}}}, {name: other, resources: {max: {nvidia.com/gpu: 4}}}]}]}]}]}
+`
+	service := lonePod("model", "n0", "labels: {applicationId: m, queue: root.org.train}, annotations: {yunikorn.apache.org/task-group-name: g, "+
+		`yunikorn.apache.org/task-groups: '[{"name": "g", "minMember": 1}]'}`, "schedulerName: yunikorn,")
+	entries := besideLog(t, racksOf(1, 4)+queues+service, "a").Policies[0].Params["queues"]
+	for _, want := range []string{"root.org(max.gpu=24)", "root.org.train(max.gpu=16)", "root.org.other(max.gpu=4)"} {
+		if !strings.Contains(entries, want) {
+			t.Errorf("the queues %s lack %s", entries, want)
+		}
+	}
+}
