@@ -3,6 +3,7 @@
 package staging
 
 import (
+	"context"
 	"errors"
 	"io"
 	"io/fs"
@@ -58,4 +59,24 @@ func TestPathFromHoldsOnEveryWayToTheFolder(t *testing.T) {
 			t.Errorf("%+v: got %s", c, got)
 		}
 	}
+}
+
+func TestAFolderIsExclusiveUntilItsRelease(t *testing.T) {
+	dir := t.TempDir()
+	release, err := Exclusive(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cancelled, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := Exclusive(cancelled, dir); !errors.Is(err, context.Canceled) {
+		t.Errorf("while it is held: error = %v, want to wait until the cancellation", err)
+	}
+
+	release()
+	release, err = Exclusive(cancelled, dir)
+	if err != nil {
+		t.Fatalf("after its release: %v", err)
+	}
+	release()
 }
