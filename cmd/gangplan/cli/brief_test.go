@@ -135,6 +135,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"sweep -f busy.yaml --vary cluster.synthetic.hosts=1,2 --out small --plots=false", []string{"overloaded"}},
 		{"sweep -f busy.yaml --vary scale.load=0.5,1 --out load --plots=false", []string{"With 0.5 times the load", "overloaded with today's load"}},
 		{"sweep -f calm.yaml --vary policy=gang --vary waitForPodsReady.timeout=5m,10m --out inert --plots=false", []string{"No timeout can be recommended"}},
+		{"sweep -f calm.yaml --vary policy=per-pod --vary waitForPodsReady.timeout=5m,10m --out ignored --plots=false", []string{"The timeout changes nothing"}},
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},

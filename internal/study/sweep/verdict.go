@@ -165,6 +165,11 @@ func (r *Review) questionOf(left []*Dimension) []*Dimension {
 	return left[:1]
 }
 
+func (s *Setup) ignoresTimeout() bool {
+	setup := s.Runs[0].Setup
+	return setup != nil && slices.Contains(setup.Ignores, "waitForPodsReady")
+}
+
 // judge returns a verdict for each axis of one question.
 func (r *Review) judge(axes []*Dimension) []Verdict {
 	d := axes[0]
@@ -178,6 +183,10 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 	switch {
 	case d.IsPolicy() && r.steps != nil:
 		v.Sentence = r.recommendationWords().String()
+	case d.isTimeout() && slices.ContainsFunc(line, (*Setup).ignoresTimeout):
+		v.isOpen = true
+		v.state(answer.NewStatement(nil, "the timeout changes nothing, since it is a setting of Kueue that this scheduler lacks",
+			"to try it, give --policy kueue"))
 	case d.isTimeout() && !r.knowsStartUp():
 		v.isOpen = true
 		v.state(answer.NewStatement(nil, "no timeout can be recommended, as it depends on how long your pods take to start",
