@@ -25,7 +25,7 @@ func newCluster() *cobra.Command {
 }
 
 func newClusterImport() *cobra.Command {
-	var out, levels, kueue, format string
+	var out, levels, encoding, kueue, format string
 	var gpus int
 	var anonymize bool
 	cmd := &cobra.Command{
@@ -59,7 +59,7 @@ Features that gangplan does not model are listed here and above the result of ev
 				}
 				args, ownNotes = []string{dir}, notes
 			}
-			s, site, err := input.ImportSlurm(args[0], out, levels, gpus, args[1:]...)
+			s, site, err := input.ImportSlurm(args[0], out, levels, encoding, gpus, args[1:]...)
 			if err != nil {
 				return err
 			}
@@ -93,6 +93,7 @@ Features that gangplan does not model are listed here and above the result of ev
 		},
 	}
 	addLevels(cmd, &levels)
+	addSlurmEncoding(cmd, &encoding)
 	cmd.Flags().StringVar(&kueue, "kueue", "", "version of Kueue, such as 0.17; default from the dump, else 0.19")
 	countVar(cmd.Flags(), &gpus, "gpus", 0, 1, "Slurm: GPUs of each node, if no file gives them")
 	cmd.Flags().BoolVar(&anonymize, "anonymize", false, "Slurm: import copies of the files whose names of users, accounts, nodes and the like are numbers")
@@ -105,8 +106,12 @@ func addLevels(cmd *cobra.Command, levels *string) {
 	cmd.Flags().StringVar(levels, "levels", "", "levels above the host, outermost first, as block=LABEL,rack=LABEL; default from Kueue's Topology or cloud labels")
 }
 
+func addSlurmEncoding(cmd *cobra.Command, encoding *string) {
+	cmd.Flags().StringVar(encoding, "encoding", "", "Slurm: encoding of every file, such as windows-1252 or gbk; default UTF-8")
+}
+
 func newClusterInspect() *cobra.Command {
-	var levels, job, format string
+	var levels, encoding, job, format string
 	cmd := &cobra.Command{
 		Use:   "inspect DIR|scenario.yaml",
 		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
@@ -123,13 +128,13 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 				return errors.New("--job has no JSON: leave it out, and select the job from incomplete_gangs or waiting_jobs")
 			}
 			if cmd.Flags().Changed("job") {
-				passage, err := inspectedJob(args[0], levels, job)
+				passage, err := inspectedJob(args[0], levels, encoding, job)
 				if err != nil {
 					return err
 				}
 				return answer.WriteOpening(cmd.OutOrStdout(), []string{passage}, nil)
 			}
-			c, err := inspected(args[0], levels)
+			c, err := inspected(args[0], levels, encoding)
 			if err != nil {
 				return err
 			}
@@ -148,13 +153,14 @@ The argument is a scenario, or a folder or file of kubectl output (see cluster i
 		},
 	}
 	addLevels(cmd, &levels)
+	addSlurmEncoding(cmd, &encoding)
 	formatVar(cmd, &format, briefFormat, "json")
 	cmd.Flags().StringVar(&job, "job", "", "answer only for this job of a dump, such as lab/train or Slurm's 120")
 	return cmd
 }
 
 // inspectedJob returns the passage for one job of a dump.
-func inspectedJob(path, levels, job string) (string, error) {
+func inspectedJob(path, levels, encoding, job string) (string, error) {
 	if job == "" {
 		return "", errors.New("--job: expected the name of a job, such as lab/train or Slurm's 120")
 	}
@@ -162,7 +168,7 @@ func inspectedJob(path, levels, job string) (string, error) {
 		return "", errors.New("--job needs a dump: for a job of a scenario, store a run and use gangplan explain RUN JOB")
 	}
 
-	s, site, err := input.ImportSlurm(path, "", levels, 0)
+	s, site, err := input.ImportSlurm(path, "", levels, encoding, 0)
 	if err != nil {
 		return "", err
 	}
@@ -203,13 +209,13 @@ func (c *inspectedCluster) document(problems []string) inspection {
 }
 
 // inspected reads a scenario, or imports a cluster.
-func inspected(path, levels string) (inspectedCluster, error) {
+func inspected(path, levels, encoding string) (inspectedCluster, error) {
 	if file.IsScenario(path) {
 		s, err := scenario.Load(path)
 		return inspectedCluster{scenario: s, present: new(stuck.Report)}, err
 	}
 
-	s, site, err := input.ImportSlurm(path, "", levels, 0)
+	s, site, err := input.ImportSlurm(path, "", levels, encoding, 0)
 	if err != nil {
 		return inspectedCluster{}, err
 	}

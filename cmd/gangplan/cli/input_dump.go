@@ -29,7 +29,7 @@ func (f *inputFlags) withDump(cmd *cobra.Command, out string, run func(*cobra.Co
 
 func (f *inputFlags) importDump(dir string) (err error) {
 	f.file = filepath.Join(dir, input.ScenarioFile)
-	f.imported, f.pending, err = input.ImportDump(f.dump, dir, f.logPeriod())
+	f.imported, f.pending, err = input.ImportDump(f.dump, dir, f.read.encoding, f.logPeriod())
 	return err
 }
 

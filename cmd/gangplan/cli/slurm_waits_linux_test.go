@@ -101,7 +101,7 @@ func checkFormsOfNodes(c *slurmCluster, dump string) {
 }
 
 func (c *slurmCluster) imported(dump string) *slurm.Files {
-	_, site, err := input.ImportSlurm(c.dir+"/"+dump, "", "", 0)
+	_, site, err := input.ImportSlurm(c.dir+"/"+dump, "", "", "", 0)
 	if site == nil || err != nil {
 		c.t.Fatalf("%s was not imported: %v", dump, err)
 	}

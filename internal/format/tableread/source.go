@@ -241,13 +241,16 @@ func (l *lineLimit) Read(p []byte) (int, error) {
 }
 
 // WithFile opens the file at a path as an input, and passes it to use.
-func WithFile(path string, use func(*Source) error) error {
+func WithFile(path string, use func(*Source) error) error { return WithFileIn("", path, use) }
+
+// WithFileIn is WithFile for a file whose encoding the user may have named.
+func WithFileIn(encoding, path string, use func(*Source) error) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return err
 	}
 	defer f.Close()
-	src, err := Open(f, path, limits.InputBytes)
+	src, err := OpenIn(encoding, f, path, limits.InputBytes)
 	if err != nil {
 		return err
 	}

@@ -15,7 +15,7 @@ import (
 
 // eachAttempt is eachRecord for the files of a log, which may overlap. It passes on the newest record of each
 // attempt that has started, by submission and id. read may ask for the needed and the further columns.
-func eachAttempt(paths, needed, further []string, read func(cell func(column string) string)) error {
+func eachAttempt(log *importedLog, needed, further []string, read func(cell func(column string) string)) error {
 	const separator, endSize = "\x00", 8
 	var store spool.Spool
 	defer store.Close()
@@ -34,8 +34,8 @@ func eachAttempt(paths, needed, further []string, read func(cell func(column str
 		}
 		sorter.Add(b)
 	}
-	for _, path := range paths {
-		if err := eachRecord(path, needed, add); err != nil {
+	for _, path := range log.paths {
+		if err := eachRecord(log.encoding, path, needed, add); err != nil {
 			return err
 		}
 	}
@@ -55,8 +55,8 @@ func eachAttempt(paths, needed, further []string, read func(cell func(column str
 
 // eachRecord reads the output of sacct -P, and fails unless that has the needed columns. A cell of any other
 // column may be empty.
-func eachRecord(log string, needed []string, read func(cell func(column string) string)) error {
-	return tableread.WithFile(log, func(src *tableread.Source) error {
+func eachRecord(encoding, log string, needed []string, read func(cell func(column string) string)) error {
+	return tableread.WithFileIn(encoding, log, func(src *tableread.Source) error {
 		table, err := format.OpenSacct(src)
 		if err != nil {
 			return err

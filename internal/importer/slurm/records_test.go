@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 func TestOverlappingOutputsOfSacctAreOneLog(t *testing.T) {
@@ -31,7 +33,7 @@ func TestOverlappingOutputsOfSacctAreOneLog(t *testing.T) {
 			t.Fatal(err)
 		}
 		var got []string
-		err = eachAttempt(files.logs, []string{"JobID", "State"}, nil, func(cell func(string) string) {
+		err = eachAttempt(&importedLog{paths: files.logs}, []string{"JobID", "State"}, nil, func(cell func(string) string) {
 			got = append(got, cell("JobID")+" "+cell("State"))
 		})
 		want := []string{"8 COMPLETED", "9 COMPLETED", "10 COMPLETED"}
@@ -45,3 +47,33 @@ func TestOverlappingOutputsOfSacctAreOneLog(t *testing.T) {
 	}
 	check(anonymous)
 }
+
+func TestADumpIsReadInItsEncoding(t *testing.T) {
+	dir := t.TempDir()
+	for name, content := range map[string]string{
+		"slurm.conf": "NodeName=a Gres=gpu:8 CPUs=9 RealMemory=9000\nPartitionName=p Nodes=ALL Default=YES\n",
+		"assoc.txt":  "Cluster|Account|User|Share|GrpTRES\nc|b\xfcro||1|gres/gpu=8\nc|b\xfcro|zo\xeb|1|\n",
+		"sacct.txt": "JobID|User|Account|Partition|Submit|Start|End|State|AllocTRES\n" +
+			"1|zo\xeb|b\xfcro|p|2026-05-04T01:00:00|2026-05-04T01:00:00|2026-05-04T02:00:00|COMPLETED|cpu=1,gres/gpu=8,node=1\n",
+	} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o666); err != nil {
+			t.Fatal(err)
+		}
+	}
+
+	for encoding, isRead := range map[string]bool{"windows-1252": true, "": false} {
+		files, err := ReadIn(encoding, dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		start, err := files.Start(dir, 0)
+		if (err == nil) != isRead {
+			t.Fatalf("encoding %q: error = %v", encoding, err)
+		}
+		if isRead && (start.Config.Job(0).Account != "büro" || !slices.ContainsFunc(start.Parsed().Slurm.Accounts, isOffice)) {
+			t.Errorf("the job has the account %q, and the site has %+v", start.Config.Job(0).Account, start.Parsed().Slurm.Accounts)
+		}
+	}
+}
+
+func isOffice(account file.SlurmAccount) bool { return account.Name == "büro" }

@@ -32,7 +32,7 @@ func (m *ruleImport) nodeChoice(log *importedLog) {
 	if m.out.Topology.Plugin != "" {
 		return // the plugin chooses
 	}
-	runs := m.placedRuns(log.paths)
+	runs := m.placedRuns(log)
 	slices.SortStableFunc(runs, func(a, b placedRun) int { return a.start.Compare(b.start) })
 	byEnd := slices.SortedStableFunc(slices.Values(runs), func(a, b placedRun) int { return a.end.Compare(b.end) })
 	nodes, inPartition := m.cluster.Nodes, m.partitionMembers()
@@ -105,7 +105,7 @@ func (m *ruleImport) partitionMembers() map[string]map[string]bool {
 }
 
 // placedRuns returns no runs for a log that lacks the columns, which then shows no rule.
-func (m *ruleImport) placedRuns(log []string) (runs []placedRun) {
+func (m *ruleImport) placedRuns(log *importedLog) (runs []placedRun) {
 	index := map[string]int{}
 	for i := range m.cluster.Nodes {
 		index[m.cluster.Nodes[i].Name] = i

@@ -15,7 +15,7 @@ func (s *Files) setRules(c *quickstart.Changes, dir string) (notice.List, error)
 	}
 	var log *importedLog
 	if len(s.logs) > 0 {
-		log = &importedLog{paths: s.logs, jobs: withoutRules.Config, origin: withoutRules.Start, covers: withoutRules.LogCovers()}
+		log = &importedLog{paths: s.logs, encoding: s.encoding, jobs: withoutRules.Config, origin: withoutRules.Start, covers: withoutRules.LogCovers()}
 		c.SetHoles(append(log.hiddenJobs(&s.rules), log.unrecordedTypes(&s.rules, s.Nodes)...)...)
 	}
 	rules, notices, err := importRules(&s.rules, &s.Cluster, log)

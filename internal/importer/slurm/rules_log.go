@@ -18,10 +18,11 @@ import (
 
 // importedLog is the output of sacct, as a scenario has read it.
 type importedLog struct {
-	paths  []string
-	jobs   *sim.Config
-	origin time.Time // the date of time 0; zero if it is unknown
-	covers coverage.Coverage
+	paths    []string
+	encoding string // as in Files
+	jobs     *sim.Config
+	origin   time.Time // the date of time 0; zero if it is unknown
+	covers   coverage.Coverage
 }
 
 const loosenedRules notice.Code = "loosened-rules"

@@ -64,7 +64,7 @@ func (m *ruleImport) usageAtDump() map[member]float64 {
 
 // subtractLog turns the usage at the dump into that at time 0, or reports that it cannot.
 func (m *ruleImport) subtractLog(usage map[member]float64, log *importedLog) bool {
-	runs, err := m.readRuns(log.paths)
+	runs, err := m.readRuns(log)
 	if err != nil || m.origin.IsZero() {
 		return false
 	}
@@ -116,7 +116,7 @@ type billedRun struct {
 
 // readRuns reads the output of sacct -P itself, because a trace keeps neither billing nor the
 // attempts that were preempted.
-func (m *ruleImport) readRuns(log []string) (runs []billedRun, err error) {
+func (m *ruleImport) readRuns(log *importedLog) (runs []billedRun, err error) {
 	needed, further := []string{"User", "Account", "Start", "End", "AllocTRES"}, []string{"Elapsed", "Partition", "QOS"}
 	err = eachAttempt(log, needed, further, func(cell func(string) string) {
 		if r, ok := m.billedRun(cell); ok {
