@@ -18,7 +18,7 @@
 //     seeds. evaluate.go runs a value within the bounds of runs.go, probe.go stops a run that has missed, and
 //     point.go sums up the seeds.
 //   - Whether a size meets the targets: verdict.go gathers the evidence for package decide. judge.go measures a
-//     run for the targets, and corrected.go corrects its waits. confirm.go and replays.go repeat a size, tiers.go serves a target on a tier,
+//     run for the targets, and corrected.go corrects its waits, with overstated.go after changes. confirm.go and replays.go repeat a size, tiers.go serves a target on a tier,
 //     modeltarget.go one on a GPU model, and today.go judges today's nodes.
 //   - Sizes that do not count: load.go and partload.go find an overloaded cluster or part of one, floor.go a size
 //     below the recorded use, and fit.go the jobs that never fit. failures.go counts only the usable GPUs.

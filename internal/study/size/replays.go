@@ -125,26 +125,34 @@ func (q *Question) sharedLater(ctx context.Context, own *scenario.Scenario, opts
 // replayRecord gives the record the mean waits of the cluster that it came from, if a scenario still is that cluster.
 func (s *search) replayRecord(logged *scenario.Scenario) error {
 	isRecordedCluster := s.record != nil && !s.record.Changed && s.record.Nodes == logged.Nodes()
-	if !isRecordedCluster || s.q.replaysFor(logged) == 1 {
+	if !isRecordedCluster {
 		return nil
 	}
+	later, err := s.laterOfLog(logged)
+	if later != nil {
+		s.record.SetMeans(overReplays(append([]report.Values{s.record.FirstReplay()}, later...), mean))
+	}
+	return err
+}
 
+// laterOfLog returns the times in the later replays of a scenario with the logged jobs, and keeps those for today's point. They are
+// nil if it gets one replay, or if the record covers no target.
+func (s *search) laterOfLog(logged *scenario.Scenario) ([]report.Values, error) {
 	// A target may name a group that only added jobs have.
 	ofLog := s.over(nil, nil)
 	ofLog.q.Targets = lists.Filter(s.q.Targets, s.isRecorded)
-	if len(ofLog.q.Targets) == 0 {
-		return nil
+	if len(ofLog.q.Targets) == 0 || s.q.replaysFor(logged) == 1 {
+		return nil, nil
 	}
 	later, err := ofLog.runLater(s.ctx, logged, s.q.Parallel)
 	if err != nil {
-		return err
+		return nil, err
 	}
 
-	s.record.SetMeans(overReplays(append([]report.Values{s.record.FirstReplay()}, later.judged...), mean))
 	if len(ofLog.q.Targets) == len(s.q.Targets) {
 		s.replays.logged = &loggedReplays{later, logged.Config, logged.Policies[0]}
 	}
-	return nil
+	return later.judged, nil
 }
 
 // replay gives a point its later replays, unless it has all, and judges it again.

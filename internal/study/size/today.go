@@ -60,6 +60,7 @@ func (s *search) readRecord() error {
 	if err != nil {
 		return err
 	}
+	s.logged = new(*logged)
 	if err := selectPolicy(logged); err != nil {
 		return err
 	}
@@ -73,6 +74,9 @@ func (s *search) readRecord() error {
 		return err
 	}
 	s.logCheck = s.record.Check(logged)
+	if err := s.discountOwnScheduler(logged.Policies[0].Label); err != nil {
+		return err
+	}
 
 	hasLoggedNodes := record.HasLoggedNodes(logged)
 	s.auditsToday = hasLoggedNodes && s.record.IsAudited()

@@ -1,0 +1,72 @@
+package advise
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// A site may run a better scheduler than its replay does, as when it packs pods already. A change then shortens the replay's waits
+// only to those of the log, and gains nothing. This file keeps that error from being advised. record.Record.AfterChanges keeps it out
+// of the estimates.
+
+// mendsOnlyReplay reports whether a replayed setup does not pay against the real waits, of which today's replay has far too much.
+func (s *search) mendsOnlyReplay(o *option) (bool, error) {
+	hasLoggedScheduler := len(s.today.Record.Changes) == 0
+	if o == s.today || !s.today.Config.HasRecordedWaits() || !hasLoggedScheduler || !record.MayBeInPlace(o.levers) {
+		return false, nil
+	}
+
+	// 1. Only the recorded cluster can be compared with the log. What it shows of the scheduler holds for a what-if too.
+	recorded, replays := s, s.replays
+	if undo := withoutWhatIfs(s.today.file); undo != nil {
+		today, invalid := s.today.with(s.resolve, undo)
+		if invalid != nil {
+			return false, nil
+		}
+		recorded, replays = newSearch(s.ctx, s.Question, today, 1), 1
+	}
+	today := recorded.today
+	if err := recorded.replay(replays, today); err != nil {
+		return false, err
+	}
+	if !today.replayed.isRankable() || !record.FitOfRun(today.Scenario, &today.replayed.run).OverstatesWaits() {
+		return false, nil
+	}
+
+	// 2. Take from today's score what its first replay waits longer than the log.
+	fit, err := record.FitOf(s.ctx, today.Scenario)
+	if err != nil {
+		return false, err
+	}
+	first, err := s.measure(s.ctx, today.Scenario, 1)
+	if err != nil {
+		return false, err
+	}
+	realScore := max(metrics.SlackSeconds, metrics.ScoreSeconds(first.delays())-fit.ExcessDelay())
+
+	// 3. The setup has to beat what is left.
+	changed := recorded.optionOf(o.levers)
+	if err := recorded.replay(replays, changed); err != nil {
+		return false, err
+	}
+	return metrics.ScoreSeconds(changed.replayed.delays())*changed.price() >= realScore, nil
+}
+
+// withoutWhatIfs returns the settings that give a file the demand, the nodes and the rules of its log, or nil if it has those.
+func withoutWhatIfs(f *file.File) (undo []setting) {
+	for _, path := range record.ChangedDemand(f) {
+		undo = append(undo, setting{path, "null"})
+	}
+	if f.Scale.Cluster != 0 || f.Scale.Nodes != nil {
+		undo = append(undo, setting{"scale.cluster", "null"}, setting{"scale.nodes", "null"})
+	}
+	logged := file.Or(f.Workload.Logged, file.Logged{}).Fields
+	for _, path := range slices.Sorted(maps.Keys(logged)) {
+		undo = append(undo, setting{path, string(logged[path])})
+	}
+	return undo
+}
