@@ -14,6 +14,8 @@ type Replay struct {
 	Metrics Values `json:"metrics"`
 	// Figures has its HeldHours, FreeHours, MeanSlowdown and Requeues. It is nil if they were not measured.
 	Figures Values `json:"figures,omitempty"`
+	// Preemptions is its value of that metric. Read it through PreemptionsByReplay, since it may not have been measured.
+	Preemptions int `json:"preemptions,omitempty"`
 	// Waits has the statistics of the waits of all jobs. It is nil if they were not measured.
 	Waits Values `json:"waits,omitempty"`
 	// GPUJobs is as in Run.
@@ -34,6 +36,9 @@ const (
 	MeanSlowdown = "allreduce_slowdown.mean"
 	Requeues     = "requeues"
 )
+
+// Preemptions is the metric that counts evictions by preemption, whether or not the job stays admitted.
+const Preemptions = "preemptions"
 
 // IdleHours is the metric that sums HeldHours and FreeHours.
 const IdleHours = "idle_gpu_hours"
@@ -70,6 +75,15 @@ func FiguresByReplay(r *Run) []Values {
 		return []Values{FirstFigures(r)}
 	}
 	return lists.Map(r.Replays, func(replay Replay) Values { return replay.Figures })
+}
+
+// PreemptionsByReplay returns those of each replay of a run, or only those of the first if the others are not recorded.
+func PreemptionsByReplay(r *Run) []float64 {
+	first, _ := r.Metrics.Get(Preemptions)
+	if r.RanOnce() || float64(r.Replays[0].Preemptions) != first {
+		return []float64{first}
+	}
+	return lists.Map(r.Replays, func(replay Replay) float64 { return float64(replay.Preemptions) })
 }
 
 // replayed lists the metrics that become means over the replays.
@@ -114,7 +128,7 @@ func NewReplay(r *sim.Result) Replay {
 	var values Values
 	for i := range registry {
 		m := &registry[i]
-		isKept := slices.Contains(ofReplay, m.Name) || IsWaitOfReplay(m.Name) || IsPartOfFigure(m.Name)
+		isKept := slices.Contains(ofReplay, m.Name) || IsWaitOfReplay(m.Name) || IsPartOfFigure(m.Name) || m.Name == Preemptions
 		if isKept { // the quantiles of the others would sort all jobs
 			number, ok := m.value(f)
 			values = append(values, newValue(m.Name, number, ok))
@@ -129,6 +143,8 @@ func NewReplay(r *sim.Result) Replay {
 
 func replayOf(r *Run) Replay {
 	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold}
+	preemptions, _ := r.Metrics.Get(Preemptions)
+	replay.Preemptions = int(preemptions)
 	for _, name := range ofReplay {
 		number, ok := r.Metrics.Get(name)
 		replay.Metrics = append(replay.Metrics, newValue(name, number, ok))
@@ -161,7 +177,8 @@ func (r *Run) RanOnce() bool { return len(r.Replays) < 2 }
 // ListOnlyReplay gives a what-if that has skipped its later replays a list of one, since scripts read that of every run.
 func ListOnlyReplay(r *Run) {
 	if r.Replays == nil {
-		r.Replays = []Replay{{Digest: r.Digest, Metrics: replayOf(r).Metrics, Figures: FirstFigures(r), Waits: replayOf(r).Waits, GPUJobs: r.GPUJobs}}
+		only := replayOf(r)
+		r.Replays = []Replay{{Digest: r.Digest, Metrics: only.Metrics, Figures: only.Figures, Preemptions: only.Preemptions, Waits: only.Waits, GPUJobs: r.GPUJobs}}
 	}
 }
 
