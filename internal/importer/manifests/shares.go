@@ -66,7 +66,7 @@ func (p *pair) spareInCohort(queue objectKey, l limit, neededPerGPU float64) (sp
 		}
 		limits := limitsOf(key, body)
 		own := p.shareOf(limits, limit{queue: key.name, flavor: l.flavor, field: l.field, resource: l.resource, key: l.key})
-		spare += min(own.amount-neededPerGPU*own.gpus, leastOf(limits, "lendingLimit", l.resource))
+		spare += min(own.amount-float64(neededPerGPU*own.gpus), leastOf(limits, "lendingLimit", l.resource))
 	}
 	return min(max(0, spare), leastOf(limitsOf(queue, p.to.objects[queue].body), "borrowingLimit", l.resource))
 }
