@@ -81,6 +81,15 @@ func TestAnInputWithoutLimitsTakesQuotas(t *testing.T) {
 	gangplan(t, exitUsage, "run", "limited", "--quotas", quotasOfTwoTeams)
 }
 
+func TestAShapeReplacesTheNodesOfADumpWithOtherLevels(t *testing.T) {
+	writeInputsOfTwoTeams(t)
+	for n := range 6 {
+		node := fmt.Sprintf("{name: n%d", n)
+		replaceIn(t, "yunikorn/all.yaml", node, fmt.Sprintf("%s, labels: {cloud.google.com/gce-topology-block: b%d}", node, n/3))
+	}
+	gangplan(t, exitOK, "run", "yunikorn", "--nodes", "3x4x8", "--replays", "1")
+}
+
 // valuesOfFlags has a valid value for each flag that an answer may name without one. "" is a switch.
 var valuesOfFlags = map[string]string{
 	"--quotas": quotasOfTwoTeams, "--packing": "", "--accept-load": "", "--steps": "", "--replays": "2", "--price": "2",
