@@ -3,6 +3,7 @@ package size
 import (
 	"errors"
 	"math"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -64,7 +65,7 @@ func (s *search) forBusierMonth() (margin, error) {
 	most = max(most, least)
 
 	// 3. Add nodes as the purchase does.
-	found, err := decide.Least(least, decide.Doubling(least, most), func(nodes int) (bool, error) { return s.holdsWhenBusier(nodes, nil) })
+	found, err := decide.Least(least, decide.Doubling(least, most), func(nodes int) (bool, error) { return s.holdsWhenBusier(nodes, Premise{}) })
 	if err != nil {
 		return margin{nodes: least, isShort: true}, unlessInvalid(err)
 	}
@@ -98,10 +99,10 @@ func (q *Question) busierSets() []string {
 	return MoreDemand(base, 1+q.Headroom, base.Scale.SamePeaks)
 }
 
-// holdsWhenBusier reports whether some nodes suffice in a busier month, with all replays. They are those of a choice, or for nil those
-// of the curve.
-func (s *search) holdsWhenBusier(nodes int, choice *Choice) (bool, error) {
-	p, err := s.probe(nodes, Premise{Sets: s.q.busierSets(), choice: choice})
+// holdsWhenBusier reports whether some nodes suffice in a busier month, with all replays. on has their choice or ladder, if any.
+func (s *search) holdsWhenBusier(nodes int, on Premise) (bool, error) {
+	on.Sets = s.q.busierSets()
+	p, err := s.probe(nodes, on)
 	if p == nil || err != nil {
 		return false, err
 	}
@@ -109,42 +110,64 @@ func (s *search) holdsWhenBusier(nodes int, choice *Choice) (bool, error) {
 	return p.suffices(), err
 }
 
-// busierByQueue is byQueue for a busier month, from some nodes to others. It continues the order of the purchase, and any nodes beyond
-// its own go to all queues in proportion. It returns nil if none of those sizes holds.
+// busierByQueue is byQueue for a busier month, from some nodes to others. It returns nil if none of those sizes holds.
 func (s *search) busierByQueue(least, most int) (*margin, error) {
 	q := s.q
 	if !q.hasSeparateQueues() || most <= q.todaysNodes {
 		return nil, nil
 	}
-	overrides, err := record.Sets(q.busierSets()...)
-	if err != nil {
+
+	// 1. Continue the order of the purchase until it holds.
+	order, missed, err := s.busierOrder(most - q.todaysNodes)
+	if order == nil || err != nil {
 		return nil, err
 	}
 
+	// 2. Its last step may be too long. If the order is too short for the headroom, the other nodes go to all queues in proportion.
+	ladder, holds := q.raising(order), q.todaysNodes+len(order)
+	nodes, err := decide.Least(max(least, missed+1), []int{max(least, holds)}, func(nodes int) (bool, error) {
+		if nodes == holds {
+			return true, nil
+		}
+		return s.holdsWhenBusier(nodes, Premise{ladder: ladder})
+	})
+	if nodes == decide.None {
+		return nil, err
+	}
+
+	raised, err := ladder.withNodes(nodes)
+	if err != nil {
+		return nil, err
+	}
+	return &margin{nodes: nodes, quotas: q.quotasRaisedIn(raised)}, nil
+}
+
+// busierOrder returns the queue of each further node with which the cluster holds in a busier month, and the last size that has
+// missed. The order is nil if that takes more than some nodes.
+func (s *search) busierOrder(most int) (order []string, missed int, err error) {
+	q := s.q
+	overrides, err := record.Sets(q.busierSets()...)
+	if err != nil {
+		return nil, 0, err
+	}
+
 	bought := min(len(q.queueOrder), max(0, q.nodesAt(s.sufficient)-q.todaysNodes))
-	order := q.queueOrder[:bought:bought]
+	order = slices.Clip(q.queueOrder[:bought])
 	for {
-		ladder, nodes := q.raising(order), max(least, q.todaysNodes+len(order))
+		ladder, nodes := q.raising(order), q.todaysNodes+len(order)
 		p, err := s.single(nodes, func() (*scenario.Scenario, error) { return ladder.withNodes(nodes, overrides...) })
 		if err == nil && p.suffices() {
 			err = p.replay(s.ctx)
 		}
-		if err != nil {
-			return nil, err
-		}
-		if p.suffices() {
-			raised, err := ladder.withNodes(nodes)
-			if err != nil {
-				return nil, err
-			}
-			return &margin{nodes: nodes, quotas: q.quotasRaisedIn(raised)}, nil
+		if err != nil || p.suffices() {
+			return order, missed, err
 		}
 
-		more, err := s.nextNodes(p, order, len(order), most-q.todaysNodes-len(order))
+		more, err := s.nextNodes(p, order, len(order), most-len(order))
 		if err != nil || more == nil {
-			return nil, err
+			return nil, 0, err
 		}
-		order = append(order, more...)
+		order, missed = append(order, more...), nodes
 	}
 }
 

@@ -47,7 +47,7 @@ func (s *search) offersWithHeadroom(chosen Lots, likeToday *Point) (Lots, error)
 		ladder = append(ladder, lots)
 	}
 	at, err := decide.Least(0, decide.Doubling(0, len(ladder)-1), func(at int) (bool, error) {
-		return s.holdsWhenBusier(ladder[at].nodes(), &Choice{Owned: ladder[at]})
+		return s.holdsWhenBusier(ladder[at].nodes(), Premise{choice: &Choice{Owned: ladder[at]}})
 	})
 	if at == decide.None {
 		return nil, unlessInvalid(err)
