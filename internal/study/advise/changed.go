@@ -1,10 +1,14 @@
 package advise
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -100,9 +104,35 @@ func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) 
 	return steps, nil
 }
 
-// With returns a scenario of one policy after the changes of a recommendation. It warns of those that do not apply to it.
-func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenario.Scenario, error) {
-	if err := CheckNames("--changes", changes); err != nil {
+// ChangesFlag returns the value of --changes that repeats a recommendation. A stored run has no file that could state how far
+// the quotas rise, so that change carries its factor, as in quotas=1.5.
+func ChangesFlag(r *metrics.Recommendation) string {
+	changes := slices.Clone(r.Changes)
+	if at := slices.Index(changes, metrics.QuotasChange); at >= 0 && r.RaiseQuotas != 0 {
+		changes[at] = fmt.Sprintf("%s=%g", metrics.QuotasChange, r.RaiseQuotas)
+	}
+	return strings.Join(changes, ",")
+}
+
+// parseChanges reads the parts of ChangesFlag. factor is 0 unless one states it.
+func parseChanges(parts []string) (changes []string, factor float64, err error) {
+	for _, part := range parts {
+		if stated, hasFactor := strings.CutPrefix(part, metrics.QuotasChange+"="); hasFactor {
+			factor, err = strconv.ParseFloat(stated, 64)
+			if err != nil || !(factor > 1) {
+				return nil, 0, fmt.Errorf("--changes %q: expected a factor above 1, as in %s=1.5", part, metrics.QuotasChange)
+			}
+			part = metrics.QuotasChange
+		}
+		changes = append(changes, part)
+	}
+	return changes, factor, CheckNames("--changes", changes)
+}
+
+// With returns a scenario of one policy after the parts of a ChangesFlag. It warns of those that do not apply to it.
+func With(ctx context.Context, s *scenario.Scenario, parts []string) (*scenario.Scenario, error) {
+	changes, factor, err := parseChanges(parts)
+	if err != nil {
 		return nil, err
 	}
 	if len(s.Policies) > 1 {
@@ -113,7 +143,7 @@ func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenari
 		return nil, err
 	}
 	if slices.Contains(changes, metrics.QuotasChange) {
-		today.quotaGap, err = gapBeforeResizing(s)
+		today.quotaGap, err = gapBeforeResizing(s, factor)
 		if err != nil {
 			return nil, err
 		}
@@ -129,15 +159,17 @@ func With(ctx context.Context, s *scenario.Scenario, changes []string) (*scenari
 }
 
 // gapBeforeResizing returns the gap of the listed nodes if the quotas follow the cluster. As in Choice.On, the raised ones then grow with it.
-func gapBeforeResizing(s *scenario.Scenario) (*quotagap.Gap, error) {
+// A factor other than 0 replaces that of the scenario.
+func gapBeforeResizing(s *scenario.Scenario, factor float64) (*quotagap.Gap, error) {
 	f := new(*s.Parsed())
-	if !f.Scale.GrowsQuotas() {
-		return quotagap.Of(s), nil
+	f.Scale.RaiseQuotas = cmp.Or(factor, f.Scale.RaiseQuotas)
+	if f.Scale.GrowsQuotas() {
+		f.Scale.Cluster, f.Scale.Nodes = 0, nil
 	}
-	f.Scale.Cluster, f.Scale.Nodes = 0, nil
 	listed, err := s.WithFile(f)
 	if err != nil {
 		return nil, err
 	}
+	listed.SetPolicies(s.Policies)
 	return quotagap.Of(listed), nil
 }

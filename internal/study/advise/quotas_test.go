@@ -101,6 +101,22 @@ func TestOtherSizesGetTodaysRaisedQuotas(t *testing.T) {
 	}
 }
 
+func TestTheFlagChangesRepeatsTheFactorOfARaise(t *testing.T) {
+	const site = "cluster: {synthetic: {hosts: 8, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 8}}]\npolicies: [gang]\n"
+	today := siteOf(parse(t, site+listed+pairs("p", 10, 0)), "").today.Scenario
+	for factor, want := range map[float64]float64{0: 16, 3: 24} {
+		flag := ChangesFlag(&metrics.Recommendation{Changes: []string{metrics.QuotasChange}, RaiseQuotas: factor})
+		if got := quotagap.Of(must(With(t.Context(), today, []string{flag}))).QuotaGPUs; got != want {
+			t.Errorf("--changes %s: the quota has %g GPUs, want %g", flag, got, want)
+		}
+	}
+	for _, bad := range []string{"quotas=", "quotas=1", "quotas=NaN", "packing=2"} {
+		if _, err := With(t.Context(), today, []string{bad}); err == nil {
+			t.Errorf("--changes %s: no error", bad)
+		}
+	}
+}
+
 // raised returns the answer that raises the quotas of a site after some other changes.
 func (s trialSite) raised(t *testing.T, others ...string) *Answer {
 	t.Helper()

@@ -1,7 +1,6 @@
 package sweep
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -13,7 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -335,10 +334,7 @@ func (r *Review) sourceOf(s *Setup) (source *Setup, flags []string) {
 	}
 
 	advice := r.recommendation()
-	flags = []string{alone, "--changes", strings.Join(advice.Changes, ",")}
-	if advice.RaiseQuotas != 0 {
-		flags = append(flags, "--set", fmt.Sprintf("%s=%g", file.RaiseQuotasPath, advice.RaiseQuotas))
-	}
+	flags = []string{alone, "--changes", advise.ChangesFlag(advice)}
 	if at := slices.IndexFunc(beside, func(p *Setup) bool { return p.Label() == advice.Policy }); at >= 0 {
 		return beside[at], flags
 	}
