@@ -15,7 +15,7 @@
 //     find two reasons for a poor match. comparison.go keeps the figures for later, and mismatch.go checks runs
 //     without a backtest. missed.go and replaycause.go explain the waiting, and sentences.go words the result.
 //   - Corrected waits: means.go keeps both sides of an estimate on equal replays, and feedback.go finds the users who
-//     wait for their results.
+//     wait for their results. overstated.go gives changes no credit for a replay that waits too long.
 //   - Quotas: evidence.go collects what a log shows of one group's limit, from which quotas.go and peaks.go derive
 //     the quotas. modelquotas.go names those of single GPU models, otherquotas.go joins stated and inferred ones, and
 //     beyondquotas.go finds a tier that runs beyond them. sharedlimit.go offers one limit on all jobs, and

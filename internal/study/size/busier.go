@@ -30,6 +30,8 @@ type margin struct {
 	isShort bool          // no size holds in a busier month; nodes then has only the share of the headroom
 	missed  int           // the largest size that has been tried and has not held, if isShort; 0 if none could be tried
 	quotas  []RaisedQuota // nil unless the further nodes go to certain queues
+
+	canRaise bool // today's nodes suffice, and the quotas could still rise on them
 }
 
 // mostFactor is the end of the search, over the fewest nodes.
@@ -59,7 +61,9 @@ func (s *search) forBusierMonth() (margin, error) {
 	if err != nil {
 		return margin{}, err
 	}
-	if gap := quotagap.Of(today); fewest <= q.todaysNodes && gap != nil && gap.Raises != nil {
+	gap := quotagap.Of(today)
+	canRaise := fewest <= q.todaysNodes && gap != nil && gap.Raises != nil
+	if canRaise {
 		most = min(most, q.todaysNodes)
 	}
 	most = max(most, least)
@@ -76,7 +80,7 @@ func (s *search) forBusierMonth() (margin, error) {
 	// 4. Give them to the queues that wait most, if that takes fewer.
 	m, fewer := margin{nodes: found}, found-1
 	if found == decide.None {
-		m, fewer = margin{nodes: least, isShort: true, missed: most}, most
+		m, fewer = margin{nodes: least, isShort: true, missed: most, canRaise: canRaise}, most
 	}
 	divided, err := s.busierByQueue(least, fewer)
 	if divided != nil {
@@ -212,6 +216,10 @@ func (h *HeadroomQuotas) Clause() string {
 func (p *Purchase) noHeadroomNotes() notice.List {
 	if p.margin.missed == 0 {
 		return nil
+	}
+	if p.margin.canRaise {
+		return notice.List{notice.Warning(NoHeadroom, "With %s more demand, these quotas miss the target. Some GPUs are still without one, so raise "+
+			"the quotas further before you add nodes.", PercentOf(p.Headroom))}
 	}
 	return notice.List{notice.Warning(NoHeadroom, "No size is named for a busier month: with %s more demand, the target is missed even on %s.",
 		PercentOf(p.Headroom), text.Count(p.margin.missed, "node"))}

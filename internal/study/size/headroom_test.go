@@ -64,6 +64,9 @@ func TestTheHeadroomHoldsInABusierMonth(t *testing.T) {
 		for _, quota := range f.Purchase.Quotas {
 			raised = append(raised, quota.Queue)
 		}
+		if f.Purchase.margin.canRaise != (c.want == 0) {
+			t.Errorf("%s: margin = %+v, want higher quotas only in place of a size", name, f.Purchase.margin)
+		}
 		if got != c.want || !slices.Equal(raised, c.raised) || f.Choice.point.Nodes() != c.nodes {
 			t.Errorf("%s: %d nodes, and with headroom %d for %v; want today's, and %d for %v", name, f.Choice.point.Nodes(), got, raised, c.want, c.raised)
 		}
