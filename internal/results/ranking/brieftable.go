@@ -87,7 +87,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 		}
 	}
 	if some((*Candidate).leavesJobsUndone) {
-		columns = append(columns, Measure{undoneHeading, func(c *Candidate) string { return c.hoursCell(metrics.UndoneWork) }})
+		columns = append(columns, meanColumn(undoneHeading, metrics.UndoneWork, hours))
 	}
 	all := CandidatesOf(rows)
 	for _, m := range SideEffects(all...) {

@@ -69,19 +69,19 @@ func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {
 }
 
 // openRuns is open for one ranking of some stored runs.
-func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
-	if err := p.openWithCharts(f, notes, runs); err != nil {
+func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run, more ...ranking.Measure) error {
+	if err := p.openWithCharts(f, notes, runs, more); err != nil {
 		return err
 	}
 	p.Opening.summary = plots.RunsSummary(f)
 	return nil
 }
 
-func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run) error {
+func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run, more []ranking.Measure) error {
 	rows := ranking.TableRows(f)
 	p.showTimeline(rows)
 
-	a := &answer.Answer{Brief: ranking.Brief(f, ranking.WaitColumn), Findings: notes}
+	a := &answer.Answer{Brief: ranking.Brief(f, append([]ranking.Measure{ranking.WaitColumn}, more...)...), Findings: notes}
 	effect := ranking.EffectIn(f)
 	if effect != nil {
 		a.Brief = ranking.BriefWithEffect(f, effect)

@@ -65,8 +65,7 @@ type section struct {
 
 	Title     answer.Topic
 	Facts     *answer.Table // about the cluster and the jobs
-	Headline  string
-	Ranking   *answer.Table
+	Headline  string        // of the timeline
 	Sentences []string
 	Sweep     string // packed gridData, if the opening has no grid
 	Timeline  string // packed data

@@ -19,8 +19,7 @@ func Formats() []string { return []string{"brief", "table", "json", "markdown"} 
 
 // Answer presents the advice. As text it has the changes or, without any, what was tried.
 func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
-	part := answer.Part{Topic: "The search"}
-	part.Conclude(a.Sentences, a.Headline)
+	part := answer.Part{Topic: "The search", Details: a.Sentences[1:]} // the brief has the first, but not the text of the changes
 	changes := answer.Table{Grid: *a.changesGrid(), Topic: answer.Finding}
 	tried := answer.Table{Grid: *a.triedGrid(), Topic: part.Topic}
 	part.Remarks = a.stoppedSentences()
@@ -35,7 +34,6 @@ func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
 			part.Tables = append(part.Tables, tried)
 		}
 	} else {
-		part.Details = a.Sentences[1:] // the brief has the first, but not the text of the changes
 		shown := changes
 		if a.Verdict != Change && len(a.AllTried()) > 0 {
 			shown = tried

@@ -24,8 +24,8 @@ func (r *Report) Answer() *answer.Answer {
 	part := answer.Part{
 		Title: fmt.Sprintf("%s · learned from %s before %s · scored on %s after it", ranking.SchedulerOf(r.Policy),
 			r.countJobs(r.Learned), tableprint.Duration(r.Cut), r.countJobs(r.Scored)),
+		Details: r.Sentences[r.Headline:],
 	}
-	part.Conclude(r.Sentences, r.Headline)
 	g := tableprint.Grid{Header: []string{"size", "wait", "jobs", "recorded", "simulated", "corrected", "naive"}}
 	for _, row := range r.Rows {
 		cells := []string{metrics.SizeLabelOf(row.Size), row.Statistic, text.Number(float64(row.Jobs), 0)}

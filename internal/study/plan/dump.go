@@ -39,9 +39,6 @@ func (p *Plan) DeclineShortDump(jobs int, span time.Duration) {
 	p.Match, p.Record, p.AsIs, p.WithChanges = nil, nil, nil, nil
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
 	p.Hazards, p.Caveats = []string{}, []string{}
-	for i := range p.Steps {
-		p.Steps[i].Sentences = []string{}
-	}
 	obstacle := notice.Doubt(notice.Code(p.Obstacle), "%s", because).Weighing(notice.StopsAnswer)
 	p.Findings = slices.Insert(slices.DeleteFunc(p.collect(nil), notice.Note.InHeadline), 0, obstacle)
 }
