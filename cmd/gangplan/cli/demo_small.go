@@ -47,7 +47,7 @@ func printSmallDemo(ctx context.Context, w io.Writer, s *scenario.Scenario, text
 }
 
 // storyOfSeven tells on a page what that demo prints.
-func storyOfSeven(ctx context.Context, s *scenario.Scenario) (*answer.Brief, error) {
+func storyOfSeven(ctx context.Context, s *scenario.Scenario) (*answer.Answer, error) {
 	outcomes, err := runBeforeTimeline(ctx, s)
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func storyOfSeven(ctx context.Context, s *scenario.Scenario) (*answer.Brief, err
 		row[0] = ranking.SchedulerOf(row[0])
 	}
 	slices.Reverse(b.Table.Rows) // as the charts rank them
-	return b, nil
+	return &answer.Answer{Brief: b}, nil
 }
 
 // runBeforeTimeline covers the time before the timelineJob.

@@ -4,7 +4,6 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
@@ -69,24 +68,19 @@ func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {
 }
 
 // openRuns is open for one ranking of some stored runs.
-func (p *Page) openRuns(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run, more ...ranking.Measure) error {
-	if err := p.openWithCharts(f, notes, runs, more); err != nil {
+func (p *Page) openRuns(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run) error {
+	if err := p.openWithCharts(f, a, runs); err != nil {
 		return err
 	}
 	p.Opening.summary = plots.RunsSummary(f)
 	return nil
 }
 
-func (p *Page) openWithCharts(f *ranking.Finding, notes notice.Findings, runs []*rundir.Run, more []ranking.Measure) error {
+func (p *Page) openWithCharts(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run) error {
 	rows := ranking.TableRows(f)
 	p.showTimeline(rows)
 
-	a := &answer.Answer{Brief: ranking.Brief(f, append([]ranking.Measure{ranking.WaitColumn}, more...)...), Findings: notes}
-	effect := ranking.EffectIn(f)
-	if effect != nil {
-		a.Brief = ranking.BriefWithEffect(f, effect)
-	}
-	if effect != nil && effect.Leads {
+	if effect := ranking.EffectIn(f); effect != nil && effect.Leads {
 		charts, err := plots.EffectOfRuns(effect, a.Brief.Check, runs)
 		if err != nil {
 			return err

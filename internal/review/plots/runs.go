@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/run"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -53,7 +54,8 @@ func ranked(runs []Run) *runSet {
 	named := ranking.AsSchedulers(lists.Map(runs, func(r Run) ranking.Candidate {
 		return ranking.Candidate{Name: r.Label, Runs: []*metrics.Run{&r.Summary.Run}, Origin: ranking.Origin{Scenario: r.scenario}}
 	}))
-	set := &runSet{Runs: slices.Clone(runs), ranking: ranking.Rank(named)}
+	judged := run.RankStored(named)
+	set := &runSet{Runs: slices.Clone(runs), ranking: judged.Finding}
 
 	all := make([]*ranking.Candidate, len(named))
 	for i := range named {
@@ -72,7 +74,7 @@ func ranked(runs []Run) *runSet {
 
 	// 3. No title may pass a what-if off as today's cluster.
 	stored := lists.Map(lists.Filter(runs, func(r Run) bool { return r.stored != nil }), func(r Run) *rundir.Run { return r.stored })
-	set.answer = &answer.Answer{Brief: ranking.Brief(set.ranking), Findings: ranking.Findings(nil, nil, study.NotesOf(stored))}
+	set.answer = judged.Answer(study.NotesOf(stored))
 	if e := ranking.EffectIn(set.ranking); e != nil {
 		whatIf := &set.answer.Brief.WhatIf
 		whatIf.Changes = lists.AppendNew(slices.Clone(whatIf.Changes), e.Change)
@@ -102,12 +104,12 @@ func cellsOf(in *Input, where []string) (*runSet, error) {
 	setups := lists.Map(cells, r.SetupOfCell)
 	set := &runSet{answer: selection.Answer}
 	for i, s := range setups {
-		run := NewRun(s.Name, stored[i])
+		own := NewRun(s.Name, stored[i])
 		if len(s.Runs) > 1 {
-			run.Label += fmt.Sprint(", seed ", cells[i].Seed)
+			own.Label += fmt.Sprint(", seed ", cells[i].Seed)
 		}
-		run.row = row{&s.Candidate, r.Apart(s, setups)}
-		set.Runs = append(set.Runs, run)
+		own.row = row{&s.Candidate, r.Apart(s, setups)}
+		set.Runs = append(set.Runs, own)
 	}
 
 	return set, nil
