@@ -41,7 +41,7 @@ func TestHelpListsEachFlagOnce(t *testing.T) {
 			if flag.Shorthand != "" {
 				entry = "\n  -" + flag.Shorthand + ", --" + flag.Name + " "
 			}
-			if got := strings.Count(help, entry); got != 1 && !flag.Hidden {
+			if got := strings.Count(strings.ReplaceAll(help, "[=true|false]", ""), entry); got != 1 && !flag.Hidden {
 				t.Errorf("%s lists --%s %d times, want once", cmd.CommandPath(), flag.Name, got)
 			}
 		})
