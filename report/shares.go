@@ -153,7 +153,7 @@ func withRecordedWaits(grid *tableprint.Grid, tenants []Group) *tableprint.Grid 
 	if grid == nil || len(recorded) == 0 {
 		return grid
 	}
-	grid.Header = slices.Insert(grid.Header, grid.Words, answer.RecordedRow+", whole")
+	grid.Header = slices.Insert(grid.Header, grid.Words, answer.LogLabel+", whole")
 	for i, cells := range grid.Rows {
 		cell := ""
 		for _, row := range []groupRow{medianRow, tailRow} {

@@ -222,7 +222,7 @@ func groupGrid(title string, groups []Group, rows ...groupRow) *tableprint.Grid 
 	grid := &tableprint.Grid{Title: title, Header: []string{"", "jobs", ""}, Words: 3}
 	recorded := slices.ContainsFunc(groups, func(g Group) bool { return g.Recorded != nil })
 	if recorded {
-		grid.Header = append(grid.Header, answer.RecordedRow)
+		grid.Header = append(grid.Header, answer.LogLabel)
 	}
 	for _, w := range groups[0].Runs {
 		grid.Header = append(grid.Header, w.Policy)

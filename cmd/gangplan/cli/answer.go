@@ -6,13 +6,10 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-
-	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // briefFormat is the default of the commands that have it.
@@ -96,23 +93,6 @@ func unusedName(base string) string {
 		}
 		name = base + "-" + strconv.Itoa(n)
 	}
-}
-
-// rowOfToday is the first step, unless that lets jobs pass and the site does not.
-func rowOfToday(compared *ranking.Steps) string {
-	if waiting := compared.Check().Missed(); waiting != nil && waiting.InOrder {
-		return answer.RecordedRow
-	}
-	return compared.All[0].Name
-}
-
-// markToday marks the row of a policy in a comparison.
-func markToday(b *answer.Brief, policy string) {
-	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == policy })
-	if at < 0 || policy == "" {
-		return
-	}
-	b.Table.Rows[at][0] += answer.TodayMark
 }
 
 // planOwnLog returns the command that follows a demo.

@@ -55,7 +55,7 @@ func storyOfSeven(ctx context.Context, s *scenario.Scenario) (*answer.Answer, er
 	perPod, gang := &outcomes[0], &outcomes[1]
 	busy, retry := s.Config.Job(0), s.Config.Job(jobIndex(s.Config, timelineJob))
 
-	b := &answer.Brief{Table: smallTable(s, outcomes)}
+	b := &answer.Brief{Table: answer.TableOf(smallTable(s, outcomes))}
 	b.Sentences = slices.Concat(
 		answer.Decision.Of(fmt.Sprintf("Under kube-scheduler, %s pods of each large job start, and cannot work.", boundPods(perPod, "plain"))),
 		answer.Figures.Of(
@@ -64,7 +64,7 @@ func storyOfSeven(ctx context.Context, s *scenario.Scenario) (*answer.Answer, er
 			fmt.Sprintf("Kueue starts no pod until all fit, so they hold %.0f, and those GPUs stay free for other work.", heldGPUHours(gang.Result))))
 	b.Legend = []string{fmt.Sprintf("The table ends before %s. The job %s then loses a node while its pods start, which the charts include.", file.Duration(retry.Submit), retry.ID)}
 	for _, row := range b.Table.Rows {
-		row[0] = ranking.SchedulerOf(row[0])
+		row.Labels[0] = ranking.SchedulerOf(row.Labels[0])
 	}
 	slices.Reverse(b.Table.Rows) // as the charts rank them
 	return &answer.Answer{Brief: b}, nil

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // This file has the decision and the table of a purchase, for plan, size and sweep alike. size.go words what a size gives.
@@ -51,34 +49,41 @@ func (h Headroom) Sentence() string {
 
 // A SizeRow is one size in the table of a purchase. Its strings are finished cells, and may be "".
 type SizeRow struct {
-	Row                // as the key answer has it, where its Name may be another than Label
-	Label   string     // why the size is shown
+	Row                // with one label, which says why the size is shown
 	Value   string     // its nodes, or the value of another field
 	Figures []SizeCell // the same columns in all rows
 }
 
 // A SizeCell is one figure of a SizeRow.
-type SizeCell struct{ Heading, Text string }
+type SizeCell struct {
+	Column
+	Text string
+}
+
+// PlainCell returns a figure that no writer asks for by its ColumnID.
+func PlainCell(heading, text string) SizeCell {
+	return SizeCell{Column{ID: ColumnID(heading), Heading: heading}, text}
+}
 
 // SizeTable lays some rows out. field is the heading of their values. It leaves out a column in which no row has a figure.
-func SizeTable(field string, rows []SizeRow) tableprint.Grid {
-	g := tableprint.Grid{Header: []string{"", field}, Words: 1}
+func SizeTable(field string, rows []SizeRow) BriefTable {
+	t := BriefTable{Headings: []string{""}, Columns: []Column{{ID: ColumnID(field), Heading: field}}}
 	for _, row := range rows {
-		g.Rows = append(g.Rows, []string{row.Label, row.Value})
-		tableprint.RecommendLastIf(&g, row.Advised)
+		row.Cells = []string{row.Value}
+		t.Rows = append(t.Rows, row.Row)
 	}
 	if len(rows) == 0 {
-		return g
+		return t
 	}
 
-	for column, first := range rows[0].Figures {
-		if !slices.ContainsFunc(rows, func(row SizeRow) bool { return row.Figures[column].Text != "" }) {
+	for at, first := range rows[0].Figures {
+		if !slices.ContainsFunc(rows, func(row SizeRow) bool { return row.Figures[at].Text != "" }) {
 			continue
 		}
-		g.Header = append(g.Header, first.Heading)
+		t.Columns = append(t.Columns, first.Column)
 		for i, row := range rows {
-			g.Rows[i] = append(g.Rows[i], row.Figures[column].Text)
+			t.Rows[i].Cells = append(t.Rows[i].Cells, row.Figures[at].Text)
 		}
 	}
-	return g
+	return t
 }

@@ -19,7 +19,7 @@ type Opening struct {
 	Words  int        `json:"word_columns,omitempty"`
 	Legend []string   `json:"legend,omitempty"`
 
-	Recommended []int `json:"-"` // only a terminal shows which of the Rows these are
+	Advised []int `json:"advised_rows,omitempty"` // positions among the Rows
 
 	Also    []string      `json:"also,omitempty"`
 	Assumed []string      `json:"assumed,omitempty"`
@@ -32,6 +32,7 @@ type Opening struct {
 	Needless Omission `json:"-"`
 	Ruling   Ruling   `json:"-"`
 	Figures  []Row    `json:"-"` // of the Rows
+	table    BriefTable
 }
 
 // State sets the Headline with its Roles and Premises.
@@ -56,11 +57,21 @@ func (o *Opening) sentences() (sentences []Sentence) {
 }
 
 // SetTable stores the cells of a table.
-func (o *Opening) SetTable(g tableprint.Grid) {
+func (o *Opening) SetTable(t BriefTable) {
+	g := t.Grid()
 	o.Header = g.Header
 	o.Rows = g.Rows
 	o.Words = g.Words
-	o.Recommended = g.Recommended
+	o.Advised = g.Recommended
+	o.table = t
+}
+
+// Table returns that of SetTable. One that was read has only its cells and its advised rows.
+func (o *Opening) Table() BriefTable {
+	if o.table.Headings != nil {
+		return o.table
+	}
+	return TableOf(tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words, Recommended: o.Advised})
 }
 
 // Brief returns a new one with these parts.
@@ -73,7 +84,7 @@ func (o *Opening) Brief() *Brief {
 		Ruling:    o.Ruling,
 		Rows:      o.Figures,
 		IsRefusal: o.IsRefusal,
-		Table:     tableprint.Grid{Header: o.Header, Rows: o.Rows, Words: o.Words, Recommended: o.Recommended},
+		Table:     o.Table(),
 		Legend:    o.Legend,
 		Also:      o.Also,
 		Assumed:   o.Assumed,

@@ -1,11 +1,10 @@
 package ranking
 
 import (
-	"slices"
-
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Answer tells a finding on some runs. The terminal, the JSON, the page and the slides all show this one value.
@@ -21,22 +20,21 @@ func Answer(f *Finding, findings notice.Findings, more ...Measure) *answer.Answe
 	} else {
 		b = Brief(f, columns...)
 	}
-	addRecordedRow(b)
+	addRecordedRow(b, f.steps != nil && f.steps.BeginsAtToday() && keepsStrictOrder(b.Check))
 	return &answer.Answer{Brief: b, Findings: findings}
 }
 
 // addRecordedRow puts the log's own p95 wait under the simulated ones, if the log has been checked.
-func addRecordedRow(b *answer.Brief) {
+func addRecordedRow(b *answer.Brief, isToday bool) {
 	if b.Check == nil || b.Check.P95 == nil {
 		return
 	}
-	row := make([]string, len(b.Table.Header))
-	row[0] = answer.RecordedRow
-	row[slices.Index(b.Table.Header, WaitColumn.Heading)] = tableprint.Rounded(b.Check.P95.RecordedSeconds)
+	row := answer.Row{Kind: answer.RecordedRow, Labels: []string{answer.LogLabel}, IsToday: isToday}
+	b.Table.AddOwnRow(row, map[answer.ColumnID]string{answer.WaitColumn: tableprint.Rounded(b.Check.P95.RecordedSeconds)})
+}
 
-	at := slices.IndexFunc(b.Table.Rows, func(row []string) bool { return row[0] == WhatIfHeading })
-	if at < 0 {
-		at = len(b.Table.Rows)
-	}
-	b.Table.Rows = slices.Insert(b.Table.Rows, at, row)
+// keepsStrictOrder reports whether the site lets no job pass, unlike its replay. Only the log's row is then today's. check may be nil.
+func keepsStrictOrder(check *metrics.LogCheck) bool {
+	waiting := check.Missed()
+	return waiting != nil && waiting.InOrder
 }

@@ -147,9 +147,9 @@ func billColumns(rows []Row) (columns []Measure) {
 	if !slices.ContainsFunc(rows, func(r Row) bool { return r.rents() }) {
 		return nil
 	}
-	columns = []Measure{meanColumn(metrics.Title(metrics.RentedCost), metrics.RentedCost, sumOfMoney)}
+	columns = []Measure{meanColumn("", metrics.Title(metrics.RentedCost), metrics.RentedCost, sumOfMoney)}
 	if slices.ContainsFunc(rows, func(r Row) bool { return r.Amount(metrics.OwnedCost) > 0 }) {
-		columns = append(columns, meanColumn(metrics.Title(metrics.TotalCost), metrics.TotalCost, sumOfMoney))
+		columns = append(columns, meanColumn("", metrics.Title(metrics.TotalCost), metrics.TotalCost, sumOfMoney))
 	}
 	return columns
 }

@@ -1,6 +1,7 @@
 package ranking
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -17,11 +18,21 @@ import (
 type Row struct {
 	Labels []string
 	*Candidate
+	Kind               answer.RowKind
+	Marks              string // see MarksOf
+	IsToday, IsAdvised bool
 }
 
-// Cells returns the labels of the row, and then its figure in each of some columns.
-func (r Row) Cells(columns []Measure) []string {
-	return slices.Concat(r.Labels, lists.Map(columns, func(m Measure) string { return m.Cell(r.Candidate) }))
+// With returns the row with its figures as data, and with its cell in each of some columns.
+func (r Row) With(columns []Measure) answer.Row {
+	row := answer.Row{Name: r.Name, Advised: r.IsAdvised}
+	if !r.lacksFigures() {
+		row = r.AsRow(cmp.Or(r.Name, r.Labels[0]), r.IsAdvised)
+	}
+	row.Kind, row.IsToday = r.Kind, r.IsToday
+	row.Labels, row.Marks = r.Labels, r.Marks
+	row.Cells = lists.Map(columns, func(m Measure) string { return m.Cell(r.Candidate) })
+	return row
 }
 
 // CandidatesOf returns that of each row.
@@ -31,44 +42,48 @@ func CandidatesOf(rows []Row) []*Candidate {
 
 // Measure is a column in the table of a brief.
 type Measure struct {
+	ID      answer.ColumnID // may be "" if no writer asks for the column
 	Heading string
 	Cell    func(*Candidate) string
 }
 
-// BriefTable returns the one table of a comparison, and the definitions that it needs. The further
-// measures follow the delays.
-func BriefTable(headings []string, rows []Row, more ...Measure) (g tableprint.Grid, legend []string) {
-	columns, legend := BriefMeasures(rows, more...)
-	return fittedGrid(headings, rows, columns), legend
+// Column identifies a measure without an ID by its heading.
+func (m Measure) Column() answer.Column {
+	return answer.Column{ID: cmp.Or(m.ID, answer.ColumnID(m.Heading)), Heading: m.Heading}
 }
 
-// fittedGrid is GridOf for a screen. A table that is too wide gives up the figures that have no values.
-func fittedGrid(headings []string, rows []Row, columns []Measure) tableprint.Grid {
+// BriefTable returns the one table of a comparison, and the definitions that it needs. The further
+// measures follow the delays.
+func BriefTable(headings []string, rows []Row, more ...Measure) (t answer.BriefTable, legend []string) {
+	columns, legend := BriefMeasures(rows, more...)
+	return fittedTable(headings, rows, columns), legend
+}
+
+// fittedTable is TableOf for a screen. A table that is too wide gives up the figures that have no values.
+func fittedTable(headings []string, rows []Row, columns []Measure) answer.BriefTable {
 	rows = markedRows(rows)
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
 	spare := lists.Filter(columns[len(columns)-len(Figures()):], isBlank)
 	for _, dropped := range spare {
-		if answer.Fits(GridOf(headings, rows, columns)) {
+		if answer.Fits(TableOf(headings, rows, columns).Grid()) {
 			break
 		}
-		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.Heading == dropped.Heading })
+		columns = slices.DeleteFunc(columns, func(m Measure) bool { return m.ID == dropped.ID })
 	}
-	return GridOf(headings, rows, columns)
+	return TableOf(headings, rows, columns)
 }
 
 func markedRows(rows []Row) []Row {
 	all := CandidatesOf(rows)
 	return lists.Map(rows, func(r Row) Row {
-		r.Labels = slices.Clone(r.Labels)
-		last := &r.Labels[len(r.Labels)-1]
-		*last = Marked(*last, r.Candidate, all)
+		r.Marks = MarksOf(r.Candidate, all)
 		return r
 	})
 }
 
-const undoneHeading = "undone GPU-h"
+var undoneColumn = meanColumn(answer.UndoneColumn, "undone GPU-h", metrics.UndoneWork, hours)
 
 func (c *Candidate) leavesJobsUndone() bool { return c.mostUndoneJobs() > 0 }
 
@@ -78,7 +93,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 		return slices.ContainsFunc(rows, func(r Row) bool { return is(r.Candidate) })
 	}
 	if some((*Candidate).measured) {
-		columns = []Measure{delayColumn(metrics.WorkDelay), delayColumn(metrics.JobDelay)}
+		columns = []Measure{delayColumn(answer.WorkDelayColumn, metrics.WorkDelay), delayColumn(answer.JobDelayColumn, metrics.JobDelay)}
 		legend = []string{DelayLegend}
 	}
 	for _, m := range slices.Concat(more, billColumns(rows)) {
@@ -87,12 +102,12 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 		}
 	}
 	if some((*Candidate).leavesJobsUndone) {
-		columns = append(columns, meanColumn(undoneHeading, metrics.UndoneWork, hours))
+		columns = append(columns, undoneColumn)
 	}
 	all := CandidatesOf(rows)
 	for _, m := range SideEffects(all...) {
-		if m.Heading == Free.Heading { // a headline quotes their sum with the held ones
-			m = Measure{Idle.Heading, Idle.Text}
+		if m.ID == Free.ID { // a headline quotes their sum with the held ones
+			m = Idle.Measure()
 		}
 		columns = append(columns, m)
 	}
@@ -111,16 +126,13 @@ func GPUJobsLegend(rows []*Candidate) []string {
 	return []string{"The delays and waits are those of the jobs with GPUs."}
 }
 
-// GridOf lays out the labels of the rows under the headings, and then a column for each measure.
-func GridOf(headings []string, rows []Row, columns []Measure) tableprint.Grid {
-	g := tableprint.Grid{Header: slices.Clone(headings), Words: len(headings)}
-	for _, m := range columns {
-		g.Header = append(g.Header, m.Heading)
-	}
+// TableOf has the labels of the rows under the headings, and then a column for each measure.
+func TableOf(headings []string, rows []Row, columns []Measure) answer.BriefTable {
+	t := answer.BriefTable{Headings: headings, Columns: lists.Map(columns, Measure.Column)}
 	for _, r := range rows {
-		g.Rows = append(g.Rows, r.Cells(columns))
+		t.Rows = append(t.Rows, r.With(columns))
 	}
-	return g
+	return t
 }
 
 // namedRow is the row of a candidate with its name as the only label.
@@ -148,8 +160,8 @@ func (c *Candidate) deadlockHidesDelays() bool {
 	return c.verdict(deadlock) != nil && c.mostUndoneJobs() > 0
 }
 
-func delayColumn(metric string) Measure {
-	return Measure{metrics.Title(metric), func(c *Candidate) string {
+func delayColumn(id answer.ColumnID, metric string) Measure {
+	return Measure{id, metrics.Title(metric), func(c *Candidate) string {
 		if c.deadlockHidesDelays() {
 			return deadlock
 		}
@@ -157,12 +169,12 @@ func delayColumn(metric string) Measure {
 	}}
 }
 
-func meanColumn(heading, metric string, format func(float64) string) Measure {
-	return Measure{heading, func(c *Candidate) string { return c.meanText(metric, format) }}
+func meanColumn(id answer.ColumnID, heading, metric string, format func(float64) string) Measure {
+	return Measure{id, heading, func(c *Candidate) string { return c.meanText(metric, format) }}
 }
 
 // CompletionColumn has the figure by which faster GPUs win, which the delays leave out.
-var CompletionColumn = meanColumn("submission to end", completion, tableprint.Rounded)
+var CompletionColumn = meanColumn("", "submission to end", completion, tableprint.Rounded)
 
 func whole(v float64) string { return text.Number(v, 0) }
 

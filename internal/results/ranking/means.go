@@ -13,15 +13,16 @@ import (
 
 const oneReplayMark, fewerReplaysMark = "†", "‡"
 
-// Marked adds marks to the label of a row whose candidate ignores quotas or limits, or has fewer replays than another.
-func Marked(label string, c *Candidate, among []*Candidate) string {
+// MarksOf returns those of a row whose candidate ignores quotas or limits, or has fewer replays than another.
+func MarksOf(c *Candidate, among []*Candidate) string {
+	marks := ""
 	if c.isMarked(among) {
-		label += noQuotasMark
+		marks = noQuotasMark
 	}
-	return withReplaysMark(label, c, among)
+	return withReplaysMark(marks, c, among)
 }
 
-// MarkedInChart is Marked for a bar or a line.
+// MarkedInChart has words in place of the first of those marks, for the label of a bar or a line.
 func MarkedInChart(label string, c *Candidate, among []*Candidate) string {
 	if c.ignoresQuotas() {
 		label += noQuotasWords
@@ -50,7 +51,7 @@ func (c *Candidate) lacksReplaysOf(among []*Candidate) bool {
 // replaysRun counts the replays of one seed, also those that repeat another.
 func (c *Candidate) replaysRun() int { return max(1, len(c.Runs[0].Replays)) }
 
-// marksLegend explains the marks of Marked in a parenthesis with a leading space. It is "" if no candidate has one.
+// marksLegend explains the marks of MarksOf in a parenthesis with a leading space. It is "" if no candidate has one.
 func marksLegend(all []*Candidate) string {
 	marked := lists.Filter(all, func(c *Candidate) bool { return c.lacksReplaysOf(all) })
 	counts := lists.Distinct(lists.Map(marked, (*Candidate).replaysRun))
@@ -74,7 +75,7 @@ func marksLegend(all []*Candidate) string {
 
 const allAreMeans = "Figures are means of "
 
-// MeansLegend names the replays and seeds of some candidates, and explains the marks of Marked. It is "" if each ran once.
+// MeansLegend names the replays and seeds of some candidates, and explains the marks of MarksOf. It is "" if each ran once.
 func MeansLegend(all []*Candidate) string {
 	most := slices.MaxFunc(all, func(a, b *Candidate) int { return len(a.Runs[0].Replays) - len(b.Runs[0].Replays) })
 	run := most.Runs[0]
@@ -112,7 +113,7 @@ func Ranges(row Row) string {
 	for _, f := range []*Figure{Held, Idle, Slowdown, Requeues} { // the columns of a brief
 		values := f.Values(row.Candidate)
 		if values != nil && f.Format(slices.Min(values)) != f.Format(slices.Max(values)) {
-			ranges = append(ranges, text.Span(values, f.Format)+" "+strings.TrimPrefix(f.Heading, "all-reduce "))
+			ranges = append(ranges, text.Span(values, f.Format)+" "+f.ShortHeading())
 		}
 	}
 	if ranges == nil {

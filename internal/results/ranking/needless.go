@@ -44,7 +44,7 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 		}
 	}
 
-	needless.Columns = lists.Map(figures, func(f *Figure) string { return f.Heading })
+	needless.Columns = lists.Map(figures, func(f *Figure) answer.ColumnID { return f.ID })
 
 	// 3. Whether the site packs already only matters beside a row that packs, as placement by topology does too.
 	if !slices.ContainsFunc(rows, (*Candidate).packs) {
@@ -93,7 +93,6 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 
 	own := s.ownRows()
 	omitted := NeedlessIn(own)
-	omitted.FromRow = WhatIfHeading
 	omitted.Words = append(omitted.Words, s.FasterScheduler())
 	if PlainMeans(own) != nil { // only the omitted rows can have marks
 		omitted.Words = append(omitted.Words, MeansLegend(s.Rows()))
@@ -108,7 +107,7 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 
 	// The figures of the omitted rows must leave no trace, since the command may not have found them.
 	if !slices.ContainsFunc(own, (*Candidate).leavesJobsUndone) {
-		omitted.Columns = append(omitted.Columns, undoneHeading)
+		omitted.Columns = append(omitted.Columns, answer.UndoneColumn)
 	}
 	if !slices.ContainsFunc(own, (*Candidate).hasUncountedPreemptions) {
 		omitted.Words = append(omitted.Words, PreemptionsLegend(s.Rows())...)
@@ -118,5 +117,5 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 	}
 
 	omitted.Policies = lists.Map(own, (*Candidate).Label)
-	b.OtherSchedulers = omitted
+	b.OtherSchedulers = &omitted
 }

@@ -55,7 +55,7 @@ func (o *opening) result(folder string) plots.Result {
 }
 
 // PageTable returns the table of the screen as the template takes it.
-func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table} }
+func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table.Grid()} }
 
 // open gives the page its first screen.
 func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {

@@ -1,7 +1,6 @@
 package plots
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -23,10 +22,10 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
 
 	// 1. The table goes with the answer. Its terms stand at the foot of the page, so that they do not outweigh it.
-	t := &figure.Table{Header: screen.Table.Header, Rows: screen.Table.Rows, Words: cmp.Or(screen.Table.Words, 2), Bold: screen.Table.Recommended}
-	markRowOfLog(t, a.Brief)
-	terms := withoutEmptyColumns(t, parts.Terms)
-	t.Legend = withFurtherTerms(lists.Filter(terms, func(term string) bool { return term != a.Brief.Target }), t, first)
+	table, terms := withoutEmptyColumns(withRowOfLog(screen.Table, a.Brief), parts.Terms)
+	g := table.Grid()
+	t := &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, Bold: g.Recommended}
+	t.Legend = withFurtherTerms(lists.Filter(terms, func(term string) bool { return term != a.Brief.Target }), table, first)
 
 	label, bounds, _ := strings.Cut(a.Brief.Target, ": ")
 	headline := lists.Map(parts.Headline, func(s answer.SlideSentence) string { return s.Text })
@@ -41,7 +40,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 			grounds = append(grounds, notes(line.Label, line.Text)...)
 		}
 	}
-	if tableLacksThem := !slices.Contains(t.Header, ranking.Idle.Heading); tableLacksThem { // as in a plan
+	if tableLacksThem := !table.Has(answer.IdleColumn); tableLacksThem { // as in a plan
 		grounds = append(grounds, notes("Replay", unshown...)...)
 	}
 	grounds = append(grounds, notes("Caveats", withMarksOfFirstPage(first, parts.AllCaveats)...)...)
@@ -65,20 +64,21 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	return slices.Concat(ofAnswer.Paginate(leastPoints), ofGrounds.Paginate(leastPoints))
 }
 
-// markRowOfLog shows which of several schedulers the site probably runs. It leaves alone the rows of a what-if, and those with
+// withRowOfLog shows which of several schedulers the site probably runs. It leaves alone the rows of a what-if, and those with
 // further labels, since only the replay of today's cluster has been set against the log.
-func markRowOfLog(t *figure.Table, b *answer.Brief) {
+func withRowOfLog(t answer.BriefTable, b *answer.Brief) answer.BriefTable {
 	scheduler := matchingScheduler(b.Check)
-	if scheduler == "" || t.Words > 1 || b.WhatIf.Changes != nil {
-		return
+	if scheduler == "" || len(t.Headings) > 1 || b.WhatIf.Changes != nil {
+		return t
 	}
 
-	t.Rows = lists.Map(t.Rows, func(row []string) []string {
-		if row[0] != scheduler {
-			return row
+	t.Rows = slices.Clone(t.Rows)
+	for i, row := range t.Rows {
+		if row.Kind == answer.PlainRow && row.Name == scheduler && !row.IsToday {
+			t.Rows[i].Marks += " (matches the log)"
 		}
-		return append([]string{scheduler + " (matches the log)"}, row[1:]...)
-	})
+	}
+	return t
 }
 
 // pageOfNotes has further notes after those of its table, which may have no rows.
@@ -114,12 +114,12 @@ func withMarksOfFirstPage(first *Chart, caveats []string) []string {
 func fitsOnePage(c *figure.Chart, points float64) bool { return len(c.Paginate(points)) == 1 }
 
 // withFurtherTerms adds to the terms of a brief those that only the audience of a review needs. first may be nil.
-func withFurtherTerms(terms []string, t *figure.Table, first *Chart) []string {
+func withFurtherTerms(terms []string, t answer.BriefTable, first *Chart) []string {
 	var further []string
-	if slices.ContainsFunc(t.Header, func(heading string) bool { return strings.Contains(heading, ranking.WaitColumn.Heading) }) {
+	if slices.ContainsFunc(t.Columns, namesP95Wait) {
 		further = append(further, "p95 wait: 95% of the jobs start within this time.")
 	}
-	if slices.ContainsFunc(t.Header, isOfSlowdown) {
+	if t.Has(answer.SlowdownColumn) {
 		further = append(further, "Slowdown: the time of an all-reduce, against that on the best placement.")
 	}
 	all := lists.Map(slices.Concat(further, terms), func(term string) string { return sentences(term) })
@@ -145,40 +145,37 @@ func notes(label string, paragraphs ...string) (all []figure.Note) {
 	return all
 }
 
-// isOfSlowdown takes the heading of a column, which a sweep shortens.
-func isOfSlowdown(heading string) bool {
-	return heading != "" && strings.HasSuffix(ranking.Slowdown.Heading, heading)
+// namesP95Wait reports whether a heading has that term, as those of expected waits and of tiers do too.
+func namesP95Wait(c answer.Column) bool {
+	return strings.Contains(c.Heading, ranking.WaitColumn.Heading)
 }
 
 // withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and then a
 // sentence for each side effect that the input rules out.
-func withoutEmptyColumns(t *figure.Table, terms []string) []string {
+func withoutEmptyColumns(t answer.BriefTable, terms []string) (answer.BriefTable, []string) {
+	hasFigure := func(c answer.Column) bool {
+		return slices.ContainsFunc(t.Rows, func(row answer.Row) bool {
+			return row.Kind != answer.RecordedRow && t.Cell(row, c.ID) != tableprint.None
+		})
+	}
+	kept := t.WithColumns(func(c answer.Column) bool { return hasFigure(c) || c.ID == answer.WaitColumn })
+
 	var ruledOut []string
 	isOnDashes := func(term string) bool { return strings.HasPrefix(term, tableprint.None+" ") }
 	isRuledOut := slices.ContainsFunc(terms, isOnDashes) // the figures of a stopped cell are only unknown
-
-	for column := len(t.Header) - 1; column >= t.Words && len(t.Rows) > 0; column-- {
-		hasFigure := func(row []string) bool { return column >= len(row) || row[column] != tableprint.None }
-		if slices.ContainsFunc(t.Rows, hasFigure) {
-			continue
-		}
-
-		switch heading := t.Header[column]; {
-		case isRuledOut && isOfSlowdown(heading):
-			ruledOut = append(ruledOut, "The table has no slowdown, since the simulated network slows no job.")
-		case isRuledOut && heading == ranking.Requeues.Heading:
-			ruledOut = append(ruledOut, "The table has no requeues, since nothing in the simulation can requeue a job.")
-		}
-
-		without := func(cells []string) []string { return slices.Concat(cells[:column], cells[column+1:]) }
-		t.Header, t.Rows = without(t.Header), lists.Map(t.Rows, without)
+	isDropped := func(id answer.ColumnID) bool { return isRuledOut && t.Has(id) && !kept.Has(id) }
+	if isDropped(answer.RequeuesColumn) {
+		ruledOut = append(ruledOut, "The table has no requeues, since nothing in the simulation can requeue a job.")
+	}
+	if isDropped(answer.SlowdownColumn) {
+		ruledOut = append(ruledOut, "The table has no slowdown, since the simulated network slows no job.")
 	}
 
-	if !slices.Contains(t.Header, ranking.Held.Heading) {
+	if !kept.Has(answer.HeldColumn) {
 		terms = lists.Map(terms, func(term string) string { return strings.TrimSuffix(term, ranking.HeldLegend) })
 	}
-	if !slices.Contains(slices.Concat(t.Rows...), tableprint.None) {
+	if !slices.Contains(slices.Concat(kept.Grid().Rows...), tableprint.None) {
 		terms = slices.DeleteFunc(slices.Clone(terms), isOnDashes)
 	}
-	return slices.Concat(terms, ruledOut)
+	return kept, slices.Concat(terms, ruledOut)
 }

@@ -223,8 +223,8 @@ func (s *arrangement) packedOf(setups []*sweep.Setup) []*sweep.Setup {
 func (s *arrangement) valueAxis(m *sweep.Measure, room float64) figure.Axis {
 	a := figure.Axis{Min: m.Floor, Format: tickOf(m)}
 	extent := 0.5
-	switch m.Heading {
-	case ranking.Held.Heading, ranking.Idle.Heading, ranking.Requeues.Heading:
+	switch m.ID {
+	case answer.HeldColumn, answer.IdleColumn, answer.RequeuesColumn:
 		a.Whole = true
 		extent = 1
 	}

@@ -52,7 +52,6 @@ func (r *Report) brief() *answer.Brief {
 		Subject:   "Replayed a log under " + ranking.SchedulerOf(r.Policy) + ".",
 		Sentences: slices.Concat(answer.Decision.Of(r.advice()), answer.Figures.Of(match...)),
 		Stated:    []notice.Code{r.Match.Code()},
-		Table:     tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1},
 	}
 	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
 	b.Tiers = answer.TiersOfBase(r.TierFigures, false)
@@ -63,9 +62,11 @@ func (r *Report) brief() *answer.Brief {
 		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, NeverRun: r.Check.NeverRun, LogHistory: r.Check.LogHistory}
 	}
 
+	waits := tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1}
 	for _, row := range r.rowsOfAllJobs() {
-		b.Table.Rows = append(b.Table.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
+		waits.Rows = append(waits.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 	}
+	b.Table = answer.TableOf(waits)
 	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
 	if c := r.Check; c != nil { // run grades by this figure
 		wait, recorded, replayed := c.Figures()

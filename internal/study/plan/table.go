@@ -16,12 +16,12 @@ import (
 
 // table has the sizes of the plan or, if the decision is between those, its mixes of owned and rented nodes or its offers. It has
 // no rows if nothing was simulated. It also returns the replays behind the rows that mark theirs.
-func (p *Plan) table() (tableprint.Grid, ranking.WaitReplays) {
+func (p *Plan) table() (answer.BriefTable, ranking.WaitReplays) {
 	switch {
 	case p.IsWhole:
-		return p.Opening.Brief().Table, nil
+		return p.Opening.Table(), nil
 	case p.Mix != nil && p.Mix.Priced && !p.showsSizes():
-		return p.Mix.Table(p.Metric), nil
+		return answer.TableOf(p.Mix.Table(p.Metric)), nil
 	case p.Mix == nil && p.Offers.Help():
 		return p.offersTable()
 	}
@@ -32,7 +32,7 @@ func (p *Plan) table() (tableprint.Grid, ranking.WaitReplays) {
 func (p *Plan) showsSizes() bool { return len(p.Sizes) > 0 && !p.Offers.Help() }
 
 // offersTable has the purchase, each offer alone, and more of today's nodes. Some offer must help.
-func (p *Plan) offersTable() (tableprint.Grid, ranking.WaitReplays) {
+func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 	const none = tableprint.None
 	g, replays := p.Offers.Table(p.Metric, p.Currency), p.Offers.Replays()
 
@@ -54,13 +54,14 @@ func (p *Plan) offersTable() (tableprint.Grid, ranking.WaitReplays) {
 		}
 		g.Rows, replays = append(g.Rows, rowOf("+"+p.increase(o), o.Nodes, o.Cost, wait)), append(replays, o.Replays)
 	}
-	return size.WithMarks(g, replays), replays
+	return answer.TableOf(size.WithMarks(g, replays)), replays
 }
 
 // A shownSize is a point with the reason for which the table has it.
 type shownSize struct {
 	Point
 	label     string
+	kind      answer.RowKind
 	wait      string // "" for that of the point
 	cost      *Cost
 	isAdvised bool
@@ -71,32 +72,38 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	if p.AsIs == nil {
 		return nil
 	}
-	add := func(label string, s *Sizing, nodes *int) {
+	add := func(kind answer.RowKind, label string, s *Sizing, nodes *int) {
 		if nodes != nil && s.At(*nodes) != nil {
-			sizes = append(sizes, shownSize{Point: *s.At(*nodes), label: label, isAdvised: s == p.Decided() && p.recommends(*nodes)})
+			sizes = append(sizes, shownSize{Point: *s.At(*nodes), kind: kind, label: label, isAdvised: s == p.Decided() && p.recommends(*nodes)})
 		}
 	}
 	addFewest := func(label string, s *Sizing, nodes *int) {
 		mayShrink := !p.Input.PolicyAssumed // a log with room fits any scheduler
 		if p.Kind != answer.CannotTell && nodes != nil && (*nodes > p.Nodes.Today || *nodes < p.Nodes.Today && mayShrink) {
-			add(size.NeededRow+label, s, nodes)
+			add(answer.NeededRow, size.NeededRow+label, s, nodes)
 		}
 	}
 
 	if p.WhatIf != nil {
 		sizes = append(sizes, shownSize{Point: p.WhatIf.Today, label: "today"})
 	}
-	today := p.BaseLabel()
+	today, kind := p.BaseLabel(), answer.PlainRow
+	switch {
+	case p.ShowsRecord():
+		kind = answer.RecordedRow
+	case p.WhatIf != nil:
+		kind = answer.WhatIfRow
+	}
 	if point := p.AsIs.At(p.Nodes.Today); point != nil && point.CostPerHour != nil {
 		today += ", renting"
 	}
-	add(today, p.AsIs, &p.Nodes.Today)
+	add(kind, today, p.AsIs, &p.Nodes.Today)
 
 	withChanges := " with " + p.ChangeName()
 	switch changedToday := answer.BaseLabel(p.WhatIf != nil) + "," + withChanges; {
 	case p.showsSizes():
 		if p.MakesChanges() || p.ChangedToday() != nil {
-			add(changedToday, p.WithChanges, &p.Nodes.Today)
+			add(answer.RecommendedRow, changedToday, p.WithChanges, &p.Nodes.Today)
 		}
 		sizes = append(sizes, p.largerSizes()...)
 		if p.MakesChanges() && !p.DefaultTarget {
@@ -104,7 +111,7 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		}
 	case p.HasPatches():
 		addFewest(" without a change", p.AsIs, p.Nodes.AsIs)
-		add(changedToday, p.WithChanges, &p.Nodes.Today)
+		add(answer.RecommendedRow, changedToday, p.WithChanges, &p.Nodes.Today)
 		addFewest(withChanges, p.WithChanges, p.Nodes.WithChanges)
 	default:
 		addFewest(" for the target", p.AsIs, p.Nodes.AsIs)
@@ -137,8 +144,9 @@ func (p *Plan) sizeRows() []answer.SizeRow {
 	sizes := p.shownSizes()
 	replays := ranking.WaitReplays(lists.Map(sizes, func(s shownSize) int { return s.Replays }))
 	return lists.Map(sizes, func(s shownSize) answer.SizeRow {
-		row := answer.SizeRow{Label: s.label, Value: strconv.Itoa(s.Nodes) + replays.Mark(s.Replays)}
+		row := answer.SizeRow{Value: strconv.Itoa(s.Nodes) + replays.Mark(s.Replays)}
 		row.Row = answer.Row{Name: s.label, Nodes: s.Nodes, Replays: s.Replays, Advised: s.isAdvised, ExpectedWait: s.expectedWait()}
+		row.Kind, row.Labels = s.kind, []string{s.label}
 
 		// The wait of a group without jobs must not read as "never".
 		expected, simulated := cmp.Or(s.wait, s.waitText()), ""
@@ -153,11 +161,11 @@ func (p *Plan) sizeRows() []answer.SizeRow {
 		}
 		row.Figures = size.TargetCells(p.Metric, p.AsIs.Corrected, expected, simulated)
 
-		busy := p.useInRow(s.label, s.ModelUse).BusyCells(p.busyInRow(s.label, s.Shares.Useful), p.boughtModel())
+		busy := p.useInRow(s.kind, s.ModelUse).BusyCells(p.busyInRow(s.kind, s.Shares.Useful), p.boughtModel())
 		if s.Shares.Useful == 0 && s.Range != nil { // a stored option may lack it
 			busy[0].Text = ""
 		}
-		cost := answer.SizeCell{Heading: "more a month"}
+		cost := answer.PlainCell("more a month", "")
 		if s.cost != nil {
 			cost.Text = s.cost.String()
 		}

@@ -99,8 +99,9 @@ func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
 func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 	q, replays := a.question, f.replaysOfRows(a.question)
 	return lists.Map(f.markedPoints(q), func(p markedPoint) answer.SizeRow {
-		row := answer.SizeRow{Label: strings.Join(p.roles, ", "), Value: p.Label() + replays.Mark(p.Shown().Replays)}
+		row := answer.SizeRow{Value: p.Label() + replays.Mark(p.Shown().Replays)}
 		row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
+		row.Labels = []string{strings.Join(p.roles, ", ")}
 		if q.buysNodes() {
 			row.Nodes = p.Nodes()
 		}
@@ -115,14 +116,14 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		if p.OnlyFirstMisses() {
 			verdict = notAsLogged
 		}
-		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), []answer.SizeCell{{Heading: "meets it", Text: verdict}})
+		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), []answer.SizeCell{answer.PlainCell("meets it", verdict)})
 		return row
 	})
 }
 
 func (f *PolicyResult) cellsOfTarget(q *Question, p markedPoint, metric string) []answer.SizeCell {
 	cells := TargetCells(metric, p.Corrected.Has(metric), p.expectedText(metric), p.targetCell(q, metric))
-	recorded := answer.SizeCell{Heading: "recorded"}
+	recorded := answer.PlainCell("recorded", "")
 	if !f.hasOwnRecord(q) {
 		recorded.Heading = "recorded before"
 	}
@@ -134,10 +135,12 @@ func (f *PolicyResult) cellsOfTarget(q *Question, p markedPoint, metric string) 
 
 // TargetCells has the simulated value of a target's metric, after the expected one if a record corrects that.
 func TargetCells(metric string, isCorrected bool, expected, simulated string) []answer.SizeCell {
+	wait := answer.Column{ID: answer.WaitColumn, Heading: metrics.Title(metric)}
 	if !isCorrected {
-		return []answer.SizeCell{{Heading: metrics.Title(metric), Text: simulated}}
+		return []answer.SizeCell{{Column: wait, Text: simulated}}
 	}
-	return []answer.SizeCell{{Heading: "expected " + metrics.Title(metric), Text: expected}, {Heading: "simulated", Text: simulated}}
+	wait.Heading = "expected " + wait.Heading
+	return []answer.SizeCell{{Column: wait, Text: expected}, answer.PlainCell("simulated", simulated)}
 }
 
 // targetCell writes the median of a target's metric. Where that meets the target although too many seeds miss it,

@@ -56,9 +56,9 @@ func (u ModelUse) BusyText(replayed float64) string {
 
 // BusyCells has the busy share of all GPUs, given that of the replay, and that of a model unless it is "".
 func (u ModelUse) BusyCells(replayed float64, model string) []answer.SizeCell {
-	cells := []answer.SizeCell{{Heading: "busy", Text: u.BusyText(replayed)}}
+	cells := []answer.SizeCell{answer.PlainCell("busy", u.BusyText(replayed))}
 	if model != "" {
-		cells = append(cells, answer.SizeCell{Heading: BusyHeading(model), Text: u.BusyCell(model)})
+		cells = append(cells, answer.PlainCell(BusyHeading(model), u.BusyCell(model)))
 	}
 	return cells
 }

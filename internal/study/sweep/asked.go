@@ -51,8 +51,11 @@ func (r *Review) MeasureOf(metric *report.Metric) *Measure {
 		}
 		return m
 	}
-	if slices.Contains(bothDelays, metric.Name) {
-		return delayMeasure(metric.Name)
+	switch metric.Name {
+	case metrics.WorkDelay:
+		return delayMeasure(answer.WorkDelayColumn, metric.Name)
+	case metrics.JobDelay:
+		return delayMeasure(answer.JobDelayColumn, metric.Name)
 	}
 
 	m := &Measure{Heading: metrics.ColumnTitle(metric.Name), Title: metrics.Title(metric.Name), IsTime: metric.Unit == "s", Metric: metric}

@@ -176,7 +176,7 @@ func (r *Review) pageView() (view PageView) {
 func (r *Review) pageLabels(s *Setup, short []*Setup) []string {
 	switch {
 	case len(r.axes()) > 1:
-		return r.rowLabels(s, append(slices.Clone(short), s))
+		return r.shortRow(s, append(slices.Clone(short), s)).With(nil).MarkedLabels()
 	case r.isTodaysRow(s) && !slices.Contains(r.Packed, s):
 		return []string{s.Name + answer.TodayMark}
 	}

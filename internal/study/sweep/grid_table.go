@@ -53,18 +53,18 @@ func (r *Review) shortMeasures(rows []*Setup) []ranking.Measure {
 		return slices.ContainsFunc(r.targets, func(t size.Target) bool { return r.timeMeasure(t.Metric).Heading == heading })
 	}
 
-	spare := []string{meetsHeading, ranking.Held.Heading}
+	spare := []answer.ColumnID{meetsColumn, answer.HeldColumn}
 	if r.ChoiceLeads() { // it compares cells of one size
-		spare = append(spare, busy.Heading)
+		spare = append(spare, answer.BusyColumn)
 	}
 	if !quotesJobDelay {
-		spare = append(spare, jobDelay.Heading)
+		spare = append(spare, answer.JobDelayColumn)
 	}
 	if r.Effect != nil && !r.effectLeads() {
-		spare = append(spare, ranking.WaitColumn.Heading)
+		spare = append(spare, answer.WaitColumn)
 	}
 	return lists.Filter(r.columns(rows), func(m ranking.Measure) bool {
-		return !slices.Contains(spare, m.Heading) || isNamed(m.Heading) || isTarget(m.Heading)
+		return !slices.Contains(spare, m.ID) || isNamed(m.Heading) || isTarget(m.Heading)
 	})
 }
 
@@ -83,10 +83,10 @@ func (r *Review) rowsUnderGrid() []*Setup {
 // fillShortTable gives a brief the table of rowsUnderGrid. The policies with one setting stand together, under its name.
 func (r *Review) fillShortTable(b *answer.Brief) {
 	rows := r.rowsUnderGrid()
-	rows = slices.Concat(lists.GroupBy(rows, func(s *Setup) string { return r.rowLabels(s, rows)[0] })...)
-	labelsOf := func(s *Setup) []string { return r.rowLabels(s, rows) }
-	b.Table = r.layOut(make([]string, len(labelsOf(rows[0]))), rows, r.shortMeasures(rows), labelsOf)
-	b.GroupsRows = b.Table.Words > 1
+	rows = slices.Concat(lists.GroupBy(rows, func(s *Setup) string { return r.shortRow(s, rows).Labels[0] })...)
+	short := lists.Map(rows, func(s *Setup) ranking.Row { return r.shortRow(s, rows) })
+	b.Table = ranking.TableOf(make([]string, len(short[0].Labels)), short, r.shortMeasures(rows))
+	b.Table.GroupsRows = len(b.Table.Headings) > 1
 
 	// The labels have words for looser rules, and the grid may have explained the faults.
 	needless := ranking.QuotaLegend(candidatesOf(r.Shown()))
@@ -97,8 +97,8 @@ func (r *Review) fillShortTable(b *answer.Brief) {
 	b.Legend = lists.Filter(r.legend(r.Shown()), func(sentence string) bool { return !slices.Contains(needless, sentence) })
 }
 
-// rowLabels returns the setting of a setup and, if the sweep has several, its policy.
-func (r *Review) rowLabels(s *Setup, rows []*Setup) []string {
+// shortRow is labelled with the setting of a setup and, if the sweep has several, its policy.
+func (r *Review) shortRow(s *Setup, rows []*Setup) ranking.Row {
 	const today = "today"
 	labels := []string{today}
 	if sizes := r.sizeAxes(); s != r.baseline && len(sizes) == 1 { // the size says most about today's cluster
@@ -121,11 +121,8 @@ func (r *Review) rowLabels(s *Setup, rows []*Setup) []string {
 		}
 	}
 
-	last := &labels[len(labels)-1]
-	isToday := r.isTodaysRow(s) && !slices.Contains(r.Packed, s)
-	if isToday && labels[0] != today {
-		*last += answer.TodayMark
-	}
-	*last = ranking.MarkedInChart(*last, &s.Candidate, candidatesOf(rows))
-	return labels
+	row := r.rowOf(s, labels)
+	row.IsToday = row.IsToday && labels[0] != today
+	row.Marks = ranking.MarkedInChart("", &s.Candidate, candidatesOf(rows))
+	return row
 }

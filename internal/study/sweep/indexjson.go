@@ -30,7 +30,7 @@ func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	const list, cellIndent = "\n  \"cells\": [", "    "
 	withoutCells := s.withMeansBesideCells()
 	withoutCells.Cells = []Cell{}
-	frame, err := tableprint.JSON(withFinding{&withoutCells, f, f.Answer.Findings, f.result()})
+	frame, err := tableprint.JSON(withFinding{&withoutCells, f, f.Answer.Findings, f.Answer.Result()})
 	if err != nil {
 		return err
 	}

@@ -16,7 +16,7 @@ func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
 		t.Fatal(err)
 	}
 	f.Sentences = []string{"a & b"}
-	want, err := tableprint.JSON(withFinding{s, f, f.Answer.Findings, f.result()})
+	want, err := tableprint.JSON(withFinding{s, f, f.Answer.Findings, f.Answer.Result()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -71,10 +71,8 @@ func valuesOn(axes []*Dimension, s *Setup) map[string]string {
 	return values
 }
 
-// result has a row for each setup, which no table of a large sweep has.
-func (f *Finding) result() answer.Result {
-	r := f.Review
-	var rows []answer.Row
+// rows has one for each setup, which no table of a large sweep has.
+func (r *Review) rows() (rows []answer.Row) {
 	for _, s := range slices.Concat(r.Setups, r.Packed) {
 		row := s.AsRow(s.Name, r.recommends(s))
 		row.Values, row.Changes, row.Nodes = valuesOn(r.Dimensions, s), r.changesOf(s), s.cells[0].Nodes
@@ -88,6 +86,5 @@ func (f *Finding) result() answer.Result {
 	if r.baseline != nil {
 		rows = append(rows, r.baseline.AsRow("today", false))
 	}
-	f.Answer.Brief.Rows = rows
-	return f.Answer.Result()
+	return rows
 }
