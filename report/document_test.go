@@ -223,14 +223,14 @@ func TestTheDataAndTheDetailsLeaveOutTheAddedPolicies(t *testing.T) {
 func TestTheDetailsHaveTheNamesAndNoneOfTheFiguresOfTheBrief(t *testing.T) {
 	a := AnswerOf(sampleDocument(), answer.Text)
 	details := a.Parts[0].Tables[0]
-	names := lists.Map(a.Brief.Table.Rows, func(row []string) string { return row[0] })
+	names := lists.Map(a.Brief.Table.Rows, answer.Row.Label)
 	for _, name := range details.Header[details.Words:] {
 		if !slices.Contains(names, name) {
 			t.Errorf("the details have the column %q, want one of %q", name, names)
 		}
 	}
 	for _, row := range details.Rows {
-		if label := strings.TrimSpace(row[0]); label != "" && slices.Contains(a.Brief.Table.Header, label) {
+		if label := strings.TrimSpace(row[0]); label != "" && slices.Contains(a.Brief.Table.Grid().Header, label) {
 			t.Errorf("the details repeat %q", label)
 		}
 	}

@@ -62,7 +62,7 @@ func storyOfSeven(ctx context.Context, s *scenario.Scenario) (*answer.Answer, er
 			fmt.Sprintf("The last pod waits for a host that another job keeps busy for %s.", file.Duration(busy.Duration)),
 			fmt.Sprintf("Meanwhile, the three jobs hold %.0f GPU-hours idle.", heldGPUHours(perPod.Result)),
 			fmt.Sprintf("Kueue starts no pod until all fit, so they hold %.0f, and those GPUs stay free for other work.", heldGPUHours(gang.Result))))
-	b.Legend = []string{fmt.Sprintf("The table ends before %s. The job %s then loses a node while its pods start, which the charts include.", file.Duration(retry.Submit), retry.ID)}
+	b.Legend = answer.Plain(fmt.Sprintf("The table ends before %s. The job %s then loses a node while its pods start, which the charts include.", file.Duration(retry.Submit), retry.ID))
 	for _, row := range b.Table.Rows {
 		row.Labels[0] = ranking.SchedulerOf(row.Labels[0])
 	}

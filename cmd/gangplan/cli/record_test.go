@@ -10,7 +10,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
@@ -294,7 +296,7 @@ func TestTheRecordIsCreditedOnlyToTheSetupThatHadIt(t *testing.T) {
 		if err := json.Unmarshal([]byte(out), &sized); err != nil {
 			t.Fatal(err)
 		}
-		headline := strings.Join(append(sized.Opening.Headline, sized.Opening.Also...), " ")
+		headline := strings.Join(append(sized.Opening.Headline, lists.Map(sized.Opening.Also, answer.Statement.String)...), " ")
 		if !strings.Contains(headline, c.want) || strings.Contains(headline, c.unwanted) {
 			t.Errorf("%s: expected %q and no %q:\n%s", c.line, c.want, c.unwanted, out)
 		}

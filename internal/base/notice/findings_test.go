@@ -17,7 +17,7 @@ func TestCollectReplacesByCodeAndOrdersByWeight(t *testing.T) {
 }
 
 func TestAStoredNoteKeepsEveryField(t *testing.T) {
-	for _, joint := range joints {
+	for _, joint := range []string{"; ", ": ", ". ", ", so "} {
 		notes := List{Doubt("new", "no table knows these words").WithRemedy(joint, "give --flag"), Ignores([]string{"gang"}, []Setting{SiteRule("QOS")})}
 		notes = append(notes, Fact{Code: FactQuotas, Value: "a=1"}.Note().WithShort("Short."))
 		data, err := json.Marshal(notes)
@@ -28,7 +28,7 @@ func TestAStoredNoteKeepsEveryField(t *testing.T) {
 		if err := json.Unmarshal(data, &stored); err != nil || !reflect.DeepEqual(stored, notes) {
 			t.Errorf("read %#v (%v), want %#v", stored, err, notes)
 		}
-		if page := stored.WithoutRemedies(notes.Sentences()); page[0] != "No table knows these words." {
+		if page := stored[0].ForPage(); page != "No table knows these words." {
 			t.Errorf("a page has %q", page)
 		}
 	}

@@ -165,10 +165,15 @@ type List []Note
 // Add appends the notes whose sentences the list lacks.
 func (l *List) Add(notes ...Note) {
 	for _, n := range notes {
-		if !slices.ContainsFunc(*l, func(have Note) bool { return have.Text == n.Text || have.String() == n.String() }) {
+		if !l.Contains(n) {
 			*l = append(slices.Clip(*l), n)
 		}
 	}
+}
+
+// Contains reports whether the list has a note, whatever weight each of the two has been given.
+func (l List) Contains(n Note) bool {
+	return slices.ContainsFunc(l, func(have Note) bool { return have.Text == n.Text || have.String() == n.String() })
 }
 
 // Join returns the distinct notes of the lists, in order. The result is never nil.

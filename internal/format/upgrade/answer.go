@@ -10,7 +10,7 @@ import (
 
 // Answer upgrades any of the four, which it knows by their keys.
 func Answer(data []byte) ([]byte, error) {
-	return result(data, unversioned, func(root *object) {
+	data, err := result(data, unversioned, func(root *object) {
 		figures(root)
 		walk(root, correctedOfMeans)
 		typeLists(root, background)
@@ -25,6 +25,10 @@ func Answer(data []byte) ([]byte, error) {
 			size(root)
 		}
 	})
+	if err != nil {
+		return data, err
+	}
+	return result(data, Current, typeOpening)
 }
 
 func plan(root *object) {

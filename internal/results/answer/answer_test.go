@@ -14,7 +14,7 @@ import (
 func example() *Answer {
 	part := func(name string) Part {
 		grid := tableprint.Grid{Header: []string{"nodes", "wait"}, Rows: [][]string{{"4", "CELL"}}, Words: 1}
-		return Part{Title: name, Headline: []string{"OLDER."}, Details: []string{"DETAIL.", "HEADLINE."}, Tables: []Table{{Grid: grid}}}
+		return Part{Title: name, Details: []string{"DETAIL.", "HEADLINE."}, Tables: []Table{{Grid: grid}}}
 	}
 	a := &Answer{Parts: []Part{part("FIRST"), part("SECOND")}, Assumptions: notice.List{notice.Assumption("flat", "ASSUMED")}}
 	for _, code := range []notice.Code{"A", "B", "C", "D"} {
@@ -23,9 +23,8 @@ func example() *Answer {
 	a.Findings = notice.Collect(notice.List{notice.Assumption("basis", "BACKGROUND")}, nil, a.Assumptions, a.Warnings)
 
 	rows := tableprint.Grid{Header: []string{"", "wait"}, Rows: [][]string{{"ROW", "1m"}, {"OMITTED", "2m"}}, Words: 1}
-	a.Brief = &Brief{Sentences: Decision.Of("HEADLINE."), Ranges: "RANGES", Table: rows}
-	a.Brief.Table.Rows = rows.Rows[:1]
-	a.Brief.AllRows = func() (tableprint.Grid, []string) { return rows, nil }
+	a.Brief = &Brief{Sentences: Decision.Of("HEADLINE."), Ranges: "RANGES", Table: TableOf(rows)}
+	a.Brief.Table.Rows[1].IsDetail = true
 	return a
 }
 
@@ -43,9 +42,10 @@ func TestTheLongFormatsHaveTheWholeBriefAndThenEverythingElseOnce(t *testing.T) 
 func TestNoTextHasTheRowsOfUnfinishedSchedulers(t *testing.T) {
 	for _, isUnfinished := range []bool{false, true} {
 		a := example()
-		a.Brief.OtherSchedulers.FromRow, a.Brief.LacksOtherSchedulers = "OMITTED", isUnfinished
+		a.Brief.Table.Rows[1].Kind = OtherSchedulerRow
+		a.Brief.OtherSchedulers, a.Brief.LacksOtherSchedulers = &Omission{}, isUnfinished
 		if rows := a.lengthened().Brief.Table.Rows; (len(rows) == 1) != isUnfinished {
-			t.Errorf("unfinished = %t: rows = %q", isUnfinished, rows)
+			t.Errorf("unfinished = %t: rows = %v", isUnfinished, rows)
 		}
 	}
 }

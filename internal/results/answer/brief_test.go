@@ -20,7 +20,7 @@ func written(t *testing.T, a *Answer, format string) string {
 
 func withBrief(warnings ...notice.Note) *Answer {
 	a := example()
-	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Sentences: Decision.Of("first wins."), Table: a.Parts[0].Tables[0].Grid}, warnings
+	a.Brief, a.Warnings = &Brief{Subject: "Simulated two.", Sentences: Decision.Of("first wins."), Table: TableOf(a.Parts[0].Tables[0].Grid)}, warnings
 	a.Findings = notice.Collect(nil, nil, a.Assumptions, warnings)
 	return a
 }
@@ -86,10 +86,9 @@ func TestAHeadlineHasTheFirstAndLastOfARepeatedDoubt(t *testing.T) {
 }
 
 func TestEveryFormatHasAFindingOnce(t *testing.T) {
-	quoted := notice.Doubt("a", "The log is short.").WithRemedy(": ", "use a longer one")
+	withRemedy := notice.Doubt("a", "The log is short.").WithRemedy(": ", "use a longer one")
 	a := withBrief()
-	a.Parts[0].Details = []string{quoted.Sentence()}
-	a.Findings = notice.Findings{quoted, notice.Doubt("b", "The load rises."), notice.Warning("c", "A team loses.")}
+	a.Findings = notice.Findings{withRemedy, notice.Doubt("b", "The load rises."), notice.Warning("c", "A team loses.")}
 	for _, format := range []string{"brief", "wide", "markdown"} {
 		got := written(t, a, format)
 		for _, n := range a.Findings {

@@ -12,9 +12,39 @@ import (
 // mostCaveats is the number up to which a screen adds the findings that could only change its figures.
 const mostCaveats = 3
 
+// A caveat is one line of a screen.
+type caveat struct {
+	text  string
+	tells notice.List // the notes that it gives in full
+}
+
+// caveatOf words a note. A page leaves out the remedies, which are flags.
+func caveatOf(n notice.Note, medium Medium) caveat {
+	c, isInFull := caveat{text: n.Brief()}, n.Short == ""
+	if medium == Page {
+		c.text = n.ForPage()
+		isInFull = isInFull || n.Remedy != ""
+	}
+	if isInFull {
+		c.tells = notice.List{n}
+	}
+	return c
+}
+
+// wordsOf returns the distinct texts of some caveats, and the notes that they give in full.
+func wordsOf(caveats []caveat) (texts []string, told notice.List) {
+	for _, c := range caveats {
+		texts = lists.AppendNew(texts, c.text)
+		told = append(told, c.tells...)
+	}
+	return texts, told
+}
+
 // caveats returns the findings that the other parts of a screen do not state. It never omits one that stops or could reverse the
 // answer, or that fails --strict.
-func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string) {
+func (a *Answer) caveats(medium Medium) (shown, omitted []caveat) {
+	word := func(n notice.Note) caveat { return caveatOf(n, medium) }
+
 	// That fair share was not tried changes no figure, and so is left to the long formats.
 	notes := a.unstated().Without(notice.HasFairShare)
 
@@ -34,10 +64,20 @@ func (a *Answer) caveats(word func(notice.Note) string) (shown, omitted []string
 	}
 	strict, others := minorCaveats(minor, word)
 
-	shown = lists.Distinct(slices.Concat(a.recordCaveats(), lists.Map(major, word), strict))
-	room := min(len(others), max(0, mostCaveats-len(shown)))
+	ofRecord := lists.Map(a.recordCaveats(), func(text string) caveat { return caveat{text: text} })
+	shown = slices.Concat(ofRecord, lists.Map(major, word), strict)
+
+	lines, _ := wordsOf(shown)
+	room := min(len(others), max(0, mostCaveats-len(lines)))
 	return slices.Concat(shown, others[:room], scope), others[room:]
 }
+
+// These findings have their place in the headline or a labelled line of every answer.
+var (
+	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints}
+	inAssumed  = []notice.Code{notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease}
+	inLines    = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace}, inAssumed...)
+)
 
 // unstated leaves out the findings that the headline or a labelled line has.
 func (a *Answer) unstated() notice.List {
@@ -47,7 +87,7 @@ func (a *Answer) unstated() notice.List {
 		notes = slices.Delete(slices.Clone(notes), first, first+1)
 	}
 
-	stated := slices.Concat(b.Stated, []notice.Code{notice.IncompleteGang, notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints, notice.ChangeInPlace, notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease})
+	stated := slices.Concat(b.Stated, inHeadline, inLines)
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}
@@ -84,38 +124,42 @@ func (a *Answer) recordCaveats() (caveats []string) {
 
 // minorCaveats words the findings that could change the figures. Notices that fail --strict share a caveat for each kind, since
 // an imported cluster can have many.
-func minorCaveats(notes notice.List, word func(notice.Note) string) (strict, others []string) {
-	var notModelled, ignored, notices []string
-	for _, n := range withRowNames(notes.Notices()) {
+func minorCaveats(notes notice.List, word func(notice.Note) caveat) (strict, others []caveat) {
+	var notModelled, ignored, notices notice.List
+	for _, n := range WithRowNames(notes.Notices()) {
 		switch {
 		case n.Kind == notice.KindNotModelled:
-			notModelled = append(notModelled, n.Subject())
+			notModelled = append(notModelled, n)
 		case n.FailsStrict():
-			ignored = append(ignored, n.String())
+			ignored = append(ignored, n)
 		default:
-			notices = append(notices, n.Sentence())
+			notices = append(notices, n.WithShort(""))
 		}
 	}
 	if notModelled != nil {
-		strict = append(strict, "Not modelled: "+strings.Join(notModelled, "; ")+".")
+		subjects := lists.Map(notModelled, notice.Note.Subject)
+		strict = append(strict, caveat{"Not modelled: " + strings.Join(subjects, "; ") + ".", notModelled})
 	}
 	if ignored != nil {
-		strict = append(strict, strings.Join(ignored, "; ")+".")
+		strict = append(strict, caveat{strings.Join(ignored.Strings(), "; ") + ".", ignored})
 	}
 
 	for _, n := range notes {
 		if n.IsNotice() { // the merged notices take the place of the first
-			others = append(others, notices...)
+			others = append(others, lists.Map(notices, word)...)
 			notices = nil
-		} else {
-			others = lists.AppendNew(others, word(n))
+			continue
+		}
+		own := word(n)
+		if !slices.ContainsFunc(others, func(c caveat) bool { return c.text == own.text }) {
+			others = append(others, own)
 		}
 	}
 	return strict, others
 }
 
-// withRowNames words the notices on ignored settings with the names of their policies, since their texts have the labels.
-func withRowNames(notes notice.List) (named notice.List) {
+// WithRowNames words the notices on ignored settings with the names of their policies, since their texts have the labels.
+func WithRowNames(notes notice.List) (named notice.List) {
 	for _, n := range notes {
 		if n.Settings != nil {
 			n = notice.Ignores(lists.Map(n.Policies, metrics.PolicyTitle), n.Settings)

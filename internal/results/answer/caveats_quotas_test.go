@@ -12,8 +12,8 @@ func TestAPolicyThatIgnoresTheQuotasHasOneCaveat(t *testing.T) {
 
 	for policy, want := range map[string]int{"coscheduling": 1, "another": 2} {
 		ignores := notice.Ignores([]string{policy}, []notice.Setting{{Name: "queue quotas"}})
-		if shown, _ := withBrief(cannotWin, ignores).caveats(notice.Note.Sentence); len(shown) != want {
-			t.Errorf("if %s ignores the quotas, the caveats are %q, want %d", policy, shown, want)
+		if shown, _ := withBrief(cannotWin, ignores).caveats(Text); len(shown) != want {
+			t.Errorf("if %s ignores the quotas, the caveats are %v, want %d", policy, shown, want)
 		}
 	}
 }
@@ -24,8 +24,8 @@ func TestTheScopeOfASizeIsNeverDroppedAndDropsNoOtherCaveat(t *testing.T) {
 		notes = append(notes, notice.Warning(notice.Code(text), "%s", text))
 	}
 
-	shown, omitted := withBrief(notes...).caveats(notice.Note.Sentence)
-	if len(shown) != mostCaveats+1 || shown[mostCaveats] != notes[0].Text || len(omitted) != 1 {
-		t.Errorf("shown = %q, omitted = %q; want three caveats and then the scope", shown, omitted)
+	shown, omitted := withBrief(notes...).caveats(Text)
+	if len(shown) != mostCaveats+1 || shown[mostCaveats].text != notes[0].Text || len(omitted) != 1 {
+		t.Errorf("shown = %v, omitted = %v; want three caveats and then the scope", shown, omitted)
 	}
 }

@@ -1,13 +1,16 @@
 // Package answer is what a planning command has to say, apart from how a format shows it.
 //
-// run, size, advise, backtest, sweep, compare and cluster import each build an [Answer] from their own
-// result, which stays their JSON type. terminal.go writes an answer on one screen, long.go in full with the
-// markup of text.go or markdown.go, and package htmlreport as a page. A writer arranges what it is
-// given and chooses among the notes by their weights. It never decides whether a note applies.
+// A command builds one [Answer] from its own result, which stays its JSON type. It words only its own decision, and hands it
+// over in a [Brief] with the results of the other stages. A writer selects from that value by typed fields: the Role and Code
+// of a [Sentence], the Kind of a [Row], the ID of a [Column] and the Weight of a note. It never ranks, decides or edits words.
 //
-// A command words only its own decision, and hands it over in a Brief with the results of the other stages.
-// Each sentence of a headline has a role (sentence.go), by which pages and slides select. size.go words what a size gives.
-// result.go has the key answer of every JSON.
-// lead.go decides what the reader sees first, and Answer.Screen arranges the parts for a terminal and a page
-// alike. The long formats add any note that no sentence quotes. A new format is one more writer.
+// # Files
+//
+//   - The value: answer.go, brief.go, sentence.go, statement.go and table.go. stored.go has the part that a result stores.
+//   - Arranging it: lead.go decides what the reader sees first, caveats.go which notes follow, and omission.go what a brief
+//     leaves out. screen.go puts those in order for a terminal and a page alike, and slide.go for a slide. told.go keeps a
+//     long format from repeating the screen.
+//   - Writers: terminal.go has the brief, long.go the long formats with the markup of text.go or markdown.go, result.go the
+//     key answer of every JSON, and rows.go its rows as CSV. Pages and slides are written in internal/review.
+//   - Words that several commands share: purchase.go, size.go, change.go, whatif.go, loglines.go, models.go and tiers.go.
 package answer

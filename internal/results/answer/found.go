@@ -10,12 +10,13 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
-// inferredSettings returns a clause for each setting that only the log shows, and the flags that overrule them.
-func inferredSettings(findings notice.Findings) (settings, flags []string) {
+// inferredSettings returns a clause for each setting that only the log shows. The hint of the last has the flags that overrule them.
+func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	const inferNothing = "--infer=false"
+	var flags []string
 	add := func(isShown bool, setting, flag string) {
 		if isShown {
-			settings = append(settings, setting)
+			settings = append(settings, Sentence{Text: setting})
 			flags = lists.AppendNew(flags, flag)
 		}
 	}
@@ -31,22 +32,17 @@ func inferredSettings(findings notice.Findings) (settings, flags []string) {
 	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
 	add(shown.Borrowing, "borrowing, as jobs ran above their quotas", inferNothing)
 	add(shown.Packing, "packed pods, as only those fit the recorded starts", "--packing=false")
-	return settings, flags
+	if settings != nil {
+		settings[len(settings)-1].Hint = overrulingHint(flags)
+	}
+	return settings
 }
 
-// withOverrulingFlags takes the results of inferredSettings, and names the flags after the last setting. A page names none.
-func withOverrulingFlags(settings, flags []string, medium Medium) []string {
-	if settings == nil || medium == Page {
-		return settings
-	}
-
-	hint := " (overrule with " + strings.Join(flags, " or ") + ")"
+func overrulingHint(flags []string) string {
 	if slices.Equal(flags, []string{"--quotas"}) {
-		hint = " (state yours with --quotas)"
+		return " (state yours with --quotas)"
 	}
-	settings = slices.Clone(settings)
-	settings[len(settings)-1] += hint
-	return settings
+	return " (overrule with " + strings.Join(flags, " or ") + ")"
 }
 
 // quotasArgument returns a list of quotas as --quotas takes it. One that is wider than a line gets spaces, at which it can wrap.
@@ -66,11 +62,11 @@ func quotasArgument(list string) string {
 }
 
 // assumedQuotas has a clause on the quotas that inferredSettings leaves out, if there are any.
-func assumedQuotas(findings notice.Findings) []string {
+func assumedQuotas(findings notice.Findings) []Sentence {
 	if inferredIn(findings).WaitedAt == "" {
 		return nil
 	}
-	return []string{"the other quotas are the peaks in the log, plus a share of any GPUs left"}
+	return Plain("the other quotas are the peaks in the log, plus a share of any GPUs left")
 }
 
 func inferredIn(findings notice.Findings) notice.Inferred {

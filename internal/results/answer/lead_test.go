@@ -77,10 +77,11 @@ func TestOtherCaveatsDoNotDisplaceUnknownQuotas(t *testing.T) {
 func TestUnexplainedWaitingKeepsItsDoubtOnNodesInTheHeadline(t *testing.T) {
 	for decision, wantsDoubt := range map[string]bool{NodesMayHelp: true, "Pack pods.": false} {
 		a := &Answer{Brief: &Brief{Check: checkWith(0.1, true), Sentences: Decision.Of(decision)}}
-		headline, displaced := a.headline(Text)
+		leading, displaced := a.statements(Text)
+		headline := leading.Sentences
 
-		hasDoubt := slices.Contains(headline, Sentence{Reservation, NodesMayHelp})
-		isDisplaced := len(slices.Concat(displaced...)) > 0
+		hasDoubt := slices.Contains(headline, Sentence{Role: Reservation, Text: NodesMayHelp})
+		isDisplaced := len(displaced[0].Sentences) > 0
 		if hasDoubt != wantsDoubt || isDisplaced == wantsDoubt {
 			t.Errorf("for the decision %q: headline = %v, displaced = %v", decision, headline, displaced)
 		}

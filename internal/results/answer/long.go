@@ -21,13 +21,14 @@ type markup interface {
 // writeLong writes the screen with every row and caveat, then the details of each part, and then the notes that are left.
 // Nothing is said twice.
 func writeLong(out markup, a *Answer) {
-	var said Said
-	findings := notice.List(a.Findings)
+	told, rest := &Told{}, a
 	if a.Brief != nil {
 		whole := a.lengthened()
 		s := whole.wholeScreen()
 		out.screen(s, whole.Brief)
-		said, findings = s.Said(), whole.unstated()
+		told = s.Told()
+		rest = whole
+		rest.Findings = notice.Findings(whole.unstated())
 	}
 
 	var limits []string
@@ -36,17 +37,16 @@ func writeLong(out markup, a *Answer) {
 		for _, t := range p.Tables {
 			out.table(t)
 		}
-		out.paragraphs(said.Add(slices.Concat(p.Details, p.Remarks)))
+		out.paragraphs(told.Paragraphs(slices.Concat(p.Details, p.Remarks)))
 		for _, l := range p.Lists {
-			out.list(l.Title, said.Add(l.Items))
+			out.list(l.Title, told.Paragraphs(l.Items))
 		}
 		limits = append(limits, p.Limits...)
 	}
 
-	ofResult := findings.NotIn(slices.Concat(said, a.Notes().Strings())...)
-	out.list("notes", said.Add(append(limits, ofResult.Sentences()...)))
-	out.list("assumed", said.Add(withRowNames(a.Assumptions).Strings()))
-	out.list("warnings", said.Add(withRowNames(a.Warnings).Strings()))
+	out.list("notes", append(told.Paragraphs(limits), told.Notes(rest.OwnFindings()).Sentences()...))
+	out.list("assumed", told.Notes(WithRowNames(a.Assumptions)).Strings())
+	out.list("warnings", told.Notes(WithRowNames(a.Warnings)).Strings())
 	if a.Brief != nil {
 		out.end(a.Brief)
 	}
@@ -57,5 +57,6 @@ func (a *Answer) wholeScreen() *Screen {
 	s := a.Screen(Text)
 	s.add(Evidence, "Ranges", a.Brief.Ranges)
 	s.Caveats = slices.Concat(s.Caveats, s.omittedCaveats, unexplainedRemedy(a.Brief.Check))
+	s.told = append(s.told, s.toldIfOmitted...)
 	return s
 }

@@ -15,7 +15,7 @@ func TestThePremiseOfPackingPrecedesOtherDoubts(t *testing.T) {
 }
 
 func conclusionOf(b *Brief, notes notice.List) []string {
-	return (&Answer{Brief: b, Findings: notice.Findings(notes)}).Conclusion(Text, notes)
+	return (&Answer{Brief: b, Findings: notice.Findings(notes)}).Conclusion(notes)
 }
 
 func TestTheConclusionBeginsAsTheScreenDoes(t *testing.T) {
@@ -26,7 +26,7 @@ func TestTheConclusionBeginsAsTheScreenDoes(t *testing.T) {
 		"a stop":      {Brief: &Brief{Sentences: Decision.Of("Pack.")}, Findings: notice.Findings{stop}},
 	} {
 		want := a.Screen(Text).Headline
-		if got := a.Conclusion(Text, nil); !slices.Equal(got[:len(want)], want) || !slices.Contains(got, "Pack.") {
+		if got := a.Conclusion(nil); !slices.Equal(got[:len(want)], want) || !slices.Contains(got, "Pack.") {
 			t.Errorf("%s: conclusion = %q, want the decision after %q", name, got, want)
 		}
 	}

@@ -2,8 +2,10 @@ package answer
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // A Role says what a sentence does in a headline. Its writer sets it, so that no reader depends on the words.
@@ -19,17 +21,79 @@ const (
 	Remedy      Role = "remedy"      // names a flag, so only a terminal shows it
 )
 
-// A Sentence is one of a headline.
+// A Sentence is one of a headline or a legend, or a clause of a labelled line. A result stores only its Text.
 type Sentence struct {
 	Role Role
 	Text string
+	// Code identifies the sentence. One that words a note has the code of that note. It may be "".
+	Code notice.Code
+	// Hint names a flag, so only a terminal shows it. It follows the Text, before any full stop, and begins with its own punctuation.
+	Hint     string
+	Of       ColumnID // which an entry of a legend explains, or ""
+	IsDetail bool     // the format brief and the slides leave it out
+}
+
+// in returns the words of the sentence for a medium.
+func (s Sentence) in(medium Medium) string {
+	if medium == Page || s.Hint == "" {
+		return s.Text
+	}
+	if clause, isWhole := strings.CutSuffix(s.Text, "."); isWhole {
+		return clause + s.Hint + "."
+	}
+	return s.Text + s.Hint
+}
+
+// wordsIn returns those of some sentences for a medium.
+func wordsIn(medium Medium, sentences []Sentence) (texts []string) {
+	for _, s := range sentences {
+		if medium != Page || s.Role != Remedy {
+			texts = append(texts, s.in(medium))
+		}
+	}
+	return texts
+}
+
+// MarshalText returns the Text, since a stored result is only shown as a page.
+func (s Sentence) MarshalText() ([]byte, error) { return []byte(s.Text), nil }
+
+// UnmarshalText takes any text.
+func (s *Sentence) UnmarshalText(text []byte) error {
+	*s = Sentence{Text: string(text)}
+	return nil
+}
+
+// Plain returns those of some texts that are not "", for a legend or a labelled line.
+func Plain(texts ...string) []Sentence { return Role("").Of(texts...) }
+
+// Details is Plain for sentences that the format brief leaves out.
+func Details(texts ...string) []Sentence {
+	sentences := Plain(texts...)
+	for i := range sentences {
+		sentences[i].IsDetail = true
+	}
+	return sentences
+}
+
+// Coded is Plain for sentences that a writer asks for.
+func Coded(code notice.Code, texts ...string) []Sentence {
+	sentences := Plain(texts...)
+	for i := range sentences {
+		sentences[i].Code = code
+	}
+	return sentences
+}
+
+// OfNotes gives the role to the sentences of some notes.
+func (r Role) OfNotes(notes notice.List) []Sentence {
+	return lists.Map(notes, func(n notice.Note) Sentence { return Sentence{Role: r, Text: n.Sentence(), Code: n.Code} })
 }
 
 // Of gives the role to those of some finished sentences that are not "".
 func (r Role) Of(texts ...string) (sentences []Sentence) {
 	for _, text := range texts {
 		if text != "" {
-			sentences = append(sentences, Sentence{r, text})
+			sentences = append(sentences, Sentence{Role: r, Text: text})
 		}
 	}
 	return sentences

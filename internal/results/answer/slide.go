@@ -1,7 +1,6 @@
 package answer
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -25,8 +24,6 @@ type Slide struct {
 	Caveats, AllCaveats []string
 	// Guesses are clauses on what was found in the log or assumed.
 	Guesses []string
-	// Terms is the legend of the table, without its flags.
-	Terms []string
 	// Lines are those of the screen, in sentences. Each guess has a line of its own.
 	Lines []Line
 }
@@ -53,12 +50,12 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	headline := withAlternativeAfterGain(screen.sentences)
 	gain := slices.IndexFunc(headline, isOfFigures)
 	for i, sentence := range headline {
-		s.Headline = append(s.Headline, SlideSentence{WithoutFlagHints(sentence.Text), sentence.Role.qualifies(), i == gain})
+		s.Headline = append(s.Headline, SlideSentence{sentence.Text, sentence.Role.qualifies(), i == gain})
 	}
 
 	// 2. Some doubts are about all figures.
 	if a.Lead() == StopLeads && !a.Brief.IsRefusal {
-		s.Doubts = lists.Map(screen.Headline, WithoutFlagHints)
+		s.Doubts = screen.Headline
 	}
 	if check := a.Brief.Check; check != nil && check.Match != "" && check.Match != goodMatch {
 		s.Mismatch = matchSentence(check.Match)
@@ -68,19 +65,18 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 	major := *a
 	isMinor := func(n notice.Note) bool { return n.Weight == notice.MayChange && !slices.Contains(premises, n.Code) }
 	major.Findings = slices.DeleteFunc(slices.Clone(a.Findings), isMinor)
-	if slices.ContainsFunc(Only(screen.sentences, Premise), assumesSpreadPods) { // the title keeps that premise, which says as much
+	if slices.Contains(a.Brief.Premises, metrics.PodsAreSpread) && Only(screen.sentences, Premise) != nil { // the title keeps that premise, which says as much
 		major.Findings = notice.Findings(notice.List(major.Findings).Without(notice.MayPack))
 	}
-	s.Caveats = lists.Map(major.Screen(Page).Caveats, withoutFlagClause)
+	s.Caveats = major.Screen(Page).Caveats
 	if notice.List(a.Findings).Has(notice.FitsLoggedJobs) {
 		s.Scope = scopeOfSizes
 	}
-	lesser := lists.Map(slices.Concat(screen.Caveats, screen.omittedCaveats), withoutFlagClause)
+	lesser := slices.Concat(screen.Caveats, screen.omittedCaveats)
 	s.AllCaveats = lists.Distinct(slices.Concat(s.Caveats, lesser))
 
 	// 4. What the log suggests is a guess too.
 	s.Guesses = screen.guesses
-	s.Terms = lists.Map(screen.Legend, withoutFlagClause)
 	for i, line := range screen.Lines {
 		s.Lines = append(s.Lines, line.inSentences(screen.clauses[i])...)
 	}
@@ -110,7 +106,7 @@ func (l Line) inSentences(clauses []string) (lines []Line) {
 		return []Line{l}
 	}
 
-	clauses = lists.Map(clauses, WithoutFlagHints)
+	clauses = slices.Clone(clauses)
 	if l.Label == matchLabel {
 		clauses[0] = matchSentence(clauses[0])
 	}
@@ -127,32 +123,9 @@ func (l Line) inSentences(clauses []string) (lines []Line) {
 	return lines
 }
 
-func assumesSpreadPods(premise Sentence) bool {
-	return strings.Contains(premise.Text, metrics.PodsAreSpread)
-}
-
-// ForSlides returns an answer that has a Brief without the sentences and findings that the format brief can do without. It keeps
-// the whole table, and the legend of that.
-func (a *Answer) ForSlides() *Answer {
-	short := *a
-	short.Brief = new(*a.Brief)
-	short.omit(Omission{Words: a.Brief.Needless.Words, Findings: a.Brief.Needless.Findings})
-	short.Brief.Legend = Omission{Words: a.Brief.TypedNames}.without(a.Brief.Legend)
-	return &short
-}
-
-// SentencesOf divides some texts at their full stops, for a reader who has no command line. It serves captions and stored answers,
-// whose sentences have no roles.
+// SentencesOf divides some texts at their full stops, so that a slide can shorten a caption.
 func SentencesOf(texts ...string) []string {
-	joined := WithoutFlagHints(strings.Join(strings.Fields(strings.Join(texts, " ")), " "))
+	joined := strings.Join(strings.Fields(strings.Join(texts, " ")), " ")
 	sentences := lists.Map(strings.SplitAfter(joined, ". "), strings.TrimSpace)
 	return lists.Filter(sentences, func(sentence string) bool { return sentence != "" })
-}
-
-// flagClause matches a caveat from the clause on that names a flag.
-var flagClause = regexp.MustCompile(`[;:.] [^;:.]* --[a-z].*`)
-
-// withoutFlagClause serves the notes that do not keep their remedy apart from their fact.
-func withoutFlagClause(caveat string) string {
-	return flagClause.ReplaceAllString(WithoutFlagHints(caveat), ".")
 }

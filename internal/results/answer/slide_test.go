@@ -16,7 +16,7 @@ func TestTheRolesSayWhichSentencesQualifyTheTitle(t *testing.T) {
 		Premise:     {{Text: title}, {Text: "But second.", Qualifies: true}},
 		Remedy:      {{Text: title}},
 	} {
-		b := &Brief{Sentences: []Sentence{{Decision, title}, {role, "But second."}}}
+		b := &Brief{Sentences: []Sentence{{Role: Decision, Text: title}, {Role: role, Text: "But second."}}}
 		if got := (&Answer{Brief: b}).Slide().Headline; !slices.Equal(got, want) {
 			t.Errorf("%s: headline = %v, want %v", role, got, want)
 		}
@@ -24,7 +24,7 @@ func TestTheRolesSayWhichSentencesQualifyTheTitle(t *testing.T) {
 }
 
 func TestAStoredOpeningKeepsItsRoles(t *testing.T) {
-	want := []Sentence{{Decision, "Raise the quota of Dept. of Physics."}, {Reservation, "Large jobs still wait."}}
+	want := []Sentence{{Role: Decision, Text: "Raise the quota of Dept. of Physics."}, {Role: Reservation, Text: "Large jobs still wait."}}
 	var o Opening
 	o.State(Statement{Sentences: want, Premises: []string{"quotas grow"}})
 	if got := o.Brief().Sentences; !slices.Equal(got, want) {
@@ -64,7 +64,7 @@ func TestALesserCaveatCountsOnASlideOnlyAsAPremise(t *testing.T) {
 }
 
 func TestASlideHasEachGuessWhole(t *testing.T) {
-	a := &Answer{Brief: &Brief{Assumed: []string{"4:1 uplinks (state yours with --set)", "an operator (after 1h; 5 times)"}}}
+	a := &Answer{Brief: &Brief{Assumed: []Sentence{{Text: "4:1 uplinks", Hint: " (state yours with --set)"}, {Text: "an operator (after 1h; 5 times)"}}}}
 	if got, want := a.Slide().Guesses, []string{"4:1 uplinks", "an operator (after 1h; 5 times)"}; !slices.Equal(got, want) {
 		t.Errorf("guesses = %q, want %q", got, want)
 	}
@@ -81,21 +81,20 @@ func TestAPremiseOnSpreadPodsTakesThePlaceOfItsCaveat(t *testing.T) {
 }
 
 func TestSlidesLackTheNeedlessSentencesButKeepTheTable(t *testing.T) {
-	b := &Brief{Also: []string{"Needed.", "Needless."}, Legend: []string{"Held."}}
-	b.Table.Header = []string{"held"}
-	b.Needless = Omission{Columns: b.Table.Header, Words: []string{"Needless.", "Held."}}
-
+	b := &Brief{Assumed: slices.Concat(Plain("needed"), Details("needless")), Legend: []Sentence{{Text: "Held.", Of: HeldColumn}}}
+	b.Table.Columns = []Column{{ID: HeldColumn}}
+	b.MakeDetails(Omission{Columns: []ColumnID{HeldColumn}})
 	short := (&Answer{Brief: b}).ForSlides().Brief
-	if !slices.Equal(short.Also, b.Also[:1]) || len(short.Table.Header) != 1 || len(short.Legend) != 1 {
-		t.Errorf("also = %q, header = %q and legend = %q, want one of each", short.Also, short.Table.Header, short.Legend)
+	if !slices.Equal(short.Assumed, b.Assumed[:1]) || !short.Table.Has(HeldColumn) || len(short.Legend) != 1 {
+		t.Errorf("assumed = %v, columns = %v and legend = %v, want one of each", short.Assumed, short.Table.Columns, short.Legend)
 	}
 }
 
 func TestASlideHasTheLinesInSentencesAndEachGuessAlone(t *testing.T) {
 	b := &Brief{
-		Also:    []string{"Pack; or buy."},
+		Also:    Further("Pack; or buy."),
 		Check:   &metrics.LogCheck{Match: "poor", NeverRun: &metrics.NeverRun{Jobs: 2}},
-		Assumed: []string{"queue a; b keeps its quota", "the racks have 4:1 uplinks (state yours with --set)"},
+		Assumed: []Sentence{{Text: "queue a; b keeps its quota"}, {Text: "the racks have 4:1 uplinks", Hint: " (state yours with --set)"}},
 	}
 	want := []Line{
 		{"Also", "Pack; or buy.", FurtherAnswer},
@@ -109,9 +108,9 @@ func TestASlideHasTheLinesInSentencesAndEachGuessAlone(t *testing.T) {
 }
 
 func TestSlidesDoNotExplainTheNamesThatTheUserHasTyped(t *testing.T) {
-	b := &Brief{Legend: []string{"gang is Kueue.", "Held."}, TypedNames: []string{"gang is Kueue."}}
+	b := &Brief{Legend: slices.Concat(Coded(TypedNames, "gang is Kueue."), Plain("Held."))}
 	if got := (&Answer{Brief: b}).ForSlides().Brief.Legend; !slices.Equal(got, b.Legend[1:]) {
-		t.Errorf("legend = %q, want %q", got, b.Legend[1:])
+		t.Errorf("legend = %v, want %v", got, b.Legend[1:])
 	}
 }
 
@@ -120,7 +119,7 @@ func TestOnlyAnAlternativeFollowsTheGainOnASlide(t *testing.T) {
 		Alternative: {{Text: "Use a."}, {Text: "Gain.", IsGain: true}, {Text: "Second.", Qualifies: true}},
 		Reservation: {{Text: "Use a."}, {Text: "Second.", Qualifies: true}, {Text: "Gain.", IsGain: true}},
 	} {
-		b := &Brief{Sentences: []Sentence{{Decision, "Use a."}, {role, "Second."}, {Figures, "Gain."}}}
+		b := &Brief{Sentences: []Sentence{{Role: Decision, Text: "Use a."}, {Role: role, Text: "Second."}, {Role: Figures, Text: "Gain."}}}
 		if got := (&Answer{Brief: b}).Slide().Headline; !slices.Equal(got, want) {
 			t.Errorf("%s: headline = %v, want %v", role, got, want)
 		}

@@ -46,6 +46,31 @@ func listOfClauses(clauses []string) string {
 // String joins the sentences of InOrder, for a statement that does not lead.
 func (s Statement) String() string { return strings.Join(Texts(s.InOrder()), " ") }
 
+// Further returns a statement for each of some paragraphs that is not "", for the line Also. They decide nothing.
+func Further(paragraphs ...string) []Statement {
+	return lists.Map(Plain(paragraphs...), func(s Sentence) Statement { return Statement{Sentences: []Sentence{s}} })
+}
+
+// AsDetail returns a copy that the format brief leaves out.
+func (s Statement) AsDetail() Statement {
+	s.Sentences = slices.Clone(s.Sentences)
+	for i := range s.Sentences {
+		s.Sentences[i].IsDetail = true
+	}
+	return s
+}
+
+func (s Statement) in(medium Medium) string { return strings.Join(wordsIn(medium, s.InOrder()), " ") }
+
+// MarshalText returns the words of a page, since a stored result is only shown as one.
+func (s Statement) MarshalText() ([]byte, error) { return []byte(s.in(Page)), nil }
+
+// UnmarshalText takes any paragraph.
+func (s *Statement) UnmarshalText(paragraph []byte) error {
+	*s = Statement{Sentences: Plain(string(paragraph))}
+	return nil
+}
+
 // If begins a clause with the conditions that say whom it concerns, such as "you run Slurm". There may be none.
 func If(conditions []string, clause string) string {
 	if len(conditions) == 0 {

@@ -24,7 +24,7 @@ func TestThePremisesEndTheDecisionWhereverItStands(t *testing.T) {
 	}
 
 	a.Brief.Overload = &Overload{}
-	if got := a.Conclusion(Text, nil); !slices.Equal(got[2:], want) {
+	if got := a.Conclusion(nil); !slices.Equal(got[2:], want) {
 		t.Errorf("after an overload, conclusion = %q, want it to end with %q", got, want)
 	}
 }
@@ -41,9 +41,9 @@ func TestAnAskedChoicePrecedesOnlyACauseOfWaiting(t *testing.T) {
 	} {
 		c.brief.Sentences = Decision.Of("choice")
 		c.brief.Check = unexplained
-		c.brief.Table.Recommended = []int{0}
+		c.brief.Table = BriefTable{Headings: []string{""}, Rows: []Row{{Labels: []string{"row"}, Advised: true}}}
 		s := (&Answer{Brief: &c.brief}).Screen(Text)
-		if (s.Headline[0] == "choice") != c.leads || (s.Table.Recommended != nil) != c.leads || s.Lines[0].Label != "Also" {
+		if (s.Headline[0] == "choice") != c.leads || (s.Table.Grid().Recommended != nil) != c.leads || s.Lines[0].Label != "Also" {
 			t.Errorf("%s: screen = %+v, want the choice to lead: %v", name, s, c.leads)
 		}
 	}

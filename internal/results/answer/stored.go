@@ -9,6 +9,7 @@ import (
 // Opening has the parts of a Brief that a command words from its runs. A result stores them, so that its page opens as its screen did.
 type Opening struct {
 	Subject   string   `json:"subject"`
+	Target    Target   `json:"target,omitzero"`
 	Headline  []string `json:"headline"`
 	Roles     []Role   `json:"roles,omitempty"`    // of each entry of Headline
 	Premises  []string `json:"premises,omitempty"` // the last sentence of Headline has them too
@@ -17,21 +18,21 @@ type Opening struct {
 	Header []string   `json:"header,omitempty"`
 	Rows   [][]string `json:"rows,omitempty"`
 	Words  int        `json:"word_columns,omitempty"`
-	Legend []string   `json:"legend,omitempty"`
+	Legend []Sentence `json:"legend,omitempty"`
 
 	Advised []int `json:"advised_rows,omitempty"` // positions among the Rows
 
-	Also    []string      `json:"also,omitempty"`
-	Assumed []string      `json:"assumed,omitempty"`
+	Also    []Statement   `json:"also,omitempty"`
+	Assumed []Sentence    `json:"assumed,omitempty"`
 	Stated  []notice.Code `json:"stated_findings,omitempty"`
 
 	Models Models `json:"gpu_models,omitzero"`
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
 	// A stored result is only shown as a page, which needs none of these.
-	Needless Omission `json:"-"`
-	Ruling   Ruling   `json:"-"`
-	Figures  []Row    `json:"-"` // of the Rows
+	Needless []notice.Code `json:"-"`
+	Ruling   Ruling        `json:"-"`
+	Figures  []Row         `json:"-"` // of the Rows
 	table    BriefTable
 }
 
@@ -47,7 +48,7 @@ func (o *Opening) State(s Statement) {
 // sentences returns the Headline without its premises, which a brief words itself.
 func (o *Opening) sentences() (sentences []Sentence) {
 	for i, role := range o.Roles[:min(len(o.Roles), len(o.Headline))] { // a stored result may have been edited
-		sentences = append(sentences, Sentence{role, o.Headline[i]})
+		sentences = append(sentences, Sentence{Role: role, Text: o.Headline[i]})
 	}
 
 	if len(o.Premises) > 0 {
@@ -78,6 +79,7 @@ func (o *Opening) Table() BriefTable {
 func (o *Opening) Brief() *Brief {
 	return &Brief{
 		Subject:   o.Subject,
+		Target:    o.Target,
 		Sentences: o.sentences(),
 		Premises:  o.Premises,
 		Needless:  o.Needless,

@@ -39,7 +39,8 @@ func (w WhatIf) begin(sentences []Sentence) []Sentence {
 	if rest, hasOwnChange := strings.CutPrefix(title.Text, "With "); hasOwnChange {
 		first = "With " + text.List(append(unnamed, rest))
 	}
-	return append(title.Role.Of(first), sentences[1:]...)
+	title.Text = first
+	return append([]Sentence{title}, sentences[1:]...)
 }
 
 // hasPhrase matches whole words, so that "14 nodes" does not pass for "4 nodes".

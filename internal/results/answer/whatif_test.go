@@ -35,7 +35,7 @@ func TestOnlyAnswersThatRestOnTheRowsNameTheWhatIf(t *testing.T) {
 	} {
 		c.brief.Sentences = Decision.Of("Do it.")
 		c.brief.WhatIf.Changes = []string{"growth"}
-		if got := (&Answer{Brief: &c.brief}).Conclusion(Text, nil)[0]; strings.Contains(got, "growth") != c.names {
+		if got := (&Answer{Brief: &c.brief}).Conclusion(nil)[0]; strings.Contains(got, "growth") != c.names {
 			t.Errorf("%s: headline = %q, want the what-if in it: %v", name, got, c.names)
 		}
 	}

@@ -54,8 +54,9 @@ func (m Measure) Column() answer.Column {
 
 // BriefTable returns the one table of a comparison, and the definitions that it needs. The further
 // measures follow the delays.
-func BriefTable(headings []string, rows []Row, more ...Measure) (t answer.BriefTable, legend []string) {
-	columns, legend := BriefMeasures(rows, more...)
+func BriefTable(headings []string, rows []Row, more ...Measure) (t answer.BriefTable, legend []answer.Sentence) {
+	columns, all := BriefMeasures(rows, more...), CandidatesOf(rows)
+	legend = append(Legend(all, columns), MeansEntry(all)...)
 	return fittedTable(headings, rows, columns), legend
 }
 
@@ -88,13 +89,12 @@ var undoneColumn = meanColumn(answer.UndoneColumn, "undone GPU-h", metrics.Undon
 func (c *Candidate) leavesJobsUndone() bool { return c.mostUndoneJobs() > 0 }
 
 // BriefMeasures returns the columns of BriefTable, of which SideEffects are the last.
-func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []string) {
+func BriefMeasures(rows []Row, more ...Measure) (columns []Measure) {
 	some := func(is func(*Candidate) bool) bool {
 		return slices.ContainsFunc(rows, func(r Row) bool { return is(r.Candidate) })
 	}
 	if some((*Candidate).measured) {
 		columns = []Measure{delayColumn(answer.WorkDelayColumn, metrics.WorkDelay), delayColumn(answer.JobDelayColumn, metrics.JobDelay)}
-		legend = []string{DelayLegend}
 	}
 	for _, m := range slices.Concat(more, billColumns(rows)) {
 		if !slices.ContainsFunc(columns, func(have Measure) bool { return have.Heading == m.Heading }) {
@@ -111,11 +111,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure, legend []str
 		}
 		columns = append(columns, m)
 	}
-	legend = slices.Concat(QuotaLegend(all), DashLegend(all), legend, []string{IdleLegend}, PreemptionsLegend(all), GPUJobsLegend(all))
-	if len(all) > 0 && MeansLegend(all) != "" {
-		legend = append(legend, MeansLegend(all))
-	}
-	return columns, legend
+	return columns
 }
 
 // GPUJobsLegend is nil unless the rows leave out a log's jobs without GPUs.
@@ -151,9 +147,6 @@ func Outline(r *metrics.Run) *metrics.Run {
 	}
 	return outline
 }
-
-// DelayLegend defines both delays.
-const DelayLegend = "Delay: how much later a job ends than on an empty cluster. The work delay weights each job by its GPU-hours."
 
 // deadlockHidesDelays reports whether a deadlock leaves jobs undone. The few finished ones may then look perfect.
 func (c *Candidate) deadlockHidesDelays() bool {

@@ -135,7 +135,9 @@ func (c *Candidate) unspentHours() (float64, bool) {
 	return max(0, finished-useful), measured && !cutOff
 }
 
-var exclusionSentences = map[metrics.Exclusion]struct{ clause, remedy string }{
+type exclusionWords struct{ clause, remedy string }
+
+var exclusionSentences = map[metrics.Exclusion]exclusionWords{
 	metrics.NoFabric: {"Without a fabric, placement cannot slow a job", "try --set fabric=h100-ndr --set workload.models=llm"},
 	metrics.OneRack: {"With one rack, no uplink can slow a job",
 		"give racks, as with --nodes 4x8x8, and --set uplinks=4:1"},
@@ -147,11 +149,11 @@ var exclusionSentences = map[metrics.Exclusion]struct{ clause, remedy string }{
 }
 
 // shortExclusions fit one line under a table.
-var shortExclusions = map[metrics.Exclusion]string{
-	metrics.NoFabric:    "No fabric slows a job; try --set fabric=h100-ndr --set workload.models=llm.",
-	metrics.NoModels:    "Without training models no job is slowed; try --set workload.models=llm.",
-	metrics.OneRack:     "With one rack, no uplink can slow a job; give racks, as with --nodes 4x8x8.",
-	metrics.FullUplinks: "No uplink is oversubscribed; try --set uplinks=4:1.",
+var shortExclusions = map[metrics.Exclusion]exclusionWords{
+	metrics.NoFabric:    {"No fabric slows a job", "try --set fabric=h100-ndr --set workload.models=llm"},
+	metrics.NoModels:    {"Without training models no job is slowed", "try --set workload.models=llm"},
+	metrics.OneRack:     {"With one rack, no uplink can slow a job", "give racks, as with --nodes 4x8x8"},
+	metrics.FullUplinks: {"No uplink is oversubscribed", "try --set uplinks=4:1"},
 }
 
 var exclusionEffects = map[metrics.Exclusion]string{
@@ -185,7 +187,11 @@ func (f *Finding) exclusionNotes() (notes notice.List) {
 
 func exclusionNote(e metrics.Exclusion) notice.Note {
 	words := exclusionSentences[e]
-	return notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy("; ", "%s", words.remedy).WithShort("%s", shortExclusions[e])
+	n := notice.Warning(excludedEffect, "%s.", words.clause).WithRemedy("; ", "%s", words.remedy)
+	if short, hasShort := shortExclusions[e]; hasShort {
+		return n.WithShort("%s; %s.", short.clause, short.remedy)
+	}
+	return n
 }
 
 // untestedTieNotes warns of a tie that the excluded effects could break.

@@ -170,7 +170,7 @@ func TestTheOnlyPolicyWithQuotasStillMeetsItsPackedRow(t *testing.T) {
 	withoutQuotas := replayedRow("b", 10)
 	withoutQuotas.Runs[0].Setup.Ignores = []string{"queue quotas"}
 	f := rankRows(packedAt(replayedRow("a", 100), 50), withoutQuotas)
-	if got := Brief(f).Table.Recommended; f.Outcome != Single || !slices.Equal(got, []int{1}) {
+	if got := Brief(f).Table.Grid().Recommended; f.Outcome != Single || !slices.Equal(got, []int{1}) {
 		t.Errorf("outcome = %s, recommended rows = %v; want single, and the packed row 1", f.Outcome, got)
 	}
 }

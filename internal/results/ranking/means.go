@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -135,11 +136,14 @@ func (rows WaitReplays) Mark(replays int) string {
 	return ""
 }
 
-// Legend explains the means and the marks. It is nil if each row ran once.
-func (rows WaitReplays) Legend() []string { return rows.LegendOf("The simulated times") }
-
-// PlainLegend returns the Legend of rows that all have some replays, which explains no mark. A brief does without it.
-func (rows WaitReplays) PlainLegend() []string { return WaitReplays{rows.most()}.Legend() }
+// Legend explains the means and the marks. It is nil if each row ran once, and a detail if no row has a mark.
+func (rows WaitReplays) Legend() []answer.Sentence {
+	legend := rows.LegendOf("The simulated times")
+	if slices.Contains(rows, 1) {
+		return answer.Plain(legend...)
+	}
+	return answer.Details(legend...)
+}
 
 // LegendOf is Legend with another subject.
 func (rows WaitReplays) LegendOf(subject string) []string {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -22,8 +23,8 @@ func TestAFigureIsTheMeanOfTheReplays(t *testing.T) {
 	table, legend := BriefTable([]string{""}, []Row{namedRow(today), namedRow(withRequeues("other", 7))})
 
 	const want = "Figures are means of 3 replays († one replay)."
-	if !slices.Contains(table.Rows[0], "4") || table.Rows[1][0] != "other†" || !slices.Contains(legend, want) {
-		t.Errorf("%q\n%q", table.Rows, legend)
+	if !slices.Contains(table.Rows[0].Cells, "4") || table.Rows[1].Marks != "†" || !slices.Contains(answer.Texts(legend), want) {
+		t.Errorf("%v\n%v", table.Rows, legend)
 	}
 	if got := Ranges(namedRow(today)); !strings.HasSuffix(got, "1 to 9 requeues") {
 		t.Errorf("ranges = %q", got)
@@ -50,25 +51,11 @@ func TestFiguresThatLaterReplaysLackAreThoseOfTheFirst(t *testing.T) {
 
 func TestARowWithFewerReplaysIsMarked(t *testing.T) {
 	all := []*Candidate{withRequeues("today", 1, 2, 3), withRequeues("rival", 1, 2), withRequeues("what-if", 1)}
-	labels := lists.Map(all, func(c *Candidate) string { return Marked(c.Name, c, all) })
+	labels := lists.Map(all, func(c *Candidate) string { return c.Name + MarksOf(c, all) })
 	if want := []string{"today", "rival‡", "what-if†"}; !slices.Equal(labels, want) {
 		t.Errorf("labels = %q, want %q", labels, want)
 	}
 	if got, want := MeansLegend(all), "Figures are means of 3 replays († one replay, ‡ 2 replays)."; got != want {
 		t.Errorf("legend = %q, want %q", got, want)
-	}
-}
-
-func TestTheRankingCountsTheReplaysIfARivalHasFewer(t *testing.T) {
-	measured := func(name string, counts ...float64) *Candidate {
-		c := withRequeues(name, counts...)
-		c.Runs[0].Metrics = c.Runs[0].Metrics.With(metrics.Values{{Name: "work.jobs", Number: 1}})
-		return c
-	}
-	for want, rival := range map[bool]*Candidate{true: measured("rival", 1, 2), false: measured("rival", 1, 2, 3)} {
-		finding := &Finding{Outcome: Unranked, all: []*Candidate{measured("today", 1, 2, 3), rival}}
-		if header := finding.grid(Style{}).Header; slices.Contains(header, "replays") != want {
-			t.Errorf("header = %q, want a column of replays: %v", header, want)
-		}
 	}
 }

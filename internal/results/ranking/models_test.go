@@ -75,7 +75,7 @@ func TestFasterGPUsCountInTheRanking(t *testing.T) {
 	} {
 		f := Rank([]Candidate{model("slow", 1, 0, 100), c.fast})
 		quotesSpeed := strings.Contains(strings.Join(answer.Texts(Brief(f).Sentences), " "), CompletionColumn.Heading)
-		if header := Brief(f).Table.Header; slices.Contains(header, CompletionColumn.Heading) != quotesSpeed {
+		if header := Brief(f).Table.Grid().Header; slices.Contains(header, CompletionColumn.Heading) != quotesSpeed {
 			t.Errorf("%s: columns = %q, want that of the completion: %v", name, header, quotesSpeed)
 		}
 		if f.Outcome != c.outcome || !strings.Contains(f.Sentences[0], c.says) {

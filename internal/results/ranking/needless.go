@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -15,7 +14,7 @@ import (
 // NeedlessIn returns what the reader of a table with some rows does not need. It spares the figures that the user has asked
 // for, or that a sentence quotes.
 func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
-	needless := answer.Omission{Words: PlainMeans(rows)}
+	var needless answer.Omission
 	comparesPolicies := len(lists.GroupBy(rows, (*Candidate).Label)) > 1
 	if len(rows) == 0 || comparesPolicies {
 		return needless
@@ -24,19 +23,17 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 	// 1. A figure that the input rules out only matters to somebody who chooses a policy by it.
 	var figures []*Figure
 	for _, f := range Figures() {
-		why, isRuledOut := f.RuledOut(rows)
+		_, isRuledOut := f.RuledOut(rows)
 		if isRuledOut && !slices.Contains(wanted, f) {
 			figures = append(figures, f)
-			needless.Words = append(needless.Words, dashSentence(why))
 		}
 	}
 
 	// 2. A batch scheduler has no pods, so it holds no GPUs for them, and requeues only the jobs that something interrupts.
 	if rows[0].isBatch() {
-		needless.Words = append(needless.Words, wholeNodePods)
+		needless.Codes = append(needless.Codes, onWholeNodePods)
 		if !slices.Contains(wanted, Idle) && !slices.Contains(wanted, Held) {
 			figures = append(figures, Held, Idle)
-			needless.Words = append(needless.Words, IdleLegend)
 		}
 		hasRequeues := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Amount(metrics.Requeues) > 0 })
 		if !hasRequeues && !slices.Contains(wanted, Requeues) {
@@ -48,30 +45,15 @@ func NeedlessIn(rows []*Candidate, wanted ...*Figure) answer.Omission {
 
 	// 3. Whether the site packs already only matters beside a row that packs, as placement by topology does too.
 	if !slices.ContainsFunc(rows, (*Candidate).packs) {
-		needless.Findings = []notice.Code{notice.MayPack}
+		needless.Codes = append(needless.Codes, notice.MayPack)
 	}
 	return needless
 }
 
-// AdvisesPacking reports whether one of some notes tells the reader to try packing.
+// AdvisesPacking reports whether one of some notes tells the reader to try packing. A brief then says that pods may be packed already.
 func AdvisesPacking(notes notice.List) bool { return notes.Has(packing) }
 
-// KeepPackingDoubt lets a brief say that pods may be packed already. Advice to pack needs that, and so does a purchase, since
-// spread pods overstate the need for hardware.
-func KeepPackingDoubt(needless *answer.Omission) {
-	isOnPacking := func(code notice.Code) bool { return code == notice.MayPack }
-	needless.Findings = slices.DeleteFunc(needless.Findings, isOnPacking)
-}
-
 func (c *Candidate) isBatch() bool { return c.Label() == "backfill" || c.Label() == "slurm" }
-
-// PlainMeans returns the MeansLegend of some rows if it only counts their replays, and otherwise nil.
-func PlainMeans(rows []*Candidate) []string {
-	if len(rows) == 0 || len(rows[0].Runs) > 1 || marksLegend(rows) != "" {
-		return nil
-	}
-	return []string{allAreMeans + text.Count(rows[0].replaysRun(), "replay") + "."}
-}
 
 // ownRows returns the rows that have the scheduler of the first step, with or without changes.
 func (s *Steps) ownRows() []*Candidate {
@@ -86,22 +68,25 @@ func (s *Steps) speaksForWhatIf() bool {
 
 // omitFromBrief leaves out the schedulers that the site does not run, unless a sentence speaks for one of them.
 func (s *Steps) omitFromBrief(b *answer.Brief) {
-	b.Needless = NeedlessIn(s.Rows())
+	b.MakeDetails(NeedlessIn(s.Rows()))
 	if len(s.whatIfs()) == 0 || s.speaksForWhatIf() {
 		return
 	}
 
 	own := s.ownRows()
 	omitted := NeedlessIn(own)
-	omitted.Words = append(omitted.Words, s.FasterScheduler())
-	if PlainMeans(own) != nil { // only the omitted rows can have marks
-		omitted.Words = append(omitted.Words, MeansLegend(s.Rows()))
+	omitted.Codes = append(omitted.Codes, onFasterScheduler)
+	if hasPlainMeans(own) { // only the omitted rows can have marks
+		omitted.Codes = append(omitted.Codes, onMeans)
 	}
 
-	ofOwn := slices.Concat(QuotaLegend(own), s.Assumed(s.All))
-	for _, words := range slices.Concat(QuotaLegend(s.Rows()), b.Assumed) {
-		if !slices.Contains(ofOwn, words) {
-			omitted.Words = append(omitted.Words, words)
+	if !slices.Equal(QuotaLegend(own), QuotaLegend(s.Rows())) {
+		omitted.Codes = append(omitted.Codes, onLooserRules)
+	}
+	ofOwn := s.Assumed(s.All)
+	for _, clause := range s.Assumed(s.withAssumptions()) {
+		if !slices.Contains(ofOwn, clause) && clause.Code != "" {
+			omitted.Codes = append(omitted.Codes, clause.Code)
 		}
 	}
 
@@ -110,10 +95,10 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 		omitted.Columns = append(omitted.Columns, answer.UndoneColumn)
 	}
 	if !slices.ContainsFunc(own, (*Candidate).hasUncountedPreemptions) {
-		omitted.Words = append(omitted.Words, PreemptionsLegend(s.Rows())...)
+		omitted.Codes = append(omitted.Codes, onPreemptions)
 	}
 	if s.topologyNeedsCohort(own) == "" {
-		omitted.Findings = append(omitted.Findings, needsCohort)
+		omitted.Codes = append(omitted.Codes, needsCohort)
 	}
 
 	omitted.Policies = lists.Map(own, (*Candidate).Label)

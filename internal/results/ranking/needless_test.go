@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -23,7 +24,7 @@ func TestABatchSiteNeedsNoColumnsOnPods(t *testing.T) {
 		"Kueue":         {[]*Candidate{row("gang", 0)}, nil, nil},
 		"compared":      {[]*Candidate{row("backfill", 0), row("gang", 0)}, nil, nil},
 	} {
-		want := lists.Map(c.want, func(f *Figure) string { return f.Heading })
+		want := lists.Map(c.want, func(f *Figure) answer.ColumnID { return f.ID })
 		if got := NeedlessIn(c.rows, c.wanted...).Columns; !slices.Equal(got, want) {
 			t.Errorf("%s: needless columns = %q, want %q", name, got, want)
 		}
@@ -31,10 +32,10 @@ func TestABatchSiteNeedsNoColumnsOnPods(t *testing.T) {
 }
 
 func TestOtherSchedulersStayInABriefOnlyIfAMoveIsAdvised(t *testing.T) {
-	for minutes, want := range map[float64]string{20: WhatIfHeading, 600: ""} {
+	for minutes, want := range map[float64]bool{20: true, 600: false} {
 		b := Brief(besideKubernetes(fromToday("backfill", metrics.DefaultStep, minutes)))
-		if got := b.OtherSchedulers.FromRow; got != want {
-			t.Errorf("at %g minutes today: rows are omitted from %q, want %q", minutes, got, want)
+		if got := b.OtherSchedulers != nil; got != want {
+			t.Errorf("at %g minutes today: rows are omitted = %t, want %t", minutes, got, want)
 		}
 	}
 }
@@ -43,7 +44,7 @@ func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
 	today := fromToday("backfill", metrics.DefaultStep, 20)
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 300, JobDelaySeconds: 300}
 	b := Brief(besideKubernetes(today))
-	if b.Table.Rows[1][1] != tableprint.Rounded(300) {
+	if b.Table.Grid().Rows[1][1] != tableprint.Rounded(300) {
 		t.Errorf("rows = %q, want the larger cluster under today's", b.Table.Rows)
 	}
 }

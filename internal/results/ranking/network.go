@@ -9,14 +9,24 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 const crossZoneGangs notice.Code = "cross-zone-gangs"
 
+// The codes of the clauses and statements that a brief may leave out.
+const (
+	onWholeNodePods   notice.Code = "on-whole-node-pods"
+	onOperator        notice.Code = "on-operator"
+	onPoolFlavors     notice.Code = "on-pool-flavors"
+	onGrowingQuotas   notice.Code = "on-growing-quotas"
+	onFasterScheduler notice.Code = "on-faster-scheduler"
+)
+
 // AssumedOfLog names the guesses about a log's hardware, and those about its traffic and jobs on which a comparison of several
 // policies rests. The steps have their own clauses.
-func AssumedOfLog(rows []*Candidate) (clauses []string) {
+func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 	for _, row := range rows {
 		clauses = append(clauses, guessedHardware(row.setup().Guesses)...)
 	}
@@ -27,7 +37,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
-		clauses = append(clauses, uplinksClause(ratios[0]), modelsBySize)
+		clauses = append(clauses, uplinksClause(ratios[0]), answer.Sentence{Text: modelsBySize})
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
@@ -35,8 +45,8 @@ func AssumedOfLog(rows []*Candidate) (clauses []string) {
 	return lists.Distinct(clauses)
 }
 
-func uplinksClause(oversubscription float64) string {
-	return "the racks have " + ratioText(oversubscription) + " uplinks"
+func uplinksClause(oversubscription float64) answer.Sentence {
+	return answer.Sentence{Text: "the racks have " + ratioText(oversubscription) + " uplinks"}
 }
 
 // paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1.
@@ -63,51 +73,53 @@ func ExplainGuesses(clauses []string) (legend []string) {
 }
 
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
-func guessedJobs(guesses *metrics.Guesses) (clauses []string) {
+func guessedJobs(guesses *metrics.Guesses) (clauses []answer.Sentence) {
 	if guesses == nil {
 		return nil
 	}
 	if guesses.WholeNodePods {
-		clauses = append(clauses, wholeNodePods)
+		clauses = append(clauses, answer.Sentence{Text: wholeNodePods, Code: onWholeNodePods})
 	}
 	if guesses.WarmStart {
-		clauses = append(clauses, "guessed earlier jobs give a warm start")
+		clauses = append(clauses, answer.Sentence{Text: "guessed earlier jobs give a warm start"})
 	}
 	return clauses
 }
 
 // guessedHardware has a clause for each guess about the GPUs and their links that the nodes do not bear out. It accepts nil.
-func guessedHardware(guesses *metrics.Guesses) (clauses []string) {
+func guessedHardware(guesses *metrics.Guesses) (clauses []answer.Sentence) {
 	if guesses == nil {
 		return nil
 	}
 	if guesses.NVLinkHosts > 0 {
-		clauses = append(clauses, fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts))
+		clauses = append(clauses, answer.Sentence{Text: fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts)})
 	}
 	if foreign := guesses.ForeignFabric; foreign != nil {
 		const bitsPerByte = 8
-		clauses = append(clauses, fmt.Sprintf("the %s nodes have the NVLink and the %g Gb/s NICs of %s (name your network with --set fabric=NAME)",
-			text.OneLine(foreign.GPU), foreign.NICGBps*bitsPerByte, foreign.Profile))
+		clause := fmt.Sprintf("the %s nodes have the NVLink and the %g Gb/s NICs of %s",
+			text.OneLine(foreign.GPU), foreign.NICGBps*bitsPerByte, foreign.Profile)
+		clauses = append(clauses, answer.Sentence{Text: clause, Hint: " (name your network with --set fabric=NAME)"})
 	}
 	if guesses.ComputeOn != "" {
-		clauses = append(clauses, "the GPUs are "+strings.ToUpper(guesses.ComputeOn)+"s, as in the fabric")
+		clauses = append(clauses, answer.Sentence{Text: "the GPUs are " + strings.ToUpper(guesses.ComputeOn) + "s, as in the fabric"})
 	}
 	if unknown := guesses.UnknownGPUs; unknown != nil {
-		clauses = append(clauses, fmt.Sprintf("jobs compute as on the %s, since the speed of the %s is not known",
-			text.List(lists.Map(unknown.ComputedOn, strings.ToUpper)), text.OneLine(Few(unknown.Names))))
+		clause := fmt.Sprintf("jobs compute as on the %s, since the speed of the %s is not known",
+			text.List(lists.Map(unknown.ComputedOn, strings.ToUpper)), text.OneLine(Few(unknown.Names)))
+		clauses = append(clauses, answer.Sentence{Text: clause})
 	}
 	return clauses
 }
 
 // guessedFacts has a clause for each guess about a log's jobs and hardware that can decide the steps. It
 // takes the setup of a step.
-func guessedFacts(setup *metrics.Setup) (clauses []string) {
+func guessedFacts(setup *metrics.Setup) (clauses []answer.Sentence) {
 	guesses := cmp.Or(setup.Guesses, &metrics.Guesses{})
 
 	clauses = slices.Concat(guessedHardware(guesses), guessedJobs(guesses))
 	networkCanSlow := setup.Step.Oversubscription > 0 || guesses.NVLinkHosts > 0
 	if setup.GuessedModels && guesses.LanguageModels && networkCanSlow {
-		clauses = append(clauses, "jobs train language models")
+		clauses = append(clauses, answer.Sentence{Text: "jobs train language models"})
 	}
 	return clauses
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -21,7 +22,7 @@ func TestOnlyGuessedFactsAreNamed(t *testing.T) {
 		{&metrics.Guesses{NVLinkHosts: 18, LanguageModels: true}, 0, "NVLink joins 18 nodes; jobs train language models"},
 	} {
 		setup := &metrics.Setup{GuessedModels: true, Guesses: c.guesses, Step: &metrics.Step{Oversubscription: c.ratio}}
-		if got := strings.Join(guessedFacts(setup), "; "); got != c.want {
+		if got := strings.Join(answer.Texts(guessedFacts(setup)), "; "); got != c.want {
 			t.Errorf("%+v: got %q, want %q", c.guesses, got, c.want)
 		}
 	}
@@ -94,7 +95,7 @@ func TestFullUplinksAreAnAssumptionIfACapSlowsJobs(t *testing.T) {
 }
 
 func TestOnlyTheGuessesThatAnAnswerNamesAreExplained(t *testing.T) {
-	for want, clauses := range [][]string{{uplinksClause(4)}, {wholeNodePods}, {modelsBySize, wholeNodePods}} {
+	for want, clauses := range [][]string{{uplinksClause(4).Text}, {wholeNodePods}, {modelsBySize, wholeNodePods}} {
 		if got := ExplainGuesses(clauses); len(got) != want {
 			t.Errorf("%q: legend = %q, want %d entries", clauses, got, want)
 		}

@@ -65,7 +65,7 @@ func TestThePackedRunsOfOnePolicyAreNoRows(t *testing.T) {
 func TestOnlyTheAdvisedRowIsBold(t *testing.T) {
 	for minutes, want := range map[float64][]int{5: {2}, 20: {0}, 40: {0}} {
 		f := rankRows(replayedRow("a", 20), packedAt(replayedRow("b", 50), minutes), replayedRow("c", 90))
-		if got := Brief(f).Table.Recommended; !slices.Equal(got, want) {
+		if got := Brief(f).Table.Grid().Recommended; !slices.Equal(got, want) {
 			t.Errorf("%g minutes with packing: bold rows = %v, want %v", minutes, got, want)
 		}
 	}
@@ -73,7 +73,7 @@ func TestOnlyTheAdvisedRowIsBold(t *testing.T) {
 
 func TestAllRowsOfATieAreBold(t *testing.T) {
 	f := rankRows(replayedRow("a", 20), replayedRow("b", 20))
-	if got, want := Brief(f).Table.Recommended, []int{0, 1}; !slices.Equal(got, want) {
+	if got, want := Brief(f).Table.Grid().Recommended, []int{0, 1}; !slices.Equal(got, want) {
 		t.Errorf("bold rows = %v, want %v", got, want)
 	}
 }

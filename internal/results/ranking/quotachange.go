@@ -4,18 +4,18 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // This file says what other sizes of a cluster do to its quotas.
 
 // WithoutGrowingQuotas drops the clause that only repeats the premise QuotasGrow, for an answer that has that.
-func WithoutGrowingQuotas(assumed []string) []string {
-	repeated := QuotaClause(&hardware.QuotaChange{Grow: true})[0]
-	return lists.Filter(assumed, func(clause string) bool { return clause != repeated })
+func WithoutGrowingQuotas(assumed []answer.Sentence) []answer.Sentence {
+	return lists.Filter(assumed, func(clause answer.Sentence) bool { return clause.Code != onGrowingQuotas })
 }
 
 // QuotaClause words the changes of some sizes for the line Assumed. It is nil if all of them are.
-func QuotaClause(changes ...*hardware.QuotaChange) []string {
+func QuotaClause(changes ...*hardware.QuotaChange) []answer.Sentence {
 	changes = lists.Filter(changes, func(c *hardware.QuotaChange) bool { return c != nil })
 	if len(changes) == 0 {
 		return nil
@@ -24,7 +24,7 @@ func QuotaClause(changes ...*hardware.QuotaChange) []string {
 	var all hardware.QuotaChange
 	for _, c := range changes {
 		if c.ForPools != "" {
-			return []string{"the quotas count the largest pool in every row, even while nothing is rented (" + c.ForPools + ")"}
+			return answer.Plain("the quotas count the largest pool in every row, even while nothing is rented (" + c.ForPools + ")")
 		}
 		all.Grow = all.Grow || c.Grow
 		all.Shrink = all.Shrink || c.Shrink
@@ -51,10 +51,13 @@ func QuotaClause(changes ...*hardware.QuotaChange) []string {
 	case all.Stay:
 		clause += ", and stay on fewer nodes"
 	}
-	return []string{clause}
+	if onlyGrow := all == (hardware.QuotaChange{Grow: true}); onlyGrow {
+		return answer.Coded(onGrowingQuotas, clause)
+	}
+	return answer.Plain(clause)
 }
 
 // AssumedQuotas is the QuotaClause of some rows.
-func AssumedQuotas(rows []*Candidate) []string {
+func AssumedQuotas(rows []*Candidate) []answer.Sentence {
 	return QuotaClause(lists.Map(rows, func(c *Candidate) *hardware.QuotaChange { return c.setup().QuotaChange })...)
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/model/hardware"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -21,7 +22,7 @@ func TestOtherSizesSayWhatBecomesOfTheQuotas(t *testing.T) {
 		"more and fewer": {changes: []*hardware.QuotaChange{{Grow: true}, {Stay: true}}, grow: true, stay: true},
 		"hard and soft":  {changes: []*hardware.QuotaChange{{Shrink: true, Stay: true}}, shrink: true, stay: true},
 	} {
-		clause := strings.Join(QuotaClause(c.changes...), "")
+		clause := strings.Join(answer.Texts(QuotaClause(c.changes...)), "")
 		says := func(verb string) bool { return strings.Contains(clause, verb) }
 		if says("grow") != c.grow || says("shrink") != c.shrink || says("stay") != c.stay {
 			t.Errorf("%s: clause = %q", name, clause)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -15,7 +16,7 @@ func TestOnlyARowThatIgnoresTheQuotasIsMarked(t *testing.T) {
 
 	var got []string
 	for _, c := range all {
-		got = append(got, Marked("", c, all), MarkedInChart("", c, all))
+		got = append(got, MarksOf(c, all), MarkedInChart("", c, all))
 	}
 	if want := []string{"", "", noQuotasMark, noQuotasWords}; !slices.Equal(got, want) {
 		t.Errorf("marks = %q, want %q", got, want)
@@ -46,9 +47,9 @@ func TestAComparisonNamesKueuesLackOfFlavors(t *testing.T) {
 		steps := NewSteps([]*Candidate{{Runs: []*metrics.Run{&today}}, {Runs: []*metrics.Run{&kueue}}}, nil)
 		ranked := Rank(ByPolicy([]metrics.Run{rowOf("backfill", "", "", 50), kueue}))
 
-		for _, assumed := range [][]string{AssumedIn(steps.withAssumptions(), ""), Brief(ranked).Assumed} {
+		for _, assumed := range [][]answer.Sentence{AssumedIn(steps.withAssumptions(), ""), Brief(ranked).Assumed} {
 			if slices.Contains(assumed, NoPoolFlavors) != lacksFlavors {
-				t.Errorf("lacks flavors = %t, but assumed = %q", lacksFlavors, assumed)
+				t.Errorf("lacks flavors = %t, but assumed = %v", lacksFlavors, assumed)
 			}
 		}
 	}
@@ -77,7 +78,7 @@ func TestNoRowWinsByALimitThatItDrops(t *testing.T) {
 		f := Rank(ByPolicy([]metrics.Run{fast, slow}))
 
 		aside := SetAside(Ordered(f))
-		isMarked := len(aside) == 1 && aside[0].Label() == "gang" && Marked("", aside[0], Ordered(f)) == noQuotasMark
+		isMarked := len(aside) == 1 && aside[0].Label() == "gang" && MarksOf(aside[0], Ordered(f)) == noQuotasMark
 		if slices.Contains(f.Best, "gang") == c.isSetAside || isMarked != c.isSetAside {
 			t.Errorf("%+v: best = %q, set aside and marked = %t", c, f.Best, isMarked)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -65,7 +66,7 @@ func (c *Candidate) key() string { return cmp.Or(c.givenName, c.Name) }
 func keys(candidates []*Candidate) []string { return lists.Map(candidates, (*Candidate).key) }
 
 // NamesLegend tells a user who has typed some labels which row is which. It is nil if the names show that.
-func NamesLegend(labels []string) []string {
+func NamesLegend(labels []string) []answer.Sentence {
 	var clauses []string
 	for _, label := range lists.Distinct(labels) {
 		if name := SchedulerOf(label); !strings.EqualFold(name, label) && !slices.Contains(labels, name) {
@@ -75,10 +76,10 @@ func NamesLegend(labels []string) []string {
 	if clauses == nil {
 		return nil
 	}
-	return []string{strings.Join(clauses, ", ") + "."}
+	return answer.Coded(answer.TypedNames, strings.Join(clauses, ", ")+".")
 }
 
 // NamesLegendOf is NamesLegend for the candidates that AsSchedulers has renamed.
-func NamesLegendOf(all []*Candidate) []string {
+func NamesLegendOf(all []*Candidate) []answer.Sentence {
 	return NamesLegend(keys(lists.Filter(all, func(c *Candidate) bool { return c.givenName != "" })))
 }

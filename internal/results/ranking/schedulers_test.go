@@ -10,7 +10,7 @@ import (
 func TestABriefNamesTheSchedulerAndScriptsGetTheLabel(t *testing.T) {
 	for other, want := range map[string]string{"per-pod": "Kueue", "Kueue": "gang"} {
 		f := Rank(ByPolicy([]metrics.Run{rowOf(other, "", "", 50), rowOf("gang", "", "", 20)}))
-		if got := Brief(f).Table.Rows[0][0]; got != want {
+		if got := Brief(f).Table.Grid().Rows[0][0]; got != want {
 			t.Errorf("beside %s, gang has the row %q, want %q", other, got, want)
 		}
 		if got := []string{f.Best[0], f.Beaten[0]}; !slices.Equal(got, []string{"gang", other}) {

@@ -13,22 +13,22 @@ import (
 )
 
 // SubjectOf says what the candidates of a finding simulated.
-func SubjectOf(f *Finding, medium answer.Medium) string {
+func SubjectOf(f *Finding) (subject, inTerminal string) {
 	if f.steps != nil {
-		return f.steps.Subject(f.steps.All, medium)
+		return f.steps.Subject(f.steps.All)
 	}
 	all, scheduler := Candidates(f), ""
 	if len(all) == 1 {
 		scheduler = SchedulerOf(all[0].Name)
 	}
-	return Subject(all, scheduler, medium)
+	return Subject(all, scheduler)
 }
 
 // Subject says what some candidates simulated: the log, its jobs and its period, the cluster, and a scheduler unless
 // that is "". On a screen, the first date of the log gives way before the sentence takes a second line.
-func Subject(candidates []*Candidate, scheduler string, medium answer.Medium) string {
+func Subject(candidates []*Candidate, scheduler string) (subject, inTerminal string) {
 	if len(candidates) == 0 {
-		return "Simulated nothing."
+		return "Simulated nothing.", "Simulated nothing."
 	}
 	jobs := cmp.Or(amounts(candidates, "work.jobs", whole), amounts(candidates, "jobs.submitted", whole), "the") + " jobs"
 	if jobs == "1 jobs" {
@@ -43,15 +43,16 @@ func Subject(candidates []*Candidate, scheduler string, medium answer.Medium) st
 	log := candidates[0].Runs[0].Log
 	if log == nil {
 		expected := lists.Map(candidates, func(c *Candidate) *demand.Expected { return c.setup().Expected })
-		return demand.MadeUp(expected...) + "Simulated " + jobs + phrase(" over ", period) + end
+		subject = demand.MadeUp(expected...) + "Simulated " + jobs + phrase(" over ", period) + end
+		return subject, subject
 	}
 	logs := lists.Map(candidates, func(c *Candidate) *metrics.Log { return c.Runs[0].Log })
 	start := log.Name + ": " + cmp.Or(metrics.JobsApart(logs...), jobs) + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
 	dated := start + phrase(" from ", log.From) + end
-	if medium == answer.Page || len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
-		return dated
+	if len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
+		return dated, dated
 	}
-	return start + end
+	return dated, start + end
 }
 
 // DrawnJobs precedes the Subject of a sweep with the demand of its made-up jobs, unless that has it. It may be "".

@@ -36,7 +36,7 @@ func TestATableCountsThePreemptionsThatRequeuesOmit(t *testing.T) {
 		c.Runs[0].Metrics = append(c.Runs[0].Metrics, metrics.Value{Name: metrics.Requeues, Number: requeues})
 		c.Runs[0].TierFigures = &metrics.TierFigures{Preemptions: 240}
 
-		_, legend := BriefMeasures([]Row{namedRow(c), namedRow(replayedRow("gang", 100))})
+		legend := PreemptionsLegend([]*Candidate{c, replayedRow("gang", 100)})
 		hasCount := strings.Contains(strings.Join(legend, " "), c.Name+" 240")
 		if hasCount != want {
 			t.Errorf("%g requeues: count = %v, want %v", requeues, hasCount, want)

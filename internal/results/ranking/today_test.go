@@ -68,9 +68,9 @@ func TestAWhatIfNeverLeads(t *testing.T) {
 	pinConclusion(t, "move-not-advised", f)
 	var labels []string
 	for _, row := range Brief(f).Table.Rows {
-		labels = append(labels, row[0])
+		labels = append(labels, row.Label())
 	}
-	if want := []string{"backfill", "+ topology", WhatIfHeading, "kube-scheduler", "Kueue", "Kueue with topology"}; !slices.Equal(labels, want) {
+	if want := []string{"backfill", "+ topology", "kube-scheduler", "Kueue", "Kueue with topology"}; !slices.Equal(labels, want) {
 		t.Errorf("got the rows %q, want %q", labels, want)
 	}
 
@@ -133,7 +133,7 @@ func TestKueueAfterKubeSchedulerIsNamedWithItsBorrowing(t *testing.T) {
 	today := fromToday("per-pod", metrics.DefaultStep, 50)
 	today.Setup.Step.HasQuotas = true
 	steps := besideKubernetes(today, fromToday("gang", metrics.GangStep, 10)).steps
-	if got := strings.Join(steps.Assumed(steps.All), "; "); !strings.Contains(got, "the queues borrow under Kueue") {
+	if got := strings.Join(answer.Texts(steps.Assumed(steps.All)), "; "); !strings.Contains(got, "the queues borrow under Kueue") {
 		t.Error(got)
 	}
 }
@@ -285,7 +285,7 @@ func TestIgnoringQuotasDoesNotWin(t *testing.T) {
 	gang, topology := rowOf("gang", "", "", 50), rowOf("gang-topology", "", "", 20)
 	for want, runs := range map[string][]metrics.Run{"gang": {perPod, gang}, "gang-topology": {perPod, gang, topology}} {
 		f := Rank(ByPolicy(runs))
-		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(f.grid(Style{}).Rows) != len(runs) {
+		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(Brief(f).Table.Rows) != len(runs) {
 			t.Errorf("the best are %v, and the beaten %v", f.Best, f.Beaten)
 		}
 		if !strings.Contains(f.Sentences[0], "kube-scheduler ignores the quotas, and so does not win.") {
@@ -317,7 +317,8 @@ func TestTheSubjectNamesTheLogAndItsPeriod(t *testing.T) {
 	} {
 		r := rowOf("gang", "", "", 1)
 		r.Log = &metrics.Log{Name: c.name, From: "2026-03-02", Seconds: 2 * 86400}
-		if got := SubjectOf(Rank(ByPolicy([]metrics.Run{r})), c.medium); got != c.want {
+		a := answer.Answer{Brief: Brief(Rank(ByPolicy([]metrics.Run{r})))}
+		if got := a.Screen(c.medium).Subject; got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}
@@ -351,5 +352,5 @@ func TestFairShareInPlaceMayGiveTheJobDelayOfAWhatIf(t *testing.T) {
 }
 
 func conclusionOf(f *Finding) []string {
-	return (&answer.Answer{Brief: Brief(f)}).Conclusion(answer.Text, nil)
+	return (&answer.Answer{Brief: Brief(f)}).Conclusion(nil)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -56,8 +57,7 @@ func TestTheOmittedRowsLeaveNoTraceInABrief(t *testing.T) {
 		t.Fatalf("what-ifs = %q, want %q", got, want)
 	}
 	omitted := Brief(f).OtherSchedulers
-	onPreemptions := PreemptionsLegend(StepsIn(f).Rows())[0]
-	if !slices.Contains(omitted.Columns, undoneHeading) || !slices.Contains(omitted.Words, onPreemptions) || !slices.Contains(omitted.Findings, needsCohort) {
+	if !slices.Contains(omitted.Columns, answer.UndoneColumn) || !slices.Contains(omitted.Codes, onPreemptions) || !slices.Contains(omitted.Codes, needsCohort) {
 		t.Errorf("the brief omits only %+v", omitted)
 	}
 }

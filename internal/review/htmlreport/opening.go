@@ -59,7 +59,6 @@ func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table.G
 
 // open gives the page its first screen.
 func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {
-	p.explainsIgnored = a.Brief.ExplainsIgnored
 	if p.timeline != nil {
 		p.timeline.qualifications = plots.Qualifications(a)
 	}

@@ -19,7 +19,8 @@ func TestThePageOfOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 	f := ranking.Rank([]ranking.Candidate{{Name: "backfill", Runs: []*metrics.Run{{}}}})
 
 	var p Page
-	if err := p.openRuns(f, notice.Findings{notice.Doubt(notice.OtherStart, startRange)}, nil); err != nil {
+	a := &answer.Answer{Brief: ranking.Brief(f), Findings: notice.Findings{notice.Doubt(notice.OtherStart, startRange)}}
+	if err := p.openRuns(f, a, nil); err != nil {
 		t.Fatal(err)
 	}
 	if o := p.Opening; !slices.Contains(o.Caveats, startRange) {
@@ -29,7 +30,7 @@ func TestThePageOfOnePolicyOpensWithTheRangeOfBothStarts(t *testing.T) {
 
 func TestANoteAppearsOnce(t *testing.T) {
 	notes := notice.List{notice.KindNotModelled.Note("a", "volumes"), notice.KindNotModelled.Note("b", "sidecars"), notice.Doubt("c", "the log is odd"), notice.Warning("d", "a lesser thing")}
-	a := &answer.Answer{Brief: &answer.Brief{Assumed: []string{"Kueue (name yours with --policy)"}}, Findings: notice.Findings(notes), Warnings: notes}
+	a := &answer.Answer{Brief: &answer.Brief{Assumed: []answer.Sentence{{Text: "Kueue", Hint: " (name yours with --policy)"}}}, Findings: notice.Findings(notes), Warnings: notes}
 
 	var p Page
 	var page strings.Builder

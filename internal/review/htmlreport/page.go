@@ -44,12 +44,11 @@ var (
 type Page struct {
 	Title, About string
 	Log          *metrics.Log // nil unless the jobs come from one
+	Notices      []string     // stand at the top
 	notes        notice.List
 	Opening      *opening // nil leaves the sections unfolded
-	// explainsIgnored is as in answer.Brief.
-	explainsIgnored func(policy string, s notice.Setting) bool
-	Sections        []*section
-	Timeline        *section // of a comparison, which follows its first table; any other is among the Sections
+	Sections     []*section
+	Timeline     *section // of a comparison, which follows its first table; any other is among the Sections
 
 	timeline *timeline
 	host     *section // of the timeline
@@ -104,21 +103,6 @@ func (p *Page) section(title answer.Topic) *section {
 
 func (s *section) say(sentences ...string) { s.Sentences = append(s.Sentences, sentences...) }
 
-// assume adds assumptions and warnings, with the notices among them at the top of the page.
-func (p *Page) assume(notes notice.List) {
-	p.notes.Add(notes...)
-	p.section(answer.Assumed).Items = p.notes.Ordinary().Strings()
-}
-
-// Notices returns the texts that stand at the top of the page.
-func (p *Page) Notices() []string {
-	notes := p.notes.Where(func(n notice.Note) bool { return !n.InHeadline() })
-	if p.explainsIgnored != nil {
-		notes = notes.WithoutIgnored(p.explainsIgnored)
-	}
-	return p.Opening.unstated(notes.Notices()).Strings()
-}
-
 // IsOfPlanOrSweep is false for runs, and for a single step of a plan.
 func (p *Page) IsOfPlanOrSweep() bool { return p.plan != nil || p.isOfSweep }
 
@@ -152,10 +136,7 @@ func (p *Page) Write(w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	p.dropRepeatedNotes()
-	if s := p.section(answer.Assumed); len(s.Items) == 0 && s.Tables == nil && s.Lines == nil {
-		s.Sentences = []string{"The results record no further assumption or warning."}
-	}
+	p.placeNotes()
 	if p.timeline != nil {
 		var rest bytes.Buffer
 		if err := t.Execute(&rest, p); err != nil {

@@ -65,7 +65,7 @@ func TestTheSavedPictureNamesAStepWithoutItsTable(t *testing.T) {
 
 func TestTheSavedPictureHasTheGuessesBehindItsHeadline(t *testing.T) {
 	p := &Page{timeline: &timeline{}}
-	if err := p.open(&answer.Answer{Brief: &answer.Brief{Assumed: []string{"7:1 uplinks"}}}); err != nil {
+	if err := p.open(&answer.Answer{Brief: &answer.Brief{Assumed: answer.Plain("7:1 uplinks")}}); err != nil {
 		t.Fatal(err)
 	}
 	if got := p.timeline.qualifications; !strings.Contains(got, "7:1 uplinks") {

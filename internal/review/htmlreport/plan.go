@@ -36,24 +36,15 @@ func Plan(p *plan.Plan) (*Page, error) {
 	if charts[0] == nil { // the headline is then about the waiting or the load
 		slices.Reverse(charts)
 	}
-	screen, err := openingOf(p.PageAnswer(), charts...)
+	screen, err := openingOf(p.Answer(), charts...)
 	if err != nil {
 		return nil, err
 	}
 	screen.summary = plots.PlanIdle(p)
 
-	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p), Notes: notice.Join(p.Assumptions, p.Warnings).Strings()}
-	v.Notes = slices.Concat(p.Reasons, p.MoreDemandFigure(), v.Notes)
-
-	// The opening has the short form of a finding, so the long one follows where it says more.
-	major := notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle))
-	if screen.Has(answer.Inference) {
-		major = major.Without(notice.ChangeInPlace)
-	}
-	inFull := lists.Map(major, notice.Note.Fact)
-	earlier := screen.said()
-	v.Trust = earlier.Add(append(inFull, trustOf(p, screen)...))
-	v.Notes = earlier.Add(v.Notes)
+	told := screen.Told()
+	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p), Trust: trustOf(p, screen, told)}
+	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(screen.answer.Notes()).Strings()...)
 
 	if p.HasPatches() {
 		for _, c := range p.Changes {
@@ -246,7 +237,14 @@ func unusedRows(points []*plan.Point) [][]string {
 }
 
 // trustOf lists the evidence for a plan and its limits. The appendix has the notes that do not fit.
-func trustOf(p *plan.Plan, screen *opening) (list []string) {
+func trustOf(p *plan.Plan, screen *opening, told *answer.Told) (list []string) {
+	// The opening has the short form of a finding, so the long one follows where it says more.
+	major := notice.List(p.Findings).Where(notice.Note.InHeadline).Without(notice.Code(p.Obstacle))
+	if screen.Has(answer.Inference) {
+		major = major.Without(notice.ChangeInPlace)
+	}
+	list = lists.Map(told.Notes(major), notice.Note.Fact)
+
 	if p.Today.Recorded != nil {
 		list = append(list, fmt.Sprintf("On today's cluster the %s was %s, and is %s in the first replay.",
 			metrics.Title(p.Metric), tableprint.RoundedWait(p.Today.Recorded), tableprint.RoundedWait(p.Today.Simulated)))
@@ -258,15 +256,16 @@ func trustOf(p *plan.Plan, screen *opening) (list []string) {
 		}
 		list = append(list, sentence+".")
 	}
-	list = append(list, p.HeadroomFigure()...)
-	list = slices.Concat(list, p.Caveats, p.Offers.Sources())
+	minor := screen.answer.OwnFindings().OfWeight(notice.MayChange).Without(notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
+	list = slices.Concat(list, told.Paragraphs(p.HeadroomFigure()), told.Notes(minor).Sentences(), told.Paragraphs(p.Offers.Sources()))
 	if p.Kind != answer.CannotTell {
 		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}
 	const shownNotices = 3
-	notices := screen.unstated(notice.Join(p.Assumptions, p.Warnings).Notices()).Strings()
+	notices := screen.Told().Notes(screen.answer.Notes().Notices())
+	list = append(list, told.Notes(notices[:min(len(notices), shownNotices)]).Strings()...)
 	if len(notices) > shownNotices {
-		notices = append(slices.Clone(notices[:shownNotices]), fmt.Sprintf("The appendix has %d more such notices.", len(notices)-shownNotices))
+		list = append(list, fmt.Sprintf("The appendix has %d more such notices.", len(notices)-shownNotices))
 	}
-	return append(list, notices...)
+	return list
 }

@@ -28,7 +28,7 @@ func Several(folders []string, pages []*Page) *Page {
 	}
 
 	for _, own := range pages {
-		p.assume(own.Opening.unstated(own.Opening.answer.Notes()))
+		p.assume(own.Opening.Told().Notes(own.Opening.answer.Notes()))
 	}
 	decisions.Lines, p.section(answer.Assumed).Lines = p.review.Decisions(), p.review.Grounds()
 	return p

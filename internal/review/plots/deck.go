@@ -56,7 +56,7 @@ func (r Result) slides() (pages []*figure.Chart, rest *answer.Answer, unshown []
 
 	rest = a.ForSlides()
 	if slices.ContainsFunc(slides, func(s Slide) bool { return s.Chart.isOfWeeklyDemand() }) {
-		rest.Brief.Demand = "" // which lists the same weeks
+		rest.Brief.Demand = answer.Sentence{} // which lists the same weeks
 	}
 	return pages, rest, unshown
 }

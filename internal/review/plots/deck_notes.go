@@ -22,14 +22,13 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
 
 	// 1. The table goes with the answer. Its terms stand at the foot of the page, so that they do not outweigh it.
-	table, terms := withoutEmptyColumns(withRowOfLog(screen.Table, a.Brief), parts.Terms)
+	table, terms := withoutEmptyColumns(withRowOfLog(screen.Table, a.Brief), a.Brief.Legend)
 	g := table.Grid()
 	t := &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, Bold: g.Recommended}
-	t.Legend = withFurtherTerms(lists.Filter(terms, func(term string) bool { return term != a.Brief.Target }), table, first)
+	t.Legend = withFurtherTerms(terms, table, first)
 
-	label, bounds, _ := strings.Cut(a.Brief.Target, ": ")
 	headline := lists.Map(parts.Headline, func(s answer.SlideSentence) string { return s.Text })
-	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notes(label, bounds), notes("Answer", headline...))
+	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notesOfTarget(a.Brief.Target), notes("Answer", headline...))
 
 	// 2. The other lines say what the answer rests on.
 	var grounds []figure.Note
@@ -134,6 +133,13 @@ func withFurtherTerms(terms []string, t answer.BriefTable, first *Chart) []strin
 	return lists.Distinct(all)
 }
 
+func notesOfTarget(t answer.Target) []figure.Note {
+	if t.Bounds == "" {
+		return nil
+	}
+	return notes(t.Label, t.Bounds+".")
+}
+
 // notes gives the label to the first of some paragraphs that is not "".
 func notes(label string, paragraphs ...string) (all []figure.Note) {
 	for _, paragraph := range paragraphs {
@@ -150,32 +156,34 @@ func namesP95Wait(c answer.Column) bool {
 	return strings.Contains(c.Heading, ranking.WaitColumn.Heading)
 }
 
+// ruledOutColumns says why a table lacks a side effect that the input rules out.
+var ruledOutColumns = map[answer.ColumnID]string{
+	answer.SlowdownColumn: "The table has no slowdown, since the simulated network slows no job.",
+	answer.RequeuesColumn: "The table has no requeues, since nothing in the simulation can requeue a job.",
+}
+
 // withoutEmptyColumns drops the columns of a table that have only dashes. It returns the terms that the rest needs, and then a
 // sentence for each side effect that the input rules out.
-func withoutEmptyColumns(t answer.BriefTable, terms []string) (answer.BriefTable, []string) {
+func withoutEmptyColumns(t answer.BriefTable, legend []answer.Sentence) (kept answer.BriefTable, terms []string) {
+	if len(t.Rows) == 0 {
+		return t, nil
+	}
 	hasFigure := func(c answer.Column) bool {
 		return slices.ContainsFunc(t.Rows, func(row answer.Row) bool {
-			return row.Kind != answer.RecordedRow && t.Cell(row, c.ID) != tableprint.None
+			cell := t.Cell(row, c.ID)
+			return cell != "" && cell != tableprint.None
 		})
 	}
-	kept := t.WithColumns(func(c answer.Column) bool { return hasFigure(c) || c.ID == answer.WaitColumn })
+	kept = t.WithColumns(hasFigure)
 
 	var ruledOut []string
-	isOnDashes := func(term string) bool { return strings.HasPrefix(term, tableprint.None+" ") }
-	isRuledOut := slices.ContainsFunc(terms, isOnDashes) // the figures of a stopped cell are only unknown
-	isDropped := func(id answer.ColumnID) bool { return isRuledOut && t.Has(id) && !kept.Has(id) }
-	if isDropped(answer.RequeuesColumn) {
-		ruledOut = append(ruledOut, "The table has no requeues, since nothing in the simulation can requeue a job.")
-	}
-	if isDropped(answer.SlowdownColumn) {
-		ruledOut = append(ruledOut, "The table has no slowdown, since the simulated network slows no job.")
-	}
-
-	if !kept.Has(answer.HeldColumn) {
-		terms = lists.Map(terms, func(term string) string { return strings.TrimSuffix(term, ranking.HeldLegend) })
-	}
-	if !slices.Contains(slices.Concat(kept.Grid().Rows...), tableprint.None) {
-		terms = slices.DeleteFunc(slices.Clone(terms), isOnDashes)
+	for _, entry := range legend {
+		switch {
+		case entry.Of == "" || kept.Has(entry.Of):
+			terms = append(terms, entry.Text)
+		case entry.Code == answer.RuledOut:
+			ruledOut = append(ruledOut, ruledOutColumns[entry.Of])
+		}
 	}
 	return kept, slices.Concat(terms, ruledOut)
 }

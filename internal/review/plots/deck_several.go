@@ -36,7 +36,7 @@ func (all Review) Deck(subject string) []*figure.Chart {
 func (all Review) Decisions() (lines []answer.Line) {
 	for _, r := range all {
 		screen, label := r.Answer.ForSlides().Screen(answer.Page), r.Folder
-		question := strings.TrimSpace(screen.Subject + " " + r.Answer.Brief.Target)
+		question := strings.TrimSpace(screen.Subject + " " + r.Answer.Brief.Target.String())
 		for _, sentence := range slices.Concat(screen.Stuck, screen.Headline) {
 			lines = append(lines, answer.Line{Label: label, Text: sentences(sentence)})
 			label = ""

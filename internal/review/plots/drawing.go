@@ -171,7 +171,7 @@ func definitionOf(r *sweep.Review, m *sweep.Measure) string {
 	case m.Metric != nil:
 		return r.MeaningOf(m.Metric)
 	case m.Figure == ranking.Idle:
-		return idleAlone
+		return ranking.IdleDefinition
 	case m.Title == sweep.WorkDelay.Title, m.Title == metrics.Title(metrics.JobDelay):
 		return ranking.DelayLegend
 	}

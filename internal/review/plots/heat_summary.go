@@ -2,7 +2,6 @@ package plots
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -17,15 +16,15 @@ const overloadMark = "*"
 func summaryHeat(r *sweep.Review, measures []*sweep.Measure, columns *sweep.Dimension) *Chart {
 	g := heatGridOf(r, r.SummaryLayout(columns))
 	g.marksOverload = true
-	caption := summaryCaption(r.Candidates(), false)
-	if !slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Figure == ranking.Idle }) {
-		caption = strings.TrimPrefix(caption, idleAlone)
+	caption := ruledOutCaption(r.Candidates())
+	if slices.ContainsFunc(measures, func(m *sweep.Measure) bool { return m.Figure == ranking.Idle }) {
+		caption = summaryCaption(r.Candidates(), false)
 	}
 
 	var c *Chart
 	if len(measures) == 1 {
 		c = g.alone(measures[0])
-		c.explain(strings.TrimPrefix(caption, idleAlone))
+		c.explain(ruledOutCaption(r.Candidates()))
 	} else {
 		c = g.sideBySide(measures, caption)
 	}

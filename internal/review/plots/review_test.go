@@ -45,7 +45,7 @@ func randomReview(random *rand.Rand, sizes int) (*sweep.Sweep, *sweep.Finding, e
 	if err != nil {
 		return nil, nil, err
 	}
-	f, err := s.Finding(cells, answer.Page)
+	f, err := s.Finding(cells)
 	return s, f, err
 }
 
@@ -62,13 +62,13 @@ func TestEachPlottedDelayIsThatOfTheTable(t *testing.T) {
 		}
 
 		table, _ := f.Review.WholeTable()
-		column := slices.Index(table.Header, sweep.WorkDelay.Heading)
 		for i, row := range table.Rows { // by policy, ratio and size
 			policy, ratio, size := i/(2*sizes), i/sizes%2, i%sizes
+			delay := table.Cell(row, answer.WorkDelayColumn)
 			inHeatMap := firstChartOf(f.Review).Panels[policy].Heat.Texts[ratio][size]
 			for _, got := range []string{inHeatMap, delayIn(curve.Chart.Panels[ratio], policy, size)} {
-				if got != row[column] || (got == "undone") != (policy == 0 && size == 0) {
-					t.Errorf("seed %d: %s is drawn as %s", seed, row, got)
+				if got != delay || (got == "undone") != (policy == 0 && size == 0) {
+					t.Errorf("seed %d: %s is drawn as %s", seed, delay, got)
 				}
 			}
 		}

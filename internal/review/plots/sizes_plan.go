@@ -43,7 +43,7 @@ func Plan(p *plan.Plan) *Chart {
 	if p.Nodes.AsIs != nil && p.After != nil {
 		s.markSizeWithoutChanges(p, *p.Nodes.AsIs)
 	}
-	if p.PageAnswer().Lead() == answer.DecisionLeads {
+	if p.Answer().Lead() == answer.DecisionLeads {
 		s.chooseDecided(p, decided)
 	}
 	if p.WhatIf != nil {

@@ -43,7 +43,7 @@ func searchChart(a *size.Answer, metric string) *Chart {
 		s.markNodes(answer.BaseLabel(a.IsWhatIf), today)
 	}
 
-	lead := a.Answer(answer.Page).Lead()
+	lead := a.Answer().Lead()
 	for i, style := range styles(lists.Map(a.Policies, func(f size.PolicyResult) string { return f.Policy })) {
 		f := &a.Policies[i]
 		c := sizeCurve{name: ranking.SchedulerOf(f.Policy), style: style, isBold: len(a.Policies) == 1}
@@ -157,7 +157,7 @@ func SearchTeams(a *size.Answer) *Chart {
 	f := &a.Policies[0]
 	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, f.TeamsToday)
 	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
-	if isOther && f.Obstacle == "" && a.Answer(answer.Page).Lead() == answer.DecisionLeads {
+	if isOther && f.Obstacle == "" && a.Answer().Lead() == answer.DecisionLeads {
 		rows = append(rows, teamsOn(size.NeededRow, "", decidedStyle, f.TeamsAfter)...)
 	}
 	return storedTeams(rows, a.Check, a.IsWhatIf)

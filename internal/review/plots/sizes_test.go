@@ -104,7 +104,7 @@ func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
 			t.Fatal(err)
 		}
 		c := Plan(p)
-		if p.After == nil || p.BeforeBuying != "" || p.IsWhole || p.PageAnswer().Lead() != answer.DecisionLeads {
+		if p.After == nil || p.BeforeBuying != "" || p.IsWhole || p.Answer().Lead() != answer.DecisionLeads {
 			continue
 		}
 		decided++
@@ -138,7 +138,7 @@ func TestASearchDrawsNoSizesIfTheLogCannotTell(t *testing.T) {
 
 func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	a := &answer.Answer{
-		Brief:    &answer.Brief{Subject: "A log.", Sentences: answer.NewStatement(nil, "buy 2", "it helps", "it costs").Sentences, Assumed: []string{"Kueue (name yours with --policy)", "an operator (8 times)"}},
+		Brief:    &answer.Brief{Subject: "A log.", Sentences: answer.NewStatement(nil, "buy 2", "it helps", "it costs").Sentences, Assumed: []answer.Sentence{{Text: "Kueue", Hint: " (name yours with --policy)"}, {Text: "an operator (8 times)"}}},
 		Findings: notice.Findings{notice.Doubt("major", "It may reverse; if so, give --packing."), notice.Warning("minor", "It may change.").Weighing(notice.MayChange)},
 	}
 	c := Slide{Chart: newChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()

@@ -27,8 +27,6 @@ const (
 // premises are the lesser findings that are assumptions too, or limit for whom a headline holds.
 var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, notice.NoRecord}
 
-var delayDefinition = answer.SentencesOf(ranking.DelayLegend)[0]
-
 // A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file needs more words.
 type Slide struct {
 	Chart   *Chart
@@ -153,8 +151,8 @@ func (s Slide) words() *slideWords {
 	// 5. Any room goes to the guesses and to the method. The guesses matter more where a decision rests on them, but nobody can
 	// read a chart without knowing its figure.
 	if showsHeadline {
-		if slices.Contains(c.method(), delayDefinition) {
-			w.offer(delayDefinition)
+		if slices.Contains(c.method(), ranking.DelayDefinition) {
+			w.offer(ranking.DelayDefinition)
 		}
 		w.addGuesses(ofAnswer.Guesses)
 	}

@@ -171,10 +171,10 @@ func TestASubtitleDoesNotRepeatTheMissThatItsHeadlineHas(t *testing.T) {
 
 func TestTheLastPageDropsOnlyAColumnWithoutFigures(t *testing.T) {
 	const none = tableprint.None
-	table := &figure.Table{Words: 1, Header: []string{"", "a", "b"}, Rows: [][]string{{"x", none, none}, {"y", none, "1"}}}
-	withoutEmptyColumns(table, nil)
-	if !slices.Equal(table.Header, []string{"", "b"}) || !slices.Equal(table.Rows[1], []string{"y", "1"}) {
-		t.Errorf("header = %q and rows = %q, want the column b", table.Header, table.Rows)
+	whole := tableprint.Grid{Words: 1, Header: []string{"", "a", "b"}, Rows: [][]string{{"x", none, none}, {"y", none, "1"}}}
+	table, _ := withoutEmptyColumns(answer.TableOf(whole), nil)
+	if table.Has("a") || !slices.Equal(table.Rows[1].Cells, []string{"1"}) {
+		t.Errorf("table = %v, want the column b", table)
 	}
 }
 
@@ -210,7 +210,7 @@ func TestALongLastPageIsDividedBetweenTheAnswerAndItsCaveats(t *testing.T) {
 	}
 
 	for i := range 9 {
-		a.Brief.Also = append(a.Brief.Also, sprint("Answer", i))
+		a.Brief.Also = append(a.Brief.Also, answer.Further(sprint("Answer", i))...)
 		a.Findings = append(a.Findings, notice.Note{Code: notice.Code(sprint(i)), Weight: notice.MayReverse, Text: sprint("Caveat", i)})
 	}
 	labels := lists.Map((Result{Answer: a, First: nil, Others: nil}).Deck(), func(page *figure.Chart) string { return page.Table.Notes[0].Label })
@@ -229,11 +229,11 @@ func TestTheLastPageSaysWhereTheMarkedCellsAre(t *testing.T) {
 func TestTheLastPageListsTheWeeksOnlyIfNoSlideDrawsThem(t *testing.T) {
 	for _, lacksSlide := range []bool{true, false} {
 		a, weeks := wordyAnswer(), chartWithData("Demand", onDemand)
-		a.Brief.Demand = "52, 41 GPUs"
+		a.Brief.Demand.Text = "52, 41 GPUs"
 		weeks.isOfLog, weeks.lacksFinding = true, lacksSlide
 
 		pages := Result{Answer: a, First: nil, Others: []*Chart{weeks}}.Deck()
-		if notes := sprint(pages[len(pages)-1].Table.Notes); strings.Contains(notes, a.Brief.Demand) != lacksSlide {
+		if notes := sprint(pages[len(pages)-1].Table.Notes); strings.Contains(notes, a.Brief.Demand.Text) != lacksSlide {
 			t.Errorf("lacksSlide = %t: the last page has %s", lacksSlide, notes)
 		}
 	}
@@ -252,7 +252,7 @@ func TestATermOfTheTableDoesNotPointToTheFirstPage(t *testing.T) {
 	first := chartWithData("Waits", onAnswer)
 	first.terms = []string{"One: a term."}
 
-	if got := withFurtherTerms(first.terms, &figure.Table{}, first); !slices.Equal(got, first.terms) {
+	if got := withFurtherTerms(first.terms, answer.BriefTable{}, first); !slices.Equal(got, first.terms) {
 		t.Errorf("terms = %q, want %q", got, first.terms)
 	}
 }
@@ -269,14 +269,11 @@ func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
 }
 
 func TestTheLastPageNamesTheSideEffectsThatTheInputRulesOut(t *testing.T) {
-	const none = tableprint.None
-	for term, want := range map[string]int{none + " No fabric slows a job.": 2, "Stopped: no figures.": 1} {
-		table := &figure.Table{Words: 1, Header: []string{"", ranking.Slowdown.Heading, ranking.Requeues.Heading}, Rows: [][]string{{"x", none, none}}}
-
-		terms := withoutEmptyColumns(table, []string{term})
-		if isKept := slices.Contains(terms, term); len(terms) != want || isKept != (want == 1) {
-			t.Errorf("with the term %q, the terms are %q, want %d", term, terms, want)
-		}
+	table := answer.BriefTable{Columns: []answer.Column{{ID: answer.SlowdownColumn}}, Rows: []answer.Row{{Cells: []string{tableprint.None}}}}
+	legend := []answer.Sentence{{Text: "Stopped."}, {Text: "No fabric.", Code: answer.RuledOut, Of: answer.SlowdownColumn}}
+	_, terms := withoutEmptyColumns(table, legend)
+	if want := []string{"Stopped.", ruledOutColumns[answer.SlowdownColumn]}; !slices.Equal(terms, want) {
+		t.Errorf("terms = %q, want %q", terms, want)
 	}
 }
 
@@ -306,9 +303,8 @@ func TestTheSharesOfTheCausesFollowTheTitleThatAsksForThem(t *testing.T) {
 
 func TestTheLastPageHasTheTargetInFullType(t *testing.T) {
 	a := wordyAnswer()
-	a.Brief.Table = tableprint.Grid{Header: []string{"", "nodes"}, Rows: [][]string{{"today", "4"}}, Words: 1}
-	a.Brief.Target = "Default target: p95 wait at most 30m."
-	a.Brief.Legend = []string{a.Brief.Target}
+	a.Brief.Table = answer.TableOf(tableprint.Grid{Header: []string{"", "nodes"}, Rows: [][]string{{"today", "4"}}, Words: 1})
+	a.Brief.Target = answer.Target{Label: answer.DefaultTarget, Bounds: "p95 wait at most 30m"}
 
 	table := lastPages(a, nil, nil)[0].Table
 	if want := (figure.Note{Label: "Default target", Text: "p95 wait at most 30m."}); table.Notes[0] != want || len(table.Legend) != 0 {
@@ -316,35 +312,40 @@ func TestTheLastPageHasTheTargetInFullType(t *testing.T) {
 	}
 }
 
+// marksOfLog says which of the rows Kueue and Slurm get the mark of the log's scheduler, in a table with some labels.
+func marksOfLog(b *answer.Brief, headings ...string) []bool {
+	table := answer.BriefTable{Headings: headings, Rows: []answer.Row{{Name: "Kueue"}, {Name: "Slurm"}}}
+	return lists.Map(withRowOfLog(table, b).Rows, func(row answer.Row) bool { return row.Marks != "" })
+}
+
 func TestTheLastPageMarksTheRowOfAGoodMatch(t *testing.T) {
-	for match, want := range map[string]string{"good": "[[Kueue (matches the log)] [Slurm]]", "fair": "[[Kueue] [Slurm]]"} {
-		table := &figure.Table{Words: 1, Rows: [][]string{{"Kueue"}, {"Slurm"}}}
-		markRowOfLog(table, &answer.Brief{Check: &metrics.LogCheck{Match: match, Scheduler: "Kueue"}})
-		wantText(t, "rows", sprint(table.Rows), want)
+	for match, want := range map[string][]bool{"good": {true, false}, "fair": {false, false}} {
+		if got := marksOfLog(&answer.Brief{Check: &metrics.LogCheck{Match: match, Scheduler: "Kueue"}}, ""); !slices.Equal(got, want) {
+			t.Errorf("with a %s match, the marks are %v, want %v", match, got, want)
+		}
 	}
 }
 
 func TestNoRowOfAnotherClusterOrDemandMatchesTheLog(t *testing.T) {
 	b := &answer.Brief{Check: &metrics.LogCheck{Match: "good", Scheduler: "Kueue"}}
-	table := &figure.Table{Words: 2, Rows: [][]string{{"Kueue", "2×"}}}
-	markRowOfLog(table, b)
-	wantText(t, "rows of a sweep", sprint(table.Rows), "[[Kueue 2×]]")
-
+	if slices.Contains(marksOfLog(b, "", "demand"), true) {
+		t.Error("a row of a sweep matches the log")
+	}
 	b.WhatIf.Changes = []string{"twice the demand"}
-	table = &figure.Table{Words: 1, Rows: [][]string{{"Kueue"}}}
-	markRowOfLog(table, b)
-	wantText(t, "rows of a what-if", sprint(table.Rows), "[[Kueue]]")
+	if slices.Contains(marksOfLog(b, ""), true) {
+		t.Error("a row of a what-if matches the log")
+	}
 }
 
 func TestThePageWithTheAssumptionsExplainsThem(t *testing.T) {
 	for wantPages, caveats := range map[int]int{1: 0, 2: 12} {
-		a := &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of("Pack."), Assumed: []string{"pods fill whole nodes"}}}
+		a := &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of("Pack."), Assumed: answer.Plain("pods fill whole nodes")}}
 		for i := range caveats {
 			a.Findings = append(a.Findings, notice.Doubt(notice.Code(sprint(i)), "Caveat %d%s.", i, strings.Repeat(" and more", 14)))
 		}
 
 		pages := lastPages(a, nil, nil)
-		got, want := pages[len(pages)-1].Table.Legend, ranking.ExplainGuesses(a.Brief.Assumed)
+		got, want := pages[len(pages)-1].Table.Legend, ranking.ExplainGuesses(answer.Texts(a.Brief.Assumed))
 		if len(pages) != wantPages || !slices.Equal(got, want) {
 			t.Errorf("the last of %d pages has the legend %q, want %q on the last of %d", len(pages), got, want, wantPages)
 		}
@@ -353,7 +354,7 @@ func TestThePageWithTheAssumptionsExplainsThem(t *testing.T) {
 
 func TestEachDecisionOfAReviewHasItsTarget(t *testing.T) {
 	const ofPlan, ofSweep = "Target: p95 wait at most 1h.", "Target: p95 wait at most 6h."
-	plan := &answer.Brief{Sentences: answer.Decision.Of("Buy 5 nodes."), Target: ofPlan}
+	plan := &answer.Brief{Sentences: answer.Decision.Of("Buy 5 nodes."), Target: answer.Target{Label: answer.ChosenTarget, Bounds: "p95 wait at most 1h"}}
 	sweep := &answer.Brief{Sentences: answer.Decision.Of("Keep your nodes."), Subject: ofSweep}
 
 	lines := Review{{Folder: "plan", Answer: &answer.Answer{Brief: plan}}, {Folder: "sizes", Answer: &answer.Answer{Brief: sweep}}}.Decisions()

@@ -364,18 +364,20 @@ func whyEmpty(f *ranking.Figure, all []*ranking.Candidate) string {
 	return ""
 }
 
-// idleAlone defines the idle GPU-hours of a chart that does not draw their held part.
-var idleAlone = strings.TrimSuffix(ranking.IdleLegend, ranking.HeldLegend)
-
 func summaryCaption(all []*ranking.Candidate, drawsHeld bool) string {
-	caption := idleAlone
 	if drawsHeld {
-		caption = ranking.IdleLegend
+		return sentences(ranking.IdleLegend, ruledOutCaption(all))
 	}
+	return sentences(ranking.IdleDefinition, ruledOutCaption(all))
+}
+
+// ruledOutCaption says which side effects the input rules out. It may be "".
+func ruledOutCaption(all []*ranking.Candidate) string {
+	var reasons []string
 	for _, f := range ranking.Figures() {
-		if why, ruledOut := f.RuledOut(all); ruledOut {
-			caption += " " + why.Fact()
+		if why, isRuledOut := f.RuledOut(all); isRuledOut {
+			reasons = append(reasons, why.Fact())
 		}
 	}
-	return caption
+	return sentences(reasons...)
 }

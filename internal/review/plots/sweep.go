@@ -8,7 +8,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -34,10 +33,10 @@ func (in *Input) Select(where []string) (*Selection, error) {
 	}
 
 	s := in.Sweep
-	f, err := s.Finding(cells, answer.Page)
+	f, err := s.Finding(cells)
 	if err != nil { // the study names a metric that these cells lack, which must not keep others from being drawn
 		s = s.WithoutNamedMetrics()
-		f, err = s.Finding(cells, answer.Page)
+		f, err = s.Finding(cells)
 	}
 	if err != nil {
 		return nil, err

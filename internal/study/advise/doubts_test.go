@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -27,8 +26,8 @@ workload: {jobs: [{id: small, count: 2, gpus: 1, duration: 10h}, {id: large, sub
 
 func TestAdviceOnMoreNodesKeepsTheDoubtOnPacking(t *testing.T) {
 	for hosts, want := range map[int]bool{1: false, 4: true} { // only one node is too few
-		needless := adviceOnPairs(t, hosts).Answer(answer.Text).Brief.Needless
-		if got := slices.Contains(needless.Findings, notice.MayPack); got != want {
+		needless := adviceOnPairs(t, hosts).Answer().Brief.Needless
+		if got := slices.Contains(needless, notice.MayPack); got != want {
 			t.Errorf("on %d nodes, the doubt is needless: %v, want %v", hosts, got, want)
 		}
 	}

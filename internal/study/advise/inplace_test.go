@@ -68,7 +68,7 @@ func adviceOnPairs(t *testing.T, hosts int) *Answer {
 
 func TestTheCauseOfWaitsThatNoTrialHasLeads(t *testing.T) {
 	a := adviceOnPairs(t, 4)
-	if a.Answer(answer.Text).Lead() != answer.CauseLeads || !strings.Contains(a.Sentences[0], "Find out why jobs waited") {
+	if a.Answer().Lead() != answer.CauseLeads || !strings.Contains(a.Sentences[0], "Find out why jobs waited") {
 		t.Errorf("the answer is %q", a.Sentences)
 	}
 }
@@ -88,7 +88,7 @@ func TestAStoredAdviceHasTheSameScreen(t *testing.T) {
 	if err := json.Unmarshal(must(json.Marshal(a)), &stored); err != nil {
 		t.Fatal(err)
 	}
-	if own, read := a.Answer(answer.Page).Screen(answer.Page), stored.Answer(answer.Page).Screen(answer.Page); !reflect.DeepEqual(own, read) {
+	if own, read := a.Answer().Screen(answer.Page), stored.Answer().Screen(answer.Page); !reflect.DeepEqual(own, read) {
 		t.Errorf("got  %+v\nwant %+v", read, own)
 	}
 }
@@ -123,7 +123,7 @@ func TestAnOverloadLeadsOverAdviceThatOnlyChangesWhoWaits(t *testing.T) {
 		q := ask(parse(t, "cluster: {synthetic: {hosts: 1, gpus: 8}}\nworkload: {trace: jobs.csv, start: empty}\n"), dir, "backfill")
 		q.AcceptLoad = true
 		a := find(t, q)
-		if headline := answer.Texts(a.brief().Sentences); !a.advises(FairShare) || (a.Answer(answer.Text).Lead() == answer.OverloadLeads) != want {
+		if headline := answer.Texts(a.brief().Sentences); !a.advises(FairShare) || (a.Answer().Lead() == answer.OverloadLeads) != want {
 			t.Errorf("%d jobs a day: %q", jobsADay, headline)
 		}
 	}

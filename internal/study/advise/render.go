@@ -17,35 +17,22 @@ import (
 // Formats returns the formats of Render, the default first.
 func Formats() []string { return []string{"brief", "table", "json", "markdown"} }
 
-// Answer presents the advice. As text it has the changes or, without any, what was tried.
-func (a *Answer) Answer(medium answer.Medium) *answer.Answer {
-	part := answer.Part{Topic: "The search", Details: a.Sentences[1:]} // the brief has the first, but not the text of the changes
-	changes := answer.Table{Grid: *a.changesGrid(), Topic: answer.Finding}
-	tried := answer.Table{Grid: *a.triedGrid(), Topic: part.Topic}
-	part.Remarks = a.stoppedSentences()
-	if medium == answer.Page {
-		if a.Verdict == Change {
-			part.Tables = append(part.Tables, changes)
-		}
-		if len(a.Losers) > 0 {
-			part.Tables = append(part.Tables, answer.Table{Grid: losersGrid(a.Losers), Topic: "Who loses"})
-		}
-		if len(a.AllTried()) > 0 {
-			part.Tables = append(part.Tables, tried)
-		}
-	} else {
-		shown := changes
-		if a.Verdict != Change && len(a.AllTried()) > 0 {
-			shown = tried
-		}
-		part.Title = a.title() + tableprint.Separator + shown.Title
-		shown.Title = ""
-		part.Tables = []answer.Table{shown}
-		if a.Verdict == Change {
-			part.Tables = append(part.Tables, tried)
-		}
+// Answer presents the advice. Its details are the text of the changes, who loses by them, and what was tried.
+func (a *Answer) Answer() *answer.Answer {
+	search := answer.Part{Title: a.title(), Topic: "The search", Details: a.Sentences[a.Headline:], Remarks: a.stoppedSentences()}
+	if len(a.AllTried()) > 0 {
+		search.Tables = []answer.Table{{Grid: *a.triedGrid(), Topic: search.Topic}}
 	}
-	return &answer.Answer{Parts: []answer.Part{part}, Brief: a.brief(), Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
+
+	parts := []answer.Part{search}
+	if a.Verdict == Change {
+		changes := answer.Part{Details: a.changeSentences(), Tables: []answer.Table{{Grid: *a.changesGrid()}}}
+		if len(a.Losers) > 0 {
+			changes.Tables = append(changes.Tables, answer.Table{Grid: losersGrid(a.Losers), Topic: "Who loses"})
+		}
+		parts = slices.Insert(parts, 0, changes)
+	}
+	return &answer.Answer{Parts: parts, Brief: a.brief(), Findings: a.Findings, Assumptions: a.Assumptions, Warnings: a.Warnings}
 }
 
 func losersGrid(losers []Loser) tableprint.Grid {

@@ -39,9 +39,6 @@ func (a *Answer) refuseLoad(doubts notice.List) {
 	a.Findings = record.Findings(a.notes, a.Assumptions, a.Warnings, false)
 }
 
-// quote returns the sentences of the notes with some codes.
-func (a *Answer) quote(codes ...notice.Code) []string { return a.notes.Only(codes...).Sentences() }
-
 // noteOwnCode warns of the quotas that a user's policy ignores in today's run, and of the hooks that no step has called.
 func (a *Answer) noteOwnCode() {
 	if len(a.steps) == 0 {
@@ -66,16 +63,23 @@ func (a *Answer) conclude() {
 		a.Sentences = []string{"No advice is possible. " + a.unranked.Sentences[0]}
 	default:
 		screen := &answer.Answer{Brief: a.brief(), Findings: a.Findings}
-		a.Sentences = []string{strings.Join(screen.Conclusion(answer.Text, nil), " ")}
+		a.Sentences = []string{strings.Join(screen.Conclusion(nil), " ")}
+	}
+	quoted := []notice.Code{notice.RealCause, notice.FittingScheduler} // the first sentence has those
+	quote := func(codes ...notice.Code) []string {
+		quoted = append(quoted, codes...)
+		return a.notes.Only(codes...).Sentences()
 	}
 	if a.Record != nil {
-		a.Sentences = append(a.Sentences, strings.Join(a.quote(a.Match.Code(), notice.UnexplainedWaits), " "))
+		a.Sentences = append(a.Sentences, strings.Join(quote(a.Match.Code(), notice.UnexplainedWaits), " "))
 	}
 	if a.Verdict == Change {
 		a.Sentences = append(a.Sentences, a.changeSentences()...)
+		a.Sentences = append(a.Sentences, strings.Join(quote(nobodyLoses, notice.GroupsLose, discardedWork), " "))
+		quoted = append(quoted, notice.ChangeRisk, notice.ChangeCaveat)
 	}
-	a.Sentences = append(a.Sentences, a.quote(notice.Untried)...)
-	a.Sentences = append(a.Sentences, a.notes.Without(notice.RealCause).Where(notice.Note.InHeadline).NotIn(a.Sentences...).Sentences()...)
+	a.Sentences = append(a.Sentences, quote(notice.Untried)...)
+	a.Sentences = append(a.Sentences, a.notes.Without(quoted...).Where(notice.Note.InHeadline).Sentences()...)
 	a.Headline = len(a.Sentences)
 	if !a.withholdsPatches {
 		a.Sentences = slices.Concat(a.Sentences, a.scriptSentences(), a.commit().sentences())
@@ -112,8 +116,7 @@ func (a *Answer) changeSentences() []string {
 		}
 		steps = append(steps, strings.Join(parts, " "))
 	}
-	cost := strings.Join(a.quote(nobodyLoses, notice.GroupsLose, discardedWork), " ")
-	return append(steps, cost)
+	return steps
 }
 
 // losersText names every queue and size class, and a few tenants, of which a log can have hundreds.

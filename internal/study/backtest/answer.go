@@ -47,10 +47,10 @@ func (r *Report) Answer() *answer.Answer {
 
 // brief presents the report on one screen.
 func (r *Report) brief() *answer.Brief {
-	match := notice.List(r.Findings).Only(r.Match.Code()).Sentences()
+	match := notice.List(r.Findings).Only(r.Match.Code())
 	b := &answer.Brief{
 		Subject:   "Replayed a log under " + ranking.SchedulerOf(r.Policy) + ".",
-		Sentences: slices.Concat(answer.Decision.Of(r.advice()), answer.Figures.Of(match...)),
+		Sentences: slices.Concat(answer.Decision.Of(r.advice()), answer.Figures.OfNotes(match)),
 		Stated:    []notice.Code{r.Match.Code()},
 	}
 	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
@@ -67,17 +67,18 @@ func (r *Report) brief() *answer.Brief {
 		waits.Rows = append(waits.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 	}
 	b.Table = answer.TableOf(waits)
-	b.Legend = []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
+	legend := []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
 	if c := r.Check; c != nil { // run grades by this figure
 		wait, recorded, replayed := c.Figures()
-		b.Legend = append(b.Legend, "In the whole log, the "+wait+" was "+tableprint.Rounded(recorded)+", and is "+tableprint.Rounded(replayed)+" here.")
+		legend = append(legend, "In the whole log, the "+wait+" was "+tableprint.Rounded(recorded)+", and is "+tableprint.Rounded(replayed)+" here.")
 	}
 	if r.sizesDecide() {
-		b.Legend = append(b.Legend, "The factor is that of each size of job, which -o table shows.")
+		legend = append(legend, "The factor is that of each size of job, which -o table shows.")
 	}
 	if r.Stated {
-		b.Legend = []string{"These are all " + r.countJobs(r.Scored) + ", against the figures that you stated."}
+		legend = []string{"These are all " + r.countJobs(r.Scored) + ", against the figures that you stated."}
 	}
+	b.Legend = answer.Plain(legend...)
 	return b
 }
 
@@ -119,7 +120,7 @@ func (r *Report) advice() string {
 // conclusion has the first of the Sentences.
 func (r *Report) conclusion() []string {
 	notes := notice.List(r.Findings)
-	sentences := (&answer.Answer{Brief: r.brief(), Findings: r.Findings}).Conclusion(answer.Text, nil)
+	sentences := (&answer.Answer{Brief: r.brief(), Findings: r.Findings}).Conclusion(nil)
 	if r.HasWaiting() && !notes.Has(notice.UnexplainedWaits) { // that note has the same words
 		sentences = append(sentences, r.Shares())
 	}

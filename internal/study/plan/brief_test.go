@@ -167,7 +167,7 @@ func TestARemedyThatMeetsTheTargetTakesThePlaceOfTheDecision(t *testing.T) {
 	}
 
 	b := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n").Answer().Brief
-	if !strings.HasPrefix(answer.Texts(b.Sentences)[0], "Without the cause, today's 4 nodes would meet ") || !strings.HasPrefix(b.Also[0], "If the cause stays, ") {
+	if !strings.HasPrefix(answer.Texts(b.Sentences)[0], "Without the cause, today's 4 nodes would meet ") || !strings.HasPrefix(b.Also[0].String(), "If the cause stays, ") {
 		t.Error(answer.Texts(b.Sentences), b.Also)
 	}
 }
@@ -338,14 +338,8 @@ func TestALimitOfUsersLeadsAlthoughTheWaitsMatch(t *testing.T) {
 	}
 }
 
-func TestThePageOfAPlanNamesTheEntryWithItsTarget(t *testing.T) {
-	b := planOfLog(t, 1, "", "empty").PageAnswer().Brief
-	if !strings.HasPrefix(b.Target, defaultTargetLabel) || !slices.Contains(b.Legend, b.Target) {
-		t.Errorf("target = %q, want the entry of %q with the default target", b.Target, b.Legend)
-	}
-
-	stated := targetLabel + "p95 wait at most 6h."
-	if got := targetIn([]string{"Delay: how much later a job ends.", stated}); got != stated {
-		t.Errorf("target = %q, want %q", got, stated)
+func TestAPlanSaysThatItsTargetIsTheDefault(t *testing.T) {
+	if target := planOfLog(t, 1, "", "empty").Answer().Brief.Target; target.Label != answer.DefaultTarget || target.Bounds == "" {
+		t.Errorf("target = %+v, want the default", target)
 	}
 }

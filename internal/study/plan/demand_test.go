@@ -26,8 +26,8 @@ func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
 
 	const site = "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n"
 	p := planOf(t, site)
-	if want := "8, 8, 3, 2 GPUs by week; for growth, --set demand=1.2"; p.Answer().Brief.Demand != want {
-		t.Errorf("%q", p.Answer().Brief.Demand)
+	if want := "8, 8, 3, 2 GPUs by week"; p.Answer().Brief.Demand.Text != want {
+		t.Error(p.Answer().Brief.Demand)
 	}
 	if *p.Nodes.ToBuy != 4 {
 		t.Error(p.Decision)

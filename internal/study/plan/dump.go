@@ -62,6 +62,6 @@ func (p *Plan) AddPresent(now *stuck.Report, doubts notice.List) {
 		sentence := fmt.Sprintf("The wait of %s is already at least %s, against a target of %s.",
 			longest.InSentence(), tableprint.Rounded(longest.Seconds), tableprint.Rounded(p.Bound))
 		p.Reasons = append(p.Reasons, sentence)
-		p.Opening.Also = append(p.Opening.Also, sentence)
+		p.Opening.Also = append(p.Opening.Also, answer.Further(sentence)...)
 	}
 }

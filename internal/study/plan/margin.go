@@ -2,6 +2,7 @@ package plan
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -26,8 +27,8 @@ func (s *steps) changesMayFallShort(p *Plan) bool {
 	return 2*p.After.Range.High > p.Bound
 }
 
-// smallerPurchases has a sentence for each reason to buy less than the targets need, or later. A burst has a finding instead.
-func (s *steps) smallerPurchases(p *Plan) (sentences []string) {
+// smallerPurchases has a statement for each reason to buy less than the targets need, or later. A burst has a finding instead.
+func (s *steps) smallerPurchases(p *Plan) (statements []answer.Statement) {
 	if class := p.SlowClass; class != nil {
 		action := "buy nothing"
 		switch {
@@ -36,16 +37,18 @@ func (s *steps) smallerPurchases(p *Plan) (sentences []string) {
 		case class.ToBuy > 0:
 			action = "buy about " + text.Count(class.ToBuy, "node") + s.asIs.quotaClause()
 		}
-		sentences = append(sentences, fmt.Sprintf("If %s need not meet the target, %s: the other jobs have a real p95 wait of %s.",
-			class.Name, action, tableprint.Rounded(class.OthersP95)))
+		statements = append(statements, answer.Further(fmt.Sprintf("If %s need not meet the target, %s: the other jobs have a real p95 wait of %s.",
+			class.Name, action, tableprint.Rounded(class.OthersP95)))...)
 	}
 	if first := p.FirstStage; first != nil {
-		sentences = append(sentences, fmt.Sprintf("You may buy %d as a first stage, and then measure again. %s", first.Nodes-p.Nodes.Today, p.onOption(*first)))
+		offer := answer.Plain(fmt.Sprintf("You may buy %d as a first stage, and then measure again.", first.Nodes-p.Nodes.Today))
+		figuresOfRow := answer.Details(p.onOption(*first).String())
+		statements = append(statements, answer.Statement{Sentences: slices.Concat(offer, figuresOfRow)})
 	}
 	if s.missesNarrowly(p) {
-		sentences = append(sentences, "Today's wait only just misses the target, so measure another month before you buy.")
+		statements = append(statements, answer.Further("Today's wait only just misses the target, so measure another month before you buy.")...)
 	}
-	return sentences
+	return statements
 }
 
 // missesNarrowly reports whether a purchase answers nothing but a narrow miss of the recorded wait.

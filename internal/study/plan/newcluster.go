@@ -41,7 +41,7 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 	p := s.blankPlan()
 	p.IsWhole, p.Input.GPUs = true, 0
 	p.Kind, p.Obstacle = answer.CannotTell, cmp.Or(s.asIs.result.Obstacle, NoSize)
-	p.Opening, p.Decision, p.Reasons = &opening, strings.Join(opening.Headline, " "), append([]string{}, opening.Also...)
+	p.Opening, p.Decision, p.Reasons = &opening, strings.Join(opening.Headline, " "), append([]string{}, reasonsOf(opening.Also)...)
 	p.Changes, p.Losers = []advise.Advice{}, []advise.Loser{}
 	p.AsIs = s.asIs.curve(p.Metric)
 	p.Cap = found.Cap

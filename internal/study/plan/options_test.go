@@ -100,6 +100,6 @@ workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, du
 	}
 
 	if p := planOf(t, site+"offers: [{name: small, gpus: 4, nodeHour: 1}]"); !p.showsSizes() {
-		t.Errorf("an offer that does not help hides the sizes: %v", p.brief(answer.Text).Table.Rows)
+		t.Errorf("an offer that does not help hides the sizes: %v", p.brief().Table.Rows)
 	}
 }

@@ -149,20 +149,11 @@ func (offer *Preemption) price(victims tier.List) string {
 	return strings.Join(sentences, " ")
 }
 
-// sentences is nil for nil.
-func (offer *Preemption) sentences() []string {
+// statements has one with the flags that plan the offer. It is nil for nil.
+func (offer *Preemption) statements() []answer.Statement {
 	if offer == nil {
 		return nil
 	}
-	return []string{offer.Sentence}
-}
-
-// withFlags adds them to the sentence of the offer among others, for a reader who has a command line. It accepts nil.
-func (offer *Preemption) withFlags(sentences []string) []string {
-	return lists.Map(sentences, func(sentence string) string {
-		if offer == nil || sentence != offer.Sentence {
-			return sentence
-		}
-		return sentence + " To plan that, add " + offer.Flags + "."
-	})
+	flags := answer.Remedy.Of("To plan that, add " + offer.Flags + ".")
+	return []answer.Statement{{Sentences: slices.Concat(answer.Plain(offer.Sentence), flags)}}
 }

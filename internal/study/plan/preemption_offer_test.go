@@ -52,7 +52,8 @@ func TestAPlanForATierOffersPreemptionBesideItsPurchase(t *testing.T) {
 		if offer.ToBuy != 0 || offer.Wait.High > 600 || !isNear || offer.TiersToday.Preemptions != 0 {
 			t.Errorf("%s: offer = %+v with %+v, want no nodes for %d GPU-hours", policy, offer, offer.Tiers, discarded)
 		}
-		if !slices.Contains(p.brief(answer.Page).Also, offer.Sentence) {
+		hasOffer := func(s answer.Statement) bool { return s.Sentences[0].Text == offer.statements()[0].Sentences[0].Text }
+		if !slices.ContainsFunc(p.brief().Also, hasOffer) {
 			t.Errorf("%s: the page lacks the offer", policy)
 		}
 	}

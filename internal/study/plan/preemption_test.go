@@ -4,23 +4,24 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestTheRecordedRowHasTheBusyShareOfALogThatPreempts(t *testing.T) {
 	const recorded, replayed = 0.91, 0.76
 	for _, c := range []struct {
-		label             string
+		kind              answer.RowKind
 		preemptions, want float64
 	}{
-		{recordedRow + ", overloaded", 275, recorded},
-		{recordedRow, 0, replayed},
-		{"25% more nodes", 275, replayed},
+		{answer.RecordedRow, 275, recorded},
+		{answer.RecordedRow, 0, replayed},
+		{answer.PlainRow, 275, replayed},
 	} {
 		p := &Plan{}
 		p.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{BusyShare: recorded, Tiers: &metrics.TierFigures{Preemptions: c.preemptions}}}
-		if got := p.busyInRow(c.label, replayed); got != c.want {
-			t.Errorf("%s with %g preemptions: busy share = %g, want %g", c.label, c.preemptions, got, c.want)
+		if got := p.busyInRow(c.kind, replayed); got != c.want {
+			t.Errorf("kind %d with %g preemptions: busy share = %g, want %g", c.kind, c.preemptions, got, c.want)
 		}
 	}
 }
@@ -31,7 +32,7 @@ func TestTheRecordedRowHasTheBusyShareOfALogThatRefutesItsPods(t *testing.T) {
 		p := &Plan{}
 		p.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{BusyShare: recorded}}
 		p.Warnings = notice.Each(notice.PodsExceedNodes, weight, "the pods are a guess")
-		if got := p.busyInRow(recordedRow, replayed); got != want {
+		if got := p.busyInRow(answer.RecordedRow, replayed); got != want {
 			t.Errorf("with a note of the weight %v: busy share = %g, want %g", weight, got, want)
 		}
 	}

@@ -214,7 +214,7 @@ func TestAPlanWithoutAPurchaseLeadsWithTheChangeThatHelps(t *testing.T) {
 	site := fmt.Sprintf("cluster: {synthetic: {hosts: 6, gpus: 8}}\nworkload: {trace: {file: %q}}\n"+
 		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 40}}]", path)
 	p := planUnder(t, "gang", site)
-	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First let the queues borrow") || !strings.Contains(fmt.Sprint(p.brief(answer.Text).Table.Rows), "with borrowing") {
+	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First let the queues borrow") || !strings.Contains(fmt.Sprint(p.brief().Table.Rows), "with borrowing") {
 		t.Error(p.Kind, p.Decision, p.Reasons)
 	}
 }

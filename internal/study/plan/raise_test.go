@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -74,7 +75,7 @@ func TestAPurchaseComesWithItsHeadroom(t *testing.T) {
 	}
 
 	p.steps.asIs.result.Corrected.MostNodes = *p.Nodes.WithHeadroom - 1
-	if also := p.steps.opening(p).Also; slices.Contains(also, headroom) {
+	if also := lists.Map(p.steps.opening(p).Also, answer.Statement.String); slices.Contains(also, headroom) {
 		t.Errorf("also = %q, want no size beyond those that the log supports", also)
 	}
 }

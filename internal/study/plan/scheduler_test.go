@@ -43,7 +43,7 @@ func TestAPlanShowsNoSmallerClusterForAnAssumedScheduler(t *testing.T) {
 	if *p.Nodes.AsIs != 2 {
 		t.Errorf("fewest nodes = %d, want 2", *p.Nodes.AsIs)
 	}
-	if rows := p.brief(answer.Text).Table.Rows; len(rows) != 1 {
+	if rows := p.brief().Table.Rows; len(rows) != 1 {
 		t.Errorf("rows = %q, want only today's", rows)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
@@ -119,7 +120,7 @@ func (t *Today) NeedsOperator() bool {
 
 // AssumedClauses is ranking.AssumedOperators and ranking.AssumedFlavors for an answer of Find. It counts the interventions
 // in the first replays of today's nodes and of the decisive value.
-func (a *Answer) AssumedClauses() []string {
+func (a *Answer) AssumedClauses() []answer.Sentence {
 	var seeds []Seed
 	for i := range a.Policies {
 		f := &a.Policies[i]

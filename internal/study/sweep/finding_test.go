@@ -10,7 +10,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // batch has fixed jobs of which each fills two hosts.
@@ -54,7 +53,7 @@ func TestTheFindingsSayWhatASweepCannotTell(t *testing.T) {
 		"matrix: {scale.load: [1, 2]}":                {otherJobs},
 	} {
 		s := sweepOfBatch(t, study)
-		f, err := s.Finding(s.cells(), answer.Text)
+		f, err := s.Finding(s.cells())
 		if err != nil {
 			t.Fatal(err)
 		}

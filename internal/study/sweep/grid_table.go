@@ -89,12 +89,11 @@ func (r *Review) fillShortTable(b *answer.Brief) {
 	b.Table.GroupsRows = len(b.Table.Headings) > 1
 
 	// The labels have words for looser rules, and the grid may have explained the faults.
-	needless := ranking.QuotaLegend(candidatesOf(r.Shown()))
+	b.Legend = ranking.WithoutMarks(r.legend(r.Shown(), r.shortMeasures(rows)))
 	hasFault := slices.ContainsFunc(rows, func(s *Setup) bool { return s.Fault != "" })
 	if !hasFault || slices.Contains(b.Grid.Legend, ranking.FaultLegend) {
-		needless = append(needless, ranking.FaultLegend)
+		b.Legend = lists.Filter(b.Legend, func(s answer.Sentence) bool { return s.Code != onFaults })
 	}
-	b.Legend = lists.Filter(r.legend(r.Shown()), func(sentence string) bool { return !slices.Contains(needless, sentence) })
 }
 
 // shortRow is labelled with the setting of a setup and, if the sweep has several, its policy.

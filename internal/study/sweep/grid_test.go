@@ -52,7 +52,7 @@ func TestEachOfTwelveCellsHasARowEvenBesideTheRecommendedOnes(t *testing.T) {
 	}{{"nodes=2,3,4", false, true}, {"nodes=2..7", true, true}, {"nodes=2..8", true, false}} {
 		r := reviewOf(storedSweep(t, spreadPods, c.nodes, "scale.load=1,2"))
 		cells := len(lists.Filter(r.Setups, r.Policy().IsToday))
-		b := r.brief(answer.Text)
+		b := r.brief()
 		if (b.Grid != nil) != c.hasGrid || (len(b.Table.Rows) >= cells) != c.hasCells {
 			t.Errorf("%s: has a grid = %v, with %d rows for %d cells", c.nodes, b.Grid != nil, len(b.Table.Rows), cells)
 		}
@@ -183,7 +183,7 @@ func TestTheShortTableCallsNoOtherPolicyToday(t *testing.T) {
 
 	r := reviewOf(s)
 	rows := setupsWith(r, "gang 1", "per-pod 1")
-	got := lists.Map(rows, func(s *Setup) []string { return r.rowLabels(s, rows) })
+	got := lists.Map(rows, func(s *Setup) []string { return r.shortRow(s, rows).With(nil).MarkedLabels() })
 	want := [][]string{{"today's setting", "Kueue (today)"}, {"today's setting", "kube-scheduler"}}
 	if !slices.EqualFunc(got, want, slices.Equal) {
 		t.Errorf("labels = %q, want %q", got, want)

@@ -160,7 +160,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 	first := replies[0]
 	b.State(first.Statement)
 	b.ChoiceLeads = first.choice != nil && first.precedence == ofAxis && first.choice.words.GoesByReplay
-	var also []string
+	var also []answer.Statement
 	onQuotas := r.onQuotas
 	if first.choice != nil && !first.choice.axes[0].IsPolicy() && onQuotas != nil {
 		inHeadline := 1
@@ -173,7 +173,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 			b.Stated = append(b.Stated, notice.ExcessQuotas)
 		}
 		b.Sentences = append(b.Sentences, answer.Figures.Of(onQuotas[1:inHeadline]...)...)
-		also = slices.Clone(onQuotas[inHeadline:]) // it refers to the end of the headline
+		also = answer.Further(onQuotas[inHeadline:]...) // it refers to the end of the headline
 		onQuotas = nil
 	}
 
@@ -181,20 +181,18 @@ func (r *Review) addHeadline(b *answer.Brief) {
 	// Changes that lengthen the measure of the size are no alternative to it.
 	for _, later := range replies[1:] {
 		isAdvice := later.precedence == ofAdvice || later.precedence == ofSteps
-		if isInFirst := isAdvice && len(first.Ruling.Changes) > 0 && first.role == SizeRole; !isInFirst {
-			b.AlsoRulings = append(b.AlsoRulings, later.Ruling)
+		if isInFirst := isAdvice && len(first.Ruling.Changes) > 0 && first.role == SizeRole; isInFirst {
+			later.Ruling = answer.Ruling{}
 		}
 		switch {
 		case isAdvice && r.lengthened() != nil:
 			later.Sentences = append(later.Sentences, answer.Reservation.Of(r.lengtheningSentence())...)
-			also = append(also, later.String())
 		case isAdvice && r.weighsChangesAgainst(first):
-			also = append(also, r.addChanges(b))
-		default:
-			also = append(also, later.String())
+			later.Statement = answer.Statement{Sentences: answer.Figures.Of(r.addChanges(b)), Ruling: later.Ruling}
 		}
+		also = append(also, later.Statement)
 	}
-	b.Also = slices.Concat(also, onQuotas, b.Also)
+	b.Also = slices.Concat(also, answer.Further(onQuotas...), b.Also)
 }
 
 // shownByGrid returns the sentences under Also that a reader can do without, since the grid has their figures or marks. Those

@@ -33,7 +33,7 @@ func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
 		if got := lists.Map(replies, func(own reply) Role { return own.role }); !slices.Equal(got, c.want) {
 			t.Fatalf("%s: replies = %v, want %v", name, got, c.want)
 		}
-		if b := r.brief(answer.Text); !slices.Equal(b.Sentences, replies[0].Sentences) || b.Also[0] != replies[1].String() {
+		if b := r.brief(); !slices.Equal(b.Sentences, replies[0].Sentences) || b.Also[0].String() != replies[1].String() {
 			t.Errorf("%s: headline = %q before %q, want one reply in each", name, answer.Texts(b.Sentences), b.Also)
 		}
 	}
@@ -45,7 +45,7 @@ func TestOnlyAnAskedChoicePrecedesUnexplainedWaiting(t *testing.T) {
 			return map[string]float64{values[0]: 9, values[1]: 2}[v[axis]]
 		})
 		s.Today = &Today{At: []int{0}, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}}
-		if got, want := s.Review(s.cells()).brief(answer.Text).ChoiceLeads, axis == "policy"; got != want {
+		if got, want := s.Review(s.cells()).brief().ChoiceLeads, axis == "policy"; got != want {
 			t.Errorf("%s: the choice leads: %v, want %v", axis, got, want)
 		}
 	}
@@ -59,7 +59,7 @@ const shortOfQuota = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthe
 func TestOnlyALargerSizeNeedsLargerQuotas(t *testing.T) {
 	for sizes, want := range map[string]bool{"nodes=2,4,8": true, "nodes=2": false} {
 		s := storedSweep(t, shortOfQuota, sizes)
-		b := s.Review(s.cells()).brief(answer.Text)
+		b := s.Review(s.cells()).brief()
 		if got := slices.Contains(b.Premises, ranking.QuotasGrow); got != want {
 			t.Errorf("%s: premises = %q, want larger quotas among them: %v", sizes, b.Premises, want)
 		}
@@ -70,7 +70,7 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
 	r := s.Review(s.cells())
 	r.recommendation().BorrowedNodes = metrics.UnknownNodes
-	b := r.brief(answer.Text)
+	b := r.brief()
 	if len(b.Premises) != 1 || b.Premises[0] == ranking.QuotasGrow {
 		t.Errorf("premises = %q, want only that of the changes", b.Premises)
 	}
@@ -93,7 +93,7 @@ func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 func TestAnOpenTimeoutAndAnAskedMetricGetWholeSentences(t *testing.T) {
 	s := storedSweep(t, shortOfQuota, "timeout=5m,30m")
 	s.Shown = []string{metrics.Requeues}
-	got := strings.Join(answer.Texts(s.Review(s.cells()).brief(answer.Text).Sentences), " ")
+	got := strings.Join(answer.Texts(s.Review(s.cells()).brief().Sentences), " ")
 	for _, want := range []string{"The simulation puts the requeues at 0", "--set timing.start.median="} {
 		if !strings.Contains(got, want) {
 			t.Errorf("headline = %q, want %q in it", got, want)
@@ -105,7 +105,7 @@ func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
 	for demand, want := range map[string][]string{"demand=2": {"twice the demand"}, "demand=1,2": nil} {
 		s := storedSweep(t, shortOfQuota, "nodes=2,4", demand)
 		s.Baseline = nil // as with a target
-		if got := s.Review(s.cells()).brief(answer.Text).WhatIf.Changes; !slices.Equal(got, want) {
+		if got := s.Review(s.cells()).brief().WhatIf.Changes; !slices.Equal(got, want) {
 			t.Errorf("%s: changes = %q, want %q", demand, got, want)
 		}
 	}

@@ -5,13 +5,12 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
 	s := fixedSweep(1, 2, 3, 4, 5, 6)
 	s.Name, s.Cells[0].Policy = "<a>\n  \"cells\": [", "<b>"
-	f, err := s.Finding(s.cells(), answer.Text)
+	f, err := s.Finding(s.cells())
 	if err != nil {
 		t.Fatal(err)
 	}

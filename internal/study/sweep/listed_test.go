@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
@@ -14,7 +13,7 @@ func TestAPurchaseAmongListedPoliciesTriesTheChangesAtEachSize(t *testing.T) {
 	if len(s.RecommendedRuns) != 2 || s.LeavesChangesUntried() || s.SpeaksOf() != "gang" {
 		t.Fatalf("%d runs with the changes to %q, want 2 for gang", len(s.RecommendedRuns), s.SpeaksOf())
 	}
-	f, err := s.Finding(s.cells(), answer.Text)
+	f, err := s.Finding(s.cells())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +32,7 @@ func TestAPurchaseAmongListedPoliciesTriesTheChangesAtEachSize(t *testing.T) {
 	table, _ := f.Review.WholeTable()
 	released, _ := f.Review.OfAllPolicies().WholeTable()
 	n := len(released.Rows)
-	if len(table.Rows) != n+2 || !slices.EqualFunc(table.Rows[:n], released.Rows, slices.Equal) {
+	if len(table.Rows) != n+2 || !slices.EqualFunc(table.Grid().Rows[:n], released.Grid().Rows, slices.Equal) {
 		t.Errorf("rows = %v, want two after %v", table.Rows, released.Rows)
 	}
 }

@@ -37,7 +37,8 @@ func TestACellIsNamedByItsDifferencesFromToday(t *testing.T) {
 		}
 	}
 
-	table, _ := r.WholeTable()
+	whole, _ := r.WholeTable()
+	table := whole.Grid()
 	if got := table.Rows[0][slices.Index(table.Header, "packing")]; got != "off" {
 		t.Errorf("the whole table has %q for the switch, want off, as the grid has", got)
 	}

@@ -3,13 +3,11 @@ package sweep
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 )
 
 // Four small pods are spread over four nodes, so that a job of 8 GPUs waits for ten hours unless they are packed.
@@ -44,8 +42,8 @@ func TestThePackedRowsFollowFromTheAxes(t *testing.T) {
 func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology", "nodes=4,6")
 	r := s.Review(s.cells())
-	if rows := r.brief(answer.Text).Table.Rows; !strings.HasSuffix(rows[2][0], ranking.PackingMark) {
-		t.Errorf("rows = %q, want a packed one after the two of gang", rows)
+	if rows := r.brief().Table.Rows; rows[2].Kind != answer.PackedRow {
+		t.Errorf("rows = %v, want a packed one after the two of gang", rows)
 	}
 	if got := r.verdicts[0].Packing.Of; got != "gang" {
 		t.Errorf("packing.of = %q, want the label gang", got)
@@ -107,8 +105,8 @@ func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 		"policy=gang,slurm":  false,
 	} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, fields), axis)
-		needless := s.Review(s.cells()).brief(answer.Text).Needless
-		if got := slices.Contains(needless.Findings, notice.MayPack); got != want {
+		needless := s.Review(s.cells()).brief().Needless
+		if got := slices.Contains(needless, notice.MayPack); got != want {
 			t.Errorf("%s: the doubt is needless: %v, want %v", axis, got, want)
 		}
 	}

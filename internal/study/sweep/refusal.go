@@ -45,17 +45,17 @@ func (r *Review) refusalNotes() notice.List {
 }
 
 // addRefusal gives a brief the remedy, and lets the refusal of a target lead.
-func (r *Review) addRefusal(b *answer.Brief, medium answer.Medium) {
+func (r *Review) addRefusal(b *answer.Brief) {
 	if !slices.ContainsFunc(r.Dimensions, r.refuses) {
 		return
 	}
 	refusal := r.grid.Refusal
 	var remedy []string
-	if refusal.Remedy != "" && medium != answer.Page {
+	if refusal.Remedy != "" {
 		remedy = []string{refusal.Remedy + "."}
 	}
 	if !r.isRefused() {
-		b.Also = append(remedy, b.Also...)
+		b.Also = slices.Insert(b.Also, 0, answer.Statement{Sentences: answer.Remedy.Of(remedy...)})
 		return
 	}
 
@@ -63,7 +63,7 @@ func (r *Review) addRefusal(b *answer.Brief, medium answer.Medium) {
 	others := lists.Filter(b.Sentences, func(s answer.Sentence) bool { return !slices.Contains(words.Sentences, s) })
 	b.IsRefusal = true
 	b.Sentences = slices.Concat(words.Sentences, answer.Remedy.Of(remedy...))
-	b.Also = append(answer.Texts(others), b.Also...)
+	b.Also = append(answer.Further(answer.Texts(others)...), b.Also...)
 	b.Stated = append(b.Stated, refusal.Note().Code)
 	if refusal.Obstacle == size.UnknownLimits {
 		b.Stated = append(b.Stated, notice.QueuesPooled)

@@ -15,7 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -83,7 +82,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	if err := p.addPackedDemand(ctx, s); err != nil {
 		return nil, err
 	}
-	finding, err := s.Finding(s.cells(), answer.Text)
+	finding, err := s.Finding(s.cells())
 	if err != nil {
 		return nil, err
 	}

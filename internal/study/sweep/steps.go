@@ -250,12 +250,9 @@ func withComma(phrase string) string {
 }
 
 // onOtherSchedulers answers for the assumed one, and names a what-if that is far faster.
-func (r *Review) onOtherSchedulers() []string {
+func (r *Review) onOtherSchedulers() []answer.Statement {
 	steps := r.baseSteps().whole
 	var sentences []string
-	if batch := steps.UnderBatch(); batch.Sentences != nil {
-		sentences = append(sentences, batch.String())
-	}
 	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
 		s := r.SetupOf(assumed)
 		if r.sizeAxes() != nil {
@@ -266,11 +263,12 @@ func (r *Review) onOtherSchedulers() []string {
 		}
 	}
 
-	sentences = append(sentences, r.grid.Warnings.Only(notice.BatchAnswer).Sentences()...)
+	forBatch := answer.Statement{Sentences: answer.Figures.OfNotes(r.grid.Warnings.Only(notice.BatchAnswer))}
+	statements := slices.Concat([]answer.Statement{steps.UnderBatch()}, answer.Further(sentences...), []answer.Statement{forBatch})
 	if r.recommendsForBase() && !steps.All[0].LacksTimeLimits() {
-		sentences = append(sentences, steps.FasterScheduler())
+		statements = append(statements, answer.Further(steps.FasterScheduler())...)
 	}
-	return sentences
+	return statements
 }
 
 // otherStart returns nil unless a guess about the start of the log decides the delays of Base.

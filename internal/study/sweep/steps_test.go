@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -93,7 +92,7 @@ func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
 
 func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
 	s := storedSweep(t, spreadPods, "nodes=2,5")
-	f, err := s.Finding(s.cells(), answer.Page)
+	f, err := s.Finding(s.cells())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -246,12 +245,12 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
 	r := reviewOf(storedSweep(t, site, "nodes=1,2"))
-	if o := r.brief(answer.Text).Overload; o != nil || !r.sizeLeads() || r.named.gpus() != 16 {
+	if o := r.brief().Overload; o != nil || !r.sizeLeads() || r.named.gpus() != 16 {
 		t.Errorf("overload = %+v, and the size leads = %v with %d GPUs; want no overload, and 16 GPUs", o, r.sizeLeads(), r.named.gpus())
 	}
 
 	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
-	if o := reviewOf(storedSweep(t, busier, "nodes=1,2")).brief(answer.Text).Overload; o == nil || !o.IsOfLargestSize || o.GPUs != 16 {
+	if o := reviewOf(storedSweep(t, busier, "nodes=1,2")).brief().Overload; o == nil || !o.IsOfLargestSize || o.GPUs != 16 {
 		t.Errorf("overload = %+v, want that of the largest size, with 16 GPUs", o)
 	}
 	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "delays keep growing")

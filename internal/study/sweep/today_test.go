@@ -139,7 +139,7 @@ func TestOneRowIsTodaysIfTheSchedulerIsAssumed(t *testing.T) {
 	if rows := lists.Filter(r.Setups, r.isTodaysRow); len(rows) != 1 || rows[0].cells[0].Policy != "backfill" {
 		t.Errorf("%d rows are today's, want that of backfill alone", len(rows))
 	}
-	wantInBrief(t, strings.Join(r.Assumed(), "; "), "today's scheduler is backfill")
+	wantInBrief(t, strings.Join(answer.Texts(r.Assumed()), "; "), "today's scheduler is backfill")
 }
 
 func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {

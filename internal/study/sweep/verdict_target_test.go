@@ -125,7 +125,7 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	if nodes := ofDemand.cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
-	if b := r.brief(answer.Text); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
+	if b := r.brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
 		t.Errorf("sentences = %q, want one reservation", b.Sentences)
 	}
 	if got := r.namedAsIs.cells[0].Nodes; got != 4 {
@@ -143,7 +143,7 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2]":                   1,
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2], demand.b: [1, 2]": 2,
 	} {
-		sentences := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m")).brief(answer.Text).Sentences
+		sentences := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m")).brief().Sentences
 		if got := len(answer.Only(sentences, answer.Reservation)); got != want {
 			t.Errorf("%s: %d reservations in %q, want %d", axes, got, sentences, want)
 		}
@@ -159,7 +159,7 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 		"a choice for a log":  {sweepOfLentQuota(t, "borrowing: [false, true]", ""), false},
 		"a size for own jobs": {storedSweep(t, fullQuota, "nodes=2,3"), false},
 	} {
-		f, err := c.sweep.Finding(c.sweep.cells(), answer.Text)
+		f, err := c.sweep.Finding(c.sweep.cells())
 		if err != nil {
 			t.Fatal(err)
 		}

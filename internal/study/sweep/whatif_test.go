@@ -148,7 +148,7 @@ func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
 	if want := []float64{3, 1}; !slices.Equal(hours, want) {
 		t.Errorf("the waits after the effects are %v hours, want %v", hours, want)
 	}
-	if b := r.brief(answer.Text); len(answer.Only(b.EffectSentences, answer.Reservation)) != 1 {
+	if b := r.brief(); len(answer.Only(b.EffectSentences, answer.Reservation)) != 1 {
 		t.Errorf("reservations = %q, want the second effect", answer.Only(b.EffectSentences, answer.Reservation))
 	}
 }

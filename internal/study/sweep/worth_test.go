@@ -67,7 +67,7 @@ func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	s := storedSweep(t, growing, "nodes=2,4")
 	wantWorth(t, s, 0, 2)
 
-	b := reviewOf(s).brief(answer.Text)
+	b := reviewOf(s).brief()
 	premises := answer.Texts(answer.Only(b.Sentences, answer.Premise))
 	if len(premises) != 1 || !strings.Contains(premises[0], ranking.QuotasGrow) || len(b.Assumed) > 0 {
 		t.Errorf("premises = %q and assumed = %q, want only the premise that the quotas grow", premises, b.Assumed)
@@ -114,7 +114,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 	if s.Today.Policy != "backfill" || s.Today.Source != "stated" || finished != 5 || len(s.Cells) != 6 {
 		t.Errorf("%d cells, and today is %+v", len(s.Cells), s.Today)
 	}
-	f, err := s.Finding(s.cells(), answer.Text)
+	f, err := s.Finding(s.cells())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,7 +137,7 @@ func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
 func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
 	for axis, want := range map[string][]int{"nodes=2,10": {2, 4, 6, 8, 10}, "nodes=2,4": {2, 4, 5, 6, 8}, "nodes=2,4,5": nil} {
 		s := storedSweep(t, spreadPods, axis)
-		f, err := s.Finding(s.cells(), answer.Text)
+		f, err := s.Finding(s.cells())
 		if err != nil {
 			t.Fatal(err)
 		}
