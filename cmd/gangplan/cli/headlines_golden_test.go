@@ -219,6 +219,9 @@ func (c *catalogue) addRecommendations() {
 	add("for a guessed network", ranking.Decision{Recommendation: guessed})
 	add("that finishes more work", ranking.Decision{Recommendation: deadlocked})
 	add("no change", ranking.Decision{Recommendation: keep})
+	inPlace := *keep
+	inPlace.Declined = &metrics.Declined{Changes: []string{"packing"}, Action: "pack pods", After: deadlocked.After, Reason: metrics.LogIsAsGood}
+	add("as the log has the gain", ranking.Decision{Recommendation: &inPlace})
 	add("with unknown quotas", ranking.Decision{Recommendation: keep, Premises: []string{ranking.OnePool}})
 	add("for jobs that lack nodes", ranking.Decision{Recommendation: keep, MoreNodes: &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 900, JobDelaySeconds: 600}})
 	add("whose waits the log corrects", ranking.Decision{Recommendation: keep, MoreNodes: &metrics.MoreNodes{Added: 3, RealP95: realWait}})
