@@ -31,16 +31,17 @@ type ColumnID string
 
 // The columns that several commands share.
 const (
-	WorkDelayColumn ColumnID = "work-delay"
-	JobDelayColumn  ColumnID = "job-delay"
-	WaitColumn      ColumnID = "wait"
-	BusyColumn      ColumnID = "busy"
-	UndoneColumn    ColumnID = "undone"
-	HeldColumn      ColumnID = "held"
-	FreeColumn      ColumnID = "free"
-	IdleColumn      ColumnID = "idle"
-	SlowdownColumn  ColumnID = "slowdown"
-	RequeuesColumn  ColumnID = "requeues"
+	WorkDelayColumn   ColumnID = "work-delay"
+	JobDelayColumn    ColumnID = "job-delay"
+	WaitColumn        ColumnID = "wait"
+	BusyColumn        ColumnID = "busy"
+	UndoneColumn      ColumnID = "undone"
+	HeldColumn        ColumnID = "held"
+	FreeColumn        ColumnID = "free"
+	IdleColumn        ColumnID = "idle"
+	SlowdownColumn    ColumnID = "slowdown"
+	RequeuesColumn    ColumnID = "requeues"
+	PreemptionsColumn ColumnID = "preemptions"
 )
 
 // A RowKind says what a row stands for.

@@ -77,9 +77,13 @@ func FiguresByReplay(r *Run) []Values {
 	return lists.Map(r.Replays, func(replay Replay) Values { return replay.Figures })
 }
 
-// PreemptionsByReplay returns those of each replay of a run, or only those of the first if the others are not recorded.
+// PreemptionsByReplay returns those of each replay of a run, or only those of the first if the others are not recorded. It is nil
+// if none are.
 func PreemptionsByReplay(r *Run) []float64 {
-	first, _ := r.Metrics.Get(Preemptions)
+	first, isKnown := r.Metrics.Get(Preemptions)
+	if !isKnown {
+		return nil
+	}
 	if r.RanOnce() || float64(r.Replays[0].Preemptions) != first {
 		return []float64{first}
 	}

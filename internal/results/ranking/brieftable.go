@@ -66,7 +66,10 @@ func fittedTable(headings []string, rows []Row, columns []Measure) answer.BriefT
 	isBlank := func(m Measure) bool {
 		return !slices.ContainsFunc(rows, func(r Row) bool { return m.Cell(r.Candidate) != tableprint.None })
 	}
-	spare := lists.Filter(columns[len(columns)-len(Figures()):], isBlank)
+	isSideEffect := func(m Measure) bool {
+		return slices.Contains([]answer.ColumnID{Held.ID, Idle.ID, Slowdown.ID, Requeues.ID}, m.ID)
+	}
+	spare := lists.Filter(lists.Filter(columns, isSideEffect), isBlank)
 	for _, dropped := range spare {
 		if answer.Fits(TableOf(headings, rows, columns).Grid()) {
 			break
@@ -88,7 +91,7 @@ var undoneColumn = meanColumn(answer.UndoneColumn, "undone GPU-h", metrics.Undon
 
 func (c *Candidate) leavesJobsUndone() bool { return c.mostUndoneJobs() > 0 }
 
-// BriefMeasures returns the columns of BriefTable, of which SideEffects are the last.
+// BriefMeasures returns the columns of BriefTable, of which SideEffects and any preemptions are the last.
 func BriefMeasures(rows []Row, more ...Measure) (columns []Measure) {
 	some := func(is func(*Candidate) bool) bool {
 		return slices.ContainsFunc(rows, func(r Row) bool { return is(r.Candidate) })
@@ -110,6 +113,10 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure) {
 			m = Idle.Measure()
 		}
 		columns = append(columns, m)
+	}
+	isAsked := slices.ContainsFunc(columns, func(m Measure) bool { return m.Heading == Preemptions.Heading })
+	if HasPreemptions(all) && !isAsked {
+		columns = append(columns, Preemptions.Measure())
 	}
 	return columns
 }

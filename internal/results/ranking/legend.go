@@ -24,7 +24,6 @@ const (
 const (
 	onLooserRules notice.Code = "on-looser-rules"
 	onMeans       notice.Code = "on-means"
-	onPreemptions notice.Code = "on-preemptions"
 )
 
 // Legend explains a table of some rows, which has some columns.
@@ -41,7 +40,7 @@ func Legend(rows []*Candidate, columns []Measure) []answer.Sentence {
 	if has(answer.HeldColumn) {
 		legend = append(legend, answer.Sentence{Text: heldDefinition, Of: answer.HeldColumn})
 	}
-	return slices.Concat(legend, answer.Coded(onPreemptions, PreemptionsLegend(rows)...), answer.Plain(GPUJobsLegend(rows)...))
+	return slices.Concat(legend, answer.Plain(GPUJobsLegend(rows)...))
 }
 
 // WithoutMarks drops the entry on the mark of looser rules, for a table whose labels have words for those.

@@ -60,8 +60,8 @@ func (s *Steps) ownRows() []*Candidate {
 	return lists.Filter(s.Rows(), func(c *Candidate) bool { return !s.isOtherScheduler(c) })
 }
 
-// speaksForWhatIf reports whether a sentence of the brief is about a what-if.
-func (s *Steps) speaksForWhatIf() bool {
+// BriefQuotesWhatIfs reports whether a sentence of the brief is about a what-if, so that each needs its own figures.
+func (s *Steps) BriefQuotesWhatIfs() bool {
 	need, _ := s.needOfKueue()
 	return len(s.FasterWhatIfs()) > 0 || need != kueueIsNoQuestion
 }
@@ -69,7 +69,7 @@ func (s *Steps) speaksForWhatIf() bool {
 // omitFromBrief leaves out the schedulers that the site does not run, unless a sentence speaks for one of them.
 func (s *Steps) omitFromBrief(b *answer.Brief) {
 	b.MakeDetails(NeedlessIn(s.Rows()))
-	if len(s.whatIfs()) == 0 || s.speaksForWhatIf() {
+	if len(s.whatIfs()) == 0 || s.BriefQuotesWhatIfs() {
 		return
 	}
 
@@ -94,8 +94,8 @@ func (s *Steps) omitFromBrief(b *answer.Brief) {
 	if !slices.ContainsFunc(own, (*Candidate).leavesJobsUndone) {
 		omitted.Columns = append(omitted.Columns, answer.UndoneColumn)
 	}
-	if !slices.ContainsFunc(own, (*Candidate).hasUncountedPreemptions) {
-		omitted.Codes = append(omitted.Codes, onPreemptions)
+	if !HasPreemptions(own) {
+		omitted.Columns = append(omitted.Columns, Preemptions.ID)
 	}
 	if s.topologyNeedsCohort(own) == "" {
 		omitted.Codes = append(omitted.Codes, needsCohort)

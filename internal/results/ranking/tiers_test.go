@@ -30,16 +30,14 @@ func TestTheFlagOfPreemptionIsNoRemedyForIgnoredQuotas(t *testing.T) {
 	}
 }
 
-func TestATableCountsThePreemptionsThatRequeuesOmit(t *testing.T) {
-	for requeues, want := range map[float64]bool{1: true, 240: false, 300: false} {
-		c := replayedRow("per-pod", 100)
-		c.Runs[0].Metrics = append(c.Runs[0].Metrics, metrics.Value{Name: metrics.Requeues, Number: requeues})
-		c.Runs[0].TierFigures = &metrics.TierFigures{Preemptions: 240}
+func TestATableHasPreemptionsOnlyIfSomeRowHasAny(t *testing.T) {
+	for preemptions, want := range map[float64]answer.ColumnID{2: answer.PreemptionsColumn, 0: answer.RequeuesColumn} {
+		c := replayedRow("yunikorn", 100)
+		setMetric(c.Runs[0], metrics.Preemptions, preemptions)
 
-		legend := PreemptionsLegend([]*Candidate{c, replayedRow("gang", 100)})
-		hasCount := strings.Contains(strings.Join(legend, " "), c.Name+" 240")
-		if hasCount != want {
-			t.Errorf("%g requeues: count = %v, want %v", requeues, hasCount, want)
+		columns := BriefMeasures([]Row{namedRow(c)})
+		if got, _ := Preemptions.Of(c); columns[len(columns)-1].ID != want || got != preemptions {
+			t.Errorf("%g preemptions: the row has %g, and the last column is %q, want %q", preemptions, got, columns[len(columns)-1].ID, want)
 		}
 	}
 }

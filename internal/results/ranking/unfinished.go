@@ -20,12 +20,6 @@ func (s *Steps) WhatIfLabels() (labels []string) {
 	return labels
 }
 
-// BriefQuotesWhatIfs reports whether the format brief has figures of the what-ifs, so that each needs its own.
-func (s *Steps) BriefQuotesWhatIfs() bool {
-	countsPreemptions := slices.ContainsFunc(s.ownRows(), (*Candidate).hasUncountedPreemptions) // that legend has every row
-	return s.speaksForWhatIf() || countsPreemptions
-}
-
 // CeilingOfWhatIfs returns the mean of the two delays, in seconds, above which one replay of a what-if has no part in the format
 // brief. It is 0 if there is none, as when a what-if could win by finishing more work.
 //

@@ -29,27 +29,18 @@ func TestNoWhatIfAboveTheCeilingWins(t *testing.T) {
 	}
 }
 
-func TestWhatIfsHaveNoCeilingIfTheyCanFinishMoreOrAreCounted(t *testing.T) {
-	for name, change := range map[string]func(*metrics.Run){
-		"undone jobs": func(r *metrics.Run) { setMetric(r, metrics.UndoneJobs, 1) },
-		"uncounted preemptions": func(r *metrics.Run) {
-			setMetric(r, metrics.Requeues, 0)
-			r.TierFigures = &metrics.TierFigures{Preemptions: 3}
-		},
-	} {
-		today := fromToday("volcano", metrics.DefaultStep, 20)
-		change(&today)
-		if ceiling := StepsIn(besideKubernetes(today)).CeilingOfWhatIfs(); ceiling != 0 {
-			t.Errorf("%s: ceiling = %gs, want none", name, ceiling)
-		}
+func TestWhatIfsHaveNoCeilingIfTheyCanFinishMore(t *testing.T) {
+	today := fromToday("volcano", metrics.DefaultStep, 20)
+	setMetric(&today, metrics.UndoneJobs, 1)
+	if ceiling := StepsIn(besideKubernetes(today)).CeilingOfWhatIfs(); ceiling != 0 {
+		t.Errorf("ceiling = %gs, want none", ceiling)
 	}
 }
 
 func TestTheOmittedRowsLeaveNoTraceInABrief(t *testing.T) {
 	runs := []metrics.Run{{Policy: "per-pod", LacksFigures: true, Setup: &metrics.Setup{}}, rowOf("gang", "", "", 50), rowOf("gang-topology", "", "", 50)}
 	setMetric(&runs[2], metrics.UndoneJobs, 1)
-	setMetric(&runs[2], metrics.Requeues, 0)
-	runs[2].TierFigures = &metrics.TierFigures{Preemptions: 3}
+	setMetric(&runs[2], metrics.Preemptions, 3)
 	runs[2].Further = []metrics.Run{fromToday("backfill", metrics.DefaultStep, 20)}
 
 	f := Rank(ByPolicy(runs))
@@ -57,7 +48,7 @@ func TestTheOmittedRowsLeaveNoTraceInABrief(t *testing.T) {
 		t.Fatalf("what-ifs = %q, want %q", got, want)
 	}
 	omitted := Brief(f).OtherSchedulers
-	if !slices.Contains(omitted.Columns, answer.UndoneColumn) || !slices.Contains(omitted.Codes, onPreemptions) || !slices.Contains(omitted.Codes, needsCohort) {
+	if !slices.Contains(omitted.Columns, answer.UndoneColumn) || !slices.Contains(omitted.Columns, answer.PreemptionsColumn) || !slices.Contains(omitted.Codes, needsCohort) {
 		t.Errorf("the brief omits only %+v", omitted)
 	}
 }

@@ -127,5 +127,8 @@ func figuresOf(all []*ranking.Candidate, withSlowdown bool) []keyFigure {
 		}
 		figures = append(figures, shown)
 	}
+	if ranking.HasPreemptions(all) {
+		figures = append(figures, compare(ranking.Preemptions.Title, ranking.Preemptions.Text))
+	}
 	return figures
 }
