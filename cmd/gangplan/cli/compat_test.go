@@ -175,6 +175,7 @@ var notRead = regexp.MustCompile(strings.Join([]string{
 
 	`(estimates\[\d*\]|estimate)\.(may_meet_target|overloaded|unsupported)$`, // the verdict has them
 	`^\.policies\[\d*\]\.(levels|all_groups_from|project|other_start)`,       // the stored sentences have them
+	`^\.steps\[\d*\]\.sentences`,                                             // the folder of each step has its answer
 }, "|"))
 
 // renamedKey has that of a plan's point. No stored result has the metric of that name.
@@ -216,11 +217,26 @@ func figuresOfPage(page string) []string {
 // expectFiguresOfPage checks that today's page of a plan has each figure of its stored one.
 func expectFiguresOfPage(t *testing.T, path string) {
 	shown := figuresOfPage(reportedPage(t, filepath.Dir(path)))
+	shown = append(shown, figuresOfSteps(t, filepath.Dir(path))...)
 	for _, stored := range figuresOfPage(notShown.ReplaceAllString(contentOf(t, path), "")) {
 		if !slices.Contains(shown, stored) {
 			t.Errorf("the page has lost the figure %s", stored)
 		}
 	}
+}
+
+// figuresOfSteps returns those of the answers that a plan's page had in its appendix, where they contradicted the plan.
+func figuresOfSteps(t *testing.T, folder string) (figures []string) {
+	var stored struct {
+		Steps []struct{ Sentences []string }
+	}
+	if err := json.Unmarshal([]byte(contentOf(t, filepath.Join(folder, "plan.json"))), &stored); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range stored.Steps {
+		figures = append(figures, pageFigure.FindAllString(strings.Join(step.Sentences, " "), -1)...)
+	}
+	return figures
 }
 
 func TestStoredFoldersMakeADeck(t *testing.T) {

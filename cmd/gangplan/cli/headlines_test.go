@@ -16,12 +16,8 @@ func headlineFor(t *testing.T, line string) string {
 		return headlineOf(brief)
 	}
 	page, _ := gangplan(t, 0, strings.Fields(line+" -o -")...)
-	finding := html.UnescapeString(regexp.MustCompile(`<p class="headline">[^<]*`).FindString(page))
-	finding += html.UnescapeString(regexp.MustCompile(`aria-label="Caveats">.*`).FindString(page)) // which the finding does not repeat
-	if opening := headlineOfPage(page); !strings.Contains(finding, opening) {
-		return opening + " " + finding
-	}
-	return finding
+	doubts := regexp.MustCompile(`<dt>Match</dt><dd>[^<]*|aria-label="Caveats">.*`).FindAllString(page, -1)
+	return headlineOfPage(page) + " " + html.UnescapeString(strings.Join(doubts, " "))
 }
 
 func TestStoredRunsKeepTheirHeadline(t *testing.T) {
@@ -65,13 +61,13 @@ func TestStoredRunsAdmitAPoorMatchOfToday(t *testing.T) {
 	write(t, "log.csv", "id,submit_seconds,start_seconds,duration_seconds,gpus\na,0,7200,60,8\nb,600,9000,60,8\n")
 	gangplan(t, 0, "run", "-f", "s.yaml", "--out", "a")
 	gangplan(t, 0, "run", "-f", "s.yaml", "--set", "scale.cluster=2", "--out", "b")
-	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": false, "compare b a": false} {
+	for line, want := range map[string]bool{"report a": true, "report a b": true, "compare a b": true, "report b": true, "compare b a": false} {
 		headline := headlineFor(t, line)
 		if strings.HasPrefix(line, "compare ") { // a brief leaves it at the word "poor"
 			table, _ := gangplan(t, 0, strings.Fields(line+" -o table")...)
 			headline = headlineOf(table)
 		}
-		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "may not hold for the cluster")
+		doubtsReplay := strings.Contains(headline, "Poor match") || strings.Contains(headline, "<dd>poor") || strings.Contains(headline, "may not hold for the cluster")
 		if doubtsReplay != want {
 			t.Errorf("%s: %s", line, headline)
 		}

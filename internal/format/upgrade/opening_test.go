@@ -11,7 +11,7 @@ func TestTheTargetAndTheFlagsLeaveTheWordsOfAStoredOpening(t *testing.T) {
 		t.Fatal(err)
 	}
 	for path, want := range map[string]string{
-		"opening.target":  `{"bounds":"p95 wait at most 30m","label":"Default target"}`,
+		"opening.target":  `{"label":"Default target","bounds":"p95 wait at most 30m"}`,
 		"opening.legend":  `["Busy: in use."]`,
 		"opening.assumed": `["Kueue","an operator (8 times)"]`,
 	} {

@@ -43,7 +43,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 	screen.summary = plots.PlanIdle(p)
 
 	told := screen.Told()
-	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p), Trust: trustOf(p, screen, told)}
+	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p, screen.answer.Result().Ruling), Trust: trustOf(p, screen, told)}
 	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(screen.answer.Notes()).Strings()...)
 
 	if p.HasPatches() {
@@ -74,7 +74,8 @@ func wholeFigures(p *plan.Plan) []keyFigure {
 	}
 }
 
-func keyFigures(p *plan.Plan) []keyFigure {
+// keyFigures names a number of nodes to buy only if the decision of the headline has one.
+func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 	if p.IsWhole {
 		return wholeFigures(p)
 	}
@@ -98,14 +99,15 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Simulated), "as simulated on "+nodes
 	}
 	today.Note += "; the target is " + plan.BoundText(p.Bound)
-	if p.Kind == answer.CannotTell {
+	showsOptions := p.Kind == answer.Options || p.Kind == answer.OutOfReach
+	if ruling.NodesToBuy == nil && !showsOptions {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {
 			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
 		}
 		return []keyFigure{today, after, buy}
 	}
 
-	if p.Kind == answer.Options || p.Kind == answer.OutOfReach {
+	if showsOptions {
 		o := p.Featured()
 		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
 		if p.HidesOptions() {
@@ -126,7 +128,7 @@ func keyFigures(p *plan.Plan) []keyFigure {
 		return []keyFigure{today, larger, {"waiting for nodes", fmt.Sprintf("%.0f%%", 100*(p.Waiting.Nodes-p.BacklogShare)), "of all recorded waiting"}}
 	}
 
-	toBuy := *p.Nodes.ToBuy
+	toBuy := *ruling.NodesToBuy
 	all := text.Count(p.After.Nodes, "node")
 	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
 	switch {
