@@ -1,12 +1,14 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -108,4 +110,11 @@ func withGivenFlags(cmd *cobra.Command, command string, keep func(flag string) b
 		return nil
 	}
 	return nextCommand(slices.Concat(strings.Fields(command), words, more)...)
+}
+
+// pointToRows is for -o csv, which has only the runs that were asked for, and so could seem to argue against the advice.
+func pointToRows(cmd *cobra.Command, result answer.Result) {
+	if result.AdvisesChanges() {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the advised row is not in this CSV: -o rows has the rows of the answer")
+	}
 }

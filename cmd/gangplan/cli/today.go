@@ -58,6 +58,9 @@ func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrot
 	if f.format == "json" {
 		return tableprint.WriteJSON(cmd.OutOrStdout(), result)
 	}
+	if f.format == "csv" { // a plan has no cells
+		return a.Write(cmd.OutOrStdout(), answer.RowsFormat)
+	}
 	a.Brief.Wrote, a.Brief.Next = wrote, next
 	f.start.askForInput(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)

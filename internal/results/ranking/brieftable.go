@@ -29,6 +29,9 @@ func (r Row) With(columns []Measure) answer.Row {
 	if !r.lacksFigures() {
 		row = r.AsRow(cmp.Or(r.Name, r.Labels[0]), r.IsAdvised)
 	}
+	if r.Kind == answer.PackedRow {
+		row.Changes = []string{string(metrics.PackingStep)}
+	}
 	row.Kind, row.IsToday = r.Kind, r.IsToday
 	row.Labels, row.Marks = r.Labels, r.Marks
 	row.Cells = lists.Map(columns, func(m Measure) string { return m.Cell(r.Candidate) })

@@ -20,13 +20,13 @@ type MeanColumn struct {
 
 // MeanColumns are in the order of the brief. Scripts read them, so a new one goes last.
 var MeanColumns = []MeanColumn{
-	meanDelay("mean_work_delay_seconds", metrics.WorkDelay),
-	meanDelay("mean_job_delay_seconds", metrics.JobDelay),
-	{"mean_p95_wait_seconds", "s", metrics.Title(tailWait), (*Candidate).p95Wait, replaysHaveWait},
-	{"mean_held_gpu_hours", "GPU-hours", Held.Title, Held.Of, replaysHaveFigures},
-	{"mean_idle_gpu_hours", "GPU-hours", Idle.Title, Idle.Of, replaysHaveFigures},
-	{"mean_allreduce_slowdown", "ratio", Slowdown.Title, Slowdown.Of, replaysHaveFigures},
-	{"mean_requeues", "count", Requeues.Title, Requeues.Of, replaysHaveFigures},
+	meanDelay(metrics.MeanWorkDelayKey, metrics.WorkDelay),
+	meanDelay(metrics.MeanJobDelayKey, metrics.JobDelay),
+	{metrics.MeanP95WaitKey, "s", metrics.Title(tailWait), (*Candidate).p95Wait, replaysHaveWait},
+	{metrics.MeanHeldKey, "GPU-hours", Held.Title, Held.Of, replaysHaveFigures},
+	{metrics.MeanIdleKey, "GPU-hours", Idle.Title, Idle.Of, replaysHaveFigures},
+	{metrics.MeanSlowdownKey, "ratio", Slowdown.Title, Slowdown.Of, replaysHaveFigures},
+	{metrics.MeanRequeuesKey, "count", Requeues.Title, Requeues.Of, replaysHaveFigures},
 }
 
 func meanDelay(name, metric string) MeanColumn {
@@ -57,7 +57,11 @@ func MeansOf(r *metrics.Run) metrics.Values { return (&Candidate{Runs: []*metric
 
 // AsRow returns the figures of a candidate under the name that it has in a table.
 func (c *Candidate) AsRow(name string, isAdvised bool) answer.Row {
-	return answer.Row{Name: name, Policy: c.Label(), Digest: c.Runs[0].Digest, Replays: c.replaysRun(), Advised: isAdvised, Means: c.means()}
+	row := answer.Row{Name: name, Policy: c.Label(), Digest: c.Runs[0].Digest, Replays: c.replaysRun(), Advised: isAdvised, Means: c.means()}
+	if cost, isPriced := c.MonthlyCost(); isPriced {
+		row.Cost = &cost
+	}
+	return row
 }
 
 func (c *Candidate) means() metrics.Values {

@@ -226,6 +226,7 @@ func pointOf(from *size.Point, metric string) Point {
 	point := Point{Nodes: from.Nodes(), CostPerHour: from.Metrics.Known(metrics.CostPerHour), Simulated: from.Shown().Metrics.Known(metric),
 		Unused: from.Metrics.Known("window.unused_gpu_hours"), Shares: from.WindowSplit, ModelUse: from.ModelUse}
 	point.Replays = from.Shown().Replays
+	point.MonthlyCost = from.MonthlyCost()
 	held, free, replays := from.IdleHours()
 	point.Held, point.Free, point.IdleReplays = &held, &free, replays
 

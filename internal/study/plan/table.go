@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -60,11 +61,12 @@ func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 // A shownSize is a point with the reason for which the table has it.
 type shownSize struct {
 	Point
-	label     string
-	kind      answer.RowKind
-	wait      string // "" for that of the point
-	cost      *Cost
-	isAdvised bool
+	label      string
+	kind       answer.RowKind
+	wait       string // "" for that of the point
+	cost       *Cost
+	isAdvised  bool
+	hasChanges bool
 }
 
 // shownSizes lists today's cluster, and then the sizes to choose from or else the fewest nodes without and with the changes.
@@ -74,7 +76,9 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	}
 	add := func(kind answer.RowKind, label string, s *Sizing, nodes *int) {
 		if nodes != nil && s.At(*nodes) != nil {
-			sizes = append(sizes, shownSize{Point: *s.At(*nodes), kind: kind, label: label, isAdvised: s == p.Decided() && p.recommends(*nodes)})
+			shown := shownSize{Point: *s.At(*nodes), kind: kind, label: label, hasChanges: s == p.WithChanges}
+			shown.isAdvised = s == p.Decided() && p.recommends(*nodes)
+			sizes = append(sizes, shown)
 		}
 	}
 	addFewest := func(label string, s *Sizing, nodes *int) {
@@ -133,6 +137,7 @@ func (p *Plan) largerSizes() []shownSize {
 		point := Point{Nodes: o.Nodes, Wait: &o.Wait.Expected, Simulated: o.Simulated, Range: &o.Wait, Replays: o.Replays, ModelUse: o.ModelUse}
 		point.Shares.Useful = o.Busy
 		shown := shownSize{Point: point, label: p.labelOf(o), cost: o.Cost, isAdvised: p.recommends(o.Nodes)}
+		shown.hasChanges = p.MakesChanges()
 		if o.Overloaded {
 			shown.label += ", overloaded"
 		}
@@ -147,6 +152,11 @@ func (p *Plan) sizeRows() []answer.SizeRow {
 		row := answer.SizeRow{Value: strconv.Itoa(s.Nodes) + replays.Mark(s.Replays)}
 		row.Row = answer.Row{Name: s.label, Nodes: s.Nodes, Replays: s.Replays, Advised: s.isAdvised, ExpectedWait: s.expectedWait()}
 		row.Kind, row.Labels = s.kind, []string{s.label}
+		row.Policy = p.Input.Policy
+		if s.hasChanges {
+			row.Changes = advise.NamesOf(slices.Concat(p.Changes, p.SetAside))
+		}
+		row.AddedCost = s.costOver(sizes[0])
 
 		// The wait of a group without jobs must not read as "never".
 		expected, simulated := cmp.Or(s.wait, s.waitText()), ""
@@ -172,6 +182,14 @@ func (p *Plan) sizeRows() []answer.SizeRow {
 		row.Figures = append(slices.Concat(row.Figures, busy), cost)
 		return row
 	})
+}
+
+// costOver returns what a size costs more than today's for 30 days, or nil without prices.
+func (s shownSize) costOver(today shownSize) *float64 {
+	if s.cost != nil {
+		return &s.cost.Amount
+	}
+	return answer.Row{Cost: s.MonthlyCost}.CostOver(answer.Row{Cost: today.MonthlyCost})
 }
 
 // expectedWait returns nil if some jobs never start.

@@ -102,6 +102,10 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		row := answer.SizeRow{Value: p.Label() + replays.Mark(p.Shown().Replays)}
 		row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
 		row.Labels = []string{strings.Join(p.roles, ", ")}
+		row.Cost = p.MonthlyCost()
+		if f.Today != nil && f.Today.point != nil {
+			row.AddedCost = row.CostOver(answer.Row{Cost: f.Today.point.MonthlyCost()})
+		}
 		if q.buysNodes() {
 			row.Nodes = p.Nodes()
 		}
@@ -202,4 +206,15 @@ func (a *Answer) policyTable() tableprint.Grid {
 		g.Rows = append(g.Rows, row)
 	}
 	return g
+}
+
+// MonthlyCost returns the price of the point's owned and rented nodes for 30 days, or nil without prices.
+func (p *Point) MonthlyCost() *float64 {
+	if withPools := p.Metrics.Known(metrics.CostPerHour); withPools != nil {
+		return new(*withPools * metrics.HoursOfMonth)
+	}
+	if len(p.Seeds) == 0 || !p.Seeds[0].bill.Priced {
+		return nil
+	}
+	return new(p.median(func(s *Seed) float64 { return s.bill.OwnedPerHour }) * metrics.HoursOfMonth)
 }

@@ -25,7 +25,7 @@ var (
 
 // checkResults returns an error if a result would overwrite a user's file.
 func (p *Plan) checkResults(dir string) error {
-	names := []string{indexFile, runsFile}
+	names := []string{indexFile, runsFile, rowsFile}
 	if p.study.Keep != "summary" {
 		for i := range p.cells {
 			folder := partition(p.Axes, p.cells[i].values)
@@ -106,5 +106,5 @@ func storedTables(dir string) ([]string, error) {
 		return last < 2 || !slices.Contains(tableFiles, parts[last]) ||
 			slices.ContainsFunc(parts[1:last], func(s string) bool { return !strings.Contains(s, "=") })
 	})
-	return append(names, runsFile), err
+	return append(names, runsFile, rowsFile), err
 }

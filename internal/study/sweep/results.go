@@ -28,6 +28,7 @@ import (
 // The results of a sweep, beside its index.
 const (
 	runsFile = "runs.parquet" // a row per cell
+	rowsFile = "rows.parquet" // the rows of the answer, with those that have the recommended changes
 	dataDir  = "data"         // the tables of all cells, by the values of their axes
 
 	PlotsDir = "plots" // written by package plots; removed with outdated results
@@ -106,6 +107,9 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 
 func (s *Sweep) fill(dir string, finding *Finding) error {
 	if err := s.writeRuns(filepath.Join(dir, runsFile)); err != nil {
+		return err
+	}
+	if err := s.writeRows(filepath.Join(dir, rowsFile), finding.Answer.Result()); err != nil {
 		return err
 	}
 	if err := s.layOut(filepath.Join(dir, dataDir)); err != nil {
@@ -239,6 +243,10 @@ func (p *Plan) Name() string { return cmp.Or(p.study.Name, p.study.Base.Name) }
 // writeRuns writes a table with a row per cell: its values, its metrics, and then the figures of its brief.
 func (s *Sweep) writeRuns(path string) error {
 	columns, put := s.runsTable()
+	return s.writeTable(path, columns, put)
+}
+
+func (s *Sweep) writeTable(path string, columns []parquet.Column, put func(*parquet.Table) bool) error {
 	f, err := os.Create(path)
 	if err != nil {
 		return err

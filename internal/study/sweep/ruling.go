@@ -85,6 +85,9 @@ func (r *Review) rows() (rows []answer.Row) {
 	}
 	if r.baseline != nil {
 		rows = append(rows, r.baseline.AsRow("today", false))
+		answer.SetAddedCosts(rows, rows[len(rows)-1])
+	} else if today := slices.IndexFunc(r.Setups, r.isTodaysRow); today >= 0 {
+		answer.SetAddedCosts(rows, rows[today])
 	}
 	return rows
 }
