@@ -36,6 +36,10 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 		return nextCommand("report", f.out, "-o", "report.html")
 	case cmd.Name() == "demo":
 		return planOwnLog()
+	case f.changes != nil && f.report == "": // the folder has the runs without them
+		return again(cmd, "--report", "report.html")
+	case f.changes != nil:
+		return nil
 	case f.start.file != "" && notStored == nil:
 		return nextCommand("report", f.start.file, "-o", "report.html")
 	case f.vary != nil: // the commands below cannot run a cell, and would answer for another cluster

@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -172,4 +173,24 @@ func gapBeforeResizing(s *scenario.Scenario, factor float64) (*quotagap.Gap, err
 	}
 	listed.SetPolicies(s.Policies)
 	return quotagap.Of(listed), nil
+}
+
+// nouns has words that can follow "with", for the changes whose names cannot.
+var nouns = map[string]string{
+	gangLever:            "gang admission",
+	"strategy":           "the other strategy",
+	"backfill-window":    "a longer backfill window",
+	FairShare:            "the other setting of fair share",
+	metrics.QuotasChange: "raised quotas",
+	"user-limits":        "doubled limits of users",
+	"timeout":            "a shorter timeout",
+	"longer-timeout":     "a longer timeout",
+}
+
+// InWords names the changes that With takes, for the headline of a what-if.
+func InWords(parts []string) []string {
+	return lists.Map(parts, func(part string) string {
+		name, _, _ := strings.Cut(part, "=")
+		return cmp.Or(nouns[name], name)
+	})
 }

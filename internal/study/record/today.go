@@ -86,6 +86,16 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 	if err := selectPolicy(s); err != nil {
 		return nil, err
 	}
+	w, err := WhatIfOn(ctx, s, e.WhatIf.Changes)
+	if err != nil {
+		return nil, err
+	}
+	w.hasCap = e.Base.MaxTime != 0
+	return w, nil
+}
+
+// WhatIfOn runs the first policy of today's cluster, which replays a log and lacks some changes.
+func WhatIfOn(ctx context.Context, s *scenario.Scenario, changes []string) (*WhatIf, error) {
 	outcome, err := replay(ctx, s, s.Config.Feedback, s.Replays)
 	if err != nil {
 		return nil, err
@@ -94,8 +104,7 @@ func WhatIfOf(ctx context.Context, e *study.Evaluator, selectPolicy func(*scenar
 		study.Keep(ctx, outcome) // the what-if's baseline begins with this replay
 	}
 
-	w := &WhatIf{changes: e.WhatIf.Changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
-	w.hasCap = e.Base.MaxTime != 0
+	w := &WhatIf{changes: changes, nodes: s.Nodes(), policy: s.Policies[0].Label, advised: s.Record.Changes}
 	today := outcome.Measure()
 	w.baseline = metrics.Baseline{Runs: []*metrics.Run{today}, Demand: metrics.DemandOf(outcome.Result)}
 	w.simulated = metrics.RankedValues(today).Known(MetricOf("p95"))
