@@ -88,7 +88,9 @@ func TestTheFlagOverrulesThePackingOfStoredRuns(t *testing.T) {
 	if brief := oneLineBrief(t, line); !strings.Contains(brief, "overrule with --packing=false") {
 		t.Fatal(brief)
 	}
-	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "> Pack pods") || strings.Contains(brief, "Inferred:") {
+
+	// The replay then spreads the pods, so packing would shorten it.
+	if brief := oneLineBrief(t, line+" --packing=false"); !strings.Contains(brief, "if you pack pods") || strings.Contains(brief, "Inferred:") {
 		t.Error(brief)
 	}
 }
