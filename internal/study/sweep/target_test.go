@@ -114,3 +114,39 @@ func TestOnlyALogOfSomePeriodMayHaveABusierMonth(t *testing.T) {
 		}
 	}
 }
+
+// Each day on two nodes, one job waits four hours for lack of nodes. Another waits nine hours if two small ones are spread, and
+// the log gives it some hours.
+func TestAnAxisOfPackingGetsNoCreditForTheErrorOfTodaysReplay(t *testing.T) {
+	for _, c := range []struct {
+		recordedHours int
+		target        string
+		wantMeets     bool
+	}{
+		{0, "p95<=210m", false}, // the site packs, and waits four hours
+		{9, "p95<=6h", true},    // it spreads, and waits nine
+	} {
+		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
+		for day := range 20 {
+			log += fmt.Sprintf("%d,10,4,0\n%[1]d,10,4,0\n%d,1,8,%d\n", 24*day, 24*day+1, c.recordedHours)
+			log += fmt.Sprintf("%d,4,8,0\n%[1]d,4,8,0\n%[1]d,4,8,4\n", 24*day+12)
+		}
+		path := filepath.Join(t.TempDir(), "log.csv")
+		if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, matrix: {nodes: [2, 3], packing: [true, false]},
+  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [per-pod], workload: {trace: %q, start: empty}}}`, path), "test")
+		if err == nil {
+			err = p.SetTargets(t.Context(), []string{c.target})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		packedToday := finish(t, p, finished(t, p, 1)).Estimates[0]
+		if packedToday.Meets != c.wantMeets {
+			t.Errorf("%+v: estimate with packing on today's nodes = %+v", c, packedToday)
+		}
+	}
+}
