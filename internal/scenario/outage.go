@@ -38,6 +38,7 @@ func resolveOutage(f *file.File, c *sim.Config, start time.Time, cluster *cluste
 
 	// An outage that meets no new job would seem harmless.
 	first, last := periodOfJobs(f, c)
+	o = fromFirstJob(o, start)
 	at, isValid := fromTimeZero(p, o.At, start, r)
 	if isValid && (at > last || at+int64(o.For) < first) {
 		rounded := func(ns int64) file.Duration { return file.Duration(time.Duration(ns).Truncate(time.Second)) }
@@ -47,6 +48,20 @@ func resolveOutage(f *file.File, c *sim.Config, start time.Time, cluster *cluste
 	if nodes := outageNodes(p, o, cluster, r); nodes != nil {
 		c.Calendar = append(c.Calendar, sim.CalendarEntry{Do: sim.DoDown, At: at, For: int64(o.For), Ends: true, Nodes: nodes})
 	}
+}
+
+// fromFirstJob returns what is left at time 0 of an outage that begins earlier on the same day, since the first job of a log comes
+// some time after midnight. Any other outage stays as it is.
+func fromFirstJob(o file.Outage, start time.Time) file.Outage {
+	if !o.At.IsDate() || start.IsZero() {
+		return o
+	}
+	passed := file.Duration(-o.At.Since(start))
+	isSameDay := o.At.DateIn(start.Location()).Format(time.DateOnly) == start.Format(time.DateOnly)
+	if isSameDay && passed > 0 && passed < o.For {
+		o.At, o.For = 0, o.For-passed
+	}
+	return o
 }
 
 // noteEarlyTimeZero says where the events fall in the period of an export. Their times count from its oldest job or from the
@@ -165,7 +180,7 @@ func (s *Scenario) OutageNodes() string {
 
 	var down []int32
 	for _, entry := range s.Config.Calendar { // the outage follows the events
-		if entry.Do == sim.DoDown && entry.For == int64(o.For) {
+		if entry.Do == sim.DoDown && entry.For == int64(fromFirstJob(o, s.Start).For) {
 			down = entry.Nodes
 		}
 	}

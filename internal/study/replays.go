@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -110,6 +111,15 @@ func (p *postponedJobs) Job(i int) workloads.Job {
 
 // Template implements sim.JobSource.
 func (p *postponedJobs) Template(i int) *workloads.Job { return p.of.Template(int(p.order[i].index)) }
+
+// Added is that of joblist.List, in the order of the replay.
+func (p *postponedJobs) Added() []bool {
+	added := joblist.AddedIn(p.of.Source)
+	if added == nil {
+		return nil
+	}
+	return lists.Map(p.order, func(job postponedJob) bool { return added[job.index] })
+}
 
 // Conditions spares the engine a copy of every job.
 func (p *postponedJobs) Conditions(i int) *workloads.Conditions {

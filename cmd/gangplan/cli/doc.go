@@ -23,7 +23,7 @@
 //   - Sweeps: sweep.go runs one. sweep_study.go makes a study of the flags, sweep_question.go adds its targets, and
 //     sweep_plan.go divides it among machines.
 //   - Decisions: backtest.go, advise.go, size.go and plan.go each call the study of that name. plan_dump.go adds what
-//     only a dump shows.
+//     only a dump shows, and period.go has the flags for growth.
 //   - Stored results: stored.go opens them for compare.go, diff.go, explain.go, plot.go and report.go.
 //     report_answers.go makes the page of a stored plan.
 //   - The gate: check.go judges a policy on a corpus, and check_manifests.go two versions of manifests.

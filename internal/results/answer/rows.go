@@ -39,6 +39,9 @@ func (r Result) Fields() []Field {
 		expectedWaitField("expected_wait_low_seconds", func(wait *Range) *float64 { return &wait.Low }),
 		expectedWaitField("expected_wait_high_seconds", func(wait *Range) *float64 { return &wait.High }),
 		Field{Name: "added_cost_of_30_days", Number: func(row Row) *float64 { return row.AddedCost }})
+	if r.Purchases != nil {
+		own = append(own, Field{Name: "by", Text: func(row Row) string { return row.by }})
+	}
 
 	name := Field{Name: "name", Text: func(row Row) string { return row.Name }}
 	return slices.Concat([]Field{name}, r.axisFields(append(slices.Clip(own), name)), own)
@@ -93,7 +96,7 @@ func (f Field) cell(row Row) string {
 func (r Result) writeRows(w io.Writer) error {
 	fields := r.Fields()
 	records := [][]string{lists.Map(fields, func(f Field) string { return f.Name })}
-	for _, row := range r.Rows {
+	for _, row := range r.rowsWithPurchases() {
 		records = append(records, lists.Map(fields, func(f Field) string { return f.cell(row) }))
 	}
 	return tableprint.WriteCSV(w, records, len(fields))

@@ -29,10 +29,13 @@ type Opening struct {
 	Models Models `json:"gpu_models,omitzero"`
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
+	Schedule *ScheduleTable `json:"schedule,omitempty"`
+
 	// A stored result is only shown as a page, which needs none of these.
 	Needless []notice.Code `json:"-"`
 	Ruling   Ruling        `json:"-"`
 	Figures  []Row         `json:"-"` // of the Rows
+	Scope    Scope         `json:"-"`
 	table    BriefTable
 }
 
@@ -93,5 +96,7 @@ func (o *Opening) Brief() *Brief {
 		Stated:    o.Stated,
 		Models:    o.Models,
 		Tiers:     o.Tiers,
+		Scope:     o.Scope,
+		Schedule:  o.Schedule,
 	}
 }

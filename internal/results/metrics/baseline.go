@@ -18,6 +18,9 @@ type Baseline struct {
 	Demand        Demand `json:"demand,omitempty"` // of the first, which has no tables
 
 	DemandByModel []ModelDemand `json:"demand_by_gpu_model,omitempty"`
+
+	// Outage has both sides in the period of the what-if's outage. It is nil without one, and in a sweep.
+	Outage *LogPeriod `json:"outage_period,omitempty"`
 }
 
 // IsWhole is false for nil, and for a stored baseline that lacks a run.

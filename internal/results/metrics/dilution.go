@@ -14,11 +14,17 @@ import (
 //
 // The run is that of r. If it has further replays, its means rise by as much as those of r.
 func Undilute(run *Run, r *sim.Result, added []bool, without *sim.Result) {
-	own := timesOf(r, added)
+	own := timesInWindow(r, added)
 	if without != nil {
-		raiseTimes(own, own, timesOf(without, make([]bool, without.NumJobs())))
+		raiseTimes(own, own, timesInWindow(without, make([]bool, without.NumJobs())))
 	}
-	raiseTimes(run, timesOf(r, make([]bool, len(added))), own)
+	raiseTimes(run, timesInWindow(r, make([]bool, len(added))), own)
+}
+
+// timesInWindow is timesOf for the jobs that KeepGPUJobs takes from a fixed window.
+func timesInWindow(r *sim.Result, leftOut []bool) *Run {
+	leftOut, _ = orOutsideWindow(leftOut, r)
+	return timesOf(r, leftOut)
 }
 
 // raiseTimes applies undiluted to a run and its groups.

@@ -14,7 +14,7 @@
 //   - Times of jobs: delay.go has the delays that rank runs, waiting.go the causes of waiting, and undone.go the work
 //     that never finishes. cutoff.go bounds the times that the end of a run cuts off.
 //   - Which jobs count: window.go has the measurement window. gpujobs.go leaves out the jobs without GPUs,
-//     services.go the services, and dilution.go keeps added jobs from improving a figure.
+//     services.go the services, and dilution.go keeps added jobs from improving a figure. added.go measures those apart.
 //   - Groups: groups.go divides the jobs. sizes.go, teams.go, tiers.go and models.go measure them by size, team,
 //     priority and GPU model, and users.go by user if all share one account.
 //   - GPU time: ledger.go has its accounts. bottlenecks.go splits the network's stalls, failures.go measures outages,

@@ -19,6 +19,9 @@ func Answer(f *Finding, findings notice.Findings, more ...Measure) *answer.Answe
 		b = briefWithEffect(f, effect, columns)
 	} else {
 		b = Brief(f, columns...)
+		if all := Candidates(f); len(all) > 0 {
+			b.Scope = ScopeOf(all[0].Runs[0])
+		}
 	}
 	addRecordedRow(b, f.steps != nil && f.steps.BeginsAtToday() && keepsStrictOrder(b.Check))
 	return &answer.Answer{Brief: b, Findings: findings}

@@ -124,12 +124,19 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure) {
 	return columns
 }
 
-// GPUJobsLegend is nil unless the rows leave out a log's jobs without GPUs.
+// GPUJobsLegend is nil unless the rows leave out a log's jobs without GPUs, or the jobs that a what-if adds.
 func GPUJobsLegend(rows []*Candidate) []string {
-	if !slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Runs[0].GPUJobs != nil }) {
-		return nil
+	isMixed := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Runs[0].HasJobsWithoutGPUs() })
+	hasAdded := slices.ContainsFunc(rows, func(c *Candidate) bool { return c.Runs[0].Added != nil })
+	switch {
+	case isMixed && hasAdded:
+		return []string{"The delays and waits are those of the log's jobs with GPUs."}
+	case hasAdded:
+		return []string{"The delays and waits are those of the log's jobs."}
+	case isMixed:
+		return []string{"The delays and waits are those of the jobs with GPUs."}
 	}
-	return []string{"The delays and waits are those of the jobs with GPUs."}
+	return nil
 }
 
 // TableOf has the labels of the rows under the headings, and then a column for each measure.

@@ -33,7 +33,7 @@
 //     another start of the log. whatifs.go has the schedulers that the site does not run, and unfinished.go says when
 //     their runs may stop early.
 //   - The effect of a what-if: effect.go measures it, effectwords.go words it, and teamlosses.go finds the teams that
-//     pay.
+//     pay. effectscope.go words the effects of an outage and of added jobs.
 //   - Tables: brieftable.go has that of a brief, legend.go its legend, and numbers.go the same figures for JSON and
 //     CSV, whose order is in columns.go. figures.go defines the side effects, faults.go the words that replace a
 //     delay, and means.go the legend on means. drawn.go chooses the rows and the figures of charts.

@@ -122,6 +122,9 @@ const steadySeconds = 3600
 
 // steadyLoad returns the submittedLoad, or the floor if that is higher and exceeds the cluster.
 func (c *Candidate) steadyLoad() float64 {
+	if log := c.Runs[0].Log; log != nil && log.Period != nil && log.Period.IsShort { // the quiet days after it may work off its queue
+		return 0
+	}
 	if floor := c.Floor(); floor.ExceedsCluster() {
 		return max(floor.Load, c.submittedLoad())
 	}

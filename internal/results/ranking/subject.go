@@ -48,8 +48,9 @@ func Subject(candidates []*Candidate, scheduler string) (subject, inTerminal str
 	}
 	logs := lists.Map(candidates, func(c *Candidate) *metrics.Log { return c.Runs[0].Log })
 	start := log.Name + ": " + cmp.Or(metrics.JobsApart(logs...), jobs) + " in " + cmp.Or(period, tableprint.Rounded(log.Seconds))
-	dated := start + phrase(" from ", log.From) + end
-	if len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
+	dated := start + phrase(" from ", log.Beginning()) + end
+	needsDate := log.Period != nil || slices.ContainsFunc(candidates, func(c *Candidate) bool { return c.Runs[0].Added != nil })
+	if needsDate || len(tableprint.Hang("", "", dated, answer.ScreenWidth)) == 1 {
 		return dated, dated
 	}
 	return dated, start + end

@@ -57,6 +57,9 @@ func (o *opening) result(folder string) plots.Result {
 // PageTable returns the table of the screen as the template takes it.
 func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table.Grid()} }
 
+// PageSchedule is PageTable for the schedule of purchases.
+func (o *opening) PageSchedule() answer.Table { return answer.Table{Grid: o.Schedule.Grid()} }
+
 // open gives the page its first screen.
 func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {
 	if p.timeline != nil {

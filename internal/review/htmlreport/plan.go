@@ -147,6 +147,10 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 	if p.Offer != "" {
 		buy.Label += " of " + p.Offer
 	}
+	if hasSchedule := p.Opening != nil && p.Opening.Schedule.IsDecision(); hasSchedule && p.Nodes.ToBuy != nil { // like the other figures
+		toBuy = *p.Nodes.ToBuy
+		buy.Label, buy.Value = buy.Label+" without growth", strconv.Itoa(toBuy)
+	}
 	switch {
 	case p.Mix != nil:
 		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}

@@ -83,7 +83,7 @@ func TestTheWeeklyDemandGivesItsLoadAndLeavesTheCausesToTheLog(t *testing.T) {
 		{21, "Causes.", "88%", true},
 		{21, "", "88%", false},
 	} {
-		chart := newChart("", "", weeklyPanel("", []float64{3, c.peak}, 24))
+		chart := newChart("", "", weeklyPanel("", []float64{3, c.peak}, 24, time.Time{}))
 		stateWeeklyDemand(chart, c.causes)
 
 		wantText(t, "title", chart.Finding(), fmt.Sprintf("In the busiest week, the mean demand was %g GPUs, or %s of the capacity.", c.peak, c.load))
@@ -95,7 +95,7 @@ func TestTheWeeklyDemandGivesItsLoadAndLeavesTheCausesToTheLog(t *testing.T) {
 }
 
 func TestTheWeeklyDemandForAModelWithoutGPUsHasNoLoad(t *testing.T) {
-	chart := newChart("", "", weeklyPanel("", []float64{9}, 24), weeklyPanel("", []float64{4}, 0))
+	chart := newChart("", "", weeklyPanel("", []float64{9}, 24, time.Time{}), weeklyPanel("", []float64{4}, 0, time.Time{}))
 	chart.Panels[1].Title = "h100"
 
 	stateWeeklyDemand(chart, "")
@@ -120,7 +120,7 @@ func TestTheCaptionOfTheDemandExplainsOnlyWhatTheRunsHave(t *testing.T) {
 func TestALongLogLabelsOnlyItsBusiestWeek(t *testing.T) {
 	for weeks, want := range map[int]int{4: 4, 30: 1} {
 		demand := append(make([]float64, weeks-1), 9)
-		labels := lists.Filter(weeklyPanel("", demand, 24).Lines[0].Texts, func(label string) bool { return label != "" })
+		labels := lists.Filter(weeklyPanel("", demand, 24, time.Time{}).Lines[0].Texts, func(label string) bool { return label != "" })
 		if len(labels) != want || labels[want-1] != "9" {
 			t.Errorf("%d weeks have the labels %q, want %d", weeks, labels, want)
 		}

@@ -91,10 +91,14 @@ func startOfExport(r Run) float64 {
 	return windowStart(r)
 }
 
-// fromExport begins the axes of a chart at the earliest startOfExport.
+// fromExport begins the axes of a chart at the earliest startOfExport, and gives them the dates of the runs.
 func fromExport(c *Chart, runs []Run) *Chart {
 	for i := range c.Panels {
 		c.Panels[i].X.Min = slices.Min(lists.Map(runs, startOfExport))
+		if start := sharedStart(runs); !start.IsZero() {
+			c.Panels[i].X.Max = latest(runs)
+			c.Panels[i].X = withDates(c.Panels[i].X, start)
+		}
 	}
 	return c
 }

@@ -47,7 +47,7 @@ func backtest(in *runSet, _ *Options) (*Chart, error) {
 
 	// The brief compares the jobs with GPUs, if the log has others too.
 	c := in.chartOfWaits("Recorded and simulated waits, by gang size", all)
-	logged := collect(recorded, log, func(j *job) bool { return j.gpus > 0 || in.Runs[0].Summary.GPUJobs == nil })
+	logged := collect(recorded, log, func(j *job) bool { return j.gpus > 0 || !in.Runs[0].Summary.HasJobsWithoutGPUs() })
 	in.compare(c, p95Waits)
 	if len(logged.values) > 0 { // a sentence of its own, since the changes of a what-if begin the title
 		if c.finding == nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -169,7 +170,7 @@ func PlanDemand(p *plan.Plan) *Chart {
 		name += ", without the what-if"
 	}
 
-	c := newChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs))
+	c := newChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs, p.WeeksEnd))
 	if nodes := p.Nodes.Today; nodes > 0 && p.WhatIf == nil { // the other pages count nodes
 		c.Panels[0].Guides[0].Text += " on " + text.Count(nodes, "node")
 	}
@@ -181,7 +182,7 @@ func PlanDemand(p *plan.Plan) *Chart {
 		if m.Model == needs.Several {
 			capacity = p.Input.GPUs
 		}
-		panel := weeklyPanel(name, m.Demand, capacity)
+		panel := weeklyPanel(name, m.Demand, capacity, p.WeeksEnd)
 		panel.Title = modelTitle(m.Model)
 		c.Panels = append(c.Panels, panel)
 	}
@@ -224,7 +225,25 @@ func peakGPUs(p figure.Panel) float64 {
 // peakLoad is the share of a panel's capacity that its peakGPUs are. It is infinite for a model without GPUs in service.
 func peakLoad(p figure.Panel) float64 { return peakGPUs(p) / p.Guides[0].Y }
 
-func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
+// weekAxis numbers some weeks from 1, and labels them with their first days unless their end is the zero time.
+func weekAxis(weeks int, end time.Time) figure.Axis {
+	const mostTicks = 7
+	axis := figure.Axis{Label: "week of the log", Whole: true, Min: 0.5, Max: float64(weeks) + 0.5}
+	if end.IsZero() {
+		return axis
+	}
+
+	axis.Label = "week from (" + Zone(end) + ")"
+	for week := 1; week <= weeks; week += (weeks + mostTicks - 1) / mostTicks {
+		axis.Ticks = append(axis.Ticks, float64(week))
+	}
+	axis.Format = func(week float64) string {
+		return end.AddDate(0, 0, 7*(int(math.Round(week))-1-weeks)).Format(time.DateOnly)
+	}
+	return axis
+}
+
+func weeklyPanel(name string, weeks []float64, capacity float64, end time.Time) figure.Panel {
 	const mostLabels = 13 // a quarter of a year; more would hide the line
 
 	line := figure.Line{Texts: make([]string, len(weeks))}
@@ -239,7 +258,7 @@ func weeklyPanel(name string, weeks []float64, capacity float64) figure.Panel {
 	return figure.Panel{
 		Lines:  []figure.Line{line},
 		Guides: []figure.Guide{{Y: capacity, Text: "capacity: " + tableprint.GPUs(capacity)}},
-		X:      figure.Axis{Label: "week of the log", Whole: true, Min: 0.5, Max: float64(len(line.Points)) + 0.5},
+		X:      weekAxis(len(weeks), end),
 		Y:      figure.Axis{Label: name, Max: 1.15 * max(capacity, slices.Max(weeks))},
 	}
 }
@@ -279,18 +298,22 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	const day = 24 * 3600
 	layers, layerOf := causeLayers(p)
 	stack := &figure.Stack{Edges: []float64{0}, Layers: layers}
+	axis, unit := figure.Axis{Label: "days of the log"}, float64(day)
+	if dated := withDates(timeAxis(p.Periods[len(p.Periods)-1].To), p.Begins); dated.Ticks != nil {
+		axis, unit = dated, 1
+	}
 	for i := range layers {
 		layers[i].Values = make([]float64, len(p.Periods))
 	}
 	for at, period := range p.Periods {
-		stack.Edges = append(stack.Edges, period.To/day)
+		stack.Edges = append(stack.Edges, period.To/unit)
 		for i, part := range period.Jobs.Parts() {
 			layers[layerOf[i]].Values[at] += part.Value
 		}
 	}
 	stack.Layers = lists.Filter(stack.Layers, func(l figure.Layer) bool { return slices.Max(l.Values) > 0 })
 
-	c := newChart("Why jobs waited", "", figure.Panel{Stack: stack, X: figure.Axis{Label: "days of the log"}, Y: figure.Axis{Label: "mean number of waiting jobs"}})
+	c := newChart("Why jobs waited", "", figure.Panel{Stack: stack, X: axis, Y: figure.Axis{Label: "mean number of waiting jobs"}})
 	c.topic, c.isOfLog = onCauses, true
 	c.state(p.Shares())
 	c.setBasis("The waits are those of the log.")

@@ -14,8 +14,9 @@ import (
 
 // delayToPeriod lets the added jobs that precede the period of a sorted log arrive at its start. They would otherwise widen the
 // period by a time of which the log lacks most jobs.
-func delayToPeriod(added, log *joblist.List, r *stage.Report) {
-	if log.Len() == 0 {
+func (l *Log) delayToPeriod(added, log *joblist.List, r *stage.Report) {
+	carriesEarlierOnes := l.Cut != nil && l.Cut.From > 0 // see cutAddition
+	if log.Len() == 0 || carriesEarlierOnes {
 		return
 	}
 	start := log.Job(0).Submit

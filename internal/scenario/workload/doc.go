@@ -13,7 +13,7 @@
 //     topology.go read its submissions, dependencies, PodSets, checkpoints, node constraints, pod affinity and
 //     topology request. services.go finds the jobs that are services.
 //   - Which jobs of a log run: coverage.go begins where the log is complete, and attempts.go handles the jobs that
-//     ran several times. othernodes.go leaves out those of other nodes, by the names of hosts.go.
+//     ran several times. othernodes.go leaves out those of other nodes, by the names of hosts.go. period.go cuts out a period.
 //   - What really ran: use.go has the recorded use, and ranon.go the GPU models of an attempt. plausible.go checks
 //     both against the cluster.
 //   - Pods: pods.go divides a total of GPUs. recordedpods.go tests that guess against the log, refit.go fits it to

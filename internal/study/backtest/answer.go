@@ -53,6 +53,7 @@ func (r *Report) brief() *answer.Brief {
 		Sentences: slices.Concat(answer.Decision.Of(r.advice()), answer.Figures.OfNotes(match)),
 		Stated:    []notice.Code{r.Match.Code()},
 	}
+	b.Scope.Period = r.Log.PeriodOrNil()
 	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
 	b.Tiers = answer.TiersOfBase(r.TierFigures, false)
 	if r.Log != nil {

@@ -174,7 +174,7 @@ func (s *steps) plan() *Plan {
 func (s *steps) blankPlan() *Plan {
 	first := s.targets[0]
 	return &Plan{APIVersion: upgrade.Current, Input: s.input(), Log: study.LogOf(s.today), Targets: lists.Map(s.targets, size.Target.String), DefaultTarget: s.Targets == nil,
-		Metric: first.Metric, Bound: first.Value, Growth: s.Growth, Headroom: s.Headroom,
+		Metric: first.Metric, Bound: first.Value, Growth: s.Growth.Rate, GrowthByTeam: s.Growth.ByTeam, Headroom: s.Headroom,
 		Currency: file.Or(s.file.Prices, file.Prices{}).Currency, Steps: s.listed(), steps: s}
 }
 

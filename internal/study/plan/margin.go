@@ -57,7 +57,7 @@ func (s *steps) missesNarrowly(p *Plan) bool {
 		return false
 	}
 	today := s.asIs.at(p.Nodes.Today)
-	hasOtherNeed := today == nil || today.Overloaded || today.Excluded || s.hiddenDemand() != nil || s.Growth != 0
+	hasOtherNeed := today == nil || today.Overloaded || today.Excluded || s.hiddenDemand() != nil || s.Growth.IsStated()
 
 	wait := *p.Today.Recorded
 	return !hasOtherNeed && p.Bound < wait && wait <= narrowly*p.Bound

@@ -64,7 +64,7 @@ func siteFile(t *testing.T, more string) *file.File {
 func planSite(t *testing.T, dir, more string, growth float64, targets ...string) *Plan {
 	t.Helper()
 	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: siteFile(t, more), Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
-		Targets: targets, Growth: growth, Headroom: 0.2, Forbid: advise.Names()})
+		Targets: targets, Growth: size.Growth{Rate: growth}, Headroom: 0.2, Forbid: advise.Names()})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -32,7 +32,7 @@ func completionOf(r *report.Run) completion {
 	return completion{
 		all:        workAmount{get("work.jobs"), get("work.submitted_gpu_hours")},
 		undone:     workAmount{get(metrics.UndoneJobs), get(metrics.UndoneWork)},
-		countsJobs: r.GPUJobs == nil,
+		countsJobs: !r.HasJobsWithoutGPUs(),
 	}
 }
 

@@ -35,6 +35,8 @@
 //     deadlock.go find a lack of CPUs, of quota or of gang scheduling.
 //   - Further questions: alternative.go finds the size under one of the premises of premises.go. project.go sets added jobs against
 //     the log alone, growth.go finds the month in which a target breaks, and cap.go the cost of a cap on run times.
+//   - Time: periods.go repeats a search for the hard periods of a log. rates.go has the stated growth, and schedule.go
+//     sizes each of its months.
 //   - For other studies: estimator.go judges the sizes of a sweep, resized.go a choice under other assumptions, and
 //     growing.go the load of a what-if.
 //   - Words: headline.go, premise.go and summary.go state the answer, with the busy share of models.go. buywords.go,

@@ -18,6 +18,9 @@ const (
 	maxGrowth = 4
 )
 
+// GrowthCode is that of the notes on growth.
+const GrowthCode notice.Code = "growth"
+
 // Lifetime is the month in which growing demand breaks the targets on a cluster.
 type Lifetime struct {
 	Nodes  int     `json:"nodes"`
@@ -31,29 +34,29 @@ type Lifetime struct {
 
 func (q *Question) checkGrowth() error {
 	switch {
-	case q.Growth == 0:
+	case !q.Growth.IsStated():
 		return nil
 	case !q.buysNodes():
 		return errors.New("--growth needs a search for the fewest nodes: leave out --vary, or vary only nodes, upwards")
 	case len(q.evaluator.Base.Rented) > 0:
 		return errors.New("--growth: with rented pools more demand raises the bill first: ask again with --set demand=1.5 or another factor")
 	case len(q.evaluator.Base.Scale.TenantDemand) > 0:
-		return errors.New("--growth applies to all tenants alike: remove scale.tenantDemand")
+		return errors.New("--growth sets the demand of the teams itself: remove scale.tenantDemand")
 	}
 	return nil
 }
 
-// LifetimeOf finds both ends of a cluster's lifetime under a monthly growth. holds judges a factor of today's demand.
-func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks bool) (bool, error)) (Lifetime, error) {
-	factors := []float64{1}
-	for len(factors) <= maxMonths && factors[len(factors)-1] < maxGrowth {
-		factors = append(factors, factors[len(factors)-1]*(1+growth))
+// LifetimeOf finds both ends of a cluster's lifetime as demand grows. after is that of Growth.After, and holds judges one demand.
+func LifetimeOf(nodes int, after func(months float64) Demand, holds func(d Demand, samePeaks bool) (bool, error)) (Lifetime, error) {
+	demands := []Demand{after(0)}
+	for len(demands) <= maxMonths && !demands[len(demands)-1].isTooLarge() {
+		demands = append(demands, after(float64(len(demands))))
 	}
 	var ends []Lifetime
 	for _, samePeaks := range []bool{false, true} {
-		last := len(factors) - 1
+		last := len(demands) - 1
 		broken, err := decide.Least(0, decide.Doubling(0, last), func(month int) (bool, error) {
-			ok, err := holds(factors[month], samePeaks)
+			ok, err := holds(demands[month], samePeaks)
 			return !ok, err
 		})
 		if err != nil {
@@ -63,7 +66,7 @@ func LifetimeOf(nodes int, growth float64, holds func(factor float64, samePeaks 
 		if broken == decide.None {
 			month = last
 		}
-		ends = append(ends, Lifetime{Nodes: nodes, Breaks: broken != decide.None, Month: month, Demand: factors[month]})
+		ends = append(ends, Lifetime{Nodes: nodes, Breaks: broken != decide.None, Month: month, Demand: demands[month].Factor})
 	}
 	ends[0].SamePeaks = &ends[1]
 	return ends[0], nil
@@ -85,23 +88,23 @@ func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
 }
 
 func (s *search) lifetime(nodes int) (Lifetime, error) {
-	return LifetimeOf(nodes, s.q.Growth, func(factor float64, samePeaks bool) (bool, error) {
-		p, err := s.probe(nodes, Premise{Sets: MoreDemand(s.q.evaluator.Base, factor, samePeaks)})
+	return LifetimeOf(nodes, s.q.Growth.After(s.q.given), func(d Demand, samePeaks bool) (bool, error) {
+		p, err := s.probe(nodes, Premise{Sets: d.Pairs(samePeaks)})
 		return p != nil, err
 	})
 }
 
 // Sentence words both ends under a monthly growth. holds and breaks follow a number of nodes.
-func (l Lifetime) Sentence(growth float64, holds, breaks string) string {
+func (l Lifetime) Sentence(growth Growth, holds, breaks string) string {
 	outcome := holds + " in"
 	if l.Breaks {
 		outcome = breaks + " from"
 	}
-	return fmt.Sprintf("With %s more demand each month, %s %s month %d%s.", PercentOf(growth), text.Count(l.Nodes, "node"), outcome, l.Month, l.otherEnd())
+	return fmt.Sprintf("With %s, %s %s month %d%s.", growth.Words(), text.Count(l.Nodes, "node"), outcome, l.Month, l.otherEnd())
 }
 
 // OfTarget is the Sentence of nodes that last until they miss the target.
-func (l Lifetime) OfTarget(growth float64) string {
+func (l Lifetime) OfTarget(growth Growth) string {
 	return l.Sentence(growth, text.Plural(l.Nodes, "still meets", "still meet")+" the target", meetOrMiss(l.Nodes, false)+" the target")
 }
 
@@ -121,7 +124,7 @@ func (l Lifetime) otherEnd() string {
 
 // growthNotes says so if there is no size whose growth could be followed.
 func (f *PolicyResult) growthNotes(q *Question) notice.List {
-	if q.Growth == 0 || f.Purchase != nil {
+	if !q.Growth.IsStated() || f.Purchase != nil {
 		return nil
 	}
 	return notice.List{UnfollowedGrowth()}
@@ -129,5 +132,5 @@ func (f *PolicyResult) growthNotes(q *Question) notice.List {
 
 // UnfollowedGrowth is the note of an answer that was asked about growth, and has no size.
 func UnfollowedGrowth() notice.Note {
-	return notice.Doubt("growth", "These figures are for today's demand: without a size, growth is not simulated.")
+	return notice.Doubt(GrowthCode, "These figures are for today's demand: without a size, growth is not simulated.")
 }

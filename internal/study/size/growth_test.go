@@ -2,15 +2,17 @@ package size
 
 import (
 	"fmt"
+	"math"
 	"strings"
 	"testing"
 )
 
 func TestALifetimeHasBothEnds(t *testing.T) {
-	l, err := LifetimeOf(8, 0.1, func(factor float64, samePeaks bool) (bool, error) {
+	l, err := LifetimeOf(8, func(months float64) Demand { return Demand{Factor: math.Pow(1.1, months)} }, func(d Demand, samePeaks bool) (bool, error) {
+		factor := d.Factor
 		return factor < 1.2 || !samePeaks && factor < 1.7, nil
 	})
-	if got := l.OfTarget(0.1); err != nil || !strings.HasSuffix(got, "miss the target from month 6, or month 2 if the new jobs come at today's peaks.") {
+	if got := l.OfTarget(Growth{Rate: 0.1}); err != nil || !strings.HasSuffix(got, "miss the target from month 6, or month 2 if the new jobs come at today's peaks.") {
 		t.Error(got, err)
 	}
 }
@@ -31,7 +33,7 @@ func TestAddedDemandIsRunAtThePeaks(t *testing.T) {
 }
 
 func TestABriefFollowsTheGrowthOfThePurchase(t *testing.T) {
-	a, _ := sizeLog(t, 2, daily(4, "4,8,a"), "", "p95<=1m", func(q *Question) { q.Growth = 0.5 })
+	a, _ := sizeLog(t, 2, daily(4, "4,8,a"), "", "p95<=1m", func(q *Question) { q.Growth.Rate = 0.5 })
 	if got := fmt.Sprint(a.brief().Also); strings.Contains(got, "from month 0") || !strings.Contains(got, "50% more demand each month, 4 nodes") {
 		t.Error(got)
 	}

@@ -57,7 +57,7 @@ func (f *PolicyResult) lateLoadNotes(q *Question) notice.List {
 	n := notice.Doubt(notice.RisingLoad, "In the last quarter of the period, from %s on, the load is %.1f times its mean and overloads the cluster "+
 		"(load %.2f with %s = %s). If that lasts, %s.", start, rise, load, q.Field, label(p.Values), verdict)
 	if keepsTimesOfLog(q.evaluator.Base) {
-		n = n.WithRemedy(". ", "To size that part alone, add --set workload.trace.window.from=%s", start)
+		n = n.WithRemedy(". ", "To size that part alone, add --from %s", start)
 	}
 	return notice.List{n.WithShort("The load rises in the last quarter of the log. If it stays there, this answer is too small.")}
 }

@@ -177,12 +177,12 @@ func (q *Question) shortLog(today *Today) *Refusal {
 	if workload.Trace != nil && slices.ContainsFunc(q.Targets, exceedsLog) {
 		return tooShort(covers + ", too little for waits as long as the target")
 	}
-	if workload.Trace != nil && log.Seconds < day && !today.suffices() {
+	if workload.Trace != nil && q.given.SecondsOfLog(log.Seconds) < day && !today.suffices() {
 		return tooShort(covers + ", which is not even one whole day")
 	}
 
 	isSample := workload.Trace != nil || workload.Synthetic != nil
-	if !isSample || log.Seconds >= record.SixDays {
+	if !isSample || q.given.SecondsOfLog(log.Seconds) >= record.SixDays {
 		return nil
 	}
 	if _, hasTwoParts := demand.Split(scenario.MeasuredJobs(q.given.Config)); !hasTwoParts {

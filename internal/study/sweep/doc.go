@@ -25,7 +25,8 @@
 //   - Running: shard.go divides the cells, and cell.go seals each. merge.go joins the shards, and upgrade.go takes the
 //     cells of another version. hopeless.go keeps a hopeless timeout from stalling a sweep.
 //   - Runs beside the cells: baseline.go has today's cluster, packing.go the packed rows, recommend.go the
-//     recommended changes, and estimate.go the runs by which a plan would judge a size.
+//     recommended changes, and estimate.go the runs by which a plan would judge a size. outage.go repeats an effect
+//     in the period of its outage.
 //   - The folder: results.go assembles it, and folder.go names its files. index.go and indexjson.go have sweep.json,
 //     and hive.go has the data set. table.go writes the rows, with the figures of means.go.
 //   - Figures: points.go joins the cells that differ only in their seed, and spread.go sums them up. period.go gives

@@ -64,6 +64,8 @@ type Sweep struct {
 	Question Question  `json:"question,omitzero"`
 	// WhatIf has the changes to today's cluster that all cells share, in words.
 	WhatIf []string `json:"what_if,omitempty"`
+	// Outages repeats the effects of the headline in the periods of their outages.
+	Outages []OutageEffect `json:"outage_periods,omitempty"`
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`

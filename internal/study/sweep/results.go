@@ -73,8 +73,16 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 	s.Warnings.Add(onPurchase...)
 	s.Warnings.Add(p.tierNotes(s)...)
 	s.Warnings.Add(p.uncheckedNotes()...)
+	onPeriods, err := p.hardPeriodNotes()
+	if err != nil {
+		return nil, err
+	}
+	s.Warnings.Add(onPeriods...)
 
 	if err := p.runBaseline(ctx, s); err != nil {
+		return nil, err
+	}
+	if err := p.measureOutages(ctx, s); err != nil {
 		return nil, err
 	}
 	if err := p.addRecommendedDemand(ctx, s, choice); err != nil {

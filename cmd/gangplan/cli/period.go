@@ -1,0 +1,32 @@
+package cli
+
+import (
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// growthFlags state how demand will grow.
+type growthFlags struct{ rates, through string }
+
+func (f *growthFlags) add(flags *pflag.FlagSet) {
+	flags.StringVar(&f.rates, "growth", "0%", "monthly growth of demand, as 5% or llm=10%,vision=2%; gives the month in which a target breaks")
+	flags.StringVar(&f.through, "through", "", "with --growth, the nodes to buy by each month up to this date, or for a time such as 180d")
+}
+
+func (f *growthFlags) parse() (size.Growth, error) { return size.ParseGrowth(f.rates, f.through) }
+
+// offerOutagePeriod lets the next command answer for the period of an outage, if the headline leads with one. Any folder of the
+// present answer stays as it is, and more has the flags for another.
+func offerOutagePeriod(cmd *cobra.Command, b *answer.Brief, more ...string) bool {
+	period := b.Scope.Period
+	takesPeriod := cmd.Flags().Lookup("from") != nil
+	if period == nil || period.After == nil || !takesPeriod {
+		return false
+	}
+	b.NextFor = "for all figures of the days of the outage"
+	b.Next = againWithout(cmd, "out", append([]string{"--from", period.From, "--to", period.To}, more...)...)
+	return true
+}

@@ -1,0 +1,120 @@
+package answer
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file words the period that an answer is about, and a rise of demand.
+
+// The shares of a rise from which one team is named for it.
+const nearlyAllOfRise, mostOfRise = 0.85, 0.5
+
+// A Scope says which jobs an answer measures, and when. Each part is nil where it does not apply.
+type Scope struct {
+	Period    *metrics.LogPeriod `json:"period,omitempty"`
+	Trend     *demand.Trend      `json:"trend,omitempty"`
+	AddedJobs *metrics.AddedJobs `json:"added_jobs,omitempty"`
+	Purchases []DatedPurchase    `json:"purchases,omitempty"`
+}
+
+// insert puts a sentence at a position of the Headline.
+func (o *Opening) insert(at int, role Role, sentence string) {
+	o.Headline = slices.Insert(slices.Clone(o.Headline), at, sentence)
+	o.Roles = slices.Insert(slices.Clone(o.Roles), at, role)
+}
+
+// beforePremises is the position of a sentence that follows the decision and its figures.
+func (o *Opening) beforePremises() int {
+	if at := slices.Index(o.Roles, Premise); at >= 0 {
+		return at
+	}
+	return len(o.Roles)
+}
+
+// AddRise tells of a rise of demand, if there is one, in an opening that is not about the last weeks.
+func (o *Opening) AddRise() {
+	if t := o.Scope.Trend; t.IsRising() {
+		o.insert(o.beforePremises(), Reservation, fmt.Sprintf("Demand rose %s in the last four weeks%s.", riseOf(t), sourceOf(t)))
+	}
+}
+
+// SpeakOfLastWeeks says that the decision is for the weeks after a rise. own is its ruling, and whole that for the whole log.
+func (o *Opening) SpeakOfLastWeeks(own, whole Ruling) {
+	t := o.Scope.Trend
+	o.insert(1, Reservation, fmt.Sprintf("This %s the last four weeks, in which demand rose %s%s.", o.basis(), riseOf(t), sourceOf(t)))
+	if buys := own.Kind == Buy || own.Kind == ChangeAndBuy; buys && !o.Schedule.IsDecision() && o.Headline[0] != NodesMayHelp {
+		o.Headline[0] = "Demand is rising: " + WhatIf{}.asClause(o.Headline[0])
+	}
+	o.addWholeLog(own, whole)
+}
+
+// SpeakOfOutage says that the decision is for the jobs that meet an outage. The rulings are as in SpeakOfLastWeeks.
+func (o *Opening) SpeakOfOutage(own, whole Ruling) {
+	o.insert(1, Reservation, fmt.Sprintf("This %s %s, which meet the outage.", o.basis(), o.Scope.Period.JobsInWords()))
+	o.addWholeLog(own, whole)
+}
+
+// basis joins the word "this" to the jobs on which a decision rests.
+func (o *Opening) basis() string {
+	if o.Schedule.IsDecision() {
+		return "starts from"
+	}
+	return "is for"
+}
+
+// OfferGrowth names the flags for a rise that goes on.
+func (o *Opening) OfferGrowth() {
+	o.insert(o.beforePremises(), Remedy, "If demand keeps rising, give --growth and --through.")
+}
+
+func (o *Opening) addWholeLog(own, whole Ruling) {
+	if whole.NodesToBuy == nil {
+		return
+	}
+	also := NewStatement(nil, "the whole log alone takes "+furtherNodes(whole))
+	at := 0
+	if o.Schedule.IsDecision() { // it follows the purchase without growth
+		also, at = NewStatement(nil, "for the whole log, that is "+furtherNodes(whole)), 1
+	}
+	also.Ruling = whole
+	if own.NodesToBuy != nil && *own.NodesToBuy == *whole.NodesToBuy && slices.Equal(own.Changes, whole.Changes) {
+		also = also.AsDetail()
+	}
+	o.Also = slices.Insert(slices.Clone(o.Also), at, also)
+}
+
+// furtherNodes words the purchase of a ruling that has one.
+func furtherNodes(r Ruling) string {
+	nodes := "no more nodes"
+	if *r.NodesToBuy > 0 {
+		nodes = text.CountOf(*r.NodesToBuy, "more node", "more nodes")
+	}
+	if r.Kind == MakeChanges || r.Kind == ChangeAndBuy || r.Kind == ChangeAndOwn {
+		return nodes + ", after changes to the scheduler"
+	}
+	return nodes
+}
+
+func riseOf(t *demand.Trend) string {
+	return fmt.Sprintf("from %s to %s GPUs", text.Number(t.Earlier, 0), text.Number(t.Recent, 0))
+}
+
+// sourceOf is a clause on the team with the largest part of a rise, or "" unless there are several.
+func sourceOf(t *demand.Trend) string {
+	if len(t.Teams) < 2 {
+		return ""
+	}
+	team, share := text.OneLine(t.Teams[0].Team), t.Teams[0].Rise()/t.Rise()
+	switch {
+	case share >= nearlyAllOfRise:
+		return ", nearly all from " + team
+	case share > mostOfRise:
+		return ", mostly from " + team
+	}
+	return ", led by " + team
+}

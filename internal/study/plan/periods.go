@@ -1,0 +1,92 @@
+package plan
+
+import (
+	"context"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
+)
+
+// Find makes a plan. It fails on an invalid question, scenario or run.
+func Find(ctx context.Context, q *Question) (*Plan, error) {
+	if err := q.Growth.Check(q.Evaluator); err != nil {
+		return nil, err
+	}
+
+	// 1. Plan the whole log, and each of its hard periods. The plan that needs the most nodes leads.
+	whole, err := findIn(ctx, q)
+	if err != nil {
+		return nil, err
+	}
+	p, periods, err := size.Hardest(q.Evaluator, whole, func(period *record.HardPeriod) (*Plan, error) { return q.findInPeriod(ctx, period) })
+	if err != nil {
+		return nil, err
+	}
+	p.WeeklyDemand, p.WeeklyByModel, p.WeeksEnd = whole.WeeklyDemand, whole.WeeklyByModel, whole.WeeksEnd
+
+	// 2. Let the demand of that plan grow as the user has stated.
+	if err := p.addSchedule(ctx); err != nil {
+		return nil, err
+	}
+
+	periods.Word(p.Opening, p.Log, p.ruling(), whole.ruling(), q.Growth)
+	p.Findings = notice.Collect(notice.List(p.Findings), periods.Notes, nil, nil)
+	p.Hazards = append(p.Hazards, periods.Notes.Sentences()...)
+	return p, nil
+}
+
+func (q Question) findInPeriod(ctx context.Context, period *record.HardPeriod) (_ *Plan, err error) {
+	q.Evaluator, err = period.Of(q.Evaluator)
+	if err == nil && q.Site != nil {
+		q.Site, err = period.Of(q.Site)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return findIn(ctx, &q)
+}
+
+// Need orders plans by the cluster that they leave, then by the one that it takes without their changes, and last by their fewest nodes.
+func (p *Plan) Need() size.Need {
+	switch {
+	case p.Kind == answer.CannotTell:
+		return nil
+	case p.Nodes.ToBuy == nil:
+		return size.Unmet
+	}
+	decided, asIs := p.steps.decided(p).answer.Need(), p.steps.asIs.answer.Need()
+	if decided == nil || asIs == nil {
+		return decided
+	}
+	return slices.Concat(decided[:1], asIs[:1], decided[1:])
+}
+
+// addSchedule sizes the months of the growth under the decided settings.
+func (p *Plan) addSchedule(ctx context.Context) error {
+	s := p.steps
+	if p.Nodes.ToBuy == nil {
+		return nil
+	}
+	schedule, err := s.decided(p).answer.Schedule(ctx)
+	if schedule == nil {
+		return err
+	}
+
+	if p.MakesChanges() {
+		schedule.Changes = actionOf(p.Changes)
+	}
+	schedule.WhatIf = p.statement.whatIf
+	schedule.Leads = p.IsWhole || !s.asksForMoreFirst(p)
+	p.Opening.AddSchedule(schedule, p.ruling())
+	p.Opening.Stated = append(slices.Clip(p.Opening.Stated), size.GrowthCode)
+	return nil
+}
+
+// asksForMoreFirst reports whether the opening of a plan puts another step before its purchase.
+func (s *steps) asksForMoreFirst(p *Plan) bool {
+	hasCause := answer.RestLeads(p.Check) || p.AfterRemedy != nil || p.hasRemedy()
+	return hasCause || p.LeadsWithKubeScheduler() || p.leadsWithSizes() || s.firstStep(p) != nil
+}

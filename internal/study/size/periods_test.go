@@ -1,0 +1,174 @@
+package size
+
+import (
+	"fmt"
+	"math"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/record"
+)
+
+// quarterOf has jobs of one node on each morning of twelve weeks: one of team b, and some of team a.
+func quarterOf(jobsOfA func(day int) int) (rows string) {
+	for day := range 84 {
+		rows += strings.Repeat(fmt.Sprintf("%d,4,8,a\n", 24*day), jobsOfA(day)) + fmt.Sprintf("%d,4,8,b\n", 24*day)
+	}
+	return rows
+}
+
+func steadily(int) int { return 3 }
+
+// sizeQuarter sizes a log that ran on four nodes. whatIf has pairs of a path and a value.
+func sizeQuarter(t *testing.T, rows, target string, g Growth, whatIf ...string) answer.Result {
+	t.Helper()
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,tenant\n"+rows), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	today := parse(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {trace: {file: jobs.csv}}\npolicies: [backfill]\nprices: {gpuHour: {default: 1}}")
+	base, err := record.With(today, whatIf...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	e := &study.Evaluator{Base: base, Dir: dir}
+	if slices.Contains(whatIf, "outage") {
+		e.SetToday(today, []string{"outage=" + base.Outage})
+	}
+
+	targets, err := ParseTargets([]string{target})
+	if err != nil {
+		t.Fatal(err)
+	}
+	a, err := FindForAllPeriods(t.Context(), e, func(e *study.Evaluator) (*Question, error) {
+		q, err := Ask(nil, e, targets)
+		if err == nil {
+			q.OwnRange, q.AcceptLoad, q.Growth = true, true, g
+		}
+		return q, err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a.Answer().Result()
+}
+
+func TestAPurchaseServesTheHardPeriods(t *testing.T) {
+	rising := quarterOf(func(day int) int { return 3 + 2*(day/56) })
+	falling := quarterOf(func(day int) int { return 5 - 2*(day/56) })
+	for name, c := range map[string]struct {
+		rows       string
+		whatIf     []string
+		toBuy      int
+		periodFrom string
+	}{
+		"a steady log":              {rows: quarterOf(steadily)},
+		"a rise":                    {rows: rising, toBuy: 1, periodFrom: "55d"},
+		"a rise, and the whole log": {rows: rising, whatIf: []string{"workload.period.from", "0"}},
+		"a window":                  {rows: rising, whatIf: []string{"window.from", "56d"}, toBuy: 1},
+		"a fall":                    {rows: falling, toBuy: 1},
+		"an outage":                 {rows: quarterOf(steadily), whatIf: []string{"outage", "2@20d+25d"}, toBuy: 2, periodFrom: "19d"},
+		"a rise after an outage":    {rows: rising, whatIf: []string{"outage", "1@2d+1d"}, toBuy: 1, periodFrom: "55d"},
+	} {
+		r := sizeQuarter(t, c.rows, "mean<=45m", Growth{}, c.whatIf...)
+		var from string
+		if r.Period != nil {
+			from = r.Period.From
+		}
+		if got := file.Or(r.Ruling.NodesToBuy, -1); got != c.toBuy || from != c.periodFrom {
+			t.Errorf("%s: %d nodes to buy for the period from %q, want %d and %q", name, got, from, c.toBuy, c.periodFrom)
+		}
+		if from != "" && (len(r.Also) == 0 || file.Or(r.Also[0].NodesToBuy, -1) != 0) {
+			t.Errorf("%s: also = %+v, want no purchase for the whole log", name, r.Also)
+		}
+	}
+}
+
+func TestAFewDaysShowNoOverload(t *testing.T) {
+	rows := daily(1, "1,8,a")
+	for hour := 10 * 24; hour < 12*24; hour++ {
+		rows += fmt.Sprintf("%d,3,8,a\n", hour)
+	}
+	for period, want := range map[string]bool{"{from: 10d, to: 12d}": false, "{from: 10d, to: 16d}": true} {
+		s, _ := sizeLog(t, 1, rows, "", "max<=100h")
+		cut, err := record.ScenarioWith(s.question.given, "workload.period", period)
+		if err != nil {
+			t.Fatal(err)
+		}
+		outcomes, err := study.Run(t.Context(), cut.Config, study.Choices(cut), study.Options{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		NoteGrowingQueue(cut, &outcomes[0])
+		if got := outcomes[0].Setup.GrowingQueue; (got != nil) != want {
+			t.Errorf("%s: growing queue = %+v, want one: %v", period, got, want)
+		}
+	}
+}
+
+func TestAScheduleBuysWhatEachMonthNeeds(t *testing.T) {
+	g, err := ParseGrowth("b=100%", "60d")
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := sizeQuarter(t, quarterOf(steadily), "max<=1m", g)
+
+	// Team b has one job a day, then two, and then four. Their copies keep the time of day.
+	got := lists.Map(r.Purchases, func(p answer.DatedPurchase) string {
+		return fmt.Sprint(p.By, ": ", p.Demand, file.Or(p.Nodes, 0), file.Or(p.NodesToBuy, 0), file.Or(p.AddedCost, 0))
+	})
+	if want := []string{"month 1: 1.25 5 1 5760", "month 2: 1.75 7 2 17280"}; !slices.Equal(got, want) {
+		t.Errorf("purchases = %q, want %q", got, want)
+	}
+	if now, without := *r.Ruling.NodesToBuy, *r.Also[0].NodesToBuy; now != 1 || without != 0 {
+		t.Errorf("the decision buys %d nodes, and %d without growth; want 1 and 0", now, without)
+	}
+}
+
+func TestAScheduleEndsFarBeyondTheLog(t *testing.T) {
+	g, err := ParseGrowth("150%", "120d")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := sizeQuarter(t, quarterOf(steadily), "max<=1m", g).Purchases
+	if len(rows) != 2 || rows[0].Nodes == nil || rows[1].Nodes != nil {
+		t.Errorf("purchases = %+v, want a size for one month, and none for the next", rows)
+	}
+}
+
+func TestAMonthIsBoughtByItsFirstDayAndSizedForItsLast(t *testing.T) {
+	var through file.Moment
+	if err := through.FromText("2026-11-15"); err != nil {
+		t.Fatal(err)
+	}
+	got := calendarMonths(time.Date(2026, 9, 16, 0, 0, 0, 0, time.UTC), through)
+	want := []month{{"2026-09-17", 0.5}, {"2026-10-01", 1.5}, {"2026-11-01", 2}}
+	if !slices.EqualFunc(got, want, func(a, b month) bool { return a.by == b.by && math.Abs(a.grown-b.grown) < 1e-6 }) {
+		t.Errorf("months = %v, want %v", got, want)
+	}
+}
+
+func TestInvalidGrowthIsRefused(t *testing.T) {
+	a, _ := sizeLog(t, 2, daily(2, "1,8,a"), "", "max<=1m")
+	for flags, isValid := range map[[2]string]bool{
+		{"a=10%,2%", "90d"}: true, {"5%", ""}: true,
+		{"5%,2%", ""}: false, {"a=5%,a=2%", ""}: false, {"a=", ""}: false, {"nobody=5%", ""}: false,
+		{"0%", "90d"}: false, {"5%", "soon"}: false, {"5%", "2027-06-30"}: false, {"5%", "0"}: false, {"5%", "3000d"}: false,
+	} {
+		g, err := ParseGrowth(flags[0], flags[1])
+		if err == nil {
+			err = g.Check(a.question.evaluator)
+		}
+		if (err == nil) != isValid {
+			t.Errorf("%q: error = %v, want none: %v", flags, err, isValid)
+		}
+	}
+}

@@ -1,0 +1,179 @@
+package size
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
+)
+
+// Growth is how the user expects demand to grow each month. gangplan never derives it from a log.
+type Growth struct {
+	Rate    float64            // of the teams that ByTeam lacks; 0.05 is 5 %
+	ByTeam  map[string]float64 // may be nil
+	Through *file.Moment       // the end of a schedule of purchases, or nil
+}
+
+// ParseGrowth parses --growth, as 5% or llm=10%,2%, and --through, which may be "".
+func ParseGrowth(rates, through string) (g Growth, err error) {
+	byName := map[string]float64{}
+	for part := range strings.SplitSeq(rates, ",") {
+		at := strings.LastIndex(part, "=")
+		team := strings.TrimSpace(part[:max(0, at)])
+		if _, isRepeated := byName[team]; isRepeated {
+			return g, fmt.Errorf("--growth %s: expected one rate for each team, and at most one for all others, as in llm=10%%,2%%", rates)
+		}
+		byName[team], err = ParsePercent("--growth", part[at+1:])
+		if err != nil {
+			return g, err
+		}
+	}
+	g.Rate = byName[""]
+	delete(byName, "")
+	if len(byName) > 0 {
+		g.ByTeam = byName
+	}
+
+	if through == "" {
+		return g, nil
+	}
+	if !g.IsStated() {
+		return g, errors.New("--through needs --growth, such as 5% or llm=10%,vision=2%")
+	}
+	g.Through = new(file.Moment)
+	if err := g.Through.FromText(through); err != nil {
+		return g, fmt.Errorf("--through %w", err)
+	}
+	return g, nil
+}
+
+// IsStated reports whether the user has given some rate.
+func (g Growth) IsStated() bool { return g.Rate != 0 || g.ByTeam != nil }
+
+func (g Growth) teams() []string { return slices.Sorted(maps.Keys(g.ByTeam)) }
+
+// Flags returns those that ParseGrowth reads.
+func (g Growth) Flags() (flags []string) {
+	rates := lists.Map(g.teams(), func(team string) string { return team + "=" + PercentOf(g.ByTeam[team]) })
+	if g.Rate != 0 {
+		rates = append(rates, PercentOf(g.Rate))
+	}
+	if len(rates) > 0 {
+		flags = append(flags, "--growth", strings.Join(rates, ","))
+	}
+	if g.Through != nil {
+		flags = append(flags, "--through", g.Through.String())
+	}
+	return flags
+}
+
+// Words follow "with".
+func (g Growth) Words() string {
+	if g.ByTeam == nil {
+		return PercentOf(g.Rate) + " more demand each month"
+	}
+	parts := lists.Map(g.teams(), func(team string) string { return text.OneLine(team) + " by " + PercentOf(g.ByTeam[team]) })
+	first := g.teams()[0]
+	parts[0] = text.OneLine(first) + " growing by " + PercentOf(g.ByTeam[first]) + " a month"
+	if g.Rate != 0 {
+		parts = append(parts, "the others by "+PercentOf(g.Rate))
+	}
+	return text.List(parts)
+}
+
+// Check fails if the growth names a team without jobs in an evaluator's scenario, or a date that its log rules out.
+func (g Growth) Check(e *study.Evaluator) error {
+	if g.ByTeam == nil && g.Through == nil {
+		return nil
+	}
+	s, _, err := e.Resolve(nil)
+	if err != nil {
+		return err
+	}
+
+	shares := sharesOfTeams(s)
+	delete(shares, "")
+	for _, team := range g.teams() {
+		if _, hasJobs := shares[team]; !hasJobs {
+			const most = 8
+			known := slices.Sorted(maps.Keys(shares))
+			return fmt.Errorf("--growth: no job has the team %q%s: the teams are %s", team, text.Hint(team, known), cmp.Or(text.Few(known, most), "none"))
+		}
+	}
+	_, err = g.months(s)
+	return err
+}
+
+// sharesOfTeams divides the work that arrives in a scenario.
+func sharesOfTeams(s *scenario.Scenario) map[string]float64 {
+	teamOf, shares := demand.TeamRule(s.Config.DistinctTemplates()), map[string]float64{}
+	var all float64
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		shares[teamOf(&j)] += demand.ArrivingWork(&j)
+		all += demand.ArrivingWork(&j)
+	}
+	for team := range shares {
+		shares[team] /= max(1, all)
+	}
+	return shares
+}
+
+// A Demand is that of a scenario after some months of growth.
+type Demand struct {
+	Factor float64 // of all work, over today's
+
+	base     *file.File
+	ofOthers float64
+	byTeam   map[string]float64
+}
+
+// After returns the function that gives the demand of a scenario after some months. A period of a log may lack some of the teams.
+func (g Growth) After(s *scenario.Scenario) func(months float64) Demand {
+	shares := sharesOfTeams(s)
+	return func(months float64) Demand {
+		d := Demand{base: s.Parsed(), ofOthers: math.Pow(1+g.Rate, months), byTeam: map[string]float64{}}
+		d.Factor = d.ofOthers
+		for _, team := range g.teams() {
+			if share, hasJobs := shares[team]; hasJobs {
+				d.byTeam[team] = math.Pow(1+g.ByTeam[team], months)
+				d.Factor += float64(share * (d.byTeam[team] - d.ofOthers))
+			}
+		}
+		return d
+	}
+}
+
+// isTooLarge reports whether copies of the jobs no longer stand for the demand.
+func (d Demand) isTooLarge() bool {
+	const mostOfTeam = 20 // even if it is small
+	for _, factor := range d.byTeam {
+		if factor > mostOfTeam {
+			return true
+		}
+	}
+	return d.Factor >= maxGrowth
+}
+
+// Pairs is MoreDemand for this demand. The factor of a team stands in place of scale.demand, and so includes the stated one.
+func (d Demand) Pairs(samePeaks bool) []string {
+	pairs := MoreDemand(d.base, d.ofOthers, samePeaks)
+	if len(d.byTeam) == 0 {
+		return pairs
+	}
+	ofTeams := map[string]float64{}
+	for team, factor := range d.byTeam {
+		ofTeams[team] = math.Round(1e6*factor*cmp.Or(d.base.Scale.Demand, 1)) / 1e6
+	}
+	return append(pairs, "scale.tenantDemand", file.Block(ofTeams))
+}
