@@ -175,14 +175,19 @@ func (o *objects) end() error {
 func (o *objects) fail(err error) error {
 	o.dec.More() // skips white space
 	at := o.lines.position(o.dec.InputOffset())
+	isCutOff := err == io.EOF || err == io.ErrUnexpectedEOF
 	if _, syntax := errors.AsType[*json.SyntaxError](err); syntax {
 		// The decoder's offsets leave out what it read as tokens, so the value is parsed again.
 		again := json.NewDecoder(o.dec.Buffered()).Decode(&o.raw)
 		if e, ok := errors.AsType[*json.SyntaxError](again); ok {
 			at = o.lines.position(o.dec.InputOffset() + e.Offset - 1)
 		}
-		return o.r.Errorf(at.line, at.column, "", "not JSON: %v", err)
-	} else if err == io.EOF || err == io.ErrUnexpectedEOF {
+		isCutOff = again == io.EOF // the decoder calls an end between two rows a syntax error
+		if !isCutOff {
+			return o.r.Errorf(at.line, at.column, "", "not JSON: %v", err)
+		}
+	}
+	if isCutOff {
 		return o.r.Errorf(at.line, at.column, "", "the file ends inside an object or a list")
 	}
 	return o.r.readError(at.line, err)
