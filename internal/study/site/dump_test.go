@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-func TestWhatTheComparisonOnADumpGets(t *testing.T) {
+func TestWhatTheSiteOfADumpGets(t *testing.T) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,queue\n0,1,8,a\n"), 0o600); err != nil {
 		t.Fatal(err)
@@ -19,21 +19,20 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 	const plain = "queues: [{name: a, quota: {gpu: 8}}]"
 	const nested = "queues: [{name: a, quota: {gpu: 8}, cohort: c}], cohorts: [{name: c, parent: p}, {name: p}]"
 	const flavors = "flavors: [{name: f}, {name: g}], queues: [{name: a, resourceGroups: [{flavors: [{name: f, quota: {gpu: 8}}, {name: g, quota: {gpu: 8}}]}]}]"
-	compares := Purpose{ComparesOnDump: true}
 
 	for name, c := range map[string]struct {
 		racks                 int
 		queues                string
-		purpose               Purpose
+		use                   Use
 		hasQuotas, hasNetwork bool
 	}{
-		"a comparison":   {2, plain, compares, true, true},
-		"stated uplinks": {2, plain, compares, true, true},
-		"one rack":       {1, plain, compares, true, false},
-		"nested limits":  {2, nested, compares, false, true},
-		"two flavors":    {2, flavors, compares, false, true},
-		"a target":       {2, plain, Purpose{ComparesOnDump: true, Use: ForSize}, true, false},
-		"advice":         {2, plain, Purpose{}, false, false},
+		"a comparison":   {2, plain, ForChoice, true, true},
+		"stated uplinks": {2, plain, ForChoice, true, true},
+		"one rack":       {1, plain, ForChoice, true, false},
+		"nested limits":  {2, nested, ForChoice, false, true},
+		"two flavors":    {2, flavors, ForChoice, false, true},
+		"a plan":         {2, plain, ForPlan, true, true},
+		"a scenario":     {2, plain, ForChoice, false, false},
 	} {
 		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+
 			"cluster: {synthetic: {racks: %d, hosts: 2, gpus: 8}}, workload: {trace: jobs.csv, logged: {policyFromFlag: true}}, %s}", c.racks, c.queues))
@@ -44,7 +43,7 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 		if name == "stated uplinks" {
 			changes.Set("--set", "uplinks", "16")
 		}
-		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: changes, Dir: dir, Purpose: c.purpose})
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: changes, Dir: dir, IsDump: name != "a scenario", Purpose: Purpose{Use: c.use}})
 		if err == nil {
 			_, err = settled.Scenario()
 		}
@@ -54,6 +53,9 @@ func TestWhatTheComparisonOnADumpGets(t *testing.T) {
 
 		if settled.WhatIf != nil {
 			t.Errorf("%s: what-ifs = %q, want none", name, settled.WhatIf.Changes)
+		}
+		if settled.Purchase != nil && settled.Purchase.Base.Workload.Models != nil {
+			t.Errorf("%s: the purchase has training models", name)
 		}
 		hasQuotas := settled.Base.ResourceQuotas != nil
 		hasNetwork := settled.Base.Fabric != nil && settled.Base.Workload.GuessesModels()
@@ -74,7 +76,7 @@ func TestAComparisonBeginsAtTheSchedulerThatADumpConfigures(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: &quickstart.Changes{}, Dir: dir, Purpose: Purpose{ComparesOnDump: true}})
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: &quickstart.Changes{}, Dir: dir, IsDump: true, Purpose: Purpose{HasSteps: true}})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -115,7 +117,7 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 			changes.Set("--set", path, value)
 		}
 
-		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: changes, Dir: dir, Purpose: Purpose{ComparesOnDump: true}})
+		settled, err := Settle(t.Context(), Options{Scenario: imported, Changes: changes, Dir: dir, IsDump: true})
 		if err != nil {
 			t.Fatal(err)
 		}
