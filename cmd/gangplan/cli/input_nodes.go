@@ -30,6 +30,10 @@ func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir str
 	if err != nil {
 		return err
 	}
+	if _, notShape := file.ParseShape(f.nodes); notShape == nil && f.dump != "" && base.Slurm.NamesNodes() {
+		return fmt.Errorf("--nodes %s: the partitions or reservations of %s name its own nodes: expected another size of those, "+
+			"as in sweep --vary nodes=N, or the dump's job log in place of the folder", f.nodes, f.dump)
+	}
 	if cluster == nil {
 		c.SetNodes(f.nodes, dir)
 		return nil

@@ -271,3 +271,12 @@ func (s *Slurm) HasGroupLimits() bool {
 	}
 	return slices.ContainsFunc(all, func(l SlurmLimits) bool { return !reflect.ValueOf(l.GrpTRES).IsZero() })
 }
+
+// NamesNodes reports whether a partition or a reservation has a hostlist. s may be nil.
+func (s *Slurm) NamesNodes() bool {
+	if s == nil {
+		return false
+	}
+	return slices.ContainsFunc(s.Partitions, func(p SlurmPartition) bool { return p.Nodes != "" }) ||
+		slices.ContainsFunc(s.Reservations, func(r SlurmReservation) bool { return r.Nodes != "" })
+}
