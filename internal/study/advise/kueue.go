@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
@@ -148,7 +149,25 @@ func preempts(q file.Queue) bool {
 	return withinQueue || reclaims(q)
 }
 
+// hasOnlyUnlimitedJobs reports whether all jobs are in the queue of the namespaces without a ResourceQuota.
+func hasOnlyUnlimitedJobs(s *setup) bool {
+	unlimited := lists.Find(s.file.Queues, func(q *file.Queue) bool { return q.Unlimited })
+	if unlimited == nil || s.file.ResourceQuotas == nil {
+		return false
+	}
+	for j := range s.Config.NumJobs() {
+		if s.Config.Template(j).Queue != unlimited.Name {
+			return false
+		}
+	}
+	return true
+}
+
 func borrowWithKueue(s *setup) *edit {
+	if hasOnlyUnlimitedJobs(s) {
+		return nil
+	}
+
 	e := &edit{text: borrowingText}
 	shared := e.shareQuota(s.file)
 	e.riskPreemption(s)

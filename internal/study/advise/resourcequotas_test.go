@@ -55,6 +55,21 @@ policies: [gang]
 	}
 }
 
+func TestNobodyBorrowsIfNoJobHasALimit(t *testing.T) {
+	for queue, want := range map[string]int{"others": 0, "web": 1} {
+		s := must(scenario.Resolve(parse(t, `
+cluster: {synthetic: {hosts: 2, gpus: 8}}
+queues: [{name: others, unlimited: true}, {name: web, quota: {gpu: 8}}]
+resourceQuotas: true
+workload: {jobs: [{id: j, queue: `+queue+`, gpus: 8, duration: 1h}]}
+policies: [gang]
+`), "."))
+		if steps := must(applyEach(s, []string{"borrowing"})); len(steps) != want {
+			t.Errorf("with a job in %s, borrowing takes %d steps, want %d", queue, len(steps), want)
+		}
+	}
+}
+
 func TestBorrowingKeepsEachQuotaToItsModel(t *testing.T) {
 	s := must(scenario.Resolve(parse(t, `
 policies: [gang]
