@@ -53,7 +53,8 @@ func (a *Answer) caveats(medium Medium) (shown, omitted []caveat) {
 	notes = notes.Without(notice.FitsLoggedJobs)
 
 	// Unknown quotas stop a plan, so the answers that lead up to one keep them too. Nor may a size seem checked if it is not.
-	kept := []notice.Code{notice.QueuesPooled, notice.NoRecord}
+	// Nor may it seem to follow rules that the user has given, and that were left out.
+	kept := []notice.Code{notice.QueuesPooled, notice.NoRecord, notice.RulesLeftOut}
 	major := slices.Concat(notes.Where(notice.Note.InHeadline), notes.Only(kept...))
 	minor := notes.OfWeight(notice.MayChange).Without(kept...)
 	if a.Brief.ExplainsIgnored != nil {
