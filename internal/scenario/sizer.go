@@ -153,12 +153,8 @@ func (z Sizer) today() []int {
 
 func (z Sizer) divide(nodes int) map[string]int {
 	counts := map[string]int{}
-	for _, k := range z.kinds {
-		counts[k.Name] = 0
-	}
-
-	for _, i := range clusters.InProportion(z.today(), max(0, nodes-z.bought)) {
-		counts[z.kinds[i].Name]++
+	for i, count := range clusters.Divide(z.kinds, max(0, nodes-z.bought)) {
+		counts[z.kinds[i].Name] = count
 	}
 	return counts
 }

@@ -113,6 +113,7 @@ func nodesWithout(nodes []file.Node, pods []file.ServicePod) []file.Node {
 			milliGPUs += gpusOf(p, n)
 		}
 		n.GPUs = max(0, n.GPUs-int(milliGPUs/topology.Milli))
+		n.HasServices = n.HasServices || milliGPUs >= topology.Milli
 	}
 	return nodes
 }

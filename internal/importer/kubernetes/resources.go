@@ -24,6 +24,7 @@ type supply struct {
 	named  map[string]int64   // GPUs and other extended resources, in whole units
 	slices map[string]slice   // of the named resources that are GPUs
 	model  string             // from DRA or the name of a resource, until readModels has weighed the labels
+	held   int64              // the milli-GPUs of pods that belong to no job, which base lacks
 }
 
 // slice is one unit of a GPU resource: parts of a GPU's whole, shared by some replicas.
@@ -181,6 +182,7 @@ func (im *importer) subtractForeign(pods []workloads.PodSet) {
 			}
 			if unit, ok := s.slices[name]; ok {
 				s.base[topology.GPU] -= n * unit.milli()
+				s.held += n * unit.milli()
 				gpus += n * unit.milli()
 			}
 		}
@@ -204,6 +206,7 @@ func (s *supply) fill(n *file.Node, gpu string) {
 		return max(least, s.base[r])
 	}
 	n.GPUs = int((s.base[topology.GPU] + topology.Milli - 1) / topology.Milli)
+	n.HasServices = s.held >= topology.Milli
 	n.CPU, n.Memory, n.Pods = file.Milli(left(topology.CPU, 1)), file.Bytes(left(topology.Memory, 1<<20)), left(topology.Pods, 1)
 	if s.base[topology.Pods] < 0 {
 		n.Taints = append(n.Taints, file.Taint{Key: "gangplan.io/too-many-pods", Effect: "NoSchedule"})

@@ -73,7 +73,11 @@ func TestAServiceKeepsItsGPUsAndItsQuotaBesideALog(t *testing.T) {
 		"it waits":             {kueue(24, 8) + service("", "serve"), "a", whole},
 		"the log has it":       {kueue(24, 8) + service("n0", "serve"), "lab/model", whole},
 	} {
-		cfg := besideLog(t, c.dump, c.loggedJob).Config
+		s := besideLog(t, c.dump, c.loggedJob)
+		cfg := s.Config
+		if got, want := s.Parsed().Cluster.Nodes[0].HasServices, c.want["nodes"] < whole["nodes"]; got != want {
+			t.Errorf("%s: the first node has services = %t, want %t", name, got, want)
+		}
 		got := gpus{"nodes": cfg.Cluster.Capacity()[topology.GPU] / topology.Milli}
 		for i := range cfg.Queues {
 			got[cfg.Queues[i].Name] = quotas.GPUsOf(&cfg.Queues[i]) / topology.Milli

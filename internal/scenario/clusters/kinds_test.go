@@ -1,6 +1,7 @@
 package clusters
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -40,6 +41,26 @@ func TestMachineTypesAreKindsOnlyWithoutAModel(t *testing.T) {
 		})
 		if kinds := Resolve(&file.Cluster{Nodes: nodes}, Growth{}, "", nil, stage.NewReport(&file.File{})).Kinds(); len(kinds) != want {
 			t.Errorf("kinds with the model %q = %+v, want %d", model, kinds, want)
+		}
+	}
+}
+
+func TestNodesWithServicesStayAtEverySize(t *testing.T) {
+	whole := file.Node{Name: "n", Count: 4, GPUs: 8, GPUModel: "h100"}
+	for name, c := range map[string]struct {
+		other       file.Node
+		of3, of9 []int // the other kind first
+	}{
+		"filled":        {file.Node{GPUs: 0, GPUModel: "h100", HasServices: true}, []int{2, 1}, []int{2, 7}},
+		"partly held":   {file.Node{GPUs: 6, GPUModel: "h100", HasServices: true}, []int{2, 1}, []int{2, 7}},
+		"another model": {file.Node{GPUs: 6, GPUModel: "a100", HasServices: true}, []int{1, 2}, []int{3, 6}},
+		"smaller nodes": {file.Node{GPUs: 6, GPUModel: "h100"}, []int{1, 2}, []int{3, 6}},
+	} {
+		c.other.Name, c.other.Count = "a", 2
+		described := &file.Cluster{Nodes: []file.Node{c.other, whole}}
+		kinds := Resolve(described, Growth{}, topology.GPU.String(), nil, stage.NewReport(&file.File{})).Kinds()
+		if of3, of9 := Divide(kinds, 3), Divide(kinds, 9); !slices.Equal(of3, c.of3) || !slices.Equal(of9, c.of9) {
+			t.Errorf("%s: 3 nodes are %v, and 9 are %v; want %v and %v", name, of3, of9, c.of3, c.of9)
 		}
 	}
 }

@@ -269,7 +269,7 @@ cluster:
   levelLabels: {example.com/cabinet: rack}
   labelSets: {shared: {example.com/cabinet: r}}
   nodes:
-  - {name: a, rack: r, gpus: 2, labelSet: shared, resources: {nvidia.com/gpu.shared: 8}, gpuShares: {nvidia.com/gpu.shared: 0.25}}
+  - {name: a, rack: r, gpus: 2, hasServices: true, labelSet: shared, resources: {nvidia.com/gpu.shared: 8}, gpuShares: {nvidia.com/gpu.shared: 0.25}}
 flavors: [{name: f, topologyName: hall, topologyLabels: [example.com/cabinet]}]
 queues: [{name: q, stopPolicy: None, resourceGroups: [{flavors: [{name: f, quota: {resources: {example.com/total: 80}}}]}]}]
 resources:

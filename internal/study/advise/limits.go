@@ -6,7 +6,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
@@ -109,12 +108,8 @@ func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.
 // realLimits returns those of an entry as the cluster has them. Beside a log, the entry lacks the GPUs that services hold.
 func (s *setup) realLimits(entry *clauses.Clause, key string) clauses.Limits {
 	limits := entry.Limits(key)
-	for _, fact := range s.file.Facts.Only(notice.FactServiceQuota) {
-		gpus, notNumber := strconv.ParseFloat(fact.Value, 64)
-		if notNumber == nil && fact.Field == strings.TrimPrefix(entry.Name, "root.") {
-			limits[topology.GPU].N += int64(math.Round(gpus * topology.Milli))
-		}
-	}
+	held := s.file.ServiceQuota(strings.TrimPrefix(entry.Name, "root."))
+	limits[topology.GPU].N += int64(math.Round(held * topology.Milli))
 	return limits
 }
 

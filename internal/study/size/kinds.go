@@ -102,11 +102,8 @@ func (q *Question) lotsAt(nodes int) Lots {
 		}
 		return lots
 	}
-	for i := range lots {
-		lots[i].Nodes = 0
-	}
-	for _, kind := range clusters.InProportion(lists.Map(lots, func(l Lot) int { return l.Today }), nodes) {
-		lots[kind].Nodes++
+	for kind, count := range clusters.Divide(q.kinds, nodes) {
+		lots[kind].Nodes = count
 	}
 	return lots
 }
