@@ -47,7 +47,8 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 	if pods := notInLog(services.Pods, logged.Config); pods != nil {
 		jobs := lists.Distinct(lists.Map(pods, func(p file.ServicePod) string { return p.Job }))
 		sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", text.Few(jobs, maxListed))
-		changes.Set("--trace", "cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, pods)))
+		ofJobs := lists.Filter(pods, func(p file.ServicePod) bool { return p.Queue == "" })
+		changes.Set("--trace", "cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, ofJobs)))
 		changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
 		chargeServices(&changes, f, dir, pods)
 	}

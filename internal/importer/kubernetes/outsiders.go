@@ -26,7 +26,7 @@ func (im *Import) outsiders(live []*liveJob) (all []moment.Outsider) {
 	}
 
 	for _, j := range im.Present.Jobs {
-		namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
+		namespace := liveNamespace(j)
 		for _, p := range boundPods(j) {
 			n, isSchedulable := index[p.Node]
 			switch inTrace := liveAs[j]; {

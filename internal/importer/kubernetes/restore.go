@@ -201,7 +201,7 @@ func unitsOf(policy string, jobs []*stuck.Job) (units []*stuck.Job) {
 			continue
 		}
 
-		namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
+		namespace := liveNamespace(j)
 		for _, p := range pods {
 			unit := &stuck.Job{Name: "pod " + namespace + "/" + p.Name, Workload: p.Workload, IsAdmitted: p.Workload != "",
 				Scheduler: j.Scheduler, Priority: j.Priority}

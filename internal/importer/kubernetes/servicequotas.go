@@ -38,7 +38,7 @@ func chargeServices(changes *quickstart.Changes, f *file.File, dir string, pods 
 
 	c := charger{File: own, held: map[string]file.Milli{}}
 	for _, p := range pods {
-		c.charge(p, queueOf[p.Job])
+		c.charge(p, cmp.Or(p.Queue, queueOf[p.Job]))
 	}
 	if len(c.held) == 0 {
 		return

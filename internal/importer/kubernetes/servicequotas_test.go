@@ -101,3 +101,36 @@ func TestAServiceLowersTheMaxOfItsQueueAndOfItsParent(t *testing.T) {
 		}
 	}
 }
+
+func TestADeploymentKeepsItsGPUsAndItsQuotaBesideALog(t *testing.T) {
+	const owner = "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: serve-1, uid: rs, controller: true}]"
+	quotaOf := func(namespace string) string {
+		return "--- {apiVersion: v1, kind: ResourceQuota, metadata: {name: q, namespace: " + namespace + "}, spec: {hard: {requests.nvidia.com/gpu: 24}}}\n"
+	}
+	const yunikorn = "--- {partitions: [{name: default, queues: [{name: root, queues: [{name: train, resources: {max: {nvidia.com/gpu: 24}}}]}]}]}\n"
+	const volcano = `--- {apiVersion: scheduling.volcano.sh/v1beta1, kind: Queue, metadata: {name: train}, spec: {capability: {nvidia.com/gpu: 24}}}
+--- {apiVersion: scheduling.volcano.sh/v1beta1, kind: PodGroup, metadata: {name: podgroup-rs, namespace: lab, ` + owner + `},
+  spec: {minMember: 1, queue: train}, status: {phase: Running}}
+`
+	pods := func(metadata, spec string) string {
+		return lonePod("a", "n0", metadata+owner, spec) + lonePod("b", "n1", metadata+owner, spec)
+	}
+
+	for name, c := range map[string]struct {
+		objects string
+		held    float64
+	}{
+		"a ResourceQuota":   {quotaOf("lab") + pods("", ""), 16},
+		"another namespace": {quotaOf("web") + pods("", ""), 0},
+		"YuniKorn":          {yunikorn + pods("labels: {applicationId: m, queue: root.train}, ", "schedulerName: yunikorn,"), 16},
+		"beside YuniKorn":   {yunikorn + pods("", ""), 0},
+		"Volcano":           {volcano + pods("annotations: {scheduling.k8s.io/group-name: podgroup-rs}, ", "schedulerName: volcano,"), 16},
+	} {
+		s := besideLog(t, racksOf(1, 4)+c.objects, "logged")
+		free := s.Config.Cluster.Capacity()[topology.GPU] / topology.Milli
+		held := s.Parsed().ServiceQuota("lab") + s.Parsed().ServiceQuota("train") // the namespace, or the scheduler's queue
+		if free != 16 || held != c.held {
+			t.Errorf("%s: the nodes have %d GPUs, and services hold %g of the quota; want 16 and %g", name, free, held, c.held)
+		}
+	}
+}

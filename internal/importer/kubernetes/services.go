@@ -1,6 +1,7 @@
 package kubernetes
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
@@ -8,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/workload"
@@ -34,12 +36,15 @@ func (im *importer) readServices() {
 	}
 	services := &file.Services{Until: im.file.Until}
 	for _, live := range im.Present.Jobs {
-		i, isService := tracedAs(live, byID)
-		if !isService {
-			continue
-		}
-		j := &im.Jobs[i]
 		for _, p := range boundPods(live) {
+			i, isService := tracedAs(live, byID)
+			if !isService { // each pod of a Deployment is a job, although they share a PodGroup
+				i, isService = byID[plainName(liveNamespace(live)+"/"+p.Name)]
+			}
+			if !isService {
+				continue
+			}
+			j := &im.Jobs[i]
 			pod := servicePod(j, setOf(j, p), p.Node)
 			pod.Name = j.Namespace + "/" + p.Name
 			if !im.foreign[pod.Name] {
@@ -50,6 +55,40 @@ func (im *importer) readServices() {
 	slices.SortStableFunc(services.Pods, func(a, b file.ServicePod) int { return strings.Compare(a.Name, b.Name) })
 	if services.Until != 0 || services.Pods != nil {
 		im.file.Workload.Services = services
+	}
+}
+
+func liveNamespace(j *stuck.Job) string {
+	namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
+	return namespace
+}
+
+// readForeignServices adds the pods that belong to no job, and yet hold GPUs in a queue. A ResourceQuota counts all pods of its
+// namespace, and YuniKorn all that it schedules.
+func (im *importer) readForeignServices() {
+	for _, live := range im.Present.Jobs {
+		namespace := liveNamespace(live)
+		var queue string
+		switch policy := im.file.Policies[0].Name; {
+		case im.file.ResourceQuotas != nil:
+			queue = namespace
+		case hasQueues(policy) && live.Scheduler == policy:
+			queue, _ = queueUnder(policy, nil, live)
+		}
+		if !slices.ContainsFunc(im.file.Queues, func(q file.Queue) bool { return q.Name == queue }) {
+			continue
+		}
+
+		for _, p := range boundPods(live) {
+			name, gpus := namespace+"/"+p.Name, p.Requests[im.gpu]/topology.Milli
+			if !im.foreign[name] || gpus == 0 {
+				continue
+			}
+			services := cmp.Or(im.file.Workload.Services, &file.Services{})
+			pod := file.ServicePod{Job: name, Node: p.Node, Queue: queue, Resources: map[string]file.Amount{nvidiaGPU: file.Amount(gpus)}}
+			services.Pods = append(services.Pods, pod)
+			im.file.Workload.Services = services
+		}
 	}
 }
 
