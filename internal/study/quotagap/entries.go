@@ -13,9 +13,16 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// AreInPolicy reports whether a policy has queues of its own in its parameters, as an imported Volcano or YuniKorn has.
+// AreInPolicy reports whether a policy has queues of its own in its parameters, as an imported Volcano or YuniKorn has. A root
+// without any setting is none: YuniKorn's default configuration has that, and its queues then follow the scenario's quotas.
 func AreInPolicy(policy *scenario.PolicyChoice) bool {
-	return slices.ContainsFunc(entriesOf(policy), func(c *clauses.Clause) bool { return c.Text(clauses.FromQuota) != "true" })
+	for _, entry := range entriesOf(policy) {
+		isBareRoot := entry.Name == rootQueue && len(entry.Keys()) == 0
+		if !isBareRoot && entry.Text(clauses.FromQuota) != "true" {
+			return true
+		}
+	}
+	return false
 }
 
 func entriesOf(policy *scenario.PolicyChoice) []*clauses.Clause {

@@ -155,3 +155,16 @@ func TestOnlyARaiseBeyondTheDoubleFollowsATarget(t *testing.T) {
 		}
 	}
 }
+
+func TestQuotasRiseBelowYuniKornsDefaultRoot(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 4, gpus: 8}}
+queues: [{name: a, quota: {gpu: 16}}]
+workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
+`
+	for queues, want := range map[string]Kind{"root": OfQueue, "root, root.a(max.gpu=16)": OfEntry} {
+		gap := Of(resolved(t, site+"policies: [{name: yunikorn, queues: '"+queues+"'}]"))
+		if gap == nil || gap.Raises == nil || gap.Amounts()[0].Kind != want {
+			t.Errorf("with the queues %s, the gap is %+v, want a raise of the kind %v", queues, gap, want)
+		}
+	}
+}
