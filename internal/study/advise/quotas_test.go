@@ -3,6 +3,7 @@ package advise
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -56,6 +57,28 @@ func TestBorrowingThatWouldHaltVolcanoIsRefused(t *testing.T) {
 		if _, isRefused := errors.AsType[refusal](err); isRefused != want || (st == nil) != want {
 			t.Errorf("release %s: step = %v with the error %v, want a refusal: %t", release, st, err, want)
 		}
+	}
+}
+
+func TestVolcanosChildrenLoseTheirCapabilityFirstAndGetItBackLast(t *testing.T) {
+	const site = `cluster: {imported: true, levels: [host], nodes: [{name: n, count: 2, gpus: 8}]}
+queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]
+policies: [{name: volcano, tiers: [{plugins: [gang, predicates, {name: capacity, enableHierarchy: true}]}], queues: [
+  {name: a, parent: org, capability: {gpu: 8}}, {name: org, capability: {gpu: 12}}, {name: b, parent: org, capability: {gpu: 4}}]}]
+`
+	e := borrowWithVolcano(siteOf(parse(t, site+listed+pairs("p", 1, 0)), "").today)
+	patched := func(instructions []lines) (queues []string) {
+		for _, match := range regexp.MustCompile(`queues\.scheduling\.volcano\.sh (\w+)`).FindAllStringSubmatch(fmt.Sprint(instructions), -1) {
+			queues = append(queues, match[1])
+		}
+		return queues
+	}
+
+	if got, want := patched(e.lines), []string{"a", "b", "org"}; !slices.Equal(got, want) {
+		t.Errorf("the change patches %v, want %v", got, want)
+	}
+	if got, want := patched(e.undoLines), []string{"org", "a", "b"}; !slices.Equal(got, want) {
+		t.Errorf("the undo patches %v, want %v", got, want)
 	}
 }
 

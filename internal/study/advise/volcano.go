@@ -202,7 +202,12 @@ func borrowWithVolcano(s *setup) *edit {
 	unseen := e.liftQuotaLimits(s)
 	// Volcano's webhook refuses a change of root's resources, and any change of a queue that is closing.
 	exempt := func(c *clauses.Clause) bool { return c.Name == "root" || c.Text("state") == "Closed" }
-	for _, c := range e.liftEntryLimits(s, "capability", "capability", exempt) {
+	lifted := e.liftEntryLimits(s, "capability", "capability", exempt)
+
+	// Before 1.13, Volcano halts while a child has a capability and its parent has none. So the children lose theirs first, and
+	// get them back last.
+	slices.SortStableFunc(lifted, func(a, b *clauses.Clause) int { return s.depthOf(b) - s.depthOf(a) })
+	for _, c := range lifted {
 		if !s.sawQueue(c) {
 			unseen = lists.AppendNew(unseen, c.Name)
 			continue
@@ -219,13 +224,25 @@ func borrowWithVolcano(s *setup) *edit {
 			removed[resource] = nil
 		}
 		patchCapability(do, c.Name, removed)
-		patchCapability(undo, c.Name, present)
 		queue := kustomize.Target{Group: "scheduling.volcano.sh", Kind: "Queue", Name: c.Name}
 		e.objectPatches = append(e.objectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": removed}}.String()})
+	}
+	slices.SortStableFunc(lifted, func(a, b *clauses.Clause) int { return s.depthOf(a) - s.depthOf(b) })
+	for _, c := range lists.Filter(lifted, s.sawQueue) {
+		patchCapability(undo, c.Name, s.quantities(s.realLimits(c, "capability"), "cpu"))
 	}
 	sayUnseenLimits(do, undo, "the capability", unseen)
 	e.riskVolcanoEvictions(s)
 	return e.orNil()
+}
+
+// depthOf counts the queues of Volcano between an entry and root. The scenario has ruled out a cycle.
+func (s *setup) depthOf(entry *clauses.Clause) int {
+	parent := s.entryOf(entry.Text("parent"))
+	if parent == nil || parent.Name == "root" {
+		return 0
+	}
+	return 1 + s.depthOf(parent)
 }
 
 func patchCapability(in instructions, queue string, capability object) {
