@@ -60,6 +60,14 @@ func TestAPeriodHasItsJobsBehindTheEarlierOnes(t *testing.T) {
 	}
 }
 
+func TestAPeriodEndsAsStatedOrWithTheLog(t *testing.T) {
+	for to, want := range map[string]time.Duration{"2027-03-07T12:00": 148 * time.Hour, "2028-01-01": 136*time.Hour + time.Second} {
+		if _, got := inPeriod(t, marchLog, "period: {from: 2027-03-05, to: '"+to+"'}").Cut().Bounds(); got != int64(want) {
+			t.Errorf("to %s: the end is at %s, want %s", to, time.Duration(got), want)
+		}
+	}
+}
+
 func TestAddedJobsKeepToThePeriod(t *testing.T) {
 	s := inPeriod(t, marchLog, "period: {from: 88h, to: 136h}, jobs: [{id: new, count: 10, submitEvery: 1d, gpus: 1, duration: 20h}]")
 	var carried, submitted int

@@ -17,13 +17,15 @@ import (
 type Cut struct {
 	From, To int64           // 0 where the log is not cut
 	Whole    demand.Arrivals // of the log before the cut
+
+	statedEnd int64 // if it follows the last job by less than a day, as the end of a month does; otherwise 0
 }
 
 // Bounds returns the times between which the kept jobs are submitted. The second is after the last of them.
 func (c *Cut) Bounds() (from, to int64) {
 	from, to = max(c.From, c.Whole.First), c.To
 	if to == 0 {
-		to = c.Whole.Last + int64(time.Second)
+		to = max(c.statedEnd, c.Whole.Last+int64(time.Second))
 	}
 	return from, to
 }
@@ -85,6 +87,8 @@ func (l *Log) keepToPeriod(spec Spec, jobs *joblist.List, r *stage.Report) *jobl
 	if to <= whole.Last {
 		cut.To = to
 		l.Recorded.Pending = l.Recorded.Within(jobs, 0, to).Pending
+	} else if to-whole.Last < demand.Day {
+		cut.statedEnd = to
 	}
 	if cut.From == 0 && cut.To == 0 {
 		return jobs
