@@ -90,9 +90,11 @@ func (o *Opening) addWholeLog(own, whole Ruling) {
 
 // furtherNodes words the purchase of a ruling that has one.
 func furtherNodes(r Ruling) string {
-	nodes := "no more nodes"
-	if *r.NodesToBuy > 0 {
-		nodes = text.CountOf(*r.NodesToBuy, "more node", "more nodes")
+	nodes := text.CountOf(*r.NodesToBuy, "more node", "more nodes")
+	if *r.NodesToBuy == 0 {
+		nodes = "no more nodes"
+	} else if isNewCluster := r.Nodes != nil && *r.Nodes == *r.NodesToBuy; isNewCluster {
+		nodes = text.Count(*r.Nodes, "node")
 	}
 	if r.Kind == MakeChanges || r.Kind == ChangeAndBuy || r.Kind == ChangeAndOwn {
 		return nodes + ", after changes to the scheduler"

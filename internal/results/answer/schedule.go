@@ -13,10 +13,10 @@ import (
 
 // A Schedule says how many nodes to buy by which month.
 type Schedule struct {
-	Rows        []DatedPurchase // one for each month; only the last may lack its nodes
-	Growth      string          // in words that follow "with"
-	Currency    string
-	GrowsQuotas bool
+	Rows     []DatedPurchase // one for each month; only the last may lack its nodes
+	Growth   string          // in words that follow "with"
+	Currency string
+	Terms    []string // sentences on the kinds of all new nodes, and on their quotas
 
 	Changes string // of the scheduler that the rows have, as an imperative clause; may be ""
 	WhatIf  WhatIf
@@ -86,9 +86,7 @@ func (s *Schedule) statement() Statement {
 	if beyond != "" {
 		statement.Sentences = append(statement.Sentences, Reservation.Of(text.Sentence(beyond))...)
 	}
-	if s.GrowsQuotas && slices.ContainsFunc(s.Rows, DatedPurchase.buys) {
-		statement.Sentences = append(statement.Sentences, Reservation.Of("Let the quotas grow with the nodes.")...)
-	}
+	statement.Sentences = append(statement.Sentences, Reservation.Of(s.Terms...)...)
 	return statement
 }
 
@@ -179,7 +177,7 @@ func (t *ScheduleTable) IsDecision() bool { return t != nil && t.Leads }
 
 // Legend follows the table.
 func (*ScheduleTable) Legend() string {
-	return "Nodes like today's, without headroom. Order earlier by your delivery time."
+	return "The months have no headroom. Order earlier by your delivery time."
 }
 
 func (t *ScheduleTable) lines() []tableprint.StyledLine {

@@ -172,3 +172,43 @@ func TestInvalidGrowthIsRefused(t *testing.T) {
 		}
 	}
 }
+
+func firstMonthOf(t *testing.T, e *study.Evaluator, targets []Target, rate float64) answer.DatedPurchase {
+	t.Helper()
+	a, err := FindForAllPeriods(t.Context(), e, func(e *study.Evaluator) (*Question, error) {
+		q, err := Ask(nil, e, targets)
+		if err == nil {
+			q.Seeds, q.OwnRange, q.AcceptLoad = []uint64{1}, true, true
+			q.Growth = Growth{Rate: rate, Through: new(file.Moment(undatedMonth))}
+		}
+		return q, err
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return a.Opening.Scope.Purchases[0]
+}
+
+func TestAScheduleKeepsToTheKindThatThePurchaseNeeds(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,gpu_model\n"+daily(2, "4,8,h100")), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	f := parse(t, "cluster: {nodes: [{name: h, count: 1, gpus: 8, gpuModel: h100}, {name: a, count: 3, gpus: 8, gpuModel: a100}]}\n"+
+		"workload: {trace: {file: jobs.csv}}\npolicies: [backfill]")
+	targets, err := ParseTargets([]string{"max<=1m"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := *firstMonthOf(t, &study.Evaluator{Base: f, Dir: dir}, targets, 1).NodesToBuy; got != 3 {
+		t.Errorf("the month buys %d nodes, want 3 of h100 for four jobs at once", got)
+	}
+}
+
+func TestANewClusterBuysAllNodesOfItsSchedule(t *testing.T) {
+	f := parse(t, "cluster: {synthetic: {hosts: 2, gpus: 8}}\npolicies: [backfill]\nprices: {gpuHour: {default: 1}}\n"+
+		"workload: {synthetic: {mix: deep-learning, demandGPUs: 8, largestJobGPUs: 8}}")
+	if first := firstMonthOf(t, &study.Evaluator{Base: f}, nil, 0.1); *first.NodesToBuy != *first.Nodes || *first.AddedCost != float64(5760**first.Nodes) {
+		t.Errorf("%d of %d nodes are bought for %g, want all for 5760 each", *first.NodesToBuy, *first.Nodes, *first.AddedCost)
+	}
+}

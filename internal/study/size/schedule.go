@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
@@ -101,40 +102,102 @@ func (a *Answer) Schedule(ctx context.Context) (*answer.Schedule, error) {
 
 	s := f.search.over(nil, nil)
 	s.ctx = ctx
-	schedule := &answer.Schedule{Growth: q.Growth.Words(), Currency: q.currency, GrowsQuotas: q.raisesQuotas()}
+
+	// 1. Add nodes and quotas in proportion, which serves any growth.
+	inProportion, err := s.scheduleOn(q, f, months)
+	favoursSome := s.q.further != nil || s.q.queueOrder != nil
+	if err != nil || !favoursSome {
+		return inProportion, err
+	}
+
+	// 2. The purchase for today's demand favours some kinds of node or some queues. Keep to those if that reaches as far with no
+	// more nodes. One schedule cannot mix the two ways, since each month has to keep the nodes of the month before.
+	asDecided, err := s.scheduleOn(f.search.q, f, months)
+	if err == nil && slices.Compare(reachOf(asDecided), reachOf(inProportion)) >= 0 {
+		return asDecided, nil
+	}
+	return inProportion, err
+}
+
+// reachOf is higher for the schedule that sizes more months, and then for the one that ends with fewer nodes.
+func reachOf(schedule *answer.Schedule) []int {
+	reach := []int{0, 0}
+	for i, row := range schedule.Rows {
+		if row.Nodes != nil {
+			reach = []int{i + 1, -*row.Nodes}
+		}
+	}
+	return reach
+}
+
+// scheduleOn sizes some months with the kinds and the quotas that a ladder gives its nodes.
+func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (*answer.Schedule, error) {
+	q := f.search.q
+	schedule := &answer.Schedule{Growth: q.Growth.Words(), Currency: q.currency}
 	after, owned, least := q.Growth.After(q.given), q.todaysNodes, f.Choice.point.Nodes()
-	if f.buysOffer() { // the schedule has nodes like today's
+	if f.buysOffer() {
 		least = max(1, owned)
 	}
+
+	var last *Choice
 	for _, m := range months {
 		grown := after(m.grown)
-		row := answer.DatedPurchase{By: m.by, Demand: math.Round(1000*grown.Factor) / 1000}
+		schedule.Rows = append(schedule.Rows, answer.DatedPurchase{By: m.by, Demand: math.Round(1000*grown.Factor) / 1000})
+		row := &schedule.Rows[len(schedule.Rows)-1]
 		if grown.isTooLarge() {
-			schedule.Rows = append(schedule.Rows, row)
 			break
 		}
 
 		// Demand only grows, so each search starts at the size of the month before.
 		most := max(least, int(math.Ceil(float64(q.lastNodes())*grown.Factor)))
-		point, err := s.leastUnder(Premise{Sets: grown.Pairs(false), ladder: q}, least, decide.Doubling(least, most))
+		point, err := s.leastUnder(Premise{Sets: grown.Pairs(false), ladder: ladder}, least, decide.Doubling(least, most))
 		if err != nil {
 			return nil, err
 		}
-		if point == nil || !point.isSupported() {
+		if point == nil {
 			row.MoreThan = most
-			if point != nil {
-				row.MoreThan = min(point.Nodes()-1, max(owned, s.largestPurchase()))
-			}
-			schedule.Rows = append(schedule.Rows, row)
+			break
+		}
+		if !point.isSupported() {
+			row.MoreThan = min(point.Nodes()-1, max(owned, f.search.largestPurchase()))
 			break
 		}
 
+		last = ladder.purchaseOf(point, f.Today)
 		row.Nodes, row.NodesToBuy = new(point.Nodes()), new(point.Nodes()-owned)
-		if extra := q.choiceOf(point, f.Today).ExtraPerHour; extra != nil {
-			row.AddedCost = new(math.Round(100**extra*metrics.HoursOfMonth) / 100)
+		if last.ExtraPerHour != nil {
+			cost := *last.ExtraPerHour * metrics.HoursOfMonth
+			row.AddedCost = new(math.Round(100*cost) / 100)
 		}
-		schedule.Rows = append(schedule.Rows, row)
 		owned, least = point.Nodes(), point.Nodes()
 	}
+
+	if owned == q.todaysNodes {
+		return schedule, nil
+	}
+	if ladder.queueOrder != nil {
+		if err := s.listQuotas(last); err != nil {
+			return nil, err
+		}
+	}
+	if len(q.kinds) > 1 && last.Owned != nil {
+		schedule.Terms = append(schedule.Terms, "In all, that is "+last.Owned.Purchase()+".")
+	}
+	if f.buysOffer() {
+		schedule.Terms = append(schedule.Terms, "These are nodes like today's, and not those of an offer.")
+	}
+	schedule.Terms = append(schedule.Terms, last.QuotaSentence())
 	return schedule, nil
+}
+
+// purchaseOf is choiceOf, also for a new cluster. That has no today, and pays for all its nodes.
+func (q *Question) purchaseOf(p *Point, today *Today) *Choice {
+	if today != nil {
+		return q.choiceOf(p, today)
+	}
+	c := &Choice{point: p}
+	if bill := p.billOver(p); bill.Priced {
+		c.ExtraPerHour = &bill.OwnedPerHour
+	}
+	return c
 }
