@@ -290,8 +290,8 @@ func TestAQuotaThatServicesShareIsNotPatchedWithoutThem(t *testing.T) {
 	held := must(file.Set("test", "facts", "[{code: service-quota, field: vision, value: '4'}]"))
 	s := siteOf(must(imported.evaluator.Base.With(jobs, held)), imported.evaluator.Dir).today
 
-	if gap := quotagap.Of(s.Scenario); gap == nil || gap.Raises != nil {
-		t.Errorf("gap = %+v, want one without raises", gap)
+	if got := quotagap.Of(s.Scenario).Amounts()[0].Today; got != 12*topology.Milli {
+		t.Errorf("the raise begins at %d milli-GPU, want the 8 of the entry and the 4 of the services", got)
 	}
 	if got := s.realLimits(s.entryOf("vision"), "capability")[topology.GPU].N; got != 12*topology.Milli {
 		t.Errorf("the undo restores %d milli-GPU, want the 8 of the entry and the 4 of the services", got)

@@ -168,3 +168,22 @@ workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
 		}
 	}
 }
+
+func TestARaiseNamesTheQuotaWithItsServices(t *testing.T) {
+	const site = `cluster: {synthetic: {hosts: 3, gpus: 8}}
+policies: [gang]
+facts: [{code: service-quota, field: a, value: "8"}]
+workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
+`
+	gap := Of(resolved(t, site+"queues: [{name: a, quota: {gpu: 16}}]"))
+	if a := gap.Amounts()[0]; a.Today != 24_000 || a.To != 32_000 {
+		t.Errorf("the real quota rises from %d to %d milli-GPU, want 24000 to 32000", a.Today, a.To)
+	}
+	if diff := cmp.Diff([]string{"queues[0].quota.gpu", "24"}, gap.Pairs()); diff != "" {
+		t.Errorf("the simulated quota (-want +got):\n%s", diff)
+	}
+
+	if gap := Of(resolved(t, site+"queues: [{name: a, quota: {gpu: 16}, cohort: c}]")); gap.Stays != HaveServices {
+		t.Errorf("in a cohort, the quota stays because %q, want %q", gap.Stays, HaveServices)
+	}
+}

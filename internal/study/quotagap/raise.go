@@ -3,11 +3,14 @@ package quotagap
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -22,7 +25,9 @@ type Raise struct {
 // A Raised is one amount before and after a raise, in milli-GPU, milli-CPU, bytes or pieces.
 type Raised struct {
 	Place
-	Today, To int64
+	Today, To int64 // as the cluster has them
+
+	held int64 // the part of both that services hold, and that the scenario leaves out
 }
 
 // divide lets some limits with one parent cover more milli-GPU, in the proportions of what they cover, and sets their factors. A limit
@@ -48,6 +53,7 @@ func divide(active []*limit, more int64, ofParent float64) {
 
 // A raiser turns the factors of one layer into amounts.
 type raiser struct {
+	file    *file.File
 	cluster *topology.Cluster
 	nodes   *sharedNodes // of all parts
 	limits  []*limit     // all of the layer
@@ -68,7 +74,8 @@ func (r *raiser) raise(siblings []*limit, part *sharedNodes, depth int, above ma
 				ceilings[a.Resource] = max(to, a.n)
 			}
 			if to > a.n && !r.has(a.Place) {
-				raise.Amounts = append(raise.Amounts, Raised{a.Place, a.n, to})
+				held := r.heldAt(a.Place)
+				raise.Amounts = append(raise.Amounts, Raised{Place: a.Place, Today: held + a.n, To: held + to, held: held})
 			}
 		}
 		if raise.Amounts != nil {
@@ -76,6 +83,14 @@ func (r *raiser) raise(siblings []*limit, part *sharedNodes, depth int, above ma
 		}
 		r.raise(l.children, part, depth+1, ceilings)
 	}
+}
+
+// heldAt returns the milli-GPU by which services have lowered a limit.
+func (r *raiser) heldAt(p Place) int64 {
+	if p.Resource != GPU {
+		return 0
+	}
+	return int64(math.Round(r.file.ServiceQuota(strings.TrimPrefix(p.Owner, rootQueue+".")) * topology.Milli))
 }
 
 // raised returns an amount of a limit times its factor. If all rivals would then exceed the nodes, each gets the same share of its rise.
@@ -184,7 +199,7 @@ func (g *Gap) RemainsIn(changed *scenario.Scenario) bool {
 // Pairs returns the paths and values that make the Raises in a file with only the one policy, for record.Sets.
 func (g *Gap) Pairs() (pairs []string) {
 	for _, a := range g.Amounts() {
-		pairs = append(pairs, a.Path, a.Quantity(a.To))
+		pairs = append(pairs, a.Path, a.Quantity(a.To-a.held))
 	}
 	return pairs
 }
