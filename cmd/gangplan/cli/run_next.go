@@ -119,13 +119,13 @@ func (f *runFlags) followLever(cmd *cobra.Command, r *runResult, a *answer.Answe
 	finding := r.document.Finding
 	switch policy := ranking.TodaysPolicy(finding); ranking.UnchangedCauseIn(finding).Lever {
 	case ranking.QuotaLever:
-		b.NextFor = "to try borrowing and other settings of your scheduler"
+		b.NextFor = "to try borrowing"
 		b.Next = nextOnSameInput(cmd, "advise", "--policy", policy)
 		if f.start.isLogAlone() && !f.isWhatIf { // one policy then gives the steps
 			b.Next = nextOnSameInput(cmd, "run", "--policy", policy)
 		}
 	case ranking.NodesLever:
-		b.NextFor = "to find out how many nodes the jobs need"
+		b.NextFor = "to size the cluster"
 		b.Next = nextOnSameInput(cmd, "plan", "--policy", policy)
 	}
 }

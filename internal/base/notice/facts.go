@@ -118,7 +118,7 @@ var factNotes = map[FactCode]Note{
 	FactLacksPreemption: Doubt(LacksPreemption, "the site preempts, but the replay does not: "+value),
 	FactDiscardsMore:    Doubt(VictimOrder, "with Slurm's default order of victims, the replay discards "+value),
 	FactMayPack: Doubt(MayPack, "pods are spread here, which the recorded waits do not confirm").
-		WithShort("The log does not show whether pods are packed already; if they are, give --packing, and check CPU and memory requests."),
+		WithShort("Pods may be packed already; if so, give --packing and check their requests."),
 
 	FactGuessed:     {},
 	FactAddedRacks:  {},

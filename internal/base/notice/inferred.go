@@ -1,6 +1,9 @@
 package notice
 
-import "cmp"
+import (
+	"cmp"
+	"strings"
+)
 
 // Inferred has the settings of a scenario that only its log shows. A zero field is not shown.
 type Inferred struct {
@@ -79,5 +82,20 @@ func (fs Facts) Inferred() Inferred {
 		BeyondQuotas:    fs.valueOf(FactBeyondQuotas),
 		LacksPreemption: fs.valueOf(FactLacksPreemption),
 		DiscardsMore:    fs.valueOf(FactDiscardsMore),
+	}
+}
+
+// longestQuotas is the length in bytes up to which a headline has room for the quotas themselves.
+const longestQuotas = 60
+
+// QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise "".
+func (i Inferred) QuotaPremise() string {
+	switch quotas := i.EvidentQuotas(); {
+	case quotas == "":
+		return ""
+	case len(quotas) > longestQuotas:
+		return "your quotas are those found in the log"
+	default:
+		return "your quotas are " + strings.ReplaceAll(quotas, ",", ", ")
 	}
 }

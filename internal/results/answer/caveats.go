@@ -92,10 +92,10 @@ func (a *Answer) unstated() notice.List {
 	if a.Lead() == OverloadLeads {
 		stated = append(stated, notice.Overloaded)
 	}
-	if a.matchClauses() != nil {
+	if a.hasMatch() {
 		stated = append(stated, notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
 	}
-	if waitingLine(b.Check) != "" {
+	if b.Check != nil && b.Check.Waiting != nil {
 		stated = append(stated, notice.UnexplainedWaits, notice.RecordedCause, notice.RealCause)
 	}
 	return notes.Without(stated...)

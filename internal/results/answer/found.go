@@ -35,6 +35,9 @@ func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	if settings != nil {
 		settings[len(settings)-1].Hint = overrulingHint(flags)
 	}
+	if slices.Equal(flags, []string{"--quotas"}) {
+		settings[0].Short = "--quotas " + quotasArgument(shown.EvidentQuotas())
+	}
 	return settings
 }
 

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
 // This file has the decision and the table of a purchase, for plan, size and sweep alike. size.go words what a size gives.
@@ -31,20 +33,27 @@ const RaiseInProportion = "Raise the quotas in proportion to the nodes."
 
 // A Headroom is the second size of a purchase. The first fits the logged jobs, and next month's may differ by much.
 type Headroom struct {
-	Share  string // such as "20%"
-	Size   string // such as "20 nodes"; "" if the purchase has that headroom already
-	Misses bool   // waits do not fall steadily, so that size may happen to miss a target
+	Share        string // such as "20%"
+	Size         string // such as "20 nodes"; "" if the purchase has that headroom already
+	Quotas       string // a clause on the queues that need those nodes, or ""
+	RowHasQuotas bool   // the label of its row says as much
+	Misses       bool   // waits do not fall steadily, so that size may happen to miss a target
 }
 
 // Sentence follows the figures of the first size.
-func (h Headroom) Sentence() string {
+func (h Headroom) Sentence() Sentence {
+	s := Sentence{Role: Figures, Text: fmt.Sprintf("With %s headroom for a busier month, it takes %s%s", h.Share, h.Size, h.Quotas)}
 	switch {
 	case h.Size == "":
-		return fmt.Sprintf("That leaves at least %s headroom for a busier month.", h.Share)
+		s.Text = fmt.Sprintf("That leaves at least %s headroom for a busier month.", h.Share)
 	case h.Misses:
-		return fmt.Sprintf("With %s headroom for a busier month, it takes %s, which happen to miss the target.", h.Share, h.Size)
+		s.Text += ", which happen to miss the target."
+	case h.Quotas != "" && !h.RowHasQuotas:
+		s.Text += "."
+	default:
+		s.Text, s.Row = s.Text+".", HeadroomRow
 	}
-	return fmt.Sprintf("With %s headroom for a busier month, it takes %s.", h.Share, h.Size)
+	return s
 }
 
 // A SizeRow is one size in the table of a purchase. Its strings are finished cells, and may be "".
@@ -63,6 +72,19 @@ type SizeCell struct {
 // PlainCell returns a figure that no writer asks for by its ColumnID.
 func PlainCell(heading, text string) SizeCell {
 	return SizeCell{Column{ID: ColumnID(heading), Heading: heading}, text}
+}
+
+// CostCell returns the Row.AddedCost of a size. It is empty for one that costs as much as today's cluster.
+func CostCell(added *float64, currency string) SizeCell {
+	cell := SizeCell{Column: Column{ID: CostColumn, Heading: cmp.Or(currency, "cost") + " a month"}}
+	switch {
+	case added == nil:
+	case *added > 0:
+		cell.Text = "+" + tableprint.Money(*added, "")
+	case *added < 0:
+		cell.Text = "-" + tableprint.Money(-*added, "")
+	}
+	return cell
 }
 
 // SizeTable lays some rows out. field is the heading of their values. It leaves out a column in which no row has a figure.

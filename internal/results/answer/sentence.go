@@ -25,16 +25,24 @@ const (
 type Sentence struct {
 	Role Role
 	Text string
+	// Short takes the place of Text and Hint in the format brief. It may be "".
+	Short string
 	// Code identifies the sentence. One that words a note has the code of that note. It may be "".
 	Code notice.Code
 	// Hint names a flag, so only a terminal shows it. It follows the Text, before any full stop, and begins with its own punctuation.
-	Hint     string
-	Of       ColumnID // which an entry of a legend explains, or ""
-	IsDetail bool     // the format brief and the slides leave it out
+	Hint string
+	// Of is the column that an entry of a legend explains, or that has the figure of another sentence. It may be "".
+	Of ColumnID
+	// Row is the kind of row that has all that the sentence says, or PlainRow.
+	Row      RowKind
+	IsDetail bool // the format brief and the slides leave it out
 }
 
 // in returns the words of the sentence for a medium.
 func (s Sentence) in(medium Medium) string {
+	if medium == briefText && s.Short != "" {
+		return s.Short
+	}
 	if medium == Page || s.Hint == "" {
 		return s.Text
 	}

@@ -105,6 +105,9 @@ func (o SizeOutcome) Sentences(first Role) []Sentence {
 	if len(sentences) > 0 {
 		sentences[0].Role = first
 	}
+	if hasOnlyBusyShare := o.Busy.Share != "" && o.MonthlyCost == ""; hasOnlyBusyShare && len(sentences) > 1 {
+		sentences[len(sentences)-1].Of = BusyColumn
+	}
 	return sentences
 }
 

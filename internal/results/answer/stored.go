@@ -1,6 +1,8 @@
 package answer
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
@@ -37,11 +39,13 @@ type Opening struct {
 	Figures  []Row         `json:"-"` // of the Rows
 	Scope    Scope         `json:"-"`
 	table    BriefTable
+	stated   []Sentence // of the Headline
 }
 
 // State sets the Headline with its Roles and Premises.
 func (o *Opening) State(s Statement) {
 	sentences := s.InOrder()
+	o.stated = sentences
 	o.Headline = Texts(sentences)
 	o.Roles = lists.Map(sentences, func(s Sentence) Role { return s.Role })
 	o.Premises = s.Premises
@@ -52,6 +56,9 @@ func (o *Opening) State(s Statement) {
 func (o *Opening) sentences() (sentences []Sentence) {
 	for i, role := range o.Roles[:min(len(o.Roles), len(o.Headline))] { // a stored result may have been edited
 		sentences = append(sentences, Sentence{Role: role, Text: o.Headline[i]})
+	}
+	if slices.Equal(Texts(o.stated), o.Headline) { // it was not read from a file
+		sentences = o.stated
 	}
 
 	if len(o.Premises) > 0 {

@@ -41,6 +41,7 @@ const (
 	IdleColumn        ColumnID = "idle"
 	SlowdownColumn    ColumnID = "slowdown"
 	RequeuesColumn    ColumnID = "requeues"
+	CostColumn        ColumnID = "cost"
 	PreemptionsColumn ColumnID = "preemptions"
 )
 
@@ -55,6 +56,8 @@ const (
 	PackedRow                        // the row above, with packing
 	RecommendedRow                   // all recommended changes together
 	NeededRow                        // the fewest nodes that meet the target
+	HeadroomRow                      // those with headroom for a busier month
+	PurchaseRow                      // the fewest nodes without the changes that a plan makes
 	WhatIfRow                        // differs from today's cluster as the user has asked
 	OtherSchedulerRow                // a scheduler that the site does not run, and has not asked about
 )
@@ -62,6 +65,7 @@ const (
 // The words that writers add to the labels of rows.
 const (
 	TodayMark       = " (today)"
+	AdvisedMark     = " *"
 	otherSchedulers = "If you moved to:"
 )
 
@@ -139,6 +143,9 @@ func (r Row) MarkedLabels() []string {
 		*last += TodayMark
 	}
 	*last += r.Marks
+	if r.isMarked {
+		*last += AdvisedMark
+	}
 	return labels
 }
 
@@ -168,4 +175,23 @@ func (t BriefTable) WithoutAdvice() BriefTable {
 		t.Rows[i].Advised = false
 	}
 	return t
+}
+
+// withMarkedAdvice returns a copy whose advised rows have the AdvisedMark, and the entry that explains it. A stored table has no
+// such mark, since only the whole answer says whether its advice stands.
+func (t BriefTable) withMarkedAdvice() (marked BriefTable, legend []Sentence) {
+	t.Rows = slices.Clone(t.Rows)
+	for i, row := range t.Rows {
+		if row.Advised {
+			t.Rows[i].isMarked = true
+			legend = Plain("* advised.")
+		}
+	}
+	return t, legend
+}
+
+// repeats reports whether the table has the figures of a sentence.
+func (t BriefTable) repeats(s Sentence) bool {
+	hasRow := s.Row != PlainRow && slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Kind == s.Row })
+	return hasRow || s.Of != "" && t.Has(s.Of)
 }

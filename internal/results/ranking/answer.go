@@ -33,6 +33,7 @@ func addRecordedRow(b *answer.Brief, isToday bool) {
 		return
 	}
 	row := answer.Row{Kind: answer.RecordedRow, Labels: []string{answer.LogLabel}, IsToday: isToday}
+	row.IsDetail = !isToday && b.Check.Match != "" && b.Check.MissedTier == nil // the line Match has its figure
 	b.Table.AddOwnRow(row, map[answer.ColumnID]string{answer.WaitColumn: tableprint.Rounded(b.Check.P95.RecordedSeconds)})
 }
 

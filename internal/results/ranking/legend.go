@@ -13,11 +13,12 @@ import (
 
 // The definitions of the columns.
 const (
-	DelayDefinition = "Delay: how much later a job ends than on an empty cluster."
-	DelayLegend     = DelayDefinition + " The work delay weights each job by its GPU-hours."
-	IdleDefinition  = "Idle: unused while jobs wait."
-	heldDefinition  = "Held: the part of that in incomplete gangs."
-	IdleLegend      = IdleDefinition + " " + heldDefinition
+	DelayDefinition  = "Delay: how much later a job ends than on an empty cluster."
+	DelayLegend      = DelayDefinition + " The work delay weights each job by its GPU-hours."
+	shortDelayLegend = "Delay: time lost against an empty cluster, by job or by GPU-hour of work."
+	IdleDefinition   = "Idle: unused while jobs wait."
+	heldDefinition   = "Held: idle in incomplete gangs."
+	IdleLegend       = IdleDefinition + " " + heldDefinition
 )
 
 // The codes of the entries that may be of other schedulers alone.
@@ -34,7 +35,7 @@ func Legend(rows []*Candidate, columns []Measure) []answer.Sentence {
 
 	legend := slices.Concat(answer.Coded(onLooserRules, QuotaLegend(rows)...), dashLegend(rows))
 	if has(answer.WorkDelayColumn) {
-		legend = append(legend, answer.Sentence{Text: DelayLegend, Of: answer.WorkDelayColumn})
+		legend = append(legend, answer.Sentence{Text: DelayLegend, Short: shortDelayLegend, Of: answer.WorkDelayColumn})
 	}
 	legend = append(legend, answer.Sentence{Text: IdleDefinition, Of: answer.IdleColumn})
 	if has(answer.HeldColumn) {

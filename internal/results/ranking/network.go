@@ -37,7 +37,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
-		clauses = append(clauses, uplinksClause(ratios[0]), answer.Sentence{Text: modelsBySize})
+		clauses = append(clauses, uplinksClause(ratios[0]), answer.Sentence{Text: modelsBySize, Short: "training models by job size"})
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
@@ -46,7 +46,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 }
 
 func uplinksClause(oversubscription float64) answer.Sentence {
-	return answer.Sentence{Text: "the racks have " + ratioText(oversubscription) + " uplinks"}
+	return answer.Sentence{Text: "the racks have " + ratioText(oversubscription) + " uplinks", Short: ratioText(oversubscription) + " uplinks"}
 }
 
 // paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1.

@@ -76,7 +76,7 @@ func NamesLegend(labels []string) []answer.Sentence {
 	if clauses == nil {
 		return nil
 	}
-	return answer.Coded(answer.TypedNames, strings.Join(clauses, ", ")+".")
+	return []answer.Sentence{{Text: strings.Join(clauses, ", ") + ".", Code: answer.TypedNames, IsDetail: true}}
 }
 
 // NamesLegendOf is NamesLegend for the candidates that AsSchedulers has renamed.

@@ -22,7 +22,7 @@ func lastPages(a *answer.Answer, first *Chart, unshown []string) []*figure.Chart
 	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
 
 	// 1. The table goes with the answer. Its terms stand at the foot of the page, so that they do not outweigh it.
-	table, terms := withoutEmptyColumns(withRowOfLog(screen.Table, a.Brief), a.Brief.Legend)
+	table, terms := withoutEmptyColumns(withRowOfLog(screen.Table, a.Brief), screen.Terms)
 	g := table.Grid()
 	t := &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, Bold: g.Recommended}
 	t.Legend = withFurtherTerms(terms, table, first)

@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/report"
 )
@@ -167,7 +168,7 @@ func (d *drawing) slideOf(c *Chart, drawn []*sweep.Setup) Slide {
 func definitionOf(r *sweep.Review, m *sweep.Measure) string {
 	switch {
 	case m.IsReal:
-		return sweep.ExpectedLegend
+		return size.ExpectedLegend
 	case m.Metric != nil:
 		return r.MeaningOf(m.Metric)
 	case m.Figure == ranking.Idle:

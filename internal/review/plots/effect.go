@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
@@ -145,7 +146,7 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 
 	caption := ranking.DelayLegend
 	if e.After.ExpectedWait != nil {
-		caption = sentences(caption, sweep.ExpectedLegend)
+		caption = sentences(caption, size.ExpectedLegend)
 	}
 
 	// Both figures can fall while the highest tier pays for that.

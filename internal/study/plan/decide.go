@@ -389,6 +389,9 @@ func (s *steps) countNodes(p *Plan) {
 	if decided.SupportsHeadroom {
 		p.Nodes.WithHeadroom, p.OwnedWithHeadroom = new(decided.WithHeadroom), decided.OwnedWithHeadroom
 		p.HeadroomQuotas = decided.result.HeadroomQuotas()
+		if purchase := decided.result.Purchase; purchase != nil && purchase.Cost != nil {
+			p.HeadroomCost = &Cost{Amount: *purchase.Cost, Currency: p.Currency}
+		}
 	}
 	if decided.Cost != nil {
 		p.Cost = &Cost{Amount: *decided.Cost, Currency: p.Currency}

@@ -6,10 +6,12 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -26,7 +28,8 @@ func (p *Plan) table() (answer.BriefTable, ranking.WaitReplays) {
 	case p.Mix == nil && p.Offers.Help():
 		return p.offersTable()
 	}
-	return answer.SizeTable("nodes", p.sizeRows()), lists.Map(p.shownSizes(), func(s shownSize) int { return s.Replays })
+	sizes := p.withHeadroomRow(p.shownSizes())
+	return answer.SizeTable("nodes", p.sizeRows(sizes)), replaysOf(sizes)
 }
 
 // showsSizes reports whether the plan has sizes, and no offer that helps.
@@ -81,10 +84,10 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 			sizes = append(sizes, shown)
 		}
 	}
-	addFewest := func(label string, s *Sizing, nodes *int) {
+	addFewest := func(kind answer.RowKind, label string, s *Sizing, nodes *int) {
 		mayShrink := !p.Input.PolicyAssumed // a log with room fits any scheduler
 		if p.Kind != answer.CannotTell && nodes != nil && (*nodes > p.Nodes.Today || *nodes < p.Nodes.Today && mayShrink) {
-			add(answer.NeededRow, size.NeededRow+label, s, nodes)
+			add(kind, size.NeededRow+label, s, nodes)
 		}
 	}
 
@@ -111,14 +114,14 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		}
 		sizes = append(sizes, p.largerSizes()...)
 		if p.MakesChanges() && !p.DefaultTarget {
-			addFewest(" without a change", p.AsIs, p.Nodes.AsIs)
+			addFewest(answer.PurchaseRow, " without a change", p.AsIs, p.Nodes.AsIs)
 		}
 	case p.HasPatches():
-		addFewest(" without a change", p.AsIs, p.Nodes.AsIs)
+		addFewest(answer.PurchaseRow, " without a change", p.AsIs, p.Nodes.AsIs)
 		add(answer.RecommendedRow, changedToday, p.WithChanges, &p.Nodes.Today)
-		addFewest(withChanges, p.WithChanges, p.Nodes.WithChanges)
+		addFewest(answer.NeededRow, withChanges, p.WithChanges, p.Nodes.WithChanges)
 	default:
-		addFewest(" for the target", p.AsIs, p.Nodes.AsIs)
+		addFewest(answer.NeededRow, " for the target", p.AsIs, p.Nodes.AsIs)
 	}
 
 	if after := p.AfterRemedy; after != nil {
@@ -126,6 +129,37 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 		sizes = append(sizes, shownSize{Point: point, label: p.remedyLabel(), wait: after.WaitText()})
 	}
 	return sizes
+}
+
+// quotasToMatch ends the label of a size whose quotas grow with its nodes.
+const quotasToMatch = ", quotas to match"
+
+// withHeadroomRow adds the size with headroom after the last one that has the same settings, if the headline would name it.
+// The rows of the JSON lack it, since the decision has its nodes.
+func (p *Plan) withHeadroomRow(sizes []shownSize) []shownSize {
+	namesSize := slices.ContainsFunc(p.headroomWords(notice.List(p.Findings)), func(s answer.Sentence) bool { return s.Row == answer.HeadroomRow })
+	if !namesSize || p.OwnedWithHeadroom != nil || p.Nodes.ToBuy == nil || p.leadsWithSizes() || p.ChangedToday() != nil {
+		return sizes
+	}
+
+	row := shownSize{kind: answer.HeadroomRow, label: "with " + size.PercentOf(p.Headroom) + " headroom", cost: p.HeadroomCost}
+	if p.HeadroomQuotas != nil {
+		row.label = size.PercentOf(p.Headroom) + " headroom" + quotasToMatch
+	}
+	isOfRow := func(s shownSize) bool { return s.Nodes == *p.Nodes.WithHeadroom && s.hasChanges == p.MakesChanges() }
+	if at := slices.IndexFunc(sizes, isOfRow); at >= 0 {
+		if p.Purchase != nil && p.HeadroomQuotas == nil { // its label then names the headroom
+			sizes[at].kind = answer.HeadroomRow
+		}
+		return sizes
+	}
+
+	row.Point = file.Or(p.Decided().At(*p.Nodes.WithHeadroom), Point{Nodes: *p.Nodes.WithHeadroom})
+	at := len(sizes)
+	if at > 0 && sizes[at-1].kind == answer.PurchaseRow && p.MakesChanges() {
+		at--
+	}
+	return slices.Insert(sizes, at, row)
 }
 
 // largerSizes has the Sizes beyond today's, and the FirstStage.
@@ -145,13 +179,22 @@ func (p *Plan) largerSizes() []shownSize {
 	})
 }
 
-func (p *Plan) sizeRows() []answer.SizeRow {
-	sizes := p.shownSizes()
-	replays := ranking.WaitReplays(lists.Map(sizes, func(s shownSize) int { return s.Replays }))
+func replaysOf(sizes []shownSize) ranking.WaitReplays {
+	return lists.Map(lists.Filter(sizes, shownSize.isSimulated), func(s shownSize) int { return s.Replays })
+}
+
+func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
+	replays := replaysOf(sizes)
 	return lists.Map(sizes, func(s shownSize) answer.SizeRow {
-		row := answer.SizeRow{Value: strconv.Itoa(s.Nodes) + replays.Mark(s.Replays)}
+		row := answer.SizeRow{Value: strconv.Itoa(s.Nodes)}
+		if s.isSimulated() {
+			row.Value += replays.Mark(s.Replays)
+		}
 		row.Row = answer.Row{Name: s.label, Nodes: s.Nodes, Replays: s.Replays, Advised: s.isAdvised, ExpectedWait: s.expectedWait()}
 		row.Kind, row.Labels = s.kind, []string{s.label}
+		if s.kind == answer.PurchaseRow && p.AloneRaisesQuotas {
+			row.Labels = []string{"buying alone" + quotasToMatch}
+		}
 		row.Policy = p.Input.Policy
 		if s.hasChanges {
 			row.Changes = advise.NamesOf(slices.Concat(p.Changes, p.SetAside))
@@ -175,14 +218,19 @@ func (p *Plan) sizeRows() []answer.SizeRow {
 		if s.Shares.Useful == 0 && s.Range != nil { // a stored option may lack it
 			busy[0].Text = ""
 		}
-		cost := answer.PlainCell("more a month", "")
-		if s.cost != nil {
-			cost.Text = s.cost.String()
+		row.Figures = slices.Concat(row.Figures, busy)
+		if !s.isSimulated() {
+			for i := range row.Figures {
+				row.Figures[i].Text = ""
+			}
 		}
-		row.Figures = append(slices.Concat(row.Figures, busy), cost)
+		row.Figures = append(row.Figures, answer.CostCell(row.AddedCost, p.Currency))
 		return row
 	})
 }
+
+// isSimulated is false for a size with headroom of which the plan has only the nodes.
+func (s shownSize) isSimulated() bool { return s.kind != answer.HeadroomRow || s.Replays > 0 }
 
 // costOver returns what a size costs more than today's for 30 days, or nil without prices.
 func (s shownSize) costOver(today shownSize) *float64 {

@@ -3,7 +3,6 @@ package record
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/slurm"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -14,31 +13,18 @@ import (
 
 // This file finds what a purchase, or advice to borrow, takes for granted about a site.
 
-// longestQuotas is the length in bytes up to which a headline has room for the quotas themselves.
-const longestQuotas = 60
-
 // SitePremises returns the clauses on which a purchase holds if only the log shows its nodes or quotas, and otherwise nil.
 func SitePremises(f *file.File) []string {
 	inferred := f.Facts.Inferred()
 	switch {
+	case inferred.Hosts == "" && inferred.EvidentQuotas() == "":
+		return nil
 	case inferred.Hosts == "":
-		return QuotaPremise(f)
+		return []string{inferred.QuotaPremise()}
 	case inferred.EvidentQuotas() == "":
 		return []string{"your nodes are those found in the log"}
 	}
 	return []string{"your nodes and quotas are those found in the log"}
-}
-
-// QuotaPremise returns the clause on which a purchase holds if only the log shows its quotas, and otherwise nil.
-func QuotaPremise(f *file.File) []string {
-	switch quotas := f.Facts.Inferred().EvidentQuotas(); {
-	case quotas == "":
-		return nil
-	case len(quotas) > longestQuotas:
-		return []string{"your quotas are those found in the log"}
-	default:
-		return []string{"your quotas are " + strings.ReplaceAll(quotas, ",", ", ")}
-	}
 }
 
 // BorrowedNodesOf says what a log shows about the nodes that its queues would borrow. A full partition with its own nodes looks
@@ -55,7 +41,7 @@ func BorrowedNodesOf(s *scenario.Scenario) metrics.BorrowedNodes {
 	switch {
 	case pools != nil && pools.differBetweenQueues(s):
 		return metrics.OtherNodes
-	case lacksHosts && (QuotaPremise(f) != nil || mayChangeModel(s)):
+	case lacksHosts && (f.Facts.Inferred().EvidentQuotas() != "" || mayChangeModel(s)):
 		return metrics.UnknownNodes
 	}
 	return ""

@@ -22,6 +22,8 @@ const (
 	otherwise = "otherwise"
 )
 
+func headroomRole(q *Question) string { return PercentOf(q.Headroom) + " headroom" }
+
 // notAsLogged is the verdict on a size of which Point.OnlyFirstMisses holds.
 const notAsLogged = "not in replay 1"
 
@@ -65,7 +67,7 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 		mark(earlier[len(earlier)-1].Values)
 	}
 	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil && p.hasHeadroom() {
-		mark(f.Recommended, PercentOf(p.Headroom)+" headroom")
+		mark(f.Recommended, headroomRole(q))
 	}
 	for i := range points {
 		name := label(points[i].Values)
@@ -102,6 +104,9 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		row := answer.SizeRow{Value: p.Label() + replays.Mark(p.Shown().Replays)}
 		row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
 		row.Labels = []string{strings.Join(p.roles, ", ")}
+		if slices.Contains(p.roles, headroomRole(q)) {
+			row.Kind = answer.HeadroomRow
+		}
 		row.Cost = p.MonthlyCost()
 		if f.Today != nil && f.Today.point != nil {
 			row.AddedCost = row.CostOver(answer.Row{Cost: f.Today.point.MonthlyCost()})
@@ -120,7 +125,7 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		if p.OnlyFirstMisses() {
 			verdict = notAsLogged
 		}
-		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), []answer.SizeCell{answer.PlainCell("meets it", verdict)})
+		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), []answer.SizeCell{answer.CostCell(row.AddedCost, q.currency), answer.PlainCell("meets it", verdict)})
 		return row
 	})
 }
@@ -128,6 +133,7 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 func (f *PolicyResult) cellsOfTarget(q *Question, p markedPoint, metric string) []answer.SizeCell {
 	cells := TargetCells(metric, p.Corrected.Has(metric), p.expectedText(metric), p.targetCell(q, metric))
 	recorded := answer.PlainCell("recorded", "")
+	recorded.IsDetail = p.Corrected.Has(metric) && f.hasOwnRecord(q) // today's expected wait is the recorded one
 	if !f.hasOwnRecord(q) {
 		recorded.Heading = "recorded before"
 	}
@@ -144,7 +150,9 @@ func TargetCells(metric string, isCorrected bool, expected, simulated string) []
 		return []answer.SizeCell{{Column: wait, Text: simulated}}
 	}
 	wait.Heading = "expected " + wait.Heading
-	return []answer.SizeCell{{Column: wait, Text: expected}, answer.PlainCell("simulated", simulated)}
+	uncorrected := answer.PlainCell("simulated", simulated)
+	uncorrected.IsDetail = true
+	return []answer.SizeCell{{Column: wait, Text: expected}, uncorrected}
 }
 
 // targetCell writes the median of a target's metric. Where that meets the target although too many seeds miss it,
@@ -218,3 +226,6 @@ func (p *Point) MonthlyCost() *float64 {
 	}
 	return new(p.median(func(s *Seed) float64 { return s.bill.OwnedPerHour }) * metrics.HoursOfMonth)
 }
+
+// ExpectedLegend says how the recorded waits correct the simulated ones.
+const ExpectedLegend = "Expected waits are the recorded ones, scaled by the simulated change."

@@ -56,7 +56,7 @@ func (u ModelUse) BusyText(replayed float64) string {
 
 // BusyCells has the busy share of all GPUs, given that of the replay, and that of a model unless it is "".
 func (u ModelUse) BusyCells(replayed float64, model string) []answer.SizeCell {
-	cells := []answer.SizeCell{answer.PlainCell("busy", u.BusyText(replayed))}
+	cells := []answer.SizeCell{{Column: answer.Column{ID: answer.BusyColumn, Heading: "busy"}, Text: u.BusyText(replayed)}}
 	if model != "" {
 		cells = append(cells, answer.PlainCell(BusyHeading(model), u.BusyCell(model)))
 	}

@@ -124,3 +124,8 @@ var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at leas
 func TargetsInWords(targets []Target) string {
 	return text.List(lists.Map(targets, func(t Target) string { return metrics.Title(t.Metric) + " " + boundWords[t.Op] + " " + t.bound() }))
 }
+
+// TargetsInSigns is TargetsInWords for a short line, as "p95 wait <= 6h".
+func TargetsInSigns(targets []Target) string {
+	return text.List(lists.Map(targets, func(t Target) string { return fmt.Sprint(metrics.Title(t.Metric), " ", t.Op, " ", t.bound()) }))
+}
