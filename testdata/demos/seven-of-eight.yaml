@@ -1,4 +1,4 @@
-# Three jobs need 8 hosts each. Each has its own pool of 8, in which one host is busy for 2h.
+# Three jobs need 8 hosts each. In each job's pool of 8, one is busy for 2h.
 apiVersion: gangplan/v1
 kind: Scenario
 name: seven-of-eight

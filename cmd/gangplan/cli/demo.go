@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/testdata"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -25,8 +26,9 @@ func newDemo() *cobra.Command {
 		Short: "Run the embedded scenario: the same day under three schedulers",
 		Long: `Run the embedded scenario, one of three small ones about partial gangs, one about failures,
 spares and checkpoints, or one about rented nodes. A named demo prints a short table; -o table adds
-the full result. With any other flag, such as --set, it runs the one scenario as gangplan run does.`,
-		ValidArgs: append([]string{cloudDemo, failuresDemo}, slices.Sorted(maps.Keys(smallDemos))...),
+the full result, and --report and --out their files. With any other flag, such as --set, it runs
+the one scenario as gangplan run does.`,
+		ValidArgs: append([]string{cloudDemo, failuresDemo, sevenOfEight}, slices.Sorted(maps.Keys(smallDemos))...),
 		Args:      cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			source := testdata.Demo
@@ -44,17 +46,9 @@ the full result. With any other flag, such as --set, it runs the one scenario as
 			if err != nil {
 				return err
 			}
-			given := cmd.Flags().NFlag()
-			hasOnlyFormat := given == 0 || given == 1 && cmd.Flags().Changed("output")
-			if len(args) > 0 && hasOnlyFormat {
+			if len(args) > 0 && f.keepsStory(cmd) {
 				demo := namedDemo{source: source, scenario: s}
 				return demo.run(cmd, &f)
-			}
-			if isAsShipped := !slices.ContainsFunc([]string{"set", "policy", "steps"}, cmd.Flags().Changed); isAsShipped && s.Name == sevenOfEight && f.report != "" {
-				f.story, err = storyOfSeven(cmd.Context(), s)
-			}
-			if err != nil {
-				return err
 			}
 			return f.run(cmd, s)
 		},
@@ -65,6 +59,13 @@ the full result. With any other flag, such as --set, it runs the one scenario as
 	f.add(cmd)
 	cmd.AddCommand(newDemoPlan())
 	return cmd
+}
+
+// keepsStory reports whether the flags of a named demo only choose a format or add files. Data has the runs of a demo's variants,
+// which no file stores.
+func (f *runFlags) keepsStory(cmd *cobra.Command) bool {
+	addsFile := func(flag string) bool { return (flag == "report" || flag == "out") && answer.Writes(f.format) }
+	return givenFlag(cmd, func(flag string) bool { return flag != "output" && !addsFile(flag) }) == ""
 }
 
 // demoTitle returns the first line of a demo's comment.

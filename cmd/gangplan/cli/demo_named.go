@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -26,14 +27,20 @@ type namedDemo struct {
 // its variants after those of the scenario.
 func (d *namedDemo) run(cmd *cobra.Command, f *runFlags) error {
 	ctx, out := cmd.Context(), cmd.OutOrStdout()
-	if f.format == briefFormat {
-		return d.printShort(ctx, out)
+	var err error
+	if d.scenario.Name == sevenOfEight {
+		if f.story, err = storyOfSeven(ctx, d.scenario, d.source); err != nil {
+			return err
+		}
 	}
+	if f.format == briefFormat {
+		return d.printBrief(cmd, f)
+	}
+
 	var short strings.Builder
-	if err := d.printShort(ctx, &short); err != nil {
+	if err := d.printWithEvents(ctx, &short, f.story); err != nil {
 		return err
 	}
-	var err error
 	switch {
 	case f.format == "markdown":
 		_, err = fmt.Fprintf(out, "```text\n%s```\n\n", &short)
@@ -46,6 +53,36 @@ func (d *namedDemo) run(cmd *cobra.Command, f *runFlags) error {
 		return err
 	}
 	return f.run(cmd, d.scenario)
+}
+
+// printBrief also writes the files that the flags ask for.
+func (d *namedDemo) printBrief(cmd *cobra.Command, f *runFlags) error {
+	if f.wrote() != "" {
+		if _, err := f.resultWithFiles(cmd, d.scenario); err != nil {
+			return err
+		}
+	}
+	if f.story != nil {
+		f.story.Brief.Wrote = f.wrote()
+		return f.story.Write(cmd.OutOrStdout(), briefFormat)
+	}
+
+	if err := d.printShort(cmd.Context(), cmd.OutOrStdout()); err != nil || f.wrote() == "" {
+		return err
+	}
+	_, err := fmt.Fprintf(cmd.OutOrStdout(), "\nWrote: %s\n", f.wrote())
+	return err
+}
+
+// printWithEvents lets a story, which may be nil, go on with each event of its last job.
+func (d *namedDemo) printWithEvents(ctx context.Context, w io.Writer, story *answer.Answer) error {
+	if story == nil {
+		return d.printShort(ctx, w)
+	}
+	if err := story.Write(w, "table"); err != nil {
+		return err
+	}
+	return printTimeline(ctx, &tableprint.Printer{W: w}, d.scenario, jobIndex(d.scenario.Config, timelineJob))
 }
 
 func (d *namedDemo) printShort(ctx context.Context, w io.Writer) error {

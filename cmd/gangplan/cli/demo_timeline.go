@@ -10,12 +10,13 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
 )
 
-// timelineJob is that whose life a small demo prints after its table, if it has one of that name.
+// timelineJob is that whose life the demo seven-of-eight tells after its table.
 const timelineJob = "retry"
 
 // jobIndex returns -1 if no job has the ID.
@@ -45,7 +46,7 @@ func printTimeline(ctx context.Context, p *tableprint.Printer, s *scenario.Scena
 	for i := range outcomes {
 		lines := append(nodeLines(s.Config), jobLines(&outcomes[i], job)...)
 		slices.SortStableFunc(lines, func(a, b timelineLine) int { return cmp.Compare(a.at, b.at) })
-		p.Printf("\n%s\n", outcomes[i].Label)
+		p.Printf("\n%s\n", ranking.SchedulerOf(outcomes[i].Label))
 		for _, line := range lines {
 			p.Printf("%9s  %s\n", "+"+tableprint.Duration(time.Duration(line.at-spec.Submit).Seconds()), line.text)
 		}
