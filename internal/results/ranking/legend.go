@@ -77,3 +77,16 @@ func dashLegend(all []*Candidate) (legend []answer.Sentence) {
 	}
 	return legend
 }
+
+// whyNotTopology serves the reader of a table in which topology has better figures than the advised row, which is about as good.
+func whyNotTopology(b *answer.Brief) []answer.Sentence {
+	advised := slices.IndexFunc(b.Table.Rows, func(row answer.Row) bool { return row.Advised })
+	if advised < 0 || answer.Only(b.Sentences, answer.Alternative) == nil {
+		return nil
+	}
+	isOfTopology := func(row answer.Row) bool { return row.Policy == "gang-topology" }
+	if !slices.ContainsFunc(b.Table.Rows[:advised], isOfTopology) || isOfTopology(b.Table.Rows[advised]) {
+		return nil
+	}
+	return answer.Details("Topology is hard to undo, so a row that is about as good without it is advised.")
+}

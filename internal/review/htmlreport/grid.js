@@ -236,7 +236,17 @@ class SweepGrid {
     add(details, 'p', this.rangesOf(cell)).className = 'ranges';
     add(details, 'p', cell.onRepetition);
     const commands = this.data.commands[cell.index];
-    if (commands) add(details, 'pre', commands);
+    if (commands) this.addCommands(details, commands);
+  }
+
+  addCommands(details, commands) {
+    const text = add(details, 'pre', commands);
+    const button = add(details, 'button', 'Copy the command');
+    button.className = 'screen';
+    button.onclick = async () => {
+      getSelection().selectAllChildren(text); // the reader can then copy it, where a browser denies the page its clipboard
+      await navigator.clipboard?.writeText(commands).then(() => button.textContent = 'Copied', () => {});
+    };
   }
 
   // rangesOf covers the figures of the short table, and the chosen one.

@@ -42,6 +42,7 @@ var (
 
 // Page is a report, ready to be written.
 type Page struct {
+	advised      *advisedRow // may be nil
 	Title, About string
 	Log          *metrics.Log // nil unless the jobs come from one
 	Notices      []string     // stand at the top
@@ -60,6 +61,7 @@ type Page struct {
 }
 
 type section struct {
+	Whose   string   // names the cell of a sweep that its charts show, also in print
 	Opening *opening // of a page that has several answers
 
 	Title     answer.Topic
@@ -128,10 +130,11 @@ func (p *Page) Deck() []*figure.Chart {
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {
 	t, err := template.New("").Funcs(template.FuncMap{
-		"style":  p.style,
-		"plan":   func() *planView { return p.plan },
-		"script": p.script,
-		"cells":  cells,
+		"style":   p.style,
+		"plan":    func() *planView { return p.plan },
+		"script":  p.script,
+		"cells":   cells,
+		"advised": isAdvised,
 	}).Parse(pageHTML + planHTML)
 	if err != nil {
 		return err
@@ -189,6 +192,8 @@ func cells(t answer.Table, row int) []cell {
 	}
 	return out
 }
+
+func isAdvised(t answer.Table, row int) bool { return slices.Contains(t.Recommended, row) }
 
 // pack returns JSON, gzipped and in the base64 alphabet that an attribute holds without escapes.
 func pack(v any) (string, error) {

@@ -18,14 +18,11 @@ import (
 // could not be repeated, the section that says so stays folded.
 func (p *Page) showTimeline(rows []*ranking.Candidate) {
 	t := p.timeline
-	if t == nil || len(t.panels) < 2 || len(t.hosts.rows) == 0 {
+	if !p.unfoldTimeline() {
 		return
 	}
 	t.follow(rows)
-
-	p.Timeline = p.host
 	p.Timeline.Headline = t.whatToLookFor()
-	p.Sections = slices.DeleteFunc(p.Sections, func(s *section) bool { return s == p.host })
 	switch {
 	case len(rows[0].Runs) > 1:
 		p.Timeline.say(fmt.Sprintf("The panels show seed %d, and their figures are means of all seeds.", t.panels[0].run.Seed))
@@ -34,8 +31,25 @@ func (p *Page) showTimeline(rows []*ranking.Candidate) {
 	}
 }
 
-// follow gives the panels the names and the order of some rows. A policy without a row comes last. A row that is no policy, such
-// as a packed one, has no panel, because that would take a further simulation.
+// showTimelineOfStory gives the panels no figures, since the table of a story covers only a part of the runs.
+func (p *Page) showTimelineOfStory() {
+	if p.unfoldTimeline() {
+		p.Timeline.Headline = p.timeline.whatToLookFor()
+	}
+}
+
+// unfoldTimeline reports whether there are several panels to show.
+func (p *Page) unfoldTimeline() bool {
+	if t := p.timeline; t == nil || len(t.panels) < 2 || len(t.hosts.rows) == 0 {
+		return false
+	}
+	p.Timeline = p.host
+	p.Sections = slices.DeleteFunc(p.Sections, func(s *section) bool { return s == p.host })
+	return true
+}
+
+// follow gives the panels the names and the order of some rows. A policy without a row comes last. Of the rows that are no
+// policy, such as the packed ones, only the advised one has a panel, because each takes a further simulation.
 func (t *timeline) follow(rows []*ranking.Candidate) {
 	positions := map[*panel]int{}
 	for _, own := range t.panels {

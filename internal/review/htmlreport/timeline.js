@@ -202,7 +202,7 @@ class Panel {
     lines.push(`${present.reduce((free, s) => free - s.milli, host.milli) / 1000} free`);
     tooltip.textContent = [`GPUs of ${host.name} at ${clock(Math.floor(time))}`, ...lines].join('\n');
     const {left, top} = this.canvas.getBoundingClientRect();
-    tooltip.style.left = scrollX + Math.max(0, Math.min(left + this.x(time) + 12, innerWidth - tooltip.offsetWidth - 20)) + 'px';
+    tooltip.style.left = scrollX + Math.max(0, Math.min(left + this.x(time) + 12, document.documentElement.clientWidth - tooltip.offsetWidth - 20)) + 'px';
     tooltip.style.top = scrollY + Math.min(top + position * this.rowHeight + 16, innerHeight - tooltip.offsetHeight) + 'px';
     const at = position % 1 * host.milli;
     return present.find(s => s.parts.some(([low, high]) => low <= at && at < high))?.job ?? -1;

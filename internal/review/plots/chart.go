@@ -40,6 +40,7 @@ type Chart struct {
 	basis           string // the replays from which the values come
 	isOfFirstReplay bool   // of several
 	remarks         []string
+	onFinding       string // a remark that only goes with the finding, which a page does not print
 }
 
 // A topic is the place of a chart in a deck.

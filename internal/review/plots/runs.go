@@ -146,6 +146,6 @@ func (set *runSet) compare(c *Chart, q quantity) {
 	c.finding = q.among(set.rows())
 	hasMeans := replays(set.Runs) > 1 || len(set.rows()) < len(set.Runs)
 	if c.finding != nil && hasMeans {
-		c.remark("Quoted figures are means.")
+		c.onFinding = "Quoted figures are means."
 	}
 }

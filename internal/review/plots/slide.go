@@ -124,6 +124,9 @@ func (s Slide) words() *slideWords {
 	}
 	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.basis)
 	w.keep(c.remarks...)
+	if !showsHeadline {
+		w.keep(c.onFinding)
+	}
 	w.keep(ofAnswer.Doubts...)
 	if headlineRestsOnReplay := showsHeadline && s.Answer.Lead() != answer.CauseLeads; headlineRestsOnReplay || !c.isOfLog {
 		w.keep(ofAnswer.Mismatch)

@@ -219,3 +219,8 @@ func (a *Answer) MarshalJSON() ([]byte, error) {
 	type evidence Answer
 	return (&answer.Answer{Brief: a.brief(), Findings: a.Findings}).JSON((*evidence)(a))
 }
+
+// ChangeFiles returns the names of the files that Files writes for the scheduler.
+func (a *Answer) ChangeFiles() []string {
+	return lists.Filter(schedulerFiles, func(name string) bool { return a.schedulerFile(name) != nil && !a.withholdsPatches })
+}

@@ -31,6 +31,8 @@ const (
 	rowsFile = "rows.parquet" // the rows of the answer, with those that have the recommended changes
 	dataDir  = "data"         // the tables of all cells, by the values of their axes
 
+	StudyFile = "study.yaml" // written by the command for the sweep of a log
+
 	PlotsDir = "plots" // written by package plots; removed with outdated results
 
 	stagePrefix = ".results-"
