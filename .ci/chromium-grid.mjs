@@ -77,6 +77,8 @@ export async function checkAdvisedGrid(page) {
   }
   assert.match(await page.textContent('.selection'), /recommended.*--changes/s);
   await checkCommand(page);
+  await page.getByRole('button', {name: 'Copy the command'}).press('Enter');
+  assert.match(await page.evaluate(() => String(getSelection())), /gangplan run -f/);
 }
 
 async function checkAddress(page) {
@@ -146,8 +148,9 @@ export async function checkGrid(page, sweep, browser) {
   await checkAddress(page);
   await checkContrast(page);
 
-  await page.emulateMedia({media: 'print'});
-  await checkBriefGrid(page, opening);
+  await page.emulateMedia({media: 'print'}); // a print has the grid that the reader has chosen
+  assert.ok(await page.locator('#sweep .panels').isVisible());
+  assert.ok(!await page.locator('.brief-grid').isVisible());
   const plain = await browser.newPage({offline: true, javaScriptEnabled: false});
   await plain.goto(page.url());
   await checkBriefGrid(plain, opening);

@@ -26,19 +26,18 @@ function showsMetric(text, metrics, name) {
   shows(text, bound ?? metrics[name]);
 }
 
-// A page ranks the policies by their names, and JSON by their labels.
+// A page calls the policies by their names, and JSON by their labels.
 const labels = {'kube-scheduler': 'per-pod', 'Kueue': 'gang', 'Kueue with topology': 'gang-topology', 'Volcano': 'volcano', 'YuniKorn': 'yunikorn', 'Slurm': 'slurm'};
 
-async function checkNumbers(page, {runs, tenants, finding}) {
+async function checkNumbers(page, {runs, tenants, answer}) {
   const table = async title => (await rowsOf(page.locator(`table:has(caption:text-matches("^${title}"))`))).slice(1);
   // A page leaves out the remedies, which name flags.
-  const headline = await page.textContent('.headline'), sentences = headline.replace(/\.$/, '').split('. ');
-  assert.ok(finding.sentences[0].startsWith(sentences[0]), headline);
-  sentences.forEach(sentence => assert.ok(finding.sentences[0].includes(sentence), sentence));
-  assert.doesNotMatch(headline, /--\w/);
-  const ranking = (await table('ranking')).map(([name, ...cells]) => [labels[name] ?? name, ...cells]);
-  assert.deepEqual(ranking.map(row => row[0]), [...finding.best, ...finding.beaten]);
-  ranking.forEach(([policy, jobDelay]) => shows(jobDelay, runs.find(run => run.policy === policy).metrics['delay.job_seconds']));
+  const headline = await page.locator('h1, .outcome').allTextContents();
+  assert.equal(headline[0], answer.headline[0]);
+  headline.forEach(sentence => assert.ok(answer.headline.includes(sentence), sentence));
+  const [headings, ...rows] = await rowsOf(page.locator('.opening table'));
+  answer.rows.forEach(({means}, i) => shows(rows[i][headings.indexOf('job delay')], means.mean_job_delay_seconds));
+  assert.equal(await page.locator('tr.advised').count(), answer.rows.filter(row => row.advised).length);
   // The columns of the details say in which order the page has the runs.
   const [[, ...names]] = await rowsOf(page.locator('table:has(caption:text-matches("^outcome"))'));
   const policies = names.map(name => labels[name] ?? name);
@@ -249,6 +248,31 @@ async function checkComparedTimeline(page, name) {
   assert.ok(faded.held > 0 && whole.held > 3 * faded.held, `${name} has ${whole.held} of red, and ${faded.held} when faded`);
 }
 
+// checkFocusBelowToolbar goes from the last panel back to the first, which the sticky toolbar must not cover.
+async function checkFocusBelowToolbar(page) {
+  await page.setViewportSize({width: 390, height: 700});
+  const panels = page.locator('canvas');
+  await panels.last().focus();
+  for (let left = await panels.count() - 1; left > 0; left--) await page.keyboard.press('Shift+Tab');
+  const toolbar = await page.locator('.toolbar').boundingBox(), first = await panels.first().boundingBox();
+  assert.ok(first.y >= toolbar.y + toolbar.height, `the toolbar covers ${toolbar.y + toolbar.height - first.y} pixels of the panel`);
+  await page.setViewportSize({width: 1280, height: 900});
+}
+
+// checkTooltipOnPhone taps a free host at the right and then a held one, whose longer text would widen a phone's page.
+async function checkTooltipOnPhone(name) {
+  const phone = await browser.newPage({offline: true, viewport: {width: 390, height: 700}, isMobile: true, hasTouch: true});
+  await phone.goto(pathToFileURL(`${dir}/${name}.html`).href);
+  await phone.waitForSelector('[data-ready]');
+  const panel = phone.locator('canvas').last(), {width, height} = await panel.boundingBox();
+  for (const [x, y] of [[0.97, 0.7], [0.83, 0.1]]) {
+    await panel.tap({position: {x: x * width, y: y * height}});
+    const tooltip = await phone.locator('#tooltip').boundingBox();
+    assert.ok(tooltip.x + tooltip.width <= 390, `the tooltip ends at ${tooltip.x + tooltip.width}`);
+  }
+  await phone.close();
+}
+
 const checks = {
   eighth: async page => {
     assert.equal((await page.innerText('body')).match(/not modelled: <b>volumes/gi).length, 1);
@@ -257,12 +281,18 @@ const checks = {
   },
   policies: page => checkNumbers(page, json('policies')),
   demo: checkComparedTimeline,
-  sample: checkComparedTimeline,
+  sample: async (page, name) => {
+    assert.equal(await page.locator('.panel h3:has-text("Kueue + packing")').count(), 1, 'the advised row has no panel');
+    await checkFocusBelowToolbar(page);
+    await checkComparedTimeline(page, name);
+  },
   'seven-of-eight': async (page, name) => {
-    assert.match(await page.innerText('header'), /7 of 8 pods[^]*busy for 2h[^]*333 GPU-hours/);
-    assert.match(await page.locator('.opening svg').first().textContent(), /kube-scheduler/);
+    assert.match(await page.innerText('header'), /busy for 2h[^]*7 of 8 pods[^]*uses up quota[^]*333/);
+    assert.equal(await page.locator('header figure').count(), 0, 'a chart precedes the timeline');
+    await page.locator('summary').evaluateAll(all => all.forEach(summary => summary.click()));
     assert.equal((await page.innerText('header')).match(/ignores/g).length, 1);
     await checkComparedTimeline(page, name);
+    await checkTooltipOnPhone(name);
   },
   advised: checkAdvisedGrid,
   review: async page => {
@@ -277,7 +307,7 @@ const checks = {
   grid: page => checkGrid(page, json('grid'), browser),
   size: async page => assert.match(await page.textContent('#section-0'), /meets the target is 9/),
   proposal: async page => {
-    assert.match(await page.textContent('.headline'), /is yours.* needs 16 GPUs/);
+    assert.match(await page.innerText('.opening'), /is yours[^]* needs 16 GPUs/);
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {
@@ -303,7 +333,7 @@ try {
     const ready = name === 'plan' ? 'h1' : '[data-ready]'; // a plan has no script
     await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
     await checkPrint(page, name);
-    if (!['plan', 'size', 'grid', 'review'].includes(name)) await checkOpening(page, name);
+    if (!['plan', 'size', 'grid', 'review', 'seven-of-eight'].includes(name)) await checkOpening(page, name);
     for (const width of [390, 1280]) {
       await page.setViewportSize({width, height: 900});
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width}`);

@@ -135,7 +135,7 @@ func TestYAML(t *testing.T) {
 func TestUnknownFormat(t *testing.T) {
 	var b strings.Builder
 	err := Render(&b, "xml", sampleDocument())
-	if err == nil || b.Len() > 0 || !strings.Contains(err.Error(), "table, wide, json, yaml, csv, markdown") {
+	if err == nil || b.Len() > 0 || !strings.Contains(err.Error(), "table, wide, json, yaml, csv, rows, markdown") {
 		t.Errorf("error %v, output %q", err, b.String())
 	}
 }

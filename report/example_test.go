@@ -61,5 +61,5 @@ func ExampleRender() {
 	// Output:
 	// per-pod 1 verdicts
 	// gang 0 verdicts
-	// unknown format "picture", expected one of brief, table, wide, json, yaml, csv, markdown
+	// unknown format "picture", expected one of brief, table, wide, json, yaml, csv, rows, markdown
 }

@@ -65,7 +65,7 @@ func TestTradeRenders(t *testing.T) {
 		if err := Render(&with, format, doc); err != nil {
 			t.Fatal(err)
 		}
-		word := map[string]string{"json": `"break_even_seconds"`, "yaml": "break_even_seconds:", "csv": "", "brief": ""}
+		word := map[string]string{"json": `"break_even_seconds"`, "yaml": "break_even_seconds:", "csv": "", "rows": "", "brief": ""}
 		w, special := word[format]
 		if !special {
 			w = "break-even wait"

@@ -15,6 +15,7 @@ func TestANamedDemoKeepsItsVariantsInEveryFormat(t *testing.T) {
 		if brief := either(t, "demo", name, "-o", "brief"); brief != short {
 			t.Errorf("the brief of %s is\n%s", name, brief)
 		}
+		short, _, _ = strings.Cut(short, "\nMore:")
 		for _, format := range []string{"table", "wide", "markdown"} {
 			if full := either(t, "demo", name, "-o", format); !strings.Contains(full, short) {
 				t.Errorf("%s as %s lacks its short table", name, format)
@@ -36,5 +37,18 @@ func TestADemoTakesTheFlagThatItSuggests(t *testing.T) {
 	timed := answerOf[report.Document](t, "demo seven-of-eight --set timing=kubernetes")
 	if instant.Runs[0].Digest == timed.Runs[0].Digest {
 		t.Error("--set has no effect")
+	}
+}
+
+func TestAFlagThatAddsAFileKeepsTheStory(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{sevenOfEight, "mpi"} {
+		story, _, _ := strings.Cut(either(t, "demo", name), "More:")
+		if got := either(t, "demo", name, "--report", name+".html"); !strings.HasPrefix(got, story) || !strings.Contains(got, "Wrote: "+name+".html") {
+			t.Errorf("with a page, %s prints\n%s", name, got)
+		}
+	}
+	if page, want := headlineOfPage(contentOf(t, sevenOfEight+".html")), headlineOf(either(t, "demo", sevenOfEight)); page != want {
+		t.Errorf("the page opens with %q, want %q", page, want)
 	}
 }

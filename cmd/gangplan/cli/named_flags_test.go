@@ -112,7 +112,8 @@ func namedCommands(t *testing.T, line, output string) (commands []string) {
 		switch {
 		case ofOtherCommand.MatchString(said):
 		case isNext:
-			commands = append(commands, next)
+			command, _, _ := strings.Cut(next, "  # ")
+			commands = append(commands, command)
 		case isCaveatOrError:
 			for _, match := range namedFlag.FindAllStringSubmatch(said, -1) {
 				value, isKnown := valuesOfFlags[match[1]]

@@ -218,7 +218,7 @@ func TestAPlanWithOptionsIsStoredWhole(t *testing.T) {
 		if p.Kind != want || p.Nodes.ToBuy != nil || len(p.Options) != 2 || p.Options[1].Cost.Amount != 2*8*2*720 {
 			t.Errorf("%s, want %s: %+v", p.Kind, want, p.Options)
 		}
-		wantHeadline(t, []string{pageOf(t, dir)}, "Why jobs waited", "more a month")
+		wantHeadline(t, []string{pageOf(t, dir)}, "Why jobs waited", "cost a month")
 	}
 }
 

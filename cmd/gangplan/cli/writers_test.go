@@ -1,8 +1,12 @@
 package cli
 
 import (
+	"compress/gzip"
+	"encoding/base64"
 	"encoding/csv"
+	"encoding/json"
 	"html"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -122,4 +126,47 @@ func TestChangesToAStoredRunAreAWhatIf(t *testing.T) {
 	if again := answerOf[answered](t, "run -f today").Answer; again.Ruling.Kind == answer.Effect {
 		t.Errorf("without changes, the answer is %+v", again)
 	}
+}
+
+func TestTheBriefsOfTheSampleFitOneScreen(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs a month many times")
+	}
+	const screenLines = 26
+	t.Chdir(scratchCheckout(t))
+	for _, line := range []string{
+		"run docs/guides/month.csv --nodes 3x4x8 --policy per-pod,gang,gang-topology",
+		"plan docs/guides/month.csv --nodes 3x4x8 --policy kueue --target p95<=6h --price '2.50 USD'",
+	} {
+		if brief, _ := briefOf(t, line); strings.Count(brief, "\n") > screenLines {
+			t.Errorf("want at most %d lines:\n%s", screenLines, brief)
+		}
+	}
+}
+
+func TestAPageHasAPanelForTheAdvisedRow(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs a month several times")
+	}
+	t.Chdir(scratchCheckout(t))
+	for flags, want := range map[string]int{"": 3, " --packing=false": 2} {
+		gangplan(t, exitOK, words("run docs/guides/month.csv --nodes 3x4x8 --policy gang,gang-topology --report run.html"+flags)...)
+		if got := panelsOfPage(t, contentOf(t, "run.html")); got != want {
+			t.Errorf("%q: the timeline has %d panels, want %d", flags, got, want)
+		}
+	}
+}
+
+func panelsOfPage(t *testing.T, page string) int {
+	t.Helper()
+	packed := regexp.MustCompile(`id="timeline" data-packed="([^"]*)"`).FindStringSubmatch(page)
+	data, err := gzip.NewReader(base64.NewDecoder(base64.RawURLEncoding, strings.NewReader(packed[1])))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var timeline struct{ Panels []struct{} }
+	if err := json.NewDecoder(data).Decode(&timeline); err != nil {
+		t.Fatal(err)
+	}
+	return len(timeline.Panels)
 }

@@ -58,10 +58,10 @@ func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
 
 func TestTheCauseOfAMatchingReplayPrecedesTheUnexplainedShare(t *testing.T) {
 	check := checkWith(0.1, false)
-	recorded := waitingLine(check)
+	recorded := waitingLine(check, Text)
 	check.ReplayCauses = metrics.WaitShares{{Label: "no topology domain has room", Share: 0.9}}
 
-	lines := (&Answer{Brief: &Brief{Check: check}}).waitingLines()
+	lines := (&Answer{Brief: &Brief{Check: check}}).waitingLines(Text)
 	if len(lines) != 2 || !strings.HasSuffix(lines[0][0], check.ReplayCauses.String()) || !strings.HasSuffix(lines[1][0], recorded) {
 		t.Errorf("lines = %q", lines)
 	}

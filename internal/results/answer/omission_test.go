@@ -40,3 +40,43 @@ func TestOnlyTheFormatBriefLeavesOutWhatIsNeedless(t *testing.T) {
 		}
 	}
 }
+
+func TestABriefDropsOnlyTheFiguresThatItsTableHas(t *testing.T) {
+	busy, headroom := Sentence{Role: Figures, Text: "Busy.", Of: BusyColumn}, Headroom{Share: "20%", Size: "14 nodes"}.Sentence()
+	sentences := append(Decision.Of("Buy."), busy, headroom)
+	for name, c := range map[string]struct {
+		table BriefTable
+		want  []Sentence
+	}{
+		"neither": {BriefTable{}, sentences},
+		"busy":    {BriefTable{Columns: []Column{{ID: BusyColumn}}}, []Sentence{sentences[0], headroom}},
+		"row":     {BriefTable{Rows: []Row{{Kind: HeadroomRow}}}, sentences[:2]},
+	} {
+		a := &Answer{Brief: &Brief{Sentences: sentences, Table: c.table}}
+		if got := a.shortened().Brief.Sentences; !slices.Equal(got, c.want) {
+			t.Errorf("%s: sentences = %v, want %v", name, got, c.want)
+		}
+		if got := a.Result().Headline; len(got) != len(sentences) {
+			t.Errorf("%s: the JSON has only %q", name, got)
+		}
+	}
+}
+
+func TestNoRowReplacesAHeadroomThatMissesOrNamesQuotas(t *testing.T) {
+	for _, h := range []Headroom{{Size: "9 nodes", Misses: true}, {Size: "9 nodes", Quotas: ", and raising a to 16"}, {}} {
+		if s := h.Sentence(); s.Row != PlainRow {
+			t.Errorf("%+v gives %+v, want a sentence that stays", h, s)
+		}
+	}
+}
+
+func TestABriefNamesInferredQuotasOnce(t *testing.T) {
+	facts := notice.Facts{{Code: notice.FactQuotas, Value: "a=8"}}
+	premises := []string{"pods are spread", facts.Inferred().QuotaPremise()}
+	for want, findings := range map[int]notice.Findings{1: {facts[0].Note()}, 2: nil} {
+		a := &Answer{Brief: &Brief{Sentences: Decision.Of("Buy."), Premises: premises}, Findings: findings}
+		if got := a.shortened().Brief.Premises; !slices.Equal(got, premises[:want]) {
+			t.Errorf("with the findings %v, the premises are %q", findings, got)
+		}
+	}
+}

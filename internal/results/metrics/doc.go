@@ -27,5 +27,5 @@
 //     and neverrun.go has the jobs that the replay cannot run. cause.go, recordedcause.go and causedetail.go say why
 //     its jobs waited.
 //   - Facts about a comparison: setup.go has those that decide whether it is fair, steps.go the rows of the steps,
-//     baseline.go today's cluster, and recommendation.go the chosen changes.
+//     baseline.go today's cluster, and recommendation.go the chosen changes. means.go names the figures of a row.
 package metrics

@@ -16,9 +16,8 @@ func TestTheStoredRecommendationDecidesAndNotTheRanking(t *testing.T) {
 		today.Setup.Step.Recommendation = &metrics.Recommendation{Changes: []string{"packing"}, After: after}
 
 		steps := besideKubernetes(today, fromToday("gang", metrics.PackingStep, 40), borrowingWithPacking(minutes)).steps
-		isMarked := steps.mark() != nil
-		if steps.Recommended.Name != want || isMarked == (want == RecommendedRow) {
-			t.Errorf("after %v minutes, the row is %q; marked: %v", minutes, steps.Recommended.Name, isMarked)
+		if steps.Recommended.Name != want || !steps.briefRow(steps.Recommended).IsAdvised {
+			t.Errorf("after %v minutes, the advised row is %q, want %q", minutes, steps.Recommended.Name, want)
 		}
 	}
 }

@@ -269,9 +269,11 @@ class SweepGrid {
     headings.forEach(heading => add(head, 'th', heading).className = 'number');
 
     const body = add(table, 'tbody');
+    const marksAdvice = document.querySelector('.brief-grid .advised') !== null; // the headline may ask for something else first
     for (const row of rows) {
       const line = Object.assign(add(body, 'tr'), {ariaCurrent: isSelected(row)});
       row.labels.forEach(label => add(line, 'th', label).scope = 'row');
+      if (row.advised && marksAdvice) line.lastChild.append(' *');
       row.figures.forEach(text => add(line, 'td', text));
     }
   }

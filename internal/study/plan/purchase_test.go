@@ -229,7 +229,7 @@ func TestATargetIsQuotedExactly(t *testing.T) {
 
 func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 	p := Plan{Headroom: 0.2, Nodes: Nodes{Today: 6, WithHeadroom: new(5)}}
-	if got, want := p.HeadroomFigure()[0], (answer.Headroom{Share: "20%"}).Sentence(); got != want {
+	if got, want := p.HeadroomFigure()[0], (answer.Headroom{Share: "20%"}).Sentence().Text; got != want {
 		t.Errorf("sentence = %q, want %q", got, want)
 	}
 }

@@ -153,10 +153,10 @@ func TestAPurchaseKeepsInferredQuotasAsItsPremise(t *testing.T) {
 		t.Fatal(err)
 	}
 	e, err := WithoutGuessedQuotas(logIn(t, dir, "jobs.csv", oneNodeOfQuota+"\nfacts: [{code: inferred-quotas, value: a=8}]"))
-	if err != nil || e.Base.Queues == nil || QuotaPremise(e.Base) == nil {
+	if err != nil || e.Base.Queues == nil || SitePremises(e.Base) == nil {
 		t.Fatalf("%+v, %v", e.Base, err)
 	}
-	if err := StateQuotas(e, "a=16"); err != nil || QuotaPremise(e.Base) != nil {
+	if err := StateQuotas(e, "a=16"); err != nil || SitePremises(e.Base) != nil {
 		t.Errorf("stated quotas do not replace them: %+v, %v", e.Base, err)
 	}
 }

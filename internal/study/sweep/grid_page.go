@@ -57,9 +57,10 @@ type PageFigure struct {
 
 // A PageRow is a row of the short table.
 type PageRow struct {
-	Key     string   `json:"key"` // the values as they are written; "" for a row that is not in the grid
-	Labels  []string `json:"labels"`
-	Figures []string `json:"figures"`
+	IsAdvised bool     `json:"advised,omitempty"`
+	Key       string   `json:"key"` // the values as they are written; "" for a row that is not in the grid
+	Labels    []string `json:"labels"`
+	Figures   []string `json:"figures"`
 }
 
 // A PageCell is one setup.
@@ -93,7 +94,7 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 	g.Headings = lists.Map(columns, func(m ranking.Measure) string { return m.Heading })
 	rowOf := func(s *Setup) PageRow {
 		figures := lists.Map(columns, func(m ranking.Measure) string { return m.Cell(&s.Candidate) })
-		return PageRow{Key: r.keyOf(s), Labels: r.pageLabels(s, short), Figures: figures}
+		return PageRow{Key: r.keyOf(s), Labels: r.pageLabels(s, short), Figures: figures, IsAdvised: r.recommends(s)}
 	}
 	g.ShortRows = lists.Map(short, rowOf)
 

@@ -84,7 +84,9 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 
 func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 	for policies, want := range map[string]bool{"policy=kueue,volcano": false, "policy=gang,volcano": true} {
-		if got := strings.Contains(briefOfSteps(t, shortOfQuota, policies), "gang is Kueue"); got != want {
+		s := storedSweep(t, shortOfQuota, policies)
+		explainsNames := func(entry answer.Sentence) bool { return entry.Code == answer.TypedNames }
+		if got := slices.ContainsFunc(s.Review(s.cells()).brief().Legend, explainsNames); got != want {
 			t.Errorf("%s: the legend explains gang: %v, want %v", policies, got, want)
 		}
 	}
