@@ -91,7 +91,17 @@ func commandsOnLogs(shared string) []work {
 		add("sweep", fmt.Sprintf("sweep --vary nodes=%d,%d,%d --out results", 126*size.times, 135*size.times, 144*size.times))
 		add("plan", "plan --policy kueue --quotas none")
 	}
-	return list
+	return append(list, quarterlyReview(venus)...)
+}
+
+// quarterlyReview returns a sweep and a plan on 13 weeks, in which the 26 days of Venus repeat.
+func quarterlyReview(venus string) []work {
+	const question = " --nodes 15x9x8 --policy kueue --quotas none --target p95<=30m --out results -o brief"
+	quarter := repeated(venus, 26, 91)
+	return []work{
+		{name: "quarter/sweep", log: quarter, command: strings.Fields("sweep --vary nodes=135,144,153,162" + question)},
+		{name: "quarter/plan", log: quarter, command: strings.Fields("plan" + question)},
+	}
 }
 
 func inPlace(log string) source {
@@ -101,33 +111,81 @@ func inPlace(log string) source {
 	}
 }
 
-// multiplied writes a gzipped CSV log, whose first columns are the id and the submission in whole seconds, with several
-// copies of each job. The copies are submitted a second apart.
+// multiplied writes a log with several copies of each job, which are submitted a second apart.
 func multiplied(log string, times int) source {
 	return func(dir string) (string, error) {
-		var text []byte
-		err := tableread.WithFile(log, func(src *tableread.Source) (err error) {
-			text, err = io.ReadAll(src)
-			return err
-		})
+		header, jobs, err := readJobs(log)
 		if err != nil {
 			return "", err
 		}
-		header, rows, _ := strings.Cut(string(text), "\n")
-
-		var out strings.Builder
-		out.WriteString(header + "\n")
-		for row := range strings.Lines(rows) {
-			fields := strings.SplitN(row, ",", 3)
-			submit, err := strconv.Atoi(fields[min(1, len(fields)-1)])
-			if err != nil || len(fields) < 3 {
-				return "", fmt.Errorf("%s: %q: expected an id, a submission in whole seconds, and further columns", log, row)
-			}
+		var copies []logRow
+		for _, job := range jobs {
 			for k := range times {
-				fmt.Fprintf(&out, "%s-%d,%d,%s", fields[0], k, submit+k, fields[2])
+				copies = append(copies, job.copyAt(k, job.submit+k))
 			}
 		}
-		path := filepath.Join(dir, "jobs.csv")
-		return path, os.WriteFile(path, []byte(out.String()), 0o666)
+		return writeJobs(dir, header, copies)
 	}
+}
+
+// repeated writes a log in which the days of another repeat for a longer time.
+func repeated(log string, days, allDays int) source {
+	return func(dir string) (string, error) {
+		header, jobs, err := readJobs(log)
+		if err != nil {
+			return "", err
+		}
+		var copies []logRow
+		for turn := 0; turn*days < allDays; turn++ {
+			for _, job := range jobs {
+				if submit := job.submit + turn*days*secondsPerDay; submit < allDays*secondsPerDay {
+					copies = append(copies, job.copyAt(turn, submit))
+				}
+			}
+		}
+		return writeJobs(dir, header, copies)
+	}
+}
+
+// A logRow is a job of a CSV log whose first columns are the id and the submission in whole seconds.
+type logRow struct {
+	id     string
+	submit int
+	rest   string // with the end of the line
+}
+
+func (r logRow) copyAt(number, submit int) logRow {
+	return logRow{fmt.Sprint(r.id, "-", number), submit, r.rest}
+}
+
+// readJobs also takes a gzipped log.
+func readJobs(log string) (header string, jobs []logRow, err error) {
+	var text []byte
+	err = tableread.WithFile(log, func(src *tableread.Source) (err error) {
+		text, err = io.ReadAll(src)
+		return err
+	})
+	if err != nil {
+		return "", nil, err
+	}
+
+	header, rows, _ := strings.Cut(string(text), "\n")
+	for row := range strings.Lines(rows) {
+		fields := strings.SplitN(row, ",", 3)
+		submit, err := strconv.Atoi(fields[min(1, len(fields)-1)])
+		if err != nil || len(fields) < 3 {
+			return "", nil, fmt.Errorf("%s: %q: expected an id, a submission in whole seconds, and further columns", log, row)
+		}
+		jobs = append(jobs, logRow{fields[0], submit, fields[2]})
+	}
+	return header, jobs, nil
+}
+
+func writeJobs(dir, header string, jobs []logRow) (path string, err error) {
+	text := []byte(header + "\n")
+	for _, job := range jobs {
+		text = fmt.Appendf(text, "%s,%d,%s", job.id, job.submit, job.rest)
+	}
+	path = filepath.Join(dir, "jobs.csv")
+	return path, os.WriteFile(path, text, 0o666)
 }

@@ -47,9 +47,11 @@ type loggedJob struct {
 	nodes                   []int
 }
 
-// commandsOnAYear returns the commands on a year of sacct.
+// commandsOnAYear returns the commands on a year of sacct, and a sweep of its first two months.
 func commandsOnAYear() []work {
+	const grid = "sweep --nodes 64x8 --policy backfill --target p95<=10m --vary nodes=64,68,72,76 --vary demand=1,1.1,1.2 --out results -o brief"
 	return []work{
+		{name: "two-months/sweep", log: madeUpSacct(60), command: strings.Fields(grid)},
 		{name: "year/run", log: madeUpSacct(365), command: strings.Fields("run --nodes 64x8 -o brief")},
 		{name: "year/plan", log: madeUpSacct(365), command: strings.Fields("plan --nodes 64x8 --policy backfill -o brief")},
 	}
