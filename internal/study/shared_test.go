@@ -285,7 +285,7 @@ func TestPodPreemptionMakesAnotherRunOnlyIfPodPrioritiesDiffer(t *testing.T) {
 func TestKeptReplaysOutliveTheFirstResult(t *testing.T) {
 	ctx := Sharing(t.Context(), nil)
 	all := simulationsOf(ctx)
-	s := &simulation{later: map[int]metrics.Replay{1: {}}, first: &product{}}
+	s := &simulation{later: map[int]laterReplay{1: {}}, first: &product{}}
 	all.addHolder(s)
 
 	KeepReplays(ctx, &Outcome{simulation: s})
@@ -295,5 +295,21 @@ func TestKeptReplaysOutliveTheFirstResult(t *testing.T) {
 	all.release([]*simulation{s})
 	if _, isKept := all.laterReplay(s, 1); s.first != nil || !isKept || len(all.held) != 1 {
 		t.Errorf("first = %v and replay kept = %t, want only the replay", s.first, isKept)
+	}
+}
+
+func TestOnlyKeptResultsOfLaterReplaysServeTheNextReader(t *testing.T) {
+	const replays = 3
+	for isKept, want := range map[bool]int{true: 0, false: replays - 1} {
+		ctx, run := counting(t)
+		s := onLog(t, "workload.models", "null")
+		defer Hold(ctx, s)()
+		var shown atomic.Int64
+		count := func(int, *sim.Result) { shown.Add(1) }
+
+		run(s, Options{Replays: replays, EachReplay: count, IsKept: isKept})
+		if _, runs := run(s, Options{Replays: replays, EachReplay: count}); runs != want || shown.Load() != 2*replays {
+			t.Errorf("kept = %t: %d further runs and %d results, want %d and %d", isKept, runs, shown.Load(), want, 2*replays)
+		}
 	}
 }

@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"math/rand/v2"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -125,6 +127,66 @@ func TestNoCommandFinishesTwoRunsOfOneConfigurationAndPolicy(t *testing.T) {
 
 		if len(repeats) > 0 {
 			t.Errorf("%s: %q", c.line, repeats)
+		}
+	}
+}
+
+// writeLargeLog writes 5,100 jobs of two teams, each of which starts them in order within its 16 GPUs.
+func writeLargeLog(t *testing.T, name string) {
+	random := rand.New(rand.NewPCG(1, 1))
+	log := []byte("submit_seconds,duration_seconds,gpus,queue,recorded_wait_seconds\n")
+	var freeAt [2][16]int
+	var lastStart [2]int
+	for i := range 5100 {
+		team, gpus := random.IntN(2), 1<<random.IntN(4)
+		submit, seconds := 300*i, 60+random.IntN(3000)
+		slices.Sort(freeAt[team][:])
+		start := max(submit, lastStart[team], freeAt[team][gpus-1])
+		for gpu := range gpus {
+			freeAt[team][gpu] = start + seconds
+		}
+		lastStart[team] = start
+		log = fmt.Appendf(log, "%d,%d,%d,team%d,%d\n", submit, seconds, gpus, team, start-submit)
+	}
+	write(t, name, string(log))
+}
+
+// A log of over 5,000 jobs gets fewer replays for most purposes, so its commands share other runs than those of a small one.
+func TestFewRunsOnALargeLogHaveEqualDigests(t *testing.T) {
+	fulltest.Only(t, "it runs whole commands on a large log")
+	t.Chdir(t.TempDir())
+	writeLargeLog(t, "log.csv")
+	const queue = `---
+{apiVersion: kueue.x-k8s.io/v1beta2, kind: ClusterQueue, metadata: {name: %[1]s}, spec: {namespaceSelector: {},
+  resourceGroups: [{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, nominalQuota: %[2]d}]}]}]}}
+---
+{apiVersion: kueue.x-k8s.io/v1beta2, kind: LocalQueue, metadata: {name: %[1]s, namespace: %[1]s}, spec: {clusterQueue: %[1]s}}
+`
+	unchanged := "{apiVersion: kueue.x-k8s.io/v1beta2, kind: ResourceFlavor, metadata: {name: f}}\n" + fmt.Sprintf(queue, "team0", 16)
+	write(t, "before.yaml", unchanged+fmt.Sprintf(queue, "team1", 16))
+	write(t, "after.yaml", unchanged+fmt.Sprintf(queue, "team1", 24))
+
+	// Only its run shows whether training models slow any job, so that repeats no run without them. Another window has other figures.
+	type outcome struct {
+		digest    sim.Digest
+		hasModels bool
+		window    sim.Window
+	}
+
+	const site = " log.csv --nodes 4x8 --policy kueue --quotas team0=16,team1=16 -o brief"
+	for _, line := range []string{
+		"run" + site,
+		"plan" + site + " --target p95<=10m",
+		"sweep" + site + " --target p95<=10m --vary nodes=4,5,6,7 --out sizes",
+		"check --trace log.csv --nodes 4x8 --before before.yaml --after after.yaml",
+	} {
+		runs, _ := runsOf(t, strings.Fields(line))
+		outcomes := map[outcome]bool{}
+		for _, run := range runs {
+			outcomes[outcome{run.Result.Digest, hasModels(run.Result.Config), run.Result.Config.Window}] = true
+		}
+		if repeats := len(runs) - len(outcomes); len(runs) == 0 || 20*repeats > len(runs) {
+			t.Errorf("%s: %d of %d runs repeat a digest, want at most a twentieth", line, repeats, len(runs))
 		}
 	}
 }

@@ -38,15 +38,12 @@ func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 	}
 
 	// 2. Take from today's score what its first replay waits longer than the log.
-	fit, err := record.FitOf(s.ctx, today.Scenario)
-	if err != nil {
-		return false, err
-	}
 	first, err := s.measure(s.ctx, today.Scenario, 1)
 	if err != nil {
 		return false, err
 	}
-	realScore := max(metrics.SlackSeconds, metrics.ScoreSeconds(first.delays())-fit.ExcessDelay())
+	excess := record.ExcessDelay(today.Scenario, &first.run, first.waitByWork)
+	realScore := max(metrics.SlackSeconds, metrics.ScoreSeconds(first.delays())-excess)
 
 	// 3. The setup has to beat what is left.
 	changed := recorded.optionOf(o.levers)

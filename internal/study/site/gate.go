@@ -50,6 +50,7 @@ func shownBefore(ctx context.Context, o Options, shared *reading) (notice.Inferr
 	if invalid != nil { // the review reports that with the file and the line
 		return notice.Inferred{}, nil
 	}
+	r.onlyInfers = true
 	today, err := r.settle(ctx, statedFacts(&o, r.log))
 	if err != nil {
 		return notice.Inferred{}, err

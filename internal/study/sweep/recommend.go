@@ -134,7 +134,8 @@ func (p *Plan) recommend(ctx context.Context, results *Sweep, parallel int) (*ad
 	}
 
 	var facts metrics.Step
-	choice, err := steps.Recommend(ctx, s, label, &facts, study.Options{Replays: advise.ReplaysOf(s), Parallel: parallel})
+	opts := study.Options{Replays: advise.ReplaysOf(s), Parallel: parallel, IsKept: p.targets != nil} // those judge the chosen setup
+	choice, err := steps.Recommend(ctx, s, label, &facts, opts)
 	if err != nil || choice.Recommendation == nil {
 		return nil, nil, err
 	}

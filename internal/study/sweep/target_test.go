@@ -5,9 +5,11 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -148,5 +150,30 @@ func TestAnAxisOfPackingGetsNoCreditForTheErrorOfTodaysReplay(t *testing.T) {
 		if packedToday.Meets != c.wantMeets {
 			t.Errorf("%+v: estimate with packing on today's nodes = %+v", c, packedToday)
 		}
+	}
+}
+
+func TestATargetJudgesTheCellsWithoutRunningThemAgain(t *testing.T) {
+	p, err := tryPlan(`{apiVersion: gangplan/v1, kind: Study, matrix: {nodes: [3, 4]}, scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}},
+  policies: [backfill], workload: {jobs: [{id: a, gpus: 8, duration: 4h, count: 40, submitEvery: 1h}]}}}`, "test")
+	if err == nil {
+		err = p.SetTargets(t.Context(), []string{"p95<=30m"})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	var runsOnThreeNodes atomic.Int64
+	ctx := study.Sharing(t.Context(), func(f study.Finished) {
+		if len(f.Result.Config.Cluster.Nodes) == 3 {
+			runsOnThreeNodes.Add(1)
+		}
+	})
+	dir := t.TempDir()
+	if _, err = p.Run(ctx, Options{Dir: dir}); err == nil {
+		_, err = p.Finish(ctx, dir, 1)
+	}
+	if err != nil || runsOnThreeNodes.Load() != 1 {
+		t.Errorf("%d runs on three nodes and the error %v, want one run", runsOnThreeNodes.Load(), err)
 	}
 }
