@@ -24,8 +24,7 @@ type Scope struct {
 
 // insert puts a sentence at a position of the Headline.
 func (o *Opening) insert(at int, role Role, sentence string) {
-	o.Headline = slices.Insert(slices.Clone(o.Headline), at, sentence)
-	o.Roles = slices.Insert(slices.Clone(o.Roles), at, role)
+	o.setHeadline(slices.Insert(slices.Clone(o.stated), at, Sentence{Role: role, Text: sentence}))
 }
 
 // beforePremises is the position of a sentence that follows the decision and its figures.
@@ -48,7 +47,9 @@ func (o *Opening) SpeakOfLastWeeks(own, whole Ruling) {
 	t := o.Scope.Trend
 	o.insert(1, Reservation, fmt.Sprintf("This %s the last four weeks, in which demand rose %s%s.", o.basis(), riseOf(t), sourceOf(t)))
 	if buys := own.Kind == Buy || own.Kind == ChangeAndBuy; buys && !o.Schedule.IsDecision() && o.Headline[0] != NodesMayHelp {
-		o.Headline[0] = "Demand is rising: " + WhatIf{}.asClause(o.Headline[0])
+		sentences := slices.Clone(o.stated)
+		sentences[0].Text = "Demand is rising: " + WhatIf{}.asClause(sentences[0].Text)
+		o.setHeadline(sentences)
 	}
 	o.addWholeLog(own, whole)
 }

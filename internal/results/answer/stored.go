@@ -44,12 +44,16 @@ type Opening struct {
 
 // State sets the Headline with its Roles and Premises.
 func (o *Opening) State(s Statement) {
-	sentences := s.InOrder()
+	o.setHeadline(s.InOrder())
+	o.Premises = s.Premises
+	o.Ruling = s.Ruling
+}
+
+// setHeadline keeps the typed sentences beside their stored words, since a brief selects by their fields.
+func (o *Opening) setHeadline(sentences []Sentence) {
 	o.stated = sentences
 	o.Headline = Texts(sentences)
 	o.Roles = lists.Map(sentences, func(s Sentence) Role { return s.Role })
-	o.Premises = s.Premises
-	o.Ruling = s.Ruling
 }
 
 // sentences returns the Headline without its premises, which a brief words itself.
