@@ -13,7 +13,7 @@ func TestASizeNamesKueuesLackOfFlavors(t *testing.T) {
 		a := Answer{Policies: []PolicyResult{{Curve: []Point{{}}, Today: &Today{point: &Point{Seeds: seeds}}}}}
 
 		if got := a.AssumedClauses(); slices.Contains(got, ranking.NoPoolFlavors) != lacksFlavors {
-			t.Errorf("lacks flavors = %t, but assumed = %q", lacksFlavors, got)
+			t.Errorf("lacks flavors = %t, but assumed = %v", lacksFlavors, got)
 		}
 	}
 }

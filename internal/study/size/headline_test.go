@@ -35,7 +35,7 @@ func TestTheHeadlineClaimsOnlyWhatTheRangeShows(t *testing.T) {
 			t.Errorf("%+v: outcome = %+v", c, got)
 		}
 		if sentences := a.Opening.Brief().Sentences; !slices.Equal(sentences[1:], got.Sentences(answer.Figures)) {
-			t.Errorf("%s: headline = %q, want the outcome after the decision", c.vary, sentences)
+			t.Errorf("%s: headline = %v, want the outcome after the decision", c.vary, sentences)
 		}
 	}
 }
@@ -68,7 +68,7 @@ func TestUnexplainedWaitingLeadsOnlyIfTodayMissesTheTarget(t *testing.T) {
 
 	result.logCheck = missed.Check
 	if got, _ := result.shortAnswer(met.question); got.headline[0].Text != answer.NodesMayHelp || !strings.Contains(got.headline[1].Text, NoHiddenCause) {
-		t.Errorf("a size beside leading unexplained waiting = %q, want a condition", got)
+		t.Errorf("a size beside leading unexplained waiting = %v, want a condition", got)
 	}
 }
 

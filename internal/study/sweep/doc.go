@@ -28,7 +28,8 @@
 //     recommended changes, and estimate.go the runs by which a plan would judge a size. outage.go repeats an effect
 //     in the period of its outage.
 //   - The folder: results.go assembles it, and folder.go names its files. index.go and indexjson.go have sweep.json,
-//     and hive.go has the data set. table.go writes the rows, with the figures of means.go.
+//     and hive.go has the data set. table.go writes the rows, with the figures of means.go,
+//     and rows_parquet.go those of the answer.
 //   - Figures: points.go joins the cells that differ only in their seed, and spread.go sums them up. period.go gives
 //     all cells one period, named.go adds the metrics of groups, and measure.go is the source of every figure in a
 //     table or chart.

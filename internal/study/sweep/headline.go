@@ -188,7 +188,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 		case isAdvice && r.lengthened() != nil:
 			later.Sentences = append(later.Sentences, answer.Reservation.Of(r.lengtheningSentence())...)
 		case isAdvice && r.weighsChangesAgainst(first):
-			later.Statement = answer.Statement{Sentences: answer.Figures.Of(r.addChanges(b)), Ruling: later.Ruling}
+			later.Statement = answer.Statement{Sentences: []answer.Sentence{r.addChanges(b)}, Ruling: later.Ruling}
 		}
 		also = append(also, later.Statement)
 	}
@@ -220,13 +220,18 @@ func (r *Review) shownByGrid() []string {
 
 // addChanges ends a headline on a size with the recommended changes and their premises, unless it begins with them. It returns a
 // sentence on their gain.
-func (r *Review) addChanges(b *answer.Brief) string {
+func (r *Review) addChanges(b *answer.Brief) answer.Sentence {
 	d := r.decision()
-	gain := text.Sentence(withChanges + ", " + d.Gain())
+	gain := answer.Sentence{Role: answer.Figures, Text: text.Sentence(withChanges + ", " + d.Gain())}
 	if !r.recommendsForBase() { // no cell has these figures
-		gain = text.Sentence("on today's cluster " + withChanges + ", " + d.Gain())
+		gain.Text = text.Sentence("on today's cluster " + withChanges + ", " + d.Gain())
 	}
 	if r.sizeNeedsChanges() {
+		// The table has the work delays of today's row and the advised one. It has no job delay, so a rise of that must stay.
+		isAdvisedRow := r.recommendsForBase() && r.named == r.changed(r.Base)
+		if isAdvisedRow && d.After.JobSeconds <= d.Before.JobSeconds {
+			gain.Of = answer.WorkDelayColumn
+		}
 		return gain
 	}
 
