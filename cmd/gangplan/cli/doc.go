@@ -1,6 +1,6 @@
 // Package cli is the command tree of gangplan. A program that registers a policy of its own and
 // then calls [Main] has every command with that policy, as an out-of-tree kube-scheduler plugin
-// has with app.NewSchedulerCommand.
+// has with app.NewSchedulerCommand. [Run] gives a program the answer of one command, such as a what-if.
 //
 // A command's files begin with its name. They read flags, call a study, and choose the next command.
 //

@@ -22,6 +22,13 @@ func addLimits(flags *pflag.FlagSet) {
 	}
 }
 
+// liftLimits gives every limit the state that it has in a program which only uses the library.
+func liftLimits() {
+	for _, l := range limits.All() {
+		l.Set(0)
+	}
+}
+
 // watchMemory ends the process with a plain error before the system would kill it. A run cannot be
 // stopped in the middle of an allocation, nor can a parser, so the error does not pass through them.
 func watchMemory(ctx context.Context) {

@@ -8,7 +8,9 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"runtime/debug"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -49,6 +51,37 @@ func Main() int {
 	defer stop()
 	watchMemory(ctx)
 	return execute(ctx, os.Args[1:], os.Stdin, os.Stdout, os.Stderr)
+}
+
+// running lets one command of Run go at a time, because flags such as --max-jobs set limits of the whole process.
+var running sync.Mutex
+
+// Run runs one command line, such as {"run", "jobs.csv", "--nodes", "32x8", "-o", "json"}, and returns the exit code that
+// [Main] would. The result goes to out, and errors and progress go to errOut. The file "-" is read from in, which may be nil.
+//
+// Unlike Main, it handles no signals, does not watch the memory, and never ends the process. Cancel ctx to stop a command.
+// Calls from several goroutines run one after the other, and each may use all processors.
+func Run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer) int {
+	running.Lock()
+	defer running.Unlock()
+	defer liftLimits()
+	defer debug.SetGCPercent(gcPercent()) // a large run lowers it
+
+	// Cobra would take the arguments and the input of the process in place of nil.
+	if args == nil {
+		args = []string{}
+	}
+	if in == nil {
+		in = strings.NewReader("")
+	}
+	return execute(ctx, args, in, out, errOut)
+}
+
+// gcPercent returns the collector's setting, which the runtime tells only when it is changed.
+func gcPercent() int {
+	percent := debug.SetGCPercent(100)
+	debug.SetGCPercent(percent)
+	return percent
 }
 
 // execute runs one command line and returns its exit code. Only results go to out.
