@@ -3,6 +3,7 @@ package ranking
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -29,6 +30,16 @@ func TestNodesHelpOnlyIfTheRunShowsIt(t *testing.T) {
 	} {
 		if got := nodesHelp(&c.more, today); got != c.want {
 			t.Errorf("%+v: got %v, want %v", c.more, got, c.want)
+		}
+	}
+}
+
+func TestNodesThatHelpAreNoRulingToKeepTheCluster(t *testing.T) {
+	today := &metrics.Recommendation{Before: metrics.Delays{WorkSeconds: 4000, JobSeconds: 4000}}
+	for delay, want := range map[float64]answer.Kind{600: answer.Options, 4000: answer.Keep} {
+		more := &metrics.MoreNodes{Added: 3, WorkDelaySeconds: delay, JobDelaySeconds: delay}
+		if got := (Decision{Recommendation: today, MoreNodes: more}).Statement().Ruling.Kind; got != want {
+			t.Errorf("with a delay of %v s on more nodes, the kind is %q, want %q", delay, got, want)
 		}
 	}
 }
