@@ -69,8 +69,8 @@ func (g *Report) writeOutages(out medium, o Options) {
 
 	out.list("The manifests will not work on a cluster", o.few(failing.named()))
 	if g.Updated {
-		out.list("The baselines now accept these outages", o.few(named.named()))
+		out.list("The baselines now accept these breakages", o.few(named.named()))
 	} else {
-		out.list("These outages fail nothing, because the baselines do not record outages yet", o.few(named.named()))
+		out.list("These breakages fail nothing, because the baselines do not record breakages yet", o.few(named.named()))
 	}
 }

@@ -38,7 +38,7 @@ var results = []struct {
 	one, many string
 }{
 	{ResultWorse, "is worse", "are worse"},
-	{ResultOutage, "has an outage", "have an outage"},
+	{ResultOutage, "has a breakage", "have a breakage"},
 	{ResultBreaksRule, "breaks a rule", "break a rule"},
 	{ResultNotJudged, "cannot be judged", "cannot be judged"},
 	{ResultUnclear, "is unclear", "are unclear"},
@@ -61,7 +61,13 @@ func (r Result) rank() int {
 	return len(results)
 }
 
-func (r Result) words() string { return strings.ReplaceAll(string(r), "-", " ") }
+// words names a result in a table. Readers know an outage as nodes that are down, so only the JSON has that word.
+func (r Result) words() string {
+	if r == ResultOutage {
+		return "breakage"
+	}
+	return strings.ReplaceAll(string(r), "-", " ")
+}
 
 // Tally sums up the scenarios. It decides nothing.
 type Tally struct {
