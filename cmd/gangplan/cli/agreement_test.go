@@ -59,6 +59,26 @@ func TestCompareSweepAndReportAgree(t *testing.T) {
 	}
 }
 
+// outcomeOfPage reads the opening, since no other part of a page states a decision. The ranking stands under Also if the effect of
+// a what-if leads. Words without a known outcome are returned as they are.
+func outcomeOfPage(page string) ranking.Outcome {
+	opening := headlineOfPage(page)
+	if also := regexp.MustCompile(`<dt>Also</dt><dd>([^<]*)`).FindStringSubmatch(page); also != nil {
+		opening += " " + also[1]
+	}
+	switch {
+	case strings.Contains(opening, "no winner"):
+		return ranking.Unranked
+	case strings.Contains(opening, " is yours."):
+		return ranking.TradeOff
+	case strings.Contains(opening, "no clear difference"), strings.Contains(opening, "about as good"):
+		return ranking.Tie
+	case strings.Contains(opening, "Use "):
+		return ranking.Winner
+	}
+	return ranking.Outcome(opening)
+}
+
 // wantAgreement checks the outcome of the runs in the folders a and b, and of the same two in study.yaml.
 func wantAgreement(t *testing.T, want ranking.Outcome) {
 	t.Helper()
@@ -70,19 +90,10 @@ func wantAgreement(t *testing.T, want ranking.Outcome) {
 		t.Fatal(err)
 	}
 
-	// For runs with different jobs, a page has no column of results.
-	outcome := func(pattern, output string) ranking.Outcome {
-		m := regexp.MustCompile(pattern).FindStringSubmatch(output)
-		switch {
-		case m == nil:
-			return ranking.Unranked
-		case m[1] == "wins":
-			return ranking.Winner
-		}
-		return ranking.Outcome(m[1])
+	got := [2]ranking.Outcome{ranking.Unranked, outcomeOfPage(string(page))}
+	if m := regexp.MustCompile(`"outcome": "([a-z-]+)"`).FindStringSubmatch(compared); m != nil {
+		got[0] = ranking.Outcome(m[1])
 	}
-	const inJSON, inTable = `"outcome": "([a-z-]+)"`, `<td>(wins|tie|trade-off)</td>`
-	got := [2]ranking.Outcome{outcome(inJSON, compared), outcome(inTable, string(page))}
 	if got != [2]ranking.Outcome{want, want} {
 		t.Errorf("compare and report find %v, want %s", got, want)
 	}

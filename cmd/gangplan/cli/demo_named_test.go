@@ -48,7 +48,7 @@ func TestAFlagThatAddsAFileKeepsTheStory(t *testing.T) {
 			t.Errorf("with a page, %s prints\n%s", name, got)
 		}
 	}
-	if page, want := headlineOfPage(contentOf(t, sevenOfEight+".html")), headlineOf(either(t, "demo", sevenOfEight)); page != want {
+	if page, want := headlineOfPage(contentOf(t, sevenOfEight+".html")), markedHeadline(either(t, "demo", sevenOfEight)); page != want {
 		t.Errorf("the page opens with %q, want %q", page, want)
 	}
 }

@@ -108,10 +108,12 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 		return printed
 	}
 
-	screen := markedHeadline(in("brief"))
+	screen := markedHeadline(in("table"))
 	if screen == "" {
 		t.Fatalf("gangplan %s has no headline", line)
 	}
+	expectOneAnswer(t, way[string]{line, withoutRepeats(screen)}, way[string]{"brief", withoutRepeats(markedHeadline(in("brief")))})
+
 	page := reportedPage(t, out)
 	if strings.Contains(line, "--metric") { // the folder does not store that flag, so only the sweep's own page has it
 		page = textOf(t, filepath.Join(out, "sweep.html"))
@@ -121,7 +123,7 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 		ofPage += remedy
 	}
 
-	ways := []way[string]{{line, screen}, {"table", markedHeadline(in("table"))}, {"page", ofPage}}
+	ways := []way[string]{{line, screen}, {"page", ofPage}}
 	if strings.HasPrefix(line, "plan") { // it has neither of the others
 		return ways
 	}
@@ -136,6 +138,11 @@ func headlinesOf(t *testing.T, line string) []way[string] {
 }
 
 // markedHeadline joins the first lines of a screen that begin with >.
+// repeatedFacts matches all that a brief may leave out of its headline, since its table or its line Inferred has it.
+var repeatedFacts = regexp.MustCompile(` ?(The GPUs (are then|are|were) \d+% busy|With 20% headroom for a busier month, it takes [^.]*|This holds if your quotas are [^.]*)\.|, and your quotas are [^.]*`)
+
+func withoutRepeats(headline string) string { return repeatedFacts.ReplaceAllString(headline, "") }
+
 func markedHeadline(printed string) string {
 	block := regexp.MustCompile(`(?m)(^> .*\n)+`).FindString(printed)
 	return strings.TrimSpace(strings.ReplaceAll("\n"+block, "\n> ", " "))

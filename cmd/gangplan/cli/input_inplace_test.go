@@ -132,7 +132,7 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		const site = " log.csv --nodes 4x8 --policy backfill"
 		for _, command := range []string{"run" + site, "run --steps --out runs" + site, "run -f runs", "sweep --steps --vary nodes=4,5 --plots=false --out sizes" + site} {
 			brief := oneLineBrief(t, command)
-			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "Inferred: GPU quotas of a=8") || strings.Contains(brief, "Poor match") {
+			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "Inferred: --quotas a=8") || strings.Contains(brief, "Poor match") {
 				t.Errorf("%s by %s: %s", command, column, brief)
 			}
 		}

@@ -98,8 +98,11 @@ func expectOneOutput(t *testing.T, line string) {
 		t.Fatalf("%s: the answer is %+v (%v)", line, result.Answer, err)
 	}
 	for format, text := range printed {
-		hasOnlyRows := format == "csv" || format == "benchfmt"
+		hasOnlyRows := format == "csv" || format == answer.RowsFormat || format == "benchfmt"
 		for _, sentence := range result.Answer.Headline {
+			if format == "brief" {
+				sentence = withoutRepeats(sentence)
+			}
 			if !hasOnlyRows && !strings.Contains(lettersOf(text), lettersOf(sentence)) {
 				t.Errorf("%s -o %s lacks %q:\n%s", line, format, sentence, text)
 			}

@@ -26,10 +26,10 @@ func TestEveryWriterAgrees(t *testing.T) {
 		t.Skip("runs three whole commands in every format")
 	}
 	t.Chdir(scratchCheckout(t))
-	const site = " docs/guides/month.csv --nodes 3x4x8 --replays 2 "
+	const site = " docs/guides/month.csv --nodes 3x4x8 "
 	for command, flags := range map[string]string{
-		"run":   "--policy per-pod,gang,gang-topology",
-		"sweep": "--policy kueue --target p95<=6h --vary nodes=12,16",
+		"run":   "--policy per-pod,gang,gang-topology --replays 2",
+		"sweep": "--policy kueue --target p95<=6h --vary nodes=12,16 --replays 2",
 		"plan":  "--policy kueue --target p95<=6h",
 	} {
 		line := command + site + flags + " --out " + command
