@@ -62,6 +62,7 @@ SITES = {
     'low-dump': Site('kueue', {'llm': 21, 'vision': 14}, {'llm': 24, 'vision': 16}, 'dump', target=0.15),  # more than borrowing gives
     'thetagpu': Site('backfill', form='real', nodes=24, node_gpus=1, target=0.8),
 }
+REAL_SITES = {name for name, site in SITES.items() if site.form == 'real'}  # inputs.py shares main, with sites of its own
 
 
 @dataclass
@@ -356,7 +357,7 @@ def main() -> int:
 
     counts = collections.Counter[str]()
     for name in args.sites or SITES:
-        if SITES[name].form == 'real' and not arithmetic.SHARED:
+        if name in REAL_SITES and not arithmetic.SHARED:
             print(f'{name}: skipped, as it is cut from a public trace and GANGPLAN_SHARED is not set')
             continue
         own = folder / f'{name}-{args.seed}'
