@@ -68,16 +68,21 @@ func inspectorFor(cmd *cobra.Command, nodes string, read *readFlags, logs []stri
 func newTraceInspect() *cobra.Command {
 	var f readFlags
 	var nodes, format string
+	var back lookBackFlags
 	cmd := &cobra.Command{
 		Use:   "inspect FILE...",
 		Short: "Show how a job log is read, and what it holds",
 		Long: `Show a job log's format, jobs, skipped and suspicious rows, sizes and offered load.
-FILE may be - for standard input.`,
-		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json",
+FILE may be - for standard input. --by gives instead each team's jobs, GPU-hours, waits and cost
+by month or week, from the log's own times.`,
+		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json\n  gangplan trace inspect jobs.csv --by month --quotas llm=16,vision=8 --price 2.50 -o csv",
 		Args:    atLeastOne("a job log"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			inspector, err := inspectorFor(cmd, nodes, &f, args)
 			if err != nil {
+				return err
+			}
+			if err := back.read(cmd, &f, format); err != nil {
 				return err
 			}
 			logs, err := input.LogFiles(args, nodes)
@@ -89,7 +94,7 @@ FILE may be - for standard input.`,
 			var t *traces.Trace
 			err = f.withLogs(cmd, logs, func(first traces.File, o traces.Options) (err error) {
 				o.NodeGPUs = inspector.NodeGPUs
-				t, err = traces.Scan(first.Content, first.Name, f.trace.Format, o, inspector.Add)
+				t, err = traces.Scan(first.Content, first.Name, f.trace.Format, o, back.beside(inspector.Add))
 				return err
 			})
 			if err != nil {
@@ -97,6 +102,9 @@ FILE may be - for standard input.`,
 			}
 			summary := inspector.Summary(t)
 			summary.More = logs[1:]
+			if back.by != "" {
+				return back.write(cmd, format, t, summary)
+			}
 			if format == "json" {
 				return tableprint.WriteJSON(cmd.OutOrStdout(), summary)
 			}
@@ -105,6 +113,7 @@ FILE may be - for standard input.`,
 	}
 	f.add(cmd.Flags())
 	cmd.Flags().StringVar(&nodes, "nodes", "", "a cluster such as 32x8, or a file of nodes, for the offered load and the size of pods")
-	formatVar(cmd, &format, "table", "json")
+	back.add(cmd)
+	formatVar(cmd, &format, "table", "json", "csv")
 	return cmd
 }

@@ -3,6 +3,7 @@ package input
 import (
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -12,11 +13,10 @@ var pricePattern = regexp.MustCompile(`^(\d+(?:\.\d+)?) *([A-Za-z]{3})?$`)
 
 // WithPrice gives all owned GPUs the price of --price. Pools and offers keep theirs, and so the scenario's currency.
 func WithPrice(base *file.File, price string) (*file.File, error) {
-	parts := pricePattern.FindStringSubmatch(price)
-	if parts == nil {
-		return nil, fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", price)
+	gpuHour, currency, err := ParsePrice(price)
+	if err != nil {
+		return nil, err
 	}
-	gpuHour, currency := parts[1], parts[2]
 	stated := file.Or(base.Prices, file.Prices{}).Currency
 	if keepsPrices := len(base.Rented)+len(base.Offers) > 0; keepsPrices && stated != "" {
 		if currency != "" && !strings.EqualFold(currency, stated) {
@@ -24,9 +24,21 @@ func WithPrice(base *file.File, price string) (*file.File, error) {
 		}
 		currency = stated
 	}
-	prices, err := file.Set("--price", "prices", fmt.Sprintf("{currency: %q, gpuHour: {default: %s}}", currency, gpuHour))
+	prices, err := file.Set("--price", "prices", fmt.Sprintf("{currency: %q, gpuHour: {default: %s}}", currency, strconv.FormatFloat(gpuHour, 'f', -1, 64)))
 	if err != nil {
 		return nil, err
 	}
 	return base.With(prices)
+}
+
+// ParsePrice reads the value of --price. The currency may be "".
+func ParsePrice(price string) (gpuHour float64, currency string, err error) {
+	parts := pricePattern.FindStringSubmatch(price)
+	if parts != nil {
+		gpuHour, err = strconv.ParseFloat(parts[1], 64)
+	}
+	if parts == nil || err != nil {
+		return 0, "", fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", price)
+	}
+	return gpuHour, parts[2], nil
 }

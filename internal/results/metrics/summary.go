@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -112,6 +113,8 @@ type Summary struct {
 	Livelock      bool           `json:"livelock_without_until,omitempty"` // extension counts running GPUs as lost
 	Fragmentation *Fragmentation `json:"fragmentation,omitempty"`
 	Waiting       []Waiting      `json:"waiting,omitempty"`
+
+	LookBack *lookback.Stored `json:"look_back,omitempty"` // in the runs that the command run stores
 }
 
 // ModelTotals is the ledger totals of one GPU model.

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/model/needs"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/sim"
@@ -19,6 +20,7 @@ import (
 
 // Record is one run to write. Write fills in the manifest fields that Result provides.
 type Record struct {
+	LookBack    *lookback.Stored // may be nil
 	Label       string
 	Manifest    Manifest
 	Result      *sim.Result
@@ -109,6 +111,7 @@ func (r *Record) summary() *metrics.Summary {
 	summary.Setup, summary.Packed = r.Setup, r.Packed
 	summary.Further = r.Further
 	summary.Log = r.Log
+	summary.LookBack = r.LookBack
 	metrics.AddReplays(&summary.Run, r.Replays)
 	if r.SkippedReplays {
 		metrics.ListOnlyReplay(&summary.Run)

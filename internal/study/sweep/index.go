@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/upgrade"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -66,6 +67,8 @@ type Sweep struct {
 	WhatIf []string `json:"what_if,omitempty"`
 	// Outages repeats the effects of the headline in the periods of their outages.
 	Outages []OutageEffect `json:"outage_periods,omitempty"`
+
+	LookBack *lookback.Stored `json:"look_back,omitempty"`
 
 	Assumptions notice.List `json:"assumptions"`
 	Warnings    notice.List `json:"warnings"`

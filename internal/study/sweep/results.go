@@ -46,6 +46,7 @@ func (p *Plan) Finish(ctx context.Context, dir string, parallel int) (*Sweep, er
 		return nil, err
 	}
 	s.WhatIf = p.sharedWhatIf(s)
+	s.LookBack = record.LookBack(p.evaluator)
 	if err := p.matchLog(ctx, s); err != nil {
 		return nil, err
 	}

@@ -1,0 +1,203 @@
+package lookback
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/demand"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// A Site has what a log does not say. Each field may be zero.
+type Site struct {
+	Start   time.Time          // the date of Origin, in the zone whose months count
+	Origin  int64              // the time in ns of the jobs' clock that has that date
+	Quotas  map[string]float64 // GPUs by team
+	GPUs    float64            // of the cluster
+	GPUHour *float64           // its price
+
+	// MostTeams pools the smaller ones as Others, if there are more. 0 keeps all.
+	MostTeams int
+}
+
+// The names of the rows that are no single team.
+const (
+	Unused = "(unused)" // the rest of the cluster's capacity
+	Others = "(others)"
+	NoTeam = "(none)"
+)
+
+// A Row is one team in one period. A figure that is not known is nil.
+type Row struct {
+	Period       string   `json:"period"`
+	Hours        float64  `json:"hours"` // of the period that the log covers
+	Team         string   `json:"team"`
+	Jobs         *int     `json:"jobs"` // submitted in the period
+	GPUHours     float64  `json:"gpu_hours"`
+	PeakGPUs     *float64 `json:"peak_gpus"`
+	QuotaGPUs    *float64 `json:"quota_gpus"`
+	ShareOfQuota *float64 `json:"share_of_quota"`
+	WaitMean     *float64 `json:"wait_mean_seconds"` // of the Jobs that started
+	WaitP95      *float64 `json:"wait_p95_seconds"`
+	Cost         *float64 `json:"cost"`
+
+	isPartial bool
+}
+
+// mostRows keeps a table within the memory of a laptop.
+const mostRows = 5_000_000
+
+// Rows has each team in each period, the periods in their order and the teams in that of their names.
+func (c *Collector) Rows(unit Unit, site Site) ([]Row, error) {
+	first, last := c.extent()
+	start := site.Start
+	if !start.IsZero() {
+		start = start.Add(-time.Duration(site.Origin))
+	}
+	periods, err := periodsOf(unit, first, last, start)
+	if err != nil {
+		return nil, err
+	}
+	teams := c.teams(site)
+	if len(teams)*len(periods) > mostRows {
+		return nil, fmt.Errorf("%d teams in %d %ss are over %d rows: take months, or a part of the log", len(teams), len(periods), unit, mostRows)
+	}
+
+	names := slices.Sorted(maps.Keys(teams))
+	byTeam := make([][]Row, len(names))
+	for i, name := range names {
+		byTeam[i] = c.rowsOfTeam(name, teams[name], periods)
+	}
+
+	rows := []Row{}
+	for at, p := range periods {
+		unused := Row{Period: p.name, Hours: p.hours(), Team: Unused, GPUHours: site.GPUs * p.hours(), isPartial: p.isPartial}
+		for _, own := range byTeam {
+			rows = append(rows, site.complete(own[at]))
+			unused.GPUHours -= own[at].GPUHours
+		}
+		if site.GPUs > 0 {
+			rows = append(rows, site.complete(unused))
+		}
+	}
+	return rows, nil
+}
+
+// complete adds the quota and the cost.
+func (s Site) complete(r Row) Row {
+	if quota := s.Quotas[r.Team]; quota > 0 {
+		r.QuotaGPUs = &quota
+		r.ShareOfQuota = new(r.GPUHours / (quota * r.Hours))
+	}
+	if s.GPUHour != nil {
+		r.Cost = new(r.GPUHours * *s.GPUHour)
+	}
+	return r
+}
+
+// teams returns the groups of each.
+func (c *Collector) teams(site Site) map[string][]*group {
+	teamOf := c.teamRule(site.Quotas)
+	teams := map[string][]*group{}
+	for _, g := range c.groups {
+		name := cmp.Or(teamOf(g.owner), NoTeam)
+		teams[name] = append(teams[name], g)
+	}
+	if site.MostTeams == 0 || len(teams) <= site.MostTeams {
+		return teams
+	}
+
+	work := map[string]float64{}
+	names := slices.Sorted(maps.Keys(teams))
+	_, last := c.extent()
+	for _, name := range names {
+		for _, g := range teams[name] {
+			for _, s := range c.spansOf(g) {
+				work[name] += float64(float64(min(s.length, last-s.start)) * float64(s.gpus))
+			}
+		}
+	}
+	slices.SortStableFunc(names, func(a, b string) int { return cmp.Compare(work[b], work[a]) })
+
+	var others []*group
+	for _, name := range names[site.MostTeams-1:] {
+		others = append(others, teams[name]...)
+		delete(teams, name)
+	}
+	teams[Others] = others
+	return teams
+}
+
+// rowsOfTeam has one for each period, without what only a Site knows.
+func (c *Collector) rowsOfTeam(name string, groups []*group, periods []period) []Row {
+	rows := make([]Row, len(periods))
+	for at, p := range periods {
+		rows[at] = Row{Period: p.name, Hours: p.hours(), Team: name, Jobs: new(0), isPartial: p.isPartial}
+		if c.hasStarts {
+			rows[at].PeakGPUs = new(0.0)
+		}
+	}
+	if len(periods) > 0 {
+		addWaits(rows, groups, periods)
+		c.addUse(rows, groups, periods)
+	}
+	return rows
+}
+
+// addWaits counts each job in the period of its submission.
+func addWaits(rows []Row, groups []*group, periods []period) {
+	waits := make([]stats.Sample, len(periods))
+	for _, g := range groups {
+		for _, j := range g.jobs {
+			at := indexOf(periods, j.at)
+			*rows[at].Jobs++
+			if j.wait >= 0 {
+				waits[at].Add(j.wait)
+			}
+		}
+	}
+
+	for at := range rows {
+		if mean, hasWaits := waits[at].Mean(); hasWaits {
+			p95, _ := waits[at].Quantile(95)
+			rows[at].WaitMean = new(mean / float64(time.Second))
+			rows[at].WaitP95 = new(time.Duration(p95).Seconds())
+		}
+	}
+}
+
+// addUse splits the attempts at the borders of the periods.
+func (c *Collector) addUse(rows []Row, groups []*group, periods []period) {
+	first, last := periods[0].from, periods[len(periods)-1].to
+	count := 0
+	for _, g := range groups {
+		count += len(c.spansOf(g))
+	}
+	steps := make([]demand.Step, 0, 2*count)
+	for _, g := range groups {
+		for _, s := range c.spansOf(g) {
+			steps = demand.Hold(steps, s.start, min(s.length, last-s.start), s.gpus)
+		}
+	}
+
+	at := 0
+	milliSeconds := make([]float64, len(periods)) // milli-GPU x s, which is exact for the whole seconds of most logs
+	demand.EachStretch(steps, func(from, to, milli int64, _ int) {
+		for from = max(from, first); from < to; from = periods[at].to {
+			for periods[at].to <= from {
+				at++
+			}
+			milliSeconds[at] += float64(float64(milli) * time.Duration(min(to, periods[at].to)-from).Seconds())
+			if peak := rows[at].PeakGPUs; peak != nil {
+				*peak = max(*peak, float64(milli)/topology.Milli)
+			}
+		}
+	})
+	for at := range rows {
+		rows[at].GPUHours = milliSeconds[at] / (topology.Milli * time.Hour.Seconds())
+	}
+}

@@ -1,0 +1,53 @@
+package lookback
+
+import "time"
+
+// Stored is the look back that a result keeps for its review.
+type Stored struct {
+	Months []Row `json:"months"`
+	Weeks  []Row `json:"weeks"`
+	// WeeksOfAll has one row for each week, with all teams as one.
+	WeeksOfAll []Row `json:"weeks_of_all"`
+
+	GPUs     float64 `json:"gpus"` // of the cluster
+	Currency string  `json:"currency,omitempty"`
+
+	// From and To are the dates of the first and the last submission, or "" if the log has none.
+	From string `json:"from,omitempty"`
+	To   string `json:"to,omitempty"`
+}
+
+// storedTeams keeps the result of a site with thousands of users small. A slide has far fewer.
+const storedTeams = 50
+
+// Stored returns both tables. It is nil if there are no jobs, or too many periods for a review.
+func (c *Collector) Stored(site Site, currency string) *Stored {
+	site.MostTeams = storedTeams
+	months, _ := c.Rows(Month, site)
+	weeks, tooLong := c.Rows(Week, site)
+	if tooLong != nil || len(weeks) == 0 {
+		return nil
+	}
+
+	s := &Stored{Months: months, Weeks: weeks, GPUs: site.GPUs, Currency: currency}
+	s.WeeksOfAll, _ = c.Rows(Week, Site{Start: site.Start, Origin: site.Origin, MostTeams: 1})
+	if !site.Start.IsZero() {
+		first, _ := c.extent()
+		s.From = site.dateOf(first)
+		s.To = site.dateOf(c.lastSubmission())
+	}
+	return s
+}
+
+func (s Site) dateOf(at int64) string {
+	return s.Start.Add(time.Duration(at - s.Origin)).Format(time.DateOnly)
+}
+
+func (c *Collector) lastSubmission() (last int64) {
+	for _, g := range c.groups {
+		for _, j := range g.jobs {
+			last = max(last, j.at)
+		}
+	}
+	return last
+}

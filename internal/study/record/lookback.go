@@ -1,0 +1,51 @@
+package record
+
+import (
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/quotas"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/topology"
+)
+
+// LookBack sums the log of today's cluster for a review. It is nil without a log, or if only a what-if completes the scenario.
+func LookBack(e *study.Evaluator) *lookback.Stored {
+	if e.Today().Workload.Trace == nil {
+		return nil
+	}
+	today, incomplete := e.ResolveAsIs(e.Today())
+	if incomplete != nil {
+		return nil
+	}
+	return LookBackOf(today)
+}
+
+// LookBackOf is LookBack for a scenario that has no what-if.
+func LookBackOf(s *scenario.Scenario) *lookback.Stored {
+	if s.Parsed().Workload.Trace == nil {
+		return nil
+	}
+	var jobs lookback.Collector
+	for i := range s.Config.NumJobs() {
+		jobs.Add(new(s.Config.Job(i)), s.Recorded())
+	}
+
+	site := lookback.Site{Start: s.Start, Quotas: map[string]float64{}, GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli}
+	if len(s.Parsed().Rented) > 0 { // the cluster lists each node that could be rented
+		site.GPUs = 0
+	}
+	if HasRealLimits(s) {
+		for _, q := range s.Config.Queues {
+			site.Quotas[q.Name] = float64(quotas.GPUsOf(&q)) / topology.Milli
+		}
+	}
+
+	// The sums do not say on which model a job ran, so models at several prices give no cost.
+	prices := s.Config.Prices
+	if prices == nil || len(lists.Distinct(prices.GPUHour)) != 1 {
+		return jobs.Stored(site, "")
+	}
+	site.GPUHour = &prices.GPUHour[0]
+	return jobs.Stored(site, prices.Currency)
+}
