@@ -296,7 +296,8 @@ const checks = {
   },
   advised: checkAdvisedGrid,
   review: async page => {
-    assert.deepEqual(await page.locator('#section-0 dt').allTextContents(), ['decided', 'advised']);
+    assert.equal(await page.locator('h1').count(), 1);
+    assert.equal(await page.locator('.story').count(), 6);
     assert.equal(await page.locator('dt:text-is("Match")').count(), 1);
   },
   gone: async page => {
@@ -311,12 +312,12 @@ const checks = {
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);
   },
   plan: async page => {
-    const {decision, today, nodes} = json('plan'), figures = await page.locator('.figures dt + dd').allTextContents();
+    const {decision, today, cost} = json('plan'), figures = await page.locator('.figures dt + dd').allTextContents();
     assert.equal((await page.locator('h1, .outcome').allTextContents()).join(' '), decision);
     shows(figures[0], today.recorded_seconds);
-    shows(figures[2], nodes.to_buy);
+    shows(figures[2].replace(' USD', ''), Math.max(0, cost.of_30_days));
     assert.doesNotMatch(await page.innerText('body'), /--\w/, 'a flag stands outside the appendix');
-    assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 2, 'more than two sheets');
+    assert.ok((await page.pdf({format: 'A4'})).toString('latin1').match(/\/Type \/Page\b/g).length <= 6, 'more than six sheets');
   },
   old: async page => assert.match(await page.textContent('main'), /stored without its scenario/),
 };
@@ -330,7 +331,7 @@ try {
     page.on('pageerror', error => problems.push(error.message));
     page.on('request', request => request.url().split('#')[0] !== url && problems.push('request: ' + request.url()));
     await page.goto(url);
-    const ready = name === 'plan' ? 'h1' : '[data-ready]'; // a plan has no script
+    const ready = ['plan', 'review'].includes(name) ? 'h1' : '[data-ready]'; // a plan has no script
     await page.waitForSelector(ready).finally(() => assert.deepEqual(problems, []));
     await checkPrint(page, name);
     if (!['plan', 'size', 'grid', 'review', 'seven-of-eight'].includes(name)) await checkOpening(page, name);

@@ -1,8 +1,11 @@
 package cli
 
 import (
+	"encoding/json"
 	"fmt"
+	"html"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"reflect"
@@ -13,6 +16,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
@@ -49,15 +53,6 @@ func panelsOf(t *testing.T, kind, folder string, where ...string) (panels []figu
 	return panels
 }
 
-func demandsIn(panels []figure.Panel) (stacks []*figure.Stack) {
-	for _, p := range panels {
-		if p.Stack != nil {
-			stacks = append(stacks, p.Stack)
-		}
-	}
-	return stacks
-}
-
 // teamWaitsIn returns the bars of the first panel of times that has the teams' names, or follows the one with them.
 func teamWaitsIn(panels []figure.Panel) [][]float64 {
 	at := slices.IndexFunc(panels, func(p figure.Panel) bool { return p.Bars != nil && strings.HasPrefix(p.Bars.Categories[0]+" ", "a ") })
@@ -70,7 +65,7 @@ func teamWaitsIn(panels []figure.Panel) [][]float64 {
 	return lists.Map(panels[at].Bars.Layers, func(l figure.Layer) []float64 { return l.Values })
 }
 
-func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
+func TestTheTeamsAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
 	const quotas = "--nodes 4x8 --quotas a=8,b=24 --policy kueue "
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)
@@ -83,21 +78,19 @@ func TestTheTeamsAndTheDemandAreThoseOfTodayAndOfTheHeadline(t *testing.T) {
 			[]string{"borrowing=off demand=1 nodes=4", "borrowing=on demand=1 nodes=4"}},
 		"what-if": {quotas + "--vary demand=1,1.5,2", []string{"demand=1", "demand=2"}},
 		"size":    {"--nodes 2x8 --quotas none --policy kueue --vary nodes=2,3,5,6 --target p95<=10m", []string{"nodes=2", "nodes=5"}},
-		"kept":    {"--nodes 3x8 --quotas none --policy kueue --vary nodes=3,4,5 --target p95<=12h", []string{"nodes=3"}},
 	} {
 		gangplan(t, exitOK, words("sweep log.csv --replays 1 --steps=false --plots=false --out "+name+" "+c.flags)...)
 
-		var demands []*figure.Stack
 		var waits [][]float64
 		for _, cell := range c.cells {
-			demands = append(demands, demandsIn(panelsOf(t, "demand", name, strings.Fields(cell)...))...)
 			waits = append(waits, teamWaitsIn(panelsOf(t, "tenants", name, strings.Fields(cell)...))...)
 		}
 
-		deck := panelsOf(t, plots.ReviewKind, name)
-		if got := demandsIn(deck); !reflect.DeepEqual(got, demands) {
-			t.Errorf("%s: the %d panels of the demand are not those of %q", name, len(got), c.cells)
+		pages, err := pagesOf(t, plots.ReviewKind, name)
+		if err != nil {
+			t.Fatal(err)
 		}
+		deck := pages[len(pages)-2].Panels // the appendix ends with the teams, and then the assumptions
 		if got := teamWaitsIn(deck); len(got) != len(c.cells) || !reflect.DeepEqual(got, waits) {
 			t.Errorf("%s: the teams wait %v, want %v as in %q", name, got, waits, c.cells)
 		}
@@ -113,11 +106,10 @@ func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
 
 	for folder, command := range map[string]string{"steps": "run", "sizes": "sweep --vary nodes=12,14 --target p95<=6h --plots=false"} {
 		gangplan(t, exitOK, words(command+site+folder)...)
-		waiting := lists.Map(demandsIn(panelsOf(t, plots.ReviewKind, folder)), func(s *figure.Stack) float64 {
-			return lists.Sum(s.Layers[len(s.Layers)-1].Values) / float64(len(s.Edges)-1)
-		})
-		if len(waiting) != 2 || waiting[1] > waiting[0]/2 {
-			t.Errorf("%s: jobs wait for %v GPUs, want today's and then far fewer", folder, waiting)
+		_, chart, _ := strings.Cut(reportedPage(t, folder), "<title>Demand against capacity</title>")
+		chart, _, _ = strings.Cut(chart, "</svg>")
+		if !strings.Contains(chart, "today") || !strings.Contains(chart, "recommended") {
+			t.Errorf("%s: the page's demand lacks today's or the recommended changes", folder)
 		}
 	}
 }
@@ -137,7 +129,7 @@ func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
 	gangplan(t, exitOK, words(command+"-o json --replays 5 --out stated")...)
 	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
 	if got, want := table("implied"), table("stated"); !reflect.DeepEqual(got, want) {
-		t.Errorf("last page = %v, want %v", got, want)
+		t.Errorf("first page = %v, want %v", got, want)
 	}
 
 	gangplan(t, exitOK, words(command+"--replays 1 --out implied")...)
@@ -164,12 +156,12 @@ func TestTheDeckOfADumpHasTheAnswerOfItsBriefAndCitesOnlyDrawnRows(t *testing.T)
 	if err != nil {
 		t.Fatal(err)
 	}
-	first := pages[0]
+	first, chart := pages[0], pages[slices.IndexFunc(pages, isOfAppendix)]
 	if !strings.Contains(brief, "> "+first.Title) {
 		t.Errorf("title = %q, want the headline of\n%s", first.Title, brief)
 	}
-	if rows := first.Panels[0].Bars.Categories; len(rows) != 2 || strings.Contains(first.Caption, "could move to") {
-		t.Errorf("rows = %q and caption = %q, want two of Slurm, and no other scheduler cited", rows, first.Caption)
+	if rows := chart.Panels[0].Bars.Categories; len(rows) != 2 || strings.Contains(chart.Caption, "could move to") {
+		t.Errorf("rows = %q and caption = %q, want two of Slurm, and no other scheduler cited", rows, chart.Caption)
 	}
 }
 
@@ -191,32 +183,23 @@ func TestSeveralFoldersOfOneLogMakeOneDeck(t *testing.T) {
 	for folder, axis := range map[string]string{"failures": "mtbf=none,20d", "cap": "maxTime=none,90d", "same": "maxTime=none,90d"} {
 		gangplan(t, exitOK, words("sweep "+site+"--plots=false --vary "+axis+" --out "+folder)...)
 	}
-	deck := func(folders ...string) (pages []*figure.Chart, slides int) {
+	deck := func(folders ...string) (story, appendix []*figure.Chart) {
 		pages, err := pagesOf(t, plots.ReviewKind, folders...)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return pages, len(lists.Filter(pages, func(c *figure.Chart) bool { return c.Table == nil }))
+		at := slices.IndexFunc(pages, isOfAppendix)
+		return pages[:at], pages[at:]
 	}
 
-	pages, slides := deck("plan", "failures", "plan/")
-	labels := lists.Distinct(lists.Map(pages[0].Table.Notes, func(n figure.Note) string { return n.Label }))
-	if !slices.Equal(labels, []string{"plan", "", "failures"}) || len(pages) != slides+2 {
-		t.Errorf("%d pages with %d slides begin with %q, want the decisions, the slides and one page of caveats", len(pages), slides, labels)
+	story, appendix := deck("failures", "plan", "plan/")
+	ofPlan, appendixOfPlan := deck("plan")
+	if !reflect.DeepEqual(lists.Map(story, titleOf), lists.Map(ofPlan, titleOf)) || len(appendix) <= len(appendixOfPlan) {
+		t.Errorf("the story is %q, want that of the plan with a longer appendix", lists.Map(story, titleOf))
 	}
-	_, ofPlan := deck("plan")
-	_, ofSweep := deck("failures")
-	if slides != ofPlan+ofSweep {
-		t.Errorf("%d slides, want the %d of the plan and the %d of the sweep", slides, ofPlan, ofSweep)
-	}
-	texts := lists.Map(pages[len(pages)-1].Table.Notes, func(n figure.Note) string { return n.Text })
-	if len(lists.Distinct(texts)) != len(texts) {
-		t.Errorf("the last page repeats itself: %q", texts)
-	}
-
 	_, alone := deck("cap")
-	if _, twice := deck("cap", "same"); twice >= 2*alone {
-		t.Errorf("two equal sweeps have %d slides, and one has %d", twice, alone)
+	if _, twice := deck("cap", "same"); len(twice) != len(alone) {
+		t.Errorf("two equal sweeps have %d pages of appendix, and one has %d", len(twice), len(alone))
 	}
 
 	first, _ := gangplan(t, exitOK, words("report plan failures cap -o -")...)
@@ -244,4 +227,92 @@ func TestTheChangesOfASweepRepeatItsRecommendedCell(t *testing.T) {
 		}
 	}
 	expectCommand(t, "run -f sizes/cells/"+s.Cells[0].ID+" --changes packign", exitUsage, "packing")
+}
+
+func isOfAppendix(page *figure.Chart) bool { return strings.HasPrefix(page.Subtitle, "Appendix.") }
+
+func titleOf(page *figure.Chart) string { return page.Title }
+
+func TestOnePlanGivesSevenShortSlidesAndTheirPage(t *testing.T) {
+	const slides, mostOfTitle, mostBeside = 7, 16, 40
+	if testing.Short() {
+		t.Skip("plans a month")
+	}
+	gangplan(t, exitOK, words("plan "+inFolderWithSample(t)+" --policy kueue --target p95<=6h --price 2.50 --out plan")...)
+	pages, err := pagesOf(t, plots.ReviewKind, "plan")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := slices.IndexFunc(pages, isOfAppendix); got != slides {
+		t.Fatalf("the story has %d slides, want %d", got, slides)
+	}
+
+	report := html.UnescapeString(reportedPage(t, "plan"))
+	for _, page := range pages[:slides] {
+		expectReadable(t, page)
+		if len(strings.Fields(page.Title)) > mostOfTitle || len(strings.Fields(page.Subtitle+" "+page.Caption)) > mostBeside {
+			t.Errorf("too many words: %q, %q and %q", page.Title, page.Subtitle, page.Caption)
+		}
+		if !strings.Contains(report, ">"+page.Title+"</h") {
+			t.Errorf("the page lacks the section %q", page.Title)
+		}
+	}
+}
+
+func TestAResultStoresTheLookBackOfTraceInspect(t *testing.T) {
+	const site = "log.csv --nodes 4x8 --quotas a=8,b=24 --price 2 "
+	t.Chdir(t.TempDir())
+	write(t, "log.csv", `queue,gpus,submit,start,end
+a,8,2026-01-25 00:00:00,2026-01-26 00:00:00,2026-02-03 00:00:00
+b,16,2026-01-28 00:00:00,2026-01-28 00:00:00,2026-01-29 00:00:00
+a,8,2026-02-02 00:00:00,2026-02-03 00:00:00,2026-02-04 00:00:00
+`)
+	want := answerOf[struct {
+		Rows []lookback.Row `json:"look_back"`
+	}](t, "trace inspect "+site+"--by month").Rows
+	if len(want) != 6 || want[0].GPUHours != 8*6*24 {
+		t.Fatalf("look back = %+v, want two teams and the unused rest in two months", want)
+	}
+
+	for command, path := range map[string]string{
+		"run --set demand=2":                   "gang/summary.json",
+		"sweep --vary nodes=4,5 --plots=false": "sweep.json",
+		"plan":                                 "plan.json",
+	} {
+		folder := t.TempDir()
+		either(t, words(command+" "+site+"--policy kueue --out "+folder)...)
+		var stored struct {
+			LookBack lookback.Stored `json:"look_back"`
+		}
+		if err := json.Unmarshal([]byte(contentOf(t, filepath.Join(folder, path))), &stored); err != nil {
+			t.Fatal(err)
+		}
+		if !reflect.DeepEqual(stored.LookBack.Months, want) {
+			t.Errorf("%s stores %+v, want %+v", command, stored.LookBack.Months, want)
+		}
+	}
+	expectCommand(t, "trace inspect log.csv -o csv", exitUsage, "--by month")
+	expectCommand(t, "trace inspect log.csv --by year", exitUsage, "month, week")
+}
+
+// The look back should take at most one and a half times as long as the summary.
+func BenchmarkLookBack(b *testing.B) {
+	var log strings.Builder
+	log.WriteString("queue,gpus,submit_seconds,recorded_wait_seconds,duration_seconds\n")
+	r := rand.New(rand.NewPCG(1, 2))
+	for i := range 1_000_000 {
+		fmt.Fprintf(&log, "team%d,%d,%d,%d,%d\n", r.IntN(30), 1<<r.IntN(5), 30*i, r.IntN(7200), 1+r.IntN(86400))
+	}
+	path := filepath.Join(b.TempDir(), "jobs.csv")
+	if err := os.WriteFile(path, []byte(log.String()), 0o600); err != nil {
+		b.Fatal(err)
+	}
+
+	for name, flags := range map[string][]string{"summary": nil, "months": {"--by", "month"}} {
+		b.Run(name, func(b *testing.B) {
+			for b.Loop() {
+				mustExecute(b, append([]string{"trace", "inspect", path}, flags...))
+			}
+		})
+	}
 }

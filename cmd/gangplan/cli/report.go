@@ -58,7 +58,7 @@ repeated for the timeline.`,
 func (f *replayFlags) page(cmd *cobra.Command, paths []string, onlyOpening bool) (*htmlreport.Page, error) {
 	defer showProgress(cmd, "loading")()
 	if len(paths) > 1 && slices.ContainsFunc(paths, hasOwnAnswer) {
-		return f.reviewPage(cmd, paths)
+		return f.reviewPage(cmd, paths, onlyOpening)
 	}
 	return f.pageOf(cmd, paths, onlyOpening)
 }

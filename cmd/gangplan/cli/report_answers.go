@@ -54,11 +54,11 @@ func answerPage(path string) (*htmlreport.Page, error) {
 }
 
 // reviewPage joins the answers of several folders.
-func (f *replayFlags) reviewPage(cmd *cobra.Command, paths []string) (*htmlreport.Page, error) {
+func (f *replayFlags) reviewPage(cmd *cobra.Command, paths []string, onlyOpening bool) (*htmlreport.Page, error) {
 	paths = lists.Distinct(lists.Map(paths, filepath.Clean))
 	var pages []*htmlreport.Page
-	for _, path := range paths {
-		page, err := f.pageOf(cmd, []string{path}, true)
+	for i, path := range paths {
+		page, err := f.pageOf(cmd, []string{path}, onlyOpening || i > 0) // only the first can lead with a timeline or a grid
 		if err != nil {
 			return nil, err
 		}

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/spf13/cobra"
-
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/dev/svgtext"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/spf13/cobra"
 )
 
 var kindsOfSweeps = []string{"sweep-curve", "sweep-heat", "frontier"}
@@ -103,12 +103,11 @@ func expectReadable(t *testing.T, page *figure.Chart) {
 	}
 
 	hasData := page.Table != nil || slices.ContainsFunc(page.Panels, func(p figure.Panel) bool { return p.Empty == "" })
-	hasOnlyNotes := page.Table != nil && len(page.Table.Rows) == 0 // it continues the page of the table
-	if !hasData || numbers < 4 && !hasOnlyNotes {
+	if !hasData || numbers < 4 && page.Table == nil {
 		faults = append(faults, "it has no data")
 	}
 	for _, cell := range cellsOf(page) {
-		if cell != "" && !drawn.Has(cell) {
+		if isWrapped := strings.Count(cell, " ") > 2; cell != "" && !isWrapped && !drawn.Has(cell) {
 			faults = append(faults, "the cell "+cell+" is missing")
 		}
 	}

@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -168,4 +169,15 @@ func WithRowNames(notes notice.List) (named notice.List) {
 		named = append(named, n)
 	}
 	return named
+}
+
+// Doubts returns the findings that stop the answer, could reverse it or could change its figures, in that order. It leaves out
+// those that the headline or the line Match states.
+func (a *Answer) Doubts() notice.List {
+	doubts := WithRowNames(a.unstated().Without(notice.HasFairShare).Where(func(n notice.Note) bool { return n.Weight >= notice.MayChange }))
+	if a.Brief.ExplainsIgnored != nil {
+		doubts = doubts.WithoutIgnored(a.Brief.ExplainsIgnored)
+	}
+	slices.SortStableFunc(doubts, func(a, b notice.Note) int { return cmp.Compare(b.Weight, a.Weight) })
+	return doubts
 }

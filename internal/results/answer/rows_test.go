@@ -48,7 +48,7 @@ func TestARowHasItsFiguresInCSV(t *testing.T) {
 
 func TestACostIsAddedToTodaysOnlyWithBothPrices(t *testing.T) {
 	rows := []Row{{Cost: new(100.0)}, {Cost: new(100 - 1e-9)}, {Cost: new(250.0)}, {}}
-	SetAddedCosts(rows, rows[0])
+	SetAgainst(rows, rows[0])
 
 	var got []string
 	for _, cells := range cellsByName(t, rows...) {

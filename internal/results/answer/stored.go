@@ -32,12 +32,12 @@ type Opening struct {
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
 	Schedule *ScheduleTable `json:"schedule,omitempty"`
+	Scope Scope `json:"scope,omitzero"`
 
 	// A stored result is only shown as a page, which needs none of these.
 	Needless []notice.Code `json:"-"`
 	Ruling   Ruling        `json:"-"`
 	Figures  []Row         `json:"-"` // of the Rows
-	Scope    Scope         `json:"-"`
 	table    BriefTable
 	stated   []Sentence // of the Headline
 }

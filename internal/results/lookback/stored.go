@@ -1,6 +1,10 @@
 package lookback
 
-import "time"
+import (
+	"slices"
+	"strconv"
+	"time"
+)
 
 // Stored is the look back that a result keeps for its review.
 type Stored struct {
@@ -50,4 +54,12 @@ func (c *Collector) lastSubmission() (last int64) {
 		}
 	}
 	return last
+}
+
+// HasSiteOf reports whether two look backs have the same GPUs, and the same teams with the same jobs and quotas.
+func (s *Stored) HasSiteOf(other *Stored) bool {
+	isSame := func(a, b Row) bool {
+		return a.Team == b.Team && cell(a.Jobs, strconv.Itoa) == cell(b.Jobs, strconv.Itoa) && cell(a.QuotaGPUs, exact) == cell(b.QuotaGPUs, exact)
+	}
+	return s.GPUs == other.GPUs && slices.EqualFunc(s.Months, other.Months, isSame)
 }

@@ -17,7 +17,8 @@
 //     services.go the services, and dilution.go keeps added jobs from improving a figure. added.go measures those apart.
 //   - Groups: groups.go divides the jobs. sizes.go, teams.go, tiers.go and models.go measure them by size, team,
 //     priority and GPU model, and users.go by user if all share one account.
-//   - GPU time: ledger.go has its accounts. bottlenecks.go splits the network's stalls, failures.go measures outages,
+//   - GPU time: ledger.go has its accounts, and idlecauses.go groups the idle ones.
+//     bottlenecks.go splits the network's stalls, failures.go measures outages,
 //     capped.go a cap on run times, hold.go a gang that holds idle GPUs, and fragmentation.go the scattered free
 //     ones.
 //   - Money: cost.go prices the GPU-hours, bill.go the nodes, and rented.go the rented ones.

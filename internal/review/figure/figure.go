@@ -27,7 +27,7 @@ type Chart struct {
 
 	Subtitle string // continues the title in smaller type; wrapped
 
-	Table *Table // in place of the panels
+	Table *Table // in place of the panels, or under them
 
 	RangeName string // of the bands of lines and the ranges of bars, for the legend; optional
 

@@ -105,7 +105,7 @@ func (c *Chart) bodyFits(area vg.Point) bool {
 
 // isWideEnough reports whether the panels can have their texts without splitting a word.
 func (c *Chart) isWideEnough(area vg.Point) bool {
-	if c.Table != nil {
+	if c.Table != nil && (c.Panels == nil || c.Table.width() > area.X) {
 		return c.Table.width() <= area.X
 	}
 
@@ -149,12 +149,19 @@ func (c *Chart) fittedHeight(width vg.Length) vg.Length {
 	return 2*margin + c.textHeight(width) + vg.Length(scale*c.bodyHeight(width/scale, usualRoom))
 }
 
-// bodyHeight is that of the legend and the panels, or of the table.
-func (c *Chart) bodyHeight(width vg.Length, r room) vg.Length {
+// bodyHeight is that of the panels and the table.
+func (c *Chart) bodyHeight(width vg.Length, r room) (height vg.Length) {
 	if c.Table != nil {
-		return c.Table.height(width, c.prose(smallStyle))
+		height += c.Table.height(width, c.prose(smallStyle))
 	}
+	if c.Table == nil || c.Panels != nil {
+		height += c.panelsHeight(width, r)
+	}
+	return height
+}
 
+// panelsHeight includes the legend.
+func (c *Chart) panelsHeight(width vg.Length, r room) vg.Length {
 	curve := r.onlyCurve
 	if c.rows() > 1 {
 		curve = r.oneOfSeveralCurves

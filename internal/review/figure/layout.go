@@ -43,10 +43,16 @@ func (c *Chart) draw(canvas draw.Canvas) {
 	}
 	body := shrunk(canvas, fits)
 	if c.Table != nil {
-		c.Table.draw(body, c.prose(smallStyle))
-		return
+		under := body
+		if c.Panels != nil {
+			under.Max.Y = body.Min.Y + c.Table.height(body.Size().X, c.prose(smallStyle))
+			body.Min.Y = under.Max.Y + gutter/2
+		}
+		c.Table.draw(under, c.prose(smallStyle))
 	}
-	c.drawPanels(c.drawLegend(body))
+	if c.Table == nil || c.Panels != nil {
+		c.drawPanels(c.drawLegend(body))
+	}
 }
 
 func (c *Chart) blocks(width vg.Length) (title, subtitle, caption block) {

@@ -1,6 +1,7 @@
 package figure
 
 import (
+	"math"
 	"slices"
 	"strings"
 
@@ -11,12 +12,15 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// Table is figures in columns, with notes under them. A chart can have one in place of its panels.
+// Table is figures in columns, with notes under them. A chart can have one in place of its panels, or under them.
 type Table struct {
 	Header []string
 	Rows   [][]string // none is longer than the Header
 	Words  int        // the number of leading columns that are aligned on the left
+	IsAiry bool       // there is room between the rows, as suits a few on a slide
 	Bold   []int      // positions among the Rows
+	Spans  *Spans     // stand to the right of the Rows; may be nil
+	Tiles  []Tile     // stand above all else
 	Notes  []Note
 	Legend []string // explains the table in small type above the chart's caption; each entry begins a line
 }
@@ -38,6 +42,7 @@ const leastWords = vg.Length(110)
 // columnWidths have room for bold text in every row. In a narrow area the headings take two lines, and the columns of words
 // wrap. If that does not suffice, the headings wrap at every word.
 func (t *Table) columnWidths(area vg.Length) []vg.Length {
+	area -= t.Spans.width()
 	if unwrapped := t.widthsFor(boldStyle.Width); widthOfColumns(unwrapped) <= area {
 		return unwrapped
 	}
@@ -58,11 +63,20 @@ func (t *Table) widthsFor(widthOfHeading func(string) vg.Length) []vg.Length {
 
 // withWrappedWords narrows the columns of words among some widths, as far as an area calls for.
 func (t *Table) withWrappedWords(widths []vg.Length, area vg.Length) []vg.Length {
-	for i := range min(t.Words, len(widths)) {
+	ofWords := widths[:min(t.Words, len(widths))]
+	least, slack := make([]vg.Length, len(ofWords)), vg.Length(0)
+	for i, width := range ofWords {
 		longestWord := widthOfLongestWord(t.Header[i] + " " + strings.Join(t.column(i), " "))
-		least := min(widths[i], max(leastWords, longestWord))
-		excess := max(0, widthOfColumns(widths)-area)
-		widths[i] = max(least, widths[i]-excess)
+		least[i] = min(width, max(leastWords, longestWord))
+		slack += width - least[i]
+	}
+
+	// Each gives up the same share of what it can spare.
+	if excess := widthOfColumns(widths) - area; excess > 0 && slack > 0 {
+		kept := max(0, 1-excess/slack)
+		for i, width := range ofWords {
+			ofWords[i] = least[i] + vg.Length(math.Floor(float64(kept*(width-least[i]))))
+		}
 	}
 	return widths
 }
@@ -77,6 +91,14 @@ func widthInTwoLines(heading string) vg.Length {
 		least = min(least, widestIn(boldStyle, lines))
 	}
 	return least
+}
+
+func (t *Table) padding() vg.Length {
+	if t.IsAiry {
+		const roomOfSlide = 150
+		return min(1.2*tableRowStep, max(0, roomOfSlide/vg.Length(len(t.Rows)+1)-tableRowStep))
+	}
+	return 0
 }
 
 func (t *Table) column(i int) (cells []string) {
@@ -111,17 +133,17 @@ func (t *Table) labelWidth() vg.Length {
 
 // width is the least at which no word is split.
 func (t *Table) width() vg.Length {
-	return max(widthOfColumns(t.columnWidths(0)), t.labelWidth()+leastNote)
+	return max(widthOfColumns(t.columnWidths(0))+t.Spans.width(), t.labelWidth()+leastNote, t.tilesWidth())
 }
 
 func (t *Table) rowsHeight(width vg.Length) vg.Length {
 	if len(t.Rows) == 0 {
 		return 0
 	}
-	widths, height := t.columnWidths(width), gutter/2
+	widths, height := t.columnWidths(width), gutter/2+t.padding()/2
 	for _, cells := range append([][]string{t.Header}, t.Rows...) {
 		_, own := cellLines(cells, widths)
-		height += own
+		height += own + t.padding()
 	}
 	return height
 }
@@ -133,7 +155,7 @@ func (t *Table) paragraphs(width vg.Length, style text.Style) []block {
 }
 
 func (t *Table) height(width vg.Length, ofNotes text.Style) vg.Length {
-	height := t.rowsHeight(width)
+	height := t.tilesHeight() + t.rowsHeight(width)
 	for i, paragraph := range t.paragraphs(width, ofNotes) {
 		height += t.gapAbove(i) + paragraph.height() + noteGap
 	}
@@ -149,6 +171,8 @@ func (t *Table) gapAbove(note int) vg.Length {
 }
 
 func (t *Table) draw(c draw.Canvas, ofNotes text.Style) {
+	t.drawTiles(c)
+	c.Max.Y -= t.tilesHeight()
 	if len(t.Rows) > 0 {
 		t.drawRows(c)
 	}
@@ -164,7 +188,7 @@ func (t *Table) draw(c draw.Canvas, ofNotes text.Style) {
 }
 
 func (t *Table) drawRows(c draw.Canvas) {
-	widths, top := t.columnWidths(c.Size().X), c.Max.Y
+	widths, top := t.columnWidths(c.Size().X), c.Max.Y-t.padding()
 	drawRow := func(cells []string, style text.Style) {
 		style.YAlign = draw.YCenter
 		lines, height := cellLines(cells, widths)
@@ -181,17 +205,22 @@ func (t *Table) drawRows(c draw.Canvas) {
 			}
 			left += widths[i] + gutter
 		}
-		top -= height
+		top -= height + t.padding()
 	}
 
 	drawRow(t.Header, textStyle(smallSize, false, soft))
-	c.StrokeLine2(draw.LineStyle{Color: soft, Width: 0.5}, c.Min.X, top, c.Min.X+widthOfColumns(widths), top)
+	rule := top + t.padding()/2
+	c.StrokeLine2(draw.LineStyle{Color: soft, Width: 0.5}, c.Min.X, rule, c.Min.X+widthOfColumns(widths), rule)
+
+	var middles []vg.Length
 
 	for i, row := range t.Rows {
 		style := smallStyle
 		if slices.Contains(t.Bold, i) {
 			style = boldStyle
 		}
+		middles = append(middles, top-tableRowStep/2)
 		drawRow(row, style)
 	}
+	t.Spans.draw(draw.Crop(c, widthOfColumns(widths)+gutter, 0, 0, 0), middles, t.Bold)
 }

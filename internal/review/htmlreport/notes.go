@@ -34,7 +34,7 @@ func (p *Page) placeNotes() {
 
 	assumed := p.section(answer.Assumed)
 	assumed.Items = told.Notes(p.notes.Ordinary()).Strings()
-	if assumed.Items == nil && assumed.Tables == nil && assumed.Lines == nil {
+	if assumed.Items == nil && assumed.Tables == nil {
 		assumed.Sentences = []string{"The results record no further assumption or warning."}
 	}
 }

@@ -6,8 +6,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 )
@@ -16,7 +19,7 @@ import (
 type opening struct {
 	*answer.Screen
 	Whose   string // the figures are
-	Figures []keyFigure
+	Figures []figure.Tile
 	Lead    []picture // the chart that shows the headline, and stands under it
 	Chart   []picture
 	Sweep   string // packed gridData, if the screen has a Grid
@@ -24,7 +27,8 @@ type opening struct {
 	// These are for the plots that stand alone.
 	answer  *answer.Answer
 	charts  []*plots.Chart // of Lead, and then of Chart
-	summary *plots.Chart   // nil unless a deck has side effects for which the page has no chart of their own
+	facts   plots.Facts
+	summary *plots.Chart // nil unless a deck has side effects for which the page has no chart of their own
 }
 
 // openingOf returns the parts of an answer that has a Brief, and draws those of some charts that are not nil and have data.
@@ -47,7 +51,7 @@ func openingOf(a *answer.Answer, charts ...*plots.Chart) (*opening, error) {
 }
 
 func (o *opening) result(folder string) plots.Result {
-	r := plots.Result{Folder: folder, Answer: o.answer, Others: []*plots.Chart{o.summary}}
+	r := plots.Result{Folder: folder, Answer: o.answer, Others: []*plots.Chart{o.summary}, Facts: o.facts}
 	if len(o.charts) > 0 {
 		r.First, r.Others = o.charts[0], append(r.Others, o.charts[1:]...)
 	}
@@ -75,7 +79,15 @@ func (p *Page) openRuns(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run
 		return err
 	}
 	p.Opening.summary = plots.RunsSummary(f)
+	if len(runs) > 0 {
+		p.Opening.facts = factsOfRun(&runs[0].Summary.Run, runs[0].Summary.LookBack)
+	}
 	return nil
+}
+
+// factsOfRun takes any run of a result. back may be nil.
+func factsOfRun(r *metrics.Run, back *lookback.Stored) plots.Facts {
+	return plots.Facts{LookBack: back, Currency: ranking.Currency(r), GuessesModels: r.Setup != nil && r.Setup.GuessedModels}
 }
 
 func (p *Page) openWithCharts(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run) error {
@@ -112,14 +124,14 @@ func (o *opening) addFigures(r *sweep.Review) {
 }
 
 // figuresOf sets the figures of the first candidate against those of the next two.
-func figuresOf(all []*ranking.Candidate, withSlowdown bool) []keyFigure {
-	compare := func(label string, value func(*ranking.Candidate) string) keyFigure {
+func figuresOf(all []*ranking.Candidate, withSlowdown bool) []figure.Tile {
+	compare := func(label string, value func(*ranking.Candidate) string) figure.Tile {
 		others := lists.Map(all[1:min(3, len(all))], func(c *ranking.Candidate) string { return c.Name + ": " + value(c) })
-		return keyFigure{Label: label, Value: value(all[0]), Note: strings.Join(others, "\n")}
+		return figure.Tile{Label: label, Value: value(all[0]), Note: strings.Join(others, "\n")}
 	}
 	idle := compare(ranking.Idle.Title, ranking.Idle.Text)
 	idle.Note = strings.TrimSpace(ranking.Held.Text(all[0]) + " held by gangs, " + ranking.Free.Text(all[0]) + " left free\n" + idle.Note)
-	figures := []keyFigure{idle}
+	figures := []figure.Tile{idle}
 	for _, f := range []*ranking.Figure{ranking.Slowdown, ranking.Requeues} {
 		if f == ranking.Slowdown && !withSlowdown {
 			continue

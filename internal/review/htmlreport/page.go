@@ -48,21 +48,21 @@ type Page struct {
 	Notices      []string     // stand at the top
 	notes        notice.List
 	Opening      *opening // nil leaves the sections unfolded
+	Story        []storySection
 	Sections     []*section
 	Timeline     *section // of a comparison, which follows its first table; any other is among the Sections
 
 	timeline *timeline
 	host     *section // of the timeline
 
-	plan      *planView    // replaces the sections
-	review    plots.Review // nil unless the page has several answers
+	plan      *planView      // replaces the sections
+	others    []plots.Result // of the further folders of a review
 	isOfSweep bool
 	rowNames  map[string]string // by the labels of the policies; see rowName
 }
 
 type section struct {
-	Whose   string   // names the cell of a sweep that its charts show, also in print
-	Opening *opening // of a page that has several answers
+	Whose string // names the cell of a sweep that its charts show, also in print
 
 	Title     answer.Topic
 	Facts     *answer.Table // about the cluster and the jobs
@@ -73,7 +73,6 @@ type section struct {
 	Figures   []picture
 	Tables    []answer.Table
 	Items     []string
-	Lines     []answer.Line
 	Command   string
 }
 
@@ -119,24 +118,23 @@ func (p *Page) FirstChart() *figure.Chart {
 // Answer returns that which FirstChart shows. The page must have such a chart.
 func (p *Page) Answer() *answer.Answer { return p.Opening.answer }
 
-// Deck returns the first screen of the page as slides.
-func (p *Page) Deck() []*figure.Chart {
-	if p.review != nil {
-		return p.review.Deck(p.About)
-	}
-	return p.Opening.result("").Deck()
-}
+// Deck returns the story of the page as slides.
+func (p *Page) Deck() []*figure.Chart { return p.review().Deck() }
 
 // Write writes the page. Equal results give equal bytes.
 func (p *Page) Write(w io.Writer) error {
 	t, err := template.New("").Funcs(template.FuncMap{
 		"style":   p.style,
 		"plan":    func() *planView { return p.plan },
+		"story":   func() []storySection { return p.Story },
 		"script":  p.script,
 		"cells":   cells,
 		"advised": isAdvised,
 	}).Parse(pageHTML + planHTML)
 	if err != nil {
+		return err
+	}
+	if err := p.addStory(); err != nil {
 		return err
 	}
 	p.placeNotes()

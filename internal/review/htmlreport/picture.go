@@ -19,10 +19,12 @@ type picture struct {
 	Name  string       // of the file
 }
 
-// pictureOf draws a chart as it is shown, as a phone shows it, and as it is downloaded.
-func pictureOf(s plots.Slide) (picture, error) {
+func pictureOf(s plots.Slide) (picture, error) { return pictureOfChart(s.Chart, s.Alone()) }
+
+// pictureOfChart draws a chart as it is shown, as a phone shows it, and as it is downloaded, which is alone.
+func pictureOfChart(shown *plots.Chart, alone *figure.Chart) (picture, error) {
 	var svgs []string
-	for _, c := range []*figure.Chart{&s.Chart.Chart, plots.ForPhone(s.Chart), s.Alone()} {
+	for _, c := range []*figure.Chart{&shown.Chart, plots.ForPhone(shown), alone} {
 		svg, err := svgOf(c)
 		if err != nil {
 			return picture{}, err
@@ -31,7 +33,7 @@ func pictureOf(s plots.Slide) (picture, error) {
 	}
 
 	file := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svgs[2]))
-	return picture{Wide: inline(svgs[0]), Phone: inline(svgs[1]), File: template.URL(file), Name: fileName(s.Chart.Title)}, nil
+	return picture{Wide: inline(svgs[0]), Phone: inline(svgs[1]), File: template.URL(file), Name: fileName(shown.Title)}, nil
 }
 
 func svgOf(c *figure.Chart) (string, error) {

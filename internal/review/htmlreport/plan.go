@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
@@ -21,14 +22,16 @@ import (
 type planView struct {
 	*plan.Plan
 	Screen      *opening
-	Figures     []keyFigure
+	Figures     []figure.Tile
 	ChangeTexts []string
 	Tables      []answer.Table // who loses, and the idle GPU-hours
 	Trust       []string
 	Notes       []string
 }
 
-type keyFigure struct{ Label, Value, Note string }
+func tile(label, value, note string) figure.Tile {
+	return figure.Tile{Label: label, Value: value, Note: note}
+}
 
 // Plan makes the page of a plan.
 func Plan(p *plan.Plan) (*Page, error) {
@@ -40,10 +43,10 @@ func Plan(p *plan.Plan) (*Page, error) {
 	if err != nil {
 		return nil, err
 	}
-	screen.summary = plots.PlanIdle(p)
 
 	told := screen.Told()
 	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p, screen.answer.Result().Ruling), Trust: trustOf(p, screen, told)}
+	screen.facts = plots.Facts{LookBack: p.LookBack, Plan: p, Tiles: v.Figures, Currency: p.Currency, Targets: p.Targets}
 	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(screen.answer.Notes()).Strings()...)
 
 	if p.HasPatches() {
@@ -59,23 +62,23 @@ func Plan(p *plan.Plan) (*Page, error) {
 }
 
 // wholeFigures are those of a new cluster. There are none without a size.
-func wholeFigures(p *plan.Plan) []keyFigure {
+func wholeFigures(p *plan.Plan) []figure.Tile {
 	if p.After == nil || p.Nodes.WithHeadroom == nil {
 		return nil
 	}
-	fewest := keyFigure{"nodes without headroom", strconv.Itoa(p.After.Nodes), "for the made-up jobs"}
+	fewest := tile("nodes without headroom", strconv.Itoa(p.After.Nodes), "for the made-up jobs")
 	if p.Cost != nil {
 		fewest.Note = p.Cost.String() + " for 30 days"
 	}
-	return []keyFigure{
-		{"nodes that you need", strconv.Itoa(*p.Nodes.WithHeadroom), fmt.Sprintf("with %.0f%% headroom", 100*p.Headroom)},
+	return []figure.Tile{
+		tile("nodes that you need", strconv.Itoa(*p.Nodes.WithHeadroom), fmt.Sprintf("with %.0f%% headroom", 100*p.Headroom)),
 		fewest,
-		{metrics.Title(p.Metric), tableprint.RoundedWait(p.After.Wait), "on " + text.Count(p.After.Nodes, "node") + "; the target is " + plan.BoundText(p.Bound)},
+		tile(metrics.Title(p.Metric), tableprint.RoundedWait(p.After.Wait), "on "+text.Count(p.After.Nodes, "node")+"; the target is "+plan.BoundText(p.Bound)),
 	}
 }
 
 // keyFigures names a number of nodes to buy only if the decision of the headline has one.
-func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
+func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	if p.IsWhole {
 		return wholeFigures(p)
 	}
@@ -85,9 +88,9 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 	if rentsAll {
 		nodes = "rented nodes"
 	}
-	today := keyFigure{wait + " today", "unknown", "on " + nodes}
-	after := keyFigure{wait + " after the change", "unknown", "this log cannot tell"}
-	buy := keyFigure{"nodes to buy", "unknown", "this log cannot tell"}
+	today := tile(wait+" today", "unknown", "on "+nodes)
+	after := tile(wait+" after the change", "unknown", "this log cannot tell")
+	buy := tile("nodes to buy", "unknown", "this log cannot tell")
 	switch {
 	case p.WhatIf != nil:
 		today.Value, today.Note = tableprint.RoundedWait(p.WhatIf.Today.Wait), "without the what-if, on "+text.Count(p.WhatIf.Today.Nodes, "node")
@@ -104,28 +107,32 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {
 			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
 		}
-		return []keyFigure{today, after, buy}
+		return []figure.Tile{today, after, buy}
 	}
 
 	if showsOptions {
 		o := p.Featured()
-		larger := keyFigure{wait + " on " + text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs"}
+		larger := tile(wait+" on "+text.Count(o.Nodes, "node"), o.Wait.String(), "for the same jobs")
 		if p.HidesOptions() {
 			larger = buy
 		}
 		if remedied := p.AfterRemedy; remedied != nil {
-			after = keyFigure{wait + " without the cause", remedied.WaitText(), "expected on " + text.Count(remedied.Nodes, "node")}
+			after = tile(wait+" without the cause", remedied.WaitText(), "expected on "+text.Count(remedied.Nodes, "node"))
 			if remedied.WithChanges {
 				after.Note += ", with " + p.ChangeName()
 			}
 			larger.Note = "if the cause stays"
-			return []keyFigure{today, after, larger}
+			return []figure.Tile{today, after, larger}
 		}
 		if changed := p.ChangedToday(); changed != nil {
 			after.Value, after.Note, larger.Note = changed.Range.String(), "expected on "+nodes, "without the change"
-			return []keyFigure{today, after, larger}
+			return []figure.Tile{today, after, larger}
 		}
-		return []keyFigure{today, larger, {"waiting for nodes", fmt.Sprintf("%.0f%%", 100*(p.Waiting.Nodes-p.BacklogShare)), "of all recorded waiting"}}
+		return []figure.Tile{today, larger, tile("waiting for nodes", fmt.Sprintf("%.0f%%", 100*(p.Waiting.Nodes-p.BacklogShare)), "of all recorded waiting")}
+	}
+
+	if p.Opening != nil && p.Opening.Schedule.IsDecision() {
+		return append([]figure.Tile{today}, scheduleFigures(p.Opening.Scope.Purchases, p.Currency)...)
 	}
 
 	toBuy := *ruling.NodesToBuy
@@ -135,7 +142,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 	case p.After.Range != nil:
 		after.Value = p.After.Range.String()
 	case p.After.Wait != nil && p.CheckedRange().String() != after.Value:
-		after.Note += "; " + p.CheckedRange().String() + " under the assumptions below"
+		after.Note += "; " + p.CheckedRange().String() + " under other assumptions"
 	}
 	switch {
 	case p.Kind == answer.Keep && p.WhatIf != nil: // today's wait may miss the target that the what-if meets
@@ -153,7 +160,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 	}
 	switch {
 	case p.Mix != nil:
-		buy = keyFigure{"nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String() + " for 30 days, with any rent"}
+		buy = tile("nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String()+" for 30 days, with any rent")
 		if !rentsAll {
 			buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(p.Mix.Today.OwnedMonthly(), p.Currency)
 		}
@@ -178,7 +185,32 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []keyFigure {
 		buy.Value += fmt.Sprintf(" or %d", p.SlowClass.ToBuy)
 		buy.Note = "with or without a target for " + p.SlowClass.Name + ". With it: " + buy.Note
 	}
-	return []keyFigure{today, after, buy}
+	if isPlainPurchase := p.Mix == nil && p.Burst == nil && p.SlowClass == nil && !p.DefaultTarget; isPlainPurchase && p.Cost != nil {
+		buy = costFigure(p, toBuy)
+	}
+	return []figure.Tile{today, after, buy}
+}
+
+// costFigure is that of a plan with a price. A smaller cluster is no part of the decision, so it saves nothing.
+func costFigure(p *plan.Plan, toBuy int) figure.Tile {
+	if toBuy == 0 {
+		return tile(plots.AddedCostLabel, tableprint.Money(0, p.Currency), "no nodes to buy")
+	}
+	return tile(plots.AddedCostLabel, p.Cost.String(), fmt.Sprintf("%s to buy; %d in all", text.Count(toBuy, "node"), p.After.Nodes))
+}
+
+// scheduleFigures have the first purchase of a schedule, and the size in its last month that has one.
+func scheduleFigures(months []answer.DatedPurchase, currency string) []figure.Tile {
+	sized := lists.Filter(months, func(month answer.DatedPurchase) bool { return month.Nodes != nil })
+	if len(sized) == 0 || sized[0].NodesToBuy == nil { // a stored plan may have been edited
+		return nil
+	}
+	first, last := sized[0], sized[len(sized)-1]
+	now := tile("nodes to buy now", strconv.Itoa(*first.NodesToBuy), text.Count(*first.Nodes, "node")+" in all")
+	if last.AddedCost == nil {
+		return []figure.Tile{now, tile("nodes in all by "+last.By, strconv.Itoa(*last.Nodes), "no price was given")}
+	}
+	return []figure.Tile{now, tile(plots.AddedCostLabel, tableprint.Money(*last.AddedCost, currency), text.Count(*last.Nodes, "node")+" by "+last.By)}
 }
 
 func losersTable(p *plan.Plan) answer.Table {

@@ -23,8 +23,11 @@ type Chart struct {
 	topic   topic
 	demands []drawnDemand // of the panels of the kind demand
 
+	besideLog *figure.Panel // the waits of the teams in the log and in today's replay; nil for any other chart
+
 	lacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
 	hasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them
+	showsChange    bool     // it has the teams under two setups
 	hasFlags       bool     // on the cells to which a caveat points
 	isOfLog        bool     // it has no simulated wait, so the match of the replay does not matter
 	titleIsOfLog   bool     // its finding begins with recorded waits, which no what-if changes
@@ -169,3 +172,6 @@ func ForPhone(wide *Chart) *figure.Chart {
 	}
 	return &c
 }
+
+// IsOfReplayedDemand reports whether the chart has the GPUs that a replay's jobs ask for, which a page keeps and a deck does not.
+func (c *Chart) IsOfReplayedDemand() bool { return c.topic == onDemand && !c.isOfLog }

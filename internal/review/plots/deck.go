@@ -6,57 +6,156 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
+	"github.com/gangplan/gangplan/internal/study/sweep"
 )
 
 // The size of a deck's pages in inches, which is that of the usual slides of 16:9.
 const deckWidth, deckHeight = 40.0 / 3, 7.5
 
-// A Result is an answer with its charts.
+// A Result is an answer with its charts, and with what else its folder has for a review.
 type Result struct {
 	Folder string // tells it from the others of a review
 	Answer *answer.Answer
 	First  *Chart // shows the headline; may be nil
 	Others []*Chart
+
+	Facts
 }
 
-// Deck returns the pages of a review: a slide for each chart that has a finding, and last the rest of the answer.
-func (r Result) Deck() []*figure.Chart {
-	slides, rest, unshown := r.slides()
-	return append(slides, lastPages(rest, r.First, unshown)...)
+// Facts are those of a result that its answer lacks. Each may be zero.
+type Facts struct {
+	LookBack    *lookback.Stored
+	Plan        *plan.Plan
+	Tiles       []figure.Tile // in place of those of its rows
+	DemandSizes []sweep.DemandSize
+	Currency    string
+
+	Targets       []string // as --target takes them
+	GuessesModels bool     // its jobs train models that the log does not name
 }
 
-// slides also returns the answer without what they say, and the findings on the side effects that have no slide.
-func (r Result) slides() (pages []*figure.Chart, rest *answer.Answer, unshown []string) {
-	a, first := r.Answer, r.First
-	others := lists.Filter(r.Others, (*Chart).HasData)
-	slices.SortStableFunc(others, func(a, b *Chart) int { return cmp.Compare(a.topic, b.topic) })
+// A Review is one or more results on one site. The first leads: it alone gives the decision, the target, today's figures and the
+// assumptions. The others add options and charts.
+type Review []Result
 
-	var slides []Slide
-	if first != nil {
-		slides = append(slides, Slide{Chart: first, Answer: a, IsFirst: true})
+// A Section is one step of a review's story, which a deck has as a slide and a page under a heading.
+type Section struct {
+	Title string // one sentence
+	Words string // continue the title
+	Chart *Chart // may be nil
+	Table *figure.Table
+	Foot  string // says where the figures come from
+}
+
+// Slide lays a section out as a page of a deck.
+func (s *Section) Slide() *figure.Chart {
+	page := &figure.Chart{}
+	if s.Chart != nil {
+		*page = s.Chart.Chart
 	}
-	for _, c := range others {
-		isOfSideEffects := c.topic == onSideEffects
-		switch {
-		case isOfSideEffects && first != nil && first.hasSideEffects:
-		case isOfSideEffects && c.lacksFinding:
-			unshown = append(unshown, c.Finding())
-		case isOfSideEffects && c.mayBeChance():
-			unshown = append(unshown, sentences(c.Finding(), mayBeChance))
-		case !c.lacksFinding:
-			slides = append(slides, Slide{Chart: c, Answer: a})
+	page.Title, page.Subtitle, page.Caption = s.Title, s.Words, s.Foot
+	page.Table = s.Table
+	page.Width, page.Height = deckWidth, deckHeight
+	return page
+}
+
+// Deck returns the decision, the rest of the story, and the appendix.
+func (all Review) Deck() []*figure.Chart {
+	lead := all[0]
+	sections := slices.Concat([]*Section{lead.decision()}, all.Story())
+	for _, c := range all.Appendix() {
+		sections = append(sections, &Section{Title: c.Title, Words: sentences("Appendix.", c.Subtitle), Chart: c, Foot: c.Caption})
+	}
+	return append(lists.Map(sections, (*Section).Slide), groundsPages(lead.Answer.ForSlides())...)
+}
+
+// Story returns the sections after the decision for which there is data.
+func (all Review) Story() []*Section {
+	lead := all[0]
+	sections := []*Section{lead.period(), lead.teams(), lead.causes(), all.options(), all.steps(), lead.trust()}
+	return lists.Filter(sections, func(s *Section) bool { return s != nil })
+}
+
+// Appendix has each chart once that the story lacks. Their titles name their questions, and no other headline.
+func (all Review) Appendix() (charts []*Chart) {
+	for i, r := range all {
+		for _, c := range r.charts() {
+			isOfSite := c.topic == onTeams || c.topic == onDemand // the lead has told those
+			if !c.isInAppendix(r) || i > 0 && isOfSite {
+				continue
+			}
+			own := *c
+			if i > 0 {
+				own.Subtitle = sentences("From "+r.Folder+".", all[0].differenceOf(r))
+			}
+			own.Caption = sentences(c.basis, sentences(c.remarks...), sentences(c.terms...))
+			if !slices.ContainsFunc(charts, own.DrawsSameAs) {
+				charts = append(charts, &own)
+			}
 		}
 	}
+	return charts
+}
 
-	pages = lists.Map(slides, Slide.Alone)
-	for _, page := range pages {
-		page.Width, page.Height = deckWidth, deckHeight
-	}
+func (r Result) charts() []*Chart {
+	charts := lists.Filter(append([]*Chart{r.First}, r.Others...), (*Chart).HasData)
+	slices.SortStableFunc(charts, func(a, b *Chart) int { return cmp.Compare(a.topic, b.topic) })
+	return charts
+}
 
-	rest = a.ForSlides()
-	if slices.ContainsFunc(slides, func(s Slide) bool { return s.Chart.isOfWeeklyDemand() }) {
-		rest.Brief.Demand = answer.Sentence{} // which lists the same weeks
+// isInAppendix is false for a chart that a section replaces, or that has nothing to show.
+func (c *Chart) isInAppendix(r Result) bool {
+	switch c.topic {
+	case onSideEffects:
+		isSecondGrid := c.Panels[0].Heat != nil
+		return c == r.First || !c.lacksFinding && !isSecondGrid && (r.First == nil || !r.First.hasSideEffects)
+	case onTeams:
+		return c.showsChange
+	case onDemand:
+		return c == r.First && r.LookBack == nil
 	}
-	return pages, rest, unshown
+	return c.topic == onAnswer
+}
+
+// DrawsSameAs reports whether two charts have one question and one finding.
+func (c *Chart) DrawsSameAs(other *Chart) bool {
+	return c.Title == other.Title && c.Finding() == other.Finding()
+}
+
+// differenceOf names the first premise that another result does not share with the lead, or is "".
+func (r Result) differenceOf(other Result) string {
+	const unlike = "Its figures are not among the options, as "
+	switch {
+	case other.GuessesModels != r.GuessesModels:
+		return unlike + "only one of the two folders guesses training models."
+	case !slices.EqualFunc(other.targets(), r.targets(), isSameTarget):
+		return unlike + "it has another target."
+	case !slices.Equal(other.Answer.Brief.WhatIf.Changes, r.Answer.Brief.WhatIf.Changes):
+		return unlike + "it has another what-if."
+	case r.LookBack == nil || other.LookBack == nil:
+		return unlike + "a folder lacks the record of its site."
+	case !r.LookBack.HasSiteOf(other.LookBack):
+		return unlike + "it has other nodes or quotas."
+	}
+	return ""
+}
+
+// alike returns the further results that have the premises of the lead.
+func (all Review) alike() []Result {
+	return lists.Filter(all[1:], func(r Result) bool { return all[0].differenceOf(r) == "" })
+}
+
+// targets are none if a stored result was edited to have invalid ones.
+func (r Result) targets() []size.Target {
+	targets, _ := size.ParseTargets(r.Targets)
+	return targets
+}
+
+// isSameTarget does not depend on how a user has spelled them.
+func isSameTarget(a, b size.Target) bool {
+	return a.Metric == b.Metric && a.Op == b.Op && a.Value == b.Value && a.Of == b.Of
 }

@@ -37,25 +37,10 @@ func TestTheTitlesOfAPlanNameTheWhatIfThatItsSizesHave(t *testing.T) {
 		p.WhatIf = whatIf
 		p.Today.Teams = &size.Teams{Nodes: 32, Teams: []metrics.Team{{Name: "a", P95: new(3600.0)}, {Name: "b", P95: new(60.0)}}}
 		p.TeamsAfter = &size.Teams{Nodes: 48, Teams: []metrics.Team{{Name: "a", P95: new(36000.0)}, {Name: "b", P95: new(60.0)}}}
-		for _, at := range []*plan.Point{p.AsIs.At(32), p.After} {
-			at.Held, at.Free = new(0.0), new(100.0)
-		}
 
-		for _, c := range []*Chart{PlanTeams(p), PlanIdle(p)} {
-			if isNamed := strings.HasPrefix(c.Finding(), "With twice the demand"); isNamed != (whatIf != nil) {
-				t.Errorf("with the what-if %v, the title is %q", whatIf, c.Finding())
-			}
+		title := PlanTeams(p).Finding()
+		if isNamed := strings.HasPrefix(title, "With twice the demand"); isNamed != (whatIf != nil) {
+			t.Errorf("with the what-if %v, the title is %q", whatIf, title)
 		}
-	}
-}
-
-func TestTheIdleHoursOfAWhatIfStandBesideTodays(t *testing.T) {
-	p := purchase()
-	p.WhatIf = &plan.WhatIf{Changes: []string{"twice the demand"}, Today: plan.Point{Nodes: 32}}
-	for hours, at := range map[float64]*plan.Point{100: &p.WhatIf.Today, 300: p.AsIs.At(32), 200: p.After} {
-		at.Held, at.Free = new(0.0), new(hours)
-	}
-	if got := PlanIdle(p).Panels[0].Bars.Layers[0].Values; !slices.Equal(got, []float64{100, 300, 200}) {
-		t.Errorf("bars = %v, want today's, the what-if's and the plan's", got)
 	}
 }

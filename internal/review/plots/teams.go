@@ -74,6 +74,11 @@ func (t *teamComparison) chart() *Chart {
 	c.Columns, c.topic = len(c.Panels), onTeams
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
+	if t.hasLog() && !t.isWhatIf {
+		c.besideLog = new(waitsPanel(names, []teamRow{t.recordedRow(), t.rows[0]}))
+		c.besideLog.Bars.Categories = names
+	}
+	c.showsChange = len(t.rows) > 1
 	c.remark(sourceOfWaits(waits))
 	if hidden != nil {
 		c.remark("The other teams include " + ranking.Few(hidden) + ".")

@@ -200,6 +200,9 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 			row.Changes = advise.NamesOf(slices.Concat(p.Changes, p.SetAside))
 		}
 		row.AddedCost = s.costOver(sizes[0])
+		if row.IsBase = s.label == sizes[0].label; row.IsBase {
+			row.Idle = p.Today.Idle
+		}
 
 		// The wait of a group without jobs must not read as "never".
 		expected, simulated := cmp.Or(s.wait, s.waitText()), ""

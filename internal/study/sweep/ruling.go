@@ -73,8 +73,10 @@ func valuesOn(axes []*Dimension, s *Setup) map[string]string {
 
 // rows has one for each setup, which no table of a large sweep has.
 func (r *Review) rows() (rows []answer.Row) {
+	quoted := r.shortRows()
 	for _, s := range slices.Concat(r.Setups, r.Packed) {
 		row := s.AsRow(s.Name, r.recommends(s))
+		row.IsDetail = !slices.Contains(quoted, s)
 		row.Values, row.Changes, row.Nodes = valuesOn(r.Dimensions, s), r.changesOf(s), s.cells[0].Nodes
 		if s.estimate != nil && len(r.targets) > 0 {
 			if wait, isKnown := s.estimate.Times[r.targets[0].Metric]; isKnown {
@@ -85,9 +87,9 @@ func (r *Review) rows() (rows []answer.Row) {
 	}
 	if r.baseline != nil {
 		rows = append(rows, r.baseline.AsRow("today", false))
-		answer.SetAddedCosts(rows, rows[len(rows)-1])
+		answer.SetAgainst(rows, rows[len(rows)-1])
 	} else if today := slices.IndexFunc(r.Setups, r.isTodaysRow); today >= 0 {
-		answer.SetAddedCosts(rows, rows[today])
+		answer.SetAgainst(rows, rows[today])
 	}
 	return rows
 }

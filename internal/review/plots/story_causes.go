@@ -1,0 +1,66 @@
+package plots
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/figure"
+)
+
+// causes has why jobs waited in the log on the left, and why GPUs are idle in today's replay on the right.
+func (r Result) causes() *Section {
+	s := &Section{Chart: newChart("Why jobs waited, and why GPUs were idle", "")}
+	if parts := answer.WaitingParts(r.Answer.Brief.Check); parts != nil {
+		s.Title = fmt.Sprintf("%s of the waiting was %s.", percent(parts[0].Share), parts[0].Label)
+		s.Chart.Panels = append(s.Chart.Panels, r.waitingPanel(parts))
+		s.Foot = "The waiting is that of the log."
+	}
+
+	base := lists.Find(r.Answer.Result().Rows, func(row *answer.Row) bool { return row.IsBase })
+	if base != nil && base.Idle != nil {
+		largest := slices.MaxFunc(base.Idle, func(a, b metrics.IdleCause) int { return cmp.Compare(a.Share, b.Share) })
+		s.Title = cmp.Or(s.Title, fmt.Sprintf("In the replay, %s of the idle GPU-hours are due to %s.", percent(largest.Share), largest.Cause))
+
+		names := lists.Map(base.Idle, func(c metrics.IdleCause) string { return c.Cause })
+		shares := lists.Map(base.Idle, func(c metrics.IdleCause) float64 { return c.Share })
+		s.Chart.Panels = append(s.Chart.Panels, sharesPanel("GPU-hours idle while jobs wait, simulated", names, shares))
+		s.Foot = sentences(s.Foot, "The idle GPU-hours are those of one replay"+ofRow(*base)+".")
+	}
+	if s.Title == "" {
+		return nil
+	}
+	s.Chart.Columns = len(s.Chart.Panels)
+	return s
+}
+
+// ofRow is "" for a row whose name says that it has the log's waits.
+func ofRow(row answer.Row) string {
+	if row.Kind == answer.RecordedRow {
+		return ""
+	}
+	return ": " + nameOf(row)
+}
+
+// waitingPanel has the causes by date if the result has stored those, and else their shares.
+func (r Result) waitingPanel(parts []answer.WaitingPart) figure.Panel {
+	const title = "Waiting in the log"
+	for _, c := range r.charts() {
+		if c.topic == onCauses {
+			p := c.Panels[0]
+			p.Title = title
+			return p
+		}
+	}
+	names := lists.Map(parts, func(p answer.WaitingPart) string { return p.Label })
+	return sharesPanel(title, names, lists.Map(parts, func(p answer.WaitingPart) float64 { return p.Share }))
+}
+
+func sharesPanel(title string, names []string, shares []float64) figure.Panel {
+	layer := figure.Layer{Color: dark, Values: shares, Texts: lists.Map(shares, percent)}
+	bars := &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
+	return figure.Panel{Title: title, Bars: bars, X: figure.Axis{Max: 1, Format: percent}}
+}

@@ -1,0 +1,166 @@
+package plots
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/plan"
+)
+
+const mostOptions = 6
+
+// options has today's row first, and the advised one in bold. It is nil if there is nothing to compare.
+func (all Review) options() *Section {
+	lead := all[0]
+	if table := lead.Answer.Screen(answer.Page).Table; len(table.Rows) > 0 && table.Rows[0].Name == "" {
+		return optionsOfCells(table)
+	}
+	rows := all.optionRows()
+	if len(rows) < 2 {
+		return nil
+	}
+
+	m := lead.measure(rows)
+	t := &figure.Table{Header: []string{""}, Words: 1, IsAiry: true, Spans: &figure.Spans{Of: lists.Map(rows, m.of)}}
+	for i, row := range rows {
+		t.Rows = append(t.Rows, []string{nameOf(row)})
+		if row.Advised {
+			t.Bold = append(t.Bold, i)
+		}
+	}
+	addColumn(t, "nodes", lists.Map(rows, nodesOf))
+	addColumn(t, AddedCostLabel, lists.Map(rows, lead.costOf))
+	addColumn(t, m.title, lists.Map(rows, m.text))
+
+	s := &Section{Title: lead.optionsTitle(rows, m), Table: t}
+	if t.Bold != nil {
+		s.Foot = "The advised option is bold."
+	}
+	switch target := lead.target(); {
+	case !slices.ContainsFunc(rows, func(row answer.Row) bool { return row.ExpectedWait != nil }):
+		s.Foot = sentences(s.Foot, ranking.DelayLegend)
+	case target != nil:
+		t.Spans.Line, t.Spans.LineName = target.Value, "target: "+plan.BoundText(target.Value)
+		s.Foot = sentences(s.Foot, "A bar is the range of the expected wait.")
+	}
+	if lead.Answer.Brief.Schedule != nil {
+		s.Words = "These options are for today's demand, without growth."
+	}
+	return s
+}
+
+// optionsOfCells serves an answer whose rows are offers or mixes, which have columns of their own.
+func optionsOfCells(table answer.BriefTable) *Section {
+	if len(table.Rows) < 2 {
+		return nil
+	}
+	table.Rows = fewest(table.Rows, mostOptions)
+	g := table.WithColumns(func(c answer.Column) bool { return !c.IsDetail }).Grid()
+	return &Section{Title: plainOptionsTitle, Table: &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, Bold: g.Recommended, IsAiry: true}}
+}
+
+// optionRows has those of the lead, and then the advised ones of the results with the same premises.
+func (all Review) optionRows() []answer.Row {
+	lead := all[0].Answer
+	own := lists.Filter(lead.Result().Rows, func(row answer.Row) bool { return row.Kind != answer.OtherSchedulerRow || row.Advised })
+	for _, row := range lead.Brief.Table.Rows {
+		isListed := slices.ContainsFunc(own, func(other answer.Row) bool { return other.Name == row.Name })
+		if row.Kind == answer.HeadroomRow && !isListed {
+			own = append(own, row)
+		}
+	}
+	if base := slices.IndexFunc(own, func(row answer.Row) bool { return row.IsBase }); base > 0 {
+		own = slices.Concat(own[base:base+1], own[:base], own[base+1:])
+	}
+
+	var further []answer.Row
+	for _, r := range all.alike() {
+		for _, row := range r.Answer.Result().Rows {
+			isSame := func(other answer.Row) bool {
+				return other.Policy == row.Policy && other.Nodes == row.Nodes && slices.Equal(other.Changes, row.Changes)
+			}
+			if row.Advised && !slices.ContainsFunc(slices.Concat(own, further), isSame) {
+				further = append(further, r.asOption(row))
+			}
+		}
+	}
+	further = further[:min(len(further), mostOptions/2)]
+	return append(fewest(own, mostOptions-len(further)), further...)
+}
+
+// asOption names the row of a folder that does not lead, and so advises nothing.
+func (r Result) asOption(row answer.Row) answer.Row {
+	if row.Changes != nil {
+		row.Name = ranking.SetupName(row.Policy, row.Changes)
+	}
+	row.Name += " (from " + r.Folder + ")"
+	row.Advised, row.IsBase = false, false
+	return row
+}
+
+// fewest drops the last rows that matter least until some number is left.
+func fewest(rows []answer.Row, most int) []answer.Row {
+	rows = slices.Clone(rows)
+	for _, dropsOnlyDetails := range []bool{true, false} {
+		for i := len(rows) - 1; i > 0 && len(rows) > most; i-- {
+			if row := rows[i]; !row.Advised && (row.IsDetail || !dropsOnlyDetails) {
+				rows = slices.Delete(rows, i, i+1)
+			}
+		}
+	}
+	return rows[:min(len(rows), most)]
+}
+
+// addColumn skips one whose cells are all empty.
+func addColumn(t *figure.Table, heading string, cells []string) {
+	if !slices.ContainsFunc(cells, func(cell string) bool { return cell != "" }) {
+		return
+	}
+	t.Header = append(t.Header, heading)
+	for i, cell := range cells {
+		t.Rows[i] = append(t.Rows[i], cell)
+	}
+}
+
+func nodesOf(row answer.Row) string {
+	if row.Nodes == 0 {
+		return ""
+	}
+	return strconv.Itoa(row.Nodes)
+}
+
+func (r Result) costOf(row answer.Row) string {
+	if row.AddedCost == nil || row.IsBase {
+		return ""
+	}
+	return tableprint.Money(*row.AddedCost, r.Currency)
+}
+
+const plainOptionsTitle = "These options were simulated."
+
+// optionsTitle says what the advised row gives, or else what the best of the others would.
+func (r Result) optionsTitle(rows []answer.Row, m measure) string {
+	base := rows[0]
+	advised := lists.Find(rows, func(row *answer.Row) bool { return row.Advised })
+	buying := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.PurchaseRow })
+	switch {
+	case !base.IsBase || m.of(base) == nil || advised != nil && m.of(*advised) == nil:
+		return plainOptionsTitle
+	case advised == nil:
+		return fmt.Sprintf("These options are set against a %s of %s.", m.title, m.text(base))
+	case advised.IsBase:
+		return fmt.Sprintf("No change is advised, at a %s of %s.", m.title, m.text(base))
+	case buying != nil && !buying.Advised && advised.Nodes == base.Nodes && buying.AddedCost != nil:
+		return fmt.Sprintf("Other settings meet the target at no cost; buying takes %s a month.", r.costOf(*buying))
+	case buying != nil && !buying.Advised && advised.Nodes == base.Nodes:
+		return fmt.Sprintf("Other settings meet the target on today's nodes; buying takes %s.", text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes"))
+	}
+	return fmt.Sprintf("The advised option has a %s of %s, against %s.", m.title, m.text(*advised), m.text(base))
+}

@@ -1,0 +1,149 @@
+package plots
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/review/figure"
+)
+
+// madeUpLookBack has teams of which the first uses most and the last waits longest, and a further month without submissions.
+func madeUpLookBack(teams, months int) *lookback.Stored {
+	back := &lookback.Stored{GPUs: 1000}
+	for month := range months + 1 {
+		for team := range teams {
+			row := lookback.Row{Period: sprint(30*month) + "d", Hours: 720, Team: "team" + sprint(team), Jobs: new(min(1, months-month))}
+			row.GPUHours, row.WaitP95 = float64(100*(teams-team)), new(float64(60*team))
+			back.Months = append(back.Months, row)
+		}
+	}
+	back.Weeks = back.Months
+	return back
+}
+
+// resultWithRows advises the last of some rows, of which the first is today's.
+func resultWithRows(folder string, count int, changes ...string) Result {
+	b := &answer.Brief{Sentences: answer.Decision.Of("Headline of " + folder + "."), Ruling: answer.ToDo("gang", changes, false)}
+	for i := range count {
+		wait := float64(3600 * (count - i))
+		b.Rows = append(b.Rows, answer.Row{Name: folder + sprint(i), Policy: "gang", Nodes: 8, IsBase: i == 0, ExpectedWait: &answer.Range{Low: wait, High: wait}})
+	}
+	b.Rows[count-1].Advised, b.Rows[count-1].Changes = true, changes
+	return Result{Folder: folder, Answer: &answer.Answer{Brief: b}, Facts: Facts{LookBack: madeUpLookBack(3, 3), Targets: []string{"p95<=1h"}}}
+}
+
+func TestTheOptionsBeginWithTodayAndKeepTheAdvisedRow(t *testing.T) {
+	table := Review{resultWithRows("plan", 9, "borrowing")}.options().Table
+	if len(table.Rows) != mostOptions || table.Rows[0][0] != "plan0" || !slices.Equal(table.Bold, []int{5}) || table.Rows[5][0] != "plan8" {
+		t.Errorf("rows = %q with %v in bold, want six from today's to the advised one", table.Rows, table.Bold)
+	}
+	if table.Spans.Line != 3600 {
+		t.Errorf("the line is at %g s, want the target", table.Spans.Line)
+	}
+}
+
+func TestOnlyAFolderWithTheSamePremisesAddsAnOption(t *testing.T) {
+	for name, c := range map[string]struct {
+		change   func(*Result)
+		isOption bool
+	}{
+		"another spelling": {func(r *Result) { r.Targets = []string{"wait.p95_seconds<=60m"} }, true},
+		"another target":   {func(r *Result) { r.Targets = []string{"p95<=2h"} }, false},
+		"training models":  {func(r *Result) { r.GuessesModels = true }, false},
+		"other quotas":     {func(r *Result) { r.LookBack.Months[0].QuotaGPUs = new(8.0) }, false},
+		"a what-if":        {func(r *Result) { r.Answer.Brief.WhatIf.Changes = []string{"twice the demand"} }, false},
+		"no look back":     {func(r *Result) { r.LookBack = nil }, false},
+	} {
+		other := resultWithRows("sweep", 2, "packing", "borrowing")
+		other.First = chartWithData("Waits", onAnswer)
+		c.change(&other)
+		review := Review{resultWithRows("plan", 2, "borrowing"), other}
+
+		table := review.options().Table
+		if isOption := len(table.Rows) == 3; isOption != c.isOption || len(table.Bold) != 1 {
+			t.Errorf("%s: rows = %q with %v in bold", name, table.Rows, table.Bold)
+		}
+		if namesDifference := review[0].differenceOf(other) != ""; namesDifference == c.isOption || len(review.Appendix()) != 1 {
+			t.Errorf("%s: the appendix is %v", name, review.Appendix())
+		}
+		isOtherHeadline := func(page *figure.Chart) bool { return strings.Contains(sprint(page, page.Table), "Headline of sweep") }
+		if slices.ContainsFunc(review.Deck(), isOtherHeadline) {
+			t.Errorf("%s: the deck has a second decision", name)
+		}
+	}
+}
+
+func TestTheSlideOfTheTeamsHasRoomForAnyNumber(t *testing.T) {
+	for _, c := range []struct{ teams, months, wantTeams, wantMonths int }{{1, 12, 1, 6}, {3, 3, 3, 3}, {30, 1, 8, 1}, {30, 6, 6, 3}} {
+		bars := Result{Facts: Facts{LookBack: madeUpLookBack(c.teams, c.months)}}.teams().Chart.Panels[0].Bars
+		if len(bars.Categories) != c.wantTeams || len(bars.Layers) != c.wantMonths || bars.Categories[0] != "team0" {
+			t.Errorf("%+v: %q have %d months", c, bars.Categories, len(bars.Layers))
+		}
+	}
+}
+
+func TestTheWeeksStackAllTeams(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.LookBack = madeUpLookBack(30, 2)
+	var gpus float64
+	for _, layer := range r.period().Chart.Panels[0].Stack.Layers {
+		gpus += layer.Values[0]
+	}
+	if want := 100 * 465 / 720.0; gpus < want-1e-9 || gpus > want+1e-9 {
+		t.Errorf("the first week has %g GPUs, want %g", gpus, want)
+	}
+}
+
+func TestAResultWithoutALookBackLacksThoseSlides(t *testing.T) {
+	r := resultWithRows("plan", 2, "borrowing")
+	whole := len(Review{r}.Story())
+	r.LookBack = nil
+	if got := len(Review{r}.Story()); got != whole-2 {
+		t.Errorf("%d of %d sections are left, want two fewer", got, whole)
+	}
+}
+
+func TestTheFirstSlideCountsTheConditionsThatOnlyTheAppendixHas(t *testing.T) {
+	a := wordyAnswer()
+	long := "It holds" + strings.Repeat(" and holds", 9) + "."
+	a.Brief.Sentences = append(a.Brief.Sentences, answer.Reservation.Of(long, "Again. "+long)...)
+
+	pages := Review{{Answer: a}}.Deck()
+	if first := pages[0]; first.Title != "Buy 4 nodes." || wordCount(first.Subtitle, first.Caption) > mostWordsBeside {
+		t.Errorf("the first slide has %q, %q and %q", first.Title, first.Subtitle, first.Caption)
+	}
+	notes := lists.Map(pages[len(pages)-1].Table.Notes, func(n figure.Note) string { return n.Text })
+	for _, sentence := range a.Screen(answer.Page).Headline[1:] {
+		if !slices.Contains(notes, sentence) {
+			t.Errorf("the appendix lacks %q", sentence)
+		}
+	}
+}
+
+func TestTheWeightiestCaveatsComeFirst(t *testing.T) {
+	a := &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of("Buy.")}}
+	a.Findings = notice.Findings{
+		notice.Warning("a", "Lesser."), notice.Assumption("b", "Background."), notice.Warning(notice.GroupsMiss, "Settled."),
+		notice.Doubt("c", "Grave."), notice.Warning("d", "Fourth."),
+	}
+	got := lists.Map(doubtsTable(a.Doubts()).Rows, func(row []string) string { return row[0] })
+	if want := []string{"Grave.", "Settled.", "Lesser."}; !slices.Equal(got, want) {
+		t.Errorf("caveats = %q, want %q", got, want)
+	}
+}
+
+func TestAnAnswerThatCannotTellHasItsRemedyAndNoPurchase(t *testing.T) {
+	r := resultWithRows("plan", 2, "borrowing")
+	r.Answer.Brief.Ruling.NodesToBuy = new(4)
+	r.Answer.Findings = notice.Findings{notice.Doubt("stop", "The log is cut.").Weighing(notice.StopsAnswer).WithRemedy(": ", "export all")}
+
+	rows := Review{r}.steps().Table.Rows
+	if len(rows) != 2 || rows[0][1] != "Export all." {
+		t.Errorf("steps = %q, want the remedy and a new question", rows)
+	}
+}
