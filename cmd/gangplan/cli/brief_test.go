@@ -139,7 +139,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"backtest long-holds.csv.gz --nodes 8x8", []string{"Poor match", "do not buy or give up nodes"}},
 		{"advise busy.yaml", []string{"overloaded"}},
 		{"advise " + gridlock + " --policy per-pod --forbid gang-admission,packing", []string{"deadlocks"}},
-		{"advise " + month + " --runs 20", []string{"GPU quotas of", "stopped at its limit of 20 runs"}},
+		{"advise " + month + " --runs 20", []string{"--quotas llm=48", "stopped at its limit of 20 runs"}},
 		{"advise docs/guides/month.csv --nodes 400x8", []string{"No advice is given", "can hardly be the cluster's"}},
 		{"size docs/guides/month.csv --nodes 400x8 --policy backfill --vary nodes=399,400" + target, []string{"This log cannot tell"}},
 		{"size --infer=false " + month + target, []string{"is sure to meet the target", "unknown"}},

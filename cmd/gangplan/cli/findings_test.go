@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -363,5 +364,6 @@ func statesNote(output string, n notice.Note) bool {
 	if words, ok := statedOtherwise[n.Code]; ok && strings.Contains(output, letters(words)) {
 		return true
 	}
-	return strings.Contains(output, letters(n.Text)) || strings.Contains(output, letters(metrics.InWords(n.Text))) || strings.Contains(output, letters(n.Brief()))
+	wordings := []string{n.Text, metrics.InWords(n.Text), n.Brief(), n.ForPage()}
+	return slices.ContainsFunc(wordings, func(words string) bool { return strings.Contains(output, letters(words)) })
 }
