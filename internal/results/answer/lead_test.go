@@ -94,3 +94,13 @@ func TestAHopelessTimeoutLeavesNoAdvice(t *testing.T) {
 		t.Errorf("%v leads, and displaces %v", leading, displaced)
 	}
 }
+
+func TestNoRowIsMarkedIfAllMissTheTarget(t *testing.T) {
+	for kind, want := range map[Kind]bool{Buy: true, OutOfReach: false} {
+		table := BriefTable{Headings: []string{""}, Rows: []Row{{Labels: []string{"backfill"}, Advised: true}}}
+		a := &Answer{Brief: &Brief{Table: table, Ruling: Ruling{Kind: kind}}}
+		if got := a.Screen(Text).Table.Rows[0].isMarked; got != want {
+			t.Errorf("%s: the row is marked = %t, want %t", kind, got, want)
+		}
+	}
+}
