@@ -17,6 +17,7 @@ type Schedule struct {
 	Growth   string          // in words that follow "with"
 	Currency string
 	Terms    []string // sentences on the kinds of all new nodes, and on their quotas
+	Stated   string   // a premise that the Terms make needless; may be ""
 
 	Changes string // of the scheduler that the rows have, as an imperative clause; may be ""
 	WhatIf  WhatIf
@@ -49,7 +50,8 @@ func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
 		o.Also = slices.Insert(slices.Clone(o.Also), 0, statement)
 		return
 	}
-	statement.Premises, statement.WhatIf = o.Premises, s.WhatIf
+	statement.Premises = lists.Filter(o.Premises, func(premise string) bool { return premise != s.Stated })
+	statement.WhatIf = s.WhatIf
 	statement.Ruling = ToDo(own.Policy, own.Changes, first.buys())
 	if s.Changes == "" { // any changes are optional
 		statement.Ruling = ToDo(own.Policy, nil, first.buys())

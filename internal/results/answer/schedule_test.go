@@ -30,3 +30,13 @@ func TestTheMonthsOfAScheduleFollowTheOtherRows(t *testing.T) {
 		}
 	}
 }
+
+func TestAScheduleKeepsThePremisesThatItDoesNotState(t *testing.T) {
+	own := Ruling{Kind: Buy, NodesToBuy: new(6)}
+	o := &Opening{}
+	o.State(Statement{Sentences: Decision.Of("Buy 6 nodes."), Premises: []string{"quotas grow", "pods are spread"}, Ruling: own})
+	o.AddSchedule(&Schedule{Leads: true, Stated: "quotas grow", Rows: []DatedPurchase{{By: "month 1", Nodes: new(32), NodesToBuy: new(7)}}}, own)
+	if want := []string{"pods are spread"}; !slices.Equal(o.Premises, want) {
+		t.Errorf("premises = %q, want %q", o.Premises, want)
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/decide"
@@ -186,7 +187,10 @@ func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (
 	if f.buysOffer() {
 		schedule.Terms = append(schedule.Terms, "These are nodes like today's, and not those of an offer.")
 	}
-	schedule.Terms = append(schedule.Terms, last.QuotaSentence())
+	if onQuotas := last.QuotaSentence(); onQuotas != "" {
+		schedule.Terms = append(schedule.Terms, onQuotas)
+		schedule.Stated = ranking.QuotasGrow
+	}
 	return schedule, nil
 }
 
