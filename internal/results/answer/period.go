@@ -60,6 +60,12 @@ func (o *Opening) SpeakOfOutage(own, whole Ruling) {
 	o.addWholeLog(own, whole)
 }
 
+// AddServedOutage follows SpeakOfLastWeeks if the jobs that meet an outage need no more nodes. An outage before those weeks
+// would otherwise seem to have been ignored.
+func (o *Opening) AddServedOutage() {
+	o.insert(o.beforePremises(), Reservation, "The outage takes no more nodes than those weeks do.")
+}
+
 // basis joins the word "this" to the jobs on which a decision rests.
 func (o *Opening) basis() string {
 	if o.Schedule.IsDecision() {

@@ -63,6 +63,8 @@ type Periods struct {
 	Trend   *demand.Trend      // may be nil
 	Leading *record.HardPeriod // nil if the whole log leads
 	Notes   notice.List
+
+	servesOutage bool // the leading answer is enough for the jobs that meet an outage
 }
 
 // Hardest takes the answer for the whole log of an evaluator, and returns the one that needs the most nodes. The whole log wins a tie.
@@ -86,9 +88,11 @@ func Hardest[A interface{ Need() Need }](e *study.Evaluator, whole A, findIn fun
 			return whole, found, err
 		case other.Need() == nil:
 			found.Notes.Add(UnservedNote(&period))
+			continue
 		case slices.Compare(other.Need(), leading.Need()) > 0:
 			leading, found.Leading = other, &period
 		}
+		found.servesOutage = found.servesOutage || period.IsOfOutage
 	}
 	return leading, found, nil
 }
@@ -126,6 +130,9 @@ func (p Periods) Word(o *answer.Opening, log *metrics.Log, own, whole answer.Rul
 		o.SpeakOfOutage(own, whole)
 	default:
 		o.SpeakOfLastWeeks(own, whole)
+		if p.servesOutage && own.NodesToBuy != nil {
+			o.AddServedOutage()
+		}
 	}
 	if p.Trend.IsRising() && !g.IsStated() {
 		o.OfferGrowth()
@@ -166,6 +173,7 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 	if err != nil {
 		return nil, err
 	}
+	a.period = periods.Leading
 	own := a.Opening.Ruling
 	if schedule != nil {
 		schedule.WhatIf = a.question.whatIf()
@@ -176,3 +184,6 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 	a.Findings = notice.Collect(notice.List(a.Findings), periods.Notes, nil, nil)
 	return a, nil
 }
+
+// HardPeriod returns the one for which FindForAllPeriods has answered, or nil if the whole log leads.
+func (a *Answer) HardPeriod() *record.HardPeriod { return a.period }

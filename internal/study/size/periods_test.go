@@ -27,8 +27,8 @@ func quarterOf(jobsOfA func(day int) int) (rows string) {
 
 func steadily(int) int { return 3 }
 
-// sizeQuarter sizes a log that ran on four nodes. whatIf has pairs of a path and a value.
-func sizeQuarter(t *testing.T, rows, target string, g Growth, whatIf ...string) answer.Result {
+// quarterWith has a log that ran on four nodes. whatIf has pairs of a path and a value.
+func quarterWith(t *testing.T, rows string, whatIf ...string) *study.Evaluator {
 	t.Helper()
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "jobs.csv"), []byte("submit_hours,duration_hours,gpus,tenant\n"+rows), 0o644); err != nil {
@@ -43,7 +43,12 @@ func sizeQuarter(t *testing.T, rows, target string, g Growth, whatIf ...string) 
 	if slices.Contains(whatIf, "outage") {
 		e.SetToday(today, []string{"outage=" + base.Outage})
 	}
+	return e
+}
 
+func sizeQuarter(t *testing.T, rows, target string, g Growth, whatIf ...string) answer.Result {
+	t.Helper()
+	e := quarterWith(t, rows, whatIf...)
 	targets, err := ParseTargets([]string{target})
 	if err != nil {
 		t.Fatal(err)
@@ -210,5 +215,24 @@ func TestANewClusterBuysAllNodesOfItsSchedule(t *testing.T) {
 		"workload: {synthetic: {mix: deep-learning, demandGPUs: 8, largestJobGPUs: 8}}")
 	if first := firstMonthOf(t, &study.Evaluator{Base: f}, nil, 0.1); *first.NodesToBuy != *first.Nodes || *first.AddedCost != float64(5760**first.Nodes) {
 		t.Errorf("%d of %d nodes are bought for %g, want all for 5760 each", *first.NodesToBuy, *first.Nodes, *first.AddedCost)
+	}
+}
+
+type fixedNeed Need
+
+func (n fixedNeed) Need() Need { return Need(n) }
+
+func TestAnOutageIsServedOnlyIfItsPeriodHasASize(t *testing.T) {
+	e := quarterWith(t, quarterOf(func(day int) int { return 3 + 2*(day/56) }), "outage", "1@2d+1d")
+	for _, ofOutage := range []fixedNeed{{5}, nil} {
+		_, found, err := Hardest(e, fixedNeed{4}, func(period *record.HardPeriod) (fixedNeed, error) {
+			if period.IsOfOutage {
+				return ofOutage, nil
+			}
+			return fixedNeed{6}, nil
+		})
+		if err != nil || found.Leading == nil || found.Leading.IsOfOutage || found.servesOutage != (ofOutage != nil) {
+			t.Errorf("the outage needs %v: periods = %+v (%v), want the rise to lead", ofOutage, found, err)
+		}
 	}
 }
