@@ -235,9 +235,9 @@ async function checkComparedTimeline(page, name) {
   assert.match(await page.textContent('#look-for'), /red.*kube-scheduler/);
   const unmarked = label => label.match(/^[\w+ -]*/)[0].trim(); // a panel spells out the marks of its row
   const headings = await page.locator('.panel h3').evaluateAll(all => all.map(heading => heading.firstChild.textContent));
-  const panels = headings.map(unmarked);
+  const panels = headings.map(unmarked).map(name => name.replace(/^.+ \+ packing$/, '+ packing')); // as under its policy in the table
   const rows = (await rowsOf(page.locator('.opening table'))).map(row => unmarked(row[0]));
-  assert.deepEqual(panels, rows.filter(row => panels.includes(row)));
+  assert.deepEqual(panels, [...new Set(rows)].filter(row => panels.includes(row)));
 
   const whole = await saveTimeline(page, `${pictures ?? dir}/${name}-timeline.png`);
   assert.ok(whole.width > whole.height, `the picture of ${name} does not fit a slide`);
@@ -306,7 +306,7 @@ const checks = {
   },
   sweep: page => checkFoldedGrid(page, json('sweep')),
   grid: page => checkGrid(page, json('grid'), browser),
-  size: async page => assert.match(await page.textContent('#section-0'), /meets the target is 9/),
+  size: async page => assert.match(await page.textContent('.opening'), /meets the target is 9/),
   proposal: async page => {
     assert.match(await page.innerText('.opening'), /is yours[^]* needs 16 GPUs/);
     assert.deepEqual((await rowsOf(page.locator('#section-1 table')))[1], ['cluster.nodes[0].gpus', '8', '16']);

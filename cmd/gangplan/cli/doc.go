@@ -31,7 +31,8 @@
 //   - Making an input: init.go writes a scenario. cluster.go imports and inspects a cluster, cluster_dump.go saves
 //     one, and cluster_answer.go describes it.
 //   - Traces: trace.go validates a scenario against a recording, and trace_out.go prints the result.
-//     trace_inspect.go, trace_convert.go and trace_fetch.go have the other subcommands, and trace_scenario.go
+//     trace_inspect.go with trace_lookback.go, trace_convert.go and trace_fetch.go have the other subcommands, and
+//     trace_scenario.go
 //     exports the jobs of a scenario.
 //   - Networks: fabric.go times a collective, fabric_calibrate.go fits measurements, and fabric_lists.go lists the
 //     profiles and models.
