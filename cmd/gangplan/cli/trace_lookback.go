@@ -1,9 +1,11 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -23,6 +25,7 @@ type lookBackFlags struct {
 	by, quotas, price string
 
 	site     lookback.Site
+	zone     *time.Location // whose months count
 	currency string
 	jobs     lookback.Collector
 }
@@ -45,6 +48,12 @@ func (f *lookBackFlags) read(cmd *cobra.Command, log *readFlags, format string) 
 	case cmd.Flags().Changed("by") && !slices.Contains(lookBackUnits, f.by):
 		return unknownValue("period", f.by, lookBackUnits)
 	}
+
+	options, err := log.options()
+	if err != nil {
+		return err
+	}
+	f.zone = cmp.Or(options.Location, time.UTC)
 
 	if f.quotas != "" {
 		quotas, err := record.QuotasIn(f.quotas, log.encoding, &log.trace)
@@ -85,7 +94,7 @@ type withLookBack struct {
 }
 
 func (f *lookBackFlags) write(cmd *cobra.Command, format string, t *traces.Trace, summary *tracetool.Summary) error {
-	f.site.Start, f.site.Origin, f.site.GPUs = t.Began(), t.Origin, float64(summary.ClusterGPUs)
+	f.site.Start, f.site.Origin, f.site.GPUs = t.Began().In(f.zone), t.Origin, float64(summary.ClusterGPUs)
 	rows, err := f.jobs.Rows(lookback.Unit(f.by), f.site)
 	if err != nil {
 		return fmt.Errorf("%s: %w", t.Source, err)

@@ -23,7 +23,7 @@ type Chart struct {
 	topic   topic
 	demands []drawnDemand // of the panels of the kind demand
 
-	besideLog *figure.Panel // the waits of the teams in the log and in today's replay; nil for any other chart
+	besideLog *Chart // the waits of the teams in the log and in today's replay; nil for any other chart
 
 	lacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
 	hasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them

@@ -78,7 +78,10 @@ func (r Result) tiles() []figure.Tile {
 	base := lists.Find(result.Rows, func(row *answer.Row) bool { return row.IsBase })
 	after := decidedRow(result)
 	if base == nil {
-		base, after = cmp.Or(after, lists.Find(result.Rows, func(*answer.Row) bool { return true })), nil
+		base, after = after, nil
+	}
+	if base == nil && len(result.Rows) == 1 { // of several, none would stand for the headline
+		base = &result.Rows[0]
 	}
 	if base == nil {
 		return nil
@@ -107,10 +110,12 @@ func (r Result) tiles() []figure.Tile {
 // AddedCostLabel is that of a tile and of a column.
 const AddedCostLabel = "added cost a month"
 
-// decidedRow returns the advised row, or that of a what-if, or nil.
+// decidedRow returns the advised row, or that of a what-if, or nil. Of several that are about as good, the headline names one.
 func decidedRow(result answer.Result) *answer.Row {
 	isOfWhatIf := func(row *answer.Row) bool { return result.Ruling.Kind == answer.Effect && !row.IsBase && !row.IsDetail }
-	return cmp.Or(lists.Find(result.Rows, func(row *answer.Row) bool { return row.Advised }), lists.Find(result.Rows, isOfWhatIf))
+	isAdvised := func(row *answer.Row) bool { return row.Advised }
+	isNamed := func(row *answer.Row) bool { return row.Advised && row.Policy == result.Ruling.Policy }
+	return cmp.Or(lists.Find(result.Rows, isNamed), lists.Find(result.Rows, isAdvised), lists.Find(result.Rows, isOfWhatIf))
 }
 
 // nameOf prefers the words of a table, unless those need the row above.

@@ -89,8 +89,12 @@ func (r Result) periodTitle(weeks history) string {
 	busy := gpuHours / hours / back.GPUs
 	scope := r.Answer.Brief.Scope
 	isOfSameJobs := scope.Period == nil && !scope.Trend.IsRising()
-	if check := r.Answer.Brief.Check; check != nil && check.BusyShare > 0 && isOfSameJobs { // the brief has this one
-		busy = check.BusyShare
+	if check := r.Answer.Brief.Check; check != nil && check.BusyShare > 0 && isOfSameJobs {
+		// The brief's share ends at the last submission. It also lacks the work that preemptions discarded, which the chart has.
+		const mostDiscarded = 0.02
+		if busy-check.BusyShare <= mostDiscarded {
+			busy = check.BusyShare
+		}
 	}
 	return fmt.Sprintf("%s, jobs used %s of %s.", when, percent(busy), tableprint.GPUs(back.GPUs))
 }
@@ -303,13 +307,15 @@ func teamsTitleOf(months history, teams []string) string {
 	if longest.ShareOfQuota != nil {
 		use = percent(*longest.ShareOfQuota) + " of its quota"
 	}
-	switch wait := file.Or(longest.WaitP95, 0); {
+	wait := file.Or(longest.WaitP95, 0)
+	waitedLonger := func(r lookback.Row) bool { return r.Period == longest.Period && file.Or(r.WaitP95, 0) > wait }
+	switch {
 	case wait == 0 && len(rows) == 1:
 		return fmt.Sprintf("%s used %s.", team, use)
 	case wait == 0:
 		return fmt.Sprintf("%s%s used the most GPU-hours: %s.", when, team, text.Number(longest.GPUHours, 0))
-	case len(rows) == 1:
-		return fmt.Sprintf("%s used %s, with a p95 wait of %s.", team, use, tableprint.Rounded(wait))
+	case len(rows) == 1, slices.ContainsFunc(slices.Concat(months...), waitedLonger): // a team that has no bar
+		return fmt.Sprintf("%s%s used %s, with a p95 wait of %s.", when, team, use, tableprint.Rounded(wait))
 	default:
 		return fmt.Sprintf("%s%s used %s, and waited longest: %s.", when, team, use, tableprint.Rounded(wait))
 	}

@@ -56,14 +56,19 @@ func (all Review) options() *Section {
 	return s
 }
 
-// optionsOfCells serves an answer whose rows are offers or mixes, which have columns of their own.
+// optionsOfCells serves an answer whose rows have columns of their own: offers, mixes, sizes, or the waits of a backtest.
 func optionsOfCells(table answer.BriefTable) *Section {
 	if len(table.Rows) < 2 {
 		return nil
 	}
 	table.Rows = fewest(table.Rows, mostOptions)
 	g := table.WithColumns(func(c answer.Column) bool { return !c.IsDetail }).Grid()
-	return &Section{Title: plainOptionsTitle, Table: &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, Bold: g.Recommended, IsAiry: true}}
+
+	t := &figure.Table{Rows: make([][]string, len(g.Rows)), Words: g.Words, Bold: g.Recommended, IsAiry: true}
+	for at, heading := range g.Header {
+		addColumn(t, heading, lists.Map(g.Rows, func(row []string) string { return row[at] }))
+	}
+	return &Section{Title: "The answer rests on these figures.", Table: t}
 }
 
 // optionRows has those of the lead, and then the advised ones of the results with the same premises.
@@ -118,9 +123,9 @@ func fewest(rows []answer.Row, most int) []answer.Row {
 	return rows[:min(len(rows), most)]
 }
 
-// addColumn skips one whose cells are all empty.
+// addColumn skips one whose cells are all empty or unknown.
 func addColumn(t *figure.Table, heading string, cells []string) {
-	if !slices.ContainsFunc(cells, func(cell string) bool { return cell != "" }) {
+	if !slices.ContainsFunc(cells, func(cell string) bool { return cell != "" && cell != tableprint.None }) {
 		return
 	}
 	t.Header = append(t.Header, heading)
@@ -148,7 +153,7 @@ const plainOptionsTitle = "These options were simulated."
 // optionsTitle says what the advised row gives, or else what the best of the others would.
 func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 	base := rows[0]
-	advised := lists.Find(rows, func(row *answer.Row) bool { return row.Advised })
+	advised := decidedRow(answer.Result{Ruling: answer.Ruling{Policy: r.Answer.Result().Ruling.Policy}, Rows: rows})
 	buying := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.PurchaseRow })
 	switch {
 	case !base.IsBase || m.of(base) == nil || advised != nil && m.of(*advised) == nil:

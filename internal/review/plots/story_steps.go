@@ -28,7 +28,10 @@ const now, afterFourWeeks = "now", "after four weeks"
 func (all Review) steps() *Section {
 	lead := all[0]
 	ruling := lead.Answer.Result().Ruling
-	s := &Section{Title: lead.stepsTitle(ruling), Words: lead.onRise()}
+	if lead.isOfNewCluster() && ruling.NodesWithHeadroom != nil { // its headline asks for the headroom at once
+		ruling.Nodes, ruling.NodesToBuy = ruling.NodesWithHeadroom, ruling.NodesWithHeadroom
+	}
+	s := &Section{Title: lead.stepsTitle(ruling), Words: sentences(lead.onWhatIf(), lead.onRise())}
 	if s.Title == "" {
 		return nil
 	}
@@ -88,6 +91,17 @@ func (r Result) changeAction() string {
 	return strings.TrimSuffix(text.Sentence(r.Plan.Action), ".")
 }
 
+func (r Result) isOfNewCluster() bool { return r.Plan != nil && r.Plan.IsWhole }
+
+// onWhatIf keeps a reader from taking steps for today's cluster that only a what-if calls for.
+func (r Result) onWhatIf() string {
+	changes := r.Answer.Brief.WhatIf.Changes
+	if len(changes) == 0 {
+		return ""
+	}
+	return "These steps hold only with " + text.Few(changes, 2) + "."
+}
+
 func (r Result) onRise() string {
 	if !r.Answer.Brief.Scope.Trend.IsRising() || r.Answer.Brief.Scope.Purchases != nil {
 		return ""
@@ -125,17 +139,21 @@ func (r Result) remedies() (steps []step) {
 func (r Result) changes(ruling answer.Ruling) (steps []step) {
 	switch p := r.Plan; {
 	case ruling.Kind == answer.Keep:
-	case p != nil && (p.MakesChanges() || p.ChangedToday() != nil):
+	case p != nil && len(p.Changes) > 0 && (p.MakesChanges() || p.ChangedToday() != nil):
 		for _, change := range p.Changes {
 			steps = append(steps, step{when: now, what: change.Text})
 		}
 		steps[len(steps)-1].losers = losersInWords(p.Losers)
-	case p == nil && len(ruling.Values) > 0 && ruling.Kind == answer.Use:
-		for _, axis := range slices.Sorted(maps.Keys(ruling.Values)) {
-			steps = append(steps, step{when: now, what: "Set " + axis + " to " + ruling.Values[axis] + "."})
+	case p == nil:
+		isChoice := ruling.Kind == answer.Use
+		if namesScheduler := len(ruling.Changes) > 0 || isChoice && len(ruling.Values) == 0; namesScheduler && ruling.Policy != "" {
+			steps = append(steps, step{when: now, what: "Run " + ranking.SchedulerOf(ruling.Policy) + withChanges(ruling.Changes) + "."})
 		}
-	case p == nil && ruling.Policy != "" && (ruling.Kind == answer.Use || len(ruling.Changes) > 0):
-		steps = append(steps, step{when: now, what: "Run " + ranking.SchedulerOf(ruling.Policy) + withChanges(ruling.Changes) + "."})
+		for _, axis := range slices.Sorted(maps.Keys(ruling.Values)) {
+			if isNamed := axis == "policy" && len(ruling.Changes) > 0; isChoice && !isNamed {
+				steps = append(steps, step{when: now, what: "Set " + axis + " to " + ruling.Values[axis] + "."})
+			}
+		}
 	}
 	return steps
 }
@@ -162,7 +180,7 @@ func (r Result) purchases(ruling answer.Ruling) []step {
 		return []step{{when: now, what: text.Sentence(p.Mix.Action(p.Mix.Cheapest))}}
 	case ruling.NodesToBuy == nil || *ruling.NodesToBuy == 0:
 		return nil
-	case p == nil || p.Choice == nil || r.schedule() != nil:
+	case p == nil || p.Choice == nil || r.schedule() != nil || r.isOfNewCluster() && ruling.NodesWithHeadroom != nil:
 		return []step{{when: now, what: "Buy " + text.Count(*ruling.NodesToBuy, "node") + "."}}
 	}
 

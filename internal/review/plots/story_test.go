@@ -9,7 +9,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
 // madeUpLookBack has teams of which the first uses most and the last waits longest, and a further month without submissions.
@@ -145,5 +147,78 @@ func TestAnAnswerThatCannotTellHasItsRemedyAndNoPurchase(t *testing.T) {
 	rows := Review{r}.steps().Table.Rows
 	if len(rows) != 2 || rows[0][1] != "Export all." {
 		t.Errorf("steps = %q, want the remedy and a new question", rows)
+	}
+}
+
+func TestANewClusterBuysItsHeadroomAtOnce(t *testing.T) {
+	for isNew, want := range map[bool][]string{true: {"Buy 24 nodes."}, false: {"Buy 20 nodes.", "Have 24 nodes in all."}} {
+		r := resultWithRows("plan", 2)
+		r.Plan = &plan.Plan{IsWhole: isNew}
+		r.Answer.Brief.Ruling = answer.Ruling{Kind: answer.Buy, Nodes: new(20), NodesToBuy: new(20), NodesWithHeadroom: new(24)}
+		if got := stepsOf(r); !slices.Equal(got, want) {
+			t.Errorf("new cluster %t: steps = %q, want %q", isNew, got, want)
+		}
+	}
+}
+
+// stepsOf leaves out the check by a new log.
+func stepsOf(r Result) []string {
+	rows := lists.Filter(Review{r}.steps().Table.Rows, func(row []string) bool { return row[0] != afterFourWeeks })
+	return lists.Map(rows, func(row []string) string { return row[1] })
+}
+
+func TestTheSlidesOfASweepFollowTheSchedulerOfItsHeadline(t *testing.T) {
+	r := resultWithRows("sweep", 2)
+	b := r.Answer.Brief
+	b.Rows[0].IsBase, b.Rows[0].Advised, b.Rows[0].Policy = false, true, "backfill"
+	b.Ruling = answer.Ruling{Kind: answer.Use, Policy: "gang", Changes: []string{"packing"}, Values: map[string]string{"policy": "kueue", "timeout": "5m"}}
+
+	if got, want := stepsOf(r), []string{"Run Kueue with packing.", "Set timeout to 5m."}; !slices.Equal(got, want) {
+		t.Errorf("steps = %q, want %q", got, want)
+	}
+	if tiles := r.tiles(); len(tiles) != 1 || tiles[0].Note != b.Rows[1].Name {
+		t.Errorf("tiles = %+v, want that of the second row", tiles)
+	}
+	b.Rows[0].Advised, b.Rows[1].Advised = false, false
+	if tiles := r.tiles(); tiles != nil {
+		t.Errorf("tiles = %+v, want none without advice or today's row", tiles)
+	}
+}
+
+func TestTheStepsOfAWhatIfNameIt(t *testing.T) {
+	r := resultWithRows("plan", 2, "borrowing")
+	if words := (Review{r}).steps().Words; words != "" {
+		t.Errorf("today's steps have the condition %q", words)
+	}
+	r.Answer.Brief.WhatIf.Changes = []string{"twice the demand"}
+	if words := (Review{r}).steps().Words; !strings.Contains(words, "twice the demand") {
+		t.Errorf("the steps have the condition %q", words)
+	}
+}
+
+func TestNoTeamWaitedLongestIfOneWithoutABarWaitedLonger(t *testing.T) {
+	for teams, want := range map[int]bool{3: true, 30: false} {
+		title := Result{Facts: Facts{LookBack: madeUpLookBack(teams, 1)}}.teams().Title
+		if strings.Contains(title, "longest") != want {
+			t.Errorf("%d teams have the title %q", teams, title)
+		}
+	}
+}
+
+func TestThePeriodCountsDiscardedWorkAsItsChartDoes(t *testing.T) {
+	for ofBrief, want := range map[float64]string{0.67: "83%", 0.84: "84%"} {
+		r := resultWithRows("plan", 2)
+		r.LookBack.GPUs = 1
+		r.Answer.Brief.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{BusyShare: ofBrief}}
+		if title := r.period().Title; !strings.Contains(title, want) {
+			t.Errorf("title = %q, want %s", title, want)
+		}
+	}
+}
+
+func TestABacktestIsNotCalledUnchecked(t *testing.T) {
+	unchecked := trustTitle(&answer.Answer{Brief: &answer.Brief{}})
+	if got := trustTitle(&answer.Answer{Brief: &answer.Brief{Check: &metrics.LogCheck{}}}); got == unchecked {
+		t.Errorf("title = %q", got)
 	}
 }

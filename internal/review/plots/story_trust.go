@@ -8,7 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -17,11 +17,10 @@ const mostDoubts = 3
 
 // trust sets the replay against the log, above the weightiest caveats. It is nil if there is neither.
 func (r Result) trust() *Section {
-	s := &Section{Title: trustTitle(r.Answer.Brief.Check), Table: doubtsTable(r.Answer.ForSlides().Doubts())}
+	s := &Section{Title: trustTitle(r.Answer), Table: doubtsTable(r.Answer.ForSlides().Doubts())}
 	for _, c := range r.charts() {
 		if c.besideLog != nil {
-			s.Chart = newChart("The waits in the log and in the replay", "", *c.besideLog)
-			s.Foot = c.basis
+			s.Chart, s.Foot = c.besideLog, cmp.Or(c.besideLog.basis, c.basis)
 		}
 	}
 	if s.Chart == nil && s.Table == nil {
@@ -35,11 +34,13 @@ func (r Result) trust() *Section {
 
 var matchVerbs = map[record.Match]string{record.Good: "matches", record.Fair: "roughly matches", record.Poor: "does not match"}
 
-// trustTitle accepts nil.
-func trustTitle(check *metrics.LogCheck) string {
-	switch {
-	case check == nil || check.Match == "":
+func trustTitle(a *answer.Answer) string {
+	check := a.Brief.Check
+	switch isGraded := check != nil && check.Match != ""; {
+	case !isGraded && uncheckedWaits(a) != nil:
 		return "No log has checked these waits."
+	case !isGraded: // a backtest has its match in the headline
+		return "These caveats weigh most."
 	case check.NeverRun != nil:
 		return "The replay does not match the log: " + text.Count(check.NeverRun.Jobs, "job") + " never run in it."
 	}

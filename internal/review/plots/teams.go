@@ -75,8 +75,8 @@ func (t *teamComparison) chart() *Chart {
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	if t.hasLog() && !t.isWhatIf {
-		c.besideLog = new(waitsPanel(names, []teamRow{t.recordedRow(), t.rows[0]}))
-		c.besideLog.Bars.Categories = names
+		c.besideLog = newChart("The waits in the log and in the replay", "", waitsPanel(names, []teamRow{t.recordedRow(), t.rows[0]}))
+		c.besideLog.Panels[0].Bars.Categories = names
 	}
 	c.showsChange = len(t.rows) > 1
 	c.remark(sourceOfWaits(waits))
@@ -222,6 +222,9 @@ func (t *teamComparison) storedChart() *Chart {
 	t.isChange = len(t.rows) == 2
 
 	c := t.chart()
+	if c.besideLog != nil { // it has simulated waits even if the chart has not
+		c.besideLog.basis = ofOneReplay
+	}
 	if t.hasLog() && len(t.waitRows()) == 1 {
 		c.setBasis("The waits are from the log, and the GPU-hours from one replay.")
 	} else {

@@ -31,12 +31,15 @@ func LookBackOf(s *scenario.Scenario) *lookback.Stored {
 		jobs.Add(new(s.Config.Job(i)), s.Recorded())
 	}
 
-	site := lookback.Site{Start: s.Start, Quotas: map[string]float64{}, GPUs: float64(s.Config.Cluster.Capacity()[topology.GPU]) / topology.Milli}
+	capacity, queues := s.Config.Cluster.Capacity()[topology.GPU], s.Config.Queues
+	site := lookback.Site{Start: s.Start, Quotas: map[string]float64{}, GPUs: float64(capacity) / topology.Milli}
 	if len(s.Parsed().Rented) > 0 { // the cluster lists each node that could be rented
 		site.GPUs = 0
 	}
-	if HasRealLimits(s) {
-		for _, q := range s.Config.Queues {
+	// Slurm's limits count as real even if all teams share one queue with the whole cluster, which would stand in for them.
+	isShared := len(queues) == 1 && quotas.GPUsOf(&queues[0]) >= capacity
+	if HasRealLimits(s) && !isShared {
+		for _, q := range queues {
 			site.Quotas[q.Name] = float64(quotas.GPUsOf(&q)) / topology.Milli
 		}
 	}
