@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -134,7 +135,7 @@ func (r Result) differenceOf(other Result) string {
 		return unlike + "only one of the two folders guesses training models."
 	case !slices.EqualFunc(other.targets(), r.targets(), isSameTarget):
 		return unlike + "it has another target."
-	case !slices.Equal(other.Answer.Brief.WhatIf.Changes, r.Answer.Brief.WhatIf.Changes):
+	case !slices.Equal(other.whatIf(), r.whatIf()):
 		return unlike + "it has another what-if."
 	case r.LookBack == nil || other.LookBack == nil:
 		return unlike + "a folder lacks the record of its site."
@@ -142,6 +143,14 @@ func (r Result) differenceOf(other Result) string {
 		return unlike + "it has other nodes or quotas."
 	}
 	return ""
+}
+
+// whatIf has in words what sets a result apart from today's cluster. A plan keeps that beside its brief.
+func (r Result) whatIf() []string {
+	if r.Plan != nil && r.Plan.WhatIf != nil {
+		return lists.Map(r.Plan.WhatIf.Changes, file.InWords)
+	}
+	return r.Answer.Brief.WhatIf.Changes
 }
 
 // alike returns the further results that have the premises of the lead.

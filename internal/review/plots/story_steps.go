@@ -95,7 +95,7 @@ func (r Result) isOfNewCluster() bool { return r.Plan != nil && r.Plan.IsWhole }
 
 // onWhatIf keeps a reader from taking steps for today's cluster that only a what-if calls for.
 func (r Result) onWhatIf() string {
-	changes := r.Answer.Brief.WhatIf.Changes
+	changes := r.whatIf()
 	if len(changes) == 0 {
 		return ""
 	}

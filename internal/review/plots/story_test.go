@@ -59,6 +59,7 @@ func TestOnlyAFolderWithTheSamePremisesAddsAnOption(t *testing.T) {
 		"training models":  {func(r *Result) { r.GuessesModels = true }, false},
 		"other quotas":     {func(r *Result) { r.LookBack.Months[0].QuotaGPUs = new(8.0) }, false},
 		"a what-if":        {func(r *Result) { r.Answer.Brief.WhatIf.Changes = []string{"twice the demand"} }, false},
+		"a plan's what-if": {func(r *Result) { r.Plan = &plan.Plan{WhatIf: &plan.WhatIf{Changes: []string{"demand=2"}}} }, false},
 		"no look back":     {func(r *Result) { r.LookBack = nil }, false},
 	} {
 		other := resultWithRows("sweep", 2, "packing", "borrowing")
