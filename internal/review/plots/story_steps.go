@@ -176,8 +176,8 @@ func losersInWords(losers []metrics.Loser) string {
 func (r Result) purchases(ruling answer.Ruling) []step {
 	p := r.Plan
 	switch {
-	case p != nil && p.Mix != nil && (ruling.Kind == answer.Own || ruling.Kind == answer.ChangeAndOwn):
-		return []step{{when: now, what: text.Sentence(p.Mix.Action(p.Mix.Cheapest))}}
+	case p != nil && p.Mix != nil && p.Mix.Cheapest.Rents && p.After != nil && p.Cost != nil:
+		return []step{{when: now, what: fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)}}
 	case ruling.NodesToBuy == nil || *ruling.NodesToBuy == 0:
 		return nil
 	case p == nil || p.Choice == nil || r.schedule() != nil || r.isOfNewCluster() && ruling.NodesWithHeadroom != nil:
