@@ -48,7 +48,7 @@ func (all Review) options() *Section {
 		s.Foot = sentences(s.Foot, ranking.DelayLegend)
 	case target != nil:
 		t.Spans.Line, t.Spans.LineName = target.Value, "target: "+plan.BoundText(target.Value)
-		s.Foot = sentences(s.Foot, "A bar is the range of the expected wait.")
+		s.Foot = sentences(s.Foot, "Each range is that of the expected wait.")
 	}
 	if lead.Answer.Brief.Schedule != nil {
 		s.Words = "These options are for today's demand, without growth."
