@@ -30,7 +30,7 @@ jobs:
     - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
     # Debian 12's Node.js is too old for Playwright.
     - uses: actions/setup-node@v4
-      with: {node-version: 22}
+      with: {node-version: 26}
     - uses: mamba-org/setup-micromamba@v2
       with: {init-shell: none}
     - run: .ci/run weekly
