@@ -104,11 +104,12 @@ func TestTheDemandOfTheRecommendedChangesStandsBesideTodays(t *testing.T) {
 	}
 	t.Chdir(scratchCheckout(t))
 
+	changed := map[string]string{"steps": "packed, borrowing", "sizes": "recommended"}
 	for folder, command := range map[string]string{"steps": "run", "sizes": "sweep --vary nodes=12,14 --target p95<=6h --plots=false"} {
 		gangplan(t, exitOK, words(command+site+folder)...)
 		_, chart, _ := strings.Cut(reportedPage(t, folder), "<title>Demand against capacity</title>")
 		chart, _, _ = strings.Cut(chart, "</svg>")
-		if !strings.Contains(chart, "today") || !strings.Contains(chart, "recommended") {
+		if !strings.Contains(chart, "today") || !strings.Contains(chart, changed[folder]) {
 			t.Errorf("%s: the page's demand lacks today's or the recommended changes", folder)
 		}
 	}
@@ -118,28 +119,28 @@ func TestTheDeckOfARunHasTheReplaysOfItsBrief(t *testing.T) {
 	const command = "run log.csv --nodes 2x8 --policy kueue --set demand=1.5 "
 	t.Chdir(t.TempDir())
 	writeBusyTeam(t)
-	table := func(folder string) *figure.Table {
+	captions := func(folder string) []string { // they count the replays
 		pages, err := pagesOf(t, plots.ReviewKind, folder)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return pages[slices.IndexFunc(pages, func(c *figure.Chart) bool { return c.Table != nil })].Table
+		return lists.Map(pages, func(page *figure.Chart) string { return page.Caption })
 	}
 
 	gangplan(t, exitOK, words(command+"-o json --replays 5 --out stated")...)
 	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
-	if got, want := table("implied"), table("stated"); !reflect.DeepEqual(got, want) {
-		t.Errorf("first page = %v, want %v", got, want)
+	if got, want := captions("implied"), captions("stated"); !reflect.DeepEqual(got, want) {
+		t.Errorf("captions = %q, want %q", got, want)
 	}
 
 	gangplan(t, exitOK, words(command+"--replays 1 --out implied")...)
-	if _, err := os.Stat("implied/gang/brief.json"); err == nil || reflect.DeepEqual(table("implied"), table("stated")) {
+	if _, err := os.Stat("implied/gang/brief.json"); err == nil || reflect.DeepEqual(captions("implied"), captions("stated")) {
 		t.Error("the replays of an earlier brief outlast their run")
 	}
 
 	write(t, "implied/gang/brief.json", "my notes")
 	gangplan(t, exitOK, words(command+"-o brief --out implied")...)
-	if textOf(t, "implied/gang/brief.json") != "my notes" || table("implied") == nil {
+	if textOf(t, "implied/gang/brief.json") != "my notes" || captions("implied") == nil {
 		t.Error("a file of the user is replaced, or keeps the deck from being drawn")
 	}
 }
