@@ -32,7 +32,7 @@ type Opening struct {
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
 	Schedule *ScheduleTable `json:"schedule,omitempty"`
-	Scope Scope `json:"scope,omitzero"`
+	Scope    Scope          `json:"scope,omitzero"`
 
 	// A stored result is only shown as a page, which needs none of these.
 	Needless []notice.Code `json:"-"`

@@ -48,7 +48,7 @@ func TestMachineTypesAreKindsOnlyWithoutAModel(t *testing.T) {
 func TestNodesWithServicesStayAtEverySize(t *testing.T) {
 	whole := file.Node{Name: "n", Count: 4, GPUs: 8, GPUModel: "h100"}
 	for name, c := range map[string]struct {
-		other       file.Node
+		other    file.Node
 		of3, of9 []int // the other kind first
 	}{
 		"filled":        {file.Node{GPUs: 0, GPUModel: "h100", HasServices: true}, []int{2, 1}, []int{2, 7}},
