@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/api/validate/content"
 	"k8s.io/apimachinery/pkg/util/validation"
 )
 
@@ -18,8 +19,8 @@ type stringFormat struct {
 var formats = map[string]*stringFormat{
 	"name":      {passes(validation.IsDNS1123Subdomain), "a name of lower-case letters, digits, - and ."},
 	"label":     {passes(validation.IsDNS1123Label), "a name of at most 63 lower-case letters, digits and -"},
-	"key":       {passes(validation.IsQualifiedName), "a name such as cpu or example.com/rack"},
-	"value":     {passes(validation.IsValidLabelValue), "a value of at most 63 letters, digits, -, _ and ."},
+	"key":       {passes(content.IsLabelKey), "a name such as cpu or example.com/rack"},
+	"value":     {passes(content.IsLabelValue), "a value of at most 63 letters, digits, -, _ and ."},
 	"quantity":  {isQuantity, "a quantity such as 8, 500m or 96Gi"},
 	"amount":    {isAmount, "a quantity of at least 0, such as 8, 500m or 96Gi"},
 	"duration":  {isDurationFrom(math.MinInt64), "a duration such as 90s or 1h30m"},

@@ -53,7 +53,7 @@ func TestASlideKeepsWhyAWaitIsALowerBound(t *testing.T) {
 		var b answer.Brief
 		NewEffect("more", &today, &whatIf).AddTo(&b)
 		if len(answer.Only(b.EffectSentences, answer.Reservation)) != want {
-			t.Errorf("with %+v: reservations = %q, want %d", growing, answer.Only(b.EffectSentences, answer.Reservation), want)
+			t.Errorf("with %+v: reservations = %v, want %d", growing, answer.Only(b.EffectSentences, answer.Reservation), want)
 		}
 	}
 }

@@ -68,7 +68,7 @@ func TestAHeadlineAdvisesOneRowAndKeepsTheLevelOnesOnItsSlide(t *testing.T) {
 	for level, want := range map[float64]int{101: 1, 200: 0} {
 		words := rankRows(replayedRow("a", 1000, 1000), replayedRow("b", 10*level, 10*level), replayedRow("c", 3000, 3000)).headline.Words("", nil)
 		if alternatives := answer.Only(words.Sentences, answer.Alternative); len(alternatives) != want {
-			t.Errorf("b has %g%% of the leader's delay: alternatives = %q, want %d", level, alternatives, want)
+			t.Errorf("b has %g%% of the leader's delay: alternatives = %v, want %d", level, alternatives, want)
 		}
 	}
 }

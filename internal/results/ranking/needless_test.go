@@ -45,7 +45,7 @@ func TestTheSizeOfAHeadlineHasARow(t *testing.T) {
 	today.Setup.Step.MoreNodes = &metrics.MoreNodes{Added: 3, WorkDelaySeconds: 300, JobDelaySeconds: 300}
 	b := Brief(besideKubernetes(today))
 	if b.Table.Grid().Rows[1][1] != tableprint.Rounded(300) {
-		t.Errorf("rows = %q, want the larger cluster under today's", b.Table.Rows)
+		t.Errorf("rows = %v, want the larger cluster under today's", b.Table.Rows)
 	}
 }
 

@@ -40,7 +40,7 @@ func TestEachGuessOfTheHardwareHasAClause(t *testing.T) {
 		"another GPU's fabric": {metrics.Guesses{ForeignFabric: &metrics.ForeignFabric{GPU: "a10", Profile: "h100-ndr", NICGBps: 50}}, 1},
 	} {
 		if got := guessedHardware(&c.guesses); len(got) != c.clauses {
-			t.Errorf("%s: clauses = %q, want %d", name, got, c.clauses)
+			t.Errorf("%s: clauses = %v, want %d", name, got, c.clauses)
 		}
 	}
 }
@@ -70,7 +70,7 @@ func TestAComparisonNamesItsGuessedJobs(t *testing.T) {
 			return &Candidate{Name: policy, Runs: []*metrics.Run{{Policy: policy, Setup: &metrics.Setup{Guesses: &guesses}}}}
 		}
 		if got := AssumedOfLog([]*Candidate{row("per-pod"), row("gang")}); len(got) != want {
-			t.Errorf("%+v: clauses = %q, want %d", guesses, got, want)
+			t.Errorf("%+v: clauses = %v, want %d", guesses, got, want)
 		}
 	}
 }
@@ -89,7 +89,7 @@ func TestFullUplinksAreAnAssumptionIfACapSlowsJobs(t *testing.T) {
 			return &row
 		}
 		if got := AssumedOfLog([]*Candidate{row("per-pod"), row("gang")}); len(got) != c.clauses {
-			t.Errorf("%v: assumed = %q, want %d clauses", c.excluded, got, c.clauses)
+			t.Errorf("%v: assumed = %v, want %d clauses", c.excluded, got, c.clauses)
 		}
 	}
 }

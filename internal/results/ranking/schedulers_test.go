@@ -26,7 +26,7 @@ func TestPoliciesNameTheUplinksThatTheyShare(t *testing.T) {
 			runs[i].Setup.Oversubscription = ratios[i]
 		}
 		if got := Brief(Rank(ByPolicy(runs))).Assumed; (len(got) > 0) != want {
-			t.Errorf("%v: assumed %q", ratios, got)
+			t.Errorf("%v: assumed %v", ratios, got)
 		}
 	}
 }

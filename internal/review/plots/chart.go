@@ -79,9 +79,6 @@ func (c *Chart) Finding() string {
 
 func (c *Chart) isOfWeeklyDemand() bool { return c.topic == onDemand && c.isOfLog }
 
-// mayBeChance reports whether the chart has one finding, and the replays leave that in doubt.
-func (c *Chart) mayBeChance() bool { return len(c.finding) == 2 && c.finding[1].Text == mayBeChance }
-
 // state adds to the finding the sentences that are not "".
 func (c *Chart) state(all ...string) {
 	for _, sentence := range all {

@@ -96,7 +96,7 @@ workload: {start: empty, jobs: [{id: j, count: 200, submitEvery: 1h, gpus: 8, du
 		}
 	}
 	if replays[0] != 2 || replays.Legend() == nil {
-		t.Errorf("the replays are %v, with the legend %q", replays, replays.Legend())
+		t.Errorf("the replays are %v, with the legend %v", replays, replays.Legend())
 	}
 
 	if p := planOf(t, site+"offers: [{name: small, gpus: 4, nodeHour: 1}]"); !p.showsSizes() {

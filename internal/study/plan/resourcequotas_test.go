@@ -7,7 +7,7 @@ func TestAPlanNamesTheOperatorOfResourceQuotas(t *testing.T) {
 	for policy, want := range map[string]int{"per-pod": 1, "gang": 0} {
 		p := planSite(t, mixedLog(t, 1, 0), site+"policies: ["+policy+"]", 0, "p95<=100h")
 		if got := p.Opening.Assumed; len(got) != want {
-			t.Errorf("%s: assumed %q, want %d clauses", policy, got, want)
+			t.Errorf("%s: assumed %v, want %d clauses", policy, got, want)
 		}
 	}
 }

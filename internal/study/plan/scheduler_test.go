@@ -44,7 +44,7 @@ func TestAPlanShowsNoSmallerClusterForAnAssumedScheduler(t *testing.T) {
 		t.Errorf("fewest nodes = %d, want 2", *p.Nodes.AsIs)
 	}
 	if rows := p.brief().Table.Rows; len(rows) != 1 {
-		t.Errorf("rows = %q, want only today's", rows)
+		t.Errorf("rows = %v, want only today's", rows)
 	}
 }
 

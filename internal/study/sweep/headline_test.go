@@ -75,7 +75,7 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 		t.Errorf("premises = %q, want only that of the changes", b.Premises)
 	}
 	if premise := b.Sentences[len(b.Sentences)-2]; premise.Role != answer.Premise || !strings.Contains(premise.Text, ranking.QuotasGrow) {
-		t.Errorf("sentences = %q, want the premise of the size before the changes", b.Sentences)
+		t.Errorf("sentences = %v, want the premise of the size before the changes", b.Sentences)
 	}
 	if changes := b.Sentences[len(b.Sentences)-1]; changes.Role != answer.Reservation {
 		t.Errorf("the changes have the role %s, want one that a slide keeps", changes.Role)

@@ -148,7 +148,7 @@ func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {
 		s.Today = &Today{Policy: "backfill", Source: scenario.Assumed, At: []int{-1, 0}, Check: &metrics.LogCheck{Match: "good", Scheduler: matched}}
 		r := reviewOf(s)
 		if hasRow, clauses := slices.ContainsFunc(r.Setups, r.isTodaysRow), r.assumedScheduler(); hasRow != isTodays || (clauses != nil) != isTodays {
-			t.Errorf("with a match under %s: a row is today's = %v, and assumed = %q", matched, hasRow, clauses)
+			t.Errorf("with a match under %s: a row is today's = %v, and assumed = %v", matched, hasRow, clauses)
 		}
 	}
 }

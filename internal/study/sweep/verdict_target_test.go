@@ -126,7 +126,7 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
 	if b := r.brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
-		t.Errorf("sentences = %q, want one reservation", b.Sentences)
+		t.Errorf("sentences = %v, want one reservation", b.Sentences)
 	}
 	if got := r.namedAsIs.cells[0].Nodes; got != 4 {
 		t.Errorf("without the changes it takes %d nodes, want 4", got)
@@ -145,7 +145,7 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 	} {
 		sentences := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m")).brief().Sentences
 		if got := len(answer.Only(sentences, answer.Reservation)); got != want {
-			t.Errorf("%s: %d reservations in %q, want %d", axes, got, sentences, want)
+			t.Errorf("%s: %d reservations in %v, want %d", axes, got, sentences, want)
 		}
 	}
 }

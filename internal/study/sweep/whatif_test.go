@@ -149,6 +149,6 @@ func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
 		t.Errorf("the waits after the effects are %v hours, want %v", hours, want)
 	}
 	if b := r.brief(); len(answer.Only(b.EffectSentences, answer.Reservation)) != 1 {
-		t.Errorf("reservations = %q, want the second effect", answer.Only(b.EffectSentences, answer.Reservation))
+		t.Errorf("reservations = %v, want the second effect", answer.Only(b.EffectSentences, answer.Reservation))
 	}
 }

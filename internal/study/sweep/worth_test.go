@@ -70,7 +70,7 @@ func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	b := reviewOf(s).brief()
 	premises := answer.Texts(answer.Only(b.Sentences, answer.Premise))
 	if len(premises) != 1 || !strings.Contains(premises[0], ranking.QuotasGrow) || len(b.Assumed) > 0 {
-		t.Errorf("premises = %q and assumed = %q, want only the premise that the quotas grow", premises, b.Assumed)
+		t.Errorf("premises = %q and assumed = %v, want only the premise that the quotas grow", premises, b.Assumed)
 	}
 }
 
