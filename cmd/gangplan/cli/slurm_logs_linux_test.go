@@ -11,6 +11,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // TestSlurmLogs runs jobs on a private cluster with accounting, and reads what Slurm's own
@@ -92,9 +94,9 @@ func checkLoggedJobs(c *slurmCluster, file string) {
 		limits[job.Limit]++
 	}
 
-	// A job without a limit gets one of a year if backfill starts it, and keeps none if the main scheduler does.
+	// A job without a limit gets one of a year if backfill starts it, and stays UNLIMITED if the main scheduler does.
 	const yearSeconds = 365 * 24 * 3600
-	want := map[int]int{93780: 1, 300: 3, 0: 1}
+	want := map[int]int{93780: 1, 300: 3, int(workloads.Unlimited / 1e9): 1}
 	wantAfterBackfill := map[int]int{93780: 1, 300: 3, yearSeconds: 1}
 	if !maps.Equal(limits, want) && !maps.Equal(limits, wantAfterBackfill) {
 		c.t.Errorf("%s: jobs by time limit %v, want %v or %v", file, limits, want, wantAfterBackfill)
