@@ -53,7 +53,7 @@ type PodSpec struct {
 	WorkloadRef workloadRef `yaml:"workloadRef"`
 
 	// Irrelevant to scheduling.
-	_ struct{} `core:"yes" quiet:"dnsPolicy evictionResponders securityContext terminationGracePeriodSeconds serviceAccountName serviceAccount volumes imagePullSecrets subdomain hostname ephemeralContainers enableServiceLinks automountServiceAccountToken hostPID hostIPC shareProcessNamespace dnsConfig hostAliases setHostnameAsFQDN os hostUsers hostnameOverride"`
+	_ struct{} `core:"yes" quiet:"dnsPolicy podNetwork evictionResponders securityContext terminationGracePeriodSeconds serviceAccountName serviceAccount volumes imagePullSecrets subdomain hostname ephemeralContainers enableServiceLinks automountServiceAccountToken hostPID hostIPC shareProcessNamespace dnsConfig hostAliases setHostnameAsFQDN os hostUsers hostnameOverride"`
 	_ struct{} `also:"activeDeadlineSeconds readinessGates schedulingGates"`
 }
 
@@ -76,7 +76,7 @@ type Container struct {
 		_ struct{} `core:"yes" quiet:"name containerPort protocol hostIP"`
 	} `yaml:"ports"`
 
-	_ struct{} `core:"yes" quiet:"image command args env envFrom volumeMounts volumeDevices imagePullPolicy workingDir securityContext terminationMessagePath terminationMessagePolicy readinessProbe livenessProbe startupProbe lifecycle stdin stdinOnce tty resizePolicy restartPolicyRules"`
+	_ struct{} `core:"yes" quiet:"image hostCgroupNamespace command args env envFrom volumeMounts volumeDevices imagePullPolicy workingDir securityContext terminationMessagePath terminationMessagePolicy readinessProbe livenessProbe startupProbe lifecycle stdin stdinOnce tty resizePolicy restartPolicyRules"`
 }
 
 // PodAffinity holds the terms of pod affinity or anti-affinity.
