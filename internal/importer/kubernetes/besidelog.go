@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -44,7 +45,7 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		}
 		changes.Set("--trace", "until", until)
 	}
-	if pods := notInLog(services.Pods, logged.Config); pods != nil {
+	if pods := withoutLater(notInLog(services.Pods, logged.Config), lastSubmission(logged)); pods != nil {
 		jobs := lists.Distinct(lists.Map(pods, func(p file.ServicePod) string { return p.Job }))
 		sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", text.Few(jobs, maxListed))
 		ofJobs := lists.Filter(pods, func(p file.ServicePod) bool { return p.Queue == "" })
@@ -86,6 +87,29 @@ func notInLog(pods []file.ServicePod, log *sim.Config) []file.ServicePod {
 		isLogged[serviceOf[plainName(j.Namespace+"/"+j.ID)]] = true
 	}
 	return lists.Filter(pods, func(p file.ServicePod) bool { return !isLogged[p.Job] })
+}
+
+// sinceLayout is that of ServicePod.Since, in UTC.
+const sinceLayout = "2006-01-02T15:04"
+
+// lastSubmission returns the zero time for a log without dates.
+func lastSubmission(log *scenario.Scenario) time.Time {
+	jobs := log.Config.NumJobs()
+	if jobs == 0 || log.Start.IsZero() {
+		return time.Time{}
+	}
+	return log.Start.Add(time.Duration(log.Config.Job(jobs - 1).Submit))
+}
+
+// withoutLater drops the services whose pods all started after the last submission of a log, such as yesterday's notebook. They
+// held no GPUs while its jobs waited. It drops none if that time is zero.
+func withoutLater(pods []file.ServicePod, last time.Time) []file.ServicePod {
+	ranInLog := map[string]bool{}
+	for _, p := range pods {
+		since, isUndated := time.Parse(sinceLayout, p.Since)
+		ranInLog[p.Job] = ranInLog[p.Job] || last.IsZero() || isUndated != nil || !since.After(last)
+	}
+	return lists.Filter(pods, func(p file.ServicePod) bool { return ranInLog[p.Job] })
 }
 
 // plainName leaves out what sources spell differently: the default namespace, and the number of a name that recurs.

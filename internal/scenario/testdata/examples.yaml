@@ -173,7 +173,16 @@ workload:
   completeFrom: 1d
   names: {lab/train: lab/job-train-4f2a1}
   inDump: {lab/notebook: It belongs to no job of the trace.}
-  services: {until: 9d, pods: [{job: lab/chat, name: lab/chat-0, node: host-0, cpu: 4, memory: 8Gi, resources: {nvidia.com/gpu: 1}}]}
+  services:
+    until: 9d
+    pods:
+    - job: lab/chat
+      name: lab/chat-0
+      node: host-0
+      since: 2026-03-01T00:00
+      cpu: 4
+      memory: 8Gi
+      resources: {nvidia.com/gpu: 1}
   holes: [{lacks: jobs, detail: the jobs of March}]
   synthetic: {mix: llm, jobs: 10, load: 0.5, submit: 2d}
   rules:
