@@ -24,6 +24,7 @@ func (c *census) podNow(o *Object, run *podRun) stuck.Pod {
 	}
 	r["pods"] = 1
 	now := stuck.Pod{Name: o.Name, Node: p.Spec.NodeName, Since: cmp.Or(run.bound, run.created, d.latest), Requests: r.amounts()}
+	now.IsReplica = isReplica(o)
 	c.setState(&now, o, run)
 	if now.Node != "" {
 		return now

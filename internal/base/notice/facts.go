@@ -67,7 +67,7 @@ const (
 	FactRulesLeftOut     FactCode = "slurm-rules-left-out"
 	FactOtherRelease     FactCode = "other-release"        // its value says as which release that of the scheduler is simulated
 	FactIdleQuotas       FactCode = "idle-resource-quotas" // the namespaces that have one, if no logged job is in any
-	FactServiceQuota     FactCode = "service-quota"        // the GPUs by which services have lowered the limits of a queue; its field is that queue
+	FactServiceQuota     FactCode = "service-quota"        // the GPUs by which services have lowered a limit; its field names that limit
 	FactNamespaceQuota   FactCode = "namespace-quota"      // a namespace whose annotation is the max of its YuniKorn queue
 	FactUnplacedQuotas   FactCode = "unplaced-quotas"      // the namespaces with such an annotation, if their queues are unknown
 	FactNotModelled      FactCode = "not-modelled"

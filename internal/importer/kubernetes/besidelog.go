@@ -106,8 +106,11 @@ func lastSubmission(log *scenario.Scenario) time.Time {
 func withoutLater(pods []file.ServicePod, last time.Time) []file.ServicePod {
 	ranInLog := map[string]bool{}
 	for _, p := range pods {
-		since, isUndated := time.Parse(sinceLayout, p.Since)
-		ranInLog[p.Job] = ranInLog[p.Job] || last.IsZero() || isUndated != nil || !since.After(last)
+		since, err := time.Parse(sinceLayout, p.Since)
+		areDated := err == nil && !last.IsZero()
+		if isLater := areDated && since.After(last); !isLater {
+			ranInLog[p.Job] = true
+		}
 	}
 	return lists.Filter(pods, func(p file.ServicePod) bool { return ranInLog[p.Job] })
 }

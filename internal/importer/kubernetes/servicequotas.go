@@ -36,11 +36,11 @@ func chargeServices(changes *quickstart.Changes, f *file.File, dir string, pods 
 		queueOf[j.ID] = j.Queue
 	}
 
-	c := charger{File: own, held: map[string]file.Milli{}}
+	c := charger{File: own, inQueue: map[string]file.Milli{}, taken: map[string]file.Milli{}}
 	for _, p := range pods {
 		c.charge(p, cmp.Or(p.Queue, queueOf[p.Job]))
 	}
-	if len(c.held) == 0 {
+	if len(c.inQueue) == 0 {
 		return
 	}
 
@@ -48,16 +48,24 @@ func chargeServices(changes *quickstart.Changes, f *file.File, dir string, pods 
 	changes.Set("--trace", "cohorts", file.BlockOrNull(c.Cohorts))
 	c.lowerPolicies(changes)
 	facts := c.Facts
-	for _, queue := range sorted(c.held) {
-		facts = facts.With(notice.Fact{Code: notice.FactServiceQuota, Field: queue, Value: text.Trimmed(float64(c.held[queue])/topology.Milli, 3)})
+	for _, limit := range sorted(c.taken) {
+		gpus := text.Trimmed(float64(c.taken[limit])/topology.Milli, 3)
+		facts = facts.With(notice.Fact{Code: notice.FactServiceQuota, Field: limit, Value: gpus})
 	}
-	changes.Set("--trace", "facts", file.Block(facts))
+	changes.Set("--trace", "facts", file.BlockOrNull(facts))
 }
 
 // A charger lowers the limits of its own copy of a scenario.
 type charger struct {
 	*file.File
-	held map[string]file.Milli // by queue, and by each parent with a limit under Volcano or YuniKorn
+	inQueue map[string]file.Milli // what the services of each queue hold
+	taken   map[string]file.Milli // from each limit, by the field of its fact
+}
+
+// An ownedQuota is the quota of a queue or a cohort in one flavor.
+type ownedQuota struct {
+	file.FlavorQuota
+	limit file.GPULimit
 }
 
 // charge takes the GPUs of a pod from a queue or LocalQueue. What exceeds its quota is borrowed from its cohort.
@@ -74,72 +82,84 @@ func (c *charger) charge(p file.ServicePod, name string) {
 	if gpus == 0 {
 		return
 	}
-	c.held[name] += gpus
+	c.inQueue[name] += gpus
 
 	borrowed := gpus
-	own := c.quotasOn(node, q.ResourceGroups, file.FlavorQuota{Quota: q.Quota, BorrowingLimit: q.BorrowingLimit, LendingLimit: q.LendingLimit})
-	for _, fq := range own {
-		borrowed = takeNominal(fq, borrowed)
+	own := c.quotasOfQueue(node, q)
+	for _, quota := range own {
+		borrowed = c.takeNominal(quota, borrowed)
 	}
 	if q.Cohort == "" || own == nil {
 		return
 	}
 
-	take(own[0].BorrowingLimit, borrowed)
-	for _, fq := range c.lendersOn(node, q.Cohort) {
-		borrowed = takeNominal(fq, borrowed)
+	borrowing := own[0].limit
+	borrowing.Borrows = true
+	c.take(own[0].BorrowingLimit, borrowing, borrowed)
+	for _, quota := range c.lendersOn(node, q.Cohort) {
+		borrowed = c.takeNominal(quota, borrowed)
 	}
 }
 
 // lendersOn returns the quotas of a cohort itself, and then those of its queues, the largest first.
-func (c *charger) lendersOn(node *file.Node, cohort string) (lenders []file.FlavorQuota) {
-	for _, q := range c.Queues {
-		if q.Cohort == cohort {
-			lenders = append(lenders, c.quotasOn(node, q.ResourceGroups, file.FlavorQuota{Quota: q.Quota, LendingLimit: q.LendingLimit})...)
+func (c *charger) lendersOn(node *file.Node, cohort string) (lenders []ownedQuota) {
+	for i := range c.Queues {
+		if q := &c.Queues[i]; q.Cohort == cohort {
+			lenders = append(lenders, c.quotasOfQueue(node, q)...)
 		}
 	}
-	slices.SortStableFunc(lenders, func(a, b file.FlavorQuota) int { return cmp.Compare(*b.Quota.GPU, *a.Quota.GPU) })
+	slices.SortStableFunc(lenders, func(a, b ownedQuota) int { return cmp.Compare(*b.Quota.GPU, *a.Quota.GPU) })
 
-	if own := lists.Find(c.Cohorts, func(o *file.Cohort) bool { return o.Name == cohort }); own != nil {
-		return append(c.quotasOn(node, own.ResourceGroups, file.FlavorQuota{Quota: own.Quota}), lenders...)
+	own := lists.Find(c.Cohorts, func(o *file.Cohort) bool { return o.Name == cohort })
+	if own == nil {
+		return lenders
 	}
-	return lenders
+	owner := file.GPULimit{Owner: cohort, IsCohort: true}
+	return append(c.quotasOn(node, owner, own.ResourceGroups, file.FlavorQuota{Quota: own.Quota}), lenders...)
+}
+
+func (c *charger) quotasOfQueue(node *file.Node, q *file.Queue) []ownedQuota {
+	plain := file.FlavorQuota{Quota: q.Quota, BorrowingLimit: q.BorrowingLimit, LendingLimit: q.LendingLimit}
+	return c.quotasOn(node, file.GPULimit{Owner: q.Name}, q.ResourceGroups, plain)
 }
 
 // quotasOn returns the quotas of GPUs whose flavors have a node. plain is that of an owner without flavors.
-func (c *charger) quotasOn(node *file.Node, groups []file.ResourceGroup, plain file.FlavorQuota) (found []file.FlavorQuota) {
+func (c *charger) quotasOn(node *file.Node, owner file.GPULimit, groups []file.ResourceGroup, plain file.FlavorQuota) (found []ownedQuota) {
 	for _, fq := range append(flavorQuotas(groups), plain) {
 		flavor := file.Or(lists.Find(c.Flavors, func(f *file.Flavor) bool { return f.Name == fq.Name }), file.Flavor{})
 		selects := maps.Equal(lists.Merged(node.Labels, flavor.NodeLabels), node.Labels)
 		if selects && fq.Quota != nil && fq.Quota.GPU != nil {
-			found = append(found, fq)
+			owner.Flavor = fq.Name
+			found = append(found, ownedQuota{fq, owner})
 		}
 	}
 	return found
 }
 
 // takeNominal is take for the quota of a flavor, which must stay as large as its lendingLimit.
-func takeNominal(fq file.FlavorQuota, gpus file.Milli) (left file.Milli) {
-	left = take(fq.Quota, gpus)
-	if lent := fq.LendingLimit; lent != nil && lent.GPU != nil {
-		*lent.GPU = min(*lent.GPU, *fq.Quota.GPU)
+func (c *charger) takeNominal(quota ownedQuota, gpus file.Milli) (left file.Milli) {
+	left = c.take(quota.Quota, quota.limit, gpus)
+	if lent := quota.LendingLimit; lent != nil && lent.GPU != nil {
+		*lent.GPU = min(*lent.GPU, *quota.Quota.GPU)
 	}
 	return left
 }
 
 // take lowers the GPUs of a quota, which may be nil, and returns those that it lacks.
-func take(q *file.Quota, gpus file.Milli) (left file.Milli) {
+func (c *charger) take(q *file.Quota, limit file.GPULimit, gpus file.Milli) (left file.Milli) {
 	if q == nil || q.GPU == nil {
 		return gpus
 	}
 	taken := min(gpus, *q.GPU)
 	*q.GPU -= taken
+	if taken > 0 {
+		c.taken[c.FieldOf(limit)] += taken
+	}
 	return gpus - taken
 }
 
 // lowerPolicies does the same in the queues of Volcano and YuniKorn, and in their parents.
 func (c *charger) lowerPolicies(changes *quickstart.Changes) {
-	leaves := maps.Clone(c.held)
 	for i, policy := range c.Policies {
 		entries, _ := clauses.Parse(policy.Params["queues"]) // the scenario has validated them
 		if len(entries) == 0 || !hasQueues(policy.Name) {
@@ -147,13 +167,13 @@ func (c *charger) lowerPolicies(changes *quickstart.Changes) {
 		}
 		for _, e := range entries {
 			var gpus file.Milli
-			for leaf, held := range leaves {
+			for leaf, held := range c.inQueue {
 				if isWithin(leaf, e.Name, entries) {
 					gpus += held
 				}
 			}
 			if lowerEntry(e, int64(gpus)) {
-				c.held[strings.TrimPrefix(e.Name, "root.")] = gpus
+				c.taken[strings.TrimPrefix(e.Name, "root.")] = gpus
 			}
 		}
 		changes.Set("--trace", "policies["+strconv.Itoa(i)+"].queues", strconv.Quote(clauses.Format(entries...)))

@@ -85,6 +85,14 @@ func TestAServiceKeepsItsGPUsAndItsQuotaBesideALog(t *testing.T) {
 		if !maps.Equal(got, c.want) {
 			t.Errorf("%s: GPUs = %v, want %v", name, got, c.want)
 		}
+
+		stated := importedText(t, c.dump).File
+		for _, q := range stated.Queues {
+			withServices := float64(got[q.Name]) + s.Parsed().ServiceQuota(q.Name)
+			if want := float64(*flavorQuotas(q.ResourceGroups)[0].Quota.GPU) / topology.Milli; withServices != want {
+				t.Errorf("%s: with its services, %s has %g GPUs, want the %g of the dump", name, q.Name, withServices, want)
+			}
+		}
 	}
 }
 
@@ -131,6 +139,22 @@ func TestADeploymentKeepsItsGPUsAndItsQuotaBesideALog(t *testing.T) {
 		held := s.Parsed().ServiceQuota("lab") + s.Parsed().ServiceQuota("train") // the namespace, or the scheduler's queue
 		if free != 16 || held != c.held {
 			t.Errorf("%s: the nodes have %d GPUs, and services hold %g of the quota; want 16 and %g", name, free, held, c.held)
+		}
+	}
+}
+
+func TestOnlyAPodThatIsNoReplicaShowsTheAgeOfItsService(t *testing.T) {
+	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
+	const queue = api + "kind: ResourceFlavor, metadata: {name: f}}\n" +
+		api + "kind: ClusterQueue, metadata: {name: serve}, spec: {namespaceSelector: {}, resourceGroups: " +
+		"[{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, nominalQuota: 8}]}]}]}}\n" +
+		api + "kind: LocalQueue, metadata: {name: serve, namespace: lab}, spec: {clusterQueue: serve}}\n"
+	const ofDeployment = ", ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: serve-1, uid: rs, controller: true}]"
+
+	for owner, want := range map[string]string{"": "2026-03-02T06:00", ofDeployment: ""} {
+		dump := racksOf(1, 4) + queue + lonePod("model", "n0", "labels: {kueue.x-k8s.io/queue-name: serve}"+owner, "")
+		if got := importedText(t, dump).File.Workload.Services.Pods[0].Since; got != want {
+			t.Errorf("with the owner %q, since = %q, want %q", owner, got, want)
 		}
 	}
 }

@@ -47,7 +47,9 @@ func (im *importer) readServices() {
 			j := &im.Jobs[i]
 			pod := servicePod(j, setOf(j, p), p.Node)
 			pod.Name = j.Namespace + "/" + p.Name
-			if isInQueue := j.Queue != "" && j.Queue != workload.OutsideKueue; isInQueue && !p.Since.IsZero() {
+			isInQueue := j.Queue != "" && j.Queue != workload.OutsideKueue
+			showsAgeOfService := !p.Since.IsZero() && !p.IsReplica // a rollout renews all replicas
+			if isInQueue && showsAgeOfService {
 				pod.Since = p.Since.UTC().Format(sinceLayout)
 			}
 			if !im.foreign[pod.Name] {

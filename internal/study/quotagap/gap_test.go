@@ -183,7 +183,42 @@ workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
 		t.Errorf("the simulated quota (-want +got):\n%s", diff)
 	}
 
-	if gap := Of(resolved(t, site+"queues: [{name: a, quota: {gpu: 16}, cohort: c}]")); gap.Stays != HaveServices {
-		t.Errorf("in a cohort, the quota stays because %q, want %q", gap.Stays, HaveServices)
+	inCohort := Of(resolved(t, site+"queues: [{name: a, quota: {gpu: 16}, cohort: c}]"))
+	if diff := cmp.Diff(gap.Pairs(), inCohort.Pairs()); diff != "" {
+		t.Errorf("the quota in a cohort (-alone +in the cohort):\n%s", diff)
+	}
+}
+
+func TestARaiseAddsTheServicesOnlyToTheirOwnFlavor(t *testing.T) {
+	gap := Of(resolved(t, `cluster:
+  nodes:
+  - {name: h0, gpus: 8, labels: {kind: h}}
+  - {name: h1, gpus: 8, labels: {kind: h}}
+  - {name: l0, gpus: 8, labels: {kind: l}}
+  - {name: l1, gpus: 8, labels: {kind: l}}
+flavors: [{name: h, nodeLabels: {kind: h}}, {name: l, nodeLabels: {kind: l}}]
+queues: [{name: a, resourceGroups: [{flavors: [{name: h, quota: {gpu: 8}}, {name: l, quota: {gpu: 8}}]}]}]
+policies: [gang]
+facts: [{code: service-quota, field: a in the flavor l, value: "8"}]
+workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
+`))
+	got := map[string][2]int64{}
+	for _, a := range gap.Amounts() {
+		got[a.Flavor] = [2]int64{a.Today, a.To}
+	}
+	if diff := cmp.Diff(map[string][2]int64{"h": {8_000, 16_000}, "l": {16_000, 24_000}}, got); diff != "" {
+		t.Errorf("the real milli-GPU before and after, by flavor (-want +got):\n%s", diff)
+	}
+}
+
+func TestAQuotaThatServicesShareStaysInVolcanosHierarchy(t *testing.T) {
+	gap := Of(resolved(t, `cluster: {synthetic: {hosts: 6, gpus: 8}}
+policies: [{name: volcano, tiers: "priority, gang; predicates, capacity(enableHierarchy=true)", queues: "a(capability.gpu=16)"}]
+queues: [{name: a, unlimited: true}]
+facts: [{code: service-quota, field: a, value: "8"}]
+workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
+`))
+	if gap.Stays != HaveServices {
+		t.Errorf("the quota stays because %q, want %q", gap.Stays, HaveServices)
 	}
 }

@@ -90,7 +90,8 @@ func (r *raiser) heldAt(p Place) int64 {
 	if p.Resource != GPU {
 		return 0
 	}
-	return int64(math.Round(r.file.ServiceQuota(strings.TrimPrefix(p.Owner, rootQueue+".")) * topology.Milli))
+	limit := file.GPULimit{Owner: strings.TrimPrefix(p.Owner, rootQueue+"."), Flavor: p.Flavor, IsCohort: p.Kind == OfCohort, Borrows: p.Borrows}
+	return int64(math.Round(r.file.HeldByServices(limit) * topology.Milli))
 }
 
 // raised returns an amount of a limit times its factor. If all rivals would then exceed the nodes, each gets the same share of its rise.
