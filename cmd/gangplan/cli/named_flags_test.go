@@ -44,13 +44,15 @@ func writeInputsOfTwoTeams(t *testing.T) {
 		"log.csv":            log,
 		"scheduler.yaml":     "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}",
 		"nodes/objects.yaml": nodes,
-		"yunikorn/all.yaml":  dump("yunikorn", "queue: root.") + fmt.Sprintf(ofYuniKorn, ""),
-		"leaves/all.yaml":    dump("yunikorn", "queue: root.") + fmt.Sprintf(ofYuniKorn, ", queues: [{name: llm}, {name: vision}]"),
-		"limited/all.yaml":   dump("yunikorn", "queue: root.") + fmt.Sprintf(ofYuniKorn, ", queues: [{name: llm, resources: {max: {nvidia.com/gpu: 16}}}, {name: vision}]"),
-		"volcano/all.yaml":   dump("volcano", "team: ") + ofVolcano,
-		"kueue/all.yaml":     dump("default-scheduler", "kueue.x-k8s.io/queue-name: "),
-		"slurm/nodes.txt":    slurmNodes,
-		"slurm/sacct.txt":    sacct,
+		"named.yaml": "{apiVersion: gangplan/v1, kind: Scenario, manifests: scheduler.yaml, " +
+			"cluster: {synthetic: {hosts: 6, gpus: 8}}, workload: {trace: {file: log.csv}}}",
+		"yunikorn/all.yaml": dump("yunikorn", "queue: root.") + fmt.Sprintf(ofYuniKorn, ""),
+		"leaves/all.yaml":   dump("yunikorn", "queue: root.") + fmt.Sprintf(ofYuniKorn, ", queues: [{name: llm}, {name: vision}]"),
+		"limited/all.yaml":  dump("yunikorn", "queue: root.") + fmt.Sprintf(ofYuniKorn, ", queues: [{name: llm, resources: {max: {nvidia.com/gpu: 16}}}, {name: vision}]"),
+		"volcano/all.yaml":  dump("volcano", "team: ") + ofVolcano,
+		"kueue/all.yaml":    dump("default-scheduler", "kueue.x-k8s.io/queue-name: "),
+		"slurm/nodes.txt":   slurmNodes,
+		"slurm/sacct.txt":   sacct,
 	} {
 		if folder, _, isInFolder := strings.Cut(name, "/"); isInFolder {
 			if err := os.MkdirAll(folder, 0o777); err != nil {
@@ -65,7 +67,7 @@ func writeInputsOfTwoTeams(t *testing.T) {
 const quotasOfTwoTeams = "llm=16,vision=8"
 
 var inputsOfTwoTeams = []string{
-	"log.csv --nodes 6x8", "log.csv --nodes 6x8 --manifests scheduler.yaml", "scenario", "nodes --trace log.csv",
+	"log.csv --nodes 6x8", "log.csv --nodes 6x8 --manifests scheduler.yaml", "scenario", "-f named.yaml", "nodes --trace log.csv",
 	"yunikorn", "leaves", "volcano", "kueue", "slurm",
 }
 
