@@ -1,0 +1,28 @@
+package ranking
+
+import (
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+func TestOnlyAFallFromAnOverstatedWaitRestsOnAnError(t *testing.T) {
+	const hour = 3600
+	for name, c := range map[string]struct {
+		match                    string
+		recorded, replay, change float64 // p95 waits in hours
+		want                     bool
+	}{
+		"a replay that waits too long":  {"poor", 6, 18, 6, true},
+		"a good match":                  {"good", 17, 18, 6, false},
+		"a replay that waits too short": {"poor", 40, 18, 6, false},
+		"a longer wait":                 {"poor", 6, 18, 30, false},
+		"about the same wait":           {"poor", 6, 18, 17.5, false},
+	} {
+		e := &Effect{Before: EffectSide{P95WaitSeconds: new(c.replay * hour)}, After: EffectSide{P95WaitSeconds: new(c.change * hour)}}
+		check := &metrics.LogCheck{Match: c.match, P95: &metrics.WaitPair{RecordedSeconds: c.recorded * hour, ReplaySeconds: c.replay * hour}}
+		if got := e.gainRestsOnError(check); got != c.want {
+			t.Errorf("%s: the gain rests on an error = %t, want %t", name, got, c.want)
+		}
+	}
+}
