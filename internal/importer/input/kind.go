@@ -73,7 +73,7 @@ func LogFiles(paths []string, others ...string) (files []string, err error) {
 	for _, path := range paths {
 		found := []string{path}
 		if IsFolder(path) && !isLogOfDumps(path) {
-			found = lists.Filter(tablesIn(path), func(table string) bool { return !IsAmong(table, others) })
+			found = lists.Filter(logsIn(path), func(table string) bool { return !IsAmong(table, others) })
 		}
 		if found == nil {
 			return nil, fmt.Errorf("%s: the folder has no job log: expected files such as jobs.csv in it", path)
@@ -82,6 +82,16 @@ func LogFiles(paths []string, others ...string) (files []string, err error) {
 	}
 	slices.Sort(files)
 	return files, nil
+}
+
+// logsIn returns the tables of a folder, without the settings that a dump of Slurm has beside its log.
+func logsIn(dir string) []string {
+	tables := tablesIn(dir)
+	dump, _ := slurm.Read(dir) // nil after an error
+	if dump == nil {
+		return tables
+	}
+	return lists.Filter(tables, func(path string) bool { return !dump.HasSettingsIn(path) })
 }
 
 // isLogOfDumps tells the folder of one or more dumps from a folder of exports, which may have a dump beside them.
