@@ -180,7 +180,9 @@ func (c *Collector) addUse(rows []Row, groups []*group, periods []period) {
 	steps := make([]demand.Step, 0, 2*count)
 	for _, g := range groups {
 		for _, s := range c.spansOf(g) {
-			steps = demand.Hold(steps, s.start, min(s.length, last-s.start), s.gpus)
+			if s.start < last {
+				steps = demand.Hold(steps, s.start, min(s.length, last-s.start), s.gpus)
+			}
 		}
 	}
 

@@ -126,3 +126,21 @@ func TestATeamStaysTextInCSV(t *testing.T) {
 		t.Errorf("wrote %q (%v)", &b, err)
 	}
 }
+
+func TestTheHeldShareEndsAtTheLastSubmission(t *testing.T) {
+	for name, c := range map[string]struct {
+		jobs []workloads.Job
+		want float64
+	}{
+		"a job outlasts the log": {[]workloads.Job{job("a", 8, 0, 0, 5), job("b", 4, 5, 0, 100), job("a", 8, 10, 1, 1)}, 0.375},
+		"all jobs come at once":  {[]workloads.Job{job("a", 8, 0, 0, 2), job("b", 8, 0, 0, 1)}, 0.75},
+	} {
+		var all Collector
+		for i := range c.jobs {
+			all.Add(&c.jobs[i], recorded.LogOf(&c.jobs[i]))
+		}
+		if got := all.Stored(Site{GPUs: 16}, "").HeldShare; got != c.want {
+			t.Errorf("%s: share = %g, want %g", name, got, c.want)
+		}
+	}
+}

@@ -16,6 +16,10 @@ type Stored struct {
 	GPUs     float64 `json:"gpus"` // of the cluster
 	Currency string  `json:"currency,omitempty"`
 
+	// MeanGPUs were held from the first submission to the last, and HeldShare is their part of GPUs. It is 0 if those are unknown.
+	MeanGPUs  float64 `json:"mean_gpus"`
+	HeldShare float64 `json:"held_share"`
+
 	// From and To are the dates of the first and the last submission, or "" if the log has none.
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
@@ -35,12 +39,28 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 
 	s := &Stored{Months: months, Weeks: weeks, GPUs: site.GPUs, Currency: currency}
 	s.WeeksOfAll, _ = c.Rows(Week, Site{Start: site.Start, Origin: site.Origin, MostTeams: 1})
+
+	first, lastEnd := c.extent()
+	last := c.lastSubmission()
 	if !site.Start.IsZero() {
-		first, _ := c.extent()
 		s.From = site.dateOf(first)
-		s.To = site.dateOf(c.lastSubmission())
+		s.To = site.dateOf(last)
+	}
+	if last <= first { // all jobs came at once
+		last = lastEnd
+	}
+	s.MeanGPUs = c.meanGPUs(first, last)
+	if s.GPUs > 0 {
+		s.HeldShare = s.MeanGPUs / s.GPUs
 	}
 	return s
+}
+
+func (c *Collector) meanGPUs(from, to int64) float64 {
+	whole := period{from: from, to: to}
+	use := make([]Row, 1)
+	c.addUse(use, c.groups, []period{whole})
+	return use[0].GPUHours / whole.hours()
 }
 
 func (s Site) dateOf(at int64) string {

@@ -26,6 +26,11 @@ type history [][]lookback.Row
 
 func historyOf(rows []lookback.Row) history {
 	teams := lists.Filter(rows, func(r lookback.Row) bool { return r.Team != lookback.Unused })
+	for i := range teams {
+		if teams[i].Team == lookback.NoTeam {
+			teams[i].Team = noTeam
+		}
+	}
 	periods := lists.GroupBy(teams, func(r lookback.Row) string { return r.Period })
 	hasJobs := func(r lookback.Row) bool { return file.Or(r.Jobs, 0) > 0 }
 	for len(periods) > 0 && !slices.ContainsFunc(periods[len(periods)-1], hasJobs) {
@@ -69,34 +74,22 @@ func (r Result) period() *Section {
 	if weeks[0][0].PeakGPUs == nil {
 		foot = "The log has no start times, so its jobs are placed at their submissions."
 	}
-	return &Section{Title: r.periodTitle(weeks), Words: r.onGrowth(), Chart: c, Foot: foot}
+	if check := r.Answer.Brief.Check; check != nil && check.Tiers != nil && check.Tiers.Preemptions > 0 {
+		foot = sentences(foot, "Unlike a busy share, the use includes work that preemptions discarded.")
+	}
+	return &Section{Title: r.periodTitle(), Words: r.onGrowth(), Chart: c, Foot: foot}
 }
 
-func (r Result) periodTitle(weeks history) string {
+func (r Result) periodTitle() string {
 	back, when := r.LookBack, "Over the log"
 	if back.From != "" {
 		when = "From " + back.From + " to " + back.To
 	}
 
-	var gpuHours, hours float64
-	for _, week := range weeks {
-		hours += week[0].Hours
-		gpuHours += lists.Sum(lists.Map(week, func(team lookback.Row) float64 { return team.GPUHours }))
-	}
 	if back.GPUs == 0 {
-		return fmt.Sprintf("%s, jobs used %s GPUs on average.", when, number(gpuHours/hours))
+		return fmt.Sprintf("%s, jobs used %s GPUs on average.", when, number(back.MeanGPUs))
 	}
-	busy := gpuHours / hours / back.GPUs
-	scope := r.Answer.Brief.Scope
-	isOfSameJobs := scope.Period == nil && !scope.Trend.IsRising()
-	if check := r.Answer.Brief.Check; check != nil && check.BusyShare > 0 && isOfSameJobs {
-		// The brief's share ends at the last submission. It also lacks the work that preemptions discarded, which the chart has.
-		const mostDiscarded = 0.02
-		if busy-check.BusyShare <= mostDiscarded {
-			busy = check.BusyShare
-		}
-	}
-	return fmt.Sprintf("%s, jobs used %s of %s.", when, percent(busy), tableprint.GPUs(back.GPUs))
+	return fmt.Sprintf("%s, jobs used %s of %s.", when, percent(back.HeldShare), tableprint.GPUs(back.GPUs))
 }
 
 // onGrowth tells of a rise in the log, and of the growth that the user has stated.

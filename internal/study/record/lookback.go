@@ -1,11 +1,16 @@
 package record
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -26,22 +31,28 @@ func LookBackOf(s *scenario.Scenario) *lookback.Stored {
 	if s.Parsed().Workload.Trace == nil {
 		return nil
 	}
-	var jobs lookback.Collector
-	for i := range s.Config.NumJobs() {
-		jobs.Add(new(s.Config.Job(i)), s.Recorded())
+	capacity, queues := s.Config.Cluster.Capacity()[topology.GPU], s.Config.Queues
+	spec := hardware.Of(s.Config)
+	teamOf := map[string]string{} // a queue for one GPU model counts for its team
+	for _, part := range spec.ModelQueues {
+		teamOf[queues[part.Queue].Name] = queues[part.Team].Name
 	}
 
-	capacity, queues := s.Config.Cluster.Capacity()[topology.GPU], s.Config.Queues
-	site := lookback.Site{Start: s.Start, Quotas: map[string]float64{}, GPUs: float64(capacity) / topology.Milli}
+	var jobs lookback.Collector
+	for i := range s.Config.NumJobs() {
+		j := s.Config.Job(i)
+		j.Queue = cmp.Or(teamOf[j.Queue], j.Queue)
+		jobs.Add(&j, s.Recorded())
+	}
+
+	site := lookback.Site{Start: s.Start, GPUs: float64(capacity) / topology.Milli}
 	if len(s.Parsed().Rented) > 0 { // the cluster lists each node that could be rented
 		site.GPUs = 0
 	}
 	// Slurm's limits count as real even if all teams share one queue with the whole cluster, which would stand in for them.
 	isShared := len(queues) == 1 && quotas.GPUsOf(&queues[0]) >= capacity
 	if HasRealLimits(s) && !isShared {
-		for _, q := range queues {
-			site.Quotas[q.Name] = float64(quotas.GPUsOf(&q)) / topology.Milli
-		}
+		site.Quotas = quotasByTeam(queues, spec)
 	}
 
 	// The sums do not say on which model a job ran, so models at several prices give no cost.
@@ -51,4 +62,16 @@ func LookBackOf(s *scenario.Scenario) *lookback.Stored {
 	}
 	site.GPUHour = &prices.GPUHour[0]
 	return jobs.Stored(site, prices.Currency)
+}
+
+// quotasByTeam sums the quotas that each team has for single GPU models, as a ClusterQueue does those of its flavors.
+func quotasByTeam(queues []quota.Queue, spec *hardware.Spec) map[string]float64 {
+	gpus := map[string]float64{}
+	for i := range queues {
+		if at := int32(i); !slices.Contains(spec.UnlimitedParts, at) {
+			team := queues[spec.TeamQueue(at)].Name
+			gpus[team] += float64(quotas.GPUsOf(&queues[i])) / topology.Milli
+		}
+	}
+	return gpus
 }
