@@ -46,7 +46,7 @@ func (c *Chart) draw(canvas draw.Canvas) {
 		under := body
 		if c.Panels != nil {
 			under.Max.Y = body.Min.Y + c.Table.height(body.Size().X, c.prose(smallStyle))
-			body.Min.Y = under.Max.Y + gutter/2
+			body.Min.Y = under.Max.Y + gutter
 		}
 		c.Table.draw(under, c.prose(smallStyle))
 	}

@@ -196,7 +196,7 @@ func TestAHeadingTakesAThirdLineOnlyIfTwoDoNotFit(t *testing.T) {
 	table := &Table{Header: []string{"", heading, heading}, Words: 1, Rows: [][]string{{strings.Repeat("long name ", 9), "1h", "2h"}}}
 
 	for area, want := range map[vg.Length]int{900: 1, 300: 2, 200: 4} {
-		lines, _ := cellLines(table.Header, table.columnWidths(area))
+		lines, _ := table.cellLines(table.Header, table.columnWidths(area))
 		if len(lines[1]) != want {
 			t.Errorf("in %g points, the heading has the lines %q, want %d", area, lines[1], want)
 		}

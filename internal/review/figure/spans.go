@@ -54,6 +54,9 @@ func (s *Spans) draw(c draw.Canvas, middles []vg.Length, bold []int) {
 		}
 		low := vg.Point{X: x(r.Low) - halfThickness/2, Y: middles[i] - halfThickness}
 		high := vg.Point{X: x(r.High) + halfThickness/2, Y: middles[i] + halfThickness}
+
+		// A pale bar leads up to the range, which may be too thin to catch the eye.
+		fill(c, vg.Rectangle{Min: vg.Point{X: c.Min.X, Y: low.Y}, Max: high}, rgb(226, 229, 232))
 		fill(c, vg.Rectangle{Min: low, Max: high}, shade)
 	}
 

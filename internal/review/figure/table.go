@@ -39,7 +39,15 @@ var boldStyle = textStyle(smallSize, true, ink)
 // leastWords is the width down to which a column of words wraps.
 const leastWords = vg.Length(110)
 
-// columnWidths have room for bold text in every row. In a narrow area the headings take two lines, and the columns of words
+// widestStyle is that for which every row has room.
+func (t *Table) widestStyle() text.Style {
+	if t.Bold != nil {
+		return boldStyle
+	}
+	return smallStyle
+}
+
+// columnWidths returns the widths of the columns. In a narrow area the headings take two lines, and the columns of words
 // wrap. If that does not suffice, the headings wrap at every word.
 func (t *Table) columnWidths(area vg.Length) []vg.Length {
 	area -= t.Spans.width()
@@ -56,7 +64,7 @@ func (t *Table) columnWidths(area vg.Length) []vg.Length {
 func (t *Table) widthsFor(widthOfHeading func(string) vg.Length) []vg.Length {
 	widths := make([]vg.Length, len(t.Header))
 	for i, heading := range t.Header {
-		widths[i] = max(widestIn(boldStyle, t.column(i)), widthOfHeading(heading))
+		widths[i] = max(widestIn(t.widestStyle(), t.column(i)), widthOfHeading(heading))
 	}
 	return widths
 }
@@ -95,8 +103,8 @@ func widthInTwoLines(heading string) vg.Length {
 
 func (t *Table) padding() vg.Length {
 	if t.IsAiry {
-		const roomOfSlide = 150
-		return min(1.2*tableRowStep, max(0, roomOfSlide/vg.Length(len(t.Rows)+1)-tableRowStep))
+		const roomOfSlide = 190
+		return min(1.8*tableRowStep, max(0, roomOfSlide/vg.Length(len(t.Rows)+1)-tableRowStep))
 	}
 	return 0
 }
@@ -115,12 +123,12 @@ func widthOfColumns(widths []vg.Length) vg.Length {
 }
 
 // cellLines wraps each cell of a row, and returns the height of the tallest.
-func cellLines(cells []string, widths []vg.Length) (lines [][]string, height vg.Length) {
+func (t *Table) cellLines(cells []string, widths []vg.Length) (lines [][]string, height vg.Length) {
 	most := 1
 	for i, cell := range cells {
 		own := []string{cell} // which keeps an indentation
-		if boldStyle.Width(cell) > widths[i] {
-			own = wrapped(cell, boldStyle, widths[i])
+		if style := t.widestStyle(); style.Width(cell) > widths[i] {
+			own = wrapped(cell, style, widths[i])
 		}
 		lines, most = append(lines, own), max(most, len(own))
 	}
@@ -142,7 +150,7 @@ func (t *Table) rowsHeight(width vg.Length) vg.Length {
 	}
 	widths, height := t.columnWidths(width), gutter/2+t.padding()/2
 	for _, cells := range append([][]string{t.Header}, t.Rows...) {
-		_, own := cellLines(cells, widths)
+		_, own := t.cellLines(cells, widths)
 		height += own + t.padding()
 	}
 	return height
@@ -191,7 +199,7 @@ func (t *Table) drawRows(c draw.Canvas) {
 	widths, top := t.columnWidths(c.Size().X), c.Max.Y-t.padding()
 	drawRow := func(cells []string, style text.Style) {
 		style.YAlign = draw.YCenter
-		lines, height := cellLines(cells, widths)
+		lines, height := t.cellLines(cells, widths)
 		left := c.Min.X
 		for i := range cells {
 			at := vg.Point{X: left, Y: top - tableRowStep/2}
