@@ -1,6 +1,19 @@
 package metrics
 
-// An IdleCause has a share of the GPU-hours that are idle while jobs wait.
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+)
+
+// Idle says why GPUs are idle while jobs wait.
+type Idle struct {
+	Replays int         `json:"replays"` // whose hours are divided
+	Causes  []IdleCause `json:"causes"`  // the largest first
+}
+
+// An IdleCause has a share of those GPU-hours.
 type IdleCause struct {
 	Cause string  `json:"cause"` // words that follow "due to"
 	Share float64 `json:"share"`
@@ -19,23 +32,40 @@ var idleCauses = []struct {
 	{"other causes", []string{"blocked_backoff", "blocked_gate", "blocked_order", "blocked_latency", "blocked_preemption"}},
 }
 
-// IdleCausesOf divides those of one run's window. It is nil if there are none.
-func IdleCausesOf(values Values) (causes []IdleCause) {
-	var all float64
-	for _, c := range idleCauses {
-		cause := IdleCause{Cause: c.words}
+// idleHoursByCause returns those of one replay's window, in the order of idleCauses.
+func idleHoursByCause(values Values) []float64 {
+	hours := make([]float64, len(idleCauses))
+	for i, c := range idleCauses {
 		for _, account := range c.accounts {
-			hours, _ := values.Get("window.gpu_hours." + account)
-			cause.Share += hours
+			own, _ := values.Get("window.gpu_hours." + account)
+			hours[i] += own
 		}
-		all += cause.Share
-		if cause.Share > 0 {
-			causes = append(causes, cause)
+	}
+	return hours
+}
+
+// idleOver divides the idle GPU-hours of all of some replays. It is nil if there are none.
+func idleOver(hoursByReplay ...[]float64) *Idle {
+	sums := make([]float64, len(idleCauses))
+	for _, hours := range hoursByReplay {
+		for i, own := range hours {
+			sums[i] += own
 		}
+	}
+	all := lists.Sum(sums)
+	if all == 0 {
+		return nil
 	}
 
-	for i := range causes {
-		causes[i].Share /= all
+	idle := &Idle{Replays: len(hoursByReplay)}
+	for i, c := range idleCauses {
+		if sums[i] > 0 {
+			idle.Causes = append(idle.Causes, IdleCause{Cause: c.words, Share: sums[i] / all})
+		}
 	}
-	return causes
+	slices.SortStableFunc(idle.Causes, func(a, b IdleCause) int { return cmp.Compare(b.Share, a.Share) })
+	return idle
 }
+
+// IdleOf returns that of all replays of a run, or of the first if it has no others or was stored without theirs. It may be nil.
+func IdleOf(r *Run) *Idle { return cmp.Or(r.Idle, idleOver(idleHoursByCause(r.Metrics))) }

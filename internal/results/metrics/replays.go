@@ -24,6 +24,7 @@ type Replay struct {
 	groups []Group
 	users  []Group
 	teams  []Team
+	idle   []float64 // see idleHoursByCause
 	models ModelLoads
 	tiers  *TierFigures
 	hold   *Hold
@@ -147,6 +148,7 @@ func NewReplay(r *sim.Result) Replay {
 
 func replayOf(r *Run) Replay {
 	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold}
+	replay.idle = idleHoursByCause(r.Metrics)
 	preemptions, _ := r.Metrics.Get(Preemptions)
 	replay.Preemptions = int(preemptions)
 	for _, name := range ofReplay {
@@ -193,7 +195,7 @@ func AddReplays(r *Run, later []Replay) {
 		return
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
-	r.Teams = withMeans(r.Replays)
+	r.Teams, r.Idle = TeamsAndIdle(r.Replays)
 	r.ModelLoads = MeanLoads(lists.Map(r.Replays, func(replay Replay) ModelLoads { return replay.models }))
 	r.TierFigures = MeanTierFigures(lists.Map(r.Replays, func(replay Replay) *TierFigures { return replay.tiers }))
 	var ofRun []Values
@@ -209,6 +211,7 @@ func AddReplays(r *Run, later []Replay) {
 			r.Hold = replay.hold
 		}
 		replay.groups, replay.users, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil, nil
+		replay.idle = nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })
@@ -222,6 +225,15 @@ func AddReplays(r *Run, later []Replay) {
 		setMeans(g.Metrics, ofGroup[GroupKey{g.Kind, g.Name}])
 	}
 }
+
+// TeamsAndIdle returns the fields Teams and Idle of a run that has some replays, of which it is the first.
+func TeamsAndIdle(replays []Replay) ([]Team, *Idle) {
+	hours := lists.Map(replays, func(replay Replay) []float64 { return replay.idle })
+	return withMeans(replays), idleOver(hours...)
+}
+
+// AsReplay returns what TeamsAndIdle needs of a run that has no later replays yet.
+func AsReplay(r *Run) Replay { return Replay{teams: r.Teams, idle: idleHoursByCause(r.Metrics)} }
 
 func hasUnknownJobs(vs Values) bool {
 	n, _ := vs.Get("work.unknown_jobs")

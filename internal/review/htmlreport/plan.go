@@ -101,6 +101,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	case rentsAll && p.AsIs != nil: // the curve begins at one node
 		today.Value, today.Note = tableprint.RoundedWait(p.Today.Simulated), "as simulated on "+nodes
 	}
+	withoutTarget := today.Note
 	today.Note += "; the target is " + plan.BoundText(p.Bound)
 	showsOptions := p.Kind == answer.Options || p.Kind == answer.OutOfReach
 	if ruling.NodesToBuy == nil && !showsOptions {
@@ -148,15 +149,12 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	case p.Kind == answer.Keep && p.WhatIf != nil: // today's wait may miss the target that the what-if meets
 		after.Label, after.Note = wait+" with the what-if", "nothing else has to change"
 	case p.Kind == answer.Keep:
-		after.Value, after.Note = today.Value, "nothing has to change"
+		after = tile("target", plan.BoundText(p.Bound), "nothing has to change")
+		today.Note = withoutTarget
 	}
 	buy.Value = strconv.Itoa(toBuy)
 	if p.Offer != "" {
 		buy.Label += " of " + p.Offer
-	}
-	if hasSchedule := p.Opening != nil && p.Opening.Schedule.IsDecision(); hasSchedule && p.Nodes.ToBuy != nil { // like the other figures
-		toBuy = *p.Nodes.ToBuy
-		buy.Label, buy.Value = buy.Label+" without growth", strconv.Itoa(toBuy)
 	}
 	switch {
 	case p.Mix != nil:
@@ -188,6 +186,16 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	if isPlainPurchase := p.Mix == nil && p.Burst == nil && p.SlowClass == nil && !p.DefaultTarget; isPlainPurchase && p.Cost != nil {
 		buy = costFigure(p, toBuy)
 	}
+
+	if changed := p.WithChanges.At(p.Nodes.Today); p.TriesChangesFirst() && changed != nil && changed.Range != nil {
+		after.Value, after.Note = changed.Range.String(), "expected on today's "+nodes
+	}
+	if p.HasEarlierStep() {
+		after.Label = wait + " after a purchase"
+	}
+	if isPutOff := p.TriesChangesFirst() || p.HasEarlierStep(); isPutOff && toBuy > 0 {
+		buy.Note = "only if the target is still missed: " + buy.Note
+	}
 	return []figure.Tile{today, after, buy}
 }
 
@@ -199,13 +207,18 @@ func costFigure(p *plan.Plan, toBuy int) figure.Tile {
 	return tile(plots.AddedCostLabel, p.Cost.String(), fmt.Sprintf("%s to buy; %d in all", text.Count(toBuy, "node"), p.After.Nodes))
 }
 
-// scheduleFigures have the first purchase of a schedule, and the size in its last month that has one.
+// scheduleFigures have the first purchase of a schedule, and the size after its last.
 func scheduleFigures(months []answer.DatedPurchase, currency string) []figure.Tile {
 	sized := lists.Filter(months, func(month answer.DatedPurchase) bool { return month.Nodes != nil })
 	if len(sized) == 0 || sized[0].NodesToBuy == nil { // a stored plan may have been edited
 		return nil
 	}
-	first, last := sized[0], sized[len(sized)-1]
+	first, last := sized[0], sized[0]
+	for _, month := range sized {
+		if *month.Nodes > *last.Nodes {
+			last = month
+		}
+	}
 	now := tile("nodes to buy now", strconv.Itoa(*first.NodesToBuy), text.Count(*first.Nodes, "node")+" in all")
 	if last.AddedCost == nil {
 		return []figure.Tile{now, tile("nodes in all by "+last.By, strconv.Itoa(*last.Nodes), "no price was given")}

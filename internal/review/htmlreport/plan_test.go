@@ -4,7 +4,11 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -48,5 +52,31 @@ func TestNoTileBuysNodesUnderAHeadlineThatCannotTell(t *testing.T) {
 	p := &plan.Plan{Kind: answer.Buy, Nodes: plan.Nodes{Today: 6, ToBuy: new(4)}, After: &plan.Point{Nodes: 10}}
 	if got := keyFigures(p, answer.Ruling{Kind: answer.CannotTell})[2]; got.Value != "unknown" {
 		t.Errorf("tile = %v, want no number of nodes", got)
+	}
+}
+
+func TestTheSecondFigureOfChangesThatMayDoIsOnTodaysNodes(t *testing.T) {
+	changed, bought := &audit.Range{Low: 3600, High: 4 * 3600}, &audit.Range{Low: 60, High: 600}
+	p := &plan.Plan{Kind: answer.ChangeAndBuy, Nodes: plan.Nodes{Today: 18, ToBuy: new(1)}, After: &plan.Point{Nodes: 19, Range: bought}}
+	p.WithChanges = &plan.Sizing{Curve: []plan.Point{{Nodes: 18, Range: changed}}}
+	ruling := answer.Ruling{NodesToBuy: p.Nodes.ToBuy}
+	if got := keyFigures(p, ruling)[1].Value; got != bought.String() {
+		t.Errorf("after a plain purchase, the wait is %s, want %s", got, bought)
+	}
+
+	p.Findings = notice.Findings{{Code: "rests-on-correction"}}
+	if got := keyFigures(p, ruling)[1].Value; got != changed.String() {
+		t.Errorf("before a purchase that waits, the wait is %s, want %s", got, changed)
+	}
+}
+
+func TestTheFiguresOfAScheduleEndWithItsLastPurchase(t *testing.T) {
+	months := []answer.DatedPurchase{
+		{By: "October", Nodes: new(33), NodesToBuy: new(8)},
+		{By: "November", Nodes: new(37), NodesToBuy: new(4)},
+		{By: "December", Nodes: new(37), NodesToBuy: new(0)},
+	}
+	if diff := cmp.Diff(scheduleFigures(months[:2], ""), scheduleFigures(months, "")); diff != "" {
+		t.Errorf("a month that buys nothing changes the figures (-without +with):\n%s", diff)
 	}
 }

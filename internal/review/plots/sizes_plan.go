@@ -117,7 +117,7 @@ func waitOf(p *plan.Point) sizePoint {
 func (s *sizePanel) chooseDecided(p *plan.Plan, decided *sizeCurve) {
 	today := p.Nodes.Today
 	switch {
-	case p.BeforeBuying != "": // the headline has another step, and no size
+	case p.HasEarlierStep(): // the headline has another step, and no size
 	case p.AfterRemedy != nil:
 		s.chooseNodes(sizePoint{size: float64(p.AfterRemedy.Nodes), value: exactly(p.AfterRemedy.Wait)}, today, " without the cause")
 	case p.ChangedToday() != nil:

@@ -3,9 +3,9 @@ package plots
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
@@ -15,26 +15,39 @@ import (
 func (r Result) causes() *Section {
 	s := &Section{Chart: newChart("Why jobs waited, and why GPUs were idle", "")}
 	if parts := answer.WaitingParts(r.Answer.Brief.Check); parts != nil {
-		s.Title = fmt.Sprintf("%s of the waiting was %s.", percent(parts[0].Share), parts[0].Label)
+		s.Title = fmt.Sprintf("%s of the waiting was %s.", wholePercent(parts[0].Share), parts[0].Label)
 		s.Chart.Panels = append(s.Chart.Panels, r.waitingPanel(parts))
 		s.Foot = "The waiting is that of the log."
 	}
 
 	base := lists.Find(r.Answer.Result().Rows, func(row *answer.Row) bool { return row.IsBase })
 	if base != nil && base.Idle != nil {
-		largest := slices.MaxFunc(base.Idle, func(a, b metrics.IdleCause) int { return cmp.Compare(a.Share, b.Share) })
-		s.Title = cmp.Or(s.Title, fmt.Sprintf("In the replay, %s of the idle GPU-hours are due to %s.", percent(largest.Share), largest.Cause))
-
-		names := lists.Map(base.Idle, func(c metrics.IdleCause) string { return c.Cause })
-		shares := lists.Map(base.Idle, func(c metrics.IdleCause) float64 { return c.Share })
-		s.Chart.Panels = append(s.Chart.Panels, sharesPanel("GPU-hours idle while jobs wait, simulated", names, shares))
-		s.Foot = sentences(s.Foot, "The idle GPU-hours are those of one replay"+ofRow(*base)+".")
+		largest := base.Idle.Causes[0]
+		s.Title = cmp.Or(s.Title, fmt.Sprintf("In the replay, %s of the idle GPU-hours are due to %s.", wholePercent(largest.Share), largest.Cause))
+		s.Chart.Panels = append(s.Chart.Panels, idlePanel(base.Idle))
+		s.Foot = sentences(s.Foot, "The idle GPU-hours are those of "+text.Count(base.Idle.Replays, "replay")+ofRow(*base)+".")
 	}
 	if s.Title == "" {
 		return nil
 	}
 	s.Chart.Columns = len(s.Chart.Panels)
 	return s
+}
+
+// wholePercent rounds as the line Waiting does, which the appendix has.
+func wholePercent(share float64) string { return text.Number(100*share, 0) + "%" }
+
+func idlePanel(idle *metrics.Idle) figure.Panel {
+	const roundsToZero = 0.005
+	var names []string
+	var shares []float64
+	for _, c := range idle.Causes {
+		if c.Share > roundsToZero {
+			names = append(names, c.Cause)
+			shares = append(shares, c.Share)
+		}
+	}
+	return sharesPanel("GPU-hours idle while jobs wait, simulated", names, shares)
 }
 
 // ofRow is "" for a row whose name says that it has the log's waits.
@@ -60,7 +73,7 @@ func (r Result) waitingPanel(parts []answer.WaitingPart) figure.Panel {
 }
 
 func sharesPanel(title string, names []string, shares []float64) figure.Panel {
-	layer := figure.Layer{Color: dark, Values: shares, Texts: lists.Map(shares, percent)}
+	layer := figure.Layer{Color: dark, Values: shares, Texts: lists.Map(shares, wholePercent)}
 	bars := &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
 	return figure.Panel{Title: title, Bars: bars, X: figure.Axis{Max: 1, Format: percent}}
 }

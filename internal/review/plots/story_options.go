@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -11,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
@@ -50,8 +52,11 @@ func (all Review) options() *Section {
 		t.Spans.Line, t.Spans.LineName = target.Value, "target: "+plan.BoundText(target.Value)
 		s.Foot = sentences(s.Foot, "Each range is that of the expected wait.")
 	}
+	if advised := decidedRow(lead.Answer.Result()); advised != nil && advised.Advised && len(advised.Changes) > 0 {
+		s.Words = "The advised option has " + text.List(advise.InWords(advised.Changes)) + "."
+	}
 	if lead.Answer.Brief.Schedule != nil {
-		s.Words = "These options are for today's demand, without growth."
+		s.Words = sentences(s.Words, "These options are for today's demand, without growth.")
 	}
 	return s
 }
@@ -155,17 +160,36 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 	base := rows[0]
 	advised := decidedRow(answer.Result{Ruling: answer.Ruling{Policy: r.Answer.Result().Ruling.Policy}, Rows: rows})
 	buying := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.PurchaseRow })
+	changed := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.RecommendedRow })
+	sparesPurchase := buying != nil && !buying.Advised && advised != nil && advised.Nodes == base.Nodes
 	switch {
 	case !base.IsBase || m.of(base) == nil || advised != nil && m.of(*advised) == nil:
 		return plainOptionsTitle
+	case r.schedule() != nil && r.Plan != nil && r.Plan.After != nil:
+		return fmt.Sprintf("Without growth, the target takes %s.", text.Count(r.Plan.After.Nodes, "node"))
+	case r.triesChangesFirst() && changed != nil && advised != nil:
+		return fmt.Sprintf("Other settings alone give %s; with them, %s meet the target.", m.text(*changed), text.Count(advised.Nodes, "node"))
+	case r.lacksTarget() && advised != nil:
+		return fmt.Sprintf("The default target takes %s; a looser one may take fewer.", text.Count(advised.Nodes, "node"))
 	case advised == nil:
-		return fmt.Sprintf("These options are set against a %s of %s.", m.title, m.text(base))
+		return fmt.Sprintf("These options compare with a %s of %s.", m.title, m.text(base))
 	case advised.IsBase:
 		return fmt.Sprintf("No change is advised, at a %s of %s.", m.title, m.text(base))
-	case buying != nil && !buying.Advised && advised.Nodes == base.Nodes && buying.AddedCost != nil:
-		return fmt.Sprintf("Other settings meet the target at no cost; buying takes %s a month.", r.costOf(*buying))
-	case buying != nil && !buying.Advised && advised.Nodes == base.Nodes:
-		return fmt.Sprintf("Other settings meet the target on today's nodes; buying takes %s.", text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes"))
+	case sparesPurchase && buying.AddedCost != nil:
+		return fmt.Sprintf("%s the target at no cost; buying takes %s a month.", changesMeet(*advised), r.costOf(*buying))
+	case sparesPurchase:
+		return fmt.Sprintf("%s the target on today's nodes; buying takes %s.", changesMeet(*advised), text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes"))
 	}
 	return fmt.Sprintf("The advised option has a %s of %s, against %s.", m.title, m.text(*advised), m.text(base))
+}
+
+// changesMeet begins a title. Only a single change with a plain name has room in it.
+func changesMeet(row answer.Row) string {
+	switch strings.Join(row.Changes, ",") {
+	case "borrowing":
+		return "Borrowing meets"
+	case "packing":
+		return "Packing meets"
+	}
+	return "Other settings meet"
 }

@@ -22,7 +22,14 @@ import (
 type step struct{ when, what, losers string }
 
 // The times of steps. A review invents no dates.
-const now, afterFourWeeks = "now", "after four weeks"
+const (
+	now              = "now"
+	afterFourWeeks   = "after four weeks"
+	ifStillMissed    = "if the target is still missed"
+	forDefaultTarget = "for the default target"
+)
+
+var newLog = step{when: afterFourWeeks, what: "Check the waits by a new log."}
 
 // steps says what to do when. It is nil for an answer that decides nothing.
 func (all Review) steps() *Section {
@@ -36,24 +43,57 @@ func (all Review) steps() *Section {
 		return nil
 	}
 
-	var steps []step
-	if ruling.Kind == answer.CannotTell {
-		steps = append(lead.remedies(), step{when: "then", what: "Ask again, with that settled."})
-	} else {
-		steps = slices.Concat(lead.changes(ruling), lead.purchases(ruling), []step{{when: afterFourWeeks, what: "Check the waits by a new log."}})
-		steps = append(steps, lead.laterPurchases(ruling)...)
-		for _, r := range append([]Result{lead}, all.alike()...) {
-			steps = append(steps, r.needs()...)
-		}
-	}
-
+	steps := all.stepsFor(ruling)
 	s.Table = &figure.Table{Header: []string{"when", "what"}, Words: 3, IsAiry: true}
-	steps = lists.Distinct(steps)
 	for _, own := range steps {
 		s.Table.Rows = append(s.Table.Rows, []string{own.when, own.what})
 	}
 	addColumn(s.Table, "who loses", lists.Map(steps, func(own step) string { return own.losers }))
 	return s
+}
+
+// stepsFor lists the steps in their order. None is due earlier than the headline says.
+func (all Review) stepsFor(ruling answer.Ruling) []step {
+	lead := all[0]
+	switch {
+	case ruling.Kind == answer.CannotTell:
+		return append(lead.remedies(), step{when: "then", what: "Ask again, with that settled."})
+	case lead.hasEarlierStep():
+		first := lead.Answer.Screen(answer.Page).Headline[0]
+		return []step{{when: now, what: first}, newLog, {when: ifStillMissed, what: "Plan the purchase on that log."}}
+	}
+
+	steps := lead.changes(ruling)
+	switch {
+	case lead.lacksTarget():
+		choice := step{when: now, what: "Choose the wait that the teams should be able to count on."}
+		return slices.Concat(steps, []step{choice}, lead.purchases(ruling, forDefaultTarget), []step{newLog})
+	case lead.triesChangesFirst():
+		steps = slices.Concat(steps, []step{newLog}, lead.purchases(ruling, ifStillMissed))
+	case steps == nil && ruling.Kind == answer.Options:
+		steps = []step{{when: now, what: "Weigh the wait of each option against its cost."}, newLog}
+	case steps == nil && ruling.Kind == answer.OutOfReach:
+		steps = []step{{when: now, what: "Choose a looser target, or test more nodes."}, newLog}
+	default:
+		steps = slices.Concat(steps, lead.purchases(ruling, now), []step{newLog})
+	}
+	steps = append(steps, lead.laterPurchases(ruling)...)
+	for _, r := range append([]Result{lead}, all.alike()...) {
+		steps = append(steps, r.needs()...)
+	}
+	return lists.Distinct(steps)
+}
+
+func (r Result) hasEarlierStep() bool { return r.Plan != nil && r.Plan.HasEarlierStep() }
+
+// lacksTarget marks a purchase that nobody has asked for. It is false beside a schedule too.
+func (r Result) lacksTarget() bool {
+	return r.Plan != nil && r.Plan.LeadsWithSizes() && r.schedule() == nil
+}
+
+// triesChangesFirst is false beside a schedule, whose headline has its own dates.
+func (r Result) triesChangesFirst() bool {
+	return r.Plan != nil && r.Plan.TriesChangesFirst() && r.schedule() == nil
 }
 
 func (r Result) stepsTitle(ruling answer.Ruling) string {
@@ -63,8 +103,16 @@ func (r Result) stepsTitle(ruling answer.Ruling) string {
 	sized := lists.Filter(r.schedule(), func(p answer.DatedPurchase) bool { return p.NodesToBuy != nil && *p.NodesToBuy > 0 })
 
 	switch {
+	case r.Answer.Lead() == answer.CauseLeads && ruling.Kind == answer.CannotTell:
+		return "Deal with the cause of the waiting first, and then ask again."
 	case ruling.Kind == answer.CannotTell:
 		return "Settle what the log leaves open, and then ask again."
+	case r.hasEarlierStep():
+		return "Take the first step now, and measure again before you buy."
+	case r.lacksTarget():
+		return "Choose a target now, and then buy what it takes."
+	case r.triesChangesFirst():
+		return r.changeAction() + " now, and measure again before you buy."
 	case len(sized) > 0:
 		last := sized[len(sized)-1]
 		return fmt.Sprintf("Grow to %s by %s, and measure as demand grows.", text.Count(*last.Nodes, "node"), last.By)
@@ -78,6 +126,10 @@ func (r Result) stepsTitle(ruling answer.Ruling) string {
 		return "Change nothing now" + check
 	case ruling.Kind == answer.Own || ruling.Kind == answer.ChangeAndOwn:
 		return "Own some nodes, rent the rest" + check
+	case ruling.Kind == answer.Options:
+		return "Weigh the options now" + check
+	case ruling.Kind == answer.OutOfReach:
+		return "Reconsider the target now" + check
 	}
 	return ""
 }
@@ -172,31 +224,44 @@ func losersInWords(losers []metrics.Loser) string {
 	return text.Few(lists.Map(losers, metrics.Loser.Label), 2)
 }
 
-// purchases has those that are due now.
-func (r Result) purchases(ruling answer.Ruling) []step {
+// purchases has those for today's demand, or the first of a schedule.
+func (r Result) purchases(ruling answer.Ruling, when string) []step {
 	p := r.Plan
 	switch {
 	case p != nil && p.Mix != nil && p.Mix.Cheapest.Rents && p.After != nil && p.Cost != nil:
-		return []step{{when: now, what: fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)}}
+		what := fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)
+		return []step{{when: when, what: sentences(what, p.QuotaAction)}}
 	case ruling.NodesToBuy == nil || *ruling.NodesToBuy == 0:
 		return nil
-	case p == nil || p.Choice == nil || r.schedule() != nil || r.isOfNewCluster() && ruling.NodesWithHeadroom != nil:
-		return []step{{when: now, what: "Buy " + text.Count(*ruling.NodesToBuy, "node") + "."}}
+	case r.schedule() != nil:
+		return []step{{when: when, what: r.purchaseOfMonth(r.schedule()[0])}}
+	case p == nil || p.Choice == nil || r.isOfNewCluster() && ruling.NodesWithHeadroom != nil:
+		return []step{{when: when, what: "Buy " + text.Count(*ruling.NodesToBuy, "node") + "."}}
 	}
 
 	what := "Buy " + cmp.Or(p.Choice.Owned.Purchase(), text.Count(*ruling.NodesToBuy, "node"))
 	if p.Cost != nil {
 		what += " for " + p.Cost.String() + " a month"
 	}
-	quotas := p.Choice.QuotaSentence()
-	if quotas == "" && p.QuotasGrow { // a stored choice does not know that
-		quotas = answer.RaiseInProportion
+	quotas := p.QuotaAction
+	if quotas == "" && p.QuotasGrow { // an older plan has not stored how
+		quotas = "Raise the quotas too."
 	}
-	steps := []step{{when: now, what: sentences(what+".", quotas)}}
+	steps := []step{{when: when, what: sentences(what+".", quotas)}}
 	if stage := p.FirstStage; stage != nil {
 		steps = append(steps, step{when: "or at first", what: "Buy " + text.Count(stage.Nodes-p.Nodes.Today, "node") + ", which may do."})
 	}
 	return steps
+}
+
+// purchaseOfMonth takes one that buys.
+func (r Result) purchaseOfMonth(month answer.DatedPurchase) string {
+	nodes := text.Count(*month.NodesToBuy, "node")
+	if month.AddedCost == nil {
+		return fmt.Sprintf("Buy %s, for %d in all.", nodes, *month.Nodes)
+	}
+	cost := tableprint.Money(*month.AddedCost, r.Currency)
+	return fmt.Sprintf("Buy %s, for %d in all. The added cost is then %s a month.", nodes, *month.Nodes, cost)
 }
 
 // laterPurchases has the further months of a schedule, or else the size for a busier month.
@@ -206,11 +271,7 @@ func (r Result) laterPurchases(ruling answer.Ruling) (steps []step) {
 		case month.Nodes == nil:
 			steps = append(steps, step{when: "by " + month.By, what: "Plan again, since this log cannot size that demand."})
 		case *month.NodesToBuy > 0:
-			what := fmt.Sprintf("Buy %s, for %d in all", text.CountOf(*month.NodesToBuy, "more node", "more nodes"), *month.Nodes)
-			if month.AddedCost != nil {
-				what += " at " + tableprint.Money(*month.AddedCost, r.Currency) + " a month over today's"
-			}
-			steps = append(steps, step{when: "by " + month.By, what: what + "."})
+			steps = append(steps, step{when: "by " + month.By, what: r.purchaseOfMonth(month)})
 		}
 	}
 

@@ -11,7 +11,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // madeUpLookBack has teams of which the first uses most and the last waits longest, and a further month without submissions.
@@ -206,14 +208,52 @@ func TestNoTeamWaitedLongestIfOneWithoutABarWaitedLonger(t *testing.T) {
 	}
 }
 
-func TestThePeriodCountsDiscardedWorkAsItsChartDoes(t *testing.T) {
-	for ofBrief, want := range map[float64]string{0.67: "83%", 0.84: "84%"} {
+func TestThePeriodQuotesTheShareOfTheLookBack(t *testing.T) {
+	r := resultWithRows("plan", 2)
+	r.LookBack.HeldShare = 0.83
+	r.Answer.Brief.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{BusyShare: 0.67}}
+	if title := r.period().Title; !strings.Contains(title, "83%") {
+		t.Errorf("title = %q, want 83%%", title)
+	}
+}
+
+func TestNoPurchaseIsDueBeforeItsHeadlineSays(t *testing.T) {
+	measuresFirst := notice.Findings{{Code: "rests-on-correction"}}
+	for name, c := range map[string]struct {
+		plan plan.Plan
+		want []string // when each step is due
+	}{
+		"a plain purchase":   {plan.Plan{}, []string{now, now, afterFourWeeks}},
+		"the changes may do": {plan.Plan{Findings: measuresFirst}, []string{now, afterFourWeeks, ifStillMissed}},
+		"a remedy first":     {plan.Plan{BeforeBuying: "Lift the limit."}, []string{now, afterFourWeeks, ifStillMissed}},
+		"no target":          {plan.Plan{DefaultTarget: true, Purchase: &plan.Option{}}, []string{now, now, forDefaultTarget, afterFourWeeks}},
+	} {
 		r := resultWithRows("plan", 2)
-		r.LookBack.GPUs = 1
-		r.Answer.Brief.Check = &metrics.LogCheck{LogHistory: metrics.LogHistory{BusyShare: ofBrief}}
-		if title := r.period().Title; !strings.Contains(title, want) {
-			t.Errorf("title = %q, want %s", title, want)
+		r.Plan = &c.plan
+		r.Plan.Kind, r.Plan.Changes = answer.ChangeAndBuy, []advise.Advice{{Name: "packing", Text: "Pack pods."}}
+
+		steps := Review{r}.stepsFor(answer.Ruling{Kind: answer.ChangeAndBuy, NodesToBuy: new(4)})
+		if got := lists.Map(steps, func(s step) string { return s.when }); !slices.Equal(got, c.want) {
+			t.Errorf("%s: the steps are due %q, want %q", name, got, c.want)
 		}
+	}
+}
+
+func TestAnAnswerWithoutAPurchaseStillHasSteps(t *testing.T) {
+	for kind, want := range map[answer.Kind]bool{answer.Options: true, answer.OutOfReach: true, answer.Report: false} {
+		r := resultWithRows("plan", 2)
+		r.Answer.Brief.Ruling = answer.Ruling{Kind: kind}
+		if hasSteps := (Review{r}).steps() != nil; hasSteps != want {
+			t.Errorf("%s: has steps = %t, want %t", kind, hasSteps, want)
+		}
+	}
+}
+
+func TestTheStoredTeamsOfASizeAreDrawnWithTheirMeans(t *testing.T) {
+	stored := []metrics.Team{{Name: "replayed", P95: new(24.0), MeanP95: new(23.0)}, {Name: "once", P95: new(11.0)}}
+	row := teamsOn("today", "", todayStyle, &size.Teams{Teams: stored})[0]
+	if got := lists.Map(row.teams, func(own team) float64 { return own.wait }); !slices.Equal(got, []float64{23, 11}) {
+		t.Errorf("waits = %v, want the mean of 23 s, and 11 s", got)
 	}
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 const mostDoubts = 3
@@ -67,6 +68,7 @@ var settlements = map[notice.Code]string{
 	notice.QueuesPooled:   "State the real quotas.",
 	notice.OtherStart:     "Export the log with its earlier jobs.",
 	notice.UsualPolicy:    "Name the scheduler.",
+	size.UnknownSpeed:     "State how fast each GPU model is.",
 }
 
 // doubtsTable is nil without doubts. Of equal weight, those come first that a reader can settle.

@@ -2,6 +2,7 @@ package plots
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -21,11 +22,12 @@ import (
 
 // A teamRow is the teams under one setup.
 type teamRow struct {
-	name   string
-	where  string // as in row
-	style  int
-	teams  []team
-	pooled []team // those for which the sum stands; nil if they are unknown
+	name    string
+	where   string // as in row
+	style   int
+	replays int // of which a row of a size or a plan has means
+	teams   []team
+	pooled  []team // those for which the sum stands; nil if they are unknown
 }
 
 type team struct {
@@ -223,14 +225,27 @@ func (t *teamComparison) storedChart() *Chart {
 
 	c := t.chart()
 	if c.besideLog != nil { // it has simulated waits even if the chart has not
-		c.besideLog.basis = ofOneReplay
+		c.besideLog.basis = basisOfTeams(t.rows[:1])
 	}
 	if t.hasLog() && len(t.waitRows()) == 1 {
 		c.setBasis("The waits are from the log, and the GPU-hours from one replay.")
 	} else {
-		c.setBasis(ofOneReplay)
+		c.setBasis(basisOfTeams(t.rows))
 	}
 	return c
+}
+
+// basisOfTeams says over how many replays the waits of some stored rows are means.
+func basisOfTeams(rows []teamRow) string {
+	replays := lists.Map(rows, func(r teamRow) int { return r.replays })
+	switch least, most := slices.Min(replays), slices.Max(replays); {
+	case most <= 1:
+		return ofOneReplay
+	case least < most:
+		return fmt.Sprintf("The simulated waits are means of up to %d replays.", most)
+	default:
+		return fmt.Sprintf("The simulated waits are means of %d replays.", most)
+	}
 }
 
 func teamOf(stored metrics.Team) team {
@@ -253,8 +268,11 @@ func teamsOn(name, where string, style int, on *size.Teams) []teamRow {
 		return nil
 	}
 	nodes := "on " + text.Count(on.Nodes, "node")
-	own := teamRow{name: name + ", " + nodes, where: strings.TrimSpace(where + " " + nodes), style: style}
-	own.teams, own.pooled = lists.Map(on.Teams, teamOf), lists.Map(on.Pooled, teamOf)
+	own := teamRow{name: name + ", " + nodes, where: strings.TrimSpace(where + " " + nodes), style: style, replays: on.Replays}
+	for _, stored := range on.Teams {
+		own.teams = append(own.teams, teamOf(stored.MeanAmong([][]metrics.Team{on.Teams})))
+	}
+	own.pooled = lists.Map(on.Pooled, teamOf)
 	return []teamRow{own}
 }
 

@@ -191,7 +191,7 @@ func (s *steps) describeToday(p *Plan) {
 	result := s.asIs.result
 	today := result.Today
 	p.Today = Today{Met: &s.asIs.Suffices, Simulated: today.Metrics.Known(p.Metric), Teams: result.TeamsToday}
-	p.Today.Idle = today.IdleCauses()
+	p.Today.Idle = today.Idle()
 	if result.Record != nil {
 		p.Match, p.Record = &result.Match, result.Record
 	}

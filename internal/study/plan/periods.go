@@ -88,5 +88,5 @@ func (p *Plan) addSchedule(ctx context.Context) error {
 // asksForMoreFirst reports whether the opening of a plan puts another step before its purchase.
 func (s *steps) asksForMoreFirst(p *Plan) bool {
 	hasCause := answer.RestLeads(p.Check) || p.AfterRemedy != nil || p.hasRemedy()
-	return hasCause || p.LeadsWithKubeScheduler() || p.leadsWithSizes() || s.firstStep(p) != nil
+	return hasCause || p.LeadsWithKubeScheduler() || p.LeadsWithSizes() || s.firstStep(p) != nil
 }

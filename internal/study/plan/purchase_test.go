@@ -220,7 +220,7 @@ func TestAPlanWithoutAPurchaseLeadsWithTheChangeThatHelps(t *testing.T) {
 }
 
 func TestATargetIsQuotedExactly(t *testing.T) {
-	for seconds, want := range map[float64]string{1800: "30m", 5400: "1.5h", 37800: "10h30m"} {
+	for seconds, want := range map[float64]string{1800: "30m", 5400: "1.5h", 21600: "6h", 37800: "10h30m"} {
 		if got := BoundText(seconds); got != want {
 			t.Errorf("%v: %s", seconds, got)
 		}

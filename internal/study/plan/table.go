@@ -138,7 +138,7 @@ const quotasToMatch = ", quotas to match"
 // The rows of the JSON lack it, since the decision has its nodes.
 func (p *Plan) withHeadroomRow(sizes []shownSize) []shownSize {
 	namesSize := slices.ContainsFunc(p.headroomWords(notice.List(p.Findings)), func(s answer.Sentence) bool { return s.Row == answer.HeadroomRow })
-	if !namesSize || p.OwnedWithHeadroom != nil || p.Nodes.ToBuy == nil || p.leadsWithSizes() || p.ChangedToday() != nil {
+	if !namesSize || p.OwnedWithHeadroom != nil || p.Nodes.ToBuy == nil || p.LeadsWithSizes() || p.ChangedToday() != nil {
 		return sizes
 	}
 

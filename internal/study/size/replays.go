@@ -201,6 +201,7 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	seed.takeIdleHours(&run)
 	if own.Replays <= 1 { // with stated replays, the run has the means already
 		seed.takeTierFigures(later.measured)
+		seed.teams, seed.idle = metrics.TeamsAndIdle(append([]metrics.Replay{seed.first}, later.measured...))
 	}
 
 	// 1. The mean of the replays has to meet each bound on a time.

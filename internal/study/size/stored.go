@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -31,8 +33,34 @@ func Read(path string) (*Answer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
+
+	var stored struct {
+		Result answer.Result `json:"answer"`
+	}
+	if _, err := study.ReadAnswer(path, &stored); err != nil {
+		return nil, err
+	}
+	a.restore(stored.Result)
 	return a, nil
 }
+
+// restore gives the opening of a stored purchase its ruling and its rows, for the figures and the steps of a review.
+func (a *Answer) restore(r answer.Result) {
+	today := a.Policies[0].Today
+	if len(a.Policies) > 1 || today == nil {
+		return
+	}
+	for i := range r.Rows {
+		row := &r.Rows[i]
+		row.Name = text.Count(row.Nodes, "node")
+		raisesQuotas := row.Advised && r.Ruling.Kind == answer.MakeChanges
+		row.IsBase = row.Nodes == today.Nodes && !raisesQuotas
+	}
+	a.Opening.Ruling, a.Opening.Figures = r.Ruling, r.Rows
+}
+
+// Currency is that of the prices of a purchase, or "".
+func (a *Answer) Currency() string { return file.Or(a.Policies[0].Purchase, Purchase{}).Currency }
 
 // Save writes the answer into a folder, with the command that gave it.
 func (a *Answer) Save(dir, command string) error {
