@@ -21,6 +21,8 @@ const (
 	AdviceOnMoreNodes
 	// UnneededOptions are the larger clusters of a plan whose nodes suffice as they are.
 	UnneededOptions
+	// LifetimesOfSteps say how long the sizes of a plan's searches last under growth. The plan follows its own cluster.
+	LifetimesOfSteps
 )
 
 type unreadKey struct{}

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
@@ -85,6 +87,27 @@ func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
 		ofTenants[tenant] = factor * own
 	}
 	return append(pairs, "scale.tenantDemand", file.Block(ofTenants))
+}
+
+// addLifetimes follows today's nodes and those of a purchase, if the user has stated a growth.
+func (s *search) addLifetimes(p *Purchase) error {
+	if !s.q.Growth.IsStated() {
+		return nil
+	}
+	var detail study.Detail
+	if s.q.ForPlan && !s.q.isWhole { // the plan of a new cluster opens with the words of its size
+		detail = study.LifetimesOfSteps
+	}
+	return detail.Make(s.ctx, func() error {
+		for _, nodes := range slices.Compact([]int{cmp.Or(p.Today, p.Nodes()), p.Nodes()}) {
+			l, err := s.lifetime(nodes)
+			if err != nil {
+				return err
+			}
+			p.Lifetimes = append(p.Lifetimes, l)
+		}
+		return nil
+	})
 }
 
 func (s *search) lifetime(nodes int) (Lifetime, error) {

@@ -5,6 +5,8 @@ import (
 	"math"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study"
 )
 
 func TestALifetimeHasBothEnds(t *testing.T) {
@@ -36,5 +38,21 @@ func TestABriefFollowsTheGrowthOfThePurchase(t *testing.T) {
 	a, _ := sizeLog(t, 2, daily(4, "4,8,a"), "", "p95<=1m", func(q *Question) { q.Growth.Rate = 0.5 })
 	if got := fmt.Sprint(a.brief().Also); strings.Contains(got, "from month 0") || !strings.Contains(got, "50% more demand each month, 4 nodes") {
 		t.Error(got)
+	}
+}
+
+func TestOnlyTheSearchOfAPlanLeavesOutUnreadLifetimes(t *testing.T) {
+	for forPlan, want := range map[bool]int{false: 2, true: 0} {
+		var asked *Question
+		sizeLog(t, 2, daily(12, "1,8,a"), "record: {waits: {p95: 5h}}", "p95<=2h", func(q *Question) { asked = new(*q) })
+		asked.Growth, asked.ForPlan = Growth{Rate: 0.5}, forPlan
+
+		a, err := Find(study.Without(t.Context(), study.LifetimesOfSteps), asked)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := len(a.Policies[0].Purchase.Lifetimes); got != want {
+			t.Errorf("for a plan %t: %d lifetimes, want %d", forPlan, got, want)
+		}
 	}
 }
