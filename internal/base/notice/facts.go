@@ -142,7 +142,7 @@ var factNotes = map[FactCode]Note{
 	FactOtherRelease: Warning(OtherRelease, value),
 	FactIdleQuotas: Warning("idle-resource-quotas", "no logged job is in a namespace with a ResourceQuota ("+value+"), so none has a limit").
 		WithRemedy("; ", "if some are, give --queue NAME=NAMESPACE"),
-	FactServiceQuota:   Warning(WhatIfTerms, "services hold "+value+" GPUs of "+field+", which its quota here leaves out"),
+	FactServiceQuota:   Warning(WhatIfTerms, "services hold or borrow "+value+" GPUs of "+field+", which are left out here"),
 	FactNamespaceQuota: {},
 	FactUnplacedQuotas: Doubt("unplaced-quotas", "YuniKorn's annotation namespace.quota may limit the GPUs of "+value+", but is not simulated under these placement rules").
 		WithRemedy(". ", "Write each limit as the max of a queue in queues.yaml").Weighing(StopsAnswer),

@@ -91,7 +91,13 @@ func logsIn(dir string) []string {
 	if dump == nil {
 		return tables
 	}
-	return lists.Filter(tables, func(path string) bool { return !dump.HasSettingsIn(path) })
+	return lists.Filter(tables, func(path string) bool { return !dump.HasSettingsIn(path) && !isEmpty(path) })
+}
+
+// isEmpty is true for the output of a command that a site refuses, or for which it has nothing.
+func isEmpty(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && info.Size() == 0
 }
 
 // isLogOfDumps tells the folder of one or more dumps from a folder of exports, which may have a dump beside them.

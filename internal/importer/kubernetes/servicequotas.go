@@ -97,9 +97,27 @@ func (c *charger) charge(p file.ServicePod, name string) {
 	borrowing.Borrows = true
 	c.take(own[0].BorrowingLimit, borrowing, borrowed)
 	for _, quota := range c.lendersOn(node, q.Cohort) {
-		borrowed = c.takeNominal(quota, borrowed)
+		borrowed = c.borrowFrom(quota, borrowed)
 	}
 }
+
+// borrowFrom takes what a quota may lend, and returns the GPUs that it lacks. Kueue lends from the cohort as a whole, so the
+// lender can still use as much as before, by borrowing it from the others.
+func (c *charger) borrowFrom(lender ownedQuota, gpus file.Milli) (left file.Milli) {
+	lendable, borrowable := gpusIn(lender.LendingLimit), gpusIn(lender.BorrowingLimit)
+	asked := min(gpus, file.Or(lendable, gpus))
+	lent := asked - c.take(lender.Quota, lender.limit, asked)
+	if lendable != nil {
+		*lendable -= lent
+	}
+	if borrowable != nil {
+		*borrowable += lent
+	}
+	return gpus - lent
+}
+
+// gpusIn returns nil unless a quota, which may be nil, states GPUs.
+func gpusIn(q *file.Quota) *file.Milli { return file.Or(q, file.Quota{}).GPU }
 
 // lendersOn returns the quotas of a cohort itself, and then those of its queues, the largest first.
 func (c *charger) lendersOn(node *file.Node, cohort string) (lenders []ownedQuota) {
@@ -139,15 +157,15 @@ func (c *charger) quotasOn(node *file.Node, owner file.GPULimit, groups []file.R
 // takeNominal is take for the quota of a flavor, which must stay as large as its lendingLimit.
 func (c *charger) takeNominal(quota ownedQuota, gpus file.Milli) (left file.Milli) {
 	left = c.take(quota.Quota, quota.limit, gpus)
-	if lent := quota.LendingLimit; lent != nil && lent.GPU != nil {
-		*lent.GPU = min(*lent.GPU, *quota.Quota.GPU)
+	if lendable := gpusIn(quota.LendingLimit); lendable != nil {
+		*lendable = min(*lendable, *quota.Quota.GPU)
 	}
 	return left
 }
 
 // take lowers the GPUs of a quota, which may be nil, and returns those that it lacks.
 func (c *charger) take(q *file.Quota, limit file.GPULimit, gpus file.Milli) (left file.Milli) {
-	if q == nil || q.GPU == nil {
+	if gpusIn(q) == nil {
 		return gpus
 	}
 	taken := min(gpus, *q.GPU)

@@ -158,3 +158,30 @@ func TestOnlyAPodThatIsNoReplicaShowsTheAgeOfItsService(t *testing.T) {
 		}
 	}
 }
+
+func TestAServiceBorrowsWithoutLoweringWhatALenderCanUse(t *testing.T) {
+	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
+	queue := func(name, amounts string) string {
+		return fmt.Sprintf(api+"kind: ClusterQueue, metadata: {name: %s}, spec: {cohortName: all, namespaceSelector: {}, resourceGroups: "+
+			"[{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, %s}]}]}]}}\n"+
+			api+"kind: LocalQueue, metadata: {name: %[1]s, namespace: lab}, spec: {clusterQueue: %[1]s}}\n", name, amounts)
+	}
+	rest := racksOf(1, 4) + api + "kind: ResourceFlavor, metadata: {name: f}}\n" + queue("other", "nominalQuota: 8") +
+		queue("serve", "nominalQuota: 0") + lonePod("model", "n0", "labels: {kueue.x-k8s.io/queue-name: serve}", "")
+
+	type gpus struct{ Quota, BorrowingLimit, OfOther file.Milli }
+	for limits, want := range map[string]gpus{
+		"borrowingLimit: 0":                  {16_000, 8_000, 8_000},
+		"borrowingLimit: 0, lendingLimit: 0": {24_000, 0, 0},
+		"borrowingLimit: 4, lendingLimit: 2": {22_000, 6_000, 2_000},
+	} {
+		quotaOf := map[string]file.FlavorQuota{}
+		for _, q := range besideLog(t, rest+queue("train", "nominalQuota: 24, "+limits), "a").Parsed().Queues {
+			quotaOf[q.Name] = flavorQuotas(q.ResourceGroups)[0]
+		}
+		train := quotaOf["train"]
+		if got := (gpus{*train.Quota.GPU, *train.BorrowingLimit.GPU, *quotaOf["other"].Quota.GPU}); got != want {
+			t.Errorf("%s: milli-GPU = %+v, want %+v", limits, got, want)
+		}
+	}
+}

@@ -17,6 +17,7 @@ type Schedule struct {
 	Growth   string          // in words that follow "with"
 	Currency string
 	Terms    []string // sentences on the kinds of all new nodes, and on their quotas
+	Quotas   string   // the one of them on the quotas, or ""
 	Stated   string   // a premise that the Terms make needless; may be ""
 
 	Changes string // of the scheduler that the rows have, as an imperative clause; may be ""
@@ -63,6 +64,7 @@ func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
 	o.Also = slices.Insert(slices.Clone(o.Also), 0, withoutGrowth)
 	o.State(statement)
 	o.Schedule.Leads = true
+	o.QuotaAction = s.Quotas
 	o.Legend = append(slices.Clip(o.Legend), Plain("These sizes are for today's demand.")...)
 }
 

@@ -31,6 +31,8 @@ type Opening struct {
 	Models Models `json:"gpu_models,omitzero"`
 	Tiers  Tiers  `json:"priority_tiers,omitzero"`
 
+	QuotaAction string `json:"quota_action,omitempty"` // as in Brief
+
 	Schedule *ScheduleTable `json:"schedule,omitempty"`
 	Scope    Scope          `json:"scope,omitzero"`
 
@@ -109,5 +111,7 @@ func (o *Opening) Brief() *Brief {
 		Tiers:     o.Tiers,
 		Scope:     o.Scope,
 		Schedule:  o.Schedule,
+
+		QuotaAction: o.QuotaAction,
 	}
 }

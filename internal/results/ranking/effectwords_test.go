@@ -14,6 +14,7 @@ func TestOnlyAFallFromAnOverstatedWaitRestsOnAnError(t *testing.T) {
 		want                     bool
 	}{
 		"a replay that waits too long":  {"poor", 6, 18, 6, true},
+		"a wait far below the log's":    {"fair", 4, 5.5, 0, false},
 		"a good match":                  {"good", 17, 18, 6, false},
 		"a replay that waits too short": {"poor", 40, 18, 6, false},
 		"a longer wait":                 {"poor", 6, 18, 30, false},

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
@@ -91,7 +92,9 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	today := tile(wait+" today", "unknown", "on "+nodes)
 	after := tile(wait+" after the change", "unknown", "this log cannot tell")
 	buy := tile("nodes to buy", "unknown", "this log cannot tell")
-	switch {
+	switch unchanged := p.AsIs.At(p.Nodes.Today); {
+	case p.WhatIf != nil && p.Kind != answer.Keep && unchanged != nil: // the plan's gain is over the what-if
+		today = tile(wait+" with the what-if", unchanged.WaitText(), "against "+tableprint.RoundedWait(p.WhatIf.Today.Wait)+" today")
 	case p.WhatIf != nil:
 		today.Value, today.Note = tableprint.RoundedWait(p.WhatIf.Today.Wait), "without the what-if, on "+text.Count(p.WhatIf.Today.Nodes, "node")
 	case p.Today.Recorded != nil:
@@ -139,6 +142,9 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	toBuy := *ruling.NodesToBuy
 	all := text.Count(p.After.Nodes, "node")
 	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
+	if p.Mix != nil && p.Mix.Cheapest.Rents {
+		after.Note += " and the rented ones"
+	}
 	switch {
 	case p.After.Range != nil:
 		after.Value = p.After.Range.String()
@@ -161,9 +167,6 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 		buy = tile("nodes to own", strconv.Itoa(p.After.Nodes), p.Cost.String()+" for 30 days, with any rent")
 		if !rentsAll {
 			buy.Note += "; today's " + nodes + " alone cost " + tableprint.Money(p.Mix.Today.OwnedMonthly(), p.Currency)
-		}
-		if p.Mix.Cheapest.Rents {
-			after.Note += " and the rented ones"
 		}
 	case toBuy == 0:
 		buy.Note = "no cost for hardware"
@@ -207,15 +210,15 @@ func costFigure(p *plan.Plan, toBuy int) figure.Tile {
 	return tile(plots.AddedCostLabel, p.Cost.String(), fmt.Sprintf("%s to buy; %d in all", text.Count(toBuy, "node"), p.After.Nodes))
 }
 
-// scheduleFigures have the first purchase of a schedule, and the size after its last.
+// scheduleFigures have the first purchase of a schedule, and the size after its last one, or else in its last month.
 func scheduleFigures(months []answer.DatedPurchase, currency string) []figure.Tile {
 	sized := lists.Filter(months, func(month answer.DatedPurchase) bool { return month.Nodes != nil })
 	if len(sized) == 0 || sized[0].NodesToBuy == nil { // a stored plan may have been edited
 		return nil
 	}
-	first, last := sized[0], sized[0]
+	first, last := sized[0], sized[len(sized)-1]
 	for _, month := range sized {
-		if *month.Nodes > *last.Nodes {
+		if file.Or(month.NodesToBuy, 0) > 0 {
 			last = month
 		}
 	}

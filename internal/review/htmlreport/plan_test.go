@@ -80,3 +80,12 @@ func TestTheFiguresOfAScheduleEndWithItsLastPurchase(t *testing.T) {
 		t.Errorf("a month that buys nothing changes the figures (-without +with):\n%s", diff)
 	}
 }
+
+func TestAPurchaseForAWhatIfIsSetAgainstThatWhatIf(t *testing.T) {
+	p := &plan.Plan{Kind: answer.Buy, Nodes: plan.Nodes{Today: 8, ToBuy: new(1)}, After: &plan.Point{Nodes: 9, Wait: new(1800.0)}}
+	p.WhatIf = &plan.WhatIf{Today: plan.Point{Nodes: 8, Wait: new(0.0)}}
+	p.AsIs = &plan.Sizing{Curve: []plan.Point{{Nodes: 8, Wait: new(72000.0)}}}
+	if got := keyFigures(p, answer.Ruling{NodesToBuy: p.Nodes.ToBuy}); got[0].Value != "20h" || got[1].Value != "30m" {
+		t.Errorf("figures = %v, want 20h with the what-if and 30m after the purchase", got)
+	}
+}

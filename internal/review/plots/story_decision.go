@@ -99,7 +99,7 @@ func (r Result) tiles() []figure.Tile {
 	case after.AddedCost != nil:
 		tiles = append(tiles, figure.Tile{Label: AddedCostLabel, Value: tableprint.Money(*after.AddedCost, r.Currency)})
 	case toBuy != nil:
-		tiles = append(tiles, figure.Tile{Label: "nodes to buy", Value: strconv.Itoa(*toBuy), Note: "no price was given"})
+		tiles = append(tiles, figure.Tile{Label: "nodes to buy", Value: strconv.Itoa(*toBuy)})
 	case idleBefore != nil && idleAfter != nil:
 		note := "against " + text.Number(*idleBefore, 0)
 		tiles = append(tiles, figure.Tile{Label: "GPU-hours idle while jobs wait", Value: text.Number(*idleAfter, 0), Note: note})

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
@@ -166,7 +167,7 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 	case !base.IsBase || m.of(base) == nil || advised != nil && m.of(*advised) == nil:
 		return plainOptionsTitle
 	case r.schedule() != nil && r.Plan != nil && r.Plan.After != nil:
-		return fmt.Sprintf("Without growth, the target takes %s.", text.Count(r.Plan.After.Nodes, "node"))
+		return titleWithoutGrowth(r.Plan)
 	case r.triesChangesFirst() && changed != nil && advised != nil:
 		return fmt.Sprintf("Other settings alone give %s; with them, %s meet the target.", m.text(*changed), text.Count(advised.Nodes, "node"))
 	case r.lacksTarget() && advised != nil:
@@ -180,7 +181,24 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 	case sparesPurchase:
 		return fmt.Sprintf("%s the target on today's nodes; buying takes %s.", changesMeet(*advised), text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes"))
 	}
+
+	// The gain of a plan for a what-if is over that what-if, and today's wait may be far shorter than both.
+	whatIf := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.WhatIfRow && !row.Advised })
+	if r.Plan != nil && whatIf != nil {
+		base = *whatIf
+	}
 	return fmt.Sprintf("The advised option has a %s of %s, against %s.", m.title, m.text(*advised), m.text(base))
+}
+
+func titleWithoutGrowth(p *plan.Plan) string {
+	nodes := "no more nodes"
+	if toBuy := file.Or(p.Nodes.ToBuy, 0); toBuy > 0 {
+		nodes = text.CountOf(toBuy, "more node", "more nodes")
+	}
+	if p.MakesChanges() {
+		return "Without growth, the target takes other settings and " + nodes + "."
+	}
+	return "Without growth, the target takes " + nodes + "."
 }
 
 // changesMeet begins a title. Only a single change with a plain name has room in it.

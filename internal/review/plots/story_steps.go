@@ -71,7 +71,7 @@ func (all Review) stepsFor(ruling answer.Ruling) []step {
 	case lead.triesChangesFirst():
 		steps = slices.Concat(steps, []step{newLog}, lead.purchases(ruling, ifStillMissed))
 	case steps == nil && ruling.Kind == answer.Options:
-		steps = []step{{when: now, what: "Weigh the wait of each option against its cost."}, newLog}
+		steps = []step{{when: now, what: "Weigh the wait of each option against its size."}, newLog}
 	case steps == nil && ruling.Kind == answer.OutOfReach:
 		steps = []step{{when: now, what: "Choose a looser target, or test more nodes."}, newLog}
 	default:
@@ -226,32 +226,41 @@ func losersInWords(losers []metrics.Loser) string {
 
 // purchases has those for today's demand, or the first of a schedule.
 func (r Result) purchases(ruling answer.Ruling, when string) []step {
-	p := r.Plan
+	p, quotas := r.Plan, r.quotaAction()
 	switch {
 	case p != nil && p.Mix != nil && p.Mix.Cheapest.Rents && p.After != nil && p.Cost != nil:
 		what := fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)
-		return []step{{when: when, what: sentences(what, p.QuotaAction)}}
+		return []step{{when: when, what: sentences(what, quotas)}}
 	case ruling.NodesToBuy == nil || *ruling.NodesToBuy == 0:
 		return nil
 	case r.schedule() != nil:
 		return []step{{when: when, what: r.purchaseOfMonth(r.schedule()[0])}}
 	case p == nil || p.Choice == nil || r.isOfNewCluster() && ruling.NodesWithHeadroom != nil:
-		return []step{{when: when, what: "Buy " + text.Count(*ruling.NodesToBuy, "node") + "."}}
+		return []step{{when: when, what: sentences("Buy "+text.Count(*ruling.NodesToBuy, "node")+".", quotas)}}
 	}
 
 	what := "Buy " + cmp.Or(p.Choice.Owned.Purchase(), text.Count(*ruling.NodesToBuy, "node"))
 	if p.Cost != nil {
 		what += " for " + p.Cost.String() + " a month"
 	}
-	quotas := p.QuotaAction
-	if quotas == "" && p.QuotasGrow { // an older plan has not stored how
-		quotas = "Raise the quotas too."
-	}
 	steps := []step{{when: when, what: sentences(what+".", quotas)}}
 	if stage := p.FirstStage; stage != nil {
 		steps = append(steps, step{when: "or at first", what: "Buy " + text.Count(stage.Nodes-p.Nodes.Today, "node") + ", which may do."})
 	}
 	return steps
+}
+
+// quotaAction says what the quotas must do with the new nodes, without which no queue could use those. It may be "".
+func (r Result) quotaAction() string {
+	switch b := r.Answer.Brief; {
+	case b.QuotaAction != "":
+		return b.QuotaAction
+	case slices.Contains(b.Premises, ranking.QuotasGrow):
+		return answer.RaiseInProportion
+	case r.Plan != nil && r.Plan.QuotasGrow: // an older plan has not stored how
+		return "Raise the quotas too."
+	}
+	return ""
 }
 
 // purchaseOfMonth takes one that buys.
@@ -273,6 +282,10 @@ func (r Result) laterPurchases(ruling answer.Ruling) (steps []step) {
 		case *month.NodesToBuy > 0:
 			steps = append(steps, step{when: "by " + month.By, what: r.purchaseOfMonth(month)})
 		}
+	}
+
+	if quotas := r.quotaAction(); r.schedule() != nil && quotas != "" {
+		steps = append(steps, step{when: "with the purchases", what: quotas})
 	}
 
 	p, larger := r.Plan, ruling.NodesWithHeadroom

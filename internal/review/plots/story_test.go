@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -261,5 +262,27 @@ func TestABacktestIsNotCalledUnchecked(t *testing.T) {
 	unchecked := trustTitle(&answer.Answer{Brief: &answer.Brief{}})
 	if got := trustTitle(&answer.Answer{Brief: &answer.Brief{Check: &metrics.LogCheck{}}}); got == unchecked {
 		t.Errorf("title = %q", got)
+	}
+}
+
+func TestAPurchaseComesWithItsQuotas(t *testing.T) {
+	const raise = "Raise llm to 56."
+	ruling := answer.Ruling{Kind: answer.Buy, NodesToBuy: new(4)}
+	month := answer.DatedPurchase{Nodes: new(12), NodesToBuy: new(4)}
+	for name, c := range map[string]struct {
+		brief answer.Brief
+		want  string
+	}{
+		"a size":     {answer.Brief{QuotaAction: raise}, raise},
+		"a sweep":    {answer.Brief{Premises: []string{ranking.QuotasGrow}}, answer.RaiseInProportion},
+		"a schedule": {answer.Brief{QuotaAction: raise, Schedule: &answer.ScheduleTable{Leads: true}, Scope: answer.Scope{Purchases: []answer.DatedPurchase{month}}}, raise},
+	} {
+		steps := Review{{Answer: &answer.Answer{Brief: &c.brief}}}.stepsFor(ruling)
+		if !slices.ContainsFunc(steps, func(s step) bool { return strings.HasSuffix(s.what, c.want) }) {
+			t.Errorf("%s: steps = %q, want one with %q", name, steps, c.want)
+		}
+	}
+	if got := resultWithRows("plan", 2).quotaAction(); got != "" {
+		t.Errorf("without quotas, the action is %q", got)
 	}
 }

@@ -21,7 +21,8 @@ func (r Result) trust() *Section {
 	s := &Section{Title: trustTitle(r.Answer), Table: doubtsTable(r.Answer.ForSlides().Doubts())}
 	for _, c := range r.charts() {
 		if c.besideLog != nil {
-			s.Chart, s.Foot = c.besideLog, cmp.Or(c.besideLog.basis, c.basis)
+			s.Chart = c.besideLog
+			s.Foot = sentences(cmp.Or(c.besideLog.basis, c.basis), sentences(c.besideLog.remarks...))
 		}
 	}
 	if s.Chart == nil && s.Table == nil {
@@ -59,16 +60,17 @@ func trustTitle(a *answer.Answer) string {
 
 // settlements says what would settle the usual doubts, for a reader who has no command line.
 var settlements = map[notice.Code]string{
-	notice.MayPack:        "Look at the scheduler's configuration.",
-	notice.FitsLoggedJobs: "Plan again on the log of a busier month.",
-	notice.GroupsMiss:     "Set a target for those jobs too.",
-	notice.NoRecord:       "Export a log with start times.",
-	notice.ShortLog:       "Export a longer log.",
-	notice.GuessedQuotas:  "State the real quotas.",
-	notice.QueuesPooled:   "State the real quotas.",
-	notice.OtherStart:     "Export the log with its earlier jobs.",
-	notice.UsualPolicy:    "Name the scheduler.",
-	size.UnknownSpeed:     "State how fast each GPU model is.",
+	notice.MayPack:                  "Look at the scheduler's configuration.",
+	notice.FitsLoggedJobs:           "Plan again on the log of a busier month.",
+	notice.GroupsMiss:               "Set a target for those jobs too.",
+	notice.NoRecord:                 "Export a log with start times.",
+	notice.ShortLog:                 "Export a longer log.",
+	notice.GuessedQuotas:            "State the real quotas.",
+	notice.QueuesPooled:             "State the real quotas.",
+	notice.OtherStart:               "Export the log with its earlier jobs.",
+	notice.UsualPolicy:              "Name the scheduler.",
+	notice.Code(size.UnknownLimits): "State the real quotas.",
+	size.UnknownSpeed:               "State how fast each GPU model is.",
 }
 
 // doubtsTable is nil without doubts. Of equal weight, those come first that a reader can settle.

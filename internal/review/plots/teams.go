@@ -77,8 +77,7 @@ func (t *teamComparison) chart() *Chart {
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	if t.hasLog() && !t.isWhatIf {
-		c.besideLog = newChart("The waits in the log and in the replay", "", waitsPanel(names, []teamRow{t.recordedRow(), t.rows[0]}))
-		c.besideLog.Panels[0].Bars.Categories = names
+		c.besideLog = t.besideLog(names)
 	}
 	c.showsChange = len(t.rows) > 1
 	c.remark(sourceOfWaits(waits))
@@ -98,6 +97,18 @@ func (t *teamComparison) chart() *Chart {
 		c.explain(ofHours)
 	} else {
 		c.explain("The GPU-hours are those of running jobs, with stalls and lost progress.")
+	}
+	return c
+}
+
+// besideLog sets today's replay against the log, for as many of the largest teams as have room above a table.
+func (t *teamComparison) besideLog(names []string) *Chart {
+	const most = 5
+	shown := names[:min(len(names), most)]
+	c := newChart("The waits in the log and in the replay", "", waitsPanel(shown, []teamRow{t.recordedRow(), t.rows[0]}))
+	c.Panels[0].Bars.Categories = shown
+	if len(shown) < len(names) {
+		c.remark(fmt.Sprintf("Only the %d largest teams are shown.", most))
 	}
 	return c
 }
@@ -242,9 +253,9 @@ func basisOfTeams(rows []teamRow) string {
 	case most <= 1:
 		return ofOneReplay
 	case least < most:
-		return fmt.Sprintf("The simulated waits are means of up to %d replays.", most)
+		return fmt.Sprintf("Figures are means of up to %d replays.", most)
 	default:
-		return fmt.Sprintf("The simulated waits are means of %d replays.", most)
+		return fmt.Sprintf("Figures are means of %d replays.", most)
 	}
 }
 

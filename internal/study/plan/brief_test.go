@@ -226,7 +226,7 @@ func TestAPurchaseWaitsForChangesWhoseRangeIncludesTheTarget(t *testing.T) {
 
 func TestTheWaitAfterARemedyKeepsThatOfOtherCauses(t *testing.T) {
 	for other, want := range map[float64]string{0: "about 30m", 1900: "about 32m", 7200: "30m to 2.0h"} {
-		if got := (&AfterRemedy{Wait: 1800, otherWait: other}).WaitText(); got != want {
+		if got := (&AfterRemedy{Wait: 1800, OtherWait: other}).WaitText(); got != want {
 			t.Errorf("with %v s for other causes: %s", other, got)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/report"
@@ -88,15 +89,25 @@ type AfterRemedy struct {
 	Wait        float64 `json:"simulated_seconds"`
 	Busy        float64 `json:"busy"` // as in Option
 
-	otherWait float64 // seconds that may stay for other causes; 0 unless the setup is today's
+	OtherWait float64 `json:"other_wait_seconds,omitempty"` // may stay for other causes; 0 unless the setup is today's
 }
 
-// WaitText is the wait as a range, if the log has more waiting for other causes than the simulation.
-func (a *AfterRemedy) WaitText() string {
-	if a.otherWait > a.Wait && ranking.FarApart(a.Wait, a.otherWait) {
-		return text.Span([]float64{a.Wait, a.otherWait}, tableprint.Rounded)
+// span is a range if the log has more waiting for other causes than the simulation.
+func (a *AfterRemedy) span() *audit.Range {
+	longer := max(a.Wait, a.OtherWait)
+	if ranking.FarApart(a.Wait, longer) {
+		return &audit.Range{Low: a.Wait, Expected: a.Wait, High: longer}
 	}
-	return "about " + tableprint.Rounded(max(a.Wait, a.otherWait)) // as in the headline
+	return &audit.Range{Low: longer, Expected: longer, High: longer}
+}
+
+// WaitText writes that span as the headline does.
+func (a *AfterRemedy) WaitText() string {
+	span := a.span()
+	if span.Low < span.High {
+		return text.Span([]float64{span.Low, span.High}, tableprint.Rounded)
+	}
+	return "about " + tableprint.Rounded(span.High)
 }
 
 // sentences is nil for nil.
@@ -163,7 +174,7 @@ func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	after := &AfterRemedy{Nodes: point.Nodes(), WithChanges: withChanges, Busy: point.WindowSplit.Useful}
 	after.Wait, _ = point.Metrics.Get(p.Metric)
 	if after.Nodes == p.Nodes.Today && !after.WithChanges && p.Metric == record.MetricOf("p95") {
-		after.otherWait = rest.Recorded
+		after.OtherWait = rest.Recorded
 	}
 
 	after.Sentence = p.sizeAfterRemedy(after, rest, condition)

@@ -128,8 +128,8 @@ func (p *Point) wait() answer.Value {
 	return answer.Wait(p.Wait)
 }
 
-// waitText writes the range of the wait if there is one.
-func (p *Point) waitText() string {
+// WaitText writes the range of the wait if there is one.
+func (p *Point) WaitText() string {
 	if p.Range != nil {
 		return p.Range.String()
 	}

@@ -48,7 +48,7 @@ func (p *Plan) offersTable() (answer.BriefTable, ranking.WaitReplays) {
 		return []string{label, strconv.Itoa(nodes - p.Nodes.Today), perHour, wait, none, none, none}
 	}
 	if lacksPurchase := p.Offer == "" && p.Choice != nil && p.Cost != nil && p.After != nil; lacksPurchase {
-		g.Rows = slices.Insert(g.Rows, 0, rowOf("the plan", p.After.Nodes, p.Cost, p.After.waitText()))
+		g.Rows = slices.Insert(g.Rows, 0, rowOf("the plan", p.After.Nodes, p.Cost, p.After.WaitText()))
 		replays = slices.Insert(replays, 0, p.After.Replays)
 	}
 	for _, o := range p.BesideOffers {
@@ -126,6 +126,7 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 
 	if after := p.AfterRemedy; after != nil {
 		point := Point{Nodes: after.Nodes, Simulated: &after.Wait, Shares: size.Split{Useful: after.Busy}, Replays: 1}
+		point.Wait, point.Span = &after.Wait, after.span()
 		sizes = append(sizes, shownSize{Point: point, label: p.remedyLabel(), wait: after.WaitText()})
 	}
 	return sizes
@@ -205,7 +206,7 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 		}
 
 		// The wait of a group without jobs must not read as "never".
-		expected, simulated := cmp.Or(s.wait, s.waitText()), ""
+		expected, simulated := cmp.Or(s.wait, s.WaitText()), ""
 		if s.Wait == nil && p.Obstacle == size.NoJobs {
 			expected = tableprint.None
 		}

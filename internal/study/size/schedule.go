@@ -189,6 +189,7 @@ func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (
 	}
 	if onQuotas := last.QuotaSentence(); onQuotas != "" {
 		schedule.Terms = append(schedule.Terms, onQuotas)
+		schedule.Quotas = onQuotas
 		schedule.Stated = ranking.QuotasGrow
 	}
 	return schedule, nil

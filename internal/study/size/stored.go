@@ -46,15 +46,16 @@ func Read(path string) (*Answer, error) {
 
 // restore gives the opening of a stored purchase its ruling and its rows, for the figures and the steps of a review.
 func (a *Answer) restore(r answer.Result) {
-	today := a.Policies[0].Today
-	if len(a.Policies) > 1 || today == nil {
+	f := &a.Policies[0]
+	isOfOwnNodes := f.Today != nil && f.Mix == nil && f.Offers == nil // the rows have no other hardware
+	if len(a.Policies) > 1 || !isOfOwnNodes {
 		return
 	}
 	for i := range r.Rows {
 		row := &r.Rows[i]
 		row.Name = text.Count(row.Nodes, "node")
 		raisesQuotas := row.Advised && r.Ruling.Kind == answer.MakeChanges
-		row.IsBase = row.Nodes == today.Nodes && !raisesQuotas
+		row.IsBase = row.Nodes == f.Today.Nodes && !raisesQuotas
 	}
 	a.Opening.Ruling, a.Opening.Figures = r.Ruling, r.Rows
 }
