@@ -53,13 +53,23 @@ func (all Review) options() *Section {
 		t.Spans.Line, t.Spans.LineName = target.Value, "target: "+plan.BoundText(target.Value)
 		s.Foot = sentences(s.Foot, "Each range is that of the expected wait.")
 	}
-	if advised := decidedRow(lead.Answer.Result()); advised != nil && advised.Advised && len(advised.Changes) > 0 {
-		s.Words = "The advised option has " + text.List(advise.InWords(advised.Changes)) + "."
-	}
+	s.Words = lead.onAdvisedChanges()
 	if lead.Answer.Brief.Schedule != nil {
 		s.Words = sentences(s.Words, "These options are for today's demand, without growth.")
 	}
 	return s
+}
+
+// onAdvisedChanges names the changes of the advised row, which its label may only call recommended. A plan's label names a single one.
+func (r Result) onAdvisedChanges() string {
+	advised := decidedRow(r.Answer.Result())
+	if advised == nil || !advised.Advised || len(advised.Changes) == 0 {
+		return ""
+	}
+	if isInLabel := r.Plan != nil && advised.Kind == answer.RecommendedRow && len(advised.Changes) == 1; isInLabel {
+		return ""
+	}
+	return "The advised option has " + text.List(advise.InWords(advised.Changes)) + "."
 }
 
 // optionsOfCells serves an answer whose rows have columns of their own: offers, mixes, sizes, or the waits of a backtest.
