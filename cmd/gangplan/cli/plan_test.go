@@ -65,8 +65,9 @@ func TestPlanEqualsItsSteps(t *testing.T) {
 	if err != nil || !strings.HasPrefix(string(written), pageOf(t, "p")) {
 		t.Errorf("report does not repeat plan.html: %v", err)
 	}
-	wantHeadline(t, []string{pageOf(t, "p/today", "p/advice", "p/size-as-is", "p/size-with-changes")},
-		"Good match", "let the queues borrow", "p/size-as-is", "With the advised changes, ")
+	wantHeadline(t, []string{pageOf(t, "p/today", "p/advice", "p/size-as-is", "p/size-with-changes")}, "Good match", "p/size-as-is")
+	wantHeadline(t, []string{pageOf(t, "p/advice")}, "let the queues borrow")
+	wantHeadline(t, []string{pageOf(t, "p/size-with-changes")}, "With the advised changes, ")
 
 	// A later plan without changes leaves nothing of the earlier one's.
 	p = answerOf[plan.Plan](t, "demo plan --forbid topology,borrowing,packing,strategy,timeout,longer-timeout --out p --target p95<=1d")

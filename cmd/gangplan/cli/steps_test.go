@@ -19,13 +19,13 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	if len(commands) != 2 {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
-	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)‡? +(\S+)`)
+	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)‡?(?: \*)? +(\S+)`)
 	turningPoints := []string{"topology helps if they are about 8:1", "topology does not clearly pay even at 16:1"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
 		isVenus := i == 0
-		if isVenus && len(runs) > 29 { // two of them choose the start
-			t.Errorf("%d simulations of Venus ran to their end, want at most 29", len(runs))
+		if isVenus && len(runs) > 32 { // two of them choose the start, and six probe the uplinks
+			t.Errorf("%d simulations of Venus ran to their end, want at most 32", len(runs))
 		}
 		if isVenus {
 			compareWithREADME(t, brief)
@@ -56,7 +56,7 @@ func compareWithREADME(t *testing.T, brief string) {
 		"+ Kueue":        "Kueue, packing pods",
 		"+ topology":     "Kueue with topology",
 	} {
-		row := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(step) + `‡? +(\d.*)`).FindStringSubmatch(brief)
+		row := regexp.MustCompile(`(?m)^` + regexp.QuoteMeta(step) + `‡?(?: \*)? +(\d.*)`).FindStringSubmatch(brief)
 		if row == nil {
 			t.Fatalf("the brief has no row %q:\n%s", step, brief)
 		}
