@@ -193,7 +193,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	if changed := p.WithChanges.At(p.Nodes.Today); p.TriesChangesFirst() && changed != nil && changed.Range != nil {
 		after.Value, after.Note = changed.Range.String(), "expected on today's "+nodes
 	}
-	if p.HasEarlierStep() {
+	if p.HasEarlierStep() && toBuy > 0 {
 		after.Label = wait + " after a purchase"
 	}
 	if isPutOff := p.TriesChangesFirst() || p.HasEarlierStep(); isPutOff && toBuy > 0 {

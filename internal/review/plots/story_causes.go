@@ -21,7 +21,7 @@ func (r Result) causes() *Section {
 	}
 
 	base := lists.Find(r.Answer.Result().Rows, func(row *answer.Row) bool { return row.IsBase })
-	if base != nil && base.Idle != nil {
+	if base != nil && base.Idle != nil && len(base.Idle.Causes) > 0 { // a stored result may have been edited
 		largest := base.Idle.Causes[0]
 		s.Title = cmp.Or(s.Title, fmt.Sprintf("In the replay, %s of the idle GPU-hours are due to %s.", wholePercent(largest.Share), largest.Cause))
 		s.Chart.Panels = append(s.Chart.Panels, idlePanel(base.Idle))

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -172,7 +171,7 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 	advised := decidedRow(answer.Result{Ruling: answer.Ruling{Policy: r.Answer.Result().Ruling.Policy}, Rows: rows})
 	buying := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.PurchaseRow })
 	changed := lists.Find(rows, func(row *answer.Row) bool { return row.Kind == answer.RecommendedRow })
-	sparesPurchase := buying != nil && !buying.Advised && advised != nil && advised.Nodes == base.Nodes
+	sparesPurchase := r.Plan != nil && buying != nil && !buying.Advised && advised != nil && advised.Nodes == base.Nodes
 	switch {
 	case !base.IsBase || m.of(base) == nil || advised != nil && m.of(*advised) == nil:
 		return plainOptionsTitle
@@ -186,10 +185,12 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 		return fmt.Sprintf("These options compare with a %s of %s.", m.title, m.text(base))
 	case advised.IsBase:
 		return fmt.Sprintf("No change is advised, at a %s of %s.", m.title, m.text(base))
-	case sparesPurchase && buying.AddedCost != nil:
-		return fmt.Sprintf("%s the target at no cost; buying takes %s a month.", changesMeet(*advised), r.costOf(*buying))
 	case sparesPurchase:
-		return fmt.Sprintf("%s the target on today's nodes; buying takes %s.", changesMeet(*advised), text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes"))
+		purchase := text.CountOf(buying.Nodes-base.Nodes, "more node", "more nodes")
+		if buying.AddedCost != nil {
+			purchase = r.costOf(*buying) + " a month"
+		}
+		return fmt.Sprintf("With %s, today's nodes meet the target; buying takes %s.", r.Plan.ChangeName(), purchase)
 	}
 
 	// The gain of a plan for a what-if is over that what-if, and today's wait may be far shorter than both.
@@ -209,15 +210,4 @@ func titleWithoutGrowth(p *plan.Plan) string {
 		return "Without growth, the target takes other settings and " + nodes + "."
 	}
 	return "Without growth, the target takes " + nodes + "."
-}
-
-// changesMeet begins a title. Only a single change with a plain name has room in it.
-func changesMeet(row answer.Row) string {
-	switch strings.Join(row.Changes, ",") {
-	case "borrowing":
-		return "Borrowing meets"
-	case "packing":
-		return "Packing meets"
-	}
-	return "Other settings meet"
 }
