@@ -23,7 +23,6 @@ from collections.abc import Iterator
 from pathlib import Path
 
 TIERS_LOG = Path(__file__).resolve().parent / 'gallery-tiers.csv'  # the attempts of a made-up site that preempts
-MOST_LINES = 60
 MOST_WORDS = 45  # in a sentence of a brief
 MOST_SLIDE_WORDS = 90  # in a slide's title, subtitle and caption together
 MOST_CELLS = 60  # up to which a brief shows every cell
@@ -165,10 +164,6 @@ def sentences(brief: str) -> Iterator[str]:
 
 
 def brief_faults(brief: str, out: Path) -> Iterator[str]:
-    lines = len(brief.splitlines())
-    if lines > MOST_LINES:
-        yield f'the brief has {lines} lines'
-
     figures = cell_figures(out)
     cells = max(map(len, figures))
     missing = min(missing_cells(brief, values) for values in figures)

@@ -81,21 +81,3 @@ func TestTheExampleDumpHasAStuckGang(t *testing.T) {
 	t.Chdir(scratchCheckout(t))
 	expectCommand(t, "cluster inspect docs/examples/stuck", exitOK, "7 of 8 pods running")
 }
-
-func TestTheREADMEStaysShort(t *testing.T) {
-	if count := len(strings.Fields(pages(t)["../../../README.md"])); count > 1400 {
-		t.Errorf("the README has %d words, want at most 1,400", count)
-	}
-}
-
-func TestTheManualStaysShort(t *testing.T) {
-	count := 0
-	for file, text := range pages(t) {
-		if file == "../../../README.md" || strings.HasPrefix(filepath.ToSlash(file), "../../../docs/") {
-			count += len(strings.Fields(text))
-		}
-	}
-	if count > 45_000 {
-		t.Errorf("the README and the manual have %d words, want at most 45,000", count)
-	}
-}

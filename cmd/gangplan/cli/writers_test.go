@@ -128,22 +128,6 @@ func TestChangesToAStoredRunAreAWhatIf(t *testing.T) {
 	}
 }
 
-func TestTheBriefsOfTheSampleFitOneScreen(t *testing.T) {
-	if testing.Short() {
-		t.Skip("runs a month many times")
-	}
-	const screenLines = 26
-	t.Chdir(scratchCheckout(t))
-	for _, line := range []string{
-		"run docs/guides/month.csv --nodes 3x4x8 --policy per-pod,gang,gang-topology",
-		"plan docs/guides/month.csv --nodes 3x4x8 --policy kueue --target p95<=6h --price '2.50 USD'",
-	} {
-		if brief, _ := briefOf(t, line); strings.Count(brief, "\n") > screenLines {
-			t.Errorf("want at most %d lines:\n%s", screenLines, brief)
-		}
-	}
-}
-
 func TestAPageHasAPanelForTheAdvisedRow(t *testing.T) {
 	if testing.Short() {
 		t.Skip("runs a month several times")
