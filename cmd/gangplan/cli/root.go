@@ -20,7 +20,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/extension"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/launch"
-	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/study/sweep/runner"
 )
 
 // The exit codes of every command.
@@ -139,7 +139,7 @@ func program() string {
 }
 
 func interruption(err error) string {
-	if stopped, ok := errors.AsType[*sweep.Interrupted](err); ok {
+	if stopped, ok := errors.AsType[*runner.Interrupted](err); ok {
 		return stopped.Error()
 	}
 	return "interrupted; nothing was written"

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/study/launch"
-	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/study/sweep/runner"
 )
 
 type planFlags struct {
@@ -62,7 +62,7 @@ func (f *planFlags) run(cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
-	p, err := sweep.NewPlan(cmd.Context(), s, version(), 0)
+	p, err := runner.NewPlan(cmd.Context(), s, version(), 0)
 	if err != nil {
 		return err
 	}

@@ -57,6 +57,11 @@ func TestPure(t *testing.T) {
 	report(t, checkPure(h.fset, h.pkgs))
 }
 
+func TestTheResultOfASweepStartsNoSimulation(t *testing.T) {
+	h := load(t)
+	report(t, checkRunless(h.fset, h.pkgs))
+}
+
 func TestSameEveryRun(t *testing.T) {
 	h := load(t)
 	for _, p := range h.pkgs {

@@ -14,7 +14,7 @@ var namesRelease = regexp.MustCompile(`(?i)gangplan/v1alpha1|\breleases? (up to 
 
 // knowReleases are the upgrade, and the code that deals with the releases of a scheduler or that builds an earlier gangplan.
 var knowReleases = []string{
-	"internal/format/upgrade", "internal/study/sweep/upgrade.go", "internal/scenario/upgrade.go",
+	"internal/format/upgrade", "internal/study/sweep/runner/upgrade.go", "internal/scenario/upgrade.go",
 	"internal/importer/manifests", "internal/kube", "internal/model/kueueversion", "internal/model/volcanohalt", "internal/dev",
 }
 

@@ -234,3 +234,14 @@ func TestBrokenSource(t *testing.T) {
 		t.Errorf("rules %q, want goroutine", got)
 	}
 }
+
+func TestRunlessRule(t *testing.T) {
+	const source = `package p; import ("context"; "os"); var preset, start = sim.Kubernetes, sim.New`
+	for path, want := range map[string]int{"internal/study/sweep": 2, "internal/study/sweep/runner": 0} {
+		fset, p := token.NewFileSet(), &pkg{path: path}
+		p.addFile(fset, path+"/p.go", []byte(source), true)
+		if got := checkRunless(fset, []*pkg{p}); len(got) != want {
+			t.Errorf("%s: findings = %v, want %d", path, got, want)
+		}
+	}
+}

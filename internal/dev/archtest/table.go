@@ -141,6 +141,9 @@ var impureImports = map[string]string{
 	"reflect":       "slow, and order-dependent over maps",
 }
 
+// runlessPackages only read stored results, and must not start a simulation. The rule does not cover their subfolders.
+var runlessPackages = []string{"internal/study/sweep"}
+
 // fmtFiles are the files of sim that may import fmt, each with the reason. All others are
 // taken to be hot: formatting allocates. An entry that is not needed any more fails.
 var fmtFiles = map[string]string{

@@ -19,6 +19,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/study/sweep/runner"
 	"github.com/gangplan/gangplan/report"
 )
 
@@ -45,11 +46,11 @@ func finish(dir, text string) error {
 	if err != nil {
 		return err
 	}
-	p, err := sweep.NewPlan(testContext, s, "v1.0.0", 0)
+	p, err := runner.NewPlan(testContext, s, "v1.0.0", 0)
 	if err != nil {
 		return err
 	}
-	if _, err := p.Run(testContext, sweep.Options{Dir: dir}); err != nil {
+	if _, err := p.Run(testContext, runner.Options{Dir: dir}); err != nil {
 		return err
 	}
 	_, err = p.Finish(testContext, dir, 0)

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/sweep"
+	"github.com/gangplan/gangplan/internal/study/sweep/runner"
 )
 
 // randomScenario is a fast random scenario: 24 jobs on four hosts.
@@ -135,12 +135,12 @@ func runSweep(t *testing.T, axes string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := sweep.NewPlan(context.Background(), s, "v1.0.0", 0)
+	p, err := runner.NewPlan(context.Background(), s, "v1.0.0", 0)
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	if _, err := p.Run(t.Context(), sweep.Options{Dir: dir}); err != nil {
+	if _, err := p.Run(t.Context(), runner.Options{Dir: dir}); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := p.Finish(t.Context(), dir, 0); err != nil {

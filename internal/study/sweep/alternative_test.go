@@ -18,11 +18,11 @@ func TestChangesThatLengthenTheWaitAreNoAlternativeToASize(t *testing.T) {
 
 	for hoursWithChanges, isOffered := range map[float64]bool{1: true, 2.03: true, 5: false} {
 		s.Estimates = nil
-		r := s.Review(s.cells())
+		r := s.Review(s.AllCells())
 		changed := r.changed(r.Base)
-		r.Base.estimate = realWait(2)
-		changed.estimate = realWait(hoursWithChanges)
-		s.Estimates = []EstimateAt{{Estimate: *r.Base.estimate}}
+		r.Base.Estimate = realWait(2)
+		changed.Estimate = realWait(hoursWithChanges)
+		s.Estimates = []EstimateAt{{Estimate: *r.Base.Estimate}}
 
 		for place, has := range map[string]bool{
 			"the headline": len(answer.Texts(r.brief().Sentences)) > len(r.replies()[0].Sentences),

@@ -80,7 +80,7 @@ func (r *Review) askedText(metric *report.Metric, s *Setup) string {
 		return m.Text(s)
 	}
 
-	spread := SpreadOf(metric, s.cells)
+	spread := SpreadOf(metric, s.Cells)
 	if spread.AtLeast {
 		return "≥" + m.Format(spread.Median)
 	}
@@ -107,11 +107,11 @@ func (r *Review) askedSentences() []answer.Sentence {
 
 	var values, against []string
 	switch {
-	case r.baseline == nil || m.Values(r.baseline) == nil:
+	case r.Baseline == nil || m.Values(r.Baseline) == nil:
 	case r.whatIf().Changes != nil: // the sentence will begin with those, which today's cluster lacks
-		against = []string{m.Text(r.baseline) + " today"}
+		against = []string{m.Text(r.Baseline) + " today"}
 	default:
-		values = append(values, m.Text(r.baseline)+" today")
+		values = append(values, m.Text(r.Baseline)+" today")
 	}
 
 	axes := r.Dimensions
@@ -128,7 +128,7 @@ func (r *Review) askedSentences() []answer.Sentence {
 	}
 	shown := r.briefRows()
 	line := lists.Filter(r.line(r.Base, d), func(s *Setup) bool { return slices.Contains(shown, s) })
-	if slices.Contains(r.whatIfAxes(), d) {
+	if slices.Contains(r.WhatIfAxes(), d) {
 		slices.SortStableFunc(line, func(a, b *Setup) int { return cmp.Compare(d.severity(a), d.severity(b)) })
 	}
 	quoted := sample(line, mostValues, r.Base)

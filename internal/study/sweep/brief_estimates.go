@@ -12,30 +12,30 @@ import (
 
 func (s *Setup) meetsText() string {
 	switch {
-	case s.estimate == nil:
+	case s.Estimate == nil:
 		return tableprint.None
 	case s.Fault != "":
 		return "no"
 	}
-	return s.estimate.MeetsText()
+	return s.Estimate.MeetsText()
 }
 
 // isJudgedApart reports whether the estimate of a setup has other jobs, more seeds or more replays than its cells.
 func (s *Setup) isJudgedApart() bool {
-	e := s.estimate
+	e := s.Estimate
 	return e != nil && (e.WithoutServices || e.Seeds > len(s.Runs) || e.Replays > 1 && s.Runs[0].RanOnce())
 }
 
 func replaysOfEstimates(setups []*Setup) ranking.WaitReplays {
-	estimated := lists.Filter(setups, func(s *Setup) bool { return s.estimate != nil })
-	return lists.Map(estimated, func(s *Setup) int { return s.estimate.Replays })
+	estimated := lists.Filter(setups, func(s *Setup) bool { return s.Estimate != nil })
+	return lists.Map(estimated, func(s *Setup) int { return s.Estimate.Replays })
 }
 
 const unknownCell = "unknown"
 
 // isUnknownSize reports whether a setup has another size than today's, of which the log cannot tell the waits.
 func (r *Review) isUnknownSize(s *Setup) bool {
-	return r.cannotTellSizes() && s != r.baseline && !r.sizeAxes().isToday(s)
+	return r.cannotTellSizes() && s != r.Baseline && !r.sizeAxes().isToday(s)
 }
 
 func (r *Review) meetsCell(c *ranking.Candidate) string {
@@ -53,11 +53,11 @@ func (r *Review) markedText(m *Measure, s *Setup) string {
 	if m.Estimated == "" || m.Values(s) == nil {
 		return m.Text(s)
 	}
-	return m.Text(s) + replaysOfEstimates(r.Setups).Mark(s.estimate.Replays)
+	return m.Text(s) + replaysOfEstimates(r.Setups).Mark(s.Estimate.Replays)
 }
 
 func (r *Review) estimateLegend() (legend []string) {
-	e := r.Base.estimate
+	e := r.Base.Estimate
 	if e == nil {
 		return nil
 	}

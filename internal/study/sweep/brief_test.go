@@ -22,11 +22,7 @@ matrix:
 		"": {"Without training models no job is slowed", "jobs of up to 1 GPU"},
 		"metrics: [queue.q.wait.p95_seconds, window.gpu_hours.lost]": {"q's", "discarded"},
 	} {
-		p, err := tryPlan(study+metrics, "v1.0.0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		got := written(t, finish(t, p, finished(t, p, 1)), "brief")
+		got := written(t, finishedSweep(t, study+metrics), "brief")
 		for _, want := range wants {
 			if !strings.Contains(got, want) {
 				t.Errorf("want %q in %s", want, got)

@@ -35,8 +35,8 @@ func (r *Review) capCost() []string {
 	// 2. The other side is a cell without a cap, or else today's cluster.
 	if uncapped := slices.IndexFunc(line, func(s *Setup) bool { return s.Runs[0].Capped == nil }); uncapped >= 0 {
 		delays = append(delays, WorkDelay.Text(line[uncapped])+" without a cap")
-	} else if r.baseline != nil {
-		delays = append(delays, WorkDelay.Text(r.baseline)+" today")
+	} else if r.Baseline != nil {
+		delays = append(delays, WorkDelay.Text(r.Baseline)+" today")
 	}
 
 	subject := "The work delay"

@@ -14,7 +14,7 @@ const longAndShortJobs = `{jobs: [{id: long, count: 2, gpus: 8, duration: 60h}, 
 func TestATargetThatACapMeetsComesWithBothWorkDelays(t *testing.T) {
 	for axis, uncapped := range map[string]string{"maxTime: [none, 24h]": "without a cap", "maxTime: [12h, 24h]": "today"} {
 		s := sweepForTarget(t, longAndShortJobs, axis, "p95<=30h")
-		headline := strings.Join(answer.Texts(s.Review(s.cells()).brief().Sentences), " ")
+		headline := strings.Join(answer.Texts(s.Review(s.AllCells()).brief().Sentences), " ")
 		if !strings.Contains(headline, "1.7h with runs of at most 24h and 58m "+uncapped) {
 			t.Errorf("%s: headline = %s", axis, headline)
 		}
@@ -24,7 +24,7 @@ func TestATargetThatACapMeetsComesWithBothWorkDelays(t *testing.T) {
 func TestTheShortestCapIsTheHarshest(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: `
 	s := storedSweep(t, site+longAndShortJobs+"}", "maxTime=24h,12h,none")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if before, after := r.Effect.Before.Name, r.Effect.After.Name; before != "today" || after != "runs of at most 12h" {
 		t.Errorf("the effect goes from %q to %q, want from today to the cap of 12h", before, after)
 	}
@@ -33,7 +33,7 @@ func TestTheShortestCapIsTheHarshest(t *testing.T) {
 func TestALimitThatCutsOffWorkIsNeverChosen(t *testing.T) {
 	workload := strings.TrimSuffix(longAndShortJobs, "}") + ", rules: [{set: {maxDuration: 4h}}]}"
 	s := sweepForTarget(t, workload, `"workload.rules[0].set.maxDuration": [2h, 12h, 48h]`, "p95<=30h")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if v := r.verdicts[0]; v.Chosen != "" || r.rulingOn(v).Kind == answer.Use {
 		t.Errorf("chosen = %q and kind = %q, want no choice", v.Chosen, r.rulingOn(v).Kind)
 	}

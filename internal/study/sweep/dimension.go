@@ -37,7 +37,7 @@ type Dimension struct {
 }
 
 // IsPolicy reports whether the values are policies, or the rows of the steps.
-func (d *Dimension) IsPolicy() bool { return d.Sets(policyPath) }
+func (d *Dimension) IsPolicy() bool { return d.Sets(PolicyPath) }
 
 func (a *Axis) isRatio() bool { return a.setsNumber(".oversubscription") }
 
@@ -71,7 +71,7 @@ func (d *Dimension) isStartUp() bool {
 	})
 }
 
-func (d *Dimension) value(s *Setup) string { return s.cells[0].Values[d.Index] }
+func (d *Dimension) value(s *Setup) string { return s.Cells[0].Values[d.Index] }
 
 // Number returns a setup's value, or its position on an axis without numbers.
 func (d *Dimension) Number(s *Setup) float64 {
@@ -91,8 +91,8 @@ func (d *Dimension) Label(s *Setup) string {
 		return "on"
 	case d.isSwitch():
 		return "off"
-	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.cells[0].Policy: // the value may be an alias
-		return ranking.SchedulerOf(s.cells[0].Policy)
+	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.Cells[0].Policy: // the value may be an alias
+		return ranking.SchedulerOf(s.Cells[0].Policy)
 	case d.IsPolicy():
 		return ranking.SchedulerOf(d.value(s))
 	case d.isRatio():
@@ -120,8 +120,8 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return "no " + d.counts + "s"
 	case d.counts != "":
 		return text.Count(d.size(s), d.counts)
-	case d.Sets(matrix.NodesPath) && d.value(s) == strconv.Itoa(s.cells[0].Nodes): // another value is a shape or a file
-		return text.Count(s.cells[0].Nodes, "node")
+	case d.Sets(matrix.NodesPath) && d.value(s) == strconv.Itoa(s.Cells[0].Nodes): // another value is a shape or a file
+		return text.Count(s.Cells[0].Nodes, "node")
 	case d.setsNumber(matrix.RacksPath) && d.Role == SizeRole:
 		return text.Count(int(d.Number(s)), "rack")
 	case d.setsNumber("cluster.synthetic.hosts") && d.Role == SizeRole:
@@ -135,7 +135,7 @@ func (d *Dimension) Phrase(s *Setup) string {
 	case d.isFactor():
 		return d.value(s) + " times the " + d.Title
 	case d.hasOwnWords():
-		return cmp.Or(d.inWordsOn(d.value(s), s.outageNodes()), "no "+d.Title)
+		return cmp.Or(d.InWordsOn(d.value(s), s.OutageNodes()), "no "+d.Title)
 	case d.Sets("packing") && d.value(s) == "true":
 		return d.Title
 	case d.Sets("packing") && d.isSwitch(), d.shortLabels != nil && d.Label(s) == "none":
@@ -149,10 +149,11 @@ func (d *Dimension) Phrase(s *Setup) string {
 }
 
 // inWords writes a value as the answer to --set does. It returns "" if that has no words for it.
-func (a *Axis) inWords(value string) string { return a.inWordsOn(value, "") }
+func (a *Axis) inWords(value string) string { return a.InWordsOn(value, "") }
 
-// inWordsOn also takes the nodes of an outage, as file.InWordsOn does.
-func (a *Axis) inWordsOn(value, outageNodes string) string {
+// InWordsOn words the change to one value of the axis, as file.InWordsOn does, with the nodes of an outage. It returns "" if
+// the field has no words of its own.
+func (a *Axis) InWordsOn(value, outageNodes string) string {
 	change := strings.Join(a.Paths, " ") + "=" + value
 	if words := file.InWordsOn(change, outageNodes); words != change {
 		return words
@@ -171,7 +172,9 @@ func (d *Dimension) hasOwnWords() bool {
 	return !slices.Contains(words, "") && len(lists.Distinct(words)) == len(words)
 }
 
-func (s *Setup) outageNodes() string { return file.Or(s.Runs[0].Setup, metrics.Setup{}).OutageNodes }
+// OutageNodes names the nodes that an outage takes, as in "4 nodes of h100". It returns "" unless the cluster has several
+// GPU models.
+func (s *Setup) OutageNodes() string { return file.Or(s.Runs[0].Setup, metrics.Setup{}).OutageNodes }
 
 func (s *Setup) isOfNewCluster() bool {
 	setup := s.Runs[0].Setup
@@ -204,9 +207,9 @@ func (g *pointGrid) countSizes(d *Dimension) {
 
 	first := g.points[0]
 	hasOtherNodes := func(p *Setup) bool {
-		return p.cells[0].Nodes == 0 || p.gpus()*first.cells[0].Nodes != first.gpus()*p.cells[0].Nodes
+		return p.Cells[0].Nodes == 0 || p.gpus()*first.Cells[0].Nodes != first.gpus()*p.Cells[0].Nodes
 	}
-	unit, count := "node", func(p *Setup) int { return p.cells[0].Nodes }
+	unit, count := "node", func(p *Setup) int { return p.Cells[0].Nodes }
 	if slices.ContainsFunc(g.points, hasOtherNodes) {
 		unit, count = "GPU", (*Setup).gpus
 	}
@@ -236,12 +239,12 @@ func (d *Dimension) preposition() string {
 func (g *pointGrid) dimensions() []*Dimension {
 	axes := g.varying
 	if g.isOfRecommendedPolicy() { // the recommendation stands beside the only policy
-		axes = lists.AppendNew(slices.Clone(axes), g.Axis(policyPath))
+		axes = lists.AppendNew(slices.Clone(axes), g.Axis(PolicyPath))
 	}
 
 	all := lists.Map(axes, func(axis int) *Dimension {
 		a := &g.Axes[axis]
-		d := &Dimension{Axis: a, Index: axis, Role: a.role()}
+		d := &Dimension{Axis: a, Index: axis, Role: a.RoleOrDefault()}
 		d.Title = d.title()
 		if slices.ContainsFunc(a.Values, matrix.IsStructured) {
 			d.shortLabels = matrix.ShortLabels(a.Values)
@@ -282,11 +285,11 @@ func (g *pointGrid) todayOn(d *Dimension) int {
 		case g.Today == nil:
 			return false
 		case d.IsPolicy():
-			return p.cells[0].Policy == g.Today.knownPolicy()
+			return p.Cells[0].Policy == g.Today.KnownPolicy()
 		case g.Today.At != nil:
 			return p.at(d.Index) == g.Today.At[d.Index]
 		case g.Baseline != nil && g.Baseline.Values[d.Name] != "":
-			return p.cells[0].Values[d.Index] == g.Baseline.Values[d.Name]
+			return p.Cells[0].Values[d.Index] == g.Baseline.Values[d.Name]
 		case d.Role == SizeRole:
 			return float64(p.gpus()) == math.Round(g.Today.GPUs) && g.Today.hasModelsOf(p)
 		}

@@ -1,35 +1,27 @@
-// Package sweep runs a scenario under every combination of a study's axes, resumably and in shards.
+// Package sweep has the stored result of a sweep, and its answer. A sweep runs a scenario under every combination of a
+// study's axes. Package runner makes those runs, and this package starts no simulation.
 //
-// A [Plan] gives each cell, one run of one policy, an id that hashes all its inputs. Any number of
-// workers and machines then run cells in any order, each into a checksummed directory that is
-// published atomically. Results are assembled from those directories alone, so they do not depend
-// on how the work was divided.
+// [Read] returns a [Sweep], the index of a finished folder. It has a [Cell] for each run of one policy.
 //
-// A [Review] then answers the sweep. It has a [Setup] for each combination of values, with all its seeds.
+// A [Review] answers the sweep. It has a [Setup] for each combination of values, with all its seeds.
 //
-//  1. role.go gives each axis a role, by what differs between its cells: size, demand, network or choice.
+//  1. Each axis has a [Role], by what differs between its cells: size, demand, network or choice.
 //  2. The file verdict_*.go of that role judges the axis, while the other axes keep today's values. Several sizes are
 //     judged together, as are several settings.
 //  3. whatif.go sets a change that nobody chooses, such as an outage, against today. If no cell has
-//     today's cluster, baseline.go has simulated it.
+//     today's cluster, the runner has simulated it as the [Baseline].
 //  4. grid.go lays the setups of several axes out, and names.go names them.
 //  5. The files brief*.go only put the result into words and tables.
 //
 // # Files
 //
-// Begin with plan.go and run.go for the runs, and with review.go for the answer.
+// Begin with index.go for the stored result, and with review.go for the answer.
 //
-//   - Planning: variant.go resolves each scenario of a study, and resolve.go a single cell. resize.go and uplinks.go
-//     spell out sizes and uplinks. today.go finds today's
-//     cluster among the values, and quotas.go concerns the quotas of a larger one.
-//   - Running: shard.go divides the cells, and cell.go seals each. merge.go joins the shards, and upgrade.go takes the
-//     cells of another version. hopeless.go keeps a hopeless timeout from stalling a sweep.
-//   - Runs beside the cells: baseline.go has today's cluster, packing.go the packed rows, recommend.go the
-//     recommended changes, and estimate.go the runs by which a plan would judge a size. outage.go repeats an effect
-//     in the period of its outage.
-//   - The folder: results.go assembles it, and folder.go names its files. index.go and indexjson.go have sweep.json,
-//     and hive.go has the data set. table.go writes the rows, with the figures of means.go,
-//     and rows_parquet.go those of the answer.
+//   - The folder: folder.go names and writes its files. index.go and indexjson.go have sweep.json, and hive.go has the
+//     data set. results.go and table.go write the rows, with the figures of means.go, and rows_parquet.go those of the answer.
+//   - What the runner stores beside the cells: today.go and baseline.go have today's cluster, packing.go the packed rows,
+//     recommend.go the recommended changes, and estimate.go the real waits to expect. hopeless.go explains the cells that
+//     were stopped for a hopeless timeout.
 //   - Figures: points.go joins the cells that differ only in their seed, and spread.go sums them up. period.go gives
 //     all cells one period, named.go adds the metrics of groups, and measure.go is the source of every figure in a
 //     table or chart.
@@ -40,7 +32,7 @@
 //     exceed the cluster. listed.go narrows a purchase to today's scheduler, of those that a dump lists.
 //   - The answer: headline.go chooses what leads, asked.go adds a named metric, and refusal.go words a refused
 //     purchase. names.go names the cells, and models.go describes GPU models and tiers. notes.go, unused.go and
-//     hooks.go have the caveats. brief.go and the brief_*.go files fill the screen, and ruling.go the key answer.
+//     quotas.go have the caveats. brief.go and the brief_*.go files fill the screen, and ruling.go the key answer.
 //   - Grids: grid.go lays one out, grid_places.go places the setups, and grid_cells.go says what each shows.
 //     grid_table.go makes the table under it, and grid_page.go the data of the page.
 //   - Charts: drawn.go, drawn_grid.go and drawn_names.go have what only they need.

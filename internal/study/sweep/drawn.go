@@ -88,7 +88,7 @@ func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
 
 // RowsWithSettingOf returns the rows of the table that differ from a cell in their policy at most.
 func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
-	own := &Setup{cells: []*Cell{c}}
+	own := &Setup{Cells: []*Cell{c}}
 	return candidatesOf(lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(own, r.Except(r.Policy())...) }))
 }
 

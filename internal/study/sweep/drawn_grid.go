@@ -19,14 +19,14 @@ func (r *Review) GridValue(m *Measure, s *Setup) float64 {
 		return math.NaN()
 	case m.Values(s) != nil:
 		return m.high(s)
-	case s.Fault != "", m.Metric != nil && math.IsInf(SpreadOf(m.Metric, s.cells).Median, 1):
+	case s.Fault != "", m.Metric != nil && math.IsInf(SpreadOf(m.Metric, s.Cells).Median, 1):
 		return math.Inf(1)
 	}
 	return math.NaN()
 }
 
 // IsToday reports whether the brief marks a setup as today's.
-func (r *Review) IsToday(s *Setup) bool { return s == r.baseline || r.isTodaysRow(s) && !r.isPacked(s) }
+func (r *Review) IsToday(s *Setup) bool { return s == r.Baseline || r.isTodaysRow(s) && !r.isPacked(s) }
 
 // IsFlagged reports whether a caveat knows a setup only by the mark of its cell.
 func (r *Review) IsFlagged(s *Setup) bool { return slices.Contains(r.flagged, s) }
@@ -120,14 +120,14 @@ func (r *Review) Along(axis int) (*Review, *Dimension) {
 // bySeed divides a setup along the dimension of the seeds.
 func (d *Dimension) bySeed(s *Setup) (setups []*Setup) {
 	for i, run := range s.Runs {
-		cell := *s.cells[i]
+		cell := *s.Cells[i]
 		if isOfStep := cell.ID == ""; isOfStep { // all its cells have the place of the first seed
 			cell.At, cell.Values = slices.Clone(cell.At), slices.Clone(cell.Values)
 			cell.Values[d.Index] = strconv.FormatUint(run.Seed, 10)
 			cell.At[d.Index] = max(0, slices.Index(d.Values, cell.Values[d.Index]))
 		}
 
-		own := &Setup{Candidate: s.Candidate, cells: []*Cell{&cell}, Fault: s.Fault}
+		own := &Setup{Candidate: s.Candidate, Cells: []*Cell{&cell}, Fault: s.Fault}
 		own.Runs = s.Runs[i : i+1]
 		setups = append(setups, own)
 	}
@@ -135,4 +135,4 @@ func (d *Dimension) bySeed(s *Setup) (setups []*Setup) {
 }
 
 // FirstCell returns that of the setup's first seed. A step has the folder of its setting.
-func (s *Setup) FirstCell() *Cell { return s.cells[0] }
+func (s *Setup) FirstCell() *Cell { return s.Cells[0] }

@@ -86,13 +86,13 @@ func TestATitleDoesNotNameTodaysClusterAsACell(t *testing.T) {
 	s.Baseline = &Baseline{Baseline: metrics.Baseline{Runs: []*metrics.Run{today}}}
 	r := reviewOf(s)
 
-	both := append(setupsWith(r, "per-pod 10"), r.baseline)
+	both := append(setupsWith(r, "per-pod 10"), r.Baseline)
 	got := []string{r.Apart(both[0], both), r.Apart(both[1], both)}
 	if want := []string{"under kube-scheduler (10 nodes)", "today under Kueue"}; !slices.Equal(got, want) {
 		t.Errorf("names = %q, want %q", got, want)
 	}
 
-	if contrast := r.Contrast(); len(contrast) != 2 || slices.Contains(contrast, r.baseline) {
+	if contrast := r.Contrast(); len(contrast) != 2 || slices.Contains(contrast, r.Baseline) {
 		t.Error("want the two policies that the headline compares, and not today's cluster")
 	}
 }

@@ -51,7 +51,7 @@ func (r *Review) Apart(s *Setup, others []*Setup) string {
 	if r.IsToday(s) && !r.ComparesPolicies() {
 		return "today"
 	}
-	if s == r.baseline { // its other values are those of some cell
+	if s == r.Baseline { // its other values are those of some cell
 		return "today under " + r.gridLabel(r.Policy(), s)
 	}
 
@@ -77,7 +77,7 @@ func (r *Review) Apart(s *Setup, others []*Setup) string {
 }
 
 func (r *Review) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
-	if slices.Contains(others, r.baseline) { // which only borrows the values of a cell
+	if slices.Contains(others, r.Baseline) { // which only borrows the values of a cell
 		if d.IsPolicy() {
 			return r.ComparesPolicies()
 		}
@@ -92,7 +92,7 @@ func (r *Review) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
 // Shared names the values that some setups have in common and today's cluster lacks, as "under Kueue with 16 nodes", or is "".
 func (r *Review) Shared(setups []*Setup) string {
 	first := setups[0]
-	if slices.Contains(setups, r.baseline) {
+	if slices.Contains(setups, r.Baseline) {
 		return ""
 	}
 	shared := lists.Filter(r.changedOn(first, r.Dimensions), func(d *Dimension) bool { return !r.tellsApart(d, first, setups) })
@@ -110,7 +110,7 @@ func (r *Review) Shared(setups []*Setup) string {
 // SetupOfCell returns the runs that differ from one of the review's cells in their seed at most. It names them by their values,
 // since the steps give some cells no row.
 func (r *Review) SetupOfCell(c *Cell) *Setup {
-	at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return slices.Contains(p.cells, c) })
+	at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return slices.Contains(p.Cells, c) })
 	s := new(*r.grid.points[at])
 	s.Name = cmp.Or(Describe(s, r.varying()), ranking.SchedulerOf(c.Policy))
 	return s

@@ -45,7 +45,7 @@ func (r *Review) namedSettings() (named []*Setup) {
 	return named
 }
 
-func (s *Setup) excessQuota() float64 { return s.cells[0].ExcessQuota }
+func (s *Setup) excessQuota() float64 { return s.Cells[0].ExcessQuota }
 
 // quotaSentences says that the named quotas exceed the cluster, and names the best that do not.
 func (r *Review) quotaSentences() []string {

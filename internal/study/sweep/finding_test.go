@@ -26,13 +26,7 @@ const bySize = "matrix: {cluster.synthetic.hosts: [2, 5, 7]}\n"
 
 func sweepOfBatch(t *testing.T, rest string) *Sweep {
 	t.Helper()
-	p, err := tryPlan(batch+rest, "v1.0.0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	run(t, p, Options{Dir: dir})
-	return finish(t, p, dir)
+	return finishedSweep(t, batch+rest)
 }
 
 // written returns the output with single spaces.
@@ -53,7 +47,7 @@ func TestTheFindingsSayWhatASweepCannotTell(t *testing.T) {
 		"matrix: {scale.load: [1, 2]}":                {otherJobs},
 	} {
 		s := sweepOfBatch(t, study)
-		f, err := s.Finding(s.cells())
+		f, err := s.Finding(s.AllCells())
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -2,16 +2,12 @@ package sweep
 
 import (
 	"errors"
-	"io/fs"
+	"os"
 	"path/filepath"
-	"slices"
-	"strings"
-
-	"github.com/gangplan/gangplan/internal/format/staging"
 )
 
-// tableFiles are the tables that a cell can have.
-var tableFiles = []string{
+// TableFiles are the tables that a cell can have.
+var TableFiles = []string{
 	"decisions.parquet", "demand.parquet", "jobs.parquet", "ledger.parquet", "queues.parquet", "series.parquet",
 }
 
@@ -23,88 +19,33 @@ var (
 	ReviewFiles = []string{Page, SummaryPlot, DelayPlot}
 )
 
-// checkResults returns an error if a result would overwrite a user's file.
-func (p *Plan) checkResults(dir string) error {
-	names := []string{indexFile, runsFile, rowsFile}
-	if p.study.Keep != "summary" {
-		for i := range p.cells {
-			folder := partition(p.Axes, p.cells[i].values)
-			for _, table := range tableFiles {
-				names = append(names, filepath.Join(dataDir, folder, table))
-			}
-		}
-	}
-	return staging.Check(dir, names...)
-}
+// The results of a sweep, beside its index.
+const (
+	RunsFile = "runs.parquet" // a row per cell
+	RowsFile = "rows.parquet" // the rows of the answer, with those that have the recommended changes
+	DataDir  = "data"         // the tables of all cells, by the values of their axes
 
-// publishResults moves staged results into place and removes tables of earlier studies. The index
-// is removed first and published last, because a sweep without one counts as unfinished.
-func publishResults(stage, dir string) error {
-	names, err := staging.List(stage, ".")
+	StudyFile = "study.yaml" // written by the command for the sweep of a log
+
+	PlotsDir = "plots" // written by package plots; removed with outdated results
+
+)
+
+// WriteResults writes the tables, the data set and the index of a sweep into an empty folder. The index is written last.
+func (s *Sweep) WriteResults(dir string, finding *Finding) error {
+	if err := s.writeRuns(filepath.Join(dir, RunsFile)); err != nil {
+		return err
+	}
+	if err := s.writeRows(filepath.Join(dir, RowsFile), finding.Answer.Result()); err != nil {
+		return err
+	}
+	if err := s.layOut(filepath.Join(dir, DataDir)); err != nil {
+		return err
+	}
+	f, err := os.Create(filepath.Join(dir, IndexFile))
 	if err != nil {
 		return err
 	}
-	stale, err := storedTables(dir)
-	if err != nil {
-		return err
-	}
-	slices.Sort(names)
-	stale = slices.DeleteFunc(stale, func(name string) bool {
-		_, staged := slices.BinarySearch(names, name)
-		return staged
-	})
-	if err := staging.Remove(dir, append([]string{indexFile}, stale...)...); err != nil {
-		return err
-	}
-	names = slices.DeleteFunc(names, func(name string) bool { return name == indexFile })
-	return staging.Publish(stage, dir, append(names, indexFile)...)
-}
-
-// SaveWithResults names the files of the study, which must describe whatever result the folder has.
-func (p *Plan) SaveWithResults(files []staging.File) { p.sources = files }
-
-// saveSourcesEarly writes the files of the study before its runs, unless they belong to a finished result.
-func (p *Plan) saveSourcesEarly(dir string) error {
-	switch {
-	case p.sources == nil:
-		return nil
-	case Is(dir):
-		return staging.CheckWrite(dir, p.sources...)
-	}
-	return staging.WriteFiles(dir, p.sources)
-}
-
-// claimFolder makes the folder that of this study, once its runs are done. It writes the files of the study, and removes the
-// results of another, index first, so that they cannot be mistaken for this study's. It keeps all cells, and results that
-// another process is publishing.
-func (p *Plan) claimFolder(dir string) error {
-	defer staging.Hold()()
-	if p.sources != nil {
-		if err := staging.WriteFiles(dir, p.sources); err != nil {
-			return err
-		}
-	}
-
-	stored, err := Read(dir)
-	if errors.Is(err, fs.ErrNotExist) || err == nil && p.produces(stored) {
-		return nil
-	}
-	tables, err := storedTables(dir)
-	if err != nil {
-		return err
-	}
-	return staging.Remove(dir, slices.Concat([]string{indexFile}, ReviewFiles, tables)...)
-}
-
-// storedTables lists the paths in a folder at which some sweep may have put a table. A copy that
-// the user keeps under another name or in another folder is not among them.
-func storedTables(dir string) ([]string, error) {
-	names, err := staging.List(dir, dataDir)
-	names = slices.DeleteFunc(names, func(name string) bool {
-		parts := strings.Split(filepath.ToSlash(name), "/")
-		last := len(parts) - 1
-		return last < 2 || !slices.Contains(tableFiles, parts[last]) ||
-			slices.ContainsFunc(parts[1:last], func(s string) bool { return !strings.Contains(s, "=") })
-	})
-	return append(names, runsFile, rowsFile), err
+	// It is synced, so that a published index is always complete.
+	return errors.Join(s.writeJSON(f, finding), f.Sync(), f.Close())
 }

@@ -75,7 +75,7 @@ func (r *Review) GridText(m *Measure, s *Setup) string {
 	case m.Values(s) == nil:
 		return m.Text(s)
 	case m.Estimated != "":
-		return m.Format(m.high(s)) + replaysOfEstimates(r.Setups).Mark(s.estimate.Replays)
+		return m.Format(m.high(s)) + replaysOfEstimates(r.Setups).Mark(s.Estimate.Replays)
 	}
 	return m.Format(m.high(s))
 }
@@ -87,11 +87,11 @@ func (r *Review) wordFor(m *Measure, s *Setup) string {
 	}
 
 	isOfTarget := len(r.targets) > 0 && m.Title == r.sizeMeasure().Title
-	if !isOfTarget || m.Values(s) == nil || s.estimate == nil || s.meetsTargets() || r.isRefused() {
+	if !isOfTarget || m.Values(s) == nil || s.Estimate == nil || s.meetsTargets() || r.isRefused() {
 		return ""
 	}
 
-	switch e := s.estimate; {
+	switch e := s.Estimate; {
 	case e.Verdict == decide.Overloaded:
 		return overloadWord
 	case m.high(s) > r.targets[0].Value:

@@ -329,7 +329,7 @@ func (r *Review) sourceOf(s *Setup) (source *Setup, flags []string) {
 	}
 
 	// Any other has run beside the cells of its setting, and begins at today's scheduler.
-	beside := lists.Filter(r.grid.points, func(p *Setup) bool { return sameSetting(r.grid.Axes, p.cells[0].At, s.cells[0].At) })
+	beside := lists.Filter(r.grid.points, func(p *Setup) bool { return SameSetting(r.grid.Axes, p.Cells[0].At, s.Cells[0].At) })
 	if !r.IsRecommended(s) || s.Step() != metrics.CombinedRow && s.Step() != metrics.SettingRow {
 		return beside[0], []string{withSteps}
 	}
@@ -346,12 +346,12 @@ const withSteps = "--steps"
 
 func (r *Review) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
 	source, flags := r.sourceOf(s)
-	if r.scenario.Kind == "" || slices.ContainsFunc(source.cells, func(c *Cell) bool { return c.lacksSummary }) {
+	if r.scenario.Kind == "" || slices.ContainsFunc(source.Cells, func(c *Cell) bool { return c.lacksSummary }) {
 		c.OnRepetition = "No command repeats this setup alone, since its scenario is not stored with the sweep."
 		return
 	}
 
-	c.IDs, c.Flags = lists.Distinct(lists.Map(source.cells, func(c *Cell) string { return c.ID })), flags
+	c.IDs, c.Flags = lists.Distinct(lists.Map(source.Cells, func(c *Cell) string { return c.ID })), flags
 	sentences := []string{"This command repeats it."}
 	if len(c.IDs) > 1 {
 		sentences[0] = "Each of these commands repeats one seed, and the figures above are their means."

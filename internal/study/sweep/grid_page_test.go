@@ -37,20 +37,9 @@ func drawnJobs(random *rand.Rand) string {
 func sweepOfJobs(t *testing.T, jobs string, axes []studyAxis, target string) *Sweep {
 	t.Helper()
 	matrix := lists.Map(axes, func(a studyAxis) string { return a.name + ": [" + strings.Join(a.values, ", ") + "]" })
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
+	return sweepForTargets(t, fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
   scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [gang], prices: {gpuHour: {default: 2}}, workload: {jobs: %s}}}`,
-		strings.Join(matrix, ", "), jobs), "test")
-	if err == nil {
-		err = p.SetTargets(t.Context(), strings.Fields(target))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := Read(finished(t, p, 1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return s
+		strings.Join(matrix, ", "), jobs), strings.Fields(target))
 }
 
 func TestDrawnSweepsNameTheSameCellsInAnyOrderAndHaveEqualFiguresInEveryFormat(t *testing.T) {
@@ -77,7 +66,7 @@ func TestDrawnSweepsNameTheSameCellsInAnyOrderAndHaveEqualFiguresInEveryFormat(t
 			for range 2 {
 				drawn := lists.Map(shuffled(random, axes), func(a studyAxis) studyAxis { return studyAxis{a.name, shuffled(random, a.values)} })
 				s := sweepOfJobs(t, jobs, drawn, target)
-				r := s.Review(s.cells())
+				r := s.Review(s.AllCells())
 				page := r.PageGrid(nil)
 				named = append(named, namedCells(r))
 
@@ -175,7 +164,7 @@ func TestAPageHasEverySeedOfACellAndOnlyFiguresThatDiffer(t *testing.T) {
 		metric, _ := report.LookupMetric(name)
 		return metric
 	})
-	page := s.Review(s.cells()).PageGrid(further)
+	page := s.Review(s.AllCells()).PageGrid(further)
 
 	checkCSVAgainstPage(t, s, page)
 	if got := lists.Map(page.Cells, func(c PageCell) int { return len(c.IDs) }); !slices.Equal(got, []int{3, 3, 3, 3}) {
@@ -195,7 +184,7 @@ func TestAPageHasEverySeedOfACellAndOnlyFiguresThatDiffer(t *testing.T) {
 func TestOnlyTheCaveatsOfACellItselfAreOnThePage(t *testing.T) {
 	axes := []studyAxis{{"policy", []string{"gang", "per-pod"}}, {"nodes", []string{"1", "2"}}}
 	s := sweepOfJobs(t, "[{id: small, duration: 1h, gpus: 1}, {id: wide, submit: 2h, duration: 1h, pods: 2, gpusPerPod: 8}]", axes, "")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 
 	for i, c := range r.PageGrid(nil).Cells {
 		if isTooSmall := r.Setups[i].gpus() < 16; isTooSmall != (c.Caveats != nil) {
@@ -206,7 +195,7 @@ func TestOnlyTheCaveatsOfACellItselfAreOnThePage(t *testing.T) {
 
 func TestEveryRowOfTheStepsHasACommand(t *testing.T) {
 	s := storedSweep(t, spreadPods, "nodes=2,3")
-	page := s.Review(s.cells()).PageGrid(nil)
+	page := s.Review(s.AllCells()).PageGrid(nil)
 
 	var ids []string
 	for _, c := range page.Cells {

@@ -22,8 +22,8 @@ const recommendedSettings = ranking.RecommendedRow + " settings"
 // shortRows returns today's setup, and then those that the headline quotes.
 func (r *Review) shortRows() []*Setup {
 	rows := lists.Filter(r.Shown(), r.isTodaysRow)
-	if r.baseline != nil {
-		rows = append(rows, r.baseline)
+	if r.Baseline != nil {
+		rows = append(rows, r.Baseline)
 	}
 
 	if e := r.Effect; r.effectLeads() {
@@ -100,22 +100,22 @@ func (r *Review) fillShortTable(b *answer.Brief) {
 func (r *Review) shortRow(s *Setup, rows []*Setup) ranking.Row {
 	const today = "today"
 	labels := []string{today}
-	if sizes := r.sizeAxes(); s != r.baseline && len(sizes) == 1 { // the size says most about today's cluster
+	if sizes := r.sizeAxes(); s != r.Baseline && len(sizes) == 1 { // the size says most about today's cluster
 		labels[0] = cmp.Or(r.settingOf(s), label(s, sizes))
-	} else if s != r.baseline {
+	} else if s != r.Baseline {
 		labels[0] = cmp.Or(r.settingOf(s), today)
 	}
 	hasBlocks := r.Policy() != nil && r.hasBlocksOfSettings(r.Policy())
-	if hasBlocks && s != r.baseline && r.IsRecommended(s) {
+	if hasBlocks && s != r.Baseline && r.IsRecommended(s) {
 		labels[0] = strings.TrimPrefix(labels[0]+", "+recommendedSettings, today+", ")
 	}
 	if r.Policy() != nil && !hasBlocks || r.Packed != nil {
 		policy := ranking.SchedulerOf(s.Label())
-		if s != r.baseline {
+		if s != r.Baseline {
 			policy = cmp.Or(r.policyOf(s), policy)
 		}
 		labels = append(labels, policy)
-		if s != r.baseline && labels[0] == today { // otherwise each policy would read as today's
+		if s != r.Baseline && labels[0] == today { // otherwise each policy would read as today's
 			labels[0] = "today's setting"
 		}
 	}

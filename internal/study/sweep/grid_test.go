@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
-func reviewOf(s *Sweep) *Review { return s.Review(s.cells()) }
+func reviewOf(s *Sweep) *Review { return s.Review(s.AllCells()) }
 
 func oneHour(map[string]string) float64 { return 1 }
 

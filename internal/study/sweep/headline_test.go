@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study"
 )
 
 func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
@@ -27,7 +26,7 @@ func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
 		})
 		s.Question = c.question
 		s.Targets = c.targets
-		r := s.Review(s.cells())
+		r := s.Review(s.AllCells())
 
 		replies := r.replies()
 		if got := lists.Map(replies, func(own reply) Role { return own.role }); !slices.Equal(got, c.want) {
@@ -45,7 +44,7 @@ func TestOnlyAnAskedChoicePrecedesUnexplainedWaiting(t *testing.T) {
 			return map[string]float64{values[0]: 9, values[1]: 2}[v[axis]]
 		})
 		s.Today = &Today{At: []int{0}, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}}
-		if got, want := s.Review(s.cells()).brief().ChoiceLeads, axis == "policy"; got != want {
+		if got, want := s.Review(s.AllCells()).brief().ChoiceLeads, axis == "policy"; got != want {
 			t.Errorf("%s: the choice leads: %v, want %v", axis, got, want)
 		}
 	}
@@ -59,7 +58,7 @@ const shortOfQuota = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthe
 func TestOnlyALargerSizeNeedsLargerQuotas(t *testing.T) {
 	for sizes, want := range map[string]bool{"nodes=2,4,8": true, "nodes=2": false} {
 		s := storedSweep(t, shortOfQuota, sizes)
-		b := s.Review(s.cells()).brief()
+		b := s.Review(s.AllCells()).brief()
 		if got := slices.Contains(b.Premises, ranking.QuotasGrow); got != want {
 			t.Errorf("%s: premises = %q, want larger quotas among them: %v", sizes, b.Premises, want)
 		}
@@ -68,7 +67,7 @@ func TestOnlyALargerSizeNeedsLargerQuotas(t *testing.T) {
 
 func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	r.recommendation().BorrowedNodes = metrics.UnknownNodes
 	b := r.brief()
 	if len(b.Premises) != 1 || b.Premises[0] == ranking.QuotasGrow {
@@ -86,7 +85,7 @@ func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 	for policies, want := range map[string]bool{"policy=kueue,volcano": false, "policy=gang,volcano": true} {
 		s := storedSweep(t, shortOfQuota, policies)
 		explainsNames := func(entry answer.Sentence) bool { return entry.Code == answer.TypedNames }
-		if got := slices.ContainsFunc(s.Review(s.cells()).brief().Legend, explainsNames); got != want {
+		if got := slices.ContainsFunc(s.Review(s.AllCells()).brief().Legend, explainsNames); got != want {
 			t.Errorf("%s: the legend explains gang: %v, want %v", policies, got, want)
 		}
 	}
@@ -95,7 +94,7 @@ func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 func TestAnOpenTimeoutAndAnAskedMetricGetWholeSentences(t *testing.T) {
 	s := storedSweep(t, shortOfQuota, "timeout=5m,30m")
 	s.Shown = []string{metrics.Requeues}
-	got := strings.Join(answer.Texts(s.Review(s.cells()).brief().Sentences), " ")
+	got := strings.Join(answer.Texts(s.Review(s.AllCells()).brief().Sentences), " ")
 	for _, want := range []string{"The simulation puts the requeues at 0", "--set timing.start.median="} {
 		if !strings.Contains(got, want) {
 			t.Errorf("headline = %q, want %q in it", got, want)
@@ -107,7 +106,7 @@ func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
 	for demand, want := range map[string][]string{"demand=2": {"twice the demand"}, "demand=1,2": nil} {
 		s := storedSweep(t, shortOfQuota, "nodes=2,4", demand)
 		s.Baseline = nil // as with a target
-		if got := s.Review(s.cells()).brief().WhatIf.Changes; !slices.Equal(got, want) {
+		if got := s.Review(s.AllCells()).brief().WhatIf.Changes; !slices.Equal(got, want) {
 			t.Errorf("%s: changes = %q, want %q", demand, got, want)
 		}
 	}
@@ -116,7 +115,7 @@ func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
 func TestMoreNodesAreNoPartOfTheSharedWhatIf(t *testing.T) {
 	s := storedSweep(t, shortOfQuota, "nodes=2,4")
 	outcome := func() string {
-		r := s.Review(s.cells())
+		r := s.Review(s.AllCells())
 		return r.outcome(r.Base, r.Setups[1]).Where
 	}
 	if got := outcome(); got != "with 2 more nodes" {
@@ -126,13 +125,5 @@ func TestMoreNodesAreNoPartOfTheSharedWhatIf(t *testing.T) {
 	s.WhatIf = []string{"twice the demand"}
 	if got := outcome(); got != "on 4 nodes" {
 		t.Errorf("outcome = %q under a what-if, want the size", got)
-	}
-}
-
-func TestAChangeThatAnAxisOverridesIsNotShared(t *testing.T) {
-	whatIf := &study.WhatIf{Changes: []string{"scale.demand=3", "mtbf=9d"}}
-	p := &Plan{Axes: []Axis{axisOn("scale.demand", "1.5", "2")}, evaluator: &study.Evaluator{WhatIf: whatIf}}
-	if got := p.fixedChanges(""); len(got) != 1 || !strings.Contains(got[0], "9d") {
-		t.Errorf("changes = %q, want only the failures", got)
 	}
 }

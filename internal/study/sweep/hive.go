@@ -16,8 +16,8 @@ import (
 func (s *Sweep) layOut(dir string) error {
 	for i := range s.Cells {
 		c := &s.Cells[i]
-		to := filepath.Join(dir, partition(s.Axes, c.Values))
-		for _, table := range tableFiles {
+		to := filepath.Join(dir, PartitionOf(s.Axes, c.Values))
+		for _, table := range TableFiles {
 			from := filepath.Join(c.Dir, table)
 			_, err := os.Stat(from)
 			_, users := errors.AsType[*staging.Conflict](staging.Check(c.Dir, table))
@@ -41,8 +41,8 @@ var partitionColumn = parquet.Column{
 	Name: "data_dir", Doc: "the folder of the run's tables in data", Kind: parquet.String,
 }
 
-// partition returns the folder of a cell in the data set, with forward slashes.
-func partition(axes []Axis, values []string) string {
+// PartitionOf returns the folder of a cell in the data set, with forward slashes.
+func PartitionOf(axes []Axis, values []string) string {
 	folders := make([]string, len(axes))
 	for a := range axes {
 		folders[a] = hiveName(axes[a].Name) + "=" + hiveName(values[a])
@@ -77,10 +77,11 @@ func link(from, to string) error {
 	if os.Link(from, to) == nil {
 		return nil
 	}
-	return copyFile(from, to)
+	return CopyFile(from, to)
 }
 
-func copyFile(from, to string) error {
+// CopyFile copies a file to a path at which there is none yet.
+func CopyFile(from, to string) error {
 	in, err := os.Open(from)
 	if err != nil {
 		return err

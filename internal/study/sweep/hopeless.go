@@ -10,41 +10,35 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/scenario"
 )
 
-// This file keeps a readiness timeout that nearly no gang can meet from stalling a sweep. Kueue would requeue each such gang
-// once an hour for as long as any other job runs, which takes a million requeues on a small cluster. Such a cell gets scenario.OneAttempt.
+// This file explains the cells with a readiness timeout that nearly no gang can meet. Kueue would requeue each such gang once
+// an hour for as long as any other job runs, which takes a million requeues on a small cluster. So that this does not stall
+// the sweep, the runner gives such a cell scenario.OneAttempt.
 
 // stoppedWord stands in place of the figures of such a cell, which describe the limit and not the timeout.
 const stoppedWord = "too short"
 
 const stoppedCells notice.Code = "stopped-cells"
 
-// isHopelessAsWritten reports whether the scenario without the axes has such a timeout. The runs that an answer makes of it
-// beside the cells would then stall the sweep.
-func (p *Plan) isHopelessAsWritten() bool {
-	s, _, invalid := p.evaluator.Resolve(nil)
-	return invalid == nil && scenario.HasHopelessTimeout(s.Config)
-}
-
-// deactivatesJobs is false for the run of a policy that has no readiness timeout.
-func deactivatesJobs(values metrics.Values) bool {
+// DeactivatesJobs reports whether a run with some metrics gave up on jobs after their readiness timeouts. A policy without
+// such a timeout never does.
+func DeactivatesJobs(values metrics.Values) bool {
 	jobs, _ := values.Get("jobs.deactivated")
 	return jobs > 0
 }
 
-// stoppedToday reports whether a cell with today's scenario was stopped. Its waits then say nothing of how well it matches a log.
-func (s *Sweep) stoppedToday() bool {
-	return slices.ContainsFunc(s.cells(), func(c *Cell) bool { return c.Stopped && s.IsToday(c) })
+// HasStoppedCellOfToday reports whether a cell with today's scenario was stopped. Its waits then say nothing of how well it matches a log.
+func (s *Sweep) HasStoppedCellOfToday() bool {
+	return slices.ContainsFunc(s.AllCells(), func(c *Cell) bool { return c.Stopped && s.IsToday(c) })
 }
 
 // isStopped also serves the rows of the steps, which have the setting of a cell but runs of their own.
 func (r *Review) isStopped(s *Setup) bool {
-	if !slices.ContainsFunc(s.Runs, func(run *metrics.Run) bool { return deactivatesJobs(run.Metrics) }) {
+	if !slices.ContainsFunc(s.Runs, func(run *metrics.Run) bool { return DeactivatesJobs(run.Metrics) }) {
 		return false
 	}
-	return slices.ContainsFunc(r.grid.Cells, func(c Cell) bool { return c.Stopped && sameSetting(r.grid.Axes, c.At, s.cells[0].At) })
+	return slices.ContainsFunc(r.grid.Cells, func(c Cell) bool { return c.Stopped && SameSetting(r.grid.Axes, c.At, s.Cells[0].At) })
 }
 
 func (s *Setup) wasStopped() bool { return s.Fault == stoppedWord }

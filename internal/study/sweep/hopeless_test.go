@@ -89,7 +89,7 @@ func hopelessSite(t *testing.T) string {
 
 func TestAHopelessTimeoutOfTodayGetsNoRunsBesideTheCells(t *testing.T) {
 	s := storedSweep(t, hopelessSite(t), "nodes=4,6")
-	if !s.stoppedToday() {
+	if !s.HasStoppedCellOfToday() {
 		t.Fatal("today's cell was not stopped")
 	}
 	if s.Recommended != nil || s.Estimates != nil || s.Today.Check != nil || s.Warnings.Has(notice.PoorMatch) {

@@ -23,11 +23,12 @@ import (
 
 // The layout of a sweep directory; see docs/guides/sweep.md.
 const (
-	indexFile = "sweep.json"
-	cellsDir  = "cells"
+	IndexFile = "sweep.json"
+	CellsDir  = "cells"
 
-	apiVersion = upgrade.Current
-	indexKind  = "Sweep"
+	// APIVersion and IndexKind are the first two fields of the index.
+	APIVersion = upgrade.Current
+	IndexKind  = "Sweep"
 )
 
 // Sweep is the content of sweep.json, the index of a finished sweep.
@@ -100,10 +101,10 @@ type Today struct {
 }
 
 // IsToday reports whether a cell has the scenario as it is, under any policy and seed.
-func (s *Sweep) IsToday(c *Cell) bool { return s.Today.isAt(c.At) }
+func (s *Sweep) IsToday(c *Cell) bool { return s.Today.IsAt(c.At) }
 
-// isAt takes the positions of a cell. t may be nil.
-func (t *Today) isAt(at []int) bool {
+// IsAt reports whether a cell with some positions on the axes has today's scenario. t may be nil.
+func (t *Today) IsAt(at []int) bool {
 	return t != nil && t.At != nil && slices.EqualFunc(t.At, at, func(today, k int) bool { return today < 0 || today == k })
 }
 
@@ -142,16 +143,16 @@ type Cell struct {
 
 // Is reports whether a folder holds a finished sweep.
 func Is(dir string) bool {
-	_, err := os.Stat(filepath.Join(dir, indexFile))
+	_, err := os.Stat(filepath.Join(dir, IndexFile))
 	return err == nil
 }
 
 // Read reads and validates a finished sweep. The error is fs.ErrNotExist if there is none.
 func Read(dir string) (*Sweep, error) {
-	path := filepath.Join(dir, indexFile)
+	path := filepath.Join(dir, IndexFile)
 	f, err := os.Open(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		if _, absent := os.Stat(filepath.Join(dir, cellsDir)); absent == nil {
+		if _, absent := os.Stat(filepath.Join(dir, CellsDir)); absent == nil {
 			return nil, fmt.Errorf("%s: expected a finished sweep, not a shard or an interrupted one; "+
 				"`gangplan sweep merge` combines shards: %w", dir, err)
 		}
@@ -171,14 +172,14 @@ func Read(dir string) (*Sweep, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: damaged: %w", path, err)
 	}
-	if s.Kind != indexKind || s.APIVersion != apiVersion {
-		return nil, fmt.Errorf("%s: expected apiVersion %s and kind %s, got %q and %q", path, apiVersion, indexKind, s.APIVersion, s.Kind)
+	if s.Kind != IndexKind || s.APIVersion != APIVersion {
+		return nil, fmt.Errorf("%s: expected apiVersion %s and kind %s, got %q and %q", path, APIVersion, IndexKind, s.APIVersion, s.Kind)
 	}
 	if err := s.check(); err != nil {
 		return nil, fmt.Errorf("%s: damaged: %w", path, err)
 	}
 	for i := range s.Cells {
-		s.Cells[i].Dir = filepath.Join(dir, cellsDir, s.Cells[i].ID)
+		s.Cells[i].Dir = filepath.Join(dir, CellsDir, s.Cells[i].ID)
 	}
 	return s, nil
 }
@@ -199,7 +200,7 @@ func (s *Sweep) check() error {
 			return errors.New("today.at: expected a position on each axis")
 		}
 	}
-	if _, err := parseTargets(s.Targets); err != nil {
+	if _, err := ParseTargets(s.Targets); err != nil {
 		return err
 	}
 	for _, changed := range s.RecommendedRuns {
@@ -227,7 +228,7 @@ func (s *Sweep) checkCell(c *Cell) error {
 			return fmt.Errorf("%q is not on the axis %s", c.Values[i], s.Axes[i].Name)
 		}
 	}
-	if !isID(c.ID) {
+	if !IsCellID(c.ID) {
 		return fmt.Errorf("%q is not a cell id", c.ID)
 	}
 	return nil
@@ -243,10 +244,13 @@ func (s *Sweep) Axis(name string) int {
 	return slices.IndexFunc(s.Axes, func(a Axis) bool { return a.Sets(path) || path == file.UplinksPath && a.isRatio() })
 }
 
-// idDigits is the length of a cell's id: 128 bits of a SHA-256 in hex.
-const idDigits = 32
+// CellIDDigits is the length of a cell's id: 128 bits of a SHA-256 in hex.
+const CellIDDigits = 32
 
-func isID(s string) bool { return len(s) == idDigits && strings.Trim(s, "0123456789abcdef") == "" }
+// IsCellID reports whether a text has the form of a cell's id.
+func IsCellID(s string) bool {
+	return len(s) == CellIDDigits && strings.Trim(s, "0123456789abcdef") == ""
+}
 
 // Open reads the run directories of cells.
 func Open(cells []*Cell) (runs []*rundir.Run, err error) {
@@ -259,3 +263,15 @@ func Open(cells []*Cell) (runs []*rundir.Run, err error) {
 	}
 	return runs, nil
 }
+
+// Axes on these paths share one resolved scenario.
+const (
+	PolicyPath = "policy"
+	SeedPath   = "seed"
+)
+
+// Sets reports whether an axis sets the field of a path and nothing else.
+func (a *Axis) Sets(path string) bool { return len(a.Paths) == 1 && a.Paths[0] == path }
+
+// VariesUplinks reports whether an axis sets the oversubscription of the uplinks.
+func (s *Sweep) VariesUplinks() bool { return s.Axis(file.UplinksPath) >= 0 }

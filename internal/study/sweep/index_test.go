@@ -22,9 +22,7 @@ func TestReadIsWhatFinishReturned(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes some seconds")
 	}
-	p, dir := planOf(t, small), t.TempDir()
-	run(t, p, Options{Dir: dir})
-	want := finish(t, p, dir)
+	want, dir := sweepInFolder(t, tiny+"matrix: {policy: [gang, random], cluster.synthetic.racks: [1, 2], seed: 1..3}", nil)
 	got, err := Read(dir)
 	if err != nil {
 		t.Fatal(err)
@@ -43,13 +41,13 @@ func TestReadIsWhatFinishReturned(t *testing.T) {
 }
 
 func TestReadRefuses(t *testing.T) {
-	dir := finished(t, planOf(t, "matrix: {policy: [gang], seed: [5]}\n"), 0)
-	path := filepath.Join(dir, indexFile)
+	s, dir := sweepInFolder(t, tiny+"matrix: {policy: [gang], seed: [5]}", nil)
+	path := filepath.Join(dir, IndexFile)
 	whole, err := os.ReadFile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
-	id := planOf(t, "matrix: {policy: [gang], seed: [5]}\n").tasks[0].id
+	id := s.Cells[0].ID
 	for want, text := range map[string]string{
 		"damaged":                          string(whole[:len(whole)/2]),
 		"expected apiVersion":              strings.Replace(string(whole), `"Sweep"`, `"Run"`, 1),
@@ -69,11 +67,14 @@ func TestReadRefuses(t *testing.T) {
 			t.Fatalf("%s: nothing was changed", want)
 		}
 		if text == "" {
-			remove(t, path)
-		} else if err := os.WriteFile(path, []byte(text), 0o666); err != nil {
+			err = os.Remove(path)
+		} else {
+			err = os.WriteFile(path, []byte(text), 0o666)
+		}
+		if err != nil {
 			t.Fatal(err)
 		}
-		_, err := Read(dir)
+		_, err = Read(dir)
 		wantError(t, err, want)
 		if errors.Is(err, fs.ErrNotExist) != (text == "") {
 			t.Errorf("%v: is it there or not?", err)
@@ -89,7 +90,7 @@ func fixedSweep(waits ...float64) *Sweep {
 		Shown: []string{"wait.p95_seconds", "requeues"}, Assumptions: notice.List{notice.Assumption("flat", "nodes are flat")}}
 	for i, w := range waits {
 		at := []int{i / 3, i % 3}
-		s.Cells = append(s.Cells, Cell{ID: strings.Repeat("a", idDigits), At: at, Digest: "0011223344556677", EndSeconds: 60, Verdicts: i % 2,
+		s.Cells = append(s.Cells, Cell{ID: strings.Repeat("a", CellIDDigits), At: at, Digest: "0011223344556677", EndSeconds: 60, Verdicts: i % 2,
 			Values: []string{s.Axes[0].Values[at[0]], s.Axes[1].Values[at[1]]},
 			Metrics: report.Values{{Name: "wait.p95_seconds", Number: max(w, 0), Null: w < 0}, {Name: "requeues", Number: float64(i)},
 				{Name: "verdicts.deadlock", Number: float64(i % 2)}}})
@@ -191,7 +192,7 @@ func TestWriteCSV(t *testing.T) {
 	if got := strings.Count(lines[0], ","); got != 5+len(report.Metrics())+len(ranking.MeanColumns) {
 		t.Errorf("%d commas for %d metrics", got, len(report.Metrics()))
 	}
-	if !strings.HasPrefix(lines[2], "gang,2,"+strings.Repeat("a", idDigits)+",0011223344556677,60,1,,") || !strings.Contains(lines[2], ",0.5,") {
+	if !strings.HasPrefix(lines[2], "gang,2,"+strings.Repeat("a", CellIDDigits)+",0011223344556677,60,1,,") || !strings.Contains(lines[2], ",0.5,") {
 		t.Errorf("the second cell is %s", lines[2])
 	}
 }

@@ -44,7 +44,7 @@ func (s *Sweep) writeJSON(w io.Writer, f *Finding) error {
 	e.SetIndent(cellIndent, "  ")
 	for i := range s.Cells {
 		cell.Reset()
-		s.Cells[i].Means = s.Cells[i].means()
+		s.Cells[i].Means = s.Cells[i].MeansOfReplays()
 		if err := e.Encode(&s.Cells[i]); err != nil {
 			return err
 		}

@@ -10,7 +10,7 @@ import (
 func TestTheIndexIsWrittenAsOneValueWouldBe(t *testing.T) {
 	s := fixedSweep(1, 2, 3, 4, 5, 6)
 	s.Name, s.Cells[0].Policy = "<a>\n  \"cells\": [", "<b>"
-	f, err := s.Finding(s.cells())
+	f, err := s.Finding(s.AllCells())
 	if err != nil {
 		t.Fatal(err)
 	}

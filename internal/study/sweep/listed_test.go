@@ -13,7 +13,7 @@ func TestAPurchaseAmongListedPoliciesTriesTheChangesAtEachSize(t *testing.T) {
 	if len(s.RecommendedRuns) != 2 || s.LeavesChangesUntried() || s.SpeaksOf() != "gang" {
 		t.Fatalf("%d runs with the changes to %q, want 2 for gang", len(s.RecommendedRuns), s.SpeaksOf())
 	}
-	f, err := s.Finding(s.cells())
+	f, err := s.Finding(s.AllCells())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +59,7 @@ func TestAPurchaseWithoutTodaysSizeTriesTheChangesToo(t *testing.T) {
 func TestTheCellsOfOneListedPolicyHaveOnlyItsOwnChanges(t *testing.T) {
 	s := sweepOfLentQuota(t, "nodes: [2, 4], policy: [gang-topology, gang]", "p95<=10m", Question{ImpliesPolicies: true})
 	for policy, want := range map[string]bool{"gang": true, "gang-topology": false} {
-		r := s.Review(lists.Filter(s.cells(), func(c *Cell) bool { return c.Policy == policy }))
+		r := s.Review(lists.Filter(s.AllCells(), func(c *Cell) bool { return c.Policy == policy }))
 		if got := r.sizeNeedsChanges(); got != want {
 			t.Errorf("%s: the size needs the changes = %t, want %t", policy, got, want)
 		}
@@ -79,7 +79,7 @@ func TestAnotherListedPolicyDoesNotChooseTheSize(t *testing.T) {
 	s.Recommended, s.RecommendedRuns = nil, nil // as if no change helped
 	s.Today.Policy = "per-pod"
 
-	if r := reviewOf(s); r.Chosen.Label() != "per-pod" || r.named.cells[0].Nodes != 2 {
-		t.Errorf("size = %d nodes under %s, want 2 under per-pod", r.named.cells[0].Nodes, r.Chosen.Label())
+	if r := reviewOf(s); r.Chosen.Label() != "per-pod" || r.named.Cells[0].Nodes != 2 {
+		t.Errorf("size = %d nodes under %s, want 2 under per-pod", r.named.Cells[0].Nodes, r.Chosen.Label())
 	}
 }

@@ -8,9 +8,9 @@ import (
 
 // This file gives the rows of a sweep the figures of their brief, for JSON, CSV and Parquet.
 
-// means returns Cell.Means. If the index lacks them, it derives them from the cell's replays, and returns nil if the
+// MeansOfReplays returns Cell.Means. If the index lacks them, it derives them from the cell's replays, and returns nil if the
 // cell's folder is gone.
-func (c *Cell) means() metrics.Values {
+func (c *Cell) MeansOfReplays() metrics.Values {
 	if c.Means != nil {
 		return c.Means
 	}

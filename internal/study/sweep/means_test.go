@@ -14,11 +14,11 @@ func TestAnIndexWithoutMeansTakesThemFromItsCells(t *testing.T) {
 	}
 
 	released := Cell{Metrics: stored.Metrics, Dir: stored.Dir}
-	if got := released.means(); !slices.Equal(got, stored.Means) {
+	if got := released.MeansOfReplays(); !slices.Equal(got, stored.Means) {
 		t.Errorf("means = %v, want %v", got, stored.Means)
 	}
 	withoutFolder := Cell{Metrics: stored.Metrics, Dir: t.TempDir()}
-	if got := withoutFolder.means(); got != nil {
+	if got := withoutFolder.MeansOfReplays(); got != nil {
 		t.Errorf("means = %v without the replays, want none", got)
 	}
 }

@@ -16,12 +16,12 @@ import (
 
 // This file has what a review says of a cluster with several GPU models or tiers.
 
-// setupOfToday returns nil if the sweep lacks today's cluster.
+// setupOfToday returns the setup with today's cluster, or nil if the sweep lacks that cluster.
 func (r *Review) setupOfToday() *Setup {
-	if r.baseline == nil && slices.ContainsFunc(r.Base.cells, r.grid.IsToday) && hasToday(r.scenario) {
+	if r.Baseline == nil && slices.ContainsFunc(r.Base.Cells, r.grid.IsToday) && DescribesToday(r.scenario) {
 		return r.Base
 	}
-	return r.baseline
+	return r.Baseline
 }
 
 // addTiersOfAdvice lets the line on tiers describe the advised cell, where it would describe a what-if that only Also has.
@@ -35,8 +35,9 @@ func (r *Review) addTiersOfAdvice(b *answer.Brief) {
 	}
 }
 
-// todaysTiersBeside is nil if some tiers are today's themselves, or the sweep lacks that cell. The first side of a what-if will
-// not do, since it may have the chosen values of other axes.
+// todaysTiersBeside returns today's figures for each tier, to be set beside those of another setup. There are none if the
+// described tiers are today's, or if the sweep lacks today's cell. The first side of a what-if will not do, since it may
+// have the chosen values of other axes.
 func (r *Review) todaysTiersBeside(described answer.Tiers) *metrics.TierFigures {
 	today := r.setupOfToday()
 	if today == nil || reflect.DeepEqual(described.Figures, today.TierFigures()) {
@@ -122,7 +123,7 @@ func (g *pointGrid) kindVariedBy(d *Dimension) string {
 // modelOfDemand returns the group of the GPU model whose demand a path sets, or nil if it names none, or a team.
 func (g *pointGrid) modelOfDemand(path string) *metrics.Group {
 	steps, _ := file.SplitPath(path)
-	if len(steps) != 3 || !tenantDemandPath.MatchString(path) {
+	if len(steps) != 3 || !TenantDemandPath.MatchString(path) {
 		return nil
 	}
 
@@ -134,8 +135,8 @@ func (g *pointGrid) modelOfDemand(path string) *metrics.Group {
 	return run.GroupOf(string(metrics.ByModel) + "." + name + "." + metrics.JobDelay)
 }
 
-// gpusByName leaves out the groups without nodes. It returns nil for nil.
-func gpusByName(loads metrics.ModelLoads) map[string]float64 {
+// GPUsByModelName returns the GPUs of each model that has nodes. It returns nil if loads is nil.
+func GPUsByModelName(loads metrics.ModelLoads) map[string]float64 {
 	if loads == nil {
 		return nil
 	}
@@ -150,5 +151,5 @@ func gpusByName(loads metrics.ModelLoads) map[string]float64 {
 
 // hasModelsOf tells today's size from one that replaces the GPUs of one model with as many of another.
 func (t *Today) hasModelsOf(p *Setup) bool {
-	return t.GPUsByModel == nil || maps.Equal(t.GPUsByModel, gpusByName(p.Runs[0].ModelLoads))
+	return t.GPUsByModel == nil || maps.Equal(t.GPUsByModel, GPUsByModelName(p.Runs[0].ModelLoads))
 }

@@ -16,13 +16,13 @@ func reviewOfTwoModels(t *testing.T, axes ...string) *Review {
 		axes[i] = file.SpellOut(axes[i])
 	}
 	s := storedSweep(t, onTwoModels, axes...)
-	return s.Review(s.cells())
+	return s.Review(s.AllCells())
 }
 
 func TestAnAxisOfOneModelCountsItsNodesFromTodays(t *testing.T) {
 	r := reviewOfTwoModels(t, "nodes.h100=2,4")
 	d := r.WithRole(SizeRole)[0]
-	if d.size(r.Setups[1]) != 4 || !d.IsToday(r.Setups[0]) || r.baseline != nil {
+	if d.size(r.Setups[1]) != 4 || !d.IsToday(r.Setups[0]) || r.Baseline != nil {
 		t.Errorf("sizes = %v with today's at %d, want 2 and 4 with today's first", d.Numbers, d.today)
 	}
 	if r.scenario.Scale.Nodes != nil {

@@ -3,17 +3,10 @@ package sweep
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
 )
-
-// CheckMetrics fails if a name is that of a queue or tenant which no scenario of the study has.
-func (p *Plan) CheckMetrics(names []string) error {
-	groups := lists.Map(p.variants, func(v *variant) metrics.GroupNames { return v.groups })
-	return metrics.CheckGroups(names, groups)
-}
 
 // Resolve gives the cells the metrics among names that the index does not hold, such as those of a
 // tenant. It fails if no cell has one of them.

@@ -128,7 +128,8 @@ func (d *Dimension) switchAction(s *Setup) string {
 	return fmt.Sprintf("turn %s %s", d.Label(s), d.Title)
 }
 
-// magnitude is false for a value that has no place among numbers, such as none among intervals.
+// magnitude returns the value of a setup as a number. The second result is false for a value that has no place among
+// numbers, such as none among intervals.
 func (d *Dimension) magnitude(s *Setup) (float64, bool) {
 	if d.Numbers != nil {
 		return d.Number(s), true
@@ -222,8 +223,8 @@ func (r *Review) Where(some, all []*ranking.Candidate) string {
 	return fmt.Sprintf("in the %d cells %s", len(setups), answer.Flagged)
 }
 
-// rangeAlongOneAxis is "" unless the setups are more than a sentence may list, and form a range. A note has its own words for
-// the smallest sizes.
+// rangeAlongOneAxis names setups as a range of values, if they form one and are more than a sentence may list. It returns ""
+// in a sweep of sizes, because a note has its own words for the smallest sizes.
 func (r *Review) rangeAlongOneAxis(setups, among []*Setup) string {
 	if len(setups) <= mostListed || r.sizeAxes() != nil {
 		return ""

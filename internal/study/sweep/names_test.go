@@ -16,7 +16,7 @@ func quotaAxis(queue string, values ...string) Axis {
 
 // setupsWith returns those whose values, joined by spaces, are among some.
 func setupsWith(r *Review, values ...string) []*Setup {
-	return lists.Filter(r.Setups, func(s *Setup) bool { return slices.Contains(values, strings.Join(s.cells[0].Values, " ")) })
+	return lists.Filter(r.Setups, func(s *Setup) bool { return slices.Contains(values, strings.Join(s.Cells[0].Values, " ")) })
 }
 
 func TestACellIsNamedByItsDifferencesFromToday(t *testing.T) {
@@ -103,7 +103,7 @@ func TestTheBestQuotasThatFitNameTheOtherSettingsOfTheirFigure(t *testing.T) {
 		return map[string]float64{"48 false": 9, "80 false": 7, "48 true": 3, "80 true": 1}[v["queues[llm].quota.gpu"]+" "+v["packing"]]
 	})
 	s.Today = &Today{At: []int{0, 0}}
-	for _, c := range s.cells() {
+	for _, c := range s.AllCells() {
 		c.ExcessQuota = float64(32 * c.At[0])
 	}
 

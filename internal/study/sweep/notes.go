@@ -100,18 +100,6 @@ func (r *Review) busierMonthNotes() notice.List {
 	return notice.List{record.BusierMonthNote()}
 }
 
-// uncheckedNotes tells a buyer that no recorded wait checks the replay of a log.
-func (p *Plan) uncheckedNotes() notice.List {
-	if p.targets == nil && !p.variesSize() {
-		return nil
-	}
-	today := p.todaysScenario()
-	if today == nil || today.TraceFormat == "" || record.Exists(today) || today.Correction != nil {
-		return nil
-	}
-	return notice.List{record.UncheckedNote()}
-}
-
 func (r *Review) stepNotes() (notes notice.List) {
 	if r.recommendsForBase() {
 		notes.Add(r.baseSteps().whole.LossNotes()...)

@@ -22,7 +22,7 @@ func morningsOf(more int) string {
 
 func TestTheEffectOfAnOutageHasItsPeriod(t *testing.T) {
 	s := sweepOfSite(t, morningsOf(0), onFourNodes, "outage: [none, 1@20d+10d]", "")
-	e := s.Review(s.cells()).Effect
+	e := s.Review(s.AllCells()).Effect
 	if e.Outage == nil || e.Outage.Jobs != 100 {
 		t.Fatalf("period = %+v, want one of 100 jobs", e.Outage)
 	}

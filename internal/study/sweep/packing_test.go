@@ -31,8 +31,8 @@ func TestThePackedRowsFollowFromTheAxes(t *testing.T) {
 		"pods fill their nodes":  {wholeNodes, []string{"policy=gang,gang-topology"}, 0, false},
 	} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, c.fields), c.axes...)
-		packed := lists.Filter(s.cells(), func(cell *Cell) bool { return cell.Run().Packed != nil })
-		check := s.Review(s.cells()).verdicts[0].Packing
+		packed := lists.Filter(s.AllCells(), func(cell *Cell) bool { return cell.Run().Packed != nil })
+		check := s.Review(s.AllCells()).verdicts[0].Packing
 		if len(packed) != c.cells || (check != nil && check.DoesAsMuch) != c.asMuch {
 			t.Errorf("%s: %d packed runs and the check %+v, want %d and DoesAsMuch %v", name, len(packed), check, c.cells, c.asMuch)
 		}
@@ -41,7 +41,7 @@ func TestThePackedRowsFollowFromTheAxes(t *testing.T) {
 
 func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology", "nodes=4,6")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if rows := r.brief().Table.Rows; rows[2].Kind != answer.PackedRow {
 		t.Errorf("rows = %v, want a packed one after the two of gang", rows)
 	}
@@ -52,7 +52,7 @@ func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 
 func TestAPackedRowAndItsPlainOneShareNoPolicy(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	both := []*Setup{r.Packed[0], setupsWith(r, "gang")[0]}
 
 	if shared, plain := r.Shared(both), r.Apart(both[1], both); shared != "" || plain != "under Kueue" {
@@ -64,7 +64,7 @@ func TestOnlyAPackedRowThatADeckDrawsHasItsDemand(t *testing.T) {
 	const onlySmallPods = "workload: {jobs: [{id: small, count: 4, gpus: 1, duration: 10h}]}"
 	for jobs, want := range map[string]int{fourSmallPods: 1, onlySmallPods: 0} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, jobs), "policy=per-pod,gang", "nodes=4,6")
-		r := s.Review(s.cells())
+		r := s.Review(s.AllCells())
 
 		withDemand := lists.Filter(r.Packed, func(packed *Setup) bool { return packed.Runs[0].Demand != nil })
 		drawn := lists.Filter(r.Pair(), r.isPacked)
@@ -105,7 +105,7 @@ func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 		"policy=gang,slurm":  false,
 	} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, fields), axis)
-		needless := s.Review(s.cells()).brief().Needless
+		needless := s.Review(s.AllCells()).brief().Needless
 		if got := slices.Contains(needless, notice.MayPack); got != want {
 			t.Errorf("%s: the doubt is needless: %v, want %v", axis, got, want)
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 )
 
-func (p *Setup) at(axis int) int { return p.cells[0].At[axis] }
+func (p *Setup) at(axis int) int { return p.Cells[0].At[axis] }
 
 // A pointGrid has some cells of a sweep before they are judged. A point is the setup of those that differ only in their seed.
 type pointGrid struct {
@@ -31,14 +31,14 @@ func (s *Sweep) newPointGrid(cells []*Cell) *pointGrid {
 	g := &pointGrid{Sweep: s}
 	for a := range s.Axes {
 		varies := slices.ContainsFunc(cells, func(c *Cell) bool { return c.At[a] != cells[0].At[a] })
-		if varies && !s.Axes[a].Sets(seedPath) {
+		if varies && !s.Axes[a].Sets(SeedPath) {
 			g.varying = append(g.varying, a)
 		}
 	}
 	for _, row := range RowsOf(cells, s.seedAxis()) {
-		p := &Setup{Candidate: ranking.Candidate{Runs: lists.Map(row, s.runOf)}, cells: row}
-		p.Name = cmp.Or(writtenName(s.Axes, row[0].Values, g.varying), row[0].Policy)
-		p.Setting = writtenName(s.Axes, row[0].Values, g.except(g.policyAxis()))
+		p := &Setup{Candidate: ranking.Candidate{Runs: lists.Map(row, s.runOf)}, Cells: row}
+		p.Name = cmp.Or(WrittenName(s.Axes, row[0].Values, g.varying), row[0].Policy)
+		p.Setting = WrittenName(s.Axes, row[0].Values, g.except(g.policyAxis()))
 		g.points = append(g.points, p)
 	}
 	g.findOrigins()
@@ -55,7 +55,7 @@ func (c *Cell) Run() *metrics.Run {
 		stored, err := rundir.Open(c.Dir)
 		c.lacksSummary = err != nil
 		if err == nil {
-			c.outline = outlineOf(stored.Summary.Run)
+			c.KeepRun(stored.Summary.Run)
 		}
 	}
 	run := *c.outline
@@ -63,20 +63,20 @@ func (c *Cell) Run() *metrics.Run {
 	return &run
 }
 
-// outlineOf returns the part of a run that a sweep can afford to keep for every cell.
-func outlineOf(run metrics.Run) *metrics.Run {
+// KeepRun stores the summary that Run returns, without the parts that are too large to keep for every cell of a sweep.
+func (c *Cell) KeepRun(run metrics.Run) {
 	run.Metrics = nil
 	run.Means = nil
 	ranking.TrimGroups(&run)
-	return &run
+	c.outline = &run
 }
 
-// writtenName gives a cell's values on some of the axes, as in "gang", "hosts=2" or "gang/hosts=2/load=1". It has no commas,
+// WrittenName gives a cell's values on some of the axes, as in "gang", "hosts=2" or "gang/hosts=2/load=1". It has no commas,
 // because sentences list such names.
-func writtenName(axes []Axis, values []string, some []int) string {
+func WrittenName(axes []Axis, values []string, some []int) string {
 	var parts []string
 	for _, a := range some {
-		if axes[a].Sets(policyPath) {
+		if axes[a].Sets(PolicyPath) {
 			parts = slices.Insert(parts, 0, values[a])
 		} else {
 			parts = append(parts, axes[a].Name+"="+values[a])
@@ -88,7 +88,7 @@ func writtenName(axes []Axis, values []string, some []int) string {
 // policyAxis returns the axis of the policies if it varies, or -1.
 func (g *pointGrid) policyAxis() int {
 	for _, a := range g.varying {
-		if g.Axes[a].Sets(policyPath) {
+		if g.Axes[a].Sets(PolicyPath) {
 			return a
 		}
 	}
@@ -123,7 +123,7 @@ func (g *pointGrid) findOrigins() {
 	jobsVary := slices.ContainsFunc(g.varying, func(a int) bool { return slices.ContainsFunc(g.Axes[a].Paths, mayChangeJobs) })
 	for setting, policies := range g.along(g.policyAxis()) {
 		for _, p := range policies {
-			dir := p.cells[0].Dir
+			dir := p.Cells[0].Dir
 			m, err := rundir.ReadManifest(dir)
 			switch {
 			case err != nil: // an index can be shown without its cells
@@ -142,7 +142,7 @@ func (g *pointGrid) labelledLoad(p *Setup) ranking.Load {
 	load := ranking.Load{}
 	for _, a := range g.varying {
 		for _, path := range g.Axes[a].Paths {
-			load.Set(path, p.cells[0].Values[a])
+			load.Set(path, p.Cells[0].Values[a])
 		}
 	}
 	return load
@@ -153,6 +153,6 @@ func candidates(points []*Setup) []ranking.Candidate {
 }
 
 func (p *Setup) gpus() int {
-	gpus, _ := p.cells[0].Metrics.Get("gpus.capacity")
+	gpus, _ := p.Cells[0].Metrics.Get("gpus.capacity")
 	return int(math.Round(gpus))
 }

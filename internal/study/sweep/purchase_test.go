@@ -23,7 +23,7 @@ func withWaits(s *Sweep) *Sweep {
 		wait := size.Time{Range: audit.Range{Low: seconds, Expected: seconds, High: seconds}, IsReal: true}
 		meets := seconds <= 2*3600
 		estimate := size.Estimate{Times: map[string]size.Time{"wait.p95_seconds": wait}, Verdict: verdictOf(meets, meets)}
-		s.Estimates = append(s.Estimates, EstimateAt{At: settingAt(s.Axes, c.At), Policy: c.Policy, Estimate: estimate})
+		s.Estimates = append(s.Estimates, EstimateAt{At: SettingAt(s.Axes, c.At), Policy: c.Policy, Estimate: estimate})
 	}
 	return s
 }
@@ -39,7 +39,7 @@ func withGPUsOfKinds(s *Sweep) *Sweep {
 	for _, c := range s.Cells {
 		nodes := 0.0
 		for a, axis := range s.Axes {
-			if axis.role() == SizeRole {
+			if axis.RoleOrDefault() == SizeRole {
 				nodes += axis.Numbers[c.At[a]]
 			}
 		}
@@ -166,7 +166,7 @@ func drawnSweep(random *rand.Rand, axes []Axis, hours func(map[string]string) fl
 	}
 
 	s := withWaits(withGPUsOfKinds(madeUpSweep(drawn, hours)))
-	today.At = settingAt(s.Axes, today.At)
+	today.At = SettingAt(s.Axes, today.At)
 	s.Today = today
 	return s
 }
@@ -244,7 +244,7 @@ func TestAChoiceOfPoliciesNamesTheSettingWithWhichItWasMade(t *testing.T) {
 }
 
 func TestRacksAndHostsAreOrderedByTheirGPUs(t *testing.T) {
-	axes := []Axis{axisOn("racks", "2", "3"), axisOn(hostsField, "4", "8")}
+	axes := []Axis{axisOn("racks", "2", "3"), axisOn(HostsField, "4", "8")}
 	axes[0].Role, axes[1].Role = SizeRole, SizeRole
 	s := withWaits(madeUpSweep(axes, func(v map[string]string) float64 { return hoursIf(v["hosts"] == "8") }))
 	for _, c := range s.Cells {

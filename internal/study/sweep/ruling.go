@@ -36,7 +36,7 @@ func (r *Review) purchaseOf(s *Setup) answer.Ruling {
 	if changes != nil {
 		policy = r.recommendation().Policy
 	}
-	today, nodes := r.grid.Today, s.cells[0].Nodes
+	today, nodes := r.grid.Today, s.Cells[0].Nodes
 	buys := today == nil || r.scenario.IsNewCluster() || float64(s.gpus()) > today.GPUs
 
 	ruling := answer.ToDo(policy, changes, buys)
@@ -77,16 +77,16 @@ func (r *Review) rows() (rows []answer.Row) {
 	for _, s := range slices.Concat(r.Setups, r.Packed) {
 		row := s.AsRow(s.Name, r.recommends(s))
 		row.IsDetail = !slices.Contains(quoted, s)
-		row.Values, row.Changes, row.Nodes = valuesOn(r.Dimensions, s), r.changesOf(s), s.cells[0].Nodes
-		if s.estimate != nil && len(r.targets) > 0 {
-			if wait, isKnown := s.estimate.Times[r.targets[0].Metric]; isKnown {
+		row.Values, row.Changes, row.Nodes = valuesOn(r.Dimensions, s), r.changesOf(s), s.Cells[0].Nodes
+		if s.Estimate != nil && len(r.targets) > 0 {
+			if wait, isKnown := s.Estimate.Times[r.targets[0].Metric]; isKnown {
 				row.ExpectedWait = answer.Range(wait.Range).Finite()
 			}
 		}
 		rows = append(rows, row)
 	}
-	if r.baseline != nil {
-		rows = append(rows, r.baseline.AsRow("today", false))
+	if r.Baseline != nil {
+		rows = append(rows, r.Baseline.AsRow("today", false))
 		answer.SetAgainst(rows, rows[len(rows)-1])
 	} else if today := slices.IndexFunc(r.Setups, r.isTodaysRow); today >= 0 {
 		answer.SetAgainst(rows, rows[today])

@@ -26,24 +26,9 @@ func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 		"[7, 4, 3]": {MoreThan: 1, AtMost: 4},
 		"[3, 5]":    {AtMost: 2},
 	} {
-		p, err := tryPlan(scattered+nodes, "v1.0.0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		dir := t.TempDir()
-		run(t, p, Options{Dir: dir})
-		s := finish(t, p, dir)
+		s := finishedSweep(t, scattered+nodes)
 		wantWorth(t, s, want.MoreThan, want.AtMost)
 		wantInBrief(t, reviewOf(s).worthRemark(), "Packing alone")
-	}
-}
-
-func TestBadNodes(t *testing.T) {
-	for nodes, want := range map[string]string{
-		"[0]": "above 0", "[null]": "above 0", "[2.5]": "whole number", "[2]\n  scale.cluster: [2]": "expected one of them",
-	} {
-		_, err := tryPlan(scattered+nodes, "v1.0.0")
-		wantError(t, err, want)
 	}
 }
 
@@ -54,7 +39,7 @@ func sweepOfLog(t *testing.T, gang, axis string) string {
 	if err := os.WriteFile(log, []byte("submit_seconds,duration_seconds,gpus\n0,36000,8\n50000,36000,8\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1
+	results := finishedSweep(t, fmt.Sprintf(`apiVersion: gangplan/v1
 kind: Study
 keep: summary
 scenario:
@@ -62,13 +47,7 @@ scenario:
   fabric: h100-ndr
   workload: {trace: %q, logged: {}, models: llm, gang: %s}
   policies: [gang, gang-topology]
-matrix: {%s}`, log, gang, axis), "v1.0.0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	run(t, p, Options{Dir: dir})
-	results := finish(t, p, dir)
+matrix: {%s}`, log, gang, axis))
 	results.Refusal = nil // two jobs stand for a whole log
 	return strings.ReplaceAll(written(t, results, "brief"), "> ", "")
 }
@@ -85,39 +64,5 @@ func TestOtherPodsDoTheWorkOfTheLoggedOnes(t *testing.T) {
 	got := sweepOfLog(t, "{gpusPerPod: 8}", "workload.gang.gpusPerPod: [1, 8]")
 	if !strings.Contains(got, "gpusPerPod 8") {
 		t.Error(got)
-	}
-}
-
-func TestASweepOfSizesNamesTheChangeThatNeedsNoNodes(t *testing.T) {
-	rows := "submit_seconds,duration_seconds,gpus\n" + strings.Repeat("0,40000,1\n", 4)
-	for hour := range 23 {
-		rows += fmt.Sprintf("%d,1800,8\n", 3600*(hour+1))
-	}
-	log := filepath.Join(t.TempDir(), "jobs.csv")
-	if err := os.WriteFile(log, []byte(rows), 0o600); err != nil {
-		t.Fatal(err)
-	}
-
-	for policy, spreads := range map[string]bool{"gang": true, "backfill": false} {
-		p, err := tryPlan(fmt.Sprintf(`apiVersion: gangplan/v1
-kind: Study
-keep: summary
-scenario:
-  cluster: {synthetic: {hosts: 4, gpus: 8}}
-  workload: {trace: %q}
-  policies: [%s]
-matrix: {nodes: [4, 5]}`, log, policy), "v1.0.0")
-		if err != nil {
-			t.Fatal(err)
-		}
-		dir := t.TempDir()
-		run(t, p, Options{Dir: dir})
-		results := finish(t, p, dir)
-		if brief := written(t, results, "brief"); strings.Contains(brief, "Also: Pack pods") != spreads {
-			t.Error(brief)
-		}
-		if !p.produces(results) {
-			t.Error("the note makes the results seem to be those of another study")
-		}
 	}
 }

@@ -32,7 +32,7 @@ func (g *pointGrid) findSteps() []stepLine {
 	return lines
 }
 
-// stepsBySetting returns nil unless every setting has its steps.
+// stepsBySetting returns the steps at each setting of the other axes, or nil if some setting has no steps.
 func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 	if g.policyAxis() < 0 {
 		return nil
@@ -42,7 +42,7 @@ func (g *pointGrid) stepsBySetting() (lines []stepLine) {
 		if steps == nil {
 			return nil
 		}
-		if g.IsToday(points[0].cells[0]) {
+		if g.IsToday(points[0].Cells[0]) {
 			facts := steps.Facts()
 			facts.MissedWaitSeconds, facts.RecordedWaiting = g.Today.MissedWaitSeconds, g.Today.RecordedWaiting
 		}
@@ -68,8 +68,8 @@ func commonRows(lines []stepLine) []string {
 // setupsOfSteps returns a setup for each row of each setting. A recommendation that is no step may have run on today's alone.
 func (r *Review) setupsOfSteps() (setups []*Setup) {
 	for _, l := range r.steps {
-		rows := slices.Insert(l.Rows(), 1, r.grid.recommendedLike(l.first))
-		if rows[1] == nil && l.Recommended.Name == ranking.RecommendedRow && r.grid.IsToday(l.first.cells[0]) {
+		rows := slices.Insert(l.Rows(), 1, r.grid.RecommendedLike(l.first))
+		if rows[1] == nil && l.Recommended.Name == ranking.RecommendedRow && r.grid.IsToday(l.first.Cells[0]) {
 			rows[1] = l.Recommended
 		}
 
@@ -84,7 +84,7 @@ func (r *Review) setupsOfSteps() (setups []*Setup) {
 
 // isOfRecommendedPolicy reports whether all points have one policy, whose recommended changes have run beside them.
 func (g *pointGrid) isOfRecommendedPolicy() bool {
-	return g.RecommendedRuns != nil && len(g.Axes[g.Axis(policyPath)].Values) == 1
+	return g.RecommendedRuns != nil && len(g.Axes[g.Axis(PolicyPath)].Values) == 1
 }
 
 // advises reports whether the dimension of the policies has today's scheduler first, and then changes to it.
@@ -93,7 +93,7 @@ func (r *Review) advises() bool { return r.steps != nil || r.grid.isOfRecommende
 // setupsOfChanges returns the recommended setups of a sweep without steps.
 func (r *Review) setupsOfChanges() (setups []*Setup) {
 	for _, p := range r.grid.points {
-		if row := r.grid.recommendedLike(p); row != nil {
+		if row := r.grid.RecommendedLike(p); row != nil {
 			setups = append(setups, r.setupOfRow(row, 1, p))
 		}
 	}
@@ -102,14 +102,14 @@ func (r *Review) setupsOfChanges() (setups []*Setup) {
 
 // setupOfRow gives some runs a position among the policies, and otherwise the setting of a point.
 func (r *Review) setupOfRow(row *ranking.Candidate, position int, setting *Setup) *Setup {
-	axis, like := r.Policy().Index, setting.cells[0]
+	axis, like := r.Policy().Index, setting.Cells[0]
 	s := &Setup{Candidate: *row}
 	for _, run := range row.Runs {
 		c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir,
 			Nodes: like.Nodes, ExcessQuota: like.ExcessQuota}
 		c.At[axis] = position
 		c.Values[axis] = row.Name
-		s.cells = append(s.cells, c)
+		s.Cells = append(s.Cells, c)
 	}
 	return s
 }
@@ -158,16 +158,17 @@ func (r *Review) baseSteps() stepLine {
 
 // recommendation returns that of the sweep, if the answer speaks of it. It may be nil.
 func (r *Review) recommendation() *metrics.Recommendation {
-	buysBesideToday := r.ComparesPolicies() && len(r.targets) > 0 && r.grid.runOfToday() == nil
+	buysBesideToday := r.ComparesPolicies() && len(r.targets) > 0 && r.grid.RunOfToday() == nil
 	if r.recommendsForBase() || r.advises() || buysBesideToday {
-		return r.grid.recommendation()
+		return r.grid.RecommendationOfFirstStep()
 	}
 	return nil
 }
 
-// recommendsForBase is false if the axes lack today's values.
+// recommendsForBase reports whether the recommendation, if there is one, starts from Base. It does not if the axes lack
+// today's values.
 func (r *Review) recommendsForBase() bool {
-	return r.grid.recommendation() == nil || r.grid.RecommendedFor == r.Base.Runs[0].Digest
+	return r.grid.RecommendationOfFirstStep() == nil || r.grid.RecommendedFor == r.Base.Runs[0].Digest
 }
 
 // recommended returns the runs of the changes to Base. It is nil if the answer offers none.
@@ -180,7 +181,7 @@ func (r *Review) recommended() *ranking.Candidate {
 	case r.steps != nil:
 		return r.baseSteps().Recommended
 	}
-	return r.grid.recommendedBeside(r.Base.Runs[0])
+	return r.grid.RecommendedBeside(r.Base.Runs[0])
 }
 
 func (r *Review) decision() ranking.Decision {
@@ -188,7 +189,7 @@ func (r *Review) decision() ranking.Decision {
 	if r.isConditional() {
 		d.Concerns = append(d.Concerns, "you run "+r.baseSteps().All[0].Name)
 	}
-	guessesPolicy := r.ComparesPolicies() && r.grid.Today.knownPolicy() == "" || r.guessesListedPolicy()
+	guessesPolicy := r.ComparesPolicies() && r.grid.Today.KnownPolicy() == "" || r.guessesListedPolicy()
 	if guessesPolicy && d.Recommendation != nil {
 		d.Concerns = append(d.Concerns, "you run "+ranking.SchedulerOf(d.Recommendation.Policy))
 	}
@@ -271,7 +272,8 @@ func (r *Review) onOtherSchedulers() []answer.Statement {
 	return statements
 }
 
-// otherStart returns nil unless a guess about the start of the log decides the delays of Base.
+// otherStart returns the answer of the steps with another start of the log, if the guess about that start decides the delays
+// of Base.
 func (r *Review) otherStart() *metrics.OtherStart {
 	if r.steps == nil || r.variesStart() {
 		return nil
@@ -294,4 +296,23 @@ func (r *Review) variesCheckpoints() bool {
 
 func (r *Review) variesStart() bool {
 	return r.dimension(func(d *Dimension) bool { return d.Sets("workload.start") }) != nil
+}
+
+// FirstCellOfSteps returns the first cell of the comparison in steps that has the setting of Base. It returns nil if the
+// sweep has no steps.
+func (r *Review) FirstCellOfSteps() *Cell {
+	if r.steps == nil {
+		return nil
+	}
+	return r.baseSteps().first.Cells[0]
+}
+
+// Steps returns the comparison in steps for each setting of the other axes, with the rows that all settings have. It returns nil
+// if some setting has no steps.
+func (s *Sweep) Steps() []*ranking.Steps {
+	var all []*ranking.Steps
+	for _, line := range s.newPointGrid(s.AllCells()).findSteps() {
+		all = append(all, line.Steps)
+	}
+	return all
 }

@@ -32,12 +32,8 @@ func storedSweep(t *testing.T, scenario string, vary ...string) *Sweep {
 	axes, err := matrix.StudyOf(base, ".", vary)
 	check(err)
 	axes.Keep = "summary"
-	p, err := NewPlan(t.Context(), axes, "test", 1)
-	check(err)
 	dir := t.TempDir()
-	_, err = p.Run(t.Context(), Options{Dir: dir})
-	check(err)
-	_, err = p.Finish(t.Context(), dir, 1)
+	_, err = RunStudy(t.Context(), axes, dir, nil)
 	check(err)
 	s, err := Read(dir)
 	check(err)
@@ -92,7 +88,7 @@ func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {
 
 func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
 	s := storedSweep(t, spreadPods, "nodes=2,5")
-	f, err := s.Finding(s.cells())
+	f, err := s.Finding(s.AllCells())
 	if err != nil {
 		t.Fatal(err)
 	}

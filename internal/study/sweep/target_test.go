@@ -5,30 +5,17 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync/atomic"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // sweepForTarget sweeps two nodes along one axis. target may be "".
 func sweepForTarget(t *testing.T, workload, axis, target string) *Sweep {
 	t.Helper()
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, matrix: {%s},
-  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: %s}}`, axis, workload), "test")
-	if err == nil {
-		err = p.SetTargets(t.Context(), strings.Fields(target))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := Read(finished(t, p, 1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return s
+	return sweepForTargets(t, fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, matrix: {%s},
+  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [backfill], workload: %s}}`, axis, workload), strings.Fields(target))
 }
 
 func TestALogThatSizeRefusesGetsNoSize(t *testing.T) {
@@ -73,7 +60,7 @@ func TestOnlyAnEstimateOfSeveralSeedsIsAMedian(t *testing.T) {
 	for arrivals, want := range map[string]bool{"": false, ", arrivals: random": true} {
 		workload := "{jobs: [{id: a, gpus: 8, duration: 1h, count: 10, submitEvery: 1h" + arrivals + "}]}"
 		s := sweepForTarget(t, workload, "nodes: [2, 3]", "p95<=30m")
-		if got := s.Review(s.cells()).sizeMeasure().IsMedian; got != want {
+		if got := s.Review(s.AllCells()).sizeMeasure().IsMedian; got != want {
 			t.Errorf("%s: median = %v, want %v", workload, got, want)
 		}
 	}
@@ -93,7 +80,7 @@ func TestTheWorkOfAServiceAfterThePeriodIsNoOverload(t *testing.T) {
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: %s, count: 200, submitEvery: 4h, arrivals: random}, {id: serve, gpus: 8, duration: 365d}]}"
 	for duration, want := range map[string]bool{"1h": false, "20h": true} {
 		s := sweepForTarget(t, fmt.Sprintf(jobs, duration), "nodes: [2, 3], seed: [1]", "p95<=30m")
-		if got := s.Review(s.cells()).notes().Has(notice.Overloaded); got != want {
+		if got := s.Review(s.AllCells()).notes().Has(notice.Overloaded); got != want {
 			t.Errorf("jobs of %s: overloaded = %v, want %v", duration, got, want)
 		}
 	}
@@ -114,66 +101,5 @@ func TestOnlyALogOfSomePeriodMayHaveABusierMonth(t *testing.T) {
 		if got := reviewOf(s).busierMonthNotes() != nil; got != want {
 			t.Errorf("jobs %d hours apart: has the note = %v, want %v", hoursApart, got, want)
 		}
-	}
-}
-
-// Each day on two nodes, one job waits four hours for lack of nodes. Another waits nine hours if two small ones are spread, and
-// the log gives it some hours.
-func TestAnAxisOfPackingGetsNoCreditForTheErrorOfTodaysReplay(t *testing.T) {
-	for _, c := range []struct {
-		recordedHours int
-		target        string
-		wantMeets     bool
-	}{
-		{0, "p95<=210m", false}, // the site packs, and waits four hours
-		{9, "p95<=6h", true},    // it spreads, and waits nine
-	} {
-		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
-		for day := range 20 {
-			log += fmt.Sprintf("%d,10,4,0\n%[1]d,10,4,0\n%d,1,8,%d\n", 24*day, 24*day+1, c.recordedHours)
-			log += fmt.Sprintf("%d,4,8,0\n%[1]d,4,8,0\n%[1]d,4,8,4\n", 24*day+12)
-		}
-		path := filepath.Join(t.TempDir(), "log.csv")
-		if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, matrix: {nodes: [2, 3], packing: [true, false]},
-  scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}}, policies: [per-pod], workload: {trace: %q, start: empty}}}`, path), "test")
-		if err == nil {
-			err = p.SetTargets(t.Context(), []string{c.target})
-		}
-		if err != nil {
-			t.Fatal(err)
-		}
-
-		packedToday := finish(t, p, finished(t, p, 1)).Estimates[0]
-		if packedToday.Meets != c.wantMeets {
-			t.Errorf("%+v: estimate with packing on today's nodes = %+v", c, packedToday)
-		}
-	}
-}
-
-func TestATargetJudgesTheCellsWithoutRunningThemAgain(t *testing.T) {
-	p, err := tryPlan(`{apiVersion: gangplan/v1, kind: Study, matrix: {nodes: [3, 4]}, scenario: {cluster: {synthetic: {hosts: 2, gpus: 8}},
-  policies: [backfill], workload: {jobs: [{id: a, gpus: 8, duration: 4h, count: 40, submitEvery: 1h}]}}}`, "test")
-	if err == nil {
-		err = p.SetTargets(t.Context(), []string{"p95<=30m"})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-
-	var runsOnThreeNodes atomic.Int64
-	ctx := study.Sharing(t.Context(), func(f study.Finished) {
-		if len(f.Result.Config.Cluster.Nodes) == 3 {
-			runsOnThreeNodes.Add(1)
-		}
-	})
-	dir := t.TempDir()
-	if _, err = p.Run(ctx, Options{Dir: dir}); err == nil {
-		_, err = p.Finish(ctx, dir, 1)
-	}
-	if err != nil || runsOnThreeNodes.Load() != 1 {
-		t.Errorf("%d runs on three nodes and the error %v, want one run", runsOnThreeNodes.Load(), err)
 	}
 }

@@ -108,7 +108,7 @@ func (r *Review) decide() {
 	for len(left) > 0 {
 		axes := r.questionOf(left)
 		r.verdicts = append(r.verdicts, r.judge(axes)...)
-		if axes[0].IsPolicy() && r.grid.buysForListedPolicies() {
+		if axes[0].IsPolicy() && r.grid.BuysForListedPolicies() {
 			r.Chosen = r.underTodaysPolicy(r.Chosen)
 		}
 		left = lists.Filter(left, func(d *Dimension) bool { return !slices.Contains(axes, d) })
@@ -262,9 +262,9 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 			MonthlyCost:      tableprint.Finite(monthlyCost.Mean(s)),
 		}
 		if wait != nil && wait.Values(s) != nil {
-			result.RealP95WaitSeconds = new(s.estimate.Times[wait.Estimated].Range)
+			result.RealP95WaitSeconds = new(s.Estimate.Times[wait.Estimated].Range)
 		}
-		if len(r.targets) > 0 && s.estimate != nil {
+		if len(r.targets) > 0 && s.Estimate != nil {
 			result.MeetsTarget = new(s.meetsTargets())
 		}
 		v.Values = append(v.Values, result)
@@ -272,14 +272,15 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 	return v
 }
 
-// knowsStartUp is false if an axis varies that time, since the timeout for a quick start lets no job run after a slow one.
+// knowsStartUp reports whether the scenario states one start-up time for all cells. An axis that varies the time does not
+// count, since the timeout for a quick start lets no job run after a slow one.
 func (r *Review) knowsStartUp() bool {
 	start := r.scenario.Timing.Start
 	isStated := start != nil && (start.Median != nil || start.P99 != nil)
 	return isStated && r.dimension((*Dimension).isStartUp) == nil
 }
 
-// hasDelays is false if they were not measured, or if the outcome of some jobs is unknown.
+// hasDelays reports whether the delays of Base were measured, and the outcome of all its jobs is known.
 func (r *Review) hasDelays() bool { return r.Base.isRankable() }
 
 // rank names the candidates by their values on some dimensions.

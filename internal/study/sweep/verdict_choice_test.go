@@ -44,7 +44,7 @@ func TestAdviceOnQuotasSaysIfTheyExceedTheCluster(t *testing.T) {
   workload: {jobs: [{id: j, queue: a, count: 3, gpus: 8, duration: 9h}, {id: k, queue: b, submit: 30h, count: 2, gpus: 8, duration: 9h}]}`
 	for axis, wantSentences := range map[string]int{"queues[a].quota.gpu=16,24": 2, "queues[a].quota.gpu=8,16": 0} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, site), axis)
-		if got := s.Review(s.cells()).onQuotas; len(got) != wantSentences {
+		if got := s.Review(s.AllCells()).onQuotas; len(got) != wantSentences {
 			t.Errorf("%s: sentences = %q, want %d", axis, got, wantSentences)
 		}
 	}

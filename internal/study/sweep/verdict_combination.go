@@ -20,7 +20,8 @@ func (r *Review) isCombinable(d *Dimension) bool {
 	return !lacksStartUp && !isIgnored
 }
 
-// canRankCombinations is false if they differ in their jobs. A ranking compares all pairs, so of very many it takes a sample.
+// canRankCombinations reports whether the combinations of some axes have the same jobs, so that they can be ranked. A
+// ranking compares all pairs, so of very many it takes a sample.
 func (r *Review) canRankCombinations(axes []*Dimension) bool {
 	all := r.line(r.Chosen, axes...)
 	return len(all) > 1 && rank(evenlySpaced(all, mostRanked), axes...).Outcome != ranking.Unranked

@@ -29,7 +29,7 @@ func TestANeedKeepsTodaysDelaysWhetherOrNotACellHasThem(t *testing.T) {
 		{"nodes=3,4,6", "demand=3,2"},
 	} {
 		s := storedSweep(t, twoAtOnce, vary...)
-		if got := needsOf(s.Review(s.cells())); !maps.Equal(got, want) {
+		if got := needsOf(s.Review(s.AllCells())); !maps.Equal(got, want) {
 			t.Errorf("%v: needs = %+v, want %+v", vary, got, want)
 		}
 	}
@@ -37,7 +37,7 @@ func TestANeedKeepsTodaysDelaysWhetherOrNotACellHasThem(t *testing.T) {
 
 func TestTheMildestFailureRateIsTheBase(t *testing.T) {
 	s := storedSweep(t, twoAtOnce, "nodes=2,3", "mtbf=50d,200d")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if got := r.WithRole(DemandRole)[0].value(r.Base); got != "200d" {
 		t.Errorf("MTBF of the base = %s, want 200d", got)
 	}
@@ -50,7 +50,7 @@ scale: {samePeaks: true}, workload: {jobs: [{id: long, tenant: a, gpus: 8, durat
 	for scenario, want := range map[string]bool{shortJobs: true, twoAtOnce: false} {
 		axis := map[bool]string{true: "demand.b=1,2", false: "demand=1,2"}[want]
 		s := storedSweep(t, scenario, "nodes=2,3,4", axis)
-		r := s.Review(s.cells())
+		r := s.Review(s.AllCells())
 		if hasColumn := len(r.quotedColumns()) > 0; r.jobDelayDecides != want || hasColumn != want {
 			t.Errorf("%s: job delay decides = %v and has a column = %v, want %v", axis, r.jobDelayDecides, hasColumn, want)
 		}
@@ -59,7 +59,7 @@ scale: {samePeaks: true}, workload: {jobs: [{id: long, tenant: a, gpus: 8, durat
 
 func TestTodaysRowStandsUnderNoOtherSize(t *testing.T) {
 	s := storedSweep(t, twoAtOnce, "nodes=2,3", "demand=2,3")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if labels := r.baselineRow(r.Dimensions).Labels; labels[0] != "today" {
 		t.Errorf("labels = %q, want today first", labels)
 	}

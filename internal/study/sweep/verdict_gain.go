@@ -21,8 +21,8 @@ const mostOfGain = 0.75
 // cluster, without a larger size, or if today hardly waits.
 func (r *Review) todayBelow(base *Setup, sizes []*Setup) *Setup {
 	today := base
-	if r.baseline != nil && !r.grid.Baseline.IsOfWhatIf && base == r.Base {
-		today = r.baseline
+	if r.Baseline != nil && !r.grid.Baseline.IsOfWhatIf && base == r.Base {
+		today = r.Baseline
 	}
 
 	m := r.sizeMeasure()
@@ -56,7 +56,8 @@ func (r *Review) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
 // middle returns the middle of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.
 func (m *Measure) middle(s *Setup) float64 { return stats.Mean(m.Values(s)) }
 
-// nameByGain has no Setup if the usual sentence on a size says all.
+// nameByGain words the size that gives most of the gain over today. The result has no Setup if the usual sentence on a size
+// says all.
 func (r *Review) nameByGain(today, named *Setup, sizes []*Setup) namedSize {
 	m, axes := r.sizeMeasure(), r.sizeAxes()
 	sparesNodes := named != sizes[len(sizes)-1] && ranking.ClearlyLonger(m.middle(today), m.middle(named))
@@ -65,7 +66,7 @@ func (r *Review) nameByGain(today, named *Setup, sizes []*Setup) namedSize {
 
 	decision := "most of the gain comes with " + axes.phrase(named)
 	switch {
-	case today == r.baseline && !sparesNodes:
+	case today == r.Baseline && !sparesNodes:
 		o.Where = "on " + axes.phrase(named)
 		return nameBy(named, true, o)
 	case !sparesNodes:

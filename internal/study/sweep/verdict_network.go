@@ -70,7 +70,8 @@ func (r *Review) networkException(d *Dimension, line []*Setup) string {
 	return fmt.Sprintf("But with %s, you need %s.", describeInSentence(worst, differing), d.Phrase(enough[len(enough)-1]))
 }
 
-// lineOfRival returns nil without another policy. Among steps, the rival is topology, which keeps jobs off the uplinks.
+// lineOfRival returns the setups of the rival policy along a dimension, or nil without another policy. Among steps, the
+// rival is topology, which keeps jobs off the uplinks.
 func (r *Review) lineOfRival(d *Dimension) []*Setup {
 	if r.Policy() == nil {
 		return nil
@@ -84,7 +85,7 @@ func (r *Review) lineOfRival(d *Dimension) []*Setup {
 	return nil
 }
 
-// fastestFirst returns nil if the values have no known order.
+// fastestFirst orders setups by the speed of their network. It returns nil if the values have no known order.
 func (d *Dimension) fastestFirst(line []*Setup) []*Setup {
 	switch {
 	case d.isRatio():

@@ -141,7 +141,7 @@ func (r *Review) demandClauses(sizes sizesForDemands) (clauses []string) {
 // miss for certain, since a reader would else give up a size that may do.
 func (r *Review) meetsVerb(settings ...*Setup) string {
 	mayMeet := func(s *Setup) bool {
-		return s.mayMeetTargets() || s.Fault == "" && s.estimate != nil && s.estimate.SeedsMet > 0
+		return s.mayMeetTargets() || s.Fault == "" && s.Estimate != nil && s.Estimate.SeedsMet > 0
 	}
 	for _, setting := range settings {
 		if r.cannotTellSizes() || slices.ContainsFunc(r.sizesOf(setting), mayMeet) {

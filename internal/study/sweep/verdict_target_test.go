@@ -34,22 +34,8 @@ func sweepOfSite(t *testing.T, log, site, axes, target string, asked ...Question
 		t.Fatal(err)
 	}
 
-	p, err := tryPlan(fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
-  scenario: {%s, policies: [gang], replays: 1, workload: {trace: %q}, scale: {quotas: proportional, samePeaks: true}}}`, axes, site, path), "test")
-	if err == nil {
-		err = p.SetTargets(t.Context(), strings.Fields(target))
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, q := range asked {
-		p.Ask(q)
-	}
-	s, err := Read(finished(t, p, 1))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return s
+	return sweepForTargets(t, fmt.Sprintf(`{apiVersion: gangplan/v1, kind: Study, keep: summary, matrix: {%s},
+  scenario: {%s, policies: [gang], replays: 1, workload: {trace: %q}, scale: {quotas: proportional, samePeaks: true}}}`, axes, site, path), strings.Fields(target), asked...)
 }
 
 func TestAPurchaseTriesTheChangesUnlessAnAxisMakesOne(t *testing.T) {
@@ -122,13 +108,13 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	first := r.replies()[0]
 
 	ofDemand := first.quoted[len(first.quoted)-1]
-	if nodes := ofDemand.cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
+	if nodes := ofDemand.Cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
 	if b := r.brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
 		t.Errorf("sentences = %v, want one reservation", b.Sentences)
 	}
-	if got := r.namedAsIs.cells[0].Nodes; got != 4 {
+	if got := r.namedAsIs.Cells[0].Nodes; got != 4 {
 		t.Errorf("without the changes it takes %d nodes, want 4", got)
 	}
 	if got, want := needsOf(r)["2"], (Need{MoreThan: 2, AtMost: 4, Unit: "node"}); got != want {
@@ -159,7 +145,7 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 		"a choice for a log":  {sweepOfLentQuota(t, "borrowing: [false, true]", ""), false},
 		"a size for own jobs": {storedSweep(t, fullQuota, "nodes=2,3"), false},
 	} {
-		f, err := c.sweep.Finding(c.sweep.cells())
+		f, err := c.sweep.Finding(c.sweep.AllCells())
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -185,7 +171,7 @@ func TestASweepLeavesATargetOpenOnlyIfSomeSizeMayMeetIt(t *testing.T) {
 		s.Targets = []string{"p95<=2h"}
 		s.Estimates[1].SeedsMet = c.seedsMet
 
-		r := s.Review(s.cells())
+		r := s.Review(s.AllCells())
 		if got := r.meetsVerb(r.Chosen); got != c.want {
 			t.Errorf("%s: verb = %q, want %q", name, got, c.want)
 		}

@@ -60,7 +60,7 @@ const uplinks = "fabric.levels.rack.oversubscription"
 
 // verdictsOf leaves out the quoted setups, which know their place in one sweep.
 func verdictsOf(s *Sweep) []Verdict {
-	verdicts := s.Review(s.cells()).verdicts
+	verdicts := s.Review(s.AllCells()).verdicts
 	for i := range verdicts {
 		verdicts[i].quoted = nil
 	}
@@ -114,7 +114,7 @@ func atEachPoint(axes []Axis, v Verdict, value string, hours func(map[string]str
 		switch {
 		case a.Name == v.Axis:
 			return axisOn(a.Paths[0], value)
-		case a.role() != ChoiceRole:
+		case a.RoleOrDefault() != ChoiceRole:
 			return a
 		}
 		return axisOn(a.Paths[0], v.At[a.Name])

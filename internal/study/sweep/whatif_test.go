@@ -29,7 +29,7 @@ func TestTheHarshestValueIsSetAgainstToday(t *testing.T) {
 		{[]string{"nodes=1,2", "policy=gang,backfill"}, 1, false, false},
 	} {
 		s := storedSweep(t, twoTeams, c.vary...)
-		e := s.Review(s.cells()).Effect
+		e := s.Review(s.AllCells()).Effect
 		if e == nil {
 			t.Fatalf("%v: no effect", c.vary)
 		}
@@ -46,7 +46,7 @@ func TestChoicesHaveNoEffect(t *testing.T) {
 	withEvent := strings.Replace(twoTeams, "replays: 1", "events: [{at: 90m, do: maintenance, domain: rack-0, for: 1h}]", 1)
 	for _, axis := range []string{"events[0].drain=10m,1h", "checkpoint=none,10m", "nodes=1,2,3", "nodes=3,4"} {
 		s := storedSweep(t, withEvent, axis)
-		if e := s.Review(s.cells()).Effect; e != nil {
+		if e := s.Review(s.AllCells()).Effect; e != nil {
 			t.Errorf("%s: effect = %+v, want none", axis, e)
 		}
 	}
@@ -57,7 +57,7 @@ func TestANewClusterTakesItsMildestValue(t *testing.T) {
 workload: {jobs: [{id: a, gpus: 8, duration: 5h, submitEvery: 1d, arrivals: random}]}}`
 
 	s := storedSweep(t, planned, "mtbf=500d,900d,700d")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	valueOf := func(side ranking.EffectSide) string { return r.Dimensions[0].value(r.SetupOf(side.Setup)) }
 	if before, after := valueOf(r.Effect.Before), valueOf(r.Effect.After); before != "900d" || after != "500d" || s.Baseline != nil {
 		t.Errorf("sides = %s and %s beside the baseline %v, want the cells 900d and 500d", before, after, s.Baseline)
@@ -68,7 +68,7 @@ workload: {jobs: [{id: a, gpus: 8, duration: 5h, submitEvery: 1d, arrivals: rand
 	}
 
 	s = storedSweep(t, planned, "nodes=3,4")
-	if e := s.Review(s.cells()).Effect; e != nil {
+	if e := s.Review(s.AllCells()).Effect; e != nil {
 		t.Errorf("effect of its sizes = %+v, want none", e)
 	}
 }
@@ -85,7 +85,7 @@ func TestTheAskedMetricIsAMeanAndDecidesNothing(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if mean := r.Asked().Mean(r.Chosen); mean != 4 {
 		t.Errorf("asked metric of the chosen setup = %g, want the mean 4 of the faster one", mean)
 	}
@@ -119,7 +119,7 @@ workload: {jobs: [{id: a, count: 400, submitEvery: 2h, gpus: 8, duration: 10h}]}
 
 func TestAnEffectKeepsTodaysChoice(t *testing.T) {
 	s := storedSweep(t, twoTeams, "outage=2@110m+1h", "checkpoint=10m,none")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	after, checkpoint := r.SetupOf(r.Effect.After.Setup), r.Dimensions[0]
 	if got, chosen := checkpoint.value(after), checkpoint.value(r.Chosen); got != "none" || chosen != "10m" {
 		t.Errorf("checkpoint = %s in the effect, and %s is chosen; want none and 10m", got, chosen)
@@ -131,7 +131,7 @@ func TestAnEffectKeepsTodaysChoice(t *testing.T) {
 
 func TestAnEffectNamesASettingOtherThanTheChosenOne(t *testing.T) {
 	s := storedSweep(t, twoTeams, "outage=2@110m+1h,2@110m+2h", "checkpoint=none,10m")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	if got := r.Effect.Settings; len(got) != 1 || r.assumesChosen() {
 		t.Errorf("settings = %q, assumesChosen = %v; want today's checkpoints, and false", got, r.assumesChosen())
 	}
@@ -144,7 +144,7 @@ func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
 	r := reviewOf(storedSweep(t, strings.Replace(twoTeams, "replays: 1", "replays: 1, scale: {samePeaks: true}", 1), "outage=none,2@0h+4h", "demand=1,2"))
 
 	// The outage alone holds both jobs for 3h, and twice the demand holds two for 1h. Together they would give 4h.
-	hours := lists.Map(r.effects, func(e *ranking.Effect) float64 { return *e.After.P95WaitSeconds / 3600 })
+	hours := lists.Map(r.Effects, func(e *ranking.Effect) float64 { return *e.After.P95WaitSeconds / 3600 })
 	if want := []float64{3, 1}; !slices.Equal(hours, want) {
 		t.Errorf("the waits after the effects are %v hours, want %v", hours, want)
 	}

@@ -56,7 +56,7 @@ func TestBorrowingHasAWorth(t *testing.T) {
 
 func TestAMarkedSizeSaysWhetherItHasTheChange(t *testing.T) {
 	s := storedSweep(t, idleQuota, "nodes=2,4")
-	r := s.Review(s.cells())
+	r := s.Review(s.AllCells())
 	nodes := r.WithRole(SizeRole)[0]
 	wantInBrief(t, r.PhraseWithChange(nodes, r.Base), "without the change")
 	wantInBrief(t, r.PhraseWithChange(nodes, r.changed(r.Base)), "with the change")
@@ -114,7 +114,7 @@ func TestASweepBeginsAtToday(t *testing.T) {
 	if s.Today.Policy != "backfill" || s.Today.Source != "stated" || finished != 5 || len(s.Cells) != 6 {
 		t.Errorf("%d cells, and today is %+v", len(s.Cells), s.Today)
 	}
-	f, err := s.Finding(s.cells())
+	f, err := s.Finding(s.AllCells())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -137,7 +137,7 @@ func TestADelayBehindALongHoldHasNoWorth(t *testing.T) {
 func TestAWideOrOpenRangeAsksForMoreSizes(t *testing.T) {
 	for axis, want := range map[string][]int{"nodes=2,10": {2, 4, 6, 8, 10}, "nodes=2,4": {2, 4, 5, 6, 8}, "nodes=2,4,5": nil} {
 		s := storedSweep(t, spreadPods, axis)
-		f, err := s.Finding(s.cells())
+		f, err := s.Finding(s.AllCells())
 		if err != nil {
 			t.Fatal(err)
 		}

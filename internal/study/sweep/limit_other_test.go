@@ -1,6 +1,0 @@
-//go:build !linux
-
-package sweep
-
-// limitFiles does nothing.
-func limitFiles(string) {}

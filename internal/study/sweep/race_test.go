@@ -1,5 +1,0 @@
-//go:build race
-
-package sweep
-
-func init() { raced = true }

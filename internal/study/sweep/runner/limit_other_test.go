@@ -1,0 +1,6 @@
+//go:build !linux
+
+package runner
+
+// limitFiles does nothing.
+func limitFiles(string) {}
