@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/review/figure"
 )
 
-// causes has why jobs waited in the log on the left, and why GPUs are idle in today's replay on the right.
+// causes has why jobs waited in the log on the left, and why GPUs are idle in the replay of the answer's base on the right.
 func (r Result) causes() *Section {
 	s := &Section{Chart: newChart("Why jobs waited, and why GPUs were idle", "")}
 	if parts := answer.WaitingParts(r.Answer.Brief.Check); parts != nil {

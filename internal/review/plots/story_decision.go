@@ -69,7 +69,7 @@ func withinWords(all []string) string {
 	return sentences(sentences(kept...), fmt.Sprintf(pointer, text.Count(len(all)-len(kept), "further condition")))
 }
 
-// tiles set the row of the decision against today's.
+// tiles set the row of the decision against the base of the answer. They speak of a change only if that base is today's.
 func (r Result) tiles() []figure.Tile {
 	result := r.Answer.Result()
 	if r.Tiles != nil {
@@ -92,7 +92,11 @@ func (r Result) tiles() []figure.Tile {
 	if after == nil || after.IsBase {
 		return tiles
 	}
-	tiles = append(tiles, figure.Tile{Label: m.title + " after the change", Value: m.text(*after), Note: nameOf(*after)})
+	label := m.title + " after the change"
+	if base.IsRival {
+		label = m.title + " as advised"
+	}
+	tiles = append(tiles, figure.Tile{Label: label, Value: m.text(*after), Note: nameOf(*after)})
 
 	idleBefore, idleAfter := base.Means.Known(metrics.MeanIdleKey), after.Means.Known(metrics.MeanIdleKey)
 	switch toBuy := result.Ruling.NodesToBuy; {
@@ -130,14 +134,19 @@ func nameOf(row answer.Row) string {
 type measure struct {
 	title string
 	of    func(answer.Row) *figure.Range // nil for a row that lacks it
+
+	isDeciding bool // it is the rows' Deciding figure
 }
 
-// measure returns the expected value of the first target if some row has one, and else the work delay, on which a ranking rests.
+// measure returns the expected value of the first target if some row has one, and else the figure by which the headline compares.
 func (r Result) measure(rows []answer.Row) measure {
 	if target := r.target(); target != nil && slices.ContainsFunc(rows, func(row answer.Row) bool { return row.ExpectedWait != nil }) {
-		return measure{metrics.Title(target.Metric), expectedWaitOf}
+		return measure{title: metrics.Title(target.Metric), of: expectedWaitOf}
 	}
-	return measure{metrics.Title(metrics.WorkDelay), workDelayOf}
+	if len(rows) > 0 && rows[0].Deciding != nil {
+		return measure{title: rows[0].Deciding.Title, of: decidingOf, isDeciding: true}
+	}
+	return measure{title: metrics.Title(metrics.WorkDelay), of: workDelayOf}
 }
 
 // target returns the first, or nil.
@@ -164,10 +173,20 @@ func workDelayOf(row answer.Row) *figure.Range {
 	return &figure.Range{Low: *seconds, High: *seconds}
 }
 
+func decidingOf(row answer.Row) *figure.Range {
+	if row.Deciding == nil {
+		return nil
+	}
+	return &figure.Range{Low: row.Deciding.Value, High: row.Deciding.Value}
+}
+
 func (m measure) text(row answer.Row) string {
 	r := m.of(row)
 	if r == nil {
 		return tableprint.None
+	}
+	if m.isDeciding {
+		return row.Deciding.Text
 	}
 	return text.Span([]float64{r.Low, r.High}, tableprint.Rounded)
 }

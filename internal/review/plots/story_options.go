@@ -18,7 +18,7 @@ import (
 
 const mostOptions = 6
 
-// options has today's row first, and the advised one in bold. It is nil if there is nothing to compare.
+// options has the base of the answer first, and the advised one in bold. It is nil if there is nothing to compare.
 func (all Review) options() *Section {
 	lead := all[0]
 	if table := lead.Answer.Screen(answer.Page).Table; len(table.Rows) > 0 && table.Rows[0].Name == "" {
@@ -122,6 +122,7 @@ func (r Result) asOption(row answer.Row) answer.Row {
 	}
 	row.Name += " (from " + r.Folder + ")"
 	row.Advised, row.IsBase = false, false
+	row.Deciding = nil // another comparison may have decided by another figure
 	return row
 }
 
@@ -181,8 +182,14 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 		return fmt.Sprintf("Other settings alone give %s; with them, %s meet the target.", m.text(*changed), text.Count(advised.Nodes, "node"))
 	case r.lacksTarget() && advised != nil:
 		return fmt.Sprintf("The default target takes %s; a looser one may take fewer.", text.Count(advised.Nodes, "node"))
+	case m.isDeciding && advised == nil:
+		return plainOptionsTitle
+	case m.isDeciding:
+		return fmt.Sprintf("With the advised option, the %s is %s, against %s.", m.title, m.text(*advised), m.text(base))
 	case advised == nil:
 		return fmt.Sprintf("These options compare with a %s of %s.", m.title, m.text(base))
+	case advised.IsRival:
+		return fmt.Sprintf("The advised option has a %s of %s.", m.title, m.text(base))
 	case advised.IsBase:
 		return fmt.Sprintf("No change is advised, at a %s of %s.", m.title, m.text(base))
 	case sparesPurchase:

@@ -286,3 +286,16 @@ func TestAPurchaseComesWithItsQuotas(t *testing.T) {
 		t.Errorf("without quotas, the action is %q", got)
 	}
 }
+
+func TestTheTilesCompareByTheFigureOfTheHeadline(t *testing.T) {
+	r := resultWithRows("runs", 2)
+	r.Targets = nil
+	rows := r.Answer.Brief.Rows
+	rows[0].Deciding = &answer.Figure{Title: "job delay", Value: 18000, Text: "5.0h"}
+	rows[1].Deciding = &answer.Figure{Title: "job delay", Value: 3600, Text: "1.0h"}
+
+	got := lists.Map(r.tiles(), func(tile figure.Tile) string { return tile.Value })
+	if want := []string{"5.0h", "1.0h"}; !slices.Equal(got, want) {
+		t.Errorf("tiles = %q, want %q", got, want)
+	}
+}
