@@ -46,14 +46,14 @@ func (m *Measure) lengthens(before, after *Setup) bool {
 	return to-from > time.Minute.Seconds() && m.Format(to) != m.Format(from)
 }
 
+// IsNoAlternative reports whether a setup has recommended changes that the headline and its chart leave out.
+func (r *Review) IsNoAlternative(s *Setup) bool { return r.IsRecommended(s) && r.lengthened() != nil }
+
 // lengtheningSentence follows the recommendation under Also, and says why that is not in the headline.
-func (r *Review) lengtheningSentence() string {
+func (r briefing) lengtheningSentence() string {
 	m, changed := r.lengthened(), r.changed(r.Base)
 	if changed.Fault != "" {
 		return "That spares no nodes, as some jobs would never finish."
 	}
 	return fmt.Sprintf("That spares no nodes, as the %s %s.", m.Title, answer.Change{Before: m.value(r.Base), After: m.value(changed)})
 }
-
-// IsNoAlternative reports whether a setup has recommended changes that the headline and its chart leave out.
-func (r *Review) IsNoAlternative(s *Setup) bool { return r.IsRecommended(s) && r.lengthened() != nil }

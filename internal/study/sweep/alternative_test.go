@@ -25,7 +25,7 @@ func TestChangesThatLengthenTheWaitAreNoAlternativeToASize(t *testing.T) {
 		s.Estimates = []EstimateAt{{Estimate: *r.Base.Estimate}}
 
 		for place, has := range map[string]bool{
-			"the headline": len(answer.Texts(r.brief().Sentences)) > len(r.replies()[0].Sentences),
+			"the headline": len(answer.Texts(briefing{r}.brief().Sentences)) > len(r.replies()[0].Sentences),
 			"the chart":    !r.IsNoAlternative(changed),
 			"the bold row": r.recommends(changed),
 			"the tiles":    r.Answer().Runs[0] == changed.Runs[0],

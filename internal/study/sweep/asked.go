@@ -39,9 +39,9 @@ func (r *Review) Asked() *Measure {
 }
 
 // MeasureOf has the values that the brief's table shows of a metric.
-func (r *Review) MeasureOf(metric *report.Metric) *Measure {
+func (sp *Space) MeasureOf(metric *report.Metric) *Measure {
 	if figure := figuresByName[metric.Name]; figure != nil {
-		_, isRuledOut := figure.RuledOut(r.Candidates())
+		_, isRuledOut := figure.RuledOut(sp.Candidates())
 		m := FigureMeasure(figure)
 		m.Values = func(s *Setup) []float64 {
 			if isRuledOut {
@@ -71,11 +71,11 @@ func (r *Review) MeasureOf(metric *report.Metric) *Measure {
 }
 
 // askedText writes the mean of a metric. Without one, it says whether the jobs were cut off or never start.
-func (r *Review) askedText(metric *report.Metric, s *Setup) string {
+func (sp *Space) askedText(metric *report.Metric, s *Setup) string {
 	if s.wasStopped() {
 		return tableprint.None
 	}
-	m := r.MeasureOf(metric)
+	m := sp.MeasureOf(metric)
 	if m.Values(s) != nil || ranking.ShownInBrief(metric.Name) || figuresByName[metric.Name] != nil {
 		return m.Text(s)
 	}
@@ -88,14 +88,34 @@ func (r *Review) askedText(metric *report.Metric, s *Setup) string {
 }
 
 // hasAskedValue reports whether some setup has the Asked metric, which must exist.
-func (r *Review) hasAskedValue() bool {
-	metric := r.namedMetrics()[0]
-	return slices.ContainsFunc(r.Setups, func(s *Setup) bool { return r.askedText(metric, s) != tableprint.None })
+func (sp *Space) hasAskedValue() bool {
+	metric := sp.namedMetrics()[0]
+	return slices.ContainsFunc(sp.Setups, func(s *Setup) bool { return sp.askedText(metric, s) != tableprint.None })
+}
+
+// IsOfFirstReplay reports whether the later replays lack a measure.
+func (sp *Space) IsOfFirstReplay(m *Measure) bool {
+	return m.Metric != nil && sp.lacksLaterReplays(m.Metric)
+}
+
+func (sp *Space) lacksLaterReplays(metric *report.Metric) bool {
+	hasOnePerSeed := len(sp.MeasureOf(metric).Values(sp.Base)) == len(sp.Base.Runs)
+	return !sp.Base.Runs[0].RanOnce() && hasOnePerSeed && !metrics.IsMeanOfReplays(metric.Name)
+}
+
+// firstReplayLegend names the asked columns that are no means of the replays.
+func (sp *Space) firstReplayLegend() []string {
+	lacking := lists.Filter(sp.namedMetrics(), sp.lacksLaterReplays)
+	if len(lacking) == 0 {
+		return nil
+	}
+	headings := lists.Map(lacking, func(metric *report.Metric) string { return sp.MeasureOf(metric).Heading })
+	return []string{"The first replay alone gives the " + text.List(headings) + "."}
 }
 
 // askedSentences give the asked metric along the first axis that the user has varied, and the values of the other axes. They are
 // nil without such a metric.
-func (r *Review) askedSentences() []answer.Sentence {
+func (r briefing) askedSentences() []answer.Sentence {
 	m := r.Asked()
 	if m == nil {
 		return nil
@@ -172,7 +192,7 @@ func valuesSentences(m *Measure, values, against []string) []answer.Sentence {
 }
 
 // addAsked begins the sentences that lead a brief with the asked metric.
-func (r *Review) addAsked(b *answer.Brief) {
+func (r briefing) addAsked(b *answer.Brief) {
 	switch sentences := r.askedSentences(); {
 	case sentences == nil:
 	case b.EffectLeads:
@@ -180,24 +200,4 @@ func (r *Review) addAsked(b *answer.Brief) {
 	default:
 		b.Sentences = append(sentences, b.Sentences...)
 	}
-}
-
-// IsOfFirstReplay reports whether the later replays lack a measure.
-func (r *Review) IsOfFirstReplay(m *Measure) bool {
-	return m.Metric != nil && r.lacksLaterReplays(m.Metric)
-}
-
-func (r *Review) lacksLaterReplays(metric *report.Metric) bool {
-	hasOnePerSeed := len(r.MeasureOf(metric).Values(r.Base)) == len(r.Base.Runs)
-	return !r.Base.Runs[0].RanOnce() && hasOnePerSeed && !metrics.IsMeanOfReplays(metric.Name)
-}
-
-// firstReplayLegend names the asked columns that are no means of the replays.
-func (r *Review) firstReplayLegend() []string {
-	lacking := lists.Filter(r.namedMetrics(), r.lacksLaterReplays)
-	if len(lacking) == 0 {
-		return nil
-	}
-	headings := lists.Map(lacking, func(metric *report.Metric) string { return r.MeasureOf(metric).Heading })
-	return []string{"The first replay alone gives the " + text.List(headings) + "."}
 }

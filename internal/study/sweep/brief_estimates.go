@@ -56,13 +56,13 @@ func (r *Review) markedText(m *Measure, s *Setup) string {
 	return m.Text(s) + replaysOfEstimates(r.Setups).Mark(s.Estimate.Replays)
 }
 
-func (r *Review) estimateLegend() (legend []string) {
-	e := r.Base.Estimate
+func (sp *Space) estimateLegend() (legend []string) {
+	e := sp.Base.Estimate
 	if e == nil {
 		return nil
 	}
-	if r.Base.Runs[0].RanOnce() { // otherwise the legend of the cells covers them
-		legend = replaysOfEstimates(r.Setups).LegendOf("The times for the target")
+	if sp.Base.Runs[0].RanOnce() { // otherwise the legend of the cells covers them
+		legend = replaysOfEstimates(sp.Setups).LegendOf("The times for the target")
 	}
 	if e.Seeds > 1 {
 		legend = append(legend, fmt.Sprintf("A row meets the target if at least %d of %d seeds do.", e.SeedsNeeded, e.Seeds))

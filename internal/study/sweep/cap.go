@@ -16,7 +16,7 @@ func (d *Dimension) cutsOffWork() bool {
 
 // capCost returns the sentence on the work delays with and without a cap, if a target takes the place of the effect. A cap
 // helps to meet a target on the first waits, and the answer must not pass that off as a plain gain.
-func (r *Review) capCost() []string {
+func (r briefing) capCost() []string {
 	if len(r.targets) == 0 {
 		return nil
 	}

@@ -14,7 +14,7 @@ const longAndShortJobs = `{jobs: [{id: long, count: 2, gpus: 8, duration: 60h}, 
 func TestATargetThatACapMeetsComesWithBothWorkDelays(t *testing.T) {
 	for axis, uncapped := range map[string]string{"maxTime: [none, 24h]": "without a cap", "maxTime: [12h, 24h]": "today"} {
 		s := sweepForTarget(t, longAndShortJobs, axis, "p95<=30h")
-		headline := strings.Join(answer.Texts(s.Review(s.AllCells()).brief().Sentences), " ")
+		headline := strings.Join(answer.Texts(briefing{s.Review(s.AllCells())}.brief().Sentences), " ")
 		if !strings.Contains(headline, "1.7h with runs of at most 24h and 58m "+uncapped) {
 			t.Errorf("%s: headline = %s", axis, headline)
 		}

@@ -3,7 +3,8 @@
 //
 // [Read] returns a [Sweep], the index of a finished folder. It has a [Cell] for each run of one policy.
 //
-// A [Review] answers the sweep. It has a [Setup] for each combination of values, with all its seeds.
+// A [Space] has a [Setup] for each combination of values, with all its seeds, and knows no verdict. A [Review] adds the
+// answer to that space, in these steps:
 //
 //  1. Each axis has a [Role], by what differs between its cells: size, demand, network or choice.
 //  2. The file verdict_*.go of that role judges the axis, while the other axes keep today's values. Several sizes are
@@ -15,7 +16,7 @@
 //
 // # Files
 //
-// Begin with index.go for the stored result, and with review.go for the answer.
+// Begin with index.go for the stored result, and with space.go and review.go for the answer.
 //
 //   - The folder: folder.go names and writes its files. index.go and indexjson.go have sweep.json, and hive.go has the
 //     data set. results.go and table.go write the rows, with the figures of means.go, and rows_parquet.go those of the answer.

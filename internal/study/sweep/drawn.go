@@ -19,13 +19,34 @@ import (
 const TargetLevel = "target"
 
 // BoundOf returns the value of the first target on a metric, in the metric's unit. It is 0 without one.
-func (r *Review) BoundOf(metric string) float64 {
-	for _, t := range r.targets {
+func (sp *Space) BoundOf(metric string) float64 {
+	for _, t := range sp.targets {
 		if t.Metric == metric && t.Of == "" {
 			return t.Value
 		}
 	}
 	return 0
+}
+
+// ChangedName is that of the setups that are IsRecommended.
+func (sp *Space) ChangedName() string {
+	return ranking.SetupName(sp.recommendation().Policy, sp.recommendation().Changes)
+}
+
+// RowsWithSettingOf returns the rows of the table that differ from a cell in their policy at most.
+func (sp *Space) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
+	own := &Setup{Cells: []*Cell{c}}
+	return candidatesOf(lists.Filter(sp.Setups, func(s *Setup) bool { return s.Agrees(own, sp.Except(sp.Policy())...) }))
+}
+
+// IsOverloaded reports whether the jobs of a setup ask for more GPUs than their nodes or their quota have.
+func (s *Setup) IsOverloaded() bool {
+	return !s.KeepsUp() || s.verdict() == decide.Overloaded
+}
+
+// DifferInGPUs reports whether some setups have clusters of several sizes.
+func DifferInGPUs(setups []*Setup) bool {
+	return slices.ContainsFunc(setups, func(s *Setup) bool { return s.gpus() != setups[0].gpus() })
 }
 
 // Named returns the setup whose size or demand the headline names, or nil.
@@ -66,11 +87,6 @@ func (r *Review) TopTierWait() *Measure {
 	return m
 }
 
-// ChangedName is that of the setups that are IsRecommended.
-func (r *Review) ChangedName() string {
-	return ranking.SetupName(r.recommendation().Policy, r.recommendation().Changes)
-}
-
 // HidesLeading reports whether the table calls that measure unknown on other sizes than today's.
 func (r *Review) HidesLeading() bool { return r.Leading().IsReal && r.cannotTellSizes() }
 
@@ -84,22 +100,6 @@ func (r *Review) PhraseWithChange(d *Dimension, s *Setup) string {
 		return "without the change, " + d.Phrase(s)
 	}
 	return d.Phrase(s)
-}
-
-// RowsWithSettingOf returns the rows of the table that differ from a cell in their policy at most.
-func (r *Review) RowsWithSettingOf(c *Cell) []*ranking.Candidate {
-	own := &Setup{Cells: []*Cell{c}}
-	return candidatesOf(lists.Filter(r.Setups, func(s *Setup) bool { return s.Agrees(own, r.Except(r.Policy())...) }))
-}
-
-// IsOverloaded reports whether the jobs of a setup ask for more GPUs than their nodes or their quota have.
-func (s *Setup) IsOverloaded() bool {
-	return !s.KeepsUp() || s.verdict() == decide.Overloaded
-}
-
-// DifferInGPUs reports whether some setups have clusters of several sizes.
-func DifferInGPUs(setups []*Setup) bool {
-	return slices.ContainsFunc(setups, func(s *Setup) bool { return s.gpus() != setups[0].gpus() })
 }
 
 // AddedCost returns what the size of the headline costs for 30 days beyond today's, as "46,080 USD". It is "" without prices or

@@ -25,9 +25,6 @@ func (r *Review) GridValue(m *Measure, s *Setup) float64 {
 	return math.NaN()
 }
 
-// IsToday reports whether the brief marks a setup as today's.
-func (r *Review) IsToday(s *Setup) bool { return s == r.Baseline || r.isTodaysRow(s) && !r.isPacked(s) }
-
 // IsFlagged reports whether a caveat knows a setup only by the mark of its cell.
 func (r *Review) IsFlagged(s *Setup) bool { return slices.Contains(r.flagged, s) }
 
@@ -136,3 +133,8 @@ func (d *Dimension) bySeed(s *Setup) (setups []*Setup) {
 
 // FirstCell returns that of the setup's first seed. A step has the folder of its setting.
 func (s *Setup) FirstCell() *Cell { return s.Cells[0] }
+
+// IsToday reports whether the brief marks a setup as today's.
+func (sp *Space) IsToday(s *Setup) bool {
+	return s == sp.Baseline || sp.isTodaysRow(s) && !sp.isPacked(s)
+}

@@ -41,29 +41,29 @@ func (r *Review) Contrast() []*Setup {
 
 // ignoresLimitsOf reports whether a setup other than today's ignores limits that the subject obeys. The site cannot have its figures,
 // so the subject would seem to lose what nobody had.
-func (r *Review) ignoresLimitsOf(s, subject *Setup) bool {
+func (sp *Space) ignoresLimitsOf(s, subject *Setup) bool {
 	aside := ranking.SetAside([]*ranking.Candidate{&s.Candidate, &subject.Candidate})
-	return !r.IsToday(s) && slices.Contains(aside, &s.Candidate)
+	return !sp.IsToday(s) && slices.Contains(aside, &s.Candidate)
 }
 
 // Apart tells a setup from some others in a sentence, as "under Kueue (16 nodes)" or "today". It is "" if all are alike.
-func (r *Review) Apart(s *Setup, others []*Setup) string {
-	if r.IsToday(s) && !r.ComparesPolicies() {
+func (sp *Space) Apart(s *Setup, others []*Setup) string {
+	if sp.IsToday(s) && !sp.ComparesPolicies() {
 		return "today"
 	}
-	if s == r.Baseline { // its other values are those of some cell
-		return "today under " + r.gridLabel(r.Policy(), s)
+	if s == sp.Baseline { // its other values are those of some cell
+		return "today under " + sp.gridLabel(sp.Policy(), s)
 	}
 
-	differing := lists.Filter(r.Dimensions, func(d *Dimension) bool { return r.tellsApart(d, s, others) })
+	differing := lists.Filter(sp.Dimensions, func(d *Dimension) bool { return sp.tellsApart(d, s, others) })
 	var words []string
-	switch policy := r.Policy(); {
-	case r.IsRecommended(s):
+	switch policy := sp.Policy(); {
+	case sp.IsRecommended(s):
 		words = append(words, "after the recommended changes")
-	case r.isPacked(s):
+	case sp.isPacked(s):
 		words = append(words, "under "+ranking.SchedulerOf(s.Label())+" with packing")
 	case slices.Contains(differing, policy):
-		words = append(words, "under "+r.gridLabel(policy, s))
+		words = append(words, "under "+sp.gridLabel(policy, s))
 	}
 
 	switch settings := slices.DeleteFunc(differing, (*Dimension).IsPolicy); {
@@ -76,30 +76,30 @@ func (r *Review) Apart(s *Setup, others []*Setup) string {
 	return strings.Join(words, " ")
 }
 
-func (r *Review) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
-	if slices.Contains(others, r.Baseline) { // which only borrows the values of a cell
+func (sp *Space) tellsApart(d *Dimension, s *Setup, others []*Setup) bool {
+	if slices.Contains(others, sp.Baseline) { // which only borrows the values of a cell
 		if d.IsPolicy() {
-			return r.ComparesPolicies()
+			return sp.ComparesPolicies()
 		}
-		return !r.MarksToday(s, d)
+		return !sp.MarksToday(s, d)
 	}
 	return slices.ContainsFunc(others, func(other *Setup) bool {
-		differsInPacking := d.IsPolicy() && r.isPacked(s) != r.isPacked(other) // a packed row has the values of its plain one
+		differsInPacking := d.IsPolicy() && sp.isPacked(s) != sp.isPacked(other) // a packed row has the values of its plain one
 		return differsInPacking || !s.Agrees(other, d)
 	})
 }
 
 // Shared names the values that some setups have in common and today's cluster lacks, as "under Kueue with 16 nodes", or is "".
-func (r *Review) Shared(setups []*Setup) string {
+func (sp *Space) Shared(setups []*Setup) string {
 	first := setups[0]
-	if slices.Contains(setups, r.Baseline) {
+	if slices.Contains(setups, sp.Baseline) {
 		return ""
 	}
-	shared := lists.Filter(r.changedOn(first, r.Dimensions), func(d *Dimension) bool { return !r.tellsApart(d, first, setups) })
+	shared := lists.Filter(sp.changedOn(first, sp.Dimensions), func(d *Dimension) bool { return !sp.tellsApart(d, first, setups) })
 
 	var words []string
-	if r.ComparesPolicies() && slices.Contains(shared, r.Policy()) {
-		words = append(words, "under "+r.gridLabel(r.Policy(), first))
+	if sp.ComparesPolicies() && slices.Contains(shared, sp.Policy()) {
+		words = append(words, "under "+sp.gridLabel(sp.Policy(), first))
 	}
 	if settings := slices.DeleteFunc(shared, (*Dimension).IsPolicy); len(settings) > 0 {
 		words = append(words, "with "+describeInSentence(first, settings))
@@ -109,9 +109,9 @@ func (r *Review) Shared(setups []*Setup) string {
 
 // SetupOfCell returns the runs that differ from one of the review's cells in their seed at most. It names them by their values,
 // since the steps give some cells no row.
-func (r *Review) SetupOfCell(c *Cell) *Setup {
-	at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return slices.Contains(p.Cells, c) })
-	s := new(*r.grid.points[at])
-	s.Name = cmp.Or(Describe(s, r.varying()), ranking.SchedulerOf(c.Policy))
+func (sp *Space) SetupOfCell(c *Cell) *Setup {
+	at := slices.IndexFunc(sp.grid.points, func(p *Setup) bool { return slices.Contains(p.Cells, c) })
+	s := new(*sp.grid.points[at])
+	s.Name = cmp.Or(Describe(s, sp.varying()), ranking.SchedulerOf(c.Policy))
 	return s
 }

@@ -48,7 +48,7 @@ func (r *Review) namedSettings() (named []*Setup) {
 func (s *Setup) excessQuota() float64 { return s.Cells[0].ExcessQuota }
 
 // quotaSentences says that the named quotas exceed the cluster, and names the best that do not.
-func (r *Review) quotaSentences() []string {
+func (r judging) quotaSentences() []string {
 	named := r.namedSettings()
 	exceeding := lists.Filter(named, func(s *Setup) bool { return s.excessQuota() > 0 })
 	if exceeding == nil {
@@ -79,21 +79,8 @@ func (r *Review) quotaSentences() []string {
 	return append([]string{fmt.Sprintf("The quotas of all queues then add up to %s GPUs, and the cluster has %s.", total, cluster)}, r.bestThatFit(quotas)...)
 }
 
-// timeoutsSentence follows the sum of the quotas in a headline.
-const timeoutsSentence = "Kueue therefore admits jobs that cannot start, and the delays include their timeouts."
-
-// namedQuotasTimeOut reports whether jobs time out under the quotas whose sum quotaSentences gives, because those exceed the GPUs.
-func (r *Review) namedQuotasTimeOut() bool {
-	for _, s := range r.namedSettings() {
-		if s.excessQuota() > 0 {
-			return ranking.RunNotes([]*ranking.Candidate{&s.Candidate}).Has(notice.ExcessQuotas)
-		}
-	}
-	return false
-}
-
 // bestThatFit names the best values on some axes of quotas that the cluster covers. It returns nil if there are none.
-func (r *Review) bestThatFit(quotas []*Dimension) []string {
+func (r judging) bestThatFit(quotas []*Dimension) []string {
 	held := r.Except(quotas...)
 	fitting := lists.Filter(r.Setups, func(s *Setup) bool {
 		return s.excessQuota() == 0 && s.Agrees(r.Chosen, held...) && s.Fault == "" && s.isRankable()
@@ -111,4 +98,17 @@ func (r *Review) bestThatFit(quotas []*Dimension) []string {
 	}
 	figure := text.Sentence(withComma(cmp.Or(r.withOtherSettings(within, quotas...), "with them")) + delayOf(within))
 	return []string{fmt.Sprintf("If your quotas must not exceed the GPUs, %s. %s", action, figure)}
+}
+
+// timeoutsSentence follows the sum of the quotas in a headline.
+const timeoutsSentence = "Kueue therefore admits jobs that cannot start, and the delays include their timeouts."
+
+// namedQuotasTimeOut reports whether jobs time out under the quotas whose sum quotaSentences gives, because those exceed the GPUs.
+func (r briefing) namedQuotasTimeOut() bool {
+	for _, s := range r.namedSettings() {
+		if s.excessQuota() > 0 {
+			return ranking.RunNotes([]*ranking.Candidate{&s.Candidate}).Has(notice.ExcessQuotas)
+		}
+	}
+	return false
 }

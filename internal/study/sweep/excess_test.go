@@ -45,7 +45,7 @@ func TestTheHeadlineSaysOnceThatTheAdvisedQuotasTimeJobsOut(t *testing.T) {
 			larger.Metrics = append(larger.Metrics, metrics.Value{Name: name, Number: timeouts})
 		}
 
-		b := reviewOf(s).brief()
+		b := briefing{reviewOf(s)}.brief()
 		isInHeadline := slices.Contains(b.Sentences, answer.Sentence{Role: answer.Reservation, Text: timeoutsSentence})
 		if isStated := slices.Contains(b.Stated, notice.ExcessQuotas); isInHeadline != want || isStated != want {
 			t.Errorf("with %g timeouts, the headline has them: %t, and the caveat is left out: %t, want %t", timeouts, isInHeadline, isStated, want)

@@ -36,11 +36,41 @@ func (l Layout) HeldTerms() string {
 }
 
 // axes returns the dimensions that the user has varied. The steps and the recommended changes are none of them.
-func (r *Review) axes() []*Dimension {
-	if r.advises() {
-		return r.Except(r.Policy())
+func (sp *Space) axes() []*Dimension {
+	if sp.advises() {
+		return sp.Except(sp.Policy())
 	}
-	return r.Dimensions
+	return sp.Dimensions
+}
+
+// hasBlocksOfSettings reports whether a dimension only tells today's settings from the recommended ones.
+func (sp *Space) hasBlocksOfSettings(d *Dimension) bool {
+	return d.IsPolicy() && sp.advises() && sp.steps == nil
+}
+
+// AxisTitle names a dimension in a grid.
+func (sp *Space) AxisTitle(d *Dimension) string {
+	if sp.hasBlocksOfSettings(d) {
+		return "settings"
+	}
+	return d.Title
+}
+
+// valueLabel names a setup's value under the AxisTitle.
+func (sp *Space) valueLabel(d *Dimension, s *Setup) string {
+	if sp.hasBlocksOfSettings(d) && d.IsToday(s) {
+		return "today's"
+	}
+	return sp.gridLabel(d, s)
+}
+
+// gridLabel is Label, with a warning beside a policy that may owe its figures to looser rules.
+func (sp *Space) gridLabel(d *Dimension, s *Setup) string {
+	if !d.IsPolicy() {
+		return d.Label(s)
+	}
+	first := sp.Setups[slices.IndexFunc(sp.Setups, func(other *Setup) bool { return other.Agrees(s, d) })]
+	return ranking.MarkedInChart(d.Label(s), &first.Candidate, candidatesOf(sp.line(first, d)))
 }
 
 // HasGrid reports whether the answer shows its cells as a grid, and only a few of them in a table.
@@ -118,9 +148,6 @@ func (r *Review) layoutAround(columns *Dimension, leastFreeAxes int) Layout {
 
 func (r *Review) setupsIn(layout Layout) []*Setup { return layout.among(r.Shown()) }
 
-// Grid returns that of the brief.
-func (r *Review) Grid() *answer.Grid { return r.gridAs(r.Layout()) }
-
 func (r *Review) gridAs(layout Layout) *answer.Grid {
 	figure, marks := r.GridMeasure(), r.marks()
 	setups := r.setupsIn(layout)
@@ -149,32 +176,5 @@ func (r *Review) gridAs(layout Layout) *answer.Grid {
 	return grid
 }
 
-// hasBlocksOfSettings reports whether a dimension only tells today's settings from the recommended ones.
-func (r *Review) hasBlocksOfSettings(d *Dimension) bool {
-	return d.IsPolicy() && r.advises() && r.steps == nil
-}
-
-// AxisTitle names a dimension in a grid.
-func (r *Review) AxisTitle(d *Dimension) string {
-	if r.hasBlocksOfSettings(d) {
-		return "settings"
-	}
-	return d.Title
-}
-
-// valueLabel names a setup's value under the AxisTitle.
-func (r *Review) valueLabel(d *Dimension, s *Setup) string {
-	if r.hasBlocksOfSettings(d) && d.IsToday(s) {
-		return "today's"
-	}
-	return r.gridLabel(d, s)
-}
-
-// gridLabel is Label, with a warning beside a policy that may owe its figures to looser rules.
-func (r *Review) gridLabel(d *Dimension, s *Setup) string {
-	if !d.IsPolicy() {
-		return d.Label(s)
-	}
-	first := r.Setups[slices.IndexFunc(r.Setups, func(other *Setup) bool { return other.Agrees(s, d) })]
-	return ranking.MarkedInChart(d.Label(s), &first.Candidate, candidatesOf(r.line(first, d)))
-}
+// gridOfBrief returns the grid in its default layout.
+func (r briefing) gridOfBrief() *answer.Grid { return r.gridAs(r.Layout()) }

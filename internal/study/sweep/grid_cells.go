@@ -38,14 +38,6 @@ func (r *Review) JudgedMeasure() *Measure {
 	return WorkDelay
 }
 
-// GridTitle names a figure. A cell has room only for the top of a range.
-func (r *Review) GridTitle(m *Measure) string {
-	if m.IsReal {
-		return m.Title + " (cautious estimate)"
-	}
-	return m.Title
-}
-
 // The words that stand in place of the figure of a target.
 const (
 	overloadWord = "overload"
@@ -78,28 +70,6 @@ func (r *Review) GridText(m *Measure, s *Setup) string {
 		return m.Format(m.high(s)) + replaysOfEstimates(r.Setups).Mark(s.Estimate.Replays)
 	}
 	return m.Format(m.high(s))
-}
-
-// wordFor keeps a reader from taking a cell to meet the target when it does not. It is "" if the figure can stand.
-func (r *Review) wordFor(m *Measure, s *Setup) string {
-	if s.wasStopped() {
-		return stoppedWord
-	}
-
-	isOfTarget := len(r.targets) > 0 && m.Title == r.sizeMeasure().Title
-	if !isOfTarget || m.Values(s) == nil || s.Estimate == nil || s.meetsTargets() || r.isRefused() {
-		return ""
-	}
-
-	switch e := s.Estimate; {
-	case e.Verdict == decide.Overloaded:
-		return overloadWord
-	case m.high(s) > r.targets[0].Value:
-		return ""
-	case e.Verdict == decide.Unsupported, e.OnlyFirstMisses:
-		return unsureWord
-	}
-	return missesWord
 }
 
 // A mark points out some cells of a grid.
@@ -204,15 +174,6 @@ func (r *Review) sizesThatKeepDelays() (needed []*Setup) {
 	return needed
 }
 
-// withSizeOfBase returns the one of some sizes that has today's nodes, or else the first.
-func (r *Review) withSizeOfBase(sizes []*Setup) *Setup {
-	at := slices.IndexFunc(sizes, func(s *Setup) bool { return s.Agrees(r.Base, r.sizeAxes()...) })
-	if at < 0 {
-		return r.sizesOf(sizes[0])[0]
-	}
-	return sizes[at]
-}
-
 // gridLegend explains the marks and words that some setups have.
 func (r *Review) gridLegend(m *Measure, all marks, setups []*Setup) (legend []string) {
 	if slices.ContainsFunc(setups, r.isTodaysRow) {
@@ -238,4 +199,43 @@ func (r *Review) WordLegend(m *Measure, setups []*Setup) (legend []string) {
 		legend = append(legend, ranking.FaultLegend)
 	}
 	return legend
+}
+
+// GridTitle names a figure. A cell has room only for the top of a range.
+func (sp *Space) GridTitle(m *Measure) string {
+	if m.IsReal {
+		return m.Title + " (cautious estimate)"
+	}
+	return m.Title
+}
+
+// wordFor keeps a reader from taking a cell to meet the target when it does not. It is "" if the figure can stand.
+func (sp *Space) wordFor(m *Measure, s *Setup) string {
+	if s.wasStopped() {
+		return stoppedWord
+	}
+
+	isOfTarget := len(sp.targets) > 0 && m.Title == sp.sizeMeasure().Title
+	if !isOfTarget || m.Values(s) == nil || s.Estimate == nil || s.meetsTargets() || sp.isRefused() {
+		return ""
+	}
+
+	switch e := s.Estimate; {
+	case e.Verdict == decide.Overloaded:
+		return overloadWord
+	case m.high(s) > sp.targets[0].Value:
+		return ""
+	case e.Verdict == decide.Unsupported, e.OnlyFirstMisses:
+		return unsureWord
+	}
+	return missesWord
+}
+
+// withSizeOfBase returns the one of some sizes that has today's nodes, or else the first.
+func (sp *Space) withSizeOfBase(sizes []*Setup) *Setup {
+	at := slices.IndexFunc(sizes, func(s *Setup) bool { return s.Agrees(sp.Base, sp.sizeAxes()...) })
+	if at < 0 {
+		return sp.sizesOf(sizes[0])[0]
+	}
+	return sizes[at]
 }

@@ -83,10 +83,12 @@ type PageCell struct {
 
 // PageGrid returns the grid with the figures of the brief, and then with some further metrics. Of those after the first, it leaves
 // out any that reads the same in all setups.
-func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
+func (r *Review) PageGrid(further []*report.Metric) *PageGrid { return paging{r}.pageGrid(further) }
+
+func (r paging) pageGrid(further []*report.Metric) *PageGrid {
 	g := &PageGrid{View: r.pageView()}
 	shown, short, marks := r.Shown(), r.shortRows(), r.marks()
-	r = r.withOtherSchedulers()
+	r.Review = r.withOtherSchedulers()
 
 	// 1. Any setup may join the short table, so its columns must suit them all.
 	inTable := lists.Distinct(slices.Concat(short, r.Setups))
@@ -128,14 +130,14 @@ func (r *Review) PageGrid(further []*report.Metric) *PageGrid {
 }
 
 // withOtherSchedulers returns a copy that also has the cells that the steps give no row. They follow the steps.
-func (r *Review) withOtherSchedulers() *Review {
+func (r paging) withOtherSchedulers() *Review {
 	if r.steps == nil {
-		return r
+		return r.Review
 	}
 	policy := r.Policy().Index
 	lastStep := slices.Max(lists.Map(r.Setups, func(s *Setup) int { return s.at(policy) }))
 
-	whole := *r
+	whole := *r.Review
 	whole.Setups = slices.Clone(r.Setups)
 	for _, p := range r.grid.points {
 		if slices.ContainsFunc(r.Setups, p.hasRunsOf) {
@@ -156,7 +158,7 @@ func (r *Review) withOtherSchedulers() *Review {
 func (p *Setup) hasRunsOf(s *Setup) bool { return slices.Equal(p.Runs, s.Runs) }
 
 // pageView gives each policy a panel, unless the panels would have a single row.
-func (r *Review) pageView() (view PageView) {
+func (r paging) pageView() (view PageView) {
 	left := r.Dimensions
 	if policy := r.Policy(); policy != nil && len(left) > 2 {
 		view.Panels = policy.Name
@@ -174,7 +176,7 @@ func (r *Review) pageView() (view PageView) {
 }
 
 // pageLabels returns those of a setup beside the rows of the short table. With one axis, its name says all.
-func (r *Review) pageLabels(s *Setup, short []*Setup) []string {
+func (r paging) pageLabels(s *Setup, short []*Setup) []string {
 	switch {
 	case len(r.axes()) > 1:
 		return r.shortRow(s, append(slices.Clone(short), s)).With(nil).MarkedLabels()
@@ -185,7 +187,7 @@ func (r *Review) pageLabels(s *Setup, short []*Setup) []string {
 }
 
 // keyOf does not depend on the order of the values, so an address outlasts a sweep that is run again with more.
-func (r *Review) keyOf(s *Setup) string {
+func (r paging) keyOf(s *Setup) string {
 	if !slices.Contains(r.Setups, s) {
 		return ""
 	}
@@ -196,7 +198,7 @@ func (r *Review) keyOf(s *Setup) string {
 }
 
 // briefMeasures returns those that the brief can have, and the cost. That of its grid is the first.
-func (r *Review) briefMeasures() []*Measure {
+func (r paging) briefMeasures() []*Measure {
 	ofName := func(name string) *Measure {
 		metric, _ := report.LookupMetric(name)
 		return r.MeasureOf(metric)
@@ -224,7 +226,7 @@ func (r *Review) briefMeasures() []*Measure {
 }
 
 // briefFigures returns some measures, and then the other columns of the brief, which have only their texts.
-func (r *Review) briefFigures(measures []*Measure, marks marks) (figures []PageFigure) {
+func (r paging) briefFigures(measures []*Measure, marks marks) (figures []PageFigure) {
 	for i, m := range measures {
 		if f, isKnown := r.pageFigure(m, marks); isKnown || i == 0 {
 			f.IsOfBrief = true
@@ -248,7 +250,7 @@ func (r *Review) briefFigures(measures []*Measure, marks marks) (figures []PageF
 }
 
 // furtherFigures returns those of some metrics that are not among the brief's measures, each with its meaning.
-func (r *Review) furtherFigures(further []*report.Metric, ofBrief []*Measure, marks marks) (figures []PageFigure) {
+func (r paging) furtherFigures(further []*report.Metric, ofBrief []*Measure, marks marks) (figures []PageFigure) {
 	for _, metric := range further {
 		m := r.MeasureOf(metric)
 		if slices.ContainsFunc(ofBrief, func(other *Measure) bool { return other.Title == m.Title }) {
@@ -266,17 +268,8 @@ func (r *Review) furtherFigures(further []*report.Metric, ofBrief []*Measure, ma
 	return figures
 }
 
-// MeaningOf defines a metric in one or two sentences.
-func (r *Review) MeaningOf(metric *report.Metric) string {
-	meaning := text.Sentence(metrics.InWords(metrics.Meaning(metric)))
-	if note := r.grid.extensionNote(metric.Name); note != "" {
-		meaning += " " + text.Sentence("the "+metrics.InWords(note))
-	}
-	return meaning
-}
-
 // pageFigure also reports whether some setup has the figure.
-func (r *Review) pageFigure(m *Measure, marks marks) (f PageFigure, isKnown bool) {
+func (r paging) pageFigure(m *Measure, marks marks) (f PageFigure, isKnown bool) {
 	f = PageFigure{Name: m.Heading, Title: r.GridTitle(m), Legend: r.gridLegend(m, marks, r.Setups)}
 	if r.IsOfFirstReplay(m) {
 		f.Legend = append(f.Legend, "The first replay alone gives this figure.")
@@ -322,7 +315,7 @@ func basisOf(s *Setup) string {
 }
 
 // sourceOf returns the point from whose folders run repeats a setup, and the flags that it needs for that.
-func (r *Review) sourceOf(s *Setup) (source *Setup, flags []string) {
+func (r paging) sourceOf(s *Setup) (source *Setup, flags []string) {
 	const alone = "--steps=false"
 	if at := slices.IndexFunc(r.grid.points, func(p *Setup) bool { return p.hasRunsOf(s) }); at >= 0 {
 		return r.grid.points[at], []string{alone}
@@ -344,7 +337,7 @@ func (r *Review) sourceOf(s *Setup) (source *Setup, flags []string) {
 
 const withSteps = "--steps"
 
-func (r *Review) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
+func (r paging) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
 	source, flags := r.sourceOf(s)
 	if r.scenario.Kind == "" || slices.ContainsFunc(source.Cells, func(c *Cell) bool { return c.lacksSummary }) {
 		c.OnRepetition = "No command repeats this setup alone, since its scenario is not stored with the sweep."
@@ -366,4 +359,13 @@ func (r *Review) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
 		sentences = append(sentences, "Only the sweep gives the "+text.List(headings)+".")
 	}
 	c.OnRepetition = strings.Join(sentences, " ")
+}
+
+// MeaningOf defines a metric in one or two sentences.
+func (sp *Space) MeaningOf(metric *report.Metric) string {
+	meaning := text.Sentence(metrics.InWords(metrics.Meaning(metric)))
+	if note := sp.grid.extensionNote(metric.Name); note != "" {
+		meaning += " " + text.Sentence("the "+metrics.InWords(note))
+	}
+	return meaning
 }

@@ -96,7 +96,7 @@ func checkBriefAgainstPage(t *testing.T, r *Review, page *PageGrid) {
 		onPage[fmt.Sprint(labels)] = answer.GridCell{Text: page.Figures[0].Texts[i], IsToday: c.IsToday, Marks: c.Marks}
 	}
 
-	grid, inBrief := r.Grid(), map[string]answer.GridCell{}
+	grid, inBrief := briefing{r}.gridOfBrief(), map[string]answer.GridCell{}
 	for _, row := range grid.Rows {
 		for column, cell := range row.Cells {
 			labels := map[string]string{grid.ColumnAxis: grid.Columns[column]}

@@ -55,8 +55,6 @@ func (r *Review) isAxisOfPacking(d *Dimension) bool {
 	return r.choices != nil && r.choices[0].axes[0] == d
 }
 
-func (r *Review) isPacked(s *Setup) bool { return slices.Contains(r.Packed, s) }
-
 func (r *Review) groupsWithPacked(setups []*Setup, by []*Dimension) [][]*Setup {
 	if !slices.ContainsFunc(by, r.isAxisOfPacking) {
 		return Groups(setups, by...)
@@ -71,3 +69,5 @@ func (r *Review) placeLabel(d *Dimension, s *Setup) string {
 	}
 	return r.valueLabel(d, s)
 }
+
+func (sp *Space) isPacked(s *Setup) bool { return slices.Contains(sp.Packed, s) }

@@ -68,34 +68,6 @@ func (r *Review) shortMeasures(rows []*Setup) []ranking.Measure {
 	})
 }
 
-// rowsUnderGrid returns the shortRows, after all the user's cells if only the rows of the advice have called for a grid.
-func (r *Review) rowsUnderGrid() []*Setup {
-	if !r.advises() {
-		return r.shortRows()
-	}
-	cells := lists.Filter(r.Setups, r.Policy().IsToday)
-	if len(cells) > mostTableRows {
-		return r.shortRows()
-	}
-	return lists.Distinct(slices.Concat(sortedBy(cells, r.axes()), r.shortRows()))
-}
-
-// fillShortTable gives a brief the table of rowsUnderGrid. The policies with one setting stand together, under its name.
-func (r *Review) fillShortTable(b *answer.Brief) {
-	rows := r.rowsUnderGrid()
-	rows = slices.Concat(lists.GroupBy(rows, func(s *Setup) string { return r.shortRow(s, rows).Labels[0] })...)
-	short := lists.Map(rows, func(s *Setup) ranking.Row { return r.shortRow(s, rows) })
-	b.Table = ranking.TableOf(make([]string, len(short[0].Labels)), short, r.shortMeasures(rows))
-	b.Table.GroupsRows = len(b.Table.Headings) > 1
-
-	// The labels have words for looser rules, and the grid may have explained the faults.
-	b.Legend = ranking.WithoutMarks(r.legend(r.Shown(), r.shortMeasures(rows)))
-	hasFault := slices.ContainsFunc(rows, func(s *Setup) bool { return s.Fault != "" })
-	if !hasFault || slices.Contains(b.Grid.Legend, ranking.FaultLegend) {
-		b.Legend = lists.Filter(b.Legend, func(s answer.Sentence) bool { return s.Code != onFaults })
-	}
-}
-
 // shortRow is labelled with the setting of a setup and, if the sweep has several, its policy.
 func (r *Review) shortRow(s *Setup, rows []*Setup) ranking.Row {
 	const today = "today"
@@ -124,4 +96,32 @@ func (r *Review) shortRow(s *Setup, rows []*Setup) ranking.Row {
 	row.IsToday = row.IsToday && labels[0] != today
 	row.Marks = ranking.MarkedInChart("", &s.Candidate, candidatesOf(rows))
 	return row
+}
+
+// rowsUnderGrid returns the shortRows, after all the user's cells if only the rows of the advice have called for a grid.
+func (r briefing) rowsUnderGrid() []*Setup {
+	if !r.advises() {
+		return r.shortRows()
+	}
+	cells := lists.Filter(r.Setups, r.Policy().IsToday)
+	if len(cells) > mostTableRows {
+		return r.shortRows()
+	}
+	return lists.Distinct(slices.Concat(sortedBy(cells, r.axes()), r.shortRows()))
+}
+
+// fillShortTable gives a brief the table of rowsUnderGrid. The policies with one setting stand together, under its name.
+func (r briefing) fillShortTable(b *answer.Brief) {
+	rows := r.rowsUnderGrid()
+	rows = slices.Concat(lists.GroupBy(rows, func(s *Setup) string { return r.shortRow(s, rows).Labels[0] })...)
+	short := lists.Map(rows, func(s *Setup) ranking.Row { return r.shortRow(s, rows) })
+	b.Table = ranking.TableOf(make([]string, len(short[0].Labels)), short, r.shortMeasures(rows))
+	b.Table.GroupsRows = len(b.Table.Headings) > 1
+
+	// The labels have words for looser rules, and the grid may have explained the faults.
+	b.Legend = ranking.WithoutMarks(r.legend(r.Shown(), r.shortMeasures(rows)))
+	hasFault := slices.ContainsFunc(rows, func(s *Setup) bool { return s.Fault != "" })
+	if !hasFault || slices.Contains(b.Grid.Legend, ranking.FaultLegend) {
+		b.Legend = lists.Filter(b.Legend, func(s answer.Sentence) bool { return s.Code != onFaults })
+	}
 }

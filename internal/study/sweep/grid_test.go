@@ -52,7 +52,7 @@ func TestEachOfTwelveCellsHasARowEvenBesideTheRecommendedOnes(t *testing.T) {
 	}{{"nodes=2,3,4", false, true}, {"nodes=2..7", true, true}, {"nodes=2..8", true, false}} {
 		r := reviewOf(storedSweep(t, spreadPods, c.nodes, "scale.load=1,2"))
 		cells := len(lists.Filter(r.Setups, r.Policy().IsToday))
-		b := r.brief()
+		b := briefing{r}.brief()
 		if (b.Grid != nil) != c.hasGrid || (len(b.Table.Rows) >= cells) != c.hasCells {
 			t.Errorf("%s: has a grid = %v, with %d rows for %d cells", c.nodes, b.Grid != nil, len(b.Table.Rows), cells)
 		}
@@ -103,7 +103,7 @@ func TestAGridHasEachCellInItsPlace(t *testing.T) {
 	s.Today = &Today{At: []int{1, 1}}
 	s.Cells = s.Cells[1:] // the study excludes 8 nodes with 3 times the demand
 
-	grid := reviewOf(s).Grid()
+	grid := briefing{reviewOf(s)}.gridOfBrief()
 	texts := lists.Map(grid.Rows, func(row answer.GridRow) []string {
 		return lists.Map(row.Cells, func(c answer.GridCell) string { return c.Text })
 	})
@@ -154,7 +154,7 @@ func TestTheGridMarksTheSizeThatEachCombinationOfDemandsNeeds(t *testing.T) {
 	if len(marked) != len(want) || slices.ContainsFunc(want, func(s *Setup) bool { return !slices.Contains(marked, s) }) {
 		t.Errorf("the marks are on %q", lists.Map(marked, func(s *Setup) string { return s.Name }))
 	}
-	if second := r.replies()[1]; slices.Contains(r.shownByGrid(), second.String()) {
+	if second := r.replies()[1]; slices.Contains(briefing{r}.shownByGrid(), second.String()) {
 		t.Errorf("the brief leaves out the needs of the second demand: %s", second)
 	}
 }
@@ -195,5 +195,5 @@ func TestAnAskedMetricIsQuotedForTodayAndTheCellThatDiffersMost(t *testing.T) {
 	s := madeUpSweep([]Axis{axisOn("a", countTo(4)...), axisOn("nodes", countTo(4)...)}, func(v map[string]string) float64 { return hours[v["a"]] })
 	s.Today = &Today{At: []int{0, 0}}
 	s.Shown = []string{metrics.JobDelay}
-	wantInBrief(t, reviewOf(s).askedSentences()[0].Text, "is 5.0h with a 1 and 60m with a 3.")
+	wantInBrief(t, briefing{reviewOf(s)}.askedSentences()[0].Text, "is 5.0h with a 1 and 60m with a 3.")
 }

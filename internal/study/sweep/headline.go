@@ -142,7 +142,7 @@ func (r *Review) namesSize(role Role) bool {
 }
 
 // addHeadline gives a brief its headline, and begins its line Also with the other replies.
-func (r *Review) addHeadline(b *answer.Brief) {
+func (r briefing) addHeadline(b *answer.Brief) {
 	if len(r.Dimensions) == 0 && r.Effect == nil {
 		b.Sentences = ranking.Brief(ranking.Rank([]ranking.Candidate{r.Base.Candidate})).Sentences
 		return
@@ -197,7 +197,7 @@ func (r *Review) addHeadline(b *answer.Brief) {
 
 // shownByGrid returns the sentences under Also that a reader can do without, since the grid has their figures or marks. Those
 // on a choice stay, for they are advice with premises.
-func (r *Review) shownByGrid() []string {
+func (r briefing) shownByGrid() []string {
 	if !r.hasGrid {
 		return nil
 	}
@@ -220,7 +220,7 @@ func (r *Review) shownByGrid() []string {
 
 // addChanges ends a headline on a size with the recommended changes and their premises, unless it begins with them. It returns a
 // sentence on their gain.
-func (r *Review) addChanges(b *answer.Brief) answer.Sentence {
+func (r briefing) addChanges(b *answer.Brief) answer.Sentence {
 	d := r.decision()
 	gain := answer.Sentence{Role: answer.Figures, Text: text.Sentence(withChanges + ", " + d.Gain())}
 	if !r.recommendsForBase() { // no cell has these figures

@@ -32,7 +32,7 @@ func TestTheFirstReplyIsToWhatTheCommandLineAsks(t *testing.T) {
 		if got := lists.Map(replies, func(own reply) Role { return own.role }); !slices.Equal(got, c.want) {
 			t.Fatalf("%s: replies = %v, want %v", name, got, c.want)
 		}
-		if b := r.brief(); !slices.Equal(b.Sentences, replies[0].Sentences) || b.Also[0].String() != replies[1].String() {
+		if b := (briefing{r}).brief(); !slices.Equal(b.Sentences, replies[0].Sentences) || b.Also[0].String() != replies[1].String() {
 			t.Errorf("%s: headline = %q before %q, want one reply in each", name, answer.Texts(b.Sentences), b.Also)
 		}
 	}
@@ -44,7 +44,7 @@ func TestOnlyAnAskedChoicePrecedesUnexplainedWaiting(t *testing.T) {
 			return map[string]float64{values[0]: 9, values[1]: 2}[v[axis]]
 		})
 		s.Today = &Today{At: []int{0}, Check: &metrics.LogCheck{LacksWaiting: true, RecordedSeconds: 8 * 3600}}
-		if got, want := s.Review(s.AllCells()).brief().ChoiceLeads, axis == "policy"; got != want {
+		if got, want := (briefing{s.Review(s.AllCells())}).brief().ChoiceLeads, axis == "policy"; got != want {
 			t.Errorf("%s: the choice leads: %v, want %v", axis, got, want)
 		}
 	}
@@ -58,7 +58,7 @@ const shortOfQuota = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthe
 func TestOnlyALargerSizeNeedsLargerQuotas(t *testing.T) {
 	for sizes, want := range map[string]bool{"nodes=2,4,8": true, "nodes=2": false} {
 		s := storedSweep(t, shortOfQuota, sizes)
-		b := s.Review(s.AllCells()).brief()
+		b := briefing{s.Review(s.AllCells())}.brief()
 		if got := slices.Contains(b.Premises, ranking.QuotasGrow); got != want {
 			t.Errorf("%s: premises = %q, want larger quotas among them: %v", sizes, b.Premises, want)
 		}
@@ -69,7 +69,7 @@ func TestThePremiseOfTheChangesIsNotThatOfTheSize(t *testing.T) {
 	s := storedSweep(t, strings.Replace(shortOfQuota, "policies: [gang]", "steps: true, today: gang", 1), "nodes=2,4,8")
 	r := s.Review(s.AllCells())
 	r.recommendation().BorrowedNodes = metrics.UnknownNodes
-	b := r.brief()
+	b := briefing{r}.brief()
 	if len(b.Premises) != 1 || b.Premises[0] == ranking.QuotasGrow {
 		t.Errorf("premises = %q, want only that of the changes", b.Premises)
 	}
@@ -85,7 +85,7 @@ func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 	for policies, want := range map[string]bool{"policy=kueue,volcano": false, "policy=gang,volcano": true} {
 		s := storedSweep(t, shortOfQuota, policies)
 		explainsNames := func(entry answer.Sentence) bool { return entry.Code == answer.TypedNames }
-		if got := slices.ContainsFunc(s.Review(s.AllCells()).brief().Legend, explainsNames); got != want {
+		if got := slices.ContainsFunc(briefing{s.Review(s.AllCells())}.brief().Legend, explainsNames); got != want {
 			t.Errorf("%s: the legend explains gang: %v, want %v", policies, got, want)
 		}
 	}
@@ -94,7 +94,7 @@ func TestTheLegendExplainsOnlyTheNamesThatWereTyped(t *testing.T) {
 func TestAnOpenTimeoutAndAnAskedMetricGetWholeSentences(t *testing.T) {
 	s := storedSweep(t, shortOfQuota, "timeout=5m,30m")
 	s.Shown = []string{metrics.Requeues}
-	got := strings.Join(answer.Texts(s.Review(s.AllCells()).brief().Sentences), " ")
+	got := strings.Join(answer.Texts(briefing{s.Review(s.AllCells())}.brief().Sentences), " ")
 	for _, want := range []string{"The simulation puts the requeues at 0", "--set timing.start.median="} {
 		if !strings.Contains(got, want) {
 			t.Errorf("headline = %q, want %q in it", got, want)
@@ -106,7 +106,7 @@ func TestTheBriefHasTheChangesThatAllCellsShare(t *testing.T) {
 	for demand, want := range map[string][]string{"demand=2": {"twice the demand"}, "demand=1,2": nil} {
 		s := storedSweep(t, shortOfQuota, "nodes=2,4", demand)
 		s.Baseline = nil // as with a target
-		if got := s.Review(s.AllCells()).brief().WhatIf.Changes; !slices.Equal(got, want) {
+		if got := (briefing{s.Review(s.AllCells())}).brief().WhatIf.Changes; !slices.Equal(got, want) {
 			t.Errorf("%s: changes = %q, want %q", demand, got, want)
 		}
 	}

@@ -34,11 +34,11 @@ func (s *Sweep) HasStoppedCellOfToday() bool {
 }
 
 // isStopped also serves the rows of the steps, which have the setting of a cell but runs of their own.
-func (r *Review) isStopped(s *Setup) bool {
+func (sp *Space) isStopped(s *Setup) bool {
 	if !slices.ContainsFunc(s.Runs, func(run *metrics.Run) bool { return DeactivatesJobs(run.Metrics) }) {
 		return false
 	}
-	return slices.ContainsFunc(r.grid.Cells, func(c Cell) bool { return c.Stopped && SameSetting(r.grid.Axes, c.At, s.Cells[0].At) })
+	return slices.ContainsFunc(sp.grid.Cells, func(c Cell) bool { return c.Stopped && SameSetting(sp.grid.Axes, c.At, s.Cells[0].At) })
 }
 
 func (s *Setup) wasStopped() bool { return s.Fault == stoppedWord }
@@ -57,7 +57,7 @@ func DivideByFault(setups []*Setup) (unfinished, stopped []*Setup) {
 
 // withFeasibleTimeout returns a setup or, if its timeout stops any policy, the same with the longest timeout that stops none.
 // Otherwise the verdicts on the other axes would rank the stops. The steps keep today's setting, for which they recommend.
-func (r *Review) withFeasibleTimeout(s *Setup) *Setup {
+func (r judging) withFeasibleTimeout(s *Setup) *Setup {
 	timeout := r.dimension((*Dimension).isTimeout)
 	if timeout == nil || len(r.axes()) < 2 || r.advises() {
 		return s
@@ -74,8 +74,13 @@ func (r *Review) withFeasibleTimeout(s *Setup) *Setup {
 	return feasible[len(feasible)-1]
 }
 
+// stoppedWords takes the place of a verdict on cells that were all stopped. Their figures would only rank the stops.
+func (r judging) stoppedWords() answer.Statement {
+	return answer.NewStatement(nil, withComma(r.whereStopped())+"the timeout is too short for the pods' start-up, so try a longer one")
+}
+
 // stoppedNotes names the cause.
-func (r *Review) stoppedNotes() notice.List {
+func (r caveats) stoppedNotes() notice.List {
 	stopped := lists.Filter(r.Shown(), (*Setup).wasStopped)
 	if stopped == nil {
 		return nil
@@ -84,11 +89,6 @@ func (r *Review) stoppedNotes() notice.List {
 	const fact = "under 1% of the gangs can be ready before the timeout, so the sweep gave each job only one attempt"
 	where := cmp.Or(r.whereStopped(), "in every case")
 	return notice.List{notice.Doubt(stoppedCells, "%s", text.Sentence(where+", "+fact))}
-}
-
-// stoppedWords takes the place of a verdict on cells that were all stopped. Their figures would only rank the stops.
-func (r *Review) stoppedWords() answer.Statement {
-	return answer.NewStatement(nil, withComma(r.whereStopped())+"the timeout is too short for the pods' start-up, so try a longer one")
 }
 
 // whereStopped names the stopped cells. It is "" if there are no others.

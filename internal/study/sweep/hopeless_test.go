@@ -35,7 +35,7 @@ func TestOnlyATimeoutThatNearlyNoGangMeetsStopsItsCell(t *testing.T) {
 	if got := lists.Filter(r.Setups, (*Setup).wasStopped); len(got) != 1 || WorkDelay.Text(got[0]) != stoppedWord {
 		t.Errorf("%d rows name the cause, want one", len(got))
 	}
-	if notes := r.notes(); !notes.Has(stoppedCells) || notes.Has(notice.UndoneWork) {
+	if notes := (caveats{r}).notes(); !notes.Has(stoppedCells) || notes.Has(notice.UndoneWork) {
 		t.Errorf("notes = %q, want one on the stop, and none on the work that it leaves undone", notes.Strings())
 	}
 }

@@ -44,10 +44,10 @@ func TestAPurchaseWithoutTodaysSizeTriesTheChangesToo(t *testing.T) {
 		t.Errorf("%d runs with the changes, want 2, and a size that needs them", len(listed.RecommendedRuns))
 	}
 
-	if r := reviewOf(listed); !r.mayBuyFewerThan(r.named) {
+	if r := reviewOf(listed); !(judging{r}).mayBuyFewerThan(r.named) {
 		t.Error("the smallest tested size passes for the smallest that suffices")
 	}
-	if r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m")); r.mayBuyFewerThan(r.named) {
+	if r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m")); (judging{r}).mayBuyFewerThan(r.named) {
 		t.Error("today's size is said to be more than needed")
 	}
 

@@ -17,61 +17,39 @@ import (
 // This file has what a review says of a cluster with several GPU models or tiers.
 
 // setupOfToday returns the setup with today's cluster, or nil if the sweep lacks that cluster.
-func (r *Review) setupOfToday() *Setup {
-	if r.Baseline == nil && slices.ContainsFunc(r.Base.Cells, r.grid.IsToday) && DescribesToday(r.scenario) {
-		return r.Base
+func (sp *Space) setupOfToday() *Setup {
+	if sp.Baseline == nil && slices.ContainsFunc(sp.Base.Cells, sp.grid.IsToday) && DescribesToday(sp.scenario) {
+		return sp.Base
 	}
-	return r.Baseline
-}
-
-// addTiersOfAdvice lets the line on tiers describe the advised cell, where it would describe a what-if that only Also has.
-func (r *Review) addTiersOfAdvice(b *answer.Brief) {
-	advised := r.advisedSetup()
-	if advised == nil || r.Effect == nil {
-		return
-	}
-	if where := r.Apart(advised, r.Shown()); where != "" {
-		b.Tiers = answer.TiersIn(where, advised.TierFigures())
-	}
-}
-
-// todaysTiersBeside returns today's figures for each tier, to be set beside those of another setup. There are none if the
-// described tiers are today's, or if the sweep lacks today's cell. The first side of a what-if will not do, since it may
-// have the chosen values of other axes.
-func (r *Review) todaysTiersBeside(described answer.Tiers) *metrics.TierFigures {
-	today := r.setupOfToday()
-	if today == nil || reflect.DeepEqual(described.Figures, today.TierFigures()) {
-		return nil
-	}
-	return today.TierFigures()
+	return sp.Baseline
 }
 
 // modelsAndTiers describe today's cluster or, if the sweep lacks that, Base.
-func (r *Review) modelsAndTiers() (answer.Models, answer.Tiers) {
-	today := r.setupOfToday()
+func (sp *Space) modelsAndTiers() (answer.Models, answer.Tiers) {
+	today := sp.setupOfToday()
 	if today == nil {
-		row := "under " + r.Base.Name
-		return answer.Models{Loads: r.Base.ModelLoads(), Row: row}, answer.TiersIn(row, r.Base.TierFigures())
+		row := "under " + sp.Base.Name
+		return answer.Models{Loads: sp.Base.ModelLoads(), Row: row}, answer.TiersIn(row, sp.Base.TierFigures())
 	}
 
 	models, tiers := answer.ModelsOfBase(today.ModelLoads(), false), answer.TiersOfBase(today.TierFigures(), false)
-	if r.ComparesPolicies() {
-		models.Row += " under " + r.Policy().Label(r.Base)
-		tiers.Row += " under " + r.Policy().Label(r.Base)
+	if sp.ComparesPolicies() {
+		models.Row += " under " + sp.Policy().Label(sp.Base)
+		tiers.Row += " under " + sp.Policy().Label(sp.Base)
 	}
 	return models, tiers
 }
 
 // resizedModel returns the only GPU model in whose number the sizes differ, or "".
-func (r *Review) resizedModel() string {
-	before := r.Base.ModelLoads()
+func (sp *Space) resizedModel() string {
+	before := sp.Base.ModelLoads()
 	if before == nil {
 		return ""
 	}
 
 	var models []string
-	for _, s := range r.Setups {
-		if s.gpus() != r.Base.gpus() {
+	for _, s := range sp.Setups {
+		if s.gpus() != sp.Base.gpus() {
 			own := s.ModelLoads()
 			models = lists.AppendNew(models, cmp.Or(own.Resized(before), before.Resized(own))) // the latter if s has none left
 		}
@@ -83,8 +61,8 @@ func (r *Review) resizedModel() string {
 }
 
 // busyOfResized returns the busy share of the resizedModel, or nil without one.
-func (r *Review) busyOfResized() *Measure {
-	model := r.resizedModel()
+func (sp *Space) busyOfResized() *Measure {
+	model := sp.resizedModel()
 	if model == "" {
 		return nil
 	}
@@ -101,13 +79,13 @@ func (r *Review) busyOfResized() *Measure {
 }
 
 // quotedBusy quotes the resizedModel, unless the setup has none of its nodes left.
-func (r *Review) quotedBusy(s *Setup) answer.Busy {
+func (sp *Space) quotedBusy(s *Setup) answer.Busy {
 	use := size.ModelUse{ModelLoads: s.ModelLoads(), Floor: s.floor()}
-	if m := r.busyOfResized(); m != nil && m.Values(s) != nil {
-		use.ResizedModel = r.resizedModel()
+	if m := sp.busyOfResized(); m != nil && m.Values(s) != nil {
+		use.ResizedModel = sp.resizedModel()
 	}
-	models, _ := r.modelsAndTiers()
-	return use.Quoted(models, r.check()).Busy(busy.Mean(s))
+	models, _ := sp.modelsAndTiers()
+	return use.Quoted(models, sp.check()).Busy(busy.Mean(s))
 }
 
 // kindVariedBy returns the name of the nodes whose number an axis sets, as in nodes.h100. It is "" for other axes, and unless
@@ -152,4 +130,26 @@ func GPUsByModelName(loads metrics.ModelLoads) map[string]float64 {
 // hasModelsOf tells today's size from one that replaces the GPUs of one model with as many of another.
 func (t *Today) hasModelsOf(p *Setup) bool {
 	return t.GPUsByModel == nil || maps.Equal(t.GPUsByModel, GPUsByModelName(p.Runs[0].ModelLoads))
+}
+
+// addTiersOfAdvice lets the line on tiers describe the advised cell, where it would describe a what-if that only Also has.
+func (r briefing) addTiersOfAdvice(b *answer.Brief) {
+	advised := r.advisedSetup()
+	if advised == nil || r.Effect == nil {
+		return
+	}
+	if where := r.Apart(advised, r.Shown()); where != "" {
+		b.Tiers = answer.TiersIn(where, advised.TierFigures())
+	}
+}
+
+// todaysTiersBeside returns today's figures for each tier, to be set beside those of another setup. There are none if the
+// described tiers are today's, or if the sweep lacks today's cell. The first side of a what-if will not do, since it may
+// have the chosen values of other axes.
+func (r briefing) todaysTiersBeside(described answer.Tiers) *metrics.TierFigures {
+	today := r.setupOfToday()
+	if today == nil || reflect.DeepEqual(described.Figures, today.TierFigures()) {
+		return nil
+	}
+	return today.TierFigures()
 }

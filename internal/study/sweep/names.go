@@ -57,19 +57,19 @@ func terms(s *Setup, on []*Dimension) (all []string) {
 }
 
 // changedOn returns those of some dimensions on which a setup differs from today. Without a today, that is all of them.
-func (r *Review) changedOn(s *Setup, on []*Dimension) []*Dimension {
-	return lists.Filter(on, func(d *Dimension) bool { return !r.MarksToday(s, d) })
+func (sp *Space) changedOn(s *Setup, on []*Dimension) []*Dimension {
+	return lists.Filter(on, func(d *Dimension) bool { return !sp.MarksToday(s, d) })
 }
 
 // settingOf names a setup of a sweep with several axes by the values in which it differs from today, apart from its policy.
 // It is "" for today's values.
-func (r *Review) settingOf(s *Setup) string { return label(s, r.changedOn(s, r.Except(r.Policy()))) }
+func (sp *Space) settingOf(s *Setup) string { return label(s, sp.changedOn(s, sp.Except(sp.Policy()))) }
 
 // policyOf names the policy of a setup. It is "" if the sweep compares none, and the setup has no recommended changes.
-func (r *Review) policyOf(s *Setup) string {
-	policy := r.Policy()
-	isAsToday := policy == nil || r.advises() && policy.IsToday(s)
-	switch isPacked := slices.Contains(r.Packed, s); {
+func (sp *Space) policyOf(s *Setup) string {
+	policy := sp.Policy()
+	isAsToday := policy == nil || sp.advises() && policy.IsToday(s)
+	switch isPacked := slices.Contains(sp.Packed, s); {
 	case isAsToday && isPacked:
 		return ranking.SchedulerOf(s.Label()) + ranking.PackingMark
 	case isPacked:
@@ -81,17 +81,17 @@ func (r *Review) policyOf(s *Setup) string {
 }
 
 // nameOf joins the policy and the setting of a setup.
-func (r *Review) nameOf(s *Setup) string {
-	return withComma(r.policyOf(s)) + cmp.Or(r.settingOf(s), label(s, r.Except(r.Policy())))
+func (sp *Space) nameOf(s *Setup) string {
+	return withComma(sp.policyOf(s)) + cmp.Or(sp.settingOf(s), label(s, sp.Except(sp.Policy())))
 }
 
 // combinationOf names the values of a setup on some axes of choices.
-func (r *Review) combinationOf(s *Setup, on []*Dimension) string {
+func (sp *Space) combinationOf(s *Setup, on []*Dimension) string {
 	if len(on) == 1 {
 		return on[0].Phrase(s)
 	}
 
-	changed := r.changedOn(s, on)
+	changed := sp.changedOn(s, on)
 	areQuotas := !slices.ContainsFunc(on, func(d *Dimension) bool { return d.quotaQueue() == "" })
 	switch {
 	case len(changed) > 0:
@@ -102,8 +102,117 @@ func (r *Review) combinationOf(s *Setup, on []*Dimension) string {
 	return "today's settings"
 }
 
+// rangeOf words the values of some setups as "a timeout of 15m to 30m". It returns "" unless those are several, and no other
+// value of the sweep lies between them.
+func (sp *Space) rangeOf(d *Dimension, setups []*Setup) string {
+	magnitude := func(s *Setup) float64 {
+		value, _ := d.magnitude(s)
+		return value
+	}
+	isUnordered := func(s *Setup) bool {
+		_, isOrdered := d.magnitude(s)
+		return !isOrdered
+	}
+	if d.IsPolicy() || slices.ContainsFunc(setups, isUnordered) {
+		return ""
+	}
+
+	byMagnitude := func(a, b *Setup) int { return cmp.Compare(magnitude(a), magnitude(b)) }
+	low, high := slices.MinFunc(setups, byMagnitude), slices.MaxFunc(setups, byMagnitude)
+	isGap := func(s *Setup) bool {
+		liesBetween := !isUnordered(s) && magnitude(s) > magnitude(low) && magnitude(s) < magnitude(high)
+		return liesBetween && !slices.ContainsFunc(setups, func(own *Setup) bool { return own.Agrees(s, d) })
+	}
+	if magnitude(low) == magnitude(high) || slices.ContainsFunc(sp.Setups, isGap) {
+		return ""
+	}
+	return d.wordsFor(high, d.Label(low)+" to "+d.Label(high))
+}
+
+// wordsFor is the term of a setup with other words in the place of its value.
+func (d *Dimension) wordsFor(s *Setup, values string) string {
+	if d.isFactor() {
+		return values + " " + d.Title
+	}
+
+	words := strings.Fields(d.term(s))
+	at := slices.Index(words, d.Label(s))
+	if at < 0 {
+		return d.Title + " " + values
+	}
+	words[at] = values
+	return strings.Join(words, " ")
+}
+
+// rangeAlongOneAxis names setups as a range of values, if they form one and are more than a sentence may list. It returns ""
+// in a sweep of sizes, because a note has its own words for the smallest sizes.
+func (sp *Space) rangeAlongOneAxis(setups, among []*Setup) string {
+	if len(setups) <= mostListed || sp.sizeAxes() != nil {
+		return ""
+	}
+	return sp.sharedBy(setups, among)
+}
+
+// sharedBy names some setups as "under Kueue on 12 nodes with a timeout of 1m". It returns "" if no such words tell them from
+// the others among which they stand.
+func (sp *Space) sharedBy(setups, among []*Setup) string {
+	limited := lists.Filter(sp.Dimensions, func(d *Dimension) bool { return len(Groups(setups, d)) < len(Groups(among, d)) })
+	hasSharedValues := func(s *Setup) bool {
+		lacksValue := func(d *Dimension) bool {
+			return !slices.ContainsFunc(setups, func(own *Setup) bool { return own.Agrees(s, d) })
+		}
+		return !slices.ContainsFunc(limited, lacksValue)
+	}
+	if len(lists.Filter(among, hasSharedValues)) > len(setups) {
+		return ""
+	}
+
+	var policies, sizes, others []string
+	isUnchanged := func(s *Setup) bool { return !sp.IsRecommended(s) }
+	for _, d := range limited {
+		values := sp.valuesOf(d, setups)
+		switch {
+		case values == "":
+			return ""
+		case d.IsPolicy() && !slices.ContainsFunc(setups, isUnchanged):
+			others = append(others, "the recommended changes")
+		case sp.hasBlocksOfSettings(d) && !slices.ContainsFunc(setups, sp.IsRecommended): // both blocks have the same scheduler
+			others = append(others, "today's settings")
+		case d.IsPolicy():
+			policies = append(policies, values)
+		case d.Role == SizeRole:
+			sizes = append(sizes, values)
+		default:
+			others = append(others, values)
+		}
+	}
+
+	parts := []string{after("under", policies), after("on", sizes), after("with", others)}
+	return strings.Join(lists.Filter(parts, func(part string) bool { return part != "" }), " ")
+}
+
+// valuesOf words the values that some setups have on one axis. It returns "" if they are many, and form no range.
+func (sp *Space) valuesOf(d *Dimension, setups []*Setup) string {
+	examples := lists.Map(Groups(setups, d), func(same []*Setup) *Setup { return same[0] })
+	if words := sp.rangeOf(d, examples); words != "" {
+		return words
+	}
+	if len(examples) > mostListed {
+		return ""
+	}
+	return text.Alternatives(slices.Sorted(slices.Values(lists.Map(examples, d.term))))
+}
+
+// after lists some phrases after a preposition. It is "" without any.
+func after(preposition string, phrases []string) string {
+	if len(phrases) == 0 {
+		return ""
+	}
+	return preposition + " " + text.List(phrases)
+}
+
 // actionOf is the clause that advises the values of a setup on some axes of choices.
-func (r *Review) actionOf(s *Setup, on []*Dimension) string {
+func (r judging) actionOf(s *Setup, on []*Dimension) string {
 	changed := r.changedOn(s, on)
 	switches := lists.Filter(changed, (*Dimension).isSwitch)
 	if switches == nil {
@@ -136,48 +245,6 @@ func (d *Dimension) magnitude(s *Setup) (float64, bool) {
 	}
 	length, notDuration := file.ParseDuration(d.value(s))
 	return float64(length), notDuration == nil
-}
-
-// rangeOf words the values of some setups as "a timeout of 15m to 30m". It returns "" unless those are several, and no other
-// value of the sweep lies between them.
-func (r *Review) rangeOf(d *Dimension, setups []*Setup) string {
-	magnitude := func(s *Setup) float64 {
-		value, _ := d.magnitude(s)
-		return value
-	}
-	isUnordered := func(s *Setup) bool {
-		_, isOrdered := d.magnitude(s)
-		return !isOrdered
-	}
-	if d.IsPolicy() || slices.ContainsFunc(setups, isUnordered) {
-		return ""
-	}
-
-	byMagnitude := func(a, b *Setup) int { return cmp.Compare(magnitude(a), magnitude(b)) }
-	low, high := slices.MinFunc(setups, byMagnitude), slices.MaxFunc(setups, byMagnitude)
-	isGap := func(s *Setup) bool {
-		liesBetween := !isUnordered(s) && magnitude(s) > magnitude(low) && magnitude(s) < magnitude(high)
-		return liesBetween && !slices.ContainsFunc(setups, func(own *Setup) bool { return own.Agrees(s, d) })
-	}
-	if magnitude(low) == magnitude(high) || slices.ContainsFunc(r.Setups, isGap) {
-		return ""
-	}
-	return d.wordsFor(high, d.Label(low)+" to "+d.Label(high))
-}
-
-// wordsFor is the term of a setup with other words in the place of its value.
-func (d *Dimension) wordsFor(s *Setup, values string) string {
-	if d.isFactor() {
-		return values + " " + d.Title
-	}
-
-	words := strings.Fields(d.term(s))
-	at := slices.Index(words, d.Label(s))
-	if at < 0 {
-		return d.Title + " " + values
-	}
-	words[at] = values
-	return strings.Join(words, " ")
 }
 
 // mostListed is the number of cells, or of values of one axis, that a sentence may list.
@@ -221,71 +288,4 @@ func (r *Review) Where(some, all []*ranking.Candidate) string {
 		return fmt.Sprintf("in %d of the cells %s", len(setups), answer.Flagged)
 	}
 	return fmt.Sprintf("in the %d cells %s", len(setups), answer.Flagged)
-}
-
-// rangeAlongOneAxis names setups as a range of values, if they form one and are more than a sentence may list. It returns ""
-// in a sweep of sizes, because a note has its own words for the smallest sizes.
-func (r *Review) rangeAlongOneAxis(setups, among []*Setup) string {
-	if len(setups) <= mostListed || r.sizeAxes() != nil {
-		return ""
-	}
-	return r.sharedBy(setups, among)
-}
-
-// sharedBy names some setups as "under Kueue on 12 nodes with a timeout of 1m". It returns "" if no such words tell them from
-// the others among which they stand.
-func (r *Review) sharedBy(setups, among []*Setup) string {
-	limited := lists.Filter(r.Dimensions, func(d *Dimension) bool { return len(Groups(setups, d)) < len(Groups(among, d)) })
-	hasSharedValues := func(s *Setup) bool {
-		lacksValue := func(d *Dimension) bool {
-			return !slices.ContainsFunc(setups, func(own *Setup) bool { return own.Agrees(s, d) })
-		}
-		return !slices.ContainsFunc(limited, lacksValue)
-	}
-	if len(lists.Filter(among, hasSharedValues)) > len(setups) {
-		return ""
-	}
-
-	var policies, sizes, others []string
-	isUnchanged := func(s *Setup) bool { return !r.IsRecommended(s) }
-	for _, d := range limited {
-		values := r.valuesOf(d, setups)
-		switch {
-		case values == "":
-			return ""
-		case d.IsPolicy() && !slices.ContainsFunc(setups, isUnchanged):
-			others = append(others, "the recommended changes")
-		case r.hasBlocksOfSettings(d) && !slices.ContainsFunc(setups, r.IsRecommended): // both blocks have the same scheduler
-			others = append(others, "today's settings")
-		case d.IsPolicy():
-			policies = append(policies, values)
-		case d.Role == SizeRole:
-			sizes = append(sizes, values)
-		default:
-			others = append(others, values)
-		}
-	}
-
-	parts := []string{after("under", policies), after("on", sizes), after("with", others)}
-	return strings.Join(lists.Filter(parts, func(part string) bool { return part != "" }), " ")
-}
-
-// valuesOf words the values that some setups have on one axis. It returns "" if they are many, and form no range.
-func (r *Review) valuesOf(d *Dimension, setups []*Setup) string {
-	examples := lists.Map(Groups(setups, d), func(same []*Setup) *Setup { return same[0] })
-	if words := r.rangeOf(d, examples); words != "" {
-		return words
-	}
-	if len(examples) > mostListed {
-		return ""
-	}
-	return text.Alternatives(slices.Sorted(slices.Values(lists.Map(examples, d.term))))
-}
-
-// after lists some phrases after a preposition. It is "" without any.
-func after(preposition string, phrases []string) string {
-	if len(phrases) == 0 {
-		return ""
-	}
-	return preposition + " " + text.List(phrases)
 }

@@ -92,7 +92,7 @@ func TestASwitchIsAdvisedWithAVerbOfItsOwn(t *testing.T) {
 		"true 80":  "pack pods and use a quota of 80 GPUs for llm",
 		"false 80": "use a quota of 80 GPUs for llm",
 	} {
-		if got := r.actionOf(setupsWith(r, values)[0], r.Dimensions); got != want {
+		if got := (judging{r}).actionOf(setupsWith(r, values)[0], r.Dimensions); got != want {
 			t.Errorf("%s: action = %q, want %q", values, got, want)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 const unrankedSettings notice.Code = "unranked-settings"
 
 // notes returns what qualifies the verdicts.
-func (r *Review) notes() notice.List {
+func (r caveats) notes() notice.List {
 	stopped := r.stoppedNotes()
 	if stopped == nil {
 		return r.notesOnVerdicts()
@@ -24,7 +24,7 @@ func (r *Review) notes() notice.List {
 	return slices.Concat(stopped, ranking.MinorVerdicts(candidatesOf(others)).Only(onRuns...), r.notesOnVerdicts().Without(onRuns...))
 }
 
-func (r *Review) notesOnVerdicts() (notes notice.List) {
+func (r caveats) notesOnVerdicts() (notes notice.List) {
 	if len(r.Dimensions) == 0 {
 		return ranking.Notes(ranking.Rank([]ranking.Candidate{r.Base.Candidate}))
 	}
@@ -76,7 +76,7 @@ func (r *Review) notesOnVerdicts() (notes notice.List) {
 }
 
 // sizeNotes warns of sizes that got different jobs of one log, whose delays do not compare.
-func (r *Review) sizeNotes() notice.List {
+func (r caveats) sizeNotes() notice.List {
 	axes := r.sizeAxes()
 	if axes == nil {
 		return nil
@@ -89,7 +89,7 @@ func (r *Review) sizeNotes() notice.List {
 }
 
 // busierMonthNotes keeps a reader from taking a size for a forecast.
-func (r *Review) busierMonthNotes() notice.List {
+func (r caveats) busierMonthNotes() notice.List {
 	namesSize := func(v Verdict) bool { return v.Role == SizeRole && v.Chosen != "" && !r.isAnsweredByEffect(v) }
 	hasSize := slices.ContainsFunc(r.verdicts, namesSize) || r.keepsDelay()
 	log := r.Base.Runs[0].Log
@@ -100,7 +100,7 @@ func (r *Review) busierMonthNotes() notice.List {
 	return notice.List{record.BusierMonthNote()}
 }
 
-func (r *Review) stepNotes() (notes notice.List) {
+func (r caveats) stepNotes() (notes notice.List) {
 	if r.recommendsForBase() {
 		notes.Add(r.baseSteps().whole.LossNotes()...)
 		notes.Add(ranking.BlockingNotes(&r.Base.Candidate, r.Answer())...)

@@ -42,7 +42,7 @@ func TestThePackedRowsFollowFromTheAxes(t *testing.T) {
 func TestAQuotedPackedRowStandsUnderItsPolicy(t *testing.T) {
 	s := storedSweep(t, fmt.Sprintf(twoRacks, fourSmallPods), "policy=gang,gang-topology", "nodes=4,6")
 	r := s.Review(s.AllCells())
-	if rows := r.brief().Table.Rows; rows[2].Kind != answer.PackedRow {
+	if rows := (briefing{r}).brief().Table.Rows; rows[2].Kind != answer.PackedRow {
 		t.Errorf("rows = %v, want a packed one after the two of gang", rows)
 	}
 	if got := r.verdicts[0].Packing.Of; got != "gang" {
@@ -105,7 +105,7 @@ func TestOnlyAPurchaseOrAdviceToPackKeepsTheDoubtOnPacking(t *testing.T) {
 		"policy=gang,slurm":  false,
 	} {
 		s := storedSweep(t, fmt.Sprintf(twoRacks, fields), axis)
-		needless := s.Review(s.AllCells()).brief().Needless
+		needless := briefing{s.Review(s.AllCells())}.brief().Needless
 		if got := slices.Contains(needless, notice.MayPack); got != want {
 			t.Errorf("%s: the doubt is needless: %v, want %v", axis, got, want)
 		}

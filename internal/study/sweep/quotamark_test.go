@@ -15,7 +15,7 @@ func TestTheLegendExplainsTheMarkOfIgnoredQuotas(t *testing.T) {
 	r := s.Review(s.AllCells())
 
 	want := ranking.QuotaLegend(r.Candidates())
-	if got := answer.Texts(r.brief().Legend); len(want) != 1 || !slices.Contains(got, want[0]) {
+	if got := answer.Texts(briefing{r}.brief().Legend); len(want) != 1 || !slices.Contains(got, want[0]) {
 		t.Errorf("legend = %q, want one with %q", got, want)
 	}
 }

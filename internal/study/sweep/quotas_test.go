@@ -22,7 +22,7 @@ func TestFixedQuotasThatLeaveNewNodesUnusedGetANote(t *testing.T) {
 		"no new nodes":        {fullQuota, "nodes=1,2", false},
 		"no quotas":           {twoAtOnce, "nodes=1,2,3", false},
 	} {
-		if got := reviewOf(storedSweep(t, c.scenario, c.axis)).notes().Has(fixedQuotas); got != c.want {
+		if got := (caveats{reviewOf(storedSweep(t, c.scenario, c.axis))}).notes().Has(fixedQuotas); got != c.want {
 			t.Errorf("%s: has the note = %v, want %v", name, got, c.want)
 		}
 	}

@@ -12,32 +12,32 @@ import (
 // This file words the refusal of package size. The table stays, since it describes the simulation.
 
 // refuses reports whether the verdict on a dimension would name a size or a demand that the log cannot support.
-func (r *Review) refuses(d *Dimension) bool {
-	return r.grid.Refusal != nil && (d.Role == SizeRole || d.Role == DemandRole)
+func (sp *Space) refuses(d *Dimension) bool {
+	return sp.grid.Refusal != nil && (d.Role == SizeRole || d.Role == DemandRole)
 }
 
-func (r *Review) refusalWords() answer.Statement {
+func (sp *Space) refusalWords() answer.Statement {
 	what := "what to buy"
-	if r.sizeAxes() == nil {
+	if sp.sizeAxes() == nil {
 		what = "which value meets the target"
 	}
 
 	// Without a target, the doubt on the load keeps its own caveat, which has the details.
-	refusal := *r.grid.Refusal
+	refusal := *sp.grid.Refusal
 	givesReason := func(n notice.Note) bool { return n.InHeadline() && n.Code == refusal.Doubt }
-	hasCaveat := slices.ContainsFunc(slices.Concat(r.grid.Warnings, r.grid.Assumptions), givesReason)
-	if refusal.Doubt != "" && hasCaveat && !r.isRefused() {
+	hasCaveat := slices.ContainsFunc(slices.Concat(sp.grid.Warnings, sp.grid.Assumptions), givesReason)
+	if refusal.Doubt != "" && hasCaveat && !sp.isRefused() {
 		refusal.Because = "its load is in doubt"
 	}
 	return refusal.Statement(what)
 }
 
 // isRefused reports whether the refusal is the whole answer. Without a target, the verdicts on the other axes still lead.
-func (r *Review) isRefused() bool {
-	return len(r.targets) > 0 && slices.ContainsFunc(r.Dimensions, r.refuses)
+func (sp *Space) isRefused() bool {
+	return len(sp.targets) > 0 && slices.ContainsFunc(sp.Dimensions, sp.refuses)
 }
 
-func (r *Review) refusalNotes() notice.List {
+func (r caveats) refusalNotes() notice.List {
 	if !r.isRefused() {
 		return nil
 	}
@@ -45,7 +45,7 @@ func (r *Review) refusalNotes() notice.List {
 }
 
 // addRefusal gives a brief the remedy, and lets the refusal of a target lead.
-func (r *Review) addRefusal(b *answer.Brief) {
+func (r briefing) addRefusal(b *answer.Brief) {
 	if !slices.ContainsFunc(r.Dimensions, r.refuses) {
 		return
 	}

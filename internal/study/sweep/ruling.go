@@ -31,36 +31,36 @@ func (r *Review) rulingOn(v Verdict) answer.Ruling {
 }
 
 // purchaseOf returns the ruling to have the nodes of a setup.
-func (r *Review) purchaseOf(s *Setup) answer.Ruling {
-	policy, changes := s.Label(), r.changesOf(s)
+func (sp *Space) purchaseOf(s *Setup) answer.Ruling {
+	policy, changes := s.Label(), sp.changesOf(s)
 	if changes != nil {
-		policy = r.recommendation().Policy
+		policy = sp.recommendation().Policy
 	}
-	today, nodes := r.grid.Today, s.Cells[0].Nodes
-	buys := today == nil || r.scenario.IsNewCluster() || float64(s.gpus()) > today.GPUs
+	today, nodes := sp.grid.Today, s.Cells[0].Nodes
+	buys := today == nil || sp.scenario.IsNewCluster() || float64(s.gpus()) > today.GPUs
 
 	ruling := answer.ToDo(policy, changes, buys)
-	ruling.Values = valuesOn(r.sizeAxes(), s)
+	ruling.Values = valuesOn(sp.sizeAxes(), s)
 	if nodes > 0 {
 		ruling.Nodes, ruling.NodesToBuy = &nodes, &nodes
 	}
-	if nodes > 0 && today != nil && !r.scenario.IsNewCluster() {
+	if nodes > 0 && today != nil && !sp.scenario.IsNewCluster() {
 		ruling.NodesToBuy = new(max(0, nodes-today.Nodes))
 	}
 	if nodes > 0 && !buys && nodes < today.Nodes && changes == nil { // which is not to keep today's
 		ruling.Kind = answer.Use
 	}
-	if ruling.Kind == answer.Buy && len(r.targets) == 0 { // the sentence only says what the nodes would give
+	if ruling.Kind == answer.Buy && len(sp.targets) == 0 { // the sentence only says what the nodes would give
 		ruling.Kind = answer.Options
 	}
 	return ruling
 }
 
-func (r *Review) changesOf(s *Setup) []string {
-	if !r.IsRecommended(s) {
+func (sp *Space) changesOf(s *Setup) []string {
+	if !sp.IsRecommended(s) {
 		return nil
 	}
-	return r.recommendation().Changes
+	return sp.recommendation().Changes
 }
 
 func valuesOn(axes []*Dimension, s *Setup) map[string]string {
@@ -72,7 +72,7 @@ func valuesOn(axes []*Dimension, s *Setup) map[string]string {
 }
 
 // rows has one for each setup, which no table of a large sweep has.
-func (r *Review) rows() (rows []answer.Row) {
+func (r briefing) rows() (rows []answer.Row) {
 	quoted := r.shortRows()
 	for _, s := range slices.Concat(r.Setups, r.Packed) {
 		row := s.AsRow(s.Name, r.recommends(s))

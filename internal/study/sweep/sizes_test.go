@@ -28,7 +28,7 @@ func TestASweepOfSizesSaysWhatTheLosersNeed(t *testing.T) {
 	} {
 		s := finishedSweep(t, scattered+nodes)
 		wantWorth(t, s, want.MoreThan, want.AtMost)
-		wantInBrief(t, reviewOf(s).worthRemark(), "Packing alone")
+		wantInBrief(t, briefing{reviewOf(s)}.worthRemark(), "Packing alone")
 	}
 }
 

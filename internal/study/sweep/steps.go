@@ -66,16 +66,16 @@ func commonRows(lines []stepLine) []string {
 }
 
 // setupsOfSteps returns a setup for each row of each setting. A recommendation that is no step may have run on today's alone.
-func (r *Review) setupsOfSteps() (setups []*Setup) {
-	for _, l := range r.steps {
-		rows := slices.Insert(l.Rows(), 1, r.grid.RecommendedLike(l.first))
-		if rows[1] == nil && l.Recommended.Name == ranking.RecommendedRow && r.grid.IsToday(l.first.Cells[0]) {
+func (sp *Space) setupsOfSteps() (setups []*Setup) {
+	for _, l := range sp.steps {
+		rows := slices.Insert(l.Rows(), 1, sp.grid.RecommendedLike(l.first))
+		if rows[1] == nil && l.Recommended.Name == ranking.RecommendedRow && sp.grid.IsToday(l.first.Cells[0]) {
 			rows[1] = l.Recommended
 		}
 
 		for position, row := range rows {
 			if row != nil {
-				setups = append(setups, r.setupOfRow(row, position, l.first))
+				setups = append(setups, sp.setupOfRow(row, position, l.first))
 			}
 		}
 	}
@@ -88,21 +88,21 @@ func (g *pointGrid) isOfRecommendedPolicy() bool {
 }
 
 // advises reports whether the dimension of the policies has today's scheduler first, and then changes to it.
-func (r *Review) advises() bool { return r.steps != nil || r.grid.isOfRecommendedPolicy() }
+func (sp *Space) advises() bool { return sp.steps != nil || sp.grid.isOfRecommendedPolicy() }
 
 // setupsOfChanges returns the recommended setups of a sweep without steps.
-func (r *Review) setupsOfChanges() (setups []*Setup) {
-	for _, p := range r.grid.points {
-		if row := r.grid.RecommendedLike(p); row != nil {
-			setups = append(setups, r.setupOfRow(row, 1, p))
+func (sp *Space) setupsOfChanges() (setups []*Setup) {
+	for _, p := range sp.grid.points {
+		if row := sp.grid.RecommendedLike(p); row != nil {
+			setups = append(setups, sp.setupOfRow(row, 1, p))
 		}
 	}
 	return setups
 }
 
 // setupOfRow gives some runs a position among the policies, and otherwise the setting of a point.
-func (r *Review) setupOfRow(row *ranking.Candidate, position int, setting *Setup) *Setup {
-	axis, like := r.Policy().Index, setting.Cells[0]
+func (sp *Space) setupOfRow(row *ranking.Candidate, position int, setting *Setup) *Setup {
+	axis, like := sp.Policy().Index, setting.Cells[0]
 	s := &Setup{Candidate: *row}
 	for _, run := range row.Runs {
 		c := &Cell{At: slices.Clone(like.At), Values: slices.Clone(like.Values), Digest: run.Digest, Metrics: run.Metrics, Dir: like.Dir,
@@ -115,26 +115,105 @@ func (r *Review) setupOfRow(row *ranking.Candidate, position int, setting *Setup
 }
 
 // IsRecommended reports whether a setup has the recommended changes, with any setting.
-func (r *Review) IsRecommended(s *Setup) bool {
+func (sp *Space) IsRecommended(s *Setup) bool {
 	switch {
-	case !r.advises() || !r.recommendation().HasChanges():
+	case !sp.advises() || !sp.recommendation().HasChanges():
 		return false
-	case r.grid.RecommendedRuns != nil || r.steps == nil:
-		return r.Policy().value(s) == ranking.RecommendedRow
+	case sp.grid.RecommendedRuns != nil || sp.steps == nil:
+		return sp.Policy().value(s) == ranking.RecommendedRow
 	}
-	return r.Policy().value(s) == r.baseSteps().Recommended.Name
+	return sp.Policy().value(s) == sp.baseSteps().Recommended.Name
 }
 
 // changed returns a setup with the recommended changes, or nil.
-func (r *Review) changed(s *Setup) *Setup {
-	if !r.advises() {
+func (sp *Space) changed(s *Setup) *Setup {
+	if !sp.advises() {
 		return nil
 	}
-	line := r.line(s, r.Policy())
-	if at := slices.IndexFunc(line, r.IsRecommended); at >= 0 {
+	line := sp.line(s, sp.Policy())
+	if at := slices.IndexFunc(line, sp.IsRecommended); at >= 0 {
 		return line[at]
 	}
 	return nil
+}
+
+// baseSteps returns those with the setting of Base.
+func (sp *Space) baseSteps() stepLine {
+	settings := sp.Except(sp.Policy())
+	return sp.steps[slices.IndexFunc(sp.steps, func(l stepLine) bool { return sp.Base.Agrees(l.first, settings...) })]
+}
+
+// recommendation returns that of the sweep, if the answer speaks of it. It may be nil.
+func (sp *Space) recommendation() *metrics.Recommendation {
+	buysBesideToday := sp.ComparesPolicies() && len(sp.targets) > 0 && sp.grid.RunOfToday() == nil
+	if sp.recommendsForBase() || sp.advises() || buysBesideToday {
+		return sp.grid.RecommendationOfFirstStep()
+	}
+	return nil
+}
+
+// recommendsForBase reports whether the recommendation, if there is one, starts from Base. It does not if the axes lack
+// today's values.
+func (sp *Space) recommendsForBase() bool {
+	return sp.grid.RecommendationOfFirstStep() == nil || sp.grid.RecommendedFor == sp.Base.Runs[0].Digest
+}
+
+func (sp *Space) decision() ranking.Decision {
+	d := ranking.Decision{Recommendation: sp.recommendation()}
+	if sp.isConditional() {
+		d.Concerns = append(d.Concerns, "you run "+sp.baseSteps().All[0].Name)
+	}
+	guessesPolicy := sp.ComparesPolicies() && sp.grid.Today.KnownPolicy() == "" || sp.guessesListedPolicy()
+	if guessesPolicy && d.Recommendation != nil {
+		d.Concerns = append(d.Concerns, "you run "+ranking.SchedulerOf(d.Recommendation.Policy))
+	}
+	if !sp.recommendsForBase() {
+		d.Concerns = append(d.Concerns, "the cluster stays as it is")
+	}
+	return d
+}
+
+// isConditional reports whether the site may run another scheduler than that of the steps.
+func (sp *Space) isConditional() bool { return sp.steps != nil && sp.baseSteps().IsConditional() }
+
+func (sp *Space) recommendationWords() answer.Statement {
+	if sp.Base.wasStopped() { // its undone work is that of the stop
+		return answer.NewStatement(nil, answer.If(sp.decision().Concerns, "lengthen the timeout before you change other settings"))
+	}
+	if sp.recommendation() == nil {
+		return sp.baseSteps().Statement(sp.decision())
+	}
+	words := sp.decision().Statement()
+	if !sp.recommendation().HasChanges() && len(sp.Dimensions) > 1 { // the other sentences have the delays
+		words.Sentences = answer.Only(words.Sentences, answer.Decision)
+	}
+	return words
+}
+
+// otherStart returns the answer of the steps with another start of the log, if the guess about that start decides the delays
+// of Base.
+func (sp *Space) otherStart() *metrics.OtherStart {
+	if sp.steps == nil || sp.variesStart() {
+		return nil
+	}
+	return sp.baseSteps().OtherStart()
+}
+
+// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs.
+func (sp *Space) hasJudgedStart() bool {
+	if sp.steps == nil {
+		return sp.grid.Warnings.Has(notice.OtherStart)
+	}
+	matchesRecord := sp.grid.Today != nil && sp.grid.Today.MatchesRecord
+	return matchesRecord || sp.baseSteps().Facts().TriedOtherStart
+}
+
+func (sp *Space) variesCheckpoints() bool {
+	return sp.dimension(func(d *Dimension) bool { return d.Sets("checkpoint") }) != nil
+}
+
+func (sp *Space) variesStart() bool {
+	return sp.dimension(func(d *Dimension) bool { return d.Sets("workload.start") }) != nil
 }
 
 // Shown returns the setups of the brief and the first chart. Of the steps, those are today's, the recommended one, and any that
@@ -150,27 +229,6 @@ func (r *Review) Shown() []*Setup {
 	})
 }
 
-// baseSteps returns those with the setting of Base.
-func (r *Review) baseSteps() stepLine {
-	settings := r.Except(r.Policy())
-	return r.steps[slices.IndexFunc(r.steps, func(l stepLine) bool { return r.Base.Agrees(l.first, settings...) })]
-}
-
-// recommendation returns that of the sweep, if the answer speaks of it. It may be nil.
-func (r *Review) recommendation() *metrics.Recommendation {
-	buysBesideToday := r.ComparesPolicies() && len(r.targets) > 0 && r.grid.RunOfToday() == nil
-	if r.recommendsForBase() || r.advises() || buysBesideToday {
-		return r.grid.RecommendationOfFirstStep()
-	}
-	return nil
-}
-
-// recommendsForBase reports whether the recommendation, if there is one, starts from Base. It does not if the axes lack
-// today's values.
-func (r *Review) recommendsForBase() bool {
-	return r.grid.RecommendationOfFirstStep() == nil || r.grid.RecommendedFor == r.Base.Runs[0].Digest
-}
-
 // recommended returns the runs of the changes to Base. It is nil if the answer offers none.
 func (r *Review) recommended() *ranking.Candidate {
 	switch {
@@ -182,38 +240,6 @@ func (r *Review) recommended() *ranking.Candidate {
 		return r.baseSteps().Recommended
 	}
 	return r.grid.RecommendedBeside(r.Base.Runs[0])
-}
-
-func (r *Review) decision() ranking.Decision {
-	d := ranking.Decision{Recommendation: r.recommendation()}
-	if r.isConditional() {
-		d.Concerns = append(d.Concerns, "you run "+r.baseSteps().All[0].Name)
-	}
-	guessesPolicy := r.ComparesPolicies() && r.grid.Today.KnownPolicy() == "" || r.guessesListedPolicy()
-	if guessesPolicy && d.Recommendation != nil {
-		d.Concerns = append(d.Concerns, "you run "+ranking.SchedulerOf(d.Recommendation.Policy))
-	}
-	if !r.recommendsForBase() {
-		d.Concerns = append(d.Concerns, "the cluster stays as it is")
-	}
-	return d
-}
-
-// isConditional reports whether the site may run another scheduler than that of the steps.
-func (r *Review) isConditional() bool { return r.steps != nil && r.baseSteps().IsConditional() }
-
-func (r *Review) recommendationWords() answer.Statement {
-	if r.Base.wasStopped() { // its undone work is that of the stop
-		return answer.NewStatement(nil, answer.If(r.decision().Concerns, "lengthen the timeout before you change other settings"))
-	}
-	if r.recommendation() == nil {
-		return r.baseSteps().Statement(r.decision())
-	}
-	words := r.decision().Statement()
-	if !r.recommendation().HasChanges() && len(r.Dimensions) > 1 { // the other sentences have the delays
-		words.Sentences = answer.Only(words.Sentences, answer.Decision)
-	}
-	return words
 }
 
 // These begin a sentence on the recommended setup, and on today's beside it.
@@ -250,8 +276,27 @@ func withComma(phrase string) string {
 	return phrase + ", "
 }
 
+// FirstCellOfSteps returns the first cell of the comparison in steps that has the setting of Base. It returns nil if the
+// sweep has no steps.
+func (r *Review) FirstCellOfSteps() *Cell {
+	if r.steps == nil {
+		return nil
+	}
+	return r.baseSteps().first.Cells[0]
+}
+
+// Steps returns the comparison in steps for each setting of the other axes, with the rows that all settings have. It returns nil
+// if some setting has no steps.
+func (s *Sweep) Steps() []*ranking.Steps {
+	var all []*ranking.Steps
+	for _, line := range s.newPointGrid(s.AllCells()).findSteps() {
+		all = append(all, line.Steps)
+	}
+	return all
+}
+
 // onOtherSchedulers answers for the assumed one, and names a what-if that is far faster.
-func (r *Review) onOtherSchedulers() []answer.Statement {
+func (r briefing) onOtherSchedulers() []answer.Statement {
 	steps := r.baseSteps().whole
 	var sentences []string
 	if assumed := r.baseSteps().AssumedRow(); assumed != nil {
@@ -270,49 +315,4 @@ func (r *Review) onOtherSchedulers() []answer.Statement {
 		statements = append(statements, answer.Further(steps.FasterScheduler())...)
 	}
 	return statements
-}
-
-// otherStart returns the answer of the steps with another start of the log, if the guess about that start decides the delays
-// of Base.
-func (r *Review) otherStart() *metrics.OtherStart {
-	if r.steps == nil || r.variesStart() {
-		return nil
-	}
-	return r.baseSteps().OtherStart()
-}
-
-// hasJudgedStart reports whether a run or the recorded waits have told what an empty start costs.
-func (r *Review) hasJudgedStart() bool {
-	if r.steps == nil {
-		return r.grid.Warnings.Has(notice.OtherStart)
-	}
-	matchesRecord := r.grid.Today != nil && r.grid.Today.MatchesRecord
-	return matchesRecord || r.baseSteps().Facts().TriedOtherStart
-}
-
-func (r *Review) variesCheckpoints() bool {
-	return r.dimension(func(d *Dimension) bool { return d.Sets("checkpoint") }) != nil
-}
-
-func (r *Review) variesStart() bool {
-	return r.dimension(func(d *Dimension) bool { return d.Sets("workload.start") }) != nil
-}
-
-// FirstCellOfSteps returns the first cell of the comparison in steps that has the setting of Base. It returns nil if the
-// sweep has no steps.
-func (r *Review) FirstCellOfSteps() *Cell {
-	if r.steps == nil {
-		return nil
-	}
-	return r.baseSteps().first.Cells[0]
-}
-
-// Steps returns the comparison in steps for each setting of the other axes, with the rows that all settings have. It returns nil
-// if some setting has no steps.
-func (s *Sweep) Steps() []*ranking.Steps {
-	var all []*ranking.Steps
-	for _, line := range s.newPointGrid(s.AllCells()).findSteps() {
-		all = append(all, line.Steps)
-	}
-	return all
 }

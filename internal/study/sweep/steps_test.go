@@ -93,7 +93,7 @@ func TestStepsReplaceTheRankingOfPolicies(t *testing.T) {
 		t.Fatal(err)
 	}
 	got := strings.Join(f.Sentences, " ")
-	if !strings.Contains(got, f.Review.worthRemark()) || f.Review.gain() == nil || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
+	if !strings.Contains(got, briefing{f.Review}.worthRemark()) || f.Review.gain() == nil || regexp.MustCompile(`wins|lose|trade-off`).MatchString(got) {
 		t.Error(got)
 	}
 }
@@ -241,12 +241,12 @@ func TestASweepOfAnOverloadedClusterComparesItsSizes(t *testing.T) {
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 1, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv, start: empty}}`
 	r := reviewOf(storedSweep(t, site, "nodes=1,2"))
-	if o := r.brief().Overload; o != nil || !r.sizeLeads() || r.named.gpus() != 16 {
+	if o := (briefing{r}).brief().Overload; o != nil || !r.sizeLeads() || r.named.gpus() != 16 {
 		t.Errorf("overload = %+v, and the size leads = %v with %d GPUs; want no overload, and 16 GPUs", o, r.sizeLeads(), r.named.gpus())
 	}
 
 	busier := strings.Replace(site, "steps: true", "scale: {demand: 3}, replays: 1, steps: true", 1)
-	if o := reviewOf(storedSweep(t, busier, "nodes=1,2")).brief().Overload; o == nil || !o.IsOfLargestSize || o.GPUs != 16 {
+	if o := (briefing{reviewOf(storedSweep(t, busier, "nodes=1,2"))}).brief().Overload; o == nil || !o.IsOfLargestSize || o.GPUs != 16 {
 		t.Errorf("overload = %+v, want that of the largest size, with 16 GPUs", o)
 	}
 	wantInBrief(t, briefOfSteps(t, strings.Replace(site, "steps: true, today: backfill", "policies: [backfill]", 1), "nodes=1,2"), "delays keep growing")

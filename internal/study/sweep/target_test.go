@@ -80,7 +80,7 @@ func TestTheWorkOfAServiceAfterThePeriodIsNoOverload(t *testing.T) {
 	const jobs = "{jobs: [{id: a, gpus: 8, duration: %s, count: 200, submitEvery: 4h, arrivals: random}, {id: serve, gpus: 8, duration: 365d}]}"
 	for duration, want := range map[string]bool{"1h": false, "20h": true} {
 		s := sweepForTarget(t, fmt.Sprintf(jobs, duration), "nodes: [2, 3], seed: [1]", "p95<=30m")
-		if got := s.Review(s.AllCells()).notes().Has(notice.Overloaded); got != want {
+		if got := (caveats{s.Review(s.AllCells())}).notes().Has(notice.Overloaded); got != want {
 			t.Errorf("jobs of %s: overloaded = %v, want %v", duration, got, want)
 		}
 	}
@@ -98,7 +98,7 @@ func TestOnlyALogOfSomePeriodMayHaveABusierMonth(t *testing.T) {
 		}
 
 		s := sweepForTarget(t, fmt.Sprintf("{trace: {file: %q}}", log), "cluster.synthetic.hosts: [2, 100]", "max<=1m")
-		if got := reviewOf(s).busierMonthNotes() != nil; got != want {
+		if got := (caveats{reviewOf(s)}).busierMonthNotes() != nil; got != want {
 			t.Errorf("jobs %d hours apart: has the note = %v, want %v", hoursApart, got, want)
 		}
 	}

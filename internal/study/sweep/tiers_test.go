@@ -23,7 +23,7 @@ func TestTheLineOnTiersDescribesTheAdviceRatherThanAWhatIf(t *testing.T) {
 		}
 
 		var b answer.Brief
-		r.addTiersOfAdvice(&b)
+		briefing{r}.addTiersOfAdvice(&b)
 		if isOfAdvice := b.Tiers.Figures != nil && strings.Contains(b.Tiers.Row, "30m"); isOfAdvice != hasWhatIf {
 			t.Errorf("tiers = %+v, want those of the advice: %t", b.Tiers, hasWhatIf)
 		}
@@ -38,10 +38,10 @@ func TestTodaysTiersStandBesideThoseOfAnotherCell(t *testing.T) {
 	setupsWith(r, "5m")[0].Runs[0].TierFigures = today
 
 	advised := answer.TiersIn("with 30m", &metrics.TierFigures{})
-	if got := r.todaysTiersBeside(advised); !reflect.DeepEqual(got, today) {
+	if got := (briefing{r}).todaysTiersBeside(advised); !reflect.DeepEqual(got, today) {
 		t.Errorf("beside another cell: tiers = %+v, want %+v", got, today)
 	}
-	if got := r.todaysTiersBeside(answer.TiersIn("with 5m", today)); got != nil {
+	if got := (briefing{r}).todaysTiersBeside(answer.TiersIn("with 5m", today)); got != nil {
 		t.Errorf("beside today's cell: tiers = %+v, want none", got)
 	}
 }

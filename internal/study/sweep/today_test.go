@@ -19,7 +19,7 @@ func TestOneRowIsTodaysIfTheSchedulerIsAssumed(t *testing.T) {
 	if rows := lists.Filter(r.Setups, r.isTodaysRow); len(rows) != 1 || rows[0].Cells[0].Policy != "backfill" {
 		t.Errorf("%d rows are today's, want that of backfill alone", len(rows))
 	}
-	wantInBrief(t, strings.Join(answer.Texts(r.Assumed()), "; "), "today's scheduler is backfill")
+	wantInBrief(t, strings.Join(answer.Texts(briefing{r}.assumedClauses()), "; "), "today's scheduler is backfill")
 }
 
 func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {
@@ -27,7 +27,7 @@ func TestAGuessedSchedulerIsNotTodaysIfTheLogMatchesAnother(t *testing.T) {
 		s := madeUpSweep([]Axis{axisOn("policy", "gang", "backfill"), axisOn("nodes", "8", "12")}, oneHour)
 		s.Today = &Today{Policy: "backfill", Source: scenario.Assumed, At: []int{-1, 0}, Check: &metrics.LogCheck{Match: "good", Scheduler: matched}}
 		r := reviewOf(s)
-		if hasRow, clauses := slices.ContainsFunc(r.Setups, r.isTodaysRow), r.assumedScheduler(); hasRow != isTodays || (clauses != nil) != isTodays {
+		if hasRow, clauses := slices.ContainsFunc(r.Setups, r.isTodaysRow), (briefing{r}).assumedScheduler(); hasRow != isTodays || (clauses != nil) != isTodays {
 			t.Errorf("with a match under %s: a row is today's = %v, and assumed = %v", matched, hasRow, clauses)
 		}
 	}

@@ -97,7 +97,7 @@ func (r *Review) recommends(s *Setup) bool {
 }
 
 // decide goes through the questions of the sweep. A choice moves Chosen, so that the later sentences hold with it.
-func (r *Review) decide() {
+func (r judging) decide() {
 	r.Chosen = r.withFeasibleTimeout(r.Base)
 	r.verdicts = []Verdict{}
 
@@ -123,7 +123,7 @@ func (r *Review) decide() {
 }
 
 // giveValuesTheChanges lets the values of the sizes and the demands hold with the changes, as the chosen size does.
-func (r *Review) giveValuesTheChanges() {
+func (r judging) giveValuesTheChanges() {
 	for i := range r.verdicts {
 		v := &r.verdicts[i]
 		d := r.dimensionOf(*v)
@@ -146,13 +146,9 @@ func (r *Review) giveValuesTheChanges() {
 	}
 }
 
-func (r *Review) dimensionOf(v Verdict) *Dimension {
-	return r.dimension(func(d *Dimension) bool { return d.Name == v.Axis })
-}
-
 // questionOf returns the first of some axes, with those that ask the same question. All sizes are one purchase, and all
 // settings that can be recommended are one choice.
-func (r *Review) questionOf(left []*Dimension) []*Dimension {
+func (r judging) questionOf(left []*Dimension) []*Dimension {
 	first := left[0]
 	if first.Role == SizeRole {
 		return r.sizeAxes()
@@ -171,7 +167,7 @@ func (s *Setup) ignoresTimeout() bool {
 }
 
 // judge returns a verdict for each axis of one question.
-func (r *Review) judge(axes []*Dimension) []Verdict {
+func (r judging) judge(axes []*Dimension) []Verdict {
 	d := axes[0]
 	line := r.line(r.Chosen, axes...)
 	if !d.IsPolicy() || r.steps == nil {
@@ -227,7 +223,7 @@ func (r *Review) judge(axes []*Dimension) []Verdict {
 
 // shareOf returns the part of a verdict on several axes that concerns one of them. Its values are those beside the setup that
 // the verdict names.
-func (r *Review) shareOf(whole Verdict, d *Dimension, named *Setup) Verdict {
+func (r judging) shareOf(whole Verdict, d *Dimension, named *Setup) Verdict {
 	line := r.line(named, d)
 	v := r.newVerdict(d, line)
 	v.Sentence, v.words, v.quoted, v.isOpen = whole.Sentence, whole.words, whole.quoted, whole.isOpen
@@ -246,7 +242,7 @@ func (r *Review) shareOf(whole Verdict, d *Dimension, named *Setup) Verdict {
 // state gives a verdict its sentence, and keeps the parts of that for the headline.
 func (v *Verdict) state(s answer.Statement) { v.Sentence, v.words = s.String(), s }
 
-func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
+func (r judging) newVerdict(d *Dimension, line []*Setup) Verdict {
 	v := Verdict{Axis: d.Name, Role: d.Role, At: map[string]string{}}
 	for _, other := range r.Except(d) {
 		v.At[other.Name] = other.value(line[0])
@@ -272,36 +268,8 @@ func (r *Review) newVerdict(d *Dimension, line []*Setup) Verdict {
 	return v
 }
 
-// knowsStartUp reports whether the scenario states one start-up time for all cells. An axis that varies the time does not
-// count, since the timeout for a quick start lets no job run after a slow one.
-func (r *Review) knowsStartUp() bool {
-	start := r.scenario.Timing.Start
-	isStated := start != nil && (start.Median != nil || start.P99 != nil)
-	return isStated && r.dimension((*Dimension).isStartUp) == nil
-}
-
-// hasDelays reports whether the delays of Base were measured, and the outcome of all its jobs is known.
-func (r *Review) hasDelays() bool { return r.Base.isRankable() }
-
-// rank names the candidates by their values on some dimensions.
-func rank(line []*Setup, on ...*Dimension) *ranking.Finding {
-	return rankNamed(line, on, func(s *Setup) string { return Describe(s, on) })
-}
-
-func rankNamed(line []*Setup, on []*Dimension, name func(*Setup) string) *ranking.Finding {
-	named := lists.Map(line, func(s *Setup) ranking.Candidate {
-		c := *rowOn(s, on)
-		c.Name = name(s)
-		return c
-	})
-	if len(named) > mostRanked {
-		return ranking.Unrankable(named, tooManyToRank)
-	}
-	return ranking.RankWithoutSteps(named)
-}
-
 // lineThatDiffers returns the line of the best policy that uses a setting, if the chosen one does not. Otherwise it is nil.
-func (r *Review) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
+func (r judging) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
 	differs := func(line []*Setup) bool {
 		return len(line) > 1 && differ(line)
 	}
@@ -317,7 +285,7 @@ func (r *Review) lineThatDiffers(d *Dimension, own []*Setup) []*Setup {
 }
 
 // under begins a clause on a setup's policy or step. It is "" if the sweep has only one.
-func (r *Review) under(s *Setup) string {
+func (r judging) under(s *Setup) string {
 	switch policy := r.Policy(); {
 	case policy == nil, r.advises() && r.steps == nil:
 		return ""
@@ -337,6 +305,38 @@ func unranked(f *ranking.Finding, d *Dimension, line []*Setup) string {
 	}
 	sentence := fmt.Sprintf("The jobs or their ideal speed change with %s, so no value wins. %s", d.Title, text.Sentence(delaysClause(d, line, line[0])))
 	return cmp.Or(ranking.WhyOneLogDiffers(candidatesOf(line)), sentence)
+}
+
+func (sp *Space) dimensionOf(v Verdict) *Dimension {
+	return sp.dimension(func(d *Dimension) bool { return d.Name == v.Axis })
+}
+
+// knowsStartUp reports whether the scenario states one start-up time for all cells. An axis that varies the time does not
+// count, since the timeout for a quick start lets no job run after a slow one.
+func (sp *Space) knowsStartUp() bool {
+	start := sp.scenario.Timing.Start
+	isStated := start != nil && (start.Median != nil || start.P99 != nil)
+	return isStated && sp.dimension((*Dimension).isStartUp) == nil
+}
+
+// hasDelays reports whether the delays of Base were measured, and the outcome of all its jobs is known.
+func (sp *Space) hasDelays() bool { return sp.Base.isRankable() }
+
+// rank names the candidates by their values on some dimensions.
+func rank(line []*Setup, on ...*Dimension) *ranking.Finding {
+	return rankNamed(line, on, func(s *Setup) string { return Describe(s, on) })
+}
+
+func rankNamed(line []*Setup, on []*Dimension, name func(*Setup) string) *ranking.Finding {
+	named := lists.Map(line, func(s *Setup) ranking.Candidate {
+		c := *rowOn(s, on)
+		c.Name = name(s)
+		return c
+	})
+	if len(named) > mostRanked {
+		return ranking.Unrankable(named, tooManyToRank)
+	}
+	return ranking.RankWithoutSteps(named)
 }
 
 // mostValues bounds those of an axis in its sentence.

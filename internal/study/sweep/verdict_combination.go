@@ -11,7 +11,7 @@ import (
 // values of the single axes need not make the best cell.
 
 // isCombinable reports whether an axis is a setting of which the runs under the chosen policy can recommend a value.
-func (r *Review) isCombinable(d *Dimension) bool {
+func (r judging) isCombinable(d *Dimension) bool {
 	if d.Role != ChoiceRole || d.IsPolicy() || !r.hasDelays() {
 		return false
 	}
@@ -22,13 +22,13 @@ func (r *Review) isCombinable(d *Dimension) bool {
 
 // canRankCombinations reports whether the combinations of some axes have the same jobs, so that they can be ranked. A
 // ranking compares all pairs, so of very many it takes a sample.
-func (r *Review) canRankCombinations(axes []*Dimension) bool {
+func (r judging) canRankCombinations(axes []*Dimension) bool {
 	all := r.line(r.Chosen, axes...)
 	return len(all) > 1 && rank(evenlySpaced(all, mostRanked), axes...).Outcome != ranking.Unranked
 }
 
 // decideCombination judges some setups that differ on several settings, and returns the best unless today's is among those.
-func (r *Review) decideCombination(v *Verdict, axes []*Dimension, setups []*Setup) *Setup {
+func (r judging) decideCombination(v *Verdict, axes []*Dimension, setups []*Setup) *Setup {
 	rivals := lists.Filter(setups, (*Setup).isRankable)
 	asked, whole := r.contestsOf(rivals, axes...)
 

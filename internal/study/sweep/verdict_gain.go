@@ -19,23 +19,23 @@ const mostOfGain = 0.75
 
 // todayBelow returns today's setup for some ascending sizes of base. It is nil if they can gain nothing over it: for a new
 // cluster, without a larger size, or if today hardly waits.
-func (r *Review) todayBelow(base *Setup, sizes []*Setup) *Setup {
+func (sp *Space) todayBelow(base *Setup, sizes []*Setup) *Setup {
 	today := base
-	if r.Baseline != nil && !r.grid.Baseline.IsOfWhatIf && base == r.Base {
-		today = r.Baseline
+	if sp.Baseline != nil && !sp.grid.Baseline.IsOfWhatIf && base == sp.Base {
+		today = sp.Baseline
 	}
 
-	m := r.sizeMeasure()
+	m := sp.sizeMeasure()
 	waits := m.Values(today) != nil && m.high(today) > metrics.SlackSeconds
-	if r.scenario.IsNewCluster() || !waits || sizes[len(sizes)-1].gpus() <= today.gpus() {
+	if sp.scenario.IsNewCluster() || !waits || sizes[len(sizes)-1].gpus() <= today.gpus() {
 		return nil
 	}
 	return today
 }
 
 // sizeWithMostOfGain takes ascending sizes, of which the last exceeds today's. If all are overloaded, it returns the last.
-func (r *Review) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
-	m := r.sizeMeasure()
+func (sp *Space) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
+	m := sp.sizeMeasure()
 	eligible := lists.Filter(sizes, func(s *Setup) bool { return s.gpus() >= today.gpus() && s.KeepsUp() })
 	if len(eligible) == 0 {
 		return sizes[len(sizes)-1]
@@ -50,7 +50,7 @@ func (r *Review) sizeWithMostOfGain(today *Setup, sizes []*Setup) *Setup {
 	}
 
 	// If chance lets even the largest size fall short, no size has all larger ones on its side.
-	return cmp.Or(r.firstEnough(eligible, hasMost, toBuy), eligible[slices.IndexFunc(eligible, hasMost)])
+	return cmp.Or(sp.firstEnough(eligible, hasMost, toBuy), eligible[slices.IndexFunc(eligible, hasMost)])
 }
 
 // middle returns the middle of an estimated range, and otherwise the mean. The high end includes waiting that no node removes.

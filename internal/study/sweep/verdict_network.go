@@ -12,7 +12,7 @@ import (
 )
 
 // decideNetwork finds the slowest network that is enough, under the chosen policy and under its rival.
-func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
+func (r judging) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 	if f := rank(line, d); f.Outcome == ranking.Unranked {
 		r.rankings = append(r.rankings, f)
 		v.Sentence = unranked(f, d, line)
@@ -35,7 +35,7 @@ func (r *Review) decideNetwork(v *Verdict, d *Dimension, line []*Setup) {
 }
 
 // networkSentences answers for the policy of a line. The first sentence has the role.
-func (r *Review) networkSentences(d *Dimension, line []*Setup, role answer.Role) []answer.Sentence {
+func (r judging) networkSentences(d *Dimension, line []*Setup, role answer.Role) []answer.Sentence {
 	return slices.Concat(
 		role.Of(text.Sentence(r.under(line[0])+d.networkClause(line))),
 		answer.Figures.Of(r.networkLoss(d, line)),
@@ -45,7 +45,7 @@ func (r *Review) networkSentences(d *Dimension, line []*Setup, role answer.Role)
 
 // networkException names the worst other setup of a policy in which the slowest network that is enough on a line is not, or is "".
 // Nodes and network are bought together, and the waits of a full cluster hide what slow uplinks cost on a larger one.
-func (r *Review) networkException(d *Dimension, line []*Setup) string {
+func (r judging) networkException(d *Dimension, line []*Setup) string {
 	good, _ := d.divideNetworks(line)
 	if len(good) < 2 {
 		return ""
@@ -72,7 +72,7 @@ func (r *Review) networkException(d *Dimension, line []*Setup) string {
 
 // lineOfRival returns the setups of the rival policy along a dimension, or nil without another policy. Among steps, the
 // rival is topology, which keeps jobs off the uplinks.
-func (r *Review) lineOfRival(d *Dimension) []*Setup {
+func (r judging) lineOfRival(d *Dimension) []*Setup {
 	if r.Policy() == nil {
 		return nil
 	}
@@ -142,7 +142,7 @@ func (d *Dimension) networkClause(line []*Setup) string {
 }
 
 // networkLoss is the sentence on the first network that is not enough. It is "" if all are, or none.
-func (r *Review) networkLoss(d *Dimension, line []*Setup) string {
+func (r judging) networkLoss(d *Dimension, line []*Setup) string {
 	good, worse := d.divideNetworks(line)
 	if len(good) == 0 || len(worse) == 0 {
 		return ""

@@ -14,7 +14,7 @@ import (
 // This file words the sizes that meet a target with the recommended changes, and with other demands.
 
 // stateSizeWithChanges makes the recommended changes and a size with them the answer of a verdict.
-func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
+func (r judging) stateSizeWithChanges(v *Verdict, named *Setup) {
 	v.Chosen = r.dimensionOf(*v).value(named)
 	r.named = named
 	v.quoted = []*Setup{r.Chosen, named}
@@ -50,24 +50,14 @@ func (r *Review) stateSizeWithChanges(v *Verdict, named *Setup) {
 }
 
 // mayBuyFewerThan reports whether a size exceeds today's, and the sweep has none below it.
-func (r *Review) mayBuyFewerThan(named *Setup) bool {
+func (r judging) mayBuyFewerThan(named *Setup) bool {
 	isSmaller := func(s *Setup) bool { return s.gpus() < named.gpus() }
 	exceedsToday := r.grid.Today != nil && float64(named.gpus()) > r.grid.Today.GPUs
 	return exceedsToday && !slices.ContainsFunc(r.sizesOf(named), isSmaller)
 }
 
-// nodesToBuy is what a site has to do in order to have a size. That is known only if the sweep has today's, and no smaller one is named.
-func (r *Review) nodesToBuy(named *Setup) (p answer.Purchase, isKnown bool) {
-	axes := r.sizeAxes()
-	if !r.MarksToday(r.Chosen, axes...) {
-		return p, false
-	}
-	p.Nodes, _ = axes.added(r.Chosen, named, "")
-	return p, p.Nodes != "" || r.MarksToday(named, axes...)
-}
-
 // figuresWithChanges gives the wait or delay of the first target against today's, and the cost.
-func (r *Review) figuresWithChanges(named *Setup) []answer.Sentence {
+func (r judging) figuresWithChanges(named *Setup) []answer.Sentence {
 	m, today := r.sizeMeasure(), r.Chosen
 	o := m.outcome(named)
 	o.Basis, o.Where = answer.Estimated, "on "+r.sizeAxes().phrase(named)
@@ -78,38 +68,8 @@ func (r *Review) figuresWithChanges(named *Setup) []answer.Sentence {
 	return o.Sentences(answer.Figures)
 }
 
-// sizesForDemands says which sizes meet the targets with the other values of an axis of demands.
-type sizesForDemands struct {
-	axis     *Dimension
-	enough   *Setup   // for the harshest demand that some size serves, which tells a buyer most; may be nil
-	unserved []*Setup // the demands that no size serves
-}
-
-// sizesForDemands takes the demands beside that of a setup.
-func (r *Review) sizesForDemands(d *Dimension, through *Setup) sizesForDemands {
-	found := sizesForDemands{axis: d}
-	var served []*Setup
-	for _, s := range r.line(through, d) {
-		enough := r.firstEnough(r.sizesOf(s), (*Setup).meetsTargets, toBuy)
-		switch {
-		case s == through:
-		case enough == nil:
-			found.unserved = append(found.unserved, s)
-		default:
-			served = append(served, enough)
-		}
-	}
-
-	if served != nil {
-		found.enough = slices.MaxFunc(served, func(a, b *Setup) int {
-			return cmp.Or(cmp.Compare(d.severity(a), d.severity(b)), a.gpus()-b.gpus())
-		})
-	}
-	return found
-}
-
 // stateDemandsForTarget gives the verdict on an axis of demands the sizes that they need without any change.
-func (r *Review) stateDemandsForTarget(v *Verdict, d *Dimension) {
+func (r judging) stateDemandsForTarget(v *Verdict, d *Dimension) {
 	sizes := r.sizesForDemands(d, r.Chosen)
 	clauses := r.demandClauses(sizes)
 	words := r.sizeWords(r.setupPhrase(), clauses[0], r.addsNodes(sizes.enough))
@@ -118,6 +78,16 @@ func (r *Review) stateDemandsForTarget(v *Verdict, d *Dimension) {
 	v.state(words)
 	v.quoted = []*Setup{r.Chosen, sizes.enough}
 	v.givesSizes = true
+}
+
+// nodesToBuy is what a site has to do in order to have a size. That is known only if the sweep has today's, and no smaller one is named.
+func (r *Review) nodesToBuy(named *Setup) (p answer.Purchase, isKnown bool) {
+	axes := r.sizeAxes()
+	if !r.MarksToday(r.Chosen, axes...) {
+		return p, false
+	}
+	p.Nodes, _ = axes.added(r.Chosen, named, "")
+	return p, p.Nodes != "" || r.MarksToday(named, axes...)
 }
 
 // demandClauses has one for the served demand, and one for those that no size serves.
@@ -180,17 +150,6 @@ func (r *Review) withOtherScheduling(other sizesForDemands) []string {
 	return []string{fmt.Sprintf("With the recommended changes, it takes only %s %s.", axes.phrase(changed), condition)}
 }
 
-// enoughAsIs returns the size that meets the targets with the setting of a recommended setup, but without its changes, or nil.
-func (r *Review) enoughAsIs(changed *Setup) *Setup {
-	return r.firstEnough(r.sizesOf(r.unchanged(changed)), (*Setup).meetsTargets, toBuy)
-}
-
-// unchanged returns the setup that differs from a recommended one only in having today's scheduler.
-func (r *Review) unchanged(changed *Setup) *Setup {
-	line := r.line(changed, r.Policy())
-	return line[slices.IndexFunc(line, r.Policy().IsToday)]
-}
-
 // withoutChanges gives the sizes for today's scheduler.
 func (r *Review) withoutChanges(other sizesForDemands) string {
 	axes, d := r.sizeAxes(), other.axis
@@ -248,4 +207,45 @@ func (r *Review) DemandSizes() (needs []DemandSize) {
 		}
 	}
 	return needs
+}
+
+// sizesForDemands says which sizes meet the targets with the other values of an axis of demands.
+type sizesForDemands struct {
+	axis     *Dimension
+	enough   *Setup   // for the harshest demand that some size serves, which tells a buyer most; may be nil
+	unserved []*Setup // the demands that no size serves
+}
+
+// sizesForDemands takes the demands beside that of a setup.
+func (sp *Space) sizesForDemands(d *Dimension, through *Setup) sizesForDemands {
+	found := sizesForDemands{axis: d}
+	var served []*Setup
+	for _, s := range sp.line(through, d) {
+		enough := sp.firstEnough(sp.sizesOf(s), (*Setup).meetsTargets, toBuy)
+		switch {
+		case s == through:
+		case enough == nil:
+			found.unserved = append(found.unserved, s)
+		default:
+			served = append(served, enough)
+		}
+	}
+
+	if served != nil {
+		found.enough = slices.MaxFunc(served, func(a, b *Setup) int {
+			return cmp.Or(cmp.Compare(d.severity(a), d.severity(b)), a.gpus()-b.gpus())
+		})
+	}
+	return found
+}
+
+// enoughAsIs returns the size that meets the targets with the setting of a recommended setup, but without its changes, or nil.
+func (sp *Space) enoughAsIs(changed *Setup) *Setup {
+	return sp.firstEnough(sp.sizesOf(sp.unchanged(changed)), (*Setup).meetsTargets, toBuy)
+}
+
+// unchanged returns the setup that differs from a recommended one only in having today's scheduler.
+func (sp *Space) unchanged(changed *Setup) *Setup {
+	line := sp.line(changed, sp.Policy())
+	return line[slices.IndexFunc(line, sp.Policy().IsToday)]
 }

@@ -111,7 +111,7 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	if nodes := ofDemand.Cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
-	if b := r.brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
+	if b := (briefing{r}).brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
 		t.Errorf("sentences = %v, want one reservation", b.Sentences)
 	}
 	if got := r.namedAsIs.Cells[0].Nodes; got != 4 {
@@ -129,7 +129,7 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2]":                   1,
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2], demand.b: [1, 2]": 2,
 	} {
-		sentences := reviewOf(sweepOfLentQuota(t, axes, "p95<=10m")).brief().Sentences
+		sentences := briefing{reviewOf(sweepOfLentQuota(t, axes, "p95<=10m"))}.brief().Sentences
 		if got := len(answer.Only(sentences, answer.Reservation)); got != want {
 			t.Errorf("%s: %d reservations in %v, want %d", axes, got, sentences, want)
 		}

@@ -132,10 +132,10 @@ func TestAnEffectKeepsTodaysChoice(t *testing.T) {
 func TestAnEffectNamesASettingOtherThanTheChosenOne(t *testing.T) {
 	s := storedSweep(t, twoTeams, "outage=2@110m+1h,2@110m+2h", "checkpoint=none,10m")
 	r := s.Review(s.AllCells())
-	if got := r.Effect.Settings; len(got) != 1 || r.assumesChosen() {
-		t.Errorf("settings = %q, assumesChosen = %v; want today's checkpoints, and false", got, r.assumesChosen())
+	if got := r.Effect.Settings; len(got) != 1 || (briefing{r}).assumesChosen() {
+		t.Errorf("settings = %q, assumesChosen = %v; want today's checkpoints, and false", got, briefing{r}.assumesChosen())
 	}
-	if row := r.rowOfEffect(); !strings.HasSuffix(row, r.Effect.Settings[0]) {
+	if row := (briefing{r}).rowOfEffect(); !strings.HasSuffix(row, r.Effect.Settings[0]) {
 		t.Errorf("the tiers are those %q, want the setting of the effect too", row)
 	}
 }
@@ -148,7 +148,7 @@ func TestTwoWhatIfsEachGetTheirOwnEffect(t *testing.T) {
 	if want := []float64{3, 1}; !slices.Equal(hours, want) {
 		t.Errorf("the waits after the effects are %v hours, want %v", hours, want)
 	}
-	if b := r.brief(); len(answer.Only(b.EffectSentences, answer.Reservation)) != 1 {
+	if b := (briefing{r}).brief(); len(answer.Only(b.EffectSentences, answer.Reservation)) != 1 {
 		t.Errorf("reservations = %v, want the second effect", answer.Only(b.EffectSentences, answer.Reservation))
 	}
 }

@@ -43,17 +43,55 @@ func (r *Review) gain() *gain {
 	return &g
 }
 
-// sizesFrom returns a setup and its larger sizes.
-func (r *Review) sizesFrom(s *Setup) []*Setup {
+// finerSizes returns the nodes of a sweep that adds today's size, or narrows a wide or open worth, or nil. They include the
+// sizes that have been run.
+func (r *Review) finerSizes() []int {
 	axes := r.sizeAxes()
-	line := r.sizesOf(s)
+	if len(axes) != 1 {
+		return nil
+	}
+	d := axes[0]
+	countsNodes := d.Sets(matrix.NodesPath) && r.grid.Axes[d.Index].Numbers != nil
+	if r.steps == nil || !countsNodes || len(r.targets) > 0 {
+		return nil
+	}
+
+	base := d.size(r.Base)
+	var more []int
+	if g := r.gain(); d.today < 0 && r.grid.Today != nil {
+		more = []int{int(math.Round(r.grid.Today.GPUs * float64(base) / float64(r.Base.gpus())))}
+	} else if g != nil && answer.LeadingCause(r.check()) == nil {
+		more = lists.Map(r.worth(g, bothDelays...).narrowing(), func(added int) int { return base + added })
+	}
+
+	known := lists.Map(r.line(r.Base, d), d.size)
+	all := lists.Distinct(slices.Concat(known, more))
+	if len(all) == len(known) {
+		return nil
+	}
+	return slices.Sorted(slices.Values(all))
+}
+
+// narrowing returns a few sizes within the bounds, or beyond an open one.
+func (n Need) narrowing() []int {
+	if n.AtMost == 0 {
+		return []int{(3*n.MoreThan + 1) / 2, 2 * n.MoreThan, 3 * n.MoreThan}
+	}
+	width := n.AtMost - n.MoreThan
+	return []int{n.MoreThan + width/4, n.MoreThan + width/2, n.MoreThan + 3*width/4}
+}
+
+// sizesFrom returns a setup and its larger sizes.
+func (sp *Space) sizesFrom(s *Setup) []*Setup {
+	axes := sp.sizeAxes()
+	line := sp.sizesOf(s)
 	return lists.Filter(line[slices.Index(line, s):], func(other *Setup) bool { return axes.covers(other, s) })
 }
 
 // worth bounds the nodes that the setup before a gain would have to add to match some of its delays.
-func (r *Review) worth(g *gain, delays ...string) Need {
-	axes := r.sizeAxes()
-	need, enough := r.needOf(r.sizesFrom(g.before)[1:], behind(g.after, delays...))
+func (sp *Space) worth(g *gain, delays ...string) Need {
+	axes := sp.sizeAxes()
+	need, enough := sp.needOf(sp.sizesFrom(g.before)[1:], behind(g.after, delays...))
 	need.MoreThan = max(0, need.MoreThan-axes.size(g.before))
 	need.AtMost = max(0, need.AtMost-axes.size(g.before))
 	if need.nodes != "" {
@@ -63,7 +101,7 @@ func (r *Review) worth(g *gain, delays ...string) Need {
 }
 
 // worthRemark measures the gain in nodes, or is "". It must not give a scheduler the credit for packing.
-func (r *Review) worthRemark() string {
+func (r briefing) worthRemark() string {
 	g := r.gain()
 	if g == nil {
 		return ""
@@ -83,13 +121,13 @@ func (r *Review) worthRemark() string {
 }
 
 // packedRivalKeepsUp reports whether the rival has a packed row that the chosen setup does not beat.
-func (r *Review) packedRivalKeepsUp() bool {
+func (r briefing) packedRivalKeepsUp() bool {
 	packed := r.rival.Packed()
 	return packed != nil && !r.Chosen.Beats(packed)
 }
 
 // worthSentences say so if the work delay catches up sooner, lest a buyer take one delay for the other.
-func (r *Review) worthSentences(g *gain) []string {
+func (r briefing) worthSentences(g *gain) []string {
 	if len(r.sizesFrom(g.before)) == 1 {
 		return []string{r.sparedSentence(g)}
 	}
@@ -130,7 +168,7 @@ func (n Need) asAddedNodes() string {
 }
 
 // sparedSentence serves a sweep without a larger size. It is "" unless the gain has run on the smaller ones.
-func (r *Review) sparedSentence(g *gain) string {
+func (r briefing) sparedSentence(g *gain) string {
 	after := r.SetupOf(g.after)
 	if after == nil || len(r.sizesOf(after)) == 1 {
 		return ""
@@ -142,42 +180,4 @@ func (r *Review) sparedSentence(g *gain) string {
 		return fmt.Sprintf("With the recommended changes, it takes %s to keep the delays of %s.", need, size)
 	}
 	return text.Sentence(fmt.Sprintf("%s needs %s for the delays that %s has on %s", g.name, need, g.rival, size))
-}
-
-// finerSizes returns the nodes of a sweep that adds today's size, or narrows a wide or open worth, or nil. They include the
-// sizes that have been run.
-func (r *Review) finerSizes() []int {
-	axes := r.sizeAxes()
-	if len(axes) != 1 {
-		return nil
-	}
-	d := axes[0]
-	countsNodes := d.Sets(matrix.NodesPath) && r.grid.Axes[d.Index].Numbers != nil
-	if r.steps == nil || !countsNodes || len(r.targets) > 0 {
-		return nil
-	}
-
-	base := d.size(r.Base)
-	var more []int
-	if g := r.gain(); d.today < 0 && r.grid.Today != nil {
-		more = []int{int(math.Round(r.grid.Today.GPUs * float64(base) / float64(r.Base.gpus())))}
-	} else if g != nil && answer.LeadingCause(r.check()) == nil {
-		more = lists.Map(r.worth(g, bothDelays...).narrowing(), func(added int) int { return base + added })
-	}
-
-	known := lists.Map(r.line(r.Base, d), d.size)
-	all := lists.Distinct(slices.Concat(known, more))
-	if len(all) == len(known) {
-		return nil
-	}
-	return slices.Sorted(slices.Values(all))
-}
-
-// narrowing returns a few sizes within the bounds, or beyond an open one.
-func (n Need) narrowing() []int {
-	if n.AtMost == 0 {
-		return []int{(3*n.MoreThan + 1) / 2, 2 * n.MoreThan, 3 * n.MoreThan}
-	}
-	width := n.AtMost - n.MoreThan
-	return []int{n.MoreThan + width/4, n.MoreThan + width/2, n.MoreThan + 3*width/4}
 }

@@ -26,7 +26,7 @@ func wantWorth(t *testing.T, s *Sweep, moreThan, atMost int) {
 	t.Helper()
 	r := reviewOf(s)
 	g := r.gain()
-	if g == nil || r.worthRemark() == "" {
+	if g == nil || (briefing{r}).worthRemark() == "" {
 		t.Fatal("the sweep has no gain, or does not say so")
 	}
 	if got := r.worth(g, bothDelays...); got.MoreThan != moreThan || got.AtMost != atMost {
@@ -67,7 +67,7 @@ func TestAWorthSaysHowTheQuotasGrow(t *testing.T) {
 	s := storedSweep(t, growing, "nodes=2,4")
 	wantWorth(t, s, 0, 2)
 
-	b := reviewOf(s).brief()
+	b := briefing{reviewOf(s)}.brief()
 	premises := answer.Texts(answer.Only(b.Sentences, answer.Premise))
 	if len(premises) != 1 || !strings.Contains(premises[0], ranking.QuotasGrow) || len(b.Assumed) > 0 {
 		t.Errorf("premises = %q and assumed = %v, want only the premise that the quotas grow", premises, b.Assumed)
@@ -95,7 +95,7 @@ func TestAWorthThatRestsOnTheJobDelayAlsoGivesThatOfTheWorkDelay(t *testing.T) {
 	wantWorth(t, s, 4, 48)
 
 	r := reviewOf(s)
-	if work := r.worth(r.gain(), metrics.WorkDelay); work.AtMost != 4 || len(r.worthSentences(r.gain())) != 2 {
+	if work := r.worth(r.gain(), metrics.WorkDelay); work.AtMost != 4 || len(briefing{r}.worthSentences(r.gain())) != 2 {
 		t.Errorf("by the work delay the worth is %#v, want at most 4 nodes in a sentence of its own", work)
 	}
 }
@@ -105,7 +105,7 @@ func TestAGainInTheJobDelayAloneIsWorthNoNodeByTheWorkDelay(t *testing.T) {
 	const queues = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 8, gpus: 8}}, steps: true, today: gang,
   scale: {quotas: proportional}, queues: [{name: a, quota: {gpu: 63}}, {name: b, quota: {gpu: 1}}], workload: {jobs: [
   {id: large, queue: a, count: 2, gpus: 40, duration: 10h}, {id: small, queue: b, count: 30, submit: 30h, gpus: 1, duration: 10m}]}}`
-	wantInBrief(t, reviewOf(storedSweep(t, queues, "nodes=8,12,56")).worthRemark(), "work delay does not fall")
+	wantInBrief(t, briefing{reviewOf(storedSweep(t, queues, "nodes=8,12,56"))}.worthRemark(), "work delay does not fall")
 }
 
 func TestASweepBeginsAtToday(t *testing.T) {
