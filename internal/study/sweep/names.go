@@ -276,11 +276,13 @@ func (r *Review) Where(some, all []*ranking.Candidate) string {
 		return strings.Join(each, ", and ")
 	}
 
-	// 3. Point to the grid. Several sentences may do so, and then share its mark.
-	if !r.hasGrid {
+	// 3. Point to the grid, if flagCells has marked the cells there. Several sentences may do so, and then share its mark.
+	if r.onUnnamed != nil {
+		r.onUnnamed(setups)
+	}
+	if slices.ContainsFunc(setups, func(s *Setup) bool { return !r.IsFlagged(s) }) {
 		return fmt.Sprintf("in %d of the %d cells", len(setups), len(among))
 	}
-	r.flagged = lists.Distinct(slices.Concat(r.flagged, setups))
 	if len(r.Shown()) > mostGridCells { // the grid may hold an axis, and so lack some of them
 		return fmt.Sprintf("in %d of the %d cells (%s)", len(setups), len(among), answer.Flagged)
 	}

@@ -60,6 +60,7 @@ func TestASetOfCellsIsNamedByWhatTheyShare(t *testing.T) {
 	} {
 		r := reviewOf(madeUpSweep(axes, oneHour))
 		setups := setupsWith(r, values...)
+		r.flagCells(func() { r.Where(candidatesOf(setups), nil) })
 		if got := r.Where(candidatesOf(setups), nil); got != want {
 			t.Errorf("%v are named %q, want %q", values, got, want)
 		}
@@ -125,7 +126,20 @@ func TestRacksByHostsAreCounted(t *testing.T) {
 
 func TestACaveatCountsNoMarksThatTheGridMayLack(t *testing.T) {
 	r := reviewOf(madeUpSweep([]Axis{axisOn("a", countTo(4)...), axisOn("b", countTo(4)...), axisOn("c", countTo(4)...)}, oneHour))
-	if got, want := r.Where(candidatesOf(setupsWith(r, "1 1 1", "2 2 2", "3 3 3")), nil), "in 3 of the 64 cells (marked !)"; got != want {
+	diagonal := candidatesOf(setupsWith(r, "1 1 1", "2 2 2", "3 3 3"))
+	r.flagCells(func() { r.Where(diagonal, nil) })
+	if got, want := r.Where(diagonal, nil), "in 3 of the 64 cells (marked !)"; got != want {
 		t.Errorf("the cells are named %q, want %q", got, want)
+	}
+}
+
+func TestWordingANoteMarksNoCell(t *testing.T) {
+	r := reviewOf(madeUpSweep([]Axis{axisOn("a", countTo(4)...), axisOn("b", countTo(4)...)}, oneHour))
+	diagonal := setupsWith(r, "1 1", "2 2", "3 3")
+	if got, want := r.Where(candidatesOf(diagonal), nil), "in 3 of the 16 cells"; got != want {
+		t.Errorf("the cells are named %q, want %q", got, want)
+	}
+	if r.flagged != nil {
+		t.Errorf("%d cells have a mark, want none", len(r.flagged))
 	}
 }

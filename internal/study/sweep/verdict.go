@@ -120,6 +120,13 @@ func (r judging) decide() {
 	if r.sizeNeedsChanges() {
 		r.giveValuesTheChanges()
 	}
+
+	// A what-if gets no verdict, only an effect. That comes last, since it names the settings that differ from the chosen ones.
+	effects, compared := r.findEffects()
+	r.Effects, r.cited = effects, append(r.cited, compared...)
+	if effects != nil {
+		r.Effect = effects[0]
+	}
 }
 
 // giveValuesTheChanges lets the values of the sizes and the demands hold with the changes, as the chosen size does.
