@@ -40,7 +40,7 @@ func (r *reading) readCoverageCell(column int) {
 }
 
 // concludeCoverage joins what the file states with what its rows have shown.
-func (r *reading) concludeCoverage() error {
+func (r concluding) concludeCoverage() error {
 	t := r.trace
 	shown := t.coverage
 	if r.table != nil {

@@ -109,7 +109,7 @@ func (r *reading) nextFile() error {
 }
 
 // noteOverlap warns where a log may hold the same period twice, or only seems to.
-func (r *reading) noteOverlap() {
+func (r concluding) noteOverlap() {
 	// Exports are expected to overlap. Within one, the rows may also be tasks under the id of their job.
 	if areMany := 10*r.repeats > r.trace.Rows; areMany && len(r.exports) == 1 && r.format.name != "sacct" {
 		r.trace.warnings.Add(notice.Doubt("repeated-records", "%d of %d rows repeat an earlier job, and were left out", r.repeats, r.trace.Rows).
