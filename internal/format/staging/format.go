@@ -41,13 +41,18 @@ const (
 	patches     Format = "-patches.sh"
 	undo        Format = "-undo.sh"
 	changes     Format = "-changes.txt"
+	quotas      Format = "-quotas.txt"
+	helmCheck   Format = "helm-check.sh"
 )
 
 func formatOf(path string) Format {
-	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, brief, sizing, inputs, advice, backtest, plan, patches, undo, changes} {
+	for _, f := range []Format{baseline, transitions, manifest, summary, sweepIndex, replay, brief, sizing, inputs, advice, backtest, plan, patches, undo, changes, quotas, helmCheck} {
 		if strings.HasSuffix(path, string(f)) {
 			return f
 		}
+	}
+	if filepath.Ext(path) == ".conf" { // Volcano's configuration is YAML
+		return scenario
 	}
 	return Format(strings.TrimPrefix(filepath.Ext(path), "."))
 }

@@ -28,8 +28,11 @@ func (f Format) stamp(data []byte, by Command) []byte {
 	switch f {
 	case scenario:
 		data = stampLine.ReplaceAll(data, nil) // of the scenario that this one was derived from
+		if len(data) > 0 && !bytes.HasSuffix(data, []byte("\n")) {
+			data = append(data, '\n') // or else the stamp would become a part of the last value
+		}
 		at = len(data)
-	case patches, undo, changes, HTML:
+	case patches, undo, changes, quotas, helmCheck, HTML:
 		at = len(data)
 	case SVG:
 		at = bytes.LastIndex(data, []byte("</svg>"))
@@ -51,7 +54,7 @@ func (f Format) comment(checksum string, by Command) []byte {
 		text += " (" + string(by) + ")"
 	}
 	switch f {
-	case scenario, patches, undo, changes:
+	case scenario, patches, undo, changes, quotas, helmCheck:
 		return []byte("# " + text + "\n")
 	case SVG, HTML:
 		return []byte("<!-- " + text + " -->\n")

@@ -2,6 +2,7 @@ package advise
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -195,7 +196,12 @@ esac`
 	site := importSite(t, map[string]string{"nodes.yaml": twoNodes, "config.yaml": strings.Replace(config, "name: config", "name: yunikorn-defaults", 1)})
 	st := must(site.apply("packing", site.today))
 	dir := t.TempDir()
-	must((&Answer{advised: st.to, edits: st.edits}).Save(dir, "gangplan advise", nil))
+	for range 2 { // gangplan recognises each of its files, so the advice can be repeated
+		_, earlier, err := (&Answer{advised: st.to, edits: st.edits}).Save(dir, "gangplan advise dump", nil)
+		if err = errors.Join(err, CheckOut(dir, "yunikorn")); err != nil || earlier != "" {
+			t.Fatalf("folder of the earlier advice = %q, want none; error: %v", earlier, err)
+		}
+	}
 	for name, script := range map[string]string{"helm": helm, "kubectl": `cat > /dev/null; exit "${DIFFERS-0}"`} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte("#!/bin/sh\n"+script), 0o777); err != nil {
 			t.Fatal(err)

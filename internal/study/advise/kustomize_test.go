@@ -102,13 +102,16 @@ func TestBorrowingKeepsABan(t *testing.T) {
 func TestLaterAdviceLeavesNoEarlierPatch(t *testing.T) {
 	dir := t.TempDir()
 	for _, candidate := range []string{"topology", "borrowing", "packing"} {
-		if _, err := must(site{}.answerWith(t, candidate)).Save(dir, "gangplan advise -f scenario.yaml", nil); err != nil {
+		if _, _, err := must(site{}.answerWith(t, candidate)).Save(dir, "gangplan advise -f scenario.yaml", nil); err != nil {
 			t.Fatal(err)
 		}
 	}
 	for _, name := range []string{kueueUndoFile, componentFile, newObjectsFile} {
 		if _, err := os.Stat(filepath.Join(dir, name)); err == nil {
 			t.Errorf("%s remains", name)
+		}
+		if _, err := os.Stat(filepath.Join(dir, "earlier", "1", name)); err != nil {
+			t.Errorf("the first advice has lost a file: %v", err)
 		}
 	}
 }

@@ -54,17 +54,22 @@ func CheckOut(dir, policy string) error {
 }
 
 // Save writes the answer, the advised scenario, the scheduler's files and any pages into a folder, all or none.
-// It returns the names of all but the pages, and removes the unedited files of an earlier answer that no
-// longer apply.
-func (a *Answer) Save(dir, command string, input *staging.Draft, pages ...staging.File) (names []string, err error) {
+// It returns the names of all but the pages. If it replaces or removes the scheduler's files of an earlier answer,
+// it also returns the folder that now has those files.
+func (a *Answer) Save(dir, command string, input *staging.Draft, pages ...staging.File) (names []string, earlier string, err error) {
 	files, outdated, err := a.Files(dir, command, true)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	names = lists.Map(files, func(f staging.File) string { return f.Name })
 	slices.Reverse(files) // an undo arrives before its script, and the answer after both
-	return names, staging.WriteFiles(dir, input.With(append(files, pages...)), outdated...)
+	earlier, err = staging.WriteKeeping(dir, WayBack(""), input.With(append(files, pages...)), outdated...)
+	return names, earlier, err
 }
+
+// WayBack names the files in a folder that a later answer must not destroy. Once the user has applied a change, its undo may be
+// the only record of the old settings.
+func WayBack(folder string) staging.Keep { return staging.Keep{Folder: folder, Names: schedulerFiles} }
 
 // Files returns the files of the answer for a folder, and the names of the scheduler's files that are not among them.
 func (a *Answer) Files(dir, command string, withPatches bool) (files []staging.File, outdated []string, err error) {
