@@ -1,11 +1,13 @@
 package kube
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"gopkg.in/yaml.v3"
 
+	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -67,6 +69,13 @@ func (d *Dump) storeBatch(o *Object) {
 		}
 	}
 	d.batch = append(d.batch, o)
+}
+
+func (d *Dump) noteNamespaceQueue(o *Object) {
+	isGPU := func(m decode.Member) bool { return labels.IsGPU(m.Key.Value) }
+	if slices.ContainsFunc(decode.Members(decode.Child(o.node, "spec", "capability")), isGPU) {
+		d.NamespaceQueues = append(d.NamespaceQueues, cmp.Or(o.Namespace, "default")+"/"+o.Name)
+	}
 }
 
 // flattenArguments turns a plugin into a mapping of scalars. No modelled argument is nested.

@@ -41,6 +41,9 @@ type Dump struct {
 	// DefaultsPriorityClass gives manifests the WorkloadPriorityClass called default, as Kueue 0.20 does.
 	DefaultsPriorityClass bool
 
+	// NamespaceQueues names, as namespace/name, the objects of that kind of Volcano that limit GPUs. They are among Ignored.
+	NamespaceQueues []string
+
 	Ignored []Kind   // kinds that are unrelated to scheduling or not modelled
 	Copies  []Object // identical duplicates
 

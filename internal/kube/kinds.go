@@ -100,6 +100,22 @@ func OperatorResources() (names []string) {
 	return names
 }
 
+// KindOfResource returns the kind that a resource such as jobsets.jobset.x-k8s.io has, if a job can be or have one object of that
+// kind. Otherwise it returns "". isBatch is false for the kinds that run services or start other jobs on a schedule.
+func KindOfResource(resource string) (kind string, isBatch bool) {
+	ofQueuedJobs := []jobKind{{group: kueueGroup, name: "Workload"}, {group: volcanoSchedulingGroup, name: "PodGroup"}}
+	for _, k := range slices.Concat(jobKinds, ofQueuedJobs) {
+		if resource == strings.TrimSuffix(strings.ToLower(k.name)+"s."+k.group, ".") {
+			return k.name, !slices.Contains(lastingKinds, k.name) && !strings.HasSuffix(k.name, "CronJob")
+		}
+	}
+	return "", false
+}
+
+// lastingKinds are those whose objects do not finish.
+var lastingKinds = strings.Fields(`ReplicationController ReplicaSet Deployment StatefulSet RayCluster RayService LeaderWorkerSet
+	ScheduledSparkApplication`)
+
 // auxiliaryObject returns a runtime or PodGroup that is visible in a namespace, or nil.
 func (d *Dump) auxiliaryObject(kind, namespace, name string) *Object {
 	if kind == "ClusterTrainingRuntime" {
@@ -133,6 +149,9 @@ func (d *Dump) skip(o *Object, kind string) {
 		return
 	}
 	d.ignore(kind)
+	if o.Kind == "NamespaceQueue" && o.group() == volcanoSchedulingGroup {
+		d.noteNamespaceQueue(o)
+	}
 	if o.Kind == "HorizontalPodAutoscaler" || o.Kind == "ScaledObject" {
 		d.unknown.add("each " + o.Kind + ": its target keeps its replicas")
 	}

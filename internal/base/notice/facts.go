@@ -70,6 +70,7 @@ const (
 	FactServiceQuota     FactCode = "service-quota"        // the GPUs by which services have lowered a limit; its field names that limit
 	FactNamespaceQuota   FactCode = "namespace-quota"      // a namespace whose annotation is the max of its YuniKorn queue
 	FactUnplacedQuotas   FactCode = "unplaced-quotas"      // the namespaces with such an annotation, if their queues are unknown
+	FactNamespaceQueues  FactCode = "namespace-queues"     // the NamespaceQueues of Volcano that jobs name, or that limit GPUs
 	FactNotModelled      FactCode = "not-modelled"
 	FactNotImported      FactCode = "not-imported"
 	FactGuessedInput     FactCode = "guessed-input"
@@ -146,6 +147,8 @@ var factNotes = map[FactCode]Note{
 	FactNamespaceQuota: {},
 	FactUnplacedQuotas: Doubt("unplaced-quotas", "YuniKorn's annotation namespace.quota may limit the GPUs of "+value+", but is not simulated under these placement rules").
 		WithRemedy(". ", "Write each limit as the max of a queue in queues.yaml").Weighing(StopsAnswer),
+	FactNamespaceQueues: Doubt("namespace-queues", "gangplan does not simulate the limits of Volcano's NamespaceQueues, which may keep jobs waiting in "+value).
+		WithRemedy(". ", "Give the log alone, and state each limit with --quotas").Weighing(StopsAnswer),
 	FactNotModelled:   KindNotModelled.Note(Stated, value),
 	FactNotImported:   KindNotImported.Note(Stated, value),
 	FactGuessedInput:  KindGuessed.Note(Stated, value),

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/policies/volcano"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -57,6 +58,7 @@ func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 		return nil, nil
 	}
 	im.noteVolcanoNodes()
+	im.noteNamespaceQueues()
 	d, params := volcano.Declaration(), map[string]string{}
 	var c volcanoConfig
 	if len(configs) == 0 && isUsed {
@@ -97,6 +99,18 @@ func (im *importer) readVolcano() (*file.Policy, []batchQueue) {
 		im.report(objects[0].Fail(nil, "%v", errors.Unwrap(err)))
 	}
 	return &file.Policy{Name: d.Name, Params: params}, queues
+}
+
+// noteNamespaceQueues must precede assignBatchQueues, which replaces the queues that the jobs name.
+func (im *importer) noteNamespaceQueues() {
+	if im.scheduler != "" && im.scheduler != "volcano" {
+		return
+	}
+	submitted := make([]string, len(im.Jobs))
+	for i := range im.Jobs {
+		submitted[i] = workload.SubmittedTo(&im.Jobs[i])
+	}
+	im.file.Facts = im.file.Facts.With(workload.NamespaceQueueFacts(submitted, im.dump.NamespaceQueues...)...)
 }
 
 // noteVolcanoNodes reports the keys with which Volcano changes what a node offers, or to whom.

@@ -37,15 +37,17 @@ func (s *Set) normalize() {
 			delete(s.objects, key)
 		}
 	}
-	for key, o := range s.objects {
-		dropBookkeeping(key, o.body)
-		if key.group == kueueGroup {
-			toV1beta2(key.kind, o.body)
+	for key, last := range s.objects {
+		for _, o := range last.withHidden() {
+			dropBookkeeping(key, o.body)
+			if key.group == kueueGroup {
+				toV1beta2(key.kind, o.body)
+			}
+			if key.isVolcanoQueue() && valueAt(o.body, "spec", "parent") == "" { // the webhook takes it for absent
+				delete(mappingOf(o.body["spec"]), "parent")
+			}
+			canonical("", o.body, stableNames)
 		}
-		if key.isVolcanoQueue() && valueAt(o.body, "spec", "parent") == "" { // the webhook takes it for absent
-			delete(mappingOf(o.body["spec"]), "parent")
-		}
-		canonical("", o.body, stableNames)
 	}
 }
 

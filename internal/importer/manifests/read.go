@@ -73,6 +73,8 @@ type object struct {
 
 	apiVersion string // as written, while body has the canonical one
 	mentions   *bool  // caches mentionsScheduling
+
+	hides *object // the object with the same key that came before this one in the files
 }
 
 func (o *object) mentionsScheduling() bool {
@@ -166,7 +168,8 @@ func (s *Set) addNode(file string, n *yaml.Node) error {
 	if err != nil {
 		return decode.Errorf(file, n.Line, n.Column, "", "%v", err)
 	}
-	s.objects[keyOf(body)] = &object{file: file, line: n.Line, body: body, apiVersion: textAt(body, "apiVersion")}
+	key := keyOf(body)
+	s.objects[key] = &object{file: file, line: n.Line, body: body, apiVersion: textAt(body, "apiVersion"), hides: s.objects[key]}
 	return nil
 }
 
@@ -219,9 +222,15 @@ func valueOf(mapping *yaml.Node) (_ fields, err error) {
 	return body, err
 }
 
-// namespacedPolicy lists the kinds of the schedulers' own groups that have a namespace. Kustomize gives one to
-// every custom resource, and the API server drops it from the others.
-var namespacedPolicy = []string{"LocalQueue", "Workload", "PodGroup"}
+// clusterScoped lists, by group, the kinds that are known to have no namespace. Kustomize gives one to every custom resource,
+// and the API server drops it from these. Any other kind keeps its namespace, so that a new kind hides no object of another team.
+var clusterScoped = map[string][]string{
+	kueueGroup: strings.Fields(`ClusterQueue Cohort ResourceFlavor Topology AdmissionCheck WorkloadPriorityClass
+		ProvisioningRequestConfig MultiKueueCluster MultiKueueConfig`),
+	volcanoGroup:                   {"Queue"},
+	"apiextensions.k8s.io":         {definitionKind},
+	"admissionregistration.k8s.io": {"MutatingWebhookConfiguration", "ValidatingWebhookConfiguration"},
+}
 
 func keyOf(body fields) objectKey {
 	k := objectKey{kind: textAt(body, "kind"), namespace: textAt(body, "metadata", "namespace")}
@@ -229,15 +238,15 @@ func keyOf(body fields) objectKey {
 	if group, _, hasGroup := strings.Cut(textAt(body, "apiVersion"), "/"); hasGroup {
 		k.group = group
 	}
-	switch isPolicy := k.group == kueueGroup || k.group == volcanoGroup; {
+	switch {
 	case k.kind == "" && body["partitions"] != nil:
 		k.kind = yunikornConfig
 	case k.kind == "":
 		k.kind = "volcano-scheduler.conf"
-	case isPolicy && slices.Contains(namespacedPolicy, k.kind):
-		k.namespace = cmp.Or(k.namespace, "default")
-	case isPolicy, k.kind == definitionKind, strings.HasSuffix(k.kind, "WebhookConfiguration"):
+	case slices.Contains(clusterScoped[k.group], k.kind):
 		k.namespace = ""
+	case k.group == kueueGroup, k.group == volcanoGroup:
+		k.namespace = cmp.Or(k.namespace, "default")
 	}
 	return k
 }

@@ -101,14 +101,21 @@ func annotated(namespace, quota string) string {
 func TestLowerLimitsOnPodsAndJobsAreLeftToTheReplay(t *testing.T) {
 	ofTeam := func(hard string) string { return kueue + hardLimit("team", hard) }
 	capability := edited(volcano, "weight: 2", "capability: {pods: 200}")
-	pods := []gate.CountLimit{{Namespace: "team", Most: 2}}
+	pods := []gate.CountLimit{{Namespace: "team", Kind: "Pod", Most: 2}}
+	stored := func(kind string) []gate.CountLimit {
+		return []gate.CountLimit{{Namespace: "team", Kind: kind, Most: 2, CountsFinished: true}}
+	}
 	for name, c := range map[string]struct {
 		before, after string
 		want          []gate.CountLimit
 	}{
 		"a cut":              {ofTeam("pods: 200"), ofTeam("pods: 2"), pods},
-		"a first limit":      {kueue, ofTeam("count/pods: 2"), pods},
-		"one on Jobs":        {ofTeam("pods: 9"), ofTeam("pods: 9, count/jobs.batch: 1"), []gate.CountLimit{{Namespace: "team", OfJobs: true, Most: 1}}},
+		"a first limit":      {kueue, ofTeam("count/pods: 2"), stored("Pod")},
+		"one on Jobs":        {ofTeam("pods: 9"), ofTeam("pods: 9, count/jobs.batch: 2"), stored("Job")},
+		"one on JobSets":     {kueue, ofTeam("count/jobsets.jobset.x-k8s.io: 2"), stored("JobSet")},
+		"one on Workloads":   {kueue, ofTeam("count/workloads.kueue.x-k8s.io: 2"), stored("Workload")},
+		"one on Deployments": {kueue, ofTeam("count/deployments.apps: 2"), nil},
+		"one on Secrets":     {kueue, ofTeam("count/secrets: 2"), nil},
 		"an annotation":      {yunikorn + annotated("team", `"pods": "200"`), yunikorn + annotated("team", `"pods": "2"`), pods},
 		"a raise":            {ofTeam("pods: 1"), ofTeam("pods: 2"), nil},
 		"a new team":         {kueue, kueue + hardLimit("new", "pods: 2"), nil},
@@ -116,6 +123,18 @@ func TestLowerLimitsOnPodsAndJobsAreLeftToTheReplay(t *testing.T) {
 	} {
 		if got := changeOf(t, c.before, c.after).Review.Changes[0].Counts; !slices.Equal(got, c.want) {
 			t.Errorf("%s: limits = %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
+func TestACountOfZeroFailsForEveryKindOfJob(t *testing.T) {
+	for resource, want := range map[string]gate.Effect{
+		"count/pods": gate.NotModelled, "count/jobs.batch": gate.NotModelled, "count/jobsets.jobset.x-k8s.io": gate.NotModelled,
+		"count/jobs.batch.volcano.sh": gate.NotModelled, "count/rayclusters.ray.io": gate.NotModelled, "count/secrets": gate.Routine,
+	} {
+		change := changeOf(t, kueue+hardLimit("team", resource+": 9"), kueue+hardLimit("team", resource+": 0"))
+		if got := change.Review.Changes[0].Effect; got != want {
+			t.Errorf("%s: effect = %s, want %s", resource, got, want)
 		}
 	}
 }

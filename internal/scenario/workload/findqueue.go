@@ -58,6 +58,27 @@ func FindQueue(submitted string, queues []string, locals []quota.LocalQueue) str
 // WithoutNamespace returns the name of a LocalQueue, or a result of SubmittedTo, after its slash.
 func WithoutNamespace(name string) string { return name[strings.IndexByte(name, '/')+1:] }
 
+// namespaceReference begins the queue of a job that uses a NamespaceQueue of Volcano, as in namespace/training. It is a fixed word.
+const namespaceReference = "namespace/"
+
+func isReference(submitted string) bool {
+	return strings.Contains("/"+submitted, "/"+namespaceReference)
+}
+
+// NamespaceQueueFacts returns the fact that stops an answer if jobs may wait at the limit of a NamespaceQueue, since the simulated
+// jobs would start at once. submitted has results of SubmittedTo, and limited has such queues that are known by their objects.
+func NamespaceQueueFacts(submitted []string, limited ...string) notice.Facts {
+	names := slices.Clone(limited)
+	for _, name := range lists.Filter(submitted, isReference) {
+		names = append(names, strings.Replace(name, "/"+namespaceReference, "/", 1))
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	slices.Sort(names)
+	return notice.Facts{{Code: notice.FactNamespaceQueues, Value: text.OneLine(text.Few(slices.Compact(names), stage.MaxListed))}}
+}
+
 // findQueues sends the jobs of a log to the queues of an imported cluster.
 func (c *jobChecker) findQueues(areObjects bool) {
 	// 1. Find the queue of each job that nothing else routes. If the log names queues at all, a job in a namespace that
@@ -70,6 +91,7 @@ func (c *jobChecker) findQueues(areObjects bool) {
 	queues := c.tree.Names()
 	found := map[string]string{} // by SubmittedTo
 	unrouted := map[*workloads.Job]bool{}
+	var references []string // to NamespaceQueues
 	for _, j := range c.jobs.DistinctTemplates() {
 		bypassesKueue := namesQueues && j.Queue == "" && j.Namespace != "" && podsets.LabelledQueue(j) == ""
 		if c.isRouted(j) || bypassesKueue {
@@ -77,6 +99,11 @@ func (c *jobChecker) findQueues(areObjects bool) {
 		}
 
 		name := SubmittedTo(j)
+		if isReference(name) && len(c.tree.Locals) == 0 { // a Queue of that name is another queue
+			references = append(references, name)
+			j.RecordedQueue, j.Queue = cmp.Or(j.Queue, j.RecordedQueue), c.queueOfUnrouted()
+			continue
+		}
 		if _, isKnown := found[name]; !isKnown {
 			found[name] = FindQueue(name, queues, c.tree.Locals)
 		}
@@ -88,6 +115,9 @@ func (c *jobChecker) findQueues(areObjects bool) {
 		case j.Queue == "": // assignQueue refuses an unknown one
 			unrouted[j] = true
 		}
+	}
+	for _, fact := range NamespaceQueueFacts(references) {
+		c.report.Warnings.Add(fact.Note())
 	}
 	if len(unrouted) == 0 {
 		return

@@ -2,6 +2,7 @@ package check
 
 import (
 	"testing"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -29,12 +30,18 @@ policies: [gang]`))
 	}
 
 	for limit, passes := range map[gate.CountLimit]bool{
-		{Namespace: "llm", Most: 4}:               false,
-		{Namespace: "llm", Most: 5}:               true,
-		{Namespace: "llm", Most: 1, OfJobs: true}: false,
-		{Namespace: "llm", Most: 2, OfJobs: true}: true,
-		{Namespace: "unknown", Most: 5}:           false,
-		{Namespace: "unknown", Most: 6}:           true,
+		{Namespace: "llm", Kind: "Pod", Most: 4}:     false,
+		{Namespace: "llm", Kind: "Pod", Most: 5}:     true,
+		{Namespace: "unknown", Kind: "Pod", Most: 5}: false,
+		{Namespace: "unknown", Kind: "Pod", Most: 6}: true,
+
+		// A count/ quota must hold all eight pods and all three jobs of llm.
+		{Namespace: "llm", Kind: "Pod", Most: 7, CountsFinished: true}:     false,
+		{Namespace: "llm", Kind: "Pod", Most: 8, CountsFinished: true}:     true,
+		{Namespace: "llm", Kind: "Job", Most: 1, CountsFinished: true}:     false,
+		{Namespace: "llm", Kind: "JobSet", Most: 2, CountsFinished: true}:  false,
+		{Namespace: "llm", Kind: "Job", Most: 3, CountsFinished: true}:     true,
+		{Namespace: "unknown", Kind: "Job", Most: 2, CountsFinished: true}: true, // the jobs are those of other teams
 	} {
 		for _, allows := range []bool{false, true} {
 			change := gate.Review{Changes: []gate.FieldChange{{Effect: gate.Routine, Counts: []gate.CountLimit{limit}}}}
@@ -46,5 +53,21 @@ policies: [gang]`))
 				t.Errorf("%+v, with unmodelled changes allowed = %v: passed = %v, want %v", limit, allows, report.Passed, want)
 			}
 		}
+	}
+}
+
+// A job comes every 2 hours and runs for 3. The 51st comes at hour 100, when the first has been finished for 97 hours.
+func TestFinishedJobsUseUpACount(t *testing.T) {
+	const hour = int64(time.Hour)
+	var jobs []objects
+	for i := range int64(300) {
+		jobs = append(jobs, objects{count: 1, created: 2 * i * hour, finished: (2*i + 3) * hour})
+	}
+	reached, retention, isReached := exhaustion(jobs, 50)
+	if !isReached || reached != 100*hour || retention != 97*hour {
+		t.Errorf("reached = %v after %v with a retention of %v, want true, 100h and 97h", isReached, time.Duration(reached), time.Duration(retention))
+	}
+	if _, _, isReached := exhaustion(jobs, 300); isReached {
+		t.Error("300 jobs reach a limit of 300")
 	}
 }
