@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -27,7 +28,7 @@ type opening struct {
 	// These are for the plots that stand alone.
 	answer  *answer.Answer
 	charts  []*plots.Chart // of Lead, and then of Chart
-	facts   plots.Facts
+	facts   deck.Facts
 	summary *plots.Chart // nil unless a deck has side effects for which the page has no chart of their own
 }
 
@@ -50,8 +51,8 @@ func openingOf(a *answer.Answer, charts ...*plots.Chart) (*opening, error) {
 	return o, nil
 }
 
-func (o *opening) result(folder string) plots.Result {
-	r := plots.Result{Folder: folder, Answer: o.answer, Others: []*plots.Chart{o.summary}, Facts: o.facts}
+func (o *opening) result(folder string) deck.Result {
+	r := deck.Result{Folder: folder, Answer: o.answer, Others: []*plots.Chart{o.summary}, Facts: o.facts}
 	if len(o.charts) > 0 {
 		r.First, r.Others = o.charts[0], append(r.Others, o.charts[1:]...)
 	}
@@ -86,8 +87,8 @@ func (p *Page) openRuns(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run
 }
 
 // factsOfRun takes any run of a result. back may be nil.
-func factsOfRun(r *metrics.Run, back *lookback.Stored) plots.Facts {
-	return plots.Facts{LookBack: back, Currency: ranking.Currency(r), GuessesModels: r.Setup != nil && r.Setup.GuessedModels}
+func factsOfRun(r *metrics.Run, back *lookback.Stored) deck.Facts {
+	return deck.Facts{LookBack: back, Currency: ranking.Currency(r), GuessesModels: r.Setup != nil && r.Setup.GuessedModels}
 }
 
 func (p *Page) openWithCharts(f *ranking.Finding, a *answer.Answer, runs []*rundir.Run) error {

@@ -17,6 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
@@ -55,8 +56,8 @@ type Page struct {
 	timeline *timeline
 	host     *section // of the timeline
 
-	plan      *planView      // replaces the sections
-	others    []plots.Result // of the further folders of a review
+	plan      *planView     // replaces the sections
+	others    []deck.Result // of the further folders of a review
 	isOfSweep bool
 	rowNames  map[string]string // by the labels of the policies; see rowName
 }

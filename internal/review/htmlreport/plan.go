@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -47,7 +48,7 @@ func Plan(p *plan.Plan) (*Page, error) {
 
 	told := screen.Told()
 	v := &planView{Plan: p, Screen: screen, Figures: keyFigures(p, screen.answer.Result().Ruling), Trust: trustOf(p, screen, told)}
-	screen.facts = plots.Facts{LookBack: p.LookBack, Plan: p, Tiles: v.Figures, Currency: p.Currency, Targets: p.Targets}
+	screen.facts = deck.Facts{LookBack: p.LookBack, Plan: p, Tiles: v.Figures, Currency: p.Currency, Targets: p.Targets}
 	v.Notes = append(told.Paragraphs(slices.Concat(p.Reasons, p.MoreDemandFigure())), told.Notes(screen.answer.Notes()).Strings()...)
 
 	if p.HasPatches() {
@@ -205,9 +206,9 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 // costFigure is that of a plan with a price. A smaller cluster is no part of the decision, so it saves nothing.
 func costFigure(p *plan.Plan, toBuy int) figure.Tile {
 	if toBuy == 0 {
-		return tile(plots.AddedCostLabel, tableprint.Money(0, p.Currency), "no nodes to buy")
+		return tile(deck.AddedCostLabel, tableprint.Money(0, p.Currency), "no nodes to buy")
 	}
-	return tile(plots.AddedCostLabel, p.Cost.String(), fmt.Sprintf("%s to buy; %d in all", text.Count(toBuy, "node"), p.After.Nodes))
+	return tile(deck.AddedCostLabel, p.Cost.String(), fmt.Sprintf("%s to buy; %d in all", text.Count(toBuy, "node"), p.After.Nodes))
 }
 
 // scheduleFigures have the first purchase of a schedule, and the size after its last one, or else in its last month.
@@ -226,7 +227,7 @@ func scheduleFigures(months []answer.DatedPurchase, currency string) []figure.Ti
 	if last.AddedCost == nil {
 		return []figure.Tile{now, tile("nodes in all by "+last.By, strconv.Itoa(*last.Nodes), "no price was given")}
 	}
-	return []figure.Tile{now, tile(plots.AddedCostLabel, tableprint.Money(*last.AddedCost, currency), text.Count(*last.Nodes, "node")+" by "+last.By)}
+	return []figure.Tile{now, tile(deck.AddedCostLabel, tableprint.Money(*last.AddedCost, currency), text.Count(*last.Nodes, "node")+" by "+last.By)}
 }
 
 func losersTable(p *plan.Plan) answer.Table {

@@ -3,7 +3,7 @@ package htmlreport
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/review/plots"
+	"github.com/gangplan/gangplan/internal/review/deck"
 )
 
 // Several returns the page that leads among those of some folders, with the options and the charts of the others. A plan leads
@@ -20,6 +20,6 @@ func Several(folders []string, pages []*Page) *Page {
 }
 
 // review has the page's own result first.
-func (p *Page) review() plots.Review {
-	return append(plots.Review{p.Opening.result("")}, p.others...)
+func (p *Page) review() deck.Review {
+	return append(deck.Review{p.Opening.result("")}, p.others...)
 }

@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/review/deck"
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
@@ -45,7 +46,7 @@ func (p *Page) addStory() error {
 	return nil
 }
 
-func storySectionOf(s *plots.Section) (storySection, error) {
+func storySectionOf(s *deck.Section) (storySection, error) {
 	own := storySection{Title: s.Title, Words: s.Words, Foot: s.Foot}
 	if t := s.Table; t != nil {
 		own.Table = &answer.Table{Grid: tableprint.Grid{Header: t.Header, Rows: t.Rows, Words: t.Words, Recommended: t.Bold}}

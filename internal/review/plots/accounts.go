@@ -39,7 +39,8 @@ var (
 	purple = figure.Color{R: 190, G: 100, B: 150}
 	olive  = figure.Color{R: 140, G: 130, B: 50}
 	light  = figure.Color{R: 224, G: 224, B: 224}
-	dark   = figure.Color{R: 95, G: 95, B: 95}
+	// DarkGrey is for the bars and bands that need no colour of their own.
+	DarkGrey = figure.Color{R: 95, G: 95, B: 95}
 
 	// The timeline of a page gives these states the same colours.
 	heldColor        = figure.Color{R: 0xc8, G: 0x33, B: 0x1b}
@@ -66,7 +67,7 @@ func bandsOf(all []amounts) []band {
 		band{"reserved, unused", withheld[0], []ledger.Account{ledger.Reserved}},
 		band{"cordoned, unused", withheld[1], []ledger.Account{ledger.Cordoned}},
 		band{"spare", withheld[2], []ledger.Account{ledger.Spare}},
-		band{"down", dark, []ledger.Account{ledger.Down}})
+		band{"down", DarkGrey, []ledger.Account{ledger.Down}})
 	return slices.DeleteFunc(bands, func(b band) bool {
 		return !slices.ContainsFunc(all, func(a amounts) bool { return b.of(&a) > 0 })
 	})
@@ -153,11 +154,11 @@ func ledgerBars(in *runSet, _ *Options) (*Chart, error) {
 		layer := figure.Layer{Name: b.name, Color: b.color}
 		for i := range all {
 			layer.Values = append(layer.Values, b.of(&all[i]))
-			layer.Texts = append(layer.Texts, percent(b.of(&all[i])/max(all[i].sum(), 1e-300)))
+			layer.Texts = append(layer.Texts, FormatPercent(b.of(&all[i])/max(all[i].sum(), 1e-300)))
 		}
 		bars.Layers = append(bars.Layers, layer)
 		if metrics.IsBadput(b.accounts[0]) {
-			layer.Texts = lists.Map(layer.Values, number)
+			layer.Texts = lists.Map(layer.Values, FormatNumber)
 			losses.Layers = append(losses.Layers, layer)
 		}
 	}

@@ -183,7 +183,7 @@ func unstartedRemark(all []waits) string {
 	var missing []string
 	for i := range all {
 		if n := len(all[i].values) - all[i].started(); n > 0 {
-			missing = append(missing, number(float64(n))+" under "+all[i].name)
+			missing = append(missing, FormatNumber(float64(n))+" under "+all[i].name)
 		}
 	}
 	if len(missing) == 0 {
@@ -267,7 +267,7 @@ func classesOf(sizes []float64) (out []class) {
 			limit = 8
 			add(8, "2 to 8 GPUs")
 		default:
-			add(limit, number(last+1)+" to "+tableprint.GPUs(limit))
+			add(limit, FormatNumber(last+1)+" to "+tableprint.GPUs(limit))
 		}
 	}
 	return out

@@ -15,23 +15,24 @@ import (
 // The widths of a chart, in inches. The text of an SVG shrinks with it, so a phone needs a chart of its own width.
 const slideInches, phoneInches = 11, 2.9
 
-// A Chart is a figure as a page shows it: its title says what is drawn, and its caption how. The other fields serve a Slide.
+// A Chart is a figure as a page shows it: its title says what is drawn, and its caption how. The other fields serve a Slide and
+// package deck.
 type Chart struct {
 	figure.Chart
 
 	finding []answer.SlideSentence // the title of its slide, and what follows that; nil if the chart shows nothing to state
-	topic   topic
-	demands []drawnDemand // of the panels of the kind demand
+	Topic   Topic                  // decides whether the appendix of a deck has the chart, and where
+	demands []drawnDemand          // of the panels of the kind demand
 
-	besideLog *Chart // the waits of the teams in the log and in today's replay; nil for any other chart
+	BesideLog *Chart // the waits of the teams in the log and in today's replay; nil for any other chart
 
-	lacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
-	hasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them
-	showsChange    bool     // it has the teams under two setups
+	LacksFinding   bool     // a deck leaves it out, as it has only zeros or no difference
+	HasSideEffects bool     // beside the figure of the headline, so that a deck needs no page for them
+	ShowsChange    bool     // it has the teams under two setups
 	hasFlags       bool     // on the cells to which a caveat points
 	isOfLog        bool     // it has no simulated wait, so the match of the replay does not matter
 	titleIsOfLog   bool     // its finding begins with recorded waits, which no what-if changes
-	terms          []string // explain the words in its cells, for the last page
+	Terms          []string // explain the words in its cells, for the last page
 
 	// These serve a chart that shows the headline.
 	addedCost     string   // of its purchase, for 30 days; "" without one
@@ -40,29 +41,30 @@ type Chart struct {
 	reservations  []string // answer what a reader of the chart would object to it
 
 	// A slide keeps these sentences of the caption.
-	basis           string // the replays from which the values come
-	isOfFirstReplay bool   // of several
-	remarks         []string
-	onFinding       string // a remark that only goes with the finding, which a page does not print
+	Basis           string   // the replays from which the values come
+	isOfFirstReplay bool     // of several
+	Remarks         []string // qualify the values, as by saying what the chart leaves out
+	onFinding       string   // a remark that only goes with the finding, which a page does not print
 }
 
-// A topic is the place of a chart in a deck.
-type topic int
+// A Topic says what a chart is about. The appendix of a deck orders its charts by their topics.
+type Topic int
 
 const (
-	onAnswer topic = iota
-	onSideEffects
-	onTeams
-	onDemand
-	onCauses
+	OnAnswer      Topic = iota // the figure of the headline
+	OnSideEffects              // the other figures of the same rows, such as requeues
+	OnTeams                    // the use and the waits of each team
+	OnDemand                   // the demand against the capacity
+	OnCauses                   // why jobs waited
 )
 
-func newChart(title, caption string, panels ...figure.Panel) *Chart {
-	return &Chart{Chart: figure.Chart{Title: title, Caption: sentences(caption), Panels: panels, Width: slideInches}}
+// NewChart returns a chart with some panels, as wide as a slide.
+func NewChart(title, caption string, panels ...figure.Panel) *Chart {
+	return &Chart{Chart: figure.Chart{Title: title, Caption: JoinSentences(caption), Panels: panels, Width: slideInches}}
 }
 
-// sentences joins some, of which any may be "", for a reader who has no command line.
-func sentences(all ...string) string { return strings.Join(answer.SentencesOf(all...), " ") }
+// JoinSentences joins some sentences into a text for a reader who has no command line. Any of them may be "".
+func JoinSentences(all ...string) string { return strings.Join(answer.SentencesOf(all...), " ") }
 
 // HasData accepts nil.
 func (c *Chart) HasData() bool {
@@ -77,7 +79,7 @@ func (c *Chart) Finding() string {
 	return c.finding[0].Text
 }
 
-func (c *Chart) isOfWeeklyDemand() bool { return c.topic == onDemand && c.isOfLog }
+func (c *Chart) isOfWeeklyDemand() bool { return c.Topic == OnDemand && c.isOfLog }
 
 // state adds to the finding the sentences that are not "".
 func (c *Chart) state(all ...string) {
@@ -96,16 +98,16 @@ func (c *Chart) qualify(sentence string) {
 }
 
 // explain adds to the caption what a slide has only if there is room.
-func (c *Chart) explain(all ...string) { c.Caption = sentences(c.Caption, sentences(all...)) }
+func (c *Chart) explain(all ...string) { c.Caption = JoinSentences(c.Caption, JoinSentences(all...)) }
 
 // remark adds to the caption what a reader must know in order not to be misled.
 func (c *Chart) remark(all ...string) {
 	c.explain(all...)
-	c.remarks = append(c.remarks, answer.SentencesOf(all...)...)
+	c.Remarks = append(c.Remarks, answer.SentencesOf(all...)...)
 }
 
 func (c *Chart) setBasis(basis string) {
-	c.basis = sentences(basis)
+	c.Basis = JoinSentences(basis)
 	c.explain(basis)
 }
 
@@ -130,8 +132,8 @@ func (c *Chart) showsFirstOf(replays int) {
 		c.setBasis(ofOneReplay)
 		return
 	}
-	c.basis, c.isOfFirstReplay = "The first of "+text.Count(replays, "replay")+" is drawn.", true
-	c.Caption = sentences(c.basis, c.Caption)
+	c.Basis, c.isOfFirstReplay = "The first of "+text.Count(replays, "replay")+" is drawn.", true
+	c.Caption = JoinSentences(c.Basis, c.Caption)
 }
 
 // ForPhone returns a chart with its panels under each other.
@@ -148,7 +150,7 @@ func ForPhone(wide *Chart) *figure.Chart {
 		for k := 1; k < len(p.Uprights); k++ {
 			if name, size, isNamed := strings.Cut(p.Uprights[k].Text, ": "); isNamed {
 				c.Panels[i].Uprights[k].Text = ""
-				c.Caption = sentences(c.Caption, fmt.Sprintf("Dashed line at %s: %s.", size, name))
+				c.Caption = JoinSentences(c.Caption, fmt.Sprintf("Dashed line at %s: %s.", size, name))
 			}
 		}
 
@@ -171,4 +173,9 @@ func ForPhone(wide *Chart) *figure.Chart {
 }
 
 // IsOfReplayedDemand reports whether the chart has the GPUs that a replay's jobs ask for, which a page keeps and a deck does not.
-func (c *Chart) IsOfReplayedDemand() bool { return c.topic == onDemand && !c.isOfLog }
+func (c *Chart) IsOfReplayedDemand() bool { return c.Topic == OnDemand && !c.isOfLog }
+
+// DrawsSameAs reports whether two charts have one question and one finding.
+func (c *Chart) DrawsSameAs(other *Chart) bool {
+	return c.Title == other.Title && c.Finding() == other.Finding()
+}

@@ -47,7 +47,7 @@ func tickOf(m *sweep.Measure) func(float64) string {
 	case sample[len(sample)-1] == '%', m.Floor > 0:
 		return m.Format
 	}
-	return number
+	return FormatNumber
 }
 
 // sweepCurve draws a figure over one axis, with a line for each policy and a panel for each combination of the other axes.

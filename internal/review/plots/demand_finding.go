@@ -75,13 +75,13 @@ func demandFinding(all []drawnDemand) []answer.SlideSentence {
 		return []answer.SlideSentence{{Text: sentenceAt(d.where, "running and waiting jobs peak at "+d.peakClause())}}
 	}
 
-	title := fmt.Sprintf("jobs queue up while %s of the %ss are free", percent(d.freeShare), d.unit())
-	if percent(d.freeShare) == percent(0) {
+	title := fmt.Sprintf("jobs queue up while %s of the %ss are free", FormatPercent(d.freeShare), d.unit())
+	if FormatPercent(d.freeShare) == FormatPercent(0) {
 		title = fmt.Sprintf("jobs queue up while no %s is free", d.unit())
 	}
 
 	const format = "That is the mean over the %s of the time in which running and waiting jobs exceed the %s GPUs. With the backlog, they peak at %s."
-	method := fmt.Sprintf(format, percent(d.share), text.Number(d.capacity, 0), text.Number(d.peak, 0))
+	method := fmt.Sprintf(format, FormatPercent(d.share), text.Number(d.capacity, 0), text.Number(d.peak, 0))
 	return []answer.SlideSentence{{Text: sentenceAt(d.where, title)}, {Text: method, Qualifies: true}}
 }
 
@@ -89,10 +89,10 @@ func demandFinding(all []drawnDemand) []answer.SlideSentence {
 func (c *Chart) blameQuotas(check *metrics.LogCheck, cause ranking.UnchangedCause) {
 	switch {
 	case check != nil && check.Waiting.IsAtStatedQuotas():
-		c.qualify("In the log, " + percent(check.Waiting.QuotaShare) + " of the waiting was at quotas.")
+		c.qualify("In the log, " + FormatPercent(check.Waiting.QuotaShare) + " of the waiting was at quotas.")
 	case cause.Lever == ranking.QuotaLever:
 		// The sentence before it ends in a number, with which an opening share would read as a decimal.
-		c.qualify("Of the remaining wait, " + percent(cause.Share) + " is for quota.")
+		c.qualify("Of the remaining wait, " + FormatPercent(cause.Share) + " is for quota.")
 	}
 }
 

@@ -83,19 +83,19 @@ func TestTheWeeklyDemandGivesItsLoadAndLeavesTheCausesToTheLog(t *testing.T) {
 		{21, "Causes.", "88%", true},
 		{21, "", "88%", false},
 	} {
-		chart := newChart("", "", weeklyPanel("", []float64{3, c.peak}, 24, time.Time{}))
+		chart := NewChart("", "", weeklyPanel("", []float64{3, c.peak}, 24, time.Time{}))
 		stateWeeklyDemand(chart, c.causes)
 
 		wantText(t, "title", chart.Finding(), fmt.Sprintf("In the busiest week, the mean demand was %g GPUs, or %s of the capacity.", c.peak, c.load))
 		hasCauses := slices.Contains(chart.finding, answer.SlideSentence{Text: c.causes, Qualifies: true})
-		if hasCauses != (c.causes != "") || chart.lacksFinding == c.hasPage {
-			t.Errorf("%+v: finding = %v, lacksFinding = %t", c, chart.finding, chart.lacksFinding)
+		if hasCauses != (c.causes != "") || chart.LacksFinding == c.hasPage {
+			t.Errorf("%+v: finding = %v, lacksFinding = %t", c, chart.finding, chart.LacksFinding)
 		}
 	}
 }
 
 func TestTheWeeklyDemandForAModelWithoutGPUsHasNoLoad(t *testing.T) {
-	chart := newChart("", "", weeklyPanel("", []float64{9}, 24, time.Time{}), weeklyPanel("", []float64{4}, 0, time.Time{}))
+	chart := NewChart("", "", weeklyPanel("", []float64{9}, 24, time.Time{}), weeklyPanel("", []float64{4}, 0, time.Time{}))
 	chart.Panels[1].Title = "h100"
 
 	stateWeeklyDemand(chart, "")

@@ -21,8 +21,5 @@
 //     the two charts that a sweep stores.
 //   - Sizes: sizes.go has the one chart of a wait against the size, which sizes_sweep.go, sizes_search.go and
 //     sizes_plan.go fill in. plan_charts.go has the further charts of a plan.
-//   - Slides: slide.go words a chart that stands alone, deck.go joins the story and the appendix of a review, and
-//     deck_notes.go has its last pages.
-//   - The story, in its order: story_decision.go, story_lookback.go, story_causes.go, story_options.go, story_steps.go
-//     and story_trust.go.
+//   - Slides: slide.go words a chart that stands alone. Package deck joins charts into the story of a review.
 package plots

@@ -87,7 +87,7 @@ func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.Ef
 
 	if mayHaveOutage(e) {
 		c.hasOutage = markOutage(c.Demand)
-		c.Figures.lacksFinding = c.hasOutage // the first slide then has the time line, and those figures in its title
+		c.Figures.LacksFinding = c.hasOutage // the first slide then has the time line, and those figures in its title
 	}
 	return c, nil
 }
@@ -114,12 +114,12 @@ func askedEffect(r *sweep.Review, m *sweep.Measure) *Chart {
 	p := figure.Panel{X: figure.Axis{Label: m.Title, Min: m.Floor, Max: max(top, m.Floor+0.5), Format: m.Format}}
 	if m.IsTime {
 		top = max(top, time.Minute.Seconds())
-		p.X = secondsAxis(m.Title, top)
+		p.X = SecondsAxis(m.Title, top)
 	}
 	names := lists.Map(sides, func(s ranking.EffectSide) string { return s.Name })
 	p.Bars = &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
 
-	c := newChart(titleBy(m.Title, r.Dimensions), definitionOf(r, m), p)
+	c := NewChart(titleBy(m.Title, r.Dimensions), definitionOf(r, m), p)
 	setBasisOfSweep(c, r, m)
 	return c
 }
@@ -138,7 +138,7 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 		layer.Values = lists.Map(sides, func(s ranking.EffectSide) float64 { return file.Or(seconds(s), 0) })
 		top := max(time.Minute.Seconds(), slices.Max(layer.Values))
 		bars := &figure.Bars{Grouped: true, Categories: make([]string, len(sides)), Layers: []figure.Layer{layer}}
-		return figure.Panel{Title: title, X: secondsAxis("", top), Bars: bars}
+		return figure.Panel{Title: title, X: SecondsAxis("", top), Bars: bars}
 	}
 	waits := panel(e.After.WaitTitle(), func(s ranking.EffectSide) *float64 { return s.P95WaitSeconds }, ranking.EffectSide.WaitText)
 	delays := panel("work delay", func(s ranking.EffectSide) *float64 { return s.WorkDelaySeconds }, ranking.EffectSide.DelayText)
@@ -146,7 +146,7 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 
 	caption := ranking.DelayLegend
 	if e.After.ExpectedWait != nil {
-		caption = sentences(caption, size.ExpectedLegend)
+		caption = JoinSentences(caption, size.ExpectedLegend)
 	}
 
 	// Both figures can fall while the highest tier pays for that.
@@ -159,7 +159,7 @@ func effectBars(e *ranking.Effect, sides []ranking.EffectSide) *Chart {
 		panels = append(panels, panel(column.Heading, seconds, func(s ranking.EffectSide) string { return column.Cell(s.Setup) }))
 	}
 
-	c := newChart("The wait and the delay", caption, panels...)
+	c := NewChart("The wait and the delay", caption, panels...)
 	c.Columns = len(panels)
 	c.showsMeansOf([]*ranking.Candidate{e.After.Setup})
 	c.remarkOnOverload(overloadedOf(rowsOfEffect(e)))

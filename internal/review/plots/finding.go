@@ -237,11 +237,11 @@ func (c comparison) change() string {
 	hasShare := c.figure != nil && c.figure != ranking.Slowdown && share < 1
 	switch {
 	case c.figure == ranking.Idle && hasShare:
-		return fmt.Sprintf("%sthe cluster has %s %s idle GPU-hours while jobs wait: %s, against %s", setting, percent(share), amount, after.text, origin)
+		return fmt.Sprintf("%sthe cluster has %s %s idle GPU-hours while jobs wait: %s, against %s", setting, FormatPercent(share), amount, after.text, origin)
 	case c.figure == ranking.Idle:
 		return fmt.Sprintf("%sthe cluster has %s idle GPU-hours while jobs wait: %s, against %s", setting, amount, after.text, origin)
 	case hasShare:
-		return fmt.Sprintf("%sthe %s %s by %s, from %s to %s", setting, c.name, verb, percent(share), origin, after.text)
+		return fmt.Sprintf("%sthe %s %s by %s, from %s to %s", setting, c.name, verb, FormatPercent(share), origin, after.text)
 	}
 	return fmt.Sprintf("%sthe %s %s from %s to %s", setting, c.name, verb, origin, after.text)
 }
@@ -273,7 +273,7 @@ func followedBy(finding, further []answer.SlideSentence) []answer.SlideSentence 
 		}
 		return s.Text
 	})
-	return append(finding, answer.SlideSentence{Text: sentences(texts...)})
+	return append(finding, answer.SlideSentence{Text: JoinSentences(texts...)})
 }
 
 // among compares some rows. It returns nil if none has a number.

@@ -32,7 +32,7 @@ func TestATitleStatesTheDifferenceOfSomeWaits(t *testing.T) {
 		}
 
 		finding := p95Waits.compare(readings).sentences("")
-		wantText(t, "finding", sentences(lists.Map(finding, func(s answer.SlideSentence) string { return s.Text })...), want)
+		wantText(t, "finding", JoinSentences(lists.Map(finding, func(s answer.SlideSentence) string { return s.Text })...), want)
 	}
 }
 

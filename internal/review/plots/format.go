@@ -17,8 +17,8 @@ import (
 
 // This file has the formats of ticks and shares. A result has the format of the answer's table.
 
-// percent formats a fraction, with one decimal below 10% and above 99%.
-func percent(part float64) string {
+// FormatPercent formats a fraction, with one decimal below 10% and above 99%.
+func FormatPercent(part float64) string {
 	p := part * 100
 	if p != 0 && math.Abs(p) < 9.95 && math.Abs(p-math.Round(p)) >= 0.05 || p > 99 && p < 99.95 {
 		return strconv.FormatFloat(p, 'f', 1, 64) + "%"
@@ -26,8 +26,8 @@ func percent(part float64) string {
 	return strconv.FormatFloat(p, 'f', 0, 64) + "%"
 }
 
-// number formats three significant digits, or all integer digits.
-func number(v float64) string {
+// FormatNumber formats three significant digits, or all integer digits.
+func FormatNumber(v float64) string {
 	decimals := 0
 	for limit := 100.0; decimals < 3 && math.Abs(v) < limit && v != math.Trunc(v); limit /= 10 {
 		decimals++
@@ -49,20 +49,20 @@ func exactTime(seconds float64) string {
 
 	for _, u := range units {
 		if seconds >= u.from && math.Mod(10*seconds, u.size) == 0 {
-			return number(seconds/u.size) + u.symbol
+			return FormatNumber(seconds/u.size) + u.symbol
 		}
 	}
 	if seconds == 0 {
 		return "0"
 	}
-	return number(seconds) + "s"
+	return FormatNumber(seconds) + "s"
 }
 
 // leastSeconds is the shortest axis of a time, on which fractions of a second look as small as they are.
 const leastSeconds = 10
 
-// secondsAxis begins at 0.
-func secondsAxis(label string, end float64) figure.Axis {
+// SecondsAxis returns an axis of durations from 0 to some seconds.
+func SecondsAxis(label string, end float64) figure.Axis {
 	return figure.Axis{Label: label, Max: end, Scale: figure.Seconds, Format: exactTime}
 }
 

@@ -12,8 +12,8 @@ import (
 
 func TestNumbers(t *testing.T) {
 	for _, c := range []struct{ got, want string }{
-		{percent(0), "0%"}, {percent(0.0004), "0%"}, {percent(0.007), "0.7%"}, {percent(0.0899), "9%"}, {percent(0.123), "12%"}, {percent(0.996), "99.6%"}, {percent(1), "100%"},
-		{number(0), "0"}, {number(1234567), "1,234,567"}, {number(-1234), "-1,234"}, {number(-123), "-123"}, {number(3.14159), "3.14"}, {number(0.12345), "0.123"}, {number(99.95), "100"}, {number(123.4), "123"}, {number(2.5), "2.5"},
+		{FormatPercent(0), "0%"}, {FormatPercent(0.0004), "0%"}, {FormatPercent(0.007), "0.7%"}, {FormatPercent(0.0899), "9%"}, {FormatPercent(0.123), "12%"}, {FormatPercent(0.996), "99.6%"}, {FormatPercent(1), "100%"},
+		{FormatNumber(0), "0"}, {FormatNumber(1234567), "1,234,567"}, {FormatNumber(-1234), "-1,234"}, {FormatNumber(-123), "-123"}, {FormatNumber(3.14159), "3.14"}, {FormatNumber(0.12345), "0.123"}, {FormatNumber(99.95), "100"}, {FormatNumber(123.4), "123"}, {FormatNumber(2.5), "2.5"},
 		{tableprint.GPUs(1), "1 GPU"}, {tableprint.GPUs(0.5), "0.5 GPUs"},
 		{exactTime(0), "0"}, {exactTime(90), "1.5m"}, {exactTime(4500), "75m"}, {exactTime(36 * 3600), "36h"}, {exactTime(60 * 3600), "2.5d"},
 		{waited(math.Inf(1)), "never"}, {waited(0), "0s"},

@@ -134,7 +134,7 @@ func levelsChart(in *runSet, all *samples, levels []string) *Chart {
 	}
 	c.state(fmt.Sprintf("%s free GPUs are in a %s that fits no waiting gang, %s.", amount, level, in.Runs[0].row.where),
 		fmt.Sprintf("On average, those are %s of %s, and the largest gang that would fit into one has %s.",
-			number(math.Round(useless)), number(math.Round(free)), tableprint.GPUs(math.Round(mean(all.of("largest_gang", level))))))
+			FormatNumber(math.Round(useless)), FormatNumber(math.Round(free)), tableprint.GPUs(math.Round(mean(all.of("largest_gang", level))))))
 	return c
 }
 

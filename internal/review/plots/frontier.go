@@ -86,9 +86,9 @@ func frontierDrawing(in *Input, o *Options) (d *drawing, gpus map[string]float64
 
 // costAxis is one of GPUs if the price of a GPU-hour is 0. today may be nil.
 func costAxis(today *sweep.Today, price float64) (a figure.Axis, rules []figure.Upright) {
-	a = figure.Axis{Label: "GPUs", Format: number}
+	a = figure.Axis{Label: "GPUs", Format: FormatNumber}
 	if price > 0 {
-		a.Label = fmt.Sprintf("cost of 30 days, at %s per GPU-hour", number(price))
+		a.Label = fmt.Sprintf("cost of 30 days, at %s per GPU-hour", FormatNumber(price))
 	}
 	if today != nil {
 		rules = []figure.Upright{{X: costOf(today.GPUs, price), Text: "today: " + tableprint.GPUs(today.GPUs)}}

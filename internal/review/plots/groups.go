@@ -42,7 +42,7 @@ func backtest(in *runSet, _ *Options) (*Chart, error) {
 	}
 	all := series(func(*job) bool { return true })
 	if len(all[0].values) == 0 {
-		return newChart("No job has a recorded wait", "A backtest needs a log with start times.", figure.Panel{Empty: "the trace has no start times"}), nil
+		return NewChart("No job has a recorded wait", "A backtest needs a log with start times.", figure.Panel{Empty: "the trace has no start times"}), nil
 	}
 
 	// The brief compares the jobs with GPUs, if the log has others too.
@@ -78,7 +78,7 @@ func readTenants(in *runSet) ([][]job, error) {
 			return nil, err
 		}
 		for k := range jobs[i] {
-			jobs[i][k].tenant = cmp.Or(t.Strings(0)[k], noTeam)
+			jobs[i][k].tenant = cmp.Or(t.Strings(0)[k], NoTeam)
 			for column := 1; column < len(t.Columns()); column++ {
 				jobs[i][k].gpuHours += t.Float64s(column)[k]
 			}

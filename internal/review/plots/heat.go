@@ -50,7 +50,7 @@ func answerHeat(r *sweep.Review, m *sweep.Measure, a *answer.Answer) *Chart {
 		layout = r.SummaryLayout(nil)
 	}
 	g := heatGridOf(r, layout)
-	onFlags := lists.Filter(a.ForSlides().Slide(premises...).AllCaveats, citesFlags)
+	onFlags := lists.Filter(a.ForSlides().Slide(PremiseCodes...).AllCaveats, citesFlags)
 	if len(onFlags) > 0 {
 		g.flagCaveat = onFlags[0]
 	}
@@ -98,7 +98,7 @@ func (g *heatGrid) panelsBy(axes int) [][]sweep.PlacedRow {
 
 // chartOf has a panel for each combination of values on the first axes of the rows.
 func (g *heatGrid) chartOf(m *sweep.Measure, panelAxes int) *Chart {
-	c := newChart(titleBy(g.GridTitle(m), g.freeAxes()), "")
+	c := NewChart(titleBy(g.GridTitle(m), g.freeAxes()), "")
 	for _, rows := range g.panelsBy(panelAxes) {
 		p := g.panel(m, rows, panelAxes)
 		p.Title = g.titleOfPanel(m)
@@ -158,7 +158,7 @@ func (g *heatGrid) complete(c *Chart, measures ...*sweep.Measure) {
 	for _, m := range measures {
 		for _, entry := range g.WordLegend(m, g.setups) {
 			c.explain(text.Sentence(entry))
-			c.terms = append(c.terms, text.Sentence(entry))
+			c.Terms = append(c.Terms, text.Sentence(entry))
 		}
 	}
 	if slices.ContainsFunc(g.places.Rows, func(row sweep.PlacedRow) bool { return slices.Contains(row.Setups, nil) }) {
@@ -296,7 +296,7 @@ func (g *heatGrid) titleOfPanel(m *sweep.Measure) string {
 
 // sideBySide has a panel for each of some measures.
 func (g *heatGrid) sideBySide(measures []*sweep.Measure, caption string) *Chart {
-	c := newChart(titleBy(titleOfMeasures(measures), g.freeAxes()), caption)
+	c := NewChart(titleBy(titleOfMeasures(measures), g.freeAxes()), caption)
 	for _, m := range measures {
 		p := g.panel(m, g.places.Rows, 0)
 		p.Title = g.titleOfPanel(m)

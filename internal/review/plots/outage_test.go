@@ -53,7 +53,7 @@ func TestADeckDoesNotRepeatTheFiguresOfAnOutageInBars(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if charts.Figures.lacksFinding != isRepeat {
+		if charts.Figures.LacksFinding != isRepeat {
 			t.Errorf("with %v of 8 GPUs up, the bars are left out = %t, want %t", gpusInSecondHour, !isRepeat, isRepeat)
 		}
 	}

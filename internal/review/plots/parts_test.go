@@ -43,7 +43,7 @@ func TestScaleOf(t *testing.T) {
 func TestNoMinusZero(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		v := rapid.Float64Range(-0.01, 0.01).Draw(t, "v")
-		if got := number(v); got == "-0" || math.Abs(v) < 0.0004 && got != "0" {
+		if got := FormatNumber(v); got == "-0" || math.Abs(v) < 0.0004 && got != "0" {
 			t.Fatalf("%v is written %s", v, got)
 		}
 	})

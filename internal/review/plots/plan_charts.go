@@ -89,12 +89,12 @@ func PlanDemand(p *plan.Plan) *Chart {
 		name += ", without the what-if"
 	}
 
-	c := newChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs, p.WeeksEnd))
+	c := NewChart(demandTitle, "", weeklyPanel(name, p.WeeklyDemand, p.Input.GPUs, p.WeeksEnd))
 	if nodes := p.Nodes.Today; nodes > 0 && p.WhatIf == nil { // the other pages count nodes
 		c.Panels[0].Guides[0].Text += " on " + text.Count(nodes, "node")
 	}
 	if p.WeeklyByModel != nil {
-		c = newChart(demandByModelTitle, "A job counts for the model that it needs.")
+		c = NewChart(demandByModelTitle, "A job counts for the model that it needs.")
 	}
 	for _, m := range p.WeeklyByModel {
 		capacity := m.GPUs
@@ -105,7 +105,7 @@ func PlanDemand(p *plan.Plan) *Chart {
 		panel.Title = modelTitle(m.Model)
 		c.Panels = append(c.Panels, panel)
 	}
-	c.Columns, c.topic, c.isOfLog = grid(len(c.Panels)), onDemand, true
+	c.Columns, c.Topic, c.isOfLog = grid(len(c.Panels)), OnDemand, true
 
 	var causes string
 	if p.Recorded() != nil {
@@ -125,7 +125,7 @@ func stateWeeklyDemand(c *Chart, causes string) {
 		demand += " (" + busiest.Title + ")"
 	}
 	if load := peakLoad(busiest); isNumber(load) {
-		c.state(fmt.Sprintf("In the busiest week, the mean demand was %s, or %s of the capacity.", demand, percent(load)))
+		c.state(fmt.Sprintf("In the busiest week, the mean demand was %s, or %s of the capacity.", demand, FormatPercent(load)))
 	} else {
 		c.state(fmt.Sprintf("In the busiest week, the mean demand was %s, and none is in service.", demand))
 	}
@@ -133,7 +133,7 @@ func stateWeeklyDemand(c *Chart, causes string) {
 	if causes != "" {
 		c.qualify(causes)
 	}
-	c.lacksFinding = causes == "" && peakLoad(busiest) <= 1
+	c.LacksFinding = causes == "" && peakLoad(busiest) <= 1
 }
 
 // peakGPUs is the highest point of a weekly panel.
@@ -232,8 +232,8 @@ func PlanWaiting(p *plan.Plan) *Chart {
 	}
 	stack.Layers = lists.Filter(stack.Layers, func(l figure.Layer) bool { return slices.Max(l.Values) > 0 })
 
-	c := newChart("Why jobs waited", "", figure.Panel{Stack: stack, X: axis, Y: figure.Axis{Label: "mean number of waiting jobs"}})
-	c.topic, c.isOfLog = onCauses, true
+	c := NewChart("Why jobs waited", "", figure.Panel{Stack: stack, X: axis, Y: figure.Axis{Label: "mean number of waiting jobs"}})
+	c.Topic, c.isOfLog = OnCauses, true
 	c.state(p.Shares())
 	c.setBasis("The waits are those of the log.")
 	c.explain(p.Shares())

@@ -310,7 +310,7 @@ func TestRealRequeues(t *testing.T) {
 		requeues = append(requeues, n)
 	}
 	for _, n := range []float64{slices.Min(requeues), slices.Max(requeues)} {
-		if !strings.Contains(c.Title, " "+number(n)) {
+		if !strings.Contains(c.Title, " "+FormatNumber(n)) {
 			t.Errorf("the title %q lacks %g requeues", c.Title, n)
 		}
 	}

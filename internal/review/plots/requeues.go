@@ -70,7 +70,7 @@ func byRun(in *runSet, names []string, of func(category, run int) int64, trim bo
 			b.Layers[i].Values = append(b.Layers[i].Values, float64(n))
 			text := ""
 			if n > 0 {
-				text = number(float64(n))
+				text = FormatNumber(float64(n))
 			}
 			b.Layers[i].Texts = append(b.Layers[i].Texts, text)
 		}

@@ -131,7 +131,7 @@ const topMustMeet = "The top of the range must meet the target."
 
 // chart returns one without panels, whose caption says how to read it.
 func (s *arrangement) chart(title, definition string) *Chart {
-	c := newChart(titleBy(title, slices.Concat(s.x, s.coloured, s.further)), definition)
+	c := NewChart(titleBy(title, slices.Concat(s.x, s.coloured, s.further)), definition)
 	c.remark(s.omission)
 
 	mark := ""

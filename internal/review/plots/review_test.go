@@ -252,7 +252,7 @@ func TestTheSummaryOfASingleSetupHasNoFinding(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		if c := ReviewSummary(in.Sweep.Review(cells)); c.lacksFinding != want {
+		if c := ReviewSummary(in.Sweep.Review(cells)); c.LacksFinding != want {
 			t.Errorf("%d policies: finding = %v, want it left out: %t", policies, c.finding, want)
 		}
 	}

@@ -131,7 +131,7 @@ func replays(runs []Run) (most int) {
 
 // chartOfTables returns a chart that draws the stored tables of the runs.
 func (set *runSet) chartOfTables(title, caption string) *Chart {
-	c := newChart(title, caption)
+	c := NewChart(title, caption)
 	c.showsFirstOf(replays(set.Runs))
 	return c
 }

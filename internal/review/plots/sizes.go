@@ -182,11 +182,11 @@ func (s *sizePanel) panel() figure.Panel {
 		top = max(top, l.value)
 	}
 
-	format := number
+	format := FormatNumber
 	y := figure.Axis{Label: s.figure, Max: roomForTexts * top}
 	if s.isTime {
 		format = tableprint.Rounded
-		y = secondsAxis(s.figure, roomForTexts*max(top, leastSeconds))
+		y = SecondsAxis(s.figure, roomForTexts*max(top, leastSeconds))
 	}
 
 	least := 0.0
@@ -196,7 +196,7 @@ func (s *sizePanel) panel() figure.Panel {
 	}
 	drawn := func(at figure.Point) figure.Point { return figure.Point{X: at.X, Y: zeroBelow(least, at.Y)} }
 
-	p := figure.Panel{X: s.x, Y: y, Uprights: s.rules, Guides: guidesAt(s.levels, s.isTime, number)}
+	p := figure.Panel{X: s.x, Y: y, Uprights: s.rules, Guides: guidesAt(s.levels, s.isTime, FormatNumber)}
 
 	// Curves that meet share one label.
 	written := map[figure.Upright]bool{}
@@ -279,7 +279,7 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 	if isCorrected {
 		s.figure = "expected " + s.figure
 	}
-	c := newChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
+	c := NewChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
 	c.RangeName = rangeName
 	c.setBasis(s.basis())
 	c.remark(remarks...)
@@ -296,7 +296,7 @@ func (s *sizePanel) basis() string {
 	case bold == nil || s.x.Names != nil || !slices.ContainsFunc(bold.points, isReplayed):
 		return "Some points are means of replays."
 	}
-	sizes := lists.Map(lists.Filter(bold.points, isReplayed), func(p sizePoint) string { return number(p.size) })
+	sizes := lists.Map(lists.Filter(bold.points, isReplayed), func(p sizePoint) string { return FormatNumber(p.size) })
 	if len(sizes) == len(bold.points) {
 		return "The thick curve averages several replays."
 	}

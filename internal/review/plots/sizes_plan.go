@@ -168,5 +168,5 @@ func planCost(p *plan.Plan) *Chart {
 	}
 	s.chooseNodes(sizePoint{size: float64(p.After.Nodes), value: exactly(p.Mix.Cheapest.CostPerHour)}, 0, remark)
 	s.focus()
-	return newChart("The total cost by the number of owned nodes", "Owned and rented nodes together. Sizes that miss the target are left out.", s.panel())
+	return NewChart("The total cost by the number of owned nodes", "Owned and rented nodes together. Sizes that miss the target are left out.", s.panel())
 }

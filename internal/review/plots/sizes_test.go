@@ -141,7 +141,7 @@ func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 		Brief:    &answer.Brief{Subject: "A log.", Sentences: answer.NewStatement(nil, "buy 2", "it helps", "it costs").Sentences, Assumed: []answer.Sentence{{Text: "Kueue", Hint: " (name yours with --policy)"}, {Text: "an operator (8 times)"}}},
 		Findings: notice.Findings{notice.Doubt("major", "It may reverse; if so, give --packing."), notice.Warning("minor", "It may change.").Weighing(notice.MayChange)},
 	}
-	c := Slide{Chart: newChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
+	c := Slide{Chart: NewChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
 	wantText(t, "titles", c.Title+"|"+c.Subtitle, "Buy 2.|It helps. It costs.")
 	wantText(t, "caption", c.Caption, "A log. No log has checked these waits. It may reverse. Assumed: Kueue; an operator (8 times). Means.")
 }
@@ -178,7 +178,7 @@ func TestASlideSaysThatNoRecordHasCheckedItsWaits(t *testing.T) {
 		Brief:    &answer.Brief{Sentences: answer.Decision.Of("Buy 2.")},
 		Findings: notice.Findings{notice.Warning(notice.NoRecord, "Unchecked.").Weighing(notice.MayChange)},
 	}
-	wantText(t, "caption", Slide{Chart: newChart("Waits", ""), Answer: a, IsFirst: true}.Alone().Caption, "Unchecked.")
+	wantText(t, "caption", Slide{Chart: NewChart("Waits", ""), Answer: a, IsFirst: true}.Alone().Caption, "Unchecked.")
 }
 
 func TestAPlanThatSparesNodesMarksTheSizeWithoutItsChanges(t *testing.T) {

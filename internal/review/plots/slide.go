@@ -24,8 +24,8 @@ const (
 	mostCaptionLetters  = 210
 )
 
-// premises are the lesser findings that are assumptions too, or limit for whom a headline holds.
-var premises = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, notice.NoRecord}
+// PremiseCodes are the codes of the lesser findings that are assumptions too, or that limit for whom a headline holds.
+var PremiseCodes = []notice.Code{notice.QueuesPooled, notice.GuessedQuotas, notice.GroupsMiss, notice.NoRecord}
 
 // A Slide is a chart that belongs to an answer. A page states the answer around the chart, so only a file needs more words.
 type Slide struct {
@@ -51,7 +51,7 @@ type piece struct {
 
 func shownOf(pieces []*piece) string {
 	shown := lists.Filter(pieces, func(p *piece) bool { return p.isShown })
-	return sentences(lists.Map(shown, func(p *piece) string { return p.text })...)
+	return JoinSentences(lists.Map(shown, func(p *piece) string { return p.text })...)
 }
 
 // slideWords are in the order in which they are read.
@@ -102,7 +102,7 @@ func (w *slideWords) subtitleFits() bool {
 // words fills the slide by importance. What must not be lost is kept even beyond the limits.
 func (s Slide) words() *slideWords {
 	reservations, rest := s.reservations()
-	c, ofAnswer := s.Chart, rest.ForSlides().Slide(premises...)
+	c, ofAnswer := s.Chart, rest.ForSlides().Slide(PremiseCodes...)
 	showsHeadline := s.IsFirst && ofAnswer.Headline != nil
 	w := &slideWords{}
 
@@ -120,10 +120,10 @@ func (s Slide) words() *slideWords {
 
 	// 2. The caption keeps the input, the replays and the doubts. A drawing of one replay among several says that first.
 	if c.isOfFirstReplay {
-		w.keep(c.basis)
+		w.keep(c.Basis)
 	}
-	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.basis)
-	w.keep(c.remarks...)
+	w.keep(demand.WithoutDetails(s.Answer.Brief.Subject), c.Basis)
+	w.keep(c.Remarks...)
 	if !showsHeadline {
 		w.keep(c.onFinding)
 	}
@@ -131,8 +131,8 @@ func (s Slide) words() *slideWords {
 	if headlineRestsOnReplay := showsHeadline && s.Answer.Lead() != answer.CauseLeads; headlineRestsOnReplay || !c.isOfLog {
 		w.keep(ofAnswer.Mismatch)
 	}
-	if showsHeadline || c.topic == onTeams {
-		w.keep(uncheckedWaits(s.Answer)...)
+	if showsHeadline || c.Topic == OnTeams {
+		w.keep(UncheckedWaits(s.Answer)...)
 	}
 
 	// 3. The caveats and the gain are about the headline.
@@ -141,7 +141,7 @@ func (s Slide) words() *slideWords {
 			w.keep(ofAnswer.Scope)
 		}
 		gain := slices.IndexFunc(headline, func(s answer.SlideSentence) bool { return s.IsGain })
-		w.addCaveatsAndGain(slices.DeleteFunc(withMarksOf(c, ofAnswer.Caveats), w.has), gain)
+		w.addCaveatsAndGain(slices.DeleteFunc(WithMarksOf(c, ofAnswer.Caveats), w.has), gain)
 	}
 
 	// 4. The sentences after the title keep their order, so none follows one that is left out.
@@ -171,7 +171,7 @@ func (s Slide) words() *slideWords {
 // sharesOfCauses has the chart's finding for a headline that asks for the cause of the waiting, and so does not say how much is
 // unexplained. It follows the title, because the shares are of the whole log, and the next sentence may be on its last weeks.
 func (s Slide) sharesOfCauses() []answer.SlideSentence {
-	if s.Chart.topic != onCauses || !answer.RestLeads(s.Answer.Brief.Check) {
+	if s.Chart.Topic != OnCauses || !answer.RestLeads(s.Answer.Brief.Check) {
 		return nil
 	}
 	return []answer.SlideSentence{{Text: s.Chart.Finding(), Qualifies: true}}
@@ -185,7 +185,7 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 
 	// 1. Some jobs may pay for the advice. If the headline says so itself, the note has no weight.
 	if misses := findings.Only(notice.GroupsMiss); len(misses) > 0 && misses[0].Weight != notice.Background {
-		all = append(all, sentences(misses[0].Brief()))
+		all = append(all, JoinSentences(misses[0].Brief()))
 		findings = slices.DeleteFunc(slices.Clone(findings), func(n notice.Note) bool { return n.Text == misses[0].Text })
 	}
 
@@ -205,8 +205,8 @@ func (s Slide) reservations() (reservations []answer.SlideSentence, rest *answer
 	return reservations, rest
 }
 
-// uncheckedWaits has one sentence if no log has checked the waits of an answer, and otherwise none.
-func uncheckedWaits(a *answer.Answer) []string {
+// UncheckedWaits returns the sentence that no log has checked the waits of an answer. It returns none if a log has.
+func UncheckedWaits(a *answer.Answer) []string {
 	findings := notice.List(a.Findings)
 	if own := findings.Only(notice.NoRecord); len(own) > 0 {
 		return []string{own[0].Brief()}
@@ -217,8 +217,9 @@ func uncheckedWaits(a *answer.Answer) []string {
 	return []string{"No log has checked these waits."}
 }
 
-// withMarksOf lets some caveats point to marked cells only if a chart has those. It may be nil.
-func withMarksOf(c *Chart, caveats []string) []string {
+// WithMarksOf returns some caveats as they read beside a chart. They point to marked cells only if the chart has such marks.
+// c may be nil.
+func WithMarksOf(c *Chart, caveats []string) []string {
 	if c != nil && c.hasFlags {
 		return caveats
 	}
@@ -248,7 +249,7 @@ func (s Slide) finding() []answer.SlideSentence {
 
 // method returns the sentences of the caption that a slide can do without.
 func (c *Chart) method() []string {
-	kept := append(answer.SentencesOf(c.basis), c.remarks...)
+	kept := append(answer.SentencesOf(c.Basis), c.Remarks...)
 	return slices.DeleteFunc(answer.SentencesOf(c.Caption), func(sentence string) bool { return slices.Contains(kept, sentence) })
 }
 
@@ -284,7 +285,7 @@ func (w *slideWords) addGuesses(guesses []string) {
 	}
 }
 
-// assumed returns "" without guesses.
+// assumed words some guesses as one sentence. It returns "" if there are none.
 func assumed(guesses []string) string {
 	if len(guesses) == 0 {
 		return ""
@@ -295,6 +296,6 @@ func assumed(guesses []string) string {
 // Qualifications returns what a picture with room for all of it adds to the headline of an answer: the guesses, the doubts, and
 // the caveats that could reverse the headline.
 func Qualifications(a *answer.Answer) string {
-	s := a.Slide(premises...)
-	return sentences(slices.Concat([]string{assumed(s.Guesses)}, s.Doubts, []string{s.Mismatch}, s.Caveats)...)
+	s := a.Slide(PremiseCodes...)
+	return JoinSentences(slices.Concat([]string{assumed(s.Guesses)}, s.Doubts, []string{s.Mismatch}, s.Caveats)...)
 }

@@ -23,14 +23,14 @@ func wordyAnswer() *answer.Answer {
 	return a
 }
 
-func chartWithData(title string, about topic) *Chart {
-	c := newChart(title, "A long method"+strings.Repeat(" of many words", 20)+".", figure.Panel{})
-	c.topic = about
+func chartWithData(title string, about Topic) *Chart {
+	c := NewChart(title, "A long method"+strings.Repeat(" of many words", 20)+".", figure.Panel{})
+	c.Topic = about
 	return c
 }
 
 func TestASlideKeepsWhatQualifiesItsTitle(t *testing.T) {
-	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+	a, c := wordyAnswer(), chartWithData("Waits", OnAnswer)
 	a.Brief.Check = &metrics.LogCheck{Match: "poor"}
 	c.showsFirstOf(5)
 
@@ -55,7 +55,7 @@ func TestASlideKeepsWhatQualifiesItsTitle(t *testing.T) {
 // Excluded cells can leave the panels of a grid with different rows.
 func TestAPhoneKeepsTheRowsOfEachHeatMap(t *testing.T) {
 	panel := func(rows ...string) figure.Panel { return figure.Panel{Heat: &figure.Heat{Rows: rows}} }
-	wide := newChart("", "", panel("1×"), panel("2×"), panel(""), panel("1×", "2×"), panel("", ""))
+	wide := NewChart("", "", panel("1×"), panel("2×"), panel(""), panel("1×", "2×"), panel("", ""))
 	wide.Columns = 3
 
 	var rows [][]string
@@ -70,7 +70,7 @@ func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
 	scope := notice.Warning(notice.FitsLoggedJobs, "These sizes fit the jobs of this log, and a busier month needs more nodes.")
 	a.Findings = append(a.Findings, scope)
 
-	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: a, IsFirst: true}.Alone()
+	page := Slide{Chart: chartWithData("Waits", OnAnswer), Answer: a, IsFirst: true}.Alone()
 	if strings.Count(page.Caption, "These sizes fit") != 1 || !strings.Contains(page.Caption, "First and more") {
 		t.Errorf("caption = %q, want the scope once, and the first caveat", page.Caption)
 	}
@@ -78,17 +78,17 @@ func TestAFullSlideKeepsTheScopeOfItsSize(t *testing.T) {
 
 func TestACaveatCitesAMarkOnlyBesideMarkedCells(t *testing.T) {
 	caveats := []string{"In the 7 cells " + answer.Flagged + ", a job starves.", "In 2 of the 90 cells (" + answer.Flagged + "), a job starves."}
-	if got := withMarksOf(&Chart{hasFlags: true}, caveats); !slices.Equal(got, caveats) {
+	if got := WithMarksOf(&Chart{hasFlags: true}, caveats); !slices.Equal(got, caveats) {
 		t.Errorf("beside marks, the caveats are %q", got)
 	}
-	if got := withMarksOf(&Chart{}, caveats); !slices.Equal(got, []string{"In 7 cells, a job starves.", "In 2 of the 90 cells, a job starves."}) {
+	if got := WithMarksOf(&Chart{}, caveats); !slices.Equal(got, []string{"In 7 cells, a job starves.", "In 2 of the 90 cells, a job starves."}) {
 		t.Errorf("without marks, the caveats are %q", got)
 	}
 }
 
 func TestATitleHasTheAddedCostOnce(t *testing.T) {
 	const cost = "46,080 USD"
-	c := chartWithData("Waits", onAnswer)
+	c := chartWithData("Waits", OnAnswer)
 	c.addedCost = cost
 	for _, headline := range []string{"Buy 4 nodes.", "4 nodes add " + cost + "."} {
 		page := Slide{Chart: c, Answer: &answer.Answer{Brief: &answer.Brief{Sentences: answer.Decision.Of(headline)}}, IsFirst: true}.Alone()
@@ -99,7 +99,7 @@ func TestATitleHasTheAddedCostOnce(t *testing.T) {
 }
 
 func TestTheFirstSubtitleSaysWhoPaysForTheAdvice(t *testing.T) {
-	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+	a, c := wordyAnswer(), chartWithData("Waits", OnAnswer)
 	miss := notice.Warning(notice.GroupsMiss, "Large jobs still miss the target.")
 	a.Findings = append(a.Findings, miss)
 	c.reservations = []string{"Topology gains little."}
@@ -121,7 +121,7 @@ func TestASubtitleDoesNotRepeatTheMissThatItsHeadlineHas(t *testing.T) {
 	miss.Weight = notice.Background
 	a.Findings = append(a.Findings, miss)
 
-	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: a, IsFirst: true}.Alone()
+	page := Slide{Chart: chartWithData("Waits", OnAnswer), Answer: a, IsFirst: true}.Alone()
 	if strings.Contains(page.Subtitle, miss.Text) {
 		t.Errorf("subtitle = %q, want it without %q", page.Subtitle, miss.Text)
 	}
@@ -132,7 +132,7 @@ func TestTheGainOfTheDecisionOutranksTheLengthOfTheSubtitle(t *testing.T) {
 	reservation := "But it holds only" + strings.Repeat(" sometimes", mostSubtitleLetters/10) + "."
 	headline := slices.Concat(answer.Decision.Of("Buy 4 nodes."), answer.Figures.Of(gain, "The GPUs are busy."), answer.Reservation.Of(reservation))
 
-	page := Slide{Chart: chartWithData("Waits", onAnswer), Answer: &answer.Answer{Brief: &answer.Brief{Sentences: headline}}, IsFirst: true}.Alone()
+	page := Slide{Chart: chartWithData("Waits", OnAnswer), Answer: &answer.Answer{Brief: &answer.Brief{Sentences: headline}}, IsFirst: true}.Alone()
 	wantText(t, "subtitle", page.Subtitle, gain+" "+reservation)
 }
 
@@ -143,7 +143,7 @@ func TestASlideLeavesOutTheDoubtsThatAreNotAboutIt(t *testing.T) {
 	a.Findings = notice.Findings{scope}
 
 	for _, applies := range []bool{true, false} {
-		c := chartWithData("Waits", onAnswer)
+		c := chartWithData("Waits", OnAnswer)
 		c.isOfLog, c.namesNoSize = !applies, !applies
 		first, later := Slide{Chart: c, Answer: a, IsFirst: true}.Alone(), Slide{Chart: c, Answer: a}.Alone()
 		if strings.Contains(first.Caption, a.Slide().Scope) != applies || strings.Contains(later.Caption, a.Slide().Mismatch) != applies {
@@ -152,33 +152,21 @@ func TestASlideLeavesOutTheDoubtsThatAreNotAboutIt(t *testing.T) {
 	}
 }
 
-func TestTheTiersHaveATableInPlaceOfTheirLine(t *testing.T) {
-	a := wordyAnswer()
-	a.Brief.Tiers = answer.TiersIn("under Kueue", &metrics.TierFigures{Waits: []metrics.TierWait{{P95: new(7200.0)}}})
-
-	pages := groundsPages(a)
-	last := pages[len(pages)-1].Table
-	if notes := sprint(last.Notes); len(last.Rows) != 1 || strings.Contains(notes, "2.0h") {
-		t.Errorf("page %d has the rows %q and the notes %s, want the wait in one row alone", len(pages), last.Rows, notes)
-	}
-}
-
 func TestTheDoubtOnPackingStaysOffASlideThatItCannotReverse(t *testing.T) {
-	a, c := wordyAnswer(), chartWithData("Waits", onAnswer)
+	a, c := wordyAnswer(), chartWithData("Waits", OnAnswer)
 	doubt := notice.Doubt(notice.MayPack, "Pods may be packed.")
 	a.Findings = notice.Findings{doubt}
 
 	for _, c.holdsIfPacked = range []bool{true, false} {
 		isOnFirst := strings.Contains(Slide{Chart: c, Answer: a, IsFirst: true}.Alone().Caption, doubt.Text)
-		isOnLast := strings.Contains(sprint(groundsPages(a)[0].Table.Notes), doubt.Text)
-		if isOnFirst == c.holdsIfPacked || !isOnLast {
-			t.Errorf("holdsIfPacked = %t: the doubt is on the first page: %t, and on the last: %t", c.holdsIfPacked, isOnFirst, isOnLast)
+		if isOnFirst == c.holdsIfPacked {
+			t.Errorf("holdsIfPacked = %t: the doubt is on the first page: %t", c.holdsIfPacked, isOnFirst)
 		}
 	}
 }
 
 func TestTheSharesOfTheCausesFollowTheTitleThatAsksForThem(t *testing.T) {
-	a, c := wordyAnswer(), chartWithData("Causes", onCauses)
+	a, c := wordyAnswer(), chartWithData("Causes", OnCauses)
 	a.Brief.Check = &metrics.LogCheck{Match: "poor", LacksWaiting: true, RecordedSeconds: 3600}
 	c.state("All of the waiting was unexplained.")
 

@@ -76,7 +76,7 @@ func slowdownCDF(in *runSet, _ *Options) (*Chart, error) {
 // absentNotes are the captions for factors that are 1 for every job.
 var absentNotes = []string{"", "Placement causes no slowdown.", "Contention causes no slowdown."}
 
-func times(v float64) string { return number(v) + "×" }
+func times(v float64) string { return FormatNumber(v) + "×" }
 
 // weightedLine is the CDF of a slowdown in percent, weighted by GPU-time.
 func weightedLine(name string, jobs []job, of func(*job) float64) figure.Line {

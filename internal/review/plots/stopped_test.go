@@ -34,7 +34,7 @@ func TestTheCaptionBlamesNoJobsForAStoppedCell(t *testing.T) {
 	for i := range in.Sweep.Cells {
 		cells = append(cells, &in.Sweep.Cells[i])
 	}
-	remarks := firstChartOf(in.Sweep.Review(cells)).remarks
+	remarks := firstChartOf(in.Sweep.Review(cells)).Remarks
 	says := func(words string) bool {
 		return slices.ContainsFunc(remarks, func(remark string) bool { return strings.Contains(remark, words) })
 	}

@@ -98,14 +98,14 @@ func summaryBars(all []*ranking.Candidate, compared []row, onlyChanges bool) *Ch
 	}
 
 	panels := sideEffectPanels(all, figures)
-	c := newChart(summaryTitle(titlesOf(figures)), summaryCaption(all, dividesIdle(panels)), panels...)
-	c.Columns, c.topic = len(c.Panels), onSideEffects
+	c := NewChart(summaryTitle(titlesOf(figures)), summaryCaption(all, dividesIdle(panels)), panels...)
+	c.Columns, c.Topic = len(c.Panels), OnSideEffects
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
 	c.remarkOnOverload(overloadedOf(compared))
 
 	c.finding = changesIn(comparisons, "")
-	c.lacksFinding = !hasFigures || c.finding == nil || len(compared) < 2
+	c.LacksFinding = !hasFigures || c.finding == nil || len(compared) < 2
 	if c.finding == nil {
 		c.finding = comparisons[0].sentences("")
 	}
@@ -125,9 +125,9 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 		}
 	}
 
-	caption := sentences(ranking.DelayLegend, summaryCaption(all, dividesIdle(panels)))
+	caption := JoinSentences(ranking.DelayLegend, summaryCaption(all, dividesIdle(panels)))
 	title := summaryTitle(append([]string{"delays"}, titlesOf(figures)...))
-	c := newChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
+	c := NewChart(title, caption, slices.Insert(panels, 0, delayPanel("delay", all))...)
 	c.Columns = len(c.Panels)
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all), ranking.SetAsideCaption(aside))
@@ -135,7 +135,7 @@ func Comparison(all []*ranking.Candidate, remarks ...string) *Chart {
 	if slices.ContainsFunc(all, func(c *ranking.Candidate) bool { return strings.HasPrefix(c.Name, "+ ") }) {
 		c.remark("A row with + adds to the row above.")
 	}
-	c.hasSideEffects = true
+	c.HasSideEffects = true
 	return c
 }
 
@@ -208,7 +208,7 @@ func sideEffectPanels(all []*ranking.Candidate, figures []*ranking.Figure) (pane
 		p := newPanel(title, f, all)
 		if p.Empty == "" {
 			p.Bars = &figure.Bars{Categories: names, Layers: layers, Grouped: true}
-			p.X = figure.Axis{Format: number, Whole: f == ranking.Requeues, Max: endOfBars(layers)}
+			p.X = figure.Axis{Format: FormatNumber, Whole: f == ranking.Requeues, Max: endOfBars(layers)}
 			if f == ranking.Slowdown {
 				p.X.Min, p.X.Max = 1, max(1.5, p.X.Max) // so that noise looks small
 			}
@@ -218,10 +218,10 @@ func sideEffectPanels(all []*ranking.Candidate, figures []*ranking.Figure) (pane
 	}
 	for _, f := range figures {
 		if f != ranking.Idle {
-			add(f.Title, f, layer(f, "", dark))
+			add(f.Title, f, layer(f, "", DarkGrey))
 			continue
 		}
-		add("idle GPU-hours", ranking.Held, layer(f, "", dark))
+		add("idle GPU-hours", ranking.Held, layer(f, "", DarkGrey))
 		if idle := panels[len(panels)-1].Bars; idle != nil {
 			stack(idle, layer(ranking.Held, heldName, heldColor), layer(ranking.Free, freeName, purple))
 			joinSliver(idle)
@@ -253,7 +253,7 @@ func dividesIdle(panels []figure.Panel) bool {
 
 // Delays draws both delays of as many of some candidates as fit. Those are the figures of a headline.
 func Delays(all []*ranking.Candidate) *Chart {
-	c := newChart("Work delay and job delay", ranking.DelayLegend, delayPanel("", all))
+	c := NewChart("Work delay and job delay", ranking.DelayLegend, delayPanel("", all))
 	c.showsMeansOf(all)
 	c.remark(omittedRuns(all))
 	return c
@@ -283,7 +283,7 @@ func delayPanel(title string, all []*ranking.Candidate) figure.Panel {
 	}
 
 	end := max(time.Minute.Seconds(), endOfBars(bars.Layers))
-	return figure.Panel{Title: title, Bars: bars, X: secondsAxis("", end)}
+	return figure.Panel{Title: title, Bars: bars, X: SecondsAxis("", end)}
 }
 
 func omittedRuns(all []*ranking.Candidate) string {
@@ -366,9 +366,9 @@ func whyEmpty(f *ranking.Figure, all []*ranking.Candidate) string {
 
 func summaryCaption(all []*ranking.Candidate, drawsHeld bool) string {
 	if drawsHeld {
-		return sentences(ranking.IdleLegend, ruledOutCaption(all))
+		return JoinSentences(ranking.IdleLegend, ruledOutCaption(all))
 	}
-	return sentences(ranking.IdleDefinition, ruledOutCaption(all))
+	return JoinSentences(ranking.IdleDefinition, ruledOutCaption(all))
 }
 
 // ruledOutCaption says which side effects the input rules out. It may be "".
@@ -379,5 +379,5 @@ func ruledOutCaption(all []*ranking.Candidate) string {
 			reasons = append(reasons, why.Fact())
 		}
 	}
-	return sentences(reasons...)
+	return JoinSentences(reasons...)
 }

@@ -76,9 +76,9 @@ func sweepSummary(r *sweep.Review, x *sweep.Dimension, onlyChanges bool) (c *Cha
 		c.showsMeansOf(all)
 	}
 
-	c.topic = onSideEffects
+	c.Topic = OnSideEffects
 	stateSideEffects(c, r, measures)
-	c.lacksFinding = c.lacksFinding || !hasFigures
+	c.LacksFinding = c.LacksFinding || !hasFigures
 	return c
 }
 
@@ -145,10 +145,10 @@ func stateSideEffects(c *Chart, r *sweep.Review, measures []*sweep.Measure) {
 		}
 	}
 	c.finding = changesIn(comparisons, r.Shared(setups))
-	c.lacksFinding = c.lacksFinding || len(setups) < 2
+	c.LacksFinding = c.LacksFinding || len(setups) < 2
 	if c.finding == nil {
 		first := measures[max(0, slices.IndexFunc(measures, isSideEffect))]
-		c.finding, c.lacksFinding = compareSetups(r, first, setups), true
+		c.finding, c.LacksFinding = compareSetups(r, first, setups), true
 	}
 
 	overloaded := lists.Filter(setups, (*sweep.Setup).IsOverloaded)

@@ -17,7 +17,7 @@ import (
 func numbers(name, unit string, values ...float64) sweep.Axis {
 	a := sweep.Axis{Name: name, Paths: []string{name}, Unit: unit, Numbers: values}
 	for _, v := range values {
-		text := number(v)
+		text := FormatNumber(v)
 		if unit == "s" {
 			text = tableprint.Duration(v)
 		}

@@ -40,7 +40,8 @@ type team struct {
 	isSum     bool     // of the smaller teams
 }
 
-const noTeam = "no team"
+// NoTeam is the label for the jobs that belong to no team.
+const NoTeam = "no team"
 
 // noNewJobs stands in place of the wait of a team whose jobs all began before its log.
 const noNewJobs = "no new jobs"
@@ -66,20 +67,20 @@ func (t *teamComparison) chart() *Chart {
 		}
 	}
 
-	c := newChart(teamsTitle, "", t.hoursPanel(names))
+	c := NewChart(teamsTitle, "", t.hoursPanel(names))
 	if waits != nil {
 		c.Panels = append(c.Panels, waitsPanel(names, waits))
 	}
 	if t.withJobDelays {
 		c.Panels = append(c.Panels, timesPanel("job delay in the replay", names, t.rows, team.delayBar))
 	}
-	c.Columns, c.topic = len(c.Panels), onTeams
+	c.Columns, c.Topic = len(c.Panels), OnTeams
 	c.isOfLog = len(waits) == 1 && waits[0].style == logStyle && len(t.rows) == 1
 
 	if t.hasLog() && !t.isWhatIf {
-		c.besideLog = t.besideLog(names)
+		c.BesideLog = t.besideLog(names)
 	}
-	c.showsChange = len(t.rows) > 1
+	c.ShowsChange = len(t.rows) > 1
 	c.remark(sourceOfWaits(waits))
 	if hidden != nil {
 		c.remark("The other teams include " + ranking.Few(hidden) + ".")
@@ -105,7 +106,7 @@ func (t *teamComparison) chart() *Chart {
 func (t *teamComparison) besideLog(names []string) *Chart {
 	const most = 5
 	shown := names[:min(len(names), most)]
-	c := newChart("The waits in the log and in the replay", "", waitsPanel(shown, []teamRow{t.recordedRow(), t.rows[0]}))
+	c := NewChart("The waits in the log and in the replay", "", waitsPanel(shown, []teamRow{t.recordedRow(), t.rows[0]}))
 	c.Panels[0].Bars.Categories = shown
 	if len(shown) < len(names) {
 		c.remark(fmt.Sprintf("Only the %d largest teams are shown.", most))
@@ -119,7 +120,7 @@ func (r teamRow) nameWithShare(name string) string {
 	if own == nil || own.gpuHours == 0 {
 		return name
 	}
-	return name + " (" + percent(own.gpuHours/r.gpuHours()) + " of the work)"
+	return name + " (" + FormatPercent(own.gpuHours/r.gpuHours()) + " of the work)"
 }
 
 func (r teamRow) gpuHours() float64 {
@@ -138,7 +139,7 @@ func sourceOfWaits(rows []teamRow) string {
 
 // hoursPanel has one bar for each team, unless a row clearly changes its GPU-hours.
 func (t *teamComparison) hoursPanel(names []string) figure.Panel {
-	hours := func(own team) (float64, string) { return own.gpuHours, number(own.gpuHours) }
+	hours := func(own team) (float64, string) { return own.gpuHours, FormatNumber(own.gpuHours) }
 	bars := barsOf(names, t.rows, hours)
 	bars.Categories = names
 
@@ -178,7 +179,7 @@ func colorsOfLongest(names []string, r teamRow) []figure.Color {
 		if slices.ContainsFunc(longest, team{name: name}.isSame) {
 			return figure.Style(todayStyle)
 		}
-		return dark
+		return DarkGrey
 	})
 }
 
@@ -190,14 +191,14 @@ func timesPanel(title string, names []string, rows []teamRow, bar func(team) (fl
 			longest = max(longest, seconds)
 		}
 	}
-	return figure.Panel{Title: title, X: secondsAxis("", longest), Bars: bars}
+	return figure.Panel{Title: title, X: SecondsAxis("", longest), Bars: bars}
 }
 
 // barsOf has a layer for each row. Its categories are blank, since the first panel names them.
 func barsOf(names []string, rows []teamRow, bar func(team) (float64, string)) *figure.Bars {
 	bars := &figure.Bars{Grouped: true, Categories: make([]string, len(names))}
 	for _, r := range rows {
-		layer := figure.Layer{Name: r.name, Color: dark, Values: make([]float64, len(names)), Texts: make([]string, len(names))}
+		layer := figure.Layer{Name: r.name, Color: DarkGrey, Values: make([]float64, len(names)), Texts: make([]string, len(names))}
 		if r.style != logStyle {
 			layer.Color = figure.Style(r.style)
 		}
@@ -235,8 +236,8 @@ func (t *teamComparison) storedChart() *Chart {
 	t.isChange = len(t.rows) == 2
 
 	c := t.chart()
-	if c.besideLog != nil { // it has simulated waits even if the chart has not
-		c.besideLog.basis = basisOfTeams(t.rows[:1])
+	if c.BesideLog != nil { // it has simulated waits even if the chart has not
+		c.BesideLog.Basis = basisOfTeams(t.rows[:1])
 	}
 	if t.hasLog() && len(t.waitRows()) == 1 {
 		c.setBasis("The waits are from the log, and the GPU-hours from one replay.")
@@ -260,7 +261,7 @@ func basisOfTeams(rows []teamRow) string {
 }
 
 func teamOf(stored metrics.Team) team {
-	t := team{name: cmp.Or(stored.Name, noTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay, undone: stored.UndoneJobs}
+	t := team{name: cmp.Or(stored.Name, NoTeam), gpuHours: stored.GPUHours, wait: file.Or(stored.P95, 0), jobDelay: stored.JobDelay, undone: stored.UndoneJobs}
 	if stored.Sums > 0 {
 		t.name, t.isSum = text.Count(stored.Sums, "other team"), true
 	}
@@ -382,7 +383,7 @@ func useQueuesAsTeams(r *Run, jobs []job) {
 	logged, err := r.Tables.Jobs("recorded_queue")
 	hasColumn := err == nil // the caller has read the table, so only the column can be missing
 	for k := range jobs {
-		jobs[k].tenant = cmp.Or(jobs[k].queue, noTeam)
+		jobs[k].tenant = cmp.Or(jobs[k].queue, NoTeam)
 		if hasColumn {
 			jobs[k].tenant = cmp.Or(logged.Strings(0)[k], jobs[k].tenant)
 		}

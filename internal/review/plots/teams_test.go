@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // twoTeams returns a row in which the larger team has no name.
@@ -73,7 +74,7 @@ func TestASlideOfAGainKeepsTheTeamThatPays(t *testing.T) {
 	if loss := c.finding[1]; !loss.Qualifies || !strings.Contains(loss.Text, "team b") {
 		t.Errorf("finding = %v, want the loss of b as its reservation", c.finding)
 	}
-	if words := strings.ToLower(sprint(c.finding)); strings.Contains(words, "team "+noTeam) {
+	if words := strings.ToLower(sprint(c.finding)); strings.Contains(words, "team "+NoTeam) {
 		t.Errorf("finding = %q, which takes jobs without a team for a team", words)
 	}
 }
@@ -111,7 +112,7 @@ func TestTheLogsWaitsHaveABarForTheOtherTeamsAndPointOutTheLongest(t *testing.T)
 
 	c := storedTeams([]teamRow{today}, check, false)
 	waits := c.Panels[1].Bars.Layers[0]
-	if want := []figure.Color{dark, figure.Style(todayStyle), dark}; waits.Values[2] != 900 || !slices.Equal(waits.Colors, want) {
+	if want := []figure.Color{DarkGrey, figure.Style(todayStyle), DarkGrey}; waits.Values[2] != 900 || !slices.Equal(waits.Colors, want) {
 		t.Errorf("waits = %v in %v, want 900 for the other teams, and the colours %v", waits.Values, waits.Colors, want)
 	}
 	if !c.isOfLog || storedTeams([]teamRow{today}, nil, false).isOfLog {
@@ -121,7 +122,7 @@ func TestTheLogsWaitsHaveABarForTheOtherTeamsAndPointOutTheLongest(t *testing.T)
 
 func TestTeamsThatDoNotWaitHaveNoFinding(t *testing.T) {
 	for wait, want := range map[float64]bool{5: true, 5000: false} {
-		if got := storedTeams([]teamRow{twoTeams("today", 0, wait)}, nil, false).lacksFinding; got != want {
+		if got := storedTeams([]teamRow{twoTeams("today", 0, wait)}, nil, false).LacksFinding; got != want {
 			t.Errorf("with a wait of %gs, lacksFinding = %t, want %t", wait, got, want)
 		}
 	}
@@ -134,8 +135,8 @@ func TestOnlyAChartOfAnOverloadedRowSaysSo(t *testing.T) {
 	both, alone := &Chart{}, &Chart{}
 	pair.qualify(both, []row{today, doubled})
 	pair.qualify(alone, []row{today})
-	if len(both.remarks) != 1 || !strings.Contains(both.remarks[0], doubled.where) || alone.remarks != nil {
-		t.Errorf("remarks = %q and %q, want one on the overloaded row", both.remarks, alone.remarks)
+	if len(both.Remarks) != 1 || !strings.Contains(both.Remarks[0], doubled.where) || alone.Remarks != nil {
+		t.Errorf("remarks = %q and %q, want one on the overloaded row", both.Remarks, alone.Remarks)
 	}
 }
 
@@ -221,5 +222,13 @@ func TestADoubtfulGainTakesTheTitleFromNoOtherChange(t *testing.T) {
 		if want := teamChanges(rows[0], after, false)[0]; title != want {
 			t.Errorf("%s: title = %q, want %q", name, title, want)
 		}
+	}
+}
+
+func TestTheStoredTeamsOfASizeAreDrawnWithTheirMeans(t *testing.T) {
+	stored := []metrics.Team{{Name: "replayed", P95: new(24.0), MeanP95: new(23.0)}, {Name: "once", P95: new(11.0)}}
+	row := teamsOn("today", "", todayStyle, &size.Teams{Teams: stored})[0]
+	if got := lists.Map(row.teams, func(own team) float64 { return own.wait }); !slices.Equal(got, []float64{23, 11}) {
+		t.Errorf("waits = %v, want the mean of 23 s, and 11 s", got)
 	}
 }

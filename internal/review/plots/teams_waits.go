@@ -65,7 +65,7 @@ func (t *teamComparison) recordedRow() teamRow {
 	recorded := teamRow{name: inTheLog, where: inTheLog, style: logStyle}
 	waits := map[string]float64{}
 	for name, seconds := range t.check.P95ByTeam {
-		waits[cmp.Or(name, noTeam)] = seconds
+		waits[cmp.Or(name, NoTeam)] = seconds
 	}
 
 	for _, simulated := range t.rows[0].teams {

@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"cmp"
@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/advise"
 )
 
@@ -38,7 +39,7 @@ func (all Review) steps() *Section {
 	if lead.isOfNewCluster() && ruling.NodesWithHeadroom != nil { // its headline asks for the headroom at once
 		ruling.Nodes, ruling.NodesToBuy = ruling.NodesWithHeadroom, ruling.NodesWithHeadroom
 	}
-	s := &Section{Title: lead.stepsTitle(ruling), Words: sentences(lead.onWhatIf(), lead.onRise())}
+	s := &Section{Title: lead.stepsTitle(ruling), Words: plots.JoinSentences(lead.onWhatIf(), lead.onRise())}
 	if s.Title == "" {
 		return nil
 	}
@@ -91,7 +92,8 @@ func (r Result) lacksTarget() bool {
 	return r.Plan != nil && r.Plan.LeadsWithSizes() && r.schedule() == nil
 }
 
-// triesChangesFirst is false beside a schedule, whose headline has its own dates.
+// triesChangesFirst reports whether a plan advises its changes before any purchase. A plan with a schedule does not count,
+// because its headline has its own dates.
 func (r Result) triesChangesFirst() bool {
 	return r.Plan != nil && r.Plan.TriesChangesFirst() && r.schedule() == nil
 }
@@ -230,20 +232,20 @@ func (r Result) purchases(ruling answer.Ruling, when string) []step {
 	switch {
 	case p != nil && p.Mix != nil && p.Mix.Cheapest.Rents && p.After != nil && p.Cost != nil:
 		what := fmt.Sprintf("Own %s, and rent the rest, for %s a month in all.", text.Count(p.After.Nodes, "node"), p.Cost)
-		return []step{{when: when, what: sentences(what, quotas)}}
+		return []step{{when: when, what: plots.JoinSentences(what, quotas)}}
 	case ruling.NodesToBuy == nil || *ruling.NodesToBuy == 0:
 		return nil
 	case r.schedule() != nil:
 		return []step{{when: when, what: r.purchaseOfMonth(r.schedule()[0])}}
 	case p == nil || p.Choice == nil || r.isOfNewCluster() && ruling.NodesWithHeadroom != nil:
-		return []step{{when: when, what: sentences("Buy "+text.Count(*ruling.NodesToBuy, "node")+".", quotas)}}
+		return []step{{when: when, what: plots.JoinSentences("Buy "+text.Count(*ruling.NodesToBuy, "node")+".", quotas)}}
 	}
 
 	what := "Buy " + cmp.Or(p.Choice.Owned.Purchase(), text.Count(*ruling.NodesToBuy, "node"))
 	if p.Cost != nil {
 		what += " for " + p.Cost.String() + " a month"
 	}
-	steps := []step{{when: when, what: sentences(what+".", quotas)}}
+	steps := []step{{when: when, what: plots.JoinSentences(what+".", quotas)}}
 	if stage := p.FirstStage; stage != nil {
 		steps = append(steps, step{when: "or at first", what: "Buy " + text.Count(stage.Nodes-p.Nodes.Today, "node") + ", which may do."})
 	}
@@ -290,7 +292,7 @@ func (r Result) laterPurchases(ruling answer.Ruling) (steps []step) {
 
 	p, larger := r.Plan, ruling.NodesWithHeadroom
 	if p != nil && larger != nil && ruling.Nodes != nil && *larger > *ruling.Nodes {
-		when := "if demand grows by " + percent(p.Headroom)
+		when := "if demand grows by " + plots.FormatPercent(p.Headroom)
 		steps = append(steps, step{when: when, what: "Have " + text.Count(*larger, "node") + " in all" + p.HeadroomQuotas.Clause() + "."})
 	}
 	return steps

@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -20,9 +21,9 @@ const mostDoubts = 3
 func (r Result) trust() *Section {
 	s := &Section{Title: trustTitle(r.Answer), Table: doubtsTable(r.Answer.ForSlides().Doubts())}
 	for _, c := range r.charts() {
-		if c.besideLog != nil {
-			s.Chart = c.besideLog
-			s.Foot = sentences(cmp.Or(c.besideLog.basis, c.basis), sentences(c.besideLog.remarks...))
+		if c.BesideLog != nil {
+			s.Chart = c.BesideLog
+			s.Foot = plots.JoinSentences(cmp.Or(c.BesideLog.Basis, c.Basis), plots.JoinSentences(c.BesideLog.Remarks...))
 		}
 	}
 	if s.Chart == nil && s.Table == nil {
@@ -39,7 +40,7 @@ var matchVerbs = map[record.Match]string{record.Good: "matches", record.Fair: "r
 func trustTitle(a *answer.Answer) string {
 	check := a.Brief.Check
 	switch isGraded := check != nil && check.Match != ""; {
-	case !isGraded && uncheckedWaits(a) != nil:
+	case !isGraded && plots.UncheckedWaits(a) != nil:
 		return "No log has checked these waits."
 	case !isGraded: // a backtest has its match in the headline
 		return "These caveats weigh most."
@@ -73,7 +74,8 @@ var settlements = map[notice.Code]string{
 	size.UnknownSpeed:               "State how fast each GPU model is.",
 }
 
-// doubtsTable is nil without doubts. Of equal weight, those come first that a reader can settle.
+// doubtsTable returns the table of the weightiest doubts, or nil if there are none. Of equal weight, those come first that a
+// reader can settle.
 func doubtsTable(doubts notice.List) *figure.Table {
 	settlementOf := func(n notice.Note) string {
 		if n.Remedy == "" {
@@ -92,7 +94,7 @@ func doubtsTable(doubts notice.List) *figure.Table {
 
 	ordered = ordered[:min(len(ordered), mostDoubts)]
 	t := &figure.Table{Header: []string{"caveat"}, Words: 2}
-	for _, caveat := range withMarksOf(nil, lists.Map(ordered, notice.Note.ForPage)) {
+	for _, caveat := range plots.WithMarksOf(nil, lists.Map(ordered, notice.Note.ForPage)) {
 		t.Rows = append(t.Rows, []string{caveat})
 	}
 	addColumn(t, "what would settle it", lists.Map(ordered, settlementOf))

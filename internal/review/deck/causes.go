@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"cmp"
@@ -9,11 +9,12 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
 // causes has why jobs waited in the log on the left, and why GPUs are idle in the replay of the answer's base on the right.
 func (r Result) causes() *Section {
-	s := &Section{Chart: newChart("Why jobs waited, and why GPUs were idle", "")}
+	s := &Section{Chart: plots.NewChart("Why jobs waited, and why GPUs were idle", "")}
 	if parts := answer.WaitingParts(r.Answer.Brief.Check); parts != nil {
 		s.Title = fmt.Sprintf("%s of the waiting was %s.", wholePercent(parts[0].Share), parts[0].Label)
 		s.Chart.Panels = append(s.Chart.Panels, r.waitingPanel(parts))
@@ -25,7 +26,7 @@ func (r Result) causes() *Section {
 		largest := base.Idle.Causes[0]
 		s.Title = cmp.Or(s.Title, fmt.Sprintf("In the replay, %s of the idle GPU-hours are due to %s.", wholePercent(largest.Share), largest.Cause))
 		s.Chart.Panels = append(s.Chart.Panels, idlePanel(base.Idle))
-		s.Foot = sentences(s.Foot, "The idle GPU-hours are those of "+text.Count(base.Idle.Replays, "replay")+ofRow(*base)+".")
+		s.Foot = plots.JoinSentences(s.Foot, "The idle GPU-hours are those of "+text.Count(base.Idle.Replays, "replay")+ofRow(*base)+".")
 	}
 	if s.Title == "" {
 		return nil
@@ -50,7 +51,8 @@ func idlePanel(idle *metrics.Idle) figure.Panel {
 	return sharesPanel("GPU-hours idle while jobs wait, simulated", names, shares)
 }
 
-// ofRow is "" for a row whose name says that it has the log's waits.
+// ofRow returns the name of a row as an addition to a title. It returns "" for a row whose name says that it has the log's
+// waits.
 func ofRow(row answer.Row) string {
 	if row.Kind == answer.RecordedRow {
 		return ""
@@ -62,7 +64,7 @@ func ofRow(row answer.Row) string {
 func (r Result) waitingPanel(parts []answer.WaitingPart) figure.Panel {
 	const title = "Waiting in the log"
 	for _, c := range r.charts() {
-		if c.topic == onCauses {
+		if c.Topic == plots.OnCauses {
 			p := c.Panels[0]
 			p.Title = title
 			return p
@@ -73,7 +75,7 @@ func (r Result) waitingPanel(parts []answer.WaitingPart) figure.Panel {
 }
 
 func sharesPanel(title string, names []string, shares []float64) figure.Panel {
-	layer := figure.Layer{Color: dark, Values: shares, Texts: lists.Map(shares, wholePercent)}
+	layer := figure.Layer{Color: plots.DarkGrey, Values: shares, Texts: lists.Map(shares, wholePercent)}
 	bars := &figure.Bars{Grouped: true, Categories: names, Layers: []figure.Layer{layer}}
-	return figure.Panel{Title: title, Bars: bars, X: figure.Axis{Max: 1, Format: percent}}
+	return figure.Panel{Title: title, Bars: bars, X: figure.Axis{Max: 1, Format: plots.FormatPercent}}
 }

@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 )
 
 // This file has the last pages of a deck.
@@ -19,14 +20,14 @@ const leastPoints = 11
 // groundsPages end the appendix with the rest of the headline, and with all that the answer rests on.
 func groundsPages(a *answer.Answer) []*figure.Chart {
 	t, a := tableOfTiers(a)
-	screen, parts := a.Screen(answer.Page), a.Slide(premises...)
+	screen, parts := a.Screen(answer.Page), a.Slide(plots.PremiseCodes...)
 
 	rest := lists.Map(parts.Headline[min(1, len(parts.Headline)):], func(s answer.SlideSentence) string { return s.Text })
 	t.Notes = slices.Concat(notes("Stuck", screen.Stuck...), notesOfTarget(a.Brief.Target), notes("Answer", rest...))
 	for _, line := range parts.Lines {
 		t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
 	}
-	t.Notes = append(t.Notes, notes("Caveats", withMarksOf(nil, parts.AllCaveats)...)...)
+	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, parts.AllCaveats)...)...)
 	t.Legend = append([]string{"p95 wait: 95% of the jobs start within this time."}, ranking.ExplainGuesses(parts.Guesses)...)
 
 	page := &figure.Chart{Title: groundsTitle, Subtitle: "Appendix.", Caption: screen.Subject, Table: &t, Width: deckWidth, Height: deckHeight}
@@ -57,7 +58,7 @@ func notesOfTarget(t answer.Target) []figure.Note {
 // notes gives the label to the first of some paragraphs that is not "".
 func notes(label string, paragraphs ...string) (all []figure.Note) {
 	for _, paragraph := range paragraphs {
-		if paragraph = sentences(paragraph); paragraph != "" {
+		if paragraph = plots.JoinSentences(paragraph); paragraph != "" {
 			all = append(all, figure.Note{Label: label, Text: paragraph})
 			label = ""
 		}

@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -26,7 +27,7 @@ func wordCount(texts ...string) int { return len(strings.Fields(strings.Join(tex
 
 // decision has the headline's first sentence, three large figures, and the sentences without which those would mislead.
 func (r Result) decision() *Section {
-	parts := r.Answer.ForSlides().Slide(premises...)
+	parts := r.Answer.ForSlides().Slide(plots.PremiseCodes...)
 	subject := demand.WithoutDetails(r.Answer.Brief.Subject)
 	if parts.Headline == nil {
 		return &Section{Title: subject, Table: &figure.Table{Tiles: r.tiles()}}
@@ -57,7 +58,7 @@ func (r Result) decision() *Section {
 func withinWords(all []string) string {
 	const pointer = "The appendix has %s."
 	if wordCount(all...) <= mostWordsBeside {
-		return sentences(all...)
+		return plots.JoinSentences(all...)
 	}
 
 	var kept []string
@@ -66,7 +67,7 @@ func withinWords(all []string) string {
 			kept = append(kept, sentence)
 		}
 	}
-	return sentences(sentences(kept...), fmt.Sprintf(pointer, text.Count(len(all)-len(kept), "further condition")))
+	return plots.JoinSentences(plots.JoinSentences(kept...), fmt.Sprintf(pointer, text.Count(len(all)-len(kept), "further condition")))
 }
 
 // tiles set the row of the decision against the base of the answer. They speak of a change only if that base is today's.
@@ -111,7 +112,7 @@ func (r Result) tiles() []figure.Tile {
 	return tiles
 }
 
-// AddedCostLabel is that of a tile and of a column.
+// AddedCostLabel names the monthly cost of a purchase, on a tile and above a column.
 const AddedCostLabel = "added cost a month"
 
 // decidedRow returns the advised row, or that of a what-if, or nil. Of several that are about as good, the headline names one.

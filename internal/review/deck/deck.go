@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -21,8 +22,8 @@ const deckWidth, deckHeight = 40.0 / 3, 7.5
 type Result struct {
 	Folder string // tells it from the others of a review
 	Answer *answer.Answer
-	First  *Chart // shows the headline; may be nil
-	Others []*Chart
+	First  *plots.Chart // shows the headline; may be nil
+	Others []*plots.Chart
 
 	Facts
 }
@@ -45,9 +46,9 @@ type Review []Result
 
 // A Section is one step of a review's story, which a deck has as a slide and a page under a heading.
 type Section struct {
-	Title string // one sentence
-	Words string // continue the title
-	Chart *Chart // may be nil
+	Title string       // one sentence
+	Words string       // continue the title
+	Chart *plots.Chart // may be nil
 	Table *figure.Table
 	Foot  string // says where the figures come from
 }
@@ -69,7 +70,7 @@ func (all Review) Deck() []*figure.Chart {
 	lead := all[0]
 	sections := slices.Concat([]*Section{lead.decision()}, all.Story())
 	for _, c := range all.Appendix() {
-		sections = append(sections, &Section{Title: c.Title, Words: sentences("Appendix.", c.Subtitle), Chart: c, Foot: c.Caption})
+		sections = append(sections, &Section{Title: c.Title, Words: plots.JoinSentences("Appendix.", c.Subtitle), Chart: c, Foot: c.Caption})
 	}
 	return append(lists.Map(sections, (*Section).Slide), groundsPages(lead.Answer.ForSlides())...)
 }
@@ -82,18 +83,18 @@ func (all Review) Story() []*Section {
 }
 
 // Appendix has each chart once that the story lacks. Their titles name their questions, and no other headline.
-func (all Review) Appendix() (charts []*Chart) {
+func (all Review) Appendix() (charts []*plots.Chart) {
 	for i, r := range all {
 		for _, c := range r.charts() {
-			isOfSite := c.topic == onTeams || c.topic == onDemand // the lead has told those
-			if !c.isInAppendix(r) || i > 0 && isOfSite {
+			isOfSite := c.Topic == plots.OnTeams || c.Topic == plots.OnDemand // the lead has told those
+			if !isInAppendix(c, r) || i > 0 && isOfSite {
 				continue
 			}
 			own := *c
 			if i > 0 {
-				own.Subtitle = sentences("From "+r.Folder+".", all[0].differenceOf(r))
+				own.Subtitle = plots.JoinSentences("From "+r.Folder+".", all[0].differenceOf(r))
 			}
-			own.Caption = sentences(c.basis, sentences(c.remarks...), sentences(c.terms...))
+			own.Caption = plots.JoinSentences(c.Basis, plots.JoinSentences(c.Remarks...), plots.JoinSentences(c.Terms...))
 			if !slices.ContainsFunc(charts, own.DrawsSameAs) {
 				charts = append(charts, &own)
 			}
@@ -102,29 +103,25 @@ func (all Review) Appendix() (charts []*Chart) {
 	return charts
 }
 
-func (r Result) charts() []*Chart {
-	charts := lists.Filter(append([]*Chart{r.First}, r.Others...), (*Chart).HasData)
-	slices.SortStableFunc(charts, func(a, b *Chart) int { return cmp.Compare(a.topic, b.topic) })
+func (r Result) charts() []*plots.Chart {
+	charts := lists.Filter(append([]*plots.Chart{r.First}, r.Others...), (*plots.Chart).HasData)
+	slices.SortStableFunc(charts, func(a, b *plots.Chart) int { return cmp.Compare(a.Topic, b.Topic) })
 	return charts
 }
 
-// isInAppendix is false for a chart that a section replaces, or that has nothing to show.
-func (c *Chart) isInAppendix(r Result) bool {
-	switch c.topic {
-	case onSideEffects:
+// isInAppendix reports whether a chart of a result gets a page in the appendix. It gets none if a section replaces it, or if it
+// has nothing to show.
+func isInAppendix(c *plots.Chart, r Result) bool {
+	switch c.Topic {
+	case plots.OnSideEffects:
 		isSecondGrid := c.Panels[0].Heat != nil
-		return c == r.First || !c.lacksFinding && !isSecondGrid && (r.First == nil || !r.First.hasSideEffects)
-	case onTeams:
-		return c.showsChange
-	case onDemand:
+		return c == r.First || !c.LacksFinding && !isSecondGrid && (r.First == nil || !r.First.HasSideEffects)
+	case plots.OnTeams:
+		return c.ShowsChange
+	case plots.OnDemand:
 		return c == r.First && r.LookBack == nil
 	}
-	return c.topic == onAnswer
-}
-
-// DrawsSameAs reports whether two charts have one question and one finding.
-func (c *Chart) DrawsSameAs(other *Chart) bool {
-	return c.Title == other.Title && c.Finding() == other.Finding()
+	return c.Topic == plots.OnAnswer
 }
 
 // differenceOf names the first premise that another result does not share with the lead, or is "".

@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"slices"
@@ -12,9 +12,9 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // madeUpLookBack has teams of which the first uses most and the last waits longest, and a further month without submissions.
@@ -66,7 +66,7 @@ func TestOnlyAFolderWithTheSamePremisesAddsAnOption(t *testing.T) {
 		"no look back":     {func(r *Result) { r.LookBack = nil }, false},
 	} {
 		other := resultWithRows("sweep", 2, "packing", "borrowing")
-		other.First = chartWithData("Waits", onAnswer)
+		other.First = chartWithData("Waits", plots.OnAnswer)
 		c.change(&other)
 		review := Review{resultWithRows("plan", 2, "borrowing"), other}
 
@@ -247,14 +247,6 @@ func TestAnAnswerWithoutAPurchaseStillHasSteps(t *testing.T) {
 		if hasSteps := (Review{r}).steps() != nil; hasSteps != want {
 			t.Errorf("%s: has steps = %t, want %t", kind, hasSteps, want)
 		}
-	}
-}
-
-func TestTheStoredTeamsOfASizeAreDrawnWithTheirMeans(t *testing.T) {
-	stored := []metrics.Team{{Name: "replayed", P95: new(24.0), MeanP95: new(23.0)}, {Name: "once", P95: new(11.0)}}
-	row := teamsOn("today", "", todayStyle, &size.Teams{Teams: stored})[0]
-	if got := lists.Map(row.teams, func(own team) float64 { return own.wait }); !slices.Equal(got, []float64{23, 11}) {
-		t.Errorf("waits = %v, want the mean of 23 s, and 11 s", got)
 	}
 }
 

@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -28,7 +29,7 @@ func historyOf(rows []lookback.Row) history {
 	teams := lists.Filter(rows, func(r lookback.Row) bool { return r.Team != lookback.Unused })
 	for i := range teams {
 		if teams[i].Team == lookback.NoTeam {
-			teams[i].Team = noTeam
+			teams[i].Team = plots.NoTeam
 		}
 	}
 	periods := lists.GroupBy(teams, func(r lookback.Row) string { return r.Period })
@@ -66,7 +67,7 @@ func (r Result) period() *Section {
 		return nil
 	}
 
-	c := newChart("GPUs in use, by week", "", usePanel(weeks, r.LookBack.GPUs))
+	c := plots.NewChart("GPUs in use, by week", "", usePanel(weeks, r.LookBack.GPUs))
 	if waits := weeklyWaitsPanel(historyOf(r.LookBack.WeeksOfAll), c.Panels[0].X); waits != nil {
 		c.Panels = append(c.Panels, *waits)
 	}
@@ -75,7 +76,7 @@ func (r Result) period() *Section {
 		foot = "The log has no start times, so its jobs are placed at their submissions."
 	}
 	if check := r.Answer.Brief.Check; check != nil && check.Tiers != nil && check.Tiers.Preemptions > 0 {
-		foot = sentences(foot, "Unlike a busy share, the use includes work that preemptions discarded.")
+		foot = plots.JoinSentences(foot, "Unlike a busy share, the use includes work that preemptions discarded.")
 	}
 	return &Section{Title: r.periodTitle(), Words: r.onGrowth(), Chart: c, Foot: foot}
 }
@@ -87,9 +88,9 @@ func (r Result) periodTitle() string {
 	}
 
 	if back.GPUs == 0 {
-		return fmt.Sprintf("%s, jobs used %s GPUs on average.", when, number(back.MeanGPUs))
+		return fmt.Sprintf("%s, jobs used %s GPUs on average.", when, plots.FormatNumber(back.MeanGPUs))
 	}
-	return fmt.Sprintf("%s, jobs used %s of %s.", when, percent(back.HeldShare), tableprint.GPUs(back.GPUs))
+	return fmt.Sprintf("%s, jobs used %s of %s.", when, plots.FormatPercent(back.HeldShare), tableprint.GPUs(back.GPUs))
 }
 
 // onGrowth tells of a rise in the log, and of the growth that the user has stated.
@@ -100,7 +101,7 @@ func (r Result) onGrowth() (words string) {
 	}
 	if len(scope.Purchases) > 0 {
 		last := scope.Purchases[len(scope.Purchases)-1]
-		words = sentences(words, fmt.Sprintf("With the stated growth, it is %s times today's in the month from %s.", text.Number(last.Demand, 2), last.By))
+		words = plots.JoinSentences(words, fmt.Sprintf("With the stated growth, it is %s times today's in the month from %s.", text.Number(last.Demand, 2), last.By))
 	}
 	return words
 }
@@ -172,7 +173,7 @@ func weeklyWaitsPanel(weeks history, x figure.Axis) *figure.Panel {
 			line.Texts[i] = tableprint.Rounded(mark.Y)
 		}
 	}
-	return &figure.Panel{Lines: []figure.Line{line}, X: x, Y: secondsAxis("p95 wait", 1.4*max(longest, 60))}
+	return &figure.Panel{Lines: []figure.Line{line}, X: x, Y: plots.SecondsAxis("p95 wait", 1.4*max(longest, 60))}
 }
 
 // The room of the slide on the teams.
@@ -192,16 +193,16 @@ func (r Result) teams() *Section {
 	names := months.largestTeams()
 	shown := names[:min(len(names), mostTeams, mostMonthBars/len(months))]
 
-	c := newChart("The teams, by month", "", teamPanels(months, shown, r.LookBack.Currency)...)
+	c := plots.NewChart("The teams, by month", "", teamPanels(months, shown, r.LookBack.Currency)...)
 	c.Columns = len(c.Panels)
 	c.Panels[0].Bars.Categories = shown
 
 	foot := fromTheLog
 	if len(shown) < len(names) {
-		foot = sentences(foot, fmt.Sprintf("Only the %d largest teams are shown.", len(shown)))
+		foot = plots.JoinSentences(foot, fmt.Sprintf("Only the %d largest teams are shown.", len(shown)))
 	}
 	if len(months) < len(all) {
-		foot = sentences(foot, fmt.Sprintf("Only the last %d months are shown.", len(months)))
+		foot = plots.JoinSentences(foot, fmt.Sprintf("Only the last %d months are shown.", len(months)))
 	}
 	return &Section{Title: teamsTitleOf(months, shown), Chart: c, Foot: foot}
 }
@@ -215,20 +216,20 @@ func teamPanels(months history, teams []string, currency string) (panels []figur
 		}
 	}
 	addHours := func() {
-		add("GPU-hours", figure.Axis{Format: number}, func(r lookback.Row) *float64 { return &r.GPUHours }, number)
+		add("GPU-hours", figure.Axis{Format: plots.FormatNumber}, func(r lookback.Row) *float64 { return &r.GPUHours }, plots.FormatNumber)
 	}
 	cost := "cost"
 	if currency != "" {
 		cost += " in " + currency
 	}
 
-	add("share of the quota", figure.Axis{Format: percent}, func(r lookback.Row) *float64 { return r.ShareOfQuota }, percent)
+	add("share of the quota", figure.Axis{Format: plots.FormatPercent}, func(r lookback.Row) *float64 { return r.ShareOfQuota }, plots.FormatPercent)
 	hasQuotas := panels != nil
 	if !hasQuotas {
 		addHours()
 	}
 	add("p95 wait", figure.Axis{Scale: figure.Seconds, Format: tableprint.Duration}, func(r lookback.Row) *float64 { return r.WaitP95 }, tableprint.Rounded)
-	add(cost, figure.Axis{Format: number}, func(r lookback.Row) *float64 { return r.Cost }, func(v float64) string { return text.Number(v, 0) })
+	add(cost, figure.Axis{Format: plots.FormatNumber}, func(r lookback.Row) *float64 { return r.Cost }, func(v float64) string { return text.Number(v, 0) })
 	if hasQuotas {
 		addHours()
 	}
@@ -298,7 +299,7 @@ func teamsTitleOf(months history, teams []string) string {
 
 	use := text.Number(longest.GPUHours, 0) + " GPU-hours"
 	if longest.ShareOfQuota != nil {
-		use = percent(*longest.ShareOfQuota) + " of its quota"
+		use = plots.FormatPercent(*longest.ShareOfQuota) + " of its quota"
 	}
 	wait := file.Or(longest.WaitP95, 0)
 	waitedLonger := func(r lookback.Row) bool { return r.Period == longest.Period && file.Or(r.WaitP95, 0) > wait }

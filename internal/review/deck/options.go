@@ -1,4 +1,4 @@
-package plots
+package deck
 
 import (
 	"fmt"
@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/review/plots"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
@@ -47,14 +48,14 @@ func (all Review) options() *Section {
 	}
 	switch target := lead.target(); {
 	case !slices.ContainsFunc(rows, func(row answer.Row) bool { return row.ExpectedWait != nil }):
-		s.Foot = sentences(s.Foot, ranking.DelayLegend)
+		s.Foot = plots.JoinSentences(s.Foot, ranking.DelayLegend)
 	case target != nil:
 		t.Spans.Line, t.Spans.LineName = target.Value, "target: "+plan.BoundText(target.Value)
-		s.Foot = sentences(s.Foot, "Each range is that of the expected wait.")
+		s.Foot = plots.JoinSentences(s.Foot, "Each range is that of the expected wait.")
 	}
 	s.Words = lead.onAdvisedChanges()
 	if lead.Answer.Brief.Schedule != nil {
-		s.Words = sentences(s.Words, "These options are for today's demand, without growth.")
+		s.Words = plots.JoinSentences(s.Words, "These options are for today's demand, without growth.")
 	}
 	return s
 }
