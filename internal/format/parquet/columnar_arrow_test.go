@@ -59,7 +59,7 @@ func writeTable(w io.Writer, from *Table, meta [][2]string) error {
 			case column.Kind == Bool:
 				to.AppendBool(c, from.Bools(c)[row])
 			default:
-				to.AppendDecimal(c, from.Decimals(c)[row])
+				to.AppendDecimal(c, from.series[c].decimals[row])
 			}
 		}
 		return true
@@ -175,7 +175,7 @@ func TestReadingSomeColumnsInAnyOrder(t *testing.T) {
 	if len(got.Columns()) != 2 || got.Columns()[0].Name != "held" {
 		t.Fatalf("columns %v", got.Columns())
 	}
-	if !reflect.DeepEqual(got.Decimals(0), whole.Decimals(5)) || !reflect.DeepEqual(got.Int64s(1), whole.Int64s(0)) {
+	if !reflect.DeepEqual(got.series[0].decimals, whole.series[5].decimals) || !reflect.DeepEqual(got.Int64s(1), whole.Int64s(0)) {
 		t.Error("the columns hold other values than those of the whole table")
 	}
 }

@@ -179,9 +179,6 @@ func (t *Table) Strings(column int) []string { return t.series[column].strings }
 // Bools returns a Bool column's values, false where null.
 func (t *Table) Bools(column int) []bool { return t.series[column].bools }
 
-// Decimals returns a Decimal38 column's values, 0 where null.
-func (t *Table) Decimals(column int) []Int128 { return t.series[column].decimals }
-
 // clear removes all rows and keeps the capacity.
 func (t *Table) clear() {
 	for i := range t.series {

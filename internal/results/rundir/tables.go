@@ -81,9 +81,7 @@ type Table struct {
 	put  func(t *parquet.Table, r *Record, i int)
 }
 
-// Tables returns the Parquet files of a run in writing order. Callers must not modify them.
-func Tables() []Table { return tables }
-
+// tables are the Parquet files of a run, in the order of writing.
 var tables = []Table{jobsTable, ledgerTable, queuesTable, decisionsTable, seriesTable, demandTable}
 
 func newTable[R any](file, row, when string, fields []field[R], rows func(r *Record) int, of func(r *Record, i int) R) Table {

@@ -3,6 +3,7 @@ package rundir
 import (
 	"encoding/json"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"math"
@@ -255,20 +256,47 @@ func TestJobsTableHidesWaitsOfCarriedJobs(t *testing.T) {
 	}
 }
 
+// exactColumn reads a column of decimals from a Parquet file. The amounts of these tests fit into 64 bits.
+func exactColumn(t *testing.T, path string, column int) (amounts []ledger.Uint128) {
+	t.Helper()
+	data, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	header, next, err := parquet.TextRows(data, func(int64) error { return nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	cells := make([]string, len(header))
+	for err = next(cells); err == nil; err = next(cells) {
+		amount, err := strconv.ParseUint(cells[column], 10, 64)
+		if err != nil {
+			t.Fatal(err)
+		}
+		amounts = append(amounts, ledger.Uint128{Lo: amount})
+	}
+	if err != io.EOF {
+		t.Fatal(err)
+	}
+	return amounts
+}
+
 // Buckets sum to the ledger totals, and each bucket to capacity x time.
 func TestLedgerParquet(t *testing.T) {
 	dir := t.TempDir()
 	r := recordOf(t, "per-pod", "per-pod")
 	mustWrite(t, dir, r)
-	table := open(t, filepath.Join(dir, "per-pod", "ledger.parquet"))
-	from, to, account, amount := table.Int64s(0), table.Int64s(1), table.Strings(3), table.Decimals(4)
+	path := filepath.Join(dir, "per-pod", "ledger.parquet")
+	table := open(t, path)
+	from, to, account, amount := table.Int64s(0), table.Int64s(1), table.Strings(3), exactColumn(t, path, 4)
 	if table.Rows() != 720*len(ledger.Accounts()) {
 		t.Fatalf("%d rows, want a row per account and 5 s of an hour", table.Rows())
 	}
 	accounts, buckets := map[string]ledger.Uint128{}, map[int64]ledger.Uint128{}
 	for row := range table.Rows() {
 		a, b := accounts[account[row]], buckets[from[row]]
-		v := ledger.Uint128{Hi: uint64(amount[row].Hi), Lo: amount[row].Lo}
+		v := amount[row]
 		a.Add(v)
 		b.Add(v)
 		accounts[account[row]], buckets[from[row]] = a, b

@@ -1,4 +1,4 @@
-package report
+package rundir
 
 import (
 	"cmp"
@@ -10,10 +10,10 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/dev/reporttest"
-	"github.com/gangplan/gangplan/internal/results/rundir"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-const resultsDoc = "../docs/reference/results.md"
+const resultsDoc = "../../../docs/reference/results.md"
 
 // The reference lists every declared column and metric. GANGPLAN_UPDATE=1 rewrites the lists.
 func TestResultsDoc(t *testing.T) {
@@ -39,7 +39,7 @@ func replaceBetween(t *testing.T, doc, name, text string) string {
 // Every column has a unit, and a description that is safe in a Markdown table.
 func TestColumnsAreDocumented(t *testing.T) {
 	seen := map[string]bool{}
-	for _, table := range rundir.Tables() {
+	for _, table := range tables {
 		if table.File == "" || table.Row == "" || seen[table.File] || len(table.Columns) == 0 {
 			t.Errorf("table %q: %q", table.File, table.Row)
 		}
@@ -116,7 +116,7 @@ func (d docTable) String() string {
 
 func columnsMarkdown() string {
 	var b strings.Builder
-	for _, table := range rundir.Tables() {
+	for _, table := range tables {
 		fmt.Fprintf(&b, "### %s\n\nA row is %s.", table.File, table.Row)
 		if table.When != "" {
 			fmt.Fprintf(&b, " Written if %s.", table.When)
@@ -132,17 +132,17 @@ func columnsMarkdown() string {
 
 func metricsMarkdown() string {
 	var rows docTable
-	for _, m := range Metrics() {
+	for _, m := range metrics.All() {
 		wholeRun, inWindow := strings.CutPrefix(m.Name, "window.")
 		repeatsDoc := m.Doc == wholeRun+" in the measurement window" || strings.HasPrefix(m.Doc, "in the window: ")
-		if _, exists := LookupMetric(wholeRun); inWindow && exists && repeatsDoc {
+		if _, exists := metrics.Lookup(wholeRun); inWindow && exists && repeatsDoc {
 			continue // marked on the whole-run metric
 		}
 		marks := m.Better.Arrow()
 		if m.Exact {
 			marks += "="
 		}
-		if _, ok := LookupMetric("window." + m.Name); ok {
+		if _, ok := metrics.Lookup("window." + m.Name); ok {
 			marks += "W"
 		}
 		rows.add(m.Name, m.Unit+"|"+marks, m.Doc)
