@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -15,7 +15,7 @@ import (
 // There is no contention at full bisection. With oversubscription, topology-aware placement has the
 // least locality and contention slowdown, whose product is the all-reduce slowdown.
 func TestFabricMix(t *testing.T) {
-	slowdowns := map[string]report.Values{}
+	slowdowns := map[string]metrics.Values{}
 	for _, fabric := range []string{"full", "oversubscribed"} {
 		for _, policy := range []string{"per-pod", "gang", "gang-topology"} {
 			r := runMix(t, fabric, policy, "fluid", 7)
@@ -27,7 +27,7 @@ func TestFabricMix(t *testing.T) {
 					t.Errorf("%s %s: job %d: all-reduce %d ppm, by placement %d", fabric, policy, j, row.AllReduce, row.Locality)
 				}
 			}
-			vs := report.Measure(r, nil)
+			vs := metrics.Measure(r, nil)
 			slowdowns[fabric+" "+policy] = vs
 			t.Logf("%-14s %-13s all-reduce %.3f = placement %.3f x neighbours %.3f; stalls %.1f + %.1f GPU-hours", fabric, policy,
 				value(vs, "allreduce_slowdown.mean"), value(vs, "locality_slowdown.mean"), value(vs, "contention_slowdown.mean"),
@@ -45,7 +45,7 @@ func TestFabricMix(t *testing.T) {
 			t.Errorf("%s: gang-topology is not below gang", metric)
 		}
 	}
-	if none := runMix(t, "oversubscribed", "gang", "none", 7); value(report.Measure(none, nil), "gpu_hours.stall_contention") != 0 {
+	if none := runMix(t, "oversubscribed", "gang", "none", 7); value(metrics.Measure(none, nil), "gpu_hours.stall_contention") != 0 {
 		t.Error("neighbours cost something although contention is off")
 	}
 }
@@ -61,7 +61,7 @@ func TestFabricLedger(t *testing.T) {
 				}
 			}
 		}
-		vs := report.Measure(r, nil)
+		vs := metrics.Measure(r, nil)
 		stall, capacity := value(vs, "gpu_hours.stall_contention"), value(vs, "gpu_hours.capacity")
 		if stall <= 0 || stall > capacity {
 			t.Errorf("seed %d: %v GPU-hours of contention in %v", seed, stall, capacity)
@@ -69,7 +69,7 @@ func TestFabricLedger(t *testing.T) {
 	}
 }
 
-func value(vs report.Values, name string) float64 {
+func value(vs metrics.Values, name string) float64 {
 	v, _ := vs.Get(name)
 	return v
 }

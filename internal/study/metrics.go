@@ -7,12 +7,11 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report"
 )
 
 // MetricNames are the names of all metrics.
 func MetricNames() []string {
-	return lists.Map(report.Metrics(), func(m report.Metric) string { return m.Name })
+	return lists.Map(metrics.All(), func(m metrics.Metric) string { return m.Name })
 }
 
 // CheckMetric returns an error, with a suggestion, unless a name is that of a metric.

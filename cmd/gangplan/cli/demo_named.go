@@ -20,7 +20,7 @@ import (
 type namedDemo struct {
 	source   []byte
 	scenario *scenario.Scenario
-	variants []report.Run // those that the short table has measured
+	variants []metrics.Run // those that the short table has measured
 }
 
 // run prints the short table as the brief. Other text has it above the full result, and data has the runs of
@@ -113,7 +113,7 @@ func (d *namedDemo) measure(ctx context.Context, label string, s *scenario.Scena
 	if err != nil {
 		return nil, err
 	}
-	run := report.NewRun(label, outcomes[0].Result, nil)
+	run := metrics.NewRun(label, outcomes[0].Result, nil)
 	run.Setup = outcomes[0].Setup
 	d.variants = append(d.variants, run)
 	return run.Metrics, nil

@@ -133,11 +133,11 @@ func TestEveryEntryHasTheSameSite(t *testing.T) {
 
 		var sites []way[entrySite]
 		var digests []way[[]string]
-		add := func(line string, found entrySite, runs []report.Run) {
+		add := func(line string, found entrySite, runs []metrics.Run) {
 			found.Replays = len(runs[0].Replays)
 			found.HasModels = runs[0].Setup.GuessedModels
 			sites = append(sites, way[entrySite]{line, found})
-			digests = append(digests, way[[]string]{line, lists.Map(runs, func(run report.Run) string { return run.Digest })})
+			digests = append(digests, way[[]string]{line, lists.Map(runs, func(run metrics.Run) string { return run.Digest })})
 		}
 		for _, entry := range []string{dump + " --trace jobs.txt", flags, "scenario.yaml"} {
 			line := "run " + entry + " --policy " + threePolicies
@@ -151,7 +151,7 @@ func TestEveryEntryHasTheSameSite(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		add("sweep merge", ofShard, lists.Map(merged.Cells, func(c sweep.Cell) report.Run { return *c.Run() }))
+		add("sweep merge", ofShard, lists.Map(merged.Cells, func(c sweep.Cell) metrics.Run { return *c.Run() }))
 
 		expectOneAnswer(t, sites...)
 		expectOneAnswer(t, digests[1:]...)

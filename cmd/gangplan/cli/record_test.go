@@ -13,12 +13,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 // The logs of testdata/record are made up, each by the rule that its test states.
@@ -252,7 +252,7 @@ func TestCorrectedWaitOfARealGrowth(t *testing.T) {
 	flags := filepath.Join(shared, "traces", "kth-sp2", "jobs.swf.gz") +
 		" --policy backfill --allow-overload --target mean<=1h --target p90<=1h --set workload.start=warm "
 	before := sizeOf(t, flags+"--nodes 84x1 --vary nodes=84,100 --set workload.trace.window.to=21d")
-	predictions := []report.Values{before.Today.Recorded, before.Curve[1].Metrics, before.Curve[1].Corrected}
+	predictions := []metrics.Values{before.Today.Recorded, before.Curve[1].Metrics, before.Curve[1].Corrected}
 	for _, weeks := range []int{4, 12, 48} {
 		window := fmt.Sprintf("--set workload.trace.window.from=21d --set workload.trace.window.to=%dd", 21+7*weeks)
 		after := sizeOf(t, flags+"--nodes 100x1 --vary nodes=100,101 --headroom 0% "+window).Record.Recorded

@@ -11,10 +11,10 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Each archive has a dump or a scenario, and perhaps a jobs.yaml that replaces the imported trace.
@@ -89,12 +89,12 @@ func loadArchive(t *testing.T, archive *txtar.Archive) (s *scenario.Scenario, sa
 	return s, said
 }
 
-func checkMetric(t *testing.T, runs []report.Run, line string) {
+func checkMetric(t *testing.T, runs []metrics.Run, line string) {
 	var policy, metric string
 	var want float64
 	_, err := fmt.Sscan(line, &policy, &metric, &want)
 	check(t, err)
-	runs = slices.DeleteFunc(slices.Clone(runs), func(r report.Run) bool { return policy != "*" && policy != r.Policy })
+	runs = slices.DeleteFunc(slices.Clone(runs), func(r metrics.Run) bool { return policy != "*" && policy != r.Policy })
 	if len(runs) == 0 {
 		t.Errorf("no run of %s", policy)
 	}

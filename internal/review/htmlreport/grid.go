@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 const (
@@ -43,8 +42,8 @@ func packGrid(s *sweep.Sweep, r *sweep.Review, folder string) (string, error) {
 		data.Remark = "The sweep is large, so only the usual figures and the metrics of its study can be selected."
 	}
 
-	data.PageGrid = r.PageGrid(lists.Map(lists.Distinct(names), func(name string) *report.Metric {
-		metric, _ := report.LookupMetric(name) // ChooseMetrics has checked it
+	data.PageGrid = r.PageGrid(lists.Map(lists.Distinct(names), func(name string) *metrics.Metric {
+		metric, _ := metrics.Lookup(name) // ChooseMetrics has checked it
 		return metric
 	}))
 	data.Shades = lists.Map(data.Figures, shadesOf)

@@ -8,12 +8,11 @@ import (
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/report"
 )
 
 // runOfModels has three hours, with the capacities of each model in them.
 func runOfModels(label string, capacities map[string][3]float64) Run {
-	r := Run{Label: label, Summary: &report.Summary{}}
+	r := Run{Label: label, Summary: &metrics.Summary{}}
 	r.Summary.EndSeconds = 3 * 3600
 	for model, byHour := range capacities {
 		d := metrics.ModelDemand{Model: model}

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file chooses the figure and the axes for the kinds that draw one figure of a sweep.
@@ -27,8 +26,8 @@ type drawing struct {
 	along     []*sweep.Dimension
 
 	measure    *sweep.Measure
-	metric     *report.Metric // that a flag names; may be nil
-	isOfAnswer bool           // the headline judges by the measure
+	metric     *metrics.Metric // that a flag names; may be nil
+	isOfAnswer bool            // the headline judges by the measure
 }
 
 // newDrawing picks a distinct axis for each of the flags --x and --y. what names the parts that the other axes make.
@@ -67,7 +66,7 @@ func measuredDrawing(in *Input, o *Options) (*drawing, error) {
 	r := selection.Review
 	d := &drawing{Review: r, selection: selection, measure: r.GridMeasure(), isOfAnswer: o.Metric == ""}
 	if o.Metric != "" {
-		d.metric, _ = report.LookupMetric(o.Metric)
+		d.metric, _ = metrics.Lookup(o.Metric)
 		d.measure = r.MeasureOf(d.metric)
 	}
 	if o.Target != nil && d.metric != nil {
@@ -151,7 +150,7 @@ func (d *drawing) layOut(s *sweep.Sweep, axes []int, what string) error {
 
 // use replaces a measure that the kind cannot draw by a metric of the registry.
 func (d *drawing) use(metric string) {
-	d.metric, _ = report.LookupMetric(metric)
+	d.metric, _ = metrics.Lookup(metric)
 	d.measure, d.isOfAnswer = d.MeasureOf(d.metric), false
 }
 

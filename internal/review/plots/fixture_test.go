@@ -11,7 +11,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -107,12 +106,12 @@ func jobsOf(jobs ...job) *parquet.Table {
 
 // runOf is a run of some jobs. Its summary has the figures that a title quotes.
 func runOf(label string, jobs ...job) Run {
-	r := Run{Label: label, Summary: &report.Summary{}, Tables: stored{jobs: jobsOf(jobs...)}}
+	r := Run{Label: label, Summary: &metrics.Summary{}, Tables: stored{jobs: jobsOf(jobs...)}}
 	r.Summary.Metrics = figuresOf(jobs)
 	return r
 }
 
-func figuresOf(jobs []job) report.Values {
+func figuresOf(jobs []job) metrics.Values {
 	var w waits
 	requeues := 0.0
 	for _, j := range jobs {
@@ -127,9 +126,9 @@ func figuresOf(jobs []job) report.Values {
 	}
 	slices.Sort(w.values)
 
-	p95 := report.Value{Name: p95Wait, Null: true}
+	p95 := metrics.Value{Name: p95Wait, Null: true}
 	if isNumber(w.quantile(95)) {
-		p95 = report.Value{Name: p95Wait, Number: w.quantile(95)}
+		p95 = metrics.Value{Name: p95Wait, Number: w.quantile(95)}
 	}
 	return append(metricValues("jobs.submitted", float64(len(w.values)), metrics.Requeues, requeues), p95)
 }
@@ -138,10 +137,10 @@ func figuresOf(jobs []job) report.Values {
 const kueue, kubeScheduler = "Kueue", "kube-scheduler"
 
 // metricValues builds Values from name and number pairs.
-func metricValues(pairs ...any) (out report.Values) {
+func metricValues(pairs ...any) (out metrics.Values) {
 	for i := 0; i < len(pairs); i += 2 {
 		v, ok := pairs[i+1].(float64)
-		out = append(out, report.Value{Name: pairs[i].(string), Number: v, Null: !ok})
+		out = append(out, metrics.Value{Name: pairs[i].(string), Number: v, Null: !ok})
 	}
 	return out
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -157,7 +158,7 @@ func caveat(runs ...report.Values) string {
 	return " (" + strings.Join(found, ", ") + ")"
 }
 
-func sumMetric(runs []report.Values, metric string) (sum float64) {
+func sumMetric(runs []metrics.Values, metric string) (sum float64) {
 	for _, values := range runs {
 		v, _ := values.Get(metric)
 		sum += v

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
-	"github.com/gangplan/gangplan/report"
 )
 
 func TestNumbers(t *testing.T) {
@@ -30,7 +30,7 @@ func TestLabelsOfMetrics(t *testing.T) {
 		"wait.p95_seconds": "p95 wait", "window.gpu_hours.useful": "useful GPU-hours", "jobs.finished": "finished jobs", "requeues": "requeues (count)",
 		"allreduce_slowdown.mean": "mean all-reduce slowdown", "window.utilisation": "utilisation (ratio)", "makespan_seconds": "time of the last finish",
 	} {
-		m, ok := report.LookupMetric(name)
+		m, ok := metrics.Lookup(name)
 		if !ok {
 			t.Fatal(name)
 		}

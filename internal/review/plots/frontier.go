@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // candidate is one cluster size under one policy, with its cost and its figure.
@@ -64,7 +63,7 @@ func frontierDrawing(in *Input, o *Options) (d *drawing, gpus map[string]float64
 		return nil, nil, err
 	}
 	switch m := d.measure.Metric; {
-	case m == nil || m.Better == report.Lower:
+	case m == nil || m.Better == metrics.Lower:
 	case d.isOfAnswer:
 		d.use(p95Wait)
 	default:

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -133,7 +133,7 @@ func TestRequeues(t *testing.T) {
 
 func TestJobsThatCannotBeRead(t *testing.T) {
 	for _, kind := range []string{"wait-cdf", "slowdown-cdf", "requeues", "ledger-time", "utilisation", "fragmentation"} {
-		_, err := try(kind, &Input{Runs: []Run{{Label: "gang", Summary: &report.Summary{}, Tables: stored{}}}}, Options{})
+		_, err := try(kind, &Input{Runs: []Run{{Label: "gang", Summary: &metrics.Summary{}, Tables: stored{}}}}, Options{})
 		wantError(t, err, kind+": no table")
 	}
 }

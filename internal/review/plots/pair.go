@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file chooses the rows that the pages of the teams and of the demand show.
@@ -69,7 +68,7 @@ func runOfRow(name string, run *metrics.Run) *Run {
 	if run.Demand == nil {
 		return nil
 	}
-	return &Run{Label: name, Summary: &report.Summary{Run: *run}}
+	return &Run{Label: name, Summary: &metrics.Summary{Run: *run}}
 }
 
 // storedRunOf returns nil for a row that has no folder, such as a packed one.

@@ -11,10 +11,10 @@ import (
 
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -202,7 +202,7 @@ func TestLedgerSkipsInvalidRows(t *testing.T) {
 
 // The error for a run without samples explains how to enable them.
 func TestFragmentationWithoutSamples(t *testing.T) {
-	none := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(0, nil)}}
+	none := Run{Label: "gang", Summary: &metrics.Summary{}, Tables: stored{series: seriesOf(0, nil)}}
 	for _, in := range []*Input{{Runs: []Run{none}}, {Runs: []Run{none, {Label: "x", Summary: none.Summary, Tables: none.Tables}}}} {
 		for _, o := range []Options{{}, {Level: "rack"}} {
 			_, err := try("fragmentation", in, o)
@@ -216,7 +216,7 @@ func TestFragmentationWithoutSamples(t *testing.T) {
 
 // An empty ledger has its own title and causes no division by zero.
 func TestLedgerOfNothing(t *testing.T) {
-	empty := &report.Summary{Reserved: "0", AtRisk: "0"}
+	empty := &metrics.Summary{Reserved: "0", AtRisk: "0"}
 	c := drawn(t, "ledger", &Input{Runs: []Run{{Label: "gang", Summary: empty}}}, Options{})
 	wantText(t, "title", c.Title, "Where the GPU-hours of the window went")
 	wantText(t, "bars", sprint(len(c.Panels[0].Bars.Layers), c.Panels[0].Bars.Categories), "0 [Kueue]")

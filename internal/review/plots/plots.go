@@ -12,13 +12,12 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Run is a stored run with a label that is unique within the plot.
 type Run struct {
 	Label   string
-	Summary *report.Summary
+	Summary *metrics.Summary
 	Tables  Tables    // nil for a row without a folder, whose Summary has its demand
 	Start   time.Time // the date of time 0; zero if the log has no dates
 

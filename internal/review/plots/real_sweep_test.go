@@ -15,12 +15,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
 	"github.com/gangplan/gangplan/internal/study/sweep/runner"
-	"github.com/gangplan/gangplan/report"
 )
 
 // sizesAndTimeouts is a study of two axes, two policies and three seeds.
@@ -249,7 +249,7 @@ func TestEveryMetricOfASweep(t *testing.T) {
 		t.Skip("takes some seconds")
 	}
 	in, _ := realSweep(t)
-	for _, m := range report.Metrics() {
+	for _, m := range metrics.All() {
 		c := drawn(t, "sweep-curve", in, Options{Metric: m.Name, X: "cluster", Where: []string{"timeout=5m"}})
 		if c.Title == "" || c.Caption == "" || c.Panels[0].Y.Label == "" {
 			t.Errorf("%s: title %q, caption %q, axis %q", m.Name, c.Title, c.Caption, c.Panels[0].Y.Label)

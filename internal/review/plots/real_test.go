@@ -10,12 +10,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
@@ -357,7 +357,7 @@ func TestRealSlowdowns(t *testing.T) {
 	}
 }
 
-func summaryOf(in *Input, scheduler string) *report.Summary {
+func summaryOf(in *Input, scheduler string) *metrics.Summary {
 	i := slices.IndexFunc(in.Runs, func(r Run) bool { return ranking.SchedulerOf(r.Label) == scheduler })
 	return in.Runs[i].Summary
 }

@@ -8,9 +8,9 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // numbers returns a numeric axis.
@@ -40,11 +40,11 @@ func sweepOf(metric string, of func(at []int) float64, axes ...sweep.Axis) *Inpu
 		for i := range axes {
 			c.Values = append(c.Values, axes[i].Values[at[i]])
 		}
-		v := report.Value{Name: metric, Number: of(at)}
+		v := metrics.Value{Name: metric, Number: of(at)}
 		if math.IsInf(v.Number, 1) {
 			v.Number, v.Null = 0, true
 		}
-		c.Metrics = report.Values{v}
+		c.Metrics = metrics.Values{v}
 		s.Cells = append(s.Cells, c)
 		i := len(axes) - 1
 		for ; i >= 0; i-- {

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
 
@@ -57,16 +56,16 @@ func split(useful, held, blocked, free float64) (a amounts) {
 }
 
 // summary builds a Summary with the given end and GPU-hours.
-func summary(end int64, a amounts) *report.Summary {
-	s := &report.Summary{EndNanos: end}
+func summary(end int64, a amounts) *metrics.Summary {
+	s := &metrics.Summary{EndNanos: end}
 	s.EndSeconds = float64(end) / 1e9
-	s.Metrics = report.Values{{Name: "gpu_hours.unused", Number: a.sum() - a[ledger.Useful]}}
+	s.Metrics = metrics.Values{{Name: "gpu_hours.unused", Number: a.sum() - a[ledger.Useful]}}
 	model := metrics.ModelTotals{Model: "h100"}
 	for account := range ledger.NumAccounts {
-		s.Metrics = append(s.Metrics, report.Value{Name: "gpu_hours." + account.String(), Number: a[account]})
+		s.Metrics = append(s.Metrics, metrics.Value{Name: "gpu_hours." + account.String(), Number: a[account]})
 		model.Accounts = append(model.Accounts, metrics.AccountTotals{Account: account.String(), Sum: fmt.Sprintf("%.0f", a[account]*3600e12), Held: 0})
 	}
-	s.Metrics = append(s.Metrics, report.Value{Name: "utilisation", Number: a[ledger.Useful] / a.sum()})
+	s.Metrics = append(s.Metrics, metrics.Value{Name: "utilisation", Number: a[ledger.Useful] / a.sum()})
 	s.Models, s.Reserved, s.AtRisk = []metrics.ModelTotals{model}, "0", "0"
 	return s
 }
@@ -195,7 +194,7 @@ func seriesOf(n int, rack func(i int) int64) *parquet.Table {
 
 func TestFragmentation(t *testing.T) {
 	rack := func(i int) int64 { return int64(32_000 * (1 + i)) }
-	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(2, rack)}}
+	run := Run{Label: "gang", Summary: &metrics.Summary{}, Tables: stored{series: seriesOf(2, rack)}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})
 	wantText(t, "title", c.Title, "At most half of the free GPUs are in a rack that fits no waiting gang, under Kueue.")
 	wantText(t, "levels", strings.Join(names(&c.Panels[0]), ", "), "in the cluster, in one rack, in one host") // a zone is the cluster
@@ -203,7 +202,7 @@ func TestFragmentation(t *testing.T) {
 	wantText(t, "rack", points(&c.Panels[0], "in one rack"), "0:16 3600:32")
 	wantText(t, "free", fmt.Sprint(c.Panels[1].Stack.Edges, c.Panels[1].Stack.Layers[0].Values), "[0 3600] [40]")
 
-	other := Run{Label: "per-pod", Summary: &report.Summary{}, Tables: stored{series: seriesOf(2, func(int) int64 { return 8000 })}}
+	other := Run{Label: "per-pod", Summary: &metrics.Summary{}, Tables: stored{series: seriesOf(2, func(int) int64 { return 8000 })}}
 	c = drawn(t, "fragmentation", &Input{Runs: []Run{run, other}}, Options{})
 	wantText(t, "title", c.Title, "Larger gangs fit into one rack under Kueue than under kube-scheduler.")
 	wantText(t, "unusable", points(&c.Panels[1], kueue)+"|"+points(&c.Panels[2], kubeScheduler), "0:5 3600:5|0:10 3600:10")
@@ -215,7 +214,7 @@ func TestFragmentation(t *testing.T) {
 
 // Long series are downsampled.
 func TestManySamples(t *testing.T) {
-	run := Run{Label: "gang", Summary: &report.Summary{}, Tables: stored{series: seriesOf(1000, func(i int) int64 { return int64(2000 * i) })}}
+	run := Run{Label: "gang", Summary: &metrics.Summary{}, Tables: stored{series: seriesOf(1000, func(i int) int64 { return int64(2000 * i) })}}
 	c := drawn(t, "fragmentation", &Input{Runs: []Run{run}}, Options{})
 	line := c.Panels[0].Lines[0].Points
 	if len(line) != 334 || line[0] != (figure.Point{X: 0, Y: 2}) || line[333] != (figure.Point{X: 999 * 3600, Y: 1998}) {

@@ -13,7 +13,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -124,7 +124,7 @@ func TestMissingNewAndChangedMetrics(t *testing.T) {
 	dir := withBaselines(t, map[string]string{"a.yaml": queueing})
 	edit(t, dir, "a.baseline.yaml", "    wait.p90_seconds: ", "    wait.p91_seconds: ")
 	g := run(t, dir, Options{})
-	n := len(report.Metrics())
+	n := len(metrics.All())
 	wantReport(t, g, dir, false, fmt.Sprintf("1 of %d metrics missing, 1 new", n+1), "✗ wait.p91_seconds 1,080 – missing", fmt.Sprintf("1 of 2 runs, 1 of %d metrics", 2*n+1))
 	edit(t, dir, "a.baseline.yaml", "    wait.p91_seconds: [1080]\n", "")
 	wantReport(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "passed; to refresh the baselines")

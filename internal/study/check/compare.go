@@ -13,8 +13,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // The confidence level and bootstrap seed for the interval of a change.
@@ -194,7 +194,7 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 	// A named metric leaves the gate with its rule, but not with its tenant or queue.
 	lost := slices.DeleteFunc(e.rules.onDemand(), func(name string) bool { return base.values[name] == nil || now[name] != nil })
 	for _, name := range append(lost, base.unknown()...) {
-		g.Metrics = append(g.Metrics, gate.Metric{Name: name, Better: report.Neutral.String(), Rule: "exact",
+		g.Metrics = append(g.Metrics, gate.Metric{Name: name, Better: metrics.Neutral.String(), Rule: "exact",
 			Baseline: tableprint.Finite(median(base.values[name], 1)), Verdict: gate.Missing})
 	}
 	for i := range p.runs {
@@ -270,9 +270,9 @@ func (e *entry) compareDigests(base *basePolicy, p *policy) []gate.Digest {
 // An exact metric fails if any seed differs. A metric with a tolerance fails if its median worsens
 // by more than the tolerance and the confidence interval of the per-seed change excludes zero. With
 // one seed the tolerance alone decides. Null means "never" and is worse than any number.
-func compareMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
+func compareMetric(m *metrics.Metric, r rule, base, now []value) gate.Metric {
 	worst := 1.0
-	if m.Better == report.Higher {
+	if m.Better == metrics.Higher {
 		worst = -1
 	}
 	g := gate.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better.String(), Rule: r.text, Value: tableprint.Finite(median(now, worst))}
@@ -293,15 +293,15 @@ func compareMetric(m *report.Metric, r rule, base, now []value) gate.Metric {
 }
 
 // limits returns the range of medians that pass.
-func (r *rule) limits(m *report.Metric, before float64) (low, high float64) {
+func (r *rule) limits(m *metrics.Metric, before float64) (low, high float64) {
 	low, high = math.Inf(-1), math.Inf(1)
 	switch t := r.tolerance(before); {
 	case r.kind == ignore:
 	case r.kind == equal:
 		return before, before
-	case m.Better == report.Lower:
+	case m.Better == metrics.Lower:
 		high = before + t
-	case m.Better == report.Higher:
+	case m.Better == metrics.Higher:
 		low = before - t
 	default:
 		low, high = before-t, before+t
@@ -317,7 +317,7 @@ func (r *rule) tolerance(before float64) float64 {
 	return float64(r.relative*math.Abs(before)) + r.absolute
 }
 
-func (r *rule) verdict(m *report.Metric, c *gate.Change, value, before float64, different int) gate.Verdict {
+func (r *rule) verdict(m *metrics.Metric, c *gate.Change, value, before float64, different int) gate.Verdict {
 	low, high := r.limits(m, before)
 	t := r.tolerance(before)
 	switch {
@@ -329,8 +329,8 @@ func (r *rule) verdict(m *report.Metric, c *gate.Change, value, before float64, 
 		return gate.Failed
 	case value > high && c.Low > 0, value < low && c.High < 0:
 		return gate.Failed
-	case m.Better == report.Lower && value < before-t && c.High < 0,
-		m.Better == report.Higher && value > before+t && c.Low > 0:
+	case m.Better == metrics.Lower && value < before-t && c.High < 0,
+		m.Better == metrics.Higher && value > before+t && c.Low > 0:
 		return gate.Better
 	}
 	return gate.Changed

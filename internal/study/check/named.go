@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A baseline holds a metric of a tenant, a queue or waiting time only if a rule names it.
@@ -73,11 +72,11 @@ func (b *baseline) has(metric string) bool {
 }
 
 // gated returns the metrics of the registry, and then the named ones that some seed has.
-func (e *entry) gated(p *policy) []report.Metric {
-	all := slices.Clip(report.Metrics())
+func (e *entry) gated(p *policy) []metrics.Metric {
+	all := slices.Clip(metrics.All())
 	for _, name := range e.rules.onDemand() {
-		if slices.ContainsFunc(p.metrics(), func(vs report.Values) bool { return vs.Has(name) }) {
-			m, _ := report.LookupMetric(name)
+		if slices.ContainsFunc(p.metrics(), func(vs metrics.Values) bool { return vs.Has(name) }) {
+			m, _ := metrics.Lookup(name)
 			all = append(all, *m)
 		}
 	}
@@ -85,7 +84,7 @@ func (e *entry) gated(p *policy) []report.Metric {
 }
 
 // metrics returns the values of each seed.
-func (p *policy) metrics() (seeds []report.Values) {
+func (p *policy) metrics() (seeds []metrics.Values) {
 	for _, r := range p.runs {
 		if r.measured != nil {
 			seeds = append(seeds, r.measured.Metrics)

@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/report"
 )
 
 const configFile = "corpus.yaml"
@@ -148,10 +147,10 @@ func unitOf(name string) (unit string, known bool) {
 	if name == digestRule {
 		return "", true
 	}
-	if m, ok := report.LookupMetric(name); ok {
+	if m, ok := metrics.Lookup(name); ok {
 		return m.Unit, true
 	}
-	for _, m := range report.Metrics() {
+	for _, m := range metrics.All() {
 		if !matches(name, m.Name) {
 			continue
 		}
@@ -181,7 +180,7 @@ func (c *config) of(name string) ruleSet {
 
 // rule returns the longest matching rule of the most specific layer. By default exact metrics must
 // be equal and sampled metrics have the tolerance.
-func (g *ruleSet) rule(m *report.Metric) rule {
+func (g *ruleSet) rule(m *metrics.Metric) rule {
 	for _, s := range g.layers {
 		if text, ok := s.named(m.Name); ok {
 			return mustRule(text, m.Unit)
@@ -191,7 +190,7 @@ func (g *ruleSet) rule(m *report.Metric) rule {
 		switch {
 		case !m.Exact && s.Tolerance != "":
 			return mustRule(s.Tolerance, m.Unit)
-		case m.Exact && s.Better == "pass" && m.Better == report.Neutral:
+		case m.Exact && s.Better == "pass" && m.Better == metrics.Neutral:
 			return rule{text: "any", kind: ignore}
 		case m.Exact && s.Better == "pass":
 			return rule{text: "not worse", kind: within}

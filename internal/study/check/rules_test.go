@@ -5,9 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/results/gate"
-	"github.com/gangplan/gangplan/report"
 	"pgregory.net/rapid"
+
+	"github.com/gangplan/gangplan/internal/results/gate"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 const corpusHeader = "apiVersion: gangplan/v1\nkind: Corpus\n"
@@ -37,7 +38,7 @@ scenarios:
 		{"c", "wait.mean_seconds", "1%"}, {"c", "jct.p50_seconds", "5%"},
 	} {
 		g := c.of(want.scenario)
-		m, _ := report.LookupMetric(want.metric)
+		m, _ := metrics.Lookup(want.metric)
 		if got := g.rule(m); got.text != want.rule {
 			t.Errorf("%s, %s: %s, want %s", want.scenario, want.metric, got.text, want.rule)
 		}
@@ -48,8 +49,8 @@ scenarios:
 		}
 	}
 	plain := (&config{}).of("x")
-	wait, _ := report.LookupMetric("wait.mean_seconds")
-	finished, _ := report.LookupMetric("jobs.finished")
+	wait, _ := metrics.Lookup("wait.mean_seconds")
+	finished, _ := metrics.Lookup("jobs.finished")
 	if plain.seeds != 1 || plain.digests() || plain.rule(wait).relative != 0.02 || plain.rule(finished).kind != equal {
 		t.Errorf("without settings: %+v", plain)
 	}
@@ -97,12 +98,12 @@ func numbers(vs ...float64) []value {
 // A regression beyond the tolerance fails only if the seeds agree on its direction.
 func TestCompareMetric(t *testing.T) {
 	null, tenth := math.NaN(), 0.1
-	lower := &report.Metric{Name: "wait", Better: report.Lower}
-	higher := &report.Metric{Name: "use", Better: report.Higher}
-	neutral := &report.Metric{Name: "size", Better: report.Neutral}
+	lower := &metrics.Metric{Name: "wait", Better: metrics.Lower}
+	higher := &metrics.Metric{Name: "use", Better: metrics.Higher}
+	neutral := &metrics.Metric{Name: "size", Better: metrics.Neutral}
 	for _, c := range []struct {
 		name      string
-		m         *report.Metric
+		m         *metrics.Metric
 		rule      string
 		base, now []value
 		want      gate.Verdict
@@ -156,8 +157,8 @@ func TestCompareMetric(t *testing.T) {
 
 // Equal values pass, verdicts are symmetric in direction, and a looser tolerance never fails more.
 func TestCompareMetricProperties(t *testing.T) {
-	lower := &report.Metric{Name: "wait", Better: report.Lower}
-	higher := &report.Metric{Name: "use", Better: report.Higher}
+	lower := &metrics.Metric{Name: "wait", Better: metrics.Lower}
+	higher := &metrics.Metric{Name: "use", Better: metrics.Higher}
 	mirror := func(vs []value) []value {
 		out := make([]value, len(vs))
 		for i, v := range vs {

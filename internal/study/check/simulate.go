@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/compare"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -160,7 +159,7 @@ func (c *cell) replay(ctx context.Context, judged, parallel int) (*study.Outcome
 	}
 	first := &outcomes[0]
 
-	measure := func(replays int) *report.Run {
+	measure := func(replays int) *metrics.Run {
 		run := first.FirstReplay(nil)
 		run.Policy = p.Label
 		metrics.AddReplays(&run, first.Replays[:replays-1])

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // writeBenchmarks writes each run in the Go benchmark format for benchstat. Dimensions become name
@@ -18,7 +18,7 @@ func (c *Comparison) writeBenchmarks(w io.Writer) error {
 	var b strings.Builder
 	runs := c.benchmarks()
 	for _, m := range c.metrics {
-		if m.Better != report.Neutral {
+		if m.Better != metrics.Neutral {
 			fmt.Fprintf(&b, "Unit %s better=%s\n", m.Name, m.Better)
 		}
 		if m.Exact && constant(runs, m.Name) {
@@ -40,7 +40,7 @@ func (c *Comparison) writeBenchmarks(w io.Writer) error {
 
 type benchmark struct {
 	name   string
-	values report.Values
+	values metrics.Values
 }
 
 // benchmarks lists the runs of all groups, those of A before those of B.
@@ -88,10 +88,10 @@ func benchmarkWord(s string) string {
 
 // constant reports whether a metric is equal in all runs of each benchmark.
 func constant(runs []benchmark, metric string) bool {
-	first := map[string]report.Value{}
+	first := map[string]metrics.Value{}
 	for _, r := range runs {
 		v, ok := r.values.Get(metric)
-		now := report.Value{Number: v, Null: !ok}
+		now := metrics.Value{Number: v, Null: !ok}
 		if before, seen := first[r.name]; seen && before != now {
 			return false
 		}

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Options select the metrics and the significance criteria.
@@ -46,7 +45,7 @@ type Comparison struct {
 
 	notes   notice.List // from which Warnings is made
 	pairing *pairing
-	metrics []*report.Metric
+	metrics []*metrics.Metric
 }
 
 // SideInfo identifies one side.
@@ -177,7 +176,7 @@ func (c *Comparison) add(g *group, explicit bool) error {
 }
 
 // row compares one metric; false if no run has it.
-func (v *values) row(m *report.Metric, confidence float64) (Row, bool) {
+func (v *values) row(m *metrics.Metric, confidence float64) (Row, bool) {
 	a, inA := numbers(v.a, m.Name)
 	b, inB := numbers(v.b, m.Name)
 	if !inA && !inB {
@@ -199,7 +198,7 @@ func (v *values) row(m *report.Metric, confidence float64) (Row, bool) {
 func (r *Row) empty() bool { return r.a == 0 && r.b == 0 && r.Verdict == Same }
 
 // chosen resolves metric patterns: those of the ranking, then of the window, then registry order.
-func chosen(words []string) ([]*report.Metric, error) {
+func chosen(words []string) ([]*metrics.Metric, error) {
 	if words == nil {
 		words = DefaultMetrics
 	}
@@ -207,13 +206,13 @@ func chosen(words []string) ([]*report.Metric, error) {
 	if err != nil {
 		return nil, err
 	}
-	var out []*report.Metric
+	var out []*metrics.Metric
 	for _, name := range lists.Distinct(append(study.MetricNames(), names...)) {
-		if m, _ := report.LookupMetric(name); slices.Contains(names, name) {
+		if m, _ := metrics.Lookup(name); slices.Contains(names, name) {
 			out = append(out, m)
 		}
 	}
-	slices.SortStableFunc(out, func(a, b *report.Metric) int { return stats.OneIf(inWindow(b)) - stats.OneIf(inWindow(a)) })
+	slices.SortStableFunc(out, func(a, b *metrics.Metric) int { return stats.OneIf(inWindow(b)) - stats.OneIf(inWindow(a)) })
 	slices.SortStableFunc(out, rankingFirst)
 	return out, nil
 }

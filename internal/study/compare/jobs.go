@@ -9,13 +9,13 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/parquet"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // jobMetrics are compared per job.
-var jobMetrics = []*report.Metric{
-	{Name: "wait.by_job_seconds", Unit: "s", Better: report.Lower, Doc: "median per-job difference in wait"},
-	{Name: "jct.by_job_seconds", Unit: "s", Better: report.Lower, Doc: "median per-job difference in completion time"},
+var jobMetrics = []*metrics.Metric{
+	{Name: "wait.by_job_seconds", Unit: "s", Better: metrics.Lower, Doc: "median per-job difference in wait"},
+	{Name: "jct.by_job_seconds", Unit: "s", Better: metrics.Lower, Doc: "median per-job difference in completion time"},
 }
 
 // jobColumns are the columns of jobMetrics in a table of jobs.

@@ -10,11 +10,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Warning is a caveat on the validity of a comparison, as JSON shows it.
@@ -207,4 +207,4 @@ func (c *Comparison) warnOfJobs(g *Group) {
 	}
 }
 
-func isByJob(m *report.Metric) bool { return slices.Contains(jobMetrics, m) }
+func isByJob(m *metrics.Metric) bool { return slices.Contains(jobMetrics, m) }

@@ -10,7 +10,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // rankingMetrics are judged by the rules of the ranking instead of a test.
@@ -137,7 +136,7 @@ func (c *Comparison) details(g *Group) (sentences []string) {
 func (g *Group) isUnranked() bool { return ranking.IsIncomparable(g.Finding) }
 
 // rankingFirst orders the metrics of the ranking before the others.
-func rankingFirst(a, b *report.Metric) int {
+func rankingFirst(a, b *metrics.Metric) int {
 	return cmp.Compare(stats.OneIf(slices.Contains(rankingMetrics, b.Name)), stats.OneIf(slices.Contains(rankingMetrics, a.Name)))
 }
 

@@ -6,7 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Verdict says how B compares with A in a metric.
@@ -55,7 +55,7 @@ type Row struct {
 	Adjusted   *float64 `json:"p_holm"` // corrected over the group's tested metrics
 	Verdict    Verdict  `json:"verdict"`
 
-	metric   *report.Metric
+	metric   *metrics.Metric
 	a, b, d  float64         // may be infinite, as may interval
 	largest  float64         // absolute difference of any pair
 	hidden   bool            // left out of tables and sentences
@@ -66,7 +66,7 @@ type Row struct {
 const bootstrapSeed = 1
 
 // countedRow describes the differences of some pairs, without judging them.
-func countedRow(m *report.Metric, a, b, ds []float64) Row {
+func countedRow(m *metrics.Metric, a, b, ds []float64) Row {
 	r := rowOf(m, a, b, stats.Median(ds))
 	r.Pairs = len(ds)
 	for _, d := range ds {
@@ -79,7 +79,7 @@ func countedRow(m *report.Metric, a, b, ds []float64) Row {
 
 // repeatedRow compares pairs that every seed repeats. They are one observation and allow no test,
 // but no seed would change the difference.
-func repeatedRow(m *report.Metric, a, b, ds []float64) Row {
+func repeatedRow(m *metrics.Metric, a, b, ds []float64) Row {
 	r := countedRow(m, a, b, ds)
 	switch {
 	case r.Lower+r.Higher == 0:
@@ -95,7 +95,7 @@ func repeatedRow(m *report.Metric, a, b, ds []float64) Row {
 func allEqual(values []float64) bool { return slices.Min(values) == slices.Max(values) }
 
 // pairedRow compares a metric of pairs by their differences.
-func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
+func pairedRow(m *metrics.Metric, a, b, ds []float64, confidence float64) Row {
 	r := countedRow(m, a, b, ds)
 	switch t := stats.SignedRank(ds); {
 	case t.Pairs == 0:
@@ -114,7 +114,7 @@ func pairedRow(m *report.Metric, a, b, ds []float64, confidence float64) Row {
 }
 
 // samplesRow compares a metric of runs that are not paired.
-func samplesRow(m *report.Metric, a, b []float64) Row {
+func samplesRow(m *metrics.Metric, a, b []float64) Row {
 	if allEqual(a) && allEqual(b) {
 		return repeatedRow(m, a[:1], b[:1], []float64{minus(b[0], a[0])})
 	}
@@ -131,7 +131,7 @@ func samplesRow(m *report.Metric, a, b []float64) Row {
 	return r
 }
 
-func rowOf(m *report.Metric, a, b []float64, d float64) Row {
+func rowOf(m *metrics.Metric, a, b []float64, d float64) Row {
 	r := Row{Metric: m.Name, Unit: m.Unit, BetterWhen: m.Better.String(), Test: untested, metric: m,
 		a: stats.Median(a), b: stats.Median(b), d: d}
 	r.A, r.B, r.Difference = tableprint.Finite(r.a), tableprint.Finite(r.b), tableprint.Finite(d)
@@ -149,9 +149,9 @@ func (r *Row) direction() Verdict {
 	lower := r.isLower()
 	higher := r.d > 0 || r.d == 0 && r.Higher > r.Lower
 	switch {
-	case r.metric.Better == report.Lower && lower, r.metric.Better == report.Higher && higher:
+	case r.metric.Better == metrics.Lower && lower, r.metric.Better == metrics.Higher && higher:
 		return Better
-	case r.metric.Better == report.Neutral, !lower && !higher:
+	case r.metric.Better == metrics.Neutral, !lower && !higher:
 		return Changed
 	}
 	return Worse

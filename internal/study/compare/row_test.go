@@ -5,14 +5,14 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 var inf = math.Inf(1)
 
-func metricOf(t *testing.T, name string) *report.Metric {
+func metricOf(t *testing.T, name string) *metrics.Metric {
 	t.Helper()
-	m, ok := report.LookupMetric(name)
+	m, ok := metrics.Lookup(name)
 	if !ok {
 		t.Fatalf("no metric %s", name)
 	}
@@ -20,7 +20,7 @@ func metricOf(t *testing.T, name string) *report.Metric {
 }
 
 // rowOfPairs compares pairs, given as A, B, A, B.
-func rowOfPairs(m *report.Metric, pairs ...float64) Row {
+func rowOfPairs(m *metrics.Metric, pairs ...float64) Row {
 	var a, b, ds []float64
 	for i := 0; i < len(pairs); i += 2 {
 		a, b, ds = append(a, pairs[i]), append(b, pairs[i+1]), append(ds, minus(pairs[i+1], pairs[i]))

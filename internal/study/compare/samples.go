@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // values are the metrics of a group's runs, index-aligned if paired. Ledgers are extended to the
 // later end of each pair, or to the latest end of all unpaired runs.
 type values struct {
-	a, b   []report.Values
+	a, b   []metrics.Values
 	paired bool
 }
 
@@ -36,7 +36,7 @@ func (v *values) add(a, b []*run) error {
 	for _, r := range runs {
 		end = max(end, r.Summary.EndNanos)
 	}
-	var extended []report.Values
+	var extended []metrics.Values
 	for _, r := range runs {
 		metrics, err := r.Summary.Extended(end)
 		if err != nil {
@@ -52,19 +52,19 @@ func (v *values) add(a, b []*run) error {
 // their end, in all runs. It reports whether it did.
 func (v *values) follow(metric string) bool {
 	runs := slices.Concat(v.a, v.b)
-	if !slices.ContainsFunc(runs, func(vs report.Values) bool { _, cutOff := vs.AtLeast(metric); return cutOff }) {
+	if !slices.ContainsFunc(runs, func(vs metrics.Values) bool { _, cutOff := vs.AtLeast(metric); return cutOff }) {
 		return false
 	}
 	for _, vs := range runs {
 		number, ok := vs.Followed(metric)
-		at := slices.IndexFunc(vs, func(x report.Value) bool { return x.Name == metric })
-		vs[at] = report.Value{Name: metric, Number: number, Null: !ok}
+		at := slices.IndexFunc(vs, func(x metrics.Value) bool { return x.Name == metric })
+		vs[at] = metrics.Value{Name: metric, Number: number, Null: !ok}
 	}
 	return true
 }
 
 // numbers returns one metric per run, +Inf for null ("never"). known is false if all are null.
-func numbers(runs []report.Values, metric string) (all []float64, known bool) {
+func numbers(runs []metrics.Values, metric string) (all []float64, known bool) {
 	for _, vs := range runs {
 		x, ok := vs.Get(metric)
 		if !ok {
@@ -78,14 +78,14 @@ func numbers(runs []report.Values, metric string) (all []float64, known bool) {
 
 // undefined reports whether a metric is null in some run for want of anything to measure, as a
 // slowdown is without a fabric. Such a null is not infinite, and cannot be compared.
-func (v *values) undefined(m *report.Metric) bool {
-	return slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool {
+func (v *values) undefined(m *metrics.Metric) bool {
+	return slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs metrics.Values) bool {
 		_, ok := vs.Get(m.Name)
 		if _, cutOff := vs.AtLeast(m.Name); cutOff {
 			return !ok // the jobs could not be followed
 		}
 		// The mean wait of a run that starts no job is infinite, as its quantiles are.
-		if median, known := report.LookupMetric(strings.Replace(m.Name, ".mean", ".p50", 1)); known {
+		if median, known := metrics.Lookup(strings.Replace(m.Name, ".mean", ".p50", 1)); known {
 			return !ok && !median.Infinite(vs)
 		}
 		return !ok

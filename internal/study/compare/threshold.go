@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // Threshold is the smallest difference of practical significance. With the zero value every
@@ -26,7 +26,7 @@ var resolution = map[string]float64{"GPU-hours": 0.1, "ratio": 0.001}
 
 // countsOutcomes reports whether a metric counts jobs or verdicts. One lost job or one deadlock
 // matters however many jobs there are.
-func countsOutcomes(m *report.Metric) bool {
+func countsOutcomes(m *metrics.Metric) bool {
 	return m.Unit == "jobs" || strings.HasPrefix(m.Name, "verdicts.")
 }
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestThreshold(t *testing.T) {
@@ -27,7 +27,7 @@ func TestThreshold(t *testing.T) {
 		{"jobs.finished", 10_000, 9999, -1, Worse},
 		{"window.utilisation", 0.5, 0.6, 0.1, Better},
 	} {
-		m, _ := report.LookupMetric(c.metric)
+		m, _ := metrics.Lookup(c.metric)
 		r := rowOf(m, []float64{c.a}, []float64{c.b}, c.d)
 		r.Verdict = r.direction()
 		if DefaultThreshold.apply(&r); r.Verdict != c.want {
@@ -45,9 +45,9 @@ func TestAMetricThatARunLacksIsLeftOut(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	var older report.Values
+	var older metrics.Values
 	for _, v := range sides[0].runs[0].Summary.Metrics {
-		if m, _ := report.LookupMetric(v.Name); !inWindow(m) {
+		if m, _ := metrics.Lookup(v.Name); !inWindow(m) {
 			older = append(older, v)
 		}
 	}

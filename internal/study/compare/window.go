@@ -6,17 +6,16 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report"
 )
 
-func inWindow(m *report.Metric) bool { return strings.HasPrefix(m.Name, "window.") }
+func inWindow(m *metrics.Metric) bool { return strings.HasPrefix(m.Name, "window.") }
 
 // extended are default metrics that depend on the other run's end. Tables prefer window metrics.
 var extended = []string{"gpu_hours.held", "gpu_hours.unused", "utilisation"}
 
 // stored reports whether every run has the metric. An absent one is not measured, and must not mean "never".
 func (v *values) stored(metric string) bool {
-	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs report.Values) bool { return !vs.Has(metric) })
+	return !slices.ContainsFunc(slices.Concat(v.a, v.b), func(vs metrics.Values) bool { return !vs.Has(metric) })
 }
 
 // windowsDiffer reports whether the runs of some pair are measured over different periods.

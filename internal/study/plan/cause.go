@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file finds what the target takes once a site has removed the leading cause of its waiting.
@@ -250,7 +249,7 @@ func (s *steps) auditJudgesTarget(p *Plan) bool {
 
 // isMetBy reports whether a wait in seconds meets the only target.
 func (s *steps) isMetBy(seconds float64) bool {
-	return len(s.targets) == 1 && s.targets[0].Meets(report.Values{{Name: s.targets[0].Metric, Number: seconds}})
+	return len(s.targets) == 1 && s.targets[0].Meets(metrics.Values{{Name: s.targets[0].Metric, Number: seconds}})
 }
 
 // Peaks returns those at which the queues or accounts of the log waited, if the simulation lacks that waiting. Otherwise it is nil.

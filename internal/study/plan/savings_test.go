@@ -3,15 +3,15 @@ package plan
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 func TestANodeIsSavedOnlyByAClearlyShorterWait(t *testing.T) {
 	const metric = "wait.p95_seconds"
 	on12 := func(wait float64) size.Point {
-		return size.Point{Values: []string{"12"}, Metrics: report.Values{{Name: metric, Number: wait}}}
+		return size.Point{Values: []string{"12"}, Metrics: metrics.Values{{Name: metric, Number: wait}}}
 	}
 	needing := func(nodes int, p size.Point) *sizing {
 		result := &size.PolicyResult{Today: &size.Today{Nodes: 6}, Choice: &size.Choice{}, Curve: []size.Point{p}}
@@ -55,7 +55,7 @@ func TestBuyingAloneNamesFewerNodesThatAreExpectedToDo(t *testing.T) {
 func TestAChangeThatHarmsTodayMustSaveMuch(t *testing.T) {
 	const metric = "wait.p95_seconds"
 	at := func(nodes string, wait float64) size.Point {
-		return size.Point{Values: []string{nodes}, Metrics: report.Values{{Name: metric, Number: wait}}}
+		return size.Point{Values: []string{nodes}, Metrics: metrics.Values{{Name: metric, Number: wait}}}
 	}
 	needing := func(nodes int, today, on37 float64) *sizing {
 		result := &size.PolicyResult{Today: &size.Today{Nodes: 24}, Choice: &size.Choice{}, Curve: []size.Point{at("24", today), at("37", on37)}}

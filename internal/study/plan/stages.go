@@ -6,9 +6,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A purchase has the high end of its range meet the targets. If the simulation leaves much of the real waiting unexplained,
@@ -44,7 +44,7 @@ func (s *steps) findFirstStage(ctx context.Context, p *Plan) error {
 func (s *steps) isExpectedToMeet(point *size.Point) bool {
 	misses := func(t size.Target) bool {
 		seconds, isFinite := point.Expected(t.Metric)
-		return !isFinite || !t.Meets(report.Values{{Name: t.Metric, Number: seconds}})
+		return !isFinite || !t.Meets(metrics.Values{{Name: t.Metric, Number: seconds}})
 	}
 	return !point.Overloaded && !point.Excluded && !slices.ContainsFunc(s.targets, misses)
 }

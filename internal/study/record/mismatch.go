@@ -31,11 +31,11 @@ type Waits struct {
 	topTier        *metrics.TierWait // the highest; see missedTier
 	completion     completion        // of a run
 	meanP95        *float64          // over the replays of a search, which the run lacks
-	of             *report.Run       // nil for recorded waits
+	of             *metrics.Run      // nil for recorded waits
 }
 
 // WaitsOf returns those of the jobs that start in a run. Where a log has jobs with GPUs, the others do not count.
-func WaitsOf(r *report.Run) Waits {
+func WaitsOf(r *metrics.Run) Waits {
 	get := func(statistic string) *float64 { return metrics.RankedValues(r).Known(MetricOf(statistic)) }
 	waits := Waits{mean: get("mean"), p90: get("p90"), p95: get("p95"), completion: completionOf(r), of: r}
 	if r.TierFigures != nil {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -24,7 +23,7 @@ type completion struct {
 	countsJobs  bool // false beside jobs without GPUs, which say nothing about the GPUs
 }
 
-func completionOf(r *report.Run) completion {
+func completionOf(r *metrics.Run) completion {
 	get := func(name string) float64 {
 		value, _ := r.Metrics.Get(name)
 		return value

@@ -91,7 +91,7 @@ func CheckToday(ctx context.Context, s *scenario.Scenario, outcomes []study.Outc
 }
 
 // gradeOf returns nil without recorded waits. It adds their causes if the caller wants them, or the match is poor.
-func gradeOf(s *scenario.Scenario, run *report.Run, wantsCauses bool) *metrics.LogCheck {
+func gradeOf(s *scenario.Scenario, run *metrics.Run, wantsCauses bool) *metrics.LogCheck {
 	check := record.ReferenceOf(s).Grade(record.WaitsOf(run))
 	if check == nil {
 		return nil
@@ -114,8 +114,8 @@ func labelOfToday(s *scenario.Scenario) string {
 }
 
 // runOfToday returns that of today's scheduler or, if that is unknown, the closest to the log.
-func runOfToday(s *scenario.Scenario, runs []report.Run) *report.Run {
-	today := lists.Find(runs, func(r *report.Run) bool { return r.Policy == labelOfToday(s) })
+func runOfToday(s *scenario.Scenario, runs []metrics.Run) *metrics.Run {
+	today := lists.Find(runs, func(r *metrics.Run) bool { return r.Policy == labelOfToday(s) })
 	if today != nil && s.Today().IsKnown() {
 		return today
 	}

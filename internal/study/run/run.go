@@ -124,7 +124,7 @@ func mismatchOf(s *scenario.Scenario, outcomes []study.Outcome, d *report.Docume
 		if o == nil {
 			return record.Mismatch(s, d)
 		}
-		alone := &report.Document{Runs: []report.Run{*o.Measure()}}
+		alone := &report.Document{Runs: []metrics.Run{*o.Measure()}}
 		alone.AddGroups([]*sim.Result{o.Result})
 		return record.Mismatch(s, alone)
 	}

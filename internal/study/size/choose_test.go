@@ -15,7 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A site has two kinds of node, two offers and perhaps a pool of spot nodes. All nodes have 8 GPUs.
@@ -78,7 +77,7 @@ func (s site) ownedPerHour(nodes [4]int) (cost float64) {
 }
 
 // run returns the metrics of one cluster, as the command does.
-func (s site) run(t *testing.T, nodes [4]int, rents bool) report.Values {
+func (s site) run(t *testing.T, nodes [4]int, rents bool) metrics.Values {
 	t.Helper()
 	pairs := []string{"scale.nodes", fmt.Sprintf("{a: %d, b: %d}", nodes[0], nodes[1]), "offers[c].buy", fmt.Sprint(nodes[2]), "offers[d].buy", fmt.Sprint(nodes[3])}
 	if nodes == [4]int{s.today[0], s.today[1]} {
@@ -96,7 +95,7 @@ func (s site) run(t *testing.T, nodes [4]int, rents bool) report.Values {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return report.NewRun("", outcome.Result, nil).Metrics
+	return metrics.NewRun("", outcome.Result, nil).Metrics
 }
 
 // leastCost runs every cluster whose owned nodes cost no more than a bound.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangplan/gangplan/report"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestParseVary(t *testing.T) {
@@ -92,7 +92,7 @@ func TestParseTarget(t *testing.T) {
 }
 
 func TestTargetMeets(t *testing.T) {
-	vs := report.Values{{Name: "utilisation", Number: 0.7}, {Name: "wait.p95_seconds", Null: true},
+	vs := metrics.Values{{Name: "utilisation", Number: 0.7}, {Name: "wait.p95_seconds", Null: true},
 		{Name: "gpu_hours.unused", Number: 20}, {Name: "gpu_hours.capacity", Number: 100}}
 	for text, want := range map[string]bool{
 		"utilisation<=70%": true, "utilisation<70%": false, "utilisation>=0.7": true, "utilisation>0.7": false, "utilisation==0.7": true,

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/decide"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A Point is one simulated setup with its verdict, for a size, a plan and a sweep alike. With several seeds its numbers are medians,
@@ -32,15 +31,15 @@ type Point struct {
 	Misses      []Miss            `json:"missed_by,omitempty"`
 
 	// These are of the first replay. Means is nil if there is no other.
-	Metrics report.Values `json:"metrics"`
-	Low     report.Values `json:"low,omitempty"`
-	High    report.Values `json:"high,omitempty"`
-	Means   *Means        `json:"means,omitempty"`
+	Metrics metrics.Values `json:"metrics"`
+	Low     metrics.Values `json:"low,omitempty"`
+	High    metrics.Values `json:"high,omitempty"`
+	Means   *Means         `json:"means,omitempty"`
 
 	// These have the Range of each target that a record corrects. Its high end has to meet the target.
-	Corrected     report.Values `json:"corrected,omitempty"`
-	CorrectedLow  report.Values `json:"corrected_low,omitempty"`
-	CorrectedHigh report.Values `json:"corrected_high,omitempty"`
+	Corrected     metrics.Values `json:"corrected,omitempty"`
+	CorrectedLow  metrics.Values `json:"corrected_low,omitempty"`
+	CorrectedHigh metrics.Values `json:"corrected_high,omitempty"`
 
 	ModelUse
 
@@ -74,7 +73,7 @@ func (p *Point) sum(need int) {
 	load := p.median(func(s *Seed) float64 { return file.Or(s.OfferedLoad, math.Inf(1)) })
 	p.OfferedLoad = tableprint.Finite(load)
 	for _, v := range p.Seeds[0].Metrics {
-		if _, isMetric := report.LookupMetric(v.Name); !isMetric {
+		if _, isMetric := metrics.Lookup(v.Name); !isMetric {
 			continue // a lower bound, which addBounds aggregates
 		}
 		of := func(s *Seed) float64 { return number(s.Metrics, v.Name) }
@@ -92,9 +91,9 @@ func (p *Point) sum(need int) {
 
 // addBounds keeps a null that is merely cut off by `until` from reading as "never".
 func (p *Point) addBounds() {
-	seeds := lists.Map(p.Seeds, func(s Seed) report.Values { return s.Metrics })
+	seeds := lists.Map(p.Seeds, func(s Seed) metrics.Values { return s.Metrics })
 	for k, v := range p.Metrics {
-		m, _ := report.LookupMetric(v.Name)
+		m, _ := metrics.Lookup(v.Name)
 		if bound, cutOff := m.MedianBound(seeds...); cutOff && v.Null && m.Infinite(nil) {
 			p.Metrics = append(p.Metrics, metrics.LowerBound(v.Name, bound))
 		}
@@ -152,7 +151,7 @@ func (p *Point) extremes(of func(s *Seed) float64) (low, high float64) {
 }
 
 // number returns a metric as a number: infinity if it is null.
-func number(vs report.Values, name string) float64 {
+func number(vs metrics.Values, name string) float64 {
 	if v, ok := vs.Get(name); ok {
 		return v
 	}
@@ -160,11 +159,11 @@ func number(vs report.Values, name string) float64 {
 }
 
 // valueOf is the inverse of number.
-func valueOf(name string, x float64) report.Value {
+func valueOf(name string, x float64) metrics.Value {
 	if math.IsInf(x, 1) {
-		return report.Value{Name: name, Null: true}
+		return metrics.Value{Name: name, Null: true}
 	}
-	return report.Value{Name: name, Number: x}
+	return metrics.Value{Name: name, Number: x}
 }
 
 // IdleHours returns the GPU-hours that incomplete gangs hold, and those that are free while jobs wait. They are means of the

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Target is a bound on a metric, such as wait.p95_seconds<=30m.
@@ -68,7 +67,7 @@ func parseTarget(s string) (Target, error) {
 		if err := study.CheckMetric(t.Metric); err != nil {
 			return t, err
 		}
-		m, _ := report.LookupMetric(t.Metric)
+		m, _ := metrics.Lookup(t.Metric)
 		return t, t.read(m.Unit)
 	}
 	return Target{}, fmt.Errorf("expected METRIC and <=, <, >=, > or ==, as in 'wait.p95_seconds<=30m'")
@@ -117,7 +116,7 @@ func (t Target) inWindow() bool {
 func notFinite(v float64) bool { return math.IsNaN(v) || math.IsInf(v, 0) }
 
 // Meets reports whether a run satisfies the bound. A null metric never does.
-func (t Target) Meets(vs report.Values) bool {
+func (t Target) Meets(vs metrics.Values) bool {
 	v, ok := vs.Get(t.Metric)
 	if !ok {
 		return false

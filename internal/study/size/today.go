@@ -4,21 +4,21 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Today says whether the scenario's own nodes meet the targets.
 type Today struct {
-	Nodes   int           `json:"nodes"`
-	Met     bool          `json:"met"` // in the simulation
-	Metrics report.Values `json:"metrics"`
+	Nodes   int            `json:"nodes"`
+	Met     bool           `json:"met"` // in the simulation
+	Metrics metrics.Values `json:"metrics"`
 
 	// Recorded has the real values of the targets that the record covers. RecordedMet is null without any.
-	Recorded    report.Values `json:"recorded,omitempty"`
-	RecordedMet *bool         `json:"recorded_met"`
+	Recorded    metrics.Values `json:"recorded,omitempty"`
+	RecordedMet *bool          `json:"recorded_met"`
 
 	point *Point
 }
@@ -125,13 +125,13 @@ func (s *search) todayAt(point *Point) (*Today, error) {
 	met := true
 	for _, target := range s.q.Targets {
 		if seconds, ok := s.record.OfGPUJobs(target.Metric); ok {
-			t.Recorded = t.Recorded.With(report.Values{valueOf(target.Metric, seconds)})
+			t.Recorded = t.Recorded.With(metrics.Values{valueOf(target.Metric, seconds)})
 			met = met && target.Meets(t.Recorded)
 			t.RecordedMet = &met
 		} else if bound := s.record.LowerBound(target.Metric); bound != "" && target.BoundsTime() {
 			seconds := s.record.Recorded[bound]
-			if !target.Meets(report.Values{valueOf(target.Metric, seconds)}) {
-				t.Recorded = t.Recorded.With(report.Values{valueOf(bound, seconds)})
+			if !target.Meets(metrics.Values{valueOf(target.Metric, seconds)}) {
+				t.Recorded = t.Recorded.With(metrics.Values{valueOf(bound, seconds)})
 				met, t.RecordedMet = false, &met
 			}
 		}

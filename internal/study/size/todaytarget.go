@@ -15,7 +15,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file gives a target such as p95<=today its figure.
@@ -94,7 +93,7 @@ func (p *Point) figureFor(t Target, need int) float64 {
 
 // writtenToHold writes a figure so that today's cluster keeps the target. A time is in whole seconds.
 func (t Target) writtenToHold(figure float64) string {
-	if m, _ := report.LookupMetric(t.Metric); m.Unit != "s" {
+	if m, _ := metrics.Lookup(t.Metric); m.Unit != "s" {
 		return strconv.FormatFloat(figure, 'f', -1, 64)
 	}
 	seconds := math.Floor(figure)
@@ -107,7 +106,7 @@ func (t Target) writtenToHold(figure float64) string {
 // bound writes the value of a target for a sentence.
 func (t Target) bound() string {
 	figure, isOfToday := strings.CutPrefix(t.text, todayWord+"=")
-	m, _ := report.LookupMetric(t.Metric)
+	m, _ := metrics.Lookup(t.Metric)
 	_, notNumber := strconv.ParseFloat(figure, 64)
 	switch {
 	case isOfToday:

@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file puts the first named metric into the headline. It never decides a verdict.
@@ -39,7 +38,7 @@ func (r *Review) Asked() *Measure {
 }
 
 // MeasureOf has the values that the brief's table shows of a metric.
-func (sp *Space) MeasureOf(metric *report.Metric) *Measure {
+func (sp *Space) MeasureOf(metric *metrics.Metric) *Measure {
 	if figure := figuresByName[metric.Name]; figure != nil {
 		_, isRuledOut := figure.RuledOut(sp.Candidates())
 		m := FigureMeasure(figure)
@@ -71,7 +70,7 @@ func (sp *Space) MeasureOf(metric *report.Metric) *Measure {
 }
 
 // askedText writes the mean of a metric. Without one, it says whether the jobs were cut off or never start.
-func (sp *Space) askedText(metric *report.Metric, s *Setup) string {
+func (sp *Space) askedText(metric *metrics.Metric, s *Setup) string {
 	if s.wasStopped() {
 		return tableprint.None
 	}
@@ -98,7 +97,7 @@ func (sp *Space) IsOfFirstReplay(m *Measure) bool {
 	return m.Metric != nil && sp.lacksLaterReplays(m.Metric)
 }
 
-func (sp *Space) lacksLaterReplays(metric *report.Metric) bool {
+func (sp *Space) lacksLaterReplays(metric *metrics.Metric) bool {
 	hasOnePerSeed := len(sp.MeasureOf(metric).Values(sp.Base)) == len(sp.Base.Runs)
 	return !sp.Base.Runs[0].RanOnce() && hasOnePerSeed && !metrics.IsMeanOfReplays(metric.Name)
 }
@@ -109,7 +108,7 @@ func (sp *Space) firstReplayLegend() []string {
 	if len(lacking) == 0 {
 		return nil
 	}
-	headings := lists.Map(lacking, func(metric *report.Metric) string { return sp.MeasureOf(metric).Heading })
+	headings := lists.Map(lacking, func(metric *metrics.Metric) string { return sp.MeasureOf(metric).Heading })
 	return []string{"The first replay alone gives the " + text.List(headings) + "."}
 }
 

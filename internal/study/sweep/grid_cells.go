@@ -7,9 +7,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/decide"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file says which figure a grid shows, and which words and marks its cells have.
@@ -25,7 +25,7 @@ func (r *Review) GridMeasure() *Measure {
 // JudgedMeasure is GridMeasure without regard to a metric that the user has named.
 func (r *Review) JudgedMeasure() *Measure {
 	if !r.hasDelays() {
-		wait, _ := report.LookupMetric(leadingWait)
+		wait, _ := metrics.Lookup(leadingWait)
 		return r.MeasureOf(wait)
 	}
 

@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/advise"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file gives a page every setup in every figure, so that its script only arranges and prints them.
@@ -83,9 +82,9 @@ type PageCell struct {
 
 // PageGrid returns the grid with the figures of the brief, and then with some further metrics. Of those after the first, it leaves
 // out any that reads the same in all setups.
-func (r *Review) PageGrid(further []*report.Metric) *PageGrid { return paging{r}.pageGrid(further) }
+func (r *Review) PageGrid(further []*metrics.Metric) *PageGrid { return paging{r}.pageGrid(further) }
 
-func (r paging) pageGrid(further []*report.Metric) *PageGrid {
+func (r paging) pageGrid(further []*metrics.Metric) *PageGrid {
 	g := &PageGrid{View: r.pageView()}
 	shown, short, marks := r.Shown(), r.shortRows(), r.marks()
 	r.Review = r.withOtherSchedulers()
@@ -200,7 +199,7 @@ func (r paging) keyOf(s *Setup) string {
 // briefMeasures returns those that the brief can have, and the cost. That of its grid is the first.
 func (r paging) briefMeasures() []*Measure {
 	ofName := func(name string) *Measure {
-		metric, _ := report.LookupMetric(name)
+		metric, _ := metrics.Lookup(name)
 		return r.MeasureOf(metric)
 	}
 
@@ -250,7 +249,7 @@ func (r paging) briefFigures(measures []*Measure, marks marks) (figures []PageFi
 }
 
 // furtherFigures returns those of some metrics that are not among the brief's measures, each with its meaning.
-func (r paging) furtherFigures(further []*report.Metric, ofBrief []*Measure, marks marks) (figures []PageFigure) {
+func (r paging) furtherFigures(further []*metrics.Metric, ofBrief []*Measure, marks marks) (figures []PageFigure) {
 	for _, metric := range further {
 		m := r.MeasureOf(metric)
 		if slices.ContainsFunc(ofBrief, func(other *Measure) bool { return other.Title == m.Title }) {
@@ -362,7 +361,7 @@ func (r paging) addRepetition(c *PageCell, s *Setup, measures []*Measure) {
 }
 
 // MeaningOf defines a metric in one or two sentences.
-func (sp *Space) MeaningOf(metric *report.Metric) string {
+func (sp *Space) MeaningOf(metric *metrics.Metric) string {
 	meaning := text.Sentence(metrics.InWords(metrics.Meaning(metric)))
 	if note := sp.grid.extensionNote(metric.Name); note != "" {
 		meaning += " " + text.Sentence("the "+metrics.InWords(note))

@@ -16,7 +16,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report"
 )
 
 type studyAxis struct {
@@ -160,8 +159,8 @@ func TestAPageHasEverySeedOfACellAndOnlyFiguresThatDiffer(t *testing.T) {
 		{"timing.start.p99", []string{"1h"}}, {"seed", []string{"1", "2", "3"}},
 	}
 	s := sweepOfJobs(t, drawnJobs(rand.New(rand.NewPCG(1, 0))), axes, "")
-	further := lists.Map([]string{metrics.WorkDelay, "makespan_seconds"}, func(name string) *report.Metric {
-		metric, _ := report.LookupMetric(name)
+	further := lists.Map([]string{metrics.WorkDelay, "makespan_seconds"}, func(name string) *metrics.Metric {
+		metric, _ := metrics.Lookup(name)
 		return metric
 	})
 	page := s.Review(s.AllCells()).PageGrid(further)

@@ -7,9 +7,9 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file makes the short table under a grid, which has the other figures of the cells that the headline rests on.
@@ -47,7 +47,7 @@ func (r *Review) shortRows() []*Setup {
 func (r *Review) shortMeasures(rows []*Setup) []ranking.Measure {
 	quotesJobDelay := r.jobDelayDecides || slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return c.words.QuotesJobDelay })
 	isNamed := func(heading string) bool {
-		return slices.ContainsFunc(r.namedMetrics(), func(m *report.Metric) bool { return r.MeasureOf(m).Heading == heading })
+		return slices.ContainsFunc(r.namedMetrics(), func(m *metrics.Metric) bool { return r.MeasureOf(m).Heading == heading })
 	}
 	isTarget := func(heading string) bool {
 		return slices.ContainsFunc(r.targets, func(t size.Target) bool { return r.timeMeasure(t.Metric).Heading == heading })

@@ -18,7 +18,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/size"
-	"github.com/gangplan/gangplan/report"
 )
 
 // The layout of a sweep directory; see docs/guides/sweep.md.
@@ -84,7 +83,7 @@ type Today struct {
 	Nodes   int               `json:"nodes,omitempty"`   // 0 if not measured
 	Policy  string            `json:"policy,omitempty"`  // the label
 	Source  scenario.Evidence `json:"source,omitempty"`  // "" if unknown
-	Metrics report.Values     `json:"metrics,omitempty"` // nil unless some cell has that policy on this scenario
+	Metrics metrics.Values    `json:"metrics,omitempty"` // nil unless some cell has that policy on this scenario
 
 	// MatchesRecord says that Metrics have been checked against recorded waits, and are close. The other two are as in metrics.Step.
 	MatchesRecord     bool                     `json:"matches_record,omitempty"`
@@ -121,19 +120,19 @@ type Axis struct {
 // Cell is one run of a sweep. Its GPU-hours are extended to the latest end among cells with the
 // same `until`; its summary.json has the unextended values.
 type Cell struct {
-	ID          string        `json:"id"`
-	At          []int         `json:"at"`     // the position of its value on each axis
-	Values      []string      `json:"values"` // its value on each axis, as written
-	Policy      string        `json:"policy"` // the label
-	Seed        uint64        `json:"seed"`
-	Nodes       int           `json:"nodes,omitempty"`             // 0 if not measured
-	ExcessQuota float64       `json:"excess_quota_gpus,omitempty"` // by which all quotas together exceed the cluster
-	Stopped     bool          `json:"stopped,omitempty"`           // its timeout is so short that the sweep gave each job only one attempt
-	Digest      string        `json:"digest"`
-	EndSeconds  float64       `json:"end_seconds"` // its own end
-	Verdicts    int           `json:"verdicts"`
-	Metrics     report.Values `json:"metrics"`
-	Means       report.Values `json:"means,omitempty"` // as in metrics.Run
+	ID          string         `json:"id"`
+	At          []int          `json:"at"`     // the position of its value on each axis
+	Values      []string       `json:"values"` // its value on each axis, as written
+	Policy      string         `json:"policy"` // the label
+	Seed        uint64         `json:"seed"`
+	Nodes       int            `json:"nodes,omitempty"`             // 0 if not measured
+	ExcessQuota float64        `json:"excess_quota_gpus,omitempty"` // by which all quotas together exceed the cluster
+	Stopped     bool           `json:"stopped,omitempty"`           // its timeout is so short that the sweep gave each job only one attempt
+	Digest      string         `json:"digest"`
+	EndSeconds  float64        `json:"end_seconds"` // its own end
+	Verdicts    int            `json:"verdicts"`
+	Metrics     metrics.Values `json:"metrics"`
+	Means       metrics.Values `json:"means,omitempty"` // as in metrics.Run
 
 	Dir string `json:"-"` // a run directory for rundir.Open
 

@@ -14,8 +14,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report"
 )
 
 func TestReadIsWhatFinishReturned(t *testing.T) {
@@ -92,7 +92,7 @@ func fixedSweep(waits ...float64) *Sweep {
 		at := []int{i / 3, i % 3}
 		s.Cells = append(s.Cells, Cell{ID: strings.Repeat("a", CellIDDigits), At: at, Digest: "0011223344556677", EndSeconds: 60, Verdicts: i % 2,
 			Values: []string{s.Axes[0].Values[at[0]], s.Axes[1].Values[at[1]]},
-			Metrics: report.Values{{Name: "wait.p95_seconds", Number: max(w, 0), Null: w < 0}, {Name: "requeues", Number: float64(i)},
+			Metrics: metrics.Values{{Name: "wait.p95_seconds", Number: max(w, 0), Null: w < 0}, {Name: "requeues", Number: float64(i)},
 				{Name: "verdicts.deadlock", Number: float64(i % 2)}}})
 	}
 	return s
@@ -168,7 +168,7 @@ func TestTitleOfUnevenRows(t *testing.T) {
 
 // An even-sized median averages the middle two values, and is "never" if either is.
 func TestMedianOfTwo(t *testing.T) {
-	m, _ := report.LookupMetric("wait.p95_seconds")
+	m, _ := metrics.Lookup("wait.p95_seconds")
 	for _, c := range []struct {
 		a, b float64
 		want string
@@ -189,8 +189,8 @@ func TestWriteCSV(t *testing.T) {
 	if len(lines) != 4 || !strings.HasPrefix(lines[0], "policy,seed,cell,digest,end_seconds,verdicts,jobs.submitted,") {
 		t.Fatalf("%s", b.String())
 	}
-	if got := strings.Count(lines[0], ","); got != 5+len(report.Metrics())+len(ranking.MeanColumns) {
-		t.Errorf("%d commas for %d metrics", got, len(report.Metrics()))
+	if got := strings.Count(lines[0], ","); got != 5+len(metrics.All())+len(ranking.MeanColumns) {
+		t.Errorf("%d commas for %d metrics", got, len(metrics.All()))
 	}
 	if !strings.HasPrefix(lines[2], "gang,2,"+strings.Repeat("a", CellIDDigits)+",0011223344556677,60,1,,") || !strings.Contains(lines[2], ",0.5,") {
 		t.Errorf("the second cell is %s", lines[2])

@@ -8,12 +8,11 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/report"
 )
 
 // Window names the measurement window of some cells; "" if they were stored without one.
 func Window(cells []*Cell) string {
-	return metrics.Period(lists.Map(cells, func(c *Cell) report.Values { return c.Metrics })...)
+	return metrics.Period(lists.Map(cells, func(c *Cell) metrics.Values { return c.Metrics })...)
 }
 
 // inWindow returns the metric that measures the same as a whole-run metric, but in the window.
@@ -21,7 +20,7 @@ func inWindow(name string) (string, bool) {
 	if name == "gpu_hours.unused" {
 		name = "unused_gpu_hours"
 	}
-	_, ok := report.LookupMetric("window." + name)
+	_, ok := metrics.Lookup("window." + name)
 	return "window." + name, ok
 }
 

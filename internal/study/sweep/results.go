@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report"
 )
 
 // DefaultMetrics are the metrics that a sweep shows if its study names none.
@@ -18,7 +17,7 @@ var DefaultMetrics = []string{"window.utilisation", "window.unused_gpu_hours", "
 
 // StoredDefaultMetrics returns the default metrics that a cell has. A merged cell can
 // lack some, and then the metric of the whole run stands in for that of the window.
-func StoredDefaultMetrics(cell report.Values) (names []string) {
+func StoredDefaultMetrics(cell metrics.Values) (names []string) {
 	wholeRun := map[string]string{"window.utilisation": "utilisation", "window.unused_gpu_hours": "gpu_hours.unused"}
 	for _, name := range DefaultMetrics {
 		if cell.Has(name) {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/report"
 )
 
 // A Spread is a metric over cells that differ only in their seed.
@@ -20,7 +20,7 @@ type Spread struct {
 }
 
 // SpreadOf summarises a metric. It skips the cells in which the metric is undefined.
-func SpreadOf(m *report.Metric, cells []*Cell) Spread {
+func SpreadOf(m *metrics.Metric, cells []*Cell) Spread {
 	// A value that was cut off lies between its bound and infinity. A statistic is exact if it is the
 	// same for both.
 	var lows, highs []float64
@@ -66,5 +66,5 @@ func (s Spread) String() string {
 
 // seedsChangeNothing reports whether several cells that differ in their seed are the same run.
 func seedsChangeNothing(cells []*Cell) bool {
-	return ranking.SeedsChangeNothing(cells, func(c *Cell) (string, report.Values) { return c.Digest, c.Metrics })
+	return ranking.SeedsChangeNothing(cells, func(c *Cell) (string, metrics.Values) { return c.Digest, c.Metrics })
 }

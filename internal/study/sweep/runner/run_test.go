@@ -18,12 +18,12 @@ import (
 	_ "github.com/gangplan/gangplan/internal/dev/seeded"
 	"github.com/gangplan/gangplan/internal/format/parquet"
 	"github.com/gangplan/gangplan/internal/format/staging"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 const small = `matrix: {policy: [gang, random], cluster.synthetic.racks: [1, 2], seed: 1..3}` + "\n"
@@ -357,7 +357,7 @@ func TestTables(t *testing.T) {
 		if got := runs.Float64s(runs.Index("racks"))[i]; got != s.Axes[1].Numbers[c.At[1]] || runs.Strings(runs.Index("policy"))[i] != c.Values[0] {
 			t.Errorf("row %d: racks %v", i, got)
 		}
-		for _, m := range report.Metrics() {
+		for _, m := range metrics.All() {
 			column := runs.Index(m.Name)
 			v, ok := c.Metrics.Get(m.Name)
 			if runs.IsNull(column, i) == ok || runs.Float64s(column)[i] != v {
