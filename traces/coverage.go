@@ -63,7 +63,7 @@ func (r concluding) concludeCoverage() error {
 	case t.Origin == 0: // the jobs have no dates, or have lost them
 		c.From, c.To = time.Time{}, time.Time{}
 	case !statedHolds:
-		c.From, c.To = shown.From, shown.To
+		c.From, c.To, c.EndIsInferred = shown.From, shown.To, shown.EndIsInferred
 	}
 	t.warnings = notice.Join(c.Notes(), t.warnings)
 	return nil

@@ -12,8 +12,10 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/importer/tracetool"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/scenario/workload"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/traces"
+	"github.com/gangplan/gangplan/workloads"
 )
 
 // options returns those with which the flags read a trace.
@@ -38,11 +40,11 @@ func durationFlag(name, value string) (int64, error) {
 	return int64(d), nil
 }
 
-// inspectorFor takes the value of --nodes, which may be empty.
-func inspectorFor(cmd *cobra.Command, nodes string, read *readFlags, logs []string) (*tracetool.Inspector, error) {
+// inspectorFor takes the value of --nodes, which may be empty. It also returns the cluster if that value names a file of nodes.
+func inspectorFor(cmd *cobra.Command, nodes string, read *readFlags, logs []string) (*tracetool.Inspector, *topology.Cluster, error) {
 	shape, err := file.ParseShape(nodes)
 	if err == nil || nodes == "" {
-		return &tracetool.Inspector{NodeGPUs: shape.GPUs, ClusterGPUs: shape.Total()}, nil
+		return &tracetool.Inspector{NodeGPUs: shape.GPUs, ClusterGPUs: shape.Total()}, nil, nil
 	}
 
 	start := inputFlags{nodes: nodes, read: *read}
@@ -51,18 +53,18 @@ func inspectorFor(cmd *cobra.Command, nodes string, read *readFlags, logs []stri
 	}
 	var changes quickstart.Changes
 	if err := start.setNodes(cmd, &changes, ".", nil); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	read.setEncoding(&changes)
 	cluster, err := quickstart.ReadNodes(changes)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	inspector := &tracetool.Inspector{ClusterGPUs: cluster.Capacity()[topology.GPU] / topology.Milli}
 	for i := range cluster.Nodes {
 		inspector.NodeGPUs = max(inspector.NodeGPUs, cluster.Nodes[i].Allocatable[topology.GPU]/topology.Milli)
 	}
-	return inspector, nil
+	return inspector, cluster, nil
 }
 
 func newTraceInspect() *cobra.Command {
@@ -78,7 +80,7 @@ by month or week, from the log's own times.`,
 		Example: "  gangplan trace inspect jobs.csv --nodes 32x8\n  gangplan trace inspect sacct.txt -o json\n  gangplan trace inspect jobs.csv --by month --quotas llm=16,vision=8 --price 2.50 -o csv",
 		Args:    atLeastOne("a job log"),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			inspector, err := inspectorFor(cmd, nodes, &f, args)
+			inspector, cluster, err := inspectorFor(cmd, nodes, &f, args)
 			if err != nil {
 				return err
 			}
@@ -91,10 +93,11 @@ by month or week, from the log's own times.`,
 			}
 			// What is kept has no pointers, so collecting often costs little and bounds the peak.
 			defer debug.SetGCPercent(debug.SetGCPercent(50))
+			gpus, add := workload.NewGPUCounter(cluster), back.beside(inspector.Add)
 			var t *traces.Trace
 			err = f.withLogs(cmd, logs, func(first traces.File, o traces.Options) (err error) {
 				o.NodeGPUs = inspector.NodeGPUs
-				t, err = traces.Scan(first.Content, first.Name, f.trace.Format, o, back.beside(inspector.Add))
+				t, err = traces.Scan(first.Content, first.Name, f.trace.Format, o, func(j *workloads.Job) { add(gpus.InGPUs(j)) })
 				return err
 			})
 			if err != nil {
@@ -102,6 +105,7 @@ by month or week, from the log's own times.`,
 			}
 			summary := inspector.Summary(t)
 			summary.More = logs[1:]
+			summary.Warnings = append(summary.Warnings, gpus.Warnings()...)
 			if back.by != "" {
 				return back.write(cmd, format, t, summary)
 			}

@@ -12,12 +12,22 @@ type Coverage struct {
 	// From and To bound the period in which the source is complete. Of the jobs submitted before From it has
 	// only those that had not ended by then. Both are zero if the period is unknown.
 	From, To time.Time
+	// EndIsInferred says that To is only the last end of a job. The jobs that were submitted until then may be missing.
+	EndIsInferred bool
 	// CompleteFrom takes the place of From in a log without dates, and counts from its time 0.
 	CompleteFrom time.Duration
 	Holes        []Hole
 
 	// Pending counts the jobs that still waited at the end. The source has no run time for them, and so leaves them out.
 	Pending int
+}
+
+// Begin returns the ns from time 0 at which the source becomes complete. start is the date of time 0, which may be the zero time.
+func (c Coverage) Begin(start time.Time) int64 {
+	if c.CompleteFrom != 0 || c.From.IsZero() || start.IsZero() {
+		return int64(c.CompleteFrom)
+	}
+	return int64(c.From.Sub(start))
 }
 
 // Hole is something that a source is known to lack.

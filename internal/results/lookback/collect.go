@@ -2,7 +2,6 @@ package lookback
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/demand"
@@ -16,6 +15,9 @@ type Collector struct {
 	groups    []*group // in the order of their first jobs
 	byOwner   map[owner]*group
 	hasStarts bool
+
+	first, last int64 // the submissions of the whole log, if hasSpan
+	hasSpan     bool
 }
 
 // An owner has all that can name the team of a job. Which name does is known only after the last job.
@@ -40,6 +42,7 @@ func (s span) isEndless() bool { return s.length >= workloads.MaxTime }
 
 // Add counts a job, with the attempts that a log has of it.
 func (c *Collector) Add(j *workloads.Job, log *recorded.Log) {
+	c.Spans(j.Submit, j.Submit)
 	g := c.groupOf(j)
 	gpus := j.TotalGPUs()
 	if j.PodSets == nil { // a reader has not divided it into pods yet
@@ -65,6 +68,14 @@ func (c *Collector) Add(j *workloads.Job, log *recorded.Log) {
 	if neverRan := j.Cancels() && j.Guessed; !c.hasStarts && !neverRan {
 		g.unstarted = append(g.unstarted, span{j.Submit, j.Duration, gpus})
 	}
+}
+
+// Spans says that the log has submissions from one time to another. A caller needs it only if it leaves out some of those jobs.
+func (c *Collector) Spans(first, last int64) {
+	if c.hasSpan {
+		first, last = min(first, c.first), max(last, c.last)
+	}
+	c.first, c.last, c.hasSpan = first, last, true
 }
 
 func (c *Collector) groupOf(j *workloads.Job) *group {
@@ -93,22 +104,6 @@ func (c *Collector) spansOf(g *group) []span {
 		return g.attempts
 	}
 	return g.unstarted
-}
-
-// extent returns the first submission and the last end. A job without an end runs until the last of the others.
-func (c *Collector) extent() (first, last int64) {
-	first, last = math.MaxInt64, math.MinInt64
-	for _, g := range c.groups {
-		for _, j := range g.jobs {
-			first, last = min(first, j.at), max(last, j.at+1)
-		}
-		for _, s := range c.spansOf(g) {
-			if !s.isEndless() {
-				last = max(last, s.start+s.length)
-			}
-		}
-	}
-	return first, last
 }
 
 // teamRule names the team of an owner: its queue or partition if the quotas name those, and otherwise as demand.TeamRule does.

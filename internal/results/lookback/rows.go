@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -19,6 +20,10 @@ type Site struct {
 	Quotas  map[string]float64 // GPUs by team
 	GPUs    float64            // of the cluster
 	GPUHour *float64           // its price
+
+	Covers coverage.Coverage // as the log states or shows it
+	// From and To are the period that the user asks for, in ns from Origin.
+	From, To *int64
 
 	// MostTeams pools the smaller ones as Others, if there are more. 0 keeps all.
 	MostTeams int
@@ -34,7 +39,7 @@ const (
 // A Row is one team in one period. A figure that is not known is nil.
 type Row struct {
 	Period       string   `json:"period"`
-	Hours        float64  `json:"hours"` // of the period that the log covers
+	Hours        float64  `json:"hours"` // of the period for which the log has every job
 	Team         string   `json:"team"`
 	Jobs         *int     `json:"jobs"` // submitted in the period
 	GPUHours     float64  `json:"gpu_hours"`
@@ -44,44 +49,54 @@ type Row struct {
 	WaitMean     *float64 `json:"wait_mean_seconds"` // of the Jobs that started
 	WaitP95      *float64 `json:"wait_p95_seconds"`
 	Cost         *float64 `json:"cost"`
+	// LaterGPUHours is the part of GPUHours that lies after Hours, when jobs of the log ran on beyond its end.
+	LaterGPUHours float64 `json:"later_gpu_hours,omitempty"`
 
 	isPartial bool
 }
 
-// mostRows keeps a table within the memory of a laptop.
-const mostRows = 5_000_000
+// MeanGPUs returns those that the team held during Hours. It is 0 if the log covers nothing of the period.
+func (r Row) MeanGPUs() float64 {
+	if r.Hours == 0 {
+		return 0
+	}
+	return (r.GPUHours - r.LaterGPUHours) / r.Hours
+}
+
+// A table with more than mostFullRows leaves out the rows in which a team did nothing. mostRows keeps it within the memory of a laptop.
+const mostFullRows, mostRows = 100_000, 2_000_000
 
 // Rows has each team in each period, the periods in their order and the teams in that of their names.
 func (c *Collector) Rows(unit Unit, site Site) ([]Row, error) {
-	first, last := c.extent()
-	start := site.Start
-	if !start.IsZero() {
-		start = start.Add(-time.Duration(site.Origin))
-	}
-	periods, err := periodsOf(unit, first, last, start)
+	covered := c.coveredFor(site)
+	periods, err := periodsOf(unit, covered, site.dateOfZero())
 	if err != nil {
 		return nil, err
 	}
-	teams := c.teams(site)
-	if len(teams)*len(periods) > mostRows {
-		return nil, fmt.Errorf("%d teams in %d %ss are over %d rows: take months, or a part of the log", len(teams), len(periods), unit, mostRows)
-	}
+	teams := c.teams(site, covered)
+	keepsIdle := site.MostTeams > 0 || len(teams)*len(periods) <= mostFullRows
 
-	names := slices.Sorted(maps.Keys(teams))
-	byTeam := make([][]Row, len(names))
-	for i, name := range names {
-		byTeam[i] = c.rowsOfTeam(name, teams[name], periods)
-	}
-
-	rows := []Row{}
-	for at, p := range periods {
-		unused := Row{Period: p.name, Hours: p.hours(), Team: Unused, GPUHours: site.GPUs * p.hours(), isPartial: p.isPartial}
-		for _, own := range byTeam {
-			rows = append(rows, site.complete(own[at]))
-			unused.GPUHours -= own[at].GPUHours
+	byPeriod := make([][]Row, len(periods))
+	used := make([]float64, len(periods)) // GPU-hours while the log has every job
+	count := 0
+	for _, name := range slices.Sorted(maps.Keys(teams)) {
+		for at, r := range c.rowsOfTeam(name, teams[name], periods) {
+			used[at] += r.GPUHours - r.LaterGPUHours
+			if keepsIdle || *r.Jobs > 0 || r.GPUHours > 0 {
+				byPeriod[at] = append(byPeriod[at], site.complete(r))
+				count++
+			}
 		}
-		if site.GPUs > 0 {
-			rows = append(rows, site.complete(unused))
+		if count > mostRows {
+			return nil, fmt.Errorf("%d teams in %d %ss are over %d rows: take months, or a part of the log with --from and --to", len(teams), len(periods), unit, mostRows)
+		}
+	}
+
+	rows := make([]Row, 0, count+len(periods))
+	for at, p := range periods {
+		rows = append(rows, byPeriod[at]...)
+		if site.GPUs > 0 && p.hours() > 0 {
+			rows = append(rows, site.complete(Row{Period: p.name, Hours: p.hours(), Team: Unused, GPUHours: float64(site.GPUs*p.hours()) - used[at], isPartial: p.isPartial}))
 		}
 	}
 	return rows, nil
@@ -91,7 +106,9 @@ func (c *Collector) Rows(unit Unit, site Site) ([]Row, error) {
 func (s Site) complete(r Row) Row {
 	if quota := s.Quotas[r.Team]; quota > 0 {
 		r.QuotaGPUs = &quota
-		r.ShareOfQuota = new(r.GPUHours / (quota * r.Hours))
+		if r.Hours > 0 {
+			r.ShareOfQuota = new((r.GPUHours - r.LaterGPUHours) / (quota * r.Hours))
+		}
 	}
 	if s.GPUHour != nil {
 		r.Cost = new(r.GPUHours * *s.GPUHour)
@@ -99,12 +116,20 @@ func (s Site) complete(r Row) Row {
 	return r
 }
 
+// Teams returns the names of all, sorted. The quotas decide whether those are queues, partitions or tenants.
+func (c *Collector) Teams(quotas map[string]float64) []string {
+	return slices.Sorted(maps.Keys(c.teams(Site{Quotas: quotas}, covered{})))
+}
+
 // teams returns the groups of each.
-func (c *Collector) teams(site Site) map[string][]*group {
+func (c *Collector) teams(site Site, covered covered) map[string][]*group {
 	teamOf := c.teamRule(site.Quotas)
 	teams := map[string][]*group{}
 	for _, g := range c.groups {
 		name := cmp.Or(teamOf(g.owner), NoTeam)
+		if name == Unused {
+			name = "team " + name
+		}
 		teams[name] = append(teams[name], g)
 	}
 	if site.MostTeams == 0 || len(teams) <= site.MostTeams {
@@ -113,11 +138,11 @@ func (c *Collector) teams(site Site) map[string][]*group {
 
 	work := map[string]float64{}
 	names := slices.Sorted(maps.Keys(teams))
-	_, last := c.extent()
 	for _, name := range names {
 		for _, g := range teams[name] {
 			for _, s := range c.spansOf(g) {
-				work[name] += float64(float64(min(s.length, last-s.start)) * float64(s.gpus))
+				held := min(s.length, covered.to-s.start) - max(0, covered.from-s.start)
+				work[name] += float64(float64(max(0, held)) * float64(s.gpus))
 			}
 		}
 	}
@@ -154,6 +179,9 @@ func addWaits(rows []Row, groups []*group, periods []period) {
 	for _, g := range groups {
 		for _, j := range g.jobs {
 			at := indexOf(periods, j.at)
+			if j.at < periods[0].from || at == len(periods) {
+				continue
+			}
 			*rows[at].Jobs++
 			if j.wait >= 0 {
 				waits[at].Add(j.wait)
@@ -188,12 +216,15 @@ func (c *Collector) addUse(rows []Row, groups []*group, periods []period) {
 
 	at := 0
 	milliSeconds := make([]float64, len(periods)) // milli-GPU x s, which is exact for the whole seconds of most logs
+	later := make([]float64, len(periods))        // the part of that after the log's complete time
 	demand.EachStretch(steps, func(from, to, milli int64, _ int) {
 		for from = max(from, first); from < to; from = periods[at].to {
 			for periods[at].to <= from {
 				at++
 			}
-			milliSeconds[at] += float64(float64(milli) * time.Duration(min(to, periods[at].to)-from).Seconds())
+			until := min(to, periods[at].to)
+			milliSeconds[at] += float64(float64(milli) * time.Duration(until-from).Seconds())
+			later[at] += float64(float64(milli) * time.Duration(max(0, until-max(from, periods[at].complete))).Seconds())
 			if peak := rows[at].PeakGPUs; peak != nil {
 				*peak = max(*peak, float64(milli)/topology.Milli)
 			}
@@ -201,5 +232,6 @@ func (c *Collector) addUse(rows []Row, groups []*group, periods []period) {
 	})
 	for at := range rows {
 		rows[at].GPUHours = milliSeconds[at] / (topology.Milli * time.Hour.Seconds())
+		rows[at].LaterGPUHours = later[at] / (topology.Milli * time.Hour.Seconds())
 	}
 }

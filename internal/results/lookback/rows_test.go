@@ -1,6 +1,9 @@
 package lookback
 
 import (
+	"fmt"
+	"maps"
+	"math"
 	"math/rand/v2"
 	"reflect"
 	"slices"
@@ -8,6 +11,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/recorded"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -38,6 +43,7 @@ func rowsOf(t testing.TB, unit Unit, site Site, jobs ...workloads.Job) []Row {
 
 func TestUseIsSplitAtTheBorderAndAWaitStaysWithItsSubmission(t *testing.T) {
 	site := Site{Start: newYear, Quotas: map[string]float64{"llm": 16}, GPUs: 24, GPUHour: new(2.0)}
+	site.Covers.To = newYear.AddDate(0, 1, 0)
 	rows := rowsOf(t, Month, site, job("llm", 8, 0, 26, 10), job("llm", 16, 30, 6, 22))
 	january, unused, february := rows[0], rows[1], rows[2]
 
@@ -50,8 +56,8 @@ func TestUseIsSplitAtTheBorderAndAWaitStaysWithItsSubmission(t *testing.T) {
 	if unused.Team != Unused || *unused.Cost+*january.Cost != 24*744*2 || *january.ShareOfQuota != 960.0/(16*744) {
 		t.Errorf("January has %+v beside %+v, want the whole bill", unused, january)
 	}
-	if len(rows) != 4 || january.isPartial || !february.isPartial || february.Hours != 27*24 {
-		t.Errorf("rows = %+v, want January and a part of February", rows)
+	if len(rows) != 3 || january.isPartial || !february.isPartial || february.Hours != 0 || february.ShareOfQuota != nil {
+		t.Errorf("rows = %+v, want January, and the ends of its jobs in February", rows)
 	}
 }
 
@@ -142,5 +148,70 @@ func TestTheHeldShareEndsAtTheLastSubmission(t *testing.T) {
 		if got := all.Stored(Site{GPUs: 16}, "").HeldShare; got != c.want {
 			t.Errorf("%s: share = %g, want %g", name, got, c.want)
 		}
+	}
+}
+
+func TestOnlyTheCoveredTimeHasUnusedGPUs(t *testing.T) {
+	// The job of January waited until March 2. The export begins on March 1, has no job in April, and ends with one on May 11.
+	jobs := []workloads.Job{job("a", 1, 0, 60, 1), job("a", 2, 57, 0, 4), job("a", 4, 130, 0, 31)}
+	march := coverage.Coverage{From: newYear.AddDate(0, 2, 0)}
+	stated, inferred := march, march
+	stated.To = newYear.AddDate(0, 5, 0)
+	inferred.To, inferred.EndIsInferred = newYear.AddDate(0, 0, 161), true
+
+	type days = map[string]float64 // GPU-days by period and team
+	toLastSubmission := days{"2026-03 user of a": 5, "2026-03 (unused)": 243, "2026-04 user of a": 0, "2026-04 (unused)": 240,
+		"2026-05 user of a": 84, "2026-05 (unused)": 80, "2026-06 user of a": 40}
+	toStatedEnd := maps.Clone(toLastSubmission)
+	toStatedEnd["2026-05 (unused)"] = 8*31 - 84
+	for name, c := range map[string]struct {
+		site Site
+		want days
+	}{
+		"no end":            {Site{Covers: march}, toLastSubmission},
+		"an inferred end":   {Site{Covers: inferred}, toLastSubmission},
+		"a stated end":      {Site{Covers: stated}, toStatedEnd},
+		"an earlier --from": {Site{Covers: stated, From: new(day)}, toStatedEnd},
+		"a period":          {Site{Covers: stated, From: new(120 * day), To: new(140 * day)}, days{"2026-05 user of a": 40, "2026-05 (unused)": 120}},
+	} {
+		c.site.Start, c.site.GPUs = newYear, 8
+		got := days{}
+		for _, r := range rowsOf(t, Month, c.site, jobs...) {
+			got[r.Period+" "+r.Team] = math.Round(r.GPUHours) / 24
+		}
+		if !maps.Equal(got, c.want) {
+			t.Errorf("%s: GPU-days = %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+// In Asunción, the clocks went from 23:59 on 2023-09-30 to 01:00.
+func TestAMonthBeginsAlthoughItsMidnightIsSkipped(t *testing.T) {
+	zone, err := time.LoadLocation("America/Asuncion")
+	if err != nil {
+		t.Fatal(err)
+	}
+	rows := rowsOf(t, Month, Site{Start: time.Date(2023, 9, 1, 0, 0, 0, 0, zone)}, job("a", 1, 0, 0, 1), job("a", 1, 70, 0, 1))
+	got := lists.Map(rows, func(r Row) string { return fmt.Sprint(r.Period, " ", math.Round(r.Hours)) })
+	if want := []string{"2023-09 720", "2023-10 743", "2023-11 217"}; !slices.Equal(got, want) {
+		t.Errorf("months and hours = %v, want %v", got, want)
+	}
+}
+
+func TestAHugeTableLeavesOutIdleTeams(t *testing.T) {
+	var jobs []workloads.Job
+	for i := range int64(400) {
+		jobs = append(jobs, job(fmt.Sprint(i), 1, 7*i, 0, 1))
+	}
+	if rows := rowsOf(t, Week, Site{}, jobs...); len(rows) != len(jobs) {
+		t.Errorf("got %d rows, want one for each of %d jobs", len(rows), len(jobs))
+	}
+}
+
+func TestATeamIsNeverTakenForTheUnusedGPUs(t *testing.T) {
+	j := job("a", 1, 0, 0, 1)
+	j.Tenant = Unused
+	if rows := rowsOf(t, Week, Site{}, j); rows[0].Team == Unused {
+		t.Errorf("rows = %+v, want another name for the team", rows)
 	}
 }

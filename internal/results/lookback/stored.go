@@ -16,11 +16,11 @@ type Stored struct {
 	GPUs     float64 `json:"gpus"` // of the cluster
 	Currency string  `json:"currency,omitempty"`
 
-	// MeanGPUs were held from the first submission to the last, and HeldShare is their part of GPUs. It is 0 if those are unknown.
+	// MeanGPUs were held from the start of the complete log to its last submission, and HeldShare is their part of GPUs. It is 0 if those are unknown.
 	MeanGPUs  float64 `json:"mean_gpus"`
 	HeldShare float64 `json:"held_share"`
 
-	// From and To are the dates of the first and the last submission, or "" if the log has none.
+	// From and To are the dates of those two times, or "" if the log has none.
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
 }
@@ -38,18 +38,20 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 	}
 
 	s := &Stored{Months: months, Weeks: weeks, GPUs: site.GPUs, Currency: currency}
-	s.WeeksOfAll, _ = c.Rows(Week, Site{Start: site.Start, Origin: site.Origin, MostTeams: 1})
+	ofAll := site
+	ofAll.Quotas, ofAll.GPUs, ofAll.GPUHour, ofAll.MostTeams = nil, 0, nil, 1
+	s.WeeksOfAll, _ = c.Rows(Week, ofAll)
 
-	first, lastEnd := c.extent()
+	covered := c.coveredFor(site)
 	last := c.lastSubmission()
 	if !site.Start.IsZero() {
-		s.From = site.dateOf(first)
+		s.From = site.dateOf(covered.from)
 		s.To = site.dateOf(last)
 	}
-	if last <= first { // all jobs came at once
-		last = lastEnd
+	if last <= covered.from { // all jobs came at once
+		last = covered.to
 	}
-	s.MeanGPUs = c.meanGPUs(first, last)
+	s.MeanGPUs = c.meanGPUs(covered.from, last)
 	if s.GPUs > 0 {
 		s.HeldShare = s.MeanGPUs / s.GPUs
 	}
@@ -57,7 +59,7 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 }
 
 func (c *Collector) meanGPUs(from, to int64) float64 {
-	whole := period{from: from, to: to}
+	whole := period{from: from, complete: to, to: to}
 	use := make([]Row, 1)
 	c.addUse(use, c.groups, []period{whole})
 	return use[0].GPUHours / whole.hours()

@@ -14,10 +14,11 @@ import (
 func WriteCSV(w io.Writer, rows []Row) error {
 	records := [][]string{{
 		"period", "hours", "team", "jobs", "gpu_hours", "peak_gpus", "quota_gpus", "share_of_quota", "wait_mean_seconds", "wait_p95_seconds", "cost",
+		"later_gpu_hours",
 	}}
 	for _, r := range rows {
 		record := []string{r.Period, exact(r.Hours), r.Team, cell(r.Jobs, strconv.Itoa), exact(r.GPUHours)}
-		for _, figure := range []*float64{r.PeakGPUs, r.QuotaGPUs, r.ShareOfQuota, r.WaitMean, r.WaitP95, r.Cost} {
+		for _, figure := range []*float64{r.PeakGPUs, r.QuotaGPUs, r.ShareOfQuota, r.WaitMean, r.WaitP95, r.Cost, &r.LaterGPUHours} {
 			record = append(record, cell(figure, exact))
 		}
 		records = append(records, record)
@@ -77,6 +78,9 @@ func WriteTable(w io.Writer, rows []Row, unit Unit, currency string) error {
 	out.Fitted(&g)
 	if slices.ContainsFunc(rows, func(r Row) bool { return r.isPartial }) {
 		out.Printf("%s The log covers only a part of this %s.\n", partialMark, unit)
+	}
+	if after := slices.IndexFunc(rows, func(r Row) bool { return r.Hours == 0 }); after >= 0 {
+		out.Printf("  The log ends before %s, so the figures from then on are only those of its last jobs.\n", rows[after].Period)
 	}
 	return out.Err
 }

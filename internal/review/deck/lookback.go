@@ -127,8 +127,8 @@ func usePanel(weeks history, capacity float64) figure.Panel {
 		var all float64
 		for _, team := range week {
 			layer := min(slices.Index(names, team.Team), mostLayers-1)
-			stack.Layers[layer].Values[at] += team.GPUHours / team.Hours
-			all += team.GPUHours / team.Hours
+			stack.Layers[layer].Values[at] += team.MeanGPUs()
+			all += team.MeanGPUs()
 		}
 		most = max(most, all)
 	}

@@ -157,19 +157,26 @@ func partOfGPUs(milli int64) int64 {
 	return (milli + topology.Milli - 1) / topology.Milli * topology.Milli
 }
 
-func (a *allocator) findShards(jobs *joblist.List) {
+// commonShards returns into how many shards most of the nodes that have any divide a GPU, or 0. sizes counts the different numbers.
+func commonShards(c *topology.Cluster) (perGPU int64, sizes int) {
 	nodes := map[int64]int{}
-	for i := range a.cluster.Declared.Nodes {
-		if n, _ := strconv.ParseInt(a.cluster.Declared.Nodes[i].Labels[clusters.ShardsLabel], 10, 32); n > 0 {
+	for i := range c.Nodes {
+		if n, _ := strconv.ParseInt(c.Nodes[i].Labels[clusters.ShardsLabel], 10, 32); n > 0 {
 			nodes[n]++
 		}
 	}
 	for _, n := range slices.Sorted(maps.Keys(nodes)) {
-		if nodes[n] > nodes[a.shardsPerGPU] {
-			a.shardsPerGPU = n
+		if nodes[n] > nodes[perGPU] {
+			perGPU = n
 		}
 	}
-	if len(nodes) > 1 && someTemplate(jobs, func(j *workloads.Job) bool { return j.Slurm.Shards > 0 }) {
+	return perGPU, len(nodes)
+}
+
+func (a *allocator) findShards(jobs *joblist.List) {
+	var sizes int
+	a.shardsPerGPU, sizes = commonShards(a.cluster.Declared)
+	if sizes > 1 && someTemplate(jobs, func(j *workloads.Job) bool { return j.Slurm.Shards > 0 }) {
 		a.report.Assumptions.Add(notice.KindNotModelled.Note("shard-sizes", "gres/shard of several sizes: jobs with shards run only on the nodes with %d for each GPU", a.shardsPerGPU))
 	}
 }

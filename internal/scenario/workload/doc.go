@@ -17,7 +17,8 @@
 //   - What really ran: use.go has the recorded use, and ranon.go the GPU models of an attempt. plausible.go checks
 //     both against the cluster.
 //   - Pods: pods.go divides a total of GPUs. recordedpods.go tests that guess against the log, refit.go fits it to
-//     smaller nodes, and allocations.go shapes the pods for the kinds of node.
+//     smaller nodes, and allocations.go shapes the pods for the kinds of node. slices.go gives single jobs their parts
+//     of GPUs, for a command without a scenario.
 //   - Requests: totals.go divides a job's CPUs and memory, known.go keeps guessed ones from delaying a job, and
 //     quotarequests.go keeps them within the quotas. requests.go derives what a pod takes of a node and of quota.
 //   - Queues: routes.go applies workload.queues. findqueue.go and imported.go find a job's queue in an imported

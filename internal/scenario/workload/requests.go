@@ -39,16 +39,11 @@ type requestResolver struct {
 	ambiguous []string           // jobs
 }
 
-func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluster *clusters.Cluster, r *stage.Report) {
-	given := spec.Resources
-	kueue, _ := kueueversion.Lookup(spec.Kueue) // another stage reports an unknown one
-	x := &requestResolver{declared: cluster.Declared, queues: queues, imported: spec.Cluster.Imported, kueue: kueue,
-		gpuResource: given.GPUResource(), config: file.Or(given, file.Resources{}),
-		guessed: guessedQuotas(spec, queues, cluster),
-		offered: map[string]bool{},
-		shares:  map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
-	for i := range cluster.Declared.Nodes {
-		n := &cluster.Declared.Nodes[i]
+// newRequestResolver returns one that knows the nodes, and neither queues nor settings.
+func newRequestResolver(declared *topology.Cluster) *requestResolver {
+	x := &requestResolver{declared: declared, offered: map[string]bool{}, shares: map[string][]int64{}, reachable: map[string][]int64{}, ignored: map[string]bool{}}
+	for i := range declared.Nodes {
+		n := &declared.Nodes[i]
 		for name, amount := range n.Extended {
 			x.offered[name] = true
 			if s := n.GPUShares[name]; s > 0 && amount > 0 && !slices.Contains(x.shares[name], s) {
@@ -56,6 +51,14 @@ func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluste
 			}
 		}
 	}
+	return x
+}
+
+func resolveRequests(jobs *joblist.List, spec Spec, queues quotas.Queues, cluster *clusters.Cluster, r *stage.Report) {
+	x := newRequestResolver(cluster.Declared)
+	x.queues, x.imported, x.guessed = queues, spec.Cluster.Imported, guessedQuotas(spec, queues, cluster)
+	x.gpuResource, x.config = spec.Resources.GPUResource(), file.Or(spec.Resources, file.Resources{})
+	x.kueue, _ = kueueversion.Lookup(spec.Kueue) // another stage reports an unknown one
 	every := len(x.shares) > 0 || len(x.config.Transformations) > 0
 	needed := func(j *workloads.Job) bool {
 		return every || j.Queue == OutsideKueue || slices.ContainsFunc(j.PodSets, needsResolving)

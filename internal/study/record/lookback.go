@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/coverage"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/results/lookback"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -46,6 +47,13 @@ func LookBackOf(s *scenario.Scenario) *lookback.Stored {
 	}
 
 	site := lookback.Site{Start: s.Start, GPUs: float64(capacity) / topology.Milli}
+	if s.Parsed().Workload.Trace.Window == nil { // the scenario has already left out what precedes the complete log
+		site.Covers = coverage.Coverage{To: s.LogCovers().To, EndIsInferred: s.LogCovers().EndIsInferred}
+	}
+	site.From, site.To = s.Parsed().Workload.Period.Since(s.Start)
+	if cut := s.Cut(); cut != nil {
+		jobs.Spans(cut.Whole.First, cut.Whole.Last)
+	}
 	if len(s.Parsed().Rented) > 0 { // the cluster lists each node that could be rented
 		site.GPUs = 0
 	}
