@@ -105,7 +105,8 @@ func (p *Page) section(title answer.Topic) *section {
 
 func (s *section) say(sentences ...string) { s.Sentences = append(s.Sentences, sentences...) }
 
-// IsOfPlanOrSweep is false for runs, and for a single step of a plan.
+// IsOfPlanOrSweep reports whether the page shows a whole plan or a sweep. A page of runs does not, and nor does that of a
+// single step of a plan.
 func (p *Page) IsOfPlanOrSweep() bool { return p.plan != nil || p.isOfSweep }
 
 // FirstChart returns the chart under the headline so that it stands alone, or nil if the page has none.

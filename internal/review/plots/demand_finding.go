@@ -24,7 +24,7 @@ type drawnDemand struct {
 	model string // "" for the whole cluster
 }
 
-// demandIn returns none for an empty panel.
+// demandIn describes the demand that a panel draws. An empty panel has none.
 func demandIn(p figure.Panel, runs []Run, run int, model string) []drawnDemand {
 	if p.Stack == nil {
 		return nil

@@ -92,7 +92,8 @@ func effectCharts(e *ranking.Effect, check *metrics.LogCheck, sides []ranking.Ef
 	return c, nil
 }
 
-// mayHaveOutage is false for random failures, which have no one outage to recover from, and if only rented nodes come and go.
+// mayHaveOutage reports whether a what-if takes nodes away or delivers them at other times. Random failures do not count,
+// because they have no one outage to recover from, and nor do rented nodes that come and go.
 func mayHaveOutage(e *ranking.Effect) bool {
 	before, after := e.Before.Setup, e.After.Setup
 	setupOf := func(c *ranking.Candidate) metrics.Setup { return file.Or(c.Runs[0].Setup, metrics.Setup{}) }

@@ -32,7 +32,8 @@ type Pair struct {
 	overloaded []row
 }
 
-// namesRow is false if the headline asks for something else first, such as a cause of waiting.
+// namesRow reports whether the headline leads with the advice of a row, and not with something else such as a cause of
+// waiting.
 func namesRow(a *answer.Answer) bool {
 	outranksCause := a.Brief.ChoiceLeads && a.Lead() == answer.CauseLeads && a.Brief.Overload == nil
 	return a.Lead() == answer.DecisionLeads || outranksCause
@@ -71,7 +72,7 @@ func runOfRow(name string, run *metrics.Run) *Run {
 	return &Run{Label: name, Summary: &metrics.Summary{Run: *run}}
 }
 
-// storedRunOf returns nil for a row that has no folder, such as a packed one.
+// storedRunOf returns the stored run of a row. It returns nil for a row that has no folder, such as a packed one.
 func storedRunOf(c *ranking.Candidate, stored []*rundir.Run) *rundir.Run {
 	wanted, _ := c.Runs[0].Metrics.Get("gpus.capacity")
 	for _, r := range stored {
@@ -119,7 +120,7 @@ func withGroupsOf(stored *Run, runs []*metrics.Run) []*metrics.Run {
 	return append([]*metrics.Run{&first}, runs[1:]...)
 }
 
-// runOfSetup returns nil if the sweep has not stored the demand of a setup.
+// runOfSetup returns the run from which a chart draws the demand of a setup, or nil if the sweep has not stored that demand.
 func runOfSetup(r *sweep.Review, s *sweep.Setup, name string) (*Run, error) {
 	dir, run := r.StoredDemand(s)
 	if dir == "" {
@@ -139,7 +140,7 @@ func (p *Pair) add(r row, run Run) {
 
 func (p *Pair) isAsLogged() bool { return !p.isWhatIf && p.shared == "" }
 
-// Teams is nil unless the rows have stored several.
+// Teams returns the chart of the teams under both rows, or nil if the rows have not stored several teams.
 func (p *Pair) Teams() *Chart {
 	c := teamsOfRows(p.rows, &teamComparison{check: p.check, target: p.target, isAsLogged: p.isAsLogged(), keepsToday: p.keepsToday})
 	if c != nil {
@@ -148,7 +149,7 @@ func (p *Pair) Teams() *Chart {
 	return c
 }
 
-// Demand is nil unless a row has its tables. It fails if those are damaged.
+// Demand returns the chart of the demand under both rows, or nil if no row has its tables. It fails if those are damaged.
 func (p *Pair) Demand() (*Chart, error) {
 	if p.stored == nil {
 		return nil, nil

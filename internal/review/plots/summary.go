@@ -336,7 +336,7 @@ func endOfBars(layers []figure.Layer) (end float64) {
 	return end
 }
 
-// valueOf returns NaN for an unknown figure.
+// valueOf returns a figure of a candidate, or NaN if the figure is unknown.
 func valueOf(f *ranking.Figure, c *ranking.Candidate) float64 {
 	if v, ok := f.Of(c); ok {
 		return v

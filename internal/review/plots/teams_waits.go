@@ -112,7 +112,7 @@ func (r teamRow) hiddenLongest() string {
 
 func (t team) isSame(other team) bool { return t.name == other.name }
 
-// find returns nil if the row has no figures of a team.
+// find returns the figures of a team, or nil if the row has none.
 func (r teamRow) find(name string) *team {
 	return lists.Find(slices.Concat(r.teams, r.pooled), func(t *team) bool { return t.name == name })
 }

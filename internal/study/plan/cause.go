@@ -109,7 +109,7 @@ func (a *AfterRemedy) WaitText() string {
 	return "about " + tableprint.Rounded(span.High)
 }
 
-// sentences is nil for nil.
+// sentences returns the sentence as a list, which is empty if a is nil.
 func (a *AfterRemedy) sentences() []string {
 	if a == nil {
 		return nil
@@ -128,8 +128,9 @@ func (p *Plan) causePremise() string {
 	return "the cause stays"
 }
 
-// afterRemedy returns nil unless the plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected
-// sizes are the answer as far as it has the rest of the recorded waits.
+// afterRemedy returns the size that the site needs once it has removed the cause of its waiting. There is none unless the
+// plan hasRemedy, and the log supports a size. The simulation lacks the cause, so its uncorrected sizes are the answer as
+// far as it has the rest of the recorded waits.
 func (p *Plan) afterRemedy(ctx context.Context) (*AfterRemedy, error) {
 	if !p.hasRemedy() {
 		return nil, nil

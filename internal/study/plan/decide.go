@@ -305,9 +305,12 @@ func (p *Plan) lowestWait() float64 {
 	return lowest
 }
 
-// waitAt is infinite for a size that was not simulated, or on which some jobs never start.
+// waitAt returns the wait on some nodes. It is infinite for a size that was not simulated, or on which some jobs never start.
 func (s *Sizing) waitAt(nodes int) float64 {
-	return file.Or(file.Or(s.At(nodes), Point{}).Wait, math.Inf(1))
+	if p := s.At(nodes); p != nil && p.Wait != nil {
+		return *p.Wait
+	}
+	return math.Inf(1)
 }
 
 // reachableTarget returns a round target below today's wait for which the plan would have a size, or "".

@@ -50,7 +50,8 @@ func unstartedInLog(c *sim.Config) (unstarted workAmount) {
 	return unstarted
 }
 
-// neverRun returns nil unless a run leaves much undone, beyond the jobs that did not run in the log.
+// neverRun returns the jobs that a run leaves undone, beyond those that did not run in the log. It returns nil if they are
+// few and have little work.
 func (c completion) neverRun(unstarted workAmount) *metrics.NeverRun {
 	jobs := math.Round(c.undone.jobs - unstarted.jobs)
 	if jobs <= 0 {

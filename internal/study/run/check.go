@@ -90,7 +90,8 @@ func CheckToday(ctx context.Context, s *scenario.Scenario, outcomes []study.Outc
 	return nil
 }
 
-// gradeOf returns nil without recorded waits. It adds their causes if the caller wants them, or the match is poor.
+// gradeOf says how well a run matches the recorded waits, or returns nil if the log has none. It adds the causes of those
+// waits if the caller wants them, or the match is poor.
 func gradeOf(s *scenario.Scenario, run *metrics.Run, wantsCauses bool) *metrics.LogCheck {
 	check := record.ReferenceOf(s).Grade(record.WaitsOf(run))
 	if check == nil {

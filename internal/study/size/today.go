@@ -100,7 +100,7 @@ func (q *Question) positionOf(nodes int) int {
 	return slices.IndexFunc(q.Values, func(v []string) bool { return v[0] == value })
 }
 
-// today returns nil unless the question is about the fewest nodes.
+// today returns the result on today's nodes, if the question is about the fewest nodes.
 func (s *search) today() (*Today, error) {
 	if !s.q.buysNodes() {
 		return nil, nil

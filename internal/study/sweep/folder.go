@@ -28,7 +28,6 @@ const (
 	StudyFile = "study.yaml" // written by the command for the sweep of a log
 
 	PlotsDir = "plots" // written by package plots; removed with outdated results
-
 )
 
 // WriteResults writes the tables, the data set and the index of a sweep into an empty folder. The index is written last.

@@ -22,8 +22,8 @@ import (
 
 // The layout of a sweep directory; see docs/guides/sweep.md.
 const (
-	IndexFile = "sweep.json"
-	CellsDir  = "cells"
+	IndexFile = "sweep.json" // holds the Sweep; a folder without it counts as unfinished
+	CellsDir  = "cells"      // has a run directory for each cell, named by its id
 
 	// APIVersion and IndexKind are the first two fields of the index.
 	APIVersion = upgrade.Current
@@ -74,7 +74,7 @@ type Sweep struct {
 	Warnings    notice.List `json:"warnings"`
 
 	onlyFlagNamesMetrics bool    // see Show
-	reviewed             *Review // see finalReview
+	reviewed             *Review // see FinalReview
 }
 
 // Today describes the scenario as it is, without the values of the axes.
@@ -263,7 +263,7 @@ func Open(cells []*Cell) (runs []*rundir.Run, err error) {
 	return runs, nil
 }
 
-// Axes on these paths share one resolved scenario.
+// The paths of the axes that vary the policy and the seed. Cells that differ only on these axes share one resolved scenario.
 const (
 	PolicyPath = "policy"
 	SeedPath   = "seed"

@@ -98,7 +98,7 @@ type RunsAt struct {
 	Runs []*metrics.Run `json:"runs"` // one for each seed
 }
 
-// RecommendedLike returns the runs of the recommended changes with the setting of a point, or nil.
+// RecommendedLike returns the runs that have the recommended changes and otherwise the values of a setup, or nil.
 func (s *Sweep) RecommendedLike(p *Setup) *ranking.Candidate {
 	found := lists.Find(s.RecommendedRuns, func(r *RunsAt) bool { return SameSetting(s.Axes, r.At, p.Cells[0].At) })
 	if found == nil {
@@ -127,7 +127,8 @@ func (s *Sweep) giveRecommendation(today *ranking.Steps) {
 	today.Facts().OfAssumed = s.Recommended.Setup.Step.OfAssumed
 }
 
-// RecommendedBeside returns the recommended run with as many replays as that of a cell, so that they compare.
+// RecommendedBeside returns the run with the recommended changes, cut to as many replays as the run of a cell has, so that
+// the two can be compared.
 func (s *Sweep) RecommendedBeside(cell *metrics.Run) *ranking.Candidate {
 	run := new(*s.Recommended)
 	if cell.RanOnce() {

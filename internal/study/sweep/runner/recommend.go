@@ -25,7 +25,7 @@ func LeavesChangesOpen(s *matrix.Study) bool {
 	return slices.ContainsFunc(axes, resizes) && !slices.ContainsFunc(axes, sweep.SetsAdvisableField)
 }
 
-// recommend makes the choice of changes for the scenario without the axes, if the sweep has an advisedPolicy. Nobody should buy
+// recommend makes the choice of changes for the scenario without the axes, if the sweep has an AdvisedPolicy. Nobody should buy
 // what a setting gives. It returns that choice if it has changes, and the notes on it.
 func (p *Plan) recommend(ctx context.Context, results *sweep.Sweep, parallel int) (*advise.Choice, notice.List, error) {
 	s, err := p.advisedScenario(results)
