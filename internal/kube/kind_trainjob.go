@@ -127,15 +127,24 @@ func (m *Manifests) applyJobSet(jobSet, runtime *Object, g *gang) error {
 }
 
 // buildPods adds the parts that Trainer would make of a TrainJob and its runtime, which may be nil.
-func (m *Manifests) buildPods(runtime *Object, s *trainJobSpec, g *gang) (err error) {
+func (m *Manifests) buildPods(runtime *Object, s *trainJobSpec, g *gang) error {
 	if runtime != nil {
-		err = m.applyRuntime(runtime, s, g)
-	} else {
-		m.dump.unknown.add(s.runtimeKind() + " " + s.Runtime.Name + ", which is not among the objects: its TrainJobs have only numNodes pods of resourcesPerNode")
-		g.parts = []part{{name: trainerNode, count: orOne(s.Trainer.Nodes), at: specPath.To("trainer")}}
-		g.parts[0].template.Spec.Containers = []Container{{Resources: s.Trainer.Resources}}
+		return m.applyRuntime(runtime, s, g)
 	}
+	m.dump.unknown.add(s.runtimeKind() + " " + s.Runtime.Name + ", which is not among the objects: its TrainJobs have only numNodes pods of resourcesPerNode")
+	g.parts = []part{{name: trainerNode, count: orOne(s.Trainer.Nodes), at: specPath.To("trainer")}}
+	g.parts[0].template.Spec.Containers = []Container{{Name: trainerNode}}
+	s.applyPatches(g)
+	s.applyResources(&g.parts[0])
+	return nil
+}
 
+// applyResources gives the container that trains the TrainJob's resourcesPerNode, which override the runtime and its patches.
+func (s *trainJobSpec) applyResources(p *part) {
+	overlayResources(p.template.Spec.Containers, []Container{{Name: trainerNode, Resources: s.Trainer.Resources}})
+}
+
+func (s *trainJobSpec) applyPatches(g *gang) {
 	patch := func(name string, t *PodTemplate) {
 		if i := slices.Index(g.names(), name); i >= 0 {
 			overlay(&g.parts[i].template, t)
@@ -151,7 +160,6 @@ func (m *Manifests) buildPods(runtime *Object, s *trainJobSpec, g *gang) (err er
 			patch(r.Name, &r.Template.Spec.Template)
 		}
 	}
-	return err
 }
 
 // applyRuntime adds the parts of a runtime's JobSet, with the TrainJob's nodes and resources.
@@ -162,6 +170,7 @@ func (m *Manifests) applyRuntime(o *Object, s *trainJobSpec, g *gang) error {
 	}
 	m.dump.noteKueueKeys(&r.Template.Metadata)
 	g.queue = batchQueueOf(&r.Template.Metadata)
+	s.applyPatches(g)
 	nodes, mpi := orOne(cmp.Or(s.Trainer.Nodes, r.ML.Nodes)), r.ML.MPI
 	for i := range g.parts {
 		p := &g.parts[i]
@@ -173,17 +182,14 @@ func (m *Manifests) applyRuntime(o *Object, s *trainJobSpec, g *gang) error {
 		case mpi != nil && p.name == trainerNode, mpi == nil && trains:
 			p.count, p.completions = nodes, 0
 		}
-		for k := range p.template.Spec.Containers {
-			if c := &p.template.Spec.Containers[k]; trains && c.Name == trainerNode {
-				c.Resources.Requests = lists.Merged(c.Resources.Requests, s.Trainer.Resources.Requests)
-				c.Resources.Limits = lists.Merged(c.Resources.Limits, s.Trainer.Resources.Limits)
-			}
+		if trains {
+			s.applyResources(p)
 		}
 	}
 	return nil
 }
 
-// overlay adds the metadata and placement of one template to another.
+// overlay adds the metadata, placement and resources of one template to another.
 func overlay(t, with *PodTemplate) {
 	t.Metadata.Labels = lists.Merged(t.Metadata.Labels, with.Metadata.Labels)
 	t.Metadata.Annotations = lists.Merged(t.Metadata.Annotations, with.Metadata.Annotations)
@@ -192,4 +198,16 @@ func overlay(t, with *PodTemplate) {
 	t.Spec.Affinity = cmp.Or(with.Spec.Affinity, t.Spec.Affinity)
 	t.Spec.PriorityClassName = cmp.Or(with.Spec.PriorityClassName, t.Spec.PriorityClassName)
 	t.Spec.SchedulerName = cmp.Or(with.Spec.SchedulerName, t.Spec.SchedulerName)
+	overlayResources(t.Spec.Containers, with.Spec.Containers)
+	overlayResources(t.Spec.InitContainers, with.Spec.InitContainers)
+}
+
+// overlayResources adds the resources of some containers to those of the same names.
+func overlayResources(containers, with []Container) {
+	for _, patch := range with {
+		if c := lists.Find(containers, func(c *Container) bool { return c.Name == patch.Name }); c != nil {
+			c.Resources.Requests = lists.Merged(c.Resources.Requests, patch.Resources.Requests)
+			c.Resources.Limits = lists.Merged(c.Resources.Limits, patch.Resources.Limits)
+		}
+	}
 }

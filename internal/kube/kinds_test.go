@@ -162,6 +162,12 @@ func TestATrainJobHasThePodsOfItsJobSet(t *testing.T) {
 	const trainer = "trainer.kubeflow.org/v1alpha1"
 	runtime := document(trainer, "ClusterTrainingRuntime", "name: tune", "{template: {spec: "+fmt.Sprintf(replicated, 1, 2)+"}}")
 	job := document(trainer, "TrainJob", "name: train", "{runtimeRef: {name: tune}, trainer: {numNodes: 3}}")
+	patched := func(container, resourcesPerNode string) string {
+		pod := "{spec: {containers: [{name: " + container + ", resources: {limits: {nvidia.com/gpu: 8}}}]}}"
+		patch := "{trainingRuntimeSpec: {template: {spec: {replicatedJobs: [{name: node, template: {spec: {template: " + pod + "}}}]}}}}"
+		return document(trainer, "TrainJob", "name: train",
+			"{runtimeRef: {name: tune}, trainer: {numNodes: 3, resourcesPerNode: {"+resourcesPerNode+"}}, runtimePatches: ["+patch+"]}")
+	}
 	jobSet := func(owner string, gpus int) string {
 		metadata := "name: " + owner + ", ownerReferences: [{apiVersion: " + trainer + ", kind: TrainJob, name: " + owner + "}]"
 		return document("jobset.x-k8s.io/v1alpha2", "JobSet", metadata, fmt.Sprintf(replicated, 3, gpus))
@@ -172,6 +178,9 @@ func TestATrainJobHasThePodsOfItsJobSet(t *testing.T) {
 		want    []int64 // the GPUs of each job
 	}{
 		"no JobSet":               {runtime + job, []int64{6}},
+		"a patch of the GPUs":     {runtime + patched("node", ""), []int64{24}},
+		"a patch of a sidecar":    {runtime + patched("other", ""), []int64{6}},
+		"resourcesPerNode wins":   {runtime + patched("node", "limits: {nvidia.com/gpu: 1}"), []int64{3}},
 		"an edited runtime":       {runtime + job + jobSet("train", 4), []int64{12}},
 		"replaced resources":      {jobSet("train", 0) + runtime + job, []int64{0}},
 		"a deleted runtime":       {job + jobSet("train", 4), []int64{12}},
