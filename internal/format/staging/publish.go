@@ -2,7 +2,6 @@ package staging
 
 import (
 	"bytes"
-	"crypto/rand"
 	"errors"
 	"io"
 	"io/fs"
@@ -208,19 +207,16 @@ func WriteFile(path string, format Format, fill func(w io.Writer) error) error {
 		return err
 	}
 	defer Hold()()
-	// os.CreateTemp would ignore the umask.
-	staged := filepath.Join(filepath.Dir(path), Prefix+rand.Text())
-	tmp, err := os.OpenFile(staged, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o666)
+	dir := filepath.Dir(path)
+	_ = Prune(dir, Prefix) // what another user has left in a shared folder must not stop this write
+	stage, err := New(dir, Prefix)
 	if err != nil {
-		return named(staged, path, err)
+		return named(dir, path, err)
 	}
-	_, err = tmp.Write(data)
-	err = errors.Join(err, tmp.Close())
+	staged := filepath.Join(stage.Path, filepath.Base(path))
+	err = os.WriteFile(staged, data, 0o666)
 	if err == nil {
 		err = replace(staged, path)
 	}
-	if err != nil {
-		return errors.Join(named(staged, path, err), os.Remove(staged))
-	}
-	return nil
+	return errors.Join(stage.Named(path, err), stage.Remove())
 }

@@ -65,8 +65,8 @@ var errLocked = errors.New("held by another process")
 // staleAge exceeds any pause between two writes and any clock skew.
 const staleAge = 24 * time.Hour
 
-// stagedName matches the suffix that New appends. A user's folder may share the prefix.
-var stagedName = regexp.MustCompile(`^[0-9a-f]{8}-[0-9]+$`)
+// stageSuffix matches what New appends to a prefix. A user's folder may share the prefix.
+var stageSuffix = regexp.MustCompile(`[0-9a-f]{8}-[0-9]+$`)
 
 // Prune removes the abandoned staging folders with a prefix from parent.
 func Prune(parent, prefix string) error {
@@ -76,7 +76,7 @@ func Prune(parent, prefix string) error {
 	}
 	for _, e := range entries {
 		rest, ok := strings.CutPrefix(e.Name(), prefix)
-		if !ok || !e.IsDir() || !stagedName.MatchString(rest) {
+		if !ok || !e.IsDir() || rest == "" || stageSuffix.FindString(rest) != rest {
 			continue
 		}
 		local := strings.HasPrefix(rest, machine()+"-")

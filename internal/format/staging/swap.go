@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 )
 
 // The folders of a stage of WriteFiles.
@@ -96,6 +97,14 @@ func settleSwap(stage, dir string) error {
 		return move(staged, dir, waiting)
 	}
 	return move(kept, dir, absentFrom(dir, left))
+}
+
+// IsInterrupted reports whether a process was killed while it put the files of an output into dir, or is doing that now.
+func IsInterrupted(dir string) bool {
+	entries, _ := os.ReadDir(dir) // an unreadable folder shows no such write
+	return slices.ContainsFunc(entries, func(e fs.DirEntry) bool {
+		return e.IsDir() && strings.HasPrefix(e.Name(), ".") && stageSuffix.MatchString(e.Name())
+	})
 }
 
 // absentFrom returns those of the names that dir does not have.

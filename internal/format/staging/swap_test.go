@@ -2,6 +2,7 @@ package staging
 
 import (
 	"errors"
+	"io"
 	"maps"
 	"os"
 	"path/filepath"
@@ -198,5 +199,20 @@ func TestAKilledListedWriteLosesNoFile(t *testing.T) {
 		if err != nil || !reflect.DeepEqual(got, want) {
 			t.Errorf("after %d renames: files = %+v, error = %v; want %+v", step, got, err, want)
 		}
+	}
+}
+
+func TestTheNextWriteRemovesWhatAKilledOneHasLeft(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.Mkdir(filepath.Join(dir, Prefix+"mine"), 0o777); err != nil || IsInterrupted(dir) {
+		t.Fatalf("a folder of the user counts as an interrupted write; error: %v", err)
+	}
+	err := create(filepath.Join(dir, Prefix+machine()+"-1", "deck.pdf"), []byte("half"))
+	if err != nil || !IsInterrupted(dir) {
+		t.Fatalf("an abandoned stage does not count as an interrupted write; error: %v", err)
+	}
+	err = WriteFile(filepath.Join(dir, "deck.pdf"), PDF, func(io.Writer) error { return nil })
+	if err != nil || IsInterrupted(dir) {
+		t.Errorf("the folder has %s; error: %v", names(t, dir), err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 
 	"github.com/gangplan/gangplan/internal/format/parquet"
+	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -72,6 +73,9 @@ func OpenAll(path string) ([]*Run, error) {
 func noRun(path string) error {
 	if _, err := os.Stat(path); err != nil {
 		return fmt.Errorf("%s: expected a run directory: %w", path, fs.ErrNotExist)
+	}
+	if staging.IsInterrupted(path) {
+		return fmt.Errorf("%s: the command that writes this folder was interrupted, or is still running: repeat it, or wait for its end", path)
 	}
 	return fmt.Errorf("%s: contains no run (expected %s in it or in a subfolder)", path, manifestFile)
 }
