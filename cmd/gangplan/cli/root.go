@@ -10,7 +10,6 @@ import (
 	"path/filepath"
 	"runtime/debug"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 
@@ -54,7 +53,7 @@ func Main() int {
 }
 
 // running lets one command of Run go at a time, because flags such as --max-jobs set limits of the whole process.
-var running sync.Mutex
+var running = make(chan struct{}, 1)
 
 // Run runs one command line, such as {"run", "jobs.csv", "--nodes", "32x8", "-o", "json"}, and returns the exit code that
 // [Main] would. The result goes to out, and errors and progress go to errOut. The file "-" is read from in, which may be nil.
@@ -62,8 +61,12 @@ var running sync.Mutex
 // Unlike Main, it handles no signals, does not watch the memory, and never ends the process. Cancel ctx to stop a command.
 // Calls from several goroutines run one after the other, and each may use all processors.
 func Run(ctx context.Context, args []string, in io.Reader, out, errOut io.Writer) int {
-	running.Lock()
-	defer running.Unlock()
+	select {
+	case running <- struct{}{}:
+		defer func() { <-running }()
+	case <-ctx.Done():
+		return exitCode(ctx.Err(), args, errOut)
+	}
 	defer liftLimits()
 	defer debug.SetGCPercent(gcPercent()) // a large run lowers it
 

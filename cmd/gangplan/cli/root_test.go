@@ -2,6 +2,7 @@ package cli
 
 import (
 	"bytes"
+	"context"
 	"io"
 	"strings"
 	"testing"
@@ -25,5 +26,15 @@ func TestRunKeepsNoLimitOfItsFlags(t *testing.T) {
 	}
 	if err := limits.Jobs.Check(limits.Jobs.Default + 1); err != nil {
 		t.Errorf("a limit outlives the command: %v", err)
+	}
+}
+
+func TestRunStopsWaitingForAnotherCallWhenItsContextEnds(t *testing.T) {
+	running <- struct{}{}
+	defer func() { <-running }()
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if code := Run(ctx, []string{"version"}, nil, io.Discard, io.Discard); code != exitInterrupted {
+		t.Errorf("exit code = %d, want %d", code, exitInterrupted)
 	}
 }
