@@ -1,6 +1,7 @@
 package input
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -9,7 +10,10 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-var pricePattern = regexp.MustCompile(`^(\d+(?:\.\d+)?) *([A-Za-z]{3})?$`)
+var pricePattern = regexp.MustCompile(`^(\p{Sc}?) *(\d+(?:\.\d+)?) *([A-Za-z]{3}|\p{Sc})?$`)
+
+// currencyCodes has the signs that only one currency uses. Any other sign, such as $, stays as it is.
+var currencyCodes = map[string]string{"€": "EUR", "£": "GBP", "₹": "INR", "₩": "KRW"}
 
 // WithPrice gives all owned GPUs the price of --price. Pools and offers keep theirs, and so the scenario's currency.
 func WithPrice(base *file.File, price string) (*file.File, error) {
@@ -35,10 +39,11 @@ func WithPrice(base *file.File, price string) (*file.File, error) {
 func ParsePrice(price string) (gpuHour float64, currency string, err error) {
 	parts := pricePattern.FindStringSubmatch(price)
 	if parts != nil {
-		gpuHour, err = strconv.ParseFloat(parts[1], 64)
+		gpuHour, err = strconv.ParseFloat(parts[2], 64)
 	}
 	if parts == nil || err != nil {
 		return 0, "", fmt.Errorf("--price %s: expected the price of one GPU for one hour, such as 2.50 or '2.50 USD'", price)
 	}
-	return gpuHour, parts[2], nil
+	currency = cmp.Or(parts[3], parts[1])
+	return gpuHour, cmp.Or(currencyCodes[currency], currency), nil
 }
