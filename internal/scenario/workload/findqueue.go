@@ -2,12 +2,14 @@ package workload
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -92,6 +94,7 @@ func (c *jobChecker) findQueues(areObjects bool) {
 	found := map[string]string{} // by SubmittedTo
 	unrouted := map[*workloads.Job]bool{}
 	var references []string // to NamespaceQueues
+	unknown := map[string]bool{}
 	for _, j := range c.jobs.DistinctTemplates() {
 		bypassesKueue := namesQueues && j.Queue == "" && j.Namespace != "" && podsets.LabelledQueue(j) == ""
 		if c.isRouted(j) || bypassesKueue {
@@ -112,9 +115,15 @@ func (c *jobChecker) findQueues(areObjects bool) {
 			c.noteFoundQueue(j)
 			j.RecordedQueue = cmp.Or(j.Queue, j.RecordedQueue)
 			j.Queue = found[name]
-		case j.Queue == "": // assignQueue refuses an unknown one
+		case j.Queue == "":
 			unrouted[j] = true
+		case j.Queue != j.Namespace || len(c.tree.Locals) == 0: // assignQueue has a remedy for a namespace in place of a LocalQueue
+			unknown[j.Queue] = true
+			j.Queue = c.queueOfUnrouted() // so that this error is the only one
 		}
+	}
+	if len(unknown) > 0 {
+		c.refuseQueues(slices.Sorted(maps.Keys(unknown)))
 	}
 	for _, fact := range NamespaceQueueFacts(references) {
 		c.report.Warnings.Add(fact.Note())
@@ -131,6 +140,14 @@ func (c *jobChecker) findQueues(areObjects bool) {
 	for j := range unrouted {
 		j.Queue = fallback
 	}
+}
+
+// refuseQueues names no place, because the scenario of a dump may be a temporary file.
+func (c *jobChecker) refuseQueues(unknown []string) {
+	known := c.tree.Names()
+	c.report.Errors.Add(decode.Errorf("", 0, 0, "", "the log has queues that the cluster lacks: %s; the cluster has %s: "+
+		"name another column with --columns queue=COLUMN, or give each name its queue with --set workload.queues.NAME=QUEUE",
+		decode.Printable(text.Few(unknown, stage.MaxListed)), text.ListAndHint(unknown[0], known)))
 }
 
 func (c *jobChecker) noteFoundQueue(j *workloads.Job) {
