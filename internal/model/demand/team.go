@@ -3,6 +3,7 @@ package demand
 import (
 	"cmp"
 	"iter"
+	"slices"
 
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -15,5 +16,22 @@ func TeamRule(jobs iter.Seq[*workloads.Job]) func(*workloads.Job) string {
 			return func(j *workloads.Job) string { return j.Tenant }
 		}
 	}
-	return func(j *workloads.Job) string { return cmp.Or(j.RecordedQueue, j.Queue) }
+	return loggedQueue
 }
+
+// TeamRuleFor is TeamRule for a user who names some teams. The teams are the queues if one of the names is a queue, and none is a tenant.
+func TeamRuleFor(names []string, jobs iter.Seq[*workloads.Job]) func(*workloads.Job) string {
+	namesQueue := false
+	for j := range jobs {
+		if j.Tenant != "" && slices.Contains(names, j.Tenant) {
+			return TeamRule(jobs)
+		}
+		namesQueue = namesQueue || slices.Contains(names, loggedQueue(j))
+	}
+	if namesQueue {
+		return loggedQueue
+	}
+	return TeamRule(jobs)
+}
+
+func loggedQueue(j *workloads.Job) string { return cmp.Or(j.RecordedQueue, j.Queue) }

@@ -19,3 +19,17 @@ func TestOnlyTheDemandOfATeamGoesByTheRecordedQueue(t *testing.T) {
 		}
 	}
 }
+
+func TestAFactorCanNameAQueueBesideTenants(t *testing.T) {
+	jobs := &joblist.List{}
+	ofLLM, ofVision := &workloads.Job{Tenant: "u0", Queue: "llm"}, &workloads.Job{Tenant: "u0", Queue: "vision"}
+	jobs.Append(ofLLM)
+	jobs.Append(ofVision)
+	for key, want := range map[string][2]float64{"llm": {2, 1}, "u0": {2, 2}} {
+		scale := &file.Scale{TenantDemand: map[string]float64{key: 2}}
+		factors := newDemandFactors(jobs, scale, Platform{Cluster: &clusters.Cluster{Declared: &topology.Cluster{}}})
+		if got := [2]float64{factors.of(ofLLM), factors.of(ofVision)}; got != want {
+			t.Errorf("with a factor for %s, those of llm and vision are %v, want %v", key, got, want)
+		}
+	}
+}

@@ -101,7 +101,7 @@ func (g Growth) Check(e *study.Evaluator) error {
 		return err
 	}
 
-	shares := sharesOfTeams(s)
+	shares := g.sharesOfTeams(s)
 	delete(shares, "")
 	for _, team := range g.teams() {
 		if _, hasJobs := shares[team]; !hasJobs {
@@ -115,8 +115,8 @@ func (g Growth) Check(e *study.Evaluator) error {
 }
 
 // sharesOfTeams divides the work that arrives in a scenario.
-func sharesOfTeams(s *scenario.Scenario) map[string]float64 {
-	teamOf, shares := demand.TeamRule(s.Config.DistinctTemplates()), map[string]float64{}
+func (g Growth) sharesOfTeams(s *scenario.Scenario) map[string]float64 {
+	teamOf, shares := demand.TeamRuleFor(g.teams(), s.Config.DistinctTemplates()), map[string]float64{}
 	var all float64
 	for i := range s.Config.NumJobs() {
 		j := s.Config.Job(i)
@@ -140,7 +140,7 @@ type Demand struct {
 
 // After returns the function that gives the demand of a scenario after some months. A period of a log may lack some of the teams.
 func (g Growth) After(s *scenario.Scenario) func(months float64) Demand {
-	shares := sharesOfTeams(s)
+	shares := g.sharesOfTeams(s)
 	return func(months float64) Demand {
 		d := Demand{base: s.Parsed(), ofOthers: math.Pow(1+g.Rate, months), byTeam: map[string]float64{}}
 		d.Factor = d.ofOthers
