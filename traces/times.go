@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -208,6 +209,9 @@ func (r *reading) dateInstant(s string, wall time.Time, zoned bool, earliest int
 	}
 	switch {
 	case zoned:
+		if r.clocks&dated == 0 && r.Location == nil { // the first date stands for all
+			r.trace.hasLocalOffsets = offsetAtEnd.MatchString(s) && !strings.HasSuffix(s, "00:00") && !strings.HasSuffix(s, "0000")
+		}
 		return wall.UnixNano(), r.noteClock(dated, s)
 	case r.Location == nil:
 		return wall.UnixNano(), r.noteClock(zoneless, s)
@@ -218,6 +222,8 @@ func (r *reading) dateInstant(s string, wall time.Time, zoned bool, earliest int
 	}
 	return t, r.noteClock(dated, s)
 }
+
+var offsetAtEnd = regexp.MustCompile(`[+-]\d\d(:?\d\d)?$`)
 
 // inZone returns when the clocks of a zone show wall, or absent if they skip it.
 func inZone(wall int64, zone *time.Location, earliest int64) int64 {

@@ -234,7 +234,7 @@ func (m *Manifests) setWork(o *Object, g *gang, j *workloads.Job) error {
 		j.Duration = workloads.MaxTime
 	case m.observe(g, j):
 		return nil // the time of all completions
-	case m.options.Duration == 0 && !m.live && !o.served:
+	case m.options.Duration == 0 && !m.live && !o.served && len(g.pods) == 0: // a pod with a status is no manifest
 		return o.Fail(nil, "the duration is unknown: expected the annotation %s, or a default duration (--duration)", DurationAnnotation)
 	default:
 		j.Duration, j.Guessed, g.run.open = m.options.Duration, true, true

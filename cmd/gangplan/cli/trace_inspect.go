@@ -7,6 +7,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
@@ -106,6 +107,9 @@ by month or week, from the log's own times.`,
 			summary := inspector.Summary(t)
 			summary.More = logs[1:]
 			summary.Warnings = append(summary.Warnings, gpus.Warnings()...)
+			if unused := input.PassedOver(args); unused != nil {
+				summary.Warnings = append(summary.Warnings, "files that were not used: "+text.OneLine(text.Few(unused, 5)))
+			}
 			if back.by != "" {
 				return back.write(cmd, format, t, summary)
 			}

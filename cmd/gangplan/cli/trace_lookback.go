@@ -121,7 +121,7 @@ type withLookBack struct {
 func (f *lookBackFlags) rowsOf(t *traces.Trace, clusterGPUs int64) ([]lookback.Row, error) {
 	site := f.site
 	site.Start, site.Origin, site.Covers, site.GPUs = t.Began().In(f.zone), t.Origin, t.Coverage(), float64(clusterGPUs)
-	if site.Start.IsZero() && (file.Or(f.period.From, 0).IsDate() || file.Or(f.period.To, 0).IsDate()) {
+	if site.Start.IsZero() && f.period.HasDate() {
 		return nil, errors.New("the jobs have no dates: expected times such as 7d for --from and --to")
 	}
 	site.From, site.To = f.period.Since(site.Start)
@@ -143,7 +143,7 @@ func (f *lookBackFlags) write(cmd *cobra.Command, format string, t *traces.Trace
 		return fmt.Errorf("%s: %w", t.Source, err)
 	}
 
-	doubts := f.doubtsOn(rows)
+	doubts := f.doubtsOn(rows, t)
 	if format == "json" {
 		summary.Warnings = append(summary.Warnings, doubts...)
 		return tableprint.WriteJSON(cmd.OutOrStdout(), withLookBack{summary, rows, f.currency})
@@ -158,9 +158,16 @@ func (f *lookBackFlags) write(cmd *cobra.Command, format string, t *traces.Trace
 }
 
 // doubtsOn says why some rows lack figures, or have impossible ones.
-func (f *lookBackFlags) doubtsOn(rows []lookback.Row) (doubts []string) {
+func (f *lookBackFlags) doubtsOn(rows []lookback.Row, t *traces.Trace) (doubts []string) {
+	if t.HasLocalOffsets() {
+		doubts = append(doubts, "the periods are those of UTC, although the log's dates have another offset; for your own days, give --timezone")
+	}
 	if !f.jobs.HasStarts() {
 		doubts = append(doubts, "the log has no start times, so its jobs are placed at their submissions, and have no waits or peaks")
+	}
+	if count := f.jobs.WithoutStart(); count > 0 && f.jobs.HasStarts() && t.Format == "kubernetes" {
+		doubts = append(doubts, fmt.Sprintf("the GPU-hours leave out %s without a start, although a service or a pod that waits for its image holds GPUs: "+
+			"gangplan cluster inspect shows those", text.Count(count, "job")))
 	}
 	teams := f.jobs.Teams(f.site.Quotas)
 	unknown := lists.Filter(slices.Sorted(maps.Keys(f.site.Quotas)), func(name string) bool { return !slices.Contains(teams, name) })

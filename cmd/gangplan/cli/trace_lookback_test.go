@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"math"
@@ -133,6 +135,39 @@ func TestTheLookBackWarnsOfEachQuotaWithoutJobs(t *testing.T) {
 	for quotas, want := range map[string]int{"llm=8,vision=8": 0, "lmm=8,vision=8": 1} {
 		if _, warnings := lookBackOf(t, "log.csv --quotas "+quotas); len(warnings) != want {
 			t.Errorf("%s: warnings = %q, want %d", quotas, warnings, want)
+		}
+	}
+}
+
+func TestTheLookBackTakesAPendingPodAndSaysThatItIsNotCounted(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const pod = "--- {apiVersion: v1, kind: Pod, metadata: {name: %s, creationTimestamp: '2026-10-01T00:00:00Z'}, " +
+		"spec: {restartPolicy: Never, containers: [{name: c, resources: {limits: {nvidia.com/gpu: 8}}}]}, status: {%s}}\n"
+	finished := fmt.Sprintf(pod, "done", "phase: Succeeded, containerStatuses: "+
+		"[{name: c, state: {terminated: {startedAt: '2026-10-01T00:00:00Z', finishedAt: '2026-10-01T10:00:00Z'}}}]")
+	for pods, wantsWarning := range map[string]bool{finished: false, finished + fmt.Sprintf(pod, "waits", "phase: Pending"): true} {
+		write(t, "pods.yaml", pods)
+		rows, warnings := lookBackOf(t, "pods.yaml")
+		warns := slices.ContainsFunc(warnings, func(w string) bool { return strings.Contains(w, "cluster inspect") })
+		if len(rows) != 1 || rows[0].GPUHours != 80 || warns != wantsWarning {
+			t.Errorf("rows = %+v and warnings = %q, want 80 GPU-hours and a warning = %v", rows, warnings, wantsWarning)
+		}
+	}
+}
+
+func TestAPeriodInUTCIsNamedIfTheLogHasAnotherOffset(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, c := range []struct {
+		offset, flags string
+		warns         bool
+	}{{"-07:00", "", true}, {"-07:00", " --timezone America/Phoenix", false}, {"Z", "", false}, {"+00:00", "", false}} {
+		write(t, "log.csv", fmt.Sprintf("gpus,submit,wait_seconds,duration_seconds\n8,2026-06-30T20:00:00%s,0,60\n8,2026-07-09T20:00:00%[1]s,0,60\n", c.offset))
+		if _, warnings := lookBackOf(t, "log.csv"+c.flags); (len(warnings) > 0) != c.warns {
+			t.Errorf("%+v: the look back's warnings = %q", c, warnings)
+		}
+		run := answerOf[json.RawMessage](t, "run log.csv --nodes 1x8 --policy backfill --from 2026-07-01"+c.flags)
+		if warns := bytes.Contains(run, []byte(`"period-in-utc"`)); warns != c.warns {
+			t.Errorf("%+v: run warns = %v", c, warns)
 		}
 	}
 }

@@ -84,14 +84,28 @@ func LogFiles(paths []string, others ...string) (files []string, err error) {
 	return files, nil
 }
 
-// logsIn returns the tables of a folder, without the settings that a dump of Slurm has beside its log.
+// logsIn returns the tables of a folder, without the settings that a dump of Slurm has beside its log. If the dump has output
+// of sacct, that is its whole log, as for the commands that simulate it.
 func logsIn(dir string) []string {
 	tables := tablesIn(dir)
 	dump, _ := slurm.Read(dir) // nil after an error
 	if dump == nil {
 		return tables
 	}
+	if logs := dump.Logs(); logs != nil {
+		return logs
+	}
 	return lists.Filter(tables, func(path string) bool { return !dump.HasSettingsIn(path) && !isEmpty(path) })
+}
+
+// PassedOver returns the files that LogFiles takes neither as logs nor as settings, in those of some paths that are dumps of Slurm.
+func PassedOver(paths []string) (names []string) {
+	for _, dir := range lists.Filter(paths, IsFolder) {
+		if dump, _ := slurm.Read(dir); dump != nil && dump.Logs() != nil { // dump is nil after an error
+			names = append(names, dump.Others()...)
+		}
+	}
+	return names
 }
 
 // isEmpty is true for the output of a command that a site refuses, or for which it has nothing.

@@ -16,6 +16,8 @@ type Collector struct {
 	byOwner   map[owner]*group
 	hasStarts bool
 
+	withoutStart int // jobs with GPUs
+
 	first, last int64 // the submissions of the whole log, if hasSpan
 	hasSpan     bool
 }
@@ -65,6 +67,9 @@ func (c *Collector) Add(j *workloads.Job, log *recorded.Log) {
 	}
 
 	g.jobs = append(g.jobs, submission{j.Submit, wait})
+	if wait < 0 && gpus > 0 {
+		c.withoutStart++
+	}
 	if neverRan := j.Cancels() && j.Guessed; !c.hasStarts && !neverRan {
 		g.unstarted = append(g.unstarted, span{j.Submit, j.Duration, gpus})
 	}
@@ -98,6 +103,9 @@ func (c *Collector) groupOf(j *workloads.Job) *group {
 
 // HasStarts reports whether the log says when jobs started. Otherwise the rows have no waits or peaks.
 func (c *Collector) HasStarts() bool { return c.hasStarts }
+
+// WithoutStart counts the jobs that request GPUs and have no start. They have no GPU-hours if other jobs have starts.
+func (c *Collector) WithoutStart() int { return c.withoutStart }
 
 func (c *Collector) spansOf(g *group) []span {
 	if c.hasStarts {
