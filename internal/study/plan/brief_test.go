@@ -343,3 +343,14 @@ func TestAPlanSaysThatItsTargetIsTheDefault(t *testing.T) {
 		t.Errorf("target = %+v, want the default", target)
 	}
 }
+
+func TestTheDiscardedShareIsThatOfTheLog(t *testing.T) {
+	p := &Plan{Input: Input{GPUs: 10, Seconds: 100 * 3600}}
+	if got := p.discardedShare(); got != 0 {
+		t.Errorf("without preemptions, the share is %v, want 0", got)
+	}
+	p.Check = &metrics.LogCheck{Tiers: &metrics.TierFigures{DiscardedGPUHours: 150}}
+	if got := p.discardedShare(); got != 0.15 {
+		t.Errorf("share = %v, want 0.15", got)
+	}
+}
