@@ -13,7 +13,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/results/rundir"
@@ -119,27 +118,25 @@ func (f *plotFlags) run(cmd *cobra.Command, args []string) error {
 			page.Width, page.Height = width, height
 		}
 	}
+	var numbered []string
+	if format != "svg" {
+		numbered = figure.NumberIllegibleWords(pages...)
+	}
 	if err := f.write(cmd.OutOrStdout(), pages, format); err != nil {
 		return err
 	}
-	if format != "svg" {
-		warnOfLetters(cmd.ErrOrStderr(), pages, format)
+	if numbered != nil {
+		writeKey(cmd.ErrOrStderr(), numbered, format)
 	}
 	return nil
 }
 
-// warnOfLetters names those that the built-in font cannot show.
-func warnOfLetters(stderr io.Writer, pages []*figure.Chart, format string) {
-	const mostLetters = 20
-	var letters []string
-	for _, page := range pages {
-		for _, letter := range page.IllegibleLetters() {
-			letters = lists.AppendNew(letters, string(letter))
-		}
-	}
-	if letters != nil {
-		fmt.Fprintf(stderr, "warning: a %s cannot show the letters %s: a chart as SVG keeps them, and so does the page of `gangplan report`\n",
-			strings.ToUpper(format), text.Few(letters, mostLetters))
+// writeKey names the words that the charts have as numbers.
+func writeKey(stderr io.Writer, numbered []string, format string) {
+	fmt.Fprintf(stderr, "warning: a %s cannot show the letters of these words, so it has their numbers; an SVG keeps them, and so does the page of `gangplan report`:\n",
+		strings.ToUpper(format))
+	for i, word := range numbered {
+		fmt.Fprintf(stderr, "  #%d is %s\n", i+1, word)
 	}
 }
 

@@ -44,6 +44,9 @@ func dpiFor(width vg.Length) vg.Length {
 
 // drawOn draws the chart on a scale that suits its width.
 func (c *Chart) drawOn(canvas vg.CanvasSizer) {
+	if c.numbered != nil {
+		canvas = numberingCanvas{canvas, c.numbered}
+	}
 	s := &roundingCanvas{canvas}
 	width, height := canvas.Size()
 	scale := dpiFor(width) / dpi

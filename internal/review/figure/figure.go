@@ -31,7 +31,8 @@ type Chart struct {
 
 	RangeName string // of the bands of lines and the ranges of bars, for the legend; optional
 
-	embedsFont bool // the format in which it is being drawn
+	embedsFont bool     // the format in which it is being drawn
+	numbered   []string // see NumberIllegibleWords
 }
 
 // Panel is one pair of axes and its data. Each distinct name gets one legend entry, so it should

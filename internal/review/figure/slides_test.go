@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/recorder"
 )
 
 func TestALongTableKeepsItsTypeOnFurtherPages(t *testing.T) {
@@ -54,10 +55,26 @@ func TestHeatMapsWithoutTextsShareAScaleOnlyForOneFigure(t *testing.T) {
 	}
 }
 
-func TestIllegibleLettersAreMissingOrRunFromTheRight(t *testing.T) {
-	for title, want := range map[string]string{"Équipe Ωμέγα Жук 1.5× –": "", "team 语音语": "语音", "של": "של"} {
-		if got := string((&Chart{Title: title}).IllegibleLetters()); got != want {
-			t.Errorf("%s: letters = %q, want %q", title, got, want)
+type sizedRecorder struct{ recorder.Canvas }
+
+func (*sizedRecorder) Size() (width, height vg.Length) { return 8 * vg.Inch, 4 * vg.Inch }
+
+func TestWordsThatAreMissingOrRunFromTheRightGetNumbers(t *testing.T) {
+	legible, first, second := &Chart{Title: "Équipe Ωμέγα Жук 1.5× –"}, &Chart{Title: "语音 and 视觉"}, &Chart{Title: "视觉 and של"}
+	if got, want := NumberIllegibleWords(legible, first, second), []string{"语音", "视觉", "של"}; !slices.Equal(got, want) {
+		t.Errorf("words = %q, want %q", got, want)
+	}
+	for chart, title := range map[*Chart]string{legible: legible.Title, first: "#1 and #2", second: "#2 and #3"} {
+		canvas := &sizedRecorder{}
+		chart.drawOn(canvas)
+		var texts []string
+		for _, action := range canvas.Actions {
+			if text, isText := action.(*recorder.FillString); isText {
+				texts = append(texts, text.String)
+			}
+		}
+		if got := strings.Join(texts, " "); got != title {
+			t.Errorf("%s is drawn as %q, want %q", chart.Title, got, title)
 		}
 	}
 }
