@@ -6,9 +6,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
 	"github.com/gangplan/gangplan/internal/kube"
@@ -21,14 +21,14 @@ import (
 
 // ForLog prepares a scenario in the folder dir for the log of withLog, which replaces the jobs of its dump, and returns any other as it is.
 // The end that those jobs gave the run goes with them. Their services keep their GPUs, as the pods of a Deployment do,
-// and their quotas.
+// and their quotas. Those that the cluster of the log cannot have had are only listed, for LaterServices.
 func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.File, error) {
-	services := servicesOf(f, dir)
+	services, withoutPods := servicesOf(f, dir)
 	if services == nil {
 		return f, nil
 	}
 
-	// The log is read on the nodes alone, since the user may be about to change the rest for it.
+	// 1. The log is read on the nodes alone, since the user may be about to change the rest for it.
 	alone := &file.File{APIVersion: file.APIVersion, Kind: file.Kind, Cluster: f.Cluster, Resources: f.Resources, Until: services.Until}
 	alone.Workload.Trace, alone.Encoding = withLog.Workload.Trace, withLog.Encoding
 	logged, err := scenario.ResolveSharing(alone, dir, cache)
@@ -36,6 +36,7 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		return nil, err
 	}
 
+	// 2. Drop what the jobs of the dump gave the scenario.
 	var changes quickstart.Changes
 	changes.Set("--trace", "workload.services", "null")
 	if isDerived := f.Until == services.Until; isDerived {
@@ -45,31 +46,105 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		}
 		changes.Set("--trace", "until", until)
 	}
-	if pods := withoutLater(notInLog(services.Pods, logged.Config), lastSubmission(logged)); pods != nil {
-		jobs := lists.Distinct(lists.Map(pods, func(p file.ServicePod) string { return p.Job }))
-		sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", text.Few(jobs, maxListed))
-		ofJobs := lists.Filter(pods, func(p file.ServicePod) bool { return p.Queue == "" })
-		changes.Set("--trace", "cluster.nodes", file.Block(nodesWithout(f.Cluster.Nodes, ofJobs)))
-		changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
-		chargeServices(&changes, f, dir, pods)
+	if withoutPods != nil {
+		const fact = "the services of which the import lists no running pod (%s) hold no GPUs: if they do run, import the dump again"
+		changes.AddNotes("--trace", f, notice.List{notice.KindGuessed.Note(notice.Stated, fact, text.Few(withoutPods, maxListed))})
 	}
-	return changes.Apply(f)
+
+	// 3. A notebook that began after the log will end soon, and would block a whole node in every run.
+	ofOtherLog := LaterServices(f)
+	lacking := Services{
+		pods:    notInLog(slices.Concat(services.Pods, ofOtherLog.pods), logged.Config),
+		queueOf: lists.Merged(queuesOfJobs(f, dir), ofOtherLog.queueOf),
+	}
+	earlier, later := lacking.splitAt(lastSubmission(logged))
+	notebooks, later := later.splitNotebooks(f.Cluster.Nodes)
+	if notebooks.pods != nil {
+		sentence := fmt.Sprintf("the services of one GPU that started after the log (%s) are left out, as notebooks that will end", notebooks.names())
+		changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
+	}
+	f, err = changes.Apply(f)
+	if err != nil {
+		return nil, err
+	}
+
+	// 4. Any other later service may only have restarted. It held its GPUs throughout, unless the logged jobs used them.
+	if later.pods != nil {
+		all := Services{slices.Concat(earlier.pods, later.pods), lacking.queueOf}
+		withAll, err := all.Changes(f).Apply(f)
+		if err != nil || later.fitBesideLog(withAll, withLog, dir, cache) {
+			return withAll, err
+		}
+	}
+	ofEarlier := earlier.Changes(f)
+	later.list(ofEarlier)
+	return ofEarlier.Apply(f)
 }
 
-// servicesOf returns nil unless a scenario has the jobs of a dump, and some of those never end.
-func servicesOf(f *file.File, dir string) *file.Services {
+// Services are some services of a dump that a log lacks. The zero value has none.
+type Services struct {
+	pods    []file.ServicePod
+	queueOf map[string]string // of each job in the dump
+}
+
+// Changes returns those that take the GPUs of the services from the nodes and the limits of a scenario.
+func (s Services) Changes(f *file.File) *quickstart.Changes {
+	changes := &quickstart.Changes{}
+	if s.pods == nil {
+		return changes
+	}
+	sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", s.names())
+	ofJobs := lists.Filter(s.pods, func(p file.ServicePod) bool { return p.Queue == "" })
+	changes.Set("--trace", "cluster.nodes", file.BlockOrNull(nodesWithout(f.Cluster.Nodes, ofJobs)))
+	changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
+	changes.Set("--trace", "workload.services", "null") // so that no later command takes their GPUs again
+	s.charge(changes, f)
+	return changes
+}
+
+// Words names the services as a what-if, and is nil if there are none.
+func (s Services) Words() []string {
+	switch jobs := s.jobs(); len(jobs) {
+	case 0:
+		return nil
+	case 1:
+		return []string{fmt.Sprintf("the service %s that started after the log", jobs[0])}
+	default:
+		return []string{fmt.Sprintf("the %d services that started after the log", len(jobs))}
+	}
+}
+
+func (s Services) jobs() []string {
+	return lists.Distinct(lists.Map(s.pods, func(p file.ServicePod) string { return p.Job }))
+}
+
+func (s Services) names() string { return text.Few(s.jobs(), maxListed) }
+
+// split returns the services for whose job a function is true, and the others.
+func (s Services) split(is func(job string) bool) (matching, others Services) {
+	matching = Services{lists.Filter(s.pods, func(p file.ServicePod) bool { return is(p.Job) }), s.queueOf}
+	others = Services{lists.Filter(s.pods, func(p file.ServicePod) bool { return !is(p.Job) }), s.queueOf}
+	return matching, others
+}
+
+// servicesOf returns nil unless a scenario has the jobs of a dump, and some of those never end. withoutPods is as in servicesOfTrace.
+func servicesOf(f *file.File, dir string) (services *file.Services, withoutPods []string) {
 	mayHaveServices := f.Cluster.Imported && f.Until != 0 && f.Workload.Trace.IsHistory()
-	if f.Workload.Services != nil || !mayHaveServices {
-		return f.Workload.Services
+	listed := f.Workload.Services
+
+	// An import that marks the nodes of services lists those in queues too. Some of them have made their nodes smaller already.
+	listsAll := f.Queues == nil || slices.ContainsFunc(f.Cluster.Nodes, func(n file.Node) bool { return n.HasServices })
+	if !mayHaveServices || listed != nil && listsAll {
+		return listed, nil
 	}
 	s, err := scenario.Resolve(f, dir)
 	if err != nil { // the jobs that are replaced need not exist any more
-		return nil
+		return listed, nil
 	}
-	if services := servicesOfTrace(s); services.Until != 0 {
-		return services
+	if services, withoutPods = servicesOfTrace(s, listed); services.Until != 0 {
+		return services, withoutPods
 	}
-	return nil
+	return listed, nil
 }
 
 // notInLog returns the pods of the services of which a log has neither the job nor a pod, so that no GPU counts twice.
@@ -87,32 +162,6 @@ func notInLog(pods []file.ServicePod, log *sim.Config) []file.ServicePod {
 		isLogged[serviceOf[plainName(j.Namespace+"/"+j.ID)]] = true
 	}
 	return lists.Filter(pods, func(p file.ServicePod) bool { return !isLogged[p.Job] })
-}
-
-// sinceLayout is that of ServicePod.Since, in UTC.
-const sinceLayout = "2006-01-02T15:04"
-
-// lastSubmission returns the zero time for a log without dates.
-func lastSubmission(log *scenario.Scenario) time.Time {
-	jobs := log.Config.NumJobs()
-	if jobs == 0 || log.Start.IsZero() {
-		return time.Time{}
-	}
-	return log.Start.Add(time.Duration(log.Config.Job(jobs - 1).Submit))
-}
-
-// withoutLater drops the services whose pods all started after the last submission of a log, such as yesterday's notebook. They
-// held no GPUs while its jobs waited. It drops none if that time is zero.
-func withoutLater(pods []file.ServicePod, last time.Time) []file.ServicePod {
-	ranInLog := map[string]bool{}
-	for _, p := range pods {
-		since, err := time.Parse(sinceLayout, p.Since)
-		areDated := err == nil && !last.IsZero()
-		if isLater := areDated && since.After(last); !isLater {
-			ranInLog[p.Job] = true
-		}
-	}
-	return lists.Filter(pods, func(p file.ServicePod) bool { return ranInLog[p.Job] })
 }
 
 // plainName leaves out what sources spell differently: the default namespace, and the number of a name that recurs.

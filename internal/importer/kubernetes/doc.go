@@ -36,6 +36,7 @@
 //     behindkueue.go serves a cluster in which Kueue admits their jobs.
 //   - Jobs: jobs.go converts them, timing.go takes the latencies that they show, and synthetic.go stands in for a
 //     dump without any. services.go records those that never end, and besidelog.go keeps them when a log replaces the jobs.
+//     laterservices.go judges those that started after that log.
 //     servicequotas.go then takes their GPUs from the quotas.
 //   - Inspection: inspect.go compares quota with capacity, inspect_tas.go finds conflicts of topology, and grids.go
 //     prints the tables.

@@ -20,25 +20,46 @@ import (
 // Beside a log, a service is no job: its nodes are smaller by its GPUs. This file makes the limits of its queue smaller too, or
 // the logged jobs would get its quota.
 
-// chargeServices adds the changes that lower those limits. f is the scenario of the dump, whose jobs show the queues of the pods.
-func chargeServices(changes *quickstart.Changes, f *file.File, dir string, pods []file.ServicePod) {
+// queuesOfJobs returns the queue of each job in the scenario of a dump.
+func queuesOfJobs(f *file.File, dir string) map[string]string {
 	if f.Queues == nil {
-		return
+		return nil
 	}
 	s, invalid := scenario.Resolve(f, dir)
-	own, _ := f.With()                // a copy, which is as valid as f
-	if invalid != nil || own == nil { // the jobs that are replaced need not exist any more
-		return
+	if invalid != nil { // the jobs that are replaced need not exist any more
+		return nil
 	}
 	queueOf := map[string]string{}
 	for i := range s.Config.NumJobs() {
 		j := s.Config.Job(i)
 		queueOf[j.ID] = j.Queue
 	}
+	return queueOf
+}
+
+// queueOfPod returns the queue of a scenario that has the quota of a pod, or "".
+func (s Services) queueOfPod(f *file.File, p file.ServicePod) string {
+	return clusterQueueOf(f, cmp.Or(p.Queue, s.queueOf[p.Job]))
+}
+
+// clusterQueueOf returns the queue behind a LocalQueue, and any other name as it is.
+func clusterQueueOf(f *file.File, name string) string {
+	if local := lists.Find(f.LocalQueues, func(l *file.LocalQueue) bool { return l.Name == name }); local != nil {
+		return local.ClusterQueue
+	}
+	return name
+}
+
+// charge adds the changes that lower the limits of a scenario, which other services may have lowered before.
+func (s Services) charge(changes *quickstart.Changes, f *file.File) {
+	own, invalid := f.With() // a copy
+	if f.Queues == nil || invalid != nil {
+		return
+	}
 
 	c := charger{File: own, inQueue: map[string]file.Milli{}, taken: map[string]file.Milli{}}
-	for _, p := range pods {
-		c.charge(p, cmp.Or(p.Queue, queueOf[p.Job]))
+	for _, p := range s.pods {
+		c.charge(p, s.queueOfPod(f, p))
 	}
 	if len(c.inQueue) == 0 {
 		return
@@ -47,9 +68,10 @@ func chargeServices(changes *quickstart.Changes, f *file.File, dir string, pods 
 	changes.Set("--trace", "queues", file.Block(c.Queues))
 	changes.Set("--trace", "cohorts", file.BlockOrNull(c.Cohorts))
 	c.lowerPolicies(changes)
-	facts := c.Facts
+	facts := slices.Clone(c.Facts)
 	for _, limit := range sorted(c.taken) {
-		gpus := text.Trimmed(float64(c.taken[limit])/topology.Milli, 3)
+		gpus := text.Trimmed(f.HeldOfField(limit)+float64(c.taken[limit])/topology.Milli, 3)
+		facts = slices.DeleteFunc(facts, func(old notice.Fact) bool { return old.Code == notice.FactServiceQuota && old.Field == limit })
 		facts = facts.With(notice.Fact{Code: notice.FactServiceQuota, Field: limit, Value: gpus})
 	}
 	changes.Set("--trace", "facts", file.BlockOrNull(facts))
@@ -68,11 +90,8 @@ type ownedQuota struct {
 	limit file.GPULimit
 }
 
-// charge takes the GPUs of a pod from a queue or LocalQueue. What exceeds its quota is borrowed from its cohort.
+// charge takes the GPUs of a pod from a queue. What exceeds its quota is borrowed from its cohort.
 func (c *charger) charge(p file.ServicePod, name string) {
-	if local := lists.Find(c.LocalQueues, func(l *file.LocalQueue) bool { return l.Name == name }); local != nil {
-		name = local.ClusterQueue
-	}
 	q := lists.Find(c.Queues, func(q *file.Queue) bool { return q.Name == name })
 	node := lists.Find(c.Cluster.Nodes, func(n *file.Node) bool { return n.Name == p.Node })
 	if q == nil || q.Unlimited || node == nil {

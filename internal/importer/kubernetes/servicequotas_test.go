@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
@@ -182,6 +183,38 @@ func TestAServiceBorrowsWithoutLoweringWhatALenderCanUse(t *testing.T) {
 		train := quotaOf["train"]
 		if got := (gpus{*train.Quota.GPU, *train.BorrowingLimit.GPU, *quotaOf["other"].Quota.GPU}); got != want {
 			t.Errorf("%s: milli-GPU = %+v, want %+v", limits, got, want)
+		}
+	}
+}
+
+func TestAnImportThatListsNoServiceOfAQueueStillKeepsItsGPUs(t *testing.T) {
+	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
+	const queue = api + "kind: ResourceFlavor, metadata: {name: f}}\n" +
+		api + "kind: ClusterQueue, metadata: {name: serve}, spec: {namespaceSelector: {}, resourceGroups: " +
+		"[{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, nominalQuota: 8}]}]}]}}\n" +
+		api + "kind: LocalQueue, metadata: {name: serve, namespace: lab}, spec: {clusterQueue: serve}}\n"
+
+	for node, want := range map[string]float64{"n0": 8, "": 0} {
+		pod := lonePod("model", node, "labels: {kueue.x-k8s.io/queue-name: serve}", "")
+		pod = strings.Replace(pod, "uid: model, ", "", 1) // so that its job keeps the node
+		dir := t.TempDir()
+		_, err := importedText(t, racksOf(1, 4)+queue+pod).Save(dir)
+		check(t, err)
+		check(t, os.WriteFile(filepath.Join(dir, "log.csv"), []byte("submit_seconds,duration_seconds,gpus\n0,60,8\n"), 0o600))
+		f, err := file.Load(filepath.Join(dir, ScenarioFile))
+		check(t, err)
+		asOlderImport, err := file.Set("--set", "workload.services.pods", "null")
+		check(t, err)
+		f, err = f.With(asOlderImport)
+		check(t, err)
+
+		f, err = ForLog(f, &file.File{Workload: file.Workload{Trace: &file.Trace{File: "log.csv"}}}, dir, nil)
+		check(t, err)
+		if got := f.ServiceQuota("serve"); got != want {
+			t.Errorf("with the pod on the node %q, services hold %g GPUs of the quota, want %g", node, got, want)
+		}
+		if isNamed := f.Facts.Has(notice.FactGuessedInput); isNamed != (want == 0) {
+			t.Errorf("with the pod on the node %q, the facts are %+v", node, f.Facts)
 		}
 	}
 }

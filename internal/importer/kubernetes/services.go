@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/labels"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/needs"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -133,18 +134,39 @@ func servicePod(j *workloads.Job, set int, node string) file.ServicePod {
 	return pod
 }
 
-// servicesOfTrace is for an import without workload.services, as that of a dump without pods.
-// Each pod is taken to run on the first node that it can use and that has room.
-func servicesOfTrace(s *scenario.Scenario) *file.Services {
+// servicesOfTrace adds the started services of a dump's jobs that its workload.services does not list. That field is nil for a dump
+// without pods, and an older import has only the services outside the queues in it. Each added pod is taken to run on the first
+// node that it can use and that has room. withoutPods names the services in queues that nothing shows to have started.
+func servicesOfTrace(s *scenario.Scenario, listed *file.Services) (services *file.Services, withoutPods []string) {
 	c := s.Config
-	services := &file.Services{Until: endOfRun(c.NumJobs(), c.Job)}
+	services = &file.Services{Until: endOfRun(c.NumJobs(), c.Job)}
 	finder := needs.NewFinder(c.Site(), needs.InLog)
 	used := make([]topology.Resources, len(c.Cluster.Nodes))
+
+	isListed := map[string]bool{}
+	if listed != nil {
+		services.Until, services.Pods = listed.Until, slices.Clone(listed.Pods)
+	}
+	for _, p := range services.Pods {
+		isListed[plainName(p.Job)] = true
+		node := lists.Find(s.Parsed().Cluster.Nodes, func(n *file.Node) bool { return n.Name == p.Node })
+		at := slices.IndexFunc(c.Cluster.Nodes, func(n topology.Node) bool { return n.Name == p.Node })
+		if node != nil && at >= 0 && p.Queue == "" {
+			used[at][topology.GPU] += int64(gpusOf(p, node))
+		}
+	}
+
 	for i := range c.NumJobs() {
 		j := c.Job(i)
 		isOutside := s.Parsed().Queues == nil || j.Queue == workload.OutsideKueue
-		hasStarted := isOutside || j.RecordedWait != 0
-		if !hasStarted || j.Duration < workloads.MaxTime || !hasDevices(&j) {
+		isBound := slices.ContainsFunc(j.PodSets, func(set workloads.PodSet) bool { return set.Node != "" })
+		hasStarted := isOutside || j.RecordedWait != 0 || isBound
+		isKnown := listed != nil && isOutside || isListed[plainName(j.ID)]
+		if isKnown || j.Duration < workloads.MaxTime || !hasDevices(&j) {
+			continue
+		}
+		if !hasStarted {
+			withoutPods = append(withoutPods, j.ID)
 			continue
 		}
 		for k, set := range j.PodSets {
@@ -159,5 +181,5 @@ func servicesOfTrace(s *scenario.Scenario) *file.Services {
 			}
 		}
 	}
-	return services
+	return services, withoutPods
 }

@@ -33,8 +33,10 @@ func (f *File) FieldOf(limit GPULimit) string {
 }
 
 // HeldByServices returns the GPUs that a limit lacks.
-func (f *File) HeldByServices(limit GPULimit) float64 {
-	field := f.FieldOf(limit)
+func (f *File) HeldByServices(limit GPULimit) float64 { return f.HeldOfField(f.FieldOf(limit)) }
+
+// HeldOfField is HeldByServices for the field of a limit's fact.
+func (f *File) HeldOfField(field string) float64 {
 	for _, fact := range f.Facts.Only(notice.FactServiceQuota) {
 		if gpus, notNumber := strconv.ParseFloat(fact.Value, 64); notNumber == nil && fact.Field == field {
 			return gpus

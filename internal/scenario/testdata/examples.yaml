@@ -175,6 +175,7 @@ workload:
   inDump: {lab/notebook: It belongs to no job of the trace.}
   services:
     until: 9d
+    later: [{job: lab/search, node: host-1, queue: lab, resources: {nvidia.com/gpu: 8}}]
     pods:
     - job: lab/chat
       name: lab/chat-0

@@ -222,3 +222,50 @@ workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
 		t.Errorf("the quota stays because %q, want %q", gap.Stays, HaveServices)
 	}
 }
+
+func TestAQuotaThatAServiceFillsRisesAsTheClusterHasIt(t *testing.T) {
+	site := func(freeOnOne int, facts string) *scenario.Scenario {
+		return resolved(t, fmt.Sprintf(`cluster:
+  nodes:
+  - {name: a0, gpus: 0, labels: {pool: one}}
+  - {name: a1, gpus: %[1]d, labels: {pool: one}}
+  - {name: a2, gpus: %[1]d, labels: {pool: one}}
+  - {name: b0, gpus: 8, labels: {pool: two}}
+flavors: [{name: one, nodeLabels: {pool: one}}, {name: two, nodeLabels: {pool: two}}]
+queues: [{name: a, resourceGroups: [{flavors: [{name: one, quota: {gpu: 0}}, {name: two, quota: {gpu: 8}}]}]}]
+policies: [gang]
+facts: [%s]
+workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
+`, freeOnOne, facts))
+	}
+	const service = `{code: service-quota, field: a in the flavor one, value: "8"}`
+
+	gap := Of(site(8, service))
+	if gap == nil || len(gap.Amounts()) != 1 {
+		t.Fatalf("gap = %+v, want one raise", gap)
+	}
+	if a := gap.Amounts()[0]; a.Today != 8_000 || a.To != 16_000 || gap.WidestFactor != 3 {
+		t.Errorf("the quota rises from %d to %d milli-GPU, at most %g times; want 8000 to 16000, at most 3 times", a.Today, a.To, gap.WidestFactor)
+	}
+	if diff := cmp.Diff([]string{"queues[0].resourceGroups[0].flavors[0].quota.gpu", "8"}, gap.Pairs()); diff != "" {
+		t.Errorf("the simulated quota (-want +got):\n%s", diff)
+	}
+
+	for name, s := range map[string]*scenario.Scenario{"the real quota is 0": site(8, ""), "services fill the nodes": site(0, service)} {
+		if gap := Of(s); gap != nil {
+			t.Errorf("%s: gap = %+v, want none", name, gap)
+		}
+	}
+}
+
+func TestTheOnlyQuotaRisesAlthoughAServiceFillsIt(t *testing.T) {
+	gap := Of(resolved(t, `cluster: {synthetic: {hosts: 2, gpus: 8}}
+policies: [gang]
+queues: [{name: a, quota: {gpu: 0}}]
+facts: [{code: service-quota, field: a, value: "16"}]
+workload: {jobs: [{id: j, queue: a, gpus: 4, duration: 1h}]}
+`))
+	if gap == nil || len(gap.Amounts()) != 1 || gap.Amounts()[0].To != 32_000 {
+		t.Errorf("gap = %+v, want a raise to 32 GPUs", gap)
+	}
+}

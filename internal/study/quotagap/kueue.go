@@ -108,7 +108,8 @@ func withCohorts(s *scenario.Scenario, ofQueues []*limit) []*limit {
 				gpus := l.stated(GPU)
 				return gpus != nil && gpus.Kind == OfQueue && gpus.Flavor == flavor && isInCohort(f, gpus.Owner, cohort.Name)
 			})
-			shared.isFixed = members == nil || slices.ContainsFunc(members, func(l *limit) bool { return l.stated(GPU).n > 0 })
+			hasOwnGPUs := func(l *limit) bool { return l.stated(GPU).n+heldAt(f, l.stated(GPU).Place) > 0 }
+			shared.isFixed = members == nil || slices.ContainsFunc(members, hasOwnGPUs)
 			shared.holds = func(j *workloads.Job) bool {
 				return slices.ContainsFunc(shared.children, func(l *limit) bool { return l.holds(j) })
 			}

@@ -3,9 +3,11 @@ package quotagap
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -45,6 +47,7 @@ type Place struct {
 type amount struct {
 	Place
 	n         int64
+	held      int64            // the milli-GPU that services hold of it, which the scenario leaves out of n
 	group     *topology.Flavor // its own, if it is in a resource group without GPUs; otherwise nil
 	isPartial bool             // other flavors have more of that resource for the same jobs
 }
@@ -63,6 +66,7 @@ type limit struct {
 	// The functions of gap.go fill these in.
 	jobs       []*workloads.Job // with GPUs
 	own, below int64            // the milli-GPU that its amounts and its children let those use; may be unlimited
+	held       int64            // the milli-GPU by which services have lowered own
 
 	factor float64 // by which its amounts are to rise; 0 until divide sets it
 }
@@ -70,6 +74,31 @@ type limit struct {
 const unlimited = math.MaxInt64 / 4 // so that some can be added
 
 func (l *limit) covers() int64 { return min(l.own, l.below) }
+
+// coversWithServices is covers for the limit as the cluster has it. A limit is judged and multiplied by this amount, since one
+// that a service fills leaves the jobs no GPU, and yet is not meant to bar them.
+func (l *limit) coversWithServices() int64 {
+	if len(l.children) == 0 {
+		return min(l.own+l.held, unlimited)
+	}
+	return min(l.own+l.held, coveredWithServices(l.children))
+}
+
+func coveredWithServices(limits []*limit) (milli int64) {
+	for _, l := range limits {
+		milli = min(milli+l.coversWithServices(), unlimited)
+	}
+	return milli
+}
+
+// heldAt returns the milli-GPU by which services have lowered an amount.
+func heldAt(f *file.File, p Place) int64 {
+	if p.Resource != GPU {
+		return 0
+	}
+	limit := file.GPULimit{Owner: strings.TrimPrefix(p.Owner, rootQueue+"."), Flavor: p.Flavor, IsCohort: p.Kind == OfCohort, Borrows: p.Borrows}
+	return int64(math.Round(f.HeldByServices(limit) * topology.Milli))
+}
 
 // stated returns nil if the limit does not bound a resource.
 func (l *limit) stated(resource string) *amount {

@@ -3,14 +3,11 @@ package quotagap
 import (
 	"cmp"
 	"maps"
-	"math"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -30,20 +27,20 @@ type Raised struct {
 	held int64 // the part of both that services hold, and that the scenario leaves out
 }
 
-// divide lets some limits with one parent cover more milli-GPU, in the proportions of what they cover, and sets their factors. A limit
-// without GPUs of its own rises at least by the factor of that parent.
+// divide lets some limits with one parent cover more milli-GPU, in the proportions that the cluster gives them, and sets their
+// factors. A limit without GPUs of its own rises at least by the factor of that parent.
 func divide(active []*limit, more int64, ofParent float64) {
 	// The whole GPUs go by the names, so that the order of a dump does not decide who gets the last one.
 	slices.SortFunc(active, func(a, b *limit) int { return cmp.Compare(a.name, b.name) })
-	gpus, total := max(0, more/topology.Milli), coveredBy(active)
+	gpus, total := max(0, more/topology.Milli), coveredWithServices(active)
 	var passed, given int64 // rounding the running total makes the parts add up
 	for _, l := range active {
-		passed = min(passed+l.covers(), unlimited)
+		passed = min(passed+l.coversWithServices(), unlimited)
 		own := (gpus*passed+total/2)/total - given
 		given += own
 
 		target := l.covers() + own*topology.Milli
-		l.factor = max(1, float64(target)/float64(l.own))
+		l.factor = max(1, float64(target+l.held)/float64(l.own+l.held))
 		if l.stated(GPU) == nil {
 			l.factor = max(l.factor, ofParent)
 		}
@@ -53,7 +50,6 @@ func divide(active []*limit, more int64, ofParent float64) {
 
 // A raiser turns the factors of one layer into amounts.
 type raiser struct {
-	file    *file.File
 	cluster *topology.Cluster
 	nodes   *sharedNodes // of all parts
 	limits  []*limit     // all of the layer
@@ -74,8 +70,7 @@ func (r *raiser) raise(siblings []*limit, part *sharedNodes, depth int, above ma
 				ceilings[a.Resource] = max(to, a.n)
 			}
 			if to > a.n && !r.has(a.Place) {
-				held := r.heldAt(a.Place)
-				raise.Amounts = append(raise.Amounts, Raised{Place: a.Place, Today: held + a.n, To: held + to, held: held})
+				raise.Amounts = append(raise.Amounts, Raised{Place: a.Place, Today: a.held + a.n, To: a.held + to, held: a.held})
 			}
 		}
 		if raise.Amounts != nil {
@@ -85,16 +80,8 @@ func (r *raiser) raise(siblings []*limit, part *sharedNodes, depth int, above ma
 	}
 }
 
-// heldAt returns the milli-GPU by which services have lowered a limit.
-func (r *raiser) heldAt(p Place) int64 {
-	if p.Resource != GPU {
-		return 0
-	}
-	limit := file.GPULimit{Owner: strings.TrimPrefix(p.Owner, rootQueue+"."), Flavor: p.Flavor, IsCohort: p.Kind == OfCohort, Borrows: p.Borrows}
-	return int64(math.Round(r.file.HeldByServices(limit) * topology.Milli))
-}
-
-// raised returns an amount of a limit times its factor. If all rivals would then exceed the nodes, each gets the same share of its rise.
+// raised multiplies an amount, as the cluster has it, by the factor of its limit, and returns what the services leave of that. If all
+// rivals would then exceed the nodes, each gets the same share of its rise.
 func (r *raiser) raised(a amount, l *limit, rivals []*limit, nodes *sharedNodes) int64 {
 	if a.group != nil { // it serves the GPUs of every flavor
 		rivals, nodes = r.limits, r.nodes.within(r.cluster, a.group)
@@ -114,7 +101,7 @@ func (r *raiser) raised(a amount, l *limit, rivals []*limit, nodes *sharedNodes)
 				n = min(n, rival.below)
 			}
 			stated += float64(n)
-			wanted += float64(float64(n) * (r.factorOf(other, rival) - 1))
+			wanted += float64(float64(n+other.held) * (r.factorOf(other, rival) - 1))
 		}
 		if a.Resource == GPU && rival.stated(GPU) == nil && !rival.isActive() {
 			stated += float64(rival.covers())
@@ -123,7 +110,7 @@ func (r *raiser) raised(a amount, l *limit, rivals []*limit, nodes *sharedNodes)
 
 	room := float64(nodes.capacity(r.cluster, a.Resource)) - stated
 	granted := min(1, max(0, room)/max(1, wanted))
-	rise := float64(a.n) * (r.factorOf(a, l) - 1) * granted
+	rise := float64(a.n+a.held) * (r.factorOf(a, l) - 1) * granted
 
 	const rounding = 1e-6
 	unit := unitOf(a.Resource)
@@ -139,8 +126,8 @@ func (r *raiser) factorOf(a amount, l *limit) float64 {
 	var today, raised float64
 	for _, flavor := range r.limits {
 		if slices.Contains(flavor.amounts, a) {
-			today += float64(flavor.covers())
-			raised += float64(float64(flavor.covers()) * max(1, flavor.factor))
+			today += float64(flavor.coversWithServices())
+			raised += float64(float64(flavor.coversWithServices()) * max(1, flavor.factor))
 		}
 	}
 	return max(1, raised/max(1, today))
