@@ -42,7 +42,8 @@ func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	if refusal != nil {
 		more.CannotTell = refusal.Because
 	}
-	if !today.Today().IsKnown() || !record.CanAudit(today.Scenario) {
+	isWhatIf := c.search.evaluator != nil && c.search.evaluator.WhatIf != nil // the recorded waits are then those of another cluster
+	if isWhatIf || !today.Today().IsKnown() || !record.CanAudit(today.Scenario) {
 		return more, nil
 	}
 

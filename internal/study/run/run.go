@@ -47,6 +47,9 @@ func Complete(s *scenario.Scenario, outcomes []study.Outcome, whatIf *record.Wha
 	if steps != nil && whatIf == nil && steps.IsConditional() && steps.Recommended.Step() == metrics.PackingStep {
 		steps.Facts().HardlyWaited = record.HardlyWaited(s)
 	}
+	if steps != nil && whatIf != nil && steps.Facts().MoreNodes != nil { // the recorded waits are those of another cluster
+		steps.Facts().MoreNodes.RealP95 = nil
+	}
 	var onPurchase notice.List
 	if steps != nil && steps.LeavesLongWaits() {
 		onPurchase = record.PurchaseNotes(s)
