@@ -33,6 +33,10 @@ func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
 	}
 
 	edits = lists.Filter(edits, func(e *edit) bool { return e.patch != nil })
+	raisesOthers := a.advised.quotaGap != nil && slices.ContainsFunc(a.advised.quotaGap.Amounts(), isBeyondScript)
+	if edits == nil && raisesOthers {
+		return nil, "The script cannot change the quota of a Cohort or a borrowingLimit, so the advice is in words."
+	}
 	if edits == nil {
 		return nil, "This scenario does not record where the ClusterQueues have their GPU quotas, so the advice is in words. For a script, " + importAdvice
 	}

@@ -131,9 +131,12 @@ func (e *edit) raiseWithKueue(s *setup) {
 	}
 }
 
+// isBeyondScript reports whether an amount is not the nominalQuota of a ClusterQueue.
+func isBeyondScript(a quotagap.Raised) bool { return a.Kind != quotagap.OfQueue || a.Borrows }
+
 // nominalQuotaOf returns a raised amount as the change of a ClusterQueue, or nil unless an import has seen its place.
 func (s *setup) nominalQuotaOf(a quotagap.Raised) *kueuescript.Limit {
-	if a.Kind != quotagap.OfQueue || a.Borrows {
+	if isBeyondScript(a) {
 		return nil
 	}
 	for g, group := range s.seenQueue(a.Owner).ResourceGroups {
