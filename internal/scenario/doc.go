@@ -35,7 +35,7 @@
 //     window.go has the measurement window, and priorities.go the tiers.
 //   - The network: fabric.go compiles it, reference.go compiles the one on which durations hold, and logged.go has
 //     the cluster on which a log's were measured. guessednetwork.go guesses one for a log, uplinks.go resolves that
-//     short name, and racks.go describes the result.
+//     short name, profile.go chooses the usual profile and its ratio, and racks.go describes the result.
 //   - GPU models: needs.go and nodepools.go say which nodes the jobs can use. modelnames.go gives each model one
 //     name, speeds.go has their speeds, and modelflavors.go gives each a flavor.
 //   - Quotas: flavornodes.go and flavorlevels.go complete the flavors. modelquotas.go keeps a quota to its model,

@@ -30,7 +30,8 @@ type networkGuess struct {
 // GuessNetwork combines the shape of a log's cluster with the profile of its fabric. The shape says where the racks
 // are, the profile gives the speeds, and the network narrows between racks:
 //
-//   - The racks' ratio is the stated one, else the narrowest of a profile that replaced the whole fabric, else 4:1.
+//   - The racks' ratio is the stated one, else 4:1. A profile that replaced the whole fabric, or that the nodes' instance type
+//     names, gives its own ratio for racks of their size instead.
 //   - Where the profile's NVLink domains have several hosts, a rack is one domain or a whole number of them.
 //   - Nodes that name no GPU compute as that of the profile.
 //
@@ -71,6 +72,9 @@ func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []f
 	profile, _ := fabric.Lookup(f.Fabric.Profile) // a custom one has no tiers
 	isOpen := func(level string) bool { return f.Fabric.Levels[level].Oversubscription == 0 }
 
+	usual, isGuess := UsualProfile(c)
+	isNamed = isNamed || !isGuess && usual == f.Fabric.Profile
+
 	// A cluster with levels of its own above the racks has a place for each tier of a profile.
 	hasOnlyRacks := hasOnlyRacks(f, c)
 	if isNamed && !hasOnlyRacks {
@@ -80,7 +84,7 @@ func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []f
 	if level := c.Levels[rack]; isOpen(level) {
 		ratio := float64(usualRatio)
 		if isNamed {
-			ratio = narrowestRatio(&profile)
+			ratio = ratioOfRacks(&profile, c)
 		}
 		g.guess(ratioField(level), file.Inline(ratio))
 	}
@@ -101,14 +105,6 @@ func hasOnlyRacks(f *file.File, c *topology.Cluster) bool {
 		return len(above) == 0
 	}
 	return !slices.ContainsFunc(above, func(level string) bool { return f.Cluster.Synthetic.Counts[clusters.Plural(level)] > 1 })
-}
-
-func narrowestRatio(p *fabric.Profile) float64 {
-	ratio := 1.0
-	for _, tier := range p.Tiers {
-		ratio = max(ratio, tier.Oversubscription)
-	}
-	return ratio
 }
 
 // guessDomains gives the racks the NVLink domains of the profile, unless the cluster states its own.

@@ -1,9 +1,9 @@
 package scenario
 
 import (
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -16,7 +16,7 @@ type Racks struct {
 	IsGuessed        bool // a command on a log chose the ratio, and the user has not replaced it
 	// GuessMatters says that the ratio is a guess, and that some job uses the network. Otherwise no answer tests another ratio.
 	GuessMatters bool
-	// IsUnfounded says that such a guess is narrower than any ratio of the fabric's profile, so that no advice may rest on it.
+	// IsUnfounded says that such a guess is narrower than the ratio that the fabric's profile has for such racks, so that no advice may rest on it.
 	IsUnfounded bool
 }
 
@@ -52,7 +52,8 @@ func (s *Scenario) describeNetwork() {
 		name := c.Levels[rack]
 		s.Racks = Racks{Level: name, Oversubscription: compiled.Level(rack).Oversubscription, IsGuessed: guessesRatio(s.file, name)}
 		s.Racks.GuessMatters = s.Racks.IsGuessed && usesNetwork(s.Config)
-		s.Racks.IsUnfounded = s.Racks.GuessMatters && s.Racks.Oversubscription > narrowestOfProfile(s.file)
+		profile := compiled.Profile()
+		s.Racks.IsUnfounded = s.Racks.GuessMatters && s.Racks.Oversubscription > ratioOfRacks(&profile, c)
 	}
 }
 
@@ -66,9 +67,24 @@ func usesNetwork(c *sim.Config) bool {
 	return false
 }
 
-func narrowestOfProfile(f *file.File) float64 {
-	profile, _ := fabric.Lookup(f.Fabric.Profile) // a custom one has no tiers
-	return narrowestRatio(&profile)
+const lackingPods notice.Code = "lacking-pods"
+
+// lackingPodsNotes warns if a cluster has more hosts than one pod of its profile, and yet no uplink is as narrow as those between
+// such pods. It says nothing if the user has stated the ratio of the racks.
+func (s *Scenario) lackingPodsNotes() notice.List {
+	compiled, c := s.Config.Fabric, s.Config.Cluster
+	if compiled == nil || s.file.Fabric == nil {
+		return nil
+	}
+	isStated := !s.Racks.IsGuessed && s.file.Fabric.Levels[s.Racks.Level].Oversubscription != 0
+	hosts := len(lists.Filter(c.Nodes, func(n topology.Node) bool { return n.Allocatable[topology.GPU] > 0 }))
+	pod := compiled.Profile().Tiers[fabric.MaxTiers-1]
+	if isStated || hosts <= pod.Hosts || max(1, s.Oversubscription) >= pod.Oversubscription || !usesNetwork(s.Config) {
+		return nil
+	}
+	const fact = "%s has uplinks of %g:1 between pods of %d hosts, which are not simulated, since the %d hosts are not divided into pods"
+	return notice.List{notice.Warning(lackingPods, fact, s.file.Fabric.Profile, pod.Oversubscription, pod.Hosts, hosts).
+		WithRemedy("; ", "to simulate those, give the cluster a level above its racks")}
 }
 
 const idleRatio notice.Code = "idle-ratio"

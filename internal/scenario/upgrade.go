@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/upgrade"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // hadHash reports whether gangplan/v1alpha1 could have given the identity a hash.
@@ -41,4 +42,18 @@ func (id *identity) hadHash(hash string) bool {
 		}
 	}
 	return false
+}
+
+// WithFormerRatio returns a scenario with the uplinks that releases up to 0.17 gave the racks of a named profile, which were the
+// narrowest of that profile. It returns nil if the scenario has no such guess.
+func WithFormerRatio(s *Scenario) *file.File {
+	if !s.Racks.IsGuessed || s.Racks.Oversubscription == usualRatio {
+		return nil
+	}
+	ratio := 1.0
+	for _, tier := range s.Config.Fabric.Profile().Tiers {
+		ratio = max(ratio, tier.Oversubscription)
+	}
+	former, _ := s.file.With(generatedOverride(ratioField(s.Racks.Level), file.Inline(ratio))) // the field is there already
+	return former
 }

@@ -68,9 +68,13 @@ func AssumedRatio(f *file.File, given []file.Override, dir string) []file.Overri
 // assumedFabric returns what a scenario lacks of the network of a log with --nodes, and lists that as guessed.
 func assumedFabric(f *file.File, c *topology.Cluster, rackLevel string) []file.Override {
 	var guess networkGuess
-	if f.Fabric == nil {
-		guess.guess(file.ProfileField, UsualProfile(c))
+	switch profile, isGuess := UsualProfile(c); {
+	case f.Fabric != nil:
+	case isGuess:
+		guess.guess(file.ProfileField, profile)
 		guess.guess(ratioField(rackLevel), file.Inline(usualRatio))
+	default: // the platform has its own uplinks
+		guess.set(file.ProfileField, profile)
 	}
 	if f.Workload.Trace != nil && f.Workload.Models == nil {
 		guess.guess(file.ModelsField, "llm")
@@ -87,12 +91,6 @@ func (u Uplinks) SpellOut(overrides []file.Override) []file.Override {
 		}
 	}
 	return overrides
-}
-
-// UsualProfile returns the fabric that usually comes with the most common GPU model of a cluster.
-func UsualProfile(c *topology.Cluster) string {
-	profile, _ := training.ProfileFor(commonGPU(c))
-	return profile
 }
 
 // GPUWithoutFabric returns the most common GPU model if the fabric is a guess that describes another one, and otherwise "".

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/staging"
 	"github.com/gangplan/gangplan/internal/importer/input"
 	"github.com/gangplan/gangplan/internal/kube"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/traces"
 )
@@ -21,10 +22,25 @@ const inputFolder = "input"
 
 // withDump runs a command, after importing its input if that is a dump. out is as in withInput.
 func (f *inputFlags) withDump(cmd *cobra.Command, out string, run func(*cobra.Command) error) error {
+	f.takeDumpFromNodes(cmd)
 	if f.dump == "" {
 		return run(cmd)
 	}
 	return f.withInput(out, f.importDump, func() error { return run(cmd) })
+}
+
+// takeDumpFromNodes reads LOG --nodes DUMP as DUMP --trace LOG, if the dump describes a scheduler of Kubernetes. It does not if
+// other flags state the queues, or if the policy or the log is that of a batch scheduler, which may run on Kubernetes' nodes.
+func (f *inputFlags) takeDumpFromNodes(cmd *cobra.Command) {
+	statesQueues := f.quotas != "" || f.manifests.path != "" || slices.ContainsFunc(slices.Concat(f.set, variedAxes(cmd)), listsQueues)
+	policy := file.PolicyName(namedPolicy(cmd))
+	namesBatch := policy == scenario.Batch || policy == scenario.PreemptingBatch
+	if !f.startsFromLog() || statesQueues || namesBatch || !input.DescribesScheduler(f.nodes) {
+		return
+	}
+	if log := f.readLog(); policy != "" || log == nil || !scenario.IsBatchFormat(log.Format) {
+		f.dump = f.nodes
+	}
 }
 
 func (f *inputFlags) importDump(dir string) (err error) {
@@ -39,21 +55,29 @@ func (f *inputFlags) logPeriod() kube.LogPeriod {
 		return nil
 	}
 	return sync.OnceValue(func() (period kube.Period) {
-		paths, err := f.logs()
-		if err != nil || slices.Contains(paths, "-") || !canBeReadAgain(paths) {
-			return period
+		if log := f.readLog(); log != nil {
+			period = kube.PeriodOf(log.Began(), log.Jobs)
 		}
-
-		// Only standard input needs a command. An invalid log is reported when the command reads it.
-		_ = f.read.withLogs(nil, paths, func(first traces.File, o traces.Options) error {
-			log, err := traces.Read(first.Content, first.Name, f.read.trace.Format, o)
-			if err == nil {
-				period = kube.PeriodOf(log.Began(), log.Jobs)
-			}
-			return err
-		})
 		return period
 	})
+}
+
+// readLog returns nil for a pipe, and for an invalid log, which the command reports when it reads that.
+func (f *inputFlags) readLog() (log *traces.Trace) {
+	paths, err := f.logs()
+	if err != nil || slices.Contains(paths, "-") || !canBeReadAgain(paths) {
+		return nil
+	}
+
+	// Only standard input needs a command.
+	invalid := f.read.withLogs(nil, paths, func(first traces.File, o traces.Options) (err error) {
+		log, err = traces.Read(first.Content, first.Name, f.read.trace.Format, o)
+		return err
+	})
+	if invalid != nil {
+		return nil
+	}
+	return log
 }
 
 // withInput runs a command on an input that prepare writes into a folder. The scenarios that the command writes

@@ -26,7 +26,7 @@ func meansLoggedHosts(nodes string) bool {
 
 // setNodes adds --nodes to the changes of a scenario in the folder dir. base is that scenario, or nil.
 func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir string, base *file.File) error {
-	cluster, notes, err := f.listNodes(cmd)
+	nodes, err := f.listNodes(cmd)
 	if err != nil {
 		return err
 	}
@@ -34,36 +34,39 @@ func (f *inputFlags) setNodes(cmd *cobra.Command, c *quickstart.Changes, dir str
 		return fmt.Errorf("--nodes %s: the partitions or reservations of %s name its own nodes: expected another size of those, "+
 			"as in sweep --vary nodes=N, or the dump's job log in place of the folder", f.nodes, f.dump)
 	}
-	if cluster == nil {
+	if nodes.Cluster == nil {
 		c.SetNodes(f.nodes, dir)
 		return nil
 	}
 
-	c.Set("--nodes", "cluster", file.Block(cluster))
-	c.AddNotes("--nodes", base, notes)
+	c.Set("--nodes", "cluster", file.Block(nodes.Cluster))
+	c.AddNotes("--nodes", base, nodes.Notes)
+	if nodes.Policy != "" && base == nil {
+		c.Set("--nodes", "assumedPolicy", nodes.Policy)
+	}
 	return nil
 }
 
 // listNodes returns no cluster for a shape or a table, which a scenario reads by itself.
-func (f *inputFlags) listNodes(cmd *cobra.Command) (cluster *file.Cluster, assumed notice.List, err error) {
+func (f *inputFlags) listNodes(cmd *cobra.Command) (input.Nodes, error) {
 	if !meansLoggedHosts(f.nodes) {
 		return input.NodesOfDump(f.nodes, f.logPeriod())
 	}
 	paths, err := f.logs()
 	if err != nil {
-		return nil, nil, err
+		return input.Nodes{}, err
 	}
 	if !canBeReadAgain(paths) {
-		return nil, nil, errors.New("--nodes hosts reads the nodes from the job log: expected a file with the output of sacct")
+		return input.Nodes{}, errors.New("--nodes hosts reads the nodes from the job log: expected a file with the output of sacct")
 	}
 
 	found := f.read.survey(cmd, paths, 0)
 	if found.err != nil {
-		return nil, nil, found.err
+		return input.Nodes{}, found.err
 	}
 	hosts, err := record.HostsOf(found.uses, found.placements)
 	if err != nil {
-		return nil, nil, fmt.Errorf("--nodes hosts: %s: %w", paths[0], err)
+		return input.Nodes{}, fmt.Errorf("--nodes hosts: %s: %w", paths[0], err)
 	}
-	return hosts.Cluster(), lists.Map(hosts.Facts(), notice.Fact.Note), nil
+	return input.Nodes{Cluster: hosts.Cluster(), Notes: lists.Map(hosts.Facts(), notice.Fact.Note)}, nil
 }

@@ -79,16 +79,17 @@ func (f *inputFlags) offerEqualQuotas(cmd *cobra.Command, a *answer.Answer) {
 	}
 
 	isReplaced := func(flag string) bool { return slices.Contains([]string{"output", "out", "report", "policy"}, flag) }
-	words := givenWords(cmd, func(flag string) bool { return !isReplaced(flag) })
-	dump := slices.IndexFunc(cmd.Flags().Args(), func(arg string) bool {
-		kind, _ := input.KindOf(arg)
-		return kind == input.Dump
-	})
-	if dump < 0 || slices.Contains(words, "-") {
+	words := givenWords(cmd, func(flag string) bool { return !isReplaced(flag) && flag != "nodes" })
+	dump := slices.Index(cmd.Flags().Args(), f.dump)
+	if dump >= 0 {
+		words = slices.Delete(words, dump, dump+1)
+	}
+	nodes := input.FileOfNodes(f.dump) // the whole folder would bring its queues again
+	if nodes == "" || slices.Contains(words, "-") {
 		return
 	}
 
-	more := []string{"--nodes", words[dump]}
+	more := []string{"--nodes", nodes}
 	policies, isList := cmd.Flag("policy").Value.(pflag.SliceValue)
 	if isList && cmd.Flags().Changed("policy") {
 		more = append(more, "--policy", strings.Join(policies.GetSlice(), ","))
@@ -99,7 +100,7 @@ func (f *inputFlags) offerEqualQuotas(cmd *cobra.Command, a *answer.Answer) {
 	if cmd.Name() == "sweep" {
 		more = append(more, "--out", unusedName("sweep"))
 	}
-	command := nextCommand(slices.Concat([]string{cmd.Name()}, slices.Delete(words, dump, dump+1), more)...)
+	command := nextCommand(slices.Concat([]string{cmd.Name()}, words, more)...)
 
 	a.Findings = slices.Clone(a.Findings)
 	a.Findings[at] = a.Findings[at].WithRemedy(". ", "All policies obey the quotas that the log shows in `%s`", strings.Join(command, " "))

@@ -20,11 +20,11 @@ func TestTheNodesOfADumpComeWithoutItsRules(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		c, _, err := NodesOfDump(dir, nil)
+		nodes, err := NodesOfDump(dir, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if c.Imported || len(c.Nodes) != 2 || c.Nodes[0].GPUs != 8 || c.Nodes[0].Taints != nil {
+		if c := nodes.Cluster; c.Imported || len(c.Nodes) != 2 || c.Nodes[0].GPUs != 8 || c.Nodes[0].Taints != nil {
 			t.Errorf("%s: cluster = %+v, want two plain nodes of 8 GPUs", name, c)
 		}
 	}
@@ -42,7 +42,8 @@ func TestTheRulesOfAFolderAreSaidToBeLeftOut(t *testing.T) {
 		if err := os.WriteFile(filepath.Join(dir, "slurm.conf"), []byte(content), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		_, assumed, err := NodesOfDump(dir, nil)
+		got, err := NodesOfDump(dir, nil)
+		assumed := got.Notes
 		if err != nil || assumed.Has(notice.RulesLeftOut) != want {
 			t.Errorf("%q: notes = %q, error = %v, want one on the rules: %t", content, assumed.Strings(), err, want)
 		}
@@ -62,7 +63,8 @@ func TestANodeOfAMisspelledKindIsReported(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		_, assumed, err := NodesOfDump(path, nil)
+		got, err := NodesOfDump(path, nil)
+		assumed := got.Notes
 		if err != nil || len(assumed) != want {
 			t.Errorf("%s: notes = %v, error = %v, want %d sentences", kind, assumed, err, want)
 		}
@@ -84,7 +86,8 @@ func TestNodesCountTheHardware(t *testing.T) {
 			t.Fatal(err)
 		}
 
-		cluster, assumed, err := NodesOfDump(path, nil)
+		got, err := NodesOfDump(path, nil)
+		cluster, assumed := got.Cluster, got.Notes
 		if err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}

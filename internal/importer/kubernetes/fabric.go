@@ -9,20 +9,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // instanceType is the label with the cloud's name of a machine.
-const instanceType = "node.kubernetes.io/instance-type"
-
-// platforms maps instance type prefixes to fabric profiles.
-var platforms = []struct{ prefix, profile string }{
-	{"p4d.", "aws-p4d"}, {"p4de.", "aws-p4d"}, {"p5.", "h100-efa"}, {"p5e.", "h100-efa"}, {"p5en.", "h100-efa"},
-	{"p6-b200.", "b200-400g"}, {"p6-b300.", "b300-800g"}, {"p6e-gb200.", "gb200-nvl72"}, {"u-p6e-gb200", "gb200-nvl72"},
-	{"a3-megagpu-", "a3-mega"}, {"a3-ultragpu-", "h100-ndr"}, {"a4-highgpu-", "b200-400g"}, {"a4x-highgpu-", "gb200-nvl72"},
-	{"Standard_ND96asr_v4", "a100-hdr"}, {"Standard_ND96amsr_A100_v4", "a100-hdr"},
-	{"Standard_ND96isr_H100_v5", "h100-ndr"}, {"Standard_ND96isr_H200_v5", "h100-ndr"}, {"Standard_ND128isr_NDR_GB200_v6", "gb200-nvl72"},
-}
+const instanceType = scenario.InstanceTypeLabel
 
 // products maps parts of GPU product names to the profiles of NVIDIA's reference systems.
 var products = []struct{ part, profile string }{
@@ -35,10 +27,8 @@ const nvl72 = "gb200-nvl72"
 // profileOf returns a node's fabric profile, or "". The GPU product decides only if Topograph
 // found a network.
 func profileOf(labels map[string]string) (profile, source string) {
-	for _, p := range platforms {
-		if strings.HasPrefix(labels[instanceType], p.prefix) {
-			return p.profile, "instance type"
-		}
+	if profile := scenario.ProfileOfInstance(labels[instanceType]); profile != "" {
+		return profile, "instance type"
 	}
 	discovered := cmp.Or(labels["fabric.topograph.run/tier-0"], labels["network.topology.nvidia.com/leaf"],
 		labels["accelerator.topograph.run/domain"]) != ""

@@ -40,7 +40,7 @@ func (c *Changes) isWithinFabric(o file.Override) bool {
 
 // chooseNetwork returns the changes that make the network: the profile and the models that the user left open, the
 // user's changes within the fabric, and the racks' ratio, NVLink domains and GPU if those are still open. The notes say why
-// there is no fabric.
+// there is no fabric, or that the instance type has chosen it.
 func (s *Start) chooseNetwork(given, inFabric *Changes) (c *Changes, assumed notice.List) {
 	c, assumed = s.chooseProfile(given)
 	c.list = append(c.list, inFabric.list...)
@@ -84,18 +84,22 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 	case named != nil:
 		c.Set(generated, "fabric", file.Inline(named.Value.Node.Value))
 	default:
-		profile := scenario.UsualProfile(s.Config.Cluster)
+		profile, isGuess := scenario.UsualProfile(s.Config.Cluster)
 		shipped, _ := fabric.Lookup(profile)
 		if _, err := fabric.New(shipped, s.Config.Cluster, nil); err != nil {
 			misfit := notice.Assumption("no-fabric", "fabric %s does not fit the cluster: %v", profile, err)
 			return &Changes{}, notice.List{misfit.Weighing(notice.MayChange)}
 		}
 		c.Set(generated, "fabric", file.Inline(profile))
-		facts = facts.With(file.Guess(file.ProfileField, profile))
+		if isGuess {
+			facts = facts.With(file.Guess(file.ProfileField, profile))
+		} else {
+			assumed.Add(notice.Assumption(notice.Stated, "the fabric is %s, inferred from the instance type", profile))
+		}
 	}
 
 	if len(facts) > len(s.file.Facts) {
 		c.Set(generated, "facts", file.BlockOrNull(facts))
 	}
-	return c, nil
+	return c, assumed
 }

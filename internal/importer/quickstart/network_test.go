@@ -84,21 +84,23 @@ func TestTheRacksOfALogGetOneRatio(t *testing.T) {
 		isGuessed      bool
 	}{
 		{"2x4x8", "", 4, 4, true},
-		{"2x4x8", "fabric=meta-24k", 7, 7, true},
-		{"2x4x8", "fabric={profile: hpn7, nics: 4}", 15, 15, true},
+		{"2x4x8", "fabric=meta-24k", 1, 1, true},
+		{"2x384x8", "fabric=meta-24k", 7, 7, true},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=7", 7, 7, false},
+		{"2x4x8", "fabric={profile: hpn7, nics: 4}", 1, 1, true},
 		{"2x4x8", "fabric=h100-ndr", 1, 1, true},
 		{"2x4x8", "fabric.profile=meta-24k", 4, 4, true},
 		{"2x4x8", "fabric.nicGBps=12.5", 4, 4, true},
 		{"2x4x8", "fabric.levels.rack.latency=1ms", 4, 4, true},
 		{"2x4x8", "fabric.levels.rack={efficiency: 0.6}", 4, 4, true},
-		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.efficiency=0.6", 7, 7, true},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.efficiency=0.6", 1, 1, true},
 		{"2x4x8", "fabric.levels.rack.oversubscription=4", 4, 4, false},
 		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2", 2, 2, false},
 		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2; scale.cluster=2", 2, 2, false},
 		{"2x4x8", "fabric.levels=null", 1, 1, false},
 		{"2x4x8", "fabric=meta-24k; cluster.synthetic.zones=2", 1, 7, false},
 		{"8x8", "fabric=meta-24k", 0, 1, false},
-		{onlyRacks, "fabric=meta-24k", 7, 7, true},
+		{onlyRacks, "fabric=meta-24k", 1, 1, true},
 		{withBlocks, "fabric=meta-24k", 1, 7, false},
 		{withBlocks, "fabric.profile=meta-24k", 4, 7, true},
 	} {
@@ -278,15 +280,15 @@ func TestAVariedProfileFollowsTheSameRule(t *testing.T) {
 		ratio        float64
 		hosts        int
 	}{
-		{"", "fabric=meta-24k", 7, 0},
+		{"", "fabric=meta-24k", 1, 0},
 		{"", "fabric=h100-ndr", 1, 0},
 		{"", "fabric.profile=meta-24k", 4, 0},
-		{"", "fabric=gb200-nvl72", 2, 18},
+		{"", "fabric=gb200-nvl72", 1, 18},
 		{"", "fabric.profile=gb200-nvl72", 4, 18},
 		{"", stated + "3; fabric=meta-24k", 3, 0},
 		{stated + "4", "fabric=meta-24k", 4, 0},
-		{"fabric=gb200-nvl72", "fabric=hpn7", 15, 0},
-		{"fabric=gb200-nvl72", "cluster.synthetic.hosts=9", 2, 9},
+		{"fabric=gb200-nvl72", "fabric=hpn7", 1, 0},
+		{"fabric=gb200-nvl72", "cluster.synthetic.hosts=9", 1, 9},
 	} {
 		s := gangsOn(t, "2x18x4", splitSets(c.sets)...)
 		for _, base := range []*file.File{s.file, saved(t, s, unedited)} {
@@ -310,5 +312,51 @@ func TestAScenarioThatNoCommandMadeOfALogIsVariedAsWritten(t *testing.T) {
 	given := overrides(t, "fabric=meta-24k")
 	if got := scenario.WithGuessedNetwork(s.file, given, s.dir); !slices.Equal(got, given) {
 		t.Errorf("%v", got)
+	}
+}
+
+func TestARatioThatBeginsAboveTheRacksFoundsNoGuess(t *testing.T) {
+	if racks := gangsOn(t, "2x4x8", "fabric.profile=meta-24k").Racks; !racks.IsUnfounded {
+		t.Errorf("racks = %+v, want an unfounded guess", racks)
+	}
+}
+
+func TestAClusterOfSeveralPodsIsWarnedOfTheirRatio(t *testing.T) {
+	for _, c := range []struct {
+		nodes, sets string
+		want        bool
+	}{
+		{"100x4x8", "fabric=meta-24k", true},
+		{"96x4x8", "fabric=meta-24k", false},
+		{"100x4x8", "fabric=h100-ndr", false},
+		{"100x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=1", false},
+		{"100x4x8", "fabric=meta-24k; cluster.synthetic.zones=2", false},
+	} {
+		if warnings := gangsOn(t, c.nodes, splitSets(c.sets)...).Warnings; warnings.Has("lacking-pods") != c.want {
+			t.Errorf("%+v: warnings = %q", c, warnings.Strings())
+		}
+	}
+}
+
+func TestTheInstanceTypeChoosesTheProfileWithItsOwnUplinks(t *testing.T) {
+	nodes := func(first, second string) string {
+		const node = "{name: %s, gpus: 8, gpuModel: a100, path: [%[1]s], labels: {node.kubernetes.io/instance-type: %s}}"
+		return fmt.Sprintf("cluster={levels: [rack, host], nodes: [%s, %s]}", fmt.Sprintf(node, "a", first), fmt.Sprintf(node, "b", second))
+	}
+	const p4d = "p4d.24xlarge"
+	for name, c := range map[string]struct {
+		sets    []string
+		profile string
+		ratio   float64
+	}{
+		"a known type":    {[]string{nodes(p4d, p4d)}, "aws-p4d", 1},
+		"an unknown type": {[]string{nodes("own", "own")}, "a100-hdr", 4},
+		"several types":   {[]string{nodes("own", p4d)}, "a100-hdr", 4},
+		"a named profile": {[]string{nodes(p4d, p4d), "fabric=hpn7"}, "hpn7", 1},
+	} {
+		s := gangsOn(t, "2x1x8", c.sets...)
+		if got := s.Parsed().Fabric.Profile; got != c.profile || s.Oversubscription != c.ratio {
+			t.Errorf("%s: the fabric is %s at %g:1, want %s at %g:1", name, got, s.Oversubscription, c.profile, c.ratio)
+		}
 	}
 }

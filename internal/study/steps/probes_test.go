@@ -150,9 +150,9 @@ func TestGuessedUplinksAloneRecommendNoTopology(t *testing.T) {
 		pairs     []string
 		isAdvised bool
 	}{
-		"a guessed ratio": {nil, false},
-		"a stated ratio":  {[]string{ratio, "4"}, true},
-		"a named profile": {[]string{"fabric", "meta-24k"}, true},
+		"a guessed ratio":                     {nil, false},
+		"a stated ratio":                      {[]string{ratio, "4"}, true},
+		"a named profile with a stated ratio": {[]string{"fabric", "meta-24k", ratio, "7"}, true},
 	} {
 		r := probed(t, "6x2x8", append(c.pairs, "today", "gang")...).Recommendation
 		if slices.Contains(r.Changes, "topology") != c.isAdvised || (r.NarrowUplinks == nil) != c.isAdvised {

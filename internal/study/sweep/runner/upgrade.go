@@ -161,8 +161,11 @@ type spellings struct {
 }
 
 func spellingsOf(e *study.Evaluator, v *variant) (s spellings) {
-	if _, f, invalid := e.Resolve(v.set); invalid == nil {
+	if resolved, f, invalid := e.Resolve(v.set); invalid == nil {
 		s.same = fingerprintsOf(f)
+		if former := scenario.WithFormerRatio(resolved); former != nil {
+			s.same = append(s.same, fingerprintsOf(former)...)
+		}
 	}
 
 	// Releases up to 0.8 resized only for a number of nodes.
