@@ -25,6 +25,16 @@ func (s *Scenario) StatesPacking() bool {
 	return s.defaults.packing || s.defaults.keepsPlacements || stated != nil && stated.ShortTag() == "!!bool"
 }
 
+// NeedsPacking reports whether a policy of a new cluster packs pods only because the scenario asks for that. Such a cluster has no
+// settings yet, so whoever installs the scheduler has to make this one.
+func (s *Scenario) NeedsPacking(p *PolicyChoice) bool {
+	if !s.defaults.packing || !s.file.IsNewCluster() || s.file.Today != "" {
+		return false
+	}
+	asInstalled := PolicyChoice{Declaration: p.Declaration, Params: map[string]string{}}
+	return asInstalled.Placement() == "spreads"
+}
+
 // packed returns the choices with the parameters that make them pack, if the scenario asks for that. Unlike the
 // scenario's other fields, packing wins over a stated parameter, since it asks a what-if of every policy.
 func (defaults policyDefaults) packed(choices []PolicyChoice) []PolicyChoice {

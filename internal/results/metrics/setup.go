@@ -15,6 +15,8 @@ import (
 type Setup struct {
 	Placement string   `json:"placement,omitempty"` // "packs" or "spreads"
 	Ignores   []string `json:"ignores,omitempty"`   // settings of the scenario that the policy ignores
+	// NeedsPacking says that the cluster is new, and that its scheduler packs pods here although it spreads them by default.
+	NeedsPacking bool `json:"needs_packing,omitempty"`
 	// RenamesTopology says that the policy is gang-topology, or is derived from it, and has another label.
 	RenamesTopology bool `json:"renames_topology,omitempty"`
 	// ResourceQuotas is nil unless the policy keeps the quotas of the queues in that way.

@@ -29,7 +29,7 @@ func (r Row) With(columns []Measure) answer.Row {
 	if !r.lacksFigures() {
 		row = r.AsRow(cmp.Or(r.Name, r.Labels[0]), r.IsAdvised)
 	}
-	if r.Kind == answer.PackedRow {
+	if r.Kind == answer.PackedRow || r.needsPacking() {
 		row.Changes = []string{string(metrics.PackingStep)}
 	}
 	row.Kind, row.IsToday = r.Kind, r.IsToday

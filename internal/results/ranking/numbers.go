@@ -111,9 +111,5 @@ func (c *Candidate) ToUse() answer.Ruling {
 	if c == nil {
 		return answer.Ruling{}
 	}
-	r := answer.Ruling{Kind: answer.Use, Policy: c.Label()}
-	if c.plain != nil {
-		r.Changes = []string{string(metrics.PackingStep)}
-	}
-	return r
+	return answer.Ruling{Kind: answer.Use, Policy: c.Label(), Changes: c.Changes()}
 }

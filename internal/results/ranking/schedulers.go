@@ -15,11 +15,34 @@ import (
 // SchedulerOf returns the name by which an operator knows the policy with a label, or else the label.
 func SchedulerOf(label string) string { return metrics.PolicyTitle(label) }
 
+// WithPacking names a scheduler that is set to pack pods.
+func WithPacking(scheduler string) string { return scheduler + " with packing" }
+
+// WithSettings adds to the name of a candidate's scheduler what a new cluster has to set beyond its defaults.
+func (c *Candidate) WithSettings(scheduler string) string {
+	if c.needsPacking() {
+		return WithPacking(scheduler)
+	}
+	return scheduler
+}
+
+func (c *Candidate) needsPacking() bool {
+	return len(c.Runs) > 0 && c.setup().NeedsPacking && c.placementMatters()
+}
+
+// Changes returns the settings that the candidate has beyond those of the site, or beyond the defaults of a new cluster's scheduler.
+func (c *Candidate) Changes() []string {
+	if c.plain != nil || c.needsPacking() {
+		return []string{string(metrics.PackingStep)}
+	}
+	return nil
+}
+
 // AsSchedulers gives their names to candidates that are called by the labels of their policies. A policy keeps its label if
 // the user has given its name to another.
 func AsSchedulers(policies []Candidate) []Candidate {
 	return lists.Map(policies, func(c Candidate) Candidate {
-		name := SchedulerOf(c.Name)
+		name := c.WithSettings(SchedulerOf(c.Name))
 		isTaken := slices.ContainsFunc(policies, func(other Candidate) bool { return other.Name == name })
 		if !isTaken {
 			c.givenName, c.Name = c.Name, name

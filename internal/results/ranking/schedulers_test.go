@@ -30,3 +30,16 @@ func TestPoliciesNameTheUplinksThatTheyShare(t *testing.T) {
 		}
 	}
 }
+
+func TestANewClusterIsToldToPackIfItsFiguresNeedThat(t *testing.T) {
+	for _, needsPacking := range []bool{true, false} {
+		runs := []metrics.Run{rowOf("per-pod", "", "", 300), rowOf("gang", "", "", 60)}
+		runs[1].Setup.Placement, runs[1].Setup.NeedsPacking = "packs", needsPacking
+
+		b := Brief(Rank(ByPolicy(runs)))
+		hasChange := slices.Contains(b.Ruling.Changes, string(metrics.PackingStep))
+		if isNamed := b.Rows[0].Name == WithPacking("Kueue"); hasChange != needsPacking || isNamed != needsPacking {
+			t.Errorf("with NeedsPacking %t, the first row is %q, and the changes are %q", needsPacking, b.Rows[0].Name, b.Ruling.Changes)
+		}
+	}
+}

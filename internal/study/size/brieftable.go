@@ -196,7 +196,7 @@ func (a *Answer) policyTable() tableprint.Grid {
 	}
 	for i := range a.Policies {
 		f := &a.Policies[i]
-		row, p := []string{ranking.SchedulerOf(f.Policy), f.needed()}, f.decisive()
+		row, p := []string{a.schedulerOf(f.Policy), f.needed()}, f.decisive()
 		if q.buysNodes() {
 			row = append(row, cmp.Or(label(f.Recommended), tableprint.None))
 		}

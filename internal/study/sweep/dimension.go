@@ -34,6 +34,8 @@ type Dimension struct {
 	counts string
 
 	shortLabels []string // of the Values; nil unless some of them are lists or mappings
+
+	variesPacking bool // some axis of the sweep does
 }
 
 // IsPolicy reports whether the values are policies, or the rows of the steps.
@@ -92,7 +94,7 @@ func (d *Dimension) Label(s *Setup) string {
 	case d.isSwitch():
 		return "off"
 	case d.IsPolicy() && file.PolicyName(d.value(s)) == s.Cells[0].Policy: // the value may be an alias
-		return ranking.SchedulerOf(s.Cells[0].Policy)
+		return schedulerOf(s, d.variesPacking)
 	case d.IsPolicy():
 		return ranking.SchedulerOf(d.value(s))
 	case d.isRatio():
@@ -107,6 +109,15 @@ func (d *Dimension) Label(s *Setup) string {
 		return d.shortLabels[s.at(d.Index)]
 	}
 	return d.value(s)
+}
+
+// schedulerOf names the policy of a setup, with the packing that a new cluster has to set for it, unless an axis names that.
+func schedulerOf(s *Setup, variesPacking bool) string {
+	name := ranking.SchedulerOf(s.Cells[0].Policy)
+	if variesPacking {
+		return name
+	}
+	return s.WithSettings(name)
 }
 
 // Phrase writes a setup's value so that it stands alone, as "4:1 uplinks".
@@ -244,7 +255,7 @@ func (g *pointGrid) dimensions() []*Dimension {
 
 	all := lists.Map(axes, func(axis int) *Dimension {
 		a := &g.Axes[axis]
-		d := &Dimension{Axis: a, Index: axis, Role: a.RoleOrDefault()}
+		d := &Dimension{Axis: a, Index: axis, Role: a.RoleOrDefault(), variesPacking: g.variesPacking()}
 		d.Title = d.title()
 		if slices.ContainsFunc(a.Values, matrix.IsStructured) {
 			d.shortLabels = matrix.ShortLabels(a.Values)
@@ -300,3 +311,5 @@ func (g *pointGrid) todayOn(d *Dimension) int {
 	}
 	return -1
 }
+
+func (s *Sweep) variesPacking() bool { return s.Axis("packing") >= 0 }

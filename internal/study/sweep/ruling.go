@@ -33,13 +33,16 @@ func (r *Review) rulingOn(v Verdict) answer.Ruling {
 // purchaseOf returns the ruling to have the nodes of a setup.
 func (sp *Space) purchaseOf(s *Setup) answer.Ruling {
 	policy, changes := s.Label(), sp.changesOf(s)
-	if changes != nil {
+	if sp.IsRecommended(s) && changes != nil {
 		policy = sp.recommendation().Policy
 	}
 	today, nodes := sp.grid.Today, s.Cells[0].Nodes
 	buys := today == nil || sp.scenario.IsNewCluster() || float64(s.gpus()) > today.GPUs
 
 	ruling := answer.ToDo(policy, changes, buys)
+	if sp.scenario.IsNewCluster() && !sp.IsRecommended(s) { // it has no settings yet that could change
+		ruling.Kind = answer.Buy
+	}
 	ruling.Values = valuesOn(sp.sizeAxes(), s)
 	if nodes > 0 {
 		ruling.Nodes, ruling.NodesToBuy = &nodes, &nodes
@@ -57,10 +60,13 @@ func (sp *Space) purchaseOf(s *Setup) answer.Ruling {
 }
 
 func (sp *Space) changesOf(s *Setup) []string {
-	if !sp.IsRecommended(s) {
-		return nil
+	switch {
+	case sp.IsRecommended(s):
+		return sp.recommendation().Changes
+	case sp.scenario.IsNewCluster():
+		return s.Changes()
 	}
-	return sp.recommendation().Changes
+	return nil
 }
 
 func valuesOn(axes []*Dimension, s *Setup) map[string]string {

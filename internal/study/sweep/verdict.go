@@ -57,11 +57,11 @@ type ValueResult struct {
 
 // recommends reports whether every choice of the headline points to a setup. None does if its sentences are about different ones.
 func (r *Review) recommends(s *Setup) bool {
-	if len(r.Dimensions) == 1 && r.choices != nil {
-		return slices.Contains(r.choices[0].advised, s)
-	}
 	if advised := r.advisedSetup(); advised != nil { // any size stands under Also
 		return s == advised
+	}
+	if len(r.Dimensions) == 1 && r.choices != nil {
+		return slices.Contains(r.choices[0].advised, s)
 	}
 	advisesOthers := slices.ContainsFunc(r.choices, func(c judgedChoice) bool { return !slices.Contains(c.advised, c.chosen) })
 	if advisesOthers || slices.Contains(r.Packed, s) {
