@@ -5,6 +5,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -213,7 +214,8 @@ func TestAnImportThatListsNoServiceOfAQueueStillKeepsItsGPUs(t *testing.T) {
 		if got := f.ServiceQuota("serve"); got != want {
 			t.Errorf("with the pod on the node %q, services hold %g GPUs of the quota, want %g", node, got, want)
 		}
-		if isNamed := f.Facts.Has(notice.FactGuessedInput); isNamed != (want == 0) {
+		namesService := func(fact notice.Fact) bool { return strings.Contains(fact.Value, "lab/model") }
+		if slices.ContainsFunc(f.Facts, namesService) != (want == 0) {
 			t.Errorf("with the pod on the node %q, the facts are %+v", node, f.Facts)
 		}
 	}
