@@ -360,3 +360,13 @@ func TestTheInstanceTypeChoosesTheProfileWithItsOwnUplinks(t *testing.T) {
 		}
 	}
 }
+
+func TestTheShardsOfEarlierReleasesHadTheNarrowestRatio(t *testing.T) {
+	former := scenario.WithFormerRatio(gangsOn(t, "2x4x8", "fabric=meta-24k").Scenario)
+	if former == nil || former.Fabric.Levels["rack"].Oversubscription != 7 {
+		t.Errorf("the former scenario is %+v, want racks at 7:1", former)
+	}
+	if former := scenario.WithFormerRatio(gangsOn(t, "2x4x8").Scenario); former != nil {
+		t.Errorf("without a named profile, the former fabric is %+v, want no other scenario", former.Fabric)
+	}
+}
