@@ -14,7 +14,6 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // This file has the change that gives the owned GPUs without a quota to the queues. quotagap.Of says which quotas rise.
@@ -39,7 +38,7 @@ func (q *Question) helpfulGap(ctx context.Context, today *setup) (*quotagap.Gap,
 		return nil, err
 	}
 	after, err := q.measure(ctx, raised.Scenario, 1)
-	if err != nil || !size.RaiseHelps(before.delays(), after.delays()) {
+	if err != nil || !quotagap.RaiseHelps(before.delays(), after.delays()) {
 		return nil, err
 	}
 	return gap, nil
@@ -59,7 +58,7 @@ func raiseQuotas(s *setup) *edit {
 		return nil
 	}
 
-	e := &edit{action: size.RaiseAction(s.quotaGap), sets: settingsOf(s.quotaGap.Pairs())}
+	e := &edit{action: quotagap.RaiseAction(s.quotaGap), sets: settingsOf(s.quotaGap.Pairs())}
 	e.text = text.Sentence(e.action)
 	e.undoRisks = []string{oversizedJobsRisk}
 	switch s.policy().Root() {

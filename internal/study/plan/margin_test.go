@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/audit"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -123,7 +124,7 @@ func TestAPlanBuysNothingForAFewHeldJobs(t *testing.T) {
 }
 
 func TestAFallbackPurchaseNamesTheQuotasOfItsRun(t *testing.T) {
-	choice := &size.Choice{Quotas: []size.RaisedQuota{{Queue: "nlp", GPUs: 88}}}
+	choice := &size.Choice{Quotas: []quotagap.RaisedQuota{{Queue: "nlp", GPUs: 88}}}
 	s := &sizing{Outlook: size.Outlook{RaisesQuotas: true}, result: &size.PolicyResult{Choice: choice}}
 	if got := s.raisedQuotas(); got != ", raising the quota of nlp to 88 GPUs" {
 		t.Error(got)

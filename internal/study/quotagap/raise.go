@@ -7,6 +7,8 @@ import (
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -190,4 +192,15 @@ func (g *Gap) Pairs() (pairs []string) {
 		pairs = append(pairs, a.Path, a.Quantity(a.To-a.held))
 	}
 	return pairs
+}
+
+// This file puts the owned GPUs that have no quota before a purchase. Package quotagap finds them.
+
+// RaiseHelps reports whether the Raises of a Gap shorten the waits by themselves, given the delays before and after them. If
+// they do not, the jobs wait for something else, and higher quotas would only give GPUs away.
+func RaiseHelps(before, after metrics.Delays) bool {
+	if after.UndoneGPUHours != before.UndoneGPUHours { // the delays are then those of different jobs
+		return after.UndoneGPUHours < before.UndoneGPUHours
+	}
+	return after.MeanSeconds() < before.MeanSeconds() && ranking.FarApart(before.MeanSeconds(), after.MeanSeconds())
 }

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 func TestARaiseReachesEveryLimitThatHoldsTheJobsBack(t *testing.T) {
@@ -69,5 +71,21 @@ func TestARaiseReachesEveryLimitThatHoldsTheJobsBack(t *testing.T) {
 				t.Errorf("raise (-want +got):\n%s", diff)
 			}
 		})
+	}
+}
+
+func TestARaiseMustShortenTheWaits(t *testing.T) {
+	const hour = 3600
+	today := metrics.Delays{WorkSeconds: hour, JobSeconds: hour, UndoneGPUHours: 8}
+	for after, want := range map[metrics.Delays]bool{
+		{WorkSeconds: hour / 2, JobSeconds: hour / 2, UndoneGPUHours: 8}:   true,
+		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour}:                      true,
+		{WorkSeconds: hour - 30, JobSeconds: hour - 30, UndoneGPUHours: 8}: false,
+		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour, UndoneGPUHours: 8}:   false,
+		{UndoneGPUHours: 16}: false,
+	} {
+		if got := RaiseHelps(today, after); got != want {
+			t.Errorf("RaiseHelps(%+v) = %t, want %t", after, got, want)
+		}
 	}
 }

@@ -27,9 +27,9 @@ const (
 // A margin is the size with headroom.
 type margin struct {
 	nodes   int
-	isShort bool          // no size holds in a busier month; nodes then has only the share of the headroom
-	missed  int           // the largest size that has been tried and has not held, if isShort; 0 if none could be tried
-	quotas  []RaisedQuota // nil unless the further nodes go to certain queues
+	isShort bool                   // no size holds in a busier month; nodes then has only the share of the headroom
+	missed  int                    // the largest size that has been tried and has not held, if isShort; 0 if none could be tried
+	quotas  []quotagap.RaisedQuota // nil unless the further nodes go to certain queues
 
 	canRaise bool // today's nodes suffice, and the quotas could still rise on them
 }
@@ -185,10 +185,11 @@ func (p *Purchase) hasHeadroom() bool { return p.point.isSupported() && !p.Misse
 
 // HeadroomQuotas are the quotas that the size with headroom needs beyond those of the choice.
 type HeadroomQuotas struct {
-	Raised []RaisedQuota `json:"raised,omitempty"` // nil if all grow in proportion
+	Raised []quotagap.RaisedQuota `json:"raised,omitempty"` // nil if all grow in proportion
 }
 
-// HeadroomQuotas returns nil if no quota grows with the headroom, or if the choice has them grow in the same way.
+// HeadroomQuotas returns the quotas that grow with the headroom. It returns nil if none does, or if the choice has them grow
+// in the same way.
 func (f *PolicyResult) HeadroomQuotas() *HeadroomQuotas {
 	p := f.Purchase
 	if p == nil || p.margin.nodes <= p.Today {
@@ -207,7 +208,7 @@ func (h *HeadroomQuotas) Clause() string {
 	case h == nil:
 		return ""
 	case h.Raised != nil:
-		return ", and raising " + quotasInWords(h.Raised)
+		return ", and raising " + quotagap.QuotasInWords(h.Raised)
 	}
 	return ", and quotas that grow with them"
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -131,7 +132,7 @@ func settledForSize(t *testing.T, text string) *study.Evaluator {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !QuotasShouldFollow(given) {
+	if !quotagap.QuotasShouldFollow(given) {
 		return e
 	}
 	f, err := record.With(e.Base, "scale.quotas", "proportional")

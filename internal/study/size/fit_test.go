@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 )
 
 // Each day a has two jobs at once and b three, so a lacks one node.
@@ -19,14 +20,14 @@ func TestJobsThatNeverFitToday(t *testing.T) {
 		name, job string
 		isAllowed bool
 		nodes     int
-		quotas    []RaisedQuota
+		quotas    []quotagap.RaisedQuota
 		isNamed   bool
 	}{
-		{"in the queue that waits", "12,1,24,a", false, 10, []RaisedQuota{{"a", 8, 24}}, true},
-		{"in another queue", "12,1,64,b", false, 10, []RaisedQuota{{"a", 8, 16}, {"b", 56, 64}}, true},
-		{"in both", "12,1,24,a\n14,1,72,b", false, 12, []RaisedQuota{{"a", 8, 24}, {"b", 56, 72}}, true},
-		{"on the nodes that the waits need", "12,1,16,a", false, 9, []RaisedQuota{{"a", 8, 16}}, false},
-		{"allowed", "12,1,64,b", true, 9, []RaisedQuota{{"a", 8, 16}}, false},
+		{"in the queue that waits", "12,1,24,a", false, 10, []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 24}}, true},
+		{"in another queue", "12,1,64,b", false, 10, []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 16}, {Queue: "b", Today: 56, GPUs: 64}}, true},
+		{"in both", "12,1,24,a\n14,1,72,b", false, 12, []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 24}, {Queue: "b", Today: 56, GPUs: 72}}, true},
+		{"on the nodes that the waits need", "12,1,16,a", false, 9, []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 16}}, false},
+		{"allowed", "12,1,64,b", true, 9, []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 16}}, false},
 	} {
 		for _, forPlan := range []bool{false, true} {
 			_, f := sizeLog(t, 8, daily(2, "4,8,a")+daily(3, "4,8,b")+c.job+"\n", queues, "p95<=1m", func(q *Question) {
@@ -80,7 +81,7 @@ func TestALargeJobDoesNotCoarsenTheOtherQuotas(t *testing.T) {
 	const queues = "policies: [gang]\nscale: {quotas: proportional}\n" +
 		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}, {name: c, quota: {gpu: 8}}]\n"
 	_, f := sizeLog(t, 3, daily(2, "4,8,a")+daily(2, "4,8,b")+"12,12,136,c\n", queues, "p95<=1m")
-	want := []RaisedQuota{{"a", 8, 16}, {"b", 8, 16}, {"c", 8, 136}}
+	want := []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 16}, {Queue: "b", Today: 8, GPUs: 16}, {Queue: "c", Today: 8, GPUs: 136}}
 	if f.Choice == nil || !slices.Equal(f.Choice.Quotas, want) {
 		t.Errorf("%+v: %q", f.Choice, f.Sentences)
 	}

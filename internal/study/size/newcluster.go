@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/topology"
 )
@@ -121,7 +122,7 @@ func (s *search) listShares(p *Purchase) error {
 		return err
 	}
 	for _, queue := range bought.Parsed().Queues {
-		p.shares = append(p.shares, RaisedQuota{Queue: queue.Name, GPUs: quotaOf(bought, queue.Name)})
+		p.shares = append(p.shares, quotagap.RaisedQuota{Queue: queue.Name, GPUs: quotaOf(bought, queue.Name)})
 	}
 	return nil
 }
@@ -140,7 +141,7 @@ func (f *PolicyResult) wholeSentences(q *Question) conclusion {
 
 	c := decided(need, f.firstValue(q, f.sufficient).Sentences(answer.Figures)...)
 	if p.shares != nil {
-		quotas := lists.Map(p.shares, func(s RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
+		quotas := lists.Map(p.shares, func(s quotagap.RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
 		c.also = append(c.also, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Nodes(), "node")))
 	}
 	for _, l := range p.Lifetimes {

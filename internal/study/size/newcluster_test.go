@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 )
 
 const twoTeams = `workload:
@@ -66,7 +67,7 @@ func TestTheFirstGuessDecidesNoSize(t *testing.T) {
 		}
 
 		gpus := float64(8 * large.Purchase.Difference)
-		if want := []RaisedQuota{{Queue: "small", GPUs: gpus / 4}, {Queue: "large", GPUs: gpus * 3 / 4}}; !slices.Equal(large.Purchase.shares, want) {
+		if want := []quotagap.RaisedQuota{{Queue: "small", GPUs: gpus / 4}, {Queue: "large", GPUs: gpus * 3 / 4}}; !slices.Equal(large.Purchase.shares, want) {
 			t.Errorf("%q: quotas = %v, want %v", guesses, large.Purchase.shares, want)
 		}
 	}

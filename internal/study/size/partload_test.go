@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/quotagap"
 )
 
 // Queue a brings work for 2.5 nodes. Two would meet the target until the log ends.
@@ -18,7 +19,7 @@ func TestNoPurchaseLeavesAQueueOverloaded(t *testing.T) {
 	const queues = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 56}}]\nscale: {quotas: proportional}\n"
 	rows := daily(5, "12,8,a") + daily(1, "4,8,b")
 	_, f := sizeLog(t, 8, rows, queues, "p95<=200h")
-	if !slices.Equal(f.Choice.Quotas, []RaisedQuota{{"a", 8, 24}}) || f.Today.point.OverloadedPart() != "the quota of a" {
+	if !slices.Equal(f.Choice.Quotas, []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 24}}) || f.Today.point.OverloadedPart() != "the quota of a" {
 		t.Errorf("%+v: %q", f.Choice, f.Sentences)
 	}
 	if _, f := sizeLog(t, 8, rows, queues+"policies: [per-pod]", "p95<=200h"); !f.Today.Met {

@@ -1,33 +1,18 @@
 package size
 
 import (
-	"cmp"
 	"fmt"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/volcanohalt"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/topology"
 )
-
-// This file puts the owned GPUs that have no quota before a purchase. Package quotagap finds them.
-
-// RaiseHelps reports whether the Raises of a quotagap.Gap shorten the waits by themselves, given the delays before and after them.
-// If they do not, the jobs wait for something else, and higher quotas would only give GPUs away.
-func RaiseHelps(before, after metrics.Delays) bool {
-	if after.UndoneGPUHours != before.UndoneGPUHours { // the delays are then those of different jobs
-		return after.UndoneGPUHours < before.UndoneGPUHours
-	}
-	return after.MeanSeconds() < before.MeanSeconds() && ranking.FarApart(before.MeanSeconds(), after.MeanSeconds())
-}
 
 // useOwnedGPUs makes higher quotas the choice if they save nodes. Otherwise it keeps their gap for a caveat on the purchase. asked is
 // the question that buy began with.
@@ -60,7 +45,7 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 	raised, err := s.fewestWithRaise(asked, f, append(onlyPolicy(today), f.gap.Pairs()...))
 	if raised != nil {
 		f.unraised, f.Choice = f.Choice, asked.choiceOf(raised, f.Today)
-		f.Choice.CoveringQuotas, f.Choice.isRaised = raisedGPUs(f.gap), true
+		f.Choice.CoveringQuotas, f.Choice.isRaised = quotagap.RaisedGPUQuotas(f.gap), true
 		f.Choice.RaiseQuotas = factor
 	}
 	return err
@@ -90,7 +75,7 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string) (
 
 	// 1. Try today's nodes, on which the raise has to help.
 	isEnough, err := suffices(0)
-	if err != nil || !RaiseHelps(f.Today.point.firstDelays(), points[0].firstDelays()) {
+	if err != nil || !quotagap.RaiseHelps(f.Today.point.firstDelays(), points[0].firstDelays()) {
 		return nil, err
 	}
 	if isEnough {
@@ -148,48 +133,4 @@ func HaltNotes(today *scenario.Scenario, milliGPU int64) notice.List {
 	}
 	return notice.List{notice.Doubt(QuotasMayHalt, "%s stops all scheduling once a queue exceeds its parent or the nodes. "+
 		"Raise the quotas only after the new nodes have joined, and any limits of root first.", volcanohalt.Releases)}
-}
-
-// raisedGPUs lists the limits whose GPUs rise.
-func raisedGPUs(g *quotagap.Gap) (quotas []RaisedQuota) {
-	for _, raise := range g.Raises {
-		if a := raise.Amounts[0]; a.Resource == quotagap.GPU {
-			quotas = append(quotas, RaisedQuota{raise.Name, float64(a.Today) / topology.Milli, float64(a.To) / topology.Milli})
-		}
-	}
-	return quotas
-}
-
-// RaiseAction words the Raises of a gap as an imperative clause.
-func RaiseAction(g *quotagap.Gap) string {
-	const mostNamed = 3
-	if len(g.Raises) == 1 {
-		amounts := lists.Map(g.Raises[0].Amounts, amountInWords)
-		owner := ownerOfQuota(g.Raises[0].Name)
-		if g.Raises[0].Amounts[0].Kind == quotagap.OfCohort {
-			owner = "of the cohort " + g.Raises[0].Name
-		}
-		return fmt.Sprintf("raise the quota %s to %s", owner, text.List(amounts))
-	}
-
-	gpus := raisedGPUs(g)
-	action := "raise " + quotasInWords(gpus)
-	isUnlisted := len(g.Raises) > mostNamed || len(gpus) < len(g.Raises)
-	switch {
-	case isUnlisted && g.StopsShort():
-		return fmt.Sprintf("raise %s by up to %s", text.Count(len(g.Raises), "quota"), PercentOf(g.Factor-1))
-	case isUnlisted:
-		return fmt.Sprintf("raise %s to cover the cluster", text.Count(len(g.Raises), "quota"))
-	case len(g.Amounts()) > len(gpus):
-		return action + ", with their other resources in proportion"
-	}
-	return action
-}
-
-func amountInWords(a quotagap.Raised) string {
-	if a.Resource == quotagap.Memory {
-		return a.Quantity(a.To) + " of memory"
-	}
-	nouns := map[string]string{quotagap.GPU: "GPUs", quotagap.CPU: "CPUs", quotagap.Nodes: "nodes"}
-	return a.Quantity(a.To) + " " + cmp.Or(nouns[a.Resource], a.Resource)
 }

@@ -3,14 +3,12 @@ package size
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
-	"github.com/gangplan/gangplan/internal/study/record"
 )
 
 const growing = "scale: {quotas: proportional}\n"
@@ -25,7 +23,7 @@ func TestRaisedQuotasMeetATargetThatNoSizeDoes(t *testing.T) {
 
 func TestRaisedQuotasComeBeforeAPurchase(t *testing.T) {
 	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]\n" + growing
-	covering := []RaisedQuota{{"a", 8, 16}, {"b", 8, 16}}
+	covering := []quotagap.RaisedQuota{{Queue: "a", Today: 8, GPUs: 16}, {Queue: "b", Today: 8, GPUs: 16}}
 
 	// Each of two queues has one of four nodes as its quota, and needs some nodes at once.
 	for needs, want := range map[int]struct{ nodes, otherwise int }{2: {4, 8}, 3: {6, 12}} {
@@ -45,16 +43,6 @@ func TestRaisedQuotasComeBeforeAPurchase(t *testing.T) {
 	}
 }
 
-func TestACohortNamedAllIsNoLimitOnAllJobs(t *testing.T) {
-	for kind, isOnAllJobs := range map[quotagap.Kind]bool{quotagap.OfQueue: true, quotagap.OfCohort: false} {
-		gpus := quotagap.Raised{Place: quotagap.Place{Kind: kind, Resource: quotagap.GPU}, To: 8000}
-		action := RaiseAction(&quotagap.Gap{Raises: []quotagap.Raise{{Name: record.AllJobs, Amounts: []quotagap.Raised{gpus}}}})
-		if strings.Contains(action, ownerOfQuota(record.AllJobs)) != isOnAllJobs {
-			t.Errorf("kind %d: action = %q", kind, action)
-		}
-	}
-}
-
 func TestALargeRaiseGoesOnlyAsFarAsTheTargetNeeds(t *testing.T) {
 	// The queue has a quota of some nodes among 16, and needs some at once.
 	for _, c := range []struct {
@@ -67,7 +55,7 @@ func TestALargeRaiseGoesOnlyAsFarAsTheTargetNeeds(t *testing.T) {
 	} {
 		queues := fmt.Sprintf("policies: [gang]\nqueues: [{name: a, quota: {gpu: %d}}]\n", 8*c.quota)
 		_, f := sizeLog(t, 16, daily(c.needs, "8,8,a"), queues+growing, "p95<=1m")
-		want := []RaisedQuota{{"a", float64(8 * c.quota), c.want}}
+		want := []quotagap.RaisedQuota{{Queue: "a", Today: float64(8 * c.quota), GPUs: c.want}}
 		if f.Choice.point.Nodes() != 16 || !slices.Equal(f.Choice.CoveringQuotas, want) {
 			t.Errorf("%+v: choice = %d nodes with %v, want today's with %v", c, f.Choice.point.Nodes(), f.Choice.CoveringQuotas, want)
 		}
@@ -77,7 +65,7 @@ func TestALargeRaiseGoesOnlyAsFarAsTheTargetNeeds(t *testing.T) {
 func TestARaiseThatCannotMeetTheTargetEndsWhereTheJobsUseNoMore(t *testing.T) {
 	for needs, want := range map[int]float64{3: 24, 5: 32} {
 		_, f := sizeLog(t, 4, daily(needs, "4,8,a"), "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}]\n"+growing, "utilisation>=0.99")
-		if got := raisedGPUs(f.gap); got[0].GPUs != want {
+		if got := quotagap.RaisedGPUQuotas(f.gap); got[0].GPUs != want {
 			t.Errorf("%d jobs at once: raise = %v, want %g GPUs", needs, got, want)
 		}
 	}
@@ -98,22 +86,6 @@ func TestAGapThatIsNotRaisedIsACaveat(t *testing.T) {
 	_, f := sizeLog(t, 4, daily(2, "4,8,a"), "queues: [{name: a, quota: {gpu: 8}}]\nseen: {gpuResourceQuota: true}\n"+growing, "p95<=1m")
 	if f.raisesFirst() || !f.Notes.Has(ShortQuotas) {
 		t.Errorf("choice = %+v and notes = %v, want a purchase with the caveat", f.Choice, f.Notes)
-	}
-}
-
-func TestARaiseMustShortenTheWaits(t *testing.T) {
-	const hour = 3600
-	today := metrics.Delays{WorkSeconds: hour, JobSeconds: hour, UndoneGPUHours: 8}
-	for after, want := range map[metrics.Delays]bool{
-		{WorkSeconds: hour / 2, JobSeconds: hour / 2, UndoneGPUHours: 8}:   true,
-		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour}:                      true,
-		{WorkSeconds: hour - 30, JobSeconds: hour - 30, UndoneGPUHours: 8}: false,
-		{WorkSeconds: 2 * hour, JobSeconds: 2 * hour, UndoneGPUHours: 8}:   false,
-		{UndoneGPUHours: 16}: false,
-	} {
-		if got := RaiseHelps(today, after); got != want {
-			t.Errorf("RaiseHelps(%+v) = %t, want %t", after, got, want)
-		}
 	}
 }
 

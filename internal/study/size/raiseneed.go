@@ -54,7 +54,7 @@ func neededRaise(today *scenario.Scenario, judge raiseJudge) (float64, error) {
 		if err != nil {
 			return false, err
 		}
-		meets := widest.suffices() && p.suffices() && RaiseHelps(unraised.firstDelays(), p.firstDelays())
+		meets := widest.suffices() && p.suffices() && quotagap.RaiseHelps(unraised.firstDelays(), p.firstDelays())
 		return meets || p.firstDelays() == widest.firstDelays(), nil
 	}
 	var probes []int
