@@ -283,7 +283,7 @@ func estimateSetting(ctx context.Context, rows []estimatedRow, at []int, cells [
 		if err != nil {
 			return nil, err
 		}
-		estimates = append(estimates, sweep.EstimateAt{at, row.name, estimate})
+		estimates = append(estimates, sweep.EstimateAt{At: at, Policy: row.name, Estimate: estimate})
 	}
 	return estimates, nil
 }
