@@ -312,7 +312,9 @@ func (a *auditor) compareLedger(r *sim.Result) {
 			}
 			return u
 		}
-		a.equal(m, "starting", sum(ledger.Starting), a.counts[aStarting][m])
+		if r.Loop.SkippedNanos == 0 { // no transition shows the pods of skipped rounds
+			a.equal(m, "starting", sum(ledger.Starting), a.counts[aStarting][m])
+		}
 		a.equal(m, "held", sum(ledger.Held), a.counts[aHeld][m])
 		a.equal(m, "terminating", sum(ledger.Terminating), a.counts[aTerminating][m])
 		a.equal(m, "down", sum(ledger.Down), a.counts[aDown][m])

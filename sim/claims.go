@@ -37,6 +37,7 @@ func (e *Engine) claim() {
 	if e.skipsClaims {
 		return
 	}
+	e.bookRest()
 	for m := range e.unalloc {
 		left := e.ledger.Clear(int32(m))
 		if r := min(left, e.buf.perModel[m]); r > 0 {

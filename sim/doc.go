@@ -39,6 +39,9 @@
 // when nothing runs and max(1,000, 10 × unfinished jobs) evictions in a row brought no first start,
 // checkpoint or finish. A run that would pass 292 years, the range of int64, is an error.
 //
+// After 1,000 quick evictions, the engine skips rounds of a loop of evictions; see loop.go and loopskip.go. A run with fewer is
+// simulated in full.
+//
 // A deadlock gets its verdict although a later failure might break it. Without until, a run in which failures
 // let no job make progress ends after about 1,000 interruptions, with the verdict starvation.
 //
@@ -157,7 +160,8 @@
 //     waiting jobs. window.go, timeline.go, cost.go and costrates.go divide the ledger by time and by
 //     tenant. sample.go and fragment.go measure fragmentation. usage.go sums what groups of jobs got,
 //     and waitcauses.go and waitperiods.go why they waited.
-//   - Verdicts: deadlock.go, livelock.go, storm.go, starvation.go and stalled.go.
+//   - Verdicts: deadlock.go, livelock.go, storm.go, starvation.go and stalled.go. loop.go finds the jobs that
+//     evict each other in a loop, and loopskip.go skips the rounds of such a loop.
 //   - Output: transition.go, observer.go, result.go and rows.go. inspect.go shows the state between
 //     two instants, and allocationlog.go keeps its allocations for later.
 package sim

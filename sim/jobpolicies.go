@@ -68,7 +68,7 @@ func (e *Engine) applyPolicy(j int32) {
 	due := jb.dueActions[i]
 	jb.dueActions = slices.Delete(jb.dueActions, i, i+1)
 	if due.policy.Event == workloads.PodPending {
-		e.countFutileEviction() // with a large MaxRetry, such restarts could keep a run going for ever
+		e.countFutileEvictions(1) // with a large MaxRetry, such restarts could keep a run going for ever
 	}
 	action := due.policy.Action
 	restarts := action == workloads.RestartJob || action == workloads.RestartTask || action == workloads.RestartPod

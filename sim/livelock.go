@@ -24,6 +24,13 @@ type evictionHistory struct {
 	disrupted  bool  // a node or a pod has failed in this admission
 	inStorm    bool
 
+	// These are for loop.go.
+	hasLooped   bool    // it has been a member of a loop, or has had a streak since the run skips rounds
+	isBack      bool    // it has been admitted, or has got a pod bound, since its last eviction
+	roundAt     int64   // of the last eviction after which it had got anything back, or -1
+	roundPeriod int     // rest.period at that time
+	streak      *streak // nil unless that eviction closely followed the one before
+
 	preemptions    map[evictionKey]repeatCount
 	otherEvictions repeatCount // outside the map, so that timeouts allocate nothing
 }
@@ -43,6 +50,7 @@ func (e *Engine) futileLimit() int {
 // noteSafeProgress records that a job has completed work that no eviction can discard.
 func (e *Engine) noteSafeProgress(j int32) {
 	e.jobs[j].safePoints++
+	e.jobs[j].roundAt, e.jobs[j].streak = -1, nil
 	e.livelock.safeAt = e.now
 	e.livelock.futile = 0
 }
@@ -61,7 +69,7 @@ func (e *Engine) noteEviction(j int32, c Cause) {
 	case e.rented.awaitedBy(e, j):
 		// A boot ends, but a job that gives its nodes back at each timeout can launch others for ever.
 		if e.rented.onlyBoot {
-			e.countFutileEviction()
+			e.countFutileEvictions(1)
 		}
 		if e.livelock.futile >= e.futileLimit() {
 			e.reportLivelock(j, "times out again and again before its rented nodes have booted")
@@ -91,19 +99,20 @@ func (e *Engine) countBurst(j int32) {
 		jb.burst, jb.burstAt = 0, e.now
 	}
 	jb.burst++
-	e.countFutileEviction()
+	e.countFutileEvictions(1)
 	if jb.burst >= burstLimit {
 		e.livelock.paused = true
 		e.reportLivelock(j, "evicted sixteen times within one instant")
 	}
 }
 
-// countFutileEviction counts an eviction. A job that runs throughout a batch counts as progress.
-func (e *Engine) countFutileEviction() {
+// countFutileEvictions counts some evictions, up to the end of their batch. A job that runs throughout a batch counts as progress.
+func (e *Engine) countFutileEvictions(n int) {
 	if e.livelock.futile == 0 {
 		e.livelock.since, e.livelock.checkAt = e.now, e.futileLimit()
 	}
-	if e.livelock.futile++; e.livelock.futile < e.livelock.checkAt {
+	e.livelock.futile = min(e.livelock.futile+n, e.livelock.checkAt)
+	if e.livelock.futile < e.livelock.checkAt {
 		return
 	}
 	if !e.stuckSince(e.livelock.since) {

@@ -261,6 +261,7 @@ func (r *rentedPools) finishBoot(e *Engine, node int32) {
 	r.setUse(e, node, rental.Idle)
 	e.nodes.status[node].absent = false
 	e.bringUp(node)
+	e.noteNews()
 }
 
 // remove gives a node back, and ends its pods. The controllers know at once, because they had notice.

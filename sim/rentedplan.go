@@ -277,10 +277,8 @@ func (p *rentalPlan) addJob(e *Engine, j int32) (short bool) {
 // onlyLacksRoom reports whether nothing but room can keep a job from starting.
 func (p *rentalPlan) onlyLacksRoom(e *Engine, j int32, queue *queuePlan) bool {
 	jb := &e.jobs[j]
-	if jb.quotaToReserve() > queue.quota {
-		if fewest, _ := e.unplaced(j); fewest[topology.GPU] > queue.quota {
-			return false
-		}
+	if jb.quotaToReserve() > queue.quota && e.fewestUnplacedGPUs(j) > queue.quota {
+		return false
 	}
 	if queue.lacksHeadroom(e, j) {
 		p.awaitsUsage = e.policy.Binder.Undecided()

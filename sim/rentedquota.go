@@ -76,6 +76,17 @@ func (e *Engine) unplaced(j int32) (fewest, all topology.Resources) {
 	return fewest, all
 }
 
+// fewestUnplacedGPUs returns the milli-GPU of the first result of unplaced. Each plan asks that of the whole backlog, so it leaves out
+// the other resources.
+func (e *Engine) fewestUnplacedGPUs(j int32) (milli int64) {
+	for set, end := e.tx.SetsOf(j); set < end; set++ {
+		st := &e.sets[set]
+		placed := st.bound + st.done + e.tx.Placeholders(set)
+		milli += st.request[topology.GPU] * int64(max(0, e.fewestPods(set)-placed))
+	}
+	return milli
+}
+
 // fewestPods returns how many pods of a PodSet must have room. Before the admission, that is up to the policy.
 func (e *Engine) fewestPods(set int32) int32 {
 	st := &e.sets[set]

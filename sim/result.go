@@ -76,6 +76,7 @@ type Result struct {
 	// CrossZoneGangs counts the jobs whose GPUs ever ran in several AWS Availability Zones. It is 0 without a fabric.
 	CrossZoneGangs int
 	Preemptions    Preemptions
+	Loop           Loop
 
 	rentalOutput
 	quotas   [][]quotaStep // nil unless the calendar changes quota
@@ -122,6 +123,7 @@ func (e *Engine) Finish() *Result {
 	r.Interventions = e.operators.interventions()
 	r.LongHold = e.largestHold()
 	r.Preemptions = e.preemptions
+	r.Loop = e.longestLoop()
 	r.CrossZoneGangs = e.network.crossZoneGangs
 	r.Usage = e.closeUsage()
 	for j := range int32(len(e.jobs)) {

@@ -23,7 +23,7 @@ var absentPod = pod{job: -1, set: -1, node: -1, pin: -1, within: -1, nominated: 
 
 func newJobState() jobState {
 	return jobState{firstAdmit: -1, firstStart: -1, finishedAt: -1, admittedAt: -1, limitAt: Never,
-		evictionHistory: evictionHistory{evictedAt: [3]int64{-1, -1, -1}, preemptor: noPreemptor}}
+		evictionHistory: evictionHistory{evictedAt: [3]int64{-1, -1, -1}, preemptor: noPreemptor, roundAt: -1}}
 }
 
 func (w *clusterState) live(j int32) bool { return w.jobs[j].jobState != &w.slots.dormant }

@@ -150,7 +150,9 @@ func (a *auditor) compareBucket(r *sim.Result, b, m int) {
 		}
 		equal(name, sum(accounts...), want)
 	}
-	compare("starting", aStarting, ledger.Starting)
+	if r.Loop.SkippedNanos == 0 { // no transition shows the pods of skipped rounds
+		compare("starting", aStarting, ledger.Starting)
+	}
 	compare("held", aHeld, ledger.Held)
 	compare("terminating", aTerminating, ledger.Terminating)
 	compare("down", aDown, ledger.Down)

@@ -14,7 +14,8 @@ const (
 	WaitStarting    = WaitCause(ReasonNone) // its pods are bound and not all ready
 	WaitNeverFits   = WaitCause(len(reasonNames))
 	WaitDeactivated = WaitNeverFits + 1
-	NumWaitCauses   = WaitDeactivated + 1
+	WaitLoop        = WaitDeactivated + 1 // the engine skips the rounds of its loop of evictions
+	NumWaitCauses   = WaitLoop + 1
 )
 
 // String returns the name of the cause, which for a Reason is that of the Reason.
@@ -26,6 +27,8 @@ func (c WaitCause) String() string {
 		return "never_fits"
 	case WaitDeactivated:
 		return "deactivated"
+	case WaitLoop:
+		return "loop"
 	}
 	return Reason(c).String()
 }
@@ -199,7 +202,12 @@ func (e *Engine) waitCause(j int32) WaitCause {
 	if jb.state == Deactivated {
 		return WaitDeactivated
 	}
+	if e.standsStillInRest(j) {
+		return WaitLoop
+	}
 	switch reason := e.tx.View.Status(j).Reason; {
+	case reason == ReasonLatency && e.loops.isResting: // such as a preemptor that the loop never admits
+		return WaitLoop
 	case reason == ReasonBackoff && e.now >= jb.requeueAt:
 		return WaitCause(ReasonLatency)
 	case jb.neverFits && reason != ReasonNone && reason != ReasonBackoff:

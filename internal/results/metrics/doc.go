@@ -19,7 +19,7 @@
 //     priority and GPU model, and users.go by user if all share one account.
 //   - GPU time: ledger.go has its accounts, and idlecauses.go groups the idle ones.
 //     bottlenecks.go splits the network's stalls, failures.go measures outages,
-//     capped.go a cap on run times, hold.go a gang that holds idle GPUs, and fragmentation.go the scattered free
+//     capped.go a cap on run times, hold.go a gang that holds idle GPUs, loop.go a loop of evictions, and fragmentation.go the scattered free
 //     ones.
 //   - Money: cost.go prices the GPU-hours, bill.go the nodes, and rented.go the rented ones.
 //   - Load: overload.go finds a queue that keeps growing, floor.go sets the recorded use against the capacity, and

@@ -28,6 +28,7 @@ type Replay struct {
 	models ModelLoads
 	tiers  *TierFigures
 	hold   *Hold
+	loop   *Loop
 }
 
 // The names of a replay's Figures. All but FreeHours, which sums the BlockedAccounts of the window, are metrics too.
@@ -139,7 +140,10 @@ func NewReplay(r *sim.Result) Replay {
 			values = append(values, newValue(m.Name, number, ok))
 		}
 	}
-	run := &Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), GPUJobs: gpuJobTimes(r)}
+	run := &Run{Digest: HexDigest(r.Digest), Metrics: values, Groups: groups.measure(), Teams: teamsOf(r), Hold: holdOf(r), Loop: LoopOf(r), GPUJobs: gpuJobTimes(r)}
+	if run.Loop != nil {
+		run.Loop.InLaterReplay = true
+	}
 	run.Users = groups.measureUsers()
 	run.ModelLoads = modelLoadsOf(run.Groups)
 	run.TierFigures = tierFiguresOf(r, run.Groups)
@@ -147,7 +151,7 @@ func NewReplay(r *sim.Result) Replay {
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold, loop: r.Loop}
 	replay.idle = idleHoursByCause(r.Metrics)
 	preemptions, _ := r.Metrics.Get(Preemptions)
 	replay.Preemptions = int(preemptions)
@@ -171,6 +175,9 @@ func (r Replay) Run() Run {
 	return run
 }
 
+// Loop returns the loop of evictions that NewReplay has found, or nil.
+func (r Replay) Loop() *Loop { return r.loop }
+
 // IsKeptByReplay reports whether Replay.Run has a wait or a delay, of all jobs or of a group.
 func IsKeptByReplay(name string) bool {
 	_, metric := Scope(name)
@@ -189,7 +196,7 @@ func ListOnlyReplay(r *Run) {
 }
 
 // AddReplays makes the run the first of several replays. Its delays and its undone work, also those
-// of its groups, become means over all of them, and Hold the largest. Every other value stays that of the run itself.
+// of its groups, become means over all of them, and Hold and Loop the worst. Every other value stays that of the run itself.
 func AddReplays(r *Run, later []Replay) {
 	if len(later) == 0 {
 		return
@@ -211,7 +218,8 @@ func AddReplays(r *Run, later []Replay) {
 			r.Hold = replay.hold
 		}
 		replay.groups, replay.users, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil, nil
-		replay.idle = nil
+		r.Loop = WorseLoop(r.Loop, replay.loop)
+		replay.idle, replay.loop = nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })

@@ -25,9 +25,9 @@ type Verdict struct {
 	NoOperator bool `json:"no_operator,omitempty"`
 }
 
-// FailsStrict reports whether a run has a verdict other than a Recovered one.
+// FailsStrict reports whether a run has a lasting loop of evictions, or a verdict other than a Recovered one.
 func FailsStrict(r Run) bool {
-	return slices.ContainsFunc(r.Verdicts, func(v Verdict) bool { return !v.Recovered })
+	return r.Loop.IsLasting() || slices.ContainsFunc(r.Verdicts, func(v Verdict) bool { return !v.Recovered })
 }
 
 func verdicts(r *sim.Result) []Verdict {
