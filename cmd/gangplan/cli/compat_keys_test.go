@@ -72,6 +72,7 @@ var storedTypes = map[string]reflect.Type{
 func TestEveryKeyThatAReleaseCouldStoreHasAFieldOrAStep(t *testing.T) {
 	inStoredFiles(t, "")
 	expectFieldsForKeys(t, "storable-keys.json")
+	expectFieldsForKeys(t, release016+"/storable-keys.json")
 	expectFieldsForKeys(t, lastRelease+"/storable-keys.json")
 }
 

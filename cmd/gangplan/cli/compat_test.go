@@ -31,8 +31,14 @@ import (
 // The commits of releases, which name their folders in the archives.
 const (
 	release015  = "0ae297e0" // the last that wrote gangplan/v1alpha1
-	lastRelease = "c667a772"
+	release016  = "c667a772"
+	lastRelease = "e033ebd7"
 )
+
+// isOfVersion1 reports whether a release has stored a file as gangplan/v1.
+func isOfVersion1(path string) bool {
+	return strings.HasPrefix(path, release016) || strings.HasPrefix(path, lastRelease)
+}
 
 func TestEveryStoredFileOpens(t *testing.T) {
 	inStoredFiles(t, "")
@@ -104,7 +110,7 @@ func openScenario(t *testing.T, path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if !strings.HasPrefix(path, lastRelease) {
+	if !isOfVersion1(path) {
 		upgraded = []byte(strings.Replace(string(upgraded), upgrade.Current, "gangplan/v1alpha1", 1))
 	}
 	again, err := file.Parse(path, upgraded)
@@ -192,7 +198,7 @@ func expectStoredFigures(t *testing.T, path string, read any) {
 
 	kept := jsonLeaves(t, string(written))
 	for key, want := range jsonLeaves(t, contentOf(t, path)) {
-		if !strings.HasPrefix(path, lastRelease) {
+		if !isOfVersion1(path) {
 			key = renamedKey.Replace(upgrade.Metric(key))
 		}
 		number, isNumber := want.(float64)
@@ -271,7 +277,7 @@ func TestStoredFoldersMakeADeck(t *testing.T) {
 func TestStoredShardsMerge(t *testing.T) {
 	inStoredFiles(t, "")
 	gangplan(t, exitUsage, words("sweep merge -f study.yaml --out half shard0")...)
-	for dir, studyPath := range map[string]string{".": "study.yaml", "b68514a": "study.yaml", release015: "shard0/study.yaml", lastRelease: "shard0/study.yaml"} {
+	for dir, studyPath := range map[string]string{".": "study.yaml", "b68514a": "study.yaml", release015: "shard0/study.yaml", release016: "shard0/study.yaml", lastRelease: "shard0/study.yaml"} {
 		shards := []string{filepath.Join(dir, "shard0"), filepath.Join(dir, "shard1")}
 		merged := filepath.Join(dir, "merged")
 		gangplan(t, exitOK, append([]string{"sweep", "merge", "-f", filepath.Join(dir, studyPath), "--plots=false", "--out", merged}, shards...)...)
@@ -299,7 +305,8 @@ func TestRunsOfRecentReleasesRepeat(t *testing.T) {
 	inStoredFiles(t, "")
 	for release, runs := range map[string][]string{
 		release015:  {"mix/gang", "topology/gang-topology", "fields/gang", "what-if/gang", "steps/gang"},
-		lastRelease: {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm"},
+		release016:  {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm"},
+		lastRelease: {"mix/gang", "three/gang-topology", "what-if/gang", "steps/gang", "slurm/slurm", "named-network/gang"},
 	} {
 		for _, run := range runs {
 			stored := filepath.Join(release, "runs", run)
@@ -312,11 +319,13 @@ func TestRunsOfRecentReleasesRepeat(t *testing.T) {
 }
 
 func TestAStoredDumpKeepsItsHistory(t *testing.T) {
-	inStoredFiles(t, lastRelease)
-	for dump, stored := range map[string]string{"dumps/kubernetes": "runs/kubernetes/gang", "dumps/slurm": "runs/slurm/slurm"} {
-		policy, again := filepath.Base(stored), t.TempDir()
-		gangplan(t, exitOK, "run", dump, "--policy", policy, "--steps=false", "--replays", "1", "--out", again)
-		gangplan(t, exitOK, "diff", stored, filepath.Join(again, policy))
+	inStoredFiles(t, "")
+	for _, release := range []string{release016, lastRelease} {
+		for dump, stored := range map[string]string{"dumps/kubernetes": "runs/kubernetes/gang", "dumps/slurm": "runs/slurm/slurm"} {
+			policy, again := filepath.Base(stored), t.TempDir()
+			gangplan(t, exitOK, "run", filepath.Join(release, dump), "--policy", policy, "--steps=false", "--replays", "1", "--out", again)
+			gangplan(t, exitOK, "diff", filepath.Join(release, stored), filepath.Join(again, policy))
+		}
 	}
 }
 
