@@ -95,6 +95,13 @@ const (
 	OffersOutsidePools Code = "offers-outside-pools" // an offer or a rented pool names none of those pools
 )
 
+// The codes of the notes on a loop of evictions, which stand in the headline.
+const (
+	LastingLoop Code = "lasting-loop" // jobs stand still for over an hour; it stops the answer if the advised setup has that loop
+	ShortLoop   Code = "short-loop"   // they stand still for some minutes
+	LoopRemedy  Code = "loop-remedy"  // what ends the loop
+)
+
 // IndependentFailures says that failures at a rate do not cluster, as real ones do.
 const IndependentFailures Code = "independent-failures"
 

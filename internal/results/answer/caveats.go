@@ -76,15 +76,16 @@ func (a *Answer) caveats(medium Medium) (shown, omitted []caveat) {
 
 // These findings have their place in the headline or a labelled line of every answer.
 var (
-	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints}
-	inAssumed  = []notice.Code{notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease}
-	inLines    = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace}, inAssumed...)
+	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints,
+		notice.LastingLoop, notice.ShortLoop, notice.LoopRemedy}
+	inAssumed = []notice.Code{notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease}
+	inLines   = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace}, inAssumed...)
 )
 
 // unstated leaves out the findings that the headline or a labelled line has.
 func (a *Answer) unstated() notice.List {
 	b := a.Brief
-	notes := notice.List(a.Findings)
+	notes := notice.List(a.Findings).Without(notice.LastingLoop)
 	if first := slices.IndexFunc(notes, func(n notice.Note) bool { return n.Weight == notice.StopsAnswer }); first >= 0 && !b.IsRefusal {
 		notes = slices.Delete(slices.Clone(notes), first, first+1)
 	}

@@ -48,7 +48,7 @@ func writeLong(out markup, a *Answer) {
 	out.list("assumed", told.Notes(WithRowNames(a.Assumptions)).Strings())
 	out.list("warnings", told.Notes(WithRowNames(a.Warnings)).Strings())
 	if a.Brief != nil {
-		out.end(a.Brief)
+		out.end(a.ending())
 	}
 }
 

@@ -145,11 +145,12 @@ func waitsOfTiers(figures *metrics.TierFigures) string {
 	return text.List(entries)
 }
 
-// costOfPreemption is "" without any.
+// costOfPreemption words what preemption costs, or returns "" if no running job is preempted. A table can have more preemptions,
+// since it also counts those of jobs that have yet to start.
 func costOfPreemption(figures *metrics.TierFigures) string {
 	if figures.Preemptions == 0 {
 		return ""
 	}
-	count := text.CountOf(wholePreemptions(figures), "preemption discards", "preemptions discard")
+	count := text.CountOf(wholePreemptions(figures), "preemption of a running job discards", "preemptions of running jobs discard")
 	return "in all, " + count + " " + text.Number(figures.DiscardedGPUHours, 0) + " GPU-hours"
 }

@@ -67,6 +67,9 @@ type Setup struct {
 	Estimates *Estimates `json:"estimates,omitempty"`
 	Step      *Step      `json:"step,omitempty"` // nil unless the run is one of the steps
 
+	// LoopRemedy is nil unless the run has a notable loop of evictions, and its comparison has no recommendation with that remedy.
+	LoopRemedy *LoopRemedy `json:"loop_remedy,omitempty"`
+
 	// Check is in the run of a comparison that stands for today, if the log has recorded waits.
 	Check *LogCheck `json:"log_check,omitempty"`
 	// Baseline is in the run of which the answer to a what-if speaks.

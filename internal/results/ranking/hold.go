@@ -57,17 +57,17 @@ func HoldNotes(all []*Candidate, implied *Candidate) notice.List {
 	}
 	fact := fmt.Sprintf("job %s holds %s idle for %s", text.OneLine(h.Job), text.Count(int(h.GPUs), "GPU"), length)
 	if !worst.RestsOnHold() {
-		return notice.List{notice.Warning(longHold, "%s, %s.", worst.openingOfHold(), fact)}
+		return notice.List{notice.Warning(longHold, "%s, %s.", worst.openingOfRow(), fact)}
 	}
-	n := notice.Doubt(longHold, "%s, %s. That job blocks no other gang, and those delays assume that nobody clears such a job.", worst.openingOfHold(), fact)
+	n := notice.Doubt(longHold, "%s, %s. That job blocks no other gang, and those delays assume that nobody clears such a job.", worst.openingOfRow(), fact)
 	if worst == implied {
 		n = n.WithShort("%s", text.Sentence("the delays assume that nobody steps in for a lone gang: "+fact))
 	}
 	return notice.List{n}
 }
 
-// openingOfHold begins a sentence on a policy, a step or a cell of a sweep.
-func (c *Candidate) openingOfHold() string {
+// openingOfRow begins a sentence on a policy, a step or a cell of a sweep.
+func (c *Candidate) openingOfRow() string {
 	step, isStep := strings.CutPrefix(c.Name, "+ ")
 	inSweep := whereInSweep([]*Candidate{c}, nil)
 	switch {

@@ -41,9 +41,9 @@ func Findings(own, assumptions, warnings notice.List) notice.Findings {
 // check decides the notes of a finding whose outcome is known.
 func (f *Finding) check() notice.List {
 	if f.Outcome == Unranked {
-		return append(f.speedNotes(), RunNotes(f.all)...)
+		return slices.Concat(f.loopNotes(), f.speedNotes(), RunNotes(f.all))
 	}
-	notes := slices.Concat(f.workNotes(), f.undoneNotes(), verdictNotes(f.all), loadNotes(f.all), f.lossNotes())
+	notes := slices.Concat(f.loopNotes(), f.workNotes(), f.undoneNotes(), verdictNotes(f.all), loadNotes(f.all), f.lossNotes())
 	notes = slices.Concat(notes, f.ineligibleNotes(), f.holdNotes(), zoneNotes(f.all))
 	notes = slices.Concat(notes, TimeLimitNotes(f.all), CheckpointNotes(f.all), f.untestedTieNotes(), f.guessedModelNotes(), f.packingNotes())
 	return slices.Concat(notes, f.calibrationNotes(), notice.Each(unequalRules, notice.MayReverse, f.otherRules()),

@@ -13,7 +13,7 @@ import (
 // Notes returns what qualifies the setup of the headline.
 func (s *Steps) Notes() notice.List {
 	first, proposed, other := s.All[0], s.Recommended, s.OtherStart()
-	notes := MinorVerdicts([]*Candidate{proposed})
+	notes := append(s.loopNotes(), MinorVerdicts([]*Candidate{proposed})...)
 	for i, n := range notes {
 		needsGuessedJobs := n.Code == notice.Overloaded && other != nil && !other.IsOverloaded
 		if needsGuessedJobs {

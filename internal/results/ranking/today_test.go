@@ -192,7 +192,7 @@ func TestAHoldNamesItsRowInWords(t *testing.T) {
 		"Under Kueue":   {Name: "Kueue"},
 	} {
 		c.Runs = []*metrics.Run{{}}
-		got := c.openingOfHold()
+		got := c.openingOfRow()
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}

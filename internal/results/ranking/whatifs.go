@@ -54,6 +54,7 @@ type objection int
 const (
 	noObjection objection = iota
 	ignoresTopology
+	hasLoop
 	starvesJob
 	blocksGangs
 	fairShareMayMatch
@@ -68,6 +69,8 @@ func (s *Steps) objectionTo(c *Candidate) objection {
 	switch wins := beats(c, s.Recommended); {
 	case c.ignoresTopology():
 		return ignoresTopology
+	case c.hasLastingLoop():
+		return hasLoop
 	case starvesAJob(c, s.Recommended):
 		return starvesJob
 	case c.Interventions() > s.Recommended.Interventions():
@@ -98,6 +101,7 @@ func (s *Steps) declineFastest(whatIfs []*Candidate) string {
 
 	reasons := map[objection]string{
 		ignoresTopology:   "it ignores " + topologyOfJobs,
+		hasLoop:           "jobs then stand still in a loop of evictions",
 		starvesJob:        worse("longest wait", longestWait),
 		blocksGangs:       "gangs block each other more often",
 		fairShareMayMatch: "your fair share may already shorten the job delay as much",

@@ -105,6 +105,8 @@ func (r Result) stepsTitle(ruling answer.Ruling) string {
 	sized := lists.Filter(r.schedule(), func(p answer.DatedPurchase) bool { return p.NodesToBuy != nil && *p.NodesToBuy > 0 })
 
 	switch {
+	case r.loopRemedy() != nil:
+		return "End the loop of evictions first, and then ask again."
 	case r.Answer.Lead() == answer.CauseLeads && ruling.Kind == answer.CannotTell:
 		return "Deal with the cause of the waiting first, and then ask again."
 	case ruling.Kind == answer.CannotTell:
@@ -171,8 +173,21 @@ func (r Result) schedule() []answer.DatedPurchase {
 	return r.Answer.Brief.Scope.Purchases
 }
 
+// loopRemedy returns the notes on what ends a loop of evictions, with the setting first. It is nil unless that loop stops the answer.
+func (r Result) loopRemedy() notice.List {
+	findings := notice.List(r.Answer.Findings)
+	if !findings.OfWeight(notice.StopsAnswer).Has(notice.LastingLoop) {
+		return nil
+	}
+	return findings.Only(notice.LoopRemedy)
+}
+
 // remedies has what would let the answer tell.
 func (r Result) remedies() (steps []step) {
+	if loop := r.loopRemedy(); loop != nil {
+		return []step{{when: now, what: loop[0].Text}}
+	}
+
 	remedies := answer.Texts(answer.Only(r.Answer.Brief.Sentences, answer.Remedy))
 	for _, n := range notice.List(r.Answer.Findings).OfWeight(notice.StopsAnswer) {
 		remedies = append(remedies, text.Sentence(cmp.Or(n.Remedy, n.Text)))

@@ -130,7 +130,22 @@ func (a *Answer) runNotes() notice.List {
 		return nil
 	}
 
-	return slices.Concat(a.remainingNotes(), a.blockingNotes(), a.holdNotes(), a.excessQuotaNotes())
+	return slices.Concat(a.loopNotes(), a.remainingNotes(), a.blockingNotes(), a.holdNotes(), a.excessQuotaNotes())
+}
+
+// loopNotes names a loop of evictions in the last setup, or else in today's.
+func (a *Answer) loopNotes() notice.List {
+	today, last := a.steps[0].run.Loop, a.lastStep().run.Loop
+	if today.IsLasting() && !last.IsLasting() {
+		return append(ranking.EndedLoopNotes(today, "if you "+a.Made().Action), ranking.SkippedRoundNotes(today)...)
+	}
+
+	// The remedy is for the recommended setup, and the user may have required other changes.
+	var remedy *metrics.LoopRemedy
+	if a.lastStep().run.Digest == a.choice.best.replayed.run.Digest {
+		remedy = a.Recommendation.LoopRemedy
+	}
+	return append(ranking.LoopNotes("", last, remedy), ranking.SkippedRoundNotes(today, last)...)
 }
 
 func (a *Answer) blockingNotes() notice.List {

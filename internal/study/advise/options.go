@@ -21,6 +21,7 @@ type option struct {
 	runs           int           // that it has taken from the budget
 	from           *option       // the current setup when it first ran
 	objection      metrics.DeclineReason
+	loopRemedy     *metrics.LoopRemedy // see search.loopRemedyOf
 }
 
 func (o *option) has(lever string) bool { return slices.Contains(o.levers, lever) }

@@ -65,7 +65,7 @@ func (a *Answer) conclude() {
 		screen := &answer.Answer{Brief: a.brief(), Findings: a.Findings}
 		a.Sentences = []string{strings.Join(screen.Conclusion(nil), " ")}
 	}
-	quoted := []notice.Code{notice.RealCause, notice.FittingScheduler} // the first sentence has those
+	quoted := []notice.Code{notice.RealCause, notice.FittingScheduler, notice.LastingLoop, notice.ShortLoop, notice.LoopRemedy} // the first sentence has those
 	quote := func(codes ...notice.Code) []string {
 		quoted = append(quoted, codes...)
 		return a.notes.Only(codes...).Sentences()

@@ -2,6 +2,7 @@ package check
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -57,6 +58,8 @@ type basePolicy struct {
 	Replays       map[string][]string `yaml:"replays"`
 
 	KeepsQuotas bool `yaml:"keepsQuotas"` // set only for a user's policy, whose next edit may ignore them
+
+	HasLoop bool `yaml:"hasEvictionLoop"` // some run or replay has a lasting one
 
 	// Overruled has the stated parameters that packing has replaced. It is nil without packing.
 	Overruled map[string]string `yaml:"overruled"`
@@ -167,6 +170,7 @@ func newBaseline(e *entry, version string) *baseline {
 			if r.replayed != nil {
 				out.addReplays(r.replayed)
 			}
+			out.HasLoop = out.HasLoop || cmp.Or(r.replayed, r.measured).Loop.IsLasting()
 		}
 		out.KeepsQuotas = isOwn(&p.PolicyChoice) && !p.ignoresQuotas()
 		out.Overruled = p.Overruled()
@@ -223,6 +227,9 @@ func (b *baseline) write(name string) []byte {
 		fmt.Fprintf(&w, "  transitions: %s\n", flow(p.Transitions, strconv.Itoa))
 		if p.KeepsQuotas {
 			fmt.Fprintf(&w, "  keepsQuotas: true\n")
+		}
+		if p.HasLoop {
+			fmt.Fprintf(&w, "  hasEvictionLoop: true\n")
 		}
 		p.writeReplays(&w)
 		fmt.Fprintf(&w, "  metrics:\n")

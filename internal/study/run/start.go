@@ -19,6 +19,7 @@ func CheckStart(ctx context.Context, s *scenario.Scenario, c *steps.Comparison, 
 	var other *metrics.OtherStart
 	var isTested bool
 	switch {
+	case outcomes[0].Loop().IsLasting() && len(outcomes) == 1, choice != nil && choice.Recommendation.EndsLoop(): // the loop stops the answer
 	case choice != nil:
 		other, isTested, err = choice.WithOtherStart(isStated)
 		c.Facts().OtherStart = other

@@ -30,7 +30,7 @@
 //     and choose.go searches the candidates of candidate.go in the ranges of box.go. offers.go compares the offers,
 //     with the speeds of published.go, and headroom.go adds a margin to them. mix.go and poolflavors.go weigh
 //     owning against renting.
-//   - What qualifies a size: notes.go collects it. groups.go and mostwork.go find the jobs that still miss the
+//   - What qualifies a size: notes.go collects it, and loops.go names a loop of evictions. groups.go and mostwork.go find the jobs that still miss the
 //     target, burst.go the hours that decide a purchase, and lateload.go a rising load. scarce.go, quotacap.go and
 //     deadlock.go find a lack of CPUs, of quota or of gang scheduling.
 //   - Further questions: alternative.go finds the size under one of the premises of premises.go. project.go sets added jobs against

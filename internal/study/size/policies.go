@@ -161,6 +161,9 @@ func (a *Answer) ownNotes() (notes notice.List) {
 	var all notice.List
 	for i := range a.Policies {
 		for _, n := range a.Policies[i].Notes {
+			if leader != nil && slices.Contains(ranking.LoopCodes, n.Code) { // the headline would take it for the leader's
+				continue
+			}
 			n.Policies = []string{a.Policies[i].Policy}
 			if leader != nil {
 				n.Weight = min(n.Weight, notice.MayChange)

@@ -183,7 +183,7 @@ func (p *Point) replay(ctx context.Context) error {
 		s.judgeByMeans(&seeds[k], own, later)
 	}
 
-	*p = Point{Values: p.Values, Seeds: seeds, Excluded: p.Excluded, Overloaded: p.Overloaded}
+	*p = Point{Values: p.Values, Seeds: seeds, Excluded: p.Excluded, Overloaded: p.Overloaded, origin: s, position: p.position}
 	p.sum(s.need)
 	p.judge()
 	return nil
@@ -196,6 +196,9 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	seed.times = append(seed.times[:1:1], later.judged...)
 	seed.lacksReplays = false
 	seed.basis.Replays = len(seed.times)
+	for _, replay := range later.measured {
+		seed.loop = metrics.WorseLoop(seed.loop, replay.Loop())
+	}
 	run := *seed.outline
 	run.Replays = append([]metrics.Replay{{Figures: metrics.FirstFigures(&run)}}, later.measured...)
 	seed.takeIdleHours(&run)

@@ -30,6 +30,7 @@ const (
 	UnexplainedWaits Obstacle = "unexplained-waits" // the simulation does not reproduce the record
 	UnknownLimits    Obstacle = "unknown-limits"
 	UnlistedQuotas   Obstacle = "unlisted-quotas" // the dump was not allowed to list them
+	EvictionLoop     Obstacle = "eviction-loop"   // jobs stand still in a lasting one on today's cluster
 	NoJobs           Obstacle = "no-jobs"         // a target is on a GPU model that no job needs
 )
 
@@ -98,6 +99,10 @@ func (s *search) refusal(today *Today) *Refusal {
 	}
 	if today == nil {
 		return nil
+	}
+
+	if today.point.Loop().IsLasting() { // a setting ends it for free, and changes all waits
+		return &Refusal{Obstacle: EvictionLoop, Because: "the simulated waits include a loop of evictions", More: []string{endLoopFirst}}
 	}
 
 	// 1. Waits beside many GPUs that were never used are those of a smaller cluster.

@@ -40,7 +40,7 @@ func (c *Comparison) SettleDoubts(ctx context.Context, opts study.Options) error
 	if err := c.addExactTimes(compared); err != nil {
 		return err
 	}
-	if compared.LeavesLongWaits() {
+	if compared.LeavesLongWaits() && !compared.Recommended.Loop().IsLasting() { // nobody should buy nodes for a loop of evictions
 		more, err := choice.OnMoreNodes()
 		if err != nil {
 			return err

@@ -32,7 +32,7 @@
 //     against nodes, and whatif.go and cap.go give the effects of what-ifs. excess.go warns of chosen quotas that
 //     exceed the cluster. listed.go narrows a purchase to today's scheduler, of those that a dump lists.
 //   - The answer: headline.go chooses what leads, asked.go adds a named metric, and refusal.go words a refused
-//     purchase. names.go names the cells, and models.go describes GPU models and tiers. notes.go, unused.go and
+//     purchase. names.go names the cells, and models.go describes GPU models and tiers. notes.go, loops.go, unused.go and
 //     quotas.go have the caveats. brief.go and the brief_*.go files fill the screen, and ruling.go the key answer.
 //   - Grids: grid.go lays one out, grid_places.go places the setups, and grid_cells.go says what each shows.
 //     grid_table.go makes the table under it, and grid_page.go the data of the page.

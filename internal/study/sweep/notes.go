@@ -13,6 +13,11 @@ const unrankedSettings notice.Code = "unranked-settings"
 
 // notes returns what qualifies the verdicts.
 func (r caveats) notes() notice.List {
+	// A ranking at one point of the sweep has notes on loops too, but only the whole review knows which setup is advised.
+	return append(r.loopNotes(), r.notesBesideLoops().Without(ranking.LoopCodes...)...)
+}
+
+func (r caveats) notesBesideLoops() notice.List {
 	stopped := r.stoppedNotes()
 	if stopped == nil {
 		return r.notesOnVerdicts()

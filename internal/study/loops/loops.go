@@ -1,0 +1,79 @@
+package loops
+
+import (
+	"context"
+
+	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
+)
+
+// Remedy returns the first setting under which no replay of a scenario has a notable loop, and no more work stays undone. The
+// scenario has one policy, and run is its result over some replays. The remedy is nil if that run has no notable loop, and it has
+// no Action if no setting ends the loop. The error is that of a run.
+func Remedy(ctx context.Context, s *scenario.Scenario, run *metrics.Run, parallel int) (*metrics.LoopRemedy, error) {
+	if !run.Loop.IsNotable() {
+		return nil, nil
+	}
+
+	before := metrics.DelaysOf(metrics.RankedValues(run))
+	for _, setting := range settings {
+		changed := setting.applyTo(s)
+		if changed == nil {
+			continue
+		}
+
+		// 1. A loop is slow to simulate, so the first replay stops as soon as it has one.
+		hasLoop, err := loopsInFirstReplay(ctx, changed)
+		if err != nil {
+			return nil, err
+		}
+		if hasLoop {
+			continue
+		}
+
+		// 2. Whether jobs meet in a loop can be chance, so the setting gets as many replays as the run had.
+		options := study.Options{Replays: len(run.Replays), Parallel: parallel, NoTimeline: true, OnlyDelays: true}
+		outcomes, err := study.Run(ctx, changed.Config, study.Choices(changed), options)
+		if err != nil {
+			return nil, err
+		}
+		tried := outcomes[0].Measure()
+		after := metrics.DelaysOf(metrics.RankedValues(tried))
+		const rounding = 1 + 1e-12
+		if !tried.Loop.IsNotable() && after.UndoneGPUHours <= before.UndoneGPUHours*rounding {
+			return &metrics.LoopRemedy{Action: setting.action, Before: before, After: after}, nil
+		}
+	}
+	return &metrics.LoopRemedy{}, nil
+}
+
+func loopsInFirstReplay(ctx context.Context, s *scenario.Scenario) (bool, error) {
+	own, stop := context.WithCancel(ctx)
+	defer stop()
+
+	w := &watcher{stop: stop}
+	_, err := study.Run(own, s.Config, study.Choices(s), study.Options{Watcher: w, NoTimeline: true, OnlyDelays: true})
+	if w.hasLoop {
+		return true, ctx.Err()
+	}
+	return false, err
+}
+
+// A watcher stops a run at its first notable loop.
+type watcher struct {
+	stop    context.CancelFunc
+	hasLoop bool
+}
+
+// Record implements study.Watcher.
+func (*watcher) Record(sim.Transition) {}
+
+// Between implements study.Watcher.
+func (w *watcher) Between(v sim.View, _, _ int64) {
+	if !w.hasLoop && v.LoopNanos() >= metrics.NotableLoopSeconds*1e9 {
+		w.hasLoop = true
+		w.stop()
+	}
+}
