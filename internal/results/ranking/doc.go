@@ -7,7 +7,6 @@
 // standing.go gives each row its [Standing], a [Contest] joins those of a sweep's points, and a [Headline] states them.
 // [ByJobs] decides which candidates can be compared at all, and [Basis] what a result rests on.
 // [Steps] are the rows that add one change at a time to today's scheduler, and an [Effect] sets a what-if against today.
-// In spite of its name, whatifs.go is about the rows of other schedulers.
 // docs/concepts/ranking.md gives the rules and the evidence for their thresholds.
 //
 // Whether two runs had the same jobs follows from the checksums in their Setup, and from the scenario, load
@@ -30,8 +29,8 @@
 //     their notes. recommended.go finds the recommended row, recommendation.go words it, and
 //     morenodes.go sets more nodes against it.
 //   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
-//     another start of the log. whatifs.go has the schedulers that the site does not run, and unfinished.go says when
-//     their runs may stop early.
+//     another start of the log. otherschedulers.go has the schedulers that the site does not run, and unfinished.go says
+//     when their runs may stop early.
 //   - The effect of a what-if: effect.go measures it, effectwords.go words it, and teamlosses.go finds the teams that
 //     pay. effectscope.go words the effects of an outage and of added jobs.
 //   - Tables: brieftable.go has that of a brief, legend.go its legend, and numbers.go the same figures for JSON and
