@@ -13,7 +13,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/study/sweep"
-	"github.com/gangplan/gangplan/report"
 )
 
 // This file has the formats of ticks and shares. A result has the format of the answer's table.
@@ -144,7 +143,7 @@ func across(panels int) int {
 
 // caveat names, for a title, the verdicts under which a number can look good only because work was
 // never done. It returns "" if no run has one.
-func caveat(runs ...report.Values) string {
+func caveat(runs ...metrics.Values) string {
 	var found []string
 	if sumMetric(runs, "verdicts.deadlock") > 0 {
 		found = append(found, "deadlock")

@@ -19,7 +19,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/report"
 )
 
 // The files of a scenario NAME.
@@ -246,7 +245,7 @@ func (b *baseline) write(name string) []byte {
 
 // names lists the metrics in registry order, then those that rules name, then the unknown ones.
 func (p *basePolicy) names() (names []string) {
-	for _, m := range report.Metrics() {
+	for _, m := range metrics.All() {
 		if _, ok := p.values[m.Name]; ok {
 			names = append(names, m.Name)
 		}
@@ -257,7 +256,7 @@ func (p *basePolicy) names() (names []string) {
 // unknown lists the baseline's metrics that the registry lacks.
 func (p *basePolicy) unknown() (names []string) {
 	for _, name := range slices.Sorted(maps.Keys(p.values)) {
-		if _, ok := report.LookupMetric(name); !ok {
+		if _, ok := metrics.Lookup(name); !ok {
 			names = append(names, name)
 		}
 	}

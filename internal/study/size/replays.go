@@ -18,7 +18,6 @@ import (
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/decide"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/report"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -26,16 +25,16 @@ import (
 
 // Means has the waits of a point and the times that its targets bound, over its replays. The fields are as in Point.
 type Means struct {
-	Replays int           `json:"replays"`
-	Metrics report.Values `json:"metrics"`
-	Least   report.Values `json:"least"` // of any replay
-	Most    report.Values `json:"most"`
+	Replays int            `json:"replays"`
+	Metrics metrics.Values `json:"metrics"`
+	Least   metrics.Values `json:"least"` // of any replay
+	Most    metrics.Values `json:"most"`
 }
 
 // laterReplays are those of one run after the first.
 type laterReplays struct {
 	measured []metrics.Replay
-	judged   []report.Values // see timesIn
+	judged   []metrics.Values // see timesIn
 }
 
 // loggedReplays are those of the cluster that the record came from, which is usually today's point too.
@@ -65,14 +64,14 @@ func (q *Question) replaysFor(own *scenario.Scenario) int {
 }
 
 // timesIn returns those values of a judged run that become means.
-func (q *Question) timesIn(run report.Run) report.Values {
+func (q *Question) timesIn(run metrics.Run) metrics.Values {
 	names := lists.Map(file.WaitStatistics, record.MetricOf)
 	for _, t := range lists.Filter(q.Targets, Target.BoundsTime) {
 		names = append(names, t.judgedBy()...)
 	}
-	return lists.Map(lists.Distinct(names), func(name string) report.Value {
+	return lists.Map(lists.Distinct(names), func(name string) metrics.Value {
 		seconds, isFinite := run.Metrics.Followed(name)
-		return report.Value{Name: name, Number: seconds, Null: !isFinite}
+		return metrics.Value{Name: name, Number: seconds, Null: !isFinite}
 	})
 }
 
@@ -89,7 +88,7 @@ func (s *search) runLater(ctx context.Context, own *scenario.Scenario, parallel 
 		return laterReplays{}, fmt.Errorf("the replays make %w", err)
 	}
 
-	later := laterReplays{make([]metrics.Replay, replays-1), make([]report.Values, replays-1)}
+	later := laterReplays{make([]metrics.Replay, replays-1), make([]metrics.Values, replays-1)}
 	err := study.Each(ctx, replays-1, parallel, func(ctx context.Context, i int) error {
 		measured, result, err := study.LaterResult(ctx, own, i+1)
 		if err != nil {
@@ -130,14 +129,14 @@ func (s *search) replayRecord(logged *scenario.Scenario) error {
 	}
 	later, err := s.laterOfLog(logged)
 	if later != nil {
-		s.record.SetMeans(overReplays(append([]report.Values{s.record.FirstReplay()}, later...), mean))
+		s.record.SetMeans(overReplays(append([]metrics.Values{s.record.FirstReplay()}, later...), mean))
 	}
 	return err
 }
 
 // laterOfLog returns the times in the later replays of a scenario with the logged jobs, and keeps those for today's point. They are
 // nil if it gets one replay, or if the record covers no target.
-func (s *search) laterOfLog(logged *scenario.Scenario) ([]report.Values, error) {
+func (s *search) laterOfLog(logged *scenario.Scenario) ([]metrics.Values, error) {
 	// A target may name a group that only added jobs have.
 	ofLog := s.over(nil, nil)
 	ofLog.q.Targets = lists.Filter(s.q.Targets, s.isRecorded)
@@ -235,9 +234,9 @@ func (seed *Seed) takeIdleHours(run *metrics.Run) {
 }
 
 // overReplays reduces each metric of some replays to one value. A null counts as infinite.
-func overReplays(replays []report.Values, reduce func([]float64) float64) report.Values {
-	return lists.Map(replays[0], func(v report.Value) report.Value {
-		numbers := lists.Map(replays, func(replay report.Values) float64 { return number(replay, v.Name) })
+func overReplays(replays []metrics.Values, reduce func([]float64) float64) metrics.Values {
+	return lists.Map(replays[0], func(v metrics.Value) metrics.Value {
+		numbers := lists.Map(replays, func(replay metrics.Values) float64 { return number(replay, v.Name) })
 		return valueOf(v.Name, reduce(numbers))
 	})
 }
@@ -250,8 +249,8 @@ func (p *Point) sumMeans() {
 	if len(p.Seeds[0].times) < 2 {
 		return
 	}
-	all := slices.Concat(lists.Map(p.Seeds, func(s Seed) []report.Values { return s.times })...)
-	ofSeeds := lists.Map(p.Seeds, func(s Seed) report.Values { return overReplays(s.times, mean) })
+	all := slices.Concat(lists.Map(p.Seeds, func(s Seed) []metrics.Values { return s.times })...)
+	ofSeeds := lists.Map(p.Seeds, func(s Seed) metrics.Values { return overReplays(s.times, mean) })
 
 	m := &Means{Replays: len(p.Seeds[0].times), Metrics: overReplays(ofSeeds, stats.Median)}
 	m.Least, m.Most = overReplays(all, slices.Min), overReplays(all, slices.Max)
