@@ -29,6 +29,7 @@ type evictionHistory struct {
 	isBack      bool    // it has been admitted, or has got a pod bound, since its last eviction
 	roundAt     int64   // of the last eviction after which it had got anything back, or -1
 	roundPeriod int     // rest.period at that time
+	roundRested int64   // rest.skipped at that time
 	streak      *streak // nil unless that eviction closely followed the one before
 
 	preemptions    map[evictionKey]repeatCount

@@ -46,6 +46,7 @@ type streak struct {
 	key       evictionKey // of the last eviction
 	preemptor int32       // the last job that has preempted it twice in a row, or noPreemptor
 	keepsOn   bool        // the job can run without the pods that it loses, and so does not stand still
+	lostRuns  int         // since the news, the evictions that ended a run which had lasted through a rest
 	gpus      []gpuMeter  // by model
 	usualGPUs []int64     // by model, the mean milli-GPU of its pods before the first rest; nil until then
 }
@@ -71,7 +72,7 @@ func (e *Engine) noteRound(j int32, key evictionKey, repeats bool) {
 	}
 	previous, isClose := jb.roundAt, e.followsClosely(j, key.cause)
 	isSecondOfPeriod := jb.roundPeriod == l.period
-	jb.roundAt, jb.roundPeriod = e.now, l.period
+	jb.roundAt, jb.roundPeriod, jb.roundRested = e.now, l.period, l.skipped
 	if !isClose {
 		jb.streak = nil
 		return
@@ -87,6 +88,9 @@ func (e *Engine) noteRound(j int32, key evictionKey, repeats bool) {
 	}
 	s.key, s.to, s.skipped, s.keepsOn = key, e.now, 0, jb.running
 	s.count++
+	if previous <= jb.runningSince && l.newsAt <= jb.runningSince && jb.runningSince < l.restedAt {
+		s.lostRuns++
+	}
 	l.rounds++
 	if e.now-previous < quickGap { // the time of a rest or a pause counts here
 		l.quick++
@@ -129,7 +133,9 @@ func (e *Engine) followsClosely(j int32, cause Cause) bool {
 	if e.loops.isResting {
 		now = e.loops.restFrom
 	}
-	if jb.streak != nil {
+	if jb.roundAt >= e.loops.newsAt {
+		now -= e.loops.skipped - jb.roundRested
+	} else if jb.streak != nil { // after news, only the rests in which the job stood still are left out
 		now -= jb.streak.skipped
 	}
 	return jb.roundAt >= 0 && now-jb.roundAt < gap

@@ -19,6 +19,9 @@ const (
 	restFactor   = 3
 	shortestRest = int64(1e9)        // without any latency in the control plane, a round takes no time
 	longestRest  = 3600 * int64(1e9) // so that the controller still sees what only the passing of time changes, such as usage
+
+	// A loop may evict a member only in every few rounds. Once that has cost it so many runs, it stands still in each rest too.
+	lostRunsOfVictim = 2
 )
 
 // rest is the state of the skipping.
@@ -35,9 +38,10 @@ type rest struct {
 	restFrom, restUntil   int64
 	roundNanos            int64 // length of the round before the rest
 	resting               []*driver
-	stopped               []*streak   // the members that were evicted in the last round
+	stopped               []*streak   // see stopMembers
 	booked                []bookedGPU // see bookRest
 	skipped               int64       // ns of all rests that have ended
+	restedAt              int64       // end of the last rest
 }
 
 // considerRest makes a rest due after two evictions of a member in one period. previous is the time of the first.
@@ -82,14 +86,14 @@ func (e *Engine) beginRest() bool {
 	return true
 }
 
-// stopMembers evicts the members of the last round once more. One that has got its place back would otherwise make the progress
-// that the loop denies it.
+// stopMembers evicts the members of the last round once more, and those that keep losing their runs in other rounds. One that has
+// got its place back would otherwise make the progress that the loop denies it.
 func (e *Engine) stopMembers() {
 	l := &e.loops
 	e.dropFormerMembers()
 	l.stopped, l.isStopping = l.stopped[:0], true
 	for _, s := range l.members {
-		if e.jobs[s.job].roundAt >= l.roundFrom {
+		if e.jobs[s.job].roundAt >= l.roundFrom || s.lostRuns >= lostRunsOfVictim {
 			l.stopped = append(l.stopped, s)
 			s.settleUsualGPUs(e.now)
 			e.repeatEviction(s)
@@ -141,6 +145,9 @@ func (e *Engine) noteNews() {
 		// The news may end the loop, so the run must not end as a livelock before the members have had two more rounds.
 		e.livelock.futile = min(e.livelock.futile, e.futileLimit()-2*len(l.stopped))
 	}
+	for _, s := range l.members {
+		s.lostRuns = 0
+	}
 	l.newsAt, l.isDue, l.looping = e.now, false, nil
 	l.period++
 	l.newsPeriod = l.period
@@ -160,7 +167,7 @@ func (e *Engine) endRest() {
 	length := e.now - l.restFrom
 	l.isResting, l.resting = false, l.resting[:0]
 	l.period++
-	l.skipped += length
+	l.skipped, l.restedAt = l.skipped+length, e.now
 	for _, s := range l.members {
 		if !e.jobs[s.job].running || s.keepsOn {
 			s.skipped += length
