@@ -13,6 +13,8 @@ const (
 	AssumedUnit           Code = "assumed-unit"          // only the layout of a log suggests the unit of its times
 	HopelessTimeout       Code = "hopeless-timeout"      // nearly no gang is ready within the readiness timeout
 	OneAttempt            Code = "one-attempt"           // likewise, but only in a row beside the answer
+	NamespaceQueues       Code = "namespace-queues"      // Volcano's limits of that kind are not simulated
+	UnplacedQuotas        Code = "unplaced-quotas"       // YuniKorn's quotas of namespaces are not simulated
 	OverfilledQuotas      Code = "overfilled-quotas"     // a log starts empty, since a warm start would cause most of its waiting
 	LateWork              Code = "late-work"             // the cluster starts empty, and much work lies after the last submission
 	RequestsOfJobs        Code = "requests-of-jobs"      // a column of a table gave the CPUs or the memory of each job

@@ -145,9 +145,9 @@ var factNotes = map[FactCode]Note{
 		WithRemedy("; ", "if some are, give --queue NAME=NAMESPACE"),
 	FactServiceQuota:   Warning(WhatIfTerms, "services hold or borrow "+value+" GPUs of "+field+", which are left out here"),
 	FactNamespaceQuota: {},
-	FactUnplacedQuotas: Doubt("unplaced-quotas", "YuniKorn's annotation namespace.quota may limit the GPUs of "+value+", but is not simulated under these placement rules").
+	FactUnplacedQuotas: Doubt(UnplacedQuotas, "YuniKorn's annotation namespace.quota may limit the GPUs of "+value+", but is not simulated under these placement rules").
 		WithRemedy(". ", "Write each limit as the max of a queue in queues.yaml").Weighing(StopsAnswer),
-	FactNamespaceQueues: Doubt("namespace-queues", "gangplan does not simulate the limits of Volcano's NamespaceQueues, which may keep jobs waiting in "+value).
+	FactNamespaceQueues: Doubt(NamespaceQueues, "gangplan does not simulate the limits of Volcano's NamespaceQueues, which may keep jobs waiting in "+value).
 		WithRemedy(". ", "Give the log alone, and state each limit with --quotas").Weighing(StopsAnswer),
 	FactNotModelled:   KindNotModelled.Note(Stated, value),
 	FactNotImported:   KindNotImported.Note(Stated, value),

@@ -14,7 +14,7 @@ import (
 const leastLoad = 0.05
 
 // RootDoubts have a remedy of their own, and the other Doubts may follow from them.
-var RootDoubts = []notice.Code{notice.AssumedUnit, notice.HopelessTimeout}
+var RootDoubts = []notice.Code{notice.AssumedUnit, notice.HopelessTimeout, notice.NamespaceQueues, notice.UnplacedQuotas}
 
 // Doubts returns the reasons why the load of a scenario cannot be that of the site, each as a clause. Jobs
 // that a user has listed or drawn are meant as they are, and raise one only by a note that stops an answer.
