@@ -77,6 +77,16 @@ func TestALastingLoopLeadsEveryAnswer(t *testing.T) {
 	}
 }
 
+// The log has 250 random jobs in 13 days. Its last loop evicts one long job only in every second round, so that this job
+// runs during the rests and never finishes.
+func TestALoopWithRareVictimsEndsItsRun(t *testing.T) {
+	const site = "run testdata/loops/jobs.csv --nodes 10x8 --manifests testdata/loops/kueue.yaml"
+	loop := answerOf[struct{ Runs []metrics.Run }](t, site+" --set replays=1 --set steps=false").Runs[0].Loop
+	if !loop.IsLasting() || !loop.IsEndless || loop.Seconds > 14*24*3600 {
+		t.Errorf("loop = %+v, want an endless one that is simulated for under 14 days", loop)
+	}
+}
+
 func TestAReplayBearsOutTheRemedyOfALoop(t *testing.T) {
 	inFolderWithLoops(t)
 	remedy := answerOf[struct{ Runs []metrics.Run }](t, "run -f lasting.yaml").Runs[0].Setup.LoopRemedy
@@ -96,6 +106,34 @@ func TestOnlyALastingLoopFailsStrictAndStopsTheAnswer(t *testing.T) {
 	brief := answerOf[answeredWithFindings](t, "run -f brief.yaml")
 	if at := slices.Index(brief.Answer.Headline, brief.sentenceOf(notice.ShortLoop)); at < 1 {
 		t.Errorf("headline = %q, want the short loop after its first sentence", brief.Answer.Headline)
+	}
+}
+
+// The loop of costly.yaml lasts ten minutes, and its first round discards five hours of work.
+func TestAShortLoopIsTheAdviceOnlyIfEndingItPays(t *testing.T) {
+	inFolderWithLoops(t)
+	write(t, "costly.yaml", strings.Split(contentOf(t, "brief.yaml"), "  - {id: bystander")[0]+
+		"  - {id: small, queue: llm, gpus: 24, duration: 310m}\n"+
+		"  - {id: victim, queue: vision, gpus: 56, submit: 1m, duration: 10h}\n"+
+		"  - {id: urgent, queue: llm, gpus: 48, priority: 10, submit: 5h, duration: 10h}\n")
+
+	costly := answerOf[answeredWithFindings](t, "run -f costly.yaml --steps")
+	isAdvised := func(row answer.Row) bool { return row.Advised }
+	if costly.sentenceOf(notice.ShortLoop) == "" || costly.Answer.Ruling.Kind != answer.MakeChanges || slices.ContainsFunc(costly.Answer.Rows, isAdvised) {
+		t.Errorf("answer = %+v, want a short loop, the advice to change a setting, and no advised row", costly.Answer)
+	}
+
+	write(t, "cheap.yaml", strings.NewReplacer("duration: 20m", "duration: 10m", "duration: 5h", "duration: 30m").Replace(contentOf(t, "brief.yaml")))
+	if got := answerOf[answered](t, "run -f cheap.yaml --steps").Answer.Ruling; got.Kind != answer.Keep {
+		t.Errorf("with a loop that costs little, decision = %+v, want the settings kept", got)
+	}
+}
+
+func TestARemedyIsNotSetAgainstUnknownDelays(t *testing.T) {
+	inFolderWithLoops(t)
+	got := answerOf[answered](t, "run -f lasting.yaml --set until=12h").Answer.Headline
+	if headline := strings.Join(got, " "); !strings.Contains(headline, "has no such loop") || strings.Contains(headline, " 0s") {
+		t.Errorf("headline = %q, want a remedy without a delay of 0s", headline)
 	}
 }
 

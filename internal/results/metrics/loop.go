@@ -28,7 +28,10 @@ type Loop struct {
 
 // A LoopRemedy is a setting under which no replay has a notable loop. Its zero value says that no tried setting ends the loop.
 type LoopRemedy struct {
-	Action string `json:"action"` // an imperative clause
+	Action string `json:"action"`         // an imperative clause
+	Cost   string `json:"cost,omitempty"` // a clause on what the site gives up
+
+	// Each is zero if its runs end too early for delays.
 	Before Delays `json:"before,omitzero"`
 	After  Delays `json:"after,omitzero"`
 }
@@ -60,14 +63,17 @@ func (l *Loop) IsWorseThan(other *Loop) bool {
 	return l.Seconds > other.Seconds
 }
 
-// WorseLoop returns the longer of two loops, with the longer skipped time of both. Either may be nil.
+// WorseLoop returns the longer of two loops, with the longer skipped time of both. Either may be nil. Of two loops that are
+// alike it returns the first, so that an answer names a later replay only if that is clearly worse.
 func WorseLoop(a, b *Loop) *Loop {
 	if a == nil || b == nil {
 		return cmp.Or(a, b)
 	}
 
 	worse := *a
-	if b.IsWorseThan(a) {
+	isAlike := a.IsEndless == b.IsEndless && a.IsLasting() == b.IsLasting() && a.IsNotable() == b.IsNotable() &&
+		(a.IsEndless || b.Seconds <= 1.1*a.Seconds)
+	if b.IsWorseThan(a) && !isAlike {
 		worse = *b
 	}
 	worse.SkippedSeconds = max(a.SkippedSeconds, b.SkippedSeconds)

@@ -81,7 +81,7 @@ var waitCauseLabels = [sim.NumWaitCauses]string{
 	sim.ReasonTopology:     "no topology domain has room",
 	sim.WaitNeverFits:      "they can never fit",
 	sim.WaitDeactivated:    "they are deactivated",
-	sim.WaitLoop:           "they are caught in a loop of evictions",
+	sim.WaitLoop:           "jobs are caught in a loop of evictions",
 }
 
 // waitCauses is indexed by sim.WaitCause. The last is the time of a group that no sample fell on.

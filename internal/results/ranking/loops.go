@@ -57,7 +57,28 @@ func LoopNotes(opening string, loop *metrics.Loop, remedy *metrics.LoopRemedy) n
 	}
 	return notice.List{fact,
 		notice.Doubt(notice.LoopRemedy, "To end the loop, %s.", remedy.Action),
-		notice.Doubt(notice.LoopRemedy, "A replay with that setting has no such loop: %s.", effect(remedy.Before, remedy.After))}
+		notice.Doubt(notice.LoopRemedy, "A replay with that setting has no such loop%s.", effectOfRemedy(remedy)),
+		notice.Doubt(notice.LoopRemedy, "In return, %s.", remedy.Cost)}
+}
+
+// effectOfRemedy returns a colon and a clause on those delays that are known, or "".
+func effectOfRemedy(r *metrics.LoopRemedy) string {
+	switch (metrics.Delays{}) {
+	case r.After:
+		return ""
+	case r.Before:
+		return ": " + delaysClause(r.After)
+	}
+	return ": " + effect(r.Before, r.After)
+}
+
+// endingLoopPays reports whether the only advice is to end a loop, and that clearly shortens the delays. It accepts nil.
+func endingLoopPays(r *metrics.Recommendation) bool {
+	if !r.EndsLoop() {
+		return false
+	}
+	before, after := r.LoopRemedy.Before.MeanSeconds(), r.LoopRemedy.After.MeanSeconds()
+	return before-after > metrics.SlackSeconds && FarApart(before, after)
 }
 
 // EndedLoopNotes returns the notes on a lasting loop that today's setup has, and that the advised one lacks. The condition names the

@@ -17,7 +17,7 @@ func Remedy(ctx context.Context, s *scenario.Scenario, run *metrics.Run, paralle
 		return nil, nil
 	}
 
-	before := metrics.DelaysOf(metrics.RankedValues(run))
+	before := delaysOf(run)
 	for _, setting := range settings {
 		changed := setting.applyTo(s)
 		if changed == nil {
@@ -40,13 +40,23 @@ func Remedy(ctx context.Context, s *scenario.Scenario, run *metrics.Run, paralle
 			return nil, err
 		}
 		tried := outcomes[0].Measure()
-		after := metrics.DelaysOf(metrics.RankedValues(tried))
+		after := delaysOf(tried)
 		const rounding = 1 + 1e-12
-		if !tried.Loop.IsNotable() && after.UndoneGPUHours <= before.UndoneGPUHours*rounding {
-			return &metrics.LoopRemedy{Action: setting.action, Before: before, After: after}, nil
+		leavesMoreUndone := before != metrics.Delays{} && after.UndoneGPUHours > before.UndoneGPUHours*rounding
+		if !tried.Loop.IsNotable() && !leavesMoreUndone {
+			return &metrics.LoopRemedy{Action: setting.action, Cost: setting.cost, Before: before, After: after}, nil
 		}
 	}
 	return &metrics.LoopRemedy{}, nil
+}
+
+// delaysOf returns zero for a run that ends too early for its delays or its undone work.
+func delaysOf(run *metrics.Run) metrics.Delays {
+	values := metrics.RankedValues(run)
+	if _, isKnown := values.Get(metrics.UndoneWork); !isKnown {
+		return metrics.Delays{}
+	}
+	return metrics.DelaysOf(values)
 }
 
 func loopsInFirstReplay(ctx context.Context, s *scenario.Scenario) (bool, error) {

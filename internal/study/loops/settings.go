@@ -15,6 +15,7 @@ import (
 // A setting is a change of a scheduler that can end a loop.
 type setting struct {
 	action   string   // an imperative clause
+	cost     string   // a clause on what the site gives up
 	policies []string // the built-in policies that have it
 	change   change
 }
@@ -29,30 +30,58 @@ var (
 
 // settings is in the order of what a site gives up, so those that keep most of its preemption come first.
 var settings = []setting{
-	{"set reclaimWithinCohort to LowerPriority in each queue that has Any", kueue, inQueues(func(p *quota.Preemption) {
-		if p.Reclaim == quota.Any {
-			p.Reclaim = quota.LowerPriority
-		}
-	})},
-	{"set withinClusterQueue to LowerPriority in each queue that has LowerOrNewerEqualPriority", kueue, inQueues(func(p *quota.Preemption) {
-		if p.Within == quota.LowerOrNewerEqual {
-			p.Within = quota.LowerPriority
-		}
-	})},
-	{"turn off Kueue's fair sharing", kueue, turnOff("fairSharing")},
-	{"set borrowWithinCohort to Never in each queue", kueue, inQueues(func(p *quota.Preemption) { p.WhileBorrow = false })},
-	{"turn off kube-scheduler's preemption", kueue, turnOff("podPreemption")},
-	{"set reclaimWithinCohort to Never in each queue", kueue, inQueues(func(p *quota.Preemption) { *p = quota.Preemption{Within: p.Within} })},
-	{"set withinClusterQueue to Never in each queue", kueue, inQueues(func(p *quota.Preemption) { p.Within = quota.Never })},
-	{"turn off all preemption in Kueue's queues", kueue, inQueues(func(p *quota.Preemption) { *p = quota.Preemption{} })},
-	{"raise the timeout of waitForPodsReady to 30 minutes", kueue, lengthenTimeout},
+	{"set reclaimWithinCohort to LowerPriority in each queue that has Any",
+		"a queue no longer takes its quota back from borrowing jobs of equal or higher priority",
+		kueue, inQueues(func(p *quota.Preemption) {
+			if p.Reclaim == quota.Any {
+				p.Reclaim = quota.LowerPriority
+			}
+		})},
+	{"set withinClusterQueue to LowerPriority in each queue that has LowerOrNewerEqualPriority",
+		"a job no longer preempts newer jobs of its own priority",
+		kueue, inQueues(func(p *quota.Preemption) {
+			if p.Within == quota.LowerOrNewerEqual {
+				p.Within = quota.LowerPriority
+			}
+		})},
+	{"turn off Kueue's fair sharing",
+		"Kueue no longer evens out how much each queue borrows",
+		kueue, turnOff("fairSharing")},
+	{"set borrowWithinCohort to Never in each queue",
+		"a job that has to borrow no longer preempts jobs of other queues",
+		kueue, inQueues(func(p *quota.Preemption) { p.WhileBorrow = false })},
+	{"turn off kube-scheduler's preemption",
+		"a pod of high priority waits for a free node",
+		kueue, turnOff("podPreemption")},
+	{"set reclaimWithinCohort to Never in each queue",
+		"a queue waits for the quota that it has lent until the borrowing jobs end",
+		kueue, inQueues(func(p *quota.Preemption) { *p = quota.Preemption{Within: p.Within} })},
+	{"set withinClusterQueue to Never in each queue",
+		"an urgent job waits for the running jobs of its own queue",
+		kueue, inQueues(func(p *quota.Preemption) { p.Within = quota.Never })},
+	{"turn off all preemption in Kueue's queues",
+		"urgent jobs and queues that have lent their quota wait for running jobs to end",
+		kueue, inQueues(func(p *quota.Preemption) { *p = quota.Preemption{} })},
+	{"raise the timeout of waitForPodsReady to 30 minutes",
+		"a job whose pods cannot start holds its quota for that long",
+		kueue, lengthenTimeout},
 
-	{"remove reclaim from Volcano's actions", volcano, withoutActions("reclaim")},
-	{"remove preempt from Volcano's actions", volcano, withoutActions("preempt")},
-	{"remove preempt and reclaim from Volcano's actions", volcano, withoutActions("preempt", "reclaim")},
+	{"remove reclaim from Volcano's actions",
+		"a queue waits for the share that it has lent until the borrowing jobs end",
+		volcano, withoutActions("reclaim")},
+	{"remove preempt from Volcano's actions",
+		"an urgent job waits for the running jobs of its own queue",
+		volcano, withoutActions("preempt")},
+	{"remove preempt and reclaim from Volcano's actions",
+		"urgent jobs and queues that have lent their share wait for running jobs to end",
+		volcano, withoutActions("preempt", "reclaim")},
 
-	{"turn off YuniKorn's preemption", []string{"yunikorn"}, turnOff("preemption")},
-	{"turn off kube-scheduler's preemption", []string{"per-pod", "coscheduling", "native-gang"}, turnOff("preemption")},
+	{"turn off YuniKorn's preemption",
+		"a queue below its guarantee waits for running jobs to end",
+		[]string{"yunikorn"}, turnOff("preemption")},
+	{"turn off kube-scheduler's preemption",
+		"a pod of high priority waits for a free node",
+		[]string{"per-pod", "coscheduling", "native-gang"}, turnOff("preemption")},
 }
 
 // applyTo returns a scenario of one policy with the setting. It returns nil if the policy lacks the setting, or has it already.

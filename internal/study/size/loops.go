@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/study/loops"
 )
 
-const endLoopFirst = "End the loop first, and then ask again."
+const endLoopFirst = "End the loop first, and then ask again, since that changes all waits."
 
 // Loop returns the worst loop of evictions in any replay of a point, or nil.
 func (p *Point) Loop() (worst *metrics.Loop) {

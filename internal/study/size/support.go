@@ -61,6 +61,9 @@ func (r *Refusal) Decision(what string) string {
 
 // Statement is the Decision for a headline, in which each reason has a sentence of its own.
 func (r *Refusal) Statement(what string) answer.Statement {
+	if r.Obstacle == EvictionLoop { // the notes on the loop come first, and give the reason
+		return answer.Statement{Sentences: answer.Decision.Of(r.More...)}
+	}
 	reasons := append([]string{"That is because " + r.Because + "."}, r.More...)
 	return answer.Statement{Sentences: slices.Concat(answer.Decision.Of("This log cannot tell "+what+"."), answer.Reservation.Of(reasons...))}
 }
