@@ -68,6 +68,9 @@ func (o Options) Policy() (sim.Policy, error) {
 		TAS:          o.Kueue.Topology != nil,
 		Blind:        o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity),
 		OneTASFlavor: version.Has(kueueversion.OneTASFlavor)}
+	if k, is := admitter.(interface{ KeepsExitingPods() bool }); is {
+		p.KeepsExitingPods = k.KeepsExitingPods()
+	}
 	if !o.Scheduler.NoSampling {
 		p.Looks = plugins.SampleSize
 	}

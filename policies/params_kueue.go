@@ -15,8 +15,15 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-var versionParam = Param{Name: "version", Doc: "Kueue version, which sets the default feature gates",
-	Values: kueueversion.Minors(), Default: kueueversion.Default().Minor}
+var versionParam = Param{Name: "version", Doc: "Kueue release, which sets the rules and the default feature gates",
+	Syntax: kueueversion.Spellings(), Validate: checkKueueVersion, Default: kueueversion.Default().Name}
+
+func checkKueueVersion(name string) error {
+	if _, ok := kueueversion.Lookup(name); !ok || name == "" {
+		return fmt.Errorf("%q: expected %s", name, kueueversion.Spellings())
+	}
+	return nil
+}
 
 var kueueParams = []Param{
 	{Name: "strategy", Values: []string{"queue", "BestEffortFIFO", "StrictFIFO"}, Default: "queue",

@@ -44,6 +44,7 @@ const (
 	PodBound       // Pod was bound to Place
 	PodTerminating // Pod was deleted and keeps Place for its grace period
 	QuotaChanged   // the nominal quota of queue Place was set
+	ExitingPodGone // a pod of Job has left Place, which it had kept in the Assigned plane; see Policy.KeepsExitingPods
 )
 
 // Signal is one change since a controller's last cycle. Subjects that do not apply are -1.
@@ -110,6 +111,9 @@ type Policy struct {
 	// OneTASFlavor says that a PodSet under TAS is admitted only if exactly one of its flavors has a
 	// TopologyName.
 	OneTASFlavor bool
+	// KeepsExitingPods says that the terminating pods of a job stay in the Assigned plane after it has released its
+	// quota. Each signals ExitingPodGone when it exits.
+	KeepsExitingPods bool
 	// Batch says that the scheduler runs outside Kubernetes, so that Config.BatchTiming applies.
 	Batch bool
 	// NoGangs says that the policy ignores a job's MinMember.

@@ -87,7 +87,8 @@
 //     The costs of tenants follow the same changes (costrates.go).
 //   - Free resources are counted in four planes: pods (Physical), topology assignments (Assigned),
 //     schedulable nodes as if they had no pods (Vacant), and all nodes likewise (Empty, for verdicts).
-//     Assigned is Kueue's view: it is released with the quota, possibly before the pods exit.
+//     Assigned is Kueue's view: it is released with the quota, possibly before the pods exit, unless the
+//     policy keeps exiting pods there (exiting.go).
 //   - Extended resources are separate vectors in each plane, and extra columns in the quota tree. The
 //     scenario derives a pod's physical GPUs and its quota charge before the run.
 //   - Events are never removed from the queue. Each carries the generation of its job or pod, and is ignored
@@ -142,7 +143,7 @@
 //     restore.go places the jobs that are running at a warm start. jobpolicies.go applies their
 //     lifecycle policies, and maxtime.go a cap on their run times. speeds.go converts the work that a job has left
 //     when it gets another GPU model.
-//   - Disruptions: actions.go, faults.go, restart.go and evict.go. interruptions.go books their cost.
+//   - Disruptions: actions.go, faults.go, restart.go, evict.go and exiting.go. interruptions.go books their cost.
 //     operator.go separates gangs that block each other, operators.go divides that work among
 //     namespaces, and hold.go finds one that holds GPUs for days.
 //   - Capacity over time: capacitysource.go has the interface of actions, of the outages that the

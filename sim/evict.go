@@ -79,6 +79,7 @@ func (e *Engine) releaseQuota(j int32) {
 	e.uncharge(j)
 	e.releaseAssignedSpares(j)
 	e.unassign(j)
+	e.keepExitingPods(j)
 	e.grantAll(j)
 	e.observePod(ObservedQuotaReleased, jb.podBase, -1)
 	e.signal(QuotaFreed, j, -1, 0, jb.queue)

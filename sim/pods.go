@@ -88,12 +88,14 @@ type terminatingPods struct {
 	all  []slot
 	free []int32
 	live int
+	kept int // of the live ones; see slot.isKept
 }
 
 type slot struct {
 	job, set int32
 	pod      int32 // its index, which may be reused by now
 	preempt  bool  // it is a victim
+	isKept   bool  // it holds its node in the Assigned plane, after its job has released the quota
 	node     int32 // -1 once the pod is gone
 	boundAt  int64
 	goneAt   int64
@@ -230,6 +232,9 @@ func (e *Engine) endTerminating(id int32) {
 	e.releaseGPUs(s.node, s.gpus, s.milli)
 	e.takePod(Physical, s.node, s.set, -1)
 	e.nodeFreed(s.set, -1, s.node)
+	if s.isKept {
+		e.endKeptPod(&s)
+	}
 }
 
 // nodeFreed signals that a pod released its resources.

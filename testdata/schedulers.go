@@ -18,6 +18,18 @@ var YuniKorn []byte
 //go:embed conformance/live_runs.jsonl.gz
 var Live []byte
 
+// These are samples of the recordings of Kueue v0.21.2, in the forms of KueueQuota, KueueCycle, KueueTAS and KueueTASSequences.
+var (
+	//go:embed conformance/kueue_021_quota.jsonl.gz
+	Kueue021Quota []byte
+	//go:embed conformance/kueue_021_cycle.jsonl.gz
+	Kueue021Cycle []byte
+	//go:embed conformance/kueue_021_tas.jsonl.gz
+	Kueue021TAS []byte
+	//go:embed conformance/kueue_021_tas_sequences.jsonl.gz
+	Kueue021TASSequences []byte
+)
+
 // KueueRuns are whole runs of Kueue 0.19.2, in the form of Live.
 //
 //go:embed conformance/kueue_runs.jsonl.gz

@@ -18,6 +18,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/matrix"
@@ -165,13 +166,12 @@ func (c comments) structSchema(t reflect.Type) object {
 func fieldSchema(t reflect.Type, f *file.Field, doc fieldDoc) object {
 	out := typeSchema(t)
 	if doc.enum != nil {
-		var values []any
-		for _, v := range doc.enum {
-			if values = append(values, v); file.IsDecimal(v) {
-				values = append(values, json.Number(v)) // kueue: 0.19 needs no quotes
-			}
-		}
-		out = object{"enum": values}
+		out = object{"enum": withNumbers(doc.enum)}
+	}
+	if f.Name == "kueue" && t.Kind() == reflect.String {
+		minors := strings.ReplaceAll(strings.Join(kueueversion.Minors(), "|"), ".", `\.`)
+		out = object{"anyOf": []any{object{"enum": withNumbers(kueueversion.Minors())},
+			object{"type": "string", "pattern": `^v?(` + minors + `)(\.[0-9]{1,4})?$`}}}
 	}
 	if f.Signed || f.Positive {
 		delete(out, "minimum")
@@ -192,6 +192,16 @@ func fieldSchema(t reflect.Type, f *file.Field, doc fieldDoc) object {
 		out["description"] = doc.meaning
 	}
 	return out
+}
+
+// withNumbers adds to some values those that need no quotes, as in kueue: 0.19.
+func withNumbers(texts []string) (values []any) {
+	for _, v := range texts {
+		if values = append(values, v); file.IsDecimal(v) {
+			values = append(values, json.Number(v))
+		}
+	}
+	return values
 }
 
 func typeSchema(t reflect.Type) object {

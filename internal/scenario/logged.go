@@ -59,7 +59,7 @@ func resolveLogged(f *file.File, c *sim.Config, open stage.Opener, traces *workl
 	given := f.Workload.Logged.Scheduler()
 	defaults := policyDefaults{ties: today.Ties, mode: resolveTopologyMode(today, r), preemption: preemptionOf(today)}
 	if today.Kueue != "" {
-		defaults.kueue = kueueVersion(today.Kueue, r).Minor
+		defaults.kueue = kueueVersion(today.Kueue, r).Name
 	}
 	policy, isValid := resolvePolicy(at.To("policy"), &given, defaults, r)
 	if !isValid || !hasLoggedJobs(c) {

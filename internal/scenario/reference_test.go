@@ -81,14 +81,9 @@ func readComments(t *testing.T) comments {
 
 // enumTables returns the values of the fields that are checked against a table in the code.
 func enumTables() map[string][]string {
-	var kueue []string
-	for _, v := range slices.Backward(kueueversion.All) {
-		kueue = append(kueue, v.Release, v.Minor)
-	}
 	return map[string][]string{
 		"File.APIVersion":     {file.APIVersion},
 		"File.Kind":           {file.Kind},
-		"File.Kueue":          kueue,
 		"Study.APIVersion":    {file.APIVersion},
 		"Study.Kind":          {matrix.StudyKind},
 		"Study.Keep":          matrix.Keeps,
@@ -126,7 +121,7 @@ func (c comments) field(t reflect.Type, f *file.Field) fieldDoc {
 		}
 	}
 	if key == "File.Kueue" {
-		doc.defaultValue = kueueversion.Default().Release
+		doc.defaultValue = kueueversion.Default().Name
 	}
 	if doc.defaultValue == "" && doc.enum != nil && !f.Required {
 		doc.defaultValue = doc.enum[0]
@@ -236,7 +231,7 @@ func versionDefaults() string {
 			recovery = "the timeout"
 		}
 		table += fmt.Sprintf("|%s|%s|%s|%t|\n",
-			v.Release, file.Duration(v.PodsReadyTimeout), recovery, v.Has(kueueversion.BlockAdmission))
+			v.Minor, file.Duration(v.PodsReadyTimeout), recovery, v.Has(kueueversion.BlockAdmission))
 	}
 	return table
 }

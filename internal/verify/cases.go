@@ -23,6 +23,9 @@ func eachLine(path string, shipped []byte, f func(line []byte) error) error {
 	return eachCase(path, shipped, nil, f)
 }
 
+// errUnknownRelease refuses a whole file of cases.
+var errUnknownRelease = errors.New("gangplan does not know the rules of Kueue")
+
 // eachCase is eachLine for a suite: a line that f refuses, or panics on, adds one failed case
 // to out, and the other lines are still read. A file without any readable case is an error.
 // With a nil out, so is the first unreadable line.
@@ -42,7 +45,7 @@ func eachCase(path string, shipped []byte, out *[]Outcome, f func(line []byte) e
 		}
 
 		err := fmt.Errorf("%s: %w", where, cmp.Or(crash, refusal))
-		if out == nil {
+		if out == nil || errors.Is(err, errUnknownRelease) {
 			return err
 		}
 		first = cmp.Or(first, err)

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scenario/quotas"
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -89,6 +92,17 @@ type kueuePodSet struct {
 	Tolerate string            `json:"tolerate"`
 }
 
+// recordedRelease returns the release of Kueue that a case names. It refuses one whose rules gangplan does not know, since
+// neither agreement nor a miss would then say anything.
+func recordedRelease(name string) (kueueversion.Version, error) {
+	v, ok := kueueversion.Lookup(name)
+	if !ok || name == "" || v.IsAfterNewest() {
+		newest := lists.Map(kueueversion.All, func(v kueueversion.Version) string { return v.Release })
+		return v, fmt.Errorf("%w %q: expected one of %s, or an earlier patch of those", errUnknownRelease, name, strings.Join(newest, ", "))
+	}
+	return v, nil
+}
+
 // kueueWorld is a case's scheduler state, with indexes by name.
 type kueueWorld struct {
 	*admission.Scheduler
@@ -104,10 +118,7 @@ type kueueWorld struct {
 // build loads a case's admitted workloads and the given pending ones.
 func (c *kueueCase) build(waiting []kueueWorkload) (*kueueWorld, error) {
 	w := &kueueWorld{case_: c, index: map[string]int32{}, queues: map[string]int32{}, nodes: map[string]int32{}, flavors: map[string]int32{}}
-	rules, known := admission.Version(c.Kueue)
-	if !known || c.Kueue == "" {
-		return nil, cannot("Kueue version %q", c.Kueue)
-	}
+	rules, _ := admission.Version(c.Kueue) // recordedRelease has checked it
 	rules.FairSharing = c.FairSharing
 	for i, f := range c.Flavors {
 		w.flavors[f.Name] = int32(i)

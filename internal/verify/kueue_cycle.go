@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"math/bits"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
@@ -14,8 +16,8 @@ import (
 
 var kueueCycle = Suite{
 	Name: "kueue-cycle",
-	Doc:  "queues with pending workloads, cycle by cycle: order, admissions, preemptions, inadmissible workloads, as in Kueue v0.17.0",
-	Run:  recordedSuite(testdata.KueueCycle, (*cycleCase).check),
+	Doc:  "queues with pending workloads, cycle by cycle: order, admissions, preemptions, inadmissible workloads, as in Kueue 0.17.0 and 0.21.2",
+	Run:  recordedSuite(testdata.KueueCycle, (*cycleCase).check, testdata.Kueue021Cycle),
 }
 
 type cycleCase struct {
@@ -39,7 +41,12 @@ func (c *cycleCase) check() (Outcome, error) {
 		return Outcome{}, errors.New("expected an id and when victims stop")
 	}
 
-	r, err := c.run()
+	release, err := recordedRelease(c.Kueue)
+	if err != nil {
+		return Outcome{}, err
+	}
+
+	r, err := c.run(release)
 	if err != nil {
 		return Outcome{ID: c.ID}.unanswered(err), nil
 	}
@@ -57,7 +64,7 @@ func (c *cycleCase) check() (Outcome, error) {
 func (r *cycleRun) cycle(tx *sim.Tx) map[string]any {
 	n := len(r.rows) + 1
 	entries, unchanged := r.admitter.CycleAll(tx)
-	row := map[string]any{"n": n, "order": r.orderOf(entries), "entries": r.entries(entries, n)}
+	row := map[string]any{"n": n, "order": r.orderOf(entries), "entries": r.entries(entries)}
 	var admitted, preempted []any
 	for _, e := range entries {
 		before, name := len(admitted)+len(preempted), r.workloads[e.Workload].Name
@@ -94,15 +101,15 @@ func (r *cycleRun) orderOf(entries []*admission.Entry) map[string]any {
 }
 
 // entries formats the entries in queue order.
-func (r *cycleRun) entries(entries []*admission.Entry, n int) []any {
+func (r *cycleRun) entries(entries []*admission.Entry) []any {
 	out := make([]any, r.tree.Len())
 	for _, e := range entries {
 		given := &r.workloads[e.Workload]
-		row := map[string]any{"workload": given.Name, "cluster_queue": given.Queue, "mode": e.Mode.String(),
+		row := map[string]any{"workload": given.Name, "cluster_queue": given.Queue, "mode": modeName(&e.Assignment, e.Mode),
 			"borrowing_level": e.Level, "status": e.Status.String(), "podsets": r.podsets(e.Workload, &e.Assignment),
-			"last_tried_flavor": triedOf(e), "messages": oneOf(r.messageOf(e), r.recordedMessages(n, given.Name))}
-		if e.Requeue != admission.Generic {
-			row["requeue_reason"] = e.Requeue.String()
+			"last_tried_flavor": r.triedOf(e)}
+		if reason := r.requeueReason(e); reason != "" {
+			row["requeue_reason"] = reason
 		}
 		if targets := r.targets(e.Targets); len(targets) > 0 {
 			row["targets"] = r.reasons(byName(targets), e.Status == admission.Skipped)
@@ -133,13 +140,31 @@ func (r *cycleRun) reasons(targets []any, skipped bool) []any {
 	return targets
 }
 
-func triedOf(e *admission.Entry) []any {
-	out := []any{}
+// requeueReason returns Kueue's name of the reason, or "" for a head that cannot be admitted in Kueue 0.17.
+func (r *cycleRun) requeueReason(e *admission.Entry) string {
+	switch isNamed := r.release.Has(kueueversion.NamedRefusals); {
+	case isNamed && e.Mode == admission.NoFit:
+		return "NoFit"
+	case isNamed && e.Blocked():
+		return "PreemptionNoCandidates"
+	}
+	return e.Requeue.String()
+}
+
+// triedOf returns the highest position among the tried flavors of each resource, or -1.
+func (r *cycleRun) triedOf(e *admission.Entry) []any {
+	out, groups := []any{}, r.tree.Groups(r.Work[e.Workload].Queue)
 	for s := range e.Sets {
 		row := map[string]any{}
 		for res, f := range e.Sets[s].Flavor {
-			if f >= 0 {
-				row[resourceName(res)] = e.Sets[s].Tried[res]
+			if f < 0 {
+				continue
+			}
+			row[resourceName(res)] = -1
+			for _, t := range e.Tried {
+				if int(t.Set) == s && groups[t.Group].Covers[res] {
+					row[resourceName(res)] = bits.Len64(t.Flavors) - 1
+				}
 			}
 		}
 		out = append(out, row)
@@ -160,20 +185,7 @@ func (r *cycleRun) messageOf(e *admission.Entry) string {
 	return message
 }
 
-func (r *cycleRun) recordedMessages(n int, name string) any {
-	if n > len(r.case_.Cycles) {
-		return nil
-	}
-	list, _ := r.case_.Cycles[n-1]["entries"].([]any)
-	for _, raw := range list {
-		if row, ok := raw.(map[string]any); ok && row["workload"] == name {
-			return row["messages"]
-		}
-	}
-	return nil
-}
-
-// updateStatus sets a pending workload's message. A status event resets its last tried flavors.
+// updateStatus sets a pending workload's message. Without PreserveScan, a new message resets its tried flavors.
 func (r *cycleRun) updateStatus(e *admission.Entry) {
 	message := r.messageOf(e)
 	if r.case_.StatusEvents && r.texts[e.Workload] != message {
@@ -237,8 +249,15 @@ func (r *cycleRun) ended(queues []any, empty bool) string {
 	return ""
 }
 
-// normal groups the admitted workloads by cohort tree, as the order across trees is undefined.
+// normal groups the admitted workloads by cohort tree, as the order across trees is undefined. It drops the messages of the
+// entries, since Kueue's wording is no decision.
 func (r *cycleRun) normal(row map[string]any) map[string]any {
+	entries, _ := row["entries"].([]any)
+	for _, raw := range entries {
+		if entry, ok := raw.(map[string]any); ok {
+			delete(entry, "messages")
+		}
+	}
 	list, _ := row["admitted"].([]any)
 	list = slices.Clone(list)
 	root := func(name any) int32 { return r.tree.Root(r.Work[r.index[asString(name)]].Queue) }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -31,6 +32,7 @@ type cycleRun struct {
 	*kueueWorld
 	admitter  inspectedAdmitter
 	case_     *cycleCase
+	release   kueueversion.Version
 	nameOrder []int32        // the jobs, by name
 	held      [][]quota.Item // by job, its usage before the first cycle
 	restored  bool
@@ -96,7 +98,7 @@ func (r *cycleRun) restore(tx *sim.Tx) {
 }
 
 // run simulates the sequence to its end.
-func (c *cycleCase) run() (*cycleRun, error) {
+func (c *cycleCase) run(release kueueversion.Version) (*cycleRun, error) {
 	w, err := c.build(c.Pending)
 	if err != nil {
 		return nil, err
@@ -106,7 +108,7 @@ func (c *cycleCase) run() (*cycleRun, error) {
 		params["fairSharing"] = "on"
 	}
 	p := newPolicy("gang", params)
-	r := &cycleRun{kueueWorld: w, admitter: p.Admitter.(inspectedAdmitter), case_: c,
+	r := &cycleRun{kueueWorld: w, admitter: p.Admitter.(inspectedAdmitter), case_: c, release: release,
 		next: (c.Epoch + 1) * oneSecond, texts: make([]string, len(w.Work)),
 		causes: map[int32]admission.Cause{}}
 	cfg, err := r.config()

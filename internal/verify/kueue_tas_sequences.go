@@ -9,7 +9,7 @@ import (
 var kueueTASSequences = Suite{
 	Name: "kueue-tas-sequences",
 	Doc:  "the same, workload after workload on one cluster, with releases in between",
-	Run:  recordedSuite(testdata.KueueTASSequences, (*tasSequence).check),
+	Run:  recordedSuite(testdata.KueueTASSequences, (*tasSequence).check, testdata.Kueue021TASSequences),
 }
 
 // tasSequence is one line of the table. Every place step is a case of its own.

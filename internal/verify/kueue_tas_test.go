@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scheduler/tas"
+	"github.com/gangplan/gangplan/testdata"
 )
 
 // Every recorded topology assignment must match exactly.
@@ -29,6 +30,24 @@ func TestKueueTASExact(t *testing.T) {
 				t.Errorf("%s: %s", o.ID, o.Reason)
 			}
 		}
+	}
+}
+
+// explain quotes the message of a failed search, which has the words of Kueue 0.17.0. The suites compare no messages.
+func TestKueueTASMessages(t *testing.T) {
+	err := eachLine("", testdata.KueueTAS, decoding(func(c *tasCase) error {
+		w, err := newTASWorld(&c.tasCluster)
+		if err != nil || c.Expected.Fits || c.Assigned != nil {
+			return err
+		}
+		got, err := w.place(c.Requests)
+		if err == nil && got.Reason != c.Expected.Reason {
+			t.Errorf("%s: got %q, want %q", c.ID, got.Reason, c.Expected.Reason)
+		}
+		return err
+	}))
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 
@@ -57,7 +76,7 @@ func TestKueueTASGates(t *testing.T) {
 	if r.Exact != 1000 || r.Cases != 1000 {
 		t.Errorf("%d exact of %d, want 1000 of 1000: %+v", r.Exact, r.Cases, r.Mismatches[:min(3, len(r.Mismatches))])
 	}
-	base, _ := tas.Version("0.17")
+	base, _ := tas.Version("0.17.0")
 	flat, layered := base, base
 	flat.Mixed, layered.MultiLayer = false, true
 	for gates, want := range map[string]tas.Preset{

@@ -154,10 +154,11 @@ func checkedPolicy(d policies.Declaration, params map[string]string) (sim.Policy
 	return d.New(params), nil
 }
 
-// recordedSuite returns the Run function of a suite with one case of type C per line.
-func recordedSuite[C any](shipped []byte, check func(*C) (Outcome, error)) func(Options) ([]Outcome, error) {
+// recordedSuite returns the Run function of a suite with one case of type C per line. more has further shipped files, which
+// must be gzipped like the first.
+func recordedSuite[C any](shipped []byte, check func(*C) (Outcome, error), more ...[]byte) func(Options) ([]Outcome, error) {
 	return func(o Options) (out []Outcome, _ error) {
-		err := eachCase(o.Cases, shipped, &out, decoding(func(c *C) error {
+		err := eachCase(o.Cases, slices.Concat(shipped, slices.Concat(more...)), &out, decoding(func(c *C) error {
 			outcome, err := check(c)
 			if err == nil {
 				out = append(out, outcome)

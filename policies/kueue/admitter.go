@@ -13,37 +13,39 @@ import (
 
 // admitter implements sim.Admitter, sim.ReasonClassifier and sim.Explainer.
 type admitter struct {
-	passThrough bool
-	partial     bool            // jobs may be admitted with fewer pods
-	flushNow    bool            // inadmissible jobs are requeued without batching
-	checksNodes bool            // see placer
-	wakeAll     bool            // a release requeues every cohort that shares the topology
-	strategy    *quota.Strategy // overrides every queue's when not nil
-	groupsAbove int             // the number of active queues in a tree above which peers form groups
-	nominates   bool            // also the heads of a cycle in which all lack quota
-	rules       admission.Rules
-	placer      *placer // nil: no topology assignment
+	passThrough  bool
+	partial      bool            // jobs may be admitted with fewer pods
+	flushNow     bool            // inadmissible jobs are requeued without batching
+	checksNodes  bool            // see placer
+	keepsExiting bool            // see KeepsExitingPods
+	wakeAll      bool            // a release requeues every cohort that shares the topology
+	strategy     *quota.Strategy // overrides every queue's when not nil
+	groupsAbove  int             // the number of active queues in a tree above which peers form groups
+	nominates    bool            // also the heads of a cycle in which all lack quota
+	rules        admission.Rules
+	placer       *placer // nil: no topology assignment
 
 	scheduler *admission.Scheduler
 	snapshot  snapshot
 	forest
 	liveJobs
-	classes   classes
-	sets      []admission.PodSet // scratch
-	ever      map[everKey]bool   // cached results of CanEver
-	arrived   []int32            // jobs queued since the last cycle
-	changes   []sim.Signal       // evictions and releases since the last cycle, in order
-	heads     []int32            // of the queues that are in no group
-	groups    grouping
-	entries   []*admission.Entry // of the last cycle
-	idleUntil int64              // before this time only a signal makes work; 0 if unknown
-	epoch     int64              // counts all changes except those of the heads' last tried flavors
-	isQuiet   bool               // see OnlyRefused
-	usages    usages             // of LocalQueues
-	replacer  *replacer          // nil: failed nodes are not replaced
-	block     admissionBlock
-	stale     staleReasons
-	reasons   reasonClasses
+	classes          classes
+	sets             []admission.PodSet // scratch
+	ever             map[everKey]bool   // cached results of CanEver
+	arrived          []int32            // jobs queued since the last cycle
+	changes          []sim.Signal       // evictions and releases since the last cycle, in order
+	heads            []int32            // of the queues that are in no group
+	groups           grouping
+	entries          []*admission.Entry // of the last cycle
+	idleUntil        int64              // before this time only a signal makes work; 0 if unknown
+	epoch            int64              // counts all changes except those of the heads' last tried flavors
+	isQuiet          bool               // see OnlyRefused
+	usages           usages             // of LocalQueues
+	replacementWaits bool               // see replacer
+	replacer         *replacer          // nil: failed nodes are not replaced
+	block            admissionBlock
+	stale            staleReasons
+	reasons          reasonClasses
 
 	hooks hooks
 	ages  []age // sorted; only under QueueOrder
@@ -68,7 +70,7 @@ func (k *admitter) Reset(v sim.View) {
 	}
 	k.rules.BlockUndeclared = v.QuotaCheck().BlockUndeclared
 	k.scheduler = admission.New(k.rules, v.Quota(), nil)
-	k.classes = classes{byJob: make([]int32, v.Jobs()), byKey: map[jobKey]int32{}}
+	k.classes = classes{byJob: make([]int32, v.Jobs()), byKey: map[jobKey]int32{}, byPriority: k.rules.ClassByPriority}
 	k.ever = map[everKey]bool{}
 	if k.placer != nil {
 		k.placer.reset(v)
@@ -100,7 +102,7 @@ func (k *admitter) Signals(batch []sim.Signal) {
 		case sim.QuotaChanged:
 			k.leaveAll()
 			fallthrough
-		case sim.NodeUp:
+		case sim.NodeUp, sim.ExitingPodGone:
 			k.epoch++
 			k.freed(k.trees...)
 		case sim.NodeDown:
@@ -124,7 +126,7 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 	hasNews := k.stale.idle || len(k.changes)+len(k.arrived) > 0
 	k.stale.idle, k.idleUntil = false, 0
 	k.handleSignals(tx.View)
-	if k.replacer != nil && k.replacer.cycle(tx, k.placer, &k.liveJobs) {
+	if k.replacer != nil && k.replacer.cycle(tx, k.placer, &k.liveJobs, k.scheduler) {
 		k.epoch++
 		return true
 	}
@@ -159,6 +161,9 @@ func (k *admitter) Cycle(tx *sim.Tx) bool {
 	k.refuseGroups()
 	return true
 }
+
+// KeepsExitingPods returns the value of that field of sim.Policy which the release and the gates ask for.
+func (k *admitter) KeepsExitingPods() bool { return k.keepsExiting && k.placer != nil }
 
 // OnlyRefused tells the engine that the last cycle changed neither the cluster nor a reason that Why has returned.
 func (k *admitter) OnlyRefused() bool { return k.isQuiet }
@@ -302,6 +307,11 @@ func (k *admitter) refuseAlone(w int32, r refusal) {
 		k.leave(q)
 	}
 	q.peers.refused = true
+	if q.sticky == w && k.rules.StickyCleared {
+		q.sticky, k.isQuiet = order.None, false
+		k.epoch++
+		k.markDirty(q.tree)
+	}
 	if r.parks {
 		k.markInadmissible(q, w, r.why)
 		k.markDirty(q.tree)

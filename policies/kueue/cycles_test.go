@@ -232,9 +232,9 @@ func (o *oneCycle) places(tx *sim.Tx, j int32) [][]cycleDomain {
 
 func (c *cycleCase) run(t *testing.T) cycleAnswer {
 	cfg := c.config(t)
-	params := map[string]string{"version": "0.17", "mode": "unconstrained"}
+	params := map[string]string{"version": "0.17.0", "mode": "unconstrained"}
 	if c.Kueue == "v0.19.2" {
-		params["version"] = "0.19"
+		params["version"] = "0.19.2"
 	}
 	if c.Fair {
 		params["fairSharing"] = "on"

@@ -3,7 +3,7 @@ package kueue
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/sim/quota"
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 )
 
 // flavorLoop detects a livelock of a head that is retried at once because it has untried flavors.
@@ -12,7 +12,7 @@ import (
 type flavorLoop struct {
 	job   int32
 	epoch int64 // admitter.epoch at the start
-	tried [][quota.Resources]int8
+	tried []admission.Tried
 	steps int // attempts since tried was saved
 	until int // attempts after which tried is replaced
 
@@ -22,7 +22,7 @@ type flavorLoop struct {
 }
 
 // closes reports whether a head's last tried flavors have repeated within an epoch (Brent's algorithm).
-func (r *flavorLoop) closes(job int32, epoch int64, tried [][quota.Resources]int8) bool {
+func (r *flavorLoop) closes(job int32, epoch int64, tried []admission.Tried) bool {
 	if r.job != job || r.epoch != epoch || r.until == 0 {
 		*r = flavorLoop{job: job, epoch: epoch, tried: append(r.tried[:0], tried...), until: 1}
 		return false

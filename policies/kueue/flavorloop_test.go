@@ -3,6 +3,7 @@ package kueue
 import (
 	"testing"
 
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -41,7 +42,7 @@ func TestFlavorLivelockEnds(t *testing.T) {
 }
 
 func TestFlavorLoopDetection(t *testing.T) {
-	state := func(n int) [][quota.Resources]int8 { return [][quota.Resources]int8{{int8(n)}} }
+	state := func(n int) []admission.Tried { return []admission.Tried{{Flavors: uint64(n)}} }
 	for lead := range 5 { // states before the loop
 		for length := 1; length <= 5; length++ { // states in the loop
 			var r flavorLoop

@@ -13,6 +13,7 @@ func TestEveryGateSwitches(t *testing.T) {
 	for _, name := range GateNames() {
 		on, off := admitter(name+"=true"), admitter(name+"=false")
 		if reflect.DeepEqual(on.rules, off.rules) && on.partial == off.partial && on.flushNow == off.flushNow && on.checksNodes == off.checksNodes && on.wakeAll == off.wakeAll &&
+			on.keepsExiting == off.keepsExiting && on.replacementWaits == off.replacementWaits &&
 			reflect.DeepEqual(on.placer.preset, off.placer.preset) {
 			t.Errorf("%s switches nothing", name)
 		}

@@ -53,10 +53,13 @@ func (k *admitter) CycleAll(tx *sim.Tx) (entries []*admission.Entry, unchanged [
 	return k.entries, unchanged
 }
 
-// StatusChanged handles the event that follows an update of a pending job's status: Kueue forgets the
-// flavors that it has tried. Simulations have no such event, so it counts as a change from outside,
+// StatusChanged handles the event that follows an update of a pending job's status: without PreserveScan,
+// Kueue forgets the flavors that it has tried. Simulations have no such event, so it counts as a change from outside,
 // after which a repetition of the tried flavors proves no loop.
 func (k *admitter) StatusChanged(j int32) {
+	if k.rules.PreserveScan {
+		return
+	}
 	if k.scheduler.Pending(j) {
 		k.epoch++
 		k.markDirty(k.queueOf(j).tree)

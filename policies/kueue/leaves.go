@@ -13,8 +13,8 @@ import (
 func (p *placer) aboveHosts(v sim.View) bool { return p.search.LeafLevel() < v.Cluster().HostLevel() }
 
 // placeAbove searches leaves above the host. Before 0.20, Kueue ignores the nodes' sizes, taints and labels
-// but honours GPU models, which are flavors. From 0.20 it checks each node too, though without the pods that it has
-// assigned, since it does not learn their nodes.
+// but honours GPU models, which are flavors. From 0.20 it checks each node too, with the job's earlier PodSets but
+// without the pods of admitted jobs, since it does not learn their nodes.
 func (p *placer) placeAbove(v sim.View, plane sim.Plane, j, s, leader int32, r *tas.Request) bool {
 	p.leaves.Pods, p.leaves.Beside = p.leaves.Pods[:0], p.leaves.Beside[:0]
 	pod := v.PodRequest(s)
@@ -30,8 +30,9 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, j, s, leader int32, r *
 			}
 		}
 		if p.checksNodes {
-			pods = min(pods, v.Counts(plane, v.Shape(s))[d])
-			beside = min(beside, besideLeader(v, plane, d, s, leader))
+			onNodes := p.fitOnNodes(v, plane, d, s)
+			pods = min(pods, onNodes)
+			beside = min(beside, p.besideLeader(v, plane, d, s, leader, onNodes))
 		}
 		p.leaves.Pods = append(p.leaves.Pods, pods)
 		p.leaves.Beside = append(p.leaves.Beside, beside)
@@ -41,19 +42,45 @@ func (p *placer) placeAbove(v sim.View, plane sim.Plane, j, s, leader int32, r *
 	return p.search.Place(r, &p.leaves) && p.search.Pods() == r.Count && (leader < 0 || p.search.Leader >= 0)
 }
 
-// besideLeader returns how many pods fit on the nodes of a leaf if the leader takes the one where it displaces fewest.
-// It returns -1 if there is no leader, or no node for it.
-func besideLeader(v sim.View, plane sim.Plane, d, s, leader int32) int32 {
+// fitOnNode returns how many pods of a PodSet fit on a node beside the job's earlier PodSets.
+func (p *placer) fitOnNode(v sim.View, plane sim.Plane, s, node int32) int32 {
+	left := v.Free(plane)[node].Minus(p.onNodes.On(node))
+	return min(v.Fitting(plane, s, node), count(v.PodRequest(s), &left))
+}
+
+// fitOnNodes sums fitOnNode over a leaf.
+func (p *placer) fitOnNodes(v sim.View, plane sim.Plane, d, s int32) int32 {
+	pods, leaf := v.Counts(plane, v.Shape(s))[d], &v.Cluster().Domains[d]
+	for n := leaf.First; n < leaf.Last && !p.onNodes.IsEmpty(); n++ {
+		pods -= v.Fitting(plane, s, n) - p.fitOnNode(v, plane, s, n)
+	}
+	return pods
+}
+
+// besideLeader returns how many of the pods that fit on the nodes of a leaf remain if the leader takes the node where it displaces
+// fewest. It returns -1 if there is no leader, or no node for it.
+func (p *placer) besideLeader(v sim.View, plane sim.Plane, d, s, leader, pods int32) int32 {
 	most := int32(-1)
 	leaf := &v.Cluster().Domains[d]
 	for n := leaf.First; n < leaf.Last && leader >= 0; n++ {
-		if v.Fitting(plane, leader, n) > 0 {
-			left := v.Free(plane)[n].Minus(*v.PodRequest(leader))
-			displaced := max(0, v.Fitting(plane, s, n)-count(v.PodRequest(s), &left))
-			most = max(most, v.Counts(plane, v.Shape(s))[d]-displaced)
+		if p.fitOnNode(v, plane, leader, n) > 0 {
+			left := v.Free(plane)[n].Minus(p.onNodes.On(n)).Minus(*v.PodRequest(leader))
+			displaced := max(0, p.fitOnNode(v, plane, s, n)-count(v.PodRequest(s), &left))
+			most = max(most, pods-displaced)
 		}
 	}
 	return most
+}
+
+// takeNodes keeps the nodes on which a PodSet has counted from the job's later PodSets. A leader stands last in the list, and
+// chooses first.
+func (p *placer) takeNodes(v sim.View, plane sim.Plane, list []domainAssignment) {
+	for _, t := range slices.Backward(list) {
+		if p.checksNodes && t.domain < v.Cluster().HostDomain(0) {
+			fitting := func(node int32) int32 { return p.fitOnNode(v, plane, t.set, node) }
+			p.onNodes.Take(v.Cluster(), t.domain, v.PodRequest(t.set), t.count, fitting)
+		}
+	}
 }
 
 func count(pod, avail *topology.Resources) int32 {

@@ -109,7 +109,7 @@ func TestKueue020PlacesAPartialSlice(t *testing.T) {
 	for _, e := range []struct {
 		version, gates string
 		starts         bool
-	}{{"0.19", "", false}, {"0.20", "", true}, {"0.20", "TASPartialSlices=false", false}} {
+	}{{"0.19.2", "", false}, {"0.20", "", true}, {"0.20", "TASPartialSlices=false", false}} {
 		sliced := job("A", 0, 6, 1, 10)
 		sliced.PodSets[0].Topology = workloads.TopologyRequest{Mode: workloads.TopologySliceOnly}
 		sliced.PodSets[0].Topology.Slices[0] = workloads.Slice{Level: "host", Size: 4}

@@ -15,9 +15,9 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// Options configures the Admitter. The zero value is the default of Kueue 0.19, without TAS.
+// Options configures the Admitter. The zero value has the defaults of gangplan's default release of Kueue, without TAS.
 type Options struct {
-	Version        string          // such as "0.20"; empty for 0.19
+	Version        string          // such as "0.20" for its newest patch, or "0.19.2"; empty for the default
 	Gates          map[string]bool // overrides the version's feature gates; see GateNames
 	Strategy       *quota.Strategy // if set, overrides every ClusterQueue's queueing strategy
 	FairSharing    bool
@@ -80,18 +80,18 @@ func New(o Options) (sim.Admitter, error) {
 	version, ok := kueueversion.Lookup(o.Version)
 	switch {
 	case !ok:
-		return nil, fmt.Errorf("unknown Kueue version %q: expected one of %s",
-			o.Version, strings.Join(kueueversion.Minors(), ", "))
+		return nil, fmt.Errorf("unknown Kueue version %q: expected %s", o.Version, kueueversion.Spellings())
 	case o.PassThrough && (o.QueueOrder != nil || o.HoldUntil != nil || o.VictimCost != nil || o.Topology != nil):
 		return nil, errors.New("QueueOrder, HoldUntil, VictimCost and Topology need a queue: turn PassThrough off, or derive from gang")
 	case o.PassThrough:
 		return &admitter{passThrough: true, hooks: hooks{Options: o}}, nil
 	}
 	k := &admitter{partial: true, strategy: o.Strategy, hooks: hooks{Options: o}, groupsAbove: fewQueues,
-		flushNow: !version.Has(kueueversion.BatchedFlush), checksNodes: version.Has(kueueversion.NodeFeasibility)}
-	k.rules, _ = admission.Version(version.Minor)
+		flushNow: !version.Has(kueueversion.BatchedFlush), checksNodes: version.Has(kueueversion.NodeFeasibility),
+		keepsExiting: version.Has(kueueversion.ExitingPodsRemain), replacementWaits: version.Has(kueueversion.ReplacementWaits)}
+	k.rules, _ = admission.Version(version.Name)
 	k.rules.FairSharing, k.rules.Strategies = o.FairSharing, o.FairStrategies
-	preset, _ := tas.Version(version.Minor)
+	preset, _ := tas.Version(version.Name)
 	gates := k.gates(&preset)
 	for _, name := range slices.Sorted(maps.Keys(o.Gates)) {
 		i := slices.Index(GateNames(), name)
@@ -103,12 +103,13 @@ func New(o Options) (sim.Admitter, error) {
 	if t := o.Topology; t != nil {
 		k.placer = &placer{preset: preset, leaf: t.Leaf, forced: t.Algorithm, by: t.Placement,
 			checksNodes: k.checksNodes, partial: k.partial, onlyGangs: t.OnlyGangs, fallback: workloads.TopologyRequest{Mode: t.Mode, Level: t.Level}}
+		k.placer.keepsGroup = version.Has(kueueversion.GroupKeepsDomain)
 		if t.Domain != nil {
 			k.placer.hooks = &k.hooks
 		}
 		mode := t.Replacement
 		if mode > ReplaceNone || mode == ReplaceDefault && version.Has(kueueversion.NodeReplacement) {
-			k.replacer = &replacer{failFast: mode != ReplaceRetry, evictOnly: mode == ReplaceEvict}
+			k.replacer = &replacer{failFast: mode != ReplaceRetry, evictOnly: mode == ReplaceEvict, waits: k.replacementWaits}
 		}
 	}
 	return k, nil
@@ -140,6 +141,12 @@ func (k *admitter) gates(p *tas.Preset) []featureGate {
 		{"FlavorFungibilityPreserveScanProgress", &k.rules.PreserveScan, false},
 		{"TASNodeFeasibilityForAllLevels", &k.checksNodes, false},
 		{"TASPartialSlices", &p.PartialSlices, false},
+		{"TASAncestorCapacityTieBreak", &p.AncestorTie, false},
+		{"TASResidualPodAccounting", &k.keepsExiting, false},
+		{"TASNodeReplacementDeferFailFastWhenUsefulInflightEvictions", &k.replacementWaits, false},
+		{"FairSharingVerifyFinalTargets", &k.rules.VerifyTargets, false},
+		{"FairSharingReevaluatePreemptionCandidates", &k.rules.SecondLook, false},
+		{"FairSharingPreemptWithinClusterQueueFallback", &k.rules.OwnQueueFallback, false},
 	}
 }
 

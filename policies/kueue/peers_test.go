@@ -163,7 +163,7 @@ func TestGroupsChangeNoResult(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, 3))
 			cfg := randomBorrowers(t, r)
 			name := []string{"gang", "gang-topology"}[r.IntN(2)]
-			params := map[string]string{"version": []string{"0.17", "0.19", "0.19", "0.20"}[r.IntN(4)]}
+			params := map[string]string{"version": []string{"0.17.0", "0.19.0", "0.20.0", "0.21"}[r.IntN(4)]}
 			apply(cfg, params)
 			if seed%2 == 0 {
 				addFlavorLoop(r, cfg)
@@ -204,6 +204,8 @@ func TestEntriesGrowWithJobsAndNotWithQueues(t *testing.T) {
 		settings[setting](cfg, params)
 		if len(cfg.Flavors) > 0 { // the nodes hold the quota of both
 			cfg.Cluster = hostsInRacks(t, queues)
+			// With this gate, a skipped head remembers its tried flavors. It then leaves its group, and costs an entry.
+			params["gates"] = "FlavorFungibilityPreserveScanProgress=false"
 		}
 		_, count := runGrouped(t, cfg, NewPolicy("gang-topology", params), fewQueues)
 		return count

@@ -64,7 +64,7 @@ func TestPassedRefusalsChangeNoResult(t *testing.T) {
 			r := rand.New(rand.NewPCG(seed, uint64(i)))
 			cfg := variedBorrowers(t, r)
 			name := []string{"gang", "gang-topology"}[r.IntN(2)]
-			params := map[string]string{"version": []string{"0.17", "0.19", "0.19", "0.20"}[r.IntN(4)]}
+			params := map[string]string{"version": []string{"0.17.0", "0.19.2", "0.21", "0.21"}[r.IntN(4)]}
 			settings[setting](cfg, params)
 			if seed%4 == 3 {
 				addFlavorLoop(r, cfg)

@@ -3,6 +3,7 @@ package kueue
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/internal/scheduler/tas"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -13,6 +14,7 @@ import (
 type replacer struct {
 	failFast  bool
 	evictOnly bool                 // no attempt at all
+	waits     bool                 // failFast spares a job that has a replacement once the evicted jobs have released their nodes
 	lost      []sim.Signal         // of nodes that failed since the last cycle
 	pending   []pendingReplacement // in order of failure
 	jobs      []int32              // scratch
@@ -35,7 +37,7 @@ const (
 func (f *replacer) reset(sim.View) { f.lost, f.pending = f.lost[:0], f.pending[:0] }
 
 // cycle records new node failures, handles one due replacement and reports whether it did.
-func (f *replacer) cycle(tx *sim.Tx, p *placer, live *liveJobs) bool {
+func (f *replacer) cycle(tx *sim.Tx, p *placer, live *liveJobs, scheduler *admission.Scheduler) bool {
 	for _, s := range f.lost {
 		f.find(tx.View, live, s.Place, s.Job)
 	}
@@ -50,7 +52,7 @@ func (f *replacer) cycle(tx *sim.Tx, p *placer, live *liveJobs) bool {
 			f.evict(tx, i)
 			return true
 		case b.tryAt <= tx.Now():
-			f.try(tx, p, i)
+			f.try(tx, p, live, scheduler, i)
 			return true
 		}
 	}
@@ -90,19 +92,43 @@ func uses(v sim.View, j, node int32) bool {
 	return false
 }
 
-func (f *replacer) try(tx *sim.Tx, p *placer, i int) {
+func (f *replacer) try(tx *sim.Tx, p *placer, live *liveJobs, scheduler *admission.Scheduler, i int) {
 	b := &f.pending[i]
 	// A node that is back is its own replacement.
 	if !tx.Down(b.node) || !f.evictOnly && p.replace(tx, b.job, b.node) {
 		f.pending = slices.Delete(f.pending, i, i+1)
 		return
 	}
-	if f.failFast {
+	if f.failFast && !f.awaitsEvictions(tx, p, live, scheduler, b) {
 		f.evict(tx, i)
 		return
 	}
 	b.tryAt = tx.Now() + b.wait
 	b.wait = min(2*b.wait, lastRetry)
+}
+
+// awaitsEvictions reports whether a job has a replacement once the evicted jobs have released their nodes. Kueue waits for them
+// only if a recovery timeout ends the wait.
+func (f *replacer) awaitsEvictions(tx *sim.Tx, p *placer, live *liveJobs, scheduler *admission.Scheduler, b *pendingReplacement) bool {
+	if !f.waits || f.evictOnly || tx.PodsReady().RecoveryTimeout <= 0 {
+		return false
+	}
+	f.jobs = f.jobs[:0]
+	for w := range scheduler.Work {
+		if scheduler.Work[w].Evicted {
+			f.jobs = append(f.jobs, live.work[w].job)
+			tx.SimulateRemoval(live.work[w].job, true)
+		}
+	}
+	fits := len(f.jobs) > 0
+	for s, last := tx.SetsOf(b.job); s < last && fits; s++ {
+		missing := p.keep(tx.View, s, b.node)
+		fits = missing == 0 || p.findReplacement(tx, b.job, s, b.node, missing)
+	}
+	for _, j := range f.jobs {
+		tx.SimulateRemoval(j, false)
+	}
+	return fits
 }
 
 func (f *replacer) evict(tx *sim.Tx, i int) {
@@ -129,7 +155,7 @@ func (p *placer) replace(tx *sim.Tx, j, node int32) bool {
 		if missing == 0 {
 			continue
 		}
-		if tx.PinnedNode(s) >= 0 || p.stale(tx.View) || !p.findReplacement(tx, j, s, missing) {
+		if !p.findReplacement(tx, j, s, node, missing) {
 			return false
 		}
 		p.moveTo(tx, s, node)
@@ -164,17 +190,34 @@ func (p *placer) stale(v sim.View) bool {
 	return slices.ContainsFunc(p.kept, func(s tas.Slot) bool { return v.Down(s.Leaf) })
 }
 
-func (p *placer) findReplacement(tx *sim.Tx, j, s, missing int32) bool {
+func (p *placer) findReplacement(tx *sim.Tx, j, s, failed, missing int32) bool {
 	r, err := p.request(tx.View, j, s)
-	if err != nil {
+	if err != nil || tx.PinnedNode(s) >= 0 || p.stale(tx.View) {
 		return false
 	}
 	n, err := p.search.Replacement(&r, p.kept, missing)
 	if err != nil {
 		return false
 	}
+	if node := groupNode(tx.View, j, s, failed); p.keepsGroup && len(p.kept) == 0 && node >= 0 {
+		p.search.KeepNear(&n, node)
+	}
 	p.leaves.Pods = tx.Counts(sim.Assigned, tx.Shape(s))[tx.Cluster().HostDomain(0):]
 	return p.search.Place(&n, &p.leaves)
+}
+
+// groupNode returns a node, other than the failed one, that has a pod of a PodSet's group, or -1.
+func groupNode(v sim.View, j, s, failed int32) int32 {
+	first, last := v.SetsOf(j)
+	sets := v.Template(j).PodSets
+	for o, group := first, sets[s-first].Topology.Group; o < last && group != ""; o++ {
+		for pod := v.FirstPod(o); pod < v.FirstPod(o)+v.Count(o) && sets[o-first].Topology.Group == group; pod++ {
+			if v.Assigned(pod) && v.Pin(pod) != failed {
+				return v.Pin(pod)
+			}
+		}
+	}
+	return -1
 }
 
 // moveTo gives the pods of a failed node the slots found, in the order of their ranks.

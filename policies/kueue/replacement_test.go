@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -101,6 +102,41 @@ func TestReplacementKeepsSlices(t *testing.T) {
 	s = runTopology(t, c, nil, fault(c, 50, false, "r0-0"), withTopology(job("S", 0, 4, 1, 100), ask))
 	if s.on(0, 0) == "" || s.evictions(0, sim.CauseNode) != 0 {
 		t.Errorf("on %s, evicted %d times", s.on(0, 0), s.evictions(0, sim.CauseNode))
+	}
+}
+
+// One PodSet of a group is alone on the failed node. Both racks have an empty node, and the other rack comes first by name.
+func TestReplacementKeepsAGroupInItsDomain(t *testing.T) {
+	c := rows(t, "4", "4 4 4")
+	j := withTopology(job("J", 0, 1, 4, 100), workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: "rack", Group: "g"})
+	j.PodSets = append(j.PodSets, j.PodSets[0])
+	j.PodSets[0].Name, j.PodSets[1].Name = "workers", "leader"
+	for version, want := range map[string]string{"0.20.4": "r0-0:1", "0.20.5": "r1-2:1"} {
+		s := runTopology(t, c, map[string]string{"version": version}, fault(c, 50, false, "r1-0"), j)
+		if s.on(0, 0) != "r1-0:1 r1-1:1" || s.on(0, 50) != want {
+			t.Errorf("%s: on %s and then on %s, want r1-0 and r1-1 and then %s", version, s.on(0, 0), s.on(0, 50), want)
+		}
+	}
+}
+
+// J loses its node while V, which was evicted at 49 s, keeps its two nodes until 59 s. H needs only one of them.
+func TestReplacementWaitsForEvictions(t *testing.T) {
+	c := rows(t, "4 4 4")
+	jobs := []workloads.Job{job("J", 0, 1, 4, 100), job("V", 1, 2, 4, 100), job("H", 49, 1, 4, 100)}
+	jobs[0].Priority, jobs[2].Priority = 1, 1
+	for version, want := range map[string]int32{"0.20": 1, "0.21": 0} {
+		cfg := &sim.Config{Cluster: c, Jobs: jobs, Actions: fault(c, 50, false, "r0-0"), Until: 10_000 * sec,
+			Timing:    sim.Timing{EvictRelease: 10 * sec},
+			PodsReady: sim.PodsReady{Enabled: true, Timeout: 600 * sec, RecoveryTimeout: 600 * sec, BackoffLimit: -1},
+			Queues: []quota.Queue{{Name: "default", Nominal: quota.Amounts{1_000_000}, Covers: [4]bool{true},
+				Preemption: quota.Preemption{Within: quota.LowerPriority}}}}
+		e, err := sim.New(cfg, NewPolicy("gang-topology", map[string]string{"version": version}), nil)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := e.Run().Jobs[0].Evictions[sim.CauseNode]; got != want {
+			t.Errorf("%s: J is evicted %d times, want %d", version, got, want)
+		}
 	}
 }
 

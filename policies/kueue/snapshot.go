@@ -144,7 +144,18 @@ func (r *snapshot) Share(from, to int32) {
 
 func (r *snapshot) Monotone(w int32) bool { return r.placer.monotone(r.tx.View, r.work[w].job) }
 
-func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx.View, r.domainsOf(w)) }
+func (r *snapshot) StillFits(w int32) bool { return r.placer.stillFits(r.tx, r.domainsOf(w)) }
+
+func (r *snapshot) HasExitingPods() bool { return r.tx.ExitingPods() > 0 }
+
+func (r *snapshot) HideExitingPods(hide bool) {
+	if hide {
+		r.gone++
+	} else {
+		r.gone--
+	}
+	r.tx.SimulateExits(hide)
+}
 
 func (r *snapshot) Leave(w int32) {
 	r.gone++

@@ -101,11 +101,13 @@ type classes struct {
 	byJob []int32 // 1 + the class, which a job keeps when its pod counts shrink
 	byKey map[jobKey]int32
 	sets  [][]admission.PodSet // per class, of its latest job
+
+	byPriority bool // see admission.Rules.ClassByPriority
 }
 
 func (c *classes) of(v sim.View, j int32) int32 {
 	if c.byJob[j] == 0 {
-		key := keyOf(v, j)
+		key := keyOf(v, j, c.byPriority)
 		if c.byJob[j] = c.byKey[key]; c.byJob[j] == 0 {
 			c.byJob[j] = int32(len(c.byKey)) + 1
 			c.byKey[key], c.sets = c.byJob[j], append(c.sets, nil)
@@ -161,10 +163,10 @@ func demandOf(v sim.View, j int32) gpuDemand {
 // jobKey hashes the fields that define a job's equivalence class.
 type jobKey uint64
 
-func keyOf(v sim.View, j int32) jobKey {
+func keyOf(v sim.View, j int32, byPriority bool) jobKey {
 	h := uint64(14695981039346656037)
 	add := func(x uint64) { h = (h ^ x) * 1099511628211; h ^= h >> 29 }
-	if p := v.Quota().Queue(v.Queue(j)).Preemption; p != (quota.Preemption{}) {
+	if p := v.Quota().Queue(v.Queue(j)).Preemption; byPriority || p != (quota.Preemption{}) {
 		add(uint64(v.Template(j).Priority) + 1)
 	}
 	first, last := v.SetsOf(j)

@@ -42,7 +42,7 @@ func hookCase(seed uint64) (cfg *sim.Config, base string, params map[string]stri
 	cfg.Actions = append(cfg.Actions, sim.Action{Time: 75 * minute, Do: sim.DoDelete, Job: int32(last)})
 
 	base = pick("gang", "gang-topology")
-	params = map[string]string{"version": pick("0.13", "0.17", "0.19", "0.20"), "fairSharing": pick("off", "on")}
+	params = map[string]string{"version": pick("0.13", "0.17", "0.19", "0.21"), "fairSharing": pick("off", "on")}
 	if base == "gang-topology" {
 		params["leaf"] = pick("", "", "rack")
 		params["mode"] = pick("preferred", "required", "unconstrained")

@@ -18,6 +18,28 @@ func (x *Index) Smallest(s Shape, level, need int32) int32 {
 	return x.byRank[x.cluster.LevelStart[level]+b.first(count)]
 }
 
+// FirstWith returns the first domain of a level, by name and from a rank on, that has room for exactly count pods, or -1. Some
+// domain of the level must have that room.
+func (x *Index) FirstWith(s Shape, level, count, rank int32) int32 {
+	sh := x.ordered(s, level)
+	b, byRank := &sh.levels[level], x.byRank[x.cluster.LevelStart[level]:x.cluster.LevelStart[level+1]]
+	if b.words == 0 {
+		for _, d := range byRank[rank:] {
+			if sh.of[d] == count {
+				return d
+			}
+		}
+		return -1
+	}
+	set := b.sets[(b.slotOf[count]-1)*b.words:][:b.words]
+	for word, mask := rank>>6, ^uint64(0)<<(rank&63); word < b.words; word, mask = word+1, ^uint64(0) {
+		if rest := set[word] & mask; rest != 0 {
+			return byRank[word<<6+int32(bits.TrailingZeros64(rest))]
+		}
+	}
+	return -1
+}
+
 // Largest returns the domain of a level with the most room for the shape, the first by
 // name among equals, or -1 if none has any.
 func (x *Index) Largest(s Shape, level int32) int32 {

@@ -34,14 +34,14 @@ func (w *twin) pick(words ...string) string { return words[w.IntN(len(words))] }
 
 func newTwin(seed uint64) *twin {
 	w := &twin{Rand: rand.New(rand.NewPCG(seed, 17))}
-	version, fair, config := w.pick("0.17", "0.19", "0.20"), w.pick("on", "off"), ""
+	version, fair, config := w.pick("0.17.0", "0.19.9", "0.21.2"), w.pick("on", "off"), ""
 	if fair == "on" {
 		config = ", fairSharing: {preemptionStrategies: [LessThanOrEqualToFinalShare, LessThanInitialShare]}"
 	}
 	const ready = "waitForPodsReady: {timeout: 20m, requeuingStrategy: {backoffLimitCount: 3}}"
 	w.line("apiVersion: gangplan/v1\nkind: Scenario\nkueue: %q\n%s", version, ready)
 	w.object("config."+kueueAPI, "Configuration", "%s%s", ready, config)
-	w.object("apps/v1", "Deployment", `spec: {template: {spec: {containers: [{image: "kueue:v%s.0"}]}}}`, version)
+	w.object("apps/v1", "Deployment", `spec: {template: {spec: {containers: [{image: "kueue:v%s"}]}}}`, version)
 	leaf := w.pick("host", "host", "rack")
 	w.line("policies:\n- {name: per-pod}\n- {name: gang, podPreemption: on, fairSharing: %s}", fair)
 	w.line("- {name: gang-topology, mode: unconstrained, podPreemption: on, fairSharing: %s, leaf: %s}", fair, leaf)

@@ -38,11 +38,11 @@ func (im *importer) readVersion() {
 		if d.Configuration == nil {
 			lacked = "show neither its version (--kueue) nor its Configuration"
 		}
-		im.assume("Kueue is taken to be %s: the files %s", v.Minor, lacked)
+		im.assume("Kueue is taken to be %s: the files %s", v.Name, lacked)
 	}
 	im.version = v
 	if known || len(d.Queues) > 0 {
-		im.file.Kueue = v.Minor
+		im.file.Kueue = v.Name
 	}
 	im.featureGates = gatesOf(d)
 	d.DefaultsPriorityClass = im.enabled(defaultClassGate, v.Has(kueueversion.DefaultPriorityClass))

@@ -122,7 +122,7 @@ func TestEffects(t *testing.T) {
 		{kueue, []string{"16", "8"}, "simulated"},
 		{kueue, []string{"5m", "1m"}, "simulated"},
 		{kueue, []string{"0.19.2", "0.17.0"}, "simulated"},
-		{kueue, []string{"0.19.2", "0.19.3"}, "not-simulated"},
+		{kueue, []string{"0.19.2", "0.19.3"}, "simulated"},
 		{kueue, []string{"qps=50", "qps=1", "v=2", "v=4"}, "not-simulated unrelated"},
 		{kueue, []string{"--qps=50", "--qps=50, --feature-gates=Unheard=true"}, "not-modelled"},
 		{kueue, []string{"replicas: 1", "replicas: 0"}, "not-modelled"},

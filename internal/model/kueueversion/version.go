@@ -2,106 +2,131 @@ package kueueversion
 
 import (
 	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 )
 
-// Version is one minor version of Kueue.
+// Version is one release of Kueue.
 type Version struct {
+	Name             string        // as a scenario writes it: "0.19" for the newest patch, or "0.19.2"
 	Minor            string        // such as "0.19"
-	Release          string        // the patch release that is modelled, such as "v0.19.2"
+	Release          string        // such as "v0.19.2"
 	PodsReadyTimeout time.Duration // default of waitForPodsReady.timeout
 	features         Feature
 }
 
-// All lists the versions, oldest first.
-var All = []Version{
-	{"0.13", "v0.13.4", 5 * time.Minute, BlockAdmission | StopsAtFull | UsagePerResource},
-	{"0.17", "v0.17.0", 5 * time.Minute, since017 | UsagePerResource},
-	{"0.19", "v0.19.2", 30 * time.Minute, since019},
-	{"0.20", "v0.20.0", 30 * time.Minute, since019 | RecomputeOverlap | PreserveScan | DefaultPriorityClass | NodeFeasibility | SparkRequests | PartialSlices},
-}
+// release is 0.minor.patch.
+type release struct{ minor, patch int }
 
-const (
-	since017 = RecoveryTimeout | BatchedFlush | NodeReplacement | PreemptWithinNominal |
-		NonBorrowingFirst | StickyPreemptor | PreemptAllResources | ProfileMixed | NodeAffinity | OneTASFlavor
-	since019 = since017 | CandidatesRequired | EquivalenceHashing | RecomputeAssignment |
-		MultiLayer | LeaderHosts | SetsTakePods | PodsReadyByDefault
-)
+// modelled has the newest patch whose source was read, for each minor release that gangplan models, oldest first.
+var modelled = []release{{13, 10}, {17, 8}, {19, 16}, {20, 11}, {21, 2}}
 
-// Feature is a behaviour that only some versions have.
-type Feature uint64
-
-// The features. Most set the field of admission.Rules or tas.Preset that documents them.
-const (
-	RecoveryTimeout Feature = 1 << iota // waitForPodsReady.recoveryTimeout defaults to the timeout
-	BlockAdmission                      // waitForPodsReady.blockAdmission defaults to true
-	BatchedFlush                        // inadmissible Workloads are requeued in batches
-	NodeReplacement                     // failed nodes are replaced, failing fast
-	PreemptWithinNominal
-	NonBorrowingFirst
-	CandidatesRequired
-	StickyPreemptor
-	EquivalenceHashing
-	PreemptAllResources
-	RecomputeAssignment
-	ProfileMixed
-	MultiLayer
-	LeaderHosts
-	SetsTakePods
-	UsagePerResource
-	NodeAffinity
-	StopsAtFull
-	PodsReadyByDefault // a v1beta2 Configuration without waitForPodsReady has it on
-	RecomputeOverlap
-	PreserveScan
-	DefaultPriorityClass // the WorkloadPriorityClass called default applies to jobs without one
-	OneTASFlavor         // a PodSet under TAS is refused unless exactly one of its flavors has a topologyName
-	NodeFeasibility      // TAS checks each node even if the hostname is no level
-	SparkRequests        // a SparkApplication needs quota for all that its pods request
-	PartialSlices        // the size of a single layer of slices need not divide the pods
-)
+// All lists the newest patch of each minor release, oldest first.
+var All = lists.Map(modelled, func(r release) Version { return r.version(false) })
 
 // Has reports whether the version has a feature by default.
 func (v Version) Has(f Feature) bool { return v.features&f != 0 }
 
+// IsAfterNewest reports whether the version is a later patch than any whose source was read. It has the rules of the
+// newest patch that was read.
+func (v Version) IsAfterNewest() bool {
+	r, _, _ := parse(v.Release)
+	return r.patch > newestOf(r.minor).patch
+}
+
 // Default returns the version of scenarios that name none. Changing it changes their results.
-func Default() Version { return All[2] }
+func Default() Version { return release{19, 2}.version(true) }
 
-// Nearest returns the newest modelled version that is not after a release such as v0.18.2, or else
-// the oldest. exact reports that the minor versions are equal, and ok that release is a version.
-func Nearest(release string) (v Version, exact, ok bool) {
-	minor, ok := minorOf(release)
-	v = All[0]
-	for _, known := range All {
-		if m, _ := minorOf(known.Minor); m <= minor {
-			v, exact = known, m == minor
-		}
-	}
-	return v, exact, ok
-}
+// Newest returns the newest release that gangplan models.
+func Newest() Version { return All[len(All)-1] }
 
-func minorOf(release string) (minor int, ok bool) {
-	_, err := fmt.Sscanf(strings.TrimPrefix(release, "v"), "0.%d", &minor)
-	return minor, err == nil
-}
-
-// Lookup finds a version by its minor or release name. The empty name is the default.
+// Lookup finds a release such as 0.19.2 or v0.19.2. A minor release such as 0.19 stands for its newest patch, and the empty name
+// for the default.
 func Lookup(name string) (Version, bool) {
 	if name == "" {
 		return Default(), true
 	}
-	for _, v := range All {
-		if name == v.Minor || name == v.Release {
-			return v, true
-		}
+	v, exact, ok := Nearest(name)
+	if !ok || !exact || spelling.FindString(name) != name {
+		return Version{}, false
 	}
-	return Version{}, false
+	return v, true
+}
+
+// Nearest is Lookup for the tag of an image, which may have a suffix as in v0.20.0-rc.1. If gangplan does not model its minor
+// release, exact is false, and v is the newest earlier version, or else the oldest. ok reports that tag is a version.
+func Nearest(tag string) (v Version, exact, ok bool) {
+	r, hasPatch, ok := parse(tag)
+	newest := newestOf(r.minor)
+	if exact = newest.minor == r.minor; exact && hasPatch {
+		return r.version(true), true, ok
+	}
+	return newest.version(false), exact, ok
 }
 
 // Minors returns the minor names, oldest first.
 func Minors() []string {
 	return lists.Map(All, func(v Version) string { return v.Minor })
+}
+
+var spelling = regexp.MustCompile(`^v?0\.(\d{1,4})(?:\.(\d{1,4}))?`)
+
+func parse(name string) (r release, hasPatch, ok bool) {
+	found := spelling.FindStringSubmatch(name)
+	if found == nil {
+		return r, false, false
+	}
+	r.minor, _ = strconv.Atoi(found[1])
+	r.patch, _ = strconv.Atoi(found[2])
+	return r, found[2] != "", true
+}
+
+// newestOf returns the newest modelled release that is not after a minor release, or else the oldest.
+func newestOf(minor int) release {
+	for _, r := range slices.Backward(modelled) {
+		if r.minor <= minor {
+			return r
+		}
+	}
+	return modelled[0]
+}
+
+func (r release) version(namesPatch bool) Version {
+	v := Version{Minor: fmt.Sprintf("0.%d", r.minor), PodsReadyTimeout: 5 * time.Minute}
+	v.Name, v.Release = v.Minor, fmt.Sprintf("v%s.%d", v.Minor, r.patch)
+	if namesPatch {
+		v.Name = v.Release[1:]
+	}
+	for _, rule := range rules {
+		if r.has(rule.since) {
+			v.features |= rule.features
+		}
+	}
+	if v.Has(PodsReadyByDefault) {
+		v.PodsReadyTimeout = 30 * time.Minute
+	}
+	for _, rule := range formerRules {
+		if r.minor <= rule.lastMinor {
+			v.features |= rule.features
+		}
+	}
+	return v
+}
+
+// has reports whether the release has a rule that came with some releases, as the table lists them.
+func (r release) has(since []release) bool {
+	if i := slices.IndexFunc(since, func(first release) bool { return first.minor == r.minor }); i >= 0 {
+		return r.patch >= since[i].patch
+	}
+	return r.minor > since[len(since)-1].minor
+}
+
+// Spellings tells a user which names Lookup knows.
+func Spellings() string {
+	return "one of " + strings.Join(Minors(), ", ") + " for its newest patch, or a patch of those such as 0.19.2"
 }

@@ -34,18 +34,29 @@ type Workload struct {
 	holds      []quota.Item // reserved quota
 }
 
-// lastAssignment holds the last tried flavor index per PodSet and resource.
+// lastAssignment holds the flavors that a workload has tried.
 type lastAssignment struct {
-	valid        bool
-	pending      bool   // flavors are left untried
-	extendedRows int16  // rows at the end of tried that belong to extended resources
-	cycle        uint32 // in which it was written
-	generation   int64  // of the queue, when it was written
-	tried        [][quota.Resources]int8
+	valid      bool
+	cycle      uint32 // in which it was written
+	generation int64  // of the queue, when it was written
+	tried      []Tried
 }
 
-// untried marks a resource without a last tried flavor.
-const untried = -2
+// Tried holds the flavors of a resource group that a PodSet has tried, if they are some but not all of them.
+type Tried struct {
+	Set, Group int32
+	Flavors    uint64 // bit set of positions in the group
+}
+
+// triedIn returns the flavors that a list has for a PodSet and a resource group.
+func triedIn(list []Tried, set, group int32) uint64 {
+	for _, t := range list {
+		if t.Set == set && t.Group == group {
+			return t.Flavors
+		}
+	}
+	return 0
+}
 
 // Mode is Kueue's FlavorAssignmentMode.
 type Mode uint8
@@ -87,7 +98,6 @@ type SetAssignment struct {
 	Count  int32
 	Flavor [quota.Resources]int8
 	Mode   [quota.Resources]Mode
-	Tried  [quota.Resources]int8
 
 	extended extendedAssignment
 }
@@ -103,6 +113,11 @@ type Assignment struct {
 	Usage   []quota.Item
 	Targets []Target
 	Reasons []Reason
+	Tried   []Tried
+
+	// Deferred is Kueue's mode DeferredFit: the workload fits once the victims of an earlier entry have stopped, or
+	// once some pods have exited. Its Mode is Preempt, and it has no targets.
+	Deferred bool
 }
 
 // Topology finds topology assignments. A head's assignment lasts until its next search.
@@ -110,11 +125,15 @@ type Topology interface {
 	// Fits searches the free capacity, FitsEmpty all. They return the PodSet that fails, or -1.
 	Fits(w int32, a *Assignment) int32
 	FitsEmpty(w int32, a *Assignment) int32
-	// StillFits rechecks a head's assignment. Like Kueue, it ignores pod slots.
+	// StillFits rechecks a head's assignment.
 	StillFits(w int32) bool
 	// Leave simulates the removal of an admitted workload, and Return undoes it.
 	Leave(w int32)
 	Return(w int32)
+	// HasExitingPods reports whether pods keep their nodes although their workloads have released the quota.
+	// HideExitingPods simulates that they are gone, or undoes that.
+	HasExitingPods() bool
+	HideExitingPods(hide bool)
 	// Take reserves a head's assignment, and Clear releases all reservations.
 	Take(w int32, a *Assignment)
 	Clear()
@@ -174,6 +193,7 @@ type Scheduler struct {
 	taken     int      // entries that reserved domains in this cycle
 	shown     bool     // rankings include this cycle's simulated usage
 	again     []SetAssignment
+	triedOnce []Tried         // by the first nomination of an entry that is nominated again
 	pinned    []SetAssignment // the flavors that a second nomination must keep; else nil
 	ordered   []int32
 	bracket   bracket
@@ -297,12 +317,11 @@ func (k *Scheduler) Forget(w int32) {
 	k.discard(&k.Work[w])
 }
 
-// Tried returns the last tried flavor index per PodSet and resource, valid until the next cycle.
-// For a workload from Put it is defined only if Pending.
-func (k *Scheduler) Tried(w int32) [][quota.Resources]int8 { return k.Work[w].last.tried }
+// Tried returns the flavors that a Pending workload has tried, valid until the next cycle.
+func (k *Scheduler) Tried(w int32) []Tried { return k.Work[w].last.tried }
 
 // Pending reports whether a workload's last nomination left flavors untried.
 func (k *Scheduler) Pending(w int32) bool {
 	m := &k.Work[w].last
-	return m.valid && m.pending
+	return m.valid && len(m.tried) > 0
 }

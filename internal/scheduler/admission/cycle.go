@@ -52,7 +52,7 @@ func (e *Entry) clearOutcome() {
 }
 
 // Blocked reports whether the entry needs preemption but has no targets.
-func (e *Entry) Blocked() bool { return e.Mode == Preempt && len(e.Targets) == 0 }
+func (e *Entry) Blocked() bool { return e.Mode == Preempt && len(e.Targets) == 0 && !e.Deferred }
 
 // LacksPlace reports an entry that quota allows and the topology does not.
 func (e *Entry) LacksPlace() bool {
@@ -106,35 +106,16 @@ func (k *Scheduler) freshEntry(w int32, buffer *Entry) *Entry {
 	return e
 }
 
-// saveLastAssignment stores an entry's last tried flavors.
+// saveLastAssignment stores the flavors that an entry has tried.
 func (k *Scheduler) saveLastAssignment(e *Entry) {
 	wl := &k.Work[e.Workload]
 	m := &wl.last
-	m.valid, m.generation = true, k.generation[wl.Queue]
-	m.tried, m.extendedRows, m.cycle = m.tried[:0], 0, k.cycle
-	if m.pending = e.leavesFlavors(); !m.pending && wl.stable {
-		return
-	}
-	for i := range e.Sets {
-		m.tried = append(m.tried, e.Sets[i].Tried)
-	}
-	if k.Tree.Extended() != nil {
-		for i := range e.Sets {
-			m.appendExtended(&e.Sets[i].extended)
-		}
-	}
+	m.valid, m.generation, m.cycle = true, k.generation[wl.Queue], k.cycle
+	m.tried = append(m.tried[:0], e.Tried...)
 }
 
 // leavesFlavors reports whether some resource has untried flavors.
-func (a *Assignment) leavesFlavors() bool {
-	for i := range a.Sets {
-		s, x := &a.Sets[i], &a.Sets[i].extended
-		if slices.Max(s.Tried[:]) >= 0 || x.n > 0 && slices.Max(x.tried[:x.n]) >= 0 {
-			return true
-		}
-	}
-	return false
-}
+func (a *Assignment) leavesFlavors() bool { return len(a.Tried) > 0 }
 
 // process decides an entry, given the usage of the earlier ones.
 func (k *Scheduler) process(e *Entry) {
@@ -142,16 +123,16 @@ func (k *Scheduler) process(e *Entry) {
 	q := k.Work[e.Workload].Queue
 	recompute := k.Rules.RecomputeOverlap && k.overlaps(e)
 	if recompute && k.nominateWithoutVictims(e) {
-		e.Mode = Preempt // Kueue's DeferredFit: it keeps its turn and has no targets of its own
-		k.accept(e, q)
-		return
+		e.Mode, e.Deferred = Preempt, true
 	}
-	fits := k.stillFits(e, q)
+	fits := !e.Deferred && k.stillFits(e, q)
 	if !fits && e.noPlace && k.Rules.PlaceAgain && !recompute {
 		k.nominateAgain(e)
 		fits = k.stillFits(e, q)
 	}
 	switch {
+	case e.Deferred:
+		k.accept(e, q)
 	case e.Mode == NoFit:
 	case e.Blocked():
 		if k.reservesIfBlocked(q) {
@@ -170,9 +151,16 @@ func (k *Scheduler) process(e *Entry) {
 func (k *Scheduler) nominateAgain(e *Entry) {
 	k.showSimulation()
 	k.again = append(k.again[:0], e.Sets...)
-	k.pinned = k.again
+	k.pinned, k.triedOnce = k.again, append(k.triedOnce[:0], e.Tried...)
 	k.Forget(e.Workload)
 	k.nominate(e.Workload, &e.Assignment)
+	if k.Rules.TriedSet { // a group that still has a flavor goes on from where the first nomination was
+		for i := range e.Tried {
+			t := &e.Tried[i]
+			t.Flavors = triedIn(k.triedOnce, t.Set, t.Group)
+		}
+		e.Tried = slices.DeleteFunc(e.Tried, func(t Tried) bool { return t.Flavors == 0 })
+	}
 	k.saveLastAssignment(e)
 	k.pinned = nil
 }
@@ -198,8 +186,8 @@ func (k *Scheduler) reservesIfBlocked(q int32) bool {
 }
 
 // reserve withholds a blocked head's usage from later entries, up to the nominal quota or, if it
-// borrows, the borrowing limit. Beyond the limit the amount is negative, which lowers the queue's
-// usage but not the cohort's.
+// borrows, the borrowing limit. Without ReservesNoLess, the amount beyond the limit is negative, which lowers
+// the queue's usage but not the cohort's.
 func (k *Scheduler) reserve(e *Entry, q int32) {
 	for _, it := range e.Usage {
 		v, used := it.Amount, k.Tree.Usage(q, it.FR)
@@ -210,7 +198,9 @@ func (k *Scheduler) reserve(e *Entry, q int32) {
 		case limit.Set:
 			v = min(v, k.Tree.Nominal(q, it.FR)+limit.N-used)
 		}
-		k.Tree.Use(q, it.FR, v)
+		if v > 0 || !k.Rules.ReservesNoLess {
+			k.Tree.Use(q, it.FR, v)
+		}
 	}
 	k.charged = append(k.charged, q)
 	k.reserveDomains(e)
@@ -270,7 +260,7 @@ func (k *Scheduler) stillFits(e *Entry, q int32) bool {
 // stillHasQuota removes the earlier victims of the entry's cohort tree only if it has to.
 func (k *Scheduler) stillHasQuota(e *Entry, q int32) bool {
 	if len(e.Targets)+len(k.victims) == 0 {
-		return k.covers(e, q)
+		return k.covers(&e.Assignment, q)
 	}
 	mark := k.Tree.Mark()
 	for _, t := range e.Targets {
@@ -278,19 +268,19 @@ func (k *Scheduler) stillHasQuota(e *Entry, q int32) bool {
 			k.free(t.Workload)
 		}
 	}
-	fits := k.covers(e, q)
+	fits := k.covers(&e.Assignment, q)
 	if !fits {
 		for _, w := range k.victimsIn[k.Tree.Root(q)] {
 			k.free(w)
 		}
-		fits = k.covers(e, q)
+		fits = k.covers(&e.Assignment, q)
 	}
 	k.Tree.Undo(mark)
 	return fits
 }
 
-func (k *Scheduler) covers(e *Entry, q int32) bool {
-	for _, it := range e.Usage {
+func (k *Scheduler) covers(a *Assignment, q int32) bool {
+	for _, it := range a.Usage {
 		if it.Amount > k.Tree.Available(q, it.FR) {
 			return false
 		}

@@ -2,7 +2,7 @@ package admission
 
 import "github.com/gangplan/gangplan/sim/quota"
 
-// maxExtended equals workloads.MaxExtended, and is a multiple of quota.Resources.
+// maxExtended equals workloads.MaxExtended.
 const maxExtended = 8
 
 // Extended is what one pod needs of extended resources.
@@ -20,9 +20,9 @@ type ExtendedRequest struct {
 
 // extendedAssignment continues the arrays of SetAssignment, parallel to Extended.Requests.
 type extendedAssignment struct {
-	n             int8 // entries in use
-	flavor, tried [maxExtended]int8
-	mode          [maxExtended]Mode
+	n      int8 // entries in use
+	flavor [maxExtended]int8
+	mode   [maxExtended]Mode
 }
 
 func (s *PodSet) extended() []ExtendedRequest {
@@ -51,27 +51,4 @@ func (s *SetAssignment) flavorAt(position int) int8 {
 		return s.Flavor[position]
 	}
 	return s.extended.flavor[position-quota.Resources]
-}
-
-// appendExtended appends the rows of a PodSet's extended resources.
-func (m *lastAssignment) appendExtended(x *extendedAssignment) {
-	for from := 0; from < maxExtended; from += quota.Resources {
-		row := noneTried
-		copy(row[:], x.tried[from:max(from, int(x.n))])
-		m.tried = append(m.tried, row)
-		m.extendedRows++
-	}
-}
-
-// at returns the last tried flavor index of a PodSet at a position that firstRequested gave.
-func (m *lastAssignment) at(set, position int) int8 {
-	sets := len(m.tried) - int(m.extendedRows)
-	switch {
-	case !m.valid || set >= sets:
-		return untried
-	case position < quota.Resources:
-		return m.tried[set][position]
-	}
-	i := set*maxExtended + position - quota.Resources
-	return m.tried[sets+i/quota.Resources][i%quota.Resources]
 }

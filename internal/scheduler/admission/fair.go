@@ -1,6 +1,8 @@
 package admission
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -17,6 +19,7 @@ type fairSearch struct {
 	round     int64
 	count     int64 // of searches
 	second    bool  // the second strategy is running
+	isRewound bool  // the lists have gone back to the candidates that the first strategy refused
 	refusals  int   // by the first strategy, not counting pruned cohorts
 	children  []childQueues
 	lastQuery skipQuery // the last query from the start of a ranking
@@ -24,15 +27,15 @@ type fairSearch struct {
 	inUse     []int32 // cohorts whose childQueues are in use
 	lists     []candidateList
 	touched   []int32 // queues with lists in use, each once
-	within    bool    // the preemptor stays within its nominal quota
+	within    bool    // the preemptor's queue was within its nominal quota before any victim
 }
 
 // candidateList yields a queue's candidates in order, evicted ones first.
 type candidateList struct {
 	rankKey // of the next one
 	cursor
-	refused int32 // the first that the first strategy refused, or order.None
-	search  int64 // the last search that opened it
+	refused cursor // at the first that the first strategy refused, or at order.None
+	search  int64  // the last search that opened it
 }
 
 func (f *fairSearch) reset(k *Scheduler) {
@@ -46,29 +49,89 @@ func (f *fairSearch) reset(k *Scheduler) {
 
 // run searches for victims and reports whether the preemptor fits.
 func (f *fairSearch) run() bool {
-	s := f.search
 	f.begin()
-	mark := f.tree.Mark()
-	f.tree.UseAll(s.queue, s.usage)
-	f.within = f.k.Rules.PreemptWithinNominal && f.staysWithin()
-	strategies := f.k.Rules.strategies()
-	f.open(s.queue)
-	found := f.first(strategies[0])
-	if !found && f.refusals > 0 && len(strategies) > 1 {
-		f.startSecond()
-		found = f.trySecond()
+	defer f.forget()
+	found, isFair := f.attempt(f.takeByShares)
+	if found && !isFair && f.k.Rules.OwnQueueFallback {
+		found, isFair = f.attempt(f.takeOwn)
 	}
-	if found {
-		f.tree.FreeAll(s.queue, s.usage)
-		s.fillBack(true)
+	return found && isFair
+}
+
+// attempt lets a function take victims until the preemptor fits, and restores those that are not needed. It leaves the targets
+// only if they suffice and are fair.
+func (f *fairSearch) attempt(takeUntilFits func() bool) (found, isFair bool) {
+	mark := f.tree.Mark()
+	f.tree.UseAll(f.queue, f.usage)
+	if found = takeUntilFits(); found {
+		f.tree.FreeAll(f.queue, f.usage)
+		f.fillBack(true)
+		f.tree.UseAll(f.queue, f.usage)
+		isFair = !f.k.Rules.VerifyTargets || !slices.ContainsFunc(f.targets, f.isUnfairInTheEnd)
 	}
 	f.tree.Undo(mark)
-	s.returnAll()
-	f.forget()
-	if !found {
-		s.targets = s.targets[:0]
+	f.returnAll()
+	if !isFair {
+		f.targets = f.targets[:0]
 	}
-	return found
+	return found, isFair
+}
+
+// takeByShares applies the strategies to the whole cohort tree.
+func (f *fairSearch) takeByShares() bool {
+	f.within = f.staysWithin(f.queue)
+	strategies := f.k.Rules.strategies()
+	f.open(f.queue)
+	if f.first(strategies[0]) {
+		return true
+	}
+	if f.refusals == 0 {
+		return false
+	}
+
+	// A victim in the preemptor's queue has lowered its share, so a refused candidate may now be fair.
+	isOwn := func(t Target) bool { return t.Cause == InClusterQueue }
+	if f.k.Rules.SecondLook && slices.ContainsFunc(f.targets, isOwn) {
+		if f.rewind(); f.first(strategies[0]) {
+			return true
+		}
+	}
+	if len(strategies) == 1 {
+		return false
+	}
+	f.second = true
+	f.rewind()
+	return f.trySecond()
+}
+
+// takeOwn takes victims in the preemptor's queue alone.
+func (f *fairSearch) takeOwn() bool {
+	for f.open(f.queue); f.peek(f.queue) != order.None; {
+		if f.take(f.pop(f.queue), InClusterQueue) {
+			return true
+		}
+	}
+	return false
+}
+
+// isUnfairInTheEnd reports whether no strategy allows a target, with the shares that the preemption leaves. The preemptor's
+// share may have seemed low only because of a victim in its own queue, which has been restored since.
+func (f *fairSearch) isUnfairInTheEnd(t Target) bool {
+	if t.Cause == InClusterQueue {
+		return false
+	}
+	victim := &f.k.Work[t.Workload]
+	mine, other := f.almostLCAs(victim.Queue)
+	if t.Cause == InCohortReclamation && f.staysWithin(mine) {
+		return false
+	}
+
+	share, mark := f.tree.Share(mine), f.tree.Mark()
+	defer f.tree.Undo(mark)
+	f.tree.UseAll(victim.Queue, victim.holds)
+	old := f.tree.Share(other)
+	allows := func(strategy Strategy) bool { return f.fair(strategy, &share, &old, t.Workload, other) }
+	return !slices.ContainsFunc(f.k.Rules.strategies(), allows)
 }
 
 func (f *fairSearch) begin() {
@@ -78,35 +141,79 @@ func (f *fairSearch) begin() {
 	}
 	f.round++
 	f.count++
-	f.second, f.refusals = false, 0
+	f.second, f.isRewound, f.refusals = false, false, 0
 }
 
-// staysWithin reports whether the preemptor's queue is within nominal quota on contested resources.
-func (f *fairSearch) staysWithin() bool {
-	for _, fr := range f.contested {
-		if f.tree.Usage(f.queue, fr) > f.tree.Nominal(f.queue, fr) {
-			return false
-		}
+// staysWithin reports whether the preemptor is within nominal quota, so that it reclaims whatever the shares are. mine is its
+// side below the ancestor that it has in common with a victim.
+func (f *fairSearch) staysWithin(mine int32) bool {
+	switch rules := &f.k.Rules; {
+	case !rules.PreemptWithinNominal:
+		return false
+	case rules.NominalAtAncestor:
+		return !f.tree.BorrowsAny(mine, f.usage)
+	case rules.AllRequested:
+		return !f.tree.BorrowsAny(f.queue, f.usage)
 	}
-	return true
+	return !f.tree.Exceeds(f.queue, f.contested)
+}
+
+// reclaims is staysWithin during the first strategy. Without NominalAtAncestor, Kueue asks only before the first victim.
+func (f *fairSearch) reclaims(mine int32) bool {
+	if f.k.Rules.NominalAtAncestor {
+		return f.staysWithin(mine)
+	}
+	return f.within
 }
 
 // open starts on the candidates of a queue.
 func (f *fairSearch) open(q int32) *candidateList {
 	l := &f.lists[q]
-	l.search, l.refused, l.live, l.own = f.count, order.None, false, q == f.queue
+	l.search, l.refused.item, l.own = f.count, order.None, q == f.queue
 	f.touched = append(f.touched, q)
 	l.cursor = f.k.start(&f.preemptor, q, &f.k.evicted[q])
-	f.goLive(q)
+	f.settle(q)
 	return l
 }
 
-// goLive advances a list from the evicted workloads to the others once the former run out.
-func (f *fairSearch) goLive(q int32) {
-	if l := &f.lists[q]; l.item == order.None && !l.live {
-		l.live = true
-		l.cursor = f.k.start(&f.preemptor, q, &f.k.live[q])
+// settle moves a list on to a candidate that can still be taken, from the evicted workloads to the others.
+func (f *fairSearch) settle(q int32) {
+	for l := &f.lists[q]; ; {
+		switch {
+		case l.item == order.None && l.list == &f.k.evicted[q]:
+			l.cursor = f.k.start(&f.preemptor, q, &f.k.live[q])
+		case l.item == order.None || l.own || f.holdsBorrowed(l.item) && !f.isTaken(l.item):
+			return
+		default:
+			f.k.step(&f.preemptor, &l.cursor)
+		}
 	}
+}
+
+// holdsBorrowed reports whether a candidate of another queue passes the rule ContestedOnly. Usage only falls during a search,
+// so one that fails never passes later.
+func (f *fairSearch) holdsBorrowed(item int32) bool {
+	if !f.k.Rules.ContestedOnly {
+		return true
+	}
+	candidate := &f.k.Work[item]
+	for _, it := range candidate.holds {
+		if !slices.Contains(f.contested, it.FR) {
+			continue
+		}
+		node := candidate.Queue
+		for !f.above[node] && f.tree.BorrowsWith(node, it.FR, 0) {
+			node = f.tree.Parent(node)
+		}
+		if f.above[node] {
+			return true
+		}
+	}
+	return false
+}
+
+func (f *fairSearch) isTaken(item int32) bool {
+	return f.isRewound && slices.ContainsFunc(f.targets, func(t Target) bool { return t.Workload == item })
 }
 
 // peek returns the next candidate of an opened queue, or order.None.
@@ -116,17 +223,18 @@ func (f *fairSearch) pop(q int32) int32 {
 	l := &f.lists[q]
 	item := l.item
 	f.k.step(&f.preemptor, &l.cursor)
-	f.goLive(q)
+	f.settle(q)
 	return item
 }
 
-// refuse notes that the first strategy does not take a candidate.
-func (f *fairSearch) refuse(q, item int32) {
+// refuse passes over the next candidate of a queue, and keeps it for a later round.
+func (f *fairSearch) refuse(q int32) {
 	f.refusals++
 	f.k.candidates++
-	if l := &f.lists[q]; l.refused == order.None {
-		l.refused = item
+	if l := &f.lists[q]; l.refused.item == order.None {
+		l.refused = l.cursor
 	}
+	f.pop(q)
 }
 
 // forget clears the state of the search.
@@ -143,15 +251,7 @@ func (f *fairSearch) forget() {
 // first runs the first strategy. Candidates it refuses are kept for the second.
 func (f *fairSearch) first(strategy Strategy) bool {
 	for q := f.target(); q != quota.None; q = f.target() {
-		if q == f.queue || f.within {
-			cause := InCohortReclamation
-			if q == f.queue {
-				cause = InClusterQueue
-			}
-			if f.take(f.pop(q), cause) {
-				return true
-			}
-		} else if f.takeFair(q, strategy) {
+		if f.takeFair(q, strategy) {
 			return true
 		}
 		f.reposition(q)
@@ -161,18 +261,23 @@ func (f *fairSearch) first(strategy Strategy) bool {
 
 // takeFair takes a queue's first allowed candidate and reports whether the preemptor then fits.
 func (f *fairSearch) takeFair(q int32, strategy Strategy) bool {
+	if q == f.queue {
+		return f.take(f.pop(q), InClusterQueue)
+	}
 	mine, other := f.almostLCAs(q)
+	if f.reclaims(mine) {
+		return f.take(f.pop(q), InCohortReclamation)
+	}
 	share, old := f.tree.Share(mine), f.tree.Share(other)
-	if share.Compare(&old) > 0 {
-		f.prune(f.tree.Parent(other))
+	if common := f.tree.Parent(other); share.Compare(&old) > 0 && f.mayPruneEarly(common) {
+		f.prune(common)
 		return false
 	}
 	for f.peek(q) != order.None {
-		item := f.pop(q)
-		if f.fair(strategy, &share, &old, item, other) {
-			return f.take(item, InCohortFairSharing)
+		if f.fair(strategy, &share, &old, f.peek(q), other) {
+			return f.take(f.pop(q), InCohortFairSharing)
 		}
-		f.refuse(q, item)
+		f.refuse(q)
 	}
 	return false
 }
@@ -194,18 +299,18 @@ func (f *fairSearch) fair(strategy Strategy, mine, old *quota.Share, item, other
 	return mine.Compare(&left) <= 0
 }
 
-// startSecond rewinds each queue to its first refused candidate, if it has one.
-func (f *fairSearch) startSecond() {
+// rewind starts a round over the candidates that the first strategy has refused.
+func (f *fairSearch) rewind() {
 	f.round++
-	f.second = true
+	f.isRewound = true
 	for _, node := range f.inUse {
 		f.children[node].heap.reset()
 		f.children[node].at = 0
 	}
 	for _, q := range f.touched {
 		l := &f.lists[q]
-		if l.refused != order.None {
-			l.item = l.refused
+		if l.refused.item != order.None {
+			l.cursor, l.refused.item = l.refused, order.None
 		}
 		if l.item != order.None && q != f.queue {
 			f.enter(q)
@@ -222,10 +327,11 @@ func (f *fairSearch) trySecond() bool {
 			if f.take(f.peek(q), InCohortFairSharing) {
 				return true
 			}
-		} else if f.spent(mine) {
-			f.prune(f.tree.Parent(other))
+		} else if common := f.tree.Parent(other); f.spent(mine) && f.mayPruneEarly(common) {
+			f.prune(common)
 		}
 		f.children[f.tree.Parent(q)].heap.drop()
+		f.resettle(q)
 	}
 	return false
 }

@@ -1,6 +1,8 @@
 package admission
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/sim/quota"
 )
@@ -21,29 +23,63 @@ func (f *fairSearch) target() int32 {
 		}
 		return f.queue
 	}
-	root := f.root()
-	for f.pruned[root] != f.round {
-		if q := f.descend(root); q != quota.None {
-			return q
+	return f.descend(f.root())
+}
+
+// descend follows the largest share down to a queue, or prunes the cohort and returns quota.None.
+func (f *fairSearch) descend(node int32) int32 {
+	for f.pruned[node] != f.round {
+		best := f.largestQueue(node)
+		cohort, share := f.largestCohort(node)
+		if cohort == quota.None {
+			if best == quota.None {
+				f.prune(node)
+			}
+			return best
+		}
+		lead := 1 // of the cohort over the queue
+		if best != quota.None {
+			lead = share.Compare(&f.lists[best].share)
+		}
+		switch {
+		case lead < 0:
+			return best
+		case !f.k.Rules.CohortTie:
+			best = f.descend(cohort)
+		case lead > 0:
+			best = f.breakTie(node, &share, quota.None)
+		default:
+			best = f.breakTie(node, &share, best)
+		}
+		if best != quota.None {
+			return best
 		}
 	}
 	return quota.None
 }
 
-// descend follows the largest share down to a queue, or prunes a cohort and returns quota.None.
-func (f *fairSearch) descend(node int32) int32 {
-	for {
-		queue := f.largestQueue(node)
-		cohort, share := f.largestCohort(node)
-		switch {
-		case queue == quota.None && cohort == quota.None:
-			f.prune(node)
-			return quota.None
-		case cohort == quota.None || queue != quota.None && share.Compare(&f.lists[queue].share) < 0:
-			return queue
+// breakTie descends into every child cohort that has a share. Of the queues that it reaches, and best, it returns the one whose
+// next candidate comes first.
+func (f *fairSearch) breakTie(node int32, share *quota.Share, best int32) int32 {
+	for _, c := range f.tree.Cohorts(node) {
+		if f.pruned[c] == f.round {
+			continue
 		}
-		node = cohort
+		if theirs := f.tree.Share(c); theirs.Compare(share) != 0 {
+			continue
+		}
+		q := f.descend(c)
+		if q != quota.None && (best == quota.None || f.lists[q].candidateBefore(&f.lists[best].rankKey)) {
+			best = q
+		}
 	}
+	return best
+}
+
+// mayPruneEarly reports whether a cohort whose candidates would all be refused can be pruned at once. Under CohortTie, those
+// candidates still stand for the cohort's parent in a tie, until each has been refused.
+func (f *fairSearch) mayPruneEarly(cohort int32) bool {
+	return !f.k.Rules.CohortTie || cohort == f.root() || f.tree.Parent(cohort) == f.root()
 }
 
 // prune excludes a cohort from this round: it has no candidates, or the strategies refuse them all.
@@ -73,12 +109,16 @@ func (f *fairSearch) largestQueue(node int32) int32 {
 // skip passes over queues whose candidates the first strategy would all refuse: their share exceeds
 // that of the preemptor's side, but would fall below it after any preemption.
 func (f *fairSearch) skip(node int32, fd *childQueues) {
-	if f.second || f.within || !f.above[node] || fd.at == len(fd.ranked) || f.k.Rules.strategies()[0] != FinalShare {
+	mayTie := f.k.Rules.CohortTie && node != f.root() // then even a refused candidate can decide which cohort comes first
+	if f.second || mayTie || !f.above[node] || fd.at == len(fd.ranked) || f.k.Rules.strategies()[0] != FinalShare {
 		return
 	}
 	mine := f.queue
 	for f.tree.Parent(mine) != node {
 		mine = f.tree.Parent(mine)
+	}
+	if f.reclaims(mine) {
+		return
 	}
 	orEqual := f.spent(mine) && (f.peek(f.queue) == order.None || f.lists[f.queue].live)
 	share := f.tree.Share(mine)
@@ -102,7 +142,7 @@ func (f *fairSearch) refusedAtEqualShare(q int32, mine *quota.Share) bool {
 		return false
 	}
 	first := f.k.evicted[q].First()
-	return f.k.allowed(&f.preemptor, f.k.policyFor(&f.preemptor, q), first) && f.k.uses(first, f.contested)
+	return f.k.allowed(&f.preemptor, f.k.policyFor(&f.preemptor, q), first) && f.k.uses(first, f.contested) && f.holdsBorrowed(first)
 }
 
 // skipQuery is the argument of unfairTo. Many heads repeat it, so the result is cached.
@@ -182,7 +222,7 @@ func (f *fairSearch) enter(q int32) {
 // updateKey refreshes a queue's key and reports whether the queue is still eligible.
 func (f *fairSearch) updateKey(q int32) bool {
 	l := &f.lists[q]
-	if l.item == order.None {
+	if f.settle(q); l.item == order.None {
 		return false
 	}
 	l.live = !f.k.Work[l.item].Evicted
@@ -198,6 +238,29 @@ func (f *fairSearch) reposition(q int32) {
 		fd.heap.sink()
 	} else {
 		fd.heap.drop()
+	}
+	f.resettle(q)
+}
+
+// resettle follows a victim in a queue whose cohorts may have stopped borrowing a contested resource. The next candidates of
+// the other queues below them may then no longer pass the rule ContestedOnly.
+func (f *fairSearch) resettle(victims int32) {
+	if !f.k.Rules.ContestedOnly || f.above[f.tree.Parent(victims)] {
+		return
+	}
+	for _, node := range f.inUse {
+		if f.above[node] {
+			continue
+		}
+		heap := &f.children[node].heap
+		isOutdated := func(q int32) bool { return !f.holdsBorrowed(f.peek(q)) }
+		if slices.ContainsFunc(heap.items, isOutdated) {
+			queues := slices.Clone(heap.items)
+			heap.reset()
+			for _, q := range queues {
+				f.enter(q)
+			}
+		}
 	}
 }
 

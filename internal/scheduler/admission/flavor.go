@@ -1,6 +1,10 @@
 package admission
 
-import "github.com/gangplan/gangplan/sim/quota"
+import (
+	"math/bits"
+
+	"github.com/gangplan/gangplan/sim/quota"
+)
 
 // granularMode ranks a flavor for a request by preemption mode and borrowing level.
 type granularMode struct {
@@ -30,7 +34,7 @@ func (w preemptionMode) mode() Mode {
 }
 
 // better reports whether a is preferred to b. With levelFirst, preemption without borrowing beats
-// borrowing, so, as in Kueue, the worst of several resources may be a fit while one lacks quota.
+// borrowing, so without WorstOfEach the worst of several resources may be a fit while one lacks quota.
 func (k *Scheduler) better(a, b granularMode, levelFirst bool) bool {
 	switch {
 	case a.preemption == modeNoFit || b.preemption == modeNoFit:
@@ -85,15 +89,15 @@ func (k *Scheduler) assign(w int32, counts []int32, a *Assignment) {
 }
 
 func (a *Assignment) clear() {
-	a.Mode, a.Level = NoFit, 0
+	a.Mode, a.Level, a.Deferred, a.Tried = NoFit, 0, false, a.Tried[:0]
 	a.Sets, a.Usage, a.Targets, a.Reasons = a.Sets[:0], a.Usage[:0], a.Targets[:0], a.Reasons[:0]
 }
 
 // assignSet assigns a flavor to every resource group of a PodSet, or to none.
 func (k *Scheduler) assignSet(w, s, count int32, a *Assignment) bool {
 	wl := &k.Work[w]
-	set := SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried}
-	first := len(a.Reasons)
+	set := SetAssignment{Count: count, Flavor: noFlavors}
+	first, firstTried := len(a.Reasons), len(a.Tried)
 	level := int32(0)
 	if r := k.undeclared(w, s); r >= 0 && count > 0 {
 		a.Reasons = append(a.Reasons, Reason{Kind: Undeclared, Set: s, FR: quota.Of(0, r)})
@@ -107,16 +111,19 @@ func (k *Scheduler) assignSet(w, s, count int32, a *Assignment) bool {
 		if resource < 0 {
 			continue
 		}
-		best, tried, found := k.findFlavor(w, s, count, resource, &groups[g], a)
+		best, tried, found := k.findFlavor(w, s, count, resource, int32(g), a)
 		if !found {
-			a.Reasons = append(a.Reasons[:first], a.Reasons[start:]...)
-			a.Sets = append(a.Sets, SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried})
+			a.Reasons, a.Tried = append(a.Reasons[:first], a.Reasons[start:]...), a.Tried[:firstTried]
+			a.Sets = append(a.Sets, SetAssignment{Count: count, Flavor: noFlavors})
 			return false
 		}
 		if best.worst.preemption == modeFit {
 			a.Reasons = a.Reasons[:start]
 		}
-		set.take(&wl.Sets[s], &groups[g], &best, tried)
+		if tried != 0 {
+			a.Tried = append(a.Tried, Tried{s, int32(g), tried})
+		}
+		set.take(&wl.Sets[s], &groups[g], &best)
 		level = max(level, best.level)
 	}
 	a.add(&wl.Sets[s], &set, level)
@@ -143,10 +150,7 @@ func (k *Scheduler) undeclared(w, s int32) int {
 	return -1
 }
 
-var (
-	noFlavors = [quota.Resources]int8{-1, -1, -1, -1}
-	noneTried = [quota.Resources]int8{untried, untried, untried, untried}
-)
+var noFlavors = [quota.Resources]int8{-1, -1, -1, -1}
 
 // firstRequested returns the first resource of a group that a PodSet asks for, or -1. The i-th
 // extended request has the position quota.Resources + i.
@@ -165,15 +169,15 @@ func firstRequested(set *PodSet, g *quota.Group) int {
 }
 
 // take notes the flavor of a group's resources.
-func (s *SetAssignment) take(set *PodSet, g *quota.Group, best *flavorResult, tried int8) {
+func (s *SetAssignment) take(set *PodSet, g *quota.Group, best *flavorResult) {
 	for r, covered := range g.Covers {
 		if covered && set.Request[r] != 0 {
-			s.Flavor[r], s.Mode[r], s.Tried[r] = int8(best.flavor), best.mode[r], tried
+			s.Flavor[r], s.Mode[r] = int8(best.flavor), best.mode[r]
 		}
 	}
 	for i, r := range set.extended() {
 		if x := &s.extended; r.Group == g {
-			x.flavor[i], x.mode[i], x.tried[i] = int8(best.flavor), best.extended[i], tried
+			x.flavor[i], x.mode[i] = int8(best.flavor), best.extended[i]
 			x.n = max(x.n, int8(i+1))
 		}
 	}
@@ -243,16 +247,22 @@ func (a *Assignment) modeOf(s int32) Mode {
 	return mode
 }
 
-// findFlavor returns the first acceptable flavor after the last tried one, or else the best. tried
-// is the last index evaluated, or -1 at the end of the list.
-func (k *Scheduler) findFlavor(w, s, count int32, resource int, g *quota.Group, a *Assignment) (best flavorResult, tried int8, found bool) {
+// findFlavor returns the first acceptable flavor that a PodSet has not tried yet, or else the best. tried has the flavors that
+// the next nomination leaves out, and is 0 if that nomination starts over.
+func (k *Scheduler) findFlavor(w, s, count int32, resource int, group int32, a *Assignment) (best flavorResult, tried uint64, found bool) {
 	wl := &k.Work[w]
-	spec := k.Tree.Queue(wl.Queue)
-	last := -1
-	for i := k.resume(w, s, resource); i < len(g.Flavors); i++ {
-		last = i
-		f := g.Flavors[i].Flavor
-		if k.pinned != nil && int32(k.pinned[s].flavorAt(resource)) != f {
+	spec, g := k.Tree.Queue(wl.Queue), &k.Tree.Groups(wl.Queue)[group]
+	if wl.last.valid {
+		tried = triedIn(wl.last.tried, s, group)
+	}
+	var viable, chosen uint64 // flavors that fit or have victims, and the best one
+	for i := range g.Flavors {
+		f, bit := g.Flavors[i].Flavor, uint64(1)<<i
+		isPinnedElsewhere := k.pinned != nil && int32(k.pinned[s].flavorAt(resource)) != f
+		if tried&bit != 0 || isPinnedElsewhere && k.Rules.TriedSet {
+			continue
+		}
+		if tried |= bit; isPinnedElsewhere {
 			continue
 		}
 		if refused := wl.Sets[s].refuses(f); refused != nil {
@@ -260,23 +270,25 @@ func (k *Scheduler) findFlavor(w, s, count int32, resource int, g *quota.Group, 
 			continue
 		}
 		o := k.evaluateFlavor(w, s, count, f, g, a)
+		if o.worst.preemption > modeNoCandidates {
+			viable |= bit
+		}
 		if !shouldTryNextFlavor(o.worst, spec.Fungibility) {
-			best, found = o, true
+			best, chosen = o, bit
 			break
 		}
-		if o.worst.preemption != modeNoFit && (!found || k.better(o.worst, best.worst, spec.Fungibility.LevelFirst)) {
-			best, found = o, true
+		if o.worst.preemption != modeNoFit && (chosen == 0 || k.better(o.worst, best.worst, spec.Fungibility.LevelFirst)) {
+			best, chosen = o, bit
 		}
 	}
-	if last == len(g.Flavors)-1 {
-		last = -1
-	}
-	return best, int8(last), found
-}
 
-// resume returns the index of the first flavor to look at.
-func (k *Scheduler) resume(w, s int32, resource int) int {
-	return max(0, int(k.Work[w].last.at(int(s), resource))+1)
+	if k.Rules.TriedSet {
+		tried = tried&^viable | chosen
+	}
+	if bits.OnesCount64(tried) == len(g.Flavors) || k.Rules.TriedSet && viable&chosen == 0 {
+		tried = 0
+	}
+	return best, tried, chosen != 0
 }
 
 var (
@@ -303,7 +315,9 @@ func (k *Scheduler) evaluateFlavor(w, s, count, f int32, g *quota.Group, a *Assi
 	evaluate := func(fr quota.FR, amount int64) Mode {
 		how := k.fitsResourceQuota(w, s, fr, a.used(fr), amount*int64(count), a)
 		o.level = max(o.level, how.level)
-		if k.better(o.worst, how, levelFirst) {
+		if k.Rules.WorstOfEach {
+			o.worst = granularMode{min(o.worst.preemption, how.preemption), o.level}
+		} else if k.better(o.worst, how, levelFirst) {
 			o.worst = how
 		}
 		return how.preemption.mode()
@@ -338,6 +352,11 @@ func (k *Scheduler) fitsResourceQuota(w, s int32, fr quota.FR, prior, amount int
 	a.Reasons = append(a.Reasons, Reason{Kind: Lacking, Set: s, FR: fr, Amount: v - free})
 	if k.Tree.Nominal(q, fr) >= v || below || k.mayPreemptWhileBorrowing(q) {
 		return k.simulate(w, fr, v)
+	}
+	if k.Rules.BorrowerPreemptsOwn && k.Tree.Queue(q).Preemption.Within != quota.Never {
+		if how := k.simulate(w, fr, v); how.preemption != modeNoCandidates {
+			return how
+		}
 	}
 	return granularMode{modeNoFit, level}
 }

@@ -19,7 +19,7 @@ func (k *Scheduler) RefuseAll(heads []int32) bool {
 // lacksQuota reports whether a nomination is sure to find neither quota nor victims, and to leave no flavor untried.
 func (k *Scheduler) lacksQuota(w int32) (lacks bool) {
 	wl := &k.Work[w]
-	mayCountAsFit := k.Tree.Queue(wl.Queue).Fungibility.LevelFirst // see better
+	mayCountAsFit := k.Tree.Queue(wl.Queue).Fungibility.LevelFirst && !k.Rules.WorstOfEach // see better
 	if !wl.stable || mayCountAsFit || k.Pending(w) {
 		return false
 	}

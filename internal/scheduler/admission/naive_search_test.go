@@ -109,43 +109,73 @@ func (f *naiveFair) target() int32 {
 		}
 		return f.q
 	}
-	for node := t.Root(f.q); !f.pruned[t.Root(f.q)]; {
-		best := int32(quota.None)
+	return f.below(t.Root(f.q))
+}
+
+// below returns the queue that the largest shares lead to from a cohort, or prunes the cohort.
+func (f *naiveFair) below(node int32) int32 {
+	t := f.k.Tree
+	for !f.pruned[node] {
+		var largest []int32
 		for _, child := range append(slices.Clone(t.Cohorts(node)), t.Leaves(node)...) {
-			if f.leads(child) && (best == quota.None || f.larger(child, best)) {
-				best = child
+			if !f.leads(child) {
+				continue
+			}
+			lead := 1
+			if share := t.Share(child); len(largest) > 0 {
+				lead = share.Compare(new(t.Share(largest[0])))
+			}
+			if lead > 0 {
+				largest = nil
+			}
+			if lead >= 0 {
+				largest = append(largest, child)
 			}
 		}
-		switch {
-		case best == quota.None:
-			f.pruned[node] = true
-			node = t.Root(f.q)
-		case best < int32(t.Len()):
+		f.pruned[node] = len(largest) == 0
+		if !f.k.Rules.CohortTie && len(largest) > 0 && largest[0] >= int32(t.Len()) {
+			largest = largest[:1]
+		}
+
+		best := int32(quota.None)
+		for _, q := range largest {
+			if q >= int32(t.Len()) {
+				q = f.below(q)
+			}
+			if q != quota.None && (best == quota.None || f.compareVictims(f.lists[q][0], f.lists[best][0]) < 0) {
+				best = q
+			}
+		}
+		if best != quota.None {
 			return best
-		default:
-			node = best
 		}
 	}
 	return quota.None
+}
+
+// has reports whether a queue has a candidate, after dropping those that ContestedOnly rules out.
+func (f *naiveFair) has(q int32) bool {
+	isBorrowed := func(it quota.Item) bool {
+		for node := q; !f.above(node); node = f.k.Tree.Parent(node) {
+			if !f.k.Tree.BorrowsWith(node, it.FR, 0) {
+				return false
+			}
+		}
+		return slices.Contains(f.contested, it.FR)
+	}
+	for f.k.Rules.ContestedOnly && q != f.q && len(f.lists[q]) > 0 && !slices.ContainsFunc(f.k.Work[f.lists[q][0]].holds, isBorrowed) {
+		f.pop(q)
+	}
+	return len(f.lists[q]) > 0
 }
 
 // leads reports whether a node may have candidates.
 func (f *naiveFair) leads(node int32) bool {
 	share := f.k.Tree.Share(node)
 	if node < int32(f.k.Tree.Len()) {
-		return !f.pruned[node] && len(f.lists[node]) > 0 && (share.Borrowing || node == f.q)
+		return !f.pruned[node] && f.has(node) && (share.Borrowing || node == f.q)
 	}
 	return !f.pruned[node] && (share.Borrowing || f.above(node))
-}
-
-// larger reports whether a node is preferred to the best so far.
-func (f *naiveFair) larger(node, best int32) bool {
-	a, b := f.k.Tree.Share(node), f.k.Tree.Share(best)
-	if c := a.Compare(&b); c != 0 {
-		return c > 0
-	}
-	queues := int32(f.k.Tree.Len())
-	return node < queues && best < queues && f.compareVictims(f.lists[node][0], f.lists[best][0]) < 0
 }
 
 func (f *naiveFair) pop(q int32) int32 {
@@ -184,7 +214,7 @@ func (f *naiveFair) sides(q, without int32) (mine, other quota.Share) {
 
 func (f *naiveFair) first(strategy Strategy, within bool) bool {
 	for q := f.target(); q != quota.None; q = f.target() {
-		if q == f.q || within {
+		if q == f.q || !f.k.Rules.NominalAtAncestor && within || f.k.Rules.NominalAtAncestor && f.isWithin(q) {
 			cause := InCohortReclamation
 			if q == f.q {
 				cause = InClusterQueue
@@ -194,7 +224,7 @@ func (f *naiveFair) first(strategy Strategy, within bool) bool {
 			}
 			continue
 		}
-		for len(f.lists[q]) > 0 {
+		for f.has(q) {
 			v := f.pop(q)
 			mine, left := f.sides(q, v)
 			_, old := f.sides(q, -1)
@@ -221,27 +251,67 @@ func (f *naiveFair) second() bool {
 	return false
 }
 
+// isWithin reports whether the preemptor stays within nominal quota, as seen from a victim's queue.
+func (f *naiveFair) isWithin(q int32) bool {
+	t, side := f.k.Tree, f.q
+	for common, _ := f.common(q); f.k.Rules.NominalAtAncestor && q != f.q && t.Parent(side) != common; {
+		side = t.Parent(side)
+	}
+	for _, it := range f.usage {
+		if (f.k.Rules.AllRequested && it.Amount > 0 || slices.Contains(f.contested, it.FR)) && t.BorrowsWith(side, it.FR, 0) {
+			return false
+		}
+	}
+	return f.k.Rules.PreemptWithinNominal
+}
+
 func (f *naiveFair) run() []Target {
+	ownList := f.lists[f.q]
+	targets, isUnfair := f.attempt()
+	if isUnfair && f.k.Rules.OwnQueueFallback {
+		f.lists, f.refused, f.targets = map[int32][]int32{f.q: ownList}, map[int32][]int32{}, nil
+		targets, _ = f.attempt()
+	}
+	return targets
+}
+
+func (f *naiveFair) attempt() (targets []Target, isUnfair bool) {
 	t := f.k.Tree
 	mark := t.Mark()
 	defer t.Undo(mark)
 	t.UseAll(f.q, f.usage)
-	within := f.k.Rules.PreemptWithinNominal
-	for _, fr := range f.contested {
-		within = within && t.Usage(f.q, fr) <= t.Nominal(f.q, fr)
-	}
-	strategies := f.k.Rules.strategies()
+	within, strategies := f.isWithin(f.q), f.k.Rules.strategies()
 	f.pruned = map[int32]bool{}
 	found := f.first(strategies[0], within)
+	if !found && f.k.Rules.SecondLook && slices.ContainsFunc(f.targets, func(x Target) bool { return x.Cause == InClusterQueue }) {
+		f.lists, f.refused, f.pruned = f.refused, map[int32][]int32{}, map[int32]bool{}
+		found = f.first(strategies[0], within)
+	}
 	if !found && len(strategies) > 1 {
 		f.lists, f.pruned = f.refused, map[int32]bool{}
 		found = f.second()
 	}
 	if !found {
-		return nil
+		return nil, false
 	}
+
 	t.FreeAll(f.q, f.usage)
-	return f.giveBack(f.targets, true)
+	targets = f.giveBack(f.targets, true)
+	t.UseAll(f.q, f.usage)
+	for _, x := range targets {
+		victim := &f.k.Work[x.Workload]
+		if !f.k.Rules.VerifyTargets || x.Cause == InClusterQueue || x.Cause == InCohortReclamation && f.isWithin(victim.Queue) {
+			continue
+		}
+		mine, left := f.sides(victim.Queue, -1)
+		t.UseAll(victim.Queue, victim.holds)
+		_, old := f.sides(victim.Queue, -1)
+		f.k.free(x.Workload)
+		if !(slices.Contains(strategies, FinalShare) && mine.Compare(&left) <= 0 || slices.Contains(strategies, InitialShare) && mine.Compare(&old) < 0) {
+			return nil, true
+		}
+	}
+	return targets, false
 }
 
 // giveBack gives back the victims that are not needed.

@@ -20,7 +20,7 @@ type naive struct {
 
 type naiveMemory struct {
 	generation int64
-	tried      [][quota.Resources]int8
+	tried      []Tried
 }
 
 // naivePair is how good a flavor is for a request.
@@ -56,10 +56,11 @@ func (n *naive) grade(w, s int32, fr quota.FR, prior, amount int64) (pair naiveP
 		return naivePair{modeFit, level}, nil
 	}
 	lacks = []Reason{{Kind: Lacking, Set: s, FR: fr, Amount: v - t.Available(q, fr)}}
-	if v > t.Nominal(q, fr) && !below && !p.WhileBorrow && !(n.k.Rules.FairSharing && p.Reclaim != quota.Never) {
+	mayNotPreempt := v > t.Nominal(q, fr) && !below && !p.WhileBorrow && !(n.k.Rules.FairSharing && p.Reclaim != quota.Never)
+	targets := n.search(w, []quota.Item{{FR: fr, Amount: v}}, []quota.FR{fr})
+	if mayNotPreempt && (!n.k.Rules.BorrowerPreemptsOwn || p.Within == quota.Never || len(targets) == 0) {
 		return naivePair{modeNoFit, level}, lacks
 	}
-	targets := n.search(w, []quota.Item{{FR: fr, Amount: v}}, []quota.FR{fr})
 	if len(targets) == 0 {
 		return naivePair{modeNoCandidates, level}, lacks
 	}
@@ -94,7 +95,9 @@ func (n *naive) look(w, s, flavor int32, amounts map[int]int64, used map[quota.F
 		pair, short := n.grade(w, s, fr, used[fr], amounts[r])
 		lacks = append(lacks, short...)
 		c.highest = max(c.highest, pair.level)
-		if n.better(n.k.Work[w].Queue, c.naivePair, pair) {
+		if n.k.Rules.WorstOfEach {
+			c.naivePair = naivePair{min(c.way, pair.way), c.highest}
+		} else if n.better(n.k.Work[w].Queue, c.naivePair, pair) {
 			c.naivePair = pair
 		}
 		if c.way == modeNoFit {
@@ -113,12 +116,16 @@ func (n *naive) stops(q int32, p naivePair) bool {
 }
 
 // pick walks the flavors of a group.
-func (n *naive) pick(w, s int32, g *quota.Group, amounts map[int]int64, used map[quota.FR]int64) (best *naiveChoice, tried int8, reasons []Reason) {
+func (n *naive) pick(w, s, group int32, amounts map[int]int64, used map[quota.FR]int64) (best *naiveChoice, tried uint64, reasons []Reason) {
 	q, set := n.k.Work[w].Queue, &n.k.Work[w].Sets[s]
-	from, last := n.resume(w, s, amounts), -1
-	for i := from; i < len(g.Flavors); i++ {
+	g, bestAt := &n.k.Tree.Groups(q)[group], 0
+	tried = triedIn(n.memory[w].tried, s, group)
+	for i := range g.Flavors {
 		f := g.Flavors[i].Flavor
-		last = i
+		if tried>>i&1 == 1 {
+			continue
+		}
+		tried |= 1 << i
 		if (set.Tainted|set.Mismatched)>>f&1 == 1 {
 			kind := NoAffinity
 			if set.Tainted>>f&1 == 1 {
@@ -129,34 +136,21 @@ func (n *naive) pick(w, s int32, g *quota.Group, amounts map[int]int64, used map
 		}
 		c, lacks := n.look(w, s, f, amounts, used)
 		reasons = append(reasons, lacks...)
+		if n.k.Rules.TriedSet && c.way > modeNoCandidates {
+			tried &^= 1 << i
+		}
 		if stop := n.stops(q, c.naivePair); stop || c.way != modeNoFit && (best == nil || n.better(q, c.naivePair, best.naivePair)) {
-			best = &c
+			best, bestAt = &c, i
 			if stop {
 				break
 			}
 		}
 	}
-	if last == len(g.Flavors)-1 {
-		last = -1
+	tried |= 1 << bestAt
+	if tried == 1<<len(g.Flavors)-1 || n.k.Rules.TriedSet && (best == nil || best.way <= modeNoCandidates) {
+		tried = 0
 	}
-	return best, int8(last), reasons
-}
-
-// resume returns the index of the first flavor to look at.
-func (n *naive) resume(w, s int32, amounts map[int]int64) int {
-	m, ok := n.memory[w]
-	if !ok || int(s) >= len(m.tried) {
-		return 0
-	}
-	for r := range quota.Resources {
-		if amounts[r] != 0 {
-			if m.tried[s][r] == untried {
-				return 0
-			}
-			return int(m.tried[s][r]) + 1
-		}
-	}
-	return 0
+	return best, tried, reasons
 }
 
 // assign gives the PodSets their flavors.
@@ -185,7 +179,7 @@ func (n *naive) assign(w int32, counts []int32) (e Entry) {
 }
 
 func (n *naive) assignSet(w, s, count int32, used map[quota.FR]int64, e *Entry) bool {
-	set := SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried}
+	set := SetAssignment{Count: count, Flavor: noFlavors}
 	var reasons []Reason
 	level := int32(0)
 	for _, r := range []int{1, 2, 0} {
@@ -195,7 +189,8 @@ func (n *naive) assignSet(w, s, count int32, used map[quota.FR]int64, e *Entry) 
 			return false
 		}
 	}
-	for _, g := range n.k.Tree.Groups(n.k.Work[w].Queue) {
+	var triedOfSet []Tried
+	for group, g := range n.k.Tree.Groups(n.k.Work[w].Queue) {
 		amounts := map[int]int64{}
 		for r, v := range n.k.Work[w].Sets[s].Request {
 			if g.Covers[r] && v != 0 {
@@ -205,18 +200,22 @@ func (n *naive) assignSet(w, s, count int32, used map[quota.FR]int64, e *Entry) 
 		if len(amounts) == 0 {
 			continue
 		}
-		best, tried, no := n.pick(w, s, &g, amounts, used)
+		best, tried, no := n.pick(w, s, int32(group), amounts, used)
 		if best == nil {
-			e.Sets, e.Reasons = append(e.Sets, SetAssignment{Count: count, Flavor: noFlavors, Tried: noneTried}), append(e.Reasons, no...)
+			e.Sets, e.Reasons = append(e.Sets, SetAssignment{Count: count, Flavor: noFlavors}), append(e.Reasons, no...)
 			return false
 		}
 		if level = max(level, best.highest); best.way != modeFit {
 			reasons = append(reasons, no...)
 		}
 		for r := range amounts {
-			set.Flavor[r], set.Mode[r], set.Tried[r] = int8(best.flavor), best.ways[r].mode(), tried
+			set.Flavor[r], set.Mode[r] = int8(best.flavor), best.ways[r].mode()
+		}
+		if tried != 0 {
+			triedOfSet = append(triedOfSet, Tried{s, int32(group), tried})
 		}
 	}
+	e.Tried = append(e.Tried, triedOfSet...)
 	for r, f := range set.Flavor {
 		if fr := quota.Of(int32(f), r); f >= 0 {
 			v := n.k.Work[w].Sets[s].Request[r] * int64(count)
@@ -288,11 +287,7 @@ func (n *naive) cycle(heads []int32) (done []*Entry) {
 	for _, w := range heads {
 		e := n.nominate(w)
 		e.Workload = w
-		m := naiveMemory{generation: n.k.generation[n.k.Work[w].Queue]}
-		for _, s := range e.Sets {
-			m.tried = append(m.tried, s.Tried)
-		}
-		n.memory[w] = m
+		n.memory[w] = naiveMemory{n.k.generation[n.k.Work[w].Queue], e.Tried}
 		entries = append(entries, &e)
 	}
 	mark := n.k.Tree.Mark()
@@ -349,6 +344,9 @@ func (n *naive) reserve(e *Entry, q int32) {
 			v = min(v, n.k.Tree.Nominal(q, it.FR)+limit.N-used)
 		} else if e.Level == 0 {
 			v = max(0, min(v, n.k.Tree.Nominal(q, it.FR)-used))
+		}
+		if n.k.Rules.ReservesNoLess {
+			v = max(0, v)
 		}
 		n.k.Tree.Use(q, it.FR, v)
 	}
@@ -409,7 +407,7 @@ func sameEntries(t *testing.T, k *Scheduler, seed uint64, got []*Entry, want []*
 	for i, w := range want {
 		g := got[i]
 		if g.Workload != w.Workload || g.Mode != w.Mode || g.Level != w.Level || g.Status != w.Status || g.Requeue != w.Requeue || g.Skipped != w.Skipped ||
-			!slices.Equal(g.Sets, w.Sets) || !slices.Equal(g.Usage, w.Usage) || !slices.Equal(g.Targets, w.Targets) || !slices.Equal(g.Reasons, w.Reasons) {
+			!slices.Equal(g.Tried, w.Tried) || !slices.Equal(g.Sets, w.Sets) || !slices.Equal(g.Usage, w.Usage) || !slices.Equal(g.Targets, w.Targets) || !slices.Equal(g.Reasons, w.Reasons) {
 			t.Fatalf("seed %d, entry %d: workload %d %v level %d %v %v %q\n%v\n%v %v\nwant %d %v level %d %v %v %q\n%v\n%v %v", seed, i,
 				g.Workload, g.Mode, g.Level, g.Status, g.Requeue, g.Skipped, g.Sets, g.Usage, g.Targets,
 				w.Workload, w.Mode, w.Level, w.Status, w.Requeue, w.Skipped, w.Sets, w.Usage, w.Targets)

@@ -196,7 +196,7 @@ func (s *search) spares(e *Entry, holder int32) (rule obstacle.Obstacle, isSpare
 		return rule, true
 	}
 
-	searchesNowhere := e.Mode == NoFit && !k.mayPreemptWhileBorrowing(s.queue)
+	searchesNowhere := e.Mode == NoFit && !k.mayPreemptWhileBorrowing(s.queue) && !(k.Rules.BorrowerPreemptsOwn && queue == s.queue)
 	reclaimsWhileBorrowing := queue != s.queue && !k.Rules.FairSharing && s.class[s.ceiling(queue)] == sameCohort && !s.whileBorrowing(holder)
 	if searchesNowhere || reclaimsWhileBorrowing {
 		return s.wouldBorrow(holder), true
@@ -227,5 +227,5 @@ func (f *fairSearch) allows(victim int32) bool {
 	mine, other := f.almostLCAs(f.k.Work[victim].Queue)
 	share, old := f.tree.Share(mine), f.tree.Share(other)
 	isFair := func(strategy Strategy) bool { return f.fair(strategy, &share, &old, victim, other) }
-	return f.k.Rules.PreemptWithinNominal && f.staysWithin() || slices.ContainsFunc(f.k.Rules.strategies(), isFair)
+	return f.staysWithin(mine) || slices.ContainsFunc(f.k.Rules.strategies(), isFair)
 }

@@ -1,5 +1,7 @@
 package admission
 
+import "slices"
+
 // nominate finds a workload's flavors and victims, and falls back to partial admission.
 func (k *Scheduler) nominate(w int32, a *Assignment) {
 	wl := &k.Work[w]
@@ -21,6 +23,8 @@ func (k *Scheduler) nominate(w int32, a *Assignment) {
 func (k *Scheduler) assignTopology(w int32, a *Assignment) {
 	switch {
 	case a.Mode == NoFit:
+	case a.Deferred:
+		k.fitsAfterExits(w, a)
 	case a.Mode == Preempt && len(a.Targets) == 0:
 		k.Room.FitsEmpty(w, a)
 	default:
@@ -43,9 +47,34 @@ func (k *Scheduler) try(w int32, counts []int32, a *Assignment) bool {
 	case Fit:
 		return true
 	case Preempt:
+		if k.Room != nil && k.Room.HasExitingPods() && k.fitsAfterExits(w, a) {
+			a.Deferred, a.Reasons = true, a.Reasons[:0]
+			return false
+		}
 		return k.findTargets(w, a)
 	}
 	return false
+}
+
+// fitsAfterExits reports whether a workload needs no further victim, once the pods of earlier ones have exited and the evicted
+// workloads have stopped. If so, it leaves the topology assignment of that time.
+func (k *Scheduler) fitsAfterExits(w int32, a *Assignment) bool {
+	k.depends.complete = false
+	k.Room.HideExitingPods(true)
+	defer k.Room.HideExitingPods(false)
+	if k.covers(a, k.Work[w].Queue) && k.Room.Fits(w, a) < 0 {
+		return true
+	}
+
+	isLive := func(t Target) bool { return !k.Work[t.Workload].Evicted }
+	fits := k.findTargets(w, a) && !slices.ContainsFunc(a.Targets, isLive)
+	if fits {
+		k.leaveAll(a.Targets, k.Room.Leave)
+		k.Room.Fits(w, a)
+		k.leaveAll(a.Targets, k.Room.Return)
+	}
+	a.Targets = a.Targets[:0]
+	return fits
 }
 
 // reduce bisects for the smallest reduction of pod counts that admits the workload.
@@ -63,7 +92,8 @@ func (k *Scheduler) reduce(w int32, a *Assignment) {
 		for i := range k.counts {
 			k.counts[i] = k.Work[w].Sets[i].Count - int32(int64(k.deltas[i])*mid/total)
 		}
-		if k.try(w, k.counts, probe) {
+		// A workload that only waits for exiting pods evicts nobody to start with fewer pods.
+		if k.try(w, k.counts, probe) && (probe.Mode == Fit || !a.Deferred) {
 			probe, good = good, probe
 			goodAt, high = mid, mid
 		} else {
@@ -91,7 +121,8 @@ func (k *Scheduler) reducible(w int32) (total int64) {
 }
 
 func (a *Assignment) copyFrom(b *Assignment) {
-	a.Mode, a.Level = b.Mode, b.Level
+	a.Mode, a.Level, a.Deferred = b.Mode, b.Level, b.Deferred
+	a.Tried = append(a.Tried[:0], b.Tried...)
 	a.Sets = append(a.Sets[:0], b.Sets...)
 	a.Usage = append(a.Usage[:0], b.Usage...)
 	a.Targets = append(a.Targets[:0], b.Targets...)

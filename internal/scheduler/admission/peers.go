@@ -107,7 +107,7 @@ func (k *Scheduler) nextPeer(l *peerList) *Entry {
 }
 
 // hopeful is false for an entry that is refused whatever the earlier ones do.
-func (e *Entry) hopeful() bool { return e.Mode == Fit || len(e.Targets) > 0 }
+func (e *Entry) hopeful() bool { return e.Mode == Fit || len(e.Targets) > 0 || e.Deferred }
 
 // processWithPeers processes the entries in order, and adds those of the peers that cannot be skipped.
 func (k *Scheduler) processWithPeers() {

@@ -31,7 +31,7 @@ func randomPeers(seed uint64) (k *Scheduler, heads []int32) {
 			queues = append(queues, q)
 		}
 	}
-	rules, _ := Version([]string{"v0.19.2", "v0.20.0"}[r.IntN(2)])
+	rules, _ := Version([]string{"v0.19.0", "v0.20.0", "v0.21.2"}[r.IntN(3)])
 	rules.FairSharing = r.IntN(2) == 0
 	k = New(rules, quota.NewTree(queues, cohorts), nil)
 	put := func(wl Workload) int32 {

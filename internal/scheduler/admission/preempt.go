@@ -172,7 +172,7 @@ func (s *search) run() bool {
 	s.classifyAncestors()
 	defer s.clearAncestors()
 	switch whileBorrow := s.k.Tree.Queue(s.queue).Preemption.WhileBorrow; {
-	case whileBorrow:
+	case whileBorrow, s.k.Rules.AtNominal && !s.underNominal():
 		return s.attempt(true) || s.attempt(false)
 	case !s.underNominal(), !s.has(hierarchical) && !s.has(sameCohort):
 		return s.attempt(true)

@@ -116,9 +116,9 @@ func (n *naiveSearch) run() []Target {
 	}
 	order := []bool{true, false}
 	switch p := n.k.Tree.Queue(n.q).Preemption; {
-	case !has(0) && !has(1), !p.WhileBorrow && !under:
+	case !has(0) && !has(1), !p.WhileBorrow && !under && !n.k.Rules.AtNominal:
 		order = []bool{true}
-	case !p.WhileBorrow && !has(0):
+	case !p.WhileBorrow && !has(0) && under:
 		order = []bool{false, true}
 	}
 	for _, borrow := range order {

@@ -69,7 +69,8 @@ func randomSet(r *rand.Rand, flavors int) PodSet {
 }
 
 func randomRules(r *rand.Rand, fair bool) Rules {
-	rules, _ := Version([]string{"v0.13.4", "v0.17.0", "v0.19.2"}[r.IntN(3)])
+	rules, _ := Version([]string{"v0.13.4", "v0.17.0", "v0.19.2", "v0.19.10", "v0.20.11", "v0.21.2", "v0.21.2"}[r.IntN(7)])
+	rules.PreserveScan, rules.RecomputeOverlap = false, false // the reference scheduler lacks them
 	rules.FairSharing = fair
 	rules.BlockUndeclared = r.IntN(8) == 0
 	rules.Strategies = [][]Strategy{nil, nil, {FinalShare}, {InitialShare}}[r.IntN(4)]

@@ -52,6 +52,11 @@ func (s *rankKey) before(o *rankKey) bool {
 	if c := s.share.Compare(&o.share); c != 0 {
 		return c > 0
 	}
+	return s.candidateBefore(o)
+}
+
+// candidateBefore reports whether the first candidate of a queue comes before that of another one.
+func (s *rankKey) candidateBefore(o *rankKey) bool {
 	if s.live != o.live {
 		return o.live
 	}

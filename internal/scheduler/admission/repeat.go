@@ -27,8 +27,7 @@ type quotaCheck struct {
 
 type savedNomination struct {
 	conditions
-	entry   Entry
-	pending bool // it leaves flavors untried
+	entry Entry
 
 	// Backing arrays for the common case, which save cache misses in cycles of many heads.
 	oneSet   [1]SetAssignment
@@ -46,7 +45,7 @@ func (k *Scheduler) entryOf(w int32, e *Entry) *Entry {
 		for range wl.saved {
 			if s := &wl.saved[k.likely]; k.stillHolds(w, s) {
 				wl.last.cycle = k.cycle
-				if s.pending {
+				if s.entry.leavesFlavors() {
 					k.saveLastAssignment(&s.entry)
 				}
 				return &s.entry
@@ -89,7 +88,7 @@ func (k *Scheduler) stillHolds(w int32, s *savedNomination) bool {
 	switch {
 	case k.Room == nil || s.byQuota == NoFit:
 		return true
-	case s.byQuota == Fit && k.Room.Fits(w, a) != s.unplaced:
+	case a.Mode == Preempt && k.Room.HasExitingPods(), s.byQuota == Fit && k.Room.Fits(w, a) != s.unplaced:
 		return false
 	}
 	return a.Mode == Fit || (k.Room.FitsEmpty(w, a) >= 0) == (a.Mode == NoFit)
@@ -119,7 +118,7 @@ func (k *Scheduler) save(wl *Workload, e *Entry) {
 		s.checks, s.entry.Usage, s.entry.Sets = s.oneCheck[:0], s.oneItem[:0], s.oneSet[:0]
 	}
 	s.conditions, s.checks = k.depends, append(s.checks[:0], k.depends.checks...)
-	s.pending, s.entry.Workload = wl.last.pending, e.Workload
+	s.entry.Workload = e.Workload
 	s.entry.copyFrom(&e.Assignment)
 }
 

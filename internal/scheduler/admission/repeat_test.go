@@ -20,6 +20,8 @@ func (d *drawnTopology) Leave(int32)             {}
 func (d *drawnTopology) Return(int32)            {}
 func (d *drawnTopology) Take(int32, *Assignment) {}
 func (d *drawnTopology) Clear()                  {}
+func (d *drawnTopology) HasExitingPods() bool    { return false }
+func (d *drawnTopology) HideExitingPods(bool)    {}
 func (d *drawnTopology) Monotone(int32) bool     { return false }
 func (d *drawnTopology) Share(_, _ int32)        {}
 

@@ -1,6 +1,7 @@
 package tas
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/workloads"
@@ -123,7 +124,7 @@ func (s *Search) tightest(list []int32, a amount) int32 {
 }
 
 // sortForLeader orders by whether a leader fits, then by slices beside it, most first
-// (least first for LeastFreeCapacity), then the fewest pods beside it, then by name.
+// (least first for LeastFreeCapacity), then the fewest pods beside it, then by breakTie.
 func (s *Search) sortForLeader(list []int32) {
 	sign := s.sign()
 	slices.SortStableFunc(list, func(a, b int32) int {
@@ -136,13 +137,17 @@ func (s *Search) sortForLeader(list []int32) {
 		case x.podsL != y.podsL:
 			return int(x.podsL) - int(y.podsL)
 		}
-		return s.byName(a, b)
+		return s.breakTie(a, b, x.leader > 0)
 	})
 }
 
 // sortByCapacity orders by slices, descending (ascending for LeastFreeCapacity), then by fewest
-// pods, then by name. Below the slice level all slice counts are 0, so the fullest come first.
+// pods, then by breakTie. Below the slice level all slice counts are 0, so the fullest come first.
 func (s *Search) sortByCapacity(list []int32) {
+	s.sortByCapacityThen(list, func(a, b int32) int { return s.breakTie(a, b, false) })
+}
+
+func (s *Search) sortByCapacityThen(list []int32, tie func(a, b int32) int) {
 	sign := s.sign()
 	slices.SortStableFunc(list, func(a, b int32) int {
 		x, y := &s.st[a], &s.st[b]
@@ -152,8 +157,25 @@ func (s *Search) sortByCapacity(list []int32) {
 		case x.pods != y.pods:
 			return int(x.pods) - int(y.pods)
 		}
-		return s.byName(a, b)
+		return tie(a, b)
 	})
+}
+
+// breakTie orders two domains of a level that have equal room. With Packs, the one whose parent has less room comes first, then
+// the one whose grandparent has, and so on. The name decides last.
+func (s *Search) breakTie(a, b int32, besideLeader bool) int {
+	domains := s.cluster.Domains
+	for p, q := domains[a].Parent, domains[b].Parent; s.r.Packs && p != q; p, q = domains[p].Parent, domains[q].Parent {
+		x, y := &s.st[p], &s.st[q]
+		order := cmp.Or(cmp.Compare(x.slices, y.slices), cmp.Compare(x.pods, y.pods))
+		if besideLeader {
+			order = cmp.Or(cmp.Compare(x.slicesL, y.slicesL), cmp.Compare(x.podsL, y.podsL))
+		}
+		if order != 0 {
+			return order
+		}
+	}
+	return s.byName(a, b)
 }
 
 func (s *Search) sign() int {

@@ -10,7 +10,7 @@ func (s *Search) descend(level int32, balanced bool) bool {
 	s.swap()
 	for ; level < min(s.leaf, s.level) && !balanced; level++ {
 		s.poolChildren()
-		s.sortByCapacity(s.pool)
+		s.sortByCapacityThen(s.pool, s.byName) // the ancestors are chosen already
 		ok = s.takeFrom(s.pool, whole) && ok
 		s.swap()
 	}

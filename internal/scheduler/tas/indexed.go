@@ -38,7 +38,8 @@ func (s *Search) plainLevel(x *capacity.Index, shape capacity.Shape, counts []in
 	need := s.r.Count
 	for level = s.r.Level; ; level-- {
 		if d := x.Smallest(shape, level, need); d >= 0 {
-			s.chosen = append(s.chosen, d)
+			s.tied = s.tied[:0]
+			s.chosen = append(s.chosen, s.nextTied(x, shape, d))
 			return level, true
 		}
 		if s.r.Mode == workloads.TopologyRequired {
@@ -73,17 +74,60 @@ func (s *Search) plainMany(x *capacity.Index, shape capacity.Shape, level int32,
 	if s.r.Algo == LeastFreeCapacity {
 		walk = x.Ascend(shape, level)
 	}
+	s.tied = s.tied[:0]
 	d, n := walk.Next()
 	for ; n < left; d, n = walk.Next() {
-		s.chosen = append(s.chosen, d)
+		s.chosen = append(s.chosen, s.nextTied(x, shape, d))
 		left -= n
 	}
 	if s.r.Algo == BestFit {
 		if t := x.Smallest(shape, level, left); counts[t] < n {
-			d = t
+			d, s.tied = t, s.tied[:0]
 		}
 	}
-	s.chosen = append(s.chosen, d)
+	s.chosen = append(s.chosen, s.nextTied(x, shape, d))
+}
+
+// nextTied is breakTie for the index, which orders domains with equal room by name. It is called for each of those domains in
+// turn, and returns the domain that takes its place. Siblings have the same ancestors, so tied has only the next child of each
+// parent, and the one that is taken stands first.
+func (s *Search) nextTied(x *capacity.Index, shape capacity.Shape, byName int32) int32 {
+	domains := s.cluster.Domains
+	level := domains[byName].Level
+	if !s.r.Packs || level == 0 {
+		return byName
+	}
+	counts := x.Counts(shape)
+	room, isNewParent := counts[byName], true
+	if len(s.tied) > 0 {
+		taken := s.tied[0]
+		sibling := x.FirstWith(shape, level, room, s.rank[taken]+1)
+		switch {
+		case counts[taken] != room:
+			s.tied = s.tied[:0]
+		case sibling >= 0 && domains[sibling].Parent == domains[taken].Parent:
+			s.tied[0], isNewParent = sibling, false
+		default:
+			s.tied = s.tied[:copy(s.tied, s.tied[1:])]
+		}
+	}
+	if len(s.tied) == 0 {
+		for d := byName; d >= 0; d = x.FirstWith(shape, level, room, s.rankAfter[domains[d].Parent]) {
+			s.tied = append(s.tied, d)
+		}
+	}
+
+	for i := 1; isNewParent && i < len(s.tied); i++ {
+		d, best := s.tied[i], s.tied[0]
+		p, q := domains[d].Parent, domains[best].Parent
+		for p != q && counts[p] == counts[q] {
+			p, q = domains[p].Parent, domains[q].Parent
+		}
+		if p != q && counts[p] < counts[q] || p == q && s.rank[d] < s.rank[best] {
+			s.tied[0], s.tied[i] = d, best
+		}
+	}
+	return s.tied[0]
 }
 
 // keyChildren lists the chosen domains' children with capacity, as sort keys: count, then name.

@@ -67,7 +67,8 @@ func gpuPod(milli int64) topology.Resources {
 
 // randomPlain draws an ordinary request.
 func randomPlain(rng *rand.Rand, c *topology.Cluster) Request {
-	r := Request{Count: 1 + rng.Int32N(40), Mode: workloads.TopologyUnconstrained, Level: c.HostLevel(), Algo: Algorithm(rng.IntN(2))}
+	r := Request{Count: 1 + rng.Int32N(40), Mode: workloads.TopologyUnconstrained, Level: c.HostLevel(), Algo: Algorithm(rng.IntN(2)),
+		Packs: rng.IntN(2) == 0}
 	if rng.IntN(3) > 0 {
 		r.Mode = workloads.TopologyPreferred + workloads.TopologyMode(rng.IntN(2))
 		r.Level = rng.Int32N(c.HostLevel() + 1)

@@ -30,6 +30,7 @@ func (s *Search) PlaceBy(p Placement, r *Request, x *capacity.Index, shape capac
 		return s.PlaceShape(r, x, shape)
 	}
 	n := *r
+	n.Packs = false
 	if n.Mode == workloads.TopologyUnconstrained && p != FewestDomains {
 		n.Level = max(0, s.leaf-1) // racks first, then hosts
 	}

@@ -26,11 +26,15 @@ func (s *Search) Replacement(r *Request, kept []Slot, missing int32) (Request, e
 		}
 		return n, nil
 	}
-	if r.Mode == workloads.TopologyRequired {
-		node := s.cluster.Domains[s.cluster.LevelStart[s.leaf]+kept[0].Leaf].First
-		n.Within = 1 + s.cluster.DomainOf(node, r.Level)
-	}
+	s.KeepNear(&n, kept[0].Leaf)
 	return n, nil
+}
+
+// KeepNear confines a required request to the domain that has a leaf.
+func (s *Search) KeepNear(r *Request, leaf int32) {
+	if r.Mode == workloads.TopologyRequired {
+		r.Within = 1 + s.above(leaf, r.Level)
+	}
 }
 
 // incompleteSlice returns the first domain with an incomplete innermost slice, or -1. A partial slice counts only if no

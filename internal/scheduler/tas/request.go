@@ -38,13 +38,17 @@ type Preset struct {
 	StopsAtFull bool
 	// PartialSlices allows a shorter last slice in a request with one layer (gate TASPartialSlices).
 	PartialSlices bool
+	// AncestorTie prefers, among domains with equal room, the one whose ancestors have less room (gate TASAncestorCapacityTieBreak).
+	AncestorTie bool
+	// RecheckCountsAll counts pod slots and earlier PodSets when a cycle checks that an assignment still fits.
+	RecheckCountsAll bool
 }
 
 // Version returns the default preset of a Kueue version, such as 0.19, and whether it is known.
 func Version(name string) (Preset, bool) {
 	v, ok := kueueversion.Lookup(name)
 	return Preset{
-		Name:             v.Minor,
+		Name:             v.Name,
 		Mixed:            v.Has(kueueversion.ProfileMixed),
 		MultiLayer:       v.Has(kueueversion.MultiLayer),
 		LeaderHosts:      v.Has(kueueversion.LeaderHosts),
@@ -53,6 +57,8 @@ func Version(name string) (Preset, bool) {
 		Affinity:         v.Has(kueueversion.NodeAffinity),
 		StopsAtFull:      v.Has(kueueversion.StopsAtFull),
 		PartialSlices:    v.Has(kueueversion.PartialSlices),
+		AncestorTie:      v.Has(kueueversion.AncestorTie),
+		RecheckCountsAll: v.Has(kueueversion.RecheckCountsAll),
 	}, ok
 }
 
@@ -83,6 +89,7 @@ type Request struct {
 	Hosts    bool  // Preset.LeaderHosts
 	Stops    bool  // Preset.StopsAtFull
 	Partial  bool  // Preset.PartialSlices
+	Packs    bool  // Preset.AncestorTie
 	Within   int32 // 1 + the only domain whose leaves may be used; 0 means all
 }
 
@@ -123,7 +130,7 @@ func (r *Request) plain(leaf int32) bool {
 // unconstrained, as in a queue with only TAS flavors. Errors use Kueue's messages.
 func Resolve(t *workloads.TopologyRequest, count int32, c *topology.Cluster, leaf int32, p *Preset) (Request, error) {
 	r := Request{Count: count, Mode: t.Mode, Level: leaf, Algo: p.Algorithm(t.Mode), Balanced: p.Balanced, Hosts: p.LeaderHosts, Stops: p.StopsAtFull}
-	r.Partial = p.PartialSlices
+	r.Partial, r.Packs = p.PartialSlices, p.AncestorTie
 	switch t.Mode {
 	case workloads.TopologyNone:
 		r.Mode = workloads.TopologyUnconstrained

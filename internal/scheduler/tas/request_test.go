@@ -77,6 +77,6 @@ func TestResolveRefuses(t *testing.T) {
 
 var (
 	kueue013, _ = Version("0.13")
-	kueue017, _ = Version("0.17")
-	kueue019, _ = Version("0.19")
+	kueue017, _ = Version("0.17.0")
+	kueue019, _ = Version("0.19.2")
 )

@@ -22,6 +22,9 @@ type Search struct {
 	rank   []int32 // by domain: its rank by name within its level
 	byRank []int32 // by start of the level + rank: the domain
 
+	rankAfter []int32 // by domain: the first rank after those of its children
+	tied      []int32 // see nextTied
+
 	r      Request
 	size   int32                     // of the outermost slices
 	level  int32                     // of the outermost slices
@@ -62,11 +65,14 @@ type Failure struct {
 func NewSearch(c *topology.Cluster, leaf int32) *Search {
 	n := c.LevelStart[leaf+1]
 	s := &Search{cluster: c, leaf: leaf, st: make([]domainState, n), Leader: -1,
-		child: make([]span, n), rank: make([]int32, n), byRank: make([]int32, n)}
+		child: make([]span, n), rank: make([]int32, n), byRank: make([]int32, n), rankAfter: make([]int32, n)}
 	for i := range n {
 		d := &c.Domains[i]
 		s.child[i], s.rank[i] = span{d.FirstChild, d.LastChild}, d.NameRank
 		s.byRank[c.LevelStart[d.Level]+d.NameRank] = i
+		if d.Parent >= 0 {
+			s.rankAfter[d.Parent] = max(s.rankAfter[d.Parent], d.NameRank+1)
+		}
 	}
 	return s
 }

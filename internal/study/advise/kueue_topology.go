@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
@@ -112,7 +113,7 @@ func enableTAS(s *setup) *edit {
 		"must have nodes, all with these labels. Otherwise Kueue stops admitting jobs.")
 	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
 		version := seen.KueueAPI
-		if s.file.Kueue == "0.13" {
+		if release, _ := kueueversion.Lookup(s.file.Kueue); release.Minor == "0.13" {
 			version = "v1alpha1"
 		}
 		if exists {

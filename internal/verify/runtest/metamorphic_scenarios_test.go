@@ -94,7 +94,7 @@ func (g generator) policies() (policies []object) {
 		policies = append(policies, p)
 	}
 	pack := []string{"profile", "pack"}
-	kueue := [][]string{{"version", "0.13", "0.17", "0.19", "0.20"}, {"fairSharing", "on"}, {"podPreemption", "on"}}
+	kueue := [][]string{{"version", "0.13", "0.17", "0.19", "0.20", "0.21"}, {"fairSharing", "on"}, {"podPreemption", "on"}}
 	add("per-pod", pack, []string{"preemption", "off"})
 	add("gang", kueue...)
 	add("gang-topology", append(kueue, []string{"replacement", "evict", "retry", "fail-fast"}, []string{"balanced", "on"})...)
