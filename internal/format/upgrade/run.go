@@ -11,7 +11,13 @@ import (
 // This file upgrades the JSON files of a run directory.
 
 // Manifest upgrades a manifest.json.
-func Manifest(data []byte) ([]byte, error) { return result(data, alpha, manifest) }
+func Manifest(data []byte) ([]byte, error) {
+	data, err := result(data, alpha, manifest)
+	if err != nil {
+		return data, err
+	}
+	return namingKueue(data, kueueOfManifest)
+}
 
 // Summary upgrades a summary.json.
 func Summary(data []byte) ([]byte, error) { return result(data, unversioned, summary) }
@@ -30,10 +36,14 @@ func Brief(data []byte) ([]byte, error) {
 
 // Replay upgrades a replay.json, given the assumptions in the manifest of its run. The text of its scenario has a version of its own.
 func Replay(data []byte, assumptions []string) ([]byte, error) {
-	return result(data, alpha, func(root *object) {
+	data, err := result(data, alpha, func(root *object) {
 		settled := "infer: false\n" + root.text("scenario") // the site of a run is final in every version
 		root.set("scenario", withFactsOfRun(settled, assumptions))
 	})
+	if err != nil {
+		return data, err
+	}
+	return namingKueue(data, kueueOfReplay)
 }
 
 // manifest gives every sentence a finding. Only those that could change an answer had one.

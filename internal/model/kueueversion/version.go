@@ -32,6 +32,9 @@ var All = lists.Map(modelled, func(r release) Version { return r.version(false) 
 // Has reports whether the version has a feature by default.
 func (v Version) Has(f Feature) bool { return v.features&f != 0 }
 
+// Exact returns the name of the release with its patch, such as 0.19.2. It is "" for the zero Version.
+func (v Version) Exact() string { return strings.TrimPrefix(v.Release, "v") }
+
 // IsAfterNewest reports whether the version is a later patch than any whose source was read. It has the rules of the
 // newest patch that was read.
 func (v Version) IsAfterNewest() bool {
@@ -100,7 +103,7 @@ func (r release) version(namesPatch bool) Version {
 	v := Version{Minor: fmt.Sprintf("0.%d", r.minor), PodsReadyTimeout: 5 * time.Minute}
 	v.Name, v.Release = v.Minor, fmt.Sprintf("v%s.%d", v.Minor, r.patch)
 	if namesPatch {
-		v.Name = v.Release[1:]
+		v.Name = v.Exact()
 	}
 	for _, rule := range rules {
 		if r.has(rule.since) {

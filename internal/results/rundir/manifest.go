@@ -53,7 +53,8 @@ type Manifest struct {
 	Inputs     []Input           `json:"inputs"` // the files the scenario names
 	Label      string            `json:"label"`  // of the policy and its parameters, unique within a comparison
 	Policy     string            `json:"policy"`
-	Parameters map[string]string `json:"parameters"` // of the policy, defaults included
+	Parameters map[string]string `json:"parameters"`      // of the policy, defaults included
+	Kueue      string            `json:"kueue,omitempty"` // the exact release, such as 0.21.2, that the parameter version stood for
 	Seed       uint64            `json:"seed"`
 	Digest     string            `json:"digest"` // 16 hex digits
 	Timing     string            `json:"timing"` // the preset; overrides are in the scenario
@@ -68,7 +69,10 @@ type Manifest struct {
 
 	Findings notice.Findings `json:"findings,omitempty"`
 
-	isUpgraded bool // its file has an earlier apiVersion, so another gangplan wrote it, even if both are called devel
+	// Correction is a sentence from the upgrade of an older run. It says why a repetition of the run may differ.
+	Correction string `json:"correction,omitempty"`
+
+	isUpgraded bool // its file has an earlier form, so another gangplan wrote it, even if both are called devel
 }
 
 // Assumed returns the findings that Assumptions lists.

@@ -14,13 +14,14 @@ type Source struct {
 	APIVersion string `json:"apiVersion"`
 	Kind       string `json:"kind"`
 	Scenario   string `json:"scenario"` // YAML after all overrides, without policies and seed
+	Kueue      string `json:"kueue"`    // the exact release, such as 0.21.2, that the scenario's kueue or the default stood for
 	// Files holds, by name and gzipped, the inputs that had no path, such as standard input.
 	Files map[string][]byte `json:"files,omitempty"`
 }
 
-// NewSource returns the source of a scenario's text.
-func NewSource(scenario []byte) *Source {
-	return &Source{apiVersion, sourceKind, string(scenario), map[string][]byte{}}
+// NewSource returns the source of a scenario's text, and of its exact release of Kueue.
+func NewSource(scenario []byte, kueue string) *Source {
+	return &Source{apiVersion, sourceKind, string(scenario), kueue, map[string][]byte{}}
 }
 
 // Source reads replay.json. The error is fs.ErrNotExist if the run was stored without one.

@@ -43,7 +43,7 @@ func storedWith(t *testing.T, run, text *file.File) []*rundir.Run {
 	}
 
 	dir := t.TempDir()
-	outcomes[0].Source = rundir.NewSource(source)
+	outcomes[0].Source = rundir.NewSource(source, other.KueueRelease())
 	if _, err := study.Save(dir, *study.Manifest("v1", s), outcomes); err != nil {
 		t.Fatal(err)
 	}

@@ -77,7 +77,8 @@ type timeline struct {
 	start        time.Time // of time 0, or zero if the jobs have no dates
 
 	hasRecordedWaits bool
-	isLater          bool // some replay differs from its stored run
+	isLater          bool   // some replay differs from its stored run
+	correction       string // a sentence on the likely cause, or ""
 
 	qualifications string // of the headline, for the saved picture
 }
@@ -158,6 +159,9 @@ func (t *timeline) embed(s *section, rest int) (err error) {
 	}
 	if t.isLater {
 		s.say("A later version of gangplan has made this timeline, and its replay differs from the stored run. All figures are the stored ones.")
+	}
+	if t.correction != "" {
+		s.say(t.correction)
 	}
 	room := largePage - rest
 	if t.cfg.NumJobs() <= smallJobs {

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -33,8 +35,14 @@ func Load(runs []*rundir.Run, o Options) (*scenario.Scenario, error) {
 		if m.Scenario.Hash != first.Manifest.Scenario.Hash || m.Seed != first.Manifest.Seed {
 			return nil, fmt.Errorf("%s and %s differ in scenario or seed: name one of them", first.Dir, r.Dir)
 		}
+		params := m.Parameters
+		if meansOtherKueue(params["version"], m.Kueue) {
+			params = map[string]string{}
+			maps.Copy(params, m.Parameters)
+			params["version"] = m.Kueue
+		}
 		var err error
-		if choices[i], err = scenario.StoredChoice(m.Label, m.Policy, m.Parameters); err != nil {
+		if choices[i], err = scenario.StoredChoice(m.Label, m.Policy, params); err != nil {
 			return nil, fmt.Errorf("%s: %w", r.Dir, err)
 		}
 	}
@@ -62,6 +70,11 @@ func resolve(r *rundir.Run, o Options) (*scenario.Scenario, error) {
 		if f, err = file.Parse("the scenario in "+r.Dir, []byte(source.Scenario)); err != nil {
 			return nil, err
 		}
+		if meansOtherKueue(f.Kueue, source.Kueue) {
+			if f, err = withKueue(f, source.Kueue); err != nil {
+				return nil, err
+			}
+		}
 		in.stored = source.Files
 	}
 	s, err := scenario.ResolveWith(f, in.open)
@@ -69,6 +82,20 @@ func resolve(r *rundir.Run, o Options) (*scenario.Scenario, error) {
 		return nil, in.err // a position in the stored text would not help
 	}
 	return s, err
+}
+
+// meansOtherKueue reports whether the name of a release, or the default, stands for another release today than the stored one.
+func meansOtherKueue(name, stored string) bool {
+	today, _ := kueueversion.Lookup(name)
+	return stored != "" && today.Exact() != stored
+}
+
+func withKueue(f *file.File, release string) (*file.File, error) {
+	pin, err := file.Set("the stored release of Kueue", "kueue", release)
+	if err != nil {
+		return nil, err
+	}
+	return f.With(pin)
 }
 
 // Run repeats the i-th of the runs that s was loaded for. w may be nil. If the replay does not have the stored
@@ -82,6 +109,10 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 	if got == stored.Digest {
 		return out[0].Result, nil
 	}
-	return out[0].Result, fmt.Errorf("%s has the digest %s and its repetition %s: %w than gangplan %s did; run it again",
+	err = fmt.Errorf("%s has the digest %s and its repetition %s: %w than gangplan %s did; run it again",
 		r.Dir, stored.Digest, got, ErrDiffers, stored.Version)
+	if stored.Correction != "" {
+		err = fmt.Errorf("%w. %s", err, stored.Correction)
+	}
+	return out[0].Result, err
 }

@@ -87,7 +87,7 @@ func store(ctx context.Context, s *scenario.Scenario, version, dir string) (*run
 		return nil, err
 	}
 	o := &outcomes[0]
-	o.Source = rundir.NewSource(text)
+	o.Source = rundir.NewSource(text, s.KueueRelease())
 	var dumps string
 	for _, in := range s.Inputs {
 		folder, err := Pack(o.Source, s, in.Name)

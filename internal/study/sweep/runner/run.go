@@ -176,6 +176,6 @@ func (p *Plan) execute(ctx context.Context, cells string, t *task, keepsReplays 
 	if err != nil {
 		return err
 	}
-	outcome.Source = rundir.NewSource(source)
+	outcome.Source = rundir.NewSource(source, s.KueueRelease())
 	return t.store(cells, func(tmp string) error { return p.fill(tmp, t, outcome) })
 }
