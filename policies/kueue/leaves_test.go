@@ -41,7 +41,7 @@ func TestLeavesAboveHostsOverestimateCapacity(t *testing.T) {
 		leaf     string
 		timeouts int32
 	}{{"host", 0}, {"rack", 2}} {
-		run, err := sim.New(cfg, NewPolicy("gang-topology", map[string]string{"leaf": e.leaf}), nil)
+		run, err := sim.New(cfg, NewPolicy("gang-topology", map[string]string{"leaf": e.leaf, "version": "0.19"}), nil)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -201,7 +201,7 @@ func TestExplain(t *testing.T) {
 		Queues: []quota.Queue{{Name: "default", Nominal: quota.Amounts{1_000_000}, Covers: [4]bool{true}, Strategy: quota.BestEffortFIFO}},
 		Jobs: []workloads.Job{job("A", 0, 1, 4, 100), job("B", 0, 6, 1, 100), bad, odd,
 			withTopology(job("C", 1, 6, 1, 100), need(workloads.TopologyRequired, "rack")), withTopology(job("D", 1, 3, 4, 100), need(workloads.TopologyPreferred, "rack"))}}
-	policy := NewPolicy("gang-topology", nil)
+	policy := NewPolicy("gang-topology", map[string]string{"gates": "TASPartialSlices=false"})
 	watch := &explainer{admitter: policy.Admitter.(*admitter)}
 	policy.Admitter = watch
 	e, err := sim.New(cfg, policy, nil)

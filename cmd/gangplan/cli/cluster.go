@@ -94,7 +94,7 @@ Features that gangplan does not model are listed here and above the result of ev
 	}
 	addLevels(cmd, &levels)
 	addSlurmEncoding(cmd, &encoding)
-	cmd.Flags().StringVar(&kueue, "kueue", "", "version of Kueue, such as 0.17; default from the dump, else 0.19")
+	cmd.Flags().StringVar(&kueue, "kueue", "", "release of Kueue, such as 0.20 or 0.19.2; default from the dump, else 0.21")
 	countVar(cmd.Flags(), &gpus, "gpus", 0, 1, "Slurm: GPUs of each node, if no file gives them")
 	cmd.Flags().BoolVar(&anonymize, "anonymize", false, "Slurm: import copies of the files whose names of users, accounts, nodes and the like are numbers")
 	cmd.Flags().StringVar(&out, "out", "", "folder for the scenario and its trace; omit for a dry run")

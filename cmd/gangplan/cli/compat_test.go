@@ -135,6 +135,9 @@ func openBaseline(t *testing.T, path string) {
 	if isCorrected := strings.HasPrefix(path, "b68514a"); isCorrected { // a gang reaches YuniKorn's placeholder timeout
 		want = exitFailed
 	}
+	if hasOtherPlacement := isOfVersion1(path); hasOtherPlacement { // the default Kueue breaks a tie between hosts by their racks
+		want = exitFailed
+	}
 	gangplan(t, want, "check", corpus)
 }
 

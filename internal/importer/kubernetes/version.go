@@ -2,7 +2,7 @@ package kubernetes
 
 import (
 	"maps"
-	"slices"
+	"path"
 	"strconv"
 	"strings"
 
@@ -31,8 +31,8 @@ func (im *importer) readVersion() {
 		v = kueueversion.Default()
 	default:
 		v = kueueversion.Default()
-		if slices.Contains(d.NotModelled(), "Configuration.waitForPodsReady.unscheduledTimeout") {
-			v, _ = kueueversion.Lookup("0.20")
+		if path.Base(d.Queues[0].APIVersion) == "v1beta1" { // which Kueue 0.20 has removed
+			v, _ = kueueversion.Lookup("0.19")
 		}
 		lacked := "do not show its version (--kueue)"
 		if d.Configuration == nil {

@@ -43,7 +43,7 @@ func (v Version) IsAfterNewest() bool {
 }
 
 // Default returns the version of scenarios that name none. Changing it changes their results.
-func Default() Version { return release{19, 2}.version(true) }
+func Default() Version { return newestOf(21).version(false) }
 
 // Newest returns the newest release that gangplan models.
 func Newest() Version { return All[len(All)-1] }
