@@ -1,4 +1,4 @@
 // Package kueueversion lists the Kueue versions that gangplan models and how they differ: default
-// feature gates, bug fixes without a gate, and waitForPodsReady defaults. A version is one row of
-// [All]. [Gates] lists all feature gates with the releases that have them.
+// feature gates, bug fixes without a gate, and waitForPodsReady defaults. rules.go says from which patch
+// each rule applies. [Gates] lists all feature gates with the releases that have them.
 package kueueversion
