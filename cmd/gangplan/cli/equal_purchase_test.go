@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -61,7 +61,7 @@ func askSizeAndPlan(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			question := c.input(t) + " --target " + c.target
 			ofSize := sizeAsIsOf(t, answerOf[size.Answer](t, "size "+question))
-			ofPlan := planAsIs(answerOf[plan.Plan](t, "plan "+question+" --forbid "+strings.Join(advise.Names(), ",")))
+			ofPlan := planAsIs(answerOf[plan.Plan](t, "plan "+question+" --forbid "+strings.Join(levers.Names(), ",")))
 
 			expectOneAnswer(t, way[sizeAsIs]{"size", ofSize}, way[sizeAsIs]{"plan", ofPlan})
 			hasSize := ofSize.Nodes > 0

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -60,7 +60,7 @@ func askSweepAndPlan(t *testing.T) {
 	for name, input := range map[string]func(*testing.T) string{"one queue": fourAtOnce, "a month of ThetaGPU": monthOfThetaGPU} {
 		t.Run(name, func(t *testing.T) {
 			question := input(t) + " --target p95<=1h"
-			sizes := answerOf[plan.Plan](t, "plan "+question+" --forbid "+strings.Join(advise.Names(), ",")).Sizes
+			sizes := answerOf[plan.Plan](t, "plan "+question+" --forbid "+strings.Join(levers.Names(), ",")).Sizes
 			nodes := lists.Map(sizes, func(o plan.Option) string { return strconv.Itoa(o.Nodes) })
 			values := verdictOfSweep(t, question+" --vary nodes="+strings.Join(nodes, ",")).Values
 

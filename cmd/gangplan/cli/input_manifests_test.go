@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
@@ -31,7 +31,7 @@ func TestAPlanAndASweepWithManifestsAgree(t *testing.T) {
 	}
 	write(t, "a.yaml", inFolderWithMonth(t))
 	const question = withManifests + "--target p95<=6h"
-	planned := answerOf[plan.Plan](t, "plan"+question+" --forbid "+strings.Join(advise.Names(), ",")).Sizes
+	planned := answerOf[plan.Plan](t, "plan"+question+" --forbid "+strings.Join(levers.Names(), ",")).Sizes
 	on16 := lists.Find(planned, func(o *plan.Option) bool { return o.Nodes == 16 })
 	if on16 == nil {
 		t.Fatalf("the sizes of the plan are %+v, want one of 16 nodes", planned)
@@ -63,7 +63,7 @@ func TestQueueAndSchedulerGoWithManifests(t *testing.T) {
 // The nodes of a shape have made-up labels, which say nothing on those of the cluster.
 func TestAdviceWithManifestsRestsOnNoMadeUpLabel(t *testing.T) {
 	write(t, "a.yaml", inFolderWithMonth(t))
-	others := slices.DeleteFunc(advise.Names(), func(name string) bool { return name == "topology" })
+	others := slices.DeleteFunc(levers.Names(), func(name string) bool { return name == "topology" })
 	out := mustPass(t, "advise"+withManifests+"-o json --forbid "+strings.Join(others, ","))
 	for _, label := range []string{"kubernetes.io/os", "gangplan.io/rack"} {
 		if strings.Contains(out, label) {

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/backtest"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -119,7 +120,7 @@ func TestSizeAndPlanAgreeOnThePurchase(t *testing.T) {
 		t.Skip("runs several whole commands")
 	}
 	const flags = "../../../docs/guides/month.csv --nodes 3x4x8 --policy backfill --quotas llm=48,speech=16,vision=32 --target p95<=8h"
-	p, f := answerOf[plan.Plan](t, "plan "+flags+" --forbid "+strings.Join(advise.Names(), ",")), sizeOf(t, flags)
+	p, f := answerOf[plan.Plan](t, "plan "+flags+" --forbid "+strings.Join(levers.Names(), ",")), sizeOf(t, flags)
 	if p.Kind != answer.Buy || !reflect.DeepEqual(p.Choice, f.Choice) || strconv.Itoa(*p.Nodes.WithHeadroom) != f.Recommended[0] {
 		t.Errorf("%s size gives %+v, and recommends %v", p.Decision, f.Choice, f.Recommended)
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
 
@@ -48,7 +48,7 @@ func TestEveryFormOfAttemptsHasTheSamePurchase(t *testing.T) {
 
 	t.Chdir(t.TempDir())
 	write(t, "nodes.csv", "name,gpus,gpuModel\na[1-2],8,a100\nh[1-2],8,h100\n")
-	line := "plan log.csv --nodes nodes.csv --policy slurm --quotas none --target p95<=1h --forbid " + strings.Join(advise.Names(), ",")
+	line := "plan log.csv --nodes nodes.csv --policy slurm --quotas none --target p95<=1h --forbid " + strings.Join(levers.Names(), ",")
 
 	r := rand.New(rand.NewPCG(1, 0))
 	rows := drawAttempts(r, days)

@@ -14,7 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
 	"github.com/gangplan/gangplan/internal/study/sweep"
@@ -31,7 +31,7 @@ func TestEveryWayToAskHasTheSameVerdictOnASize(t *testing.T) {
 	questions := map[string]string{
 		"sweep": "--vary nodes=8,9,10,12",
 		"size":  "--vary nodes=8,9,10,12 --all",
-		"plan":  "--forbid " + strings.Join(advise.Names(), ","),
+		"plan":  "--forbid " + strings.Join(levers.Names(), ","),
 	}
 
 	checkDrawnLogs(t, 5, 24, func(t *testing.T, r *rand.Rand, log drawnLog) {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/scenario/file"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // slurmAdviceCases have jobs for which one candidate wins on two nodes of four GPUs. Each case finds the
@@ -62,7 +62,7 @@ sacctmgr -i add qos tern MaxJobsPerUser=1 MaxTRESPerUser=cpu=100,mem=1G,gres/gpu
 
 	rules, undos := []string{c.importRules()}, []string{}
 	for _, change := range slurmAdviceCases {
-		others := slices.DeleteFunc(advise.Names(), func(name string) bool { return name == change.candidate })
+		others := slices.DeleteFunc(levers.Names(), func(name string) bool { return name == change.candidate })
 		args := []string{"advise", "-f", "site/scenario.yaml", "--accept-load", "--out", "advice", "--forbid", strings.Join(others, ","),
 			"--set", "slurm.partitions=[{name: gpu}]", // the default partition has no GPUs
 			"--set", "workload={jobs: [" + strings.ReplaceAll(change.jobs, "{id:", "{cpuPerPod: 1, memoryPerPod: 1Gi, id:") + "]}"}

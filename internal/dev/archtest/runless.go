@@ -10,7 +10,7 @@ import (
 // checkRunless finds the ways in which one of runlessPackages could start a simulation. Every study that simulates takes
 // a context, and the engine itself is made by sim.New.
 func checkRunless(fset *token.FileSet, pkgs []*pkg) []finding {
-	const remedy = "make the run in the package that writes the result, and store it there"
+	const remedy = "make the run in sweep/runner or in advise, and hand its result to this package"
 	var out []finding
 	for _, p := range pkgs {
 		if !slices.Contains(runlessPackages, p.path) {

@@ -141,8 +141,8 @@ var impureImports = map[string]string{
 	"reflect":       "slow, and order-dependent over maps",
 }
 
-// runlessPackages only read stored results, and must not start a simulation. The rule does not cover their subfolders.
-var runlessPackages = []string{"internal/study/sweep"}
+// runlessPackages must not start a simulation: the result of a sweep, and the edits of the schedulers. The rule does not cover their subfolders.
+var runlessPackages = []string{"internal/study/sweep", "internal/study/advise/levers"}
 
 // fmtFiles are the files of sim that may import fmt, each with the reason. All others are
 // taken to be hot: formatting allocates. An entry that is not needed any more fails.

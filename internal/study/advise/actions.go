@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // actions words each candidate as a part of a decision.
@@ -28,7 +29,7 @@ var actions = map[string]string{
 // action words the candidate of a step as precisely as its edit can.
 func (st *step) action() string {
 	e := st.edits[len(st.edits)-1]
-	return cmp.Or(e.action, Action(st.name, e.turnsOn))
+	return cmp.Or(e.Action, Action(st.name, e.TurnsOn))
 }
 
 // Action is an imperative clause on a candidate, for which Advice.Action is more precise unless it is empty.
@@ -42,12 +43,12 @@ func Action(name string, timeoutIsOff bool) string {
 // action is an imperative clause with all levers of a setup, or "" for today's.
 func (o *option) action() string {
 	// Kueue's topology mode is one product to an operator, although it takes up to three levers.
-	hasKueuesTopology := o.has(topologyLever) && slices.Contains(kueue, o.policy().Root())
+	hasKueuesTopology := o.has(levers.Topology) && slices.Contains(levers.KueuePolicies, o.Policy().Root())
 
 	var clauses []string
 	for _, st := range o.steps {
 		clause := st.action()
-		if hasKueuesTopology && slices.Contains([]string{gangLever, topologyLever, localityLever}, st.name) {
+		if hasKueuesTopology && slices.Contains([]string{levers.GangAdmission, levers.Topology, levers.Locality}, st.name) {
 			clause = "use Kueue with topology"
 		}
 		clauses = lists.AppendNew(clauses, clause)

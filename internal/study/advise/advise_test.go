@@ -17,7 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/quotagap"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/policies"
 )
 
@@ -117,7 +117,7 @@ func TestTheLaterJobsVetoNothing(t *testing.T) {
 
 func TestLinesRepeatWhatTheScenarioGuessed(t *testing.T) {
 	f := parse(t, twoQueues+`facts: [{code: guessed-input, value: the quotas}]`+"\n"+listed+pairs("p", 2, 0))
-	script := string(find(t, ask(f, "", "gang")).schedulerFile(kueueFile))
+	script := string(find(t, ask(f, "", "gang")).schedulerFile(levers.KueueFile))
 	if !strings.Contains(script, "\n# guessed: the quotas\n") {
 		t.Errorf("the script does not say it:\n%s", script)
 	}
@@ -126,7 +126,7 @@ func TestLinesRepeatWhatTheScenarioGuessed(t *testing.T) {
 func TestLinesRepeatWhatStopsTheAnswer(t *testing.T) {
 	a := find(t, ask(parse(t, twoQueues+listed+pairs("p", 2, 0)), "", "gang"))
 	a.Warnings.Add(notice.Warning(notice.UnroutedJobs, "the cause").Weighing(notice.StopsAnswer))
-	if script := string(a.schedulerFile(kueueFile)); !strings.Contains(script, "\n# Do not act on this advice: the cause\n") {
+	if script := string(a.schedulerFile(levers.KueueFile)); !strings.Contains(script, "\n# Do not act on this advice: the cause\n") {
 		t.Errorf("the script does not say it:\n%s", script)
 	}
 }
@@ -160,66 +160,6 @@ func TestTheBudgetBoundsTheSearch(t *testing.T) {
 	a := find(t, q)
 	if !strings.Contains(strings.Join(a.Sentences[:a.Headline], " "), "a larger --runs may find more") {
 		t.Errorf("the headline does not say that the budget ended the search: %q", a.Sentences)
-	}
-}
-
-// Every row of the table must apply to some scenario, change it, and say what to do.
-func TestEveryCandidateApplies(t *testing.T) {
-	const cluster = `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
-fabric: h100-ndr
-workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h, model: {gradientGB: 10, compute: 3s}, requestedTime: 3d}, {id: b, tenant: y, gpus: 8, duration: 1h}]}
-`
-	const separate = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}, strategy: StrictFIFO}]\n"
-	const limited = `queues: [{name: a, cohort: x, quota: {gpu: 8}, borrowingLimit: {gpu: 0}}, {name: b, cohort: y, quota: {gpu: 8}}]
-waitForPodsReady: {timeout: 10m}
-`
-	applied := map[string]bool{}
-	for _, fields := range []string{
-		separate + "policies: [per-pod, gang, {name: gang-topology, mode: unconstrained}, volcano, yunikorn, backfill, coscheduling, native-gang]",
-		limited + "policies: [gang, gang-topology, volcano, yunikorn, backfill]",
-		separate + `policies:
-- {name: volcano, tiers: "priority; proportion, predicates", queues: [{name: a, capability: {gpu: 8}}]}
-- {name: yunikorn, style: none, queues: [{name: root.a, resources: {max: {gpu: 8}}, properties: {preemption.policy: fence}}]}`,
-		"policies: [slurm]\nslurm: {scheduler: {type: builtin}, accounts: [{name: x, grpTRES: {gpu: 8}}], qos: [{name: normal, grpTRES: {gpu: 8}, maxTRESPerUser: {gpu: 1}}]}",
-		"policies: [slurm]",
-	} {
-		q := Of(&study.Evaluator{Base: parse(t, cluster+fields)})
-		given, _, err := q.evaluator.Resolve(nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for i, p := range given.Policies {
-			today, err := new(setup).with(q.resolve, onlyPolicy(&given.Policies[i]))
-			if err != nil {
-				t.Fatal(err)
-			}
-			if gap := quotagap.Of(today.Scenario); gap != nil && gap.Raises != nil {
-				today.quotaGap = gap
-			}
-			for _, name := range Names() {
-				st, err := q.apply(name, today)
-				if err != nil {
-					t.Errorf("%s of %s: %v", name, p.Name, err)
-				}
-				if st == nil || err != nil {
-					continue
-				}
-				applied[name+" "+p.Name] = true
-				own := st.edits[len(st.edits)-1]
-				if own.text == "" || len(own.lines) == 0 {
-					t.Errorf("%s of %s says nothing", name, p.Name)
-				}
-				sameScenario := st.to.Hash() == today.Hash()
-				if sameScenario && fmt.Sprint(st.to.policy().Name, st.to.policy().Params) == fmt.Sprint(p.Name, p.Params) {
-					t.Errorf("%s of %s changes nothing", name, p.Name)
-				}
-			}
-		}
-	}
-	for _, c := range candidates {
-		if !slices.ContainsFunc(c.policies, func(p string) bool { return applied[c.name+" "+p] }) {
-			t.Errorf("%s of %v applies to no scenario", c.name, c.policies)
-		}
 	}
 }
 

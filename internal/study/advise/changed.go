@@ -16,6 +16,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 )
 
@@ -41,7 +42,7 @@ func stepWith(candidate string) metrics.StepName {
 // candidatesOf returns the candidates that make a step from a scenario of one policy.
 func candidatesOf(from *scenario.Scenario, step metrics.StepName) []string {
 	if step == metrics.GangStep && from.Policies[0].Name == "per-pod" && PerPodIgnoresQuotas(from) {
-		return []string{gangLever, "borrowing"} // fixed quotas would be a second change
+		return []string{levers.GangAdmission, "borrowing"} // fixed quotas would be a second change
 	}
 	return stepCandidates[step]
 }
@@ -68,7 +69,7 @@ func Changed(s *scenario.Scenario, step metrics.StepName) (*scenario.Scenario, e
 }
 
 // questionOf returns a question without a budget for a resolved scenario of one policy, and that scenario as today's setup.
-func questionOf(s *scenario.Scenario) (q *Question, today *setup, err error) {
+func questionOf(s *scenario.Scenario) (q *Question, today *levers.Setup, err error) {
 	q = &Question{Runs: math.MaxInt, trials: new(trials)}
 	q.resolve = func(overrides []file.Override) (*scenario.Scenario, *file.File, error) {
 		f, err := s.Parsed().Vary(overrides...)
@@ -79,8 +80,8 @@ func questionOf(s *scenario.Scenario) (q *Question, today *setup, err error) {
 		return changed, f, err
 	}
 
-	today = &setup{Scenario: s, file: s.Parsed()}
-	today.overrides, today.key, err = today.add(onlyPolicy(today.policy()))
+	today = &levers.Setup{Scenario: s, File: s.Parsed()}
+	today.Overrides, today.Key, err = today.OverridesAfter(levers.OnlyPolicy(today.Policy()))
 	return q, today, err
 }
 
@@ -97,7 +98,7 @@ func applyEach(s *scenario.Scenario, names []string) (steps []*step, err error) 
 			steps, at = append(steps, st), st.to
 		}
 		if _, isInvalid := errors.AsType[decode.Errors](leftOut); isInvalid {
-			if _, _, err := q.resolve(start.overrides); err != nil {
+			if _, _, err := q.resolve(start.Overrides); err != nil {
 				return nil, err
 			}
 		}
@@ -127,7 +128,7 @@ func parseChanges(parts []string) (changes []string, factor float64, err error) 
 		}
 		changes = append(changes, part)
 	}
-	return changes, factor, CheckNames("--changes", changes)
+	return changes, factor, levers.CheckNames("--changes", changes)
 }
 
 // With returns a scenario of one policy after the parts of a ChangesFlag. It warns of those that do not apply to it.
@@ -144,7 +145,7 @@ func With(ctx context.Context, s *scenario.Scenario, parts []string) (*scenario.
 		return nil, err
 	}
 	if slices.Contains(changes, metrics.QuotasChange) {
-		today.quotaGap, err = gapBeforeResizing(s, factor)
+		today.QuotaGap, err = gapBeforeResizing(s, factor)
 		if err != nil {
 			return nil, err
 		}
@@ -177,7 +178,7 @@ func gapBeforeResizing(s *scenario.Scenario, factor float64) (*quotagap.Gap, err
 
 // nouns has words that can follow "with", for the changes whose names cannot.
 var nouns = map[string]string{
-	gangLever:            "gang admission",
+	levers.GangAdmission: "gang admission",
 	"strategy":           "the other strategy",
 	"backfill-window":    "a longer backfill window",
 	FairShare:            "the other setting of fair share",

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // A table has the trials of some setups, by their levers joined with +.
@@ -62,16 +63,16 @@ func (t *trial) first(replays int) *trial {
 func chooseFrom(t *testing.T, policy string, trials table) *Choice {
 	t.Helper()
 	s := searchOf(t, policy, trials)
-	return must(s.choice(t.Context(), s.today.setup, policy, study.UsualReplays))
+	return must(s.choice(t.Context(), s.today.Setup, policy, study.UsualReplays))
 }
 
 // searchOf allows only the levers of a table, and a setup that the table lacks is days late.
 func searchOf(t *testing.T, policy string, trials table) *search {
 	t.Helper()
-	levers := strings.Split(strings.Join(slices.Collect(maps.Keys(trials)), "+"), "+")
-	allowed := lists.Filter(Names(), func(name string) bool { return slices.Contains(levers, name) })
+	inTable := strings.Split(strings.Join(slices.Collect(maps.Keys(trials)), "+"), "+")
+	allowed := lists.Filter(levers.Names(), func(name string) bool { return slices.Contains(inTable, name) })
 	f := parse(t, twoQueues+"waitForPodsReady: {timeout: 10m}\n"+listed+pairs("p", 1, 0))
-	q := ask(f, "", policy, lists.Filter(Names(), func(name string) bool { return !slices.Contains(allowed, name) })...)
+	q := ask(f, "", policy, lists.Filter(levers.Names(), func(name string) bool { return !slices.Contains(allowed, name) })...)
 	_, today, err := q.start()
 	if err != nil {
 		t.Fatal(err)

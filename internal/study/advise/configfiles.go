@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/launch"
 )
 
@@ -20,9 +21,9 @@ type configFiles struct {
 }
 
 var (
-	volcanoFiles = configFiles{volcanoConfig, volcanoFile, "volcano-scheduler.conf", "volcano-scheduler.old.conf",
+	volcanoFiles = configFiles{levers.VolcanoConfig, levers.VolcanoFile, "volcano-scheduler.conf", "volcano-scheduler.old.conf",
 		"volcano-sh/volcano", "-scheduler-configmap", "custom.scheduler_config_override"}
-	yunikornFiles = configFiles{yunikornConfig, yunikornFile, "yunikorn-queues.yaml", "yunikorn-queues.old.yaml",
+	yunikornFiles = configFiles{levers.YuniKornConfig, levers.YuniKornFile, "yunikorn-queues.yaml", "yunikorn-queues.old.yaml",
 		"yunikorn/yunikorn", "yunikorn-defaults", `yunikornDefaults.queues\.yaml`}
 )
 
@@ -40,15 +41,16 @@ type replacement struct {
 	texts     map[string]string // by file name
 }
 
-// replacement returns nil if the advice changes no configuration whose whole text an import has seen.
+// replacement returns the whole configuration before and after the advice, if the advice changes one whose whole text an
+// import has seen.
 func (a *Answer) replacement() *replacement {
 	for _, files := range []configFiles{volcanoFiles, yunikornFiles} {
 		edits := a.editsOf(files.holds)
-		if edits == nil || a.advised.seen() == nil {
+		if edits == nil || a.advised.Seen() == nil {
 			continue
 		}
-		configMap, text, isEditable := a.advised.configText(files.holds)
-		if isEditable && applyRewrites(text, edits) {
+		configMap, text, isEditable := a.advised.ConfigText(files.holds)
+		if isEditable && levers.ApplyRewrites(text, edits) {
 			old, _ := strconv.Unquote(configMap.Text) // configText has checked it
 			r := &replacement{files, configMap, map[string]string{files.advised: text.String(), files.old: old}}
 			if r.usesHelm() {
@@ -60,8 +62,8 @@ func (a *Answer) replacement() *replacement {
 	return nil
 }
 
-func (a *Answer) editsOf(holds string) []*edit {
-	return lists.Filter(a.edits, func(e *edit) bool { return e.configures == holds })
+func (a *Answer) editsOf(holds string) []*levers.Edit {
+	return lists.Filter(a.edits, func(e *levers.Edit) bool { return e.Configures == holds })
 }
 
 // usesHelm reports whether the scheduler's own chart has made the ConfigMap. The chart's value fills only the usual
@@ -71,30 +73,30 @@ func (r *replacement) usesHelm() bool {
 }
 
 // inPlaceOf merges the edits of the configuration into one, which comes last. It accepts nil.
-func (r *replacement) inPlaceOf(edits []*edit) (rest []*edit) {
+func (r *replacement) inPlaceOf(edits []*levers.Edit) (rest []*levers.Edit) {
 	if r == nil {
 		return edits
 	}
-	whole := &edit{text: "Replace the scheduler's configuration."}
-	do, undo := whole.instructions(r.instructions, true)
-	do.say("%s is the configuration of the dump, and %s has these changes:", r.old, r.advised)
+	whole := &levers.Edit{Text: "Replace the scheduler's configuration."}
+	do, undo := whole.Instructions(r.instructions, true)
+	do.Say("%s is the configuration of the dump, and %s has these changes:", r.old, r.advised)
 	for _, e := range edits {
-		if e.configures != r.holds || e.changesJobs {
+		if e.Configures != r.holds || e.ChangesJobs {
 			rest = append(rest, e)
 		}
-		if e.configures == r.holds {
-			do.say("  %s", e.text)
-			whole.risks = append(whole.risks, e.risks...)
-			whole.undoRisks = append(whole.undoRisks, e.undoRisks...)
+		if e.Configures == r.holds {
+			do.Say("  %s", e.Text)
+			whole.Risks = append(whole.Risks, e.Risks...)
+			whole.UndoRisks = append(whole.UndoRisks, e.UndoRisks...)
 		}
 	}
-	do.say("Either file overwrites any edit since the dump. Work in this folder, with the cluster of the dump as the current context.")
+	do.Say("Either file overwrites any edit since the dump. Work in this folder, with the cluster of the dump as the current context.")
 	r.install(do, r.advised)
 	r.install(undo, r.old)
 	return append(rest, whole)
 }
 
-func (r *replacement) install(in instructions, name string) {
+func (r *replacement) install(in levers.Instructions, name string) {
 	c := r.configMap
 	namespace := "--namespace=" + c.Namespace
 	prepare, content := "", "the text of "+name
@@ -108,18 +110,18 @@ func (r *replacement) install(in instructions, name string) {
 	withKubectl := prepare + launch.ShellLine(create) + " | " + launch.ShellLine(patch)
 	switch {
 	case c.Name == "" || c.Namespace == "":
-		in.say("Put %s into the entry %q of the scheduler's ConfigMap.", content, c.Key)
+		in.Say("Put %s into the entry %q of the scheduler's ConfigMap.", content, c.Key)
 	case r.usesHelm():
 		check := []string{"sh", helmCheckFile, c.Release, r.chart, c.Namespace, r.value}
 		upgrade := []string{"helm", "upgrade", c.Release, r.chart, namespace, "--reuse-values", "--set-file", r.value + "=" + name}
-		in.say("%s finds the installed version of the chart, and stops if Helm would change other settings.", helmCheckFile)
-		if r.holds == volcanoConfig {
-			in.say("Take care: Any upgrade of this chart can restart Volcano's admission webhook, so a submission may fail meanwhile.")
+		in.Say("%s finds the installed version of the chart, and stops if Helm would change other settings.", helmCheckFile)
+		if r.holds == levers.VolcanoConfig {
+			in.Say("Take care: Any upgrade of this chart can restart Volcano's admission webhook, so a submission may fail meanwhile.")
 		}
-		in.writeWith("", `version=$(%s) && %s --version "$version"`, launch.ShellLine(check), launch.ShellLine(upgrade))
-		in.say("If it stops, put the file into the values of your own chart. Or patch the ConfigMap, which a later upgrade\n"+
+		in.WriteWithPrefix("", `version=$(%s) && %s --version "$version"`, launch.ShellLine(check), launch.ShellLine(upgrade))
+		in.Say("If it stops, put the file into the values of your own chart. Or patch the ConfigMap, which a later upgrade\n"+
 			"reverts or fails on: %s", withKubectl)
 	default:
-		in.writeWith("", "%s", withKubectl)
+		in.WriteWithPrefix("", "%s", withKubectl)
 	}
 }

@@ -14,14 +14,21 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/format/kustomize"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
 	"github.com/gangplan/gangplan/sim"
 )
 
+// A jsonObject is a part of a Kubernetes object.
+type jsonObject map[string]any
+
+func (o jsonObject) String() string { return tableprint.MustMarshal(o) }
+
 // A batchCluster is a cluster of Volcano or YuniKorn with the queues a and b, on which the written files can act.
 type batchCluster struct {
 	policy, config string
-	capabilities   map[string]object // of Volcano's queues
+	capabilities   map[string]jsonObject // of Volcano's queues
 	taskGroups     bool
 	parameters     string // of YuniKorn's gangs
 }
@@ -43,7 +50,7 @@ func (c batchCluster) imported(t *testing.T) trialSite {
 	}
 	for i := range 24 {
 		pods, gpus, team := []int{1, 1, 3, 1, 2}[i%5], []int{2, 1, 4, 3, 8}[i%5], []string{"a", "b"}[i/14]
-		annotations := object{}
+		annotations := jsonObject{}
 		if c.policy == "volcano" {
 			objects += fmt.Sprintf(group, i, pods, team)
 			annotations["scheduling.k8s.io/group-name"] = fmt.Sprint("j", i)
@@ -73,7 +80,9 @@ func (c batchCluster) after(t *testing.T, a *Answer, lines string) batchCluster 
 	}
 	c.capabilities = maps.Clone(c.capabilities)
 	for _, match := range find(`--patch '(.*)' -- queues.scheduling.volcano.sh (\w+)`) {
-		var queue struct{ Spec struct{ Capability object } }
+		var queue struct {
+			Spec struct{ Capability jsonObject }
+		}
 		queue.Spec.Capability = maps.Clone(c.capabilities[match[2]])
 		if err := json.Unmarshal([]byte(match[1]), &queue); err != nil {
 			t.Fatal(err)
@@ -90,8 +99,8 @@ func (c batchCluster) after(t *testing.T, a *Answer, lines string) batchCluster 
 	return c
 }
 
-func digestOf(s *setup) sim.Digest {
-	return must(sim.New(s.Config, s.policy().Declaration.New(s.policy().Params), nil)).Run().Digest
+func digestOf(s *levers.Setup) sim.Digest {
+	return must(sim.New(s.Config, s.Policy().Declaration.New(s.Policy().Params), nil)).Run().Digest
 }
 
 func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
@@ -99,7 +108,7 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 	ofVolcano := func(first, last string) batchCluster {
 		config := "actions: enqueue, allocate, backfill, shuffle\ntiers:\n- plugins: [{name: priority}, %s]\n" +
 			"- plugins: [{name: predicates}, {name: proportion, enableHierarchy: true}, {name: nodeorder}, %s]\n"
-		return batchCluster{policy: "volcano", config: comment + fmt.Sprintf(config, first, last), capabilities: map[string]object{
+		return batchCluster{policy: "volcano", config: comment + fmt.Sprintf(config, first, last), capabilities: map[string]jsonObject{
 			"a": {"nvidia.com/gpu": 24, "cpu": "20500m", "rdma/hca": 2}, "b": {"memory": "64Gi"}, "banned": {"nvidia.com/gpu": 0}}}
 	}
 	ofYuniKorn := func(settings, queues string, taskGroups bool) batchCluster {
@@ -111,7 +120,7 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 	const tree = "[{name: root, queues: [{name: lab, resources: {max: {nvidia.com/gpu: 24}}, queues: " + leaves + "}]}]"
 
 	capped := ofVolcano(gang, "")
-	capped.capabilities = map[string]object{"a": {"nvidia.com/gpu": 16}, "b": {"nvidia.com/gpu": 8}}
+	capped.capabilities = map[string]jsonObject{"a": {"nvidia.com/gpu": 16}, "b": {"nvidia.com/gpu": 8}}
 
 	// No dump shows YuniKorn's environment, and no import is advised locality, so these two write no configuration.
 	untestable := []string{"yunikorn strategy", "volcano locality"}
@@ -131,7 +140,7 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 		{ofYuniKorn("name: default, nodesortpolicy: {resourceweights: {rdma/hca: 1}}", "[{name: root}]", true), "packing"},
 	} {
 		site := c.imported(t)
-		site.today.quotaGap = quotagap.Of(site.today.Scenario)
+		site.today.QuotaGap = quotagap.Of(site.today.Scenario)
 		for changes := range strings.FieldsSeq(c.changes) {
 			names := strings.Split(changes, "+")
 			tested = append(tested, c.policy+" "+changes)
@@ -164,19 +173,19 @@ func TestEachWrittenChangeImportsToItsDigest(t *testing.T) {
 				}
 			})
 		}
-		for _, name := range Names() {
+		for _, name := range levers.Names() {
 			if !slices.Contains(untestable, c.policy+" "+name) {
 				continue
 			}
-			change := lookUp(name, c.policy).edit(site.today)
-			if change != nil && (change.rewrites != nil || change.objectPatches != nil) {
+			change := levers.LookUp(name, c.policy).Edit(site.today)
+			if change != nil && (change.Configures != "" || change.ObjectPatches != nil) {
 				t.Errorf("%s of %s writes a configuration, and needs a row", name, c.policy)
 			}
 		}
 	}
 	for _, policy := range []string{"volcano", "yunikorn"} {
-		for _, name := range Names() {
-			if lookUp(name, policy) != nil && !slices.Contains(tested, policy+" "+name) {
+		for _, name := range levers.Names() {
+			if levers.LookUp(name, policy) != nil && !slices.Contains(tested, policy+" "+name) {
 				t.Errorf("%s of %s has no row", name, policy)
 			}
 		}
@@ -214,7 +223,7 @@ esac`
 		"RENDERED=":       "ignores yunikornDefaults",
 		"DIFFERS=1":       "would revert edits",
 	} {
-		cmd := exec.Command("sh", yunikornFile)
+		cmd := exec.Command("sh", levers.YuniKornFile)
 		cmd.Dir, cmd.Env = dir, []string{"PATH=" + dir + ":" + os.Getenv("PATH"), state}
 		out, err := cmd.CombinedOutput()
 		shouldRun := strings.HasPrefix(want, "ran ")
@@ -239,11 +248,11 @@ func TestCompressedQueuesStayCompressed(t *testing.T) {
 	const command = "gzip -c %s > %[1]s.gz && kubectl create configmap yunikorn-defaults --namespace=ns --from-file=queues.yaml.gz=%[1]s.gz "
 	for want, got := range map[string][]byte{
 		queues: a.schedulerFile(yunikornFiles.old),
-		fmt.Sprintf(command, yunikornFiles.advised):                        a.schedulerFile(yunikornFile),
-		fmt.Sprintf(command, yunikornFiles.old):                            a.schedulerFile(yunikornFile),
+		fmt.Sprintf(command, yunikornFiles.advised):                        a.schedulerFile(levers.YuniKornFile),
+		fmt.Sprintf(command, yunikornFiles.old):                            a.schedulerFile(levers.YuniKornFile),
 		"binaryData:":                                                      a.schedulerFile(componentFile),
 		kustomize.Compress(string(a.schedulerFile(yunikornFiles.advised))): a.schedulerFile(componentFile),
-		"In the compressed queues.yaml.gz":                                 withAnchor.schedulerFile(yunikornFile),
+		"In the compressed queues.yaml.gz":                                 withAnchor.schedulerFile(levers.YuniKornFile),
 	} {
 		if !strings.Contains(string(got), want) || strings.Contains(string(got), "helm") {
 			t.Errorf("%s\nlacks %q, or uses Helm", got, want)

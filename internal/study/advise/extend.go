@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // The search judges a change by the mean delays on today's nodes. This file lets a caller with another measure add one.
@@ -17,7 +18,7 @@ import (
 // An Extension is a change that can be made on top of an advice.
 type Extension struct {
 	File  *file.File // the advised scenario with the change
-	Risks []RiskKind
+	Risks []levers.RiskKind
 	// Harms says that the change raised a delay, or left work undone, when the search last tried it.
 	Harms bool
 }
@@ -25,7 +26,8 @@ type Extension struct {
 // Harms reports whether a change has raised a delay, or may have left work undone.
 func (r Result) Harms() bool { return r != Wins && r != Same && r != Uncertain }
 
-// Extension returns nil if a candidate is part of an answer of Find, or does not apply, or is forbidden or refused.
+// Extension returns what a candidate would add to an answer of Find. It returns nil if the candidate is part of that answer,
+// does not apply, or is forbidden or refused.
 func (a *Answer) Extension(q *Question, name string) *Extension {
 	if a.steps == nil || slices.Contains(NamesOf(a.Changes), name) {
 		return nil
@@ -34,9 +36,9 @@ func (a *Answer) Extension(q *Question, name string) *Extension {
 	if st == nil || err != nil {
 		return nil
 	}
-	x := &Extension{File: st.to.file}
+	x := &Extension{File: st.to.File}
 	for _, e := range st.edits {
-		x.Risks = append(x.Risks, lists.Map(e.risks, func(r Risk) RiskKind { return r.Kind })...)
+		x.Risks = append(x.Risks, lists.Map(e.Risks, func(r levers.Risk) levers.RiskKind { return r.Kind })...)
 	}
 	for _, t := range a.Tried {
 		if t.Name == name && slices.Equal(t.Includes, st.includes) {
@@ -70,7 +72,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 		return nil, fmt.Errorf("--require %s: %w", name, err)
 	}
 	if st == nil {
-		return nil, fmt.Errorf("--require %s: expected a change that applies to %s and is not in place, among %s", name, a.Policy, strings.Join(Names(), ", "))
+		return nil, fmt.Errorf("--require %s: expected a change that applies to %s and is not in place, among %s", name, a.Policy, strings.Join(levers.Names(), ", "))
 	}
 
 	b.premises = nil // their trials lack the change

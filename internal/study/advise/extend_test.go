@@ -1,7 +1,10 @@
 package advise
 
 import (
+	"fmt"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 func TestARequiredChangeIsAddedToACopy(t *testing.T) {
@@ -25,8 +28,11 @@ func TestARequiredChangeIsAddedToACopy(t *testing.T) {
 
 func TestFairShareNamesItsDirection(t *testing.T) {
 	for isOn, want := range map[bool]string{true: "turn off fair share", false: "turn on fair share"} {
-		e, _ := fairShare(1, isOn)
-		if got := adviceOf(&step{edits: []*edit{e}}, &trial{}, &trial{}, true).Action; got != want {
+		weight := map[bool]int{true: 1000, false: 0}[isOn]
+		const jobs = "workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h}, {id: b, tenant: y, gpus: 8, duration: 1h}]}\n"
+		site := parse(t, fmt.Sprintf("cluster: {synthetic: {hosts: 2, gpus: 8}}\n%spolicies: [{name: backfill, fairShareWeight: %d}]", jobs, weight))
+		e := levers.LookUp("fair-share", "backfill").Edit(siteOf(site, "").today)
+		if got := adviceOf(&step{edits: []*levers.Edit{e}}, &trial{}, &trial{}, true).Action; got != want {
 			t.Errorf("%q, want %q", got, want)
 		}
 	}

@@ -5,11 +5,12 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
 
 // riskOptions has the option of the script that accepts each kind of risk.
-var riskOptions = map[RiskKind]kueuescript.Option{Irreversible: kueuescript.AllowIrreversible, Evicts: kueuescript.AllowEvictions}
+var riskOptions = map[levers.RiskKind]kueuescript.Option{levers.Irreversible: kueuescript.AllowIrreversible, levers.Evicts: kueuescript.AllowEvictions}
 
 const importAdvice = "run `gangplan cluster dump --out dump` and `gangplan cluster import dump --out today`, " +
 	"and ask for advice on today/scenario.yaml."
@@ -17,23 +18,23 @@ const importAdvice = "run `gangplan cluster dump --out dump` and `gangplan clust
 // kueuePlan returns the patches of the advised changes to Kueue. If there are such changes and no script
 // can make them, it returns a sentence that says why.
 func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
-	edits := slices.DeleteFunc(slices.Clone(a.edits), func(e *edit) bool { return !e.concerns(kueueFile) })
+	edits := slices.DeleteFunc(slices.Clone(a.edits), func(e *levers.Edit) bool { return !e.WritesTo(levers.KueueFile) })
 	if len(edits) == 0 {
 		return nil, ""
 	}
-	seen := a.advised.seen()
-	isUnseen := func(q file.Queue) bool { return a.advised.seenQueue(q.Name).Name == "" }
+	seen := a.advised.Seen()
+	isUnseen := func(q file.Queue) bool { return a.advised.SeenQueue(q.Name).Name == "" }
 	switch {
-	case slices.ContainsFunc(edits, func(e *edit) bool { return e.installsKueue }):
+	case slices.ContainsFunc(edits, func(e *levers.Edit) bool { return e.InstallsKueue }):
 		return nil, "No script installs Kueue. Once it runs, " + importAdvice
 	case seen == nil || len(seen.ClusterQueues) == 0:
 		return nil, "This scenario does not record the cluster's objects, so the advice is in words. For a script, " + importAdvice
-	case len(seen.ClusterQueues) != len(a.advised.file.Queues) || slices.ContainsFunc(a.advised.file.Queues, isUnseen):
+	case len(seen.ClusterQueues) != len(a.advised.File.Queues) || slices.ContainsFunc(a.advised.File.Queues, isUnseen):
 		return nil, "The queues of this scenario are not those that the import saw, so the advice is in words. For a script, " + importAdvice
 	}
 
-	edits = lists.Filter(edits, func(e *edit) bool { return e.patch != nil })
-	raisesOthers := a.advised.quotaGap != nil && slices.ContainsFunc(a.advised.quotaGap.Amounts(), isBeyondScript)
+	edits = lists.Filter(edits, func(e *levers.Edit) bool { return e.Patch != nil })
+	raisesOthers := a.advised.QuotaGap != nil && slices.ContainsFunc(a.advised.QuotaGap.Amounts(), levers.IsBeyondKueueScript)
 	if edits == nil && raisesOthers {
 		return nil, "The script cannot change the quota of a Cohort or a borrowingLimit, so the advice is in words."
 	}
@@ -43,9 +44,9 @@ func (a *Answer) kueuePlan() (plan *kueuescript.Plan, whyNone string) {
 
 	plan = &kueuescript.Plan{ClusterUID: seen.ClusterUID}
 	for _, e := range edits {
-		e.patch(plan, seen)
-		plan.ExpectsNoPreemption = plan.ExpectsNoPreemption || e.expectsNoPreemption
-		for _, r := range e.risks {
+		e.Patch(plan, seen)
+		plan.ExpectsNoPreemption = plan.ExpectsNoPreemption || e.ExpectsNoPreemption
+		for _, r := range e.Risks {
 			plan.Risks = lists.AppendNew(plan.Risks, kueuescript.Risk{Option: riskOptions[r.Kind], Text: r.Text})
 		}
 	}
@@ -70,13 +71,13 @@ func (a *Answer) scriptSentences() []string {
 			options += " " + string(option)
 		}
 	}
-	if a.advised.managedAmong(plan.Targets()) != nil {
+	if a.advised.ManagedAmong(plan.Targets()) != nil {
 		options += " --allow-managed"
 	}
 	if options == "" {
 		return nil
 	}
-	return []string{"The script " + kueueFile + " changes nothing unless it is run with" + options + "."}
+	return []string{"The script " + levers.KueueFile + " changes nothing unless it is run with" + options + "."}
 }
 
 // kueueScripts returns the script and its undo, or nil for one that does not apply.

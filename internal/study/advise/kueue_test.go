@@ -14,6 +14,7 @@ import (
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // These tests check what advise decides and writes. .ci/kueue runs the scripts on a real Kueue.
@@ -79,7 +80,7 @@ func (s site) answerWith(t *testing.T, names ...string) (*Answer, error) {
 	}
 	q := Of(&study.Evaluator{Base: f, Dir: dir})
 	gang := &imported.Scenario.Policies[1]
-	today, err := new(setup).with(q.resolve, onlyPolicy(gang))
+	today, err := new(levers.Setup).With(q.resolve, levers.OnlyPolicy(gang))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -138,7 +139,7 @@ func TestPreconditionsOfKueue(t *testing.T) {
 		{"timeout", site{objects: fmt.Sprintf(v1beta2, "") + flagged}, "--feature-gates"},
 	} {
 		_, err := c.site.answerWith(t, c.candidate)
-		reason, isRefused := errors.AsType[refusal](err)
+		reason, isRefused := errors.AsType[levers.Refusal](err)
 		if err != nil && !isRefused || isRefused != (c.refusal != "") || !strings.Contains(string(reason), c.refusal) {
 			t.Errorf("%s on %+v: %v, want %q", c.candidate, c.site, err, c.refusal)
 		}
@@ -184,7 +185,7 @@ func TestWhatTheScriptsHold(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		script, undo := string(a.schedulerFile(kueueFile)), string(a.schedulerFile(kueueUndoFile))
+		script, undo := string(a.schedulerFile(levers.KueueFile)), string(a.schedulerFile(levers.KueueUndoFile))
 		for _, part := range slices.Concat(c.has, c.lacks) {
 			if want := slices.Contains(c.has, part); strings.Contains(script, part) != want {
 				t.Errorf("%s: the script has %s: %v", c.name, part, !want)
@@ -205,7 +206,7 @@ func TestBorrowingNamesTheLimitsOfCohortsThatStay(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if caveat := a.edits[0].caveat; !strings.Contains(caveat, "limits of Cohorts stay (team)") {
+	if caveat := a.edits[0].Caveat; !strings.Contains(caveat, "limits of Cohorts stay (team)") {
 		t.Errorf("the caveat is %q", caveat)
 	}
 }
@@ -217,7 +218,7 @@ func TestAFlatTopologyIsNamedBeforeItIsFrozen(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if caveat := a.edits[0].caveat; strings.Contains(caveat, "--levels") != isFlat {
+		if caveat := a.edits[0].Caveat; strings.Contains(caveat, "--levels") != isFlat {
 			t.Errorf("the caveat on %+v is %q", s, caveat)
 		}
 	}
@@ -230,12 +231,12 @@ func TestPackingKeepsTheOtherSettingsOfKubeScheduler(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if params := a.advised.policy().Params; params["weights"] != "NodeResourcesFit=7" || params["fit"] != "MostAllocated" {
+	if params := a.advised.Policy().Params; params["weights"] != "NodeResourcesFit=7" || params["fit"] != "MostAllocated" {
 		t.Errorf("the advised parameters are %v", params)
 	}
 	for name, parts := range map[string][]string{
-		kubeSchedulerFile:   {`schedulerName: "batch"`, `#   scoringStrategy: {"type":"LeastAllocated","resources":[{"name":"cpu","weight":3}]}`},
-		secondSchedulerFile: {"schedulerName: packing-scheduler\n", "resourceName: packing-scheduler"},
+		levers.KubeSchedulerFile:   {`schedulerName: "batch"`, `#   scoringStrategy: {"type":"LeastAllocated","resources":[{"name":"cpu","weight":3}]}`},
+		levers.SecondSchedulerFile: {"schedulerName: packing-scheduler\n", "resourceName: packing-scheduler"},
 	} {
 		for _, part := range parts {
 			if lines := string(a.schedulerFile(name)); !strings.Contains(lines, part) {
@@ -263,12 +264,12 @@ func TestWithoutAnImportTheScriptChangesNothing(t *testing.T) {
 	f := parse(t, twoQueues+listed+pairs("p", 2, 0))
 	a := find(t, ask(f, "", "gang"))
 	cmd := exec.CommandContext(t.Context(), shell, "-s")
-	cmd.Env, cmd.Stdin = []string{"PATH=" + t.TempDir()}, strings.NewReader(string(a.schedulerFile(kueueFile)))
+	cmd.Env, cmd.Stdin = []string{"PATH=" + t.TempDir()}, strings.NewReader(string(a.schedulerFile(levers.KueueFile)))
 	out, _ := cmd.CombinedOutput()
 	if cmd.ProcessState.ExitCode() != 1 || !strings.HasPrefix(string(out), "This script changes nothing.") || !strings.Contains(string(out), "cluster import") {
 		t.Errorf("exit code %d: %s", cmd.ProcessState.ExitCode(), out)
 	}
-	if a.schedulerFile(kueueUndoFile) != nil {
+	if a.schedulerFile(levers.KueueUndoFile) != nil {
 		t.Error("there is an undo of nothing")
 	}
 }

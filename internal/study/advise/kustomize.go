@@ -2,13 +2,13 @@ package advise
 
 import (
 	"slices"
-	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/kustomize"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 )
 
@@ -26,24 +26,12 @@ const (
 type commit struct {
 	first, second kustomize.Component
 	targets       []kustomize.Target // the objects that the advice changes, with or without a patch
-	made, lacking []*edit
-}
-
-// configText returns the ConfigMap of a configuration, or nil, and whether its text can be edited.
-func (s *setup) configText(holds string) (configMap *file.SeenConfigMap, text kustomize.Node, isEditable bool) {
-	configMap = lists.Find(s.seen().ConfigMaps, func(c *file.SeenConfigMap) bool { return c.Holds == holds })
-	if configMap == nil {
-		return nil, text, false
-	}
-	if plain, err := strconv.Unquote(configMap.Text); err == nil {
-		text, isEditable = kustomize.Parse(plain)
-	}
-	return configMap, text, isEditable
+	made, lacking []*levers.Edit
 }
 
 func (a *Answer) commit() *commit {
 	c := &commit{}
-	if len(a.edits) == 0 || a.advised.seen() == nil {
+	if len(a.edits) == 0 || a.advised.Seen() == nil {
 		return c
 	}
 	isPatched := map[string]bool{} // by configuration
@@ -51,21 +39,21 @@ func (a *Answer) commit() *commit {
 	if plan != nil {
 		plan.PatchObjects(&c.first)
 		c.targets = plan.Targets()
-		if configMap, text, isEditable := a.advised.configText(kueueConfig); isEditable && configMap.Name != "" && plan.Configuration != nil {
+		if configMap, text, isEditable := a.advised.ConfigText(levers.KueueConfig); isEditable && configMap.Name != "" && plan.Configuration != nil {
 			plan.Configuration.Patch(configMap.Key, text, &c.first, &c.second)
-			isPatched[kueueConfig] = true
+			isPatched[levers.KueueConfig] = true
 		}
 	}
-	for _, holds := range []string{schedulerConfig, volcanoConfig, yunikornConfig} {
+	for _, holds := range []string{levers.KubeSchedulerConfig, levers.VolcanoConfig, levers.YuniKornConfig} {
 		isPatched[holds] = c.rewrite(a.advised, holds, a.editsOf(holds))
 	}
 	for _, e := range a.edits {
-		for _, p := range e.objectPatches {
+		for _, p := range e.ObjectPatches {
 			c.first.Patches = append(c.first.Patches, p)
 			c.targets = append(c.targets, p.Target)
 		}
-		patchesObjects := e.objectPatches != nil || e.patch != nil && plan != nil && e.configures == ""
-		if patchesObjects || isPatched[e.configures] {
+		patchesObjects := e.ObjectPatches != nil || e.Patch != nil && plan != nil && e.Configures == ""
+		if patchesObjects || isPatched[e.Configures] {
 			c.made = append(c.made, e)
 		} else {
 			c.lacking = append(c.lacking, e)
@@ -75,13 +63,13 @@ func (a *Answer) commit() *commit {
 }
 
 // rewrite adds the patch of a scheduler's configuration, and reports whether it has all the edits.
-func (c *commit) rewrite(s *setup, holds string, edits []*edit) bool {
-	configMap, text, isEditable := s.configText(holds)
+func (c *commit) rewrite(s *levers.Setup, holds string, edits []*levers.Edit) bool {
+	configMap, text, isEditable := s.ConfigText(holds)
 	if edits == nil || configMap == nil || configMap.Name == "" {
 		return false
 	}
 	c.targets = append(c.targets, kustomize.Target{Kind: "ConfigMap", Name: configMap.Name})
-	isEditable = isEditable && applyRewrites(text, edits)
+	isEditable = isEditable && levers.ApplyRewrites(text, edits)
 	if isEditable {
 		c.first.SetText(configMap.Name, configMap.Key, text)
 	}
@@ -113,35 +101,35 @@ func (c *commit) comments() string {
 		"Kustomize skips a patch whose target it does not find, so read kubectl diff -k.")
 	add := func(sentence string) { comments += "#\n" + kueuescript.Comment(sentence) }
 	for _, e := range c.made {
-		sentences := e.text
-		for _, r := range e.risks {
+		sentences := e.Text
+		for _, r := range e.Risks {
 			sentences += " Take care: " + r.Text
-			if r.Kind == Irreversible {
+			if r.Kind == levers.Irreversible {
 				sentences += " Every sync fails if you revert this part."
 			}
 		}
-		for _, risk := range e.undoRisks {
+		for _, risk := range e.UndoRisks {
 			sentences += " " + risk
 		}
-		if e.changesJobs {
+		if e.ChangesJobs {
 			sentences += " New jobs must change too, as the advice's other files say."
 		}
-		if e.configures == schedulerConfig {
+		if e.Configures == levers.KubeSchedulerConfig {
 			sentences += " Then restart kube-scheduler."
 		}
 		add(sentences)
 	}
-	if slices.ContainsFunc(c.made, func(e *edit) bool { return e.patch != nil }) {
-		add("Before you merge, run sh " + kueueFile + " --dry-run, which checks that the changes are still safe.")
+	if slices.ContainsFunc(c.made, func(e *levers.Edit) bool { return e.Patch != nil }) {
+		add("Before you merge, run sh " + levers.KueueFile + " --dry-run, which checks that the changes are still safe.")
 	}
-	if slices.ContainsFunc(c.made, func(e *edit) bool { return e.configures != "" }) {
+	if slices.ContainsFunc(c.made, func(e *levers.Edit) bool { return e.Configures != "" }) {
 		add("The patch of a ConfigMap has the whole configuration as the dump showed it, and overrides later edits of your own copy.")
 	}
 	if !c.second.IsEmpty() {
 		add(secondStep)
 	}
 	for _, e := range c.lacking {
-		add("This change has no patch here, so make it as the advice's other files say: " + e.text)
+		add("This change has no patch here, so make it as the advice's other files say: " + e.Text)
 	}
 	return comments
 }
@@ -153,18 +141,12 @@ func (c *commit) sentences() (list []string) {
 	}
 	list = append(list, "The folder "+componentFolder+" has the changes as a Kustomize component.")
 	for _, e := range c.lacking {
-		list = append(list, "It lacks this change, for which the dump has no object to patch: "+e.text)
+		list = append(list, "It lacks this change, for which the dump has no object to patch: "+e.Text)
 	}
 	if !c.second.IsEmpty() {
 		list = append(list, secondStep)
 	}
 	return list
-}
-
-func (s *setup) managedAmong(targets []kustomize.Target) []file.SeenManaged {
-	return lists.Filter(s.seen().Managed, func(m file.SeenManaged) bool {
-		return slices.ContainsFunc(targets, func(t kustomize.Target) bool { return t.Kind == m.Kind && t.Name == m.Name })
-	})
 }
 
 // OwnerNotes says which tools manage the objects that the advice changes. It needs an answer of Find.
@@ -173,11 +155,11 @@ func (a *Answer) OwnerNotes() notice.List {
 	if c.targets == nil {
 		return nil
 	}
-	managed := a.advised.managedAmong(c.targets)
+	managed := a.advised.ManagedAmong(c.targets)
 	var clauses []string
 	for _, same := range lists.GroupBy(managed, func(m file.SeenManaged) string { return m.Owner }) {
 		names := lists.Map(same, func(m file.SeenManaged) string { return m.Kind + " " + m.Name })
-		clauses = append(clauses, same[0].Owner+" owns "+text.Few(names, fewNames))
+		clauses = append(clauses, same[0].Owner+" owns "+text.Few(names, levers.MostNamesListed))
 	}
 	if clauses == nil {
 		return nil

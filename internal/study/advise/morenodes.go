@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/clusters"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -19,7 +20,7 @@ import (
 // lever gives; how many to buy is for a plan to decide. The result is nil if the cluster cannot be scaled so. The error is that of a run.
 func (c *Choice) OnMoreNodes() (*metrics.MoreNodes, error) {
 	today := c.search.today
-	scale := today.file.Scale
+	scale := today.File.Scale
 	factor := cmp.Or(scale.Cluster, 1)
 	keepsQuotas := HasQuotas(today.Scenario) && !scale.GrowsQuotas() && (scale.Quotas != "" || factor != 1)
 	if today.TraceFormat == "" || today.Nodes() < 1 || scale.Nodes != nil || keepsQuotas {
@@ -121,7 +122,7 @@ func addTo(kinds []clusters.Kind, added int) (counts map[string]int, words strin
 
 // replayOn replays today's setup on the size that some pairs of a Sizer give. It returns nil if that size is invalid.
 func (c *Choice) replayOn(pairs []string) (*option, error) {
-	settings := append([]setting{{"scale.quotas", "proportional"}}, settingsOf(pairs)...)
+	settings := append([]levers.Setting{{Path: "scale.quotas", Value: "proportional"}}, levers.SettingsOf(pairs)...)
 	other := c.searchWith(settings...)
 	if other == nil {
 		return nil, nil

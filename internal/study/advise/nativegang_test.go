@@ -3,6 +3,8 @@ package advise
 import (
 	"errors"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 func TestTheTopologyOfNativeGangsIsARequiredRack(t *testing.T) {
@@ -21,15 +23,15 @@ workload: {models: llm, jobs: [{id: j, gpus: 16, duration: 1h}]}
 		{"policies: [native-gang]", "", false},
 	} {
 		site := siteOf(parse(t, racks+c.fields), "")
-		st, err := site.apply(topologyLever, site.today)
-		_, isRefused := errors.AsType[refusal](err)
+		st, err := site.apply(levers.Topology, site.today)
+		_, isRefused := errors.AsType[levers.Refusal](err)
 		if err != nil && !isRefused {
 			t.Fatal(err)
 		}
 
 		level := ""
 		if st != nil {
-			level = st.to.param("requiredLevel")
+			level = st.to.Policy().Params["requiredLevel"]
 		}
 		if level != c.level || isRefused != c.isRefused {
 			t.Errorf("%s: level = %q with the error %v, want %q", c.fields, level, err, c.level)

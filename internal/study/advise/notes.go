@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -73,13 +74,13 @@ func (a *Answer) harmsOnTheWay() bool {
 func (a *Answer) shortRisks() string {
 	var parts []string
 	for _, risk := range []struct {
-		kind  RiskKind
+		kind  levers.RiskKind
 		words string
-	}{{Irreversible, "cannot be fully undone"}, {Evicts, "can evict running jobs"}, {Restarts, "needs a restart of the scheduler, also to undo it"},
-		{Halts, "can stop all scheduling"}} {
+	}{{levers.Irreversible, "cannot be fully undone"}, {levers.Evicts, "can evict running jobs"}, {levers.Restarts, "needs a restart of the scheduler, also to undo it"},
+		{levers.Halts, "can stop all scheduling"}} {
 		var names []string
 		for _, c := range a.Changes {
-			if slices.ContainsFunc(c.Risks, func(r Risk) bool { return r.Kind == risk.kind }) {
+			if slices.ContainsFunc(c.Risks, func(r levers.Risk) bool { return r.Kind == risk.kind }) {
 				names = append(names, c.Label())
 			}
 		}

@@ -8,11 +8,12 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // An option is today's setup with a set of levers.
 type option struct {
-	*setup
+	*levers.Setup
 	levers []string // with their prerequisites, in the order of Names
 	steps  []*step  // that make them
 
@@ -41,9 +42,9 @@ func (s *search) oneLeverFrom(o *option) (near []*option) {
 
 // twoLeversFrom returns the setups with two levers more or less, or with one in place of another.
 func (s *search) twoLeversFrom(o *option) (near []*option) {
-	levers := s.switchable(o)
-	for i, first := range levers {
-		for _, second := range levers[i+1:] {
+	names := s.switchable(o)
+	for i, first := range names {
+		for _, second := range names[i+1:] {
 			near = append(near, s.switched(o, first, second))
 		}
 	}
@@ -55,10 +56,10 @@ func possible(all []*option) []*option {
 	return lists.Filter(lists.Distinct(all), func(o *option) bool { return !o.has("timeout") || !o.has("longer-timeout") })
 }
 
-// keepsRequiredTopology is false for a move to Kueue without topology, if some job requires one. The simulated Kueue would
-// gain by splitting such a job, while the real one would never admit it.
+// keepsRequiredTopology reports whether an option respects the topology that some jobs require. A move to Kueue without
+// topology does not: the simulated Kueue would gain by splitting such a job, while the real one would never admit it.
 func (s *search) keepsRequiredTopology(o *option) bool {
-	if !o.has(gangLever) {
+	if !o.has(levers.GangAdmission) {
 		return true
 	}
 
@@ -66,12 +67,12 @@ func (s *search) keepsRequiredTopology(o *option) bool {
 	if !slices.Contains(ignored, notice.RequiredTopology) {
 		return true
 	}
-	s.leaveOut(gangLever, "some jobs require a topology, so it is tried only together with "+topologyLever)
+	s.leaveOut(levers.GangAdmission, "some jobs require a topology, so it is tried only together with "+levers.Topology)
 	return false
 }
 
 func (s *search) switchable(o *option) []string {
-	return lists.Filter(Names(), func(lever string) bool { return o.has(lever) || s.canAdd(o, lever) })
+	return lists.Filter(levers.Names(), func(lever string) bool { return o.has(lever) || s.canAdd(o, lever) })
 }
 
 func (s *search) canAdd(o *option, lever string) bool {
@@ -79,47 +80,48 @@ func (s *search) canAdd(o *option, lever string) bool {
 }
 
 // switched returns a setup without those of some levers that it has, and with the others.
-func (s *search) switched(from *option, levers ...string) *option {
-	return s.optionOf(lists.Filter(Names(), func(lever string) bool { return from.has(lever) != slices.Contains(levers, lever) }))
+func (s *search) switched(from *option, names ...string) *option {
+	return s.optionOf(lists.Filter(levers.Names(), func(lever string) bool { return from.has(lever) != slices.Contains(names, lever) }))
 }
 
 // optionOf returns the setup with those of some levers that apply. It always begins at today's setup and keeps the order
 // of Names, so that a set has one meaning although some levers toggle.
-func (s *search) optionOf(levers []string) *option {
-	o := &option{setup: s.today.setup}
-	for _, lever := range Names() {
-		if !slices.Contains(levers, lever) {
+func (s *search) optionOf(names []string) *option {
+	o := &option{Setup: s.today.Setup}
+	for _, lever := range levers.Names() {
+		if !slices.Contains(names, lever) {
 			continue
 		}
-		st := s.stepFrom(o.setup, lever)
+		st := s.stepFrom(o.Setup, lever)
 		if st == nil {
 			continue
 		}
 
-		isUnlisted := func(needed string) bool { return !slices.Contains(levers, needed) }
+		isUnlisted := func(needed string) bool { return !slices.Contains(names, needed) }
 		if slices.ContainsFunc(st.includes, isUnlisted) { // a prerequisite takes its own place in the order
-			return s.optionOf(slices.Concat(levers, st.includes))
+			return s.optionOf(slices.Concat(names, st.includes))
 		}
-		o.setup = st.to
+		o.Setup = st.to
 		o.levers = slices.Concat(o.levers, st.includes, []string{lever})
 		o.steps = append(o.steps, st)
 	}
 
-	if s.options[o.key] == nil {
-		s.options[o.key] = o
+	if s.options[o.Key] == nil {
+		s.options[o.Key] = o
 	}
-	return s.options[o.key]
+	return s.options[o.Key]
 }
 
-// stepFrom returns nil for a lever that is in place, has no effect or is left out. It records why one is left out.
-func (s *search) stepFrom(from *setup, lever string) *step {
-	key := stepKey{from.key, lever}
+// stepFrom returns the step that applies a lever to a setup. It returns nil for a lever that is in place, has no effect or
+// is left out, and records why a lever is left out.
+func (s *search) stepFrom(from *levers.Setup, lever string) *step {
+	key := stepKey{from.Key, lever}
 	if st, isKnown := s.steps[key]; isKnown {
 		return st
 	}
 
 	st, err := s.apply(lever, from)
-	reason, isRefused := errors.AsType[refusal](err)
+	reason, isRefused := errors.AsType[levers.Refusal](err)
 	switch {
 	case isRefused:
 		s.leaveOut(lever, string(reason))

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
 
@@ -22,8 +23,8 @@ func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 
 	// 1. Only the recorded cluster can be compared with the log. What it shows of the scheduler holds for a what-if too.
 	recorded, replays := s, s.replays
-	if undo := withoutWhatIfs(s.today.file); undo != nil {
-		today, invalid := s.today.with(s.resolve, undo)
+	if undo := withoutWhatIfs(s.today.File); undo != nil {
+		today, invalid := s.today.With(s.resolve, undo)
 		if invalid != nil {
 			return false, nil
 		}
@@ -54,16 +55,16 @@ func (s *search) mendsOnlyReplay(o *option) (bool, error) {
 }
 
 // withoutWhatIfs returns the settings that give a file the demand, the nodes and the rules of its log, or nil if it has those.
-func withoutWhatIfs(f *file.File) (undo []setting) {
+func withoutWhatIfs(f *file.File) (undo []levers.Setting) {
 	for _, path := range record.ChangedDemand(f) {
-		undo = append(undo, setting{path, "null"})
+		undo = append(undo, levers.Setting{Path: path, Value: "null"})
 	}
 	if f.Scale.Cluster != 0 || f.Scale.Nodes != nil {
-		undo = append(undo, setting{"scale.cluster", "null"}, setting{"scale.nodes", "null"})
+		undo = append(undo, levers.Setting{Path: "scale.cluster", Value: "null"}, levers.Setting{Path: "scale.nodes", Value: "null"})
 	}
 	logged := file.Or(f.Workload.Logged, file.Logged{}).Fields
 	for _, path := range slices.Sorted(maps.Keys(logged)) {
-		undo = append(undo, setting{path, string(logged[path])})
+		undo = append(undo, levers.Setting{Path: path, Value: string(logged[path])})
 	}
 	return undo
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // Each day, two jobs take half a node each for ten hours. If they are spread, a job of a whole node then waits nine hours.
@@ -18,9 +19,9 @@ func TestAChangeMustBeatTheLogIfTodaysReplayWaitsTooLong(t *testing.T) {
 		want          []string
 	}{
 		"a site that packs":       {0, "", nil},
-		"a site that spreads":     {9, "", []string{packingLever}},
+		"a site that spreads":     {9, "", []string{levers.Packing}},
 		"more demand if it packs": {0, "scale: {demand: 1.1}", nil},
-		"and if it spreads":       {9, "scale: {demand: 1.1}", []string{packingLever}},
+		"and if it spreads":       {9, "scale: {demand: 1.1}", []string{levers.Packing}},
 	} {
 		log := "submit_hours,duration_hours,gpus,recorded_wait_hours\n"
 		for day := range 40 {

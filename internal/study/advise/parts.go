@@ -6,6 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/model/demand"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/sim"
 )
 
@@ -30,7 +31,7 @@ func heldOutPart(s *scenario.Scenario, p demand.Parts) *scenario.Scenario {
 
 // helpsLaterJobs reports whether a change of setup lowers the mean of the two delays in the last part of the log, or finishes
 // clearly more of its work. It is false for a log that cannot be cut.
-func (q *Question) helpsLaterJobs(ctx context.Context, from, to *setup, replays int) (bool, error) {
+func (q *Question) helpsLaterJobs(ctx context.Context, from, to *levers.Setup, replays int) (bool, error) {
 	parts, canSplit := splitOf(from.Config)
 	if !canSplit {
 		return false, nil

@@ -11,6 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // Queue a has pairs of jobs, of which one waits for quota. Queue b ends the log with a job of some hours.
@@ -64,14 +65,14 @@ workload: {trace: log.csv, start: empty, models: llm, logged: {policy: gang}}`),
 	q.AcceptLoad = true
 	hasScript := func(a *Answer) bool {
 		_, outdated, err := a.Files(t.TempDir(), "", true)
-		return !slices.Contains(must(outdated, err), kueueFile)
+		return !slices.Contains(must(outdated, err), levers.KueueFile)
 	}
 
 	a := find(t, q)
-	if !a.advises(topologyLever) || !a.Recommendation.NeedsGuessedNetwork || hasScript(a) {
+	if !a.advises(levers.Topology) || !a.Recommendation.NeedsGuessedNetwork || hasScript(a) {
 		t.Errorf("%+v; has a script: %v", a.Recommendation, hasScript(a))
 	}
-	if !hasScript(must(a.With(t.Context(), q, topologyLever))) {
+	if !hasScript(must(a.With(t.Context(), q, levers.Topology))) {
 		t.Error("a required change has no script")
 	}
 }

@@ -3,23 +3,22 @@ package advise
 import (
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/quotagap"
-	"github.com/gangplan/gangplan/topology"
 )
 
 // The only queue has one of two nodes as its quota.
 const halfQuota = "cluster: {synthetic: {hosts: 2, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 8}}]\nresourceQuotas: true\n"
 
 func TestEverySchedulerGetsQuotasThatCoverTheCluster(t *testing.T) {
-	files := map[string]string{"per-pod": resourceQuotaFile, "gang": kueueFile, "volcano": volcanoFile, "yunikorn": yunikornFile,
-		"backfill": slurmFile, "slurm": slurmFile}
+	files := map[string]string{"per-pod": levers.ResourceQuotaFile, "gang": levers.KueueFile, "volcano": levers.VolcanoFile, "yunikorn": levers.YuniKornFile,
+		"backfill": levers.SlurmFile, "slurm": levers.SlurmFile}
 	for policy, name := range files {
 		a := find(t, ask(parse(t, halfQuota+listed+pairs("p", 10, 0)), "", policy))
 		want(t, a, Change, metrics.QuotasChange)
@@ -40,8 +39,8 @@ func TestACapabilityNearAllGPUsCanHaltVolcano(t *testing.T) {
 		{"{name: capacity, enableHierarchy: true}", "'1.14'", false}, {"capacity", "'1.13'", false}} {
 		site := fmt.Sprintf("seen: {volcanoRelease: %s}\npolicies: [{name: volcano, tiers: [{plugins: [gang, predicates, %s]}]}]\n", c.release, c.plugin)
 		const quota = "cluster: {synthetic: {hosts: 8, gpus: 8}}\nqueues: [{name: a, quota: {gpu: 40}}]\n"
-		risks := siteOf(parse(t, quota+site+listed+pairs("p", 10, 0)), "").raised(t).edits[0].risks
-		if got := slices.ContainsFunc(risks, func(r Risk) bool { return r.Kind == Halts }); got != c.want {
+		risks := siteOf(parse(t, quota+site+listed+pairs("p", 10, 0)), "").raised(t).edits[0].Risks
+		if got := slices.ContainsFunc(risks, func(r levers.Risk) bool { return r.Kind == levers.Halts }); got != c.want {
 			t.Errorf("%+v: risks = %v", c, risks)
 		}
 	}
@@ -54,31 +53,9 @@ func TestBorrowingThatWouldHaltVolcanoIsRefused(t *testing.T) {
 	for release, want := range map[string]bool{"1.12": true, "1.13": false, "1.14": false} {
 		s := siteOf(parse(t, twoQueues+policy+"seen: {volcanoRelease: '"+release+"'}\n"+listed+pairs("p", 1, 0)), "")
 		st, err := s.apply("borrowing", s.today)
-		if _, isRefused := errors.AsType[refusal](err); isRefused != want || (st == nil) != want {
+		if _, isRefused := errors.AsType[levers.Refusal](err); isRefused != want || (st == nil) != want {
 			t.Errorf("release %s: step = %v with the error %v, want a refusal: %t", release, st, err, want)
 		}
-	}
-}
-
-func TestVolcanosChildrenLoseTheirCapabilityFirstAndGetItBackLast(t *testing.T) {
-	const site = `cluster: {imported: true, levels: [host], nodes: [{name: n, count: 2, gpus: 8}]}
-queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}]
-policies: [{name: volcano, tiers: [{plugins: [gang, predicates, {name: capacity, enableHierarchy: true}]}], queues: [
-  {name: a, parent: org, capability: {gpu: 8}}, {name: org, capability: {gpu: 12}}, {name: b, parent: org, capability: {gpu: 4}}]}]
-`
-	e := borrowWithVolcano(siteOf(parse(t, site+listed+pairs("p", 1, 0)), "").today)
-	patched := func(instructions []lines) (queues []string) {
-		for _, match := range regexp.MustCompile(`queues\.scheduling\.volcano\.sh (\w+)`).FindAllStringSubmatch(fmt.Sprint(instructions), -1) {
-			queues = append(queues, match[1])
-		}
-		return queues
-	}
-
-	if got, want := patched(e.lines), []string{"a", "b", "org"}; !slices.Equal(got, want) {
-		t.Errorf("the change patches %v, want %v", got, want)
-	}
-	if got, want := patched(e.undoLines), []string{"org", "a", "b"}; !slices.Equal(got, want) {
-		t.Errorf("the undo patches %v, want %v", got, want)
 	}
 }
 
@@ -143,7 +120,7 @@ func TestTheFlagChangesRepeatsTheFactorOfARaise(t *testing.T) {
 // raised returns the answer that raises the quotas of a site after some other changes.
 func (s trialSite) raised(t *testing.T, others ...string) *Answer {
 	t.Helper()
-	s.today.quotaGap = quotagap.Of(s.today.Scenario)
+	s.today.QuotaGap = quotagap.Of(s.today.Scenario)
 	a := &Answer{advised: s.today}
 	for _, name := range append(others, metrics.QuotasChange) {
 		st, err := s.apply(name, a.advised)
@@ -176,8 +153,8 @@ func kueueWithGap(t *testing.T) trialSite {
 func TestKueuesScriptRaisesTheQuotas(t *testing.T) {
 	const quotaOfA = `{"op":"add","path":"/spec/resourceGroups/0/flavors/0/resources/1/nominalQuota","value":"%d"}`
 	a := kueueWithGap(t).raised(t, "borrowing")
-	wantIn(t, a.schedulerFile(kueueFile), fmt.Sprintf(quotaOfA, 12), "/spec/cohortName")
-	wantIn(t, a.schedulerFile(kueueUndoFile), fmt.Sprintf(quotaOfA, 8))
+	wantIn(t, a.schedulerFile(levers.KueueFile), fmt.Sprintf(quotaOfA, 12), "/spec/cohortName")
+	wantIn(t, a.schedulerFile(levers.KueueUndoFile), fmt.Sprintf(quotaOfA, 8))
 	wantIn(t, a.schedulerFile(componentFile), "op: replace", "/resources/1/nominalQuota")
 }
 
@@ -199,7 +176,7 @@ func TestAnOlderImportKeepsTheScriptOfItsOtherChanges(t *testing.T) {
 	}
 
 	a := siteOf(older, imported.evaluator.Dir).raised(t, "borrowing")
-	wantIn(t, a.schedulerFile(kueueFile), `"cohortName":"shared"`, "The script does not raise the quotas")
+	wantIn(t, a.schedulerFile(levers.KueueFile), `"cohortName":"shared"`, "The script does not raise the quotas")
 }
 
 func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
@@ -211,7 +188,7 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 	dump := volcanoDump("allocate", "proportion")
 	dump["objects.yaml"] = strings.Replace(dump["objects.yaml"], "cpu: 1500m, ", "", 1)
 	volcano := withJobs(importSite(t, dump), "vision").raised(t)
-	wantIn(t, volcano.schedulerFile(volcanoFile), `'{"spec":{"capability":{"nvidia.com/gpu":"16"}}}' -- queues.scheduling.volcano.sh vision`,
+	wantIn(t, volcano.schedulerFile(levers.VolcanoFile), `'{"spec":{"capability":{"nvidia.com/gpu":"16"}}}' -- queues.scheduling.volcano.sh vision`,
 		`#   kubectl patch --type merge --patch '{"spec":{"capability":{"nvidia.com/gpu":"8"}}}'`)
 	if quotagap.Of(volcano.advised.Scenario) != nil {
 		t.Error("the advised scenario of Volcano still has a gap")
@@ -226,7 +203,7 @@ func TestTheDumpsOfOtherSchedulersGetCommands(t *testing.T) {
 
 	// The limit of the QOS overrides that of the account root.
 	slurm := importSite(t, slurmDump("")).raised(t)
-	wantIn(t, slurm.schedulerFile(slurmFile), "\nsacctmgr -i modify qos name=normal set GrpTRES=gres/gpu=8\n",
+	wantIn(t, slurm.schedulerFile(levers.SlurmFile), "\nsacctmgr -i modify qos name=normal set GrpTRES=gres/gpu=8\n",
 		"#   sacctmgr -i modify qos name=normal set GrpTRES=gres/gpu=6\n")
 }
 
@@ -237,7 +214,7 @@ slurm: {accounts: [{name: lab, grpTRES: {gpuTypes: {h100: 8}}}], seen: {clusterN
 workload: {jobs: [{id: x, tenant: lab, gpus: 8, duration: 1h, gpuModels: [h100]}]}
 `
 	a := siteOf(parse(t, fields), "").raised(t)
-	wantIn(t, a.schedulerFile(slurmFile), "\nsacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=16\n",
+	wantIn(t, a.schedulerFile(levers.SlurmFile), "\nsacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=16\n",
 		"#   sacctmgr -i modify account name=lab cluster=falcon set GrpTRES=gres/gpu:h100=8\n")
 	if gap := quotagap.Of(a.advised.Scenario); gap != nil {
 		t.Errorf("gap after the raise = %+v, want none", gap)
@@ -247,26 +224,12 @@ workload: {jobs: [{id: x, tenant: lab, gpus: 8, duration: 1h, gpuModels: [h100]}
 func TestARaisedQOSChangesOtherClustersToo(t *testing.T) {
 	const site = "cluster: {synthetic: {hosts: 2, gpus: 8}}\npolicies: [slurm]\nworkload: {jobs: [{id: x, tenant: lab, qos: normal, gpus: 8, duration: 1h}]}\n"
 	for limits, want := range map[string]string{
-		"{accounts: [{name: lab}], qos: [{name: normal, grpTRES: {gpu: 8}}]}": qosIsShared,
+		"{accounts: [{name: lab}], qos: [{name: normal, grpTRES: {gpu: 8}}]}": "A QOS belongs to every cluster of the accounting database, so their limits change too.",
 		"{accounts: [{name: lab, grpTRES: {gpu: 8}}], qos: [{name: normal}]}": "",
 	} {
-		if got := siteOf(parse(t, site+"slurm: "+limits), "").raised(t).edits[0].caveat; got != want {
+		if got := siteOf(parse(t, site+"slurm: "+limits), "").raised(t).edits[0].Caveat; got != want {
 			t.Errorf("%s: caveat = %q, want %q", limits, got, want)
 		}
-	}
-}
-
-// A closed queue keeps its capability. A raise after borrowing would give the other queue a limit again.
-func TestLiftedLimitsAreNotRaised(t *testing.T) {
-	const policy = "policies: [{name: volcano, queues: 'a(capability.gpu=8), b(capability.gpu=2 state=Closed)'}]\n"
-	s := siteOf(parse(t, twoQueues+policy+listed+pairs("p", 1, 0)), "")
-	s.today.quotaGap = quotagap.Of(s.today.Scenario)
-	if raiseQuotas(s.today) == nil {
-		t.Fatal("today's quotas cannot be raised")
-	}
-
-	if e := raiseQuotas(must(s.apply("borrowing", s.today)).to); e != nil {
-		t.Errorf("settings after borrowing = %v, want none", e.sets)
 	}
 }
 
@@ -278,22 +241,8 @@ func TestAdviceOnAQuotaOfANamespaceNamesItsAnnotation(t *testing.T) {
 	jobs := must(file.Set("test", "workload", "{jobs: [{id: x, queue: lab, gpus: 8, duration: 1h}]}"))
 	a := siteOf(must(imported.evaluator.Base.With(jobs)), imported.evaluator.Dir).raised(t)
 
-	wantIn(t, a.schedulerFile(yunikornFile), `namespace.quota of the namespace "lab", set {"nvidia.com/gpu":"16"}`)
+	wantIn(t, a.schedulerFile(levers.YuniKornFile), `namespace.quota of the namespace "lab", set {"nvidia.com/gpu":"16"}`)
 	if text := a.schedulerFile(yunikornFiles.advised); text != nil {
 		t.Errorf("queues.yaml is rewritten as %s", text)
-	}
-}
-
-func TestAQuotaThatServicesShareIsNotPatchedWithoutThem(t *testing.T) {
-	imported := importSite(t, volcanoDump("allocate", "proportion"))
-	jobs := must(file.Set("test", "workload", "{jobs: [{id: x, queue: vision, gpus: 8, duration: 1h}]}"))
-	held := must(file.Set("test", "facts", "[{code: service-quota, field: vision, value: '4'}]"))
-	s := siteOf(must(imported.evaluator.Base.With(jobs, held)), imported.evaluator.Dir).today
-
-	if got := quotagap.Of(s.Scenario).Amounts()[0].Today; got != 12*topology.Milli {
-		t.Errorf("the raise begins at %d milli-GPU, want the 8 of the entry and the 4 of the services", got)
-	}
-	if got := s.realLimits(s.entryOf("vision"), "capability")[topology.GPU].N; got != 12*topology.Milli {
-		t.Errorf("the undo restores %d milli-GPU, want the 8 of the entry and the 4 of the services", got)
 	}
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -19,7 +20,7 @@ workload: {jobs: [{id: j, gpus: 8, duration: 1h}]}
 }
 
 func TestGangAdmissionKeepsTheQuotasOfNamespaces(t *testing.T) {
-	for field, want := range map[string][]string{"true": {gangLever}, "false": {gangLever, "borrowing"}} {
+	for field, want := range map[string][]string{"true": {levers.GangAdmission}, "false": {levers.GangAdmission, "borrowing"}} {
 		s := twoNamespaces(t, "policies: [per-pod]\nresourceQuotas: "+field)
 		if got := candidatesOf(s, metrics.GangStep); !slices.Equal(got, want) {
 			t.Errorf("with resourceQuotas: %s, the candidates are %v, want %v", field, got, want)
@@ -29,13 +30,13 @@ func TestGangAdmissionKeepsTheQuotasOfNamespaces(t *testing.T) {
 
 func TestBorrowingAsksToLiftOnlyResourceQuotasThatExist(t *testing.T) {
 	for today, want := range map[string]bool{"per-pod": true, "gang": false} {
-		steps := must(applyEach(twoNamespaces(t, "resourceQuotas: true\npolicies: ["+today+"]"), []string{gangLever, "packing", "borrowing"}))
+		steps := must(applyEach(twoNamespaces(t, "resourceQuotas: true\npolicies: ["+today+"]"), []string{levers.GangAdmission, "packing", "borrowing"}))
 		borrowing := steps[len(steps)-1]
 
 		isInAction := borrowing.action() != actions["borrowing"]
-		isInCaveat := borrowing.edits[0].caveat != ""
+		isInCaveat := borrowing.edits[0].Caveat != ""
 		if isInAction != want || isInCaveat != want {
-			t.Errorf("from %s, the action is %q and the caveat %q", today, borrowing.action(), borrowing.edits[0].caveat)
+			t.Errorf("from %s, the action is %q and the caveat %q", today, borrowing.action(), borrowing.edits[0].Caveat)
 		}
 	}
 }

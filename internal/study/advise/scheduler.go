@@ -47,7 +47,7 @@ func FitKubeScheduler(ctx context.Context, logged *scenario.Scenario) (*KubeFit,
 
 	// 2. The choice for it must then pack pods. Where it does not, a wrong scheduler has only matched by chance.
 	c, err := q.choice(ctx, today, KubeScheduler, ReplaysOf(logged))
-	if err != nil || c.best.policy().Placement() != "packs" {
+	if err != nil || c.best.Policy().Placement() != "packs" {
 		return nil, err
 	}
 	return &KubeFit{c}, nil
@@ -58,7 +58,7 @@ func (k *KubeFit) Decision() ranking.Decision {
 	return ranking.Decision{Recommendation: k.choice.Recommendation, Concerns: []string{"you run kube-scheduler, which fits the log"}}
 }
 
-// notes returns nil for nil.
+// notes returns the doubt that names the fitting scheduler. k may be nil.
 func (k *KubeFit) notes() notice.List {
 	if k == nil {
 		return nil

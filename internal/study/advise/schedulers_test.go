@@ -14,6 +14,7 @@ import (
 	slurmimport "github.com/gangplan/gangplan/internal/importer/slurm"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 func must[T any](value T, err error) T {
@@ -26,7 +27,7 @@ func must[T any](value T, err error) T {
 // A trialSite is a scenario with its first policy, on which candidates are tried without a search.
 type trialSite struct {
 	*Question
-	today *setup
+	today *levers.Setup
 }
 
 func siteOf(f *file.File, dir string) trialSite {
@@ -35,7 +36,7 @@ func siteOf(f *file.File, dir string) trialSite {
 	if err != nil {
 		panic(err)
 	}
-	return trialSite{q, must(new(setup).with(q.resolve, onlyPolicy(&given.Policies[0])))}
+	return trialSite{q, must(new(levers.Setup).With(q.resolve, levers.OnlyPolicy(&given.Policies[0])))}
 }
 
 // importSite imports a dump of Slurm if it has nodes.txt, and otherwise one of Kubernetes.
@@ -85,8 +86,8 @@ func checkChanges(t *testing.T, files map[string]string, lines string, changes [
 		for name := range changed {
 			changed[name] = strings.NewReplacer(c.replace...).Replace(changed[name])
 		}
-		describe := func(s *setup) string {
-			return fmt.Sprintln(s.policy().Declaration.Complete(s.policy().Params)) + file.Block(s.site())
+		describe := func(s *levers.Setup) string {
+			return fmt.Sprintln(s.Policy().Declaration.Complete(s.Policy().Params)) + file.Block(new(file.Or(s.File.Slurm, file.Slurm{})))
 		}
 		if got, want := describe(st.to), describe(importSite(t, changed).today); got != want {
 			t.Errorf("%s: the advised scenario has\n%sand the changed cluster\n%s", c.name, got, want)
@@ -97,7 +98,7 @@ func checkChanges(t *testing.T, files map[string]string, lines string, changes [
 func wantRefusal(t *testing.T, s trialSite, name, reason string) {
 	t.Helper()
 	_, err := s.apply(name, s.today)
-	if why, refused := errors.AsType[refusal](err); !refused || !strings.Contains(string(why), reason) {
+	if why, refused := errors.AsType[levers.Refusal](err); !refused || !strings.Contains(string(why), reason) {
 		t.Errorf("%s: %v, want a refusal with %q", name, err, reason)
 	}
 }
@@ -122,7 +123,7 @@ tiers:
 
 func TestVolcanoKeepsItsOtherSettings(t *testing.T) {
 	uncap := []string{", cpu: 1500m, nvidia.com/gpu: 8", "", "memory: 64Gi", ""}
-	checkChanges(t, volcanoDump("enqueue, allocate, backfill, shuffle", "proportion"), volcanoFile, []siteChange{
+	checkChanges(t, volcanoDump("enqueue, allocate, backfill, shuffle", "proportion"), levers.VolcanoFile, []siteChange{
 		{name: "packing", says: []string{volcanoFiles.old}, omits: []string{"binpack.weight"},
 			replace: []string{"weight: 1,", "weight: 10, binpack.resources: nvidia.com/gpu, binpack.resources.nvidia.com/gpu: 5,"}},
 		{name: "gang-admission",
@@ -154,7 +155,7 @@ func TestYuniKornKeepsItsOtherSettings(t *testing.T) {
     - {name: no-gpus, resources: {max: {vcore: 8, nvidia.com/gpu: 0}}}
 `}
 	uncap := []string{", vcore: 1500m, nvidia.com/gpu: 8", ""}
-	checkChanges(t, dump, yunikornFile, []siteChange{
+	checkChanges(t, dump, levers.YuniKornFile, []siteChange{
 		{name: "packing",
 			replace: []string{"type: fair", "type: binpacking", "vcore: 2", "vcore: 2, nvidia.com/gpu: 10"}},
 		{name: "borrowing", omits: []string{"no-gpus", "rdma"}, replace: uncap,
@@ -163,8 +164,8 @@ func TestYuniKornKeepsItsOtherSettings(t *testing.T) {
 			replace: append(uncap, "enabled: false", "enabled: true")},
 	})
 	site := importSite(t, dump)
-	restart := &Answer{advised: site.today, edits: []*edit{switchReservations(site.today)}}
-	if text := string(restart.schedulerFile(yunikornFile)); strings.Count(text, "each restart YuniKorn") != 2 {
+	restart := &Answer{advised: site.today, edits: []*levers.Edit{levers.LookUp("strategy", "yunikorn").Edit(site.today)}}
+	if text := string(restart.schedulerFile(levers.YuniKornFile)); strings.Count(text, "each restart YuniKorn") != 2 {
 		t.Errorf("the change and its undo must both warn:\n%s", text)
 	}
 	fair := parse(t, twoQueues+"policies: [{name: yunikorn, style: none, queues: 'root.a(application.sort.policy=fair)'}]\n"+listed+pairs("p", 1, 0))
@@ -188,7 +189,7 @@ falcon|cpus|root||1|gres/gpu=0
 
 func TestSlurmKeepsItsOtherSettings(t *testing.T) {
 	const multifactor = "PriorityType = priority/multifactor\nPriorityWeightAge = 7\nPriorityWeightFairShare = 0\n"
-	checkChanges(t, slurmDump(multifactor+"SchedulerParameters = bf_continue,BF_WINDOW=60,defer\n"), slurmFile, []siteChange{
+	checkChanges(t, slurmDump(multifactor+"SchedulerParameters = bf_continue,BF_WINDOW=60,defer\n"), levers.SlurmFile, []siteChange{
 		{name: "backfill-window", replace: []string{"BF_WINDOW=60,defer", "defer,bf_window=4320"},
 			says: []string{"\nSchedulerParameters=bf_continue,defer,bf_window=4320\n", "#   SchedulerParameters=bf_continue,BF_WINDOW=60,defer\n"}},
 		{name: "fair-share", replace: []string{"FairShare = 0", "FairShare = 10000"}, omits: []string{"PriorityType", "WeightAge"},
@@ -197,7 +198,7 @@ func TestSlurmKeepsItsOtherSettings(t *testing.T) {
 			says: []string{"\nsacctmgr -i modify account name=vision cluster=falcon set GrpTRES=gres/gpu=-1\n",
 				"#   sacctmgr -i modify qos name=normal set GrpTRES=gres/gpu=6\n"}},
 	})
-	checkChanges(t, slurmDump("PriorityType = priority/basic\nSchedulerType = sched/backfill\nSchedulerParameters = bf_interval=-1,defer\n"), slurmFile, []siteChange{
+	checkChanges(t, slurmDump("PriorityType = priority/basic\nSchedulerType = sched/backfill\nSchedulerParameters = bf_interval=-1,defer\n"), levers.SlurmFile, []siteChange{
 		{name: "strategy", replace: []string{"bf_interval=-1,", ""}, says: []string{"\nSchedulerParameters=defer\n"}, omits: []string{"SchedulerType"}},
 		{name: "fair-share", replace: []string{"priority/basic", "priority/multifactor\nPriorityWeightFairShare = 10000"},
 			says: []string{"#   PriorityType=priority/basic\n", "would begin to apply"}},
@@ -217,7 +218,7 @@ func TestSlurmUserLimits(t *testing.T) {
 2|a|vision|normal|COMPLETED|2026-03-02T08:00:00|2026-03-02T09:00:00|2026-03-02T10:00:00|cpu=8,gres/gpu:h100=4,mem=1G,node=1
 3|a|vision|debug|COMPLETED|2026-03-02T08:00:00|2026-03-02T08:00:00|2026-03-02T08:01:00|cpu=1,gres/gpu=2,node=1
 `
-	checkChanges(t, dump, slurmFile, []siteChange{
+	checkChanges(t, dump, levers.SlurmFile, []siteChange{
 		{name: "user-limits", replace: []string{"gres/gpu=4,gres/gpu:h100=5,mem=1G|1", "gres/gpu=8,gres/gpu:h100=10,mem=2G|2"}, omits: []string{"debug", "cpu="},
 			says: []string{"\nsacctmgr -i modify qos name=normal set MaxJobsPerUser=2 MaxTRESPerUser=mem=2048,gres/gpu=8,gres/gpu:h100=10\n",
 				"#   sacctmgr -i modify qos name=normal set MaxJobsPerUser=1 MaxTRESPerUser=mem=1024,gres/gpu=4,gres/gpu:h100=5\n"}},
@@ -225,19 +226,19 @@ func TestSlurmUserLimits(t *testing.T) {
 			says: []string{"\nsacctmgr -i modify qos name=normal set GrpTRES=gres/gpu:h100=-1\n"}},
 	})
 	site := importSite(t, dump)
-	if risks := doubleUserLimits(site.today).risks; len(risks) != 1 || risks[0].Kind != Evicts {
+	if risks := levers.LookUp("user-limits", "slurm").Edit(site.today).Risks; len(risks) != 1 || risks[0].Kind != levers.Evicts {
 		t.Errorf("under preemption the risks are %v", risks)
 	}
 	dump["qos.txt"] = "Name|Priority|MaxTRESPU|MaxJobsPU\nnormal|0|gres/gpu=8|2\n"
-	if e := doubleUserLimits(importSite(t, dump).today); e != nil {
-		t.Errorf("limits that no user reaches change: %v", e.sets)
+	if e := levers.LookUp("user-limits", "slurm").Edit(importSite(t, dump).today); e != nil {
+		t.Errorf("limits that no user reaches change: %v", e.Sets)
 	}
 }
 
 // wantOnlyWords requires that every candidate has an undo, and no line that a shell or a scheduler would take.
 func wantOnlyWords(t *testing.T, s trialSite, lines string) {
 	t.Helper()
-	for _, name := range Names() {
+	for _, name := range levers.Names() {
 		st, _ := s.apply(name, s.today)
 		if st == nil {
 			continue
@@ -248,7 +249,7 @@ func wantOnlyWords(t *testing.T, s trialSite, lines string) {
 		}
 		for line := range strings.Lines(text) {
 			if line != "\n" && !strings.HasPrefix(line, "#") || strings.Contains(line, "kubectl ") || strings.Contains(line, "sacctmgr -i") {
-				t.Errorf("%s of %s has the line %q", name, s.today.policy().Name, line)
+				t.Errorf("%s of %s has the line %q", name, s.today.Policy().Name, line)
 			}
 		}
 	}
@@ -261,17 +262,17 @@ queues: [{name: a, quota: {gpu: 8}}, {name: "b; reboot", quota: {gpu: 8}}]
 slurm: {accounts: [{name: "x,y", grpTRES: {gpu: 8}}, {name: y, grpTRES: {gpu: 8}}]}
 workload: {jobs: [{id: a, queue: a, tenant: x, gpus: 8, duration: 1h, requestedTime: 3d}, {id: b, queue: a, tenant: y, gpus: 8, duration: 1h}]}
 `
-	for policy, lines := range map[string]string{"volcano": volcanoFile, "yunikorn": yunikornFile, "backfill": slurmFile, "slurm": slurmFile} {
+	for policy, lines := range map[string]string{"volcano": levers.VolcanoFile, "yunikorn": levers.YuniKornFile, "backfill": levers.SlurmFile, "slurm": levers.SlurmFile} {
 		wantOnlyWords(t, siteOf(parse(t, fields+"policies: ["+policy+"]"), ""), lines)
 	}
 	anonymous := slurmDump("")
 	for name := range anonymous {
 		anonymous[name] = strings.ReplaceAll(anonymous[name], "falcon", "cluster-000001")
 	}
-	wantOnlyWords(t, importSite(t, anonymous), slurmFile)
+	wantOnlyWords(t, importSite(t, anonymous), levers.SlurmFile)
 	including := slurmDump("")
 	including["config.txt"] = "ClusterName=falcon\nInclude more.conf\nNodeName=g2 CPUs=64 RealMemory=512000 Gres=gpu:8\n"
-	wantOnlyWords(t, importSite(t, including), slurmFile)
+	wantOnlyWords(t, importSite(t, including), levers.SlurmFile)
 }
 
 // The quotas add up to two of the four nodes, also in a cohort. Without limits all four jobs run at once.
@@ -295,7 +296,7 @@ func TestYuniKornReclaimsForQueuesFromQuotas(t *testing.T) {
 	q := ask(f, "", "yunikorn")
 	a := must(find(t, q).With(t.Context(), q, "reclaim"))
 	last := a.Changes[len(a.Changes)-1]
-	if last.Name != "reclaim" || len(last.Risks) != 1 || last.Risks[0].Kind != Evicts {
+	if last.Name != "reclaim" || len(last.Risks) != 1 || last.Risks[0].Kind != levers.Evicts {
 		t.Errorf("the last change is %+v, want reclaim with its risk", last)
 	}
 }

@@ -1,23 +1,11 @@
 package advise
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 )
-
-func TestATierOnIdleGPUsHasNoLimitToRemove(t *testing.T) {
-	const site = `cluster: {synthetic: {hosts: 2, gpus: 8}}
-policies: [slurm]
-queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}}, {name: low, unlimited: true, cohort: idle GPUs}]
-workload: {jobs: [{id: j, queue: a, gpus: 8, duration: 1h}]}`
-	queues := new(edit).liftQuotaLimits(siteOf(parse(t, site), "").today)
-	if want := []string{"a", "b"}; !slices.Equal(queues, want) {
-		t.Errorf("queues = %v, want %v", queues, want)
-	}
-}
 
 // With a topology, the same quotas are no surplus. The note must not try to tell the two setups apart, which have no names.
 func TestTheSurplusOfTodaysQuotasIsNamedBesideItsCure(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
 	"github.com/gangplan/gangplan/internal/study/record"
 )
@@ -22,19 +23,7 @@ const (
 	ScenarioFile = "scenario.yaml"
 )
 
-// The files that give the changes in a scheduler's own words.
-const (
-	kueueFile           = kueuescript.File
-	kueueUndoFile       = kueuescript.UndoFile
-	kubeSchedulerFile   = "kube-scheduler.yaml"
-	secondSchedulerFile = "kube-scheduler-second.yaml"
-	resourceQuotaFile   = "kubernetes-quotas.txt"
-	volcanoFile         = "volcano-changes.txt"
-	yunikornFile        = "yunikorn-changes.txt"
-	slurmFile           = "slurm-changes.txt"
-)
-
-var schedulerFiles = []string{kueueFile, kueueUndoFile, kubeSchedulerFile, secondSchedulerFile, resourceQuotaFile, volcanoFile, yunikornFile, slurmFile,
+var schedulerFiles = []string{levers.KueueFile, levers.KueueUndoFile, levers.KubeSchedulerFile, levers.SecondSchedulerFile, levers.ResourceQuotaFile, levers.VolcanoFile, levers.YuniKornFile, levers.SlurmFile,
 	volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old, helmCheckFile,
 	componentFile, newObjectsFile, secondComponentFile}
 
@@ -105,7 +94,7 @@ func FileNames() []string { return append([]string{File, ScenarioFile}, schedule
 // corrects its waits. It drops what the import saw, which the changes outdate, so that a further script
 // needs a new dump.
 func (a *Answer) AdvisedFile() (*file.File, error) {
-	f := a.advised.file
+	f := a.advised.File
 	if len(a.edits) == 0 {
 		return f, nil
 	}
@@ -120,7 +109,8 @@ func (a *Answer) AdvisedFile() (*file.File, error) {
 	return record.With(f, pairs...)
 }
 
-// schedulerFile returns nil if no change concerns a file.
+// schedulerFile returns the content of a file that gives the changes in a scheduler's own words, or nil if no change
+// concerns that file.
 func (a *Answer) schedulerFile(name string) []byte {
 	if strings.HasPrefix(name, componentFolder) {
 		return a.componentText(name)
@@ -129,15 +119,15 @@ func (a *Answer) schedulerFile(name string) []byte {
 	if whole != nil && whole.texts[name] != "" {
 		return []byte(whole.texts[name])
 	}
-	if name != kueueFile && name != kueueUndoFile {
+	if name != levers.KueueFile && name != levers.KueueUndoFile {
 		return a.linesOf(name)
 	}
-	comments := a.linesOf(kueueFile)
+	comments := a.linesOf(levers.KueueFile)
 	if comments == nil {
 		return nil
 	}
 	script, undo := a.kueueScripts(string(comments))
-	if name == kueueUndoFile {
+	if name == levers.KueueUndoFile {
 		return undo
 	}
 	return script
@@ -148,17 +138,17 @@ func (a *Answer) linesOf(name string) []byte {
 	var b, undo strings.Builder
 	edits := a.replacement().inPlaceOf(a.edits)
 	for _, e := range edits {
-		heading := "# " + e.text
-		if name != kueueFile { // that script asks about each risk itself
-			heading += takeCare(lists.Map(e.risks, func(r Risk) string { return r.Text }))
+		heading := "# " + e.Text
+		if name != levers.KueueFile { // that script asks about each risk itself
+			heading += takeCare(lists.Map(e.Risks, func(r levers.Risk) string { return r.Text }))
 		}
-		writeLines(&b, name, heading, e.lines)
+		writeLines(&b, name, heading, e.Lines)
 	}
 	if b.Len() == 0 {
 		return nil
 	}
 	for _, e := range slices.Backward(edits) {
-		writeLines(&undo, name, "# To undo \""+strings.TrimSuffix(e.text, ".")+"\":"+takeCare(e.undoRisks), e.undoLines)
+		writeLines(&undo, name, "# To undo \""+strings.TrimSuffix(e.Text, ".")+"\":"+takeCare(e.UndoRisks), e.UndoLines)
 	}
 	// The undo is in comments, so that a file that is pasted whole does not take its own changes back.
 	for line := range strings.Lines(undo.String()) {
@@ -191,16 +181,16 @@ func takeCare(risks []string) (comments string) {
 const undoPrefix = "#   "
 
 // writeLines writes the lines that belong in a file under a heading, if there are any.
-func writeLines(b *strings.Builder, file, heading string, all []lines) {
+func writeLines(b *strings.Builder, file, heading string, all []levers.Passage) {
 	for _, l := range all {
-		if l.file != file {
+		if l.File != file {
 			continue
 		}
 		if heading != "" {
 			b.WriteString("\n" + heading + "\n")
 			heading = ""
 		}
-		b.WriteString(l.text)
+		b.WriteString(l.Text)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // trialOf returns a trial with two delays in hours, in which the queues a and b leave some GPU-hours undone.
@@ -101,7 +102,7 @@ workload:
   - {id: gang, count: 2, submit: 902h, gpus: 16, duration: 1h}
 `)
 	changes := find(t, ask(f, ".", "per-pod")).Recommendation.Changes
-	if slices.Contains(changes, gangLever) && !slices.Contains(changes, topologyLever) {
+	if slices.Contains(changes, levers.GangAdmission) && !slices.Contains(changes, levers.Topology) {
 		t.Errorf("changes = %q, which ignore the required rack", changes)
 	}
 }

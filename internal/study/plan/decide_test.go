@@ -5,6 +5,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -81,7 +82,7 @@ func TestAnIrreversibleChangeMustSaveMuch(t *testing.T) {
 }
 
 func TestEachCandidateHasAnAction(t *testing.T) {
-	for _, name := range advise.Names() {
+	for _, name := range levers.Names() {
 		if advise.Action(name, false) == "" {
 			t.Errorf("a decision has no words for %s", name)
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 func planOf(t *testing.T, text string) *Plan {
@@ -87,7 +87,7 @@ workload: {start: empty, jobs: [{id: j, queue: q, count: 200, submitEvery: 1h, g
 		t.Errorf("%s: kind = %q, want a change of the cluster without its pool", p.Decision, p.Kind)
 	}
 
-	p := planUnder(t, "gang", site, advise.Names()...)
+	p := planUnder(t, "gang", site, levers.Names()...)
 	if p.Mix == nil || p.Mix.Cheapest.Rents || !p.QuotasGrow {
 		t.Errorf("%s: quotas grow = %t, want a mix that rents nothing and names its higher quotas", p.Decision, p.QuotasGrow)
 	}

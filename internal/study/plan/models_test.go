@@ -10,7 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -54,7 +54,7 @@ func TestAPlanForAModelThatOnlyGuessedPodsNeed(t *testing.T) {
 			t.Fatal(err)
 		}
 		p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: f, Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
-			Targets: []string{"model." + model + ".wait.p95_seconds<=1m"}, Forbid: advise.Names()})
+			Targets: []string{"model." + model + ".wait.p95_seconds<=1m"}, Forbid: levers.Names()})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
 
@@ -112,7 +112,7 @@ func TestAMoveGetsCreditForWhatATierGains(t *testing.T) {
 
 	q := &Question{Evaluator: &study.Evaluator{Base: siteFile(t, ""), Dir: siteWithLog(t, log)}, LogAlone: true, Targets: []string{"tier.0.p95<=1h"}}
 	q.Policy = func(*scenario.Scenario) error { return nil }
-	q.Forbid = slices.DeleteFunc(advise.Names(), func(name string) bool { return name == "packing" || name == gangAdmission || name == "topology" })
+	q.Forbid = slices.DeleteFunc(levers.Names(), func(name string) bool { return name == "packing" || name == gangAdmission || name == "topology" })
 	p, err := Find(t.Context(), q)
 	if err != nil {
 		t.Fatal(err)

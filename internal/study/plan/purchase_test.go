@@ -17,7 +17,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 	"github.com/gangplan/gangplan/internal/study/audit"
 	"github.com/gangplan/gangplan/internal/study/record"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -64,7 +64,7 @@ func siteFile(t *testing.T, more string) *file.File {
 func planSite(t *testing.T, dir, more string, growth float64, targets ...string) *Plan {
 	t.Helper()
 	p, err := Find(t.Context(), &Question{Evaluator: &study.Evaluator{Base: siteFile(t, more), Dir: dir}, Policy: func(*scenario.Scenario) error { return nil },
-		Targets: targets, Growth: size.Growth{Rate: growth}, Headroom: 0.2, Forbid: advise.Names()})
+		Targets: targets, Growth: size.Growth{Rate: growth}, Headroom: 0.2, Forbid: levers.Names()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -282,7 +282,7 @@ func TestAPlanLeavesItsEvaluatorAsItIs(t *testing.T) {
 	e.SetToday(today, []string{"scale.demand=1.2"})
 	before := base.Fingerprint() + today.Fingerprint()
 
-	p, err := Find(t.Context(), &Question{Evaluator: e, Policy: func(*scenario.Scenario) error { return nil }, Forbid: advise.Names()})
+	p, err := Find(t.Context(), &Question{Evaluator: e, Policy: func(*scenario.Scenario) error { return nil }, Forbid: levers.Names()})
 	if err != nil || p.WhatIf == nil {
 		t.Fatal(p, err)
 	}

@@ -6,7 +6,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
-	"github.com/gangplan/gangplan/internal/study/advise"
+	"github.com/gangplan/gangplan/internal/study/advise/levers"
 )
 
 // SpeaksOf returns the label of the scheduler for which a sweep tries the recommended changes, or else "". That is the one with
@@ -60,7 +60,7 @@ func SetsAdvisableField(a Axis) bool {
 
 // isPathOfChange reports whether a recommended change may set a field. A list of nodes does not count, because the changes
 // are applied to it afterwards.
-func isPathOfChange(path string) bool { return path != "cluster" && advise.MaySet(path) }
+func isPathOfChange(path string) bool { return path != "cluster" && levers.MaySet(path) }
 
 func (g *pointGrid) variesSize() bool {
 	return slices.ContainsFunc(g.varying, func(axis int) bool { return g.Axes[axis].RoleOrDefault() == SizeRole })

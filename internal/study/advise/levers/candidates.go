@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"fmt"
@@ -9,18 +9,19 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// A candidate is a change that an administrator can make to some schedulers.
-type candidate struct {
+// A Candidate is a change that an administrator can make to some schedulers.
+type Candidate struct {
 	name     string
-	policies []string
-	needs    []string // candidates that are made with it, unless they are in place already
+	policies []string // the schedulers that have it
+	Needs    []string // candidates that are made with it, unless they are in place already
 
-	// edit returns nil if the change is in place, or can have no effect.
-	edit func(s *setup) *edit
+	// Edit returns the change for one setup. It returns nil if the change is in place, or can have no effect.
+	Edit func(s *Setup) *Edit
 }
 
 var (
-	kueue         = []string{"gang", "gang-topology"}
+	// KueuePolicies are the policies that model Kueue.
+	KueuePolicies = []string{"gang", "gang-topology"}
 	kubeScheduler = []string{"per-pod", "gang", "gang-topology", "coscheduling", "native-gang"}
 	mayGetKueue   = []string{"per-pod", "gang", "gang-topology"}
 	nativeGang    = []string{"native-gang"}
@@ -30,16 +31,16 @@ var (
 	slurm         = []string{"slurm"}
 )
 
-// The levers that the choice treats in a way of their own.
+// The names of the levers that the choice treats in a way of their own.
 const (
-	packingLever  = "packing"
-	gangLever     = "gang-admission"
-	topologyLever = "topology"
-	localityLever = "locality"
+	Packing       = "packing"
+	GangAdmission = "gang-admission"
+	Topology      = "topology"
+	Locality      = "locality"
 )
 
 // candidates is in the order that breaks ties: a change that asks less of a site comes first.
-var candidates = []candidate{
+var candidates = []Candidate{
 	{"packing", kubeScheduler, nil, packWithKubeScheduler},
 	{"packing", volcano, nil, packWithVolcano},
 	{"packing", yunikorn, nil, packWithYuniKorn},
@@ -56,7 +57,7 @@ var candidates = []candidate{
 	{"locality", mayGetKueue, []string{"gang-admission", "topology"}, preferTopology},
 	{"locality", volcano, nil, preferHyperNodes},
 
-	{"strategy", kueue, nil, switchQueueingStrategy},
+	{"strategy", KueuePolicies, nil, switchQueueingStrategy},
 	{"strategy", volcano, nil, useCapacityPlugin},
 	{"strategy", yunikorn, nil, switchReservations},
 	{"strategy", slurm, nil, useSiteBackfill},
@@ -80,15 +81,15 @@ var candidates = []candidate{
 	{"reclaim", volcano, []string{"borrowing"}, reclaimWithVolcano},
 	{"reclaim", yunikorn, []string{"borrowing"}, reclaimWithYuniKorn},
 
-	{"timeout", kueue, nil, shortenReadinessTimeout},
+	{"timeout", KueuePolicies, nil, shortenReadinessTimeout},
 	{"timeout", yunikorn, nil, shortenPlaceholderTimeout},
 
-	{"longer-timeout", kueue, nil, lengthenReadinessTimeout},
+	{"longer-timeout", KueuePolicies, nil, lengthenReadinessTimeout},
 }
 
 // Names returns the names of the candidates, in the order that breaks ties.
 func Names() []string {
-	names := lists.Map(candidates, func(c candidate) string { return c.name })
+	names := lists.Map(candidates, func(c Candidate) string { return c.name })
 	return slices.Compact(names)
 }
 
@@ -102,7 +103,7 @@ func CheckNames(flag string, given []string) error {
 	return nil
 }
 
-// lookUp returns the candidate of a name for a policy, or nil.
-func lookUp(name, policy string) *candidate {
-	return lists.Find(candidates, func(c *candidate) bool { return c.name == name && slices.Contains(c.policies, policy) })
+// LookUp returns the candidate of a name for a policy, or nil.
+func LookUp(name, policy string) *Candidate {
+	return lists.Find(candidates, func(c *Candidate) bool { return c.name == name && slices.Contains(c.policies, policy) })
 }

@@ -1,10 +1,10 @@
-package advise
+package levers
 
 import "strconv"
 
 // The policy backfill stands for a Slurm site whose own rules are not known, so its changes have only words.
 
-func useTopologyTree(s *setup) *edit {
+func useTopologyTree(s *Setup) *Edit {
 	if !s.gainsFromLocality() || s.param("topology") == "on" {
 		return nil
 	}
@@ -13,7 +13,7 @@ func useTopologyTree(s *setup) *edit {
 	return e
 }
 
-func switchFairShare(s *setup) *edit {
+func switchFairShare(s *Setup) *Edit {
 	if !s.hasSeveralTenants() && !s.hasSeveralUsers() {
 		return nil
 	}
@@ -29,22 +29,22 @@ func switchFairShare(s *setup) *edit {
 		sharers = "users"
 		e.setParam("fairShareBy", "user")
 	}
-	e.caveat = "The " + sharers + " have equal shares here, of GPU time; Slurm counts CPU time unless TRESBillingWeights says otherwise."
+	e.Caveat = "The " + sharers + " have equal shares here, of GPU time; Slurm counts CPU time unless TRESBillingWeights says otherwise."
 	e.changeSlurmConf(nil, confChange{key: "PriorityType", to: multifactor},
 		confChange{key: "PriorityWeightAge", to: strconv.FormatInt(age, 10)},
 		confChange{key: "PriorityWeightFairshare", to: strconv.FormatInt(weight, 10)})
 	return e
 }
 
-func shareQueueLimits(s *setup) *edit {
-	e := &edit{text: "Remove the GPU limit of each queue, so that it can use what the others do not."}
+func shareQueueLimits(s *Setup) *Edit {
+	e := &Edit{Text: "Remove the GPU limit of each queue, so that it can use what the others do not."}
 	queues := e.liftQuotaLimits(s)
 	if queues == nil {
 		return nil
 	}
-	do, undo := e.instructions(slurmFile, false)
+	do, undo := e.Instructions(SlurmFile, false)
 	sayUnseenLimits(do, undo, "GrpTRES", queues)
-	do.say("A name may stand for an account or a QOS. Remove only the limits that its quota has in the scenario.\n" +
+	do.Say("A name may stand for an account or a QOS. Remove only the limits that its quota has in the scenario.\n" +
 		"If it stands for a partition with nodes of its own, let its Nodes in slurm.conf name those of the others too.")
 	return e
 }

@@ -1,11 +1,9 @@
-package advise
+package levers
 
 import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/gangplan/gangplan/internal/study"
 )
 
 func TestEveryCandidateHasItsPaths(t *testing.T) {
@@ -25,24 +23,16 @@ workload: {jobs: [{id: a, queue: a, gpus: 16, duration: 1h}, {id: b, queue: b, g
 	checked := 0
 	for _, c := range candidates {
 		for _, policy := range c.policies {
-			e := &study.Evaluator{Base: parse(t, site+"policies: ["+policy+"]")}
-			s, _, err := e.Resolve(nil)
-			if err != nil {
-				t.Fatal(err)
+			e := siteOf(site + "policies: [" + policy + "]")
+			own, _ := apply(t, e, c.name, setupsOf(t, e)[0])
+			if own == nil {
+				continue
 			}
-			steps, err := applyEach(s, []string{c.name})
-			if err != nil {
-				t.Fatal(err)
-			}
-
-			for _, st := range steps {
-				own := st.edits[len(st.edits)-1]
-				for _, set := range own.sets {
-					checked++
-					isOnlyRecord := slices.Contains(strings.Split(set.path, "."), "seen")
-					if !isOnlyRecord && !sets(c.name, set.path) {
-						t.Errorf("%s sets %s under %s, which its paths lack", c.name, set.path, policy)
-					}
+			for _, set := range own.Sets {
+				checked++
+				isOnlyRecord := slices.Contains(strings.Split(set.Path, "."), "seen")
+				if !isOnlyRecord && !sets(c.name, set.Path) {
+					t.Errorf("%s sets %s under %s, which its paths lack", c.name, set.Path, policy)
 				}
 			}
 		}

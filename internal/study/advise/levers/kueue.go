@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"slices"
@@ -15,24 +15,24 @@ import (
 // script has the patches only if an import has seen the cluster; see kueue_script.go.
 
 // say adds a sentence to the comments of the script.
-func (e *edit) say(sentence string) {
-	e.lines = append(e.lines, lines{kueueFile, kueuescript.Comment(sentence)})
+func (e *Edit) say(sentence string) {
+	e.Lines = append(e.Lines, Passage{KueueFile, kueuescript.Comment(sentence)})
 }
 
-// fewNames is how many names a sentence lists before it counts the rest.
-const fewNames = 3
+// MostNamesListed is how many names a sentence lists before it counts the rest.
+const MostNamesListed = 3
 
-// seen returns what an import saw of a Kubernetes cluster, or nil.
-func (s *setup) seen() *file.Seen {
-	if !s.file.Cluster.Imported {
+// Seen returns what an import saw of a Kubernetes cluster, or nil.
+func (s *Setup) Seen() *file.Seen {
+	if !s.File.Cluster.Imported {
 		return nil
 	}
-	return s.file.Seen
+	return s.File.Seen
 }
 
-// seenQueue returns what the import saw of a ClusterQueue, which is nothing without an import.
-func (s *setup) seenQueue(name string) file.SeenQueue {
-	if seen := s.seen(); seen != nil {
+// SeenQueue returns what the import saw of a ClusterQueue, which is nothing without an import.
+func (s *Setup) SeenQueue(name string) file.SeenQueue {
+	if seen := s.Seen(); seen != nil {
 		if at := slices.IndexFunc(seen.ClusterQueues, func(q file.SeenQueue) bool { return q.Name == name }); at >= 0 {
 			return seen.ClusterQueues[at]
 		}
@@ -40,18 +40,19 @@ func (s *setup) seenQueue(name string) file.SeenQueue {
 	return file.SeenQueue{}
 }
 
-// admitWithKueue has no patch: the objects of a Kueue that is yet to be installed are the site's to design.
-func admitWithKueue(s *setup) *edit {
-	if s.policy().Root() != "per-pod" {
+// admitWithKueue moves a site from kube-scheduler to Kueue. The edit has no patch, because the objects of a Kueue that is
+// yet to be installed are the site's to design.
+func admitWithKueue(s *Setup) *Edit {
+	if s.Policy().Root() != "per-pod" {
 		return nil
 	}
-	policy, canMove := s.policy().On("gang")
+	policy, canMove := s.Policy().On("gang")
 	if !canMove {
 		return s.cannotMove("gang")
 	}
-	e := &edit{text: "Admit each job whole, against the quota of its queue, with Kueue.", installsKueue: true}
+	e := &Edit{Text: "Admit each job whole, against the quota of its queue, with Kueue.", InstallsKueue: true}
 	e.set(policy, "policies[0].name")
-	if _, given := s.policy().Params["preemption"]; given {
+	if _, given := s.Policy().Params["preemption"]; given {
 		e.set("null", "policies[0].preemption")
 	}
 	e.setParam("podPreemption", s.param("preemption")) // kube-scheduler stays as it is
@@ -66,27 +67,27 @@ const (
 	bestEffortFIFO = "BestEffortFIFO"
 )
 
-func (s *setup) isStrict(q quota.Queue) bool {
+func (s *Setup) isStrict(q quota.Queue) bool {
 	forAll := s.param("strategy")
 	return forAll == strictFIFO || forAll == "queue" && q.Strategy == quota.StrictFIFO
 }
 
-func switchQueueingStrategy(s *setup) *edit {
+func switchQueueingStrategy(s *Setup) *Edit {
 	from, to := bestEffortFIFO, strictFIFO
-	e := &edit{text: "Admit jobs strictly in order (StrictFIFO), so that small ones do not pass large ones.",
-		action: "admit jobs strictly in order",
-		caveat: "One job that can never be admitted, such as one above the quota, then stops its whole queue until someone removes it."}
+	e := &Edit{Text: "Admit jobs strictly in order (StrictFIFO), so that small ones do not pass large ones.",
+		Action: "admit jobs strictly in order",
+		Caveat: "One job that can never be admitted, such as one above the quota, then stops its whole queue until someone removes it."}
 	if slices.ContainsFunc(s.Config.Queues, s.isStrict) {
 		from, to = to, from
-		e = &edit{text: "Let jobs pass an older one that cannot be admitted (BestEffortFIFO).", action: "let jobs pass one that cannot start"}
+		e = &Edit{Text: "Let jobs pass an older one that cannot be admitted (BestEffortFIFO).", Action: "let jobs pass one that cannot start"}
 	}
 
-	byParameter := s.param("strategy") != "queue" || s.file.Queues == nil
+	byParameter := s.param("strategy") != "queue" || s.File.Queues == nil
 	if byParameter {
 		e.setParam("strategy", to)
 	}
 	var switched, neverFit []string
-	for i, q := range s.file.Queues {
+	for i, q := range s.File.Queues {
 		if s.isStrict(s.Config.Queues[i]) == (to == strictFIFO) {
 			continue
 		}
@@ -94,18 +95,18 @@ func switchQueueingStrategy(s *setup) *edit {
 			e.set(to, "queues[%d].strategy", i)
 		}
 		switched = append(switched, q.Name)
-		neverFit = append(neverFit, s.seenQueue(q.Name).NeverFit...)
+		neverFit = append(neverFit, s.SeenQueue(q.Name).NeverFit...)
 	}
 	if to == strictFIFO && len(neverFit) > 0 {
 		return refuse("under StrictFIFO one job that can never be admitted stops its whole queue, and the import saw %s: %s",
-			text.Count(len(neverFit), "such Workload"), text.Few(neverFit, fewNames))
+			text.Count(len(neverFit), "such Workload"), text.Few(neverFit, MostNamesListed))
 	}
 	if to == bestEffortFIFO {
 		e.riskPreemption(s)
 	}
 
 	e.say("Set spec.queueingStrategy of each ClusterQueue to " + to + ". To undo this, set it to " + from + " again.")
-	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+	e.Patch = func(p *kueuescript.Plan, seen *file.Seen) {
 		strategy := kueuescript.Field{Path: []string{"spec", "queueingStrategy"},
 			From: kueuescript.Text(from), To: kueuescript.Text(to), Default: kueuescript.Text(bestEffortFIFO)}
 		for _, name := range switched {
@@ -117,7 +118,7 @@ func switchQueueingStrategy(s *setup) *edit {
 			return
 		}
 		p.ExpectAdmissible(switched)
-		if someQueuePreempts(s.file) { // the undo lets the jobs behind the first one preempt
+		if someQueuePreempts(s.File) { // the undo lets the jobs behind the first one preempt
 			p.UndoRisks = append(p.UndoRisks, kueuescript.Risk{Option: kueuescript.AllowEvictions, Text: preemptionRisk})
 		}
 	}
@@ -128,11 +129,11 @@ func switchQueueingStrategy(s *setup) *edit {
 const preemptionRisk = "Some queues preempt, so jobs that wait now can evict running ones as soon as this is changed."
 
 // riskPreemption names that risk if some queue preempts. Otherwise the script checks that still none does.
-func (e *edit) riskPreemption(s *setup) {
-	if someQueuePreempts(s.file) {
+func (e *Edit) riskPreemption(s *Setup) {
+	if someQueuePreempts(s.File) {
 		e.risk(Evicts, preemptionRisk)
 	} else {
-		e.expectsNoPreemption = true
+		e.ExpectsNoPreemption = true
 	}
 }
 
@@ -150,9 +151,9 @@ func preempts(q file.Queue) bool {
 }
 
 // hasOnlyUnlimitedJobs reports whether all jobs are in the queue of the namespaces without a ResourceQuota.
-func hasOnlyUnlimitedJobs(s *setup) bool {
-	unlimited := lists.Find(s.file.Queues, func(q *file.Queue) bool { return q.Unlimited })
-	if unlimited == nil || s.file.ResourceQuotas == nil {
+func hasOnlyUnlimitedJobs(s *Setup) bool {
+	unlimited := lists.Find(s.File.Queues, func(q *file.Queue) bool { return q.Unlimited })
+	if unlimited == nil || s.File.ResourceQuotas == nil {
 		return false
 	}
 	for j := range s.Config.NumJobs() {
@@ -163,36 +164,36 @@ func hasOnlyUnlimitedJobs(s *setup) bool {
 	return true
 }
 
-func borrowWithKueue(s *setup) *edit {
+func borrowWithKueue(s *Setup) *Edit {
 	if hasOnlyUnlimitedJobs(s) {
 		return nil
 	}
 
-	e := &edit{text: borrowingText}
-	shared := e.shareQuota(s.file)
+	e := &Edit{Text: borrowingText}
+	shared := e.shareQuota(s.File)
 	e.riskPreemption(s)
 	caveats := e.limitUnlimitedQueues(s)
-	caveats = append(caveats, banSentences(s.file)...)
-	if limited := limitedCohorts(s.file); len(limited) > 0 {
-		caveats = append(caveats, "The borrowing and lending limits of Cohorts stay ("+text.Few(limited, fewNames)+"), and still bind the queues below them.")
+	caveats = append(caveats, banSentences(s.File)...)
+	if limited := limitedCohorts(s.File); len(limited) > 0 {
+		caveats = append(caveats, "The borrowing and lending limits of Cohorts stay ("+text.Few(limited, MostNamesListed)+"), and still bind the queues below them.")
 	}
 	if s.hadResourceQuotas {
-		e.action = "replace the ResourceQuotas with Kueue's borrowing"
+		e.Action = "replace the ResourceQuotas with Kueue's borrowing"
 		caveats = append(caveats, "The ResourceQuotas still refuse the pods that would borrow. Lift their GPU limits yourself, "+
 			"once Kueue admits all jobs of their namespaces.")
 	}
-	e.caveat = strings.Join(caveats, " ")
+	e.Caveat = strings.Join(caveats, " ")
 	e.say("Put all ClusterQueues into one cohort, and remove their borrowingLimit and lendingLimit. " +
-		"Jobs that have borrowed keep running after an undo. " + e.caveat)
-	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+		"Jobs that have borrowed keep running after an undo. " + e.Caveat)
+	e.Patch = func(p *kueuescript.Plan, seen *file.Seen) {
 		root := kueuescript.Text(shared.root)
-		if !slices.Contains(rootCohorts(s.file), shared.root) {
+		if !slices.Contains(rootCohorts(s.File), shared.root) {
 			p.ExpectAbsent(kueuescript.Cohort, seen.KueueAPI, shared.root)
 		}
 		for _, name := range shared.cohorts {
 			cohort := p.Object(kueuescript.Cohort, seen.KueueAPI, name)
 			cohort.Set(kueuescript.Absent, root, "parentName")
-			cohort.New = !slices.ContainsFunc(s.file.Cohorts, func(c file.Cohort) bool { return c.Name == name })
+			cohort.New = !slices.ContainsFunc(s.File.Cohorts, func(c file.Cohort) bool { return c.Name == name })
 			if cohort.New { // the undo must not delete quota that someone has given it meanwhile
 				cohort.Set(kueuescript.Absent, kueuescript.Absent, "resourceGroups")
 			}
@@ -226,7 +227,7 @@ func limitedCohorts(f *file.File) (names []string) {
 	return names
 }
 
-func (s *setup) limitsToLift(q file.SeenQueue) (limits []kueuescript.Limit) {
+func (s *Setup) limitsToLift(q file.SeenQueue) (limits []kueuescript.Limit) {
 	for g, group := range q.ResourceGroups {
 		for f, flavor := range group.Flavors {
 			for _, l := range flavor.Limits {
@@ -246,14 +247,14 @@ func (s *setup) limitsToLift(q file.SeenQueue) (limits []kueuescript.Limit) {
 	return limits
 }
 
-func reclaimWithKueue(s *setup) *edit {
-	e := &edit{text: reclaimText, caveat: reclaimCaveat}
-	changed := e.reclaimQuota(s.file)
+func reclaimWithKueue(s *Setup) *Edit {
+	e := &Edit{Text: reclaimText, Caveat: reclaimCaveat}
+	changed := e.reclaimQuota(s.File)
 	e.risk(Evicts, "Reclaim can evict the jobs that borrow as soon as it is turned on.")
 	e.say("Set spec.preemption.reclaimWithinCohort of each ClusterQueue to Any.")
-	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+	e.Patch = func(p *kueuescript.Plan, seen *file.Seen) {
 		never := kueuescript.Text("Never")
-		for _, q := range s.file.Queues {
+		for _, q := range s.File.Queues {
 			if !slices.Contains(changed, q.Name) {
 				continue
 			}

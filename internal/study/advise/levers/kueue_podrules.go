@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"slices"
@@ -11,7 +11,7 @@ import (
 
 // whyPodsStallWithTAS returns which jobs have a hard rule between pods, or "". Kueue pins each pod to a
 // node without regard to such rules, and kube-scheduler then refuses that node.
-func (s *setup) whyPodsStallWithTAS() string {
+func (s *Setup) whyPodsStallWithTAS() string {
 	rules := s.podRules()
 	if len(rules) == 0 {
 		return ""
@@ -22,8 +22,8 @@ func (s *setup) whyPodsStallWithTAS() string {
 
 // podRules returns the rules that the import saw, which hold whatever log is replayed, or else the first
 // rule among the replayed jobs.
-func (s *setup) podRules() []file.SeenPodRule {
-	if seen := s.seen(); seen != nil && len(seen.PodRules) > 0 {
+func (s *Setup) podRules() []file.SeenPodRule {
+	if seen := s.Seen(); seen != nil && len(seen.PodRules) > 0 {
 		return seen.PodRules
 	}
 	for i := range s.Config.NumJobs() {

@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"cmp"
@@ -18,30 +18,30 @@ import (
 
 const inVolcanoConfig = "In volcano-scheduler.conf of the scheduler's ConfigMap,"
 
-func (e *edit) forVolcano() (do, undo instructions) {
-	return e.instructions(volcanoFile, false)
+func (e *Edit) forVolcano() (do, undo Instructions) {
+	return e.Instructions(VolcanoFile, false)
 }
 
 // seenActions returns the site's actions, with those that are not modelled, or none if no import has seen
 // Volcano's configuration.
-func (s *setup) seenActions() []string {
-	return splitActions(file.Or(s.seen(), file.Seen{}).VolcanoActions)
+func (s *Setup) seenActions() []string {
+	return splitActions(file.Or(s.Seen(), file.Seen{}).VolcanoActions)
 }
 
 // tiers holds Volcano's plugins, tier by tier.
 type tiers [][]*clauses.Clause
 
 // tiersOf returns a copy of the tiers in some parameters, which the scenario has validated.
-func (s *setup) tiersOf(params map[string]string) tiers {
-	declared := s.policy().Declaration.Params
+func (s *Setup) tiersOf(params map[string]string) tiers {
+	declared := s.Policy().Declaration.Params
 	at := slices.IndexFunc(declared, func(p policies.Param) bool { return p.Name == "tiers" })
 	list, _ := clauses.Tiers.Unpack(cmp.Or(params["tiers"], declared[at].Packing.Empty))
 	return list
 }
 
-func (s *setup) tiers() tiers { return s.tiersOf(s.policy().Params) }
+func (s *Setup) tiers() tiers { return s.tiersOf(s.Policy().Params) }
 
-// plugin returns nil if no tier has it.
+// plugin returns the plugin of a name, or nil if no tier has it.
 func (t tiers) plugin(name string) *clauses.Clause {
 	for _, c := range slices.Concat(t...) {
 		if c.Name == name {
@@ -51,20 +51,20 @@ func (t tiers) plugin(name string) *clauses.Clause {
 	return nil
 }
 
-func (e *edit) setTiers(t tiers) { e.setParam("tiers", clauses.Tiers.Pack(t)) }
+func (e *Edit) setTiers(t tiers) { e.setParam("tiers", clauses.Tiers.Pack(t)) }
 
-func (s *setup) volcanoActions() []string { return splitActions(s.param("actions")) }
+func (s *Setup) volcanoActions() []string { return splitActions(s.param("actions")) }
 
 func splitActions(list string) []string { return strings.Fields(strings.ReplaceAll(list, ",", " ")) }
 
-func packWithVolcano(s *setup) *edit {
-	params, _ := s.policy().Declaration.Packed(s.policy().Params)
-	if params["tiers"] == s.policy().Params["tiers"] {
+func packWithVolcano(s *Setup) *Edit {
+	params, _ := s.Policy().Declaration.Packed(s.Policy().Params)
+	if params["tiers"] == s.Policy().Params["tiers"] {
 		return nil
 	}
-	e := &edit{text: packingText}
-	if s.seen() == nil && s.policy().Params["tiers"] == "" {
-		e.caveat = AssumedSpread
+	e := &Edit{Text: packingText}
+	if s.Seen() == nil && s.Policy().Params["tiers"] == "" {
+		e.Caveat = AssumedSpread
 	}
 	do, undo := e.forVolcano()
 	t, packing := s.tiers(), s.tiersOf(params).plugin("binpack")
@@ -73,11 +73,11 @@ func packWithVolcano(s *setup) *edit {
 	if isNew {
 		binpack = &clauses.Clause{Name: "binpack"}
 		t[len(t)-1] = append(t[len(t)-1], binpack)
-		do.say(inVolcanoConfig + " end the last tier with:")
+		do.Say(inVolcanoConfig + " end the last tier with:")
 		do.configure("  - name: binpack\n    arguments:\n      binpack.resources: %q", s.gpuResource())
-		undo.say("Remove the plugin binpack.")
+		undo.Say("Remove the plugin binpack.")
 	} else {
-		do.say(inVolcanoConfig + " set these arguments of the plugin binpack, and keep its others:")
+		do.Say(inVolcanoConfig + " set these arguments of the plugin binpack, and keep its others:")
 		do.configure("    arguments:")
 	}
 	// The policy calls the GPU by one name, whatever the cluster's resource is.
@@ -88,75 +88,75 @@ func packWithVolcano(s *setup) *edit {
 		do.configure("      %q: %s", siteKey, packing.Text(key))
 		switch before := binpack.Text(key); {
 		case before != "":
-			undo.say("Set the argument %q of binpack to %s.", siteKey, before)
+			undo.Say("Set the argument %q of binpack to %s.", siteKey, before)
 		case !isNew:
-			undo.say("Remove the argument %q of binpack.", siteKey)
+			undo.Say("Remove the argument %q of binpack.", siteKey)
 		}
 		binpack.Set(key, packing.Text(key))
-		e.rewriteAt(volcanoConfig, volcanoPlugin("binpack"), func(p kustomize.Node) { p.At("arguments").Set(siteKey, packing.Text(key)) })
+		e.rewriteAt(VolcanoConfig, volcanoPlugin("binpack"), func(p kustomize.Node) { p.At("arguments").Set(siteKey, packing.Text(key)) })
 	}
 	if !isNew && binpack.Text(resources) == "" {
-		do.say("Add %q to its argument %s, a list with commas that may be missing.", s.gpuResource(), resources)
-		undo.say("Remove %q from its argument %s.", s.gpuResource(), resources)
+		do.Say("Add %q to its argument %s, a list with commas that may be missing.", s.gpuResource(), resources)
+		undo.Say("Remove %q from its argument %s.", s.gpuResource(), resources)
 	}
 	binpack.Set(resources, gpu)
-	e.rewriteAt(volcanoConfig, volcanoPlugin("binpack"), func(p kustomize.Node) {
+	e.rewriteAt(VolcanoConfig, volcanoPlugin("binpack"), func(p kustomize.Node) {
 		listed := splitActions(p.At("arguments").Text(resources))
 		p.At("arguments").SetText(resources, strings.Join(lists.AppendNew(listed, s.gpuResource()), ", "))
 		p.Delete("enableNodeOrder")
 	})
 	if !binpack.Enabled("enableNodeOrder") {
 		binpack.Delete("enableNodeOrder")
-		do.say("Remove its setting enableNodeOrder: false.")
-		undo.say("Give it enableNodeOrder: false.")
+		do.Say("Remove its setting enableNodeOrder: false.")
+		undo.Say("Give it enableNodeOrder: false.")
 	}
 	e.setTiers(t)
 	return e
 }
 
-func addVolcanoGangs(s *setup) *edit {
+func addVolcanoGangs(s *Setup) *Edit {
 	if s.tiers().plugin("gang") != nil {
 		return nil
 	}
-	e := &edit{text: "Bind the pods of a job only if its minimum fits, with the plugin gang."}
+	e := &Edit{Text: "Bind the pods of a job only if its minimum fits, with the plugin gang."}
 	e.set("{enablePreemptable: false}", "policies[0].tiers[0].plugins[gang]")
 	do, undo := e.forVolcano()
-	do.say(inVolcanoConfig + " end the first tier with:")
+	do.Say(inVolcanoConfig + " end the first tier with:")
 	do.configure("  - name: gang\n    enablePreemptable: false")
-	undo.say("Remove the plugin gang.")
-	e.rewriteAt(volcanoConfig, volcanoPlugin("gang"), func(p kustomize.Node) { p.Set("enablePreemptable", "false") })
+	undo.Say("Remove the plugin gang.")
+	e.rewriteAt(VolcanoConfig, volcanoPlugin("gang"), func(p kustomize.Node) { p.Set("enablePreemptable", "false") })
 	e.riskVolcanoEvictions(s)
 	return e
 }
 
 // riskVolcanoEvictions is for a change of who may be a victim, or of who may ask for one.
-func (e *edit) riskVolcanoEvictions(s *setup) {
+func (e *Edit) riskVolcanoEvictions(s *Setup) {
 	if slices.Contains(s.volcanoActions(), "reclaim") {
 		e.risk(Evicts, "Volcano's action reclaim is on, so this can evict running jobs at once.")
 	}
 }
 
-func preferHyperNodes(s *setup) *edit {
+func preferHyperNodes(s *Setup) *Edit {
 	if !s.gainsFromLocality() || s.param("mode") != "none" {
 		return nil
 	}
-	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat, changesJobs: true}
+	e := &Edit{Text: localityText, Caveat: annotationCaveat + " " + networkCaveat, ChangesJobs: true}
 	e.setParam("mode", "soft")
 	const plugin = "network-topology-aware"
 	if t := s.tiers(); t.plugin(plugin) == nil {
 		e.set("{}", "policies[0].tiers[%d].plugins[%s]", len(t)-1, plugin)
-		e.rewriteAt(volcanoConfig, volcanoPlugin(plugin), func(kustomize.Node) {}) // finding it adds it
+		e.rewriteAt(VolcanoConfig, volcanoPlugin(plugin), func(kustomize.Node) {}) // finding it adds it
 	}
 	do, undo := e.forVolcano()
-	do.say("Describe the network by HyperNodes. The scheduler's configuration needs the plugin %s.", plugin)
-	do.say("Add to the spec of each new Job or PodGroup that has no networkTopology:")
+	do.Say("Describe the network by HyperNodes. The scheduler's configuration needs the plugin %s.", plugin)
+	do.Say("Add to the spec of each new Job or PodGroup that has no networkTopology:")
 	do.configure("  networkTopology: {mode: soft}")
-	undo.say("Leave networkTopology out of new jobs again, and remove the plugin if you added it.")
+	undo.Say("Leave networkTopology out of new jobs again, and remove the plugin if you added it.")
 	return e
 }
 
 // queuesWithoutDeserved returns the queues that can reclaim no GPUs under the plugin capacity.
-func (s *setup) queuesWithoutDeserved() (names []string) {
+func (s *Setup) queuesWithoutDeserved() (names []string) {
 	for _, q := range s.Config.Queues {
 		if !s.derivesQueue(q.Name) && !s.entryOf(q.Name).Limits("deserved")[topology.GPU].Set {
 			names = append(names, q.Name)
@@ -165,7 +165,7 @@ func (s *setup) queuesWithoutDeserved() (names []string) {
 	return names
 }
 
-func useCapacityPlugin(s *setup) *edit {
+func useCapacityPlugin(s *Setup) *Edit {
 	t := s.tiers()
 	proportion := t.plugin("proportion")
 	if len(s.Config.Queues) < 2 || proportion == nil {
@@ -175,30 +175,30 @@ func useCapacityPlugin(s *setup) *edit {
 	if queues := s.queuesWithoutDeserved(); reclaims && queues != nil {
 		return refuse("the plugin capacity ignores weights, so the queue %q could no longer reclaim its share: give it spec.deserved first", queues[0])
 	}
-	e := &edit{text: "Replace the plugin proportion by capacity, which does not cap a queue at its share.", action: "use the plugin capacity"}
+	e := &Edit{Text: "Replace the plugin proportion by capacity, which does not cap a queue at its share.", Action: "use the plugin capacity"}
 	proportion.Name = "capacity"
 	e.setTiers(t)
 	do, undo := e.forVolcano()
-	do.say(inVolcanoConfig + " rename the plugin proportion to capacity. Keep its place and\n" +
+	do.Say(inVolcanoConfig + " rename the plugin proportion to capacity. Keep its place and\n" +
 		"its settings, except for enableHierarchy, which proportion ignores and capacity would obey.")
-	undo.say("Rename the plugin capacity to proportion.")
-	e.rewriteAt(volcanoConfig, volcanoPlugin("proportion"), func(p kustomize.Node) {
+	undo.Say("Rename the plugin capacity to proportion.")
+	e.rewriteAt(VolcanoConfig, volcanoPlugin("proportion"), func(p kustomize.Node) {
 		p.SetText("name", "capacity")
 		p.Delete("enableHierarchy")
 	})
 	for _, q := range s.Config.Queues {
 		if q.Nominal[topology.GPU] > 0 && s.derivesQueue(q.Name) {
-			do.say("The queue that %q stands for must deserve its quota of %g GPUs (spec.deserved).", q.Name, float64(q.Nominal[topology.GPU])/topology.Milli)
+			do.Say("The queue that %q stands for must deserve its quota of %g GPUs (spec.deserved).", q.Name, float64(q.Nominal[topology.GPU])/topology.Milli)
 		}
 	}
 	e.riskVolcanoEvictions(s)
 	return e
 }
 
-func borrowWithVolcano(s *setup) *edit {
-	e := &edit{text: "Remove the capability of the queues, so that each can use what the others do not."}
+func borrowWithVolcano(s *Setup) *Edit {
+	e := &Edit{Text: "Remove the capability of the queues, so that each can use what the others do not."}
 	do, undo := e.forVolcano()
-	e.undoRisks = []string{oversizedJobsRisk + " Such a job stays Inqueue and counts against its queue, so it blocks all others there."}
+	e.UndoRisks = []string{oversizedJobsRisk + " Such a job stays Inqueue and counts against its queue, so it blocks all others there."}
 	unseen := e.liftQuotaLimits(s)
 	// Volcano's webhook refuses a change of root's resources, and any change of a queue that is closing.
 	exempt := func(c *clauses.Clause) bool { return c.Name == "root" || c.Text("state") == "Closed" }
@@ -212,9 +212,9 @@ func borrowWithVolcano(s *setup) *edit {
 			unseen = lists.AppendNew(unseen, c.Name)
 			continue
 		}
-		if len(e.lines) == 0 {
-			do.say("These commands act on kubectl's current context. Check that it is the cluster of the dump.")
-			undo.say("This lists the jobs with their minimum. Look for the phase Inqueue:")
+		if len(e.Lines) == 0 {
+			do.Say("These commands act on kubectl's current context. Check that it is the cluster of the dump.")
+			undo.Say("This lists the jobs with their minimum. Look for the phase Inqueue:")
 			undo.run("kubectl", "get", "podgroups.scheduling.volcano.sh", "--all-namespaces", "-o",
 				"custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,QUEUE:.spec.queue,PHASE:.status.phase,MINIMUM:.spec.minResources")
 		}
@@ -225,7 +225,7 @@ func borrowWithVolcano(s *setup) *edit {
 		}
 		patchCapability(do, c.Name, removed)
 		queue := kustomize.Target{Group: "scheduling.volcano.sh", Kind: "Queue", Name: c.Name}
-		e.objectPatches = append(e.objectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": removed}}.String()})
+		e.ObjectPatches = append(e.ObjectPatches, kustomize.Patch{Target: queue, Body: object{"spec": object{"capability": removed}}.String()})
 	}
 	slices.SortStableFunc(lifted, func(a, b *clauses.Clause) int { return s.depthOf(a) - s.depthOf(b) })
 	for _, c := range lists.Filter(lifted, s.sawQueue) {
@@ -237,7 +237,7 @@ func borrowWithVolcano(s *setup) *edit {
 }
 
 // depthOf counts the queues of Volcano between an entry and root. The scenario has ruled out a cycle.
-func (s *setup) depthOf(entry *clauses.Clause) int {
+func (s *Setup) depthOf(entry *clauses.Clause) int {
 	parent := s.entryOf(entry.Text("parent"))
 	if parent == nil || parent.Name == "root" {
 		return 0
@@ -245,12 +245,12 @@ func (s *setup) depthOf(entry *clauses.Clause) int {
 	return 1 + s.depthOf(parent)
 }
 
-func patchCapability(in instructions, queue string, capability object) {
+func patchCapability(in Instructions, queue string, capability object) {
 	patch := object{"spec": object{"capability": capability}}
 	in.run("kubectl", "patch", "--type", "merge", "--patch", patch.String(), "--", "queues.scheduling.volcano.sh", queue)
 }
 
-func reclaimWithVolcano(s *setup) *edit {
+func reclaimWithVolcano(s *Setup) *Edit {
 	actions := s.volcanoActions()
 	if len(s.Config.Queues) < 2 || slices.Contains(actions, "reclaim") {
 		return nil
@@ -267,16 +267,16 @@ func reclaimWithVolcano(s *setup) *edit {
 	if s.tiers().plugin("proportion") == nil && len(s.queuesWithoutDeserved()) == len(s.Config.Queues) {
 		return refuse("no queue has spec.deserved, without which the plugin capacity reclaims nothing")
 	}
-	e := &edit{text: reclaimText, caveat: reclaimCaveat}
+	e := &Edit{Text: reclaimText, Caveat: reclaimCaveat}
 	e.risk(Evicts, "Volcano can evict running jobs as soon as it has read the new configuration.")
 	e.setParam("actions", withReclaim(actions))
 	do, undo := e.forVolcano()
-	do.say(inVolcanoConfig + " add reclaim to the actions, before backfill or else at the\n" +
+	do.Say(inVolcanoConfig + " add reclaim to the actions, before backfill or else at the\n" +
 		"end, and keep the others. Do not add it beside gangpreempt or gangreclaim, with which it may not be combined.")
-	undo.say("Remove reclaim from the actions.")
+	undo.Say("Remove reclaim from the actions.")
 	if len(seen) > 0 {
 		e.set(strconv.Quote(withReclaim(seen)), "seen.volcanoActions")
-		e.rewriteAt(volcanoConfig, wholeText, func(text kustomize.Node) { text.SetText("actions", withReclaim(seen)) })
+		e.rewriteAt(VolcanoConfig, wholeText, func(text kustomize.Node) { text.SetText("actions", withReclaim(seen)) })
 	}
 	return e
 }

@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"slices"
@@ -61,8 +61,8 @@ func flavorQuotas(q *file.Queue) (flavors []file.FlavorQuota) {
 	return flavors
 }
 
-func (s *setup) isBanned(queue, flavor, resource string) bool {
-	q := lists.Find(s.file.Queues, func(q *file.Queue) bool { return q.Name == queue })
+func (s *Setup) isBanned(queue, flavor, resource string) bool {
+	q := lists.Find(s.File.Queues, func(q *file.Queue) bool { return q.Name == queue })
 	return q != nil && slices.ContainsFunc(flavorQuotas(q), func(f file.FlavorQuota) bool {
 		return f.Name == flavor && slices.Contains(resourcesIn(bansIn(f.Quota, f.BorrowingLimit), s.gpuResource()), resource)
 	})
@@ -87,10 +87,10 @@ func banSentences(f *file.File) (sentences []string) {
 		}
 	}
 	if ended != nil {
-		sentences = append(sentences, "A quota of 0 then no longer keeps jobs off the GPUs ("+text.Few(ended, fewNames)+"), unless you add a borrowingLimit of 0.")
+		sentences = append(sentences, "A quota of 0 then no longer keeps jobs off the GPUs ("+text.Few(ended, MostNamesListed)+"), unless you add a borrowingLimit of 0.")
 	}
 	if kept != nil {
-		sentences = append(sentences, "A borrowing limit of 0 without quota is a ban, and stays ("+text.Few(kept, fewNames)+").")
+		sentences = append(sentences, "A borrowing limit of 0 without quota is a ban, and stays ("+text.Few(kept, MostNamesListed)+").")
 	}
 	return sentences
 }

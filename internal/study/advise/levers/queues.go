@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"slices"
@@ -16,7 +16,7 @@ type sharing struct {
 }
 
 // shareQuota adds the overrides by which the scenario's queues share their quota.
-func (e *edit) shareQuota(f *file.File) (s sharing) {
+func (e *Edit) shareQuota(f *file.File) (s sharing) {
 	if len(f.Queues) < 2 {
 		return s
 	}
@@ -45,14 +45,14 @@ func (e *edit) shareQuota(f *file.File) (s sharing) {
 
 // limitUnlimitedQueues gives the first queue that has the whole cluster only the GPUs that no other queue has, and any further
 // one none. Otherwise the cohort would lend GPUs that do not exist, and Kueue would admit gangs that find no nodes.
-func (e *edit) limitUnlimitedQueues(s *setup) (instructions []string) {
-	if len(s.file.Queues) < 2 {
+func (e *Edit) limitUnlimitedQueues(s *Setup) (instructions []string) {
+	if len(s.File.Queues) < 2 {
 		return nil
 	}
 
 	rest := s.UnassignedGPUs()
-	for i, q := range s.file.Queues {
-		if q.Quota != nil || q.ResourceGroups != nil || file.NeedsNoCohort(&q, s.file.Queues) {
+	for i, q := range s.File.Queues {
+		if q.Quota != nil || q.ResourceGroups != nil || file.NeedsNoCohort(&q, s.File.Queues) {
 			continue
 		}
 		gpus := strconv.FormatFloat(float64(rest)/topology.Milli, 'f', -1, 64)
@@ -94,7 +94,7 @@ func unusedCohortName(f *file.File) string {
 }
 
 // setParents replaces the list of cohorts, because an override cannot add an entry to it.
-func (e *edit) setParents(f *file.File, roots []string, parent string) {
+func (e *Edit) setParents(f *file.File, roots []string, parent string) {
 	cohorts := slices.Clone(f.Cohorts)
 	for _, root := range roots {
 		at := slices.IndexFunc(cohorts, func(c file.Cohort) bool { return c.Name == root })
@@ -107,7 +107,7 @@ func (e *edit) setParents(f *file.File, roots []string, parent string) {
 }
 
 // removeLimits lifts the borrowing and lending limits of the i-th queue, except for its bans.
-func (e *edit) removeLimits(i int, q *file.Queue) {
+func (e *Edit) removeLimits(i int, q *file.Queue) {
 	remove := func(path string, quota, borrowing, lending *file.Quota) {
 		switch bans := bansIn(quota, borrowing); {
 		case len(resourcesIn(bans, "gpu")) == len(resourcesIn(borrowing, "gpu")):
@@ -129,7 +129,7 @@ func (e *edit) removeLimits(i int, q *file.Queue) {
 }
 
 // reclaimQuota adds the overrides by which every queue of a cohort reclaims, and returns those that did not.
-func (e *edit) reclaimQuota(f *file.File) (queues []string) {
+func (e *Edit) reclaimQuota(f *file.File) (queues []string) {
 	for i, q := range f.Queues {
 		reclaims := q.Preemption != nil && q.Preemption.ReclaimWithinCohort == "Any"
 		if len(f.Queues) > 1 && q.SharingCohort() != "" && !reclaims {
@@ -146,9 +146,9 @@ const (
 	reclaimCaveat = "An evicted job loses its progress since its last checkpoint, and must be able to start again."
 )
 
-// orNil returns nil for an edit that changes nothing.
-func (e *edit) orNil() *edit {
-	if len(e.sets) == 0 {
+// orNil returns the edit if it changes something, and otherwise nil.
+func (e *Edit) orNil() *Edit {
+	if len(e.Sets) == 0 {
 		return nil
 	}
 	return e

@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"cmp"
@@ -12,14 +12,14 @@ import (
 
 const shortTimeout = 5 * time.Minute
 
-func shortenReadinessTimeout(s *setup) *edit {
+func shortenReadinessTimeout(s *Setup) *Edit {
 	if ready := s.Config.PodsReady; ready.Enabled && ready.Timeout <= int64(shortTimeout) {
 		return nil
 	}
 	e := setReadinessTimeout(s, shortTimeout)
-	e.caveat = "A job whose pods need longer to pull images and start is evicted every time: check yours first."
+	e.Caveat = "A job whose pods need longer to pull images and start is evicted every time: check yours first."
 	if s.Config.Timing.Start == (sim.StartUp{}) {
-		e.caveat = "Pods start at once in this scenario. " + e.caveat
+		e.Caveat = "Pods start at once in this scenario. " + e.Caveat
 	}
 	e.risk(Evicts, shorterTimeoutRisk)
 	return e
@@ -27,7 +27,7 @@ func shortenReadinessTimeout(s *setup) *edit {
 
 const shorterTimeoutRisk = "Kueue restarts, and then evicts each admitted job that has had an unready pod for longer than the new timeout."
 
-func lengthenReadinessTimeout(s *setup) *edit {
+func lengthenReadinessTimeout(s *Setup) *Edit {
 	const longest = time.Hour
 	ready := s.Config.PodsReady
 	if !ready.Enabled || ready.Timeout >= int64(longest) {
@@ -36,9 +36,9 @@ func lengthenReadinessTimeout(s *setup) *edit {
 	return setReadinessTimeout(s, min(longest, 4*time.Duration(ready.Timeout)))
 }
 
-func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
+func setReadinessTimeout(s *Setup, timeout time.Duration) *Edit {
 	var config *file.SeenConfiguration
-	if seen := s.seen(); seen != nil && len(seen.ClusterQueues) > 0 {
+	if seen := s.Seen(); seen != nil && len(seen.ClusterQueues) > 0 {
 		config = seen.Configuration
 		switch {
 		case config == nil:
@@ -49,9 +49,9 @@ func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
 	}
 
 	written := file.Duration(timeout).String()
-	e := &edit{text: fmt.Sprintf("Requeue an admitted job whose pods are not ready within %s.", written)}
+	e := &Edit{Text: fmt.Sprintf("Requeue an admitted job whose pods are not ready within %s.", written)}
 	turnsOn := !s.Config.PodsReady.Enabled
-	e.configures, e.turnsOn = kueueConfig, turnsOn
+	e.Configures, e.TurnsOn = KueueConfig, turnsOn
 	if turnsOn && config != nil && config.WaitForPodsReady != nil && config.WaitForPodsReady.IfEnabled != nil {
 		e.set(file.Inline(config.WaitForPodsReady.IfEnabled), "waitForPodsReady") // these settings now take effect too
 	}
@@ -62,7 +62,7 @@ func setReadinessTimeout(s *setup, timeout time.Duration) *edit {
 		e.say("Set blockAdmission to false, and in a configuration of v1beta1 enable to true. Load a timeout of a year first, " +
 			"until the running Workloads have the condition PodsReady: Kueue takes one without it for unready.")
 	}
-	e.patch = func(p *kueuescript.Plan, _ *file.Seen) {
+	e.Patch = func(p *kueuescript.Plan, _ *file.Seen) {
 		if p.Configuration == nil {
 			p.Configuration = timeoutChange(config, turnsOn)
 			if lengthens := !turnsOn && int64(timeout) > s.Config.PodsReady.Timeout; lengthens {

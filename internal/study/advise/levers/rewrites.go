@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"cmp"
@@ -10,17 +10,18 @@ import (
 
 // The configurations that ConfigMaps hold, as in file.SeenConfigMap.
 const (
-	kueueConfig     = "Configuration"
-	schedulerConfig = "KubeSchedulerConfiguration"
-	volcanoConfig   = "volcano-scheduler.conf"
-	yunikornConfig  = "queues.yaml"
+	KueueConfig         = "Configuration"
+	KubeSchedulerConfig = "KubeSchedulerConfiguration"
+	VolcanoConfig       = "volcano-scheduler.conf"
+	YuniKornConfig      = "queues.yaml"
 )
 
 // A rewrite changes the text of a configuration, and reports whether that has the place for it.
 type rewrite func(text kustomize.Node) bool
 
-// applyRewrites reports whether a text has the places for all of some edits.
-func applyRewrites(text kustomize.Node, edits []*edit) bool {
+// ApplyRewrites makes some edits in the text of a configuration, and reports whether the text has the places for all of
+// them.
+func ApplyRewrites(text kustomize.Node, edits []*Edit) bool {
 	for _, e := range edits {
 		for _, apply := range e.rewrites {
 			if !apply(text) {
@@ -35,8 +36,8 @@ func applyRewrites(text kustomize.Node, edits []*edit) bool {
 type place func(text kustomize.Node) (kustomize.Node, bool)
 
 // rewriteAt adds the change of one place in a configuration.
-func (e *edit) rewriteAt(holds string, find place, change func(kustomize.Node)) {
-	e.configures = holds
+func (e *Edit) rewriteAt(holds string, find place, change func(kustomize.Node)) {
+	e.Configures = holds
 	e.rewrites = append(e.rewrites, func(text kustomize.Node) bool {
 		part, found := find(text)
 		if found {

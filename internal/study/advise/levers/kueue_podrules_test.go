@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"strings"
@@ -30,7 +30,7 @@ func TestHardRulesOfReplayedJobsRuleOutTopology(t *testing.T) {
 		{workloads.Job{AntiAffinity: []workloads.PodTerm{{Weight: 1}}, Spread: []workloads.SpreadConstraint{{Soft: true}}}, ""},
 	} {
 		c.job.ID = "j"
-		s := &setup{file: &file.File{}, Scenario: &scenario.Scenario{Config: &sim.Config{Jobs: []workloads.Job{{}, c.job}}}}
+		s := &Setup{File: &file.File{}, Scenario: &scenario.Scenario{Config: &sim.Config{Jobs: []workloads.Job{{}, c.job}}}}
 		if why := s.whyPodsStallWithTAS(); !strings.Contains(why, c.want) || (why == "") != (c.want == "") {
 			t.Errorf("case %d: %q, want %q", i, why, c.want)
 		}

@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"cmp"
@@ -23,20 +23,20 @@ const (
 
 // hasRealLabels reports whether the nodes have the labels and the taints of the cluster. Those that stand for a shape beside
 // manifests count as imported, but their labels are made up.
-func (s *setup) hasRealLabels() bool {
-	for label := range s.file.Cluster.LevelLabels {
+func (s *Setup) hasRealLabels() bool {
+	for label := range s.File.Cluster.LevelLabels {
 		if isMadeUp(label) {
 			return false
 		}
 	}
-	return s.file.Cluster.Imported
+	return s.File.Cluster.Imported
 }
 
 func isMadeUp(label string) bool { return strings.HasPrefix(label, file.MadeUpLabelPrefix) }
 
 // levelLabels returns the node label of each level above the host, and whether all are known.
-func (s *setup) levelLabels() (labels []string, known bool) {
-	c, given := s.Config.Cluster, s.file.Cluster.LevelLabels
+func (s *Setup) levelLabels() (labels []string, known bool) {
+	c, given := s.Config.Cluster, s.File.Cluster.LevelLabels
 	names := slices.Sorted(maps.Keys(given))
 	known = true
 	for _, level := range c.Levels[:c.HostLevel()] {
@@ -51,14 +51,14 @@ func (s *setup) levelLabels() (labels []string, known bool) {
 }
 
 // listedFlavors returns the positions of the flavors that some queue lists.
-func (s *setup) listedFlavors() (positions []int) {
+func (s *Setup) listedFlavors() (positions []int) {
 	listed := map[string]bool{}
-	for _, q := range s.file.Queues {
+	for _, q := range s.File.Queues {
 		for _, f := range flavorQuotas(&q) {
 			listed[f.Name] = true
 		}
 	}
-	for i, f := range s.file.Flavors {
+	for i, f := range s.File.Flavors {
 		if listed[f.Name] || len(listed) == 0 {
 			positions = append(positions, i)
 		}
@@ -68,11 +68,11 @@ func (s *setup) listedFlavors() (positions []int) {
 
 // enableTAS gives every flavor of the queues a Topology. Kueue then places jobs by topology without any
 // annotation, which it does only in a queue whose flavors all have one.
-func enableTAS(s *setup) *edit {
-	if s.policy().Root() != "gang" {
+func enableTAS(s *Setup) *Edit {
+	if s.Policy().Root() != "gang" {
 		return nil
 	}
-	policy, canMove := s.policy().On("gang-topology")
+	policy, canMove := s.Policy().On("gang-topology")
 	if !canMove {
 		return s.cannotMove("gang-topology")
 	}
@@ -82,17 +82,17 @@ func enableTAS(s *setup) *edit {
 		return refuse("%s, and a flavor's topologyName cannot be patched back", why)
 	}
 
-	e := &edit{text: "Turn on Kueue's topology-aware scheduling, which admits a job only with a node for every pod."}
+	e := &Edit{Text: "Turn on Kueue's topology-aware scheduling, which admits a job only with a node for every pod."}
 	e.risk(Irreversible, "This cannot be undone: Kueue freezes the topologyName, nodeLabels and tolerations of each flavor, "+
 		"and then admits jobs only to nodes that exist, so a pool no longer grows for them.")
 	e.riskPreemption(s)
-	if len(labels) == 0 && s.seen() != nil {
-		e.caveat = "The Topology has no level above the host, and can get none later: if the nodes have racks, import them with --levels first."
+	if len(labels) == 0 && s.Seen() != nil {
+		e.Caveat = "The Topology has no level above the host, and can get none later: if the nodes have racks, import them with --levels first."
 	}
 	e.set(policy, "policies[0].name")
 	e.setParam("mode", "unconstrained") // Kueue's request for a job that has none
 	name, exists := s.topologyName(levels)
-	if s.seen() != nil {
+	if s.Seen() != nil {
 		e.set(strconv.Quote(name), "cluster.topology")
 	}
 	// Kueue accepts a topologyName only beside a node label, so a flavor without one gets a label that
@@ -103,7 +103,7 @@ func enableTAS(s *setup) *edit {
 		if known && labels != nil {
 			e.set(file.Inline(labels), "flavors[%d].topologyLabels", i)
 		}
-		if len(s.file.Flavors[i].NodeLabels) == 0 && s.hasRealLabels() {
+		if len(s.File.Flavors[i].NodeLabels) == 0 && s.hasRealLabels() {
 			e.set(file.Inline(linux), "flavors[%d].nodeLabels", i)
 		}
 	}
@@ -111,9 +111,9 @@ func enableTAS(s *setup) *edit {
 	e.say("Have a Topology with the node labels of the levels " + strings.Join(levels, ", ") + ", and name it in " +
 		"spec.topologyName of every ResourceFlavor. Each ClusterQueue must have a single resource group, and each flavor " +
 		"must have nodes, all with these labels. Otherwise Kueue stops admitting jobs.")
-	e.patch = func(p *kueuescript.Plan, seen *file.Seen) {
+	e.Patch = func(p *kueuescript.Plan, seen *file.Seen) {
 		version := seen.KueueAPI
-		if release, _ := kueueversion.Lookup(s.file.Kueue); release.Minor == "0.13" {
+		if release, _ := kueueversion.Lookup(s.File.Kueue); release.Minor == "0.13" {
 			version = "v1alpha1"
 		}
 		if exists {
@@ -124,7 +124,7 @@ func enableTAS(s *setup) *edit {
 			created.Set(kueuescript.Absent, kueuescript.Levels(levels), "levels")
 		}
 		for _, i := range s.listedFlavors() {
-			f := &s.file.Flavors[i]
+			f := &s.File.Flavors[i]
 			nodeLabels, required := f.NodeLabels, levels
 			if len(nodeLabels) == 0 {
 				nodeLabels, required = linux, append(slices.Clone(levels), osLabel)
@@ -143,10 +143,10 @@ func enableTAS(s *setup) *edit {
 
 // topologyName returns the name of a Topology with some levels. Those of an existing one are immutable, so
 // it is an unused name unless one has them already.
-func (s *setup) topologyName(levels []string) (name string, exists bool) {
-	seen := s.seen()
+func (s *Setup) topologyName(levels []string) (name string, exists bool) {
+	seen := s.Seen()
 	if seen == nil {
-		return cmp.Or(s.file.Cluster.Topology, "default"), false
+		return cmp.Or(s.File.Cluster.Topology, "default"), false
 	}
 	taken := map[string]bool{}
 	for _, t := range seen.Topologies {
@@ -163,12 +163,12 @@ func (s *setup) topologyName(levels []string) (name string, exists bool) {
 }
 
 // whyQueuesStallWithTAS returns why some ClusterQueue would admit no more jobs, or "".
-func (s *setup) whyQueuesStallWithTAS() string {
-	if seen := s.seen(); seen != nil && seen.WithoutTopology {
+func (s *Setup) whyQueuesStallWithTAS() string {
+	if seen := s.Seen(); seen != nil && seen.WithoutTopology {
 		return "Kueue's feature gate TopologyAwareScheduling is off"
 	}
-	for i, q := range s.file.Queues {
-		seen := s.seenQueue(q.Name)
+	for i, q := range s.File.Queues {
+		seen := s.SeenQueue(q.Name)
 		switch {
 		case len(q.ResourceGroups) > 1 || len(seen.ResourceGroups) > 1:
 			return "queue " + q.Name + " has several resource groups: Kueue would admit no pod that draws on two of them"
@@ -177,14 +177,14 @@ func (s *setup) whyQueuesStallWithTAS() string {
 		case seen.WithoutRequests != "" && !s.Config.Queues[i].Resolved()[0].Covers[topology.Pods]:
 			return "job " + seen.WithoutRequests + " has pods without requests: Kueue would admit no such job"
 		case s.isStrict(s.Config.Queues[i]) && len(seen.NeverFit) > 0:
-			return "queue " + q.Name + " is StrictFIFO, and " + text.Few(seen.NeverFit, fewNames) + " in it can never run"
+			return "queue " + q.Name + " is StrictFIFO, and " + text.Few(seen.NeverFit, MostNamesListed) + " in it can never run"
 		}
 	}
 	return ""
 }
 
 // whyFlavorsStallWithTAS returns why Kueue would find too few nodes for some flavor, or "".
-func (s *setup) whyFlavorsStallWithTAS(levels []string) string {
+func (s *Setup) whyFlavorsStallWithTAS(levels []string) string {
 	var empty []string
 	for _, i := range s.listedFlavors() {
 		f := &s.Config.Flavors[i]
@@ -208,7 +208,7 @@ func (s *setup) whyFlavorsStallWithTAS(levels []string) string {
 	}
 	if len(empty) > 0 {
 		return fmt.Sprintf("%s no nodes now (%s): Kueue would admit no job there, so no autoscaler would add one",
-			text.CountOf(len(empty), "flavor has", "flavors have"), text.Few(empty, fewNames))
+			text.CountOf(len(empty), "flavor has", "flavors have"), text.Few(empty, MostNamesListed))
 	}
 	return ""
 }
@@ -247,8 +247,8 @@ func flavorsOfQueues(seen *file.Seen) map[string][]string {
 
 // gainsFromLocality reports whether the jobs could ask for a domain above the host, and run faster in
 // one. The jobs of an imported cluster state their own topology, which no setting of it changes.
-func (s *setup) gainsFromLocality() bool {
-	return !s.file.Cluster.Imported && metrics.GainsFromOneDomain(s.Config)
+func (s *Setup) gainsFromLocality() bool {
+	return !s.File.Cluster.Imported && metrics.GainsFromOneDomain(s.Config)
 }
 
 const localityText = "Let jobs prefer the smallest network domain that holds them."
@@ -257,11 +257,11 @@ const annotationCaveat = "This is a setting of each job, which its template or a
 
 const networkCaveat = "The gain rests on the scenario's fabric and on its models of how jobs communicate, which no log records."
 
-func preferTopology(s *setup) *edit {
+func preferTopology(s *Setup) *Edit {
 	if !s.gainsFromLocality() || s.param("mode") != "unconstrained" {
 		return nil
 	}
-	e := &edit{text: localityText, caveat: annotationCaveat + " " + networkCaveat}
+	e := &Edit{Text: localityText, Caveat: annotationCaveat + " " + networkCaveat}
 	e.setParam("mode", "preferred-for-gangs")
 	labels, _ := s.levelLabels()
 	e.say("Annotate the pod template of each job of several pods with kueue.x-k8s.io/podset-preferred-topology, whose value is the node label " +

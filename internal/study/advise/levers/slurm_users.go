@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"cmp"
@@ -23,10 +23,10 @@ const leastQOSShare = 0.1
 
 // doubleUserLimits doubles the limits for each user that some user's jobs reach. It leaves those of associations
 // alone: sacctmgr shows an inherited limit like one's own, so no undo could restore it.
-func doubleUserLimits(s *setup) *edit {
+func doubleUserLimits(s *Setup) *Edit {
 	site := s.site()
-	e := &edit{caveat: "One user can then take more of the cluster, and a QOS belongs to every cluster of the accounting database."}
-	do, undo := e.instructions(slurmFile, site.Seen != nil)
+	e := &Edit{Caveat: "One user can then take more of the cluster, and a QOS belongs to every cluster of the accounting database."}
+	do, undo := e.Instructions(SlurmFile, site.Seen != nil)
 	var names []string
 	for i := range site.QOS {
 		q := &site.QOS[i]
@@ -46,17 +46,17 @@ func doubleUserLimits(s *setup) *edit {
 			continue
 		}
 		names = append(names, q.Name)
-		do.say("The QOS %q must still have %s, which the undo restores.", q.Name, strings.Join(before.words(), " "))
+		do.Say("The QOS %q must still have %s, which the undo restores.", q.Name, strings.Join(before.words(), " "))
 		s.modifySlurm(do, "qos", q.Name, after.words()...)
 		s.modifySlurm(undo, "qos", q.Name, before.words()...)
 	}
-	e.text = fmt.Sprintf("Double the limits for each user that hold jobs back (QOS %s).", decode.Printable(strings.Join(names, ", ")))
-	e.riskSlurmPreemption(s.file)
+	e.Text = fmt.Sprintf("Double the limits for each user that hold jobs back (QOS %s).", decode.Printable(strings.Join(names, ", ")))
+	e.riskSlurmPreemption(s.File)
 	return e.orNil()
 }
 
 // jobsUnder returns the jobs to which a QOS applies, as their own or their partition's, and their part of all work.
-func (s *setup) jobsUnder(q *file.SlurmQOS) (jobs []userJob, share float64) {
+func (s *Setup) jobsUnder(q *file.SlurmQOS) (jobs []userJob, share float64) {
 	partitions := map[string]bool{}
 	for i, p := range s.Config.Slurm.Partitions {
 		if s.site().Partitions[i].QOS == q.Name {

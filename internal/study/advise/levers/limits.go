@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"math"
@@ -21,15 +21,15 @@ import (
 const oversizedJobsRisk = "Before the undo, end the waiting jobs that exceed the old limit of their queue."
 
 // queueEntries returns the entries of the policy's parameter queues, which the scenario has validated.
-func (s *setup) queueEntries() []*clauses.Clause {
+func (s *Setup) queueEntries() []*clauses.Clause {
 	entries, _ := clauses.Parse(s.param("queues"))
 	return entries
 }
 
 // entryOf returns the entry of a scenario's queue, or nil. An entry's name may be a path.
-func (s *setup) entryOf(queue string) *clauses.Clause {
+func (s *Setup) entryOf(queue string) *clauses.Clause {
 	for _, c := range s.queueEntries() {
-		isPath := s.policy().Name == "yunikorn" && strings.HasSuffix(c.Name, "."+queue)
+		isPath := s.Policy().Name == "yunikorn" && strings.HasSuffix(c.Name, "."+queue)
 		if c.Name == queue || isPath {
 			return c
 		}
@@ -38,26 +38,26 @@ func (s *setup) entryOf(queue string) *clauses.Clause {
 }
 
 // derivesQueue reports whether the policy derives a queue from its quota.
-func (s *setup) derivesQueue(name string) bool {
+func (s *Setup) derivesQueue(name string) bool {
 	entry := s.entryOf(name)
 	return entry == nil || entry.Text(clauses.FromQuota) == "true"
 }
 
 // isUnlimitedTier reports whether a queue has all idle GPUs, and so no limit that a site could remove.
-func (s *setup) isUnlimitedTier(name string) bool {
+func (s *Setup) isUnlimitedTier(name string) bool {
 	isOfTier := func(q file.Queue) bool { return q.Name == name && q.RunsOnIdleGPUs() && q.Quota == nil }
-	return slices.ContainsFunc(s.file.Queues, isOfTier)
+	return slices.ContainsFunc(s.File.Queues, isOfTier)
 }
 
 // sawQueue reports whether an entry is a queue of the real cluster.
-func (s *setup) sawQueue(entry *clauses.Clause) bool {
-	return s.file.Cluster.Imported && entry.Text(clauses.FromQuota) != "true"
+func (s *Setup) sawQueue(entry *clauses.Clause) bool {
+	return s.File.Cluster.Imported && entry.Text(clauses.FromQuota) != "true"
 }
 
 // liftQuotaLimits ends the limits that the policy derives from quotas, if one of them is below the
 // cluster's capacity. It returns the queues that had such a limit; the others' would bind on more nodes.
-func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
-	if len(s.file.Queues) < 2 || s.param("quotaLimits") == "off" {
+func (e *Edit) liftQuotaLimits(s *Setup) (queues []string) {
+	if len(s.File.Queues) < 2 || s.param("quotaLimits") == "off" {
 		return nil
 	}
 	tree := quota.NewTree(s.Config.Queues, s.Config.Cohorts)
@@ -81,7 +81,7 @@ func (e *edit) liftQuotaLimits(s *setup) (queues []string) {
 
 // liftEntryLimits removes the limits under a key from the entries that have any and that are not exempt,
 // and returns these entries. An override reaches the key by path.
-func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.Clause) bool) (lifted []*clauses.Clause) {
+func (e *Edit) liftEntryLimits(s *Setup, key, path string, exempt func(*clauses.Clause) bool) (lifted []*clauses.Clause) {
 	if len(s.Config.Queues) < 2 {
 		return nil
 	}
@@ -95,7 +95,7 @@ func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.
 		lifted = append(lifted, c)
 	}
 	// An import repeats the limit of each leaf as a borrowing limit, for the other policies.
-	for i, q := range s.file.Queues {
+	for i, q := range s.File.Queues {
 		entry := s.entryOf(q.Name)
 		isLifted := entry != nil && slices.ContainsFunc(lifted, func(c *clauses.Clause) bool { return c.Name == entry.Name })
 		if isLifted && s.sawQueue(entry) && q.BorrowingLimit != nil {
@@ -106,15 +106,15 @@ func (e *edit) liftEntryLimits(s *setup, key, path string, exempt func(*clauses.
 }
 
 // realLimits returns those of an entry as the cluster has them. Beside a log, the entry lacks the GPUs that services hold.
-func (s *setup) realLimits(entry *clauses.Clause, key string) clauses.Limits {
+func (s *Setup) realLimits(entry *clauses.Clause, key string) clauses.Limits {
 	limits := entry.Limits(key)
-	held := s.file.ServiceQuota(strings.TrimPrefix(entry.Name, "root."))
+	held := s.File.ServiceQuota(strings.TrimPrefix(entry.Name, "root."))
 	limits[topology.GPU].N += int64(math.Round(held * topology.Milli))
 	return limits
 }
 
 // quantities returns limits as Kubernetes writes them, by resource. cpu is the scheduler's name for CPUs.
-func (s *setup) quantities(limits clauses.Limits, cpu string) object {
+func (s *Setup) quantities(limits clauses.Limits, cpu string) object {
 	names := [topology.NumResources]string{topology.GPU: s.gpuResource(), topology.CPU: cpu, topology.Memory: "memory", topology.Pods: "pods"}
 	amounts := object{}
 	for r, l := range limits {
@@ -136,16 +136,16 @@ func (s *setup) quantities(limits clauses.Limits, cpu string) object {
 }
 
 // sayUnseenLimits gives the removal of limits in words, for queues that the cluster may not have.
-func sayUnseenLimits(do, undo instructions, limit string, queues []string) {
+func sayUnseenLimits(do, undo Instructions, limit string, queues []string) {
 	if queues == nil {
 		return
 	}
-	do.say("No import has seen these queues, so there are no commands for them. To get some, advise on the\n"+
+	do.Say("No import has seen these queues, so there are no commands for them. To get some, advise on the\n"+
 		"scenario of `gangplan cluster import`. Write down %s of what each name stands for, and remove it:", limit)
 	for _, name := range queues {
-		do.say("  %q", name)
+		do.Say("  %q", name)
 	}
-	undo.say("Set %s to the values that you wrote down.", limit)
+	undo.Say("Set %s to the values that you wrote down.", limit)
 }
 
 // object is a Kubernetes object, or a part of one.

@@ -1,4 +1,4 @@
-package advise
+package levers
 
 import (
 	"cmp"
@@ -18,20 +18,23 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
+// TurnOnFairShare is the Action of the edit that turns fair share on.
+const TurnOnFairShare = "turn on fair share"
+
 // The candidates of this file change the rules of a site, under the policy slurm.
 
 const multifactor = "priority/multifactor"
 
-func (s *setup) site() *file.Slurm {
-	return cmp.Or(s.file.Slurm, &file.Slurm{})
+func (s *Setup) site() *file.Slurm {
+	return cmp.Or(s.File.Slurm, &file.Slurm{})
 }
 
 // confValue matches what a line of slurm.conf takes without quotes.
 var confValue = regexp.MustCompile(`^[\w.,:=/@+-]*$`)
 
-// seenConf returns nil unless an import has seen slurm.conf, with values that can be written back. An
-// anonymous dump has replaced some of them.
-func (s *setup) seenConf() *file.SlurmSeen {
+// seenConf returns slurm.conf as an import has seen it, if its values can be written back. Those of an anonymous dump
+// cannot, because the dump has replaced some of them.
+func (s *Setup) seenConf() *file.SlurmSeen {
 	seen := s.site().Seen
 	if seen == nil || slurmformat.IsAlias(seen.ClusterName) {
 		return nil
@@ -49,21 +52,21 @@ type confChange struct {
 }
 
 // changeSlurmConf writes the lines and their undo. If seen is nil, the present values are not known.
-func (e *edit) changeSlurmConf(seen *file.SlurmSeen, changes ...confChange) {
-	do, undo := e.instructions(slurmFile, seen != nil)
-	set := func(in instructions, key, value string) {
+func (e *Edit) changeSlurmConf(seen *file.SlurmSeen, changes ...confChange) {
+	do, undo := e.Instructions(SlurmFile, seen != nil)
+	set := func(in Instructions, key, value string) {
 		if value == "" {
-			in.say("Remove the line that sets %s.", key)
+			in.Say("Remove the line that sets %s.", key)
 		} else {
 			in.configure("%s=%s", key, value)
 		}
 	}
 	if seen == nil {
-		do.say("No import has seen slurm.conf. Write down its values of these settings, replace them, and restart Slurm's daemons:")
-		undo.say("Set the values that you wrote down, and restart Slurm's daemons.")
+		do.Say("No import has seen slurm.conf. Write down its values of these settings, replace them, and restart Slurm's daemons:")
+		undo.Say("Set the values that you wrote down, and restart Slurm's daemons.")
 	} else {
-		do.say("In slurm.conf or a file that it includes, on every node, replace only these settings. Then restart Slurm's daemons.")
-		undo.say("Restore these settings, and restart Slurm's daemons.")
+		do.Say("In slurm.conf or a file that it includes, on every node, replace only these settings. Then restart Slurm's daemons.")
+		undo.Say("Restore these settings, and restart Slurm's daemons.")
 	}
 	for _, c := range changes {
 		if c.from == c.to {
@@ -80,7 +83,7 @@ func (e *edit) changeSlurmConf(seen *file.SlurmSeen, changes ...confChange) {
 	}
 }
 
-func useSiteTopology(s *setup) *edit {
+func useSiteTopology(s *Setup) *Edit {
 	if plugin := s.site().Topology.Plugin; !s.gainsFromLocality() || plugin != "" && plugin != "none" {
 		return nil
 	}
@@ -92,10 +95,10 @@ func useSiteTopology(s *setup) *edit {
 	return e
 }
 
-func topologyTree(seen *file.SlurmSeen) *edit {
-	e := &edit{text: "Place each job in the smallest network domain that holds it.", caveat: networkCaveat}
-	do, _ := e.instructions(slurmFile, seen != nil)
-	do.say("First describe the switches in topology.conf, beside slurm.conf. It must list every node, below one top\n" +
+func topologyTree(seen *file.SlurmSeen) *Edit {
+	e := &Edit{Text: "Place each job in the smallest network domain that holds it.", Caveat: networkCaveat}
+	do, _ := e.Instructions(SlurmFile, seen != nil)
+	do.Say("First describe the switches in topology.conf, beside slurm.conf. It must list every node, below one top\n" +
 		"switch: Slurm starts no job across switches that nothing joins.")
 	change := confChange{key: "TopologyPlugin", to: "topology/tree", seenAs: "topologyPlugin"}
 	if seen != nil {
@@ -105,19 +108,19 @@ func topologyTree(seen *file.SlurmSeen) *edit {
 	return e
 }
 
-func useSiteBackfill(s *setup) *edit {
+func useSiteBackfill(s *Setup) *Edit {
 	if s.site().Scheduler.Type != "builtin" {
 		return nil
 	}
-	e := &edit{text: "Let jobs start before older ones that they do not delay (backfill).", action: "turn on backfill"}
+	e := &Edit{Text: "Let jobs start before older ones that they do not delay (backfill).", Action: "turn on backfill"}
 	e.set("null", "slurm.scheduler.type")
 	const off = "bf_interval=-1" // the other way to turn backfill off
 	change := confChange{key: "SchedulerType", to: "sched/backfill", seenAs: "schedulerType"}
 	seen := s.seenConf()
 	if seen == nil {
 		e.changeSlurmConf(nil, change)
-		do, _ := e.instructions(slurmFile, false)
-		do.say("If SchedulerParameters has %s, remove that too.", off)
+		do, _ := e.Instructions(SlurmFile, false)
+		do.Say("If SchedulerParameters has %s, remove that too.", off)
 		return e
 	}
 	change.from = seen.SchedulerType
@@ -131,7 +134,7 @@ func schedulerParameters(seen *file.SlurmSeen, to []string) confChange {
 }
 
 // widenBackfill lets every job that waits behind the longest time limit reserve its nodes.
-func widenBackfill(s *setup) *edit {
+func widenBackfill(s *Setup) *Edit {
 	const day, longestWindow, depth = 24 * time.Hour, 30 * 24 * time.Hour, 2000
 	given := s.site().Scheduler
 	var longest time.Duration
@@ -145,8 +148,8 @@ func widenBackfill(s *setup) *edit {
 	}
 
 	window := min(longestWindow, longest+day-1).Truncate(day)
-	e := &edit{text: "Let the backfill scheduler plan further ahead, and try more jobs.",
-		caveat: "A real backfill cycle then takes longer, which is not simulated: watch it with sdiag."}
+	e := &Edit{Text: "Let the backfill scheduler plan further ahead, and try more jobs.",
+		Caveat: "A real backfill cycle then takes longer, which is not simulated: watch it with sdiag."}
 	var changed []string
 	if window > cmp.Or(time.Duration(given.BfWindow), day) {
 		e.set(file.Duration(window).String(), "slurm.scheduler.bfWindow")
@@ -162,10 +165,10 @@ func widenBackfill(s *setup) *edit {
 	}
 	seen := s.seenConf()
 	if seen == nil {
-		do, undo := e.instructions(slurmFile, false)
-		do.say("No import has seen slurm.conf. Write down its SchedulerParameters. Set %s among them,\n"+
+		do, undo := e.Instructions(SlurmFile, false)
+		do.Say("No import has seen slurm.conf. Write down its SchedulerParameters. Set %s among them,\n"+
 			"keep the others, and restart slurmctld.", strings.Join(changed, " and "))
-		undo.say("Set the SchedulerParameters that you wrote down, and restart slurmctld.")
+		undo.Say("Set the SchedulerParameters that you wrote down, and restart slurmctld.")
 		return e
 	}
 	kept := slices.DeleteFunc(strings.Split(seen.SchedulerParameters, ","), func(parameter string) bool {
@@ -177,25 +180,25 @@ func widenBackfill(s *setup) *edit {
 }
 
 // hasSeveralTenants counts the queue of a job that has no tenant, as fair share does.
-func (s *setup) hasSeveralTenants() bool {
+func (s *Setup) hasSeveralTenants() bool {
 	return metrics.JobsDiffer(s.Config, func(j *workloads.Job) string { return cmp.Or(j.Tenant, j.Queue) })
 }
 
-func (s *setup) hasSeveralUsers() bool {
+func (s *Setup) hasSeveralUsers() bool {
 	return metrics.JobsDiffer(s.Config, func(j *workloads.Job) string { return j.User })
 }
 
 // fairShare turns fair share off if it is on, and otherwise gives it ten times the weight of age.
-func fairShare(ageWeight int64, isOn bool) (e *edit, weight int64) {
+func fairShare(ageWeight int64, isOn bool) (e *Edit, weight int64) {
 	const least, most = 10_000, 1<<32 - 1
 	if isOn {
-		return &edit{text: "Order waiting jobs without fair share.", action: "turn off fair share"}, 0
+		return &Edit{Text: "Order waiting jobs without fair share.", Action: "turn off fair share"}, 0
 	}
-	e = &edit{text: "Order waiting jobs by fair share, so that light users go first.", action: turnOnFairShare}
+	e = &Edit{Text: "Order waiting jobs by fair share, so that light users go first.", Action: TurnOnFairShare}
 	return e, min(most, max(least, 10*ageWeight))
 }
 
-func switchSiteFairShare(s *setup) *edit {
+func switchSiteFairShare(s *Setup) *Edit {
 	if !s.hasSeveralTenants() && !s.hasSeveralUsers() {
 		return nil
 	}
@@ -215,8 +218,8 @@ func switchSiteFairShare(s *setup) *edit {
 	}
 	e.changeSlurmConf(seen, plugin, confChange{key: "PriorityWeightFairshare", from: fmt.Sprint(site.Priority.WeightFairShare), to: to})
 	if seen == nil || strings.EqualFold(seen.PriorityType, "priority/basic") {
-		do, _ := e.instructions(slurmFile, seen != nil)
-		do.say("Under priority/basic the other Priority settings have no effect. If you change from it, turn them into\n" +
+		do, _ := e.Instructions(SlurmFile, seen != nil)
+		do.Say("Under priority/basic the other Priority settings have no effect. If you change from it, turn them into\n" +
 			"comments, since they would begin to apply.")
 	}
 	return e
@@ -231,11 +234,11 @@ func isSiteName(name string) bool { return plainName.MatchString(name) && !slurm
 var plainType = regexp.MustCompile(`^[\w-]+$`)
 
 // modifySlurm writes the command that gives an account or a QOS some settings.
-func (s *setup) modifySlurm(in instructions, entity, name string, settings ...string) {
+func (s *Setup) modifySlurm(in Instructions, entity, name string, settings ...string) {
 	// Without the cluster's name, an account would change in every cluster of the database.
 	cluster := file.Or(s.site().Seen, file.SlurmSeen{}).ClusterName
 	if !isSiteName(name) || !isSiteName(cluster) {
-		in.say("With sacctmgr, set %s for the %s that %q stands for, and for no other cluster's.", strings.Join(settings, " "), entity, name)
+		in.Say("With sacctmgr, set %s for the %s that %q stands for, and for no other cluster's.", strings.Join(settings, " "), entity, name)
 		return
 	}
 	words := []string{"sacctmgr", "-i", "modify", entity, "name=" + name}
@@ -246,13 +249,13 @@ func (s *setup) modifySlurm(in instructions, entity, name string, settings ...st
 }
 
 // riskSlurmPreemption is for a change that lets more jobs start.
-func (e *edit) riskSlurmPreemption(f *file.File) {
+func (e *Edit) riskSlurmPreemption(f *file.File) {
 	if kind := file.Or(f.Slurm, file.Slurm{}).Preemption.Type; f.Preempts() || kind != "" && kind != "none" {
 		e.risk(Evicts, "Preemption is on, so a job that a limit kept waiting can preempt running jobs at once.")
 	}
 }
 
-func removeGroupLimits(s *setup) *edit {
+func removeGroupLimits(s *Setup) *Edit {
 	e := removeSiteLimits(s)
 	queuesRepeatRules := s.Config.Slurm != nil && s.Config.Slurm.Mapping != nil
 	if e != nil || queuesRepeatRules {
@@ -261,10 +264,10 @@ func removeGroupLimits(s *setup) *edit {
 	return shareQueueLimits(s)
 }
 
-func removeSiteLimits(s *setup) *edit {
-	e := &edit{text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
+func removeSiteLimits(s *Setup) *Edit {
+	e := &Edit{Text: "Remove the GPU limits of accounts and QOS (GrpTRES), so that each can use what the others do not."}
 	site := s.site()
-	do, undo := e.instructions(slurmFile, site.Seen != nil)
+	do, undo := e.Instructions(SlurmFile, site.Seen != nil)
 	// sacctmgr changes only the resources that it is given, and -1 removes a limit.
 	remove := func(limits file.SlurmTRES, list string, i int, entity, name string) {
 		var removed, present []string
@@ -295,14 +298,14 @@ func removeSiteLimits(s *setup) *edit {
 			remove(a.GrpTRES, "accounts", i, "account", a.Name)
 		}
 	}
-	ofAccounts := len(e.sets)
+	ofAccounts := len(e.Sets)
 	for i, q := range site.QOS {
 		remove(q.GrpTRES, "qos", i, "qos", q.Name)
 	}
-	if len(e.sets) > ofAccounts {
-		e.caveat = qosIsShared
+	if len(e.Sets) > ofAccounts {
+		e.Caveat = qosIsShared
 	}
-	e.riskSlurmPreemption(s.file)
+	e.riskSlurmPreemption(s.File)
 	return e.orNil()
 }
 
