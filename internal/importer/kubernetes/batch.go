@@ -113,6 +113,12 @@ func (im *importer) addBatchQueues(queues []batchQueue) {
 		Quota: &file.Quota{GPU: new(file.Milli(unassigned))}}}
 }
 
+// quotasDivideNodes reports whether addBatchQueues has made the quotas of a scenario from the GPUs that its nodes had left.
+func quotasDivideNodes(f *file.File) bool {
+	isOfBatchScheduler := len(f.Policies) > 0 && hasQueues(f.Policies[0].Name) && f.LocalQueues == nil
+	return isOfBatchScheduler && len(f.Cohorts) == 1 && f.Cohorts[0].Name == "root"
+}
+
 // assignBatchQueues sends each job to the queue that it or its pod labels name.
 func (im *importer) assignBatchQueues() {
 	exists := map[string]bool{}

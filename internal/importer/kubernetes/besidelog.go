@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sort"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -68,17 +69,28 @@ func ForLog(f, withLog *file.File, dir string, cache *workload.Traces) (*file.Fi
 		return nil, err
 	}
 
-	// 4. Any other later service may only have restarted. It held its GPUs throughout, unless the logged jobs used them.
-	if later.pods != nil {
-		all := Services{slices.Concat(earlier.pods, later.pods), lacking.queueOf}
-		withAll, err := all.Changes(f).Apply(f)
-		if err != nil || later.fitBesideLog(withAll, withLog, dir, cache) {
-			return withAll, err
+	// 4. Any other later service may only have restarted, as a rollout restarts all pods of a Deployment. The oldest of those services
+	// held their GPUs throughout, as far as the logged jobs left them room. The rest are new.
+	jobs := later.jobsByAge()
+	withOldest := func(count int) (*file.File, error) {
+		restarted, fresh := later.splitOff(jobs[:count])
+		duringLog, err := releaseNodes(f, services.Pods, slices.Concat(notebooks.pods, fresh.pods)).Apply(f)
+		if err != nil {
+			return nil, err
 		}
+		ofHeld := Services{slices.Concat(earlier.pods, restarted.pods), lacking.queueOf}.Changes(duringLog)
+		fresh.list(ofHeld)
+		return ofHeld.Apply(duringLog)
 	}
-	ofEarlier := earlier.Changes(f)
-	later.list(ofEarlier)
-	return ofEarlier.Apply(f)
+	fit := func(count int) bool {
+		restarted, _ := later.splitOff(jobs[:count])
+		beside, invalid := withOldest(count)
+		return invalid == nil && restarted.fitBesideLog(beside, withLog, dir, cache)
+	}
+	if len(jobs) == 0 || fit(len(jobs)) {
+		return withOldest(len(jobs))
+	}
+	return withOldest(sort.Search(len(jobs)-1, func(count int) bool { return !fit(count + 1) }))
 }
 
 // Services are some services of a dump that a log lacks. The zero value has none.
@@ -90,11 +102,12 @@ type Services struct {
 // Changes returns those that take the GPUs of the services from the nodes and the limits of a scenario.
 func (s Services) Changes(f *file.File) *quickstart.Changes {
 	changes := &quickstart.Changes{}
-	if s.pods == nil {
+	s.pods = lists.Filter(s.pods, func(p file.ServicePod) bool { return !p.NoJob || p.Queue != "" }) // nothing is left to take for the others
+	if len(s.pods) == 0 {
 		return changes
 	}
 	sentence := fmt.Sprintf("the services that the log lacks (%s) keep their GPUs throughout: those are not part of the capacity", s.names())
-	ofJobs := lists.Filter(s.pods, func(p file.ServicePod) bool { return p.Queue == "" })
+	ofJobs := lists.Filter(s.pods, func(p file.ServicePod) bool { return !isSubtracted(p) })
 	changes.Set("--trace", "cluster.nodes", file.BlockOrNull(nodesWithout(f.Cluster.Nodes, ofJobs)))
 	changes.Set("--trace", "assumed", file.Block(appendOnce(slices.Clone(f.Assumed), sentence)))
 	changes.Set("--trace", "workload.services", "null") // so that no later command takes their GPUs again
@@ -127,7 +140,10 @@ func (s Services) split(is func(job string) bool) (matching, others Services) {
 	return matching, others
 }
 
-// servicesOf returns nil unless a scenario has the jobs of a dump, and some of those never end. withoutPods is as in servicesOfTrace.
+// isSubtracted reports whether the import has made a node smaller by a pod of workload.services.pods.
+func isSubtracted(p file.ServicePod) bool { return p.NoJob || p.Queue != "" }
+
+// servicesOf returns nil unless a scenario has the jobs of a dump, and that dump has services. withoutPods is as in servicesOfTrace.
 func servicesOf(f *file.File, dir string) (services *file.Services, withoutPods []string) {
 	mayHaveServices := f.Cluster.Imported && f.Until != 0 && f.Workload.Trace.IsHistory()
 	listed := f.Workload.Services

@@ -1,8 +1,11 @@
 package kubernetes
 
 import (
+	"cmp"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -32,7 +35,7 @@ func LaterServices(f *file.File) Services {
 func (s Services) list(changes *quickstart.Changes) {
 	pods := slices.Clone(s.pods)
 	for i := range pods {
-		pods[i].Queue = s.queueOf[pods[i].Job]
+		pods[i].Queue, pods[i].NoJob = cmp.Or(pods[i].Queue, s.queueOf[pods[i].Job]), false // releaseNodes has given its node the GPUs back
 	}
 	if pods != nil {
 		changes.Set("--trace", "workload.services", file.Block(file.Services{Later: pods}))
@@ -64,8 +67,80 @@ func (s Services) splitAt(last time.Time) (earlier, later Services) {
 	return s.split(func(job string) bool { return ranBefore[job] })
 }
 
-// splitNotebooks sets apart the services of at most one GPU. It sets none apart if those would fill a node together, since they
-// may then be the replicas of one service.
+// jobsByAge returns the services in the order in which their first pods started.
+func (s Services) jobsByAge() []string {
+	s.pods = slices.SortedFunc(slices.Values(s.pods), func(a, b file.ServicePod) int {
+		return cmp.Or(strings.Compare(a.Since, b.Since), strings.Compare(a.Job, b.Job))
+	})
+	return s.jobs()
+}
+
+// splitOff returns the services of some jobs, and the others.
+func (s Services) splitOff(jobs []string) (named, others Services) {
+	return s.split(func(job string) bool { return slices.Contains(jobs, job) })
+}
+
+// releaseNodes returns the changes that give the nodes back what the import has taken for those absent pods that belong to no job.
+// listed are the pods of all services in the dump.
+func releaseNodes(f *file.File, listed, absent []file.ServicePod) *quickstart.Changes {
+	changes := &quickstart.Changes{}
+	absent = lists.Filter(absent, isSubtracted)
+	if len(absent) == 0 {
+		return changes
+	}
+
+	nodeOf := func(p file.ServicePod) string { return p.Node }
+	_, subtractedFrom := lists.Keyed(lists.Filter(listed, isSubtracted), nodeOf)
+	_, absentFrom := lists.Keyed(absent, nodeOf)
+	nodes := slices.Clone(f.Cluster.Nodes)
+	var ofAllNodes file.Milli
+	for i := range nodes {
+		n := &nodes[i]
+		if absentFrom[n.Name] == nil {
+			continue
+		}
+		n.Resources = maps.Clone(n.Resources)
+		var held, released file.Milli
+		for _, p := range subtractedFrom[n.Name] {
+			held += gpusOf(p, n)
+		}
+		for _, p := range absentFrom[n.Name] {
+			if n.CPU != 0 { // 0 stands for the default
+				n.CPU += p.CPU
+			}
+			if n.Memory != 0 {
+				n.Memory += p.Memory
+			}
+			for name, amount := range p.Resources {
+				if _, isListed := n.Resources[name]; isListed {
+					n.Resources[name] += amount
+				}
+			}
+			released += gpusOf(p, n)
+		}
+		n.GPUs += int(released / topology.Milli)
+		ofAllNodes += released / topology.Milli * topology.Milli
+		n.HasServices = held-released >= topology.Milli
+	}
+	changes.Set("--trace", "cluster.nodes", file.Block(nodes))
+	if quotasDivideNodes(f) {
+		root := f.Cohorts[0]
+		root.Quota = &file.Quota{GPU: new(file.Or(gpusIn(root.Quota), 0) + ofAllNodes)}
+		changes.Set("--trace", "cohorts", file.Block([]file.Cohort{root}))
+	}
+
+	// The import has said that all such pods hold their GPUs throughout.
+	assumed := slices.Clone(f.Assumed)
+	if at := slices.IndexFunc(assumed, func(sentence string) bool { return strings.HasPrefix(sentence, foreignPods) }); at >= 0 {
+		assumed[at] = fmt.Sprintf("%s keep their share of the nodes throughout, except for some that started after the log (%s)",
+			foreignPods, Services{pods: absent}.names())
+		changes.Set("--trace", "assumed", file.Block(assumed))
+	}
+	return changes
+}
+
+// splitNotebooks sets apart the services of at most one GPU that are no replicas. It sets none apart if those would fill a node
+// together, since they may then be parts of one service.
 func (s Services) splitNotebooks(nodes []file.Node) (notebooks, others Services) {
 	gpusOfJob := map[string]file.Milli{}
 	largestNode := 0
@@ -73,7 +148,9 @@ func (s Services) splitNotebooks(nodes []file.Node) (notebooks, others Services)
 	for i := range nodes {
 		largestNode = max(largestNode, nodes[i].GPUs)
 		for _, p := range podsOn[nodes[i].Name] {
-			gpusOfJob[p.Job] += gpusOf(p, &nodes[i])
+			if !p.Replica {
+				gpusOfJob[p.Job] += gpusOf(p, &nodes[i])
+			}
 		}
 	}
 
@@ -125,7 +202,7 @@ func (s Services) fitBesideLog(f, withLog *file.File, dir string, cache *workloa
 		return false
 	}
 
-	// 2. Test the quotas. The queues of a cohort share theirs.
+	// 2. Test the quotas. The queues of a cohort share theirs. Quotas that only divide the nodes were no limit of the cluster.
 	groupOf, quotaOf := map[string]file.GPULimit{}, map[file.GPULimit]int64{}
 	for i, q := range log.Config.Queues {
 		group := file.GPULimit{Owner: q.Name}
@@ -141,7 +218,7 @@ func (s Services) fitBesideLog(f, withLog *file.File, dir string, cache *workloa
 		}
 	}
 	for group, gpus := range quotaOf {
-		if exceeds(gpus, func(queue string) bool { return groupOf[queue] == group }) {
+		if !quotasDivideNodes(f) && exceeds(gpus, func(queue string) bool { return groupOf[queue] == group }) {
 			return false
 		}
 	}

@@ -33,6 +33,14 @@ func TestAServiceThatStartedAfterTheLog(t *testing.T) {
 		}
 		return pods
 	}
+	const ofDeployment = "ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: serve-1, uid: rs, controller: true}]"
+	const inTrain = "labels: {kueue.x-k8s.io/queue-name: train}, "
+	bare := lonePod("m", "n0", "labels: {}", "")
+	replica := func(name, node, labels string) string { return lonePod(name, node, labels+ofDeployment, "") }
+	oneGPU := strings.NewReplacer("nvidia.com/gpu: 8", "nvidia.com/gpu: 1").Replace
+	older := strings.NewReplacer("2026-03-02", "2026-01-02").Replace
+	yunikorn := racksOf(1, 4) + "--- {partitions: [{name: default, queues: [{name: root, queues: [{name: train}]}]}]}\n" +
+		lonePod("m", "n0", "labels: {applicationId: m, queue: root.train}, "+ofDeployment, "schedulerName: yunikorn,")
 	earlier := strings.ReplaceAll(service("earlier", "n1", "train"), "2026-03-02", "2026-01-02")
 
 	type gpus struct{ ofNodes, heldInQueues int }
@@ -49,6 +57,20 @@ func TestAServiceThatStartedAfterTheLog(t *testing.T) {
 		"an earlier one shares the queue": {kueue("", 32, 8) + earlier + service("m", "n0", "train"), 24, gpus{24, 8}, gpus{16, 16}},
 		"a notebook":                      {kueue("", 24, 8) + notebooks(1), 24, gpus{32, 0}, gpus{32, 0}},
 		"small pods that fill a node":     {kueue("", 24, 8) + notebooks(8), 24, gpus{32, 0}, gpus{24, 8}},
+		"a new pod outside the queues":    {kueue("", 32, 8) + bare, 32, gpus{32, 0}, gpus{24, 0}},
+		"a restarted pod outside them":    {kueue("", 32, 8) + bare, 24, gpus{24, 0}, gpus{24, 0}},
+		"a notebook outside them":         {kueue("", 32, 8) + oneGPU(bare), 24, gpus{32, 0}, gpus{32, 0}},
+		"a new Deployment":                {kueue("", 32, 8) + replica("m", "n0", ""), 32, gpus{32, 0}, gpus{24, 0}},
+		"a new Deployment in a queue":     {kueue("", 24, 8) + replica("m", "n0", inTrain), 24, gpus{32, 0}, gpus{24, 8}},
+		"a new Deployment without queues": {racksOf(1, 4) + replica("m", "n0", ""), 32, gpus{32, 0}, gpus{24, 0}},
+		"a new replica of one GPU":        {kueue("", 32, 8) + oneGPU(replica("m", "n0", "")), 32, gpus{32, 0}, gpus{31, 0}},
+		"a rollout":                       {kueue("", 32, 8) + replica("m", "n0", ""), 24, gpus{24, 0}, gpus{24, 0}},
+		"a rollout in a queue":            {kueue("", 24, 8) + replica("m", "n0", inTrain), 16, gpus{24, 8}, gpus{24, 8}},
+		"a rollout of one GPU":            {kueue("", 24, 8) + oneGPU(replica("m", "n0", inTrain)), 16, gpus{31, 1}, gpus{31, 1}},
+		"a rollout with one more replica": {kueue("", 32, 8) + replica("m", "n0", "") + replica("n", "n1", ""), 24, gpus{24, 0}, gpus{16, 0}},
+		"a Deployment older than the log": {kueue("", 32, 8) + older(replica("m", "n0", "")), 32, gpus{24, 0}, gpus{24, 0}},
+		"a rollout under YuniKorn":        {yunikorn, 24, gpus{24, 8}, gpus{24, 8}},
+		"a new Deployment under YuniKorn": {yunikorn, 32, gpus{32, 0}, gpus{24, 8}},
 		"no service":                      {kueue("", 24, 8), 24, gpus{32, 0}, gpus{32, 0}},
 	} {
 		dir := t.TempDir()

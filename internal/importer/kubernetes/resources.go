@@ -159,9 +159,13 @@ func physicalGPUs(counts map[slice]int64) int64 {
 	return whole + max(partitioned, up(milli, topology.Milli))
 }
 
+// foreignPods begins the assumption about the pods by which the nodes are smaller.
+const foreignPods = "pods that belong to no job"
+
 // subtractForeign takes the requests of pods outside Kueue from their nodes for the whole run.
 func (im *importer) subtractForeign(pods []workloads.PodSet) {
 	workload.NameNVIDIA(pods)
+	im.subtracted = map[string]file.ServicePod{}
 	var count int
 	var gpus int64
 	for i := range pods {
@@ -176,9 +180,13 @@ func (im *importer) subtractForeign(pods []workloads.PodSet) {
 				s.base[r] = cmp.Or(s.base[r]-pods[i].Request[r], -1)
 			}
 		}
+		pod := file.ServicePod{Job: pods[i].Name, Node: pods[i].Node, NoJob: true}
+		pod.CPU, pod.Memory = file.Milli(pods[i].Request[topology.CPU]), file.Bytes(pods[i].Request[topology.Memory])
+		heldBefore := s.held
 		for name, n := range pods[i].Extended {
 			if n = min(n, s.named[name]); n > 0 {
 				s.named[name] -= n
+				put(&pod.Resources, name, file.Amount(n))
 			}
 			if unit, ok := s.slices[name]; ok {
 				s.base[topology.GPU] -= n * unit.milli()
@@ -186,13 +194,16 @@ func (im *importer) subtractForeign(pods []workloads.PodSet) {
 				gpus += n * unit.milli()
 			}
 		}
+		if s.held > heldBefore {
+			im.subtracted[pod.Job] = pod
+		}
 	}
 	if count > 0 {
 		unit := "GPUs"
 		if gpus == topology.Milli {
 			unit = "GPU"
 		}
-		im.assume("pods that belong to no job (%d, with %s %s) keep their share of the nodes throughout: it is not part of the capacity",
+		im.assume(foreignPods+" (%d, with %s %s) keep their share of the nodes throughout: it is not part of the capacity",
 			count, Amount(topology.GPU, gpus), unit)
 	}
 }

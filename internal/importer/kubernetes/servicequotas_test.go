@@ -145,22 +145,6 @@ func TestADeploymentKeepsItsGPUsAndItsQuotaBesideALog(t *testing.T) {
 	}
 }
 
-func TestOnlyAPodThatIsNoReplicaShowsTheAgeOfItsService(t *testing.T) {
-	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
-	const queue = api + "kind: ResourceFlavor, metadata: {name: f}}\n" +
-		api + "kind: ClusterQueue, metadata: {name: serve}, spec: {namespaceSelector: {}, resourceGroups: " +
-		"[{coveredResources: [nvidia.com/gpu], flavors: [{name: f, resources: [{name: nvidia.com/gpu, nominalQuota: 8}]}]}]}}\n" +
-		api + "kind: LocalQueue, metadata: {name: serve, namespace: lab}, spec: {clusterQueue: serve}}\n"
-	const ofDeployment = ", ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: serve-1, uid: rs, controller: true}]"
-
-	for owner, want := range map[string]string{"": "2026-03-02T06:00", ofDeployment: ""} {
-		dump := racksOf(1, 4) + queue + lonePod("model", "n0", "labels: {kueue.x-k8s.io/queue-name: serve}"+owner, "")
-		if got := importedText(t, dump).File.Workload.Services.Pods[0].Since; got != want {
-			t.Errorf("with the owner %q, since = %q, want %q", owner, got, want)
-		}
-	}
-}
-
 func TestAServiceBorrowsWithoutLoweringWhatALenderCanUse(t *testing.T) {
 	const api = "--- {apiVersion: kueue.x-k8s.io/v1beta2, "
 	queue := func(name, amounts string) string {

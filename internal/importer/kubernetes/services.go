@@ -48,11 +48,7 @@ func (im *importer) readServices() {
 			j := &im.Jobs[i]
 			pod := servicePod(j, setOf(j, p), p.Node)
 			pod.Name = j.Namespace + "/" + p.Name
-			isInQueue := j.Queue != "" && j.Queue != workload.OutsideKueue
-			showsAgeOfService := !p.Since.IsZero() && !p.IsReplica // a rollout renews all replicas
-			if isInQueue && showsAgeOfService {
-				pod.Since = p.Since.UTC().Format(sinceLayout)
-			}
+			pod.Since, pod.Replica = startOfPod(p), p.IsReplica
 			if !im.foreign[pod.Name] {
 				services.Pods = append(services.Pods, pod)
 			}
@@ -64,14 +60,23 @@ func (im *importer) readServices() {
 	}
 }
 
+// startOfPod returns the start of a pod as ServicePod.Since has it, or "" if the dump has no dates.
+func startOfPod(p stuck.Pod) string {
+	if p.Since.IsZero() {
+		return ""
+	}
+	return p.Since.UTC().Format(sinceLayout)
+}
+
 func liveNamespace(j *stuck.Job) string {
 	namespace, _, _ := strings.Cut(strings.TrimPrefix(j.Name, "pod "), "/")
 	return namespace
 }
 
-// readForeignServices adds the pods that belong to no job, and yet hold GPUs in a queue. A ResourceQuota counts all pods of its
-// namespace, and YuniKorn all that it schedules.
+// readForeignServices adds the pods that belong to no job, and yet hold GPUs. Some are in a queue: a ResourceQuota counts all pods
+// of its namespace, and YuniKorn all that it schedules.
 func (im *importer) readForeignServices() {
+	_, nodesNamed := lists.Keyed(im.file.Cluster.Nodes, func(n file.Node) string { return n.Name })
 	for _, live := range im.Present.Jobs {
 		namespace := liveNamespace(live)
 		var queue string
@@ -81,17 +86,18 @@ func (im *importer) readForeignServices() {
 		case hasQueues(policy) && live.Scheduler == policy:
 			queue, _ = queueUnder(policy, nil, live)
 		}
-		if !slices.ContainsFunc(im.file.Queues, func(q file.Queue) bool { return q.Name == queue }) {
-			continue
-		}
+		hasQueue := slices.ContainsFunc(im.file.Queues, func(q file.Queue) bool { return q.Name == queue })
 
 		for _, p := range boundPods(live) {
-			name, gpus := namespace+"/"+p.Name, p.Requests[im.gpu]/topology.Milli
-			if !im.foreign[name] || gpus == 0 {
+			pod, holdsGPUs := im.subtracted[namespace+"/"+p.Name]
+			if !holdsGPUs || nodesNamed[pod.Node] == nil {
 				continue
 			}
+			pod.Since, pod.Replica = startOfPod(p), p.IsReplica
+			if hasQueue && p.Requests[im.gpu] >= topology.Milli {
+				pod.Queue = queue
+			}
 			services := cmp.Or(im.file.Workload.Services, &file.Services{})
-			pod := file.ServicePod{Job: name, Node: p.Node, Queue: queue, Resources: map[string]file.Amount{nvidiaGPU: file.Amount(gpus)}}
 			services.Pods = append(services.Pods, pod)
 			im.file.Workload.Services = services
 		}
@@ -151,7 +157,7 @@ func servicesOfTrace(s *scenario.Scenario, listed *file.Services) (services *fil
 		isListed[plainName(p.Job)] = true
 		node := lists.Find(s.Parsed().Cluster.Nodes, func(n *file.Node) bool { return n.Name == p.Node })
 		at := slices.IndexFunc(c.Cluster.Nodes, func(n topology.Node) bool { return n.Name == p.Node })
-		if node != nil && at >= 0 && p.Queue == "" {
+		if node != nil && at >= 0 && !isSubtracted(p) {
 			used[at][topology.GPU] += int64(gpusOf(p, node))
 		}
 	}

@@ -181,6 +181,8 @@ workload:
       name: lab/chat-0
       node: host-0
       since: 2026-03-01T00:00
+      replica: true
+      noJob: true
       cpu: 4
       memory: 8Gi
       resources: {nvidia.com/gpu: 1}
