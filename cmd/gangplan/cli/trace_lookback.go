@@ -121,6 +121,7 @@ type withLookBack struct {
 func (f *lookBackFlags) rowsOf(t *traces.Trace, clusterGPUs int64) ([]lookback.Row, error) {
 	site := f.site
 	site.Start, site.Origin, site.Covers, site.GPUs = t.Began().In(f.zone), t.Origin, t.Coverage(), float64(clusterGPUs)
+	site.Format = t.Format
 	if site.Start.IsZero() && f.period.HasDate() {
 		return nil, errors.New("the jobs have no dates: expected times such as 7d for --from and --to")
 	}

@@ -129,6 +129,48 @@ func TestTheCommandAndTheDeckHaveOneLookBack(t *testing.T) {
 	}
 }
 
+func TestTheLookBackBeginsAtAStatedStartUnlessSlurmMayHavePurgedIt(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const table = "team,submit,start,end,gpus\nllm,2026-10-01T02:00:00Z,2026-10-01T02:00:00Z,2026-10-01T12:00:00Z,1\n" +
+		"llm,2026-10-11T00:00:00Z,2026-10-11T00:00:00Z,2026-10-11T10:00:00Z,1\n"
+	sacct := sacctHeader + sacctRow(1, "llm", 2, 10, "gres/gpu=1") + sacctRow(2, "llm", 240, 10, "gres/gpu=1")
+	since := func(month string) string {
+		return "# gangplan covers: 2026-" + month + "-01T00:00:00Z to 2026-11-01T00:00:00Z\n"
+	}
+
+	for name, c := range map[string]struct {
+		log, flags string
+		hours      map[string]float64
+	}{
+		"quiet":    {since("09") + table, "", map[string]float64{"2026-09": 720, "2026-10": 744}},
+		"from":     {since("09") + table, " --from 2026-09-21", map[string]float64{"2026-09": 240, "2026-10": 744}},
+		"unstated": {table, "", map[string]float64{"2026-10": 238}},
+		"purged":   {since("09") + sacct, "", map[string]float64{"2026-10": 742}},
+		"night":    {since("10") + sacct, "", map[string]float64{"2026-10": 744}},
+	} {
+		write(t, name+".txt", c.log)
+		arguments := name + ".txt --nodes 1x8" + c.flags
+		ofCommand, _ := lookBackOf(t, arguments)
+		answerOf[struct{}](t, "run "+arguments+" --policy backfill --infer=false --set replays=1 --out "+name)
+		stored, err := rundir.Open(filepath.Join(name, "backfill"))
+		if err != nil {
+			t.Fatal(err)
+		}
+
+		for source, rows := range map[string][]lookback.Row{"the command": ofCommand, "the deck": stored.Summary.LookBack.Months} {
+			hours := map[string]float64{}
+			for _, r := range rows {
+				if r.Team == lookback.Unused {
+					hours[r.Period] = math.Round(r.Hours)
+				}
+			}
+			if !maps.Equal(hours, c.hours) {
+				t.Errorf("%s: %s covers the hours %v, want %v", name, source, hours, c.hours)
+			}
+		}
+	}
+}
+
 func TestTheLookBackWarnsOfEachQuotaWithoutJobs(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "log.csv", "queue,gpus,submit_hours,wait_hours,duration_hours\nllm,8,0,0,1\nvision,8,1,0,1\n")

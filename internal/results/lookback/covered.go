@@ -22,14 +22,23 @@ func (c *Collector) coveredFor(site Site) covered {
 
 	// 1. An export has the older jobs that were still running or waiting at its start. It lacks those that had ended by then.
 	from := c.first
-	if begins := site.Origin + site.Covers.Begin(site.Start); begins <= c.last {
-		from = max(from, begins)
+	begins := site.Origin + site.Covers.Begin(site.Start)
+	if c.first < begins && begins <= c.last {
+		from = begins
+	}
+
+	// 2. A log that states an earlier start was quiet until its first job. But a dump of Slurm states the start that it asked sacct
+	// for, and the database may have been purged since, or have begun later. So that start counts only within a day of the first job.
+	statesDate := !site.Covers.From.IsZero() && !site.Start.IsZero()
+	mayBePurged := site.Format == "sacct" && c.first-begins >= demand.Day
+	if statesDate && !mayBePurged {
+		from = min(from, begins)
 	}
 	if site.From != nil {
 		from = max(from, site.Origin+*site.From)
 	}
 
-	// 2. After its last submission a log may lack any job, unless it states a later end. A log whose jobs all came at once has
+	// 3. After its last submission a log may lack any job, unless it states a later end. A log whose jobs all came at once has
 	// nothing but those jobs.
 	lastEnd := c.lastEnd()
 	complete := c.last + 1
@@ -41,7 +50,7 @@ func (c *Collector) coveredFor(site Site) covered {
 	}
 	to := max(complete, lastEnd)
 
-	// 3. Nothing counts after the end that the user asks for. If it follows the log within a day, as the end of a month does, the log reaches it.
+	// 4. Nothing counts after the end that the user asks for. If it follows the log within a day, as the end of a month does, the log reaches it.
 	if site.To != nil {
 		asked := site.Origin + *site.To
 		if asked-complete < demand.Day {

@@ -22,6 +22,7 @@ type Site struct {
 	GPUHour *float64           // its price
 
 	Covers coverage.Coverage // as the log states or shows it
+	Format string            // of the log
 	// From and To are the period that the user asks for, in ns from Origin.
 	From, To *int64
 

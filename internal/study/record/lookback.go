@@ -47,8 +47,13 @@ func LookBackOf(s *scenario.Scenario) *lookback.Stored {
 	}
 
 	site := lookback.Site{Start: s.Start, GPUs: float64(capacity) / topology.Milli}
-	if s.Parsed().Workload.Trace.Window == nil { // the scenario has already left out what precedes the complete log
-		site.Covers = coverage.Coverage{To: s.LogCovers().To, EndIsInferred: s.LogCovers().EndIsInferred}
+	if covers := s.LogCovers(); s.Parsed().Workload.Trace.Window == nil {
+		site.Covers, site.Format = coverage.Coverage{To: covers.To, EndIsInferred: covers.EndIsInferred}, s.LogFormat()
+
+		// The scenario has already left out what precedes the complete log. Only a start before its time 0 is still to be counted.
+		if covers.From.Before(s.Start) && s.Parsed().Workload.CompleteFrom == 0 {
+			site.Covers.From = covers.From
+		}
 	}
 	site.From, site.To = s.Parsed().Workload.Period.Since(s.Start)
 	if cut := s.Cut(); cut != nil {
