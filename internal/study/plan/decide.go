@@ -181,9 +181,13 @@ func (s *steps) blankPlan() *Plan {
 func (s *steps) input() Input {
 	c := s.today.Config
 	log := study.Submissions(s.today)
-	return Input{Name: cmp.Or(log.Name, s.today.Name, "the scenario"), Jobs: log.Jobs, Seconds: log.Seconds, From: log.From,
+	in := Input{Name: cmp.Or(log.Name, s.today.Name, "the scenario"), Jobs: log.Jobs, Seconds: log.Seconds, From: log.From,
 		Policy: s.today.Policies[0].Label, PolicyAssumed: len(s.notes) > 0, Expected: s.today.Expected,
 		GPUs: float64(scenario.InService(c).Total()[topology.GPU]) / topology.Milli}
+	if in.PolicyAssumed {
+		in.PolicyGuess = scenario.GuessOf(s.Evaluator.Base, in.Policy)
+	}
+	return in
 }
 
 // describeToday fills in the record, today's waits and both curves.

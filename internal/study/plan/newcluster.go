@@ -34,7 +34,7 @@ func (s *steps) planWhole(ctx context.Context, given *scenario.Scenario) (*Plan,
 	found := s.asIs.answer
 	opening := *found.Opening
 	if s.notes != nil {
-		opening.Subject += " " + size.AssumedScheduler(s.asIs.result.Policy)
+		opening.Subject += " " + size.AssumedScheduler(s.asIs.result.Policy, scenario.GuessOf(given.Parsed(), s.asIs.result.Policy))
 	}
 	findings := notice.List(found.Findings)
 
