@@ -11,7 +11,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/labels"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
-	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -272,7 +272,7 @@ func (f *Configuration) check(c *checker) {
 		}
 	}
 	// Newer releases add gates, so an unknown name is an error only if it is a near miss.
-	kueueGates := kueueversion.GateNames()
+	kueueGates := upstream.KueueGates.Names()
 	for _, name := range sortedKeys(f.FeatureGates) {
 		if !slices.Contains(kueueGates, name) && isTypo(name, kueueGates) {
 			c.fail(At("featureGates", name), "there is no such feature gate%s", text.Hint(name, kueueGates))

@@ -15,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/importer/kubernetes"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 )
 
 // A program has releases that differ in what they reject.
@@ -28,12 +29,16 @@ type program struct {
 	// images capture the release in a tag. The first that some container matches decides.
 	images []*regexp.Regexp
 	prefix string // precedes what they capture
+
+	gates         upstream.Gates // nil if gangplan knows none
+	gatesReadUpTo string         // a minor release
 }
 
 var (
 	kubernetesProgram = &program{name: "Kubernetes"}
-	kueueProgram      = &program{name: "Kueue", assumed: []string{kueueversion.Default().Minor, "0.18"}} // package kube reads its image
-	volcanoProgram    = &program{name: "Volcano", assumed: []string{"1.15", "1.13"}, images: []*regexp.Regexp{
+	kueueProgram      = &program{name: "Kueue", assumed: []string{kueueversion.Default().Minor, "0.18"}, // package kube reads its image
+		gates: upstream.KueueGates, gatesReadUpTo: kueueversion.Newest().Minor}
+	volcanoProgram = &program{name: "Volcano", assumed: []string{"1.15", "1.13"}, images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)vc-webhook-manager:(.+)`),
 		regexp.MustCompile(`(?:^|/)vc-(?:scheduler|controller-manager):(.+)`),
 	}}
@@ -43,7 +48,7 @@ var (
 	// Release 0.29 of scheduler-plugins is built on Kubernetes 1.29.
 	kubeSchedulerProgram = &program{name: "kube-scheduler", prefix: "1.", images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)kube-scheduler:v?[01]\.(\d+\..+)`),
-	}}
+	}, gates: upstream.KubeSchedulerGates, gatesReadUpTo: upstream.NewestKubeScheduler}
 
 	schedulers = []*program{kueueProgram, volcanoProgram, yunikornProgram, kubeSchedulerProgram}
 )
@@ -91,7 +96,7 @@ func (r *rule) holdsIn(installed release) bool {
 	if !r.dependsOnRelease() {
 		return true
 	}
-	if installed == nil || r.endsWithBackport && kueueversion.MayHaveNewGates(installed) {
+	if installed == nil || r.endsWithBackport && upstream.MayHaveNewGates(installed) {
 		return false
 	}
 	numbers := slices.Concat(installed, release{math.MaxInt})

@@ -25,9 +25,9 @@ type Set struct {
 
 	dump    *kube.Dump // of the files as they are, for the positions of errors
 	objects map[objectKey]*object
-	nodes   *Nodes        // on which it runs; nil until a Site has it
-	sorted  []objectKey   // caches keys
-	gates   []statedGates // caches statedGates
+	nodes   *Nodes                     // on which it runs; nil until a Site has it
+	sorted  []objectKey                // caches keys
+	gates   map[*program][]statedGates // caches statedGates
 }
 
 // on returns a copy that runs on some nodes, since the logs of a corpus share a Set.

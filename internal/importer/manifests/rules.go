@@ -21,14 +21,14 @@ type rule struct {
 	// makes the webhook check an object.
 	checkedBy func(*update, objectKey) bool
 
-	// endsWithBackport marks the lack of one of Kueue's feature gates, which any later patch may bring.
+	// endsWithBackport marks the lack of a feature gate, which any later patch of Kueue may bring.
 	endsWithBackport bool
 }
 
 const (
 	kueueQueueCache     = "pkg/cache/scheduler/clusterqueue.go"
 	kueueValidation     = "pkg/config/validation.go"
-	kueueFeatures       = "pkg/features/kube_features.go"
+	featuresFile        = "pkg/features/kube_features.go"
 	kueueFlavorTypes    = "apis/kueue/*/resourceflavor_types.go"
 	kueueTopologyTypes  = "apis/kueue/*/topology_types.go"
 	kubeSchedulerScheme = "pkg/scheduler/apis/config/scheme/scheme.go"
@@ -38,7 +38,9 @@ const (
 )
 
 // rules are all outages that the gate knows. The first one that a change causes leads its verdict.
-var rules = slices.Concat(listedRules, rulesOfSingleGates())
+var rules = slices.Concat(listedRules,
+	kueueProgram.rulesOfSingleGates("0.19 did `LendingLimit`"), kueueProgram.rulesOfDependencies(),
+	kubeSchedulerProgram.rulesOfSingleGates("1.37 did `GangScheduling`"), kubeSchedulerProgram.rulesOfDependencies())
 
 var listedRules = []rule{
 	{summary: "No release, or no CustomResourceDefinition among the manifests, serves an API version",
@@ -49,6 +51,9 @@ var listedRules = []rule{
 	{program: kueueProgram, since: "0.20", source: "CHANGELOG/CHANGELOG-0.20.md",
 		summary:   "An object has the version `v1beta1`",
 		inVersion: kueueVersionIn("v1beta1", kueueGroup)},
+	{program: kueueProgram, since: "0.20", source: "cmd/kueue",
+		summary:   "The Configuration has the version `v1beta1`",
+		inVersion: oldConfigurationOfKueue},
 	{program: kubeSchedulerProgram, since: "1.23", source: kubeSchedulerScheme,
 		summary:   "The configuration has the version `v1beta1`",
 		inVersion: removedConfiguration("v1beta1")},
@@ -58,19 +63,19 @@ var listedRules = []rule{
 	{program: kubeSchedulerProgram, since: "1.29", source: kubeSchedulerScheme,
 		summary:   "The configuration has the version `v1beta3`",
 		inVersion: removedConfiguration("v1beta3")},
+	{program: kubeSchedulerProgram, since: "1.36", source: "pkg/apis/scheduling",
+		summary:   "A Workload of `scheduling.k8s.io` has the version `v1alpha1`",
+		inVersion: removedGangVersion("v1alpha1")},
+	{program: kubeSchedulerProgram, since: "1.37", source: "pkg/apis/scheduling",
+		summary:   "A Workload or PodGroup of `scheduling.k8s.io` has the version `v1alpha2`",
+		inVersion: removedGangVersion("v1alpha2")},
+	{program: kubeSchedulerProgram, since: "1.38", source: "pkg/scheduler/framework/plugins/gangscheduling",
+		summary:   "A profile has `GangScheduling` under `plugins.permit.enabled`",
+		inVersion: gangsInPermit},
 
 	{program: kueueProgram, since: "0.10", source: kueueValidation,
 		summary:   "Both `--feature-gates` and the Configuration state feature gates",
 		inVersion: gatesInTwoPlaces},
-	{program: kueueProgram, since: "0.17.4", source: kueueValidation,
-		summary:   "A feature gate for node replacement or placement is on, also by default, while one that it needs is off",
-		inVersion: unmetDependencies("0.17.4")},
-	{program: kueueProgram, since: "0.19.1", source: kueueValidation,
-		summary:   "The same for the gates of DRA and further ones, such as `TASRecomputeAssignmentWithinSchedulingCycle`",
-		inVersion: unmetDependencies("0.19.1")},
-	{program: kueueProgram, since: "0.20", source: kueueFeatures,
-		summary:   "The same for all other gates with a dependency, such as `AdmissionFairSharingAnchorAtQuotaReservation`",
-		inVersion: unmetDependencies("0.20")},
 	{program: kueueProgram, source: kueueQueueCache,
 		summary:   "A ClusterQueue lacks a `namespaceSelector` or one of its AdmissionChecks, or a LocalQueue lacks its ClusterQueue",
 		inVersion: queuesThatAdmitNothing},

@@ -67,7 +67,7 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 		{scheduler, "io/v1", "io/v1beta2", "not served", "1.28.0", "1.27.9"},
 		{scheduler, "io/v1", "io/v1beta3", "not served", "1.29.0 0.29.7", "1.28.9 0.28.9"},
 		{manager + "\n" + admissionCheck, "v1beta2", "v1beta1", "not served", "0.20.0", "0.19.2"},
-		{configured, "v1beta2", "v1beta1", "", "", "0.20.0"},
+		{configured, "v1beta2", "v1beta1", "only v1beta2 is read", "0.20.0 0.21.2", "0.19.16"},
 
 		{configured, noGates, noFairSharing, "AnchorAtQuotaReservation must be off", "0.20.0", "0.19.2"},
 		{manager + "\n---\n" + bareConfiguration, noGates, noFairSharing, "AnchorAtQuotaReservation must be off", "0.20.0", "0.19.2"},
@@ -86,7 +86,7 @@ func TestOutagesDependOnTheRelease(t *testing.T) {
 		{manager, "--config=a", "--feature-gates=QueueVisibility=true, --feature-gates=MultiKueue=true", "", "", "0.14.0"},
 		{configured, noGates, "LendingLimit: false", "LendingLimit is locked to true", "0.17.0 0.18.6", "0.16.9"},
 		{configured, noGates, "DynamicResourceAllocation: true", "is locked to false", "0.18.0", "0.17.8"},
-		{configured, noGates, "TASTopologySpreading: true", "does not exist", "0.17 0.18.6 0.19.2", "0.18.7 0.19.3 0.19 0.20.0"},
+		{configured, noGates, "TASTopologySpreading: true", "does not exist", "0.17 0.18.11 0.19.16", "0.18.12 0.19.17 0.19 0.20.0"},
 		{configured, noGates, "LWSImmutableGroupSize: false", "does not exist", "0.18.4 0.19.0", "0.18.5 0.19.1"},
 		{configured, noGates, "Unheard: true", "", "", "0.19.2"},
 		{configured, "--config=a", "--feature-gates=MultiKueue=true", "both --feature-gates and the Configuration", "0.15.0 0.20.1", ""},
@@ -374,9 +374,9 @@ func TestCheckReleases(t *testing.T) {
 // GANGPLAN_UPDATE=1 rewrites the table.
 func TestTheGuideHasExactlyTheRules(t *testing.T) {
 	const path, header = "../../../docs/reference/outages.md", "|Releases|Breakage|Upstream source|\n|---|---|---|\n"
-	rows := lists.Map(lists.GroupBy(rules, func(r rule) string { return r.summary + r.source }), func(same []rule) string {
+	rows := lists.Map(lists.GroupBy(rules, func(r rule) string { return fmt.Sprintf("%p%s%s", r.program, r.summary, r.source) }), func(same []rule) string {
 		r := same[0]
-		if r.source == kueueFeatures && len(same) > 1 { // each feature gate has its own releases
+		if r.source == featuresFile && len(same) > 1 { // each feature gate has its own releases
 			r.since, r.until = "", ""
 		}
 		source := cmp.Or(r.source, "–")

@@ -97,3 +97,24 @@ func removedConfiguration(removed string) func(*Set) []outage {
 		})
 	}
 }
+
+// removedGangVersion returns a rule against a version of the kinds for kube-scheduler's own gangs.
+func removedGangVersion(removed string) func(*Set) []outage {
+	return func(s *Set) []outage {
+		return s.refusedVersions(func(key objectKey, group, version string) bool {
+			return group == schedulingGroup && key.kind != "PriorityClass" && version == removed
+		})
+	}
+}
+
+// oldConfigurationOfKueue finds a Configuration of v1beta1, also in the values of Kueue's chart.
+func oldConfigurationOfKueue(s *Set) (all []outage) {
+	const old = kueueConfigGroup + "/v1beta1"
+	isOld := func(configuration any) bool { return textAt(configuration, "apiVersion") == old }
+	for _, key := range s.keys() {
+		if o := s.objects[key]; o.apiVersion == old || slices.ContainsFunc(possibleConfigurationsOfKueue(o.body), isOld) {
+			all = append(all, kueueProgram.stops(key, "its Configuration has the API version v1beta1, and only v1beta2 is read"))
+		}
+	}
+	return all
+}

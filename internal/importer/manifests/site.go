@@ -98,7 +98,8 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		return nil, err
 	}
 	otherReleases := lists.Map(p.releaseFacts(p.before).With(p.releaseFacts(p.after)...), notice.Fact.Note)
-	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.nodes.restored, p.releaseNotes(p.after.Scheduler), otherReleases))
+	c.Review.Findings = notice.Findings(slices.Concat(p.notes(c.Review.Changes), p.nodes.restored, p.releaseNotes(p.after.Scheduler),
+		p.untestedGateNotes(), otherReleases))
 	return c, p.checkTimeouts(c)
 }
 

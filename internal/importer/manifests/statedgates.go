@@ -4,43 +4,52 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/gangplan/gangplan/internal/model/kueueversion"
 )
 
-// statedGates are the feature gates of Kueue in one flag or one Configuration.
+// statedGates are the feature gates of a program in one flag or one Configuration.
 type statedGates struct {
 	key    objectKey
 	isFlag bool
 	values map[string]bool
 }
 
-func (s statedGates) isOn(g kueueversion.Gate, release string) bool {
-	on, isStated := s.values[g.Name]
-	return on || !isStated && g.IsOnIn(release)
+// groupsOfGates are the names that change the default of many gates.
+var groupsOfGates = []string{"AllAlpha", "AllBeta"}
+
+// gives reports whether a gate is stated with a value or, unless isStated, whether it keeps its default.
+func (s statedGates) gives(name string, value, isStated bool) bool {
+	got, has := s.values[name]
+	if isStated {
+		return has && got == value
+	}
+	overridesDefault := func(group string) bool {
+		all, has := s.values[group]
+		return has && all != value
+	}
+	return !has && !slices.ContainsFunc(groupsOfGates, overridesDefault)
 }
 
 // statedGates reads the objects once, since each feature gate has rules of its own.
-func (s *Set) statedGates() []statedGates {
+func (s *Set) statedGates(p *program) []statedGates {
 	if s.gates != nil {
-		return s.gates
+		return s.gates[p]
 	}
-	s.gates = []statedGates{}
+	s.gates = map[*program][]statedGates{}
 	for _, key := range s.keys() {
 		body := s.objects[key].body
 		for _, configuration := range possibleConfigurationsOfKueue(body) {
 			values := gatesOfConfiguration(configuration)
 			if values != nil {
-				s.gates = append(s.gates, statedGates{key: key, values: values})
+				s.gates[kueueProgram] = append(s.gates[kueueProgram], statedGates{key: key, values: values})
 			}
 		}
-
-		values := gatesOfFlag(body)
-		if len(values) > 0 {
-			s.gates = append(s.gates, statedGates{key: key, isFlag: true, values: values})
+		for _, of := range []*program{kueueProgram, kubeSchedulerProgram} {
+			if values := gatesOfFlag(body, of); len(values) > 0 {
+				s.gates[of] = append(s.gates[of], statedGates{key: key, isFlag: true, values: values})
+			}
 		}
 	}
-	return s.gates
+	return s.gates[p]
 }
 
 // possibleConfigurationsOfKueue returns an object and its entries, or the configurations in the values of Kueue's chart.
@@ -48,6 +57,10 @@ func possibleConfigurationsOfKueue(body fields) []any {
 	if chartVersion(body, kueueProgram.key()) != "" {
 		return configurationsIn(body)
 	}
+	return objectAndEntries(body)
+}
+
+func objectAndEntries(body fields) []any {
 	candidates := []any{body}
 	for _, entry := range mappingOf(body["data"]) {
 		candidates = append(candidates, entry)
@@ -68,10 +81,10 @@ func gatesOfConfiguration(v any) map[string]bool {
 	return values
 }
 
-// gatesOfFlag reads the flag of Kueue's manager, or the values from which its chart makes that flag.
-func gatesOfFlag(body fields) map[string]bool {
+// gatesOfFlag reads the flag of a program, or the values from which Kueue's chart makes that flag.
+func gatesOfFlag(body fields, p *program) map[string]bool {
 	values := map[string]bool{}
-	if chartVersion(body, kueueProgram.key()) != "" {
+	if p == kueueProgram && chartVersion(body, kueueProgram.key()) != "" {
 		listIn := func(v any) []any { return listAt(v, "controllerManager", "featureGates") }
 		for _, chartValues := range mappingsIn(body, func(v any) bool { return listIn(v) != nil }) {
 			for _, item := range listIn(chartValues) {
@@ -81,11 +94,14 @@ func gatesOfFlag(body fields) map[string]bool {
 	}
 
 	flags := slices.Concat(flagValues(body, "-feature-gates"), flagValues(body, "--feature-gates"))
-	if schedulerIn(body) != kueueProgram.key() || len(flags) == 0 {
+	if schedulerIn(body) != p.key() || len(flags) == 0 {
 		return values
 	}
-	for pair := range strings.SplitSeq(flags[len(flags)-1], ",") { // a repeated flag replaces the earlier one
-		name, value, isPair := strings.Cut(pair, "=")
+	if p == kueueProgram { // its repeated flag replaces the earlier one, whereas those of kube-scheduler add up
+		flags = flags[len(flags)-1:]
+	}
+	for pair := range strings.SplitSeq(strings.Join(flags, ","), ",") {
+		name, value, isPair := strings.Cut(strings.TrimPrefix(pair, "kube:"), "=") // Kubernetes allows the name of the component
 		if isPair {
 			values[strings.TrimSpace(name)], _ = strconv.ParseBool(strings.TrimSpace(value))
 		}

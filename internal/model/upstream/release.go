@@ -1,0 +1,38 @@
+package upstream
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+// The minor releases whose rules the policies have. Package kueueversion has those of Kueue.
+const (
+	Volcano           = "1.15"
+	YuniKorn          = "1.8"
+	Kubernetes        = "1.36" // the newest one
+	DefaultKubernetes = "1.34" // of the policies that bind as kube-scheduler does, except native-gang
+)
+
+// IsNewer reports whether a release, such as 1.16 or 0.21.3, comes after another. A minor release includes its patches.
+func IsNewer(release, than string) bool {
+	a, b := numbersOf(release), numbersOf(than)
+	shared := min(len(a), len(b))
+	return slices.Compare(a[:shared], b[:shared]) > 0
+}
+
+// OtherRelease returns the fact that a scheduler is simulated as another release than the installed one. It returns nil if
+// the two agree, or if installed is "".
+func OtherRelease(scheduler, installed, simulated string) notice.Facts {
+	var sentence string
+	switch {
+	case IsNewer(installed, simulated):
+		sentence = fmt.Sprintf("%s %s is newer than gangplan's rules for it, and is simulated as %s", scheduler, installed, simulated)
+	case IsNewer(simulated, installed):
+		sentence = fmt.Sprintf("%s %s is simulated as %s", scheduler, installed, simulated)
+	default:
+		return nil
+	}
+	return notice.Facts{{Code: notice.FactOtherRelease, Value: sentence}}
+}
