@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/clauses"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/topology"
@@ -19,7 +20,7 @@ var binderParams = slices.Concat([]Param{
 		Doc: "choice among nodes with equal scores: the first in the cluster, or one at random (seeded)"},
 	{Name: "sampling", Values: []string{"kube", "off"}, Default: "kube",
 		Doc: "kube scores a rotating sample of feasible nodes in clusters of 100 nodes or more; off scores all"},
-	{Name: "kubernetes", Values: []string{"1.32", "1.34", "1.35", "1.36", "1.37"}, Default: "1.34",
+	{Name: "kubernetes", Values: []string{"1.32", "1.34", "1.35", "1.36", "1.37"}, Default: upstream.DefaultKubernetes,
 		Doc: "kube-scheduler version, which sets the defaults of backoff and balance; 1.35 runs as 1.34, and 1.37 as 1.36"},
 	{Name: "backoff", Values: []string{"version", "early", "late"}, Default: "version",
 		Doc: "early (1.33 and later) pops from the backoff queue when no pod is active; applies only if the timing has backoffs"},

@@ -25,19 +25,21 @@ import (
 // Dump holds the objects of a cluster in reading order. An identical duplicate counts once; a
 // conflicting one is an error.
 type Dump struct {
-	Nodes           []Item[Node]
-	Flavors         []Item[ResourceFlavor]
-	Queues          []Item[ClusterQueue]
-	Cohorts         []Item[Cohort]
-	LocalQueues     []Item[LocalQueue]
-	Topologies      []Item[Topology]
-	PriorityClasses []Item[PriorityClass]
-	Workloads       []Item[Workload]
-	Configuration   *Item[Configuration]
-	Scheduler       *Object // a KubeSchedulerConfiguration, for Decode
-	KueueVersion    string  // from the manager's image or its ConfigMap's label; "" if unknown
-	KueueGates      string  // the manager's --feature-gates
-	VolcanoRelease  string  // the minor release in the image of its scheduler, such as 1.13; "" if unknown
+	Nodes             []Item[Node]
+	Flavors           []Item[ResourceFlavor]
+	Queues            []Item[ClusterQueue]
+	Cohorts           []Item[Cohort]
+	LocalQueues       []Item[LocalQueue]
+	Topologies        []Item[Topology]
+	PriorityClasses   []Item[PriorityClass]
+	Workloads         []Item[Workload]
+	Configuration     *Item[Configuration]
+	Scheduler         *Object // a KubeSchedulerConfiguration, for Decode
+	KueueVersion      string  // from the manager's image or its ConfigMap's label; "" if unknown
+	KueueGates        string  // the manager's --feature-gates
+	VolcanoRelease    string  // the minor release in the image of its scheduler, such as 1.13; "" if unknown
+	YuniKornRelease   string  // likewise
+	KubernetesRelease string  // likewise, from the image of kube-scheduler
 	// DefaultsPriorityClass gives manifests the WorkloadPriorityClass called default, as Kueue 0.20 does.
 	DefaultsPriorityClass bool
 

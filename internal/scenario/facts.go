@@ -8,6 +8,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/scenario/stage"
 )
@@ -28,7 +30,11 @@ func noteStated(f *file.File, r *stage.Report) {
 		r.Assumptions.Add(notice.KindNotModelled.Note(notice.Stated, "%s", description))
 	}
 
-	noteFacts(decode.At("facts"), f.Facts, f, r)
+	facts := f.Facts
+	if kueue, _ := kueueversion.Lookup(f.Kueue); kueue.IsAfterNewest() {
+		facts = facts.With(upstream.OtherKueue(kueue.Exact(), kueue)...)
+	}
+	noteFacts(decode.At("facts"), facts, f, r)
 	noteFacts(decode.At("workload", "facts"), f.Workload.Facts, f, r)
 	r.Assumptions.Add(guessNotes(f)...)
 	r.Assumptions.Add(notice.Each(notice.Stated, notice.Background, f.Assumed...)...)

@@ -44,16 +44,8 @@ func Declaration() policies.Declaration {
 			}
 			return unmapped.Find(cfg, features...)
 		},
-		Assumes: assumptions,
+		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },
 	}
-}
-
-func assumptions(s policies.Settings, cfg *sim.Config) []string {
-	notes := options(s).PodByPodNotes(cfg)
-	if s.Get("kubernetes") == "1.37" {
-		notes = append(notes, "the gang scheduling of Kubernetes 1.37 is simulated as that of 1.36")
-	}
-	return notes
 }
 
 // requiredLevel is the parameter for which Kubernetes 1.35 has no field.

@@ -3,12 +3,12 @@ package kubernetes
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // readNativeGangs makes native-gang today's policy if some object asks kube-scheduler itself for a gang.
 func (im *importer) readNativeGangs(preempts, customScores bool) {
-	const newest = "1.36" // that the policy models
 	if im.nativeGangs == "" {
 		return
 	}
@@ -16,10 +16,7 @@ func (im *importer) readNativeGangs(preempts, customScores bool) {
 		im.notModelled("kube-scheduler's own gangs under Kueue: the pods of an admitted job are bound one by one")
 		return
 	}
-	params := map[string]string{"kubernetes": min(im.nativeGangs, newest)}
-	if im.nativeGangs > newest {
-		im.assume("the gang scheduling of Kubernetes %s or later is simulated as that of %s", im.nativeGangs, newest)
-	}
+	params := map[string]string{"kubernetes": min(im.nativeGangs, upstream.Kubernetes)}
 	if !preempts {
 		params["preemption"] = "off"
 	}

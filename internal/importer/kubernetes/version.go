@@ -1,14 +1,19 @@
 package kubernetes
 
 import (
+	"cmp"
 	"maps"
 	"path"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/upstream"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // The gates that the import applies itself.
@@ -22,10 +27,8 @@ const (
 // readVersion chooses the Kueue whose defaults apply, and reads its feature gates.
 func (im *importer) readVersion() {
 	d := im.dump
-	v, exact, known := kueueversion.Nearest(d.KueueVersion)
+	v, _, known := kueueversion.Nearest(d.KueueVersion)
 	switch {
-	case known && !exact:
-		im.assume("Kueue %s is simulated as %s", d.KueueVersion, v.Minor)
 	case known:
 	case len(d.Queues) == 0:
 		v = kueueversion.Default()
@@ -48,23 +51,46 @@ func (im *importer) readVersion() {
 	d.DefaultsPriorityClass = im.enabled(defaultClassGate, v.Has(kueueversion.DefaultPriorityClass))
 }
 
-// modelledVolcano is the minor release whose rules the policy volcano has.
-const modelledVolcano = "1.15"
+// Releases are the installed ones, each with two or three numbers. An unknown one is "".
+type Releases struct{ Kueue, Volcano, YuniKorn, Kubernetes string }
 
-// VolcanoReleaseFacts names a minor release of Volcano, unless it is "" or the modelled one.
-func VolcanoReleaseFacts(minor string) notice.Facts {
-	if minor == "" || minor == modelledVolcano {
-		return nil
+// Facts names the releases that are not simulated as they are, among the schedulers that today's policy of an import stands for.
+func (r Releases) Facts(f *file.File) notice.Facts {
+	today := f.Policies[0]
+	switch today.Name {
+	case "volcano":
+		return upstream.OtherRelease("Volcano", minorOf(r.Volcano), upstream.Volcano)
+	case "yunikorn":
+		return upstream.OtherRelease("YuniKorn", minorOf(r.YuniKorn), upstream.YuniKorn)
 	}
-	return notice.Facts{{Code: notice.FactOtherRelease, Value: "Volcano " + minor + " is simulated as " + modelledVolcano}}
+	var ofKueue, ofKubernetes notice.Facts
+	if f.Kueue != "" {
+		simulated, _ := kueueversion.Lookup(f.Kueue)
+		ofKueue = upstream.OtherKueue(r.Kueue, simulated)
+	}
+	if upstream.IsNewer(r.Kubernetes, upstream.Kubernetes) {
+		ofKubernetes = upstream.OtherRelease("Kubernetes", minorOf(r.Kubernetes), cmp.Or(today.Params["kubernetes"], upstream.DefaultKubernetes))
+	}
+	return slices.Concat(ofKueue, ofKubernetes)
 }
 
-// noteVolcanoRelease names the release if Volcano is the cluster's scheduler.
+var (
+	minorOf   = regexp.MustCompile(`\d+\.\d+`).FindString
+	numbersIn = regexp.MustCompile(`\d+\.\d+(\.\d+)?`).FindString
+)
+
+// releases returns those that the images of the dump show. The API of native gangs shows the least release of Kubernetes.
+func (im *importer) releases() Releases {
+	d := im.dump
+	return Releases{numbersIn(d.KueueVersion), d.VolcanoRelease, d.YuniKornRelease, cmp.Or(d.KubernetesRelease, im.nativeGangs)}
+}
+
 func (im *importer) noteVolcanoRelease() {
-	if im.file.Policies[0].Name == "volcano" {
-		im.file.Facts = im.file.Facts.With(VolcanoReleaseFacts(im.dump.VolcanoRelease)...)
-	}
+	im.file.Facts = im.file.Facts.With(im.releases().Facts(&im.file)...)
 }
+
+// Releases returns those that the objects show.
+func (s *Settings) Releases() Releases { return s.im.releases() }
 
 func gatesOf(d *kube.Dump) map[string]bool {
 	gates := map[string]bool{}

@@ -38,11 +38,11 @@ var (
 	kubernetesProgram = &program{name: "Kubernetes"}
 	kueueProgram      = &program{name: "Kueue", assumed: []string{kueueversion.Default().Minor, "0.18"}, // package kube reads its image
 		gates: upstream.KueueGates, gatesReadUpTo: kueueversion.Newest().Minor}
-	volcanoProgram = &program{name: "Volcano", assumed: []string{"1.15", "1.13"}, images: []*regexp.Regexp{
+	volcanoProgram = &program{name: "Volcano", assumed: []string{upstream.Volcano, "1.13"}, images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)vc-webhook-manager:(.+)`),
 		regexp.MustCompile(`(?:^|/)vc-(?:scheduler|controller-manager):(.+)`),
 	}}
-	yunikornProgram = &program{name: "YuniKorn", assumed: []string{"1.8"}, images: []*regexp.Regexp{
+	yunikornProgram = &program{name: "YuniKorn", assumed: []string{upstream.YuniKorn}, images: []*regexp.Regexp{
 		regexp.MustCompile(`(?:^|/)yunikorn:(?:scheduler|admission)-(?:plugin-|amd64-|arm64-)*(.+)`),
 	}}
 	// Release 0.29 of scheduler-plugins is built on Kubernetes 1.29.
@@ -141,13 +141,16 @@ func (s *Set) namedRelease(p *program) release {
 	return s.oldestRelease(func(body fields) string { return chartVersion(body, p.key()) })
 }
 
-// releaseFacts names the release of Volcano that runs with a version, if it is known and is not the modelled one.
+// releaseFacts names the releases that run with a version, if they are known and are not the simulated ones.
 func (p *pair) releaseFacts(v *version) notice.Facts {
-	installed, isAssumed := p.releaseIn(v.Set, volcanoProgram)
-	if isAssumed || v.Scheduler != volcanoProgram.key() {
-		return nil
+	named := func(of *program) string {
+		if installed, isAssumed := p.releaseIn(v.Set, of); !isAssumed {
+			return installed.String()
+		}
+		return ""
 	}
-	return kubernetes.VolcanoReleaseFacts(installed[:2].String())
+	return kubernetes.Releases{Kueue: named(kueueProgram), Volcano: named(volcanoProgram), YuniKorn: named(yunikornProgram),
+		Kubernetes: cmp.Or(named(kubeSchedulerProgram), v.Settings.Releases().Kubernetes)}.Facts(v.File)
 }
 
 // likeliestRelease returns the candidate under which the manifests have the fewest outages, or nil. A cluster has

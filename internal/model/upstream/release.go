@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/kueueversion"
 )
 
 // The minor releases whose rules the policies have. Package kueueversion has those of Kueue.
@@ -35,4 +36,15 @@ func OtherRelease(scheduler, installed, simulated string) notice.Facts {
 		return nil
 	}
 	return notice.Facts{{Code: notice.FactOtherRelease, Value: sentence}}
+}
+
+// OtherKueue is OtherRelease for Kueue, whose patches bring rules too. simulated is the version that the scenario has.
+func OtherKueue(installed string, simulated kueueversion.Version) notice.Facts {
+	if facts := OtherRelease("Kueue", installed, simulated.Minor); facts != nil {
+		return facts
+	}
+	if simulated.IsAfterNewest() {
+		simulated, _ = kueueversion.Lookup(simulated.Minor)
+	}
+	return OtherRelease("Kueue", installed, simulated.Exact())
 }
