@@ -85,7 +85,7 @@ func (im *importer) releases() Releases {
 	return Releases{numbersIn(d.KueueVersion), d.VolcanoRelease, d.YuniKornRelease, cmp.Or(d.KubernetesRelease, im.nativeGangs)}
 }
 
-func (im *importer) noteVolcanoRelease() {
+func (im *importer) noteReleases() {
 	im.file.Facts = im.file.Facts.With(im.releases().Facts(&im.file)...)
 }
 

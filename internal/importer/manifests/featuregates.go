@@ -155,8 +155,9 @@ func (u *update) untestedGates(p *program) (names []string, installed release, i
 }
 
 func untestedGatesSentence(p *program, installed release, names []string) string {
-	return fmt.Sprintf("gangplan does not know whether %s %s starts with the %s %s", p.name, installed,
-		text.Plural(len(names), "feature gate", "feature gates"), text.Few(names, maxListed))
+	n := len(names)
+	return fmt.Sprintf("the %s %s %s untested, because gangplan does not know whether %s %s starts with %s", text.Plural(n, "feature gate", "feature gates"),
+		text.Few(names, maxListed), text.Plural(n, "is", "are"), p.name, installed, text.Plural(n, "it", "them"))
 }
 
 // whyMayNotStart returns the reason not to judge a difference that brings a release which is newer than the table of its feature
