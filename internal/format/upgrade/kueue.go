@@ -1,6 +1,7 @@
 package upgrade
 
 import (
+	"cmp"
 	"encoding/json"
 
 	"gopkg.in/yaml.v3"
@@ -26,6 +27,10 @@ func kueueOfManifest(root *object) {
 		root.set("correction", lackedScan)
 	}
 }
+
+// KueueOfBaseline returns the exact release for the parameter version of a baseline. Up to gangplan 0.17, that was a minor release,
+// and it was "" for the default.
+func KueueOfBaseline(version string) string { return cmp.Or(formerKueue[version], version) }
 
 // kueueOfReplay names the release of a run's scenario.
 func kueueOfReplay(root *object) {

@@ -47,7 +47,7 @@ type baseline struct {
 type basePolicy struct {
 	Label       string              `yaml:"label,required"`
 	Policy      string              `yaml:"policy,required"`
-	Parameters  map[string]string   `yaml:"parameters"` // non-default values only
+	Parameters  map[string]string   `yaml:"parameters"` // see storedParams
 	Digests     []string            `yaml:"digests,required"`
 	Transitions []int               `yaml:"transitions,required"` // count per run
 	Metrics     map[string][]string `yaml:"metrics,required"`
@@ -162,7 +162,7 @@ func newBaseline(e *entry, version string) *baseline {
 	b.Manifests = acceptManifests(e.manifests)
 	for i := range e.policies {
 		p := &e.policies[i]
-		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: nonDefaultParams(p.PolicyChoice), values: e.values(p)}
+		out := basePolicy{Label: p.Label, Policy: p.Name, Parameters: storedParams(p.PolicyChoice), values: e.values(p)}
 		for _, r := range p.runs {
 			out.Digests = append(out.Digests, r.measured.Digest)
 			out.Transitions = append(out.Transitions, r.transitions)
@@ -178,13 +178,17 @@ func newBaseline(e *entry, version string) *baseline {
 	return b
 }
 
-func nonDefaultParams(c scenario.PolicyChoice) map[string]string {
+// storedParams returns the parameters that lack their default, and the exact release of Kueue.
+func storedParams(c scenario.PolicyChoice) map[string]string {
 	defaults := c.Declaration.Complete(nil)
 	out := map[string]string{}
 	for name, v := range c.Declaration.Complete(c.Params) {
 		if v != defaults[name] {
 			out[name] = v
 		}
+	}
+	if release := kueueOf(&c); release != "" {
+		out[kueueParam] = release
 	}
 	return out
 }

@@ -197,6 +197,28 @@ func TestOtherVersion(t *testing.T) {
 	}
 }
 
+// Up to gangplan 0.17, a baseline named no release for Kueue 0.19.2.
+func TestOtherKueue(t *testing.T) {
+	// From 0.21 on, the urgent job waits until the pods of its victim have left the node.
+	const pinned = header + `cluster: {synthetic: {racks: 1, hosts: 1, gpus: 8}}
+timing: kubernetes
+kueue: 0.19.2
+queues: [{name: q, quota: {gpu: 8}, preemption: {withinClusterQueue: LowerPriority}}]
+workload: {jobs: [{id: low, queue: q, gpus: 8, duration: 1h}, {id: urgent, queue: q, gpus: 8, priority: 1, submit: 10m, duration: 1h}]}
+policies: [gang-topology]
+`
+	dir := withBaselines(t, map[string]string{"a.yaml": pinned})
+	edit(t, dir, "a.baseline.yaml", "  parameters:\n    version: \"0.19.2\"\n", "")
+	for _, p := range run(t, dir, Options{}).Scenarios[0].Policies {
+		if p.Fails() || p.Notes != nil {
+			t.Errorf("under the release of its baseline, %s has the notes %q, or fails", p.Label, p.Notes)
+		}
+	}
+
+	edit(t, dir, "a.yaml", "kueue: 0.19.2\n", "")
+	wantReport(t, run(t, dir, Options{}), dir, false, "the baseline has the rules of Kueue 0.19.2, and this run has those of 0.21.2")
+}
+
 // The report and the files do not depend on parallelism.
 func TestDeterminismOfWorkers(t *testing.T) {
 	files := map[string]string{"a.yaml": queueing, "b.yaml": randomScenario, "c.yaml": strings.Replace(randomScenario, "jobs: 30", "jobs: 60", 1),

@@ -183,6 +183,7 @@ func (e *entry) comparePolicy(p *policy) gate.Policy {
 		}
 	}
 	g.Digests = e.compareDigests(base, p)
+	g.Notes = append(g.Notes, otherKueue(base, p, g.Digests)...)
 	now, seeds := e.values(p), p.metrics()
 	for _, m := range e.gated(p) {
 		compared := compareMetric(&m, e.ruleOf(&m), base.values[m.Name], now[m.Name])
@@ -228,6 +229,9 @@ func differentPolicy(base *basePolicy, p *policy) []string {
 		return []string{fmt.Sprintf("the baseline has the policy %s, this is %s", base.Policy, p.Name)}
 	}
 	was, is := p.Declaration.Complete(base.Parameters), p.Declaration.Complete(p.Params)
+	if kueueOf(&p.PolicyChoice) != "" { // otherKueue compares those
+		was[kueueParam] = is[kueueParam]
+	}
 	var changes []string
 	for _, name := range slices.Sorted(maps.Keys(is)) {
 		if was[name] != is[name] {
