@@ -136,6 +136,7 @@ func TestWarnings(t *testing.T) {
 	for _, c := range []struct{ name, a, b, want string }{
 		{"the same", base, base, "identical same-path"},
 		{"another version", base, gangs("v1.1.0", upTo(6)), "versions-differ identical"},
+		{"another Kueue", base, gangs("v1.0.0", upTo(6), "cluster:", "kueue: 0.21.0\ncluster:"), "kueue-differs identical"},
 		{"other seeds", base, gangs("v1.0.0", []uint64{11, 12, 13, 14}), "unpaired"},
 		{"few other seeds", one("1"), gangs("v1.0.0", []uint64{11, 12}), "unpaired few-seeds"},
 		{"some seeds more", base, gangs("v1.0.0", upTo(7)), "no-partner identical"},

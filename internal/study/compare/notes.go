@@ -26,7 +26,7 @@ type Warning struct {
 // weights has the warnings that weigh more or less than notice.MayChange. The light ones concern single
 // rows and their tests, or repeat the headline.
 var weights = map[notice.Code]notice.Weight{
-	"same-path": notice.MayReverse,
+	"same-path": notice.MayReverse, "kueue-differs": notice.MayReverse,
 
 	"one-seed": notice.Background, "dependent-jobs": notice.Background, "cut-off": notice.Background,
 	"metric-undefined": notice.Background, "metrics-missing": notice.Background, "no-jobs": notice.Background,
@@ -160,6 +160,9 @@ func (c *Comparison) warnOfInputs(g *Group) {
 	a, b := &g.runs.a[0].Manifest, &g.runs.b[0].Manifest
 	if a.Version != b.Version {
 		c.note("versions-differ", "A is from gangplan %s, B from %s", a.Version, b.Version)
+	}
+	if a.Kueue != b.Kueue && a.Kueue != "" && b.Kueue != "" {
+		c.note("kueue-differs", "A ran with the rules of Kueue %s, and B with those of %s", a.Kueue, b.Kueue)
 	}
 	if files := differingInputs(a.Inputs, b.Inputs); len(files) > 0 {
 		c.note("inputs-differ", "the files differ: %s", strings.Join(files, ", "))
