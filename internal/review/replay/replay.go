@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
+	"slices"
 
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -14,6 +15,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/sim"
+	"github.com/gangplan/gangplan/sim/quota"
 )
 
 // ErrDiffers marks a replay that has another digest than the stored run.
@@ -111,8 +113,19 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 	}
 	err = fmt.Errorf("%s has the digest %s and its repetition %s: %w than gangplan %s did; run it again",
 		r.Dir, stored.Digest, got, ErrDiffers, stored.Version)
-	if stored.Correction != "" {
-		err = fmt.Errorf("%w. %s", err, stored.Correction)
+	if correction := CorrectionOf(s, r); correction != "" {
+		err = fmt.Errorf("%w. %s", err, correction)
 	}
 	return out[0].Result, err
+}
+
+// CorrectionOf returns a sentence on a corrected rule that can make the repetition of a run differ, or "". That rule only
+// applies where a queue has several flavors to choose from.
+func CorrectionOf(s *scenario.Scenario, r *rundir.Run) string {
+	for i := range s.Config.Queues {
+		if slices.ContainsFunc(s.Config.Queues[i].Groups, func(g quota.Group) bool { return len(g.Flavors) > 1 }) {
+			return r.Manifest.Correction
+		}
+	}
+	return ""
 }

@@ -37,7 +37,7 @@ type Search struct {
 	chosen []int32                   // domains that take part, at the level reached
 	next   []int32                   // the same, of the level below
 	pool   []int32                   // domains to choose from
-	keys   []uint64                  // of the pool, in fast.go
+	keys   []uint64                  // of the pool, in indexed.go
 	dp     dpTable                   // of balanced placement
 
 	Slots   []Slot  // result of the last successful Place, sorted by leaf name, but for a partial slice
