@@ -37,14 +37,14 @@ func (e *entry) compare(update, version string) gate.Scenario {
 }
 
 // notices names an overruled parameter and an uncalled hook even if the runs equal the baseline's, since the runs show
-// no edit of them.
+// no edit of them. It also names a release of the scheduler that is simulated as another.
 func (e *entry) notices() []notice.Notice {
 	notes := notice.Join(e.scenario.Assumptions, e.scenario.Warnings)
 	var ignored []notice.Notice
 	ignore := func(n notice.Note) {
 		ignored = append(ignored, notice.Notice{Kind: notice.KindIgnored, Text: n.String(), Policies: n.Policies})
 	}
-	for _, n := range notes.Only(notice.OverruledParameter) {
+	for _, n := range notes.Only(notice.OverruledParameter, notice.OtherRelease) {
 		ignore(n)
 	}
 	for i := range e.policies {
