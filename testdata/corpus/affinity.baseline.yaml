@@ -464,6 +464,8 @@ policies:
     idle_gpu_hours: [194.2]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["4c7659e9faf76e77"]
   transitions: [969]
   metrics:

@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["fcbf9e4b66e84ac1"]
   transitions: [293]
   metrics:
@@ -235,6 +237,8 @@ policies:
     idle_gpu_hours: [70.63333333333334]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    version: "0.21.2"
   digests: ["147bb83ea07629f6"]
   transitions: [257]
   metrics:

@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["54bac32d91316835"]
   transitions: [802]
   metrics:
@@ -235,6 +237,8 @@ policies:
     idle_gpu_hours: [138]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    version: "0.21.2"
   digests: ["cf15c8f8c34d7bcb"]
   transitions: [808]
   metrics:
@@ -463,7 +467,7 @@ policies:
 - label: "gang-0.13"
   policy: "gang"
   parameters:
-    version: "0.13"
+    version: "0.13.10"
   digests: ["741e8316278f8eba"]
   transitions: [2154]
   metrics:

@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["c69a82269045e2c5"]
   transitions: [44]
   metrics:

@@ -235,6 +235,8 @@ policies:
     idle_gpu_hours: [280.35782860649726, 202.28954098730222, 122.52028471902416]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["856f48d4eeda2722", "d1e5def01f580991", "29eb34ba8300fdad"]
   transitions: [960, 989, 992]
   metrics:
@@ -462,7 +464,9 @@ policies:
     idle_gpu_hours: [314.32988280657287, 263.84977694444444, 235.61118944444445]
 - label: "gang-topology"
   policy: "gang-topology"
-  digests: ["b842e0ed9be06a15", "1794538a55716386", "2b4d614addd6acd5"]
+  parameters:
+    version: "0.21.2"
+  digests: ["b842e0ed9be06a15", "3a0c07e51c67c156", "e69c793fcb032535"]
   transitions: [856, 822, 842]
   metrics:
     jobs.submitted: [120, 120, 120]

@@ -10,6 +10,7 @@ policies:
   policy: "gang"
   parameters:
     fairSharing: "on"
+    version: "0.21.2"
   digests: ["d0c5ef07b39b29a5"]
   transitions: [1080]
   metrics:
@@ -237,6 +238,8 @@ policies:
     idle_gpu_hours: [0]
 - label: "priority"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["fd70ba0bc4bb2d5f"]
   transitions: [960]
   metrics:
@@ -466,7 +469,8 @@ policies:
   policy: "gang-topology"
   parameters:
     fairSharing: "on"
-  digests: ["d0c5ef07b39b29a5"]
+    version: "0.21.2"
+  digests: ["06179c2855f4d4cd"]
   transitions: [1080]
   metrics:
     jobs.submitted: [150]

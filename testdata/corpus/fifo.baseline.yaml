@@ -10,6 +10,7 @@ policies:
   policy: "gang"
   parameters:
     strategy: "StrictFIFO"
+    version: "0.21.2"
   digests: ["aa551eaf9f854815"]
   transitions: [1540]
   metrics:
@@ -239,6 +240,7 @@ policies:
   policy: "gang"
   parameters:
     strategy: "BestEffortFIFO"
+    version: "0.21.2"
   digests: ["523243bde8ff6edf"]
   transitions: [1542]
   metrics:
@@ -468,7 +470,8 @@ policies:
   policy: "gang-topology"
   parameters:
     strategy: "StrictFIFO"
-  digests: ["be90dfd168a171fe"]
+    version: "0.21.2"
+  digests: ["ac2b56bdece031b6"]
   transitions: [1540]
   metrics:
     jobs.submitted: [251]
@@ -697,6 +700,7 @@ policies:
   policy: "gang-topology"
   parameters:
     strategy: "BestEffortFIFO"
+    version: "0.21.2"
   digests: ["f0f5ba8af5a9bb29"]
   transitions: [1542]
   metrics:

@@ -235,6 +235,8 @@ policies:
     idle_gpu_hours: [29.333333333333332]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["87e749fb5462b97e"]
   transitions: [172]
   metrics:
@@ -462,6 +464,8 @@ policies:
     idle_gpu_hours: [0]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    version: "0.21.2"
   digests: ["25db21a59390b40e"]
   transitions: [172]
   metrics:

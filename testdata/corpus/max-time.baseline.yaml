@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["bc07cbee2fe531d1"]
   transitions: [140]
   metrics:

@@ -235,6 +235,8 @@ policies:
     idle_gpu_hours: [680.5666666666666]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["95a20f3025739e13"]
   transitions: [421]
   metrics:
@@ -464,6 +466,7 @@ policies:
   policy: "gang-topology"
   parameters:
     replacement: "retry"
+    version: "0.21.2"
   digests: ["52a439206c28ae71"]
   transitions: [228]
   metrics:
@@ -693,6 +696,7 @@ policies:
   policy: "gang-topology"
   parameters:
     replacement: "fail-fast"
+    version: "0.21.2"
   digests: ["5286d3257a256d3b"]
   transitions: [228]
   metrics:
@@ -922,7 +926,8 @@ policies:
   policy: "gang-topology"
   parameters:
     replacement: "evict"
-  digests: ["c7b8e5f6d03ba348"]
+    version: "0.21.2"
+  digests: ["4b52b30cd76fdec0"]
   transitions: [235]
   metrics:
     jobs.submitted: [27]
@@ -1000,7 +1005,7 @@ policies:
     gpu_hours.stall_locality: [0]
     gpu_hours.stall_contention: [0]
     gpu_hours.starting: [0]
-    gpu_hours.held: [0.4222222222222222]
+    gpu_hours.held: [0.35555555555555557]
     gpu_hours.lost: [50.4]
     gpu_hours.checkpoint: [45.333333333333336]
     gpu_hours.terminating: [0.26666666666666666]
@@ -1010,11 +1015,11 @@ policies:
     gpu_hours.blocked_gate: [0]
     gpu_hours.blocked_order: [0]
     gpu_hours.blocked_latency: [0.26666666666666666]
-    gpu_hours.blocked_preemption: [0]
+    gpu_hours.blocked_preemption: [0.2]
     gpu_hours.blocked_insufficient: [381.7111111111111]
     gpu_hours.blocked_quota: [0]
     gpu_hours.blocked_shape: [0]
-    gpu_hours.blocked_topology: [11.866666666666667]
+    gpu_hours.blocked_topology: [11.733333333333333]
     gpu_hours.no_demand: [298.8]
     gpu_hours.stall_locality.nvlink: [0]
     gpu_hours.stall_locality.nic: [0]
@@ -1028,7 +1033,7 @@ policies:
     gpu_hours.stall_contention.tier3: [0]
     gpu_hours.unused: [693.3333333333334]
     gpu_hours.at_risk: [0]
-    quota_reserved_unused: [0.5777777777777777]
+    quota_reserved_unused: [0.4444444444444444]
     gpus.stranded: [0]
     fragmentation.stranded_mean: [none]
     fragmentation.unusable_mean: [none]
@@ -1050,7 +1055,7 @@ policies:
     window.gpu_hours.stall_locality: [0]
     window.gpu_hours.stall_contention: [0]
     window.gpu_hours.starting: [0]
-    window.gpu_hours.held: [0.4222222222222222]
+    window.gpu_hours.held: [0.35555555555555557]
     window.gpu_hours.lost: [50.4]
     window.gpu_hours.checkpoint: [45.333333333333336]
     window.gpu_hours.terminating: [0.26666666666666666]
@@ -1060,11 +1065,11 @@ policies:
     window.gpu_hours.blocked_gate: [0]
     window.gpu_hours.blocked_order: [0]
     window.gpu_hours.blocked_latency: [0.26666666666666666]
-    window.gpu_hours.blocked_preemption: [0]
+    window.gpu_hours.blocked_preemption: [0.2]
     window.gpu_hours.blocked_insufficient: [381.7111111111111]
     window.gpu_hours.blocked_quota: [0]
     window.gpu_hours.blocked_shape: [0]
-    window.gpu_hours.blocked_topology: [11.866666666666667]
+    window.gpu_hours.blocked_topology: [11.733333333333333]
     window.gpu_hours.no_demand: [298.8]
     window.gpu_hours.stall_locality.nvlink: [0]
     window.gpu_hours.stall_locality.nic: [0]
@@ -1076,7 +1081,7 @@ policies:
     window.gpu_hours.stall_contention.tier1: [0]
     window.gpu_hours.stall_contention.tier2: [0]
     window.gpu_hours.stall_contention.tier3: [0]
-    window.quota_reserved_unused: [0.5777777777777777]
+    window.quota_reserved_unused: [0.4444444444444444]
     gpus.held: [0]
     allreduce_slowdown.gpus_2_8.mean: [none]
     step_slowdown.gpus_2_8.mean: [none]

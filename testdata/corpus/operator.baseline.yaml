@@ -239,6 +239,7 @@ policies:
   policy: "gang"
   parameters:
     ties: "random"
+    version: "0.21.2"
   digests: ["c6e42d84f1781fe8"]
   transitions: [80]
   metrics:

@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["0c440c1f71c24963"]
   transitions: [243]
   metrics:
@@ -235,6 +237,8 @@ policies:
     idle_gpu_hours: [61.022222222222226]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    version: "0.21.2"
   digests: ["6431756b36718792"]
   transitions: [198]
   metrics:
@@ -464,6 +468,7 @@ policies:
   policy: "gang"
   parameters:
     strategy: "StrictFIFO"
+    version: "0.21.2"
   digests: ["2d3c637b441d87c7"]
   transitions: [198]
   metrics:

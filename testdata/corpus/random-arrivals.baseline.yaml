@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["3cf76c70a95c9047"]
   transitions: [272]
   metrics:

@@ -235,6 +235,8 @@ policies:
     idle_gpu_hours: [4.666666666666667]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["4dce7df84028ed22"]
   transitions: [49]
   metrics:
@@ -462,6 +464,8 @@ policies:
     idle_gpu_hours: [4.666666666666667]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    version: "0.21.2"
   digests: ["58a31f66145d8a81"]
   transitions: [54]
   metrics:

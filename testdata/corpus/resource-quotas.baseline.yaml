@@ -235,6 +235,8 @@ policies:
     idle_gpu_hours: [201.09976654726444]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["28f73131421fa770"]
   transitions: [50]
   metrics:

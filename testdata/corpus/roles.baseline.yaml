@@ -235,6 +235,8 @@ policies:
     idle_gpu_hours: [24]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["e3a0cec63aa5fc7d"]
   transitions: [48]
   metrics:
@@ -462,6 +464,8 @@ policies:
     idle_gpu_hours: [26.666666666666668]
 - label: "gang-topology"
   policy: "gang-topology"
+  parameters:
+    version: "0.21.2"
   digests: ["49498d90aa4c4971"]
   transitions: [48]
   metrics:

@@ -8,6 +8,8 @@ seeds: [1]
 policies:
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["dae77909bac700a2"]
   transitions: [66]
   metrics:

@@ -8,7 +8,9 @@ seeds: [1]
 policies:
 - label: "best-fit"
   policy: "gang-topology"
-  digests: ["96e610426f2376b8"]
+  parameters:
+    version: "0.21.2"
+  digests: ["a24f1717aaabb450"]
   transitions: [1102]
   metrics:
     jobs.submitted: [106]
@@ -236,7 +238,7 @@ policies:
 - label: "kueue-0.13"
   policy: "gang-topology"
   parameters:
-    version: "0.13"
+    version: "0.13.10"
   digests: ["ce9a6b6c65f85866"]
   transitions: [1102]
   metrics:
@@ -466,7 +468,8 @@ policies:
   policy: "gang-topology"
   parameters:
     balanced: "on"
-  digests: ["d05826df1914fc10"]
+    version: "0.21.2"
+  digests: ["a618fff63979b648"]
   transitions: [1102]
   metrics:
     jobs.submitted: [106]
@@ -695,6 +698,7 @@ policies:
   policy: "gang-topology"
   parameters:
     placement: "keep-whole"
+    version: "0.21.2"
   digests: ["344b0c367d79afb3"]
   transitions: [1102]
   metrics:
@@ -922,6 +926,8 @@ policies:
     idle_gpu_hours: [111.15]
 - label: "gang"
   policy: "gang"
+  parameters:
+    version: "0.21.2"
   digests: ["00b0ddfe4ad21a84"]
   transitions: [1122]
   metrics:
