@@ -109,7 +109,7 @@ func TestOnlyALastingLoopFailsStrictAndStopsTheAnswer(t *testing.T) {
 	}
 }
 
-// The loop of costly.yaml lasts ten minutes, and its first round discards five hours of work.
+// The loop of costly.yaml lasts ten minutes, and its first round discards five hours of work. Kueue 0.20.1 has ended it.
 func TestAShortLoopIsTheAdviceOnlyIfEndingItPays(t *testing.T) {
 	inFolderWithLoops(t)
 	write(t, "costly.yaml", strings.Split(contentOf(t, "brief.yaml"), "  - {id: bystander")[0]+
@@ -117,7 +117,7 @@ func TestAShortLoopIsTheAdviceOnlyIfEndingItPays(t *testing.T) {
 		"  - {id: victim, queue: vision, gpus: 56, submit: 1m, duration: 10h}\n"+
 		"  - {id: urgent, queue: llm, gpus: 48, priority: 10, submit: 5h, duration: 10h}\n")
 
-	costly := answerOf[answeredWithFindings](t, "run -f costly.yaml --steps")
+	costly := answerOf[answeredWithFindings](t, "run -f costly.yaml --steps --set kueue=0.20.0")
 	isAdvised := func(row answer.Row) bool { return row.Advised }
 	if costly.sentenceOf(notice.ShortLoop) == "" || costly.Answer.Ruling.Kind != answer.MakeChanges || slices.ContainsFunc(costly.Answer.Rows, isAdvised) {
 		t.Errorf("answer = %+v, want a short loop, the advice to change a setting, and no advised row", costly.Answer)
