@@ -109,14 +109,41 @@ func (p *program) rulesOfDependencies() []rule {
 func (p *program) unmetNeeds(needs []unmetNeed) func(*Set) []outage {
 	return func(s *Set) (all []outage) {
 		for _, stated := range s.statedGates(p) {
-			unmet := lists.Filter(needs, func(n unmetNeed) bool { return n.isIn(stated) })
-			for _, same := range lists.GroupBy(unmet, func(n unmetNeed) string { return n.needed }) {
-				left := lists.Map(same, func(n unmetNeed) string { return n.gate })
-				all = append(all, p.stops(stated.key, fmt.Sprintf("with the feature gate %s off, %s must be off too", same[0].needed, text.List(left))))
+			for _, n := range needs {
+				if n.isIn(stated) {
+					all = append(all, outage{key: stated.key, gate: n.gate, needed: n.needed})
+				}
 			}
 		}
 		return all
 	}
+}
+
+// joinUnmetNeeds makes one finding of the gates of an object that need the same gate. It holds for the releases that have all those needs.
+func joinUnmetNeeds(all []finding) (joined []finding) {
+	cause := func(f finding) finding {
+		if f.needed == "" {
+			return f
+		}
+		return finding{outage: outage{key: f.key, needed: f.needed}}
+	}
+	for _, same := range lists.GroupBy(all, cause) {
+		f := same[0]
+		if f.needed != "" {
+			spans, names := []upstream.Span{{}}, []string{}
+			for _, one := range same {
+				spans = upstream.Overlaps(spans, []upstream.Span{{Since: one.rule.since, Until: one.rule.until}})
+				names = lists.AppendNew(names, one.gate)
+			}
+			slices.Sort(names)
+
+			f.rule = new(*f.rule)
+			f.rule.since, f.rule.until = spans[0].Since, spans[0].Until // all hold in the installed release, so they overlap
+			f.outage = f.rule.program.stops(f.key, fmt.Sprintf("with the feature gate %s off, %s must be off too", f.needed, text.List(names)))
+		}
+		joined = append(joined, f)
+	}
+	return joined
 }
 
 // gangsInPermit finds a configuration of kube-scheduler that enables GangScheduling at an extension point which it has left.

@@ -84,6 +84,14 @@ func TestAnUpgradeAfterWhichASchedulerDoesNotStart(t *testing.T) {
 	}
 }
 
+func TestGatesThatNeedTheSameGateMakeOneOutage(t *testing.T) {
+	at := func(gates string) string { return edited(configuredKueue("v1beta2", gates), "RELEASE", "0.21.2") }
+	got := updateOf(t, at(""), at("TopologyAwareScheduling: false")).outages()
+	if len(got) != 1 || strings.Count(got[0].Reason, "TAS") != 11 {
+		t.Errorf("outages = %+v, want one that names 11 gates", got)
+	}
+}
+
 func TestGatesThatTheTablesCannotVouchFor(t *testing.T) {
 	plainKueue := edited(kueue, "v0.19.2", "vRELEASE")
 	gatedKueue := edited(plainKueue, "--qps=50", "--feature-gates=MultiKueue=true")

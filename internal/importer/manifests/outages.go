@@ -15,6 +15,16 @@ type outage struct {
 	key     objectKey
 	reason  string // follows the object's name
 	missing string // the parent or ClusterQueue that the manifests lack, if that is the fault
+
+	// gate is a feature gate that is on, although it needs the gate needed, which is off. Such an outage has no reason of its own,
+	// since one report names all gates that need the same one.
+	gate, needed string
+}
+
+// A finding is an outage with the rule that has found it.
+type finding struct {
+	outage
+	rule *rule
 }
 
 // An update replaces one version of the manifests with another.
@@ -110,7 +120,8 @@ func (u *update) causedUnder(r *rule) []outage {
 func (u *update) outages() []gate.Outage { return u.list(u.causedUnder) }
 
 // list reports each outage under the first rule that finds it.
-func (u *update) list(find func(*rule) []outage) (all []gate.Outage) {
+func (u *update) list(find func(*rule) []outage) []gate.Outage {
+	var all []finding
 	isListed := map[outage]bool{}
 	for i := range rules {
 		r := &rules[i]
@@ -119,12 +130,12 @@ func (u *update) list(find func(*rule) []outage) (all []gate.Outage) {
 		}
 		for _, o := range find(r) {
 			if !isListed[o] {
-				all = append(all, u.report(o, r, u.to))
+				all = append(all, finding{o, r})
 			}
 			isListed[o] = true
 		}
 	}
-	return all
+	return u.to.reports(all)
 }
 
 // AssumedReleases returns the likeliest release of each scheduler, as Site.Releases has them. Later versions of the manifests
@@ -151,7 +162,8 @@ func (s *Set) Outages(releases map[string]string) []gate.Outage {
 }
 
 // repaired returns the outages that the update ends.
-func (u *update) repaired() (all []gate.Outage) {
+func (u *update) repaired() []gate.Outage {
+	var all []finding
 	for i := range rules {
 		r := &rules[i]
 		if r.inVersion == nil || !u.holds(r, u.from) {
@@ -160,20 +172,23 @@ func (u *update) repaired() (all []gate.Outage) {
 		for _, o := range r.inVersion(u.from) {
 			wasHarmless := r.checkedBy != nil && slices.Contains(r.inVersion(u.to), o) // only the release has changed
 			if !wasHarmless && !u.outagesOf(u.to)[o] {
-				all = append(all, u.report(o, r, u.from))
+				all = append(all, finding{o, r})
 			}
 		}
 	}
-	return lists.Distinct(all)
+	return lists.Distinct(u.from.reports(all))
 }
 
-func (u *update) report(o outage, r *rule, in *Set) gate.Outage {
-	at := in.objects[o.key]
-	report := gate.Outage{Object: o.key.String(), Reason: o.reason, File: at.file, Line: at.line, Source: r.source, LacksObject: o.missing != ""}
-	if r.dependsOnRelease() {
-		report.Releases = r.releases()
-	}
-	return report
+// reports words some findings in these manifests.
+func (s *Set) reports(all []finding) []gate.Outage {
+	return lists.Map(joinUnmetNeeds(all), func(f finding) gate.Outage {
+		at := s.objects[f.key]
+		report := gate.Outage{Object: f.key.String(), Reason: f.reason, File: at.file, Line: at.line, Source: f.rule.source, LacksObject: f.missing != ""}
+		if f.rule.dependsOnRelease() {
+			report.Releases = f.rule.releases()
+		}
+		return report
+	})
 }
 
 // releaseNotes says which release was assumed for the scheduler. That is a doubt if another release would
