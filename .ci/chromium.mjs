@@ -273,7 +273,26 @@ async function checkTooltipOnPhone(name) {
   await phone.close();
 }
 
+// checkLongestWait finds the job that waited longest under the first policy, and reads why, as gangplan explain says it.
+async function checkLongestWait(page) {
+  const [{jobs: [worst]}] = json('worst').runs;
+  const [mainReason] = Object.entries(worst.wait_by_reason_ns).sort((a, b) => b[1] - a[1])[0];
+  assert.equal(mainReason, 'quota');
+  const [, [, job, team, , , , reason]] = await rowsOf(page.locator('#waits table'));
+  assert.deepEqual([job, team, reason], [worst.id, worst.queue, 'Its queue lacks quota.']);
+
+  const before = await page.textContent('#period');
+  await page.locator('#waits button').first().click();
+  assert.notEqual(await page.textContent('#period'), before, 'a click does not zoom to the job');
+  assert.match(await page.locator('.panel h3').first().textContent(), new RegExp(`${job} waited .*, mainly because its queue lacks quota`));
+
+  await page.locator('#search').fill(team);
+  assert.match(await page.textContent('#matches'), /^\d{3} jobs/);
+  await page.click('#reset');
+}
+
 const checks = {
+  waits: checkLongestWait,
   eighth: async page => {
     assert.equal((await page.innerText('body')).match(/not modelled: <b>volumes/gi).length, 1);
     await checkNumbers(page, json('eighth'));

@@ -72,7 +72,7 @@ func drawJobs(entry file.Job) []file.Job {
 		id := rng.StableID("sentence", int64(i)) // any other word gives other draws
 		at += file.Duration(rng.QuantiseMillis(sec(int64(entry.SubmitEvery)) * rng.Exp(rng.Hash(1, rng.Arrival, id, 0))))
 		duration := rng.QuantiseMillis(sec(int64(entry.Duration.Median)) * rng.Exp(rng.Hash(1, rng.Duration, id, 0)))
-		jobs[i] = file.Job{ID: entry.ID + strconv.Itoa(i), Submit: at, Duration: file.RunTime{Median: file.Duration(duration)}, Pods: entry.Pods}
+		jobs[i] = file.Job{ID: entry.ID + strconv.Itoa(i), Submit: file.Moment(at), Duration: file.RunTime{Median: file.Duration(duration)}, Pods: entry.Pods}
 	}
 	return jobs
 }

@@ -112,9 +112,20 @@ func withGivenFlags(cmd *cobra.Command, command string, keep func(flag string) b
 	return nextCommand(slices.Concat(strings.Fields(command), words, more)...)
 }
 
-// pointToRows is for -o csv, which has only the runs that were asked for, and so could seem to argue against the advice.
-func pointToRows(cmd *cobra.Command, result answer.Result) {
-	if result.AdvisesChanges() {
+// noteBesideCSV is for run and sweep. Their format csv has only the runs that were asked for, and so could seem to argue against the advice.
+func noteBesideCSV(cmd *cobra.Command, format string, result answer.Result) {
+	noteOtherReleases(cmd, result)
+	if format == "csv" && result.AdvisesChanges() {
 		fmt.Fprintln(cmd.ErrOrStderr(), "note: the advised row is not in this CSV: -o rows has the rows of the answer")
+	}
+}
+
+// isCSV reports whether a format has only figures.
+func isCSV(format string) bool { return format == "csv" || format == answer.RowsFormat }
+
+// noteOtherReleases says beside a CSV, which has no room for notes, that a scheduler is simulated as another release.
+func noteOtherReleases(cmd *cobra.Command, result answer.Result) {
+	for _, note := range result.OtherReleases {
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: "+note)
 	}
 }

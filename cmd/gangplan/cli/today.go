@@ -58,7 +58,8 @@ func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrot
 	if f.format == "json" {
 		return tableprint.WriteJSON(cmd.OutOrStdout(), result)
 	}
-	if f.format == "csv" { // a plan has no cells
+	if isCSV(f.format) { // a plan has no cells
+		noteOtherReleases(cmd, a.Result())
 		return a.Write(cmd.OutOrStdout(), answer.RowsFormat)
 	}
 	a.Brief.Wrote, a.Brief.Next = wrote, next

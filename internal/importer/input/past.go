@@ -3,9 +3,11 @@ package input
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
+	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
@@ -59,6 +61,24 @@ func factOf(o file.Override, site *file.File) notice.Fact {
 		value = "..."
 	}
 	return notice.Fact{Code: notice.FactStatedToday, Value: o.Path.String() + "=" + value}
+}
+
+// withoutEventsOfAddedJobs leaves out the events that name an added job, or a tenant or a queue that only added jobs have. Today's
+// cluster would otherwise keep nodes free for a job that it does not get.
+func withoutEventsOfAddedJobs(events []file.Event, s *scenario.Scenario) []file.Event {
+	isAdded := s.AddedJobs()
+	return lists.Filter(events, func(e file.Event) bool {
+		concernsAdded := false
+		for j := range isAdded {
+			job := s.Config.Template(j)
+			isNamed := e.Tenant != "" && job.Tenant == e.Tenant || e.Queue != "" && job.Queue == e.Queue || e.Job != "" && s.Config.Job(j).ID == e.Job
+			if isNamed && !isAdded[j] {
+				return true
+			}
+			concernsAdded = concernsAdded || isNamed
+		}
+		return !concernsAdded
+	})
 }
 
 // separateWhatIfs moves the file.WhatIfFields of a scenario to the front of the changes.

@@ -43,6 +43,34 @@ func TestWhichChangesAreThePastOfALog(t *testing.T) {
 	}
 }
 
+func TestAReservationForAddedJobsIsNoPartOfToday(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("jobs.csv", []byte("tenant,submit_seconds,duration_seconds,gpus\nold,0,60,1\nold,36000,60,1\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	reserve := func(tenant string) string {
+		return "{at: 1h, do: reserve, nodes: host-0, for: 1h, tenant: " + tenant + "}"
+	}
+	const outage = "{at: 5h, do: down, domain: rack-0, for: 1h}"
+
+	for events, want := range map[string][2]int{
+		reserve("new"):                 {0, 1},
+		reserve("old"):                 {1, 1},
+		reserve("new") + ", " + outage: {1, 2},
+	} {
+		var changes quickstart.Changes
+		changes.SetNodes("2x1x8", ".")
+		changes.SetTrace([]string{"jobs.csv"}, ".")
+		changes.Set("--set", "workload.jobs", "[{id: big, tenant: new, submit: 1h, gpus: 8, duration: 1h}]")
+		changes.Set("--set", "events", "["+events+"]")
+
+		in := must(Load(Request{Changes: &changes, Dir: "."}))
+		if got := [2]int{len(must(in.Today(in.Site)).Events), len(must(in.Changed(in.Site)).Events)}; got != want {
+			t.Errorf("%s: the events today and in the what-if are %v, want %v", events, got, want)
+		}
+	}
+}
+
 func TestAShortNameInAScenarioIsAWhatIf(t *testing.T) {
 	inFiles(t)
 	f := must(file.Parse("site.yaml", []byte(site+"mtbf: 9d\n")))

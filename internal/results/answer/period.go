@@ -19,7 +19,16 @@ type Scope struct {
 	Period    *metrics.LogPeriod `json:"period,omitempty"`
 	Trend     *demand.Trend      `json:"trend,omitempty"`
 	AddedJobs *metrics.AddedJobs `json:"added_jobs,omitempty"`
+	AddedJob  *JobStart          `json:"added_job,omitempty"`
 	Purchases []DatedPurchase    `json:"purchases,omitempty"`
+}
+
+// A JobStart says when the only job that a what-if adds to a log starts. Its times are nil if the job is outside the log, or never starts.
+type JobStart struct {
+	metrics.AddedJob
+	WaitSeconds  *float64 `json:"wait_seconds"`  // the mean of the replays
+	StartSeconds *float64 `json:"start_seconds"` // from time 0
+	Start        *string  `json:"start"`         // as RFC 3339 has it; also nil if the log has no dates
 }
 
 // insert puts a sentence at a position of the Headline.

@@ -34,6 +34,7 @@ const (
 	WorkDelayColumn   ColumnID = "work-delay"
 	JobDelayColumn    ColumnID = "job-delay"
 	WaitColumn        ColumnID = "wait"
+	AddedWaitColumn   ColumnID = "added-wait"
 	BusyColumn        ColumnID = "busy"
 	UndoneColumn      ColumnID = "undone"
 	HeldColumn        ColumnID = "held"

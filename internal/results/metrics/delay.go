@@ -38,6 +38,8 @@ type delays struct {
 	sum      exactSum // of the finished jobs' delays, ns
 	weighted exactSum // of the same delays, each times the job's ideal milli-GPU-ns
 	longest  int64    // ns
+
+	squares uint128.Uint128 // of the same delays, in whole seconds
 }
 
 // exactSum is a sum of up to 2^32 products of a 128-bit weight and an int64. It has a signed sum for
@@ -105,6 +107,8 @@ func (d *delays) addDelay(work uint128.Uint128, delay int64) {
 		return
 	}
 	d.longest = max(d.longest, delay)
+	seconds := uint64(max(delay, -delay) / 1e9)
+	d.squares.AddProduct(seconds, seconds)
 	d.sum.add(uint128.Uint128{Lo: 1}, delay)
 	d.weighted.add(work, delay)
 }

@@ -37,10 +37,15 @@ func TestAnUnsharedRunIsEqualAndHasItsOwnMemory(t *testing.T) {
 }
 
 func TestUnshareReachesAllThatNewRunFills(t *testing.T) {
+	isChecked := map[reflect.Type]bool{} // a Team has teams as its members
 	var check func(path string, of reflect.Type, isExported bool)
 	check = func(path string, of reflect.Type, isExported bool) {
 		switch of.Kind() {
 		case reflect.Struct:
+			if isChecked[of] && isExported {
+				return
+			}
+			isChecked[of] = true
 			for field := range of.Fields() {
 				check(path+"."+field.Name, field.Type, isExported && field.IsExported())
 			}

@@ -24,6 +24,7 @@ type Replay struct {
 	groups []Group
 	users  []Group
 	teams  []Team
+	added  *AddedJobs
 	idle   []float64 // see idleHoursByCause
 	models ModelLoads
 	tiers  *TierFigures
@@ -144,14 +145,14 @@ func NewReplay(r *sim.Result) Replay {
 	if run.Loop != nil {
 		run.Loop.InLaterReplay = true
 	}
-	run.Users = groups.measureUsers()
+	run.Users, run.Added = groups.measureUsers(), addedJobsOf(r)
 	run.ModelLoads = modelLoadsOf(run.Groups)
 	run.TierFigures = tierFiguresOf(r, run.Groups)
 	return replayOf(run)
 }
 
 func replayOf(r *Run) Replay {
-	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold, loop: r.Loop}
+	replay := Replay{Digest: r.Digest, Figures: FirstFigures(r), GPUJobs: r.GPUJobs, groups: r.Groups, users: r.Users, teams: r.Teams, added: r.Added, models: r.ModelLoads, tiers: r.TierFigures, hold: r.Hold, loop: r.Loop}
 	replay.idle = idleHoursByCause(r.Metrics)
 	preemptions, _ := r.Metrics.Get(Preemptions)
 	replay.Preemptions = int(preemptions)
@@ -203,6 +204,7 @@ func AddReplays(r *Run, later []Replay) {
 	}
 	r.Replays = append([]Replay{replayOf(r)}, later...)
 	r.Teams, r.Idle = TeamsAndIdle(r.Replays)
+	r.Added = MeanOfAdded(lists.Map(r.Replays, func(replay Replay) *AddedJobs { return replay.added }))
 	r.ModelLoads = MeanLoads(lists.Map(r.Replays, func(replay Replay) ModelLoads { return replay.models }))
 	r.TierFigures = MeanTierFigures(lists.Map(r.Replays, func(replay Replay) *TierFigures { return replay.tiers }))
 	var ofRun []Values
@@ -219,7 +221,7 @@ func AddReplays(r *Run, later []Replay) {
 		}
 		replay.groups, replay.users, replay.teams, replay.models, replay.tiers, replay.hold = nil, nil, nil, nil, nil, nil
 		r.Loop = WorseLoop(r.Loop, replay.loop)
-		replay.idle, replay.loop = nil, nil
+		replay.idle, replay.loop, replay.added = nil, nil, nil
 	}
 
 	ofGPUJobs := lists.Map(r.Replays, func(replay Replay) Values { return replay.GPUJobs })

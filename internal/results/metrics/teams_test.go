@@ -10,16 +10,47 @@ import (
 )
 
 func TestOf200TeamsTheLargestAreNamedAndTheRestIsOne(t *testing.T) {
-	work := map[string]float64{}
-	for i := range 200 {
-		work[strconv.Itoa(i)] = float64(i)
+	r := &sim.Result{Config: &sim.Config{}}
+	r.Window.To = 1000
+	for i := range int64(200) {
+		r.Config.Jobs = append(r.Config.Jobs, workloads.Job{Tenant: strconv.FormatInt(i, 10)})
+		r.Jobs = append(r.Jobs, sim.JobRow{State: sim.Finished, GPUs: 1000, Work: i, Finish: i})
 	}
-	teams, positions := largestTeams(work)
-	if len(teams) != 8 || teams[0].Name != "199" || teams[6].Name != "193" || teams[7] != (Team{Sums: 193}) {
+
+	teams := teamsOf(r)
+	if len(teams) != 8 || teams[0].Name != "199" || teams[6].Name != "193" || teams[7].Sums != 193 || teams[7].Jobs != 193 {
 		t.Errorf("teams = %v, want 199 down to 193, and the sum of 193 others", teams)
 	}
-	if positions["193"] != 6 || positions["192"] != 7 || positions["0"] != 7 {
-		t.Errorf("positions = %v, want 7 from 192 down", positions)
+	if single, lacking := SingleTeams(teams); len(single) != 200 || single[7].Name != "192" || single[7].Jobs != 1 || lacking != 0 {
+		t.Errorf("%d single teams and %d lacking, want 200 with 192 as the eighth, and none", len(single), lacking)
+	}
+}
+
+func TestWhenTheTeamsAreTheQueues(t *testing.T) {
+	name := func(prefix string, i int) string { return prefix + strconv.Itoa(i) }
+	for site, c := range map[string]struct {
+		job  func(i int) workloads.Job
+		want string // of job 13
+	}{
+		"no tenants":                {func(i int) workloads.Job { return workloads.Job{Queue: name("q", i%3)} }, "q1"},
+		"tenants with one queue":    {func(i int) workloads.Job { return workloads.Job{Tenant: name("u", i%30), Queue: name("q", i%3)} }, "q1"},
+		"a few tenants":             {func(i int) workloads.Job { return workloads.Job{Tenant: name("t", i%6), Queue: name("q", i%3)} }, "t1"},
+		"tenants with every queue":  {func(i int) workloads.Job { return workloads.Job{Tenant: name("t", i%20), Queue: name("q", i%3)} }, "t13"},
+		"tenants without any queue": {func(i int) workloads.Job { return workloads.Job{Tenant: name("t", i%20)} }, "t13"},
+		"users with every queue": {func(i int) workloads.Job {
+			return workloads.Job{Tenant: name("u", i%20), User: name("u", i%20), Queue: name("q", i%3)}
+		}, "q1"},
+		"accounts": {func(i int) workloads.Job {
+			return workloads.Job{Tenant: name("a", i%30), User: name("u", i), Queue: name("q", i%3)}
+		}, "a13"},
+	} {
+		config := &sim.Config{}
+		for i := range 60 {
+			config.Jobs = append(config.Jobs, c.job(i))
+		}
+		if teamOf, areSeveral := TeamsOfJobs(config); teamOf(13) != c.want || !areSeveral {
+			t.Errorf("%s: the team is %q and there are several: %t, want %q and true", site, teamOf(13), areSeveral, c.want)
+		}
 	}
 }
 

@@ -20,9 +20,10 @@ func Answer(f *Finding, findings notice.Findings, more ...Measure) *answer.Answe
 	} else {
 		b = Brief(f, columns...)
 		if all := Candidates(f); len(all) > 0 {
-			b.Scope = ScopeOf(all[0].Runs[0])
+			b.Scope = ScopeOf(all[0])
 		}
 	}
+	AddTeams(b)
 	addRecordedRow(b, f.steps != nil && f.steps.BeginsAtToday() && keepsStrictOrder(b.Check))
 	return &answer.Answer{Brief: b, Findings: findings}
 }

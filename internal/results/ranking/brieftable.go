@@ -102,7 +102,7 @@ func BriefMeasures(rows []Row, more ...Measure) (columns []Measure) {
 	if some((*Candidate).measured) {
 		columns = []Measure{delayColumn(answer.WorkDelayColumn, metrics.WorkDelay), delayColumn(answer.JobDelayColumn, metrics.JobDelay)}
 	}
-	for _, m := range slices.Concat(more, billColumns(rows)) {
+	for _, m := range slices.Concat(more, addedWaitColumn(CandidatesOf(rows)), billColumns(rows)) {
 		if !slices.ContainsFunc(columns, func(have Measure) bool { return have.Heading == m.Heading }) {
 			columns = append(columns, m)
 		}

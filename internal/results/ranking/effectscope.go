@@ -4,21 +4,19 @@ import (
 	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
 // This file words the effects that are not about all jobs: those of an outage, and of added jobs.
 
-// ScopeOf says which jobs the figures of a run are about.
-func ScopeOf(r *metrics.Run) answer.Scope {
-	return answer.Scope{Period: r.Log.PeriodOrNil(), AddedJobs: r.Added}
+// ScopeOf says which jobs the figures of a candidate are about.
+func ScopeOf(c *Candidate) answer.Scope {
+	return answer.Scope{Period: c.Runs[0].Log.PeriodOrNil(), AddedJobs: c.addedJobs(), AddedJob: c.jobStart()}
 }
 
 // scope is that of the side after the change, with the period of its outage.
 func (e *Effect) scope() answer.Scope {
-	scope := ScopeOf(e.After.Setup.Runs[0])
+	scope := ScopeOf(e.After.Setup)
 	if e.leadsWithOutage() {
 		period, before, after := *e.Outage, *e.Outage.Before, *e.Outage.After
 		before.Name, after.Name = e.Before.Name, e.After.Name
@@ -46,16 +44,4 @@ func (e *Effect) subjects() (wait, delay string) {
 		return "the p95 wait of the log's jobs", "their work delay"
 	}
 	return "the p95 wait", "the work delay"
-}
-
-// onAddedJobs is "" without any.
-func (e *Effect) onAddedJobs() string {
-	added := e.After.Setup.Runs[0].Added
-	switch {
-	case added == nil:
-		return ""
-	case added.P95WaitSeconds == nil:
-		return "Some of the added jobs never start."
-	}
-	return "The added jobs have a p95 wait of " + tableprint.Rounded(*added.P95WaitSeconds) + "."
 }

@@ -84,7 +84,7 @@ func (h *Headline) divide(best []int) {
 	// A row that nobody has asked for, and that needs an operator, does not open the choice.
 	opensChoice := func(row int) bool { return !c.isPacked(row) || !c.needsOperator(row) }
 	if slices.ContainsFunc(trading, opensChoice) {
-		h.trading = trading[0]
+		h.trading = slices.MinFunc(trading, func(a, b int) int { return byAddedWait(c.row(a), c.row(b)) })
 	} else {
 		h.aside = append(h.aside, trading...)
 	}

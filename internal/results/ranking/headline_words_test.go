@@ -24,23 +24,6 @@ func TestTheWordsOnHeldGPUs(t *testing.T) {
 	reporttest.Golden(t, "held.golden", got.String())
 }
 
-func TestTheWordsOnTheTeamsThatLose(t *testing.T) {
-	today := measuredAs("gang", 0, nil)
-	today.Runs[0].Teams = []metrics.Team{{Name: "a", JobDelay: new(0.0)}, {Name: "b", JobDelay: new(0.0)}}
-	large := delayLoss("a", 3600, 36_000)
-	slight := delayLoss("b", 40_000, 43_000)
-	doubled := delayLoss("c", 600, 1200)
-	hidden := delayLoss("b", 8200, 8300) // both are 2.3h
-	many, one := TeamLoss{Team: "d", MoreUndoneJobs: 40}, TeamLoss{Team: "e", MoreUndoneJobs: 1}
-
-	var got strings.Builder
-	for _, losers := range [][]TeamLoss{nil, {slight}, {slight, doubled}, {large, slight}, {large, slight, doubled}, {many, one}, {one, large}, {hidden}} {
-		e := Effect{Before: EffectSide{Setup: &today}, After: EffectSide{Setup: &today}, Losers: losers}
-		fmt.Fprintln(&got, strings.Join(e.onTeams(), " "))
-	}
-	reporttest.Golden(t, "teams.golden", got.String())
-}
-
 func TestTheLossOfGangNamesTheJobDelayOnlyIfThatAloneDecides(t *testing.T) {
 	perPod := replayedRow("per-pod", 100, 100)
 	for workMinutes, want := range map[float64]bool{100: true, 300: false} {

@@ -58,7 +58,7 @@ func MeansOf(r *metrics.Run) metrics.Values { return (&Candidate{Runs: []*metric
 // AsRow returns the figures of a candidate under the name that it has in a table.
 func (c *Candidate) AsRow(name string, isAdvised bool) answer.Row {
 	row := answer.Row{Name: name, Policy: c.Label(), Digest: c.Runs[0].Digest, Replays: c.replaysRun(), Advised: isAdvised, Means: c.means()}
-	row.Idle = metrics.IdleOf(c.Runs[0])
+	row.Idle, row.Runs = metrics.IdleOf(c.Runs[0]), c.Runs
 	if cost, isPriced := c.MonthlyCost(); isPriced {
 		row.Cost = &cost
 	}

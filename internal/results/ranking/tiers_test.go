@@ -67,7 +67,7 @@ func TestAnEffectFollowsTheHighestTier(t *testing.T) {
 	side := func(preemption string, seconds float64) *Candidate {
 		c := replayedRow("gang", 100)
 		c.Runs[0].Setup = &metrics.Setup{Preemption: preemption}
-		c.Runs[0].Teams = []metrics.Team{{Name: "a", JobDelay: new(60.0)}}
+		c.Runs[0].Teams = []metrics.Team{{Name: "a", JobDelay: new(60.0)}, {Name: "b", JobDelay: new(60.0)}}
 		c.Runs[0].TierFigures = &metrics.TierFigures{Waits: []metrics.TierWait{{Tier: tier.Tier{Priority: 1}, P95: &seconds}}}
 		return c
 	}

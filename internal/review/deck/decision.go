@@ -115,12 +115,10 @@ func (r Result) tiles() []figure.Tile {
 // AddedCostLabel names the monthly cost of a purchase, on a tile and above a column.
 const AddedCostLabel = "added cost a month"
 
-// decidedRow returns the advised row, or that of a what-if, or nil. Of several that are about as good, the headline names one.
+// decidedRow returns the advised row, or that of a what-if, or nil.
 func decidedRow(result answer.Result) *answer.Row {
 	isOfWhatIf := func(row *answer.Row) bool { return result.Ruling.Kind == answer.Effect && !row.IsBase && !row.IsDetail }
-	isAdvised := func(row *answer.Row) bool { return row.Advised }
-	isNamed := func(row *answer.Row) bool { return row.Advised && row.Policy == result.Ruling.Policy }
-	return cmp.Or(lists.Find(result.Rows, isNamed), lists.Find(result.Rows, isAdvised), lists.Find(result.Rows, isOfWhatIf))
+	return cmp.Or(answer.AdvisedRow(result.Rows, result.Ruling), lists.Find(result.Rows, isOfWhatIf))
 }
 
 // nameOf prefers the words of a table, unless those need the row above.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/dev/fulltest"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
@@ -102,7 +103,7 @@ func checkRun(t *testing.T, cfg, stored *sim.Config, choice study.Choice) {
 func checkJob(t *testing.T, job *Job, row *sim.JobRow, end int64) {
 	at, wait, requeues := row.Submit, int64(0), int32(0)
 	for _, s := range job.Stretches {
-		if s.From != at || s.Duration != s.To-s.From || s.InWait && reasons[s.Reason] == "" {
+		if s.From != at || s.Duration != s.To-s.From || s.InWait && waitreason.Meanings[s.Reason] == "" {
 			t.Fatalf("%s: after %d comes %+v", job.ID, at, s)
 		}
 		if at = s.To; s.InWait {

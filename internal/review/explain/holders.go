@@ -5,11 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/rental"
+	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
-	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -275,14 +274,9 @@ func (c *cluster) nodeHolders(s *Stretch, add addHolder) {
 
 // isAtLimit reports whether the limit of its own queue excludes a job, and notes whether that limit is the whole cluster.
 func (c *cluster) isAtLimit(s *Stretch, j int32) bool {
-	tree, queue := c.Quota(), c.Queue(j)
-	var limit int64
-	for fr := quota.FR(topology.GPU); int(fr.Flavor()) < tree.Flavors(); fr += quota.Resources {
-		limit += min(tree.Potential(queue, fr), 1<<50)
-	}
-	isNamedLimit := s.SchedulerReason != "" // and so no queue's quota
-	s.QuotaIsCluster = !isNamedLimit && limit == hardware.InService(c.View).Total()[topology.GPU]
-	return tree.Used(queue)[topology.GPU]+c.Request(j)[topology.GPU] > limit
+	limit, isCluster := waitreason.QuotaLimit(c.View, j, s.SchedulerReason)
+	s.QuotaIsCluster = isCluster
+	return c.Quota().Used(c.Queue(j))[topology.GPU]+c.Request(j)[topology.GPU] > limit
 }
 
 // quotaHolders reports the jobs that use the quota of the job's queue, and those of its cohort
@@ -307,19 +301,10 @@ func (c *cluster) quotaHolders(s *Stretch, j int32, add addHolder) {
 // observeBooked notes whether a job that lacks quota would also lack GPUs once all admitted pods have theirs.
 func (c *cluster) observeBooked(s *Stretch, j int32, from int64) {
 	booked := 0.0
-	if s.QuotaIsCluster && c.State(j) == sim.Queued && c.unbooked() < c.Request(j)[topology.GPU] {
+	if s.QuotaIsCluster && waitreason.AreGPUsBooked(c.View, j, len(c.cfg.Queues)) {
 		booked = 1
 	}
 	s.meters.booked.set(from, booked)
-}
-
-// unbooked returns the milli-GPU in service that no queue uses.
-func (c *cluster) unbooked() int64 {
-	left := hardware.InService(c.View).Total()[topology.GPU]
-	for queue := range int32(len(c.cfg.Queues)) {
-		left -= c.Quota().Used(queue)[topology.GPU]
-	}
-	return left
 }
 
 // observeUnplaced notes the quota that the present holders have for pods that fit on no node.

@@ -14,26 +14,9 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/sim"
 )
-
-var reasons = map[string]string{
-	"backoff":      "it may not return to its queue yet",
-	"gate":         "other pods must be ready first",
-	"order":        "other jobs go first",
-	"latency":      "the scheduler or a controller has yet to act",
-	"preemption":   "its victims are terminating",
-	"insufficient": "too few GPUs are free",
-	"quota":        "its queue lacks quota",
-	"shape":        "its pods do not fit on the nodes that have room",
-	"topology":     "no topology domain has room for it",
-	"starting":     "its pods are bound and not all ready",
-	"never_fits":   "it could not run on the empty cluster",
-	"deactivated":  "it is in no queue",
-	"dependency":   "it is on hold for another job",
-	"begin_time":   "it is on hold until its begin time",
-	"array_limit":  "it is on hold while its array is at its limit",
-}
 
 var eventTexts = map[string]string{
 	"submit": "submitted", "admit": "admitted", "start": "started", "evict": "evicted", "requeue": "requeued",
@@ -296,19 +279,7 @@ func (s *Stretch) label() string {
 }
 
 func (s *Stretch) meaning() string {
-	switch {
-	case s.Reason == "quota" && s.SchedulerReason != "":
-		return "it would exceed that limit"
-	case s.lacksGPUs():
-		return "the GPUs are in use or booked"
-	case s.SchedulerReason == "HoldUntil":
-		return "the policy holds it"
-	case s.SchedulerReason == "ReqNodeNotAvail":
-		return "nodes that it needs are drained, or in a reservation before it would end"
-	case s.SchedulerReason == "Reservation":
-		return "its reservation has not begun"
-	}
-	return reasons[s.Reason]
+	return waitreason.Reason{Name: s.Reason, OfScheduler: s.SchedulerReason, LacksGPUs: s.lacksGPUs()}.Meaning()
 }
 
 func (p *printer) describe(j *Job, s *Stretch) string {

@@ -27,7 +27,15 @@ func (q *Question) worst(cfg *sim.Config, replay Replay) (jobs []int32, err erro
 		}
 		fates = fatesOf(r)
 	}
+	return q.rank(fates), nil
+}
 
+// LongestWaits returns the positions of the jobs of a run that have the longest waits, as Question.Worst does.
+func LongestWaits(r *sim.Result, top int) []int32 {
+	return (&Question{Worst: "wait", Top: top}).rank(fatesOf(r))
+}
+
+func (q *Question) rank(fates []jobFate) (jobs []int32) {
 	for j, f := range fates {
 		hasNoWait := f.carried && q.Worst == "wait"
 		if f.state != sim.Future && !hasNoWait {
@@ -35,7 +43,7 @@ func (q *Question) worst(cfg *sim.Config, replay Replay) (jobs []int32, err erro
 		}
 	}
 	slices.SortStableFunc(jobs, func(a, b int32) int { return cmp.Compare(q.score(&fates[b]), q.score(&fates[a])) })
-	return jobs[:min(q.Top, len(jobs))], nil
+	return jobs[:min(q.Top, len(jobs))]
 }
 
 // score takes a job that is still waiting to have waited to the end. Those that never fit come last, because their

@@ -65,10 +65,16 @@ func (o *opening) PageTable() answer.Table { return answer.Table{Grid: o.Table.G
 // PageSchedule is PageTable for the schedule of purchases.
 func (o *opening) PageSchedule() answer.Table { return answer.Table{Grid: o.Schedule.Grid()} }
 
+// PageTeams is PageTable for the teams of a what-if.
+func (o *opening) PageTeams() answer.Table { return answer.Table{Grid: o.Teams.Grid()} }
+
 // open gives the page its first screen.
 func (p *Page) open(a *answer.Answer, charts ...*plots.Chart) (err error) {
 	if p.timeline != nil {
 		p.timeline.qualifications = plots.Qualifications(a)
+	}
+	if teams := a.Brief.Teams; teams != nil && teams.IsOfWhatIf && len(teams.Changes) > answer.MostTeams {
+		p.section("All teams").Tables = []answer.Table{{Grid: teams.Grid()}}
 	}
 	p.Opening, err = openingOf(a, charts...)
 	return err

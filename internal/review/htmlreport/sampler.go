@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/ledger"
 )
@@ -104,6 +105,9 @@ type panel struct {
 	from, to, end  int64       // of the timeline, and the run's own end
 	byHost, byRack *sampler    // byHost is nil if the run is too large for it
 	list           []sim.Allocation
+
+	reasons   map[int32]waitreason.Reason // see Waited
+	longWaits []longWait
 }
 
 // mostSegments bounds the memory of a panel. A page could not hold more.

@@ -3,13 +3,16 @@ package htmlreport
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
+	"sort"
 	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/results/rundir"
 	"github.com/gangplan/gangplan/sim"
@@ -127,6 +130,8 @@ type timelineData struct {
 	Names  []string    `json:"names"` // of the listed jobs, like Milli and Submit
 	Milli  []int64     `json:"milli"`
 	Submit []int64     `json:"submit"` // ticks after the previous job
+	Teams  []string    `json:"teams"`  // nil unless there are several
+	Team   []int       `json:"team"`   // of each listed job, among Teams
 	Panels []panelData `json:"panels"`
 
 	// Start is the local date of time 0, in seconds since 1970. It is 0 if the jobs have no dates.
@@ -149,6 +154,15 @@ type panelData struct {
 	Job    []int32  `json:"job"`
 	State  []int32  `json:"state"`
 	Milli  []int32  `json:"milli"`
+
+	Longest []longWaitData `json:"longest"` // as the rows of the page's list
+}
+
+// longWaitData is a longWait for timeline.js.
+type longWaitData struct {
+	Job     int     `json:"job"` // among the listed ones, or -1
+	Seconds float64 `json:"seconds"`
+	Reason  string  `json:"reason"`
 }
 
 // embed gives the section the most detailed timeline that fits beside the rest of the page.
@@ -222,6 +236,11 @@ func (t *timeline) longestWaits(n int) []int {
 			longest[j] = max(longest[j], start-r.Row(j).Submit)
 		}
 	}
+	for _, p := range t.panels { // the page's list leads to these
+		for _, w := range p.longWaits {
+			longest[w.job] = math.MaxInt64
+		}
+	}
 	slices.SortFunc(jobs, func(a, b int) int { return cmp.Or(cmp.Compare(longest[b], longest[a]), a-b) })
 	slices.Sort(jobs[:n])
 	return jobs[:n]
@@ -244,13 +263,19 @@ func (t *timeline) data(l *layout, samplers []*sampler, listed int) *timelineDat
 		d.Names, d.Milli, d.Submit = append(d.Names, job.ID), append(d.Milli, job.TotalGPUs()), append(d.Submit, at-previous)
 		previous = at
 	}
+	if teamOf, areSeveral := metrics.TeamsOfJobs(t.cfg); areSeveral {
+		ofJobs := lists.Map(jobs, teamOf)
+		d.Teams = slices.Sorted(slices.Values(lists.Distinct(ofJobs)))
+		d.Team = lists.Map(ofJobs, func(team string) int { return sort.SearchStrings(d.Teams, team) })
+	}
 	for i, s := range samplers {
 		own := t.panels[i]
 		p := panelData{Name: own.name, Whole: own.wholeName, Detail: own.detail, End: seconds(own.end), Waits: make([]string, len(jobs))}
 		for k, j := range jobs {
-			if row := own.result.Row(j); row.FirstStart >= 0 {
-				p.Waits[k] = tableprint.Duration(seconds(row.Wait()))
-			}
+			p.Waits[k] = own.waitText(j)
+		}
+		for _, w := range own.longWaits {
+			p.Longest = append(p.Longest, longWaitData{slices.Index(jobs, int(w.job)), seconds(w.nanos), w.reason})
 		}
 		var last segment
 		for _, segments := range s.rows {

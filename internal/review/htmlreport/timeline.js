@@ -44,8 +44,8 @@ function stack(segments, capacity) {
 class Panel {
   constructor(timeline, root, columns) {
     const {data} = timeline;
-    const {name, whole, detail, end, waits} = columns;
-    Object.assign(this, {timeline, name, whole, detail, end, waits, byJob: new Map()});
+    const {name, whole, detail, end, waits, longest} = columns;
+    Object.assign(this, {timeline, name, whole, detail, end, waits, longest: longest ?? [], byJob: new Map()});
     let i = 0, tick = 0, job = 0;
     this.rows = columns.counts.map(count => Array.from({length: count}, () => {
       tick += columns.from[i];
@@ -76,7 +76,8 @@ class Panel {
   }
 
   waited(job) {
-    return this.waits[job] ? 'waited ' + this.waits[job] : 'never started';
+    const reason = this.longest.find(wait => wait.job === job)?.reason;
+    return (this.waits[job] ? 'waited ' + this.waits[job] : 'never started') + (reason ? ', mainly because ' + reason : '');
   }
 
   // share says how many of its GPUs the job of a segment has in that state, on all hosts.
@@ -312,6 +313,9 @@ class Timeline {
     byId('search').addEventListener('keydown', event => {
       if (event.key === 'Enter') this.showFound();
     });
+    for (const button of document.querySelectorAll('#waits button')) {
+      button.onclick = () => this.showWait(this.panels[button.dataset.panel], button.dataset.rank);
+    }
     this.show(...data.window ?? [data.from, data.to]);
   }
 
@@ -339,11 +343,30 @@ class Timeline {
     this.show(around - (around - this.from) * factor, around + (this.to - around) * factor);
   }
 
-  // search highlights the job with exactly that name, or else all whose names contain the text.
+  // search highlights the job with exactly that name, or else the jobs of that team, or else all whose names contain the text.
   search(text) {
-    const {names} = this.data, where = test => names.flatMap((name, job) => text && test(name) ? [job] : []);
+    const {names, teams, team} = this.data, where = test => names.flatMap((name, job) => text && test(name, job) ? [job] : []);
+    const wanted = text.trim().toLowerCase(), named = teams?.findIndex(name => name.toLowerCase() === wanted) ?? -1;
     let jobs = where(name => name === text);
-    if (jobs.length === 0) jobs = where(name => name.toLowerCase().includes(text.trim().toLowerCase()));
+    if (jobs.length === 0 && named >= 0) jobs = where((_, job) => team[job] === named);
+    if (jobs.length === 0) jobs = where(name => name.toLowerCase().includes(wanted));
+    this.highlight(jobs, text);
+  }
+
+  // showWait zooms in on one of a panel's longest waits, from the job's submission to the end of its run.
+  showWait(panel, rank) {
+    const {job, seconds} = panel.longest[rank];
+    if (job < 0) return;
+    const section = panel.canvas.closest('details');
+    if (section) section.open = true;
+    byId('rack').value = '';
+    this.highlight([job], byId('search').value = this.data.names[job]);
+    this.showFound(this.submits[job] + seconds);
+    panel.canvas.scrollIntoView({block: 'center'});
+  }
+
+  highlight(jobs, text) {
+    const {names} = this.data;
     this.found = text ? new Set(jobs) : undefined;
     this.single = jobs.length === 1 ? jobs[0] : undefined;
     const listed = jobs.slice(0, 3).map(job => names[job]).join(', ') + (jobs.length > 3 ? ', …' : '');
@@ -353,8 +376,9 @@ class Timeline {
     this.draw();
   }
 
-  showFound() {
-    let from = Infinity, to = -Infinity;
+  // showFound zooms in on the highlighted jobs, and shows at least the time up to some seconds.
+  showFound(to = -Infinity) {
+    let from = Infinity;
     for (const job of this.found ?? []) {
       from = Math.min(from, this.submits[job]);
       to = Math.max(to, this.submits[job] + 50 * this.data.tick);

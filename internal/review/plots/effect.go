@@ -182,6 +182,9 @@ func effectTeams(e *ranking.Effect, check *metrics.LogCheck) *Chart {
 	}
 	before, after := meanTeams(rows[1], todayStyle), meanTeams(rows[0], decidedStyle)
 	before.name, after.name = e.Before.Name, e.After.Name
+	for i, own := range after.teams {
+		after.teams[i].isLevel = e.IsLevel(own.name)
+	}
 
 	c := (&teamComparison{rows: []teamRow{before, after}, check: check, isChange: true, withJobDelays: true}).chart()
 	c.showsTeamsOf(rows[:1])

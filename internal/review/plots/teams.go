@@ -38,6 +38,7 @@ type team struct {
 	jobDelay  *float64 // in seconds; nil if it is unknown
 	undone    float64  // jobs that never finish
 	isSum     bool     // of the smaller teams
+	isLevel   bool     // the answer says that a what-if makes no clear difference to it
 }
 
 // NoTeam is the label for the jobs that belong to no team.
@@ -281,9 +282,7 @@ func teamsOn(name, where string, style int, on *size.Teams) []teamRow {
 	}
 	nodes := "on " + text.Count(on.Nodes, "node")
 	own := teamRow{name: name + ", " + nodes, where: strings.TrimSpace(where + " " + nodes), style: style, replays: on.Replays}
-	for _, stored := range on.Teams {
-		own.teams = append(own.teams, teamOf(stored.MeanAmong([][]metrics.Team{on.Teams})))
-	}
+	own.teams = lists.Map(metrics.MeanTeams(on.Teams), teamOf)
 	own.pooled = lists.Map(on.Pooled, teamOf)
 	return []teamRow{own}
 }

@@ -75,7 +75,7 @@ var outOfService = map[string]string{
 func (e *Event) IsOutage() bool { return outOfService[e.Do] != "" }
 
 // OutagesInWords writes the YAML of a list of events for a sentence, as "rack-0 retired from 7d". It returns "" unless all
-// of them are outages of named nodes.
+// of them are outages or reservations of named nodes.
 func OutagesInWords(events string) string {
 	list, invalid := ParseValue("", events)
 	if invalid != nil || list.Node.Kind != yaml.SequenceNode || len(list.Node.Content) == 0 {
@@ -87,6 +87,9 @@ func OutagesInWords(events string) string {
 	for _, event := range list.Node.Content {
 		field := func(name string) string { return childText(event, name) }
 		o := outage{nodes: cmp.Or(field("node"), field("nodes"), field("domain")), state: outOfService[field("do")]}
+		if owner := cmp.Or(field("tenant"), field("queue")); field("do") == "reserve" && owner != "" {
+			o.state = "reserved for " + owner
+		}
 		if o.nodes == "" || o.state == "" || decode.Child(event, "selector") != nil {
 			return ""
 		}

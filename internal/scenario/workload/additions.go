@@ -43,9 +43,9 @@ func (l *Log) delayToPeriod(added, log *joblist.List, r *stage.Report) {
 		text.CountOf(delayed, "added job arrives", "added jobs arrive together"), file.Duration(start/1e9*1e9))
 }
 
-// checkLateAdditions warns of added jobs that follow the log, since nothing then competes with them. It returns
-// the last submission of the log if there are any, and otherwise 0.
-func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, r *stage.Report) int64 {
+// checkLateAdditions returns the last submission of the log if some added jobs follow it, and otherwise 0. It can warn of those,
+// since nothing then competes with them.
+func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, warns bool, r *stage.Report) int64 {
 	if log.Period() == 0 {
 		return 0
 	}
@@ -61,8 +61,10 @@ func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, r *stage
 		return 0
 	}
 
-	r.Warn("additions-after-log", "%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
-		"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
+	if warns {
+		r.Warn("additions-after-log", "%s submitted after the log ends, at %s, when the cluster is emptier than it will be: "+
+			"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
+	}
 	return log.Last
 }
 

@@ -66,7 +66,7 @@ func listedConditions(p decode.Path, entries []file.Job, r *stage.Report) []*wor
 
 // awaitedEntry returns the index of the earlier entry that has a job, or -1. The engine would take a
 // dependency on a job that is submitted later as met, so that is an error.
-func awaitedEntry(p decode.Path, earlier []file.Job, id string, submit file.Duration, r *stage.Report) int {
+func awaitedEntry(p decode.Path, earlier []file.Job, id string, submit file.Moment, r *stage.Report) int {
 	for i, e := range slices.Backward(earlier) {
 		last := lastCopyNamed(&e, id)
 		if last < 0 {
@@ -75,7 +75,7 @@ func awaitedEntry(p decode.Path, earlier []file.Job, id string, submit file.Dura
 		if e.Arrivals == file.RandomArrivals { // a copy may arrive until the period ends
 			last = e.Count
 		}
-		if at := e.Submit + file.Duration(last)*e.SubmitEvery; at > submit {
+		if at := e.Submit + file.Moment(file.Duration(last)*e.SubmitEvery); at > submit {
 			r.Fail(p, "%s is submitted at %s, after this job: expected a job that is submitted by %s", decode.Quote(id), at, submit)
 		}
 		return i

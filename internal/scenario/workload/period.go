@@ -47,10 +47,7 @@ func (l *Log) keepToPeriod(spec Spec, jobs *joblist.List, r *stage.Report) *jobl
 	}
 
 	// 1. Find the times of the dates.
-	start := l.Start
-	if stated, notDate := file.ParseWallClock(spec.StartDate); notDate == nil {
-		start = file.InZone(stated, start.Location())
-	}
+	start := l.timeZero(spec)
 	whole := demand.ArrivalsOf(jobs)
 	fail := func(field, cause string) *joblist.List {
 		r.Fail(decode.At("workload", "period", field), "%s: the log covers %s to %s", cause, file.MomentAt(whole.First, start), file.MomentAt(whole.Last, start))

@@ -1,0 +1,176 @@
+package answer
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+)
+
+// MostTeams is the number of teams that a brief and the opening of a page show.
+const MostTeams = 6
+
+// Teams says what a what-if, a recommendation or a purchase does to each team. Only a what-if shows it on its screen.
+type Teams struct {
+	Changes []TeamChange // those that gain, those that lose, and then the others
+	Lacking int          // the smaller teams that a stored result has only measured together
+
+	IsOfWhatIf bool
+	// Caption says which rows of a sweep the table compares. It may be "".
+	Caption string
+
+	ofAll string // a sentence on all teams, if a screen shows only some
+}
+
+// A TeamChange has the figures of one team today and after a change, as means over the replays.
+type TeamChange struct {
+	Team    string      `json:"team"`
+	Jobs    int         `json:"jobs"` // today; 0 if a stored result has not counted them
+	Outcome TeamOutcome `json:"outcome"`
+	Today   TeamFigures `json:"today"`
+	After   TeamFigures `json:"after"`
+
+	// MoreUndoneJobs counts the further jobs that never finish. It is negative if more jobs finish.
+	MoreUndoneJobs int `json:"more_undone_jobs,omitempty"`
+	// MayBeChance marks a level team whose delay has moved, but whose few jobs may have moved it by chance.
+	MayBeChance bool `json:"may_be_chance,omitempty"`
+
+	IsUnknown bool `json:"-"` // it is level only because some of its jobs were cut off
+	IsNamed   bool `json:"-"` // the change is about its quota or its jobs
+}
+
+// TeamFigures are those of one side. Each is nil if jobs that never start or finish would decide it.
+type TeamFigures struct {
+	P95WaitSeconds  *float64 `json:"wait_p95_seconds"`
+	JobDelaySeconds *float64 `json:"job_delay_seconds"`
+}
+
+// A TeamOutcome says whether a team's job delay clearly changes.
+type TeamOutcome string
+
+// The outcomes.
+const (
+	Gains   TeamOutcome = "gains"
+	Loses   TeamOutcome = "loses"
+	IsLevel TeamOutcome = "level"
+)
+
+// Rise is that of the job delay, in seconds. It is 0 if a side lacks the delay.
+func (c TeamChange) Rise() float64 {
+	if c.Today.JobDelaySeconds == nil || c.After.JobDelaySeconds == nil {
+		return 0
+	}
+	return *c.After.JobDelaySeconds - *c.Today.JobDelaySeconds
+}
+
+// DelayChange is that of the job delay, for a sentence.
+func (c TeamChange) DelayChange() Change {
+	return Change{Before: Wait(c.Today.JobDelaySeconds), After: Wait(c.After.JobDelaySeconds)}
+}
+
+// ByLargestChange orders teams by the jobs that finish on only one side, and then by the change of their job delay.
+func ByLargestChange(a, b TeamChange) int {
+	return cmp.Or(max(b.MoreUndoneJobs, -b.MoreUndoneJobs)-max(a.MoreUndoneJobs, -a.MoreUndoneJobs), cmp.Compare(math.Abs(b.Rise()), math.Abs(a.Rise())))
+}
+
+// onScreen returns the teams that a screen shows, or nil. It accepts nil. The long formats show all.
+func (t *Teams) onScreen(medium Medium) *Teams {
+	switch {
+	case t == nil || !t.IsOfWhatIf:
+		return nil
+	case medium == Text || medium == Wide || len(t.Changes) <= MostTeams:
+		return t
+	}
+
+	// The teams of the headline come first, then those that the change names, and then those that it affects most.
+	leadsOutcome := func(i int) bool {
+		return t.Changes[i].Outcome != IsLevel && (i == 0 || t.Changes[i-1].Outcome != t.Changes[i].Outcome)
+	}
+	importance := func(i int) int {
+		return 4*stats.OneIf(leadsOutcome(i)) + 2*stats.OneIf(t.Changes[i].IsNamed) + stats.OneIf(t.Changes[i].Outcome != IsLevel)
+	}
+	positions := lists.Order(len(t.Changes), func(i int) int { return i })
+	slices.SortStableFunc(positions, func(a, b int) int {
+		return cmp.Or(importance(b)-importance(a), ByLargestChange(t.Changes[a], t.Changes[b]))
+	})
+
+	shown := *t
+	shown.Changes = lists.Map(slices.Sorted(slices.Values(positions[:MostTeams])), func(i int) TeamChange { return t.Changes[i] })
+	shown.ofAll = t.tally()
+	return &shown
+}
+
+// tally is a sentence on the outcomes of all teams.
+func (t *Teams) tally() string {
+	count := func(outcome TeamOutcome) int {
+		return len(lists.Filter(t.Changes, func(c TeamChange) bool { return c.Outcome == outcome }))
+	}
+	return fmt.Sprintf("The table shows %d of %s. In all, %s and %s.", MostTeams, text.Count(len(t.Changes), "team"),
+		text.CountOf(count(Gains), "team gains", "teams gain"), text.CountOf(count(Loses), "team loses", "teams lose"))
+}
+
+// Grid writes the table as text.
+func (t *Teams) Grid() tableprint.Grid {
+	g := tableprint.Grid{Words: 1, Header: []string{"team", "jobs", "p95 wait today", "p95 wait what-if", "job delay today", "job delay what-if", "outcome"}}
+	for _, c := range t.Changes {
+		jobs := tableprint.None
+		if c.Jobs > 0 {
+			jobs = text.Number(float64(c.Jobs), 0)
+		}
+		g.Rows = append(g.Rows, []string{text.OneLine(c.Team), jobs, c.cell(c.Today.P95WaitSeconds), c.cell(c.After.P95WaitSeconds),
+			c.cell(c.Today.JobDelaySeconds), c.cell(c.After.JobDelaySeconds), c.outcomeInWords()})
+	}
+	return g
+}
+
+func (c TeamChange) cell(seconds *float64) string {
+	if seconds == nil && c.IsUnknown {
+		return tableprint.None
+	}
+	return tableprint.RoundedWait(seconds)
+}
+
+func (c TeamChange) outcomeInWords() string {
+	switch {
+	case c.MoreUndoneJobs > 0:
+		return "loses " + text.Count(c.MoreUndoneJobs, "job")
+	case c.Outcome != IsLevel:
+		return string(c.Outcome)
+	case c.IsUnknown:
+		return "unknown"
+	case c.MayBeChance:
+		return "may be chance"
+	}
+	return "no clear change"
+}
+
+// Legend returns the sentences under the table, or "".
+func (t *Teams) Legend() string {
+	var sentences []string
+	if t.Caption != "" {
+		sentences = append(sentences, t.Caption)
+	}
+	if t.ofAll != "" {
+		sentences = append(sentences, t.ofAll)
+	}
+	if t.Lacking > 0 {
+		sentences = append(sentences, fmt.Sprintf("The stored result lacks the figures of %s.", text.Count(t.Lacking, "smaller team")))
+	}
+	if slices.ContainsFunc(t.Changes, func(c TeamChange) bool { return c.MoreUndoneJobs > 0 }) {
+		sentences = append(sentences, "A team loses a job if that job never finishes, and its job delay leaves such jobs out.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+func (t *Teams) lines(width int) []tableprint.StyledLine {
+	if t == nil {
+		return nil
+	}
+	return append(tableprint.Compact(new(t.Grid()), width), tableprint.Dim.Lines(hanging("", "", t.Legend())...)...)
+}

@@ -1,0 +1,169 @@
+package ranking
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// This file has what a comparison or an effect says of the jobs that a what-if adds to a log. The delays leave those jobs out.
+
+// addedJobs returns their means over the seeds, or nil without any.
+func (c *Candidate) addedJobs() *metrics.AddedJobs {
+	return metrics.MeanOfAdded(lists.Map(c.Runs, func(r *metrics.Run) *metrics.AddedJobs { return r.Added }))
+}
+
+// addedWaits returns the p95 wait of the added jobs in each replay. It is infinite if some of them never start, and nil without any.
+func (c *Candidate) addedWaits() []float64 {
+	switch added := c.addedJobs(); {
+	case added == nil:
+		return nil
+	case added.P95WaitSeconds == nil:
+		return []float64{math.Inf(1)}
+	default:
+		return added.EachP95Wait()
+	}
+}
+
+// shorterAddedWait returns the side under which the added jobs wait clearly less, in every replay.
+func shorterAddedWait(a, b *Candidate) Side {
+	ofA, ofB := a.addedWaits(), b.addedWaits()
+	isClearlyBelow := func(low, high []float64) bool {
+		return rangeIsBelow(low, high) && (math.IsInf(high[0], 1) || FarApart(slices.Max(low), slices.Max(high)))
+	}
+	switch {
+	case isClearlyBelow(ofA, ofB):
+		return A
+	case isClearlyBelow(ofB, ofA):
+		return B
+	}
+	return Neither
+}
+
+// byAddedWait puts the row first under which the added jobs wait least. All rows are equal without added jobs.
+func byAddedWait(a, b *Candidate) int { return -int(shorterAddedWait(a, b)) }
+
+// addedWaitTitle names the figure of addedWaitText.
+func addedWaitTitle(added *metrics.AddedJobs) string {
+	if added.Jobs == 1 {
+		return "added job's wait"
+	}
+	return "added jobs' p95 wait"
+}
+
+func (c *Candidate) addedWaitText() string {
+	added := c.addedJobs()
+	if job := c.addedJob(); added == nil || job != nil && job.IsOutside {
+		return tableprint.None
+	}
+	return tableprint.RoundedWait(added.P95WaitSeconds)
+}
+
+// addedWaitColumn returns the column with the wait of the added jobs, if several rows have such jobs. The headline has the wait of a single row.
+func addedWaitColumn(rows []*Candidate) []Measure {
+	rows = lists.Filter(rows, func(c *Candidate) bool { return c.Runs[0].Added != nil })
+	if len(rows) < 2 {
+		return nil
+	}
+	return []Measure{{ID: answer.AddedWaitColumn, Heading: addedWaitTitle(rows[0].addedJobs()), Cell: (*Candidate).addedWaitText}}
+}
+
+// tradeOfAddedJobs words a choice between the wait of the added jobs and the delay of the others. It is "" if their waits are alike.
+func tradeOfAddedJobs(a, b *Candidate) string {
+	switch shorterAddedWait(a, b) {
+	case Neither:
+		return ""
+	case B:
+		a, b = b, a
+	}
+	metric := metrics.WorkDelay
+	if sides := compared(a, b); sides.WorkDelay == Neither && sides.JobDelay != Neither || !a.hasWorkDelay() {
+		metric = metrics.JobDelay
+	}
+	return fmt.Sprintf("The %s is %s %s, and %s %s. The other jobs' %s is then %s and %s.", addedWaitTitle(a.addedJobs()),
+		a.addedWaitText(), a.under(), b.addedWaitText(), b.under(), metrics.Title(metric), rounded(a, metric), rounded(b, metric))
+}
+
+// addedJob returns the only job that a what-if adds, or nil.
+func (c *Candidate) addedJob() *metrics.AddedJob {
+	if log := c.Runs[0].Log; log != nil {
+		return log.AddedJob
+	}
+	return nil
+}
+
+// jobStart returns when the only added job starts, or nil if there is no such job.
+func (c *Candidate) jobStart() *answer.JobStart {
+	job, added := c.addedJob(), c.addedJobs()
+	if job == nil {
+		return nil
+	}
+	start := &answer.JobStart{AddedJob: *job}
+	if job.IsOutside || added == nil || added.P95WaitSeconds == nil {
+		return start
+	}
+
+	start.WaitSeconds, start.StartSeconds = added.P95WaitSeconds, new(job.SubmitSeconds+*added.P95WaitSeconds)
+	if submit, undated := time.Parse(time.RFC3339, job.Submit); undated == nil {
+		start.Start = new(submit.Add(time.Duration(*start.WaitSeconds) * time.Second).Format(time.RFC3339))
+	}
+	return start
+}
+
+// IsOutsideLog reports whether the what-if adds one job at a time at which the log has no others. Its figures then mean nothing.
+func (e *Effect) IsOutsideLog() bool {
+	job := e.After.Setup.addedJob()
+	return job != nil && job.IsOutside
+}
+
+// startClause says how long the only added job waits, and when it starts.
+func startClause(job *answer.JobStart) string {
+	name := text.OneLine(job.ID)
+	if job.WaitSeconds == nil {
+		return fmt.Sprintf("the job %s never starts", name)
+	}
+
+	wait := tableprint.Rounded(*job.WaitSeconds)
+	if job.Start == nil {
+		return fmt.Sprintf("the job %s waits %s, and starts %s into the log", name, wait, tableprint.Duration(*job.StartSeconds))
+	}
+	start, _ := time.Parse(time.RFC3339, *job.Start) // jobStart has written it
+	return fmt.Sprintf("the job %s waits %s, and starts on %s at %s", name, wait, start.Format(time.DateOnly), start.Format("15:04"))
+}
+
+// outsideLog returns the whole headline for an added job at a time at which the log has no other jobs.
+func outsideLog(job *answer.JobStart) []answer.Sentence {
+	when := "at " + tableprint.Duration(job.SubmitSeconds)
+	if submit, undated := time.Parse(time.RFC3339, job.Submit); undated == nil {
+		when = "on " + submit.Format(time.DateOnly)
+	}
+	return slices.Concat(
+		answer.Decision.Of(fmt.Sprintf("With 1 added job, gangplan cannot tell when the job %s would start, because the log has no other jobs %s.", text.OneLine(job.ID), when)),
+		answer.Remedy.Of("Give the job a time within the log, in a week that is about as busy as you expect."))
+}
+
+// onAddedJobs gives the wait of several added jobs, or says how much the wait of a single job varies. It may be "".
+func (e *Effect) onAddedJobs() string {
+	added := e.After.Setup.addedJobs()
+	switch {
+	case added == nil:
+		return ""
+	case e.After.Setup.addedJob() != nil:
+		waits := added.P95Waits
+		if waits == nil || !FarApart(slices.Min(waits), slices.Max(waits)) {
+			return ""
+		}
+		return fmt.Sprintf("That is the mean of %d replays, in which it waited between %s and %s.",
+			len(waits), tableprint.Rounded(slices.Min(waits)), tableprint.Rounded(slices.Max(waits)))
+	case added.P95WaitSeconds == nil:
+		return "Some of the added jobs never start."
+	}
+	return "The added jobs have a p95 wait of " + tableprint.Rounded(*added.P95WaitSeconds) + "."
+}

@@ -1,0 +1,64 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+)
+
+// onTeams returns the sentences of a headline that name the team which gains most, and the team which loses most.
+func (e *Effect) onTeams() (sentences []string) {
+	if e.teams == nil {
+		return nil
+	}
+	changes := e.teams.Changes
+	first := func(outcome answer.TeamOutcome) *answer.TeamChange {
+		return lists.Find(changes, func(c *answer.TeamChange) bool { return c.Outcome == outcome })
+	}
+	gainer, loser := first(answer.Gains), first(answer.Loses)
+	if gainer != nil {
+		sentences = append(sentences, e.onTeam(*gainer, "gains"))
+	}
+	if loser != nil {
+		return append(sentences, e.onTeam(*loser, "loses"))
+	}
+
+	// A headline must not call a change harmless if a tier loses, or if some team may.
+	isUnknown := slices.ContainsFunc(changes, func(c answer.TeamChange) bool { return c.IsUnknown })
+	mayLose := lists.Find(changes, func(c *answer.TeamChange) bool { return c.MayBeChance && c.Rise() > 0 })
+	switch {
+	case isUnknown, e.changesPreemption(), e.topTierLoses():
+		return sentences
+	case mayLose != nil:
+		return append(sentences, fmt.Sprintf("The job delay of team %s %s, but with its %s that may be chance.",
+			text.OneLine(mayLose.Team), mayLose.DelayChange(), text.Count(mayLose.Jobs, "job")))
+	case e.teams.Lacking > 0:
+		return append(sentences, fmt.Sprintf("None of the %d largest teams clearly loses.", len(changes)))
+	case gainer != nil:
+		return append(sentences, "No team clearly loses.")
+	}
+	return []string{"No team clearly gains or loses."}
+}
+
+// onTeam gives the p95 wait of the team that gains or loses most, unless the change lies elsewhere.
+func (e *Effect) onTeam(c answer.TeamChange, verb string) string {
+	name, before, after := text.OneLine(c.Team), c.Today.P95WaitSeconds, c.After.P95WaitSeconds
+	switch {
+	case c.MoreUndoneJobs > 0:
+		return fmt.Sprintf("Team %s loses most: %s.", name, text.CountOf(c.MoreUndoneJobs, "more of its jobs never finishes", "more of its jobs never finish"))
+	case c.MoreUndoneJobs < 0:
+		return fmt.Sprintf("Team %s gains most: %s.", name, text.CountOf(-c.MoreUndoneJobs, "more of its jobs finishes", "more of its jobs finish"))
+	}
+
+	figure, change := "job delay", c.DelayChange()
+	if before != nil && after != nil && FarApart(*before, *after) && *after > *before == (c.Rise() > 0) {
+		figure, change = "p95 wait", answer.Change{Before: answer.Wait(before), After: answer.Wait(after)}
+	}
+	if e.After.ExpectedWait != nil { // the headline's other waits are corrected by the log's
+		figure = "simulated " + figure
+	}
+	return fmt.Sprintf("Team %s %s most: its %s %s.", name, verb, figure, change)
+}
