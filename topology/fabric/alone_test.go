@@ -63,7 +63,7 @@ func TestLevelLatency(t *testing.T) {
 	p := bare()
 	p.Inter.A0, p.Inter.B0 = 10, 1
 	plain := regular(t, "zone rack host", 2, 2, 2)
-	with := compile(t, p, plain, map[string]Level{"zone": {1, 1, 0, 500}, "rack": {1, 1, 0, 3}})
+	with := compile(t, p, plain, map[string]Level{"zone": {Oversubscription: 1, Efficiency: 1, LatencyMicros: 500}, "rack": {Oversubscription: 1, Efficiency: 1, LatencyMicros: 3}})
 	none := compile(t, p, plain, nil)
 	tests := []struct {
 		pods   []Pod

@@ -17,7 +17,7 @@ func BenchmarkPlacement(b *testing.B) {
 		levels map[string]Level
 	}{
 		{"profile", nil},
-		{"oversubscribed", map[string]Level{"rack": {4, 1, 0, 0}, "block": {8, 1, 0, 0}}},
+		{"oversubscribed", map[string]Level{"rack": {Oversubscription: 4, Efficiency: 1}, "block": {Oversubscription: 8, Efficiency: 1}}},
 	} {
 		for _, percent := range []int{0, 5, 20} {
 			b.Run(fmt.Sprintf("uplinks=%s/scattered=%d%%", up.name, percent), func(b *testing.B) { benchPlacement(b, up.levels, percent) })

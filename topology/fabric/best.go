@@ -29,10 +29,21 @@ type hostGroup struct{ gpus, hosts int64 }
 type podCapacity struct{ pods, domains int64 }
 
 // levelBounds bounds any k domains of a level: nvlink[k-1] NVLink domains with GPUs and gpus[k-1]
-// milli-GPU. uplinks is descending. Each is sorted separately to remain a bound on mixed clusters.
+// milli-GPU. uplinks begins with the fastest. Each is sorted separately to remain a bound on mixed clusters.
 type levelBounds struct {
 	nvlink, gpus []int64
-	uplinks      []float64
+	uplinks      []uplinkSize
+}
+
+// uplinkSize is the bandwidth of an uplink in GB/s, and the number of its parallel links.
+type uplinkSize struct {
+	gbps  float64
+	links uint32
+}
+
+// nsPerByte returns the time of a single crossing with some hashed flows, which may be 0.
+func (u uplinkSize) nsPerByte(flows int64) float64 {
+	return grainOf(flows, u.links).nsPerByte(kappaOne, u.gbps)
 }
 
 func newBounds(f *Fabric) bounds {
@@ -54,16 +65,19 @@ func newBounds(f *Fabric) bounds {
 	}
 	for l := range c.Levels[:len(c.Levels)-1] {
 		first, last := c.DomainsAt(int32(l))
-		uplinks := slices.Clone(f.uplink[first:last])
-		for i := range uplinks {
-			if gpus[int(first)+i] == 0 {
-				uplinks[i] = 0
+		uplinks := make([]uplinkSize, last-first)
+		for d := first; d < last; d++ {
+			if gpus[d] > 0 {
+				uplinks[d-first] = uplinkSize{f.uplink[d], f.links[d]}
 			}
 		}
+		// With hashed routes, an uplink of a few more links can be the slower one.
+		flows := int64(f.profile.Flows)
+		slices.SortStableFunc(uplinks, func(a, b uplinkSize) int { return cmp.Compare(a.nsPerByte(flows), b.nsPerByte(flows)) })
 		b.levels = append(b.levels, levelBounds{
 			nvlink:  runningSum(descending(domains[first:last])),
 			gpus:    runningSum(descending(gpus[first:last])),
-			uplinks: descending(uplinks),
+			uplinks: uplinks,
 		})
 	}
 	return b
@@ -183,6 +197,7 @@ func (f *Fabric) bestShape(s *Scratch, podGPUs []int32, t *Traffic) shape {
 	if copies > 1 && sh.domains > 1 {
 		share := float64(min(tensor, max(1, even/topology.Milli))) / float64(tensor)
 		hosts := f.nicsAtBest(&sh, even, m, share)
+		sh.flows = f.flowsOf(t, &sh)
 		f.fewestCrossings(&sh, total/stages)
 		sh.cap *= hosts
 	}
@@ -298,7 +313,7 @@ func (f *Fabric) fewestCrossings(sh *shape, total int64) {
 		if k == 0 {
 			return // one domain holds it, and so does one of each level above
 		}
-		sh.load(1/b.uplinks[k], l)
+		sh.load(b.uplinks[k].nsPerByte(sh.flows), l)
 		sh.pass(f, l)
 	}
 }

@@ -13,6 +13,9 @@ import (
 //	      max( private, max over pools of V_j (kappa_j + sum over others of d_k kappa_k) / C )
 //	d_k = X_k / step of k
 //
+// With hashed routes, the sum in the brackets grows to that of the busiest link, which is an increasing and concave function of it.
+// d is then rounded up to a multiple of 2^-10.
+//
 // Solve iterates upwards to the least fixed point, with X in ns rounded up and d in 2^-32 rounded
 // down. Updates are monotone, so the result is independent of their order and of history: an
 // arrival continues from the current values, and a departure resets the values derived from it.
@@ -61,6 +64,7 @@ type pool struct {
 	round     int64  // in which it was last solved
 	visits    int32  // in that round
 	jobs      int32
+	isHashed  bool // some member has had hashed flows, so tight no longer matters
 	raised    bool // some use has raised set
 	contended bool
 	dirty     bool
@@ -139,6 +143,7 @@ func (c *Contention) Add(job int32, l *Load, step Step) {
 		p.kappa += int64(u.kappa)
 		p.load += uint64(u.kappa) * m.duty
 		p.tight = max(p.tight, u.tightness(l.private))
+		p.isHashed = p.isHashed || u.grain.flow > 0
 		p.contended = p.canSaturate()
 		c.markDirty(u.pool)
 	}
@@ -184,7 +189,7 @@ func (c *Contention) leave(u *use, m *member) {
 	p.solved -= min(p.solved, uint64(u.kappa)*m.duty)
 	p.kappa -= int64(u.kappa)
 	p.load -= uint64(u.kappa) * m.duty
-	if u.tightness(m.load.private) == p.tight {
+	if !p.isHashed && u.tightness(m.load.private) == p.tight {
 		p.tight = 0
 		for _, o := range p.members {
 			other := &c.members[o.slot]
@@ -195,10 +200,10 @@ func (c *Contention) leave(u *use, m *member) {
 }
 
 // canSaturate reports whether several jobs can fill the pool at the speed of their private
-// links.
+// links. Hashed flows can fill one link of it at any load.
 func (p *pool) canSaturate() bool {
 	hi, lo := bits.Mul64(uint64(p.kappa), p.tight)
-	return p.jobs > 1 && (hi > 0 || lo > fullDuty*kappaOne)
+	return p.jobs > 1 && (p.isHashed || hi > 0 || lo > fullDuty*kappaOne)
 }
 
 func (c *Contention) allocSlot() int32 {
@@ -214,7 +219,7 @@ func (c *Contention) allocSlot() int32 {
 // setTime sets X and the duty cycle.
 func (m *member) setTime(t int64) {
 	m.time = t
-	m.duty = share(t-m.load.silent, m.step.Nanos(t))
+	m.duty = m.load.dutyAt(t, m.step)
 }
 
 func (c *Contention) touch(slot int32) {

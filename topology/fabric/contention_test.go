@@ -98,8 +98,8 @@ func TestContentionExamples(t *testing.T) {
 
 // A Load's idle cost equals the closed form.
 func TestLoadIsAllReduce(t *testing.T) {
-	for seed := range uint64(200) {
-		s := randomSystem(t, seed)
+	for seed := range uint64(400) {
+		s := hashedSystem(t, seed/2, flowsFor(seed))
 		for j, job := range s.jobs {
 			want := s.f.Collect(NewScratch(s.f), job.pods, job.traffic)
 			if got := s.loads[j].Idle; got != want {
@@ -118,7 +118,10 @@ func TestLoadIsAllReduce(t *testing.T) {
 
 // randomSystem places gangs randomly on a two-level tree. Half have ranks in topology order, and a
 // third use model parallelism.
-func randomSystem(t testing.TB, seed uint64) *system {
+func randomSystem(t testing.TB, seed uint64) *system { return hashedSystem(t, seed, 0) }
+
+// hashedSystem is randomSystem with some hashed flows, which change neither the jobs nor their places.
+func hashedSystem(t testing.TB, seed uint64, flows int) *system {
 	r := rand.New(rand.NewPCG(seed, 7))
 	p := h100(t)
 	if seed%2 == 0 {
@@ -129,7 +132,8 @@ func randomSystem(t testing.TB, seed uint64) *system {
 		p.Order = Random
 	}
 	cluster := regular(t, "zone rack host", 2, 3, 4)
-	levels := map[string]Level{"rack": {1 + 3*r.Float64(), 1, 0, 0}, "zone": {1 + 4*r.Float64(), 1, 0, 0}}
+	p.Flows = flows
+	levels := map[string]Level{"rack": {Oversubscription: 1 + 3*r.Float64(), Efficiency: 1}, "zone": {Oversubscription: 1 + 4*r.Float64(), Efficiency: 1}}
 	s := &system{f: compile(t, p, cluster, levels)}
 	free := r.Perm(len(cluster.Nodes))
 	for len(free) > 1 {
@@ -156,8 +160,8 @@ func randomSystem(t testing.TB, seed uint64) *system {
 
 // Any sequence of arrivals and departures gives exactly the reference's fixed point.
 func TestDeterminismContention(t *testing.T) {
-	for seed := range uint64(120) {
-		s := randomSystem(t, seed)
+	for seed := range uint64(240) {
+		s := hashedSystem(t, seed/2, flowsFor(seed))
 		want := s.slow()
 		r := rand.New(rand.NewPCG(seed, 8))
 		for range 4 {
@@ -214,7 +218,7 @@ func (s *system) next(j int, x []int64) int64 {
 		for k := range x {
 			for _, o := range s.loads[k].uses {
 				if k != j && o.pool == u.pool && (s.contend == nil || s.contend(j, k)) {
-					others += uint64(o.kappa) * s.jobs[k].step.duty(x[k])
+					others += uint64(o.kappa) * s.loads[k].dutyAt(x[k], s.jobs[k].step)
 				}
 			}
 		}
@@ -228,8 +232,8 @@ func (s *system) next(j int, x []int64) int64 {
 // Adding a job never speeds another up, no uplink carries more than it can on average, and
 // symmetric jobs are equal.
 func TestContentionInvariants(t *testing.T) {
-	for seed := range uint64(100) {
-		s := randomSystem(t, seed)
+	for seed := range uint64(200) {
+		s := hashedSystem(t, seed/2, flowsFor(seed))
 		last := make([]int64, len(s.jobs))
 		for n := 1; n <= len(s.jobs); n++ {
 			got := s.times(s.all()[:n])

@@ -62,6 +62,26 @@
 // Each exchange of a job has its own duty, for which the job's other exchanges count with their idle times.
 // Groups that share a host's NICs compete as one ring.
 //
+// # Hashed routes
+//
+// The formulas above spread the traffic of an uplink evenly over its parallel links, as adaptive routing does. Ethernet switches
+// usually hash each flow onto one link instead. Flows then collide while other links are idle, and the slowest flow sets the pace of
+// its ring. With the profile's Flows f, an uplink that carries K crossings of whole hosts costs a job as much as K' crossings,
+// which is the expected load of the busiest link times the number of links:
+//
+//	K' = K + g + z sqrt(g (K - 1/f))
+//
+//	K   kappa_X for a job alone, and kappa_jX + Σ d_k kappa_kX in the fluid model
+//	P   the links of the uplink: its hosts times their NICs, divided by the oversubscription
+//	g   (P-1)/f, because a flow cannot be split
+//	z   a third of the binary digits of P; the root is the spread of the hash
+//
+// For example, a leaf of 32 hosts with 8 NICs has 256 links at 1:1. With 16 flows, one ring that leaves it counts as 28.5 crossings.
+// That still fits the 32 which the uplink can carry. Eight rings count as 57.7, so each takes 1.8 times as long.
+//
+// z was chosen on measurements, which docs/validation.md lists. K' is increasing and concave in K, so the fluid model keeps its one
+// solution. A gang within one leaf crosses no uplink, and pays nothing. An all-to-all is not hashed. The flow model ignores Flows.
+//
 // # Assumptions
 //
 //   - An NVLink domain is a host, or the hosts with the same domain label (an NVL72 rack), which

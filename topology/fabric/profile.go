@@ -46,6 +46,10 @@ type Profile struct {
 	NICGBps       float64 // GB/s of one NIC, nominal
 	NetEfficiency float64 // share of the nominal NIC bandwidth that large messages reach, in (0, 1]
 
+	// Flows is the number of flows from a host to the next of its ring, if switches hash each flow onto one link of an uplink (ECMP).
+	// It is 0 if routes are adaptive. Results store a checksum of the profile's JSON, which therefore omits a 0.
+	Flows int `json:",omitzero"`
+
 	Intra, Inter Latency // within one domain; over several
 	// HopMicros is added per step between domains: 2(m-1) steps of a ring, 2 ceil(log2 m)
 	// of a tree. It is for fabrics whose latency grows visibly with m; the shipped A1
@@ -126,6 +130,9 @@ func (p *Profile) Validate() error {
 	}
 	if p.NetEfficiency > 1 {
 		return fmt.Errorf("fabric profile %q: net efficiency: expected at most 1, got %v", p.Name, p.NetEfficiency)
+	}
+	if p.Flows < 0 {
+		return fmt.Errorf("fabric profile %q: flows: expected a number of at least 0, got %d", p.Name, p.Flows)
 	}
 	if p.Order >= numOrders {
 		return fmt.Errorf("fabric profile %q: unknown rank order %d", p.Name, p.Order)

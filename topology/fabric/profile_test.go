@@ -37,6 +37,7 @@ func TestProfileErrors(t *testing.T) {
 		{"negative", func(p *Profile) { p.Intra.B0 = -1 }, "intra b0: expected a number above 0, got -1"},
 		{"efficiency", func(p *Profile) { p.NetEfficiency = 1.01 }, "net efficiency: expected at most 1, got 1.01"},
 		{"latency", func(p *Profile) { p.Intra.A1 = -69 }, "a latency of -69 microseconds"},
+		{"flows", func(p *Profile) { p.Flows = -1 }, "flows: expected a number of at least 0, got -1"},
 		{"algorithm", func(p *Profile) { p.Algorithm = 9 }, "unknown algorithm 9"},
 		{"order", func(p *Profile) { p.Order = 3 }, "unknown rank order 3"},
 	}
@@ -58,14 +59,14 @@ func TestLevelErrors(t *testing.T) {
 		want   string
 	}{
 		{map[string]Level{"zone": full, "pod": full}, `fabric level "pod": the cluster has no such level`},
-		{map[string]Level{"rack": {0.5, 1, 0, 0}}, `fabric level "rack": oversubscription: expected a number of at least 1, got 0.5`},
-		{map[string]Level{"rack": {nan, 1, 0, 0}}, `fabric level "rack": oversubscription: expected a number of at least 1, got NaN`},
-		{map[string]Level{"rack": {math.Inf(1), 1, 0, 0}}, `fabric level "rack": oversubscription: expected a number of at least 1, got +Inf`},
-		{map[string]Level{"host": {1, 0, 0, 0}}, `fabric level "host": efficiency: expected a number above 0 and at most 1, got 0`},
-		{map[string]Level{"host": {1, 1.5, 0, 0}}, `fabric level "host": efficiency: expected a number above 0 and at most 1, got 1.5`},
-		{map[string]Level{"host": {1, 1, nan, 0}}, `fabric level "host": host bandwidth: expected a number of at least 0, got NaN`},
-		{map[string]Level{"host": {1, 1, 0, -1}}, `fabric level "host": latency: expected a number of at least 0, got -1`},
-		{map[string]Level{"host": {1, nan, 0, 0}}, `fabric level "host": efficiency: expected a number above 0 and at most 1, got NaN`},
+		{map[string]Level{"rack": {Oversubscription: 0.5, Efficiency: 1}}, `fabric level "rack": oversubscription: expected a number of at least 1, got 0.5`},
+		{map[string]Level{"rack": {Oversubscription: nan, Efficiency: 1}}, `fabric level "rack": oversubscription: expected a number of at least 1, got NaN`},
+		{map[string]Level{"rack": {Oversubscription: math.Inf(1), Efficiency: 1}}, `fabric level "rack": oversubscription: expected a number of at least 1, got +Inf`},
+		{map[string]Level{"host": {Oversubscription: 1, Efficiency: 0}}, `fabric level "host": efficiency: expected a number above 0 and at most 1, got 0`},
+		{map[string]Level{"host": {Oversubscription: 1, Efficiency: 1.5}}, `fabric level "host": efficiency: expected a number above 0 and at most 1, got 1.5`},
+		{map[string]Level{"host": {Oversubscription: 1, Efficiency: 1, HostGBps: nan}}, `fabric level "host": host bandwidth: expected a number of at least 0, got NaN`},
+		{map[string]Level{"host": {Oversubscription: 1, Efficiency: 1, LatencyMicros: -1}}, `fabric level "host": latency: expected a number of at least 0, got -1`},
+		{map[string]Level{"host": {Oversubscription: 1, Efficiency: nan}}, `fabric level "host": efficiency: expected a number above 0 and at most 1, got NaN`},
 	}
 	c := regular(t, "rack host", 1, 2)
 	for _, tt := range tests {

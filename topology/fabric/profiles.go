@@ -34,6 +34,16 @@ var profiles = []Profile{
 		Tiers: [MaxTiers]Tier{{32, 1}, {128, 1}},
 	},
 	{
+		Name: "h100-roce",
+		Source: "HGX H100/H200, 8x400G Ethernet (RoCE) with hashed routes (ECMP). Nodes and tiers as h100-ndr, latencies as meta-24k. " +
+			"16 flows are a judgement for untuned NCCL; four queue pairs for each connection make 64.",
+		Estimates:  "net efficiency, latency between hosts, flows",
+		DomainGPUs: 8, DomainBusBW: 480, RingBusBW: 367,
+		NICs: 8, NICGBps: 50, NetEfficiency: 0.93, Flows: 16,
+		Intra: Latency{A0: 18, B0: 132, A1: 69}, Inter: Latency{A0: 120, B0: 20, A1: 400},
+		Tiers: [MaxTiers]Tier{{32, 1}, {128, 1}},
+	},
+	{
 		Name:       "h100-efa",
 		Source:     "AWS P5: HGX H100, 32x100G EFA. Intra as h100-ndr. Inter: that of 4x8 B200 over EFA (b200-400g).",
 		Estimates:  "net efficiency, latency between hosts, tiers",

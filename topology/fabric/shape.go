@@ -66,6 +66,7 @@ type shape struct {
 	domains int64   // m: NVLink domains of the longest ring
 	inside  int64   // fewest ranks in any domain with more than one
 	nics    float64 // B_dom of a bundle, GB/s; undefined for m = 1
+	flows   int64   // hashed flows of one crossing; 0 if the traffic spreads evenly
 	uplink  float64 // largest kappa_X / C_X above the host, ns per byte; 0 when nothing is crossed
 	level   int8    // level of uplink
 	cap     float64 // GB/s of a bundle under the tightest per-host cap; 0 is none
@@ -87,8 +88,12 @@ func (f *Fabric) shapeOf(s *Scratch, pods []Pod, t *Traffic) shape {
 		} else {
 			f.walkStages(s, &sh, tensor, stages, copies)
 		}
+		hosts := sh.fewestNICs(s.groups, float64(tensor))
+		sh.flows = f.flowsOf(t, &sh)
 		f.worstUplink(s, &sh)
-		sh.fewestNICs(s.groups, float64(tensor))
+		if sh.cap > 0 {
+			sh.cap *= hosts
+		}
 	}
 	sh.ranks, sh.domains = copies, max(1, sh.domains)
 	sh.inside = fewestTogether(s.groups)
@@ -228,9 +233,9 @@ func (f *Fabric) crossPairs(s *Scratch, total, divisor int64, weight func(segmen
 	}
 }
 
-// fewestNICs sets B_dom, the minimum over domains of NIC bandwidth per bundle carried.
-func (sh *shape) fewestNICs(groups []rankGroup, tensor float64) {
-	hosts := math.Inf(1)
+// fewestNICs sets B_dom, the minimum over domains of NIC bandwidth per bundle carried. It returns the fewest hosts per bundle.
+func (sh *shape) fewestNICs(groups []rankGroup, tensor float64) (hosts float64) {
+	hosts = math.Inf(1)
 	sh.nics = hosts
 	for i := range groups {
 		if at := &groups[i]; at.rings > 0 {
@@ -239,9 +244,7 @@ func (sh *shape) fewestNICs(groups []rankGroup, tensor float64) {
 			hosts = min(hosts, float64(at.hosts)/share)
 		}
 	}
-	if sh.cap > 0 {
-		sh.cap *= hosts
-	}
+	return hosts
 }
 
 // fewestTogether returns the fewest ranks of a domain that has several; 0 if none has.
@@ -263,10 +266,11 @@ func (f *Fabric) worstUplink(s *Scratch, sh *shape) {
 			if s.kappa[d] == 0 {
 				continue
 			}
-			sh.load(float64(s.kappa[d])/kappaOne/f.uplink[d], l)
+			g := grainOf(sh.flows, f.links[d])
+			sh.load(g.nsPerByte(s.kappa[d], f.uplink[d]), l)
 			sh.pass(f, l)
 			if s.keepUses {
-				s.uses = append(s.uses, use{pool: d, kappa: s.kappa[d]})
+				s.uses = append(s.uses, use{pool: d, kappa: s.kappa[d], grain: g})
 			}
 			s.kappa[d] = 0
 		}

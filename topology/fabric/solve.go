@@ -31,7 +31,11 @@ func (c *Contention) solvePool(id int32) {
 	p.visits++
 
 	for p.contended && c.findRising(p) {
+		before := p.load
 		c.raise(id)
+		if p.load == before { // no other member can rise then
+			break
+		}
 	}
 	p.dirty, p.solved = false, p.load
 }
@@ -68,7 +72,7 @@ func (c *Contention) raise(id int32) {
 				before := m.duty
 				m.setTime(t)
 				p.load += uint64(m.use.kappa) * (m.duty - before)
-				again = true
+				again = again || m.duty != before
 			}
 		}
 	}
