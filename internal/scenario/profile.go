@@ -30,6 +30,14 @@ func ProfileOfInstance(instanceType string) string {
 	return ""
 }
 
+// RemarkOnInstance returns a sentence on how the network of an instance type differs from its profile, or "" if nothing is known of that.
+func RemarkOnInstance(instanceType string) string {
+	if !strings.HasPrefix(instanceType, "a3-ultragpu-") {
+		return ""
+	}
+	return "A3 Ultra machines have Ethernet (RoCE), and share only their speeds with the InfiniBand of h100-ndr; the fabric h100-roce adds hashed routes"
+}
+
 // UsualProfile chooses the fabric of a cluster that states none. If all nodes with GPUs have instance types of one platform, it is
 // that of the platform. Otherwise it is a guess: the fabric that usually comes with the most common GPU model.
 func UsualProfile(c *topology.Cluster) (profile string, isGuess bool) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -24,11 +25,13 @@ var products = []struct{ part, profile string }{
 
 const nvl72 = "gb200-nvl72"
 
+const fromInstanceType = "instance type"
+
 // profileOf returns a node's fabric profile, or "". The GPU product decides only if Topograph
 // found a network.
 func profileOf(labels map[string]string) (profile, source string) {
 	if profile := scenario.ProfileOfInstance(labels[instanceType]); profile != "" {
-		return profile, "instance type"
+		return profile, fromInstanceType
 	}
 	discovered := cmp.Or(labels["fabric.topograph.run/tier-0"], labels["network.topology.nvidia.com/leaf"],
 		labels["accelerator.topograph.run/domain"]) != ""
@@ -63,10 +66,11 @@ func nvlinkDomain(labels map[string]string) string { return labels[nvlinkLabel(l
 
 // readFabric sets the fabric if all GPU nodes map to the same profile.
 func (im *importer) readFabric() {
-	sources := map[string]string{}
+	sources, remark := map[string]string{}, ""
 	for _, labels := range im.gpuNodes() {
 		profile, source := profileOf(labels)
 		sources[profile] = source
+		remark = cmp.Or(remark, scenario.RemarkOnInstance(labels[instanceType]))
 	}
 	switch profiles := sorted(sources); {
 	case len(profiles) > 1:
@@ -74,8 +78,37 @@ func (im *importer) readFabric() {
 	case len(profiles) == 1 && profiles[0] != "":
 		im.file.Fabric = &file.Fabric{Profile: profiles[0]}
 		im.fabricNote = im.noteFabric("the fabric is %s, inferred from the %s; set workload.models to make jobs communicate", profiles[0], sources[profiles[0]])
+		if remark != "" {
+			im.noteFabric("%s", remark)
+		}
+	}
+
+	// A device plugin may offer one NIC many times, so the count of the resource says nothing about the speed of a node.
+	isOfInstance := len(sources) == 1 && im.file.Fabric != nil && sources[im.file.Fabric.Profile] == fromInstanceType
+	if resource := im.roceResource(); resource != "" && !isOfInstance {
+		im.noteFabric("the GPU nodes offer %s, so their network is probably Ethernet (RoCE); "+
+			"for H100 or H200 nodes with eight NICs of 400G, set fabric to h100-roce", resource)
 	}
 }
+
+// roceResource returns the first resource of a GPU node that is named after RDMA over Ethernet, such as rdma/roce_gdr, or "".
+func (im *importer) roceResource() (first string) {
+	for i := range im.dump.Nodes {
+		n := &im.dump.Nodes[i]
+		if len(im.supply[n.Name].slices) == 0 {
+			continue
+		}
+		for name, amount := range n.T.Status.Allocatable {
+			if amount != "0" && roceName.MatchString(name) && (first == "" || name < first) {
+				first = name
+			}
+		}
+	}
+	return first
+}
+
+// roceName does not match a word such as processor.
+var roceName = regexp.MustCompile(`(?i)(^|[^a-z])roce(v2)?([^a-z]|$)`)
 
 // asImported begins an assumption about a field that the user may well replace.
 const asImported = "as imported, "
