@@ -10,7 +10,7 @@ import (
 )
 
 func TestACalibrationReplacesTheEstimatesOfEveryProfile(t *testing.T) {
-	calibrated := file.Fabric{DomainBusGBps: 1, Efficiency: 1, Intra: &file.Latency{}, Inter: &file.Latency{}, Levels: map[string]file.Uplink{"rack": {}}}
+	calibrated := file.Fabric{Flows: new(16), DomainBusGBps: 1, Efficiency: 1, Intra: &file.Latency{}, Inter: &file.Latency{}, Levels: map[string]file.Uplink{"rack": {}}}
 	unmeasured := []string{"", "tiers", "tiers, rack counts other than 1, 2 and 20"}
 	for _, name := range fabric.Names() {
 		profile, _ := fabric.Lookup(name)

@@ -46,6 +46,10 @@ func resolveFabric(given *file.Fabric, cluster *clusters.Cluster, r *stage.Repor
 	if profile.Order == fabric.Random && sharing == sim.Flow {
 		r.Fail(decode.At("fabric", "rankOrder"), "random is an expectation and has no flows: expected pods or topology beside contention: flow")
 	}
+	if profile.Flows > 0 && sharing == sim.Flow {
+		r.Fail(decode.At("fabric", "contention"), "flow cannot simulate hashed routes, and this fabric has %d hashed flows: "+
+			"expected contention: fluid, or flows: 0 for adaptive routes", profile.Flows)
+	}
 	if hosts := profile.DomainHosts; hosts > 1 && !compiled.Joined() {
 		remedy := "give each node its nvlinkDomain"
 		if cluster.IsSynthetic {
@@ -68,6 +72,7 @@ func openEstimates(p *fabric.Profile, given *file.Fabric) []string {
 	hasBus := hasIntra && given.DomainBusGBps > 0 // a calibration without a run on one host repeats the profile's bandwidth
 	isReplaced := map[string]bool{
 		"net efficiency":                   given.Efficiency > 0,
+		"flows":                            given.Flows != nil,
 		"bus bandwidth":                    hasBus,
 		"bus bandwidth without NVLS":       hasBus,
 		"intra latency":                    hasIntra,
@@ -97,6 +102,10 @@ func resolveProfile(f *file.Fabric, r *stage.Report) (fabric.Profile, bool) {
 				r.Fail(decode.At("fabric", needed.field), "missing: a custom profile needs it")
 			}
 		}
+	case !ok && namesEthernet(f.Profile):
+		r.Fail(decode.At("fabric", "profile"), "unknown profile %s: for 400G Ethernet with H100 or H200 GPUs, give h100-roce. "+
+			"For other GPUs, give their profile with fabric.flows=16; gangplan fabric profiles lists them", decode.Quote(f.Profile))
+		return p, false
 	case !ok:
 		names := append(fabric.Names(), file.CustomProfile)
 		r.Fail(decode.At("fabric", "profile"), "unknown profile %s: expected one of %s",
@@ -111,6 +120,12 @@ func resolveProfile(f *file.Fabric, r *stage.Report) (fabric.Profile, bool) {
 	overrideProfile(&p, f, r)
 	doubtNICSpeed(f.NICGBps, r)
 	return p, r.Errors.Len() == before
+}
+
+// namesEthernet reports whether the name of an unknown profile, such as RoCEv2 or 400g-ethernet, asks for that kind of network.
+func namesEthernet(profile string) bool {
+	name := strings.ToLower(profile)
+	return strings.Contains(name, "ethernet") || strings.Contains(name, "roce")
 }
 
 const nicInGigabits notice.Code = "nic-in-gigabits"
@@ -143,6 +158,7 @@ func overrideProfile(p *fabric.Profile, f *file.Fabric, r *stage.Report) {
 	p.NICs = cmp.Or(f.NICs, p.NICs)
 	p.NICGBps = cmp.Or(f.NICGBps, p.NICGBps)
 	p.NetEfficiency = cmp.Or(f.Efficiency, p.NetEfficiency)
+	p.Flows = file.Or(f.Flows, p.Flows)
 	p.HopMicros = cmp.Or(micros(f.Hop), p.HopMicros)
 	if f.Algorithm != "" {
 		known := make([]fabric.Algorithm, len(fabric.Algorithms))

@@ -87,6 +87,12 @@ func fabricNotes(f *file.File) (notes notice.List) {
 		return nil
 	}
 
+	hashing := ""
+	flows, hasGuessedFlows := f.GuessOf(file.FlowsField)
+	if hasGuessedFlows {
+		hashing = ", and hashed routes as on Ethernet (" + flows.Field + ": " + flows.Value + ")"
+	}
+
 	// A guess that the user has replaced describes nothing, unless it still holds for the reference.
 	uplinks := ""
 	for _, fact := range f.Facts.Only(notice.FactGuessed, notice.FactAddedRacks) {
@@ -96,10 +102,14 @@ func fabricNotes(f *file.File) (notes notice.List) {
 		}
 		clause := " with " + level + " uplinks at " + fact.Value + ":1 (" + fact.Field + ")"
 		if fact.Code == notice.FactAddedRacks {
-			notes.Add(notice.Warning(notice.AddedRacks, "several racks come%s", clause))
+			notes.Add(notice.Warning(notice.AddedRacks, "several racks come%s", clause+hashing))
 		} else {
 			uplinks = clause
 		}
+	}
+
+	if flows.Code == notice.FactGuessed {
+		uplinks += hashing
 	}
 
 	isProfileGuessed := f.Guesses(file.ProfileField)

@@ -18,8 +18,8 @@ import (
 	"github.com/gangplan/gangplan/topology/fabric"
 )
 
-// usualRatio is assumed for racks unless the user states their ratio or names a profile.
-const usualRatio = 4
+// guessedFlows are those of untuned Ethernet, which is the slow end of the networks that AI sites build.
+const guessedFlows = 16
 
 // networkGuess is what a log and its --nodes leave open about the network.
 type networkGuess struct {
@@ -28,10 +28,10 @@ type networkGuess struct {
 }
 
 // GuessNetwork combines the shape of a log's cluster with the profile of its fabric. The shape says where the racks
-// are, the profile gives the speeds, and the network narrows between racks:
+// are, and the profile gives the speeds:
 //
-//   - The racks' ratio is the stated one, else 4:1. A profile that replaced the whole fabric, or that the nodes' instance type
-//     names, gives its own ratio for racks of their size instead.
+//   - The racks' ratio is the stated one, or else the one that the profile has for racks of their size.
+//   - If both the profile and the ratio are guesses, the routes between racks are hashed, as on Ethernet.
 //   - Where the profile's NVLink domains have several hosts, a rack is one domain or a whole number of them.
 //   - Nodes that name no GPU compute as that of the profile.
 //
@@ -45,7 +45,7 @@ func GuessNetwork(f *file.File, c *topology.Cluster, given []file.Override) []fi
 // guessLinks is the part of GuessNetwork that follows a varied fabric. The GPUs stay those on which the log ran.
 func guessLinks(f *file.File, c *topology.Cluster, given []file.Override) *networkGuess {
 	g := &networkGuess{}
-	g.guessUplinks(f, c, given, slices.ContainsFunc(given, replacesFabric))
+	g.guessUplinks(f, c, given)
 	g.guessDomains(f, c, given)
 	return g
 }
@@ -63,8 +63,8 @@ func GuessFromProfile(f *file.File, given []file.Override, dir string) []file.Ov
 	return g.overridesOf(f)
 }
 
-// guessUplinks takes the ratio from the profile if the user has named that.
-func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override, isNamed bool) {
+// guessUplinks gives the racks the ratio of the profile. It adds hashed flows unless the user or the instance type has named that profile.
+func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []file.Override) {
 	rack := c.HostLevel() - 1
 	if racksOf(c) <= 1 || removes(given, ratioField(c.Levels[rack])) {
 		return
@@ -72,8 +72,7 @@ func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []f
 	profile, _ := fabric.Lookup(f.Fabric.Profile) // a custom one has no tiers
 	isOpen := func(level string) bool { return f.Fabric.Levels[level].Oversubscription == 0 }
 
-	usual, isGuess := UsualProfile(c)
-	isNamed = isNamed || !isGuess && usual == f.Fabric.Profile
+	isNamed := !f.Guesses(file.ProfileField)
 
 	// A cluster with levels of its own above the racks has a place for each tier of a profile.
 	hasOnlyRacks := hasOnlyRacks(f, c)
@@ -82,11 +81,12 @@ func (g *networkGuess) guessUplinks(f *file.File, c *topology.Cluster, given []f
 	}
 
 	if level := c.Levels[rack]; isOpen(level) {
-		ratio := float64(usualRatio)
-		if isNamed {
-			ratio = ratioOfRacks(&profile, c)
+		g.guess(ratioField(level), file.Inline(ratioOfRacks(&profile, c)))
+
+		areFlowsOpen := f.Fabric.Flows == nil && !removes(given, file.FlowsField) && f.Fabric.Contention != "flow"
+		if !isNamed && areFlowsOpen {
+			g.guess(file.FlowsField, file.Inline(guessedFlows))
 		}
-		g.guess(ratioField(level), file.Inline(ratio))
 	}
 
 	// Scaling puts further racks into a copy of the only zone, where a tier of the profile would narrow them again.
@@ -261,8 +261,7 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 	if base.Fabric == nil || !slices.ContainsFunc(given, mayAddRacks) {
 		return given
 	}
-	guessesProfile := base.Guesses(file.ProfileField)
-	isGenerated := guessesProfile || file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag
+	isGenerated := base.Guesses(file.ProfileField) || file.Or(base.Workload.Logged, file.Logged{}).PolicyFromFlag
 	if !isGenerated {
 		return given
 	}
@@ -283,7 +282,7 @@ func WithGuessedUplinks(base *file.File, given []file.Override, dir string) []fi
 
 	// 2. Guess the ratio if it is open.
 	var guess networkGuess
-	guess.guessUplinks(varied, after, given, !guessesProfile || slices.ContainsFunc(given, replacesFabric))
+	guess.guessUplinks(varied, after, given)
 	for i := range guess.facts {
 		guess.facts[i].Code = notice.FactAddedRacks
 	}

@@ -4,6 +4,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/decode"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/topology/fabric"
@@ -16,8 +17,19 @@ type Racks struct {
 	IsGuessed        bool // a command on a log chose the ratio, and the user has not replaced it
 	// GuessMatters says that the ratio is a guess, and that some job uses the network. Otherwise no answer tests another ratio.
 	GuessMatters bool
-	// IsUnfounded says that such a guess is narrower than the ratio that the fabric's profile has for such racks, so that no advice may rest on it.
+	// IsUnfounded says that some job uses the network, and that a guess makes the uplinks slower than those of the fabric's profile.
+	// No advice may rest on that guess. It is one of hashed flows, or the 4:1 that init wrote in earlier releases.
 	IsUnfounded bool
+	// HasGuessedFlows says that a command on a log chose the hashed flows.
+	HasGuessedFlows bool
+}
+
+// WithoutGuess returns the field and the value that take an unfounded guess out of the scenario.
+func (r Racks) WithoutGuess() (field, value string) {
+	if r.IsGuessed {
+		return r.Field(), "1" // a stated ratio also removes the guessed flows
+	}
+	return file.FlowsField.String(), "0"
 }
 
 // Field returns the path by which --set states the ratio.
@@ -41,19 +53,22 @@ func (s *Scenario) describeNetwork() {
 		}
 		uplink := compiled.Level(level)
 		s.Oversubscription = max(s.Oversubscription, uplink.Oversubscription)
+		s.Flows = compiled.Profile().Flows
 
 		// With NVLink between hosts, even a non-blocking uplink is the slower way.
 		isNonBlocking := uplink == fabric.Level{Oversubscription: 1, Efficiency: 1}
-		s.LimitedUplinks = s.LimitedUplinks || !isNonBlocking || compiled.Joined()
+		s.LimitedUplinks = s.LimitedUplinks || !isNonBlocking || s.Flows > 0 || compiled.Joined()
 	}
 
 	rack := c.HostLevel() - 1
 	if rack >= 0 && canBeCrossed(compiled, c, rack) {
 		name := c.Levels[rack]
 		s.Racks = Racks{Level: name, Oversubscription: compiled.Level(rack).Oversubscription, IsGuessed: guessesRatio(s.file, name)}
+		s.Racks.HasGuessedFlows = s.file.Guesses(file.FlowsField)
 		s.Racks.GuessMatters = s.Racks.IsGuessed && usesNetwork(s.Config)
 		profile := compiled.Profile()
-		s.Racks.IsUnfounded = s.Racks.GuessMatters && s.Racks.Oversubscription > ratioOfRacks(&profile, c)
+		hasNarrowGuess := s.Racks.GuessMatters && s.Racks.Oversubscription > ratioOfRacks(&profile, c)
+		s.Racks.IsUnfounded = hasNarrowGuess || s.Racks.HasGuessedFlows && usesNetwork(s.Config)
 	}
 }
 

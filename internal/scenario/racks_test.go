@@ -53,6 +53,10 @@ func TestOnlyAnUplinkThatAGangCanCrossIsCounted(t *testing.T) {
 		{oneZone, "{profile: h100-ndr, levels: {host: {oversubscription: 8}}}", 1, false},
 		{oneZone, "{profile: h100-ndr, levels: {rack: {efficiency: 0.6}}}", 1, true},
 		{cpuZone, "meta-24k", 1, false},
+		{oneZone, "h100-roce", 1, true},
+		{oneZone, "{profile: h100-roce, flows: 0}", 1, false},
+		{oneZone, "{profile: h100-ndr, flows: 64}", 1, true},
+		{"{synthetic: {hosts: 2, gpus: 8}}", "h100-roce", 1, false},
 		{twoZones, "meta-24k", 7, true},
 		{twoZones, "{profile: meta-24k, levels: {zone: {efficiency: 0.6}}}", 7, true},
 		{twoZones, "{profile: h100-ndr, levels: {rack: {oversubscription: 3}}}", 3, true},
@@ -88,7 +92,7 @@ func fieldsOf(p *fabric.Profile, c *topology.Cluster) []networkField {
 	}
 	fields := []networkField{
 		bandwidth("domainBusGBps", p.DomainBusBW), bandwidth("nicGBps", p.NICGBps), bandwidth("netEfficiency", p.NetEfficiency),
-		{"nics", fmt.Sprint(p.NICs), "1"}, {"nvls", "on", "off"}, latency("hop", p.HopMicros),
+		{"nics", fmt.Sprint(p.NICs), "1"}, {"nvls", "on", "off"}, latency("hop", p.HopMicros), {"flows", fmt.Sprint(p.Flows), "8"},
 		bandwidth("intra.b0", p.Intra.B0), latency("intra.a0", p.Intra.A0), latency("intra.a1", p.Intra.A1),
 		bandwidth("inter.b0", p.Inter.B0), latency("inter.a0", p.Inter.A0), latency("inter.a1", p.Inter.A1),
 	}

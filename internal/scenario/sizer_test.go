@@ -64,7 +64,7 @@ func TestFurtherRacksGetTheAssumedUplinks(t *testing.T) {
 		want         Racks
 	}{
 		{"more nodes", generated, oneRack.Sizer().To(12), 1, Racks{}},
-		{"more racks", generated, oneRack.RackSizer().To(12), 3, Racks{Level: "rack", Oversubscription: 4, IsGuessed: true}},
+		{"more racks", generated, oneRack.RackSizer().To(12), 3, Racks{Level: "rack", Oversubscription: 1, IsGuessed: true, HasGuessedFlows: true}},
 		{"a stated factor", generated, []string{"scale.cluster", "3"}, 3, Racks{Level: "rack", Oversubscription: 1}},
 		{"a stated fabric", written, oneRack.RackSizer().To(12), 3, Racks{Level: "rack", Oversubscription: 1}},
 	} {

@@ -3,12 +3,14 @@ package scenario
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/topology/fabric"
 )
 
 // hadHash reports whether gangplan/v1alpha1 could have given the identity a hash.
@@ -44,16 +46,30 @@ func (id *identity) hadHash(hash string) bool {
 	return false
 }
 
-// WithFormerRatio returns a scenario with the uplinks that releases up to 0.17 gave the racks of a named profile, which were the
-// narrowest of that profile. It returns nil if the scenario has no such guess.
-func WithFormerRatio(s *Scenario) *file.File {
-	if !s.Racks.IsGuessed || s.Racks.Oversubscription == usualRatio {
+// FormerNetworks returns a scenario with each of the networks that releases up to 0.17 may have guessed in place of its own guess. They
+// hashed no flows, and gave the racks 4:1, or the narrowest ratio of a named profile. It returns nil if no ratio is a guess.
+func FormerNetworks(f *file.File) (former []*file.File) {
+	adaptive, invalid := f.WithoutGuessedFlows()
+	if invalid != nil || f.Fabric == nil {
 		return nil
 	}
-	ratio := 1.0
-	for _, tier := range s.Config.Fabric.Profile().Tiers {
-		ratio = max(ratio, tier.Oversubscription)
+	profile, _ := fabric.Lookup(f.Fabric.Profile)
+	narrowest := 1.0
+	for _, tier := range profile.Tiers {
+		narrowest = max(narrowest, tier.Oversubscription)
 	}
-	former, _ := s.file.With(generatedOverride(ratioField(s.Racks.Level), file.Inline(ratio))) // the field is there already
+
+	for _, level := range slices.Sorted(maps.Keys(f.Fabric.Levels)) {
+		if !guessesRatio(f, level) {
+			continue
+		}
+		for _, ratio := range []float64{4, narrowest} {
+			var guess networkGuess
+			guess.guess(ratioField(level), file.Inline(ratio))
+			if changed, invalid := adaptive.With(guess.overridesOf(adaptive)...); invalid == nil {
+				former = append(former, changed)
+			}
+		}
+	}
 	return former
 }

@@ -49,7 +49,7 @@ func AssumedNetwork(f *file.File, dir string) []file.Override {
 	return assumedFabric(f, c, c.Levels[c.HostLevel()-1])
 }
 
-// AssumedRatio returns the usual ratio for the racks of a scenario with a fabric in the folder dir, and lists it as assumed.
+// AssumedRatio returns the profile's ratio for the racks of a scenario with a fabric in the folder dir, and lists it as assumed.
 // It returns nil if the ratio is stated or the given overrides remove it, and unless the cluster is valid and has several racks.
 func AssumedRatio(f *file.File, given []file.Override, dir string) []file.Override {
 	c := clusterOf(f, clusters.Growth{}, dir)
@@ -58,7 +58,7 @@ func AssumedRatio(f *file.File, given []file.Override, dir string) []file.Overri
 	}
 
 	var guess networkGuess
-	guess.guessUplinks(f, c, given, false)
+	guess.guessUplinks(f, c, given)
 	if guess.facts == nil {
 		return nil
 	}
@@ -72,7 +72,8 @@ func assumedFabric(f *file.File, c *topology.Cluster, rackLevel string) []file.O
 	case f.Fabric != nil:
 	case isGuess:
 		guess.guess(file.ProfileField, profile)
-		guess.guess(ratioField(rackLevel), file.Inline(usualRatio))
+		guess.guess(ratioField(rackLevel), "1")
+		guess.guess(file.FlowsField, file.Inline(guessedFlows))
 	default: // the platform has its own uplinks
 		guess.set(file.ProfileField, profile)
 	}
@@ -93,11 +94,19 @@ func (u Uplinks) SpellOut(overrides []file.Override) []file.Override {
 	return overrides
 }
 
-// GPUWithoutFabric returns the most common GPU model if the fabric is a guess that describes another one, and otherwise "".
+// GPUWithoutFabric returns the most common GPU model if the fabric is a guess that may not suit it, and otherwise "". That is so
+// if the fabric describes another GPU, or if the nodes have an instance type for which gangplan has no profile or another one.
 func (s *Scenario) GPUWithoutFabric() string {
 	gpu := commonGPU(s.Config.Cluster)
 	_, hasOwnProfile := training.ProfileFor(gpu)
-	if hasOwnProfile || gpu == topology.UnnamedModel || !s.file.Guesses(file.ProfileField) {
+	if gpu == topology.UnnamedModel || !s.file.Guesses(file.ProfileField) {
+		return ""
+	}
+	isOtherMachine := func(n topology.Node) bool {
+		instance := n.Labels[InstanceTypeLabel]
+		return n.Allocatable[topology.GPU] > 0 && instance != "" && ProfileOfInstance(instance) != s.file.Fabric.Profile
+	}
+	if hasOwnProfile && !slices.ContainsFunc(s.Config.Cluster.Nodes, isOtherMachine) {
 		return ""
 	}
 	return gpu

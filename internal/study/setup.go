@@ -42,6 +42,8 @@ func setupOf(s *scenario.Scenario) metrics.Setup {
 		QuotaChange:    s.QuotaChange,
 		QuotaSurplus:   s.QuotaSurplus(),
 		OutageNodes:    s.OutageNodes(),
+		Flows:          s.Flows,
+		GuessedFlows:   s.Racks.HasGuessedFlows,
 	}
 	if hardware.Of(c).Logged != nil {
 		w := &s.Parsed().Workload

@@ -155,8 +155,8 @@ func TestEveryEntryHasTheSameSite(t *testing.T) {
 
 		expectOneAnswer(t, sites...)
 		expectOneAnswer(t, digests[1:]...)
-		if got := sites[0].answer; got.ResourceQuotas != 2 || got.RackRatio != 4 || !got.HasModels || got.Replays < 2 {
-			t.Errorf("site = %+v, want two ResourceQuotas, 4:1 uplinks, models and replays", got)
+		if got := sites[0].answer; got.ResourceQuotas != 2 || got.RackRatio != 1 || !got.HasModels || got.Replays < 2 {
+			t.Errorf("site = %+v, want two ResourceQuotas, 1:1 uplinks, models and replays", got)
 		}
 		if got := sites[0].answer.Models; log.HasTwoKinds && (got["a"] != "NVIDIA-H100" || got["b"] != "NVIDIA-V100") {
 			t.Errorf("GPU models of the queues = %v, want the H100 for a and the V100 for b", got)

@@ -128,7 +128,7 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 	for _, c := range []struct{ line, want string }{
 		{"run" + log + "--policy backfill --steps --set " + ratio + "=16", "Next: gangplan advise"},
 		{"advise" + log + "--policy backfill --set " + ratio + "=16", "by topology"},
-		{"advise" + log + "--policy backfill", "Assumed: 4:1 uplinks"},
+		{"advise" + log + "--policy backfill", "Assumed: 1:1 Ethernet uplinks"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "and the cluster stays as it is"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "--vary nodes=14,16,18"},
 		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "With topology, the work delay"},

@@ -37,7 +37,7 @@ func TestTheDefaultsOfAScenarioSuitTheLogOfItsFlags(t *testing.T) {
 
 		in := must(Load(Request{Scenario: must(file.Parse("own.yaml", []byte(text))), Changes: &changes, Dir: "."}))
 		f := in.Site
-		hasUplinks := file.Or(f.Fabric, file.Fabric{}).Levels["rack"].Oversubscription > 1
+		hasUplinks := file.Or(f.Fabric, file.Fabric{}).Flows != nil
 		got := defaults{f.IsOpen(), f.Notice != nil, f.Workload.GuessesModels(), hasUplinks}
 		if got != c.want || len(in.WhatIfs()) > 0 {
 			t.Errorf("%s: got %+v with the what-ifs %v, want %+v and none", c.name, got, in.WhatIfs(), c.want)

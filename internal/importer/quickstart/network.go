@@ -95,6 +95,12 @@ func (s *Start) chooseProfile(given *Changes) (c *Changes, assumed notice.List) 
 			facts = facts.With(file.Guess(file.ProfileField, profile))
 		} else {
 			assumed.Add(notice.Assumption(notice.Stated, "the fabric is %s, inferred from the instance type", profile))
+			for _, node := range s.Config.Cluster.Nodes {
+				if remark := scenario.RemarkOnInstance(node.Labels[scenario.InstanceTypeLabel]); remark != "" {
+					assumed.Add(notice.Assumption(notice.Stated, "%s", remark))
+					break
+				}
+			}
 		}
 	}
 

@@ -82,31 +82,43 @@ func TestTheRacksOfALogGetOneRatio(t *testing.T) {
 		nodes, sets    string
 		racks, highest float64
 		isGuessed      bool
+		flows          int
 	}{
-		{"2x4x8", "", 4, 4, true},
-		{"2x4x8", "fabric=meta-24k", 1, 1, true},
-		{"2x384x8", "fabric=meta-24k", 7, 7, true},
-		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=7", 7, 7, false},
-		{"2x4x8", "fabric={profile: hpn7, nics: 4}", 1, 1, true},
-		{"2x4x8", "fabric=h100-ndr", 1, 1, true},
-		{"2x4x8", "fabric.profile=meta-24k", 4, 4, true},
-		{"2x4x8", "fabric.nicGBps=12.5", 4, 4, true},
-		{"2x4x8", "fabric.levels.rack.latency=1ms", 4, 4, true},
-		{"2x4x8", "fabric.levels.rack={efficiency: 0.6}", 4, 4, true},
-		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.efficiency=0.6", 1, 1, true},
-		{"2x4x8", "fabric.levels.rack.oversubscription=4", 4, 4, false},
-		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2", 2, 2, false},
-		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2; scale.cluster=2", 2, 2, false},
-		{"2x4x8", "fabric.levels=null", 1, 1, false},
-		{"2x4x8", "fabric=meta-24k; cluster.synthetic.zones=2", 1, 7, false},
-		{"8x8", "fabric=meta-24k", 0, 1, false},
-		{onlyRacks, "fabric=meta-24k", 1, 1, true},
-		{withBlocks, "fabric=meta-24k", 1, 7, false},
-		{withBlocks, "fabric.profile=meta-24k", 4, 7, true},
+		{"2x4x8", "", 1, 1, true, 16},
+		{"2x4x8", "fabric=meta-24k", 1, 1, true, 0},
+		{"2x384x8", "fabric=meta-24k", 7, 7, true, 0},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=7", 7, 7, false, 0},
+		{"2x4x8", "fabric={profile: hpn7, nics: 4}", 1, 1, true, 0},
+		{"2x4x8", "fabric=h100-ndr", 1, 1, true, 0},
+		{"2x4x8", "fabric=h100-roce", 1, 1, true, 16},
+		{"2x4x8", "fabric=h100-roce; uplinks=2", 2, 2, false, 16},
+		{"2x4x8", "fabric.profile=meta-24k", 1, 1, true, 0},
+		{"2x4x8", "fabric.profile=h100-ndr", 1, 1, true, 0},
+		{"2x4x8", "fabric.nicGBps=12.5", 1, 1, true, 16},
+		{"2x4x8", "fabric.flows=64", 1, 1, true, 64},
+		{"2x4x8", "fabric.flows=0", 1, 1, true, 0},
+		{"2x4x8", "fabric.flows=null", 1, 1, true, 0},
+		{"2x4x8", "fabric.contention=flow", 1, 1, true, 0},
+		{"2x4x8", "fabric.levels.rack.latency=1ms", 1, 1, true, 16},
+		{"2x4x8", "fabric.levels.rack={efficiency: 0.6}", 1, 1, true, 16},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.efficiency=0.6", 1, 1, true, 0},
+		{"2x4x8", "fabric.levels.rack.oversubscription=4", 4, 4, false, 0},
+		{"2x4x8", "uplinks=1", 1, 1, false, 0},
+		{"2x4x8", "uplinks=4; fabric.flows=16", 4, 4, false, 16},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2", 2, 2, false, 0},
+		{"2x4x8", "fabric=meta-24k; fabric.levels.rack.oversubscription=2; scale.cluster=2", 2, 2, false, 0},
+		{"2x4x8", "fabric.levels=null", 1, 1, false, 0},
+		{"2x4x8", "fabric=meta-24k; cluster.synthetic.zones=2", 1, 7, false, 0},
+		{"8x8", "", 0, 1, false, 0},
+		{"8x8", "fabric=meta-24k", 0, 1, false, 0},
+		{onlyRacks, "fabric=meta-24k", 1, 1, true, 0},
+		{withBlocks, "", 1, 1, true, 16},
+		{withBlocks, "fabric=meta-24k", 1, 7, false, 0},
+		{withBlocks, "fabric.profile=meta-24k", 1, 7, false, 0},
 	} {
 		s := gangsOn(t, c.nodes, splitSets(c.sets)...)
-		if s.Racks.Oversubscription != c.racks || s.Oversubscription != c.highest || s.Racks.IsGuessed != c.isGuessed {
-			t.Errorf("%+v: %+v, and at most %v:1", c, s.Racks, s.Oversubscription)
+		if s.Racks.Oversubscription != c.racks || s.Oversubscription != c.highest || s.Racks.IsGuessed != c.isGuessed || s.Flows != c.flows {
+			t.Errorf("%+v: %+v, at most %v:1, and %d flows", c, s.Racks, s.Oversubscription, s.Flows)
 		}
 		if isListed := assumes(s.Scenario, fmt.Sprintf("uplinks at %v:1", c.racks)); isListed != c.isGuessed {
 			t.Errorf("%+v: %q", c, s.Assumptions.Strings())
@@ -254,21 +266,40 @@ func TestStatingThePrintedRatioChangesNoDigest(t *testing.T) {
 func TestASavedGuessHoldsUntilTheUserReplacesIt(t *testing.T) {
 	s := gangsOn(t, "2x4x8")
 	for _, c := range []struct {
-		edit      *strings.Replacer
-		sets      []string
-		isGuessed bool
+		edit                   *strings.Replacer
+		sets                   string
+		isGuessed, isUnfounded bool
+		flows                  int
 	}{
-		{unedited, nil, true},
-		{unedited, []string{"fabric.levels.rack.efficiency=0.6"}, true},
-		{unedited, []string{"fabric.levels.rack.oversubscription=4"}, false},
-		{strings.NewReplacer("oversubscription: 4", "oversubscription: 8"), nil, false},
+		{unedited, "", true, true, 16},
+		{unedited, "fabric.levels.rack.efficiency=0.6", true, true, 16},
+		{unedited, "fabric.levels.rack.oversubscription=1", false, false, 0},
+		{unedited, "fabric.levels.rack={oversubscription: 4}", false, false, 0},
+		{unedited, "fabric.levels.rack.oversubscription=4; fabric.flows=16", false, false, 16},
+		{unedited, "fabric.profile=h100-ndr", true, false, 0},
+		{unedited, "fabric.contention=flow", true, false, 0},
+		{unedited, "fabric.flows=16", true, false, 16},
+		{strings.NewReplacer("oversubscription: 1", "oversubscription: 8"), "", false, true, 16},
+		{strings.NewReplacer("flows: 16", "flows: 64"), "", true, false, 64},
 	} {
-		f, err := saved(t, s, c.edit).With(overrides(t, c.sets...)...)
+		f, err := saved(t, s, c.edit).With(overrides(t, splitSets(c.sets)...)...)
 		check(t, err)
 		got, err := scenario.Resolve(f, s.dir)
 		check(t, err)
-		if got.Racks.IsGuessed != c.isGuessed || assumes(got, "4:1") != c.isGuessed {
-			t.Errorf("%v: %+v, %q", c.sets, got.Racks, got.Assumptions.Strings())
+		if got.Racks.IsGuessed != c.isGuessed || got.Racks.IsUnfounded != c.isUnfounded || got.Flows != c.flows {
+			t.Errorf("%+v: %+v, and %d flows", c, got.Racks, got.Flows)
+		}
+		if assumes(got, "1:1") != c.isGuessed || assumes(got, "fabric.flows") != c.isUnfounded {
+			t.Errorf("%+v: assumptions = %q", c, got.Assumptions.Strings())
+		}
+
+		field, value := got.Racks.WithoutGuess()
+		f, err = f.With(overrides(t, field+"="+value)...)
+		check(t, err)
+		bare, err := scenario.Resolve(f, s.dir)
+		check(t, err)
+		if c.isUnfounded && (bare.Flows != 0 || bare.Oversubscription != got.Oversubscription) {
+			t.Errorf("%+v: without the guess there are %d flows at %v:1", c, bare.Flows, bare.Oversubscription)
 		}
 	}
 }
@@ -282,9 +313,9 @@ func TestAVariedProfileFollowsTheSameRule(t *testing.T) {
 	}{
 		{"", "fabric=meta-24k", 1, 0},
 		{"", "fabric=h100-ndr", 1, 0},
-		{"", "fabric.profile=meta-24k", 4, 0},
+		{"", "fabric.profile=meta-24k", 1, 0},
 		{"", "fabric=gb200-nvl72", 1, 18},
-		{"", "fabric.profile=gb200-nvl72", 4, 18},
+		{"", "fabric.profile=gb200-nvl72", 1, 18},
 		{"", stated + "3; fabric=meta-24k", 3, 0},
 		{stated + "4", "fabric=meta-24k", 4, 0},
 		{"fabric=gb200-nvl72", "fabric=hpn7", 1, 0},
@@ -296,8 +327,8 @@ func TestAVariedProfileFollowsTheSameRule(t *testing.T) {
 			check(t, err)
 			got, err := scenario.Resolve(f, s.dir)
 			check(t, err)
-			if got.Oversubscription != c.ratio || f.Cluster.Synthetic.NVLinkHosts != c.hosts {
-				t.Errorf("%+v: %v:1, and domains of %d hosts", c, got.Oversubscription, f.Cluster.Synthetic.NVLinkHosts)
+			if got.Oversubscription != c.ratio || f.Cluster.Synthetic.NVLinkHosts != c.hosts || got.Flows != 0 {
+				t.Errorf("%+v: %v:1, %d flows, and domains of %d hosts", c, got.Oversubscription, got.Flows, f.Cluster.Synthetic.NVLinkHosts)
 			}
 			namesProfile := c.sets == "" && strings.HasPrefix(c.varied, "fabric=")
 			if namesProfile && !assumes(got, fmt.Sprintf("uplinks at %v:1", c.ratio)) {
@@ -315,9 +346,12 @@ func TestAScenarioThatNoCommandMadeOfALogIsVariedAsWritten(t *testing.T) {
 	}
 }
 
-func TestARatioThatBeginsAboveTheRacksFoundsNoGuess(t *testing.T) {
-	if racks := gangsOn(t, "2x4x8", "fabric.profile=meta-24k").Racks; !racks.IsUnfounded {
-		t.Errorf("racks = %+v, want an unfounded guess", racks)
+func TestTheGuessedRatioOfAnEarlierReleaseIsUnfounded(t *testing.T) {
+	s := gangsOn(t, "2x4x8", "fabric=meta-24k")
+	former, err := scenario.Resolve(scenario.FormerNetworks(s.file)[0], s.dir)
+	check(t, err)
+	if s.Racks.IsUnfounded || !former.Racks.IsUnfounded {
+		t.Errorf("the racks are %+v and were %+v, want only the former guess to be unfounded", s.Racks, former.Racks)
 	}
 }
 
@@ -347,26 +381,35 @@ func TestTheInstanceTypeChoosesTheProfileWithItsOwnUplinks(t *testing.T) {
 	for name, c := range map[string]struct {
 		sets    []string
 		profile string
-		ratio   float64
+		flows   int
+		doubted string // the GPU that may have another network
 	}{
-		"a known type":    {[]string{nodes(p4d, p4d)}, "aws-p4d", 1},
-		"an unknown type": {[]string{nodes("own", "own")}, "a100-hdr", 4},
-		"several types":   {[]string{nodes("own", p4d)}, "a100-hdr", 4},
-		"a named profile": {[]string{nodes(p4d, p4d), "fabric=hpn7"}, "hpn7", 1},
+		"a known type":    {[]string{nodes(p4d, p4d)}, "aws-p4d", 0, ""},
+		"an unknown type": {[]string{nodes("own", "own")}, "a100-hdr", 16, "a100"},
+		"several types":   {[]string{nodes("own", p4d)}, "a100-hdr", 16, "a100"},
+		"a named profile": {[]string{nodes(p4d, p4d), "fabric=hpn7"}, "hpn7", 0, ""},
 	} {
 		s := gangsOn(t, "2x1x8", c.sets...)
-		if got := s.Parsed().Fabric.Profile; got != c.profile || s.Oversubscription != c.ratio {
-			t.Errorf("%s: the fabric is %s at %g:1, want %s at %g:1", name, got, s.Oversubscription, c.profile, c.ratio)
+		if got := s.Parsed().Fabric.Profile; got != c.profile || s.Oversubscription != 1 || s.Flows != c.flows {
+			t.Errorf("%s: the fabric is %s at %g:1 with %d flows, want %s at 1:1 with %d", name, got, s.Oversubscription, s.Flows, c.profile, c.flows)
+		}
+		if got := s.GPUWithoutFabric(); got != c.doubted {
+			t.Errorf("%s: the GPU without a fabric is %q, want %q", name, got, c.doubted)
 		}
 	}
 }
 
-func TestTheShardsOfEarlierReleasesHadTheNarrowestRatio(t *testing.T) {
-	former := scenario.WithFormerRatio(gangsOn(t, "2x4x8", "fabric=meta-24k").Scenario)
-	if former == nil || former.Fabric.Levels["rack"].Oversubscription != 7 {
-		t.Errorf("the former scenario is %+v, want racks at 7:1", former)
-	}
-	if former := scenario.WithFormerRatio(gangsOn(t, "2x4x8").Scenario); former != nil {
-		t.Errorf("without a named profile, the former fabric is %+v, want no other scenario", former.Fabric)
+func TestTheShardsOfEarlierReleasesHadNarrowerUplinksAndNoFlows(t *testing.T) {
+	for sets, want := range map[string][]float64{"": {4, 1}, "fabric=meta-24k": {4, 7}, "uplinks=2": nil} {
+		var ratios []float64
+		for _, former := range scenario.FormerNetworks(gangsOn(t, "2x4x8", splitSets(sets)...).file) {
+			ratios = append(ratios, former.Fabric.Levels["rack"].Oversubscription)
+			if former.Fabric.Flows != nil {
+				t.Errorf("%q: a former network has %d flows, want none", sets, *former.Fabric.Flows)
+			}
+		}
+		if !slices.Equal(ratios, want) {
+			t.Errorf("%q: the former ratios are %v, want %v", sets, ratios, want)
+		}
 	}
 }

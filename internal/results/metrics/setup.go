@@ -51,7 +51,10 @@ type Setup struct {
 	GuessedModels bool `json:"guessed_models,omitempty"`
 	// Oversubscription is the highest ratio of an uplink that the traffic of GuessedModels can cross, and otherwise 0.
 	Oversubscription float64 `json:"oversubscription,omitempty"`
-	// NeedsUplinks is 0 unless the policy adds topology, and wins its comparison with this guessed ratio, but not at 1:1.
+	// Flows are the hashed flows of a host, or 0 if routes are adaptive or no gang can cross an uplink. GuessedFlows says that nobody stated them.
+	Flows        int  `json:"flows,omitempty"`
+	GuessedFlows bool `json:"guessed_flows,omitempty"`
+	// NeedsUplinks is 0 unless the policy adds topology, and wins its comparison only with the guessed uplinks. It is their ratio.
 	NeedsUplinks float64 `json:"needs_uplinks,omitempty"`
 	// Expected is nil unless the cluster is new.
 	Expected *demand.Expected `json:"expected_work,omitempty"`
@@ -195,7 +198,7 @@ const (
 	NoFabric      Exclusion = "no-fabric"      // placement cannot slow a job
 	NoModels      Exclusion = "no-models"      // no job uses the fabric
 	OneRack       Exclusion = "one-rack"       // no job crosses an uplink
-	FullUplinks   Exclusion = "full-uplinks"   // no uplink is oversubscribed
+	FullUplinks   Exclusion = "full-uplinks"   // no uplink is oversubscribed, and routes are adaptive
 	InstantTiming Exclusion = "instant-timing" // the pods of two gangs cannot race
 	NoEvictions   Exclusion = "no-evictions"   // there is no timeout, no outage and no job to preempt
 )

@@ -139,10 +139,9 @@ type exclusionWords struct{ clause, remedy string }
 
 var exclusionSentences = map[metrics.Exclusion]exclusionWords{
 	metrics.NoFabric: {"Without a fabric, placement cannot slow a job", "try --set fabric=h100-ndr --set workload.models=llm"},
-	metrics.OneRack: {"With one rack, no uplink can slow a job",
-		"give racks, as with --nodes 4x8x8, and --set uplinks=4:1"},
+	metrics.OneRack:  {"With one rack, no uplink can slow a job", "give racks, as with --nodes 4x8x8"},
 	metrics.FullUplinks: {"No uplink is oversubscribed, so crossing racks costs next to nothing",
-		"if yours are, give the ratio, as with --set uplinks=4:1"},
+		"if yours are, give the ratio with --set uplinks=RATIO, and on Ethernet with hashed routes give --set fabric.flows=16"},
 	metrics.NoModels:      {"No job has a training model, so placement cannot slow one", "--set workload.models=llm guesses them"},
 	metrics.NoEvictions:   {"Nothing can requeue a job", "--set waitForPodsReady={} adds Kueue's timeout"},
 	metrics.InstantTiming: {"Instant timing hides races between gangs, which can end in a deadlock", "try --set timing=kubernetes"},
@@ -153,7 +152,7 @@ var shortExclusions = map[metrics.Exclusion]exclusionWords{
 	metrics.NoFabric:    {"No fabric slows a job", "try --set fabric=h100-ndr --set workload.models=llm"},
 	metrics.NoModels:    {"Without training models no job is slowed", "try --set workload.models=llm"},
 	metrics.OneRack:     {"With one rack, no uplink can slow a job", "give racks, as with --nodes 4x8x8"},
-	metrics.FullUplinks: {"No uplink is oversubscribed", "try --set uplinks=4:1"},
+	metrics.FullUplinks: {"No uplink is oversubscribed", "on Ethernet, give --set fabric.flows=16"},
 }
 
 var exclusionEffects = map[metrics.Exclusion]string{

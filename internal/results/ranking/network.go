@@ -37,7 +37,8 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
-		clauses = append(clauses, uplinksClause(ratios[0]), answer.Sentence{Text: modelsBySize, Short: "training models by job size"})
+		isHashed := !slices.ContainsFunc(rows, func(c *Candidate) bool { return c.setup().Flows == 0 })
+		clauses = append(clauses, uplinksClause(ratios[0], isHashed), answer.Sentence{Text: modelsBySize, Short: "training models by job size"})
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
@@ -45,15 +46,19 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 	return lists.Distinct(clauses)
 }
 
-func uplinksClause(oversubscription float64) answer.Sentence {
-	return answer.Sentence{Text: "the racks have " + ratioText(oversubscription) + " uplinks", Short: ratioText(oversubscription) + " uplinks"}
+func uplinksClause(oversubscription float64, isHashed bool) answer.Sentence {
+	ratio := ratioText(oversubscription)
+	if isHashed {
+		return answer.Sentence{Text: "the racks have " + ratio + " Ethernet uplinks with hashed routes", Short: ratio + " Ethernet uplinks"}
+	}
+	return answer.Sentence{Text: "the racks have " + ratio + " uplinks", Short: ratio + " uplinks"}
 }
 
-// paysForCrossing reports whether leaving a rack can slow a job. A measured cap does that even at 1:1.
+// paysForCrossing reports whether leaving a rack can slow a job. Hashed routes and a measured cap do that even at 1:1.
 func (c *Candidate) paysForCrossing() bool {
 	slowdown, isKnown := Slowdown.Of(c)
 	isSlowed := isKnown && slowdown > 1 && !slices.ContainsFunc(Slowdown.exclusions, c.setup().Excludes)
-	return c.setup().Oversubscription > 1 || isSlowed
+	return c.setup().Oversubscription > 1 || c.setup().Flows > 0 || isSlowed
 }
 
 const (

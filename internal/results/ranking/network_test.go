@@ -95,7 +95,7 @@ func TestFullUplinksAreAnAssumptionIfACapSlowsJobs(t *testing.T) {
 }
 
 func TestOnlyTheGuessesThatAnAnswerNamesAreExplained(t *testing.T) {
-	for want, clauses := range [][]string{{uplinksClause(4).Text}, {wholeNodePods}, {modelsBySize, wholeNodePods}} {
+	for want, clauses := range [][]string{{uplinksClause(4, false).Text}, {wholeNodePods}, {modelsBySize, wholeNodePods}} {
 		if got := ExplainGuesses(clauses); len(got) != want {
 			t.Errorf("%q: legend = %q, want %d entries", clauses, got, want)
 		}

@@ -10,6 +10,25 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
+// A Rival is a row of a comparison of policies that does without topology.
+type Rival struct {
+	Label    string // of its policy
+	IsPacked bool   // it is the row in which that policy packs pods
+}
+
+// RivalOfTopology returns the row without topology that has the lowest score, or nil if all eligible rows have topology.
+func RivalOfTopology(f *Finding) *Rival {
+	rows := lists.Filter(WithPackedRows(f, f.all), func(c *Candidate) bool { return !c.usesTopology() })
+	if len(rows) == 0 {
+		return nil
+	}
+	best := slices.MinFunc(rows, byScore)
+	if best.plain != nil {
+		return &Rival{Label: best.plain.Label(), IsPacked: true}
+	}
+	return &Rival{Label: best.Label()}
+}
+
 // hasTopologyForGangs reports whether the last step adds topology, and some job has several pods for it to place.
 func (s *Steps) hasTopologyForGangs() bool {
 	return s.All[len(s.All)-1].Step() == metrics.TopologyStep && s.Facts().HasGangs
@@ -20,9 +39,13 @@ func (s *Steps) advisesTopology() bool {
 	return s.NeedsChange() && slices.Contains(s.Recommendation.Changes, string(metrics.TopologyStep))
 }
 
-// TopologyPays reports whether it wins with the uplinks of the scenario, even if it is not advised because they are a guess.
-func (s *Steps) TopologyPays() bool {
-	return s.advisesTopology() || s.Recommendation != nil && s.Recommendation.NarrowUplinks != nil
+// TopologyPaysAtRatio reports whether it would win if the user stated the ratio that the racks have in the scenario. That would
+// remove any guessed flows, so a win that needs them does not count.
+func (s *Steps) TopologyPaysAtRatio() bool {
+	if s.Recommendation != nil && s.Recommendation.NarrowUplinks != nil {
+		return s.Recommendation.NarrowUplinks.Flows == 0
+	}
+	return s.advisesTopology()
 }
 
 // NeedsProbes reports whether the uplinks decide on topology. They do not if it is advised although it avoids hardly any stall.
@@ -40,7 +63,7 @@ func (s *Steps) Probes() []metrics.Probe { return s.Facts().Probes }
 
 // turningPoint returns the lowest ratio with which topology pays, or 0 if there is none. The steps must have probes.
 func (s *Steps) turningPoint() (ratio float64) {
-	if s.TopologyPays() {
+	if s.TopologyPaysAtRatio() {
 		ratio = s.Facts().GuessedUplinks.Oversubscription
 	}
 	for _, p := range s.Probes() {
@@ -58,14 +81,20 @@ func (s *Steps) whenTopologyPays() string {
 		return ""
 	}
 
+	// The headline may say that topology pays on the guessed network already. The probes then speak of another one.
+	network := ""
+	if r := s.Recommendation; r != nil && r.NarrowUplinks != nil && r.NarrowUplinks.Flows > 0 {
+		network = "without hashed routes, "
+	}
+
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	switch turn := s.turningPoint(); {
 	case turn > 0:
-		return "topology helps if they are about " + ratioText(turn) + " or slower"
+		return network + "topology helps if they are about " + ratioText(turn) + " or slower"
 	case doubtful != nil:
-		return "topology may shorten the delays at " + ratioText(doubtful.Oversubscription)
+		return network + "topology may shorten the delays at " + ratioText(doubtful.Oversubscription)
 	}
-	return "topology does not clearly pay even at " + ratioText(probes[len(probes)-1].Oversubscription)
+	return network + "topology does not clearly pay even at " + ratioText(probes[len(probes)-1].Oversubscription)
 }
 
 // onNarrowUplinks says when topology pays, and how to state the uplinks. It is nil for nil. where names the point of a sweep
@@ -73,6 +102,11 @@ func (s *Steps) whenTopologyPays() string {
 func onNarrowUplinks(narrow *metrics.NarrowUplinks, where string) []answer.Sentence {
 	if narrow == nil {
 		return nil
+	}
+	if narrow.Flows > 0 {
+		return answer.Reservation.Of(
+			fmt.Sprintf("Topology pays on Ethernet with hashed routes: with topology%s, %s.", phrase(" ", where), delaysClause(narrow.Delays)),
+			fmt.Sprintf("gangplan has only guessed that network. If it is yours, give --set fabric.flows=%d.", narrow.Flows))
 	}
 	ratio := ratioText(narrow.Oversubscription)
 	return answer.Reservation.Of(

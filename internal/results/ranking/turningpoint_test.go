@@ -7,6 +7,19 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
+func TestAWinThatNeedsGuessedFlowsIsNoTurningPoint(t *testing.T) {
+	today := fromToday("backfill", metrics.DefaultStep, 25)
+	today.Setup.Step.GuessedUplinks = &metrics.Uplinks{Oversubscription: 1}
+	today.Setup.Step.Probes = []metrics.Probe{{Oversubscription: 8}, {Oversubscription: 16}}
+	steps := besideKubernetes(today, fromToday("backfill", metrics.TopologyStep, 25)).steps
+	for flows, want := range map[int]float64{0: 1, 16: 0} {
+		steps.Recommendation = &metrics.Recommendation{NarrowUplinks: &metrics.NarrowUplinks{Oversubscription: 1, Flows: flows}}
+		if got := steps.turningPoint(); got != want {
+			t.Errorf("with %d guessed flows, the turning point is %g, want %g", flows, got, want)
+		}
+	}
+}
+
 func TestProbesGiveTheRatioFromWhichTopologyPays(t *testing.T) {
 	loses := func(ratio float64) metrics.Probe {
 		return metrics.Probe{Oversubscription: ratio}

@@ -2,6 +2,7 @@ package file
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -15,6 +16,7 @@ const Generated = "the generated scenario"
 // The fields of which a command may guess the value, besides the ratios of the uplinks.
 var (
 	ProfileField = decode.At("fabric", "profile")
+	FlowsField   = decode.At("fabric", "flows")
 	ModelsField  = decode.At("workload", "models", "mix")
 	ComputeField = decode.At("workload", "computeOn")
 )
@@ -53,6 +55,39 @@ func (f *File) GuessOf(field decode.Path) (guess notice.Fact, isGuessed bool) {
 func (f *File) Guesses(field decode.Path) bool {
 	_, isGuessed := f.GuessOf(field)
 	return isGuessed
+}
+
+// WithoutGuessedFlows returns the file without the hashed flows that a command has guessed, or f if it has none. The error is that of With.
+func (f *File) WithoutGuessedFlows() (*File, error) {
+	if !f.Guesses(FlowsField) {
+		return f, nil
+	}
+	noFlows, _ := Set(Generated, FlowsField.String(), "null") // null is valid YAML
+	return f.With(noFlows)
+}
+
+// statesNetwork reports whether an override, which f has already, replaces the network that a command has guessed.
+//
+// The guessed flows go with the guessed profile and ratio, so a user who states one of those gets exactly the stated network.
+// The flow model cannot simulate hashed routes at all.
+func (f *File) statesNetwork(o Override) bool {
+	if o.Value.Origin == Generated || f.Fabric == nil {
+		return false
+	}
+	switch path := o.Path.String(); {
+	case path == ProfileField.String():
+		return !f.Guesses(ProfileField)
+	case path == "fabric.contention":
+		return f.Fabric.Contention == "flow"
+	case strings.HasPrefix(path, "fabric.levels"):
+		for level := range f.Fabric.Levels {
+			if f.Guesses(decode.At("fabric", "levels", level, "oversubscription")) {
+				return false
+			}
+		}
+		return true
+	}
+	return false
 }
 
 // QuotaGuesses are the facts that say that the quotas are those of a backtest, or the peaks that a log has shown.

@@ -142,8 +142,8 @@ func (c *copier) copy(n *yaml.Node) *yaml.Node {
 	return &to
 }
 
-// With returns a copy of a parsed file with the overrides applied in order, `policy` last. The
-// error is a decode.Errors.
+// With returns a copy of a parsed file with the overrides applied in order, `policy` last. Overrides that state the network
+// also remove the guessed flows. The error is a decode.Errors.
 func (f *File) With(overrides ...Override) (*File, error) {
 	out := &File{name: f.name, foreign: map[*yaml.Node]string{}, originalModels: f.OriginalGPUModels()}
 	whole := copier{onCopy: func(from, to *yaml.Node) {
@@ -164,6 +164,13 @@ func (f *File) With(overrides ...Override) (*File, error) {
 	d.earlier = f
 	if err := out.decodeWith(d); err != nil {
 		return nil, err
+	}
+	if slices.ContainsFunc(overrides, out.statesNetwork) {
+		stated, err := out.WithoutGuessedFlows()
+		if err != nil {
+			return nil, err
+		}
+		out = stated
 	}
 	return out.withStartUpOf(f)
 }

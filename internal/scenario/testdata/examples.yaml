@@ -54,6 +54,7 @@ fabric:
   intra: {a0: 18us, b0: 132, a1: 69us}
   inter: {a0: 60us, b0: 20, a1: 250us}
   hop: 2us
+  flows: 16
   contention: none
   levels: {rack: {hostGBps: 12.5}, zone: {latency: 500us}}
 ---

@@ -98,9 +98,9 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 		fields, sets string
 		ratio        float64 // 0 leaves that of the profile
 	}{
-		"no calibration":     {"", "", 4},
-		"a calibration":      {"", calibration, 4},
-		"stated models":      {"", calibration + " workload.models=llm", 4},
+		"no calibration":     {"", "", 1},
+		"a calibration":      {"", calibration, 1},
+		"stated models":      {"", calibration + " workload.models=llm", 1},
 		"a stated ratio":     {"", calibration + " fabric.levels.rack.oversubscription=7", 7},
 		"a removed ratio":    {"", calibration + " uplinks=null", 0},
 		"a named profile":    {"", "fabric=h100-ndr", 0},
@@ -123,6 +123,9 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 		}
 		if got := settled.Base.Fabric.Levels["rack"].Oversubscription; got != c.ratio {
 			t.Errorf("%s: ratio = %v, want %v", name, got, c.ratio)
+		}
+		if got, want := settled.Base.Fabric.Flows != nil, c.sets == ""; got != want {
+			t.Errorf("%s: the flows are guessed: %t, want %t", name, got, want)
 		}
 	}
 }

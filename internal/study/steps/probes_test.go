@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/importer/quickstart"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/report"
@@ -69,25 +68,31 @@ func inSteps(t *testing.T, s *scenario.Scenario) *report.Document {
 
 const ratio = "fabric.levels.rack.oversubscription"
 
+// talkative are training models that communicate so much that hashed routes decide on topology.
+const talkative = "{byGPUs: [{of: [{communication: 0.7}]}]}"
+
 func TestAProbeAgreesWithTheRunThatStatesItsRatio(t *testing.T) {
 	for _, today := range []string{"null", "gang", "backfill"} {
 		d := probed(t, "4x4x8", "today", today)
 		if len(d.Probes) == 0 {
 			t.Fatalf("today %s: there is no probe", today)
 		}
-		paysNow := ranking.StepsIn(d.Finding).TopologyPays()
-		isIdle := d.Probes[0].Oversubscription == 16
-		for i, p := range d.Probes {
+		highestInVain, lowestThatPays := 1.0, 32.0
+		for _, p := range d.Probes {
 			pays := p.Pays
 			stated := probed(t, "4x4x8", "today", today, ratio, fmt.Sprint(p.Oversubscription))
 			if pays != slices.Contains(stated.Recommendation.Changes, "topology") || stated.Probes != nil {
 				t.Errorf("today %s: the probe is %+v, but stating it gives %q and the probes %v", today, p, stated.Recommendation.Changes, stated.Probes)
 			}
 
-			isAtTheEnd := p.Oversubscription == 1 || p.Oversubscription == 16 && !isIdle || p.Oversubscription == 8 && isIdle
-			if isLast := i == len(d.Probes)-1; isLast != (pays != (paysNow || isIdle) || isAtTheEnd) || paysNow != (p.Oversubscription < 4) {
-				t.Errorf("today %s: %q is advised, and the probes are %v", today, d.Recommendation.Changes, d.Probes)
+			if pays {
+				lowestThatPays = min(lowestThatPays, p.Oversubscription)
+			} else {
+				highestInVain = max(highestInVain, p.Oversubscription)
 			}
+		}
+		if lowestThatPays != 2*highestInVain || len(d.Probes) > 3 {
+			t.Errorf("today %s: the probes are %v, want at most three that enclose the ratio from which topology pays", today, d.Probes)
 		}
 	}
 }
@@ -150,11 +155,13 @@ func TestGuessedUplinksAloneRecommendNoTopology(t *testing.T) {
 		pairs     []string
 		isAdvised bool
 	}{
-		"a guessed ratio":                     {nil, false},
+		"a guessed network":                   {nil, false},
+		"stated flows":                        {[]string{"fabric.flows", "16"}, true},
+		"a profile with flows":                {[]string{"fabric", "h100-roce"}, true},
 		"a stated ratio":                      {[]string{ratio, "4"}, true},
 		"a named profile with a stated ratio": {[]string{"fabric", "meta-24k", ratio, "7"}, true},
 	} {
-		r := probed(t, "6x2x8", append(c.pairs, "today", "gang")...).Recommendation
+		r := probed(t, "4x4x8", append(c.pairs, "today", "gang", "workload.models", talkative)...).Recommendation
 		if slices.Contains(r.Changes, "topology") != c.isAdvised || (r.NarrowUplinks == nil) != c.isAdvised {
 			t.Errorf("%s: changes = %q, with narrow uplinks = %+v; want topology: %t", name, r.Changes, r.NarrowUplinks, c.isAdvised)
 		}

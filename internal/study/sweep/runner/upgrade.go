@@ -160,22 +160,26 @@ type spellings struct {
 	unresized []string
 }
 
-func spellingsOf(e *study.Evaluator, v *variant) (s spellings) {
-	if resolved, f, invalid := e.Resolve(v.set); invalid == nil {
-		s.same = fingerprintsOf(f)
-		if former := scenario.WithFormerRatio(resolved); former != nil {
-			s.same = append(s.same, fingerprintsOf(former)...)
+// spellingsOf allows for another guess of the network, both in the base of the sweep and in the variant itself.
+func spellingsOf(today *study.Evaluator, v *variant) (s spellings) {
+	for _, base := range append(scenario.FormerNetworks(today.Base), today.Base) {
+		e := today.On(base)
+		set := scenario.WithGuessedUplinks(base, scenario.WithGuessedNetwork(base, v.set, e.Dir), e.Dir)
+		if f, invalid := base.Vary(set...); invalid == nil {
+			for _, spelled := range append(scenario.FormerNetworks(f), f) {
+				s.same = append(s.same, fingerprintsOf(spelled)...)
+			}
 		}
-	}
 
-	// Releases up to 0.8 resized only for a number of nodes.
-	s.unresized = fingerprintsWith(e, v.written)
+		// Releases up to 0.8 resized only for a number of nodes.
+		s.unresized = append(s.unresized, fingerprintsWith(e, v.written)...)
 
-	ofNinth := fingerprintsOfNinth(e, v.written)
-	if isCorrected := v.assumptions.Has(notice.ResizedKinds) || v.assumptions.Has(notice.AddedRacks); isCorrected {
-		s.unresized = append(s.unresized, ofNinth...)
-	} else {
-		s.same = append(s.same, ofNinth...)
+		ofNinth := fingerprintsOfNinth(e, v.written)
+		if isCorrected := v.assumptions.Has(notice.ResizedKinds) || v.assumptions.Has(notice.AddedRacks); isCorrected {
+			s.unresized = append(s.unresized, ofNinth...)
+		} else {
+			s.same = append(s.same, ofNinth...)
+		}
 	}
 	return s
 }

@@ -16,7 +16,20 @@ import (
 
 // spellOutUplinks gives the axis with the short name uplinks the path of its field. A scenario without a fabric gets the
 // assumed one, so that all cells refer their run times to the same network.
-func spellOutUplinks(s *matrix.Study) error {
+//
+// A stated ratio replaces the guessed flows. So the scenario loses them too, and differs from the cells only in its ratio.
+func spellOutUplinks(s *matrix.Study) (err error) {
+	if err := spellOutShortName(s); err != nil {
+		return err
+	}
+	variesRatio := func(a matrix.Axis) bool { return slices.ContainsFunc(a.Paths, file.IsRatio) }
+	if slices.ContainsFunc(s.Axes, variesRatio) {
+		s.Base, err = s.Base.WithoutGuessedFlows()
+	}
+	return err
+}
+
+func spellOutShortName(s *matrix.Study) error {
 	axisWith := func(path string) int {
 		return slices.IndexFunc(s.Axes, func(a matrix.Axis) bool { return slices.Contains(a.Paths, path) })
 	}
@@ -56,7 +69,7 @@ func mayAddRacks(a matrix.Axis) bool {
 // checkUplinks fills NeedsUplinks, if the answer would advise topology among the policies. It compares them once, at today's size.
 func (p *Plan) checkUplinks(ctx context.Context, results *sweep.Sweep) (err error) {
 	today := p.todaysScenario()
-	if today == nil || results.VariesUplinks() {
+	if today == nil || results.VariesUplinks() || results.Axis(file.FlowsField.String()) >= 0 {
 		return nil
 	}
 	listed := *today
@@ -69,7 +82,7 @@ func (p *Plan) checkUplinks(ctx context.Context, results *sweep.Sweep) (err erro
 		return nil
 	}
 
-	results.NeedsUplinks, err = steps.UplinksForTopology(ctx, &listed, advise.ReplaysOf(today))
+	results.NeedsUplinks, err = steps.UplinksForTopology(ctx, &listed, nil, advise.ReplaysOf(today))
 	return err
 }
 
