@@ -75,20 +75,27 @@ func addedWaitColumn(rows []*Candidate) []Measure {
 	return []Measure{{ID: answer.AddedWaitColumn, Heading: addedWaitTitle(rows[0].addedJobs()), Cell: (*Candidate).addedWaitText}}
 }
 
-// tradeOfAddedJobs words a choice between the wait of the added jobs and the delay of the others. It is "" if their waits are alike.
-func tradeOfAddedJobs(a, b *Candidate) string {
-	switch shorterAddedWait(a, b) {
-	case Neither:
-		return ""
-	case B:
+// tradesAddedJobs reports whether the headline leaves a choice between the wait of the added jobs and the delay of the others.
+func (h *Headline) tradesAddedJobs() bool {
+	if h.trading == NoRow {
+		return false
+	}
+	p := h.contest.worstPoint(h.trading)
+	return shorterAddedWait(p.leader(), p.Rows[h.trading]) != Neither
+}
+
+// tradeOfAddedJobs words that choice between two rows at a point.
+func (w *headlineWriter) tradeOfAddedJobs(p *judgedPoint, a, b *Candidate) string {
+	if shorterAddedWait(a, b) == B {
 		a, b = b, a
 	}
 	metric := metrics.WorkDelay
 	if sides := compared(a, b); sides.WorkDelay == Neither && sides.JobDelay != Neither || !a.hasWorkDelay() {
-		metric = metrics.JobDelay
+		metric, w.QuotesJobDelay = metrics.JobDelay, true
 	}
-	return fmt.Sprintf("The %s is %s %s, and %s %s. The other jobs' %s is then %s and %s.", addedWaitTitle(a.addedJobs()),
-		a.addedWaitText(), a.under(), b.addedWaitText(), b.under(), metrics.Title(metric), rounded(a, metric), rounded(b, metric))
+	ofAdded := fmt.Sprintf("%sthe %s is %s %s, and %s %s", p.where(), addedWaitTitle(a.addedJobs()), a.addedWaitText(), a.under(), b.addedWaitText(), b.under())
+	ofOthers := fmt.Sprintf("The other jobs' %s is %s %s, and %s %s.", metrics.Title(metric), rounded(a, metric), a.under(), rounded(b, metric), b.under())
+	return text.Sentence(ofAdded) + " " + ofOthers
 }
 
 // addedJob returns the only job that a what-if adds, or nil.

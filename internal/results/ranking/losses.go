@@ -31,9 +31,12 @@ type groupMeasures struct {
 
 // TrimGroups drops the metrics of a run's groups that no ranking reads, for a caller with many runs.
 func TrimGroups(r *metrics.Run) {
-	isUnread := func(v metrics.Value) bool { return v.Name != metrics.JobDelay && v.Name != metrics.UndoneWork }
 	for i := range r.Groups {
 		g := &r.Groups[i]
+		isUnread := func(v metrics.Value) bool {
+			countsTier := g.Kind == metrics.ByPriority && v.Name == "work.jobs" // see TopTierColumn
+			return v.Name != metrics.JobDelay && v.Name != metrics.UndoneWork && !countsTier
+		}
 		g.Metrics = slices.Clone(slices.DeleteFunc(g.Metrics, isUnread))
 	}
 }

@@ -149,6 +149,10 @@ func (d *Dimension) Phrase(s *Setup) string {
 		return cmp.Or(d.InWordsOn(d.value(s), s.OutageNodes()), "no "+d.Title)
 	case d.Sets("packing") && d.value(s) == "true":
 		return d.Title
+	case d.Sets("events") && d.Label(s) == "reserve":
+		return "the reservation"
+	case d.Sets("events") && d.Label(s) == "none" && slices.Contains(d.shortLabels, "reserve"):
+		return "no reservation"
 	case d.Sets("packing") && d.isSwitch(), d.shortLabels != nil && d.Label(s) == "none":
 		return "no " + d.Title
 	case d.shortLabels != nil:
