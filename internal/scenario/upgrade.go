@@ -46,11 +46,10 @@ func (id *identity) hadHash(hash string) bool {
 	return false
 }
 
-// FormerNetworks returns a scenario with each of the networks that releases up to 0.17 may have guessed in place of its own guess. They
+// FormerNetworks returns the changes that give a scenario each of the networks that releases up to 0.17 may have guessed in place of its own. They
 // hashed no flows, and gave the racks 4:1, or the narrowest ratio of a named profile. It returns nil if no ratio is a guess.
-func FormerNetworks(f *file.File) (former []*file.File) {
-	adaptive, invalid := f.WithoutGuessedFlows()
-	if invalid != nil || f.Fabric == nil {
+func FormerNetworks(f *file.File) (former [][]file.Override) {
+	if f.Fabric == nil {
 		return nil
 	}
 	profile, _ := fabric.Lookup(f.Fabric.Profile)
@@ -66,9 +65,10 @@ func FormerNetworks(f *file.File) (former []*file.File) {
 		for _, ratio := range []float64{4, narrowest} {
 			var guess networkGuess
 			guess.guess(ratioField(level), file.Inline(ratio))
-			if changed, invalid := adaptive.With(guess.overridesOf(adaptive)...); invalid == nil {
-				former = append(former, changed)
+			if f.Guesses(file.FlowsField) {
+				guess.set(file.FlowsField, "null")
 			}
+			former = append(former, guess.overridesOf(f))
 		}
 	}
 	return former

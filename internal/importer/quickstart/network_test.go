@@ -348,7 +348,9 @@ func TestAScenarioThatNoCommandMadeOfALogIsVariedAsWritten(t *testing.T) {
 
 func TestTheGuessedRatioOfAnEarlierReleaseIsUnfounded(t *testing.T) {
 	s := gangsOn(t, "2x4x8", "fabric=meta-24k")
-	former, err := scenario.Resolve(scenario.FormerNetworks(s.file)[0], s.dir)
+	f, err := s.file.With(scenario.FormerNetworks(s.file)[0]...)
+	check(t, err)
+	former, err := scenario.Resolve(f, s.dir)
 	check(t, err)
 	if s.Racks.IsUnfounded || !former.Racks.IsUnfounded {
 		t.Errorf("the racks are %+v and were %+v, want only the former guess to be unfounded", s.Racks, former.Racks)
@@ -402,7 +404,10 @@ func TestTheInstanceTypeChoosesTheProfileWithItsOwnUplinks(t *testing.T) {
 func TestTheShardsOfEarlierReleasesHadNarrowerUplinksAndNoFlows(t *testing.T) {
 	for sets, want := range map[string][]float64{"": {4, 1}, "fabric=meta-24k": {4, 7}, "uplinks=2": nil} {
 		var ratios []float64
-		for _, former := range scenario.FormerNetworks(gangsOn(t, "2x4x8", splitSets(sets)...).file) {
+		f := gangsOn(t, "2x4x8", splitSets(sets)...).file
+		for _, network := range scenario.FormerNetworks(f) {
+			former, err := f.With(network...)
+			check(t, err)
 			ratios = append(ratios, former.Fabric.Levels["rack"].Oversubscription)
 			if former.Fabric.Flows != nil {
 				t.Errorf("%q: a former network has %d flows, want none", sets, *former.Fabric.Flows)

@@ -13,14 +13,14 @@ import (
 )
 
 // NamesFabricFile reports whether the value that a flag gives a field is the name of a file with a fabric.
-// A profile wins over a file of the same name.
+// A profile wins over a file of the same name. A folder is no such file, so that ethernet stays the name of a profile beside a sweep of that name.
 func NamesFabricFile(path, value string) bool {
 	if path != "fabric" || slices.Contains(append(fabric.Names(), CustomProfile, "null"), value) {
 		return false
 	}
 
-	_, absent := os.Stat(value)
-	return absent == nil || slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(value))
+	info, absent := os.Stat(value)
+	return absent == nil && !info.IsDir() || slices.Contains([]string{".yaml", ".yml"}, filepath.Ext(value))
 }
 
 // SetFabricFrom returns an override for each value under the field fabric of a YAML file, with that file's lines. A

@@ -162,12 +162,22 @@ type spellings struct {
 
 // spellingsOf allows for another guess of the network, both in the base of the sweep and in the variant itself.
 func spellingsOf(today *study.Evaluator, v *variant) (s spellings) {
-	for _, base := range append(scenario.FormerNetworks(today.Base), today.Base) {
+	bases := []*file.File{today.Base}
+	for _, network := range scenario.FormerNetworks(today.Base) {
+		if former, invalid := today.Base.With(network...); invalid == nil {
+			bases = append(bases, former)
+		}
+	}
+
+	for _, base := range bases {
 		e := today.On(base)
 		set := scenario.WithGuessedUplinks(base, scenario.WithGuessedNetwork(base, v.set, e.Dir), e.Dir)
 		if f, invalid := base.Vary(set...); invalid == nil {
-			for _, spelled := range append(scenario.FormerNetworks(f), f) {
-				s.same = append(s.same, fingerprintsOf(spelled)...)
+			s.same = append(s.same, fingerprintsOf(f)...)
+			for _, network := range scenario.FormerNetworks(f) {
+				if former, invalid := base.Vary(slices.Concat(set, network)...); invalid == nil {
+					s.same = append(s.same, fingerprintsOf(former)...)
+				}
 			}
 		}
 
