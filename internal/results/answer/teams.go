@@ -106,13 +106,19 @@ func (t *Teams) onScreen(medium Medium) *Teams {
 	return &shown
 }
 
-// tally is a sentence on the outcomes of all teams.
+// tally counts the outcomes of all teams. Among hundreds of small teams, few change clearly even if nearly all wait longer.
 func (t *Teams) tally() string {
-	count := func(outcome TeamOutcome) int {
-		return len(lists.Filter(t.Changes, func(c TeamChange) bool { return c.Outcome == outcome }))
+	count := func(is func(TeamChange) bool) int { return len(lists.Filter(t.Changes, is)) }
+	gaining, losing := count(func(c TeamChange) bool { return c.Outcome == Gains }), count(func(c TeamChange) bool { return c.Outcome == Loses })
+	sentences := fmt.Sprintf("The table shows %d of %s. In all, %s, and %s.", MostTeams, text.Count(len(t.Changes), "team"),
+		text.CountOf(gaining, "team clearly gains", "teams clearly gain"), text.CountOf(losing, "team clearly loses", "teams clearly lose"))
+
+	falling, rising := count(func(c TeamChange) bool { return c.MayBeChance && c.Rise() < 0 }), count(func(c TeamChange) bool { return c.MayBeChance && c.Rise() > 0 })
+	if falling+rising == 0 {
+		return sentences
 	}
-	return fmt.Sprintf("The table shows %d of %s. In all, %s and %s.", MostTeams, text.Count(len(t.Changes), "team"),
-		text.CountOf(count(Gains), "team gains", "teams gain"), text.CountOf(count(Loses), "team loses", "teams lose"))
+	return sentences + fmt.Sprintf(" The job delay also falls for %s and rises for %s, but for each of them that may be chance.",
+		text.Count(falling, "small team"), text.Count(rising, "small team"))
 }
 
 // Grid writes the table as text.

@@ -28,7 +28,9 @@ func (e *Effect) onTeams() (sentences []string) {
 
 	// A headline must not call a change harmless if a tier loses, or if some team may.
 	isUnknown := slices.ContainsFunc(changes, func(c answer.TeamChange) bool { return c.IsUnknown })
-	mayLose := lists.Find(changes, func(c *answer.TeamChange) bool { return c.MayBeChance && c.Rise() > 0 })
+	mayLose := lists.Find(changes, func(c *answer.TeamChange) bool {
+		return c.MayBeChance && c.Rise() > 0 && DifferTwofold(*c.Today.JobDelaySeconds, *c.After.JobDelaySeconds)
+	})
 	switch {
 	case isUnknown, e.changesPreemption(), e.topTierLoses():
 		return sentences
