@@ -18,7 +18,12 @@ const jitterSeconds = 60
 // jittered returns the configuration of a later replay, counted from 1, in which each submission
 // is postponed at random. The draws depend on the seed and the job alone, so every policy and every
 // cluster sees the same ones. A policy draws its ties anew, or all replays would repeat a lucky draw.
+// For the same reason, a log with more demand gets other copies of its jobs.
 func jittered(cfg *sim.Config, replay int) *sim.Config {
+	if copies := joblist.CopiesIn(cfg.Source); copies != nil {
+		cfg = WithJobs(cfg, copies.Draw(replay))
+	}
+
 	source := &postponedJobs{of: cfg, order: make([]postponedJob, cfg.NumJobs())}
 	var latest int64 // of the postponed submissions so far
 	for j := range source.order {
@@ -63,7 +68,50 @@ func jittered(cfg *sim.Config, replay int) *sim.Config {
 	return &out
 }
 
-// InOrderOfReplay takes a mark for each job of a scenario, and returns them in the order that one of its replays has.
+// WithJobs returns a copy of a configuration with other jobs. An event follows the job that it names, and is dropped with that job.
+func WithJobs(cfg *sim.Config, jobs *joblist.List) *sim.Config {
+	out := *cfg
+	out.Source, out.Jobs, out.Stable = jobs, nil, nil
+	if !slices.ContainsFunc(cfg.Actions, func(a sim.Action) bool { return a.Job >= 0 }) {
+		return &out
+	}
+
+	type key struct {
+		id          string // which two sources may share
+		row, submit int64
+	}
+	positions := make(map[key]int32, jobs.Len())
+	for i, j := range jobs.All() {
+		positions[key{j.ID, j.Row, j.Submit}] = int32(i)
+	}
+	out.Actions = nil
+	for _, a := range cfg.Actions {
+		isKept := true
+		if a.Job >= 0 {
+			named := cfg.Job(int(a.Job))
+			a.Job, isKept = positions[key{named.ID, named.Row, named.Submit}]
+		}
+		if isKept {
+			out.Actions = append(out.Actions, a)
+		}
+	}
+	return &out
+}
+
+// WithSameCopies returns a configuration whose later replays have the very jobs of the first, for a caller that follows each job
+// through all replays.
+func WithSameCopies(cfg *sim.Config) *sim.Config {
+	jobs, isList := cfg.Source.(*joblist.List)
+	if !isList || jobs.Copies == nil {
+		return cfg
+	}
+	out := *cfg
+	out.Source = jobs.WithCopies(nil)
+	return &out
+}
+
+// InOrderOfReplay takes a mark for each job of a scenario, and returns them in the order that one of its replays has. All replays
+// must have the same jobs; see WithSameCopies.
 func InOrderOfReplay[T any](marks []T, replay *sim.Result) []T {
 	source, isLater := replay.Config.Source.(*postponedJobs)
 	if !isLater {

@@ -21,6 +21,8 @@ type List struct {
 
 	// Additions has the sources whose jobs were merged into a log to make this list. Sort and Clone drop it.
 	Additions []*List
+	// Copies is nil unless the later replays have other copied jobs. Sort and Clone drop it too.
+	Copies *Copies
 }
 
 const pageJobs = 256
@@ -270,13 +272,13 @@ func (l *List) Clone() *List {
 	return own
 }
 
-// Equal reports whether two lists have the same jobs in the same order, and the same Additions. It may be false for
+// Equal reports whether two lists have the same jobs in the same order, and the same Additions and Copies. It may be false for
 // such lists if they were built in different ways.
 func (l *List) Equal(other *List) bool {
 	if l == other {
 		return true
 	}
-	if l.size != other.size || len(l.all) != len(other.all) {
+	if l.size != other.size || len(l.all) != len(other.all) || !l.Copies.equal(other.Copies) {
 		return false
 	}
 

@@ -116,7 +116,7 @@ func (both *sides) replay(ctx context.Context, replays int, o Options) error {
 		each, jobs := collectJobs(s.scenario.Config, replays)
 		copy(jobs, s.jobs)
 		options := study.Options{Parallel: o.Parallel, Replays: replays, EachReplay: each, MadeReplays: s.later}
-		outcomes, err := study.Run(ctx, s.scenario.Config, study.Choices(s.scenario), options)
+		outcomes, err := study.Run(ctx, study.WithSameCopies(s.scenario.Config), study.Choices(s.scenario), options)
 		if err != nil {
 			return err
 		}

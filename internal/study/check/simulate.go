@@ -153,7 +153,7 @@ func (c *cell) replay(ctx context.Context, judged, parallel int) (*study.Outcome
 	if judged > 1 {
 		options.EachReplay, out.jobs = collectJobs(cfg, judged)
 	}
-	outcomes, err := study.Run(ctx, cfg, []study.Choice{p.choice}, options)
+	outcomes, err := study.Run(ctx, study.WithSameCopies(cfg), []study.Choice{p.choice}, options)
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,8 @@ import (
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -62,34 +64,42 @@ func (q *Question) withOwnBacklog(candidate *scenario.Scenario) *scenario.Scenar
 	}
 
 	growth := gpusOf(candidate)/gpusOf(q.given) - 1
-	toServe := float64(largeBacklog(q.given) * growth / growthToServeAll)
-	served := withoutJobs(candidate, func(j *workloads.Job) bool {
-		work := backlogOf(candidate, j)
-		toServe -= work
-		return work > 0 && toServe >= 0
+	backlogToServe := float64(largeBacklog(q.given) * growth / growthToServeAll)
+	return withEditedJobs(candidate, func(jobs sim.JobSource) *joblist.List { // the recorded use has only the lasting part, and stays
+		toServe := backlogToServe
+		return jobsWithout(jobs, func(j *workloads.Job) bool {
+			work := backlogOf(candidate, j)
+			toServe -= work
+			return work > 0 && toServe >= 0
+		})
 	})
-	hardware.Of(served.Config).Use = hardware.Of(candidate.Config).Use // it has only the lasting part of the backlog
-	return served
 }
 
-// withoutJobs returns a copy of a scenario without some jobs, and without the events that name them. leavesOut sees each job once, in order.
+// withoutJobs returns a copy of a scenario without some jobs, and without the events that name them.
 func withoutJobs(s *scenario.Scenario, leavesOut func(*workloads.Job) bool) *scenario.Scenario {
-	own, c := *s, *s.Config
-	kept, positions := &joblist.List{}, map[int32]int32{-1: -1}
-	for j := range c.NumJobs() {
-		if job := c.Job(j); !leavesOut(&job) {
-			positions[int32(j)] = int32(kept.Len())
+	own := withEditedJobs(s, func(jobs sim.JobSource) *joblist.List { return jobsWithout(jobs, leavesOut) })
+	hardware.Of(own.Config).Use = nil // it counts those jobs
+	return own
+}
+
+// jobsWithout shows each job to leavesOut once, in order.
+func jobsWithout(jobs sim.JobSource, leavesOut func(*workloads.Job) bool) *joblist.List {
+	kept := &joblist.List{}
+	for j := range jobs.Len() {
+		if job := jobs.Job(j); !leavesOut(&job) {
 			kept.Append(&job)
 		}
 	}
-	c.Source, c.Actions = kept, nil
-	hardware.Of(&c).Use = nil // it counts those jobs
-	for _, a := range s.Config.Actions {
-		if position, isKept := positions[a.Job]; isKept {
-			a.Job = position
-			c.Actions = append(c.Actions, a)
-		}
+	return kept
+}
+
+// withEditedJobs returns a copy of a scenario in which edit has made a new list of the jobs of each replay.
+func withEditedJobs(s *scenario.Scenario, edit func(sim.JobSource) *joblist.List) *scenario.Scenario {
+	jobs := edit(s.Config.Source)
+	if copies := joblist.CopiesIn(s.Config.Source); copies != nil {
+		jobs.Copies = &joblist.Copies{Factors: copies.Factors, Draw: func(replay int) *joblist.List { return edit(copies.Draw(replay)) }}
 	}
-	own.Config = &c
+	own := *s
+	own.Config = study.WithJobs(s.Config, jobs)
 	return &own
 }

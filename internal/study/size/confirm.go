@@ -1,13 +1,17 @@
 package size
 
 import (
+	"slices"
+
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/study"
+	"github.com/gangplan/gangplan/internal/study/decide"
 )
 
 // This file tells which points get the later replays. A search tries each size once, but a quantile of the waits can change by
-// hours if the submissions move by seconds, and the first size that meets a target is often a lucky one.
+// hours if the submissions move by seconds, and the first size that meets a target is often a lucky one. With copied jobs,
+// each replay also has other copies, so a miss in the first replay can be bad luck too.
 
 // replayState is what all searches of one policy share about their replays.
 type replayState struct {
@@ -28,11 +32,26 @@ func (s *search) confirm(p *Point) error {
 	return err
 }
 
-// variant is single for other jobs or settings than the answer has. If replays have moved the answer, the variant gets them too.
-// Otherwise it would get the credit for the luck of one replay.
+// replayUnlucky replays a point whose first draw of copied jobs misses the targets, if the mean of all draws could still meet them.
+// It could not if the first draw alone has more than the sum that all draws may have.
+func (s *search) replayUnlucky(p *Point) error {
+	draws := float64(p.Seeds[0].draws)
+	missesOnlyTargets := p.Verdict >= decide.Misses && !p.suffices()
+	if draws == 0 || !missesOnlyTargets || s.q.onlyDescribes {
+		return nil
+	}
+	isHopeless := func(t Target) bool { return t.BoundsTime() && !t.allows(p.Range(t.Metric).High/draws) }
+	if slices.ContainsFunc(s.q.Targets, isHopeless) {
+		return nil
+	}
+	return p.replay(s.ctx)
+}
+
+// variant is single for other jobs or settings than the answer has. If replays have moved the answer, or if the variant has copied
+// jobs, it gets the replays too. Otherwise it would get the credit for the luck of one replay.
 func (s *search) variant(nodes int, build func() (*scenario.Scenario, error)) (*Point, error) {
 	p, err := s.single(nodes, build)
-	if err != nil || !s.replays.overturned {
+	if err != nil || !s.replays.overturned && p.Seeds[0].draws == 0 {
 		return p, err
 	}
 	if mayMeet := p.suffices() || p.Seeds[0].hasTodaysSize; mayMeet {

@@ -1,6 +1,7 @@
 package size
 
 import (
+	"fmt"
 	"math"
 	"strconv"
 	"strings"
@@ -110,6 +111,37 @@ func TestAnEstimatorJudgesAsTheSearchDoes(t *testing.T) {
 		}
 		if got, err := by.Of(t.Context(), candidate, nil); err != nil || got.Meets != want {
 			t.Errorf("%d nodes: meets = %v (%v), want %v", nodes, got.Meets, err, want)
+		}
+	}
+}
+
+// burstsOf has a burst of some jobs of one node each morning. They differ in length by seconds, so that the draws go by the day.
+func burstsOf(jobs int) (rows string) {
+	for day := range 20 {
+		for job := range jobs {
+			rows += fmt.Sprintf("%d,%g,8,a\n", 24*day, 4+float64(day*jobs+job)/1e4)
+		}
+	}
+	return rows
+}
+
+func TestASizeForMoreDemandIsJudgedOnTheMeanOfItsDraws(t *testing.T) {
+	const more, wait = "scale: {demand: 1.25, samePeaks: true}", "wait.mean_seconds"
+	_, all := sizeLog(t, 6, burstsOf(6), more, "mean<=1s", func(q *Question) { q.Values, q.All = q.Values[:8], true })
+	p := pointOn(all, 7)
+	if err := p.replay(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	first, mean := number(p.Metrics, wait), number(p.Means.Metrics, wait)
+	if first <= mean+1 {
+		t.Fatalf("on 7 nodes, the first draw waits %gs and the mean %gs, want an unlucky first draw", first, mean)
+	}
+
+	target := fmt.Sprintf("mean<=%.0fs", (first+mean)/2)
+	for extra, want := range map[string]int{"": 7, "\nreplays: 1": 8} {
+		_, f := sizeLog(t, 6, burstsOf(6), more+extra, target)
+		if got := f.sufficient.Nodes(); got != want || f.Notes.Has(OneDraw) != (extra != "") {
+			t.Errorf("%q: %d nodes with the notes %v, want %d, and a note on one draw only for one replay", extra, got, f.Notes.Strings(), want)
 		}
 	}
 }

@@ -53,6 +53,9 @@ const (
 	// ScarceResource names the CPUs or the memory that decide a purchase.
 	ScarceResource notice.Code = "scarce-requests"
 
+	// OneDraw says that a size for more demand rests on one draw of the copied jobs.
+	OneDraw notice.Code = "one-draw"
+
 	// OneBurst names the hours of submissions that decide a purchase.
 	OneBurst       notice.Code = "one-burst"
 	partialGang    notice.Code = "partial-gang"
@@ -147,10 +150,18 @@ func (f *PolicyResult) logNotes(q *Question) (notes notice.List) {
 	if isUnchecked := f.Record == nil && f.Corrected == nil && !q.given.Config.HasRecordedWaits(); isUnchecked {
 		notes.Add(record.UncheckedNote())
 	}
+	if f.Choice != nil && f.Choice.point.Seeds[0].draws == 1 {
+		notes.Add(oneDrawNote())
+	}
 	if namesSize := q.buysNodes() && f.Choice != nil && f.Refusal == nil; namesSize && !study.IsBatch(q.given) {
 		notes.Add(record.BusierMonthNote())
 	}
 	return notes
+}
+
+func oneDrawNote() notice.Note {
+	return notice.Warning(OneDraw, "The added demand is one random draw of copied jobs, and another draw may need more or fewer nodes.").
+		WithRemedy(". ", "--set replays=5 judges each size on five draws")
 }
 
 // weightOfRejected is that of a note on a value which meets the targets but does not count. It matters only if

@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/scenario"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/record"
+	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -161,13 +162,13 @@ func OnlyJobsSince(from int64) Premise {
 
 // withEachJob returns a copy of a scenario in which a function has changed each job.
 func withEachJob(s *scenario.Scenario, change func(*workloads.Job)) *scenario.Scenario {
-	jobs := &joblist.List{}
-	for j := range s.Config.NumJobs() {
-		job := s.Config.Job(j)
-		change(&job)
-		jobs.Append(&job)
-	}
-	changed, config := *s, *s.Config
-	config.Source, changed.Config = jobs, &config
-	return &changed
+	return withEditedJobs(s, func(jobs sim.JobSource) *joblist.List {
+		changed := &joblist.List{}
+		for j := range jobs.Len() {
+			job := jobs.Job(j)
+			change(&job)
+			changed.Append(&job)
+		}
+		return changed
+	})
 }

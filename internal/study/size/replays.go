@@ -10,6 +10,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/limits"
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/stats"
+	"github.com/gangplan/gangplan/internal/model/joblist"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario"
@@ -61,6 +62,14 @@ func (q *Question) replaysFor(own *scenario.Scenario) int {
 		return study.ForCells.Replays(q.given.Config.NumJobs())
 	}
 	return study.ForAnswer.Replays(q.given.Config.NumJobs())
+}
+
+// drawsFor is replaysFor if each replay has its own copies of the jobs, and otherwise 0.
+func (q *Question) drawsFor(own *scenario.Scenario) int {
+	if joblist.CopiesIn(own.Config.Source) == nil {
+		return 0
+	}
+	return q.replaysFor(own)
 }
 
 // timesIn returns those values of a judged run that become means.
@@ -211,8 +220,9 @@ func (s *search) judgeByMeans(seed *Seed, own *scenario.Scenario, later laterRep
 	s.judgeSeed(seed, own, overReplays(seed.times, mean).With(seed.values), s.record.ForMeans())
 
 	// 2. So does the log as it is, which is the first replay, because a search passes over a size that misses in it. Otherwise the
-	// verdict would depend on whether a command happened to replay that size. Today's size is never passed over.
-	if !s.q.hasLog || seed.hasTodaysSize {
+	// verdict would depend on whether a command happened to replay that size. Today's size is never passed over. With copied
+	// jobs, the first replay is only one draw among the others, and a search does not pass over a size for it either.
+	if !s.q.hasLog || seed.hasTodaysSize || seed.draws > 0 {
 		return
 	}
 	s.judgeSeed(&first, own, seed.times[0].With(seed.values), s.record)
