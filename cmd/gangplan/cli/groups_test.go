@@ -83,7 +83,7 @@ func TestSizeClaimsOnlyWhatItKnows(t *testing.T) {
 	write(t, "s.yaml", host+"policies: [gang]\nuntil: 1h\n"+
 		"workload: {jobs: [{id: a, gpus: 8, duration: 61m}, {id: b, submit: 59m, gpus: 8, duration: 10m}]}")
 	out := says(t, 0, size("--target wait.p95_seconds<=30m --seeds 1..10"),
-		"the target is 1 node", "p95 wait should be 2.0m", "2 jobs in 1h ", "one observation", "one replay")
+		"the target is 1 node", "p95 wait would be 2.0m", "2 jobs in 1h ", "one observation", "one replay")
 	if strings.Contains(out, "With confidence") || strings.Contains(out, "never") {
 		t.Errorf("a confidence or a never in %s", out)
 	}

@@ -13,7 +13,7 @@ type growthFlags struct{ rates, through string }
 
 func (f *growthFlags) add(flags *pflag.FlagSet) {
 	flags.StringVar(&f.rates, "growth", "0%", "monthly growth of demand, as 5% or llm=10%,vision=2%; gives the month in which a target breaks")
-	flags.StringVar(&f.through, "through", "", "with --growth, the nodes to buy by each month up to this date, or for a time such as 180d")
+	flags.StringVar(&f.through, "through", "", "with --growth, the nodes to buy by each month up to this date or month, such as 2027-06, or for a time such as 180d")
 }
 
 func (f *growthFlags) parse() (size.Growth, error) { return size.ParseGrowth(f.rates, f.through) }

@@ -183,7 +183,7 @@ func TestCorrectedWaitsAreSaidToHoldForOneMonth(t *testing.T) {
 	inRecordedLogs(t)
 	for _, command := range []string{"plan", "size --policy backfill"} {
 		brief, _ := briefOf(t, command+" reacting.csv.gz --nodes 8x8 --target p95<=2h")
-		if !strings.Contains(brief, "a busier month") {
+		if !strings.Contains(brief, "a busier month") && !strings.Contains(brief, "a future month") {
 			t.Error(brief)
 		}
 	}
@@ -207,7 +207,7 @@ func TestPlanCannotTell(t *testing.T) {
 	// The log is that of 8 nodes, on which the p95 wait was 3.4h and the target takes 18. With its load accepted on 6,
 	// those waits must not pass for today's, and shrink from there.
 	p := answerOf[plan.Plan](t, "plan reacting.csv.gz --nodes 6x8 --accept-load")
-	if p.Kind != answer.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "should fall from 5.5h") {
+	if p.Kind != answer.Buy || p.After.Nodes != 18 || !strings.Contains(p.Decision, "instead of 5.5h") {
 		t.Errorf("%s: %s %q", p.Kind, p.Decision, p.Reasons)
 	}
 }

@@ -28,7 +28,7 @@ func TestHeadlinesOfLogs(t *testing.T) {
 	for _, c := range []struct{ line, want, never string }{
 		{"run sacct.txt.gz --nodes 12x8 --price 2.50", "from 17m to 6.3m", "worth"},
 		{"run sacct.txt.gz --nodes 3x4x8", "No tried setting of the scheduler clearly helps, but nodes do. With 3 more nodes", "gangs"},
-		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "With 2 more nodes, the p95 wait should fall from 2.1h to between 15m and 41m", "gangs"},
+		{"sweep sacct.txt.gz --nodes 12x8 --vary nodes=12,14 --plots=false --out a", "With 2 more nodes, the logged jobs would have had a p95 wait between 15m and 41m", "gangs"},
 		{"run lone-gang.csv.gz --nodes 8x8 --policy per-pod --steps --price 2.50", "job 113 holds 56 GPUs idle for up to 35d", "worth"},
 		{"run priorities.csv.gz --nodes 8x8", "from 7.1h to 3.0h", "22h"},
 		{"advise quiet-end.csv.gz --nodes 8x8 --policy per-pod", "Pack pods and admit whole gangs. The work delay falls from 32h to 1.4h", "23m"},

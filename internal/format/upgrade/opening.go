@@ -18,6 +18,11 @@ func typeOpening(root *object) {
 	}
 	withoutHints(opening, "assumed")
 
+	// The labels of a plan's rows are worded as it is read, and none says "needed" any more.
+	if legend := opening.texts("legend"); slices.Contains(legend, onNeededRows) {
+		opening.set("legend", listOf(slices.DeleteFunc(legend, func(entry string) bool { return entry == onNeededRows })...))
+	}
+
 	legend := opening.texts("legend")
 	for i, entry := range legend {
 		if found := targetEntry.FindStringSubmatch(entry); found != nil {
@@ -27,6 +32,8 @@ func typeOpening(root *object) {
 		}
 	}
 }
+
+const onNeededRows = `A row with "needed" has the fewest nodes that meet the target.`
 
 var targetEntry = regexp.MustCompile(`^(Target|Default target): (.*)\.$`)
 

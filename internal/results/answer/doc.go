@@ -12,6 +12,6 @@
 //     long format from repeating the screen.
 //   - Writers: terminal.go has the brief, long.go the long formats with the markup of text.go or markdown.go, result.go the
 //     key answer of every JSON, and rows.go its rows as CSV. Pages and slides are written in internal/review.
-//   - Words that several commands share: purchase.go, size.go, change.go, whatif.go, found.go, loglines.go, models.go and tiers.go.
-//     period.go has those on a period and a rise of demand, and schedule.go the purchases by month.
+//   - Words that several commands share: purchase.go, chance.go, size.go, change.go, whatif.go, found.go, loglines.go, models.go and tiers.go.
+//     period.go has those on a period and a rise of demand, and schedule.go with scheduletable.go the purchases by month.
 package answer

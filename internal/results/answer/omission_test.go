@@ -42,15 +42,15 @@ func TestOnlyTheFormatBriefLeavesOutWhatIsNeedless(t *testing.T) {
 }
 
 func TestABriefDropsOnlyTheFiguresThatItsTableHas(t *testing.T) {
-	busy, headroom := Sentence{Role: Figures, Text: "Busy.", Of: BusyColumn}, Headroom{Share: "20%", Size: "14 nodes"}.Sentence()
-	sentences := append(Decision.Of("Buy."), busy, headroom)
+	busy, alone := Sentence{Role: Figures, Text: "Busy.", Of: BusyColumn}, Sentence{Role: Figures, Text: "Buying alone takes 4 nodes.", Row: PurchaseRow}
+	sentences := append(Decision.Of("Buy."), busy, alone)
 	for name, c := range map[string]struct {
 		table BriefTable
 		want  []Sentence
 	}{
 		"neither": {BriefTable{}, sentences},
-		"busy":    {BriefTable{Columns: []Column{{ID: BusyColumn}}}, []Sentence{sentences[0], headroom}},
-		"row":     {BriefTable{Rows: []Row{{Kind: HeadroomRow}}}, sentences[:2]},
+		"busy":    {BriefTable{Columns: []Column{{ID: BusyColumn}}}, []Sentence{sentences[0], alone}},
+		"row":     {BriefTable{Rows: []Row{{Kind: PurchaseRow}}}, sentences[:2]},
 	} {
 		a := &Answer{Brief: &Brief{Sentences: sentences, Table: c.table}}
 		if got := a.shortened().Brief.Sentences; !slices.Equal(got, c.want) {
@@ -58,14 +58,6 @@ func TestABriefDropsOnlyTheFiguresThatItsTableHas(t *testing.T) {
 		}
 		if got := a.Result().Headline; len(got) != len(sentences) {
 			t.Errorf("%s: the JSON has only %q", name, got)
-		}
-	}
-}
-
-func TestNoRowReplacesAHeadroomThatMissesOrNamesQuotas(t *testing.T) {
-	for _, h := range []Headroom{{Size: "9 nodes", Misses: true}, {Size: "9 nodes", Quotas: ", and raising a to 16"}, {}} {
-		if s := h.Sentence(); s.Row != PlainRow {
-			t.Errorf("%+v gives %+v, want a sentence that stays", h, s)
 		}
 	}
 }

@@ -51,21 +51,28 @@ func (o *Opening) AddRise() {
 	}
 }
 
-// SpeakOfLastWeeks says that the decision is for the weeks after a rise. own is its ruling, and whole that for the whole log.
-func (o *Opening) SpeakOfLastWeeks(own, whole Ruling) {
-	t := o.Scope.Trend
-	o.insert(1, Reservation, fmt.Sprintf("This %s the last four weeks, in which demand rose %s%s.", o.basis(), riseOf(t), sourceOf(t)))
-	if buys := own.Kind == Buy || own.Kind == ChangeAndBuy; buys && !o.Schedule.IsDecision() && o.Headline[0] != NodesMayHelp {
-		sentences := slices.Clone(o.stated)
-		sentences[0].Text = "Demand is rising: " + WhatIf{}.asClause(sentences[0].Text)
-		o.setHeadline(sentences)
+// afterChances is the position of a sentence that follows the decision as closely as it can.
+func (o *Opening) afterChances() int {
+	at := 1
+	for at < len(o.stated) && o.stated[at].Code == ChanceCode {
+		at++
 	}
+	return at
+}
+
+// SpeakOfLastWeeks says that the decision is for the last four weeks. own is its ruling, and whole that for the whole log.
+func (o *Opening) SpeakOfLastWeeks(own, whole Ruling) {
+	sentence := fmt.Sprintf("%s the last four weeks, which need more nodes than the whole log.", o.basis())
+	if t := o.Scope.Trend; t.IsRising() {
+		sentence = fmt.Sprintf("%s the last four weeks, in which demand rose %s%s.", o.basis(), riseOf(t), sourceOf(t))
+	}
+	o.insert(o.afterChances(), Reservation, sentence)
 	o.addWholeLog(own, whole)
 }
 
 // SpeakOfOutage says that the decision is for the jobs that meet an outage. The rulings are as in SpeakOfLastWeeks.
 func (o *Opening) SpeakOfOutage(own, whole Ruling) {
-	o.insert(1, Reservation, fmt.Sprintf("This %s %s, which meet the outage.", o.basis(), o.Scope.Period.JobsInWords()))
+	o.insert(o.afterChances(), Reservation, fmt.Sprintf("%s %s, which meet the outage.", o.basis(), o.Scope.Period.JobsInWords()))
 	o.addWholeLog(own, whole)
 }
 
@@ -75,12 +82,12 @@ func (o *Opening) AddServedOutage() {
 	o.insert(o.beforePremises(), Reservation, "The outage takes no more nodes than those weeks do.")
 }
 
-// basis joins the word "this" to the jobs on which a decision rests.
+// basis begins a sentence that goes on with the jobs on which a decision rests.
 func (o *Opening) basis() string {
 	if o.Schedule.IsDecision() {
-		return "starts from"
+		return "The schedule starts from"
 	}
-	return "is for"
+	return "This answer is for"
 }
 
 // OfferGrowth names the flags for a rise that goes on.
@@ -95,7 +102,7 @@ func (o *Opening) addWholeLog(own, whole Ruling) {
 	also := NewStatement(nil, "the whole log alone takes "+furtherNodes(whole))
 	at := 0
 	if o.Schedule.IsDecision() { // it follows the purchase without growth
-		also, at = NewStatement(nil, "for the whole log, that is "+furtherNodes(whole)), 1
+		also, at = NewStatement(nil, "without growth, the whole log alone takes "+furtherNodes(whole)).AsDetail(), 1
 	}
 	also.Ruling = whole
 	if own.NodesToBuy != nil && *own.NodesToBuy == *whole.NodesToBuy && slices.Equal(own.Changes, whole.Changes) {

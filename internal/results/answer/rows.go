@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"io"
 	"maps"
 	"slices"
@@ -40,7 +41,11 @@ func (r Result) Fields() []Field {
 		expectedWaitField("expected_wait_high_seconds", func(wait *Range) *float64 { return &wait.High }),
 		Field{Name: "added_cost_of_30_days", Number: func(row Row) *float64 { return row.AddedCost }})
 	if r.Purchases != nil {
-		own = append(own, Field{Name: "by", Text: func(row Row) string { return row.by }})
+		own = append(own, Field{Name: "by", Text: func(row Row) string { return row.month.By }},
+			Field{Name: "nodes_with_headroom", Number: func(row Row) *float64 { return countOf(*cmp.Or(row.month.NodesWithHeadroom, new(0))) }})
+	}
+	if slices.ContainsFunc(r.Rows, func(row Row) bool { return row.Chance != nil }) {
+		own = append(own, Field{Name: "chance", Number: func(row Row) *float64 { return row.Chance }})
 	}
 
 	name := Field{Name: "name", Text: func(row Row) string { return row.Name }}

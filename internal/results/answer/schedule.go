@@ -3,22 +3,29 @@ package answer
 import (
 	"fmt"
 	"slices"
-	"strconv"
+	"strings"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
-	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
+
+// This file words a schedule of purchases. scheduletable.go has its table.
 
 // A Schedule says how many nodes to buy by which month.
 type Schedule struct {
 	Rows     []DatedPurchase // one for each month; only the last may lack its nodes
+	Today    int             // the nodes before the first month
+	Headroom float64         // of the rows' NodesWithHeadroom; 0.2 is 20 %
 	Growth   string          // in words that follow "with"
 	Currency string
-	Terms    []string // sentences on the kinds of all new nodes, and on their quotas
-	Quotas   string   // the one of them on the quotas, or ""
-	Stated   string   // a premise that the Terms make needless; may be ""
+
+	// GrowsFrom is the end of the chosen period, if the log goes on after it. Otherwise it is "".
+	GrowsFrom string
+
+	Terms  []Sentence // on the kinds of all new nodes, on their quotas, and on what the sizes rest on
+	Quotas string     // the one of them on the quotas of all months, or ""
+	Stated string     // a premise that the Terms make needless; may be ""
 
 	Changes string // of the scheduler that the rows have, as an imperative clause; may be ""
 	WhatIf  WhatIf
@@ -28,7 +35,7 @@ type Schedule struct {
 // A DatedPurchase is one month of a Schedule.
 type DatedPurchase struct {
 	By     string  `json:"by"`     // the first day of the month, or its number as "month 2"
-	Demand float64 `json:"demand"` // at its end, over today's
+	Demand float64 `json:"demand"` // at its end, over that of the simulated period
 
 	// Nodes is nil beyond what the log can tell. MoreThan is then a size that is too small, or 0 if none was tried.
 	Nodes    *int `json:"nodes"`
@@ -36,9 +43,67 @@ type DatedPurchase struct {
 
 	NodesToBuy *int     `json:"nodes_to_buy"`                    // beyond those of the month before
 	AddedCost  *float64 `json:"added_cost_of_30_days,omitempty"` // of all nodes beyond today's
+
+	// NodesWithHeadroom is nil in all months of a schedule that has no safer sizes.
+	NodesWithHeadroom     *int     `json:"nodes_with_headroom"`
+	AddedCostWithHeadroom *float64 `json:"added_cost_with_headroom_of_30_days,omitempty"`
+
+	// These are as in Ruling.
+	Chance             *float64 `json:"chance"`
+	ChanceWithHeadroom *float64 `json:"chance_with_headroom"`
+
+	// Quotas has the GPUs of each raised quota, if the month buys its Nodes for certain queues. RaisedQuotas words them after "raise".
+	Quotas       map[string]float64 `json:"gpu_quotas,omitempty"`
+	RaisedQuotas string             `json:"gpu_quotas_in_words,omitempty"`
 }
 
-func (p DatedPurchase) buys() bool { return p.NodesToBuy != nil && *p.NodesToBuy > 0 }
+// Decide gives a ruling the sizes and the chances of a month.
+func (p DatedPurchase) Decide(r Ruling) Ruling {
+	r.Nodes, r.NodesToBuy, r.NodesWithHeadroom = p.Nodes, p.NodesToBuy, p.NodesWithHeadroom
+	r.Chance, r.ChanceWithHeadroom = p.Chance, p.ChanceWithHeadroom
+	return r
+}
+
+// An order is what one month adds to one of the two sizes of a schedule.
+type order struct {
+	by    string
+	nodes int
+}
+
+func minimumOf(p DatedPurchase) *int  { return p.Nodes }
+func headroomOf(p DatedPurchase) *int { return p.NodesWithHeadroom }
+
+// orders returns those of the months in which a size grows.
+func (s *Schedule) orders(sizeOf func(DatedPurchase) *int) (orders []order) {
+	owned := s.Today
+	for _, p := range s.Rows {
+		if nodes := sizeOf(p); nodes != nil && *nodes > owned {
+			orders, owned = append(orders, order{p.By, *nodes - owned}), *nodes
+		}
+	}
+	return orders
+}
+
+// hasSaferSizes reports whether the headroom adds nodes in some month.
+func (s *Schedule) hasSaferSizes() bool {
+	return slices.ContainsFunc(s.Rows, func(p DatedPurchase) bool { return p.NodesWithHeadroom != nil && *p.NodesWithHeadroom > *p.Nodes })
+}
+
+// chance returns that of the minimum over all months. A month that buys nothing yet may have spare nodes.
+func (s *Schedule) chance() Chance {
+	first, least, top := s.Rows[0], ChanceOfMargin(0), ChanceOfMargin(s.Headroom)
+	switch {
+	case first.Chance == nil:
+		return Chance{}
+	case *first.Nodes > s.Today:
+		return least
+	case first.NodesWithHeadroom == nil || top == least:
+		return Chance{Low: least.Low}
+	case s.hasSaferSizes():
+		return Chance{Low: least.Low, High: top.High}
+	}
+	return top
+}
 
 // AddSchedule gives an opening its schedule. If that leads, it takes the place of the decision for today's demand, whose ruling is own.
 func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
@@ -53,19 +118,34 @@ func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
 	}
 	statement.Premises = lists.Filter(o.Premises, func(premise string) bool { return premise != s.Stated })
 	statement.WhatIf = s.WhatIf
-	statement.Ruling = ToDo(own.Policy, own.Changes, first.buys())
+	changes := own.Changes
 	if s.Changes == "" { // any changes are optional
-		statement.Ruling = ToDo(own.Policy, nil, first.buys())
+		changes = nil
 	}
-	statement.Ruling.Nodes, statement.Ruling.NodesToBuy = first.Nodes, first.NodesToBuy
+	statement.Ruling = first.Decide(ToDo(own.Policy, changes, *first.NodesToBuy > 0))
 
-	withoutGrowth := NewStatement(nil, "without growth, it takes "+furtherNodes(own))
-	withoutGrowth.Ruling = own
+	withoutGrowth := Statement{Sentences: Decision.Of(s.withoutGrowth(*own.NodesToBuy)), Ruling: own}
+	if s.orders(minimumOf) == nil {
+		withoutGrowth = withoutGrowth.AsDetail()
+	}
 	o.Also = slices.Insert(slices.Clone(o.Also), 0, withoutGrowth)
 	o.State(statement)
-	o.Schedule.Leads = true
+	o.Schedule.Leads, o.Schedule.StandsAlone = true, true
 	o.QuotaAction = s.Quotas
 	o.Legend = append(slices.Clip(o.Legend), Plain("These sizes are for today's demand.")...)
+}
+
+// withoutGrowth says how much of the first purchase today's demand needs.
+func (s *Schedule) withoutGrowth(toBuy int) string {
+	switch first := *s.Rows[0].NodesToBuy; {
+	case toBuy == 0:
+		return "Without growth, you would need no new nodes."
+	case toBuy < first:
+		return fmt.Sprintf("You need %d of the first %d nodes even without growth.", toBuy, first)
+	case toBuy == first:
+		return "You need the whole first purchase even without growth."
+	}
+	return fmt.Sprintf("Without growth, you would need %s.", text.Count(toBuy, "new node")) // of an offer, whose nodes may be smaller
 }
 
 func (s *Schedule) statement() Statement {
@@ -74,43 +154,84 @@ func (s *Schedule) statement() Statement {
 	switch {
 	case last.Nodes != nil:
 	case last.MoreThan > 0:
-		beyond = fmt.Sprintf("from %s, it takes more than %s, and this log cannot tell how many", last.By, text.Count(last.MoreThan, "node"))
+		beyond = fmt.Sprintf("from %s, it takes more than %s, and this log cannot tell how many", s.dayOf(last.By), text.Count(last.MoreThan, "node"))
 	default:
-		beyond = fmt.Sprintf("from %s, the demand is too far beyond the log's to be sized", last.By)
+		beyond = fmt.Sprintf("from %s, the demand is too far beyond the log's to be sized", s.dayOf(last.By))
 	}
 	if s.Rows[0].Nodes == nil {
 		return NewStatement(nil, "with "+s.Growth+", "+beyond)
 	}
 
-	action := s.purchases()
-	if s.Changes != "" {
-		action = s.Changes + ", and " + action
+	// 1. Say what to buy at least.
+	purchase := Purchase{Changes: s.Changes}
+	switch orders := s.orders(minimumOf); {
+	case orders == nil:
+		sized := lists.Filter(s.Rows, func(p DatedPurchase) bool { return p.Nodes != nil })
+		purchase.Nodes = "no nodes up to and including " + monthOf(sized[len(sized)-1])
+	case s.hasSaferSizes():
+		purchase.Nodes = "at least " + s.inWords(orders)
+	default:
+		purchase.Nodes = s.inWords(orders)
 	}
-	statement := NewStatement(nil, "with "+s.Growth+", "+action)
+	statement := NewStatement(nil, "with "+s.Growth+", "+purchase.Action())
+	say := func(sentences []Sentence) { statement.Sentences = append(statement.Sentences, sentences...) }
+
+	// 2. Say how safe that is, and what is safer.
+	chance, safer := s.chance(), ChanceOfMargin(s.Headroom)
+	if chance != (Chance{}) {
+		say(chanceSentence("Each month then has %s of meeting the target.", chance.asObject()))
+	}
+	switch {
+	case !s.hasSaferSizes():
+	case chance != Chance{} && safer.Low > chance.Low:
+		say(chanceSentence("For %s, buy %s.", safer, s.inWords(s.orders(headroomOf))))
+	default:
+		say(chanceSentence("To be safer, buy %s.", s.inWords(s.orders(headroomOf))))
+	}
+
 	if beyond != "" {
-		statement.Sentences = append(statement.Sentences, Reservation.Of(text.Sentence(beyond))...)
+		say(Reservation.Of(text.Sentence(beyond)))
 	}
-	statement.Sentences = append(statement.Sentences, Reservation.Of(s.Terms...)...)
+	say(s.Terms)
 	return statement
 }
 
-// purchases is a clause with the first one, and the sum of the others.
-func (s *Schedule) purchases() string {
-	buying := lists.Filter(s.Rows, DatedPurchase.buys)
-	if len(buying) == 0 {
-		sized := lists.Filter(s.Rows, func(p DatedPurchase) bool { return p.Nodes != nil })
-		return "buy no nodes up to and including " + monthOf(sized[len(sized)-1])
+// inWords follows the verb "buy". It never adds up several orders under the date of the last, since a reader who bought by that
+// date would be short of nodes until then.
+func (s *Schedule) inWords(orders []order) string {
+	const mostDates = 3
+	var parts []string
+	for i, o := range orders {
+		switch {
+		case i == 0 && o.by == firstUndatedMonth:
+			parts = append(parts, text.Count(o.nodes, "node")+" now")
+		case i == 0:
+			parts = append(parts, text.Count(o.nodes, "node")+" by "+s.dayOf(o.by))
+		case i < mostDates-1 || len(orders) == mostDates:
+			parts = append(parts, fmt.Sprintf("%d more by %s", o.nodes, s.dayOf(o.by)))
+		default:
+			rest := 0
+			for _, later := range orders[i:] {
+				rest += later.nodes
+			}
+			return listOfClauses(append(parts, fmt.Sprintf("another %d in steps from %s on", rest, s.dayOf(o.by))))
+		}
 	}
+	return listOfClauses(parts)
+}
 
-	first, last := buying[0], buying[len(buying)-1]
-	clause := "buy " + text.Count(*first.NodesToBuy, "node") + " by " + first.By
-	if first.By == s.Rows[0].By {
-		clause = "buy " + text.Count(*first.NodesToBuy, "node") + " now"
+const firstUndatedMonth = "month 1"
+
+// dayOf words the day by which a month's nodes are needed. It names the year only if the schedule begins in another one.
+func (s *Schedule) dayOf(by string) string {
+	day, isNumbered := time.Parse(time.DateOnly, by)
+	switch {
+	case isNumbered != nil:
+		return "the start of " + by
+	case strings.HasPrefix(s.Rows[0].By, day.Format("2006")):
+		return day.Format("January 2")
 	}
-	if len(buying) > 1 {
-		clause += fmt.Sprintf(", and %d more by %s", *last.Nodes-*first.Nodes, last.By)
-	}
-	return clause
+	return day.Format("January 2, 2006")
 }
 
 func monthOf(p DatedPurchase) string {
@@ -125,7 +246,7 @@ func monthOf(p DatedPurchase) string {
 func (r Result) rowsWithPurchases() []Row {
 	rows := slices.Clone(r.Rows)
 	for i, p := range r.Purchases {
-		row := Row{Name: "buy by " + p.By, Policy: r.Ruling.Policy, AddedCost: p.AddedCost, by: p.By}
+		row := Row{Name: "buy by " + p.By, Policy: r.Ruling.Policy, AddedCost: p.AddedCost, Chance: p.Chance, month: p}
 		if p.Nodes != nil {
 			row.Nodes = *p.Nodes
 		}
@@ -133,60 +254,4 @@ func (r Result) rowsWithPurchases() []Row {
 		rows = append(rows, row)
 	}
 	return rows
-}
-
-// table has the months that buy, and one that cannot be sized.
-func (s *Schedule) table() *ScheduleTable {
-	t := &ScheduleTable{Header: []string{"buy by", "demand", "nodes", "to buy"}}
-	hasPrice := s.Rows[0].AddedCost != nil
-	if hasPrice {
-		t.Header = append(t.Header, "added cost a month")
-	}
-
-	for _, p := range s.Rows {
-		nodes, toBuy, cost := tableprint.None, tableprint.None, tableprint.None
-		switch {
-		case p.buys():
-			nodes, toBuy = strconv.Itoa(*p.Nodes), "+"+strconv.Itoa(*p.NodesToBuy)
-		case p.Nodes != nil:
-			continue
-		case p.MoreThan > 0:
-			nodes = "more than " + strconv.Itoa(p.MoreThan)
-		}
-		if p.AddedCost != nil {
-			cost = tableprint.Money(*p.AddedCost, s.Currency)
-		}
-		t.Rows = append(t.Rows, []string{p.By, text.Number(p.Demand, 2) + "×", nodes, toBuy, cost}[:len(t.Header)])
-	}
-	return t
-}
-
-// A ScheduleTable has the cells of a Schedule. It has no rows if no month buys.
-type ScheduleTable struct {
-	Header []string   `json:"header"`
-	Rows   [][]string `json:"rows"`
-	Leads  bool       `json:"leads,omitempty"` // the headline has its purchases, and not the one for today's demand
-}
-
-// Grid returns the cells as the writers take them.
-func (t *ScheduleTable) Grid() tableprint.Grid {
-	return tableprint.Grid{Header: t.Header, Rows: t.Rows, Words: 1}
-}
-
-// IsShown is false for nil.
-func (t *ScheduleTable) IsShown() bool { return t != nil && len(t.Rows) > 0 }
-
-// IsDecision is Leads, and false for nil.
-func (t *ScheduleTable) IsDecision() bool { return t != nil && t.Leads }
-
-// Legend follows the table.
-func (*ScheduleTable) Legend() string {
-	return "The months have no headroom. Order earlier by your delivery time."
-}
-
-func (t *ScheduleTable) lines() []tableprint.StyledLine {
-	if !t.IsShown() {
-		return nil
-	}
-	return append(tableprint.Compact(new(t.Grid()), ScreenWidth), tableprint.Dim.Lines(legendLines([]string{t.Legend()})...)...)
 }

@@ -37,7 +37,7 @@ type Basis int
 // The bases.
 const (
 	Simulated Basis = iota // they are those of the table's runs
-	Estimated              // they are what the real cluster should have
+	Estimated              // they are what the real cluster would have had with the same jobs
 	Recorded               // they are those of the log
 )
 
@@ -46,6 +46,7 @@ type SizeFigure struct {
 	Title         string // of its column
 	Before, After Value  // Before is the zero Value if it is unknown
 	BeforeOn      string // the size that has Before, unless that is today's
+	OfLoggedJobs  bool   // it is a time of all jobs of a log, and of no other jobs
 }
 
 // A Busy is the share of a size's GPU-hours that do useful work.
@@ -158,10 +159,12 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 	switch followsDecision := o.Standing == Unjudged && o.Where == "" && !o.IsToday; {
 	case o.Basis == Recorded:
 		is = "was"
+	case o.Basis == Estimated && f.OfLoggedJobs && !math.IsInf(f.After.low, 1):
+		return o.ofLoggedJobs(f)
 	case o.Basis == Estimated && followsDecision:
-		is, change = "should then be", "should then "+Change{f.Before, f.After}.Plural()
+		is, change = "would then be", "would then "+Change{f.Before, f.After}.Plural()
 	case o.Basis == Estimated:
-		is, change = "should be", Change{f.Before, f.After}.Expected()
+		is, change = "would be", "would "+Change{f.Before, f.After}.Plural()
 	}
 
 	switch {
@@ -177,6 +180,25 @@ func (o SizeOutcome) figure(f SizeFigure) string {
 		return fmt.Sprintf("the %s %s %s, against %s without that change", f.Title, is, f.After, f.Before.span())
 	}
 	return fmt.Sprintf("the %s %s", f.Title, change)
+}
+
+// ofLoggedJobs words a figure that is no forecast, so that nobody takes it for one.
+func (o SizeOutcome) ofLoggedJobs(f SizeFigure) string {
+	would, value := "would", "of "+f.After.String()
+	if o.Where == "" && !o.IsToday {
+		would = "would then"
+	}
+	if f.After.IsRange() {
+		value = f.After.String()
+	}
+
+	switch {
+	case f.Before == Value{}, math.IsInf(f.Before.low, 1), f.BeforeOn == "" && f.Before.words == f.After.words:
+		return fmt.Sprintf("the logged jobs %s have had a %s %s", would, f.Title, value)
+	case f.BeforeOn != "":
+		return fmt.Sprintf("the logged jobs %s have had a %s %s, against %s on %s", would, f.Title, value, f.Before.span(), f.BeforeOn)
+	}
+	return fmt.Sprintf("the logged jobs %s have had a %s %s, instead of %s", would, f.Title, value, f.Before.span())
 }
 
 // use has the busy share and the cost, which argue against a size as the waits argue for it.

@@ -43,6 +43,7 @@ const (
 	SlowdownColumn    ColumnID = "slowdown"
 	RequeuesColumn    ColumnID = "requeues"
 	CostColumn        ColumnID = "cost"
+	ChanceColumn      ColumnID = "chance"
 	PreemptionsColumn ColumnID = "preemptions"
 )
 

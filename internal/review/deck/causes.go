@@ -57,7 +57,7 @@ func ofRow(row answer.Row) string {
 	if row.Kind == answer.RecordedRow {
 		return ""
 	}
-	return ": " + nameOf(row)
+	return ": " + row.Name
 }
 
 // waitingPanel has the causes by date if the result has stored those, and else their shares.

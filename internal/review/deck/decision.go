@@ -89,7 +89,7 @@ func (r Result) tiles() []figure.Tile {
 	}
 
 	m := r.measure(result.Rows)
-	tiles := []figure.Tile{{Label: m.title, Value: m.text(*base), Note: nameOf(*base)}}
+	tiles := []figure.Tile{{Label: m.title, Value: m.text(*base), Note: base.Name}}
 	if after == nil || after.IsBase {
 		return tiles
 	}
@@ -97,7 +97,7 @@ func (r Result) tiles() []figure.Tile {
 	if base.IsRival {
 		label = m.title + " as advised"
 	}
-	tiles = append(tiles, figure.Tile{Label: label, Value: m.text(*after), Note: nameOf(*after)})
+	tiles = append(tiles, figure.Tile{Label: label, Value: m.text(*after), Note: after.Name})
 
 	idleBefore, idleAfter := base.Means.Known(metrics.MeanIdleKey), after.Means.Known(metrics.MeanIdleKey)
 	switch toBuy := result.Ruling.NodesToBuy; {
@@ -119,14 +119,6 @@ const AddedCostLabel = "added cost a month"
 func decidedRow(result answer.Result) *answer.Row {
 	isOfWhatIf := func(row *answer.Row) bool { return result.Ruling.Kind == answer.Effect && !row.IsBase && !row.IsDetail }
 	return cmp.Or(answer.AdvisedRow(result.Rows, result.Ruling), lists.Find(result.Rows, isOfWhatIf))
-}
-
-// nameOf prefers the words of a table, unless those need the row above.
-func nameOf(row answer.Row) string {
-	if row.Kind == answer.PurchaseRow {
-		return row.Label()
-	}
-	return row.Name
 }
 
 // A measure is the figure by which a review compares rows.
@@ -186,6 +178,9 @@ func (m measure) text(row answer.Row) string {
 	}
 	if m.isDeciding {
 		return row.Deciding.Text
+	}
+	if row.MeanDecides && row.ExpectedWait != nil {
+		return tableprint.Rounded(row.ExpectedWait.Expected)
 	}
 	return text.Span([]float64{r.Low, r.High}, tableprint.Rounded)
 }

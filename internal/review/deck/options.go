@@ -12,7 +12,6 @@ import (
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 )
@@ -22,6 +21,9 @@ const mostOptions = 6
 // options has the base of the answer first, and the advised one in bold. It is nil if there is nothing to compare.
 func (all Review) options() *Section {
 	lead := all[0]
+	if schedule := lead.Answer.Brief.Schedule; schedule.IsDecision() && schedule.IsShown() {
+		return optionsOfSchedule(schedule)
+	}
 	if table := lead.Answer.Screen(answer.Page).Table; len(table.Rows) > 0 && table.Rows[0].Name == "" {
 		return optionsOfCells(table)
 	}
@@ -33,13 +35,14 @@ func (all Review) options() *Section {
 	m := lead.measure(rows)
 	t := &figure.Table{Header: []string{""}, Words: 1, IsAiry: true, Spans: &figure.Spans{Of: lists.Map(rows, m.of)}}
 	for i, row := range rows {
-		t.Rows = append(t.Rows, []string{nameOf(row)})
+		t.Rows = append(t.Rows, []string{row.Name})
 		if row.Advised {
 			t.Bold = append(t.Bold, i)
 		}
 	}
 	addColumn(t, "nodes", lists.Map(rows, nodesOf))
 	addColumn(t, AddedCostLabel, lists.Map(rows, lead.costOf))
+	addColumn(t, answer.ChanceHeading, lists.Map(rows, func(row answer.Row) string { return row.ChanceText }))
 	addColumn(t, m.title, lists.Map(rows, m.text))
 
 	s := &Section{Title: lead.optionsTitle(rows, m), Table: t}
@@ -51,7 +54,7 @@ func (all Review) options() *Section {
 		s.Foot = plots.JoinSentences(s.Foot, ranking.DelayLegend)
 	case target != nil:
 		t.Spans.Line, t.Spans.LineName = target.Value, "target: "+plan.BoundText(target.Value)
-		s.Foot = plots.JoinSentences(s.Foot, "Each range is that of the expected wait.")
+		s.Foot = plots.JoinSentences(s.Foot, "Each wait is that of the simulated jobs, and no forecast.")
 	}
 	s.Words = lead.onAdvisedChanges()
 	if lead.Answer.Brief.Schedule != nil {
@@ -60,16 +63,29 @@ func (all Review) options() *Section {
 	return s
 }
 
-// onAdvisedChanges names the changes of the advised row, which its label may only call recommended. A plan's label names a single one.
+// onAdvisedChanges names the changes of the advised row, which its label may only call recommended. A plan's labels name them.
 func (r Result) onAdvisedChanges() string {
 	advised := decidedRow(r.Answer.Result())
-	if advised == nil || !advised.Advised || len(advised.Changes) == 0 {
-		return ""
-	}
-	if isInLabel := r.Plan != nil && advised.Kind == answer.RecommendedRow && len(advised.Changes) == 1; isInLabel {
+	if advised == nil || !advised.Advised || len(advised.Changes) == 0 || r.Plan != nil {
 		return ""
 	}
 	return "The advised option has " + text.List(advise.InWords(advised.Changes)) + "."
+}
+
+// optionsOfSchedule has the months. The sizes for today's demand would look like further purchases beside them.
+func optionsOfSchedule(schedule *answer.ScheduleTable) *Section {
+	const mostRows = 13
+	g := schedule.Grid()
+	s := &Section{Title: "Each month needs these nodes.", Table: &figure.Table{Header: g.Header, Rows: g.Rows, Words: g.Words, IsAiry: len(g.Rows) <= mostOptions}}
+	if len(g.Rows) > mostRows {
+		s.Table.Rows = append(slices.Clip(g.Rows[:mostRows-1]), g.Rows[len(g.Rows)-1])
+		s.Words = "The plan's page also has the months before the last row."
+	}
+	if schedule.Groups != nil {
+		s.Title = "Each month has a minimum, and a safer size with headroom."
+	}
+	s.Table.Legend = schedule.Legend
+	return s
 }
 
 // optionsOfCells serves an answer whose rows have columns of their own: offers, mixes, sizes, or the waits of a backtest.
@@ -177,8 +193,8 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 	switch {
 	case !base.IsBase || m.of(base) == nil || advised != nil && m.of(*advised) == nil:
 		return plainOptionsTitle
-	case r.schedule() != nil && r.Plan != nil && r.Plan.After != nil:
-		return titleWithoutGrowth(r.Plan)
+	case r.schedule() != nil:
+		return plainOptionsTitle
 	case r.triesChangesFirst() && changed != nil && advised != nil:
 		return fmt.Sprintf("Other settings alone give %s; with them, %s meet the target.", m.text(*changed), text.Count(advised.Nodes, "node"))
 	case r.lacksTarget() && advised != nil:
@@ -207,15 +223,4 @@ func (r Result) optionsTitle(rows []answer.Row, m measure) string {
 		base = *whatIf
 	}
 	return fmt.Sprintf("The advised option has a %s of %s, against %s.", m.title, m.text(*advised), m.text(base))
-}
-
-func titleWithoutGrowth(p *plan.Plan) string {
-	nodes := "no more nodes"
-	if toBuy := file.Or(p.Nodes.ToBuy, 0); toBuy > 0 {
-		nodes = text.CountOf(toBuy, "more node", "more nodes")
-	}
-	if p.MakesChanges() {
-		return "Without growth, the target takes other settings and " + nodes + "."
-	}
-	return "Without growth, the target takes " + nodes + "."
 }

@@ -36,7 +36,7 @@ var newLog = step{when: afterFourWeeks, what: "Check the waits by a new log."}
 func (all Review) steps() *Section {
 	lead := all[0]
 	ruling := lead.Answer.Result().Ruling
-	if lead.isOfNewCluster() && ruling.NodesWithHeadroom != nil { // its headline asks for the headroom at once
+	if lead.isOfNewCluster() && ruling.NodesWithHeadroom != nil && lead.schedule() == nil { // its headline asks for the headroom at once
 		ruling.Nodes, ruling.NodesToBuy = ruling.NodesWithHeadroom, ruling.NodesWithHeadroom
 	}
 	s := &Section{Title: lead.stepsTitle(ruling), Words: plots.JoinSentences(lead.onWhatIf(), lead.onRise())}
@@ -70,15 +70,15 @@ func (all Review) stepsFor(ruling answer.Ruling) []step {
 		choice := step{when: now, what: "Choose the wait that the teams should be able to count on."}
 		return slices.Concat(steps, []step{choice}, lead.purchases(ruling, forDefaultTarget), []step{newLog})
 	case lead.triesChangesFirst():
-		steps = slices.Concat(steps, []step{newLog}, lead.purchases(ruling, ifStillMissed))
+		steps = slices.Concat(steps, []step{newLog}, lead.purchases(ruling, ifStillMissed), lead.saferPurchase(ruling))
 	case steps == nil && ruling.Kind == answer.Options:
 		steps = []step{{when: now, what: "Weigh the wait of each option against its size."}, newLog}
 	case steps == nil && ruling.Kind == answer.OutOfReach:
 		steps = []step{{when: now, what: "Choose a looser target, or test more nodes."}, newLog}
 	default:
-		steps = slices.Concat(steps, lead.purchases(ruling, now), []step{newLog})
+		steps = slices.Concat(steps, lead.purchases(ruling, now), lead.saferPurchase(ruling), []step{newLog})
 	}
-	steps = append(steps, lead.laterPurchases(ruling)...)
+	steps = append(steps, lead.laterPurchases()...)
 	for _, r := range append([]Result{lead}, all.alike()...) {
 		steps = append(steps, r.needs()...)
 	}
@@ -118,12 +118,11 @@ func (r Result) stepsTitle(ruling answer.Ruling) string {
 	case r.triesChangesFirst():
 		return r.changeAction() + " now, and measure again before you buy."
 	case len(sized) > 0:
-		last := sized[len(sized)-1]
-		return fmt.Sprintf("Grow to %s by %s, and measure as demand grows.", text.Count(*last.Nodes, "node"), last.By)
+		return fmt.Sprintf("Buy the first %s by %s, and measure as demand grows.", text.Count(*sized[0].NodesToBuy, "node"), sized[0].By)
 	case buys && makesChanges:
-		return "Change the settings, buy " + text.Count(*ruling.NodesToBuy, "node") + check
+		return "Change the settings, buy " + leastOf(ruling) + check
 	case buys:
-		return "Buy " + text.Count(*ruling.NodesToBuy, "node") + " now" + check
+		return "Buy " + leastOf(ruling) + " now" + check
 	case makesChanges:
 		return r.changeAction() + " now" + check
 	case ruling.Kind == answer.Keep:
@@ -136,6 +135,18 @@ func (r Result) stepsTitle(ruling answer.Ruling) string {
 		return "Reconsider the target now" + check
 	}
 	return ""
+}
+
+// leastOf words the nodes that a ruling buys. They are a minimum if it has a safer size too.
+func leastOf(ruling answer.Ruling) string {
+	if hasSaferSize(ruling) {
+		return "at least " + text.Count(*ruling.NodesToBuy, "node")
+	}
+	return text.Count(*ruling.NodesToBuy, "node")
+}
+
+func hasSaferSize(ruling answer.Ruling) bool {
+	return ruling.NodesWithHeadroom != nil && ruling.Nodes != nil && *ruling.NodesWithHeadroom > *ruling.Nodes
 }
 
 // changeAction names the changes if a title has room for that.
@@ -282,16 +293,32 @@ func (r Result) quotaAction() string {
 
 // purchaseOfMonth takes one that buys.
 func (r Result) purchaseOfMonth(month answer.DatedPurchase) string {
-	nodes := text.Count(*month.NodesToBuy, "node")
-	if month.AddedCost == nil {
-		return fmt.Sprintf("Buy %s, for %d in all.", nodes, *month.Nodes)
+	words := fmt.Sprintf("Buy %s, for %d in all.", text.Count(*month.NodesToBuy, "node"), *month.Nodes)
+	if safer := month.NodesWithHeadroom; safer != nil && *safer > *month.Nodes {
+		words = fmt.Sprintf("Buy at least %s, for %d in all, or have %d to be safer.", text.Count(*month.NodesToBuy, "node"), *month.Nodes, *safer)
+	} else if month.AddedCost != nil {
+		words += fmt.Sprintf(" All purchases then cost %s a month.", tableprint.Money(*month.AddedCost, r.Currency))
 	}
-	cost := tableprint.Money(*month.AddedCost, r.Currency)
-	return fmt.Sprintf("Buy %s, for %d in all. The added cost is then %s a month.", nodes, *month.Nodes, cost)
+	if month.RaisedQuotas != "" {
+		words += fmt.Sprintf(" With %d, raise %s.", *month.Nodes, month.RaisedQuotas)
+	}
+	return words
 }
 
-// laterPurchases has the further months of a schedule, or else the size for a busier month.
-func (r Result) laterPurchases(ruling answer.Ruling) (steps []step) {
+// saferPurchase has the size with headroom, unless a schedule has one for each month.
+func (r Result) saferPurchase(ruling answer.Ruling) []step {
+	if !hasSaferSize(ruling) || r.schedule() != nil {
+		return nil
+	}
+	what := "Have " + text.Count(*ruling.NodesWithHeadroom, "node") + " in all"
+	if r.Plan != nil {
+		what += r.Plan.HeadroomQuotas.Clause()
+	}
+	return []step{{when: "to be safer", what: what + "."}}
+}
+
+// laterPurchases has the further months of a schedule.
+func (r Result) laterPurchases() (steps []step) {
 	for _, month := range r.schedule()[min(1, len(r.schedule())):] {
 		switch {
 		case month.Nodes == nil:
@@ -305,11 +332,6 @@ func (r Result) laterPurchases(ruling answer.Ruling) (steps []step) {
 		steps = append(steps, step{when: "with the purchases", what: quotas})
 	}
 
-	p, larger := r.Plan, ruling.NodesWithHeadroom
-	if p != nil && larger != nil && ruling.Nodes != nil && *larger > *ruling.Nodes {
-		when := "if demand grows by " + plots.FormatPercent(p.Headroom)
-		steps = append(steps, step{when: when, what: "Have " + text.Count(*larger, "node") + " in all" + p.HeadroomQuotas.Clause() + "."})
-	}
 	return steps
 }
 

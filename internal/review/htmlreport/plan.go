@@ -81,6 +81,10 @@ func wholeFigures(p *plan.Plan) []figure.Tile {
 
 // keyFigures names a number of nodes to buy only if the decision of the headline has one.
 func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
+	hasSchedule := p.Opening != nil && p.Opening.Schedule.IsDecision()
+	if p.IsWhole && hasSchedule {
+		return scheduleFigures(p.Opening.Scope.Purchases, p.Currency)
+	}
 	if p.IsWhole {
 		return wholeFigures(p)
 	}
@@ -110,7 +114,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	showsOptions := p.Kind == answer.Options || p.Kind == answer.OutOfReach
 	if ruling.NodesToBuy == nil && !showsOptions {
 		if changed := p.WithChanges.At(p.Nodes.Today); changed != nil && p.HasPatches() {
-			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "expected on "+nodes
+			after.Value, after.Note = tableprint.RoundedWait(changed.Wait), "for the same jobs on "+nodes
 		}
 		return []figure.Tile{today, after, buy}
 	}
@@ -122,7 +126,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 			larger = buy
 		}
 		if remedied := p.AfterRemedy; remedied != nil {
-			after = tile(wait+" without the cause", remedied.WaitText(), "expected on "+text.Count(remedied.Nodes, "node"))
+			after = tile(wait+" without the cause", remedied.WaitText(), "for the same jobs on "+text.Count(remedied.Nodes, "node"))
 			if remedied.WithChanges {
 				after.Note += ", with " + p.ChangeName()
 			}
@@ -130,19 +134,19 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 			return []figure.Tile{today, after, larger}
 		}
 		if changed := p.ChangedToday(); changed != nil {
-			after.Value, after.Note, larger.Note = changed.Range.String(), "expected on "+nodes, "without the change"
+			after.Value, after.Note, larger.Note = changed.Range.String(), "for the same jobs on "+nodes, "without the change"
 			return []figure.Tile{today, after, larger}
 		}
 		return []figure.Tile{today, larger, tile("waiting for nodes", fmt.Sprintf("%.0f%%", 100*(p.Waiting.Nodes-p.BacklogShare)), "of all recorded waiting")}
 	}
 
-	if p.Opening != nil && p.Opening.Schedule.IsDecision() {
+	if hasSchedule {
 		return append([]figure.Tile{today}, scheduleFigures(p.Opening.Scope.Purchases, p.Currency)...)
 	}
 
 	toBuy := *ruling.NodesToBuy
 	all := text.Count(p.After.Nodes, "node")
-	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "expected on "+all
+	after.Value, after.Note = tableprint.RoundedWait(p.After.Wait), "for the same jobs on "+all
 	if p.Mix != nil && p.Mix.Cheapest.Rents {
 		after.Note += " and the rented ones"
 	}
@@ -192,7 +196,7 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	}
 
 	if changed := p.WithChanges.At(p.Nodes.Today); p.TriesChangesFirst() && changed != nil && changed.Range != nil {
-		after.Value, after.Note = changed.Range.String(), "expected on today's "+nodes
+		after.Value, after.Note = changed.Range.String(), "for the same jobs on today's "+nodes
 	}
 	if p.HasEarlierStep() && toBuy > 0 {
 		after.Label = wait + " after a purchase"
@@ -223,11 +227,11 @@ func scheduleFigures(months []answer.DatedPurchase, currency string) []figure.Ti
 			last = month
 		}
 	}
-	now := tile("nodes to buy now", strconv.Itoa(*first.NodesToBuy), text.Count(*first.Nodes, "node")+" in all")
+	now := tile("nodes to buy first", strconv.Itoa(*first.NodesToBuy), text.Count(*first.Nodes, "node")+" in all by "+first.By)
 	if last.AddedCost == nil {
 		return []figure.Tile{now, tile("nodes in all by "+last.By, strconv.Itoa(*last.Nodes), "no price was given")}
 	}
-	return []figure.Tile{now, tile(deck.AddedCostLabel, tableprint.Money(*last.AddedCost, currency), text.Count(*last.Nodes, "node")+" by "+last.By)}
+	return []figure.Tile{now, tile("all purchases, a month", tableprint.Money(*last.AddedCost, currency), text.Count(*last.Nodes, "node")+" by "+last.By)}
 }
 
 func losersTable(p *plan.Plan) answer.Table {
@@ -252,7 +256,8 @@ func idleTable(p *plan.Plan) answer.Table {
 		t.Header[1] = "today, renting"
 	}
 	points := []*plan.Point{p.AsIs.At(p.Nodes.Today)}
-	if p.Kind != answer.Keep && p.After != nil && p.After.Unused != nil {
+	isOtherPurchase := p.Opening != nil && p.Opening.Schedule.IsDecision() && p.Opening.Schedule.StandsAlone // the point after the plan is for today's demand
+	if p.Kind != answer.Keep && p.After != nil && p.After.Unused != nil && !isOtherPurchase {
 		t.Header, points = append(t.Header, "after"), append(points, p.After)
 	}
 	lacksIdleHours := func(point *plan.Point) bool { return point.Held == nil || point.Free == nil }
@@ -312,7 +317,7 @@ func trustOf(p *plan.Plan, screen *opening, told *answer.Told) (list []string) {
 		list = append(list, sentence+".")
 	}
 	minor := screen.answer.OwnFindings().OfWeight(notice.MayChange).Without(notice.GoodMatch, notice.FairMatch, notice.PoorMatch)
-	list = slices.Concat(list, told.Paragraphs(p.HeadroomFigure()), told.Notes(minor).Sentences(), told.Paragraphs(p.Offers.Sources()))
+	list = slices.Concat(list, told.Notes(minor).Sentences(), told.Paragraphs(p.Offers.Sources()))
 	if p.Kind != answer.CannotTell {
 		list = append(list, "The plan simulates the demand of this one period. Other jobs, or faster GPUs, give other sizes.")
 	}

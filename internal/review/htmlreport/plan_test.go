@@ -43,7 +43,7 @@ func TestTheSecondFigureOfAWhatIfThatSufficesIsItsOwnWait(t *testing.T) {
 func TestTheSecondFigureOfAPlanWithARemedyIsItsWait(t *testing.T) {
 	options := []plan.Option{{Nodes: 8}, {Nodes: 12}}
 	p := &plan.Plan{Kind: answer.OutOfReach, Nodes: plan.Nodes{Today: 8}, Sizes: options, Options: options[1:], AfterRemedy: &plan.AfterRemedy{Nodes: 9, Wait: 1800}}
-	if got := keyFigures(p, answer.Ruling{NodesToBuy: p.Nodes.ToBuy}); got[1].Value != "about 30m" || got[1].Note != "expected on 9 nodes" || got[2].Note != "if the cause stays" {
+	if got := keyFigures(p, answer.Ruling{NodesToBuy: p.Nodes.ToBuy}); got[1].Value != "about 30m" || got[1].Note != "for the same jobs on 9 nodes" || got[2].Note != "if the cause stays" {
 		t.Error(got)
 	}
 }

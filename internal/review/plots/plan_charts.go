@@ -23,7 +23,7 @@ import (
 
 // decisionName names the setup after the decision, and is "" unless the headline has one that differs from today's.
 func decisionName(p *plan.Plan) string {
-	isDecided := !p.HasEarlierStep() && p.Answer().Lead() == answer.DecisionLeads
+	isDecided := !p.HasEarlierStep() && !leadsWithSchedule(p.Opening) && p.Answer().Lead() == answer.DecisionLeads
 	differsFromToday := p.Kind != answer.Keep || p.WhatIf != nil
 	if !isDecided || !differsFromToday {
 		return ""

@@ -277,7 +277,7 @@ func (s *sizePanel) chart(isCorrected bool, remarks ...string) *Chart {
 	}
 
 	if isCorrected {
-		s.figure = "expected " + s.figure
+		s.figure = "corrected " + s.figure
 	}
 	c := NewChart(upper(s.figure)+" by "+s.x.Label, caption, s.panel())
 	c.RangeName = rangeName
@@ -304,6 +304,9 @@ func (s *sizePanel) basis() string {
 }
 
 const noPurchase = "These curves support no purchase."
+
+// saferName marks the second size of a purchase.
+const saferName = "to be safer"
 
 // withoutHeadroom names the smaller size of a new cluster, whose headline says that the larger one is needed.
 const withoutHeadroom = "without headroom"

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/plan"
 	"github.com/gangplan/gangplan/internal/study/size"
@@ -15,9 +16,11 @@ import (
 )
 
 // Plan draws the wait of a plan by the nodes or, if it has chosen a mix, the cost by the owned nodes. It returns nil if the
-// plan shows no sizes.
+// plan shows no sizes. A plan whose headline is a schedule gets the nodes by month instead.
 func Plan(p *plan.Plan) *Chart {
 	switch {
+	case leadsWithSchedule(p.Opening):
+		return scheduleChart(p.Opening)
 	case p.AsIs == nil || len(p.AsIs.Curve) == 0 || p.HidesOptions():
 		return nil
 	case p.Mix != nil && p.Mix.Cheapest != nil && p.After != nil:
@@ -130,9 +133,10 @@ func (s *sizePanel) chooseDecided(p *plan.Plan, decided *sizeCurve) {
 		planned := sizePoint{size: float64(*p.Nodes.WithHeadroom), value: p.HeadroomWait}
 		s.choosePlanned(decided, waitOf(p.After), planned, withoutHeadroom, " with headroom")
 	default:
-		after := waitOf(p.After)
-		after.isRange = after.isRange || p.After.Replays > 1
-		s.chooseNodes(after, today, s.markSmallerPurchase(p))
+		s.chooseNodes(waitOf(p.After), today, s.markSmallerPurchase(p))
+		if safer := file.Or(p.Nodes.WithHeadroom, 0); safer > p.After.Nodes && *p.Nodes.ToBuy > 0 && !p.BuysOffer() && !p.DefaultTarget {
+			s.markNodes(saferName, safer)
+		}
 	}
 }
 

@@ -20,6 +20,9 @@ import (
 // Search draws the answer of the command size: a chart for the metric of each target, with a curve for each policy. As in a plan,
 // there is none if the log cannot tell what more nodes give.
 func Search(a *size.Answer) []*Chart {
+	if leadsWithSchedule(a.Opening) {
+		return []*Chart{scheduleChart(a.Opening)}
+	}
 	namesSize := slices.ContainsFunc(a.Policies, func(f size.PolicyResult) bool { return f.Needed() != nil })
 	if a.Policies[0].Today != nil && !namesSize && answer.RestLeads(a.Check) {
 		return nil
@@ -128,7 +131,6 @@ func (s *sizePanel) searched(p *size.Point, metric string) sizePoint {
 // chooseSearched marks the answer of a policy, whose curve is c.
 func (s *sizePanel) chooseSearched(a *size.Answer, f *size.PolicyResult, c *sizeCurve, metric string, today int) {
 	needed := s.searched(f.Needed(), metric)
-	needed.isRange = needed.isRange || f.Needed().Means != nil
 	under := ""
 	if len(a.Policies) > 1 {
 		under = " under " + c.name
@@ -144,6 +146,9 @@ func (s *sizePanel) chooseSearched(a *size.Answer, f *size.PolicyResult, c *size
 		s.choosePlanned(c, needed, planned, neededName, under)
 	case a.Field == size.Nodes:
 		s.chooseNodes(needed, today, under)
+		if len(a.Policies) == 1 && f.Offers == nil && p != nil && p.Fewest > today && f.Recommended != nil && p.Nodes() > p.Fewest {
+			s.markNodes(saferName, p.Nodes())
+		}
 	case needed.value != nil:
 		s.chosen = append(s.chosen, chosenSize{"at " + f.Needed().Label() + under, needed})
 	}
@@ -157,7 +162,7 @@ func SearchTeams(a *size.Answer) *Chart {
 	f := &a.Policies[0]
 	rows := teamsOn(answer.BaseLabel(a.IsWhatIf), "", todayStyle, f.TeamsToday)
 	isOther := f.TeamsAfter != nil && (f.TeamsToday == nil || f.TeamsToday.Nodes != f.TeamsAfter.Nodes)
-	if isOther && f.Obstacle == "" && a.Answer().Lead() == answer.DecisionLeads {
+	if isOther && f.Obstacle == "" && !leadsWithSchedule(a.Opening) && a.Answer().Lead() == answer.DecisionLeads {
 		rows = append(rows, teamsOn(size.NeededRow, "", decidedStyle, f.TeamsAfter)...)
 	}
 	return storedTeams(rows, a.Check, a.IsWhatIf)

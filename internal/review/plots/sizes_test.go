@@ -108,6 +108,13 @@ func TestThePlansOfReleasesHaveTheChart(t *testing.T) {
 			continue
 		}
 		decided++
+		if p.Opening.Schedule.IsDecision() {
+			first := p.Opening.Scope.Purchases[0]
+			if got := c.Panels[0].Lines[0].Points[0].Y; got != float64(*first.Nodes) || markedIn(c) != nil {
+				t.Errorf("%s: the chart begins with %g nodes and marks %v, want the %d of the first month alone", path, got, markedIn(c), *first.Nodes)
+			}
+			continue
+		}
 		if got := markedIn(c); !slices.Equal(got, []float64{float64(p.After.Nodes)}) {
 			t.Errorf("%s: marked sizes = %v, want %d", path, got, p.After.Nodes)
 		}

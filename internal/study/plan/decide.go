@@ -388,7 +388,7 @@ func (s *steps) countNodes(p *Plan) {
 	}
 	decided := s.decided(p)
 	p.Nodes.ToBuy, p.After = new(max(0, decided.Needed-p.Nodes.Today)), new(pointOf(decided.Point, p.Metric))
-	p.TeamsAfter = decided.result.TeamsAfter
+	p.TeamsAfter, p.Odds = decided.result.TeamsAfter, decided.result.Odds
 	p.Offers, p.Mix, p.Choice = decided.result.Offers, decided.result.Mix, decided.result.Choice
 	if bought := p.Choice.Owned.Bought(); len(bought) == 1 && bought.HasOffer() {
 		p.Offer = bought[0].Name

@@ -11,7 +11,7 @@
 //   - margin.go says if a purchase answers only a narrow miss. That does not apply to an overload, a what-if
 //     or growing demand.
 //   - A log with many pending or abandoned jobs understates the demand. The high end of a range errs the
-//     other way, so the plan then says "buy about".
+//     other way, so a plan with one size then says "buy about".
 //   - A size "without the cause" is uncorrected, because the simulation lacks that cause. There is none if
 //     the waiting is unexplained, or a limit protects other users. It is a lower bound if
 //     the rest of the recorded wait is clearly longer than the simulated one, and an upper bound for

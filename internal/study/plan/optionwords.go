@@ -7,10 +7,8 @@ import (
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
-	"github.com/gangplan/gangplan/internal/study/size"
 )
 
 // increase words the size of an option against today's.
@@ -93,31 +91,14 @@ func (p *Plan) recommends(nodes int) bool {
 	return !leavesSizeOpen && nodes == p.After.Nodes
 }
 
-func (p *Plan) labelOf(o Option) string {
-	label := p.furtherNodes(o)
-	switch {
-	case p.Purchase != nil && o.Nodes == p.Purchase.Nodes:
-		return label + " (meets the target)"
-	case p.FirstStage != nil && o.Nodes == p.FirstStage.Nodes:
-		return label + " (first stage)"
-	case p.Purchase != nil && !p.DefaultTarget && o.Nodes == file.Or(p.Nodes.WithHeadroom, 0):
-		return label + " (" + size.PercentOf(p.Headroom) + " headroom)"
-	}
-	return label
-}
-
 const withoutCause = "without the cause"
 
 // remedyLabel names the row of AfterRemedy.
 func (p *Plan) remedyLabel() string {
-	label := withoutCause
-	if nodes := p.AfterRemedy.Nodes; nodes > p.Nodes.Today {
-		label += ", " + p.furtherNodes(Option{Nodes: nodes})
+	if others := p.differences(p.AfterRemedy.WithChanges, max(p.Nodes.Today, p.AfterRemedy.Nodes)); others != "" {
+		return withoutCause + ", with " + others
 	}
-	if p.AfterRemedy.WithChanges {
-		label += ", with " + p.ChangeName()
-	}
-	return label
+	return withoutCause
 }
 
 // wait is waitText for a sentence.

@@ -21,14 +21,14 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, periods, err := size.Hardest(q.Evaluator, whole, func(period *record.HardPeriod) (*Plan, error) { return q.findInPeriod(ctx, period) })
+	p, periods, err := size.Hardest(q.Evaluator, q.Growth, whole, func(period *record.HardPeriod) (*Plan, error) { return q.findInPeriod(ctx, period) })
 	if err != nil {
 		return nil, err
 	}
 	p.WeeklyDemand, p.WeeklyByModel, p.WeeksEnd = whole.WeeklyDemand, whole.WeeklyByModel, whole.WeeksEnd
 
 	// 2. Let the demand of that plan grow as the user has stated.
-	if err := p.addSchedule(ctx); err != nil {
+	if err := p.addSchedule(ctx, periods); err != nil {
 		return nil, err
 	}
 
@@ -65,12 +65,12 @@ func (p *Plan) Need() size.Need {
 }
 
 // addSchedule sizes the months of the growth under the decided settings.
-func (p *Plan) addSchedule(ctx context.Context) error {
+func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) error {
 	s := p.steps
 	if p.Nodes.ToBuy == nil {
 		return nil
 	}
-	schedule, err := s.decided(p).answer.Schedule(ctx)
+	schedule, err := s.decided(p).answer.Schedule(ctx, periods)
 	if schedule == nil {
 		return err
 	}

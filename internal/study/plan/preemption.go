@@ -125,7 +125,7 @@ func (s *steps) gainOf(offer *Preemption, found *sizing, p *Plan) string {
 	if offer.ToBuy > 0 {
 		purchase = purchaseOf(found, p) + found.raisedQuotas()
 	}
-	return fmt.Sprintf("Or %s, and buy %s. %s", change, purchase, estimate(p.Metric, answer.Value{}, offer.Wait.Value()))
+	return fmt.Sprintf("Or %s, and buy %s. %s", change, purchase, p.estimate(p.Metric, answer.Value{}, offer.Wait.Value()))
 }
 
 // price words the discarded work, and the wait of the victims that then wait longest.

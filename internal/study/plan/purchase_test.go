@@ -214,7 +214,7 @@ func TestAPlanWithoutAPurchaseLeadsWithTheChangeThatHelps(t *testing.T) {
 	site := fmt.Sprintf("cluster: {synthetic: {hosts: 6, gpus: 8}}\nworkload: {trace: {file: %q}}\n"+
 		"queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 40}}]", path)
 	p := planUnder(t, "gang", site)
-	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First let the queues borrow") || !strings.Contains(fmt.Sprint(p.brief().Table.Rows), "with borrowing") {
+	if !p.hasOnlyOptions() || !strings.HasPrefix(p.Decision, "First let the queues borrow") || p.brief().Table.Rows[1].Label() != "borrowing" {
 		t.Error(p.Kind, p.Decision, p.Reasons)
 	}
 }
@@ -229,8 +229,9 @@ func TestATargetIsQuotedExactly(t *testing.T) {
 
 func TestHeadroomNeverReadsAsASmallerCluster(t *testing.T) {
 	p := Plan{Headroom: 0.2, Nodes: Nodes{Today: 6, WithHeadroom: new(5)}}
-	if got, want := p.HeadroomFigure()[0], (answer.Headroom{Share: "20%"}).Sentence().Text; got != want {
-		t.Errorf("sentence = %q, want %q", got, want)
+	p.Nodes.ToBuy = new(0)
+	if got := p.withHeadroomRow(nil); got != nil {
+		t.Errorf("rows = %+v, want none for a size below today's", got)
 	}
 }
 

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study"
 	"github.com/gangplan/gangplan/internal/study/advise"
 	"github.com/gangplan/gangplan/internal/study/record"
@@ -63,20 +63,19 @@ func TestAPlanRaisesASmallShareOnlyAsFarAsItsTargetNeeds(t *testing.T) {
 	}
 }
 
-func TestAPurchaseComesWithItsHeadroom(t *testing.T) {
-	dir, _ := madeUpSite(t, 1, 0.8, 0)
-	p := planSite(t, dir, "", 0, "p95<=1h")
-	headroom := p.HeadroomFigure()[0]
-	if !p.buys() || !slices.Contains(p.Opening.Headline, headroom) {
-		t.Errorf("kind = %s and headline = %q, want a purchase with %q", p.Kind, p.Opening.Headline, headroom)
-	}
-	if !notice.List(p.Findings).Has(notice.FitsLoggedJobs) {
-		t.Errorf("findings = %v, want that on a busier month", p.Findings)
-	}
-
-	p.steps.asIs.result.Corrected.MostNodes = *p.Nodes.WithHeadroom - 1
-	if also := lists.Map(p.steps.opening(p).Also, answer.Statement.String); slices.Contains(also, headroom) {
-		t.Errorf("also = %q, want no size beyond those that the log supports", also)
+func TestAPurchaseComesWithItsHeadroomAndWithChancesOrACaveat(t *testing.T) {
+	eightDays, _ := madeUpSite(t, 1, 0.8, 0)
+	month := dailySite(t, func(int) (jobs, atOnce int) { return 2 * siteNodes, siteNodes })
+	for dir, want := range map[string][2]float64{eightDays: {}, month: {0.5, 0.8}} {
+		p := planSite(t, dir, "", 0, "p95<=30m")
+		r := p.Answer().Result().Ruling
+		got := [2]float64{file.Or(r.Chance, 0), file.Or(r.ChanceWithHeadroom, 0)}
+		if !p.buys() || file.Or(r.NodesWithHeadroom, 0) <= *r.Nodes || got != want {
+			t.Errorf("%s: the chances are %v, want a purchase with a larger size and %v", p.Decision, got, want)
+		}
+		if warns := notice.List(p.Findings).Has(notice.FitsLoggedJobs); warns != (want[0] == 0) {
+			t.Errorf("%s: warns of a busier month: %v, want that only without chances", p.Decision, warns)
+		}
 	}
 }
 

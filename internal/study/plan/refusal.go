@@ -40,7 +40,7 @@ func (s *steps) refusalOf(p *Plan) *size.Refusal {
 		curve := cmp.Or(s.withChanges, s.asIs).result.Curve
 		largest := pointOf(&curve[len(curve)-1], p.Metric)
 		r.Because = "no change and no size up to " + text.Count(largest.Nodes, "node") + " meets the target"
-		outcome := estimate(p.Metric, answer.Value{}, largest.wait())
+		outcome := p.estimate(p.Metric, answer.Value{}, largest.wait())
 		outcome.Where = "on those nodes"
 		r.More = []string{outcome.String()}
 	}

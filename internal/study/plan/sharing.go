@@ -26,6 +26,6 @@ func (s *steps) trySharing(ctx context.Context, p *Plan) (*statement, error) {
 		st.outcome = figuresOf(fmt.Sprintf("the gain is unknown, as the requests cannot be replayed: %v", err))
 		return st, ctx.Err()
 	}
-	st.outcome = estimate(p.Metric, today.Wait.Value(), trial.Point.Range(p.Metric).Value()).Sentences(answer.Figures)
+	st.outcome = p.estimate(p.Metric, today.Wait.Value(), trial.Point.Range(p.Metric).Value()).Sentences(answer.Figures)
 	return st, nil
 }

@@ -18,7 +18,7 @@ func TestAPurchaseOffersTheNodesThatMayDoAsAFirstStage(t *testing.T) {
 	if first == nil || first.Nodes != siteNodes+4 || first.Cost.Amount != p.Purchase.Cost.Amount*4/6 || *p.Nodes.ToBuy != 6 || first.Wait.Expected > p.Bound || first.Wait.High <= p.Bound {
 		t.Fatalf("the first stage is %+v: %s", first, p.Decision)
 	}
-	if !strings.HasPrefix(p.Decision, "Buy 6 nodes for ") || !strings.Contains(briefOf(t, p), p.labelOf(*first)+" 10 ") {
+	if !strings.HasPrefix(p.Decision, "Buy at least 6 nodes") || !strings.Contains(briefOf(t, p), p.labelOfSize(first.Nodes)+" 10 ") {
 		t.Error(p.Decision)
 	}
 
@@ -44,7 +44,7 @@ func TestAPurchaseWithoutThePendingJobsIsALeastOne(t *testing.T) {
 	}
 
 	p := planSite(t, dir, "", 0, "p95<=4h")
-	if !strings.HasPrefix(p.Decision, "Buy about 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
+	if !strings.HasPrefix(p.Decision, "Buy at least 6 nodes") || !strings.Contains(strings.Join(p.Hazards, " "), "30 jobs were still pending") {
 		t.Error(p.Decision, p.Hazards)
 	}
 }

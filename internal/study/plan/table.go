@@ -2,11 +2,11 @@ package plan
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
-	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
@@ -70,29 +70,61 @@ type shownSize struct {
 	cost       *Cost
 	isAdvised  bool
 	hasChanges bool
+	isApart    bool // it is on no curve of the plan, and so has no chance
 }
 
-// shownSizes lists today's cluster, and then the sizes to choose from or else the fewest nodes without and with the changes.
+// differences names all in which some nodes, with or without the changes, differ from today. It is "" for today's cluster.
+func (p *Plan) differences(hasChanges bool, nodes int) string {
+	var changes []string
+	if p.WhatIf != nil {
+		changes = append(changes, answer.BaseLabel(true))
+	}
+	if hasChanges {
+		for _, c := range slices.Concat(p.Changes, p.SetAside) {
+			changes = slices.Concat(changes, advise.InWords(c.Includes), advise.InWords([]string{c.Name}))
+		}
+	}
+	return answer.SizeLabel(lists.Distinct(changes), nodes-p.Nodes.Today)
+}
+
+// withoutChangesMark ends the label of a purchase that takes the place of the changes.
+func (p *Plan) withoutChangesMark() string {
+	if name := p.ChangeName(); name == "borrowing" || name == "packing" {
+		return ", no " + name
+	}
+	return ", no other change"
+}
+
+// shownSizes lists today's cluster, and then the sizes to choose from or else the fewest nodes with and without the changes.
 func (p *Plan) shownSizes() (sizes []shownSize) {
 	if p.AsIs == nil {
 		return nil
 	}
-	add := func(kind answer.RowKind, label string, s *Sizing, nodes *int) {
-		if nodes != nil && s.At(*nodes) != nil {
-			shown := shownSize{Point: *s.At(*nodes), kind: kind, label: label, hasChanges: s == p.WithChanges}
-			shown.isAdvised = s == p.Decided() && p.recommends(*nodes)
+	add := func(kind answer.RowKind, label string, s *Sizing, nodes int) {
+		if s.At(nodes) != nil {
+			shown := shownSize{Point: *s.At(nodes), kind: kind, label: label, hasChanges: s == p.WithChanges}
+			shown.isAdvised = s == p.Decided() && p.recommends(nodes)
 			sizes = append(sizes, shown)
 		}
 	}
-	addFewest := func(kind answer.RowKind, label string, s *Sizing, nodes *int) {
+	addChanged := func() { add(answer.RecommendedRow, p.differences(true, p.Nodes.Today), p.WithChanges, p.Nodes.Today) }
+	addFewest := func(kind answer.RowKind, s *Sizing, nodes *int) {
 		mayShrink := !p.Input.PolicyAssumed // a log with room fits any scheduler
-		if p.Kind != answer.CannotTell && nodes != nil && (*nodes > p.Nodes.Today || *nodes < p.Nodes.Today && mayShrink) {
-			add(kind, size.NeededRow+label, s, nodes)
+		if p.Kind == answer.CannotTell || nodes == nil || *nodes == p.Nodes.Today || *nodes < p.Nodes.Today && !mayShrink {
+			return
 		}
+		label := p.differences(s == p.WithChanges, *nodes)
+		switch {
+		case kind == answer.PurchaseRow && p.MakesChanges():
+			label += p.withoutChangesMark()
+		case p.Odds == nil || *nodes < p.Nodes.Today:
+			label += answer.MinimumMark
+		}
+		add(kind, label, s, *nodes)
 	}
 
 	if p.WhatIf != nil {
-		sizes = append(sizes, shownSize{Point: p.WhatIf.Today, label: "today"})
+		sizes = append(sizes, shownSize{Point: p.WhatIf.Today, label: "today", isApart: true})
 	}
 	today, kind := p.BaseLabel(), answer.PlainRow
 	switch {
@@ -104,63 +136,99 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	if point := p.AsIs.At(p.Nodes.Today); point != nil && point.CostPerHour != nil {
 		today += ", renting"
 	}
-	add(kind, today, p.AsIs, &p.Nodes.Today)
+	add(kind, today, p.AsIs, p.Nodes.Today)
 
-	withChanges := " with " + p.ChangeName()
-	switch changedToday := answer.BaseLabel(p.WhatIf != nil) + "," + withChanges; {
+	switch {
 	case p.showsSizes():
 		if p.MakesChanges() || p.ChangedToday() != nil {
-			add(answer.RecommendedRow, changedToday, p.WithChanges, &p.Nodes.Today)
+			addChanged()
 		}
 		sizes = append(sizes, p.largerSizes()...)
 		if p.MakesChanges() && !p.DefaultTarget {
-			addFewest(answer.PurchaseRow, " without a change", p.AsIs, p.Nodes.AsIs)
+			addFewest(answer.PurchaseRow, p.AsIs, p.Nodes.AsIs)
 		}
+	case p.MakesChanges():
+		addChanged()
+		addFewest(answer.NeededRow, p.WithChanges, p.Nodes.WithChanges)
+		addFewest(answer.PurchaseRow, p.AsIs, p.Nodes.AsIs)
 	case p.HasPatches():
-		addFewest(answer.PurchaseRow, " without a change", p.AsIs, p.Nodes.AsIs)
-		add(answer.RecommendedRow, changedToday, p.WithChanges, &p.Nodes.Today)
-		addFewest(answer.NeededRow, withChanges, p.WithChanges, p.Nodes.WithChanges)
+		addFewest(answer.PurchaseRow, p.AsIs, p.Nodes.AsIs)
+		addChanged()
+		addFewest(answer.NeededRow, p.WithChanges, p.Nodes.WithChanges)
 	default:
-		addFewest(answer.NeededRow, " for the target", p.AsIs, p.Nodes.AsIs)
+		addFewest(answer.NeededRow, p.AsIs, p.Nodes.AsIs)
 	}
 
 	if after := p.AfterRemedy; after != nil {
 		point := Point{Nodes: after.Nodes, Simulated: &after.Wait, Shares: size.Split{Useful: after.Busy}, Replays: 1}
 		point.Wait, point.Span = &after.Wait, after.span()
-		sizes = append(sizes, shownSize{Point: point, label: p.remedyLabel(), wait: after.WaitText()})
+		sizes = append(sizes, shownSize{Point: point, label: p.remedyLabel(), wait: after.WaitText(), isApart: true})
 	}
 	return sizes
 }
 
-// quotasToMatch ends the label of a size whose quotas grow with its nodes.
-const quotasToMatch = ", quotas to match"
-
-// withHeadroomRow adds the size with headroom after the last one that has the same settings, if the headline would name it.
+// withHeadroomRow adds the size with headroom after the last one that has the same settings, if the headline names it.
 // The rows of the JSON lack it, since the decision has its nodes.
 func (p *Plan) withHeadroomRow(sizes []shownSize) []shownSize {
-	namesSize := slices.ContainsFunc(p.headroomWords(notice.List(p.Findings)), func(s answer.Sentence) bool { return s.Row == answer.HeadroomRow })
-	if !namesSize || p.OwnedWithHeadroom != nil || p.Nodes.ToBuy == nil || p.LeadsWithSizes() || p.ChangedToday() != nil {
+	nodes := file.Or(p.Nodes.WithHeadroom, 0)
+	namesSize := p.Headroom > 0 && nodes > p.Nodes.Today && p.OwnedWithHeadroom == nil
+	if !namesSize || p.Nodes.ToBuy == nil || p.LeadsWithSizes() || p.ChangedToday() != nil {
 		return sizes
 	}
 
-	row := shownSize{kind: answer.HeadroomRow, label: "with " + size.PercentOf(p.Headroom) + " headroom", cost: p.HeadroomCost}
-	if p.HeadroomQuotas != nil {
-		row.label = size.PercentOf(p.Headroom) + " headroom" + quotasToMatch
-	}
-	isOfRow := func(s shownSize) bool { return s.Nodes == *p.Nodes.WithHeadroom && s.hasChanges == p.MakesChanges() }
-	if at := slices.IndexFunc(sizes, isOfRow); at >= 0 {
-		if p.Purchase != nil && p.HeadroomQuotas == nil { // its label then names the headroom
-			sizes[at].kind = answer.HeadroomRow
-		}
+	isDecided := func(s shownSize) bool { return !s.isApart && s.hasChanges == p.MakesChanges() }
+	if at := slices.IndexFunc(sizes, func(s shownSize) bool { return isDecided(s) && s.Nodes == nodes }); at >= 0 {
+		sizes[at].kind = answer.HeadroomRow
 		return sizes
 	}
 
-	row.Point = file.Or(p.Decided().At(*p.Nodes.WithHeadroom), Point{Nodes: *p.Nodes.WithHeadroom})
+	row := shownSize{kind: answer.HeadroomRow, label: p.labelOfSize(nodes), cost: p.HeadroomCost, hasChanges: p.MakesChanges()}
+	row.Point = file.Or(p.Decided().At(nodes), Point{Nodes: nodes})
 	at := len(sizes)
-	if at > 0 && sizes[at-1].kind == answer.PurchaseRow && p.MakesChanges() {
+	for at > 1 && !isDecided(sizes[at-1]) {
 		at--
 	}
 	return slices.Insert(sizes, at, row)
+}
+
+// labelOfSize is that of further nodes with the decided settings. The column of chances sets the two sizes of a headline apart.
+func (p *Plan) labelOfSize(nodes int) string {
+	label, hasMarks := p.differences(p.MakesChanges(), nodes), p.Odds == nil || p.DefaultTarget
+	switch {
+	case p.FirstStage != nil && nodes == p.FirstStage.Nodes:
+		return label + " (first stage)"
+	case !hasMarks:
+	case p.Purchase != nil && nodes == p.Purchase.Nodes:
+		return label + answer.MinimumMark
+	case p.Headroom > 0 && nodes == file.Or(p.Nodes.WithHeadroom, 0):
+		return label + answer.HeadroomMark(size.PercentOf(p.Headroom))
+	}
+	return label
+}
+
+// chanceOf returns none for a row that misses the target. A row with other settings than the decided ones has no size with headroom
+// to be measured against.
+func (p *Plan) chanceOf(s shownSize) answer.Chance {
+	if p.Odds == nil || s.isApart {
+		return answer.Chance{}
+	}
+	odds := p.Odds
+	if s.hasChanges != p.MakesChanges() {
+		fewest := p.Nodes.AsIs
+		if s.hasChanges {
+			fewest = p.Nodes.WithChanges
+		}
+		odds = &answer.Odds{Fewest: file.Or(fewest, math.MaxInt)}
+	}
+
+	wait := file.Or(s.Wait, math.Inf(1))
+	if s.Range != nil {
+		wait = s.Range.High
+	}
+	if isNamed := s.Nodes == odds.Fewest || s.Nodes == odds.WithHeadroom; !isNamed && wait > p.Bound {
+		return answer.Chance{}
+	}
+	return odds.Of(s.Nodes)
 }
 
 // largerSizes has the Sizes beyond today's, and the FirstStage.
@@ -171,7 +239,7 @@ func (p *Plan) largerSizes() []shownSize {
 	return lists.Map(withPurchase(p.Sizes[1:], p.FirstStage), func(o Option) shownSize {
 		point := Point{Nodes: o.Nodes, Wait: &o.Wait.Expected, Simulated: o.Simulated, Range: &o.Wait, Replays: o.Replays, ModelUse: o.ModelUse}
 		point.Shares.Useful = o.Busy
-		shown := shownSize{Point: point, label: p.labelOf(o), cost: o.Cost, isAdvised: p.recommends(o.Nodes)}
+		shown := shownSize{Point: point, label: p.labelOfSize(o.Nodes), cost: o.Cost, isAdvised: p.recommends(o.Nodes)}
 		shown.hasChanges = p.MakesChanges()
 		if o.Overloaded {
 			shown.label += ", overloaded"
@@ -193,9 +261,8 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 		}
 		row.Row = answer.Row{Name: s.label, Nodes: s.Nodes, Replays: s.Replays, Advised: s.isAdvised, ExpectedWait: s.expectedWait()}
 		row.Kind, row.Labels = s.kind, []string{s.label}
-		if s.kind == answer.PurchaseRow && p.AloneRaisesQuotas {
-			row.Labels = []string{"buying alone" + quotasToMatch}
-		}
+		row.MeanDecides = s.Range == nil
+		row.IsDetail = p.MakesChanges() && s.Nodes < p.Nodes.Today && !s.isApart // a site that misses its target gives up no nodes
 		row.Policy = p.Input.Policy
 		if s.hasChanges {
 			row.Changes = advise.NamesOf(slices.Concat(p.Changes, p.SetAside))
@@ -216,7 +283,7 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 		case s.Simulated != nil:
 			simulated = tableprint.Rounded(*s.Simulated)
 		}
-		row.Figures = size.TargetCells(p.Metric, p.AsIs.Corrected, expected, simulated)
+		row.Figures = size.TargetCells(p.Metric, p.Log, p.AsIs.Corrected, expected, simulated)
 
 		busy := p.useInRow(s.kind, s.ModelUse).BusyCells(p.busyInRow(s.kind, s.Shares.Useful), p.boughtModel())
 		if s.Shares.Useful == 0 && s.Range != nil { // a stored option may lack it
@@ -228,7 +295,7 @@ func (p *Plan) sizeRows(sizes []shownSize) []answer.SizeRow {
 				row.Figures[i].Text = ""
 			}
 		}
-		row.Figures = append(row.Figures, answer.CostCell(row.AddedCost, p.Currency))
+		row.Figures = append(row.Figures, row.SetChance(p.chanceOf(s)), answer.CostCell(row.AddedCost, p.Currency))
 		return row
 	})
 }

@@ -30,8 +30,9 @@ type HardPeriod struct {
 }
 
 // HardPeriods returns the trend of an evaluator's log, which may be nil, and the periods that a purchase must serve too. There
-// are none if the user has said which part of the log counts.
-func HardPeriods(e *study.Evaluator) (*demand.Trend, []HardPeriod, error) {
+// are none if the user has said which part of the log counts. With withLastWeeks, a log that has a trend gets its last four
+// weeks even without a rise.
+func HardPeriods(e *study.Evaluator, withLastWeeks bool) (*demand.Trend, []HardPeriod, error) {
 	if e.Base == nil || e.Base.Workload.Trace == nil {
 		return nil, nil, nil
 	}
@@ -45,7 +46,7 @@ func HardPeriods(e *study.Evaluator) (*demand.Trend, []HardPeriod, error) {
 	}
 
 	var periods []HardPeriod
-	if trend.IsRising() {
+	if trend.IsRising() || trend != nil && withLastWeeks {
 		rise := HardPeriod{Period: file.Period{From: new(file.MomentAt(trend.From, logged.Start))}}
 		if outage, noOutage := file.ParseOutage(e.Base.Outage); noOutage == nil {
 			rise.followsOutage = outage.At.Since(logged.Start)+int64(outage.For) <= trend.From

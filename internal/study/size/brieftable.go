@@ -3,7 +3,6 @@ package size
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -16,30 +15,26 @@ import (
 // NeededRow labels the smallest size that meets the targets.
 const NeededRow = "needed"
 
-// These label the rows of an answer that raises the quotas first.
-const (
-	raisedRow = "quotas raised, needed"
-	otherwise = "otherwise"
-)
-
-func headroomRole(q *Question) string { return PercentOf(q.Headroom) + " headroom" }
-
 // notAsLogged is the verdict on a size of which Point.OnlyFirstMisses holds.
 const notAsLogged = "not in replay 1"
 
 // A markedPoint is a row of a brief: a value, and why it is shown.
 type markedPoint struct {
 	*Point
-	roles []string
+	isToday, isNeeded, hasHeadroom bool
+	isRaised                       bool // it is the choice of an answer that raises the quotas first
 }
 
 // markedPoints returns today's value, the answers, the recommendation, and the value that just misses.
 func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
-	roles := map[string][]string{}
-	mark := func(values []string, role ...string) { roles[label(values)] = append(roles[label(values)], role...) }
+	marks := map[string]*markedPoint{}
+	mark := func(values []string) *markedPoint {
+		marks[label(values)] = cmp.Or(marks[label(values)], &markedPoint{})
+		return marks[label(values)]
+	}
 	points := slices.Clone(f.Curve)
 	if t := f.Today; t != nil {
-		mark(t.point.Values, answer.BaseLabel(q.isWhatIf()))
+		mark(t.point.Values).isToday = true
 		points = append(points, *t.point)
 	}
 	if f.Purchase != nil {
@@ -51,46 +46,83 @@ func (f *PolicyResult) markedPoints(q *Question) (rows []markedPoint) {
 	earlier, later := f.aroundAnswer()
 	switch {
 	case f.sufficient == nil && f.Today != nil && answer.RestLeads(f.logCheck): // the log cannot tell what other sizes give
-		return []markedPoint{{f.Today.point, roles[label(f.Today.point.Values)]}}
+		return []markedPoint{{Point: f.Today.point, isToday: true}}
 	case f.sufficient == nil:
 		mark(f.Curve[0].Values)
 		mark(f.lastSupported().Values)
 	case f.Refusal != nil:
 		mark(f.sufficient.Values)
 	case q.buysNodes():
-		mark(f.sufficient.Values, NeededRow)
+		mark(f.sufficient.Values).isNeeded = true
 	default:
-		mark(f.sufficient.Values, "answer")
+		mark(f.sufficient.Values).isNeeded = true
 		mark(later[min(1, len(later)-1)].Values)
 	}
 	if f.sufficient != nil && len(earlier) > 0 {
 		mark(earlier[len(earlier)-1].Values)
 	}
 	if p := f.Purchase; p != nil && p.Basis != ByRecord && p.Headroom > 0 && f.Refusal == nil && p.hasHeadroom() {
-		mark(f.Recommended, headroomRole(q))
+		mark(f.Recommended).hasHeadroom = true
 	}
 	for i := range points {
 		name := label(points[i].Values)
-		if own, isMarked := roles[name]; isMarked {
-			rows = append(rows, markedPoint{&points[i], own})
-			delete(roles, name)
+		if row := marks[name]; row != nil {
+			row.Point = &points[i]
+			rows = append(rows, *row)
+			delete(marks, name)
 		}
 	}
 	if f.raisesFirst() {
-		return f.withRaisedRow(rows)
+		rows = lists.Filter(rows, func(p markedPoint) bool { return p.Nodes() >= f.Today.Nodes })
+		return slices.Insert(rows, 1, markedPoint{Point: f.Choice.point, isRaised: true})
 	}
 	return rows
 }
 
-// withRaisedRow puts the choice after today's row, and marks the sizes of the later rows as those without it.
-func (f *PolicyResult) withRaisedRow(rows []markedPoint) []markedPoint {
-	rows = lists.Filter(rows, func(p markedPoint) bool { return p.Nodes() >= f.Today.Nodes })
-	for i := range rows[1:] {
-		if row := &rows[i+1]; row.roles != nil {
-			row.roles = []string{otherwise + " " + strings.Join(row.roles, ", ")}
-		}
+// labelOf names all in which a row differs from today. Without a today, it only says why the row is shown.
+func (f *PolicyResult) labelOf(q *Question, p markedPoint) string {
+	share := PercentOf(q.Headroom)
+	switch {
+	case f.Today != nil:
+	case p.isNeeded && q.buysNodes():
+		return NeededRow
+	case p.isNeeded:
+		return "answer"
+	case p.hasHeadroom:
+		return share + " headroom"
+	default:
+		return ""
 	}
-	return slices.Insert(rows, 1, markedPoint{f.Choice.point, []string{raisedRow}})
+
+	var changes []string
+	if q.isWhatIf() {
+		changes = append(changes, answer.BaseLabel(true))
+	}
+	if p.isRaised {
+		changes = append(changes, "raised quotas")
+	}
+	name := cmp.Or(answer.SizeLabel(changes, p.Nodes()-f.Today.Nodes), answer.BaseLabel(false))
+
+	isToldByChance := f.Odds != nil && !f.raisesFirst() && p.Nodes() > f.Today.Nodes
+	switch {
+	case isToldByChance:
+	case p.isNeeded && f.raisesFirst():
+		name += " (the minimum without that raise)"
+	case p.isNeeded:
+		name += answer.MinimumMark
+	case p.hasHeadroom:
+		name += answer.HeadroomMark(share)
+	}
+	return name
+}
+
+// chanceOf returns none for a row that misses the target, and for one that lacks the raise or the offer of the choice.
+func (f *PolicyResult) chanceOf(p markedPoint) answer.Chance {
+	isLikeChoice := p.isRaised || f.chosenHardware() == nil
+	if !isLikeChoice || !p.Met && !p.hasHeadroom {
+		return answer.Chance{}
+	}
+	return f.Odds.Of(p.Nodes())
 }
 
 func (f *PolicyResult) replaysOfRows(q *Question) ranking.WaitReplays {
@@ -103,8 +135,8 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 	return lists.Map(f.markedPoints(q), func(p markedPoint) answer.SizeRow {
 		row := answer.SizeRow{Value: p.Label() + replays.Mark(p.Shown().Replays)}
 		row.Row = answer.Row{Name: p.Label(), Policy: f.Policy, Replays: p.Shown().Replays, Advised: f.advises(p.Point)}
-		row.Labels = []string{strings.Join(p.roles, ", ")}
-		if slices.Contains(p.roles, headroomRole(q)) {
+		row.Labels = []string{f.labelOf(q, p)}
+		if p.hasHeadroom {
 			row.Kind = answer.HeadroomRow
 		}
 		row.Cost = p.MonthlyCost()
@@ -116,6 +148,7 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		}
 		if target := q.Targets[0]; target.BoundsTime() {
 			row.ExpectedWait = answer.Range(p.Span(target.Metric)).Finite()
+			row.MeanDecides = p.spansReplays(target.Metric)
 		}
 
 		for _, metric := range q.targetMetrics() {
@@ -125,31 +158,34 @@ func (a *Answer) sizeRows(f *PolicyResult) []answer.SizeRow {
 		if p.OnlyFirstMisses() {
 			verdict = notAsLogged
 		}
-		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), []answer.SizeCell{answer.CostCell(row.AddedCost, q.currency), answer.PlainCell("meets it", verdict)})
+		last := []answer.SizeCell{answer.PlainCell("meets it", verdict), row.SetChance(f.chanceOf(p)), answer.CostCell(row.AddedCost, q.currency)}
+		row.Figures = slices.Concat(row.Figures, p.BusyCells(p.WindowSplit.Useful, f.quotedModel()), last)
 		return row
 	})
 }
 
 func (f *PolicyResult) cellsOfTarget(q *Question, p markedPoint, metric string) []answer.SizeCell {
-	cells := TargetCells(metric, p.Corrected.Has(metric), p.expectedText(metric), p.targetCell(q, metric))
+	cells := TargetCells(metric, q.log, p.Corrected.Has(metric), p.expectedText(metric), p.targetCell(q, metric))
 	recorded := answer.PlainCell("recorded", "")
 	recorded.IsDetail = p.Corrected.Has(metric) && f.hasOwnRecord(q) // today's expected wait is the recorded one
 	if !f.hasOwnRecord(q) {
 		recorded.Heading = "recorded before"
 	}
-	if slices.Contains(p.roles, answer.BaseLabel(q.isWhatIf())) && f.Today.Recorded.Has(metric) {
+	if p.isToday && f.Today.Recorded.Has(metric) {
 		recorded.Text = shortValue(f.Today.Recorded, metric)
 	}
 	return append(cells, recorded)
 }
 
-// TargetCells has the simulated value of a target's metric, after the expected one if a record corrects that.
-func TargetCells(metric string, isCorrected bool, expected, simulated string) []answer.SizeCell {
+// TargetCells has the simulated value of a target's metric, after the corrected one if a record corrects that. log may be nil.
+func TargetCells(metric string, log *metrics.Log, isCorrected bool, expected, simulated string) []answer.SizeCell {
 	wait := answer.Column{ID: answer.WaitColumn, Heading: metrics.Title(metric)}
 	if !isCorrected {
 		return []answer.SizeCell{{Column: wait, Text: simulated}}
 	}
-	wait.Heading = "expected " + wait.Heading
+	if IsOfLoggedJobs(metric, log) {
+		wait.Heading += " of logged jobs"
+	}
 	uncorrected := answer.PlainCell("simulated", simulated)
 	uncorrected.IsDetail = true
 	return []answer.SizeCell{{Column: wait, Text: expected}, uncorrected}
@@ -227,5 +263,8 @@ func (p *Point) MonthlyCost() *float64 {
 	return new(p.median(func(s *Seed) float64 { return s.bill.OwnedPerHour }) * metrics.HoursOfMonth)
 }
 
-// ExpectedLegend says how the recorded waits correct the simulated ones.
-const ExpectedLegend = "Expected waits are the recorded ones, scaled by the simulated change."
+// These say how the recorded waits correct the simulated ones: in a table of sizes, and where other waits stand beside them.
+const (
+	CorrectedLegend = "These waits are the recorded ones, scaled by the simulated change."
+	ExpectedLegend  = "Corrected waits are the recorded ones, scaled by the simulated change."
+)

@@ -10,7 +10,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/study"
 )
 
@@ -80,8 +79,8 @@ scale: {quotas: proportional}
 queues: [{name: a, quota: {gpu: 16}}, {name: b, quota: {gpu: 16}}]
 workload: {jobs: [{id: j, queue: a, count: 96, submitEvery: 15m, gpus: 8, duration: 1h}]}`
 	f, _, _ := choiceOf(t, site, "p95<=1m")
-	if headline := strings.Join(f.Sentences[:f.Headline], " "); !strings.Contains(headline, ranking.QuotasGrow) {
-		t.Errorf("headline = %q, want the premise that the quotas grow", headline)
+	if headline := strings.Join(f.Sentences[:f.Headline], " "); !strings.Contains(headline, answer.RaiseInProportion) {
+		t.Errorf("headline = %q, want it to raise the quotas", headline)
 	}
 }
 

@@ -144,8 +144,6 @@ func (f *PolicyResult) wholeSentences(q *Question) conclusion {
 		quotas := lists.Map(p.shares, func(s quotagap.RaisedQuota) string { return fmt.Sprintf("%s=%g", s.Queue, s.GPUs) })
 		c.also = append(c.also, fmt.Sprintf("The quotas are shares of each size: %s GPUs on %s.", text.Few(quotas, 6), text.Count(p.Nodes(), "node")))
 	}
-	for _, l := range p.Lifetimes {
-		c.also = append(c.also, l.OfTarget(q.Growth))
-	}
+	c.also = append(c.also, f.lifetimes(q)...)
 	return c
 }

@@ -153,7 +153,7 @@ func (f *PolicyResult) logNotes(q *Question) (notes notice.List) {
 	if f.Choice != nil && f.Choice.point.Seeds[0].draws == 1 {
 		notes.Add(oneDrawNote())
 	}
-	if namesSize := q.buysNodes() && f.Choice != nil && f.Refusal == nil; namesSize && !study.IsBatch(q.given) {
+	if namesSize := q.buysNodes() && f.Choice != nil && f.Refusal == nil; namesSize && f.Odds == nil && !study.IsBatch(q.given) {
 		notes.Add(record.BusierMonthNote())
 	}
 	return notes

@@ -58,7 +58,7 @@ func (f *PolicyResult) choiceSentences(q *Question) conclusion {
 		return conclusion{}
 	case c == nil || c.Owned.Bought() == nil || cheapest != nil && cheapest.Point == c.point:
 		return f.Offers.sentences(q.currency)
-	case f.Offers == nil && len(q.kinds) == 1:
+	case f.Offers == nil && (len(q.kinds) == 1 || f.Purchase != nil):
 		return conclusion{}
 	}
 

@@ -69,17 +69,25 @@ type Periods struct {
 
 // Hardest takes the answer for the whole log of an evaluator, and returns the one that needs the most nodes. The whole log wins a tie.
 // findIn answers for one period.
-func Hardest[A interface{ Need() Need }](e *study.Evaluator, whole A, findIn func(*record.HardPeriod) (A, error)) (A, Periods, error) {
-	trend, hard, err := record.HardPeriods(e)
+//
+// A schedule always tries the last four weeks too. A slow growth shows as no rise, and yet leaves the earlier weeks with less demand
+// than the end of the log, from which the stated rate counts.
+func Hardest[A interface{ Need() Need }](e *study.Evaluator, g Growth, whole A, findIn func(*record.HardPeriod) (A, error)) (A, Periods, error) {
+	trend, hard, err := record.HardPeriods(e, g.Through != nil)
 	found := Periods{Trend: trend}
 	if err != nil || whole.Need() == nil || slices.Equal(whole.Need(), Unmet) {
 		return whole, found, err
 	}
 
 	leading := whole
+	noteUnserved := func(period *record.HardPeriod) {
+		if period.IsOfOutage || trend.IsRising() {
+			found.Notes.Add(UnservedNote(period))
+		}
+	}
 	for _, period := range hard {
 		if !isValidIn(e, &period) {
-			found.Notes.Add(UnservedNote(&period))
+			noteUnserved(&period)
 			continue
 		}
 		other, err := findIn(&period)
@@ -87,7 +95,7 @@ func Hardest[A interface{ Need() Need }](e *study.Evaluator, whole A, findIn fun
 		case err != nil:
 			return whole, found, err
 		case other.Need() == nil:
-			found.Notes.Add(UnservedNote(&period))
+			noteUnserved(&period)
 			continue
 		case slices.Compare(other.Need(), leading.Need()) > 0:
 			leading, found.Leading = other, &period
@@ -154,7 +162,7 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 		return nil, err
 	}
 
-	a, periods, err := Hardest(e, whole, func(period *record.HardPeriod) (*Answer, error) {
+	a, periods, err := Hardest(e, q.Growth, whole, func(period *record.HardPeriod) (*Answer, error) {
 		cut, err := period.Of(e)
 		if err != nil {
 			return nil, err
@@ -169,7 +177,7 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 		return nil, err
 	}
 
-	schedule, err := a.Schedule(ctx)
+	schedule, err := a.Schedule(ctx, periods)
 	if err != nil {
 		return nil, err
 	}

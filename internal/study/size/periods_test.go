@@ -57,6 +57,9 @@ func sizeQuarter(t *testing.T, rows, target string, g Growth, whatIf ...string) 
 		q, err := Ask(nil, e, targets)
 		if err == nil {
 			q.OwnRange, q.AcceptLoad, q.Growth = true, true, g
+			if g.Through != nil {
+				q.Headroom = 0.2
+			}
 		}
 		return q, err
 	})
@@ -167,6 +170,7 @@ func TestInvalidGrowthIsRefused(t *testing.T) {
 		{"a=10%,2%", "90d"}: true, {"5%", ""}: true,
 		{"5%,2%", ""}: false, {"a=5%,a=2%", ""}: false, {"a=", ""}: false, {"nobody=5%", ""}: false,
 		{"0%", "90d"}: false, {"5%", "soon"}: false, {"5%", "2027-06-30"}: false, {"5%", "0"}: false, {"5%", "3000d"}: false,
+		{"5%", "12m"}: false, {"5%", "23h"}: false, {"5%", "1d"}: true,
 	} {
 		g, err := ParseGrowth(flags[0], flags[1])
 		if err == nil {
@@ -225,7 +229,7 @@ func (n fixedNeed) Need() Need { return Need(n) }
 func TestAnOutageIsServedOnlyIfItsPeriodHasASize(t *testing.T) {
 	e := quarterWith(t, quarterOf(func(day int) int { return 3 + 2*(day/56) }), "outage", "1@2d+1d")
 	for _, ofOutage := range []fixedNeed{{5}, nil} {
-		_, found, err := Hardest(e, fixedNeed{4}, func(period *record.HardPeriod) (fixedNeed, error) {
+		_, found, err := Hardest(e, Growth{}, fixedNeed{4}, func(period *record.HardPeriod) (fixedNeed, error) {
 			if period.IsOfOutage {
 				return ofOutage, nil
 			}
@@ -233,6 +237,64 @@ func TestAnOutageIsServedOnlyIfItsPeriodHasASize(t *testing.T) {
 		})
 		if err != nil || found.Leading == nil || found.Leading.IsOfOutage || found.servesOutage != (ofOutage != nil) {
 			t.Errorf("the outage needs %v: periods = %+v (%v), want the rise to lead", ofOutage, found, err)
+		}
+	}
+}
+
+func growthOf(t *testing.T, rates, through string) Growth {
+	t.Helper()
+	g, err := ParseGrowth(rates, through)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return g
+}
+
+func TestAScheduleThroughAMonthEndsWithThatMonth(t *testing.T) {
+	if got := growthOf(t, "5%", "2028-02").Through.String(); got != "2028-02-29" {
+		t.Errorf("the schedule ends on %s, want 2028-02-29", got)
+	}
+}
+
+func TestEachMonthHasASaferSizeWithItsChanceAndCost(t *testing.T) {
+	r := sizeQuarter(t, quarterOf(steadily), "p95<=1m", growthOf(t, "b=100%", "60d"))
+	got := lists.Map(r.Purchases, func(p answer.DatedPurchase) string {
+		return fmt.Sprint(*p.Nodes, *p.Chance, *p.NodesWithHeadroom, *p.ChanceWithHeadroom, *p.AddedCostWithHeadroom)
+	})
+	if want := []string{"5 0.5 6 0.8 11520", "7 0.5 9 0.8 28800"}; !slices.Equal(got, want) || *r.Ruling.NodesWithHeadroom != 6 {
+		t.Errorf("months = %q, and the decision has %d nodes with headroom; want %q and 6", got, *r.Ruling.NodesWithHeadroom, want)
+	}
+}
+
+func TestSpareNodesCountTowardsTheHeadroomOfAMonth(t *testing.T) {
+	month := sizeQuarter(t, quarterOf(steadily), "p95<=1m", growthOf(t, "1%", "30d"), "cluster.synthetic.hosts", "20").Purchases[0]
+	if *month.NodesWithHeadroom != 20 || *month.Chance != 0.8 {
+		t.Errorf("a cluster that needs a fifth of its 20 nodes gets %d with headroom, and the chance %g; want 20 and 0.8", *month.NodesWithHeadroom, *month.Chance)
+	}
+}
+
+func TestDemandGrowsFromTheEndOfTheChosenPeriod(t *testing.T) {
+	for name, c := range map[string]struct {
+		rows      string
+		hasChance bool
+	}{
+		"a steady log":  {quarterOf(func(int) int { return 1 }), true},
+		"a later surge": {quarterOf(func(day int) int { return 1 + 7*(day/60) }), false},
+	} {
+		// The period ends 60 days before the last job, so the first month ends after three months of growth.
+		month := sizeQuarter(t, c.rows, "p95<=1m", growthOf(t, "10%", "30d"), "workload.period.to", "23d").Purchases[0]
+		if month.Demand != 1.331 || (month.Chance != nil) != c.hasChance {
+			t.Errorf("%s: the month has %g times the demand and the chance %v; want 1.331, and a chance: %v", name, month.Demand, month.Chance, c.hasChance)
+		}
+	}
+}
+
+func TestAScheduleStartsFromTheLastWeeksEvenWithoutAClearRise(t *testing.T) {
+	rows := quarterOf(func(day int) int { return 3 + day/76 })
+	for through, wantPeriod := range map[string]bool{"": false, "30d": true} {
+		r := sizeQuarter(t, rows, "mean<=10m", growthOf(t, "1%", through))
+		if r.Trend.IsRising() || (r.Period != nil) != wantPeriod {
+			t.Errorf("through %q: trend = %+v, period = %+v; want no rise, and the last weeks: %v", through, r.Trend, r.Period, wantPeriod)
 		}
 	}
 }

@@ -7,7 +7,9 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
+	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -50,11 +52,28 @@ func ParseGrowth(rates, through string) (g Growth, err error) {
 	if !g.IsStated() {
 		return g, errors.New("--through needs --growth, such as 5% or llm=10%,vision=2%")
 	}
-	g.Through = new(file.Moment)
-	if err := g.Through.FromText(through); err != nil {
-		return g, fmt.Errorf("--through %w", err)
+	g.Through, err = parseThrough(through)
+	return g, err
+}
+
+// parseThrough takes a last day, a last month such as 2026-12, or a time of at least a day.
+func parseThrough(through string) (*file.Moment, error) {
+	if first, isNoMonth := time.Parse("2006-01", through); isNoMonth == nil {
+		through = first.AddDate(0, 1, -1).Format(time.DateOnly)
 	}
-	return g, nil
+	end := new(file.Moment)
+	if err := end.FromText(through); err != nil {
+		return nil, fmt.Errorf("--through %w", err)
+	}
+	if end.IsDate() || int64(*end) >= demand.Day {
+		return end, nil
+	}
+
+	if months, isNoCount := strconv.Atoi(strings.TrimSuffix(through, "m")); isNoCount == nil && strings.HasSuffix(through, "m") && months > 0 {
+		return nil, fmt.Errorf("--through %s: m stands for minutes: for %s, write %dd, or name the last month as in 2027-06",
+			through, text.Count(months, "month"), 30*months)
+	}
+	return nil, fmt.Errorf("--through %s: expected at least a day, as in 360d, or a date or month such as 2027-06", through)
 }
 
 // IsStated reports whether the user has given some rate.
@@ -110,7 +129,7 @@ func (g Growth) Check(e *study.Evaluator) error {
 			return fmt.Errorf("--growth: no job has the team %q%s: the teams are %s", team, text.Hint(team, known), cmp.Or(text.Few(known, most), "none"))
 		}
 	}
-	_, err = g.months(s)
+	_, err = g.months(s, endOfLog(s))
 	return err
 }
 
@@ -152,6 +171,11 @@ func (g Growth) After(s *scenario.Scenario) func(months float64) Demand {
 		}
 		return d
 	}
+}
+
+// ofFastest returns the factor of the team that has grown most, or of all others.
+func (d Demand) ofFastest() float64 {
+	return slices.Max(append(slices.Collect(maps.Values(d.byTeam)), d.ofOthers))
 }
 
 // isTooLarge reports whether copies of the jobs no longer stand for the demand.

@@ -277,7 +277,7 @@ func (p *Point) Shown() Means {
 	return shown
 }
 
-// Span is Range for a headline. A time that no record corrects goes from its shortest replay to its longest.
+// Span is Range for the rows of JSON and for charts. A time that no record corrects goes from its shortest replay to its longest.
 func (p *Point) Span(metric string) audit.Range {
 	span := p.Range(metric)
 	if p.spansReplays(metric) {

@@ -93,13 +93,13 @@ func (r caveats) sizeNotes() notice.List {
 	return notice.Each(unrankedSettings, notice.MayReverse, ranking.WhyOneLogDiffers(candidatesOf(line)))
 }
 
-// busierMonthNotes keeps a reader from taking a size for a forecast.
+// busierMonthNotes keeps a reader from taking a size for a forecast, unless the size has a chance.
 func (r caveats) busierMonthNotes() notice.List {
 	namesSize := func(v Verdict) bool { return v.Role == SizeRole && v.Chosen != "" && !r.isAnsweredByEffect(v) }
 	hasSize := slices.ContainsFunc(r.verdicts, namesSize) || r.keepsDelay()
 	log := r.Base.Runs[0].Log
 	coversPeriod := log != nil && log.Seconds > 0 // a batch is the whole workload
-	if !hasSize || r.cannotTellSizes() || !coversPeriod {
+	if !hasSize || r.cannotTellSizes() || !coversPeriod || r.oddsOf(r.named) != nil {
 		return nil
 	}
 	return notice.List{record.BusierMonthNote()}

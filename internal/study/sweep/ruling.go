@@ -15,7 +15,9 @@ func (r *Review) rulingOn(v Verdict) answer.Ruling {
 	namesPurchase := r.named != nil && (len(r.targets) == 0 || r.named.meetsTargets())
 	switch {
 	case v.Role == SizeRole && namesPurchase:
-		return r.purchaseOf(r.named)
+		ruling := r.purchaseOf(r.named)
+		ruling.SetChances(r.oddsOf(r.named))
+		return ruling
 	case r.refuses(r.dimensionOf(v)), v.isOpen, v.Role == SizeRole && r.cannotTellSizes():
 		return answer.Ruling{Kind: answer.CannotTell}
 	case v.Role == SizeRole && len(r.targets) > 0:

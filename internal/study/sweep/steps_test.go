@@ -223,7 +223,7 @@ func TestTheAnswerForSlurmHasTheWaitThatTheLogLeaves(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true,
   workload: {trace: log.csv, logged: {policyFromFlag: true}}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the p95 wait should fall from 2.0h to between 60m and 1.2h")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "If you run Slurm, on 3 nodes, the logged jobs would have had a p95 wait between 60m and 1.2h")
 }
 
 // A heavy user asks for more than the node has. Fair share lets the light user's jobs pass, and the work waits as long.

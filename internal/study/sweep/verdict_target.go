@@ -44,7 +44,7 @@ func (r judging) stateSizeWithChanges(v *Verdict, named *Setup) {
 	setup := after("with", lists.Map(r.changedOn(named, held), func(d *Dimension) string { return d.Phrase(named) }))
 
 	words := r.sizeWords(setup, decision, r.addsNodes(named))
-	words.Sentences = slices.Concat(words.Sentences, r.figuresWithChanges(advised), answer.Figures.Of(spared...), named.mostWork().Sentences())
+	words.Sentences = slices.Concat(words.Sentences, r.chanceWords(named, advised, true), r.figuresWithChanges(advised), answer.Figures.Of(spared...), named.mostWork().Sentences())
 	words.Premises = slices.Concat(r.decision().Statement().Premises, words.Premises)
 	v.state(words)
 }

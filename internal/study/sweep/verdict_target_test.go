@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
+	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
 // sweepOfLentQuota has two queues with a node each, and a log without starts. In three weeks, the jobs of queue a come in
@@ -103,6 +104,24 @@ func TestAPurchaseAmongPoliciesHasTheChangesOfTodaysBesideItsSize(t *testing.T) 
 	}
 }
 
+func reservationsBesideChance(sentences []answer.Sentence) []answer.Sentence {
+	return lists.Filter(sentences, func(s answer.Sentence) bool { return s.Role == answer.Reservation && s.Code != answer.ChanceCode })
+}
+
+func TestASweepGivesTheChanceOfTheSizeThatItNames(t *testing.T) {
+	for target, want := range map[string]float64{"p95<=10m": 0.5, "mean<=1m": 0} {
+		s := sweepOfLentQuota(t, "nodes: [2, 4]", target)
+		f, err := s.Finding(s.AllCells())
+		if err != nil {
+			t.Fatal(err)
+		}
+		got, warns := file.Or(f.Answer.Result().Ruling.Chance, 0), notice.List(f.Answer.Findings).Has(notice.FitsLoggedJobs)
+		if got != want || warns != (want == 0) {
+			t.Errorf("%s: the chance is %g, and a caveat on a busier month: %v; want %g, and the caveat only without a chance", target, got, warns, want)
+		}
+	}
+}
+
 func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	r := reviewOf(sweepOfLentQuota(t, "nodes: [2, 4, 8], demand: [1, 2]", "p95<=10m"))
 	first := r.replies()[0]
@@ -111,7 +130,7 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	if nodes := ofDemand.Cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
-	if b := (briefing{r}).brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
+	if b := (briefing{r}).brief(); len(reservationsBesideChance(b.Sentences)) != 1 {
 		t.Errorf("sentences = %v, want one reservation", b.Sentences)
 	}
 	if got := r.namedAsIs.Cells[0].Nodes; got != 4 {
@@ -130,7 +149,7 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2], demand.b: [1, 2]": 2,
 	} {
 		sentences := briefing{reviewOf(sweepOfLentQuota(t, axes, "p95<=10m"))}.brief().Sentences
-		if got := len(answer.Only(sentences, answer.Reservation)); got != want {
+		if got := len(reservationsBesideChance(sentences)); got != want {
 			t.Errorf("%s: %d reservations in %v, want %d", axes, got, sentences, want)
 		}
 	}
@@ -141,7 +160,7 @@ func TestASizeForALogSaysWhatItRestsOn(t *testing.T) {
 		sweep *Sweep
 		want  bool
 	}{
-		"a size for a log":    {sweepOfLentQuota(t, "nodes: [2, 4]", "p95<=10m"), true},
+		"a size for a log":    {sweepOfLentQuota(t, "nodes: [2, 4]", "mean<=1m"), true},
 		"a choice for a log":  {sweepOfLentQuota(t, "borrowing: [false, true]", ""), false},
 		"a size for own jobs": {storedSweep(t, fullQuota, "nodes=2,3"), false},
 	} {

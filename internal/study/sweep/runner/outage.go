@@ -71,7 +71,7 @@ func (p *Plan) hardPeriodNotes() (notes notice.List, err error) {
 	if p.targets == nil || p.todaysScenario() == nil || p.evaluator.Base.Workload.Trace == nil {
 		return nil, nil
 	}
-	_, periods, err := record.HardPeriods(p.evaluator)
+	_, periods, err := record.HardPeriods(p.evaluator, false)
 	if err != nil {
 		return nil, err
 	}
