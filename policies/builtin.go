@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/scheduler/plugins"
+	"github.com/gangplan/gangplan/policies/internal/podgroup"
 	"github.com/gangplan/gangplan/policies/kubescheduler"
 	"github.com/gangplan/gangplan/policies/kueue"
 	"github.com/gangplan/gangplan/sim"
@@ -20,6 +21,7 @@ var perPod = Declaration{
 	Configure: func(s Settings, o *Options) {
 		o.Kueue.PassThrough, o.Scheduler = true, binderOptions(s)
 		o.Scheduler.Preemption = s.Get("preemption") == "on"
+		o.Gangs.Release = s.Get("kubernetes")
 	},
 }
 
@@ -34,6 +36,7 @@ var gang = Declaration{
 	Configure: func(s Settings, o *Options) {
 		o.Kueue, o.Scheduler = kueueOptions(s), binderOptions(s)
 		o.Scheduler.Preemption = s.Get("podPreemption") == "on"
+		o.Gangs.Release = s.Get("kubernetes")
 	},
 }
 
@@ -55,15 +58,37 @@ var gangTopology = Declaration{
 type Options struct {
 	Kueue     kueue.Options
 	Scheduler kubescheduler.Options
+	Gangs     Gangs
+}
+
+// Gangs configures Kubernetes' own gang scheduling. With the zero value, the Binder applies the newest rules to the jobs that have
+// the label podgroup.gangplan.io/policy, and places the pods of all others one by one.
+type Gangs struct {
+	Release        string // of Kubernetes, such as 1.37
+	IsEveryJob     bool   // a job is a gang even without the label
+	DisruptionMode string // Pod or PodGroup, for the gangs that do not say; "" is Pod
+	RequiredLevel  string // if not empty, a gang that requires no level and fits one domain of this level requires it
+}
+
+// groups returns the rules for the jobs that have a PodGroup.
+func (o Options) groups() podgroup.Options {
+	rules := podgroup.Native(o.Gangs.Release)
+	rules.Preemption, rules.OnlyMarked, rules.UnderKueue = o.Scheduler.Preemption, !o.Gangs.IsEveryJob, !o.Kueue.PassThrough
+	rules.DisruptionMode = o.Gangs.DisruptionMode
+	if rules.Topology {
+		rules.DefaultLevel = o.Gangs.RequiredLevel
+	}
+	return rules
 }
 
 // Policy builds both controllers for one run, or returns an error if the options are invalid.
 func (o Options) Policy() (sim.Policy, error) {
 	admitter, err := kueue.New(o.Kueue)
+	o.Scheduler.Groups = o.groups().Groups
 	binder, binderErr := kubescheduler.New(o.Scheduler)
 	version, _ := kueueversion.Lookup(o.Kueue.Version)
 	p := sim.Policy{Admitter: admitter, Binder: binder,
-		Readiness: !o.Kueue.PassThrough, NoGangs: o.Kueue.PassThrough, GPUs: o.Scheduler.DeviceScorer != "",
+		Readiness: !o.Kueue.PassThrough, NoGangs: o.Kueue.PassThrough && !o.Gangs.IsEveryJob, GPUs: o.Scheduler.DeviceScorer != "",
 		Namespaced:   o.Kueue.PassThrough,
 		TAS:          o.Kueue.Topology != nil,
 		Blind:        o.Kueue.Topology != nil && !version.Has(kueueversion.NodeAffinity),

@@ -9,7 +9,6 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/format/clauses"
 	"github.com/gangplan/gangplan/internal/model/extension"
-	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -63,9 +62,6 @@ func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim
 	}
 	if len(ignored) > 0 {
 		notes = append(notes, notice.Ignores([]string{label}, ignored))
-	}
-	if release := given["kubernetes"]; upstream.IsNewer(release, upstream.Kubernetes) {
-		notes = append(notes, upstream.OtherRelease("Kubernetes", release, upstream.Kubernetes)[0].Note())
 	}
 	if d.Assumes != nil {
 		for _, sentence := range d.Assumes(Settings{d, given}, cfg) {

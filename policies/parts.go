@@ -14,6 +14,7 @@ type parts struct {
 	scheduler  *kubescheduler.Options // likewise for the Binder
 	readiness  bool                   // see sim.Policy
 	namespaced bool                   // likewise
+	gangs      Gangs
 }
 
 // parts returns false if the user's code fails. Register or the run reports that, with its line.
@@ -26,7 +27,7 @@ func (d *Declaration) parts(given map[string]string) (p parts, ok bool) {
 	if d.Configure != nil {
 		var o Options
 		d.Configure(Settings{d, given}, &o)
-		return parts{&o.Kueue, &o.Scheduler, !o.Kueue.PassThrough, o.Kueue.PassThrough}, true
+		return parts{&o.Kueue, &o.Scheduler, !o.Kueue.PassThrough, o.Kueue.PassThrough, o.Gangs}, true
 	}
 	return partsOf(d.Build(Settings{d, given}))
 }

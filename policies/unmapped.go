@@ -1,10 +1,13 @@
 package policies
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/policies/internal/podgroup"
 	"github.com/gangplan/gangplan/policies/internal/unmapped"
 	"github.com/gangplan/gangplan/policies/kueue"
 	"github.com/gangplan/gangplan/sim"
@@ -17,6 +20,9 @@ func (p parts) unmapped(cfg *sim.Config) []string {
 	if p.kueue != nil {
 		features = ignoredUnder(p.kueue)
 	}
+	if p.kueue != nil && p.scheduler != nil {
+		features = p.besideGroups(features)
+	}
 	passesThrough := p.kueue != nil && p.kueue.PassThrough
 	if !p.readiness && !passesThrough {
 		features = slices.Concat(features, []unmapped.Feature{unmapped.PodsReady, unmapped.ExecutionLimit})
@@ -26,6 +32,39 @@ func (p parts) unmapped(cfg *sim.Config) []string {
 		features = append(features, unmapped.Cohorts)
 	}
 	return unmapped.Find(cfg, features...)
+}
+
+// besideGroups corrects the features that the built-in controllers lack, for the jobs that have a PodGroup.
+func (p parts) besideGroups(lacked []unmapped.Feature) (features []unmapped.Feature) {
+	rules := Options{Kueue: *p.kueue, Scheduler: *p.scheduler, Gangs: p.gangs}.groups()
+	evictsGroups := rules.Victims != podgroup.PodByPod
+	for _, f := range lacked {
+		switch f.Name {
+		case unmapped.RequiredTopology.Name:
+			f = unmapped.OfJob(f.Name, func(j *workloads.Job) bool {
+				isRequired := func(s workloads.PodSet) bool { return s.Topology.Mode == workloads.TopologyRequired }
+				return slices.ContainsFunc(j.PodSets, isRequired) && !rules.KeepsTopology(j)
+			})
+		case unmapped.WholeGroups.Name:
+			f = unmapped.OfJob(f.Name, func(j *workloads.Job) bool {
+				isWhole := cmp.Or(podsets.GroupLabel(j, podsets.DisruptionModeLabel), rules.DisruptionMode) == "PodGroup"
+				return isWhole && !(evictsGroups && rules.IsGroup(j))
+			})
+		case unmapped.MinCounts.Name:
+			if p.gangs.IsEveryJob { // the count is the minimum of the gang
+				continue
+			}
+		}
+		features = append(features, f)
+	}
+
+	if p.gangs.RequiredLevel != "" && !rules.Topology {
+		features = append(features, unmapped.Feature{Name: "requiredLevel", Used: func(*sim.Config) bool { return true }})
+	}
+	if p.gangs.IsEveryJob && rules.Victims == podgroup.Replanning {
+		features = append(features, unmapped.Budgets)
+	}
+	return features
 }
 
 // ofKueueAlone holds what a user's Admitter is taken to ignore. Only a run shows whether it keeps the quotas.

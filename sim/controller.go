@@ -116,7 +116,7 @@ type Policy struct {
 	KeepsExitingPods bool
 	// Batch says that the scheduler runs outside Kubernetes, so that Config.BatchTiming applies.
 	Batch bool
-	// NoGangs says that the policy ignores a job's MinMember.
+	// NoGangs says that the policy ignores a job's MinMember, unless the job has a PodGroup of Kubernetes itself.
 	NoGangs bool
 	// Namespaced says that the policy keeps no quotas itself, so that the engine applies Config.ResourceQuotas.
 	Namespaced bool

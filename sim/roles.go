@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/sim/ledger"
 	"github.com/gangplan/gangplan/topology"
 	"github.com/gangplan/gangplan/workloads"
@@ -77,7 +78,7 @@ func (e *Engine) initialPods(j int32) (pods int32) {
 // lacksQuorum reports whether a gang scheduler would wait for pods that are never created.
 func (e *Engine) lacksQuorum(j int32) bool {
 	members := e.template(j).MinMember
-	return members > 0 && !e.policy.NoGangs && members > e.initialPods(j)
+	return members > 0 && (!e.policy.NoGangs || podsets.InNativeGroup(e.template(j))) && members > e.initialPods(j)
 }
 
 // createdAtStart reports whether the waves after an admission create a pod.

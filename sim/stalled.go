@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -74,6 +75,9 @@ func (e *Engine) endsInDeadlock() bool {
 
 // whyUntried explains a stalled job that no scheduler refuses.
 func (e *Engine) whyUntried(j int32) string {
+	if members := e.template(j).MinMember; e.jobs[j].state == Admitted && members > e.jobs[j].pods {
+		return fmt.Sprintf("its gang needs %d pods at once, and the job now has only %d", members, e.jobs[j].pods)
+	}
 	if e.jobs[j].state == Admitted && e.jobs[j].disrupted {
 		return "its lost pods are never replaced"
 	}

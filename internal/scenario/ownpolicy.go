@@ -17,6 +17,11 @@ func (c *PolicyChoice) Root() string { return builtinBaseOf(c.Declaration) }
 // HasTopology reports whether the choice is Kueue with topology, under any name.
 func (c *PolicyChoice) HasTopology() bool { return c.Root() == "gang-topology" }
 
+// IsKubeSchedulerAlone reports whether the choice is kube-scheduler without Kueue or a plugin, with or without its own gangs.
+func (c *PolicyChoice) IsKubeSchedulerAlone() bool {
+	return c.Root() == "per-pod" || c.Root() == "native-gang"
+}
+
 // NamesTopology reports whether a label selects Kueue with topology.
 func (s *Scenario) NamesTopology(label string) bool {
 	found, unknown := s.named(label)

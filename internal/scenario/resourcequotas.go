@@ -34,7 +34,7 @@ func resolveResourceQuotas(f *file.File, c *sim.Config) (limited []int32) {
 
 // HasResourceQuotas reports whether a policy of the scenario keeps the quotas of the queues as ResourceQuotas.
 func (s *Scenario) HasResourceQuotas(c *PolicyChoice) bool {
-	return len(s.Config.ResourceQuotas) > 0 && c.Root() == "per-pod"
+	return len(s.Config.ResourceQuotas) > 0 && c.IsKubeSchedulerAlone()
 }
 
 // UnassignedGPUs returns the milli-GPU that no queue's field quota covers, on the cluster for which the quotas were stated.

@@ -1,6 +1,7 @@
 package coscheduling
 
 import (
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/policies"
 	"github.com/gangplan/gangplan/policies/internal/param"
 	"github.com/gangplan/gangplan/policies/internal/podgroup"
@@ -16,16 +17,35 @@ func Declaration() policies.Declaration {
 		Doc: "whether kube-scheduler's DefaultPreemption evicts pods of lower priority"}
 	minResources := policies.Param{Name: "minResources", Values: []string{"on", "off"}, Default: "off",
 		Doc: "whether PodGroups set minResources: a group then neither waits in Permit nor preempts while the cluster has too little free"}
+	profile := policies.Param{Name: "profile", Values: []string{"spread", "pack"}, Default: "spread",
+		Doc: "node scoring: spread is kube-scheduler's default, pack is MostAllocated with GPU weight 5"}
+	ties := policies.Param{Name: "ties", Values: []string{"first", "random"}, Default: "first",
+		Doc: "choice among nodes with equal scores: the first in the cluster, or one at random (seeded)"}
 	options := func(s policies.Settings) podgroup.Options {
 		return podgroup.Options{PermitTimeout: timeout.Get(s), WaitPercent: reject.Get(s),
 			Preemption: s.Get(preemption.Name) == "on", MinResources: s.Get(minResources.Name)}
 	}
 	return policies.Declaration{
-		Name:    "coscheduling",
-		Doc:     "Coscheduling plugin, built from its specification: pods wait in Permit until their group has minMember",
-		Params:  []policies.Param{timeout.Param, reject.Param, podgroup.Profile, preemption, minResources, podgroup.Ties},
-		Pack:    podgroup.Pack,
-		Build:   func(s policies.Settings) sim.Policy { return options(s).Policy(s) },
+		Name:   "coscheduling",
+		Doc:    "Coscheduling plugin, built from its specification: pods wait in Permit until their group has minMember",
+		Params: []policies.Param{timeout.Param, reject.Param, profile, preemption, minResources, ties},
+		Pack: func(s policies.Settings) map[string]string {
+			if s.Get(profile.Name) == "pack" {
+				return nil
+			}
+			return map[string]string{profile.Name: "pack"}
+		},
+		Build: func(s policies.Settings) sim.Policy {
+			scores := plugins.SpreadProfile()
+			if s.Get(profile.Name) == "pack" {
+				scores = plugins.PackProfile()
+			}
+			perPod, _ := policies.Lookup("per-pod")
+			p := perPod.New(nil)
+			p.Binder, p.NoGangs = options(s).Binder(scores, s.Get(ties.Name) == "random"), false
+			p.Namespaced = false // no recording shows how the plugin treats a group with refused pods
+			return p
+		},
 		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },
 		Unmapped: func(_ policies.Settings, cfg *sim.Config) []string {
 			return append(unmapped.Find(cfg, unmapped.Queues...), unmapped.Find(cfg, unmapped.WorkloadPriorities, unmapped.WholeGroups,

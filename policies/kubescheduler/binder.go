@@ -62,6 +62,8 @@ type binder struct {
 	fewest     []int32   // per spread constraint of the current pod: the global minimum
 	listed     []int32
 
+	groups Groups // nil if no job has a PodGroup
+
 	log *extension.Log
 }
 
@@ -80,17 +82,29 @@ func (k *binder) Reset(v sim.View) {
 	}
 	k.resetSearch(v)
 	k.counters, k.separating = newCounters(v), -1
+	k.resetGroups(v)
 }
 
-func (k *binder) Signals(batch []sim.Signal) { k.signals = append(k.signals, batch...) }
+func (k *binder) Signals(batch []sim.Signal) {
+	if k.groups != nil {
+		k.groups.Signals(batch)
+	}
+	if k.groups == nil || !k.groups.HasAll() {
+		k.signals = append(k.signals, batch...)
+	}
+}
 
 // Cycle implements sim.Controller. It makes one scheduling attempt.
 func (k *binder) Cycle(tx *sim.Tx) bool {
 	k.tx = tx
-	if k.handleSignals(tx.View); k.pending == 0 {
-		return false
+	k.handleSignals(tx.View)
+	pod := int32(order.None)
+	if k.pending > 0 {
+		pod = k.head(tx.Now())
 	}
-	pod := k.head(tx.Now())
+	if k.groups != nil && k.groupGoesFirst(tx, pod) {
+		return k.groups.Cycle(tx)
+	}
 	if pod == order.None {
 		return false
 	}
@@ -116,6 +130,9 @@ func (k *binder) bind(tx *sim.Tx, pod, node int32) {
 	k.bound(tx.View, pod)
 	if k.preempts {
 		k.noteScheduled(tx.View, pod)
+	}
+	if k.groups != nil && tx.NominatedNode(pod) >= 0 {
+		k.groups.Wake()
 	}
 	tx.AssumeGPUs(pod, node, gpus)
 	tx.Commit()
@@ -143,6 +160,9 @@ func (k *binder) handleFailure(tx *sim.Tx, pod int32) {
 	k.failed(pod, tx.Now(), reason, skipDeletions, kept)
 	if losesNomination {
 		k.freedOn(nominated, k.priorityOf(pod), tx.Now())
+	}
+	if k.groups != nil && nominated >= 0 && tx.NominatedNode(pod) != nominated {
+		k.groups.Wake()
 	}
 }
 

@@ -1,6 +1,7 @@
 // Package kubescheduler is the Binder that mirrors kube-scheduler. Each cycle filters and scores
-// nodes for one pod with package plugins, then binds the pod or tries preemption. It does not know
-// gangs: affinity terms and spread constraints count only the pods that are already bound.
+// nodes for one pod with package plugins, then binds the pod or tries preemption. Affinity terms and
+// spread constraints count only the pods that are already bound. The Binder knows gangs only through
+// Kubernetes' own PodGroups, and hands the jobs that have one to its [Groups].
 //
 // When a pod is unschedulable, its equivalence class is parked until an event can help it. If
 // attempts and backoffs take no time, pods wait in a queue.Classes; otherwise in a queue.Queue.

@@ -9,6 +9,9 @@ import (
 
 // Obstacles names the test of tryPreempt at which the last attempt of a job's first pending pod has ended.
 func (k *binder) Obstacles(v sim.View, j int32) []obstacle.Obstacle {
+	if k.isGroup(j) {
+		return k.groups.Obstacles(v, j)
+	}
 	why := k.Why(v, j)
 	if lacksNodes := why == sim.ReasonInsufficient || why == sim.ReasonShape; !k.preempts || !lacksNodes || v.NeverFits(j) {
 		return nil

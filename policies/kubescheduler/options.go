@@ -23,6 +23,9 @@ type Options struct {
 	// node, nor to choose victims. Topology-aware scheduling pins every pod, unless its leaf level
 	// is above the host: Score then chooses among all nodes of the assigned leaf.
 	Score func(v sim.View, pod, node int32) int64
+
+	// Groups returns nil for a run in which no job has a PodGroup. policies.Options.Policy sets it.
+	Groups func(v sim.View) Groups
 }
 
 // New returns a Binder for one run, or an error if the device scorer is unknown.

@@ -2,6 +2,7 @@ package kubescheduler
 
 import (
 	"github.com/gangplan/gangplan/internal/base/slots"
+	"github.com/gangplan/gangplan/internal/engine/devices"
 	"github.com/gangplan/gangplan/internal/scheduler/plugins"
 	"github.com/gangplan/gangplan/sim"
 )
@@ -12,11 +13,16 @@ type Placer struct {
 	k         binder
 	assumedOn slots.Table[int32] // by pod: the node on which terms count it before it is bound
 	copies    []*planeCopy
+	pods      *binder // of the jobs without a PodGroup, or nil
 }
 
 // NewPlacer returns a Placer for one run. It breaks ties by node index.
 func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
-	p := &Placer{k: binder{Options: Options{Profile: profile}, counters: newCounters(v), removed: map[int32]bool{}}}
+	return newPlacer(v, Options{Profile: profile})
+}
+
+func newPlacer(v sim.View, o Options) *Placer {
+	p := &Placer{k: binder{Options: o, counters: newCounters(v), removed: map[int32]bool{}}}
 	p.k.resetSearch(v)
 	if p.k.counters != nil {
 		p.assumedOn = slots.New[int32](v.Pods())
@@ -26,6 +32,9 @@ func NewPlacer(v sim.View, profile *plugins.Profile) *Placer {
 
 // UseRandomTies makes the Placer break ties by seed, as Options.RandomTies does for a Binder.
 func (p *Placer) UseRandomTies() { p.k.RandomTies = true }
+
+// HasRandomTies reports whether the Placer breaks ties by seed.
+func (p *Placer) HasRandomTies() bool { return p.k.RandomTies }
 
 // Observe updates the pod counts of affinity terms and spread constraints.
 func (p *Placer) Observe(v sim.View, s sim.Signal) {
@@ -59,12 +68,20 @@ func (p *Placer) Pick(v sim.View, pod, domain int32) int32 {
 	first, last := span(v, pod)
 	k.scan(v, pod, terms, max(first, d.First), min(last, d.Last))
 	k.addImages(v, pod, k.nodesWithImage(v, pod))
+	if k.Score != nil {
+		k.scoreCustom(v, pod)
+	}
 	return k.best(v, pod, terms)
 }
 
 // Assume calls Tx.Assume and counts the pod for terms. After a rollback the caller calls Forget.
 func (p *Placer) Assume(tx *sim.Tx, pod, node int32) {
-	tx.Assume(pod, node)
+	var gpus devices.Mask
+	if p.k.DeviceScorer != "" {
+		p.k.fleet.Sync(tx.View)
+		gpus = p.k.fleet.GPUsFor(p.k.request(tx.View, pod), node)
+	}
+	tx.AssumeGPUs(pod, node, gpus)
 	if p.k.counters != nil {
 		*p.assumedOn.Take(pod) = node
 		p.Count(tx.View, pod, node, 1)
@@ -91,6 +108,14 @@ func (p *Placer) Count(v sim.View, pod, node, by int32) {
 
 // Nominate calls Tx.Nominate. Pods of equal or lower priority then leave room on that node.
 func (p *Placer) Nominate(tx *sim.Tx, pod, node int32) { p.k.setNominated(tx, pod, node) }
+
+// Leave wakes the pods without a PodGroup that the nomination of a pod may have kept from a node.
+func (p *Placer) Leave(v sim.View, pod, node int32) {
+	if p.pods != nil {
+		p.pods.Settle(v.Now())
+		p.pods.freedOn(node, p.k.priorityOf(pod), v.Now())
+	}
+}
 
 func (p *Placer) open(j int32) {
 	if p.k.counters != nil {

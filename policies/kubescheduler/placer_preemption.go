@@ -2,6 +2,7 @@ package kubescheduler
 
 import (
 	"cmp"
+	"math/bits"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/scheduler/plugins"
@@ -64,6 +65,67 @@ func (p *Placer) Victims(v sim.View, pod int32) (node int32, victims []int32) {
 		victims = append(victims, best.Victims[i].Pod)
 	}
 	return best.Node, victims
+}
+
+// CheapestVictims is Victims among all nodes of a domain (-1: the cluster). size may be nil. Otherwise it returns the number of
+// pods that a job loses if it loses any, or 0 for a job that loses only its victims.
+func (p *Placer) CheapestVictims(v sim.View, pod, domain int32, size func(job int32) int) (node int32, victims []int32) {
+	p.beginPreemption(v, pod)
+	k := &p.k
+	a, priority := k.termsOf(v, pod), k.priorityOf(pod)
+	if a != nil && len(a.required) == 0 {
+		a = nil // the others only score
+	}
+	r := k.dryRunsOf(v, pod)
+	k.markResolvable(v, pod, a, r)
+	defer clear(k.marks)
+
+	first, last := int32(0), int32(len(v.Cluster().Nodes))
+	if domain >= 0 {
+		first, last = v.Cluster().Domains[domain].First, v.Cluster().Domains[domain].Last
+	}
+	node = -1
+	var least plugins.PreemptionCost
+	for i := int(first >> 6); i <= int((last-1)>>6); i++ {
+		k.refresh(v, pod, r, i)
+		for word := k.marks[i] & r.below(i, priority); word != 0; word &= word - 1 {
+			n := int32(i<<6 + bits.TrailingZeros64(word))
+			if n < first || n >= last {
+				continue
+			}
+			cost := k.preemptionCost(v, pod, n, priority, a, r)
+			if cost.Pods > 0 && size != nil {
+				s, _ := k.selectVictimsOnNode(v, pod, n, priority, a)
+				cost = costWithWholeJobs(s, size)
+			}
+			if cost.Pods > 0 && (node < 0 || cost.Less(&least)) {
+				node, least = n, cost
+			}
+		}
+	}
+	if node < 0 {
+		return -1, nil
+	}
+
+	s, _ := k.selectVictimsOnNode(v, pod, node, priority, a)
+	for i := range s.Victims {
+		victims = append(victims, s.Victims[i].Pod)
+	}
+	return node, victims
+}
+
+// costWithWholeJobs also counts the pods that the jobs of some victims lose on other nodes.
+func costWithWholeJobs(s plugins.Victims, size func(job int32) int) plugins.PreemptionCost {
+	var all []plugins.Victim
+	for _, victim := range s.Victims {
+		pods := size(victim.Job)
+		isCounted := pods > 0 && slices.ContainsFunc(all, func(other plugins.Victim) bool { return other.Job == victim.Job })
+		if !isCounted {
+			all = append(all, slices.Repeat([]plugins.Victim{victim}, max(1, pods))...)
+		}
+	}
+	s.Victims = all
+	return s.Cost()
 }
 
 func (p *Placer) beginPreemption(v sim.View, pod int32) {

@@ -40,9 +40,11 @@ func (k *binder) tryPreempt(tx *sim.Tx, pod int32) postFilterResult {
 	}
 	k.nominate(tx, pod, best.Node)
 	for i := range best.Victims {
-		if !best.Victims[i].Leaving {
-			tx.PreemptFor(best.Victims[i].Pod, tx.JobOf(pod))
+		victim := &best.Victims[i]
+		if victim.Leaving || k.isGroup(victim.Job) && k.groups.EvictWhole(tx, victim.Job, tx.JobOf(pod)) {
+			continue
 		}
+		tx.PreemptFor(victim.Pod, tx.JobOf(pod))
 	}
 	return preempted
 }

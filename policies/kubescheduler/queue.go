@@ -71,10 +71,15 @@ func (k *binder) handleSignals(v sim.View) {
 		}
 		switch s.Kind {
 		case sim.PodCreated, sim.HoldEnded:
-			k.push(v, s)
+			if !k.isGroup(s.Job) {
+				k.push(v, s)
+			}
 		case sim.PodDeleted:
 			k.drop(v, s.Pod, s.At)
 		case sim.PodBound:
+			if k.preempts && k.isGroup(s.Job) {
+				k.noteScheduled(v, s.Pod)
+			}
 			if k.counters != nil && len(k.counters.of(s.Job).own) > 0 && !k.counters.countsOwnPods(s.Job) {
 				k.separate(v, s.Job)
 			}
@@ -186,10 +191,14 @@ func (k *binder) failed(pod int32, now int64, why sim.Reason, skipDeletions bool
 }
 
 func (k *binder) NextWake() int64 {
-	if k.queue == nil || k.pending == 0 {
-		return sim.Never
+	at := int64(sim.Never)
+	if k.queue != nil && k.pending > 0 {
+		at = k.queue.NextAttempt()
 	}
-	return k.queue.NextAttempt()
+	if k.groups != nil {
+		at = min(at, k.groups.NextWake())
+	}
+	return at
 }
 
 // Undecided implements sim.Binder.

@@ -23,6 +23,9 @@ func (k *binder) refusal(v sim.View, pod int32) sim.Reason {
 
 // Why implements sim.Controller. It returns the reason of the job's first pending pod.
 func (k *binder) Why(v sim.View, j int32) sim.Reason {
+	if k.isGroup(j) {
+		return k.groups.Why(v, j)
+	}
 	pod, class := k.firstPending(v, j)
 	if pod != order.None && (k.waiting.Parked(class) || k.queue != nil && !k.queue.Waits(pod)) {
 		return k.classes[class].reason
@@ -34,14 +37,25 @@ func (k *binder) Why(v sim.View, j int32) sim.Reason {
 // classes follow them.
 const fixedReasons = int32(^sim.Reason(0)) + 1
 
-// ReasonClass implements sim.ReasonClassifier. Jobs with equivalence classes of their own are
-// grouped by reason, or the engine would ask about each of them at every instant.
+// ReasonClass implements sim.ReasonClassifier. In a run with groups, their classes get the odd numbers.
 func (k *binder) ReasonClass(v sim.View, j int32) int32 {
+	switch {
+	case k.groups == nil:
+		return k.reasonClassOfPods(v, j)
+	case k.groups.Has(j):
+		return max(-1, 2*k.groups.ReasonClass(v, j)+1)
+	}
+	return max(-1, 2*k.reasonClassOfPods(v, j))
+}
+
+// reasonClassOfPods groups the jobs with equivalence classes of their own by reason, or the engine would ask about each of them
+// at every instant.
+func (k *binder) reasonClassOfPods(v sim.View, j int32) int32 {
 	_, class := k.firstPending(v, j)
 	if class < 0 {
 		return -1
 	}
-	if why, known := k.ClassReason(v, fixedReasons+class); known && k.classes[class].job >= 0 {
+	if why, known := k.reasonOfPods(fixedReasons + class); known && k.classes[class].job >= 0 {
 		return int32(why)
 	}
 	return fixedReasons + class
@@ -70,7 +84,17 @@ func (k *binder) firstPending(v sim.View, j int32) (pod, class int32) {
 }
 
 // ClassReason implements sim.ReasonClassifier.
-func (k *binder) ClassReason(_ sim.View, class int32) (sim.Reason, bool) {
+func (k *binder) ClassReason(v sim.View, class int32) (sim.Reason, bool) {
+	switch {
+	case k.groups == nil:
+		return k.reasonOfPods(class)
+	case class%2 == 1:
+		return k.groups.ClassReason(v, class/2)
+	}
+	return k.reasonOfPods(class / 2)
+}
+
+func (k *binder) reasonOfPods(class int32) (sim.Reason, bool) {
 	if class < fixedReasons {
 		return sim.Reason(class), true
 	}

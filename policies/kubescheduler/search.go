@@ -226,12 +226,16 @@ func (k *binder) pickCustom(v sim.View, pod int32, a *podTerms, enough int) int3
 			}
 		}
 	}
+	k.scoreCustom(v, pod)
+	return k.best(v, pod, a)
+}
+
+func (k *binder) scoreCustom(v sim.View, pod int32) {
 	for i := range k.list {
 		k.log.Enter(extension.Score, v.JobOf(pod))
 		k.list[i].Rating = k.Score(v, pod, k.list[i].Node)
 		k.log.Leave()
 	}
-	return k.best(v, pod, a)
 }
 
 // begin prepares the search for a pod and returns its terms.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/engine/capacity"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scheduler/admission"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
@@ -180,6 +181,9 @@ func keyOf(v sim.View, j int32, byPriority bool) jobKey {
 		add(mismatched)
 		add(uint64(v.PinnedNode(s) + 1))
 		addTopology(&spec.Topology, add)
+		if spec.Topology.Mode == workloads.TopologyRequired && podsets.HidesTopologyFromKueue(v.Template(j)) {
+			add(1)
+		}
 		if spec.Charge != nil {
 			for _, b := range fmt.Append(nil, *spec.Charge) {
 				add(uint64(b))

@@ -12,7 +12,7 @@ import (
 const (
 	Volcano           = "1.15"
 	YuniKorn          = "1.8"
-	Kubernetes        = "1.36" // the newest one
+	Kubernetes        = "1.38" // the newest one
 	DefaultKubernetes = "1.34" // of the policies that bind as kube-scheduler does, except native-gang
 )
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/rng"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
@@ -21,17 +22,26 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 	defer b.countNominated(tx.View, ahead, -1)
 	refused := b.lacksMinResources(tx.View, j)
 	bound := !refused && (b.placeNominated(tx, j, plan) || b.placeMinimum(tx, j))
+	if b.IsOneEntry && len(b.placed) == 0 { // the pods above the minimum have failed, and may preempt
+		bound = false
+	}
 	// Groups that only go on waiting for their victims must not wake each other.
 	mayLeaveNominatedNodes := len(plan) > 0 && (len(b.placed) > 0 || !terminating)
 	if mayLeaveNominatedNodes {
 		b.wake(false)
+		for _, p := range plan {
+			b.placer.Leave(tx.View, p.pod, p.node)
+		}
 	}
 	if bound {
 		b.bind(tx, j)
+		b.groups[j].failures = 0
 		b.requeue(tx.View, j)
 	}
 	switch {
-	case bound && (b.WorkloadAware || !b.queue.Contains(j)):
+	case bound && b.IsOneEntry && !terminating: // the pods that are left get an attempt of their own at once
+		return
+	case bound && (b.Victims == Replanning || !b.groups[j].isQueued):
 		plan = nil
 	case terminating:
 		plan = slices.DeleteFunc(plan, func(p placement) bool { return !b.pending(tx.View, p.pod) })
@@ -58,7 +68,7 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 // fail handles a group that neither fits nor preempts.
 func (b *binder) fail(tx *sim.Tx, j int32) {
 	why, short := sim.ReasonShape, b.shortfall(tx.View, j)
-	if short == 0 && (b.requiredLevel(tx.View, j) >= 0 || b.classes[b.queue.Class(j)].terms) {
+	if short == 0 && (b.requiredLevel(tx.View, j) >= 0 || b.classes[b.groups[j].class].terms) {
 		why = sim.ReasonTopology
 	}
 	if b.WaitPercent > 0 {
@@ -95,12 +105,9 @@ func (b *binder) placeNominated(tx *sim.Tx, j int32, plan []placement) bool {
 	if len(plan) == 0 || b.shortfall(tx.View, j) > 0 {
 		return false
 	}
-	for _, p := range plan {
-		if !b.pending(tx.View, p.pod) || !b.placer.Fits(tx.View, p.pod, p.node) {
-			b.rollback(tx)
-			return false
-		}
-		b.assume(tx, p)
+	if !b.assumeAll(tx, plan) {
+		b.rollback(tx)
+		return false
 	}
 	domain := int32(-1)
 	if level := b.requiredLevel(tx.View, j); level >= 0 {
@@ -109,6 +116,17 @@ func (b *binder) placeNominated(tx *sim.Tx, j int32, plan []placement) bool {
 	if b.place(tx, j, domain) > 0 {
 		b.rollback(tx)
 		return false
+	}
+	return true
+}
+
+// assumeAll assumes the pods of a plan in order, and reports whether all of them fit.
+func (b *binder) assumeAll(tx *sim.Tx, plan []placement) bool {
+	for _, p := range plan {
+		if !b.pending(tx.View, p.pod) || !b.placer.Fits(tx.View, p.pod, p.node) {
+			return false
+		}
+		b.assume(tx, p)
 	}
 	return true
 }
@@ -194,8 +212,11 @@ func (b *binder) bind(tx *sim.Tx, j int32) {
 	}
 }
 
-// WhyNeverBound gives the engine the verdict on a job with a PodSet that fits no domain of its level.
+// WhyNeverBound gives the engine the verdict on a job whose group is invalid, or has a PodSet that fits no domain of its level.
 func (b *binder) WhyNeverBound(v sim.View, j int32) string {
+	if b.IsNative && isInvalid(v, j) {
+		return "its pods have another priority than their PodGroup, and kube-scheduler never places such a group"
+	}
 	level := b.highestRequired(v, j, func(level int32) bool {
 		first, last := v.Cluster().DomainsAt(level)
 		return last-first > 1
@@ -214,24 +235,43 @@ func (b *binder) WhyNeverBound(v sim.View, j int32) string {
 // bestDomain returns the domain that takes the most pods and is then the fullest, or -1 if none
 // takes the minimum. A group with a bound pod stays in its domain.
 func (b *binder) bestDomain(tx *sim.Tx, j, level int32) int32 {
-	for pod, end := tx.PodsOf(j); pod < end; pod++ {
-		if node := tx.NodeOf(pod); node >= 0 {
-			return tx.Cluster().DomainOf(node, level)
-		}
+	if own := boundDomain(tx.View, j, level); own >= 0 {
+		return own
 	}
-	best, most, fullest := int32(-1), 0, int64(0)
+	best, most, fullest, luckiest := int32(-1), 0, int64(0), uint64(0)
 	for d, end := tx.Cluster().DomainsAt(level); d < end; d++ {
 		if !mayHold(tx.View, j, d) {
 			continue
 		}
 		if b.place(tx, j, d) == 0 {
-			if n, full := len(b.placed), allocated(tx.View, d); n > most || n == most && full > fullest {
-				best, most, fullest = d, n, full
+			pods, full, luck := len(b.placed), allocated(tx.View, d), b.luckOf(tx.View, j, d)
+			if cmp.Or(cmp.Compare(pods, most), cmp.Compare(full, fullest), cmp.Compare(luck, luckiest)) > 0 {
+				best, most, fullest, luckiest = d, pods, full, luck
 			}
 		}
 		b.rollback(tx)
 	}
 	return best
+}
+
+// luckOf breaks a tie between domains, which Kubernetes 1.37 draws. In a run that draws neither latencies nor nodes, the first
+// domain wins.
+func (b *binder) luckOf(v sim.View, j, domain int32) uint64 {
+	if !b.IsOneEntry || b.timers == nil && !b.placer.HasRandomTies() {
+		return 0
+	}
+	c := v.Cluster()
+	return rng.Hash(v.Seed(), rng.Tie, v.Stable(j), rng.StableID(c.Nodes[c.Domains[domain].First].Name, 0))
+}
+
+// boundDomain returns the domain in which a group has a pod already, or -1.
+func boundDomain(v sim.View, j, level int32) int32 {
+	for pod, end := v.PodsOf(j); pod < end; pod++ {
+		if node := v.NodeOf(pod); node >= 0 {
+			return v.Cluster().DomainOf(node, level)
+		}
+	}
+	return -1
 }
 
 func mayHold(v sim.View, j, domain int32) bool {

@@ -116,5 +116,5 @@ func moreImportant(x, y victim) int {
 }
 
 func (b *binder) disruptsWhole(v sim.View, j int32) bool {
-	return cmp.Or(podsets.GroupLabel(v.Template(j), podsets.DisruptionModeLabel), b.DisruptionMode) == "PodGroup"
+	return b.Has(j) && cmp.Or(podsets.GroupLabel(v.Template(j), podsets.DisruptionModeLabel), b.DisruptionMode) == "PodGroup"
 }

@@ -46,7 +46,7 @@ func (b *binder) noteNode(v sim.View, node int32) {
 		return
 	}
 	for j := range int32(v.Jobs()) {
-		if b.queue.Contains(j) {
+		if b.groups[j].isQueued {
 			b.touch(j)
 		}
 	}
@@ -71,7 +71,7 @@ func (b *binder) highestRequired(v sim.View, j int32, isDivided func(level int32
 
 	level, sets := int32(-1), v.Template(j).PodSets
 	for i := range sets {
-		if t := &sets[i].Topology; b.Topology && t.Mode == workloads.TopologyRequired {
+		if t := &sets[i].Topology; t.Mode == workloads.TopologyRequired && b.KeepsTopology(v.Template(j)) {
 			l := v.Cluster().Level(t.Level)
 			if isDivided(l) && (level < 0 || l < level) {
 				level = l

@@ -93,7 +93,7 @@ func (b *binder) resumePermits(v sim.View) {
 
 // NextWake implements sim.Controller.
 func (b *binder) NextWake() int64 {
-	at := int64(sim.Never)
+	at := b.nextDue()
 	for _, p := range b.permits {
 		if !p.idle {
 			at = min(at, p.deadline)

@@ -22,7 +22,7 @@ func (b *binder) preempt(tx *sim.Tx, j int32) (plan []placement) {
 	switch {
 	case pods == 0:
 		return nil
-	case b.WorkloadAware:
+	case b.Victims != PodByPod:
 		return b.preemptForGroup(tx, j, pods)
 	}
 	return b.preemptPodByPod(tx, j, held)

@@ -37,7 +37,7 @@ func (b *binder) placedAlone(tx *sim.Tx, j int32, held []int32) int {
 			return pods
 		}
 	}
-	return b.placeOnCopy(tx.View, j, held)
+	return len(b.placeOnCopy(tx.View, j, held))
 }
 
 // unconstrainedSets returns a group's PodSets that have pending pods, and the number of those pods.
@@ -47,7 +47,7 @@ func (b *binder) unconstrainedSets(v sim.View, j int32) (sets []int32, pods int)
 		return nil, 0
 	}
 	for set, end := v.SetsOf(j); set < end; set++ {
-		if b.placer.HasTerms(v, v.FirstPod(set)) || v.PinnedNode(set) >= 0 {
+		if b.placer.HasTerms(v, v.FirstPod(set)) || v.PinnedNode(set) >= 0 || isAssigned(v, set) {
 			return nil, 0
 		}
 		if pending, _ := b.members(v, set); pending > 0 {
@@ -87,19 +87,21 @@ func (b *binder) countAlone(tx *sim.Tx, j int32, sets []int32, pending int) (pod
 	return pending, known
 }
 
-// placeOnCopy is placedAlone for any group. Each priority needs its own copy of the nodes, which
+// placeOnCopy returns the placement that placedAlone counts, for any group. Each priority needs its own copy of the nodes, which
 // makes it slow if there are many.
-func (b *binder) placeOnCopy(v sim.View, j int32, held []int32) (pods int) {
+func (b *binder) placeOnCopy(v sim.View, j int32, held []int32) (plan []placement) {
 	counted := slices.Concat(b.countedByTerms(v, j), held)
 	b.count(v, -1, counted)
 	b.placer.WithoutLowerPriority(v, priority(v, j), held, func(tx *sim.Tx) {
 		for set, end := tx.SetsOf(j); set < end; set++ {
 			b.noteRoom(tx.View, j, set)
 		}
-		pods = b.tryMinimum(tx, j)
+		b.placeMinimum(tx, j)
+		plan = slices.Clone(b.placed)
+		b.rollback(tx)
 	})
 	b.count(v, 1, counted)
-	return pods
+	return plan
 }
 
 // noteRoom stores and returns the room of a PodSet's shape, while the pods of lower priority are removed.

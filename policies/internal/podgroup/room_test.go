@@ -10,7 +10,8 @@ import (
 
 	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/podsets"
-	"github.com/gangplan/gangplan/policies"
+	"github.com/gangplan/gangplan/internal/scheduler/plugins"
+	"github.com/gangplan/gangplan/policies/kueue"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/sim/quota"
 	"github.com/gangplan/gangplan/topology"
@@ -19,7 +20,7 @@ import (
 
 const second = int64(1e9)
 
-var workloadAware = Options{Preemption: true, WorkloadAware: true, DisruptionMode: "Pod"}
+var workloadAware = Options{Preemption: true, Victims: Replanning, DisruptionMode: "Pod"}
 
 func podSet(name string, pods int32, gpus int64) workloads.PodSet {
 	return workloads.PodSet{Name: name, Count: pods, Request: topology.Resources{topology.GPU: gpus * topology.Milli, topology.Pods: 1}}
@@ -40,9 +41,11 @@ func simulate(t *testing.T, o Options, hosts int, jobs []workloads.Job, before f
 	for i := range jobs {
 		jobs[i].ID, jobs[i].Row = fmt.Sprint("j", i), int64(i)
 	}
-	declared := policies.Declaration{Name: "groups", Params: []policies.Param{Profile, Ties}, Build: o.Policy}
-	policy := declared.New(nil)
-	policy.Binder = &watched{binder: policy.Binder.(*binder), before: before}
+	admitter, err := kueue.New(kueue.Options{PassThrough: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	policy := sim.Policy{Admitter: admitter, Binder: &watched{binder: &binder{Options: o, profile: plugins.SpreadProfile()}, before: before}}
 	cfg := &sim.Config{Cluster: cluster, Jobs: jobs, Queues: []quota.Queue{{Name: "default"}},
 		Timing: sim.Timing{Termination: 20 * second}, Until: 2000 * second}
 	if slices.ContainsFunc(jobs, func(j workloads.Job) bool { return j.Labels["protected"] != "" }) {
@@ -62,9 +65,7 @@ type watched struct {
 }
 
 func (w *watched) Cycle(tx *sim.Tx) bool {
-	w.tx = tx
-	w.handleSignals(tx.View)
-	if j := w.queue.Head(); j != order.None {
+	if j := w.Next(tx); j != order.None {
 		w.before(w.binder, tx, j)
 	}
 	return w.binder.Cycle(tx)
@@ -124,10 +125,10 @@ func TestFewNodesGiveTheAnswersOfTheWholeCluster(t *testing.T) {
 		}
 		held := b.heldBelow(tx.View, j)
 		pods := b.placedAlone(tx, j, held)
-		if want := b.placeOnCopy(tx.View, j, held); pods != want {
+		if want := len(b.placeOnCopy(tx.View, j, held)); pods != want {
 			t.Fatalf("job %d would bind %d pods alone, want %d", j, pods, want)
 		}
-		if pods == 0 || !b.WorkloadAware {
+		if pods == 0 || b.Victims == PodByPod {
 			return
 		}
 		victims, plan := b.reprieve(tx, j, pods, b.candidates(tx.View, j, pods))
