@@ -16,6 +16,9 @@ func Manifest(data []byte) ([]byte, error) {
 	if err != nil {
 		return data, err
 	}
+	if data, err = withRulesOfNativeGang(data); err != nil {
+		return data, err
+	}
 	return namingKueue(data, kueueOfManifest)
 }
 

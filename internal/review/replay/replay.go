@@ -119,9 +119,12 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 	return out[0].Result, err
 }
 
-// CorrectionOf returns a sentence on a corrected rule that can make the repetition of a run differ, or "". That rule only
+// CorrectionOf returns a sentence on a corrected rule that can make the repetition of a run differ, or "". Kueue's rule only
 // applies where a queue has several flavors to choose from.
 func CorrectionOf(s *scenario.Scenario, r *rundir.Run) string {
+	if r.Manifest.Kueue == "" {
+		return r.Manifest.Correction
+	}
 	for i := range s.Config.Queues {
 		if slices.ContainsFunc(s.Config.Queues[i].Groups, func(g quota.Group) bool { return len(g.Flavors) > 1 }) {
 			return r.Manifest.Correction

@@ -190,6 +190,9 @@ func storedParams(c scenario.PolicyChoice) map[string]string {
 	if release := kueueOf(&c); release != "" {
 		out[kueueParam] = release
 	}
+	if c.Root() == "native-gang" { // whose default follows Kubernetes
+		out["kubernetes"] = c.Declaration.Complete(c.Params)["kubernetes"]
+	}
 	return out
 }
 

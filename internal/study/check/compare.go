@@ -12,6 +12,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/format/upgrade"
 	"github.com/gangplan/gangplan/internal/results/gate"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/study"
@@ -231,6 +232,9 @@ func differentPolicy(base *basePolicy, p *policy) []string {
 	was, is := p.Declaration.Complete(base.Parameters), p.Declaration.Complete(p.Params)
 	if kueueOf(&p.PolicyChoice) != "" { // otherKueue compares those
 		was[kueueParam] = is[kueueParam]
+	}
+	if p.Root() == "native-gang" && base.Parameters["kubernetes"] == "" {
+		was["kubernetes"] = upgrade.KubernetesOfBaseline
 	}
 	var changes []string
 	for _, name := range slices.Sorted(maps.Keys(is)) {
