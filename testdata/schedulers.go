@@ -57,3 +57,8 @@ var KubeScheduler []byte
 //
 //go:embed conformance/resource_quota_runs.jsonl.gz
 var ResourceQuota []byte
+
+// NativeGang has repeated runs of Jobs under the gang scheduling of Kubernetes 1.37.0-rc.1, as gzipped JSON Lines.
+//
+//go:embed conformance/native_gang_runs.jsonl.gz
+var NativeGang []byte

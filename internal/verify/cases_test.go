@@ -15,7 +15,7 @@ var shippedCases = map[string][]byte{"kube-score": testdata.KubeScore, "fgd": te
 	"fluid": testdata.SimGridJobs, "volcano": testdata.Volcano, "yunikorn": testdata.YuniKorn, "live": testdata.Live,
 	"slurm": testdata.Slurm, "slurm-sites": testdata.SlurmSites, "kueue-live": testdata.KueueRuns, "kube-scheduler": testdata.KubeScheduler,
 	"ring-jobs": testdata.SimGridJobs, "collectives": testdata.Astra, "nccl": testdata.NCCL, "effects": shippedEffects,
-	"resource-quota": testdata.ResourceQuota}
+	"resource-quota": testdata.ResourceQuota, "native-gang": testdata.NativeGang}
 
 var shippedEffects, _ = testdata.Effects.ReadFile("effects/effects.jsonl")
 

@@ -90,7 +90,7 @@ type Suite struct {
 // suites in the order they are shown. A new suite is one file and one line here.
 var suites = []Suite{scenarios, kubeScore, fgd, kueueQuota, kueueCycle, kueueTAS, kueueTASSequences, timelines,
 	maxMin, ringJobs, fluid, collectives, nccl, effects, volcanoSuite, yunikornSuite, liveSuite, kueueLiveSuite, slurmSuite, slurmSitesSuite,
-	kubeSchedulerSuite, resourceQuotaSuite}
+	kubeSchedulerSuite, resourceQuotaSuite, nativeGangSuite}
 
 // Suites returns every suite.
 func Suites() []Suite { return suites }
