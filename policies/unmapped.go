@@ -34,9 +34,14 @@ func (p parts) unmapped(cfg *sim.Config) []string {
 	return unmapped.Find(cfg, features...)
 }
 
+// groups returns the rules for the jobs that have a PodGroup. Both controllers must be the built-in ones.
+func (p parts) groups() podgroup.Options {
+	return Options{Kueue: *p.kueue, Scheduler: *p.scheduler, Gangs: p.gangs}.groups()
+}
+
 // besideGroups corrects the features that the built-in controllers lack, for the jobs that have a PodGroup.
 func (p parts) besideGroups(lacked []unmapped.Feature) (features []unmapped.Feature) {
-	rules := Options{Kueue: *p.kueue, Scheduler: *p.scheduler, Gangs: p.gangs}.groups()
+	rules := p.groups()
 	evictsGroups := rules.Victims != podgroup.PodByPod
 	for _, f := range lacked {
 		switch f.Name {

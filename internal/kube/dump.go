@@ -40,6 +40,9 @@ type Dump struct {
 	VolcanoRelease    string  // the minor release in the image of its scheduler, such as 1.13; "" if unknown
 	YuniKornRelease   string  // likewise
 	KubernetesRelease string  // likewise, from the image of kube-scheduler
+	KubeletRelease    string  // the newest minor release among the nodes
+	// GroupAPIRelease is the first release of Kubernetes that serves the dump's PodGroups, gangs or not. It is "" without any.
+	GroupAPIRelease string
 	// DefaultsPriorityClass gives manifests the WorkloadPriorityClass called default, as Kueue 0.20 does.
 	DefaultsPriorityClass bool
 
@@ -73,6 +76,7 @@ type Dump struct {
 	recentPods     [][]PodSpec   // see sharedPods
 	podRules       []PodRule
 	nativeGangs    string // see Demand.NativeGangs
+	native         nativeIndex
 	topologyKeys   []string
 	queued         []queuedJob              // see noteQueued
 	ownedGroups    map[string]string        // the name of a PodGroup of Volcano, by the key of its owner
@@ -334,6 +338,7 @@ func (d *Dump) store(o *Object) {
 	switch o.Kind {
 	case "Node":
 		d.noteLostGPUs(o)
+		d.noteKubelet(o)
 		put(d, &d.Nodes, o)
 	case "ResourceFlavor":
 		put(d, &d.Flavors, o)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/decode"
@@ -101,6 +102,7 @@ func (b *jobBuilder) add(w *Item[Workload]) {
 	before := len(b.errs)
 	b.setPriority(w, &job)
 	b.nameLevels(w, &job)
+	b.applyNativeGroup(w, &job)
 	if len(b.errs) > before && b.dump.tolerate(&w.Object, b.errs[before]) {
 		b.errs = b.errs[:before]
 		return
@@ -122,6 +124,31 @@ func (b *jobBuilder) add(w *Item[Workload]) {
 	}
 	job.Row = int64(len(b.rows))
 	b.jobs, b.rows = append(b.jobs, job), append(b.rows, row{w, open})
+}
+
+// applyNativeGroup follows a Workload to the PodGroup of its owner.
+func (b *jobBuilder) applyNativeGroup(w *Item[Workload], j *workloads.Job) {
+	if b.dump.native.groups == nil {
+		return
+	}
+	var objects []string
+	for _, owner := range w.T.Metadata.OwnerReferences {
+		objects = append(objects, w.keyOfRelative(owner.Kind, owner.Name))
+	}
+	for i := range w.T.trace.pods {
+		objects = append(objects, keyOfNamedGroup(&w.Object, &w.T.trace.pods[i]))
+	}
+
+	// The group names a level by its node label, and so must the annotation to which that is compared.
+	named := lists.Map(j.PodSets, func(s workloads.PodSet) workloads.TopologyRequest { return s.Topology })
+	for i := range j.PodSets {
+		j.PodSets[i].Topology = w.T.trace.job.PodSets[i].Topology
+	}
+	isReplica := slices.ContainsFunc(w.T.Metadata.OwnerReferences, func(o Owner) bool { return o.Kind == "LeaderWorkerSet" })
+	b.dump.applyNativeGroup(j, isReplica, objects...)
+	for i := 0; i < len(j.PodSets) && !podsets.HidesTopologyFromKueue(j); i++ {
+		j.PodSets[i].Topology = named[i]
+	}
 }
 
 // checkTimes notes a creation time that contradicts other times.

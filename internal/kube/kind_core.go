@@ -77,6 +77,12 @@ func readReplicas(m *Manifests, o *Object) (g gang, err error) {
 	}
 	g = gang{meta: c.Metadata, service: true, copies: new(int32(orOne(c.Spec.Replicas))),
 		parts: []part{{name: workloads.WorkersPodSet, count: 1, template: c.Spec.Template, at: templatePath}}}
+	if o.Kind == "Deployment" && asksForGang(o) { // its replicas start together
+		g.parts[0].count, g.copies = orOne(c.Spec.Replicas), nil
+		if err := applyJobScheduling(o, c.Spec.Scheduling, &g); err != nil {
+			return g, err
+		}
+	}
 	if len(c.Spec.Template.Spec.Spread) == 0 && c.Spec.Selector != nil {
 		of := &workloads.PodSelector{}
 		of.Match, err = requirements(o, specPath.To("selector"), c.Spec.Selector)

@@ -77,7 +77,7 @@ func (m *Manifests) addReplicatedJobs(o *Object, at Path, s *jobSetSpec, g *gang
 			m.dump.unknown.add("the podFailurePolicy of a replicated Job")
 		}
 		if r.Template.Spec.Scheduling != nil {
-			m.dump.unknown.add("the scheduling of a replicated Job: the pods of its JobSet are one gang")
+			m.dump.unknown.add("the scheduling of a replicated Job: only the PodGroups in the files apply")
 		}
 		m.dump.noteKueueKeys(&r.Template.Metadata)
 		g.parts = append(g.parts, p)

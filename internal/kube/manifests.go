@@ -102,6 +102,7 @@ func (m *Manifests) convert() error {
 				return err
 			}
 			m.observeGroup(key, group)
+			d.applyNativeGroup(&m.Jobs[group.job], false, key, group.first.key())
 		}
 	}
 	m.guess()
@@ -197,7 +198,13 @@ func finishJob(o *Object, j *workloads.Job) error {
 func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 	if err := finishJob(o, &one); err != nil {
 		return err
-	} else if g.copies == nil {
+	}
+	objects := []string{o.key()}
+	for i := range g.parts {
+		objects = append(objects, keyOfNamedGroup(o, &g.parts[i].template.Spec))
+	}
+	m.dump.applyNativeGroup(&one, g.copies != nil, objects...)
+	if g.copies == nil {
 		m.add(g, one)
 		return nil
 	}

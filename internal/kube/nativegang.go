@@ -72,15 +72,20 @@ func (m *Manifests) declaredGroupOf(namespace, name string, pod *PodSpec) (*decl
 	return nil, err
 }
 
-// asksForGang reports whether a Job has the gang policy in its own spec.
+// asksForGang reports whether a Job or a Deployment has the gang policy in its own spec.
 func asksForGang(job *Object) bool {
 	return !decode.IsNull(decode.Child(job.node, "spec", "scheduling", "schedulingPolicy", "gang"))
 }
 
-// applyJobScheduling applies the spec.scheduling of a Job. The minimum of its gang defaults to all its pods.
+// isGangless takes an object with the basic policy, and reports whether that only says that its job is no gang today. Every job of a
+// cluster has that policy until it asks for another, so a replay with gangs must not keep it. In a manifest, it is the user's choice.
+func isGangless(o *Object) bool { return o.served && (o.group() == nativeGroup || o.Kind == "Job") }
+
+// applyJobScheduling applies the spec.scheduling of a Job or a Deployment. The minimum of its gang defaults to all its pods.
 func applyJobScheduling(job *Object, s *podGroupSpec, g *gang) error {
 	pods := &g.parts[0]
 	switch minimum := s.Policy.Gang.MinCount; {
+	case !asksForGang(job) && isGangless(job):
 	case !asksForGang(job):
 		g.minMember = 1
 	case int64(minimum) > pods.count, pods.completions > pods.count:
@@ -91,24 +96,37 @@ func applyJobScheduling(job *Object, s *podGroupSpec, g *gang) error {
 	return applyGroupSpec(job, s, pods)
 }
 
-// noteNativeGang records the release of Kubernetes that an object shows, if it asks kube-scheduler for a gang.
+// noteNativeGang records what an object shows of Kubernetes' own gangs: the release, the API, and the groups of its jobs.
 func (d *Dump) noteNativeGang(o *Object) {
-	if o.group() == "batch" && asksForGang(o) {
-		d.nativeGangs = max(d.nativeGangs, "1.37")
-		d.noteTopologyKeys(decode.Child(o.node, "spec", "scheduling"))
-	}
-	if o.group() != nativeGroup {
-		return
-	}
+	d.native.noteMember(o)
 	isGang := func(group *yaml.Node) bool {
 		return !decode.IsNull(cmp.Or(decode.Child(group, "schedulingPolicy", "gang"), decode.Child(group, "policy", "gang")))
 	}
 	spec := decode.Child(o.node, "spec")
-	d.noteTopologyKeys(spec)
-	groups := decode.Items(cmp.Or(decode.Child(spec, "podGroups"), decode.Child(spec, "podGroupTemplates")))
-	if isGang(spec) || slices.ContainsFunc(groups, isGang) {
-		releases := map[string]string{"v1alpha1": "1.35", "v1alpha2": "1.36"}
-		d.nativeGangs = max(d.nativeGangs, cmp.Or(releases[o.version()], "1.37"))
+
+	var release string
+	var hasGang bool
+	switch own := decode.Child(spec, "scheduling"); {
+	case o.group() == nativeGroup && o.Kind != "PriorityClass":
+		release = cmp.Or(map[string]string{"v1alpha1": "1.35", "v1alpha2": "1.36"}[o.version()], "1.37")
+		groups := decode.Items(cmp.Or(decode.Child(spec, "podGroups"), decode.Child(spec, "podGroupTemplates")))
+		hasGang = isGang(spec) || slices.ContainsFunc(groups, isGang)
+		d.noteTopologyKeys(spec)
+		d.native.noteGroups(o)
+	case !decode.IsNull(own) && (o.group() == "batch" && o.Kind == "Job" || o.Kind == "Deployment"):
+		release = map[string]string{"Job": "1.37", "Deployment": "1.38"}[o.Kind]
+		hasGang = isGang(own)
+		d.noteTopologyKeys(own)
+		d.native.declare(o.key(), own, o.key()).isOfJob = true
+	default:
+		return
+	}
+
+	if hasGang {
+		d.nativeGangs = max(d.nativeGangs, release)
+	}
+	if o.served { // the API server drops these objects and fields unless the feature is on
+		d.GroupAPIRelease = max(d.GroupAPIRelease, release)
 	}
 }
 

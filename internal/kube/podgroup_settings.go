@@ -11,14 +11,15 @@ import (
 	"github.com/gangplan/gangplan/workloads"
 )
 
-// applyGroupSpec gives pods the settings of their PodGroup, which is Coscheduling's or Kubernetes' own.
+// applyGroupSpec gives pods the settings of their PodGroup, which is Coscheduling's or Kubernetes' own. applyNativeGroup
+// adds the rest of the latter.
 func applyGroupSpec(group *Object, s *podGroupSpec, pods *part) error {
 	labels := map[string]string{}
 	if len(s.MinResources) > 0 {
 		labels[podsets.MinResourcesLabel] = "on"
 	}
 	at, settings := specPath, decode.Child(group.node, "spec")
-	if group.Kind == "Job" {
+	if group.Kind == "Job" || group.Kind == "Deployment" {
 		at, settings = at.To("scheduling"), decode.Child(settings, "scheduling")
 	}
 	given := decode.Resolve(decode.Child(settings, "disruptionMode"))
@@ -30,13 +31,10 @@ func applyGroupSpec(group *Object, s *podGroupSpec, pods *part) error {
 		labels[podsets.DisruptionModeLabel] = mode
 	}
 	pods.template.Metadata.Labels = lists.Merged(pods.template.Metadata.Labels, labels)
-	for _, t := range s.Constraints.Topology {
-		pods.topology = workloads.TopologyRequest{Mode: workloads.TopologyRequired, Level: t.Key}
-	}
 	if s.PreemptionPolicy == "Never" {
 		pods.template.Spec.PreemptionPolicy = s.PreemptionPolicy
 	}
-	// The API server writes 0 for a PodGroup without a class, which says nothing about its pods.
+	// The API server writes 0 for a PodGroup without a class, which does not lower the priority of its pods.
 	if s.Priority != nil && (*s.Priority != 0 || s.PriorityClass != "") {
 		pods.template.Spec.Priority = s.Priority
 	}
@@ -80,6 +78,9 @@ func (m *Manifests) applyNamedGroups(o *Object, g *gang) error {
 			return err
 		}
 		g.class = cmp.Or(g.class, s.PriorityClass)
+		if s.Policy.Gang.MinCount == 0 && isGangless(group) {
+			continue
+		}
 		counted[name] = true
 		minimum = int64(max(1, s.MinMember, s.Policy.Gang.MinCount))
 	}

@@ -117,7 +117,7 @@ func (m *Manifests) groupOf(o *Object, g *gang) (*podGroup, error) {
 			g.podGroup = s
 		} else if err := applyGroupSpec(object, s, &g.parts[0]); err != nil {
 			return nil, err
-		} else if group.minimum == 1 && g.parts[0].count > 1 {
+		} else if group.minimum == 1 && g.parts[0].count > 1 && (s.Policy.Gang.MinCount > 0 || !isGangless(object)) {
 			g.minMember = 1
 		}
 		group.spec = s

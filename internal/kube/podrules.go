@@ -14,7 +14,7 @@ import (
 type PodRule struct {
 	Job string // namespace/name
 	// Field is podAntiAffinity, podAffinity, topologySpreadConstraints, hostPort, or hostNetwork, which
-	// makes every port a host port.
+	// makes every port a host port. It is schedulingConstraints for the topology that only a PodGroup requires.
 	Field string
 }
 
@@ -38,8 +38,12 @@ func (d *Dump) notePodRule(job, source *Object) {
 	if owners := decode.Items(decode.Child(job.node, "metadata", "ownerReferences")); len(owners) > 0 {
 		name = cmp.Or(scalar(decode.Child(owners[0], "name")), name)
 	}
-	name = decode.Printable(cmp.Or(job.Namespace, "default") + "/" + name)
-	if !slices.ContainsFunc(d.podRules, func(r PodRule) bool { return r.Job == name }) {
+	d.addPodRule(cmp.Or(job.Namespace, "default")+"/"+name, field)
+}
+
+func (d *Dump) addPodRule(job, field string) {
+	name := decode.Printable(job)
+	if len(d.podRules) < maxListed && !slices.ContainsFunc(d.podRules, func(r PodRule) bool { return r.Job == name }) {
 		d.podRules = append(d.podRules, PodRule{Job: name, Field: field})
 	}
 }

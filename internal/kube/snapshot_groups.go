@@ -1,10 +1,12 @@
 package kube
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/format/decode"
 	"github.com/gangplan/gangplan/internal/model/obstacle"
 	"github.com/gangplan/gangplan/internal/model/stuck"
 )
@@ -92,6 +94,12 @@ func (c *census) obstacleOfGroup(members *nativeMembers, hasKind map[string]bool
 		return []obstacle.Obstacle{{Rule: obstacle.NoGroup, Object: object}}, nil
 	case declared == nil:
 		return []obstacle.Obstacle{{Rule: obstacle.GroupNotDumped, Object: object}}, nil
+	}
+
+	ofGroup, ofPods := declared.spec.Priority, pod.text("spec", "priority")
+	if ofGroup != nil && ofPods != "" && ofPods != strconv.Itoa(int(*ofGroup)) && declared.object.version() != "v1alpha2" {
+		value := fmt.Sprintf("%d, and its pods have the priority %s", *ofGroup, decode.Printable(ofPods))
+		return []obstacle.Obstacle{{Rule: obstacle.PriorityDiffers, Object: object, Field: "priority", Value: value}}, declared.object
 	}
 
 	minimum := int(declared.spec.Policy.Gang.MinCount)

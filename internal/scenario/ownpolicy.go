@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/policies"
 )
@@ -20,6 +21,16 @@ func (c *PolicyChoice) HasTopology() bool { return c.Root() == "gang-topology" }
 // IsKubeSchedulerAlone reports whether the choice is kube-scheduler without Kueue or a plugin, with or without its own gangs.
 func (c *PolicyChoice) IsKubeSchedulerAlone() bool {
 	return c.Root() == "per-pod" || c.Root() == "native-gang"
+}
+
+// HasNativeGroups reports whether some job asks kube-scheduler itself to place its pods together.
+func (s *Scenario) HasNativeGroups() bool {
+	for j := range s.Config.DistinctTemplates() {
+		if podsets.InNativeGroup(j) {
+			return true
+		}
+	}
+	return false
 }
 
 // NamesTopology reports whether a label selects Kueue with topology.

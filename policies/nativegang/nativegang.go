@@ -5,8 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/policies"
-	"github.com/gangplan/gangplan/policies/internal/podgroup"
-	"github.com/gangplan/gangplan/sim"
 )
 
 // Declaration returns the policy native-gang, for policies.Register.
@@ -31,11 +29,6 @@ func Declaration() policies.Declaration {
 		Configure: func(s policies.Settings, o *policies.Options) {
 			perPod.Configure(s, o)
 			o.Gangs.IsEveryJob, o.Gangs.DisruptionMode, o.Gangs.RequiredLevel = true, s.Get("disruptionMode"), s.Get("requiredLevel")
-		},
-		Assumes: func(s policies.Settings, cfg *sim.Config) []string {
-			rules := podgroup.Native(s.Get(release.Name))
-			rules.Preemption = s.Get("preemption") == "on"
-			return rules.PodByPodNotes(cfg)
 		},
 	}
 }

@@ -3,26 +3,17 @@ package kubernetes
 import (
 	"slices"
 
-	"github.com/gangplan/gangplan/internal/model/upstream"
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 )
 
-// readNativeGangs makes native-gang today's policy if some object asks kube-scheduler itself for a gang.
-func (im *importer) readNativeGangs(preempts, customScores bool) {
-	if im.nativeGangs == "" {
+// readNativeGangs makes native-gang today's policy if kube-scheduler alone has the jobs, and each of several pods is one of its
+// own gangs. In any other site, the jobs that are gangs say so by their labels. perPod has the parameters of kube-scheduler.
+func (im *importer) readNativeGangs(perPod map[string]string) {
+	im.file.Seen.PodGroups = im.dump.GroupAPIRelease != ""
+	if im.nativeGangs == "" || im.bindsPodByPod || len(im.file.LocalQueues) > 0 {
 		return
 	}
-	if len(im.file.LocalQueues) > 0 {
-		im.notModelled("kube-scheduler's own gangs under Kueue: the pods of an admitted job are bound one by one")
-		return
-	}
-	params := map[string]string{"kubernetes": min(im.nativeGangs, upstream.Kubernetes)}
-	if !preempts {
-		params["preemption"] = "off"
-	}
-	if customScores {
-		im.notModelled("the scheduler's scores and sampling under native-gang: the defaults apply, or set its profile to pack")
-	}
-	im.assume("native-gang schedules a job that names no pod group as a gang too")
+	params := lists.Merged(perPod, map[string]string{"kubernetes": max(perPod["kubernetes"], im.nativeGangs)})
 	im.file.Policies = slices.Insert(im.file.Policies, 0, file.Policy{Name: "native-gang", Params: params})
 }

@@ -51,7 +51,7 @@ func (im *Import) ExplainJob(name string) (string, error) {
 func (im *Import) explainUnder(policy *scenario.PolicyChoice) {
 	jobs := im.Present.Jobs
 	prioritiesDiffer := slices.ContainsFunc(jobs, func(j *stuck.Job) bool { return !j.IsDaemon && j.Priority != jobs[0].Priority })
-	hasRules := policy.Name != "per-pod" || prioritiesDiffer
+	hasRules := policy.Name != "per-pod" || prioritiesDiffer || im.Scenario.HasNativeGroups()
 	isModelled := im.SchedulerDoubts == nil || im.lackedConfigMaps != ""
 	asked := lists.Filter(im.askedWaits(policy.Name), func(g *stuck.Gang) bool { return hasRules || hasJobsInTheWay(g) })
 	if asked == nil || !isModelled {

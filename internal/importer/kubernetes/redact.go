@@ -43,7 +43,10 @@ func redactObject(o object) bool {
 	switch o["kind"] {
 	case "Node":
 		keepOnly(o["spec"], "unschedulable", "taints")
-		keepOnly(status, "capacity", "allocatable", "conditions")
+		keepOnly(status, "capacity", "allocatable", "conditions", "nodeInfo")
+		if len(keepOnly(status["nodeInfo"], "kubeletVersion")) == 0 {
+			delete(status, "nodeInfo")
+		}
 	case "Pod":
 		redactPodStatus(o["status"])
 	case "ResourceClaim":

@@ -142,7 +142,8 @@ func (im *importer) mainProfile(profiles []schedulerProfile) *schedulerProfile {
 
 // defaultPlugins are on unless a profile disables them, and have no score that is simulated.
 var defaultPlugins = strings.Fields(`SchedulingGates PrioritySort NodeUnschedulable NodeName NodePorts
-	VolumeRestrictions NodeVolumeLimits VolumeBinding VolumeZone DynamicResources DefaultPreemption DefaultBinder`)
+	VolumeRestrictions NodeVolumeLimits VolumeBinding VolumeZone DynamicResources DefaultPreemption DefaultBinder
+	GangScheduling NodeDeclaredFeatures`)
 
 // readPlugins applies multiPoint and then the later extension points, which override it.
 func (im *importer) readPlugins(p *schedulerProfile, params map[string]string) (preempts bool) {

@@ -68,7 +68,7 @@ func (r Releases) Facts(f *file.File) notice.Facts {
 		simulated, _ := kueueversion.Lookup(f.Kueue)
 		ofKueue = upstream.OtherKueue(r.Kueue, simulated)
 	}
-	if upstream.IsNewer(r.Kubernetes, upstream.Kubernetes) {
+	if upstream.IsNewer(r.Kubernetes, upstream.DefaultKubernetes) {
 		ofKubernetes = upstream.OtherRelease("Kubernetes", minorOf(r.Kubernetes), cmp.Or(today.Params["kubernetes"], upstream.DefaultKubernetes))
 	}
 	return slices.Concat(ofKueue, ofKubernetes)
@@ -79,10 +79,26 @@ var (
 	numbersIn = regexp.MustCompile(`\d+\.\d+(\.\d+)?`).FindString
 )
 
-// releases returns those that the images of the dump show. The API of native gangs shows the least release of Kubernetes.
+// releases returns those that the images of the dump show. A managed cluster hides its scheduler, but that is at least as new as
+// the kubelets and as the API of the PodGroups.
 func (im *importer) releases() Releases {
 	d := im.dump
-	return Releases{numbersIn(d.KueueVersion), d.VolcanoRelease, d.YuniKornRelease, cmp.Or(d.KubernetesRelease, im.nativeGangs)}
+	least := max(im.nativeGangs, d.GroupAPIRelease)
+	if least == "" || upstream.IsNewer(d.KubeletRelease, least) {
+		least = d.KubeletRelease
+	}
+	return Releases{numbersIn(d.KueueVersion), d.VolcanoRelease, d.YuniKornRelease, cmp.Or(d.KubernetesRelease, least)}
+}
+
+// simulatedKubernetes returns the nearest release whose rules gangplan has, or "" if the default is that.
+func (im *importer) simulatedKubernetes() string {
+	switch installed := im.releases().Kubernetes; {
+	case upstream.IsNewer(installed, upstream.Kubernetes):
+		return upstream.Kubernetes
+	case upstream.IsNewer(installed, upstream.DefaultKubernetes):
+		return installed
+	}
+	return ""
 }
 
 func (im *importer) noteReleases() {

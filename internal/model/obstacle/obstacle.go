@@ -51,6 +51,7 @@ const (
 	NoGroup         Rule = "no-group"         // its pods name a group that does not exist
 	GroupNotDumped  Rule = "group-not-dumped" // the same, in a dump that has no object of that kind
 	TooFewMembers   Rule = "too-few-members"  // fewer pods or groups exist than the minimum of the object
+	PriorityDiffers Rule = "priority-differs" // its pods have another priority than their PodGroup
 	GroupsLackRoom  Rule = "groups-lack-room" // the groups of a CompositePodGroup do not fit together
 )
 

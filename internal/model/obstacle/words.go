@@ -27,6 +27,7 @@ var sentences = map[Rule]string{
 	NoGroup:         "Its pods name the {object}, which the dump lacks although it has others. kube-scheduler holds them until it exists",
 	GroupNotDumped:  "Its pods name the {object}, and the dump has no object of that kind. Check that it exists, since kube-scheduler holds them until then",
 	TooFewMembers:   "{field} of {object} is {most}, but it has only {used}. kube-scheduler places none until it has enough",
+	PriorityDiffers: "The {field} of {object} is {value}. kube-scheduler never places such a group, so give both the same priorityClassName",
 	GroupsLackRoom:  "{object} starts its groups together ({field}: {value}). They need {request} pods, and the nodes have room for {most}",
 	NoLowerPriority: "The nodes have no room, and it preempts nothing: no job on them has a priority below {value}",
 }

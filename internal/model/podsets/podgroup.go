@@ -24,8 +24,17 @@ const (
 	OfGroupAndKueue = "group-and-kueue" // Kueue's annotation requires the same level
 )
 
+// GroupConstraintField is the field in which a PodGroup requires a topology.
+const GroupConstraintField = "schedulingConstraints"
+
 // InNativeGroup reports whether a job asks kube-scheduler itself to place its pods together.
 func InNativeGroup(j *workloads.Job) bool { return GroupLabel(j, PolicyLabel) != "" }
+
+// LacksGangPolicy reports whether a job has several pods, and does not ask kube-scheduler to bind them as a gang.
+func LacksGangPolicy(j *workloads.Job) bool {
+	policy := GroupLabel(j, PolicyLabel)
+	return j.Pods() > 1 && (policy == "" || policy == BasicPolicy)
+}
 
 // HidesTopologyFromKueue reports whether only the PodGroup of a job has its required topology.
 func HidesTopologyFromKueue(j *workloads.Job) bool { return GroupLabel(j, TopologyLabel) == OfGroup }

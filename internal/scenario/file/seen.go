@@ -16,6 +16,9 @@ type Seen struct {
 	Configuration   *SeenConfiguration `yaml:"configuration"` // of Kueue
 	PodRules        []SeenPodRule      `yaml:"podRules"`      // of the first few jobs that have one
 
+	// the API server serves Kubernetes' own PodGroups, so a job can ask for native gangs
+	PodGroups bool `yaml:"podGroups" json:"-"`
+
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON
 

@@ -58,7 +58,7 @@ func (r *reading) leavesPackingOpen(today *scenario.PolicyChoice) bool {
 
 	hasProfile := today.Params["profile"] != "" || file.Or(r.given.Seen, file.Seen{}).SchedulerName != ""
 	isConfigured := hasProfile || r.placesPods
-	bindsWithKubeScheduler := today.Name == "gang" || today.Name == "per-pod"
+	bindsWithKubeScheduler := today.Name == "gang" || today.Name == "per-pod" || today.Name == "native-gang"
 	return !isConfigured && (bindsWithKubeScheduler || !r.hasSchedulersObjects())
 }
 
