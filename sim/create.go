@@ -220,6 +220,9 @@ func (e *Engine) makePod(p int32) {
 	e.chargePod(pd.set)
 	pd.state, pd.ungated = PodPending, false
 	pd.gen++
+	if e.jobs[pd.job].refusedSets > 0 {
+		e.noteHeldQuota(pd.job)
+	}
 	e.observePod(ObservedPodCreated, p, -1)
 	e.triggerPolicy(p, workloads.PodPending, e.now, CauseDeadline)
 	if pd.assigned && e.cfg.Timing.Ungate > 0 {

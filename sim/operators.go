@@ -3,6 +3,7 @@ package sim
 import (
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/topology"
 )
 
@@ -95,6 +96,28 @@ func (e *Engine) reviewGangs() bool {
 	all.isDeferring = false
 	e.review(&all.cluster, e.incompleteGangs((*job).competesForNodes))
 	return true
+}
+
+// noteHeldQuota watches a gang that has some pods, while a ResourceQuota refuses the others. The scheduler binds none of them, so
+// the gang holds no node. But its pods count against the quota, which two such gangs can split so that neither ever starts.
+func (e *Engine) noteHeldQuota(j int32) {
+	jb := &e.jobs[j]
+	if jb.refusedSets == 0 {
+		jb.holdsQuota = false
+		return
+	}
+	if jb.holdsQuota || !e.suspendsGangs() || e.policy.NoGangs && !podsets.InNativeGroup(jb.template) {
+		return
+	}
+
+	for p := jb.podBase; p < jb.podBase+jb.slots && !jb.holdsQuota; p++ {
+		jb.holdsQuota = e.pods.At(p).state == PodPending
+	}
+	if jb.holdsQuota {
+		jb.quotaSince = e.now
+		e.events.push(e.now+bindingTime, evNotice, j, jb.noticeGen) // the other may be overdue already
+		e.events.push(e.now+e.cfg.Notice.After, evNotice, j, jb.noticeGen)
+	}
 }
 
 // competesForNodes is false for a gang that holds no node and waits for its own team's quota.

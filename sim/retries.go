@@ -89,6 +89,7 @@ func (e *Engine) refusePod(p int32) {
 	st.refused = &refusedPods{pods: []int32{p}, timer: timer}
 	st.refused.enter(&e.backlogOf(set).recent, set, timer.next)
 	e.jobs[st.job].refusedSets++
+	e.noteHeldQuota(st.job)
 }
 
 // backlogOf adds the backlog of a PodSet if there is none.
@@ -125,6 +126,7 @@ func (e *Engine) endRetries(set int32) {
 	st.refused.list.Remove(set)
 	st.refused = nil
 	e.jobs[st.job].refusedSets--
+	e.noteHeldQuota(st.job)
 	e.claimChanged(st.job)
 	e.resourceQuotas.markChanged(e.namespaceOf(st.job))
 }
