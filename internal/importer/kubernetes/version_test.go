@@ -19,9 +19,9 @@ func TestADumpNamesASchedulerThatIsNewerThanItsRules(t *testing.T) {
 		image, more string
 		isNamed     bool
 	}{
-		{"registry.k8s.io/kube-scheduler:v1.38.0", "", true},
+		{"registry.k8s.io/kube-scheduler:v1.39.0", "", true},
 		{"registry.k8s.io/kube-scheduler:v1.36.4", "", false},
-		{"registry.k8s.io/kube-scheduler:v1.38.0", queues, false},
+		{"registry.k8s.io/kube-scheduler:v1.39.0", queues, false},
 		{"apache/yunikorn:scheduler-1.10.0", queues, true},
 		{"apache/yunikorn:scheduler-1.8.0", queues, false},
 	} {

@@ -1,0 +1,41 @@
+package kubernetes
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
+)
+
+func TestTheReleaseAndTheGangsOfADump(t *testing.T) {
+	node := func(name, kubelet string) string {
+		return fmt.Sprintf("--- {apiVersion: v1, kind: Node, metadata: {name: %s}, status: {nodeInfo: {kubeletVersion: %s}, "+
+			"allocatable: {cpu: 64, memory: 1Ti, nvidia.com/gpu: 8}}}\n", name, kubelet)
+	}
+	job := func(name, scheduling string) string {
+		return fmt.Sprintf("--- {apiVersion: batch/v1, kind: Job, metadata: {name: %s, uid: %[1]s, creationTimestamp: '2026-03-02T06:00:00Z'}, "+
+			"spec: {parallelism: 2, %stemplate: {spec: {containers: [{resources: {limits: {nvidia.com/gpu: 4}}}]}}}}\n", name, scheduling)
+	}
+	const gang = "scheduling: {schedulingPolicy: {gang: {}}}, "
+	const packs = "--- {apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, " +
+		"profiles: [{pluginConfig: [{name: NodeResourcesFit, args: {scoringStrategy: {type: MostAllocated}}}]}]}\n"
+
+	type result struct {
+		policy, release, fit string
+		isOtherRelease       bool
+	}
+	for objects, want := range map[string]result{
+		node("a", "v1.33.2"):                                     {policy: "per-pod"},
+		node("a", "v1.9.1") + node("b", "v1.36.1-eks-1"):         {policy: "per-pod", release: "1.36"},
+		node("a", "v1.40.0"):                                     {policy: "per-pod", release: "1.38", isOtherRelease: true},
+		node("a", "v1.36.0") + job("x", gang):                    {policy: "native-gang", release: "1.37"},
+		node("a", "v1.38.0") + job("x", gang) + packs:            {policy: "native-gang", release: "1.38", fit: "MostAllocated"},
+		node("a", "v1.38.0") + job("x", gang) + job("other", ""): {policy: "per-pod", release: "1.38"},
+	} {
+		f := importedText(t, objects).File
+		p := f.Policies[0]
+		if got := (result{p.Name, p.Params["kubernetes"], p.Params["fit"], f.Facts.Has(notice.FactOtherRelease)}); got != want {
+			t.Errorf("%s\ngot %+v, want %+v", objects, got, want)
+		}
+	}
+}
