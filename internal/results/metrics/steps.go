@@ -21,11 +21,12 @@ const (
 
 // The rows that stand beside the steps.
 const (
-	BorrowingRow  StepName = "borrowing"   // DefaultStep with queues that borrow
-	AssumedRow    StepName = "assumed"     // the scheduler that a log is assumed to come from
-	SettingRow    StepName = "setting"     // DefaultStep with another setting of its scheduler
-	CombinedRow   StepName = "combined"    // DefaultStep with several of steps, borrowing and a setting
-	ExactTimesRow StepName = "exact-times" // DefaultStep with the true run times as time limits
+	BorrowingRow  StepName = "borrowing"    // DefaultStep with queues that borrow
+	NativeRow     StepName = "native-gangs" // DefaultStep with the changes of Recommendation.NativeGangs
+	AssumedRow    StepName = "assumed"      // the scheduler that a log is assumed to come from
+	SettingRow    StepName = "setting"      // DefaultStep with another setting of its scheduler
+	CombinedRow   StepName = "combined"     // DefaultStep with several of steps, borrowing and a setting
+	ExactTimesRow StepName = "exact-times"  // DefaultStep with the true run times as time limits
 )
 
 // Start says how the scheduler of DefaultStep was chosen.

@@ -73,7 +73,7 @@ func (c *Candidate) openingOfRow() string {
 	switch {
 	case inSweep != "":
 		return strings.TrimSuffix(text.Sentence(inSweep), ".")
-	case isStep, c.Step() == metrics.BorrowingRow, c.Step() == metrics.SettingRow:
+	case isStep, c.Step() == metrics.BorrowingRow, c.Step() == metrics.NativeRow, c.Step() == metrics.SettingRow:
 		return "With " + step
 	case c.Step() == metrics.CombinedRow:
 		return "With the changes together"

@@ -163,7 +163,7 @@ const (
 // needOfKueue sets the recommended row against Kueue with topology, which it also returns.
 func (s *Steps) needOfKueue() (kueueNeed, *Candidate) {
 	at := slices.IndexFunc(s.whatIfs(), func(c *Candidate) bool { return c.Label() == "gang-topology" })
-	if s.All[0].Label() != "native-gang" || at < 0 {
+	if s.All[0].Label() != "native-gang" || at < 0 || s.Recommended.isKueue() {
 		return kueueIsNoQuestion, nil
 	}
 

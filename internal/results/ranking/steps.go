@@ -26,6 +26,7 @@ type Steps struct {
 	exactTimes *Candidate // the first step with exact time limits, or nil
 
 	kueueAlone *Candidate   // gang without packing, if the first step is per-pod
+	native     *Candidate   // the first step with native gangs, if that is per-pod
 	others     []*Candidate // further schedulers, which the headline never proposes
 }
 
@@ -57,7 +58,7 @@ func StepsOf(policies []*Candidate) *Steps {
 		return nil
 	}
 
-	beside := []metrics.StepName{metrics.BorrowingRow, metrics.SettingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
+	beside := []metrics.StepName{metrics.BorrowingRow, metrics.NativeRow, metrics.SettingRow, metrics.AssumedRow, metrics.CombinedRow, metrics.ExactTimesRow}
 	var rows []*Candidate
 	for _, policy := range policies {
 		rows = append(rows, policy.derived(func(r *metrics.Run) *metrics.Run { return r.Packed }))
@@ -88,7 +89,7 @@ func NewSteps(policies, further []*Candidate) *Steps {
 	}
 
 	// 2. Put the steps in order. Today's scheduler may lack some, but those of Kubernetes lack at most Kueue.
-	s := &Steps{Borrowing: rows[metrics.BorrowingRow], exactTimes: rows[metrics.ExactTimesRow]}
+	s := &Steps{Borrowing: rows[metrics.BorrowingRow], native: rows[metrics.NativeRow], exactTimes: rows[metrics.ExactTimesRow]}
 	for _, name := range stepOrder {
 		mayLack := len(s.All) > 0 && (s.BeginsAtToday() || name == metrics.GangStep)
 		if c := rows[name]; c != nil {
@@ -173,6 +174,7 @@ func (s *Steps) chooseOthers(policies []*Candidate) {
 		case isKueueAlone && s.kueueAlone == nil && !s.beginsWithQueues() && !s.lendsQuotas():
 			s.kueueAlone = c
 		case c.Label() == "per-pod" && s.beginsWithQueues() && !c.hasResourceQuotas(): // its short waits are no choice that the site has
+		case c.Label() == "per-pod" && s.BeginsAtToday() && first.Label() == "native-gang": // it is today's scheduler too
 		case s.BeginsAtToday() && stepsCoverKubernetes && (c.Label() == "per-pod" || c.isKueue()):
 		default:
 			s.others = append(s.others, c)
@@ -196,6 +198,9 @@ func (s *Steps) nameRows() {
 
 	if s.kueueAlone != nil {
 		s.kueueAlone.Name = "Kueue alone"
+	}
+	if s.native != nil {
+		s.native.Name = nativeRowName(s.Facts().Recommendation)
 	}
 	if s.Borrowing != nil {
 		s.Borrowing.Name = "borrowing alone"
@@ -240,7 +245,7 @@ func (s *Steps) lendsQuotas() bool {
 
 // Rows returns the steps, and then the rows beside them.
 func (s *Steps) Rows() []*Candidate {
-	beside := lists.Filter([]*Candidate{s.kueueAlone, s.Borrowing, s.added, s.exactTimes}, func(c *Candidate) bool { return c != nil })
+	beside := lists.Filter([]*Candidate{s.kueueAlone, s.native, s.Borrowing, s.added, s.exactTimes}, func(c *Candidate) bool { return c != nil })
 	return slices.Concat(s.All, beside, s.others)
 }
 
@@ -258,6 +263,9 @@ func (s *Steps) KeepRows(kept []string) {
 
 	if !isKept(s.Borrowing) {
 		s.Borrowing = nil
+	}
+	if !isKept(s.native) {
+		s.native = nil
 	}
 	if !isKept(s.kueueAlone) {
 		s.kueueAlone = nil

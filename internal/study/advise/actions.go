@@ -12,6 +12,7 @@ import (
 // actions words each candidate as a part of a decision.
 var actions = map[string]string{
 	"packing":         "pack pods",
+	"native-gangs":    "admit whole gangs with Kubernetes' own gang policy",
 	"gang-admission":  "admit whole gangs",
 	"topology":        "place jobs by topology",
 	"locality":        "keep the pods of a job close together",

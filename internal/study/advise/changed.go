@@ -178,6 +178,7 @@ func gapBeforeResizing(s *scenario.Scenario, factor float64) (*quotagap.Gap, err
 
 // nouns has words that can follow "with", for the changes whose names cannot.
 var nouns = map[string]string{
+	levers.NativeGangs:   "native gangs",
 	levers.GangAdmission: "gang admission",
 	"strategy":           "the other strategy",
 	"backfill-window":    "a longer backfill window",

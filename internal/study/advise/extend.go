@@ -32,6 +32,9 @@ func (a *Answer) Extension(q *Question, name string) *Extension {
 	if a.steps == nil || slices.Contains(NamesOf(a.Changes), name) {
 		return nil
 	}
+	if name == levers.NativeGangs && !a.choice.search.today.ServesNativeGangs() {
+		return nil
+	}
 	st, err := q.apply(name, a.advised)
 	if st == nil || err != nil {
 		return nil
@@ -61,6 +64,17 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 		b.withholdsPatches = false
 	}
 	if a.advises(name) {
+		b.conclude()
+		return &b, nil
+	}
+
+	// Kueue and native gangs are two ways to the same end, so the required one takes the place of the other.
+	if other := a.otherWayToGangs(name); other != nil {
+		b.premises, b.Changes, b.FromSteps, b.edits = nil, nil, nil, nil
+		b.Warnings, b.steps, b.advised = slices.Clone(a.Warnings), slices.Clone(a.steps[:1]), a.choice.search.today.Setup
+		if err := b.addChanges(ctx, q, other.steps...); err != nil {
+			return nil, err
+		}
 		b.conclude()
 		return &b, nil
 	}

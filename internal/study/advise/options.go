@@ -72,7 +72,9 @@ func (s *search) keepsRequiredTopology(o *option) bool {
 }
 
 func (s *search) switchable(o *option) []string {
-	return lists.Filter(levers.Names(), func(lever string) bool { return o.has(lever) || s.canAdd(o, lever) })
+	return lists.Filter(levers.Names(), func(lever string) bool {
+		return lever != levers.NativeGangs && (o.has(lever) || s.canAdd(o, lever)) // see nativegangs.go
+	})
 }
 
 func (s *search) canAdd(o *option, lever string) bool {

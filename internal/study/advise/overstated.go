@@ -68,3 +68,10 @@ func withoutWhatIfs(f *file.File) (undo []levers.Setting) {
 	}
 	return undo
 }
+
+// missesQuotas reports whether today's replay ignores the quotas, and lacks much of the log's waiting. That no change helps the
+// replay then says nothing about the cluster.
+func (s *search) missesQuotas() bool {
+	today, run := s.today, &s.today.replayed.run
+	return run.Setup.IgnoresQuotas() && today.Config.HasRecordedWaits() && record.FitOfRun(today.Scenario, run).LacksWaiting()
+}

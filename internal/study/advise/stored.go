@@ -23,8 +23,8 @@ const (
 	ScenarioFile = "scenario.yaml"
 )
 
-var schedulerFiles = []string{levers.KueueFile, levers.KueueUndoFile, levers.KubeSchedulerFile, levers.SecondSchedulerFile, levers.ResourceQuotaFile, levers.VolcanoFile, levers.YuniKornFile, levers.SlurmFile,
-	volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old, helmCheckFile,
+var schedulerFiles = []string{levers.KueueFile, levers.KueueUndoFile, levers.KubeSchedulerFile, levers.SecondSchedulerFile, levers.ResourceQuotaFile,
+	levers.NativeGangsFile, levers.VolcanoFile, levers.YuniKornFile, levers.SlurmFile, volcanoFiles.advised, volcanoFiles.old, yunikornFiles.advised, yunikornFiles.old, helmCheckFile,
 	componentFile, newObjectsFile, secondComponentFile}
 
 // CheckOut fails before a search for a policy if Save might not be able to write into a folder after it.

@@ -130,6 +130,9 @@ func (p *Plan) ExpectNodes(flavor, selector string, labels []string) {
 // ExpectNoPodRules makes the script stop if a Workload, finished or not, has a hard rule between pods.
 func (p *Plan) ExpectNoPodRules() { p.require("expect_no_pod_rules") }
 
+// ExpectNoGroupConstraints makes the script stop if a PodGroup of Kubernetes requires a topology of which Kueue does not know.
+func (p *Plan) ExpectNoGroupConstraints() { p.require("expect_no_group_constraints") }
+
 // ExpectAdmissible makes the script stop if one of the ClusterQueues holds a Workload that Kueue can
 // never admit.
 func (p *Plan) ExpectAdmissible(queues []string) {

@@ -181,6 +181,24 @@ $found
 $start_again"
 }
 
+# expect_no_group_constraints stops if a PodGroup of Kubernetes requires a topology, unless its pods require
+# the same key in Kueue's annotation. Kueue reads only that annotation.
+expect_no_group_constraints() {
+  groups=$(retry kube get podgroups.scheduling.k8s.io --all-namespaces -o \
+    'jsonpath={range .items[*]}group {.metadata.namespace}/{.metadata.name} {.spec.schedulingConstraints.topology[*].key}{"\n"}{end}') ||
+    stop "the PodGroups cannot be read."
+  members=$(retry kube get pods --all-namespaces -o \
+    'jsonpath={range .items[*]}pod {.metadata.namespace}/{.spec.schedulingGroup.podGroupName} {.metadata.annotations.kueue\.x-k8s\.io/podset-required-topology}{"\n"}{end}') ||
+    stop "the pods cannot be read."
+  found=$(say "$groups
+$members" | awk '$1 == "group" && NF > 2 { key[$2] = $3 }
+    $1 == "pod" && ($2 in key) && $3 != key[$2] && !told[$2]++ { print "  " $2, key[$2] }') || stop "the PodGroups cannot be checked."
+  [ -z "$found" ] || stop "Kueue does not read the schedulingConstraints of these PodGroups, so their pods can stay Pending.
+Give their jobs the annotation kueue.x-k8s.io/podset-required-topology with the same key:
+$found
+$start_again"
+}
+
 # workloads prints a line for each Workload, with tabs between its namespace, name and LocalQueue, the
 # status of Finished, Admitted and PodsReady, whether it is active, and the message of QuotaReserved.
 workloads() {

@@ -24,7 +24,7 @@ func TestAWhatIfStopsOnlyIfTheBriefOmitsItsRow(t *testing.T) {
 		"spreading is slower":       {fragmented + "today: backfill", 1, []string{"per-pod", "gang"}},
 		"another scheduler wins":    {passable + "today: backfill", 1, nil},
 		"the user asks for replays": {fragmented + "today: backfill", 2, nil},
-		"Kueue is the question":     {fragmented + "today: native-gang", 1, nil},
+		"Kueue is the question":     {fragmented + "today: native-gang", 1, []string{"per-pod"}},
 		"the steps lead to Kueue":   {fragmented + "today: per-pod", 1, nil},
 		"the steps stand for them":  {fragmented + "today: gang", 1, []string{"per-pod", "gang-topology"}},
 		"today's is unknown":        {fragmented, 1, nil},

@@ -24,6 +24,7 @@ var (
 	KueuePolicies = []string{"gang", "gang-topology"}
 	kubeScheduler = []string{"per-pod", "gang", "gang-topology", "coscheduling", "native-gang"}
 	mayGetKueue   = []string{"per-pod", "gang", "gang-topology"}
+	perPod        = []string{"per-pod"}
 	nativeGang    = []string{"native-gang"}
 	volcano       = []string{"volcano"}
 	yunikorn      = []string{"yunikorn"}
@@ -34,6 +35,7 @@ var (
 // The names of the levers that the choice treats in a way of their own.
 const (
 	Packing       = "packing"
+	NativeGangs   = metrics.NativeGangsChange
 	GangAdmission = "gang-admission"
 	Topology      = "topology"
 	Locality      = "locality"
@@ -44,6 +46,8 @@ var candidates = []Candidate{
 	{"packing", kubeScheduler, nil, packWithKubeScheduler},
 	{"packing", volcano, nil, packWithVolcano},
 	{"packing", yunikorn, nil, packWithYuniKorn},
+
+	{NativeGangs, perPod, nil, useNativeGangs},
 
 	{"gang-admission", mayGetKueue, nil, admitWithKueue},
 	{"gang-admission", volcano, nil, addVolcanoGangs},
@@ -68,12 +72,13 @@ var candidates = []Candidate{
 	{"fair-share", slurm, nil, switchSiteFairShare},
 
 	{"borrowing", mayGetKueue, []string{"gang-admission"}, borrowWithKueue},
+	{"borrowing", nativeGang, nil, borrowBesideNativeGangs},
 	{"borrowing", volcano, nil, borrowWithVolcano},
 	{"borrowing", yunikorn, nil, borrowWithYuniKorn},
 	{"borrowing", backfill, nil, shareQueueLimits},
 	{"borrowing", slurm, nil, removeGroupLimits},
 
-	{metrics.QuotasChange, slices.Concat(mayGetKueue, volcano, yunikorn, backfill, slurm), nil, raiseQuotas},
+	{metrics.QuotasChange, slices.Concat(mayGetKueue, nativeGang, volcano, yunikorn, backfill, slurm), nil, raiseQuotas},
 
 	{"user-limits", slurm, nil, doubleUserLimits},
 

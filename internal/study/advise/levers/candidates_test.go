@@ -12,7 +12,8 @@ import (
 func TestEveryCandidateApplies(t *testing.T) {
 	const cluster = `cluster: {synthetic: {racks: 2, hosts: 2, gpus: 8}}
 fabric: h100-ndr
-workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h, model: {gradientGB: 10, compute: 3s}, requestedTime: 3d}, {id: b, tenant: y, gpus: 8, duration: 1h}]}
+workload: {jobs: [{id: a, tenant: x, gpus: 8, duration: 1h, model: {gradientGB: 10, compute: 3s}, requestedTime: 3d}, {id: b, tenant: y, gpus: 8, duration: 1h},
+  {id: c, tenant: y, pods: 2, gpusPerPod: 4, duration: 1h}]}
 `
 	const separate = "queues: [{name: a, quota: {gpu: 8}}, {name: b, quota: {gpu: 8}, strategy: StrictFIFO}]\n"
 	const limited = `queues: [{name: a, cohort: x, quota: {gpu: 8}, borrowingLimit: {gpu: 0}}, {name: b, cohort: y, quota: {gpu: 8}}]

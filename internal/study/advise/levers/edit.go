@@ -132,6 +132,7 @@ const (
 	KubeSchedulerFile   = "kube-scheduler.yaml"
 	SecondSchedulerFile = "kube-scheduler-second.yaml"
 	ResourceQuotaFile   = "kubernetes-quotas.txt"
+	NativeGangsFile     = "kubernetes-gangs.txt"
 	VolcanoFile         = "volcano-changes.txt"
 	YuniKornFile        = "yunikorn-changes.txt"
 	SlurmFile           = "slurm-changes.txt"

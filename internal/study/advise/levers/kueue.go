@@ -46,6 +46,10 @@ func admitWithKueue(s *Setup) *Edit {
 	if s.Policy().Root() != "per-pod" {
 		return nil
 	}
+	return installKueue(s)
+}
+
+func installKueue(s *Setup) *Edit {
 	policy, canMove := s.Policy().On("gang")
 	if !canMove {
 		return s.cannotMove("gang")

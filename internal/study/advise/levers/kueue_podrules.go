@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/workloads"
 )
@@ -15,6 +16,10 @@ func (s *Setup) whyPodsStallWithTAS() string {
 	rules := s.podRules()
 	if len(rules) == 0 {
 		return ""
+	}
+	if at := slices.IndexFunc(rules, func(r file.SeenPodRule) bool { return r.Field == podsets.GroupConstraintField }); at >= 0 {
+		return "Kueue does not read the " + rules[at].Field + " of jobs such as " + rules[at].Job + ", so their pods can stay Pending " +
+			"(first give those jobs the annotation kueue.x-k8s.io/podset-required-topology with the same key)"
 	}
 	named := lists.Map(rules, func(r file.SeenPodRule) string { return "the " + r.Field + " of job " + r.Job })
 	return "Kueue would ignore " + strings.Join(named, " and ") + " when it assigns nodes: such pods can stay Pending"
@@ -48,6 +53,8 @@ func hardRuleOf(j *workloads.Job) string {
 	}
 	isRequired := func(t workloads.PodTerm) bool { return t.Weight == 0 }
 	switch {
+	case podsets.HidesTopologyFromKueue(j):
+		return podsets.GroupConstraintField
 	case slices.ContainsFunc(antiAffinity, isRequired):
 		return "podAntiAffinity"
 	case slices.ContainsFunc(affinity, isRequired):

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
+	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/scenario/file"
 	"github.com/gangplan/gangplan/internal/study/kueuescript"
@@ -137,6 +138,9 @@ func enableTAS(s *Setup) *Edit {
 		}
 		p.ExpectFlavors(seen.KueueAPI, flavorsOfQueues(seen))
 		p.ExpectNoPodRules()
+		if seen.PodGroups {
+			p.ExpectNoGroupConstraints()
+		}
 	}
 	return e
 }
@@ -260,6 +264,11 @@ const networkCaveat = "The gain rests on the scenario's fabric and on its models
 func preferTopology(s *Setup) *Edit {
 	if !s.gainsFromLocality() || s.param("mode") != "unconstrained" {
 		return nil
+	}
+	for j := range s.Config.DistinctTemplates() {
+		if podsets.HidesTopologyFromKueue(j) {
+			return refuse("some jobs require a topology in their PodGroup, and Kueue may then prefer nodes that kube-scheduler refuses")
+		}
 	}
 	e := &Edit{Text: localityText, Caveat: annotationCaveat + " " + networkCaveat}
 	e.setParam("mode", "preferred-for-gangs")

@@ -2,9 +2,98 @@ package levers
 
 import (
 	"fmt"
+	"slices"
 
+	"github.com/gangplan/gangplan/internal/model/podsets"
+	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
+
+// firstBeta is the first release in which a Job can ask for a gang in its own spec.
+const firstBeta = "1.37"
+
+// ServesNativeGangs reports whether an import has seen that a Job of the cluster can ask for a gang already.
+func (s *Setup) ServesNativeGangs() bool {
+	return s.Seen() != nil && s.Seen().PodGroups && s.param("kubernetes") >= firstBeta
+}
+
+// useNativeGangs gives every job of several pods Kubernetes' own gang policy. A cluster whose release is unknown or too old is
+// taken to have the newest.
+func useNativeGangs(s *Setup) *Edit {
+	lacksGangs, priorities := false, map[int32]bool{}
+	for j := range s.Config.DistinctTemplates() {
+		lacksGangs = lacksGangs || podsets.LacksGangPolicy(j) && j.MinMember != 1
+		priorities[j.PriorityOfPods()] = true
+	}
+	if isOwnPolicy := s.Policy().Declaration.Base != ""; isOwnPolicy || !lacksGangs {
+		return nil
+	}
+
+	e := &Edit{
+		Text:   "Give each job of several pods Kubernetes' own gang policy, so that kube-scheduler binds all of its pods or none.",
+		Action: "admit whole gangs with Kubernetes' own gang policy",
+		Caveat: "Kubernetes' own gang scheduling is in beta. It has no queues, lends no quota, and reserves no nodes for a large job. " +
+			annotationCaveat,
+		ChangesJobs: true,
+	}
+	e.set("native-gang", "policies[0].name")
+	release := s.param("kubernetes")
+	if release < firstBeta {
+		release = upstream.Kubernetes
+		e.setParam("kubernetes", release)
+	}
+	if release == firstBeta && len(priorities) > 1 && s.param("preemption") == "on" {
+		e.risk(Evicts, "In Kubernetes 1.37, a gang that preempts can evict jobs although other nodes are free. Kubernetes 1.38 ends that.")
+	}
+
+	do, undo := e.Instructions(NativeGangsFile, false)
+	undo.Say("Leave spec.scheduling out of new Jobs. The Jobs that exist stay gangs until they end.")
+	if s.ServesNativeGangs() {
+		do.Say("Your dump has PodGroups, so the control plane should have these flags already. Check that it also has WorkloadWithJob.")
+	} else {
+		e.risk(Restarts, "kube-apiserver, kube-controller-manager and kube-scheduler must restart with new flags. "+
+			"That needs Kubernetes 1.37 or later, and a managed control plane may not allow it.")
+		do.Say("Add these flags to a control plane of Kubernetes 1.37 or later, in this order. Keep the values that the flags have already.")
+		undo.Say("Wait until `kubectl get podgroups.scheduling.k8s.io --all-namespaces` lists no group of an unfinished job.")
+		undo.Say("Then take the values above out of the flags: first in kube-controller-manager, then in kube-scheduler, and last in kube-apiserver.")
+	}
+	do.configure("kube-apiserver           --runtime-config=scheduling.k8s.io/v1beta1=true --feature-gates=GenericWorkload=true,WorkloadWithJob=true")
+	do.configure("kube-scheduler           --feature-gates=GenericWorkload=true")
+	do.configure("kube-controller-manager  --feature-gates=GenericWorkload=true,WorkloadWithJob=true")
+	do.Say("Add these lines to each new Job of several pods. Without the flags, the API server drops them and reports no error.")
+	do.configure("spec:\n  scheduling:\n    schedulingPolicy:\n      gang: {}")
+	do.Say("Leave them out of a Job whose completions are no multiple of its parallelism, because its last pods would never start.")
+	do.Say("Also leave them out of a Job that Kueue may admit in part.")
+	do.Say("JobSet, LeaderWorkerSet, Kubeflow Trainer and KubeRay have a setting of their own, behind a feature gate of their controller.")
+	return e
+}
+
+// borrowBesideNativeGangs installs Kueue for its borrowing. Kubernetes' own gangs have no queues, and a ResourceQuota cannot lend.
+func borrowBesideNativeGangs(s *Setup) *Edit {
+	if s.Policy().Declaration.Base != "" || s.param("requiredLevel") != "" || s.param("disruptionMode") != "Pod" { // gang has neither
+		return nil
+	}
+	withQuotas := *s
+	withQuotas.hadResourceQuotas = s.HasResourceQuotas(s.Policy())
+	e := borrowWithKueue(&withQuotas)
+	if e == nil {
+		return nil
+	}
+
+	install := installKueue(s)
+	for _, name := range []string{"requiredLevel", "disruptionMode"} {
+		if _, isGiven := s.Policy().Params[name]; isGiven {
+			install.set("null", "policies[0].%s", name)
+		}
+	}
+	install.setParam("kubernetes", s.param("kubernetes"))
+	e.Text, e.InstallsKueue, e.Patch = "Install Kueue. "+e.Text, true, nil
+	e.Sets, e.Lines = slices.Concat(install.Sets, e.Sets), slices.Concat(install.Lines, e.Lines)
+	if e.Action == "" {
+		e.Action = "install Kueue and let the queues borrow"
+	}
+	return e
+}
 
 // requireDomain is the lever of topology for Kubernetes' own gangs. A PodGroup can require one domain, but cannot prefer it.
 func requireDomain(s *Setup) *Edit {
@@ -33,10 +122,11 @@ func requireDomain(s *Setup) *Edit {
 	// The file may also hold a part of the scheduler's configuration, so the lines for the jobs are comments.
 	do, undo := e.Instructions(KubeSchedulerFile, false)
 	do.Say("Enable the feature gate TopologyAwareWorkloadScheduling in kube-apiserver and kube-scheduler.")
-	do.Say("Add these lines to the spec of each new PodGroup with several pods and no such constraint.")
+	do.Say("Add these lines to spec.scheduling of each new Job with several pods and no such constraint.")
+	do.Say("The Job controller copies them into the Job's PodGroup. If you write a PodGroup yourself, add them to its spec.")
 	do.Say("The key is the node label of the level %q, which every node must have.", level)
 	do.configure("schedulingConstraints:\n  topology:\n  - key: %q", key)
 	do.Say("Leave them out of a gang that is larger than every domain, because it would never start.")
-	undo.Say("Leave schedulingConstraints out of new PodGroups again.")
+	undo.Say("Leave schedulingConstraints out of new Jobs and PodGroups again.")
 	return e
 }

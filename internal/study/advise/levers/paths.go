@@ -10,6 +10,7 @@ import (
 // those fields. A path covers all below it, and has no brackets.
 var candidatePaths = map[string][]string{
 	"packing":         {"policies", "packing"},
+	"native-gangs":    {"policies", "policy"},
 	"gang-admission":  {"policies", "policy"},
 	"topology":        {"policies", "policy", "cluster.topology", "flavors", "slurm.topology"},
 	"locality":        {"policies"},

@@ -1,0 +1,70 @@
+package ranking
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
+	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/results/answer"
+	"github.com/gangplan/gangplan/internal/results/metrics"
+)
+
+// The codes of the sentences on Kubernetes' own gangs.
+const (
+	onNativeGangsCode  notice.Code = "native-gangs"
+	onFewerVictimsCode notice.Code = "fewer-victims"
+)
+
+// nativeRowName names all in which the row with native gangs differs from today. r may be nil.
+func nativeRowName(r *metrics.Recommendation) string {
+	if r == nil || r.NativeGangs == nil || len(r.NativeGangs.Changes) == 1 {
+		return "native gangs alone"
+	}
+	return text.List(append([]string{"native gangs"}, besideNativeGangs(r.NativeGangs)...))
+}
+
+// besideNativeGangs names the other changes of the setup with native gangs.
+func besideNativeGangs(n *metrics.NativeGangs) []string {
+	words := map[string]string{"packing": "packing", metrics.QuotasChange: "higher quotas"}
+	others := lists.Filter(n.Changes, func(change string) bool { return words[change] != "" })
+	return lists.Map(others, func(change string) string { return words[change] })
+}
+
+// whyNativeGangs says that recommended native gangs are in beta, and why the site needs no Kueue. It is nil for other changes.
+func whyNativeGangs(r *metrics.Recommendation) []answer.Sentence {
+	if !r.UsesNativeGangs() || r.NativeGangs == nil {
+		return nil
+	}
+	sentences := []string{"These native gangs are in beta, and your cluster has their API on, so you need no Kueue for them."}
+	if kueue := r.NativeGangs.WithKueue; kueue != nil {
+		sentences = append(sentences, fmt.Sprintf("Kueue is not clearly better: with Kueue, %s.", delaysClause(*kueue)))
+	}
+	return answer.Coded(onNativeGangsCode, sentences...)
+}
+
+// OnNativeGangs says what native gangs would give a site to which they are not recommended, and what the next release saves
+// a site that has them. It accepts nil.
+func OnNativeGangs(r *metrics.Recommendation) (statements []answer.Statement) {
+	if r == nil {
+		return nil
+	}
+	add := func(code notice.Code, format string, args ...any) {
+		statements = append(statements, answer.Statement{Sentences: answer.Coded(code, fmt.Sprintf(format, args...))})
+	}
+
+	if n := r.NativeGangs; n != nil && !r.UsesNativeGangs() {
+		setup := text.List(append(besideNativeGangs(n), "Kubernetes' own gang scheduling (native gangs, in beta)"))
+		if slices.Contains(r.Changes, "gang-admission") {
+			add(onNativeGangsCode, "With %s in place of Kueue, %s.", setup, delaysClause(n.Delays))
+		} else {
+			add(onNativeGangsCode, "With %s, %s.", setup, delaysClause(n.Delays))
+		}
+	}
+	if v := r.FewerVictims; v != nil {
+		add(onFewerVictimsCode, "Kubernetes 1.37 evicts more than a gang needs. Under 1.38, the preemptions fall from %s to %s, %s.",
+			text.Number(v.Preemptions, 0), text.Number(v.PreemptionsAfter, 0), delaysClause(v.After))
+	}
+	return statements
+}
