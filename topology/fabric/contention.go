@@ -49,6 +49,7 @@ type member struct {
 	step     Step
 	time     int64 // X
 	duty     uint64
+	idleDuty uint64
 	level    int8
 	reported int64 // time at the last Solve
 	touched  bool
@@ -56,7 +57,7 @@ type member struct {
 
 // pool is the uplink of a domain. Its members are unordered.
 type pool struct {
-	members   []useRef
+	members   []poolMember
 	kappa     int64  // of all members, in 1/kappaOne
 	load      uint64 // sum of kappa x duty
 	tight     uint64 // the largest tightness of a member
@@ -68,6 +69,13 @@ type pool struct {
 	raised    bool // some use has raised set
 	contended bool
 	dirty     bool
+}
+
+// poolMember is a use in the list of its pool.
+type poolMember struct {
+	useRef
+	// harmless is a load of the pool up to which it is known not to slow the member at all. The solver then need not look at the member.
+	harmless uint64
 }
 
 // useRef identifies a member's use of a pool.
@@ -128,6 +136,7 @@ func (c *Contention) Add(job int32, l *Load, step Step) {
 	*m = member{job: job, next: -1, load: *l, step: step, reported: -1, level: l.Idle.Level}
 	m.load.uses = uses
 	m.setTime(l.Idle.Nanos)
+	m.idleDuty = m.duty
 	c.touch(slot)
 	for i := range uses {
 		u, ref := &uses[i], useRef{slot, int32(i)}
@@ -139,7 +148,7 @@ func (c *Contention) Add(job int32, l *Load, step Step) {
 			u.first = true
 			p.jobs++
 		}
-		p.members = append(p.members, ref)
+		p.members = append(p.members, poolMember{useRef: ref})
 		p.kappa += int64(u.kappa)
 		p.load += uint64(u.kappa) * m.duty
 		p.tight = max(p.tight, u.tightness(l.private))

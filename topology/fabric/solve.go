@@ -3,7 +3,7 @@ package fabric
 // visitsPerRound is how often Solve visits a pool before it lets all other dirty pools have their turn. Without a limit, a job
 // that is scattered over many pools makes all busier ones converge again before each further one. With a single visit, the
 // other pools are solved under loads that the busiest has yet to raise. The value affects only the speed, and was chosen
-// on the works many-racks and contention-12500.
+// on the works many-racks and contention-12500. A pool with hashed flows gets one visit, because no pool is then much busier than the rest.
 const visitsPerRound = 3
 
 // Solve iterates to the least fixed point. It returns the present jobs whose time changed since the
@@ -50,12 +50,21 @@ type rising struct {
 // findRising lists the members whose time is too short for the pool's load, and reports any.
 func (c *Contention) findRising(p *pool) bool {
 	c.rising = c.rising[:0]
-	for _, o := range p.members {
+	for i := range p.members {
+		o := &p.members[i]
+		if p.load <= o.harmless {
+			continue
+		}
 		m := &c.members[o.slot]
-		if u := &m.load.uses[o.use]; m.load.timeOf(c.term(m, u, p)) > m.time {
+		u := &m.load.uses[o.use]
+		others := c.loadOfOthers(m, u, p)
+		switch t := m.load.timeOf(c.termUnder(m, u, others)); {
+		case t > m.time:
 			u.raised, p.raised = true, true
 			c.touch(o.slot)
 			c.rising = append(c.rising, rising{m, u, m.duty})
+		case t == m.load.Idle.Nanos: // the member's own load never falls below the idle one
+			o.harmless = max(o.harmless, others+uint64(u.kappa)*m.idleDuty)
 		}
 	}
 	return len(c.rising) > 0
@@ -88,7 +97,16 @@ func (c *Contention) raise(id int32) {
 
 // term returns a member's bandwidth term in ns on one pool, under the other jobs' duty cycles.
 func (c *Contention) term(m *member, u *use, p *pool) int64 {
+	return c.termUnder(m, u, c.loadOfOthers(m, u, p))
+}
+
+func (c *Contention) termUnder(m *member, u *use, others uint64) int64 {
 	c.terms++
+	return max(m.load.private, u.crossing(others))
+}
+
+// loadOfOthers returns the load of a pool without that of a member's job.
+func (c *Contention) loadOfOthers(m *member, u *use, p *pool) uint64 {
 	others := p.load - uint64(u.kappa)*m.duty
 	for ref := u.sibling; &c.members[ref.slot] != m; {
 		sibling := &c.members[ref.slot]
@@ -96,7 +114,7 @@ func (c *Contention) term(m *member, u *use, p *pool) int64 {
 		others -= uint64(at.kappa) * sibling.duty
 		ref = at.sibling
 	}
-	return max(m.load.private, u.crossing(others))
+	return others
 }
 
 // costNow returns a member's time and bottleneck under the present loads.
@@ -160,7 +178,7 @@ func (c *Contention) enqueue(id int32) {
 	p.dirty = true
 
 	heap := &c.dirty
-	hasUsedItsVisits := p.round == c.round && p.visits == visitsPerRound
+	hasUsedItsVisits := p.round == c.round && (p.visits == visitsPerRound || p.isHashed && p.visits > 0)
 	if hasUsedItsVisits {
 		heap = &c.deferred
 	}
