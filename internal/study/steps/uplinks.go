@@ -45,7 +45,12 @@ func UplinksForTopology(ctx context.Context, s *scenario.Scenario, rival *rankin
 		other := study.Choices(alone)[0]
 		other.Config = alone.Config
 
-		outcomes, err := study.Run(ctx, full.Config, append(choices, other), opts)
+		// A command writes the usual replays into the scenario, where they look like a stated number.
+		few := opts
+		if few.Replays == study.UsualReplays {
+			few.Replays = study.ForCheck.Replays(s.Config.NumJobs())
+		}
+		outcomes, err := study.Run(ctx, full.Config, append(choices, other), few)
 		if err != nil {
 			return 0, err
 		}
