@@ -18,7 +18,7 @@ type Racks struct {
 	// GuessMatters says that the ratio is a guess, and that some job uses the network. Otherwise no answer tests another ratio.
 	GuessMatters bool
 	// IsUnfounded says that some job uses the network, and that a guess makes the uplinks slower than those of the fabric's profile.
-	// No advice may rest on that guess. It is one of hashed flows, or the 4:1 that init wrote in earlier releases.
+	// No advice may rest on that guess. It is one of hashed flows, or of a ratio above that of the profile.
 	IsUnfounded bool
 	// HasGuessedFlows says that a command on a log chose the hashed flows.
 	HasGuessedFlows bool
