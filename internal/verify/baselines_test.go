@@ -30,21 +30,21 @@ func TestTheManualGivesEachErrorBesideItsBaseline(t *testing.T) {
 	network, fittedNetwork := againstLineRate(t)
 	steps, fittedSteps := againstLinearScaling(t)
 	sameSection(t, validationPage, "baselines", "|Suite|Cases|Model|Naive|\n|---|--:|--:|--:|\n"+
-		single.row("`fluid`, one uplink for each leaf")+pinned.row("`fluid`, flows pinned to parallel uplinks")+
+		single.row("`fluid`, one uplink for each leaf")+pinned.row("`fluid`, flows pinned to parallel uplinks, fitted")+
 		network.row("`nccl`, independent")+fittedNetwork.row("`nccl`, fitted")+
 		steps.row("`effects`, independent")+fittedSteps.row("`effects`, fitted"))
 }
 
-// againstNoContention has a baseline in which each job is alone on the network.
+// againstNoContention has a baseline in which each job is alone on the network, and no flows collide.
 func againstNoContention(t *testing.T) (single, pinned errorPairs) {
 	err := eachLine("", testdata.SimGridJobs, decoding(func(c *fluidCase) error {
 		model, err := c.check()
 		if err != nil {
 			return err
 		}
-		alone, err := c.runTimeErrors(sim.NoSharing)
+		alone, err := c.runTimeErrors(sim.NoSharing, 0)
 		group := &single
-		if model.Verdict == Skipped {
+		if c.Network.pinsFlows() {
 			group = &pinned
 		}
 		group.add(model.Error, c.judge(alone).Error)

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/sim"
 	"github.com/gangplan/gangplan/testdata"
 	"github.com/gangplan/gangplan/topology"
@@ -18,11 +19,44 @@ import (
 var fluid = Suite{
 	Name: "fluid",
 	Doc:  "contention: fluid, the default; run times of the ring-jobs cases in a simulation, against SimGrid",
-	Run:  recordedSuite(testdata.SimGridJobs, (*fluidCase).check),
+	Run:  runFluid,
 }
 
-// fluidTolerance bounds the mean relative error of the run times of a case's jobs.
+// fluidTolerance bounds the mean relative error of the run times of a case's jobs. Of the cases with pinned flows, it bounds the median.
 const fluidTolerance = 0.1
+
+// simGridFlows is the number of flows from a host to the next in the recorded cases.
+const simGridFlows = 1
+
+// runFluid judges the cases with pinned flows together. Each of them is one draw of the hashes, while the model gives the
+// expected time, so a single one may be far off. If their median is too high, those above the tolerance are outside.
+func runFluid(o Options) ([]Outcome, error) {
+	isPinned := map[string]bool{}
+	var pinnedErrors []float64
+	outcomes, err := recordedSuite(testdata.SimGridJobs, func(c *fluidCase) (Outcome, error) {
+		outcome, err := c.check()
+		if err == nil && c.Network.pinsFlows() {
+			isPinned[outcome.ID] = true
+			pinnedErrors = append(pinnedErrors, outcome.Error)
+		}
+		return outcome, err
+	})(o)
+	if err != nil || pinnedErrors == nil {
+		return outcomes, err
+	}
+
+	median := stats.Median(pinnedErrors)
+	for i := range outcomes {
+		if c := &outcomes[i]; isPinned[c.ID] {
+			c.Basis = basisOf(o.Cases == "") // the spread of the hash was chosen on the shipped cases
+			c.Reason += fmt.Sprintf("; the cases with pinned flows are judged by their median error, which is %.1f %%", 100*median)
+			if median <= fluidTolerance {
+				c.Verdict, c.Want, c.Got = Within, nil, nil
+			}
+		}
+	}
+	return outcomes, nil
+}
 
 // fluidCase is a case of ring-jobs with the description of its network.
 type fluidCase struct {
@@ -44,15 +78,17 @@ type closNetwork struct {
 }
 
 func (c *fluidCase) check() (Outcome, error) {
-	errs, err := c.runTimeErrors(sim.Fluid)
+	errs, err := c.runTimeErrors(sim.Fluid, simGridFlows)
 	if err != nil {
 		return Outcome{}, err
 	}
 	return c.judge(errs), nil
 }
 
-// judge reports the error of every case. The tolerance applies only to networks with one uplink per
-// domain, which the model assumes.
+// pinsFlows reports whether a leaf has several uplinks, of which each flow takes one.
+func (n *closNetwork) pinsFlows() bool { return n.Spines != 1 }
+
+// judge sets the errors of a case's jobs against the tolerance.
 func (c *fluidCase) judge(errs []float64) Outcome {
 	o := Outcome{ID: c.Case, Verdict: Within}
 	worst := 0.0
@@ -63,10 +99,7 @@ func (c *fluidCase) judge(errs []float64) Outcome {
 		}
 	}
 	o.Reason = fmt.Sprintf("mean error %.1f %%, worst job %+.1f %%", 100*o.Error, 100*worst)
-	switch {
-	case c.Network.Spines != 1:
-		o.Verdict, o.Reason = Skipped, "not modelled: flows pinned to parallel uplinks; "+o.Reason
-	case o.Error > fluidTolerance:
+	if o.Error > fluidTolerance {
 		o.Verdict, o.Want, o.Got = Outside, fluidTolerance, o.Error
 	}
 	return o
@@ -74,8 +107,8 @@ func (c *fluidCase) judge(errs []float64) Outcome {
 
 // runTimeErrors simulates the jobs on their recorded hosts and returns the relative error of
 // each one's run time. A negative error means that the simulation is faster.
-func (c *fluidCase) runTimeErrors(sharing sim.Sharing) ([]float64, error) {
-	cfg, err := c.Network.config()
+func (c *fluidCase) runTimeErrors(sharing sim.Sharing, flows int) ([]float64, error) {
+	cfg, err := c.Network.config(flows)
 	if err != nil {
 		return nil, err
 	}
@@ -114,13 +147,13 @@ func (c *fluidCase) runTimeErrors(sharing sim.Sharing) ([]float64, error) {
 }
 
 // config builds the whole network. Hosts are named leaf.host, or pod.leaf.host.
-func (n *closNetwork) config() (*sim.Config, error) {
+func (n *closNetwork) config(flows int) (*sim.Config, error) {
 	pods, leaves, hosts := 1, n.Leaves, n.Hosts
-	levels := map[string]fabric.Level{"leaf": {Oversubscription: n.Leaf, Efficiency: 1}}
+	levels := map[string]fabric.Level{"leaf": {Oversubscription: n.Leaf, Efficiency: 1, Links: n.Spines}}
 	if n.Kind == "fattree3" {
 		pods, leaves, hosts = n.K, n.K/2, n.K/2
-		levels["leaf"] = fabric.Level{Oversubscription: n.Edge, Efficiency: 1}
-		levels["pod"] = fabric.Level{Oversubscription: n.Edge * n.Core, Efficiency: 1}
+		levels["leaf"] = fabric.Level{Oversubscription: n.Edge, Efficiency: 1, Links: n.K / 2}
+		levels["pod"] = fabric.Level{Oversubscription: n.Edge * n.Core, Efficiency: 1, Links: n.K * n.K / 4}
 	} else if n.Kind != "clos2" {
 		return nil, fmt.Errorf("topology %q: expected clos2 or fattree3", n.Kind)
 	}
@@ -142,6 +175,8 @@ func (n *closNetwork) config() (*sim.Config, error) {
 		return nil, err
 	}
 	cfg := unlimitedConfig(cluster)
-	cfg.Fabric, err = fabric.New(linkProfile(n.NIC/1e9), cluster, levels)
+	profile := linkProfile(n.NIC / 1e9)
+	profile.Flows = flows
+	cfg.Fabric, err = fabric.New(profile, cluster, levels)
 	return cfg, err
 }

@@ -40,7 +40,7 @@ func readUplinkJobs(t *testing.T) (hashed, pinned []uplinkJob) {
 
 // mccsFabric has two racks of two hosts, each with two GPUs and two NICs of 50 Gb/s. It has no latency, and the links
 // within a host limit nothing.
-func mccsFabric(t *testing.T, uplinks fabric.Level) *fabric.Fabric {
+func mccsFabric(t *testing.T, uplinks fabric.Level, flows int) *fabric.Fabric {
 	var nodes []topology.Node
 	for host := range 4 {
 		nodes = append(nodes, topology.Node{Name: fmt.Sprint("host-", host), Path: []string{fmt.Sprint("rack-", host/2)},
@@ -52,7 +52,7 @@ func mccsFabric(t *testing.T, uplinks fabric.Level) *fabric.Fabric {
 	}
 
 	none := fabric.Latency{B0: 1e-9}
-	profile := fabric.Profile{DomainBusBW: 100, NICs: 2, NICGBps: 6.25, NetEfficiency: 0.92, Intra: none, Inter: none}
+	profile := fabric.Profile{DomainBusBW: 100, NICs: 2, NICGBps: 6.25, NetEfficiency: 0.92, Flows: flows, Intra: none, Inter: none}
 	f, err := fabric.New(profile, cluster, map[string]fabric.Level{"rack": uplinks})
 	if err != nil {
 		t.Fatal(err)
@@ -79,15 +79,27 @@ func uplinkErrors(f *fabric.Fabric, jobs []uplinkJob, measuredMillis func(uplink
 	return percents
 }
 
+// mccsFlows is the number of flows that each connection between two hosts had.
+const mccsFlows = 2
+
+func TestHashedRoutesMatchTheMeasuredUplinks(t *testing.T) {
+	hashed, _ := readUplinkJobs(t)
+	f := mccsFabric(t, fabric.Level{Oversubscription: 2, Efficiency: 1}, mccsFlows)
+	percents := uplinkErrors(f, hashed, func(job uplinkJob) float64 { return job.meanMillis })
+	if median := stats.Median(lists.Map(percents, math.Abs)); median > 10 {
+		t.Errorf("the median error is %.1f %%, want at most 10 %%", median)
+	}
+}
+
 func TestTheManualGivesTheErrorsOnMeasuredUplinks(t *testing.T) {
 	hashed, pinned := readUplinkJobs(t)
-	baseline := mccsFabric(t, fabric.Level{Oversubscription: 1, Efficiency: 1})
-	plain := mccsFabric(t, fabric.Level{Oversubscription: 2, Efficiency: 1})
-	colliding := mccsFabric(t, fabric.Level{Oversubscription: 2, Efficiency: 0.6})
+	baseline := mccsFabric(t, fabric.Level{Oversubscription: 1, Efficiency: 1}, 0)
+	plain := mccsFabric(t, fabric.Level{Oversubscription: 2, Efficiency: 1}, 0)
+	colliding := mccsFabric(t, fabric.Level{Oversubscription: 2, Efficiency: 1}, mccsFlows)
 	mean := func(job uplinkJob) float64 { return job.meanMillis }
 	fastest := func(job uplinkJob) float64 { return job.fastestMillis }
 
-	table := "|Routes|Measured time|Jobs|2:1|2:1 with `efficiency: 0.6`|Naive|\n|---|---|--:|--:|--:|--:|\n"
+	table := "|Routes|Measured time|Jobs|2:1 with `flows: 2`|2:1 without `flows`|Naive|\n|---|---|--:|--:|--:|--:|\n"
 	for _, row := range []struct {
 		routes, time string
 		jobs         []uplinkJob
@@ -98,7 +110,7 @@ func TestTheManualGivesTheErrorsOnMeasuredUplinks(t *testing.T) {
 		{"assigned", "mean", pinned, mean},
 	} {
 		table += fmt.Sprintf("|%s|%s|%d|", row.routes, row.time, len(row.jobs))
-		for _, f := range []*fabric.Fabric{plain, colliding, baseline} {
+		for _, f := range []*fabric.Fabric{colliding, plain, baseline} {
 			percents := uplinkErrors(f, row.jobs, row.millis)
 			median := stats.Median(lists.Map(percents, math.Abs))
 			table += fmt.Sprintf("%.0f (%+.0f to %+.0f)|", median, slices.Min(percents), slices.Max(percents))
