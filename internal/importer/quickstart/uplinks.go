@@ -6,9 +6,13 @@ import (
 )
 
 // SpellOutUplinks replaces the short name uplinks with its field in a scenario of the folder dir. It returns that scenario,
-// which gets the assumed fabric if the changes need one. It fails for a cluster of one rack.
+// which gets the assumed fabric if the changes state its uplinks or its flows. It then fails for a cluster of one rack.
 func (c *Changes) SpellOutUplinks(f *file.File, dir string) (*file.File, error) {
 	uplinks, err := c.spellOutUplinks(f, dir)
+	flowsLackFabric := f.Fabric == nil && c.Sets(file.FlowsField.String()) && !c.Sets("fabric") && !c.Sets(file.ProfileField.String())
+	if err == nil && flowsLackFabric {
+		uplinks, err = c.uplinksOf(f, dir)
+	}
 	if err != nil || uplinks.Fabric == nil {
 		return f, err
 	}
@@ -36,6 +40,15 @@ func (c *Changes) spellOutUplinks(f *file.File, dir string) (scenario.Uplinks, e
 		return scenario.Uplinks{}, c.err
 	}
 
+	uplinks, err := c.uplinksOf(f, dir)
+	if err == nil {
+		c.list = uplinks.SpellOut(c.list)
+	}
+	return uplinks, err
+}
+
+// uplinksOf returns those of a scenario with the changes to its hardware.
+func (c *Changes) uplinksOf(f *file.File, dir string) (scenario.Uplinks, error) {
 	ofHardware, _ := c.Split(func(o file.Override) bool {
 		path := o.Path.String()
 		return o.Field() == "cluster" || path == "encoding" || path == "scale.cluster" || path == "fabric" || path == "fabric.profile"
@@ -44,10 +57,5 @@ func (c *Changes) spellOutUplinks(f *file.File, dir string) (scenario.Uplinks, e
 	if err != nil {
 		return scenario.Uplinks{}, err
 	}
-
-	uplinks, err := scenario.UplinksOf(changed, dir, false)
-	if err == nil {
-		c.list = uplinks.SpellOut(c.list)
-	}
-	return uplinks, err
+	return scenario.UplinksOf(changed, dir, false)
 }

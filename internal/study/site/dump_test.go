@@ -104,6 +104,7 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 		"a stated ratio":     {"", calibration + " fabric.levels.rack.oversubscription=7", 7},
 		"a removed ratio":    {"", calibration + " uplinks=null", 0},
 		"a named profile":    {"", "fabric=h100-ndr", 0},
+		"stated flows":       {"", "fabric.flows=64", 1},
 		"an imported fabric": {"fabric: h100-ndr", calibration, 0},
 	} {
 		imported, err := file.Parse(name, fmt.Appendf(nil, "{apiVersion: gangplan/v1, kind: Scenario, "+
@@ -124,7 +125,7 @@ func TestACalibrationKeepsTheRatioOfADump(t *testing.T) {
 		if got := settled.Base.Fabric.Levels["rack"].Oversubscription; got != c.ratio {
 			t.Errorf("%s: ratio = %v, want %v", name, got, c.ratio)
 		}
-		if got, want := settled.Base.Fabric.Flows != nil, c.sets == ""; got != want {
+		if got, want := settled.Base.Guesses(file.FlowsField), c.sets == ""; got != want {
 			t.Errorf("%s: the flows are guessed: %t, want %t", name, got, want)
 		}
 	}
