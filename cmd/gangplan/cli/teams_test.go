@@ -98,3 +98,17 @@ func TestWhenAnAddedJobStarts(t *testing.T) {
 		}
 	}
 }
+
+func TestATargetOnAnAddedJob(t *testing.T) {
+	inTwoTeamSite(t)
+	ask := func(target string) []string { // at 09:00, six nodes have room for it beside the last two jobs of the day
+		return []string{"--quotas", "none", "--set", "workload.jobs=[{id: big, tenant: new, gpus: 32, duration: 1h, submit: 2026-08-05T08:50}]", "--target", target}
+	}
+	for _, command := range []string{"size", "plan"} {
+		got := answerOnTwoTeams(t, command, ask("tenant.new.wait.max_seconds<=15m")...)
+		if got.Ruling.Nodes == nil || *got.Ruling.Nodes != 6 || len(got.Teams) < 2 {
+			t.Errorf("%s: the decision is %+v with the teams %+v, want 6 nodes and both teams of the log", command, got.Ruling, got.Teams)
+		}
+		gangplan(t, exitUsage, slices.Concat([]string{command, "jobs.csv", "--nodes", "4x8"}, ask("tenant.mew.wait.max_seconds<=15m"))...)
+	}
+}

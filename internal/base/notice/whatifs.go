@@ -3,6 +3,9 @@ package notice
 // WhatIfTerms is the code of what a what-if assumes, and of the outages that count as none. The line Assumed has these notes.
 const WhatIfTerms Code = "what-if-terms"
 
+// AddedJobsWait is the code of the note on added jobs that miss a target which the other jobs meet. It follows the headline.
+const AddedJobsWait Code = "added-jobs-wait"
+
 // CapCost is the code of the note on what maxTime does to the work delay of a size. It follows the headline.
 const CapCost Code = "cap-cost"
 

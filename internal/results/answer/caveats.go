@@ -76,7 +76,7 @@ func (a *Answer) caveats(medium Medium) (shown, omitted []caveat) {
 
 // These findings have their place in the headline or a labelled line of every answer.
 var (
-	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints,
+	inHeadline = []notice.Code{notice.WhatIfEffect, notice.CapCost, notice.AddedJobsWait, notice.PartOfModel, notice.CutOff, notice.UntestedCheckpoints,
 		notice.LastingLoop, notice.ShortLoop, notice.LoopRemedy}
 	inAssumed = []notice.Code{notice.ResizedKinds, notice.AddedRacks, notice.WhatIfTerms, notice.OtherRelease}
 	inLines   = append([]notice.Code{notice.IncompleteGang, notice.ChangeInPlace}, inAssumed...)

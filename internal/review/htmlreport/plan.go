@@ -98,6 +98,8 @@ func keyFigures(p *plan.Plan, ruling answer.Ruling) []figure.Tile {
 	after := tile(wait+" after the change", "unknown", "this log cannot tell")
 	buy := tile("nodes to buy", "unknown", "this log cannot tell")
 	switch unchanged := p.AsIs.At(p.Nodes.Today); {
+	case p.WhatIf != nil && p.WhatIf.Today.LacksJobs && unchanged != nil:
+		today = tile(wait+" with the what-if", unchanged.WaitText(), "on "+nodes)
 	case p.WhatIf != nil && p.Kind != answer.Keep && unchanged != nil: // the plan's gain is over the what-if
 		today = tile(wait+" with the what-if", unchanged.WaitText(), "against "+tableprint.RoundedWait(p.WhatIf.Today.Wait)+" today")
 	case p.WhatIf != nil:

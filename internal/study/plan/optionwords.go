@@ -111,6 +111,9 @@ func (p *Point) wait() answer.Value {
 
 // WaitText writes the range of the wait if there is one.
 func (p *Point) WaitText() string {
+	if p.LacksJobs {
+		return tableprint.None
+	}
 	if p.Range != nil {
 		return p.Range.String()
 	}

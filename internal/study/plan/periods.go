@@ -21,7 +21,9 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, periods, err := size.Hardest(q.Evaluator, q.Growth, whole, func(period *record.HardPeriod) (*Plan, error) { return q.findInPeriod(ctx, period) })
+	p, periods, err := size.Hardest(q.Evaluator, q.Growth, whole, whole.steps.targets, func(period *record.HardPeriod, present []size.Target) (*Plan, error) {
+		return q.findInPeriod(ctx, period, present)
+	})
 	if err != nil {
 		return nil, err
 	}
@@ -38,7 +40,8 @@ func Find(ctx context.Context, q *Question) (*Plan, error) {
 	return p, nil
 }
 
-func (q Question) findInPeriod(ctx context.Context, period *record.HardPeriod) (_ *Plan, err error) {
+func (q Question) findInPeriod(ctx context.Context, period *record.HardPeriod, present []size.Target) (_ *Plan, err error) {
+	q.present = present
 	q.Evaluator, err = period.Of(q.Evaluator)
 	if err == nil && q.Site != nil {
 		q.Site, err = period.Of(q.Site)

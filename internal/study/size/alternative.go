@@ -85,9 +85,17 @@ func (s *search) weigh(f *PolicyResult, doubts []doubt) error {
 			break
 		}
 
-		p, err := s.leastUnder(d.Premise, d.least, decide.Doubling(d.first, d.most))
+		p, hasTargets, err := WithPresentTargets(s.q.Targets, func(targets []Target) (*Point, error) {
+			own := *s
+			own.q = new(*s.q)
+			own.q.Targets = targets
+			return own.leastUnder(d.Premise, d.least, decide.Doubling(d.first, d.most))
+		})
 		if err != nil {
 			return err
+		}
+		if !hasTargets {
+			continue
 		}
 		suffices := p != nil && (!d.isCostly || p.Nodes() == d.first)
 		if suffices != d.isCostly {

@@ -67,7 +67,6 @@ const (
 	onePool        notice.Code = "one-pool"
 	failureModel   notice.Code = "failure-model"
 	projectEffect  notice.Code = "project"
-	addedJobsWait  notice.Code = "added-jobs-wait"
 	valuesTried    notice.Code = "values-tried"
 )
 

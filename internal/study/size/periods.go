@@ -68,11 +68,11 @@ type Periods struct {
 }
 
 // Hardest takes the answer for the whole log of an evaluator, and returns the one that needs the most nodes. The whole log wins a tie.
-// findIn answers for one period.
+// findIn answers for one period, with those of the targets whose groups have jobs in it.
 //
 // A schedule always tries the last four weeks too. A slow growth shows as no rise, and yet leaves the earlier weeks with less demand
 // than the end of the log, from which the stated rate counts.
-func Hardest[A interface{ Need() Need }](e *study.Evaluator, g Growth, whole A, findIn func(*record.HardPeriod) (A, error)) (A, Periods, error) {
+func Hardest[A interface{ Need() Need }](e *study.Evaluator, g Growth, whole A, targets []Target, findIn func(*record.HardPeriod, []Target) (A, error)) (A, Periods, error) {
 	trend, hard, err := record.HardPeriods(e, g.Through != nil)
 	found := Periods{Trend: trend}
 	if err != nil || whole.Need() == nil || slices.Equal(whole.Need(), Unmet) {
@@ -90,10 +90,12 @@ func Hardest[A interface{ Need() Need }](e *study.Evaluator, g Growth, whole A, 
 			noteUnserved(&period)
 			continue
 		}
-		other, err := findIn(&period)
+		other, hasTargets, err := WithPresentTargets(targets, func(present []Target) (A, error) { return findIn(&period, present) })
 		switch {
 		case err != nil:
 			return whole, found, err
+		case !hasTargets:
+			continue
 		case other.Need() == nil:
 			noteUnserved(&period)
 			continue
@@ -162,7 +164,7 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 		return nil, err
 	}
 
-	a, periods, err := Hardest(e, q.Growth, whole, func(period *record.HardPeriod) (*Answer, error) {
+	a, periods, err := Hardest(e, q.Growth, whole, q.Targets, func(period *record.HardPeriod, present []Target) (*Answer, error) {
 		cut, err := period.Of(e)
 		if err != nil {
 			return nil, err
@@ -171,6 +173,7 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 		if err != nil {
 			return nil, err
 		}
+		q.Targets = Among(q.Targets, present)
 		return Find(ctx, q)
 	})
 	if err != nil {

@@ -229,7 +229,7 @@ func (n fixedNeed) Need() Need { return Need(n) }
 func TestAnOutageIsServedOnlyIfItsPeriodHasASize(t *testing.T) {
 	e := quarterWith(t, quarterOf(func(day int) int { return 3 + 2*(day/56) }), "outage", "1@2d+1d")
 	for _, ofOutage := range []fixedNeed{{5}, nil} {
-		_, found, err := Hardest(e, Growth{}, fixedNeed{4}, func(period *record.HardPeriod) (fixedNeed, error) {
+		_, found, err := Hardest(e, Growth{}, fixedNeed{4}, []Target{{}}, func(period *record.HardPeriod, _ []Target) (fixedNeed, error) {
 			if period.IsOfOutage {
 				return ofOutage, nil
 			}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
@@ -39,7 +41,7 @@ func TestAProjectIsSetAgainstTheLogAlone(t *testing.T) {
 	}
 
 	_, f := findAnswer(t, askOf(t, parse(t, fmt.Sprintf(text, log, "count: 2, duration: 1h")), []string{"nodes=1..8"}, "p90<=1m"))
-	if !f.decisive().AddedJobNotes([]Target{{Metric: "wait.p90_seconds", Op: "<=", Value: 60}}).Has(addedJobsWait) {
+	if !f.decisive().AddedJobNotes([]Target{{Metric: "wait.p90_seconds", Op: "<=", Value: 60}}).Has(notice.AddedJobsWait) {
 		t.Errorf("notes = %v, want that the added jobs still wait", f.Notes)
 	}
 }
