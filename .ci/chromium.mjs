@@ -88,7 +88,7 @@ async function checkTimeline(page) {
   assert.ok(Math.abs(await heldShare(perPod) - 7 / 8 * 50 / 90) < 0.02);
   assert.equal(await heldShare(gang), 0);
   await perPod.hover();
-  assert.match(await page.textContent('#tooltip'), /7 held, gang incomplete: <\/script><b> \(7 of 8 GPUs, waited 50m\)/);
+  assert.match(await page.textContent('#tooltip'), /7 held, gang incomplete: <\/script><b> \(7 of 8 GPUs, waited 50m, mainly because too few GPUs are free\)/);
   await checkTooltipIsOnTop(page);
   await page.click('#zoom-in');
   assert.equal(await period(), '22m30s to 1h7m30s');
