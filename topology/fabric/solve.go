@@ -81,7 +81,7 @@ func (c *Contention) raise(id int32) {
 				before := m.duty
 				m.setTime(t)
 				p.load += uint64(m.use.kappa) * (m.duty - before)
-				again = again || m.duty != before
+				again = again || m.duty != before && len(c.rising) > 1 // a member's own duty does not change its term
 			}
 		}
 	}
@@ -153,7 +153,7 @@ func (c *Contention) resetRaised() {
 				continue
 			}
 			before := m.duty
-			m.setTime(m.load.Idle.Nanos)
+			m.time, m.duty = m.load.Idle.Nanos, m.idleDuty
 			c.touch(o.slot)
 			for i := range m.load.uses {
 				u := &m.load.uses[i]
