@@ -15,7 +15,7 @@ import (
 func TestStepsOfPublicLogs(t *testing.T) {
 	fulltest.Shared(t) // the commands name it
 	page := textOf(t, "../../../docs/guides/choosing-a-scheduler.md")
-	commands := regexp.MustCompile(`(?m)^gangplan (run \$GANGPLAN_SHARED.*)`).FindAllStringSubmatch(page, -1)
+	commands := regexp.MustCompile(`(?m)^gangplan (run \$GANGPLAN_SHARED\S+ --nodes \S+)$`).FindAllStringSubmatch(page, -1)
 	if len(commands) != 2 {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
@@ -24,8 +24,8 @@ func TestStepsOfPublicLogs(t *testing.T) {
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
 		isVenus := i == 0
-		if isVenus && len(runs) > 32 { // two of them choose the start, and six probe the uplinks
-			t.Errorf("%d simulations of Venus ran to their end, want at most 32", len(runs))
+		if isVenus && len(runs) > 34 { // two of them choose the start, and eight probe the uplinks
+			t.Errorf("%d simulations of Venus ran to their end, want at most 34", len(runs))
 		}
 		if isVenus {
 			compareWithREADME(t, brief)
