@@ -19,7 +19,7 @@ import (
 )
 
 func newCluster() *cobra.Command {
-	cmd := &cobra.Command{Use: "cluster", Short: "Import a real cluster and check it for inconsistencies"}
+	cmd := &cobra.Command{Use: "cluster", Short: "How do I bring in my Kubernetes or Slurm cluster?"}
 	cmd.AddCommand(newClusterDump(), newClusterImport(), newClusterInspect())
 	return cmd
 }
@@ -30,7 +30,7 @@ func newClusterImport() *cobra.Command {
 	var anonymize bool
 	cmd := &cobra.Command{
 		Use:   "import DIR... [--out DIR]",
-		Short: "Convert the output of kubectl or Slurm into a scenario",
+		Short: "What is my cluster as a scenario that I can edit?",
 		Long: `Convert kubectl output into a scenario: nodes, Kueue's objects and
 configuration, and Workloads and Jobs as the trace. DIR is the output of cluster dump, or
 any YAML and JSON files, such as those of:
@@ -114,7 +114,7 @@ func newClusterInspect() *cobra.Command {
 	var levels, encoding, job, format string
 	cmd := &cobra.Command{
 		Use:   "inspect DIR|scenario.yaml",
-		Short: "Show stuck gangs, capacity, quota, topology levels and inconsistencies",
+		Short: "Which jobs are stuck on my cluster now, and why?",
 		Long: `Show a cluster's levels, GPU models, flavors, capacity and quota. Report quota above capacity,
 flavors without nodes, nodes without a level's label and GPUs that no queue can reach.
 For a dump of Kubernetes, begin with each gang that holds GPUs and lacks pods, and each kind of wait:

@@ -21,7 +21,7 @@ func newClusterDump() *cobra.Command {
 	var ofSlurm slurmDumpFlags
 	cmd := &cobra.Command{
 		Use:   "dump [--slurm] --out DIR",
-		Short: "Save what cluster import needs, using your kubectl or Slurm's commands",
+		Short: "How do I save the state of my cluster for gangplan?",
 		Long: `Save a cluster's nodes, pods, Jobs, devices, queues and the configurations of Kueue, Volcano and
 YuniKorn for cluster import. The command
 runs only kubectl get, and skips resources that are not installed or that you may not list.

@@ -28,7 +28,7 @@ func newCompare() *cobra.Command {
 	var f compareFlags
 	cmd := &cobra.Command{
 		Use:   "compare A B",
-		Short: "Compare two sets of runs, with statistics over seeds and jobs",
+		Short: "Which of two stored results is better?",
 		Long: `Compare B with A: run directories, folders of them, or sweeps. Trailing NAME=VALUE path
 elements filter the runs, as in results/policy=gang.
 

@@ -23,7 +23,7 @@ func newDemo() *cobra.Command {
 	var show bool
 	cmd := &cobra.Command{
 		Use:   "demo [flags] [seven-of-eight|mpi|spark|failures|cloud]",
-		Short: "Run the embedded scenario: the same day under three schedulers",
+		Short: "How do three schedulers compare on a sample day?",
 		Long: `Run the embedded scenario, one of three small ones about partial gangs, one about failures,
 spares and checkpoints, or one about rented nodes. A named demo prints a short table; -o table adds
 the full result, and --report and --out their files. With any other flag, such as --set, it runs

@@ -8,10 +8,8 @@ import (
 func newDiff() *cobra.Command {
 	return &cobra.Command{
 		Use:   "diff A B",
-		Short: "Find the first transition at which two runs diverge",
-		Long: `Find the first transition at which two runs diverge.
-
-A and B are run directories, as run --out writes them. Exits with 0 if the runs are equal
+		Short: "Where do two stored runs first decide differently?",
+		Long: `A and B are run directories, as run --out writes them. Exits with 0 if the runs are equal
 and with 1 if they are not.`,
 		Example: `  gangplan run -f scenario.yaml --out results
   gangplan diff results/gang results/gang-topology`,

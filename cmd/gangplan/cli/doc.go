@@ -8,7 +8,7 @@
 //
 // Begin with root.go, which has the tree of commands and the exit codes. backtest.go is a short example of a command.
 //
-//   - All commands: args.go checks the arguments, help.go groups the flags of a help text, limits.go has the flags
+//   - All commands: args.go checks the arguments, help.go groups the flags of a help text, helptext.go wraps it, limits.go has the flags
 //     that bound an input, and progress.go shows the status line. answer.go prints an answer, and spells its next
 //     command.
 //   - The input: input.go has the flags, and input_load.go is the one path from them to a scenario. input_dump.go

@@ -28,7 +28,7 @@ func newExplain() *cobra.Command {
 	var f explainFlags
 	cmd := &cobra.Command{
 		Use:   "explain RUN [JOB]",
-		Short: "Tell why a job waited",
+		Short: "Why did this job wait?",
 		Long: `Tell a job's life in order: each stretch of waiting with its reason and the jobs that held what it
 needed, the limit or rule of the scheduler behind it, and each eviction with its backoff. RUN is a
 run directory, a folder of them, or a sweep with --where.

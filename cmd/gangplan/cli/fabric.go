@@ -17,7 +17,7 @@ import (
 func newFabric() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "fabric",
-		Short: "Query the network model",
+		Short: "How fast is a network in gangplan's model?",
 	}
 	cmd.AddCommand(newFabricProfiles(), newFabricModels(), newFabricCalibrate())
 	for i, name := range fabric.Collectives {
@@ -37,7 +37,7 @@ func newCollective(op fabric.Collective, name string) *cobra.Command {
 	var f collectiveFlags
 	cmd := &cobra.Command{
 		Use:   name + " --profile NAME --nodes N",
-		Short: "Estimate the time of one " + fabric.Collectives[op] + " on dedicated nodes",
+		Short: "How long does one " + fabric.Collectives[op] + " take on idle nodes?",
 		Long: `Print the time of one ` + fabric.Collectives[op] + `, its algorithm and bus bandwidth as nccl-tests defines them
 (algbw = size / time; busbw = algbw x 2(n-1)/n for an all-reduce, half of that for the others), and
 the bottleneck: nvlink, nic, or the uplink of a leaf or pod. Nodes are packed into NVLink domains (18
@@ -53,7 +53,7 @@ trays of gb200-nvl72 are one) and under the profile's switches.`,
 	cmd.Flags().StringVar(&f.order, "order", "", "rank order: topology (the default) or random")
 	cmd.Flags().StringVar(&f.size, "size", "1GiB", "bytes per rank, such as 4096, 64MiB or 1.5GB")
 	cmd.Flags().StringVar(&f.algorithm, "algorithm", "", "one of "+strings.Join(fabric.Algorithms, ", ")+"; default the profile's")
-	cmd.Flags().BoolVar(&f.nvls, "nvls", true, "in-network reduction inside the NVLink domain, if supported")
+	cmd.Flags().BoolVar(&f.nvls, "nvls", true, "in-network reduction inside the NVLink domain, if supported; --nvls=false turns it off")
 	cmd.Flags().BoolVar(&f.sweep, "sweep", false, "print the table over sizes from 8 B to 16 GiB")
 	formatVar(cmd, &f.output, "table", "csv", "json")
 	cobra.CheckErr(cmd.RegisterFlagCompletionFunc("profile", complete(fabric.Names())))

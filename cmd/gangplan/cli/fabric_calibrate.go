@@ -27,7 +27,7 @@ func newFabricCalibrate() *cobra.Command {
 	var f calibrateFlags
 	cmd := &cobra.Command{
 		Use:   "calibrate FILE...",
-		Short: "Fit a fabric to the output of nccl-tests",
+		Short: "Which network fits my measurements with nccl-tests?",
 		Long: `Print the fabric of a scenario as YAML, and its error by message size as comments. Give one run
 of all_reduce_perf -b 8 -e 8G -f 2 on one node, and one on four or more in one rack. Repeat the
 latter over two racks, and give it as --across. - reads standard input.`,

@@ -9,11 +9,11 @@ import (
 )
 
 func newFabricProfiles() *cobra.Command {
-	return newFabricList("profiles", "List the built-in fabric profiles with their sources and estimates", fabric.Names(), writeProfile)
+	return newFabricList("profiles", "Which networks does gangplan know, and from what source?", fabric.Names(), writeProfile)
 }
 
 func newFabricModels() *cobra.Command {
-	return newFabricList("models", "List the built-in models: parallelism, gradient size, compute time and source",
+	return newFabricList("models", "Which training models does gangplan know?",
 		workloads.ModelNames(), writeModel)
 }
 

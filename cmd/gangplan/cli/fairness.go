@@ -18,12 +18,12 @@ type fairnessFlags struct {
 }
 
 func (f *fairnessFlags) add(flags *pflag.FlagSet) {
-	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or up to 5 when run compares a log, or 1")
+	countVar(flags, &f.replays, "replays", 0, 1, "runs of each policy, all but the first with jittered submissions; default from the scenario, or up to 5 for a log, or 1")
 	f.addPacking(flags)
 }
 
 func (f *fairnessFlags) addPacking(flags *pflag.FlagSet) {
-	flags.BoolVar(&f.packing, "packing", false, "make every policy pack pods onto few nodes")
+	flags.BoolVar(&f.packing, "packing", false, "make every policy pack pods onto few nodes; --packing=false says that your scheduler spreads them")
 	f.packingFlag = flags.Lookup("packing")
 }
 

@@ -28,7 +28,7 @@ func newFragmentation() *cobra.Command {
 	var f fragmentationFlags
 	cmd := &cobra.Command{
 		Use:   "fragmentation --data DIR",
-		Short: "Compare how tightly six node scorers pack a cluster",
+		Short: "How tightly do six node scorers pack a cluster?",
 		Long: `Run the fragmentation study of Weng et al. (ATC'23). Pods arrive until they request 130% of
 the cluster's GPUs, and six node scorers are compared by the GPUs they allocate. The output
 shows means over the seeds next to the published values, where available.

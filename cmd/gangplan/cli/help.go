@@ -14,7 +14,7 @@ import (
 
 // flagGroups has the headings of a command's help. Within each, the flags that a newcomer needs come first.
 var flagGroups = []struct{ title, flags string }{
-	{"The question", `before after policy vary target steps set job at worst top kind x y by where growth headroom forbid
+	{"The question", `before after policy vary target steps set job at worst top kind x y by where growth through against data headroom forbid
 		require protect update scenario threshold threshold-time from to since tenant filter sample load mix jobs suite workload
 		across level replays runs seed seeds share confidence all strict accept-load allow-unmodelled allow-never-fits allow-overload`},
 	{"The cluster", `nodes file trace manifests quotas packing price cost-per-gpu-hour recorded infer scheduler release queue slurm
@@ -33,6 +33,7 @@ func groupFlags(root *cobra.Command) {
 	flagsBegin := strings.Index(usage, "{{if .HasAvailableLocalFlags}}")
 	flagsEnd := strings.Index(usage, "{{if .HasHelpSubCommands}}")
 	root.SetUsageTemplate(usage[:flagsBegin] + "\n{{flagsHelp . | trimTrailingWhitespaces}}" + usage[flagsEnd:])
+	root.SetHelpFunc(writeHelp)
 }
 
 // newLimitsTopic returns the page of `gangplan help limits`. root must have its flags.
@@ -95,7 +96,11 @@ func flagSection(title string, flags []*pflag.Flag) string {
 	section := pflag.NewFlagSet(title, pflag.ContinueOnError)
 	section.SortFlags = false
 	for _, flag := range flags {
-		section.AddFlag(flag)
+		shown := *flag
+		if flag.Value.Type() == "bool" { // pflag adds [=true|false] to a value that has the method IsBoolFlag
+			shown.Value = struct{ pflag.Value }{flag.Value}
+		}
+		section.AddFlag(&shown)
 	}
 	return "\n" + title + ":\n" + section.FlagUsagesWrapped(answer.ScreenWidth)
 }

@@ -35,7 +35,7 @@ func moreHistory(dump string) []string {
 	command := func(words ...string) string { return "  " + strings.Join(nextCommand(words...), " ") }
 	return []string{
 		"For more history, read the last weeks from Prometheus:",
-		command("trace", "fetch", "--prometheus", "URL", "--from", "now-30d", "--to", "now", "--out", log),
+		command("trace", "fetch", "--prometheus", "URL", "--from", "now-14d", "--to", "now", "--out", log),
 		command("plan", dump, "--trace", log),
 		"Or put this line into a crontab, and run gangplan plan ~/dumps in some weeks:",
 		`  0 * * * * gangplan cluster dump --out ~/dumps > /dev/null`,

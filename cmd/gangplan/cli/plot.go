@@ -34,7 +34,7 @@ func newPlot() *cobra.Command {
 	var f plotFlags
 	cmd := &cobra.Command{
 		Use:   "plot RUN... [--kind KIND] -o FILE",
-		Short: "Draw runs, a sweep, a plan or a size as SVG, PNG or PDF",
+		Short: "How do I get charts or slides of a stored result?",
 		Long: `Draw a result. RUN is a run directory, a folder of runs, or what sweep, plan, size or advise
 wrote with --out. The last three have only the kinds review and answer, which is their default.
 The extension of FILE selects the format: svg, png or pdf. A review is always a PDF, and

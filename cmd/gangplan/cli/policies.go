@@ -17,63 +17,52 @@ import (
 func newPolicies() *cobra.Command {
 	return &cobra.Command{
 		Use:   "policies [NAME]",
-		Short: "List the scheduling policies, or the parameters of one",
+		Short: "Which schedulers can gangplan simulate?",
 		Args:  cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			out := cmd.OutOrStdout()
-			switch {
-			case len(args) == 1:
-				return writePolicy(out, args[0])
-			case tableprint.IsTerminal(out):
-				return listPolicies(out)
+			if len(args) == 1 {
+				return writePolicy(cmd.OutOrStdout(), args[0])
 			}
-			return writeParameters(out, policies.All())
+			return listPolicies(cmd.OutOrStdout())
 		},
 	}
 }
 
 // policySummaries fit one line of a terminal beside the name. A policy without one shows its whole description.
 var policySummaries = map[string]string{
-	"per-pod":       "kube-scheduler, which places each pod by itself",
-	"gang":          "Kueue, which admits a whole job if its queue has the quota",
-	"gang-topology": "Kueue with topology, which first finds a node for every pod",
-	"volcano":       "Volcano, which binds a gang only if all of it fits",
-	"yunikorn":      "YuniKorn, whose placeholders collect the nodes of a gang",
-	"backfill":      "a batch scheduler, whose waiting jobs reserve nodes",
-	"coscheduling":  "the Coscheduling plugin, whose pods wait for their group",
-	"native-gang":   "kube-scheduler with its own gang scheduling",
-	"slurm":         "Slurm, with the partitions, limits and priorities of a site",
+	"per-pod":       "places each pod by itself",
+	"gang":          "admits a whole job if its queue has the quota",
+	"gang-topology": "lets Kueue find a node for every pod first",
+	"volcano":       "binds a gang only if all of it fits",
+	"yunikorn":      "collects the nodes of a gang with placeholders",
+	"backfill":      "reserves nodes for waiting jobs, as batch systems do",
+	"coscheduling":  "lets each pod wait for the rest of its group",
+	"native-gang":   "uses kube-scheduler's own gang scheduling",
+	"slurm":         "obeys the partitions, limits and priorities of a site",
 }
 
 func listPolicies(w io.Writer) error {
 	out := &tableprint.Printer{W: w}
 	for _, d := range policies.All() {
-		out.Words(fmt.Sprintf("%-14s ", d.Name), cmp.Or(policySummaries[d.Name], d.Doc))
+		names := lists.Filter(file.PolicyWords(), func(word string) bool { return file.PolicyName(word) == d.Name })
+		out.Words(fmt.Sprintf("%-25s ", strings.Join(names, " or ")), cmp.Or(policySummaries[d.Name], d.Doc))
 	}
-	out.Printf("\nMore:  gangplan policies NAME (its parameters)\n")
+	out.Printf("\nMore:  gangplan policies NAME shows the parameters of one policy.\n")
 	return out.Err
 }
 
 func writePolicy(w io.Writer, name string) error {
-	named := lists.Filter(policies.All(), func(d *policies.Declaration) bool { return d.Name == file.PolicyName(name) })
-	if len(named) == 0 {
+	d, isKnown := policies.Lookup(file.PolicyName(name))
+	if !isKnown {
 		return unknownValue("policy", name, policies.Names())
 	}
-	return writeParameters(w, named)
-}
 
-func writeParameters(w io.Writer, listed []*policies.Declaration) error {
 	out := &tableprint.Printer{W: w}
-	for i, d := range listed {
-		if i > 0 {
-			out.Printf("\n")
-		}
-		out.Printf("%s\n", d.Name)
-		out.Words("  ", d.Doc)
-		for _, p := range d.Params {
-			out.Words(fmt.Sprintf("    %-13s ", p.Name), p.Doc)
-			out.Words(strings.Repeat(" ", 18), "("+choices(&p)+")")
-		}
+	out.Printf("%s\n", d.Name)
+	out.Words("  ", d.Doc)
+	for _, p := range d.Params {
+		out.Words(fmt.Sprintf("    %-13s ", p.Name), p.Doc)
+		out.Words(strings.Repeat(" ", 18), "("+choices(&p)+")")
 	}
 	return out.Err
 }

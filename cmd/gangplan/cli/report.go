@@ -23,7 +23,7 @@ func newReport() *cobra.Command {
 	var out string
 	cmd := &cobra.Command{
 		Use:   "report DIR... -o report.html",
-		Short: "Write runs, a sweep, a plan or its steps as one HTML page",
+		Short: "How do I get one HTML page of stored results?",
 		Long: `Write one HTML page that needs no network. DIR is what run, demo, sweep, plan, backtest, advise or
 size wrote with --out, or the JSON of one of the last four. Several answers, such as a plan and two
 sweeps of one log, become one review. Runs of different scenarios, such as today's cluster and a

@@ -151,9 +151,9 @@ func interruption(err error) string {
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "gangplan",
-		Short: "Simulate a GPU cluster, and decide what to change and what to buy",
-		Long: `gangplan replays your job log on a model of your GPU cluster under per-pod, gang and topology-aware
-scheduling, and reports idle GPU-hours, all-reduce slowdowns and requeues.`,
+		Short: "What should I change in my GPU cluster, and what should I buy?",
+		Long: `gangplan replays your job log on a model of your GPU cluster, under kube-scheduler, Kueue, Volcano, YuniKorn or Slurm.
+It reports waits, idle GPU-hours, all-reduce slowdowns and requeues.`,
 		Example: `  gangplan demo
   # 1. Compare policies.
   gangplan run jobs.csv --nodes 4x8x8 --policy per-pod,gang,gang-topology

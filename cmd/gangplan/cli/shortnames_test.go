@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -41,11 +42,30 @@ func TestHelpListsEachFlagOnce(t *testing.T) {
 			if flag.Shorthand != "" {
 				entry = "\n  -" + flag.Shorthand + ", --" + flag.Name + " "
 			}
-			if got := strings.Count(strings.ReplaceAll(help, "[=true|false]", ""), entry); got != 1 && !flag.Hidden {
+			if got := strings.Count(help, entry); got != 1 && !flag.Hidden {
 				t.Errorf("%s lists --%s %d times, want once", cmd.CommandPath(), flag.Name, got)
 			}
 		})
 
+		for _, below := range cmd.Commands() {
+			check(below)
+		}
+	}
+	check(newRoot())
+}
+
+func TestEveryHelpBeginsWithAQuestionAndFitsAScreen(t *testing.T) {
+	var check func(*cobra.Command)
+	check = func(cmd *cobra.Command) {
+		lines := strings.Split(mustPass(t, strings.TrimPrefix(cmd.CommandPath(), "gangplan")+" --help"), "\n")
+		if !strings.HasSuffix(lines[0], "?") && !cmd.IsAdditionalHelpTopicCommand() {
+			t.Errorf("%s begins with %q, want a question", cmd.CommandPath(), lines[0])
+		}
+		for _, line := range lines {
+			if width := utf8.RuneCountInString(line); width > 80 {
+				t.Errorf("%s has a line of %d columns, want at most 80: %s", cmd.CommandPath(), width, line)
+			}
+		}
 		for _, below := range cmd.Commands() {
 			check(below)
 		}

@@ -21,7 +21,7 @@ func newSweepPlan() *cobra.Command {
 	var f planFlags
 	cmd := &cobra.Command{
 		Use:   "plan -f study.yaml",
-		Short: "List a study's cells, or generate a launcher for its shards",
+		Short: "What will a study run, and how do I spread it over machines?",
 		Long: `List a study's cells and their shards. With -o, generate a launcher that runs and merges the
 shards: a Kubernetes Indexed Job with a Kueue queue label, a Slurm array, an xargs script or a
 GitHub workflow.`,

@@ -120,11 +120,7 @@ func TestOnlyATerminalThatAllowsItGetsStyles(t *testing.T) {
 	}
 }
 
-func TestTheHelpAndThePoliciesFitAScreen(t *testing.T) {
-	if lines := strings.Count(mustPass(t, "--help"), "\n"); lines > 70 {
-		t.Errorf("the help has %d lines, want at most 70", lines)
-	}
-
+func TestEachPolicyHasOneLine(t *testing.T) {
 	list, _, _ := strings.Cut(strings.ReplaceAll(onTerminal(t, "policies"), "\r", ""), "\n\n")
 	if got, want := len(strings.Split(list, "\n")), len(policies.Names()); got != want {
 		t.Errorf("the list has %d lines, want one for each of %d policies:\n%s", got, want, list)

@@ -17,7 +17,7 @@ import (
 )
 
 func newTrace() *cobra.Command {
-	cmd := &cobra.Command{Use: "trace", Short: "Inspect, convert and fetch job logs, or compare a recording with the simulator"}
+	cmd := &cobra.Command{Use: "trace", Short: "How do I inspect, convert or fetch a job log?"}
 	cmd.AddCommand(newTraceInspect(), newTraceConvert(), newTraceFetch(), newTraceValidate())
 	return cmd
 }
@@ -37,7 +37,7 @@ func newTraceValidate() *cobra.Command {
 	var f validateFlags
 	cmd := &cobra.Command{
 		Use:   "validate SCENARIO --against WATCH",
-		Short: "Compare a scenario with a kubectl watch log of the same jobs",
+		Short: "Does gangplan decide as my real cluster did?",
 		Long: `Compare a scenario with a kubectl watch log of the same jobs.
 
 WATCH is the output of these commands, all started before the jobs are submitted:

@@ -30,7 +30,7 @@ func newTraceFetch() *cobra.Command {
 	var f fetchFlags
 	cmd := &cobra.Command{
 		Use:   "fetch --prometheus URL --from T --to T --out FILE",
-		Short: "Rebuild a job log from kube-state-metrics in Prometheus",
+		Short: "How do I get a job log out of Prometheus?",
 		Long: `Rebuild the log of the jobs with GPUs from the series of kube-state-metrics. The command only
 reads, asks in pieces, and lists every fallback and gap. It writes nothing if a query fails.
 

@@ -74,7 +74,7 @@ func newTraceInspect() *cobra.Command {
 	var back lookBackFlags
 	cmd := &cobra.Command{
 		Use:   "inspect FILE...",
-		Short: "Show how a job log is read, and what it holds",
+		Short: "What is in my job log, and does gangplan read it right?",
 		Long: `Show a job log's format, jobs, skipped and suspicious rows, sizes and offered load.
 FILE may be - for standard input. --by gives instead each team's jobs, GPU-hours, waits and cost
 by month or week, from the log's own times.`,

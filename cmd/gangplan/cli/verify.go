@@ -18,7 +18,7 @@ func newVerify() *cobra.Command {
 	var options verify.Options
 	cmd := &cobra.Command{
 		Use:   "verify --suite NAME",
-		Short: "Compare the simulator with recorded answers",
+		Short: "Does gangplan agree with recordings of real schedulers?",
 		Long: `Compare the simulator with recorded answers of real schedulers, of independent tools and
 of model-derived scenarios. Exits with 1 if any case is outside its tolerance or unreadable,
 and with 2 if no case can be read. A case is marked fitted if a constant or rule of the model

@@ -39,7 +39,7 @@ func newVersion() *cobra.Command {
 	var format string
 	cmd := &cobra.Command{
 		Use:   "version",
-		Short: "Print the version",
+		Short: "Which version of gangplan is this?",
 		Args:  noArguments(""),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if format == "json" {

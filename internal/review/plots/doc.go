@@ -20,6 +20,6 @@
 //     the setups of a review, summary_sweep.go and heat_summary.go draw their side effects, and sweep_files.go has
 //     the two charts that a sweep stores.
 //   - Sizes: sizes.go has the one chart of a wait against the size, which sizes_sweep.go, sizes_search.go and
-//     sizes_plan.go fill in. plan_charts.go has the further charts of a plan.
+//     sizes_plan.go fill in. plan_charts.go has the further charts of a plan, and schedule.go the nodes by month.
 //   - Slides: slide.go words a chart that stands alone. Package deck joins charts into the story of a review.
 package plots

@@ -6,7 +6,7 @@
 // After workload.go, read sources.go and jobcheck.go.
 //
 //   - Sources: sources.go has the list of jobs that each gives, and draws a synthetic mix. trace.go reads a log, and
-//     jobs.go expands the listed jobs. additions.go adds further sources to the first, limits.go bounds their size,
+//     jobs.go expands the listed jobs. additions.go adds further sources to the first, dates.go reads their dates, limits.go bounds their size,
 //     and expected.go describes a workload without a log.
 //   - Caches: tracecache.go reads each file once, and shared.go lets the scenarios of a search share their jobs.
 //   - The fields of a listed job: arrivals.go, jobconditions.go, roles.go, checkpoints.go, filter.go, terms.go and

@@ -12,7 +12,8 @@
 //
 // Begin with question.go and search.go, and go on to buy.go.
 //
-//   - The question: target.go parses the targets, and todaytarget.go gives a target of today its figure. vary.go parses the
+//   - The question: target.go parses the targets, and todaytarget.go gives a target of today its figure. absent.go leaves
+//     out of a side run the targets that have no jobs there. vary.go parses the
 //     field to search, and range.go chooses its default range. policies.go chooses the policies, and support.go decides whether a log can support a purchase.
 //   - The search: search.go feeds decide.Least, and seeds.go saves
 //     seeds. evaluate.go runs a value within the bounds of runs.go, probe.go stops a run that has missed, and
