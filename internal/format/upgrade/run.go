@@ -46,7 +46,10 @@ func Replay(data []byte, assumptions []string) ([]byte, error) {
 	if err != nil {
 		return data, err
 	}
-	return namingKueue(data, kueueOfReplay)
+	return namingKueue(data, func(root *object) { // only an older file names no release
+		loggedNativeGang(root)
+		kueueOfReplay(root)
+	})
 }
 
 // manifest gives every sentence a finding. Only those that could change an answer had one.

@@ -119,13 +119,13 @@ func Run(ctx context.Context, s *scenario.Scenario, i int, r *rundir.Run, w stud
 	return out[0].Result, err
 }
 
-// CorrectionOf returns a sentence on a corrected rule that can make the repetition of a run differ, or "". Kueue's rule only
-// applies where a queue has several flavors to choose from.
+// CorrectionOf returns a sentence on a corrected rule that can make the repetition of a run differ, or "". That of native-gang
+// applies only under ResourceQuotas, and Kueue's only where a queue has several flavors to choose from.
 func CorrectionOf(s *scenario.Scenario, r *rundir.Run) string {
-	if r.Manifest.Kueue == "" {
+	if r.Manifest.Policy == "native-gang" && len(s.Config.ResourceQuotas) > 0 {
 		return r.Manifest.Correction
 	}
-	for i := range s.Config.Queues {
+	for i := 0; i < len(s.Config.Queues) && r.Manifest.Kueue != ""; i++ {
 		if slices.ContainsFunc(s.Config.Queues[i].Groups, func(g quota.Group) bool { return len(g.Flavors) > 1 }) {
 			return r.Manifest.Correction
 		}
