@@ -9,11 +9,13 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/kube"
 	"github.com/gangplan/gangplan/internal/model/kueueversion"
 	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/scenario/file"
+	"github.com/gangplan/gangplan/policies"
 )
 
 // The gates that the import applies itself.
@@ -90,9 +92,9 @@ func (im *importer) releases() Releases {
 	return Releases{numbersIn(d.KueueVersion), d.VolcanoRelease, d.YuniKornRelease, cmp.Or(d.KubernetesRelease, least)}
 }
 
-// simulatedKubernetes returns the nearest release whose rules gangplan has, or "" if the default is that.
-func (im *importer) simulatedKubernetes() string {
-	switch installed := im.releases().Kubernetes; {
+// nearestKubernetes returns the nearest release whose rules gangplan has, or "" if the default is that.
+func nearestKubernetes(release string) string {
+	switch installed := minorOf(release); {
 	case upstream.IsNewer(installed, upstream.Kubernetes):
 		return upstream.Kubernetes
 	case upstream.IsNewer(installed, upstream.DefaultKubernetes):
@@ -107,6 +109,15 @@ func (im *importer) noteReleases() {
 
 // Releases returns those that the objects show.
 func (s *Settings) Releases() Releases { return s.im.releases() }
+
+// UseKubernetes gives the policy the rules of a release that the objects do not show, if it has rules by release.
+func (s *Settings) UseKubernetes(release string) {
+	policy := &s.File.Policies[0]
+	declared, isRegistered := policies.Lookup(policy.Name)
+	if nearest := nearestKubernetes(release); isRegistered && declared.Check("kubernetes", nearest) == nil {
+		policy.Params = lists.Merged(policy.Params, map[string]string{"kubernetes": nearest})
+	}
+}
 
 func gatesOf(d *kube.Dump) map[string]bool {
 	gates := map[string]bool{}

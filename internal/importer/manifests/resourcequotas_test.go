@@ -172,13 +172,14 @@ func TestAReleaseThatIsNotModelledIsNamed(t *testing.T) {
 		"no release":       {volcano, "", false},
 		"beside Kueue":     {kueue, "1.9.0", false},
 
-		"a newer YuniKorn":        {yunikorn + deployment("apache/yunikorn:scheduler-1.10.0"), "", true},
-		"the modelled YuniKorn":   {yunikorn + deployment("apache/yunikorn:scheduler-1.8.0"), "", false},
-		"a newer Kueue":           {edited(kueue, "v0.19.2", "v0.22.0"), "", true},
-		"a newer patch of Kueue":  {edited(kueue, "v0.19.2", "v0.21.3"), "", true},
-		"the newest Kueue":        {edited(kueue, "v0.19.2", "v0.21.2"), "", false},
-		"a newer Kubernetes":      {plugins + deployment("kube-scheduler:v1.38.0"), "", true},
-		"the modelled Kubernetes": {plugins + deployment("kube-scheduler:v1.36.4"), "", false},
+		"a newer YuniKorn":           {yunikorn + deployment("apache/yunikorn:scheduler-1.10.0"), "", true},
+		"the modelled YuniKorn":      {yunikorn + deployment("apache/yunikorn:scheduler-1.8.0"), "", false},
+		"a newer Kueue":              {edited(kueue, "v0.19.2", "v0.22.0"), "", true},
+		"a newer patch of Kueue":     {edited(kueue, "v0.19.2", "v0.21.3"), "", true},
+		"the newest Kueue":           {edited(kueue, "v0.19.2", "v0.21.2"), "", false},
+		"a newer Kubernetes":         {plugins + deployment("kube-scheduler:v1.38.0"), "", true},
+		"the modelled Kubernetes":    {kueue + deployment("kube-scheduler:v1.36.4"), "", false},
+		"Coscheduling has only 1.34": {plugins + deployment("kube-scheduler:v1.36.4"), "", true},
 	} {
 		site := siteWith(t, oneJob)
 		site.Releases = map[string]string{"volcano": c.stated}

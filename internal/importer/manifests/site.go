@@ -84,6 +84,9 @@ func (s *Site) Compare(before, after *Set) (*Change, error) {
 		if err != nil {
 			return nil, err
 		}
+		if installed, isAssumed := p.releaseIn(v.Set, kubeSchedulerProgram); !isAssumed {
+			v.Settings.UseKubernetes(installed.String())
+		}
 	}
 	if err := p.routeJobs(); err != nil {
 		return nil, err
