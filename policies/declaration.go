@@ -63,26 +63,22 @@ func (d *Declaration) TypedNotes(label string, given map[string]string, cfg *sim
 	if len(ignored) > 0 {
 		notes = append(notes, notice.Ignores([]string{label}, ignored))
 	}
-	for _, sentence := range d.assumes(given, cfg) {
+	var assumed []string
+	if d.Assumes != nil {
+		assumed = d.Assumes(Settings{d, given}, cfg)
+	}
+	if d.Configure != nil {
+		if p, ok := d.parts(given); ok {
+			assumed = slices.Concat(assumed, p.groups().PodByPodNotes(cfg))
+			notes = append(notes, p.groups().NeedlessVictimNotes(cfg)...)
+		}
+	}
+	for _, sentence := range assumed {
 		note := notice.Warning(notice.PolicyAssumes, "%s: %s", label, sentence)
 		note.Policies = []string{label}
 		notes = append(notes, note)
 	}
 	return notes
-}
-
-// assumes calls Assumes, and adds what the built-in Binder assumes of the jobs that have a PodGroup.
-func (d *Declaration) assumes(given map[string]string, cfg *sim.Config) (sentences []string) {
-	if d.Assumes != nil {
-		sentences = d.Assumes(Settings{d, given}, cfg)
-	}
-	if d.Configure == nil {
-		return sentences
-	}
-	if p, ok := d.parts(given); ok {
-		return slices.Concat(sentences, p.groups().PreemptionNotes(cfg))
-	}
-	return sentences
 }
 
 // unmapped calls Unmapped. Without it, the parts of the policy say what they ignore.

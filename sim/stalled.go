@@ -2,7 +2,6 @@ package sim
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/text"
@@ -76,7 +75,7 @@ func (e *Engine) endsInDeadlock() bool {
 // whyUntried explains a stalled job that no scheduler refuses.
 func (e *Engine) whyUntried(j int32) string {
 	if members := e.template(j).MinMember; e.jobs[j].state == Admitted && members > e.jobs[j].pods {
-		return fmt.Sprintf("its gang needs %d pods at once, and the job now has only %d", members, e.jobs[j].pods)
+		return "its gang needs " + text.Count(int(members), "pod") + " at once, and the job now has only " + text.Count(int(e.jobs[j].pods), "pod")
 	}
 	if e.jobs[j].state == Admitted && e.jobs[j].disrupted {
 		return "its lost pods are never replaced"

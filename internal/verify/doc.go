@@ -17,7 +17,7 @@
 //     node, volcano.go and volcano_case.go a session of Volcano, and yunikorn.go and yunikorn_case.go the steps of
 //     YuniKorn.
 //   - Whole runs on real control planes: kubescheduler.go and resourcequota.go compare those of the plain
-//     kube-scheduler, and live.go those that are imported from a dump. slurm.go and slurm_sites.go have those of
+//     kube-scheduler, nativegang.go those of its own gangs, and live.go those that are imported from a dump. slurm.go and slurm_sites.go have those of
 //     Slurm.
 //   - Timelines: timelines.go runs that suite, whose input is in timelines_scenario.go. timelines_convert.go makes a
 //     scenario of it, and timelines_seeds.go tries the seeds.

@@ -46,7 +46,7 @@ func Declaration() policies.Declaration {
 			p.Namespaced = false // no recording shows how the plugin treats a group with refused pods
 			return p
 		},
-		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PreemptionNotes(cfg) },
+		Assumes: func(s policies.Settings, cfg *sim.Config) []string { return options(s).PodByPodNotes(cfg) },
 		Unmapped: func(_ policies.Settings, cfg *sim.Config) []string {
 			return append(unmapped.Find(cfg, unmapped.Queues...), unmapped.Find(cfg, unmapped.WorkloadPriorities, unmapped.WholeGroups,
 				unmapped.RequiredTopology, unmapped.PreferredTopology, unmapped.Slices,

@@ -193,7 +193,7 @@ func TestDocsLinks(t *testing.T) {
 	for file, text := range all {
 		for _, m := range link.FindAllStringSubmatch(text, -1) {
 			target := filepath.Join(filepath.Dir(file), cmp.Or(m[1], filepath.Base(file)))
-			heading := regexp.MustCompile(`(?im)^#+ ` + strings.ReplaceAll(m[2], "-", "[ -]") + `$`)
+			heading := regexp.MustCompile(`(?im)^#+ ` + strings.ReplaceAll(m[2], "-", "[ -]") + `\??$`)
 			if _, err := os.Stat(target); err != nil || m[2] != "" && !heading.MatchString(all[target]) {
 				t.Errorf("%s: broken link %s", file, m[0])
 			}

@@ -27,7 +27,7 @@
 //     change, and unchanged.go finds the cause of waiting that no row changes.
 //   - The steps: steps.go has the rows, stepheadline.go their headline, steptable.go their table and stepnotes.go
 //     their notes. recommended.go finds the recommended row, recommendation.go words it, and
-//     morenodes.go sets more nodes against it.
+//     morenodes.go sets more nodes against it, and nativegangs.go Kubernetes' own gangs.
 //   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
 //     another start of the log. otherschedulers.go has the schedulers that the site does not run, and unfinished.go says
 //     when their runs may stop early.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/rng"
+	"github.com/gangplan/gangplan/internal/engine/order"
 	"github.com/gangplan/gangplan/internal/model/hardware"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/policies/internal/obstacle"
@@ -28,7 +29,7 @@ func (b *binder) attempt(tx *sim.Tx, j int32) {
 	// Groups that only go on waiting for their victims must not wake each other.
 	mayLeaveNominatedNodes := len(plan) > 0 && (len(b.placed) > 0 || !terminating)
 	if mayLeaveNominatedNodes {
-		b.wake(false)
+		b.wake(false, order.Highest)
 		for _, p := range plan {
 			b.placer.Leave(tx.View, p.pod, p.node)
 		}

@@ -34,6 +34,7 @@ type retry struct {
 // retries has the groups of a class that wait for their timers.
 type retries struct {
 	pods      int32 // that wait in each group
+	period    int64 // see timers.period
 	lacksRoom bool  // it is woken only because it may preempt
 	since     int64 // the retries before this time have failed
 
@@ -130,7 +131,7 @@ func (b *binder) stopTimer(j int32, at int64) (isSteady bool) {
 // nextRetry returns the group of a class whose timer comes first, or order.None.
 func (b *binder) nextRetry(class int32) (j int32, at int64) {
 	c := &b.classes[class]
-	period := b.timers.period(c.pods)
+	period := c.period
 
 	// 1. Bring the rising groups up to date. Each has only a few retries before it is steady.
 	for j = c.rising.First(); j != order.None && b.groups[j].at < c.since; j = c.rising.First() {
@@ -219,12 +220,15 @@ func (b *binder) maySucceed(v sim.View, j int32) bool {
 		return true
 	}
 
-	var somePodFits bool
-	for set, end := v.SetsOf(j); set < end && !somePodFits; set++ {
-		somePodFits = v.Total(sim.Physical, v.Shape(set)) > 0
+	// The groups of a shared class have no bound pod, so their pods need not be counted.
+	somePodFits, isShort := false, c.own && b.shortfall(v, j) > 0
+	for set, end := v.SetsOf(j); set < end; set++ {
+		room := v.Total(sim.Physical, v.Shape(set))
+		somePodFits = somePodFits || room > 0
+		isShort = isShort || !c.own && room < int64(v.MinMember(set))
 	}
 	switch {
-	case !somePodFits || b.shortfall(v, j) > 0:
+	case !somePodFits || isShort:
 		c.reason, c.lacksRoom = sim.ReasonShape, true
 	case !c.own && b.lacksDomain(v, j):
 		c.reason, c.lacksRoom = sim.ReasonTopology, true
@@ -233,6 +237,12 @@ func (b *binder) maySucceed(v sim.View, j int32) bool {
 		return true
 	}
 	return b.preempts && !v.Template(j).NoPreempt && b.runsBelow(v, j)
+}
+
+// couldHaveEvicted reports whether a group has failed although it could evict all pods up to a priority. That such a pod
+// ends then gives it no further room.
+func (b *binder) couldHaveEvicted(v sim.View, j, upTo int32) bool {
+	return b.preempts && upTo < priority(v, j) && !v.Template(j).NoPreempt && !b.classes[b.groups[j].class].own
 }
 
 // lacksDomain reports whether a group without bound pods requires a level, and finds too little room in each of its domains.

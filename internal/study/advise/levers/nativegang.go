@@ -9,7 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
-// firstBeta is the first release in which a Job can ask for a gang in its own spec.
+// firstBeta is the Kubernetes from which a Job can ask for a gang in its own spec.
 const firstBeta = "1.37"
 
 // ServesNativeGangs reports whether an import has seen that a Job of the cluster can ask for a gang already.
