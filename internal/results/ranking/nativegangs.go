@@ -54,7 +54,7 @@ func OnNativeGangs(r *metrics.Recommendation) (statements []answer.Statement) {
 		statements = append(statements, answer.Statement{Sentences: answer.Coded(code, fmt.Sprintf(format, args...))})
 	}
 
-	if n := r.NativeGangs; n != nil && !r.UsesNativeGangs() {
+	if n := r.NativeGangs; n != nil && !r.UsesNativeGangs() && !r.MendsOnlyReplay() {
 		setup := text.List(append(besideNativeGangs(n), "Kubernetes' own gang scheduling (native gangs, in beta)"))
 		if slices.Contains(r.Changes, "gang-admission") {
 			add(onNativeGangsCode, "With %s in place of Kueue, %s.", setup, delaysClause(n.Delays))
