@@ -16,7 +16,7 @@
 //   - Which jobs count: window.go has the measurement window. gpujobs.go leaves out the jobs without GPUs,
 //     services.go the services, and dilution.go keeps added jobs from improving a figure. added.go measures those apart.
 //   - Groups: groups.go divides the jobs. sizes.go, teams.go, tiers.go and models.go measure them by size, team,
-//     priority and GPU model, and users.go by user if all share one account.
+//     priority and GPU model, and users.go by user if all share one account. teamrule.go says which jobs form a team.
 //   - GPU time: ledger.go has its accounts, and idlecauses.go groups the idle ones.
 //     bottlenecks.go splits the network's stalls, failures.go measures outages,
 //     capped.go a cap on run times, hold.go a gang that holds idle GPUs, loop.go a loop of evictions, and fragmentation.go the scattered free

@@ -31,8 +31,9 @@
 //   - What could change that advice: turningpoint.go has the uplinks from which topology pays, and otherstart.go
 //     another start of the log. otherschedulers.go has the schedulers that the site does not run, and unfinished.go says
 //     when their runs may stop early.
-//   - The effect of a what-if: effect.go measures it, effectwords.go words it, and teamlosses.go finds the teams that
-//     pay. effectscope.go words the effects of an outage and of added jobs.
+//   - The effect of a what-if: effect.go measures it, effectwords.go words it, and effectscope.go words that of an
+//     outage. addedjobs.go has the wait of added jobs. teams.go finds the teams that gain and lose, by the rule of chance.go, and
+//     teamwords.go names them.
 //   - Tables: brieftable.go has that of a brief, legend.go its legend, and numbers.go the same figures for JSON and
 //     CSV, whose order is in columns.go. figures.go defines the side effects, faults.go the words that replace a
 //     delay, and means.go the legend on means. drawn.go chooses the rows and the figures of charts.
