@@ -59,7 +59,7 @@ func (s *search) withSeeds(seeds ...uint64) *search {
 // trySeeds evaluates a position until too many seeds have missed. Those that missed one size are the likeliest to miss the next, so
 // they run first. Each round has the fewest seeds that can decide, so the point does not depend on the machine.
 func (s *search) trySeeds(at int) error {
-	p := &Point{Values: s.q.Values[at], position: at}
+	p := &Point{Values: s.q.Values[at], origin: s, position: at}
 	order := lists.Distinct(slices.Concat(s.seedOrder, s.q.Seeds))
 	for misses := 0; len(order) > 0 && misses <= s.mostMisses(); misses = len(p.missedSeeds()) {
 		round := order[:min(len(order), s.mostMisses()+1-misses)]
