@@ -236,6 +236,7 @@ func titleOf(page *figure.Chart) string { return page.Title }
 
 func TestOnePlanGivesSevenShortSlidesAndTheirPage(t *testing.T) {
 	const slides, mostOfTitle, mostBeside = 7, 16, 40
+	const mostOfChances = 35 // on the first slide, beside its conditions
 	if testing.Short() {
 		t.Skip("plans a month")
 	}
@@ -249,9 +250,13 @@ func TestOnePlanGivesSevenShortSlidesAndTheirPage(t *testing.T) {
 	}
 
 	report := html.UnescapeString(reportedPage(t, "plan"))
-	for _, page := range pages[:slides] {
+	for i, page := range pages[:slides] {
 		expectReadable(t, page)
-		if len(strings.Fields(page.Title)) > mostOfTitle || len(strings.Fields(page.Subtitle+" "+page.Caption)) > mostBeside {
+		most := mostBeside
+		if i == 0 {
+			most += mostOfChances
+		}
+		if len(strings.Fields(page.Title)) > mostOfTitle || len(strings.Fields(page.Subtitle+" "+page.Caption)) > most {
 			t.Errorf("too many words: %q, %q and %q", page.Title, page.Subtitle, page.Caption)
 		}
 		if !strings.Contains(report, ">"+page.Title+"</h") {

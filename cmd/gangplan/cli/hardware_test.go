@@ -120,6 +120,6 @@ func TestTheOptionsBuyTheModelThatIsShort(t *testing.T) {
 	write(t, "jobs.csv", log)
 	for _, rows := range []string{"v,4,8,v100\nh,2,8,h100\n", "h,2,8,h100\nv,4,8,v100\n"} {
 		write(t, "nodes.csv", "name,count,gpus,gpuModel\n"+rows)
-		wantHeadline(t, []string{answerOf[plan.Plan](t, "plan jobs.csv --nodes nodes.csv --target p95<=30m").Decision}, "Buy 1 node of h100.")
+		wantHeadline(t, []string{answerOf[plan.Plan](t, "plan jobs.csv --nodes nodes.csv --target p95<=30m").Decision}, "Buy at least 1 node of h100,")
 	}
 }

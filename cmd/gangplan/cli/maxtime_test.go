@@ -37,7 +37,7 @@ func TestACapOnOneTeamOfVenus(t *testing.T) {
 
 	wantInHeadline(t, "run "+site+" --set maxTime=24h --replays 5",
 		"from 35h to 25h", "from 5.6h to 14h", "The cap stops 61 jobs, with 76% of the work.")
-	wantInHeadline(t, "size "+site+" --target p95<=6h", "Buy 10 nodes")
+	wantInHeadline(t, "size "+site+" --target p95<=6h", "Buy at least 10 nodes")
 
 	capped := answerOf[size.Answer](t, "size "+site+" --target p95<=6h --set maxTime=4h").Cap
 	if hours := *capped.WithSeconds / 3600; capped.Nodes != 12 || hours < 21 || hours > 23 {

@@ -18,7 +18,7 @@ func TestAPlanSharesNodesBeforeItBuysSome(t *testing.T) {
 	t.Chdir(t.TempDir())
 	write(t, "sacct.txt", log)
 
-	for command, want := range map[string]string{"plan": "from 9.0h to between 0s", "run": "75%", "advise": "75%", "sweep --vary nodes=2,4": "75%"} {
+	for command, want := range map[string]string{"plan": "between 0s and 6.5m", "run": "75%", "advise": "75%", "sweep --vary nodes=2,4": "75%"} {
 		brief := oneLineBrief(t, command+" sacct.txt --nodes 2x8")
 		if !strings.Contains(brief, "Before you buy, let small jobs share nodes") || !strings.Contains(brief, want) {
 			t.Errorf("%s: %s", command, brief)

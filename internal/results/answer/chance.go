@@ -3,8 +3,6 @@ package answer
 import (
 	"fmt"
 	"slices"
-
-	"github.com/gangplan/gangplan/internal/base/notice"
 )
 
 // This file says how likely a size is to meet its target in a future month. A size is found for the logged jobs, and the next
@@ -83,11 +81,8 @@ func (c Chance) OnSize(size string) []Sentence {
 	return chanceSentence("On %s, a future month has %s of meeting the target.", size, c.asObject())
 }
 
-// ChanceCode is that of the sentences which give a chance. No title with a size is shown without those.
-const ChanceCode notice.Code = "chance-of-size"
-
 func chanceSentence(format string, args ...any) []Sentence {
-	return []Sentence{{Role: Reservation, Code: ChanceCode, Text: fmt.Sprintf(format, args...)}}
+	return Likelihood.Of(fmt.Sprintf(format, args...))
 }
 
 // ChanceLegend follows a table that has chances.

@@ -54,7 +54,7 @@ func (o *Opening) AddRise() {
 // afterChances is the position of a sentence that follows the decision as closely as it can.
 func (o *Opening) afterChances() int {
 	at := 1
-	for at < len(o.stated) && o.stated[at].Code == ChanceCode {
+	for at < len(o.stated) && o.stated[at].Role == Likelihood {
 		at++
 	}
 	return at

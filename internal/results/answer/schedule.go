@@ -207,7 +207,9 @@ func (s *Schedule) inWords(orders []order) string {
 			parts = append(parts, text.Count(o.nodes, "node")+" now")
 		case i == 0:
 			parts = append(parts, text.Count(o.nodes, "node")+" by "+s.dayOf(o.by))
-		case i < mostDates-1 || len(orders) == mostDates:
+		case i == 1 && len(orders) > 2: // two numbers in a row would be hard to read
+			parts = append(parts, fmt.Sprintf("then %d more by %s", o.nodes, s.dayOf(o.by)))
+		case len(orders) <= mostDates:
 			parts = append(parts, fmt.Sprintf("%d more by %s", o.nodes, s.dayOf(o.by)))
 		default:
 			rest := 0

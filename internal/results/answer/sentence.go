@@ -15,6 +15,7 @@ type Role string
 const (
 	Decision    Role = "decision"    // answers the question, and stands alone; the first one is the title of a page or a slide
 	Figures     Role = "figures"     // bears the decision out, and may be left out for lack of room
+	Likelihood  Role = "likelihood"  // gives the chance of a size, or names a safer one; no title is shown without it
 	Reservation Role = "reservation" // limits the decision or gives the reason for a refusal; no title is shown without it
 	Alternative Role = "alternative" // names the rows that are about as good; no title is shown without it
 	Premise     Role = "premise"     // names the guesses on which the decision rests; no title is shown without it
@@ -108,7 +109,9 @@ func (r Role) Of(texts ...string) (sentences []Sentence) {
 }
 
 // qualifies reports whether a title would mislead without the sentences that have the role.
-func (r Role) qualifies() bool { return r == Reservation || r == Alternative || r == Premise }
+func (r Role) qualifies() bool {
+	return r == Likelihood || r == Reservation || r == Alternative || r == Premise
+}
 
 // Texts returns the words of some sentences.
 func Texts(sentences []Sentence) (texts []string) {

@@ -34,11 +34,14 @@ func (r Result) decision() *Section {
 	}
 
 	conditions := []string{parts.Mismatch}
-	var figures []string
+	var chances, figures []string
 	for _, sentence := range parts.Headline[1:] {
-		if sentence.Qualifies {
+		switch {
+		case sentence.IsChance:
+			chances = append(chances, sentence.Text)
+		case sentence.Qualifies:
 			conditions = append(conditions, sentence.Text)
-		} else {
+		default:
 			figures = append(figures, sentence.Text)
 		}
 	}
@@ -48,6 +51,7 @@ func (r Result) decision() *Section {
 	if r.Answer.Result().Ruling.Kind == answer.CannotTell || len(s.Table.Tiles) < 2 { // the figures are then the reason
 		s.Words = withinWords(slices.Concat(figures[:min(1, len(figures))], conditions))
 	}
+	s.Words = plots.JoinSentences(append(chances, s.Words)...)
 	if wordCount(s.Words, subject) <= mostWordsBeside {
 		s.Foot = subject
 	}

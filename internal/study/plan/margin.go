@@ -37,10 +37,14 @@ func (s *steps) smallerPurchases(p *Plan) (statements []answer.Statement) {
 		case class.ToBuy > 0:
 			action = "buy about " + text.Count(class.ToBuy, "node") + s.asIs.quotaClause()
 		}
-		statements = append(statements, answer.Further(fmt.Sprintf("If %s need not meet the target, %s: the other jobs have a real p95 wait of %s.",
+		format := "If %s need not meet the target, %s: the other jobs have a real p95 wait of %s."
+		if s.Growth.Through != nil {
+			format = "If %s need not meet the target, %s for today's demand: the other jobs have a real p95 wait of %s."
+		}
+		statements = append(statements, answer.Further(fmt.Sprintf(format,
 			class.Name, action, tableprint.Rounded(class.OthersP95)))...)
 	}
-	if first := p.FirstStage; first != nil {
+	if first := p.FirstStage; first != nil && s.Growth.Through == nil { // a schedule has stages of its own
 		offer := answer.Plain(fmt.Sprintf("You may buy %d as a first stage, and then measure again.", first.Nodes-p.Nodes.Today))
 		figuresOfRow := answer.Details(p.onOption(*first).String())
 		statements = append(statements, answer.Statement{Sentences: slices.Concat(offer, figuresOfRow)})

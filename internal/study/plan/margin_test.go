@@ -90,7 +90,7 @@ func TestAPlanSizesTheDaysAfterARaisedLimit(t *testing.T) {
 }
 
 func TestAConditionalPurchaseNamesTheQuotas(t *testing.T) {
-	s := &steps{asIs: &sizing{Outlook: size.Outlook{RaisesQuotas: true}}}
+	s := &steps{Question: &Question{}, asIs: &sizing{Outlook: size.Outlook{RaisesQuotas: true}}}
 	got := s.smallerPurchases(&Plan{Kind: answer.Buy, SlowClass: &SlowClass{ToBuy: 2}})
 	if len(got) != 1 || !strings.Contains(got[0].String(), " with quotas to match") {
 		t.Errorf("sentences = %q, want one that names the quotas", got)

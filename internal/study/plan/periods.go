@@ -84,7 +84,6 @@ func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) error {
 	schedule.WhatIf = p.statement.whatIf
 	schedule.Leads = p.IsWhole || !s.asksForMoreFirst(p)
 	p.Opening.AddSchedule(schedule, p.ruling())
-	p.Opening.Stated = append(slices.Clip(p.Opening.Stated), size.GrowthCode)
 	return nil
 }
 

@@ -167,12 +167,12 @@ func (p *Plan) shownSizes() (sizes []shownSize) {
 	return sizes
 }
 
-// withHeadroomRow adds the size with headroom after the last one that has the same settings, if the headline names it.
+// withHeadroomRow adds the size with headroom among those that have the same settings, if the answer names it.
 // The rows of the JSON lack it, since the decision has its nodes.
 func (p *Plan) withHeadroomRow(sizes []shownSize) []shownSize {
 	nodes := file.Or(p.Nodes.WithHeadroom, 0)
 	namesSize := p.Headroom > 0 && nodes > p.Nodes.Today && p.OwnedWithHeadroom == nil
-	if !namesSize || p.Nodes.ToBuy == nil || p.LeadsWithSizes() || p.ChangedToday() != nil {
+	if !namesSize || p.Nodes.ToBuy == nil || p.ChangedToday() != nil {
 		return sizes
 	}
 
@@ -185,7 +185,7 @@ func (p *Plan) withHeadroomRow(sizes []shownSize) []shownSize {
 	row := shownSize{kind: answer.HeadroomRow, label: p.labelOfSize(nodes), cost: p.HeadroomCost, hasChanges: p.MakesChanges()}
 	row.Point = file.Or(p.Decided().At(nodes), Point{Nodes: nodes})
 	at := len(sizes)
-	for at > 1 && !isDecided(sizes[at-1]) {
+	for at > 1 && (!isDecided(sizes[at-1]) || sizes[at-1].Nodes > nodes) {
 		at--
 	}
 	return slices.Insert(sizes, at, row)

@@ -100,7 +100,8 @@ func WhatIfOn(ctx context.Context, s *scenario.Scenario, changes []string) (*Wha
 	if err != nil {
 		return nil, err
 	}
-	if getsMoreReplays := study.ForCells.Replays(s.Config.NumJobs()) > 1; getsMoreReplays {
+	replays := study.ForCells.Replays(s.Config.NumJobs())
+	if replays > 1 {
 		study.Keep(ctx, outcome) // the what-if's baseline begins with this replay
 	}
 
@@ -108,6 +109,16 @@ func WhatIfOn(ctx context.Context, s *scenario.Scenario, changes []string) (*Wha
 	today := outcome.Measure()
 	w.baseline = metrics.Baseline{Runs: []*metrics.Run{today}, Demand: metrics.DemandOf(outcome.Result)}
 	w.simulated = metrics.RankedValues(today).Known(MetricOf("p95"))
+	if replays > 1 && s.Replays == 0 { // every other answer on so small a log gives today's wait as a mean
+		later, err := study.LaterReplays(ctx, outcome.Result.Config, outcome.Choice, nil, study.Options{Replays: replays})
+		if err != nil {
+			return nil, err
+		}
+		study.KeepReplays(ctx, &outcome)
+		replayed := outcome
+		replayed.Replays = later
+		w.simulated = ranking.SideOf("", &ranking.Candidate{Runs: []*metrics.Run{replayed.Measure()}}).P95WaitSeconds
+	}
 	r := Record{fewestGPUs: FewestGPUs(s.Config)}
 	r.compare(s, outcome.Result, allWaits())
 	if p95, ok := r.Recorded[MetricOf("p95")]; ok {

@@ -145,3 +145,15 @@ func TestASizeForMoreDemandIsJudgedOnTheMeanOfItsDraws(t *testing.T) {
 		}
 	}
 }
+
+// The first draw meets the target, so only another one shows which queue lacks nodes.
+func TestTheNextNodesGoToTheQueueThatWaitsInTheWorstDraw(t *testing.T) {
+	const site = "policies: [gang]\nqueues: [{name: calm, quota: {gpu: 16}}, {name: tight, quota: {gpu: 8}}]\n" +
+		"scale: {quotas: proportional, demand: 1.1, samePeaks: true}"
+	_, f := sizeLog(t, 3, daily(1, "2,8,calm")+"240,1,8,tight\n", site, "max<=5m")
+	today := f.Today.point
+	queue, err := today.lateQueue(t.Context())
+	if first := number(today.Metrics, "wait.max_seconds"); err != nil || queue != "tight" || first > 300 || today.Met {
+		t.Errorf("queue = %q (%v), the first draw waits %gs, and today meets the target: %v; want tight, which only a later draw copies", queue, err, first, today.Met)
+	}
+}

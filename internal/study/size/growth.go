@@ -89,9 +89,10 @@ func MoreDemand(f *file.File, factor float64, samePeaks bool) []string {
 	return append(pairs, "scale.tenantDemand", file.Block(ofTenants))
 }
 
-// addLifetimes follows today's nodes and those of a purchase, if the user has stated a growth.
+// addLifetimes follows today's nodes and those of a purchase, if the user has stated a growth. A schedule says itself how long each
+// size lasts.
 func (s *search) addLifetimes(p *Purchase) error {
-	if !s.q.Growth.IsStated() {
+	if !s.q.Growth.IsStated() || s.q.Growth.Through != nil {
 		return nil
 	}
 	var detail study.Detail

@@ -104,10 +104,6 @@ func TestAPurchaseAmongPoliciesHasTheChangesOfTodaysBesideItsSize(t *testing.T) 
 	}
 }
 
-func reservationsBesideChance(sentences []answer.Sentence) []answer.Sentence {
-	return lists.Filter(sentences, func(s answer.Sentence) bool { return s.Role == answer.Reservation && s.Code != answer.ChanceCode })
-}
-
 func TestASweepGivesTheChanceOfTheSizeThatItNames(t *testing.T) {
 	for target, want := range map[string]float64{"p95<=10m": 0.5, "mean<=1m": 0} {
 		s := sweepOfLentQuota(t, "nodes: [2, 4]", target)
@@ -130,7 +126,7 @@ func TestAHeadlineWithChangesHasTheSizeOfAHigherDemandWithThem(t *testing.T) {
 	if nodes := ofDemand.Cells[0].Nodes; nodes != 4 || !r.IsRecommended(ofDemand) {
 		t.Errorf("twice the demand is quoted as %s, want 4 nodes with the changes", ofDemand.Name)
 	}
-	if b := (briefing{r}).brief(); len(reservationsBesideChance(b.Sentences)) != 1 {
+	if b := (briefing{r}).brief(); len(answer.Only(b.Sentences, answer.Reservation)) != 1 {
 		t.Errorf("sentences = %v, want one reservation", b.Sentences)
 	}
 	if got := r.namedAsIs.Cells[0].Nodes; got != 4 {
@@ -149,7 +145,7 @@ func TestTheSizeOfEachOtherDemandIsAReservation(t *testing.T) {
 		"nodes: [2, 4, 8], timeout: [30m], demand.a: [1, 2], demand.b: [1, 2]": 2,
 	} {
 		sentences := briefing{reviewOf(sweepOfLentQuota(t, axes, "p95<=10m"))}.brief().Sentences
-		if got := len(reservationsBesideChance(sentences)); got != want {
+		if got := len(answer.Only(sentences, answer.Reservation)); got != want {
 			t.Errorf("%s: %d reservations in %v, want %d", axes, got, sentences, want)
 		}
 	}
