@@ -47,11 +47,16 @@ func matchesMetric(word, name string) bool {
 	return word == name || word == "all" || isPrefix && strings.HasPrefix(name, prefix)
 }
 
-// MetricName returns the metric that a word means. A statistic alone, such as p95, is that of the wait.
+// MetricName returns the metric that a word means. A statistic alone, such as p95, is that of the wait, also after a group.
 func MetricName(word string) string {
 	name := "wait." + word + "_seconds"
 	if _, isStatistic := metrics.Lookup(name); isStatistic && !strings.Contains(word, ".") {
 		return name
+	}
+	if dot := strings.LastIndex(word, "."); dot >= 0 && !strings.HasPrefix(word, "tier.") { // as in tenant.robots.p95
+		if ofGroup := word[:dot] + ".wait." + word[dot+1:] + "_seconds"; metrics.OnDemand(ofGroup) && !metrics.OnDemand(word) {
+			return ofGroup
+		}
 	}
 	return metrics.SpellOutTier(word)
 }

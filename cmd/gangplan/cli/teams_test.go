@@ -84,6 +84,7 @@ func TestWhenAnAddedJobStarts(t *testing.T) {
 		"2026-08-05":       "2026-08-05T00:00",
 		"4d1h30m":          "2026-08-05T10:00",
 		"2026-08-01":       "2026-08-01T10:00",
+		"2026-07-31T23:00": "",
 		"2026-07-20":       "",
 		"2026-09-20":       "",
 	} {
@@ -111,4 +112,19 @@ func TestATargetOnAnAddedJob(t *testing.T) {
 		}
 		gangplan(t, exitUsage, slices.Concat([]string{command, "jobs.csv", "--nodes", "4x8"}, ask("tenant.mew.wait.max_seconds<=15m"))...)
 	}
+}
+
+func TestANewTeamOutsideTheLogGetsNoAnswer(t *testing.T) {
+	inTwoTeamSite(t)
+	from := func(date string) []string {
+		return []string{"--quotas", "none", "--set", "workload.jobs=[{id: n, tenant: new, count: 8, submitEvery: 1d, gpus: 16, duration: 1h, submit: " + date + "}]"}
+	}
+	for date, isKnown := range map[string]bool{"2026-08-01": true, "2026-08-05": true, "2027-01-10": false} {
+		effect := answerOnTwoTeams(t, "run", from(date)...)
+		purchase := answerOnTwoTeams(t, "size", append(from(date), "--target", "tenant.new.p95<=1h")...)
+		if (effect.Ruling.Kind != answer.CannotTell) != isKnown || (purchase.Ruling.Kind != answer.CannotTell) != isKnown || !isKnown && len(purchase.Also) > 0 {
+			t.Errorf("%s: run decides %s and size %s with %v, want an answer: %t", date, effect.Ruling.Kind, purchase.Ruling.Kind, purchase.Also, isKnown)
+		}
+	}
+	gangplan(t, exitUsage, append([]string{"run", "jobs.csv", "--nodes", "4x8"}, from("2026-07-31")...)...)
 }

@@ -32,7 +32,7 @@ const (
 	NamespaceIsTenant     Code = "namespace-is-tenant"   // a table has no column for teams
 	UnroutedJobs          Code = "unrouted-jobs"         // jobs of a log match no queue of a dump
 	RestoredHardware      Code = "restored-hardware"     // the scenario counts nodes or GPUs that are out of service
-	JobOutsideLog         Code = "job-outside-log"       // a what-if adds one job at a time at which the log has no others
+	JobOutsideLog         Code = "job-outside-log"       // a what-if adds its jobs at a time at which the log has no others
 	NodesOfOneMoment      Code = "nodes-of-one-moment"   // an import has found marks of an autoscaler
 	QueuesPooled          Code = "queues-pooled"         // a log names queues, and the scenario has none
 	UncorrectedWaits      Code = "uncorrected-waits"     // a backtest has found the waits to be off

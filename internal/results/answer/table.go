@@ -184,6 +184,7 @@ func (t BriefTable) WithoutAdvice() BriefTable {
 func (t BriefTable) withMarkedAdvice() (marked BriefTable, legend []Sentence) {
 	t.Rows = slices.Clone(t.Rows)
 	for i, row := range t.Rows {
+		t.Rows[i].Runs = nil // a screen has only figures
 		if row.Advised {
 			t.Rows[i].isMarked = true
 			legend = Plain("* advised.")

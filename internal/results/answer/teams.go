@@ -97,6 +97,9 @@ func (t *Teams) onScreen(medium Medium) *Teams {
 	}
 	positions := lists.Order(len(t.Changes), func(i int) int { return i })
 	slices.SortStableFunc(positions, func(a, b int) int {
+		if x, y := t.Changes[a], t.Changes[b]; importance(a) == importance(b) && x.Outcome == IsLevel { // one job can have any delay
+			return cmp.Compare(math.Abs(y.Rise())*float64(y.Jobs), math.Abs(x.Rise())*float64(x.Jobs))
+		}
 		return cmp.Or(importance(b)-importance(a), ByLargestChange(t.Changes[a], t.Changes[b]))
 	})
 

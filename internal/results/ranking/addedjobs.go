@@ -1,12 +1,14 @@
 package ranking
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/stats"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
@@ -23,7 +25,7 @@ func (c *Candidate) addedJobs() *metrics.AddedJobs {
 // addedWaits returns the p95 wait of the added jobs in each replay. It is infinite if some of them never start, and nil without any.
 func (c *Candidate) addedWaits() []float64 {
 	switch added := c.addedJobs(); {
-	case added == nil:
+	case added == nil, c.addsOutsideLog():
 		return nil
 	case added.P95WaitSeconds == nil:
 		return []float64{math.Inf(1)}
@@ -60,7 +62,10 @@ func addedWaitTitle(added *metrics.AddedJobs) string {
 
 func (c *Candidate) addedWaitText() string {
 	added := c.addedJobs()
-	if job := c.addedJob(); added == nil || job != nil && job.IsOutside {
+	switch {
+	case c.addsOutsideLog():
+		return "outside the log"
+	case added == nil:
 		return tableprint.None
 	}
 	return tableprint.RoundedWait(added.P95WaitSeconds)
@@ -124,15 +129,37 @@ func (c *Candidate) jobStart() *answer.JobStart {
 	return start
 }
 
-// IsOutsideLog reports whether the what-if adds one job at a time at which the log has no others. Its figures then mean nothing.
-func (e *Effect) IsOutsideLog() bool {
-	job := e.After.Setup.addedJob()
-	return job != nil && job.IsOutside
+// IsOutsideLog reports whether the what-if adds its jobs at a time at which the log has no others. Its figures then mean nothing.
+func (e *Effect) IsOutsideLog() bool { return e.After.Setup.addsOutsideLog() }
+
+func (c *Candidate) addsOutsideLog() bool { return c.Runs[0].Log != nil && c.Runs[0].Log.AddedOutside }
+
+// addedJobNeverFits reports whether the only added job is larger than the cluster or its quota. Its demand then overloads nothing.
+func (e *Effect) addedJobNeverFits() bool {
+	job := e.After.Setup.jobStart()
+	return job != nil && job.WaitSeconds == nil && e.After.Setup.verdict(neverFits) != nil && e.Before.Setup.verdict(neverFits) == nil
+}
+
+// OnAddedWaits is a sentence on the shortest and the longest wait of a single added job in some rows. It is "" unless those differ.
+func OnAddedWaits(rows []*Candidate) string {
+	rows = lists.Filter(rows, func(c *Candidate) bool { return c.addedJob() != nil && !c.addsOutsideLog() && c.addedJobs() != nil })
+	if len(rows) < 2 {
+		return ""
+	}
+	byWait := func(a, b *Candidate) int { return cmp.Compare(stats.Mean(a.addedWaits()), stats.Mean(b.addedWaits())) }
+	least, most := slices.MinFunc(rows, byWait), slices.MaxFunc(rows, byWait)
+	if least.addedWaitText() == most.addedWaitText() {
+		return ""
+	}
+	return fmt.Sprintf("Among all rows, the job's wait is between %s and %s.", least.addedWaitText(), most.addedWaitText())
 }
 
 // startClause says how long the only added job waits, and when it starts.
-func startClause(job *answer.JobStart) string {
+func (e *Effect) startClause(job *answer.JobStart) string {
 	name := text.OneLine(job.ID)
+	if e.addedJobNeverFits() {
+		return fmt.Sprintf("the job %s never starts, because it would not fit on the empty cluster or within its quota", name)
+	}
 	if job.WaitSeconds == nil {
 		return fmt.Sprintf("the job %s never starts", name)
 	}
@@ -145,14 +172,20 @@ func startClause(job *answer.JobStart) string {
 	return fmt.Sprintf("the job %s waits %s, and starts on %s at %s", name, wait, start.Format(time.DateOnly), start.Format("15:04"))
 }
 
-// outsideLog returns the whole headline for an added job at a time at which the log has no other jobs.
-func outsideLog(job *answer.JobStart) []answer.Sentence {
+// outsideLog returns the whole headline for added jobs at a time at which the log has no others. job is nil if there are several.
+func (e *Effect) outsideLog(job *answer.JobStart) []answer.Sentence {
+	if job == nil {
+		return slices.Concat(
+			answer.Decision.Of(fmt.Sprintf("With %s, gangplan cannot tell the effect, because most of the added jobs arrive when the log has no other jobs.", e.Change)),
+			answer.Remedy.Of("Give the jobs times within the log, in weeks that are about as busy as you expect."))
+	}
+
 	when := "at " + tableprint.Duration(job.SubmitSeconds)
 	if submit, undated := time.Parse(time.RFC3339, job.Submit); undated == nil {
 		when = "on " + submit.Format(time.DateOnly)
 	}
 	return slices.Concat(
-		answer.Decision.Of(fmt.Sprintf("With 1 added job, gangplan cannot tell when the job %s would start, because the log has no other jobs %s.", text.OneLine(job.ID), when)),
+		answer.Decision.Of(fmt.Sprintf("With %s, gangplan cannot tell when the job %s would start, because the log has no other jobs %s.", e.Change, text.OneLine(job.ID), when)),
 		answer.Remedy.Of("Give the job a time within the log, in a week that is about as busy as you expect."))
 }
 

@@ -17,6 +17,10 @@ func Answer(f *Finding, findings notice.Findings, more ...Measure) *answer.Answe
 	var b *answer.Brief
 	if effect := EffectIn(f); effect != nil {
 		b = briefWithEffect(f, effect, columns)
+		if effect.IsOutsideLog() && effect.Leads { // its figures would pass for the effect
+			b.Table, b.Legend, b.Ranges = answer.BriefTable{}, nil, ""
+			return &answer.Answer{Brief: b, Findings: findings}
+		}
 	} else {
 		b = Brief(f, columns...)
 		if all := Candidates(f); len(all) > 0 {

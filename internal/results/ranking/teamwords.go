@@ -28,12 +28,17 @@ func (e *Effect) onTeams() (sentences []string) {
 
 	// A headline must not call a change harmless if a tier loses, or if some team may.
 	isUnknown := slices.ContainsFunc(changes, func(c answer.TeamChange) bool { return c.IsUnknown })
+	doubtful := lists.Filter(changes, func(c answer.TeamChange) bool { return c.MayBeChance })
+	rising := lists.Filter(doubtful, func(c answer.TeamChange) bool { return c.Rise() > 0 })
 	mayLose := lists.Find(changes, func(c *answer.TeamChange) bool {
 		return c.MayBeChance && c.Rise() > 0 && DifferTwofold(*c.Today.JobDelaySeconds, *c.After.JobDelaySeconds)
 	})
 	switch {
 	case isUnknown, e.changesPreemption(), e.topTierLoses():
 		return sentences
+	case len(rising) > answer.MostTeams:
+		return append(sentences, fmt.Sprintf("The job delay rises for %s and falls for %d, but none of them has enough jobs to rule out chance.",
+			text.Count(len(rising), "team"), len(doubtful)-len(rising)))
 	case mayLose != nil:
 		return append(sentences, fmt.Sprintf("The job delay of team %s %s, but with its %s that may be chance.",
 			text.OneLine(mayLose.Team), mayLose.DelayChange(), text.Count(mayLose.Jobs, "job")))

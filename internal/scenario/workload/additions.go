@@ -46,16 +46,9 @@ func (l *Log) delayToPeriod(added, log *joblist.List, r *stage.Report) {
 // checkLateAdditions returns the last submission of the log if some added jobs follow it, and otherwise 0. It can warn of those,
 // since nothing then competes with them.
 func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, warns bool, r *stage.Report) int64 {
-	if log.Period() == 0 {
-		return 0
-	}
 	late := 0
 	for _, addition := range additions {
-		for _, j := range addition.All() {
-			if j.Submit > log.First+log.Period() {
-				late++
-			}
-		}
+		late += lateJobsOf(addition, log)
 	}
 	if late == 0 {
 		return 0
@@ -66,6 +59,16 @@ func checkLateAdditions(log demand.Arrivals, additions []*joblist.List, warns bo
 			"add jobs within the period of the log", text.CountOf(late, "added job is", "added jobs are"), file.Duration(log.Last/1e9*1e9))
 	}
 	return log.Last
+}
+
+// lateJobsOf counts those of some added jobs that follow a log. A log whose jobs all arrive at once has no end.
+func lateJobsOf(added *joblist.List, log demand.Arrivals) (late int) {
+	for i := range added.Len() {
+		if submit, _ := added.Times(i); log.Period() > 0 && submit > log.First+log.Period() {
+			late++
+		}
+	}
+	return late
 }
 
 func addJobs(jobs, addition *joblist.List, r *stage.Report) {

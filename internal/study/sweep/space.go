@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/scenario/file"
@@ -183,6 +184,16 @@ func (sp *Space) MarksToday(s *Setup, on ...*Dimension) bool {
 		return !d.IsToday(s) || isGuessed || isWhatIf
 	}
 	return len(on) > 0 && !slices.ContainsFunc(on, isOther) && sp.scenario.Workload.Synthetic == nil && !sp.scenario.IsNewCluster()
+}
+
+// dropsGuessedFlows reports whether the cells state the ratio of a network that gangplan otherwise takes for 1:1 Ethernet. A stated
+// ratio replaces that guess, so no cell has the hashed routes that the other commands give today's cluster.
+func (sp *Space) dropsGuessedFlows() bool {
+	ratio := sp.dimension(func(d *Dimension) bool { return d.isRatio() })
+	if ratio == nil || sp.scenario.Fabric == nil || sp.scenario.Fabric.Flows != nil || !sp.scenario.Guesses(file.ProfileField) {
+		return false
+	}
+	return slices.ContainsFunc(sp.scenario.Facts, func(f notice.Fact) bool { return f.Field == ratio.Paths[0] && f.Value == "1" })
 }
 
 // SetupOf returns the setup with the runs of a candidate, or nil.
