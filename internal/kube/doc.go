@@ -29,7 +29,8 @@
 //     its limit of failures. owners.go relates the objects.
 //   - Kueue: workload.go, work.go and jobs.go make jobs of Workloads, and kueuelabels.go reads its labels.
 //     admitted.go finds the queue of a job whose LocalQueue has gone, and the Workloads of services.
-//   - Gangs of single pods: podgroups.go and podgroup_settings.go join them. nativegang.go, nativegang_follow.go, the volcano_*.go files
+//   - Gangs of single pods: podgroups.go and podgroup_settings.go join them. nativegang.go, nativegang_follow.go, nativegang_kinds.go,
+//     the volcano_*.go files
 //     and yunikorn.go read what each scheduler takes from them.
 //   - What has run: observe.go finds the status and the pods of a job, which status.go and podruns.go read. runs.go
 //     and attempts.go derive its runs. history.go and expiry.go check them, and lags.go measures the control plane.

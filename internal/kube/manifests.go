@@ -52,6 +52,7 @@ type Manifests struct {
 	groups   map[string]*podGroup
 
 	hasOperatorJobs bool // as in Demand
+	kinds           gangKinds
 }
 
 // ManifestOptions supplies defaults for Dump.Manifests.
@@ -103,6 +104,7 @@ func (m *Manifests) convert() error {
 			}
 			m.observeGroup(key, group)
 			d.applyNativeGroup(&m.Jobs[group.job], false, key, group.first.key())
+			m.noteKind(group.first, &m.Jobs[group.job], group.job, 1)
 		}
 	}
 	m.guess()
@@ -204,6 +206,7 @@ func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 		objects = append(objects, keyOfNamedGroup(o, &g.parts[i].template.Spec))
 	}
 	m.dump.applyNativeGroup(&one, g.copies != nil, objects...)
+	m.noteKind(o, &one, len(m.Jobs), int(orOne(g.copies)))
 	if g.copies == nil {
 		m.add(g, one)
 		return nil

@@ -2,6 +2,7 @@ package kubernetes
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -36,6 +37,35 @@ func TestTheReleaseAndTheGangsOfADump(t *testing.T) {
 		p := f.Policies[0]
 		if got := (result{p.Name, p.Params["kubernetes"], p.Params["fit"], f.Facts.Has(notice.FactOtherRelease)}); got != want {
 			t.Errorf("%s\ngot %+v, want %+v", objects, got, want)
+		}
+	}
+}
+
+func TestTheKindsThatHaveNoPodGroups(t *testing.T) {
+	const template = "template: {spec: {containers: [{resources: {limits: {nvidia.com/gpu: 4}}}]}}"
+	object := func(api, kind, name, owner, spec string) string {
+		return fmt.Sprintf("--- {apiVersion: %s, kind: %s, metadata: {name: %s, uid: %[3]s, resourceVersion: '1', "+
+			"creationTimestamp: '2026-03-02T06:00:00Z', ownerReferences: [%s]}, spec: {%s}}\n", api, kind, name, owner, spec)
+	}
+	job := func(pods int) string {
+		return object("batch/v1", "Job", "j", "", fmt.Sprintf("parallelism: %d, %s", pods, template))
+	}
+	group := func(owner string) string {
+		return object("scheduling.k8s.io/v1beta1", "PodGroup", "g", owner, "schedulingPolicy: {basic: {}}")
+	}
+	const node = "--- {apiVersion: v1, kind: Node, metadata: {name: a}, status: {allocatable: {cpu: 64, memory: 1Ti, nvidia.com/gpu: 8}}}\n"
+	torch := object("kubeflow.org/v1", "PyTorchJob", "p", "", "pytorchReplicaSpecs: {Worker: {replicas: 2, "+template+"}}")
+	ofJob, ofTorch := group("{apiVersion: batch/v1, kind: Job, name: j, uid: j}"), group("{apiVersion: kubeflow.org/v1, kind: PyTorchJob, name: p, uid: p}")
+
+	for objects, want := range map[string][]string{
+		job(1) + ofJob + torch:   {"PyTorchJob"},
+		job(2) + ofJob + torch:   {"PyTorchJob"},
+		job(40) + ofJob + torch:  nil,
+		job(2) + ofJob:           nil,
+		job(1) + ofTorch + torch: nil,
+	} {
+		if seen := importedText(t, node+objects).File.Seen; !seen.PodGroups || !slices.Equal(seen.KindsWithoutPodGroups, want) {
+			t.Errorf("%s\ngot %+v, want the kinds %v", objects, seen, want)
 		}
 	}
 }

@@ -41,6 +41,9 @@ func whyNativeGangs(r *metrics.Recommendation) []answer.Sentence {
 	if kueue := r.NativeGangs.WithKueue; kueue != nil {
 		sentences = append(sentences, fmt.Sprintf("Kueue is not clearly better: with Kueue, %s.", delaysClause(*kueue)))
 	}
+	if ids := r.NativeGangs.ShortLastWaves; len(ids) > 0 {
+		sentences = append(sentences, metrics.OnShortLastWaves(ids))
+	}
 	return answer.Coded(onNativeGangsCode, sentences...)
 }
 
@@ -50,21 +53,32 @@ func OnNativeGangs(r *metrics.Recommendation) (statements []answer.Statement) {
 	if r == nil {
 		return nil
 	}
-	add := func(code notice.Code, format string, args ...any) {
-		statements = append(statements, answer.Statement{Sentences: answer.Coded(code, fmt.Sprintf(format, args...))})
-	}
-
-	if n := r.NativeGangs; n != nil && !r.UsesNativeGangs() && !r.MendsOnlyReplay() {
+	if n := r.NativeGangs; n != nil && !r.UsesNativeGangs() && !r.MendsOnlyReplay() && !nobodyWaits(r) {
 		setup := text.List(append(besideNativeGangs(n), "Kubernetes' own gang scheduling (native gangs, in beta)"))
 		if slices.Contains(r.Changes, "gang-admission") {
-			add(onNativeGangsCode, "With %s in place of Kueue, %s.", setup, delaysClause(n.Delays))
-		} else {
-			add(onNativeGangsCode, "With %s, %s.", setup, delaysClause(n.Delays))
+			setup += " in place of Kueue"
 		}
+		sentences := []string{fmt.Sprintf("With %s, %s.", setup, delaysClause(n.Delays))}
+		if len(n.KindsWithoutPodGroups) > 0 {
+			sentences = append(sentences, metrics.OnKindsWithoutPodGroups(n.KindsWithoutPodGroups))
+		}
+		if n.FewerVictims != nil {
+			sentences = append(sentences, onFewerVictims(n.FewerVictims))
+		}
+		statements = append(statements, answer.Statement{Sentences: answer.Coded(onNativeGangsCode, sentences...)})
 	}
-	if v := r.FewerVictims; v != nil {
-		add(onFewerVictimsCode, "Kubernetes 1.37 evicts more than a gang needs. Under 1.38, the preemptions fall from %s to %s, %s.",
-			text.Number(v.Preemptions, 0), text.Number(v.PreemptionsAfter, 0), delaysClause(v.After))
+	if r.FewerVictims != nil {
+		statements = append(statements, answer.Statement{Sentences: answer.Coded(onFewerVictimsCode, onFewerVictims(r.FewerVictims))})
 	}
 	return statements
+}
+
+// nobodyWaits reports whether today's setup needs no change, and leaves native gangs no delay and no undone work to remove.
+func nobodyWaits(r *metrics.Recommendation) bool {
+	return !r.HasChanges() && r.Before.UndoneGPUHours == 0 && !FarApart(r.Before.MeanSeconds(), 0)
+}
+
+func onFewerVictims(v *metrics.FewerVictims) string {
+	return fmt.Sprintf("Kubernetes 1.37 evicts more than a gang needs. Under 1.38, the preemptions fall from %s to %s, %s.",
+		text.Number(v.Preemptions, 0), text.Number(v.PreemptionsAfter, 0), delaysClause(v.After))
 }

@@ -157,6 +157,7 @@ const (
 	kueueIsNoQuestion kueueNeed = iota // the site has another scheduler, or Kueue has not run
 	kueueKeepsQuotas                   // and the native gangs do not, so their delays do not compare
 	kueueIsAhead
+	kueueIsUnclear // it has a lower delay, but not clearly
 	kueueIsNotNeeded
 )
 
@@ -175,6 +176,8 @@ func (s *Steps) needOfKueue() (kueueNeed, *Candidate) {
 		return kueueIsNoQuestion, nil
 	case kueue.isAheadInSomeMeasure(s.Recommended):
 		return kueueIsAhead, kueue
+	case kueue.Amount(metrics.WorkDelay) < s.Recommended.Amount(metrics.WorkDelay), kueue.Amount(metrics.JobDelay) < s.Recommended.Amount(metrics.JobDelay):
+		return kueueIsUnclear, kueue
 	}
 	return kueueIsNotNeeded, kueue
 }
@@ -185,11 +188,15 @@ func (s *Steps) onNeedOfKueue() string {
 	case kueueIsNoQuestion:
 		return ""
 	case kueueKeepsQuotas:
-		return "These rows cannot tell whether Kueue is needed, as those of native-gang lack the quotas."
+		return "These rows cannot tell whether Kueue is needed, because native gangs have no queues, and so run without the quotas of your queues."
 	case kueueIsAhead:
 		return s.onMoveTo(kueue)
 	}
-	return fmt.Sprintf("Kueue is not needed for these delays: under %s, %s.", kueue.Name, delaysClause(metrics.DelaysOf(metrics.RankedValues(kueue.Runs[0]))))
+	delays := delaysClause(metrics.DelaysOf(metrics.RankedValues(kueue.Runs[0])))
+	if need == kueueIsUnclear {
+		return fmt.Sprintf("Kueue is not clearly better, as the difference is small or may be chance: under %s, %s.", kueue.Name, delays)
+	}
+	return fmt.Sprintf("Kueue is not needed for these delays: under %s, %s.", kueue.Name, delays)
 }
 
 // starvesAJob reports whether the longest wait doubles and rises by over a day. A scheduler without reservations gains on average by

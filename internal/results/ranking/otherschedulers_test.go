@@ -15,7 +15,8 @@ func TestWhetherNativeGangsNeedKueue(t *testing.T) {
 		ignores []string
 		want    kueueNeed
 	}{
-		{"native-gang", 21, nil, kueueIsNotNeeded},
+		{"native-gang", 19, nil, kueueIsNotNeeded},
+		{"native-gang", 21, nil, kueueIsUnclear},
 		{"native-gang", 24, nil, kueueIsAhead},
 		{"native-gang", 10, []string{"queue quotas"}, kueueKeepsQuotas},
 		{"backfill", 21, nil, kueueIsNoQuestion},

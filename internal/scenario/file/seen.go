@@ -18,6 +18,8 @@ type Seen struct {
 
 	// the API server serves Kubernetes' own PodGroups, so a job can ask for native gangs
 	PodGroups bool `yaml:"podGroups" json:"-"`
+	// the kinds that run much of the work of several pods and have no PodGroups, although the API server serves those
+	KindsWithoutPodGroups []string `yaml:"kindsWithoutPodGroups" json:"-"`
 
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON

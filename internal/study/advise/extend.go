@@ -51,6 +51,50 @@ func (a *Answer) Extension(q *Question, name string) *Extension {
 	return x
 }
 
+// Require returns a copy of an answer of Find with all of some changes. It fails if one cannot be made, or excludes another.
+func (a *Answer) Require(ctx context.Context, q *Question, names []string) (with *Answer, err error) {
+	if a.steps == nil { // it has refused to advise
+		return a, nil
+	}
+	// Native gangs take the place of Kueue and of all that needs it, so the other changes have to come on top of them.
+	if slices.Contains(names, levers.NativeGangs) && a.advises(levers.GangAdmission) {
+		names = lists.Distinct(slices.Concat([]string{levers.NativeGangs}, names))
+	}
+
+	with = a
+	for i, name := range names {
+		if with, err = with.With(ctx, q, name); err != nil {
+			return nil, err
+		}
+		for _, earlier := range names[:i] {
+			if !with.advises(earlier) {
+				return nil, fmt.Errorf("--require %s and %s: expected only one of them, because native gangs and Kueue are two ways "+
+					"to admit whole gangs, and each takes the place of the other", earlier, name)
+			}
+		}
+	}
+	return with, nil
+}
+
+// cannotRequire says why a change does not apply to the advised setup.
+func (a *Answer) cannotRequire(name string) error {
+	policy := a.advised.Policy().Root()
+	others := lists.Filter(levers.Names(), func(other string) bool { return other != name && levers.LookUp(other, policy) != nil })
+	reason := policy + " has no such change"
+	switch {
+	case levers.LookUp(name, policy) != nil:
+		reason = "it is in place already, or can have no effect on these jobs under " + policy
+	case name == levers.NativeGangs && policy == "native-gang":
+		reason = "the jobs are native gangs already"
+	case name == levers.NativeGangs:
+		reason = "gangplan tries native gangs only for a cluster that runs kube-scheduler alone, and this one runs " + policy
+	}
+	if len(others) == 0 {
+		return fmt.Errorf("--require %s: %s", name, reason)
+	}
+	return fmt.Errorf("--require %s: %s; the other changes of %s are %s", name, reason, policy, strings.Join(others, ", "))
+}
+
 // With returns a copy of an answer of Find with a further change, whether or not that lowers the delays. It fails if the
 // change cannot be made.
 func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, error) {
@@ -69,7 +113,12 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 	}
 
 	// Kueue and native gangs are two ways to the same end, so the required one takes the place of the other.
-	if other := a.otherWayToGangs(name); other != nil {
+	other, err := a.otherWayToGangs(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	if other != nil {
+		b.withholdsPatches = false // the topology that rested on a guess has gone with Kueue
 		b.premises, b.Changes, b.FromSteps, b.edits = nil, nil, nil, nil
 		b.Warnings, b.steps, b.advised = slices.Clone(a.Warnings), slices.Clone(a.steps[:1]), a.choice.search.today.Setup
 		if err := b.addChanges(ctx, q, other.steps...); err != nil {
@@ -86,7 +135,7 @@ func (a *Answer) With(ctx context.Context, q *Question, name string) (*Answer, e
 		return nil, fmt.Errorf("--require %s: %w", name, err)
 	}
 	if st == nil {
-		return nil, fmt.Errorf("--require %s: expected a change that applies to %s and is not in place, among %s", name, a.Policy, strings.Join(levers.Names(), ", "))
+		return nil, a.cannotRequire(name)
 	}
 
 	b.premises = nil // their trials lack the change

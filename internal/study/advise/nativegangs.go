@@ -1,6 +1,7 @@
 package advise
 
 import (
+	"context"
 	"slices"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
@@ -11,17 +12,35 @@ import (
 // kube-scheduler has two ways to admit whole gangs: Kueue, and Kubernetes' own gang policy. The search tries only Kueue, because the
 // other is in beta, and a managed control plane may not allow it. This file then sets native gangs beside the result.
 
-// withNativeGangs returns the setup that has native gangs, and those levers of another setup that need no Kueue. It returns nil if
-// the site does not run kube-scheduler alone, if its gangs are native already, or if they are forbidden.
-func (s *search) withNativeGangs(beside *option) *option {
+// withNativeGangs returns the setup that has native gangs in place of Kueue, and those of some levers that need no Kueue. It returns
+// nil if the site does not run kube-scheduler alone, if its gangs are native already, or if they are forbidden.
+func (s *search) withNativeGangs(ctx context.Context, beside []string) (*option, error) {
 	if s.today.Today().Policy != s.today.Policy().Label {
-		return nil
+		return nil, nil
 	}
-	kept := lists.Filter(beside.levers, func(lever string) bool { return lever == levers.Packing || lever == metrics.QuotasChange })
-	if o := s.optionOf(append(kept, levers.NativeGangs)); o.has(levers.NativeGangs) {
-		return o
+	kept := lists.Filter(beside, func(lever string) bool { return lever == levers.Packing || lever == metrics.QuotasChange })
+	native := s.optionOf(append(kept, levers.NativeGangs))
+	if !native.has(levers.NativeGangs) {
+		return nil, nil
 	}
-	return nil
+	if !slices.Contains(beside, levers.GangAdmission) || !s.canAdd(native, levers.Packing) {
+		return native, nil
+	}
+
+	// Kueue can do without packing, above all if its topology places the pods. That says nothing about native gangs.
+	packed := s.switched(native, levers.Packing)
+	without, err := s.measure(ctx, native.Scenario, s.rivalReplays)
+	if err != nil {
+		return nil, err
+	}
+	with, err := s.measure(ctx, packed.Scenario, s.rivalReplays)
+	if err != nil {
+		return nil, err
+	}
+	if with.isRankable() && (!without.isRankable() || with.isBetter(without, s.meanScore(packed, with) < s.meanScore(native, without))) {
+		return packed, nil
+	}
+	return native, nil
 }
 
 // preferNativeGangs returns the setup with native gangs in place of the best one, if the cluster serves them and they pay. They ask
@@ -31,12 +50,16 @@ func (s *search) preferNativeGangs(best *option) (*option, error) {
 	if !s.today.ServesNativeGangs() || !s.today.replayed.isRankable() {
 		return best, nil
 	}
-	native := s.withNativeGangs(best)
-	if native == nil || !s.canAfford(best, native) {
+	native, err := s.withNativeGangs(s.ctx, best.levers)
+	if native == nil {
+		return best, err
+	}
+	native.from = s.today
+	if !s.canAfford(best, native) {
 		return best, nil
 	}
 	if native.runs == 0 {
-		native.from, s.tried = s.today, append(s.tried, native)
+		s.tried = append(s.tried, native)
 	}
 	if err := s.replay(s.replays, native); err != nil {
 		return nil, err
@@ -75,12 +98,12 @@ func (s *search) preferNativeGangs(best *option) (*option, error) {
 // addNativeGangs tells a recommendation what native gangs give, and what Kubernetes 1.38 saves them.
 func (c *Choice) addNativeGangs() (err error) {
 	s, r := c.search, c.Recommendation
-	if r.FewerVictims, err = s.fewerVictims(c.best); err != nil {
+	if r.FewerVictims, err = s.fewerVictims(c.best, c.best.replayed); err != nil {
 		return err
 	}
-	native := s.withNativeGangs(c.best)
+	native, err := s.withNativeGangs(s.ctx, c.best.levers)
 	if native == nil {
-		return nil
+		return err
 	}
 
 	// These runs decide nothing, so they take no budget.
@@ -94,11 +117,15 @@ func (c *Choice) addNativeGangs() (err error) {
 		c.native = nil
 		return nil
 	}
-	r.NativeGangs = &metrics.NativeGangs{Changes: native.levers, Delays: c.native.delays(), IsServed: s.today.ServesNativeGangs()}
+	r.NativeGangs = &metrics.NativeGangs{Changes: native.levers, Delays: c.native.delays(), IsServed: s.today.ServesNativeGangs(),
+		KindsWithoutPodGroups: s.today.KindsWithoutPodGroups(), ShortLastWaves: s.today.JobsWithShortLastWave()}
 	if c.best == native && s.bestWithKueue != nil {
 		r.NativeGangs.WithKueue = new(s.bestWithKueue.replayed.delays())
 	}
-	return nil
+	if c.best != native {
+		r.NativeGangs.FewerVictims, err = s.fewerVictims(native, c.native)
+	}
+	return err
 }
 
 // NativeRow returns the run with native gangs as a row beside some first step, or nil if the choice has none.
@@ -115,8 +142,8 @@ func (c *Choice) NativeRow(first *metrics.Step) *metrics.Run {
 
 // fewerVictims replays a setup under Kubernetes 1.38. It returns nil unless the setup has gangs that preempt under 1.37, and
 // evicts clearly more pods than that release would.
-func (s *search) fewerVictims(o *option) (*metrics.FewerVictims, error) {
-	p, before := o.Policy(), o.replayed.value(metrics.Preemptions)
+func (s *search) fewerVictims(o *option, replayed *trial) (*metrics.FewerVictims, error) {
+	p, before := o.Policy(), replayed.value(metrics.Preemptions)
 	hasGangs := p.Root() == "native-gang" || o.HasNativeGroups()
 	if p.Params["kubernetes"] != "1.37" || before == 0 || !hasGangs {
 		return nil, nil
@@ -133,16 +160,16 @@ func (s *search) fewerVictims(o *option) (*metrics.FewerVictims, error) {
 }
 
 // otherWayToGangs returns the setup for a required change that excludes the advised way to admit whole gangs. Otherwise it is nil.
-func (a *Answer) otherWayToGangs(required string) *option {
+func (a *Answer) otherWayToGangs(ctx context.Context, required string) (*option, error) {
 	s, advised := a.choice.search, NamesOf(a.Changes)
 	switch {
 	case required == levers.NativeGangs && slices.Contains(advised, levers.GangAdmission):
-		return s.withNativeGangs(&option{levers: advised})
+		return s.withNativeGangs(ctx, advised)
 	case required == levers.GangAdmission && slices.Contains(advised, levers.NativeGangs):
 		kept := lists.Filter(advised, func(lever string) bool { return lever != levers.NativeGangs })
 		if o := s.optionOf(append(kept, required)); o.has(required) {
-			return o
+			return o, nil
 		}
 	}
-	return nil
+	return nil, nil
 }

@@ -290,5 +290,10 @@ func (a *Answer) topologyChange() string {
 	return lists.Find(a.Changes, func(c *Advice) bool { return stepWith(c.Name) == metrics.TopologyStep }).Name
 }
 
+// restsOnGuessedNetwork reports whether the advice has topology only for a guessed network. A required change can remove that topology.
+func (a *Answer) restsOnGuessedNetwork() bool {
+	return a.Recommendation != nil && a.Recommendation.NeedsGuessedNetwork && (a.advises(levers.Topology) || a.advises(levers.Locality))
+}
+
 // WithholdsPatches reports whether the advice has topology only for a guessed network, and so writes no patch.
 func (a *Answer) WithholdsPatches() bool { return a.withholdsPatches }

@@ -70,7 +70,9 @@ func packWithKubeScheduler(s *Setup) *Edit {
 	}
 	e.write(SecondSchedulerFile, "# This is the whole configuration of a second kube-scheduler, for a cluster whose own cannot be configured.\n"+
 		"# Its account must be allowed to create and update the Lease below. Each job must then have\n"+
-		"# `schedulerName: %[1]s` in its pod template; the pods of other jobs are not packed.\n"+schedulerHeader+
+		"# `schedulerName: %[1]s` in its pod template; the pods of other jobs are not packed.\n"+
+		"# If your jobs use Kubernetes' own gang policy, start this scheduler with "+gangGate+".\n"+
+		"# Without that flag, it binds the pods of a gang one by one.\n"+schedulerHeader+
 		"leaderElection: {leaderElect: true, resourceNamespace: kube-system, resourceName: %[1]s}", second)
 	e.write(SecondSchedulerFile, packingProfile, second, gpu)
 	e.writeUndo(SecondSchedulerFile, "# Remove schedulerName from the jobs. Stop the scheduler once no job that names it is left, because\n"+

@@ -4,17 +4,44 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/model/podsets"
 	"github.com/gangplan/gangplan/internal/model/upstream"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
+// gangGate is the flag without which a kube-scheduler binds the pods of a gang one by one.
+const gangGate = "--feature-gates=GenericWorkload=true"
+
 // firstBeta is the Kubernetes from which a Job can ask for a gang in its own spec.
 const firstBeta = "1.37"
 
-// ServesNativeGangs reports whether an import has seen that a Job of the cluster can ask for a gang already.
+// ServesNativeGangs reports whether an import has seen that the jobs of the cluster can ask for a gang already.
 func (s *Setup) ServesNativeGangs() bool {
+	return s.hasGangAPI() && len(s.KindsWithoutPodGroups()) == 0
+}
+
+// hasGangAPI reports whether an import has seen that a batch Job can ask for a gang.
+func (s *Setup) hasGangAPI() bool {
 	return s.Seen() != nil && s.Seen().PodGroups && s.param("kubernetes") >= firstBeta
+}
+
+// KindsWithoutPodGroups returns the kinds of jobs whose controllers may be unable to ask for a gang, although the API is on.
+func (s *Setup) KindsWithoutPodGroups() []string {
+	if !s.hasGangAPI() {
+		return nil
+	}
+	return s.Seen().KindsWithoutPodGroups
+}
+
+// JobsWithShortLastWave returns the IDs of the jobs that would never end as gangs, because their last wave has too few pods.
+func (s *Setup) JobsWithShortLastWave() (ids []string) {
+	for i := range s.Config.NumJobs() {
+		if j := s.Config.Template(i); j.Completions > 0 && j.Completions%j.Pods() != 0 && podsets.LacksGangPolicy(j) {
+			ids = append(ids, s.Config.Job(i).ID)
+		}
+	}
+	return ids
 }
 
 // useNativeGangs gives every job of several pods Kubernetes' own gang policy. A cluster whose release is unknown or too old is
@@ -42,30 +69,64 @@ func useNativeGangs(s *Setup) *Edit {
 		release = upstream.Kubernetes
 		e.setParam("kubernetes", release)
 	}
-	if release == firstBeta && len(priorities) > 1 && s.param("preemption") == "on" {
+	preempts := len(priorities) > 1 && s.param("preemption") == "on"
+	if preempts { // otherwise a gang that loses one pod keeps the GPUs of its other pods
+		e.setParam("disruptionMode", "PodGroup")
+	}
+	if preempts && release == firstBeta {
 		e.risk(Evicts, "In Kubernetes 1.37, a gang that preempts can evict jobs although other nodes are free. Kubernetes 1.38 ends that.")
 	}
+	s.writeNativeGangs(e, preempts)
+	return e
+}
 
+// writeNativeGangs gives an edit the flags of the control plane, the lines for the jobs, and the undo of both.
+func (s *Setup) writeNativeGangs(e *Edit, evictsWholeGangs bool) {
 	do, undo := e.Instructions(NativeGangsFile, false)
+	if s.Policy().Placement() == "packs" {
+		do.Say("The simulated kube-scheduler packs pods. If yours does not yet, make the change of %s first.", KubeSchedulerFile)
+	} else {
+		do.Say("If you also run pods that take only a part of a node, let kube-scheduler pack pods first (--require packing).")
+	}
+	do.Say("Small pods that are spread leave few whole nodes free at the same time, so a gang can then wait far longer than today.")
+
 	undo.Say("Leave spec.scheduling out of new Jobs. The Jobs that exist stay gangs until they end.")
-	if s.ServesNativeGangs() {
+	if s.hasGangAPI() {
 		do.Say("Your dump has PodGroups, so the control plane should have these flags already. Check that it also has WorkloadWithJob.")
+		do.Say("If you have to add a value, that component must restart, and a managed control plane may not allow it.")
+		undo.Say("If you have added no value to the flags, that is all. Otherwise go on.")
 	} else {
 		e.risk(Restarts, "kube-apiserver, kube-controller-manager and kube-scheduler must restart with new flags. "+
 			"That needs Kubernetes 1.37 or later, and a managed control plane may not allow it.")
 		do.Say("Add these flags to a control plane of Kubernetes 1.37 or later, in this order. Keep the values that the flags have already.")
-		undo.Say("Wait until `kubectl get podgroups.scheduling.k8s.io --all-namespaces` lists no group of an unfinished job.")
-		undo.Say("Then take the values above out of the flags: first in kube-controller-manager, then in kube-scheduler, and last in kube-apiserver.")
 	}
+	undo.Say("Wait until `kubectl get podgroups.scheduling.k8s.io --all-namespaces` lists no group of an unfinished job.")
+	undo.Say("Then take the values that you added out of the flags: first in kube-controller-manager, then in kube-scheduler, and last in kube-apiserver.")
+	undo.Say("Each of them must restart for that.")
 	do.configure("kube-apiserver           --runtime-config=scheduling.k8s.io/v1beta1=true --feature-gates=GenericWorkload=true,WorkloadWithJob=true")
-	do.configure("kube-scheduler           --feature-gates=GenericWorkload=true")
+	do.configure("kube-scheduler           %s", gangGate)
 	do.configure("kube-controller-manager  --feature-gates=GenericWorkload=true,WorkloadWithJob=true")
+	do.Say("If a second kube-scheduler places these jobs, such as one that packs them, it needs the same flag as the first.")
+
 	do.Say("Add these lines to each new Job of several pods. Without the flags, the API server drops them and reports no error.")
 	do.configure("spec:\n  scheduling:\n    schedulingPolicy:\n      gang: {}")
-	do.Say("Leave them out of a Job whose completions are no multiple of its parallelism, because its last pods would never start.")
+	if evictsWholeGangs {
+		do.configure("    disruptionMode:\n      all: {}")
+		do.Say("Your jobs have several priorities. With disruptionMode, kube-scheduler evicts a whole gang instead of single pods,")
+		do.Say("so that the rest of a gang does not hold GPUs while it waits.")
+	}
+	do.Say("Leave these lines out of a Job whose completions are no multiple of its parallelism, because its last pods would never start.")
+	if ids := s.JobsWithShortLastWave(); ids != nil {
+		do.Say("You have %s: %q.", text.Count(len(ids), "such Job"), text.Few(ids, 10))
+		e.Caveat += " " + metrics.OnShortLastWaves(ids)
+	}
 	do.Say("Also leave them out of a Job that Kueue may admit in part.")
 	do.Say("JobSet, LeaderWorkerSet, Kubeflow Trainer and KubeRay have a setting of their own, behind a feature gate of their controller.")
-	return e
+	if kinds := s.KindsWithoutPodGroups(); len(kinds) > 0 {
+		e.Caveat = metrics.OnKindsWithoutPodGroups(kinds) + " " + e.Caveat
+		do.Say("Take care: %s", metrics.OnKindsWithoutPodGroups(kinds))
+		do.Say("The lines above change only batch Jobs. The simulated delays hold only if those other jobs become gangs too.")
+	}
 }
 
 // borrowBesideNativeGangs installs Kueue for its borrowing. Kubernetes' own gangs have no queues, and a ResourceQuota cannot lend.
@@ -128,5 +189,7 @@ func requireDomain(s *Setup) *Edit {
 	do.configure("schedulingConstraints:\n  topology:\n  - key: %q", key)
 	do.Say("Leave them out of a gang that is larger than every domain, because it would never start.")
 	undo.Say("Leave schedulingConstraints out of new Jobs and PodGroups again.")
+	undo.Say("If you enabled TopologyAwareWorkloadScheduling for this change, wait until no unfinished job has a constraint.")
+	undo.Say("Then disable that feature gate, first in kube-scheduler and then in kube-apiserver. Both must restart for that.")
 	return e
 }
