@@ -206,6 +206,7 @@ func (m *Manifests) addCopies(o *Object, g *gang, one workloads.Job) error {
 		objects = append(objects, keyOfNamedGroup(o, &g.parts[i].template.Spec))
 	}
 	m.dump.applyNativeGroup(&one, g.copies != nil, objects...)
+	m.noteLastWave(g, &one)
 	m.noteKind(o, &one, len(m.Jobs), int(orOne(g.copies)))
 	if g.copies == nil {
 		m.add(g, one)

@@ -12,6 +12,8 @@ import (
 type gangKinds struct {
 	runs         []kindRun
 	hasPodGroups map[string]bool // by kind
+
+	shortLastWaves []string // as in Demand
 }
 
 // A kindRun stands for some neighbours in Manifests.Jobs that one object has made.
@@ -36,6 +38,16 @@ func (m *Manifests) noteKind(o *Object, j *workloads.Job, first, count int) {
 		m.kinds.hasPodGroups[kind] = true
 	}
 	m.kinds.runs = append(m.kinds.runs, kindRun{kind, first, count})
+}
+
+// noteLastWave records a Job that must not become a gang. A job that has run keeps its time, and not its completions.
+func (m *Manifests) noteLastWave(g *gang, j *workloads.Job) {
+	const few = 10
+	p := &g.parts[0]
+	isShort := len(g.parts) == 1 && p.count > 0 && p.completions > p.count && p.completions%p.count != 0
+	if isShort && m.dump.GroupAPIRelease != "" && podsets.LacksGangPolicy(j) && len(m.kinds.shortLastWaves) < few {
+		m.kinds.shortLastWaves = append(m.kinds.shortLastWaves, j.ID)
+	}
 }
 
 // kindsWithoutPodGroups returns Demand.KindsWithoutPodGroups. The jobs must still be in the order of their conversion.

@@ -41,7 +41,7 @@ func TestTheReleaseAndTheGangsOfADump(t *testing.T) {
 	}
 }
 
-func TestTheKindsThatHaveNoPodGroups(t *testing.T) {
+func TestTheJobsThatCannotBecomeNativeGangs(t *testing.T) {
 	const template = "template: {spec: {containers: [{resources: {limits: {nvidia.com/gpu: 4}}}]}}"
 	object := func(api, kind, name, owner, spec string) string {
 		return fmt.Sprintf("--- {apiVersion: %s, kind: %s, metadata: {name: %s, uid: %[3]s, resourceVersion: '1', "+
@@ -66,6 +66,12 @@ func TestTheKindsThatHaveNoPodGroups(t *testing.T) {
 	} {
 		if seen := importedText(t, node+objects).File.Seen; !seen.PodGroups || !slices.Equal(seen.KindsWithoutPodGroups, want) {
 			t.Errorf("%s\ngot %+v, want the kinds %v", objects, seen, want)
+		}
+	}
+	for completions, want := range map[int]int{4: 0, 6: 1, 8: 0} {
+		waves := object("batch/v1", "Job", "j", "", fmt.Sprintf("parallelism: 4, completions: %d, %s", completions, template))
+		if got := importedText(t, node+waves+ofJob).File.Seen.ShortLastWaves; len(got) != want {
+			t.Errorf("%d completions: jobs with a short last wave = %v", completions, got)
 		}
 	}
 }

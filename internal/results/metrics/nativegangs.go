@@ -20,7 +20,7 @@ type NativeGangs struct {
 	WithKueue *Delays `json:"with_kueue,omitempty"`
 	// KindsWithoutPodGroups has the kinds of jobs that keep IsServed false, although batch Jobs can ask for a gang.
 	KindsWithoutPodGroups []string `json:"kinds_without_pod_groups,omitempty"`
-	// ShortLastWaves has the IDs of the jobs that must not get the gang policy, because their last pods would never start.
+	// ShortLastWaves has the IDs of some jobs that must not get the gang policy, because their last pods would never start.
 	ShortLastWaves []string `json:"jobs_with_short_last_wave,omitempty"`
 	// FewerVictims is nil unless this setup is not the recommended one, and preempts needlessly under Kubernetes 1.37.
 	FewerVictims *FewerVictims `json:"under_kubernetes_1_38,omitempty"`
@@ -35,7 +35,7 @@ func OnKindsWithoutPodGroups(kinds []string) string {
 // OnShortLastWaves is a sentence on NativeGangs.ShortLastWaves.
 func OnShortLastWaves(ids []string) string {
 	return fmt.Sprintf("Do not give the gang policy to Jobs like %s: their completions are no multiple of their parallelism, so they would never end.",
-		text.Few(ids, 3))
+		text.List(ids[:min(len(ids), 3)]))
 }
 
 // FewerVictims is what Kubernetes 1.38 saves a site whose gangs preempt under 1.37.

@@ -20,6 +20,8 @@ type Seen struct {
 	PodGroups bool `yaml:"podGroups" json:"-"`
 	// the kinds that run much of the work of several pods and have no PodGroups, although the API server serves those
 	KindsWithoutPodGroups []string `yaml:"kindsWithoutPodGroups" json:"-"`
+	// the first few Jobs that would never end as native gangs, because their completions are no multiple of their parallelism
+	ShortLastWaves []string `yaml:"shortLastWaves" json:"-"`
 
 	SchedulerName   string `yaml:"schedulerName"`   // the profile in kube-scheduler's configuration
 	ScoringStrategy string `yaml:"scoringStrategy"` // of its plugin NodeResourcesFit, as JSON

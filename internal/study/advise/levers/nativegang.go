@@ -34,8 +34,11 @@ func (s *Setup) KindsWithoutPodGroups() []string {
 	return s.Seen().KindsWithoutPodGroups
 }
 
-// JobsWithShortLastWave returns the IDs of the jobs that would never end as gangs, because their last wave has too few pods.
+// JobsWithShortLastWave returns the IDs of some jobs that would never end as gangs, because their last wave has too few pods.
 func (s *Setup) JobsWithShortLastWave() (ids []string) {
+	if s.Seen() != nil && len(s.Seen().ShortLastWaves) > 0 { // an imported job that has run does not keep its completions
+		return s.Seen().ShortLastWaves
+	}
 	for i := range s.Config.NumJobs() {
 		if j := s.Config.Template(i); j.Completions > 0 && j.Completions%j.Pods() != 0 && podsets.LacksGangPolicy(j) {
 			ids = append(ids, s.Config.Job(i).ID)
@@ -117,7 +120,7 @@ func (s *Setup) writeNativeGangs(e *Edit, evictsWholeGangs bool) {
 	}
 	do.Say("Leave these lines out of a Job whose completions are no multiple of its parallelism, because its last pods would never start.")
 	if ids := s.JobsWithShortLastWave(); ids != nil {
-		do.Say("You have %s: %q.", text.Count(len(ids), "such Job"), text.Few(ids, 10))
+		do.Say("Such Jobs of yours include %q.", text.Few(ids, 10))
 		e.Caveat += " " + metrics.OnShortLastWaves(ids)
 	}
 	do.Say("Also leave them out of a Job that Kueue may admit in part.")
