@@ -2,6 +2,7 @@ package kube
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/gangplan/gangplan/internal/model/podsets"
@@ -67,6 +68,9 @@ func TestAJobIsFollowedToItsPodGroup(t *testing.T) {
 			j.PodSets[0].Topology.Level, j.MinMember, d.PodRules() != nil}
 		if got != c.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, c.want)
+		}
+		if notes := strings.Join(d.NotModelled(), "; "); strings.Contains(notes, "schedulingConstraints") {
+			t.Errorf("%s: the rack is simulated, but the notes of what is not modelled are %q", name, notes)
 		}
 	}
 }

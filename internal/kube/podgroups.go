@@ -44,7 +44,7 @@ type podGroupSpec struct {
 		Topology []struct {
 			Key string `yaml:"key" need:"yes" is:"key"`
 		} `yaml:"topology" max:"1"`
-	} `yaml:"schedulingConstraints" whole:"yes"` // nativeIndex reads it, also where no job decodes its group
+	} `yaml:"schedulingConstraints" irrelevant:"yes"` // only validated here, since nativeIndex reads it from every group
 	Priority         *int32 `yaml:"priority"`
 	PreemptionPolicy string `yaml:"preemptionPolicy" one:"PreemptLowerPriority Never"`
 
