@@ -117,7 +117,7 @@ func (o *Odds) Of(nodes int) Chance {
 		return ChanceOfMargin((1+o.Headroom)*float64(nodes)/float64(max(o.WithHeadroom, o.Today)) - 1)
 	case hasHeadroom && nodes >= o.WithHeadroom:
 		return chanceOfStep(top)
-	case nodes == o.WithHeadroom, nodes == o.Fewest && !o.MayBeFewer:
+	case !hasHeadroom && nodes <= o.WithHeadroom, nodes == o.Fewest && !o.MayBeFewer:
 		return least
 	case !hasHeadroom:
 		return Chance{Low: least.Low}

@@ -23,6 +23,11 @@ type Schedule struct {
 	// GrowsFrom is the end of the chosen period, if the log goes on after it. Otherwise it is "".
 	GrowsFrom string
 
+	// LaterMiss is a sentence on later jobs of the log that miss the target on the first month's nodes, or "".
+	LaterMiss string
+	// AsksForTarget says that only the default target calls for the purchases.
+	AsksForTarget bool
+
 	Terms  []Sentence // on the kinds of all new nodes, on their quotas, and on what the sizes rest on
 	Quotas string     // the one of them on the quotas of all months, or ""
 	Stated string     // a premise that the Terms make needless; may be ""
@@ -41,6 +46,9 @@ type DatedPurchase struct {
 	Nodes    *int `json:"nodes"`
 	MoreThan int  `json:"more_than_nodes,omitempty"`
 
+	// IsOutgrown says that the later jobs of the log already miss the target on the Nodes.
+	IsOutgrown bool `json:"outgrown,omitempty"`
+
 	NodesToBuy *int     `json:"nodes_to_buy"`                    // beyond those of the month before
 	AddedCost  *float64 `json:"added_cost_of_30_days,omitempty"` // of all nodes beyond today's
 
@@ -57,8 +65,11 @@ type DatedPurchase struct {
 	RaisedQuotas string             `json:"gpu_quotas_in_words,omitempty"`
 }
 
-// Decide gives a ruling the sizes and the chances of a month.
+// Decide gives a ruling the sizes and the chances of a month. A month without a size decides nothing.
 func (p DatedPurchase) Decide(r Ruling) Ruling {
+	if p.Nodes == nil || p.IsOutgrown {
+		return Ruling{Kind: CannotTell, Policy: r.Policy}
+	}
 	r.Nodes, r.NodesToBuy, r.NodesWithHeadroom = p.Nodes, p.NodesToBuy, p.NodesWithHeadroom
 	r.Chance, r.ChanceWithHeadroom = p.Chance, p.ChanceWithHeadroom
 	return r
@@ -112,7 +123,7 @@ func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
 	statement := s.statement()
 
 	first := s.Rows[0]
-	if !s.Leads || first.Nodes == nil || own.NodesToBuy == nil {
+	if !s.Leads || own.NodesToBuy == nil {
 		o.Also = slices.Insert(slices.Clone(o.Also), 0, statement)
 		return
 	}
@@ -122,10 +133,10 @@ func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
 	if s.Changes == "" { // any changes are optional
 		changes = nil
 	}
-	statement.Ruling = first.Decide(ToDo(own.Policy, changes, *first.NodesToBuy > 0))
+	statement.Ruling = first.Decide(ToDo(own.Policy, changes, first.Nodes != nil && *first.NodesToBuy > 0))
 
 	withoutGrowth := Statement{Sentences: Decision.Of(s.withoutGrowth(*own.NodesToBuy)), Ruling: own}
-	if s.orders(minimumOf) == nil {
+	if first.IsOutgrown || first.Nodes != nil && s.orders(minimumOf) == nil {
 		withoutGrowth = withoutGrowth.AsDetail()
 	}
 	o.Also = slices.Insert(slices.Clone(o.Also), 0, withoutGrowth)
@@ -137,12 +148,13 @@ func (o *Opening) AddSchedule(s *Schedule, own Ruling) {
 
 // withoutGrowth says how much of the first purchase today's demand needs.
 func (s *Schedule) withoutGrowth(toBuy int) string {
-	switch first := *s.Rows[0].NodesToBuy; {
+	switch first := s.Rows[0].NodesToBuy; {
 	case toBuy == 0:
 		return "Without growth, you would need no new nodes."
-	case toBuy < first:
-		return fmt.Sprintf("You need %d of the first %d nodes even without growth.", toBuy, first)
-	case toBuy == first:
+	case first == nil:
+	case toBuy < *first:
+		return fmt.Sprintf("You need %d of the first %d nodes even without growth.", toBuy, *first)
+	case toBuy == *first:
 		return "You need the whole first purchase even without growth."
 	}
 	return fmt.Sprintf("Without growth, you would need %s.", text.Count(toBuy, "new node")) // of an offer, whose nodes may be smaller
@@ -159,7 +171,11 @@ func (s *Schedule) statement() Statement {
 		beyond = fmt.Sprintf("from %s, the demand is too far beyond the log's to be sized", s.dayOf(last.By))
 	}
 	if s.Rows[0].Nodes == nil {
-		return NewStatement(nil, "with "+s.Growth+", "+beyond)
+		return NewStatement(nil, "with "+s.Growth+", this log cannot tell what to buy", beyond)
+	}
+	if s.LaterMiss != "" {
+		return Statement{Sentences: slices.Concat(Decision.Of("Do not rely on this schedule, because demand has grown faster than it assumes."),
+			Reservation.Of(s.LaterMiss), Remedy.Of("To plan from those jobs, leave out --from and --to."))}
 	}
 
 	// 1. Say what to buy at least.
@@ -175,6 +191,9 @@ func (s *Schedule) statement() Statement {
 	}
 	statement := NewStatement(nil, "with "+s.Growth+", "+purchase.Action())
 	say := func(sentences []Sentence) { statement.Sentences = append(statement.Sentences, sentences...) }
+	if s.AsksForTarget {
+		statement.Sentences = append(Decision.Of("Choose a target before you buy, because this schedule is for the default target."), statement.Sentences...)
+	}
 
 	// 2. Say how safe that is, and what is safer.
 	chance, safer := s.chance(), ChanceOfMargin(s.Headroom)
@@ -252,7 +271,7 @@ func (r Result) rowsWithPurchases() []Row {
 		if p.Nodes != nil {
 			row.Nodes = *p.Nodes
 		}
-		row.Advised = i == 0 && r.scheduleLeads
+		row.Advised = i == 0 && r.scheduleLeads && r.Ruling.Kind != CannotTell
 		rows = append(rows, row)
 	}
 	return rows

@@ -114,7 +114,7 @@ func (s *Schedule) legend() (legend []string) {
 		legend = append(legend, "With headroom, raise all quotas further, in proportion to the further nodes.")
 	}
 	if s.GrowsFrom != "" {
-		legend = append(legend, fmt.Sprintf("The demand is that of the chosen period, and grows from its end at %s.", s.GrowsFrom))
+		legend = append(legend, fmt.Sprintf("The demand grows from the end of the chosen period, which is %s.", s.GrowsFrom))
 	}
 	if s.chance() != (Chance{}) {
 		legend = append(legend, ChanceLegend)

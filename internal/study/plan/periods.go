@@ -81,6 +81,10 @@ func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) error {
 	if p.MakesChanges() {
 		schedule.Changes = actionOf(p.Changes)
 	}
+	if p.TriesChangesFirst() {
+		schedule.Terms = append(answer.Reservation.Of("Make the changes first, and plan again from a new log before you buy."), schedule.Terms...)
+	}
+	schedule.AsksForTarget = p.LeadsWithSizes()
 	schedule.WhatIf = p.statement.whatIf
 	schedule.Leads = p.IsWhole || !s.asksForMoreFirst(p)
 	p.Opening.AddSchedule(schedule, p.ruling())
@@ -90,5 +94,5 @@ func (p *Plan) addSchedule(ctx context.Context, periods size.Periods) error {
 // asksForMoreFirst reports whether the opening of a plan puts another step before its purchase.
 func (s *steps) asksForMoreFirst(p *Plan) bool {
 	hasCause := answer.RestLeads(p.Check) || p.AfterRemedy != nil || p.hasRemedy()
-	return hasCause || p.LeadsWithKubeScheduler() || p.LeadsWithSizes() || s.firstStep(p) != nil
+	return hasCause || p.LeadsWithKubeScheduler() || s.firstStep(p) != nil
 }

@@ -15,13 +15,17 @@ import (
 // This file finds the two sizes of a purchase, and whether those have a chance. It makes no run.
 
 // HasChance reports whether the chances of package answer were measured for questions like this one: a single bound on the p95 wait
-// of all jobs, a log of three weeks or more, no made-up jobs and no rented pools. log may be nil.
+// of all jobs, the latest three weeks or more of a log, no made-up jobs and no rented pools. log may be nil.
 func HasChance(f *file.File, log *metrics.Log, targets []Target) bool {
 	const threeWeeks = float64(3*demand.Week-demand.Day/2) / 1e9 // the first and the last job are some hours within them
 	w := &f.Workload
 	isLogAlone := w.Trace != nil && len(w.Jobs) == 0 && w.Synthetic == nil && w.Resample != "days"
 	boundsP95 := len(targets) == 1 && targets[0].Metric == record.MetricOf("p95") && targets[0].BoundsTime()
-	return isLogAlone && boundsP95 && len(f.Rented) == 0 && log != nil && log.Seconds >= threeWeeks
+	if !isLogAlone || !boundsP95 || len(f.Rented) > 0 || log == nil {
+		return false
+	}
+	isOutdated := log.Period != nil && log.Period.IsOutdated
+	return log.Seconds-log.StraySeconds >= threeWeeks && !isOutdated
 }
 
 // weighMargin gives a result with a choice its Odds and its Margin.
@@ -47,9 +51,11 @@ func (s *search) weighMargin(f *PolicyResult) {
 	}
 
 	// 2. If real waits are longer than the simulated ones and nothing corrects for that, spare nodes in the simulation say nothing.
+	// Sizes for today's demand say nothing about a future month of a site that grows. Only a schedule sizes that month.
+	ignoresGrowth := q.Growth.IsStated() && q.Growth.Through == nil
 	if p != nil && p.Basis == ByRecord && f.Today.point.Corrected == nil {
 		odds.WithHeadroom = 0
-	} else if HasChance(q.given.Parsed(), q.log, q.Targets) {
+	} else if HasChance(q.given.Parsed(), q.log, q.Targets) && !ignoresGrowth {
 		f.Odds = odds
 	}
 

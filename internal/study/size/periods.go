@@ -188,7 +188,7 @@ func FindForAllPeriods(ctx context.Context, e *study.Evaluator, ask func(*study.
 	own := a.Opening.Ruling
 	if schedule != nil {
 		schedule.WhatIf = a.question.whatIf()
-		schedule.Leads = a.leader() != nil && len(own.Changes) == 0 && !answer.RestLeads(a.Check)
+		schedule.Leads = a.leader() != nil && (len(own.Changes) == 0 || schedule.Changes != "") && !answer.RestLeads(a.Check)
 		a.Opening.AddSchedule(schedule, own)
 	}
 	periods.Word(a.Opening, a.Log, own, whole.Opening.Ruling, q.Growth)

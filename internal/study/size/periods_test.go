@@ -275,17 +275,59 @@ func TestSpareNodesCountTowardsTheHeadroomOfAMonth(t *testing.T) {
 
 func TestDemandGrowsFromTheEndOfTheChosenPeriod(t *testing.T) {
 	for name, c := range map[string]struct {
-		rows      string
-		hasChance bool
+		rows string
+		kind answer.Kind
 	}{
-		"a steady log":  {quarterOf(func(int) int { return 1 }), true},
-		"a later surge": {quarterOf(func(day int) int { return 1 + 7*(day/60) }), false},
+		"a steady log":  {quarterOf(func(int) int { return 1 }), answer.Keep},
+		"a later surge": {quarterOf(func(day int) int { return 1 + 7*(day/60) }), answer.CannotTell},
 	} {
 		// The period ends 60 days before the last job, so the first month ends after three months of growth.
-		month := sizeQuarter(t, c.rows, "p95<=1m", growthOf(t, "10%", "30d"), "workload.period.to", "23d").Purchases[0]
-		if month.Demand != 1.331 || (month.Chance != nil) != c.hasChance {
-			t.Errorf("%s: the month has %g times the demand and the chance %v; want 1.331, and a chance: %v", name, month.Demand, month.Chance, c.hasChance)
+		r := sizeQuarter(t, c.rows, "p95<=1m", growthOf(t, "10%", "30d"), "workload.period.to", "23d")
+		if got := r.Purchases[0].Demand; got != 1.331 || r.Ruling.Kind != c.kind {
+			t.Errorf("%s: the month has %g times the demand, and the decision is %q; want 1.331 and %q", name, got, r.Ruling.Kind, c.kind)
 		}
+	}
+}
+
+func TestOnlyTheLatestWeeksOfASteadySiteGiveAChance(t *testing.T) {
+	steady := quarterOf(steadily)
+	for name, c := range map[string]struct {
+		rows      string
+		growth    Growth
+		whatIf    []string
+		hasChance bool
+	}{
+		"the whole log":           {rows: steady, hasChance: true},
+		"all but its last week":   {rows: steady, whatIf: []string{"workload.period.to", "77d"}, hasChance: true},
+		"its first month":         {rows: steady, whatIf: []string{"workload.period.to", "28d"}},
+		"growth without months":   {rows: steady, growth: growthOf(t, "8%", "")},
+		"12 days and a stray job": {rows: mornings(12) + "1500,4,8,a\n"},
+	} {
+		r := sizeQuarter(t, c.rows, "p95<=1m", c.growth, c.whatIf...).Ruling
+		if r.Nodes == nil || (r.Chance != nil) != c.hasChance {
+			t.Errorf("%s: the decision is %+v, want a size, and a chance: %v", name, r, c.hasChance)
+		}
+	}
+}
+
+func TestAScheduleWithoutAFirstSizeDecidesNothing(t *testing.T) {
+	r := sizeQuarter(t, quarterOf(steadily), "p95<=1m", growthOf(t, "400%", "60d"))
+	if r.Ruling.Kind != answer.CannotTell || r.Ruling.Chance != nil || r.Ruling.NodesToBuy != nil {
+		t.Errorf("the decision is %+v, want cannot-tell without a purchase or a chance", r.Ruling)
+	}
+}
+
+func TestAScheduleKeepsTheRaisedQuotas(t *testing.T) {
+	rows := daily(2, "4,8,a")
+	const queues = "policies: [gang]\nqueues: [{name: a, quota: {gpu: 8}}]\n" + growing
+	a, f := sizeLog(t, 4, rows, queues, "p95<=1m", func(q *Question) { q.Growth = growthOf(t, "1%", "30d") })
+	schedule, err := a.Schedule(t.Context(), Periods{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The raise lets the queue use two of the four nodes, which is enough. Without the raise its two jobs would take eight nodes.
+	if got := file.Or(schedule.Rows[0].Nodes, 0); !f.raisesFirst() || got != 4 || schedule.Changes == "" {
+		t.Errorf("the month is %+v with %d nodes after the changes %q, want 4 nodes after a raise", schedule.Rows[0], got, schedule.Changes)
 	}
 }
 

@@ -42,10 +42,11 @@ func (s *search) useOwnedGPUs(asked *Question, f *PolicyResult) error {
 		f.gap = quotagap.UpTo(today, factor)
 	}
 
-	raised, err := s.fewestWithRaise(asked, f, append(onlyPolicy(today), f.gap.Pairs()...))
+	pairs := append(onlyPolicy(today), f.gap.Pairs()...)
+	raised, err := s.fewestWithRaise(asked, f, pairs)
 	if raised != nil {
 		f.unraised, f.Choice = f.Choice, asked.choiceOf(raised, f.Today)
-		f.Choice.CoveringQuotas, f.Choice.isRaised = quotagap.RaisedGPUQuotas(f.gap), true
+		f.Choice.CoveringQuotas, f.Choice.raise = quotagap.RaisedGPUQuotas(f.gap), pairs
 		f.Choice.RaiseQuotas = factor
 	}
 	return err
@@ -98,7 +99,7 @@ func (s *search) fewestWithRaise(q *Question, f *PolicyResult, pairs []string) (
 func (p *Point) firstDelays() metrics.Delays { return metrics.DelaysOf(p.Seeds[0].outline.Metrics) }
 
 // raisesFirst reports whether the choice begins with higher quotas on today's GPUs.
-func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.isRaised }
+func (f *PolicyResult) raisesFirst() bool { return f.Choice != nil && f.Choice.raise != nil }
 
 // raiseSentences is the shortAnswer of a result that raisesFirst. The last sentence has the purchase without the raise.
 func (f *PolicyResult) raiseSentences(q *Question) conclusion {

@@ -132,7 +132,7 @@ func (a *Answer) Schedule(ctx context.Context, periods Periods) (*answer.Schedul
 
 	// 3. The purchase for today's demand may favour some kinds of node or some queues. Keep to those if that reaches as far with no
 	// more nodes. One schedule cannot mix the two ways, since each month has to keep the nodes of the month before.
-	if favoursSome := s.q.further != nil || s.q.queueOrder != nil; favoursSome {
+	if favoursSome := s.q.further != nil || s.q.queueOrder != nil; favoursSome && !f.raisesFirst() {
 		asDecided, err := s.scheduleOn(f.search.q, f, months)
 		if err != nil {
 			return nil, err
@@ -145,11 +145,11 @@ func (a *Answer) Schedule(ctx context.Context, periods Periods) (*answer.Schedul
 	// 4. The log may show that demand has outgrown the stated rate since that period.
 	if growsFrom <= endOfLog(q.given)-demand.Day && schedule.Rows[0].Nodes != nil {
 		schedule.GrowsFrom = file.MomentAt(growsFrom, q.given.Start).String()
-		miss, err := s.laterMiss(ladder, *schedule.Rows[0].Nodes, growsFrom)
-		if miss == nil {
+		schedule.LaterMiss, err = s.laterMiss(ladder, *schedule.Rows[0].Nodes, f.Choice.raise, growsFrom)
+		if schedule.LaterMiss == "" {
 			return schedule, err
 		}
-		schedule.Terms = append(miss, schedule.Terms...)
+		schedule.Rows[0].IsOutgrown = true
 		for i := range schedule.Rows { // no chance holds for a size that has missed already
 			schedule.Rows[i].Chance, schedule.Rows[i].ChanceWithHeadroom = nil, nil
 		}
@@ -157,43 +157,46 @@ func (a *Answer) Schedule(ctx context.Context, periods Periods) (*answer.Schedul
 	return schedule, nil
 }
 
-// laterMiss names the jobs of the log after a time in ns, if they miss the targets on some nodes. It tries the last four weeks first,
-// since a longer part would dilute a late rise.
-func (s *search) laterMiss(ladder *Question, nodes int, after int64) ([]answer.Sentence, error) {
+// laterMiss names the jobs of the log after a time in ns, if they miss the targets on some nodes with the pairs of any raise of the
+// quotas. It tries the last four weeks first, since a longer part would dilute a late rise.
+func (s *search) laterMiss(ladder *Question, nodes int, raise []string, after int64) (string, error) {
 	q := s.q
+	raised, err := record.Sets(raise...)
+	if err != nil {
+		return "", err
+	}
 	for _, from := range lists.Distinct([]int64{max(after, endOfLog(q.given)-4*demand.Week), after}) {
 		begin := file.MomentAt(from, q.given.Start)
 		later, err := q.evaluator.Edited(func(f *file.File) (*file.File, error) {
 			return record.With(f, "workload.period.from", begin.String(), "workload.period.to", "null")
 		})
 		if err != nil {
-			return nil, unlessInvalid(err)
+			return "", unlessInvalid(err)
 		}
 		later, err = later.Edited(record.WithoutMatch)
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		resized := *ladder
 		resized.evaluator = later
-		own, err := s.underPolicy(resized.withNodes(nodes))
+		own, err := s.underPolicy(resized.withNodes(nodes, raised...))
 		if err != nil {
-			return nil, unlessInvalid(err) // as when an event names a job of the chosen period
+			return "", unlessInvalid(err) // as when an event names a job of the chosen period
 		}
 
 		by, err := NewEstimator(s.ctx, later, s.label, Terms{Targets: q.Targets, AcceptLoad: true})
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		estimate, err := by.Of(s.ctx, own, nil)
 		if err != nil {
-			return nil, err
+			return "", err
 		}
 		if estimate.Verdict < decide.MayMeet {
-			miss := fmt.Sprintf("But the later jobs of the log, from %s on, already miss the target on %s.", dayOrTime(begin), text.Count(nodes, "node"))
-			return append(answer.Reservation.Of(miss), answer.Remedy.Of("To plan from those jobs, leave out --from and --to.")...), nil
+			return fmt.Sprintf("The later jobs of the log, from %s on, already miss the target on %s.", dayOrTime(begin), text.Count(nodes, "node")), nil
 		}
 	}
-	return nil, nil
+	return "", nil
 }
 
 // dayOrTime writes a moment without its time of day.
@@ -219,6 +222,9 @@ func reachOf(schedule *answer.Schedule) []int {
 func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (*answer.Schedule, error) {
 	q := f.search.q
 	schedule := &answer.Schedule{Growth: q.Growth.Words(), Currency: q.currency, Today: q.todaysNodes, Headroom: q.Headroom}
+	if f.raisesFirst() {
+		schedule.Changes = quotagap.RaiseAction(f.gap)
+	}
 	after, owned, least := q.Growth.After(q.given), q.todaysNodes, f.Choice.point.Nodes()
 	if f.buysOffer() {
 		least = max(1, owned)
@@ -236,7 +242,7 @@ func (s *search) scheduleOn(ladder *Question, f *PolicyResult, months []month) (
 
 		// Demand only grows, so each search starts at the size of the month before.
 		most := max(least, int(math.Ceil(float64(q.lastNodes())*grown.Factor)))
-		point, err := s.leastUnder(Premise{Sets: grown.Pairs(false), ladder: ladder}, least, decide.Doubling(least, most))
+		point, err := s.leastUnder(Premise{Sets: slices.Concat(f.Choice.raise, grown.Pairs(false)), ladder: ladder}, least, decide.Doubling(least, most))
 		if err != nil {
 			return nil, err
 		}
@@ -297,7 +303,7 @@ func (f *PolicyResult) addHeadroom(row *answer.DatedPurchase, ladder *Question, 
 	if f.Odds != nil {
 		row.Chance = answer.ChanceOfMargin(0).Figure()
 	}
-	if q.Headroom == 0 || f.Purchase == nil || !f.Purchase.hasHeadroom() {
+	if q.Headroom == 0 || f.Purchase == nil || !f.Purchase.hasHeadroom() || f.raisesFirst() { // no busier month was tried with that raise
 		return
 	}
 

@@ -119,12 +119,9 @@ func (t Target) bound() string {
 
 var boundWords = map[string]string{"<=": "at most", "<": "under", ">=": "at least", ">": "over", "==": "exactly"}
 
-// TargetsInWords lists some targets, as in "p95 wait at most 6h".
+// TargetsInWords has a clause for each target, as in "the p95 wait must be at most 6h".
 func TargetsInWords(targets []Target) string {
-	return text.List(lists.Map(targets, func(t Target) string { return metrics.Title(t.Metric) + " " + boundWords[t.Op] + " " + t.bound() }))
-}
-
-// TargetsInSigns is TargetsInWords for a short line, as "p95 wait <= 6h".
-func TargetsInSigns(targets []Target) string {
-	return text.List(lists.Map(targets, func(t Target) string { return fmt.Sprint(metrics.Title(t.Metric), " ", t.Op, " ", t.bound()) }))
+	return text.List(lists.Map(targets, func(t Target) string {
+		return fmt.Sprintf("the %s must be %s %s", metrics.Title(t.Metric), boundWords[t.Op], t.bound())
+	}))
 }
