@@ -102,7 +102,7 @@ func fabricNotes(f *file.File) (notes notice.List) {
 		}
 		clause := " with " + level + " uplinks at " + fact.Value + ":1 (" + fact.Field + ")"
 		if fact.Code == notice.FactAddedRacks {
-			notes.Add(notice.Warning(notice.AddedRacks, "several racks come%s", clause+hashing))
+			notes.Add(notice.Warning(notice.AddedRacks, "a cluster of several racks comes%s", clause+hashing))
 		} else {
 			uplinks = clause
 		}

@@ -32,7 +32,7 @@ func resolveCap(f *file.File, r *stage.Report) *hardware.RunCap {
 		return nil
 	}
 
-	r.Caveat(notice.WhatIfTerms, "a stopped job queues again at once, as the youngest, and loses %s (restartTime); if users resubmit by hand, the work delay is longer", restart)
+	r.Caveat(notice.WhatIfTerms, "a job that reaches the time limit goes to the back of the queue at once, and loses %s (restartTime). If your users resubmit by hand, the work delay is longer", restart)
 	return &hardware.RunCap{Limit: int64(f.MaxTime), Restart: int64(restart)}
 }
 

@@ -129,7 +129,8 @@ func outageNodes(p decode.Path, o file.Outage, cluster *clusters.Cluster, r *sta
 	nodes = nodes[:min(o.Nodes, len(nodes))]
 	if isChoice {
 		hosts := slurm.Ranges(lists.Map(nodes, func(n int32) string { return cluster.Nodes[n].Name }))
-		r.Caveat(notice.WhatIfTerms, "the outage takes the first GPU nodes, %s (name others with --set outage=HOSTLIST@START+LENGTH)", text.Few(hosts, stage.MaxListed))
+		r.Assumptions.Add(notice.Warning(notice.WhatIfTerms, "the outage takes the first GPU nodes, %s", text.Few(hosts, stage.MaxListed)).
+			WithRemedy(". ", "Name others with --set outage=HOSTLIST@START+LENGTH"))
 	}
 	return nodes
 }

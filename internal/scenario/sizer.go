@@ -186,5 +186,5 @@ func (z Sizer) Notes(nodes int) notice.List {
 	if nodes-z.bought < z.listed {
 		verb = "removes"
 	}
-	return notice.List{notice.Warning(notice.ResizedKinds, "today's mix on %s %s %s", text.Count(nodes, "node"), verb, difference)}
+	return notice.List{notice.Warning(notice.ResizedKinds, "to keep today's mix of nodes, a cluster of %s %s %s", text.Count(nodes, "node"), verb, difference)}
 }

@@ -63,7 +63,8 @@ func setFailureRate(f *file.File, r *stage.Report) {
 
 	if rate.MeanRepair == nil {
 		rate.MeanRepair = new(assumedRepair)
-		r.Caveat(notice.WhatIfTerms, "a failed node is back after %s on average (state yours with --set mttr=TIME)", assumedRepair)
+		r.Assumptions.Add(notice.Warning(notice.WhatIfTerms, "a failed node is back after %s on average", assumedRepair).
+			WithRemedy(". ", "State your repair time with --set mttr=TIME"))
 	}
 	f.Failures = &file.Failures{FailureRate: rate, Levels: stated.Levels} // the rate replaces a log of outages
 }
@@ -87,7 +88,8 @@ func setCheckpoints(f *file.File, r *stage.Report) {
 	}
 	if cost == nil {
 		cost = new(assumedCheckpointCost)
-		r.Caveat(notice.WhatIfTerms, "a checkpoint stops its job for %s (state yours with --set workload.rules)", assumedCheckpointCost)
+		r.Assumptions.Add(notice.Warning(notice.WhatIfTerms, "a checkpoint stops its job for %s", assumedCheckpointCost).
+			WithRemedy(". ", "State another time with --set workload.rules"))
 	}
 
 	rule := file.Rule{Set: file.JobChanges{Checkpoint: &file.Checkpoint{Interval: f.Checkpoint, Cost: *cost}}}
@@ -132,7 +134,8 @@ func joinCohorts(f *file.File, cluster *clusters.Cluster, r *stage.Report) {
 		}
 		q.Cohort = shared
 		if hasChoice {
-			r.Caveat(notice.WhatIfTerms, "the queues without a cohort join the first one, %s (choose another with --set 'queues[NAME].cohort=COHORT')", shared)
+			r.Assumptions.Add(notice.Warning(notice.WhatIfTerms, "the queues without a cohort join the first one, %s", shared).
+				WithRemedy(". ", "Choose another with --set 'queues[NAME].cohort=COHORT'"))
 		}
 
 		// With the whole cluster as its quota, a queue would lend GPUs that do not exist.

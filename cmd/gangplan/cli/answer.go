@@ -98,8 +98,8 @@ func unusedName(base string) string {
 }
 
 // planOwnLog returns the command that follows a demo.
-func planOwnLog() []string {
-	return nextCommand("plan", "YOUR-LOG.csv", "--nodes", "32x8", "--out", unusedName("plan"))
+func planOwnLog() nextStep {
+	return nextStep{"to plan your own cluster, put your log and your nodes into this command", nextCommand("plan", "YOUR-LOG.csv", "--nodes", "32x8", "--out", unusedName("plan"))}
 }
 
 // withGivenFlags returns a command with the arguments of this one, the flags that keep accepts, and more.
@@ -116,7 +116,7 @@ func withGivenFlags(cmd *cobra.Command, command string, keep func(flag string) b
 func noteBesideCSV(cmd *cobra.Command, format string, result answer.Result) {
 	noteOtherReleases(cmd, result)
 	if format == "csv" && result.AdvisesChanges() {
-		fmt.Fprintln(cmd.ErrOrStderr(), "note: the advised row is not in this CSV: -o rows has the rows of the answer")
+		fmt.Fprintln(cmd.ErrOrStderr(), "note: the recommended row is not in this CSV: -o rows has the rows of the answer")
 	}
 }
 

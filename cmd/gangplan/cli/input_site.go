@@ -25,19 +25,22 @@ func dumpCommand(settled *site.Site) []string {
 	if slices.Contains([]string{"", scenario.Batch, "slurm"}, settled.Scheduler.Policy) {
 		words = append(words, "--slurm")
 	}
-	return append(nextCommand(append(words, "--out", unusedName("dump"))...), "# use it in place of the log")
+	return nextCommand(append(words, "--out", unusedName("dump"))...)
 }
+
+const toDump = "to collect your cluster's partitions, limits and nodes in a folder that you can give in place of the log"
 
 // askForInput replaces the next command of an answer that needs more input with the command that supplies it.
 func (f *inputFlags) askForInput(cmd *cobra.Command, a *answer.Answer) {
+	offerWholeLog(cmd, a.Brief)
 	if f.needsDump(a) {
-		a.Brief.Next = f.dumpCommand
+		nextStep{toDump, f.dumpCommand}.offerIn(a.Brief)
 	}
 	if next := f.withSharedLimit(cmd, a); next != nil {
-		a.Brief.Next = next
+		nextStep{"to try one limit on all jobs, which would explain the waits", next}.offerIn(a.Brief)
 	}
 	if lacksQueues(a) {
-		a.Brief.Next = withQueueColumn(cmd)
+		withQueueColumn(cmd).offerIn(a.Brief)
 	}
 	f.askForUnit(cmd, a)
 }
@@ -61,21 +64,21 @@ func lacksQueues(a *answer.Answer) bool {
 }
 
 // withQueueColumn repeats a command with a placeholder for the column of the queues. It is nil if the command reads no log.
-func withQueueColumn(cmd *cobra.Command) []string {
+func withQueueColumn(cmd *cobra.Command) nextStep {
 	if cmd.Flags().Lookup("columns") == nil {
-		return nil
+		return nextStep{}
 	}
-	return again(cmd, "--columns", "queue=COLUMN")
+	return nextStep{"to name the log's column of queues, put its name in place of COLUMN", again(cmd, "--columns", "queue=COLUMN")}
 }
 
-// offerEqualQuotas serves a comparison on a dump whose queues have several flavors, which no ResourceQuota can express. It adds a
-// command to the caveat on kube-scheduler. That command infers a quota for each team and model, and every policy obeys those.
-func (f *inputFlags) offerEqualQuotas(cmd *cobra.Command, a *answer.Answer) {
-	at := slices.IndexFunc(a.Findings, func(n notice.Note) bool {
+// withEqualQuotas serves a comparison on a dump whose queues have several flavors, which no ResourceQuota can express. Its
+// command infers a quota for each team and model, and every policy obeys those. For any other answer, it offers no command.
+func (f *inputFlags) withEqualQuotas(cmd *cobra.Command, a *answer.Answer) nextStep {
+	ignoresQuotas := slices.ContainsFunc(a.Findings, func(n notice.Note) bool {
 		return n.Code == notice.IgnoredQuotas && slices.Contains(n.Policies, "per-pod")
 	})
-	if at < 0 || f.imported == nil || !slices.ContainsFunc(f.imported.File.Queues, hasSeveralFlavors) {
-		return
+	if !ignoresQuotas || f.imported == nil || !slices.ContainsFunc(f.imported.File.Queues, hasSeveralFlavors) {
+		return nextStep{}
 	}
 
 	isReplaced := func(flag string) bool { return slices.Contains([]string{"output", "out", "report", "policy"}, flag) }
@@ -86,7 +89,7 @@ func (f *inputFlags) offerEqualQuotas(cmd *cobra.Command, a *answer.Answer) {
 	}
 	nodes := input.FileOfNodes(f.dump) // the whole folder would bring its queues again
 	if nodes == "" || slices.Contains(words, "-") {
-		return
+		return nextStep{}
 	}
 
 	more := []string{"--nodes", nodes}
@@ -100,10 +103,8 @@ func (f *inputFlags) offerEqualQuotas(cmd *cobra.Command, a *answer.Answer) {
 	if cmd.Name() == "sweep" {
 		more = append(more, "--out", unusedName("sweep"))
 	}
-	command := nextCommand(slices.Concat([]string{cmd.Name()}, words, more)...)
-
-	a.Findings = slices.Clone(a.Findings)
-	a.Findings[at] = a.Findings[at].WithRemedy(". ", "All policies obey the quotas that the log shows in `%s`", strings.Join(command, " "))
+	const purpose = "to compare all policies under equal quotas, which gangplan then finds in the log"
+	return nextStep{purpose, nextCommand(slices.Concat([]string{cmd.Name()}, words, more)...)}
 }
 
 func hasSeveralFlavors(q file.Queue) bool {

@@ -114,7 +114,7 @@ func (f *inputFlags) askForUnit(cmd *cobra.Command, a *answer.Answer) {
 		return
 	}
 	if columns := f.read.survey(cmd, paths, 0).proposal.Columns; columns != nil {
-		a.Brief.Next = againWithout(cmd, "columns", "--columns", text.Pairs(columns, ","))
+		nextStep{"to state the unit, put it in place of the capitals in this command", againWithout(cmd, "columns", "--columns", text.Pairs(columns, ","))}.offerIn(a.Brief)
 	}
 }
 

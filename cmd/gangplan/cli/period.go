@@ -1,9 +1,12 @@
 package cli
 
 import (
+	"slices"
+
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/study/size"
 )
@@ -26,7 +29,16 @@ func offerOutagePeriod(cmd *cobra.Command, b *answer.Brief, more ...string) bool
 	if period == nil || period.After == nil || !takesPeriod {
 		return false
 	}
-	b.NextFor = "for all figures of the days of the outage"
-	b.Next = againWithout(cmd, "out", append([]string{"--from", period.From, "--to", period.To}, more...)...)
+	days := append([]string{"--from", period.From, "--to", period.To}, more...)
+	nextStep{"to see all figures for the days of the outage", againWithout(cmd, "out", days...)}.offerIn(b)
 	return true
+}
+
+// offerWholeLog lets the next command follow a headline that says to leave out --from and --to. The present answer keeps its folder.
+func offerWholeLog(cmd *cobra.Command, b *answer.Brief) {
+	if !slices.ContainsFunc(b.Sentences, func(s answer.Sentence) bool { return s.Code == notice.LaterJobsMiss }) {
+		return
+	}
+	stays := func(flag string) bool { return !slices.Contains([]string{"from", "to", "out", "output"}, flag) }
+	nextStep{"to plan from the later jobs too", withGivenFlags(cmd, commandName(cmd), stays)}.offerIn(b)
 }

@@ -22,34 +22,35 @@ func withoutRefusal(a *answer.Answer, s *scenario.Scenario) {
 	if doubts == nil || len(b.Next) < 2 || b.Next[1] != "advise" && b.Next[1] != "plan" {
 		return
 	}
-	a.Findings = append(a.Findings, notice.Doubt(notice.DoubtfulLoad, "Check the log next: %s. If it is right, give %s --accept-load.", doubts[0].Text, b.Next[1]))
+	a.Findings = append(a.Findings, notice.Doubt(notice.DoubtfulLoad, "Check the log next, because %s.", doubts[0].Text).
+		WithRemedy(". ", "If the log is right, run %s with --accept-load", b.Next[1]))
 	b.Next = nil
 }
 
 // next returns the command that a planner needs after this one.
-func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
+func (f *runFlags) next(cmd *cobra.Command, r *runResult) nextStep {
 	s, d := r.scenario, r.document
 	compared := ranking.StepsIn(d.Finding)
 	_, notStored := rundir.Find(f.start.file)
 	switch {
 	case r.folder != "" && f.report == "":
-		return nextCommand("report", f.out, "-o", "report.html")
+		return nextStep{toSeeCharts, nextCommand("report", f.out, "-o", "report.html")}
 	case cmd.Name() == "demo":
 		return planOwnLog()
 	case f.changes != nil && f.report == "": // the folder has the runs without them
-		return again(cmd, "--report", "report.html")
+		return nextStep{toSeeCharts, again(cmd, "--report", "report.html")}
 	case f.changes != nil:
-		return nil
+		return nextStep{}
 	case f.start.file != "" && notStored == nil:
-		return nextCommand("report", f.start.file, "-o", "report.html")
+		return nextStep{toSeeCharts, nextCommand("report", f.start.file, "-o", "report.html")}
 	case f.vary != nil: // the commands below cannot run a cell, and would answer for another cluster
-		return nil
+		return nextStep{}
 	case s.Assumptions.Has(notice.HopelessTimeout): // the headline has the remedy
-		return nil
+		return nextStep{}
 	}
 
 	if withRules := f.withSlurmRules(cmd, s); withRules != nil {
-		return withRules
+		return nextStep{"to simulate Slurm's partitions and limits too", withRules}
 	}
 
 	var policy []string // of which the headline has spoken
@@ -62,14 +63,14 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	}
 	canBacktest := record.CanBacktest(s) && !f.isWhatIf
 	if s.Expected != nil { // the nodes of this run are a guess
-		return nextOnSameInput(cmd, "plan", policy...)
+		return nextStep{toSizeCluster, nextOnSameInput(cmd, "plan", policy...)}
 	}
 
 	if compared == nil {
 		if canBacktest {
-			return nextOnSameInput(cmd, "backtest", policy...)
+			return nextStep{toCheckReplay, nextOnSameInput(cmd, "backtest", policy...)}
 		}
-		return nextOnSameInput(cmd, "advise", policy...)
+		return nextStep{toFindChanges, nextOnSameInput(cmd, "advise", policy...)}
 	}
 
 	// advise and plan check the recorded waits too. After a poor match, a plan still gives ranges if it can audit the log.
@@ -78,15 +79,15 @@ func (f *runFlags) next(cmd *cobra.Command, r *runResult) []string {
 	asksForSize := s.TraceFormat != "" && !compared.LeadsWithChange()
 	switch {
 	case canBacktest && isDistrusted:
-		return nextOnSameInput(cmd, "backtest", policy...)
+		return nextStep{toCheckReplay, nextOnSameInput(cmd, "backtest", policy...)}
 	case compared.RecordedPeaks() != nil && f.start.isLogAlone():
 		return stepsWithQuotas(cmd, compared.RecordedPeaks().Flag(), cmp.Or(named, compared.All[0].Label()))
 	case compared.DependsOnScheduler() && isPoorMatch && f.start.isLogAlone():
-		return nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")
+		return nextStep{"to try changes to today's scheduler", nextOnSameInput(cmd, "run", "--policy", s.Today().Policy, "--steps")}
 	case asksForSize: // a plan includes the search of advise
-		return nextOnSameInput(cmd, "plan", policy...)
+		return nextStep{toSizeCluster, nextOnSameInput(cmd, "plan", policy...)}
 	}
-	return nextOnSameInput(cmd, "advise", policy...)
+	return nextStep{toFindChanges, nextOnSameInput(cmd, "advise", policy...)}
 }
 
 // withSlurmRules returns the same run on the whole dump, if Slurm ran on only its nodes. Otherwise it returns nil.
@@ -119,22 +120,23 @@ func (f *runFlags) followLever(cmd *cobra.Command, r *runResult, a *answer.Answe
 	finding := r.document.Finding
 	switch policy := ranking.TodaysPolicy(finding); ranking.UnchangedCauseIn(finding).Lever {
 	case ranking.QuotaLever:
-		b.NextFor = "to try borrowing"
+		b.NextFor = "to try other settings, such as lending idle quota between teams"
 		b.Next = nextOnSameInput(cmd, "advise", "--policy", policy)
 		if f.start.isLogAlone() && !f.isWhatIf { // one policy then gives the steps
 			b.Next = nextOnSameInput(cmd, "run", "--policy", policy)
 		}
 	case ranking.NodesLever:
-		b.NextFor = "to size the cluster"
+		b.NextFor = toSizeCluster
 		b.Next = nextOnSameInput(cmd, "plan", "--policy", policy)
 	}
 }
 
 // stepsWithQuotas returns the command that follows an answer whose log shows quotas. The user can correct them there, and
 // sees their match with the log before any advice.
-func stepsWithQuotas(cmd *cobra.Command, quotas, policy string) []string {
+func stepsWithQuotas(cmd *cobra.Command, quotas, policy string) nextStep {
+	const purpose = "to try the quotas that the log suggests"
 	if file.PolicyName(policy) == "per-pod" { // which would ignore them
-		return nextOnSameInput(cmd, "run", "--quotas", quotas)
+		return nextStep{purpose, nextOnSameInput(cmd, "run", "--quotas", quotas)}
 	}
-	return nextOnSameInput(cmd, "run", "--quotas", quotas, "--policy", policy, "--steps")
+	return nextStep{purpose, nextOnSameInput(cmd, "run", "--quotas", quotas, "--policy", policy, "--steps")}
 }

@@ -53,7 +53,7 @@ func (f *todayFlags) checkScenarios(cmd *cobra.Command, paths ...string) error {
 }
 
 // show writes a result as JSON, or else its answer with the files that were written and the next command.
-func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrote string, next []string) error {
+func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrote string, next nextStep) error {
 	progress.End(cmd.Context())
 	if f.format == "json" {
 		return tableprint.WriteJSON(cmd.OutOrStdout(), result)
@@ -62,7 +62,8 @@ func (f *todayFlags) show(cmd *cobra.Command, result any, a *answer.Answer, wrot
 		noteOtherReleases(cmd, a.Result())
 		return a.Write(cmd.OutOrStdout(), answer.RowsFormat)
 	}
-	a.Brief.Wrote, a.Brief.Next = wrote, next
+	a.Brief.Wrote = wrote
+	next.offerIn(a.Brief)
 	f.start.askForInput(cmd, a)
 	return a.Write(cmd.OutOrStdout(), f.format)
 }

@@ -108,12 +108,18 @@ const (
 // IndependentFailures says that failures at a rate do not cluster, as real ones do.
 const IndependentFailures Code = "independent-failures"
 
+// LaterJobsMiss is the code of the sentence that tells the user to leave out --from and --to.
+const LaterJobsMiss Code = "later-jobs-miss"
+
 // The words of the notes that several packages write.
 const (
 	// CPUJobsFormat takes the number of jobs without GPUs, and that of all.
 	CPUJobsFormat = "%d of %d jobs have no GPUs, but take CPUs: gpuJobsOnly (--gpu-jobs-only) leaves them out"
 	// FairShareSeemsOn is the text of HasFairShare.
 	FairShareSeemsOn = "Fair share or a priority seems to be on already, as jobs passed those of other users."
-	// QueuesPooledText is the short text of QueuesPooled for several queues.
-	QueuesPooledText = "The jobs' queues have no quotas here. If yours have, give --quotas."
 )
+
+// QueuesWithoutQuotas returns the note QueuesPooled for a log with several queues.
+func QueuesWithoutQuotas() Note {
+	return Warning(QueuesPooled, "gangplan simulated the log's queues without quotas.").WithRemedy(". ", "If your queues have quotas, give --quotas")
+}

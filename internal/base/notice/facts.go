@@ -14,6 +14,8 @@ type Fact struct {
 	Code  FactCode `yaml:"code,required" json:"code"`    // such as `inferred-quotas`
 	Field string   `yaml:"field" json:"field,omitempty"` // the path that it concerns
 	Value string   `yaml:"value" json:"value,omitempty"` // a guess holds only while its field has this value
+
+	Remedy string `yaml:"remedy" json:"remedy,omitempty"` // how to supply what an import has left out or guessed; a page leaves it out
 }
 
 // FactCode says what a Fact is about, and what its value means.
@@ -113,37 +115,43 @@ var factNotes = map[FactCode]Note{
 	FactBeyondQuotas: shown("preemptible jobs run on idle GPUs and count towards no team's quota, if they are those of " + value),
 	FactHosts:        shown("the nodes are the hosts in the log's NodeList, without any that ran no job with GPUs: " + value),
 
-	FactUnusedHosts:     Doubt(UnusedHosts, "no pools of nodes are taken from the log's NodeList: "+value),
-	FactFewHosts:        Doubt("few-hosts", "the log has too few jobs to show all hosts and their GPUs, so the real cluster may be much larger"),
-	FactLiftedStops:     Warning("lifted-stops", "this lifts the stopPolicy of the queues that are stopped now, but ran logged jobs: "+value),
-	FactLacksPreemption: Doubt(LacksPreemption, "the site preempts, but the replay does not: "+value),
+	FactUnusedHosts:     Doubt(UnusedHosts, "gangplan found no pools of nodes in the log's NodeList: "+value),
+	FactFewHosts:        Doubt("few-hosts", "the log has too few jobs to show all nodes and their GPUs, so the real cluster may be much larger"),
+	FactLiftedStops:     Warning("lifted-stops", "gangplan ignores the stopPolicy of the queues that are stopped now, but ran logged jobs: "+value),
+	FactLacksPreemption: Doubt(LacksPreemption, "your cluster preempts jobs, but the replay does not: "+value),
 	FactDiscardsMore:    Doubt(VictimOrder, "with Slurm's default order of victims, the replay discards "+value),
-	FactMayPack: Doubt(MayPack, "pods are spread here, which the recorded waits do not confirm").
-		WithShort("Pods may be packed already; if so, give --packing and check their requests."),
+	FactMayPack: Doubt(MayPack, "gangplan assumes that your scheduler spreads pods over the nodes").
+		WithRemedy(". ", "If it already packs them onto the fullest nodes, run again with --packing"),
 
 	FactGuessed:     {},
 	FactAddedRacks:  {},
 	FactPeakQuotas:  KindGuessed.Note(GuessedQuotas, "the quotas are peaks of recorded use that backtest has found, not the site's own limits"),
-	FactNeedsModels: Doubt(GuessedModels, "this answer rests on guessed training models, and supports no purchase until workload.rules states the real ones"),
+	FactNeedsModels: Doubt(GuessedModels, "this answer rests on guessed network traffic, so buy nothing until you have stated your jobs' training models in workload.rules"),
 	FactAssumedPreemptor: Doubt("assumed-preemptor",
-		"the assumed Slurm does not preempt within a team's quota, so the waits of the tiers can be far off; if you run Kueue, give --policy kueue"),
-	FactOverfilledQuotas:  Warning(OverfilledQuotas, "an empty start, since guessed earlier jobs would overfill the quotas and take the mean wait from "+value),
-	FactOverfilledCluster: Warning(OverfilledQuotas, "an empty start, since guessed earlier jobs would overfill the cluster and take the mean wait from "+value),
-	FactPastEvents:        Warning(WhatIfTerms, "the stated events are the site's past (--set outage=DOMAIN@START+LENGTH asks a what-if)"),
-	FactPastFailures:      Warning(WhatIfTerms, "the stated failures are the site's past (--set mtbf=TIME asks a what-if)"),
-	FactStatedToday:       Warning(WhatIfTerms, value+" is a fact of today's cluster (run --vary "+quotedValue+" tries it as a change)"),
+		"gangplan assumes that you run Slurm, which does not preempt within a team's quota, so the waits of the tiers can be far off").
+		WithRemedy(". ", "If you run Kueue, give --policy kueue"),
+	FactOverfilledQuotas: Warning(OverfilledQuotas,
+		"the replay starts on an empty cluster, because guessed earlier jobs would overfill the quotas and raise the mean wait from "+value),
+	FactOverfilledCluster: Warning(OverfilledQuotas,
+		"the replay starts on an empty cluster, because guessed earlier jobs would overfill it and raise the mean wait from "+value),
+	FactPastEvents: Warning(WhatIfTerms, "today's figures include your events, as a part of the cluster's past").
+		WithRemedy(". ", "To try an outage as a what-if, give --set outage=DOMAIN@START+LENGTH"),
+	FactPastFailures: Warning(WhatIfTerms, "today's figures include your failures, as a part of the cluster's past").
+		WithRemedy(". ", "To try failures as a what-if, give --set mtbf=TIME"),
+	FactStatedToday: Warning(WhatIfTerms, "today's figures include "+value+", as a fact of your cluster").
+		WithRemedy(". ", "To try it as a what-if, use run with --vary "+quotedValue),
 	FactHopelessTimeout: Doubt(HopelessTimeout, "the readiness timeout of "+value+" is too short for the pods' start-up: under 1%% of the gangs can meet it").
 		WithRemedy(". ", "Each job got only one attempt, so try a longer timeout, as with --set timeout=30m").Weighing(StopsAnswer),
 	FactOneAttempt: Doubt(OneAttempt, "a row of Kueue gives each job one attempt, since under 1%% of the gangs can meet the readiness timeout of "+value),
 
-	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the nodes are those of one moment: "+value),
-	FactRestoredHardware: Doubt(RestoredHardware, "this counts hardware that must first return to service: "+value),
-	FactRulesLeftOut: Warning(RulesLeftOut, "only the nodes of Slurm's files are used, and none of its rules, such as partitions, limits and the topology plugin").
+	FactNodesOfOneMoment: Doubt(NodesOfOneMoment, "the dump shows the nodes of one moment only: "+value),
+	FactRestoredHardware: Doubt(RestoredHardware, "this answer counts hardware that must first return to service: "+value),
+	FactRulesLeftOut: Warning(RulesLeftOut, "gangplan uses only the nodes of Slurm's files, and none of its rules, such as partitions, limits and the topology plugin").
 		WithRemedy("; ", "to simulate those, give the folder in place of --nodes, as in run FOLDER --trace LOG"),
 	FactOtherRelease: Warning(OtherRelease, value),
 	FactIdleQuotas: Warning("idle-resource-quotas", "no logged job is in a namespace with a ResourceQuota ("+value+"), so none has a limit").
 		WithRemedy("; ", "if some are, give --queue NAME=NAMESPACE"),
-	FactServiceQuota:   Warning(WhatIfTerms, "services hold or borrow "+value+" GPUs of "+field+", which are left out here"),
+	FactServiceQuota:   Warning(WhatIfTerms, "services hold or borrow "+value+" GPUs of "+field+", so the replay leaves those GPUs out"),
 	FactNamespaceQuota: {},
 	FactUnplacedQuotas: Doubt(UnplacedQuotas, "YuniKorn's annotation namespace.quota may limit the GPUs of "+value+", but is not simulated under these placement rules").
 		WithRemedy(". ", "Write each limit as the max of a queue in queues.yaml").Weighing(StopsAnswer),
@@ -165,7 +173,11 @@ func FactCodes() []FactCode { return slices.Sorted(maps.Keys(factNotes)) }
 // Note words a fact. Its text is "" if the fact has no words of its own.
 func (f Fact) Note() Note {
 	n := factNotes[f.Code]
-	n.Text = strings.NewReplacer(value, f.Value, quotedValue, text.ShellWord(f.Value), field, f.Field).Replace(n.Text)
+	filled := strings.NewReplacer(value, f.Value, quotedValue, text.ShellWord(f.Value), field, f.Field).Replace
+	n.Text, n.Remedy = filled(n.Text), filled(n.Remedy)
+	if f.Remedy != "" {
+		n = n.WithRemedy(": ", "%s", f.Remedy)
+	}
 	n.From = f
 	return n
 }
@@ -176,7 +188,9 @@ func (n Note) AsFact() (fact Fact, isFact bool) {
 		return n.From, true
 	}
 	code, isFact := map[Kind]FactCode{KindNotModelled: FactNotModelled, KindNotImported: FactNotImported, KindGuessed: FactGuessedInput}[n.Kind]
-	return Fact{Code: code, Value: text.OneLine(n.Subject())}, isFact
+	remedy := n.Remedy
+	n.Remedy = ""
+	return Fact{Code: code, Value: text.OneLine(n.Subject()), Remedy: text.OneLine(remedy)}, isFact
 }
 
 // Facts are in the order in which their notes are shown. No method changes them, so copies of a scenario may share theirs.

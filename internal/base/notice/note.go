@@ -16,7 +16,7 @@ type Note struct {
 	Code     Code
 	Weight   Weight
 	Text     string    // the fact, as a clause or as whole sentences
-	Remedy   string    // what to do about it, without a full stop; a page leaves it out
+	Remedy   string    // what to do about it, without a full stop; it has any flags, and a page leaves it out
 	Short    string    // both for one screen, or ""; notes with equal short texts share a line there
 	Policies []string  // the labels of the policies that it is about; none if it holds under all
 	Settings []Setting // what they ignore, for KindIgnored
@@ -93,7 +93,10 @@ func (n Note) Weighing(w Weight) Note {
 
 // WithRemedy returns the note with a remedy, which a terminal prints after a joint such as "; " or ". ".
 func (n Note) WithRemedy(joint, format string, args ...any) Note {
-	n.joint, n.Remedy = joint, fmt.Sprintf(format, args...)
+	n.Remedy = fmt.Sprintf(format, args...)
+	if n.Remedy != "" {
+		n.joint = joint
+	}
 	return n
 }
 
@@ -115,11 +118,19 @@ func (n Note) String() string {
 		return n.Text
 	}
 	fact, isSentence := strings.CutSuffix(n.Text, ".")
-	both := fact + cmp.Or(n.joint, "; ") + n.Remedy
+	both := fact + n.Hint()
 	if isSentence {
 		both += "."
 	}
 	return both
+}
+
+// Hint returns the remedy with the punctuation that joins it to the fact, or "" if the note has no remedy.
+func (n Note) Hint() string {
+	if n.Remedy == "" {
+		return ""
+	}
+	return cmp.Or(n.joint, "; ") + n.Remedy
 }
 
 // Sentence returns the fact and its remedy with a capital letter and a full stop.
@@ -143,6 +154,15 @@ func (n Note) Fact() string {
 
 // Brief returns the short text, or else the sentence.
 func (n Note) Brief() string { return cmp.Or(n.Short, n.Sentence()) }
+
+// ForPage returns the shortest form of a note for a reader who has no command line. The short text of a note with a remedy
+// has that remedy too, so a page gets the fact instead.
+func (n Note) ForPage() string {
+	if n.Remedy != "" {
+		return n.Fact()
+	}
+	return n.Brief()
+}
 
 // Subject returns the sentence without the name of its kind.
 func (n Note) Subject() string { return strings.TrimPrefix(n.String(), n.Kind.prefix()) }

@@ -33,10 +33,10 @@ func CutOutsideName(s, separator string) (before, after string, found bool) {
 	return quoted + before, after, found
 }
 
-// ShellWord quotes an argument for a POSIX shell, if it needs that.
+// ShellWord quotes an argument for a POSIX shell or zsh, if it needs that. zsh takes =word for the path of a program.
 func ShellWord(s string) string {
 	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-./=:,@%+"
-	if s != "" && strings.Trim(s, plain) == "" {
+	if s != "" && s[0] != '=' && strings.Trim(s, plain) == "" {
 		return s
 	}
 	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"

@@ -97,11 +97,11 @@ func Unpadded(name string) string {
 }
 
 // Sentence gives a clause a capital letter and a full stop. A first word that is not plain lower-case
-// letters, such as the name of a file or a field, stays as it is.
+// letters, such as the name of a file or a field, stays as it is, and so does the name of this program.
 func Sentence(clause string) string {
 	word, _, _ := strings.Cut(clause, " ")
 	word = strings.TrimRight(word, ":,")
-	if word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == "" {
+	if word != "" && word != "gangplan" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz") == "" {
 		clause = strings.ToUpper(clause[:1]) + clause[1:]
 	}
 	if strings.HasSuffix(clause, "?") {

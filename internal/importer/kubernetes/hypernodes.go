@@ -51,7 +51,7 @@ func (im *importer) readHyperNodes() {
 		return
 	}
 	if len(im.given)+len(im.dump.Topologies) > 0 {
-		im.notModelled("HyperNodes: the levels are those of --levels or a Topology")
+		im.notModelled("HyperNodes: the levels are those that you named, or those of a Topology")
 		return
 	}
 	nodes, tierNames := im.linkHyperNodes()

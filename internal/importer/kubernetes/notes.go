@@ -23,6 +23,8 @@ type note struct {
 	kind notice.Kind // if set, the scenario keeps the note as a notice
 	code notice.Code // of that notice
 
+	remedy string // of that notice, with any flags; may be ""
+
 	ofReader notice.Kind // of a notice of the reader, whose text names that kind already
 }
 
@@ -32,9 +34,13 @@ func (im *importer) note(format string, args ...any) { im.notice("", "", format,
 
 // notice is note for input that is left out or guessed, which every result of the scenario shows.
 func (im *importer) notice(kind notice.Kind, code notice.Code, format string, args ...any) {
-	sentence := fmt.Sprintf(format, args...)
+	im.noticeWithRemedy(kind, code, fmt.Sprintf(format, args...), "")
+}
+
+// noticeWithRemedy is notice for input that a flag can supply.
+func (im *importer) noticeWithRemedy(kind notice.Kind, code notice.Code, sentence, remedy string) {
 	if !slices.ContainsFunc(im.notes, func(n *note) bool { return n.text == sentence }) {
-		im.notes = append(im.notes, &note{text: sentence, kind: kind, code: code})
+		im.notes = append(im.notes, &note{text: sentence, kind: kind, code: code, remedy: remedy})
 	}
 }
 
@@ -62,7 +68,7 @@ func (n *note) sentence() string {
 // printedNotes formats the notes in order of creation.
 func (im *importer) printedNotes() notice.List {
 	return lists.Map(im.notes, func(n *note) notice.Note {
-		return notice.Note{Kind: n.ofReader, Code: notice.Stated, Text: n.sentence()}
+		return notice.Note{Kind: n.ofReader, Code: notice.Stated, Text: n.sentence()}.WithRemedy(": ", "%s", n.remedy)
 	})
 }
 
@@ -70,7 +76,7 @@ func (im *importer) printedNotes() notice.List {
 func (im *importer) keepNotices(s *scenario.Scenario) {
 	for _, n := range im.notes {
 		if n.kind != "" {
-			kept := n.kind.Note(n.code, "%s", text.OneLine(n.sentence()))
+			kept := n.kind.Note(n.code, "%s", text.OneLine(n.sentence())).WithRemedy(": ", "%s", n.remedy)
 			if n.code == notice.JobsLeftOut || n.code == placeholderJob {
 				im.noteOnJobs(kept)
 			} else {

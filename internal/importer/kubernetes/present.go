@@ -12,8 +12,8 @@ func (im *importer) noteMissedManager() {
 	d := im.dump
 	isLive := len(d.Queues) > 0 && d.Queues[0].T.Metadata.UID != ""
 	if isLive && d.Configuration == nil {
-		im.notice(notice.KindNotImported, "kueue-namespace", "Kueue's configuration, with its readiness timeout: dump again with --kueue-namespace %s",
-			cmp.Or(d.Installation().Namespace, "NAMESPACE"))
+		im.noticeWithRemedy(notice.KindNotImported, "kueue-namespace", "Kueue's configuration, with its readiness timeout",
+			"dump again with --kueue-namespace "+cmp.Or(d.Installation().Namespace, "NAMESPACE"))
 	}
 }
 

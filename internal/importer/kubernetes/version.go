@@ -39,11 +39,12 @@ func (im *importer) readVersion() {
 		if path.Base(d.Queues[0].APIVersion) == "v1beta1" { // which Kueue 0.20 has removed
 			v, _ = kueueversion.Lookup("0.19")
 		}
-		lacked := "do not show its version (--kueue)"
+		lacked := "do not show its version"
 		if d.Configuration == nil {
-			lacked = "show neither its version (--kueue) nor its Configuration"
+			lacked = "show neither its version nor its Configuration"
 		}
 		im.assume("Kueue is taken to be %s: the files %s", v.Name, lacked)
+		im.note("to name Kueue's version, give --kueue")
 	}
 	im.version = v
 	if known || len(d.Queues) > 0 {

@@ -44,7 +44,7 @@ Also:     first wins.
 ! Not modelled: volumes; hooks.
 ! One.
 
-More:  -o table (all figures, 2 more caveats, 1 assumption)
+More:  -o table shows all figures, 2 more caveats and 1 assumption.
 `
 	if got := written(t, a, "brief"); got != lead+rest {
 		t.Errorf("the brief is\n%s", got)

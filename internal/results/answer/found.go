@@ -1,9 +1,7 @@
 package answer
 
 import (
-	"slices"
-	"strings"
-	"unicode/utf8"
+	"fmt"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -14,54 +12,45 @@ import (
 func inferredSettings(findings notice.Findings) (settings []Sentence) {
 	const inferNothing = "--infer=false"
 	var flags []string
-	add := func(isShown bool, setting, flag string) {
+	add := func(isShown bool, flag, format string, args ...any) {
 		if isShown {
-			settings = append(settings, Sentence{Text: setting})
+			settings = append(settings, Sentence{Text: fmt.Sprintf(format, args...)})
 			flags = lists.AppendNew(flags, flag)
 		}
 	}
 
 	shown := inferredIn(findings)
-	add(shown.Hosts != "", shown.Hosts+", on which jobs ran", "--nodes FILE")
-	add(shown.PodGPUs != "", "pods of "+shown.PodGPUs+" GPUs, as jobs also ran on the smaller nodes", inferNothing)
-	add(shown.Pools != "", "the pools of nodes "+shown.Pools+", from NodeList", inferNothing)
-	add(shown.OwnNodes != "", "the nodes "+shown.OwnNodes+", from the queues' names and peaks", "--nodes FILE")
-	add(shown.Quotas != "", "GPU quotas of "+quotasArgument(shown.EvidentQuotas()), "--quotas")
-	add(shown.Victims != "", "preemption of "+shown.Victims+", about as often as in the log", inferNothing)
-	add(shown.BeyondQuotas != "", shown.BeyondQuotas+" on idle GPUs, beyond the teams' quotas", inferNothing)
-	add(shown.StrictOrder, "StrictFIFO, as jobs started in order", inferNothing)
-	add(shown.Borrowing, "borrowing, as jobs ran above their quotas", inferNothing)
-	add(shown.Packing, "packed pods, as only those fit the recorded starts", "--packing=false")
-	if settings != nil {
-		settings[len(settings)-1].Hint = overrulingHint(flags)
-	}
-	if slices.Equal(flags, []string{"--quotas"}) {
-		settings[0].Short = "--quotas " + quotasArgument(shown.EvidentQuotas())
+	quotas := entriesOf(shown.EvidentQuotas())
+	add(shown.Hosts != "", "--nodes FILE", "the cluster seems to have %s, since the logged jobs ran on those", shown.Hosts)
+	add(shown.PodGPUs != "", inferNothing, "jobs seem to have pods of %s GPUs, since they also ran on the smaller nodes", shown.PodGPUs)
+	add(shown.Pools != "", inferNothing, "the log's NodeList shows that jobs keep to these pools of nodes: %s", text.List(entriesOf(shown.Pools)))
+	add(shown.OwnNodes != "", "--nodes FILE", "the queues' names and peak use suggest these numbers of nodes: %s", text.List(entriesOf(shown.OwnNodes)))
+	add(len(quotas) == 1, "--quotas", "one team's GPU quota seems to be %s", text.List(quotas))
+	add(len(quotas) > 1, "--quotas", "the teams' GPU quotas seem to be %s", text.List(quotas))
+	add(shown.Victims != "", inferNothing, "the scheduler seems to preempt the jobs of %s", shown.Victims)
+	add(shown.BeyondQuotas != "", inferNothing, "the jobs of %s seem to run on idle GPUs, outside the teams' quotas", shown.BeyondQuotas)
+	add(shown.StrictOrder, inferNothing, "the queues seem to use StrictFIFO, since the logged jobs started in order")
+	add(shown.Borrowing, inferNothing, "the teams seem to borrow each other's idle quota, since they ran above their own")
+	add(shown.Packing, "--packing=false", "the scheduler seems to pack pods onto the fullest nodes, since only that fits the logged start times")
+
+	switch len(settings) {
+	case 0:
+	case 1:
+		settings[0].Hint = ". If that is wrong, give " + flags[0]
+	default:
+		settings[len(settings)-1].Hint = ". If any of this is wrong, give " + text.Alternatives(flags)
 	}
 	return settings
 }
 
-func overrulingHint(flags []string) string {
-	if slices.Equal(flags, []string{"--quotas"}) {
-		return " (state yours with --quotas)"
-	}
-	return " (overrule with " + strings.Join(flags, " or ") + ")"
-}
-
-// quotasArgument returns a list of quotas as --quotas takes it. One that is wider than a line gets spaces, at which it can wrap.
-func quotasArgument(list string) string {
-	word := text.ShellWord(list)
-	if labelWidth+utf8.RuneCountInString(word+",") <= ScreenWidth {
-		return word
-	}
-
-	var entries []string
-	for hasMore := true; hasMore; {
+// entriesOf divides the value of a flag such as --quotas at its commas.
+func entriesOf(list string) (entries []string) {
+	for hasMore := list != ""; hasMore; {
 		var entry string
 		entry, list, hasMore = text.CutOutsideName(list, ",")
 		entries = append(entries, entry)
 	}
-	return text.ShellWord(strings.Join(entries, ", "))
+	return entries
 }
 
 // assumedQuotas has a clause on the quotas that inferredSettings leaves out, if there are any.
@@ -69,7 +58,7 @@ func assumedQuotas(findings notice.Findings) []Sentence {
 	if inferredIn(findings).WaitedAt == "" {
 		return nil
 	}
-	return Plain("the other quotas are the peaks in the log, plus a share of any GPUs left")
+	return Plain("each other team has its peak use in the log as its quota, plus a share of any GPUs that are left")
 }
 
 func inferredIn(findings notice.Findings) notice.Inferred {

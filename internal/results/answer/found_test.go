@@ -1,18 +1,18 @@
 package answer
 
 import (
-	"strings"
+	"slices"
 	"testing"
 )
 
-func TestOnlyALongListOfQuotasGetsSpaces(t *testing.T) {
-	for list, want := range map[string]string{
-		"a=8,b/h100=16": "a=8,b/h100=16",
-		strings.Repeat("team/h100=8,", 6) + `"a,b"=4`: "'" + strings.Repeat("team/h100=8, ", 6) + `"a,b"=4'`,
+func TestAListIsNotDividedWithinAQuotedName(t *testing.T) {
+	for list, want := range map[string][]string{
+		"":              nil,
+		"a=8,b/h100=16": {"a=8", "b/h100=16"},
+		`a=8,"b,c"=4`:   {"a=8", `"b,c"=4`},
 	} {
-		got := quotasArgument(list)
-		if got != want {
-			t.Errorf("argument = %s, want %s", got, want)
+		if got := entriesOf(list); !slices.Equal(got, want) {
+			t.Errorf("entries of %s = %q, want %q", list, got, want)
 		}
 	}
 }

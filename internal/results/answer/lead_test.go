@@ -66,10 +66,10 @@ func TestAFindingThatTheHeadlineStatesIsNoCaveat(t *testing.T) {
 
 func TestOtherCaveatsDoNotDisplaceUnknownQuotas(t *testing.T) {
 	findings := notice.Each("other", notice.MayReverse, "One.", "Two.", "Three.")
-	findings.Add(notice.Warning(notice.QueuesPooled, notice.QueuesPooledText))
+	findings.Add(notice.QueuesWithoutQuotas())
 
 	a := &Answer{Brief: &Brief{}, Findings: notice.Findings(findings)}
-	if got := a.Screen(Text).Caveats; !slices.Contains(got, notice.QueuesPooledText) {
+	if got := a.Screen(Text).Caveats; !slices.Contains(got, notice.QueuesWithoutQuotas().Sentence()) {
 		t.Errorf("the caveats are %q", got)
 	}
 }

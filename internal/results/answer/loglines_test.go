@@ -58,11 +58,21 @@ func TestOnlyTheFormatTableHasTheRangesAndTheNoteOnFairShare(t *testing.T) {
 
 func TestTheCauseOfAMatchingReplayPrecedesTheUnexplainedShare(t *testing.T) {
 	check := checkWith(0.1, false)
-	recorded := waitingLine(check, Text)
+	recorded := inSentences(recordedWaiting(check, Text)...)
 	check.ReplayCauses = metrics.WaitShares{{Label: "no topology domain has room", Share: 0.9}}
 
 	lines := (&Answer{Brief: &Brief{Check: check}}).waitingLines(Text)
-	if len(lines) != 2 || !strings.HasSuffix(lines[0][0], check.ReplayCauses.String()) || !strings.HasSuffix(lines[1][0], recorded) {
+	if len(lines) != 2 || !strings.Contains(lines[0], check.ReplayCauses.String()) || lines[1] != recorded {
 		t.Errorf("lines = %q", lines)
+	}
+}
+
+func TestABriefHasTheWeeksOnlyIfTheyDifferMuch(t *testing.T) {
+	for lastHours, want := range map[float64]bool{2: false, 19: true} {
+		check := &metrics.LogCheck{LogHistory: metrics.LogHistory{WeeklyP95Seconds: []*float64{new(3600.0), new(lastHours * 3600)}}}
+		a := &Answer{Brief: &Brief{Check: check}}
+		if inBrief, inTable := a.Screen(briefText).Has(Evidence), a.Screen(Text).Has(Evidence); inBrief != want || !inTable {
+			t.Errorf("1h to %gh: the brief has the weeks: %v, want %v; the table has them: %v, want true", lastHours, inBrief, want, inTable)
+		}
 	}
 }

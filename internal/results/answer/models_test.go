@@ -48,7 +48,7 @@ func TestTheWordsOnTheModels(t *testing.T) {
 		{idle, severalWaiting(5)},
 		{loadOf("a", 1, 9), loadOf("b", 2, 8), loadOf("c", 3, 7), loadOf("d", 4, 6), loadOf("e", 10, 5), loadOf("f", 30, 4)},
 	} {
-		lines = append(lines, ModelsOfBase(loads, false).line(nil))
+		lines = append(lines, inSentences(ModelsOfBase(loads, false).clauses(nil)...))
 	}
 	reporttest.Golden(t, "models.golden", strings.Join(lines, "\n")+"\n")
 }

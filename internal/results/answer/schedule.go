@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
+	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
 )
 
@@ -174,8 +175,9 @@ func (s *Schedule) statement() Statement {
 		return NewStatement(nil, "with "+s.Growth+", this log cannot tell what to buy", beyond)
 	}
 	if s.LaterMiss != "" {
+		remedy := Sentence{Role: Remedy, Text: "To plan from those jobs, leave out --from and --to.", Code: notice.LaterJobsMiss}
 		return Statement{Sentences: slices.Concat(Decision.Of("Do not rely on this schedule, because demand has grown faster than it assumes."),
-			Reservation.Of(s.LaterMiss), Remedy.Of("To plan from those jobs, leave out --from and --to."))}
+			Reservation.Of(s.LaterMiss), []Sentence{remedy})}
 	}
 
 	// 1. Say what to buy at least.

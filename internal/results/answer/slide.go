@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
-	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
 
@@ -24,7 +23,7 @@ type Slide struct {
 	Caveats, AllCaveats []string
 	// Guesses are clauses on what was found in the log or assumed.
 	Guesses []string
-	// Lines are those of the screen, in sentences. Each guess has a line of its own.
+	// Lines are those of the screen. Each guess has a line of its own.
 	Lines []Line
 }
 
@@ -78,9 +77,7 @@ func (a *Answer) Slide(premises ...notice.Code) *Slide {
 
 	// 4. What the log suggests is a guess too.
 	s.Guesses = screen.guesses
-	for i, line := range screen.Lines {
-		s.Lines = append(s.Lines, line.inSentences(screen.clauses[i])...)
-	}
+	s.Lines = screen.Lines
 	return s
 }
 
@@ -100,29 +97,6 @@ func withAlternativeAfterGain(headline []Sentence) []Sentence {
 }
 
 func matchSentence(grade string) string { return "The replay is a " + grade + " match for the log." }
-
-// inSentences serves a reader who has never seen a brief, to whom the clauses of a line would look like a log file.
-func (l Line) inSentences(clauses []string) (lines []Line) {
-	if clauses == nil {
-		return []Line{l}
-	}
-
-	clauses = slices.Clone(clauses)
-	if l.Label == matchLabel {
-		clauses[0] = matchSentence(clauses[0])
-	}
-	sentences := lists.Map(clauses, text.Sentence)
-	if l.Role == Evidence {
-		return []Line{{l.Label, strings.Join(sentences, " "), l.Role}}
-	}
-
-	label := l.Label
-	for _, sentence := range sentences {
-		lines = append(lines, Line{label, sentence, l.Role})
-		label = ""
-	}
-	return lines
-}
 
 // SentencesOf divides some texts at their full stops, so that a slide can shorten a caption.
 func SentencesOf(texts ...string) []string {

@@ -64,7 +64,7 @@ func TestALesserCaveatCountsOnASlideOnlyAsAPremise(t *testing.T) {
 }
 
 func TestASlideHasEachGuessWhole(t *testing.T) {
-	a := &Answer{Brief: &Brief{Assumed: []Sentence{{Text: "4:1 uplinks", Hint: " (state yours with --set)"}, {Text: "an operator (after 1h; 5 times)"}}}}
+	a := &Answer{Brief: &Brief{Assumed: []Sentence{{Text: "4:1 uplinks", Hint: ". State yours with --set"}, {Text: "an operator (after 1h; 5 times)"}}}}
 	if got, want := a.Slide().Guesses, []string{"4:1 uplinks", "an operator (after 1h; 5 times)"}; !slices.Equal(got, want) {
 		t.Errorf("guesses = %q, want %q", got, want)
 	}
@@ -94,11 +94,11 @@ func TestASlideHasTheLinesInSentencesAndEachGuessAlone(t *testing.T) {
 	b := &Brief{
 		Also:    Further("Pack; or buy."),
 		Check:   &metrics.LogCheck{Match: "poor", NeverRun: &metrics.NeverRun{Jobs: 2}},
-		Assumed: []Sentence{{Text: "queue a; b keeps its quota"}, {Text: "the racks have 4:1 uplinks", Hint: " (state yours with --set)"}},
+		Assumed: []Sentence{{Text: "queue a; b keeps its quota"}, {Text: "the racks have 4:1 uplinks", Hint: ". State yours with --set"}},
 	}
 	want := []Line{
 		{"Also", "Pack; or buy.", FurtherAnswer},
-		{matchLabel, matchSentence("poor") + " 2 jobs of the log never run in the replay.", Evidence},
+		{"Match", "Poor. 2 jobs of your log never run in the replay.", Evidence},
 		{"Assumed", "Queue a; b keeps its quota.", Assumption},
 		{"", "The racks have 4:1 uplinks.", Assumption},
 	}

@@ -42,25 +42,23 @@ func TiersOfBase(figures *metrics.TierFigures, isWhatIf bool) Tiers {
 	return TiersIn("in today's replay", figures)
 }
 
-// lines has the row's figures, and below them any that the log records. Each line is a list of clauses, of which one may be "".
-// check may be nil.
-func (t Tiers) lines(check *metrics.LogCheck) [][]string {
+// lines has the row's figures, and below them any that the log records. check may be nil.
+func (t Tiers) lines(check *metrics.LogCheck) []string {
 	if t.Figures == nil {
 		return nil
 	}
 
-	waits := "the p95 wait is " + waitsOfTiers(t.Figures)
+	waits := "the p95 wait by priority tier is " + waitsOfTiers(t.Figures)
 	if t.Row != "" {
 		waits = t.Row + ", " + waits
 	}
-	simulated := []string{waits, cmp.Or(costOfPreemption(t.Figures), "no job is preempted")}
+	simulated := inSentences(waits, cmp.Or(costOfPreemption(t.Figures), "no job is preempted"))
 	if check == nil || check.Tiers == nil {
-		return [][]string{simulated}
+		return []string{simulated}
 	}
 
 	// A log without preempted attempts may only have left them out.
-	recorded := []string{"in the log, the p95 wait is " + waitsOfTiers(check.Tiers), costOfPreemption(check.Tiers)}
-	return [][]string{simulated, recorded}
+	return []string{simulated, inSentences("in your log, the p95 wait is "+waitsOfTiers(check.Tiers), costOfPreemption(check.Tiers))}
 }
 
 // Table has the figures of the line for a slide, with rows for the log, for today's replay and for the Row, as far as they are known.
@@ -152,5 +150,5 @@ func costOfPreemption(figures *metrics.TierFigures) string {
 		return ""
 	}
 	count := text.CountOf(wholePreemptions(figures), "preemption of a running job discards", "preemptions of running jobs discard")
-	return "in all, " + count + " " + text.Number(figures.DiscardedGPUHours, 0) + " GPU-hours"
+	return "in all, " + count + " " + text.Number(figures.DiscardedGPUHours, 0) + " GPU-hours of work"
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
 	"github.com/gangplan/gangplan/internal/base/text"
+	"github.com/gangplan/gangplan/internal/format/tableprint"
 	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 )
@@ -38,7 +39,7 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 	ratios := lists.Distinct(lists.Map(rows, func(c *Candidate) float64 { return c.setup().Oversubscription }))
 	if len(ratios) == 1 && ratios[0] > 0 && slices.ContainsFunc(rows, (*Candidate).paysForCrossing) {
 		isHashed := !slices.ContainsFunc(rows, func(c *Candidate) bool { return c.setup().Flows == 0 })
-		clauses = append(clauses, uplinksClause(ratios[0], isHashed), answer.Sentence{Text: modelsBySize, Short: "training models by job size"})
+		clauses = append(clauses, uplinksClause(ratios[0], isHashed, rows[0].setup().GuessedFlows), answer.Sentence{Text: modelsBySize})
 	}
 	for _, row := range rows {
 		clauses = append(clauses, guessedJobs(row.setup().Guesses)...)
@@ -46,12 +47,25 @@ func AssumedOfLog(rows []*Candidate) (clauses []answer.Sentence) {
 	return lists.Distinct(clauses)
 }
 
-func uplinksClause(oversubscription float64, isHashed bool) answer.Sentence {
-	ratio := ratioText(oversubscription)
+// uplinksClause says what the ratio of the racks' uplinks means. If the network is a guess, its hint says how to state the real one.
+func uplinksClause(oversubscription float64, isHashed, isGuessed bool) answer.Sentence {
+	format := "a rack's uplinks carry %s of its nodes' bandwidth (%s)"
 	if isHashed {
-		return answer.Sentence{Text: "the racks have " + ratio + " Ethernet uplinks with hashed routes", Short: ratio + " Ethernet uplinks"}
+		format = "the network is Ethernet, and a rack's uplinks carry %s of its nodes' bandwidth (%s)"
 	}
-	return answer.Sentence{Text: "the racks have " + ratio + " uplinks", Short: ratio + " uplinks"}
+	clause := answer.Sentence{Text: fmt.Sprintf(format, shareOfBandwidth(oversubscription), ratioText(oversubscription))}
+	if isGuessed {
+		clause.Hint = ". State your network, as in --set fabric=h100-roce --set uplinks=4:1"
+	}
+	return clause
+}
+
+// shareOfBandwidth returns the part of a rack's traffic that uplinks with a ratio can carry, as in "1/4".
+func shareOfBandwidth(oversubscription float64) string {
+	if oversubscription <= 1 {
+		return "all"
+	}
+	return "1/" + tableprint.Decimal(oversubscription)
 }
 
 // paysForCrossing reports whether leaving a rack can slow a job. Hashed routes and a measured cap do that even at 1:1.
@@ -61,21 +75,7 @@ func (c *Candidate) paysForCrossing() bool {
 	return c.setup().Oversubscription > 1 || c.setup().Flows > 0 || isSlowed
 }
 
-const (
-	modelsBySize  = "each job trains a model that suits its size"
-	wholeNodePods = "pods fill whole nodes"
-)
-
-// ExplainGuesses has an entry of a legend for each of some clauses that only a reader of the manual would understand.
-func ExplainGuesses(clauses []string) (legend []string) {
-	if slices.Contains(clauses, modelsBySize) {
-		legend = append(legend, "Model: it sets how much a job communicates, and so how much the job slows down if it spans racks.")
-	}
-	if slices.Contains(clauses, wholeNodePods) {
-		legend = append(legend, "Whole nodes: a job has as few pods as the nodes allow. Jobs that are smaller than a node still share nodes.")
-	}
-	return legend
-}
+const modelsBySize = "gangplan guessed each job's network traffic from its size"
 
 // guessedJobs has a clause for a guessed shape of pods, and one for guessed earlier jobs. It accepts nil.
 func guessedJobs(guesses *metrics.Guesses) (clauses []answer.Sentence) {
@@ -83,10 +83,10 @@ func guessedJobs(guesses *metrics.Guesses) (clauses []answer.Sentence) {
 		return nil
 	}
 	if guesses.WholeNodePods {
-		clauses = append(clauses, answer.Sentence{Text: wholeNodePods, Code: onWholeNodePods})
+		clauses = append(clauses, answer.Sentence{Text: "each job runs in as few pods as the nodes allow", Code: onWholeNodePods})
 	}
 	if guesses.WarmStart {
-		clauses = append(clauses, answer.Sentence{Text: "guessed earlier jobs give a warm start"})
+		clauses = append(clauses, answer.Sentence{Text: "the cluster was already busy when the log began"})
 	}
 	return clauses
 }
@@ -97,19 +97,19 @@ func guessedHardware(guesses *metrics.Guesses) (clauses []answer.Sentence) {
 		return nil
 	}
 	if guesses.NVLinkHosts > 0 {
-		clauses = append(clauses, answer.Sentence{Text: fmt.Sprintf("NVLink joins %d nodes", guesses.NVLinkHosts)})
+		clauses = append(clauses, answer.Sentence{Text: fmt.Sprintf("NVLink joins the nodes in groups of %d", guesses.NVLinkHosts)})
 	}
 	if foreign := guesses.ForeignFabric; foreign != nil {
 		const bitsPerByte = 8
-		clause := fmt.Sprintf("the %s nodes have the NVLink and the %g Gb/s NICs of %s",
+		clause := fmt.Sprintf("the %s nodes have the NVLink and the %g Gb/s NICs of the network profile %s",
 			text.OneLine(foreign.GPU), foreign.NICGBps*bitsPerByte, foreign.Profile)
-		clauses = append(clauses, answer.Sentence{Text: clause, Hint: " (name your network with --set fabric=NAME)"})
+		clauses = append(clauses, answer.Sentence{Text: clause, Hint: ". Name your network with --set fabric=NAME"})
 	}
 	if guesses.ComputeOn != "" {
-		clauses = append(clauses, answer.Sentence{Text: "the GPUs are " + strings.ToUpper(guesses.ComputeOn) + "s, as in the fabric"})
+		clauses = append(clauses, answer.Sentence{Text: "the GPUs are " + strings.ToUpper(guesses.ComputeOn) + "s, as in the network profile"})
 	}
 	if unknown := guesses.UnknownGPUs; unknown != nil {
-		clause := fmt.Sprintf("jobs compute as on the %s, since the speed of the %s is not known",
+		clause := fmt.Sprintf("jobs compute as fast as on the %s, since gangplan does not know the speed of the %s GPUs",
 			text.List(lists.Map(unknown.ComputedOn, strings.ToUpper)), text.OneLine(Few(unknown.Names)))
 		clauses = append(clauses, answer.Sentence{Text: clause})
 	}
@@ -124,7 +124,7 @@ func guessedFacts(setup *metrics.Setup) (clauses []answer.Sentence) {
 	clauses = slices.Concat(guessedHardware(guesses), guessedJobs(guesses))
 	networkCanSlow := setup.Step.Oversubscription > 0 || guesses.NVLinkHosts > 0
 	if setup.GuessedModels && guesses.LanguageModels && networkCanSlow {
-		clauses = append(clauses, answer.Sentence{Text: "jobs train language models"})
+		clauses = append(clauses, answer.Sentence{Text: modelsBySize})
 	}
 	return clauses
 }

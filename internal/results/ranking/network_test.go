@@ -17,9 +17,9 @@ func TestOnlyGuessedFactsAreNamed(t *testing.T) {
 	}{
 		{nil, 4, ""},
 		{&metrics.Guesses{}, 4, ""},
-		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 4, "pods fill whole nodes; jobs train language models"},
-		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 0, "pods fill whole nodes"},
-		{&metrics.Guesses{NVLinkHosts: 18, LanguageModels: true}, 0, "NVLink joins 18 nodes; jobs train language models"},
+		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 4, "each job runs in as few pods as the nodes allow; gangplan guessed each job's network traffic from its size"},
+		{&metrics.Guesses{WholeNodePods: true, LanguageModels: true}, 0, "each job runs in as few pods as the nodes allow"},
+		{&metrics.Guesses{NVLinkHosts: 18, LanguageModels: true}, 0, "NVLink joins the nodes in groups of 18; gangplan guessed each job's network traffic from its size"},
 	} {
 		setup := &metrics.Setup{GuessedModels: true, Guesses: c.guesses, Step: &metrics.Step{Oversubscription: c.ratio}}
 		if got := strings.Join(answer.Texts(guessedFacts(setup)), "; "); got != c.want {
@@ -94,10 +94,10 @@ func TestFullUplinksAreAnAssumptionIfACapSlowsJobs(t *testing.T) {
 	}
 }
 
-func TestOnlyTheGuessesThatAnAnswerNamesAreExplained(t *testing.T) {
-	for want, clauses := range [][]string{{uplinksClause(4, false).Text}, {wholeNodePods}, {modelsBySize, wholeNodePods}} {
-		if got := ExplainGuesses(clauses); len(got) != want {
-			t.Errorf("%q: legend = %q, want %d entries", clauses, got, want)
+func TestOnlyGuessedUplinksSayHowToStateTheRealOnes(t *testing.T) {
+	for _, isGuessed := range []bool{true, false} {
+		if got := uplinksClause(4, false, isGuessed); (got.Hint != "") != isGuessed {
+			t.Errorf("guessed: %v; hint = %q", isGuessed, got.Hint)
 		}
 	}
 }

@@ -47,9 +47,9 @@ func QuotaClause(changes ...*hardware.QuotaChange) []answer.Sentence {
 	case verbs == nil:
 		clause = "the quotas stay as they are"
 	case all.Stay && all.Shrink:
-		clause += ", but one that cannot borrow stays, up to the GPUs that are left"
+		clause += ", but a team that cannot borrow keeps its quota, up to the GPUs that are left"
 	case all.Stay:
-		clause += ", and stay on fewer nodes"
+		clause += ", and stay as they are on fewer nodes"
 	}
 	if onlyGrow := all == (hardware.QuotaChange{Grow: true}); onlyGrow {
 		return answer.Coded(onGrowingQuotas, clause)

@@ -96,7 +96,7 @@ func (s *Steps) siteNotes() (notes notice.List) {
 		notes.Add(notice.Doubt(notice.MayPack, "The real jobs hardly waited, so pods may be packed already."))
 	}
 	if facts.PoolsQueues {
-		notes.Add(notice.Warning(notice.QueuesPooled, notice.QueuesPooledText))
+		notes.Add(notice.QueuesWithoutQuotas())
 	}
 	if facts.HasFairShare {
 		notes.Add(notice.Warning(notice.HasFairShare, notice.FairShareSeemsOn))

@@ -133,7 +133,7 @@ func TestKueueAfterKubeSchedulerIsNamedWithItsBorrowing(t *testing.T) {
 	today := fromToday("per-pod", metrics.DefaultStep, 50)
 	today.Setup.Step.HasQuotas = true
 	steps := besideKubernetes(today, fromToday("gang", metrics.GangStep, 10)).steps
-	if got := strings.Join(answer.Texts(steps.Assumed(steps.All)), "; "); !strings.Contains(got, "the queues borrow under Kueue") {
+	if got := strings.Join(answer.Texts(steps.Assumed(steps.All)), "; "); !strings.Contains(got, "under Kueue, the teams borrow") {
 		t.Error(got)
 	}
 }

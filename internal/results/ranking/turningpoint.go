@@ -74,7 +74,7 @@ func (s *Steps) turningPoint() (ratio float64) {
 	return ratio
 }
 
-// whenTopologyPays is a clause on the turning point. It is "" without probes.
+// whenTopologyPays is a sentence on the turning point, without its full stop. It is "" without probes.
 func (s *Steps) whenTopologyPays() string {
 	probes := s.Probes()
 	if len(probes) == 0 {
@@ -82,19 +82,20 @@ func (s *Steps) whenTopologyPays() string {
 	}
 
 	// The headline may say that topology pays on the guessed network already. The probes then speak of another one.
-	network := ""
+	subject := "Topology-aware placement"
 	if r := s.Recommendation; r != nil && r.NarrowUplinks != nil && r.NarrowUplinks.Flows > 0 {
-		network = "without hashed routes, "
+		subject = "With adaptive routing, as on InfiniBand, topology-aware placement"
 	}
 
 	doubtful := lists.Find(probes, func(p *metrics.Probe) bool { return p.MayPay })
 	switch turn := s.turningPoint(); {
 	case turn > 0:
-		return network + "topology helps if they are about " + ratioText(turn) + " or slower"
+		return fmt.Sprintf("%s helps if they carry about %s of it (%s) or less", subject, shareOfBandwidth(turn), ratioText(turn))
 	case doubtful != nil:
-		return network + "topology may shorten the delays at " + ratioText(doubtful.Oversubscription)
+		return fmt.Sprintf("%s may help if they carry %s of it (%s)", subject, shareOfBandwidth(doubtful.Oversubscription), ratioText(doubtful.Oversubscription))
 	}
-	return network + "topology does not clearly pay even at " + ratioText(probes[len(probes)-1].Oversubscription)
+	narrowest := probes[len(probes)-1].Oversubscription
+	return fmt.Sprintf("%s does not clearly help even if they carry only %s of it (%s)", subject, shareOfBandwidth(narrowest), ratioText(narrowest))
 }
 
 // onNarrowUplinks says when topology pays, and how to state the uplinks. It is nil for nil. where names the point of a sweep

@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/results/answer"
-	"github.com/gangplan/gangplan/internal/results/ranking"
 	"github.com/gangplan/gangplan/internal/review/figure"
 	"github.com/gangplan/gangplan/internal/review/plots"
 )
@@ -28,7 +27,7 @@ func groundsPages(a *answer.Answer) []*figure.Chart {
 		t.Notes = append(t.Notes, notes(line.Label, line.Text)...)
 	}
 	t.Notes = append(t.Notes, notes("Caveats", plots.WithMarksOf(nil, parts.AllCaveats)...)...)
-	t.Legend = append([]string{"p95 wait: 95% of the jobs start within this time."}, ranking.ExplainGuesses(parts.Guesses)...)
+	t.Legend = []string{"p95 wait: 95% of the jobs start within this time."}
 
 	page := &figure.Chart{Title: groundsTitle, Subtitle: "Appendix.", Caption: screen.Subject, Table: &t, Width: deckWidth, Height: deckHeight}
 	return page.Paginate(leastPoints)

@@ -476,7 +476,7 @@ queues: [{name: others, quota: {gpu: 128}, unlimited: true}, {name: ml, quota: {
 workload: {jobs: [{id: tune, queue: ml, gpus: 8, duration: 4h}]}
 ---
 fabric: h100-ndr
-facts: [{code: guessed, field: fabric.profile, value: h100-ndr}]
+facts: [{code: guessed, field: fabric.profile, value: h100-ndr}, {code: guessed-input, value: the cluster is flat, remedy: name its levels}]
 workload:
   jobs: [{id: a, duration: 1h, gpus: 8}]
   facts: [{code: remark, value: the durations are guessed}]

@@ -3,7 +3,6 @@ package check
 import (
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/notice"
@@ -29,9 +28,5 @@ func reviewFindings(own notice.List, o *gate.Outcome, before, after *scenario.Sc
 		own.Add(notice.Doubt("guessed-slowdown", "the delays include the slowdown of guessed training models").
 			WithRemedy(": ", "--set workload.models=null leaves it out"))
 	}
-	assumed := slices.Clone(notice.Join(before.Assumptions, after.Assumptions))
-	for i := range assumed { // that flag belongs to import
-		assumed[i].Text = strings.ReplaceAll(assumed[i].Text, " (--kueue)", "")
-	}
-	return notice.Collect(own, nil, assumed, notice.Join(before.Warnings, after.Warnings))
+	return notice.Collect(own, nil, notice.Join(before.Assumptions, after.Assumptions), notice.Join(before.Warnings, after.Warnings))
 }

@@ -29,7 +29,8 @@ func SelectToday(s *scenario.Scenario, named string) error {
 		return fmt.Errorf("--policy %s selects %d policies: expected the one that the cluster runs", label, len(s.Policies))
 	}
 	if named == "" && !s.Today().IsKnown() {
-		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "the cluster is taken to run %s: if it runs another scheduler, name that with --policy", ranking.SchedulerOf(label)))
+		s.Warnings.Add(notice.Warning(notice.UsualPolicy, "gangplan assumes that your cluster runs %s", ranking.SchedulerOf(label)).
+			WithRemedy(". ", "If it runs another scheduler, name that with --policy"))
 	}
 	return nil
 }
