@@ -104,10 +104,10 @@ func finishFailures(c *sim.Config, log *outages.Log, start time.Time, hasTrace b
 		c.Failures.Log.Begin = outages.Align(log, start, lastWork(c), r)
 	}
 	if hasTrace {
-		r.Caveat("failures-counted-twice", "the log's run times count as work, so failures that they already contain are counted twice")
+		r.Caveat("failures-counted-twice", "the logged run times may already include time lost to failures, which the replay then counts twice")
 	}
 	if len(c.Failures.Rates) > 0 {
-		r.Caveat(notice.IndependentFailures, "failures at a rate are independent, but real failures cluster: more nodes are down at once, "+
+		r.Caveat(notice.IndependentFailures, "gangplan lets nodes fail independently, but real nodes often fail together: more nodes are down at once, "+
 			"and more spares are needed; failures.trace takes a real log")
 	}
 	if c.Failures.IsRandom() {

@@ -830,6 +830,8 @@ answer:
     changes: []
     nodes: null
     nodes_to_buy: null
+    chance: null
+    chance_with_headroom: null
   headline:
     - "Use Kueue with topology."
     - "The undone GPU-hours are 0, against 0.08 under kube-scheduler."

@@ -64,7 +64,7 @@ func inBothFormats(t *testing.T, line string) (brief, headline string) {
 	brief, headline = briefOf(t, line)
 	subject, _, _ := strings.Cut(brief, "\n")
 	lead := headlineLines.FindAllString(brief, -1)
-	if strings.Contains(brief, "More:  --steps") {
+	if strings.Contains(brief, "--steps adds") {
 		line += " --steps"
 	}
 	table := either(t, words(line)...)
@@ -148,7 +148,7 @@ func TestTheHeadlineHasWhatReversesADecision(t *testing.T) {
 		{"size advice/scenario.yaml" + target, []string{"With the advised changes", "the p95 wait was 18h", "without this scenario's changes"}},
 		{"size calm.yaml --policy gang --set 'queues=[{name: default, quota: {gpu: 16}}]' --set scale.quotas=fixed --headroom 200%" + target, []string{"quotas must grow"}},
 		{"size few.csv --nodes 2x8 --policy gang" + target, []string{"because it has only 2 jobs"}},
-		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit.", "at a limit of 16 GPUs"}},
+		{"advise user-limits.csv.gz --nodes 16x8 --policy backfill --quotas none", []string{"Review the limit of", "at a limit of 16 GPUs"}},
 		{"size calm.yaml --policy gang" + target, []string{"Today's 2 nodes meet the target"}},
 		{"size " + gridlock + " --vary nodes=4..8" + target, []string{"per-pod deadlocks"}},
 		{"size teams.yaml --set queues[red].quota.gpu=16 --set cluster.synthetic.hosts=1 --target max<=2h", []string{"With a quota of 16 GPUs for red"}},
@@ -327,7 +327,7 @@ func TestThePagesOfStepsProposeNoFlags(t *testing.T) {
 	either(t, words("advise"+log+" --out advice")...)
 	either(t, words("size"+log+" --target p95<=30m --vary nodes=8..11 --out sizing")...)
 	for _, page := range []string{pageOf(t, "advice"), pageOf(t, "sizing"), pageOf(t, "advice", "sizing")} {
-		if !strings.Contains(page, "nobody has given their limits") || strings.Contains(page, "--quotas") {
+		if !strings.Contains(page, "you have not given their limits") || strings.Contains(page, "--quotas") {
 			t.Error("a finding lacks the limits, or proposes a flag")
 		}
 	}
@@ -352,7 +352,7 @@ func TestAWhatIfIsNoMismatch(t *testing.T) {
 func TestTheDemoPlanLeadsToTheOwnLog(t *testing.T) {
 	fulltest.Only(t, "it runs many whole commands")
 	t.Chdir(t.TempDir())
-	const want = "Next:  gangplan plan YOUR-LOG.csv --nodes 32x8 --out plan-2"
+	const want = "gangplan plan YOUR-LOG.csv --nodes 32x8 --out plan-2"
 	if out, _ := gangplan(t, exitOK, words("demo plan --out plan -o brief")...); !strings.Contains(out, want) {
 		t.Errorf("want %q in\n%s", want, out)
 	}

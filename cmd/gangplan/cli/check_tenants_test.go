@@ -6,7 +6,7 @@ import "testing"
 func TestTheGateFailsAStarvedTenant(t *testing.T) {
 	inStoredFiles(t, "81e75097")
 	replaceIn(t, "corpus/teams.yaml", "fairShareWeight: 100000", "fairShareWeight: 0")
-	expectCommand(t, "check corpus --by outcome", exitFailed, "The mean wait of tenant speech rises")
+	expectCommand(t, "check corpus --by outcome", exitFailed, "The mean wait of team speech rises")
 
 	expectCommand(t, "check corpus --update", exitOK, "1 scenario")
 	replaceIn(t, "corpus/teams.yaml", "fairShareWeight: 0", "fairShareWeight: 100000")

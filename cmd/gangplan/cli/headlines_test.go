@@ -141,7 +141,7 @@ func TestThePageOfAStoredWhatIfHasItsEffect(t *testing.T) {
 	}
 
 	compared := oneLineBrief(t, "compare today larger")
-	if strings.Contains(compared, effect) || strings.Contains(compared, "This is with") || !strings.Contains(compared, "Match: good") {
+	if strings.Contains(compared, effect) || strings.Contains(compared, "These figures include") || !strings.Contains(compared, "Match: Good") {
 		t.Error(compared)
 	}
 }

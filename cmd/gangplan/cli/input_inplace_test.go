@@ -34,8 +34,8 @@ func TestNoCommandAdvisesAChangeThatTheLogShowsToBeInPlace(t *testing.T) {
 	commands := []string{"run", "run --steps", "advise --accept-load", "plan --accept-load", "sweep --vary nodes=4,5 --plots=false --out sizes",
 		"run --set scale.load=1.1", "sweep --vary scale.load=1,1.1 --plots=false --out loads"}
 	for _, c := range []struct{ flags, note, change string }{
-		{"--policy kueue --quotas none", "Inferred: packed pods", "ack pods onto|ack jobs|Advised"},
-		{"--policy backfill --quotas a=2,b=30", "Inferred: borrowing", "et the queues|borrowing[^,]|Advised"},
+		{"--policy kueue --quotas none", "Inferred: The scheduler seems to pack pods", "ack pods onto|ack jobs|Advised"},
+		{"--policy backfill --quotas a=2,b=30", "Inferred: The teams seem to borrow", "et the queues|borrowing[^,]|Advised"},
 	} {
 		for _, command := range commands {
 			brief := oneLineBrief(t, command+" log.csv --nodes 4x8 "+c.flags)
@@ -67,7 +67,7 @@ func TestTheFlagsStandUnlessTheLogRefutesThem(t *testing.T) {
 func TestQueuesThatBorrowKeepTheirNames(t *testing.T) {
 	writeDays(t, true)
 	brief := oneLineBrief(t, "size log.csv --nodes 4x8 --policy backfill --quotas a=2,b=30 --accept-load --target queue.b.wait.p95_seconds<=30m")
-	if !strings.Contains(brief, "Inferred: borrowing") {
+	if !strings.Contains(brief, "Inferred: The teams seem to borrow") {
 		t.Error(brief)
 	}
 }
@@ -76,7 +76,7 @@ func TestStoredRunsKeepTheChangesInPlace(t *testing.T) {
 	writeDays(t, true)
 	const line = "run log.csv --nodes 4x8 --quotas a=2,b=30 --out runs "
 	for _, command := range []string{line + "--policy backfill --steps", "run -f runs --policy volcano --out runs", "run -f runs"} {
-		if brief := oneLineBrief(t, command); !strings.Contains(brief, "Inferred: borrowing") {
+		if brief := oneLineBrief(t, command); !strings.Contains(brief, "Inferred: The teams seem to borrow") {
 			t.Errorf("%s: %s", command, brief)
 		}
 	}
@@ -132,15 +132,15 @@ func TestComparisonsBeginWithTheQuotasThatTheLogShows(t *testing.T) {
 		const site = " log.csv --nodes 4x8 --policy backfill"
 		for _, command := range []string{"run" + site, "run --steps --out runs" + site, "run -f runs", "sweep --steps --vary nodes=4,5 --plots=false --out sizes" + site} {
 			brief := oneLineBrief(t, command)
-			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "Inferred: --quotas a=8") || strings.Contains(brief, "Poor match") {
+			if !strings.Contains(brief, "Let the queues borrow.") || !strings.Contains(brief, "quota seems to be a=8") || strings.Contains(brief, "Poor match") {
 				t.Errorf("%s by %s: %s", command, column, brief)
 			}
 		}
 
-		if brief := oneLineBrief(t, "run"+site); !strings.Contains(brief, "Next: gangplan advise log.csv --nodes 4x8 --policy backfill") {
+		if brief := oneLineBrief(t, "run"+site); !strings.Contains(brief, ": gangplan advise log.csv --nodes 4x8 --policy backfill") {
 			t.Error(brief)
 		}
-		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "Inferred: GPU quotas") {
+		if brief := oneLineBrief(t, "run --quotas none"+site); strings.Contains(brief, "GPU quota") {
 			t.Error(brief)
 		}
 	}
@@ -176,7 +176,7 @@ func TestNoCommandLetsOneGPUModelBorrowFromAnother(t *testing.T) {
 func TestInferenceCanBeTurnedOff(t *testing.T) {
 	writeLimited(t, "queue")
 	brief := oneLineBrief(t, "run log.csv --nodes 4x8 --infer=false")
-	if !strings.Contains(brief, "> Let the queue grow, or borrow if queues can use the same nodes.") || !strings.Contains(brief, "--quotas a=8,b=32 ") {
+	if !strings.Contains(brief, "> Let the queue have more GPUs, or borrow if all queues can use the same nodes.") || !strings.Contains(brief, "--quotas a=8,b=32 ") {
 		t.Error(brief)
 	}
 }
@@ -265,7 +265,7 @@ func TestEveryCommandLetsTheJobsOfAStrictQueuePass(t *testing.T) {
 	for _, command := range []string{"run", "advise", "plan --target p90<=1h"} {
 		for flags, isInPlace := range map[string]bool{" queues.csv --policy kueue": true, " plain.csv --policy kueue": true, " plain.csv --policy backfill": false} {
 			brief := oneLineBrief(t, command+flags+" --nodes 4x8")
-			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "Inferred: StrictFIFO") != isInPlace {
+			if !strings.Contains(brief, "et jobs pass") || strings.Contains(brief, "Inferred: The queues seem to use StrictFIFO") != isInPlace {
 				t.Errorf("%s%s: %s", command, flags, brief)
 			}
 		}
@@ -283,7 +283,7 @@ func TestPackingHasAConditionIfOtherJobsReallyWaited(t *testing.T) {
 
 	for flags, want := range map[string]bool{"": true, " --packing=false": false, " --packing": false} {
 		brief := oneLineBrief(t, "run log.csv --nodes 4x8 --policy kube-scheduler"+flags)
-		if strings.Contains(brief, "! Pods may be packed already") != want {
+		if strings.Contains(brief, "! gangplan assumes that your scheduler spreads pods") != want {
 			t.Errorf("%q: %s", flags, brief)
 		}
 	}
@@ -300,7 +300,7 @@ func TestBorrowingThatBeganInTheLogIsNotAdvised(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "advise log.csv --nodes 6x8 --policy kueue --quotas a=16,b=32")
-	if !strings.Contains(brief, "Inferred: borrowing") || strings.Contains(brief, "Advised") {
+	if !strings.Contains(brief, "Inferred: The teams seem to borrow") || strings.Contains(brief, "Advised") {
 		t.Error(brief)
 	}
 }

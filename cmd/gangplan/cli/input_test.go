@@ -164,7 +164,7 @@ func TestAWhatIfLeavesTodayAndItsMatch(t *testing.T) {
 		}
 		expectCommand(t, "plan"+given+change, exitOK, "\nwhat-if ")
 		expectCommand(t, "run"+given+change+" -o brief", exitOK, "backfill (today)")
-		const ofToday = "This is with a quota of 16 GPUs for b. Without that, the p95 wait is"
+		const ofToday = "These figures include a quota of 16 GPUs for b. Without that, the p95 wait is"
 		for _, command := range []string{"advise", "sweep --vary seed=1 --plots=false --out " + unusedName("out")} {
 			expectCommand(t, command+given+change+" -o brief", exitOK, ofToday)
 		}

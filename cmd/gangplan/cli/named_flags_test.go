@@ -109,13 +109,12 @@ var (
 // namedCommands returns the command lines that the output of one asks for.
 func namedCommands(t *testing.T, line, output string) (commands []string) {
 	for said := range strings.Lines(continuation.ReplaceAllString(output, " ")) {
-		next, isNext := strings.CutPrefix(said, "Next:  gangplan ")
+		next, isNext := strings.CutPrefix(said, "       gangplan ") // under the purpose of Next
 		isCaveatOrError := strings.HasPrefix(said, "! ") || strings.HasPrefix(said, "> ") || strings.HasPrefix(said, "gangplan: ")
 		switch {
 		case ofOtherCommand.MatchString(said):
 		case isNext:
-			command, _, _ := strings.Cut(next, "  # ")
-			commands = append(commands, command)
+			commands = append(commands, next)
 		case isCaveatOrError:
 			for _, match := range namedFlag.FindAllStringSubmatch(said, -1) {
 				value, isKnown := valuesOfFlags[match[1]]

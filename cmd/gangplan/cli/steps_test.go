@@ -20,7 +20,7 @@ func TestStepsOfPublicLogs(t *testing.T) {
 		t.Fatalf("the page has %d commands on public logs", len(commands))
 	}
 	row := regexp.MustCompile(`(?m)^(?:kube-scheduler|\+ \w+|Kueue alone|backfill)‡?(?: \*)? +(\S+)`)
-	turningPoints := []string{"topology helps if they are about 8:1", "topology does not clearly pay even at 16:1"}
+	turningPoints := []string{"placement helps if they carry about 1/8", "does not clearly help even if they carry only 1/16"}
 	for i, command := range commands {
 		runs, brief := runsOf(t, lists.Map(words(command[1]+" -o brief"), os.ExpandEnv))
 		isVenus := i == 0

@@ -126,9 +126,9 @@ func TestAnswersOnAStatedNetwork(t *testing.T) {
 	writeGangs(t)
 	const log, ratio = " log.csv --nodes 4x4x8 ", "fabric.levels.rack.oversubscription"
 	for _, c := range []struct{ line, want string }{
-		{"run" + log + "--policy backfill --steps --set " + ratio + "=16", "Next: gangplan advise"},
+		{"run" + log + "--policy backfill --steps --set " + ratio + "=16", ": gangplan advise"},
 		{"advise" + log + "--policy backfill --set " + ratio + "=16", "by topology"},
-		{"advise" + log + "--policy backfill", "Assumed: 1:1 Ethernet uplinks"},
+		{"advise" + log + "--policy backfill", "Assumed: The network is Ethernet, and a rack's uplinks carry all"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "and the cluster stays as it is"},
 		{"sweep" + log + "--vary nodes=14,18 --plots=false --out a", "--vary nodes=14,16,18"},
 		{"sweep" + log + "--policy kueue --steps --vary nodes=16,18 --vary " + ratio + "=1,16 --plots=false --out b", "With topology, the work delay"},
@@ -203,7 +203,7 @@ func TestABacktestOfQuietJobsDoesNotOpenWithAGoodMatch(t *testing.T) {
 	write(t, "log.csv", log)
 
 	brief := oneLineBrief(t, "backtest log.csv --nodes 1x8")
-	if !strings.Contains(brief, "> Do not take this match as a confirmation") || strings.Count(brief, "hardly wait") != 1 {
+	if !strings.Contains(brief, "> Do not rely on this match") || strings.Count(brief, "hardly wait,") != 1 {
 		t.Error(brief)
 	}
 }

@@ -252,7 +252,7 @@ func (p *pair) notes(changes []gate.FieldChange) (notes notice.List) {
 			text.Count(p.unmatchedJobs, "job"), text.Few(p.unmatched, maxListed)).WithRemedy(": ", "--queue NAME=QUEUE assigns them"))
 	}
 	if unknown := p.flavorsWithoutNodes(); unknown != nil && p.nodes.areGenerated {
-		notes.Add(notice.Doubt(gate.UnknownNodeLabels, "no node is taken to have the new labels of flavor %s", text.Few(unknown, maxListed)).
+		notes.Add(notice.Doubt(gate.UnknownNodeLabels, "gangplan assumes that no node has the new labels of flavor %s", text.Few(unknown, maxListed)).
 			WithRemedy(": ", "give --nodes the output of kubectl get nodes -o json"))
 	}
 	var unused []string

@@ -64,14 +64,28 @@ func (a *Answer) caveats(medium Medium) (shown, omitted []caveat) {
 	for _, n := range major.Only(notice.IgnoredQuotas) { // a policy that cannot win needs no second caveat
 		minor = minor.WithoutIgnored(func(policy string, _ notice.Setting) bool { return slices.Contains(n.Policies, policy) })
 	}
-	strict, others := minorCaveats(minor, word)
+	strict, others := minorCaveats(minor.Where(a.Brief.concernsChoice), word)
+	_, ofOtherRows := minorCaveats(minor.Where(func(n notice.Note) bool { return !a.Brief.concernsChoice(n) }), word)
 
 	ofRecord := lists.Map(a.recordCaveats(), func(text string) caveat { return caveat{text: text} })
 	shown = slices.Concat(ofRecord, lists.Map(major, word), strict)
 
 	lines, _ := wordsOf(shown)
 	room := min(len(others), max(0, mostCaveats-len(lines)))
-	return slices.Concat(shown, others[:room], scope), others[room:]
+	return slices.Concat(shown, others[:room], scope), slices.Concat(others[room:], ofOtherRows)
+}
+
+// concernsChoice is false for a note that is only about policies which are neither today's nor recommended. It is true for
+// every note if no row is recommended, and for one that fails --strict.
+func (b *Brief) concernsChoice(n notice.Note) bool {
+	recommends := slices.ContainsFunc(b.Rows, func(r Row) bool { return r.Advised })
+	if !recommends || n.FailsStrict() {
+		return true
+	}
+
+	isOfNote := func(r Row) bool { return slices.Contains(n.Policies, r.Policy) }
+	rows := lists.Filter(b.Rows, isOfNote)
+	return rows == nil || slices.ContainsFunc(rows, func(r Row) bool { return r.Advised || r.IsBase || r.IsToday })
 }
 
 // These findings have their place in the headline or a labelled line of every answer.

@@ -142,7 +142,7 @@ func TestGatePassed(t *testing.T) {
 		want string
 	}{
 		{g.Scenarios[:1], "corpus · 1 scenario, 1 run, 1 metric · gangplan v0.2.0\n\n✓ 1 scenario: equal to the baseline\npassed\n"},
-		{g.Scenarios[2:3], "passed; to refresh the baselines, run gangplan check corpus --update\n"},
+		{g.Scenarios[2:3], "passed\nNext:  To refresh the baselines:\n       gangplan check corpus --update\n"},
 	} {
 		passed := &Report{Version: g.Version, Corpus: g.Corpus, Scenarios: c.keep}
 		passed.Finish()

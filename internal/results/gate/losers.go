@@ -51,7 +51,7 @@ func (p *Priority) loser() loser {
 }
 
 func (t *Tenant) loser() loser {
-	return loser{name: "tenant " + t.Name, wait: t.Wait, delay: t.Delay, fails: t.Harmed, isTenant: true}
+	return loser{name: "team " + t.Name, wait: t.Wait, delay: t.Delay, fails: t.Harmed, isTenant: true}
 }
 
 // losers returns the worst first, but a queue, priority or tenant, which has an owner, before a size class.

@@ -8,6 +8,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 )
 
 // A medium shows the parts of a review. It leaves out empty ones.
@@ -18,16 +19,22 @@ type medium interface {
 	list(title string, items []string)
 	details(title string, items []string) // a list that few readers need
 	table(g *tableprint.Grid)
+	legend(terms []term) // explains the table above it
 }
 
+// A term is a word of a table with its meaning.
+type term struct{ name, meaning string }
+
 type terminal struct{ out *tableprint.Printer }
+
+func (t terminal) width() int { return min(t.out.TextWidth(), answer.ScreenWidth) }
 
 func (t terminal) verdict(passed bool, title string) {
 	result := "✗ failed: "
 	if passed {
 		result = "✓ passed: "
 	}
-	t.out.Lines(tableprint.Bold.Lines(result + title))
+	t.out.Lines(tableprint.Bold.Lines(tableprint.Hang("", "  ", result+title, t.width())...))
 }
 
 func (t terminal) heading(title string) {
@@ -38,7 +45,7 @@ func (t terminal) heading(title string) {
 func (t terminal) paragraph(sentences string) {
 	if sentences != "" {
 		t.out.Printf("\n")
-		t.out.Lines(tableprint.Plain.Lines(tableprint.Wrap(text.OneLine(sentences), t.out.TextWidth())...))
+		t.out.Lines(tableprint.Plain.Lines(tableprint.Wrap(text.OneLine(sentences), t.width())...))
 	}
 }
 
@@ -47,11 +54,19 @@ func (t terminal) list(title string, items []string) {
 		t.out.Printf("\n%s:\n", title)
 	}
 	for _, item := range items {
-		t.out.Lines(tableprint.Plain.Lines(tableprint.Hang("  ", "    ", item, t.out.TextWidth())...))
+		t.out.Lines(tableprint.Plain.Lines(tableprint.Hang("  ", "    ", item, t.width())...))
 	}
 }
 
 func (t terminal) details(title string, items []string) { t.list(title, items) }
+
+func (t terminal) legend(terms []term) {
+	const indent = "            "
+	t.out.Printf("\n")
+	for _, term := range terms {
+		t.out.Lines(tableprint.Dim.Lines(tableprint.Hang(fmt.Sprintf("%-*s", len(indent), term.name), indent, term.meaning, t.width())...))
+	}
+}
 
 func (t terminal) table(g *tableprint.Grid) {
 	if len(g.Rows) > 0 {
@@ -104,6 +119,10 @@ func (c comment) details(title string, items []string) {
 	if len(items) > 0 {
 		c.out.Printf("\n<details><summary>%s</summary>\n\n%s\n</details>\n", title, bullets(items))
 	}
+}
+
+func (c comment) legend(terms []term) {
+	c.details("What the figures mean", lists.Map(terms, func(t term) string { return t.name + ": " + t.meaning }))
 }
 
 func bullets(items []string) string {

@@ -9,10 +9,10 @@ import (
 	"github.com/gangplan/gangplan/internal/format/tableprint"
 )
 
-// overview has a row for each policy of a log, and of any other scenario that differs from its baseline.
+// overview has a row for each policy of each scenario. In a large corpus, it leaves out the scenarios without a log that equal their baselines.
 // It is empty unless a corpus is judged by its outcome.
 func (g *Report) overview(scenarios []*Scenario) *tableprint.Grid {
-	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "work delay", "worst group", "job delay now"}, Words: 3}
+	table := &tableprint.Grid{Header: []string{"scenario", "policy", "result", "job delay", "work delay", "worst group", "job delay after"}, Words: 3}
 	if !g.ByOutcome {
 		return table
 	}
@@ -27,7 +27,7 @@ func (g *Report) overview(scenarios []*Scenario) *tableprint.Grid {
 			if o := p.Outcome; o != nil {
 				copy(row[3:], []string{o.JobDelay.change(), o.WorkDelay.change(), o.worstGroup()})
 			}
-			if s.HasLog || row[2] != equalResult {
+			if s.HasLog || row[2] != equalResult || len(scenarios) <= fewRows {
 				table.Rows = append(table.Rows, row)
 			}
 		}

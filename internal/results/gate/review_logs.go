@@ -186,7 +186,7 @@ const foldedTitle = "Logs without a clear loss (--verbose has their tables)"
 
 func (g *Report) overviewOfLogs() *tableprint.Grid {
 	const none = tableprint.None
-	table := &tableprint.Grid{Header: []string{"log", "result", "job delay", "work delay", "worst group", "job delay now", "replays"}, Words: 2}
+	table := &tableprint.Grid{Header: []string{"log", "result", "job delay", "work delay", "worst group", "job delay after", "replays"}, Words: 2}
 	for _, s := range g.gravestFirst() {
 		row := []string{s.Name, s.Result.words(), none, none, none, none, none}
 		if o := s.Review.Outcome; s.Review.showsOutcome() {
@@ -208,7 +208,7 @@ func (g *Report) writeAssumedOfLogs(out medium, o Options) {
 	}
 
 	r := g.Review
-	out.paragraph(fmt.Sprintf("Simulated %s in %s under %s.", text.Count(r.Jobs, "job"), text.Count(len(g.Scenarios), "log"), r.schedulers()))
+	out.paragraph(fmt.Sprintf("gangplan replayed %s of %s under %s.", text.Count(r.Jobs, "job"), text.Count(len(g.Scenarios), "log"), r.schedulers()))
 	if r.StartsEmpty {
 		out.paragraph(startsEmptyText)
 	}

@@ -68,11 +68,12 @@ func (g *Report) writeTable(out *tableprint.Printer, o Options) {
 		out.Printf("✓ %s: %s\n", text.Count(quiet, "scenario"), allEqual)
 	}
 	g.writeOutages(terminal{out}, o)
-	last := g.conclusion()
-	if tableprint.CellWidth(last) > tableprint.TerminalWidth { // keep the suggested command on one line
-		last = strings.Replace(last, "; ", ";\n", 1)
+	verdict, purpose := g.verdict()
+	if purpose == "" {
+		out.Printf("%s\n", verdict)
+		return
 	}
-	out.Printf("%s\n", last)
+	out.Printf("%s\nNext:  %s:\n       %s\n", verdict, strings.TrimSuffix(text.Sentence(purpose), "."), g.UpdateCommand())
 }
 
 func (g *Report) title() string {
@@ -84,26 +85,37 @@ func (g *Report) title() string {
 	return strings.Join(parts, tableprint.Separator)
 }
 
+// conclusion is the verdict with any command that follows it, on one line.
 func (g *Report) conclusion() string {
+	verdict, purpose := g.verdict()
+	if purpose == "" {
+		return verdict
+	}
+	return fmt.Sprintf("%s; %s, run %s", verdict, purpose, g.UpdateCommand())
+}
+
+// verdict sums up a corpus. purpose says what the UpdateCommand would do, and is "" if that command is of no use.
+func (g *Report) verdict() (verdict, purpose string) {
+	const toAccept, toRefresh = "to accept intended changes", "to refresh the baselines"
 	scenarios, runs, metrics := g.totals()
 	switch {
 	case g.Updated:
-		return "the baselines are up to date"
+		return "the baselines are up to date", ""
 	case g.Tally != nil && !g.Passed && !g.updateAccepts():
-		return "failed: " + g.counted()
+		return "failed: " + g.counted(), ""
 	case g.Tally != nil && !g.Passed:
-		return fmt.Sprintf("failed: %s; to accept intended changes, run %s", g.counted(), g.UpdateCommand())
+		return "failed: " + g.counted(), toAccept
 	case g.Tally != nil && g.hasChanges():
-		return fmt.Sprintf("passed: %s; to refresh the baselines, run %s", g.counted(), g.UpdateCommand())
+		return "passed: " + g.counted(), toRefresh
 	case g.Tally != nil:
-		return "passed: " + g.counted()
+		return "passed: " + g.counted(), ""
 	case !g.Passed:
-		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s; to accept intended changes, run %s",
-			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric"), g.UpdateCommand())
+		return fmt.Sprintf("failed: %d of %s, %d of %s, %d of %s",
+			scenarios.failed, text.Count(scenarios.all, "scenario"), runs.failed, text.Count(runs.all, "run"), metrics.failed, text.Count(metrics.all, "metric")), toAccept
 	case g.hasChanges():
-		return "passed; to refresh the baselines, run " + g.UpdateCommand()
+		return "passed", toRefresh
 	}
-	return "passed"
+	return "passed", ""
 }
 
 func (g *Report) hasChanges() bool {

@@ -97,9 +97,9 @@ func (c *Cause) wording() (words, remedy string) {
 		return "for an admission or start-up of at least " + tableprint.Rounded(held.SlowStart.LeastSeconds), "shorten the start-up of jobs"
 	case held.Lifted != nil:
 		limit := &held.Lifted.Limit
-		return "at a limit of " + limit.Bound() + " (" + limit.holders() + ") that seems to have been raised", "go by the days after " + held.Lifted.day()
+		return "at a limit of " + limit.Bound() + " (" + limit.holders() + ") that seems to have been raised", "rely only on the days after " + held.Lifted.day()
 	case held.Reserved != nil:
-		return "beside nodes that seem reserved for " + held.Reserved.Owner, "review the reservation"
+		return "while nodes stood idle that seem reserved for " + held.Reserved.Owner, "review the reservation"
 	case c.Kind == CausePartOfNode:
 		return held.wordingOfWaste()
 	case c.Kind == CauseStrictOrder:
@@ -129,12 +129,12 @@ func (l *RecordedLimit) wording() (words, remedy string) {
 		return words, "see if the job arrays set their own limit"
 	}
 	if !l.IsQuota() {
-		return words, "review the limit"
+		return words, "review the limit of " + l.holders()
 	}
 
 	action := "borrow"
 	if l.MayBeOwnNodes() {
-		action = "grow, or borrow if queues can use the same nodes"
+		action = "have more GPUs, or borrow if all queues can use the same nodes"
 	}
 	var pairs []string
 	for _, limit := range slices.Concat([]RecordedLimit{*l}, l.Further) {
@@ -165,7 +165,7 @@ func (c *Ceiling) wording() (words, remedy string) {
 	}
 
 	lastDay := cmp.Or(c.LastDate, fmt.Sprintf("day %d", c.LastDay))
-	return words + "(until " + lastDay + ")", "go by the later days if the cluster grew, or else export the earlier jobs too"
+	return words + "(until " + lastDay + ")", "rely only on the later days if the cluster grew, or else export the earlier jobs too"
 }
 
 func (h *HeldJobs) wordingOfWaste() (words, remedy string) {

@@ -54,7 +54,15 @@ func (g *Group) Label() string {
 	case g.Tier != "", g.Kind == ByPriority && !isPriority(g.Name):
 		return "jobs of tier " + cmp.Or(g.Tier, g.Name)
 	}
-	return "jobs of " + string(g.Kind) + " " + cmp.Or(g.Name, "(none)")
+	return "jobs of " + g.Kind.Noun() + " " + cmp.Or(g.Name, "(none)")
+}
+
+// Noun is the word for a kind of group in a sentence, where a tenant is a team.
+func (k GroupKind) Noun() string {
+	if k == ByTenant {
+		return "team"
+	}
+	return string(k)
 }
 
 // groupSums is what the metrics of a group are computed from.

@@ -22,7 +22,7 @@ func TestTitles(t *testing.T) {
 		"wait.gpus_2_8.p95_seconds":   "p95 wait of jobs of 2 to 8 GPUs",
 		"window.gpu_hours.lost":       "GPU-hours of discarded progress",
 		"gpu_hours.blocked_quota":     "free GPU-hours blocked by quota over the whole run",
-		"tenant.a.b.wait.p95_seconds": "p95 wait of jobs of tenant a.b",
+		"tenant.a.b.wait.p95_seconds": "p95 wait of jobs of team a.b",
 	} {
 		if got := Title(name); got != want {
 			t.Errorf("%s: got %q, want %q", name, got, want)

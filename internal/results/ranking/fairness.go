@@ -61,9 +61,9 @@ func (f *Finding) packingNotes() notice.List {
 		pack := Few(names(packers)) + text.Plural(len(packers), " packs", " pack")
 		n := notice.Warning(packing, "%s pods onto few nodes and %s them, which can matter more than the scheduler.", pack, spread(spreading))
 		if f.packingMayDecide() {
-			n = n.Weighing(notice.MayReverse).WithShort("Packing pods onto few nodes may explain the lead; --packing does so under all.")
+			n = n.Weighing(notice.MayReverse).WithShort("The best policy may lead only because it packs pods onto the fullest nodes. To let every policy pack, give --packing.")
 		}
-		return notice.List{n.WithRemedy("; ", "--packing packs with all")}
+		return notice.List{n.WithRemedy("; ", "to let every policy pack, give --packing")}
 	}
 	if fragmented := lists.Filter(spreading, (*Candidate).isFragmented); len(fragmented) > 0 {
 		n := notice.Warning(packing, "%s pods, which leaves free GPUs on nodes where the waiting pods do not fit.", spread(fragmented))
@@ -199,9 +199,9 @@ func (f *Finding) untestedTieNotes() notice.List {
 	if effects == "" || f.Outcome != Tie {
 		return nil
 	}
-	n := notice.Doubt(untestedTie, "The scenario rules out %s, which could break this tie.", effects)
+	n := notice.Doubt(untestedTie, "This scenario cannot show %s, so the policies may differ more than they do here.", effects)
 	if slices.Equal(f.excluded(), []metrics.Exclusion{metrics.OneRack}) {
-		n = notice.Doubt(untestedTie, "The cluster has one rack, so topology shows no gain.")
+		n = notice.Doubt(untestedTie, "The simulated cluster has one rack, so topology-aware placement cannot show a gain.")
 	}
 	if slices.Contains(f.excluded(), metrics.InstantTiming) { // the other flags stand under the table
 		n = n.WithRemedy("; ", "%s", exclusionSentences[metrics.InstantTiming].remedy)

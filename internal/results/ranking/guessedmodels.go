@@ -30,10 +30,10 @@ func (f *Finding) guessedModelNotes() notice.List {
 	if f.Outcome == Winner && f.best[0].gainsByGuessedModels(most) {
 		least = f.best[0] // the headline is about its lead
 	}
-	fact := "The delays include " + hours(stalls) + " GPU-hours of network stalls"
+	fact := "The delays include " + hours(stalls) + " GPU-hours in which jobs wait for the network"
 	if f.Outcome != Single {
 		stalls -= least.stalledHours()
-		fact = fmt.Sprintf("%s loses %s fewer GPU-hours to network stalls than %s", least.Name, hours(stalls), most.Name)
+		fact = fmt.Sprintf("%s spends %s fewer GPU-hours waiting for the network than %s", least.Name, hours(stalls), most.Name)
 	}
 	if !setup.GuessedModels || stalls <= negligible {
 		return nil
@@ -42,8 +42,8 @@ func (f *Finding) guessedModelNotes() notice.List {
 	if least.setup().LoggedUnder == setup.LoggedUnder {
 		premise = ", and assumes that the log ran under " + SchedulerOf(setup.LoggedUnder)
 	}
-	n := notice.Doubt(notice.GuessedModels, "%s. That rests on guessed training models%s.", fact, premise)
-	return notice.List{n.WithShort("%s", n.Text).WithRemedy(". ", "--set workload.models=null leaves the models out")}
+	n := notice.Doubt(notice.GuessedModels, "%s. That figure rests on guessed network traffic%s.", fact, premise)
+	return notice.List{n.WithShort("%s", n.Text).WithRemedy(". ", "To leave the traffic out, give --set workload.models=null")}
 }
 
 // calibrationNotes says what a ranking lacks if each candidate took its own setup for that of the log.

@@ -40,7 +40,7 @@ func TestTwoCalibrationsAreRankedOnlyIfTheyFindTheSameWork(t *testing.T) {
 
 func TestTheGainByGuessedModelsIsThatOfTheWinner(t *testing.T) {
 	f := Rank([]Candidate{logged("a", 100, 1000, 20), logged("b", 1000, 1000, 10), logged("c", 2000, 1000, 70)})
-	if got := f.notes.Only(notice.GuessedModels)[0].Text; !strings.HasPrefix(got, "a loses 50.0 fewer GPU-hours to network stalls than c") {
+	if got := f.notes.Only(notice.GuessedModels)[0].Text; !strings.HasPrefix(got, "a spends 50.0 fewer GPU-hours waiting for the network than c") {
 		t.Error(got)
 	}
 }
@@ -48,7 +48,7 @@ func TestTheGainByGuessedModelsIsThatOfTheWinner(t *testing.T) {
 func TestATallySaysWhereTheGainByGuessedModelsIs(t *testing.T) {
 	f := Rank([]Candidate{logged("a", 100, 1000, 20), logged("b", 1000, 1000, 70)})
 	notes := TallyNotes([]Case{{Setting: "10 nodes", Finding: f}}, f.all)
-	if got := notes.Only(notice.GuessedModels)[0].Short; !strings.HasPrefix(got, "With 10 nodes, a loses 50.0") {
+	if got := notes.Only(notice.GuessedModels)[0].Short; !strings.HasPrefix(got, "With 10 nodes, a spends 50.0") {
 		t.Error(got)
 	}
 }

@@ -18,10 +18,35 @@ func (h *Headline) Qualify(notes notice.List) notice.List {
 		notes = notes.Without(untestedTie)
 	}
 
+	notes = h.withHoldsOfChoice(notes)
+
 	// Who loses depends on the rows that the headline offers.
 	notes = notes.Without(notice.GroupsLose, queuePays, jobsLose, nobodyLoses, undecidedRows)
 	onRuns := []notice.Code{unequalWork, notice.UndoneWork, verdictDetail, notice.EngineVerdict, notice.Overloaded}
 	return slices.Concat(notes.Only(onRuns...), h.lossNotes(), h.undecidedNotes(), notes.Without(onRuns...))
+}
+
+// withHoldsOfChoice leaves the note on a job that holds idle GPUs to the long formats, unless that job runs in a row which the
+// headline offers or compares with.
+func (h *Headline) withHoldsOfChoice(notes notice.List) notice.List {
+	c := h.contest
+	rows := slices.Clone(h.Offered())
+	for _, row := range []int{c.today, h.baseline, c.closest} {
+		if row != NoRow {
+			rows = append(rows, c.row(row))
+		}
+	}
+	ofChoice := HoldNotes(rows, nil)
+
+	var kept notice.List
+	for _, n := range notes {
+		if n.Code == longHold && !ofChoice.Contains(n) {
+			kept.Add(ofChoice...)
+			n = n.Weighing(notice.Background)
+		}
+		kept = append(kept, n)
+	}
+	return kept
 }
 
 // lossNotes names the groups of jobs that fare worse under an offered row than under one that the user has asked for.

@@ -90,7 +90,7 @@ func overloadNotes(all []*Candidate) notice.List {
 		period := tableprint.Rounded(affected[0].Amount("window.seconds"))
 		n = n.WithShort("For %s, jobs ask for %s of the cluster%s. If that lasts, delays keep growing.", period, load, where)
 	default:
-		n = n.WithShort("The cluster is overloaded%s: jobs ask for %s of it, so delays keep growing.", where, load)
+		n = n.WithShort("The cluster is overloaded%s: jobs ask for %s of its GPUs, so the delays keep growing.", where, load)
 	}
 	return notice.List{n}
 }

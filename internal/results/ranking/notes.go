@@ -56,12 +56,12 @@ func (f *Finding) ineligibleNotes() notice.List {
 		return nil
 	}
 	rules := droppedRules(looser)
-	verbs := text.Plural(len(looser), "ignores "+rules+", and so does", "ignore "+rules+", and so do")
-	n := notice.Doubt(notice.IgnoredQuotas, "%s %s not win.", Few(names(looser)), verbs)
+	verbs := text.Plural(len(looser), "ignores "+rules+", so gangplan does not recommend it", "ignore "+rules+", so gangplan does not recommend them")
+	n := notice.Doubt(notice.IgnoredQuotas, "%s %s.", Few(names(looser)), verbs)
 	n.Policies = lists.Map(looser, (*Candidate).Label)
 	wouldBeEligible := func(c *Candidate) bool { return c.ignoresPreemption() && !c.ignoresQuotas() }
 	if slices.ContainsFunc(looser, wouldBeEligible) {
-		n = n.WithRemedy("; ", "--set preemption=off compares all rows without preemption")
+		n = n.WithRemedy(". ", "To compare all rows without preemption, give --set preemption=off")
 	}
 	return notice.List{n}
 }
@@ -137,15 +137,18 @@ func (f *Finding) lossNotes() (notes notice.List) {
 			if slices.ContainsFunc(traded, own[0].isOfSameGroup) { // the note on the queues has said it
 				n = n.Weighing(notice.Background)
 			}
+			n.Policies = lists.Map(same, (*Candidate).Label)
 			notes.Add(n)
 		case other != nil:
 			const longest = metrics.LongestDelay
-			notes.Add(notice.Warning(jobsLose, "Single jobs lose %s: its longest delay is %s against %s %s.",
+			n := notice.Warning(jobsLose, "Single jobs lose %s: its longest delay is %s against %s %s.",
 				c.under(), delay(c, longest), delay(other, longest), other.under()).
 				WithShort("%s, the longest delay of a job is %s, against %s %s.",
-					c.opening(), rounded(c, longest), rounded(other, longest), other.under()))
+					c.opening(), rounded(c, longest), rounded(other, longest), other.under())
+			n.Policies = lists.Map(same, (*Candidate).Label)
+			notes.Add(n)
 		case f.Outcome != TradeOff && slices.ContainsFunc(c.Runs, hasGroups):
-			notes.Add(notice.Assumption(nobodyLoses, "No size class, queue, tenant or priority loses %s.", under))
+			notes.Add(notice.Assumption(nobodyLoses, "No size class, queue, team or priority loses %s.", under))
 		}
 	}
 	return notes
@@ -188,24 +191,24 @@ func shortLosses(losses []Loss) string {
 	switch more := len(losses) - 1; {
 	case more == 0:
 	case slices.ContainsFunc(losses, isOtherThanUser):
-		s += "; " + text.CountOf(more, "other group of jobs is slower too", "other groups of jobs are slower too")
+		s += ". Delays also rise for " + text.CountOf(more, "other group of jobs", "other groups of jobs")
 	default:
-		s += "; " + text.CountOf(more, "other user is slower too", "other users are slower too")
+		s += ". Delays also rise for " + text.Count(more, "other user")
 	}
 	isTeam := func(l Loss) bool {
 		return l.Kind == metrics.ByQueue || l.Kind == metrics.ByTenant || l.Kind == metrics.ByUser
 	}
 	if at := slices.IndexFunc(losses, isTeam); at > 0 {
-		s += fmt.Sprintf(", including %s %s", losses[at].Kind, cmp.Or(losses[at].Name, "(none)"))
+		s += fmt.Sprintf(", including %s %s", losses[at].Kind.Noun(), cmp.Or(losses[at].Name, "(none)"))
 	}
 	return s
 }
 
 func shortLoss(l Loss) string {
 	if l.Metric == metrics.UndoneWork {
-		return fmt.Sprintf("%s have %s GPU-hours undone, against %s %s", l.label, hours(l.Value), hours(l.AgainstValue), l.against)
+		return fmt.Sprintf("%s can never finish %s GPU-hours of work, against %s %s", l.label, hours(l.Value), hours(l.AgainstValue), l.against)
 	}
-	return fmt.Sprintf("the delay of %s is %s, against %s %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.against)
+	return fmt.Sprintf("%s have a delay of %s, against %s %s", l.label, tableprint.Rounded(l.Value), tableprint.Rounded(l.AgainstValue), l.against)
 }
 
 func hasGroups(r *metrics.Run) bool { return r.Groups != nil }
@@ -237,5 +240,5 @@ func (f *Finding) workNotes() notice.List {
 	n := notice.Warning(unequalWork, "The work differs, with %s ideal GPU-hours under %s and %s under %s. Delays leave out a change in the "+
 		"jobs or in their ideal durations; the mean completion times are %s and %s.",
 		hours(less), least.Name, hours(more), most.Name, delay(least, completion), delay(most, completion))
-	return notice.List{n.WithShort("The jobs' ideal work differs, which delays leave out: compare the completion times too.")}
+	return notice.List{n.WithShort("The jobs need different amounts of work in these rows, which the delays do not show. Compare their completion times too.")}
 }

@@ -25,7 +25,7 @@ func StartNotes(other *metrics.OtherStart) notice.List {
 	case other.Changed != nil && other.AdvisesOtherwise:
 		note = notice.Doubt(notice.OtherStart, "If %s, the changes do not clearly pay, as %s.", premise, effect(today, changed))
 	case other.Changed != nil:
-		note = notice.Doubt(notice.OtherStart, "The advice also holds if %s. In that case, %s.", premise, effect(today, changed))
+		note = notice.Doubt(notice.OtherStart, "The recommendation also holds if %s. In that case, %s.", premise, effect(today, changed))
 	case other.AdvisesOtherwise || other.IsHarmed:
 		note = notice.Doubt(notice.OtherStart, "If %s, the recommendation differs, and today %s.", premise, delaysClause(today))
 	default:

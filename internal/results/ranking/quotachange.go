@@ -47,7 +47,7 @@ func QuotaClause(changes ...*hardware.QuotaChange) []answer.Sentence {
 	case verbs == nil:
 		clause = "the quotas stay as they are"
 	case all.Stay && all.Shrink:
-		clause += ", but a team that cannot borrow keeps its quota, up to the GPUs that are left"
+		clause += ", but the quota of a team that cannot borrow stays, up to the GPUs that are left"
 	case all.Stay:
 		clause += ", and stay as they are on fewer nodes"
 	}

@@ -69,7 +69,7 @@ func (s *Steps) topologyNeedsCohort(rows []*Candidate) string {
 	if !s.Facts().HasQuotas || s.lendsQuotas() || !slices.ContainsFunc(rows, leavesMore) {
 		return ""
 	}
-	return "With Kueue's topology alone, some jobs never start; the queues must also borrow."
+	return "With Kueue's topology-aware placement, some jobs never start unless the teams can also borrow each other's quota."
 }
 
 // BlockedGangs is the code of BlockingNotes.
@@ -79,7 +79,7 @@ const BlockedGangs notice.Code = "blocked-gangs"
 func BlockingNotes(today, recommended *Candidate) notice.List {
 	switch {
 	case recommended.Interventions() > 0:
-		return notice.List{notice.Doubt(BlockedGangs, "In the recommended setup, %s, and an operator has to separate them.", recommended.Blocking())}
+		return notice.List{notice.Doubt(BlockedGangs, "In the recommended setup, %s, and an admin has to step in.", recommended.Blocking())}
 	case today.Interventions() > 0:
 		return notice.List{notice.Warning(BlockedGangs, "Without the changes, %s.", today.Blocking())}
 	}
@@ -93,7 +93,7 @@ func (s *Steps) siteNotes() (notes notice.List) {
 		notes.Add(ShortLogNote())
 	}
 	if facts.HardlyWaited {
-		notes.Add(notice.Doubt(notice.MayPack, "The real jobs hardly waited, so pods may be packed already."))
+		notes.Add(notice.Doubt(notice.MayPack, "The logged jobs hardly waited, so your scheduler may already pack pods onto the fullest nodes."))
 	}
 	if facts.PoolsQueues {
 		notes.Add(notice.QueuesWithoutQuotas())
@@ -112,10 +112,10 @@ func (c *Candidate) Blocking() string {
 	counts := observations(metrics.Interventions, c.Runs...)
 	affected := len(lists.Filter(counts, func(n float64) bool { return n > 0 }))
 	if affected < len(counts) {
-		return fmt.Sprintf("gangs block each other in %d of %d replays", affected, len(counts))
+		return fmt.Sprintf("partly started jobs block each other in %d of %d replays", affected, len(counts))
 	}
 	if c.Interventions() == 1 {
-		return "gangs block each other once"
+		return "partly started jobs block each other once"
 	}
-	return "gangs block each other " + text.Count(c.Interventions(), "time")
+	return "partly started jobs block each other " + text.Count(c.Interventions(), "time")
 }

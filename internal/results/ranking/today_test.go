@@ -113,7 +113,7 @@ func TestTopologyThatLeavesJobsOfSeparateQueuesPointsToBorrowing(t *testing.T) {
 		today.Setup.Step.HasQuotas = hasQuotas
 		topology.Metrics[1].Number, topology.Metrics[2].Number = 20, 500
 		got := strings.Join(Notes(besideKubernetes(today, topology)).Sentences(), " ")
-		if strings.Contains(got, "the queues must also borrow") != hasQuotas {
+		if strings.Contains(got, "unless the teams can also borrow") != hasQuotas {
 			t.Errorf("with quotas %v: %s", hasQuotas, got)
 		}
 	}
@@ -288,7 +288,7 @@ func TestIgnoringQuotasDoesNotWin(t *testing.T) {
 		if !slices.Equal(f.Best, []string{want}) || !slices.Contains(f.Beaten, "per-pod") || len(Brief(f).Table.Rows) != len(runs) {
 			t.Errorf("the best are %v, and the beaten %v", f.Best, f.Beaten)
 		}
-		if !strings.Contains(f.Sentences[0], "kube-scheduler ignores the quotas, and so does not win.") {
+		if !strings.Contains(f.Sentences[0], "kube-scheduler ignores the quotas, so gangplan does not recommend it.") {
 			t.Error(f.Sentences[0])
 		}
 	}

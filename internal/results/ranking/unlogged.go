@@ -62,8 +62,8 @@ func CheckpointNotes(candidates []*Candidate) notice.List {
 	if slices.ContainsFunc(candidates, stopsAtCap) { // a stop saves the job's progress, as a checkpoint would
 		from += " or from its last stop at the cap, which favours the cap"
 	}
-	n := notice.Doubt(LostFromStart, "The log has no checkpoints, so an interrupted job starts again from %s.", from)
-	return notice.List{n.WithRemedy("; ", "if yours resume, state that in workload.rules or with --set checkpoint=1h")}
+	n := notice.Doubt(LostFromStart, "The log does not show checkpoints, so gangplan assumes that an interrupted job starts again from %s.", from)
+	return notice.List{n.WithRemedy(". ", "If your jobs resume, state that in workload.rules or with --set checkpoint=1h")}
 }
 
 func stopsAtCap(c *Candidate) bool {

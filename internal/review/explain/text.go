@@ -13,6 +13,7 @@ import (
 	"github.com/gangplan/gangplan/internal/base/lists"
 	"github.com/gangplan/gangplan/internal/base/text"
 	"github.com/gangplan/gangplan/internal/format/tableprint"
+	"github.com/gangplan/gangplan/internal/results/answer"
 	"github.com/gangplan/gangplan/internal/results/metrics"
 	"github.com/gangplan/gangplan/internal/results/waitreason"
 	"github.com/gangplan/gangplan/sim"
@@ -25,6 +26,25 @@ var eventTexts = map[string]string{
 	"pod_evict": "lost", "pod_exit": "completed or restarted",
 	"deadlock": "verdict: deadlock", "livelock": "verdict: livelock", "starvation": "verdict: starvation",
 	"never_fits": "verdict: never fits",
+}
+
+// waitPhrases has the words that follow the length of a wait, for each key of waitreason.Meanings.
+var waitPhrases = map[string]string{
+	"backoff":      "in its backoff after an eviction",
+	"gate":         "for other pods to be ready",
+	"order":        "behind other jobs",
+	"latency":      "for the scheduler to act",
+	"preemption":   "for preempted jobs to end",
+	"insufficient": "for lack of free GPUs",
+	"quota":        "for lack of quota",
+	"shape":        "because its pods did not fit on the nodes that had room",
+	"topology":     "because no topology domain had room for it",
+	"starting":     "for its pods to start",
+	"never_fits":   "because it could not run even on the empty cluster",
+	"deactivated":  "while it was deactivated",
+	"dependency":   "for another job",
+	"begin_time":   "for its begin time",
+	"array_limit":  "at the limit of its job array",
 }
 
 // What the format text shows of jobs per stretch, of stretches between two events, and of the jobs
@@ -51,7 +71,7 @@ func (d *Document) Write(w io.Writer, format string) error {
 		if i > 0 {
 			p.Printf("\n")
 		}
-		p.Printf("%s · seed %d · repeated with digest %s\n", name(r.Policy), r.Seed, r.Digest)
+		p.say("", fmt.Sprintf("Replayed the run of %s with seed %d, and got its stored digest %s.", name(r.Policy), r.Seed, r.Digest))
 		if r.overview {
 			p.overview(r)
 			continue
@@ -61,16 +81,28 @@ func (d *Document) Write(w io.Writer, format string) error {
 		}
 	}
 	if p.summed {
-		p.Printf("\nA line with [N stretches] has their sum and the details of the longest; -o wide lists each.\n")
+		p.Printf("\n")
+		p.say("", "A line with [N stretches] adds up N periods with one reason, and has the details of the longest. -o wide lists each period.")
 	}
 	return p.Err
+}
+
+// say wraps some words after a label, which may be "".
+func (p *printer) say(label, words string) {
+	if label != "" {
+		label += " "
+	}
+	indent := strings.Repeat(" ", tableprint.CellWidth(label))
+	for _, line := range tableprint.Hang(label, indent, words, min(p.TextWidth(), answer.ScreenWidth)) {
+		p.Printf("%s\n", line)
+	}
 }
 
 // dump comes first, since it tells what really happened.
 func (p *printer) dump(d *Document) {
 	if d.InDump != "" {
 		p.Printf("At the time of the dump:\n")
-		p.Hanging(">", name(d.InDump))
+		p.say(">", name(d.InDump))
 		p.Printf("\n")
 	}
 
@@ -78,8 +110,9 @@ func (p *printer) dump(d *Document) {
 	case d.InDump != "" && len(d.Runs) == 0:
 		p.Printf("The run does not simulate it.\n")
 	case d.InDump != "" || d.IsOfDump:
-		p.Printf("The replay below places the jobs anew, and lacks cordoned nodes and the room of pods outside\n")
-		p.Printf("any job. Its waits may differ from the real ones, which gangplan cluster inspect explains.\n\n")
+		p.say("", "The replay below places the jobs anew, and lacks cordoned nodes and the room of pods outside any job. "+
+			"Its waits may differ from the real ones, which gangplan cluster inspect explains.")
+		p.Printf("\n")
 	}
 }
 
@@ -121,22 +154,23 @@ func (p *printer) overview(r *Run) {
 			break
 		}
 		p.Printf("  %s, %s, submitted %s before\n", name(j.ID), tableprint.GPUs(j.GPUs), span(*r.At-j.Submit))
-		p.Hanging("   ", p.describe(j, j.At))
+		p.say("   ", p.describe(j, j.At))
 	}
 }
 
 func (p *printer) job(r *Run, j *Job) {
-	about := tableprint.GPUs(j.GPUs) + " in " + text.Count(int(j.Pods), "pod")
+	subject := "Job " + name(j.ID)
 	if j.Tenant != "" {
-		about += ", tenant " + name(j.Tenant)
+		subject += " of team " + name(j.Tenant)
 	}
-	p.Printf("\n%s: %s, queue %s\n", name(j.ID), about, name(cmp.Or(j.Queue, "default")))
-	p.Hanging(" ", j.outcome())
+	p.Printf("\n")
+	p.say("", fmt.Sprintf("%s asks for %s in %s, in the queue %s.", subject, tableprint.GPUs(j.GPUs), text.Count(int(j.Pods), "pod"), name(cmp.Or(j.Queue, "default"))))
+	p.say(">", j.outcome())
 	switch {
 	case r.At == nil:
 		p.life(r, j)
 	case j.At != nil:
-		p.Hanging("At "+clock(*r.At)+":", p.describe(j, j.At))
+		p.say("At "+clock(*r.At)+":", p.describe(j, j.At))
 	case *r.At < j.Submit:
 		p.Printf("At %s it is not submitted yet; that is at %s.\n", clock(*r.At), clock(j.Submit))
 	default:
@@ -151,16 +185,26 @@ func (j *Job) outcome() string {
 	parts, total := slices.Sorted(maps.Keys(j.WaitByReason)), int64(0)
 	slices.SortStableFunc(parts, func(a, b string) int { return cmp.Compare(j.WaitByReason[b], j.WaitByReason[a]) })
 	for i, reason := range parts {
-		parts[i], total = reason+" "+span(j.WaitByReason[reason]), total+j.WaitByReason[reason]
+		total += j.WaitByReason[reason]
+		length := span(j.WaitByReason[reason])
+		if len(parts) == 1 {
+			length = "all of it"
+		}
+		parts[i] = length + " " + cmp.Or(waitPhrases[reason], reason)
 	}
+
 	s := "It waited " + span(total) + " for its first start"
 	if j.Wait == nil {
 		s = "It never started, and waited " + span(total)
 	}
 	if len(parts) > 0 {
-		s += ": " + strings.Join(parts, ", ")
+		s += text.Plural(len(parts), ", ", ": ") + text.List(parts)
 	}
-	return s + j.bookedText() + ". It had " + text.Count(int(j.Requeues), "requeue") + "."
+	requeues := "It was never requeued."
+	if j.Requeues > 0 {
+		requeues = "It was requeued " + text.Count(int(j.Requeues), "time") + "."
+	}
+	return s + j.bookedText() + ". " + requeues
 }
 
 // bookedText corrects the reason quota for the part of the wait in which the job lacked GPUs.
@@ -185,11 +229,11 @@ func (j *Job) bookedText() string {
 func (s *Stretch) lacksGPUs() bool { return s.meters.booked.most > 0 && !s.outlasts(s.BookedFor) }
 
 func (p *printer) line(at int64, length, what string) {
-	p.Hanging(fmt.Sprintf("%13s %7s ", clock(at), length), what)
+	p.say(fmt.Sprintf("%13s %7s ", clock(at), length), what)
 }
 
 func (p *printer) life(r *Run, j *Job) {
-	p.Printf("\n%13s %7s\n", "time", "lasts")
+	p.Printf("\n%13s %7s  %s\n", "time", "lasts", "what happens")
 	rest := j.Stretches
 	for _, e := range j.Events {
 		n := 0
@@ -205,7 +249,7 @@ func (p *printer) life(r *Run, j *Job) {
 		p.line(r.End, "", "the run ends")
 	}
 	if j.Message != "" {
-		p.Hanging("The scheduler's last message:", name(j.Message))
+		p.say("", "The scheduler's last message: "+name(j.Message))
 	}
 }
 
@@ -270,7 +314,7 @@ func (e *Event) stopText() string {
 	return s
 }
 
-// label is the reason, with the real scheduler's name for it.
+// label is the reason, with the real scheduler's name for it. Stretches with one label can be summed.
 func (s *Stretch) label() string {
 	if s.SchedulerReason == "" {
 		return s.Reason
@@ -286,7 +330,11 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 	if s.Reason == "" {
 		return s.State + s.stallText()
 	}
-	limit, parts := shownHolders, []string{s.label() + ": " + s.meaning()}
+	waits := "it waits because " + s.meaning()
+	if s.SchedulerReason != "" {
+		waits += " (" + s.SchedulerReason + ")"
+	}
+	limit, parts := shownHolders, []string{waits}
 	if p.wide {
 		limit = keptHolders
 	}
@@ -295,9 +343,9 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 		parts = append(parts, "it holds "+s.qualify(held, s.Held, s.HeldFor, s.HeldGPUHours))
 	}
 	if len(s.Behind) > limit {
-		parts = append(parts, "behind "+name(strings.Join(s.Behind[:limit], ", "))+" and others")
+		parts = append(parts, "it is behind "+name(strings.Join(s.Behind[:limit], ", "))+" and others")
 	} else if len(s.Behind) > 0 {
-		parts = append(parts, "behind "+name(text.List(s.Behind)))
+		parts = append(parts, "it is behind "+name(text.List(s.Behind)))
 	}
 	var holders []string
 	for _, h := range s.Holders[:min(limit, len(s.Holders))] {
@@ -307,7 +355,7 @@ func (p *printer) describe(j *Job, s *Stretch) string {
 		holders = append(holders, text.Count(more, "other"))
 	}
 	if holders != nil {
-		parts = append(parts, "in use by "+text.List(holders))
+		parts = append(parts, text.Plural(s.HolderCount, "the job in its way is ", "the jobs in its way are ")+text.List(holders))
 	}
 	if s.Unavailable > 0 {
 		down := tableprint.GPUs(s.Unavailable) + " down or cordoned"

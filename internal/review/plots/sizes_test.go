@@ -146,7 +146,7 @@ func TestASearchDrawsNoSizesIfTheLogCannotTell(t *testing.T) {
 func TestAFirstChartAloneHasTheFindingAndItsTermsButNoFlag(t *testing.T) {
 	a := &answer.Answer{
 		Brief:    &answer.Brief{Subject: "A log.", Sentences: answer.NewStatement(nil, "buy 2", "it helps", "it costs").Sentences, Assumed: []answer.Sentence{{Text: "Kueue", Hint: " (name yours with --policy)"}, {Text: "an operator (8 times)"}}},
-		Findings: notice.Findings{notice.Doubt("major", "It may reverse; if so, give --packing."), notice.Warning("minor", "It may change.").Weighing(notice.MayChange)},
+		Findings: notice.Findings{notice.Doubt("major", "It may reverse.").WithRemedy("; ", "if so, give --packing"), notice.Warning("minor", "It may change.").Weighing(notice.MayChange)},
 	}
 	c := Slide{Chart: NewChart("Waits", "Means."), Answer: a, IsFirst: true}.Alone()
 	wantText(t, "titles", c.Title+"|"+c.Subtitle, "Buy 2.|It helps. It costs.")

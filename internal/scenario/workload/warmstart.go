@@ -102,7 +102,7 @@ func carryEarlierCycles(jobs *joblist.List, on Platform, r *stage.Report) {
 		return
 	}
 	if work.MeanDuration() > maxCycles*float64(period) {
-		r.Assumptions.Add(notice.KindGuessed.Note(TooShortForWarmStart, "an empty cluster at the start: the log is too short against its jobs to show what ran before"))
+		r.Assumptions.Add(notice.KindGuessed.Note(TooShortForWarmStart, "the cluster starts empty, because the log is too short for its long jobs to show what ran before"))
 		return
 	}
 	var ownWork, addedWork float64

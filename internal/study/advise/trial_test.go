@@ -80,7 +80,7 @@ func TestGangAdmissionWinsIfItReplacesTheOperator(t *testing.T) {
 		{"longer delays", perPod(3), trialOf(2, 2, 0, 0), Loses, "Without the changes, gangs block each other 3 times."},
 		{"no gangs block", perPod(0), trialOf(1, 1, 0, 0), Same, ""},
 		{"another change ends it by chance", perPod(1), perPod(0), Same, "Without the changes, gangs block each other once."},
-		{"it remains", perPod(3), perPod(1), Same, "In the recommended setup, gangs block each other once, and an operator has to separate them."},
+		{"it remains", perPod(3), perPod(1), Same, "In the recommended setup, partly started jobs block each other once, and an admin has to step in."},
 	} {
 		a := Answer{steps: []*trial{c.before, c.after}}
 		got, note := c.after.against(c.before), strings.Join(a.blockingNotes().Sentences(), " ")

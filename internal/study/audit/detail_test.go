@@ -35,10 +35,10 @@ func TestTheRemedyNamesWhereTheLogShowsItsCause(t *testing.T) {
 	for want, log := range map[string]Log{
 		"for 11 outages (23h in all, the longest from day 5): shorten outages and their drains": outages,
 
-		"at a limit of 2 GPUs or 1 running job (2 users): review the limit": days(func(_ int, at float64) []Job {
+		"at a limit of 2 GPUs or 1 running job (2 users): review the limit of 2 users": days(func(_ int, at float64) []Job {
 			return []Job{jobOf("a", 2, at, at, at+2), jobOf("a", 2, at, at+2, at+3), jobOf("b", 2, at, at, at+2), jobOf("b", 2, at, at+2, at+3)}
 		}),
-		"at a limit of 1 running job (user a): review the limit": days(func(day int, at float64) []Job {
+		"at a limit of 1 running job (user a): review the limit of user a": days(func(day int, at float64) []Job {
 			return []Job{jobOf("a", 1, at, at, at+2), jobOf("a", 1, at, at+2, at+3), jobOf("a", 3, at+5, at+5, at+6), jobOf("b", 10, at+8, at+8, at+9)}
 		}),
 
@@ -212,7 +212,7 @@ func TestHeldJobsShowHowSmallOnesUsedTheNodes(t *testing.T) {
 }
 
 func TestACeilingFromTheFirstDayIsAClusterThatGrew(t *testing.T) {
-	for firstDay, want := range []string{"(until day 6): go by the later days if the cluster grew, or else export the earlier jobs", "look for drained"} {
+	for firstDay, want := range []string{"(until day 6): rely only on the later days if the cluster grew, or else export the earlier jobs", "look for drained"} {
 		a := Of(days(func(day int, at float64) []Job {
 			if day >= firstDay && day < 6 {
 				return []Job{jobOf("", 6, at+6, at+6, at+8), jobOf("", 2, at+6, at+8, at+9)}

@@ -23,7 +23,7 @@ func limitedUntil(lastDay, atOnce int, laterHours, laterWait float64) Log {
 
 func TestALimitThatWasRaisedIsNoCauseOfToday(t *testing.T) {
 	waiting := Of(limitedUntil(6, 2, 1, 0)).Recorded()
-	const want = "100% of the waiting was at a limit of 2 GPUs or 2 running jobs (user a) that seems to have been raised: go by the days after day 7."
+	const want = "100% of the waiting was at a limit of 2 GPUs or 2 running jobs (user a) that seems to have been raised: rely only on the days after day 7."
 	if got := waiting.Leading().Sentence(); got != want {
 		t.Fatal(got)
 	}

@@ -1,6 +1,7 @@
 package backtest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -57,28 +58,33 @@ func (r *Report) brief() *answer.Brief {
 	b.Models = answer.ModelsOfBase(r.ModelLoads, false)
 	b.Tiers = answer.TiersOfBase(r.TierFigures, false)
 	if r.Log != nil {
-		b.Subject = r.Log.String() + ", under " + ranking.SchedulerOf(r.Policy) + "."
+		b.Subject = fmt.Sprintf("Replayed %s under %s, and compared the waits of its %s with the logged ones.",
+			r.Log.Name, ranking.SchedulerOf(r.Policy), cmp.Or(metrics.JobsApart(r.Log), text.Count(r.Log.Jobs, "job")))
+		if begin := r.Log.Beginning(); begin != "" {
+			b.Subject += fmt.Sprintf(" They cover %s from %s.", tableprint.Rounded(r.Log.Seconds), begin)
+		}
 	}
 	if r.Check != nil { // the headline has the match
 		b.Check = &metrics.LogCheck{Waiting: r.Check.Waiting, LacksWaiting: r.Check.LacksWaiting, NeverRun: r.Check.NeverRun, LogHistory: r.Check.LogHistory}
 	}
 
-	waits := tableprint.Grid{Header: []string{"", "recorded", "simulated"}, Words: 1}
+	waits := tableprint.Grid{Header: []string{"", "your log", "replay"}, Words: 1}
 	for _, row := range r.rowsOfAllJobs() {
 		waits.Rows = append(waits.Rows, []string{row.Statistic + " wait", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)})
 	}
 	b.Table = answer.TableOf(waits)
-	legend := []string{"These are the last " + r.countJobs(r.Scored) + " of the log, to which nothing was fitted."}
+	legend := []string{"The table has the last " + r.countJobs(r.Scored) + " of the log. gangplan inferred its settings only from the earlier jobs, so these are a fair test."}
 	if c := r.Check; c != nil { // run grades by this figure
 		wait, recorded, replayed := c.Figures()
-		legend = append(legend, "In the whole log, the "+wait+" was "+tableprint.Rounded(recorded)+", and is "+tableprint.Rounded(replayed)+" here.")
+		legend = append(legend, fmt.Sprintf("For all jobs, the %s is %s in your log, and %s in the replay.", wait, tableprint.Rounded(recorded), tableprint.Rounded(replayed)))
 	}
 	if r.sizesDecide() {
-		legend = append(legend, "The factor is that of each size of job, which -o table shows.")
+		legend = append(legend, "The factor compares each size of job separately, as -o table shows.")
 	}
 	if r.Stated {
-		legend = []string{"These are all " + r.countJobs(r.Scored) + ", against the figures that you stated."}
+		legend = []string{"The table compares the replay of all " + r.countJobs(r.Scored) + " with the waits that you stated."}
 	}
+	legend = append(legend, "The p95 wait is the time within which 95% of the jobs started.")
 	b.Legend = answer.Plain(legend...)
 	return b
 }
@@ -102,18 +108,18 @@ func (r *Report) countJobs(n int) string {
 
 // matchAdvice says what a scenario with a match is good for.
 var matchAdvice = map[record.Match]string{
-	record.Good: "Use this scenario to compare settings and to size the cluster.",
-	record.Fair: "Use this scenario to compare settings, and size the cluster by the corrected waits.",
-	record.Poor: "Use this scenario to compare settings at most, and do not buy or give up nodes on its waits alone.",
+	record.Good: "You can rely on the replay, both to compare settings and to size the cluster.",
+	record.Fair: "You can use the replay to compare settings. To size the cluster, use plan or size, which correct the simulated waits by your log.",
+	record.Poor: "Use the replay only to compare settings, and do not buy or give up nodes on its waits alone.",
 }
 
 // advice says what the scenario is good for.
 func (r *Report) advice() string {
-	switch {
+	switch reason := whyNoProof(notice.List(r.Findings)); {
 	case r.Match == record.Poor, r.Check != nil && r.Check.Match == string(record.Poor):
 		return matchAdvice[record.Poor]
-	case provesNothing(notice.List(r.Findings)):
-		return "Do not take this match as a confirmation of the scenario."
+	case reason != "":
+		return "Do not rely on this match, because " + reason + "."
 	}
 	return matchAdvice[r.Match]
 }

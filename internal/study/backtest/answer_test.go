@@ -13,7 +13,7 @@ func TestOnlyAMatchThatProvesSomethingRecommendsTheScenario(t *testing.T) {
 	for want, r := range map[string]Report{
 		matchAdvice[record.Good]: {},
 		matchAdvice[record.Poor]: {Check: &metrics.LogCheck{Match: string(record.Poor)}},
-		"Do not take this match": {Findings: notice.Findings{notice.Doubt(noContention, "hardly a job waited")}},
+		"Do not rely on this match": {Findings: notice.Findings{notice.Doubt(noContention, "hardly a job waited")}},
 	} {
 		r.Match = record.Good
 		if got := r.advice(); !strings.HasPrefix(got, want) {

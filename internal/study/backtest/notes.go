@@ -18,17 +18,28 @@ const (
 	poorFirstPart notice.Code = "poor-first-part"
 )
 
-// provesNothing reports whether a good match would be no reason to use the scenario.
-func provesNothing(notes notice.List) bool {
-	isStopped := notes.OfWeight(notice.StopsAnswer) != nil
-	return isStopped || notes.Only(noContention, unstartedJobs, poorFirstPart, notice.ShortLog, notice.DoubtfulLoad, notice.LogExceedsCluster) != nil
+// whyNoProof returns the reason why a good match would not confirm the scenario, or "" if it would.
+func whyNoProof(notes notice.List) string {
+	switch {
+	case notes.OfWeight(notice.StopsAnswer) != nil, notes.Has(notice.DoubtfulLoad), notes.Has(notice.LogExceedsCluster):
+		return "the log and the cluster may not belong together"
+	case notes.Has(unstartedJobs):
+		return "some logged jobs never start in the replay"
+	case notes.Has(poorFirstPart):
+		return "the earlier jobs match poorly"
+	case notes.Has(noContention):
+		return "the compared jobs hardly waited"
+	case notes.Has(notice.ShortLog):
+		return "the log has too few jobs"
+	}
+	return ""
 }
 
 // check decides the notes of the report. limits and load are those that package record has on its scenario.
 func (r *Report) check(limits, load notice.List) notice.List {
 	notes := slices.Concat(r.matchNotes(), limits, r.evidenceNotes(), r.CutNotes())
 	for _, n := range load {
-		notes.Add(notice.Doubt(n.Code, "This load can hardly be the cluster's: %s.", n.Text))
+		notes.Add(notice.Doubt(n.Code, "This log looks incomplete: %s.", n.Text))
 	}
 	return notes
 }
@@ -43,19 +54,19 @@ func (r *Report) matchNotes() (notes notice.List) {
 	isGood := r.Match == record.Good
 	switch grades, factor := r.grades(), r.Error.Raw; {
 	case !isGood && overall.TooShort():
-		notes.Add(r.Match.Note("%s: simulated waits are off by a factor of %.2f, and mostly too short.", grades, factor))
+		notes.Add(r.Match.Note("%s: the simulated waits differ from the logged ones by a factor of %.2f, and are mostly too short.", grades, factor))
 		notes.Add(r.record.Cause())
 	case !isGood && overall.TooLong():
-		notes.Add(r.Match.Note("%s: simulated waits are off by a factor of %.2f, and mostly too long.", grades, factor))
-		notes.Add(notice.Doubt("overstated-waits", "Check the nodes and the policy."))
+		notes.Add(r.Match.Note("%s: the simulated waits differ from the logged ones by a factor of %.2f, and are mostly too long.", grades, factor))
+		notes.Add(notice.Doubt("overstated-waits", "Check that the nodes and the policy are those that ran the log."))
 	default:
-		notes.Add(r.Match.Note("%s: simulated waits are off by a factor of %.2f.", grades, factor))
+		notes.Add(r.Match.Note("%s: the simulated waits differ from the logged ones by a factor of %.2f.", grades, factor))
 	}
 
 	if row := r.poorTail(); row != nil {
 		const opening = "The p95 wait matches poorly all the same: it was %s, and is %s "
 		notes.Add(notice.Doubt("poor-tail", opening+"in the simulation.", tableprint.Duration(row.Recorded), tableprint.Duration(row.Raw)).
-			WithShort(opening+"here.", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)))
+			WithShort(opening+"in the replay.", tableprint.Rounded(row.Recorded), tableprint.Rounded(row.Raw)))
 	}
 	return append(notes, r.firstPartNotes()...)
 }
@@ -87,7 +98,7 @@ func (r *Report) firstPartNotes() notice.List {
 		return nil
 	}
 	simulated := corrected(1/mean.Factor, mean.Naive)
-	return notice.List{notice.Doubt(poorFirstPart, "But the earlier jobs match poorly: their mean wait was %s, and is %s here.",
+	return notice.List{notice.Doubt(poorFirstPart, "But the earlier jobs match poorly: their mean wait was %s, and is %s in the replay.",
 		tableprint.Rounded(mean.Naive), tableprint.Rounded(simulated))}
 }
 
@@ -123,12 +134,12 @@ func (r *Report) evidenceNotes() (notes notice.List) {
 		notes.Add(notice.Doubt("unused-stated-waits", "The waits that you stated are not used, because the log has its own."))
 	}
 	if mean := &r.Rows[0]; mean.Recorded < record.Slack && mean.Raw < record.Slack {
-		notes.Add(notice.Doubt(noContention, "The scored jobs hardly wait, so they do not test a busy cluster."))
+		notes.Add(notice.Doubt(noContention, "The compared jobs hardly wait, so they do not test a busy cluster."))
 	}
 	switch scored := r.countJobs(r.Scored); {
 	case r.Scored < demand.JobsForMatch:
-		notes.Add(notice.Doubt(notice.ShortLog, "With %s scored, these factors are mostly chance.", scored).
-			WithShort("With %s scored, that is mostly chance: use a longer log.", scored))
+		notes.Add(notice.Doubt(notice.ShortLog, "With only %s to compare, these factors are mostly chance.", scored).
+			WithShort("With only %s to compare, the match is mostly chance. Use a longer log.", scored))
 	case r.Learned < demand.JobsForMatch:
 		notes.Add(notice.Warning("short-first-part", "With %s to learn from, the correction is mostly chance.", text.Count(r.Learned, "job")))
 	}
@@ -136,7 +147,7 @@ func (r *Report) evidenceNotes() (notes notice.List) {
 		jobs := text.Count(r.Unstarted, "job")
 		notes.Add(notice.Doubt(unstartedJobs, "The figures leave out %s that really ran but never start in the simulation.", jobs).
 			WithRemedy(": ", "check the nodes").
-			WithShort("It leaves out %s that really ran but never start here: check the nodes.", jobs))
+			WithShort("The table leaves out %s that really ran but never start in the replay. Check the nodes.", jobs))
 	}
 	return notes
 }

@@ -91,7 +91,7 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		{"", func(*Report) {}},
 		{"", func(r *Report) { r.Rows[0].Recorded = 2400 }},
 		{"why jobs waited", func(r *Report) { r.Rows[0].Recorded = 2500 }},
-		{"Check the nodes", func(r *Report) { r.Rows[0].Raw = 2500 }},
+		{"Check that the nodes", func(r *Report) { r.Rows[0].Raw = 2500 }},
 		{"p95 wait matches poorly", func(r *Report) {
 			r.Match, r.Rows = record.Good, append(r.Rows, Row{Size: file.AllSizes, Statistic: "p95", Recorded: 400})
 		}},
@@ -99,7 +99,7 @@ func TestTheHeadlineHasEveryDoubt(t *testing.T) {
 		{"stated are not used", func(r *Report) {
 			r.variant = &variant{scenario: &scenario.Scenario{Record: file.Record{Waits: map[string]file.Duration{"mean": 1}}}}
 		}},
-		{"99 jobs scored", func(r *Report) { r.Scored = 99 }},
+		{"99 jobs to compare", func(r *Report) { r.Scored = 99 }},
 		{"99 jobs to learn from", func(r *Report) { r.Learned = 99 }},
 		{"never start", func(r *Report) { r.Unstarted = 1 }},
 	} {
@@ -156,7 +156,7 @@ func TestAGoodMatchOnADoubtfulLoadIsNoReasonToSize(t *testing.T) {
 }
 
 func TestAGoodMatchNamesAFirstPartThatIsFarOff(t *testing.T) {
-	for recorded, want := range map[int64]string{900: "", 3000: "But the earlier jobs match poorly: their mean wait was 50m, and is 10m here."} {
+	for recorded, want := range map[int64]string{900: "", 3000: "But the earlier jobs match poorly: their mean wait was 50m, and is 10m in the replay."} {
 		r := Report{Match: record.Good}
 		r.addAllRows(jobs(1, recorded, 600), jobs(1, 1200, 1200))
 		got := strings.Join(r.firstPartNotes().Sentences(), " ")
@@ -193,7 +193,7 @@ func TestABriefSaysIfTheSizesSetTheFactor(t *testing.T) {
 }
 
 func TestALogThatExceedsTheClusterProvesNothing(t *testing.T) {
-	if provesNothing(nil) || !provesNothing(notice.List{notice.Doubt(notice.LogExceedsCluster, "more GPUs")}) {
+	if whyNoProof(nil) != "" || whyNoProof(notice.List{notice.Doubt(notice.LogExceedsCluster, "more GPUs")}) == "" {
 		t.Error("only the note should keep the backtest from recommending its scenario")
 	}
 }

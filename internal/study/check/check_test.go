@@ -87,7 +87,7 @@ func TestOtherDemand(t *testing.T) {
 		edit(t, dir, "a.yaml", change[0], change[1])
 		g := run(t, dir, Options{})
 		wantReport(t, g, dir, false, "✗ a: the scenario changed: its nodes or jobs differ from the baseline's, so nothing can be compared; gangplan check DIR --update accepts the current results")
-		if lines := strings.Count(render(t, g, dir), "\n"); lines > 6 {
+		if lines := strings.Count(render(t, g, dir), "\n"); lines > 7 {
 			t.Errorf("%s: %d lines", name, lines)
 		}
 		wantReport(t, run(t, dir, Options{Update: true}), dir, true, "a: baseline rewritten", "nothing can be compared")
@@ -127,7 +127,7 @@ func TestMissingNewAndChangedMetrics(t *testing.T) {
 	n := len(metrics.All())
 	wantReport(t, g, dir, false, fmt.Sprintf("1 of %d metrics missing, 1 new", n+1), "✗ wait.p91_seconds 1,080 – missing", fmt.Sprintf("1 of 2 runs, 1 of %d metrics", 2*n+1))
 	edit(t, dir, "a.baseline.yaml", "    wait.p91_seconds: [1080]\n", "")
-	wantReport(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "passed; to refresh the baselines")
+	wantReport(t, run(t, dir, Options{}), dir, true, fmt.Sprintf("✓ a · gang: 1 of %d metrics new", n), "To refresh the baselines")
 	run(t, dir, Options{Update: true})
 	edit(t, dir, "a.baseline.yaml", "    wait.p90_seconds: [1080]", "    wait.p90_seconds: [1000]")
 	edit(t, dir, "a.baseline.yaml", "    jobs.finished: [3]", "    jobs.finished: [2]")

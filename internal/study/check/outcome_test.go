@@ -18,7 +18,7 @@ func TestByOutcome(t *testing.T) {
 	wantReport(t, run(t, dir, byOutcome), dir, false, "1 metric breaks its rule")
 	edit(t, dir, "corpus.yaml", "makespan_seconds", "requeues")
 	edit(t, dir, "a.yaml", "{gpu: 8}", "{gpu: 6}")
-	wantReport(t, run(t, dir, byOutcome), dir, false, "1 job of default no longer fits: gang (8 GPUs)")
+	wantReport(t, run(t, dir, byOutcome), dir, false, "1 job of default no longer fits its quota or the nodes: job gang (8 GPUs)")
 }
 
 // The owner takes back its 16 GPUs from two jobs of 8. YuniKorn evicts their pods, and requeues no job.

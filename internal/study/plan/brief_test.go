@@ -147,7 +147,7 @@ func TestThePeaksAtWhichQueuesWaitedComeBeforeMoreNodes(t *testing.T) {
 	}
 
 	p := planOf(t, "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n")
-	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue grow, or borrow if queues can use the same nodes.") {
+	if !strings.HasPrefix(p.BeforeBuying, "100% of the waiting was at a limit of 8 GPUs or 1 running job (queue a): let the queue have more GPUs, or borrow if all queues can use the same nodes.") {
 		t.Error(briefOf(t, p))
 	}
 	if second := answer.Texts(p.Answer().Brief.Sentences)[0]; second != "Without the cause, today's 4 nodes would meet the target." || p.Peaks().Flag() != "a=8,b=32" {

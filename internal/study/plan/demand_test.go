@@ -26,7 +26,7 @@ func TestAPlanIsForTheWholeLogAndListsItsWeeks(t *testing.T) {
 
 	const site = "cluster: {synthetic: {hosts: 4, gpus: 8}}\nworkload: {start: empty, trace: {file: jobs.csv}}\n"
 	p := planOf(t, site)
-	if want := "8, 8, 3, 2 GPUs by week"; p.Answer().Brief.Demand.Text != want {
+	if want := "week by week, the logged jobs asked for 8, 8, 3 and 2 GPUs on average"; p.Answer().Brief.Demand.Text != want {
 		t.Error(p.Answer().Brief.Demand)
 	}
 	if *p.Nodes.ToBuy != 4 {

@@ -140,9 +140,9 @@ func (r Reference) Mismatch(runs []Waits) notice.List {
 		return poorMatch("%s", nearest.NeverRun.Clause())
 	}
 	if t := nearest.MissedTier; t != nil {
-		return poorMatch("the %s was %s, and here it is %s", t.Title(), tableprint.Rounded(t.RecordedSeconds), tableprint.Rounded(t.ReplaySeconds))
+		return poorMatch("the %s is %s in the log, and %s in the replay", t.Title(), tableprint.Rounded(t.RecordedSeconds), tableprint.Rounded(t.ReplaySeconds))
 	}
-	return poorMatch("its %s wait was %s, and here it is %s",
+	return poorMatch("the %s wait is %s in the log, and %s in the replay",
 		nearest.Statistic, tableprint.Rounded(nearest.RecordedSeconds), tableprint.Rounded(nearest.ReplaySeconds))
 }
 

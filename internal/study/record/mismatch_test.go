@@ -14,8 +14,8 @@ func TestAMismatchIsInTheMeanOrElseInTheP95(t *testing.T) {
 		want     string
 	}{
 		{hours(2, 10), []Waits{hours(1.5, 8)}, ""},
-		{hours(2, 10), []Waits{hours(0.5, 4)}, "its mean wait was 2.0h, and here it is 30m"},
-		{hours(2, 10), []Waits{hours(1.5, 4)}, "its p95 wait was 10h, and here it is 4.0h"},
+		{hours(2, 10), []Waits{hours(0.5, 4)}, "the mean wait is 2.0h in the log, and 30m in the replay"},
+		{hours(2, 10), []Waits{hours(1.5, 4)}, "the p95 wait is 10h in the log, and 4.0h in the replay"},
 		{hours(2, 10), []Waits{hours(1.5, 4), hours(1.5, 8)}, ""},
 		{hours(2, 0.1), []Waits{hours(2, 0)}, ""},
 	} {

@@ -86,17 +86,17 @@ func LimitsOf(s *scenario.Scenario) (Limits, notice.List) {
 	if s.Assumptions.Has(notice.GuessedQuotas) {
 		n := notice.Doubt(notice.GuessedQuotas, "This answer rests on quotas that were guessed from the log.").
 			WithRemedy(". ", "Does the site have them? State its limits "+flag).
-			WithShort("This rests on quotas that were guessed from the log. State the real ones " + shortFlag)
+			WithShort("This answer rests on quotas that gangplan guessed from the log. State the real ones " + shortFlag)
 		return LimitsGuessed, notice.List{n}
 	}
 	g, names := groupsOf(s)
 	if s.StatesLimits() || len(s.Record.Changes) > 0 || len(names) == 0 {
 		return "", nil
 	}
-	n := notice.Doubt(notice.QueuesPooled, "The log names %s (%s), and nobody has given their limits, so they share one pool here. "+
+	n := notice.Doubt(notice.QueuesPooled, "The log names %s (%s), and you have not given their limits, so they share one pool here. "+
 		"Limits can change this answer entirely.", text.Count(len(names), g.kind), text.Few(names, 3)).
 		WithRemedy(": ", "state them "+flag).
-		WithShort("The limits of the log's queues are unknown, and can change this entirely. State them " + shortFlag)
+		WithShort("The limits of the log's queues are unknown, and can change this answer entirely. State those limits " + shortFlag)
 	return LimitsUnknown, notice.List{n}
 }
 

@@ -124,7 +124,7 @@ func TestAWhatIfOfDemandKeepsTheCauseOfTodaysWaits(t *testing.T) {
 
 func TestAWhatIfOfAnAdviceIsNotSetBesideTheRecord(t *testing.T) {
 	w := WhatIf{changes: []string{"scale.demand=2"}, advised: []string{"borrowing"}, nodes: 12, policy: "gang", simulated: new(7200.0), recorded: new(64800.0)}
-	const want = "This is with twice the demand. Without that, the p95 wait is 2.0h on today's 12 nodes under Kueue with borrowing."
+	const want = "These figures include twice the demand. Without that, the p95 wait is 2.0h on today's 12 nodes under Kueue with borrowing."
 	if got := w.Notes()[0].Text; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

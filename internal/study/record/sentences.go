@@ -49,7 +49,7 @@ func (m Match) Note(format string, args ...any) notice.Note {
 func (r *Record) Note() notice.Note {
 	never := r.NeverRun()
 	if never != nil {
-		return r.Match.Note("%s with the record: %s.", r.Match.Opening(), never.Clause())
+		return r.Match.Note("%s with the log: %s.", r.Match.Opening(), never.Clause())
 	}
 
 	statistic := r.worst()
@@ -70,7 +70,7 @@ func (r *Record) Note() notice.Note {
 	if r.Match != Poor && MatchOf(r.Error) == Poor {
 		ofBacktest = " The last jobs alone match poorly."
 	}
-	return r.Match.Note("%s with the record: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.%s",
+	return r.Match.Note("%s with the log: simulated waits are off by a factor of %.2f. On %s the %s was %s, and is %s in the simulation.%s",
 		r.Match.Opening(), r.wholeError(), text.Count(r.Nodes, "node"), wait, tableprint.Duration(p.Recorded), tableprint.Duration(p.Predicted), ofBacktest).
 		WithShort("%s the real %s was %s, and the simulated one %s.",
 			opening, wait, tableprint.Rounded(p.Recorded), tableprint.Rounded(p.Predicted))
@@ -86,7 +86,7 @@ func BusierMonthNote() notice.Note {
 
 // UncheckedNote says that a log has no recorded waits.
 func UncheckedNote() notice.Note {
-	return notice.Warning(notice.NoRecord, "The log has no start times, so these waits are unchecked.")
+	return notice.Warning(notice.NoRecord, "The log has no start times, so gangplan could not check these simulated waits.")
 }
 
 // Cause says why the recorded jobs waited, for an answer whose simulated waits are too short.

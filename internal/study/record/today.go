@@ -188,7 +188,7 @@ func (w *WhatIf) Notes() notice.List {
 	if w.hasCap { // it trades this delay for that wait
 		today += " and the work delay " + ranking.SideOf("", &ranking.Candidate{Runs: w.baseline.Runs}).DelayText()
 	}
-	return notice.List{notice.Doubt(notice.WhatIf, "This is with %s. Without that, %s on today's %s under %s.",
+	return notice.List{notice.Doubt(notice.WhatIf, "These figures include %s. Without that, %s on today's %s under %s.",
 		ChangesInWords(w.changes), today, text.Count(w.nodes, "node"), setup)}
 }
 

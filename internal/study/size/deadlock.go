@@ -105,7 +105,7 @@ func (f *PolicyResult) operatorNotes() notice.List {
 	for _, p := range append([]Point{*f.Today.point}, f.Curve...) {
 		gangs := p.partialGangsWhere(func(g *partialGangs) bool { return g.lacksGangs && g.interventions > 0 })
 		if gangs != nil && p.Nodes() >= f.Today.Nodes {
-			n := notice.Doubt(NeedsOperator, "On %s, gangs block each other %s, so the sizes depend on how soon an operator separates them.",
+			n := notice.Doubt(NeedsOperator, "On %s, partly started jobs block each other %s, so the sizes depend on how soon an admin steps in.",
 				text.Count(p.Nodes(), "node"), text.Count(gangs.interventions, "time"))
 			return notice.List{n.WithRemedy(". ", "Before you buy, run plan, which tries gang admission")}
 		}

@@ -40,7 +40,7 @@ func (f *PolicyResult) failureNotes(q *Question) (notes notice.List) {
 	failures, basis := seeds[0].failures, seeds[0].basis
 	hasSeveralDraws := len(seeds) > 1 || cmp.Or(f.sufficient, f.decisive()).Means != nil && q.boundsOnlyTimes()
 	if basis.RandomFailures && !hasSeveralDraws {
-		notes.Add(notice.Doubt(notice.RandomFailures, "This rests on one draw of the failures, and another may give another answer.").
+		notes.Add(notice.Doubt(notice.RandomFailures, "This answer rests on one random draw of the failures, and another draw may give another answer.").
 			WithRemedy("; ", "use --seeds"))
 	}
 	var seen int64
@@ -52,7 +52,7 @@ func (f *PolicyResult) failureNotes(q *Question) (notes notice.List) {
 			text.Count(int(seen), "node failure")).WithRemedy("; ", "use more seeds or a later until"))
 	}
 	if failures != nil && len(failures.Rates) > 0 {
-		notes.Add(notice.Doubt(failureModel, "It assumes independent failures. Real ones cluster, and can need twice the spares.").
+		notes.Add(notice.Doubt(failureModel, "gangplan assumes that nodes fail independently. Real nodes often fail together, which can take twice as many spares.").
 			WithRemedy("; ", "failures.trace takes a log of real ones"))
 	}
 	return notes

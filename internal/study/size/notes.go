@@ -187,7 +187,7 @@ func (f *PolicyResult) undoneNotes() (notes notice.List) {
 	})
 	if undone > 0 {
 		jobs := text.Count(int(math.Ceil(undone)), "job")
-		notes.Add(notice.Doubt(notice.UndoneWork, "%s, %s can never finish.", where, jobs).WithRemedy("; ", "run says why"))
+		notes.Add(notice.Doubt(notice.UndoneWork, "%s, %s can never finish.", where, jobs).WithRemedy(". ", "The command run says why"))
 	}
 	smaller, _ := f.aroundAnswer()
 	if unfit := lists.Find(smaller, func(p *Point) bool { return p.isRejectedAs(decide.LeavesJobsOut) }); unfit != nil {
@@ -221,7 +221,7 @@ func (f *PolicyResult) purchaseNotes(q *Question) (notes notice.List) {
 	notes.Add(p.quotaNotes...)
 	isSample := q.hasLog && !study.IsBatch(q.given)
 	if jobs := f.decisive().Seeds[0].demand.Jobs; isSample && jobs < demand.JobsForRate && f.Refusal == nil {
-		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s hardly shows the demand.", text.Count(jobs, "job")).WithRemedy(": ", "size a longer one"))
+		notes.Add(notice.Doubt(notice.ShortLog, "A log of %s is too short to show your demand.", text.Count(jobs, "job")).WithRemedy(". ", "Use a longer log"))
 	}
 	if p.pooledLog {
 		notes.Add(notice.Doubt(onePool, "In the simulation, all jobs share one pool. Quotas, limits per user and outages make real waits longer.").
@@ -243,7 +243,7 @@ func (f *PolicyResult) monotoneNotes(q *Question) notice.List {
 		steady = "; from " + label(f.Steady) + " on all evaluated values meet them"
 		short = "but all from " + label(f.Steady) + " on meet it"
 	}
-	n := notice.Doubt(notMonotone, "The result is not monotone: %s misses the targets (%s)%s.", label(p.Values), q.at(p), steady)
+	n := notice.Doubt(notMonotone, "More is not always better here: %s misses the targets (%s)%s.", label(p.Values), q.at(p), steady)
 	return notice.List{n.WithShort("Some values after %s miss the target, %s.", f.sufficient.Label(), short)}
 }
 

@@ -179,7 +179,7 @@ func TestNotMonotone(t *testing.T) {
 		if got := label(f.Steady); (got == "") != (c.from == "") || c.from != "" && atoi(got) < atoi(c.from) {
 			t.Errorf("%s: steady from %q, want %q", c.name, got, c.from)
 		}
-		if text := strings.Join(a.Policies[0].Sentences, " "); !strings.Contains(text, "The result is not monotone") {
+		if text := strings.Join(a.Policies[0].Sentences, " "); !strings.Contains(text, "More is not always better here") {
 			t.Errorf("%s: not reported: %s", c.name, text)
 		}
 	}

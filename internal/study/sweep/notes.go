@@ -59,7 +59,7 @@ func (r caveats) notesOnVerdicts() (notes notice.List) {
 		notes.Add(notice.Doubt(notice.GroupsLose, "%s", ranking.WorstLoser(recommended.Losers)))
 	}
 	if setup := base.Runs[0].Setup; r.WithRole(NetworkRole) != nil && setup != nil && setup.GuessedModels {
-		notes.Add(notice.Doubt(notice.GuessedModels, "The slowdowns rest on guessed training models.").WithRemedy(". ", "Before you buy a network, state yours in workload.rules"))
+		notes.Add(notice.Doubt(notice.GuessedModels, "The slowdowns rest on guessed network traffic.").WithRemedy(". ", "Before you buy a network, state your jobs' training models in workload.rules"))
 	}
 	notes.Add(r.refusalNotes()...)
 	notes.Add(r.sizeNotes()...)

@@ -73,7 +73,7 @@ func TestASweepLeadsWithTheRealWaitingThatItLacks(t *testing.T) {
 
 	const site = `{apiVersion: gangplan/v1, kind: Scenario, cluster: {synthetic: {hosts: 2, gpus: 8}}, steps: true, today: backfill,
   workload: {trace: log.csv}}`
-	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Find out why jobs waited", "3 33% unknown", "cannot tell whether more nodes would help", "Match: poor")
+	wantInBrief(t, briefOfSteps(t, site, "nodes=2,3"), "Find out why jobs waited", "3 33% unknown", "cannot tell whether more nodes would help", "Match: Poor")
 }
 
 func TestAPolicyWithoutARowHasNoCaveat(t *testing.T) {

@@ -58,7 +58,7 @@ workload:
 		wantMatch(t, command(t, 0, "./myplan run -f case.yaml -o table --policy "+c.policies), c.want)
 	}
 
-	wantMatch(t, command(t, 0, "./myplan run month.csv --nodes 3x4x8 -o brief --policy backfill --steps=false"), `Next: +\./myplan `)
+	wantMatch(t, command(t, 0, "./myplan run month.csv --nodes 3x4x8 -o brief --policy backfill --steps=false"), `Next: .*\n +\./myplan `)
 
 	compared := "./myplan run month.csv --nodes 3x4x8 --packing -o table --policy "
 	digests := regexp.MustCompile(`digest +(\w+) +(\w+)`).FindStringSubmatch(command(t, 0, compared+"gang,own-admitter"))

@@ -296,7 +296,7 @@ func (p *Plan) purchaseNotes(ctx context.Context, results *sweep.Sweep) (notice.
 		notes = record.WithoutRecordedWaitOfOthers(notes)
 	}
 	if size.BacklogNotes(s) != nil {
-		notes.Add(notice.Doubt(keptBacklog, "Every size begins with today's backlog. Once that is gone, more nodes give shorter delays than these; the real waits allow for that."))
+		notes.Add(notice.Doubt(keptBacklog, "The replay of every size begins with today's backlog. Once that is gone, more nodes give shorter delays than these. The expected waits allow for that."))
 	}
 	return notes, err
 }
