@@ -16,6 +16,9 @@ type Collector struct {
 	byOwner   map[owner]*group
 	hasStarts bool
 
+	// These say that some job has a tenant that is its user, and that some job has another tenant, such as an account.
+	hasUserAsTenant, hasOtherTenant bool
+
 	withoutStart int // jobs with GPUs
 
 	first, last int64 // the submissions of the whole log, if hasSpan
@@ -46,6 +49,10 @@ func (s span) isEndless() bool { return s.length >= workloads.MaxTime }
 func (c *Collector) Add(j *workloads.Job, log *recorded.Log) {
 	c.Spans(j.Submit, j.Submit)
 	g := c.groupOf(j)
+	if j.User != "" && j.Tenant != "" {
+		c.hasUserAsTenant = c.hasUserAsTenant || j.User == j.Tenant
+		c.hasOtherTenant = c.hasOtherTenant || j.User != j.Tenant
+	}
 	gpus := j.TotalGPUs()
 	if j.PodSets == nil { // a reader has not divided it into pods yet
 		gpus = int64(j.GPUs) * topology.Milli
@@ -114,8 +121,8 @@ func (c *Collector) spansOf(g *group) []span {
 	return g.unstarted
 }
 
-// teamRule names the team of an owner: its queue or partition if the quotas name those, and otherwise as demand.TeamRule does.
-func (c *Collector) teamRule(quotas map[string]float64) func(owner) string {
+// quotaRule names the queue or the partition of an owner, whichever the quotas name. It is nil if they name neither.
+func (c *Collector) quotaRule(quotas map[string]float64) func(owner) string {
 	for _, queueOf := range []func(owner) string{
 		func(o owner) string { return cmp.Or(o.queue, o.recordedQueue) },
 		func(o owner) string { return o.partition },
@@ -125,6 +132,19 @@ func (c *Collector) teamRule(quotas map[string]float64) func(owner) string {
 		if slices.ContainsFunc(c.groups, hasQuota) {
 			return queueOf
 		}
+	}
+	return nil
+}
+
+func (o owner) loggedQueue() string { return cmp.Or(o.recordedQueue, o.queue) }
+
+// teamRule names the team of an owner: its queue or partition if the quotas name those, and otherwise as demand.TeamRule does.
+func (c *Collector) teamRule(site Site) func(owner) string {
+	if queueOf := c.quotaRule(site.Quotas); queueOf != nil {
+		return queueOf
+	}
+	if site.teamsAreQueues {
+		return owner.loggedQueue
 	}
 
 	var jobs []*workloads.Job

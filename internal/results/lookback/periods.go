@@ -31,14 +31,18 @@ type period struct {
 // hours returns those for which the log has every job.
 func (p period) hours() float64 { return time.Duration(p.complete - p.from).Hours() }
 
-// periodsOf divides the time that a log covers. start is the date of time 0, or zero for a log without dates.
-func periodsOf(unit Unit, c covered, start time.Time) (periods []period, err error) {
+// periodsOf divides the time that a log covers. start is the date of time 0, or zero for a log without dates. weeksEnd is as
+// in Site.
+func periodsOf(unit Unit, c covered, start time.Time, weeksEnd int64) (periods []period, err error) {
 	for from := c.from; from < c.to; from = periods[len(periods)-1].to {
 		if len(periods) == mostPeriods {
 			return nil, fmt.Errorf("the log spans over %d %ss: check its latest end and its longest duration", mostPeriods, unit)
 		}
 
 		whole := wholePeriod(unit, from, c.from, start)
+		if rest := (weeksEnd - from) % (7 * day); unit == Week && weeksEnd != 0 && rest > 0 { // only the first week can have a rest
+			whole.from, whole.to = from+rest-7*day, from+rest
+		}
 		p := period{name: whole.name, from: from, to: min(whole.to, c.to), isPartial: whole.from < from || whole.to > c.complete}
 		p.complete = max(from, min(p.to, c.complete))
 		periods = append(periods, p)

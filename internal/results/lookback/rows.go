@@ -28,6 +28,9 @@ type Site struct {
 
 	// MostTeams pools the smaller ones as Others, if there are more. 0 keeps all.
 	MostTeams int
+
+	teamsAreQueues bool  // even if the jobs have tenants
+	weeksEnd       int64 // a time at which a week ends, in ns of the jobs' clock; 0 counts the weeks from the log's start
 }
 
 // The names of the rows that are no single team.
@@ -70,7 +73,7 @@ const mostFullRows, mostRows = 100_000, 2_000_000
 // Rows has each team in each period, the periods in their order and the teams in that of their names.
 func (c *Collector) Rows(unit Unit, site Site) ([]Row, error) {
 	covered := c.coveredFor(site)
-	periods, err := periodsOf(unit, covered, site.dateOfZero())
+	periods, err := periodsOf(unit, covered, site.dateOfZero(), site.weeksEnd)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +127,7 @@ func (c *Collector) Teams(quotas map[string]float64) []string {
 
 // teams returns the groups of each.
 func (c *Collector) teams(site Site, covered covered) map[string][]*group {
-	teamOf := c.teamRule(site.Quotas)
+	teamOf := c.teamRule(site)
 	teams := map[string][]*group{}
 	for _, g := range c.groups {
 		name := cmp.Or(teamOf(g.owner), NoTeam)

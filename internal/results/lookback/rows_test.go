@@ -215,3 +215,44 @@ func TestATeamIsNeverTakenForTheUnusedGPUs(t *testing.T) {
 		t.Errorf("rows = %+v, want another name for the team", rows)
 	}
 }
+
+func storedOf(site Site, jobs ...workloads.Job) *Stored {
+	var c Collector
+	for i := range jobs {
+		c.Add(&jobs[i], recorded.LogOf(&jobs[i]))
+	}
+	return c.Stored(site, "")
+}
+
+func TestTheStoredWeeksEndAtTheLastSubmission(t *testing.T) {
+	back := storedOf(Site{}, job("a", 1, 0, 0, 1), job("a", 1, 4, 1, 1), job("a", 1, 12, 2, 1), job("a", 1, 17, 0, 0))
+	days := lists.Map(back.WeeksOfAll, func(r Row) float64 { return math.Round(r.Hours / 24) })
+	jobs := lists.Map(back.WeeksOfAll, func(r Row) int { return *r.Jobs })
+	if !slices.Equal(days, []float64{3, 7, 7}) || !slices.Equal(jobs, []int{1, 1, 2}) {
+		t.Errorf("the weeks have %v days and %v jobs, want a rest of 3 days first", days, jobs)
+	}
+}
+
+func TestTheStoredTeamsOfManyUsersAreTheirQueues(t *testing.T) {
+	for name, c := range map[string]struct {
+		tenants, queues int
+		user            string
+		wantTeams       int
+		wantUsers       bool
+	}{
+		"a few tenants":          {5, 2, "", 5, false},
+		"many users in queues":   {60, 3, "", 3, false},
+		"many users, one queue":  {60, 1, "", storedTeams, true},
+		"the accounts of a site": {60, 3, "someone", storedTeams, false},
+	} {
+		var jobs []workloads.Job
+		for i := range c.tenants {
+			j := job(fmt.Sprint("queue", i%c.queues), 1, int64(i%5), 0, 1)
+			j.Tenant, j.User = fmt.Sprint("tenant", i), c.user
+			jobs = append(jobs, j)
+		}
+		if back := storedOf(Site{}, jobs...); len(back.Months) != c.wantTeams || back.HasRowsOfUsers != c.wantUsers {
+			t.Errorf("%s: %d teams, which are users: %t; want %d and %t", name, len(back.Months), back.HasRowsOfUsers, c.wantTeams, c.wantUsers)
+		}
+	}
+}

@@ -23,14 +23,31 @@ type Stored struct {
 	// From and To are the dates of those two times, or "" if the log has none.
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`
+	// FromDay counts the days of a log without dates that precede the chosen period.
+	FromDay int `json:"from_day,omitempty"`
+
+	// TenantsAreUsers says that each tenant of the log is one person. HasRowsOfUsers says that the rows are those tenants, and no queues.
+	TenantsAreUsers bool `json:"tenants_are_users,omitempty"`
+	HasRowsOfUsers  bool `json:"rows_are_users,omitempty"`
 }
 
 // storedTeams keeps the result of a site with thousands of users small. A slide has far fewer.
 const storedTeams = 50
 
+// manyUsers is the number above which a chart cannot show each user.
+const manyUsers = 8
+
 // Stored returns both tables. It is nil if there are no jobs, or too many periods for a review.
+//
+// Its weeks end at the last submission, as the weeks do whose waits and demand an answer quotes. If the tenants are many users who
+// share a few queues, its teams are those queues.
 func (c *Collector) Stored(site Site, currency string) *Stored {
 	site.MostTeams = storedTeams
+	site.weeksEnd = c.lastSubmission() + 1
+	tenants, queues := c.count(func(o owner) string { return o.tenant }), c.count(owner.loggedQueue)
+	areUsers := !c.hasOtherTenant && (c.hasUserAsTenant || tenants > storedTeams)
+	site.teamsAreQueues = areUsers && tenants > manyUsers && queues > 1 && queues < tenants
+
 	months, _ := c.Rows(Month, site)
 	weeks, tooLong := c.Rows(Week, site)
 	if tooLong != nil || len(weeks) == 0 {
@@ -38,6 +55,8 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 	}
 
 	s := &Stored{Months: months, Weeks: weeks, GPUs: site.GPUs, Currency: currency}
+	s.TenantsAreUsers = areUsers
+	s.HasRowsOfUsers = areUsers && !site.teamsAreQueues && c.quotaRule(site.Quotas) == nil
 	ofAll := site
 	ofAll.Quotas, ofAll.GPUs, ofAll.GPUHour, ofAll.MostTeams = nil, 0, nil, 1
 	s.WeeksOfAll, _ = c.Rows(Week, ofAll)
@@ -47,6 +66,8 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 	if !site.Start.IsZero() {
 		s.From = site.dateOf(covered.from)
 		s.To = site.dateOf(last)
+	} else if site.From != nil {
+		s.FromDay = int(*site.From / day)
 	}
 	if last <= covered.from { // all jobs came at once
 		last = covered.to
@@ -56,6 +77,16 @@ func (c *Collector) Stored(site Site, currency string) *Stored {
 		s.HeldShare = s.MeanGPUs / s.GPUs
 	}
 	return s
+}
+
+// count returns the number of distinct names that the owners have. It leaves out the empty name.
+func (c *Collector) count(nameOf func(owner) string) int {
+	names := map[string]bool{}
+	for _, g := range c.groups {
+		names[nameOf(g.owner)] = true
+	}
+	delete(names, "")
+	return len(names)
 }
 
 func (c *Collector) meanGPUs(from, to int64) float64 {
